@@ -12,7 +12,7 @@ import (
 	"zlog/parser/format"
 )
 
-// meta is a record's place in the file.
+// lineInfo describes a line, or the lines of one record: their position in the file and the filter's verdict.
 type meta struct {
 	line   int // first physical line
 	lines  int
@@ -20,12 +20,13 @@ type meta struct {
 	wanted bool
 	first  bool  // the first line of the source
 	last   bool  // the last line of the source
-	framed bool  // a program that draws on the terminal has put it in a frame
-	marks  []int // what the filter found in the line
-	marked bool  // and that is all that it would find in the record
+	framed bool  // the line is inside a box drawn by a terminal UI
+	marks  []int // IDs of the literals that the filter found in the line
+	marked bool  // marks is complete, so the record need not be searched again
 }
 
-// account reads the lines of one source, counts each once and emits the records.
+// recordAssembler turns the lines of one source into records. It counts every line exactly once and emits the wanted
+// records as events.
 type account struct {
 	source     diagnosis.Source
 	emit       func(*event.Event)
@@ -33,11 +34,11 @@ type account struct {
 	filter     Filter
 	alarms     bool
 	tellLoose  bool
-	handed     int    // lines that are no records; see loose
-	mends      bool   // colours or hard blanks were found
-	mended     []byte // the last line without them
+	handed     int    // number of unstructured lines emitted so far
+	mends      bool   // color codes or non-breaking spaces were seen, so the fast path is off
+	mended     []byte // buffer for the last normalized line
 	lend       bool
-	marked     bool // a filter looks at every line
+	marked     bool // a filter searches every line
 	pause      time.Duration
 	near       func() time.Time // see Options.Near
 	stamps     secondCache
@@ -49,21 +50,21 @@ type account struct {
 	recent     *stream
 	root       *stream
 	ev         event.Event
-	fields     []event.Field // ev's own
+	fields     []event.Field // backing array for ev.Fields
 	json       *objectReader
 	beats      beats
 	gaps       gaps
 	formats    map[string]int
 	wraps      [wrapCount]int
 	omitted    int                       // lines whose text the collector left out
-	plain      int                       // records that end in logrus's time and are pfxlog's, kept out of the map for speed
-	slog       int                       // and those that are slog's
-	files      map[string]int            // which program each place in the source is of; see writer
-	kinds      map[string]diagnosis.Kind // of streams that are not kept any more
-	versions   map[string]string         // and their programs
-	close      int                       // up to this line, objects are looked at more closely
-	zone       *time.Location            // see Dates
-	undated    bool                      // a record has no date, neither of its own nor of its wrapper
+	plain      int                       // count of pfxlog JSON records, kept out of formats for speed
+	slog       int                       // count of slog JSON records, likewise
+	files      map[string]int            // cache for programNumber, by source code location
+	kinds      map[string]diagnosis.Kind // kind of program by stream name, including evicted streams
+	versions   map[string]string         // program version by stream name
+	close      int                       // JSON lines up to this line number are inspected in full
+	zone       *time.Location            // see DateOptions
+	undated    bool                      // some record had no date, neither its own nor its wrapper's
 }
 
 func newAccount(name string, opt Options, emit func(*event.Event)) *account {
@@ -77,7 +78,8 @@ func newAccount(name string, opt Options, emit func(*event.Event)) *account {
 	return a
 }
 
-// line takes the next physical line, without its line feed, and what the filter found in it.
+// addLine processes the next physical line. raw has no newline, cut is the number of bytes truncated from it, and marks
+// is what the filter found in it.
 func (a *account) line(raw []byte, cut int, marks []int, x *extent, last bool) {
 	a.source.Lines++
 	a.source.CutBytes += int64(cut)
@@ -101,7 +103,7 @@ func (a *account) line(raw []byte, cut int, marks []int, x *extent, last bool) {
 	}
 }
 
-// slow takes wrappers off.
+// classifyLine is the general path for a line: it removes any wrappers and passes the payload to addPayload.
 func (a *account) slow(p []byte, m *meta) {
 	if len(p) > 0 && exportHead(p) {
 		a.export.active, a.export.meta = true, *m
@@ -109,7 +111,8 @@ func (a *account) slow(p []byte, m *meta) {
 		return
 	}
 	var w wrapped
-	if k := a.unwrap.sticky; a.objects() && len(p) > 0 && wrappers[k].take(&a.unwrap, p, &w) { // spares judging it as a record
+	// avoids classifying the envelope as a record first
+	if k := a.unwrap.sticky; a.objects() && len(p) > 0 && wrappers[k].take(&a.unwrap, p, &w) {
 		a.take(&w, k, m)
 		return
 	}
@@ -153,13 +156,13 @@ func (a *account) slow(p []byte, m *meta) {
 	a.take(&w, k, m)
 }
 
-// objects reports whether lines are currently read as a shipper's envelopes, even if they look like records.
+// inEnvelopes reports whether lines are currently read as a shipper's envelopes, even if they look like records.
 func (a *account) objects() bool {
 	k := a.unwrap.sticky
 	return k == wrapJournalJSON || k == wrapDocument || k == wrapQuoted
 }
 
-// take handles a line whose outermost wrapper, k, has been removed.
+// addUnwrapped processes a line whose outermost wrapper, k, has been removed.
 func (a *account) take(w *wrapped, k wrapper, m *meta) {
 	var s shape
 	if !a.isFragment(w) {
@@ -186,7 +189,7 @@ func (a *account) take(w *wrapped, k wrapper, m *meta) {
 	a.record(st, w.payload, w.ident, s, w.at, m)
 }
 
-// exportLine takes the next line of an export block.
+// addExportLine processes the next line of a journalctl -o export entry.
 func (a *account) exportLine(raw []byte, m *meta) {
 	x := &a.export
 	if x.add(raw, m.cut, a.limit) {
@@ -210,14 +213,15 @@ func (a *account) endExport() {
 	a.export.reset()
 }
 
-// record counts a line and keeps it, emits it, or leaves it out. p may hold line feeds if a wrapper could.
+// addPayload counts an unwrapped line as a new record, a continuation, blank or unparsed, and holds or emits it
+// accordingly. p may contain newlines if its wrapper escaped them.
 func (a *account) record(st *stream, p, ident []byte, s shape, wrap stamp, m *meta) {
 	head, rest := p, []byte(nil)
 	if i := bytes.IndexByte(p, '\n'); i >= 0 && s.kind != kindJSON {
 		head, rest = p[:i], p[i+1:]
 		s = a.stamps.look(head)
 	}
-	head = trimEnd(head) // copying from a terminal leaves blanks
+	head = trimEnd(head) // copying from a terminal leaves trailing spaces
 	m.wanted = m.wanted || s.unfiltered
 	torn := (m.first || m.last) && m.cut == 0 && a.torn(head, &s, m)
 	switch {
@@ -234,7 +238,7 @@ func (a *account) record(st *stream, p, ident []byte, s shape, wrap stamp, m *me
 	case s.kind == kindBlank || s.kind == kindUnknown && isNote(head):
 		a.source.Blank++
 	case s.kind == kindUnknown && format.IsFrame(lent(head)):
-		a.source.Continuation++ // of a line that is no record: an error that is printed with its stack
+		a.source.Continuation++ // the stack trace of an error that was not logged as a record
 	case s.kind == kindUnknown:
 		st.ended = st.ended || bytes.Equal(ident, st.ident)
 		a.loose(st, head, ident, wrap, m)
@@ -247,7 +251,7 @@ func (a *account) record(st *stream, p, ident []byte, s shape, wrap stamp, m *me
 			wrap = s.yearless
 		}
 		st.time.place(s.at, s.wall)
-		if s.wall.clock != event.ClockNone { // a new process, maybe of another version
+		if s.wall.clock != event.ClockNone { // a new process, whose version may differ
 			st.writer.records = 0
 		}
 		st.at, st.silence = a.clock(st, s.at, wrap)
@@ -257,7 +261,7 @@ func (a *account) record(st *stream, p, ident []byte, s shape, wrap stamp, m *me
 	}
 }
 
-// tail adds the further lines of a message that one physical line held.
+// appendEmbeddedLines adds the remaining lines of a multi-line message that was escaped into one physical line.
 func (a *account) tail(st *stream, rest []byte, m *meta) {
 	none := *m
 	none.lines, none.cut, none.marks = 0, 0, nil
@@ -268,7 +272,7 @@ func (a *account) tail(st *stream, rest []byte, m *meta) {
 	}
 }
 
-// flush emits the held record.
+// flush emits the record that st is holding, unless it was already emitted, and releases it.
 func (a *account) flush(st *stream) {
 	if !st.held {
 		return
@@ -279,7 +283,7 @@ func (a *account) flush(st *stream) {
 	}
 }
 
-// hand emits what a stream holds, if it is wanted.
+// emitHeld parses and emits the record that st is holding, if it is wanted.
 func (a *account) hand(st *stream) {
 	emit, learn := st.wanted || st.silence > 0 || st.kind == kindDump, a.learns(st, st.line)
 	if !emit && !learn {
@@ -294,9 +298,9 @@ func (a *account) hand(st *stream) {
 	}
 }
 
-// end hands on everything held and gives the account.
+// finish flushes all held records and returns the summary of the source.
 func (a *account) end() diagnosis.Source {
-	if a.export.active { // the last line was in it
+	if a.export.active { // the input ended inside a journal export entry
 		a.export.meta.last = true
 		a.endExport()
 	}

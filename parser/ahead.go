@@ -2,21 +2,21 @@ package parser
 
 import "context"
 
-// blocksAhead is how many blocks there are in all when reading runs ahead: one that is filled, one that is taken apart, and
-// some between, so that neither side waits for a block that is harder than others.
+// readAheadBlocks is the number of blocks in circulation when reading ahead: one being filled, one being parsed, and
+// some queued, so that an expensive block does not stall the other goroutine.
 const blocksAhead = 4
 
-// all reads to the end. With ahead, reading and decompressing are done on another goroutine than the rest. Filtering a block and
-// finding its lines is done by whichever has less to do: by the caller if it has no block, else ahead of it.
+// readAll processes the input to its end. If ahead is set, a separate goroutine reads and decompresses it. Each block
+// is filtered and split into lines by whichever goroutine is less busy.
 //
 //	goroutine   read ─┬─► filter ─► lines ─┬─► full ─┬────────────────────┬─► records ─► emit   caller
 //	              ▲   └────────────────────┘         └─► filter ─► lines ─┘         │
 //	              └────────────────────────── empty ◄───────────────────────────────┘
 //
-// Blocks are taken in the order in which they were read, so the answer is the same.
+// Blocks are processed in the order in which they were read, so the result does not depend on ahead.
 func (l *lineReader) all(ctx context.Context, ahead bool) error {
 	defer func() { giveBack(l.buf) }()
-	if !ahead || l.fill(ctx) { // the other goroutine would have nothing to do
+	if !ahead || l.fill(ctx) { // an input of one block needs no second goroutine
 		l.give = func() {
 			l.now.take(l, &l.stamps)
 			l.hand(&l.now)
@@ -28,7 +28,7 @@ func (l *lineReader) all(ctx context.Context, ahead bool) error {
 		empty <- block{}
 	}
 	l.give = func() {
-		if len(full) > 0 { // the caller has enough to do
+		if len(full) > 0 { // the caller is behind, so filter the block here
 			l.now.take(l, &l.stamps)
 		}
 		b := <-empty

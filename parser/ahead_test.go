@@ -13,8 +13,8 @@ import (
 	"zlog/internal/event"
 )
 
-// TestReadingAheadIsTheSame: with reading on another goroutine, the events, in order, and the account are the same; also
-// for lines longer than a block, for one that is cut at the limit, and for a reader that gives little and then fails.
+// Reading ahead must not change the events or the summary, even with lines longer than a block, a truncated line, short
+// reads or a read error.
 func TestReadingAheadIsTheSame(t *testing.T) {
 	var all strings.Builder
 	for _, w := range wrappings {
@@ -49,7 +49,7 @@ func TestReadingAheadIsTheSame(t *testing.T) {
 	}
 }
 
-// TestReadingAheadEndsWithItsContext: what was read is handed on, and nothing is left running that reads.
+// After cancellation, the records already read are emitted and the reading goroutine stops.
 func TestReadingAheadEndsWithItsContext(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	n := 0

@@ -10,8 +10,8 @@ import (
 	"zlog/parser/format"
 )
 
-// alarmTexts gives byte strings, at least one of which is in every raw line whose record has the level warning or above, in every text
-// format and every wrapper that keeps text as text. They are rare in other lines.
+// warningTexts returns strings of which at least one occurs in every raw line of level warning or above, in any text
+// format and any wrapper that does not encode the text. They are rare in other lines.
 func alarmTexts() (all []string) {
 	for _, f := range format.All {
 		for _, text := range f.Loud {
@@ -21,9 +21,10 @@ func alarmTexts() (all []string) {
 			}
 			all = append(all, text+" ")
 			if len(text) > len(" W") {
-				all = append(all, text+"+", text+"\t", text+`\t`) // what slog adds, and a tab inside JSON
+				// slog's level offset, and a plain or JSON-escaped tab
+				all = append(all, text+"+", text+"\t", text+`\t`)
 			}
-			if len(text) > len(" WARN") { // coloured, and coloured inside JSON
+			if len(text) > len(" WARN") { // followed by a color code, plain or JSON-escaped
 				all = append(all, text[1:]+"\x1b[", text[1:]+`\u001b[`, text[1:]+`\u001B[`)
 			}
 		}
@@ -32,27 +33,29 @@ func alarmTexts() (all []string) {
 	return slices.Compact(all)
 }
 
-// PlainAlarms gives byte strings of at least twelve bytes, one of which is in every record of level warning or above that a
-// line of JSON of its own holds and that ends in logrus's time.
+// JSONWarningLiterals returns strings of at least 12 bytes, one of which occurs in every unwrapped logrus JSON record
+// of level warning or above.
 func PlainAlarms() []string {
 	var all []string
 	for _, word := range []string{"warn", "WARN", "Warn", "error", "ERROR", "Error", "fatal", "FATAL", "Fatal", "panic", "PANIC", "Panic"} {
 		all = append(all, `level":"`+word, `level": "`+word)
 	}
-	for _, word := range []string{`err"`, `ERR"`, `Err"`, `err+`, `ERR+`, `Err+`, `\u00`} { // levels that only zlog lets pass
+	// spellings that only zlog accepts
+	for _, word := range []string{`err"`, `ERR"`, `Err"`, `err+`, `ERR+`, `Err+`, `\u00`} {
 		all = append(all, `level":"`+word, `level": "`+word)
 	}
 	return all
 }
 
-// alarming says whether a raw line may be of a record of level warning or above: by its format, by what stands behind "level", or by the alarm
-// literals. It may err to the safe side only. Dumps, and messages that a wrapper writes as numbers or in pieces, pass every filter anyway.
+// mayBeWarning reports whether a raw line may hold a record of level warning or above. It uses the line's format, the
+// value of a "level" key, or warningLiterals. False positives are allowed; false negatives are not. Crash dumps and
+// messages that a wrapper encodes or splits bypass the filter anyway.
 func alarming(raw []byte) bool {
 	if f, h := format.Of(lent(raw)); f != nil && h.Level != event.LevelUnknown {
 		return h.Level >= event.LevelWarning
 	}
 	told := false
-	for rest := raw; ; { // a v is rare
+	for rest := raw; ; { // find "level" by its rarest letter
 		i := bytes.IndexByte(rest, 'v')
 		if i < 0 {
 			break
@@ -62,7 +65,7 @@ func alarming(raw []byte) bool {
 		if !bytes.HasPrefix(word, []byte("level")) {
 			continue
 		}
-		value := bytes.TrimLeft(word[len("level"):], `"\`) // inside JSON the quotes are guarded
+		value := bytes.TrimLeft(word[len("level"):], `"\`) // quotes are escaped inside JSON
 		if len(value) == 0 || value[0] != ':' && value[0] != '=' {
 			continue
 		}
@@ -85,8 +88,8 @@ func alarming(raw []byte) bool {
 	return false
 }
 
-// letterAlarm looks for a level that is but a letter, behind a time or a number near the beginning of a line. Kubernetes has letters behind
-// other words.
+// hasWarningLetter reports whether a one-letter warning level follows a time or a number near the start of a line.
+// Letters after other words are ignored, because Kubernetes puts tags there.
 func letterAlarm(raw []byte) bool {
 	for i := 1; i+2 < min(len(raw), 128); i++ {
 		if raw[i] != ' ' || !isDigit(raw[i-1]) && raw[i-1] != ']' || bytes.IndexByte(alarmLetters, raw[i+1]) < 0 {
@@ -101,7 +104,7 @@ func letterAlarm(raw []byte) bool {
 	return false
 }
 
-// loud says whether a level that begins here may be warning or above.
+// isWarningLevel reports whether the level name at the start of level may be warning or above.
 func loud(level []byte) bool {
 	level = bytes.TrimLeft(level, ` "\`)
 	if len(level) == 0 {
@@ -114,14 +117,14 @@ func loud(level []byte) bool {
 	return true
 }
 
-// shortestAlarm bounds how short a word may be: the shorter, the more often the sieve must look.
+// minWarningLiteral is the shortest literal given to the matcher. Shorter ones would slow it down.
 const shortestAlarm = 6
 
-// alarmLetters are the letters of letterAlarms.
+// warningLetters holds the level letter of each of shortWarningTexts.
 var alarmLetters []byte
 
-// alarmLiterals are those of alarmTexts that are long enough for the sieve, and letterAlarms the others. The sieve is of them without the
-// blanks and brackets before a word, which other lines have, too.
+// warningLiterals are the warningTexts that are long enough for warningMatcher, and shortWarningTexts are the rest. The
+// matcher omits leading spaces and brackets, which are common in all lines.
 var alarmLiterals, letterAlarms, alarmSieve = func() (all []alarmLiteral, letters [][]byte, s *multimatch.Sieve) {
 	var words []string
 	for _, text := range alarmTexts() {
@@ -138,5 +141,5 @@ var alarmLiterals, letterAlarms, alarmSieve = func() (all []alarmLiteral, letter
 
 type alarmLiteral struct {
 	text   []byte
-	before int // how much of it comes before the word
+	before int // length of the prefix that the matcher omits
 }

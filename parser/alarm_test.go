@@ -10,8 +10,8 @@ import (
 	"zlog/parser/format"
 )
 
-// FuzzAlarmingTellsAlarms: no line is passed over whose record, read as a line of its own, has the level warning or above; and of lines
-// that name no level behind a mark, those are alarms that hold one of the literals.
+// FuzzMayBeWarning checks that no record of level warning or above is rejected, and that a line without a recognizable
+// level is accepted exactly if it contains one of the literals.
 func FuzzAlarmingTellsAlarms(f *testing.F) {
 	for _, s := range []string{
 		`{"level":"warning","msg":"m","time":"2026-11-22T19:22:42.391Z"}`, `time="2026-11-22T19:54:49Z" level=error msg="m"`, `time=2026-11-22T19:54:49.203Z level=warn msg=m`,
@@ -28,7 +28,8 @@ func FuzzAlarmingTellsAlarms(f *testing.F) {
 		got := alarming([]byte(line))
 		events, _ := readAll(t, strings.NewReader(line), Options{})
 		for i := range events {
-			if e := &events[i]; !got && e.Level >= event.LevelWarning && !e.Torn && !isDump([]byte(line)) { // dumps pass every filter
+			// crash dumps bypass the filter
+			if e := &events[i]; !got && e.Level >= event.LevelWarning && !e.Torn && !isDump([]byte(line)) {
 				t.Errorf("%q has the level %s and is passed over", line, e.Level)
 			}
 		}

@@ -15,14 +15,14 @@ import (
 	"github.com/klauspost/compress/zstd"
 )
 
-// Sizes of the layers.
+// Size limits for decompression and format detection.
 const (
-	freeBytes  = 64 << 20 // what anything may decompress to
-	headBytes  = 8 << 10  // what is looked at to tell what an input is
+	freeBytes  = 64 << 20 // output up to this size is exempt from the compression ratio limit
+	headBytes  = 8 << 10  // bytes inspected to detect the type of an input
 	zstdWindow = 32 << 20 // zstd -19 uses 8 MiB; --long asks for 128 MiB
 )
 
-// magic names what an input starts as.
+// containerKind is the compression or archive format of an input, according to its magic number.
 type magic uint8
 
 const (
@@ -31,12 +31,12 @@ const (
 	magicZstd
 	magicTar
 	magicZip
-	magicOther // compressed in a way that is not read
+	magicOther // an unsupported compression format
 	magicCpio
-	magicJournal // systemd's own files
+	magicJournal // a binary systemd journal
 )
 
-// unread says what is to be done about inputs that are not read.
+// unsupportedAdvice holds the error message for each container format that cannot be read.
 var unread = map[magic]string{
 	magicOther:   "unsupported compression (gzip, zstd, tar and zip are supported); unpack it first",
 	magicCpio:    "cpio archives are not supported; unpack it first",
@@ -65,10 +65,11 @@ func magicOf(head []byte) magic {
 	return magicPlain
 }
 
-// Packed says whether an input that begins so is compressed, an archive, or both.
+// IsCompressedOrArchive reports whether an input that starts with head is compressed or an archive.
 func Packed(head []byte) bool { return magicOf(head) != magicPlain }
 
-// isTar checks the sum of the first header: old tars have no magic.
+// isTar reports whether head starts with a tar header. It verifies the checksum, because old tar formats have no magic
+// number.
 func isTar(head []byte) bool {
 	if len(head) < 512 || head[0] == 0 {
 		return false
@@ -87,7 +88,8 @@ func isTar(head []byte) bool {
 	return sum == want
 }
 
-// layer reads whatever r holds. depth counts the layers above it; a compressed tar is one.
+// readLayer detects whether r is compressed, an archive, an evidence file or a log, and reads it accordingly. depth is
+// the number of enclosing layers; a compressed tar counts as one.
 func (w *walk) layer(name string, r io.Reader, depth int) {
 	br := peeker(r)
 	defer done(br)
@@ -138,7 +140,7 @@ func inflate(r io.Reader, kind magic) (io.ReadCloser, error) {
 	return z.IOReadCloser(), nil
 }
 
-// inflated goes on below a compression; a tar right below it is in the same layer.
+// readDecompressed reads the output of a decompressor. A tar directly inside does not count as another layer.
 func (w *walk) inflated(name string, r io.Reader, depth int) {
 	br := bufio.NewReaderSize(r, headBytes)
 	if head, _ := br.Peek(512); isTar(head) {
@@ -148,7 +150,7 @@ func (w *walk) inflated(name string, r io.Reader, depth int) {
 	w.layer(name, br, depth+1)
 }
 
-// inflater holds the limits of one compression.
+// limitedDecompressor wraps a decompressor and fails when its output exceeds the size or ratio limit.
 type inflater struct {
 	name string
 	r    io.Reader
@@ -169,7 +171,7 @@ func (f *inflater) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// bomb tells whether something grew beyond the limits.
+// checkExpansion returns an error if expanding in bytes to out bytes exceeds the size or ratio limit.
 func bomb(name string, out, in int64, lim Limits) error {
 	if out <= freeBytes && out <= lim.Bytes {
 		return nil
@@ -183,7 +185,7 @@ func bomb(name string, out, in int64, lim Limits) error {
 	return nil
 }
 
-// tar reads the members in the order of the archive.
+// readTar reads the members of a tar archive in order.
 func (w *walk) tar(name string, r *bufio.Reader, depth int) {
 	t := tar.NewReader(r)
 	for entry := 1; !w.stopped; entry++ {
@@ -217,7 +219,8 @@ func (w *walk) tar(name string, r *bufio.Reader, depth int) {
 	}
 }
 
-// anotherTar says whether a second archive follows the first, as cat puts them together.
+// skipToNextTar skips the padding after a tar archive and reports whether another one follows, as after cat a.tar
+// b.tar.
 func anotherTar(r *bufio.Reader) bool {
 	for {
 		block, err := r.Peek(512)
@@ -246,14 +249,14 @@ func tooMany(name string, entry int, lim Limits) error {
 	return fmt.Errorf("%s: entry %d: more than %d files; raise --max-entries", name, entry, lim.Entries)
 }
 
-// refuse accounts for a member that is not read for a reason that its name or kind gives.
+// rejectMember records an error for an archive member that is not read because of its name or type.
 func (w *walk) refuse(archive, name string, entry int, why string) {
 	w.fail(archive+"/"+name, fmt.Errorf("%s: entry %d: %q %s", archive, entry, name, why))
 }
 
-// member reads one file of an archive, if it looks like a log.
+// readMember reads one file of an archive if it looks like a log.
 func (w *walk) member(archive, name string, entry int, r io.Reader, depth int) {
-	name = strings.TrimLeft(name, "/") // of tar --absolute-names; nothing is written anywhere
+	name = strings.TrimLeft(name, "/") // from tar --absolute-names; harmless, since nothing is extracted
 	if !inside(name) {
 		w.refuse(archive, name, entry, "has a path outside the archive")
 		return
@@ -265,7 +268,7 @@ func (w *walk) member(archive, name string, entry int, r io.Reader, depth int) {
 		return
 	}
 	if path.Base(name) == "manifest.json" && Ours(head) {
-		w.ticket = true // and what follows are copies of logs
+		w.ticket = true // the members that follow are copies of logs
 	}
 	if looksLikeLog(name, head) {
 		from := len(w.sources)

@@ -73,7 +73,7 @@ func zst(b []byte) []byte {
 	return w.EncodeAll(b, nil)
 }
 
-// readFile reads bytes as a file of that name.
+// readFile writes b to a temporary file with the given name and reads it as a source.
 func readFile(t testing.TB, name string, b []byte, opt Options) ([]event.Event, []diagnosis.Source) {
 	t.Helper()
 	t.Chdir(t.TempDir())

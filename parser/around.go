@@ -11,12 +11,12 @@ import (
 	"zlog/internal/event"
 )
 
-// What Docker and Kubernetes say about a program is mostly given in a file of its own, beside the program's log. Each of their lines is taken
-// apart into whom it is about and what it says.
+// This file unwraps the events that Docker and Kubernetes report about a container, which usually come in a separate
+// file. Each line is split into the container's name and the message.
 
-// ofDocker takes a line of docker events apart.
+// unwrapDockerEvent unwraps a line from docker events.
 //
-//	2026-11-22T19:40:41.123456789Z container die 4f5d6c7b8a9e (exitCode=137, image=openziti/ziti-controller:1.6.8, name=ctrl1)
+//	2026-11-22T19:40:41.123456789Z container die 4f5d6c7b8a9e (exitCode=137, image=…, name=ctrl1)
 func (u *unwrapper) ofDocker(line []byte, w *wrapped) bool {
 	if bytes.HasPrefix(line, []byte("{")) {
 		line = u.asText(line)
@@ -39,7 +39,7 @@ func (u *unwrapper) ofDocker(line []byte, w *wrapped) bool {
 	return isName(name)
 }
 
-// asText writes an object of docker events --format json as the text that it prints otherwise.
+// dockerEventText converts a line from docker events --format json to the default text form.
 func (u *unwrapper) asText(line []byte) []byte {
 	if !bytes.Contains(line, []byte(`"Type":"container"`)) || !event.IsJSONBytes(line) {
 		return nil
@@ -55,10 +55,10 @@ func (u *unwrapper) asText(line []byte) []byte {
 	return u.scratch
 }
 
-// columnGap is what parts the fields of Kubernetes' tables.
+// columnGap matches the separator between the columns of kubectl's tables.
 var columnGap = lazy(`\s{2,}|\t`)
 
-// ofKubernetes takes a line apart that kubectl get events or kubectl describe pod prints.
+// unwrapKubernetesEvent unwraps a line from kubectl get events or kubectl describe pod.
 //
 //	12m   Warning   BackOff   pod/ctrl1-0   Back-off restarting failed container
 //	Name:             ctrl1-0
@@ -85,12 +85,13 @@ func (u *unwrapper) ofKubernetes(line []byte, w *wrapped) bool {
 		}
 	}
 	w.payload = []byte(fields[len(fields)-1])
-	return len(fields) > 3 && (len(w.stream) > 0 || fields[0] == "Warning" || fields[0] == "Normal") // many copy the events alone
+	// users often copy only the events
+	return len(fields) > 3 && (len(w.stream) > 0 || fields[0] == "Warning" || fields[0] == "Normal")
 }
 
 var objectOfPod = regexp.MustCompile(`^(?:pod|node)/([\w.-]+)$`)
 
-// status takes the year from what systemctl status says first; the lines of the journal below have none.
+// readStatusYear takes the year from the header of systemctl status, because the journal lines below it have none.
 //
 //	Active: failed (Result: oom-kill) since Sun 2026-11-22 19:40:41 UTC; 3min ago
 func (a *account) status(p []byte) {

@@ -7,7 +7,7 @@ import (
 	"zlog/internal/event"
 )
 
-// TestWhatDockerAndKubernetesSay: whom each line is about, and what it says, without the columns around.
+// Each line must yield the container's name and the message, without the other columns.
 func TestWhatDockerAndKubernetesSay(t *testing.T) {
 	for _, x := range []struct{ text, want string }{
 		{`2026-11-22T19:40:41.123456789Z container die 4f5d (exitCode=137, image=openziti/ziti-controller:1.6.8, name=ctrl1)`,
@@ -32,7 +32,7 @@ func TestWhatDockerAndKubernetesSay(t *testing.T) {
 	}
 }
 
-// TestEventsOfAPodAreReadAlone: without its name above them, as people copy them.
+// Users often copy a pod's events without the header that names it.
 func TestEventsOfAPodAreReadAlone(t *testing.T) {
 	var got []string
 	sources, _ := Expand([]string{"-"}, strings.NewReader("  Warning  BackOff  1m (x4 over 5m)  kubelet  Back-off restarting failed container\n"), Limits{})

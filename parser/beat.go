@@ -6,19 +6,19 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// beats are how the seconds of a log began: when the first record of each was written, and what it says. Of two copies of a log they are the
-// same, however the copies were wrapped or packed; of redacted ones the times are.
+// fingerprinter samples the time and text hash of the first record in each second of a log. Two copies of a log have
+// the same samples, however they were wrapped or compressed. Redacted copies still have the same times.
 type beats struct {
 	at     []diagnosis.Beat
-	last   int64 // second that was looked at
-	stride int64 // only seconds that this divides are kept
-	whole  int   // how many times were whole seconds
+	last   int64 // the last second seen
+	stride int64 // only seconds that are a multiple of stride are kept
+	whole  int   // number of samples without a fractional second
 }
 
-// mostBeats bounds how many are kept of a source: of a longer one, those of every second second, or fourth, …
+// maxFingerprintSamples bounds the samples per source. When it is reached, every other second is dropped.
 const mostBeats = 4 << 10
 
-// see takes the time of a record, and its text, which may be followed by other lines.
+// add samples a record if it is the first in its second. Only the first line of text is used.
 func (b *beats) see(at stamp, text []byte) {
 	if at.sec == b.last && len(b.at) > 0 {
 		return

@@ -10,7 +10,7 @@ import (
 	"zlog/internal/event"
 )
 
-// generated gives n lines such as a controller writes, a millisecond apart, one in a hundred a warning.
+// generateLog returns n controller log lines, a millisecond apart, of which 1% are warnings.
 func generated(n int) []byte {
 	var b bytes.Buffer
 	for i := range n {
@@ -64,8 +64,8 @@ func BenchmarkReadFiltered(b *testing.B) {
 	})
 }
 
-// BenchmarkWrapped reads lines in what collectors put around them, and BenchmarkFormats lines of other formats; a filter finds nothing in
-// them, and they are looked at for alarms. None may take many times what another takes.
+// BenchmarkWrapped measures each wrapper with a filter that matches nothing, so lines are only checked for warnings. No
+// wrapper should be many times slower than the others.
 func BenchmarkWrapped(b *testing.B) {
 	for _, w := range wrappings {
 		var text strings.Builder
@@ -92,7 +92,7 @@ func BenchmarkFormats(b *testing.B) {
 	}
 }
 
-// quietly reads a text in which a filter finds nothing.
+// benchmarkNoMatches benchmarks reading text with a filter that matches nothing.
 func quietly(b *testing.B, text string) {
 	nothing := func(_ string, _ []byte, marks []event.Mark) []event.Mark { return marks }
 	b.SetBytes(int64(len(text)))

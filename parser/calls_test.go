@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// TestTheStackOfAProgramInCIsOneRecord: a debugger shows it line by line, with whatever stands before and after.
+// A debugger prints a backtrace line by line, surrounded by its own output.
 func TestTheStackOfAProgramInCIsOneRecord(t *testing.T) {
 	const log = `Thread 1 "ziti-edge-tunne" received signal SIGSEGV, Segmentation fault.
 (gdb) bt

@@ -6,35 +6,36 @@ import (
 	"zlog/internal/event"
 )
 
-// timeline is what one stream knows of time: that of the last record, and how seconds are to be read that count from something.
+// streamClock assigns absolute times to the records of one stream, including those that only have relative seconds.
 type timeline struct {
-	last   stamp // of the last record that had a time
-	dated  stamp // of the last whose time was not made of seconds
-	wall   stamp // the last wall clock that a line told beside its seconds
+	last   stamp // time of the last record that had one
+	dated  stamp // time of the last record that had a date
+	wall   stamp // the last wall-clock time that a line printed alongside its relative seconds
 	pfxlog seconds
-	client seconds // of another program, whose lines may stand between
+	client seconds // for the C SDK, whose lines may be interleaved with pfxlog's
 
-	own, wrap stamp // the last record's own time and its wrapper's, both without a zone; see beside
+	own, wrap stamp // the last record's own time and its wrapper's, both without a zone; see inRecordZone
 }
 
-// seconds is what is known of one program's:
+// relativeClock converts one program's relative timestamps, in seconds since midnight or since startup, to absolute
+// times:
 //
-//	dated   … 23:59:58          the next line says [71611.203]: it is on that day, or on the next
-//	day     [86399.9] [0.1]     back by more than 12 h: midnight
-//	start   [812.4]   [0.003]   back by more than 2 s: a new process; its time goes on from the last record
+//	dated   … 23:59:58          the next line has [71611.203]: it is on that day or the next
+//	day     [86399.9] [0.1]     back by more than 12h: midnight has passed
+//	start   [812.4]   [0.003]   back by more than 2s: a new process, continuing from the last record's time
 type seconds struct {
 	from     event.Clock
-	value    stamp // the last seconds as printed
-	base     stamp // what they count from
+	value    stamp // the last relative timestamp, as printed
+	base     stamp // the time that it counts from
 	anchored bool  // base was set after the last dated record
 }
 
-// youngProcess: a log whose first seconds are below this began with its process. A day's log begins within
-// this time of midnight once in 860 times.
+// maxStartupSeconds is the largest first timestamp that is read as seconds since startup rather than since midnight.
+// Only 1 log in 860 starts this close to midnight.
 const youngProcess = 100
 
-// at gives a record's time from its own and its wrapper's. own.clock is ClockNone for a record without a time and
-// ClockDay for pfxlog's bare seconds, and ClockStart for a client's.
+// resolve returns a record's time, given its own timestamp and its wrapper's. own.clock is ClockNone if the record has
+// no time, ClockDay for pfxlog's relative seconds, and ClockStart for the C SDK's.
 func (t *timeline) at(own, wrap stamp) stamp {
 	s := own
 	switch own.clock {
@@ -49,7 +50,7 @@ func (t *timeline) at(own, wrap stamp) stamp {
 			c = &t.client
 		}
 		s = c.read(own, t.last)
-		if wrap.clock != event.ClockNone { // it counts from no start
+		if wrap.clock != event.ClockNone { // an absolute time is better
 			s = t.inYear(wrap)
 		}
 	case event.ClockLocal:
@@ -69,15 +70,16 @@ func (t *timeline) at(own, wrap stamp) stamp {
 	return s
 }
 
-// hasDate says whether a record's time is not made of seconds.
+// hasDate reports whether a record's time comes from something other than relative seconds.
 func hasDate(own, wrap stamp) bool {
 	return own.clock != event.ClockDay && own.clock != event.ClockStart || wrap.clock != event.ClockNone
 }
 
-// before gives the time that a silence before a record counts from: that of the last record, or of the last with a date, if this one
-// has a date and the seconds between were read as of long ago, because something else wrote them.
+// silenceStart returns the time from which the silence before a record is measured. That is normally the last record's
+// time. If a dated record follows relative timestamps that resolved to the past, because another program wrote them, it
+// is the last dated record's time:
 //
-//	10:46:31.431   [1307.650]   10:46:31.451    no silence of ten hours
+//	10:46:31.431   [1307.650]   10:46:31.451    not a ten-hour silence
 func (t *timeline) before(own, wrap stamp) stamp {
 	if hasDate(own, wrap) && t.dated.clock == t.last.clock && t.last.before(t.dated) {
 		return t.dated
@@ -85,7 +87,8 @@ func (t *timeline) before(own, wrap stamp) stamp {
 	return t.last
 }
 
-// inYear gives a wrapper's time without a year the year that puts it nearest to the last dated record, or else to the wall clock that a line told.
+// withYear adds a year to a wrapper's time that lacks one. It picks the year closest to the last dated record, or else
+// to the last wall-clock time that was printed.
 func (t *timeline) inYear(wrap stamp) stamp {
 	near := t.last
 	if near.clock < event.ClockLocal {
@@ -106,7 +109,8 @@ func (t *timeline) inYear(wrap stamp) stamp {
 	return best
 }
 
-// beside gives a wrapper's time in the zone of the records beside it: a container may live in UTC, and its host not.
+// inRecordZone converts a wrapper's time to the zone of the neighboring records. A container may use UTC while its host
+// does not.
 func (t *timeline) beside(wrap stamp) stamp {
 	s, w := t.inYear(wrap), t.inYear(t.wrap)
 	if s.clock != event.ClockLocal || w.clock != event.ClockLocal {
@@ -115,8 +119,8 @@ func (t *timeline) beside(wrap stamp) stamp {
 	return s.add(t.own.sec - inZone(t.own, w).sec)
 }
 
-// inZone corrects a time without a zone by its wrapper's: if the two differ by whole quarters of an hour, give or
-// take 5 s, then that is the zone, and the record's own milliseconds are the better ones.
+// inferZone infers the zone of a record's time from its wrapper's. If they differ by a multiple of 15 minutes, within
+// 5s, that difference is the zone offset. The record's own milliseconds are kept, being more accurate.
 func inZone(own, wrap stamp) stamp {
 	const quarter = 15 * 60
 	d := wrap.since(own)
@@ -129,7 +133,8 @@ func inZone(own, wrap stamp) stamp {
 	return s
 }
 
-// read reads seconds since midnight or since the start of the process. last is the time of the last record.
+// resolve converts v, in seconds since midnight or since startup, to an absolute time. last is the previous record's
+// time.
 func (c *seconds) read(v, last stamp) stamp {
 	back := c.value.since(v)
 	switch {
@@ -157,7 +162,8 @@ func (c *seconds) read(v, last stamp) stamp {
 	return s
 }
 
-// place sets base by a client's line that tells the wall clock beside its seconds v. It also dates what a wrapper gives no year.
+// syncWallClock anchors the C SDK's relative clock, using a line that prints the wall-clock time alongside its relative
+// seconds v. The wall-clock time also supplies the year for wrappers that omit it.
 func (t *timeline) place(v, wall stamp) {
 	if wall.clock != event.ClockNone {
 		t.wall = wall
@@ -165,7 +171,7 @@ func (t *timeline) place(v, wall stamp) {
 	}
 }
 
-// anchor sets base so that v comes right after the last record.
+// anchor sets base so that v resolves to just after the last record.
 func (c *seconds) anchor(v, last stamp) {
 	c.anchored = true
 	if last.clock == event.ClockNone {

@@ -2,7 +2,8 @@ package parser
 
 import "bytes"
 
-// cri takes the form that Kubernetes keeps on the node off; P marks a piece of a long line, F the last one.
+// unwrapCRI unwraps the format in which Kubernetes stores logs on a node. P marks a fragment of a long line, and F the
+// final one.
 //
 //	2026-11-22T19:22:42.208486814Z stderr F {"file":…}
 func (u *unwrapper) cri(line []byte, w *wrapped) bool {
@@ -28,8 +29,7 @@ func (u *unwrapper) cri(line []byte, w *wrapped) bool {
 	return true
 }
 
-// kubectl takes the prefix of kubectl logs --prefix off, and the time of --timestamps after it. The stream is the
-// pod.
+// unwrapKubectl removes the prefixes added by kubectl logs --prefix and --timestamps. The stream is the pod.
 //
 //	[pod/ziti-controller-0/ziti-controller] 2026-11-22T19:22:42.208486814Z {"file":…}
 func (u *unwrapper) kubectl(line []byte, w *wrapped) bool {
@@ -50,8 +50,8 @@ func (u *unwrapper) kubectl(line []byte, w *wrapped) bool {
 	return true
 }
 
-// compose takes the name that docker compose logs puts before each line off, and the time of
-// --timestamps after it.
+// unwrapCompose removes the service name that docker compose logs puts before each line, and the time added by
+// --timestamps.
 //
 //	ctrl1-1  | {"file":…}
 func (u *unwrapper) compose(line []byte, w *wrapped) bool {

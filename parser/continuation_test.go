@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// TestWhatAnotherProgramWroteIsNoPartOfARecord: of each text format, with lines between that say nothing of themselves.
+// In every text format, unrelated lines between records must not be taken as continuations.
 func TestWhatAnotherProgramWroteIsNoPartOfARecord(t *testing.T) {
 	for _, record := range []string{
 		`[70329.476]    INFO a/b.run: {id=[c]} starting`, `time="2026-11-22T19:54:49Z" level=info msg=starting id=c`,
@@ -43,7 +43,7 @@ func TestValuesOfSeveralLinesAreWhole(t *testing.T) {
 	}
 }
 
-// TestADumpEndsWhereItsStacksEnd: what a supervisor writes after it is no part of it.
+// A supervisor's output after a crash dump is not part of the dump.
 func TestADumpEndsWhereItsStacksEnd(t *testing.T) {
 	dump := "runtime: goroutine stack exceeds 1000000000-byte limit\nfatal error: stack overflow\n\nruntime stack:\nruntime.throw({0x3bd4c06?, 0x10?})\n\truntime/panic.go:1229 +0x48\n\n" +
 		"goroutine 1 [running]:\nmain.run(0x7)\n\tmain.go:7 +0x1\ncreated by main.main in goroutine 1\n\tmain.go:1 +0x1\n\nrax    0x0\n"
@@ -53,7 +53,7 @@ func TestADumpEndsWhereItsStacksEnd(t *testing.T) {
 	}
 }
 
-// TestACrashInADocumentThatIsNoneIsReadOnce: what looks like a stack behind what cannot be a prefix.
+// A goroutine header behind text that cannot be learned as a prefix must not cause endless replays.
 func TestACrashInADocumentThatIsNoneIsReadOnce(t *testing.T) {
 	_, src := readText(t, "x: panic: y\n"+`{"a":"x goroutine 1 [running]:`+"\n{\"a\": goroutine 1 [running]:\nx\n", Options{})
 	if src.Unparsed != 4 {

@@ -11,7 +11,7 @@ import (
 	"zlog/internal/event"
 )
 
-// corpus gives real logs: the folder that ZLOG_CORPUS names, or the cases of this repository.
+// corpus returns the real logs in $ZLOG_CORPUS, or else those in testdata/logs.
 func corpus(t *testing.T) []*Source {
 	t.Helper()
 	dir := cmp.Or(os.Getenv("ZLOG_CORPUS"), filepath.Join("..", "testdata", "logs"))

@@ -5,23 +5,23 @@ import (
 	"slices"
 )
 
-// crash keeps lines that may begin a crash behind a prefix that no record has shown yet. "panic: no file" may be what any program says in
-// the midst of a line; the stacks that follow are no accident.
+// crashBuffer holds lines that may start a crash dump behind a prefix that has not been learned yet. Any program may
+// print "panic: no file" in the middle of a line, so only the stack traces that follow confirm a crash.
 type crash struct {
 	lines [][]byte
 	metas []meta
 
-	again bool // what was kept is being read once more
+	again bool // the buffered lines are being replayed
 }
 
-// crashLines is how many lines may come between the reason and the stacks.
+// maxCrashHeaderLines is the number of lines allowed between the reason for a crash and its first stack trace.
 const crashLines = 12
 
-// suspect looks at a line in which nothing is known. With the first of the stacks the shape of the prefix is known, too, and what was kept is
-// read once more. It says whether it has read the line at hand, too.
+// detectPrefixedCrash buffers an unrecognized line that may belong to a crash dump. At the first goroutine header it
+// learns the prefix and replays the buffered lines. It reports whether it has processed p.
 func (a *account) suspect(p []byte, m *meta) bool {
 	x := &a.crash
-	if x.again { // nothing is read a third time
+	if x.again { // a line is replayed only once
 		return false
 	}
 	at := crashBegins(p)
@@ -49,10 +49,10 @@ func (a *account) suspect(p []byte, m *meta) bool {
 	return false
 }
 
-// crashWords are texts one of which is in each line that begins a crash, or its stacks.
+// crashWords are strings of which one occurs in every line that starts a crash dump or its stack traces.
 var crashWords = [][]byte{[]byte("goroutine "), []byte("panic: "), []byte("fatal error: "), []byte("runtime: "), []byte("SIG"), []byte("unexpected fault")}
 
-// crashBegins gives where a line of a crash begins in a line, 0 if none does.
+// crashOffset returns the offset at which a crash dump line starts behind a prefix in p, or 0 if there is none.
 func crashBegins(p []byte) int {
 	if !slices.ContainsFunc(crashWords, func(word []byte) bool { return bytes.Contains(p, word) }) {
 		return 0

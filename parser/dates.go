@@ -9,13 +9,13 @@ import (
 	"zlog/internal/event"
 )
 
-// Dates says how times are read that leave something open.
+// DateOptions specifies how to interpret ambiguous timestamps.
 type Dates struct {
-	Zone  *time.Location // of times without one; nil for UTC
-	Order string         // what is first in 03/11/2026: DayFirst, MonthFirst, or "" if only the dates themselves tell
+	Zone  *time.Location // for times without a zone; nil means UTC
+	Order string         // how to read 03/11/2026: DayFirst, MonthFirst, or "" to infer it from the dates
 }
 
-// Read checks the order, and sets the zone by its name, or its distance from UTC.
+// Configure validates d.Order and sets d.Zone from a zone name or a UTC offset.
 func (d *Dates) Read(zone string) error {
 	if d.Order != "" && d.Order != DayFirst && d.Order != MonthFirst {
 		return fmt.Errorf("--date-order %s: want %s or %s", d.Order, DayFirst, MonthFirst)
@@ -35,20 +35,21 @@ func (d *Dates) Read(zone string) error {
 	return nil
 }
 
-// The orders of day and month.
+// Values for DateOptions.Order.
 const (
 	DayFirst   = "day"
 	MonthFirst = "month"
 )
 
-// writtenDate is a time as consoles and spreadsheets write it for people:
+// localizedDate matches times as log consoles and spreadsheets display them:
 //
 //	22/11/2026 19:32:09.475
 //	11/22/2026, 7:32:09 PM
 //	Nov 22, 2026 @ 19:32:09.475
 var writtenDate = lazy(`^(?:(\d{1,2})([/.-])(\d{1,2})[/.-]|([A-Z][a-z]{2}) (\d{1,2}), )(\d{4})(?:,| @)? (\d{1,2}:\d\d:\d\d(?:\.\d+)?)(?: ([AP]M))?$`)
 
-// readDate reads a time that is written for people. One in which day and month cannot be told apart is remembered, and not read.
+// parseLocalizedDate parses a time that matches localizedDate. If day and month cannot be distinguished, it records the
+// text in ambiguousDate and returns the zero timestamp.
 func (c *secondCache) readDate(p string) stamp {
 	if len(p) > 40 {
 		return stamp{}
@@ -63,7 +64,7 @@ func (c *secondCache) readDate(p string) stamp {
 	switch {
 	case f[4] != "":
 		day, month, layout = f[5], f[4], "2 Jan 2006 15:04:05"
-	case a > 12 || f[2] == ".": // nobody writes the month first with dots
+	case a > 12 || f[2] == ".": // dates with dots always start with the day
 		c.order = DayFirst
 	case b > 12:
 		c.order = MonthFirst
@@ -87,7 +88,7 @@ func (c *secondCache) readDate(p string) stamp {
 	return stampOf(t)
 }
 
-// zoned gives a time without a zone as what it is in the zone that was named, if one was.
+// applyZone interprets a time without a zone in the configured zone, if there is one.
 func (a *account) zoned(s stamp) stamp {
 	if a.zone == nil || s.clock != event.ClockLocal {
 		return s

@@ -9,7 +9,7 @@ import (
 	"zlog/internal/event"
 )
 
-// TestDatesAsPeopleWriteThem: what a console's export says of a line's time is read where it is certain.
+// A localized date is parsed only if it is unambiguous.
 func TestDatesAsPeopleWriteThem(t *testing.T) {
 	for _, c := range []struct{ order, text, want string }{
 		{"", "22/11/2026 19:32:09.475", "2026-11-22T19:32:09.475Z"},
@@ -34,7 +34,7 @@ func TestDatesAsPeopleWriteThem(t *testing.T) {
 	}
 }
 
-// TestAnUnclearDateNamesTheFlagThatSettlesIt, and only where the lines have no time of their own.
+// The hint appears only if the records have no date of their own.
 func TestAnUnclearDateNamesTheFlagThatSettlesIt(t *testing.T) {
 	const line = "[   0.475]    INFO ziti/controller.run: starting ziti-controller"
 	for _, c := range []struct{ message, order, want string }{
@@ -55,7 +55,7 @@ func TestAnUnclearDateNamesTheFlagThatSettlesIt(t *testing.T) {
 	}
 }
 
-// TestTimesWithoutAZoneAreReadInTheOneThatIsNamed, and those with a zone stay.
+// Times that already have a zone must not change.
 func TestTimesWithoutAZoneAreReadInTheOneThatIsNamed(t *testing.T) {
 	var d Dates
 	if err := d.Read("+01:00"); err != nil {
@@ -79,7 +79,7 @@ time="2026-11-22T18:32:10Z" level=info msg="with a zone"
 	}
 }
 
-// TestACrashIsTimedAsTheRecordsBesideIt: the host's journal has another zone than the container's log.
+// The host's journal uses a different zone from the container's log.
 func TestACrashIsTimedAsTheRecordsBesideIt(t *testing.T) {
 	events, _ := readText(t, `Nov 22 20:32:09 host ziti[7]: {"file":"a","level":"info","msg":"one","time":"2026-11-22T19:32:09.475Z"}
 Nov 22 20:32:10 host ziti[7]: {"file":"a","level":"info","msg":"two","time":"2026-11-22T19:32:10.475Z"}

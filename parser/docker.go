@@ -23,7 +23,7 @@ func (u *unwrapper) docker(line []byte, w *wrapped) bool {
 	text, end := decode(u.scratch[:0], line[len(dockerHead):])
 	u.scratch = text
 	rest := line[min(len(line), len(dockerHead)+end+1):]
-	if end < 0 || len(rest) < 2 || bytes.Contains(rest, []byte(`"kubernetes":{`)) { // Fluent Bit's, which names the pod
+	if end < 0 || len(rest) < 2 || bytes.Contains(rest, []byte(`"kubernetes":{`)) { // Fluent Bit, which names the pod
 		return false
 	}
 	text, whole := bytes.CutSuffix(text, []byte("\n"))

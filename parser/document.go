@@ -14,15 +14,15 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// The bounds of what is looked at of a document.
+// Limits on how much of a JSON document is inspected.
 const (
 	documentDepth  = 8
 	documentFields = 1000
-	longestName    = 128 // of a field with the names of those around it: of more, the end
+	longestName    = 128 // of a dotted field path; longer paths keep their end
 )
 
-// document is a line inside what a log store, a shipper, or a tool that writes JSON has put around it, as text or taken
-// apart. What else such documents hold is not told from one another by name: the record is known by its own keys.
+// document extracts a log line from the JSON object that a log store or shipper put around it. The line may be a string
+// or a nested object. It is recognized by its own keys, so the name of the field that holds it does not matter.
 //
 //	{"_time":"…","_msg":"{\"level\":…}","node":"ctrl1"}                            VictoriaLogs
 //	{"labels":{"pod":"ctrl1"},"line":"{\"level\":…}","timestamp":"…"}              logcli -o jsonl
@@ -31,12 +31,12 @@ const (
 //	{"jsonPayload":{"level":…},"resource":{"labels":{"pod_name":"ctrl1"}}}         Google Cloud
 type document struct {
 	u         *unwrapper
-	several   bool   // it holds a list of records
-	record    string // the first
-	recordKey string // where it is
-	text      string // that is no record, and
-	textRank  int    // how good a field it is in; their number if there is none
-	name      string // of the node, and
+	several   bool   // the document holds a list of records
+	record    string // the first record found
+	recordKey string // path of the field that holds record
+	text      string // the best candidate for the log line, if there is no record
+	textRank  int    // shipperRank of the field that holds text
+	name      string // the node's name
 	nameRank  int
 	container string
 	details   string // an object with a record's fields, whose message and level were moved or renamed
@@ -45,7 +45,8 @@ type document struct {
 	fields    int
 }
 
-// document takes a document apart. It has a record, or text where records were seen before or that is known by itself.
+// unwrapDocument unwraps a shipper's JSON document. It succeeds if the document holds a record or other recognizable
+// text, or any text once earlier lines have been documents.
 func (u *unwrapper) document(line []byte, w *wrapped) bool {
 	if len(line) < 2 || line[0] != '{' || line[len(line)-1] != '}' {
 		return false
@@ -80,7 +81,7 @@ func (u *unwrapper) document(line []byte, w *wrapped) bool {
 	case d.several:
 		u.several = true
 		return false
-	case d.record == "" && u.sticky == wrapDocument: // any text, and an empty one
+	case d.record == "" && u.sticky == wrapDocument: // accept any text, even an empty one
 		if d.textRank == len(event.ShipperLine) {
 			return false
 		}
@@ -92,7 +93,7 @@ func (u *unwrapper) document(line []byte, w *wrapped) bool {
 	}
 	u.names = append(append(u.names[:0], d.name...), d.container...)
 	w.payload, w.stream, w.ident, w.at = u.scratch, u.names[:len(d.name)], u.names[len(d.name):], d.at
-	// A level beside the record hides the record's own from the filter, and some escape letters that others do not.
+	// The document's own level hides the record's from the filter, and some encoders escape ordinary letters.
 	w.always, w.decoded = alarming(u.scratch) || bytes.Contains(line, []byte(`\u00`)), true
 	return true
 }
@@ -103,7 +104,7 @@ func (d *document) reassemble() string {
 	return string(head[:len(head)-1]) + "," + d.details[1:]
 }
 
-// reader gives what reads the objects that lie so deep in others.
+// scannerAt returns the JSON scanner for objects at the given nesting depth.
 func (u *unwrapper) reader(depth int) *objectReader {
 	if u.objects == nil {
 		u.objects = readers.Get().(*objectReaders)
@@ -112,9 +113,10 @@ func (u *unwrapper) reader(depth int) *objectReader {
 	return &u.objects[depth]
 }
 
-// read looks at the fields of an object; path names it, with a dot behind.
+// visitObject inspects the fields of an object. path is the object's dotted path, including the final dot.
 func (d *document) read(keys []keyValue, path string, depth int) {
-	if len(keys) == 2 && keys[0].key == "key" && keys[0].raw == "" && keys[1].key == "value" { // Open Telemetry's attributes
+	// an OpenTelemetry attribute
+	if len(keys) == 2 && keys[0].key == "key" && keys[0].raw == "" && keys[1].key == "value" {
 		d.value(path+d.u.reader(depth).string(&keys[0].value), &keys[1].value, depth)
 		return
 	}
@@ -126,7 +128,7 @@ func (d *document) read(keys []keyValue, path string, depth int) {
 	}
 }
 
-// value looks at one field, whatever it holds.
+// visitValue inspects a field of any JSON type.
 func (d *document) value(key string, v *value, depth int) {
 	d.fields++
 	switch {
@@ -152,7 +154,8 @@ func (d *document) value(key string, v *value, depth int) {
 	}
 }
 
-// list looks at a list: Kibana gives each field as one. Of several records in it none is the line.
+// visitArray inspects the elements of an array; Kibana wraps every field in one. An array of several records sets
+// hasRecordList.
 func (d *document) list(key, raw string, depth int) {
 	before, records := d.record, 0
 	gjson.Parse(raw).ForEach(func(_, r gjson.Result) bool {
@@ -169,7 +172,7 @@ func (d *document) list(key, raw string, depth int) {
 	d.several = d.several || records > 1
 }
 
-// string looks at one field.
+// visitString checks whether a string field holds the record, the node name, the level or the time.
 func (d *document) string(key, s string, depth int) {
 	if strings.IndexByte(s, 0x1b) >= 0 {
 		s = string(withoutColours([]byte(s)))
@@ -178,7 +181,7 @@ func (d *document) string(key, s string, depth int) {
 		if keys, ok := d.u.reader(depth + 1).keys(line); ok && isRecord(keys, line) {
 			d.record, d.recordKey = line, key
 			return
-		} else if ok && depth < documentDepth { // Grafana's labels, in a table
+		} else if ok && depth < documentDepth { // Grafana's labels in a CSV export
 			d.read(keys, "", depth+1)
 		}
 	} else if d.record == "" && len(line) > shortestRecord && d.u.stamps.look([]byte(line)).sure {
@@ -186,7 +189,7 @@ func (d *document) string(key, s string, depth int) {
 		return
 	}
 	k := d.u.meaning(key)
-	if key == d.u.lineKey { // which held the records of other lines
+	if key == d.u.lineKey { // this field held the record in earlier lines
 		k.line = -1
 	}
 	if k.line < d.textRank || k.line < 0 { // in Loki's [time, line] pairs, the line comes last
@@ -206,10 +209,10 @@ func (d *document) string(key, s string, depth int) {
 	}
 }
 
-// shortestRecord is less than any record in a text format has.
+// minRecordBytes is shorter than any record in a text format.
 const shortestRecord = 20
 
-// readWhole reads a text that is a time, or seconds, or parts of them, since 1970.
+// parseTimeField parses a value that is entirely a date and time, or a Unix time in seconds or any finer unit.
 func (c *secondCache) readWhole(p []byte) stamp {
 	if at, n, _, _ := c.readStamp(p); n > 0 && n == len(p) {
 		return at
@@ -227,13 +230,13 @@ func (c *secondCache) readWhole(p []byte) stamp {
 	return stamp{sec: sec, nsec: int32(nsec), clock: event.ClockZoned}
 }
 
-// has says whether one of some keys has a name.
+// hasKey reports whether keys contains the given name.
 func has(keys []keyValue, name string) bool {
 	return slices.ContainsFunc(keys, func(k keyValue) bool { return k.key == name })
 }
 
-// writer gives what a line's writer is called that a machine's name and a container's are known of: as the container, for a machine may have
-// several, unless another machine has one of that name.
+// streamName chooses a stream's name from its host and container. It prefers the container, since a host may run
+// several, unless another host has a container of the same name.
 func (u *unwrapper) writer(host, container string) string {
 	if host == "" || container == "" {
 		return cmp.Or(container, host)
@@ -251,13 +254,14 @@ func (u *unwrapper) writer(host, container string) string {
 	return container
 }
 
-// keyMeaning is what a field's name says of it: which of event.ShipperLine and of event.ShipperNode it is, their number if none.
+// fieldRole is what a field's name implies about its value. line and node are its shipperRank in event.ShipperLine and
+// event.ShipperNode.
 type keyMeaning struct {
 	line, node              int
 	container, stamp, level bool
 }
 
-// meaning gives what a name says, and keeps it.
+// roleOf returns the role of the field with the given path, caching the result.
 func (u *unwrapper) meaning(key string) keyMeaning {
 	if k, ok := u.keys[key]; ok {
 		return k
@@ -280,7 +284,8 @@ func (u *unwrapper) meaning(key string) keyMeaning {
 	return k
 }
 
-// shipperRank gives which of the names a field has, their number if none.
+// shipperRank returns the index of the first of names that the dotted path key ends in, or len(names) if there is none.
+// Lower is better.
 func shipperRank(names []string, key string) int {
 	i := slices.IndexFunc(names, func(n string) bool {
 		return len(key) >= len(n) && strings.EqualFold(key[len(key)-len(n):], n) && (len(key) == len(n) || key[len(key)-len(n)-1] == '.')
@@ -291,7 +296,7 @@ func shipperRank(names []string, key string) int {
 	return i
 }
 
-// isRecord knows a record by its own keys, the first of each name.
+// isRecord reports whether an object's keys identify it as a log record. Of duplicate keys, the first counts.
 func isRecord(keys []keyValue, raw string) bool {
 	var seen, text uint
 	for i := range keys {
@@ -310,7 +315,7 @@ func isRecord(keys []keyValue, raw string) bool {
 	return f.Sure(&h)
 }
 
-// The keys by which a record is known, a bit each.
+// Bit flags for the keys that identify a record.
 const (
 	keyMsg = 1 << iota
 	keyLevel
@@ -321,7 +326,7 @@ const (
 	keySource
 )
 
-// recordSigns are those that a record has together, as texts.
+// recordKeySets lists the combinations of string-valued keys that identify a record.
 var recordSigns = []uint{keyMsg | keyLevel, keyMsg | keyTime, keyAtMessage | keyAtLevel, keyNamespace | keySource}
 
 func recordKey(key string) uint {
@@ -344,14 +349,14 @@ func recordKey(key string) uint {
 	return 0
 }
 
-// doubtful says whether an object that looks like a record by its time may be something else. Looking takes as long as
-// parsing it, so it is done for the first lines, for one of many later ones, for those without a message, and for some more
-// after each that was none.
+// mayBeDocument reports whether a JSON line that looks like a record should be checked for being a shipper's document.
+// The check costs as much as parsing, so it is limited to lines without a message and those chosen by shouldInspect.
 func (a *account) doubtful(p []byte, s shape, line int) bool {
 	return s.kind == kindText && p[0] == '{' || s.kind == kindJSON && s.format == formatPfxlogJSON && (a.closely(line) || !bytes.Contains(p, []byte(`"msg":`)))
 }
 
-// closely says whether a line is one of those that are looked at more closely.
+// shouldInspect reports whether a line is inspected in full: the first lines of a source, those after a false match,
+// and a sample of the rest.
 func (a *account) closely(line int) bool { return line <= a.close || line%closeEvery == 0 }
 
 const (

@@ -8,8 +8,8 @@ import (
 	"zlog/internal/event"
 )
 
-// TestAnObjectThatIsNoRecordIsNotRead: another program's lines may end in a time like logrus's; they say nothing of a
-// controller, and a log of them is not a healthy one.
+// Another program's JSON may end with a timestamp like logrus's. It must count as unparsed, or its log would pass for a
+// healthy controller's.
 func TestAnObjectThatIsNoRecordIsNotRead(t *testing.T) {
 	for _, line := range []string{
 		`{"path":"/x","status":200,"time":"2026-11-22T19:34:25.178Z"}`,
@@ -23,7 +23,7 @@ func TestAnObjectThatIsNoRecordIsNotRead(t *testing.T) {
 	}
 }
 
-// TestALineOfARecordIsNoDocument: a record may quote another, or hold one, and stays what it is.
+// A record that quotes or embeds another record must not be unwrapped.
 func TestALineOfARecordIsNoDocument(t *testing.T) {
 	const inner = `{"level":"error","msg":"inner","time":"2026-11-22T19:34:25.178Z"}`
 	for _, line := range []string{
@@ -38,7 +38,7 @@ func TestALineOfARecordIsNoDocument(t *testing.T) {
 	}
 }
 
-// TestRecordsAndDocumentsInOneLog: one tail of several files has both.
+// Tailing several files at once mixes records and documents.
 func TestRecordsAndDocumentsInOneLog(t *testing.T) {
 	const record = `{"level":"info","msg":"plain","time":"2026-11-22T19:34:25.178Z"}`
 	document := `{"message":` + quoteJSON(`{"level":"error","msg":"inside","time":"2026-11-22T19:34:25.178Z"}`) + `,"pod":"ctrl2","time":"2026-11-22T19:34:25.178Z"}`
@@ -52,7 +52,7 @@ func TestRecordsAndDocumentsInOneLog(t *testing.T) {
 	}
 }
 
-// TestListsOfRecordsAreRead: in whatever a console, a search or a tool has put them, each record is in the line that it begins in, or the next.
+// Each record must get the number of the line on which it starts, or the next free number.
 func TestListsOfRecordsAreRead(t *testing.T) {
 	record := func(n int) string {
 		return fmt.Sprintf(`{"level":"error","msg":"inside %d","time":"2026-11-22T19:34:25.178Z"}`, n)
@@ -89,8 +89,8 @@ func TestListsOfRecordsAreRead(t *testing.T) {
 	}
 }
 
-// TestADocumentHidesNoAlarm: a level of the document's own, or escapes that others do not write, do not keep an alarm inside from being
-// read where a filter finds nothing in the line; what is no alarm is only counted.
+// A warning inside a document must pass the filter, even if the document has its own level or unusual escapes. Other
+// records are only counted.
 func TestADocumentHidesNoAlarm(t *testing.T) {
 	const quiet = `{"_msg":"{\"level\":\"info\",\"msg\":\"quiet\",\"time\":\"2026-11-22T19:34:25.178Z\"}","level":"info","node":"a"}`
 	for name, line := range map[string]string{
@@ -114,12 +114,12 @@ func TestADocumentHidesNoAlarm(t *testing.T) {
 	}
 }
 
-// TestADocumentKeepsLittle: however many fields a document has, and however long their names are, little of them is kept.
+// The unwrapper's caches must stay bounded, whatever the number and length of field names.
 func TestADocumentKeepsLittle(t *testing.T) {
 	var u unwrapper
 	for n := range 3 {
 		var b strings.Builder
-		b.WriteString(`{"n":1.5`) // which is left to gjson
+		b.WriteString(`{"n":1.5`) // a float forces the gjson path
 		for i := range 2 * mostKeys {
 			fmt.Fprintf(&b, `,"%d %d":"%s"`, n, i, strings.Repeat(`\"`, 20))
 		}

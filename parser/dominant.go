@@ -6,17 +6,17 @@ import (
 	"zlog/parser/format"
 )
 
-// count counts a record of a format; a dump has none.
+// countFormat counts a record of the given format. Crash dumps have no format and are not counted.
 func (a *account) count(format string) {
 	if format != "" {
 		a.formats[format]++
 	}
 }
 
-// sureFormat is how many objects are looked at closely to tell logrus's JSON from slog's, which look alike at their ends.
+// jsonFormatSample is the number of records inspected to distinguish logrus JSON from slog JSON, whose lines end alike.
 const sureFormat = 1000
 
-// countJSON counts an object.
+// countJSON counts a JSON record under its format, distinguishing logrus from slog.
 func (a *account) countJSON(format string, p []byte) {
 	switch {
 	case format != formatPfxlogJSON:
@@ -30,10 +30,10 @@ func (a *account) countJSON(format string, p []byte) {
 	}
 }
 
-// sure says whether enough of them were.
+// jsonFormatKnown reports whether enough records were inspected to decide between logrus and slog JSON.
 func (a *account) sure() bool { return a.slog+a.plain >= sureFormat }
 
-// countPlain counts objects that end in logrus's time as what most of those were that were looked at.
+// countMajorityJSON counts n records as logrus or slog JSON, whichever has been more common.
 func (a *account) countPlain(n int) {
 	if a.slog > a.plain {
 		a.slog += n
@@ -42,7 +42,7 @@ func (a *account) countPlain(n int) {
 	}
 }
 
-// dominant names the format and the wrapper that most lines had.
+// dominantFormat returns the names of the most common format and wrapper in the source.
 func (a *account) dominant() (name, wrap string) {
 	most := 0
 	a.formats[formatPfxlogJSON] += a.plain

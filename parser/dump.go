@@ -8,13 +8,13 @@ import (
 	"zlog/parser/format"
 )
 
-// Sizes of what is kept of a dump; a SIGQUIT dump of a controller has 1,200 lines and 90 KB.
+// Limits on what is kept of a crash dump. A controller's SIGQUIT dump has about 1,200 lines and 90 KB.
 const (
 	stackBytes = 16 << 10
 	frameCount = 30
 )
 
-// isDump recognises the lines that Go's runtime starts a crash with, those that only occur in one, and what a debugger shows of a program in C.
+// isDumpLine reports whether p starts a Go crash dump, can only occur in one, or is a frame of a C backtrace.
 func isDump(p []byte) bool {
 	switch p[0] {
 	case 'p':
@@ -41,7 +41,8 @@ func isDump(p []byte) bool {
 	return false
 }
 
-// isGoroutine recognises "goroutine 1 [running]:" and "goroutine 33 gp=0x2c0e8dfe83c0 m=0 mp=0x5efb3a0 [syscall]:".
+// isGoroutineHeader reports whether p is a line like "goroutine 1 [running]:" or "goroutine 33 gp=0x2c0e8dfe83c0 m=0
+// mp=0x5efb3a0 [syscall]:".
 func isGoroutine(p []byte) bool {
 	const head = "goroutine "
 	if !bytes.HasPrefix(p, []byte(head)) || !bytes.HasSuffix(bytes.TrimRight(p, " \r"), []byte(":")) {
@@ -55,7 +56,7 @@ func isGoroutine(p []byte) bool {
 	return n > 0 && bytes.IndexByte(rest, '[') > n
 }
 
-// isCall recognises a line of the stack of a program in C:
+// isCFrame reports whether p is a frame of a C backtrace:
 //
 //	#1  0x000055d0c3c1a2b4 in ziti_close_channel (ch=0x55d0c5) at library/channel.c:310
 //	#0  on_tls_close (c=0x0) at src/tls_link.c:88
@@ -69,7 +70,7 @@ func isCall(p []byte) bool {
 	return bytes.HasPrefix(rest, []byte("0x")) || bytes.Contains(rest, []byte(") at ")) && bytes.Contains(rest, []byte(".c:"))
 }
 
-// calls lists the functions of such a stack.
+// cStackFunctions returns the function names in a C backtrace, one per line.
 func calls(text string) string {
 	var names []string
 	for line := range strings.Lines(text) {
@@ -84,10 +85,10 @@ func calls(text string) string {
 	return strings.Join(names, "\n")
 }
 
-// inStack recognises what stands between and in the stacks of a dump, beside the lines that isDump knows:
+// isStackLine reports whether p is one of the lines within a dump's stack traces that isDumpLine does not cover:
 //
 //	main.run(0x15f006b64000)
-//		main.go:380 +0xf58
+//	\tmain.go:380 +0xf58
 //	created by main.start in goroutine 1
 //	rax    0x0
 func inStack(p []byte) bool {
@@ -106,17 +107,17 @@ func inStack(p []byte) bool {
 
 var stackHeads = [][]byte{[]byte("created by "), []byte("..."), []byte("runtime stack:"), []byte("signal arrived"), []byte("instruction bytes"), []byte("PC=")}
 
-// newDump: p starts a dump of its own although another is going on. The stacks come last, so a reason after them
-// belongs to the next crash.
+// startsNewDump reports whether the dump line p starts a new crash rather than continuing the current one. Stack traces
+// come last in a dump, so a reason that follows them belongs to the next crash.
 func newDump(p []byte, stacks bool) bool {
 	return stacks && !isGoroutine(p) && p[0] != '[' && p[0] != 'e' && p[0] != '#'
 }
 
-// parseDump gives a crash the level panic and the first goroutine's functions.
+// parseDump fills in the event for a crash dump: the panic level, the reason, and the first goroutine's functions.
 func parseDump(ev *event.Event) {
 	head, _, _ := strings.Cut(ev.Text, "\n")
 	ev.Level, ev.Msg = event.LevelPanic, strings.TrimRight(head, "\r")
-	if strings.HasPrefix(head, "runtime: ") { // what the runtime remarks before it says why it ends
+	if strings.HasPrefix(head, "runtime: ") { // a runtime diagnostic that precedes the fatal error
 		if i := strings.Index(ev.Text, "\nfatal error: "); i >= 0 {
 			ev.Msg, _, _ = strings.Cut(ev.Text[i+1:], "\n")
 		}
@@ -128,11 +129,11 @@ func parseDump(ev *event.Event) {
 	ev.Msg = strings.ToValidUTF8(ev.Msg, "\uFFFD")
 }
 
-// frames lists the functions of the first goroutine, without their arguments:
+// stackFunctions returns the function names in the first stack trace of a dump, one per line, without their arguments:
 //
 //	goroutine 1 [running]:
 //	github.com/openziti/ziti/controller.(*Controller).Run(0x15f006b64000)
-//		github.com/openziti/ziti/controller/controller.go:380 +0xf58
+//	\tgithub.com/openziti/ziti/controller/controller.go:380 +0xf58
 func frames(text string) string {
 	if text[0] == '#' {
 		return calls(text)

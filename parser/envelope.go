@@ -21,19 +21,19 @@ import (
 // The string is identified by its content. Its key is then remembered, so that lines that are not records themselves,
 // such as stack frames, are unwrapped too.
 type envelope struct {
-	fields []envelopeField // of the current line
+	fields []envelopeField // fields of the current line
 	text   []byte          // the decoded string
 
 	learned bool
 	key     string // under which the last record was found; may be empty
 	width   int    // number of fields in that line
 	caller  []byte // function that logged that line, if it names one
-	padded  bool   // it began with a space; rsyslog keeps the one that follows the tag
+	padded  bool   // the record began with a space; rsyslog keeps the one that follows the tag
 }
 
 // envelopeField is a value in an envelope. Its slices point into the line.
 type envelopeField struct {
-	parent, key []byte // empty if the value has none
+	parent, key []byte // empty if the value has no key
 	value       []byte // still escaped, without the quotes
 	quote       byte   // 0 for a bare word
 	start       int    // offset of the value or its opening quote
@@ -42,7 +42,7 @@ type envelopeField struct {
 // maxEnvelopeFields bounds the work spent on one line.
 const maxEnvelopeFields = 256
 
-// quoted unwraps an envelope.
+// unwrapQuoted unwraps a log line that is a quoted string inside another line; see envelope.
 func (u *unwrapper) quoted(line []byte, w *wrapped) bool {
 	e := &u.envelope
 	if !bytes.ContainsAny(line, `"'`) {

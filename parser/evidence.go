@@ -37,7 +37,7 @@ func (w *walk) kindToRead(name string, head []byte) evidence.Kind {
 	return kind
 }
 
-// evidence reads an evidence file. Read passes it to Options.Evidence; Raw returns its lines without secrets.
+// readEvidence reads an evidence file. Read passes it to Options.Evidence; ReadRaw returns its lines without secrets.
 func (w *walk) evidence(name string, kind evidence.Kind, r io.Reader) {
 	if w.opt.Evidence == nil && w.tap == nil {
 		return
@@ -64,7 +64,7 @@ func (w *walk) evidence(name string, kind evidence.Kind, r io.Reader) {
 	}
 }
 
-// tapEvidence passes the lines of a configuration or a list to Raw's caller, without their secrets.
+// tapEvidence passes the lines of a configuration or a list to ReadRaw's caller, without their secrets.
 func (w *walk) tapEvidence(file EvidenceFile) {
 	skip := func(notice string) {
 		w.sources = append(w.sources,

@@ -14,10 +14,12 @@ import (
 	"github.com/bmatcuk/doublestar/v4"
 )
 
-// Expand turns what the operator typed into sources: files, globs (** too), folders, archives, named pipes, and "-"
-// for stdin. The order is that of the arguments, sorted by name inside a folder or a glob; a file that is named
-// twice comes once. A folder gives the files in it, at any depth, that look like logs; links to folders are not
-// followed. There is one error for each path that cannot be used; the others still come. More than mostFiles are refused as a whole.
+// Expand resolves command-line arguments to sources. An argument is a file, a glob (including **), a directory, an
+// archive, a named pipe, or "-" for stdin.
+//
+// Sources are returned in argument order, sorted by name within a directory or glob, and without duplicates. A
+// directory is searched recursively for files that look like logs; symlinks to directories are not followed. Each
+// unusable path yields an error without affecting the others. More than maxFiles files are rejected altogether.
 func Expand(paths []string, stdin io.Reader, lim Limits) ([]*Source, []error) {
 	here, _ := os.Getwd()
 	x := &expansion{here: here, stdin: stdin, limit: lim.or(DefaultLimits()), seen: map[string]bool{}, folders: map[string]string{}, head: make([]byte, headBytes)}
@@ -34,10 +36,11 @@ func Expand(paths []string, stdin io.Reader, lim Limits) ([]*Source, []error) {
 	return x.sources, x.errs
 }
 
-// mostFiles is how many logs are read in one call.
+// maxFiles is the largest number of files that Expand accepts.
 const mostFiles = 100_000
 
-// mostKept is how many bytes of small files in folders are kept until they are read: opening each twice takes a third of the time.
+// maxCachedBytes bounds the total size of small files that are kept in memory between detection and reading. Opening
+// each of them twice would take a third of the run time.
 const mostKept = 16 << 20
 
 var errFiles = fmt.Errorf("more than %d files; limit the input to one cluster or a few days", mostFiles)
@@ -46,15 +49,15 @@ type expansion struct {
 	stdin   io.Reader
 	limit   Limits
 	seen    map[string]bool
-	folders map[string]string // where they are, without links
-	here    string            // the current folder
-	head    []byte            // room for the first bytes of a file
-	kept    int               // bytes of small files that are kept
+	folders map[string]string // cache of directory paths with symlinks resolved
+	here    string            // the working directory
+	head    []byte            // buffer for the first bytes of a file
+	kept    int               // total size of the cached small files
 	sources []*Source
 	errs    []error
 }
 
-// path takes one argument. A file whose name has the signs of a glob is taken as the file.
+// addPath adds the sources for one argument. An existing file takes precedence over reading its name as a glob.
 func (x *expansion) path(p string) error {
 	if p == "-" {
 		if x.stdin == nil {
@@ -79,7 +82,7 @@ func (x *expansion) path(p string) error {
 	return err
 }
 
-// glob takes what matches: files as they are, folders with what is in them, unless ** already went there.
+// addGlob adds the files that match a pattern, and the logs in matching directories unless ** already covers them.
 func (x *expansion) glob(p string) error {
 	found, err := doublestar.FilepathGlob(p, doublestar.WithFailOnIOErrors(), doublestar.WithNoFollow())
 	if err != nil {
@@ -119,7 +122,7 @@ func (x *expansion) glob(p string) error {
 	return nil
 }
 
-// file takes a file that the operator named: whatever its name, as long as it can be opened and is no device.
+// addFile adds a file that was named explicitly, whatever its name, provided that it can be opened and is not a device.
 func (x *expansion) file(p string, info fs.FileInfo) error {
 	switch {
 	case info.Mode()&fs.ModeNamedPipe != 0:
@@ -137,16 +140,16 @@ func (x *expansion) file(p string, info fs.FileInfo) error {
 	return nil
 }
 
-// candidate is a file in a folder that may be a log.
+// candidateFile is a file in a directory that may be a log.
 type candidate struct {
 	name, place string
 	info        fs.FileInfo
 }
 
-// folder takes the logs below p. It looks into files only when it is known that there are not too many.
+// addDirectory adds the logs under p. It opens files only after checking that there are not too many.
 func (x *expansion) folder(p string) error {
 	if info, err := os.Lstat(p); err == nil && info.Mode()&fs.ModeSymlink != 0 {
-		p += string(filepath.Separator) // a link that was named is followed
+		p += string(filepath.Separator) // follow a symlink that was named explicitly
 	}
 	var files []candidate
 	root, logs, before := x.place(p), len(x.sources), len(x.errs)
@@ -173,13 +176,13 @@ func (x *expansion) folder(p string) error {
 		below, _ := filepath.Rel(p, name)
 		place := filepath.Join(root, below)
 		if d.Type()&fs.ModeSymlink != 0 {
-			info, err = os.Stat(name) // a link to a file is the file; one to a folder is left alone
+			info, err = os.Stat(name) // follow symlinks to files, but not to directories
 			place = x.real(place)
 		}
 		switch {
 		case err == nil && info.Mode().IsRegular() && (info.Size() > 0 || strings.Contains(strings.ToLower(d.Name()), ".log")):
 			files = append(files, candidate{name, place, info})
-		case err != nil && named: // a link to nothing, or gone since
+		case err != nil && named: // a dangling symlink, or a file that was just deleted
 			x.errs = append(x.errs, err)
 		}
 		return nil
@@ -199,7 +202,7 @@ func (x *expansion) folder(p string) error {
 	return nil
 }
 
-// candidate takes a file of a folder if it is a log, and says whether it is.
+// addCandidate adds a file found in a directory if it looks like a log, and reports whether it does.
 func (x *expansion) candidate(f candidate) bool {
 	likely, opened, n := x.likely(f.name)
 	if !likely {
@@ -221,8 +224,8 @@ func (x *expansion) candidate(f candidate) bool {
 	return true
 }
 
-// likely looks at a file's name and first bytes, and says whether it could be opened, and how many bytes it put into head. One that cannot be
-// is likely by its name alone: its error shall be seen.
+// sniff reads the first n bytes of a file into x.head and reports whether it looks like a log. A file that cannot be
+// opened is judged by its name, so that the error is reported for a likely log.
 func (x *expansion) likely(name string) (likely, opened bool, n int) {
 	f, err := os.Open(name)
 	if err != nil {
@@ -233,7 +236,7 @@ func (x *expansion) likely(name string) (likely, opened bool, n int) {
 	return looksLikeLog(filepath.Base(name), x.head[:n]), true, n
 }
 
-// add takes a source, unless one at that place was taken.
+// add adds a source unless one with the same canonical path was already added.
 func (x *expansion) add(s *Source, place string) {
 	if !x.seen[place] {
 		x.seen[place] = true
@@ -242,7 +245,7 @@ func (x *expansion) add(s *Source, place string) {
 	}
 }
 
-// place gives where a path leads, whatever it is called.
+// canonicalPath returns the absolute form of path, with symlinks resolved.
 func (x *expansion) place(path string) string {
 	if !filepath.IsAbs(path) {
 		path = filepath.Join(x.here, path)
@@ -250,7 +253,7 @@ func (x *expansion) place(path string) string {
 	return x.real(filepath.Clean(path))
 }
 
-// real gives the place of a file, whatever links lead there. Of a folder it is looked for once, not for each file in it.
+// resolveSymlinks resolves the symlinks in an absolute path. Directories are cached, so each is resolved only once.
 func (x *expansion) real(path string) string {
 	dir, base := filepath.Split(path)
 	if base == "" {

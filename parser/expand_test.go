@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// TestTooManyFilesAreRefused before any of them is looked at.
+// The limit applies before any file is opened.
 func TestTooManyFilesAreRefused(t *testing.T) {
 	sources, errs := Expand(slices.Repeat([]string{"there is none"}, mostFiles+1), nil, Limits{})
 	if len(sources) > 0 || len(errs) != 1 || !errors.Is(errs[0], errFiles) {

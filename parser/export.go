@@ -5,8 +5,8 @@ import (
 	"encoding/binary"
 )
 
-// export puts the blocks of journalctl -o export together. A block ends with an empty line; a value that is not
-// plain text follows its key's line as a 64-bit little-endian length and that many bytes, line feeds among them.
+// journalExport assembles the entries of journalctl -o export. An entry ends with an empty line. A binary value follows
+// the line with its key as a 64-bit little-endian length and that many bytes, which may include newlines.
 //
 //	__CURSOR=s=…
 //	__REALTIME_TIMESTAMP=1795375362208486
@@ -15,11 +15,11 @@ import (
 //	<8 bytes><bytes>
 type export struct {
 	active  bool
-	meta    meta   // of the block's first line
-	key     []byte // of a binary value that is going on
+	meta    meta   // of the entry's first line
+	key     []byte // key of the binary value being read
 	binary  bool
 	header  []byte
-	left    int64 // bytes of the value still to come, -1 while the length is read
+	left    int64 // remaining bytes of that value; -1 while its length is being read
 	message []byte
 	has     bool
 	host    []byte
@@ -29,13 +29,13 @@ type export struct {
 	at      stamp
 }
 
-// exportHead: a line that starts a block.
+// startsExportEntry reports whether p is the first line of a journal export entry.
 func exportHead(p []byte) bool {
 	return p[0] == '_' && (bytes.HasPrefix(p, []byte("__CURSOR=")) || bytes.HasPrefix(p, []byte("__REALTIME_TIMESTAMP=")))
 }
 
-// add takes the next line of a block, without its line feed, and tells whether the block is over. limit bounds what
-// is kept of the message.
+// add processes the next line of an entry, without its newline, and reports whether the entry is complete. At most
+// limit bytes of the message are kept.
 func (x *export) add(raw []byte, cut, limit int) (over bool) {
 	if x.binary {
 		x.value(raw, cut, limit)
@@ -76,8 +76,7 @@ func (x *export) set(key, value []byte) {
 	}
 }
 
-// value takes the next line of a binary value. The line feed that ended it belongs to the value while bytes are
-// missing.
+// addBinary processes the next line of a binary value. Its newline is part of the value unless the value is complete.
 func (x *export) value(raw []byte, cut, limit int) {
 	if x.left < 0 {
 		n := min(8-len(x.header), len(raw))
@@ -106,7 +105,7 @@ func (x *export) value(raw []byte, cut, limit int) {
 	x.left--
 }
 
-// length reads the header. A length that no journal has (more than 768 MB) is taken for damage and for nothing.
+// valueLength decodes the length of a binary value. More than journald's limit of 768 MB means corruption and yields 0.
 func (x *export) length() int64 {
 	n := binary.LittleEndian.Uint64(x.header)
 	if n > 768<<20 {
@@ -115,12 +114,12 @@ func (x *export) length() int64 {
 	return int64(n)
 }
 
-// reset makes x ready for the next block.
+// reset prepares x for the next entry, keeping its buffers.
 func (x *export) reset() {
 	*x = export{key: x.key[:0], header: x.header[:0], message: x.message[:0], host: x.host[:0], box: x.box[:0], tag: x.tag[:0], pid: x.pid[:0]}
 }
 
-// take gives what the block holds.
+// unwrap stores the entry's message, origin and time in w.
 func (x *export) take(w *wrapped) {
 	*w = wrapped{payload: withoutColours(x.message), stream: x.host, at: x.at}
 	if len(x.box) > 0 {

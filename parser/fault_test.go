@@ -19,7 +19,7 @@ import (
 
 const tick = `{"level":"info","msg":"tick","time":"2026-11-22T19:22:42.391Z"}` + "\n"
 
-// faulty gives some bytes, then an error, in pieces of a byte or all at once.
+// failingReader returns a reader of text, followed by an error. If pieces is set, it reads one byte at a time.
 func faulty(text string, pieces bool) io.Reader {
 	r := io.MultiReader(strings.NewReader(text), iotest.ErrReader(errors.New("input/output error")))
 	if pieces {

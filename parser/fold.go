@@ -8,49 +8,52 @@ import (
 	"zlog/parser/format"
 )
 
-// folded is text that was copied from a terminal, which broke its lines where the window ended. They are put together again:
+// unfoldReader rejoins lines that were wrapped at the window's edge when they were copied from a terminal:
 //
 //	{"file":"github.com/openziti/ziti/controller/raft/raft.go:818","level":"info","msg":"raft clu
 //	ster bootstrap complete","time":"2026-11-22T19:32:10.401Z"}
 type folded struct {
 	reshaped
 	r     *bufio.Reader
-	width int    // of the window
-	first []byte // how a line begins that is none of the pieces
+	width int    // terminal width in columns
+	first []byte // how a record's first line typically starts
 	line  int    // lines read
-	held  []byte // that goes on, perhaps
+	held  []byte // the line being rejoined
 	from  int
-	full  bool // its last piece reaches the window's end
+	full  bool // the last fragment reached the window's edge
 }
 
-// Widths that windows have. Lines of logs may be as long, but hardly several of them alike.
+// Thresholds for detecting terminal wrapping. A log line may be as long as a terminal is wide, but rarely do several
+// have exactly the same length.
 const (
 	narrowest = 60
 	widest    = 400
-	leastCut  = 2 // different lines that end in the midst of a word
+	leastCut  = 2 // distinct lines that must end in the middle of a word
 )
 
-// windowOf gives the width of the terminal that an input was copied from, 0 if its lines are whole, and how its records begin. In a
-// journal's export, the next line is another field of the record.
+// detectTerminalWidth returns the width of the terminal that the input was copied from, and a typical first line of a
+// record. The width is 0 if lines are not wrapped. A journal export never is: each of its lines is a separate field.
 func windowOf(head []byte) (width int, first []byte) {
 	lines := bytes.Split(head, []byte("\n"))
 	if len(lines) < 2*leastCut || len(lines[0]) > 0 && exportHead(lines[0]) {
 		return 0, nil
 	}
-	lines = lines[:len(lines)-1] // may be cut
+	lines = lines[:len(lines)-1] // the last line may be truncated
 	for _, l := range lines {
 		width = max(width, columns(l))
 	}
 	if width < narrowest || width > widest || !folds(lines, width, lines[0]) {
 		return 0, nil
 	}
-	if first = commonest(lines); !folds(lines, width, first) { // the first line was a remark: Attaching to ctrl1
+	// the first line may be a notice, such as "Attaching to ctrl1"
+	if first = commonest(lines); !folds(lines, width, first) {
 		return 0, nil
 	}
 	return width, first
 }
 
-// folds says whether lines end where the window did: nearly all that are as long as it is wide go on in the next, many in the midst of a word.
+// isWrappedAt reports whether lines were wrapped at width: nearly all lines of that length continue on the next, many
+// in the middle of a word.
 func folds(lines [][]byte, width int, first []byte) bool {
 	full, goOn, cut := 0, 0, map[string]bool{}
 	for i, l := range lines[:len(lines)-1] {
@@ -68,7 +71,7 @@ func folds(lines [][]byte, width int, first []byte) bool {
 	return len(cut) >= leastCut && 3*len(cut) >= full && 8*goOn >= 7*full
 }
 
-// commonest gives the line that most others begin like.
+// typicalLine returns the line whose start resembles the most other lines.
 func commonest(lines [][]byte) (first []byte) {
 	most := 0
 	lines = lines[:min(len(lines), 64)]
@@ -86,11 +89,11 @@ func commonest(lines [][]byte) (first []byte) {
 	return first
 }
 
-// columns counts the letters of a line.
+// countColumns returns the number of characters in a line.
 func columns(line []byte) int { return utf8.RuneCount(bytes.TrimRight(line, "\r")) }
 
-// beginsAlike says whether two lines begin as lines of one log do: with the same signs, digits where the other has digits, and any name of
-// a month or a day.
+// beginsAlike reports whether two lines start like records of the same log: with the same punctuation, and with digits
+// and month or day names in the same positions.
 func beginsAlike(a, b []byte) bool {
 	const most = 6
 	if len(a) < most || len(b) < most {
@@ -121,7 +124,7 @@ func newFolded(r io.Reader, width int, first []byte) *folded {
 	return f
 }
 
-// whole hands on the line that is held, once another begins.
+// nextLine reads fragments until a new line starts, and then outputs the rejoined line.
 func (f *folded) whole() error {
 	for {
 		line, err := f.r.ReadBytes('\n')
@@ -137,7 +140,8 @@ func (f *folded) whole() error {
 			}
 			f.full = n == f.width
 			open := bytes.HasPrefix(f.held, []byte(`{"`)) && !bytes.HasSuffix(line, []byte("}"))
-			if missing := f.width - n; missing > 0 && (missing < 3 || open) && ended { // blanks at its end were not copied
+			// trailing spaces were not copied
+			if missing := f.width - n; missing > 0 && (missing < 3 || open) && ended {
 				next, _ := f.r.Peek(len(f.first))
 				if f.full = !beginsAlike(next, f.first) && bytes.IndexByte(next, '\n') != 0; f.full {
 					f.held = append(f.held, bytes.Repeat([]byte(" "), missing)...)
@@ -155,21 +159,21 @@ func (f *folded) whole() error {
 	}
 }
 
-// give hands on what is held.
+// flush outputs the line being rejoined.
 func (f *folded) give() {
 	if f.line > 0 {
 		f.put(f.from, f.held)
 	}
 }
 
-// frame is what zrok draws left of its log.
+// boxBorder is the border that zrok's terminal UI draws to the left of its log.
 var frame = []byte("│")
 
-// longLine is how long a line is at least that was broken because of its length.
+// minWordWrapLength is the shortest line that is assumed to have been word-wrapped.
 const longLine = 70
 
-// broken says whether a line is the rest of the record before it, which was broken between two words: it begins in the midst of a sentence,
-// and that was long.
+// isWordWrapped reports whether p is the rest of the held record, wrapped between two words: p starts in the middle of
+// a sentence, and the previous line was long.
 func (st *stream) broken(p, ident []byte, m *meta) bool {
 	if !st.held || st.ended || st.kind == kindDump || len(ident) > 0 || len(p) == 0 || st.line+st.lines != m.line {
 		return false
@@ -177,7 +181,7 @@ func (st *stream) broken(p, ident []byte, m *meta) bool {
 	return m.framed || st.length >= longLine && p[0] >= 'a' && p[0] <= 'z' && !format.IsFrame(lent(p))
 }
 
-// rejoin adds the rest of a broken line.
+// appendWordWrapped appends the rest of a word-wrapped line to the held record, separated by a space.
 func (st *stream) rejoin(p []byte, m *meta) {
 	from := len(st.text)
 	if st.goOn(p, m); len(st.text) > from {

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// TestALogCopiedFromATerminalIsWhole: whatever the width of the window, of a real log with text between its records.
+// A real log, wrapped at random terminal widths, must yield the same records.
 func TestALogCopiedFromATerminalIsWhole(t *testing.T) {
 	text, err := os.ReadFile("../testdata/logs/two-bootstrapped-join/ctrl1.log")
 	if err != nil {
@@ -32,7 +32,7 @@ func TestALogCopiedFromATerminalIsWhole(t *testing.T) {
 	}
 }
 
-// TestARecordIsWholeWhateverStandsAtItsEdges: a frame that broke it between two words, and what follows an object.
+// Covers word wrapping inside zrok's box, and stray characters after a JSON object.
 func TestARecordIsWholeWhateverStandsAtItsEdges(t *testing.T) {
 	const framed = "[86045.382]   ERROR a/b.(*c).Close: {error=[timeout waiting for a\n│message] id=[1]} unable to\n│unbind\n│conn\n│[86045.392]    INFO a.b: m\n"
 	events, src := readText(t, framed, Options{})
@@ -47,7 +47,7 @@ func TestARecordIsWholeWhateverStandsAtItsEdges(t *testing.T) {
 	}
 }
 
-// TestTheLongestMessagesOfAnExportAreWhole: they are alike, and another field of the record follows them.
+// Long messages of equal length in a journal export must not be mistaken for terminal wrapping.
 func TestTheLongestMessagesOfAnExportAreWhole(t *testing.T) {
 	var b strings.Builder
 	for i := range 4 {
@@ -59,7 +59,7 @@ func TestTheLongestMessagesOfAnExportAreWhole(t *testing.T) {
 	}
 }
 
-// TestLongestLinesAreNoPieces: a remark stands before the records, the longest of which happen to be equally long.
+// The longest records happen to have equal length, and the first line is not a record.
 func TestLongestLinesAreNoPieces(t *testing.T) {
 	text := "Attaching to ctrl1\n"
 	for _, s := range []string{"the first of all messages", "the other of the messages", "the third of the messages"} {

@@ -14,7 +14,7 @@ import (
 
 const testFormat = "2006-01-02T15:04:05.999999999Z"
 
-// formatCases hold one real line (or record of many lines) of each format, and what it says.
+// formatCases holds a real record in each format, with the expected result of parsing it.
 var formatCases = []struct {
 	name, text, format string
 	level              event.Level
@@ -263,14 +263,15 @@ func TestEachFormatSaysWhatItSays(t *testing.T) {
 	}
 }
 
-// TestTheTableKnowsEachLine, behind a collector's words too, which redaction asks for; and a loud one by what its format says of such.
+// Package format must detect each record, also behind a collector's prefix, as redaction requires. Warnings must be
+// recognized by mayBeWarning.
 func TestTheTableKnowsEachLine(t *testing.T) {
-	known := map[*format.Format]bool{&format.Answer: true} // which has a test of its own
+	known := map[*format.Format]bool{&format.Answer: true} // covered by TestRead_APIErrorResponse
 	for _, c := range formatCases {
 		line, _, _ := strings.Cut(c.text, "\n")
 		f, h := format.Of(line)
 		if f == nil {
-			continue // JSON that the parser reads by itself, or a crash
+			continue // JSON or a crash dump, which package format does not handle
 		}
 		known[f] = true
 		const front = "Nov 22 19:32:09 box ziti[71]: "
@@ -288,7 +289,7 @@ func TestTheTableKnowsEachLine(t *testing.T) {
 	}
 }
 
-// TestAnAnswerOfTheAPIIsRead alone, as curl shows it, and behind what a command says, in one line or over several.
+// An API error is read on its own, as curl prints it, and after a CLI's message, on one line or several.
 func TestAnAnswerOfTheAPIIsRead(t *testing.T) {
 	const answer = `{"error":{"causeMessage":"no leader","code":"UNHANDLED","message":"it failed","requestId":"ZKbeZ8mnE"},"meta":{"apiVersion":"0.0.1"}}`
 	const command = "$ ziti edge list services\nerror: error listing https://ctrl1:1280/services in Ziti Edge Controller. Status code: 500, Server returned: "
@@ -356,7 +357,7 @@ func TestALineAfterAHoleIsWhole(t *testing.T) {
 	rec := `{"level":"info","msg":"m","time":"2026-11-22T19:19:36.376Z"}`
 	for _, hole := range []int{1, 99, 100, 101, 300_000, 3 << 20} {
 		for _, limit := range []int{len(rec) - 1, len(rec), 100, 1 << 20} {
-			before := strings.Repeat(rec+"\n", 200) // a hole in the head makes a file binary
+			before := strings.Repeat(rec+"\n", 200) // NULs near the start would make the file count as binary
 			text := before + strings.Repeat("\x00", hole) + rec + "\n" + strings.Repeat("\x00", hole)
 			events, acc := readText(t, text, Options{Limits: Limits{Line: limit}})
 			cut := max(0, len(rec)-limit)
@@ -416,8 +417,8 @@ func TestSilencesPassTheFilterAndAreNoGaps(t *testing.T) {
 	}
 }
 
-// TestSecondsOfAnotherProcessMakeNoSilence: a line whose seconds stand for a time long ago, between two that have a date, is no
-// silence until the second of these; a silence beside it is one still.
+// A relative timestamp that resolves to the past, between two dated records, must not create a silence or hide a real
+// one.
 func TestSecondsOfAnotherProcessMakeNoSilence(t *testing.T) {
 	dated := func(at string) string { return `{"level":"info","msg":"m","time":"2026-11-22T` + at + `Z"}` + "\n" }
 	const seconds = "[1307.650]    INFO ziti/controller/network.(*Network).Run: {routerId=[abc]} started\n"
@@ -438,7 +439,7 @@ func TestSecondsOfAnotherProcessMakeNoSilence(t *testing.T) {
 			}
 		})
 	}
-	// The line before the seconds is passed over, and counts all the same.
+	// The record before the relative timestamp is skipped by the filter, but its time still counts.
 	text := dated("10:46:31.000") + dated("10:46:31.999") + seconds + dated("10:46:34.500")
 	if events, _ := readText(t, text, Options{Filter: func(_ string, _ []byte, marks []event.Mark) []event.Mark { return marks }}); len(events) != 0 {
 		t.Errorf("a silence of 2.5 s is none: %+v", events)

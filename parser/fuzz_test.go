@@ -11,7 +11,7 @@ import (
 	"zlog/internal/fuzzseed"
 )
 
-// FuzzRecord: every record, in whatever format, is counted, keeps its text and has a message that can be printed.
+// FuzzRecord checks that every line is counted and that every message is valid UTF-8.
 func FuzzRecord(f *testing.F) {
 	for _, c := range formatCases {
 		fuzzseed.Add(f, c.text)
@@ -32,7 +32,7 @@ func FuzzRecord(f *testing.F) {
 	})
 }
 
-// FuzzStamp: the fast reader of times agrees with the time package, which also takes hours of one digit.
+// FuzzParseTimestamp checks that parseTimestamp agrees with package time, except for one-digit hours.
 func FuzzStamp(f *testing.F) {
 	for _, s := range []string{"2026-11-22T19:22:42.208486814Z", "2024-02-29T23:59:59+05:30", "0000-03-01T00:00:00Z", "9999-12-31T23:59:59.999-23:59"} {
 		fuzzseed.Add(f, s)
@@ -47,7 +47,7 @@ func FuzzStamp(f *testing.F) {
 	})
 }
 
-// FuzzUnwrap: taking a line apart never fails, and what comes out is no longer than what went in.
+// FuzzUnwrap checks that unwrapping never panics, modifies its input or expands it more than threefold.
 func FuzzUnwrap(f *testing.F) {
 	for _, w := range wrappings {
 		for line := range strings.SplitSeq(strings.TrimSpace(w.wrap(oneRecord[:len(oneRecord)-1])), "\n") {
@@ -73,8 +73,8 @@ func FuzzUnwrap(f *testing.F) {
 	})
 }
 
-// FuzzRead holds the promises of the whole reader: each line is counted once; the account does not depend on the
-// filter or on how the bytes arrive; what the filter lets through is a part of everything, unchanged.
+// FuzzRead checks the reader's invariants: each line is counted once, the summary depends neither on the filter nor on
+// the size of reads, and filtered events are an unchanged subset of all events.
 func FuzzRead(f *testing.F) {
 	for _, w := range wrappings {
 		var text strings.Builder
@@ -83,7 +83,7 @@ func FuzzRead(f *testing.F) {
 		}
 		fuzzseed.Add(f, []byte(text.String()), []byte("warn"), 1000)
 	}
-	var text strings.Builder // a second's lines, with a step back, another second, and keys behind the time
+	var text strings.Builder // records close in time, some out of order, some with keys after "time"
 	for i, stamp := range []string{"42.391", "42.391", "42.400", "42.399", "42.400", "45.100", "45.101", "40.000", "40.001", "45.102", "45.103"} {
 		key := []string{"", `,"type":"x"`, `,"type":"\"time\":\"y"`, `,"time":"2026-11-22T19:23:00.000Z"`}[i%4]
 		text.WriteString(`{"level":"info","msg":"m","time":"2026-11-22T19:22:` + stamp + `Z"` + key + "}\n")
@@ -98,7 +98,8 @@ func FuzzRead(f *testing.F) {
 		all, full := readAll(t, bytes.NewReader(text), opt)
 		for _, a := range full {
 			balanced(t, a)
-			if a.Error == "" && a.Bytes != int64(len(text)) && !isWide(text) { // UTF-16 counts as the UTF-8 it is read as
+			// UTF-16 is counted after conversion to UTF-8
+			if a.Error == "" && a.Bytes != int64(len(text)) && !isWide(text) {
 				t.Errorf("%d bytes of %d", a.Bytes, len(text))
 			}
 		}

@@ -10,23 +10,23 @@ import (
 	"zlog/internal/event"
 )
 
-// What makes a gap: times that go back. Silence makes none: controllers at rest write nothing for a quarter of an hour, routers for
-// half a day. That lines are missing shows only in other logs.
+// A gap is recorded when the clock jumps back. Silence is not a gap: an idle controller logs nothing for 15 minutes,
+// and a router for half a day. Only other logs can show that lines are missing.
 const (
 	gapCount = 100
 	gapBack  = time.Hour
 )
 
-// gaps follows a source's time and remembers its jumps back.
+// gapTracker tracks the time range of a source and the points at which its clock jumps back.
 type gaps struct {
-	first, last stamp // the earliest and the latest
+	first, last stamp // the earliest and latest times seen
 	backs       []span
 	begun       bool
 }
 
 type span struct{ from, to stamp }
 
-// record takes a record's time and that of the record before it in its stream.
+// record tracks a record's time, given the time of the previous record in its stream.
 func (g *gaps) record(at, before stamp) {
 	if !g.begun || at.clock >= event.ClockLocal && g.last.clock < event.ClockLocal {
 		g.first, g.last, g.begun = at, at, true
@@ -46,14 +46,14 @@ func (g *gaps) record(at, before stamp) {
 	}
 }
 
-// seen takes the time of a record that is not read itself.
+// extend advances the end of the time range for records that are skipped.
 func (g *gaps) seen(at stamp) {
 	if at.clock == g.last.clock && g.last.before(at) {
 		g.last = at
 	}
 }
 
-// into writes the source's first and last time and its gaps.
+// writeTo stores the time range and the gaps in s.
 func (g *gaps) into(s *diagnosis.Source) {
 	s.First.Time, s.Last.Time = g.first.time(), g.last.time()
 	for _, x := range g.backs {

@@ -10,8 +10,8 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// journalJSON takes a line of journalctl -o json apart. A message with bytes that are not printable, such as
-// colours, comes as an array of numbers.
+// unwrapJournalJSON unwraps a line from journalctl -o json. A message with unprintable bytes, such as color codes, is
+// encoded as an array of numbers.
 //
 //	{"MESSAGE":"…","_HOSTNAME":"ctrl1","__REALTIME_TIMESTAMP":"1795375362208486","SYSLOG_IDENTIFIER":"ziti",…}
 func (u *unwrapper) journalJSON(line []byte, w *wrapped) bool {
@@ -37,7 +37,7 @@ func (u *unwrapper) journalJSON(line []byte, w *wrapped) bool {
 			tag = r.string(&m.value)
 		case "_PID":
 			pid = r.string(&m.value)
-		case "CONTAINER_PARTIAL_MESSAGE": // Docker's driver cuts at 16 KB, and journald at 48
+		case "CONTAINER_PARTIAL_MESSAGE": // Docker's driver splits lines at 16 KB, and journald at 48 KB
 			w.partial = w.partial || r.string(&m.value) == "true"
 		case "_LINE_BREAK":
 			w.partial = w.partial || r.string(&m.value) == "line-max"
@@ -45,7 +45,7 @@ func (u *unwrapper) journalJSON(line []byte, w *wrapped) bool {
 			w.at = microseconds(r.string(&m.value))
 		}
 	}
-	if strings.HasPrefix(message.raw, `["`) { // several of one name: the first
+	if strings.HasPrefix(message.raw, `["`) { // the field has several values; use the first
 		gjson.Parse(message.raw).ForEach(func(_, v gjson.Result) bool {
 			message = &keyValue{value: valueOf(v)}
 			return false
@@ -71,7 +71,7 @@ func (u *unwrapper) journalJSON(line []byte, w *wrapped) bool {
 	return true
 }
 
-// appendNumbers adds the bytes that a JSON list of numbers stands for.
+// appendByteArray decodes a JSON array of numbers and appends the bytes to out.
 func appendNumbers(out []byte, list string) []byte {
 	from, n := len(out), 0
 	for i := 1; i < len(list); i++ {
@@ -81,7 +81,7 @@ func appendNumbers(out []byte, list string) []byte {
 		case isDigit(list[i-1]) && (c == ',' || c == ']'):
 			out = append(out, byte(n))
 			n = 0
-		default: // a blank, or what is no byte
+		default: // whitespace or a value out of range; fall back to gjson
 			out = out[:from]
 			gjson.Parse(list).ForEach(func(_, v gjson.Result) bool {
 				out = append(out, byte(v.Int()))
@@ -93,7 +93,7 @@ func appendNumbers(out []byte, list string) []byte {
 	return out
 }
 
-// microseconds reads journald's own clock.
+// parseUnixMicros parses a journald timestamp, in microseconds since the Unix epoch.
 func microseconds(s string) stamp {
 	us, err := strconv.ParseInt(s, 10, 64)
 	if err != nil || us < 0 || us > 253402300799e6 {
@@ -102,8 +102,8 @@ func microseconds(s string) stamp {
 	return stamp{sec: us / 1e6, nsec: int32(us % 1e6 * 1000), clock: event.ClockZoned}
 }
 
-// journalShort takes "Nov 22 19:22:42 host ziti[123]: " off; syslog files look the same. There is no year: the time
-// counts from 1970 and is not trusted.
+// unwrapJournalShort removes the prefix "Nov 22 19:22:42 host ziti[123]: ", used by journalctl and syslog files. The
+// time has no year, so it is placed in 1970 until the year is known.
 func (u *unwrapper) journalShort(line []byte, w *wrapped) bool {
 	at, rest, ok := monthStamp(line)
 	if !ok {
@@ -113,7 +113,7 @@ func (u *unwrapper) journalShort(line []byte, w *wrapped) bool {
 	return u.hostTag(rest, w)
 }
 
-// journalISO takes the forms of journalctl's short-iso, short-iso-precise and short-full off:
+// unwrapJournalISO removes the prefixes of journalctl's short-iso, short-iso-precise and short-full formats:
 //
 //	2026-11-22T19:22:42+0000 host ziti[123]: …
 //	2026-11-22T19:22:42.208486+00:00 host ziti[123]: …
@@ -133,14 +133,15 @@ func (u *unwrapper) journalISO(line []byte, w *wrapped) bool {
 		if name, rest, _ = field(rest); string(name) == "UTC" || string(name) == "GMT" {
 			at.clock = event.ClockZoned
 		}
-	} else if _, own, _, _ := u.stamps.readStamp(rest); z == zoneNone || own > 0 { // the record's time is no host
+	} else if _, own, _, _ := u.stamps.readStamp(rest); z == zoneNone || own > 0 { // the record's timestamp is not a hostname
 		return false
 	}
 	w.at = at
 	return u.hostTag(rest, w)
 }
 
-// hostTag takes "host ziti[123]: " off. Docker's driver names the container there, docker/ctrl1[123].
+// cutHostAndTag removes the prefix "host ziti[123]: ". Docker's journald driver puts the container's name in the tag,
+// as in docker/ctrl1[123].
 func (u *unwrapper) hostTag(p []byte, w *wrapped) bool {
 	host, rest, ok := field(p)
 	if !ok || !isName(host) {
@@ -151,7 +152,7 @@ func (u *unwrapper) hostTag(p []byte, w *wrapped) bool {
 		return false
 	}
 	w.stream, w.ident, w.payload = host, rest[:colon], rest[min(colon+2, len(rest)):]
-	if string(host) == "localhost" { // any machine may call itself so
+	if string(host) == "localhost" { // does not identify a host
 		w.stream = nil
 	}
 	if slash := bytes.LastIndexByte(w.ident, '/'); slash > 0 {
@@ -161,7 +162,7 @@ func (u *unwrapper) hostTag(p []byte, w *wrapped) bool {
 	return true
 }
 
-// monthStamp reads "Nov 22 19:22:42 " and "Nov  2 19:22:42.208486 ".
+// parseSyslogTime parses a leading "Nov 22 19:22:42 " or "Nov 2 19:22:42.208486 ".
 func monthStamp(p []byte) (at stamp, rest []byte, ok bool) {
 	if len(p) < 16 || p[3] != ' ' || p[6] != ' ' {
 		return at, nil, false

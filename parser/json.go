@@ -8,17 +8,17 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// parse reads one object:
+// parseRecord fills in ev from the JSON record in ev.Text:
 //
 //	{"file":"…/raft.go:827","func":"….Bootstrap","level":"info","msg":"…","time":"2026-11-22T19:22:42.391Z"}
 //	{"time":"2026-11-22T19:22:42.391Z","level":"WARN","source":{"function":"…","file":"…","line":7},"msg":"…"}
 //	{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:33.979Z","eventType":"…"}
 //	{"@level":"info","@message":"…","@module":"raft","@timestamp":"2026-11-22T19:22:42.208Z"}
 //
-// An object that is not valid keeps its text as its message. Of one that was cut at the length limit the keys before
-// the cut are read.
+// Invalid JSON becomes the message as it is. If the record was truncated at the line limit, the keys before that point
+// are used.
 //
-// Most objects are as encoders write them, and read in one pass; the others are left to gjson.
+// Compact JSON, as encoders write it, is parsed in one pass. Anything else falls back to gjson.
 func (r *objectReader) parse(ev *event.Event) {
 	o := object{objectReader: r, ev: ev}
 	if ev.Cut > 0 || ev.Torn || !o.scan(ev.Text) {
@@ -30,7 +30,7 @@ func (r *objectReader) parse(ev *event.Event) {
 	ev.Msg = strings.ToValidUTF8(ev.Msg, "\uFFFD")
 }
 
-// parseSlowly is the twin of parse for any text.
+// parseRecordSlow is the gjson equivalent of parseRecord. It accepts any text.
 func parseSlowly(ev *event.Event) {
 	if ev.Cut == 0 && !event.IsJSON(ev.Text) || ev.Torn {
 		ev.Msg = ev.Text
@@ -45,7 +45,7 @@ func parseSlowly(ev *event.Event) {
 	o.end()
 }
 
-// object is what is remembered of an object's keys while they are read.
+// eventBuilder fills in an event from the fields of a JSON record.
 type object struct {
 	*objectReader
 	ev                       *event.Event
@@ -53,7 +53,7 @@ type object struct {
 	msg, lvl, stamp          bool
 }
 
-// key takes the next key.
+// addField stores a JSON field as the event's message, level or caller, or else as one of its fields.
 func (o *object) key(key string, v *value) {
 	ev := o.ev
 	switch key {
@@ -96,7 +96,8 @@ func (o *object) key(key string, v *value) {
 	}
 }
 
-// source takes slog's source, {"function":"…","file":"…","line":7}, and says whether it is that: has a function.
+// setSlogSource sets the event's caller from slog's source object, {"function":"…","file":"…","line":7}. It reports
+// whether raw is such an object.
 func (o *object) source(raw string) bool {
 	if o.objectReader == nil {
 		return o.sourceSlowly(raw)
@@ -122,10 +123,10 @@ func (o *object) source(raw string) bool {
 	switch {
 	case function == nil:
 		return false
-	case line != nil && line.raw == "": // a text
+	case line != nil && line.raw == "": // line is a string
 		return o.sourceSlowly(raw)
 	}
-	set(&o.ev.Func, o.string(function)) // the strings of the outer object live as long as the event
+	set(&o.ev.Func, o.string(function)) // the outer scanner's strings live as long as the event
 	if file != nil && o.ev.File == "" && file.text != "" {
 		o.ev.File = o.string(file) + ":"
 		if line != nil {
@@ -135,7 +136,7 @@ func (o *object) source(raw string) bool {
 	return true
 }
 
-// sourceSlowly is the twin of source for any object.
+// setSlogSourceSlow is the gjson equivalent of setSlogSource. It accepts any object.
 func (o *object) sourceSlowly(raw string) bool {
 	f := gjson.Get(raw, "function")
 	if !f.Exists() {
@@ -148,7 +149,7 @@ func (o *object) sourceSlowly(raw string) bool {
 	return true
 }
 
-// end makes a message of what has none.
+// finish derives a message for a record that has no msg key.
 func (o *object) end() {
 	ev := o.ev
 	switch {
@@ -183,20 +184,20 @@ func firstField(ev *event.Event, keys []string) string {
 	return ""
 }
 
-// set keeps the first of two equal keys.
+// setIfEmpty sets *s unless it has a value, so that the first of two duplicate keys wins.
 func set(s *string, text string) {
 	if *s == "" {
 		*s = text
 	}
 }
 
-// addJSON adds a key: strings without their quotes, everything else as its JSON text.
+// addJSONField adds a field to ev. Strings are unquoted, and other values keep their JSON text.
 func addJSON(ev *event.Event, key string, v *value) {
 	text := v.raw
 	if text == "" {
 		text = v.text
 	} else if text[0] != '{' && text[0] != '[' {
-		text = strings.TrimSuffix(text, ".0") // of an index, as programs write it that know broken numbers only
+		text = strings.TrimSuffix(text, ".0") // an integer from an encoder that only has floats
 	}
 	ev.Add(key, text)
 }

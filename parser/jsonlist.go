@@ -12,11 +12,11 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// mostJSON is how long one JSON value may be that is not a line of its own.
+// maxJSONValueBytes is the size limit for a JSON value or rejoined line that spans several lines.
 const mostJSON = 64 << 20
 
-// isJSONList says whether an input begins as JSON that is not one record a line: a list, an object over several lines, several objects in a
-// line, or one that is longer than any record.
+// isJSONList reports whether the input is JSON with other than one record per line: an array, a multi-line object,
+// several objects on one line, or an object that contains a list of records.
 func isJSONList(head []byte) bool {
 	if opensBelow().Match(head) {
 		return true
@@ -35,7 +35,7 @@ func isJSONList(head []byte) bool {
 		return true
 	case ended || len(head) < headBytes:
 		if !bytes.Contains(line, []byte(`":[`)) && !bytes.Contains(line, []byte(`": [`)) {
-			return false // no list is in it
+			return false // the object contains no array
 		}
 		var u unwrapper
 		defer u.done()
@@ -45,20 +45,21 @@ func isJSONList(head []byte) bool {
 	return bytes.Contains(line, []byte(`:[{"`)) || bytes.Contains(line, []byte(`:[["`))
 }
 
-// opensBelow finds an object that begins at the end of what somebody says, as commands show a server's answer:
+// trailingObjectStart matches a multi-line object that starts at the end of a message, as when a CLI prints a server's
+// response:
 //
 //	error: … Status code: 401 Unauthorized, Server returned: {
 //	    "error": {
 var opensBelow = lazy(`(?m): \{\r?\n[ \t]+"[^"\n]+": \{\r?$`)
 
-// jsonList reads JSON values one after the other, wherever they stand, and hands on the records in them, each on a line. What is no JSON
-// stays as it is: a crash among records, say.
+// jsonListReader converts a sequence of JSON values in any layout to one record per line. Text that is not JSON, such
+// as a crash dump between records, passes through unchanged.
 type jsonList struct {
 	reshaped
 	name string
 	r    *bufio.Reader
-	line int // line feeds read so far
-	open int // lists that records are elements of, at the top
+	line int // newlines read so far
+	open int // number of open top-level arrays
 	text []byte
 }
 
@@ -68,7 +69,7 @@ func newJSONList(name string, r io.Reader) *jsonList {
 	return l
 }
 
-// value reads the next value or line.
+// nextValue outputs the records in the next JSON value, or the next line of text.
 func (l *jsonList) value() error {
 	for {
 		c, err := l.r.ReadByte()
@@ -107,14 +108,14 @@ func (l *jsonList) value() error {
 	}
 }
 
-// opens says whether a bracket begins a list of records: what pfxlog writes begins with one, too.
+// opensArray reports whether the bracket just read starts an array of records rather than a pfxlog timestamp.
 func (l *jsonList) opens() bool {
 	next, _ := l.r.Peek(64)
 	next = bytes.TrimLeft(next, " \t\r\n")
 	return len(next) == 0 || next[0] == '{' || next[0] == '"' || next[0] == '[' || next[0] == ']'
 }
 
-// plain hands on a line that is no JSON, but for the object that begins at its end.
+// copyTextLine outputs a line that is not JSON. An object that starts at the end of the line is output separately.
 func (l *jsonList) plain(from int) error {
 	line, err := l.r.ReadBytes('\n')
 	l.line += bytes.Count(line, []byte("\n"))
@@ -132,7 +133,7 @@ func (l *jsonList) plain(from int) error {
 	return nil
 }
 
-// take reads one object or text to its end, of which some was read.
+// readValue reads the rest of an object or string into l.text. begun is the part that was already consumed.
 func (l *jsonList) take(begun string) error {
 	l.text = append(l.text[:0], begun...)
 	depth, quoted := len(begun), false
@@ -167,10 +168,10 @@ func (l *jsonList) take(begun string) error {
 	}
 }
 
-// records hands on what the value at hand holds.
+// writeRecords outputs the records in l.text, which starts at the given line.
 func (l *jsonList) records(line int) {
 	var flat bytes.Buffer
-	if json.Compact(&flat, l.text) != nil { // cut, or none: its lines are told as they are
+	if json.Compact(&flat, l.text) != nil { // truncated or not JSON; output the lines unchanged
 		for part := range bytes.SplitSeq(bytes.TrimRight(l.text, "\n"), []byte("\n")) {
 			l.put(line, part)
 			line++
@@ -180,8 +181,8 @@ func (l *jsonList) records(line int) {
 	l.spread(line, gjson.ParseBytes(flat.Bytes()), "", 0)
 }
 
-// spread hands on an object, or the elements of the list of records that it holds, each with what stands around the list: it may name the
-// node.
+// writeFlattened outputs v, or each element of the list of records that v contains. Elements are output together with
+// the fields around the list, which may name the node.
 func (l *jsonList) spread(line int, v gjson.Result, around string, depth int) {
 	list, rest := gjson.Result{}, ""
 	if depth < documentDepth && v.IsObject() && !holdsRecord(v.Raw, true) {
@@ -204,7 +205,7 @@ func (l *jsonList) spread(line int, v gjson.Result, around string, depth int) {
 	})
 }
 
-// listOfRecords finds the list whose elements hold records, and gives what else is in the object.
+// findRecordList returns the array in v whose elements hold records, and the other fields of v.
 func listOfRecords(v gjson.Result, depth int) (list gjson.Result, rest string) {
 	var others []byte
 	v.ForEach(func(k, field gjson.Result) bool {
@@ -229,7 +230,7 @@ func listOfRecords(v gjson.Result, depth int) (list gjson.Result, rest string) {
 	return list, string(bytes.TrimSuffix(others, []byte(",")))
 }
 
-// holdsRecord says whether a value is a record, or, if not itself is asked for, holds one or more.
+// holdsRecord reports whether raw is a record, if itself is set, or else whether it is an array that contains records.
 func holdsRecord(raw string, itself bool) bool {
 	var u unwrapper
 	defer u.done()

@@ -11,8 +11,8 @@ import (
 // runtime, the node's shipper, a queue, the store's export.
 const maxLayers = 4
 
-// peel removes the wrappers inside the payload of w, which u has unwrapped already. It updates w and returns the shape
-// of the final payload.
+// unwrapNested removes the wrappers inside the payload of w, which u has unwrapped already. It updates w and returns
+// the shape of the final payload.
 //
 // A layer is removed only if it leads to a record, or if the same writer's last record had that layer too. Other text,
 // such as the lines of other programs in a journal, is left as it is.
@@ -79,7 +79,8 @@ func (u *unwrapper) unwrapInner(w *wrapped, s *shape, in *wrapped) wrapper {
 	return inner.unwrap(p, &inner.stamps, in)
 }
 
-// innermost returns the kind of the record or crash that p is or wraps, or kindUnknown. It learns nothing from p.
+// innermostKind returns the kind of the record or crash that p is or wraps, or kindUnknown. It does not change what u
+// has learned.
 func (u *unwrapper) innermost(p []byte) kind {
 	p, _, _ = bytes.Cut(bytes.TrimSpace(withoutColours(p)), []byte("\n"))
 	switch s := u.stamps.look(p); {
@@ -112,7 +113,8 @@ func (u *unwrapper) child() *unwrapper {
 	return &unwrapper{depth: u.depth + 1, stamps: secondCache{order: u.stamps.order}}
 }
 
-// lookPayload returns the shape of the payload of w, after removing the colors and spaces that a wrapper left in it.
+// classifyPayload returns the shape of the payload of w, after removing the colors and spaces that a wrapper left in
+// it.
 func (c *secondCache) lookPayload(w *wrapped) shape {
 	if w.decoded {
 		w.payload = withoutTail(withoutColours(w.payload))

@@ -11,13 +11,13 @@ import (
 	"zlog/internal/event"
 )
 
-// blockSize is how much is read at a time. It fits the second-level cache of any machine that runs a controller.
+// blockSize is the number of bytes read at a time. It fits in the L2 cache of any host that runs a controller.
 const blockSize = 256 << 10
 
-// lineReader cuts bytes into lines and hands them to an account, in blocks over which the filter runs first. It owns the
-// buffer: a line is valid only during the call.
+// lineReader reads its input in blocks, runs the filter over each block, and passes the lines to a recordAssembler. It
+// owns the buffer, so a line is valid only during the call.
 //
-//	buf   [ whole lines … | last line ]      the last line waits until it is known whether another follows
+//	buf   [ whole lines … | last line ]      the last line is held until it is known whether another follows
 type lineReader struct {
 	r      io.Reader
 	limit  int
@@ -25,47 +25,47 @@ type lineReader struct {
 	alarms bool
 	told   bool
 	stamps secondCache
-	again  secondCache // of a run that is taken line by line
-	acc    *account    // takes the lines
+	again  secondCache // used by the consumer to reclassify lines
+	acc    *account    // receives the lines
 	after  func(n int) // called after each read
-	give   func()      // takes the block: reads it at once, or sends it on and puts another in its place; see ahead
+	give   func()      // processes the current block, or queues it and swaps in another; see readAll
 	buf    []byte
-	now    block // is filled from buf
-	found  []int // of the line at hand
-	hole   bool  // of the line that has begun, NULs were left out: it is longer than the limit
-	have   int   // what was read of buf before run
-	ended  error // and how that ended, if it did
+	now    block // the block being filled from buf
+	found  []int // the filter's marks in the current line
+	hole   bool  // leading NULs were dropped from the current line, which exceeds the limit
+	have   int   // bytes that prefill read into buf
+	ended  error // the error that ended prefill, if any
 }
 
-// block is a run of whole lines, or the head of one that was cut, and what the filter said about them.
+// block is a sequence of whole lines, or the start of one truncated line, with the filter's marks.
 type block struct {
-	buf   []byte // what text is a part of
+	buf   []byte // the buffer that contains text
 	text  []byte
-	cut   int  // bytes of the line that are not in text
-	hole  bool // the first line lacks some of the NULs at its start
-	final bool // the last of the source
-	taken bool // its marks and its first lines are found
-	seen  int  // its lines are found up to here
+	cut   int  // bytes truncated from the line
+	hole  bool // leading NULs were dropped from the first line
+	final bool // this is the last block of the source
+	taken bool // scan has run
+	seen  int  // offset up to which text has been split into lines
 	marks []event.Mark
 	lines []extent
 }
 
-// extent is a line of a block, or a run of quiet lines.
+// lineSpan is one line of a block, or a run of consecutive lines that can be skipped.
 type extent struct {
-	end, next int // where its text ends, and where the next line begins; of a run those of its last line
-	more      int // so many lines of the run come before that
+	end, next int // offsets of the end of the (last) line and of the start of the next
+	more      int // number of lines in the run before its last
 	wanted    bool
-	likely    bool  // wanted even if the line is a record itself, see event.Mark.Fits
-	plain     bool  // see secondCache.plain
-	quiet     bool  // plain, and nothing is to be told of it
-	first, at stamp // of the run's first line, and of its last
+	likely    bool  // wanted even if the line is an unwrapped record; see event.Mark.Fits
+	plain     bool  // an unwrapped logrus JSON record; see classifier.logrusJSONTime
+	quiet     bool  // logrus JSON that is not wanted
+	first, at stamp // times of the run's first and last lines
 }
 
-// mostLines is how many lines of a block are found at once, several times as many as ordinary blocks have: a block of line
-// feeds alone would take a hundred times its size.
+// maxSpansPerBatch is the number of lines of a block that are indexed at a time. It is several times what a normal
+// block has. Without it, a block of only newlines would need 100 times its size.
 const mostLines = 8 << 10
 
-// fill reads the first block, and says whether that was all.
+// prefill reads the first block and reports whether the input ended within it.
 func (l *lineReader) fill(ctx context.Context) bool {
 	l.buf = roomFor(blockSize)
 	for l.ended == nil && l.have < len(l.buf) {
@@ -79,7 +79,7 @@ func (l *lineReader) fill(ctx context.Context) bool {
 	return l.ended != nil
 }
 
-// run reads to the end. Its error is the reader's, or the context's.
+// run reads to the end of the input. It returns the reader's or the context's error, but not io.EOF.
 func (l *lineReader) run(ctx context.Context) error {
 	if l.buf == nil {
 		l.buf = roomFor(blockSize)
@@ -118,7 +118,7 @@ func (l *lineReader) run(ctx context.Context) error {
 	}
 }
 
-// whole hands on the lines of buf[:have] except the last and moves the rest to the front.
+// submitLines submits all but the last line of buf[:have], moves the rest to the front, and returns its length.
 func (l *lineReader) whole(have int) int {
 	end := bytes.LastIndexByte(l.buf[:have], '\n') + 1
 	if end == have {
@@ -135,17 +135,18 @@ func (l *lineReader) whole(have int) int {
 	return copy(l.buf, rest)
 }
 
-// long handles a line that does not end within the limit: its head is kept, the rest is counted.
+// readLongLine handles a line that fills the buffer. It keeps the start of the line and counts the bytes beyond the
+// limit.
 func (l *lineReader) long(ctx context.Context) (have int, err error) {
 	switch i := bytes.IndexByte(l.buf, '\n'); {
-	case i == len(l.buf)-1: // the line ends where the buffer does
+	case i == len(l.buf)-1: // the line ends exactly at the end of the buffer
 		return l.only(ctx)
 	case i >= 0: // the limit is below blockSize
 		return l.whole(len(l.buf)), nil
 	}
-	if l.buf[0] == 0 { // a hole, as a file has that was truncated under its writer: the line is what comes after it
+	if l.buf[0] == 0 { // a file that was truncated while open starts with NULs; the line follows them
 		l.hole = true
-		return max(1, copy(l.buf, withoutHole(l.buf))), nil // a line has begun, of a NUL at least
+		return max(1, copy(l.buf, withoutHole(l.buf))), nil // keep one byte to show that a line has started
 	}
 	cut := len(l.buf) - l.limit
 	spare := make([]byte, 32<<10)
@@ -171,7 +172,7 @@ func (l *lineReader) long(ctx context.Context) (have int, err error) {
 	}
 }
 
-// only hands on the one line that fills the buffer, once it is known whether another follows.
+// submitFullBuffer submits a line that exactly fills the buffer, after reading ahead to see whether it is the last.
 func (l *lineReader) only(ctx context.Context) (have int, err error) {
 	spare, n := make([]byte, 32<<10), 0
 	for n == 0 && err == nil {
@@ -184,8 +185,8 @@ func (l *lineReader) only(ctx context.Context) (have int, err error) {
 	return copy(l.buf, spare[:n]), err
 }
 
-// withoutHole gives a line without the NULs at its start: a file that was truncated under its writer begins with a hole.
-// A hole may have gigabytes, and is compared a piece at a time, ten times as fast as byte by byte.
+// trimLeadingNULs removes the NULs that start a file that was truncated while open for writing. There may be gigabytes
+// of them, so they are compared in chunks, which is ten times as fast.
 func withoutHole(line []byte) []byte {
 	if len(line) == 0 || line[0] != 0 {
 		return line
@@ -198,7 +199,7 @@ func withoutHole(line []byte) []byte {
 
 var nuls [1 << 10]byte
 
-// finish hands on what is left at the end.
+// finish submits what remains in the buffer and returns err, unless it is io.EOF.
 func (l *lineReader) finish(have int, err error) error {
 	if have > 0 {
 		l.pass(l.buf[:have], 0, true)
@@ -209,28 +210,28 @@ func (l *lineReader) finish(have int, err error) error {
 	return err
 }
 
-// pass hands on a part of buf; afterwards buf may be another.
+// submit passes on text, a part of l.buf, as a block. It may replace l.buf.
 func (l *lineReader) pass(text []byte, cut int, final bool) {
 	l.now.buf = l.buf
 	l.set(text, cut, final)
 	l.give()
 }
 
-// read takes lines that are not in buf.
+// process filters and delivers text synchronously. text need not be part of l.buf.
 func (l *lineReader) read(text []byte, cut int, final bool) {
 	l.set(text, cut, final)
 	l.now.take(l, &l.stamps)
 	l.hand(&l.now)
 }
 
-// set makes the block at hand of some lines.
+// resetBlock makes text the content of the current block.
 func (l *lineReader) set(text []byte, cut int, final bool) {
 	l.now.text, l.now.cut, l.now.hole, l.now.final = text, cut, l.hole, final
 	l.hole = false
 	l.now.taken, l.now.seen, l.now.marks, l.now.lines = false, 0, l.now.marks[:0], l.now.lines[:0]
 }
 
-// take asks the filter about a block and finds its first lines.
+// scan runs the filter over a block and indexes its first lines.
 func (b *block) take(l *lineReader, stamps *secondCache) {
 	if l.filter != nil {
 		b.marks = l.filter(l.acc.source.Name, b.text, b.marks)
@@ -240,8 +241,8 @@ func (b *block) take(l *lineReader, stamps *secondCache) {
 	b.taken = true
 }
 
-// split finds a block's next lines and which of them are wanted, by the marks that are left. Quiet lines of one second
-// become a run: most lines of most logs.
+// split indexes the next lines of a block and decides from the remaining marks which are wanted. Consecutive skippable
+// lines within one second, which are most lines of most logs, share one span.
 func (b *block) split(l *lineReader, stamps *secondCache, marks []event.Mark) {
 	var run *extent
 	pos := b.seen
@@ -280,7 +281,7 @@ func (b *block) split(l *lineReader, stamps *secondCache, marks []event.Mark) {
 	b.seen = pos
 }
 
-// inOrder sorts marks by their place. They mostly come nearly sorted.
+// sortMarks sorts marks by offset. They are usually almost sorted, so it tries insertion sort first.
 func inOrder(marks []event.Mark) {
 	moves := 0
 	for i := 1; i < len(marks); i++ {
@@ -296,7 +297,7 @@ func inOrder(marks []event.Mark) {
 	}
 }
 
-// hand gives the lines of a block to the account.
+// deliverBlock passes all lines of a block to the assembler.
 func (l *lineReader) hand(b *block) {
 	marks, pos := l.some(b, b.marks, 0)
 	for b.seen < len(b.text) {
@@ -306,7 +307,8 @@ func (l *lineReader) hand(b *block) {
 	}
 }
 
-// some gives the account the lines that were found, the first of which begins at pos, and the marks and the place behind them.
+// deliverSpans passes the indexed lines, starting at offset pos, to the assembler. It returns the remaining marks and
+// the offset after those lines.
 func (l *lineReader) some(b *block, marks []event.Mark, pos int) ([]event.Mark, int) {
 	for i := range b.lines {
 		x := &b.lines[i]
@@ -336,7 +338,7 @@ func (l *lineReader) some(b *block, marks []event.Mark, pos int) ([]event.Mark, 
 	return marks, pos
 }
 
-// one gives a line to the account, and the marks of those behind it back.
+// deliverLine passes one line to the assembler and returns the marks that follow it.
 func (l *lineReader) one(b *block, x *extent, pos int, marks []event.Mark) []event.Mark {
 	l.found = l.found[:0]
 	for len(marks) > 0 && marks[0].At < x.next {
@@ -347,7 +349,7 @@ func (l *lineReader) one(b *block, x *extent, pos int, marks []event.Mark) []eve
 	}
 	raw, cut := b.text[pos:x.end], b.cut
 	if len(raw) > l.limit || b.hole && pos == 0 {
-		raw = withoutHole(raw) // of a shorter line the account does it, which knows whether NULs mean something there
+		raw = withoutHole(raw) // for shorter lines the assembler does this, since NULs can be data in a journal export
 	}
 	if len(raw) > l.limit {
 		raw, cut = raw[:l.limit], len(raw)-l.limit

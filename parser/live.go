@@ -11,28 +11,28 @@ import (
 	"zlog/internal/event"
 )
 
-// Live reads the plain text of a source that grows: it is given the bytes as they come, in whatever pieces, and hands
-// on the record of each line as soon as the line has ended. What it emits, and its account, are what Source.Read gives
-// for the same bytes; only records that may go on over more lines differ, if Settle was called in their midst.
+// LiveReader parses a growing plain-text log. It accepts bytes in chunks of any size and emits each record as soon as
+// it is complete. Its events and summary equal those of Source.Read for the same bytes, unless Flush is called in the
+// middle of a multi-line record.
 //
-// A Live is used by one goroutine, on which emit runs.
+// A LiveReader is not safe for concurrent use. It calls emit on the caller's goroutine.
 type Live struct {
 	acc     *account
 	lines   lineReader
-	rest    []byte // of a line that has not ended, at most the limit and one byte
-	over    int    // bytes of that line beyond the limit
-	void    int    // and of the hole at its start that rest lacks
+	rest    []byte // the unterminated last line, up to one byte over the limit
+	over    int    // further bytes of that line that were dropped
+	void    int    // leading NULs of that line that were dropped
 	started bool
 }
 
-// NewLive gives a Live that stands at the start of a source.
+// NewLiveReader returns a LiveReader positioned at the start of a source.
 func NewLive(name string, opt Options, emit func(*event.Event)) *Live {
 	opt = opt.orDefaults(Limits{})
 	a := newAccount(name, opt, emit)
 	return &Live{acc: a, lines: lineReader{limit: opt.Limits.Line, filter: opt.Filter, alarms: opt.Alarms, told: opt.Told, acc: a}}
 }
 
-// Resume lets the source go on where it stood when src was its Account.
+// Resume restores the state in which Summary returned src, so that reading can continue from there.
 func (l *Live) Resume(src diagnosis.Source) {
 	l.started = src.Bytes > 0
 	l.acc.source = src
@@ -42,7 +42,7 @@ func (l *Live) Resume(src diagnosis.Source) {
 	case formatPfxlogJSON:
 		l.acc.plain = src.Events
 	case formatSlogJSON:
-		l.acc.slog = src.Events // so that what comes counts as such, too
+		l.acc.slog = src.Events // so that further records count as slog too
 	default:
 		l.acc.formats[src.Format] = src.Events
 	}
@@ -58,7 +58,7 @@ func (l *Live) Resume(src diagnosis.Source) {
 	}
 }
 
-// Write takes the next bytes. Its error says that the source is no plain text; nothing of it is read then.
+// Write parses the next bytes. It returns an error, without consuming anything, if the source is not plain text.
 func (l *Live) Write(p []byte) (int, error) {
 	n := len(p)
 	if !l.started && n > 0 {
@@ -84,7 +84,7 @@ func (l *Live) Write(p []byte) (int, error) {
 	if i := bytes.LastIndexByte(p, '\n'); i >= 0 {
 		for block := p[:i+1]; len(block) > 0; {
 			end := len(block)
-			if end > blockSize { // the filter is given blocks that fit the cache
+			if end > blockSize { // keep the filter's blocks within the CPU cache
 				if j := bytes.LastIndexByte(block[:blockSize], '\n'); j >= 0 {
 					end = j + 1
 				} else {
@@ -100,8 +100,8 @@ func (l *Live) Write(p []byte) (int, error) {
 	return n, nil
 }
 
-// keep adds to the line that has not ended: up to the limit and a byte, so that block sees that it is too long. A hole
-// at its start takes no room if the line is that long.
+// appendPartial buffers part of an unterminated line. It keeps one byte over the limit, so that the line is seen to be
+// too long. In such a line, leading NULs are dropped.
 func (l *Live) keep(p []byte) {
 	for len(p) > 0 {
 		if room := l.lines.limit + 1 - len(l.rest); room >= len(p) {
@@ -115,13 +115,13 @@ func (l *Live) keep(p []byte) {
 			return
 		}
 		had := len(l.rest)
-		l.rest = l.rest[:max(1, copy(l.rest, withoutHole(l.rest)))] // a line has begun, of a NUL at least
+		l.rest = l.rest[:max(1, copy(l.rest, withoutHole(l.rest)))] // keep one byte to show that a line has started
 		l.void += had - len(l.rest)
 		l.lines.hole = true
 	}
 }
 
-// whole hands on the line that was kept.
+// processPartial processes the buffered line as complete.
 func (l *Live) whole(last bool) {
 	if l.over > 0 {
 		l.lines.read(l.rest[:l.lines.limit], l.over+len(l.rest)-l.lines.limit, last)
@@ -134,9 +134,9 @@ func (l *Live) whole(last bool) {
 	}
 }
 
-// Settle says that nothing more came for a while: records that might go on over more lines are handed on as they are.
-// Dumps, which a dying process writes in many small pieces, only if dumps is set. Lines that come later are still
-// counted as their continuation.
+// Flush emits the records that are waiting for continuation lines. Call it when the source has been idle. Crash dumps,
+// which a dying process writes in many small pieces, are emitted only if dumps is set. Lines that arrive later still
+// count as continuations.
 func (l *Live) Settle(dumps bool) {
 	for _, st := range l.acc.inOrder() {
 		if st.held && !st.told && (dumps || st.kind != kindDump) {
@@ -146,7 +146,7 @@ func (l *Live) Settle(dumps bool) {
 	}
 }
 
-// Holds says whether a dump waits for Settle.
+// HasPendingRecord reports whether a record is waiting for Flush.
 func (l *Live) Holds() bool {
 	for _, st := range l.acc.streams {
 		if st.held && !st.told {
@@ -156,10 +156,10 @@ func (l *Live) Holds() bool {
 	return false
 }
 
-// Rename gives the source another name for what comes.
+// Rename changes the source name in subsequent events.
 func (l *Live) Rename(name string) { l.acc.source.Name = name }
 
-// Account gives the account of the lines so far; one that has not ended is not among them.
+// Summary returns the statistics of the lines read so far, excluding an unterminated last line.
 func (l *Live) Account() diagnosis.Source {
 	src := l.acc.source
 	src.Gaps = append([]diagnosis.Gap{}, src.Gaps...)
@@ -170,13 +170,13 @@ func (l *Live) Account() diagnosis.Source {
 	return src
 }
 
-// Last gives the time of the latest record, the zero time if none had one.
+// LastTime returns the time of the latest record, or the zero time if no record had one.
 func (l *Live) Last() time.Time { return l.acc.gaps.last.time() }
 
-// Pending gives how many bytes of the source belong to a line that has not ended.
+// PendingBytes returns the length of the unterminated last line.
 func (l *Live) Pending() int64 { return int64(len(l.rest) + l.over + l.void) }
 
-// End says that no more will come, and gives the account.
+// End processes any remaining input and returns the final summary of the source.
 func (l *Live) End() diagnosis.Source {
 	if len(l.rest) > 0 {
 		l.whole(true)

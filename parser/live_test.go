@@ -10,10 +10,10 @@ import (
 	"zlog/internal/fuzzseed"
 )
 
-// lastRecord ends a text so that Source.Read has no torn last line to treat apart.
+// lastRecord is appended to inputs so that Source.Read does not treat their last line as torn.
 const lastRecord = "\n" + `{"level":"info","msg":"the end","time":"2026-11-22T19:22:42.391Z"}` + "\n"
 
-// follow gives a text to a Live in pieces, whose sizes the bytes of cuts give.
+// readLive writes text to a LiveReader in chunks, whose sizes are the bytes of cuts.
 func follow(text string, cuts []byte, opt Options) ([]event.Event, diagnosis.Source) {
 	var events []event.Event
 	l := NewLive("-", opt, func(e *event.Event) { events = append(events, keep(e)) })
@@ -27,13 +27,13 @@ func follow(text string, cuts []byte, opt Options) ([]event.Event, diagnosis.Sou
 		}
 		text = text[n:]
 	}
-	if l.acc.export.active { // a block that is cut off may be torn, and only Source.Read knows where the end is
+	if l.acc.export.active { // only Source.Read can tell that an unfinished export entry is torn
 		return nil, diagnosis.Source{}
 	}
 	return events, l.End()
 }
 
-// FuzzLive: a source that comes in pieces is read as if it had come at once.
+// FuzzLive checks that a LiveReader fed in chunks gives the same result as Source.Read.
 func FuzzLive(f *testing.F) {
 	for _, w := range wrappings {
 		var text strings.Builder
@@ -46,10 +46,11 @@ func FuzzLive(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string, cuts []byte, limit int) {
 		text += lastRecord
 		head := []byte(text)[:min(len(text), 2*headBytes)]
-		if len(text) > 1<<16 || magicOf(head) != magicPlain || binaryData(head[:min(len(text), headBytes)]) || !inLines(head) { // those are not followed
+		// such inputs cannot be followed
+		if len(text) > 1<<16 || magicOf(head) != magicPlain || binaryData(head[:min(len(text), headBytes)]) || !inLines(head) {
 			return
 		}
-		if len(cuts) > 0 && cuts[0] < 32 { // what the input is, is told by its first piece
+		if len(cuts) > 0 && cuts[0] < 32 { // the input type is detected from the first chunk
 			cuts[0] = 255
 		}
 		opt := Options{Limits: Limits{Line: 100 + max(0, limit)%4096}}
@@ -152,7 +153,7 @@ func TestResumingGoesOnCounting(t *testing.T) {
 	}
 }
 
-// TestResumingKnowsTheFormat: only the first objects of a source are looked at closely to tell slog's JSON from logrus's.
+// Only the first records are inspected to distinguish slog from logrus, so Resume must restore the result.
 func TestResumingKnowsTheFormat(t *testing.T) {
 	for format, head := range map[string]string{formatSlogJSON: `{"channel":"raft",`, formatPfxlogJSON: `{`} {
 		lines := []byte(strings.Repeat(head+`"level":"info","msg":"a line","time":"2026-11-22T19:22:42.391Z"}`+"\n", 2*sureFormat))
@@ -172,7 +173,7 @@ func TestResumingKnowsTheFormat(t *testing.T) {
 	}
 }
 
-// TestObjectsBehindTextAreLookedAt: those that tell the format need not be the first records.
+// The JSON records that determine the format need not be the first records.
 func TestObjectsBehindTextAreLookedAt(t *testing.T) {
 	l := NewLive("x", Options{}, func(*event.Event) {})
 	for _, line := range []string{"[   0.001]    INFO some/part.go: a text\n", `{"channel":"raft","level":"info","msg":"a line","time":"2026-11-22T19:22:42.391Z"}` + "\n"} {
@@ -186,8 +187,8 @@ func TestObjectsBehindTextAreLookedAt(t *testing.T) {
 	}
 }
 
-// A hole longer than a line may be takes no room of the line behind it, however it comes; what it takes of the source does
-// count, and where NULs mean something, as in the length of an export's value, a line keeps them.
+// Leading NULs must not count toward the line limit, however the input is chunked, but they do count as pending bytes.
+// NULs that are data, as in the length of an exported value, must be kept.
 func TestAHoleInPieces(t *testing.T) {
 	hole := strings.Repeat("\x00", 1000)
 	export := "__CURSOR=s=1\n__REALTIME_TIMESTAMP=1795378776376123\nMESSAGE\n\n\x00\x00\x00\x00\x00\x00\x00panic: one\n\n"

@@ -38,7 +38,8 @@ func looksLikeLog(name string, head []byte) bool {
 	return hasRecord(head)
 }
 
-// hidden: a part of the path starts with a dot, or is what macOS adds to a zip.
+// isHiddenPath reports whether an element of the path starts with a dot or is the metadata directory that macOS adds to
+// zip files.
 func hidden(name string) bool {
 	for part := range strings.SplitSeq(name, "/") {
 		if part == "__MACOSX" || strings.HasPrefix(part, ".") && part != "." && part != ".." {
@@ -48,7 +49,7 @@ func hidden(name string) bool {
 	return false
 }
 
-// notALog reports whether a file name rules out both a log and evidence. Such files are not opened.
+// isExcludedName reports whether a file name rules out both a log and evidence. Such files are not opened.
 func notALog(base string) bool {
 	base = strings.ToLower(base)
 	switch base {
@@ -62,7 +63,7 @@ func notALog(base string) bool {
 	return false
 }
 
-// logName knows the names of logs: ctrl.log, ctrl.log.1, ctrl.log-20261122, ctrl.json, …
+// isLogName reports whether a file is named like a log, such as ctrl.log, ctrl.log.1, ctrl.log-20261122 or ctrl.json.
 func logName(base string) bool {
 	switch path.Ext(base) {
 	case ".log", ".json", ".txt", ".jsonl", ".ndjson", ".out", ".err":
@@ -72,7 +73,7 @@ func logName(base string) bool {
 	return ok && strings.Trim(rest, "0123456789-_.") == ""
 }
 
-// hasRecord: one of the first lines is a record in a known format, wrapped or not.
+// hasRecord reports whether one of the first lines is a record in a known format, wrapped or not.
 func hasRecord(head []byte) bool {
 	var c secondCache
 	var u unwrapper
@@ -91,7 +92,7 @@ func hasRecord(head []byte) bool {
 	return false
 }
 
-// inside: the name of a member stays below its archive.
+// isLocalPath reports whether a member's path stays inside its archive.
 func inside(name string) bool {
 	name = strings.ReplaceAll(name, `\`, "/")
 	if strings.HasPrefix(name, "/") || len(name) > 1 && name[1] == ':' {

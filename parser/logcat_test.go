@@ -9,9 +9,12 @@ import (
 func TestLogcatOfAWholePhone(t *testing.T) {
 	text := strings.Join([]string{
 		"--------- beginning of main",
-		"12-31 23:59:59.100  1400  1411 E Wifi    : connection refused",                                // another program's
-		"01-01 00:00:00.000  8388  8390 I ziti-sdk:utils.c:1 log_init(): at (2027-01-01T00:00:00.000)", // tells the year
-		"01-01 00:00:01.000  8388  8390 W Tunnel  : slow",                                              // of the same process
+		// another program
+		"12-31 23:59:59.100  1400  1411 E Wifi    : connection refused",
+		// supplies the year
+		"01-01 00:00:00.000  8388  8390 I ziti-sdk:utils.c:1 log_init(): at (2027-01-01T00:00:00.000)",
+		// same process as the SDK
+		"01-01 00:00:01.000  8388  8390 W Tunnel  : slow",
 		"01-01 00:00:02.000  1400  1411 E Wifi    : connection refused",
 		"01-01 00:00:03.000  1500  1500 E Crash   : org.ziti.app ended",
 		"01-01 00:00:04.000  8388  8390 E Tunnel  :",

@@ -10,16 +10,17 @@ import (
 	"zlog/internal/event"
 )
 
-// mostLoose is how many lines of a source that are no records are handed on, whatever they say; later ones only if they speak of OpenZiti's
-// programs.
+// maxUnstructuredLines is the number of unstructured lines per source that are emitted whatever they say. Later ones
+// are emitted only if they mention an OpenZiti program.
 const mostLoose = 10_000
 
-// loose hands on a line that is no record, if it may be about one of OpenZiti's programs: what systemd, a package's script, a shell or a
-// command said, or half a record. They are few, so the filter is not asked.
+// addUnstructured counts a line that is not a record, and emits it if it may concern an OpenZiti program. Such lines
+// come from systemd, package scripts, shells and CLIs, or are partial records. They are rare, so they bypass the
+// filter.
 func (a *account) loose(st *stream, p, ident []byte, wrap stamp, m *meta) {
 	a.status(p)
 	speaks := a.speaksOf(p)
-	if speaks && wrap.clock != event.ClockNone { // systemd's, say
+	if speaks && wrap.clock != event.ClockNone { // for example, from systemd
 		a.source.Continuation++
 	} else {
 		a.source.Unparsed++
@@ -44,11 +45,11 @@ func (a *account) loose(st *stream, p, ident []byte, wrap stamp, m *meta) {
 	a.ev = event.Event{Source: a.source.Name, Line: m.line, Lines: m.lines, Stream: st.name, Time: at.time(), Clock: at.clock,
 		Msg: text, Text: text, Fields: a.fields[:0], Marks: m.marks, Marked: m.marked, Loose: true}
 	a.emit(&a.ev)
-	a.ev.Loose = false // of the next event only some parts are set
+	a.ev.Loose = false // the JSON fast path does not reset this field
 }
 
-// foreign says whether lines are of a program that is none of OpenZiti's: a process of another name, as sshd[71], or a container that
-// wrote no record where others did.
+// isOtherProgram reports whether a line comes from a program unrelated to OpenZiti: a process such as sshd[71], or a
+// container that has logged no records although others have.
 func (a *account) foreign(st *stream, ident []byte) bool {
 	if bytes.HasSuffix(ident, []byte("]")) {
 		return !namesOurs(ident)
@@ -56,7 +57,7 @@ func (a *account) foreign(st *stream, ident []byte) bool {
 	return st.name != "" && st.writer.records == 0 && a.source.Events > 0 && !namesOurs([]byte(st.name))
 }
 
-// namesOurs looks for the names of OpenZiti's programs.
+// mentionsZiti reports whether p contains the name of an OpenZiti program.
 func namesOurs(p []byte) bool {
 	for _, name := range namesOfOurs() {
 		if bytes.Contains(p, []byte(name)) {
@@ -66,7 +67,7 @@ func namesOurs(p []byte) bool {
 	return false
 }
 
-// speaksOf looks for the names of OpenZiti's programs, and of the streams that have records.
+// mentionsKnownProgram reports whether p contains the name of an OpenZiti program or of a stream that has records.
 func (a *account) speaksOf(p []byte) bool {
 	if namesOurs(p) {
 		return true
@@ -79,7 +80,7 @@ func (a *account) speaksOf(p []byte) bool {
 	return false
 }
 
-// dropped notes what journald says that it did not keep, as beyond RateLimitBurst= in journald.conf:
+// checkSuppressed records a gap if p is journald's notice that it dropped lines (RateLimitBurst in journald.conf):
 //
 //	Suppressed 5321 messages from ziti-controller.service
 func (a *account) dropped(st *stream, p []byte, wrap stamp) {
@@ -92,7 +93,7 @@ func (a *account) dropped(st *stream, p []byte, wrap stamp) {
 	a.lose(a.zoned(st.time.last).time(), a.zoned(st.time.beside(wrap)).time(), fmt.Sprintf("journald dropped %d lines of %s because of rate limiting (RateLimitBurst in journald.conf)", n, of))
 }
 
-// lose notes a gap that the collector itself tells of.
+// recordLoss records a gap in which lines are known to be missing.
 func (a *account) lose(from, to time.Time, reason string) {
 	a.source.Gaps = append(a.source.Gaps, diagnosis.Gap{From: diagnosis.Time{Time: from}, To: diagnosis.Time{Time: to}, Reason: reason})
 	a.source.Lost = append(a.source.Lost, reason)

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// TestWhatIsNoRecordIsHeard: what systemd, Docker and a shell say of a program, and nothing of what others say of themselves.
+// Lines from systemd, Docker or a shell are emitted if they concern an OpenZiti program, and not otherwise.
 func TestWhatIsNoRecordIsHeard(t *testing.T) {
 	text := "Nov 22 19:32:09 gw-east ziti[701]: " + strings.TrimSpace(oneRecord) + "\n" +
 		"Nov 22 19:32:10 gw-east systemd[1]: ziti-controller.service: Main process exited, code=killed, status=9/KILL\n" +
@@ -29,7 +29,7 @@ func TestWhatIsNoRecordIsHeard(t *testing.T) {
 	}
 }
 
-// TestLinesThatAreNoRecordsAreBounded, but what speaks of the program comes however many there were.
+// Lines that mention an OpenZiti program are emitted even past the limit.
 func TestLinesThatAreNoRecordsAreBounded(t *testing.T) {
 	events, _ := readText(t, strings.Repeat("GET /\n", mostLoose+50)+"ziti: not found\n", Options{Loose: true})
 	if n := len(events); n != mostLoose+1 || events[n-1].Msg != "ziti: not found" {
@@ -37,7 +37,7 @@ func TestLinesThatAreNoRecordsAreBounded(t *testing.T) {
 	}
 }
 
-// TestALooseLineMayHaveATimeInFront, as docker logs -t writes it: the text is what the program said.
+// The timestamp that docker logs -t adds is not part of the text.
 func TestALooseLineMayHaveATimeInFront(t *testing.T) {
 	events, _ := readText(t, "2026-11-22T19:32:08.417266262Z waiting for https://\n", Options{Loose: true})
 	if len(events) != 1 || events[0].Text != "waiting for https://" || events[0].Time.Second() != 8 {

@@ -10,8 +10,8 @@ import (
 	"zlog/internal/event"
 )
 
-// TestMarksAreWhatStandsInTheRecord: in every format and wrapper, the marks of a record are those of its own line: all
-// that stand in its text, and of others at most what stands in the wrapper around it.
+// In every format and wrapper, a record's marks must include all literals in its text, and only literals from its own
+// line.
 func TestMarksAreWhatStandsInTheRecord(t *testing.T) {
 	words := []string{"handling", "raft", "error", "ctrl", "with type", "2026"}
 	marked := 0
@@ -41,7 +41,7 @@ func TestMarksAreWhatStandsInTheRecord(t *testing.T) {
 	}
 }
 
-// TestWeakMarksLetNothingPass: a weak mark alone leaves a record out; one that passes for another reason has both.
+// A weak mark alone does not select a record, but is reported if the record is selected for another reason.
 func TestWeakMarksLetNothingPass(t *testing.T) {
 	weak := func(_ string, block []byte, marks []event.Mark) []event.Mark {
 		for _, m := range literals([]string{"weak", "strong"})("", block, nil) {

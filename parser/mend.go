@@ -6,13 +6,13 @@ import (
 	"zlog/internal/event"
 )
 
-// hardBlank is the blank that web pages put where a line must not break, and that copying from them keeps.
+// nonBreakingSpace appears in logs that were copied from web pages.
 var hardBlank = []byte("\u00a0")
 
-// mend takes colours out of a line, and makes its hard blanks ordinary ones. The filter is asked again, for either may stand in the midst of
-// what it looks for; from then on every line is looked at for them.
+// normalize removes color codes from a line and replaces non-breaking spaces. Either may have hidden a literal from the
+// filter, so it runs the filter again. Once a line has needed this, the fast path is off for the rest of the source.
 func (a *account) mend(p []byte, m *meta) []byte {
-	bare := colourCode(p) > 0 // web pages drop the escape before a colour, and keep the rest
+	bare := colourCode(p) > 0 // web pages drop the escape character but keep the rest of a color code
 	if !bare && bytes.IndexByte(p, 0x1b) < 0 && (bytes.IndexByte(p, hardBlank[0]) < 0 || !bytes.Contains(p, hardBlank)) {
 		return p
 	}
@@ -39,7 +39,7 @@ func (a *account) mend(p []byte, m *meta) []byte {
 	return a.mended
 }
 
-// withoutColours gives a text without its colour codes.
+// stripColors returns p without ANSI color codes.
 func withoutColours(p []byte) []byte {
 	if bytes.IndexByte(p, 0x1b) < 0 {
 		return p
@@ -47,7 +47,7 @@ func withoutColours(p []byte) []byte {
 	return appendPlain(nil, p)
 }
 
-// appendPlain adds a text without its colour codes to out.
+// appendWithoutColors appends s to out, leaving out ANSI color codes.
 func appendPlain(out, s []byte) []byte {
 	for {
 		i := bytes.IndexByte(s, 0x1b)
@@ -62,11 +62,12 @@ func appendPlain(out, s []byte) []byte {
 		for s = s[2:]; len(s) > 0 && (isDigit(s[0]) || s[0] == ';'); {
 			s = s[1:]
 		}
-		s = s[min(1, len(s)):] // what ends it
+		s = s[min(1, len(s)):] // the code's final byte
 	}
 }
 
-// colourCode gives the length of a colour code without its escape that a text begins with, as [34m; 0 if there is none.
+// bareColorCodeLen returns the length of a leading color code that has lost its escape character, such as [34m, or 0 if
+// there is none.
 func colourCode(s []byte) int {
 	if len(s) < 3 || s[0] != '[' || !isDigit(s[1]) {
 		return 0
@@ -80,7 +81,7 @@ func colourCode(s []byte) int {
 	return 0
 }
 
-// withoutBareColours takes such codes out of a line, in place.
+// stripBareColors removes color codes that have lost their escape character. It modifies s.
 func withoutBareColours(s []byte) []byte {
 	out := s[:0]
 	for i := 0; i < len(s); {

@@ -12,7 +12,7 @@ import (
 	"zlog/internal/event"
 )
 
-// endless gives one byte for ever, as a sparse file or a device does.
+// endlessReader returns the same byte indefinitely, as a device does.
 type endless byte
 
 func (e endless) Read(p []byte) (int, error) {
@@ -22,7 +22,7 @@ func (e endless) Read(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// TestALogIsReadAsFarAsAllowed: what was read counts, and that there is more is said, in every container.
+// In every container format, the part before the limit is read and the truncation is reported.
 func TestALogIsReadAsFarAsAllowed(t *testing.T) {
 	log := strings.Repeat(tick, 100)
 	var packed, archive bytes.Buffer
@@ -40,7 +40,7 @@ func TestALogIsReadAsFarAsAllowed(t *testing.T) {
 		in    io.Reader
 		most  int64
 		logs  int
-		bytes int64 // of each
+		bytes int64 // per log
 		more  bool
 	}{
 		"a log to its end":           {strings.NewReader(log), size, 1, size, false},

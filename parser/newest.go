@@ -10,16 +10,18 @@ import (
 	"zlog/internal/event"
 )
 
-// mostTurned is how long an input may be that has its newest line first: it is read whole, and from its end.
+// maxReversedBytes is the size limit for a log in newest-first order, which must be read into memory.
 const mostTurned = 256 << 20
 
-// turned is an input with its newest line first, as journalctl -r and log consoles give it, from its end.
+// reverseReader returns the lines of a newest-first log, as from journalctl -r or a log console, in chronological
+// order.
 type turned struct {
 	reshaped
 	text []byte
 }
 
-// turn gives what b holds in the order written, and the number of its lines if that was not so already.
+// reverseIfNewestFirst returns a reader of b's lines in chronological order. If it had to reverse them it also returns
+// their number, and otherwise 0.
 func turn(name string, b *bufio.Reader) (io.Reader, int, error) {
 	head, _ := b.Peek(2 * headBytes)
 	if !newestFirst(head) {
@@ -37,7 +39,7 @@ func turn(name string, b *bufio.Reader) (io.Reader, int, error) {
 	return t, bytes.Count(t.text, []byte("\n")) + 1, nil
 }
 
-// last hands on the last of the lines that are left.
+// nextLine outputs the last remaining line.
 func (t *turned) last() error {
 	i := bytes.LastIndexByte(t.text, '\n')
 	t.out = append(append(t.out, t.text[i+1:]...), '\n')
@@ -48,22 +50,22 @@ func (t *turned) last() error {
 	return nil
 }
 
-// newestFirst says whether the times in the first lines of an input fall. Lines that overtook each other as they were written, by less than a
-// second, may make them rise once in a while.
+// isNewestFirst reports whether the timestamps in the first lines of an input decrease. It tolerates occasional
+// increases of less than a second, which concurrent writers cause.
 func newestFirst(head []byte) bool {
-	const rarely = 8 // falls for each rise
+	const rarely = 8 // decreases required per increase
 	var c secondCache
 	var u unwrapper
 	defer u.done()
 	var last stamp
-	var gone time.Duration // from the first line to the last
+	var gone time.Duration // net change since the first line
 	falls, rises := 0, 0
 	for len(head) > 0 {
 		line, rest, whole := bytes.Cut(head, []byte("\n"))
 		if head = rest; !whole && falls > 0 {
 			break
 		}
-		if len(line) == 0 { // between the records of a list, for their numbers
+		if len(line) == 0 { // padding that preserves line numbers; see reshapeReader
 			continue
 		}
 		at := c.look(bytes.TrimRight(line, "\r")).at

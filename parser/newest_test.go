@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// TestTheNewestLineMayBeFirst: in each wrapper that has its lines as text, a log in reverse is read as it was written.
+// In every plain-text wrapper, a reversed log must yield the same records as the original.
 func TestTheNewestLineMayBeFirst(t *testing.T) {
 	for _, w := range wrappings {
 		if !w.text {
@@ -17,7 +17,7 @@ func TestTheNewestLineMayBeFirst(t *testing.T) {
 		for i := range 40 {
 			lines = append(lines, w.wrap(fmt.Sprintf(`{"level":"info","msg":"%d","time":"2026-11-22T19:%02d:36.376Z"}`, i, i)))
 		}
-		if strings.Count(lines[0], "\n") > 1 { // a block of lines
+		if strings.Count(lines[0], "\n") > 1 { // a multi-line wrapper
 			continue
 		}
 		lines = append(lines, w.wrap("panic: no file"), w.wrap(""), w.wrap("goroutine 1 [running]:"), w.wrap("main.main()"))
@@ -30,13 +30,13 @@ func TestTheNewestLineMayBeFirst(t *testing.T) {
 	}
 }
 
-// TestLinesThatOvertookEachOtherMayStandNewestFirst: programs stamp a line before they write it.
+// Programs take the timestamp before they write, so concurrent lines may be slightly out of order.
 func TestLinesThatOvertookEachOtherMayStandNewestFirst(t *testing.T) {
 	var lines []string
 	for i := range 40 {
 		at := 100 * i
 		if i%20 == 10 {
-			at -= 109 // stamped before the line above it
+			at -= 109 // earlier than the previous line
 		}
 		lines = append(lines, fmt.Sprintf("[%4d.%03d]    INFO a.b: %d\n", at/1000, at%1000, i))
 	}
@@ -47,7 +47,7 @@ func TestLinesThatOvertookEachOtherMayStandNewestFirst(t *testing.T) {
 	}
 }
 
-// TestALogWhoseTimesGoBackIsNotTurned: a process that starts again, lines that overtake each other, and two logs put together.
+// Restarts, concurrent writers and concatenated logs also make timestamps decrease.
 func TestALogWhoseTimesGoBackIsNotTurned(t *testing.T) {
 	for name, stamps := range map[string][]string{
 		"seconds since the start": {"[ 812.400]", "[   0.003]", "[   0.004]"},

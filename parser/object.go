@@ -8,7 +8,7 @@ import (
 	"zlog/internal/event"
 )
 
-// plainObject is the fast path: an object of one line that ends in logrus's time, in no wrapper.
+// addLogrusJSON is the fast path for an unwrapped, single-line JSON record that ends with a logrus timestamp.
 func (a *account) plainObject(p []byte, at stamp, m *meta) {
 	st := a.root
 	if st.held {
@@ -25,9 +25,9 @@ func (a *account) plainObject(p []byte, at stamp, m *meta) {
 	}
 }
 
-// passOver counts n objects as plainObject does, if nothing is to be told of them: none is wanted, each follows the one
-// before it, and the first what was read last. text begins with the first. It says whether it did. Most lines of
-// most logs are such.
+// skipRecords counts n unwanted logrus JSON records without looking at them, and reports whether it could. That
+// requires them to follow the previous record without a silence. first and at are the times of the first and last
+// record, and text starts with the first. Most lines of most logs take this path.
 func (a *account) passOver(first, at stamp, n int, text []byte) bool {
 	last := &a.root.time.last
 	if a.zone != nil || !first.follows(*last) || last.clock != event.ClockLocal || a.gaps.last.clock != last.clock || a.pause < followPause ||
@@ -45,7 +45,7 @@ func (a *account) passOver(first, at stamp, n int, text []byte) bool {
 	return true
 }
 
-// object counts an object, and parses and emits it if it is wanted.
+// addJSON counts a JSON record, and parses and emits it if it is wanted.
 func (a *account) object(st *stream, p []byte, s shape, wrap stamp, m *meta, torn bool) {
 	if st.held {
 		a.flush(st)
@@ -71,8 +71,8 @@ func (a *account) object(st *stream, p []byte, s shape, wrap stamp, m *meta, tor
 	}
 }
 
-// give makes an event of an object. Each part of ev is set by itself: most of them seldom change,
-// and while the collector marks, the writing of a whole event costs more than parsing it.
+// fillJSONEvent parses a JSON record into a.ev. It assigns fields individually because most rarely change, and during
+// garbage collection the write barriers for a whole event cost more than parsing it.
 func (a *account) give(st *stream, p []byte, at stamp, silence time.Duration, m *meta, torn bool) {
 	ev := &a.ev
 	if ev.Source != a.source.Name {
@@ -90,7 +90,7 @@ func (a *account) give(st *stream, p []byte, at stamp, silence time.Duration, m 
 	a.fields = ev.Fields
 }
 
-// withoutEnd gives a line without the bytes that end it.
+// trimNewline returns p without its line terminator.
 func withoutEnd(p []byte) []byte {
 	if n := len(p); n > 0 && p[n-1] == '}' {
 		return p
@@ -98,8 +98,8 @@ func withoutEnd(p []byte) []byte {
 	return bytes.TrimRight(p, "\r\n")
 }
 
-// text gives the bytes of a record as a string: of their own, or those in the reader's buffer, if they are lent. A storm
-// of errors would have most of its lines copied only to be counted.
+// eventText returns p as a string, without copying if Options.ReuseBuffers is set. Otherwise a flood of errors would be
+// copied only to be counted.
 func (a *account) text(p []byte) string {
 	if a.lend {
 		return lent(p)
@@ -107,7 +107,7 @@ func (a *account) text(p []byte) string {
 	return string(p)
 }
 
-// lent gives bytes of the reader's buffer as a string.
+// unsafeString returns p as a string without copying. The string is valid only until p changes.
 func lent(p []byte) string {
 	if len(p) == 0 {
 		return ""
@@ -115,8 +115,8 @@ func lent(p []byte) string {
 	return unsafe.String(&p[0], len(p)) //nolint:gosec // audited: valid until the buffer is filled again, as Options.Lend says
 }
 
-// torn looks at the first or last line of a source: JSON that was cut is a record, but not one to rely on. What is
-// left of a first line ends like an object, what is left of a last one starts like one.
+// isTornJSON reports whether the first or last line of a source is a JSON record that was cut off. It counts as a
+// record, but its fields are unreliable. A torn first line ends like an object, and a torn last line starts like one.
 func (a *account) torn(p []byte, s *shape, m *meta) bool {
 	p = bytes.TrimSpace(p)
 	switch {
@@ -133,7 +133,7 @@ func (a *account) torn(p []byte, s *shape, m *meta) bool {
 	return true
 }
 
-// clock gives a record's time and the silence before it.
+// resolveTime returns a record's time and the length of the silence before it, or 0 if that is below Options.Silence.
 func (a *account) clock(st *stream, own, wrap stamp) (stamp, time.Duration) {
 	a.year(st, wrap)
 	before := st.time.before(own, wrap)
@@ -150,7 +150,7 @@ func (a *account) clock(st *stream, own, wrap stamp) (stamp, time.Duration) {
 	return at, 0
 }
 
-// year finds out of which year the times of a stream are, if its wrapper leaves the year out.
+// inferYear uses Options.Near to supply the year for a stream whose wrapper omits it.
 func (a *account) year(st *stream, wrap stamp) {
 	if wrap.clock == event.ClockDay && st.time.wall.clock == event.ClockNone && a.near != nil {
 		if near := a.near(); !near.IsZero() {

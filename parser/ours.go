@@ -6,7 +6,8 @@ import (
 	"sync"
 )
 
-// What zlog writes begins like this, once colours and the blanks of JSON are gone. Copies of logs are logs.
+// These patterns match the start of zlog's own output, after colors and JSON whitespace are removed. Redacted copies of
+// logs do not match, because they are logs.
 var (
 	ourJSON = lazy(`^(?:\{"schema":"zlog\.` + // reports, states, manifests
 		`|\{"event":"(?:open|update|changed|resolved|end)","(?:why|diagnosis|report)":` +
@@ -17,7 +18,7 @@ var (
 		`|\{"\$schema":"[^"]*sarif)`)
 	ourText = lazy(`^(?:` +
 		`(?:✔|✘|●) \S` + // the headline of a report
-		`|zlog: \S|redacted \(` + // on standard error
+		`|zlog: \S|redacted \(` + // messages on standard error
 		`|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ (?:OPEN|UPDATE|CHANGED|RESOLVED) +(?:info|warning|error|critical) ` +
 		`|the cluster at \d{4}-` +
 		`|May [^\n]+ join the cluster\?\n` +
@@ -32,16 +33,16 @@ var (
 	paint    = lazy(`\x1b\[[0-9;]*m`)
 )
 
-// lazy is a pattern that costs nothing at the start.
+// lazyRegexp returns a function that compiles pattern on first use, to keep startup fast.
 func lazy(pattern string) func() *regexp.Regexp {
 	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(pattern) })
 }
 
-// ourHead is more than the patterns of ourJSON look at.
+// ownJSONPrefixBytes is more than ownJSONPattern needs to match.
 const ourHead = 256
 
-// Ours says by its first bytes whether a file is one of zlog's own: a report of any kind, a state, a map. Such a file often lies
-// beside the logs that it is about, and is no log.
+// IsOwnOutput reports whether a file that starts with head was written by zlog, such as a report, a state file or a
+// redaction map. Such files are often stored next to logs and must not be read as logs.
 func Ours(head []byte) bool {
 	head = head[:min(len(head), 2<<10)]
 	if bytes.HasPrefix(head, []byte("{")) || bytes.HasPrefix(head, []byte("[")) {
@@ -57,7 +58,8 @@ func Ours(head []byte) bool {
 	return ourText().Match(head) || ourMaybe().Match(head) && !hasRecord(head)
 }
 
-// HoldsRecords says by its first bytes whether a file is a log in a format that zlog reads, and none of its own files.
+// IsLog reports whether a file that starts with head is an uncompressed log in a supported format, and not zlog's own
+// output.
 func HoldsRecords(head []byte) bool {
 	return magicOf(head) == magicPlain && hasRecord(head[:min(len(head), headBytes)]) && !Ours(head)
 }

@@ -6,17 +6,17 @@ import (
 	"zlog/internal/event"
 )
 
-// keyValue is a key of an object and its value.
+// jsonField is a key of a JSON object and its value.
 type keyValue struct {
 	key string
 	value
 }
 
-// array says whether a value is a list.
+// isArray reports whether v is a JSON array.
 func (v *value) array() bool { return v.raw != "" && v.raw[0] == '[' }
 
-// pairs gives the keys of a JSON object as they follow one another, valid until it is called again. If it gives false, it could not
-// read it, as scan; an object that it reads is a valid one.
+// compactFields returns the fields of a compact JSON object in order. They are valid until the next call. It returns
+// false for anything that the fast scanner cannot handle, and never accepts invalid JSON.
 func (r *objectReader) pairs(s string) ([]keyValue, bool) {
 	r.list, r.text = r.list[:0], r.text[:0]
 	if cap(r.text) > keptText {
@@ -35,20 +35,21 @@ func (r *objectReader) pairs(s string) ([]keyValue, bool) {
 		if m.key, i, quotes = m.pair(s, i, quotes); i < 0 || s[i] != ',' && i < len(s)-1 {
 			return nil, false
 		}
-		if i == len(s)-2 { // a comma with nothing behind it
+		if i == len(s)-2 { // trailing comma
 			return nil, false
 		}
 	}
 	return r.list, true
 }
 
-// What is kept between objects: bytes of text, and keys, which no more are given of an object.
+// Limits on the memory that a scanner keeps between objects, and on the fields that it returns per object.
 const (
 	keptText = 256 << 10
 	mostKeys = mostQuotes / 2
 )
 
-// keys is pairs for every object: what cannot be read in one pass is left to gjson. Keys beyond mostKeys are left out.
+// fields is like compactFields but accepts any valid object, falling back to gjson. It returns at most maxJSONFields
+// fields.
 func (r *objectReader) keys(s string) ([]keyValue, bool) {
 	if all, ok := r.pairs(s); ok {
 		return all, true
@@ -65,7 +66,8 @@ func (r *objectReader) keys(s string) ([]keyValue, bool) {
 	return all, true
 }
 
-// string gives the text of a value, valid until pairs is called again if the reader lends.
+// stringValue returns the unescaped text of v. If the scanner reuses its buffers, the text is valid only until it scans
+// another object.
 func (r *objectReader) string(v *value) string {
 	if v.escaped {
 		return r.unescape(v.text)
@@ -73,8 +75,10 @@ func (r *objectReader) string(v *value) string {
 	return v.text
 }
 
-// pair reads the key at i and its value, and gives where that ends and the quotes behind it; -1 if it is none of the simple ones.
-// The last byte of s is behind the values. object.scan does it by itself: a call for each key of each record takes 2 % of a noisy log.
+// scanField scans the key at s[i] and its value. It returns the key, the offset after the value and the remaining
+// quotes. The offset is -1 if the field needs the slow path. s must extend one byte beyond the last value.
+//
+// eventBuilder.scanRecord inlines this code, because a call per field costs 2% on a noisy log.
 func (v *value) pair(s string, i int, quotes []quote) (string, int, []quote) {
 	if len(quotes) < 2 || quotes[0].at() != i || quotes[1].escaped() {
 		return "", -1, nil

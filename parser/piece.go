@@ -5,11 +5,11 @@ import (
 	"slices"
 )
 
-// piece is what has come of a line that a collector cut.
+// partialLine accumulates the fragments of a line that a log collector split.
 type piece struct {
 	text  []byte
-	ident []byte // what writes it: the pieces of others may stand between
-	meta  meta   // of its first line
+	ident []byte // its writer; fragments from other writers may be interleaved
+	meta  meta   // of the first fragment
 	at    stamp
 	inner bool // it was split by an inner wrapper
 }
@@ -17,7 +17,7 @@ type piece struct {
 // IncompleteLine is listed in diagnosis.Source.Lost if a source ends before the last fragment of a split line.
 const IncompleteLine = "the collector split a line and its last fragment is missing"
 
-// mostPieces is how many lines of a stream may be incomplete at once.
+// maxPartialLines is the number of lines per stream that may be incomplete at a time.
 const mostPieces = 4
 
 // isFragment reports whether w is only part of a line, which cannot be unwrapped further.
@@ -31,7 +31,8 @@ func (a *account) isFragment(w *wrapped) bool {
 	})
 }
 
-// join puts a line together that comes in pieces, and hands it on when it is whole. It gives false for a line that was not cut.
+// addFragment adds a fragment of a split line, and processes the line once it is complete. It returns false if w is a
+// whole line.
 func (a *account) join(st *stream, w *wrapped, m *meta) bool {
 	i := slices.IndexFunc(st.pieces, func(p piece) bool { return bytes.Equal(p.ident, w.ident) })
 	if i < 0 && !w.partial {
@@ -65,7 +66,7 @@ func (a *account) join(st *stream, w *wrapped, m *meta) bool {
 	return true
 }
 
-// complete hands on a line that came in pieces. The filter saw only the pieces, so it always passes.
+// completePartial processes the reassembled line st.partials[i]. It bypasses the filter, which saw only the fragments.
 func (a *account) complete(st *stream, i, line int) {
 	p := st.pieces[i]
 	st.pieces = slices.Delete(st.pieces, i, i+1)
@@ -75,7 +76,7 @@ func (a *account) complete(st *stream, i, line int) {
 	a.record(st, p.text, p.ident, a.stamps.look(p.text), p.at, &p.meta)
 }
 
-// completeAll hands on what is left of a stream's lines.
+// completeAllPartials processes a stream's incomplete lines as they are.
 func (a *account) completeAll(st *stream) {
 	for len(st.pieces) > 0 {
 		a.complete(st, 0, 0)

@@ -10,39 +10,39 @@ import (
 	"zlog/parser/format"
 )
 
-// prefixes are what a source's lines have before their records, in whatever form: no list of them is complete. A record is found in the
-// line by its own form, and the prefix that it shows is remembered by its shape. A line in which none can be found, such as a crash's,
-// is cut where a shape that was seen before ends.
+// prefixLearner removes arbitrary prefixes from lines, since no list of them could be complete. It finds a record in a
+// line by the record's own format, and remembers the pattern of the text before it. Lines without a recognizable
+// record, such as those of a crash dump, are cut where a remembered pattern ends.
 //
 //	ziti-controller-0 ziti-controller {"file":…}                      stern
 //	logs/ctrl1.log:17:{"file":…}                                      grep -Hn
 //	Dez 22 19:32:09 ctrl1 daemon.info ziti[701]: panic: …
 //	2026-11-22T19:32:09Z {container="ziti", pod="ctrl1"} {"file":…}   logcli
 type prefixes struct {
-	shapes [][]byte // the last first
-	shape  []byte   // of the line at hand
-	text   []byte   // of a record that was quoted
+	shapes [][]byte // most recently used first
+	shape  []byte   // buffer for the current line's pattern
+	text   []byte   // buffer for an unquoted record
 	names  [][]byte
-	last   []byte // prefix, and what it said
+	last   []byte // the previous prefix, whose time and names are in lastParsed
 	said   wrapped
-	key    bool    // the last prefix ends in a key: MESSAGE=
-	called wrapper // what a prefix like the last one is called
+	key    bool    // the previous prefix ends in a key, such as MESSAGE=
+	called wrapper // the wrapper that the previous prefix is reported as
 }
 
-// behindPrefix tells lines behind a prefix without names from those that have none.
+// anonymousIdent is the ident of lines whose prefix names no writer. It distinguishes them from lines without a prefix.
 var behindPrefix = []byte(">")
 
-// Bounds of looking for records in lines.
+// Limits on the search for a record behind a prefix.
 const (
-	prefixBytes  = 1024 // how far in a line a record may begin
-	prefixTries  = 24   // how often what may be one is looked at
-	prefixShapes = 8    // that are remembered
-	prefixNames  = 5    // words that may be names: more are a sentence
+	prefixBytes  = 1024 // maximum offset at which a record may start
+	prefixTries  = 24   // candidate offsets tried per line
+	prefixShapes = 8    // patterns remembered
+	prefixNames  = 5    // a prefix with more words is a sentence, not a list of names
 )
 
-// prefix takes whatever stands before a record off.
+// unwrapPrefix removes whatever precedes the record in a line; see prefixLearner.
 func (u *unwrapper) prefix(line []byte, w *wrapped) bool {
-	if bytes.HasPrefix(line, []byte(`{"`)) { // whatever is in it, it does not stand behind a prefix
+	if bytes.HasPrefix(line, []byte(`{"`)) { // a record inside a JSON object is not behind a prefix
 		return false
 	}
 	x := &u.prefixes
@@ -74,7 +74,7 @@ func endsInQuote(prefix []byte) bool {
 	return bytes.HasSuffix(prefix, []byte(`"`)) || bytes.HasSuffix(prefix, []byte("'"))
 }
 
-// find looks for a record in a line and gives where it begins, and its text; 0 if there is none.
+// findRecord returns the offset and text of the record in a line. The offset is 0 if there is none.
 func (x *prefixes) find(c *secondCache, line []byte) (int, []byte) {
 	tries := 0
 	for i := 1; i < min(len(line), prefixBytes) && tries < prefixTries; i++ {
@@ -95,12 +95,13 @@ func (x *prefixes) find(c *secondCache, line []byte) (int, []byte) {
 			continue
 		}
 		if bytes.Count(line[:i], []byte(`"`))%2 == 1 && (line[i-1] != '"' || line[i] != '{' || &payload[0] == &line[i]) {
-			continue // a part of what another program says
+			continue // inside another program's quoted message
 		}
 		tries++
 		switch s := c.look(payload); s.kind {
 		case kindUnknown:
-			if bytes.HasPrefix(payload, []byte(`{"`)) && event.IsJSONBytes(bytes.TrimRight(payload, " \t\r")) { // what another collector put around it
+			// another collector's JSON wrapper
+			if bytes.HasPrefix(payload, []byte(`{"`)) && event.IsJSONBytes(bytes.TrimRight(payload, " \t\r")) {
 				return i, payload
 			}
 		case kindBlank, kindDump:
@@ -117,7 +118,7 @@ func (x *prefixes) find(c *secondCache, line []byte) (int, []byte) {
 	return 0, nil
 }
 
-// withoutTail gives the object that a line begins with, without what stands behind it: the comma of a list, the bar of a table, a quote.
+// trimAfterObject removes what follows the JSON object at the start of p, such as a comma, a table border or a quote.
 func withoutTail(p []byte) []byte {
 	if len(p) == 0 || p[0] != '{' || p[len(p)-1] == '}' {
 		return p
@@ -128,7 +129,7 @@ func withoutTail(p []byte) []byte {
 	return p
 }
 
-// withoutSuffix removes the end of a payload that closes what its prefix opened: markup, a table row or braces.
+// trimClosingSuffix removes the end of a payload that closes what its prefix opened: markup, a table row or braces.
 func withoutSuffix(prefix, payload []byte) []byte {
 	prefix = bytes.TrimSpace(prefix)
 	switch {
@@ -150,7 +151,7 @@ func withoutSuffix(prefix, payload []byte) []byte {
 	return payload
 }
 
-// unquote takes an object out of quotes, in which its own were guarded by a backslash, or doubled as CSV has it.
+// unquote unescapes a JSON object whose quotes were escaped with backslashes, or doubled as in CSV.
 func (x *prefixes) unquote(p []byte) []byte {
 	switch {
 	case bytes.HasPrefix(p, []byte(`{\"`)):
@@ -164,7 +165,7 @@ func (x *prefixes) unquote(p []byte) []byte {
 	return x.text
 }
 
-// learn remembers a prefix by its shape: names and numbers stand for any, and blanks between them too.
+// learn remembers the pattern of a prefix, in which any word matches any other, as does any run of spaces.
 func (x *prefixes) learn(prefix []byte) {
 	x.shape = x.shape[:0]
 	for i, b := range prefix {
@@ -199,7 +200,8 @@ func (x *prefixes) toFront(i int) {
 	x.shapes[0] = shape
 }
 
-// prefixEnd gives where a prefix of some shape ends in a line, 0 if it has none. A line that ends in the prefix lacks the blanks at its end.
+// matchPrefix returns the length of the prefix of line that matches a learned pattern, or 0. If the line ends with the
+// prefix, trailing spaces may be missing.
 func prefixEnd(line, shape []byte) int {
 	i := 0
 	for k, b := range shape {
@@ -233,16 +235,16 @@ func prefixEnd(line, shape []byte) int {
 	return i
 }
 
-// isNameByte: names, numbers, dates, paths, and whatever is beyond ASCII.
+// isNameByte reports whether b can be part of a name, number, date or path. All non-ASCII bytes can.
 func isNameByte(b byte) bool {
 	return isDigit(b) || b|0x20 >= 'a' && b|0x20 <= 'z' || b >= 0x80 || b == '-' || b == '_' || b == '.' || b == '/' || b == '@' || b == '+'
 }
 
-// take gives the payload behind a prefix, with what the prefix says.
+// fill stores the payload in w, along with the time and names from the prefix line[:n].
 func (x *prefixes) take(u *unwrapper, line []byte, n int, payload []byte, w *wrapped) bool {
 	w.payload = withoutSuffix(line[:n], payload)
 	w.decoded = w.decoded || len(w.payload) != len(payload)
-	if !bytes.Equal(x.last, line[:n]) { // most are the same in every line, but for their times
+	if !bytes.Equal(x.last, line[:n]) { // consecutive lines often have the same prefix
 		x.last = append(x.last[:0], line[:n]...)
 		x.said = wrapped{}
 		x.read(u, x.last, &x.said)
@@ -251,8 +253,8 @@ func (x *prefixes) take(u *unwrapper, line []byte, n int, payload []byte, w *wra
 	return true
 }
 
-// read reads the time and the writer's name from a prefix. A name is behind a key that shippers use, or the last but one of the words that
-// can be names, for the last is what writes there.
+// parse extracts the time and the stream name from a prefix. The name is the value of a label that shippers use, or
+// else the second-to-last word that can be a name; the last is the process.
 func (x *prefixes) read(u *unwrapper, line []byte, w *wrapped) {
 	x.names = x.names[:0]
 	labelled, rank := []byte(nil), len(event.ShipperNode)
@@ -293,7 +295,7 @@ func (x *prefixes) read(u *unwrapper, line []byte, w *wrapped) {
 			}
 			prefix = value[end:]
 		case isClock(word):
-			x.names = x.names[:max(0, len(x.names)-1)] // the name of a month
+			x.names = x.names[:max(0, len(x.names)-1)] // the previous word was a month
 		case isAnyName(word):
 			x.names = append(x.names, word)
 		}
@@ -322,7 +324,7 @@ func (x *prefixes) read(u *unwrapper, line []byte, w *wrapped) {
 	}
 }
 
-// rank gives how good a label is that names the writer, the number of shippers' names if it does not.
+// labelRank returns how reliably a label names the stream, on the scale of shipperRank.
 func (x *prefixes) rank(key string) int {
 	if strings.HasSuffix(key, ".service") {
 		return 0
@@ -330,13 +332,14 @@ func (x *prefixes) rank(key string) int {
 	return shipperRank(event.ShipperNode, key)
 }
 
-// isClock: 19:32:09, with or without a fraction.
+// isTimeOfDay reports whether word starts with a time such as 19:32:09.
 func isClock(word []byte) bool {
 	_, ok := readClock(word)
 	return ok
 }
 
-// isAnyName says whether a word of a prefix can name what wrote the line: it is no number, no level, no stream, and no file of a program.
+// mayNameWriter reports whether a word in a prefix can be a host, container or process name. Numbers, log levels,
+// stdout and stderr, and source file names cannot.
 func isAnyName(word []byte) bool {
 	if !bytes.ContainsFunc(word, func(r rune) bool { return r|0x20 >= 'a' && r|0x20 <= 'z' }) || bytes.Contains(word, []byte(".go:")) {
 		return false

@@ -9,8 +9,7 @@ import (
 	"zlog/internal/event"
 )
 
-// TestWhatStandsAroundRecordsDoesNotMatter: behind prefixes that nobody has listed, with other programs' lines between, each format and a
-// crash at the end say what they say alone.
+// Every format, and a final crash dump, must parse the same behind random prefixes and among unrelated lines.
 func TestWhatStandsAroundRecordsDoesNotMatter(t *testing.T) {
 	r := rand.New(rand.NewPCG(7, 11))
 	pick := func(from ...string) string { return from[r.IntN(len(from))] }
@@ -44,7 +43,7 @@ func TestWhatStandsAroundRecordsDoesNotMatter(t *testing.T) {
 	}
 }
 
-// differ says how what some records say differs from what others do.
+// diffEvents describes the first difference between two lists of events, or returns "".
 func differ(want, got []event.Event) string {
 	if len(want) != len(got) {
 		return fmt.Sprintf("%d records, want %d", len(got), len(want))

@@ -22,14 +22,14 @@ type program struct {
 	Places []string
 	Names  []string
 
-	Version string // a pattern
+	Version string // regular expression that captures the version from a message
 	version *regexp.Regexp
 }
 
-// programs gives the entries, and the number of each by its places.
+// loadPrograms returns the entries of programs.yaml, and a map from each place to the index of its entry.
 var programs = sync.OnceValues(func() (list []program, places map[string]int) {
 	if err := yaml.Unmarshal(programsText, &list); err != nil {
-		panic(err) // the file is part of the program, and read by every test
+		panic(err) // the file is embedded, and every test loads it
 	}
 	places = map[string]int{}
 	for i, p := range list {
@@ -43,7 +43,7 @@ var programs = sync.OnceValues(func() (list []program, places map[string]int) {
 	return list, places
 })
 
-// namesOfOurs gives the words by which others speak of OpenZiti's programs.
+// zitiProgramNames returns the words by which other software refers to OpenZiti programs.
 var namesOfOurs = sync.OnceValue(func() (names []string) {
 	list, _ := programs()
 	for _, p := range list {
@@ -52,20 +52,21 @@ var namesOfOurs = sync.OnceValue(func() (names []string) {
 	return names
 })
 
-// Bounds of telling programs apart.
+// Limits on the work spent on identifying programs.
 const (
-	newStream  = 64   // the first records of a stream are parsed, wanted or not, to learn whose log it is
-	knownFiles = 4096 // whose program is remembered
+	newStream  = 64   // this many records of each stream are parsed, even if unwanted, to identify its program
+	knownFiles = 4096 // source code locations whose program is cached
 )
 
-// writer is which program a stream's lines are from, as far as these told.
+// programInfo is what is known so far about the program that writes a stream.
 type writer struct {
-	records int // of the stream, up to newStream
-	number  int // of the program, plus one; 0 for none
+	records int // records seen, up to programSampleRecords
+	number  int // 1-based index in programs.yaml; 0 if unknown
 	version string
 }
 
-// learns says whether a record is parsed to learn whose log it is. That does not depend on the filter.
+// shouldSample reports whether a record is parsed in order to identify the stream's program. The choice does not depend
+// on the filter.
 func (a *account) learns(st *stream, line int) bool {
 	if st.writer.records < newStream {
 		st.writer.records++
@@ -74,7 +75,8 @@ func (a *account) learns(st *stream, line int) bool {
 	return line%closeEvery == 0
 }
 
-// tell says which program wrote an event: by its place in the source, else by its log. If learn is set, the log's is learnt from it.
+// setProgram sets ev.Program from the event's source code location, or else from its stream. If learn is set, it also
+// updates the stream's program and version.
 func (a *account) tell(ev *event.Event, st *stream, learn bool) {
 	list, _ := programs()
 	n := a.writer(ev)
@@ -94,7 +96,7 @@ func (a *account) tell(ev *event.Event, st *stream, learn bool) {
 		if found := list[n-1].version.FindStringSubmatch(ev.Msg); found != nil {
 			st.writer.version = strings.Clone(found[1])
 		}
-	} else if len(ev.Fields) > 3 { // a start tells the version with the revision
+	} else if len(ev.Fields) > 3 { // the startup message has both version and revision
 		if version, ok := ev.Field("version"); ok {
 			if _, ok = ev.Field("revision"); ok {
 				st.writer.version = strings.Clone(version)
@@ -103,7 +105,7 @@ func (a *account) tell(ev *event.Event, st *stream, learn bool) {
 	}
 }
 
-// writer gives the number of the program that an event's own place names, plus one; 0 for none.
+// programNumber returns the 1-based index of the program that an event's source code location belongs to, or 0.
 func (a *account) writer(ev *event.Event) int {
 	place := ev.File
 	if place == "" {
@@ -126,7 +128,7 @@ func (a *account) writer(ev *event.Event) int {
 	return n
 }
 
-// writerOf looks for the first name in a path, or in a function's, that is a program's.
+// programNumberOf returns the 1-based index of the first program that a file path or function name mentions, or 0.
 func writerOf(place string) int {
 	_, places := programs()
 	for name := range strings.SplitSeq(place, "/") {
@@ -140,7 +142,7 @@ func writerOf(place string) int {
 	return 0
 }
 
-// writers gives what wrote each stream of a source.
+// streamKinds returns the kind of program that wrote each stream of the source.
 func (a *account) writers() map[string]diagnosis.Kind {
 	for _, st := range a.streams {
 		a.keepKind(st)
@@ -148,7 +150,7 @@ func (a *account) writers() map[string]diagnosis.Kind {
 	return a.kinds
 }
 
-// keepKind keeps which program wrote a stream.
+// saveProgram records a stream's program kind and version for the source's summary.
 func (a *account) keepKind(st *stream) {
 	if list, _ := programs(); st.writer.number > 0 {
 		a.kinds[st.name] = list[st.writer.number-1].Kind

@@ -9,7 +9,7 @@ import (
 	"zlog/internal/event"
 )
 
-// TestLinesAndLogsAreToldByProgram: a line by its place in the source, a log by the program that has the others built in.
+// A line's program comes from its source code location. A log's program is the outermost one that wrote to it.
 func TestLinesAndLogsAreToldByProgram(t *testing.T) {
 	object := func(file string) string {
 		return `{"file":"` + file + `","level":"info","msg":"m","time":"2026-11-22T19:22:42.208Z"}`
@@ -40,7 +40,7 @@ func TestLinesAndLogsAreToldByProgram(t *testing.T) {
 	}
 }
 
-// TestAQuietLogIsToldByProgram: no line is wanted, and each host of many has its program.
+// Each host's program must be identified even if the filter selects no line and streams are evicted.
 func TestAQuietLogIsToldByProgram(t *testing.T) {
 	var b strings.Builder
 	for i := range 2 * streamCount {
@@ -52,7 +52,7 @@ func TestAQuietLogIsToldByProgram(t *testing.T) {
 	}
 }
 
-// TestTheVersionIsThatOfTheLastStart: in the text that programs.yaml names, far behind the beginning, too.
+// A restart far into the log must update the version.
 func TestTheVersionIsThatOfTheLastStart(t *testing.T) {
 	client := func(version string) string {
 		return "(7)[        0.000]    INFO ziti-sdk:u.c:1 f() starting at (2026-11-22T19:32:09.476)\n(7)[        0.001]    INFO tunnel-sdk:t.c:1 f() Ziti Tunneler SDK (" + version + ")\n"

@@ -6,18 +6,18 @@ import (
 	"zlog/internal/event"
 )
 
-// properties are lines that tell one thing each of the record that follows, as journalctl -o verbose and Windows' tools print them. They are
-// counted as parts of it.
+// propertyBlock tracks the "key: value" lines that precede a record in the output of journalctl -o verbose and of
+// Windows tools. They count as part of the record.
 //
 //	_HOSTNAME=ctrl1                 Computer     : ctrl1
 //	MESSAGE={"file":…}              Message      : [71611.203] WARNING …
 type properties struct {
-	lines int  // that follow one another, the last of which was the line before
-	open  bool // the last has no value: the record may be the next line
+	lines int  // consecutive property lines just before the current line
+	open  bool // the last one has no value, so the record may be on the next line
 	owner []byte
 }
 
-// see looks at a line that is no record.
+// add extends the block with a line that is not a record, or resets the block if the line is not a property.
 func (x *properties) see(p []byte) {
 	i := bytes.IndexAny(p[:min(len(p), 64)], ":=")
 	key := bytes.TrimSpace(p[:max(0, i)])
@@ -33,7 +33,8 @@ func (x *properties) see(p []byte) {
 	}
 }
 
-// attach counts the lines before a record as parts of it, if they are its properties, and gives whom they name.
+// attachProperties counts the preceding property lines as part of the current record, if they belong to it, and returns
+// the host that they name.
 func (a *account) attach(behindKey bool) []byte {
 	x := &a.properties
 	lines := x.lines
@@ -46,7 +47,8 @@ func (a *account) attach(behindKey bool) []byte {
 	return x.owner
 }
 
-// isNote recognises what journalctl remarks between lines, -- Boot 8f5a… --, and logcat, --------- beginning of main.
+// isSeparatorLine reports whether p is a marker such as journalctl's "-- Boot 8f5a… --" or logcat's "---------
+// beginning of main".
 func isNote(p []byte) bool {
 	return bytes.HasPrefix(p, []byte("--------- ")) || len(p) > 6 && bytes.HasPrefix(p, []byte("-- ")) && bytes.HasSuffix(p, []byte(" --"))
 }

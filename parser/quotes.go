@@ -2,17 +2,18 @@ package parser
 
 import "math/bits"
 
-// objectReader reads JSON objects one after the other with the same memory.
+// jsonScanner scans JSON objects, reusing its buffers from one to the next.
 type objectReader struct {
 	quotes []quote
 	list   []keyValue
-	inner  *objectReader // of an object in the object
-	text   []byte        // of strings with escapes, if they are lent
-	lend   bool          // the strings that are read are valid until text is emptied
-	ascii  bool          // the text that was read last
+	inner  *objectReader // for nested objects
+	text   []byte        // buffer for unescaped strings
+	lend   bool          // returned strings point into text, and are valid until it is reset
+	ascii  bool          // the last input was pure ASCII
 }
 
-// quote is where a quote stands in a text, times two, and one more if it ends a string with escapes.
+// quotePos is the offset of a quotation mark, shifted left by one. The low bit is set if the mark closes a string that
+// contains escapes.
 type quote int
 
 func (q quote) at() int       { return int(q >> 1) }
@@ -23,14 +24,14 @@ const (
 	highs = 0x8080808080808080
 )
 
-// load8 reads the eight bytes at i; the compiler makes one load of it.
+// load8 returns the eight bytes at s[i] as a little-endian integer. It compiles to a single load.
 func load8[T string | []byte](s T, i int) uint64 {
 	b := s[i : i+8]
 	return uint64(b[0]) | uint64(b[1])<<8 | uint64(b[2])<<16 | uint64(b[3])<<24 | uint64(b[4])<<32 | uint64(b[5])<<40 | uint64(b[6])<<48 | uint64(b[7])<<56
 }
 
-// find finds the quotes at which the strings of a JSON text begin and end, in turn. It gives false if there is a control
-// character, an escape that is none, a string that does not end, or very many. It looks at 64 bytes at once.
+// indexQuotes stores in r.quotes the opening and closing quote of every string in s, examining 64 bytes at a time. It
+// returns false for a control character, an invalid escape, an unterminated string or too many strings.
 func (r *objectReader) find(s string) bool {
 	q, n, escapes := r.quotes[:cap(r.quotes)], 0, quote(0)
 	r.ascii = true
@@ -74,16 +75,16 @@ func (r *objectReader) find(s string) bool {
 				return false
 			}
 		}
-		if begin>>(stride-1) != 0 { // it guards the first of the next
+		if begin>>(stride-1) != 0 { // the backslash escapes the first byte of the next chunk
 			if !isEscape(s[i:]) {
 				return false
 			}
 			i++
 		}
 		for quotes &^= guarded; ; quotes &= quotes - 1 {
-			before := quotes&-quotes - 1 // everything, behind the last quote
+			before := quotes&-quotes - 1 // the bits below the next quote; all bits if there is none
 			if begin&before != 0 {
-				if n&1 == 0 { // outside of strings
+				if n&1 == 0 { // a backslash outside a string
 					return false
 				}
 				begin, escapes = begin&^before, 1
@@ -100,7 +101,8 @@ func (r *objectReader) find(s string) bool {
 	return n&1 == 0
 }
 
-// odd says whether none of some bytes of a text, a bit each, is a control character; then they are beyond ASCII.
+// checkNonASCII reports whether the bytes of s selected by the bit mask odd are all non-ASCII rather than control
+// characters. If so, it clears r.ascii.
 func (r *objectReader) odd(s string, odd uint64) bool {
 	for ; odd != 0; odd &= odd - 1 {
 		if s[bits.TrailingZeros64(odd)] < ' ' {
@@ -111,31 +113,31 @@ func (r *objectReader) odd(s string, odd uint64) bool {
 	return true
 }
 
-// mostQuotes bounds the room for places of quotes, which each block keeps: eight times a text of nothing else.
+// maxQuotes bounds the quote index, which takes eight bytes per quote and is kept between objects.
 const mostQuotes = 16 << 10
 
-// stride is how many bytes are looked at at once.
+// chunkBytes is the number of bytes that the scanner examines at a time, one per bit of a mask.
 const stride = 64
 
-// look gives where among 64 bytes the quotes are, a bit each, unless there is a backslash, a control character or something beyond
-// ASCII.
+// scanSimpleChunk returns the bit mask of the quotes in a 64-byte chunk. plain is false if the chunk contains a
+// backslash, a control character or a non-ASCII byte.
 func look(s string) (quotes uint64, plain bool) {
 	for i := 0; i < stride; i += 8 {
-		// Of a byte below 128 the difference to 128, or to 159, has the high bit if the byte is 0, or below 32, and nothing is
-		// borrowed from the next.
+		// For a byte b below 128, the high bit of 128-b is set if b is 0, and that of 159-b if b is below 32. Neither
+		// subtraction borrows from the next byte.
 		x := load8(s, i)
 		if (x|(highs-(x^ones*'\\'))|(ones*(0x80+' '-1)-x))&highs != 0 {
 			return 0, false
 		}
-		quotes |= (highs - (x ^ ones*'"')) & highs >> 7 * gather >> 56 << i // the product gathers the high bits in one byte
+		quotes |= (highs - (x ^ ones*'"')) & highs >> 7 * gather >> 56 << i // packs the high bits into one byte
 	}
 	return quotes, true
 }
 
-// sight is what stands in 64 bytes, a bit each: quotes, backslashes, and what is a control character or beyond ASCII.
+// chunkMasks has one bit per byte of a 64-byte chunk for each of: quotes, backslashes, and control or non-ASCII bytes.
 type sight struct{ quotes, slashes, odd uint64 }
 
-// lookClosely is look for any text.
+// scanChunk returns the masks for any 64-byte chunk.
 func lookClosely(s string) (x sight) {
 	for i := 0; i < stride; i += 8 {
 		b := load8(s, i)
@@ -149,7 +151,7 @@ func lookClosely(s string) (x sight) {
 	return x
 }
 
-// lookAtFew is lookClosely for less than 64 bytes.
+// scanShortChunk is scanChunk for fewer than 64 bytes.
 func lookAtFew(s string) sight {
 	var all [stride]byte
 	x := lookClosely(string(all[:copy(all[:], s)+stride-len(s)]))
@@ -157,18 +159,19 @@ func lookAtFew(s string) sight {
 	return x
 }
 
-// gather moves the lowest bits of eight bytes into the highest byte of a product.
+// packBits is the multiplier that moves the lowest bit of each of eight bytes into the top byte of the product.
 const gather = 1<<56 | 1<<49 | 1<<42 | 1<<35 | 1<<28 | 1<<21 | 1<<14 | 1<<7
 
-// escapesAmong gives which of some backslashes, a bit each, begin an escape, and what stands behind these: in a row of backslashes every
-// second one does, and the others are what they guard. A sum finds where each row ends, as in Langdale and Lemire's simdjson.
+// findEscapes takes a bit mask of backslashes and returns the masks of those that start an escape and of the bytes that
+// they escape. In a run of backslashes, every other one starts an escape. Carry propagation finds the end of each run,
+// as in Langdale and Lemire's simdjson.
 func escapesAmong(slashes uint64) (begin, guarded uint64) {
 	const odd = 0xaaaaaaaaaaaaaaaa
 	ends := (slashes<<1 | odd) - slashes ^ odd
 	return ends & slashes, ends ^ slashes
 }
 
-// isEscape says whether what follows a backslash makes an escape of it.
+// isEscape reports whether s, the text after a backslash, starts with a valid JSON escape.
 func isEscape(s string) bool {
 	switch {
 	case s == "":
@@ -179,7 +182,7 @@ func isEscape(s string) bool {
 	return len(s) >= 5 && isHex(s[1]) && isHex(s[2]) && isHex(s[3]) && isHex(s[4])
 }
 
-// guards are the bytes that make an escape with nothing behind them.
+// singleByteEscapes is the set of bytes that form a complete JSON escape after a backslash.
 var guards = [256]bool{'"': true, '\\': true, '/': true, 'b': true, 'f': true, 'n': true, 'r': true, 't': true}
 
 func isHex(c byte) bool { return isDigit(c) || c|0x20 >= 'a' && c|0x20 <= 'f' }

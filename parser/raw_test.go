@@ -9,7 +9,7 @@ import (
 	"zlog/internal/event"
 )
 
-// TestRawSaysWhatIsCut: a line beyond the limit is one line nevertheless, and its end is counted.
+// A line over the limit is still one line, and its truncated bytes are counted.
 func TestRawSaysWhatIsCut(t *testing.T) {
 	for _, limit := range []int{10, 1 << 20} {
 		for _, over := range []int{0, 1, 2, 3 << 20} {
@@ -43,7 +43,7 @@ func TestRawSaysWhatIsCut(t *testing.T) {
 	}
 }
 
-// TestALineThatFillsTheBufferIsNotTheEnd: a line as long as the limit ends where the buffer does, and reading goes on.
+// Reading must continue after a line that ends exactly at the end of the buffer.
 func TestALineThatFillsTheBufferIsNotTheEnd(t *testing.T) {
 	const rec = `{"level":"info","msg":"x","time":"2026-11-22T19:32:10.401Z"}`
 	for _, limit := range []int{300, 1 << 20} {

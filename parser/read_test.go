@@ -12,7 +12,7 @@ import (
 	"zlog/internal/event"
 )
 
-// keep copies an event out of its callback, with the texts that are only lent, without what the filter found.
+// cloneEvent returns a deep copy of e without the filter's marks.
 func keep(e *event.Event) event.Event {
 	c := *e
 	c.Marks, c.Marked = nil, false
@@ -24,7 +24,7 @@ func keep(e *event.Event) event.Event {
 	return c
 }
 
-// readAll reads bytes as standard input.
+// readAll reads in as standard input.
 func readAll(t testing.TB, in io.Reader, opt Options) ([]event.Event, []diagnosis.Source) {
 	t.Helper()
 	sources, errs := Expand([]string{"-"}, in, Limits{})
@@ -36,7 +36,7 @@ func readAll(t testing.TB, in io.Reader, opt Options) ([]event.Event, []diagnosi
 	return events, acc
 }
 
-// readText reads one source of plain text and checks its account.
+// readText reads text as a single source and checks that its line counts add up.
 func readText(t testing.TB, text string, opt Options) ([]event.Event, diagnosis.Source) {
 	t.Helper()
 	events, acc := readAll(t, strings.NewReader(text), opt)
@@ -55,7 +55,7 @@ func balanced(t testing.TB, s diagnosis.Source) {
 	}
 }
 
-// literals makes a Filter of byte strings.
+// literalFilter returns a Filter that marks every occurrence of the given strings.
 func literals(words []string) Filter {
 	return func(_ string, block []byte, marks []event.Mark) []event.Mark {
 		for of, w := range words {
@@ -80,7 +80,7 @@ func fieldsOf(e event.Event) map[string]string {
 	return m
 }
 
-// quoteJSON quotes as Docker does: without guarding < > &.
+// quoteJSON quotes s as Docker does, without escaping <, > and &.
 func quoteJSON(s string) string {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)
@@ -89,7 +89,7 @@ func quoteJSON(s string) string {
 	return strings.TrimSuffix(b.String(), "\n")
 }
 
-// A controller before 2.0 whose start fails prints the error with pkg/errors' stack, and then panics with it.
+// Before 2.0, a controller that fails to start prints the error with a pkg/errors stack trace and then panics.
 func TestAStackBesideNoRecordIsUnderstood(t *testing.T) {
 	const start = `{"level":"info","msg":"starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}` + "\n"
 	stack := "unable to create fabric controller Unsupported edge datastore version: 44\n" +

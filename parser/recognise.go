@@ -11,7 +11,7 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// kind says what a line is, by its shape.
+// lineKind is the broad category of a line.
 type kind uint8
 
 const (
@@ -22,35 +22,36 @@ const (
 	kindDump
 )
 
-// The names of the JSON formats, as diagnosis.Source.Format gives them; package format has the others.
+// Names of the JSON formats, as reported in diagnosis.Source.Format. Package format defines the text formats.
 const (
 	formatPfxlogJSON = "pfxlog-json"
 	formatSlogJSON   = "slog-json"
-	FormatEvents     = "ziti-events" // what the controller writes of changes, usage and the cluster, beside its log
+	FormatEvents     = "ziti-events" // the controller's event stream: entity changes, usage and cluster events
 )
 
-// shape is what a line shows without being parsed. It is all that the account, the clock and the silences rest
-// on, with a filter and without.
+// lineShape is what can be learned about a line without parsing it fully. Line counts, times and silences depend only
+// on this, so they are the same with and without a filter.
 type shape struct {
 	kind     kind
 	format   string
-	text     *format.Format // of kindText
-	sure     bool           // that nothing else looks like
-	head     int            // how long a head is that each line of a message has
-	at       stamp          // ClockDay for pfxlog's bare seconds, ClockStart for a client's
-	wall     stamp          // the wall clock that the line tells, if its own time counts from the program's start
-	foreign  bool           // another program's: it counts, and is not handed on
-	yearless stamp          // a date without a year, which the log around it tells
+	text     *format.Format // set for kindText
+	sure     bool           // no other text could be mistaken for this format
+	head     int            // length of a header that repeats on each line of a multi-line message
+	at       stamp          // ClockDay for pfxlog's relative seconds, ClockStart for the C SDK's
+	wall     stamp          // wall-clock time, if the line prints one alongside its relative time
+	foreign  bool           // from an unrelated program; counted but not emitted
+	yearless stamp          // a date without a year, which must come from neighboring lines
 	source   []byte         // event_src_id of an OpenZiti event
 
-	unfiltered bool // the prefilter cannot see the level in this form of record, so it is always parsed
+	unfiltered bool // the filter cannot see the level in this form of record, so it is always parsed
 }
 
-// jsonTail is how nearly every line of an OpenZiti 1.x controller ends, `,"time":"2026-11-22T19:22:42.391Z"}`:
-// logrus sorts the keys.
+// logrusSuffixLen is the length of the timestamp that ends nearly every line of an OpenZiti 1.x controller. It comes
+// last because logrus sorts its keys.
 const jsonTail = len(`"time":"2026-11-22T19:22:42.391Z"}`)
 
-// plain is the fastest look at a line: an object that ends in logrus's time, or nearly so, and is none of docker's.
+// logrusJSONTime returns the time of a JSON line that has a logrus timestamp at or near its end and is not a Docker
+// wrapper. It is the cheapest way to classify a line.
 func (c *secondCache) plain(p []byte) (stamp, bool) {
 	s, ok := c.tail(p)
 	if !ok {
@@ -59,15 +60,15 @@ func (c *secondCache) plain(p []byte) (stamp, bool) {
 	return s, ok && !bytes.HasPrefix(p, dockerHead)
 }
 
-// near is how many bytes from the end of a line its time is looked for.
+// timeSearchBytes is how far from the end of a line a logrus timestamp is searched for.
 const near = 160
 
-// braced says whether a line looks like an object that may hold a time.
+// mayBeTimedObject reports whether p looks like a JSON object that is long enough to hold a timestamp.
 func braced(p []byte) bool {
 	return len(p) > jsonTail && p[0] == '{' && p[1] == '"' && p[len(p)-1] == '}'
 }
 
-// nearTail looks for logrus's time near the end of an object: keys that sort behind it follow.
+// timeNearEnd finds a logrus timestamp that is followed by keys that sort after "time".
 func (c *secondCache) nearTail(p []byte) (stamp, bool) {
 	if !braced(p) || p[2] == 'n' && bytes.HasPrefix(p, eventHead) || p[2] == 't' && bytes.HasPrefix(p, slogHead) {
 		return stamp{}, false
@@ -75,7 +76,7 @@ func (c *secondCache) nearTail(p []byte) (stamp, bool) {
 	const key, length = `"time":"`, len(`"time":"2006-01-02T15:04:05.000Z`)
 	p = p[max(0, len(p)-near):]
 	var last []byte
-	for from := length - 1; from+1 < len(p); { // a Z is rare
+	for from := length - 1; from+1 < len(p); { // find the timestamp by its Z, which is rare
 		i := bytes.IndexByte(p[from:len(p)-1], 'Z')
 		if i < 0 {
 			break
@@ -91,14 +92,14 @@ func (c *secondCache) nearTail(p []byte) (stamp, bool) {
 	return c.milli(last)
 }
 
-// same says whether a second is the last that was read: as text == c.text, without a call.
+// isCachedSecond reports whether text equals c.cachedText. It avoids a function call for the comparison.
 func (c *secondCache) same(text []byte) bool {
 	return binary.LittleEndian.Uint64(text) == binary.LittleEndian.Uint64(c.text[:]) &&
 		binary.LittleEndian.Uint64(text[8:]) == binary.LittleEndian.Uint64(c.text[8:]) &&
 		binary.LittleEndian.Uint64(text[11:]) == binary.LittleEndian.Uint64(c.text[11:])
 }
 
-// milli reads logrus's time behind its key, "time":"2006-01-02T15:04:05.000Z.
+// parseLogrusTime parses the start of t as "time":"2006-01-02T15:04:05.000Z.
 func (c *secondCache) milli(t []byte) (stamp, bool) {
 	if !c.same(t[8:27]) || t[27] != '.' || !isDigit(t[28]) || !isDigit(t[29]) || !isDigit(t[30]) || t[31] != 'Z' {
 		s, n, digits, z := c.readStamp(t[8:32])
@@ -109,7 +110,7 @@ func (c *secondCache) milli(t []byte) (stamp, bool) {
 	return stamp{sec: c.sec, nsec: milli * 1e6, clock: event.ClockLocal}, true
 }
 
-// tail looks for logrus's time at the end of an object.
+// timeAtEnd parses the logrus timestamp that is the last field of a JSON object.
 func (c *secondCache) tail(p []byte) (stamp, bool) {
 	if !braced(p) {
 		return stamp{}, false
@@ -121,7 +122,8 @@ func (c *secondCache) tail(p []byte) (stamp, bool) {
 	return c.milli(t)
 }
 
-// trimEnd gives a line without the blanks at its end: bytes.TrimRight for a few bytes that most lines do not end in.
+// trimTrailingSpace removes trailing spaces, tabs and carriage returns. It is faster than bytes.TrimRight when there
+// are none.
 func trimEnd(p []byte) []byte {
 	for len(p) > 0 && (p[len(p)-1] == ' ' || p[len(p)-1] == '\t' || p[len(p)-1] == '\r') {
 		p = p[:len(p)-1]
@@ -129,7 +131,7 @@ func trimEnd(p []byte) []byte {
 	return p
 }
 
-// look gives the shape of a line.
+// classify returns the shape of a line.
 func (c *secondCache) look(p []byte) shape {
 	p = trimEnd(p)
 	if len(p) == 0 {
@@ -149,13 +151,14 @@ func (c *secondCache) look(p []byte) shape {
 	return shape{}
 }
 
-// How objects begin that are no logrus's: slog puts the time first.
+// Prefixes of JSON records that are not from logrus. slog puts the time first.
 var (
 	eventHead = []byte(`{"namespace":"`)
 	slogHead  = []byte(`{"time":"`)
 )
 
-// lookJSON tells the JSON formats apart. A line that it cannot judge by its ends is parsed; those are rare.
+// classifyJSON determines the format of a JSON line from its start and end. It parses the line only if that is
+// inconclusive, which is rare.
 func (c *secondCache) lookJSON(p []byte) shape {
 	if bytes.HasPrefix(p, dockerHead) {
 		return shape{}
@@ -185,7 +188,7 @@ func (c *secondCache) lookJSON(p []byte) shape {
 	return c.judgeJSON(p)
 }
 
-// keyStamp reads the stamp of a key that was found at i.
+// parseTimeAfterKey parses the timestamp that follows a key of the given length at p[i]. It fails if i is negative.
 func (c *secondCache) keyStamp(p []byte, i, length int) (stamp, bool) {
 	if i < 0 {
 		return stamp{}, false
@@ -197,8 +200,9 @@ func (c *secondCache) keyStamp(p []byte, i, length int) (stamp, bool) {
 	return localZ(s, digits, z), true
 }
 
-// localZ knows pfxlog's layout 2006-01-02T15:04:05.000Z, whose Z is a letter and not a zone. Layouts with a real
-// zone have no fraction (logrus's own) or up to nine digits without trailing zeros (slog, the event stream).
+// fixPfxlogZone marks a time in pfxlog's layout, 2006-01-02T15:04:05.000Z, as local: its Z is a literal, not a zone.
+// Layouts with a real zone have either no fraction (logrus's default) or up to nine digits without trailing zeros (slog
+// and the event stream).
 func localZ(s stamp, digits int, z zone) stamp {
 	if z == zoneZ && digits == 3 {
 		s.clock = event.ClockLocal
@@ -206,7 +210,7 @@ func localZ(s stamp, digits int, z zone) stamp {
 	return s
 }
 
-// keyString gives the text of the first `"key":"…"` as it stands.
+// stringAfterKey returns the text between the first occurrence of key and the next quote, without unescaping it.
 func keyString(p []byte, key string) []byte {
 	i := bytes.Index(p, []byte(key))
 	if i < 0 {
@@ -219,7 +223,8 @@ func keyString(p []byte, key string) []byte {
 	return p[:i]
 }
 
-// judgeJSON parses a line to see whether it is a record at all: valid, with a message, or an event.
+// classifyJSONSlow parses a line to decide whether it is a record: valid JSON that has a message or is an OpenZiti
+// event.
 func (c *secondCache) judgeJSON(p []byte) shape {
 	if !event.IsJSONBytes(p) {
 		return shape{}

@@ -5,13 +5,14 @@ import (
 	"io"
 )
 
-// reshaped is text that holds no record a line, as a reader of one that does. A record keeps the number of the line that it begins in;
-// records that share a line are counted on.
+// reshapeReader is the base of the readers that convert other layouts to one record per line. It pads its output with
+// blank lines so that a record keeps the number of the line on which it started. Records that shared a line get
+// consecutive numbers.
 type reshaped struct {
-	next func() error // adds to out
+	next func() error // appends the next output to out
 	out  []byte
-	from int // what was read of out
-	sent int // lines that were written
+	from int // bytes of out already read
+	sent int // lines written so far
 	err  error
 }
 
@@ -29,7 +30,7 @@ func (r *reshaped) Read(p []byte) (int, error) {
 	return n, nil
 }
 
-// put writes a record that begins in a line, counted from 0.
+// writeRecord outputs a record that started on the given line of the input, counted from 0.
 func (r *reshaped) put(line int, record []byte) {
 	for ; r.sent < line; r.sent++ {
 		r.out = append(r.out, '\n')
@@ -38,10 +39,11 @@ func (r *reshaped) put(line int, record []byte) {
 	r.sent++
 }
 
-// reshape gives what r holds a record a line. head is how it begins, and more has as much again.
+// reshape detects the layout of r and returns a reader with one record per line. head and more are prefixes of the
+// input; more is twice as long.
 func reshape(name string, r io.Reader, head, more []byte) io.Reader {
 	head = bytes.TrimPrefix(head, []byte("\xef\xbb\xbf"))
-	if bytes.IndexByte(head, '\n') < 0 && bytes.Count(head, []byte("\r")) > 1 { // as old Macs ended lines, and some editors still do
+	if bytes.IndexByte(head, '\n') < 0 && bytes.Count(head, []byte("\r")) > 1 { // classic Mac OS line endings
 		return returns{r}
 	}
 	switch {
@@ -59,13 +61,13 @@ func reshape(name string, r io.Reader, head, more []byte) io.Reader {
 	return r
 }
 
-// inLines says whether an input that begins like this holds a record a line, in the order written.
+// hasPlainLayout reports whether an input that starts with begin has one record per line, in chronological order.
 func inLines(begin []byte) bool {
 	none := bytes.NewReader(nil)
 	return reshape("", none, begin[:min(len(begin), headBytes)], begin) == io.Reader(none) && !newestFirst(begin)
 }
 
-// returns reads lines that end in a carriage return alone.
+// crReader converts carriage returns to newlines.
 type returns struct{ io.Reader }
 
 func (r returns) Read(p []byte) (int, error) {

@@ -6,17 +6,17 @@ import (
 	"sync"
 )
 
-// Ten thousand small files have their buffers one after the other, not each its own.
+// Buffers are pooled to avoid allocating for every file.
 var (
 	peekers = sync.Pool{New: func() any { return bufio.NewReaderSize(nil, 2*headBytes) }}
 	rooms   = sync.Pool{New: func() any { return new([]byte) }}
 	readers = sync.Pool{New: func() any { return new(objectReaders) }}
 )
 
-// objectReaders are those of a document and of the objects in it, and one for records.
+// scannerSet holds a JSON scanner for each nesting level of a document, and one for records.
 type objectReaders [documentDepth + 3]objectReader
 
-// peeker gives a reader of r that shows the first 2*headBytes. It is given back with done.
+// getPeekReader returns a pooled reader that can peek at the first 2*headBytes of r. Release it with putPeekReader.
 func peeker(r io.Reader) *bufio.Reader {
 	b := peekers.Get().(*bufio.Reader)
 	b.Reset(r)
@@ -28,7 +28,7 @@ func done(b *bufio.Reader) {
 	peekers.Put(b)
 }
 
-// roomFor gives n bytes or more, for giveBack.
+// getBuffer returns a pooled buffer of at least n bytes. Release it with putBuffer.
 func roomFor(n int) []byte {
 	if b := *rooms.Get().(*[]byte); len(b) >= n {
 		return b

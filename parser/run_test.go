@@ -13,7 +13,8 @@ import (
 	"zlog/internal/event"
 )
 
-// restless gives a log with lines that follow closely, silences, jumps back, and among its quiet lines all that ends a run.
+// irregularLog returns a random log with bursts, silences, backward jumps and every kind of line that ends a run of
+// skippable lines.
 func restless(seed uint64, lines int) string {
 	r := rand.New(rand.NewPCG(seed, 1))
 	steps := []int{0, 1, 10, 10, 100, 100, 900, 1100, 1900, 2100, 3100, 400_000, -1, -2500, -4_000_000}
@@ -29,7 +30,7 @@ func restless(seed uint64, lines int) string {
 		case 0:
 			fmt.Fprintf(&b, "[%d.%03d]    INFO some/part.go: pfxlog's text %d\n", at/1000, at%1000, i)
 		case 1:
-			if b.WriteString("\n"); r.IntN(30) == 0 { // more lines than are found at once, which end among others
+			if b.WriteString("\n"); r.IntN(30) == 0 { // exceed maxSpansPerBatch, so that a batch ends among other lines
 				b.WriteString(strings.Repeat("\n", mostLines-r.IntN(500)))
 			}
 		case 2:
@@ -45,7 +46,7 @@ func restless(seed uint64, lines int) string {
 	return b.String()
 }
 
-// TestRunsAreTheSame: quiet lines are passed over together; read a byte at a time each line is a block by itself, and none is.
+// Skipping runs of lines must not change the result. The reference reads a byte at a time, so that no runs form.
 func TestRunsAreTheSame(t *testing.T) {
 	weak := func(source string, block []byte, marks []event.Mark) []event.Mark {
 		marks = literals([]string{`level":"warning`, "handling 3", "weak words"})(source, block, marks)
@@ -74,7 +75,7 @@ func TestRunsAreTheSame(t *testing.T) {
 	}
 }
 
-// TestBlocksOfShortLinesTakeLittle: what is kept of a line takes a hundred times as much as one that is empty.
+// A lineSpan is 100 times the size of an empty line, so their number must be bounded.
 func TestBlocksOfShortLinesTakeLittle(t *testing.T) {
 	b := block{text: bytes.Repeat([]byte("\n"), 5*mostLines+7)}
 	l := lineReader{limit: 1000, acc: newAccount("x", Options{}.orDefaults(Limits{}), func(*event.Event) {})}

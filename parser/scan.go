@@ -8,15 +8,15 @@ import (
 	"zlog/internal/event"
 )
 
-// value is one value of a JSON object.
+// jsonValue is the value of a field in a JSON object.
 type value struct {
-	text    string // a string without its quotes; everything else as gjson prints it, null as ""
-	raw     string // as it stands in the object; "" of a string
+	text    string // a string without its quotes; "" for null; otherwise as gjson prints it
+	raw     string // the JSON text; "" for a string
 	object  bool
-	escaped bool // a string whose escapes stand in text yet
+	escaped bool // text still contains escapes
 }
 
-// valueOf gives what gjson read.
+// fromGJSON converts a gjson result to a jsonValue.
 func valueOf(r gjson.Result) value {
 	if r.Type == gjson.String {
 		return value{text: r.Str}
@@ -24,9 +24,9 @@ func valueOf(r gjson.Result) value {
 	return value{text: r.String(), raw: r.Raw, object: r.IsObject()}
 }
 
-// scan takes the keys of a JSON object and says whether it could read the object to its end: it must be written without
-// blanks but one behind a colon or a comma, as Python does, and what is not a string, a small whole number, an object, an array, true, false or null is left to gjson. If it
-// gives false, some keys may have been taken.
+// scanRecord passes each field of a compact JSON object to addField and reports whether it reached the end. It allows
+// one space after a colon or comma, as Python writes. Values must be strings, small integers, objects, arrays, booleans
+// or null. After a false result, some fields may already have been added.
 func (o *object) scan(s string) bool {
 	if len(s) < 2 || s[0] != '{' || s[len(s)-1] != '}' {
 		return false
@@ -34,7 +34,7 @@ func (o *object) scan(s string) bool {
 	if len(s) == 2 {
 		return true
 	}
-	end := len(s) - 1 // of the keys that are looked at
+	end := len(s) - 1 // end of the part that is scanned
 	timed := endsInTime(s)
 	if timed {
 		end = len(s) - jsonTail - 1
@@ -44,7 +44,7 @@ func (o *object) scan(s string) bool {
 	}
 	var v value
 	quotes := o.quotes
-	for i := 1; ; i++ { // at a key
+	for i := 1; ; i++ { // s[i] starts a key
 		if s[i] == ' ' && i > 1 {
 			i++
 		}
@@ -53,7 +53,7 @@ func (o *object) scan(s string) bool {
 		}
 		to := quotes[1].at()
 		quotes = quotes[2:]
-		if s[to+1] != ':' { // there is s[end] at least
+		if s[to+1] != ':' { // in bounds, because to < end
 			return false
 		}
 		key := s[i+1 : to]
@@ -84,8 +84,8 @@ func (o *object) scan(s string) bool {
 	return true
 }
 
-// endsInTime says whether the last key of an object is logrus's time, and not the only one. What it looks like need not be looked
-// for then: an eighth of most objects.
+// endsWithTime reports whether a logrus timestamp is the last field of an object, and not the only one. Skipping it
+// saves an eighth of the scanning for most records.
 func endsInTime(s string) bool {
 	from := len(s) - jsonTail
 	if from < 2 || s[from-1:from+8] != `,"time":"` || s[len(s)-2] != '"' {
@@ -93,15 +93,15 @@ func endsInTime(s string) bool {
 	}
 	for i := from + 8; i < len(s)-2; i += 8 {
 		x := load8(s, i)
-		if (x|(x-ones*'-')|(ones*'Z'-x))&highs != 0 { // digits, and what is between them
+		if (x|(x-ones*'-')|(ones*'Z'-x))&highs != 0 { // a byte outside the range from '-' to 'Z'
 			return false
 		}
 	}
 	return true
 }
 
-// scan reads the value that begins at i, which is no string, and gives where it ends and the quotes behind it; -1 if it is
-// none of the simple ones.
+// scanNonString scans the value at s[i], which is not a string. It returns the offset after the value and the remaining
+// quotes. The offset is -1 if the value needs the slow path.
 func (v *value) scan(s string, i int, quotes []quote) (int, []quote) {
 	var end int
 	v.object, v.escaped = false, false
@@ -134,8 +134,8 @@ func (v *value) scan(s string, i int, quotes []quote) (int, []quote) {
 	return end, quotes
 }
 
-// scanNested gives where the object or array that begins at i ends, -1 if it does not, and the quotes behind it. It only counts
-// brackets.
+// scanNested returns the offset after the object or array at s[i], or -1 if it is unterminated, and the remaining
+// quotes. It only counts brackets and does not validate.
 func scanNested(s string, i int, quotes []quote) (int, []quote) {
 	for depth := 0; i < len(s); i++ {
 		switch s[i] {

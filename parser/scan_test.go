@@ -11,7 +11,7 @@ import (
 	"zlog/internal/fuzzseed"
 )
 
-// both parses a text quickly and slowly.
+// parseBothWays parses text with the fast scanner and with gjson.
 func both(text string) (quick, slow event.Event) {
 	quick, slow = event.Event{Text: text}, event.Event{Text: text}
 	new(objectReader).parse(&quick)
@@ -49,8 +49,7 @@ func FuzzOnePassReadsWhatGjsonReads(f *testing.F) {
 	})
 }
 
-// TestQuotesAreFoundAtEveryPlace: a quote, a backslash and every other byte at each place of eight, beside every kind of
-// neighbour, in a short text and in three places of a longer one.
+// Places every byte value at each position of a word, next to every kind of neighbor, at several offsets in a chunk.
 func TestQuotesAreFoundAtEveryPlace(t *testing.T) {
 	var r objectReader
 	for _, around := range []byte{'a', ' ', '!', '#', '[', ']', 0x7f, 0x80, 0xa2, 0xdc, 0xff} {
@@ -72,7 +71,7 @@ func TestQuotesAreFoundAtEveryPlace(t *testing.T) {
 	}
 }
 
-// slowQuotes is find, byte by byte.
+// indexQuotesSlow is a byte-by-byte reference implementation of indexQuotes.
 func slowQuotes(s []byte) (all []quote, ascii, ok bool) {
 	ascii = true
 	inside, escapes := false, quote(0)
@@ -81,7 +80,7 @@ func slowQuotes(s []byte) (all []quote, ascii, ok bool) {
 		case s[i] == '"':
 			all, inside, escapes = append(all, quote(i)<<1|escapes), !inside, 0
 		case s[i] == '\\' && (!inside || i+1 == len(s) || bytes.IndexByte([]byte(`"\/bfnrt`), s[i+1]) < 0), s[i] < ' ':
-			return nil, false, false // the test has no \u
+			return nil, false, false // the test does not generate \u escapes
 		case s[i] == '\\':
 			escapes = 1
 			i++
@@ -91,7 +90,7 @@ func slowQuotes(s []byte) (all []quote, ascii, ok bool) {
 	return all, ascii, !inside
 }
 
-// TestManyQuotesTakeLittle: an object of very many strings is left to gjson, and what it took is not kept.
+// An object with too many strings falls back to gjson and does not leave a large index behind.
 func TestManyQuotesTakeLittle(t *testing.T) {
 	text := `{"msg":"many"` + strings.Repeat(`,"":"x"`, mostQuotes) + `}`
 	var r objectReader

@@ -9,24 +9,24 @@ import (
 	"strings"
 )
 
-// What lies between a log and us may write some of its signs in another way, in all lines alike:
+// This file reverses the character substitutions that a log may undergo in transit:
 //
-//	{&quot;level&quot;:&quot;info&quot;}     the source of a web page, a ticket's export
-//	{“level”:“info”}                         a word processor, a chat
-//	#033[0m{"level":"info"}                  rsyslog, of a log with colours; cat -v has ^[[0m
-//	{"level":"info","msg":"raft clu=         mail, which ends a line that goes on with =
+//	{&quot;level&quot;:&quot;info&quot;}     HTML source, or a ticket system's export
+//	{“level”:“info”}                         a word processor or chat
+//	#033[0m{"level":"info"}                  rsyslog with a colored log; cat -v writes ^[[0m
+//	{"level":"info","msg":"raft clu=         quoted-printable email, with a soft line break
 
-// plainSigns gives signs back that pages, word processors and chats change.
+// punctuationReplacer restores the ASCII punctuation that web pages, word processors and chats replace.
 var plainSigns = strings.NewReplacer("&quot;", `"`, "&#34;", `"`, "&#39;", "'", "&lt;", "<", "&gt;", ">", "&amp;", "&", "&nbsp;", " ",
 	"“", `"`, "”", `"`, "„", `"`, "‘", "'", "’", "'")
 
-// writtenColours are colour codes whose escape is written out.
+// escapedColorCode matches a color code whose escape character is spelled out.
 var writtenColours = lazy(`(?:#033|\^\[)\[[0-9;]*m`)
 
 // htmlBreak matches the tag that ends each line of a log in the source of a web page.
 var htmlBreak = lazy(`(?m)<br ?/?>\r?$`)
 
-// spelling gives what reads an input's lines back that begins like this, nil if it is written as it was.
+// detectLineDecoder returns a function that reverses the substitutions seen in head, or nil if there are none.
 func spelling(head []byte) func(line []byte) []byte {
 	switch {
 	case bytes.Contains(head, []byte("#033[")) || bytes.Contains(head, []byte("^[[")):
@@ -48,7 +48,8 @@ func spelling(head []byte) func(line []byte) []byte {
 	return nil
 }
 
-// otherQuotes says whether the first line with one of some signs for a quote is no record as it stands.
+// hasSubstitutedQuotes reports whether head contains one of the given substitutes for a quote, in a line that is not
+// recognized as a record.
 func otherQuotes(head []byte, signs ...string) bool {
 	for _, sign := range signs {
 		if i := bytes.Index(head, []byte(sign)); i >= 0 {
@@ -59,7 +60,7 @@ func otherQuotes(head []byte, signs ...string) bool {
 	return false
 }
 
-// isMailed says whether most lines end as those of a mail that go on. None is longer than RFC 2045 lets it be.
+// isQuotedPrintable reports whether most lines end in a soft line break and none is longer than RFC 2045 allows.
 func isMailed(head []byte) bool {
 	soft := bytes.Count(head, []byte("=\n")) + bytes.Count(head, []byte("=\r\n"))
 	if soft < 3 || 2*soft <= bytes.Count(head, []byte("\n")) {
@@ -74,7 +75,8 @@ func isMailed(head []byte) bool {
 	return true
 }
 
-// newSpelled gives r's lines as read has them. Those that a mail broke are one.
+// newDecodingReader returns a reader that applies read to each line of r. If mailed is set, it first joins lines at
+// soft line breaks.
 func newSpelled(r io.Reader, read func([]byte) []byte, mailed bool) io.Reader {
 	x, b := &reshaped{}, bufio.NewReaderSize(r, 64<<10)
 	line := 0

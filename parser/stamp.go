@@ -6,9 +6,9 @@ import (
 	"zlog/internal/event"
 )
 
-// stamp is a time as the fast path handles it: no pointers, and the years 0 to 9999 fit.
+// timestamp is a pointer-free time for the fast path. It covers the years 0 to 9999.
 type stamp struct {
-	sec   int64 // since 1970
+	sec   int64 // since the Unix epoch
 	nsec  int32
 	clock event.Clock
 }
@@ -20,22 +20,22 @@ func (s stamp) time() time.Time {
 	return time.Unix(s.sec, int64(s.nsec)).UTC()
 }
 
-// stampOf is the inverse of time for a dated record.
+// fromTime converts t to a timestamp that has a date but no zone.
 func stampOf(t time.Time) stamp {
 	return stamp{sec: t.Unix(), nsec: int32(t.Nanosecond()), clock: event.ClockLocal}
 }
 
 func (s stamp) before(o stamp) bool { return s.sec < o.sec || s.sec == o.sec && s.nsec < o.nsec }
 
-// followPause is more than what lies between a stamp and one that follows it.
+// maxFollowGap exceeds the difference between any two timestamps for which follows is true.
 const followPause = 2 * time.Second
 
-// follows says whether s is not before o, and of the same second or the next.
+// follows reports whether s is not before o, and in the same second or the next.
 func (s stamp) follows(o stamp) bool {
 	return s.sec == o.sec && s.nsec >= o.nsec || s.sec == o.sec+1
 }
 
-// since gives s - o, at most some 285 years either way.
+// since returns s - o, clamped to about 285 years in either direction.
 func (s stamp) since(o stamp) time.Duration {
 	const most = 9_000_000_000
 	d := min(max(s.sec-o.sec, -most), most)
@@ -47,7 +47,7 @@ func (s stamp) add(seconds int64) stamp {
 	return s
 }
 
-// back gives the stamp a while before.
+// minus returns the timestamp d before s.
 func (s stamp) back(d time.Duration) stamp {
 	n := int64(s.nsec) - int64(d%time.Second)
 	s.sec -= int64(d / time.Second)
@@ -58,7 +58,7 @@ func (s stamp) back(d time.Duration) stamp {
 	return s
 }
 
-// zone says what followed a stamp.
+// zoneKind is the kind of zone suffix that a timestamp has.
 type zone byte
 
 const (
@@ -67,19 +67,20 @@ const (
 	zoneOffset
 )
 
-// secondCache keeps the last second that was read. Neighbouring lines mostly share theirs.
+// classifier determines the shape and time of lines. It caches the last second that it parsed, which consecutive lines
+// usually share.
 type secondCache struct {
 	text  [19]byte
 	sec   int64
-	order string // of day and month; see Dates
-	vague string // the first time in which they cannot be told apart
+	order string // order of day and month; see DateOptions
+	vague string // the first date in which day and month could not be distinguished
 
-	device string // the process of a device that OpenZiti is in; see isOurs
+	device string // the logcat process that contains OpenZiti; see isZitiProcess
 }
 
-// readStamp reads 2006-01-02T15:04:05 with T or a blank, an optional fraction and an optional zone (Z, +01:00,
-// +0100). It gives the number of bytes read, 0 if b does not start with a stamp. The clock is ClockZoned with a zone
-// and ClockLocal without.
+// parseTimestamp parses 2006-01-02T15:04:05, with a T or a space, an optional fraction and an optional zone (Z, +01:00
+// or +0100). n is the number of bytes consumed, or 0 if b does not start with a timestamp. The clock is ClockZoned if
+// there is a zone, and ClockLocal otherwise.
 func (c *secondCache) readStamp(b []byte) (s stamp, n, digits int, z zone) {
 	if len(b) < 19 {
 		return s, 0, 0, zoneNone
@@ -102,7 +103,7 @@ func (c *secondCache) readStamp(b []byte) (s stamp, n, digits int, z zone) {
 	return s, n, digits, z
 }
 
-// readFraction reads .123 or ,123 at n; digits beyond nanoseconds are skipped.
+// parseFraction parses .123 or ,123 at b[n]. Digits beyond nanoseconds are skipped.
 func readFraction(b []byte, n int) (nsec int32, next, digits int) {
 	if n+1 >= len(b) || b[n] != '.' && b[n] != ',' || !isDigit(b[n+1]) {
 		return 0, n, 0
@@ -116,7 +117,7 @@ func readFraction(b []byte, n int) (nsec int32, next, digits int) {
 	return nsec, n, digits
 }
 
-// readZone reads Z, +01:00 or +0100 at n and gives the seconds east of UTC.
+// parseZone parses Z, +01:00 or +0100 at b[n] and returns the offset in seconds east of UTC.
 func readZone(b []byte, n int) (z zone, east int64, next int) {
 	if n >= len(b) {
 		return zoneNone, 0, n
@@ -134,7 +135,7 @@ func readZone(b []byte, n int) (z zone, east int64, next int) {
 		}
 		h, ok1 := two(b, n+1)
 		minutes, ok2 := two(b, m)
-		if !ok1 || !ok2 || h > 24 || minutes > 60 { // as the time package has it
+		if !ok1 || !ok2 || h > 24 || minutes > 60 { // the same limits as package time
 			return zoneNone, 0, n
 		}
 		east = int64(h)*3600 + int64(minutes)*60
@@ -146,7 +147,7 @@ func readZone(b []byte, n int) (z zone, east int64, next int) {
 	return zoneNone, 0, n
 }
 
-// readSecond reads 2006-01-02T15:04:05; any of - and / may part the date, T or a blank the time.
+// parseDateTime parses 2006-01-02T15:04:05 as Unix seconds. The date may use slashes, and a space may replace the T.
 func readSecond(b []byte) (int64, bool) {
 	if len(b) < 19 || b[4] != b[7] || b[4] != '-' && b[4] != '/' || b[10] != 'T' && b[10] != ' ' {
 		return 0, false
@@ -163,7 +164,7 @@ func readSecond(b []byte) (int64, bool) {
 	return days(y, m, d)*86400 + clock, true
 }
 
-// readClock reads 15:04:05 as seconds; a leap second is let through.
+// parseTimeOfDay parses 15:04:05 as seconds since midnight. It accepts a leap second.
 func readClock(b []byte) (int64, bool) {
 	if len(b) < 8 || b[2] != ':' || b[5] != ':' {
 		return 0, false
@@ -177,7 +178,7 @@ func readClock(b []byte) (int64, bool) {
 	return int64(h)*3600 + int64(m)*60 + int64(s), true
 }
 
-// days counts the days from 1970-01-01 in the Gregorian calendar (Howard Hinnant's days_from_civil).
+// daysSinceEpoch returns the days from 1970-01-01 to a Gregorian date, using Howard Hinnant's days_from_civil.
 func days(y, m, d int) int64 {
 	if m <= 2 {
 		y--

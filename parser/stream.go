@@ -8,44 +8,44 @@ import (
 	"zlog/parser/format"
 )
 
-// Bounds of what is kept between lines. A stream is one host, container or pod; sources with more than 256 of them
-// make do with the 256 that wrote last.
+// Limits on the state kept between lines. If a source has more than maxStreams streams, the least recently used are
+// evicted.
 const (
 	streamCount   = 256
-	heldBytes     = 64 << 10 // of a record of many lines, beyond its first
-	pendingBytes  = 16 << 20 // of all streams together
-	overtakeLines = 10_000   // a record is held back for at most so many lines of other streams
-	dumpBytes     = 16 << 10 // of a dump
-	mostMarks     = 256      // of a record; with more, it is searched anew
+	heldBytes     = 64 << 10 // continuation lines of one record
+	pendingBytes  = 16 << 20 // all streams together
+	overtakeLines = 10_000   // lines of other streams for which a record may be held
+	dumpBytes     = 16 << 10 // one crash dump
+	mostMarks     = 256      // a record with more marks is searched again
 )
 
-// stream is what is remembered of one stream between lines.
+// stream is the parsing state for one host, container or pod within a source.
 type stream struct {
 	name   string
-	used   int // line that used it last
+	used   int // number of the stream's most recent line
 	time   timeline
 	writer writer
 
-	held    bool // a record that the next lines may go on with
-	told    bool // it has been handed on already; further lines only count
+	held    bool // a record is waiting for continuation lines
+	told    bool // the held record was already emitted; further lines are only counted
 	kind    kind
-	format  *format.Format // of kindText
+	format  *format.Format // set for kindText
 	ident   []byte
 	text    []byte
 	line    int
 	lines   int
-	length  int // of the last
+	length  int // length of the held record's last line
 	cut     int
 	wanted  bool
-	marks   []int // what the filter found in its lines
-	marked  bool  // and that is all that it would find
-	ended   bool  // a line of something else followed it
-	stacks  bool  // the dump's goroutines have begun
+	marks   []int // IDs of the literals that the filter found in the held record
+	marked  bool  // marks is complete
+	ended   bool  // an unrelated line followed the held record
+	stacks  bool  // the dump's stack traces have started
 	room    int   // bytes that continuation lines may still add
 	at      stamp
 	silence time.Duration
 
-	pieces []piece // lines that are not complete
+	pieces []piece // split lines that are still missing fragments
 }
 
 // hold keeps a record until it is known to be complete.
@@ -62,7 +62,7 @@ func (st *stream) hold(s *shape, text, ident []byte, m *meta) {
 	}
 }
 
-// goOn adds a line to the held record.
+// appendLine adds a continuation line to the held record, truncating it at the size limit.
 func (st *stream) goOn(text []byte, m *meta) {
 	st.lines += m.lines
 	st.length = len(text)
@@ -85,8 +85,8 @@ func (st *stream) goOn(text []byte, m *meta) {
 	st.text = append(append(st.text, '\n'), text...)
 }
 
-// continues tells whether a line goes on with the held record. Encoders write a record on one line, but for texts that hold
-// line feeds themselves; what another program wrote in between must not become a part of it.
+// isContinuation reports whether a line continues the held record. A record spans lines only if its text contains
+// newlines, and interleaved output from another program must not become part of it.
 func (st *stream) continues(s *shape, p, ident []byte) bool {
 	if !st.held || !bytes.Equal(ident, st.ident) {
 		return false
@@ -99,7 +99,7 @@ func (st *stream) continues(s *shape, p, ident []byte) bool {
 		return !st.ended && (belongs(p) || st.open())
 	case kindBlank:
 		return st.kind == kindDump
-	case kindText: // it has the same head, and looks like the rest
+	case kindText: // the header repeats, and the rest looks like a continuation
 		return s.head > 0 && s.text == st.format && bytes.HasPrefix(st.text, p[:s.head]) && belongs(p[s.head:])
 	case kindDump:
 		return st.kind == kindDump && !newDump(p, st.stacks)
@@ -107,8 +107,8 @@ func (st *stream) continues(s *shape, p, ident []byte) bool {
 	return false
 }
 
-// belongs says whether a line looks like the rest of the one before it: it is indented, begins with what closes something, is a frame of a
-// stack, or one setting of a list of them, txQueueSize=1.
+// looksLikeContinuation reports whether a line is indented, starts with a closing bracket, is a stack frame, or is a
+// single setting such as txQueueSize=1.
 func belongs(p []byte) bool {
 	if len(p) > 0 && bytes.IndexByte([]byte(" \t)]}>|"), p[0]) >= 0 || format.IsFrame(lent(p)) {
 		return true
@@ -117,15 +117,15 @@ func belongs(p []byte) bool {
 	return ok && format.IsWord(lent(key)) && bytes.IndexByte(value, ' ') < 0
 }
 
-// open says whether the record itself tells that it goes on.
+// isUnterminated reports whether the held record is visibly incomplete according to its format.
 func (st *stream) open() bool {
 	return st.format != nil && st.format.Open != nil && st.lines <= mostOpen && st.format.Open(lent(st.text))
 }
 
-// mostOpen bounds over how many lines the fields of a record are looked for.
+// maxUnterminatedLines is the number of lines that an unterminated record may span.
 const mostOpen = 50
 
-// size is what the stream keeps in memory.
+// bufferedBytes returns the memory held by the stream's buffers.
 func (st *stream) size() int {
 	n := cap(st.text)
 	for i := range st.pieces {
@@ -134,7 +134,7 @@ func (st *stream) size() int {
 	return n
 }
 
-// event fills ev from the held record, whose text it lends or copies.
+// fillEvent parses the held record into ev. If lend is set, ev's strings point into the stream's buffer.
 func (st *stream) event(ev *event.Event, source string, lend bool) {
 	*ev = event.Event{
 		Source: source, Line: st.line, Lines: st.lines, Stream: st.name, Time: st.at.time(), Clock: st.at.clock,

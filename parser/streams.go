@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// stream finds or makes the stream of that name.
+// streamFor returns the stream with the given name, creating it if necessary.
 func (a *account) stream(name []byte) *stream {
 	if r := a.recent; r != nil && r.name == string(name) {
 		r.used = a.source.Lines
@@ -27,7 +27,7 @@ func (a *account) stream(name []byte) *stream {
 	return st
 }
 
-// bound drops streams while all of them together keep too much.
+// limitMemory evicts streams other than st until their total size is within maxBufferedBytes.
 func (a *account) bound(st *stream) {
 	if st.size() < 128<<10 {
 		return
@@ -45,7 +45,8 @@ func (a *account) bound(st *stream) {
 	}
 }
 
-// drop hands on what the stream that was used least recently holds, and forgets it.
+// evictOldest flushes, removes and returns the least recently used stream other than keep. It returns nil if there is
+// none.
 func (a *account) drop(keep *stream) *stream {
 	var old *stream
 	for _, s := range a.streams {
@@ -66,7 +67,7 @@ func (a *account) drop(keep *stream) *stream {
 	return old
 }
 
-// sweep emits the records that have been held back for long, so that order across streams is off by little.
+// flushStale emits records that have been held for a long time, which bounds the reordering between streams.
 func (a *account) sweep(line int) {
 	for _, st := range a.inOrder() {
 		if st.held && st.used < line-overtakeLines {
@@ -75,7 +76,7 @@ func (a *account) sweep(line int) {
 	}
 }
 
-// inOrder gives the streams in the order of what they hold.
+// sortedStreams returns the streams, ordered by the line number of their last held record.
 func (a *account) inOrder() []*stream {
 	var all []*stream
 	for _, st := range a.streams {

@@ -2,7 +2,7 @@ package parser
 
 import "bytes"
 
-// priority takes "<13>" off.
+// cutSyslogPriority removes a leading priority such as "<13>".
 func priority(p []byte) ([]byte, bool) {
 	if p[0] != '<' {
 		return nil, false
@@ -19,7 +19,8 @@ func priority(p []byte) ([]byte, bool) {
 	return p[i+1:], true
 }
 
-// syslog3164 takes "<13>Nov 22 19:22:42 host ziti[123]: " off. Without the priority it is journald's short form.
+// unwrapSyslog3164 removes an RFC 3164 header, "<13>Nov 22 19:22:42 host ziti[123]: ". Without the priority, that is
+// journalctl's short format.
 func (u *unwrapper) syslog3164(line []byte, w *wrapped) bool {
 	p, ok := priority(line)
 	if !ok {
@@ -28,7 +29,7 @@ func (u *unwrapper) syslog3164(line []byte, w *wrapped) bool {
 	if u.journalShort(p, w) || u.journalISO(p, w) {
 		return true
 	}
-	at, rest, ok := monthStamp(p) // a local socket's lines have no host
+	at, rest, ok := monthStamp(p) // messages from a local socket have no host
 	if !ok {
 		return false
 	}
@@ -41,7 +42,7 @@ func (u *unwrapper) syslog3164(line []byte, w *wrapped) bool {
 	return true
 }
 
-// syslog5424 takes "<13>1 2026-11-22T19:22:42.208Z host app pid msgid [sd] " off.
+// unwrapSyslog5424 removes an RFC 5424 header, "<13>1 2026-11-22T19:22:42.208Z host app pid msgid [sd] ".
 func (u *unwrapper) syslog5424(line []byte, w *wrapped) bool {
 	p, ok := priority(line)
 	if !ok || !bytes.HasPrefix(p, []byte("1 ")) {
@@ -73,7 +74,8 @@ func (u *unwrapper) syslog5424(line []byte, w *wrapped) bool {
 	return true
 }
 
-// structured takes "-" or "[id k="v"][…]" off; in a value, a backslash guards quotes and brackets.
+// cutStructuredData removes RFC 5424 structured data, "-" or `[id k="v"][…]`. In a value, a backslash escapes quotes
+// and brackets.
 func structured(p []byte) (rest []byte, ok bool) {
 	if len(p) > 0 && p[0] == '-' {
 		return p[1:], true

@@ -8,8 +8,8 @@ import (
 	"strconv"
 )
 
-// isTable says whether an input begins as a table that a log console exports: each row has as many fields as the first, and one of the second
-// row's holds a record.
+// isCSV reports whether the input is a log console's CSV export: its rows have equal numbers of fields, and one of the
+// first rows contains a record.
 //
 //	"@timestamp","host.name","message"
 //	"2026-11-22T19:32:09.476Z","ctrl1","{""level"":…}"
@@ -33,7 +33,7 @@ func isTable(head []byte) bool {
 	return false
 }
 
-// hasRecordIn says whether a field of a row is a record, or the beginning of one.
+// rowHasRecord reports whether a field of the row is a record or the start of one.
 func hasRecordIn(c *secondCache, row []string) bool {
 	for _, field := range row {
 		if s := c.look([]byte(field)); s.kind > kindBlank && s.kind != kindDump || len(field) > 2 && field[0] == '{' && field[1] == '"' {
@@ -43,7 +43,7 @@ func hasRecordIn(c *secondCache, row []string) bool {
 	return false
 }
 
-// tableReader reads the rows of a table whose fields are parted by what parts those of its first line.
+// newCSVParser returns a CSV reader that uses the most frequent separator in the first line of head.
 func tableReader(r io.Reader, head []byte) *csv.Reader {
 	t := csv.NewReader(r)
 	t.LazyQuotes, t.FieldsPerRecord, t.ReuseRecord = true, -1, false
@@ -57,7 +57,7 @@ func tableReader(r io.Reader, head []byte) *csv.Reader {
 	return t
 }
 
-// newTable gives each row as an object with the first row's names.
+// newCSVReader returns a reader that converts each CSV row to a JSON object, keyed by the header row.
 func newTable(r io.Reader, head []byte) io.Reader {
 	t := tableReader(r, head)
 	x := &reshaped{}
@@ -81,7 +81,7 @@ func newTable(r io.Reader, head []byte) io.Reader {
 	return x
 }
 
-// rowObject writes a row as an object in an object, so that no column is taken for a record's own key.
+// rowToJSON encodes a row as a nested object, so that no column name is mistaken for a record's own key.
 func rowObject(names, row []string) []byte {
 	out := []byte(`{"row":{`)
 	for i, field := range row {

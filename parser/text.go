@@ -8,7 +8,7 @@ import (
 	"zlog/parser/format"
 )
 
-// lookText gives the shape of a line in one of the text formats.
+// classifyText returns the shape of a line that is in one of the text formats.
 func (c *secondCache) lookText(p []byte) (shape, bool) {
 	line := lent(p)
 	for _, f := range format.First(p[0]) {
@@ -32,9 +32,11 @@ func (c *secondCache) lookText(p []byte) (shape, bool) {
 	return shape{}, false
 }
 
-// readTime reads a time as a text format has it, and says whether it is one:
+// parseTextTime stores the timestamp p of a text record in s, and reports whether it is valid. These forms are
+// accepted:
 //
-//	2026-11-22T19:32:09.476Z    2026-11-22 19:32:09.476 +0100    2026-11-22T19:32:09:476Z    11-22 19:32:09.476    71611.203    0012
+//	2026-11-22T19:32:09.476Z    2026-11-22 19:32:09.476 +0100    2026-11-22T19:32:09:476Z
+//	11-22 19:32:09.476          71611.203                        0012
 func (c *secondCache) readTime(s *shape, p []byte) bool {
 	var dotted [40]byte
 	if len(p) > 20 && len(p) <= len(dotted) && p[19] == ':' {
@@ -68,7 +70,7 @@ func (c *secondCache) readTime(s *shape, p []byte) bool {
 	return n == len(p)
 }
 
-// readSeconds reads 71611.203.
+// parseRelativeSeconds parses a relative timestamp such as 71611.203.
 func readSeconds(b []byte) (stamp, bool) {
 	s := stamp{clock: event.ClockDay}
 	n := 0
@@ -82,7 +84,8 @@ func readSeconds(b []byte) (stamp, bool) {
 	return s, n == len(b)
 }
 
-// monthDay reads 11-22 19:32:09.476 and gives the number of bytes read, as readStamp does. The year is 1970.
+// parseMonthDayTime parses 11-22 19:32:09.476 as a time in 1970. It also returns the number of bytes consumed, which is
+// 0 on failure.
 func monthDay(p []byte) (stamp, int) {
 	if len(p) < len("11-22 19:32:09.476") || p[2] != '-' || p[5] != ' ' {
 		return stamp{}, 0
@@ -97,8 +100,8 @@ func monthDay(p []byte) (stamp, int) {
 	return stamp{sec: days(1970, m, d)*86400 + sec, nsec: nsec, clock: event.ClockDay}, n
 }
 
-// wallClock reads the wall clock that a line gives at its end: "… starting at (2026-11-22T19:32:09.476)". What counts from the
-// program's start can be placed by it.
+// parseWallClock parses the time at the end of a line like "… starting at (2026-11-22T19:32:09.476)", which anchors
+// timestamps that count from startup.
 func (c *secondCache) wallClock(p []byte) stamp {
 	const length = len("2026-11-22T19:32:09.476")
 	p = bytes.TrimRight(p, " \r")
@@ -112,7 +115,8 @@ func (c *secondCache) wallClock(p []byte) stamp {
 	return at
 }
 
-// isOurs says whether a line of a log that a whole device writes to is of a process that has a part of OpenZiti in it, or speaks of one.
+// isZitiProcess reports whether a line in a device-wide log, such as logcat, comes from a process that contains
+// OpenZiti or mentions it.
 func (c *secondCache) isOurs(h *format.Head, text string) bool {
 	place, _, _ := strings.Cut(h.Tag, " ")
 	if format.IsPlace(place) || writerOf(place) > 0 {

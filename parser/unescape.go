@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 )
 
-// unescape gives what stands between the quotes of a JSON string whose escapes are well-formed.
+// unescape decodes the content of a JSON string whose escapes are valid.
 func (r *objectReader) unescape(s string) string {
 	from := len(r.text)
 	out, _ := decode(r.text, s)
@@ -20,17 +20,17 @@ func (r *objectReader) unescape(s string) string {
 	return lent(out[from:])
 }
 
-// decode adds what a JSON string's text stands for to out, up to the quote that ends it or to the end, and gives where that is;
-// -1 if it ends in a backslash. Half of a surrogate pair becomes U+FFFD, as gjson has it; what follows a backslash and is no escape
-// stands for itself. Eight bytes are copied at once.
+// appendUnescaped decodes the content of a JSON string, up to its closing quote or the end of s, and appends it to out.
+// end is the offset at which it stopped, or -1 if s ends in a backslash. An unpaired surrogate becomes U+FFFD, as in
+// gjson, and an unknown escape stands for its second byte. Plain text is copied eight bytes at a time.
 func decode[T string | []byte](out []byte, s T) (text []byte, end int) {
 	n := len(out)
-	out = slices.Grow(out, len(s)+8)[:n+len(s)+8] // no escape is shorter than what it stands for
+	out = slices.Grow(out, len(s)+8)[:n+len(s)+8] // decoding never makes the text longer
 	for i := 0; ; {
 		for ; i+8 <= len(s); i, n = i+8, n+8 {
 			x := load8(s, i)
 			binary.LittleEndian.PutUint64(out[n:], x)
-			// The lowest high bit is of the first such byte; above it there may be others.
+			// The lowest set high bit marks the first backslash or quote. Higher bits may be false positives.
 			slash, quote := x^ones*'\\', x^ones*'"'
 			if found := ((slash-ones)&^slash | (quote-ones)&^quote) & highs; found != 0 {
 				k := bits.TrailingZeros64(found) / 8
@@ -56,7 +56,8 @@ func decode[T string | []byte](out []byte, s T) (text []byte, end int) {
 	}
 }
 
-// number reads \u00e9 at the start of a text, or two that are the halves of a surrogate pair, and gives how long that is.
+// decodeUnicodeEscape decodes a leading escape such as \u00e9, or a surrogate pair, and returns the rune and the
+// escape's length.
 func number[T string | []byte](s T) (rune, int) {
 	c, ok := hex4(s[2:min(6, len(s))])
 	if !ok {
@@ -75,7 +76,7 @@ func number[T string | []byte](s T) (rune, int) {
 	return utf8.RuneError, 6
 }
 
-// escaped is what a byte after a backslash stands for in JSON; u is another matter.
+// unescapeTable maps the byte after a backslash to the byte that the JSON escape stands for. It does not cover \u.
 var escaped = func() (all [256]byte) {
 	for i := range all {
 		all[i] = byte(i)
@@ -84,7 +85,7 @@ var escaped = func() (all [256]byte) {
 	return all
 }()
 
-// hex4 reads four hexadecimal digits.
+// parseHex4 parses four hexadecimal digits.
 func hex4[T string | []byte](p T) (rune, bool) {
 	var r rune
 	if len(p) != 4 {

@@ -8,7 +8,7 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// FuzzDecodeReadsWhatGjsonReads holds decode to gjson for every text that is well-formed between quotes, alone and before more.
+// FuzzAppendUnescaped checks that appendUnescaped agrees with gjson on every valid JSON string, whatever follows it.
 func FuzzDecodeReadsWhatGjsonReads(f *testing.F) {
 	for _, s := range []string{
 		"", "plain", `a \"quoted\" text`, `\\`, `\\\\\"`, `1234567\n`, `12345678\t9`, `\u00e9\u003C`, `\ud83d\ude00`, `\ud83d`, `\ud83dx`, `\ud83d\u0041`, `\ud83d\ud83d\ude00`,
@@ -35,7 +35,7 @@ func FuzzDecodeReadsWhatGjsonReads(f *testing.F) {
 	})
 }
 
-// TestWhatIsNoEscapeStandsForItself, and a backslash at the end is told.
+// An invalid escape stands for the text after its backslash. A trailing backslash is reported.
 func TestWhatIsNoEscapeStandsForItself(t *testing.T) {
 	for s, want := range map[string]string{`\x41`: "x41", `\u12`: "u12", `\u12g4!`: "u12g4!", `a\u`: "au", `\ud83`: "ud83"} {
 		if got, end := decode(nil, s); string(got) != want || end != len(s) {
@@ -47,7 +47,7 @@ func TestWhatIsNoEscapeStandsForItself(t *testing.T) {
 	}
 }
 
-// FuzzPairsAreWhatGjsonReads: an object that is read in one pass is valid, and has the keys and values that gjson reads in it.
+// FuzzCompactFields checks that any object that compactFields accepts is valid and has the fields that gjson finds.
 func FuzzPairsAreWhatGjsonReads(f *testing.F) {
 	for _, s := range []string{
 		`{}`, `{"a":1}`, `{"a":1,}`, `{,"a":1}`, `{"a":"b","a":"c"}`, `{"a":"\"","b":[1,{"c":"]"}],"d":{"e":null},"f":null,"g":true,"h":false}`, `{"a":"b"}}`, `{"a":"b"`, `{"a"}`,
@@ -85,7 +85,7 @@ func FuzzPairsAreWhatGjsonReads(f *testing.F) {
 	})
 }
 
-// FuzzNumbersAreWhatGjsonReads: journald writes a message that cannot be printed as a list of its bytes.
+// FuzzAppendByteArray checks that appendByteArray agrees with gjson.
 func FuzzNumbersAreWhatGjsonReads(f *testing.F) {
 	for _, s := range []string{"[]", "[27,91,51,52,109]", "[0]", "[256,1000]", "[1, 2]", "[ 1]", "[-1,1.5,null,\"x\",[3]]", "[99999999999999999999]", "[1]"} {
 		fuzzseed.Add(f, s)

@@ -6,7 +6,7 @@ import (
 	"zlog/parser/format"
 )
 
-// wrapper is what a collector put around a line.
+// wrapperKind identifies the framing that a log collector adds to each line.
 type wrapper uint8
 
 const (
@@ -22,23 +22,23 @@ const (
 	wrapDocument
 	wrapCompose
 	wrapStamp
-	wrapDockerSays // see around.go
+	wrapDockerSays // see container_events.go
 	wrapKubernetesSays
-	wrapPrefix // any other: see prefix.go
+	wrapPrefix // any other prefix; see prefix.go
 	wrapQuoted // see envelope.go
-	wrapStern  // what some prefixes are called
+	wrapStern  // wrapStern and wrapNamed are names for particular forms of wrapPrefix
 	wrapNamed
-	wrapExport // blocks of lines: see export.go
+	wrapExport // multi-line entries; see journal_export.go
 	wrapCount
 )
 
-// collector is what puts a wrapper around lines: its name, as diagnosis.Source.Wrapper gives it, and what takes the wrapper off.
+// wrapperSpec holds a wrapper's name, as reported in diagnosis.Source.Wrapper, and the function that removes it.
 type collector struct {
 	name string
 	take func(*unwrapper, []byte, *wrapped) bool
 }
 
-// wrappers are all of them. A bare stamp is what kubectl logs --timestamps adds (docker logs --timestamps adds the same).
+// wrappers describes each wrapperKind. wrapTimestamp is what kubectl logs and docker logs add with --timestamps.
 var wrappers [wrapCount]collector
 
 // The table is filled here because nested wrappers refer back to it.
@@ -65,32 +65,33 @@ func init() {
 	}
 }
 
-// wrapped is a line taken apart. Its slices point into the line or into the unwrapper's scratch memory.
+// unwrappedLine is a line's payload and the metadata from its wrapper. Its slices point into the line or into the
+// unwrapper's buffers.
 type wrapped struct {
 	payload []byte
 	stream  []byte // host, container, pod or service
-	ident   []byte // what in the stream writes: process, stdout or stderr. Records do not go on across it
+	ident   []byte // the writer within the stream: a process, stdout or stderr; a record never spans two
 	at      stamp
-	partial bool // the record goes on in the next line
-	omitted bool // the collector has left the payload out, for it is long
-	always  bool // the filter cannot see the payload in the raw line
-	decoded bool // the payload is not in the raw line byte by byte
+	partial bool // the payload is a fragment that continues in the next line
+	omitted bool // the collector omitted the payload because of its length
+	always  bool // bypass the filter, which cannot see the payload in the raw line
+	decoded bool // the payload does not appear verbatim in the raw line
 	peeled  bool // more than one wrapper was removed
 }
 
-// unwrapper takes wrappers off. The one that fitted last is tried first.
+// unwrapper removes wrappers from the lines of one source. It tries the most recently matched wrapper first.
 type unwrapper struct {
 	stamps   secondCache
-	objects  *objectReaders // see reader
+	objects  *objectReaders // see scannerAt
 	keys     map[string]keyMeaning
 	scratch  []byte
 	names    []byte
-	pod      []byte // that kubectl describes
+	pod      []byte // the pod in the current kubectl describe output
 	sticky   wrapper
 	several  bool              // a document held a list of records
-	own      bool              // the last that was looked at is a record itself
-	lineKey  string            // the field of the last document's record
-	hosts    map[string]string // of containers, by name
+	own      bool              // the last object inspected was a record rather than a document
+	lineKey  string            // the field that held the record in the last document
+	hosts    map[string]string // host by container name
 	prefixes prefixes
 	envelope envelope
 	relaying bool // a supervisor's record has held another record
@@ -101,7 +102,7 @@ type unwrapper struct {
 	probe *unwrapper // tries the next layer without remembering it
 }
 
-// done gives the memory back that others can use.
+// release returns the unwrapper's scanners to the pool.
 func (u *unwrapper) done() {
 	if u.objects != nil {
 		readers.Put(u.objects)
@@ -115,8 +116,8 @@ func (u *unwrapper) done() {
 	}
 }
 
-// unwrap takes line apart. Wrappers that plain text may look like must have a payload that is recognised, unless
-// they were seen in this source before.
+// unwrap removes the outermost wrapper from line and returns its kind, or wrapNone. A wrapper that resembles plain text
+// is accepted only around a recognizable payload, unless it was the last one to match.
 func (u *unwrapper) unwrap(line []byte, c *secondCache, w *wrapped) wrapper {
 	if u.sticky != wrapNone {
 		if *w = (wrapped{}); wrappers[u.sticky].take(u, line, w) {
@@ -141,13 +142,13 @@ func (u *unwrapper) unwrap(line []byte, c *secondCache, w *wrapped) wrapper {
 	return wrapNone
 }
 
-// recognises says whether a payload is a line of some format, or one of docker's.
+// isRecognized reports whether a payload is a record, part of a crash dump or a Docker wrapper.
 func (c *secondCache) recognises(payload []byte) bool {
 	s := c.look(payload)
 	return s.kind != kindUnknown && s.kind != kindBlank || bytes.HasPrefix(payload, dockerHead)
 }
 
-// bareStamp takes "2026-11-22T19:22:42.208486814Z " off.
+// unwrapTimestamp removes a leading timestamp such as "2026-11-22T19:22:42.208486814Z ".
 func (u *unwrapper) bareStamp(line []byte, w *wrapped) bool {
 	if len(line) < 21 || line[10] != 'T' {
 		return false
@@ -156,21 +157,21 @@ func (u *unwrapper) bareStamp(line []byte, w *wrapped) bool {
 	if n == 0 || z == zoneNone || n < len(line) && line[n] != ' ' {
 		return false
 	}
-	if f, _ := format.Of(lent(line)); f != nil { // it is the record's own
+	if f, _ := format.Of(lent(line)); f != nil { // the timestamp is part of the record
 		return false
 	}
 	w.at, w.ident, w.payload = at, behindPrefix, line[min(n+1, len(line)):]
 	return true
 }
 
-// cutStamp takes a bare stamp off the payload if there is one.
+// cutTimestamp removes a leading timestamp from the payload of w, if there is one.
 func (u *unwrapper) cutStamp(w *wrapped) {
 	stream, ident := w.stream, w.ident
 	u.bareStamp(w.payload, w)
 	w.stream, w.ident = stream, ident
 }
 
-// field cuts the text up to the next blank off p.
+// cutWord splits p at its first space. It fails if there is none or the word is empty.
 func field(p []byte) (word, rest []byte, ok bool) {
 	i := bytes.IndexByte(p, ' ')
 	if i <= 0 {
@@ -179,7 +180,7 @@ func field(p []byte) (word, rest []byte, ok bool) {
 	return p[:i], p[i+1:], true
 }
 
-// isName: the text of a host, container or service name.
+// isName reports whether p is a valid host, container or service name.
 func isName(p []byte) bool {
 	for _, c := range p {
 		if !isDigit(c) && (c|0x20 < 'a' || c|0x20 > 'z') && c != '-' && c != '_' && c != '.' && c != '@' && c != ':' && c != '/' {

@@ -14,7 +14,7 @@ import (
 	"zlog/internal/event"
 )
 
-// wideText is a text as PowerShell's > writes it.
+// encodeUTF16 encodes s with a byte order mark, as PowerShell's > operator does.
 func wideText(order binary.ByteOrder, s string) []byte {
 	var out []byte
 	for _, u := range utf16.Encode([]rune("\ufeff" + s)) {

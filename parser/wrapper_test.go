@@ -12,11 +12,11 @@ import (
 	"zlog/internal/event"
 )
 
-// wrapping gives each wrapper as a function from lines to wrapped lines, and what it is called.
+// wrapperCase is a function that wraps a line, with the wrapper and stream names that the parser should report.
 type wrapping struct {
 	name, wrapper, stream string
-	zoned                 bool // its time has a zone
-	text                  bool // the payload's text is in the raw line as it is
+	zoned                 bool // the wrapper's time has a zone
+	text                  bool // the payload appears verbatim in the raw line
 	wrap                  func(line string) string
 }
 
@@ -233,7 +233,7 @@ func TestManyStreamsAreBounded(t *testing.T) {
 	}
 }
 
-// Transcoding: every format in every wrapper, at every level. The filter must let every alarm through.
+// For every format, wrapper and level, all warnings must pass the filter.
 func TestAlarmLiteralsFindEveryAlarmInEveryWrapper(t *testing.T) {
 	var records []string
 	for _, l := range []string{"trace", "debug", "info", "warning", "warn", "error", "fatal", "panic"} {
@@ -279,7 +279,7 @@ func TestAlarmLiteralsFindEveryAlarmInEveryWrapper(t *testing.T) {
 					t.Errorf("passes for nothing: %s", e.Text)
 				}
 			}
-			for i := range want { // silences were switched off only in the second reading
+			for i := range want { // silences are disabled only in the filtered read
 				want[i].Silence = 0
 			}
 			if len(want) < 40 || !reflect.DeepEqual(want, got) {
@@ -311,7 +311,7 @@ func TestAlarmLiteralsFindEveryAlarmInEveryWrapper(t *testing.T) {
 	}
 }
 
-// toldAlarms marks the plain alarms, as a filter with Options.Told does.
+// warningFilter marks JSONWarningLiterals, as Options.FilterMarksWarnings requires.
 func toldAlarms(source string, block []byte, marks []event.Mark) []event.Mark {
 	marks = literals(PlainAlarms())(source, block, marks)
 	for i := range marks {

@@ -11,10 +11,11 @@ import (
 	"strings"
 )
 
-// zipInMemory is how large a zip may be that does not come from a file: its directory is at its end.
+// maxInMemoryZipBytes is the size limit for a zip archive that is not a regular file. It must be buffered, because its
+// directory is at the end.
 const zipInMemory = 16 << 20
 
-// zip reads the members sorted by name.
+// readZip reads the members of a zip archive in order of name.
 func (w *walk) zip(name string, r io.Reader, depth int) {
 	at, size, err := w.readerAt(r, depth)
 	if err != nil {
@@ -55,7 +56,7 @@ func (w *walk) zipFile(name string, f *zip.File, entry, depth int) {
 	case f.Flags&1 != 0:
 		w.refuse(name, f.Name, entry, "is encrypted; unpack it with its password first")
 		return
-	case !mode.IsRegular() && mode&fs.ModeNamedPipe == 0: // zip reads from a pipe, too
+	case !mode.IsRegular() && mode&fs.ModeNamedPipe == 0: // zip stores its standard input as a pipe
 		w.refuse(name, f.Name, entry, "is a device, not a file")
 		return
 	}
@@ -69,7 +70,7 @@ func (w *walk) zipFile(name string, f *zip.File, entry, depth int) {
 	w.member(name, f.Name, entry, &inflater{name: name + "/" + f.Name, r: r, in: &in, lim: w.opt.Limits}, depth)
 }
 
-// readerAt gives a zip that can be read at any place: the file itself, or what fits into memory.
+// zipReaderAt returns random access to a zip archive: the file itself, or a copy in memory.
 func (w *walk) readerAt(r io.Reader, depth int) (io.ReaderAt, int64, error) {
 	if w.file != nil && depth == 1 {
 		info, err := w.file.Stat()
