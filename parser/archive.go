@@ -17,56 +17,56 @@ import (
 
 // Size limits for decompression and format detection.
 const (
-	freeBytes  = 64 << 20 // output up to this size is exempt from the compression ratio limit
-	headBytes  = 8 << 10  // bytes inspected to detect the type of an input
-	zstdWindow = 32 << 20 // zstd -19 uses 8 MiB; --long asks for 128 MiB
+	ratioExemptBytes = 64 << 20 // output up to this size is exempt from the compression ratio limit
+	headBytes        = 8 << 10  // bytes inspected to detect the type of an input
+	maxZstdWindow    = 32 << 20 // zstd -19 uses 8 MiB; --long asks for 128 MiB
 )
 
 // containerKind is the compression or archive format of an input, according to its magic number.
-type magic uint8
+type containerKind uint8
 
 const (
-	magicPlain magic = iota
-	magicGzip
-	magicZstd
-	magicTar
-	magicZip
-	magicOther // an unsupported compression format
-	magicCpio
-	magicJournal // a binary systemd journal
+	containerNone containerKind = iota
+	containerGzip
+	containerZstd
+	containerTar
+	containerZip
+	containerUnsupported // an unsupported compression format
+	containerCpio
+	containerJournal // a binary systemd journal
 )
 
 // unsupportedAdvice holds the error message for each container format that cannot be read.
-var unread = map[magic]string{
-	magicOther:   "unsupported compression (gzip, zstd, tar and zip are supported); unpack it first",
-	magicCpio:    "cpio archives are not supported; unpack it first",
-	magicJournal: "binary systemd journal; export it with: journalctl -o json --all --file FILE > journal.json",
+var unsupportedAdvice = map[containerKind]string{
+	containerUnsupported: "unsupported compression (gzip, zstd, tar and zip are supported); unpack it first",
+	containerCpio:        "cpio archives are not supported; unpack it first",
+	containerJournal:     "binary systemd journal; export it with: journalctl -o json --all --file FILE > journal.json",
 }
 
-func magicOf(head []byte) magic {
+func detectContainer(head []byte) containerKind {
 	switch {
 	case bytes.HasPrefix(head, []byte("\x1f\x8b")):
-		return magicGzip
+		return containerGzip
 	case bytes.HasPrefix(head, []byte("\x28\xb5\x2f\xfd")),
 		len(head) > 4 && head[0]&0xf0 == 0x50 && bytes.HasPrefix(head[1:], []byte("\x2a\x4d\x18")):
-		return magicZstd
+		return containerZstd
 	case bytes.HasPrefix(head, []byte("PK\x03\x04")), bytes.HasPrefix(head, []byte("PK\x05\x06")):
-		return magicZip
+		return containerZip
 	case bytes.HasPrefix(head, []byte("\xfd7zXZ\x00")), bytes.HasPrefix(head, []byte("BZh")) && len(head) > 3 && isDigit(head[3]),
 		bytes.HasPrefix(head, []byte("7z\xbc\xaf\x27\x1c")), bytes.HasPrefix(head, []byte("\x04\x22\x4d\x18")):
-		return magicOther
+		return containerUnsupported
 	case bytes.HasPrefix(head, []byte("0707")) && len(head) > 6 && (head[4] == '0' && (head[5] == '1' || head[5] == '2' || head[5] == '7')), bytes.HasPrefix(head, []byte("\xc7\x71")):
-		return magicCpio
+		return containerCpio
 	case bytes.HasPrefix(head, []byte("LPKSHHRH")):
-		return magicJournal
+		return containerJournal
 	case isTar(head):
-		return magicTar
+		return containerTar
 	}
-	return magicPlain
+	return containerNone
 }
 
 // IsCompressedOrArchive reports whether an input that starts with head is compressed or an archive.
-func Packed(head []byte) bool { return magicOf(head) != magicPlain }
+func Packed(head []byte) bool { return detectContainer(head) != containerNone }
 
 // isTar reports whether head starts with a tar header. It verifies the checksum, because old tar formats have no magic
 // number.
@@ -90,50 +90,50 @@ func isTar(head []byte) bool {
 
 // readLayer detects whether r is compressed, an archive, an evidence file or a log, and reads it accordingly. depth is
 // the number of enclosing layers; a compressed tar counts as one.
-func (w *walk) layer(name string, r io.Reader, depth int) {
-	br := peeker(r)
-	defer done(br)
+func (w *sourceReader) readLayer(name string, r io.Reader, depth int) {
+	br := getPeekReader(r)
+	defer putPeekReader(br)
 	head, err := br.Peek(headBytes)
 	if len(head) == 0 && err != nil && err != io.EOF {
 		w.fail(name, fmt.Errorf("read %s: %w", name, err))
 		return
 	}
-	kind := magicOf(head)
-	if kind != magicPlain && unread[kind] == "" && depth >= w.opt.Limits.Depth {
+	kind := detectContainer(head)
+	if kind != containerNone && unsupportedAdvice[kind] == "" && depth >= w.opt.Limits.Depth {
 		w.fail(name, fmt.Errorf("%s: more than %d nested archives or compression layers; raise --max-depth", name, w.opt.Limits.Depth))
 		return
 	}
 	switch kind {
-	case magicGzip, magicZstd:
-		in := &counter{r: br}
-		z, err := inflate(in, kind)
+	case containerGzip, containerZstd:
+		in := &countingReader{r: br}
+		z, err := newDecompressor(in, kind)
 		if err != nil {
 			w.fail(name, fmt.Errorf("read %s: %w", name, err))
 			return
 		}
 		defer z.Close()
-		w.inflated(name, &inflater{name: name, r: z, in: &in.n, lim: w.opt.Limits}, depth)
-	case magicTar:
-		w.tar(name, br, depth+1)
-	case magicZip:
-		w.zip(name, br, depth+1)
-	case magicOther, magicCpio, magicJournal:
-		w.fail(name, fmt.Errorf("%s: %s", name, unread[kind]))
+		w.readDecompressed(name, &limitedDecompressor{name: name, r: z, in: &in.n, lim: w.opt.Limits}, depth)
+	case containerTar:
+		w.readTar(name, br, depth+1)
+	case containerZip:
+		w.readZip(name, br, depth+1)
+	case containerUnsupported, containerCpio, containerJournal:
+		w.fail(name, fmt.Errorf("%s: %s", name, unsupportedAdvice[kind]))
 	default:
 		if kind := w.kindToRead(name, head); kind != "" {
-			w.evidence(name, kind, br)
+			w.readEvidence(name, kind, br)
 			return
 		}
-		w.more, _ = br.Peek(2 * headBytes)
-		w.lines(name, br, head)
+		w.longHead, _ = br.Peek(2 * headBytes)
+		w.readLog(name, br, head)
 	}
 }
 
-func inflate(r io.Reader, kind magic) (io.ReadCloser, error) {
-	if kind == magicGzip {
+func newDecompressor(r io.Reader, kind containerKind) (io.ReadCloser, error) {
+	if kind == containerGzip {
 		return gzip.NewReader(r)
 	}
-	z, err := zstd.NewReader(r, zstd.WithDecoderConcurrency(1), zstd.WithDecoderLowmem(true), zstd.WithDecoderMaxWindow(zstdWindow))
+	z, err := zstd.NewReader(r, zstd.WithDecoderConcurrency(1), zstd.WithDecoderLowmem(true), zstd.WithDecoderMaxWindow(maxZstdWindow))
 	if err != nil {
 		return nil, err
 	}
@@ -141,17 +141,17 @@ func inflate(r io.Reader, kind magic) (io.ReadCloser, error) {
 }
 
 // readDecompressed reads the output of a decompressor. A tar directly inside does not count as another layer.
-func (w *walk) inflated(name string, r io.Reader, depth int) {
+func (w *sourceReader) readDecompressed(name string, r io.Reader, depth int) {
 	br := bufio.NewReaderSize(r, headBytes)
 	if head, _ := br.Peek(512); isTar(head) {
-		w.tar(name, br, depth+1)
+		w.readTar(name, br, depth+1)
 		return
 	}
-	w.layer(name, br, depth+1)
+	w.readLayer(name, br, depth+1)
 }
 
 // limitedDecompressor wraps a decompressor and fails when its output exceeds the size or ratio limit.
-type inflater struct {
+type limitedDecompressor struct {
 	name string
 	r    io.Reader
 	in   *int64
@@ -159,21 +159,21 @@ type inflater struct {
 	lim  Limits
 }
 
-func (f *inflater) Read(p []byte) (int, error) {
+func (f *limitedDecompressor) Read(p []byte) (int, error) {
 	n, err := f.r.Read(p)
 	f.out += int64(n)
-	if e := bomb(f.name, f.out, *f.in, f.lim); e != nil {
+	if e := checkExpansion(f.name, f.out, *f.in, f.lim); e != nil {
 		return n, e
 	}
 	if errors.Is(err, zstd.ErrWindowSizeExceeded) {
-		err = fmt.Errorf("zstd window above %d MiB; unpack it first", zstdWindow>>20)
+		err = fmt.Errorf("zstd window above %d MiB; unpack it first", maxZstdWindow>>20)
 	}
 	return n, err
 }
 
 // checkExpansion returns an error if expanding in bytes to out bytes exceeds the size or ratio limit.
-func bomb(name string, out, in int64, lim Limits) error {
-	if out <= freeBytes && out <= lim.Bytes {
+func checkExpansion(name string, out, in int64, lim Limits) error {
+	if out <= ratioExemptBytes && out <= lim.Bytes {
 		return nil
 	}
 	if out > lim.Bytes {
@@ -186,7 +186,7 @@ func bomb(name string, out, in int64, lim Limits) error {
 }
 
 // readTar reads the members of a tar archive in order.
-func (w *walk) tar(name string, r *bufio.Reader, depth int) {
+func (w *sourceReader) readTar(name string, r *bufio.Reader, depth int) {
 	t := tar.NewReader(r)
 	for entry := 1; !w.stopped; entry++ {
 		if w.ctx.Err() != nil {
@@ -195,7 +195,7 @@ func (w *walk) tar(name string, r *bufio.Reader, depth int) {
 		}
 		h, err := t.Next()
 		if err == io.EOF {
-			if !anotherTar(r) {
+			if !skipToNextTar(r) {
 				return
 			}
 			t = tar.NewReader(r)
@@ -206,22 +206,22 @@ func (w *walk) tar(name string, r *bufio.Reader, depth int) {
 			return
 		}
 		if entry > w.opt.Limits.Entries {
-			w.fail(name, tooMany(name, entry, w.opt.Limits))
+			w.fail(name, tooManyEntriesError(name, entry, w.opt.Limits))
 			return
 		}
 		switch h.Typeflag {
 		case tar.TypeReg, '\x00', tar.TypeGNUSparse:
-			w.member(name, h.Name, entry, t, depth)
+			w.readMember(name, h.Name, entry, t, depth)
 		case tar.TypeDir, tar.TypeXGlobalHeader:
 		default:
-			w.refuse(name, h.Name, entry, "is a "+typeName(h.Typeflag)+", not a file")
+			w.rejectMember(name, h.Name, entry, "is a "+tarTypeName(h.Typeflag)+", not a file")
 		}
 	}
 }
 
 // skipToNextTar skips the padding after a tar archive and reports whether another one follows, as after cat a.tar
 // b.tar.
-func anotherTar(r *bufio.Reader) bool {
+func skipToNextTar(r *bufio.Reader) bool {
 	for {
 		block, err := r.Peek(512)
 		if err != nil || len(bytes.Trim(block, "\x00")) > 0 {
@@ -233,7 +233,7 @@ func anotherTar(r *bufio.Reader) bool {
 	}
 }
 
-func typeName(flag byte) string {
+func tarTypeName(flag byte) string {
 	switch flag {
 	case tar.TypeSymlink, tar.TypeLink:
 		return "link"
@@ -245,20 +245,20 @@ func typeName(flag byte) string {
 	return fmt.Sprintf("entry of type %q", flag)
 }
 
-func tooMany(name string, entry int, lim Limits) error {
+func tooManyEntriesError(name string, entry int, lim Limits) error {
 	return fmt.Errorf("%s: entry %d: more than %d files; raise --max-entries", name, entry, lim.Entries)
 }
 
 // rejectMember records an error for an archive member that is not read because of its name or type.
-func (w *walk) refuse(archive, name string, entry int, why string) {
+func (w *sourceReader) rejectMember(archive, name string, entry int, why string) {
 	w.fail(archive+"/"+name, fmt.Errorf("%s: entry %d: %q %s", archive, entry, name, why))
 }
 
 // readMember reads one file of an archive if it looks like a log.
-func (w *walk) member(archive, name string, entry int, r io.Reader, depth int) {
+func (w *sourceReader) readMember(archive, name string, entry int, r io.Reader, depth int) {
 	name = strings.TrimLeft(name, "/") // from tar --absolute-names; harmless, since nothing is extracted
-	if !inside(name) {
-		w.refuse(archive, name, entry, "has a path outside the archive")
+	if !isLocalPath(name) {
+		w.rejectMember(archive, name, entry, "has a path outside the archive")
 		return
 	}
 	br := bufio.NewReaderSize(r, headBytes)
@@ -268,13 +268,13 @@ func (w *walk) member(archive, name string, entry int, r io.Reader, depth int) {
 		return
 	}
 	if path.Base(name) == "manifest.json" && Ours(head) {
-		w.ticket = true // the members that follow are copies of logs
+		w.isBundle = true // the members that follow are copies of logs
 	}
 	if looksLikeLog(name, head) {
 		from := len(w.sources)
-		w.layer(archive+"/"+name, br, depth)
+		w.readLayer(archive+"/"+name, br, depth)
 		for i := from; i < len(w.sources); i++ {
-			w.sources[i].Copy = w.ticket
+			w.sources[i].Copy = w.isBundle
 		}
 	}
 }

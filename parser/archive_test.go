@@ -20,12 +20,12 @@ import (
 
 const oneRecord = `{"level":"info","msg":"m","time":"2026-11-22T19:19:36.376Z"}` + "\n"
 
-type member struct {
+type archiveMember struct {
 	name, text string
 	flag       byte
 }
 
-func tarOf(t testing.TB, members ...member) []byte {
+func tarOf(t testing.TB, members ...archiveMember) []byte {
 	t.Helper()
 	var b bytes.Buffer
 	w := tar.NewWriter(&b)
@@ -45,7 +45,7 @@ func tarOf(t testing.TB, members ...member) []byte {
 	return b.Bytes()
 }
 
-func zipOf(t testing.TB, members ...member) []byte {
+func zipOf(t testing.TB, members ...archiveMember) []byte {
 	t.Helper()
 	var b bytes.Buffer
 	w := zip.NewWriter(&b)
@@ -60,7 +60,7 @@ func zipOf(t testing.TB, members ...member) []byte {
 	return b.Bytes()
 }
 
-func gz(b []byte) []byte {
+func gzipBytes(b []byte) []byte {
 	var out bytes.Buffer
 	w := gzip.NewWriter(&out)
 	_, _ = w.Write(b)
@@ -68,7 +68,7 @@ func gz(b []byte) []byte {
 	return out.Bytes()
 }
 
-func zst(b []byte) []byte {
+func zstdBytes(b []byte) []byte {
 	w, _ := zstd.NewWriter(nil)
 	return w.EncodeAll(b, nil)
 }
@@ -85,15 +85,15 @@ func readFile(t testing.TB, name string, b []byte, opt Options) ([]event.Event, 
 		t.Fatal(sources, errs)
 	}
 	var events []event.Event
-	acc := sources[0].Read(context.Background(), opt, func(e *event.Event) { events = append(events, keep(e)) })
+	acc := sources[0].Read(context.Background(), opt, func(e *event.Event) { events = append(events, cloneEvent(e)) })
 	for _, a := range acc {
-		balanced(t, a)
+		checkLineCounts(t, a)
 	}
 	return events, acc
 }
 
-func TestContainers(t *testing.T) {
-	two := []member{{name: "b/ctrl2.log", text: oneRecord}, {name: "a/ctrl1.log", text: oneRecord + oneRecord}, {name: "a/case.md", text: "# no"}, {name: ".hidden.log", text: oneRecord}}
+func TestRead_ArchivesAndCompression(t *testing.T) {
+	two := []archiveMember{{name: "b/ctrl2.log", text: oneRecord}, {name: "a/ctrl1.log", text: oneRecord + oneRecord}, {name: "a/case.md", text: "# no"}, {name: ".hidden.log", text: oneRecord}}
 	bomb := strings.Repeat("\x00", 80<<20)
 	for name, c := range map[string]struct {
 		file  string
@@ -101,28 +101,28 @@ func TestContainers(t *testing.T) {
 		lim   Limits
 		want  []string // "name events error"
 	}{
-		"gzip":              {"c.log", gz([]byte(oneRecord)), Limits{}, []string{"c.log 1 "}},
-		"two gzips joined":  {"c.gz", append(gz([]byte(oneRecord)), gz([]byte(oneRecord))...), Limits{}, []string{"c.gz 2 "}},
-		"zstd":              {"c", zst([]byte(oneRecord)), Limits{}, []string{"c 1 "}},
+		"gzip":              {"c.log", gzipBytes([]byte(oneRecord)), Limits{}, []string{"c.log 1 "}},
+		"two gzips joined":  {"c.gz", append(gzipBytes([]byte(oneRecord)), gzipBytes([]byte(oneRecord))...), Limits{}, []string{"c.gz 2 "}},
+		"zstd":              {"c", zstdBytes([]byte(oneRecord)), Limits{}, []string{"c 1 "}},
 		"tar":               {"b.tar", tarOf(t, two...), Limits{}, []string{"b.tar/b/ctrl2.log 1 ", "b.tar/a/ctrl1.log 2 "}},
 		"two tars joined":   {"b.tar", append(tarOf(t, two[0]), tarOf(t, two[1:]...)...), Limits{}, []string{"b.tar/b/ctrl2.log 1 ", "b.tar/a/ctrl1.log 2 "}},
 		"cpio":              {"b", []byte("070701" + oneRecord), Limits{}, []string{"b 0 b: cpio archives are not supported; unpack it first"}},
 		"a stored journal":  {"b", []byte("LPKSHHRH\x00" + oneRecord), Limits{}, []string{"b 0 b: binary systemd journal; export it with: journalctl -o json --all --file FILE > journal.json"}},
-		"a spreadsheet":     {"b.xlsx", zipOf(t, member{name: "xl/sharedStrings.xml", text: "x"}), Limits{}, []string{"b.xlsx 0 b.xlsx: spreadsheets are not supported; save it as CSV"}},
-		"tgz":               {"b.tgz", gz(tarOf(t, two...)), Limits{Depth: 1}, []string{"b.tgz/b/ctrl2.log 1 ", "b.tgz/a/ctrl1.log 2 "}},
-		"tar.zst":           {"b.tar.zst", zst(tarOf(t, two...)), Limits{}, []string{"b.tar.zst/b/ctrl2.log 1 ", "b.tar.zst/a/ctrl1.log 2 "}},
+		"a spreadsheet":     {"b.xlsx", zipOf(t, archiveMember{name: "xl/sharedStrings.xml", text: "x"}), Limits{}, []string{"b.xlsx 0 b.xlsx: spreadsheets are not supported; save it as CSV"}},
+		"tgz":               {"b.tgz", gzipBytes(tarOf(t, two...)), Limits{Depth: 1}, []string{"b.tgz/b/ctrl2.log 1 ", "b.tgz/a/ctrl1.log 2 "}},
+		"tar.zst":           {"b.tar.zst", zstdBytes(tarOf(t, two...)), Limits{}, []string{"b.tar.zst/b/ctrl2.log 1 ", "b.tar.zst/a/ctrl1.log 2 "}},
 		"zip is sorted":     {"b.zip", zipOf(t, two...), Limits{}, []string{"b.zip/a/ctrl1.log 2 ", "b.zip/b/ctrl2.log 1 "}},
-		"gzip inside a zip": {"b.zip", zipOf(t, member{name: "x.gz", text: string(gz([]byte(oneRecord)))}), Limits{}, []string{"b.zip/x.gz 1 "}},
-		"zip in tgz in zip": {"b.zip", zipOf(t, member{name: "b.tgz", text: string(gz(tarOf(t, member{name: "c.zip", text: string(zipOf(t, two[0]))})))}), Limits{}, []string{"b.zip/b.tgz/c.zip/b/ctrl2.log 1 "}},
-		"too deep": {"b.gz", gz(gz(gz(gz([]byte(oneRecord))))), Limits{},
+		"gzip inside a zip": {"b.zip", zipOf(t, archiveMember{name: "x.gz", text: string(gzipBytes([]byte(oneRecord)))}), Limits{}, []string{"b.zip/x.gz 1 "}},
+		"zip in tgz in zip": {"b.zip", zipOf(t, archiveMember{name: "b.tgz", text: string(gzipBytes(tarOf(t, archiveMember{name: "c.zip", text: string(zipOf(t, two[0]))})))}), Limits{}, []string{"b.zip/b.tgz/c.zip/b/ctrl2.log 1 "}},
+		"too deep": {"b.gz", gzipBytes(gzipBytes(gzipBytes(gzipBytes([]byte(oneRecord))))), Limits{},
 			[]string{"b.gz 0 b.gz: more than 3 nested archives or compression layers; raise --max-depth"}},
 		"too many files": {"b.zip", zipOf(t, two...), Limits{Entries: 3},
 			[]string{"b.zip/a/ctrl1.log 2 ", "b.zip 0 b.zip: entry 4: more than 3 files; raise --max-entries"}},
-		"too many bytes": {"b.gz", gz(bytes.Repeat([]byte(oneRecord), 1000)), Limits{Bytes: 1000},
+		"too many bytes": {"b.gz", gzipBytes(bytes.Repeat([]byte(oneRecord), 1000)), Limits{Bytes: 1000},
 			[]string{"b.gz ? read b.gz: b.gz: decompresses to more than 1000 bytes; raise --max-bytes"}},
-		"a bomb beside a log": {"b.zip", zipOf(t, member{name: "a.log", text: bomb}, two[0]), Limits{},
+		"a bomb beside a log": {"b.zip", zipOf(t, archiveMember{name: "a.log", text: bomb}, two[0]), Limits{},
 			[]string{"b.zip/a.log ? read b.zip/a.log: b.zip/a.log: decompresses to more than 1000 times its size; raise --max-ratio", "b.zip/b/ctrl2.log 1 "}},
-		"names that leave, links and devices": {"b.tar", tarOf(t, member{name: "../x.log", text: oneRecord}, member{name: "/y.log", text: oneRecord}, member{name: "l.log", flag: tar.TypeSymlink}, member{name: "d", flag: tar.TypeChar}, two[0]), Limits{},
+		"names that leave, links and devices": {"b.tar", tarOf(t, archiveMember{name: "../x.log", text: oneRecord}, archiveMember{name: "/y.log", text: oneRecord}, archiveMember{name: "l.log", flag: tar.TypeSymlink}, archiveMember{name: "d", flag: tar.TypeChar}, two[0]), Limits{},
 			[]string{`b.tar/../x.log 0 b.tar: entry 1: "../x.log" has a path outside the archive`, "b.tar/y.log 1 ", `b.tar/l.log 0 b.tar: entry 3: "l.log" is a link, not a file`, `b.tar/d 0 b.tar: entry 4: "d" is a device, not a file`, "b.tar/b/ctrl2.log 1 "}},
 		"binary": {"x.log", bytes.Repeat([]byte{1, 2, 3, 0xff, 'a'}, 100), Limits{}, []string{"x.log 0 x.log: not a log: binary data"}},
 		"xz":     {"x.xz", []byte("\xfd7zXZ\x00abc"), Limits{}, []string{"x.xz 0 x.xz: unsupported compression (gzip, zstd, tar and zip are supported); unpack it first"}},
@@ -144,9 +144,9 @@ func TestContainers(t *testing.T) {
 	}
 }
 
-func TestCutArchivesSaySo(t *testing.T) {
-	text := generated(2000)
-	for name, b := range map[string][]byte{"c.gz": gz(text), "c.zst": zst(text), "c.tgz": gz(tarOf(t, member{name: "c.log", text: string(text)}))} {
+func TestRead_TruncatedArchiveIsReported(t *testing.T) {
+	text := generateLog(2000)
+	for name, b := range map[string][]byte{"c.gz": gzipBytes(text), "c.zst": zstdBytes(text), "c.tgz": gzipBytes(tarOf(t, archiveMember{name: "c.log", text: string(text)}))} {
 		t.Run(name, func(t *testing.T) {
 			events, acc := readFile(t, name, b[:len(b)*3/4], Options{})
 			if len(events) == 0 || !strings.Contains(acc[0].Error, "unexpected EOF") || len(acc[0].Gaps) != 1 || acc[0].Gaps[0].Reason != "unexpected EOF" {
@@ -161,7 +161,7 @@ func TestExpand(t *testing.T) {
 	for name, text := range map[string]string{
 		"a.log": oneRecord, "logs/b.log": oneRecord, "logs/sub/c.log.1": oneRecord, "logs/case.md": "#", "logs/expect.json": "{}",
 		"logs/.hidden.log": oneRecord, "logs/ctrl.db": "x", "logs/noext": "text\n", "logs/data.bin": "\x01\x02\x03\x04", "logs/odd.foo": oneRecord,
-		"logs/prose.foo": "text\n", "logs/z.gz": string(gz([]byte(oneRecord))), "empty/readme.md": "#", "we[i]rd.log": oneRecord,
+		"logs/prose.foo": "text\n", "logs/z.gz": string(gzipBytes([]byte(oneRecord))), "empty/readme.md": "#", "we[i]rd.log": oneRecord,
 	} {
 		_ = os.MkdirAll(filepath.Dir(name), 0o700)
 		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
@@ -198,17 +198,17 @@ func TestExpand(t *testing.T) {
 	}
 }
 
-func TestACancelledReadSaysSo(t *testing.T) {
+func TestRead_CancellationIsReported(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
-	s := &Source{Name: "-", stdin: bytes.NewReader(generated(10_000))}
+	s := &Source{Name: "-", stdin: bytes.NewReader(generateLog(10_000))}
 	acc := s.Read(ctx, Options{Limits: DefaultLimits()}, func(*event.Event) { cancel() })
-	balanced(t, acc[0])
+	checkLineCounts(t, acc[0])
 	if acc[0].Error != "read -: context canceled" || acc[0].Events == 0 || acc[0].Events == 10_000 {
 		t.Errorf("%+v", acc)
 	}
 }
 
-func TestNamedPipesAreReadAndDevicesAreNot(t *testing.T) {
+func TestExpand_AcceptsPipesRejectsDevices(t *testing.T) {
 	t.Chdir(t.TempDir())
 	if out, err := exec.Command("mkfifo", "p").CombinedOutput(); err != nil {
 		t.Skipf("NOT TESTED: mkfifo: %s", out)

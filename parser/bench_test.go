@@ -11,7 +11,7 @@ import (
 )
 
 // generateLog returns n controller log lines, a millisecond apart, of which 1% are warnings.
-func generated(n int) []byte {
+func generateLog(n int) []byte {
 	var b bytes.Buffer
 	for i := range n {
 		level := "info"
@@ -24,7 +24,7 @@ func generated(n int) []byte {
 	return b.Bytes()
 }
 
-func benchmark(b *testing.B, text []byte, f Filter) {
+func benchmarkRead(b *testing.B, text []byte, f Filter) {
 	b.SetBytes(int64(len(text)))
 	b.ReportAllocs()
 	for b.Loop() {
@@ -37,7 +37,7 @@ func benchmark(b *testing.B, text []byte, f Filter) {
 	}
 }
 
-func BenchmarkReadEverything(b *testing.B) { benchmark(b, generated(50_000), nil) }
+func BenchmarkReadEverything(b *testing.B) { benchmarkRead(b, generateLog(50_000), nil) }
 
 func BenchmarkReadFiltered(b *testing.B) {
 	warning := []byte(`level":"warning`)
@@ -51,28 +51,28 @@ func BenchmarkReadFiltered(b *testing.B) {
 			pos += i + len(warning)
 		}
 	}
-	b.Run("json", func(b *testing.B) { benchmark(b, generated(50_000), f) })
+	b.Run("json", func(b *testing.B) { benchmarkRead(b, generateLog(50_000), f) })
 	b.Run("account only", func(b *testing.B) {
-		benchmark(b, generated(50_000), func(_ string, _ []byte, marks []event.Mark) []event.Mark { return append(marks, event.Mark{}) })
+		benchmarkRead(b, generateLog(50_000), func(_ string, _ []byte, marks []event.Mark) []event.Mark { return append(marks, event.Mark{}) })
 	})
 	b.Run("compose", func(b *testing.B) {
-		text := strings.ReplaceAll("\n"+strings.TrimSuffix(string(generated(20_000)), "\n"), "\n", "\nctrl1-1  | ")
-		benchmark(b, []byte(text[1:]), func(_ string, _ []byte, marks []event.Mark) []event.Mark { return append(marks, event.Mark{}) })
+		text := strings.ReplaceAll("\n"+strings.TrimSuffix(string(generateLog(20_000)), "\n"), "\n", "\nctrl1-1  | ")
+		benchmarkRead(b, []byte(text[1:]), func(_ string, _ []byte, marks []event.Mark) []event.Mark { return append(marks, event.Mark{}) })
 	})
 	b.Run("docker", func(b *testing.B) {
-		benchmark(b, wrapDockerJSON(generated(20_000)), func(_ string, _ []byte, marks []event.Mark) []event.Mark { return append(marks, event.Mark{}) })
+		benchmarkRead(b, wrapDockerJSON(generateLog(20_000)), func(_ string, _ []byte, marks []event.Mark) []event.Mark { return append(marks, event.Mark{}) })
 	})
 }
 
 // BenchmarkWrapped measures each wrapper with a filter that matches nothing, so lines are only checked for warnings. No
 // wrapper should be many times slower than the others.
 func BenchmarkWrapped(b *testing.B) {
-	for _, w := range wrappings {
+	for _, w := range wrapperCases {
 		var text strings.Builder
-		for line := range strings.Lines(string(generated(2_000))) {
+		for line := range strings.Lines(string(generateLog(2_000))) {
 			text.WriteString(w.wrap(strings.TrimSuffix(line, "\n")))
 		}
-		b.Run(w.name, func(b *testing.B) { quietly(b, text.String()) })
+		b.Run(w.name, func(b *testing.B) { benchmarkNoMatches(b, text.String()) })
 	}
 }
 
@@ -88,12 +88,12 @@ func BenchmarkFormats(b *testing.B) {
 		"another's":      `10.0.0.1 - - [22/Nov/2026:19:22:42 +0000] "GET /x/7?q=error HTTP/1.1" 200 512 "-" "Mozilla/5.0 (X11; Linux x86_64)"`,
 		"blank":          "",
 	} {
-		b.Run(name, func(b *testing.B) { quietly(b, strings.Repeat(line+"\n", 2_000)) })
+		b.Run(name, func(b *testing.B) { benchmarkNoMatches(b, strings.Repeat(line+"\n", 2_000)) })
 	}
 }
 
 // benchmarkNoMatches benchmarks reading text with a filter that matches nothing.
-func quietly(b *testing.B, text string) {
+func benchmarkNoMatches(b *testing.B, text string) {
 	nothing := func(_ string, _ []byte, marks []event.Mark) []event.Mark { return marks }
 	b.SetBytes(int64(len(text)))
 	b.ReportAllocs()

@@ -7,14 +7,14 @@ import (
 )
 
 // streamClock assigns absolute times to the records of one stream, including those that only have relative seconds.
-type timeline struct {
-	last   stamp // time of the last record that had one
-	dated  stamp // time of the last record that had a date
-	wall   stamp // the last wall-clock time that a line printed alongside its relative seconds
-	pfxlog seconds
-	client seconds // for the C SDK, whose lines may be interleaved with pfxlog's
+type streamClock struct {
+	last   timestamp // time of the last record that had one
+	dated  timestamp // time of the last record that had a date
+	wall   timestamp // the last wall-clock time that a line printed alongside its relative seconds
+	pfxlog relativeClock
+	cSDK   relativeClock // for the C SDK, whose lines may be interleaved with pfxlog's
 
-	own, wrap stamp // the last record's own time and its wrapper's, both without a zone; see inRecordZone
+	own, wrap timestamp // the last record's own time and its wrapper's, both without a zone; see inRecordZone
 }
 
 // relativeClock converts one program's relative timestamps, in seconds since midnight or since startup, to absolute
@@ -23,39 +23,39 @@ type timeline struct {
 //	dated   … 23:59:58          the next line has [71611.203]: it is on that day or the next
 //	day     [86399.9] [0.1]     back by more than 12h: midnight has passed
 //	start   [812.4]   [0.003]   back by more than 2s: a new process, continuing from the last record's time
-type seconds struct {
-	from     event.Clock
-	value    stamp // the last relative timestamp, as printed
-	base     stamp // the time that it counts from
-	anchored bool  // base was set after the last dated record
+type relativeClock struct {
+	origin   event.Clock
+	value    timestamp // the last relative timestamp, as printed
+	base     timestamp // the time that it counts from
+	anchored bool      // base was set after the last dated record
 }
 
 // maxStartupSeconds is the largest first timestamp that is read as seconds since startup rather than since midnight.
 // Only 1 log in 860 starts this close to midnight.
-const youngProcess = 100
+const maxStartupSeconds = 100
 
 // resolve returns a record's time, given its own timestamp and its wrapper's. own.clock is ClockNone if the record has
 // no time, ClockDay for pfxlog's relative seconds, and ClockStart for the C SDK's.
-func (t *timeline) at(own, wrap stamp) stamp {
+func (t *streamClock) resolve(own, wrap timestamp) timestamp {
 	s := own
 	switch own.clock {
 	case event.ClockNone:
 		if wrap.clock == event.ClockNone {
 			return t.last
 		}
-		s = t.beside(wrap)
+		s = t.inRecordZone(wrap)
 	case event.ClockDay, event.ClockStart:
 		c := &t.pfxlog
 		if own.clock == event.ClockStart {
-			c = &t.client
+			c = &t.cSDK
 		}
-		s = c.read(own, t.last)
+		s = c.resolve(own, t.last)
 		if wrap.clock != event.ClockNone { // an absolute time is better
-			s = t.inYear(wrap)
+			s = t.withYear(wrap)
 		}
 	case event.ClockLocal:
 		if wrap.clock == event.ClockZoned {
-			s = inZone(own, wrap)
+			s = inferZone(own, wrap)
 		} else if wrap.clock != event.ClockNone {
 			t.own, t.wrap = own, wrap
 		}
@@ -71,7 +71,7 @@ func (t *timeline) at(own, wrap stamp) stamp {
 }
 
 // hasDate reports whether a record's time comes from something other than relative seconds.
-func hasDate(own, wrap stamp) bool {
+func hasDate(own, wrap timestamp) bool {
 	return own.clock != event.ClockDay && own.clock != event.ClockStart || wrap.clock != event.ClockNone
 }
 
@@ -80,7 +80,7 @@ func hasDate(own, wrap stamp) bool {
 // is the last dated record's time:
 //
 //	10:46:31.431   [1307.650]   10:46:31.451    not a ten-hour silence
-func (t *timeline) before(own, wrap stamp) stamp {
+func (t *streamClock) silenceStart(own, wrap timestamp) timestamp {
 	if hasDate(own, wrap) && t.dated.clock == t.last.clock && t.last.before(t.dated) {
 		return t.dated
 	}
@@ -89,7 +89,7 @@ func (t *timeline) before(own, wrap stamp) stamp {
 
 // withYear adds a year to a wrapper's time that lacks one. It picks the year closest to the last dated record, or else
 // to the last wall-clock time that was printed.
-func (t *timeline) inYear(wrap stamp) stamp {
+func (t *streamClock) withYear(wrap timestamp) timestamp {
 	near := t.last
 	if near.clock < event.ClockLocal {
 		near = t.wall
@@ -101,7 +101,7 @@ func (t *timeline) inYear(wrap stamp) stamp {
 	best := wrap
 	for y := year - 1; y <= year+1; y++ {
 		d := time.Date(y, w.Month(), w.Day(), w.Hour(), w.Minute(), w.Second(), 0, time.UTC)
-		s := stamp{sec: d.Unix(), nsec: wrap.nsec, clock: event.ClockLocal}
+		s := timestamp{sec: d.Unix(), nsec: wrap.nsec, clock: event.ClockLocal}
 		if best.clock == event.ClockDay || s.since(near).Abs() < best.since(near).Abs() {
 			best = s
 		}
@@ -111,51 +111,51 @@ func (t *timeline) inYear(wrap stamp) stamp {
 
 // inRecordZone converts a wrapper's time to the zone of the neighboring records. A container may use UTC while its host
 // does not.
-func (t *timeline) beside(wrap stamp) stamp {
-	s, w := t.inYear(wrap), t.inYear(t.wrap)
+func (t *streamClock) inRecordZone(wrap timestamp) timestamp {
+	s, w := t.withYear(wrap), t.withYear(t.wrap)
 	if s.clock != event.ClockLocal || w.clock != event.ClockLocal {
 		return s
 	}
-	return s.add(t.own.sec - inZone(t.own, w).sec)
+	return s.addSeconds(t.own.sec - inferZone(t.own, w).sec)
 }
 
 // inferZone infers the zone of a record's time from its wrapper's. If they differ by a multiple of 15 minutes, within
 // 5s, that difference is the zone offset. The record's own milliseconds are kept, being more accurate.
-func inZone(own, wrap stamp) stamp {
+func inferZone(own, wrap timestamp) timestamp {
 	const quarter = 15 * 60
 	d := wrap.since(own)
 	q := int64(d.Round(quarter*time.Second) / time.Second)
 	if rest := d - time.Duration(q)*time.Second; rest > 5*time.Second || rest < -5*time.Second {
 		return own
 	}
-	s := own.add(q)
+	s := own.addSeconds(q)
 	s.clock = event.ClockZoned
 	return s
 }
 
 // resolve converts v, in seconds since midnight or since startup, to an absolute time. last is the previous record's
 // time.
-func (c *seconds) read(v, last stamp) stamp {
+func (c *relativeClock) resolve(v, last timestamp) timestamp {
 	back := c.value.since(v)
 	switch {
-	case c.from == event.ClockNone:
-		c.from = event.ClockDay
-		if v.clock == event.ClockStart || v.sec < youngProcess || v.sec >= 86400 {
-			c.from = event.ClockStart
+	case c.origin == event.ClockNone:
+		c.origin = event.ClockDay
+		if v.clock == event.ClockStart || v.sec < maxStartupSeconds || v.sec >= 86400 {
+			c.origin = event.ClockStart
 		}
 		c.anchor(v, last)
 	case !c.anchored:
 		c.anchor(v, last)
-	case c.from == event.ClockDay && back > 12*time.Hour:
+	case c.origin == event.ClockDay && back > 12*time.Hour:
 		c.base.sec += 86400
-	case c.from == event.ClockDay && back > 2*time.Second && v.sec < youngProcess,
-		c.from == event.ClockDay && v.sec >= 86400,
-		c.from == event.ClockStart && back > 2*time.Second:
-		c.from = event.ClockStart
+	case c.origin == event.ClockDay && back > 2*time.Second && v.sec < maxStartupSeconds,
+		c.origin == event.ClockDay && v.sec >= 86400,
+		c.origin == event.ClockStart && back > 2*time.Second:
+		c.origin = event.ClockStart
 		c.anchor(v, last)
 	}
 	c.value = v
-	s := stamp{sec: c.base.sec + v.sec, nsec: c.base.nsec + v.nsec, clock: c.base.clock}
+	s := timestamp{sec: c.base.sec + v.sec, nsec: c.base.nsec + v.nsec, clock: c.base.clock}
 	if s.nsec >= 1e9 {
 		s.sec, s.nsec = s.sec+1, s.nsec-1e9
 	}
@@ -164,32 +164,32 @@ func (c *seconds) read(v, last stamp) stamp {
 
 // syncWallClock anchors the C SDK's relative clock, using a line that prints the wall-clock time alongside its relative
 // seconds v. The wall-clock time also supplies the year for wrappers that omit it.
-func (t *timeline) place(v, wall stamp) {
+func (t *streamClock) syncWallClock(v, wall timestamp) {
 	if wall.clock != event.ClockNone {
 		t.wall = wall
-		t.client = seconds{from: event.ClockStart, value: v, base: wall.add(-v.sec).back(time.Duration(v.nsec)), anchored: true}
+		t.cSDK = relativeClock{origin: event.ClockStart, value: v, base: wall.addSeconds(-v.sec).minus(time.Duration(v.nsec)), anchored: true}
 	}
 }
 
 // anchor sets base so that v resolves to just after the last record.
-func (c *seconds) anchor(v, last stamp) {
+func (c *relativeClock) anchor(v, last timestamp) {
 	c.anchored = true
 	if last.clock == event.ClockNone {
-		c.base = stamp{clock: c.from}
+		c.base = timestamp{clock: c.origin}
 		return
 	}
 	if last.clock == event.ClockDay {
 		last.clock = event.ClockStart
 	}
-	if c.from == event.ClockStart {
-		c.base = stamp{sec: last.sec - v.sec, nsec: last.nsec - v.nsec, clock: last.clock}
+	if c.origin == event.ClockStart {
+		c.base = timestamp{sec: last.sec - v.sec, nsec: last.nsec - v.nsec, clock: last.clock}
 		if c.base.nsec < 0 {
 			c.base.sec, c.base.nsec = c.base.sec-1, c.base.nsec+1e9
 		}
 		return
 	}
 	midnight := last.sec - (last.sec%86400+86400)%86400
-	c.base = stamp{sec: midnight, clock: last.clock}
+	c.base = timestamp{sec: midnight, clock: last.clock}
 	if midnight+v.sec < last.sec-12*3600 {
 		c.base.sec += 86400
 	}

@@ -6,7 +6,7 @@ import (
 )
 
 // In every text format, unrelated lines between records must not be taken as continuations.
-func TestWhatAnotherProgramWroteIsNoPartOfARecord(t *testing.T) {
+func TestContinuation_ExcludesUnrelatedLines(t *testing.T) {
 	for _, record := range []string{
 		`[70329.476]    INFO a/b.run: {id=[c]} starting`, `time="2026-11-22T19:54:49Z" level=info msg=starting id=c`,
 		`2026-11-22T19:22:42.208Z [INFO]  raft: starting: id=c`, `2026/11/22 19:47:19 INFO starting id=c`,
@@ -24,7 +24,7 @@ func TestWhatAnotherProgramWroteIsNoPartOfARecord(t *testing.T) {
 	}
 }
 
-func TestValuesOfSeveralLinesAreWhole(t *testing.T) {
+func TestContinuation_MultilineValues(t *testing.T) {
 	for _, c := range []struct{ name, text string }{
 		{"pfxlog", "[70329.476]   ERROR a/b.run: {index=[11] error=[not found\nname [x] must be unique]} failed"},
 		{"hclog", "2026-11-22T19:22:42.208Z [ERROR] raft: failed: index=11\n  error=\n  | not found\n  | name [x] must be unique\n"},
@@ -44,7 +44,7 @@ func TestValuesOfSeveralLinesAreWhole(t *testing.T) {
 }
 
 // A supervisor's output after a crash dump is not part of the dump.
-func TestADumpEndsWhereItsStacksEnd(t *testing.T) {
+func TestDump_EndsAfterStackTraces(t *testing.T) {
 	dump := "runtime: goroutine stack exceeds 1000000000-byte limit\nfatal error: stack overflow\n\nruntime stack:\nruntime.throw({0x3bd4c06?, 0x10?})\n\truntime/panic.go:1229 +0x48\n\n" +
 		"goroutine 1 [running]:\nmain.run(0x7)\n\tmain.go:7 +0x1\ncreated by main.main in goroutine 1\n\tmain.go:1 +0x1\n\nrax    0x0\n"
 	events, src := readText(t, dump+"The service has stopped\n", Options{})
@@ -54,7 +54,7 @@ func TestADumpEndsWhereItsStacksEnd(t *testing.T) {
 }
 
 // A goroutine header behind text that cannot be learned as a prefix must not cause endless replays.
-func TestACrashInADocumentThatIsNoneIsReadOnce(t *testing.T) {
+func TestPrefixedCrash_ReplaysOnlyOnce(t *testing.T) {
 	_, src := readText(t, "x: panic: y\n"+`{"a":"x goroutine 1 [running]:`+"\n{\"a\": goroutine 1 [running]:\nx\n", Options{})
 	if src.Unparsed != 4 {
 		t.Errorf("%+v", src)

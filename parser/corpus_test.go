@@ -25,7 +25,7 @@ func corpus(t *testing.T) []*Source {
 	return sources
 }
 
-func TestCorpusIsUnderstoodToTheLastLine(t *testing.T) {
+func TestCorpus_EveryLineIsParsed(t *testing.T) {
 	for _, s := range corpus(t) {
 		n := 0
 		acc := s.Read(context.Background(), Options{}, func(e *event.Event) {
@@ -35,7 +35,7 @@ func TestCorpusIsUnderstoodToTheLastLine(t *testing.T) {
 			}
 		})
 		for _, a := range acc {
-			balanced(t, a)
+			checkLineCounts(t, a)
 			if a.Unparsed > 0 || a.Error != "" || n != a.Events || a.Format == "" && a.Events != 1 {
 				t.Errorf("%+v, %d emitted", a, n)
 			}
@@ -43,19 +43,19 @@ func TestCorpusIsUnderstoodToTheLastLine(t *testing.T) {
 	}
 }
 
-func TestAlarmLiteralsFindEveryAlarmOfTheCorpus(t *testing.T) {
+func TestCorpus_EveryWarningPassesFilter(t *testing.T) {
 	for _, s := range corpus(t) {
 		var all, some []event.Event
 		full := s.Read(context.Background(), Options{}, func(e *event.Event) {
 			if e.Level >= event.LevelWarning {
-				all = append(all, keep(e))
+				all = append(all, cloneEvent(e))
 			}
 		})
 		others := 0
-		quick := s.Read(context.Background(), Options{Filter: literals(nil), Alarms: true}, func(e *event.Event) {
+		quick := s.Read(context.Background(), Options{Filter: literalFilter(nil), Alarms: true}, func(e *event.Event) {
 			switch {
 			case e.Level >= event.LevelWarning:
-				some = append(some, keep(e))
+				some = append(some, cloneEvent(e))
 			case e.Silence == 0 && !e.Torn:
 				others++
 			}

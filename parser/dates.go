@@ -46,17 +46,17 @@ const (
 //	22/11/2026 19:32:09.475
 //	11/22/2026, 7:32:09 PM
 //	Nov 22, 2026 @ 19:32:09.475
-var writtenDate = lazy(`^(?:(\d{1,2})([/.-])(\d{1,2})[/.-]|([A-Z][a-z]{2}) (\d{1,2}), )(\d{4})(?:,| @)? (\d{1,2}:\d\d:\d\d(?:\.\d+)?)(?: ([AP]M))?$`)
+var localizedDate = lazyRegexp(`^(?:(\d{1,2})([/.-])(\d{1,2})[/.-]|([A-Z][a-z]{2}) (\d{1,2}), )(\d{4})(?:,| @)? (\d{1,2}:\d\d:\d\d(?:\.\d+)?)(?: ([AP]M))?$`)
 
 // parseLocalizedDate parses a time that matches localizedDate. If day and month cannot be distinguished, it records the
 // text in ambiguousDate and returns the zero timestamp.
-func (c *secondCache) readDate(p string) stamp {
+func (c *classifier) parseLocalizedDate(p string) timestamp {
 	if len(p) > 40 {
-		return stamp{}
+		return timestamp{}
 	}
-	f := writtenDate().FindStringSubmatch(p)
+	f := localizedDate().FindStringSubmatch(p)
 	if f == nil {
-		return stamp{}
+		return timestamp{}
 	}
 	day, month, layout := f[1], f[3], "2 1 2006 15:04:05"
 	a, _ := strconv.Atoi(f[1])
@@ -65,16 +65,16 @@ func (c *secondCache) readDate(p string) stamp {
 	case f[4] != "":
 		day, month, layout = f[5], f[4], "2 Jan 2006 15:04:05"
 	case a > 12 || f[2] == ".": // dates with dots always start with the day
-		c.order = DayFirst
+		c.dateOrder = DayFirst
 	case b > 12:
-		c.order = MonthFirst
-	case c.order == "" && a != b:
-		if c.vague == "" {
-			c.vague = strings.Clone(p)
+		c.dateOrder = MonthFirst
+	case c.dateOrder == "" && a != b:
+		if c.ambiguousDate == "" {
+			c.ambiguousDate = strings.Clone(p)
 		}
-		return stamp{}
+		return timestamp{}
 	}
-	if f[4] == "" && c.order == MonthFirst {
+	if f[4] == "" && c.dateOrder == MonthFirst {
 		day, month = month, day
 	}
 	text := day + " " + month + " " + f[6] + " " + f[7]
@@ -83,13 +83,13 @@ func (c *secondCache) readDate(p string) stamp {
 	}
 	t, err := time.Parse(layout, text)
 	if err != nil {
-		return stamp{}
+		return timestamp{}
 	}
-	return stampOf(t)
+	return fromTime(t)
 }
 
 // applyZone interprets a time without a zone in the configured zone, if there is one.
-func (a *account) zoned(s stamp) stamp {
+func (a *recordAssembler) applyZone(s timestamp) timestamp {
 	if a.zone == nil || s.clock != event.ClockLocal {
 		return s
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 // A localized date is parsed only if it is unambiguous.
-func TestDatesAsPeopleWriteThem(t *testing.T) {
+func TestParseLocalizedDate(t *testing.T) {
 	for _, c := range []struct{ order, text, want string }{
 		{"", "22/11/2026 19:32:09.475", "2026-11-22T19:32:09.475Z"},
 		{"", "11/22/2026, 7:32:09 PM", "2026-11-22T19:32:09Z"},
@@ -25,7 +25,7 @@ func TestDatesAsPeopleWriteThem(t *testing.T) {
 		{"", "build 22/11/2026 19:32:09", ""},
 	} {
 		got := ""
-		if s := (&secondCache{order: c.order}).readDate(c.text); s.clock != event.ClockNone {
+		if s := (&classifier{dateOrder: c.order}).parseLocalizedDate(c.text); s.clock != event.ClockNone {
 			got = s.time().Format(time.RFC3339Nano)
 		}
 		if got != c.want {
@@ -35,7 +35,7 @@ func TestDatesAsPeopleWriteThem(t *testing.T) {
 }
 
 // The hint appears only if the records have no date of their own.
-func TestAnUnclearDateNamesTheFlagThatSettlesIt(t *testing.T) {
+func TestDates_AmbiguousDateSuggestsFlag(t *testing.T) {
 	const line = "[   0.475]    INFO ziti/controller.run: starting ziti-controller"
 	for _, c := range []struct{ message, order, want string }{
 		{line, "", "--date-order"},
@@ -56,7 +56,7 @@ func TestAnUnclearDateNamesTheFlagThatSettlesIt(t *testing.T) {
 }
 
 // Times that already have a zone must not change.
-func TestTimesWithoutAZoneAreReadInTheOneThatIsNamed(t *testing.T) {
+func TestDates_ZoneAppliesToLocalTimes(t *testing.T) {
 	var d Dates
 	if err := d.Read("+01:00"); err != nil {
 		t.Fatal(err)
@@ -80,7 +80,7 @@ time="2026-11-22T18:32:10Z" level=info msg="with a zone"
 }
 
 // The host's journal uses a different zone from the container's log.
-func TestACrashIsTimedAsTheRecordsBesideIt(t *testing.T) {
+func TestDump_UsesZoneOfNeighboringRecords(t *testing.T) {
 	events, _ := readText(t, `Nov 22 20:32:09 host ziti[7]: {"file":"a","level":"info","msg":"one","time":"2026-11-22T19:32:09.475Z"}
 Nov 22 20:32:10 host ziti[7]: {"file":"a","level":"info","msg":"two","time":"2026-11-22T19:32:10.475Z"}
 Nov 22 20:32:12 host ziti[7]: panic: broken

@@ -2,7 +2,7 @@ package parser
 
 import "bytes"
 
-var dockerHead = []byte(`{"log":"`)
+var dockerPrefix = []byte(`{"log":"`)
 
 // Docker splits long lines into fragments of this many bytes (defaultBufSize in moby's daemon/logger/copier.go). A
 // multi-byte character that is cut at either end becomes replacement characters, which adds a few bytes.
@@ -11,18 +11,18 @@ const (
 	dockerFragmentSlack = 16
 )
 
-// docker unwraps a line of Docker's json-file log driver.
+// unwrapDocker unwraps a line of Docker's json-file log driver.
 //
 //	{"log":"{\"file\":…}\n","stream":"stderr","time":"2026-11-22T19:22:42.208486814Z"}
 //
 // A missing newline marks a fragment only at full fragment size, because shippers strip the newline from whole lines.
-func (u *unwrapper) docker(line []byte, w *wrapped) bool {
-	if !bytes.HasPrefix(line, dockerHead) || line[len(line)-1] != '}' {
+func (u *unwrapper) unwrapDocker(line []byte, w *unwrappedLine) bool {
+	if !bytes.HasPrefix(line, dockerPrefix) || line[len(line)-1] != '}' {
 		return false
 	}
-	text, end := decode(u.scratch[:0], line[len(dockerHead):])
+	text, end := appendUnescaped(u.scratch[:0], line[len(dockerPrefix):])
 	u.scratch = text
-	rest := line[min(len(line), len(dockerHead)+end+1):]
+	rest := line[min(len(line), len(dockerPrefix)+end+1):]
 	if end < 0 || len(rest) < 2 || bytes.Contains(rest, []byte(`"kubernetes":{`)) { // Fluent Bit, which names the pod
 		return false
 	}
@@ -32,9 +32,9 @@ func (u *unwrapper) docker(line []byte, w *wrapped) bool {
 		return false // a shipper's document, whose other fields may name the node
 	}
 	w.decoded = true
-	w.payload, w.ident = text, keyString(rest, `"stream":"`)
-	if stamp := keyString(rest, `"time":"`); stamp != nil {
-		if at, n, _, z := u.stamps.readStamp(stamp); n == len(stamp) && z != zoneNone {
+	w.payload, w.ident = text, stringAfterKey(rest, `"stream":"`)
+	if stamp := stringAfterKey(rest, `"time":"`); stamp != nil {
+		if at, n, _, z := u.classifier.parseTimestamp(stamp); n == len(stamp) && z != zoneNone {
 			w.at = at
 		}
 	}

@@ -16,9 +16,9 @@ import (
 
 // Limits on how much of a JSON document is inspected.
 const (
-	documentDepth  = 8
-	documentFields = 1000
-	longestName    = 128 // of a dotted field path; longer paths keep their end
+	maxDocumentDepth  = 8
+	maxDocumentFields = 1000
+	maxFieldPathBytes = 128 // of a dotted field path; longer paths keep their end
 )
 
 // document extracts a log line from the JSON object that a log store or shipper put around it. The line may be a string
@@ -30,41 +30,41 @@ const (
 //	{"_source":{"message":"{\"level\":…}","host":{"name":"ctrl1"}}}                Elasticsearch
 //	{"jsonPayload":{"level":…},"resource":{"labels":{"pod_name":"ctrl1"}}}         Google Cloud
 type document struct {
-	u         *unwrapper
-	several   bool   // the document holds a list of records
-	record    string // the first record found
-	recordKey string // path of the field that holds record
-	text      string // the best candidate for the log line, if there is no record
-	textRank  int    // shipperRank of the field that holds text
-	name      string // the node's name
-	nameRank  int
-	container string
-	details   string // an object with a record's fields, whose message and level were moved or renamed
-	level     string
-	at        stamp
-	fields    int
+	u             *unwrapper
+	hasRecordList bool   // the document holds a list of records
+	record        string // the first record found
+	recordKey     string // path of the field that holds record
+	text          string // the best candidate for the log line, if there is no record
+	textRank      int    // shipperRank of the field that holds text
+	name          string // the node's name
+	nameRank      int
+	container     string
+	details       string // an object with a record's fields, whose message and level were moved or renamed
+	level         string
+	at            timestamp
+	fieldCount    int
 }
 
 // unwrapDocument unwraps a shipper's JSON document. It succeeds if the document holds a record or other recognizable
 // text, or any text once earlier lines have been documents.
-func (u *unwrapper) document(line []byte, w *wrapped) bool {
+func (u *unwrapper) unwrapDocument(line []byte, w *unwrappedLine) bool {
 	if len(line) < 2 || line[0] != '{' || line[len(line)-1] != '}' {
 		return false
 	}
-	keys, ok := u.reader(0).keys(lent(line))
+	keys, ok := u.scannerAt(0).fields(unsafeString(line))
 	if !ok {
 		return false
 	}
-	if u.own = slices.ContainsFunc(keys, func(k keyValue) bool {
-		return k.raw == "" && (k.key == "msg" || k.key == "@message" && has(keys, "@level"))
-	}); u.own {
+	if u.sawRecord = slices.ContainsFunc(keys, func(k jsonField) bool {
+		return k.raw == "" && (k.key == "msg" || k.key == "@message" && hasKey(keys, "@level"))
+	}); u.sawRecord {
 		return false
 	}
 	d := document{u: u, textRank: len(event.ShipperLine), nameRank: len(event.ShipperNode)}
-	hasCaller := has(keys, "func")
-	d.read(keys, "", 0)
+	hasCaller := hasKey(keys, "func")
+	d.visitObject(keys, "", 0)
 	if d.record == "" && hasCaller && d.textRank < len(event.ShipperLine) { // a record whose keys were renamed
-		u.own = true
+		u.sawRecord = true
 		return false
 	}
 	payload := d.record
@@ -78,23 +78,23 @@ func (u *unwrapper) document(line []byte, w *wrapped) bool {
 	}
 	u.scratch = append(u.scratch[:0], payload...)
 	switch {
-	case d.several:
-		u.several = true
+	case d.hasRecordList:
+		u.sawRecordList = true
 		return false
-	case d.record == "" && u.sticky == wrapDocument: // accept any text, even an empty one
+	case d.record == "" && u.lastKind == wrapDocument: // accept any text, even an empty one
 		if d.textRank == len(event.ShipperLine) {
 			return false
 		}
-	case !u.stamps.recognises(u.scratch):
+	case !u.classifier.isRecognized(u.scratch):
 		return false
 	}
 	if d.nameRank >= event.ShipperPods {
-		d.name = u.writer(d.name, d.container)
+		d.name = u.streamName(d.name, d.container)
 	}
 	u.names = append(append(u.names[:0], d.name...), d.container...)
 	w.payload, w.stream, w.ident, w.at = u.scratch, u.names[:len(d.name)], u.names[len(d.name):], d.at
 	// The document's own level hides the record's from the filter, and some encoders escape ordinary letters.
-	w.always, w.decoded = alarming(u.scratch) || bytes.Contains(line, []byte(`\u00`)), true
+	w.bypassFilter, w.decoded = mayBeWarning(u.scratch) || bytes.Contains(line, []byte(`\u00`)), true
 	return true
 }
 
@@ -105,90 +105,90 @@ func (d *document) reassemble() string {
 }
 
 // scannerAt returns the JSON scanner for objects at the given nesting depth.
-func (u *unwrapper) reader(depth int) *objectReader {
-	if u.objects == nil {
-		u.objects = readers.Get().(*objectReaders)
+func (u *unwrapper) scannerAt(depth int) *jsonScanner {
+	if u.scanners == nil {
+		u.scanners = scannerPool.Get().(*scannerSet)
 	}
-	u.objects[depth].lend = true
-	return &u.objects[depth]
+	u.scanners[depth].reuseBuffers = true
+	return &u.scanners[depth]
 }
 
 // visitObject inspects the fields of an object. path is the object's dotted path, including the final dot.
-func (d *document) read(keys []keyValue, path string, depth int) {
+func (d *document) visitObject(keys []jsonField, path string, depth int) {
 	// an OpenTelemetry attribute
 	if len(keys) == 2 && keys[0].key == "key" && keys[0].raw == "" && keys[1].key == "value" {
-		d.value(path+d.u.reader(depth).string(&keys[0].value), &keys[1].value, depth)
+		d.visitValue(path+d.u.scannerAt(depth).stringValue(&keys[0].jsonValue), &keys[1].jsonValue, depth)
 		return
 	}
 	for i := range keys {
 		k := &keys[i]
-		if d.value(path+k.key, &k.value, depth); d.fields >= documentFields {
+		if d.visitValue(path+k.key, &k.jsonValue, depth); d.fieldCount >= maxDocumentFields {
 			return
 		}
 	}
 }
 
 // visitValue inspects a field of any JSON type.
-func (d *document) value(key string, v *value, depth int) {
-	d.fields++
+func (d *document) visitValue(key string, v *jsonValue, depth int) {
+	d.fieldCount++
 	switch {
 	case v.raw == "":
-		d.string(key, d.u.reader(depth).string(v), depth)
-	case depth >= documentDepth:
+		d.visitString(key, d.u.scannerAt(depth).stringValue(v), depth)
+	case depth >= maxDocumentDepth:
 	case v.object:
-		keys, ok := d.u.reader(depth + 1).keys(v.raw)
+		keys, ok := d.u.scannerAt(depth + 1).fields(v.raw)
 		if ok && d.record == "" && isRecord(keys, v.raw) {
 			d.record, d.recordKey = v.raw, key
 		} else if ok && len(keys) == 1 && strings.HasSuffix(keys[0].key, "Value") { // {"stringValue":"…"}
-			d.value(key, &keys[0].value, depth+1)
+			d.visitValue(key, &keys[0].jsonValue, depth+1)
 		} else if ok {
-			if has(keys, "func") {
+			if hasKey(keys, "func") {
 				d.details = v.raw
 			}
-			d.read(keys, key[max(0, len(key)-longestName):]+".", depth+1)
+			d.visitObject(keys, key[max(0, len(key)-maxFieldPathBytes):]+".", depth+1)
 		}
-	case v.array():
-		d.list(key, v.raw, depth+1)
-	case d.at.clock == event.ClockNone && isDigit(v.raw[0]) && d.u.meaning(key).stamp:
-		d.at = d.u.stamps.readWhole([]byte(v.raw))
+	case v.isArray():
+		d.visitArray(key, v.raw, depth+1)
+	case d.at.clock == event.ClockNone && isDigit(v.raw[0]) && d.u.roleOf(key).time:
+		d.at = d.u.classifier.parseTimeField([]byte(v.raw))
 	}
 }
 
 // visitArray inspects the elements of an array; Kibana wraps every field in one. An array of several records sets
 // hasRecordList.
-func (d *document) list(key, raw string, depth int) {
+func (d *document) visitArray(key, raw string, depth int) {
 	before, records := d.record, 0
 	gjson.Parse(raw).ForEach(func(_, r gjson.Result) bool {
 		d.record = ""
-		v := valueOf(r)
-		d.value(key, &v, depth)
+		v := fromGJSON(r)
+		d.visitValue(key, &v, depth)
 		if d.record != "" {
 			before = cmp.Or(before, d.record)
 			records++
 		}
-		return records < 2 && d.fields < documentFields
+		return records < 2 && d.fieldCount < maxDocumentFields
 	})
 	d.record = before
-	d.several = d.several || records > 1
+	d.hasRecordList = d.hasRecordList || records > 1
 }
 
 // visitString checks whether a string field holds the record, the node name, the level or the time.
-func (d *document) string(key, s string, depth int) {
+func (d *document) visitString(key, s string, depth int) {
 	if strings.IndexByte(s, 0x1b) >= 0 {
-		s = string(withoutColours([]byte(s)))
+		s = string(stripColors([]byte(s)))
 	}
 	if line := strings.TrimSpace(s); d.record == "" && strings.HasPrefix(line, "{") {
-		if keys, ok := d.u.reader(depth + 1).keys(line); ok && isRecord(keys, line) {
+		if keys, ok := d.u.scannerAt(depth + 1).fields(line); ok && isRecord(keys, line) {
 			d.record, d.recordKey = line, key
 			return
-		} else if ok && depth < documentDepth { // Grafana's labels in a CSV export
-			d.read(keys, "", depth+1)
+		} else if ok && depth < maxDocumentDepth { // Grafana's labels in a CSV export
+			d.visitObject(keys, "", depth+1)
 		}
-	} else if d.record == "" && len(line) > shortestRecord && d.u.stamps.look([]byte(line)).sure {
+	} else if d.record == "" && len(line) > minRecordBytes && d.u.classifier.classify([]byte(line)).unambiguous {
 		d.record, d.recordKey = strings.TrimRight(s, "\r\n"), key
 		return
 	}
-	k := d.u.meaning(key)
+	k := d.u.roleOf(key)
 	if key == d.u.lineKey { // this field held the record in earlier lines
 		k.line = -1
 	}
@@ -204,46 +204,46 @@ func (d *document) string(key, s string, depth int) {
 	if k.container && isName([]byte(s)) {
 		d.container = cmp.Or(d.container, s)
 	}
-	if k.stamp && d.at.clock == event.ClockNone {
-		d.at = d.u.stamps.readWhole([]byte(s))
+	if k.time && d.at.clock == event.ClockNone {
+		d.at = d.u.classifier.parseTimeField([]byte(s))
 	}
 }
 
 // minRecordBytes is shorter than any record in a text format.
-const shortestRecord = 20
+const minRecordBytes = 20
 
 // parseTimeField parses a value that is entirely a date and time, or a Unix time in seconds or any finer unit.
-func (c *secondCache) readWhole(p []byte) stamp {
-	if at, n, _, _ := c.readStamp(p); n > 0 && n == len(p) {
+func (c *classifier) parseTimeField(p []byte) timestamp {
+	if at, n, _, _ := c.parseTimestamp(p); n > 0 && n == len(p) {
 		return at
 	}
-	if at := c.readDate(string(p)); at.clock != event.ClockNone {
+	if at := c.parseLocalizedDate(string(p)); at.clock != event.ClockNone {
 		return at
 	}
 	whole, fraction, _ := strings.Cut(string(p), ".")
 	if len(whole) < 10 || len(whole) > 19 || !isDigits([]byte(whole)) || fraction != "" && !isDigits([]byte(fraction)) {
-		return stamp{}
+		return timestamp{}
 	}
 	digits := whole[10:] + fraction
 	sec, _ := strconv.ParseInt(whole[:10], 10, 64)
 	nsec, _ := strconv.ParseInt((digits + "000000000")[:9], 10, 32)
-	return stamp{sec: sec, nsec: int32(nsec), clock: event.ClockZoned}
+	return timestamp{sec: sec, nsec: int32(nsec), clock: event.ClockZoned}
 }
 
 // hasKey reports whether keys contains the given name.
-func has(keys []keyValue, name string) bool {
-	return slices.ContainsFunc(keys, func(k keyValue) bool { return k.key == name })
+func hasKey(keys []jsonField, name string) bool {
+	return slices.ContainsFunc(keys, func(k jsonField) bool { return k.key == name })
 }
 
 // streamName chooses a stream's name from its host and container. It prefers the container, since a host may run
 // several, unless another host has a container of the same name.
-func (u *unwrapper) writer(host, container string) string {
+func (u *unwrapper) streamName(host, container string) string {
 	if host == "" || container == "" {
 		return cmp.Or(container, host)
 	}
 	known, ok := u.hosts[container]
 	switch {
-	case !ok && len(u.hosts) < streamCount:
+	case !ok && len(u.hosts) < maxStreams:
 		if u.hosts == nil {
 			u.hosts = map[string]string{}
 		}
@@ -256,30 +256,30 @@ func (u *unwrapper) writer(host, container string) string {
 
 // fieldRole is what a field's name implies about its value. line and node are its shipperRank in event.ShipperLine and
 // event.ShipperNode.
-type keyMeaning struct {
-	line, node              int
-	container, stamp, level bool
+type fieldRole struct {
+	line, node             int
+	container, time, level bool
 }
 
 // roleOf returns the role of the field with the given path, caching the result.
-func (u *unwrapper) meaning(key string) keyMeaning {
-	if k, ok := u.keys[key]; ok {
+func (u *unwrapper) roleOf(key string) fieldRole {
+	if k, ok := u.roles[key]; ok {
 		return k
 	}
-	k := keyMeaning{line: shipperRank(event.ShipperLine, key), node: shipperRank(event.ShipperNode, key)}
+	k := fieldRole{line: shipperRank(event.ShipperLine, key), node: shipperRank(event.ShipperNode, key)}
 	switch strings.ToLower(strings.TrimLeft(key[strings.LastIndexByte(key, '.')+1:], "_@")) {
 	case "container_name", "containername", "container", "tag":
 		k.container = true
 	case "timestamp", "time", "ts", "timeunixnano", "timegenerated", "date":
-		k.stamp = true
+		k.time = true
 	case "level", "severity", "severity_text", "severitytext", "status":
 		k.level = true
 	}
-	if u.keys == nil || len(u.keys) >= documentFields {
-		u.keys = map[string]keyMeaning{}
+	if u.roles == nil || len(u.roles) >= maxDocumentFields {
+		u.roles = map[string]fieldRole{}
 	}
-	if len(key) <= longestName {
-		u.keys[strings.Clone(key)] = k
+	if len(key) <= maxFieldPathBytes {
+		u.roles[strings.Clone(key)] = k
 	}
 	return k
 }
@@ -297,16 +297,16 @@ func shipperRank(names []string, key string) int {
 }
 
 // isRecord reports whether an object's keys identify it as a log record. Of duplicate keys, the first counts.
-func isRecord(keys []keyValue, raw string) bool {
+func isRecord(keys []jsonField, raw string) bool {
 	var seen, text uint
 	for i := range keys {
-		bit := recordKey(keys[i].key)
+		bit := recordKeyBit(keys[i].key)
 		if seen&bit == 0 && keys[i].raw == "" {
 			text |= bit
 		}
 		seen |= bit
 	}
-	for _, sign := range recordSigns {
+	for _, sign := range recordKeySets {
 		if text&sign == sign {
 			return true
 		}
@@ -327,9 +327,9 @@ const (
 )
 
 // recordKeySets lists the combinations of string-valued keys that identify a record.
-var recordSigns = []uint{keyMsg | keyLevel, keyMsg | keyTime, keyAtMessage | keyAtLevel, keyNamespace | keySource}
+var recordKeySets = []uint{keyMsg | keyLevel, keyMsg | keyTime, keyAtMessage | keyAtLevel, keyNamespace | keySource}
 
-func recordKey(key string) uint {
+func recordKeyBit(key string) uint {
 	switch key {
 	case "msg":
 		return keyMsg
@@ -351,15 +351,17 @@ func recordKey(key string) uint {
 
 // mayBeDocument reports whether a JSON line that looks like a record should be checked for being a shipper's document.
 // The check costs as much as parsing, so it is limited to lines without a message and those chosen by shouldInspect.
-func (a *account) doubtful(p []byte, s shape, line int) bool {
-	return s.kind == kindText && p[0] == '{' || s.kind == kindJSON && s.format == formatPfxlogJSON && (a.closely(line) || !bytes.Contains(p, []byte(`"msg":`)))
+func (a *recordAssembler) mayBeDocument(p []byte, s lineShape, line int) bool {
+	return s.kind == kindText && p[0] == '{' || s.kind == kindJSON && s.format == formatPfxlogJSON && (a.shouldInspect(line) || !bytes.Contains(p, []byte(`"msg":`)))
 }
 
 // shouldInspect reports whether a line is inspected in full: the first lines of a source, those after a false match,
 // and a sample of the rest.
-func (a *account) closely(line int) bool { return line <= a.close || line%closeEvery == 0 }
+func (a *recordAssembler) shouldInspect(line int) bool {
+	return line <= a.inspectUntil || line%inspectInterval == 0
+}
 
 const (
-	closeFirst = 256
-	closeEvery = 1024
+	inspectFirstLines = 256
+	inspectInterval   = 1024
 )

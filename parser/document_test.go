@@ -10,7 +10,7 @@ import (
 
 // Another program's JSON may end with a timestamp like logrus's. It must count as unparsed, or its log would pass for a
 // healthy controller's.
-func TestAnObjectThatIsNoRecordIsNotRead(t *testing.T) {
+func TestDocument_UnrelatedJSONIsUnparsed(t *testing.T) {
 	for _, line := range []string{
 		`{"path":"/x","status":200,"time":"2026-11-22T19:34:25.178Z"}`,
 		`{"path":"/x","request":{"level":"info","time":"2026-11-22T19:34:25.178Z"}}`,
@@ -24,7 +24,7 @@ func TestAnObjectThatIsNoRecordIsNotRead(t *testing.T) {
 }
 
 // A record that quotes or embeds another record must not be unwrapped.
-func TestALineOfARecordIsNoDocument(t *testing.T) {
+func TestDocument_RecordIsNotUnwrapped(t *testing.T) {
 	const inner = `{"level":"error","msg":"inner","time":"2026-11-22T19:34:25.178Z"}`
 	for _, line := range []string{
 		`{"reply":` + quoteJSON(inner) + `,"func":"main.run","level":"info","msg":"outer","time":"2026-11-22T19:34:25.178Z"}`,
@@ -39,7 +39,7 @@ func TestALineOfARecordIsNoDocument(t *testing.T) {
 }
 
 // Tailing several files at once mixes records and documents.
-func TestRecordsAndDocumentsInOneLog(t *testing.T) {
+func TestDocument_MixedWithRecords(t *testing.T) {
 	const record = `{"level":"info","msg":"plain","time":"2026-11-22T19:34:25.178Z"}`
 	document := `{"message":` + quoteJSON(`{"level":"error","msg":"inside","time":"2026-11-22T19:34:25.178Z"}`) + `,"pod":"ctrl2","time":"2026-11-22T19:34:25.178Z"}`
 	all, acc := readText(t, strings.Repeat(record+"\n"+document+"\n", 500), Options{})
@@ -53,7 +53,7 @@ func TestRecordsAndDocumentsInOneLog(t *testing.T) {
 }
 
 // Each record must get the number of the line on which it starts, or the next free number.
-func TestListsOfRecordsAreRead(t *testing.T) {
+func TestReshape_ListsOfRecords(t *testing.T) {
 	record := func(n int) string {
 		return fmt.Sprintf(`{"level":"error","msg":"inside %d","time":"2026-11-22T19:34:25.178Z"}`, n)
 	}
@@ -91,7 +91,7 @@ func TestListsOfRecordsAreRead(t *testing.T) {
 
 // A warning inside a document must pass the filter, even if the document has its own level or unusual escapes. Other
 // records are only counted.
-func TestADocumentHidesNoAlarm(t *testing.T) {
+func TestDocument_WarningPassesFilter(t *testing.T) {
 	const quiet = `{"_msg":"{\"level\":\"info\",\"msg\":\"quiet\",\"time\":\"2026-11-22T19:34:25.178Z\"}","level":"info","node":"a"}`
 	for name, line := range map[string]string{
 		"a level beside it":       `{"level":"info","_msg":"{\"level\":\"error\",\"msg\":\"loud\",\"time\":\"2026-11-22T19:34:25.178Z\"}","node":"a"}`,
@@ -115,35 +115,35 @@ func TestADocumentHidesNoAlarm(t *testing.T) {
 }
 
 // The unwrapper's caches must stay bounded, whatever the number and length of field names.
-func TestADocumentKeepsLittle(t *testing.T) {
+func TestDocument_MemoryIsBounded(t *testing.T) {
 	var u unwrapper
 	for n := range 3 {
 		var b strings.Builder
 		b.WriteString(`{"n":1.5`) // a float forces the gjson path
-		for i := range 2 * mostKeys {
+		for i := range 2 * maxJSONFields {
 			fmt.Fprintf(&b, `,"%d %d":"%s"`, n, i, strings.Repeat(`\"`, 20))
 		}
 		for i := range 20 {
 			fmt.Fprintf(&b, `,"%s%d":{"%d":"x"}`, strings.Repeat("k", 1000), i, i)
 		}
 		b.WriteString(`,"_msg":"x"}`)
-		var w wrapped
-		u.document([]byte(b.String()), &w)
+		var w unwrappedLine
+		u.unwrapDocument([]byte(b.String()), &w)
 		long := `{"` + strings.Repeat("k", 100_000) + `":{"` + strings.Repeat("l", 100_000) + `":"x"},"text":"` + strings.Repeat(`\"`, 300_000) + `"}`
-		u.document([]byte(long), &w)
+		u.unwrapDocument([]byte(long), &w)
 	}
 	kept := 0
-	for k := range u.keys {
+	for k := range u.roles {
 		kept += len(k)
 	}
-	if len(u.keys) > documentFields || kept > documentFields*longestName {
-		t.Errorf("%d names of %d bytes are kept", len(u.keys), kept)
+	if len(u.roles) > maxDocumentFields || kept > maxDocumentFields*maxFieldPathBytes {
+		t.Errorf("%d names of %d bytes are kept", len(u.roles), kept)
 	}
-	for i := range u.objects {
-		r := &u.objects[i]
-		r.pairs("{}")
-		if cap(r.list) > 2*mostKeys || cap(r.text) > keptText {
-			t.Errorf("of depth %d room for %d keys and %d bytes is kept", i, cap(r.list), cap(r.text))
+	for i := range u.scanners {
+		r := &u.scanners[i]
+		r.compactFields("{}")
+		if cap(r.fieldBuf) > 2*maxJSONFields || cap(r.text) > maxRetainedTextBytes {
+			t.Errorf("of depth %d room for %d keys and %d bytes is kept", i, cap(r.fieldBuf), cap(r.text))
 		}
 	}
 }

@@ -10,12 +10,12 @@ import (
 
 // Limits on what is kept of a crash dump. A controller's SIGQUIT dump has about 1,200 lines and 90 KB.
 const (
-	stackBytes = 16 << 10
-	frameCount = 30
+	maxStackBytes  = 16 << 10
+	maxStackFrames = 30
 )
 
 // isDumpLine reports whether p starts a Go crash dump, can only occur in one, or is a frame of a C backtrace.
-func isDump(p []byte) bool {
+func isDumpLine(p []byte) bool {
 	switch p[0] {
 	case 'p':
 		return bytes.HasPrefix(p, []byte("panic: "))
@@ -30,9 +30,9 @@ func isDump(p []byte) bool {
 	case '[':
 		return bytes.HasPrefix(p, []byte("[signal SIG"))
 	case 'g':
-		return isGoroutine(p)
+		return isGoroutineHeader(p)
 	case '#':
-		return isCall(p)
+		return isCFrame(p)
 	case 'S':
 		colon := bytes.IndexByte(p[:min(len(p), 12)], ':')
 		return colon > 3 && bytes.HasPrefix(p, []byte("SIG")) && len(p) < 80 &&
@@ -43,7 +43,7 @@ func isDump(p []byte) bool {
 
 // isGoroutineHeader reports whether p is a line like "goroutine 1 [running]:" or "goroutine 33 gp=0x2c0e8dfe83c0 m=0
 // mp=0x5efb3a0 [syscall]:".
-func isGoroutine(p []byte) bool {
+func isGoroutineHeader(p []byte) bool {
 	const head = "goroutine "
 	if !bytes.HasPrefix(p, []byte(head)) || !bytes.HasSuffix(bytes.TrimRight(p, " \r"), []byte(":")) {
 		return false
@@ -61,7 +61,7 @@ func isGoroutine(p []byte) bool {
 //	#1  0x000055d0c3c1a2b4 in ziti_close_channel (ch=0x55d0c5) at library/channel.c:310
 //	#0  on_tls_close (c=0x0) at src/tls_link.c:88
 //	#2  0x000055d0c3c1a2b4 ziti_close_channel (ziti-edge-tunnel + 0x1a2b4)
-func isCall(p []byte) bool {
+func isCFrame(p []byte) bool {
 	number, rest, _ := bytes.Cut(p[1:], []byte(" "))
 	if len(number) == 0 || len(number) > 3 || !isDigit(number[0]) || !isDigit(number[len(number)-1]) {
 		return false
@@ -71,10 +71,10 @@ func isCall(p []byte) bool {
 }
 
 // cStackFunctions returns the function names in a C backtrace, one per line.
-func calls(text string) string {
+func cStackFunctions(text string) string {
 	var names []string
 	for line := range strings.Lines(text) {
-		if line[0] != '#' || strings.HasPrefix(line, "#0 ") && len(names) > 0 || len(names) == frameCount {
+		if line[0] != '#' || strings.HasPrefix(line, "#0 ") && len(names) > 0 || len(names) == maxStackFrames {
 			continue
 		}
 		before, _, _ := strings.Cut(line, " (")
@@ -91,12 +91,12 @@ func calls(text string) string {
 //	\tmain.go:380 +0xf58
 //	created by main.start in goroutine 1
 //	rax    0x0
-func inStack(p []byte) bool {
+func isStackLine(p []byte) bool {
 	call := p[:max(0, bytes.IndexByte(p, '('))]
 	if p[0] == '\t' || p[0] == ' ' || p[len(p)-1] == ')' && len(call) > 0 && bytes.IndexByte(call, ' ') < 0 {
 		return true
 	}
-	for _, head := range stackHeads {
+	for _, head := range stackLinePrefixes {
 		if bytes.HasPrefix(p, head) {
 			return true
 		}
@@ -105,12 +105,12 @@ func inStack(p []byte) bool {
 	return len(register) < 8 && bytes.HasPrefix(bytes.TrimLeft(value, " "), []byte("0x"))
 }
 
-var stackHeads = [][]byte{[]byte("created by "), []byte("..."), []byte("runtime stack:"), []byte("signal arrived"), []byte("instruction bytes"), []byte("PC=")}
+var stackLinePrefixes = [][]byte{[]byte("created by "), []byte("..."), []byte("runtime stack:"), []byte("signal arrived"), []byte("instruction bytes"), []byte("PC=")}
 
 // startsNewDump reports whether the dump line p starts a new crash rather than continuing the current one. Stack traces
 // come last in a dump, so a reason that follows them belongs to the next crash.
-func newDump(p []byte, stacks bool) bool {
-	return stacks && !isGoroutine(p) && p[0] != '[' && p[0] != 'e' && p[0] != '#'
+func startsNewDump(p []byte, stacks bool) bool {
+	return stacks && !isGoroutineHeader(p) && p[0] != '[' && p[0] != 'e' && p[0] != '#'
 }
 
 // parseDump fills in the event for a crash dump: the panic level, the reason, and the first goroutine's functions.
@@ -122,10 +122,10 @@ func parseDump(ev *event.Event) {
 			ev.Msg, _, _ = strings.Cut(ev.Text[i+1:], "\n")
 		}
 	}
-	if f := frames(ev.Text); f != "" {
+	if f := stackFunctions(ev.Text); f != "" {
 		ev.Add("frames", f)
 	}
-	ev.Add("stack", ev.Text[:min(len(ev.Text), stackBytes)])
+	ev.Add("stack", ev.Text[:min(len(ev.Text), maxStackBytes)])
 	ev.Msg = strings.ToValidUTF8(ev.Msg, "\uFFFD")
 }
 
@@ -134,9 +134,9 @@ func parseDump(ev *event.Event) {
 //	goroutine 1 [running]:
 //	github.com/openziti/ziti/controller.(*Controller).Run(0x15f006b64000)
 //	\tgithub.com/openziti/ziti/controller/controller.go:380 +0xf58
-func frames(text string) string {
+func stackFunctions(text string) string {
 	if text[0] == '#' {
-		return calls(text)
+		return cStackFunctions(text)
 	}
 	var names []string
 	inside := false
@@ -144,8 +144,8 @@ func frames(text string) string {
 		line = strings.TrimRight(line, "\r")
 		switch {
 		case !inside:
-			inside = isGoroutine([]byte(line))
-		case line == "" || isGoroutine([]byte(line)) || len(names) == frameCount:
+			inside = isGoroutineHeader([]byte(line))
+		case line == "" || isGoroutineHeader([]byte(line)) || len(names) == maxStackFrames:
 			return strings.Join(names, "\n")
 		case line[0] == '\t' || line[0] == ' ' || strings.HasPrefix(line, "created by "):
 		default:

@@ -43,12 +43,12 @@ type envelopeField struct {
 const maxEnvelopeFields = 256
 
 // unwrapQuoted unwraps a log line that is a quoted string inside another line; see envelope.
-func (u *unwrapper) quoted(line []byte, w *wrapped) bool {
+func (u *unwrapper) unwrapQuoted(line []byte, w *unwrappedLine) bool {
 	e := &u.envelope
 	if !bytes.ContainsAny(line, `"'`) {
 		return false
 	}
-	e.split(line, &u.stamps)
+	e.split(line, &u.classifier)
 	i := u.findQuoted(line)
 	if i < 0 {
 		return false
@@ -59,8 +59,8 @@ func (u *unwrapper) quoted(line []byte, w *wrapped) bool {
 	if e.padded {
 		w.payload = bytes.TrimPrefix(w.payload, []byte(" "))
 	}
-	w.ident = behindPrefix
-	w.always = alarming(w.payload) // the envelope's own level hides the record's from the filter
+	w.ident = anonymousIdent
+	w.bypassFilter = mayBeWarning(w.payload) // the envelope's own level hides the record's from the filter
 	u.readEnvelope(line, i, w)
 	return true
 }
@@ -83,14 +83,14 @@ func (u *unwrapper) findQuoted(line []byte) int {
 			continue
 		}
 		e.text = f.unquote(e.text[:0])
-		kind := u.innermost(e.text)
+		kind := u.innermostKind(e.text)
 		if kind == kindUnknown || kind == kindDump && (isRecord || hasMessage && e.level() >= event.LevelWarning) {
 			continue
 		}
 		if hasMessage && e.index("level") >= 0 && u.isSentence(e.text) {
 			continue // a message may repeat what a remote client sent, which must not pass for a record
 		}
-		if at, _ := format.In(lent(line[:f.start])); at > 0 || at == 0 && !bytes.HasSuffix(line[:f.start], []byte("=")) {
+		if at, _ := format.In(unsafeString(line[:f.start])); at > 0 || at == 0 && !bytes.HasSuffix(line[:f.start], []byte("=")) {
 			return -1 // the quotation is part of a record that begins earlier
 		}
 		if e.key != string(f.key) {
@@ -110,12 +110,12 @@ func (u *unwrapper) findQuoted(line []byte) int {
 
 // isSentence reports whether the record in text follows free text, rather than nothing or a known wrapper.
 func (u *unwrapper) isSentence(text []byte) bool {
-	text, _, _ = bytes.Cut(bytes.TrimSpace(withoutColours(text)), []byte("\n"))
-	if u.stamps.look(text).kind != kindUnknown {
+	text, _, _ = bytes.Cut(bytes.TrimSpace(stripColors(text)), []byte("\n"))
+	if u.classifier.classify(text).kind != kindUnknown {
 		return false
 	}
 	probe := u.freshProbe()
-	k := probe.unwrap(text, &probe.stamps, &wrapped{})
+	k := probe.unwrap(text, &probe.classifier, &unwrappedLine{})
 	return k == wrapPrefix || k == wrapQuoted
 }
 
@@ -129,7 +129,7 @@ func isErrorKey(key []byte) bool {
 }
 
 // readEnvelope fills in the time and the node name from the fields other than the payload.
-func (u *unwrapper) readEnvelope(line []byte, payload int, w *wrapped) {
+func (u *unwrapper) readEnvelope(line []byte, payload int, w *unwrappedLine) {
 	e := &u.envelope
 	best := len(event.ShipperNode)
 	for i := range e.fields {
@@ -137,10 +137,10 @@ func (u *unwrapper) readEnvelope(line []byte, payload int, w *wrapped) {
 		if i == payload || len(f.value) == 0 {
 			continue
 		}
-		meaning := u.meaning(lent(f.key))
+		meaning := u.roleOf(unsafeString(f.key))
 		rank := meaning.node
 		if len(f.parent) > 0 {
-			rank = min(rank, u.meaning(string(f.parent)+"."+string(f.key)).node)
+			rank = min(rank, u.roleOf(string(f.parent)+"."+string(f.key)).node)
 		}
 		if rank < best && isName(f.value) {
 			w.stream, best = f.value, rank
@@ -148,15 +148,15 @@ func (u *unwrapper) readEnvelope(line []byte, payload int, w *wrapped) {
 		if w.at.clock != event.ClockNone {
 			continue
 		}
-		if meaning.stamp {
-			w.at = u.stamps.readWhole(f.value)
-		} else if at, n, _, _ := u.stamps.readStamp(f.value); n == len(f.value) {
+		if meaning.time {
+			w.at = u.classifier.parseTimeField(f.value)
+		} else if at, n, _, _ := u.classifier.parseTimestamp(f.value); n == len(f.value) {
 			w.at = at
 		}
 	}
 	if prefix := line[:e.fields[payload].start]; w.stream == nil && !bytes.ContainsAny(prefix, `{"'=`) {
-		var named wrapped
-		u.prefixes.read(u, prefix, &named)
+		var named unwrappedLine
+		u.prefixes.parse(u, prefix, &named)
 		w.stream = named.stream
 	}
 }
@@ -168,7 +168,7 @@ func (e *envelope) index(key string) int {
 
 // level returns the envelope's own level.
 func (e *envelope) level() event.Level {
-	return event.ParseLevel(lent(e.value("level")))
+	return event.ParseLevel(unsafeString(e.value("level")))
 }
 
 // value returns the value of the first of the keys that the line has, or nil.
@@ -182,7 +182,7 @@ func (e *envelope) value(keys ...string) []byte {
 }
 
 // split tokenizes a line into fields. A token followed by ":", "=" or "=>" is the key of the next token.
-func (e *envelope) split(line []byte, stamps *secondCache) {
+func (e *envelope) split(line []byte, stamps *classifier) {
 	e.fields = e.fields[:0]
 	var parent, key []byte
 	for i := 0; i < len(line) && len(e.fields) < maxEnvelopeFields; {
@@ -211,7 +211,7 @@ func (e *envelope) split(line []byte, stamps *secondCache) {
 
 // nextToken returns the quoted string, timestamp or word at line[i] and where it ends, which is i if there is none.
 // An unterminated string extends to the end of the line and counts as a bare word.
-func nextToken(line []byte, i int, stamps *secondCache) (envelopeField, int) {
+func nextToken(line []byte, i int, stamps *classifier) (envelopeField, int) {
 	end := i
 	if quote := line[i]; quote == '"' || quote == '\'' && (i == 0 || !isNameByte(line[i-1]) || isBytesPrefix(line[:i])) {
 		for end++; end < len(line); end++ {
@@ -224,7 +224,7 @@ func nextToken(line []byte, i int, stamps *secondCache) (envelopeField, int) {
 		}
 		return envelopeField{value: line[i:], start: i}, len(line)
 	}
-	if _, n, _, _ := stamps.readStamp(line[i:]); n > 0 {
+	if _, n, _, _ := stamps.parseTimestamp(line[i:]); n > 0 {
 		return envelopeField{value: line[i : i+n], start: i}, i + n
 	}
 	for end < len(line) && isNameByte(line[end]) {
@@ -242,10 +242,10 @@ func isBytesPrefix(text []byte) bool {
 // unquote appends the field's value to out with the escapes of JSON, Go or Python resolved.
 func (f *envelopeField) unquote(out []byte) []byte {
 	if f.quote == '"' && !bytes.Contains(f.value, []byte(`\x`)) {
-		out, _ = decode(out, f.value)
+		out, _ = appendUnescaped(out, f.value)
 		return out
 	}
-	for s := lent(f.value); s != ""; {
+	for s := unsafeString(f.value); s != ""; {
 		plain := strings.IndexByte(s, '\\')
 		if plain < 0 {
 			return append(out, s...)
@@ -268,36 +268,36 @@ func (f *envelopeField) unquote(out []byte) []byte {
 
 // mayBeEnvelope reports whether a line that looks like a record could be a shipper's envelope with a level and message
 // of its own. Unless thorough is set, it rules out lines that name a calling function, as nearly all of OpenZiti's do.
-func mayBeEnvelope(p []byte, s *shape, thorough bool) bool {
+func mayBeEnvelope(p []byte, s *lineShape, thorough bool) bool {
 	switch {
 	case s.kind == kindJSON:
 		return s.format != FormatEvents &&
 			(thorough || !bytes.Contains(p, []byte(`"func":`)) && !bytes.Contains(p, []byte(`"function":`)))
-	case s.text == &format.Logrus || s.text == &format.SlogText:
+	case s.textFormat == &format.Logrus || s.textFormat == &format.SlogText:
 		return thorough || !bytes.Contains(p, []byte(" func="))
 	}
 	return false
 }
 
-// relayed unwraps a line that a supervisor logged as the message of a record of its own:
+// unwrapRelayed unwraps a line that a supervisor logged as the message of a record of its own:
 //
 //	2026-11-22T19:32:09.476Z [INFO]  task: panic: runtime error: …
 //	2026/11/22 19:32:09 INFO {"level":"error",…}
-func (u *unwrapper) relayed(line []byte, s *shape, w *wrapped) bool {
-	if s.text != &format.Golog && s.text != &format.Hclog {
+func (u *unwrapper) unwrapRelayed(line []byte, s *lineShape, w *unwrappedLine) bool {
+	if s.textFormat != &format.Golog && s.textFormat != &format.Hclog {
 		return false
 	}
-	h, _ := s.text.Cut(lent(line))
+	h, _ := s.textFormat.Cut(unsafeString(line))
 	if h.Level >= event.LevelWarning {
 		return false
 	}
-	if n, payload := u.prefixes.find(&u.stamps, line); n > 0 {
+	if n, payload := u.prefixes.findRecord(&u.classifier, line); n > 0 {
 		// At most the name of a task may come between the level and the record.
-		if n > h.End && len(bytes.Fields(line[h.End:n])) > 1 || u.innermost(payload) == kindUnknown {
+		if n > h.End && len(bytes.Fields(line[h.End:n])) > 1 || u.innermostKind(payload) == kindUnknown {
 			return false
 		}
 		u.relaying = true
 	}
-	*w = wrapped{}
-	return u.relaying && u.prefix(line, w)
+	*w = unwrappedLine{}
+	return u.relaying && u.unwrapPrefix(line, w)
 }

@@ -29,7 +29,7 @@ func evidenceKind(name string, head []byte) evidence.Kind {
 
 // kindToRead is evidenceKind for a file that has been selected for reading. If such a file is named like evidence and
 // is not a log, parsing it as evidence explains what is wrong with it.
-func (w *walk) kindToRead(name string, head []byte) evidence.Kind {
+func (w *sourceReader) kindToRead(name string, head []byte) evidence.Kind {
 	kind := evidenceKind(name, head)
 	if byName := evidence.KindByName(name); kind == "" && byName != "" && w.tap == nil && !hasRecord(UTF8(head)) {
 		return byName
@@ -38,7 +38,7 @@ func (w *walk) kindToRead(name string, head []byte) evidence.Kind {
 }
 
 // readEvidence reads an evidence file. Read passes it to Options.Evidence; ReadRaw returns its lines without secrets.
-func (w *walk) evidence(name string, kind evidence.Kind, r io.Reader) {
+func (w *sourceReader) readEvidence(name string, kind evidence.Kind, r io.Reader) {
 	if w.opt.Evidence == nil && w.tap == nil {
 		return
 	}
@@ -65,7 +65,7 @@ func (w *walk) evidence(name string, kind evidence.Kind, r io.Reader) {
 }
 
 // tapEvidence passes the lines of a configuration or a list to ReadRaw's caller, without their secrets.
-func (w *walk) tapEvidence(file EvidenceFile) {
+func (w *sourceReader) tapEvidence(file EvidenceFile) {
 	skip := func(notice string) {
 		w.sources = append(w.sources,
 			diagnosis.Source{Name: file.Name, Gaps: []diagnosis.Gap{}, Evidence: true, Notice: notice})
@@ -85,7 +85,7 @@ func (w *walk) tapEvidence(file EvidenceFile) {
 			return
 		}
 		w.inEvidence = true
-		w.lines(file.Name, bytes.NewReader(scrubbed), nil)
+		w.readLog(file.Name, bytes.NewReader(scrubbed), nil)
 		w.inEvidence = false
 	}
 }

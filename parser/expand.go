@@ -22,12 +22,12 @@ import (
 // unusable path yields an error without affecting the others. More than maxFiles files are rejected altogether.
 func Expand(paths []string, stdin io.Reader, lim Limits) ([]*Source, []error) {
 	here, _ := os.Getwd()
-	x := &expansion{here: here, stdin: stdin, limit: lim.or(DefaultLimits()), seen: map[string]bool{}, folders: map[string]string{}, head: make([]byte, headBytes)}
-	if len(paths) > mostFiles {
-		return nil, []error{errFiles}
+	x := &pathExpander{workDir: here, stdin: stdin, limit: lim.withDefaults(DefaultLimits()), seen: map[string]bool{}, resolvedDirs: map[string]string{}, head: make([]byte, headBytes)}
+	if len(paths) > maxFiles {
+		return nil, []error{errTooManyFiles}
 	}
 	for _, p := range paths {
-		if err := x.path(p); errors.Is(err, errFiles) {
+		if err := x.addPath(p); errors.Is(err, errTooManyFiles) {
 			return nil, []error{fmt.Errorf("%s: %w", p, err)}
 		} else if err != nil {
 			x.errs = append(x.errs, err)
@@ -37,28 +37,28 @@ func Expand(paths []string, stdin io.Reader, lim Limits) ([]*Source, []error) {
 }
 
 // maxFiles is the largest number of files that Expand accepts.
-const mostFiles = 100_000
+const maxFiles = 100_000
 
 // maxCachedBytes bounds the total size of small files that are kept in memory between detection and reading. Opening
 // each of them twice would take a third of the run time.
-const mostKept = 16 << 20
+const maxCachedBytes = 16 << 20
 
-var errFiles = fmt.Errorf("more than %d files; limit the input to one cluster or a few days", mostFiles)
+var errTooManyFiles = fmt.Errorf("more than %d files; limit the input to one cluster or a few days", maxFiles)
 
-type expansion struct {
-	stdin   io.Reader
-	limit   Limits
-	seen    map[string]bool
-	folders map[string]string // cache of directory paths with symlinks resolved
-	here    string            // the working directory
-	head    []byte            // buffer for the first bytes of a file
-	kept    int               // total size of the cached small files
-	sources []*Source
-	errs    []error
+type pathExpander struct {
+	stdin        io.Reader
+	limit        Limits
+	seen         map[string]bool
+	resolvedDirs map[string]string // cache of directory paths with symlinks resolved
+	workDir      string            // the working directory
+	head         []byte            // buffer for the first bytes of a file
+	cachedBytes  int               // total size of the cached small files
+	sources      []*Source
+	errs         []error
 }
 
 // addPath adds the sources for one argument. An existing file takes precedence over reading its name as a glob.
-func (x *expansion) path(p string) error {
+func (x *pathExpander) addPath(p string) error {
 	if p == "-" {
 		if x.stdin == nil {
 			return errors.New("-: no standard input")
@@ -69,11 +69,11 @@ func (x *expansion) path(p string) error {
 	info, err := os.Stat(p)
 	switch {
 	case err == nil && info.IsDir():
-		return x.folder(p)
+		return x.addDirectory(p)
 	case err == nil:
-		return x.file(p, info)
+		return x.addFile(p, info)
 	case strings.ContainsAny(p, "*?[{"):
-		return x.glob(p)
+		return x.addGlob(p)
 	}
 	var pe *fs.PathError
 	if errors.As(err, &pe) {
@@ -83,7 +83,7 @@ func (x *expansion) path(p string) error {
 }
 
 // addGlob adds the files that match a pattern, and the logs in matching directories unless ** already covers them.
-func (x *expansion) glob(p string) error {
+func (x *pathExpander) addGlob(p string) error {
 	found, err := doublestar.FilepathGlob(p, doublestar.WithFailOnIOErrors(), doublestar.WithNoFollow())
 	if err != nil {
 		return fmt.Errorf("%s: %w", p, err)
@@ -99,18 +99,18 @@ func (x *expansion) glob(p string) error {
 		case info.IsDir() && deep:
 			continue
 		case info.IsDir():
-			err = x.folder(f)
+			err = x.addDirectory(f)
 		case deep:
-			if likely, _, _ := x.likely(f); !likely {
+			if likely, _, _ := x.sniff(f); !likely {
 				continue
 			}
-			err = x.file(f, info)
+			err = x.addFile(f, info)
 		default:
-			err = x.file(f, info)
+			err = x.addFile(f, info)
 		}
 		used = true
-		if errors.Is(err, errFiles) || len(x.sources) > mostFiles {
-			return errFiles
+		if errors.Is(err, errTooManyFiles) || len(x.sources) > maxFiles {
+			return errTooManyFiles
 		}
 		if err != nil {
 			x.errs = append(x.errs, err)
@@ -123,10 +123,10 @@ func (x *expansion) glob(p string) error {
 }
 
 // addFile adds a file that was named explicitly, whatever its name, provided that it can be opened and is not a device.
-func (x *expansion) file(p string, info fs.FileInfo) error {
+func (x *pathExpander) addFile(p string, info fs.FileInfo) error {
 	switch {
 	case info.Mode()&fs.ModeNamedPipe != 0:
-		x.add(&Source{Name: p}, x.place(p))
+		x.add(&Source{Name: p}, x.canonicalPath(p))
 		return nil
 	case !info.Mode().IsRegular():
 		return fmt.Errorf("open %s: is a device or socket, not a file", p)
@@ -136,23 +136,23 @@ func (x *expansion) file(p string, info fs.FileInfo) error {
 		return err
 	}
 	f.Close()
-	x.add(&Source{Name: p, size: info.Size(), info: info}, x.place(p))
+	x.add(&Source{Name: p, size: info.Size(), info: info}, x.canonicalPath(p))
 	return nil
 }
 
 // candidateFile is a file in a directory that may be a log.
-type candidate struct {
-	name, place string
-	info        fs.FileInfo
+type candidateFile struct {
+	name, canonicalPath string
+	info                fs.FileInfo
 }
 
 // addDirectory adds the logs under p. It opens files only after checking that there are not too many.
-func (x *expansion) folder(p string) error {
+func (x *pathExpander) addDirectory(p string) error {
 	if info, err := os.Lstat(p); err == nil && info.Mode()&fs.ModeSymlink != 0 {
 		p += string(filepath.Separator) // follow a symlink that was named explicitly
 	}
-	var files []candidate
-	root, logs, before := x.place(p), len(x.sources), len(x.errs)
+	var files []candidateFile
+	root, logs, before := x.canonicalPath(p), len(x.sources), len(x.errs)
 	err := filepath.WalkDir(p, func(name string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
@@ -163,13 +163,13 @@ func (x *expansion) folder(p string) error {
 				return fs.SkipDir
 			}
 			return nil
-		case d.IsDir() || notALog(d.Name()):
+		case d.IsDir() || isExcludedName(d.Name()):
 			return nil
 		}
-		named := logName(strings.ToLower(d.Name()))
+		named := isLogName(strings.ToLower(d.Name()))
 		if named {
-			if logs++; logs > mostFiles {
-				return errFiles
+			if logs++; logs > maxFiles {
+				return errTooManyFiles
 			}
 		}
 		info, err := d.Info()
@@ -177,11 +177,11 @@ func (x *expansion) folder(p string) error {
 		place := filepath.Join(root, below)
 		if d.Type()&fs.ModeSymlink != 0 {
 			info, err = os.Stat(name) // follow symlinks to files, but not to directories
-			place = x.real(place)
+			place = x.resolveSymlinks(place)
 		}
 		switch {
 		case err == nil && info.Mode().IsRegular() && (info.Size() > 0 || strings.Contains(strings.ToLower(d.Name()), ".log")):
-			files = append(files, candidate{name, place, info})
+			files = append(files, candidateFile{name, place, info})
 		case err != nil && named: // a dangling symlink, or a file that was just deleted
 			x.errs = append(x.errs, err)
 		}
@@ -192,8 +192,8 @@ func (x *expansion) folder(p string) error {
 	}
 	found := false
 	for _, f := range files {
-		if found = x.candidate(f) || found; len(x.sources) > mostFiles {
-			return errFiles
+		if found = x.addCandidate(f) || found; len(x.sources) > maxFiles {
+			return errTooManyFiles
 		}
 	}
 	if !found && len(x.errs) == before {
@@ -203,33 +203,33 @@ func (x *expansion) folder(p string) error {
 }
 
 // addCandidate adds a file found in a directory if it looks like a log, and reports whether it does.
-func (x *expansion) candidate(f candidate) bool {
-	likely, opened, n := x.likely(f.name)
+func (x *pathExpander) addCandidate(f candidateFile) bool {
+	likely, opened, n := x.sniff(f.name)
 	if !likely {
 		return false
 	}
 	if !opened {
-		if err := x.file(f.name, f.info); err != nil {
+		if err := x.addFile(f.name, f.info); err != nil {
 			x.errs = append(x.errs, err)
 		}
 		return true
 	}
-	s := &Source{Name: f.name, size: f.info.Size(), info: f.info, found: true}
-	if int64(n) == f.info.Size() && x.kept < mostKept && magicOf(x.head[:n]) == magicPlain {
+	s := &Source{Name: f.name, size: f.info.Size(), info: f.info, inDirectory: true}
+	if int64(n) == f.info.Size() && x.cachedBytes < maxCachedBytes && detectContainer(x.head[:n]) == containerNone {
 		text := bytes.Clone(x.head[:n])
-		x.kept += n
-		s.text.Store(&text)
+		x.cachedBytes += n
+		s.cached.Store(&text)
 	}
-	x.add(s, f.place)
+	x.add(s, f.canonicalPath)
 	return true
 }
 
 // sniff reads the first n bytes of a file into x.head and reports whether it looks like a log. A file that cannot be
 // opened is judged by its name, so that the error is reported for a likely log.
-func (x *expansion) likely(name string) (likely, opened bool, n int) {
+func (x *pathExpander) sniff(name string) (likely, opened bool, n int) {
 	f, err := os.Open(name)
 	if err != nil {
-		return logName(strings.ToLower(filepath.Base(name))), false, 0
+		return isLogName(strings.ToLower(filepath.Base(name))), false, 0
 	}
 	defer f.Close()
 	n, _ = io.ReadFull(f, x.head)
@@ -237,7 +237,7 @@ func (x *expansion) likely(name string) (likely, opened bool, n int) {
 }
 
 // add adds a source unless one with the same canonical path was already added.
-func (x *expansion) add(s *Source, place string) {
+func (x *pathExpander) add(s *Source, place string) {
 	if !x.seen[place] {
 		x.seen[place] = true
 		s.limit = x.limit
@@ -246,24 +246,24 @@ func (x *expansion) add(s *Source, place string) {
 }
 
 // canonicalPath returns the absolute form of path, with symlinks resolved.
-func (x *expansion) place(path string) string {
+func (x *pathExpander) canonicalPath(path string) string {
 	if !filepath.IsAbs(path) {
-		path = filepath.Join(x.here, path)
+		path = filepath.Join(x.workDir, path)
 	}
-	return x.real(filepath.Clean(path))
+	return x.resolveSymlinks(filepath.Clean(path))
 }
 
 // resolveSymlinks resolves the symlinks in an absolute path. Directories are cached, so each is resolved only once.
-func (x *expansion) real(path string) string {
+func (x *pathExpander) resolveSymlinks(path string) string {
 	dir, base := filepath.Split(path)
 	if base == "" {
 		return path
 	}
 	dir = filepath.Clean(dir)
-	folder, known := x.folders[dir]
+	folder, known := x.resolvedDirs[dir]
 	if !known {
-		folder = x.real(dir)
-		x.folders[dir] = folder
+		folder = x.resolveSymlinks(dir)
+		x.resolvedDirs[dir] = folder
 	}
 	path = filepath.Join(folder, base)
 	if info, err := os.Lstat(path); err == nil && info.Mode()&fs.ModeSymlink != 0 {

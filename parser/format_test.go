@@ -12,7 +12,7 @@ import (
 	"zlog/parser/format"
 )
 
-const testFormat = "2006-01-02T15:04:05.999999999Z"
+const testTimeLayout = "2006-01-02T15:04:05.999999999Z"
 
 // formatCases holds a real record in each format, with the expected result of parsing it.
 var formatCases = []struct {
@@ -233,7 +233,7 @@ var formatCases = []struct {
 	},
 }
 
-func TestEachFormatSaysWhatItSays(t *testing.T) {
+func TestRead_EachFormat(t *testing.T) {
 	for _, c := range formatCases {
 		t.Run(c.name, func(t *testing.T) {
 			for _, end := range []string{"", "\n", "\r\n"} {
@@ -247,7 +247,7 @@ func TestEachFormatSaysWhatItSays(t *testing.T) {
 				if e.Level != c.level || msg != c.msg || e.Func != c.fn || e.File != c.file || e.Line != 1 || e.Lines != lines || e.Torn {
 					t.Errorf("got %+v", e)
 				}
-				if got := e.Time.Format(testFormat); c.time != "" && got != c.time || e.Clock != c.clock {
+				if got := e.Time.Format(testTimeLayout); c.time != "" && got != c.time || e.Clock != c.clock {
 					t.Errorf("time %s %d, want %s %d", got, e.Clock, c.time, c.clock)
 				}
 				got := fieldsOf(e)
@@ -265,7 +265,7 @@ func TestEachFormatSaysWhatItSays(t *testing.T) {
 
 // Package format must detect each record, also behind a collector's prefix, as redaction requires. Warnings must be
 // recognized by mayBeWarning.
-func TestTheTableKnowsEachLine(t *testing.T) {
+func TestFormat_DetectsEachCase(t *testing.T) {
 	known := map[*format.Format]bool{&format.Answer: true} // covered by TestRead_APIErrorResponse
 	for _, c := range formatCases {
 		line, _, _ := strings.Cut(c.text, "\n")
@@ -278,7 +278,7 @@ func TestTheTableKnowsEachLine(t *testing.T) {
 		if at, in := format.In(front + line); f.Sure(&h) && (at != len(front) || in != h) {
 			t.Errorf("%s: found at %d of a collector's line, with the head %+v", c.name, at, in)
 		}
-		if f.Name != c.format || h.Level >= event.LevelWarning && !alarming([]byte(front+line)) {
+		if f.Name != c.format || h.Level >= event.LevelWarning && !mayBeWarning([]byte(front+line)) {
 			t.Errorf("%s is %s, and loud without a sign of it", c.name, f.Name)
 		}
 	}
@@ -290,7 +290,7 @@ func TestTheTableKnowsEachLine(t *testing.T) {
 }
 
 // An API error is read on its own, as curl prints it, and after a CLI's message, on one line or several.
-func TestAnAnswerOfTheAPIIsRead(t *testing.T) {
+func TestRead_APIErrorResponse(t *testing.T) {
 	const answer = `{"error":{"causeMessage":"no leader","code":"UNHANDLED","message":"it failed","requestId":"ZKbeZ8mnE"},"meta":{"apiVersion":"0.0.1"}}`
 	const command = "$ ziti edge list services\nerror: error listing https://ctrl1:1280/services in Ziti Edge Controller. Status code: 500, Server returned: "
 	var indented bytes.Buffer
@@ -307,7 +307,7 @@ func TestAnAnswerOfTheAPIIsRead(t *testing.T) {
 	}
 }
 
-func TestLinesThatAreNotRecords(t *testing.T) {
+func TestRead_LineCounts(t *testing.T) {
 	rec := `{"level":"info","msg":"m","time":"2026-11-22T19:19:36.376Z"}`
 	for name, c := range map[string]struct {
 		text                             string
@@ -341,7 +341,7 @@ func TestLinesThatAreNotRecords(t *testing.T) {
 	}
 }
 
-func TestLongLinesKeepTheirHead(t *testing.T) {
+func TestRead_TruncatesLongLines(t *testing.T) {
 	long := `{"level":"error","msg":"m","x":"` + strings.Repeat("x", 700_000) + `","time":"2026-11-22T19:19:36.376Z"}`
 	rec := `{"level":"info","msg":"m","time":"2026-11-22T19:19:36.376Z"}`
 	for _, limit := range []int{100, 300_000, 1 << 20} {
@@ -353,7 +353,7 @@ func TestLongLinesKeepTheirHead(t *testing.T) {
 	}
 }
 
-func TestALineAfterAHoleIsWhole(t *testing.T) {
+func TestRead_LeadingNULs(t *testing.T) {
 	rec := `{"level":"info","msg":"m","time":"2026-11-22T19:19:36.376Z"}`
 	for _, hole := range []int{1, 99, 100, 101, 300_000, 3 << 20} {
 		for _, limit := range []int{len(rec) - 1, len(rec), 100, 1 << 20} {
@@ -378,7 +378,7 @@ func TestALineAfterAHoleIsWhole(t *testing.T) {
 	}
 }
 
-func TestTimeGoesOn(t *testing.T) {
+func TestStreamClock_RelativeTimestamps(t *testing.T) {
 	lines := func(s ...string) string { return strings.Join(s, "\n") }
 	for name, c := range map[string]struct{ text, last string }{
 		"past midnight":               {lines("[86399.900]    INFO a.b: m", "[   0.100]    INFO a.b: m"), "1970-01-02T00:00:00.1Z"},
@@ -388,14 +388,14 @@ func TestTimeGoesOn(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			events, _ := readText(t, c.text, Options{})
-			if got := events[len(events)-1].Time.Format(testFormat); got != c.last {
+			if got := events[len(events)-1].Time.Format(testTimeLayout); got != c.last {
 				t.Errorf("got %s, want %s", got, c.last)
 			}
 		})
 	}
 }
 
-func TestSilencesPassTheFilterAndAreNoGaps(t *testing.T) {
+func TestSilence_BypassesFilterAndIsNoGap(t *testing.T) {
 	var b strings.Builder
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	for i := range 100 {
@@ -419,7 +419,7 @@ func TestSilencesPassTheFilterAndAreNoGaps(t *testing.T) {
 
 // A relative timestamp that resolves to the past, between two dated records, must not create a silence or hide a real
 // one.
-func TestSecondsOfAnotherProcessMakeNoSilence(t *testing.T) {
+func TestSilence_IgnoresForeignRelativeTimestamps(t *testing.T) {
 	dated := func(at string) string { return `{"level":"info","msg":"m","time":"2026-11-22T` + at + `Z"}` + "\n" }
 	const seconds = "[1307.650]    INFO ziti/controller/network.(*Network).Run: {routerId=[abc]} started\n"
 	for name, c := range map[string]struct {

@@ -19,8 +19,8 @@ func FuzzRecord(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string) {
 		events, acc := readAll(t, strings.NewReader(text), Options{})
 		for _, a := range acc {
-			balanced(t, a)
-			if n := strings.Count(text, "\n"); inLines([]byte(text)[:min(len(text), 2*headBytes)]) && a.Error == "" && a.Bytes == int64(len(text)) && a.Lines != n && a.Lines != n+1 {
+			checkLineCounts(t, a)
+			if n := strings.Count(text, "\n"); hasPlainLayout([]byte(text)[:min(len(text), 2*headBytes)]) && a.Error == "" && a.Bytes == int64(len(text)) && a.Lines != n && a.Lines != n+1 {
 				t.Errorf("%d lines, %d counted", n, a.Lines)
 			}
 		}
@@ -33,14 +33,14 @@ func FuzzRecord(f *testing.F) {
 }
 
 // FuzzParseTimestamp checks that parseTimestamp agrees with package time, except for one-digit hours.
-func FuzzStamp(f *testing.F) {
+func FuzzParseTimestamp(f *testing.F) {
 	for _, s := range []string{"2026-11-22T19:22:42.208486814Z", "2024-02-29T23:59:59+05:30", "0000-03-01T00:00:00Z", "9999-12-31T23:59:59.999-23:59"} {
 		fuzzseed.Add(f, s)
 	}
 	f.Fuzz(func(t *testing.T, s string) {
 		want, err := time.Parse(time.RFC3339Nano, s)
-		var c secondCache
-		got, n, _, z := c.readStamp([]byte(s))
+		var c classifier
+		got, n, _, z := c.parseTimestamp([]byte(s))
 		if err == nil && s[13] == ':' && (n != len(s) || z == zoneNone || !got.time().Equal(want)) {
 			t.Errorf("%s: %v, want %v (%d bytes)", s, got.time(), want, n)
 		}
@@ -49,7 +49,7 @@ func FuzzStamp(f *testing.F) {
 
 // FuzzUnwrap checks that unwrapping never panics, modifies its input or expands it more than threefold.
 func FuzzUnwrap(f *testing.F) {
-	for _, w := range wrappings {
+	for _, w := range wrapperCases {
 		for line := range strings.SplitSeq(strings.TrimSpace(w.wrap(oneRecord[:len(oneRecord)-1])), "\n") {
 			fuzzseed.Add(f, []byte(line))
 		}
@@ -59,10 +59,10 @@ func FuzzUnwrap(f *testing.F) {
 			return
 		}
 		before := bytes.Clone(line)
-		var c secondCache
-		for k := wrapDocker; k <= wrapStamp; k++ {
-			u := unwrapper{sticky: k}
-			var w wrapped
+		var c classifier
+		for k := wrapDocker; k <= wrapTimestamp; k++ {
+			u := unwrapper{lastKind: k}
+			var w unwrappedLine
 			if u.unwrap(line, &c, &w) != wrapNone && len(w.payload) > 3*len(line) {
 				t.Errorf("%d bytes from %d", len(w.payload), len(line))
 			}
@@ -76,7 +76,7 @@ func FuzzUnwrap(f *testing.F) {
 // FuzzRead checks the reader's invariants: each line is counted once, the summary depends neither on the filter nor on
 // the size of reads, and filtered events are an unchanged subset of all events.
 func FuzzRead(f *testing.F) {
-	for _, w := range wrappings {
+	for _, w := range wrapperCases {
 		var text strings.Builder
 		for _, c := range formatCases {
 			text.WriteString(wrapAll(w, c.text))
@@ -91,15 +91,15 @@ func FuzzRead(f *testing.F) {
 	fuzzseed.Add(f, []byte(text.String()), []byte("45.1"), 1000)
 	fuzzseed.Add(f, []byte("__CURSOR=\nMESSAGE\n\n\x00\x00\x00\x00\x00\x00\x00panic: x\n\n\n"), []byte("p"), 8)
 	f.Fuzz(func(t *testing.T, text, word []byte, limit int) {
-		if len(text) > 1<<16 || magicOf(text) != magicPlain {
+		if len(text) > 1<<16 || detectContainer(text) != containerNone {
 			return
 		}
 		opt := Options{Limits: Limits{Line: 1 + max(0, limit)%4096}, Silence: 2 * time.Second}
 		all, full := readAll(t, bytes.NewReader(text), opt)
 		for _, a := range full {
-			balanced(t, a)
+			checkLineCounts(t, a)
 			// UTF-16 is counted after conversion to UTF-8
-			if a.Error == "" && a.Bytes != int64(len(text)) && !isWide(text) {
+			if a.Error == "" && a.Bytes != int64(len(text)) && !isUTF16(text) {
 				t.Errorf("%d bytes of %d", a.Bytes, len(text))
 			}
 		}
@@ -110,7 +110,7 @@ func FuzzRead(f *testing.F) {
 		if len(word) == 0 {
 			return
 		}
-		opt.Filter = literals([]string{string(word)})
+		opt.Filter = literalFilter([]string{string(word)})
 		some, acc := readAll(t, bytes.NewReader(text), opt)
 		if !reflect.DeepEqual(acc, full) {
 			t.Errorf("filtered:\n%+v\nall:\n%+v", acc, full)

@@ -13,30 +13,30 @@ import (
 // A gap is recorded when the clock jumps back. Silence is not a gap: an idle controller logs nothing for 15 minutes,
 // and a router for half a day. Only other logs can show that lines are missing.
 const (
-	gapCount = 100
-	gapBack  = time.Hour
+	maxGaps         = 100
+	minBackwardJump = time.Hour
 )
 
 // gapTracker tracks the time range of a source and the points at which its clock jumps back.
-type gaps struct {
-	first, last stamp // the earliest and latest times seen
-	backs       []span
-	begun       bool
+type gapTracker struct {
+	first, last   timestamp // the earliest and latest times seen
+	backwardJumps []timeRange
+	started       bool
 }
 
-type span struct{ from, to stamp }
+type timeRange struct{ from, to timestamp }
 
 // record tracks a record's time, given the time of the previous record in its stream.
-func (g *gaps) record(at, before stamp) {
-	if !g.begun || at.clock >= event.ClockLocal && g.last.clock < event.ClockLocal {
-		g.first, g.last, g.begun = at, at, true
+func (g *gapTracker) record(at, before timestamp) {
+	if !g.started || at.clock >= event.ClockLocal && g.last.clock < event.ClockLocal {
+		g.first, g.last, g.started = at, at, true
 		return
 	}
 	if at.clock < event.ClockLocal && g.last.clock >= event.ClockLocal {
 		return
 	}
-	if before.clock == at.clock && at.clock >= event.ClockLocal && before.since(at) > gapBack && len(g.backs) < gapCount {
-		g.backs = append(g.backs, span{before, at})
+	if before.clock == at.clock && at.clock >= event.ClockLocal && before.since(at) > minBackwardJump && len(g.backwardJumps) < maxGaps {
+		g.backwardJumps = append(g.backwardJumps, timeRange{before, at})
 	}
 	if at.before(g.first) {
 		g.first = at
@@ -47,21 +47,21 @@ func (g *gaps) record(at, before stamp) {
 }
 
 // extend advances the end of the time range for records that are skipped.
-func (g *gaps) seen(at stamp) {
+func (g *gapTracker) extend(at timestamp) {
 	if at.clock == g.last.clock && g.last.before(at) {
 		g.last = at
 	}
 }
 
 // writeTo stores the time range and the gaps in s.
-func (g *gaps) into(s *diagnosis.Source) {
+func (g *gapTracker) writeTo(s *diagnosis.Source) {
 	s.First.Time, s.Last.Time = g.first.time(), g.last.time()
-	for _, x := range g.backs {
+	for _, x := range g.backwardJumps {
 		s.Gaps = append(s.Gaps, diagnosis.Gap{From: diagnosis.Time{Time: x.from.time()}, To: diagnosis.Time{Time: x.to.time()},
 			Reason: fmt.Sprintf("clock goes back by %s", x.from.since(x.to).Round(time.Second))})
 	}
 	slices.SortStableFunc(s.Gaps, func(a, b diagnosis.Gap) int {
 		return cmp.Or(a.From.Compare(b.From.Time), a.To.Compare(b.To.Time), cmp.Compare(a.Reason, b.Reason))
 	})
-	s.Gaps = s.Gaps[:min(len(s.Gaps), gapCount)]
+	s.Gaps = s.Gaps[:min(len(s.Gaps), maxGaps)]
 }

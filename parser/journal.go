@@ -14,65 +14,65 @@ import (
 // encoded as an array of numbers.
 //
 //	{"MESSAGE":"…","_HOSTNAME":"ctrl1","__REALTIME_TIMESTAMP":"1795375362208486","SYSLOG_IDENTIFIER":"ziti",…}
-func (u *unwrapper) journalJSON(line []byte, w *wrapped) bool {
+func (u *unwrapper) unwrapJournalJSON(line []byte, w *unwrappedLine) bool {
 	if line[0] != '{' || !bytes.Contains(line, []byte(`"__REALTIME_TIMESTAMP"`)) {
 		return false
 	}
-	r := u.reader(0)
-	ms, ok := r.keys(lent(line))
+	r := u.scannerAt(0)
+	ms, ok := r.fields(unsafeString(line))
 	if !ok {
 		return false
 	}
 	var host, container, tag, pid string
-	message := &keyValue{}
+	message := &jsonField{}
 	for i := range ms {
 		switch m := &ms[i]; m.key {
 		case "MESSAGE":
 			message = m
 		case "_HOSTNAME":
-			host = r.string(&m.value)
+			host = r.stringValue(&m.jsonValue)
 		case "CONTAINER_NAME":
-			container = r.string(&m.value)
+			container = r.stringValue(&m.jsonValue)
 		case "SYSLOG_IDENTIFIER":
-			tag = r.string(&m.value)
+			tag = r.stringValue(&m.jsonValue)
 		case "_PID":
-			pid = r.string(&m.value)
+			pid = r.stringValue(&m.jsonValue)
 		case "CONTAINER_PARTIAL_MESSAGE": // Docker's driver splits lines at 16 KB, and journald at 48 KB
-			w.partial = w.partial || r.string(&m.value) == "true"
+			w.partial = w.partial || r.stringValue(&m.jsonValue) == "true"
 		case "_LINE_BREAK":
-			w.partial = w.partial || r.string(&m.value) == "line-max"
+			w.partial = w.partial || r.stringValue(&m.jsonValue) == "line-max"
 		case "__REALTIME_TIMESTAMP":
-			w.at = microseconds(r.string(&m.value))
+			w.at = parseUnixMicros(r.stringValue(&m.jsonValue))
 		}
 	}
 	if strings.HasPrefix(message.raw, `["`) { // the field has several values; use the first
 		gjson.Parse(message.raw).ForEach(func(_, v gjson.Result) bool {
-			message = &keyValue{value: valueOf(v)}
+			message = &jsonField{jsonValue: fromGJSON(v)}
 			return false
 		})
-		w.always = true
+		w.bypassFilter = true
 	}
 	u.scratch = u.scratch[:0]
 	w.omitted = message.raw == "null"
 	switch {
 	case w.omitted:
-	case message.array():
-		u.scratch = appendNumbers(u.scratch, message.raw)
-		w.always = true
+	case message.isArray():
+		u.scratch = appendByteArray(u.scratch, message.raw)
+		w.bypassFilter = true
 	case message.escaped:
-		u.scratch, _ = decode(u.scratch, message.text)
+		u.scratch, _ = appendUnescaped(u.scratch, message.text)
 	default:
 		u.scratch = append(u.scratch, message.text...)
 	}
 	w.payload, w.decoded = u.scratch, true
-	host = u.writer(host, container)
+	host = u.streamName(host, container)
 	u.names = append(append(append(append(u.names[:0], host...), tag...), '['), pid...)
 	w.stream, w.ident = u.names[:len(host)], u.names[len(host):]
 	return true
 }
 
 // appendByteArray decodes a JSON array of numbers and appends the bytes to out.
-func appendNumbers(out []byte, list string) []byte {
+func appendByteArray(out []byte, list string) []byte {
 	from, n := len(out), 0
 	for i := 1; i < len(list); i++ {
 		switch c := list[i]; {
@@ -94,23 +94,23 @@ func appendNumbers(out []byte, list string) []byte {
 }
 
 // parseUnixMicros parses a journald timestamp, in microseconds since the Unix epoch.
-func microseconds(s string) stamp {
+func parseUnixMicros(s string) timestamp {
 	us, err := strconv.ParseInt(s, 10, 64)
 	if err != nil || us < 0 || us > 253402300799e6 {
-		return stamp{}
+		return timestamp{}
 	}
-	return stamp{sec: us / 1e6, nsec: int32(us % 1e6 * 1000), clock: event.ClockZoned}
+	return timestamp{sec: us / 1e6, nsec: int32(us % 1e6 * 1000), clock: event.ClockZoned}
 }
 
 // unwrapJournalShort removes the prefix "Nov 22 19:22:42 host ziti[123]: ", used by journalctl and syslog files. The
 // time has no year, so it is placed in 1970 until the year is known.
-func (u *unwrapper) journalShort(line []byte, w *wrapped) bool {
-	at, rest, ok := monthStamp(line)
+func (u *unwrapper) unwrapJournalShort(line []byte, w *unwrappedLine) bool {
+	at, rest, ok := parseSyslogTime(line)
 	if !ok {
 		return false
 	}
 	w.at = at
-	return u.hostTag(rest, w)
+	return u.cutHostAndTag(rest, w)
 }
 
 // unwrapJournalISO removes the prefixes of journalctl's short-iso, short-iso-precise and short-full formats:
@@ -118,32 +118,32 @@ func (u *unwrapper) journalShort(line []byte, w *wrapped) bool {
 //	2026-11-22T19:22:42+0000 host ziti[123]: …
 //	2026-11-22T19:22:42.208486+00:00 host ziti[123]: …
 //	Sun 2026-11-22 19:22:42 UTC host ziti[123]: …
-func (u *unwrapper) journalISO(line []byte, w *wrapped) bool {
+func (u *unwrapper) unwrapJournalISO(line []byte, w *unwrappedLine) bool {
 	full := len(line) > 4 && line[3] == ' ' && !isDigit(line[0])
 	if full {
 		line = line[4:]
 	}
-	at, n, _, z := u.stamps.readStamp(line)
+	at, n, _, z := u.classifier.parseTimestamp(line)
 	if n == 0 || n >= len(line) || line[n] != ' ' || full != (line[10] == ' ') {
 		return false
 	}
 	rest := line[n+1:]
 	if full {
 		var name []byte
-		if name, rest, _ = field(rest); string(name) == "UTC" || string(name) == "GMT" {
+		if name, rest, _ = cutWord(rest); string(name) == "UTC" || string(name) == "GMT" {
 			at.clock = event.ClockZoned
 		}
-	} else if _, own, _, _ := u.stamps.readStamp(rest); z == zoneNone || own > 0 { // the record's timestamp is not a hostname
+	} else if _, own, _, _ := u.classifier.parseTimestamp(rest); z == zoneNone || own > 0 { // the record's timestamp is not a hostname
 		return false
 	}
 	w.at = at
-	return u.hostTag(rest, w)
+	return u.cutHostAndTag(rest, w)
 }
 
 // cutHostAndTag removes the prefix "host ziti[123]: ". Docker's journald driver puts the container's name in the tag,
 // as in docker/ctrl1[123].
-func (u *unwrapper) hostTag(p []byte, w *wrapped) bool {
-	host, rest, ok := field(p)
+func (u *unwrapper) cutHostAndTag(p []byte, w *unwrappedLine) bool {
+	host, rest, ok := cutWord(p)
 	if !ok || !isName(host) {
 		return false
 	}
@@ -157,13 +157,13 @@ func (u *unwrapper) hostTag(p []byte, w *wrapped) bool {
 	}
 	if slash := bytes.LastIndexByte(w.ident, '/'); slash > 0 {
 		container, _, _ := bytes.Cut(w.ident[slash+1:], []byte("["))
-		w.stream = []byte(u.writer(string(host), string(container)))
+		w.stream = []byte(u.streamName(string(host), string(container)))
 	}
 	return true
 }
 
 // parseSyslogTime parses a leading "Nov 22 19:22:42 " or "Nov 2 19:22:42.208486 ".
-func monthStamp(p []byte) (at stamp, rest []byte, ok bool) {
+func parseSyslogTime(p []byte) (at timestamp, rest []byte, ok bool) {
 	if len(p) < 16 || p[3] != ' ' || p[6] != ' ' {
 		return at, nil, false
 	}
@@ -176,14 +176,14 @@ func monthStamp(p []byte) (at stamp, rest []byte, ok bool) {
 	if p[4] != ' ' {
 		d += 10 * int(p[4]-'0')
 	}
-	sec, ok := readClock(p[7:15])
+	sec, ok := parseTimeOfDay(p[7:15])
 	if !ok || d < 1 || d > 31 {
 		return at, nil, false
 	}
-	nsec, n, _ := readFraction(p, 15)
+	nsec, n, _ := parseFraction(p, 15)
 	if n >= len(p) || p[n] != ' ' {
 		return at, nil, false
 	}
-	at = stamp{sec: days(1970, m/3+1, d)*86400 + sec, nsec: nsec, clock: event.ClockDay}
+	at = timestamp{sec: daysSinceEpoch(1970, m/3+1, d)*86400 + sec, nsec: nsec, clock: event.ClockDay}
 	return at, p[n+1:], true
 }

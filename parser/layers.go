@@ -16,13 +16,13 @@ const maxLayers = 4
 //
 // A layer is removed only if it leads to a record, or if the same writer's last record had that layer too. Other text,
 // such as the lines of other programs in a journal, is left as it is.
-func (u *unwrapper) peel(w *wrapped, outer wrapper) shape {
-	s := u.stamps.lookPayload(w)
+func (u *unwrapper) unwrapNested(w *unwrappedLine, outer wrapperKind) lineShape {
+	s := u.classifier.classifyPayload(w)
 	for ; u.depth+1 < maxLayers; u = u.inner {
 		if s.kind != kindUnknown && !mayBeEnvelope(w.payload, &s, false) {
 			break
 		}
-		var in wrapped
+		var in unwrappedLine
 		k := u.unwrapInner(w, &s, &in)
 		if k == wrapNone {
 			break
@@ -38,65 +38,65 @@ func (u *unwrapper) peel(w *wrapped, outer wrapper) shape {
 			w.at = in.at
 		}
 		w.payload, w.partial, w.omitted = in.payload, in.partial, in.omitted
-		w.decoded, w.peeled = true, true
-		w.always = w.always || in.always || alarming(in.payload)
+		w.decoded, w.nested = true, true
+		w.bypassFilter = w.bypassFilter || in.bypassFilter || mayBeWarning(in.payload)
 		if outer = k; w.partial {
-			return shape{}
+			return lineShape{}
 		}
-		s = u.stamps.lookPayload(w)
+		s = u.classifier.classifyPayload(w)
 	}
 	return s
 }
 
 // unwrapInner removes one layer from the payload of w, whose shape is s.
-func (u *unwrapper) unwrapInner(w *wrapped, s *shape, in *wrapped) wrapper {
+func (u *unwrapper) unwrapInner(w *unwrappedLine, s *lineShape, in *unwrappedLine) wrapperKind {
 	if u.inner == nil {
 		u.inner = u.child()
 	}
-	inner, p := u.inner, withoutTail(w.payload)
+	inner, p := u.inner, trimAfterObject(w.payload)
 	switch {
 	case s.kind != kindUnknown:
-		if inner.document(p, in) {
-			inner.sticky = wrapDocument
+		if inner.unwrapDocument(p, in) {
+			inner.lastKind = wrapDocument
 			return wrapDocument
 		}
-		if inner.quoted(p, in) {
-			inner.sticky = wrapQuoted
+		if inner.unwrapQuoted(p, in) {
+			inner.lastKind = wrapQuoted
 			return wrapQuoted
 		}
 		return wrapNone
-	case bytes.HasPrefix(p, dockerHead) && inner.docker(p, in):
+	case bytes.HasPrefix(p, dockerPrefix) && inner.unwrapDocker(p, in):
 		return wrapDocker
-	case inner.sticky != wrapNone && (inner.sticky != wrapPrefix || bytes.Equal(inner.ident, w.ident)):
-		if *in = (wrapped{}); wrappers[inner.sticky].take(inner, p, in) {
-			return inner.sticky
+	case inner.lastKind != wrapNone && (inner.lastKind != wrapPrefix || bytes.Equal(inner.ident, w.ident)):
+		if *in = (unwrappedLine{}); wrappers[inner.lastKind].unwrap(inner, p, in) {
+			return inner.lastKind
 		}
 	}
-	if u.innermost(p) == kindUnknown {
+	if u.innermostKind(p) == kindUnknown {
 		return wrapNone
 	}
 	inner.ident = append(inner.ident[:0], w.ident...)
-	return inner.unwrap(p, &inner.stamps, in)
+	return inner.unwrap(p, &inner.classifier, in)
 }
 
 // innermostKind returns the kind of the record or crash that p is or wraps, or kindUnknown. It does not change what u
 // has learned.
-func (u *unwrapper) innermost(p []byte) kind {
-	p, _, _ = bytes.Cut(bytes.TrimSpace(withoutColours(p)), []byte("\n"))
-	switch s := u.stamps.look(p); {
-	case s.kind == kindJSON && event.IsJSONBytes(p), s.kind == kindText && s.sure && s.text != &format.Answer:
+func (u *unwrapper) innermostKind(p []byte) lineKind {
+	p, _, _ = bytes.Cut(bytes.TrimSpace(stripColors(p)), []byte("\n"))
+	switch s := u.classifier.classify(p); {
+	case s.kind == kindJSON && event.IsJSONBytes(p), s.kind == kindText && s.unambiguous && s.textFormat != &format.Answer:
 		return s.kind
 	case s.kind == kindDump && (p[0] == 'p' || p[0] == 'f' || p[0] == 'g'): // panic, fatal error, goroutine
 		return kindDump
-	case s.kind != kindUnknown || len(p) <= shortestRecord || u.depth+1 >= maxLayers:
+	case s.kind != kindUnknown || len(p) <= minRecordBytes || u.depth+1 >= maxLayers:
 		return kindUnknown
 	}
 	probe := u.freshProbe()
-	var w wrapped
-	if probe.unwrap(p, &probe.stamps, &w) == wrapNone {
+	var w unwrappedLine
+	if probe.unwrap(p, &probe.classifier, &w) == wrapNone {
 		return kindUnknown
 	}
-	return probe.innermost(w.payload)
+	return probe.innermostKind(w.payload)
 }
 
 // freshProbe returns an unwrapper for the next layer that remembers nothing of earlier lines.
@@ -104,25 +104,25 @@ func (u *unwrapper) freshProbe() *unwrapper {
 	if u.probe == nil {
 		u.probe = u.child()
 	}
-	u.probe.sticky, u.probe.prefixes.shapes, u.probe.envelope.learned = wrapNone, nil, false
+	u.probe.lastKind, u.probe.prefixes.patterns, u.probe.envelope.learned = wrapNone, nil, false
 	return u.probe
 }
 
 // child returns an unwrapper for the next layer.
 func (u *unwrapper) child() *unwrapper {
-	return &unwrapper{depth: u.depth + 1, stamps: secondCache{order: u.stamps.order}}
+	return &unwrapper{depth: u.depth + 1, classifier: classifier{dateOrder: u.classifier.dateOrder}}
 }
 
 // classifyPayload returns the shape of the payload of w, after removing the colors and spaces that a wrapper left in
 // it.
-func (c *secondCache) lookPayload(w *wrapped) shape {
+func (c *classifier) classifyPayload(w *unwrappedLine) lineShape {
 	if w.decoded {
-		w.payload = withoutTail(withoutColours(w.payload))
+		w.payload = trimAfterObject(stripColors(w.payload))
 	}
-	s := c.look(w.payload)
+	s := c.classify(w.payload)
 	if s.kind == kindUnknown && len(w.payload) > 0 && w.payload[0] == ' ' {
 		rest := bytes.TrimLeft(w.payload, " ")
-		if trimmed := c.look(rest); trimmed.kind > kindBlank {
+		if trimmed := c.classify(rest); trimmed.kind > kindBlank {
 			w.payload = rest
 			return trimmed
 		}

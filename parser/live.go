@@ -17,43 +17,43 @@ import (
 //
 // A LiveReader is not safe for concurrent use. It calls emit on the caller's goroutine.
 type Live struct {
-	acc     *account
-	lines   lineReader
-	rest    []byte // the unterminated last line, up to one byte over the limit
-	over    int    // further bytes of that line that were dropped
-	void    int    // leading NULs of that line that were dropped
-	started bool
+	assembler   *recordAssembler
+	lines       lineReader
+	partial     []byte // the unterminated last line, up to one byte over the limit
+	overflow    int    // further bytes of that line that were dropped
+	droppedNULs int    // leading NULs of that line that were dropped
+	started     bool
 }
 
 // NewLiveReader returns a LiveReader positioned at the start of a source.
 func NewLive(name string, opt Options, emit func(*event.Event)) *Live {
-	opt = opt.orDefaults(Limits{})
-	a := newAccount(name, opt, emit)
-	return &Live{acc: a, lines: lineReader{limit: opt.Limits.Line, filter: opt.Filter, alarms: opt.Alarms, told: opt.Told, acc: a}}
+	opt = opt.withDefaults(Limits{})
+	a := newRecordAssembler(name, opt, emit)
+	return &Live{assembler: a, lines: lineReader{maxLineBytes: opt.Limits.Line, filter: opt.Filter, includeWarnings: opt.Alarms, filterMarksWarnings: opt.Told, assembler: a}}
 }
 
 // Resume restores the state in which Summary returned src, so that reading can continue from there.
 func (l *Live) Resume(src diagnosis.Source) {
 	l.started = src.Bytes > 0
-	l.acc.source = src
-	l.acc.source.Gaps = slices.Clone(src.Gaps)
+	l.assembler.source = src
+	l.assembler.source.Gaps = slices.Clone(src.Gaps)
 	switch src.Format {
 	case "":
 	case formatPfxlogJSON:
-		l.acc.plain = src.Events
+		l.assembler.pfxlogCount = src.Events
 	case formatSlogJSON:
-		l.acc.slog = src.Events // so that further records count as slog too
+		l.assembler.slogCount = src.Events // so that further records count as slog too
 	default:
-		l.acc.formats[src.Format] = src.Events
+		l.assembler.formatCounts[src.Format] = src.Events
 	}
-	if k := slices.IndexFunc(wrappers[:], func(w collector) bool { return w.name == src.Wrapper }); k > 0 {
-		l.acc.wraps[k] = src.Events
+	if k := slices.IndexFunc(wrappers[:], func(w wrapperSpec) bool { return w.name == src.Wrapper }); k > 0 {
+		l.assembler.wrapperCounts[k] = src.Events
 	}
 	if !src.Last.IsZero() {
-		first, last := stampOf(src.First.Time), stampOf(src.Last.Time)
-		l.acc.gaps.first, l.acc.gaps.last, l.acc.gaps.begun = first, last, true
-		if l.acc.zone == nil {
-			l.acc.root.time.last = last
+		first, last := fromTime(src.First.Time), fromTime(src.Last.Time)
+		l.assembler.gaps.first, l.assembler.gaps.last, l.assembler.gaps.started = first, last, true
+		if l.assembler.zone == nil {
+			l.assembler.root.clock.last = last
 		}
 	}
 }
@@ -62,24 +62,24 @@ func (l *Live) Resume(src diagnosis.Source) {
 func (l *Live) Write(p []byte) (int, error) {
 	n := len(p)
 	if !l.started && n > 0 {
-		if magicOf(p) != magicPlain {
-			return 0, fmt.Errorf("%s: cannot follow a compressed file or an archive", l.acc.source.Name)
+		if detectContainer(p) != containerNone {
+			return 0, fmt.Errorf("%s: cannot follow a compressed file or an archive", l.assembler.source.Name)
 		}
-		if binaryData(p[:min(n, headBytes)]) {
-			return 0, fmt.Errorf("%s: not a log: binary data", l.acc.source.Name)
+		if isBinary(p[:min(n, headBytes)]) {
+			return 0, fmt.Errorf("%s: not a log: binary data", l.assembler.source.Name)
 		}
 		l.started = true
 	}
-	l.acc.source.Bytes += int64(n)
-	if len(l.rest) > 0 {
+	l.assembler.source.Bytes += int64(n)
+	if len(l.partial) > 0 {
 		i := bytes.IndexByte(p, '\n')
 		if i < 0 {
-			l.keep(p)
+			l.appendPartial(p)
 			return n, nil
 		}
-		l.keep(p[:i])
+		l.appendPartial(p[:i])
 		p = p[i+1:]
-		l.whole(false)
+		l.processPartial(false)
 	}
 	if i := bytes.LastIndexByte(p, '\n'); i >= 0 {
 		for block := p[:i+1]; len(block) > 0; {
@@ -91,46 +91,46 @@ func (l *Live) Write(p []byte) (int, error) {
 					end = bytes.IndexByte(block, '\n') + 1
 				}
 			}
-			l.lines.read(block[:end], 0, false)
+			l.lines.process(block[:end], 0, false)
 			block = block[end:]
 		}
 		p = p[i+1:]
 	}
-	l.keep(p)
+	l.appendPartial(p)
 	return n, nil
 }
 
 // appendPartial buffers part of an unterminated line. It keeps one byte over the limit, so that the line is seen to be
 // too long. In such a line, leading NULs are dropped.
-func (l *Live) keep(p []byte) {
+func (l *Live) appendPartial(p []byte) {
 	for len(p) > 0 {
-		if room := l.lines.limit + 1 - len(l.rest); room >= len(p) {
-			l.rest = append(l.rest, p...)
+		if room := l.lines.maxLineBytes + 1 - len(l.partial); room >= len(p) {
+			l.partial = append(l.partial, p...)
 			return
-		} else if l.over == 0 {
-			l.rest, p = append(l.rest, p[:room]...), p[room:]
+		} else if l.overflow == 0 {
+			l.partial, p = append(l.partial, p[:room]...), p[room:]
 		}
-		if l.rest[0] != 0 {
-			l.over += len(p)
+		if l.partial[0] != 0 {
+			l.overflow += len(p)
 			return
 		}
-		had := len(l.rest)
-		l.rest = l.rest[:max(1, copy(l.rest, withoutHole(l.rest)))] // keep one byte to show that a line has started
-		l.void += had - len(l.rest)
-		l.lines.hole = true
+		had := len(l.partial)
+		l.partial = l.partial[:max(1, copy(l.partial, trimLeadingNULs(l.partial)))] // keep one byte to show that a line has started
+		l.droppedNULs += had - len(l.partial)
+		l.lines.droppedNULs = true
 	}
 }
 
 // processPartial processes the buffered line as complete.
-func (l *Live) whole(last bool) {
-	if l.over > 0 {
-		l.lines.read(l.rest[:l.lines.limit], l.over+len(l.rest)-l.lines.limit, last)
+func (l *Live) processPartial(last bool) {
+	if l.overflow > 0 {
+		l.lines.process(l.partial[:l.lines.maxLineBytes], l.overflow+len(l.partial)-l.lines.maxLineBytes, last)
 	} else {
-		l.lines.read(l.rest, 0, last)
+		l.lines.process(l.partial, 0, last)
 	}
-	l.rest, l.over, l.void = l.rest[:0], 0, 0
-	if cap(l.rest) > blockSize {
-		l.rest = nil
+	l.partial, l.overflow, l.droppedNULs = l.partial[:0], 0, 0
+	if cap(l.partial) > blockSize {
+		l.partial = nil
 	}
 }
 
@@ -138,18 +138,18 @@ func (l *Live) whole(last bool) {
 // which a dying process writes in many small pieces, are emitted only if dumps is set. Lines that arrive later still
 // count as continuations.
 func (l *Live) Settle(dumps bool) {
-	for _, st := range l.acc.inOrder() {
-		if st.held && !st.told && (dumps || st.kind != kindDump) {
-			st.told = true
-			l.acc.hand(st)
+	for _, st := range l.assembler.sortedStreams() {
+		if st.held && !st.emitted && (dumps || st.kind != kindDump) {
+			st.emitted = true
+			l.assembler.emitHeld(st)
 		}
 	}
 }
 
 // HasPendingRecord reports whether a record is waiting for Flush.
 func (l *Live) Holds() bool {
-	for _, st := range l.acc.streams {
-		if st.held && !st.told {
+	for _, st := range l.assembler.streams {
+		if st.held && !st.emitted {
 			return true
 		}
 	}
@@ -157,29 +157,29 @@ func (l *Live) Holds() bool {
 }
 
 // Rename changes the source name in subsequent events.
-func (l *Live) Rename(name string) { l.acc.source.Name = name }
+func (l *Live) Rename(name string) { l.assembler.source.Name = name }
 
 // Summary returns the statistics of the lines read so far, excluding an unterminated last line.
 func (l *Live) Account() diagnosis.Source {
-	src := l.acc.source
+	src := l.assembler.source
 	src.Gaps = append([]diagnosis.Gap{}, src.Gaps...)
-	src.Format, src.Wrapper = l.acc.dominant()
-	src.Kinds = maps.Clone(l.acc.writers())
-	src.Versions = maps.Clone(l.acc.versions)
-	l.acc.gaps.into(&src)
+	src.Format, src.Wrapper = l.assembler.dominantFormat()
+	src.Kinds = maps.Clone(l.assembler.streamKinds())
+	src.Versions = maps.Clone(l.assembler.versions)
+	l.assembler.gaps.writeTo(&src)
 	return src
 }
 
 // LastTime returns the time of the latest record, or the zero time if no record had one.
-func (l *Live) Last() time.Time { return l.acc.gaps.last.time() }
+func (l *Live) Last() time.Time { return l.assembler.gaps.last.time() }
 
 // PendingBytes returns the length of the unterminated last line.
-func (l *Live) Pending() int64 { return int64(len(l.rest) + l.over + l.void) }
+func (l *Live) Pending() int64 { return int64(len(l.partial) + l.overflow + l.droppedNULs) }
 
 // End processes any remaining input and returns the final summary of the source.
 func (l *Live) End() diagnosis.Source {
-	if len(l.rest) > 0 {
-		l.whole(true)
+	if len(l.partial) > 0 {
+		l.processPartial(true)
 	}
-	return l.acc.end()
+	return l.assembler.finish()
 }

@@ -14,9 +14,9 @@ import (
 const lastRecord = "\n" + `{"level":"info","msg":"the end","time":"2026-11-22T19:22:42.391Z"}` + "\n"
 
 // readLive writes text to a LiveReader in chunks, whose sizes are the bytes of cuts.
-func follow(text string, cuts []byte, opt Options) ([]event.Event, diagnosis.Source) {
+func readLive(text string, cuts []byte, opt Options) ([]event.Event, diagnosis.Source) {
 	var events []event.Event
-	l := NewLive("-", opt, func(e *event.Event) { events = append(events, keep(e)) })
+	l := NewLive("-", opt, func(e *event.Event) { events = append(events, cloneEvent(e)) })
 	for i := 0; len(text) > 0; i++ {
 		n := len(text)
 		if i < len(cuts) {
@@ -27,7 +27,7 @@ func follow(text string, cuts []byte, opt Options) ([]event.Event, diagnosis.Sou
 		}
 		text = text[n:]
 	}
-	if l.acc.export.active { // only Source.Read can tell that an unfinished export entry is torn
+	if l.assembler.export.active { // only Source.Read can tell that an unfinished export entry is torn
 		return nil, diagnosis.Source{}
 	}
 	return events, l.End()
@@ -35,7 +35,7 @@ func follow(text string, cuts []byte, opt Options) ([]event.Event, diagnosis.Sou
 
 // FuzzLive checks that a LiveReader fed in chunks gives the same result as Source.Read.
 func FuzzLive(f *testing.F) {
-	for _, w := range wrappings {
+	for _, w := range wrapperCases {
 		var text strings.Builder
 		for _, c := range formatCases {
 			text.WriteString(wrapAll(w, c.text))
@@ -47,7 +47,7 @@ func FuzzLive(f *testing.F) {
 		text += lastRecord
 		head := []byte(text)[:min(len(text), 2*headBytes)]
 		// such inputs cannot be followed
-		if len(text) > 1<<16 || magicOf(head) != magicPlain || binaryData(head[:min(len(text), headBytes)]) || !inLines(head) {
+		if len(text) > 1<<16 || detectContainer(head) != containerNone || isBinary(head[:min(len(text), headBytes)]) || !hasPlainLayout(head) {
 			return
 		}
 		if len(cuts) > 0 && cuts[0] < 32 { // the input type is detected from the first chunk
@@ -55,11 +55,11 @@ func FuzzLive(f *testing.F) {
 		}
 		opt := Options{Limits: Limits{Line: 100 + max(0, limit)%4096}}
 		want, acc := readAll(t, strings.NewReader(text), opt)
-		got, src := follow(text, cuts, opt)
+		got, src := readLive(text, cuts, opt)
 		if src.Name == "" {
 			return
 		}
-		balanced(t, src)
+		checkLineCounts(t, src)
 		if !reflect.DeepEqual(got, want) {
 			t.Errorf("in pieces:\n%+v\nat once:\n%+v", got, want)
 		}
@@ -69,7 +69,7 @@ func FuzzLive(f *testing.F) {
 	})
 }
 
-func TestALineIsHandedOnWhenItHasEnded(t *testing.T) {
+func TestLiveReader_EmitsAtNewline(t *testing.T) {
 	const record = `{"level":"info","msg":"a","time":"2026-11-22T19:22:42.391Z"}`
 	var got []string
 	l := NewLive("a.log", Options{}, func(e *event.Event) { got = append(got, e.Msg) })
@@ -90,7 +90,7 @@ func TestALineIsHandedOnWhenItHasEnded(t *testing.T) {
 	}
 }
 
-func TestARecordOfManyLinesIsHandedOnOnceWhenItSettles(t *testing.T) {
+func TestLiveReader_FlushEmitsOnce(t *testing.T) {
 	var got []string
 	l := NewLive("a.log", Options{}, func(e *event.Event) { got = append(got, e.Msg) })
 	write := func(s string) {
@@ -116,13 +116,13 @@ func TestARecordOfManyLinesIsHandedOnOnceWhenItSettles(t *testing.T) {
 	if len(got) != 3 {
 		t.Errorf("%q: the dump was not handed on once", got)
 	}
-	balanced(t, src)
+	checkLineCounts(t, src)
 	if src.Continuation != 1 || src.Events != 3 {
 		t.Errorf("%+v", src)
 	}
 }
 
-func TestALongLineThatComesInPiecesTakesNoMoreThanTheLimit(t *testing.T) {
+func TestLiveReader_LongLineMemoryIsBounded(t *testing.T) {
 	l := NewLive("a.log", Options{Limits: Limits{Line: 1 << 10}}, func(*event.Event) {})
 	piece := []byte(strings.Repeat("x", 64<<10))
 	for range 1600 {
@@ -130,8 +130,8 @@ func TestALongLineThatComesInPiecesTakesNoMoreThanTheLimit(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if cap(l.rest) > 4<<10 {
-		t.Errorf("%d bytes are kept of a line of 100 MB with a limit of 1 KB", cap(l.rest))
+	if cap(l.partial) > 4<<10 {
+		t.Errorf("%d bytes are kept of a line of 100 MB with a limit of 1 KB", cap(l.partial))
 	}
 	src := l.End()
 	if src.CutBytes != 1600*64<<10-1<<10 || src.Lines != 1 {
@@ -139,7 +139,7 @@ func TestALongLineThatComesInPiecesTakesNoMoreThanTheLimit(t *testing.T) {
 	}
 }
 
-func TestResumingGoesOnCounting(t *testing.T) {
+func TestLiveReader_ResumeContinuesCounts(t *testing.T) {
 	const record = `{"level":"info","msg":"a","time":"2026-11-22T19:22:42.391Z"}` + "\n"
 	a := NewLive("a.log", Options{}, func(*event.Event) {})
 	_, _ = a.Write([]byte(strings.Repeat(record, 5)))
@@ -154,9 +154,9 @@ func TestResumingGoesOnCounting(t *testing.T) {
 }
 
 // Only the first records are inspected to distinguish slog from logrus, so Resume must restore the result.
-func TestResumingKnowsTheFormat(t *testing.T) {
+func TestLiveReader_ResumeKeepsFormat(t *testing.T) {
 	for format, head := range map[string]string{formatSlogJSON: `{"channel":"raft",`, formatPfxlogJSON: `{`} {
-		lines := []byte(strings.Repeat(head+`"level":"info","msg":"a line","time":"2026-11-22T19:22:42.391Z"}`+"\n", 2*sureFormat))
+		lines := []byte(strings.Repeat(head+`"level":"info","msg":"a line","time":"2026-11-22T19:22:42.391Z"}`+"\n", 2*jsonFormatSample))
 		a, b := NewLive("x", Options{}, func(*event.Event) {}), NewLive("x", Options{}, func(*event.Event) {})
 		if _, err := a.Write(lines); err != nil {
 			t.Fatal(err)
@@ -167,29 +167,29 @@ func TestResumingKnowsTheFormat(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if got := b.Account(); got.Format != format || got.Events != 8*sureFormat {
+		if got := b.Account(); got.Format != format || got.Events != 8*jsonFormatSample {
 			t.Errorf("%d events are told as %s, want %s", got.Events, got.Format, format)
 		}
 	}
 }
 
 // The JSON records that determine the format need not be the first records.
-func TestObjectsBehindTextAreLookedAt(t *testing.T) {
+func TestLiveReader_DetectsJSONFormatAfterText(t *testing.T) {
 	l := NewLive("x", Options{}, func(*event.Event) {})
 	for _, line := range []string{"[   0.001]    INFO some/part.go: a text\n", `{"channel":"raft","level":"info","msg":"a line","time":"2026-11-22T19:22:42.391Z"}` + "\n"} {
-		if _, err := l.Write([]byte(strings.Repeat(line, 2*sureFormat))); err != nil {
+		if _, err := l.Write([]byte(strings.Repeat(line, 2*jsonFormatSample))); err != nil {
 			t.Fatal(err)
 		}
 	}
 	_, _ = l.Write([]byte(`{"channel":"raft","level":"info","msg":"the last","time":"2026-11-22T19:22:42.391Z"}` + "\n"))
-	if got := l.End(); got.Format != formatSlogJSON || got.Events != 4*sureFormat+1 {
+	if got := l.End(); got.Format != formatSlogJSON || got.Events != 4*jsonFormatSample+1 {
 		t.Errorf("%d events are told as %s", got.Events, got.Format)
 	}
 }
 
 // Leading NULs must not count toward the line limit, however the input is chunked, but they do count as pending bytes.
 // NULs that are data, as in the length of an exported value, must be kept.
-func TestAHoleInPieces(t *testing.T) {
+func TestLiveReader_LeadingNULsInChunks(t *testing.T) {
 	hole := strings.Repeat("\x00", 1000)
 	export := "__CURSOR=s=1\n__REALTIME_TIMESTAMP=1795378776376123\nMESSAGE\n\n\x00\x00\x00\x00\x00\x00\x00panic: one\n\n"
 	for _, text := range []string{hole + lastRecord, "{}\n" + hole + lastRecord[1:], export + lastRecord, export[:len(export)-1] + hole + lastRecord} {
@@ -198,7 +198,7 @@ func TestAHoleInPieces(t *testing.T) {
 		want, acc := readAll(t, strings.NewReader(text), opt)
 		for size := 1; size < 300; size += 7 {
 			var got []event.Event
-			l := NewLive("-", opt, func(e *event.Event) { got = append(got, keep(e)) })
+			l := NewLive("-", opt, func(e *event.Event) { got = append(got, cloneEvent(e)) })
 			for rest := text; len(rest) > 0; rest = rest[min(size, len(rest)):] {
 				if _, err := l.Write([]byte(rest[:min(size, len(rest))])); err != nil {
 					t.Fatal(err)

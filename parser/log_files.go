@@ -9,7 +9,7 @@ import (
 // looksLikeLog reports whether a file found in a directory or an archive should be read, as a log or as evidence.
 // head holds its first bytes.
 func looksLikeLog(name string, head []byte) bool {
-	if hidden(name) || notALog(path.Base(name)) {
+	if isHiddenPath(name) || isExcludedName(path.Base(name)) {
 		return false
 	}
 	if evidenceKind(name, head) != "" {
@@ -18,18 +18,18 @@ func looksLikeLog(name string, head []byte) bool {
 	if ext := strings.ToLower(path.Ext(name)); ext == ".yaml" || ext == ".yml" || ext == ".pem" || ext == ".crt" || Ours(head) {
 		return false
 	}
-	switch m := magicOf(head); {
-	case m == magicPlain:
-	case m == magicZip: // office documents and Java archives are zips too
+	switch m := detectContainer(head); {
+	case m == containerNone:
+	case m == containerZip: // office documents and Java archives are zips too
 		return strings.HasSuffix(strings.ToLower(name), ".zip")
 	default:
 		return true
 	}
 	base := strings.ToLower(path.Base(name))
-	if logName(base) {
+	if isLogName(base) {
 		return true
 	}
-	if binaryData(head) {
+	if isBinary(head) {
 		return false
 	}
 	if !strings.Contains(base, ".") {
@@ -40,7 +40,7 @@ func looksLikeLog(name string, head []byte) bool {
 
 // isHiddenPath reports whether an element of the path starts with a dot or is the metadata directory that macOS adds to
 // zip files.
-func hidden(name string) bool {
+func isHiddenPath(name string) bool {
 	for part := range strings.SplitSeq(name, "/") {
 		if part == "__MACOSX" || strings.HasPrefix(part, ".") && part != "." && part != ".." {
 			return true
@@ -50,7 +50,7 @@ func hidden(name string) bool {
 }
 
 // isExcludedName reports whether a file name rules out both a log and evidence. Such files are not opened.
-func notALog(base string) bool {
+func isExcludedName(base string) bool {
 	base = strings.ToLower(base)
 	switch base {
 	case "expect.json", "manifest.json", "report.json":
@@ -64,7 +64,7 @@ func notALog(base string) bool {
 }
 
 // isLogName reports whether a file is named like a log, such as ctrl.log, ctrl.log.1, ctrl.log-20261122 or ctrl.json.
-func logName(base string) bool {
+func isLogName(base string) bool {
 	switch path.Ext(base) {
 	case ".log", ".json", ".txt", ".jsonl", ".ndjson", ".out", ".err":
 		return true
@@ -75,17 +75,17 @@ func logName(base string) bool {
 
 // hasRecord reports whether one of the first lines is a record in a known format, wrapped or not.
 func hasRecord(head []byte) bool {
-	var c secondCache
+	var c classifier
 	var u unwrapper
-	defer u.done()
+	defer u.release()
 	for n := 0; n < 20 && len(head) > 0; n++ {
 		var line []byte
 		line, head, _ = bytes.Cut(head, []byte("\n"))
 		if line = bytes.TrimSpace(line); len(line) == 0 {
 			continue
 		}
-		var w wrapped
-		if s := c.look(line); s.kind > kindBlank || u.unwrap(line, &c, &w) != wrapNone || exportHead(line) {
+		var w unwrappedLine
+		if s := c.classify(line); s.kind > kindBlank || u.unwrap(line, &c, &w) != wrapNone || startsExportEntry(line) {
 			return true
 		}
 	}
@@ -93,7 +93,7 @@ func hasRecord(head []byte) bool {
 }
 
 // isLocalPath reports whether a member's path stays inside its archive.
-func inside(name string) bool {
+func isLocalPath(name string) bool {
 	name = strings.ReplaceAll(name, `\`, "/")
 	if strings.HasPrefix(name, "/") || len(name) > 1 && name[1] == ':' {
 		return false

@@ -6,7 +6,7 @@ import (
 	"zlog/parser/format"
 )
 
-func TestLogcatOfAWholePhone(t *testing.T) {
+func TestLogcat_SkipsOtherProcesses(t *testing.T) {
 	text := strings.Join([]string{
 		"--------- beginning of main",
 		// another program
@@ -30,14 +30,14 @@ func TestLogcatOfAWholePhone(t *testing.T) {
 	}
 }
 
-func TestWhatIsNotOfLogcat(t *testing.T) {
+func TestLogcat_RejectsSimilarLines(t *testing.T) {
 	for _, line := range []string{
 		"11-22 19:32:10.476", "11-22 19:32:10.476 W", "11-22 19:32:10.476 W/tag(", "11-22 19:32:10.476 W/tag(x): m", "11-22 19:32:10.476 7181 W tag: m",
 		"11-22 19:32:10.476 a b W tag: m", "11-22 19:32:10.476  7181  7205 Q tag: m", "11-22 19:32:10.476  7181  7205 W tag", "13-22 19:32:10.476  7181  7205 W tag: m",
 		"11-22 29:32:10.476  7181  7205 W tag: m", "2026-13-22 19:32:10.476  7181  7205 W tag: m", "11-22 some text that is long  7181  7205 W tag: m",
 	} {
-		var c secondCache
-		if s := c.look([]byte(line)); s.kind != kindUnknown {
+		var c classifier
+		if s := c.classify([]byte(line)); s.kind != kindUnknown {
 			t.Errorf("%q is taken for %+v", line, s)
 		}
 	}

@@ -12,15 +12,15 @@ import (
 
 // In every format and wrapper, a record's marks must include all literals in its text, and only literals from its own
 // line.
-func TestMarksAreWhatStandsInTheRecord(t *testing.T) {
+func TestMarks_MatchRecordText(t *testing.T) {
 	words := []string{"handling", "raft", "error", "ctrl", "with type", "2026"}
 	marked := 0
-	for _, w := range wrappings {
+	for _, w := range wrapperCases {
 		for _, c := range formatCases {
 			text := wrapAll(w, c.text+"\n"+strings.TrimSpace(oneRecord+oneRecord))
 			physical := strings.SplitAfter(text, "\n")
 			s := &Source{Name: "-", stdin: strings.NewReader(text), limit: DefaultLimits()}
-			s.Read(context.Background(), Options{Filter: literals(words)}, func(e *event.Event) {
+			s.Read(context.Background(), Options{Filter: literalFilter(words)}, func(e *event.Event) {
 				if !e.Marked {
 					return
 				}
@@ -42,9 +42,9 @@ func TestMarksAreWhatStandsInTheRecord(t *testing.T) {
 }
 
 // A weak mark alone does not select a record, but is reported if the record is selected for another reason.
-func TestWeakMarksLetNothingPass(t *testing.T) {
+func TestMarks_WeakMarkDoesNotSelect(t *testing.T) {
 	weak := func(_ string, block []byte, marks []event.Mark) []event.Mark {
-		for _, m := range literals([]string{"weak", "strong"})("", block, nil) {
+		for _, m := range literalFilter([]string{"weak", "strong"})("", block, nil) {
 			marks = append(marks, event.Mark{At: m.At, Of: m.Of, Weak: m.Of == 0})
 		}
 		return marks

@@ -18,54 +18,54 @@ import (
 //	logs/ctrl1.log:17:{"file":…}                                      grep -Hn
 //	Dez 22 19:32:09 ctrl1 daemon.info ziti[701]: panic: …
 //	2026-11-22T19:32:09Z {container="ziti", pod="ctrl1"} {"file":…}   logcli
-type prefixes struct {
-	shapes [][]byte // most recently used first
-	shape  []byte   // buffer for the current line's pattern
-	text   []byte   // buffer for an unquoted record
-	names  [][]byte
-	last   []byte // the previous prefix, whose time and names are in lastParsed
-	said   wrapped
-	key    bool    // the previous prefix ends in a key, such as MESSAGE=
-	called wrapper // the wrapper that the previous prefix is reported as
+type prefixLearner struct {
+	patterns   [][]byte // most recently used first
+	pattern    []byte   // buffer for the current line's pattern
+	text       []byte   // buffer for an unquoted record
+	names      [][]byte
+	last       []byte // the previous prefix, whose time and names are in lastParsed
+	lastParsed unwrappedLine
+	endsInKey  bool        // the previous prefix ends in a key, such as MESSAGE=
+	reportAs   wrapperKind // the wrapper that the previous prefix is reported as
 }
 
 // anonymousIdent is the ident of lines whose prefix names no writer. It distinguishes them from lines without a prefix.
-var behindPrefix = []byte(">")
+var anonymousIdent = []byte(">")
 
 // Limits on the search for a record behind a prefix.
 const (
-	prefixBytes  = 1024 // maximum offset at which a record may start
-	prefixTries  = 24   // candidate offsets tried per line
-	prefixShapes = 8    // patterns remembered
-	prefixNames  = 5    // a prefix with more words is a sentence, not a list of names
+	maxPrefixBytes    = 1024 // maximum offset at which a record may start
+	maxPrefixTries    = 24   // candidate offsets tried per line
+	maxPrefixPatterns = 8    // patterns remembered
+	maxPrefixNames    = 5    // a prefix with more words is a sentence, not a list of names
 )
 
 // unwrapPrefix removes whatever precedes the record in a line; see prefixLearner.
-func (u *unwrapper) prefix(line []byte, w *wrapped) bool {
+func (u *unwrapper) unwrapPrefix(line []byte, w *unwrappedLine) bool {
 	if bytes.HasPrefix(line, []byte(`{"`)) { // a record inside a JSON object is not behind a prefix
 		return false
 	}
 	x := &u.prefixes
-	for i, shape := range x.shapes {
-		n := prefixEnd(line, shape)
-		if n > 0 && u.stamps.recognises(line[n:]) {
-			x.toFront(i)
-			return x.take(u, line, n, line[n:], w)
+	for i, shape := range x.patterns {
+		n := matchPrefix(line, shape)
+		if n > 0 && u.classifier.isRecognized(line[n:]) {
+			x.moveToFront(i)
+			return x.fill(u, line, n, line[n:], w)
 		}
 	}
-	if n, payload := x.find(&u.stamps, line); n > 0 {
-		if endsInQuote(line[:n]) && u.quoted(line, &wrapped{}) {
+	if n, payload := x.findRecord(&u.classifier, line); n > 0 {
+		if endsInQuote(line[:n]) && u.unwrapQuoted(line, &unwrappedLine{}) {
 			return false // an envelope, which also has text after the record
 		}
 		x.learn(line[:n])
 		w.decoded = len(payload) > 0 && &payload[0] != &line[n]
-		return x.take(u, line, n, payload, w)
+		return x.fill(u, line, n, payload, w)
 	}
 	longest := 0
-	for _, shape := range x.shapes {
-		longest = max(longest, prefixEnd(line, shape))
+	for _, shape := range x.patterns {
+		longest = max(longest, matchPrefix(line, shape))
 	}
-	return longest > 0 && x.take(u, line, longest, line[longest:], w)
+	return longest > 0 && x.fill(u, line, longest, line[longest:], w)
 }
 
 // endsInQuote reports whether a prefix ends with a quotation mark, ignoring spaces.
@@ -75,9 +75,9 @@ func endsInQuote(prefix []byte) bool {
 }
 
 // findRecord returns the offset and text of the record in a line. The offset is 0 if there is none.
-func (x *prefixes) find(c *secondCache, line []byte) (int, []byte) {
+func (x *prefixLearner) findRecord(c *classifier, line []byte) (int, []byte) {
 	tries := 0
-	for i := 1; i < min(len(line), prefixBytes) && tries < prefixTries; i++ {
+	for i := 1; i < min(len(line), maxPrefixBytes) && tries < maxPrefixTries; i++ {
 		switch b := line[i]; {
 		case b == '{' || b == '[' || b == '(':
 		case b != ' ' && len(format.First(b)) > 0:
@@ -89,7 +89,7 @@ func (x *prefixes) find(c *secondCache, line []byte) (int, []byte) {
 		}
 		payload := line[i:]
 		if line[i] == '{' {
-			payload = withoutSuffix(line[:i], withoutTail(x.unquote(payload)))
+			payload = trimClosingSuffix(line[:i], trimAfterObject(x.unquote(payload)))
 		}
 		if len(payload) == 0 {
 			continue
@@ -98,7 +98,7 @@ func (x *prefixes) find(c *secondCache, line []byte) (int, []byte) {
 			continue // inside another program's quoted message
 		}
 		tries++
-		switch s := c.look(payload); s.kind {
+		switch s := c.classify(payload); s.kind {
 		case kindUnknown:
 			// another collector's JSON wrapper
 			if bytes.HasPrefix(payload, []byte(`{"`)) && event.IsJSONBytes(bytes.TrimRight(payload, " \t\r")) {
@@ -106,7 +106,7 @@ func (x *prefixes) find(c *secondCache, line []byte) (int, []byte) {
 			}
 		case kindBlank, kindDump:
 		case kindText:
-			if s.sure {
+			if s.unambiguous {
 				return i, payload
 			}
 		case kindJSON:
@@ -119,7 +119,7 @@ func (x *prefixes) find(c *secondCache, line []byte) (int, []byte) {
 }
 
 // trimAfterObject removes what follows the JSON object at the start of p, such as a comma, a table border or a quote.
-func withoutTail(p []byte) []byte {
+func trimAfterObject(p []byte) []byte {
 	if len(p) == 0 || p[0] != '{' || p[len(p)-1] == '}' {
 		return p
 	}
@@ -130,7 +130,7 @@ func withoutTail(p []byte) []byte {
 }
 
 // trimClosingSuffix removes the end of a payload that closes what its prefix opened: markup, a table row or braces.
-func withoutSuffix(prefix, payload []byte) []byte {
+func trimClosingSuffix(prefix, payload []byte) []byte {
 	prefix = bytes.TrimSpace(prefix)
 	switch {
 	case len(prefix) == 0:
@@ -139,7 +139,7 @@ func withoutSuffix(prefix, payload []byte) []byte {
 			return []byte(html.UnescapeString(string(payload[:i])))
 		}
 	case prefix[0] == '|' && prefix[len(prefix)-1] == '|':
-		return bytes.TrimSuffix(trimEnd(payload), []byte(" |"))
+		return bytes.TrimSuffix(trimTrailingSpace(payload), []byte(" |"))
 	case bytes.Count(prefix, []byte("{")) > bytes.Count(prefix, []byte("}")):
 		if i := bytes.LastIndexByte(payload, '}'); i >= 0 && !event.IsJSONBytes(payload) {
 			payload = payload[:i]
@@ -152,10 +152,10 @@ func withoutSuffix(prefix, payload []byte) []byte {
 }
 
 // unquote unescapes a JSON object whose quotes were escaped with backslashes, or doubled as in CSV.
-func (x *prefixes) unquote(p []byte) []byte {
+func (x *prefixLearner) unquote(p []byte) []byte {
 	switch {
 	case bytes.HasPrefix(p, []byte(`{\"`)):
-		x.text, _ = decode(x.text[:0], p)
+		x.text, _ = appendUnescaped(x.text[:0], p)
 	case bytes.HasPrefix(p, []byte(`{""`)):
 		x.text = append(x.text[:0], p[:bytes.LastIndexByte(p, '}')+1]...)
 		x.text = bytes.ReplaceAll(x.text, []byte(`""`), []byte(`"`))
@@ -166,8 +166,8 @@ func (x *prefixes) unquote(p []byte) []byte {
 }
 
 // learn remembers the pattern of a prefix, in which any word matches any other, as does any run of spaces.
-func (x *prefixes) learn(prefix []byte) {
-	x.shape = x.shape[:0]
+func (x *prefixLearner) learn(prefix []byte) {
+	x.pattern = x.pattern[:0]
 	for i, b := range prefix {
 		switch {
 		case isNameByte(b) && len(prefix) > 1: // the + or - of a diff is not a name
@@ -175,37 +175,37 @@ func (x *prefixes) learn(prefix []byte) {
 		case b == '\t':
 			b = ' '
 		}
-		if n := len(x.shape); n > 0 && x.shape[n-1] == b && (b == 'w' || b == ' ' && len(bytes.TrimRight(prefix[i:], " \t")) > 0) {
+		if n := len(x.pattern); n > 0 && x.pattern[n-1] == b && (b == 'w' || b == ' ' && len(bytes.TrimRight(prefix[i:], " \t")) > 0) {
 			continue
 		}
-		x.shape = append(x.shape, b)
+		x.pattern = append(x.pattern, b)
 	}
-	for i, known := range x.shapes {
-		if bytes.Equal(known, x.shape) {
-			x.toFront(i)
+	for i, known := range x.patterns {
+		if bytes.Equal(known, x.pattern) {
+			x.moveToFront(i)
 			return
 		}
 	}
-	if len(x.shapes) < prefixShapes {
-		x.shapes = append(x.shapes, nil)
+	if len(x.patterns) < maxPrefixPatterns {
+		x.patterns = append(x.patterns, nil)
 	}
-	last := len(x.shapes) - 1
-	x.shapes[last] = bytes.Clone(x.shape)
-	x.toFront(last)
+	last := len(x.patterns) - 1
+	x.patterns[last] = bytes.Clone(x.pattern)
+	x.moveToFront(last)
 }
 
-func (x *prefixes) toFront(i int) {
-	shape := x.shapes[i]
-	copy(x.shapes[1:], x.shapes[:i])
-	x.shapes[0] = shape
+func (x *prefixLearner) moveToFront(i int) {
+	shape := x.patterns[i]
+	copy(x.patterns[1:], x.patterns[:i])
+	x.patterns[0] = shape
 }
 
 // matchPrefix returns the length of the prefix of line that matches a learned pattern, or 0. If the line ends with the
 // prefix, trailing spaces may be missing.
-func prefixEnd(line, shape []byte) int {
+func matchPrefix(line, pattern []byte) int {
 	i := 0
-	for k, b := range shape {
-		last := len(bytes.TrimLeft(shape[k:], " ")) == 0
+	for k, b := range pattern {
+		last := len(bytes.TrimLeft(pattern[k:], " ")) == 0
 		switch {
 		case i == len(line):
 			if last {
@@ -241,33 +241,33 @@ func isNameByte(b byte) bool {
 }
 
 // fill stores the payload in w, along with the time and names from the prefix line[:n].
-func (x *prefixes) take(u *unwrapper, line []byte, n int, payload []byte, w *wrapped) bool {
-	w.payload = withoutSuffix(line[:n], payload)
+func (x *prefixLearner) fill(u *unwrapper, line []byte, n int, payload []byte, w *unwrappedLine) bool {
+	w.payload = trimClosingSuffix(line[:n], payload)
 	w.decoded = w.decoded || len(w.payload) != len(payload)
 	if !bytes.Equal(x.last, line[:n]) { // consecutive lines often have the same prefix
 		x.last = append(x.last[:0], line[:n]...)
-		x.said = wrapped{}
-		x.read(u, x.last, &x.said)
+		x.lastParsed = unwrappedLine{}
+		x.parse(u, x.last, &x.lastParsed)
 	}
-	w.at, w.stream, w.ident = x.said.at, x.said.stream, x.said.ident
+	w.at, w.stream, w.ident = x.lastParsed.at, x.lastParsed.stream, x.lastParsed.ident
 	return true
 }
 
 // parse extracts the time and the stream name from a prefix. The name is the value of a label that shippers use, or
 // else the second-to-last word that can be a name; the last is the process.
-func (x *prefixes) read(u *unwrapper, line []byte, w *wrapped) {
+func (x *prefixLearner) parse(u *unwrapper, line []byte, w *unwrappedLine) {
 	x.names = x.names[:0]
-	labelled, rank := []byte(nil), len(event.ShipperNode)
+	labeled, rank := []byte(nil), len(event.ShipperNode)
 	prefix := line
 	for len(prefix) > 0 {
-		if at, size, _, _ := u.stamps.readStamp(prefix); size > 0 {
+		if at, size, _, _ := u.classifier.parseTimestamp(prefix); size > 0 {
 			if prefix = prefix[size:]; w.at.clock == event.ClockNone {
 				w.at = at
 			}
 			continue
 		}
 		if w.at.clock == event.ClockNone {
-			if at, rest, ok := monthStamp(prefix); ok {
+			if at, rest, ok := parseSyslogTime(prefix); ok {
 				w.at, prefix = at, rest
 				continue
 			}
@@ -290,33 +290,33 @@ func (x *prefixes) read(u *unwrapper, line []byte, w *wrapped) {
 			for end < len(value) && isNameByte(value[end]) {
 				end++
 			}
-			if r := x.rank(string(word)); r < rank && end > 0 {
-				labelled, rank = value[:end], r
+			if r := x.labelRank(string(word)); r < rank && end > 0 {
+				labeled, rank = value[:end], r
 			}
 			prefix = value[end:]
-		case isClock(word):
+		case isTimeOfDay(word):
 			x.names = x.names[:max(0, len(x.names)-1)] // the previous word was a month
-		case isAnyName(word):
+		case mayNameWriter(word):
 			x.names = append(x.names, word)
 		}
 	}
-	if len(x.names) > prefixNames {
+	if len(x.names) > maxPrefixNames {
 		x.names = x.names[:0]
 	}
-	x.called, w.ident = wrapPrefix, behindPrefix
+	x.reportAs, w.ident = wrapPrefix, anonymousIdent
 	end := bytes.TrimRight(line, " ")
-	x.key = bytes.IndexAny(end, ":=") == len(end)-1
+	x.endsInKey = bytes.IndexAny(end, ":=") == len(end)-1
 	if len(x.names) > 0 && bytes.HasPrefix(line, x.names[0]) {
 		switch rest := line[len(x.names[0]):]; {
 		case bytes.HasPrefix(rest, []byte(":")):
-			x.called = wrapNamed
+			x.reportAs = wrapNamed
 		case bytes.HasPrefix(rest, []byte(" ")) && !bytes.ContainsAny(rest, "[({<|>="):
-			x.called = wrapStern
+			x.reportAs = wrapStern
 		}
 	}
 	switch k := len(x.names); {
-	case labelled != nil:
-		w.stream = labelled
+	case labeled != nil:
+		w.stream = labeled
 	case k == 1:
 		w.stream = x.names[0]
 	case k > 1:
@@ -325,7 +325,7 @@ func (x *prefixes) read(u *unwrapper, line []byte, w *wrapped) {
 }
 
 // labelRank returns how reliably a label names the stream, on the scale of shipperRank.
-func (x *prefixes) rank(key string) int {
+func (x *prefixLearner) labelRank(key string) int {
 	if strings.HasSuffix(key, ".service") {
 		return 0
 	}
@@ -333,14 +333,14 @@ func (x *prefixes) rank(key string) int {
 }
 
 // isTimeOfDay reports whether word starts with a time such as 19:32:09.
-func isClock(word []byte) bool {
-	_, ok := readClock(word)
+func isTimeOfDay(word []byte) bool {
+	_, ok := parseTimeOfDay(word)
 	return ok
 }
 
 // mayNameWriter reports whether a word in a prefix can be a host, container or process name. Numbers, log levels,
 // stdout and stderr, and source file names cannot.
-func isAnyName(word []byte) bool {
+func mayNameWriter(word []byte) bool {
 	if !bytes.ContainsFunc(word, func(r rune) bool { return r|0x20 >= 'a' && r|0x20 <= 'z' }) || bytes.Contains(word, []byte(".go:")) {
 		return false
 	}

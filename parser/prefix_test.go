@@ -10,7 +10,7 @@ import (
 )
 
 // Every format, and a final crash dump, must parse the same behind random prefixes and among unrelated lines.
-func TestWhatStandsAroundRecordsDoesNotMatter(t *testing.T) {
+func TestPrefix_RandomPrefixesAreRemoved(t *testing.T) {
 	r := rand.New(rand.NewPCG(7, 11))
 	pick := func(from ...string) string { return from[r.IntN(len(from))] }
 	word := func() string { return pick("gw", "node-7", "ctl", "prod.eu", "x86", "日志", "ziti_a") }
@@ -37,14 +37,14 @@ func TestWhatStandsAroundRecordsDoesNotMatter(t *testing.T) {
 		}
 		want, _ := readText(t, text, Options{})
 		got, _ := readText(t, wrapped.String(), Options{})
-		if what := differ(want, got); what != "" {
+		if what := diffEvents(want, got); what != "" {
 			t.Fatalf("behind %q, %s:\n%s\n%s", prefix, c.name, what, wrapped.String())
 		}
 	}
 }
 
 // diffEvents describes the first difference between two lists of events, or returns "".
-func differ(want, got []event.Event) string {
+func diffEvents(want, got []event.Event) string {
 	if len(want) != len(got) {
 		return fmt.Sprintf("%d records, want %d", len(got), len(want))
 	}

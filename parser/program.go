@@ -13,7 +13,7 @@ import (
 )
 
 //go:embed programs.yaml
-var programsText []byte
+var programsYAML []byte
 
 // program is an entry of programs.yaml.
 type program struct {
@@ -27,8 +27,8 @@ type program struct {
 }
 
 // loadPrograms returns the entries of programs.yaml, and a map from each place to the index of its entry.
-var programs = sync.OnceValues(func() (list []program, places map[string]int) {
-	if err := yaml.Unmarshal(programsText, &list); err != nil {
+var loadPrograms = sync.OnceValues(func() (list []program, places map[string]int) {
+	if err := yaml.Unmarshal(programsYAML, &list); err != nil {
 		panic(err) // the file is embedded, and every test loads it
 	}
 	places = map[string]int{}
@@ -44,8 +44,8 @@ var programs = sync.OnceValues(func() (list []program, places map[string]int) {
 })
 
 // zitiProgramNames returns the words by which other software refers to OpenZiti programs.
-var namesOfOurs = sync.OnceValue(func() (names []string) {
-	list, _ := programs()
+var zitiProgramNames = sync.OnceValue(func() (names []string) {
+	list, _ := loadPrograms()
 	for _, p := range list {
 		names = append(names, p.Names...)
 	}
@@ -54,12 +54,12 @@ var namesOfOurs = sync.OnceValue(func() (names []string) {
 
 // Limits on the work spent on identifying programs.
 const (
-	newStream  = 64   // this many records of each stream are parsed, even if unwanted, to identify its program
-	knownFiles = 4096 // source code locations whose program is cached
+	programSampleRecords   = 64   // this many records of each stream are parsed, even if unwanted, to identify its program
+	maxProgramCacheEntries = 4096 // source code locations whose program is cached
 )
 
 // programInfo is what is known so far about the program that writes a stream.
-type writer struct {
+type programInfo struct {
 	records int // records seen, up to programSampleRecords
 	number  int // 1-based index in programs.yaml; 0 if unknown
 	version string
@@ -67,24 +67,24 @@ type writer struct {
 
 // shouldSample reports whether a record is parsed in order to identify the stream's program. The choice does not depend
 // on the filter.
-func (a *account) learns(st *stream, line int) bool {
-	if st.writer.records < newStream {
-		st.writer.records++
+func (a *recordAssembler) shouldSample(st *stream, line int) bool {
+	if st.program.records < programSampleRecords {
+		st.program.records++
 		return true
 	}
-	return line%closeEvery == 0
+	return line%inspectInterval == 0
 }
 
 // setProgram sets ev.Program from the event's source code location, or else from its stream. If learn is set, it also
 // updates the stream's program and version.
-func (a *account) tell(ev *event.Event, st *stream, learn bool) {
-	list, _ := programs()
-	n := a.writer(ev)
-	if learn && n > 0 && (st.writer.number == 0 || n < st.writer.number) {
-		st.writer.number = n
+func (a *recordAssembler) setProgram(ev *event.Event, st *stream, learn bool) {
+	list, _ := loadPrograms()
+	n := a.programNumber(ev)
+	if learn && n > 0 && (st.program.number == 0 || n < st.program.number) {
+		st.program.number = n
 	}
 	if n == 0 {
-		n = st.writer.number
+		n = st.program.number
 	}
 	if ev.Program = ""; n > 0 {
 		ev.Program = list[n-1].Name
@@ -94,19 +94,19 @@ func (a *account) tell(ev *event.Event, st *stream, learn bool) {
 	}
 	if list[n-1].version != nil {
 		if found := list[n-1].version.FindStringSubmatch(ev.Msg); found != nil {
-			st.writer.version = strings.Clone(found[1])
+			st.program.version = strings.Clone(found[1])
 		}
 	} else if len(ev.Fields) > 3 { // the startup message has both version and revision
 		if version, ok := ev.Field("version"); ok {
 			if _, ok = ev.Field("revision"); ok {
-				st.writer.version = strings.Clone(version)
+				st.program.version = strings.Clone(version)
 			}
 		}
 	}
 }
 
 // programNumber returns the 1-based index of the program that an event's source code location belongs to, or 0.
-func (a *account) writer(ev *event.Event) int {
+func (a *recordAssembler) programNumber(ev *event.Event) int {
 	place := ev.File
 	if place == "" {
 		place = ev.Func
@@ -117,20 +117,20 @@ func (a *account) writer(ev *event.Event) int {
 	if i := strings.LastIndexByte(place, ':'); i > 0 {
 		place = place[:i]
 	}
-	if n, ok := a.files[place]; ok {
+	if n, ok := a.programCache[place]; ok {
 		return n
 	}
-	if len(a.files) >= knownFiles {
-		clear(a.files)
+	if len(a.programCache) >= maxProgramCacheEntries {
+		clear(a.programCache)
 	}
-	n := writerOf(place)
-	a.files[strings.Clone(place)] = n
+	n := programNumberOf(place)
+	a.programCache[strings.Clone(place)] = n
 	return n
 }
 
 // programNumberOf returns the 1-based index of the first program that a file path or function name mentions, or 0.
-func writerOf(place string) int {
-	_, places := programs()
+func programNumberOf(place string) int {
+	_, places := loadPrograms()
 	for name := range strings.SplitSeq(place, "/") {
 		if i := strings.IndexAny(name, ".@:"); i >= 0 {
 			name = name[:i]
@@ -143,19 +143,19 @@ func writerOf(place string) int {
 }
 
 // streamKinds returns the kind of program that wrote each stream of the source.
-func (a *account) writers() map[string]diagnosis.Kind {
+func (a *recordAssembler) streamKinds() map[string]diagnosis.Kind {
 	for _, st := range a.streams {
-		a.keepKind(st)
+		a.saveProgram(st)
 	}
 	return a.kinds
 }
 
 // saveProgram records a stream's program kind and version for the source's summary.
-func (a *account) keepKind(st *stream) {
-	if list, _ := programs(); st.writer.number > 0 {
-		a.kinds[st.name] = list[st.writer.number-1].Kind
+func (a *recordAssembler) saveProgram(st *stream) {
+	if list, _ := loadPrograms(); st.program.number > 0 {
+		a.kinds[st.name] = list[st.program.number-1].Kind
 	}
-	if st.writer.version != "" {
-		a.versions[st.name] = st.writer.version
+	if st.program.version != "" {
+		a.versions[st.name] = st.program.version
 	}
 }

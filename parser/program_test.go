@@ -10,7 +10,7 @@ import (
 )
 
 // A line's program comes from its source code location. A log's program is the outermost one that wrote to it.
-func TestLinesAndLogsAreToldByProgram(t *testing.T) {
+func TestProgram_IdentifiedFromSourceLocation(t *testing.T) {
 	object := func(file string) string {
 		return `{"file":"` + file + `","level":"info","msg":"m","time":"2026-11-22T19:22:42.208Z"}`
 	}
@@ -41,19 +41,19 @@ func TestLinesAndLogsAreToldByProgram(t *testing.T) {
 }
 
 // Each host's program must be identified even if the filter selects no line and streams are evicted.
-func TestAQuietLogIsToldByProgram(t *testing.T) {
+func TestProgram_IdentifiedDespiteFilter(t *testing.T) {
 	var b strings.Builder
-	for i := range 2 * streamCount {
+	for i := range 2 * maxStreams {
 		fmt.Fprintf(&b, "Nov 22 19:22:42 host%d ziti[7]: [   0.402]    INFO ziti/router.run: m\n", i)
 	}
 	events, src := readText(t, b.String(), Options{Filter: func(_ string, _ []byte, marks []event.Mark) []event.Mark { return marks }})
-	if len(events) > 0 || len(src.Kinds) != 2*streamCount || src.Kinds["host0"] != diagnosis.Router {
+	if len(events) > 0 || len(src.Kinds) != 2*maxStreams || src.Kinds["host0"] != diagnosis.Router {
 		t.Errorf("%d events, and %d hosts have a program, the first %q", len(events), len(src.Kinds), src.Kinds["host0"])
 	}
 }
 
 // A restart far into the log must update the version.
-func TestTheVersionIsThatOfTheLastStart(t *testing.T) {
+func TestProgram_VersionFromLastStartup(t *testing.T) {
 	client := func(version string) string {
 		return "(7)[        0.000]    INFO ziti-sdk:u.c:1 f() starting at (2026-11-22T19:32:09.476)\n(7)[        0.001]    INFO tunnel-sdk:t.c:1 f() Ziti Tunneler SDK (" + version + ")\n"
 	}

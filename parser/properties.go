@@ -11,44 +11,44 @@ import (
 //
 //	_HOSTNAME=ctrl1                 Computer     : ctrl1
 //	MESSAGE={"file":…}              Message      : [71611.203] WARNING …
-type properties struct {
-	lines int  // consecutive property lines just before the current line
-	open  bool // the last one has no value, so the record may be on the next line
-	owner []byte
+type propertyBlock struct {
+	lines       int  // consecutive property lines just before the current line
+	awaitsValue bool // the last one has no value, so the record may be on the next line
+	host        []byte
 }
 
 // add extends the block with a line that is not a record, or resets the block if the line is not a property.
-func (x *properties) see(p []byte) {
+func (x *propertyBlock) add(p []byte) {
 	i := bytes.IndexAny(p[:min(len(p), 64)], ":=")
 	key := bytes.TrimSpace(p[:max(0, i)])
 	if len(key) == 0 || bytes.Count(key, []byte(" ")) > 2 {
-		x.lines, x.open = 0, false
+		x.lines, x.awaitsValue = 0, false
 		return
 	}
 	value := bytes.TrimSpace(p[i+1:])
 	x.lines++
-	x.open = len(value) == 0
+	x.awaitsValue = len(value) == 0
 	if name := string(key); (name == "Computer" || shipperRank(event.ShipperNode, name) < len(event.ShipperNode)) && isName(value) {
-		x.owner = append(x.owner[:0], value...)
+		x.host = append(x.host[:0], value...)
 	}
 }
 
 // attachProperties counts the preceding property lines as part of the current record, if they belong to it, and returns
 // the host that they name.
-func (a *account) attach(behindKey bool) []byte {
+func (a *recordAssembler) attachProperties(behindKey bool) []byte {
 	x := &a.properties
 	lines := x.lines
 	x.lines = 0
-	if lines < 2 || !x.open && !behindKey {
+	if lines < 2 || !x.awaitsValue && !behindKey {
 		return nil
 	}
 	a.source.Unparsed -= lines
 	a.source.Continuation += lines
-	return x.owner
+	return x.host
 }
 
 // isSeparatorLine reports whether p is a marker such as journalctl's "-- Boot 8f5a… --" or logcat's "---------
 // beginning of main".
-func isNote(p []byte) bool {
+func isSeparatorLine(p []byte) bool {
 	return bytes.HasPrefix(p, []byte("--------- ")) || len(p) > 6 && bytes.HasPrefix(p, []byte("-- ")) && bytes.HasSuffix(p, []byte(" --"))
 }

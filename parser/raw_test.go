@@ -10,7 +10,7 @@ import (
 )
 
 // A line over the limit is still one line, and its truncated bytes are counted.
-func TestRawSaysWhatIsCut(t *testing.T) {
+func TestReadRaw_ReportsTruncatedBytes(t *testing.T) {
 	for _, limit := range []int{10, 1 << 20} {
 		for _, over := range []int{0, 1, 2, 3 << 20} {
 			for _, end := range []string{"", "\n", "\nnext", "\nnext\n"} {
@@ -44,7 +44,7 @@ func TestRawSaysWhatIsCut(t *testing.T) {
 }
 
 // Reading must continue after a line that ends exactly at the end of the buffer.
-func TestALineThatFillsTheBufferIsNotTheEnd(t *testing.T) {
+func TestLineReader_LineFillsBuffer(t *testing.T) {
 	const rec = `{"level":"info","msg":"x","time":"2026-11-22T19:32:10.401Z"}`
 	for _, limit := range []int{300, 1 << 20} {
 		for over := -2; over <= 2; over++ {

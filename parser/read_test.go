@@ -13,7 +13,7 @@ import (
 )
 
 // cloneEvent returns a deep copy of e without the filter's marks.
-func keep(e *event.Event) event.Event {
+func cloneEvent(e *event.Event) event.Event {
 	c := *e
 	c.Marks, c.Marked = nil, false
 	c.Text, c.Msg, c.Func, c.File = strings.Clone(e.Text), strings.Clone(e.Msg), strings.Clone(e.Func), strings.Clone(e.File)
@@ -32,7 +32,7 @@ func readAll(t testing.TB, in io.Reader, opt Options) ([]event.Event, []diagnosi
 		t.Fatal(errs)
 	}
 	var events []event.Event
-	acc := sources[0].Read(context.Background(), opt, func(e *event.Event) { events = append(events, keep(e)) })
+	acc := sources[0].Read(context.Background(), opt, func(e *event.Event) { events = append(events, cloneEvent(e)) })
 	return events, acc
 }
 
@@ -43,11 +43,11 @@ func readText(t testing.TB, text string, opt Options) ([]event.Event, diagnosis.
 	if len(acc) != 1 {
 		t.Fatalf("%d accounts for one source: %+v", len(acc), acc)
 	}
-	balanced(t, acc[0])
+	checkLineCounts(t, acc[0])
 	return events, acc[0]
 }
 
-func balanced(t testing.TB, s diagnosis.Source) {
+func checkLineCounts(t testing.TB, s diagnosis.Source) {
 	t.Helper()
 	if s.Lines != s.Events+s.Continuation+s.Blank+s.Unparsed {
 		t.Errorf("%s: %d lines, but %d events + %d continuations + %d blank + %d not understood",
@@ -56,7 +56,7 @@ func balanced(t testing.TB, s diagnosis.Source) {
 }
 
 // literalFilter returns a Filter that marks every occurrence of the given strings.
-func literals(words []string) Filter {
+func literalFilter(words []string) Filter {
 	return func(_ string, block []byte, marks []event.Mark) []event.Mark {
 		for of, w := range words {
 			for pos := 0; ; {
@@ -90,7 +90,7 @@ func quoteJSON(s string) string {
 }
 
 // Before 2.0, a controller that fails to start prints the error with a pkg/errors stack trace and then panics.
-func TestAStackBesideNoRecordIsUnderstood(t *testing.T) {
+func TestRead_StackTraceWithoutRecord(t *testing.T) {
 	const start = `{"level":"info","msg":"starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}` + "\n"
 	stack := "unable to create fabric controller Unsupported edge datastore version: 44\n" +
 		"github.com/openziti/ziti/controller/db.(*Migrations).migrate\n\tgithub.com/openziti/ziti/controller/db/migrations.go:52\n" +

@@ -3,7 +3,7 @@ package parser
 import "bytes"
 
 // cutSyslogPriority removes a leading priority such as "<13>".
-func priority(p []byte) ([]byte, bool) {
+func cutSyslogPriority(p []byte) ([]byte, bool) {
 	if p[0] != '<' {
 		return nil, false
 	}
@@ -21,15 +21,15 @@ func priority(p []byte) ([]byte, bool) {
 
 // unwrapSyslog3164 removes an RFC 3164 header, "<13>Nov 22 19:22:42 host ziti[123]: ". Without the priority, that is
 // journalctl's short format.
-func (u *unwrapper) syslog3164(line []byte, w *wrapped) bool {
-	p, ok := priority(line)
+func (u *unwrapper) unwrapSyslog3164(line []byte, w *unwrappedLine) bool {
+	p, ok := cutSyslogPriority(line)
 	if !ok {
 		return false
 	}
-	if u.journalShort(p, w) || u.journalISO(p, w) {
+	if u.unwrapJournalShort(p, w) || u.unwrapJournalISO(p, w) {
 		return true
 	}
-	at, rest, ok := monthStamp(p) // messages from a local socket have no host
+	at, rest, ok := parseSyslogTime(p) // messages from a local socket have no host
 	if !ok {
 		return false
 	}
@@ -43,27 +43,27 @@ func (u *unwrapper) syslog3164(line []byte, w *wrapped) bool {
 }
 
 // unwrapSyslog5424 removes an RFC 5424 header, "<13>1 2026-11-22T19:22:42.208Z host app pid msgid [sd] ".
-func (u *unwrapper) syslog5424(line []byte, w *wrapped) bool {
-	p, ok := priority(line)
+func (u *unwrapper) unwrapSyslog5424(line []byte, w *unwrappedLine) bool {
+	p, ok := cutSyslogPriority(line)
 	if !ok || !bytes.HasPrefix(p, []byte("1 ")) {
 		return false
 	}
-	when, p, ok1 := field(p[2:])
-	host, p, ok2 := field(p)
+	when, p, ok1 := cutWord(p[2:])
+	host, p, ok2 := cutWord(p)
 	start := p
-	_, p, ok3 := field(p)
-	_, p, ok4 := field(p)
+	_, p, ok3 := cutWord(p)
+	_, p, ok4 := cutWord(p)
 	ident := start[:max(0, len(start)-len(p)-1)]
-	_, p, ok5 := field(p)
+	_, p, ok5 := cutWord(p)
 	if !(ok1 && ok2 && ok3 && ok4 && ok5) {
 		return false
 	}
-	if at, n, _, z := u.stamps.readStamp(when); n == len(when) && z != zoneNone {
+	if at, n, _, z := u.classifier.parseTimestamp(when); n == len(when) && z != zoneNone {
 		w.at = at
 	} else if string(when) != "-" {
 		return false
 	}
-	if p, ok = structured(p); !ok {
+	if p, ok = cutStructuredData(p); !ok {
 		return false
 	}
 	p = bytes.TrimPrefix(bytes.TrimPrefix(p, []byte(" ")), []byte("\xef\xbb\xbf"))
@@ -76,7 +76,7 @@ func (u *unwrapper) syslog5424(line []byte, w *wrapped) bool {
 
 // cutStructuredData removes RFC 5424 structured data, "-" or `[id k="v"][…]`. In a value, a backslash escapes quotes
 // and brackets.
-func structured(p []byte) (rest []byte, ok bool) {
+func cutStructuredData(p []byte) (rest []byte, ok bool) {
 	if len(p) > 0 && p[0] == '-' {
 		return p[1:], true
 	}

@@ -9,21 +9,21 @@ import (
 )
 
 // unescape decodes the content of a JSON string whose escapes are valid.
-func (r *objectReader) unescape(s string) string {
+func (r *jsonScanner) unescape(s string) string {
 	from := len(r.text)
-	out, _ := decode(r.text, s)
-	if !r.lend {
+	out, _ := appendUnescaped(r.text, s)
+	if !r.reuseBuffers {
 		r.text = out[:from]
 		return string(out[from:])
 	}
 	r.text = out
-	return lent(out[from:])
+	return unsafeString(out[from:])
 }
 
 // appendUnescaped decodes the content of a JSON string, up to its closing quote or the end of s, and appends it to out.
 // end is the offset at which it stopped, or -1 if s ends in a backslash. An unpaired surrogate becomes U+FFFD, as in
 // gjson, and an unknown escape stands for its second byte. Plain text is copied eight bytes at a time.
-func decode[T string | []byte](out []byte, s T) (text []byte, end int) {
+func appendUnescaped[T string | []byte](out []byte, s T) (text []byte, end int) {
 	n := len(out)
 	out = slices.Grow(out, len(s)+8)[:n+len(s)+8] // decoding never makes the text longer
 	for i := 0; ; {
@@ -31,8 +31,8 @@ func decode[T string | []byte](out []byte, s T) (text []byte, end int) {
 			x := load8(s, i)
 			binary.LittleEndian.PutUint64(out[n:], x)
 			// The lowest set high bit marks the first backslash or quote. Higher bits may be false positives.
-			slash, quote := x^ones*'\\', x^ones*'"'
-			if found := ((slash-ones)&^slash | (quote-ones)&^quote) & highs; found != 0 {
+			slash, quote := x^lowBits*'\\', x^lowBits*'"'
+			if found := ((slash-lowBits)&^slash | (quote-lowBits)&^quote) & highBits; found != 0 {
 				k := bits.TrailingZeros64(found) / 8
 				i, n = i+k, n+k
 				break
@@ -47,10 +47,10 @@ func decode[T string | []byte](out []byte, s T) (text []byte, end int) {
 		case i+1 == len(s):
 			return out[:n], -1
 		case s[i+1] != 'u':
-			out[n] = escaped[s[i+1]]
+			out[n] = unescapeTable[s[i+1]]
 			i, n = i+2, n+1
 		default:
-			c, length := number(s[i:])
+			c, length := decodeUnicodeEscape(s[i:])
 			i, n = i+length, len(utf8.AppendRune(out[:n], c))
 		}
 	}
@@ -58,8 +58,8 @@ func decode[T string | []byte](out []byte, s T) (text []byte, end int) {
 
 // decodeUnicodeEscape decodes a leading escape such as \u00e9, or a surrogate pair, and returns the rune and the
 // escape's length.
-func number[T string | []byte](s T) (rune, int) {
-	c, ok := hex4(s[2:min(6, len(s))])
+func decodeUnicodeEscape[T string | []byte](s T) (rune, int) {
+	c, ok := parseHex4(s[2:min(6, len(s))])
 	if !ok {
 		return 'u', 2
 	}
@@ -67,7 +67,7 @@ func number[T string | []byte](s T) (rune, int) {
 		return c, 6
 	}
 	if len(s) >= 12 && s[6] == '\\' && s[7] == 'u' {
-		if low, ok := hex4(s[8:12]); ok {
+		if low, ok := parseHex4(s[8:12]); ok {
 			if both := utf16.DecodeRune(c, low); both != utf8.RuneError {
 				return both, 12
 			}
@@ -77,7 +77,7 @@ func number[T string | []byte](s T) (rune, int) {
 }
 
 // unescapeTable maps the byte after a backslash to the byte that the JSON escape stands for. It does not cover \u.
-var escaped = func() (all [256]byte) {
+var unescapeTable = func() (all [256]byte) {
 	for i := range all {
 		all[i] = byte(i)
 	}
@@ -86,7 +86,7 @@ var escaped = func() (all [256]byte) {
 }()
 
 // parseHex4 parses four hexadecimal digits.
-func hex4[T string | []byte](p T) (rune, bool) {
+func parseHex4[T string | []byte](p T) (rune, bool) {
 	var r rune
 	if len(p) != 4 {
 		return 0, false

@@ -9,7 +9,7 @@ import (
 )
 
 // FuzzAppendUnescaped checks that appendUnescaped agrees with gjson on every valid JSON string, whatever follows it.
-func FuzzDecodeReadsWhatGjsonReads(f *testing.F) {
+func FuzzAppendUnescaped(f *testing.F) {
 	for _, s := range []string{
 		"", "plain", `a \"quoted\" text`, `\\`, `\\\\\"`, `1234567\n`, `12345678\t9`, `\u00e9\u003C`, `\ud83d\ude00`, `\ud83d`, `\ud83dx`, `\ud83d\u0041`, `\ud83d\ud83d\ude00`,
 		`\ude00\ud83d`, `\b\f\n\r\t\/`, "ä\xff", strings.Repeat(`\"`, 40), strings.Repeat("x", 63) + `\u00e9`, `{\"level\":\"info\",\"msg\":\"a \\\"b\\\" \\u003c\"}`,
@@ -19,15 +19,15 @@ func FuzzDecodeReadsWhatGjsonReads(f *testing.F) {
 	f.Fuzz(func(t *testing.T, s string) {
 		quoted := `"` + s + `"`
 		if !gjson.Valid(quoted) {
-			if text, end := decode(nil, s); end > len(s) || end < -1 || len(text) > len(s) && !strings.Contains(s, `\u`) {
+			if text, end := appendUnescaped(nil, s); end > len(s) || end < -1 || len(text) > len(s) && !strings.Contains(s, `\u`) {
 				t.Fatalf("%q: %q, %d", s, text, end)
 			}
 			return
 		}
 		want := "before" + gjson.Parse(quoted).String()
 		for _, behind := range []string{"", `"`, `",\"x`} {
-			text, end := decode([]byte("before"), s+behind)
-			bytes, same := decode([]byte("before"), []byte(s+behind))
+			text, end := appendUnescaped([]byte("before"), s+behind)
+			bytes, same := appendUnescaped([]byte("before"), []byte(s+behind))
 			if string(text) != want || end != len(s) || string(bytes) != want || same != end {
 				t.Fatalf("%q before %q: %q to %d, want %q to %d", s, behind, text, end, want, len(s))
 			}
@@ -36,19 +36,19 @@ func FuzzDecodeReadsWhatGjsonReads(f *testing.F) {
 }
 
 // An invalid escape stands for the text after its backslash. A trailing backslash is reported.
-func TestWhatIsNoEscapeStandsForItself(t *testing.T) {
+func TestAppendUnescaped_InvalidEscapes(t *testing.T) {
 	for s, want := range map[string]string{`\x41`: "x41", `\u12`: "u12", `\u12g4!`: "u12g4!", `a\u`: "au", `\ud83`: "ud83"} {
-		if got, end := decode(nil, s); string(got) != want || end != len(s) {
+		if got, end := appendUnescaped(nil, s); string(got) != want || end != len(s) {
 			t.Errorf("%s: %q to %d, want %q", s, got, end, want)
 		}
 	}
-	if _, end := decode(nil, `a\`); end != -1 {
+	if _, end := appendUnescaped(nil, `a\`); end != -1 {
 		t.Errorf("a backslash at the end: %d", end)
 	}
 }
 
 // FuzzCompactFields checks that any object that compactFields accepts is valid and has the fields that gjson finds.
-func FuzzPairsAreWhatGjsonReads(f *testing.F) {
+func FuzzCompactFields(f *testing.F) {
 	for _, s := range []string{
 		`{}`, `{"a":1}`, `{"a":1,}`, `{,"a":1}`, `{"a":"b","a":"c"}`, `{"a":"\"","b":[1,{"c":"]"}],"d":{"e":null},"f":null,"g":true,"h":false}`, `{"a":"b"}}`, `{"a":"b"`, `{"a"}`,
 		`{"a":-1}`, `{"a":01}`, `{"a":1e5}`, `{"a":"b",}`, `{"a" :1}`, `{"\u0061":1}`, `{"_msg":"{\"level\":\"info\",\"msg\":\"x\"}","node":"ctrl1"}`, "{\"a\":\"\x01\"}", `{"a":"\x"}`,
@@ -57,8 +57,8 @@ func FuzzPairsAreWhatGjsonReads(f *testing.F) {
 		fuzzseed.Add(f, s)
 	}
 	f.Fuzz(func(t *testing.T, s string) {
-		var r objectReader
-		pairs, ok := r.pairs(s)
+		var r jsonScanner
+		pairs, ok := r.compactFields(s)
 		if !ok {
 			return
 		}
@@ -67,14 +67,14 @@ func FuzzPairsAreWhatGjsonReads(f *testing.F) {
 		}
 		i := 0
 		gjson.Parse(s).ForEach(func(k, v gjson.Result) bool {
-			want := valueOf(v)
+			want := fromGJSON(v)
 			if i >= len(pairs) {
 				t.Fatalf("%q: the key %q is not found", s, k.Str)
 			}
 			got := pairs[i]
-			got.text, got.escaped = r.string(&got.value), false
-			if got.key != k.Str || got.value != want {
-				t.Fatalf("%q: %q %+v, want %q %+v", s, got.key, got.value, k.Str, want)
+			got.text, got.escaped = r.stringValue(&got.jsonValue), false
+			if got.key != k.Str || got.jsonValue != want {
+				t.Fatalf("%q: %q %+v, want %q %+v", s, got.key, got.jsonValue, k.Str, want)
 			}
 			i++
 			return true
@@ -86,7 +86,7 @@ func FuzzPairsAreWhatGjsonReads(f *testing.F) {
 }
 
 // FuzzAppendByteArray checks that appendByteArray agrees with gjson.
-func FuzzNumbersAreWhatGjsonReads(f *testing.F) {
+func FuzzAppendByteArray(f *testing.F) {
 	for _, s := range []string{"[]", "[27,91,51,52,109]", "[0]", "[256,1000]", "[1, 2]", "[ 1]", "[-1,1.5,null,\"x\",[3]]", "[99999999999999999999]", "[1]"} {
 		fuzzseed.Add(f, s)
 	}
@@ -99,7 +99,7 @@ func FuzzNumbersAreWhatGjsonReads(f *testing.F) {
 			want = append(want, byte(v.Int()))
 			return true
 		})
-		if got := appendNumbers([]byte("before"), list); string(got) != string(want) {
+		if got := appendByteArray([]byte("before"), list); string(got) != string(want) {
 			t.Errorf("%s: %v, want %v", list, got, want)
 		}
 	})

@@ -7,10 +7,10 @@ import (
 )
 
 // wrapperKind identifies the framing that a log collector adds to each line.
-type wrapper uint8
+type wrapperKind uint8
 
 const (
-	wrapNone wrapper = iota
+	wrapNone wrapperKind = iota
 	wrapDocker
 	wrapJournalJSON
 	wrapSyslog3164
@@ -21,9 +21,9 @@ const (
 	wrapJournalISO
 	wrapDocument
 	wrapCompose
-	wrapStamp
-	wrapDockerSays // see container_events.go
-	wrapKubernetesSays
+	wrapTimestamp
+	wrapDockerEvent // see container_events.go
+	wrapKubernetesEvent
 	wrapPrefix // any other prefix; see prefix.go
 	wrapQuoted // see envelope.go
 	wrapStern  // wrapStern and wrapNamed are names for particular forms of wrapPrefix
@@ -33,68 +33,68 @@ const (
 )
 
 // wrapperSpec holds a wrapper's name, as reported in diagnosis.Source.Wrapper, and the function that removes it.
-type collector struct {
-	name string
-	take func(*unwrapper, []byte, *wrapped) bool
+type wrapperSpec struct {
+	name   string
+	unwrap func(*unwrapper, []byte, *unwrappedLine) bool
 }
 
 // wrappers describes each wrapperKind. wrapTimestamp is what kubectl logs and docker logs add with --timestamps.
-var wrappers [wrapCount]collector
+var wrappers [wrapCount]wrapperSpec
 
 // The table is filled here because nested wrappers refer back to it.
 func init() {
-	wrappers = [wrapCount]collector{
-		wrapDocker:         {"docker-json", (*unwrapper).docker},
-		wrapJournalJSON:    {"journald-json", (*unwrapper).journalJSON},
-		wrapSyslog3164:     {"syslog-3164", (*unwrapper).syslog3164},
-		wrapSyslog5424:     {"syslog-5424", (*unwrapper).syslog5424},
-		wrapCRI:            {"cri", (*unwrapper).cri},
-		wrapKubectl:        {"kubectl", (*unwrapper).kubectl},
-		wrapJournalShort:   {"journald-short", (*unwrapper).journalShort},
-		wrapJournalISO:     {"journald-iso", (*unwrapper).journalISO},
-		wrapDocument:       {"document", (*unwrapper).document},
-		wrapCompose:        {"compose", (*unwrapper).compose},
-		wrapStamp:          {"kubectl", (*unwrapper).bareStamp},
-		wrapDockerSays:     {"docker-events", (*unwrapper).ofDocker},
-		wrapKubernetesSays: {"kubernetes-events", (*unwrapper).ofKubernetes},
-		wrapPrefix:         {"prefix", (*unwrapper).prefix},
-		wrapQuoted:         {"quoted", (*unwrapper).quoted},
-		wrapStern:          {name: "stern"},
-		wrapNamed:          {name: "named"},
-		wrapExport:         {name: "journald-export"},
+	wrappers = [wrapCount]wrapperSpec{
+		wrapDocker:          {"docker-json", (*unwrapper).unwrapDocker},
+		wrapJournalJSON:     {"journald-json", (*unwrapper).unwrapJournalJSON},
+		wrapSyslog3164:      {"syslog-3164", (*unwrapper).unwrapSyslog3164},
+		wrapSyslog5424:      {"syslog-5424", (*unwrapper).unwrapSyslog5424},
+		wrapCRI:             {"cri", (*unwrapper).unwrapCRI},
+		wrapKubectl:         {"kubectl", (*unwrapper).unwrapKubectl},
+		wrapJournalShort:    {"journald-short", (*unwrapper).unwrapJournalShort},
+		wrapJournalISO:      {"journald-iso", (*unwrapper).unwrapJournalISO},
+		wrapDocument:        {"document", (*unwrapper).unwrapDocument},
+		wrapCompose:         {"compose", (*unwrapper).unwrapCompose},
+		wrapTimestamp:       {"kubectl", (*unwrapper).unwrapTimestamp},
+		wrapDockerEvent:     {"docker-events", (*unwrapper).unwrapDockerEvent},
+		wrapKubernetesEvent: {"kubernetes-events", (*unwrapper).unwrapKubernetesEvent},
+		wrapPrefix:          {"prefix", (*unwrapper).unwrapPrefix},
+		wrapQuoted:          {"quoted", (*unwrapper).unwrapQuoted},
+		wrapStern:           {name: "stern"},
+		wrapNamed:           {name: "named"},
+		wrapExport:          {name: "journald-export"},
 	}
 }
 
 // unwrappedLine is a line's payload and the metadata from its wrapper. Its slices point into the line or into the
 // unwrapper's buffers.
-type wrapped struct {
-	payload []byte
-	stream  []byte // host, container, pod or service
-	ident   []byte // the writer within the stream: a process, stdout or stderr; a record never spans two
-	at      stamp
-	partial bool // the payload is a fragment that continues in the next line
-	omitted bool // the collector omitted the payload because of its length
-	always  bool // bypass the filter, which cannot see the payload in the raw line
-	decoded bool // the payload does not appear verbatim in the raw line
-	peeled  bool // more than one wrapper was removed
+type unwrappedLine struct {
+	payload      []byte
+	stream       []byte // host, container, pod or service
+	ident        []byte // the writer within the stream: a process, stdout or stderr; a record never spans two
+	at           timestamp
+	partial      bool // the payload is a fragment that continues in the next line
+	omitted      bool // the collector omitted the payload because of its length
+	bypassFilter bool // bypass the filter, which cannot see the payload in the raw line
+	decoded      bool // the payload does not appear verbatim in the raw line
+	nested       bool // more than one wrapper was removed
 }
 
 // unwrapper removes wrappers from the lines of one source. It tries the most recently matched wrapper first.
 type unwrapper struct {
-	stamps   secondCache
-	objects  *objectReaders // see scannerAt
-	keys     map[string]keyMeaning
-	scratch  []byte
-	names    []byte
-	pod      []byte // the pod in the current kubectl describe output
-	sticky   wrapper
-	several  bool              // a document held a list of records
-	own      bool              // the last object inspected was a record rather than a document
-	lineKey  string            // the field that held the record in the last document
-	hosts    map[string]string // host by container name
-	prefixes prefixes
-	envelope envelope
-	relaying bool // a supervisor's record has held another record
+	classifier    classifier
+	scanners      *scannerSet // see scannerAt
+	roles         map[string]fieldRole
+	scratch       []byte
+	names         []byte
+	pod           []byte // the pod in the current kubectl describe output
+	lastKind      wrapperKind
+	sawRecordList bool              // a document held a list of records
+	sawRecord     bool              // the last object inspected was a record rather than a document
+	lineKey       string            // the field that held the record in the last document
+	hosts         map[string]string // host by container name
+	prefixes      prefixLearner
+	envelope      envelope
+	relaying      bool // a supervisor's record has held another record
 
 	depth int        // number of layers around the one that this unwrapper removes
 	ident []byte     // writer of the last record that had this layer
@@ -103,76 +103,76 @@ type unwrapper struct {
 }
 
 // release returns the unwrapper's scanners to the pool.
-func (u *unwrapper) done() {
-	if u.objects != nil {
-		readers.Put(u.objects)
-		u.objects = nil
+func (u *unwrapper) release() {
+	if u.scanners != nil {
+		scannerPool.Put(u.scanners)
+		u.scanners = nil
 	}
 	if u.inner != nil {
-		u.inner.done()
+		u.inner.release()
 	}
 	if u.probe != nil {
-		u.probe.done()
+		u.probe.release()
 	}
 }
 
 // unwrap removes the outermost wrapper from line and returns its kind, or wrapNone. A wrapper that resembles plain text
 // is accepted only around a recognizable payload, unless it was the last one to match.
-func (u *unwrapper) unwrap(line []byte, c *secondCache, w *wrapped) wrapper {
-	if u.sticky != wrapNone {
-		if *w = (wrapped{}); wrappers[u.sticky].take(u, line, w) {
-			return u.sticky
+func (u *unwrapper) unwrap(line []byte, c *classifier, w *unwrappedLine) wrapperKind {
+	if u.lastKind != wrapNone {
+		if *w = (unwrappedLine{}); wrappers[u.lastKind].unwrap(u, line, w) {
+			return u.lastKind
 		}
 	}
 	for k := wrapDocker; k <= wrapQuoted; k++ {
-		if k == u.sticky {
+		if k == u.lastKind {
 			continue
 		}
-		if *w = (wrapped{}); !wrappers[k].take(u, line, w) {
+		if *w = (unwrappedLine{}); !wrappers[k].unwrap(u, line, w) {
 			continue
 		}
-		if k == wrapCompose || k == wrapStamp || k == wrapKubectl {
-			if !c.recognises(w.payload) {
+		if k == wrapCompose || k == wrapTimestamp || k == wrapKubectl {
+			if !c.isRecognized(w.payload) {
 				continue
 			}
 		}
-		u.sticky = k
+		u.lastKind = k
 		return k
 	}
 	return wrapNone
 }
 
 // isRecognized reports whether a payload is a record, part of a crash dump or a Docker wrapper.
-func (c *secondCache) recognises(payload []byte) bool {
-	s := c.look(payload)
-	return s.kind != kindUnknown && s.kind != kindBlank || bytes.HasPrefix(payload, dockerHead)
+func (c *classifier) isRecognized(payload []byte) bool {
+	s := c.classify(payload)
+	return s.kind != kindUnknown && s.kind != kindBlank || bytes.HasPrefix(payload, dockerPrefix)
 }
 
 // unwrapTimestamp removes a leading timestamp such as "2026-11-22T19:22:42.208486814Z ".
-func (u *unwrapper) bareStamp(line []byte, w *wrapped) bool {
+func (u *unwrapper) unwrapTimestamp(line []byte, w *unwrappedLine) bool {
 	if len(line) < 21 || line[10] != 'T' {
 		return false
 	}
-	at, n, _, z := u.stamps.readStamp(line)
+	at, n, _, z := u.classifier.parseTimestamp(line)
 	if n == 0 || z == zoneNone || n < len(line) && line[n] != ' ' {
 		return false
 	}
-	if f, _ := format.Of(lent(line)); f != nil { // the timestamp is part of the record
+	if f, _ := format.Of(unsafeString(line)); f != nil { // the timestamp is part of the record
 		return false
 	}
-	w.at, w.ident, w.payload = at, behindPrefix, line[min(n+1, len(line)):]
+	w.at, w.ident, w.payload = at, anonymousIdent, line[min(n+1, len(line)):]
 	return true
 }
 
 // cutTimestamp removes a leading timestamp from the payload of w, if there is one.
-func (u *unwrapper) cutStamp(w *wrapped) {
+func (u *unwrapper) cutTimestamp(w *unwrappedLine) {
 	stream, ident := w.stream, w.ident
-	u.bareStamp(w.payload, w)
+	u.unwrapTimestamp(w.payload, w)
 	w.stream, w.ident = stream, ident
 }
 
 // cutWord splits p at its first space. It fails if there is none or the word is empty.
-func field(p []byte) (word, rest []byte, ok bool) {
+func cutWord(p []byte) (word, rest []byte, ok bool) {
 	i := bytes.IndexByte(p, ' ')
 	if i <= 0 {
 		return nil, p, false

@@ -8,19 +8,19 @@ import (
 )
 
 // isUTF16 reports whether head starts with a UTF-16 byte order mark, as files written by PowerShell's > operator do.
-func isWide(head []byte) bool {
+func isUTF16(head []byte) bool {
 	return bytes.HasPrefix(head, []byte{0xff, 0xfe}) || bytes.HasPrefix(head, []byte{0xfe, 0xff})
 }
 
 // newUTF16Reader returns a reader that converts UTF-16 to UTF-8.
-func narrow(r io.Reader) io.Reader {
+func newUTF16Reader(r io.Reader) io.Reader {
 	return unicode.UTF16(unicode.BigEndian, unicode.UseBOM).NewDecoder().Reader(r)
 }
 
 // ToUTF8 returns text as UTF-8 without a byte order mark, converting it from UTF-16 if necessary.
 func UTF8(text []byte) []byte {
-	if isWide(text) {
-		text, _ = io.ReadAll(narrow(bytes.NewReader(text)))
+	if isUTF16(text) {
+		text, _ = io.ReadAll(newUTF16Reader(bytes.NewReader(text)))
 	}
 	return bytes.TrimPrefix(text, []byte("\xef\xbb\xbf"))
 }

@@ -15,7 +15,7 @@ import (
 )
 
 // encodeUTF16 encodes s with a byte order mark, as PowerShell's > operator does.
-func wideText(order binary.ByteOrder, s string) []byte {
+func encodeUTF16(order binary.ByteOrder, s string) []byte {
 	var out []byte
 	for _, u := range utf16.Encode([]rune("\ufeff" + s)) {
 		b := make([]byte, 2)
@@ -25,20 +25,20 @@ func wideText(order binary.ByteOrder, s string) []byte {
 	return out
 }
 
-func TestUTF16IsReadAsUTF8(t *testing.T) {
+func TestUTF16Reader_ConvertsToUTF8(t *testing.T) {
 	const text = "plain\r\nümläut 日本 \U0001f600 end\n"
 	for name, order := range map[string]binary.ByteOrder{"little": binary.LittleEndian, "big": binary.BigEndian} {
 		for in, want := range map[string]string{
-			string(wideText(order, text)):                                            text,
-			string(wideText(order, "odd")) + "x":                                     "odd\ufffd",
-			string(append(wideText(order, ""), units(order, 0xd83d, 'a')...)):        "\ufffda",
-			string(append(wideText(order, "half"), units(order, 0xde00, 0xd83d)...)): "half\ufffd\ufffd",
+			string(encodeUTF16(order, text)):                                                  text,
+			string(encodeUTF16(order, "odd")) + "x":                                           "odd\ufffd",
+			string(append(encodeUTF16(order, ""), encodeUnits(order, 0xd83d, 'a')...)):        "\ufffda",
+			string(append(encodeUTF16(order, "half"), encodeUnits(order, 0xde00, 0xd83d)...)): "half\ufffd\ufffd",
 		} {
-			if !isWide([]byte(in)) {
+			if !isUTF16([]byte(in)) {
 				t.Fatalf("%s: %q is not taken for UTF-16", name, in)
 			}
 			for _, r := range []io.Reader{bytes.NewReader([]byte(in)), iotest.OneByteReader(bytes.NewReader([]byte(in))), iotest.DataErrReader(bytes.NewReader([]byte(in)))} {
-				got, err := io.ReadAll(narrow(r))
+				got, err := io.ReadAll(newUTF16Reader(r))
 				if err != nil || string(got) != want {
 					t.Errorf("%s: %q is %q, want %q (%v)", name, in, got, want, err)
 				}
@@ -47,17 +47,17 @@ func TestUTF16IsReadAsUTF8(t *testing.T) {
 	}
 }
 
-func units(order binary.ByteOrder, a, b uint16) []byte {
+func encodeUnits(order binary.ByteOrder, a, b uint16) []byte {
 	out := make([]byte, 4)
 	order.PutUint16(out, a)
 	order.PutUint16(out[2:], b)
 	return out
 }
 
-func TestALogInUTF16IsUnderstood(t *testing.T) {
+func TestRead_UTF16(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "ctrl1.log")
 	const line = `{"level":"info","msg":"peer connected","peerId":"ctrl2","time":"2026-11-22T03:00:04.000Z"}`
-	if err := os.WriteFile(file, wideText(binary.LittleEndian, line+"\r\n"+line+"\r\n"), 0o600); err != nil {
+	if err := os.WriteFile(file, encodeUTF16(binary.LittleEndian, line+"\r\n"+line+"\r\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	sources, errs := Expand([]string{file}, nil, DefaultLimits())
@@ -71,10 +71,10 @@ func TestALogInUTF16IsUnderstood(t *testing.T) {
 	}
 }
 
-func TestSmallFilesAreReadInWhateverUnicode(t *testing.T) {
+func TestToUTF8(t *testing.T) {
 	for name, text := range map[string][]byte{
 		"plain": []byte("id\r\n"), "with a mark": []byte("\xef\xbb\xbfid\r\n"),
-		"little": wideText(binary.LittleEndian, "id\r\n"), "big": wideText(binary.BigEndian, "id\r\n"),
+		"little": encodeUTF16(binary.LittleEndian, "id\r\n"), "big": encodeUTF16(binary.BigEndian, "id\r\n"),
 	} {
 		if got := string(UTF8(text)); got != "id\r\n" {
 			t.Errorf("%s: %q", name, got)

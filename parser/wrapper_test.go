@@ -13,7 +13,7 @@ import (
 )
 
 // wrapperCase is a function that wraps a line, with the wrapper and stream names that the parser should report.
-type wrapping struct {
+type wrapperCase struct {
 	name, wrapper, stream string
 	zoned                 bool // the wrapper's time has a zone
 	text                  bool // the payload appears verbatim in the raw line
@@ -22,7 +22,7 @@ type wrapping struct {
 
 const wrapTime = "2026-11-22T20:19:36"
 
-var wrappings = []wrapping{
+var wrapperCases = []wrapperCase{
 	{"none", "", "", false, true, func(s string) string { return s + "\n" }},
 	{"journald short", "journald-short", "host1", false, true, func(s string) string { return "Nov 22 20:19:36 host1 ziti[123]: " + s + "\n" }},
 	{"journald short-iso", "journald-iso", "host1", true, true, func(s string) string { return wrapTime + "+0000 host1 ziti[123]: " + s + "\n" }},
@@ -140,7 +140,7 @@ var wrappings = []wrapping{
 }
 
 // wrapAll wraps each line of a text.
-func wrapAll(w wrapping, text string) string {
+func wrapAll(w wrapperCase, text string) string {
 	var b strings.Builder
 	for line := range strings.SplitSeq(text, "\n") {
 		b.WriteString(w.wrap(line))
@@ -148,8 +148,8 @@ func wrapAll(w wrapping, text string) string {
 	return b.String()
 }
 
-func TestEachFormatInEachWrapperIsTheSameRecord(t *testing.T) {
-	for _, w := range wrappings {
+func TestUnwrap_EachFormatInEachWrapper(t *testing.T) {
+	for _, w := range wrapperCases {
 		for _, c := range formatCases {
 			t.Run(w.name+"/"+c.name, func(t *testing.T) {
 				plain, _ := readText(t, c.text+"\n", Options{})
@@ -172,22 +172,22 @@ func TestEachFormatInEachWrapperIsTheSameRecord(t *testing.T) {
 	}
 }
 
-func TestAWrapperWithAZoneCorrectsTheTime(t *testing.T) {
+func TestUnwrap_WrapperSuppliesZone(t *testing.T) {
 	const rec = `{"level":"info","msg":"m","time":"2026-11-22T15:19:36.376Z"}`
-	for _, w := range wrappings {
+	for _, w := range wrapperCases {
 		events, _ := readText(t, wrapAll(w, rec), Options{})
 		want, clock := "2026-11-22T15:19:36.376Z", event.ClockLocal
 		if w.zoned {
 			want, clock = "2026-11-22T20:19:36.376Z", event.ClockZoned
 		}
-		if got := events[0].Time.Format(testFormat); got != want || events[0].Clock != clock {
+		if got := events[0].Time.Format(testTimeLayout); got != want || events[0].Clock != clock {
 			t.Errorf("%s: %s %d, want %s %d", w.name, got, events[0].Clock, want, clock)
 		}
 	}
 }
 
-func TestAPanicHasItsWrappersTime(t *testing.T) {
-	for _, w := range wrappings {
+func TestDump_UsesWrapperTime(t *testing.T) {
+	for _, w := range wrapperCases {
 		events, _ := readText(t, wrapAll(w, "panic: x\n\ngoroutine 1 [running]:"), Options{})
 		if w.zoned && (events[0].Clock != event.ClockZoned || events[0].Time.Format("15:04:05") != "20:19:36") {
 			t.Errorf("%s: %v %d", w.name, events[0].Time, events[0].Clock)
@@ -195,7 +195,7 @@ func TestAPanicHasItsWrappersTime(t *testing.T) {
 	}
 }
 
-func TestStreamsInterleave(t *testing.T) {
+func TestStreams_Interleaved(t *testing.T) {
 	text := "a  | [71611.250]    INFO x.y: network = {\nb  | panic: boom\na  |   \"x\": 1\nb  | \nb  | goroutine 1 [running]:\na  | }\nb  | main.main()\n" +
 		`a  | {"level":"info","msg":"m","time":"2026-11-22T19:19:36.376Z"}` + "\n"
 	events, acc := readText(t, text, Options{})
@@ -207,7 +207,7 @@ func TestStreamsInterleave(t *testing.T) {
 	}
 }
 
-func TestOtherProcessesDoNotContinueARecord(t *testing.T) {
+func TestContinuation_ExcludesOtherProcesses(t *testing.T) {
 	text := "Nov 22 19:22:42 h ziti[1]: [71611.250]    INFO x.y: network = {\nNov 22 19:22:42 h systemd[1]: Started mail\nNov 22 19:22:42 h ziti[1]: }\n"
 	events, acc := readText(t, text, Options{})
 	if len(events) != 1 || acc.Unparsed != 1 || events[0].Msg != "network = {\n}" || events[0].Lines != 2 {
@@ -215,14 +215,14 @@ func TestOtherProcessesDoNotContinueARecord(t *testing.T) {
 	}
 }
 
-func TestAnUnknownPrefixBeforeAnObjectIsTakenOff(t *testing.T) {
+func TestPrefix_UnknownPrefixBeforeJSON(t *testing.T) {
 	events, acc := readText(t, "x\nNODE3> "+oneRecord+`k="`+oneRecord+"x\n", Options{})
 	if len(events) != 1 || events[0].Msg != "m" || acc.Unparsed != 3 {
 		t.Errorf("%+v\n%+v", acc, events)
 	}
 }
 
-func TestManyStreamsAreBounded(t *testing.T) {
+func TestStreams_EvictionLosesNoRecords(t *testing.T) {
 	var b strings.Builder
 	for i := range 3000 {
 		fmt.Fprintf(&b, "box%d  | [71611.250]    INFO x.y: network = {\n", i)
@@ -234,7 +234,7 @@ func TestManyStreamsAreBounded(t *testing.T) {
 }
 
 // For every format, wrapper and level, all warnings must pass the filter.
-func TestAlarmLiteralsFindEveryAlarmInEveryWrapper(t *testing.T) {
+func TestUnwrap_EveryWarningPassesFilter(t *testing.T) {
 	var records []string
 	for _, l := range []string{"trace", "debug", "info", "warning", "warn", "error", "fatal", "panic"} {
 		upper := strings.ToUpper(l)
@@ -258,14 +258,14 @@ func TestAlarmLiteralsFindEveryAlarmInEveryWrapper(t *testing.T) {
 		)
 	}
 	records = append(records, "panic: x", "fatal error: y", "goroutine 7 [running]:", "SIGQUIT: quit", "exit status 2")
-	for _, w := range wrappings {
+	for _, w := range wrapperCases {
 		t.Run(w.name, func(t *testing.T) {
 			var b strings.Builder
 			for _, r := range records {
 				b.WriteString(w.wrap(r))
 			}
 			full, acc := readText(t, b.String(), Options{})
-			some, acc2 := readText(t, b.String(), Options{Filter: literals(nil), Alarms: true, Silence: 1 << 60})
+			some, acc2 := readText(t, b.String(), Options{Filter: literalFilter(nil), Alarms: true, Silence: 1 << 60})
 			var want, got []event.Event
 			for _, e := range full {
 				if e.Level >= event.LevelWarning {
@@ -293,7 +293,7 @@ func TestAlarmLiteralsFindEveryAlarmInEveryWrapper(t *testing.T) {
 			if !reflect.DeepEqual(acc, acc2) {
 				t.Errorf("accounts differ:\n%+v\n%+v", acc, acc2)
 			}
-			told, acc3 := readText(t, b.String(), Options{Filter: toldAlarms, Alarms: true, Told: true, Silence: 1 << 60})
+			told, acc3 := readText(t, b.String(), Options{Filter: warningFilter, Alarms: true, Told: true, Silence: 1 << 60})
 			got = got[:0]
 			for _, e := range told {
 				if e.Level >= event.LevelWarning {
@@ -312,8 +312,8 @@ func TestAlarmLiteralsFindEveryAlarmInEveryWrapper(t *testing.T) {
 }
 
 // warningFilter marks JSONWarningLiterals, as Options.FilterMarksWarnings requires.
-func toldAlarms(source string, block []byte, marks []event.Mark) []event.Mark {
-	marks = literals(PlainAlarms())(source, block, marks)
+func warningFilter(source string, block []byte, marks []event.Mark) []event.Mark {
+	marks = literalFilter(PlainAlarms())(source, block, marks)
 	for i := range marks {
 		marks[i].Of = event.AlarmMark
 	}

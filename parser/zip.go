@@ -13,11 +13,11 @@ import (
 
 // maxInMemoryZipBytes is the size limit for a zip archive that is not a regular file. It must be buffered, because its
 // directory is at the end.
-const zipInMemory = 16 << 20
+const maxInMemoryZipBytes = 16 << 20
 
 // readZip reads the members of a zip archive in order of name.
-func (w *walk) zip(name string, r io.Reader, depth int) {
-	at, size, err := w.readerAt(r, depth)
+func (w *sourceReader) readZip(name string, r io.Reader, depth int) {
+	at, size, err := w.zipReaderAt(r, depth)
 	if err != nil {
 		w.fail(name, fmt.Errorf("read %s: %w", name, err))
 		return
@@ -39,39 +39,39 @@ func (w *walk) zip(name string, r io.Reader, depth int) {
 			return
 		}
 		if i >= w.opt.Limits.Entries {
-			w.fail(name, tooMany(name, i+1, w.opt.Limits))
+			w.fail(name, tooManyEntriesError(name, i+1, w.opt.Limits))
 			return
 		}
-		w.zipFile(name, f, i+1, depth)
+		w.readZipMember(name, f, i+1, depth)
 	}
 }
 
-func (w *walk) zipFile(name string, f *zip.File, entry, depth int) {
+func (w *sourceReader) readZipMember(name string, f *zip.File, entry, depth int) {
 	switch mode := f.Mode(); {
 	case mode.IsDir() || strings.HasSuffix(f.Name, "/"):
 		return
 	case mode&fs.ModeSymlink != 0:
-		w.refuse(name, f.Name, entry, "is a link, not a file")
+		w.rejectMember(name, f.Name, entry, "is a link, not a file")
 		return
 	case f.Flags&1 != 0:
-		w.refuse(name, f.Name, entry, "is encrypted; unpack it with its password first")
+		w.rejectMember(name, f.Name, entry, "is encrypted; unpack it with its password first")
 		return
 	case !mode.IsRegular() && mode&fs.ModeNamedPipe == 0: // zip stores its standard input as a pipe
-		w.refuse(name, f.Name, entry, "is a device, not a file")
+		w.rejectMember(name, f.Name, entry, "is a device, not a file")
 		return
 	}
 	in := int64(min(f.CompressedSize64, 1<<62))
 	r, err := f.Open()
 	if err != nil {
-		w.refuse(name, f.Name, entry, err.Error())
+		w.rejectMember(name, f.Name, entry, err.Error())
 		return
 	}
 	defer r.Close()
-	w.member(name, f.Name, entry, &inflater{name: name + "/" + f.Name, r: r, in: &in, lim: w.opt.Limits}, depth)
+	w.readMember(name, f.Name, entry, &limitedDecompressor{name: name + "/" + f.Name, r: r, in: &in, lim: w.opt.Limits}, depth)
 }
 
 // zipReaderAt returns random access to a zip archive: the file itself, or a copy in memory.
-func (w *walk) readerAt(r io.Reader, depth int) (io.ReaderAt, int64, error) {
+func (w *sourceReader) zipReaderAt(r io.Reader, depth int) (io.ReaderAt, int64, error) {
 	if w.file != nil && depth == 1 {
 		info, err := w.file.Stat()
 		if err != nil {
@@ -79,9 +79,9 @@ func (w *walk) readerAt(r io.Reader, depth int) (io.ReaderAt, int64, error) {
 		}
 		return w.file, info.Size(), nil
 	}
-	b, err := io.ReadAll(io.LimitReader(r, zipInMemory+1))
-	if err == nil && len(b) > zipInMemory {
-		err = fmt.Errorf("a zip file inside an archive or on standard input is limited to %d MiB; unpack it first", zipInMemory>>20)
+	b, err := io.ReadAll(io.LimitReader(r, maxInMemoryZipBytes+1))
+	if err == nil && len(b) > maxInMemoryZipBytes {
+		err = fmt.Errorf("a zip file inside an archive or on standard input is limited to %d MiB; unpack it first", maxInMemoryZipBytes>>20)
 	}
 	return bytes.NewReader(b), int64(len(b)), err
 }

@@ -1,0 +1,328 @@
+package parser
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/parser/format"
+)
+
+// lineInfo describes a line, or the lines of one record: their position in the file and the filter's verdict.
+type lineInfo struct {
+	line          int // first physical line
+	lines         int
+	cutBytes      int
+	wanted        bool
+	first         bool  // the first line of the source
+	last          bool  // the last line of the source
+	boxed         bool  // the line is inside a box drawn by a terminal UI
+	marks         []int // IDs of the literals that the filter found in the line
+	marksComplete bool  // marks is complete, so the record need not be searched again
+}
+
+// recordAssembler turns the lines of one source into records. It counts every line exactly once and emits the wanted
+// records as events.
+type recordAssembler struct {
+	source            diagnosis.Source
+	emit              func(*event.Event)
+	maxLineBytes      int
+	filter            Filter
+	includeWarnings   bool
+	emitUnstructured  bool
+	unstructuredCount int    // number of unstructured lines emitted so far
+	needsNormalizing  bool   // color codes or non-breaking spaces were seen, so the fast path is off
+	normalized        []byte // buffer for the last normalized line
+	reuseBuffers      bool
+	hasFilter         bool // a filter searches every line
+	minSilence        time.Duration
+	near              func() time.Time // see Options.Near
+	classifier        classifier
+	unwrapper         unwrapper
+	export            journalExport
+	properties        propertyBlock
+	crash             crashBuffer
+	streams           map[string]*stream
+	lastStream        *stream
+	root              *stream
+	ev                event.Event
+	fields            []event.Field // backing array for ev.Fields
+	json              *jsonScanner
+	fingerprint       fingerprinter
+	gaps              gapTracker
+	formatCounts      map[string]int
+	wrapperCounts     [wrapCount]int
+	omitted           int                       // lines whose text the collector left out
+	pfxlogCount       int                       // count of pfxlog JSON records, kept out of formats for speed
+	slogCount         int                       // count of slog JSON records, likewise
+	programCache      map[string]int            // cache for programNumber, by source code location
+	kinds             map[string]diagnosis.Kind // kind of program by stream name, including evicted streams
+	versions          map[string]string         // program version by stream name
+	inspectUntil      int                       // JSON lines up to this line number are inspected in full
+	zone              *time.Location            // see DateOptions
+	undated           bool                      // some record had no date, neither its own nor its wrapper's
+}
+
+func newRecordAssembler(name string, opt Options, emit func(*event.Event)) *recordAssembler {
+	a := &recordAssembler{emit: emit, inspectUntil: inspectFirstLines, maxLineBytes: opt.Limits.Line, filter: opt.Filter, includeWarnings: opt.Alarms, emitUnstructured: opt.Loose, reuseBuffers: opt.Lend, hasFilter: opt.Filter != nil, minSilence: opt.Silence, formatCounts: map[string]int{}, programCache: map[string]int{}, kinds: map[string]diagnosis.Kind{}, versions: map[string]string{}, streams: map[string]*stream{}}
+	a.source = diagnosis.Source{Name: name, Gaps: []diagnosis.Gap{}}
+	a.zone, a.classifier.dateOrder, a.unwrapper.classifier.dateOrder = opt.Limits.Dates.Zone, opt.Limits.Dates.Order, opt.Limits.Dates.Order
+	a.near = opt.Near
+	a.json = a.unwrapper.scannerAt(len(scannerSet{}) - 1)
+	a.json.reuseBuffers = opt.Lend
+	a.root = a.streamFor(nil)
+	return a
+}
+
+// addLine processes the next physical line. raw has no newline, cut is the number of bytes truncated from it, and marks
+// is what the filter found in it.
+func (a *recordAssembler) addLine(raw []byte, cut int, marks []int, x *lineSpan, last bool) {
+	a.source.Lines++
+	a.source.CutBytes += int64(cut)
+	m := lineInfo{line: a.source.Lines, lines: 1, cutBytes: cut, wanted: x.wanted, first: a.source.Lines == 1, last: last, marks: marks, marksComplete: a.hasFilter}
+	if a.export.active {
+		a.addExportLine(raw, &m)
+		return
+	}
+	if x.logrusJSON && !m.last && !m.first && !a.inEnvelopes() && !a.needsNormalizing && !a.shouldInspect(m.line) {
+		m.wanted = x.wantedAsRecord
+		a.addLogrusJSON(raw, x.at, &m)
+		return
+	}
+	if m.first {
+		raw = bytes.TrimPrefix(raw, []byte("\xef\xbb\xbf"))
+	}
+	raw = bytes.TrimSuffix(trimLeadingNULs(raw), []byte("\r"))
+	a.classifyLine(a.normalize(raw, &m), &m)
+	if m.line%maxHoldLines == 0 {
+		a.flushStale(m.line)
+	}
+}
+
+// classifyLine is the general path for a line: it removes any wrappers and passes the payload to addPayload.
+func (a *recordAssembler) classifyLine(p []byte, m *lineInfo) {
+	if len(p) > 0 && startsExportEntry(p) {
+		a.export.active, a.export.info = true, *m
+		a.export.add(p, m.cutBytes, a.maxLineBytes)
+		return
+	}
+	var w unwrappedLine
+	// avoids classifying the envelope as a record first
+	if k := a.unwrapper.lastKind; a.inEnvelopes() && len(p) > 0 && wrappers[k].unwrap(&a.unwrapper, p, &w) {
+		a.addUnwrapped(&w, k, m)
+		return
+	}
+	if inner, ok := bytes.CutPrefix(p, boxBorder); ok {
+		p, m.boxed = inner, true
+	}
+	p = trimAfterObject(p)
+	s := a.classifier.classify(p)
+	if a.mayBeDocument(p, s, m.line) && (a.unwrapper.unwrapDocument(p, &w) || s.kind == kindJSON && !a.unwrapper.sawRecord && event.IsJSONBytes(p) && a.classifier.classifyJSONSlow(p).kind != kindJSON) {
+		s, a.inspectUntil = lineShape{}, m.line+inspectFirstLines
+	}
+	if w = (unwrappedLine{}); mayBeEnvelope(p, &s, a.shouldInspect(m.line)) && a.unwrapper.unwrapQuoted(p, &w) {
+		a.unwrapper.lastKind = wrapQuoted
+		a.addUnwrapped(&w, wrapQuoted, m)
+		return
+	}
+	if a.unwrapper.unwrapRelayed(p, &s, &w) {
+		a.addUnwrapped(&w, wrapPrefix, m)
+		return
+	}
+	if s.kind != kindUnknown || len(p) == 0 || m.cutBytes > 0 && p[0] == '{' && !bytes.HasPrefix(p, dockerPrefix) {
+		st := a.root
+		if a.properties.lines > 0 && s.kind > kindBlank {
+			st = a.streamFor(a.attachProperties(false))
+		}
+		a.addPayload(st, p, nil, s, timestamp{}, m)
+		return
+	}
+	k := a.unwrapper.unwrap(p, &a.classifier, &w)
+	if k == wrapNone {
+		if a.detectPrefixedCrash(p, m) {
+			return
+		}
+		a.properties.add(p)
+		a.addPayload(a.root, p, nil, s, timestamp{}, m)
+		return
+	}
+	if k == wrapPrefix && a.classifier.classify(w.payload).kind == kindUnknown {
+		a.properties.add(p)
+	}
+	a.addUnwrapped(&w, k, m)
+}
+
+// inEnvelopes reports whether lines are currently read as a shipper's envelopes, even if they look like records.
+func (a *recordAssembler) inEnvelopes() bool {
+	k := a.unwrapper.lastKind
+	return k == wrapJournalJSON || k == wrapDocument || k == wrapQuoted
+}
+
+// addUnwrapped processes a line whose outermost wrapper, k, has been removed.
+func (a *recordAssembler) addUnwrapped(w *unwrappedLine, k wrapperKind, m *lineInfo) {
+	var s lineShape
+	if !a.isFragment(w) {
+		s = a.unwrapper.unwrapNested(w, k)
+	}
+	if w.omitted {
+		a.omitted++
+	}
+	st := a.streamFor(w.stream)
+	m.wanted = m.wanted || w.bypassFilter
+	m.marksComplete = m.marksComplete && !w.decoded
+	if (w.partial || len(st.partials) > 0) && a.addFragment(st, w, m) {
+		a.wrapperCounts[k]++
+		return
+	}
+	if k != wrapPrefix {
+		a.wrapperCounts[k]++
+	} else if s.kind > kindBlank {
+		a.wrapperCounts[a.unwrapper.prefixes.reportAs]++
+		if a.properties.lines > 0 && len(w.stream) == 0 {
+			st = a.streamFor(a.attachProperties(a.unwrapper.prefixes.endsInKey))
+		}
+	}
+	a.addPayload(st, w.payload, w.ident, s, w.at, m)
+}
+
+// addExportLine processes the next line of a journalctl -o export entry.
+func (a *recordAssembler) addExportLine(raw []byte, m *lineInfo) {
+	x := &a.export
+	if x.add(raw, m.cutBytes, a.maxLineBytes) {
+		a.source.Blank++
+		a.endExport()
+		return
+	}
+	a.source.Continuation++
+	x.info.lines++
+	x.info.cutBytes += m.cutBytes
+	x.info.wanted = x.info.wanted || m.wanted
+	x.info.last = m.last
+}
+
+func (a *recordAssembler) endExport() {
+	var w unwrappedLine
+	a.export.unwrap(&w)
+	m := a.export.info
+	m.marksComplete, m.marks = false, nil
+	a.addUnwrapped(&w, wrapExport, &m)
+	a.export.reset()
+}
+
+// addPayload counts an unwrapped line as a new record, a continuation, blank or unparsed, and holds or emits it
+// accordingly. p may contain newlines if its wrapper escaped them.
+func (a *recordAssembler) addPayload(st *stream, p, ident []byte, s lineShape, wrap timestamp, m *lineInfo) {
+	head, rest := p, []byte(nil)
+	if i := bytes.IndexByte(p, '\n'); i >= 0 && s.kind != kindJSON {
+		head, rest = p[:i], p[i+1:]
+		s = a.classifier.classify(head)
+	}
+	head = trimTrailingSpace(head) // copying from a terminal leaves trailing spaces
+	m.wanted = m.wanted || s.unfiltered
+	torn := (m.first || m.last) && m.cutBytes == 0 && a.isTornJSON(head, &s, m)
+	switch {
+	case torn, s.kind == kindJSON, m.cutBytes > 0 && len(head) > 0 && head[0] == '{':
+		s.kind = kindJSON
+		a.addJSON(st, p, s, wrap, m, torn)
+	case s.kind == kindUnknown && st.isWordWrapped(head, ident, m):
+		a.source.Continuation++
+		st.appendWordWrapped(head, m)
+	case st.isContinuation(&s, head, ident):
+		a.source.Continuation++
+		st.appendLine(head, m)
+		a.appendEmbeddedLines(st, rest, m)
+	case s.kind == kindBlank || s.kind == kindUnknown && isSeparatorLine(head):
+		a.source.Blank++
+	case s.kind == kindUnknown && format.IsFrame(unsafeString(head)):
+		a.source.Continuation++ // the stack trace of an error that was not logged as a record
+	case s.kind == kindUnknown:
+		st.ended = st.ended || bytes.Equal(ident, st.ident)
+		a.addUnstructured(st, head, ident, wrap, m)
+	default:
+		a.flush(st)
+		a.source.Events++
+		a.countFormat(s.format)
+		st.hold(&s, head, ident, m)
+		if wrap.clock == event.ClockNone {
+			wrap = s.yearless
+		}
+		st.clock.syncWallClock(s.at, s.wall)
+		if s.wall.clock != event.ClockNone { // a new process, whose version may differ
+			st.program.records = 0
+		}
+		st.at, st.silence = a.resolveTime(st, s.at, wrap)
+		a.fingerprint.add(st.at, head)
+		a.appendEmbeddedLines(st, rest, m)
+		a.limitMemory(st)
+	}
+}
+
+// appendEmbeddedLines adds the remaining lines of a multi-line message that was escaped into one physical line.
+func (a *recordAssembler) appendEmbeddedLines(st *stream, rest []byte, m *lineInfo) {
+	none := *m
+	none.lines, none.cutBytes, none.marks = 0, 0, nil
+	for len(rest) > 0 {
+		var line []byte
+		line, rest, _ = bytes.Cut(rest, []byte("\n"))
+		st.appendLine(line, &none)
+	}
+}
+
+// flush emits the record that st is holding, unless it was already emitted, and releases it.
+func (a *recordAssembler) flush(st *stream) {
+	if !st.held {
+		return
+	}
+	st.held = false
+	if !st.emitted {
+		a.emitHeld(st)
+	}
+}
+
+// emitHeld parses and emits the record that st is holding, if it is wanted.
+func (a *recordAssembler) emitHeld(st *stream) {
+	emit, learn := st.wanted || st.silence > 0 || st.kind == kindDump, a.shouldSample(st, st.line)
+	if !emit && !learn {
+		return
+	}
+	a.ev.Fields = a.fields
+	st.fillEvent(&a.ev, a.source.Name, a.reuseBuffers)
+	a.fields = a.ev.Fields
+	a.setProgram(&a.ev, st, learn)
+	if emit {
+		a.emit(&a.ev)
+	}
+}
+
+// finish flushes all held records and returns the summary of the source.
+func (a *recordAssembler) finish() diagnosis.Source {
+	if a.export.active { // the input ended inside a journal export entry
+		a.export.info.last = true
+		a.endExport()
+	}
+	for _, st := range a.sortedStreams() {
+		if len(st.partials) > 0 && !slices.Contains(a.source.Lost, IncompleteLine) {
+			a.recordLoss(st.partials[0].at.time(), time.Time{}, IncompleteLine)
+		}
+		a.completeAllPartials(st)
+	}
+	for _, st := range a.sortedStreams() {
+		a.flush(st)
+	}
+	a.source.Format, a.source.Wrapper = a.dominantFormat()
+	a.source.Kinds, a.source.Versions = a.streamKinds(), a.versions
+	a.source.Beats = diagnosis.Beats{At: a.fingerprint.samples, Stride: a.fingerprint.stride, Coarse: 2*a.fingerprint.wholeSeconds > len(a.fingerprint.samples)}
+	a.source.Zoned = a.zone != nil
+	a.gaps.writeTo(&a.source)
+	if vague := cmp.Or(a.classifier.ambiguousDate, a.unwrapper.classifier.ambiguousDate); vague != "" && a.undated {
+		a.recordLoss(a.source.First.Time, a.source.Last.Time, fmt.Sprintf("dates were ignored because %q is ambiguous; use --date-order day or --date-order month", vague))
+	}
+	if a.omitted > 0 {
+		a.recordLoss(a.source.First.Time, a.source.Last.Time, fmt.Sprintf("journalctl omitted %d long messages; export the log with --all", a.omitted))
+	}
+	return a.source
+}

@@ -1,0 +1,273 @@
+package parser
+
+import (
+	"bytes"
+	"encoding/binary"
+	"slices"
+
+	"zlog/internal/event"
+	"zlog/parser/format"
+
+	"github.com/tidwall/gjson"
+)
+
+// lineKind is the broad category of a line.
+type lineKind uint8
+
+const (
+	kindUnknown lineKind = iota
+	kindBlank
+	kindJSON
+	kindText
+	kindDump
+)
+
+// Names of the JSON formats, as reported in diagnosis.Source.Format. Package format defines the text formats.
+const (
+	formatPfxlogJSON = "pfxlog-json"
+	formatSlogJSON   = "slog-json"
+	FormatEvents     = "ziti-events" // the controller's event stream: entity changes, usage and cluster events
+)
+
+// lineShape is what can be learned about a line without parsing it fully. Line counts, times and silences depend only
+// on this, so they are the same with and without a filter.
+type lineShape struct {
+	kind        lineKind
+	format      string
+	textFormat  *format.Format // set for kindText
+	unambiguous bool           // no other text could be mistaken for this format
+	headerLen   int            // length of a header that repeats on each line of a multi-line message
+	at          timestamp      // ClockDay for pfxlog's relative seconds, ClockStart for the C SDK's
+	wall        timestamp      // wall-clock time, if the line prints one alongside its relative time
+	foreign     bool           // from an unrelated program; counted but not emitted
+	yearless    timestamp      // a date without a year, which must come from neighboring lines
+	source      []byte         // event_src_id of an OpenZiti event
+
+	unfiltered bool // the filter cannot see the level in this form of record, so it is always parsed
+}
+
+// logrusSuffixLen is the length of the timestamp that ends nearly every line of an OpenZiti 1.x controller. It comes
+// last because logrus sorts its keys.
+const logrusSuffixLen = len(`"time":"2026-11-22T19:22:42.391Z"}`)
+
+// logrusJSONTime returns the time of a JSON line that has a logrus timestamp at or near its end and is not a Docker
+// wrapper. It is the cheapest way to classify a line.
+func (c *classifier) logrusJSONTime(p []byte) (timestamp, bool) {
+	s, ok := c.timeAtEnd(p)
+	if !ok {
+		s, ok = c.timeNearEnd(p)
+	}
+	return s, ok && !bytes.HasPrefix(p, dockerPrefix)
+}
+
+// timeSearchBytes is how far from the end of a line a logrus timestamp is searched for.
+const timeSearchBytes = 160
+
+// mayBeTimedObject reports whether p looks like a JSON object that is long enough to hold a timestamp.
+func mayBeTimedObject(p []byte) bool {
+	return len(p) > logrusSuffixLen && p[0] == '{' && p[1] == '"' && p[len(p)-1] == '}'
+}
+
+// timeNearEnd finds a logrus timestamp that is followed by keys that sort after "time".
+func (c *classifier) timeNearEnd(p []byte) (timestamp, bool) {
+	if !mayBeTimedObject(p) || p[2] == 'n' && bytes.HasPrefix(p, zitiEventPrefix) || p[2] == 't' && bytes.HasPrefix(p, slogPrefix) {
+		return timestamp{}, false
+	}
+	const key, length = `"time":"`, len(`"time":"2006-01-02T15:04:05.000Z`)
+	p = p[max(0, len(p)-timeSearchBytes):]
+	var last []byte
+	for from := length - 1; from+1 < len(p); { // find the timestamp by its Z, which is rare
+		i := bytes.IndexByte(p[from:len(p)-1], 'Z')
+		if i < 0 {
+			break
+		}
+		from += i + 1
+		if t := p[from-length:]; t[length] == '"' && string(t[:len(key)]) == key {
+			last = t
+		}
+	}
+	if last == nil {
+		return timestamp{}, false
+	}
+	return c.parseLogrusTime(last)
+}
+
+// isCachedSecond reports whether text equals c.cachedText. It avoids a function call for the comparison.
+func (c *classifier) isCachedSecond(text []byte) bool {
+	return binary.LittleEndian.Uint64(text) == binary.LittleEndian.Uint64(c.cachedText[:]) &&
+		binary.LittleEndian.Uint64(text[8:]) == binary.LittleEndian.Uint64(c.cachedText[8:]) &&
+		binary.LittleEndian.Uint64(text[11:]) == binary.LittleEndian.Uint64(c.cachedText[11:])
+}
+
+// parseLogrusTime parses the start of t as "time":"2006-01-02T15:04:05.000Z.
+func (c *classifier) parseLogrusTime(t []byte) (timestamp, bool) {
+	if !c.isCachedSecond(t[8:27]) || t[27] != '.' || !isDigit(t[28]) || !isDigit(t[29]) || !isDigit(t[30]) || t[31] != 'Z' {
+		s, n, digits, z := c.parseTimestamp(t[8:32])
+		s.clock = event.ClockLocal
+		return s, n == 24 && digits == 3 && z == zoneZ
+	}
+	milli := int32(t[28]-'0')*100 + int32(t[29]-'0')*10 + int32(t[30]-'0')
+	return timestamp{sec: c.cachedSec, nsec: milli * 1e6, clock: event.ClockLocal}, true
+}
+
+// timeAtEnd parses the logrus timestamp that is the last field of a JSON object.
+func (c *classifier) timeAtEnd(p []byte) (timestamp, bool) {
+	if !mayBeTimedObject(p) {
+		return timestamp{}, false
+	}
+	t := p[len(p)-logrusSuffixLen:]
+	if string(t[:8]) != `"time":"` || string(t[31:]) != `Z"}` {
+		return timestamp{}, false
+	}
+	return c.parseLogrusTime(t)
+}
+
+// trimTrailingSpace removes trailing spaces, tabs and carriage returns. It is faster than bytes.TrimRight when there
+// are none.
+func trimTrailingSpace(p []byte) []byte {
+	for len(p) > 0 && (p[len(p)-1] == ' ' || p[len(p)-1] == '\t' || p[len(p)-1] == '\r') {
+		p = p[:len(p)-1]
+	}
+	return p
+}
+
+// classify returns the shape of a line.
+func (c *classifier) classify(p []byte) lineShape {
+	p = trimTrailingSpace(p)
+	if len(p) == 0 {
+		return lineShape{kind: kindBlank}
+	}
+	if p[0] == '{' {
+		if s := c.classifyJSON(p); s.kind != kindUnknown {
+			return s
+		}
+	}
+	if s, ok := c.classifyText(p); ok {
+		return s
+	}
+	if isDumpLine(p) {
+		return lineShape{kind: kindDump}
+	}
+	return lineShape{}
+}
+
+// Prefixes of JSON records that are not from logrus. slog puts the time first.
+var (
+	zitiEventPrefix = []byte(`{"namespace":"`)
+	slogPrefix      = []byte(`{"time":"`)
+)
+
+// classifyJSON determines the format of a JSON line from its start and end. It parses the line only if that is
+// inconclusive, which is rare.
+func (c *classifier) classifyJSON(p []byte) lineShape {
+	if bytes.HasPrefix(p, dockerPrefix) {
+		return lineShape{}
+	}
+	if s, ok := c.logrusJSONTime(p); ok {
+		return lineShape{kind: kindJSON, format: formatPfxlogJSON, at: s}
+	}
+	if len(p) < 2 || p[1] != '"' && p[1] != ' ' || p[len(p)-1] != '}' {
+		return lineShape{}
+	}
+	if bytes.HasPrefix(p, zitiEventPrefix) {
+		if at, ok := c.parseTimeAfterKey(p, bytes.Index(p, []byte(`"timestamp":"`)), len(`"timestamp":"`)); ok {
+			return lineShape{kind: kindJSON, format: FormatEvents, at: at, source: stringAfterKey(p, `"event_src_id":"`)}
+		}
+	}
+	if bytes.HasPrefix(p, slogPrefix) {
+		if at, ok := c.parseTimeAfterKey(p, 1, len(`"time":"`)); ok {
+			return lineShape{kind: kindJSON, format: formatSlogJSON, at: at}
+		}
+	}
+	if at, ok := c.parseTimeAfterKey(p, bytes.LastIndex(p, []byte(`"time":"`)), len(`"time":"`)); ok {
+		return lineShape{kind: kindJSON, format: formatPfxlogJSON, at: at}
+	}
+	if at, ok := c.parseTimeAfterKey(p, bytes.LastIndex(p, []byte(`"time": "`)), len(`"time": "`)); ok {
+		return lineShape{kind: kindJSON, format: formatPfxlogJSON, at: at}
+	}
+	return c.classifyJSONSlow(p)
+}
+
+// parseTimeAfterKey parses the timestamp that follows a key of the given length at p[i]. It fails if i is negative.
+func (c *classifier) parseTimeAfterKey(p []byte, i, length int) (timestamp, bool) {
+	if i < 0 {
+		return timestamp{}, false
+	}
+	s, n, digits, z := c.parseTimestamp(p[i+length:])
+	if n == 0 || i+length+n >= len(p) || p[i+length+n] != '"' {
+		return timestamp{}, false
+	}
+	return fixPfxlogZone(s, digits, z), true
+}
+
+// fixPfxlogZone marks a time in pfxlog's layout, 2006-01-02T15:04:05.000Z, as local: its Z is a literal, not a zone.
+// Layouts with a real zone have either no fraction (logrus's default) or up to nine digits without trailing zeros (slog
+// and the event stream).
+func fixPfxlogZone(s timestamp, digits int, z zoneKind) timestamp {
+	if z == zoneZ && digits == 3 {
+		s.clock = event.ClockLocal
+	}
+	return s
+}
+
+// stringAfterKey returns the text between the first occurrence of key and the next quote, without unescaping it.
+func stringAfterKey(p []byte, key string) []byte {
+	i := bytes.Index(p, []byte(key))
+	if i < 0 {
+		return nil
+	}
+	p = p[i+len(key):]
+	if i = bytes.IndexByte(p, '"'); i < 0 {
+		return nil
+	}
+	return p[:i]
+}
+
+// classifyJSONSlow parses a line to decide whether it is a record: valid JSON that has a message or is an OpenZiti
+// event.
+func (c *classifier) classifyJSONSlow(p []byte) lineShape {
+	if !event.IsJSONBytes(p) {
+		return lineShape{}
+	}
+	s := lineShape{format: formatPfxlogJSON}
+	var hasNamespace, hasEventType, hasMessage, caller, renamed bool
+	var src string
+	gjson.Parse(unsafeString(p)).ForEach(func(k, v gjson.Result) bool {
+		switch k.Str {
+		case "msg":
+			hasMessage = true
+		case "@message":
+			hasMessage, s.format = true, format.Hclog.Name
+		case "func":
+			caller = true
+		case "channel":
+			s.format = formatSlogJSON
+		case "namespace":
+			hasNamespace = true
+		case "eventType":
+			hasEventType = true
+		case "event_src_id":
+			src = v.Str
+		case "time", "_time", "timestamp", "@timestamp":
+			if at, n, digits, z := c.parseTimestamp([]byte(v.Str)); n > 0 && n == len(v.Str) && s.at.clock == event.ClockNone {
+				s.at = fixPfxlogZone(at, digits, z)
+			} else if n == 0 {
+				s.at = c.parseLocalizedDate(v.Str)
+			}
+		default:
+			renamed = renamed || slices.Contains(renamedMessageKeys, k.Str)
+		}
+		return true
+	})
+	switch {
+	case hasNamespace && !hasMessage && (hasEventType || s.at.clock != event.ClockNone):
+		s.kind, s.format, s.source = kindJSON, FormatEvents, []byte(src)
+	case hasMessage || s.at.clock != event.ClockNone && s.format == formatSlogJSON:
+		s.kind = kindJSON
+	case caller && renamed:
+		s.kind, s.unfiltered = kindJSON, true
+	default:
+		return lineShape{}
+	}
+	return s
+}

@@ -1,0 +1,130 @@
+package parser
+
+import (
+	"bytes"
+	"strings"
+
+	"zlog/internal/event"
+	"zlog/parser/format"
+)
+
+// classifyText returns the shape of a line that is in one of the text formats.
+func (c *classifier) classifyText(p []byte) (lineShape, bool) {
+	line := unsafeString(p)
+	for _, f := range format.First(p[0]) {
+		h, ok := f.Cut(line)
+		if !ok {
+			continue
+		}
+		s := lineShape{kind: kindText, format: f.Name, textFormat: f, unambiguous: f.Sure(&h)}
+		if h.Time != "" && !c.parseTextTime(&s, []byte(strings.TrimLeft(h.Time, " "))) {
+			continue
+		}
+		s.unfiltered = h.Time == "" && h.Level >= event.LevelWarning
+		if h.Process != "" {
+			s.headerLen, s.foreign = h.End, !c.isZitiProcess(&h, line[h.End:])
+		}
+		if h.Process != "" || s.at.clock == event.ClockStart {
+			s.wall = c.parseWallClock(p)
+		}
+		return s, true
+	}
+	return lineShape{}, false
+}
+
+// parseTextTime stores the timestamp p of a text record in s, and reports whether it is valid. These forms are
+// accepted:
+//
+//	2026-11-22T19:32:09.476Z    2026-11-22 19:32:09.476 +0100    2026-11-22T19:32:09:476Z
+//	11-22 19:32:09.476          71611.203                        0012
+func (c *classifier) parseTextTime(s *lineShape, p []byte) bool {
+	var dotted [40]byte
+	if len(p) > 20 && len(p) <= len(dotted) && p[19] == ':' {
+		p = append(dotted[:0], p...)
+		p[19] = '.'
+	}
+	at, n, _, _ := c.parseTimestamp(p)
+	yearless := n == 0
+	if yearless {
+		at, n = parseMonthDayTime(p)
+	}
+	if n == 0 {
+		s.at, yearless = parseRelativeSeconds(p)
+		if !s.textFormat.Midnight {
+			s.at.clock = event.ClockStart
+		}
+		return yearless
+	}
+	if n < len(p) && p[n] == ' ' {
+		var east int64
+		if _, east, n = parseZone(p, n+1); !yearless {
+			at.clock = event.ClockZoned
+		}
+		at.sec -= east
+	}
+	if yearless {
+		s.yearless = at
+	} else {
+		s.at = at
+	}
+	return n == len(p)
+}
+
+// parseRelativeSeconds parses a relative timestamp such as 71611.203.
+func parseRelativeSeconds(b []byte) (timestamp, bool) {
+	s := timestamp{clock: event.ClockDay}
+	n := 0
+	for ; n < len(b) && n < 10 && isDigit(b[n]); n++ {
+		s.sec = s.sec*10 + int64(b[n]-'0')
+	}
+	if n == 0 {
+		return s, false
+	}
+	s.nsec, n, _ = parseFraction(b, n)
+	return s, n == len(b)
+}
+
+// parseMonthDayTime parses 11-22 19:32:09.476 as a time in 1970. It also returns the number of bytes consumed, which is
+// 0 on failure.
+func parseMonthDayTime(p []byte) (timestamp, int) {
+	if len(p) < len("11-22 19:32:09.476") || p[2] != '-' || p[5] != ' ' {
+		return timestamp{}, 0
+	}
+	m, ok1 := parseTwoDigits(p, 0)
+	d, ok2 := parseTwoDigits(p, 3)
+	sec, ok3 := parseTimeOfDay(p[6:])
+	if !ok1 || !ok2 || !ok3 || m < 1 || m > 12 || d < 1 || d > 31 {
+		return timestamp{}, 0
+	}
+	nsec, n, _ := parseFraction(p, len("11-22 19:32:09"))
+	return timestamp{sec: daysSinceEpoch(1970, m, d)*86400 + sec, nsec: nsec, clock: event.ClockDay}, n
+}
+
+// parseWallClock parses the time at the end of a line like "… starting at (2026-11-22T19:32:09.476)", which anchors
+// timestamps that count from startup.
+func (c *classifier) parseWallClock(p []byte) timestamp {
+	const length = len("2026-11-22T19:32:09.476")
+	p = bytes.TrimRight(p, " \r")
+	if len(p) < length+2 || p[len(p)-1] != ')' || p[len(p)-length-2] != '(' {
+		return timestamp{}
+	}
+	at, n, _, _ := c.parseTimestamp(p[len(p)-length-1 : len(p)-1])
+	if n != length {
+		return timestamp{}
+	}
+	return at
+}
+
+// isZitiProcess reports whether a line in a device-wide log, such as logcat, comes from a process that contains
+// OpenZiti or mentions it.
+func (c *classifier) isZitiProcess(h *format.Head, text string) bool {
+	place, _, _ := strings.Cut(h.Tag, " ")
+	if format.IsPlace(place) || programNumberOf(place) > 0 {
+		if c.zitiProcess != h.Process {
+			c.zitiProcess = strings.Clone(h.Process)
+		}
+		return true
+	}
+	inner, _ := format.Of(text)
+	return h.Process == c.zitiProcess || inner == &format.Client || mentionsZiti([]byte(strings.ToLower(h.Tag))) || mentionsZiti([]byte(text))
+}

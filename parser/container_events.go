@@ -1,0 +1,105 @@
+package parser
+
+import (
+	"bytes"
+	"fmt"
+	"regexp"
+	"time"
+
+	"github.com/tidwall/gjson"
+
+	"zlog/internal/event"
+)
+
+// This file unwraps the events that Docker and Kubernetes report about a container, which usually come in a separate
+// file. Each line is split into the container's name and the message.
+
+// unwrapDockerEvent unwraps a line from docker events.
+//
+//	2026-11-22T19:40:41.123456789Z container die 4f5d6c7b8a9e (exitCode=137, image=…, name=ctrl1)
+func (u *unwrapper) unwrapDockerEvent(line []byte, w *unwrappedLine) bool {
+	if bytes.HasPrefix(line, []byte("{")) {
+		line = u.dockerEventText(line)
+		w.decoded = true
+	}
+	at, n, _, z := u.classifier.parseTimestamp(line)
+	if n == 0 || z == zoneNone {
+		return false
+	}
+	details, ok := bytes.CutPrefix(line[n:], []byte(" container "))
+	i := bytes.LastIndex(details, []byte("name="))
+	if !ok || i < 0 || !bytes.HasSuffix(details, []byte(")")) || details[i-1] != ' ' && details[i-1] != '(' {
+		return false
+	}
+	name := details[i+len("name=") : len(details)-1]
+	if end := bytes.IndexByte(name, ','); end >= 0 {
+		name = name[:end]
+	}
+	w.at, w.stream, w.ident, w.payload = at, name, []byte("docker"), line[n+1:]
+	return isName(name)
+}
+
+// dockerEventText converts a line from docker events --format json to the default text form.
+func (u *unwrapper) dockerEventText(line []byte) []byte {
+	if !bytes.Contains(line, []byte(`"Type":"container"`)) || !event.IsJSONBytes(line) {
+		return nil
+	}
+	e := gjson.ParseBytes(line)
+	at := time.Unix(0, e.Get("timeNano").Int()).UTC()
+	out := fmt.Appendf(u.scratch[:0], "%s container %s %s (", at.Format(time.RFC3339Nano), e.Get("Action"), e.Get("Actor.ID"))
+	e.Get("Actor.Attributes").ForEach(func(k, v gjson.Result) bool {
+		out = fmt.Appendf(out, "%s=%s, ", k, v)
+		return true
+	})
+	u.scratch = append(bytes.TrimSuffix(out, []byte(", ")), ')')
+	return u.scratch
+}
+
+// columnGap matches the separator between the columns of kubectl's tables.
+var columnGap = lazyRegexp(`\s{2,}|\t`)
+
+// unwrapKubernetesEvent unwraps a line from kubectl get events or kubectl describe pod.
+//
+//	12m   Warning   BackOff   pod/ctrl1-0   Back-off restarting failed container
+//	Name:             ctrl1-0
+//	      Reason:       OOMKilled
+//	  Warning  BackOff  1m (x4 over 5m)  kubelet  Back-off restarting failed container
+func (u *unwrapper) unwrapKubernetesEvent(line []byte, w *unwrappedLine) bool {
+	w.ident = []byte("kubelet")
+	if name, ok := bytes.CutPrefix(line, []byte("Name:  ")); ok {
+		u.pod = append(u.pod[:0], bytes.TrimSpace(name)...)
+		w.stream = u.pod
+		return isName(u.pod)
+	}
+	described := len(u.pod) > 0 && len(line) > 0 && line[0] == ' '
+	if w.stream = nil; described {
+		w.stream, w.payload = u.pod, bytes.TrimSpace(line)
+	}
+	if !bytes.Contains(line, []byte("Warning  ")) && !bytes.Contains(line, []byte("Normal  ")) {
+		return described
+	}
+	fields := columnGap().Split(string(bytes.TrimSpace(line)), -1)
+	for _, f := range fields {
+		if pod := podOrNodeRef.FindStringSubmatch(f); pod != nil {
+			w.stream = []byte(pod[1])
+		}
+	}
+	w.payload = []byte(fields[len(fields)-1])
+	// users often copy only the events
+	return len(fields) > 3 && (len(w.stream) > 0 || fields[0] == "Warning" || fields[0] == "Normal")
+}
+
+var podOrNodeRef = regexp.MustCompile(`^(?:pod|node)/([\w.-]+)$`)
+
+// readStatusYear takes the year from the header of systemctl status, because the journal lines below it have none.
+//
+//	Active: failed (Result: oom-kill) since Sun 2026-11-22 19:40:41 UTC; 3min ago
+func (a *recordAssembler) readStatusYear(p []byte) {
+	_, since, ok := bytes.Cut(p, []byte(" since "))
+	if !ok || len(since) < 4 || !bytes.Contains(p, []byte("Active: ")) {
+		return
+	}
+	if at, n, _, _ := a.classifier.parseTimestamp(since[4:]); n > 0 {
+		a.root.clock.wall = at
+	}
+}

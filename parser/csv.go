@@ -1,0 +1,100 @@
+package parser
+
+import (
+	"bytes"
+	"encoding/csv"
+	"encoding/json"
+	"io"
+	"strconv"
+)
+
+// isCSV reports whether the input is a log console's CSV export: its rows have equal numbers of fields, and one of the
+// first rows contains a record.
+//
+//	"@timestamp","host.name","message"
+//	"2026-11-22T19:32:09.476Z","ctrl1","{""level"":…}"
+func isCSV(head []byte) bool {
+	line, _, _ := bytes.Cut(head, []byte("\n"))
+	var c classifier
+	if !bytes.ContainsAny(line, ",;\t") || line[0] == '{' || c.classify(line).kind != kindUnknown {
+		return false
+	}
+	t := newCSVParser(bytes.NewReader(head), head)
+	first, err := t.Read()
+	for n := 0; n < 5 && err == nil; n++ {
+		var row []string
+		if row, err = t.Read(); len(row) != len(first) {
+			return false
+		}
+		if rowHasRecord(&c, row) {
+			return true
+		}
+	}
+	return false
+}
+
+// rowHasRecord reports whether a field of the row is a record or the start of one.
+func rowHasRecord(c *classifier, row []string) bool {
+	for _, field := range row {
+		if s := c.classify([]byte(field)); s.kind > kindBlank && s.kind != kindDump || len(field) > 2 && field[0] == '{' && field[1] == '"' {
+			return true
+		}
+	}
+	return false
+}
+
+// newCSVParser returns a CSV reader that uses the most frequent separator in the first line of head.
+func newCSVParser(r io.Reader, head []byte) *csv.Reader {
+	t := csv.NewReader(r)
+	t.LazyQuotes, t.FieldsPerRecord, t.ReuseRecord = true, -1, false
+	line, _, _ := bytes.Cut(head, []byte("\n"))
+	most := 0
+	for _, comma := range ",;\t" {
+		if n := bytes.Count(line, []byte(string(comma))); n > most {
+			most, t.Comma = n, comma
+		}
+	}
+	return t
+}
+
+// newCSVReader returns a reader that converts each CSV row to a JSON object, keyed by the header row.
+func newCSVReader(r io.Reader, head []byte) io.Reader {
+	t := newCSVParser(r, head)
+	x := &reshapeReader{}
+	var names []string
+	var c classifier
+	x.next = func() error {
+		row, err := t.Read()
+		if err != nil {
+			return err
+		}
+		line, _ := t.FieldPos(0)
+		if names == nil {
+			if names = row; !rowHasRecord(&c, row) {
+				return nil
+			}
+			names = []string{""}
+		}
+		x.writeRecord(line-1, rowToJSON(names, row))
+		return nil
+	}
+	return x
+}
+
+// rowToJSON encodes a row as a nested object, so that no column name is mistaken for a record's own key.
+func rowToJSON(names, row []string) []byte {
+	out := []byte(`{"row":{`)
+	for i, field := range row {
+		name := strconv.Itoa(i)
+		if i < len(names) && names[i] != "" {
+			name = names[i]
+		}
+		for _, text := range []string{name, field} {
+			quoted, _ := json.Marshal(text)
+			out = append(append(out, quoted...), ':')
+		}
+		out[len(out)-1] = ','
+	}
+	out[len(out)-1] = '}'
+	return append(out, '}')
+}

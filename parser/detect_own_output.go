@@ -1,0 +1,65 @@
+package parser
+
+import (
+	"bytes"
+	"regexp"
+	"sync"
+)
+
+// These patterns match the start of zlog's own output, after colors and JSON whitespace are removed. Redacted copies of
+// logs do not match, because they are logs.
+var (
+	ownJSONPattern = lazyRegexp(`^(?:\{"schema":"zlog\.` + // reports, states, manifests
+		`|\{"event":"(?:open|update|changed|resolved|end)","(?:why|diagnosis|report)":` +
+		`|\{"at":"[^"]*","nodes":\[` +
+		`|\{"(?:checks|clusters)":\[` +
+		`|\[\{"time":"[^"]*","node":"[^"]*","what":` +
+		`|\[\{"token":"[^"]*","class":` +
+		`|\{"\$schema":"[^"]*sarif)`)
+	ownTextPattern = lazyRegexp(`^(?:` +
+		`(?:✔|✘|●) \S` + // the headline of a report
+		`|zlog: \S|redacted \(` + // messages on standard error
+		`|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ (?:OPEN|UPDATE|CHANGED|RESOLVED) +(?:info|warning|error|critical) ` +
+		`|the cluster at \d{4}-` +
+		`|May [^\n]+ join the cluster\?\n` +
+		`|time  +\S[^\n]*\n\d{4}-\d\d-\d\d\n` +
+		`|cluster +verdict +since ` +
+		`|## (?:❌|🟡|❔|✅|[^\n]*\n\n[^\n]*\n\n\*\*Verdict:\*\*) ` +
+		`|<!doctype html>\n<html lang="en">\n<head>\n<meta charset="utf-8">\n<meta http-equiv="Content-Security-Policy"` +
+		`|<\?xml [^\n]*\n<testsuites? name="zlog"` +
+		`|# HELP zlog_verdict ` +
+		`|<svg )`)
+	ambiguousHeadlinePattern = lazyRegexp(`^[·!?] \S`)
+	colorCodePattern         = lazyRegexp(`\x1b\[[0-9;]*m`)
+)
+
+// lazyRegexp returns a function that compiles pattern on first use, to keep startup fast.
+func lazyRegexp(pattern string) func() *regexp.Regexp {
+	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(pattern) })
+}
+
+// ownJSONPrefixBytes is more than ownJSONPattern needs to match.
+const ownJSONPrefixBytes = 256
+
+// IsOwnOutput reports whether a file that starts with head was written by zlog, such as a report, a state file or a
+// redaction map. Such files are often stored next to logs and must not be read as logs.
+func Ours(head []byte) bool {
+	head = head[:min(len(head), 2<<10)]
+	if bytes.HasPrefix(head, []byte("{")) || bytes.HasPrefix(head, []byte("[")) {
+		flat := make([]byte, 0, ownJSONPrefixBytes)
+		for _, c := range head {
+			if c > ' ' && len(flat) < ownJSONPrefixBytes {
+				flat = append(flat, c)
+			}
+		}
+		return ownJSONPattern().Match(flat)
+	}
+	head = colorCodePattern().ReplaceAll(head, nil)
+	return ownTextPattern().Match(head) || ambiguousHeadlinePattern().Match(head) && !hasRecord(head)
+}
+
+// IsLog reports whether a file that starts with head is an uncompressed log in a supported format, and not zlog's own
+// output.
+func HoldsRecords(head []byte) bool {
+	return detectContainer(head) == containerNone && hasRecord(head[:min(len(head), headBytes)]) && !Ours(head)
+}

@@ -1,0 +1,68 @@
+package parser
+
+import (
+	"bytes"
+
+	"zlog/parser/format"
+)
+
+// countFormat counts a record of the given format. Crash dumps have no format and are not counted.
+func (a *recordAssembler) countFormat(format string) {
+	if format != "" {
+		a.formatCounts[format]++
+	}
+}
+
+// jsonFormatSample is the number of records inspected to distinguish logrus JSON from slog JSON, whose lines end alike.
+const jsonFormatSample = 1000
+
+// countJSON counts a JSON record under its format, distinguishing logrus from slog.
+func (a *recordAssembler) countJSON(format string, p []byte) {
+	switch {
+	case format != formatPfxlogJSON:
+		a.countFormat(format)
+	case a.jsonFormatKnown():
+		a.countMajorityJSON(1)
+	case bytes.Contains(p, []byte(`"channel":"`)):
+		a.slogCount++
+	default:
+		a.pfxlogCount++
+	}
+}
+
+// jsonFormatKnown reports whether enough records were inspected to decide between logrus and slog JSON.
+func (a *recordAssembler) jsonFormatKnown() bool {
+	return a.slogCount+a.pfxlogCount >= jsonFormatSample
+}
+
+// countMajorityJSON counts n records as logrus or slog JSON, whichever has been more common.
+func (a *recordAssembler) countMajorityJSON(n int) {
+	if a.slogCount > a.pfxlogCount {
+		a.slogCount += n
+	} else {
+		a.pfxlogCount += n
+	}
+}
+
+// dominantFormat returns the names of the most common format and wrapper in the source.
+func (a *recordAssembler) dominantFormat() (name, wrap string) {
+	most := 0
+	a.formatCounts[formatPfxlogJSON] += a.pfxlogCount
+	a.formatCounts[formatSlogJSON] += a.slogCount
+	names := []string{formatPfxlogJSON, formatSlogJSON}
+	for _, f := range format.All {
+		names = append(names, f.Name)
+	}
+	for _, f := range append(names, FormatEvents) {
+		if n := a.formatCounts[f]; n > most {
+			most, name = n, f
+		}
+	}
+	most = 0
+	for k, n := range a.wrapperCounts {
+		if n > most {
+			most, wrap = n, wrappers[k].name
+		}
+	}
+	return name, wrap
+}

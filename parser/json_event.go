@@ -1,0 +1,203 @@
+package parser
+
+import (
+	"strings"
+
+	"zlog/internal/event"
+
+	"github.com/tidwall/gjson"
+)
+
+// parseRecord fills in ev from the JSON record in ev.Text:
+//
+//	{"file":"…/raft.go:827","func":"….Bootstrap","level":"info","msg":"…","time":"2026-11-22T19:22:42.391Z"}
+//	{"time":"2026-11-22T19:22:42.391Z","level":"WARN","source":{"function":"…","file":"…","line":7},"msg":"…"}
+//	{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:33.979Z","eventType":"…"}
+//	{"@level":"info","@message":"…","@module":"raft","@timestamp":"2026-11-22T19:22:42.208Z"}
+//
+// Invalid JSON becomes the message as it is. If the record was truncated at the line limit, the keys before that point
+// are used.
+//
+// Compact JSON, as encoders write it, is parsed in one pass. Anything else falls back to gjson.
+func (r *jsonScanner) parseRecord(ev *event.Event) {
+	o := eventBuilder{jsonScanner: r, ev: ev}
+	if ev.Cut > 0 || ev.Torn || !o.scanRecord(ev.Text) {
+		ev.Msg, ev.Level, ev.Func, ev.File, ev.Fields = "", 0, "", "", ev.Fields[:0]
+		parseRecordSlow(ev)
+	} else if o.finish(); r.ascii {
+		return
+	}
+	ev.Msg = strings.ToValidUTF8(ev.Msg, "\uFFFD")
+}
+
+// parseRecordSlow is the gjson equivalent of parseRecord. It accepts any text.
+func parseRecordSlow(ev *event.Event) {
+	if ev.Cut == 0 && !event.IsJSON(ev.Text) || ev.Torn {
+		ev.Msg = ev.Text
+		return
+	}
+	o := eventBuilder{ev: ev}
+	gjson.Parse(ev.Text).ForEach(func(k, v gjson.Result) bool {
+		x := fromGJSON(v)
+		o.addField(k.String(), &x)
+		return true
+	})
+	o.finish()
+}
+
+// eventBuilder fills in an event from the fields of a JSON record.
+type eventBuilder struct {
+	*jsonScanner
+	ev                                  *event.Event
+	namespace, eventType, timestampText string
+	hasMessage, hasLevel, hasTime       bool
+}
+
+// addField stores a JSON field as the event's message, level or caller, or else as one of its fields.
+func (o *eventBuilder) addField(key string, v *jsonValue) {
+	ev := o.ev
+	switch key {
+	case "msg", "@message":
+		if o.hasMessage {
+			addJSONField(ev, key, v)
+		} else {
+			o.hasMessage, ev.Msg = true, v.text
+		}
+	case "level", "@level":
+		if o.hasLevel {
+			addJSONField(ev, key, v)
+		} else {
+			o.hasLevel, ev.Level = true, event.ParseLevel(v.text)
+		}
+	case "func":
+		setIfEmpty(&ev.Func, v.text)
+	case "file":
+		setIfEmpty(&ev.File, v.text)
+	case "time", "@timestamp":
+		if o.hasTime {
+			addJSONField(ev, key, v)
+		}
+		o.hasTime = true
+	case "source":
+		if !v.object || !o.setSlogSource(v.raw) {
+			addJSONField(ev, key, v)
+		}
+	case "namespace":
+		o.namespace = v.text
+		addJSONField(ev, key, v)
+	case "eventType":
+		o.eventType = v.text
+		addJSONField(ev, key, v)
+	case "timestamp":
+		o.timestampText = v.text
+		addJSONField(ev, key, v)
+	default:
+		addJSONField(ev, key, v)
+	}
+}
+
+// setSlogSource sets the event's caller from slog's source object, {"function":"…","file":"…","line":7}. It reports
+// whether raw is such an object.
+func (o *eventBuilder) setSlogSource(raw string) bool {
+	if o.jsonScanner == nil {
+		return o.setSlogSourceSlow(raw)
+	}
+	if o.inner == nil {
+		o.inner = &jsonScanner{}
+	}
+	keys, ok := o.inner.compactFields(raw)
+	if !ok {
+		return o.setSlogSourceSlow(raw)
+	}
+	var function, file, line *jsonValue
+	for i := range keys {
+		switch v := &keys[i].jsonValue; {
+		case keys[i].key == "function" && function == nil:
+			function = v
+		case keys[i].key == "file" && file == nil:
+			file = v
+		case keys[i].key == "line" && line == nil:
+			line = v
+		}
+	}
+	switch {
+	case function == nil:
+		return false
+	case line != nil && line.raw == "": // line is a string
+		return o.setSlogSourceSlow(raw)
+	}
+	setIfEmpty(&o.ev.Func, o.stringValue(function)) // the outer scanner's strings live as long as the event
+	if file != nil && o.ev.File == "" && file.text != "" {
+		o.ev.File = o.stringValue(file) + ":"
+		if line != nil {
+			o.ev.File += line.raw
+		}
+	}
+	return true
+}
+
+// setSlogSourceSlow is the gjson equivalent of setSlogSource. It accepts any object.
+func (o *eventBuilder) setSlogSourceSlow(raw string) bool {
+	f := gjson.Get(raw, "function")
+	if !f.Exists() {
+		return false
+	}
+	setIfEmpty(&o.ev.Func, f.String())
+	if file := gjson.Get(raw, "file").String(); o.ev.File == "" && file != "" {
+		o.ev.File = file + ":" + gjson.Get(raw, "line").Raw
+	}
+	return true
+}
+
+// finish derives a message for a record that has no msg key.
+func (o *eventBuilder) finish() {
+	ev := o.ev
+	switch {
+	case !o.hasMessage && !o.hasLevel && o.namespace != "" && (o.eventType != "" || o.timestampText != ""):
+		ev.Level, ev.Msg = event.LevelInfo, o.namespace
+		if o.eventType != "" {
+			ev.Msg += " " + o.eventType
+		}
+	case !o.hasMessage && !o.hasLevel && ev.Cut > 0:
+		ev.Msg = ev.Text
+	case !o.hasMessage && ev.Func != "":
+		ev.Msg = firstField(ev, renamedMessageKeys)
+		if !o.hasLevel {
+			ev.Level = event.ParseLevel(firstField(ev, renamedLevelKeys))
+		}
+	}
+}
+
+// The keys to which pipelines rename msg and level when they convert a record to their own schema, such as ECS or GELF.
+var (
+	renamedMessageKeys = []string{"message", "_msg", "short_message", "body"}
+	renamedLevelKeys   = []string{"log.level", "severity", "severity_text", "status"}
+)
+
+// firstField returns the value of the first of the keys that ev has.
+func firstField(ev *event.Event, keys []string) string {
+	for _, key := range keys {
+		if v, ok := ev.Field(key); ok {
+			return v
+		}
+	}
+	return ""
+}
+
+// setIfEmpty sets *s unless it has a value, so that the first of two duplicate keys wins.
+func setIfEmpty(s *string, text string) {
+	if *s == "" {
+		*s = text
+	}
+}
+
+// addJSONField adds a field to ev. Strings are unquoted, and other values keep their JSON text.
+func addJSONField(ev *event.Event, key string, v *jsonValue) {
+	text := v.raw
+	if text == "" {
+		text = v.text
+	} else if text[0] != '{' && text[0] != '[' {
+		text = strings.TrimSuffix(text, ".0") // an integer from an encoder that only has floats
+	}
+	ev.Add(key, text)
+}

@@ -1,0 +1,104 @@
+package parser
+
+import (
+	"github.com/tidwall/gjson"
+
+	"zlog/internal/event"
+)
+
+// jsonField is a key of a JSON object and its value.
+type jsonField struct {
+	key string
+	jsonValue
+}
+
+// isArray reports whether v is a JSON array.
+func (v *jsonValue) isArray() bool { return v.raw != "" && v.raw[0] == '[' }
+
+// compactFields returns the fields of a compact JSON object in order. They are valid until the next call. It returns
+// false for anything that the fast scanner cannot handle, and never accepts invalid JSON.
+func (r *jsonScanner) compactFields(s string) ([]jsonField, bool) {
+	r.fieldBuf, r.text = r.fieldBuf[:0], r.text[:0]
+	if cap(r.text) > maxRetainedTextBytes {
+		r.text = nil
+	}
+	if len(s) < 2 || s[0] != '{' || s[len(s)-1] != '}' || len(s) > 2 && !r.indexQuotes(s[:len(s)-1]) {
+		return nil, false
+	}
+	quotes := r.quotes
+	for i := 1; i < len(s)-1; i++ {
+		if s[i] == ' ' && i > 1 {
+			i++
+		}
+		r.fieldBuf = append(r.fieldBuf, jsonField{})
+		m := &r.fieldBuf[len(r.fieldBuf)-1]
+		if m.key, i, quotes = m.scanField(s, i, quotes); i < 0 || s[i] != ',' && i < len(s)-1 {
+			return nil, false
+		}
+		if i == len(s)-2 { // trailing comma
+			return nil, false
+		}
+	}
+	return r.fieldBuf, true
+}
+
+// Limits on the memory that a scanner keeps between objects, and on the fields that it returns per object.
+const (
+	maxRetainedTextBytes = 256 << 10
+	maxJSONFields        = maxQuotes / 2
+)
+
+// fields is like compactFields but accepts any valid object, falling back to gjson. It returns at most maxJSONFields
+// fields.
+func (r *jsonScanner) fields(s string) ([]jsonField, bool) {
+	if all, ok := r.compactFields(s); ok {
+		return all, true
+	}
+	if len(s) < 2 || s[0] != '{' || !event.IsJSON(s) {
+		return nil, false
+	}
+	all := r.fieldBuf[:0]
+	gjson.Parse(s).ForEach(func(k, v gjson.Result) bool {
+		all = append(all, jsonField{k.Str, fromGJSON(v)})
+		return len(all) < maxJSONFields
+	})
+	r.fieldBuf = all
+	return all, true
+}
+
+// stringValue returns the unescaped text of v. If the scanner reuses its buffers, the text is valid only until it scans
+// another object.
+func (r *jsonScanner) stringValue(v *jsonValue) string {
+	if v.escaped {
+		return r.unescape(v.text)
+	}
+	return v.text
+}
+
+// scanField scans the key at s[i] and its value. It returns the key, the offset after the value and the remaining
+// quotes. The offset is -1 if the field needs the slow path. s must extend one byte beyond the last value.
+//
+// eventBuilder.scanRecord inlines this code, because a call per field costs 2% on a noisy log.
+func (v *jsonValue) scanField(s string, i int, quotes []quotePos) (string, int, []quotePos) {
+	if len(quotes) < 2 || quotes[0].offset() != i || quotes[1].escaped() {
+		return "", -1, nil
+	}
+	to := quotes[1].offset()
+	if s[to+1] != ':' {
+		return "", -1, nil
+	}
+	key := s[i+1 : to]
+	i, quotes = to+2, quotes[2:]
+	if s[i] == ' ' {
+		i++
+	}
+	if len(quotes) >= 2 && quotes[0].offset() == i {
+		to = quotes[1].offset()
+		v.text, v.raw, v.object, v.escaped = s[i+1:to], "", false, quotes[1].escaped()
+		return key, to + 1, quotes[2:]
+	}
+	if i, quotes = v.scanNonString(s, i, quotes); i >= len(s) {
+		i = -1
+	}
+	return key, i, quotes
+}

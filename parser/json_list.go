@@ -1,0 +1,244 @@
+package parser
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/tidwall/gjson"
+)
+
+// maxJSONValueBytes is the size limit for a JSON value or rejoined line that spans several lines.
+const maxJSONValueBytes = 64 << 20
+
+// isJSONList reports whether the input is JSON with other than one record per line: an array, a multi-line object,
+// several objects on one line, or an object that contains a list of records.
+func isJSONList(head []byte) bool {
+	if trailingObjectStart().Match(head) {
+		return true
+	}
+	text := bytes.TrimLeft(head, " \t\r\n")
+	if len(text) < 2 || text[0] != '{' && text[0] != '[' {
+		return false
+	}
+	inner := bytes.TrimLeft(text[1:], " \t\r")
+	line, _, ended := bytes.Cut(text, []byte("\n"))
+	switch {
+	case text[0] == '[':
+		inner = bytes.TrimLeft(inner, "\n \t\r")
+		return bytes.HasPrefix(inner, []byte(`{"`)) || bytes.HasPrefix(inner, []byte("{\n")) || bytes.HasPrefix(inner, []byte("{\r")) || bytes.HasPrefix(inner, []byte(`"{\"`))
+	case bytes.HasPrefix(inner, []byte("\n")), bytes.Contains(line, []byte(`"}{"`)), bytes.Contains(line, []byte(`"} {"`)):
+		return true
+	case ended || len(head) < headBytes:
+		if !bytes.Contains(line, []byte(`":[`)) && !bytes.Contains(line, []byte(`": [`)) {
+			return false // the object contains no array
+		}
+		var u unwrapper
+		defer u.release()
+		var w unwrappedLine
+		return !u.unwrapDocument(bytes.TrimRight(line, "\r"), &w) && u.sawRecordList
+	}
+	return bytes.Contains(line, []byte(`:[{"`)) || bytes.Contains(line, []byte(`:[["`))
+}
+
+// trailingObjectStart matches a multi-line object that starts at the end of a message, as when a CLI prints a server's
+// response:
+//
+//	error: … Status code: 401 Unauthorized, Server returned: {
+//	    "error": {
+var trailingObjectStart = lazyRegexp(`(?m): \{\r?\n[ \t]+"[^"\n]+": \{\r?$`)
+
+// jsonListReader converts a sequence of JSON values in any layout to one record per line. Text that is not JSON, such
+// as a crash dump between records, passes through unchanged.
+type jsonListReader struct {
+	reshapeReader
+	name       string
+	r          *bufio.Reader
+	line       int // newlines read so far
+	openArrays int // number of open top-level arrays
+	text       []byte
+}
+
+func newJSONListReader(name string, r io.Reader) *jsonListReader {
+	l := &jsonListReader{name: name, r: bufio.NewReaderSize(r, 64<<10)}
+	l.next = l.nextValue
+	return l
+}
+
+// nextValue outputs the records in the next JSON value, or the next line of text.
+func (l *jsonListReader) nextValue() error {
+	for {
+		c, err := l.r.ReadByte()
+		if err != nil {
+			return err
+		}
+		switch c {
+		case '\n':
+			l.line++
+			continue
+		case ' ', '\t', '\r', ',', 0xef, 0xbb, 0xbf:
+			continue
+		case ']':
+			if l.openArrays > 0 {
+				l.openArrays--
+				continue
+			}
+		case '[':
+			if l.opensArray() {
+				l.openArrays++
+				continue
+			}
+		}
+		from := l.line
+		if err := l.r.UnreadByte(); err != nil {
+			return err
+		}
+		if c != '{' && (c != '"' || l.openArrays == 0) {
+			return l.copyTextLine(from)
+		}
+		if err := l.readValue(""); err != nil && !errors.Is(err, io.EOF) || len(l.text) == 0 {
+			return err
+		}
+		l.writeRecords(from)
+		return nil
+	}
+}
+
+// opensArray reports whether the bracket just read starts an array of records rather than a pfxlog timestamp.
+func (l *jsonListReader) opensArray() bool {
+	next, _ := l.r.Peek(64)
+	next = bytes.TrimLeft(next, " \t\r\n")
+	return len(next) == 0 || next[0] == '{' || next[0] == '"' || next[0] == '[' || next[0] == ']'
+}
+
+// copyTextLine outputs a line that is not JSON. An object that starts at the end of the line is output separately.
+func (l *jsonListReader) copyTextLine(from int) error {
+	line, err := l.r.ReadBytes('\n')
+	l.line += bytes.Count(line, []byte("\n"))
+	line = bytes.TrimRight(line, "\r\n")
+	message, opens := bytes.CutSuffix(line, []byte(": {"))
+	if !opens || err != nil {
+		l.writeRecord(from, line)
+		return err
+	}
+	l.writeRecord(from, message)
+	if err := l.readValue("{"); err != nil && !errors.Is(err, io.EOF) {
+		return err
+	}
+	l.writeRecords(from)
+	return nil
+}
+
+// readValue reads the rest of an object or string into l.text. begun is the part that was already consumed.
+func (l *jsonListReader) readValue(begun string) error {
+	l.text = append(l.text[:0], begun...)
+	depth, quoted := len(begun), false
+	for {
+		c, err := l.r.ReadByte()
+		if err != nil {
+			return err
+		}
+		l.text = append(l.text, c)
+		switch {
+		case c == '\n':
+			l.line++
+		case quoted && c == '\\':
+			if c, err = l.r.ReadByte(); err != nil {
+				return err
+			}
+			l.text = append(l.text, c)
+		case c == '"':
+			quoted = !quoted
+		case quoted:
+		case c == '{' || c == '[':
+			depth++
+		case c == '}' || c == ']':
+			depth--
+		}
+		if depth == 0 && !quoted {
+			return nil
+		}
+		if len(l.text) > maxJSONValueBytes {
+			return fmt.Errorf("%s: JSON value larger than %d MiB; convert it to one record per line with jq -c '.[]' (console export: '.events[]', search response: '.hits.hits[]')", l.name, maxJSONValueBytes>>20)
+		}
+	}
+}
+
+// writeRecords outputs the records in l.text, which starts at the given line.
+func (l *jsonListReader) writeRecords(line int) {
+	var flat bytes.Buffer
+	if json.Compact(&flat, l.text) != nil { // truncated or not JSON; output the lines unchanged
+		for part := range bytes.SplitSeq(bytes.TrimRight(l.text, "\n"), []byte("\n")) {
+			l.writeRecord(line, part)
+			line++
+		}
+		return
+	}
+	l.writeFlattened(line, gjson.ParseBytes(flat.Bytes()), "", 0)
+}
+
+// writeFlattened outputs v, or each element of the list of records that v contains. Elements are output together with
+// the fields around the list, which may name the node.
+func (l *jsonListReader) writeFlattened(line int, v gjson.Result, around string, depth int) {
+	list, rest := gjson.Result{}, ""
+	if depth < maxDocumentDepth && v.IsObject() && !holdsRecord(v.Raw, true) {
+		list, rest = findRecordList(v, 0)
+	}
+	if !list.Exists() {
+		record := v.Raw
+		if around != "" {
+			record = `{"record":` + v.Raw + `,"around":[` + around + `]}`
+		} else if v.Type == gjson.String {
+			record = v.Str
+		}
+		l.writeRecord(line, []byte(record))
+		return
+	}
+	rest = strings.Trim(rest+","+around, ",")
+	list.ForEach(func(_, element gjson.Result) bool {
+		l.writeFlattened(line, element, rest, depth+1)
+		return true
+	})
+}
+
+// findRecordList returns the array in v whose elements hold records, and the other fields of v.
+func findRecordList(v gjson.Result, depth int) (list gjson.Result, rest string) {
+	var others []byte
+	v.ForEach(func(k, field gjson.Result) bool {
+		if !list.Exists() && field.IsArray() && holdsRecord(field.Raw, false) {
+			list = field
+			return true
+		}
+		if !list.Exists() && field.IsObject() && depth < maxDocumentDepth {
+			if inner, around := findRecordList(field, depth+1); inner.Exists() {
+				list = inner
+				if around != "" {
+					others = append(append(others, around...), ',')
+				}
+				return true
+			}
+		}
+		if len(field.Raw) < headBytes {
+			others = append(append(append(append(append(others, '{'), k.Raw...), ':'), field.Raw...), '}', ',')
+		}
+		return true
+	})
+	return list, string(bytes.TrimSuffix(others, []byte(",")))
+}
+
+// holdsRecord reports whether raw is a record, if itself is set, or else whether it is an array that contains records.
+func holdsRecord(raw string, itself bool) bool {
+	var u unwrapper
+	defer u.release()
+	if itself {
+		keys, ok := u.scannerAt(0).fields(raw)
+		return ok && isRecord(keys, raw)
+	}
+	d := document{u: &u, textRank: 1, nameRank: 1}
+	d.visitArray("", raw, 0)
+	return d.record != "" || d.hasRecordList
+}

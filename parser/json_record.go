@@ -1,0 +1,160 @@
+package parser
+
+import (
+	"bytes"
+	"time"
+	"unsafe"
+
+	"zlog/internal/event"
+)
+
+// addLogrusJSON is the fast path for an unwrapped, single-line JSON record that ends with a logrus timestamp.
+func (a *recordAssembler) addLogrusJSON(p []byte, at timestamp, m *lineInfo) {
+	st := a.root
+	if st.held {
+		a.flush(st)
+	}
+	a.source.Events++
+	a.countJSON(formatPfxlogJSON, p)
+	at, silence := a.resolveTime(st, at, timestamp{})
+	a.fingerprint.add(at, p)
+	if m.wanted || silence > 0 {
+		a.fillJSONEvent(st, p, at, silence, m, false)
+		a.setProgram(&a.ev, st, false)
+		a.emit(&a.ev)
+	}
+}
+
+// skipRecords counts n unwanted logrus JSON records without looking at them, and reports whether it could. That
+// requires them to follow the previous record without a silence. first and at are the times of the first and last
+// record, and text starts with the first. Most lines of most logs take this path.
+func (a *recordAssembler) skipRecords(first, at timestamp, n int, text []byte) bool {
+	last := &a.root.clock.last
+	if a.zone != nil || !first.follows(*last) || last.clock != event.ClockLocal || a.gaps.last.clock != last.clock || a.minSilence < maxFollowGap ||
+		a.root.held || a.needsNormalizing || a.export.active || a.inEnvelopes() || !a.jsonFormatKnown() || a.source.Lines < a.inspectUntil ||
+		a.source.Lines/inspectInterval != (a.source.Lines+n)/inspectInterval {
+		return false
+	}
+	a.source.Lines += n
+	a.source.Events += n
+	a.countMajorityJSON(n)
+	a.root.clock.pfxlog.anchored = false
+	*last, a.root.clock.dated = at, at
+	a.gaps.extend(at)
+	a.fingerprint.add(first, text)
+	return true
+}
+
+// addJSON counts a JSON record, and parses and emits it if it is wanted.
+func (a *recordAssembler) addJSON(st *stream, p []byte, s lineShape, wrap timestamp, m *lineInfo, torn bool) {
+	if st.held {
+		a.flush(st)
+	}
+	if len(s.source) > 0 { // an OpenZiti event names its node
+		st = a.streamFor(s.source)
+		if st.held {
+			a.flush(st)
+		}
+	}
+	a.source.Events++
+	a.countJSON(s.format, p)
+	at, silence := a.resolveTime(st, s.at, wrap)
+	a.fingerprint.add(at, p)
+	emit, learn := m.wanted || silence > 0 || torn, a.shouldSample(st, m.line)
+	if !emit && !learn {
+		return
+	}
+	a.fillJSONEvent(st, p, at, silence, m, torn)
+	a.setProgram(&a.ev, st, learn)
+	if emit {
+		a.emit(&a.ev)
+	}
+}
+
+// fillJSONEvent parses a JSON record into a.ev. It assigns fields individually because most rarely change, and during
+// garbage collection the write barriers for a whole event cost more than parsing it.
+func (a *recordAssembler) fillJSONEvent(st *stream, p []byte, at timestamp, silence time.Duration, m *lineInfo, torn bool) {
+	ev := &a.ev
+	if ev.Source != a.source.Name {
+		ev.Source = a.source.Name
+	}
+	if ev.Stream != st.name {
+		ev.Stream = st.name
+	}
+	ev.Line, ev.Lines, ev.Cut, ev.Torn, ev.Silence = m.line, m.lines, m.cutBytes, torn, silence
+	ev.Time, ev.Clock, ev.Text = at.time(), at.clock, a.eventText(trimNewline(p))
+	ev.Marks, ev.Marked = m.marks, m.marksComplete
+	ev.Level, ev.Msg, ev.Func, ev.File, ev.Fields = event.LevelUnknown, "", "", "", a.fields[:0]
+	a.json.text = a.json.text[:0]
+	a.json.parseRecord(ev)
+	a.fields = ev.Fields
+}
+
+// trimNewline returns p without its line terminator.
+func trimNewline(p []byte) []byte {
+	if n := len(p); n > 0 && p[n-1] == '}' {
+		return p
+	}
+	return bytes.TrimRight(p, "\r\n")
+}
+
+// eventText returns p as a string, without copying if Options.ReuseBuffers is set. Otherwise a flood of errors would be
+// copied only to be counted.
+func (a *recordAssembler) eventText(p []byte) string {
+	if a.reuseBuffers {
+		return unsafeString(p)
+	}
+	return string(p)
+}
+
+// unsafeString returns p as a string without copying. The string is valid only until p changes.
+func unsafeString(p []byte) string {
+	if len(p) == 0 {
+		return ""
+	}
+	return unsafe.String(&p[0], len(p)) //nolint:gosec // audited: valid until the buffer is filled again, as Options.Lend says
+}
+
+// isTornJSON reports whether the first or last line of a source is a JSON record that was cut off. It counts as a
+// record, but its fields are unreliable. A torn first line ends like an object, and a torn last line starts like one.
+func (a *recordAssembler) isTornJSON(p []byte, s *lineShape, m *lineInfo) bool {
+	p = bytes.TrimSpace(p)
+	switch {
+	case s.kind != kindJSON && s.kind != kindUnknown:
+		return false
+	case len(p) > 1 && p[0] == '{' && (p[1] == '"' || s.kind == kindJSON):
+		return !event.IsJSONBytes(p)
+	case !m.first || s.kind != kindUnknown || len(p) == 0 || p[len(p)-1] != '}' || !bytes.Contains(p, []byte(`":`)):
+		return false
+	}
+	if at, ok := a.classifier.parseTimeAfterKey(p, bytes.LastIndex(p, []byte(`"time":"`)), len(`"time":"`)); ok {
+		s.at, s.format = at, formatPfxlogJSON
+	}
+	return true
+}
+
+// resolveTime returns a record's time and the length of the silence before it, or 0 if that is below Options.Silence.
+func (a *recordAssembler) resolveTime(st *stream, own, wrap timestamp) (timestamp, time.Duration) {
+	a.inferYear(st, wrap)
+	before := st.clock.silenceStart(own, wrap)
+	at := st.clock.resolve(own, wrap)
+	before, at = a.applyZone(before), a.applyZone(at)
+	a.undated = a.undated || own.clock < event.ClockLocal && wrap.clock == event.ClockNone
+	if own.clock == event.ClockNone && wrap.clock == event.ClockNone {
+		return at, 0
+	}
+	a.gaps.record(at, before)
+	if d := at.since(before); before.clock == at.clock && d >= a.minSilence {
+		return at, d
+	}
+	return at, 0
+}
+
+// inferYear uses Options.Near to supply the year for a stream whose wrapper omits it.
+func (a *recordAssembler) inferYear(st *stream, wrap timestamp) {
+	if wrap.clock == event.ClockDay && st.clock.wall.clock == event.ClockNone && a.near != nil {
+		if near := a.near(); !near.IsZero() {
+			st.clock.wall = timestamp{sec: near.Unix(), clock: event.ClockLocal}
+		}
+	}
+}

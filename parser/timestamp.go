@@ -1,0 +1,213 @@
+package parser
+
+import (
+	"time"
+
+	"zlog/internal/event"
+)
+
+// timestamp is a pointer-free time for the fast path. It covers the years 0 to 9999.
+type timestamp struct {
+	sec   int64 // since the Unix epoch
+	nsec  int32
+	clock event.Clock
+}
+
+func (s timestamp) time() time.Time {
+	if s.clock == event.ClockNone {
+		return time.Time{}
+	}
+	return time.Unix(s.sec, int64(s.nsec)).UTC()
+}
+
+// fromTime converts t to a timestamp that has a date but no zone.
+func fromTime(t time.Time) timestamp {
+	return timestamp{sec: t.Unix(), nsec: int32(t.Nanosecond()), clock: event.ClockLocal}
+}
+
+func (s timestamp) before(o timestamp) bool {
+	return s.sec < o.sec || s.sec == o.sec && s.nsec < o.nsec
+}
+
+// maxFollowGap exceeds the difference between any two timestamps for which follows is true.
+const maxFollowGap = 2 * time.Second
+
+// follows reports whether s is not before o, and in the same second or the next.
+func (s timestamp) follows(o timestamp) bool {
+	return s.sec == o.sec && s.nsec >= o.nsec || s.sec == o.sec+1
+}
+
+// since returns s - o, clamped to about 285 years in either direction.
+func (s timestamp) since(o timestamp) time.Duration {
+	const maxSeconds = 9_000_000_000
+	d := min(max(s.sec-o.sec, -maxSeconds), maxSeconds)
+	return time.Duration(d)*time.Second + time.Duration(s.nsec-o.nsec)
+}
+
+func (s timestamp) addSeconds(seconds int64) timestamp {
+	s.sec += seconds
+	return s
+}
+
+// minus returns the timestamp d before s.
+func (s timestamp) minus(d time.Duration) timestamp {
+	n := int64(s.nsec) - int64(d%time.Second)
+	s.sec -= int64(d / time.Second)
+	if n < 0 {
+		s.sec, n = s.sec-1, n+1e9
+	}
+	s.nsec = int32(n)
+	return s
+}
+
+// zoneKind is the kind of zone suffix that a timestamp has.
+type zoneKind byte
+
+const (
+	zoneNone zoneKind = iota
+	zoneZ
+	zoneOffset
+)
+
+// classifier determines the shape and time of lines. It caches the last second that it parsed, which consecutive lines
+// usually share.
+type classifier struct {
+	cachedText    [19]byte
+	cachedSec     int64
+	dateOrder     string // order of day and month; see DateOptions
+	ambiguousDate string // the first date in which day and month could not be distinguished
+
+	zitiProcess string // the logcat process that contains OpenZiti; see isZitiProcess
+}
+
+// parseTimestamp parses 2006-01-02T15:04:05, with a T or a space, an optional fraction and an optional zone (Z, +01:00
+// or +0100). n is the number of bytes consumed, or 0 if b does not start with a timestamp. The clock is ClockZoned if
+// there is a zone, and ClockLocal otherwise.
+func (c *classifier) parseTimestamp(b []byte) (s timestamp, n, digits int, z zoneKind) {
+	if len(b) < 19 {
+		return s, 0, 0, zoneNone
+	}
+	if string(b[:19]) != string(c.cachedText[:]) {
+		sec, ok := parseDateTime(b)
+		if !ok {
+			return s, 0, 0, zoneNone
+		}
+		copy(c.cachedText[:], b)
+		c.cachedSec = sec
+	}
+	s = timestamp{sec: c.cachedSec, clock: event.ClockLocal}
+	s.nsec, n, digits = parseFraction(b, 19)
+	z, off, n := parseZone(b, n)
+	if z != zoneNone {
+		s.clock = event.ClockZoned
+		s.sec -= off
+	}
+	return s, n, digits, z
+}
+
+// parseFraction parses .123 or ,123 at b[n]. Digits beyond nanoseconds are skipped.
+func parseFraction(b []byte, n int) (nsec int32, next, digits int) {
+	if n+1 >= len(b) || b[n] != '.' && b[n] != ',' || !isDigit(b[n+1]) {
+		return 0, n, 0
+	}
+	scale := int32(100_000_000)
+	for n++; n < len(b) && isDigit(b[n]); n++ {
+		nsec += int32(b[n]-'0') * scale
+		scale /= 10
+		digits++
+	}
+	return nsec, n, digits
+}
+
+// parseZone parses Z, +01:00 or +0100 at b[n] and returns the offset in seconds east of UTC.
+func parseZone(b []byte, n int) (z zoneKind, east int64, next int) {
+	if n >= len(b) {
+		return zoneNone, 0, n
+	}
+	switch b[n] {
+	case 'Z':
+		return zoneZ, 0, n + 1
+	case '+', '-':
+		m := n + 3
+		if m < len(b) && b[m] == ':' {
+			m++
+		}
+		if m+2 > len(b) {
+			return zoneNone, 0, n
+		}
+		h, ok1 := parseTwoDigits(b, n+1)
+		minutes, ok2 := parseTwoDigits(b, m)
+		if !ok1 || !ok2 || h > 24 || minutes > 60 { // the same limits as package time
+			return zoneNone, 0, n
+		}
+		east = int64(h)*3600 + int64(minutes)*60
+		if b[n] == '-' {
+			east = -east
+		}
+		return zoneOffset, east, m + 2
+	}
+	return zoneNone, 0, n
+}
+
+// parseDateTime parses 2006-01-02T15:04:05 as Unix seconds. The date may use slashes, and a space may replace the T.
+func parseDateTime(b []byte) (int64, bool) {
+	if len(b) < 19 || b[4] != b[7] || b[4] != '-' && b[4] != '/' || b[10] != 'T' && b[10] != ' ' {
+		return 0, false
+	}
+	y1, ok1 := parseTwoDigits(b, 0)
+	y2, ok2 := parseTwoDigits(b, 2)
+	m, ok3 := parseTwoDigits(b, 5)
+	d, ok4 := parseTwoDigits(b, 8)
+	clock, ok5 := parseTimeOfDay(b[11:19])
+	y := y1*100 + y2
+	if !(ok1 && ok2 && ok3 && ok4 && ok5) || m < 1 || m > 12 || d < 1 || d > daysInMonth(y, m) {
+		return 0, false
+	}
+	return daysSinceEpoch(y, m, d)*86400 + clock, true
+}
+
+// parseTimeOfDay parses 15:04:05 as seconds since midnight. It accepts a leap second.
+func parseTimeOfDay(b []byte) (int64, bool) {
+	if len(b) < 8 || b[2] != ':' || b[5] != ':' {
+		return 0, false
+	}
+	h, ok1 := parseTwoDigits(b, 0)
+	m, ok2 := parseTwoDigits(b, 3)
+	s, ok3 := parseTwoDigits(b, 6)
+	if !ok1 || !ok2 || !ok3 || h > 23 || m > 59 || s > 60 {
+		return 0, false
+	}
+	return int64(h)*3600 + int64(m)*60 + int64(s), true
+}
+
+// daysSinceEpoch returns the days from 1970-01-01 to a Gregorian date, using Howard Hinnant's days_from_civil.
+func daysSinceEpoch(y, m, d int) int64 {
+	if m <= 2 {
+		y--
+	}
+	era := (y + 400) / 400
+	yoe := y + 400 - era*400
+	doy := (153*((m+9)%12)+2)/5 + d - 1
+	doe := yoe*365 + yoe/4 - yoe/100 + doy
+	return int64(era-1)*146097 + int64(doe) - 719468
+}
+
+func daysInMonth(y, m int) int {
+	switch m {
+	case 2:
+		if y%4 == 0 && (y%100 != 0 || y%400 == 0) {
+			return 29
+		}
+		return 28
+	case 4, 6, 9, 11:
+		return 30
+	}
+	return 31
+}
+
+func parseTwoDigits(b []byte, i int) (int, bool) {
+	hi, lo := b[i]-'0', b[i+1]-'0'
+	return int(hi)*10 + int(lo), hi <= 9 && lo <= 9
+}
+
+func isDigit(c byte) bool { return c-'0' <= 9 }

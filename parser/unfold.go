@@ -1,0 +1,190 @@
+package parser
+
+import (
+	"bufio"
+	"bytes"
+	"io"
+	"unicode/utf8"
+	"zlog/parser/format"
+)
+
+// unfoldReader rejoins lines that were wrapped at the window's edge when they were copied from a terminal:
+//
+//	{"file":"github.com/openziti/ziti/controller/raft/raft.go:818","level":"info","msg":"raft clu
+//	ster bootstrap complete","time":"2026-11-22T19:32:10.401Z"}
+type unfoldReader struct {
+	reshapeReader
+	r           *bufio.Reader
+	width       int    // terminal width in columns
+	recordStart []byte // how a record's first line typically starts
+	line        int    // lines read
+	held        []byte // the line being rejoined
+	from        int
+	atEdge      bool // the last fragment reached the window's edge
+}
+
+// Thresholds for detecting terminal wrapping. A log line may be as long as a terminal is wide, but rarely do several
+// have exactly the same length.
+const (
+	minTerminalWidth = 60
+	maxTerminalWidth = 400
+	minMidWordBreaks = 2 // distinct lines that must end in the middle of a word
+)
+
+// detectTerminalWidth returns the width of the terminal that the input was copied from, and a typical first line of a
+// record. The width is 0 if lines are not wrapped. A journal export never is: each of its lines is a separate field.
+func detectTerminalWidth(head []byte) (width int, first []byte) {
+	lines := bytes.Split(head, []byte("\n"))
+	if len(lines) < 2*minMidWordBreaks || len(lines[0]) > 0 && startsExportEntry(lines[0]) {
+		return 0, nil
+	}
+	lines = lines[:len(lines)-1] // the last line may be truncated
+	for _, l := range lines {
+		width = max(width, countColumns(l))
+	}
+	if width < minTerminalWidth || width > maxTerminalWidth || !isWrappedAt(lines, width, lines[0]) {
+		return 0, nil
+	}
+	// the first line may be a notice, such as "Attaching to ctrl1"
+	if first = typicalLine(lines); !isWrappedAt(lines, width, first) {
+		return 0, nil
+	}
+	return width, first
+}
+
+// isWrappedAt reports whether lines were wrapped at width: nearly all lines of that length continue on the next, many
+// in the middle of a word.
+func isWrappedAt(lines [][]byte, width int, first []byte) bool {
+	full, continued, cut := 0, 0, map[string]bool{}
+	for i, l := range lines[:len(lines)-1] {
+		if countColumns(l) != width {
+			continue
+		}
+		full++
+		if next := lines[i+1]; !beginsAlike(next, first) {
+			continued++
+			if l = bytes.TrimRight(l, "\r"); len(next) > 0 && isNameByte(next[0]) && isNameByte(l[len(l)-1]) {
+				cut[string(l)] = true
+			}
+		}
+	}
+	return len(cut) >= minMidWordBreaks && 3*len(cut) >= full && 8*continued >= 7*full
+}
+
+// typicalLine returns the line whose start resembles the most other lines.
+func typicalLine(lines [][]byte) (first []byte) {
+	most := 0
+	lines = lines[:min(len(lines), 64)]
+	for _, l := range lines {
+		alike := 0
+		for _, other := range lines {
+			if beginsAlike(other, l) {
+				alike++
+			}
+		}
+		if alike > most {
+			most, first = alike, l
+		}
+	}
+	return first
+}
+
+// countColumns returns the number of characters in a line.
+func countColumns(line []byte) int { return utf8.RuneCount(bytes.TrimRight(line, "\r")) }
+
+// beginsAlike reports whether two lines start like records of the same log: with the same punctuation, and with digits
+// and month or day names in the same positions.
+func beginsAlike(a, b []byte) bool {
+	const prefixLen = 6
+	if len(a) < prefixLen || len(b) < prefixLen {
+		return false
+	}
+	if object := []byte(`{"`); bytes.HasPrefix(a, object) {
+		return bytes.HasPrefix(b, object)
+	}
+	named := a[3] == ' ' && b[3] == ' '
+	for i := range prefixLen {
+		x, y := a[i], b[i]
+		switch {
+		case isDigit(x) || isDigit(y):
+			if !isDigit(x) && x != ' ' || !isDigit(y) && y != ' ' { // [  7.123] and [71611.203]
+				return false
+			}
+		case named && i < 3 && x|0x20 >= 'a' && x|0x20 <= 'z' && y|0x20 >= 'a' && y|0x20 <= 'z':
+		case x != y:
+			return false
+		}
+	}
+	return true
+}
+
+func newUnfoldReader(r io.Reader, width int, first []byte) *unfoldReader {
+	f := &unfoldReader{r: bufio.NewReaderSize(r, 64<<10), width: width, recordStart: bytes.Clone(first[:min(len(first), 16)])}
+	f.next = f.nextLine
+	return f
+}
+
+// nextLine reads fragments until a new line starts, and then outputs the rejoined line.
+func (f *unfoldReader) nextLine() error {
+	for {
+		line, err := f.r.ReadBytes('\n')
+		if len(line) > 0 {
+			ended := line[len(line)-1] == '\n'
+			line = bytes.TrimRight(line, "\r\n")
+			n := countColumns(line)
+			if f.atEdge && !beginsAlike(line, f.recordStart) && len(f.held) < maxJSONValueBytes {
+				f.held = append(f.held, line...)
+			} else {
+				f.flush()
+				f.held, f.from = append(f.held[:0], line...), f.line
+			}
+			f.atEdge = n == f.width
+			open := bytes.HasPrefix(f.held, []byte(`{"`)) && !bytes.HasSuffix(line, []byte("}"))
+			// trailing spaces were not copied
+			if missing := f.width - n; missing > 0 && (missing < 3 || open) && ended {
+				next, _ := f.r.Peek(len(f.recordStart))
+				if f.atEdge = !beginsAlike(next, f.recordStart) && bytes.IndexByte(next, '\n') != 0; f.atEdge {
+					f.held = append(f.held, bytes.Repeat([]byte(" "), missing)...)
+				}
+			}
+			f.line++
+		}
+		if err != nil {
+			f.flush()
+			return err
+		}
+		if len(f.out) > 0 {
+			return nil
+		}
+	}
+}
+
+// flush outputs the line being rejoined.
+func (f *unfoldReader) flush() {
+	if f.line > 0 {
+		f.writeRecord(f.from, f.held)
+	}
+}
+
+// boxBorder is the border that zrok's terminal UI draws to the left of its log.
+var boxBorder = []byte("│")
+
+// minWordWrapLength is the shortest line that is assumed to have been word-wrapped.
+const minWordWrapLength = 70
+
+// isWordWrapped reports whether p is the rest of the held record, wrapped between two words: p starts in the middle of
+// a sentence, and the previous line was long.
+func (st *stream) isWordWrapped(p, ident []byte, m *lineInfo) bool {
+	if !st.held || st.ended || st.kind == kindDump || len(ident) > 0 || len(p) == 0 || st.line+st.lines != m.line {
+		return false
+	}
+	return m.boxed || st.lastLineLen >= minWordWrapLength && p[0] >= 'a' && p[0] <= 'z' && !format.IsFrame(unsafeString(p))
+}
+
+// appendWordWrapped appends the rest of a word-wrapped line to the held record, separated by a space.
+func (st *stream) appendWordWrapped(p []byte, m *lineInfo) {
+	from := len(st.text)
+	if st.appendLine(p, m); len(st.text) > from {
+		st.text[from] = ' '
+	}
+}

@@ -1,0 +1,100 @@
+package parser
+
+import (
+	"bytes"
+	"fmt"
+	"strconv"
+	"time"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+)
+
+// maxUnstructuredLines is the number of unstructured lines per source that are emitted whatever they say. Later ones
+// are emitted only if they mention an OpenZiti program.
+const maxUnstructuredLines = 10_000
+
+// addUnstructured counts a line that is not a record, and emits it if it may concern an OpenZiti program. Such lines
+// come from systemd, package scripts, shells and CLIs, or are partial records. They are rare, so they bypass the
+// filter.
+func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrap timestamp, m *lineInfo) {
+	a.readStatusYear(p)
+	relevant := a.mentionsKnownProgram(p)
+	if relevant && wrap.clock != event.ClockNone { // for example, from systemd
+		a.source.Continuation++
+	} else {
+		a.source.Unparsed++
+	}
+	if relevant {
+		a.checkSuppressed(st, p, wrap)
+	}
+	if !a.emitUnstructured || !relevant && (a.unstructuredCount >= maxUnstructuredLines || a.isOtherProgram(st, ident)) {
+		return
+	}
+	a.unstructuredCount++
+	if at, n, _, _ := a.classifier.parseTimestamp(p); n > 0 && n < len(p) && p[n] == ' ' && wrap.clock == event.ClockNone { // docker logs -t
+		wrap, p = at, bytes.TrimLeft(p[n:], " ")
+	}
+	a.inferYear(st, wrap)
+	at := st.clock.inRecordZone(wrap)
+	if at.clock == event.ClockNone {
+		at = st.clock.last
+	}
+	at = a.applyZone(at)
+	text := a.eventText(p)
+	a.ev = event.Event{Source: a.source.Name, Line: m.line, Lines: m.lines, Stream: st.name, Time: at.time(), Clock: at.clock,
+		Msg: text, Text: text, Fields: a.fields[:0], Marks: m.marks, Marked: m.marksComplete, Loose: true}
+	a.emit(&a.ev)
+	a.ev.Loose = false // the JSON fast path does not reset this field
+}
+
+// isOtherProgram reports whether a line comes from a program unrelated to OpenZiti: a process such as sshd[71], or a
+// container that has logged no records although others have.
+func (a *recordAssembler) isOtherProgram(st *stream, ident []byte) bool {
+	if bytes.HasSuffix(ident, []byte("]")) {
+		return !mentionsZiti(ident)
+	}
+	return st.name != "" && st.program.records == 0 && a.source.Events > 0 && !mentionsZiti([]byte(st.name))
+}
+
+// mentionsZiti reports whether p contains the name of an OpenZiti program.
+func mentionsZiti(p []byte) bool {
+	for _, name := range zitiProgramNames() {
+		if bytes.Contains(p, []byte(name)) {
+			return true
+		}
+	}
+	return false
+}
+
+// mentionsKnownProgram reports whether p contains the name of an OpenZiti program or of a stream that has records.
+func (a *recordAssembler) mentionsKnownProgram(p []byte) bool {
+	if mentionsZiti(p) {
+		return true
+	}
+	for name, st := range a.streams {
+		if len(name) > 3 && st.program.records > 0 && bytes.Contains(p, []byte(name)) {
+			return true
+		}
+	}
+	return false
+}
+
+// checkSuppressed records a gap if p is journald's notice that it dropped lines (RateLimitBurst in journald.conf):
+//
+//	Suppressed 5321 messages from ziti-controller.service
+func (a *recordAssembler) checkSuppressed(st *stream, p []byte, wrap timestamp) {
+	rest, ok := bytes.CutPrefix(p, []byte("Suppressed "))
+	number, of, found := bytes.Cut(rest, []byte(" messages from "))
+	n, err := strconv.Atoi(string(number))
+	if !ok || !found || err != nil || len(a.source.Gaps) >= maxGaps {
+		return
+	}
+	a.recordLoss(a.applyZone(st.clock.last).time(), a.applyZone(st.clock.inRecordZone(wrap)).time(), fmt.Sprintf("journald dropped %d lines of %s because of rate limiting (RateLimitBurst in journald.conf)", n, of))
+}
+
+// recordLoss records a gap in which lines are known to be missing.
+func (a *recordAssembler) recordLoss(from, to time.Time, reason string) {
+	a.source.Gaps = append(a.source.Gaps, diagnosis.Gap{From: diagnosis.Time{Time: from}, To: diagnosis.Time{Time: to}, Reason: reason})
+	a.source.Lost = append(a.source.Lost, reason)
+}
