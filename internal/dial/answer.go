@@ -34,11 +34,11 @@ func (n *Network) Answer(service string) *diagnosis.Dial {
 		e.Says = c.description
 		out.Changed = append(out.Changed, e)
 	}
-	marks := d.failing
-	if len(marks) == 0 {
-		marks = d.all
+	observations := d.failing
+	if len(observations) == 0 {
+		observations = d.all
 	}
-	for _, k := range marks {
+	for _, k := range observations {
 		out.First.Time = cmp.Or(out.First.Time, k.firstTime())
 		if k.lastTime().After(out.Last.Time) {
 			out.Last.Time = k.lastTime()
@@ -105,10 +105,12 @@ func (d *Dial) evidence() []*event.Match {
 	if len(out) > 0 {
 		limit = len(out) + 1
 	}
-	tells := slices.Clone(d.decisive)
-	slices.SortStableFunc(tells, func(a, b *observation) int { return cmp.Compare(stepIndex(b.loggedBy), stepIndex(a.loggedBy)) })
+	decisive := slices.Clone(d.decisive)
+	slices.SortStableFunc(decisive, func(a, b *observation) int {
+		return cmp.Compare(stepIndex(b.loggedBy), stepIndex(a.loggedBy))
+	})
 	seen := map[string]bool{}
-	for _, k := range tells {
+	for _, k := range decisive {
 		if !seen[k.match.Source] && len(out) < limit {
 			seen[k.match.Source] = true
 			out = append(out, k.match)
@@ -144,13 +146,13 @@ func (d *Dial) state(step string) diagnosis.StepState {
 func (n *Network) nodesByStep(d *Dial) map[string]string {
 	out := map[string]string{}
 	set := func(step, name string) { out[step] = cmp.Or(out[step], name) }
-	marks := d.failing
-	if len(marks) == 0 {
-		marks = d.successes
+	observations := d.failing
+	if len(observations) == 0 {
+		observations = d.successes
 	}
 	if d.client != nil {
 		set("intercept", n.nameOf(d.client))
-		marks = slices.DeleteFunc(slices.Clone(marks), func(k *observation) bool {
+		observations = slices.DeleteFunc(slices.Clone(observations), func(k *observation) bool {
 			return k.clientKey != n.names.clients.find(d.client.clientKey())
 		})
 	}
@@ -158,7 +160,7 @@ func (n *Network) nodesByStep(d *Dial) map[string]string {
 	set("egress-router", cmp.Or(c["egress"], c["to"]))
 	set("host", c["host"])
 	set("server", c["server"])
-	for _, k := range slices.Backward(marks) {
+	for _, k := range slices.Backward(observations) {
 		switch k.loggedBy {
 		case "client":
 			set("intercept", n.nameOf(k.log))

@@ -76,7 +76,8 @@ func (n *Network) findChanges(d *Dial) {
 	from := since.Add(-changeLookback)
 	var lastSuccess time.Time
 	for _, k := range d.successes {
-		if t := k.lastTime(); t.Before(since) && t.After(lastSuccess) && (k.clientKey == d.failing[0].clientKey || d.failing[0].clientKey == "") {
+		if t := k.lastTime(); t.Before(since) && t.After(lastSuccess) &&
+			(k.clientKey == d.failing[0].clientKey || d.failing[0].clientKey == "") {
 			lastSuccess = t
 		}
 	}

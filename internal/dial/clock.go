@@ -41,17 +41,17 @@ type clockOffset struct {
 	weight int
 }
 
-// fillYears fills in the year of timestamps that lack one, from the other logs. Only followed logs need this; the parser
-// does it for logs that are read to the end.
+// fillYears fills in the year of timestamps that lack one, from the other logs. Only followed logs need this; the
+// parser does it for logs that are read to the end.
 func (n *Network) fillYears() {
 	for _, l := range n.orderedLogs {
-		if last := len(l.marks) - 1; l.dated && last >= 0 && l.marks[last].time.Year() > 1970 {
-			n.year = l.marks[last].time
+		if last := len(l.observations) - 1; l.dated && last >= 0 && l.observations[last].time.Year() > 1970 {
+			n.year = l.observations[last].time
 			break
 		}
 	}
 	for _, l := range n.orderedLogs {
-		for _, k := range l.marks {
+		for _, k := range l.observations {
 			k.time = n.inYear(l, k.time)
 		}
 	}
@@ -94,8 +94,8 @@ func (n *Network) alignClocks() {
 		}
 	}
 	for _, l := range n.orderedLogs {
-		for i := len(l.marks) - 1; i >= 0; i-- { // prefer recent lines
-			k := l.marks[i]
+		for i := len(l.observations) - 1; i >= 0; i-- { // prefer recent lines
+			k := l.observations[i]
 			if k.time.IsZero() {
 				continue
 			}
@@ -134,7 +134,12 @@ type offsetVote struct {
 
 const offsetBucket = 500 * time.Millisecond
 
-func addOffsetVotes(votes map[[2]*processLog]map[int64]*offsetVote, a, b *processLog, as, bs []*observation, weight int) {
+func addOffsetVotes(
+	votes map[[2]*processLog]map[int64]*offsetVote,
+	a, b *processLog,
+	as, bs []*observation,
+	weight int,
+) {
 	of := votes[[2]*processLog{a, b}]
 	if of == nil {
 		of = map[int64]*offsetVote{}
@@ -143,8 +148,10 @@ func addOffsetVotes(votes map[[2]*processLog]map[int64]*offsetVote, a, b *proces
 	for _, x := range as {
 		for _, y := range bs {
 			d := y.time.Sub(x.time)
-			// Two staggered sets of slots, so that a slot boundary cannot split the vote.
-			for _, at := range []int64{int64(d.Round(offsetBucket) / offsetBucket), int64((d+offsetBucket/2).Round(offsetBucket)/offsetBucket) + 1<<40} {
+			// Two staggered sets of buckets, so that a bucket boundary cannot split the vote.
+			aligned := int64(d.Round(offsetBucket) / offsetBucket)
+			staggered := int64((d+offsetBucket/2).Round(offsetBucket)/offsetBucket) + 1<<40
+			for _, at := range []int64{aligned, staggered} {
 				v := of[at]
 				if v == nil {
 					v = &offsetVote{first: d}
@@ -242,7 +249,8 @@ func (n *Network) commonTime(l *processLog, t time.Time) time.Time {
 	return n.inYear(l, t).Add(-l.clockOffset)
 }
 
-// firstTime returns the time of a mark on the common clock. It is zero if the log has no dates and could not be aligned.
+// firstTime returns the time of an observation on the common clock. It is zero if the log has no dates and could not be
+// aligned.
 func (k *observation) firstTime() time.Time {
 	if k.time.IsZero() || !k.log.dated && !k.log.aligned {
 		return time.Time{}

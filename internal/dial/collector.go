@@ -30,23 +30,23 @@ func Speaks(m *event.Match) bool {
 
 // Network holds what a set of logs says about dials. Use New to create one.
 type Network struct {
-	logs        map[logKey]*processLog
-	orderedLogs []*processLog
-	last        *processLog // the log that received the previous match
-	names       *names
-	interned    map[string]string // see intern
-	keeper      event.Keeper
-	markCount   int // number of marks in all logs
-	compactAt   int // number of marks that triggers compact
-	correlated  bool
-	failed      bool // at least one dial failed
+	logs             map[logKey]*processLog
+	orderedLogs      []*processLog
+	last             *processLog // the log that received the previous match
+	names            *names
+	interned         map[string]string // see intern
+	keeper           event.Keeper
+	observationCount int // number of observations in all logs
+	compactAt        int // number of observations that triggers compact
+	correlated       bool
+	failed           bool // at least one dial failed
 
 	changes        []*change
 	links          map[string]*link
 	linksByRouters map[[2]string][]*link
 	terminators    map[string]map[string]bool // IDs of the routers that had a terminator, by service name or ID
 	year           time.Time                  // a time from a log whose timestamps include the year
-	marksByService map[string][]*observation  // by service, in time order; set by join
+	byService      map[string][]*observation  // by service, in time order; set by correlate
 
 	nodeOf    func(source, stream string) string // see SetNodes
 	incidents []incident                         // one for each dial-fails fact that was last returned
@@ -64,11 +64,11 @@ type logKey struct{ source, stream string }
 type processLog struct {
 	source, stream string
 	order          int
-	marks          []*observation
+	observations   []*observation
 	latest         time.Time       // time of its last match
 	dated          bool            // its timestamps include the day
 	clockOffset    time.Duration   // its clock minus the common clock
-	aligned        bool            // ahead is known
+	aligned        bool            // clockOffset is known
 	steps          map[string]bool // the steps at which it saw dials
 	client         string          // a tunneler's identity
 	router         string          // a router's ID, or its name if only that is known
@@ -98,7 +98,7 @@ type observation struct {
 	loggedBy string    // the step that logged it
 	ok       bool
 	event    bool   // it is a circuit event, not a log line
-	step     string // the step that failed; unsure if this line cannot tell
+	step     string // the step that failed; stepUnsure if this line cannot tell
 	reason   string
 
 	service, circuit       string
@@ -118,9 +118,13 @@ const maxInterned = 100_000
 // New returns an empty Network.
 func New() *Network {
 	return &Network{
-		logs: map[logKey]*processLog{}, names: &names{newNameTable(), newNameTable(), unionFind{}}, interned: map[string]string{},
-		links: map[string]*link{}, linksByRouters: map[[2]string][]*link{}, terminators: map[string]map[string]bool{},
-		compactAt: maxObservations,
+		logs:           map[logKey]*processLog{},
+		names:          &names{newNameTable(), newNameTable(), unionFind{}},
+		interned:       map[string]string{},
+		links:          map[string]*link{},
+		linksByRouters: map[[2]string][]*link{},
+		terminators:    map[string]map[string]bool{},
+		compactAt:      maxObservations,
 	}
 }
 
@@ -130,7 +134,7 @@ func (n *Network) Add(m *event.Match) {
 	n.correlated = false
 	switch m.Effect {
 	case EffectDial:
-		n.addMark(l, m)
+		n.addObservation(l, m)
 	case EffectName:
 		n.addName(l, m)
 	case EffectChange:
@@ -177,10 +181,16 @@ func (n *Network) ensureLog(m *event.Match) *processLog {
 	if l == nil {
 		key := logKey{strings.Clone(m.Source), strings.Clone(m.Stream)}
 		l = &processLog{
-			source: key.source, stream: key.stream, order: len(n.orderedLogs),
-			steps: map[string]bool{}, hasAccess: map[string]bool{}, hosts: map[string]string{},
-			intercepted: map[string]*event.Match{}, bindRejected: map[string]*event.Match{}, removed: map[string]*event.Match{},
-			connections: map[connectionKey]*connection{},
+			source:       key.source,
+			stream:       key.stream,
+			order:        len(n.orderedLogs),
+			steps:        map[string]bool{},
+			hasAccess:    map[string]bool{},
+			hosts:        map[string]string{},
+			intercepted:  map[string]*event.Match{},
+			bindRejected: map[string]*event.Match{},
+			removed:      map[string]*event.Match{},
+			connections:  map[connectionKey]*connection{},
 		}
 		n.logs[key] = l
 		n.orderedLogs = append(n.orderedLogs, l)
@@ -190,8 +200,8 @@ func (n *Network) ensureLog(m *event.Match) *processLog {
 	return l
 }
 
-// addMark records a line about a dial. Only failures keep their text.
-func (n *Network) addMark(l *processLog, m *event.Match) {
+// addObservation records a line about a dial. Only failures keep their text.
+func (n *Network) addObservation(l *processLog, m *event.Match) {
 	k := &observation{log: l, line: m.Line, time: m.Time, ok: m.Capture("went") == "ok", dials: 1}
 	for _, c := range m.Captures {
 		switch c.Key {
@@ -224,8 +234,8 @@ func (n *Network) addMark(l *processLog, m *event.Match) {
 		l.exit = nil
 	}
 	l.steps[k.loggedBy] = true
-	l.marks = append(l.marks, k)
-	if n.markCount++; n.markCount > n.compactAt {
+	l.observations = append(l.observations, k)
+	if n.observationCount++; n.observationCount > n.compactAt {
 		n.compact()
 	}
 }

@@ -7,18 +7,18 @@ import (
 )
 
 // Correlating logs takes individual lines, but only recent ones. Counting dials and finding the start of an incident
-// takes all of them, but only their times. So when there are too many marks, each long series of similar marks keeps
-// its latest ones, and folds the others into one mark per time interval.
+// takes all of them, but only their times. So when there are too many observations, each long series of similar
+// observations keeps its latest ones, and folds the others into one observation per time interval.
 //
-// Totals stay exact, and every folded mark is the first line of its interval, so start times are real. Memory depends
-// on the number of series, not on the number of dials.
+// Totals stay exact, and every folded observation is the first line of its interval, so start times are real. Memory
+// depends on the number of series, not on the number of dials.
 
 const (
 	maxObservations = 10_000 // a failure takes about 1 kB
 	minPerSeries    = 8
 )
 
-// seriesKey identifies the marks of a log that differ only in time and circuit.
+// seriesKey identifies the observations of a log that differ only in time and circuit.
 type seriesKey struct {
 	in                              *processLog
 	at, step, why, signature        string
@@ -28,8 +28,16 @@ type seriesKey struct {
 
 func (k *observation) series() seriesKey {
 	key := seriesKey{
-		in: k.log, at: k.loggedBy, step: k.step, why: k.reason, service: k.service, server: k.server, ok: k.ok, event: k.event,
-		client: k.client + " " + k.clientID + " " + k.peer, egress: k.capture("egress"),
+		in:      k.log,
+		at:      k.loggedBy,
+		step:    k.step,
+		why:     k.reason,
+		service: k.service,
+		server:  k.server,
+		ok:      k.ok,
+		event:   k.event,
+		client:  k.client + " " + k.clientID + " " + k.peer,
+		egress:  k.capture("egress"),
 	}
 	if k.match != nil {
 		key.signature = k.match.Signature
@@ -37,12 +45,12 @@ func (k *observation) series() seriesKey {
 	return key
 }
 
-// compact reduces the number of marks to half of maxMarks, or as far as the number of series allows.
+// compact reduces the number of observations to half of maxObservations, or as far as the number of series allows.
 func (n *Network) compact() {
 	all := map[seriesKey][]*observation{}
 	for _, l := range n.orderedLogs {
 		fillServices(l)
-		for _, k := range l.marks {
+		for _, k := range l.observations {
 			key := k.series()
 			all[key] = append(all[key], k)
 		}
@@ -74,28 +82,28 @@ func (n *Network) compact() {
 		foldSeries(slices.DeleteFunc(series, func(k *observation) bool { return dropped[k] }), allowance/2, dropped)
 	}
 
-	n.markCount = 0
+	n.observationCount = 0
 	for _, l := range n.orderedLogs {
-		l.marks = slices.DeleteFunc(l.marks, func(k *observation) bool { return dropped[k] })
-		n.markCount += len(l.marks)
+		l.observations = slices.DeleteFunc(l.observations, func(k *observation) bool { return dropped[k] })
+		n.observationCount += len(l.observations)
 	}
-	n.compactAt = max(maxObservations, 2*n.markCount)
+	n.compactAt = max(maxObservations, 2*n.observationCount)
 }
 
-// detachCircuits prepares the old marks of a log for folding, which discards their circuit IDs. It drops those that another
-// line overrules, and makes sure that each circuit is counted once.
+// detachCircuits prepares the old observations of a log for folding, which discards their circuit IDs. It drops those
+// that another line overrules, and makes sure that each circuit is counted once.
 func detachCircuits(l *processLog, old, dropped map[*observation]bool) {
 	type sighting struct {
 		place, circuit string
 		ok             bool
 	}
-	overruled, counted := supersededObservations(l.marks), map[sighting]bool{}
-	for _, k := range l.marks {
+	overruled, counted := supersededObservations(l.observations), map[sighting]bool{}
+	for _, k := range l.observations {
 		if !old[k] && k.circuit != "" {
 			counted[sighting{k.vantagePoint(), k.circuit, k.ok}] = true
 		}
 	}
-	for _, k := range l.marks {
+	for _, k := range l.observations {
 		if !old[k] {
 			continue
 		}
@@ -111,7 +119,8 @@ func detachCircuits(l *processLog, old, dropped map[*observation]bool) {
 	}
 }
 
-// foldSeries merges the marks that fall in the same interval, using the shortest interval that leaves at most limit marks.
+// foldSeries merges the observations that fall in the same interval, using the shortest interval that leaves at most
+// limit observations.
 func foldSeries(series []*observation, limit int, dropped map[*observation]bool) {
 	slices.SortStableFunc(series, func(a, b *observation) int { return a.time.Compare(b.time) })
 	const century = 100 * 365 * 24 * time.Hour

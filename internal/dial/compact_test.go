@@ -28,7 +28,7 @@ func TestCompact_KeepsTotalsAndStartTime(t *testing.T) {
 			if i == 7 {
 				n.Add(failedDial(source, i, timeOf(i), "controller", "path no-path", "service wiki", "circuit w"))
 			}
-			peak = max(peak, n.markCount)
+			peak = max(peak, n.observationCount)
 		}
 	}
 	if peak > maxObservations {

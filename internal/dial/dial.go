@@ -20,8 +20,8 @@ const (
 	stepUnsure = "unsure" // the line cannot tell which step failed
 )
 
-// maxIncidentGap is the longest pause between the failures of one incident. Many clients log no successes, so a longer pause
-// is the only sign that an incident ended.
+// maxIncidentGap is the longest pause between the failures of one incident. Many clients log no successes, so a longer
+// pause is the only sign that an incident ended.
 const maxIncidentGap = 2 * time.Hour
 
 // Dial is the analysis of the dials of one service.
@@ -29,7 +29,7 @@ type Dial struct {
 	Service string
 	Dials   int
 	Failed  int
-	Step    string // the step that currently fails: none if dials succeed, "" if the logs cannot tell
+	Step    string // the step that currently fails: stepNone if dials succeed, "" if the logs cannot tell
 	Why     string
 	Missing []string // logs that would narrow down the cause
 
@@ -42,14 +42,14 @@ type Dial struct {
 	scope         string            // a sentence on who is affected, if not everyone is
 	incidentDials int               // dials since the incident began, including successes
 	client        *processLog       // the client's log, if no dial reached the network
-	captures      map[string]string // values for the diagnosis, in addition to the captures of tells
+	captures      map[string]string // values for the diagnosis, in addition to the captures of decisive
 }
 
 // Dial analyzes the dials of a service, given by name or ID.
 func (n *Network) Dial(service string) *Dial {
 	n.correlate()
 	d := &Dial{Service: n.names.services.name(service), captures: map[string]string{}}
-	d.all = n.marksByService[d.Service]
+	d.all = n.byService[d.Service]
 	var failures []*observation
 	overruled := supersededObservations(d.all)
 	for _, k := range d.all {
@@ -76,7 +76,7 @@ func (n *Network) Dial(service string) *Dial {
 func (n *Network) Services() []*Dial {
 	n.correlate()
 	var out []*Dial
-	for _, service := range slices.Sorted(maps.Keys(n.marksByService)) {
+	for _, service := range slices.Sorted(maps.Keys(n.byService)) {
 		out = append(out, n.Dial(service))
 	}
 	return out
@@ -85,7 +85,7 @@ func (n *Network) Services() []*Dial {
 // knownServices returns the name of every service that the input mentions, or its ID if the name is unknown.
 func (n *Network) knownServices() []string {
 	n.correlate()
-	all := slices.Collect(maps.Keys(n.marksByService))
+	all := slices.Collect(maps.Keys(n.byService))
 	all = slices.AppendSeq(all, maps.Keys(n.names.services.idOf))
 	for _, l := range n.orderedLogs {
 		all = slices.AppendSeq(all, maps.Keys(l.hasAccess))
@@ -96,7 +96,8 @@ func (n *Network) knownServices() []string {
 	return slices.DeleteFunc(slices.Compact(all), func(name string) bool { return name == "" })
 }
 
-// vantagePoint is where a mark was observed. Circuit events repeat the controller's log, so they are a place of their own.
+// vantagePoint returns where an observation was made. Circuit events repeat the controller's log, so they are a place
+// of their own.
 func (k *observation) vantagePoint() string {
 	if k.event {
 		return "events"
@@ -104,11 +105,11 @@ func (k *observation) vantagePoint() string {
 	return k.loggedBy
 }
 
-// countDials returns the number of dials behind marks. Each place sees some or all of them, so the highest count is
-// the best. A host sees every retry, and is used only if no other place saw a dial.
-func countDials(marks []*observation) int {
+// countDials returns the number of dials behind observations. Each place sees some or all of them, so the highest count
+// is the best. A host sees every retry, and is used only if no other place saw a dial.
+func countDials(observations []*observation) int {
 	counts, seen := map[string]int{}, map[[2]string]bool{}
-	for _, k := range marks {
+	for _, k := range observations {
 		if k.circuit != "" {
 			key := [2]string{k.vantagePoint(), k.circuit}
 			if seen[key] {
@@ -126,11 +127,12 @@ func countDials(marks []*observation) int {
 	return n
 }
 
-// supersededObservations returns the marks that do not show the final outcome of their dial: failed attempts whose retry succeeded,
-// and lines that report progress for a dial that then failed. The marks of each log must be in order.
-func supersededObservations(marks []*observation) map[*observation]bool {
+// supersededObservations returns the observations that do not show the final outcome of their dial: failed attempts
+// whose retry succeeded, and lines that report progress for a dial that then failed. The observations of each log must
+// be in order.
+func supersededObservations(observations []*observation) map[*observation]bool {
 	established, failed := map[string]bool{}, map[string]bool{}
-	for _, k := range marks {
+	for _, k := range observations {
 		switch {
 		case k.circuit == "":
 		case !k.ok:
@@ -144,7 +146,7 @@ func supersededObservations(marks []*observation) map[*observation]bool {
 		service, client string
 	}
 	out, next := map[*observation]bool{}, map[caller]*observation{}
-	for _, k := range slices.Backward(marks) {
+	for _, k := range slices.Backward(observations) {
 		if failed[k.circuit] && k.ok != established[k.circuit] {
 			out[k] = true
 		}
@@ -188,7 +190,7 @@ func currentFailures(failures, successes []*observation) []*observation {
 	return current
 }
 
-// lastTime returns the time of the last dial that a mark stands for, on the common clock.
+// lastTime returns the time of the last dial that an observation stands for, on the common clock.
 func (k *observation) lastTime() time.Time {
 	if k.firstTime().IsZero() {
 		return time.Time{}
@@ -284,7 +286,10 @@ func (n *Network) classifyUnsureFailures(d *Dial, failures []*observation) {
 	case d.Why == "host-refused", d.Why == "host-silent":
 		d.Missing = append(d.Missing, describeHostLog(d))
 	case d.Why == "route-error", d.Why == "route-timeout":
-		d.Missing = append(d.Missing, describeRouterLog(n.names.routers.name(last.capture("egress")), "the terminating router"))
+		d.Missing = append(
+			d.Missing,
+			describeRouterLog(n.names.routers.name(last.capture("egress")), "the terminating router"),
+		)
 	default:
 		router := describeRouterLog(last.log.ingress, "the client's edge router")
 		d.Missing = append(d.Missing, router+", at the time of the dial")
@@ -313,7 +318,7 @@ func (n *Network) hostLogs(service string) []*processLog {
 			hosts = append(hosts, l)
 		}
 	}
-	for _, k := range n.marksByService[service] {
+	for _, k := range n.byService[service] {
 		if stepIndex(k.loggedBy) >= stepIndex("host") && !slices.Contains(hosts, k.log) {
 			hosts = append(hosts, k.log)
 		}
@@ -329,7 +334,8 @@ func (n *Network) firstHostLog(service string) *processLog {
 	return nil
 }
 
-// classifyWithoutFailures handles a service without current failures. Either it works, or its dials never leave the client.
+// classifyWithoutFailures handles a service without current failures. Either it works, or its dials never leave the
+// client.
 func (n *Network) classifyWithoutFailures(d *Dial) {
 	if n.blameClientAccess(d) {
 		return
@@ -357,15 +363,20 @@ func (n *Network) classifyWithoutFailures(d *Dial) {
 		d.Step, d.Why, d.originLines = "intercept", "not-caught", append(d.originLines, d.client.intercepted[d.Service])
 		d.captures["client"] = n.nameOf(d.client)
 	default:
-		d.Missing = append(d.Missing, describeHostLog(d)+" or from the client's edge router, to show whose dials succeeded")
+		d.Missing = append(
+			d.Missing,
+			describeHostLog(d)+" or from the client's edge router, to show whose dials succeeded",
+		)
 	}
 }
 
-// blameClientAccess reports whether a client cannot dial because it is not authenticated or has no access to the service.
+// blameClientAccess reports whether a client cannot dial because it is not authenticated or has no access to the
+// service.
 func (n *Network) blameClientAccess(d *Dial) bool {
 	for _, l := range n.orderedLogs {
 		if _, hosts := l.hosts[d.Service]; l.authFailure != nil && !hosts {
-			d.Step, d.Why, d.client, d.originLines = "client-login", "not-logged-in", l, append(d.originLines, l.authFailure)
+			d.Step, d.Why, d.client = "client-login", "not-logged-in", l
+			d.originLines = append(d.originLines, l.authFailure)
 			d.captures["client"] = n.nameOf(l)
 			return true
 		}

@@ -26,7 +26,8 @@ const (
 	settleTime          = 15 * time.Minute // of silence, after which brief failures are over
 )
 
-// maxInaccessibleServices is how many services a client may lack before its restricted access is taken to be intentional.
+// maxInaccessibleServices is how many services a client may lack before its restricted access is taken to be
+// intentional.
 const maxInaccessibleServices = 3
 
 // Logs provides what a Network does not know about its logs.
@@ -40,7 +41,8 @@ func (d *Dial) persists(logs Logs) bool {
 	if d.captures["cause"] != "" { // circuit events show every dial, so there is no need to wait
 		return true
 	}
-	if countDials(d.failing) < minFailures || !slices.ContainsFunc(d.failing, func(k *observation) bool { return !k.event }) {
+	if countDials(d.failing) < minFailures ||
+		!slices.ContainsFunc(d.failing, func(k *observation) bool { return !k.event }) {
 		return false
 	}
 	last := d.lastFailure()
@@ -56,7 +58,9 @@ func (d *Dial) persists(logs Logs) bool {
 // explain that as well as one outage does.
 func (d *Dial) twoBriefBursts() bool {
 	from, to := d.Since().Add(maxBurst), d.lastFailure().lastTime().Add(-maxBurst)
-	return !slices.ContainsFunc(d.failing, func(k *observation) bool { return k.lastTime().After(from) && k.firstTime().Before(to) })
+	return !slices.ContainsFunc(d.failing, func(k *observation) bool {
+		return k.lastTime().After(from) && k.firstTime().Before(to)
+	})
 }
 
 // Facts returns a fact for each service whose dials keep failing, and the facts about access and links. Services that
@@ -170,8 +174,8 @@ func (n *Network) Incident(finding *diagnosis.Diagnosis) *diagnosis.DialIncident
 	return found
 }
 
-// notOfferedFacts returns a fact for the services that other identities use and a client has no access to. No line shows
-// that the client wants them, so this applies only if the logs include exactly one client.
+// notOfferedFacts returns a fact for the services that other identities use and a client has no access to. No line
+// shows that the client wants them, so this applies only if the logs include exactly one client.
 func (n *Network) notOfferedFacts(logs Logs) []*event.Match {
 	var client *processLog
 	for _, l := range n.orderedLogs {
@@ -187,7 +191,7 @@ func (n *Network) notOfferedFacts(logs Logs) []*event.Match {
 	}
 	n.correlate()
 	var lacks []string
-	for _, service := range slices.Sorted(maps.Keys(n.marksByService)) {
+	for _, service := range slices.Sorted(maps.Keys(n.byService)) {
 		if client.hasAccess[service] {
 			continue
 		}
@@ -211,11 +215,12 @@ func (n *Network) notOfferedFacts(logs Logs) []*event.Match {
 	return []*event.Match{f}
 }
 
-// newFact returns a fact whose evidence is the lines that on yields. The fact takes its position from the first line.
-func (n *Network) newFact(name string, logs Logs, on func(yield func(*event.Match))) *event.Match {
+// newFact returns a fact whose evidence is the lines that its last argument yields. The fact takes its position from
+// the first line.
+func (n *Network) newFact(name string, logs Logs, evidence func(yield func(*event.Match))) *event.Match {
 	f := &event.Match{Signature: "fact:" + name, Count: 1}
 	seen := map[*event.Match]bool{}
-	on(func(m *event.Match) {
+	evidence(func(m *event.Match) {
 		if seen[m] {
 			return
 		}

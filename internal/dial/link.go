@@ -114,7 +114,8 @@ func (n *Network) LostLinks(logs Logs) []*event.Match {
 			if k.to == "" || back && d.until.Sub(d.at) <= maxBriefOutage || !back && i < len(all)-1 {
 				continue
 			}
-			if f := n.linkFact("link-lost", logs, k, all[i:i+1]); back || logs.End(f.Node).Sub(f.LastAt) >= minIncidentDuration {
+			f := n.linkFact("link-lost", logs, k, all[i:i+1])
+			if back || logs.End(f.Node).Sub(f.LastAt) >= minIncidentDuration {
 				out = append(out, f)
 			}
 		}
@@ -123,27 +124,28 @@ func (n *Network) LostLinks(logs Logs) []*event.Match {
 }
 
 // flappingStart returns the index of the outage at which a link began to flap, or -1 if it is not flapping.
-func flappingStart(all []*linkOutage) int {
-	first := len(all) - minFlappingOutages
-	if first < 0 || all[len(all)-1].at.Sub(all[first].at) > time.Hour {
+func flappingStart(outages []*linkOutage) int {
+	first := len(outages) - minFlappingOutages
+	if first < 0 || outages[len(outages)-1].at.Sub(outages[first].at) > time.Hour {
 		return -1
 	}
-	for first > 0 && all[first].at.Sub(all[first-1].at) <= time.Hour/2 {
+	for first > 0 && outages[first].at.Sub(outages[first-1].at) <= time.Hour/2 {
 		first--
 	}
 	return first
 }
 
 // linkFact returns a fact about some outages of a link: its routers, the times and the circuits that were dropped.
-func (n *Network) linkFact(name string, logs Logs, k *link, all []*linkOutage) *event.Match {
+func (n *Network) linkFact(name string, logs Logs, k *link, outages []*linkOutage) *event.Match {
 	n.correlate()
-	first, last := all[0], all[len(all)-1]
+	first, last := outages[0], outages[len(outages)-1]
 	from, to := n.commonTime(n.logOf(first.match), first.at), n.commonTime(n.logOf(last.match), last.at)
 	by, cut := map[string]int{}, 0
 	f := n.newFact(name, logs, func(yield func(*event.Match)) {
 		yield(first.match)
 		for _, d := range k.outages {
-			if t := n.commonTime(n.logOf(d.match), d.at); !t.Before(from.Add(-sameOutageWindow)) && !t.After(to.Add(sameOutageWindow)) {
+			t := n.commonTime(n.logOf(d.match), d.at)
+			if !t.Before(from.Add(-sameOutageWindow)) && !t.After(to.Add(sameOutageWindow)) {
 				yield(d.match)
 				by[d.match.Source] += d.droppedCircuits
 				cut = max(cut, by[d.match.Source])
@@ -152,7 +154,7 @@ func (n *Network) linkFact(name string, logs Logs, k *link, all []*linkOutage) *
 	})
 	known := map[string]string{
 		"from": n.routerName(k.from), "to": n.routerName(k.to),
-		"times": strconv.Itoa(len(all)), "since": from.UTC().Format("15:04"), "now": "yes",
+		"times": strconv.Itoa(len(outages)), "since": from.UTC().Format("15:04"), "now": "yes",
 	}
 	if !last.until.IsZero() {
 		known["now"], known["until"] = "no", n.commonTime(n.logOf(last.match), last.until).UTC().Format("15:04")

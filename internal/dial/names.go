@@ -10,7 +10,7 @@ import (
 // names resolves the different ways in which logs refer to services, routers and clients.
 type names struct {
 	services, routers nameTable
-	clients           unionFind // see mark.who
+	clients           unionFind // see observation.clientAlias
 }
 
 // nameTable maps between names and IDs.
@@ -25,11 +25,11 @@ func (p nameTable) add(name, id string) {
 }
 
 // name returns the name for an ID. Any other argument is returned unchanged.
-func (p nameTable) name(called string) string {
-	if name, known := p.nameOf[called]; known {
+func (p nameTable) name(nameOrID string) string {
+	if name, known := p.nameOf[nameOrID]; known {
 		return name
 	}
-	return called
+	return nameOrID
 }
 
 // unionFind is a union-find structure over names.
@@ -99,7 +99,7 @@ func (n *Network) SetNodes(nodeOf func(source, stream string) string) { n.nodeOf
 func (n *Network) identifyRouters() {
 	routers := map[[2]string]string{} // by step, and circuit or client
 	for _, l := range n.orderedLogs {
-		for _, k := range l.marks {
+		for _, k := range l.observations {
 			if k.loggedBy == "controller" && k.circuit != "" {
 				for step, capture := range map[string]string{"ingress-router": "router", "egress-router": "egress"} {
 					key := [2]string{step, k.circuit}
@@ -113,9 +113,12 @@ func (n *Network) identifyRouters() {
 		}
 	}
 	for _, l := range n.orderedLogs {
-		for i := 0; i < len(l.marks) && l.router == ""; i++ {
-			if k := l.marks[i]; !k.ok { // after a retry, another router may have succeeded with the circuit
-				l.router = cmp.Or(routers[[2]string{k.loggedBy, k.circuit}], routers[[2]string{k.loggedBy, k.clientKey}])
+		for i := 0; i < len(l.observations) && l.router == ""; i++ {
+			if k := l.observations[i]; !k.ok { // after a retry, another router may have succeeded with the circuit
+				l.router = cmp.Or(
+					routers[[2]string{k.loggedBy, k.circuit}],
+					routers[[2]string{k.loggedBy, k.clientKey}],
+				)
 			}
 		}
 	}
@@ -129,7 +132,9 @@ func (n *Network) identifyDisconnectedRouter() {
 	var unanswered []*processLog
 	offline := map[string]bool{}
 	for _, l := range n.orderedLogs {
-		if slices.ContainsFunc(l.marks, func(k *observation) bool { return k.loggedBy == "ingress-router" && k.controllerUnreachable() }) {
+		if slices.ContainsFunc(l.observations, func(k *observation) bool {
+			return k.loggedBy == "ingress-router" && k.controllerUnreachable()
+		}) {
 			unanswered = append(unanswered, l)
 		}
 		for key, c := range l.connections {
@@ -170,5 +175,7 @@ func (n *Network) nameRoutersByClients() {
 func (n *Network) servesClient(router, client *processLog) bool {
 	id := n.names.clients.find(client.clientKey())
 	return router.steps["ingress-router"] &&
-		slices.ContainsFunc(router.marks, func(k *observation) bool { return k.loggedBy == "ingress-router" && k.clientKey == id })
+		slices.ContainsFunc(router.observations, func(k *observation) bool {
+			return k.loggedBy == "ingress-router" && k.clientKey == id
+		})
 }

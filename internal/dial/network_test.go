@@ -55,10 +55,10 @@ func TestDial_FailingStep(t *testing.T) {
 		lines         []*event.Match
 		step, missing string
 	}{
-		"the host knows more than the client":  {append(refused, host), "server", ""},
-		"without the host's log it is missing": {refused, "", "the log from the tunneler or application that hosts billing"},
-		"a client that gives up knows nothing": {[]*event.Match{failedDial("client", 1, at("08:00:00"), "client", "unsure unanswered", "service billing", "conn 4")}, "", "the log from the client's edge router, at the time of the dial"},
-		"its router joins by the connection": {[]*event.Match{
+		"the host knows more than the client": {append(refused, host), "server", ""},
+		"the host's log is missing":           {refused, "", "the log from the tunneler or application that hosts billing"},
+		"the client times out":                {[]*event.Match{failedDial("client", 1, at("08:00:00"), "client", "unsure unanswered", "service billing", "conn 4")}, "", "the log from the client's edge router, at the time of the dial"},
+		"the router is correlated by connection ID": {[]*event.Match{
 			failedDial("client", 1, at("08:00:10"), "client", "unsure unanswered", "service billing", "conn 4"),
 			failedDial("router", 1, at("08:00:30"), "ingress-router", "controller no-answer", "conn 4", "peer pc7"),
 			failedDial("router", 2, at("08:00:31"), "ingress-router", "path no-path", "conn 5", "peer pc8"),
@@ -73,7 +73,7 @@ func TestDial_FailingStep(t *testing.T) {
 			failedDial("client", 2, at("08:00:00"), "client", "ingress-router posture", "service billing"),
 			successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben"),
 		}, "ingress-router", ""},
-		"the client does not get the service": {[]*event.Match{
+		"the client has no access": {[]*event.Match{
 			newMatch("client", 1, at("07:00:00"), EffectName, "starts yes"),
 			newMatch("client", 2, at("07:00:01"), EffectName, "role client", "sees yes", "service wiki"),
 			successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben"),
@@ -83,12 +83,12 @@ func TestDial_FailingStep(t *testing.T) {
 			newMatch("client", 2, at("07:00:01"), EffectName, "login refused"),
 			successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben"),
 		}, "client-login", ""},
-		"the client never comes to dial it": {[]*event.Match{
+		"the client never dials": {[]*event.Match{
 			newMatch("client", 1, at("07:00:00"), EffectName, "self client", "client anna"),
 			newMatch("client", 2, at("07:00:01"), EffectName, "role client", "sees yes", "service billing"),
 			successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben"),
 		}, "intercept", ""},
-		"without a client nobody can tell": {[]*event.Match{successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben")}, "", "the log from the client that cannot dial billing"},
+		"no client log": {[]*event.Match{successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben")}, "", "the log from the client that cannot dial billing"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := newNetwork(c.lines...).Dial("billing")
@@ -113,7 +113,7 @@ func TestAlignClocks_OffsetAndUndatedLogs(t *testing.T) {
 	}
 	n.correlate()
 	for _, l := range n.orderedLogs {
-		if got, want := l.marks[4].firstTime(), at("08:16:00"); got.Sub(want).Abs() > time.Second {
+		if got, want := l.observations[4].firstTime(), at("08:16:00"); got.Sub(want).Abs() > time.Second {
 			t.Errorf("%s: the last dial was at %s, want %s", l.source, got, want)
 		}
 	}
@@ -126,11 +126,11 @@ func TestLostLinks_OutagePatterns(t *testing.T) {
 		times       int
 		want        string
 	}{
-		"once":                   {time.Hour, 30 * time.Second, 1, ""},
-		"each night":             {24 * time.Hour, 30 * time.Second, 9, ""},
-		"every ten minutes":      {10 * time.Minute, 30 * time.Second, 9, "fact:link-unsteady ra-rb 08:00 no 9 circuits were dropped."},
-		"once for half an hour":  {time.Hour, 30 * time.Minute, 1, "fact:link-lost ra-rb 08:00 no 1 circuit was dropped."},
-		"once, and it is so yet": {time.Hour, 0, 1, "fact:link-lost ra-rb 08:00 yes 1 circuit was dropped."},
+		"once":                  {time.Hour, 30 * time.Second, 1, ""},
+		"each night":            {24 * time.Hour, 30 * time.Second, 9, ""},
+		"every ten minutes":     {10 * time.Minute, 30 * time.Second, 9, "fact:link-unsteady ra-rb 08:00 no 9 circuits were dropped."},
+		"once for half an hour": {time.Hour, 30 * time.Minute, 1, "fact:link-lost ra-rb 08:00 no 1 circuit was dropped."},
+		"once, still down":      {time.Hour, 0, 1, "fact:link-lost ra-rb 08:00 yes 1 circuit was dropped."},
 	} {
 		n := New()
 		var last time.Time

@@ -88,7 +88,8 @@ func (d *Dial) blame(step, why string, proof ...*event.Match) {
 	d.originLines = append(d.originLines, slices.DeleteFunc(proof, func(m *event.Match) bool { return m == nil })...)
 }
 
-// precedesLastFailure reports whether a line precedes the last failure. It assumes so if the two clocks cannot be compared.
+// precedesLastFailure reports whether a line precedes the last failure. It assumes so if the two clocks cannot be
+// compared.
 func (n *Network) precedesLastFailure(d *Dial, m *event.Match) bool {
 	last, l := d.lastFailure(), n.logOf(m)
 	if last.firstTime().IsZero() || l != last.log && !l.aligned {

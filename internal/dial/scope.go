@@ -11,7 +11,9 @@ import (
 // describeScope records who is affected if some dials still succeed, because that narrows down the cause.
 func (n *Network) describeScope(d *Dial) {
 	since := d.Since()
-	successes := slices.DeleteFunc(slices.Clone(d.successes), func(k *observation) bool { return k.firstTime().Before(since) })
+	successes := slices.DeleteFunc(slices.Clone(d.successes), func(k *observation) bool {
+		return k.firstTime().Before(since)
+	})
 	d.incidentDials = countDials(d.failing) + countDials(successes)
 	if server := onlyFailingServer(d.failing, successes); server != "" {
 		d.scope = "Only " + server + " is affected; the service's other addresses work."
@@ -51,9 +53,9 @@ func (n *Network) describeScope(d *Dial) {
 
 // countClients returns the number of clients behind some dials. Routers and hosts may know a client by different names,
 // so it counts at each step separately and returns the highest count.
-func countClients(marks []*observation) int {
+func countClients(observations []*observation) int {
 	seen, counts, most := map[[2]string]bool{}, map[string]int{}, 0
-	for _, k := range marks {
+	for _, k := range observations {
 		if key := [2]string{k.loggedBy, k.clientKey}; k.clientKey != "" && !seen[key] {
 			seen[key] = true
 			counts[k.loggedBy]++
@@ -64,9 +66,9 @@ func countClients(marks []*observation) int {
 }
 
 // clientsAndRouters returns the clients and the initiating routers of some dials.
-func clientsAndRouters(marks []*observation) (clients map[string]bool, routers map[*processLog]bool) {
+func clientsAndRouters(observations []*observation) (clients map[string]bool, routers map[*processLog]bool) {
 	clients, routers = map[string]bool{}, map[*processLog]bool{}
-	for _, k := range marks {
+	for _, k := range observations {
 		if k.clientKey != "" {
 			clients[k.clientKey] = true
 		}

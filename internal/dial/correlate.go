@@ -7,14 +7,14 @@ import (
 	"time"
 )
 
-// correlate correlates the logs. It determines the service and client of each mark, and the offsets between clocks.
+// correlate determines the service and client of each observation, and the offsets between clocks.
 func (n *Network) correlate() {
 	if n.correlated {
 		return
 	}
 	n.correlated = true
 	for _, l := range n.orderedLogs {
-		for _, k := range l.marks {
+		for _, k := range l.observations {
 			k.service = n.names.services.name(k.service)
 		}
 	}
@@ -25,56 +25,61 @@ func (n *Network) correlate() {
 	}
 	n.identifyClients()
 	n.identifyRouters()
-	n.marksByService = map[string][]*observation{}
+	n.byService = map[string][]*observation{}
 	for _, l := range n.orderedLogs {
-		for _, k := range l.marks {
+		for _, k := range l.observations {
 			if k.service != "" {
-				n.marksByService[k.service] = append(n.marksByService[k.service], k)
+				n.byService[k.service] = append(n.byService[k.service], k)
 			}
 		}
 	}
-	for _, ks := range n.marksByService {
+	for _, ks := range n.byService {
 		sortByTime(ks)
 	}
 }
 
-// fillServices sets the service of marks that lack it, from other marks with the same circuit.
+// fillServices sets the service of observations that lack it, from other observations with the same circuit.
 func fillServices(logs ...*processLog) {
 	services := map[string]string{}
 	for _, l := range logs {
-		for _, k := range l.marks {
+		for _, k := range l.observations {
 			if k.service != "" && k.circuit != "" {
 				services[k.circuit] = k.service
 			}
 		}
 	}
 	for _, l := range logs {
-		for _, k := range l.marks {
+		for _, k := range l.observations {
 			k.service = cmp.Or(k.service, services[k.circuit])
 		}
 	}
 }
 
-// inferServicesByTime sets the service of failures that lack it, from a matching failure in another log at the same time.
+// inferServicesByTime sets the service of failures that lack it, from a matching failure in another log at the same
+// time.
 func (n *Network) inferServicesByTime() {
-	var known, open []*observation
+	var known, unknown []*observation
 	for _, l := range n.orderedLogs {
-		for _, k := range l.marks {
+		for _, k := range l.observations {
 			switch {
 			case k.ok || k.folded || k.firstTime().IsZero():
 			case k.service != "":
 				known = append(known, k)
 			default:
-				open = append(open, k)
+				unknown = append(unknown, k)
 			}
 		}
 	}
 	byTime := func(a, b *observation) int { return a.firstTime().Compare(b.firstTime()) }
 	slices.SortStableFunc(known, byTime)
-	for _, k := range open {
-		from, _ := slices.BinarySearchFunc(known, k.firstTime().Add(-routerWait), func(x *observation, t time.Time) int {
-			return x.firstTime().Compare(t)
-		})
+	for _, k := range unknown {
+		from, _ := slices.BinarySearchFunc(
+			known,
+			k.firstTime().Add(-routerWait),
+			func(x *observation, t time.Time) int {
+				return x.firstTime().Compare(t)
+			},
+		)
 		var best *observation
 		for _, x := range known[from:] {
 			if x.firstTime().After(k.firstTime().Add(maxLogDelay)) {
@@ -128,7 +133,7 @@ func (k *observation) clientAlias() string {
 // clientKey returns the name of a client that is known only by its log.
 func (l *processLog) clientKey() string { return "log " + l.source + " " + l.stream }
 
-// identifyClients merges the names that refer to the same client, and sets the client of each mark.
+// identifyClients merges the names that refer to the same client, and sets the client of each observation.
 func (n *Network) identifyClients() {
 	circuits := map[string]string{}
 	for _, l := range n.orderedLogs {
@@ -136,7 +141,7 @@ func (n *Network) identifyClients() {
 			n.names.clients.union(l.clientKey(), "name "+l.client)
 			n.names.clients.union(l.clientKey(), "machine "+strings.ToLower(l.client)) // often its hostname too
 		}
-		for _, k := range l.marks {
+		for _, k := range l.observations {
 			if k.peer != "" && k.clientID != "" {
 				n.names.clients.union("machine "+strings.ToLower(k.peer), "id "+k.clientID)
 			}
@@ -149,7 +154,7 @@ func (n *Network) identifyClients() {
 		}
 	}
 	for _, l := range n.orderedLogs {
-		for _, k := range l.marks {
+		for _, k := range l.observations {
 			if k.clientKey = n.names.clients.find(k.clientAlias()); k.clientKey == "" && k.circuit != "" {
 				k.clientKey = n.names.clients.find(circuits[k.circuit])
 			}
@@ -157,9 +162,9 @@ func (n *Network) identifyClients() {
 	}
 }
 
-// sortByTime sorts marks by the common clock. Those without a time come last, by log and line.
-func sortByTime(ks []*observation) {
-	slices.SortStableFunc(ks, func(a, b *observation) int {
+// sortByTime sorts observations by the common clock. Those without a time come last, by log and line.
+func sortByTime(observations []*observation) {
+	slices.SortStableFunc(observations, func(a, b *observation) int {
 		x, y := a.firstTime(), b.firstTime()
 		switch {
 		case x.IsZero() && !y.IsZero():

@@ -28,7 +28,7 @@ func TestScope_NamesWhoIsAffected(t *testing.T) {
 			"Only anna is affected; 29 other clients can dial the service."},
 		"one address": {append(others(1, 9, "server db2:1"), refused(90, "08:00:00", "anna", "db:1"), refused(91, "08:05:00", "ben", "db:1")),
 			"Only db:1 is affected; the service's other addresses work."},
-		"nobody knows whose they were": {append(others(1, 9), failedDial("ctrl", 1, at("08:00:00"), "controller", path, "service billing")), ""},
+		"failing clients unknown": {append(others(1, 9), failedDial("ctrl", 1, at("08:00:00"), "controller", path, "service billing")), ""},
 	} {
 		if got := newNetwork(c.lines...).Dial("billing").scope; got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
@@ -54,10 +54,10 @@ func TestChanges_OnlyPlausibleCausesAreNamed(t *testing.T) {
 		captures []string
 		want     string
 	}{
-		"its policy":           {[]string{"touches no-policy", "kind The service policy", "name sales", "did updated", "by anna"}, "At 07:30 the service policy sales was updated by anna."},
-		"a certificate":        {[]string{"touches no-router", "kind The certificate of a router", "did renewed"}, " "},
-		"another service":      {[]string{"touches no-policy", "kind The service", "service wiki", "did taken"}, " "},
-		"something on the way": {[]string{"touches ingress-router"}, " "},
+		"its policy":                 {[]string{"touches no-policy", "kind The service policy", "name sales", "did updated", "by anna"}, "At 07:30 the service policy sales was updated by anna."},
+		"a certificate":              {[]string{"touches no-router", "kind The certificate of a router", "did renewed"}, " "},
+		"another service":            {[]string{"touches no-policy", "kind The service", "service wiki", "did taken"}, " "},
+		"unnamed change on the path": {[]string{"touches ingress-router"}, " "},
 	} {
 		n := newNetwork(successfulDial("client", 1, at("07:29:00"), "client", "service billing"), changeMatch("ctrl", 1, at("07:30:00"), c.captures...),
 			failedDial("client", 2, at("07:31:00"), "client", "ingress-router no-policy", "service billing"))
@@ -83,6 +83,6 @@ func TestFacts_ClientLacksServiceThatOthersUse(t *testing.T) {
 		t.Errorf("%d facts: %+v", len(got), got)
 	}
 	if got := newNetwork(append(append(client("anna"), client("carl")...), used)...).Facts(logs); len(got) != 0 {
-		t.Errorf("of two clients nobody can say who lacks something: %d facts", len(got))
+		t.Errorf("got %d facts with two clients, want none", len(got))
 	}
 }
