@@ -52,10 +52,13 @@ func detectContainer(head []byte) containerKind {
 		return containerZstd
 	case bytes.HasPrefix(head, []byte("PK\x03\x04")), bytes.HasPrefix(head, []byte("PK\x05\x06")):
 		return containerZip
-	case bytes.HasPrefix(head, []byte("\xfd7zXZ\x00")), bytes.HasPrefix(head, []byte("BZh")) && len(head) > 3 && isDigit(head[3]),
-		bytes.HasPrefix(head, []byte("7z\xbc\xaf\x27\x1c")), bytes.HasPrefix(head, []byte("\x04\x22\x4d\x18")):
+	case bytes.HasPrefix(head, []byte("\xfd7zXZ\x00")),
+		bytes.HasPrefix(head, []byte("BZh")) && len(head) > 3 && isDigit(head[3]),
+		bytes.HasPrefix(head, []byte("7z\xbc\xaf\x27\x1c")),
+		bytes.HasPrefix(head, []byte("\x04\x22\x4d\x18")):
 		return containerUnsupported
-	case bytes.HasPrefix(head, []byte("0707")) && len(head) > 6 && (head[4] == '0' && (head[5] == '1' || head[5] == '2' || head[5] == '7')), bytes.HasPrefix(head, []byte("\xc7\x71")):
+	case len(head) > 6 && bytes.HasPrefix(head, []byte("07070")) && strings.IndexByte("127", head[5]) >= 0,
+		bytes.HasPrefix(head, []byte("\xc7\x71")):
 		return containerCpio
 	case bytes.HasPrefix(head, []byte("LPKSHHRH")):
 		return containerJournal
@@ -100,7 +103,8 @@ func (w *sourceReader) readLayer(name string, r io.Reader, depth int) {
 	}
 	kind := detectContainer(head)
 	if kind != containerNone && unsupportedAdvice[kind] == "" && depth >= w.opt.Limits.Depth {
-		w.fail(name, fmt.Errorf("%s: more than %d nested archives or compression layers; raise --max-depth", name, w.opt.Limits.Depth))
+		w.fail(name, fmt.Errorf("%s: more than %d nested archives or compression layers; raise --max-depth",
+			name, w.opt.Limits.Depth))
 		return
 	}
 	switch kind {
@@ -133,7 +137,12 @@ func newDecompressor(r io.Reader, kind containerKind) (io.ReadCloser, error) {
 	if kind == containerGzip {
 		return gzip.NewReader(r)
 	}
-	z, err := zstd.NewReader(r, zstd.WithDecoderConcurrency(1), zstd.WithDecoderLowmem(true), zstd.WithDecoderMaxWindow(maxZstdWindow))
+	z, err := zstd.NewReader(
+		r,
+		zstd.WithDecoderConcurrency(1),
+		zstd.WithDecoderLowmem(true),
+		zstd.WithDecoderMaxWindow(maxZstdWindow),
+	)
 	if err != nil {
 		return nil, err
 	}

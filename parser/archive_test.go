@@ -85,11 +85,11 @@ func readFile(t testing.TB, name string, b []byte, opt Options) ([]event.Event, 
 		t.Fatal(sources, errs)
 	}
 	var events []event.Event
-	acc := sources[0].Read(context.Background(), opt, func(e *event.Event) { events = append(events, cloneEvent(e)) })
-	for _, a := range acc {
+	summary := sources[0].Read(context.Background(), opt, func(e *event.Event) { events = append(events, cloneEvent(e)) })
+	for _, a := range summary {
 		checkLineCounts(t, a)
 	}
-	return events, acc
+	return events, summary
 }
 
 func TestRead_ArchivesAndCompression(t *testing.T) {
@@ -107,7 +107,7 @@ func TestRead_ArchivesAndCompression(t *testing.T) {
 		"tar":               {"b.tar", tarOf(t, two...), Limits{}, []string{"b.tar/b/ctrl2.log 1 ", "b.tar/a/ctrl1.log 2 "}},
 		"two tars joined":   {"b.tar", append(tarOf(t, two[0]), tarOf(t, two[1:]...)...), Limits{}, []string{"b.tar/b/ctrl2.log 1 ", "b.tar/a/ctrl1.log 2 "}},
 		"cpio":              {"b", []byte("070701" + oneRecord), Limits{}, []string{"b 0 b: cpio archives are not supported; unpack it first"}},
-		"a stored journal":  {"b", []byte("LPKSHHRH\x00" + oneRecord), Limits{}, []string{"b 0 b: binary systemd journal; export it with: journalctl -o json --all --file FILE > journal.json"}},
+		"binary journal":    {"b", []byte("LPKSHHRH\x00" + oneRecord), Limits{}, []string{"b 0 b: binary systemd journal; export it with: journalctl -o json --all --file FILE > journal.json"}},
 		"a spreadsheet":     {"b.xlsx", zipOf(t, archiveMember{name: "xl/sharedStrings.xml", text: "x"}), Limits{}, []string{"b.xlsx 0 b.xlsx: spreadsheets are not supported; save it as CSV"}},
 		"tgz":               {"b.tgz", gzipBytes(tarOf(t, two...)), Limits{Depth: 1}, []string{"b.tgz/b/ctrl2.log 1 ", "b.tgz/a/ctrl1.log 2 "}},
 		"tar.zst":           {"b.tar.zst", zstdBytes(tarOf(t, two...)), Limits{}, []string{"b.tar.zst/b/ctrl2.log 1 ", "b.tar.zst/a/ctrl1.log 2 "}},
@@ -120,17 +120,17 @@ func TestRead_ArchivesAndCompression(t *testing.T) {
 			[]string{"b.zip/a/ctrl1.log 2 ", "b.zip 0 b.zip: entry 4: more than 3 files; raise --max-entries"}},
 		"too many bytes": {"b.gz", gzipBytes(bytes.Repeat([]byte(oneRecord), 1000)), Limits{Bytes: 1000},
 			[]string{"b.gz ? read b.gz: b.gz: decompresses to more than 1000 bytes; raise --max-bytes"}},
-		"a bomb beside a log": {"b.zip", zipOf(t, archiveMember{name: "a.log", text: bomb}, two[0]), Limits{},
+		"compression bomb and a log": {"b.zip", zipOf(t, archiveMember{name: "a.log", text: bomb}, two[0]), Limits{},
 			[]string{"b.zip/a.log ? read b.zip/a.log: b.zip/a.log: decompresses to more than 1000 times its size; raise --max-ratio", "b.zip/b/ctrl2.log 1 "}},
-		"names that leave, links and devices": {"b.tar", tarOf(t, archiveMember{name: "../x.log", text: oneRecord}, archiveMember{name: "/y.log", text: oneRecord}, archiveMember{name: "l.log", flag: tar.TypeSymlink}, archiveMember{name: "d", flag: tar.TypeChar}, two[0]), Limits{},
+		"escaping paths, links and devices": {"b.tar", tarOf(t, archiveMember{name: "../x.log", text: oneRecord}, archiveMember{name: "/y.log", text: oneRecord}, archiveMember{name: "l.log", flag: tar.TypeSymlink}, archiveMember{name: "d", flag: tar.TypeChar}, two[0]), Limits{},
 			[]string{`b.tar/../x.log 0 b.tar: entry 1: "../x.log" has a path outside the archive`, "b.tar/y.log 1 ", `b.tar/l.log 0 b.tar: entry 3: "l.log" is a link, not a file`, `b.tar/d 0 b.tar: entry 4: "d" is a device, not a file`, "b.tar/b/ctrl2.log 1 "}},
 		"binary": {"x.log", bytes.Repeat([]byte{1, 2, 3, 0xff, 'a'}, 100), Limits{}, []string{"x.log 0 x.log: not a log: binary data"}},
 		"xz":     {"x.xz", []byte("\xfd7zXZ\x00abc"), Limits{}, []string{"x.xz 0 x.xz: unsupported compression (gzip, zstd, tar and zip are supported); unpack it first"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, acc := readFile(t, c.file, c.bytes, Options{Limits: c.lim})
+			_, summary := readFile(t, c.file, c.bytes, Options{Limits: c.lim})
 			var got []string
-			for i, a := range acc {
+			for i, a := range summary {
 				n := string(rune('0' + a.Events))
 				if i < len(c.want) && strings.Contains(c.want[i], " ? ") {
 					n = "?"
@@ -148,9 +148,9 @@ func TestRead_TruncatedArchiveIsReported(t *testing.T) {
 	text := generateLog(2000)
 	for name, b := range map[string][]byte{"c.gz": gzipBytes(text), "c.zst": zstdBytes(text), "c.tgz": gzipBytes(tarOf(t, archiveMember{name: "c.log", text: string(text)}))} {
 		t.Run(name, func(t *testing.T) {
-			events, acc := readFile(t, name, b[:len(b)*3/4], Options{})
-			if len(events) == 0 || !strings.Contains(acc[0].Error, "unexpected EOF") || len(acc[0].Gaps) != 1 || acc[0].Gaps[0].Reason != "unexpected EOF" {
-				t.Errorf("%d events, %+v", len(events), acc)
+			events, summary := readFile(t, name, b[:len(b)*3/4], Options{})
+			if len(events) == 0 || !strings.Contains(summary[0].Error, "unexpected EOF") || len(summary[0].Gaps) != 1 || summary[0].Gaps[0].Reason != "unexpected EOF" {
+				t.Errorf("%d events, %+v", len(events), summary)
 			}
 		})
 	}
@@ -201,10 +201,10 @@ func TestExpand(t *testing.T) {
 func TestRead_CancellationIsReported(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	s := &Source{Name: "-", stdin: bytes.NewReader(generateLog(10_000))}
-	acc := s.Read(ctx, Options{Limits: DefaultLimits()}, func(*event.Event) { cancel() })
-	checkLineCounts(t, acc[0])
-	if acc[0].Error != "read -: context canceled" || acc[0].Events == 0 || acc[0].Events == 10_000 {
-		t.Errorf("%+v", acc)
+	summary := s.Read(ctx, Options{Limits: DefaultLimits()}, func(*event.Event) { cancel() })
+	checkLineCounts(t, summary[0])
+	if summary[0].Error != "read -: context canceled" || summary[0].Events == 0 || summary[0].Events == 10_000 {
+		t.Errorf("%+v", summary)
 	}
 }
 
@@ -218,7 +218,7 @@ func TestExpand_AcceptsPipesRejectsDevices(t *testing.T) {
 		t.Fatal(sources, errs)
 	}
 	go func() { _ = os.WriteFile("p", []byte(oneRecord), 0) }()
-	if acc := sources[0].Read(context.Background(), Options{}, func(*event.Event) {}); acc[0].Events != 1 || acc[0].Error != "" {
-		t.Errorf("%+v", acc)
+	if summary := sources[0].Read(context.Background(), Options{}, func(*event.Event) {}); summary[0].Events != 1 || summary[0].Error != "" {
+		t.Errorf("%+v", summary)
 	}
 }

@@ -68,9 +68,25 @@ type recordAssembler struct {
 }
 
 func newRecordAssembler(name string, opt Options, emit func(*event.Event)) *recordAssembler {
-	a := &recordAssembler{emit: emit, inspectUntil: inspectFirstLines, maxLineBytes: opt.Limits.Line, filter: opt.Filter, includeWarnings: opt.Alarms, emitUnstructured: opt.Loose, reuseBuffers: opt.Lend, hasFilter: opt.Filter != nil, minSilence: opt.Silence, formatCounts: map[string]int{}, programCache: map[string]int{}, kinds: map[string]diagnosis.Kind{}, versions: map[string]string{}, streams: map[string]*stream{}}
+	a := &recordAssembler{
+		emit:             emit,
+		inspectUntil:     inspectFirstLines,
+		maxLineBytes:     opt.Limits.Line,
+		filter:           opt.Filter,
+		includeWarnings:  opt.Alarms,
+		emitUnstructured: opt.Loose,
+		reuseBuffers:     opt.Lend,
+		hasFilter:        opt.Filter != nil,
+		minSilence:       opt.Silence,
+		formatCounts:     map[string]int{},
+		programCache:     map[string]int{},
+		kinds:            map[string]diagnosis.Kind{},
+		versions:         map[string]string{},
+		streams:          map[string]*stream{},
+	}
 	a.source = diagnosis.Source{Name: name, Gaps: []diagnosis.Gap{}}
-	a.zone, a.classifier.dateOrder, a.unwrapper.classifier.dateOrder = opt.Limits.Dates.Zone, opt.Limits.Dates.Order, opt.Limits.Dates.Order
+	dates := opt.Limits.Dates
+	a.zone, a.classifier.dateOrder, a.unwrapper.classifier.dateOrder = dates.Zone, dates.Order, dates.Order
 	a.near = opt.Near
 	a.json = a.unwrapper.scannerAt(len(scannerSet{}) - 1)
 	a.json.reuseBuffers = opt.Lend
@@ -78,12 +94,21 @@ func newRecordAssembler(name string, opt Options, emit func(*event.Event)) *reco
 	return a
 }
 
-// addLine processes the next physical line. raw has no newline, cut is the number of bytes truncated from it, and marks
-// is what the filter found in it.
-func (a *recordAssembler) addLine(raw []byte, cut int, marks []int, x *lineSpan, last bool) {
+// addLine processes the next physical line. raw has no newline, cutBytes is the number of bytes truncated from it, and
+// marks is what the filter found in it.
+func (a *recordAssembler) addLine(raw []byte, cutBytes int, marks []int, x *lineSpan, last bool) {
 	a.source.Lines++
-	a.source.CutBytes += int64(cut)
-	m := lineInfo{line: a.source.Lines, lines: 1, cutBytes: cut, wanted: x.wanted, first: a.source.Lines == 1, last: last, marks: marks, marksComplete: a.hasFilter}
+	a.source.CutBytes += int64(cutBytes)
+	m := lineInfo{
+		line:          a.source.Lines,
+		lines:         1,
+		cutBytes:      cutBytes,
+		wanted:        x.wanted,
+		first:         a.source.Lines == 1,
+		last:          last,
+		marks:         marks,
+		marksComplete: a.hasFilter,
+	}
 	if a.export.active {
 		a.addExportLine(raw, &m)
 		return
@@ -121,7 +146,7 @@ func (a *recordAssembler) classifyLine(p []byte, m *lineInfo) {
 	}
 	p = trimAfterObject(p)
 	s := a.classifier.classify(p)
-	if a.mayBeDocument(p, s, m.line) && (a.unwrapper.unwrapDocument(p, &w) || s.kind == kindJSON && !a.unwrapper.sawRecord && event.IsJSONBytes(p) && a.classifier.classifyJSONSlow(p).kind != kindJSON) {
+	if a.mayBeDocument(p, s, m.line) && a.isNotRecord(p, s.kind, &w) {
 		s, a.inspectUntil = lineShape{}, m.line+inspectFirstLines
 	}
 	if w = (unwrappedLine{}); mayBeEnvelope(p, &s, a.shouldInspect(m.line)) && a.unwrapper.unwrapQuoted(p, &w) {
@@ -154,6 +179,16 @@ func (a *recordAssembler) classifyLine(p []byte, m *lineInfo) {
 		a.properties.add(p)
 	}
 	a.addUnwrapped(&w, k, m)
+}
+
+// isNotRecord reports whether a line that looks like a record of kind k is really a shipper's document or unrelated
+// JSON. It uses w as scratch space.
+func (a *recordAssembler) isNotRecord(p []byte, k lineKind, w *unwrappedLine) bool {
+	if a.unwrapper.unwrapDocument(p, w) {
+		return true
+	}
+	return k == kindJSON && !a.unwrapper.sawRecord && event.IsJSONBytes(p) &&
+		a.classifier.classifyJSONSlow(p).kind != kindJSON
 }
 
 // inEnvelopes reports whether lines are currently read as a shipper's envelopes, even if they look like records.
@@ -215,7 +250,7 @@ func (a *recordAssembler) endExport() {
 
 // addPayload counts an unwrapped line as a new record, a continuation, blank or unparsed, and holds or emits it
 // accordingly. p may contain newlines if its wrapper escaped them.
-func (a *recordAssembler) addPayload(st *stream, p, ident []byte, s lineShape, wrap timestamp, m *lineInfo) {
+func (a *recordAssembler) addPayload(st *stream, p, ident []byte, s lineShape, wrapperTime timestamp, m *lineInfo) {
 	head, rest := p, []byte(nil)
 	if i := bytes.IndexByte(p, '\n'); i >= 0 && s.kind != kindJSON {
 		head, rest = p[:i], p[i+1:]
@@ -227,7 +262,7 @@ func (a *recordAssembler) addPayload(st *stream, p, ident []byte, s lineShape, w
 	switch {
 	case torn, s.kind == kindJSON, m.cutBytes > 0 && len(head) > 0 && head[0] == '{':
 		s.kind = kindJSON
-		a.addJSON(st, p, s, wrap, m, torn)
+		a.addJSON(st, p, s, wrapperTime, m, torn)
 	case s.kind == kindUnknown && st.isWordWrapped(head, ident, m):
 		a.source.Continuation++
 		st.appendWordWrapped(head, m)
@@ -241,20 +276,20 @@ func (a *recordAssembler) addPayload(st *stream, p, ident []byte, s lineShape, w
 		a.source.Continuation++ // the stack trace of an error that was not logged as a record
 	case s.kind == kindUnknown:
 		st.ended = st.ended || bytes.Equal(ident, st.ident)
-		a.addUnstructured(st, head, ident, wrap, m)
+		a.addUnstructured(st, head, ident, wrapperTime, m)
 	default:
 		a.flush(st)
 		a.source.Events++
 		a.countFormat(s.format)
 		st.hold(&s, head, ident, m)
-		if wrap.clock == event.ClockNone {
-			wrap = s.yearless
+		if wrapperTime.clock == event.ClockNone {
+			wrapperTime = s.yearless
 		}
 		st.clock.syncWallClock(s.at, s.wall)
 		if s.wall.clock != event.ClockNone { // a new process, whose version may differ
 			st.program.records = 0
 		}
-		st.at, st.silence = a.resolveTime(st, s.at, wrap)
+		st.at, st.silence = a.resolveTime(st, s.at, wrapperTime)
 		a.fingerprint.add(st.at, head)
 		a.appendEmbeddedLines(st, rest, m)
 		a.limitMemory(st)
@@ -315,14 +350,22 @@ func (a *recordAssembler) finish() diagnosis.Source {
 	}
 	a.source.Format, a.source.Wrapper = a.dominantFormat()
 	a.source.Kinds, a.source.Versions = a.streamKinds(), a.versions
-	a.source.Beats = diagnosis.Beats{At: a.fingerprint.samples, Stride: a.fingerprint.stride, Coarse: 2*a.fingerprint.wholeSeconds > len(a.fingerprint.samples)}
+	a.source.Beats = diagnosis.Beats{
+		At:     a.fingerprint.samples,
+		Stride: a.fingerprint.stride,
+		Coarse: 2*a.fingerprint.wholeSeconds > len(a.fingerprint.samples),
+	}
 	a.source.Zoned = a.zone != nil
 	a.gaps.writeTo(&a.source)
-	if vague := cmp.Or(a.classifier.ambiguousDate, a.unwrapper.classifier.ambiguousDate); vague != "" && a.undated {
-		a.recordLoss(a.source.First.Time, a.source.Last.Time, fmt.Sprintf("dates were ignored because %q is ambiguous; use --date-order day or --date-order month", vague))
+	first, last := a.source.First.Time, a.source.Last.Time
+	ambiguous := cmp.Or(a.classifier.ambiguousDate, a.unwrapper.classifier.ambiguousDate)
+	if ambiguous != "" && a.undated {
+		a.recordLoss(first, last, fmt.Sprintf(
+			"dates were ignored because %q is ambiguous; use --date-order day or --date-order month", ambiguous))
 	}
 	if a.omitted > 0 {
-		a.recordLoss(a.source.First.Time, a.source.Last.Time, fmt.Sprintf("journalctl omitted %d long messages; export the log with --all", a.omitted))
+		a.recordLoss(first, last, fmt.Sprintf(
+			"journalctl omitted %d long messages; export the log with --all", a.omitted))
 	}
 	return a.source
 }

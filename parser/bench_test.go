@@ -52,7 +52,7 @@ func BenchmarkReadFiltered(b *testing.B) {
 		}
 	}
 	b.Run("json", func(b *testing.B) { benchmarkRead(b, generateLog(50_000), f) })
-	b.Run("account only", func(b *testing.B) {
+	b.Run("count only", func(b *testing.B) {
 		benchmarkRead(b, generateLog(50_000), func(_ string, _ []byte, marks []event.Mark) []event.Mark { return append(marks, event.Mark{}) })
 	})
 	b.Run("compose", func(b *testing.B) {
@@ -78,15 +78,15 @@ func BenchmarkWrapped(b *testing.B) {
 
 func BenchmarkFormats(b *testing.B) {
 	for name, line := range map[string]string{
-		"slog json":      `{"time":"2026-11-22T19:22:42.391Z","level":"INFO","source":{"function":"raft.(*BoltDbFsm).Apply","file":"fsm.go","line":7},"msg":"apply log with type *command.CreateEntityCommand","index":7}`,
-		"slog text":      `time=2026-11-22T19:22:42.391Z level=INFO source=fsm.go:7 msg="apply log with type *command.CreateEntityCommand" index=7`,
-		"logrus text":    `time="2026-11-22T19:22:42Z" level=info msg="apply log with type *command.CreateEntityCommand" file="fsm.go:7" func="raft.(*BoltDbFsm).Apply" index=7`,
-		"pfxlog text":    `[2026-11-22 19:22:42.391]    INFO raft.(*BoltDbFsm).Apply [ch{ctrl.mesh}->u{classic}]: {index=[7]} apply log with type *command.CreateEntityCommand`,
-		"pfxlog colours": "[   0.391]\x1b[34m    INFO\x1b[0m \x1b[36mraft.(*BoltDbFsm).Apply\x1b[0m: {\x1b[94mindex\x1b[0m=[7]} apply log with type *command.CreateEntityCommand",
-		"hclog":          `2026-11-22T19:22:42.391Z [INFO]  raft: entering follower state: follower="Node at tls:127.0.2.1:6262 [Follower]" leader-address= leader-id=`,
-		"event":          `{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:42.391Z","eventType":"peer.connected","index":7}`,
-		"another's":      `10.0.0.1 - - [22/Nov/2026:19:22:42 +0000] "GET /x/7?q=error HTTP/1.1" 200 512 "-" "Mozilla/5.0 (X11; Linux x86_64)"`,
-		"blank":          "",
+		"slog json":     `{"time":"2026-11-22T19:22:42.391Z","level":"INFO","source":{"function":"raft.(*BoltDbFsm).Apply","file":"fsm.go","line":7},"msg":"apply log with type *command.CreateEntityCommand","index":7}`,
+		"slog text":     `time=2026-11-22T19:22:42.391Z level=INFO source=fsm.go:7 msg="apply log with type *command.CreateEntityCommand" index=7`,
+		"logrus text":   `time="2026-11-22T19:22:42Z" level=info msg="apply log with type *command.CreateEntityCommand" file="fsm.go:7" func="raft.(*BoltDbFsm).Apply" index=7`,
+		"pfxlog text":   `[2026-11-22 19:22:42.391]    INFO raft.(*BoltDbFsm).Apply [ch{ctrl.mesh}->u{classic}]: {index=[7]} apply log with type *command.CreateEntityCommand`,
+		"pfxlog colors": "[   0.391]\x1b[34m    INFO\x1b[0m \x1b[36mraft.(*BoltDbFsm).Apply\x1b[0m: {\x1b[94mindex\x1b[0m=[7]} apply log with type *command.CreateEntityCommand",
+		"hclog":         `2026-11-22T19:22:42.391Z [INFO]  raft: entering follower state: follower="Node at tls:127.0.2.1:6262 [Follower]" leader-address= leader-id=`,
+		"event":         `{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:42.391Z","eventType":"peer.connected","index":7}`,
+		"other program": `10.0.0.1 - - [22/Nov/2026:19:22:42 +0000] "GET /x/7?q=error HTTP/1.1" 200 512 "-" "Mozilla/5.0 (X11; Linux x86_64)"`,
+		"blank":         "",
 	} {
 		b.Run(name, func(b *testing.B) { benchmarkNoMatches(b, strings.Repeat(line+"\n", 2_000)) })
 	}

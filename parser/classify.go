@@ -70,7 +70,8 @@ func mayBeTimedObject(p []byte) bool {
 
 // timeNearEnd finds a logrus timestamp that is followed by keys that sort after "time".
 func (c *classifier) timeNearEnd(p []byte) (timestamp, bool) {
-	if !mayBeTimedObject(p) || p[2] == 'n' && bytes.HasPrefix(p, zitiEventPrefix) || p[2] == 't' && bytes.HasPrefix(p, slogPrefix) {
+	if !mayBeTimedObject(p) || p[2] == 'n' && bytes.HasPrefix(p, zitiEventPrefix) ||
+		p[2] == 't' && bytes.HasPrefix(p, slogPrefix) {
 		return timestamp{}, false
 	}
 	const key, length = `"time":"`, len(`"time":"2006-01-02T15:04:05.000Z`)
@@ -101,7 +102,8 @@ func (c *classifier) isCachedSecond(text []byte) bool {
 
 // parseLogrusTime parses the start of t as "time":"2006-01-02T15:04:05.000Z.
 func (c *classifier) parseLogrusTime(t []byte) (timestamp, bool) {
-	if !c.isCachedSecond(t[8:27]) || t[27] != '.' || !isDigit(t[28]) || !isDigit(t[29]) || !isDigit(t[30]) || t[31] != 'Z' {
+	if !c.isCachedSecond(t[8:27]) || t[27] != '.' || !isDigit(t[28]) || !isDigit(t[29]) || !isDigit(t[30]) ||
+		t[31] != 'Z' {
 		s, n, digits, z := c.parseTimestamp(t[8:32])
 		s.clock = event.ClockLocal
 		return s, n == 24 && digits == 3 && z == zoneZ
@@ -171,7 +173,12 @@ func (c *classifier) classifyJSON(p []byte) lineShape {
 	}
 	if bytes.HasPrefix(p, zitiEventPrefix) {
 		if at, ok := c.parseTimeAfterKey(p, bytes.Index(p, []byte(`"timestamp":"`)), len(`"timestamp":"`)); ok {
-			return lineShape{kind: kindJSON, format: FormatEvents, at: at, source: stringAfterKey(p, `"event_src_id":"`)}
+			return lineShape{
+				kind:   kindJSON,
+				format: FormatEvents,
+				at:     at,
+				source: stringAfterKey(p, `"event_src_id":"`),
+			}
 		}
 	}
 	if bytes.HasPrefix(p, slogPrefix) {
@@ -249,7 +256,8 @@ func (c *classifier) classifyJSONSlow(p []byte) lineShape {
 		case "event_src_id":
 			src = v.Str
 		case "time", "_time", "timestamp", "@timestamp":
-			if at, n, digits, z := c.parseTimestamp([]byte(v.Str)); n > 0 && n == len(v.Str) && s.at.clock == event.ClockNone {
+			at, n, digits, z := c.parseTimestamp([]byte(v.Str))
+			if n > 0 && n == len(v.Str) && s.at.clock == event.ClockNone {
 				s.at = fixPfxlogZone(at, digits, z)
 			} else if n == 0 {
 				s.at = c.parseLocalizedDate(v.Str)

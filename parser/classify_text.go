@@ -8,7 +8,7 @@ import (
 	"zlog/parser/format"
 )
 
-// classifyText returns the shape of a line that is in one of the text formats.
+// classifyText returns the shape of a line that is in a text format.
 func (c *classifier) classifyText(p []byte) (lineShape, bool) {
 	line := unsafeString(p)
 	for _, f := range format.First(p[0]) {
@@ -126,5 +126,6 @@ func (c *classifier) isZitiProcess(h *format.Head, text string) bool {
 		return true
 	}
 	inner, _ := format.Of(text)
-	return h.Process == c.zitiProcess || inner == &format.Client || mentionsZiti([]byte(strings.ToLower(h.Tag))) || mentionsZiti([]byte(text))
+	return h.Process == c.zitiProcess || inner == &format.Client || mentionsZiti([]byte(strings.ToLower(h.Tag))) ||
+		mentionsZiti([]byte(text))
 }

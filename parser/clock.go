@@ -167,7 +167,12 @@ func (c *relativeClock) resolve(v, last timestamp) timestamp {
 func (t *streamClock) syncWallClock(v, wall timestamp) {
 	if wall.clock != event.ClockNone {
 		t.wall = wall
-		t.cSDK = relativeClock{origin: event.ClockStart, value: v, base: wall.addSeconds(-v.sec).minus(time.Duration(v.nsec)), anchored: true}
+		t.cSDK = relativeClock{
+			origin:   event.ClockStart,
+			value:    v,
+			base:     wall.addSeconds(-v.sec).minus(time.Duration(v.nsec)),
+			anchored: true,
+		}
 	}
 }
 

@@ -46,7 +46,8 @@ func (u *unwrapper) dockerEventText(line []byte) []byte {
 	}
 	e := gjson.ParseBytes(line)
 	at := time.Unix(0, e.Get("timeNano").Int()).UTC()
-	out := fmt.Appendf(u.scratch[:0], "%s container %s %s (", at.Format(time.RFC3339Nano), e.Get("Action"), e.Get("Actor.ID"))
+	out := fmt.Appendf(u.scratch[:0], "%s container %s %s (",
+		at.Format(time.RFC3339Nano), e.Get("Action"), e.Get("Actor.ID"))
 	e.Get("Actor.Attributes").ForEach(func(k, v gjson.Result) bool {
 		out = fmt.Appendf(out, "%s=%s, ", k, v)
 		return true

@@ -14,7 +14,7 @@ func TestContinuation_ExcludesUnrelatedLines(t *testing.T) {
 	} {
 		events, src := readText(t, strings.Repeat(record+" \nListening on port 80\n  with two workers\n", 3), Options{})
 		if len(events) != 3 || src.Unparsed != 6 {
-			t.Fatalf("%s: %d events, %d lines not understood", record, len(events), src.Unparsed)
+			t.Fatalf("%s: %d events, %d unparsed lines", record, len(events), src.Unparsed)
 		}
 		for _, e := range events {
 			if e.Msg != "starting" || e.Lines != 1 {
@@ -33,7 +33,7 @@ func TestContinuation_MultilineValues(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			events, src := readText(t, c.text+"\n", Options{})
 			if len(events) != 1 || src.Unparsed > 0 {
-				t.Fatalf("%d events, %d lines not understood", len(events), src.Unparsed)
+				t.Fatalf("%d events, %d unparsed lines", len(events), src.Unparsed)
 			}
 			f := fieldsOf(events[0])
 			if events[0].Msg != "failed" || f["index"] != "11" || f["error"] != "not found\nname [x] must be unique" || events[0].Level.String() != "error" {

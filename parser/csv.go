@@ -36,7 +36,8 @@ func isCSV(head []byte) bool {
 // rowHasRecord reports whether a field of the row is a record or the start of one.
 func rowHasRecord(c *classifier, row []string) bool {
 	for _, field := range row {
-		if s := c.classify([]byte(field)); s.kind > kindBlank && s.kind != kindDump || len(field) > 2 && field[0] == '{' && field[1] == '"' {
+		s := c.classify([]byte(field))
+		if s.kind > kindBlank && s.kind != kindDump || len(field) > 2 && field[0] == '{' && field[1] == '"' {
 			return true
 		}
 	}
@@ -48,10 +49,10 @@ func newCSVParser(r io.Reader, head []byte) *csv.Reader {
 	t := csv.NewReader(r)
 	t.LazyQuotes, t.FieldsPerRecord, t.ReuseRecord = true, -1, false
 	line, _, _ := bytes.Cut(head, []byte("\n"))
-	most := 0
+	best := 0
 	for _, comma := range ",;\t" {
-		if n := bytes.Count(line, []byte(string(comma))); n > most {
-			most, t.Comma = n, comma
+		if n := bytes.Count(line, []byte(string(comma))); n > best {
+			best, t.Comma = n, comma
 		}
 	}
 	return t

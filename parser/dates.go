@@ -46,7 +46,10 @@ const (
 //	22/11/2026 19:32:09.475
 //	11/22/2026, 7:32:09 PM
 //	Nov 22, 2026 @ 19:32:09.475
-var localizedDate = lazyRegexp(`^(?:(\d{1,2})([/.-])(\d{1,2})[/.-]|([A-Z][a-z]{2}) (\d{1,2}), )(\d{4})(?:,| @)? (\d{1,2}:\d\d:\d\d(?:\.\d+)?)(?: ([AP]M))?$`)
+var localizedDate = lazyRegexp(
+	`^(?:(\d{1,2})([/.-])(\d{1,2})[/.-]|([A-Z][a-z]{2}) (\d{1,2}), )(\d{4})` +
+		`(?:,| @)? (\d{1,2}:\d\d:\d\d(?:\.\d+)?)(?: ([AP]M))?$`,
+)
 
 // parseLocalizedDate parses a time that matches localizedDate. If day and month cannot be distinguished, it records the
 // text in ambiguousDate and returns the zero timestamp.
@@ -94,6 +97,7 @@ func (a *recordAssembler) applyZone(s timestamp) timestamp {
 		return s
 	}
 	t := s.time()
-	s.sec, s.clock = time.Date(t.Year(), t.Month(), t.Day(), t.Hour(), t.Minute(), t.Second(), 0, a.zone).Unix(), event.ClockZoned
+	s.sec = time.Date(t.Year(), t.Month(), t.Day(), t.Hour(), t.Minute(), t.Second(), 0, a.zone).Unix()
+	s.clock = event.ClockZoned
 	return s
 }

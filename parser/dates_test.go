@@ -50,7 +50,7 @@ func TestDates_AmbiguousDateSuggestsFlag(t *testing.T) {
 			said += g.Reason
 		}
 		if len(events) != 3 || (said != "") != (c.want != "") || !strings.Contains(said, c.want) {
-			t.Errorf("%s, %q first: %d records, said %q, want %q", c.message, c.order, len(events), said, c.want)
+			t.Errorf("%s, %q first: %d records, gap reasons %q, want %q", c.message, c.order, len(events), said, c.want)
 		}
 	}
 }
@@ -66,7 +66,7 @@ time="2026-11-22T18:32:10Z" level=info msg="with a zone"
 `, Options{Limits: Limits{Dates: d}})
 	for i, want := range []string{"18:32:09.475", "18:32:10.000"} {
 		if got := events[i].Time.Format("15:04:05.000"); got != want {
-			t.Errorf("record %d is of %s, want %s", i, got, want)
+			t.Errorf("record %d has time %s, want %s", i, got, want)
 		}
 	}
 	if got := src.First.Format("15:04:05"); got != "18:32:09" {
@@ -74,7 +74,7 @@ time="2026-11-22T18:32:10Z" level=info msg="with a zone"
 	}
 	for _, zone := range []string{"Nowhere/City", "2h"} {
 		if d.Read(zone) == nil {
-			t.Errorf("%s is a zone", zone)
+			t.Errorf("zone %s was accepted", zone)
 		}
 	}
 }

@@ -25,7 +25,8 @@ var (
 		`|time  +\S[^\n]*\n\d{4}-\d\d-\d\d\n` +
 		`|cluster +verdict +since ` +
 		`|## (?:❌|🟡|❔|✅|[^\n]*\n\n[^\n]*\n\n\*\*Verdict:\*\*) ` +
-		`|<!doctype html>\n<html lang="en">\n<head>\n<meta charset="utf-8">\n<meta http-equiv="Content-Security-Policy"` +
+		`|<!doctype html>\n<html lang="en">\n<head>\n<meta charset="utf-8">\n` +
+		`<meta http-equiv="Content-Security-Policy"` +
 		`|<\?xml [^\n]*\n<testsuites? name="zlog"` +
 		`|# HELP zlog_verdict ` +
 		`|<svg )`)

@@ -288,7 +288,8 @@ func (u *unwrapper) roleOf(key string) fieldRole {
 // Lower is better.
 func shipperRank(names []string, key string) int {
 	i := slices.IndexFunc(names, func(n string) bool {
-		return len(key) >= len(n) && strings.EqualFold(key[len(key)-len(n):], n) && (len(key) == len(n) || key[len(key)-len(n)-1] == '.')
+		return len(key) >= len(n) && strings.EqualFold(key[len(key)-len(n):], n) &&
+			(len(key) == len(n) || key[len(key)-len(n)-1] == '.')
 	})
 	if i < 0 {
 		return len(names)
@@ -352,7 +353,9 @@ func recordKeyBit(key string) uint {
 // mayBeDocument reports whether a JSON line that looks like a record should be checked for being a shipper's document.
 // The check costs as much as parsing, so it is limited to lines without a message and those chosen by shouldInspect.
 func (a *recordAssembler) mayBeDocument(p []byte, s lineShape, line int) bool {
-	return s.kind == kindText && p[0] == '{' || s.kind == kindJSON && s.format == formatPfxlogJSON && (a.shouldInspect(line) || !bytes.Contains(p, []byte(`"msg":`)))
+	return s.kind == kindText && p[0] == '{' ||
+		s.kind == kindJSON && s.format == formatPfxlogJSON &&
+			(a.shouldInspect(line) || !bytes.Contains(p, []byte(`"msg":`)))
 }
 
 // shouldInspect reports whether a line is inspected in full: the first lines of a source, those after a false match,

@@ -16,9 +16,9 @@ func TestDocument_UnrelatedJSONIsUnparsed(t *testing.T) {
 		`{"path":"/x","request":{"level":"info","time":"2026-11-22T19:34:25.178Z"}}`,
 		`{"_msg":"GET /x","level":"info","node":"a","time":"2026-11-22T19:34:25.178Z"}`,
 	} {
-		all, acc := readText(t, strings.Repeat(line+"\n", 3000), Options{})
-		if acc.Unparsed != 3000 || acc.Lines != 3000 {
-			t.Errorf("%s: %d records, account %+v", line, len(all), acc)
+		all, summary := readText(t, strings.Repeat(line+"\n", 3000), Options{})
+		if summary.Unparsed != 3000 || summary.Lines != 3000 {
+			t.Errorf("%s: %d records, summary %+v", line, len(all), summary)
 		}
 	}
 }
@@ -31,9 +31,9 @@ func TestDocument_RecordIsNotUnwrapped(t *testing.T) {
 		`{"event":` + inner + `,"level":"info","msg":"outer","time":"2026-11-22T19:34:25.178Z"}`,
 		`{"time":"2026-11-22T19:34:25.178Z","level":"INFO","msg":"outer","event":` + inner + `}`,
 	} {
-		all, acc := readText(t, strings.Repeat(line+"\n", 3000), Options{})
-		if len(all) != 3000 || acc.Wrapper != "" || all[2999].Msg != "outer" {
-			t.Errorf("%s: %d records, account %+v", line, len(all), acc)
+		all, summary := readText(t, strings.Repeat(line+"\n", 3000), Options{})
+		if len(all) != 3000 || summary.Wrapper != "" || all[2999].Msg != "outer" {
+			t.Errorf("%s: %d records, summary %+v", line, len(all), summary)
 		}
 	}
 }
@@ -42,13 +42,13 @@ func TestDocument_RecordIsNotUnwrapped(t *testing.T) {
 func TestDocument_MixedWithRecords(t *testing.T) {
 	const record = `{"level":"info","msg":"plain","time":"2026-11-22T19:34:25.178Z"}`
 	document := `{"message":` + quoteJSON(`{"level":"error","msg":"inside","time":"2026-11-22T19:34:25.178Z"}`) + `,"pod":"ctrl2","time":"2026-11-22T19:34:25.178Z"}`
-	all, acc := readText(t, strings.Repeat(record+"\n"+document+"\n", 500), Options{})
+	all, summary := readText(t, strings.Repeat(record+"\n"+document+"\n", 500), Options{})
 	count := map[string]int{}
 	for _, e := range all {
 		count[e.Stream+" "+e.Msg]++
 	}
-	if count[" plain"] != 500 || count["ctrl2 inside"] != 500 || acc.Unparsed != 0 {
-		t.Errorf("%v, account %+v", count, acc)
+	if count[" plain"] != 500 || count["ctrl2 inside"] != 500 || summary.Unparsed != 0 {
+		t.Errorf("%v, summary %+v", count, summary)
 	}
 }
 
@@ -65,16 +65,16 @@ func TestReshape_ListsOfRecords(t *testing.T) {
 		{"objects over lines", wide.Replace(record(1)) + "\n" + wide.Replace(record(2)) + "\n", "1 6", ""},
 		{"objects beside each other", record(1) + record(2) + "\n", "1 2", ""},
 		{"texts", "[" + quoteJSON(record(1)) + ",\n" + quoteJSON(record(2)) + "]", "1 2", ""},
-		{"a search's answer", `{"took":1,"hits":{"total":2,"hits":[` + hit(1) + "," + hit(2) + `]}}`, "1 2", ""},
+		{"search response", `{"took":1,"hits":{"total":2,"hits":[` + hit(1) + "," + hit(2) + `]}}`, "1 2", ""},
 		{"a list that names the node", `{"entries":[` + record(1) + "," + record(2) + `],"node":"a"}`, "1 2", "a"},
-		{"Loki's answer", `{"data":{"result":[{"stream":{"pod":"a"},"values":[["1795375929476000000",` + quoteJSON(record(1)) + `],["1795375929476000000",` + quoteJSON(record(2)) + `]]}]}}`, "1 2", "a"},
+		{"Loki response", `{"data":{"result":[{"stream":{"pod":"a"},"values":[["1795375929476000000",` + quoteJSON(record(1)) + `],["1795375929476000000",` + quoteJSON(record(2)) + `]]}]}}`, "1 2", "a"},
 		{"Open Telemetry's batch", `{"resourceLogs":[{"resource":{"attributes":[{"key":"host.name","value":{"stringValue":"a"}}]},"scopeLogs":[{"logRecords":[{"body":{"stringValue":` +
 			quoteJSON(record(1)) + `}},{"body":{"stringValue":` + quoteJSON(record(2)) + `}}]}]}]}`, "1 2", "a"},
 		{"a table", "\"@timestamp\",\"host\",\"msg\"\n2026,a,\"" + strings.ReplaceAll(record(1), `"`, `""`) + "\"\n2026,a,\"" + strings.ReplaceAll(record(2), `"`, `""`) + "\"\n", "2 3", "a"},
 		{"a table of text", "time;pod;line\n2026;a;\"[70329.476]   ERROR a/b.f: inside 1\"\n2026;a;[70329.476]   ERROR a/b.f: inside 2\n", "2 3", "a"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			all, acc := readText(t, c.text, Options{})
+			all, summary := readText(t, c.text, Options{})
 			var lines []string
 			for i, e := range all {
 				lines = append(lines, fmt.Sprint(e.Line))
@@ -82,8 +82,8 @@ func TestReshape_ListsOfRecords(t *testing.T) {
 					t.Errorf("%+v", e)
 				}
 			}
-			if got := strings.Join(lines, " "); got != c.lines || acc.Error != "" {
-				t.Errorf("records in lines %s, want %s; account %+v", got, c.lines, acc)
+			if got := strings.Join(lines, " "); got != c.lines || summary.Error != "" {
+				t.Errorf("records in lines %s, want %s; summary %+v", got, c.lines, summary)
 			}
 		})
 	}
@@ -94,19 +94,19 @@ func TestReshape_ListsOfRecords(t *testing.T) {
 func TestDocument_WarningPassesFilter(t *testing.T) {
 	const quiet = `{"_msg":"{\"level\":\"info\",\"msg\":\"quiet\",\"time\":\"2026-11-22T19:34:25.178Z\"}","level":"info","node":"a"}`
 	for name, line := range map[string]string{
-		"a level beside it":       `{"level":"info","_msg":"{\"level\":\"error\",\"msg\":\"loud\",\"time\":\"2026-11-22T19:34:25.178Z\"}","node":"a"}`,
-		"a level behind it":       `{"_msg":"{\"level\":\"error\",\"msg\":\"loud\",\"time\":\"2026-11-22T19:34:25.178Z\"}","level":"info","node":"a"}`,
-		"quotes as numbers":       `{"level":"info","_msg":"{\u0022level\u0022:\u0022error\u0022,\u0022msg\u0022:\u0022loud\u0022,\u0022time\u0022:\u00222026-11-22T19:34:25.178Z\u0022}","node":"a"}`,
-		"taken apart":             `{"level":"info","jsonPayload":{"level":"error","msg":"loud","time":"2026-11-22T19:34:25.178Z"},"node":"a"}`,
-		"taken apart, with space": `{"level": "info", "jsonPayload": {"level": "error", "msg": "loud", "time": "2026-11-22T19:34:25.178Z"}, "node": "a"}`,
-		"text":                    `{"level":"info","_msg":"[2026-11-22 19:34:25.178]   ERROR ziti/x.f: loud","node":"a"}`,
+		"a level beside it":         `{"level":"info","_msg":"{\"level\":\"error\",\"msg\":\"loud\",\"time\":\"2026-11-22T19:34:25.178Z\"}","node":"a"}`,
+		"a level behind it":         `{"_msg":"{\"level\":\"error\",\"msg\":\"loud\",\"time\":\"2026-11-22T19:34:25.178Z\"}","level":"info","node":"a"}`,
+		"quotes as Unicode escapes": `{"level":"info","_msg":"{\u0022level\u0022:\u0022error\u0022,\u0022msg\u0022:\u0022loud\u0022,\u0022time\u0022:\u00222026-11-22T19:34:25.178Z\u0022}","node":"a"}`,
+		"nested object":             `{"level":"info","jsonPayload":{"level":"error","msg":"loud","time":"2026-11-22T19:34:25.178Z"},"node":"a"}`,
+		"nested object with spaces": `{"level": "info", "jsonPayload": {"level": "error", "msg": "loud", "time": "2026-11-22T19:34:25.178Z"}, "node": "a"}`,
+		"text":                      `{"level":"info","_msg":"[2026-11-22 19:34:25.178]   ERROR ziti/x.f: loud","node":"a"}`,
 	} {
 		text := strings.Repeat(quiet+"\n", 400) + line + "\n" + strings.Repeat(quiet+"\n", 10)
 		nothing := func(string, []byte, []event.Mark) []event.Mark { return nil }
-		all, acc := readText(t, text, Options{})
-		some, acc2 := readText(t, text, Options{Filter: nothing, Alarms: true, Silence: 1 << 60})
-		if len(all) != 411 || all[400].Msg != "loud" || acc.Events != 411 || acc2.Events != 411 {
-			t.Fatalf("%s: without a filter %d records, accounts %+v, %+v", name, len(all), acc, acc2)
+		all, summary := readText(t, text, Options{})
+		some, summary2 := readText(t, text, Options{Filter: nothing, Alarms: true, Silence: 1 << 60})
+		if len(all) != 411 || all[400].Msg != "loud" || summary.Events != 411 || summary2.Events != 411 {
+			t.Fatalf("%s: without a filter %d records, summaries %+v, %+v", name, len(all), summary, summary2)
 		}
 		if len(some) != 1 || some[0].Msg != "loud" || some[0].Level != event.LevelError || some[0].Line != 401 {
 			t.Errorf("%s: with a filter that finds nothing: %+v", name, some)
@@ -143,7 +143,7 @@ func TestDocument_MemoryIsBounded(t *testing.T) {
 		r := &u.scanners[i]
 		r.compactFields("{}")
 		if cap(r.fieldBuf) > 2*maxJSONFields || cap(r.text) > maxRetainedTextBytes {
-			t.Errorf("of depth %d room for %d keys and %d bytes is kept", i, cap(r.fieldBuf), cap(r.text))
+			t.Errorf("depth %d retains capacity for %d keys and %d bytes", i, cap(r.fieldBuf), cap(r.text))
 		}
 	}
 }

@@ -67,7 +67,8 @@ func isCFrame(p []byte) bool {
 		return false
 	}
 	rest = bytes.TrimLeft(rest, " ")
-	return bytes.HasPrefix(rest, []byte("0x")) || bytes.Contains(rest, []byte(") at ")) && bytes.Contains(rest, []byte(".c:"))
+	return bytes.HasPrefix(rest, []byte("0x")) ||
+		bytes.Contains(rest, []byte(") at ")) && bytes.Contains(rest, []byte(".c:"))
 }
 
 // cStackFunctions returns the function names in a C backtrace, one per line.
@@ -105,7 +106,14 @@ func isStackLine(p []byte) bool {
 	return len(register) < 8 && bytes.HasPrefix(bytes.TrimLeft(value, " "), []byte("0x"))
 }
 
-var stackLinePrefixes = [][]byte{[]byte("created by "), []byte("..."), []byte("runtime stack:"), []byte("signal arrived"), []byte("instruction bytes"), []byte("PC=")}
+var stackLinePrefixes = [][]byte{
+	[]byte("created by "),
+	[]byte("..."),
+	[]byte("runtime stack:"),
+	[]byte("signal arrived"),
+	[]byte("instruction bytes"),
+	[]byte("PC="),
+}
 
 // startsNewDump reports whether the dump line p starts a new crash rather than continuing the current one. Stack traces
 // come last in a dump, so a reason that follows them belongs to the next crash.

@@ -90,7 +90,8 @@ func (u *unwrapper) findQuoted(line []byte) int {
 		if hasMessage && e.index("level") >= 0 && u.isSentence(e.text) {
 			continue // a message may repeat what a remote client sent, which must not pass for a record
 		}
-		if at, _ := format.In(unsafeString(line[:f.start])); at > 0 || at == 0 && !bytes.HasSuffix(line[:f.start], []byte("=")) {
+		at, _ := format.In(unsafeString(line[:f.start]))
+		if at > 0 || at == 0 && !bytes.HasSuffix(line[:f.start], []byte("=")) {
 			return -1 // the quotation is part of a record that begins earlier
 		}
 		if e.key != string(f.key) {
@@ -100,7 +101,8 @@ func (u *unwrapper) findQuoted(line []byte) int {
 		e.caller = append(e.caller[:0], caller...)
 		return i
 	}
-	if !e.learned || isRecord && !bytes.Equal(caller, e.caller) || (hasMessage || e.key == "") && len(e.fields) != e.width {
+	if !e.learned || isRecord && !bytes.Equal(caller, e.caller) ||
+		(hasMessage || e.key == "") && len(e.fields) != e.width {
 		return -1
 	}
 	return slices.IndexFunc(e.fields, func(f envelopeField) bool {
@@ -213,7 +215,8 @@ func (e *envelope) split(line []byte, stamps *classifier) {
 // An unterminated string extends to the end of the line and counts as a bare word.
 func nextToken(line []byte, i int, stamps *classifier) (envelopeField, int) {
 	end := i
-	if quote := line[i]; quote == '"' || quote == '\'' && (i == 0 || !isNameByte(line[i-1]) || isBytesPrefix(line[:i])) {
+	if quote := line[i]; quote == '"' ||
+		quote == '\'' && (i == 0 || !isNameByte(line[i-1]) || isBytesPrefix(line[:i])) {
 		for end++; end < len(line); end++ {
 			switch line[end] {
 			case '\\':

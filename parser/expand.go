@@ -22,7 +22,14 @@ import (
 // unusable path yields an error without affecting the others. More than maxFiles files are rejected altogether.
 func Expand(paths []string, stdin io.Reader, lim Limits) ([]*Source, []error) {
 	here, _ := os.Getwd()
-	x := &pathExpander{workDir: here, stdin: stdin, limit: lim.withDefaults(DefaultLimits()), seen: map[string]bool{}, resolvedDirs: map[string]string{}, head: make([]byte, headBytes)}
+	x := &pathExpander{
+		workDir:      here,
+		stdin:        stdin,
+		limit:        lim.withDefaults(DefaultLimits()),
+		seen:         map[string]bool{},
+		resolvedDirs: map[string]string{},
+		head:         make([]byte, headBytes),
+	}
 	if len(paths) > maxFiles {
 		return nil, []error{errTooManyFiles}
 	}
@@ -180,7 +187,8 @@ func (x *pathExpander) addDirectory(p string) error {
 			place = x.resolveSymlinks(place)
 		}
 		switch {
-		case err == nil && info.Mode().IsRegular() && (info.Size() > 0 || strings.Contains(strings.ToLower(d.Name()), ".log")):
+		case err == nil && info.Mode().IsRegular() &&
+			(info.Size() > 0 || strings.Contains(strings.ToLower(d.Name()), ".log")):
 			files = append(files, candidateFile{name, place, info})
 		case err != nil && named: // a dangling symlink, or a file that was just deleted
 			x.errs = append(x.errs, err)

@@ -46,7 +46,7 @@ func (a *recordAssembler) countMajorityJSON(n int) {
 
 // dominantFormat returns the names of the most common format and wrapper in the source.
 func (a *recordAssembler) dominantFormat() (name, wrap string) {
-	most := 0
+	best := 0
 	a.formatCounts[formatPfxlogJSON] += a.pfxlogCount
 	a.formatCounts[formatSlogJSON] += a.slogCount
 	names := []string{formatPfxlogJSON, formatSlogJSON}
@@ -54,14 +54,14 @@ func (a *recordAssembler) dominantFormat() (name, wrap string) {
 		names = append(names, f.Name)
 	}
 	for _, f := range append(names, FormatEvents) {
-		if n := a.formatCounts[f]; n > most {
-			most, name = n, f
+		if n := a.formatCounts[f]; n > best {
+			best, name = n, f
 		}
 	}
-	most = 0
+	best = 0
 	for k, n := range a.wrapperCounts {
-		if n > most {
-			most, wrap = n, wrappers[k].name
+		if n > best {
+			best, wrap = n, wrappers[k].name
 		}
 	}
 	return name, wrap

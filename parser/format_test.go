@@ -90,7 +90,7 @@ var formatCases = []struct {
 		time: "2026-11-22T19:32:12.976Z", clock: event.ClockZoned, fields: map[string]string{"controllerHost": "ctrl1.example", "controllerPort": "8441", "version": "0.80.0"},
 	},
 	{
-		name:   "what ended BrowZer",
+		name:   "BrowZer crash",
 		text:   "2026-11-22T19:32:13.976Z error: uncaughtException: read ECONNRESET\nError: read ECONNRESET\n    at TLSWrap.onStreamRead (node:internal/stream_base_commons:217:20)",
 		format: format.Winston.Name, level: event.LevelError,
 		msg:  "uncaughtException: read ECONNRESET\nError: read ECONNRESET\n    at TLSWrap.onStreamRead (node:internal/stream_base_commons:217:20)",
@@ -159,7 +159,7 @@ var formatCases = []struct {
 		fields: map[string]string{"_channels": "a, b", "_context": "tls:127.0.3.1:1280", "error": "accept ] tcp: closed"},
 	},
 	{
-		name:   "pfxlog text with date and colours",
+		name:   "pfxlog text with date and colors",
 		text:   "\x1b[0;34m[2024-07-01 17:58:45.816]\x1b[39m \x1b[0;31m  ERROR\x1b[39m \x1b[0;36mziti/x.Y\x1b[39m: \x1b[0;96m{a=[1]} \x1b[39mtext",
 		format: format.Pfxlog.Name, level: event.LevelError, msg: "text", fn: "ziti/x.Y",
 		time: "2024-07-01T17:58:45.816Z", clock: event.ClockLocal, fields: map[string]string{"a": "1"},
@@ -237,9 +237,9 @@ func TestRead_EachFormat(t *testing.T) {
 	for _, c := range formatCases {
 		t.Run(c.name, func(t *testing.T) {
 			for _, end := range []string{"", "\n", "\r\n"} {
-				events, acc := readText(t, strings.ReplaceAll(c.text, "\n", "\r\n")+end, Options{})
-				if len(events) != 1 || acc.Unparsed != 0 || acc.Events != 1 {
-					t.Fatalf("%d events, account %+v", len(events), acc)
+				events, summary := readText(t, strings.ReplaceAll(c.text, "\n", "\r\n")+end, Options{})
+				if len(events) != 1 || summary.Unparsed != 0 || summary.Events != 1 {
+					t.Fatalf("%d events, summary %+v", len(events), summary)
 				}
 				e := events[0]
 				lines := strings.Count(c.text, "\n") + 1
@@ -255,8 +255,8 @@ func TestRead_EachFormat(t *testing.T) {
 				if !maps.Equal(got, c.fields) {
 					t.Errorf("fields %q, want %q", got, c.fields)
 				}
-				if acc.Format != c.format || acc.Wrapper != "" {
-					t.Errorf("format %q wrapper %q", acc.Format, acc.Wrapper)
+				if summary.Format != c.format || summary.Wrapper != "" {
+					t.Errorf("format %q wrapper %q", summary.Format, summary.Wrapper)
 				}
 			}
 		})
@@ -279,7 +279,7 @@ func TestFormat_DetectsEachCase(t *testing.T) {
 			t.Errorf("%s: found at %d of a collector's line, with the head %+v", c.name, at, in)
 		}
 		if f.Name != c.format || h.Level >= event.LevelWarning && !mayBeWarning([]byte(front+line)) {
-			t.Errorf("%s is %s, and loud without a sign of it", c.name, f.Name)
+			t.Errorf("%s: wrong format (%s), or its warning was not recognized", c.name, f.Name)
 		}
 	}
 	for _, f := range format.All {
@@ -310,11 +310,11 @@ func TestRead_APIErrorResponse(t *testing.T) {
 func TestRead_LineCounts(t *testing.T) {
 	rec := `{"level":"info","msg":"m","time":"2026-11-22T19:19:36.376Z"}`
 	for name, c := range map[string]struct {
-		text                             string
-		events, more, blank, bad, torned int
+		text                                string
+		events, more, blank, bad, tornCount int
 	}{
 		"an object with none of the keys":      {rec + "\n{\"a\":1}\n" + rec, 2, 0, 0, 1, 0},
-		"text after JSON is not understood":    {rec + "\nStarted ziti\n" + rec, 2, 0, 0, 1, 0},
+		"text after JSON is unparsed":          {rec + "\nStarted ziti\n" + rec, 2, 0, 0, 1, 0},
 		"text after a text record continues":   {"[71611.250]    INFO a.b: m\n}\n\n}\n" + rec, 2, 2, 1, 0, 0},
 		"a blank line in a dump belongs to it": {"panic: x\n\ngoroutine 1 [running]:\nmain.main()\n" + rec, 2, 3, 0, 0, 0},
 		"two crashes in a row are two":         {"panic: x\n\ngoroutine 1 [running]:\nmain.main()\npanic: y\n" + rec, 3, 3, 0, 0, 0},
@@ -323,19 +323,19 @@ func TestRead_LineCounts(t *testing.T) {
 		"only blank lines":                     {"\n\r\n \n", 0, 0, 3, 0, 0},
 		"nothing":                              {"", 0, 0, 0, 0, 0},
 		"a byte order mark":                    {"\xef\xbb\xbf" + rec + "\n", 1, 0, 0, 0, 0},
-		"a hole at the start":                  {strings.Repeat("\x00", 9000) + rec + "\n", 1, 0, 0, 0, 0},
+		"leading NULs":                         {strings.Repeat("\x00", 9000) + rec + "\n", 1, 0, 0, 0, 0},
 		"NUL inside":                           {rec + "\n" + `{"level":"info","msg":"` + "\x00\xff" + `","time":"2026-11-22T19:19:36.376Z"}` + "\n" + rec, 3, 0, 0, 0, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
-			events, acc := readText(t, c.text, Options{})
-			torned := 0
+			events, summary := readText(t, c.text, Options{})
+			tornCount := 0
 			for _, e := range events {
 				if e.Torn {
-					torned++
+					tornCount++
 				}
 			}
-			if acc.Events != c.events || acc.Continuation != c.more || acc.Blank != c.blank || acc.Unparsed != c.bad || torned != c.torned || len(events) != c.events {
-				t.Errorf("%d events, %d torn, account %+v", len(events), torned, acc)
+			if summary.Events != c.events || summary.Continuation != c.more || summary.Blank != c.blank || summary.Unparsed != c.bad || tornCount != c.tornCount || len(events) != c.events {
+				t.Errorf("%d events, %d torn, summary %+v", len(events), tornCount, summary)
 			}
 		})
 	}
@@ -345,10 +345,10 @@ func TestRead_TruncatesLongLines(t *testing.T) {
 	long := `{"level":"error","msg":"m","x":"` + strings.Repeat("x", 700_000) + `","time":"2026-11-22T19:19:36.376Z"}`
 	rec := `{"level":"info","msg":"m","time":"2026-11-22T19:19:36.376Z"}`
 	for _, limit := range []int{100, 300_000, 1 << 20} {
-		events, acc := readText(t, rec+"\n"+long+"\n"+rec+"\n"+long, Options{Limits: Limits{Line: limit}})
+		events, summary := readText(t, rec+"\n"+long+"\n"+rec+"\n"+long, Options{Limits: Limits{Line: limit}})
 		cut := max(0, len(long)-limit)
-		if len(events) != 4 || acc.CutBytes != int64(2*cut) || events[1].Cut != cut || events[1].Level != event.LevelError || len(events[1].Text) != len(long)-cut {
-			t.Errorf("limit %d: %d events, cut %d, account %+v", limit, len(events), events[1].Cut, acc)
+		if len(events) != 4 || summary.CutBytes != int64(2*cut) || events[1].Cut != cut || events[1].Level != event.LevelError || len(events[1].Text) != len(long)-cut {
+			t.Errorf("limit %d: %d events, cut %d, summary %+v", limit, len(events), events[1].Cut, summary)
 		}
 	}
 }
@@ -359,10 +359,10 @@ func TestRead_LeadingNULs(t *testing.T) {
 		for _, limit := range []int{len(rec) - 1, len(rec), 100, 1 << 20} {
 			before := strings.Repeat(rec+"\n", 200) // NULs near the start would make the file count as binary
 			text := before + strings.Repeat("\x00", hole) + rec + "\n" + strings.Repeat("\x00", hole)
-			events, acc := readText(t, text, Options{Limits: Limits{Line: limit}})
+			events, summary := readText(t, text, Options{Limits: Limits{Line: limit}})
 			cut := max(0, len(rec)-limit)
-			if len(events) != 201 || acc.Lines != 202 || acc.Blank != 1 || acc.CutBytes != int64(201*cut) || events[200].Text != rec[:len(rec)-cut] {
-				t.Errorf("hole of %d, limit %d: %d events, account %+v", hole, limit, len(events), acc)
+			if len(events) != 201 || summary.Lines != 202 || summary.Blank != 1 || summary.CutBytes != int64(201*cut) || events[200].Text != rec[:len(rec)-cut] {
+				t.Errorf("%d NULs, limit %d: %d events, summary %+v", hole, limit, len(events), summary)
 			}
 			n := 0
 			l := NewLive("a.log", Options{Limits: Limits{Line: limit}}, func(*event.Event) { n++ })
@@ -372,7 +372,7 @@ func TestRead_LeadingNULs(t *testing.T) {
 				}
 			}
 			if src := l.End(); n != 201 || src.Lines != 202 || src.Blank != 1 || src.CutBytes != int64(201*cut) {
-				t.Errorf("live, hole of %d, limit %d: %d events, account %+v", hole, limit, n, src)
+				t.Errorf("live, %d NULs, limit %d: %d events, summary %+v", hole, limit, n, src)
 			}
 		}
 	}
@@ -408,12 +408,12 @@ func TestSilence_BypassesFilterAndIsNoGap(t *testing.T) {
 		at = at.Add(time.Second)
 		b.WriteString(`{"level":"info","msg":"m","time":"` + at.Format("2006-01-02T15:04:05.000Z") + "\"}\n")
 	}
-	events, acc := readText(t, b.String(), Options{Filter: func(_ string, _ []byte, marks []event.Mark) []event.Mark { return marks }})
+	events, summary := readText(t, b.String(), Options{Filter: func(_ string, _ []byte, marks []event.Mark) []event.Mark { return marks }})
 	if len(events) != 1 || events[0].Silence != 12*time.Minute+4*time.Second || events[0].Line != 51 {
 		t.Errorf("events %+v", events)
 	}
-	if len(acc.Gaps) != 1 || acc.Gaps[0].Reason != "clock goes back by 1h59m59s" {
-		t.Errorf("gaps %+v", acc.Gaps)
+	if len(summary.Gaps) != 1 || summary.Gaps[0].Reason != "clock goes back by 1h59m59s" {
+		t.Errorf("gaps %+v", summary.Gaps)
 	}
 }
 
@@ -429,8 +429,8 @@ func TestSilence_IgnoresForeignRelativeTimestamps(t *testing.T) {
 		"a line of seconds between":           {dated("10:46:31.431") + seconds + dated("10:46:31.451"), 0},
 		"two of them":                         {dated("10:46:31.431") + seconds + seconds + dated("10:46:31.451"), 0},
 		"and a silence":                       {dated("10:46:31.431") + seconds + dated("10:46:41.431"), 10 * time.Second},
-		"a clock that goes back and is quiet": {dated("10:46:31.431") + dated("09:46:31.451") + dated("09:46:41.451"), 10 * time.Second},
-		"seconds that go on from the date":    {dated("00:21:40.000") + seconds + dated("00:21:57.650"), 10 * time.Second},
+		"backward jump, then silence":         {dated("10:46:31.431") + dated("09:46:31.451") + dated("09:46:41.451"), 10 * time.Second},
+		"seconds that continue from the date": {dated("00:21:40.000") + seconds + dated("00:21:57.650"), 10 * time.Second},
 	} {
 		t.Run(name, func(t *testing.T) {
 			events, _ := readText(t, c.text, Options{})
@@ -442,6 +442,6 @@ func TestSilence_IgnoresForeignRelativeTimestamps(t *testing.T) {
 	// The record before the relative timestamp is skipped by the filter, but its time still counts.
 	text := dated("10:46:31.000") + dated("10:46:31.999") + seconds + dated("10:46:34.500")
 	if events, _ := readText(t, text, Options{Filter: func(_ string, _ []byte, marks []event.Mark) []event.Mark { return marks }}); len(events) != 0 {
-		t.Errorf("a silence of 2.5 s is none: %+v", events)
+		t.Errorf("a pause of 2.5s was reported as a silence: %+v", events)
 	}
 }

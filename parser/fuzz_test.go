@@ -17,8 +17,8 @@ func FuzzRecord(f *testing.F) {
 		fuzzseed.Add(f, c.text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		events, acc := readAll(t, strings.NewReader(text), Options{})
-		for _, a := range acc {
+		events, summary := readAll(t, strings.NewReader(text), Options{})
+		for _, a := range summary {
 			checkLineCounts(t, a)
 			if n := strings.Count(text, "\n"); hasPlainLayout([]byte(text)[:min(len(text), 2*headBytes)]) && a.Error == "" && a.Bytes == int64(len(text)) && a.Lines != n && a.Lines != n+1 {
 				t.Errorf("%d lines, %d counted", n, a.Lines)
@@ -103,28 +103,28 @@ func FuzzRead(f *testing.F) {
 				t.Errorf("%d bytes of %d", a.Bytes, len(text))
 			}
 		}
-		single, acc := readAll(t, iotest.OneByteReader(bytes.NewReader(text)), opt)
-		if !reflect.DeepEqual(single, all) || !reflect.DeepEqual(acc, full) {
-			t.Errorf("byte by byte:\n%+v\n%+v\nwhole:\n%+v\n%+v", acc, single, full, all)
+		single, summary := readAll(t, iotest.OneByteReader(bytes.NewReader(text)), opt)
+		if !reflect.DeepEqual(single, all) || !reflect.DeepEqual(summary, full) {
+			t.Errorf("byte by byte:\n%+v\n%+v\nwhole:\n%+v\n%+v", summary, single, full, all)
 		}
 		if len(word) == 0 {
 			return
 		}
 		opt.Filter = literalFilter([]string{string(word)})
-		some, acc := readAll(t, bytes.NewReader(text), opt)
-		if !reflect.DeepEqual(acc, full) {
-			t.Errorf("filtered:\n%+v\nall:\n%+v", acc, full)
+		some, summary := readAll(t, bytes.NewReader(text), opt)
+		if !reflect.DeepEqual(summary, full) {
+			t.Errorf("filtered:\n%+v\nall:\n%+v", summary, full)
 		}
 		i := 0
 		for _, e := range some {
 			for i < len(all) && !reflect.DeepEqual(all[i], e) {
 				if bytes.Contains([]byte(all[i].Text), word) && all[i].Cut == 0 && !bytes.ContainsAny(word, "\n\r\\\"") && strings.Contains(string(text), all[i].Text) {
-					t.Errorf("%q was left out: %+v", word, all[i])
+					t.Errorf("%q was filtered out: %+v", word, all[i])
 				}
 				i++
 			}
 			if i == len(all) {
-				t.Fatalf("%+v is not among all", e)
+				t.Fatalf("%+v is missing from the unfiltered events", e)
 			}
 			i++
 		}

@@ -35,7 +35,8 @@ func (g *gapTracker) record(at, before timestamp) {
 	if at.clock < event.ClockLocal && g.last.clock >= event.ClockLocal {
 		return
 	}
-	if before.clock == at.clock && at.clock >= event.ClockLocal && before.since(at) > minBackwardJump && len(g.backwardJumps) < maxGaps {
+	if before.clock == at.clock && at.clock >= event.ClockLocal && before.since(at) > minBackwardJump &&
+		len(g.backwardJumps) < maxGaps {
 		g.backwardJumps = append(g.backwardJumps, timeRange{before, at})
 	}
 	if at.before(g.first) {
@@ -57,8 +58,11 @@ func (g *gapTracker) extend(at timestamp) {
 func (g *gapTracker) writeTo(s *diagnosis.Source) {
 	s.First.Time, s.Last.Time = g.first.time(), g.last.time()
 	for _, x := range g.backwardJumps {
-		s.Gaps = append(s.Gaps, diagnosis.Gap{From: diagnosis.Time{Time: x.from.time()}, To: diagnosis.Time{Time: x.to.time()},
-			Reason: fmt.Sprintf("clock goes back by %s", x.from.since(x.to).Round(time.Second))})
+		s.Gaps = append(s.Gaps, diagnosis.Gap{
+			From:   diagnosis.Time{Time: x.from.time()},
+			To:     diagnosis.Time{Time: x.to.time()},
+			Reason: fmt.Sprintf("clock goes back by %s", x.from.since(x.to).Round(time.Second)),
+		})
 	}
 	slices.SortStableFunc(s.Gaps, func(a, b diagnosis.Gap) int {
 		return cmp.Or(a.From.Compare(b.From.Time), a.To.Compare(b.To.Time), cmp.Compare(a.Reason, b.Reason))

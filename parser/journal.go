@@ -133,8 +133,8 @@ func (u *unwrapper) unwrapJournalISO(line []byte, w *unwrappedLine) bool {
 		if name, rest, _ = cutWord(rest); string(name) == "UTC" || string(name) == "GMT" {
 			at.clock = event.ClockZoned
 		}
-	} else if _, own, _, _ := u.classifier.parseTimestamp(rest); z == zoneNone || own > 0 { // the record's timestamp is not a hostname
-		return false
+	} else if _, own, _, _ := u.classifier.parseTimestamp(rest); z == zoneNone || own > 0 {
+		return false // the record's timestamp is not a hostname
 	}
 	w.at = at
 	return u.cutHostAndTag(rest, w)

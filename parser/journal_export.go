@@ -31,7 +31,8 @@ type journalExport struct {
 
 // startsExportEntry reports whether p is the first line of a journal export entry.
 func startsExportEntry(p []byte) bool {
-	return p[0] == '_' && (bytes.HasPrefix(p, []byte("__CURSOR=")) || bytes.HasPrefix(p, []byte("__REALTIME_TIMESTAMP=")))
+	return p[0] == '_' &&
+		(bytes.HasPrefix(p, []byte("__CURSOR=")) || bytes.HasPrefix(p, []byte("__REALTIME_TIMESTAMP=")))
 }
 
 // add processes the next line of an entry, without its newline, and reports whether the entry is complete. At most
@@ -116,7 +117,15 @@ func (x *journalExport) valueLength() int64 {
 
 // reset prepares x for the next entry, keeping its buffers.
 func (x *journalExport) reset() {
-	*x = journalExport{key: x.key[:0], header: x.header[:0], message: x.message[:0], host: x.host[:0], container: x.container[:0], tag: x.tag[:0], pid: x.pid[:0]}
+	*x = journalExport{
+		key:       x.key[:0],
+		header:    x.header[:0],
+		message:   x.message[:0],
+		host:      x.host[:0],
+		container: x.container[:0],
+		tag:       x.tag[:0],
+		pid:       x.pid[:0],
+	}
 }
 
 // unwrap stores the entry's message, origin and time in w.

@@ -66,8 +66,8 @@ func (r *jsonScanner) fields(s string) ([]jsonField, bool) {
 	return all, true
 }
 
-// stringValue returns the unescaped text of v. If the scanner reuses its buffers, the text is valid only until it scans
-// another object.
+// stringValue returns the unescaped text of v. If the scanner reuses its buffers, the result is valid only until it
+// scans another object.
 func (r *jsonScanner) stringValue(v *jsonValue) string {
 	if v.escaped {
 		return r.unescape(v.text)

@@ -30,8 +30,12 @@ func isJSONList(head []byte) bool {
 	switch {
 	case text[0] == '[':
 		inner = bytes.TrimLeft(inner, "\n \t\r")
-		return bytes.HasPrefix(inner, []byte(`{"`)) || bytes.HasPrefix(inner, []byte("{\n")) || bytes.HasPrefix(inner, []byte("{\r")) || bytes.HasPrefix(inner, []byte(`"{\"`))
-	case bytes.HasPrefix(inner, []byte("\n")), bytes.Contains(line, []byte(`"}{"`)), bytes.Contains(line, []byte(`"} {"`)):
+		return bytes.HasPrefix(inner, []byte(`{"`)) || bytes.HasPrefix(inner, []byte("{\n")) ||
+			bytes.HasPrefix(inner, []byte("{\r")) ||
+			bytes.HasPrefix(inner, []byte(`"{\"`))
+	case bytes.HasPrefix(inner, []byte("\n")),
+		bytes.Contains(line, []byte(`"}{"`)),
+		bytes.Contains(line, []byte(`"} {"`)):
 		return true
 	case ended || len(head) < headBytes:
 		if !bytes.Contains(line, []byte(`":[`)) && !bytes.Contains(line, []byte(`": [`)) {
@@ -163,7 +167,8 @@ func (l *jsonListReader) readValue(begun string) error {
 			return nil
 		}
 		if len(l.text) > maxJSONValueBytes {
-			return fmt.Errorf("%s: JSON value larger than %d MiB; convert it to one record per line with jq -c '.[]' (console export: '.events[]', search response: '.hits.hits[]')", l.name, maxJSONValueBytes>>20)
+			return fmt.Errorf("%s: JSON value larger than %d MiB; convert it to one record per line with jq -c '.[]' "+
+				"(console export: '.events[]', search response: '.hits.hits[]')", l.name, maxJSONValueBytes>>20)
 		}
 	}
 }
@@ -183,22 +188,22 @@ func (l *jsonListReader) writeRecords(line int) {
 
 // writeFlattened outputs v, or each element of the list of records that v contains. Elements are output together with
 // the fields around the list, which may name the node.
-func (l *jsonListReader) writeFlattened(line int, v gjson.Result, around string, depth int) {
+func (l *jsonListReader) writeFlattened(line int, v gjson.Result, context string, depth int) {
 	list, rest := gjson.Result{}, ""
 	if depth < maxDocumentDepth && v.IsObject() && !holdsRecord(v.Raw, true) {
 		list, rest = findRecordList(v, 0)
 	}
 	if !list.Exists() {
 		record := v.Raw
-		if around != "" {
-			record = `{"record":` + v.Raw + `,"around":[` + around + `]}`
+		if context != "" {
+			record = `{"record":` + v.Raw + `,"around":[` + context + `]}`
 		} else if v.Type == gjson.String {
 			record = v.Str
 		}
 		l.writeRecord(line, []byte(record))
 		return
 	}
-	rest = strings.Trim(rest+","+around, ",")
+	rest = strings.Trim(rest+","+context, ",")
 	list.ForEach(func(_, element gjson.Result) bool {
 		l.writeFlattened(line, element, rest, depth+1)
 		return true
@@ -214,10 +219,10 @@ func findRecordList(v gjson.Result, depth int) (list gjson.Result, rest string) 
 			return true
 		}
 		if !list.Exists() && field.IsObject() && depth < maxDocumentDepth {
-			if inner, around := findRecordList(field, depth+1); inner.Exists() {
+			if inner, context := findRecordList(field, depth+1); inner.Exists() {
 				list = inner
-				if around != "" {
-					others = append(append(others, around...), ',')
+				if context != "" {
+					others = append(append(others, context...), ',')
 				}
 				return true
 			}
@@ -230,11 +235,11 @@ func findRecordList(v gjson.Result, depth int) (list gjson.Result, rest string) 
 	return list, string(bytes.TrimSuffix(others, []byte(",")))
 }
 
-// holdsRecord reports whether raw is a record, if itself is set, or else whether it is an array that contains records.
-func holdsRecord(raw string, itself bool) bool {
+// holdsRecord reports whether raw is a record, if direct is set, or else whether it is an array that contains records.
+func holdsRecord(raw string, direct bool) bool {
 	var u unwrapper
 	defer u.release()
-	if itself {
+	if direct {
 		keys, ok := u.scannerAt(0).fields(raw)
 		return ok && isRecord(keys, raw)
 	}

@@ -30,8 +30,10 @@ func (a *recordAssembler) addLogrusJSON(p []byte, at timestamp, m *lineInfo) {
 // record, and text starts with the first. Most lines of most logs take this path.
 func (a *recordAssembler) skipRecords(first, at timestamp, n int, text []byte) bool {
 	last := &a.root.clock.last
-	if a.zone != nil || !first.follows(*last) || last.clock != event.ClockLocal || a.gaps.last.clock != last.clock || a.minSilence < maxFollowGap ||
-		a.root.held || a.needsNormalizing || a.export.active || a.inEnvelopes() || !a.jsonFormatKnown() || a.source.Lines < a.inspectUntil ||
+	if a.zone != nil || !first.follows(*last) || last.clock != event.ClockLocal ||
+		a.gaps.last.clock != last.clock || a.minSilence < maxFollowGap ||
+		a.root.held || a.needsNormalizing || a.export.active || a.inEnvelopes() || !a.jsonFormatKnown() ||
+		a.source.Lines < a.inspectUntil ||
 		a.source.Lines/inspectInterval != (a.source.Lines+n)/inspectInterval {
 		return false
 	}
@@ -46,7 +48,7 @@ func (a *recordAssembler) skipRecords(first, at timestamp, n int, text []byte) b
 }
 
 // addJSON counts a JSON record, and parses and emits it if it is wanted.
-func (a *recordAssembler) addJSON(st *stream, p []byte, s lineShape, wrap timestamp, m *lineInfo, torn bool) {
+func (a *recordAssembler) addJSON(st *stream, p []byte, s lineShape, wrapperTime timestamp, m *lineInfo, torn bool) {
 	if st.held {
 		a.flush(st)
 	}
@@ -58,7 +60,7 @@ func (a *recordAssembler) addJSON(st *stream, p []byte, s lineShape, wrap timest
 	}
 	a.source.Events++
 	a.countJSON(s.format, p)
-	at, silence := a.resolveTime(st, s.at, wrap)
+	at, silence := a.resolveTime(st, s.at, wrapperTime)
 	a.fingerprint.add(at, p)
 	emit, learn := m.wanted || silence > 0 || torn, a.shouldSample(st, m.line)
 	if !emit && !learn {
@@ -73,7 +75,9 @@ func (a *recordAssembler) addJSON(st *stream, p []byte, s lineShape, wrap timest
 
 // fillJSONEvent parses a JSON record into a.ev. It assigns fields individually because most rarely change, and during
 // garbage collection the write barriers for a whole event cost more than parsing it.
-func (a *recordAssembler) fillJSONEvent(st *stream, p []byte, at timestamp, silence time.Duration, m *lineInfo, torn bool) {
+func (a *recordAssembler) fillJSONEvent(
+	st *stream, p []byte, at timestamp, silence time.Duration, m *lineInfo, torn bool,
+) {
 	ev := &a.ev
 	if ev.Source != a.source.Name {
 		ev.Source = a.source.Name
@@ -112,7 +116,7 @@ func unsafeString(p []byte) string {
 	if len(p) == 0 {
 		return ""
 	}
-	return unsafe.String(&p[0], len(p)) //nolint:gosec // audited: valid until the buffer is filled again, as Options.Lend says
+	return unsafe.String(&p[0], len(p)) //nolint:gosec // callers copy it before the buffer is reused
 }
 
 // isTornJSON reports whether the first or last line of a source is a JSON record that was cut off. It counts as a
@@ -134,13 +138,13 @@ func (a *recordAssembler) isTornJSON(p []byte, s *lineShape, m *lineInfo) bool {
 }
 
 // resolveTime returns a record's time and the length of the silence before it, or 0 if that is below Options.Silence.
-func (a *recordAssembler) resolveTime(st *stream, own, wrap timestamp) (timestamp, time.Duration) {
-	a.inferYear(st, wrap)
-	before := st.clock.silenceStart(own, wrap)
-	at := st.clock.resolve(own, wrap)
+func (a *recordAssembler) resolveTime(st *stream, own, wrapperTime timestamp) (timestamp, time.Duration) {
+	a.inferYear(st, wrapperTime)
+	before := st.clock.silenceStart(own, wrapperTime)
+	at := st.clock.resolve(own, wrapperTime)
 	before, at = a.applyZone(before), a.applyZone(at)
-	a.undated = a.undated || own.clock < event.ClockLocal && wrap.clock == event.ClockNone
-	if own.clock == event.ClockNone && wrap.clock == event.ClockNone {
+	a.undated = a.undated || own.clock < event.ClockLocal && wrapperTime.clock == event.ClockNone
+	if own.clock == event.ClockNone && wrapperTime.clock == event.ClockNone {
 		return at, 0
 	}
 	a.gaps.record(at, before)
@@ -151,8 +155,8 @@ func (a *recordAssembler) resolveTime(st *stream, own, wrap timestamp) (timestam
 }
 
 // inferYear uses Options.Near to supply the year for a stream whose wrapper omits it.
-func (a *recordAssembler) inferYear(st *stream, wrap timestamp) {
-	if wrap.clock == event.ClockDay && st.clock.wall.clock == event.ClockNone && a.near != nil {
+func (a *recordAssembler) inferYear(st *stream, wrapperTime timestamp) {
+	if wrapperTime.clock == event.ClockDay && st.clock.wall.clock == event.ClockNone && a.near != nil {
 		if near := a.near(); !near.IsZero() {
 			st.clock.wall = timestamp{sec: near.Unix(), clock: event.ClockLocal}
 		}

@@ -27,7 +27,8 @@ const (
 // load8 returns the eight bytes at s[i] as a little-endian integer. It compiles to a single load.
 func load8[T string | []byte](s T, i int) uint64 {
 	b := s[i : i+8]
-	return uint64(b[0]) | uint64(b[1])<<8 | uint64(b[2])<<16 | uint64(b[3])<<24 | uint64(b[4])<<32 | uint64(b[5])<<40 | uint64(b[6])<<48 | uint64(b[7])<<56
+	return uint64(b[0]) | uint64(b[1])<<8 | uint64(b[2])<<16 | uint64(b[3])<<24 |
+		uint64(b[4])<<32 | uint64(b[5])<<40 | uint64(b[6])<<48 | uint64(b[7])<<56
 }
 
 // indexQuotes stores in r.quotes the opening and closing quote of every string in s, examining 64 bytes at a time. It
@@ -69,8 +70,8 @@ func (r *jsonScanner) indexQuotes(s string) bool {
 			}
 			continue
 		}
-		begin, guarded := findEscapes(slashes)
-		for odd := guarded &^ (x.quotes | x.slashes); odd != 0; odd &= odd - 1 {
+		begin, escaped := findEscapes(slashes)
+		for odd := escaped &^ (x.quotes | x.slashes); odd != 0; odd &= odd - 1 {
 			if !isEscape(s[from+bits.TrailingZeros64(odd):]) {
 				return false
 			}
@@ -81,7 +82,7 @@ func (r *jsonScanner) indexQuotes(s string) bool {
 			}
 			i++
 		}
-		for quotes &^= guarded; ; quotes &= quotes - 1 {
+		for quotes &^= escaped; ; quotes &= quotes - 1 {
 			before := quotes&-quotes - 1 // the bits below the next quote; all bits if there is none
 			if begin&before != 0 {
 				if n&1 == 0 { // a backslash outside a string
@@ -101,11 +102,11 @@ func (r *jsonScanner) indexQuotes(s string) bool {
 	return n&1 == 0
 }
 
-// checkNonASCII reports whether the bytes of s selected by the bit mask odd are all non-ASCII rather than control
+// checkNonASCII reports whether the bytes of s selected by mask are all non-ASCII rather than control
 // characters. If so, it clears r.ascii.
-func (r *jsonScanner) checkNonASCII(s string, odd uint64) bool {
-	for ; odd != 0; odd &= odd - 1 {
-		if s[bits.TrailingZeros64(odd)] < ' ' {
+func (r *jsonScanner) checkNonASCII(s string, mask uint64) bool {
+	for ; mask != 0; mask &= mask - 1 {
+		if s[bits.TrailingZeros64(mask)] < ' ' {
 			return false
 		}
 	}
@@ -129,7 +130,7 @@ func scanSimpleChunk(s string) (quotes uint64, plain bool) {
 		if (x|(highBits-(x^lowBits*'\\'))|(lowBits*(0x80+' '-1)-x))&highBits != 0 {
 			return 0, false
 		}
-		quotes |= (highBits - (x ^ lowBits*'"')) & highBits >> 7 * packBits >> 56 << i // packs the high bits into one byte
+		quotes |= (highBits - (x ^ lowBits*'"')) & highBits >> 7 * packBits >> 56 << i
 	}
 	return quotes, true
 }
@@ -165,7 +166,7 @@ const packBits = 1<<56 | 1<<49 | 1<<42 | 1<<35 | 1<<28 | 1<<21 | 1<<14 | 1<<7
 // findEscapes takes a bit mask of backslashes and returns the masks of those that start an escape and of the bytes that
 // they escape. In a run of backslashes, every other one starts an escape. Carry propagation finds the end of each run,
 // as in Langdale and Lemire's simdjson.
-func findEscapes(slashes uint64) (begin, guarded uint64) {
+func findEscapes(slashes uint64) (begin, escaped uint64) {
 	const odd = 0xaaaaaaaaaaaaaaaa
 	ends := (slashes<<1 | odd) - slashes ^ odd
 	return ends & slashes, ends ^ slashes
@@ -183,6 +184,8 @@ func isEscape(s string) bool {
 }
 
 // singleByteEscapes is the set of bytes that form a complete JSON escape after a backslash.
-var singleByteEscapes = [256]bool{'"': true, '\\': true, '/': true, 'b': true, 'f': true, 'n': true, 'r': true, 't': true}
+var singleByteEscapes = [256]bool{
+	'"': true, '\\': true, '/': true, 'b': true, 'f': true, 'n': true, 'r': true, 't': true,
+}
 
 func isHex(c byte) bool { return isDigit(c) || c|0x20 >= 'a' && c|0x20 <= 'f' }

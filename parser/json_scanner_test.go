@@ -101,6 +101,6 @@ func TestIndexQuotes_MemoryIsBounded(t *testing.T) {
 		t.Errorf("%q and %d fields", got.Msg, len(got.Fields))
 	}
 	if r.indexQuotes(text); cap(r.quotes) > 4*maxQuotes {
-		t.Errorf("room for %d quotes is kept", cap(r.quotes))
+		t.Errorf("capacity for %d quotes is retained", cap(r.quotes))
 	}
 }

@@ -226,9 +226,10 @@ func (l *lineReader) process(text []byte, cut int, final bool) {
 
 // resetBlock makes text the content of the current block.
 func (l *lineReader) resetBlock(text []byte, cut int, final bool) {
-	l.current.text, l.current.cutBytes, l.current.droppedNULs, l.current.final = text, cut, l.droppedNULs, final
+	b := &l.current
+	b.text, b.cutBytes, b.droppedNULs, b.final = text, cut, l.droppedNULs, final
 	l.droppedNULs = false
-	l.current.scanned, l.current.splitOffset, l.current.marks, l.current.lines = false, 0, l.current.marks[:0], l.current.lines[:0]
+	b.scanned, b.splitOffset, b.marks, b.lines = false, 0, b.marks[:0], b.lines[:0]
 }
 
 // scan runs the filter over a block and indexes its first lines.
@@ -342,14 +343,15 @@ func (l *lineReader) deliverSpans(b *block, marks []event.Mark, pos int) ([]even
 func (l *lineReader) deliverLine(b *block, x *lineSpan, pos int, marks []event.Mark) []event.Mark {
 	l.lineMarks = l.lineMarks[:0]
 	for len(marks) > 0 && marks[0].At < x.next {
-		if of := marks[0].Of; of != event.AlarmMark && marks[0].At >= pos {
-			l.lineMarks = append(l.lineMarks, of)
+		if id := marks[0].Of; id != event.AlarmMark && marks[0].At >= pos {
+			l.lineMarks = append(l.lineMarks, id)
 		}
 		marks = marks[1:]
 	}
 	raw, cut := b.text[pos:x.end], b.cutBytes
 	if len(raw) > l.maxLineBytes || b.droppedNULs && pos == 0 {
-		raw = trimLeadingNULs(raw) // for shorter lines the assembler does this, since NULs can be data in a journal export
+		// Shorter lines are left to the assembler, since NULs can be data in a journal export.
+		raw = trimLeadingNULs(raw)
 	}
 	if len(raw) > l.maxLineBytes {
 		raw, cut = raw[:l.maxLineBytes], len(raw)-l.maxLineBytes

@@ -58,17 +58,17 @@ func TestSkipRecords_SameResult(t *testing.T) {
 	for seed := range uint64(8) {
 		text := irregularLog(seed, 4000)
 		base := Options{Filter: weak, Alarms: true, Told: true, Limits: Limits{Line: 1000}}
-		events, acc := readAll(t, iotest.OneByteReader(strings.NewReader(text)), base)
-		if len(events) < 500 || len(events) > 3900 || acc[0].Unparsed+acc[0].Blank == 0 || len(acc[0].Gaps) == 0 {
-			t.Fatalf("%d events: %+v", len(events), acc[0])
+		events, summary := readAll(t, iotest.OneByteReader(strings.NewReader(text)), base)
+		if len(events) < 500 || len(events) > 3900 || summary[0].Unparsed+summary[0].Blank == 0 || len(summary[0].Gaps) == 0 {
+			t.Fatalf("%d events: %+v", len(events), summary[0])
 		}
 		for _, mode := range []struct{ lend, ahead bool }{{}, {lend: true}, {ahead: true}, {lend: true, ahead: true}} {
 			opt := base
 			opt.Lend, opt.Ahead = mode.lend, mode.ahead
 			for name, in := range map[string]io.Reader{"at once": strings.NewReader(text), "in halves": iotest.HalfReader(strings.NewReader(text))} {
 				got, account := readAll(t, in, opt)
-				if !reflect.DeepEqual(events, got) || !reflect.DeepEqual(acc, account) {
-					t.Errorf("seed %d, %s, %+v: %d events, want %d; accounts\n%+v\n%+v", seed, name, mode, len(got), len(events), account, acc)
+				if !reflect.DeepEqual(events, got) || !reflect.DeepEqual(summary, account) {
+					t.Errorf("seed %d, %s, %+v: %d events, want %d; summaries\n%+v\n%+v", seed, name, mode, len(got), len(events), account, summary)
 				}
 			}
 		}

@@ -29,7 +29,16 @@ type Live struct {
 func NewLive(name string, opt Options, emit func(*event.Event)) *Live {
 	opt = opt.withDefaults(Limits{})
 	a := newRecordAssembler(name, opt, emit)
-	return &Live{assembler: a, lines: lineReader{maxLineBytes: opt.Limits.Line, filter: opt.Filter, includeWarnings: opt.Alarms, filterMarksWarnings: opt.Told, assembler: a}}
+	return &Live{
+		assembler: a,
+		lines: lineReader{
+			maxLineBytes:        opt.Limits.Line,
+			filter:              opt.Filter,
+			includeWarnings:     opt.Alarms,
+			filterMarksWarnings: opt.Told,
+			assembler:           a,
+		},
+	}
 }
 
 // Resume restores the state in which Summary returned src, so that reading can continue from there.
@@ -115,7 +124,8 @@ func (l *Live) appendPartial(p []byte) {
 			return
 		}
 		had := len(l.partial)
-		l.partial = l.partial[:max(1, copy(l.partial, trimLeadingNULs(l.partial)))] // keep one byte to show that a line has started
+		// Keep at least one byte, to show that a line has started.
+		l.partial = l.partial[:max(1, copy(l.partial, trimLeadingNULs(l.partial)))]
 		l.droppedNULs += had - len(l.partial)
 		l.lines.droppedNULs = true
 	}

@@ -54,17 +54,17 @@ func FuzzLive(f *testing.F) {
 			cuts[0] = 255
 		}
 		opt := Options{Limits: Limits{Line: 100 + max(0, limit)%4096}}
-		want, acc := readAll(t, strings.NewReader(text), opt)
+		want, summary := readAll(t, strings.NewReader(text), opt)
 		got, src := readLive(text, cuts, opt)
 		if src.Name == "" {
 			return
 		}
 		checkLineCounts(t, src)
 		if !reflect.DeepEqual(got, want) {
-			t.Errorf("in pieces:\n%+v\nat once:\n%+v", got, want)
+			t.Errorf("in chunks:\n%+v\nat once:\n%+v", got, want)
 		}
-		if len(acc) != 1 || !reflect.DeepEqual(src, acc[0]) {
-			t.Errorf("in pieces:\n%+v\nat once:\n%+v", src, acc)
+		if len(summary) != 1 || !reflect.DeepEqual(src, summary[0]) {
+			t.Errorf("in chunks:\n%+v\nat once:\n%+v", src, summary)
 		}
 	})
 }
@@ -100,7 +100,7 @@ func TestLiveReader_FlushEmitsOnce(t *testing.T) {
 	}
 	write("time=\"2026-11-22T19:22:42Z\" level=error msg=first\n")
 	if len(got) != 0 || !l.Holds() {
-		t.Fatalf("%q was handed on though more lines may follow", got)
+		t.Fatalf("%q was emitted although more lines may follow", got)
 	}
 	l.Settle(false)
 	l.Settle(false)
@@ -114,7 +114,7 @@ func TestLiveReader_FlushEmitsOnce(t *testing.T) {
 	l.Settle(true)
 	src := l.End()
 	if len(got) != 3 {
-		t.Errorf("%q: the dump was not handed on once", got)
+		t.Errorf("%q: the dump was not emitted exactly once", got)
 	}
 	checkLineCounts(t, src)
 	if src.Continuation != 1 || src.Events != 3 {
@@ -168,7 +168,7 @@ func TestLiveReader_ResumeKeepsFormat(t *testing.T) {
 			}
 		}
 		if got := b.Account(); got.Format != format || got.Events != 8*jsonFormatSample {
-			t.Errorf("%d events are told as %s, want %s", got.Events, got.Format, format)
+			t.Errorf("%d events were detected as %s, want %s", got.Events, got.Format, format)
 		}
 	}
 }
@@ -183,7 +183,7 @@ func TestLiveReader_DetectsJSONFormatAfterText(t *testing.T) {
 	}
 	_, _ = l.Write([]byte(`{"channel":"raft","level":"info","msg":"the last","time":"2026-11-22T19:22:42.391Z"}` + "\n"))
 	if got := l.End(); got.Format != formatSlogJSON || got.Events != 4*jsonFormatSample+1 {
-		t.Errorf("%d events are told as %s", got.Events, got.Format)
+		t.Errorf("%d events were detected as %s", got.Events, got.Format)
 	}
 }
 
@@ -195,7 +195,7 @@ func TestLiveReader_LeadingNULsInChunks(t *testing.T) {
 	for _, text := range []string{hole + lastRecord, "{}\n" + hole + lastRecord[1:], export + lastRecord, export[:len(export)-1] + hole + lastRecord} {
 		text = strings.Repeat(lastRecord, 60) + text
 		opt := Options{Limits: Limits{Line: 100}}
-		want, acc := readAll(t, strings.NewReader(text), opt)
+		want, summary := readAll(t, strings.NewReader(text), opt)
 		for size := 1; size < 300; size += 7 {
 			var got []event.Event
 			l := NewLive("-", opt, func(e *event.Event) { got = append(got, cloneEvent(e)) })
@@ -208,8 +208,8 @@ func TestLiveReader_LeadingNULsInChunks(t *testing.T) {
 					t.Fatalf("%d bytes pending, want %d", l.Pending(), begun)
 				}
 			}
-			if src := l.End(); !reflect.DeepEqual(src, acc[0]) || !reflect.DeepEqual(got, want) {
-				t.Errorf("in pieces of %d:\n%+v\n%+v\nat once:\n%+v\n%+v", size, src, got, acc[0], want)
+			if src := l.End(); !reflect.DeepEqual(src, summary[0]) || !reflect.DeepEqual(got, want) {
+				t.Errorf("in chunks of %d:\n%+v\n%+v\nat once:\n%+v\n%+v", size, src, got, summary[0], want)
 			}
 		}
 	}

@@ -15,7 +15,8 @@ func looksLikeLog(name string, head []byte) bool {
 	if evidenceKind(name, head) != "" {
 		return true
 	}
-	if ext := strings.ToLower(path.Ext(name)); ext == ".yaml" || ext == ".yml" || ext == ".pem" || ext == ".crt" || Ours(head) {
+	ext := strings.ToLower(path.Ext(name))
+	if ext == ".yaml" || ext == ".yml" || ext == ".pem" || ext == ".crt" || Ours(head) {
 		return false
 	}
 	switch m := detectContainer(head); {

@@ -43,15 +43,15 @@ func TestRead_StopsAtLogLimit(t *testing.T) {
 		bytes int64 // per log
 		more  bool
 	}{
-		"a log to its end":           {strings.NewReader(log), size, 1, size, false},
-		"one byte less":              {strings.NewReader(log), size - 1, 1, size - 1, true},
-		"no bound":                   {strings.NewReader(log), 0, 1, size, false},
-		"a compressed log":           {&packed, 1000, 1, 1000, true},
-		"each log of an archive":     {&archive, 1000, 2, 1000, true},
-		"a hole without end":         {endlessReader(0), 3 << 20, 1, 3 << 20, true},
-		"a line without end":         {endlessReader('x'), 3 << 20, 1, 3 << 20, true},
-		"line feeds without end":     {endlessReader('\n'), 1 << 20, 1, 1 << 20, true},
-		"a log before what is wrong": {io.MultiReader(strings.NewReader(log), endlessReader('y')), size + 5, 1, size + 5, true},
+		"a log to its end":             {strings.NewReader(log), size, 1, size, false},
+		"one byte less":                {strings.NewReader(log), size - 1, 1, size - 1, true},
+		"no limit":                     {strings.NewReader(log), 0, 1, size, false},
+		"a compressed log":             {&packed, 1000, 1, 1000, true},
+		"each log of an archive":       {&archive, 1000, 2, 1000, true},
+		"endless NULs":                 {endlessReader(0), 3 << 20, 1, 3 << 20, true},
+		"endless line":                 {endlessReader('x'), 3 << 20, 1, 3 << 20, true},
+		"endless newlines":             {endlessReader('\n'), 1 << 20, 1, 1 << 20, true},
+		"log followed by endless data": {io.MultiReader(strings.NewReader(log), endlessReader('y')), size + 5, 1, size + 5, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			sources, _ := Expand([]string{"-"}, c.in, DefaultLimits())

@@ -19,14 +19,14 @@ func TestLogcat_SkipsOtherProcesses(t *testing.T) {
 		"01-01 00:00:03.000  1500  1500 E Crash   : org.ziti.app ended",
 		"01-01 00:00:04.000  8388  8390 E Tunnel  :",
 	}, "\n")
-	events, acc := readText(t, text, Options{})
+	events, summary := readText(t, text, Options{})
 	var got []string
 	for _, e := range events {
 		got = append(got, e.Time.Format("2006-01-02 15:04:05 ")+e.Level.String()+" "+e.Msg)
 	}
 	want := []string{"2027-01-01 00:00:00 info at (2027-01-01T00:00:00.000)", "2027-01-01 00:00:01 warning slow", "2027-01-01 00:00:03 error org.ziti.app ended", "2027-01-01 00:00:04 error "}
-	if strings.Join(got, "\n") != strings.Join(want, "\n") || acc.Events != 6 || acc.Blank != 1 || acc.Unparsed != 0 {
-		t.Errorf("got\n%s\naccount %+v", strings.Join(got, "\n"), acc)
+	if strings.Join(got, "\n") != strings.Join(want, "\n") || summary.Events != 6 || summary.Blank != 1 || summary.Unparsed != 0 {
+		t.Errorf("got\n%s\nsummary %+v", strings.Join(got, "\n"), summary)
 	}
 }
 
@@ -38,10 +38,10 @@ func TestLogcat_RejectsSimilarLines(t *testing.T) {
 	} {
 		var c classifier
 		if s := c.classify([]byte(line)); s.kind != kindUnknown {
-			t.Errorf("%q is taken for %+v", line, s)
+			t.Errorf("%q is detected as %+v", line, s)
 		}
 	}
 	if f, _ := format.Of(""); f != nil {
-		t.Error("nothing is taken for a line")
+		t.Error("an empty line was detected as a record")
 	}
 }

@@ -13,7 +13,8 @@ var nonBreakingSpace = []byte("\u00a0")
 // filter, so it runs the filter again. Once a line has needed this, the fast path is off for the rest of the source.
 func (a *recordAssembler) normalize(p []byte, m *lineInfo) []byte {
 	bare := bareColorCodeLen(p) > 0 // web pages drop the escape character but keep the rest of a color code
-	if !bare && bytes.IndexByte(p, 0x1b) < 0 && (bytes.IndexByte(p, nonBreakingSpace[0]) < 0 || !bytes.Contains(p, nonBreakingSpace)) {
+	if !bare && bytes.IndexByte(p, 0x1b) < 0 &&
+		(bytes.IndexByte(p, nonBreakingSpace[0]) < 0 || !bytes.Contains(p, nonBreakingSpace)) {
 		return p
 	}
 	a.needsNormalizing = true

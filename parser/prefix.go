@@ -11,7 +11,7 @@ import (
 )
 
 // prefixLearner removes arbitrary prefixes from lines, since no list of them could be complete. It finds a record in a
-// line by the record's own format, and remembers the pattern of the text before it. Lines without a recognizable
+// line by the record's own format, and remembers the pattern of what precedes it. Lines without a recognizable
 // record, such as those of a crash dump, are cut where a remembered pattern ends.
 //
 //	ziti-controller-0 ziti-controller {"file":…}                      stern
@@ -94,7 +94,8 @@ func (x *prefixLearner) findRecord(c *classifier, line []byte) (int, []byte) {
 		if len(payload) == 0 {
 			continue
 		}
-		if bytes.Count(line[:i], []byte(`"`))%2 == 1 && (line[i-1] != '"' || line[i] != '{' || &payload[0] == &line[i]) {
+		if bytes.Count(line[:i], []byte(`"`))%2 == 1 &&
+			(line[i-1] != '"' || line[i] != '{' || &payload[0] == &line[i]) {
 			continue // inside another program's quoted message
 		}
 		tries++
@@ -175,7 +176,9 @@ func (x *prefixLearner) learn(prefix []byte) {
 		case b == '\t':
 			b = ' '
 		}
-		if n := len(x.pattern); n > 0 && x.pattern[n-1] == b && (b == 'w' || b == ' ' && len(bytes.TrimRight(prefix[i:], " \t")) > 0) {
+		n := len(x.pattern)
+		if n > 0 && x.pattern[n-1] == b &&
+			(b == 'w' || b == ' ' && len(bytes.TrimRight(prefix[i:], " \t")) > 0) {
 			continue
 		}
 		x.pattern = append(x.pattern, b)
@@ -237,7 +240,8 @@ func matchPrefix(line, pattern []byte) int {
 
 // isNameByte reports whether b can be part of a name, number, date or path. All non-ASCII bytes can.
 func isNameByte(b byte) bool {
-	return isDigit(b) || b|0x20 >= 'a' && b|0x20 <= 'z' || b >= 0x80 || b == '-' || b == '_' || b == '.' || b == '/' || b == '@' || b == '+'
+	return isDigit(b) || b|0x20 >= 'a' && b|0x20 <= 'z' || b >= 0x80 ||
+		b == '-' || b == '_' || b == '.' || b == '/' || b == '@' || b == '+'
 }
 
 // fill stores the payload in w, along with the time and names from the prefix line[:n].
@@ -273,7 +277,8 @@ func (x *prefixLearner) parse(u *unwrapper, line []byte, w *unwrappedLine) {
 			}
 		}
 		end := 0
-		for end < len(prefix) && (isNameByte(prefix[end]) || prefix[end] == ':' && isDigit(prefix[0]) && end+1 < len(prefix) && isDigit(prefix[end+1])) {
+		for end < len(prefix) && (isNameByte(prefix[end]) ||
+			prefix[end] == ':' && isDigit(prefix[0]) && end+1 < len(prefix) && isDigit(prefix[end+1])) {
 			end++
 		}
 		if end == 0 {
@@ -341,7 +346,8 @@ func isTimeOfDay(word []byte) bool {
 // mayNameWriter reports whether a word in a prefix can be a host, container or process name. Numbers, log levels,
 // stdout and stderr, and source file names cannot.
 func mayNameWriter(word []byte) bool {
-	if !bytes.ContainsFunc(word, func(r rune) bool { return r|0x20 >= 'a' && r|0x20 <= 'z' }) || bytes.Contains(word, []byte(".go:")) {
+	if !bytes.ContainsFunc(word, func(r rune) bool { return r|0x20 >= 'a' && r|0x20 <= 'z' }) ||
+		bytes.Contains(word, []byte(".go:")) {
 		return false
 	}
 	if i := bytes.IndexByte(word, ':'); i > 0 {

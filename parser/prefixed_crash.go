@@ -50,7 +50,14 @@ func (a *recordAssembler) detectPrefixedCrash(p []byte, m *lineInfo) bool {
 }
 
 // crashWords are strings of which one occurs in every line that starts a crash dump or its stack traces.
-var crashWords = [][]byte{[]byte("goroutine "), []byte("panic: "), []byte("fatal error: "), []byte("runtime: "), []byte("SIG"), []byte("unexpected fault")}
+var crashWords = [][]byte{
+	[]byte("goroutine "),
+	[]byte("panic: "),
+	[]byte("fatal error: "),
+	[]byte("runtime: "),
+	[]byte("SIG"),
+	[]byte("unexpected fault"),
+}
 
 // crashOffset returns the offset at which a crash dump line starts behind a prefix in p, or 0 if there is none.
 func crashOffset(p []byte) int {

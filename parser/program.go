@@ -54,7 +54,7 @@ var zitiProgramNames = sync.OnceValue(func() (names []string) {
 
 // Limits on the work spent on identifying programs.
 const (
-	programSampleRecords   = 64   // this many records of each stream are parsed, even if unwanted, to identify its program
+	programSampleRecords   = 64   // records per stream that are always parsed, to identify its program
 	maxProgramCacheEntries = 4096 // source code locations whose program is cached
 )
 

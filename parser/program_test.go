@@ -20,12 +20,12 @@ func TestProgram_IdentifiedFromSourceLocation(t *testing.T) {
 	}{
 		{"a controller", object("github.com/openziti/ziti/v2/controller/x.go:1") + "\n" + object("github.com/openziti/channel/v4/y.go:2"), "controller controller", diagnosis.Controller},
 		{"a router with its tunneler", object("github.com/openziti/ziti/tunnel/x.go:1") + "\n" + object("github.com/openziti/ziti/router/x.go:1"), "tunnel router", diagnosis.Router},
-		{"a share's own server", object("github.com/openziti/zrok/controller/x.go:1"), "zrok", diagnosis.Client},
+		{"zrok controller", object("github.com/openziti/zrok/controller/x.go:1"), "zrok", diagnosis.Client},
 		{"a program with the SDK", object("github.com/openziti/sdk-golang@v1.2.3/ziti/x.go:1") + "\n" + object("example.com/app/main.go:7"), "sdk sdk", diagnosis.Client},
-		{"functions as text has them", "[   0.402]    INFO ziti/tunnel/dns.New: m", "tunnel", diagnosis.Tunneler},
+		{"function name in a text record", "[   0.402]    INFO ziti/tunnel/dns.New: m", "tunnel", diagnosis.Tunneler},
 		{"the C SDK's module", "(7)[        0.402]    INFO ziti-sdk:utils.c:1 f() m\n(7)[        0.402]    INFO tunnel-cbs:x.c:1 f() m", "sdk-c edge-tunnel", diagnosis.Tunneler},
 		{"raft's own log", "2026-11-22T19:22:42.208Z [INFO]  raft: m", "controller", diagnosis.Controller},
-		{"nothing tells", "[   0.402]    INFO main.run: m", "", ""},
+		{"unknown program", "[   0.402]    INFO main.run: m", "", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			events, src := readText(t, c.lines+"\n", Options{})

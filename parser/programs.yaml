@@ -1,14 +1,19 @@
-# Which program a log is from, and which part of OpenZiti wrote a line. A line is its whose place comes first in the line's file,
-# function or module, by whole names between slashes. What several programs share, such as their network library, has no place here: it
-# is told by its log. A log is from the first program in this list that wrote a line of it, for the later ones are built into the
-# earlier ones. kind is what reports call it.
+# Identifies the OpenZiti program that wrote a line or a log.
+#
+# A line belongs to the program whose place appears first in the line's file, function or module path. Shared libraries
+# are not listed, so their lines belong to the program of their log. A log belongs to the first program in this list
+# that wrote any of its lines, because later entries are embedded in earlier ones.
+#
+#   name     identifies the program in rules
+#   kind     what reports call it
+#   places   path elements that identify its source code
+#   version  captures its version from a message; Go programs log theirs in a field instead
+#   names    words by which systemd, the kernel or Docker refer to it
 - {name: controller,  kind: controller, places: [controller, raft]}
 - {name: router,      kind: router,     places: [router]}
 - {name: tunnel,      kind: tunneler,   places: [tunnel]}
 - {name: edge-tunnel, kind: tunneler,   places: [ziti-edge-tunnel, tunnel-sdk, tunnel-cbs, ziti_tunnel_cbs, ZitiUpdateService, ZitiDesktopEdge], version: 'Ziti Tunneler SDK \(v?([\w.-]+)'}
 - {name: zrok,        kind: client,     places: [zrok, zrok2]}
 - {name: sdk,         kind: client,     places: [sdk-golang]}
-- {name: sdk-c,       kind: client,     places: [ziti-sdk, ziti-sdk-c, ziti-sdk-c-src, ziti_ctrl, tlsuv, uv-mbed-src], version: 'Ziti C SDK version v?([1-9][\w.-]+) @'} # from 1.0 on a tunneler's number, too
-# version finds the program's in a message; Go programs have it in a field.
-# names are words by which lines of systemd, the kernel or Docker speak of a program.
+- {name: sdk-c,       kind: client,     places: [ziti-sdk, ziti-sdk-c, ziti-sdk-c-src, ziti_ctrl, tlsuv, uv-mbed-src], version: 'Ziti C SDK version v?([1-9][\w.-]+) @'} # 1.0 and later; also used as a tunneler's version
 - {name: cli,         kind: unknown,    places: [cmd], names: [ziti, zrok]}

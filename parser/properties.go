@@ -28,7 +28,8 @@ func (x *propertyBlock) add(p []byte) {
 	value := bytes.TrimSpace(p[i+1:])
 	x.lines++
 	x.awaitsValue = len(value) == 0
-	if name := string(key); (name == "Computer" || shipperRank(event.ShipperNode, name) < len(event.ShipperNode)) && isName(value) {
+	name := string(key)
+	if (name == "Computer" || shipperRank(event.ShipperNode, name) < len(event.ShipperNode)) && isName(value) {
 		x.host = append(x.host[:0], value...)
 	}
 }
@@ -50,5 +51,6 @@ func (a *recordAssembler) attachProperties(behindKey bool) []byte {
 // isSeparatorLine reports whether p is a marker such as journalctl's "-- Boot 8f5a… --" or logcat's "---------
 // beginning of main".
 func isSeparatorLine(p []byte) bool {
-	return bytes.HasPrefix(p, []byte("--------- ")) || len(p) > 6 && bytes.HasPrefix(p, []byte("-- ")) && bytes.HasSuffix(p, []byte(" --"))
+	return bytes.HasPrefix(p, []byte("--------- ")) ||
+		len(p) > 6 && bytes.HasPrefix(p, []byte("-- ")) && bytes.HasSuffix(p, []byte(" --"))
 }

@@ -29,21 +29,21 @@ func TestReadAhead_SameResult(t *testing.T) {
 	readers := map[string]func() io.Reader{
 		"at once":   func() io.Reader { return strings.NewReader(text) },
 		"in halves": func() io.Reader { return iotest.HalfReader(strings.NewReader(text)) },
-		"then a fault": func() io.Reader {
+		"read error": func() io.Reader {
 			return io.MultiReader(strings.NewReader(text), iotest.ErrReader(io.ErrUnexpectedEOF))
 		},
 		"byte by byte": func() io.Reader { return iotest.OneByteReader(strings.NewReader(all.String())) },
 	}
 	for name, open := range readers {
 		for _, filter := range []Filter{nil, literalFilter([]string{"level\":\"warning", "handling"})} {
-			read := func(ahead bool) (events []event.Event, acc any) {
+			read := func(ahead bool) (events []event.Event, summary any) {
 				opt := Options{Ahead: ahead, Filter: filter, Alarms: true}
 				return readAll(t, open(), opt)
 			}
-			events, acc := read(false)
-			moreEvents, moreAcc := read(true)
-			if len(events) < 10 || !reflect.DeepEqual(events, moreEvents) || !reflect.DeepEqual(acc, moreAcc) {
-				t.Errorf("%s: %d events ahead, %d without; accounts\n%+v\n%+v", name, len(moreEvents), len(events), moreAcc, acc)
+			events, summary := read(false)
+			aheadEvents, aheadSummary := read(true)
+			if len(events) < 10 || !reflect.DeepEqual(events, aheadEvents) || !reflect.DeepEqual(summary, aheadSummary) {
+				t.Errorf("%s: %d events ahead, %d without; summaries\n%+v\n%+v", name, len(aheadEvents), len(events), aheadSummary, summary)
 			}
 		}
 	}
@@ -54,12 +54,12 @@ func TestReadAhead_StopsOnCancel(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	n := 0
 	s := &Source{Name: "-", stdin: bytes.NewReader(generateLog(20_000)), limit: DefaultLimits()}
-	acc := s.Read(ctx, Options{Ahead: true}, func(*event.Event) {
+	summary := s.Read(ctx, Options{Ahead: true}, func(*event.Event) {
 		if n++; n == 100 {
 			cancel()
 		}
 	})
-	if len(acc) != 1 || n < 100 || n != acc[0].Events || acc[0].Events >= 20_000 || !strings.Contains(acc[0].Error, "canceled") {
-		t.Errorf("%d events, account %v", n, fmt.Sprint(acc))
+	if len(summary) != 1 || n < 100 || n != summary[0].Events || summary[0].Events >= 20_000 || !strings.Contains(summary[0].Error, "canceled") {
+		t.Errorf("%d events, summary %v", n, fmt.Sprint(summary))
 	}
 }

@@ -50,14 +50,14 @@ func TestRead_ErrorKeepsEarlierLines(t *testing.T) {
 			if len(c.text) > 1<<20 && pieces {
 				continue
 			}
-			_, acc := readAll(t, failingReader(c.text, pieces), Options{})
-			if len(acc) != 1 || acc[0].Error == "" {
-				t.Errorf("%s: no error: %+v", name, acc)
+			_, summary := readAll(t, failingReader(c.text, pieces), Options{})
+			if len(summary) != 1 || summary[0].Error == "" {
+				t.Errorf("%s: no error: %+v", name, summary)
 				continue
 			}
-			checkLineCounts(t, acc[0])
-			if acc[0].Lines != c.lines && acc[0].Lines != 0 {
-				t.Errorf("%s: %d lines, want %d", name, acc[0].Lines, c.lines)
+			checkLineCounts(t, summary[0])
+			if summary[0].Lines != c.lines && summary[0].Lines != 0 {
+				t.Errorf("%s: %d lines, want %d", name, summary[0].Lines, c.lines)
 			}
 		}
 	}
@@ -69,9 +69,9 @@ func TestRead_EndlessInputStopsOnCancel(t *testing.T) {
 		cancel()
 		return copy(p, tickRecord), nil
 	}), Limits{})
-	acc := sources[0].Read(ctx, Options{}, func(*event.Event) {})
-	if len(acc) != 1 || !strings.Contains(acc[0].Error, "context canceled") {
-		t.Errorf("%+v", acc)
+	summary := sources[0].Read(ctx, Options{}, func(*event.Event) {})
+	if len(summary) != 1 || !strings.Contains(summary[0].Error, "context canceled") {
+		t.Errorf("%+v", summary)
 	}
 }
 
@@ -89,16 +89,16 @@ func TestRead_ShrinkingFileIsReported(t *testing.T) {
 		t.Fatal(errs)
 	}
 	first := true
-	acc := sources[0].Read(t.Context(), Options{Silence: time.Hour}, func(*event.Event) {
+	summary := sources[0].Read(t.Context(), Options{Silence: time.Hour}, func(*event.Event) {
 		if first {
 			_ = os.Truncate(name, 0)
 		}
 		first = false
 	})
-	if len(acc) != 1 || !strings.Contains(acc[0].Error, "shrank") || acc[0].Lines == 0 {
-		t.Errorf("%+v", acc)
+	if len(summary) != 1 || !strings.Contains(summary[0].Error, "shrank") || summary[0].Lines == 0 {
+		t.Errorf("%+v", summary)
 	}
-	checkLineCounts(t, acc[0])
+	checkLineCounts(t, summary[0])
 }
 
 func TestRead_MissingFileDoesNotAffectOthers(t *testing.T) {
@@ -118,9 +118,9 @@ func TestRead_MissingFileDoesNotAffectOthers(t *testing.T) {
 	}
 	lines := 0
 	for i, s := range sources {
-		acc := s.Read(t.Context(), Options{}, func(*event.Event) { lines++ })
-		if len(acc) != 1 || (acc[0].Error != "") != (i == 1) {
-			t.Errorf("%+v", acc)
+		summary := s.Read(t.Context(), Options{}, func(*event.Event) { lines++ })
+		if len(summary) != 1 || (summary[0].Error != "") != (i == 1) {
+			t.Errorf("%+v", summary)
 		}
 	}
 	if lines != 2 {

@@ -32,25 +32,25 @@ func readAll(t testing.TB, in io.Reader, opt Options) ([]event.Event, []diagnosi
 		t.Fatal(errs)
 	}
 	var events []event.Event
-	acc := sources[0].Read(context.Background(), opt, func(e *event.Event) { events = append(events, cloneEvent(e)) })
-	return events, acc
+	summary := sources[0].Read(context.Background(), opt, func(e *event.Event) { events = append(events, cloneEvent(e)) })
+	return events, summary
 }
 
 // readText reads text as a single source and checks that its line counts add up.
 func readText(t testing.TB, text string, opt Options) ([]event.Event, diagnosis.Source) {
 	t.Helper()
-	events, acc := readAll(t, strings.NewReader(text), opt)
-	if len(acc) != 1 {
-		t.Fatalf("%d accounts for one source: %+v", len(acc), acc)
+	events, summary := readAll(t, strings.NewReader(text), opt)
+	if len(summary) != 1 {
+		t.Fatalf("%d summaries for one source: %+v", len(summary), summary)
 	}
-	checkLineCounts(t, acc[0])
-	return events, acc[0]
+	checkLineCounts(t, summary[0])
+	return events, summary[0]
 }
 
 func checkLineCounts(t testing.TB, s diagnosis.Source) {
 	t.Helper()
 	if s.Lines != s.Events+s.Continuation+s.Blank+s.Unparsed {
-		t.Errorf("%s: %d lines, but %d events + %d continuations + %d blank + %d not understood",
+		t.Errorf("%s: %d lines, but %d events + %d continuations + %d blank + %d unparsed",
 			s.Name, s.Lines, s.Events, s.Continuation, s.Blank, s.Unparsed)
 	}
 }
@@ -97,13 +97,13 @@ func TestRead_StackTraceWithoutRecord(t *testing.T) {
 		"go.etcd.io/bbolt.(*DB).Update\n\tgo.etcd.io/bbolt@v1.4.0/db.go:908\n" +
 		"github.com/openziti/ziti/controller/db.RunMigrations.(*migrationManager).Migrate.func1\n\tgithub.com/openziti/storage@v0.4.5/boltz/migration.go:86\n" +
 		"main.main\n\tgithub.com/openziti/ziti/ziti/main.go:53\nruntime.goexit\n\truntime/asm_amd64.s:1771\n"
-	events, acc := readText(t, start+stack+"panic: Unsupported edge datastore version: 44\n\ngoroutine 1 [running]:\nmain.main()\n\tmain.go:53 +0xf\n", Options{})
-	if len(events) != 2 || acc.Unparsed != 1 || events[1].Msg != "panic: Unsupported edge datastore version: 44" {
-		t.Errorf("%d events, %d lines not understood", len(events), acc.Unparsed)
+	events, summary := readText(t, start+stack+"panic: Unsupported edge datastore version: 44\n\ngoroutine 1 [running]:\nmain.main()\n\tmain.go:53 +0xf\n", Options{})
+	if len(events) != 2 || summary.Unparsed != 1 || events[1].Msg != "panic: Unsupported edge datastore version: 44" {
+		t.Errorf("%d events, %d unparsed lines", len(events), summary.Unparsed)
 	}
 	for _, line := range []string{"https://netfoundry.io/docs", "/var/lib/ziti/ctrl.db", "see github.com/openziti/ziti for more.", "github.com/openziti/ziti", "\tat 12:30", "\tx.go:", "a.b"} {
-		if _, acc := readText(t, start+line+"\n", Options{}); acc.Unparsed != 1 {
-			t.Errorf("%q is taken for a frame", line)
+		if _, summary := readText(t, start+line+"\n", Options{}); summary.Unparsed != 1 {
+			t.Errorf("%q is detected as a frame", line)
 		}
 	}
 }

@@ -29,7 +29,11 @@ func reverseIfNewestFirst(name string, b *bufio.Reader) (io.Reader, int, error) 
 	}
 	text, err := io.ReadAll(io.LimitReader(b, maxReversedBytes+1))
 	if err == nil && len(text) > maxReversedBytes {
-		err = fmt.Errorf("%s: log is in newest-first order and larger than %d MiB; reverse it first with tac", name, maxReversedBytes>>20)
+		err = fmt.Errorf(
+			"%s: log is in newest-first order and larger than %d MiB; reverse it first with tac",
+			name,
+			maxReversedBytes>>20,
+		)
 	}
 	if err != nil {
 		return nil, 0, err

@@ -25,7 +25,7 @@ func TestReverse_EachWrapper(t *testing.T) {
 		slices.Reverse(lines)
 		got, src := readText(t, strings.Join(lines, ""), Options{})
 		if what := diffEvents(want, got); what != "" || src.Turned != 44 {
-			t.Errorf("%s: %s; account %+v", w.name, what, src)
+			t.Errorf("%s: %s; summary %+v", w.name, what, src)
 		}
 	}
 }
@@ -51,7 +51,7 @@ func TestReverse_ToleratesReorderedLines(t *testing.T) {
 func TestReverse_IgnoresOccasionalBackwardJumps(t *testing.T) {
 	for name, stamps := range map[string][]string{
 		"seconds since the start": {"[ 812.400]", "[   0.003]", "[   0.004]"},
-		"overtaken":               {"[  12.003]", "[  12.002]", "[  12.001]", "[  12.004]"},
+		"concurrent writers":      {"[  12.003]", "[  12.002]", "[  12.001]", "[  12.004]"},
 		"two logs":                {"[2026-11-22 19:22:42.391]", "[2026-11-21 19:22:42.391]", "[2026-11-21 19:22:43.391]"},
 		"few lines":               {"[2026-11-22 19:22:42.391]", "[2026-11-22 19:22:42.390]"},
 	} {

@@ -100,7 +100,8 @@ func (st *stream) isContinuation(s *lineShape, p, ident []byte) bool {
 	case kindBlank:
 		return st.kind == kindDump
 	case kindText: // the header repeats, and the rest looks like a continuation
-		return s.headerLen > 0 && s.textFormat == st.format && bytes.HasPrefix(st.text, p[:s.headerLen]) && looksLikeContinuation(p[s.headerLen:])
+		return s.headerLen > 0 && s.textFormat == st.format && bytes.HasPrefix(st.text, p[:s.headerLen]) &&
+			looksLikeContinuation(p[s.headerLen:])
 	case kindDump:
 		return st.kind == kindDump && !startsNewDump(p, st.inStacks)
 	}
@@ -119,7 +120,8 @@ func looksLikeContinuation(p []byte) bool {
 
 // isUnterminated reports whether the held record is visibly incomplete according to its format.
 func (st *stream) isUnterminated() bool {
-	return st.format != nil && st.format.Open != nil && st.lines <= maxUnterminatedLines && st.format.Open(unsafeString(st.text))
+	return st.format != nil && st.format.Open != nil && st.lines <= maxUnterminatedLines &&
+		st.format.Open(unsafeString(st.text))
 }
 
 // maxUnterminatedLines is the number of lines that an unterminated record may span.
@@ -134,13 +136,13 @@ func (st *stream) bufferedBytes() int {
 	return n
 }
 
-// fillEvent parses the held record into ev. If lend is set, ev's strings point into the stream's buffer.
-func (st *stream) fillEvent(ev *event.Event, source string, lend bool) {
+// fillEvent parses the held record into ev. If reuseBuffers is set, ev's strings point into the stream's buffer.
+func (st *stream) fillEvent(ev *event.Event, source string, reuseBuffers bool) {
 	*ev = event.Event{
 		Source: source, Line: st.line, Lines: st.lines, Stream: st.name, Time: st.at.time(), Clock: st.at.clock,
 		Fields: ev.Fields[:0], Cut: st.cutBytes, Silence: st.silence, Marks: st.marks, Marked: st.marksComplete,
 	}
-	if lend {
+	if reuseBuffers {
 		ev.Text = unsafeString(st.text)
 	} else {
 		ev.Text = string(st.text)

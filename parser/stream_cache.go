@@ -50,7 +50,8 @@ func (a *recordAssembler) limitMemory(st *stream) {
 func (a *recordAssembler) evictOldest(keep *stream) *stream {
 	var old *stream
 	for _, s := range a.streams {
-		if s != a.root && s != keep && (old == nil || s.lastUsed < old.lastUsed || s.lastUsed == old.lastUsed && s.name < old.name) {
+		if s != a.root && s != keep &&
+			(old == nil || s.lastUsed < old.lastUsed || s.lastUsed == old.lastUsed && s.name < old.name) {
 			old = s
 		}
 	}

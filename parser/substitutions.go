@@ -17,8 +17,10 @@ import (
 //	{"level":"info","msg":"raft clu=         quoted-printable email, with a soft line break
 
 // punctuationReplacer restores the ASCII punctuation that web pages, word processors and chats replace.
-var punctuationReplacer = strings.NewReplacer("&quot;", `"`, "&#34;", `"`, "&#39;", "'", "&lt;", "<", "&gt;", ">", "&amp;", "&", "&nbsp;", " ",
-	"“", `"`, "”", `"`, "„", `"`, "‘", "'", "’", "'")
+var punctuationReplacer = strings.NewReplacer(
+	"&quot;", `"`, "&#34;", `"`, "&#39;", "'", "&lt;", "<", "&gt;", ">", "&amp;", "&", "&nbsp;", " ",
+	"“", `"`, "”", `"`, "„", `"`, "‘", "'", "’", "'",
+)
 
 // escapedColorCode matches a color code whose escape character is spelled out.
 var escapedColorCode = lazyRegexp(`(?:#033|\^\[)\[[0-9;]*m`)
@@ -31,7 +33,8 @@ func detectLineDecoder(head []byte) func(line []byte) []byte {
 	switch {
 	case bytes.Contains(head, []byte("#033[")) || bytes.Contains(head, []byte("^[[")):
 		return func(line []byte) []byte { return escapedColorCode().ReplaceAll(line, nil) }
-	case bytes.Contains(head, []byte("<br")) && 2*len(htmlBreak().FindAllIndex(head, -1)) > bytes.Count(head, []byte("\n")):
+	case bytes.Contains(head, []byte("<br")) &&
+		2*len(htmlBreak().FindAllIndex(head, -1)) > bytes.Count(head, []byte("\n")):
 		return func(line []byte) []byte {
 			return []byte(html.UnescapeString(string(htmlBreak().ReplaceAll(line, nil))))
 		}
@@ -75,9 +78,9 @@ func isQuotedPrintable(head []byte) bool {
 	return true
 }
 
-// newDecodingReader returns a reader that applies read to each line of r. If mailed is set, it first joins lines at
-// soft line breaks.
-func newDecodingReader(r io.Reader, read func([]byte) []byte, mailed bool) io.Reader {
+// newDecodingReader returns a reader that applies decode to each line of r. If joinSoftBreaks is set, it first joins
+// lines at soft line breaks.
+func newDecodingReader(r io.Reader, decode func([]byte) []byte, joinSoftBreaks bool) io.Reader {
 	x, b := &reshapeReader{}, bufio.NewReaderSize(r, 64<<10)
 	line := 0
 	x.next = func() error {
@@ -86,11 +89,12 @@ func newDecodingReader(r io.Reader, read func([]byte) []byte, mailed bool) io.Re
 		for {
 			part, err := b.ReadBytes('\n')
 			whole = append(whole, part...)
-			if line++; err == nil && mailed && bytes.HasSuffix(bytes.TrimRight(part, "\r\n"), []byte("=")) && len(whole) < maxJSONValueBytes {
+			if line++; err == nil && joinSoftBreaks && bytes.HasSuffix(bytes.TrimRight(part, "\r\n"), []byte("=")) &&
+				len(whole) < maxJSONValueBytes {
 				continue
 			}
 			if len(whole) > 0 {
-				x.writeRecord(from, bytes.TrimRight(read(whole), "\r\n"))
+				x.writeRecord(from, bytes.TrimRight(decode(whole), "\r\n"))
 			}
 			return err
 		}

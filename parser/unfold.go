@@ -73,7 +73,7 @@ func isWrappedAt(lines [][]byte, width int, first []byte) bool {
 
 // typicalLine returns the line whose start resembles the most other lines.
 func typicalLine(lines [][]byte) (first []byte) {
-	most := 0
+	best := 0
 	lines = lines[:min(len(lines), 64)]
 	for _, l := range lines {
 		alike := 0
@@ -82,8 +82,8 @@ func typicalLine(lines [][]byte) (first []byte) {
 				alike++
 			}
 		}
-		if alike > most {
-			most, first = alike, l
+		if alike > best {
+			best, first = alike, l
 		}
 	}
 	return first
@@ -119,7 +119,11 @@ func beginsAlike(a, b []byte) bool {
 }
 
 func newUnfoldReader(r io.Reader, width int, first []byte) *unfoldReader {
-	f := &unfoldReader{r: bufio.NewReaderSize(r, 64<<10), width: width, recordStart: bytes.Clone(first[:min(len(first), 16)])}
+	f := &unfoldReader{
+		r:           bufio.NewReaderSize(r, 64<<10),
+		width:       width,
+		recordStart: bytes.Clone(first[:min(len(first), 16)]),
+	}
 	f.next = f.nextLine
 	return f
 }
@@ -178,7 +182,8 @@ func (st *stream) isWordWrapped(p, ident []byte, m *lineInfo) bool {
 	if !st.held || st.ended || st.kind == kindDump || len(ident) > 0 || len(p) == 0 || st.line+st.lines != m.line {
 		return false
 	}
-	return m.boxed || st.lastLineLen >= minWordWrapLength && p[0] >= 'a' && p[0] <= 'z' && !format.IsFrame(unsafeString(p))
+	return m.boxed ||
+		st.lastLineLen >= minWordWrapLength && p[0] >= 'a' && p[0] <= 'z' && !format.IsFrame(unsafeString(p))
 }
 
 // appendWordWrapped appends the rest of a word-wrapped line to the held record, separated by a space.

@@ -17,33 +17,47 @@ const maxUnstructuredLines = 10_000
 // addUnstructured counts a line that is not a record, and emits it if it may concern an OpenZiti program. Such lines
 // come from systemd, package scripts, shells and CLIs, or are partial records. They are rare, so they bypass the
 // filter.
-func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrap timestamp, m *lineInfo) {
+func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTime timestamp, m *lineInfo) {
 	a.readStatusYear(p)
 	relevant := a.mentionsKnownProgram(p)
-	if relevant && wrap.clock != event.ClockNone { // for example, from systemd
+	if relevant && wrapperTime.clock != event.ClockNone { // for example, from systemd
 		a.source.Continuation++
 	} else {
 		a.source.Unparsed++
 	}
 	if relevant {
-		a.checkSuppressed(st, p, wrap)
+		a.checkSuppressed(st, p, wrapperTime)
 	}
-	if !a.emitUnstructured || !relevant && (a.unstructuredCount >= maxUnstructuredLines || a.isOtherProgram(st, ident)) {
+	if !a.emitUnstructured ||
+		!relevant && (a.unstructuredCount >= maxUnstructuredLines || a.isOtherProgram(st, ident)) {
 		return
 	}
 	a.unstructuredCount++
-	if at, n, _, _ := a.classifier.parseTimestamp(p); n > 0 && n < len(p) && p[n] == ' ' && wrap.clock == event.ClockNone { // docker logs -t
-		wrap, p = at, bytes.TrimLeft(p[n:], " ")
+	own, n, _, _ := a.classifier.parseTimestamp(p)
+	if n > 0 && n < len(p) && p[n] == ' ' && wrapperTime.clock == event.ClockNone { // docker logs -t
+		wrapperTime, p = own, bytes.TrimLeft(p[n:], " ")
 	}
-	a.inferYear(st, wrap)
-	at := st.clock.inRecordZone(wrap)
+	a.inferYear(st, wrapperTime)
+	at := st.clock.inRecordZone(wrapperTime)
 	if at.clock == event.ClockNone {
 		at = st.clock.last
 	}
 	at = a.applyZone(at)
 	text := a.eventText(p)
-	a.ev = event.Event{Source: a.source.Name, Line: m.line, Lines: m.lines, Stream: st.name, Time: at.time(), Clock: at.clock,
-		Msg: text, Text: text, Fields: a.fields[:0], Marks: m.marks, Marked: m.marksComplete, Loose: true}
+	a.ev = event.Event{
+		Source: a.source.Name,
+		Line:   m.line,
+		Lines:  m.lines,
+		Stream: st.name,
+		Time:   at.time(),
+		Clock:  at.clock,
+		Msg:    text,
+		Text:   text,
+		Fields: a.fields[:0],
+		Marks:  m.marks,
+		Marked: m.marksComplete,
+		Loose:  true,
+	}
 	a.emit(&a.ev)
 	a.ev.Loose = false // the JSON fast path does not reset this field
 }
@@ -83,18 +97,23 @@ func (a *recordAssembler) mentionsKnownProgram(p []byte) bool {
 // checkSuppressed records a gap if p is journald's notice that it dropped lines (RateLimitBurst in journald.conf):
 //
 //	Suppressed 5321 messages from ziti-controller.service
-func (a *recordAssembler) checkSuppressed(st *stream, p []byte, wrap timestamp) {
+func (a *recordAssembler) checkSuppressed(st *stream, p []byte, wrapperTime timestamp) {
 	rest, ok := bytes.CutPrefix(p, []byte("Suppressed "))
-	number, of, found := bytes.Cut(rest, []byte(" messages from "))
+	number, unit, found := bytes.Cut(rest, []byte(" messages from "))
 	n, err := strconv.Atoi(string(number))
 	if !ok || !found || err != nil || len(a.source.Gaps) >= maxGaps {
 		return
 	}
-	a.recordLoss(a.applyZone(st.clock.last).time(), a.applyZone(st.clock.inRecordZone(wrap)).time(), fmt.Sprintf("journald dropped %d lines of %s because of rate limiting (RateLimitBurst in journald.conf)", n, of))
+	from, to := a.applyZone(st.clock.last), a.applyZone(st.clock.inRecordZone(wrapperTime))
+	a.recordLoss(from.time(), to.time(), fmt.Sprintf(
+		"journald dropped %d lines of %s because of rate limiting (RateLimitBurst in journald.conf)", n, unit))
 }
 
 // recordLoss records a gap in which lines are known to be missing.
 func (a *recordAssembler) recordLoss(from, to time.Time, reason string) {
-	a.source.Gaps = append(a.source.Gaps, diagnosis.Gap{From: diagnosis.Time{Time: from}, To: diagnosis.Time{Time: to}, Reason: reason})
+	a.source.Gaps = append(
+		a.source.Gaps,
+		diagnosis.Gap{From: diagnosis.Time{Time: from}, To: diagnosis.Time{Time: to}, Reason: reason},
+	)
 	a.source.Lost = append(a.source.Lost, reason)
 }

@@ -22,7 +22,7 @@ func TestUnstructured_EmitsRelevantLines(t *testing.T) {
 	}
 	want := "gw-east m false, gw-east ziti-controller.service: true, gw-east Suppressed true,  container true, gw-east cp: true, gw-east m false"
 	if got := strings.Join(said, ", "); got != want {
-		t.Errorf("heard %s", got)
+		t.Errorf("got %s", got)
 	}
 	if src.Events != 2 || src.Continuation != 2 || src.Unparsed != 3 || len(src.Gaps) != 1 || !strings.Contains(src.Gaps[0].Reason, "17 lines") {
 		t.Errorf("%+v", src)
@@ -37,7 +37,7 @@ func TestUnstructured_CountIsBounded(t *testing.T) {
 	}
 }
 
-// The timestamp that docker logs -t adds is not part of the text.
+// The timestamp that docker logs -t adds is not part of the message.
 func TestUnstructured_StripsLeadingTimestamp(t *testing.T) {
 	events, _ := readText(t, "2026-11-22T19:32:08.417266262Z waiting for https://\n", Options{Loose: true})
 	if len(events) != 1 || events[0].Text != "waiting for https://" || events[0].Time.Second() != 8 {

@@ -183,7 +183,8 @@ func cutWord(p []byte) (word, rest []byte, ok bool) {
 // isName reports whether p is a valid host, container or service name.
 func isName(p []byte) bool {
 	for _, c := range p {
-		if !isDigit(c) && (c|0x20 < 'a' || c|0x20 > 'z') && c != '-' && c != '_' && c != '.' && c != '@' && c != ':' && c != '/' {
+		if !isDigit(c) && (c|0x20 < 'a' || c|0x20 > 'z') &&
+			c != '-' && c != '_' && c != '.' && c != '@' && c != ':' && c != '/' {
 			return false
 		}
 	}

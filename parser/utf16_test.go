@@ -35,7 +35,7 @@ func TestUTF16Reader_ConvertsToUTF8(t *testing.T) {
 			string(append(encodeUTF16(order, "half"), encodeUnits(order, 0xde00, 0xd83d)...)): "half\ufffd\ufffd",
 		} {
 			if !isUTF16([]byte(in)) {
-				t.Fatalf("%s: %q is not taken for UTF-16", name, in)
+				t.Fatalf("%s: %q is not detected as UTF-16", name, in)
 			}
 			for _, r := range []io.Reader{bytes.NewReader([]byte(in)), iotest.OneByteReader(bytes.NewReader([]byte(in))), iotest.DataErrReader(bytes.NewReader([]byte(in)))} {
 				got, err := io.ReadAll(newUTF16Reader(r))
@@ -73,7 +73,7 @@ func TestRead_UTF16(t *testing.T) {
 
 func TestToUTF8(t *testing.T) {
 	for name, text := range map[string][]byte{
-		"plain": []byte("id\r\n"), "with a mark": []byte("\xef\xbb\xbfid\r\n"),
+		"plain": []byte("id\r\n"), "with a BOM": []byte("\xef\xbb\xbfid\r\n"),
 		"little": encodeUTF16(binary.LittleEndian, "id\r\n"), "big": encodeUTF16(binary.BigEndian, "id\r\n"),
 	} {
 		if got := string(UTF8(text)); got != "id\r\n" {

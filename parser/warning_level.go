@@ -37,7 +37,9 @@ func warningTexts() (all []string) {
 // of level warning or above.
 func PlainAlarms() []string {
 	var all []string
-	for _, word := range []string{"warn", "WARN", "Warn", "error", "ERROR", "Error", "fatal", "FATAL", "Fatal", "panic", "PANIC", "Panic"} {
+	for _, word := range []string{
+		"warn", "WARN", "Warn", "error", "ERROR", "Error", "fatal", "FATAL", "Fatal", "panic", "PANIC", "Panic",
+	} {
 		all = append(all, `level":"`+word, `level": "`+word)
 	}
 	// spellings that only zlog accepts
@@ -125,7 +127,9 @@ var warningLetters []byte
 
 // warningLiterals are the warningTexts that are long enough for warningMatcher, and shortWarningTexts are the rest. The
 // matcher omits leading spaces and brackets, which are common in all lines.
-var warningLiterals, shortWarningTexts, warningMatcher = func() (all []warningLiteral, letters [][]byte, s *multimatch.Sieve) {
+var warningLiterals, shortWarningTexts, warningMatcher = compileWarningTexts()
+
+func compileWarningTexts() (all []warningLiteral, letters [][]byte, s *multimatch.Sieve) {
 	var words []string
 	for _, text := range warningTexts() {
 		if len(text) < minWarningLiteral {
@@ -137,7 +141,7 @@ var warningLiterals, shortWarningTexts, warningMatcher = func() (all []warningLi
 		all = append(all, warningLiteral{[]byte(text), len(text) - len(word)})
 	}
 	return all, letters, multimatch.New(words)
-}()
+}
 
 type warningLiteral struct {
 	text      []byte

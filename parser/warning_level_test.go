@@ -30,7 +30,7 @@ func FuzzMayBeWarning(f *testing.F) {
 		for i := range events {
 			// crash dumps bypass the filter
 			if e := &events[i]; !got && e.Level >= event.LevelWarning && !e.Torn && !isDumpLine([]byte(line)) {
-				t.Errorf("%q has the level %s and is passed over", line, e.Level)
+				t.Errorf("%q has the level %s and was rejected by mayBeWarning", line, e.Level)
 			}
 		}
 		if f, h := format.Of(line); f != nil && h.Level != event.LevelUnknown || strings.Contains(line, "level") {

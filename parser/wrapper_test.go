@@ -72,7 +72,7 @@ var wrapperCases = []wrapperCase{
 		return wrapTime + ".376123+00:00 host1 docker-compose[123]: ctrl1-1  | " + s + "\n"
 	}},
 	{"compose", "compose", "ctrl1-1", false, true, func(s string) string { return "ctrl1-1  | " + s + "\n" }},
-	{"compose with colours and time", "compose", "ctrl1", true, true, func(s string) string {
+	{"compose with colors and time", "compose", "ctrl1", true, true, func(s string) string {
 		return "\x1b[36mctrl1  |\x1b[0m " + wrapTime + ".376123456Z " + s + "\n"
 	}},
 	{"compose on a terminal", "compose", "ctrl1-1", false, true, func(s string) string { return "\x1b[36mctrl1-1  | \x1b[0m" + s + "\n" }},
@@ -84,7 +84,7 @@ var wrapperCases = []wrapperCase{
 		return "<14>1 " + wrapTime + ".376123Z host1 docker 7 - - {\"log\":" + quoteJSON(s+"\n") + `,"stream":"stderr","time":"` + wrapTime + `.376123456Z"}` + "\n"
 	}},
 	{"cri", "cri", "", true, true, func(s string) string { return wrapTime + ".376123456Z stderr F " + s + "\n" }},
-	{"cri, in pieces", "cri", "", true, false, func(s string) string {
+	{"cri, in fragments", "cri", "", true, false, func(s string) string {
 		return wrapTime + ".376123456Z stderr P " + s[:len(s)/2] + "\n" + wrapTime + ".376123456Z stderr F " + s[len(s)/2:] + "\n"
 	}},
 	{"kubectl --prefix", "kubectl", "ziti-0", false, true, func(s string) string { return "[pod/ziti-0/ctrl] " + s + "\n" }},
@@ -101,7 +101,7 @@ var wrapperCases = []wrapperCase{
 	{"lists of fields", "document", "host1", true, false, func(s string) string {
 		return `{"fields":{"@timestamp":["` + wrapTime + `.376Z"],"message":[` + quoteJSON(s) + `],"host.name":["host1"]},"_id":"1"}` + "\n"
 	}},
-	{"a record taken apart", "document", "ziti-0", true, false, func(s string) string {
+	{"record as a nested object", "document", "ziti-0", true, false, func(s string) string {
 		payload := `"textPayload":` + quoteJSON(s)
 		if json.Valid([]byte(s)) {
 			payload = `"jsonPayload": ` + s
@@ -123,7 +123,7 @@ var wrapperCases = []wrapperCase{
 	{"docker's labels", "prefix", "ctrl1", false, true, func(s string) string {
 		return "com.docker.compose.project=p,com.docker.compose.service=ctrl1 " + s + "\n"
 	}},
-	{"a quoting mail", "prefix", "", false, true, func(s string) string { return "> " + s + "\n" }},
+	{"quoted email", "prefix", "", false, true, func(s string) string { return "> " + s + "\n" }},
 	{"GELF", "document", "box1", true, false, func(s string) string {
 		return `{"version":"1.1","host":"host1","short_message":` + quoteJSON(s) + `,"timestamp":1795378776.376,"_container_name":"box1"}` + "\n"
 	}},
@@ -153,9 +153,9 @@ func TestUnwrap_EachFormatInEachWrapper(t *testing.T) {
 		for _, c := range formatCases {
 			t.Run(w.name+"/"+c.name, func(t *testing.T) {
 				plain, _ := readText(t, c.text+"\n", Options{})
-				events, acc := readText(t, wrapAll(w, c.text+strings.Repeat("\n"+c.text, 2)), Options{})
-				if len(events) != 3 || acc.Unparsed != 0 || acc.Wrapper != w.wrapper || acc.Format != c.format {
-					t.Fatalf("%d events, account %+v", len(events), acc)
+				events, summary := readText(t, wrapAll(w, c.text+strings.Repeat("\n"+c.text, 2)), Options{})
+				if len(events) != 3 || summary.Unparsed != 0 || summary.Wrapper != w.wrapper || summary.Format != c.format {
+					t.Fatalf("%d events, summary %+v", len(events), summary)
 				}
 				e, p := events[0], plain[0]
 				if strings.Contains(c.format, "events") {
@@ -198,9 +198,9 @@ func TestDump_UsesWrapperTime(t *testing.T) {
 func TestStreams_Interleaved(t *testing.T) {
 	text := "a  | [71611.250]    INFO x.y: network = {\nb  | panic: boom\na  |   \"x\": 1\nb  | \nb  | goroutine 1 [running]:\na  | }\nb  | main.main()\n" +
 		`a  | {"level":"info","msg":"m","time":"2026-11-22T19:19:36.376Z"}` + "\n"
-	events, acc := readText(t, text, Options{})
-	if len(events) != 3 || acc.Continuation != 5 || acc.Unparsed != 0 {
-		t.Fatalf("account %+v", acc)
+	events, summary := readText(t, text, Options{})
+	if len(events) != 3 || summary.Continuation != 5 || summary.Unparsed != 0 {
+		t.Fatalf("summary %+v", summary)
 	}
 	if events[0].Msg != "network = {\n  \"x\": 1\n}" || events[0].Stream != "a" || events[2].Stream != "b" || fieldsOf(events[2])["frames"] != "main.main" {
 		t.Errorf("events %+v", events)
@@ -209,16 +209,16 @@ func TestStreams_Interleaved(t *testing.T) {
 
 func TestContinuation_ExcludesOtherProcesses(t *testing.T) {
 	text := "Nov 22 19:22:42 h ziti[1]: [71611.250]    INFO x.y: network = {\nNov 22 19:22:42 h systemd[1]: Started mail\nNov 22 19:22:42 h ziti[1]: }\n"
-	events, acc := readText(t, text, Options{})
-	if len(events) != 1 || acc.Unparsed != 1 || events[0].Msg != "network = {\n}" || events[0].Lines != 2 {
-		t.Errorf("%+v\n%+v", acc, events)
+	events, summary := readText(t, text, Options{})
+	if len(events) != 1 || summary.Unparsed != 1 || events[0].Msg != "network = {\n}" || events[0].Lines != 2 {
+		t.Errorf("%+v\n%+v", summary, events)
 	}
 }
 
 func TestPrefix_UnknownPrefixBeforeJSON(t *testing.T) {
-	events, acc := readText(t, "x\nNODE3> "+oneRecord+`k="`+oneRecord+"x\n", Options{})
-	if len(events) != 1 || events[0].Msg != "m" || acc.Unparsed != 3 {
-		t.Errorf("%+v\n%+v", acc, events)
+	events, summary := readText(t, "x\nNODE3> "+oneRecord+`k="`+oneRecord+"x\n", Options{})
+	if len(events) != 1 || events[0].Msg != "m" || summary.Unparsed != 3 {
+		t.Errorf("%+v\n%+v", summary, events)
 	}
 }
 
@@ -227,9 +227,9 @@ func TestStreams_EvictionLosesNoRecords(t *testing.T) {
 	for i := range 3000 {
 		fmt.Fprintf(&b, "box%d  | [71611.250]    INFO x.y: network = {\n", i)
 	}
-	events, acc := readText(t, b.String(), Options{})
-	if len(events) != 3000 || acc.Events != 3000 {
-		t.Errorf("%d events, account %+v", len(events), acc)
+	events, summary := readText(t, b.String(), Options{})
+	if len(events) != 3000 || summary.Events != 3000 {
+		t.Errorf("%d events, summary %+v", len(events), summary)
 	}
 }
 
@@ -264,8 +264,8 @@ func TestUnwrap_EveryWarningPassesFilter(t *testing.T) {
 			for _, r := range records {
 				b.WriteString(w.wrap(r))
 			}
-			full, acc := readText(t, b.String(), Options{})
-			some, acc2 := readText(t, b.String(), Options{Filter: literalFilter(nil), Alarms: true, Silence: 1 << 60})
+			full, summary := readText(t, b.String(), Options{})
+			some, summary2 := readText(t, b.String(), Options{Filter: literalFilter(nil), Alarms: true, Silence: 1 << 60})
 			var want, got []event.Event
 			for _, e := range full {
 				if e.Level >= event.LevelWarning {
@@ -276,24 +276,24 @@ func TestUnwrap_EveryWarningPassesFilter(t *testing.T) {
 				if e.Level >= event.LevelWarning {
 					got = append(got, e)
 				} else if w.text && !e.Torn {
-					t.Errorf("passes for nothing: %s", e.Text)
+					t.Errorf("passed the filter needlessly: %s", e.Text)
 				}
 			}
 			for i := range want { // silences are disabled only in the filtered read
 				want[i].Silence = 0
 			}
 			if len(want) < 40 || !reflect.DeepEqual(want, got) {
-				t.Errorf("%d alarms, %d found", len(want), len(got))
+				t.Errorf("%d warnings, %d found", len(want), len(got))
 				for i := range want {
 					if i >= len(got) || want[i].Text != got[i].Text {
 						t.Fatalf("missing %s", want[i].Text)
 					}
 				}
 			}
-			if !reflect.DeepEqual(acc, acc2) {
-				t.Errorf("accounts differ:\n%+v\n%+v", acc, acc2)
+			if !reflect.DeepEqual(summary, summary2) {
+				t.Errorf("summaries differ:\n%+v\n%+v", summary, summary2)
 			}
-			told, acc3 := readText(t, b.String(), Options{Filter: warningFilter, Alarms: true, Told: true, Silence: 1 << 60})
+			told, summary3 := readText(t, b.String(), Options{Filter: warningFilter, Alarms: true, Told: true, Silence: 1 << 60})
 			got = got[:0]
 			for _, e := range told {
 				if e.Level >= event.LevelWarning {
@@ -304,8 +304,8 @@ func TestUnwrap_EveryWarningPassesFilter(t *testing.T) {
 			for i := range want {
 				want[i].Marks, want[i].Marked = nil, false
 			}
-			if !reflect.DeepEqual(want, got) || !reflect.DeepEqual(acc, acc3) {
-				t.Errorf("%d alarms, %d found by a filter that tells of them; accounts\n%+v\n%+v", len(want), len(got), acc, acc3)
+			if !reflect.DeepEqual(want, got) || !reflect.DeepEqual(summary, summary3) {
+				t.Errorf("%d warnings, %d found by a filter that marks them; summaries\n%+v\n%+v", len(want), len(got), summary, summary3)
 			}
 		})
 	}

@@ -67,7 +67,8 @@ func (w *sourceReader) readZipMember(name string, f *zip.File, entry, depth int)
 		return
 	}
 	defer r.Close()
-	w.readMember(name, f.Name, entry, &limitedDecompressor{name: name + "/" + f.Name, r: r, in: &in, lim: w.opt.Limits}, depth)
+	limited := &limitedDecompressor{name: name + "/" + f.Name, r: r, in: &in, lim: w.opt.Limits}
+	w.readMember(name, f.Name, entry, limited, depth)
 }
 
 // zipReaderAt returns random access to a zip archive: the file itself, or a copy in memory.
@@ -81,7 +82,10 @@ func (w *sourceReader) zipReaderAt(r io.Reader, depth int) (io.ReaderAt, int64, 
 	}
 	b, err := io.ReadAll(io.LimitReader(r, maxInMemoryZipBytes+1))
 	if err == nil && len(b) > maxInMemoryZipBytes {
-		err = fmt.Errorf("a zip file inside an archive or on standard input is limited to %d MiB; unpack it first", maxInMemoryZipBytes>>20)
+		err = fmt.Errorf(
+			"a zip file inside an archive or on standard input is limited to %d MiB; unpack it first",
+			maxInMemoryZipBytes>>20,
+		)
 	}
 	return bytes.NewReader(b), int64(len(b)), err
 }
