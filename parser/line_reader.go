@@ -55,7 +55,7 @@ type lineSpan struct {
 	end, next      int // offsets of the end of the (last) line and of the start of the next
 	extraLines     int // number of lines in the run before its last
 	wanted         bool
-	wantedAsRecord bool      // wanted even if the line is an unwrapped record; see event.Mark.Fits
+	wantedAsRecord bool      // wanted even if the line is an unwrapped record; see event.Mark.Confirms
 	logrusJSON     bool      // an unwrapped logrus JSON record; see classifier.logrusJSONTime
 	skippable      bool      // logrus JSON that is not wanted
 	first, at      timestamp // times of the run's first and last lines

@@ -240,7 +240,7 @@ func (n *Network) addObservation(l *processLog, m *event.Match) {
 	}
 }
 
-// cloneMatch copies m. Unlike event.Keeper it shares no memory between copies, so each can be freed on its own.
+// cloneMatch copies m. Unlike event.MatchCloner it shares no memory between copies, so each can be freed on its own.
 func cloneMatch(m *event.Match) *event.Match {
 	c := *m
 	c.Text = strings.Clone(m.Text)
