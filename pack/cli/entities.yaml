@@ -211,8 +211,9 @@ signatures:
     steps:
       - do: List the identity's enrollments.
         command: ziti edge list enrollments 'identity="{.identityid|the identity ID}"'
-      - do: Delete the pending enrollment, which invalidates any token issued for it.
+      - do: Delete the pending enrollment.
         command: ziti edge delete enrollment {.enrollmentid|the enrollment ID}
+        warning: any token that was issued for it stops working.
       - do: Create a new one-day enrollment token.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
 

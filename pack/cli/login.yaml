@@ -377,8 +377,10 @@ signatures:
         command: ls -l ~/.config/ziti
       - do: If root owns the file, restore your ownership.
         command: sudo chown -R "$USER" ~/.config/ziti
+        run-on: the host that runs the CLI
       - do: If the file is corrupt, move it aside and log in again.
         command: mv --backup=numbered ~/.config/ziti/ziti-cli.json ~/.config/ziti/ziti-cli.json.old && ziti edge login {.host}:{.port} -u {.username|the username}
+        run-on: the host that runs the CLI
         warning: this also removes saved logins for other controllers. Keep the `.old` file, which still contains them.
     see-also: On macOS and Windows, the file is `~/.ziti/ziti-cli.json`. `ZITI_CONFIG_DIR` overrides the directory.
 

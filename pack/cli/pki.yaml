@@ -95,6 +95,7 @@ signatures:
         command: ls {.pkiroot|the PKI directory} {.pkiroot|the PKI directory}/*/certs
       - do: Retry with explicit `--pki-root` and `--ca-name` values.
         command: ziti pki create server --pki-root {.pkiroot|the PKI directory} --ca-name {.name|the CA name} --server-file {.file|a name for the certificate file} --dns {.host}
+        run-on: the host with the PKI directory
 
   - id: pki-name-exists
     title: ziti pki certificate or key name already exists
@@ -119,6 +120,7 @@ signatures:
           If you need to replace a server or client certificate, back up the PKI directory and pass
           `--allow-overwrite`.
         command: cp -an {.pkiroot|the PKI directory} {.pkiroot|the PKI directory}.old && ziti pki create server --pki-root {.pkiroot|the PKI directory} --ca-name {.name|the CA name} --server-file {.file|a name for the certificate file} --dns {.host} --allow-overwrite
+        run-on: the host with the PKI directory
         warning: >-
           unless `--key-file` names the existing key, this generates a new key and invalidates outstanding enrollment
           tokens. Never overwrite a CA, because every device would have to re-enroll.
@@ -137,6 +139,7 @@ signatures:
       - do: Omit `--key-file` to generate a key along with the certificate.
       - do: If you need a separate key, create it first.
         command: ziti pki create key --pki-root {.pkiroot|the PKI directory} --ca-name {.name|the CA name} --key-file {.file|a name for the key file}
+        run-on: the host with the PKI directory
 
   - id: pki-no-names
     title: ziti pki server certificate requires a DNS or IP SAN
@@ -150,6 +153,7 @@ signatures:
     steps:
       - do: Include every hostname and IP address that devices and routers use for this server.
         command: ziti pki create server --pki-root {.pkiroot|the PKI directory} --ca-name {.name|the CA name} --server-file {.file|a name for the certificate file} --dns {.host},localhost --ip 127.0.0.1
+        run-on: the host with the PKI directory
 
   - id: pki-authority-may-not-sign-authorities
     title: 'CA cannot sign an intermediate: max path length reached'
@@ -163,3 +167,4 @@ signatures:
     steps:
       - do: Create the intermediate directly under the root, with a path length of 1.
         command: ziti pki create intermediate --pki-root {.pkiroot|the PKI directory} --ca-name {.rootname|the root CA name} --intermediate-file {.newname|a new name} --intermediate-name {.newname|a new name} --max-path-len 1
+        run-on: the host with the PKI directory

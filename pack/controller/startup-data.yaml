@@ -67,6 +67,7 @@ signatures:
       - do: Stop the service so that it creates no more partial copies.
         command: sudo systemctl stop ziti-controller
         run-on: the controller's host
+        warning: stop only the controller that fails to start. Stopping a working one can cause an outage.
         impact: stop
       - do: Check that the directory is writable and has room for a full copy of the database.
         command: df -h {.dir|the directory}; ls -ld {.dir|the directory}; ls -lh {.dir|the directory}

@@ -127,6 +127,7 @@ signatures:
           panic is only a side effect.
         command: sudo systemctl restart ziti-controller
         run-on: the controller's host
+        warning: restart only the controller that fails to start. Restarting a working one can cause an outage.
         impact: stop
       - do: If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]` and restart.
         command: sudo systemctl edit ziti-controller

@@ -182,6 +182,7 @@ signatures:
         command: helm pull openziti/ziti-controller --untar
       - do: Run the script with the names and namespaces of the new releases.
         command: CM_NAMESPACE=cert-manager CM_RELEASE_NAME=cert-manager TM_NAMESPACE=cert-manager TM_RELEASE_NAME=trust-manager ZITI_NAMESPACE={.namespace} bash ziti-controller/files/chown-cert-manager.bash
+        run-on: a host with kubectl access
       - do: Install cert-manager and trust-manager under those names.
 
   - id: certificate-helper-not-ready

@@ -225,3 +225,5 @@ signatures:
     steps:
       - do: Restart the tunneler.
         command: sudo systemctl restart ziti-edge-tunnel
+        run-on: the device
+        warning: all connections through this tunneler are dropped, including those to services that it hosts.

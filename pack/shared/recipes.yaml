@@ -21,6 +21,7 @@ recipes:
           If `ziti agent` finds no process, open a shell in the service's mount namespace and continue there; the 1.x
           package uses a private /tmp.
         command: sudo nsenter --target "$(systemctl show -p MainPID --value ziti-controller)" --mount
+        run-on: the controller's host
         versions: <2.0
 
   - id: recipe-after-crash
