@@ -78,9 +78,14 @@ func TestDiagnose_RoutineOperationsRaiseNoAlarm(t *testing.T) {
 	refused := `{"error":"service sv1 has no terminators","level":"error","msg":"responded with error","operation":"create.circuit","routerId":"r2","time":"CLOCK"}`
 	back := `{"level":"info","msg":"accepted new router connection","routerId":"r1","time":"CLOCK"}`
 	unfinished := `{"level":"error","msg":"router enrollment incomplete","routerId":"r1","time":"CLOCK"}`
+	var restarts, failedDials string
+	for _, minute := range []string{"10:00", "10:10", "10:20", "10:30"} {
+		restarts += at(minute+":00", lost) + at(minute+":20", refused) + at(minute+":45", back)
+		failedDials += at(minute+":20", refused)
+	}
 	for name, c := range map[string]struct{ lines, want string }{
-		"rolling router restart":               {at("10:00:00", lost) + at("10:00:20", refused) + at("10:00:45", back) + at("10:10:00", lost) + at("10:10:20", refused) + at("10:10:45", back), ""},
-		"service without terminators":          {at("10:00:20", refused) + at("10:10:20", refused), "dial-service-no-terminators@ctrl1"},
+		"rolling router restart":               {restarts, ""},
+		"service without terminators":          {failedDials, "dial-service-no-terminators@ctrl1"},
 		"router is re-enrolled":                {strings.Repeat(at("10:00:20", unfinished), 9) + at("10:02:00", back), ""},
 		"router enrollment is never completed": {strings.Repeat(at("10:00:20", unfinished), 9), "router-unknown@ctrl1"},
 	} {

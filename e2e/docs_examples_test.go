@@ -21,7 +21,7 @@ func TestDocs_CommandsExist(t *testing.T) {
 			if len(args) == 0 || strings.Contains(line, "/v1") {
 				continue
 			}
-			if args[0][0] == '-' || strings.HasPrefix(args[0], "PATH") { // the default command
+			if args[0][0] == '-' || args[0] == strings.ToUpper(args[0]) && args[0] != "COMMAND" { // a flag or placeholder for the default command
 				args = append([]string{"diagnose"}, args...)
 			}
 			if strings.HasPrefix(args[len(args)-1], "--") { // the flag may need a value

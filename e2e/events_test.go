@@ -29,7 +29,7 @@ func TestEvents_LeaderlessPeriod(t *testing.T) {
 func TestEvents_EntityChangesAloneAreNotHealthy(t *testing.T) {
 	line := `{"namespace":"entityChange","event_src_id":"c1","timestamp":"2026-11-22T19:31:42.2Z","eventId":"8a9b","eventType":"updated","entityType":"servicePolicies","finalState":{"id":"p1","name":"ledger-dial"}}` + "\n"
 	code, out, errOut := runZlog(t, line, "-")
-	if code != 2 || !strings.Contains(out, "Cannot say: the controller's log is missing") {
+	if code != 2 || !strings.Contains(out, "Not enough data: the controller's log is missing") {
 		t.Errorf("%d\n%s%s", code, out, errOut)
 	}
 	log, err := os.ReadFile("testdata/logs/healthy-join/ctrl1.log")

@@ -95,7 +95,7 @@ func (want *expectation) check(t *testing.T, r *diagnosis.Result) {
 	if len(need) == 0 && len(want.Root) > 0 {
 		need = want.Root[:1]
 	}
-	set := sharedPack(t)
+	set := builtInPack(t)
 	for _, d := range r.Diagnoses {
 		known := slices.Contains(want.Root, d.ID) || slices.Contains(need, d.ID) || slices.Contains(want.Allowed, d.ID)
 		transient := slices.Contains(want.Transient, d.ID) && (d.Role == diagnosis.Transient || !want.Healthy)

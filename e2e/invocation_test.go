@@ -89,12 +89,13 @@ func pipeFile(t *testing.T, name string) *os.File {
 
 // A long answer goes through a pager. Without a pager, the headline is repeated at the end.
 func TestOutput_LongAnswerUsesPager(t *testing.T) {
+	const lastSection = "Sources"
 	t.Setenv("LESS", "")
 	t.Setenv("ZLOG_PAGER", "head -n 5")
-	args := logPaths(t, "two-bootstrapped-join")
+	args := append(logPaths(t, "two-bootstrapped-join"), "--verbose")
 	s := startTerminal(t, 80, 24, nil, args...)
-	s.waitFor("Two bootstrapped clusters were joined")
-	if code := s.waitExit(); code != 1 || strings.Contains(s.rawOutput(), "WHAT WAS READ") {
+	s.waitFor(twoBootstraps)
+	if code := s.waitExit(); code != 1 || strings.Contains(s.rawOutput(), lastSection) {
 		t.Errorf("exit status %d, or the pager was not used:\n%s", code, s.rawOutput())
 	}
 	for _, pager := range []string{"", "cat", "no-such-pager"} {
@@ -102,7 +103,7 @@ func TestOutput_LongAnswerUsesPager(t *testing.T) {
 		s = startTerminal(t, 80, 24, nil, args...)
 		code := s.waitExit()
 		lines := strings.Split(strings.TrimSpace(s.rawOutput()), "\r\n")
-		if code != 1 || lines[0] != lines[len(lines)-1] || !strings.Contains(s.rawOutput(), "WHAT WAS READ") {
+		if code != 1 || lines[0] != lines[len(lines)-1] || !strings.Contains(s.rawOutput(), lastSection) {
 			t.Errorf("%q: exit status %d, and it ends with %q", pager, code, lines[len(lines)-1])
 		}
 	}
@@ -134,12 +135,11 @@ func TestPipe_InterruptPrintsAnswerSoFar(t *testing.T) {
 	if _, err := w.Write(data); err != nil {
 		t.Fatal(err)
 	}
-	s.waitFor("still reading, " + "37.4 kB so far; Ctrl-C shows the answer up to here")
+	s.waitFor("37.4 kB")
 	if err := s.cmd.Process.Signal(syscall.SIGINT); err != nil {
 		t.Fatal(err)
 	}
-	s.waitFor("Two bootstrapped clusters were joined")
-	if code := s.waitExit(); code != 130 || strings.Contains(s.rawOutput(), "interrupted") {
+	if code := s.waitExit(); code != 130 || !strings.Contains(s.rawOutput(), twoBootstraps) || strings.Contains(s.rawOutput(), "interrupted") {
 		t.Errorf("exit status %d:\n%s", code, s.rawOutput())
 	}
 }

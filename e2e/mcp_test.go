@@ -228,7 +228,7 @@ func testMCPBadRequests(t *testing.T, bin string) {
 }
 
 func testMCPPlantedSecrets(t *testing.T, bin string) {
-	dir, secrets := plant(t)
+	dir, secrets := plantSecrets(t)
 	a := connect(t, bin, dir)
 	for offset, more := 0, true; more; more = offset > 0 {
 		offset = a.call("diagnose", `{"offset":%d}`, offset).NextOffset

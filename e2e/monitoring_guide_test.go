@@ -120,7 +120,7 @@ func TestMonitoringGuide_BenignEventsRaiseNoAlarm(t *testing.T) {
 			`{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T03:00:05.000000001Z","eventType":"leadership.lost","index":8,"leaderId":"ctrl2"}` + "\n",
 		"a follower that answers 429": start + controllerLine("info", "health check: GET /health-checks/controller/raft 429", 60),
 	} {
-		if code, out, errOut := runZlog(t, log, "diagnose"); code != 0 || !strings.HasPrefix(out, "✔ Nothing wrong") {
+		if code, out, errOut := runZlog(t, log, "diagnose"); code != 0 || !strings.HasPrefix(out, "✔ No problems found") {
 			t.Errorf("%s: exit %d\n%s%s", name, code, out, errOut)
 		}
 	}

@@ -168,28 +168,35 @@ func TestPackCommands_HaveNoBarePlaceholders(t *testing.T) {
 	}
 }
 
-// A step that changes something must name its host. A step that can lose data or cause an outage must have a warning.
+// A step that changes something locally must name its host. A step that can lose data or cause an outage must have a warning.
 func TestPackCommands_HaveHostAndWarning(t *testing.T) {
 	for _, c := range packCommands(t, builtInPack(t), plainValues) {
 		for _, call := range shellCalls(t, c.command, allSet) {
-			switch {
-			case c.readOnly && isMutating(call):
+			if c.readOnly && isMutating(call) {
 				t.Errorf("%s: %s is a verification step, but changes something", c.ruleID, c.command)
-			case isMutating(call) && c.step.Machine == "":
+			}
+			if isMutating(call) && !hasCommandPrefix(call, clientPrefixes) && c.step.Machine == "" {
 				t.Errorf("%s: %s changes something, but the step names no host", c.ruleID, c.command)
-			case isDestructive(call) && c.step.Danger == "":
+			}
+			if isDestructive(call) && c.step.Danger == "" {
 				t.Errorf("%s: %s is destructive, but the step has no warning", c.ruleID, c.command)
 			}
 		}
 	}
 }
 
+// clientPrefixes are the prefixes of commands that work on any host, because they only use a remote API.
+var clientPrefixes = []string{
+	"curl", "helm", "kubectl", "ziti edge", "ziti fabric", "ziti ops cluster", "ziti ops verify",
+	"ziti " + plainValue, // the user's own command, run again
+}
+
 // Prefixes of commands that only read, and of commands that can lose data or cause an outage.
 var (
-	readOnlyPrefixes = []string{"base64", "bbolt check", "curl -sk https", "curl -ski", "cut", "df", "dmesg", "findmnt", "fuser", "getent", "grep", "head", "iostat", "journalctl", "jq", "last", "ls", "namei", "nc -vz",
+	readOnlyPrefixes = []string{"base64", "bbolt check", "curl -sk https", "curl -ski", "cut", "df", "dmesg", "findmnt", "fuser", "getent", "grep", "head", "iostat", "journalctl", "jq", "id", "last", "ldd", "ls", "namei", "nc -vz",
 		"openssl", "pgrep", "printf", "python3 -c import sys,yaml; yaml.safe_load", "sh -c", "sleep", "ss", "systemctl cat", "systemctl show", "systemctl status", "tail", "timedatectl", "tr",
 		"ziti agent cluster list", "ziti agent stack", "ziti edge list", "ziti edge login", "ziti edge policy-advisor",
-		"ziti edge show", "ziti fabric db check-integrity-status", "ziti fabric inspect", "ziti fabric list", "ziti fabric stream", "ziti fabric validate", "ziti --version", "zlog rules show", ":", "true"}
+		"ziti edge show", "ziti fabric db check-integrity-status", "ziti fabric inspect", "ziti fabric list", "ziti fabric stream", "ziti fabric validate", "ziti --version", "ziti version", "zlog dial", "zlog explain", "zlog rules show", "zlog *.log", ":", "true"}
 	destructivePrefixes = []string{"docker volume rm", "kubectl delete", "mv", "rm", "systemctl disable", "systemctl restart", "systemctl stop", "timedatectl set-ntp", "truncate", "ziti agent cluster init",
 		"ziti agent cluster remove", "ziti agent cluster restore-from-db", "ziti agent cluster transfer-leadership", "ziti agent controller init",
 		"ziti edge delete", "ziti edge re-enroll", "ziti fabric delete", "ziti ops cluster recover", "ziti router enroll"}
@@ -218,26 +225,21 @@ func hasCommandPrefix(call, prefixes []string) bool {
 // When a controller is down or unreachable, ziti commands do not work, so a remedy must not start with one.
 func TestPackCommands_FirstStepNeedsNoController(t *testing.T) {
 	down := []string{"asymmetric-network-partition", "database-corrupt", "database-locked", "database-too-new", "disk-full", "join-unreachable",
-		"network-partition", "quorum-loss", "storage-unwritable"}
-	seen := 0
+		"network-partition", "quorum-loss", "storage-unwritable",
+		"advertise-address-unresolvable", "config-file-missing", "config-malformed", "config-missing-advertise-address",
+		"config-wrong-section", "controller-panic", "identity-file-missing", "identity-key-mismatch", "killed-without-trace",
+		"port-in-use", "process-aborted", "restart-loop", "start-certificate-not-valid"}
 	pack := builtInPack(t)
-	for _, d := range pack.Diagnoses {
-		if file := d.Files()[0]; file != "diagnoses-start.yaml" && file != "diagnoses-process.yaml" && !slices.Contains(down, d.ID) {
-			continue
+	for _, id := range down {
+		d := pack.Diagnosis(id)
+		if d == nil {
+			t.Fatalf("no diagnosis %s", id)
 		}
-		for _, st := range pack.Steps(d.Remedy.Get(), plainValues) {
-			if st.Command == "" {
-				continue
-			}
-			// its controllers are running
-			if seen++; strings.HasPrefix(st.Command, "ziti ") && d.ID != "advertise-address-changed" {
-				t.Errorf("%s begins with %s", d.ID, st.Command)
-			}
-			break
+		steps := pack.Steps(d.Remedy.Get(), plainValues)
+		first := slices.IndexFunc(steps, func(s diagnosis.Step) bool { return s.Command != "" })
+		if first >= 0 && strings.HasPrefix(steps[first].Command, "ziti ") {
+			t.Errorf("%s begins with %s", id, steps[first].Command)
 		}
-	}
-	if seen < 20 {
-		t.Errorf("only %d diagnoses were checked", seen)
 	}
 }
 

@@ -17,43 +17,30 @@ import (
 	"zlog/rules"
 )
 
-// builtInPack loads the built-in rules from their YAML files.
+var loadPack = sync.OnceValues(func() (*rules.Set, error) {
+	names, err := fs.Glob(defaultRules, "pack/*/*.yaml")
+	if err != nil {
+		return nil, err
+	}
+	var files []rules.File
+	for _, name := range append([]string{"rules.yaml"}, names...) {
+		data, err := fs.ReadFile(defaultRules, name)
+		if err != nil {
+			return nil, err
+		}
+		files = append(files, rules.File{Name: path.Base(name), Text: string(data), Builtin: true})
+	}
+	return rules.Load(files, builtin.Facts)
+})
+
+// builtInPack returns the built-in rules, loaded once from their YAML files. Callers must not modify them.
 func builtInPack(t *testing.T) *rules.Set {
 	t.Helper()
-	var files []rules.File
-	for _, n := range packNames(t) {
-		data, err := fs.ReadFile(defaultRules, n)
-		if err != nil {
-			t.Fatal(err)
-		}
-		files = append(files, rules.File{Name: path.Base(n), Text: string(data), Builtin: true})
-	}
-	set, err := rules.Load(files, builtin.Facts)
+	set, err := loadPack()
 	if err != nil {
 		t.Fatal(err)
 	}
 	return set
-}
-
-var cachedPack struct {
-	once sync.Once
-	set  *rules.Set
-}
-
-// sharedPack returns the built-in rules, loaded once. Callers must not modify them.
-func sharedPack(t *testing.T) *rules.Set {
-	t.Helper()
-	cachedPack.once.Do(func() { cachedPack.set = builtInPack(t) })
-	return cachedPack.set
-}
-
-func packNames(t *testing.T) []string {
-	t.Helper()
-	names, err := fs.Glob(defaultRules, "pack/*/*.yaml")
-	if err != nil {
-		t.Fatal(err)
-	}
-	return append([]string{"rules.yaml"}, names...)
 }
 
 // forEachRecord parses text without a prefilter and calls emit for each record.
@@ -64,6 +51,14 @@ func forEachRecord(text string, emit func(*event.Event)) {
 	}
 }
 
+// anyMatches reports whether an event satisfies every field condition of at least one alternative.
+func anyMatches(alternatives []rules.Test, e *event.Event) bool {
+	return slices.ContainsFunc(alternatives, func(alt rules.Test) bool {
+		return !slices.ContainsFunc(alt.Fields, func(f rules.FieldTest) bool { return !f.Holds(e) })
+	})
+}
+
+// runZlog runs zlog in the test's process.
 func runZlog(t *testing.T, stdin string, args ...string) (code int, out, errOut string) {
 	t.Helper()
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir()) // ignore the user's own rules
@@ -100,7 +95,7 @@ func TestPack_EveryAlternativeHasASample(t *testing.T) {
 		for _, text := range sig.Lines.Get().Match {
 			forEachRecord(text, func(e *event.Event) {
 				for i := range sig.When {
-					met[i] = met[i] || !slices.ContainsFunc(sig.When[i].Fields, func(f rules.FieldTest) bool { return !f.Holds(e) })
+					met[i] = met[i] || anyMatches(sig.When[i:i+1], e)
 				}
 			})
 		}
@@ -126,8 +121,7 @@ func TestPack_IndexedMatchEqualsFullScan(t *testing.T) {
 					}
 				}
 				for _, sig := range set.Signatures {
-					in := set.Inspect(sig.ID)
-					if in.Add(e); in.Hits > 0 && len(sig.Texts)+len(sig.Frames) == 0 {
+					if len(sig.Texts)+len(sig.Frames) == 0 && anyMatches(sig.When, e) && !anyMatches(sig.Unless, e) {
 						want = append(want, sig.ID)
 					}
 				}

@@ -50,14 +50,6 @@ func exitStatus(t *testing.T, err error) string {
 	return fmt.Sprint(ee.ExitCode())
 }
 
-func putFile(t *testing.T, name, text string) string {
-	t.Helper()
-	if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	return name
-}
-
 func TestOutput_FailedWriteKeepsOldReport(t *testing.T) {
 	log := putFile(t, filepath.Join(t.TempDir(), "ctrl1.log"), diskFullLine)
 	for _, old := range []string{"", "the report before\n"} {

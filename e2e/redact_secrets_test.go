@@ -99,7 +99,7 @@ func extractSecrets(s string, into map[string]bool) string {
 }
 
 // plantSecrets writes every planted value to three logs: JSON, text, and JSON from journald.
-func plant(t *testing.T) (dir string, secrets []string) {
+func plantSecrets(t *testing.T) (dir string, secrets []string) {
 	t.Helper()
 	dir = t.TempDir()
 	found := map[string]bool{}
@@ -137,7 +137,7 @@ func TestRedact_PlantedSecretsNeverLeak(t *testing.T) {
 	if len(plantedSecrets) < 60 {
 		t.Fatalf("only %d places", len(plantedSecrets))
 	}
-	dir, secrets := plant(t)
+	dir, secrets := plantSecrets(t)
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	out := t.TempDir()
 	for _, args := range [][]string{

@@ -50,8 +50,9 @@ func TestScript(t *testing.T) {
 		t.Fatal(err)
 	}
 	testscript.Run(t, testscript.Params{
-		Dir:           filepath.Join("e2e", "testdata", "script"),
-		UpdateScripts: *updateScripts,
+		Dir:             filepath.Join("e2e", "testdata", "script"),
+		UpdateScripts:   *updateScripts,
+		ContinueOnError: true,
 		Setup: func(e *testscript.Env) error {
 			e.Setenv("LOGS", logs)
 			e.Setenv(rootEnv, os.Getenv(rootEnv))
@@ -70,4 +71,13 @@ func skipIfShort(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow test")
 	}
+}
+
+// putFile writes a file and returns its name.
+func putFile(t *testing.T, name, text string) string {
+	t.Helper()
+	if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return name
 }

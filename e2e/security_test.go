@@ -3,7 +3,6 @@ package e2e
 import (
 	"go/parser"
 	"go/token"
-	"io"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -14,8 +13,6 @@ import (
 	"runtime"
 	"strings"
 	"testing"
-
-	"zlog/cmd"
 )
 
 // restrictedImports maps each sensitive package to the directories that may import it, with the reason. See
@@ -89,11 +86,19 @@ func TestSecurity_NoConnectionWithoutFrom(t *testing.T) {
 		t.Setenv(name, proxy.URL)
 	}
 	t.Setenv("NO_PROXY", "")
+	t.Setenv("no_proxy", "")
+	run := func(args ...string) int { // net/http reads the proxy settings only once per process
+		c := exec.CommandContext(t.Context(), "zlog", args...)
+		if err := c.Run(); c.ProcessState == nil {
+			t.Fatal(err)
+		}
+		return c.ProcessState.ExitCode()
+	}
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	logs := filepath.Join("testdata", "logs", "two-bootstrapped-join")
 	for _, args := range [][]string{{"diagnose", logs}, {"timeline", logs}, {"state", logs}, {"preflight", "--joiner", "ctrl2", logs}, {"report", "-o", "html=-", logs},
 		{"bundle", "-o", filepath.Join(t.TempDir(), "t.tar.gz"), logs}, {"version"}, {"rules", "list"}} {
-		if code := cmd.Main(args, strings.NewReader(""), io.Discard, io.Discard, defaultRules); code > 1 {
+		if code := run(args...); code > 1 {
 			t.Errorf("%v: exit status %d", args, code)
 		}
 	}
@@ -103,7 +108,7 @@ func TestSecurity_NoConnectionWithoutFrom(t *testing.T) {
 	default:
 	}
 	// Check that the proxy does see a request when --from is given.
-	cmd.Main([]string{"diagnose", "--from", "victorialogs+http://logs.invalid:9428", "--store-patience", "1ns"}, strings.NewReader(""), io.Discard, io.Discard, defaultRules)
+	run("diagnose", "--from", "victorialogs+http://logs.invalid:9428", "--store-patience", "1ns")
 	select {
 	case <-dialed:
 	default:

@@ -16,7 +16,7 @@ verbs:
   - {verb: "ziti agent pprof-heap", max: 1}
   - {verb: "ziti agent pprof-cpu", max: 1}
   - {verb: "ziti agent dump-heap", versions: ">=1.6.6", min: 1, max: 2}
-  - {verb: "ziti agent set-log-level", min: 1, max: 2}
+  - {verb: "ziti agent set-log-level", min: 1, max: 2, flags: [--pid]}
   - {verb: "ziti fabric raft list-members", versions: "<1.4"}
   - {verb: "ziti fabric raft remove-member", versions: "<1.4", min: 1, max: 1}
   - {verb: "ziti ops cluster list", versions: ">=1.4"}
