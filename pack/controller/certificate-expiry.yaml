@@ -192,6 +192,7 @@ diagnoses:
         warning: a large clock jump can invalidate API sessions on this host.
       - do: If the clocks are correct, wait for the start date or reissue the certificate with this procedure.
         command: zlog rules show recipe-controller-certificate
+        warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
     confirm:
       - command: openssl s_client -alpn ziti-ctrl -connect {refusal.address.host|the hostname}:{refusal.address.port|the port} </dev/null | openssl x509 -noout -dates
         expect: a notBefore date in the future

@@ -123,6 +123,7 @@ diagnoses:
         with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
       - do: If this is the only member, recover the database from a Raft snapshot with this procedure.
         command: zlog rules show recipe-model-from-snapshot
+        warning: do not delete anything or initialize the controller, or its data may be lost permanently.
     confirm:
       - command: sudo ls -l "${DATADIR:?the cluster.dataDir path}/snapshots"
         expect: a snapshot, whose contents are missing from the database

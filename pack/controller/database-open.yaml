@@ -293,6 +293,7 @@ diagnoses:
           If you must keep the older version and the other members run it with a leader, reset this member and rejoin
           it.
         command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
       - do: If you must keep the older version and have no such members, restore the backup created by the upgrade.
         command: zlog rules show recipe-restore-alone
         warning: >-

@@ -100,6 +100,7 @@ diagnoses:
           If the full disk also caused `applying log resulted in error` and other members applied that change, reset
           this member and rejoin it.
         command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
     confirm:
       - command: df -h
         expect: usage at 100%

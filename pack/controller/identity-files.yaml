@@ -219,6 +219,7 @@ diagnoses:
           If the file is lost, restore it from a host backup. If there is no backup, reissue the certificate with this
           procedure.
         command: zlog rules show recipe-controller-certificate
+        warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
@@ -284,6 +285,7 @@ diagnoses:
         warning: back up both files first. A lost private key cannot be recovered.
       - do: If no matching pair exists, reissue the certificate with this procedure.
         command: zlog rules show recipe-controller-certificate
+        warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
       - recipe: recipe-start
         with: {node: '{refusal.address.name,refusal.address,node|the controller with the wrong key}'}
     confirm:

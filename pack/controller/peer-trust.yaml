@@ -305,6 +305,7 @@ diagnoses:
         member: '{odd,refusal.address.name,refusal.address}'
       - do: If a different CA issued the certificate, reissue it from the cluster's CA with this procedure.
         command: zlog rules show recipe-controller-certificate
+        warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
       - do: >-
           If you are deliberately rotating the root CA, first add the new root to every controller's `identity.ca`,
           then restart them one at a time to load it.
@@ -369,6 +370,7 @@ diagnoses:
           If the address is correct, reissue the certificate with {refusal.host} and all existing SANs, using this
           procedure.
         command: zlog rules show recipe-controller-certificate
+        warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
     confirm:
       - command: sudo openssl x509 -noout -ext subjectAltName -in "${CERT:?the identity.server_cert path}"
         expect: SANs that do not include the advertised host

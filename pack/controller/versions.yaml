@@ -222,6 +222,7 @@ diagnoses:
         member: '{.another}'
       - do: If it is still not connected after a few minutes, reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
     confirm:
       - command: ziti agent cluster list
         expect: widely differing values in the `VERSION` column
