@@ -5,17 +5,19 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/charmbracelet/x/ansi"
+
 	"zlog/internal/diagnosis"
 	"zlog/internal/report/summary"
 	"zlog/internal/textutil"
 )
 
 const (
-	maxFindingLines = 28 // a finding gives up optional parts to fit; with a footer, the answer has 30 lines
-	maxNextSteps    = 3
-	maxCauses       = 3
-	maxRows         = 8 // of other findings or unrecognized errors
-	maxNotes        = 5
+	maxAnswerLines = 30 // the leading finding gives up optional parts to fit
+	maxNextSteps   = 3
+	maxCauses      = 3
+	maxRows        = 8 // of other findings or unrecognized errors
+	maxNotes       = 5
 )
 
 var marks = map[summary.Mark]span{
@@ -26,9 +28,13 @@ var marks = map[summary.Mark]span{
 // answer.
 func (t *text) answer(a *summary.Answer) {
 	t.opening(a)
+	notes := slices.Concat(a.Hidden, a.Notes, a.Doubts)
 	var omitted string
 	if a.Finding != nil {
-		omitted = t.briefFinding(a)
+		// Alerts, other findings and long lists of notes do not count against the leading finding.
+		const maxHeadlineLines, maxNoteLines, footerLines = 3, 3, 2
+		reserved := min(t.screenLines(), maxHeadlineLines) + min(len(notes), maxNoteLines) + footerLines
+		omitted = t.briefFinding(a, maxAnswerLines-reserved)
 	} else {
 		t.paragraph(a.Why)
 	}
@@ -37,7 +43,6 @@ func (t *text) answer(a *summary.Answer) {
 	}
 	t.unknownRows(a.Unknown)
 
-	notes := slices.Concat(a.Hidden, a.Notes, a.Doubts)
 	if len(notes) > maxNotes+1 {
 		notes = append(notes[:maxNotes], fmt.Sprintf("%d more notes are not shown.", len(notes)-maxNotes))
 	}
@@ -121,18 +126,17 @@ func (p *page) paragraph(s string) {
 }
 
 // briefFinding writes the leading finding below its headline. It drops optional parts until the finding fits in
-// maxFindingLines, and returns what --verbose would add.
-func (t *text) briefFinding(a *summary.Answer) (omitted string) {
+// maxLines, and returns what --verbose would add.
+func (t *text) briefFinding(a *summary.Answer, maxLines int) (omitted string) {
 	causes := openCauses(a.Finding)
 	layouts := []struct{ causes, evidence, steps int }{
 		{maxCauses, 5, maxNextSteps}, {maxCauses, 3, maxNextSteps}, {maxCauses, 2, 2},
-		{0, 5, maxNextSteps}, {0, 4, maxNextSteps}, {0, 3, maxNextSteps}, {0, 3, 2}, {0, 2, 2},
+		{0, 5, maxNextSteps}, {0, 4, maxNextSteps}, {0, 3, maxNextSteps}, {0, 3, 2}, {0, 2, 2}, {0, 1, 2}, {0, 2, 1},
 	}
 	stepsTitle := "Next steps"
 	if a.Mark == summary.Over && !a.Finding.AfterRecovery {
 		stepsTitle = "Next steps, if it recurs"
 	}
-	const headlineLines = 2
 	var body *text
 	for _, l := range layouts {
 		body = &text{page: newPage(t.o), r: t.r, o: t.o, pl: t.pl}
@@ -153,12 +157,20 @@ func (t *text) briefFinding(a *summary.Answer) (omitted string) {
 		case moreCauses:
 			omitted = "the possible causes and how to check them"
 		}
-		if headlineLines+strings.Count(body.buf.String(), "\n") <= maxFindingLines {
+		if body.screenLines() <= maxLines {
 			break
 		}
 	}
 	t.buf.Write(body.buf.Bytes())
 	return omitted
+}
+
+// screenLines returns the number of rows that the page fills on a terminal, which wraps long commands.
+func (p *page) screenLines() (n int) {
+	for line := range strings.Lines(ansi.Strip(p.buf.String())) {
+		n += max(1, (textutil.Width(strings.TrimSuffix(line, "\n"))+p.width-1)/p.width)
+	}
+	return n
 }
 
 // openCauses returns the possible causes of a finding whose cause the logs do not establish.
