@@ -94,7 +94,7 @@ func checkEvidenceAndID(t *testing.T, answer string, d *diagnosis.Diagnosis) {
 }
 
 // checkStepWarnings checks that each step in an answer has the warning that it has in the full procedure. A reference
-// to a recipe must have one of the recipe's warnings. It returns the number of steps that needed a warning.
+// to a recipe with warnings must have one too. It returns the number of steps that needed a warning.
 func checkStepWarnings(t *testing.T, answer string, procedure []diagnosis.Step) (checked int) {
 	t.Helper()
 	section := stepsSection.FindStringSubmatch(answer)
@@ -113,7 +113,9 @@ func checkStepWarnings(t *testing.T, answer string, procedure []diagnosis.Step) 
 			referenced := step.Recipe != nil && strings.HasSuffix(instruction, "zlog rules show "+step.Recipe.ID)
 			if referenced || strings.HasPrefix(instruction, normalize(step.Says())) {
 				sources = append(sources, step.Do)
-				if step.Danger != "" {
+				if step.Danger != "" && referenced {
+					warnings = append(warnings, "") // any warning; the recipe has the details
+				} else if step.Danger != "" {
 					warnings = append(warnings, normalize(step.Danger))
 				}
 			}
@@ -123,7 +125,8 @@ func checkStepWarnings(t *testing.T, answer string, procedure []diagnosis.Step) 
 		}
 		if len(warnings) > 0 {
 			checked++
-			if !slices.ContainsFunc(warnings, func(want string) bool { return strings.Contains(warning, want) }) {
+			shown := func(want string) bool { return warning != "" && strings.Contains(warning, want) }
+			if !slices.ContainsFunc(warnings, shown) {
 				t.Errorf("step %d has the warning %q, want one of %q", i+1, warning, warnings)
 			}
 		}

@@ -89,6 +89,7 @@ func runJSON[T any](t *testing.T, args ...string) (code int, doc T) {
 }
 
 func TestDial_TracesSymptomToOrigin(t *testing.T) {
+	skipIfShort(t)
 	const (
 		noTerminators = "service sv1 has no terminators"
 		noneOnline    = "service sv1 has no online terminators for instanceId "

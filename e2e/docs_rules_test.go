@@ -122,6 +122,7 @@ func TestRuleDocs_ReferenceListsFactsAndEffects(t *testing.T) {
 }
 
 func TestRuleDocs_Export(t *testing.T) {
+	skipIfShort(t)
 	set := builtInPack(t)
 	signatures := 0
 	for _, sig := range set.Signatures {

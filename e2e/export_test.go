@@ -144,6 +144,7 @@ func checkExportMatchesZlog(t *testing.T, to string, compile func(data []byte) f
 }
 
 func TestExport_SigmaMatchesZlog(t *testing.T) {
+	skipIfShort(t)
 	checkExportMatchesZlog(t, "sigma", func(data []byte) func(string) bool {
 		var rule struct {
 			Detection map[string]yaml.Node `yaml:"detection"`
@@ -300,6 +301,7 @@ func matchSigmaField(t *testing.T, key, value, line string) bool {
 }
 
 func TestExport_ElasticsearchMatchesZlog(t *testing.T) {
+	skipIfShort(t)
 	checkExportMatchesZlog(t, "elasticsearch", func(data []byte) func(string) bool {
 		lines := strings.Split(strings.TrimSpace(string(data)), "\n")
 		if len(lines) != 2 || lines[0] != "{}" {

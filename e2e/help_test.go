@@ -62,6 +62,7 @@ func TestHelp_FitsTerminal(t *testing.T) {
 // query a store run with --explain-query, and those that collect run with --dry-run. Those that follow a log read from
 // a finite pipe.
 func TestHelp_ExamplesRun(t *testing.T) {
+	skipIfShort(t)
 	self, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)
@@ -117,9 +118,10 @@ func TestHelp_ExamplesRun(t *testing.T) {
 			if err := os.CopyFS(dir, os.DirFS(template)); err != nil {
 				t.Fatal(err)
 			}
+			silent := strings.HasPrefix(line, "zlog mcp") // it exits when standard input ends
 			before, _ := run(dir, "ls -l")
 			out, code := run(dir, line)
-			if after, _ := run(dir, "ls -l"); code > 1 || out == "" && after == before {
+			if after, _ := run(dir, "ls -l"); code > 1 || out == "" && after == before && !silent {
 				t.Errorf("zlog %s --help: %s: exit status %d: %s", command, line, code, out)
 			}
 			seen++

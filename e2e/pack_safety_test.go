@@ -2,6 +2,8 @@ package e2e
 
 import (
 	"regexp"
+	"slices"
+	"strings"
 	"testing"
 
 	"zlog/rules"
@@ -58,5 +60,25 @@ func TestPackCommands_RepeatKeepsFirstBackup(t *testing.T) {
 	}
 	if seen < 8 {
 		t.Errorf("only %d copies", seen)
+	}
+}
+
+// The default answer may show only the reference to a procedure, so the reference needs a warning of its own.
+func TestPackCommands_ReferenceToDestructiveRecipeHasWarning(t *testing.T) {
+	commands := packCommands(t, builtInPack(t), plainValues)
+	destructive := map[string]bool{}
+	for _, c := range commands {
+		destructive[c.ruleID] = destructive[c.ruleID] || slices.ContainsFunc(shellCalls(t, c.command, allSet), isDestructive)
+	}
+	checked := 0
+	for _, c := range commands {
+		if id, ok := strings.CutPrefix(c.command, "zlog rules show "); ok && destructive[id] {
+			if checked++; c.step.Danger == "" {
+				t.Errorf("%s: the step that refers to %s has no warning", c.ruleID, id)
+			}
+		}
+	}
+	if checked < 5 {
+		t.Errorf("only %d references were checked", checked)
 	}
 }

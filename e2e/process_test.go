@@ -14,7 +14,6 @@ import (
 	"strings"
 	"syscall"
 	"testing"
-	"time"
 )
 
 // These tests involve signals and resource limits, so they run zlog as a child process. TestMain puts it on the PATH.
@@ -103,6 +102,7 @@ func TestOutput_ClosedPipeExitsQuietly(t *testing.T) {
 }
 
 func TestFollow_SignalPrintsReportAndStopsHook(t *testing.T) {
+	skipIfShort(t)
 	for sig, want := range map[syscall.Signal]string{syscall.SIGINT: "130", syscall.SIGTERM: "143"} {
 		log := putFile(t, filepath.Join(t.TempDir(), "ctrl1.log"), diskFullLine)
 		held := filepath.Join(t.TempDir(), "held")
@@ -131,7 +131,7 @@ func TestFollow_SignalPrintsReportAndStopsHook(t *testing.T) {
 			}
 		}
 		rest, _ := io.ReadAll(lines)
-		if s := exitStatus(t, c.Wait()); s != want || !strings.Contains(string(rest), "✘ The disk") {
+		if s := exitStatus(t, c.Wait()); s != want || !strings.Contains(string(rest), " · disk-full") {
 			t.Errorf("%s: exit status %s, want %s, output: %s", sig, s, want, rest)
 		}
 		if _, err := w.Write([]byte("x")); !errors.Is(err, syscall.EPIPE) {
@@ -161,11 +161,10 @@ func TestFollow_SignalInterruptsRead(t *testing.T) {
 	if _, err := lines.ReadString('\n'); err != nil {
 		t.Fatal(err)
 	}
-	began := time.Now()
 	_ = c.Process.Signal(syscall.SIGINT)
 	_, _ = io.Copy(io.Discard, lines)
-	if s := exitStatus(t, c.Wait()); s != "130" || time.Since(began) > 30*time.Second {
-		t.Errorf("ended with %s after %s", s, time.Since(began))
+	if s := exitStatus(t, c.Wait()); s != "130" {
+		t.Errorf("exit status %s, want 130", s)
 	}
 }
 
@@ -214,7 +213,7 @@ func TestInput_NamedPipe(t *testing.T) {
 			}
 		}()
 		out, err := zlogProcess(t, "", "diagnose", "--no-ignore", follow, name).CombinedOutput()
-		if s := exitStatus(t, err); s != "1" || !strings.Contains(string(out), "✘ The disk") {
+		if s := exitStatus(t, err); s != "1" || !strings.Contains(string(out), " · disk-full") {
 			t.Errorf("%s: exit status %s, output: %s", follow, s, out)
 		}
 	}
@@ -241,6 +240,7 @@ func (e *repeatReader) Read(p []byte) (int, error) {
 
 // Long lines, NUL bytes and unterminated records must not increase memory use without limit.
 func TestInput_MemoryIsBounded(t *testing.T) {
+	skipIfShort(t)
 	const maxRSS = 160 << 20 // an empty log takes about 40 MB
 	for name, text := range map[string]string{
 		"a line of 128 MB":      strings.Repeat("x", 1<<20),

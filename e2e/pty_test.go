@@ -247,7 +247,7 @@ func TestTUI_Mouse(t *testing.T) {
 		t.Error("mouse reporting is on by default")
 	}
 	s.press("\x1bOQ")
-	s.waitFor("the mouse is zlog's")
+	s.waitFor("mouse capture on")
 	s.press("\x1b[<0;13;2M\x1b[<0;13;2m") // click a tab
 	s.waitFor("[2 Log]")
 	s.press("g")

@@ -26,8 +26,7 @@ func TestReadme_ShowsActualOutput(t *testing.T) {
 	if code != 1 || errs.Len() > 0 {
 		t.Errorf("exit %d: %s", code, &errs)
 	}
-	got, _, _ := strings.Cut(out.String(), "\n\nWHAT HAPPENED")
-	got += "\n"
+	got := out.String()
 	want := page[shown[6]:shown[7]]
 	if got == want {
 		return

@@ -28,6 +28,7 @@ var genericTexts = map[string]string{
 
 // OpenZiti's log texts belong in the pack. Go code must refer to them by signature or effect.
 func TestSource_HasNoOpenZitiLogTexts(t *testing.T) {
+	skipIfShort(t)
 	texts := signatureTexts(t)
 	if len(texts) < 100 {
 		t.Fatalf("only %d texts in the rules", len(texts))

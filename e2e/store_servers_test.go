@@ -27,6 +27,7 @@ import (
 // victoriaLogsURL returns the URL of a writable VictoriaLogs server, or skips the test.
 func victoriaLogsURL(t *testing.T) string {
 	t.Helper()
+	skipIfShort(t)
 	if base := os.Getenv("ZLOG_TEST_VICTORIALOGS_URL"); base != "" {
 		return strings.TrimSuffix(base, "/")
 	}

@@ -33,6 +33,7 @@ type variant struct {
 
 // Logs have the same diagnoses regardless of their formatter, their collector's wrapper and their archive format.
 func TestInput_SameDiagnosesInEveryFormat(t *testing.T) {
+	skipIfShort(t)
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	for i, name := range transcodedFixtures {
 		dir := filepath.Join("testdata", "logs", name)
@@ -300,6 +301,7 @@ func checkLineCounts(t *testing.T, got, want *diagnosis.Result) {
 }
 
 func TestPrefilter_DoesNotChangeReport(t *testing.T) {
+	skipIfShort(t)
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	cases, err := filepath.Glob(filepath.Join("testdata", "logs", "*"))
 	if err != nil || len(cases) == 0 {
