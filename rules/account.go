@@ -7,14 +7,15 @@ import (
 	"zlog/internal/event"
 )
 
-// account is what diagnoses account for: the lines that they rest on, and lines alike at the time that they tell of.
+// An attribution records which lines the diagnoses already explain: their evidence, and similar lines from the same
+// time.
 type account struct {
 	lines map[line]*diagnosis.Diagnosis
 	alike map[kind][]*diagnosis.Diagnosis
 }
 
-// kind is what lines alike have in common. Of a signature that tells of the same lines as a diagnosis, without being named by it, only
-// those about the same address are alike.
+// similarityKey groups similar lines. If a signature matches a diagnosis's lines but the diagnosis does not name it,
+// only its lines about the same address are similar.
 type kind struct{ signature, node, address string }
 
 const anyNode, anyAddress = "", "*"
@@ -31,7 +32,7 @@ func (a account) has(m *event.Match) bool {
 	return false
 }
 
-// isAt says whether a match is of the time that a diagnosis tells of.
+// overlapsOccurrence reports whether m was logged during an occurrence of d, or d has no timed occurrences.
 func isAt(d *diagnosis.Diagnosis, m *event.Match) bool {
 	return len(d.Occurrences) == 0 || slices.ContainsFunc(d.Occurrences, func(o diagnosis.Occurrence) bool {
 		return o.Meets(m.At.Add(-meanwhile), m.LastAt.Add(meanwhile))
@@ -44,10 +45,10 @@ func (a account) add(k kind, d *diagnosis.Diagnosis) {
 	}
 }
 
-// accounted gives what the diagnoses that were found account for.
+// buildAttribution returns the lines that the diagnoses in found explain.
 func (s *solver) accounted(set *Set, found map[string]*diagnosis.Diagnosis) account {
 	a := account{map[line]*diagnosis.Diagnosis{}, map[kind][]*diagnosis.Diagnosis{}}
-	counts := map[*diagnosis.Diagnosis]bool{} // what is vague leaves its lines to those that name a cause
+	counts := map[*diagnosis.Diagnosis]bool{} // a symptom leaves its lines to findings that name a cause
 	for id, d := range found {
 		counts[d] = !set.diagByID[id].Vague
 	}
@@ -75,7 +76,7 @@ func (s *solver) accounted(set *Set, found map[string]*diagnosis.Diagnosis) acco
 	return a
 }
 
-// owns notes that a diagnosis accounts for some lines, of which its evidence may have only some.
+// attribute records that d explains the matches, even those that its evidence omits.
 func (s *solver) owns(d *diagnosis.Diagnosis, ms []*event.Match) {
 	for _, m := range ms {
 		s.owned[lineOf(m)] = d

@@ -10,7 +10,7 @@ import (
 	"zlog/internal/event"
 )
 
-// assemble makes one diagnosis of all the ways in which it shows.
+// assemble combines the solutions of all variants of a rule into one diagnosis.
 func (s *Set) assemble(sv *solver, a *answer) *diagnosis.Diagnosis {
 	dg := a.dg
 	d := &diagnosis.Diagnosis{ID: dg.ID, Title: dg.Title, Cause: strings.TrimSpace(dg.Cause), Prevention: strings.TrimSpace(dg.Prevention),
@@ -56,7 +56,7 @@ func (s *solver) briefAndRare(d *diagnosis.Diagnosis, limit time.Duration) bool 
 	return true
 }
 
-// bestOf gives the surest solution of the time that a diagnosis speaks of.
+// bestSolution returns the most confident solution, preferring those in the occurrence that d reports.
 func bestOf(sols []*solution, d *diagnosis.Diagnosis) *solution {
 	best, now := sols[0], false
 	for _, a := range sols {
@@ -68,7 +68,7 @@ func bestOf(sols []*solution, d *diagnosis.Diagnosis) *solution {
 	return best
 }
 
-// blame names the nodes that a diagnosis is about, all in all and each time that it happened.
+// assignNodes sets the affected nodes of d and of each of its occurrences.
 func (s *solver) blame(d *diagnosis.Diagnosis, sols []*solution) {
 	all := map[string]bool{}
 	for i := range d.Occurrences {
@@ -85,8 +85,7 @@ func (s *solver) blame(d *diagnosis.Diagnosis, sols []*solution) {
 	d.Nodes = sortedKeys(all)
 }
 
-// blamed names the nodes that some solutions are about: those whom their ways blame, as far as that is known, else all that they are
-// on.
+// blamedNodes returns the nodes that the solutions' variants blame or, if none is known, all nodes that they involve.
 func (s *solver) blamed(sols []*solution) []string {
 	blamed, others := map[string]bool{}, map[string]bool{}
 	for _, a := range sols {
@@ -118,7 +117,8 @@ func (s *solver) blamed(sols []*solution) []string {
 	return sortedKeys(blamed)
 }
 
-// prove gives a diagnosis its evidence: the lines that it rests on, those that show that it was over, and what else it accounts for.
+// addEvidence sets the evidence of d: the lines that satisfied its steps, the lines that show recovery, and the
+// supporting lines that its rule lists.
 func (s *Set) prove(sv *solver, d *diagnosis.Diagnosis, a *answer, sols []*solution) {
 	var proof, over, shown []*event.Match
 	for _, x := range sols {
@@ -163,7 +163,8 @@ func (s *Set) prove(sv *solver, d *diagnosis.Diagnosis, a *answer, sols []*solut
 	}
 }
 
-// concerns says whether a line may tell of some nodes: not if it is one node's about another, and neither is among them.
+// mayConcern reports whether m can be about one of the nodes. It cannot if another node logged it about a known peer
+// that is not among them either.
 func (s *solver) concerns(m *event.Match, nodes []string) bool {
 	if s.c.Whose == nil || slices.Contains(nodes, m.Node) {
 		return true
@@ -175,7 +176,7 @@ func (s *solver) concerns(m *event.Match, nodes []string) bool {
 	return other == "" || slices.Contains(nodes, other)
 }
 
-// tell fills in the texts of a diagnosis.
+// fillText fills in the headline, summary, cause and steps of d.
 func (s *Set) tell(sv *solver, d *diagnosis.Diagnosis, dg *Diagnosis, best *solution) {
 	summary := dg.Summary
 	if best.way.Summary != "" {
@@ -202,7 +203,7 @@ func (s *Set) tell(sv *solver, d *diagnosis.Diagnosis, dg *Diagnosis, best *solu
 	}
 }
 
-// told gives what the texts of a diagnosis may name.
+// placeholderValues returns the values that the text of d may refer to.
 func (s *solver) told(a *solution, d *diagnosis.Diagnosis) Value {
 	return func(name string) string {
 		switch name {
@@ -222,7 +223,8 @@ func (s *solver) told(a *solution, d *diagnosis.Diagnosis) Value {
 	}
 }
 
-// whose gives the id, address or name of a node that a line names by its id or address: {gone.peer.address}.
+// peerProperty resolves a placeholder such as {gone.peer.address}: the ID, address or name of the node that a capture
+// identifies by ID or address.
 func (s *solver) whose(name string, a *solution) string {
 	dot := strings.LastIndexByte(name, '.')
 	if dot < 0 {
@@ -254,7 +256,7 @@ func (s *solver) whose(name string, a *solution) string {
 	return ""
 }
 
-// fitsVersions says whether a step is for a release that one of the nodes runs.
+// appliesToNodes reports whether one of the nodes runs a version in the given range.
 func fitsVersions(versions string, nodes []string, sv *solver) bool {
 	r, ok := ParseRange(versions)
 	if versions == "" || !ok || len(nodes) == 0 {

@@ -8,14 +8,16 @@ import (
 	"zlog/internal/event"
 )
 
-// Of what a client or a router attempts a controller knows more, and says so in its own log:
+// When a client or a router fails to do something, the controller often logs the reason:
 //
-//	client      09:12:04.611  enrolment failed: not valid          what it sees
-//	controller  09:12:04.598  no authority fits the certificate    the reason
+//	client      09:12:04.611  enrollment failed: not valid      the symptom
+//	controller  09:12:04.598  no CA matches the certificate     the reason
 //
-// By itself the controller's line is ordinary, for clients ask for much. Beside the other end's it is the cause.
+// On its own the controller's line is routine, since clients send many invalid requests. Together with the client's
+// line it is the cause.
 
-// answered gives the finding that a controller's line makes, if the failures of another program came with it each time.
+// controllerFindings returns findings for controller lines that accompany every occurrence of another program's
+// failure.
 func (s *Set) answered(sv *solver, all []*telling, says map[line]*Signature) []*telling {
 	var out []*telling
 	for _, id := range sortedKeys(sv.byID) {
@@ -39,13 +41,14 @@ func (s *Set) answered(sv *solver, all []*telling, says map[line]*Signature) []*
 	return out
 }
 
-// answers says whether a line is a controller's about what another program attempts, or a kind of that.
+// explainsClientFailure reports whether sig is a controller's message about the operation that failed in another
+// program's message, or about a more or less specific form of that operation.
 func (sig *Signature) answers(of *Signature) bool {
 	return sig.Program == string(diagnosis.Controller) && of.Program != sig.Program && of.Attempt != "" && sig.Attempt != "" &&
 		(strings.HasPrefix(sig.Attempt, of.Attempt) || strings.HasPrefix(of.Attempt, sig.Attempt))
 }
 
-// bothEnds shows beside what a controller wrote what the other end saw.
+// mergeEvidence adds the evidence and nodes of the other program's finding to the controller's.
 func bothEnds(controller, other *diagnosis.Diagnosis) {
 	controller.Evidence = append(controller.Evidence, other.Evidence...)
 	slices.SortStableFunc(controller.Evidence, func(a, b diagnosis.Evidence) int { return a.Time.Compare(b.Time.Time) })

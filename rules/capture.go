@@ -9,14 +9,14 @@ import (
 	"zlog/internal/event"
 )
 
-// Extract is one way to take a value out of an event.
+// An Extractor is one source for the value of a capture.
 type Extract struct {
 	Field string
-	re    *expr  // its first group, nil for the whole value
-	Text  string // a constant: always, or with a pattern when the field matches it
+	re    *expr  // its first group is the value; nil for the whole field
+	Text  string // a constant value, used if the field matches re or re is nil
 }
 
-// Pattern gives the pattern whose first group is the value, "" for none.
+// Pattern returns the pattern whose first group is the value, or "" if there is none.
 func (x *Extract) Pattern() string {
 	if x.re == nil {
 		return ""
@@ -24,9 +24,9 @@ func (x *Extract) Pattern() string {
 	return x.re.text
 }
 
-// readNode implements nodeReader: a mapping of names to extracts.
+// readNode implements nodeReader. The node maps capture names to extractors, or lists field names.
 func (cs *Captures) readNode(d *decoder, n *yaml.Node) {
-	if n.Kind == yaml.SequenceNode { // names that are the fields' own
+	if n.Kind == yaml.SequenceNode { // fields captured under their own names
 		var names []string
 		d.read(n, &names)
 		slices.Sort(names)
@@ -65,7 +65,7 @@ func (cs *Captures) readNode(d *decoder, n *yaml.Node) {
 	*cs = out
 }
 
-// sharedCapture gives a capture that a file gives under `captures`.
+// sharedCapture returns the extractors that a file defines for name under the top-level key "captures".
 func (d *decoder) sharedCapture(name *yaml.Node) []Extract {
 	from, known := d.shared[name.Value]
 	if !known {
@@ -90,7 +90,7 @@ func readExtract(d *decoder, n *yaml.Node) (Extract, bool) {
 		return e, false
 	}
 	if spec.Regex != "" {
-		same, known := d.extracts[spec.Regex] // aliases repeat the same patterns
+		same, known := d.extracts[spec.Regex] // many rules use the same patterns
 		if !known {
 			var err error
 			if same, err = newExpr(spec.Regex); err != nil {
@@ -114,7 +114,7 @@ func readExtract(d *decoder, n *yaml.Node) (Extract, bool) {
 	return e, true
 }
 
-// value gives what the capture takes out of an event, "" for nothing.
+// extract returns the captured value, or "" if e has none.
 func (c *Capture) value(e *event.Event) string {
 	for i := range c.From {
 		x := &c.From[i]

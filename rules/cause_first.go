@@ -9,21 +9,21 @@ import (
 	"zlog/internal/event"
 )
 
-// burst is findings that began at one moment: one thing went wrong, and the others are its echo.
+// A burst is a group of findings that began together: one failure and its side effects.
 //
-//	18:00:05.101  no address is known for that name      the cause
-//	18:00:05.101  the token could not be checked         an echo
-//	18:00:05.102  the enrolment was refused              an echo
+//	18:00:05.101  DNS lookup failed               the cause
+//	18:00:05.101  could not verify the token      a side effect
+//	18:00:05.102  enrollment was rejected         a side effect
 type burst []*telling
 
-// moment is how far from each other the first lines of a burst may be.
+// burstWindow is the longest time between the first lines of the findings in a burst.
 const moment = 2 * time.Second
 
-// nearLines is how many lines that is where no times are known.
+// burstLines replaces burstWindow in logs without timestamps.
 const nearLines = 5
 
-// causesFirst orders findings: first what goes on, then the more severe; within a burst what began it. What is vague comes behind the
-// finding that it is an echo of.
+// orderCausesFirst sorts findings: ongoing before past, then by severity, and within a burst by likely origin. Each
+// symptom follows the finding that caused it.
 func causesFirst(all []*telling) []*telling {
 	var clear []*telling
 	echoes := map[*telling][]*telling{}
@@ -47,8 +47,9 @@ func causesFirst(all []*telling) []*telling {
 	return out
 }
 
-// causeAmong gives the finding that a vague one is an echo of: each time that it came, the other came on the same node, too. Of what a
-// client attempts the controller knows more, and says so in its own log.
+// findCause returns the finding that causes the symptom t, or nil. Every line of t must fall within the failure of an
+// operation that it depends on, coincide with a line of the cause on the same node, or coincide with a controller's
+// line about the same operation.
 func (t *telling) causeAmong(all []*telling) *telling {
 	if !t.Vague {
 		return nil
@@ -72,7 +73,7 @@ func (t *telling) causeAmong(all []*telling) *telling {
 	return nil
 }
 
-// echoOfEcho gives the finding behind a vague one that comes with another of its echoes.
+// findIndirectCause returns the cause of another symptom that always coincides with the symptom t, or nil.
 func (t *telling) echoOfEcho(all []*telling) *telling {
 	if !t.Vague {
 		return nil
@@ -87,13 +88,14 @@ func (t *telling) echoOfEcho(all []*telling) *telling {
 	return nil
 }
 
-// during says whether a line came while this went wrong on its node again and again.
+// activeDuring reports whether m lies between the first and the last line of t on the same node.
 func (t *telling) during(m *event.Match) bool {
 	on := t.nodes[m.Node]
 	return len(on) > 0 && !m.At.IsZero() && !on[0].At.IsZero() && !m.At.Before(on[0].At) && !m.LastAt.After(on[len(on)-1].LastAt.Add(meanwhile))
 }
 
-// comesWith says whether two lines of a node came at one moment: in logs without times, within some lines.
+// coincideOnNode reports whether one node logged both lines at about the same time or, without timestamps, close
+// together.
 func comesWith(a, b *event.Match) bool {
 	if a.Node != b.Node {
 		return false
@@ -104,12 +106,12 @@ func comesWith(a, b *event.Match) bool {
 	return atOnce(a, b)
 }
 
-// atOnce says whether two lines came at one moment by the common clock.
+// coincide reports whether two lines were logged at about the same time, after clock correction.
 func atOnce(a, b *event.Match) bool {
 	return !a.At.IsZero() && !b.At.IsZero() && !a.At.After(b.LastAt.Add(moment)) && !a.LastAt.Before(b.At.Add(-moment))
 }
 
-// bursts orders findings that each say something of their own.
+// orderBursts groups independent findings into bursts and returns them in order of urgency.
 func bursts(all []*telling) []*telling {
 	slices.SortStableFunc(all, func(a, b *telling) int {
 		return cmp.Or(a.all[0].At.Compare(b.all[0].At), cmp.Compare(a.all[0].Seq, b.all[0].Seq))
@@ -131,7 +133,7 @@ func bursts(all []*telling) []*telling {
 	return out
 }
 
-// echoes says whether a finding began at the moment of another: in logs without times, within some lines.
+// inBurstOf reports whether t began together with first, the earliest finding of a burst.
 func (t *telling) echoes(first *telling) bool {
 	a, b := first.all[0], t.all[0]
 	if a.At.IsZero() || b.At.IsZero() {
@@ -148,7 +150,7 @@ func (b burst) urgency() int {
 	return most
 }
 
-// urgency ranks a finding among those that began at other times.
+// urgency ranks a finding against those in other bursts. Higher is more urgent.
 func (t *telling) urgency() int {
 	n := 10 * t.Severity.Rank()
 	if t.past {
@@ -163,7 +165,8 @@ func (t *telling) urgency() int {
 	return n
 }
 
-// origin ranks findings of one burst. A controller decides what routers and clients are then refused, so its word comes first.
+// originRank ranks the findings of one burst by how likely each is to be the cause. A controller ranks above routers
+// and clients, since its decisions cause their errors.
 func (t *telling) origin() int {
 	switch {
 	case t.certain():

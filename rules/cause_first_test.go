@@ -7,7 +7,7 @@ import (
 	"zlog/internal/event"
 )
 
-// TestBothEndsOfARefusedLoginAreOneFinding: the client sees only that it is refused, and the controller writes why.
+// The client sees only that it was rejected, and the controller logs why.
 func TestBothEndsOfARefusedLoginAreOneFinding(t *testing.T) {
 	at := time.Date(2026, 4, 21, 5, 28, 8, 0, time.UTC)
 	on := func(node string, after time.Duration) []*event.Match {
@@ -31,7 +31,7 @@ func TestBothEndsOfARefusedLoginAreOneFinding(t *testing.T) {
 	}
 }
 
-// TestWhatNeedsAnotherAttemptIsItsEcho: who reaches no router cannot dial a service, and the code of that failure comes with it.
+// A client that reaches no router cannot dial a service, and logs an error code for that failure too.
 func TestWhatNeedsAnotherAttemptIsItsEcho(t *testing.T) {
 	at := time.Date(2026, 4, 21, 5, 28, 8, 0, time.UTC)
 	set := &Set{attempts: map[string]*Attempt{"dial": {Needs: []string{"connect"}}}}

@@ -6,13 +6,13 @@ import (
 	"strings"
 )
 
-// chain tells whether a simple pattern matches, as regexp would and many times as fast: texts, or choices of texts, in one
-// line and in this order, with anything between them.
+// A literalChain matches a simple pattern like package regexp, but several times faster. The pattern is a sequence of
+// literals, or alternations of literals, separated by ".*":
 //
 //	unable to dial tls:.*(i/o timeout|deadline exceeded)
 type chain struct{ links [][]string }
 
-// newChain gives the chain of a pattern, nil if it is none.
+// newLiteralChain returns the chain that is equivalent to re, or nil if re is not that simple.
 func newChain(re *syntax.Regexp) *chain {
 	c, texts := new(chain), []string(nil)
 	for _, p := range sequence(re) {
@@ -31,8 +31,8 @@ func newChain(re *syntax.Regexp) *chain {
 	return c
 }
 
-// newNeeds gives the chains of which one is in each text that the pattern matches, if what is between a chain's texts may be
-// several lines; nil if there is none.
+// requiredChains returns chains of which at least one occurs in every match of re, ignoring line breaks. It returns nil
+// if re requires no literals.
 func newNeeds(re *syntax.Regexp) []*chain {
 	for re.Op == syntax.OpCapture {
 		re = re.Sub[0]
@@ -53,7 +53,7 @@ func newNeeds(re *syntax.Regexp) []*chain {
 	return out
 }
 
-// need adds what a part of a pattern needs.
+// addRequired appends the literals that every match of re contains.
 func (c *chain) need(re *syntax.Regexp) {
 	if texts := choice(re); texts != nil {
 		c.link(texts)
@@ -67,14 +67,14 @@ func (c *chain) need(re *syntax.Regexp) {
 	}
 }
 
-// link adds a choice of texts, if it asks for something.
+// addLink appends a set of alternative literals, unless one of them is empty and so always matches.
 func (c *chain) link(texts []string) {
 	if texts != nil && !slices.Contains(texts, "") {
 		c.links = append(c.links, texts)
 	}
 }
 
-// choice gives the texts that a part of a pattern stands for, nil if it is no choice of texts.
+// expandLiterals returns all strings that re matches, or nil if re is not a small set of literals.
 func choice(re *syntax.Regexp) []string {
 	switch re.Op {
 	case syntax.OpCapture:
@@ -110,10 +110,11 @@ func choice(re *syntax.Regexp) []string {
 	return nil
 }
 
-// mostTexts bounds a choice: beyond, regexp is as quick.
+// maxAlternatives limits the literals in one link. With more, package regexp is just as fast.
 const mostTexts = 16
 
-// each gives every one of some texts, nil for none yet, with each of others behind it; nil if that cannot be said.
+// crossProduct returns each of texts followed by each of next. A nil texts is the empty prefix. The result is nil if
+// next is nil or there would be more than maxAlternatives.
 func each(texts, next []string) []string {
 	if texts == nil {
 		return next
@@ -130,8 +131,7 @@ func each(texts, next []string) []string {
 	return out
 }
 
-// in says whether a line of the text has the chain's texts in their order. Of a choice the one that ends first leaves the
-// most for what has to follow.
+// matches reports whether one line of text contains the chain's links in order.
 func (c *chain) in(text string) bool {
 	for more := true; more; {
 		var line string
@@ -143,7 +143,8 @@ func (c *chain) in(text string) bool {
 	return false
 }
 
-// inLine is in for a text that is one line, or counts as such.
+// matchesLine is like matches, but treats line breaks as ordinary characters. For each link it takes the literal that
+// ends first, which leaves the most room for the rest.
 func (c *chain) inLine(line string) bool {
 	for _, texts := range c.links {
 		end := -1

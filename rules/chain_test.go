@@ -7,18 +7,18 @@ import (
 	"zlog/internal/fuzzseed"
 )
 
-// chainPatterns are simple enough for a chain.
+// chainPatterns are simple enough for a literalChain.
 var chainPatterns = []string{
 	`unable to dial tls:.*(i/o timeout|deadline exceeded)`, `a.*b.*c`, `.*a.*`, `abc`, `(ab|ba).*(?:a|bb|ccc)`, `a.*(b(?:c)|d)`, `(été|über).*x`,
 	`ziti/(v2/)?router/`, `a(b(?:c|de)?|f)g.*h`, `(t(?:ls|cp)|wss?):`, `a.*(bc|)`,
 }
 
-// needing are patterns that regexp tells, and of which a text that none of them needs is told quickly.
+// prefilteredPatterns need package regexp, but require literals that rule out most texts.
 var needing = []string{
 	`dial \w+ \S+: (connect: )?i/o timeout|connection timed out`, `(?:write|create|open) (\S+): no space`, `^\{\w+ (\S+) \S+\}$`, `((?:tls|tcp|ws|wss):[^\s}]+)`, `(ab+c)+\nd`, `a(?s:.)*b`,
 }
 
-// notChains are left to regexp.
+// notChains are left to package regexp.
 var notChains = []string{`^a.*b`, `a.*b$`, `a.+b`, `a(b|c)`, `(?i)a.*b`, `(?s)a.*b`, `a.*\w`, `a\nb`, `a.*(b|c|)`, `.*`, ``, `a.*?[bc]`, `a.*(ab|ac)`}
 
 func TestChainsAreTold(t *testing.T) {
@@ -34,7 +34,6 @@ func TestChainsAreTold(t *testing.T) {
 	}
 }
 
-// TestWhatAPatternNeedsIsTold: without it there is no match, and no need of regexp.
 func TestWhatAPatternNeedsIsTold(t *testing.T) {
 	for _, p := range needing {
 		if x, err := newExpr(p); err != nil || x.chain != nil || x.may("dial a: connection refused") {

@@ -7,7 +7,7 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// add checks the patterns of a rule file and adds them.
+// add validates the patterns of a rule file and appends them to c.
 func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
 	patterns := slices.Concat(more.Stages, more.Platforms)
 	for _, p := range more.Programs {
@@ -22,7 +22,7 @@ func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
 	c.Stages, c.Platforms = append(c.Stages, more.Stages...), append(c.Platforms, more.Platforms...)
 }
 
-// advice checks the conditions of the causes and steps of a signature or a reason.
+// checkAdvice checks the conditions of the causes and steps of a signature or a reason.
 func (c *checker) advice(p position, id string, causes []Cause, steps []Todo) {
 	for _, cause := range causes {
 		c.guard(p, id, cause.If, cause.Stage)
@@ -32,7 +32,7 @@ func (c *checker) advice(p position, id string, causes []Cause, steps []Todo) {
 	}
 }
 
-// guard checks that the conditions of a cause or a step use known names.
+// checkGuard checks that the conditions of a cause or a step use known names.
 func (c *checker) guard(p position, id string, g *Guard, stage Stage) {
 	if stage != "" && !slices.Contains(stages, stage) {
 		c.fail(p, id, "invalid stage %q; use dns, connect, tls or response", stage)

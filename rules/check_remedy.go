@@ -2,10 +2,10 @@ package rules
 
 import "slices"
 
-// mostTodos limits the steps of a remedy after recipes are expanded. The longest built-in remedy has about 20.
+// maxRemedySteps limits the steps of a remedy after recipes are expanded. The longest built-in remedy has about 20.
 const mostTodos = 100
 
-// recipes validates every recipe.
+// checkRecipes validates every recipe.
 func (c *checker) recipes() {
 	for _, id := range sortedKeys(c.set.recipes) {
 		r := c.set.recipes[id]
@@ -19,7 +19,7 @@ func (c *checker) recipes() {
 	}
 }
 
-// todos validates the steps listed under key.
+// checkRemedy validates the steps listed under key.
 func (c *checker) todos(p position, id, key string, list []Todo) {
 	for _, t := range list {
 		c.guard(p, id, t.If, t.Stage)
@@ -52,7 +52,7 @@ func (c *checker) todos(p position, id, key string, list []Todo) {
 	}
 }
 
-// count adds the number of expanded steps in list to n. It stops above mostTodos, so it ends on cycles.
+// countExpanded adds the number of expanded steps in list to n. It stops above maxRemedySteps, so it ends on cycles.
 func (c *checker) count(list []Todo, n int) int {
 	for _, t := range list {
 		if n++; n > mostTodos {
@@ -65,7 +65,7 @@ func (c *checker) count(list []Todo, n int) int {
 	return n
 }
 
-// given checks that r has a placeholder for each value in with.
+// checkRecipeArgs checks that r has a placeholder for each value in with.
 func (c *checker) given(p position, id string, r *Recipe, with Terms) {
 	names := map[string]bool{}
 	for _, t := range r.Steps.Get() {

@@ -7,16 +7,16 @@ import (
 	"unicode/utf8"
 )
 
-// FillCommand is Fill for what is meant to be pasted into a shell. Values come from logs, where strangers can choose them: each
-// stays what it is, one word or a part of one. What is not known the shell asks for, and it runs nothing until it has it:
+// FillCommand is like Fill for a shell command. Values come from logs and may be hostile, so each is quoted to remain a
+// single word or part of one. An unknown value becomes a required variable, and the shell runs nothing until it is set:
 //
-//	cluster remove {id|its id}        cluster remove "${MY_ID:?its id}"
-//	stop; cp {dir|the folder} /x      : "${MY_DIR:?the folder}" && stop; cp "$MY_DIR" /x
+//	cluster remove {id|its id}           cluster remove "${MY_ID:?its id}"
+//	stop; cp {dir|the directory} /x      : "${MY_DIR:?the directory}" && stop; cp "${MY_DIR}" /x
 //
-// The command is not ok, and "", if a value cannot stand in it.
+// It returns "" and false if a value cannot be inserted safely.
 func FillCommand(command string, value Value) (filled string, ok bool) {
 	var b strings.Builder
-	var asked []string // what the shell asks for in front
+	var asked []string // variables to check before the first command
 	several := callsSeveral(placeholder().ReplaceAllLiteralString(command, "x"))
 	quote, last := byte(0), 0
 	for _, at := range placeholder().FindAllStringSubmatchIndex(command, -1) {
@@ -50,10 +50,11 @@ func FillCommand(command string, value Value) (filled string, ok bool) {
 	return filled, true
 }
 
-// wholeWord takes off what is left of quotes that held nothing but what the shell asks for.
+// emptyQuoteRemover removes the empty quotes that remain when a quoted word held only a required variable.
 var wholeWord = strings.NewReplacer(`''"${`, `"${`, `}"''`, `}"`)
 
-// callsSeveral says whether a shell calls more than one program for a command, so that the first would run before the second asks.
+// isCompound reports whether command runs more than one program, so that the first could run before the shell notices
+// that a variable for the second is unset.
 func callsSeveral(command string) bool {
 	quote := byte(0)
 	for i := 0; i < len(command); i++ {
@@ -69,7 +70,7 @@ func callsSeveral(command string) bool {
 	return false
 }
 
-// quoteAfter gives the quote that is open after a text, 0 for none.
+// quoteAfter returns the quote character that is open after text, or 0. quote is the one that is open before it.
 func quoteAfter(quote byte, text string) byte {
 	for i := 0; i < len(text); i++ {
 		switch c := text[i]; {
@@ -84,24 +85,27 @@ func quoteAfter(quote byte, text string) byte {
 	return quote
 }
 
-// begun says whether what comes next belongs to a word that has begun: a value that begins one with - would be taken for an option.
+// insideWord reports whether text appended to before would continue a word. At the start of a word, a value that begins
+// with "-" would be taken for an option.
 func begun(before string) bool {
 	return before != "" && strings.IndexByte(" \t\n'\"", before[len(before)-1]) < 0
 }
 
-// Letters that mean nothing to a shell, nor to a filter, but that a blank ends a word.
+// safeWord matches a value that needs no quoting. safeQuoted matches one that is inert inside quotes, both to a shell
+// and to a ziti filter. innerShell matches a command that evaluates its arguments again.
 var (
 	plainWord  = lazy(`^[A-Za-z0-9_./:@][A-Za-z0-9_./:@%+,=-]*$`)
 	gentle     = lazy(`^[\p{L}\p{N} _./:@%+,=-]*$`)
 	innerShell = lazy("sh -c|eval|\\$\\(|`")
 )
 
-// fits says whether a value can stand within the quotes of a command, where another language may begin: a filter, or an inner shell.
+// safeInQuotes reports whether v can be inserted into a quoted part of command, which a filter or an inner shell may
+// interpret.
 func fits(v, command string) bool {
 	return gentle().MatchString(v) && !(strings.Contains(v, " ") && innerShell().MatchString(command))
 }
 
-// word quotes a value for a POSIX shell, if it needs that.
+// shellQuote quotes a value for a POSIX shell, if necessary.
 func word(v string) string {
 	if plainWord().MatchString(v) {
 		return v
@@ -109,13 +113,13 @@ func word(v string) string {
 	return "'" + strings.ReplaceAll(v, "'", `'\''`) + "'"
 }
 
-// printable says whether a value has neither control characters nor others that a reader would not see.
+// isPrintable reports whether v is valid UTF-8 without control or invisible characters.
 func printable(v string) bool {
 	return utf8.ValidString(v) && strings.IndexFunc(v, func(r rune) bool { return !unicode.IsPrint(r) }) < 0
 }
 
-// missing gives the variable for what is not known, and the words with which a shell asks for it: $MY_JOINER_ID and
-// ${MY_JOINER_ID:?the id of the joiner}. Names begin with MY_, so that no variable of the reader's own fills them in.
+// requiredVariable returns the plain and the required form of the shell variable for an unknown value, such as
+// ${MY_PEER_ID} and ${MY_PEER_ID:?the id of the peer}. The MY_ prefix avoids variables that the user has already set.
 func missing(name, words string) (variable, ask string) {
 	name, _, _ = strings.Cut(strings.TrimPrefix(name, "."), ",")
 	if words == "" {
@@ -126,7 +130,7 @@ func missing(name, words string) (variable, ask string) {
 		}
 	}
 	words = strings.Map(func(r rune) rune {
-		if strings.ContainsRune("\"`$\\'!", r) { // no shell reads them as letters here
+		if strings.ContainsRune("\"`$\\'!", r) { // special to the shell even inside ${…}
 			return -1
 		}
 		return r

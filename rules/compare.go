@@ -8,14 +8,14 @@ import (
 	"zlog/internal/event"
 )
 
-// asked is what a step asks of a captured value: an optional comparison, then a constant or what references stand for.
+// A comparison is a parsed where condition: an optional operator and the operand, with references resolved.
 type asked struct {
 	op, want string
-	list     bool // want may be several, with bars between them: raft's command is 0 in JSON and AddVoter in text, "0|AddVoter"
-	own      bool // it may speak of the match at hand
+	list     bool // want may list alternatives, as in "0|AddVoter" (raft's command in JSON and in text)
+	own      bool // want may depend on the match being tested
 }
 
-// asked reads an expression.
+// parseComparison parses a where condition and resolves its references.
 func (s *solver) asked(want string, m *event.Match, a *solution) asked {
 	n := 0
 	for n < len(want) && strings.IndexByte("!<>=~", want[n]) >= 0 {
@@ -34,7 +34,7 @@ func (s *solver) asked(want string, m *event.Match, a *solution) asked {
 	return x
 }
 
-// by says whether a value is what was asked for.
+// holds reports whether a captured value satisfies the comparison.
 func (x *asked) by(got string) bool {
 	switch x.op {
 	case "", "=":
@@ -60,7 +60,7 @@ func (x *asked) by(got string) bool {
 	return false
 }
 
-// among says whether a text is one of those between the bars of a list.
+// isAlternative reports whether text is an element of a list separated by "|".
 func among(text, list string) bool {
 	for more := true; more; {
 		var one string
@@ -71,7 +71,7 @@ func among(text, list string) bool {
 	return false
 }
 
-// numeric reads a number or a duration (in seconds).
+// parseNumber parses a number, or a duration as seconds. It returns 0 for anything else.
 func numeric(s string) float64 {
 	if d, err := time.ParseDuration(s); err == nil {
 		return d.Seconds()
@@ -80,8 +80,8 @@ func numeric(s string) float64 {
 	return f
 }
 
-// value resolves node.id, match.capture, a variable or a node's name. "self" is the match at hand, and so is "node" as
-// long as no step has bound it.
+// resolve returns the value of a reference: node.id, match.capture, a variable or a node's name. "self" refers to m,
+// and "node" to the node of m unless a step has bound it.
 func (s *solver) value(ref string, m *event.Match, a *solution) string {
 	head, part, _ := strings.Cut(ref, ".")
 	if node, ok := a.nodes.get(head); ok || head == "node" {

@@ -8,13 +8,14 @@ import (
 	"strings"
 )
 
-// The built-in pack is YAML, which takes a tenth of a second to read. So it is also kept as data that loads in a few milliseconds:
+// Parsing the built-in pack's YAML takes over 100 ms, so it is also stored in a form that loads in a few milliseconds:
 //
-//	rules.yaml, pack/*/*.yaml ─► Load ─► Set.Compile ─► pack/compiled ─► LoadOnto ─► Set
+//	rules.yaml, pack/*/*.yaml ─► Load ─► Set.Compile ─► pack/compiled ─► LoadCompiled ─► Set
 //
-// The data carries the sum of the files that it was made from. Where that is no longer theirs, who loads it reads the files.
+// The compiled form includes a checksum of its source files. If that no longer matches, the caller loads the YAML
+// instead.
 
-// compiled is the pack as data. Of rules it has the exported fields; where a rule stands is beside it.
+// compiledPack is the serialized form of a Set. It holds the exported fields of each rule, and the rule's position.
 type compiled struct {
 	Files      []string
 	Effects    []string
@@ -33,14 +34,14 @@ type compiled struct {
 
 type placed[T any] struct {
 	Rule      T
-	Files     string // that have it; its place is in the last
+	Files     string // space-separated; Line and Col refer to the last
 	Line, Col int
 }
 
-// ErrStale says that data was made of other rule files than those at hand.
+// ErrStale means that a compiled pack was built from different rule files or by a different version of this package.
 var ErrStale = errors.New("the compiled pack is not of these rule files")
 
-// Compile gives a set as data for LoadOnto. sum stands for the files that it was loaded from.
+// Compile serializes s for LoadCompiled. sum is a checksum of the files that s was loaded from.
 func (s *Set) Compile(sum string) []byte {
 	s.markTexts()
 	c := compiled{Files: s.Files, Effects: sortedKeys(s.effects)}
@@ -77,7 +78,8 @@ func (s *Set) Compile(sum string) []byte {
 	return p.b
 }
 
-// LoadOnto is Load of a compiled pack and of further files after it. It gives ErrStale if the data is not of the files that sum stands for.
+// LoadCompiled loads a compiled pack and then, like Load, any further files. It returns ErrStale if data was not
+// compiled with the same sum.
 func LoadOnto(data, sum string, files []File, facts []string) (*Set, error) {
 	types, u := newCodecs(reflect.TypeFor[compiled]()), unpacker{data}
 	if u.s == "" || u.number() != types.sum() || u.text() != sum {
@@ -96,7 +98,7 @@ func LoadOnto(data, sum string, files []File, facts []string) (*Set, error) {
 	for _, shared := range c.Shared {
 		s.shared[shared.Name] = shared.From
 	}
-	lists := map[string][]string{} // most rules are in one of some files
+	lists := map[string][]string{} // shared, since most rules have the same few lists
 	at := func(files string, line, col int) ([]string, position) {
 		if lists[files] == nil {
 			lists[files] = strings.Fields(files)
@@ -139,20 +141,20 @@ func LoadOnto(data, sum string, files []File, facts []string) (*Set, error) {
 	return s.load(files, facts)
 }
 
-// Later is a part of a rule that only those look at who are told of that rule: samples, what a line means, what to do. They are three
-// quarters of the pack, so they are kept as JSON and read when they are asked for.
+// Lazy holds a JSON-encoded field that Get decodes on demand, which keeps startup fast. Samples, explanations and steps
+// make up three quarters of the pack, but a run needs them only for the rules that it reports.
 type Later[T any] struct {
 	_    [0]T
-	data string // "" for none
+	data string // "" if unset
 }
 
-// Get gives the part.
+// Get decodes and returns the value.
 func (l *Later[T]) Get() (out T) {
 	if l.data == "" {
 		return out
 	}
 	if err := json.Unmarshal([]byte(l.data), &out); err != nil {
-		panic(fmt.Sprintf("the compiled pack is damaged: %v", err)) // it was written by set, and the pack's sum is right
+		panic(fmt.Sprintf("the compiled pack is damaged: %v", err)) // unreachable: set wrote the data
 	}
 	return out
 }
@@ -160,7 +162,7 @@ func (l *Later[T]) Get() (out T) {
 func (l *Later[T]) set(value T) {
 	data, err := json.Marshal(value)
 	if err != nil {
-		panic(err) // it was read from YAML: texts, numbers and lists of them
+		panic(err) // unreachable: the value was decoded from YAML
 	}
 	l.data = string(data)
 }

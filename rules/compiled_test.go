@@ -2,7 +2,6 @@ package rules
 
 import "testing"
 
-// TestACompiledRuleIsWhatItWas: a false that is said stays one.
 func TestACompiledRuleIsWhatItWas(t *testing.T) {
 	s, err := Load([]File{{Name: "x.yaml", Text: `
 signatures:

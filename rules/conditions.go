@@ -9,15 +9,15 @@ import (
 	"zlog/internal/event"
 )
 
-// Test is one alternative of a signature: every field test must hold.
+// A Condition tests a log record. It holds if all of its field conditions do.
 //
 //	{msg: failed to get previous log, error: log not found, last-index: {gt: 0}}
 type Test struct {
 	Fields []FieldTest
-	hint   string // a literal that every matching raw line holds, when the tests do not show one
+	hint   string // a literal in every matching raw line, if Fields implies none
 }
 
-// FieldTest is a condition on one field of an event.
+// A FieldCondition tests one field of a log record.
 type FieldTest struct {
 	Field string
 	Op    Op
@@ -26,13 +26,13 @@ type FieldTest struct {
 	re    *expr
 	Not   *FieldTest
 
-	levels uint16 // for a test of the level against some: their bits; else 0
+	levels uint16 // bit set of the accepted levels; 0 unless Field is "level"
 }
 
-// Op is what a condition asks of a field.
+// Op is the operator of a FieldCondition.
 type Op uint8
 
-// The conditions that docs/rules.md lists.
+// The operators, as documented in docs/rules.md.
 const (
 	OpContains Op = iota
 	OpIs
@@ -70,7 +70,7 @@ func (t *Test) readNode(d *decoder, n *yaml.Node) {
 	}
 }
 
-// prepare works out what holds uses.
+// prepare precomputes the level bit set that Holds uses.
 func (f *FieldTest) prepare() {
 	switch f.Field {
 	case "level":
@@ -88,7 +88,7 @@ func (f *FieldTest) prepare() {
 	}
 }
 
-// areLevels checks that a test of the level names levels, as zlog writes them.
+// checkLevels reports whether a condition on the level names only valid levels. If not, it records an error.
 func (f *FieldTest) areLevels(d *decoder, n *yaml.Node) bool {
 	if f.Field != "level" || f.Op != OpContains && f.Op != OpIs && f.Op != OpIn {
 		return true
@@ -169,10 +169,10 @@ func readFieldTest(d *decoder, field string, n *yaml.Node) *FieldTest {
 	return f
 }
 
-// maxRegex bounds a pattern's length. Go's patterns take linear time, so size is all that needs a bound.
+// maxRegex limits the length of a pattern. Go's patterns run in linear time, so no other limit is needed.
 const maxRegex = 1000
 
-// holds says whether the event meets every field test.
+// holds reports whether e satisfies every field condition.
 func (t *Test) holds(e *event.Event) bool {
 	for i := range t.Fields {
 		if !t.Fields[i].Holds(e) {
@@ -182,7 +182,7 @@ func (t *Test) holds(e *event.Event) bool {
 	return true
 }
 
-// Holds says whether a record meets the condition.
+// Holds reports whether e satisfies the condition.
 func (f *FieldTest) Holds(e *event.Event) bool {
 	if f.levels != 0 {
 		return f.levels>>e.Level&1 == 1
@@ -191,7 +191,7 @@ func (f *FieldTest) Holds(e *event.Event) bool {
 	return f.meets(e, v, has)
 }
 
-// meets says whether the field's value in the event, if it has one, is as it must be.
+// holdsFor reports whether v, the value of the field in e, satisfies the condition. has is false if e lacks the field.
 func (f *FieldTest) meets(e *event.Event, v string, has bool) bool {
 	switch f.Op {
 	case OpNot:

@@ -6,17 +6,17 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// Coverage says how well each rule is proved and used.
+// Coverage describes how well each rule is tested and where it is used.
 type Coverage struct {
 	Signatures []SignatureCover `json:"signatures"`
 	Diagnoses  []DiagnosisCover `json:"diagnoses"`
 }
 
-// SignatureCover says what a signature has, and who uses it.
+// SignatureCoverage counts the samples of a signature and lists the diagnoses that use it.
 type SignatureCover struct {
 	ID         string        `json:"id"`
-	Match      int           `json:"match"` // samples that match
-	Other      int           `json:"other"` // samples that must not
+	Match      int           `json:"match"` // samples that must match
+	Other      int           `json:"other"` // samples that must not match
 	UsedBy     []string      `json:"used_by"`
 	References int           `json:"references"`
 	Effect     effect.Effect `json:"effect"`
@@ -24,24 +24,24 @@ type SignatureCover struct {
 	Remedy     bool          `json:"remedy"`
 }
 
-// DiagnosisCover says what a diagnosis has, and which cases prove it.
+// DiagnosisCoverage lists the labeled cases that test a diagnosis.
 type DiagnosisCover struct {
 	ID         string   `json:"id"`
 	Ways       int      `json:"ways"`
-	Cases      []string `json:"cases"`     // that expect it
-	Forbidden  int      `json:"forbidden"` // cases in which it must not be made
+	Cases      []string `json:"cases"`     // cases that expect it
+	Forbidden  int      `json:"forbidden"` // cases that must not report it
 	Confirm    int      `json:"confirm"`
 	References int      `json:"references"`
 }
 
-// Expected is one labelled case: the diagnoses that it wants; every other one that is not allowed is forbidden.
+// A LabeledCase lists the diagnoses expected from a set of logs. Any that is neither wanted nor allowed is forbidden.
 type Expected struct {
 	Name    string
 	Want    []string
 	Allowed []string
 }
 
-// Cover measures a set against labelled cases and the set's own trials.
+// Coverage measures s against the labeled cases and its own tests.
 func (s *Set) Cover(cases []Expected) Coverage {
 	for _, t := range s.Tests {
 		cases = append(cases, Expected{Name: t.File + ": " + t.Name, Want: t.Want, Allowed: []string{"*"}})
@@ -69,7 +69,7 @@ func (s *Set) Cover(cases []Expected) Coverage {
 	return out
 }
 
-// users gives for each signature the diagnoses whose steps or shows name it.
+// usersBySignature returns, for each signature, the diagnoses whose steps or evidence name it.
 func (s *Set) users() map[string]map[string]bool {
 	used := map[string]map[string]bool{}
 	use := func(ids []string, dg string) {
@@ -94,7 +94,7 @@ func (s *Set) users() map[string]map[string]bool {
 	return used
 }
 
-// UsedBy gives the diagnoses that name a signature, or a fact such as "fact:killed".
+// UsedBy returns the diagnoses that use a signature, or a fact such as "fact:killed".
 func (s *Set) UsedBy(id string) []string { return sortedKeys(s.users()[id]) }
 
 func has(list []string, s string) bool {
@@ -106,7 +106,7 @@ func has(list []string, s string) bool {
 	return false
 }
 
-// Searchable gives what a search looks at in a signature.
+// SearchText returns the text by which a search finds the signature.
 func (sig *Signature) Searchable() string {
 	all := []string{sig.ID, sig.Title}
 	for i := range sig.When {
@@ -120,7 +120,7 @@ func (sig *Signature) Searchable() string {
 	return strings.Join(append(all, sig.Category), " ")
 }
 
-// Searchable gives what a search looks at in a diagnosis.
+// SearchText returns the text by which a search finds the diagnosis.
 func (dg *Diagnosis) Searchable() string {
 	return strings.Join([]string{dg.ID, dg.Title, dg.Summary, strings.Join(strings.Fields(dg.Cause), " ")}, " ")
 }

@@ -6,19 +6,20 @@ import (
 	"zlog/internal/event"
 )
 
-// What is copied from the pager of journalctl ends where the window did, with a mark:
+// A line copied from journalctl's pager ends at the edge of the window, with a marker:
 //
-//	instance-config.c:61 load_config_from_file() The config file No such file or directory cannot be opened due to /var/lib/ziti/config.json. This is >
+//	instance-config.c:61 load_config_from_file() The config file No such file or directory cannot be op>
 
 const cutMark = ">"
 
-// So many constant letters must be left of a text: more if the line ends in what varies, which could stand in any line.
+// The minimum number of literal characters that a truncated line must share with a message. More are needed if the line
+// ends inside a variable part, which matches anything.
 const (
 	leastCut   = 14
 	leastWhole = 20
 )
 
-// cutShort gives the number of the signature whose text a cut line begins with, -1 for none.
+// matchTruncated returns the index of the only signature whose message best fits a truncated line, or -1.
 func (m *Matcher) cutShort(e *event.Event) int {
 	msg, cut := strings.CutSuffix(e.Msg, cutMark)
 	if !cut || e.Loose || !strings.HasSuffix(e.Text, cutMark) {
@@ -37,13 +38,14 @@ func (m *Matcher) cutShort(e *event.Event) int {
 			same = same && st.signature == best
 		}
 	}
-	if !same { // the rest would tell which
+	if !same { // only the missing part could decide
 		return -1
 	}
 	return best
 }
 
-// leftOf counts the constant letters of a text that a line has which ends somewhere in it.
+// matchedPrefixLen returns how many literal characters of a message, given as parts, occur in a line that may end
+// anywhere within it.
 func leftOf(line string, parts []string) int {
 	n := 0
 	for _, part := range parts {

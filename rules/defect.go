@@ -11,10 +11,10 @@ import (
 	"zlog/internal/textutil"
 )
 
-// sure says whether nothing but the defect leaves its trace.
+// IsConclusive reports whether only this bug can cause the signature's lines.
 func (d *Defect) sure() bool { return d.Sure != No }
 
-// in says whether a release has the defect; known is false if that cannot be told.
+// Affects reports whether a version has the bug. known is false if the version is unknown.
 func (d *Defect) in(version string) (has, known bool) {
 	v, ok := parseVersion(version)
 	if !ok || v == [3]int{} {
@@ -39,7 +39,7 @@ func (d *Defect) in(version string) (has, known bool) {
 	return newest == [3]int{} || slices.Compare(v[:], newest[:]) < 0, true
 }
 
-// fix gives the mended release that is nearest to a version: of its own line of releases, else the next one.
+// nearestFix returns the earliest fixed version after the given one or, if there is none, the last one listed.
 func (d *Defect) fix(version string) string {
 	v, _ := parseVersion(version)
 	best, at := "", [3]int{}
@@ -75,7 +75,7 @@ func (d *Defect) Sentence(version string) string {
 		verb, d.Issue, d.fix(version), version)
 }
 
-// describe adds the bug and its fix to a finding.
+// Annotate adds the bug and its fix to a finding.
 func (d *Defect) describe(f *diagnosis.Diagnosis, version string) {
 	f.Summary += " " + d.Sentence(version)
 	if has, known := d.in(version); !d.sure() && !(has && known) {
@@ -88,13 +88,13 @@ func (d *Defect) describe(f *diagnosis.Diagnosis, version string) {
 	}
 }
 
-// ruledOut reports whether the version is known not to have the bug, and the line can have other causes.
+// RuledOut reports whether the version is known not to have the bug, and the line can have other causes.
 func (d *Defect) ruledOut(version string) bool {
 	has, known := d.in(version)
 	return known && !has && !d.sure()
 }
 
-// deny rewrites a finding for a line that only the bug's rule matches, in a version that does not have the bug.
+// Disclaim rewrites a finding for a line that only the bug's rule matches, in a version that does not have the bug.
 func (d *Defect) deny(f *diagnosis.Diagnosis, version string) {
 	f.Title = "An error resembles a bug that " + version + " does not have"
 	f.Summary = fmt.Sprintf("Other versions log this message because of %s. Here the cause is unknown.", d.Issue)
@@ -105,14 +105,14 @@ func (d *Defect) deny(f *diagnosis.Diagnosis, version string) {
 	}
 }
 
-// suspect is a line that a known defect leaves, but ordinary causes do, too.
+// A bugMatch is a match of a known bug's signature on a line that may also have an ordinary cause.
 type suspect struct {
 	*event.Match
 	of     *Signature
 	number int
 }
 
-// suspects gives them by line, numbered in the order of their defects' ids.
+// bugMatches returns the matches of known bugs by line, numbered in order of signature ID.
 func (s *solver) suspects(set *Set) map[line][]suspect {
 	if s.byLine != nil {
 		return s.byLine
@@ -132,8 +132,9 @@ func (s *solver) suspects(set *Set) map[line][]suspect {
 	return s.byLine
 }
 
-// mayBe finds the known bugs that can also cause the finding's lines. A bug explains the finding if the logged version
-// has it, or if the version is unknown and the bug's text is the innermost recognized error. Others remain possible.
+// findBugs finds the known bugs that can also cause the finding's lines. A bug explains the finding if the logged
+// version has it, or if the version is unknown and the bug's text is the innermost recognized error. Others remain
+// possible.
 func (t *telling) mayBe(sv *solver) {
 	if t.Defect != nil {
 		return
@@ -144,7 +145,7 @@ func (t *telling) mayBe(sv *solver) {
 	}
 	slices.SortFunc(all, func(a, b suspect) int { return a.number - b.number })
 	for i, x := range all {
-		if i > 0 && x.of == all[i-1].of { // its first line tells
+		if i > 0 && x.of == all[i-1].of { // a bug's first line decides
 			continue
 		}
 		has, known := x.of.Defect.in(sv.nodes[x.Node].Version)
@@ -158,10 +159,10 @@ func (t *telling) mayBe(sv *solver) {
 	}
 }
 
-// mostPossible is how many defects that an unknown release may have are named.
+// maxPossibleBugs limits the bugs that are suggested when the version is unknown.
 const mostPossible = 3
 
-// listDefects adds the bugs that an unknown version may have to a finding's possible causes.
+// listPossibleBugs adds the bugs that an unknown version may have to a finding's possible causes.
 func (t *telling) listDefects(d *diagnosis.Diagnosis) {
 	for _, sig := range t.possible {
 		check := "Compare the symptoms with the issue. It has no released fix."
@@ -173,7 +174,7 @@ func (t *telling) listDefects(d *diagnosis.Diagnosis) {
 	}
 }
 
-// attributeToDefect makes t.defect, whose meaning is bug, the explanation of a finding. The ordinary explanation
+// attributeToBug makes t.confirmedBug, whose meaning is bug, the explanation of a finding. The ordinary explanation
 // becomes an alternative, and its steps follow those for the bug.
 func (t *telling) attributeToDefect(d *diagnosis.Diagnosis, bug *Meaning, version string) {
 	ordinary := *d

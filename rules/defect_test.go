@@ -7,7 +7,6 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// TestAReleaseWithoutTheDefectHasAnotherReason: unless nothing but the defect leaves that trace.
 func TestAReleaseWithoutTheDefectHasAnotherReason(t *testing.T) {
 	d := &Defect{Issue: "openziti/ziti#1", Fixed: []string{"1.6.0"}, Sure: No}
 	for version, want := range map[string]bool{"1.5.9": false, "1.6.0": true, "v1.18.8": true, "": false, "v0.0.0": false} {

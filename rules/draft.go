@@ -11,8 +11,9 @@ import (
 	"zlog/internal/event"
 )
 
-// Draft writes a signature for a line: its stable texts as tests, its data keys as captures, the line itself as the
-// sample that matches, and other, a line that must not match, "" for none. What a person must add is marked TODO.
+// Draft returns a rule file with a signature for the record e. Its constant text becomes the condition and its fields
+// become captures. line is the sample that must match; other, if not empty, is one that must not. The parts that the
+// author must write are marked TODO.
 func Draft(e *event.Event, line, other string) ([]byte, error) {
 	msg, err := stable(firstLine(e.Msg)), ""
 	if v, ok := e.Field("error"); ok {
@@ -39,7 +40,7 @@ func Draft(e *event.Event, line, other string) ([]byte, error) {
 	pair(sig, "title", text(title, true))
 	pair(sig, "category", text("site", false))
 	pair(sig, "severity", text(draftSeverity(e.Level), false))
-	if e.Level >= event.LevelWarning { // else zlog would know an error, and tell nobody
+	if e.Level >= event.LevelWarning { // otherwise the error would be recognized but never reported
 		pair(sig, "finding", &yaml.Node{Kind: yaml.ScalarNode, Value: "true"})
 	}
 	pair(sig, "when", list(when))
@@ -78,13 +79,13 @@ func pair(m *yaml.Node, key string, v *yaml.Node) {
 	m.Content = append(m.Content, text(key, false), v)
 }
 
-// text gives a string; YAML's own rules say whether it needs quotes, unless they are asked for.
+// stringNode returns a YAML string. It is quoted if quoted is set or YAML requires it.
 func text(s string, quoted bool) *yaml.Node {
 	n := &yaml.Node{}
 	n.SetString(s)
 	switch {
 	case strings.ContainsFunc(s, func(r rune) bool { return !unicode.IsPrint(r) }), s != strings.TrimSpace(s):
-		n.Style = yaml.DoubleQuotedStyle // nothing else holds controls, line feeds and blanks at the ends
+		n.Style = yaml.DoubleQuotedStyle // the only style that preserves such characters
 	case quoted && n.Style == 0:
 		n.Style = yaml.SingleQuotedStyle
 	}
@@ -98,7 +99,7 @@ func firstLine(s string) string {
 
 var mask = lazy(`<(?:addr|time|id|text|span|n)>`)
 
-// stable gives the longest part of a text that is not masked, without what stands at its ends by accident.
+// longestConstant returns the longest part of s that a template does not mask, without surrounding punctuation.
 func stable(s string) string {
 	if len(s) > 1000 {
 		s = strings.ToValidUTF8(s[:1000], "")
@@ -115,7 +116,7 @@ func stable(s string) string {
 
 var notID = lazy(`[^a-z0-9]+`)
 
-// draftID makes an id of the first words.
+// draftID derives a rule ID from the first words of s.
 func draftID(s string) string {
 	words := strings.Fields(notID().ReplaceAllString(strings.ToLower(s), " "))
 	if len(words) > 6 {
@@ -139,13 +140,13 @@ func draftSeverity(l event.Level) string {
 	return "info"
 }
 
-// plumbing are data keys that say where a line was written, not what about.
+// metadataFields describe where a line was logged rather than what it is about. Drafts do not capture them.
 var plumbing = map[string]bool{"error": true, "time": true, "level": true, "msg": true, "file": true, "func": true, "channel": true,
 	"_channels": true, "_context": true, "frames": true, "version": true}
 
 var captureName = lazy(`^[A-Za-z][A-Za-z0-9_.-]*$`)
 
-// draftCaptures takes every data key of the line that has a plain value, under its own name.
+// draftCaptures returns a capture for each field of e that has a scalar value.
 func draftCaptures(e *event.Event) *yaml.Node {
 	var keys []string
 	for _, f := range e.Fields {
@@ -164,7 +165,7 @@ func draftCaptures(e *event.Event) *yaml.Node {
 	return m
 }
 
-// draftName writes a data key as the rule files name captures: peerId as peer-id.
+// kebabCase converts a field name to the style of capture names: peerId becomes peer-id.
 func draftName(key string) string {
 	var b strings.Builder
 	for i, r := range key {

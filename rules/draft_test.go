@@ -13,7 +13,7 @@ func TestADraftLoadsAndMatchesItsLine(t *testing.T) {
 	for _, c := range []struct {
 		name string
 		e    event.Event
-		want []string // texts that the draft holds
+		want []string // substrings of the draft
 	}{
 		{"ids and addresses are left out of the test", event.Event{Level: event.LevelError, Msg: "link to tls:10.0.0.7:6262 was dropped by router r-17", Fields: []event.Field{{Key: "routerId", Value: "r-17"}, {Key: "_context", Value: "ch"}}},
 			[]string{"msg: was dropped by router", "router-id: routerId", "severity: error", "id: site-was-dropped-by-router"}},

@@ -9,46 +9,46 @@ import (
 	"strings"
 )
 
-// Drift looks for the texts of signatures in Go source: which are found where, and which are gone.
+// Drift searches Go source for the literals of signatures, to find messages that upstream has changed or removed.
 //
-// A text counts as found where a string constant holds it; or as a form where it holds the longest constant part of a
-// format such as "dialing peer %s: %w".
+// A literal is found if a string constant contains it. It is found as a format if it contains the longest constant part
+// of a format string such as "dialing peer %s: %w".
 type Drift struct {
 	found   []Traced
-	finder  *lookup // of the texts
+	finder  *lookup // of the literals in found
 	modules map[string]bool
 }
 
-// Traced is one text and where it was found.
+// A DriftResult is a literal and where it was found.
 type Traced struct {
 	Literal
 	State  Trace   `json:"state"`
 	Places []Place `json:"places"`
 }
 
-// Place is a line of source.
+// A SourceLocation is a line of a Go source file.
 type Place struct {
 	File string `json:"file"`
 	Line int    `json:"line"`
 }
 
-// Trace is what became of a text.
+// DriftState says whether and how a literal occurs in the source.
 type Trace string
 
-// The traces.
+// Values of DriftState.
 const (
 	TraceFound   Trace = "found"
-	TraceForm    Trace = "form"    // a format of the source can print it
-	TraceOutside Trace = "outside" // not here, but a dependency, another module or Go itself may write it
+	TraceForm    Trace = "form"    // a format string can produce it
+	TraceOutside Trace = "outside" // not found, but it may come from a dependency or from Go itself
 	TraceGone    Trace = "gone"
 )
 
 const (
 	mostPlaces = 5
-	leastPart  = 8 // of a format: a constant part that is shorter says too little
+	leastPart  = 8 // a shorter constant part of a format string is too unspecific
 )
 
-// NewDrift starts a search for the set's texts.
+// NewDrift starts a search for the literals of s.
 func (s *Set) NewDrift() *Drift {
 	d := &Drift{modules: map[string]bool{}}
 	for _, l := range s.Literals() {
@@ -64,10 +64,10 @@ func (s *Set) NewDrift() *Drift {
 	return d
 }
 
-// Module says that the source of a Go module is part of what is searched.
+// AddModule records that the searched source includes the Go module with the given path.
 func (d *Drift) Module(path string) { d.modules[path] = true }
 
-// Add searches one Go file. A file that is not Go is passed over, with its error.
+// Add searches one Go file, as far as it can be parsed, and returns any syntax error.
 func (d *Drift) Add(name string, src []byte) error {
 	fset := token.NewFileSet()
 	f, err := parser.ParseFile(fset, name, src, parser.SkipObjectResolution)
@@ -89,7 +89,8 @@ func (d *Drift) Add(name string, src []byte) error {
 	return err
 }
 
-// constant gives a string literal, or several joined by +. Parts are marked, so that they are not looked at again.
+// stringConstant returns the value of a string literal or a concatenation of literals. It adds the operands to inside,
+// so that they are not searched again.
 func constant(e ast.Expr, inside map[ast.Node]bool) (string, bool) {
 	switch x := e.(type) {
 	case *ast.BasicLit:
@@ -112,7 +113,7 @@ func constant(e ast.Expr, inside map[ast.Node]bool) (string, bool) {
 	return "", false
 }
 
-// verb is a verb of package fmt.
+// formatVerb matches a verb of package fmt.
 var verb = lazy(`%[-+# 0]*(?:\d+|\*)?(?:\.(?:\d+|\*)?)?(?:\[\d+\])?[a-zA-Z]`)
 
 func (d *Drift) look(text string, at Place) {
@@ -130,7 +131,7 @@ func (d *Drift) look(text string, at Place) {
 	if len(parts) < 2 {
 		return
 	}
-	long := "" // a quick look first: the longest constant part
+	long := "" // the longest constant part
 	for _, p := range parts {
 		if p = strings.TrimSpace(p); len(p) > len(long) {
 			long = p
@@ -148,8 +149,8 @@ func (d *Drift) look(text string, at Place) {
 	}
 }
 
-// Texts gives what was found, in the order of the signatures. What is not found counts as gone only if this source
-// should hold it: a message of a module that is here. Errors are passed on from any dependency and from Go itself.
+// Results returns the result for each literal, in signature order. A missing literal counts as gone only if it is a
+// message of a searched module. An error may come from any dependency or from Go itself.
 func (d *Drift) Texts() []Traced {
 	out := append([]Traced{}, d.found...)
 	for i := range out {

@@ -48,8 +48,8 @@ type timeline struct {
 	limit     time.Duration                          // how long a retried failure may last; 0 for other failures
 }
 
-// split groups failures, which must be in order of their start, into episodes. The last episode is left open unless
-// a success line or a restart ends it; see settled.
+// split groups failures, which must be in order of their start, into episodes. The last episode is left open unless a
+// success line or a restart ends it; see retryJudge.settle.
 func (tl *timeline) split(failures []episode) []episode {
 	var out []episode
 	var pause time.Duration // before the previous failure of the current episode
@@ -112,8 +112,8 @@ func firstBetween(times []time.Time, from, to time.Time) (time.Time, bool) {
 	return times[i], true
 }
 
-// patience returns how long the log must be silent before e, which repeats at its own pace, has stopped: twice the
-// longest of its recent pauses, and at least floor.
+// requiredSilence returns how long the log must be silent before e, which repeats at its own pace, has stopped: twice
+// the longest of its recent pauses, and at least floor.
 func (e *episode) patience(floor time.Duration) time.Duration {
 	const recent = 12
 	lines := inOrder(e.lines)
@@ -135,8 +135,8 @@ func (e *episode) occurrence(open diagnosis.Status) diagnosis.Occurrence {
 	return o
 }
 
-// persistent returns the occurrences of a failure that is not retried, which only a success line can end. observable
-// reports whether the log would contain that line; if not, the status of an old failure is unknown.
+// persistentOccurrences returns the occurrences of a failure that is not retried, which only a success line can end.
+// observable reports whether the log would contain that line; if not, the status of an old failure is unknown.
 func persistent(failures []episode, successes []time.Time, observable bool, end time.Time) []diagnosis.Occurrence {
 	tl := timeline{successes: successes, end: end}
 	if !observable {
@@ -155,8 +155,8 @@ func persistent(failures []episode, successes []time.Time, observable bool, end 
 	return out
 }
 
-// recurring returns the occurrences of a diagnosis whose lines repeat for as long as the fault lasts, so that silence
-// ends it, too.
+// recurringOccurrences returns the occurrences of a diagnosis whose lines repeat for as long as the fault lasts, so
+// that silence ends it, too.
 func recurring(failures []episode, successes []time.Time, end time.Time) []diagnosis.Occurrence {
 	tl := timeline{successes: successes, end: end, gap: unrelatedGap}
 	var out []diagnosis.Occurrence
@@ -190,7 +190,7 @@ func failuresOf(ms []*event.Match) []episode {
 
 func byStart(a, b episode) int { return a.from.Compare(b.from) }
 
-// merged returns one episode that spans all of es, which must be in order, and ends as the last one does.
+// mergeEpisodes returns one episode that spans all of es, which must be in order, and ends as the last one does.
 func merged(es []episode) episode {
 	out := es[len(es)-1]
 	out.from, out.lines = es[0].from, nil
@@ -200,7 +200,7 @@ func merged(es []episode) episode {
 	return out
 }
 
-// runs splits episodes, which must be in order, wherever more than gap passes without a failure.
+// splitAtGaps splits episodes, which must be in order, wherever more than gap passes without a failure.
 func runs(es []episode, gap time.Duration) [][]episode {
 	var out [][]episode
 	var last time.Time

@@ -39,7 +39,7 @@ signatures:
   - {id: other, INFO, when: [{msg: other}]}
 `)
 
-// A Monday.
+// episodeStart is a Monday.
 var episodeStart = time.Date(2026, 11, 23, 0, 0, 0, 0, time.UTC)
 
 // logLines returns matches on one node. Each spec is "SIGNATURE[/PEER] FROM [UNTIL EVERY]", in time since the start.

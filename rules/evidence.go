@@ -8,7 +8,7 @@ import (
 	"zlog/internal/event"
 )
 
-// underlying gives the matches that a match rests on: itself, or for a fact those that made it.
+// loggedMatches returns the matches that a fact was derived from, or m itself if it is not a fact.
 func underlying(m *event.Match) []*event.Match {
 	if _, ok := m.Fact(); ok {
 		return m.Because
@@ -16,7 +16,7 @@ func underlying(m *event.Match) []*event.Match {
 	return []*event.Match{m}
 }
 
-// inOrder sorts matches by time and leaves each line once.
+// sortedUnique returns the matches in time order, with one match per line.
 func inOrder(ms []*event.Match) []*event.Match {
 	seen := places{}
 	out := make([]*event.Match, 0, len(ms))
@@ -34,10 +34,10 @@ func inOrder(ms []*event.Match) []*event.Match {
 	return out
 }
 
-// places are lines of sources.
+// A lineSet holds line numbers by source.
 type places map[string]map[int]bool
 
-// add says whether a line was not among them, and adds it.
+// add adds a line and reports whether it was new.
 func (p places) add(source string, line int) bool {
 	lines := p[source]
 	if lines == nil {
@@ -51,13 +51,14 @@ func (p places) add(source string, line int) bool {
 	return true
 }
 
-// Evidence is bounded: of one signature on one node the first three and the last line, of one diagnosis 60 lines.
+// Limits on the evidence of one diagnosis. Of many lines with the same signature and node, the first three and the last
+// are kept.
 const (
 	mostAlike    = 4
 	mostEvidence = 60
 )
 
-// evidence gives the matches of some lists as evidence, those of the first list first.
+// buildEvidence converts lists of matches to evidence. Earlier lists take precedence if there is too much.
 func (s *Set) evidence(lists ...[]*event.Match) []diagnosis.Evidence {
 	out := []diagnosis.Evidence{}
 	seen := places{}
@@ -86,7 +87,7 @@ func (s *Set) evidence(lists ...[]*event.Match) []diagnosis.Evidence {
 			if sig := s.byID[m.Signature]; sig != nil {
 				e.Says = sig.Title
 			}
-			if n > mostAlike && m == g[2] { // what is left out between the third and the last
+			if n > mostAlike && m == g[2] { // the third line stands for those omitted
 				for _, o := range g[3 : n-1] {
 					e.Count += o.Count
 				}
@@ -98,7 +99,7 @@ func (s *Set) evidence(lists ...[]*event.Match) []diagnosis.Evidence {
 	return out
 }
 
-// tally sums up the matches of each signature, and says which diagnosis accounts for it or why it is harmless.
+// summarizeSignatures counts the matches of each signature and records which diagnosis explains them.
 func (s *Set) tally(sv *solver, found map[string]*diagnosis.Diagnosis) []diagnosis.Signature {
 	by := map[string]*diagnosis.Signature{}
 	for id, ms := range sv.byID {

@@ -125,7 +125,8 @@ func (x *expectations) explains(e *episode) bool {
 	return peer != "" && slices.ContainsFunc(x.restarts[peer], contains)
 }
 
-// summarize returns the summary of brief episodes, or nil if there are none. Isolated lines are not interruptions.
+// summarizeInterruptions returns the summary of brief episodes, or nil if there are none. Isolated lines are not
+// interruptions.
 func summarize(brief []episode) *diagnosis.Interruptions {
 	var sum *diagnosis.Interruptions
 	brief = slices.DeleteFunc(brief, func(e episode) bool { return e.end == stillOpen && e.last.Equal(e.from) })

@@ -10,13 +10,13 @@ import (
 	"zlog/internal/textutil"
 )
 
-// Explanation says of one diagnosis, way by way, what was found and what was not.
+// A Trace shows, step by step, why each variant of a diagnosis does or does not hold.
 type Explanation struct {
 	Diagnosis *Diagnosis
 	Ways      []SeenWay
 }
 
-// SeenWay is a way to see a diagnosis, as the case meets it.
+// A VariantTrace is the result of evaluating one variant.
 type SeenWay struct {
 	Way    *Way
 	Number int
@@ -24,40 +24,40 @@ type SeenWay struct {
 	Steps  []StepReport
 }
 
-// StepReport is one step of a way.
+// A StepTrace is the result of evaluating one step of a variant.
 type StepReport struct {
 	Step   *Step
 	State  State
-	By     []*event.Match // what met the step, or for a "no" step what stands against it
-	Why    string         // for a step that fails without matches
-	Misses []Miss         // of a step that fails, the nearest first
+	By     []*event.Match // the matches that satisfy the step or, for an absent step, violate it
+	Why    string         // why the step failed, if Misses is empty
+	Misses []Miss         // near misses of a failed step, the closest first
 }
 
-// State is how a step went.
+// StepState is the outcome of a step.
 type State string
 
-// The states of a step.
+// Values of StepState.
 const (
 	Met        State = "met"
 	Missing    State = "failed"
-	Unreached  State = "not reached" // a step before it fails
+	Unreached  State = "not reached" // an earlier step failed
 	Unassessed State = "not assessable"
 )
 
-// Miss is a match that could have met a step, and the conditions that it does not meet.
+// A Miss is a match of a step's signature, with the conditions that it fails.
 type Miss struct {
 	Match *event.Match
 	Why   []string
 }
 
-// Bounds of what Explain looks at and tells.
+// Limits on what Explain examines and reports.
 const (
 	mostMisses   = 3
 	mostDeepest  = 40
 	mostExplored = 4000 // candidates per partial solution
 )
 
-// Explain tells why a diagnosis holds in a case, or what is missing. It is nil for an unknown id.
+// Explain traces the evaluation of the diagnosis with the given ID. It returns nil if there is no such diagnosis.
 func (s *Set) Explain(c *Case, id string) *Explanation {
 	dg := s.diagByID[id]
 	if dg == nil {
@@ -103,7 +103,7 @@ func (s *solver) seen(v *Way, number int) SeenWay {
 	return w
 }
 
-// reached notes how far the search came; called on every step.
+// recordProgress keeps the partial solutions that have come furthest. The search calls it before every step i.
 func (s *solver) reached(i int, a *solution) {
 	a.marks = append(a.marks[:i], len(a.evidence))
 	if i > s.reach {
@@ -114,7 +114,7 @@ func (s *solver) reached(i int, a *solution) {
 	}
 }
 
-// nearest gives, of the partial solutions that came farthest, the one with the least that is wrong at the next step.
+// closestPartial returns, of the partial solutions that came furthest, the one that comes closest to satisfying st.
 func (s *solver) nearest(st *Step) *solution {
 	best, least := s.deepest[0], -1
 	for _, a := range s.deepest {
@@ -125,7 +125,7 @@ func (s *solver) nearest(st *Step) *solution {
 	return best
 }
 
-// failure says why a step fails.
+// explainFailure records in r why its step fails for the partial solution a.
 func (s *solver) failure(r *StepReport, a *solution) {
 	st := r.Step
 	r.State = Missing
@@ -179,8 +179,8 @@ func allFacts(ids []string) bool {
 	return true
 }
 
-// misses gives the matches of the right signatures with the conditions that they fail; the fewest first, then those
-// that are nearest in time.
+// nearMisses returns the matches of the step's signatures that fail its conditions: those with the fewest failures
+// first, then the closest in time.
 func (s *solver) misses(st *Step, a *solution) []Miss {
 	type far struct {
 		Miss
@@ -224,7 +224,7 @@ func (s *solver) misses(st *Step, a *solution) []Miss {
 	return out
 }
 
-// reasons is the telling twin of fits: every condition other than time that a match does not meet.
+// failedConditions describes each condition of st, other than time, that m fails. It must agree with satisfies.
 func (s *solver) reasons(st *Step, m *event.Match, a *solution) []string {
 	var why []string
 	if n, bound := a.nodes.get(st.On); st.On != "" && bound && n != m.Node {
@@ -262,7 +262,7 @@ func (s *solver) reasons(st *Step, m *event.Match, a *solution) []string {
 	return why
 }
 
-// spell rounds a span for reading.
+// formatOffset formats a duration, rounded for display.
 func spell(d time.Duration) string {
 	if d > time.Second {
 		return Span{d.Round(100 * time.Millisecond)}.String()

@@ -12,7 +12,7 @@ import (
 
 var noon = time.Date(2026, 11, 22, 12, 0, 0, 0, time.UTC)
 
-// seen makes a match at a second after noon.
+// matchAt returns a match the given number of seconds after noon.
 func seen(id, node string, second float64, captures ...string) *event.Match {
 	at := noon.Add(time.Duration(second * float64(time.Second)))
 	m := &event.Match{Signature: id, Node: node, Source: node + ".log", Line: int(second) + 1, Time: at, At: at, Last: at, LastAt: at, Count: 1, Text: id}
@@ -46,7 +46,7 @@ diagnoses:
         steps: [{see: lost, on: node, times: 3, in: 1m}]
 `
 
-// told gives an explanation in lines.
+// formatTrace returns one line for each variant and step.
 func told(x *Explanation) string {
 	var b strings.Builder
 	for _, w := range x.Ways {
@@ -125,7 +125,6 @@ often holds false
 	}
 }
 
-// reasons is the telling twin of fits: a match has no reasons just when it fits.
 func TestReasonsAgreeWithFits(t *testing.T) {
 	s := newSolver(&Case{Nodes: []diagnosis.Node{{Name: "n1", ID: "id1"}}}, 1)
 	a := &solution{nodes: bindings[string]{{"node", "n1"}}, vars: bindings[string]{{"v", "p"}}, named: bindings[*event.Match]{{"first", seen("lost", "n1", 0, "peer", "p")}}}

@@ -6,23 +6,23 @@ import (
 	"sync"
 )
 
-// expr is a regular expression of a rule, in Go's syntax. Most are simple enough to be found without regexp, in less time;
-// the others are compiled when they are first used.
+// An expr is a regular expression in a rule, in Go's syntax. Most are simple enough for a literalChain, which is
+// faster. The others are compiled on first use.
 type expr struct {
 	text   string
-	once   sync.Once // of what follows
+	once   sync.Once // guards the fields below
 	groups int
 	re     func() *regexp.Regexp
-	chain  *chain   // what tells a match, nil if regexp does
-	needs  []*chain // if regexp does: without one of these there is none
+	chain  *chain   // equivalent to the pattern; nil if it needs package regexp
+	needs  []*chain // every match contains one of these
 }
 
-// lazy gives a pattern that is compiled when it is first used: a start uses hardly any.
+// lazyRegexp returns a function that compiles a pattern on first use. A typical run needs very few of them.
 func lazy(text string) func() *regexp.Regexp {
 	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(text) })
 }
 
-// newExpr reads a pattern.
+// newExpr parses a pattern.
 func newExpr(text string) (x *expr, err error) {
 	x = &expr{text: text}
 	x.once.Do(func() { err = x.read() })
@@ -39,10 +39,10 @@ func (x *expr) read() error {
 	return nil
 }
 
-// ready reads the pattern if that is still to be done.
+// ensureParsed parses the pattern on first use. Patterns in the compiled pack are known to be valid.
 func (x *expr) ready() { x.once.Do(func() { _ = x.read() }) }
 
-// sequence gives the parts of a pattern that follow one another.
+// concatParts returns the operands of a concatenation, or else re itself.
 func sequence(re *syntax.Regexp) []*syntax.Regexp {
 	if re.Op == syntax.OpConcat {
 		return re.Sub
@@ -50,13 +50,13 @@ func sequence(re *syntax.Regexp) []*syntax.Regexp {
 	return []*syntax.Regexp{re}
 }
 
-// groupCount gives how many groups the pattern has.
+// groupCount returns the number of capturing groups.
 func (x *expr) groupCount() int {
 	x.ready()
 	return x.groups
 }
 
-// in says whether a text has a match.
+// matches reports whether text contains a match.
 func (x *expr) in(text string) bool {
 	x.ready()
 	if x.chain != nil {
@@ -65,7 +65,8 @@ func (x *expr) in(text string) bool {
 	return x.may(text) && x.re().MatchString(text)
 }
 
-// may says whether a text has what each match needs. Most that have none are told so, in a tenth of the time.
+// mayMatch reports whether text contains the literals that a match requires. It rejects most texts in a tenth of the
+// time that package regexp takes.
 func (x *expr) may(text string) bool {
 	for _, c := range x.needs {
 		if c.inLine(text) {
@@ -75,7 +76,7 @@ func (x *expr) may(text string) bool {
 	return len(x.needs) == 0
 }
 
-// find gives what the first group matches in the first match, "" if nothing.
+// firstGroup returns the first group of the first match, or "" if there is no match.
 func (x *expr) find(text string) string {
 	x.ready()
 	if !x.may(text) {

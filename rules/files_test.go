@@ -7,7 +7,7 @@ import (
 	"zlog/internal/event"
 )
 
-// load loads the base pack and more files, named a.yaml, b.yaml and so on.
+// loadWithBase loads basePack followed by files named a.yaml, b.yaml and so on.
 func load(t *testing.T, texts ...string) *Set {
 	t.Helper()
 	files := []File{{Name: "base.yaml", Text: basePack, Builtin: true}}

@@ -4,19 +4,19 @@ import (
 	"strings"
 )
 
-// placeholder is {name}, or {name,other|words}: the first of the names that is known, or else the words. A dot before the name
-// marks a value that a recipe has and nobody gave it.
+// placeholder matches {name} and {name,other|fallback}, which stand for the first known name or else the fallback text.
+// A leading dot marks a recipe's parameter that the caller did not supply.
 var placeholder = lazy(`\{(\.?[a-z][A-Za-z0-9_.,-]*)(?:\|([^{}]*))?\}`)
 
-// nameOf gives the name of a placeholder.
+// placeholderName returns the names in a placeholder, without the braces and the fallback.
 func nameOf(p string) string {
 	name, _, _ := strings.Cut(p[1:len(p)-1], "|")
 	return name
 }
 
-// replaceNames puts something else in the place of each placeholder.
+// replacePlaceholders replaces each placeholder p in text with the result of calling with.
 func replaceNames(text string, with func(p, name, words string) string) string {
-	if strings.IndexByte(text, '{') < 0 { // most texts
+	if strings.IndexByte(text, '{') < 0 { // the common case
 		return text
 	}
 	return placeholder().ReplaceAllStringFunc(text, func(p string) string {
@@ -25,10 +25,10 @@ func replaceNames(text string, with func(p, name, words string) string) string {
 	})
 }
 
-// A Value gives what a name in braces stands for, "" if that is not known.
+// A ValueFunc returns the value of a placeholder name, or "" if it is unknown.
 type Value func(name string) string
 
-// first returns the value of the first known name in a comma-separated list. NAME.host and NAME.port are the parts of
+// First returns the value of the first known name in a comma-separated list. NAME.host and NAME.port are the parts of
 // an address. NAME.function (formerly NAME.words) and NAME.called are the qualified and the bare name of the first
 // function of a stack.
 func (value Value) first(names string) string {
@@ -46,7 +46,7 @@ func (value Value) first(names string) string {
 		}
 		of, isHost := strings.CutSuffix(name, ".host")
 		of, isPort := strings.CutSuffix(of, ".port")
-		if !isHost && !isPort || of == "" { // {.host} is no part of an address
+		if !isHost && !isPort || of == "" { // {.host} is a parameter, not part of an address
 			continue
 		}
 		if parts := hostAndPort().FindStringSubmatch(value(of)); parts == nil {
@@ -62,12 +62,12 @@ func (value Value) first(names string) string {
 
 var hostAndPort = lazy(`^(?:[a-z]+:)??(\[.*\]|[^:]+):(\d+)$`) // tls:host:6262, host:6262, [::1]:6262
 
-// Fill puts values in the place of {names} in prose. What is not known becomes its words, or else <name>.
+// Fill replaces the placeholders in prose. An unknown value becomes its fallback text or else <name>.
 func Fill(text string, value Value) string {
 	return strings.TrimSpace(fillWith(text, value, func(v string) string { return v }, blank))
 }
 
-// fillWith puts known and unknown values in the places of names.
+// fillWith replaces each placeholder with the result of known or unknown, depending on whether it has a value.
 func fillWith(text string, value Value, known func(string) string, unknown func(name, words string) string) string {
 	return replaceNames(text, func(_, name, words string) string {
 		if v := value.first(name); v != "" {
@@ -77,7 +77,7 @@ func fillWith(text string, value Value, known func(string) string, unknown func(
 	})
 }
 
-// blank stands in prose for a name that is not known: <address> for link.address.
+// fallbackText returns what prose shows for an unknown value: the given words or else, for link.address, <address>.
 func blank(name, words string) string {
 	if words != "" {
 		return words

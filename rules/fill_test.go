@@ -7,7 +7,7 @@ import (
 	"zlog/internal/event"
 )
 
-// values are what a log may say, and what strangers may make it say.
+// testValues returns ordinary and hostile values from a log.
 func values(name string) string {
 	return map[string]string{
 		"node": "ctrl1", "six": "tls:[::1]:6262", "plain": "localhost:1280", "link.address": "tls:ctrl2.example:6262", "evil": "x'; reboot; '$(id)`id`\\\"!", "two": "Lucia Perez",
@@ -23,7 +23,7 @@ func TestAValueStaysOneWordOfACommand(t *testing.T) {
 		{"remove {two}", "remove 'Lucia Perez'"},
 		{"ls {home} {zsh}", "ls '~root' '=ls'"},
 		{`list 'name="{two}"'`, `list 'name="Lucia Perez"'`},
-		{`list 'name="{evil}"'`, ""}, // another language begins within the quotes
+		{`list 'name="{evil}"'`, ""}, // the quotes may enclose another language
 		{`sh -c "echo {evil}"`, ""},
 		{`list 'name="'{evil}'"'`, `list 'name="''x'\''; reboot; '\''$(id)` + "`id`" + `\"!''"'`},
 		{"remove {option}", ""},
@@ -104,7 +104,8 @@ func TestTheStepsOfARecipeStandInItsPlace(t *testing.T) {
 	}
 	want := []string{
 		"First.||||",
-		"Take the node out.|cluster remove id-1|not on it|id-1 must be right|>=1.2 <2.0", // the recipe was not told the node
+		// the recipe was not given the node
+		"Take the node out.|cluster remove id-1|not on it|id-1 must be right|>=1.2 <2.0",
 		"Look at it and its id.||||<2.0",
 		"Look at ctrl1 and tls:ctrl1:1.||||",
 	}
@@ -113,7 +114,6 @@ func TestTheStepsOfARecipeStandInItsPlace(t *testing.T) {
 	}
 }
 
-// TestTheCauseIsFilledInLikeTheSummary: it may name what the lines have.
 func TestTheCauseIsFilledInLikeTheSummary(t *testing.T) {
 	set, err := Load([]File{{Name: "a.yaml", Text: `
 signatures:

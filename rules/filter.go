@@ -8,23 +8,24 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// Filter gives the prefilter: it adds every literal of a signature in a block of raw lines to marks, with the way's
-// number, by which a Matcher of this set knows it again. A record below level warning whose lines hold none of them matches
-// no signature, unless it is a dump. The marks of alternatives that only hold for warnings and above, or for dumps, are
-// weak: the parser passes those records by their level. A filter is safe for concurrent use.
+// Filter returns the parser's prefilter, which is safe for concurrent use. For each signature literal in a block of raw
+// lines, it appends a mark with the index of the alternative, which a Matcher of the same Set understands.
 //
-// The texts of alarms are marked event.AlarmMark. Once enough says so of a source, the marks of signatures with one of the
-// effects are weak, too: the story has what it keeps.
+// A record below warning level without any mark matches no signature, unless it is a crash dump. An alternative that
+// holds only for warnings, errors or dumps gets a weak mark, since the parser passes those records anyway.
+//
+// The alarms texts are marked with event.AlarmMark. Once enough returns true for a source, signatures with one of the
+// effects get weak marks too, because the cluster history keeps no more of their lines.
 func (s *Set) Filter(alarms []string, enough func(source string) bool, effects ...effect.Effect) func(source string, block []byte, marks []event.Mark) []event.Mark {
 	var finder *finder
 	var all []event.Mark
-	var once sync.Once // they are made when there is something to look at
+	var once sync.Once // builds finder and all on first use
 	scratch := sync.Pool{New: func() any { return new([]hit) }}
-	scarce := make([]bool, len(s.alternatives)) // of a signature with one of the effects
+	scarce := make([]bool, len(s.alternatives)) // by alternative: it has one of the effects
 	for i, w := range s.alternatives {
 		scarce[i] = slices.Contains(effects, s.Signatures[w.signature].Effect)
 	}
-	const parts = scanParts // that the finder looks at in turn: so marks come nearly in the order of the block
+	const parts = scanParts // bucketed by part, marks come out nearly in block order
 	return func(source string, block []byte, marks []event.Mark) []event.Mark {
 		once.Do(func() { finder, all = s.alarmFinder(alarms) })
 		less := enough != nil && enough(source)
@@ -32,7 +33,7 @@ func (s *Set) Filter(alarms []string, enough func(source string) bool, effects .
 		defer scratch.Put(hits)
 		found := finder.find(block, (*hits)[:0])
 		*hits = found
-		var at [parts + 1]int // where the marks of each part of the block begin
+		var at [parts + 1]int // where each part's marks start
 		for _, h := range found {
 			at[h.at*parts/len(block)+1]++
 		}
@@ -53,7 +54,7 @@ func (s *Set) Filter(alarms []string, enough func(source string) bool, effects .
 	}
 }
 
-// alarmFinder gives a finder of the signatures' literals and of alarms, and the marks of both.
+// newPrefilter returns a finder for the signatures' literals and for alarms, and the mark for each of them.
 func (s *Set) alarmFinder(alarms []string) (*finder, []event.Mark) {
 	ls, all := slices.Clone(s.literals), slices.Clone(s.marks)
 	for _, text := range alarms {
@@ -63,11 +64,11 @@ func (s *Set) alarmFinder(alarms []string) (*finder, []event.Mark) {
 	return newFinder(ls, s.common()), all
 }
 
-// common counts the four-byte blocks of the signatures' samples, which are much like other lines.
+// sampleGrams counts the four-byte sequences in the signatures' samples, which resemble ordinary log lines.
 func (s *Set) common() *common {
 	c := new(common)
 	for _, sig := range s.Signatures {
-		add(c, sig.Lines.data) // they are near enough as they are kept
+		add(c, sig.Lines.data) // the JSON encoding is close enough
 	}
 	return c
 }

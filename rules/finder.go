@@ -7,27 +7,28 @@ import (
 	"slices"
 )
 
-// finder finds any of many literals in a block of bytes: Wu and Manber's algorithm (TR-94-17, 1994) over blocks of
-// four bytes, one table for the long literals and one for the short, so that a few short ones do not slow the rest.
+// A blockFinder finds many literals in a large block of bytes, using Wu and Manber's algorithm (TR-94-17, 1994) on
+// four-byte sequences. Long and short literals have separate tables, so that a few short ones do not slow down the
+// rest.
 //
-// A finder is immutable and safe for concurrent use.
+// A blockFinder is immutable and safe for concurrent use.
 type finder struct {
 	long, short *wuManber
 }
 
-// literal is a byte string and the number of what it belongs to.
+// A literal is a string to search for, with the index of whatever it belongs to.
 type literal struct {
 	text  string
 	owner int
 }
 
-// hit is where a literal was found: the offset of its first byte.
+// A hit is the offset at which a literal starts, with the literal's owner.
 type hit struct{ at, owner int }
 
-// common counts how often four bytes stand in ordinary log lines, by their hash.
+// gramCounts counts how often each four-byte sequence occurs in ordinary log lines, indexed by its hash.
 type common [1 << hashBits]uint16
 
-// add counts the four-byte blocks of some lines.
+// countGrams adds the four-byte sequences of lines to c.
 func add[T string | []byte](c *common, lines T) {
 	for end := 4; end <= len(lines); end++ {
 		if n := &c[hash4(load4(lines, end))]; *n < math.MaxUint16 {
@@ -36,13 +37,13 @@ func add[T string | []byte](c *common, lines T) {
 	}
 }
 
-// longLiteral is the length from which a literal goes into the long table.
+// minLongLiteral is the length from which a literal goes into the long table.
 const longLiteral = 12
 
-// shortestLiteral is the least that four-byte blocks can find.
+// minLiteral is the length of the shortest literal that can be searched for.
 const shortestLiteral = 4
 
-// newFinder makes a finder. Where it looks within long literals goes by what is rare in ordinary lines.
+// newBlockFinder returns a finder for ls. It uses lines, which may be nil, to choose the rarest part of each literal.
 func newFinder(ls []literal, lines *common) *finder {
 	var long, short []literal
 	for _, l := range ls {
@@ -55,35 +56,36 @@ func newFinder(ls []literal, lines *common) *finder {
 	return &finder{newWuManber(long, lines), newWuManber(short, lines)}
 }
 
-// find adds every place where a literal stands to out, in no order.
+// find appends every occurrence of every literal to out, in no particular order.
 func (f *finder) find(block []byte, out []hit) []hit {
 	return f.short.find(block, f.long.find(block, out))
 }
 
-// wuManber looks at the last four bytes of a window as long as the shortest literal. They say how far the window can
-// move without missing a literal; if they say nothing, the literals whose own windows end with them are compared.
+// wuManber slides a window, as long as the shortest literal, over the input. The window's last four bytes determine how
+// far it can shift without missing a literal. If the shift is zero, the window stops and is compared with the literals'
+// own windows.
 //
 //	literal    …controller/raft/mesh…
-//	window            [ler/raft/mes]       m bytes, where they hinder the fewest moves
+//	window            [ler/raft/mes]       the m bytes that reduce shifts the least
 type wuManber struct {
 	m     int                        // length of the shortest literal, and of every window
 	shift *[1 << hashBits]uint8      // by hash of the window's last four bytes
-	tags  *[1 << tagBits / 64]uint64 // of all windows, a bit each
-	slots int                        // how many bits of a tag give its slot
-	start []int32                    // by slot of a tag: where in all its windows begin; then where the last ends
-	all   []window                   // slot after slot
-	texts []literal                  // of the windows
+	tags  *[1 << tagBits / 64]uint64 // bit set of the tags of all windows
+	slots int                        // number of tag bits that select a slot
+	start []int32                    // slot i is all[start[i]:start[i+1]]
+	all   []window                   // ordered by slot
+	texts []literal                  // parallel to all
 }
 
-// window is where in a literal its window begins, and what is compared before the whole: few bytes, for all windows are
-// looked at all the time.
+// A window is the offset and hash of the part of a literal that the search looks for. It is kept small so that all
+// windows stay in the CPU cache.
 type window struct {
-	tag uint64 // see tagOf
+	tag uint64 // see windowTag
 	at  int32
 }
 
-// tagOf gives a hash of the window of m bytes that ends at end, the upper bits of which are the best: of its first four bytes and
-// its last eight, if it has so many. So it is of all of twelve.
+// windowTag hashes the m-byte window that ends at end, using its first four and up to its last eight bytes. The upper
+// bits are the best distributed.
 func tagOf[T string | []byte](b T, end, m int) uint64 {
 	v := uint64(load4(b, end))
 	if m >= 8 {
@@ -93,8 +95,8 @@ func tagOf[T string | []byte](b T, end, m int) uint64 {
 }
 
 const (
-	hashBits = 15 // 32 KB of shifts, which fit the first-level cache
-	tagBits  = 16 // of 64 thousand bits some hundreds are set
+	hashBits = 15 // 32 KB of shifts, which fit in the L1 cache
+	tagBits  = 16 // a few hundred of the 65,536 bits are set
 )
 
 func hash4(v uint32) uint32 { return v * 0x9E3779B1 >> (32 - hashBits) }
@@ -134,7 +136,7 @@ func newWuManber(ls []literal, lines *common) *wuManber {
 		w.start[i+1] += w.start[i]
 	}
 	w.all, w.texts = make([]window, len(ls)), make([]literal, len(ls))
-	for i, l := range order { // start[slot+1] is where the next of a slot comes, and in the end where the slot ends
+	for i, l := range order { // start[slot+1] is the slot's insertion point, and finally its end
 		next := &w.start[w.slot(windows[i].tag)+1]
 		w.all[*next], w.texts[*next] = windows[i], *l
 		*next++
@@ -142,13 +144,14 @@ func newWuManber(ls []literal, lines *common) *wuManber {
 	return w
 }
 
-// slot gives where windows of a tag are kept.
+// slot returns the hash slot of a tag.
 func (w *wuManber) slot(tag uint64) int {
 	return int(tag >> (64 - w.slots))
 }
 
-// cheapest gives where the window in a text begins that shortens the fewest moves over ordinary lines: by how common its
-// blocks are, by how much less each lets the window move than those placed before, and most by its last, which stops it.
+// cheapestWindow returns the offset of the window in text that slows the search of ordinary lines the least. Each
+// four-byte sequence costs its frequency times the shift that it takes away. The last one costs most, since it causes a
+// stop.
 func (w *wuManber) cheapest(text string, lines *common) int {
 	best, least := 0, -1
 	for at := 0; lines != nil && at+w.m <= len(text); at++ {
@@ -156,7 +159,7 @@ func (w *wuManber) cheapest(text string, lines *common) int {
 		for end := 4; end <= w.m; end++ {
 			h := hash4(load4(text, at+end))
 			loss := max(0, int(w.shift[h])-(w.m-end))
-			if end == w.m && loss > 0 { // else others stop there already
+			if end == w.m && loss > 0 { // otherwise another literal already stops here
 				loss += checkCost
 			}
 			cost += int(lines[h]) * loss
@@ -168,29 +171,29 @@ func (w *wuManber) cheapest(text string, lines *common) int {
 	return best
 }
 
-// checkCost is what a window's stop takes, in moves of the window: more than the comparison, which waits for memory.
+// stopCost is the cost of a stop relative to shifting by one byte. It is high because the comparison waits for memory.
 const checkCost = 150
 
-// load4 reads the four bytes before end; the compiler makes one load of it.
+// load4 reads the four bytes before end. The compiler turns this into a single load.
 func load4[T string | []byte](b T, end int) uint32 {
 	b = b[end-4 : end]
 	return uint32(b[0]) | uint32(b[1])<<8 | uint32(b[2])<<16 | uint32(b[3])<<24
 }
 
-// load8 is load4 for eight bytes.
+// load8 reads the eight bytes before end.
 func load8[T string | []byte](b T, end int) uint64 {
 	return uint64(load4(b, end-4)) | uint64(load4(b, end))<<32
 }
 
-// scanParts is how many parts of a block are looked at in turn, mostStops how many stops are kept until they are compared.
+// A block is scanned in scanParts interleaved parts. Up to maxStops stops are buffered before they are compared.
 const (
 	scanParts = 6
 	mostStops = 1 << 10
 )
 
-// find notes where windows stop, compares what stands there, and so on to the end.
+// find appends every occurrence of a literal in b to out. It alternates between collecting stops and comparing them.
 func (w *wuManber) find(b []byte, out []hit) []hit {
-	const least = 4 << 10 // for less it is not worth it
+	const least = 4 << 10 // smaller blocks are not worth interleaving
 	if w == nil || len(b) < least || len(b) > math.MaxInt32 {
 		return run(w, b, 0, len(b), out)
 	}
@@ -215,9 +218,9 @@ func (w *wuManber) find(b []byte, out []hit) []hit {
 	return out
 }
 
-// scan moves a window through each part of a block, in turn, because each look has to wait for the one before it: the
-// processor works on the others meanwhile. The parts are ranges of where windows end, so no stop is noted twice or missed. It
-// notes where windows stop until one of the parts is nearly done or there is no room for more stops.
+// scan advances one window in each part of b and records where they stop, until a part is nearly done or stops is full.
+// Each table lookup depends on the previous one, so interleaving the parts lets the CPU overlap their latencies. The
+// parts are disjoint ranges of window ends, so no stop is missed or recorded twice.
 func (w *wuManber) scan(b []byte, ends, last *[scanParts]int, stops *[mostStops]int32) (n int) {
 	shift := w.shift
 	for {
@@ -241,7 +244,7 @@ func (w *wuManber) scan(b []byte, ends, last *[scanParts]int, stops *[mostStops]
 	}
 }
 
-// move moves a window that ends at end by its shift. If that is none, the stop is noted and the window goes on by a byte.
+// advanceWindow shifts the window that ends at end. If shift is zero, it records a stop and advances by one byte.
 func move(end int, shift uint8, stops *[mostStops]int32, n int) (int, int) {
 	if shift == 0 {
 		stops[n&(mostStops-1)] = int32(end)
@@ -250,8 +253,7 @@ func move(end int, shift uint8, stops *[mostStops]int32, n int) (int, int) {
 	return end + int(shift), n
 }
 
-// likely leaves of the stops those at which a literal's window may end, by their tags: without a branch, which nothing could
-// foretell.
+// filterStops keeps the stops whose tag belongs to some literal. It avoids a branch, which would be unpredictable.
 func (w *wuManber) likely(b []byte, stops []int32) []int32 {
 	n := 0
 	for _, end := range stops {
@@ -262,7 +264,7 @@ func (w *wuManber) likely(b []byte, stops []int32) []int32 {
 	return stops[:n]
 }
 
-// run looks at the windows that end from end to last.
+// scanRange searches the windows that end between end and last, without interleaving.
 func run(w *wuManber, b []byte, end, last int, out []hit) []hit {
 	if w == nil {
 		return out
@@ -278,7 +280,7 @@ func run(w *wuManber, b []byte, end, last int, out []hit) []hit {
 	return out
 }
 
-// check compares the literals whose window may end at end.
+// compareWindow appends a hit for each literal whose window ends at end.
 func check(w *wuManber, b []byte, end int, out []hit) []hit {
 	tag := tagOf(b, end, w.m)
 	slot := w.slot(tag)

@@ -10,7 +10,7 @@ import (
 	"zlog/internal/fuzzseed"
 )
 
-// slowFind is the slow twin of finder.find: every place of every literal, sorted.
+// naiveFind is the reference for blockFinder.find. It returns every occurrence of every literal, sorted.
 func slowFind(ls []literal, block []byte) []string {
 	var out []string
 	for _, l := range ls {
@@ -33,7 +33,7 @@ func quickFind(ls []literal, block []byte) []string {
 	return out
 }
 
-// ordinary counts a block as if it were ordinary lines, if its length is even.
+// gramsOrNil returns the gram counts of a block of even length, and nil otherwise, so that both cases are tested.
 func ordinary(block []byte) *common {
 	if len(block)%2 == 1 {
 		return nil
@@ -43,7 +43,7 @@ func ordinary(block []byte) *common {
 	return c
 }
 
-// literalsOf cuts fuzzed text into literals; shorter ones than a finder takes are padded.
+// splitLiterals splits fuzzed text into literals, padding those that are too short.
 func literalsOf(words string) []literal {
 	var ls []literal
 	for i, w := range strings.Split(words, "\n") {
@@ -66,7 +66,7 @@ func FuzzFinderFindsWhatContainsFinds(f *testing.F) {
 			return
 		}
 		ls := literalsOf(words)
-		long := bytes.Repeat(block, 1+5000/(len(block)+1)) // enough for it to be searched in parts
+		long := bytes.Repeat(block, 1+5000/(len(block)+1)) // long enough for the interleaved scan
 		for _, b := range [][]byte{block, long} {
 			quick, slow := quickFind(ls, b), slowFind(ls, b)
 			if strings.Join(quick, ",") != strings.Join(slow, ",") {
@@ -81,7 +81,7 @@ func TestFinderFindsWhatContainsFindsInRandomText(t *testing.T) {
 	random := func(n int) string {
 		b := make([]byte, n)
 		for i := range b {
-			b[i] = "abc"[r.IntN(3)] // few letters, so that much is found
+			b[i] = "abc"[r.IntN(3)] // a small alphabet produces many hits
 		}
 		return string(b)
 	}
@@ -90,15 +90,15 @@ func TestFinderFindsWhatContainsFindsInRandomText(t *testing.T) {
 		for i := range 1 + r.IntN(20) {
 			ls = append(ls, literal{random(shortestLiteral + r.IntN(12)), i})
 		}
-		block := []byte(random(r.IntN(400) * (1 + 19*(round%2)))) // short, and long enough to be searched in parts
+		block := []byte(random(r.IntN(400) * (1 + 19*(round%2)))) // with and without the interleaved scan
 		if quick, slow := quickFind(ls, block), slowFind(ls, block); strings.Join(quick, ",") != strings.Join(slow, ",") {
 			t.Fatalf("round %d: finder %q, contains %q", round, quick, slow)
 		}
 	}
 }
 
-// TestThePrefilterGoesOverALineOnce: the pack has no short text that the prefilter must look for. Each block would be searched
-// twice for a single one; a text of less than longLiteral bytes wants a level beside it, so that it is tried on alarms alone.
+// A single literal shorter than minLongLiteral would make the prefilter scan every block twice. Such a condition must
+// also require a level of warning or above.
 func TestThePrefilterGoesOverALineOnce(t *testing.T) {
 	ids := map[string]bool{}
 	for _, sig := range loadPack(t).Signatures {

@@ -11,31 +11,32 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// A line can be the answer. What no diagnosis accounts for is a finding of its own, unless its harmless circumstances were seen:
+// A findingBuilder turns the lines of one signature into a finding. Any line that no diagnosis explains is a finding of
+// its own, unless it is harmless in its context:
 //
-//	matches ─► the signature that says most of each line ─► not accounted for ─► not harmless ─► when, and does it go on? ─► finding
+//	matches ─► most specific signature per line ─► unexplained ─► not harmless ─► occurrences and status ─► finding
 type telling struct {
 	*Signature
 	set     *Set
 	nodes   map[string][]*event.Match
-	all     []*event.Match // that are trouble, in order
+	all     []*event.Match // the lines that are problems, in order
 	reason  *Reason
 	places  [][]diagnosis.Occurrence
-	brief   []episode    // that recovered, and are not part of the finding
+	brief   []episode    // episodes that recovered, and are not part of the finding
 	latest  *problem     // the last problem that consists of several episodes
 	past    bool         // it has recovered or is stale
 	quiet   bool         // it has not been logged recently
 	retried bool         // its lines were judged by episode
-	stack   *event.Match // below the last line, if that is the head of one
-	asked   bool         // a controller's line that another program's failure comes with
+	stack   *event.Match // the stack trace that follows the last line, if any
+	asked   bool         // a controller's line that explains another program's failure
 
-	cause    *telling     // that a vague one is an echo of
-	defect   *Signature   // a known defect that leaves the same lines, if the release has it
-	possible []*Signature // known defects that do, if the release is not known
+	cause    *telling     // the finding that causes this symptom
+	defect   *Signature   // a known bug with the same lines that the version has
+	possible []*Signature // known bugs with the same lines, if the version is unknown
 }
 
-// findings returns the findings that rest on a single kind of line, most important first, together with their source
-// by id. It also returns the brief episodes that are not findings.
+// signatureFindings returns the findings that rest on a single signature, most important first, together with their
+// builders by ID. It also returns the brief episodes that are not findings.
 func (s *Set) findings(sv *solver, found map[string]*diagnosis.Diagnosis) ([]diagnosis.Diagnosis, map[string]*telling, []episode) {
 	s.dropForeign(sv, found)
 	says := s.mostSaid(sv)
@@ -106,14 +107,14 @@ func (s *Set) revealsCause(sig *Signature, ms []*event.Match, found map[string]*
 	return false
 }
 
-// decisive reports whether the finding's error identifies a root cause, unlike a timeout or a refused connection.
+// isDecisive reports whether the finding's error identifies a root cause, unlike a timeout or a refused connection.
 func (t *telling) decisive() bool {
 	list := t.set.repeated.Decisive
 	return t.reason != nil && !t.Vague && (slices.Contains(list, t.reason.ID) || slices.Contains(list, t.reason.Whose))
 }
 
-// shown says whether a vague line belongs to a diagnosis, be that as vague: "it crashed" is said once. So do the lines of what a
-// diagnosis hides.
+// coveredByDiagnosis reports whether t is a symptom that a diagnosis of the same nodes already reports, even if that
+// diagnosis is only a symptom too. A crash is then reported once.
 func (t *telling) shown(found map[string]*diagnosis.Diagnosis) bool {
 	if !t.Vague {
 		return false
@@ -126,7 +127,7 @@ func (t *telling) shown(found map[string]*diagnosis.Diagnosis) bool {
 	return false
 }
 
-// tells says whether a diagnosis accounts for a signature's lines, itself or by what it hides.
+// listsAsEvidence reports whether d, or a diagnosis that it suppresses, lists the signature as evidence.
 func (s *Set) tells(d *Diagnosis, signature string) bool {
 	return slices.Contains(d.Shows, signature) || slices.ContainsFunc(d.Hides, func(hidden string) bool {
 		h := s.diagByID[hidden]
@@ -134,7 +135,7 @@ func (s *Set) tells(d *Diagnosis, signature string) bool {
 	})
 }
 
-// dropForeign takes away what is said of controllers where only routers or clients are concerned.
+// dropNonController removes the diagnoses for controllers that affect only routers or clients.
 func (s *Set) dropForeign(sv *solver, found map[string]*diagnosis.Diagnosis) {
 	for _, id := range sortedKeys(found) {
 		if s.diagByID[id].Program == "any" || len(found[id].Nodes) == 0 {
@@ -149,15 +150,16 @@ func (s *Set) dropForeign(sv *solver, found map[string]*diagnosis.Diagnosis) {
 	}
 }
 
-// isCause says whether a diagnosis is one that a reader is alarmed by, and no consequence.
+// isRootCause reports whether d is a root cause of at least warning severity.
 func isCause(d *diagnosis.Diagnosis) bool {
 	return d.Role == diagnosis.RootCause && d.Severity.Rank() >= diagnosis.Warning.Rank()
 }
 
-// certain says whether a signature names the cause whatever else is found: a known defect that nothing else looks like.
+// isConclusiveBug reports whether sig is a known bug whose lines have no other cause, whatever else is found.
 func (sig *Signature) certain() bool { return sig.Defect != nil && sig.Defect.sure() }
 
-// names takes away the diagnoses that tell of the same lines without their cause: "it crashed" says nothing beside what made it crash.
+// supersede removes the diagnoses that report the finding's lines without naming their cause. "The controller crashed"
+// adds nothing once the cause of the crash is known.
 func (t *telling) names(found map[string]*diagnosis.Diagnosis) {
 	lines := map[line]bool{}
 	for _, m := range t.all {
@@ -173,7 +175,8 @@ func (t *telling) names(found map[string]*diagnosis.Diagnosis) {
 	}
 }
 
-// finds says whether a signature's lines are findings: those of warnings and above that zlog ships, and others if their file says so.
+// IsFinding reports whether a match is reported on its own. Unless the rule says otherwise, that requires at least
+// warning severity, and either texts, frames, or a built-in signature without a harmless-note.
 func (sig *Signature) finds() bool {
 	if sig.Finding != "" {
 		return sig.Finding == Yes
@@ -188,7 +191,7 @@ type line struct {
 
 func lineOf(m *event.Match) line { return line{m.Source, m.Line} }
 
-// mostSaid gives for each line the signature that says most of it.
+// bestSignatures returns the most specific signature of each line.
 func (s *Set) mostSaid(sv *solver) map[line]*Signature {
 	out := make(map[line]*Signature, len(sv.c.Matches))
 	for _, m := range sv.c.Matches {
@@ -203,8 +206,9 @@ func (s *Set) mostSaid(sv *solver) map[line]*Signature {
 	return out
 }
 
-// headsOfStacks gives the lines before stacks that a signature knows, by the stack's line, and makes that signature the one that tells of
-// them: a panic that was caught is told in a line of its own, and "goroutine 7 [running]:" proves nothing to a reader.
+// stackHeaders returns the line that precedes each recognized stack trace, keyed by the trace's line, and assigns it
+// the trace's signature in says. A recovered panic is logged on a line of its own, which is better evidence than
+// "goroutine 7 [running]:".
 func headsOfStacks(sv *solver, says map[line]*Signature) map[line]*event.Match {
 	by := map[line]*Signature{}
 	for _, m := range sv.c.Matches {
@@ -284,7 +288,7 @@ func (t *telling) addRetried(sv *solver, policy *retryPolicy, ms []*event.Match)
 
 func byTime(a, b *event.Match) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.Seq, b.Seq)) }
 
-// diagnosis builds the finding: its text, evidence, nodes and times.
+// build returns the finding with its text, evidence, nodes and times.
 func (t *telling) diagnosis(sv *solver) diagnosis.Diagnosis {
 	d := t.describe(sv)
 	d.Nodes = []string{}

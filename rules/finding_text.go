@@ -47,8 +47,8 @@ func (t *telling) describe(sv *solver) diagnosis.Diagnosis {
 	return d
 }
 
-// explainCause returns the cause that the line confirms and the causes that remain possible. If none is confirmed,
-// cause enumerates the most common ones, for outputs that have no room for a list.
+// SplitCauses returns the cause that the line confirms and the causes that remain possible. If none is confirmed, cause
+// enumerates the most common ones, for outputs that have no room for a list.
 func explainCause(m *Meaning) (cause string, rivals []diagnosis.Rival) {
 	rivals = []diagnosis.Rival{}
 	confirmed := slices.IndexFunc(m.Causes, func(c Cause) bool { return c.Confirmed })

@@ -16,7 +16,7 @@ type Guard struct {
 	NotText   []string `yaml:"not-text" json:"not_text,omitempty"`   // words that the line must not contain
 	Field     []string `yaml:"field" json:"field,omitempty"`         // fields that the line has
 	Program   []string `yaml:"program" json:"program,omitempty"`     // the program that logged the line, or its kind
-	Operation []string `yaml:"operation" json:"operation,omitempty"` // the attempt that failed
+	Operation []string `yaml:"operation" json:"operation,omitempty"` // the operation that failed
 	Platform  []string `yaml:"platform" json:"platform,omitempty"`   // linux, windows, macos, docker or kubernetes
 	Versions  string   `yaml:"versions" json:"versions,omitempty"`   // OpenZiti versions, such as "<2.0"
 }
@@ -41,7 +41,7 @@ type ProgramClue struct {
 	Pattern string `yaml:"pattern"`
 }
 
-// platformNames maps each platform to the phrase that states it as a condition.
+// platformNames maps each platform to its name in a sentence.
 var platformNames = map[string]string{
 	"linux": "Linux", "windows": "Windows", "macos": "macOS", "docker": "Docker", "kubernetes": "Kubernetes",
 }
@@ -68,7 +68,7 @@ var programNames = map[string]string{
 	"sdk": "the Go SDK", "sdk-c": "the C SDK", "cli": "the ziti CLI",
 }
 
-// situation is what the log shows about a failure. The zero value of a field means that it is not known.
+// LineContext is what the log shows about a failure. The zero value of a field means that it is unknown.
 type situation struct {
 	set       *Set
 	text      string // the line as written
@@ -80,7 +80,7 @@ type situation struct {
 	readOnly  bool // offer only commands that change nothing
 }
 
-// applicability is the result of checking a cause or a step against a situation.
+// applicability is the result of checking a cause or a step against a LineContext.
 type applicability struct {
 	ruledOut  bool
 	confirmed bool
@@ -157,7 +157,7 @@ func (at *situation) hasField(name string) bool {
 	return patternOf(`(?:^|[^\w-])` + name + `(?:\\?"\s*:|[=\[])`).MatchString(at.text)
 }
 
-// passed reports whether the line proves that a stage succeeded.
+// passedStage reports whether the line proves that a stage succeeded.
 func (at *situation) passed(stage Stage) bool {
 	from := slices.Index(stages, stage)
 	return from >= 0 && slices.ContainsFunc(at.set.clues.Stages, func(t Term) bool {
@@ -202,7 +202,7 @@ func (at *situation) platforms() []string {
 	return on
 }
 
-// compatible reports whether a program known to run on some platforms may also run on another.
+// compatiblePlatform reports whether a program known to run on some platforms may also run on another.
 func compatible(known []string, platform string) bool {
 	return len(known) == 0 || slices.Contains(known, platform) ||
 		(platform == "docker" || platform == "kubernetes") && slices.Equal(known, []string{"linux"})

@@ -10,8 +10,8 @@ import (
 	"zlog/internal/event"
 )
 
-// Circumstance is a condition under which a line is harmless. All of its fields must hold. Times, Lasts and Works are
-// the older way to write a Retry.
+// A HarmlessCondition is a condition under which a line is harmless. All of its fields must hold. Times, Lasts and
+// Recovers are the older way to write a Retry.
 type Circumstance struct {
 	Times   int      `yaml:"times"`          // logged at most this many times on the node
 	In      Span     `yaml:"in"`             // within this time; by default, in the whole log
@@ -25,15 +25,15 @@ type Circumstance struct {
 	Within  Span     `yaml:"within"`         // the time limit for then, after and without
 	Works   Span     `yaml:"recovers,works"` // the operation succeeds within this time
 	Same    []string `yaml:"same"`           // captures that must have the same values in the lines that count
-	When    *Test    `yaml:"when"`           // a test of the record
+	When    *Test    `yaml:"when"`           // a condition on the record
 }
 
-// timed reports whether c depends on the episode that a line belongs to.
+// DependsOnEpisode reports whether c depends on the episode that a line belongs to.
 func (c *Circumstance) timed() bool {
 	return c.Times > 0 || c.Lasts.Duration > 0 || c.Works.Duration > 0
 }
 
-// repeated holds the defaults for failures that programs or people retry.
+// retryDefaults holds the defaults for failures that programs or people retry.
 type repeated struct {
 	Attempts []string       `yaml:"operations,attempts"` // the operations whose signatures get these defaults
 	Harmless []Circumstance `yaml:"harmless"`            // the default for harmless
@@ -42,12 +42,12 @@ type repeated struct {
 	Decisive []string       `yaml:"decisive"`            // reasons, by ID or owner, that identify a root cause
 }
 
-// usesDefaults reports whether the defaults of s.repeated apply to sig.
+// usesDefaults reports whether the retry defaults apply to sig.
 func (s *Set) usesDefaults(sig *Signature) bool {
 	return len(sig.Harmless) == 0 && sig.Retried == nil && slices.Contains(s.repeated.Attempts, sig.Attempt)
 }
 
-// circumstancesOf returns the conditions under which the lines of sig are harmless.
+// HarmlessConditions returns the conditions under which the lines of sig are harmless.
 func (s *Set) circumstancesOf(sig *Signature) []Circumstance {
 	if s.usesDefaults(sig) {
 		return s.repeated.Harmless
@@ -55,7 +55,7 @@ func (s *Set) circumstancesOf(sig *Signature) []Circumstance {
 	return sig.Harmless
 }
 
-// circumstances checks that the signatures and captures named by harmless and retried exist.
+// checkHarmless checks that the signatures and captures named by harmless and retried exist.
 func (c *checker) circumstances(sig *Signature) {
 	if r := sig.Retried; r != nil {
 		c.retry(sig, r)
@@ -95,10 +95,11 @@ func (c *checker) retry(sig *Signature, r *Retry) {
 	}
 }
 
-// harmlessMark is the capture that says which circumstances' tests a record met: their numbers, with a blank behind each.
+// HarmlessCapture is the capture that lists the harmless conditions whose "when" a record satisfies. Each index is
+// followed by a space.
 const harmlessMark = "harmless"
 
-// circumstances gives the numbers of the circumstances whose test the event meets.
+// harmlessIndexes returns the value of HarmlessCapture for e.
 func (sig *Signature) circumstances(e *event.Event) string {
 	out := ""
 	for i := range sig.Harmless {
@@ -142,8 +143,8 @@ var (
 	stopEffects  = []string{"effect:stopping", "effect:stopped"}
 )
 
-// circumstance returns a function that reports whether c, the nth circumstance of its signature, holds for a match.
-// It ignores the timed fields of c.
+// harmlessPredicate returns a function that reports whether c, the nth harmless condition of its signature, holds for a
+// match. It ignores the fields of c that depend on episodes.
 func (s *solver) circumstance(c *Circumstance, n int) func(*event.Match) bool {
 	var all []func(*event.Match) bool
 	near := func(want bool, ids, same []string, from, to time.Duration) {
@@ -179,7 +180,7 @@ func (s *solver) circumstance(c *Circumstance, n int) func(*event.Match) bool {
 	}
 }
 
-// moments returns the times, in order, of the lines of some signatures, keyed by valuesOf. An id that starts with
+// matchTimes returns the times, in order, of the lines of some signatures, keyed by subjectKey. An ID that starts with
 // "effect:" stands for all signatures with that effect.
 func (s *solver) moments(ids, same []string) map[string][]time.Time {
 	key := strings.Join(ids, " ") + "\x00" + strings.Join(same, " ")
@@ -212,7 +213,7 @@ func (s *solver) moments(ids, same []string) map[string][]time.Time {
 	return out
 }
 
-// turns returns the times, in order, at which any program started or stopped.
+// restartTimes returns the times, in order, at which any program started or stopped.
 func (s *solver) turns() []time.Time {
 	if s.turned == nil {
 		for _, node := range s.moments(slices.Concat(startEffects, stopEffects), nil) {
@@ -223,7 +224,7 @@ func (s *solver) turns() []time.Time {
 	return s.turned
 }
 
-// valuesOf returns a key made of the node of m and the values of some of its captures.
+// subjectKey returns a key made of the node of m and the values of some of its captures.
 func valuesOf(m *event.Match, same []string) string {
 	out := m.Node
 	for _, name := range same {
@@ -232,13 +233,13 @@ func valuesOf(m *event.Match, same []string) string {
 	return out
 }
 
-// between reports whether one of the sorted times is in [from, to].
+// anyBetween reports whether one of the sorted times is in [from, to].
 func between(when []time.Time, from, to time.Time) bool {
 	i, _ := slices.BinarySearchFunc(when, from, time.Time.Compare)
 	return i < len(when) && !when[i].After(to)
 }
 
-// extent returns the start and end of a node's log.
+// logSpan returns the start and end of a node's log.
 func (s *solver) extent(node string) (from, to time.Time) {
 	if s.spans == nil {
 		s.spans = s.extents()
@@ -265,7 +266,7 @@ func (s *solver) extents() map[string][2]time.Time {
 	if s.c.End == nil {
 		return all
 	}
-	for node, of := range all { // the last line that a rule knows is not the last of the log
+	for node, of := range all { // the log may continue after its last match
 		if end := s.c.End(node); end.After(of[1]) {
 			all[node] = [2]time.Time{of[0], end}
 		}
@@ -273,7 +274,7 @@ func (s *solver) extents() map[string][2]time.Time {
 	return all
 }
 
-// effects returns the matches by effect.
+// matchesByEffect returns the matches grouped by effect.
 func (s *solver) effects() map[string][]*event.Match {
 	if s.byEffect == nil {
 		s.byEffect = map[string][]*event.Match{}

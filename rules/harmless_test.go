@@ -8,7 +8,7 @@ import (
 	"zlog/internal/event"
 )
 
-// TestOfALineWithoutATimeNobodySaysThatItPassed: a pasted line beside the long log of its machine is as bad as alone.
+// A pasted line without a timestamp is as serious next to a long log from the same node as it is alone.
 func TestOfALineWithoutATimeNobodySaysThatItPassed(t *testing.T) {
 	set, err := Load([]File{{Name: "a.yaml", Text: `
 signatures:
@@ -36,8 +36,7 @@ signatures:
 	}
 }
 
-// TestWhatPassedIsHarmlessWhereSuccessCannotBeSeen: of a log from which somebody took the warnings and errors, nothing proves that it works
-// again; that it did not come again for a while does.
+// A log that was reduced to warnings and errors has no success lines, so a long silence has to show recovery.
 func TestWhatPassedIsHarmlessWhereSuccessCannotBeSeen(t *testing.T) {
 	set, err := Load([]File{{Name: "a.yaml", Text: `
 attempts:

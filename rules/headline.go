@@ -8,8 +8,8 @@ import (
 	"zlog/internal/textutil"
 )
 
-// headline fills in the headline that suits the variant and status of d. It returns "" if the rule has none or a value
-// is unknown, so that the title is shown instead. {duration} is how long a resolved problem lasted.
+// fillHeadline fills in the headline that suits the variant and status of d. It returns "" if the rule has none or a
+// value is unknown, so that the title is shown instead. {duration} is how long a resolved problem lasted.
 func (dg *Diagnosis) headline(variant *Way, d *diagnosis.Diagnosis, value Value) string {
 	template := dg.Headline
 	if d.Status == diagnosis.Over {

@@ -8,7 +8,7 @@ import (
 	"zlog/internal/event"
 )
 
-// TestNobodyHidesTheFaultOfAnother: what a diagnosis hides is hidden on the nodes that it is on or speaks of, and on a second process of theirs.
+// A diagnosis suppresses others on the nodes that log or are named in its lines, including their other processes.
 func TestNobodyHidesTheFaultOfAnother(t *testing.T) {
 	set, err := Load([]File{{Name: "a.yaml", Text: `
 signatures:

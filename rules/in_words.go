@@ -7,13 +7,13 @@ import (
 	"time"
 )
 
-// opNames are the words of the rule language for the operations, for messages.
+// opNames maps each operator to its name in messages.
 var opNames = map[Op]string{
 	OpContains: "contains", OpIs: "is", OpPrefix: "starts with", OpSuffix: "ends with", OpRegex: "matches", OpIn: "is one of",
 	OpGreater: ">", OpLess: "<",
 }
 
-// String gives the condition in words: msg contains "peer connected".
+// String describes the condition, as in: msg contains "peer connected".
 func (f *FieldTest) String() string {
 	switch f.Op {
 	case OpNot:
@@ -37,7 +37,7 @@ func (f *FieldTest) String() string {
 	return f.Field + " " + opNames[f.Op] + " " + strconv.Quote(f.Text)
 }
 
-// String gives the alternative in words, its conditions joined by "and".
+// String describes the field conditions, joined by "and".
 func (t *Test) String() string {
 	all := make([]string, len(t.Fields))
 	for i := range t.Fields {
@@ -46,7 +46,7 @@ func (t *Test) String() string {
 	return strings.Join(all, " and ")
 }
 
-// String gives the range as it is written, "" for every version.
+// String returns the range in rule syntax, or "" if it contains every version.
 func (r Range) String() string {
 	all := make([]string, len(r.parts))
 	for i, b := range r.parts {
@@ -55,7 +55,7 @@ func (r Range) String() string {
 	return strings.Join(all, " ")
 }
 
-// String gives the step in words: see raft-failed-to-contact on leader, 5 times in 1m.
+// String describes the step, as in: see raft-failed-to-contact at leader, 5 times in 1m.
 func (st *Step) String() string {
 	var b strings.Builder
 	verb, ids := "see ", st.See
@@ -102,7 +102,7 @@ func (st *Step) String() string {
 	return b.String()
 }
 
-// Asks gives a where condition in words.
+// DescribeWhere describes a where condition, such as "is not 0" for "!0".
 func Asks(want string) string {
 	for _, w := range []struct{ op, word string }{{"!~", "does not contain "}, {"~", "contains "}, {"!", "is not "}} {
 		if rest, ok := strings.CutPrefix(want, w.op); ok {
@@ -121,10 +121,10 @@ func Asks(want string) string {
 	return "is " + either(want)
 }
 
-// either gives the alternatives of a condition in words: "0|AddVoter" as "0 or AddVoter".
+// joinWithOr turns "0|AddVoter" into "0 or AddVoter".
 func either(want string) string { return strings.ReplaceAll(want, "|", " or ") }
 
-// String gives a timespan without trailing zero units: 5m, not 5m0s.
+// String formats the duration without trailing zero units: 5m, not 5m0s.
 func (s Span) String() string {
 	text := s.Round(time.Millisecond).String()
 	if strings.HasSuffix(text, "m0s") {
@@ -136,7 +136,7 @@ func (s Span) String() string {
 	return text
 }
 
-// String gives the capture in words: "peer: peerId, or target.ID".
+// String describes the capture, as in "peer: peerId, or target.ID".
 func (c Capture) String() string {
 	all := make([]string, len(c.From))
 	for i, x := range c.From {
@@ -152,14 +152,14 @@ func (c Capture) String() string {
 	return c.Name + ": " + strings.Join(all, ", or ")
 }
 
-// Position gives where the signature stands, as file:line:col; the last place, if several files have it.
+// Position returns the file:line:col of the signature's last definition.
 func (sig *Signature) Position() string { return sig.pos.String() }
 
-// Files gives the files that have the signature, in load order.
+// Files returns the files that define or override the signature, in load order.
 func (sig *Signature) Files() []string { return sig.files }
 
-// Position gives where the diagnosis stands, as file:line:col; the last place, if several files have it.
+// Position returns the file:line:col of the diagnosis's last definition.
 func (dg *Diagnosis) Position() string { return dg.pos.String() }
 
-// Files gives the files that have the diagnosis, in load order.
+// Files returns the files that define or override the diagnosis, in load order.
 func (dg *Diagnosis) Files() []string { return dg.files }

@@ -8,17 +8,17 @@ import (
 )
 
 const (
-	// together is how close the starts of two findings on one node must be for them to be one incident.
+	// incidentWindow is how close the starts of two findings on one node must be for them to be one incident.
 	together = 5 * time.Minute
 	// staleAfter is how long a log must continue without a message before that message is no longer a current problem.
 	staleAfter = day
 )
 
-// A member is a finding with what is needed to place it in an incident.
+// An incidentMember is a finding with what is needed to place it in an incident.
 type member struct {
 	*diagnosis.Diagnosis
 	finding  *telling // nil for a diagnosis that combines several lines
-	needs    []string // attempts that must succeed for this not to happen
+	needs    []string // operations whose failure can cause it
 	subjects []string // the peers, routers and services that its lines name
 }
 

@@ -7,21 +7,21 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// installed describes how to detect each installation type and how to rewrite commands for it. Steps are written for
-// the Debian and RPM packages.
+// installations describes how to detect each installation type and how to rewrite commands for it. Steps are written
+// for the Debian and RPM packages.
 type installed struct {
 	Whose []Whose        `yaml:"targets,whose"`
 	In    []Installation `yaml:"types,in"`
 }
 
-// Whose identifies the component that a step acts on.
+// A StepTarget identifies the component that a step acts on.
 type Whose struct {
 	Kind     diagnosis.Kind `yaml:"component,of"`   // empty for whichever component the diagnosis is about
 	Machine  string         `yaml:"run-on,machine"` // a pattern for a run-on that refers to the affected node
 	Commands string         `yaml:"commands"`       // a pattern for commands that apply to any such component
 }
 
-// Installation is one installation type, such as Docker or Kubernetes.
+// An InstallationType is a way to install OpenZiti, such as Docker or Kubernetes.
 type Installation struct {
 	ID       string `yaml:"id"`
 	Wrappers Terms  `yaml:"wrappers"`          // log wrappers that imply this type, each with its value of {tool}
@@ -34,7 +34,7 @@ type Installation struct {
 	Calls    []Call `yaml:"rewrites,calls"`    // the first that matches applies
 }
 
-// Call rewrites one simple command.
+// A Rewrite replaces one simple command.
 type Call struct {
 	Call     string `yaml:"match,call"` // a pattern for the whole command
 	Is       string `yaml:"replace,is"` // may use ${group} and {name}; ":" drops the command, empty drops the step
@@ -43,14 +43,14 @@ type Call struct {
 	Clustered bool `yaml:"clustered"` // it applies only to a controller that runs Raft
 }
 
-// Homes finds out where programs are installed, and fits steps to that.
+// An InstallationDetector determines from a log how a program is installed.
 type Homes struct {
 	installed *installed
-	texts     []*expr // of each installation
+	texts     []*expr // the pattern of each installation type
 	patterns  map[string]*regexp.Regexp
 }
 
-// Homes gives what the rules know about installations.
+// InstallationDetector returns a detector for the installation types that the rules define.
 func (s *Set) Homes() *Homes {
 	hs := &Homes{installed: &s.installed, patterns: map[string]*regexp.Regexp{}}
 	for _, in := range s.installed.In {
@@ -59,7 +59,7 @@ func (s *Set) Homes() *Homes {
 	return hs
 }
 
-// like gives a pattern, which is read when it is first needed: that takes a thousand times as long as to use it.
+// compile returns a compiled pattern from the cache. Compiling takes about a thousand times as long as matching.
 func (hs *Homes) like(pattern string) *regexp.Regexp {
 	if hs.patterns[pattern] == nil {
 		hs.patterns[pattern] = regexp.MustCompile(pattern)
@@ -67,14 +67,14 @@ func (hs *Homes) like(pattern string) *regexp.Regexp {
 	return hs.patterns[pattern]
 }
 
-// has says whether a text has what a pattern says; none says nothing.
+// matches reports whether text matches pattern. An empty pattern matches nothing.
 func (hs *Homes) has(pattern, text string) bool {
 	return pattern != "" && hs.like(pattern).MatchString(text)
 }
 
 func whole(pattern string) string { return "^(?:" + pattern + ")$" }
 
-// wrong gives the first mistake in a pattern.
+// validate returns the error for the first invalid pattern.
 func (in *installed) wrong() (err error) {
 	check := func(pattern string) {
 		if _, wrong := regexp.Compile(pattern); err == nil {
@@ -99,17 +99,17 @@ func (in *installed) wrong() (err error) {
 	return err
 }
 
-// Home is where a program is installed. The zero Home is not known.
+// An Installation describes how one program is installed. The zero value means unknown.
 type Home struct {
 	of     *Homes
 	in     *Installation
 	tool   string
-	called string // by the log's wrapper; "" if that is not known
+	called string // the program's name in the log wrapper; "" if unknown
 
 	Clustered bool // the process is a controller that runs Raft
 }
 
-// ID names the installation, "" if it is not known.
+// ID returns the ID of the installation type, or "" if it is unknown.
 func (h Home) ID() string {
 	if h.in == nil {
 		return ""
@@ -117,7 +117,7 @@ func (h Home) ID() string {
 	return h.in.ID
 }
 
-// ByWrapper finds a home by what wraps a log, and by what that calls the program.
+// ByWrapper detects an installation from a log's wrapper and the name that the wrapper uses for the program.
 func (hs *Homes) ByWrapper(wrapper, called string) Home {
 	for i := range hs.installed.In {
 		in := &hs.installed.In[i]
@@ -130,7 +130,7 @@ func (hs *Homes) ByWrapper(wrapper, called string) Home {
 	return Home{}
 }
 
-// ByText finds a home by the words of a line.
+// ByText detects an installation from the text of a line.
 func (hs *Homes) ByText(text string) Home {
 	for i := range hs.installed.In {
 		if in := &hs.installed.In[i]; in.Texts != "" && hs.texts[i].in(text) {
@@ -140,7 +140,8 @@ func (hs *Homes) ByText(text string) Home {
 	return Home{}
 }
 
-// For says for which programs a command is. If one is true, it is the one that the diagnosis is about; with that, kind may be "" for any.
+// Target returns the kind of component that a step acts on. If one is true, it is the component that the diagnosis is
+// about, and kind may be "" for any.
 func (hs *Homes) For(command, machine string) (kind diagnosis.Kind, one bool) {
 	for _, w := range hs.installed.Whose {
 		if w.Machine != "" && hs.has(whole("(?:on )?(?:"+w.Machine+")"), machine) {
@@ -155,14 +156,14 @@ func (hs *Homes) For(command, machine string) (kind diagnosis.Kind, one bool) {
 	return "", false
 }
 
-// Unnamed is the home of another program that is installed in the same way.
+// Unnamed returns the installation of another program that is installed in the same way.
 func (h Home) Unnamed() Home {
 	h.called = ""
 	return h
 }
 
-// Machine gives the words for a machine, where what is called there is not what the step had, with how it is run. What stood in
-// parentheses was about that.
+// RunOn adapts the run-on text of a step whose command was rewritten. It drops any text in parentheses, which described
+// the original command.
 func (h Home) Machine(on string) string {
 	on = inParentheses().ReplaceAllString(on, "")
 	if h.in.Machine == "" || on == "" {
@@ -173,15 +174,16 @@ func (h Home) Machine(on string) string {
 
 var inParentheses = lazy(` *\([^)]*\)`)
 
-// Excludes says whether a step is for programs that are installed in another way, by the words for its machine.
+// Excludes reports whether a step's run-on text restricts it to other installation types.
 func (h Home) Excludes(machine string) bool { return h.of.has(h.in.Others, machine) }
 
 const (
-	brace   = "\x00" // stands for braces of the command itself while names in braces are filled in
-	nothing = ":"    // is called where a call is not needed
+	brace   = "\x00" // hides the command's own braces while placeholders are filled
+	nothing = ":"    // the replacement for a command that is not needed
 )
 
-// Fit gives a command as it is run in this home, "" if it cannot be. If needed is false, the step has no use there.
+// Rewrite returns command as it must be run in this installation, or "" if it cannot be run there. If needed is false,
+// the whole step does not apply.
 func (h Home) Fit(command, version string) (fitted string, needed bool) {
 	var b strings.Builder
 	changed := false
@@ -205,7 +207,7 @@ func (h Home) Fit(command, version string) (fitted string, needed bool) {
 	return strings.ReplaceAll(fitted, brace, "{"), true
 }
 
-// value gives what a name in braces stands for.
+// placeholderValue extracts the value of a placeholder from the program's name in the log wrapper.
 func (h Home) value(name string) string {
 	for _, t := range h.in.Names {
 		if t.Name != name {
@@ -218,7 +220,7 @@ func (h Home) value(name string) string {
 	return ""
 }
 
-// call returns the replacement for a call in this installation, and whether there is one.
+// rewriteSimple returns the replacement for a simple command in this installation, and whether there is one.
 func (h Home) call(call, version string) (is string, other bool) {
 	for _, c := range h.in.Calls {
 		if c.Clustered && !h.Clustered {
@@ -233,7 +235,8 @@ func (h Home) call(call, version string) (is string, other bool) {
 	return call, false
 }
 
-// callsOf gives the calls of a command, each with what stands between it and the next. What an inner shell calls is a part of one.
+// simpleCommands yields each simple command in command, with the separator that follows it. A command that uses command
+// substitution is not split.
 func callsOf(command string) func(yield func(call, after string) bool) {
 	return func(yield func(string, string) bool) {
 		quote, from := byte(0), 0
@@ -243,7 +246,8 @@ func callsOf(command string) func(yield func(call, after string) bool) {
 				continue
 			}
 			quote = quoteAfter(quote, command[i:i+1])
-			if quote != 0 || strings.IndexByte(";|&\n", command[i]) < 0 || i > 0 && command[i-1] == '>' { // 2>&1 parts nothing
+			// 2>&1 is not a separator
+			if quote != 0 || strings.IndexByte(";|&\n", command[i]) < 0 || i > 0 && command[i-1] == '>' {
 				continue
 			}
 			end := len(command) - len(strings.TrimLeft(command[i:], ";|&\n "))

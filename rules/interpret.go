@@ -71,7 +71,7 @@ func (s *Set) Interpret(text string, read Reader) Interpretation {
 	return x
 }
 
-// named reports whether a signature, rather than only a generic error, explains the line.
+// hasSignature reports whether a signature, rather than only a generic error, explains the line.
 func (m *Meaning) named() bool { return m != nil && m.Signature != nil }
 
 // matchText matches text as a record, and then phrase as a bare message. It also returns the parsed text.
@@ -103,8 +103,8 @@ func truncatedValues(text string) []string {
 	return out
 }
 
-// nearestMessage is Near for a line and for the values of a truncated record. A generic error at the end of the text is
-// left out of the comparison: many unrelated messages end in "No such file or directory".
+// nearestMessage is ClosestSignature for a line and for the values of a truncated record. A generic error at the end of
+// the text is left out of the comparison: many unrelated messages end in "No such file or directory".
 func (s *Set) nearestMessage(phrase string) *Signature {
 	for _, text := range append([]string{phrase}, truncatedValues(phrase)...) {
 		if _, from, to := s.findReason(text); to > from {

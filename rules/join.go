@@ -9,7 +9,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// Join makes one finding of those of several clusters, in the order of the report contract.
+// Merge combines the results for several clusters into one, in report order.
 func Join(all []Finding) Finding {
 	if len(all) == 1 {
 		return all[0]
@@ -47,10 +47,10 @@ func Join(all []Finding) Finding {
 	return out
 }
 
-// mostReasons is how many clusters' reasons for one thing that could not be told are given.
+// maxUnassessedReasons limits the reasons that are listed when a diagnosis could not be assessed in several clusters.
 const mostReasons = 3
 
-// both sums up what two clusters have of one signature. It is explained only if it is in both.
+// mergeSignature adds up two clusters' totals for one signature. It counts as explained only if both explain it.
 func both(a, b diagnosis.Signature) diagnosis.Signature {
 	a.Count += b.Count
 	if b.First.Before(a.First.Time) {

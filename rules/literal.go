@@ -7,17 +7,17 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// Literal is a text of a signature's test that a product must print for the test to hold.
+// A Literal is text that a line must contain to satisfy a signature's condition.
 type Literal struct {
 	Signature string `json:"signature"`
-	Field     string `json:"field"` // the field that it is looked for in
+	Field     string `json:"field"` // the field that must contain it
 	Text      string `json:"text"`
-	// Module is the Go module whose source should hold it, as the samples' file says
-	// ("github.com/hashicorp/raft"), "" if they do not say.
+	// Module is the Go module that logs it, such as "github.com/hashicorp/raft", or "" if the samples do not show that.
 	Module string `json:"module"`
 }
 
-// Literals gives the texts of every signature's tests, of a pattern the parts that must be there, in rule order.
+// Literals returns the literals of every signature's conditions, in rule order. For a pattern, these are the parts that
+// every match contains.
 func (s *Set) Literals() []Literal {
 	var out []Literal
 	for _, sig := range s.Signatures {
@@ -36,7 +36,7 @@ func (s *Set) Literals() []Literal {
 	return out
 }
 
-// literals gives the texts of one alternative; levels, exceptions and numbers are none.
+// literals returns the literals of one condition. Levels, negations and numbers have none.
 func (t *Test) literals() []Literal {
 	var out []Literal
 	for i := range t.Fields {
@@ -60,7 +60,7 @@ func (t *Test) literals() []Literal {
 	return out
 }
 
-// RequiredTexts gives the literal parts of a pattern that every match holds, of at least eight bytes.
+// RequiredLiterals returns the literals of at least eight characters that every match of pattern contains.
 func RequiredTexts(pattern string) []string {
 	re, err := syntax.Parse(pattern, syntax.Perl)
 	if err != nil {
@@ -84,8 +84,8 @@ func RequiredTexts(pattern string) []string {
 	return out
 }
 
-// module reads the Go module that writes the line from the samples: the file "github.com/openziti/ziti/controller/…",
-// or "github.com/hashicorp/raft@v1.7.1/raft.go".
+// sourceModule returns the Go module that logs the message, from a file name in the samples such as
+// "github.com/openziti/ziti/controller/…" or "github.com/hashicorp/raft@v1.7.1/raft.go".
 func (sig *Signature) module() string {
 	for _, sample := range sig.Lines.Get().Match {
 		file := gjson.Get(sample, "file").String()

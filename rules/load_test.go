@@ -13,7 +13,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite golden files")
 
-// facts are some facts of the story, for tests that need any.
+// facts are the facts that test rules may refer to.
 var facts = []string{"killed", "leader-changed"}
 
 func TestEveryMistakeIsToldWithItsPlaceAndAHint(t *testing.T) {
@@ -60,7 +60,7 @@ func TestEveryMistakeIsToldWithItsPlaceAndAHint(t *testing.T) {
 	}
 }
 
-// basePack stands for the built-in pack.
+// basePack stands in for the built-in pack.
 const basePack = `version: 1
 signatures:
   - id: peer-lost
@@ -100,7 +100,7 @@ func TestAHugeFileIsRefusedBeforeItIsRead(t *testing.T) {
 	}
 }
 
-// A bomb of aliases would stand for 10^9 nodes.
+// These aliases would expand to 10^9 nodes.
 func TestABombOfAliasesIsRefusedAtOnce(t *testing.T) {
 	var b strings.Builder
 	b.WriteString("a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n")
@@ -170,7 +170,7 @@ func TestAnErrorOfVeryManyMistakesIsShort(t *testing.T) {
 	}
 }
 
-// TestOfManyMistakesTheLastHaveNoHint: each hint looks through all that is known, and all mistakes are told nevertheless.
+// Hints are expensive, so they are limited, but every error is still reported.
 func TestOfManyMistakesTheLastHaveNoHint(t *testing.T) {
 	const many = 4 * mostHints
 	for name, text := range map[string]string{

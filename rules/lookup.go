@@ -7,24 +7,25 @@ import (
 	"zlog/internal/multimatch"
 )
 
-// lookup finds any of thousands of texts in one record, where a finder's windows could hardly move: each text has one block of letters
-// by which it is known, and a look at a table of bits tells whether a block of the record is one of these.
+// A recordFinder finds thousands of literals in one record. With that many, a blockFinder's window could hardly ever
+// shift. Instead, each literal has an eight-byte anchor, and a bit set tells whether the record may have an anchor at
+// each offset.
 //
-//	text      …invalid edge router for session…
-//	block             [ge route]                 the one of its blocks that fewest texts have
+//	literal   …invalid edge router for session…
+//	anchor            [ge route]                 the eight bytes that the fewest literals share
 //
-// A lookup is immutable and safe for concurrent use.
+// A recordFinder is immutable and safe for concurrent use.
 type lookup struct {
-	seen  [1 << seenBits / 64]uint64 // a bit for each hash of a block
-	start [1<<slotBits + 1]int32     // by slot, the upper bits of a hash: where in all its blocks begin; then where the last ends
+	seen  [1 << seenBits / 64]uint64 // bit set of the anchors' hashes
+	start [1<<slotBits + 1]int32     // slot i is all[start[i]:start[i+1]]
 	all   []block
-	few   handful // shorter than a block
+	few   handful // literals that are shorter than an anchor
 }
 
-// handful finds some texts of at least shortestLiteral bytes.
+// A smallFinder finds a few literals of at least minLiteral bytes.
 type handful struct {
 	texts []literal
-	sieve *multimatch.Sieve // nil if there is none
+	sieve *multimatch.Sieve // nil if there are no literals
 }
 
 func newHandful(ls []literal) handful {
@@ -35,7 +36,7 @@ func newHandful(ls []literal) handful {
 	return handful{ls, multimatch.New(texts)}
 }
 
-// find adds the places where the texts stand in another to out.
+// find appends every occurrence of a literal in text to out.
 func (f handful) find(text string, out []hit) []hit {
 	if f.sieve == nil {
 		return out
@@ -50,19 +51,19 @@ func (f handful) find(text string, out []hit) []hit {
 
 type block struct {
 	letters uint64
-	at      int // in the text
+	at      int // offset in the literal
 	literal
 }
 
 const (
 	blockSize = 8
-	seenBits  = 18 // 32 KB, of which some thousand bits are set
+	seenBits  = 18 // 32 KB, with a few thousand bits set
 	slotBits  = 12
 )
 
 func newLookup(ls []literal) *lookup {
 	l := &lookup{}
-	often := make([]uint8, 1<<16) // how many texts have a block, by its hash
+	often := make([]uint8, 1<<16) // by hash, how often an eight-byte sequence occurs
 	for _, x := range ls {
 		for end := blockSize; end <= len(x.text); end++ {
 			if n := &often[hashOf(load8(x.text, end))>>(seenBits-16)]; *n < 255 {
@@ -105,10 +106,10 @@ func hashOf(letters uint64) uint64 { return letters * 0x9E3779B97F4A7C15 >> (64 
 
 func slotOf(hash uint64) uint64 { return hash >> (seenBits - slotBits) }
 
-// find adds the places where the texts stand in another to out, in no order.
+// find appends every occurrence of a literal in text to out, in no particular order.
 func (l *lookup) find(text string, out []hit) []hit {
 	out = l.few.find(text, out)
-	letters := []byte(text) // no copy: nothing writes to it
+	letters := []byte(text) // the compiler avoids the copy, since it is never written
 	for end := blockSize; end <= len(letters); end++ {
 		block := binary.LittleEndian.Uint64(letters[end-blockSize : end])
 		h := hashOf(block)

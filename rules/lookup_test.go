@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// TestALookupFindsWhatContainsFinds: texts of all lengths, that begin, end and overlap one another.
+// The literals have various lengths, and are prefixes, suffixes and overlaps of each other.
 func TestALookupFindsWhatContainsFinds(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	letters := func(n int) string {

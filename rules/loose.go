@@ -6,34 +6,37 @@ import (
 	"zlog/internal/event"
 )
 
-// What a shell, a package or systemd wrote between the records of a log, or instead of a log, often names the cause; see event.Event.Loose.
-// But it is anybody's text: notes of whoever opened the ticket hold the same words. So it tells nothing of the cluster's story, and a text
-// explains it only if it is long and stands there as somebody's whole say, not in the midst of a sentence:
+// Output from a shell, a package script or systemd often names the cause, although it is not a log record; see
+// event.Event.Loose. But such text may also be someone's notes, which use the same words. So it never affects the
+// cluster history, and a signature matches it only if the message is long and stands alone rather than inside a
+// sentence:
 //
-//	start.sh: line 24: source: /boot/zrok2-bootstrap.bash: is a directory      explained
-//	unable to create share (unable to load environment; did you 'zrok enable'?)  explained
-//	Does anybody know whether no route to host has to do with it?              not
+//	start.sh: line 24: source: /boot/zrok2-bootstrap.bash: is a directory        matches
+//	unable to create share (unable to load environment; did you 'zrok enable'?)  matches
+//	Does anybody know whether no route to host has to do with it?                does not match
 
-// What may stand before and after a whole say: the prefix of a log, a path, the rest of a chain of errors.
+// The characters that may precede and follow a standalone message: the end of a log prefix or a path, and the rest of
+// an error chain.
 const beforeSay, afterSay = ":|]>()=-/\"'`", ":()[,.;\"'`\\"
 
-// looseText is how many constant letters a text needs there; after a level, as commands print it, a short text is enough:
+// minLooseText is the number of literal characters that a message needs to match outside a log record. After a level,
+// as commands print it, fewer are enough:
 //
 //	ERROR   failed to enroll: Post "https://…": EOF
 const looseText = 18
 
-// matchLoose is Match for text that is no log record.
+// matchLoose matches text that is not a log record and returns the number of matches.
 func (m *Matcher) matchLoose(e *event.Event) int {
 	if !strings.Contains(e.Text, "\n") {
 		return m.explain(e, 0)
 	}
-	whole := *e // a terminal broke it into lines
+	whole := *e // undo a terminal's line wrapping
 	whole.Text = strings.Join(strings.Fields(e.Text), " ")
 	whole.Msg = whole.Text
 	return m.explain(&whole, 0)
 }
 
-// saysLoose says whether the statement is somebody's whole say in text that is no log record.
+// standsAlone reports whether the message occurs on its own in text that is not a log record.
 func (st *statement) saysLoose(text string) bool {
 	level, said, _ := strings.Cut(text, " ")
 	if event.ParseLevel(level) >= event.LevelWarning && level == strings.ToUpper(level) {

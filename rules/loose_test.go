@@ -6,8 +6,8 @@ import (
 	"zlog/internal/event"
 )
 
-// TestTextThatIsNoLogRecordIsExplained: what packages, systemd, shells and terminals say names a cause, if it stands there as somebody's
-// whole say; a person's note that quotes the same words does not.
+// Output from packages, systemd and shells matches if the message stands alone. A note that quotes the same words does
+// not.
 func TestTextThatIsNoLogRecordIsExplained(t *testing.T) {
 	set := loadPack(t)
 	for text, want := range map[string]string{

@@ -9,20 +9,20 @@ import (
 	"zlog/internal/event"
 )
 
-// Meaning says what a line means: a signature's words, and those of the reason for which an attempt failed.
+// Meaning explains a line by combining its signature with the reason why the operation failed.
 //
-//	attempt   The router cannot reach its controller     what happened, what else may be behind it, what to do
-//	reason    … nothing listens on that port             why, and what to do about that first
+//	signature   The router cannot reach its controller     what happened, possible causes, next steps
+//	reason      … connection refused                       why, and what to do first
 type Meaning struct {
 	Signature  *Signature // nil if only the reason is known
-	Reason     *Reason    // nil if there is none, or the signature says it already
+	Reason     *Reason    // nil if there is none, or the signature already states it
 	Title      string
 	Severity   diagnosis.Severity
 	What       string
-	Harmless   string // when the line means no trouble, "" if always
+	Harmless   string // when the line is harmless, in words
 	Causes     []Cause
 	Steps      []diagnosis.Step
-	Remedy     string // in words, of signatures without steps
+	Remedy     string // advice in prose, for a signature without steps
 	Beside     string
 	References []string
 }
@@ -58,8 +58,8 @@ func (s *Set) meaningOfEvent(e *event.Event, fragment bool) *Meaning {
 	return s.meaning(best, reason, at, match.Capture)
 }
 
-// tells ranks signatures of one line: a defect that leaves no doubt, then what explains the text, then what tells a part of the
-// cluster's story, then what ordinary causes do, too.
+// Specificity ranks the signatures that match one line. From the highest: a conclusive bug, a signature with texts or
+// frames, one with only conditions, and a bug whose lines also have ordinary causes.
 func (sig *Signature) tells() int {
 	n := sig.Severity.Rank()
 	if sig.Vague {
@@ -69,7 +69,7 @@ func (sig *Signature) tells() int {
 	case len(sig.Texts)+len(sig.Frames) == 0:
 	case len(sig.When) == 0:
 		n += 10
-	default: // the line may be told by when:, while the text of another explains it better
+	default: // it may have matched by "when", while another signature's text fits better
 		n += 5
 	}
 	if sig.Defect != nil && sig.Defect.sure() {
@@ -80,11 +80,11 @@ func (sig *Signature) tells() int {
 	return n
 }
 
-// failure returns the part of a record that says why something failed.
+// errorText returns the part of a record that says why something failed.
 func failure(e *event.Event) string { return cmp.Or(errorField(e), e.Msg) }
 
-// reasonOf gives the reason for which what a signature tells has failed: nil if nothing was attempted, or if the signature's own text
-// is that reason.
+// ReasonFor returns the reason in failure, the error text of a line of sig. It returns nil if sig names no operation,
+// or if its own text is that reason.
 func (s *Set) reasonOf(sig *Signature, failure string) *Reason {
 	if sig.Attempt == "" {
 		return nil
@@ -98,8 +98,8 @@ func (s *Set) reasonOf(sig *Signature, failure string) *Reason {
 	return r
 }
 
-// meaning combines a signature and a reason, either of which may be nil. What the line confirms comes first. After that
-// the reason precedes the signature: an expired certificate says more than a failure to connect.
+// Describe combines a signature and a reason, either of which may be nil. What the line confirms comes first. After
+// that the reason precedes the signature: an expired certificate says more than a failure to connect.
 func (s *Set) meaning(sig *Signature, r *Reason, at situation, value Value) *Meaning {
 	m := &Meaning{Signature: sig, Reason: r, Severity: diagnosis.Info}
 	at.set = s
@@ -138,7 +138,7 @@ func (s *Set) meaning(sig *Signature, r *Reason, at situation, value Value) *Mea
 	return m
 }
 
-// Known gives the defect as reports have it, nil for none.
+// ForReport returns the bug as it appears in reports, or nil if d is nil.
 func (d *Defect) Known() *diagnosis.Defect {
 	if d == nil {
 		return nil
@@ -146,7 +146,7 @@ func (d *Defect) Known() *diagnosis.Defect {
 	return &diagnosis.Defect{Issue: d.Issue, FixedIn: append([]string{}, d.Fixed...)}
 }
 
-// Link gives the address of the report of a defect.
+// URL returns the address of the bug's issue.
 func (d *Defect) Link() string {
 	if repo, number, ok := strings.Cut(d.Issue, "#"); ok {
 		return "https://github.com/" + repo + "/issues/" + number
@@ -157,7 +157,7 @@ func (d *Defect) Link() string {
 // lowercaseName matches a first word whose spelling must not change: an identifier, a path or the name of a program.
 var lowercaseName = lazy(`^(?:ziti|zrok|systemd|iptables|kubectl|curl|polkit)|^[a-z]*[\d_./A-Z]\w`)
 
-// capital capitalizes the first word of a sentence, unless it is a name.
+// capitalize capitalizes the first word of a sentence, unless it is a name.
 func capital(text string) string {
 	if text == "" || text[0] < 'a' || text[0] > 'z' || lowercaseName().MatchString(text) {
 		return text

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// position is where a rule stands, for error messages.
+// position is a location in a rule file, for error messages.
 type position struct {
 	file      string
 	line, col int
@@ -19,13 +19,13 @@ func (p position) String() string {
 	return fmt.Sprintf("%s:%d:%d", p.file, p.line, p.col)
 }
 
-// Mistake is one thing that is wrong with a rule file.
+// A ValidationError is one problem in a rule file.
 type Mistake struct {
 	File string `json:"file"`
-	Line int    `json:"line"` // from 1; 0 for the whole file
+	Line int    `json:"line"` // 1-based; 0 for the whole file
 	Col  int    `json:"col"`
-	Rule string `json:"rule"` // the id of the rule, "" outside a rule
-	What string `json:"what"` // with a hint, where there is one
+	Rule string `json:"rule"` // the rule's ID; "" outside a rule
+	What string `json:"what"` // the message, including any hint
 }
 
 func (m Mistake) String() string {
@@ -36,13 +36,13 @@ func (m Mistake) String() string {
 	return fmt.Sprintf("%s: rule %q: %s", at, m.Rule, m.What)
 }
 
-// Mistakes are all that is wrong with a set of rule files, by file in load order, line and column, each once.
+// ValidationErrors lists the problems in a set of rule files, sorted by load order and position, without duplicates.
 type Mistakes []Mistake
 
-// mostHints is how many mistakes of a file, and of the rules together, have hints: each looks through all that is known.
+// maxHints limits how many errors in one list get a hint, since computing a hint searches all known names.
 const mostHints = 500
 
-// add adds a mistake; of many mistakes the last have no hint.
+// add appends an error. After maxHints errors, it omits hints.
 func (m *Mistakes) add(p position, rule, format string, args ...any) {
 	if len(*m) >= mostHints {
 		for i, a := range args {
@@ -54,10 +54,10 @@ func (m *Mistakes) add(p position, rule, format string, args ...any) {
 	*m = append(*m, Mistake{p.file, p.line, p.col, rule, fmt.Sprintf(format, args...)})
 }
 
-// mostTold is how many mistakes one error tells: more than that is one mistake made everywhere.
+// maxErrorsShown limits the errors in one message. More than that usually means that one mistake is repeated.
 const mostTold = 100
 
-// Error tells the mistakes, a line each; "zlog rules check" prints them all.
+// Error returns up to maxErrorsShown errors, one per line. "zlog rules check" prints them all.
 func (m Mistakes) Error() string {
 	var lines []string
 	for i := range m[:min(len(m), mostTold)] {
@@ -69,7 +69,7 @@ func (m Mistakes) Error() string {
 	return strings.Join(lines, "\n")
 }
 
-// inOrderOf sorts mistakes by position, files in the order given, and leaves each once.
+// sorted sorts the errors by position, with files in the given order, and removes duplicates.
 func (m Mistakes) inOrderOf(files []string) Mistakes {
 	rank := map[string]int{}
 	for i, f := range files {

@@ -2,8 +2,8 @@ package rules
 
 import "strings"
 
-// Near gives the signature whose text a part of a line is from: what was pasted may lack its beginning or its end, or be typed from
-// memory. It is nil if no text is near enough, or if several are as near.
+// ClosestSignature returns the signature whose message best fits a fragment, which may be truncated at either end or
+// typed from memory. It returns nil if no message is close enough, or if several signatures are equally close.
 func (s *Set) Near(piece string) *Signature {
 	asked := wordsOf(piece)
 	if len(asked) < leastWords {
@@ -19,9 +19,9 @@ func (s *Set) Near(piece string) *Signature {
 				continue
 			}
 			of := float64(n) / float64(len(has))
-			score := float64(n) / float64(len(asked)) // nearly all that was pasted
+			score := float64(n) / float64(len(asked)) // most of the fragment matches
 			if n > leastWords {
-				score = max(score, of) // or nearly all of the text
+				score = max(score, of) // or most of the message does
 			}
 			if score < leastShare {
 				continue
@@ -41,7 +41,7 @@ func (s *Set) Near(piece string) *Signature {
 	return best
 }
 
-// says gives the texts that a signature knows its lines by.
+// messages returns the message and error texts that a signature matches.
 func (sig *Signature) says() []string {
 	var out []string
 	for i := range sig.Texts {
@@ -62,7 +62,7 @@ const (
 	leastShare = 0.7
 )
 
-// wordsOf gives the words of a text in lower case; "" is one that varies.
+// splitWords returns the words of text in lowercase. A variable part becomes "".
 func wordsOf(text string) []string {
 	words := strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return strings.ContainsRune(" \t\"'`:,;()[]{}=", r) })
 	for i, w := range words {
@@ -73,7 +73,8 @@ func wordsOf(text string) []string {
 	return words
 }
 
-// inARow counts the words of the longest run that a pasted piece and a text both have. The last word may be cut.
+// longestCommonRun returns the length of the longest run of words that both piece and text contain. The last word of
+// piece may be truncated.
 func inARow(piece, text []string) int {
 	row, most := make([]int, len(text)+1), 0
 	for i, x := range piece {

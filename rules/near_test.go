@@ -2,7 +2,7 @@ package rules
 
 import "testing"
 
-// TestAPieceOfALineIsFound: people type a part of a line, or copy one that a screen has cut.
+// People type part of a line, or copy one that the screen has truncated.
 func TestAPieceOfALineIsFound(t *testing.T) {
 	set := loadPack(t)
 	for piece, want := range map[string]string{

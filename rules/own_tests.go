@@ -8,10 +8,10 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// Trial is a test of rules that a rule file brings along: logs, and what must and must not be diagnosed from them.
+// A TestCase is a test in a rule file: logs, and what must and must not be diagnosed from them.
 //
 //	tests:
-//	  - name: one peer disconnect is nothing
+//	  - name: a single peer disconnect is harmless
 //	    logs: [ctrl1.log, {name: ctrl2.log, lines: '{"level":"info","msg":"peer disconnected"}'}]
 //	    want: []
 //	    not: ["*"]
@@ -27,13 +27,13 @@ type Trial struct {
 	pos  position
 }
 
-// Log is one input of a test: a path relative to the rule file, or inline lines.
+// A TestLog is one input of a test: a path relative to the rule file, or inline lines.
 type Log struct {
 	Name  string `yaml:"name"` // the path, or the display name of inline lines
 	Lines string `yaml:"lines"`
 }
 
-// readNode implements nodeReader: a text is the name of a file.
+// readNode implements nodeReader. A plain string is a file name.
 func (l *Log) readNode(d *decoder, n *yaml.Node) {
 	if n.Kind == yaml.ScalarNode {
 		l.Name = n.Value
@@ -48,10 +48,10 @@ func (l *Log) readNode(d *decoder, n *yaml.Node) {
 
 func (t *Trial) setPosition(p position) { t.pos = p }
 
-// Position gives where the trial stands, as file:line:col.
+// Position returns the file:line:col of the test.
 func (t *Trial) Position() string { return t.pos.String() }
 
-// Failures says what in a result is not as the trial wants it.
+// Failures describes each expectation of the test that r does not meet.
 func (t *Trial) Failures(r *diagnosis.Result) []string {
 	var out []string
 	made, matched := map[string]bool{}, map[string]bool{}
@@ -89,7 +89,7 @@ func (t *Trial) Failures(r *diagnosis.Result) []string {
 	return out
 }
 
-// trial checks a test's own shape and that the rules it names are there.
+// checkTestCase checks that a test is complete and that the rules that it names exist.
 func (c *checker) trial(t *Trial) {
 	fail := func(format string, args ...any) { c.fail(t.pos, t.Name, format, args...) }
 	if t.Name == "" {

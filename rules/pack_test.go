@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// loadPack loads the rules that zlog ships.
+// loadPack loads the built-in rules.
 func loadPack(t *testing.T) *Set {
 	t.Helper()
 	names, err := filepath.Glob("../pack/*/*.yaml")

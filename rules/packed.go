@@ -7,10 +7,11 @@ import (
 	"reflect"
 )
 
-// The compiled pack is read at every start, so its form is made for that: values one behind the other as their types say, and texts that
-// are not copied but point into the data. encoding/gob takes four times as long.
+// The compiled pack is decoded on every run, so its encoding favors decoding speed: values follow each other in the
+// order of their types' fields, and strings point into the data instead of being copied. encoding/gob takes four times
+// as long.
 
-// packer writes values, unpacker reads them again.
+// A packer encodes values, and an unpacker decodes them.
 type (
 	packer   struct{ b []byte }
 	unpacker struct{ s string }
@@ -57,22 +58,22 @@ func (u *unpacker) uvarint() (n uint64) {
 	}
 }
 
-// selfPacked is a type that writes and reads itself, since it has fields that are not exported.
+// selfPacker is implemented by types that encode themselves because they have unexported fields.
 type selfPacked interface {
 	pack(*packer)
 	unpack(*unpacker)
 }
 
-// ownForms tells how types write themselves: another number after each change.
+// selfPackerVersion must be incremented whenever the encoding of a selfPacker changes.
 const ownForms = "2 "
 
-// codec writes and reads the values of one type: the exported fields of structs, and what they hold.
+// A codec encodes and decodes values of one type. It ignores unexported struct fields.
 type codec struct {
 	write func(*packer, reflect.Value)
 	read  func(*unpacker, reflect.Value)
 }
 
-// codecs are those of all types below one, and what tells them from other types of the same names.
+// A codecSet holds the codecs of all types reachable from one type, and a description of their layout.
 type codecs struct {
 	of    map[reflect.Type]*codec
 	shape []byte
@@ -84,7 +85,7 @@ func newCodecs(t reflect.Type) *codecs {
 	return c
 }
 
-// sum tells the types that data was written from: of others it cannot be read.
+// checksum identifies the layout of the types. Data written for a different layout cannot be decoded.
 func (c *codecs) sum() int { return int(crc32.Checksum(c.shape, crc32.MakeTable(crc32.Castagnoli))) }
 
 func (c *codecs) make(t reflect.Type) *codec {
@@ -93,7 +94,7 @@ func (c *codecs) make(t reflect.Type) *codec {
 		return made
 	}
 	made := &codec{}
-	c.of[t] = made // before its parts, which may be of its own type
+	c.of[t] = made // before its elements, since types may be recursive
 	switch {
 	case reflect.PointerTo(t).Implements(reflect.TypeFor[selfPacked]()):
 		made.write = func(p *packer, v reflect.Value) { v.Addr().Interface().(selfPacked).pack(p) }
@@ -158,7 +159,7 @@ func (c *codecs) pointer(made *codec, t reflect.Type) {
 	}
 }
 
-// fields writes the exported fields that have a value, each behind its number, and a 0.
+// buildStruct fills in a codec that writes each nonzero exported field after its 1-based index, and then a 0.
 func (c *codecs) fields(made *codec, t reflect.Type) {
 	of := make([]*codec, t.NumField())
 	for i := range of {

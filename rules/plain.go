@@ -9,14 +9,14 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// MaxFile is how many bytes a rule file may have. The built-in pack is some files of up to 150 KB.
+// MaxFileBytes is the size limit for a rule file. Built-in files are far smaller.
 const MaxFile = 8 << 20
 
-// maxDepth is how deep nodes may stand in each other; the pack's deepest is at depth 9.
+// maxDepth limits the nesting of YAML nodes. The built-in pack reaches depth 9.
 const maxDepth = 40
 
-// parseFile gives the root node of a rule file that is one document without aliases and not too deep; nil if it is
-// empty or has mistakes. An alias could stand for very much (a "YAML bomb"), and hides from the reader what a rule says.
+// parseFile returns the root node of a rule file, or nil if the file is empty or invalid. It must be a single document
+// without aliases, which could expand enormously (a "YAML bomb") and make rules harder to read.
 func (d *decoder) parseFile(data string) *yaml.Node {
 	whole := func(what string) *yaml.Node {
 		d.mistakes = append(d.mistakes, Mistake{File: d.file, What: what})
@@ -49,7 +49,7 @@ func (d *decoder) parseFile(data string) *yaml.Node {
 	return root.Content[0]
 }
 
-// plain refuses aliases, anchors, tags of other languages, and what is too deep.
+// checkStructure reports whether n is free of aliases, anchors and excessive nesting. If not, it records errors.
 func (d *decoder) plain(n *yaml.Node, depth int) bool {
 	switch {
 	case depth > maxDepth:
@@ -71,7 +71,8 @@ func (d *decoder) plain(n *yaml.Node, depth int) bool {
 
 var yamlLine = lazy(`^yaml: (?:line (\d+): )?(.*)$`)
 
-// notYAML turns an error of the YAML library ("yaml: line 3: did not find expected key") into a mistake with its line.
+// syntaxError converts an error of the YAML library, such as "yaml: line 3: did not find expected key", keeping its
+// line.
 func notYAML(file string, err error) Mistake {
 	m := Mistake{File: file, What: "invalid YAML: " + strings.TrimPrefix(err.Error(), "yaml: ")}
 	if p := yamlLine().FindStringSubmatch(err.Error()); p != nil {

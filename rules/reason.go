@@ -19,7 +19,7 @@ type Reason struct {
 	pos position
 }
 
-// Attempt is an operation that can fail, such as "connect to a controller".
+// An Operation is something that can fail, such as "connect to a controller".
 type Attempt struct {
 	Attempt string   `yaml:"name,attempt"`
 	Cannot  string   `yaml:"failure,cannot"`   // the first half of a headline: "cannot connect to its controller"
@@ -48,7 +48,7 @@ func (c Cause) String() string {
 	return c.Cause + ": " + c.Check
 }
 
-// reasons finds the reason in a text.
+// reasonIndex finds the reasons that occur in a text.
 type reasons struct {
 	finder *lookup
 	all    []reasonText
@@ -119,7 +119,8 @@ func (s *Set) findReason(text string) (reason *Reason, from, to int) {
 	return best.Reason, from, to
 }
 
-// better says whether a text that ends at one place tells more than another: any more than a weak one, the last in a chain, the longest.
+// beats reports whether x, which ends at end, is a better reason than another. A specific text beats a generic one,
+// then the later in the error chain wins, and then the longer.
 func (x *reasonText) better(end int, than *reasonText, thanEnd int) bool {
 	switch {
 	case x.text.Weak != than.text.Weak:
@@ -130,10 +131,10 @@ func (x *reasonText) better(end int, than *reasonText, thanEnd int) bool {
 	return x.size > than.size
 }
 
-// Attempt gives an attempt by its phrase, nil if there is none.
+// Operation returns the operation with the given name, or nil if there is none.
 func (s *Set) Attempt(phrase string) *Attempt { return s.attempts[phrase] }
 
-// lookers makes the finders of texts and reasons when they are first asked for: many commands need none.
+// initLazyIndexes arranges for the message and reason indexes to be built on first use. Many commands need neither.
 func (s *Set) lookers() {
 	s.statements = sync.OnceValue(func() *statements { return newStatements(s.Signatures) })
 	s.reasons = sync.OnceValue(func() *reasons {

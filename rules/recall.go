@@ -8,11 +8,11 @@ import (
 	"zlog/internal/event"
 )
 
-// recall knows what matched records that came before. In a storm many come again and again, and differ in their time alone:
+// A matchCache remembers the matches of recent records. In a log storm, many records differ only in their time:
 //
-//	record ─► all that it says but its time ─► came before? ─► its signatures, and what they captured
+//	record ─► everything but its time ─► seen before? ─► its signatures and captures
 //
-// What comes once is not kept: of a record that is new only the hash is noted.
+// A record is cached the second time that it occurs. The first time, only its hash is stored.
 type recall struct {
 	seed   maphash.Seed
 	hashes [mostRecalled]uint64
@@ -25,20 +25,21 @@ type recalled struct {
 	matches []recalledMatch
 }
 
-// recalledMatch is a signature that matched, and its captures, unless it looks at the text, where the time stands, too.
+// A cachedMatch is a signature and its captures. Captures that depend on the raw text, which includes the time, are not
+// cached.
 type recalledMatch struct {
 	*Signature
 	captures []event.Field
 }
 
-// What is kept: so many records, none of them longer.
+// Limits on the number and the length of cached records.
 const (
 	mostRecalled    = 1 << 13
 	longestRecalled = 1 << 10
 )
 
-// of gives what is known of a record. It is nil for one that is new, or none to remember, and has no key if the record comes for the
-// second time.
+// lookup returns the cache entry for e, or nil if e is new or cannot be cached. On the second occurrence it returns an
+// entry without a key, which the caller should fill with store.
 func (r *recall) of(e *event.Event) *recalled {
 	if r == nil || e.Loose || len(e.Text) > longestRecalled || strings.IndexByte(e.Text, '\n') >= 0 {
 		return nil
@@ -65,7 +66,7 @@ func (r *recall) of(e *event.Event) *recalled {
 	return x
 }
 
-// keep notes what matched the record that was asked for last.
+// store fills x with the matches of the record that was last passed to lookup.
 func (r *recall) keep(x *recalled, matches []event.Match, set *Set) {
 	x.key, x.matches = string(r.key), make([]recalledMatch, len(matches))
 	for i := range matches {
@@ -80,14 +81,14 @@ func (r *recall) keep(x *recalled, matches []event.Match, set *Set) {
 	}
 }
 
-// readText says whether some tests look at a record as it was written.
+// usesRawText reports whether one of the conditions tests a record's raw text.
 func readText(tests ...Test) bool {
 	return slices.ContainsFunc(tests, func(t Test) bool {
 		return slices.ContainsFunc(t.Fields, func(f FieldTest) bool { return f.Field == "text" })
 	})
 }
 
-// takesFromText says whether what a signature captures, or its circumstances, may be of a record as it was written.
+// capturesRawText reports whether the captures or harmless conditions of sig depend on a record's raw text.
 func (sig *Signature) takesFromText() bool {
 	return slices.ContainsFunc(sig.Harmless, func(c Circumstance) bool { return c.When != nil && readText(*c.When) }) ||
 		slices.ContainsFunc(sig.Capture, func(c Capture) bool {

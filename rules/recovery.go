@@ -9,19 +9,20 @@ import (
 	"zlog/internal/event"
 )
 
-// Earlier is what an earlier report tells of a finding, so that later logs can be asked whether it is over.
+// A PriorFinding is a finding from an earlier report, to be checked against later logs.
 type Earlier struct {
 	ID    string
-	Nodes []string          // whom it was about
-	Since time.Time         // what shows a recovery comes after this
-	Named func(string) bool // the report speaks of this node, address or id
+	Nodes []string          // the affected nodes
+	Since time.Time         // only later lines can show recovery
+	Named func(string) bool // reports whether the report mentions a node, address or ID
 }
 
-// recoveredFacts say what the facts mean that show a recovery.
+// recoveredFacts describes the facts that show recovery.
 var recoveredFacts = map[string]string{"fact:came-up": "it starts and goes on running", "fact:link-up": "the connection is back"}
 
-// Recovered gives the lines of a case that show that a finding of an earlier report is over, in order, and in words what such lines
-// say. A condition on what the earlier log told, such as the same peer, holds if the earlier report speaks of it.
+// Recovered returns the lines that show that an earlier finding is resolved, in order, and descriptions of the lines
+// that would show it. A condition that refers to the earlier log, such as the same peer, holds if the earlier report
+// mentions the value.
 func (s *Set) Recovered(c *Case, e Earlier) (lines []*event.Match, words []string) {
 	sv := newSolver(c, 1)
 	steps := s.over(e.ID)
@@ -54,7 +55,8 @@ func (s *Set) Recovered(c *Case, e Earlier) (lines []*event.Match, words []strin
 	return lines, words
 }
 
-// over gives what shows that a finding is over: what its diagnosis says, or for that of a single line what proves that the attempt works.
+// recoverySteps returns the steps that show that a finding is resolved: the resolved-by steps of a diagnosis, or the
+// success signatures of a signature's operation.
 func (s *Set) over(id string) []Step {
 	if dg := s.diagByID[id]; dg != nil {
 		return dg.Over

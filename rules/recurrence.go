@@ -15,7 +15,7 @@ import (
 const (
 	flapsPerHour      = 8 // episodes of one subject
 	unprovenPerHour   = 4 // episodes of one subject that no success line ended
-	requestsPerWindow = 5 // episodes of one subject of an on-demand attempt within requestWindow
+	requestsPerWindow = 5 // episodes of one subject of an on-demand operation within requestWindow
 	requestWindow     = 3 * time.Hour
 	// maxChance is the probability below which a cluster of episodes is not attributed to the background rate.
 	maxChance = 0.02
@@ -33,7 +33,7 @@ const (
 	day = 24 * time.Hour
 )
 
-// frequent reports whether a series has too many episodes in a short time. total is the number of the subject's
+// isFrequent reports whether a series has too many episodes in a short time. total is the number of the subject's
 // episodes in the whole log; those outside the series set the background rate.
 func (j *retryJudge) frequent(series []episode, total int) bool {
 	span := series[len(series)-1].last.Sub(series[0].from)
@@ -56,12 +56,12 @@ func (j *retryJudge) frequent(series []episode, total int) bool {
 	return exceeds(series, flapsPerHour, time.Hour) || exceeds(unproven(series), unprovenPerHour, time.Hour)
 }
 
-// unproven returns the episodes that no success line ended.
+// withoutSuccess returns the episodes that no success line ended.
 func unproven(episodes []episode) []episode {
 	return slices.DeleteFunc(slices.Clone(episodes), func(e episode) bool { return e.end == bySuccess })
 }
 
-// mostWithin returns the largest number of episodes that start within one window.
+// maxWithin returns the largest number of episodes that start within one window.
 func mostWithin(episodes []episode, window time.Duration) int {
 	most, first := 0, 0
 	for i, e := range episodes {
@@ -83,8 +83,8 @@ func poissonTail(mean float64, n int) float64 {
 	return 1 - below
 }
 
-// unrelieved finds requests that keep failing, however rarely they are made, with no success in between although the
-// log records successes. It returns those problems and the remaining episodes.
+// findPersistent finds requests that keep failing, however rarely they are made, with no success in between although
+// the log records successes. It returns those problems and the remaining episodes.
 func (j *retryJudge) unrelieved(episodes []episode, successes []time.Time) (problems []problem, rest []episode) {
 	if !j.provable || len(j.sv.moments(j.success, nil)[j.node]) == 0 {
 		return nil, episodes
@@ -109,8 +109,8 @@ func (j *retryJudge) unrelieved(episodes []episode, successes []time.Time) (prob
 	return problems, rest
 }
 
-// widespread finds runs in which many subjects fail briefly, one after another, at a rate well above that of the rest
-// of the log. It returns those and the remaining episodes.
+// findWidespread finds runs in which many subjects fail briefly, one after another, at a rate well above that of the
+// rest of the log. It returns those and the remaining episodes.
 func (j *retryJudge) widespread(episodes []episode) (problems []problem, brief []episode) {
 	for _, run := range runs(episodes, retryGap) {
 		all := merged(run)
@@ -128,8 +128,8 @@ func (j *retryJudge) widespread(episodes []episode) (problems []problem, brief [
 	return problems, brief
 }
 
-// slow finds a problem among the brief episodes of one subject that shows only over hours or days. It returns that
-// problem, if any, and the remaining episodes.
+// findLongTerm finds a problem among the brief episodes of one subject that shows only over hours or days. It returns
+// that problem, if any, and the remaining episodes.
 func (j *retryJudge) slow(episodes []episode) ([]problem, []episode) {
 	if chain, period := j.periodic(episodes); chain != nil {
 		rest := slices.DeleteFunc(slices.Clone(episodes), func(e episode) bool {
@@ -145,10 +145,10 @@ func (j *retryJudge) slow(episodes []episode) ([]problem, []episode) {
 	return nil, episodes
 }
 
-// periodic returns the episodes of a scheduled request that fails every time, and their period.
+// findPeriodic returns the episodes of a scheduled request that fails every time, and their period.
 //
-// Regular maintenance also causes failures on a schedule. It differs in that a success line follows, or else in that
-// it has always been there and hits a varying number of requests.
+// Regular maintenance also causes failures on a schedule. It differs in that a success line follows, or else in that it
+// has always been there and hits a varying number of requests.
 func (j *retryJudge) periodic(episodes []episode) ([]episode, time.Duration) {
 	episodes = unproven(episodes)
 	if !j.onDemand || len(episodes) < minPeriodicRuns {
@@ -210,7 +210,7 @@ func longestChain(episodes []episode, period time.Duration) (chain []episode, am
 	return chain, among
 }
 
-// rising returns the index of the episode from which the rate stays far above the log's earlier rate, or -1.
+// findRise returns the index of the episode from which the rate stays far above the log's earlier rate, or -1.
 func (j *retryJudge) rising(episodes []episode) int {
 	minEpisodes, minPerDay := minRisingEpisodes, float64(minRisingPerDay)
 	if j.onDemand { // each episode is a failed request, and there may be few requests

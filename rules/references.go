@@ -7,11 +7,11 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// names are what a step may refer to: what the steps before it bound.
+// A scope holds the names that earlier steps have bound, and that a step may therefore refer to.
 type names struct {
-	matches map[string]bool // as:
-	nodes   map[string]bool // on:
-	vars    map[string]bool // bind:
+	matches map[string]bool // bound by "as"
+	nodes   map[string]bool // bound by "at"
+	vars    map[string]bool // bound by "bind"
 }
 
 func newNames() *names {
@@ -30,14 +30,14 @@ func (n *names) add(st *Step) {
 	}
 }
 
-// into adds the names to others.
+// copyTo adds the names of n to all.
 func (n *names) into(all *names) {
 	maps.Copy(all.matches, n.matches)
 	maps.Copy(all.nodes, n.nodes)
 	maps.Copy(all.vars, n.vars)
 }
 
-// all gives every name, for hints.
+// all returns every name in scope, for hints.
 func (n *names) all() map[string]bool {
 	out := map[string]bool{"self": true, "node": true}
 	for _, m := range []map[string]bool{n.matches, n.nodes, n.vars} {
@@ -48,8 +48,8 @@ func (n *names) all() map[string]bool {
 	return out
 }
 
-// refers checks that what a step's conditions name is there: a name that nothing gives would compare with "" and be
-// false for ever, without a word.
+// checkReferences checks that the names in a step's conditions are defined. An undefined name would be compared as "",
+// and the step would silently never hold.
 func (c *checker) refers(dg *Diagnosis, st *Step, n *names) {
 	ids := append(append(append([]string{}, st.See...), st.Maybe...), st.No...)
 	for _, t := range st.Where {
@@ -81,8 +81,8 @@ func (c *checker) refers(dg *Diagnosis, st *Step, n *names) {
 	}
 }
 
-// summary checks that what the summary of a way names is there: the reader of a diagnosis cannot know what should have stood
-// in its place. In a remedy a name that is not known stands for what the reader has to fill in.
+// checkSummary checks that a variant defines every placeholder in its summary, since the reader could not guess a
+// missing value. Remedies are different: there the reader fills in unknown values.
 func (c *checker) summary(dg *Diagnosis, v *Way, n *names) {
 	text := v.Summary
 	if text == "" {
@@ -96,13 +96,13 @@ func (c *checker) summary(dg *Diagnosis, v *Way, n *names) {
 	}
 }
 
-// captured checks that a signature of the step captures a name. Facts have captures of their own.
+// checkCaptured checks that one of the step's signatures captures name. The captures of facts are not checked.
 func (c *checker) captured(dg *Diagnosis, st *Step, ids []string, key, name string) {
 	has := map[string]bool{}
 	for _, id := range ids {
 		sig := c.set.byID[id]
 		if sig == nil {
-			return // a fact, or a mistake that is told elsewhere
+			return // a fact, or an unknown ID that is reported elsewhere
 		}
 		for i := range sig.Capture {
 			has[sig.Capture[i].Name] = true
@@ -113,7 +113,7 @@ func (c *checker) captured(dg *Diagnosis, st *Step, ids []string, key, name stri
 	}
 }
 
-// references gives the names after $ and in {} of a condition.
+// References returns the names that a where condition refers to, as $name or {name}.
 func references(want string) []string {
 	want = strings.TrimSpace(strings.TrimLeft(want, "!<>=~"))
 	if ref, ok := strings.CutPrefix(want, "$"); ok {
@@ -130,7 +130,7 @@ func inBraces(text string) []string {
 	return out
 }
 
-// proved checks that a signature of the built-in pack brings a line that matches and one that must not.
+// checkSamples checks that a built-in signature with conditions has a sample that matches and one that does not.
 func (c *checker) proved(sig *Signature) {
 	for _, f := range sig.files {
 		if !c.set.builtin[f] {
@@ -150,7 +150,8 @@ func (c *checker) proved(sig *Signature) {
 	}
 }
 
-// effect checks the word against those that the built-in pack uses, which are those that the story knows.
+// checkEffect checks that the effect is one that the built-in pack uses, since the cluster history understands no
+// others.
 func (c *checker) effect(sig *Signature) {
 	if sig.Effect == "" || len(c.set.builtin) == 0 || c.set.effects[string(sig.Effect)] {
 		return
@@ -158,7 +159,7 @@ func (c *checker) effect(sig *Signature) {
 	c.fail(sig.pos, sig.ID, "unknown effect %q%s", sig.Effect, didYouMean(string(sig.Effect), c.set.effects))
 }
 
-// words checks the texts that a diagnosis shows: severities of ways, commands, ranges of versions.
+// checkPresentation checks the remedies of a diagnosis, and the severities and kinds of its variants.
 func (c *checker) words(dg *Diagnosis) {
 	c.todos(dg.pos, dg.ID, "remedy", dg.Remedy.Get())
 	c.todos(dg.pos, dg.ID, "after-recovery", dg.AfterRecovery.Get())

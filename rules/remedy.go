@@ -6,7 +6,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// Todo is one step of a procedure, or a reference to a recipe.
+// A RemediationStep is one step of a procedure, or a reference to a recipe.
 type Todo struct {
 	Do       string           `yaml:"do"`
 	Command  string           `yaml:"command"`
@@ -35,10 +35,10 @@ type Recipe struct {
 	pos position
 }
 
-// Recipe gives a recipe by id, nil if there is none.
+// Recipe returns the recipe with the given ID, or nil if there is none.
 func (s *Set) Recipe(id string) *Recipe { return s.recipes[id] }
 
-// Recipes gives all recipes, by id.
+// Recipes returns all recipes, sorted by ID.
 func (s *Set) Recipes() []*Recipe {
 	var out []*Recipe
 	for _, id := range sortedKeys(s.recipes) {
@@ -47,7 +47,7 @@ func (s *Set) Recipes() []*Recipe {
 	return out
 }
 
-// Reasons gives all reasons, by id.
+// Reasons returns all reasons, sorted by ID.
 func (s *Set) Reasons() []*Reason {
 	var out []*Reason
 	for _, id := range sortedKeys(s.reasonByID) {
@@ -56,7 +56,7 @@ func (s *Set) Reasons() []*Reason {
 	return out
 }
 
-// Todos expands steps without a log to take values from.
+// ExpandSteps expands steps without a log to take values from.
 func (s *Set) Todos(list []Todo) []diagnosis.Step {
 	return withPlaceholders((&situation{set: s}).flat(list, map[string]bool{}))
 }
@@ -72,7 +72,8 @@ func withPlaceholders(out []diagnosis.Step) []diagnosis.Step {
 	return out
 }
 
-// asWritten leaves the words for what is not known out of a text, or the name if it has none outside its recipe.
+// stripFallbacks removes the fallback text from placeholders. An unsupplied recipe parameter becomes its fallback text
+// instead, since its name means nothing outside the recipe.
 func asWritten(text string) string {
 	return replaceNames(text, func(_, name, words string) string {
 		if name[0] == '.' {
@@ -82,8 +83,8 @@ func asWritten(text string) string {
 	})
 }
 
-// flat expands recipes, drops their steps that the situation rules out, and states the conditions that remain open.
-// The caller has already resolved the conditions of list itself. used records the recipes that were expanded.
+// expand expands recipes, drops their steps that the context rules out, and states the conditions that remain open. The
+// caller has already resolved the conditions of list itself. used records the recipes that were expanded.
 func (at *situation) flat(list []Todo, used map[string]bool) []diagnosis.Step {
 	var out []diagnosis.Step
 	for _, t := range list {
@@ -111,7 +112,8 @@ func (at *situation) flat(list []Todo, used map[string]bool) []diagnosis.Step {
 				*text = t.With.give(*text)
 			}
 			st.Versions = bothHold(t.Versions, st.Versions)
-			if strings.Contains(st.Member, " ") && !placeholder().MatchString(st.Member) { // "each of the others": words, and no member that the logs know
+			// a phrase such as "each of the others" names no member
+			if strings.Contains(st.Member, " ") && !placeholder().MatchString(st.Member) {
 				st.Takes, st.Member = "", ""
 			}
 			out = append(out, st)
@@ -120,8 +122,8 @@ func (at *situation) flat(list []Todo, used map[string]bool) []diagnosis.Step {
 	return out
 }
 
-// give puts what a recipe was given in the places of its names. A name that it was not given is nobody's else: what the diagnosis
-// calls so may be another node.
+// substitute replaces a recipe's placeholders with the arguments in ts. It marks the others with a leading dot so that
+// the diagnosis does not fill them: the same name may refer to a different node there.
 func (ts Terms) give(text string) string {
 	return replaceNames(text, func(p, name, words string) string {
 		for _, t := range ts {
@@ -147,7 +149,7 @@ func (s *Set) Steps(list []Todo, value Value, evidence ...diagnosis.Evidence) []
 	return at.fill(at.procedure(list), value)
 }
 
-// procedure drops the steps that the situation rules out and keeps the others in order.
+// applicableSteps drops the steps that the context rules out and keeps the others in order.
 func (at *situation) procedure(list []Todo) []Todo {
 	var out []Todo
 	for _, t := range list {
@@ -168,7 +170,7 @@ func (at *situation) fill(list []Todo, value Value) []diagnosis.Step {
 		st.Command, _ = FillCommand(st.Command, value)
 		if st.Member != "" {
 			st.Member = fillWith(st.Member, value, func(v string) string { return v }, func(string, string) string { return "" })
-			if st.Member == "" { // whoever it is, it need not be one that the diagnosis is about
+			if st.Member == "" { // the member is unknown, and may not be an affected node
 				st.Takes = ""
 			}
 		}

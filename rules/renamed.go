@@ -7,8 +7,8 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// Now returns the current IDs for a signature ID that may come from an earlier version. A signature that was split
-// has several. Any other ID is returned unchanged.
+// CurrentIDs returns the current IDs for a signature ID that may come from an earlier version. A signature that was
+// split has several. Any other ID is returned unchanged.
 func (s *Set) Now(id string) []string {
 	if s.byID[id] != nil || strings.HasPrefix(id, "fact:") {
 		return []string{id}
@@ -26,7 +26,7 @@ func (s *Set) Now(id string) []string {
 	return out
 }
 
-// Was returns a rule's ID followed by the IDs that it had in earlier versions.
+// AllIDs returns a rule's ID followed by the IDs that it had in earlier versions.
 func (s *Set) Was(id string) []string {
 	if sig := s.byID[id]; sig != nil {
 		return append([]string{id}, sig.Was...)
@@ -48,7 +48,7 @@ func (s *Set) WithAliases(rows []diagnosis.Signature) []diagnosis.Signature {
 	return all
 }
 
-// renew replaces former IDs in references between rules with the current ones.
+// resolveAliases replaces former IDs in references between rules with the current ones.
 func (s *Set) renew() {
 	now := func(ids *[]string) {
 		if slices.ContainsFunc(*ids, func(id string) bool { return s.Now(id)[0] != id }) {

@@ -7,7 +7,7 @@ import (
 	"zlog/internal/event"
 )
 
-// What a rule file of an earlier release says of a signature holds for those that took its place.
+// A reference to a former ID applies to every signature that replaced it.
 func TestRuleFilesMayUseTheIdsOfEarlierReleases(t *testing.T) {
 	s := load(t, `
 signatures:

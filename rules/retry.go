@@ -14,7 +14,7 @@ import (
 type Retry struct {
 	Limit   Span     `yaml:"limit"`   // the longest episode that is not a problem; default 5m
 	Subject []string `yaml:"subject"` // captures that identify what failed, such as a router or a service
-	Success []string `yaml:"success"` // signatures that end an episode, in addition to the attempt's works
+	Success []string `yaml:"success"` // signatures that end an episode, besides the operation's own
 	Once    bool     `yaml:"once"`    // the line may be logged only once per outage, so silence does not end an episode
 	Noise   int      `yaml:"noise"`   // lines per hour that occur in a healthy network
 }
@@ -41,7 +41,7 @@ type retryPolicy struct {
 	rateOnly bool          // a brief episode is not harmless, only a rare one
 }
 
-// retryPolicy returns how the failures of sig are retried, or nil if they are not. The lasts, works and times
+// retryPolicy returns how the failures of sig are retried, or nil if they are not. The lasts, recovers and times
 // conditions of harmless take precedence over retried.
 func (s *Set) retryPolicy(sig *Signature) *retryPolicy {
 	p := &retryPolicy{onDemand: slices.Contains(s.repeated.OnDemand, sig.Attempt)}
@@ -64,7 +64,7 @@ func (s *Set) retryPolicy(sig *Signature) *retryPolicy {
 	return p
 }
 
-// retryOf returns the retried settings of sig or of its attempt, or nil if there are none.
+// RetrySettings returns the retried settings of sig or of its operation, or nil if there are none.
 func (s *Set) retryOf(sig *Signature) *Retry {
 	if sig.Retried == nil && s.usesDefaults(sig) {
 		return s.repeated.Retried
@@ -72,7 +72,7 @@ func (s *Set) retryOf(sig *Signature) *Retry {
 	return sig.Retried
 }
 
-// adopt configures p from the timed conditions among cs and reports whether there are any.
+// applyHarmless configures p from the conditions in cs that depend on episodes, and reports whether there are any.
 func (p *retryPolicy) adopt(cs []Circumstance) bool {
 	found := false
 	p.once = true
@@ -114,10 +114,10 @@ func (p *retryPolicy) harmlessUntimed(sv *solver, m *event.Match, n int) bool {
 type problem struct {
 	episode
 	pattern diagnosis.Pattern
-	count   int           // of episodes
+	count   int           // number of episodes
 	period  time.Duration // of a periodic problem
 	subject string
-	status  diagnosis.Status // if it is open
+	status  diagnosis.Status // used if the problem is still open
 }
 
 // A retryJudge decides which failures of one signature on one node are problems.
@@ -129,7 +129,7 @@ type retryJudge struct {
 	expected   func(*episode) bool
 	excess     map[*event.Match]bool // lines above the noise rate
 	familiar   bool                  // the failure has recovered several times before
-	minSilence time.Duration         // that shows that a brief episode at the end of the log has ended
+	minSilence time.Duration         // the silence after which a brief final episode has ended
 }
 
 // judge splits the matches of one signature on one node, which must be in order, into episodes. It returns the

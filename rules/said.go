@@ -17,8 +17,8 @@ var (
 	varying    = lazy(`…|%s|\b[NXY]\b`)
 )
 
-// concerns reports whether a sentence opens with a condition and whether the lowercase text meets it. If it does, rest
-// is the sentence without the condition.
+// openingCondition reports whether a sentence opens with a condition and whether the lowercase text meets it. If it
+// does, rest is the sentence without the condition.
 func concerns(sentence, mark, text string) (rest string, words, said bool) {
 	var m []string
 	keep := false

@@ -7,20 +7,20 @@ import (
 	"zlog/internal/event"
 )
 
-// Reader turns raw log text into events, as real input is read: formats recognised, wrappers taken off, filtered.
+// A ParseFunc parses raw log text into events in the same way as real input, including wrappers and any prefilter.
 type Reader func(text string, emit func(*event.Event))
 
-// Proof is the outcome of one sample.
+// A SampleResult is the outcome of running one sample.
 type Proof struct {
 	Signature string `json:"signature"`
-	At        string `json:"at"`     // where the signature stands, as file:line:col
+	At        string `json:"at"`     // the signature's file:line:col
 	Must      string `json:"must"`   // "match" or "not match"
 	Sample    string `json:"sample"` // the line
-	Wrong     string `json:"wrong"`  // what is wrong, "" if the sample holds
+	Wrong     string `json:"wrong"`  // why the sample failed; "" if it passed
 }
 
-// Prove runs every sample of the signatures in files (nil for all) through a reader and the matcher. every is a reader
-// without a filter, to say why a line is passed over; nil for none.
+// RunSamples parses and matches the samples of the signatures that files define, or of all signatures if files is nil.
+// unfiltered, which may be nil, parses without the prefilter, to explain why a line was skipped.
 func (s *Set) Prove(read, every Reader, files map[string]bool) []Proof {
 	var out []Proof
 	for _, sig := range s.Signatures {
@@ -37,7 +37,7 @@ func (s *Set) Prove(read, every Reader, files map[string]bool) []Proof {
 	return out
 }
 
-// in says whether one of the files gives or changes the signature.
+// definedIn reports whether one of the files defines or overrides the signature.
 func (sig *Signature) in(files map[string]bool) bool {
 	for _, f := range sig.files {
 		if files[f] {
@@ -74,23 +74,23 @@ func (s *Set) wrong(sig *Signature, text string, read, every Reader, must bool) 
 	case events == 0 && must:
 		return "the line is not in a supported log format"
 	case events == 0:
-		return "" // the prefilter passes over it: it holds no text of any signature
+		return "" // the prefilter skipped it, so no signature can match
 	case must:
 		return near
 	}
 	return "the signature matched it"
 }
 
-// Nearness says how near an event comes to a signature.
+// Nearness describes how close an event comes to matching a signature.
 type Nearness struct {
-	Alternative int      // number of the nearest alternative, from 0
-	Held        []string // conditions of it that hold
-	Failed      []string // conditions of it that do not, with what is there instead
-	Unless      string   // the exception that holds, "" for none
-	Score       float64  // 1 for a match; of near ones the share of the conditions' texts that is there
+	Alternative int      // index of the closest alternative
+	Held        []string // its conditions that hold
+	Failed      []string // its conditions that fail, with the actual values
+	Unless      string   // the exception that holds; "" if none does
+	Score       float64  // 1 for a match; otherwise the fraction of the conditions' text that is present
 }
 
-// why gives one sentence.
+// describe returns the reason why the event did not match.
 func (n Nearness) why() string {
 	if n.Unless != "" {
 		return "it is excluded by unless: " + n.Unless
@@ -101,7 +101,7 @@ func (n Nearness) why() string {
 	return fmt.Sprintf("alternative %d failed: %s", n.Alternative+1, strings.Join(n.Failed, "; "))
 }
 
-// near finds the alternative that the event comes nearest to.
+// nearness compares e with the alternative that it comes closest to.
 func (sig *Signature) near(e *event.Event) Nearness {
 	var best Nearness
 	for i := range sig.When {
@@ -131,7 +131,7 @@ func (sig *Signature) near(e *event.Event) Nearness {
 	return best
 }
 
-// found tells what a field holds, in a few words.
+// describeField briefly describes the actual value of a field.
 func found(field, v string, has bool) string {
 	if !has {
 		return "the line has no " + field
@@ -142,7 +142,7 @@ func found(field, v string, has bool) string {
 	return fmt.Sprintf("it is %q", v)
 }
 
-// likeness gives the share of the words of a text that stand in a value, less than 1.
+// similarity returns roughly the fraction of the condition's words that occur in v. It is always less than 1.
 func (f *FieldTest) likeness(v string) float64 {
 	text := f.Text
 	if f.Op == OpRegex || f.Op == OpNot || f.Op == OpExists || f.Op == OpGreater || f.Op == OpLess || v == "" {
@@ -165,7 +165,8 @@ func (f *FieldTest) likeness(v string) float64 {
 	return 0.95 * float64(n) / float64(len(words))
 }
 
-// lost gives the text by which the prefilter looks for an alternative that holds, if the record does not have it.
+// missingLiteral returns the prefilter literal of an alternative that holds for e although the raw text lacks that
+// literal, or "" if there is none.
 func (sig *Signature) lost(e *event.Event) string {
 	for i := range sig.When {
 		if l := sig.When[i].literal(); sig.When[i].holds(e) && !strings.Contains(e.Text, l) {

@@ -9,7 +9,7 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// plainLines reads every line as the message of an event; "-" is no record.
+// plainLines emits each line as the message of an event. It skips "-", which stands for a line that is not a record.
 func plainLines(text string, emit func(*event.Event)) {
 	for line := range strings.SplitSeq(text, "\n") {
 		if line != "-" {
@@ -40,7 +40,7 @@ signatures:
 		t.Fatalf("%d proofs", len(proofs))
 	}
 	for i, p := range proofs {
-		if i == 4 { // the prefilter does not find it, whatever the words
+		if i == 4 { // the line lacks the hint, so the prefilter misses it
 			if p.Wrong == "" {
 				t.Errorf("%q holds", p.Sample)
 			}

@@ -25,16 +25,16 @@ type object = map[string]any
 
 var scalar = object{"type": []string{"string", "number", "boolean"}}
 
-// anyOf allows one of two forms.
+// anyOf returns a schema that accepts any of the forms.
 func anyOf(forms ...any) object { return object{"anyOf": forms} }
 
-// describer makes the schema of the Go types that rule files are read into; the fields' comments become descriptions.
+// schemaBuilder derives a JSON schema from the Go types of rule files. Field comments become descriptions.
 type describer struct {
-	comments map[string]string // "Type.Field": comment
+	comments map[string]string // by "Type.Field"
 	defs     object
 }
 
-// special are the types that read themselves, and names with few values.
+// special returns the schema of an enumeration or a type that decodes itself, and nil for other types.
 func (d *describer) special(t reflect.Type) any {
 	switch t {
 	case reflect.TypeFor[Range]():
@@ -90,10 +90,10 @@ func (d *describer) condition() any {
 		object{"type": "object", "properties": props, "additionalProperties": false, "minProperties": 1, "maxProperties": 1})
 }
 
-// define puts a schema under $defs and gives a reference to it.
+// define adds a schema to $defs and returns a reference to it.
 func (d *describer) define(name string, make func() any) any {
 	if d.defs[name] == nil {
-		d.defs[name] = true // for recursion
+		d.defs[name] = true // stops recursion
 		d.defs[name] = make()
 	}
 	return object{"$ref": "#/$defs/" + name}
@@ -108,7 +108,7 @@ func (d *describer) of(t reflect.Type) any {
 		return d.of(t.Elem())
 	case reflect.Slice:
 		item := d.of(t.Elem())
-		return anyOf(object{"type": "array", "items": item}, item) // one value stands for a list of one
+		return anyOf(object{"type": "array", "items": item}, item) // a single value is a list of one
 	case reflect.Map:
 		return object{"type": "object", "additionalProperties": scalar}
 	case reflect.Struct:
@@ -153,12 +153,12 @@ func (d *describer) structure(t reflect.Type) any {
 	}
 	out := object{"type": "object", "properties": props, "additionalProperties": false}
 	if props["id"] != nil {
-		out["required"] = []string{"id"} // the rest may come from the rule that is overridden
+		out["required"] = []string{"id"} // the other keys may come from an overridden rule
 	}
 	return out
 }
 
-// fieldComments reads what stands beside the fields of the package's types.
+// fieldComments returns the line comments of the struct fields in this package.
 func fieldComments(t *testing.T) map[string]string {
 	t.Helper()
 	out := map[string]string{}
@@ -223,7 +223,7 @@ func TestTheSchemaHasTheKeysOfTheGoTypes(t *testing.T) {
 	}
 }
 
-// value reads YAML as JSON has it.
+// yamlToJSON converts YAML to the value that the validator expects.
 func value(t *testing.T, text []byte) any {
 	t.Helper()
 	var v any

@@ -10,14 +10,14 @@ import (
 	"zlog/internal/event"
 )
 
-// Match gives every signature that the event matches, in rule order. The matches are the caller's, if the event's
-// strings are.
+// Match returns a match for every signature that e matches, in rule order. The caller may keep the matches, but they
+// share strings with e.
 func (s *Set) Match(e *event.Event) []*event.Match {
 	m := Matcher{set: s}
 	return m.Match(e)
 }
 
-// Matcher matches event after event with the same memory. It is for one goroutine.
+// A Matcher matches a stream of events, reusing its memory. It is not safe for concurrent use.
 type Matcher struct {
 	set        *Set
 	found      []hit
@@ -25,24 +25,24 @@ type Matcher struct {
 	defects    []candidate
 	matches    []event.Match
 	out        []*event.Match
-	statements map[int]*statement // by number, those that were found
-	stand      []*statement       // see in
-	recall     *recall            // what matched records that came before; nil to remember nothing
-	readText   bool               // one of the signatures that were tried last looks at the record as it was written, with its time
+	statements map[int]*statement // by index, compiled on first use
+	stand      []*statement       // buffer for messagesIn
+	recall     *recall            // nil to disable caching
+	readText   bool               // a signature tried for the last record tests its raw text
 }
 
-// Matcher gives a Matcher.
+// Matcher returns a new Matcher for s.
 func (s *Set) Matcher() *Matcher {
 	return &Matcher{set: s, recall: &recall{seed: maphash.MakeSeed()}}
 }
 
-// Match gives every signature that the event matches, in rule order. The matches are valid until the next call, and
-// their strings are the event's; see event.Keeper.
+// Match returns a match for every signature that e matches, in rule order. The matches are valid until the next call,
+// and share strings with e; see event.MatchCloner.
 func (m *Matcher) Match(e *event.Event) []*event.Match {
 	n := 0
 	if e.Loose {
 		n = m.matchLoose(e)
-	} else if !mayAlarm(e) { // its marks tell in little time
+	} else if !mayAlarm(e) { // prefilter marks make this cheaper than the cache
 		n = m.matchRecord(e)
 	} else if known := m.recall.of(e); known == nil {
 		n = m.matchRecord(e)
@@ -58,7 +58,7 @@ func (m *Matcher) Match(e *event.Event) []*event.Match {
 	return m.out
 }
 
-// matchRecord makes the matches of a record, and gives how many there are.
+// matchRecord matches a log record without the cache and returns the number of matches.
 func (m *Matcher) matchRecord(e *event.Event) int {
 	n, done := 0, -1
 	m.readText = false
@@ -72,7 +72,7 @@ func (m *Matcher) matchRecord(e *event.Event) int {
 		if !w.test.holds(e) {
 			continue
 		}
-		done = w.signature // whichever other way holds
+		done = w.signature // skip its other alternatives
 		if anyHolds(sig.Unless, e) {
 			continue
 		}
@@ -84,12 +84,12 @@ func (m *Matcher) matchRecord(e *event.Event) int {
 	return n
 }
 
-// mayAlarm says whether a record is a warning or worse, a crash, or has no level.
+// mayAlarm reports whether a record is a warning or worse, or has no level.
 func mayAlarm(e *event.Event) bool {
 	return e.Level == event.LevelUnknown || e.Level >= event.LevelWarning
 }
 
-// again makes the matches of a record that differs only in its time from one that had some.
+// replayCached rebuilds cached matches for e and returns their count.
 func (m *Matcher) again(e *event.Event, known []recalledMatch) int {
 	for n := range known {
 		to := m.room(n)
@@ -103,7 +103,7 @@ func (m *Matcher) again(e *event.Event, known []recalledMatch) int {
 	return len(known)
 }
 
-// room gives the match number n, to be filled.
+// slot returns the nth match, growing the buffer if necessary.
 func (m *Matcher) room(n int) *event.Match {
 	if n == len(m.matches) {
 		m.matches = append(m.matches, event.Match{})
@@ -111,16 +111,18 @@ func (m *Matcher) room(n int) *event.Match {
 	return &m.matches[n]
 }
 
-// add makes the match number n of an event, and gives how many there are.
+// add stores a match of sig as the nth match and returns the new count.
 func (m *Matcher) add(sig *Signature, e *event.Event, n int) int {
 	sig.match(e, m.room(n))
 	return n + 1
 }
 
-// innermostMark is the capture that marks a known bug's match when its text is inside that of the record's signature.
+// InnermostCapture is the capture that marks a known bug's match when its text is inside that of the record's
+// signature.
 const innermostMark = "innermost"
 
-// explain adds the known bugs that the event matches and the signature whose text explains it best.
+// matchTexts adds the known bugs that e matches and the signature whose text explains it best. n is the number of
+// matches so far, and the result is the new number.
 func (m *Matcher) explain(e *event.Event, n int) int {
 	x := m.explainedBy(e)
 	addOnce := func(signature int) bool {
@@ -147,7 +149,8 @@ func (m *Matcher) explain(e *event.Event, n int) int {
 	return n
 }
 
-// tests gives the alternatives of a signature, and those for its texts that no warning writes.
+// prefilterConditions returns the alternatives of sig, and a condition for each of its texts that is logged below
+// warning level.
 func (sig *Signature) tests() []*Test {
 	var out []*Test
 	for i := range sig.When {
@@ -161,7 +164,8 @@ func (sig *Signature) tests() []*Test {
 	return out
 }
 
-// Tests gives a signature as tests alone, for who looks for its lines elsewhere: of a text its words in the message or the error.
+// Conditions expresses sig as alternative conditions alone, for export to other tools. Each text becomes one condition
+// on the message and one on the error.
 func (sig *Signature) Tests() []*Test {
 	out := sig.tests()[:len(sig.When)]
 	for i := range sig.Texts {
@@ -179,15 +183,15 @@ func (sig *Signature) Tests() []*Test {
 	return out
 }
 
-// alternative is one test of a signature.
+// An alternative is one condition of a signature, which is identified by its index.
 type alternative struct {
 	signature int
 	test      *Test
 }
 
-// look gives the numbers of the ways in which the record may match a signature, rising, each once: those whose literal stands in
-// it, by the prefilter's marks if it looked at the record. A short literal would cost the prefilter a second pass over all
-// lines, so those that let no record pass are looked for here.
+// findCandidates returns the sorted indexes of the alternatives whose literal occurs in e, using the prefilter's marks
+// if e has them. Short literals would cost the prefilter a second pass over all lines, so those that apply only to
+// warnings and errors are searched for here.
 func (m *Matcher) look(e *event.Event) []int {
 	m.candidates, m.found = m.candidates[:0], m.found[:0]
 	if mayAlarm(e) {
@@ -225,7 +229,8 @@ func anyHolds(tests []Test, e *event.Event) bool {
 	return false
 }
 
-// locate fills in where and when a match was, part by part: while the collector marks, writing a whole match takes several times as long.
+// setLocation sets the source, time and text of m. It assigns field by field because overwriting the whole struct is
+// several times slower while the garbage collector is marking.
 func locate(m *event.Match, e *event.Event) {
 	m.Source, m.Stream = e.Source, e.Stream
 	m.Line, m.Time, m.Last, m.Clock, m.Level, m.Silence = e.Line, e.Time, e.Time, e.Clock, e.Level, e.Silence
@@ -233,7 +238,7 @@ func locate(m *event.Match, e *event.Event) {
 	m.Node, m.At, m.LastAt, m.Because, m.Seq = "", time.Time{}, time.Time{}, nil, 0
 }
 
-// match fills m.
+// fillMatch overwrites m with a match of sig on e.
 func (sig *Signature) match(e *event.Event, m *event.Match) {
 	m.Signature, m.Effect, m.Captures = sig.ID, sig.Effect, m.Captures[:0]
 	locate(m, e)
@@ -252,8 +257,8 @@ func (sig *Signature) match(e *event.Event, m *event.Match) {
 	}
 }
 
-// clip gives a record for evidence: at most 4 KiB of it, cut at a line's end where there is one. A longer one is copied,
-// so that the rest is not kept.
+// clipRecord shortens a record to 4 KiB for use as evidence, preferably at a line break. It copies a shortened record
+// so that the rest can be freed.
 func clip(text string) string {
 	const most = 4 << 10
 	if len(text) <= most {
@@ -266,7 +271,7 @@ func clip(text string) string {
 	return strings.ToValidUTF8(text, "") + " …"
 }
 
-// loud says whether a test can hold only for records of level warning and above, or for dumps.
+// alarmsOnly reports whether the condition can hold only for warnings, errors and crash dumps.
 func (t *Test) loud() bool {
 	begins := false
 	for i := range t.Fields {
@@ -279,7 +284,7 @@ func (t *Test) loud() bool {
 	return begins
 }
 
-// levelled says whether it is a test of the level that makes a test loud.
+// requiresWarning reports whether the condition restricts the level to warning or above.
 func (t *Test) levelled() bool {
 	const loud = 1<<event.LevelWarning | 1<<event.LevelError | 1<<event.LevelFatal | 1<<event.LevelPanic
 	for i := range t.Fields {
@@ -290,17 +295,18 @@ func (t *Test) levelled() bool {
 	return false
 }
 
-// DumpHead is how the first line of a dump begins.
+// DumpStart matches the start of a crash dump.
 var DumpHead = regexp.MustCompile(`^(panic: |fatal error: |unexpected fault address|SIG[A-Z]+: |runtime: out of memory)`)
 
-// literal gives the longest run of bytes that stands in every raw line that meets the test, whatever the format and
-// wrapper: bytes that no encoder escapes. "" if there is none.
+// literal returns the longest string that occurs in every raw line that satisfies the condition, whatever its format
+// and wrapper, or "" if there is none.
 func (t *Test) literal() string {
 	best, _ := t.longest(nil)
 	return best
 }
 
-// longest is literal without one of the tests. It gives the test that the run is of, nil if it is the hint.
+// longestLiteral is like literal, but ignores the field condition without. It also returns the field condition that the
+// literal comes from, or nil for the hint.
 func (t *Test) longest(without *FieldTest) (best string, of *FieldTest) {
 	best = t.hint
 	for i := range t.Fields {
@@ -314,11 +320,11 @@ func (t *Test) longest(without *FieldTest) (best string, of *FieldTest) {
 	return best, of
 }
 
-// mark gives what the prefilter says where the literal stands.
+// mark returns the prefilter mark for an occurrence of the condition's literal.
 func (t *Test) mark() event.Mark {
 	m := event.Mark{Weak: t.loud()}
 	run, of := t.longest(nil)
-	if t.hint != "" || of == nil { // the fields are not in the line as they are
+	if t.hint != "" || of == nil { // the fields may not appear verbatim in the line
 		return m
 	}
 	m.Begins = (of.Op == OpIs || of.Op == OpPrefix) && run == of.Text && isWord(run[0]) && classes[run[0]]&inNumber == 0
@@ -328,7 +334,7 @@ func (t *Test) mark() event.Mark {
 	return m
 }
 
-// PlainRun gives the longest part of s without bytes that JSON, HTML-safe JSON or Go's %q write differently.
+// LongestUnescaped returns the longest substring of s that JSON, HTML-safe JSON and Go's %q all leave unchanged.
 func PlainRun(s string) string {
 	best, from := "", 0
 	for i := 0; i <= len(s); i++ {
@@ -343,5 +349,5 @@ func PlainRun(s string) string {
 	return best
 }
 
-// escapes are the bytes that one of them writes differently.
+// escapedBytes holds the printable bytes that some log encoder escapes.
 var escapes = [256]bool{'"': true, '\\': true, '/': true, '<': true, '>': true, '&': true, '\'': true}

@@ -6,18 +6,18 @@ import (
 	"zlog/internal/event"
 )
 
-// solution is one choice of nodes and matches for which all steps hold.
+// A solution is one choice of nodes and matches for which all steps of a variant hold.
 type solution struct {
 	way      *Way
-	nodes    bindings[string] // node variable: node
+	nodes    bindings[string] // node names by variable
 	vars     bindings[string]
 	named    bindings[*event.Match]
 	evidence []*event.Match
-	seen     []*event.Match // those of the evidence that a step asked for
-	marks    []int          // for Explain: how much evidence there was before each step
+	seen     []*event.Match // the evidence that "see" steps required
+	marks    []int          // for Explain: the length of evidence before each step
 }
 
-// bindings is what names are bound to, in the order in which they were.
+// bindings maps names to values, in the order in which they were bound.
 type bindings[V comparable] []binding[V]
 
 type binding[V comparable] struct {
@@ -25,7 +25,7 @@ type binding[V comparable] struct {
 	to   V
 }
 
-// get gives what a name is bound to, and whether it is.
+// get returns the latest value bound to name, and whether there is one.
 func (b bindings[V]) get(name string) (V, bool) {
 	for i := len(b) - 1; i >= 0; i-- {
 		if b[i].name == name {
@@ -36,7 +36,7 @@ func (b bindings[V]) get(name string) (V, bool) {
 	return none, false
 }
 
-// with gives the list with a name bound; the last binding of a name counts.
+// with returns b with name bound to a value.
 func (b bindings[V]) with(name string, to V) bindings[V] {
 	if old, has := b.get(name); has && old == to {
 		return b
@@ -44,14 +44,14 @@ func (b bindings[V]) with(name string, to V) bindings[V] {
 	return append(b, binding[V]{name, to})
 }
 
-// node gives the node that a variable is bound to, "" if to none.
+// node returns the node bound to a variable, or "" if it is unbound.
 func (a *solution) node(variable string) string {
 	n, _ := a.nodes.get(variable)
 	return n
 }
 
-// extend binds a match, or several, to a step. The search does so with one solution that it takes back with cut, and keeps
-// a clone of what it found: most choices fail at the next step.
+// extend binds matches to a step. Most choices fail at the next step, so the search extends a single solution,
+// backtracks with restore, and clones only complete solutions.
 func (a *solution) extend(st *Step, ms ...*event.Match) *solution {
 	if len(ms) > 0 {
 		a.evidence = append(a.evidence, ms...)
@@ -72,19 +72,19 @@ func (a *solution) extend(st *Step, ms ...*event.Match) *solution {
 	return a
 }
 
-// size is how much is bound, for cut.
+// A checkpoint records the size of a solution, for restore.
 type size struct{ nodes, vars, named, evidence, seen int }
 
 func (a *solution) size() size {
 	return size{len(a.nodes), len(a.vars), len(a.named), len(a.evidence), len(a.seen)}
 }
 
-// cut takes back what was bound since.
+// restore undoes everything that was bound since the checkpoint.
 func (a *solution) cut(to size) {
 	a.nodes, a.vars, a.named, a.evidence, a.seen = a.nodes[:to.nodes], a.vars[:to.vars], a.named[:to.named], a.evidence[:to.evidence], a.seen[:to.seen]
 }
 
-// clone gives a copy that no extend or cut of the other changes.
+// clone returns a copy that later calls to extend and restore do not affect.
 func (a *solution) clone() *solution {
 	return &solution{a.way, slices.Clone(a.nodes), slices.Clone(a.vars), slices.Clone(a.named), slices.Clone(a.evidence), slices.Clone(a.seen),
 		slices.Clone(a.marks)}

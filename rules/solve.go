@@ -9,57 +9,58 @@ import (
 	"zlog/internal/event"
 )
 
-// Case is what diagnoses are made from: the matches and facts of one story, on one clock and in order, the nodes, and
-// how complete the logs are.
+// Input is what diagnoses are derived from: the matches and facts of one cluster, in order on a common clock, its
+// nodes, and how complete the logs are.
 type Case struct {
 	Matches []*event.Match
 	Facts   []*event.Match
 	Nodes   []diagnosis.Node
-	// Missing says why lines of a node (of any node for "") may be missing in a span, "" if none are.
+	// Missing returns why lines of a node, or of any node for "", may be missing in a period. It returns "" if none
+	// are.
 	Missing func(node string, from, to time.Time) string
-	// End gives when the log of a node ends, or the last of them for "".
+	// End returns when the log of a node ends, or when the last log ends for "".
 	End func(node string) time.Time
-	// Whose names the node that others call by an id or an address, "" if nobody knows it.
+	// NodeName returns the name of the node with the given ID or address, or "" if it is unknown.
 	Whose func(called string) string
-	// Loud says that the logs hold only warnings and errors: what proves that something works is missing.
+	// WarningsOnly means that the logs were reduced to warnings and errors, so they have no success lines.
 	Loud bool
 }
 
-// The search is bounded: a rule that finds very much has found enough. The most that a way of the built-in pack was seen to
-// need is 46,000 tries and 150,000 looks; at the bounds a way takes some tenths of a second.
+// Limits on the search for one variant. The most demanding built-in variant was seen to need 46,000 tries and 150,000
+// checks. At the limits, a variant takes a few tenths of a second.
 const (
-	mostSolutions = 20_000    // in all: more than there are matches, so that each match that fits the first step has its share
-	mostShare     = 200       // solutions that begin with one match
-	mostTries     = 200_000   // matches that are taken for a step
-	mostLooks     = 4_000_000 // matches that are held against a step's conditions, times the conditions
-	mostSearches  = 200       // ways that may search so far; of more of them each has its part
+	mostSolutions = 20_000    // more than there are matches, so that each start gets a share
+	mostShare     = 200       // solutions that start with the same match
+	mostTries     = 200_000   // matches that are bound to a step
+	mostLooks     = 4_000_000 // conditions that are tested against matches
+	mostSearches  = 200       // variants that get the full budget; any more must share it
 )
 
-// solver looks for the choices of nodes and matches for which a way holds.
+// A solver searches for the choices of nodes and matches for which a variant holds.
 type solver struct {
 	c          *Case
 	byID       map[string][]*event.Match
-	byEffect   map[string][]*event.Match         // see effects
-	spans      map[string][2]time.Time           // see extent
-	lasts      map[string][]time.Time            // by a signature's folded runs, see lasting
-	byLine     map[line][]suspect                // see suspects
-	when       map[string]map[string][]time.Time // see moments
-	turned     []time.Time                       // see turns
-	lifecycles map[string]*lifecycle             // see lifecycle
+	byEffect   map[string][]*event.Match         // cache for matchesByEffect
+	spans      map[string][2]time.Time           // cache for logSpan
+	lasts      map[string][]time.Time            // cache for firstEndingAfter
+	byLine     map[line][]suspect                // cache for bugMatches
+	when       map[string]map[string][]time.Time // cache for matchTimes
+	turned     []time.Time                       // cache for restartTimes
+	lifecycles map[string]*lifecycle             // cache for lifecycle
 	expected   *expectations
 	nodes      map[string]diagnosis.Node
-	of         int // how many ways there are, of all diagnoses
+	of         int // total of all diagnoses
 	way        *Way
 	found      []*solution
-	most       int                           // solutions until the match at hand has had its share
-	tries      int                           // that are left
-	looks      int                           // that are left
-	missing    []string                      // why absence could not be told
-	owned      map[line]*diagnosis.Diagnosis // that accounts for the line
+	most       int                           // len(found) at which the current start is exhausted
+	tries      int                           // remaining budget
+	looks      int                           // remaining budget
+	missing    []string                      // why an absent step could not be decided
+	owned      map[line]*diagnosis.Diagnosis // the diagnosis that explains each line
 
-	explain bool        // keep how far the search came, for Explain
-	reach   int         // number of the farthest step that was tried
-	deepest []*solution // partial solutions that came there
+	explain bool        // record progress for Explain
+	reach   int         // index of the furthest step that was tried
+	deepest []*solution // partial solutions that reached it
 }
 
 func newSolver(c *Case, ways int) *solver {
@@ -71,16 +72,16 @@ func newSolver(c *Case, ways int) *solver {
 	return s
 }
 
-// another gives a solver of the same case, for another goroutine.
+// fork returns a solver for the same input, for use in another goroutine.
 func (s *solver) another() *solver {
 	return &solver{c: s.c, of: s.of, byID: s.byID, lasts: map[string][]time.Time{}, nodes: s.nodes}
 }
 
-// grouped gives the matches of each signature, in order.
+// groupBySignature groups matches by signature, preserving their order.
 func grouped(lists ...[]*event.Match) map[string][]*event.Match {
 	all := slices.Concat(lists...)
 	numbers, counts := map[string]int{}, []int(nil)
-	of := make([]int, len(all)) // the number of each match's signature
+	of := make([]int, len(all)) // the group of each match
 	for i, m := range all {
 		n, known := numbers[m.Signature]
 		if !known {
@@ -104,7 +105,7 @@ func grouped(lists ...[]*event.Match) map[string][]*event.Match {
 	return out
 }
 
-// solve gives the choices for which a way holds, and why it could not be told where that was what failed.
+// solve returns the solutions of a variant, and the reasons why any part of the search was inconclusive.
 func (s *solver) solve(v *Way) ([]*solution, []string) {
 	s.way, s.found, s.missing, s.most = v, nil, nil, mostSolutions
 	s.refill()
@@ -117,7 +118,7 @@ func (s *solver) solve(v *Way) ([]*solution, []string) {
 
 const givenUp = "the search hit its limit because too many lines match the first steps"
 
-// refill gives a search all that it may take.
+// resetBudget restores the budget for a new search.
 func (s *solver) refill() {
 	s.tries, s.looks = mostTries, mostLooks
 	if s.of > mostSearches {
@@ -125,7 +126,7 @@ func (s *solver) refill() {
 	}
 }
 
-// spent says whether the search has come to its bounds.
+// exhausted reports whether the search has used up its budget.
 func (s *solver) spent() bool { return s.tries < 0 || s.looks < 0 }
 
 func (s *solver) step(i int, a *solution) {
@@ -141,7 +142,7 @@ func (s *solver) step(i int, a *solution) {
 	}
 	st := &s.way.Steps[i]
 	was := a.size()
-	var alike []*event.Match // of which nobody asks which it was: one solution has them all
+	var alike []*event.Match // interchangeable matches, which form a single solution
 	last := i > 0 && i == len(s.way.Steps)-1
 	together := last && !st.names(a)
 	try := func(m *event.Match) bool {
@@ -199,19 +200,19 @@ func (s *solver) step(i int, a *solution) {
 	}
 }
 
-// names says whether a step gives what it finds a name that it has not yet.
+// bindsNewName reports whether st binds a name that would distinguish its matches in the solution a.
 func (st *Step) names(a *solution) bool {
 	_, bound := a.nodes.get(st.On)
 	return st.As != "" || len(st.Bind) > 0 || st.On != "" && !bound
 }
 
-// share lets one of some matches that fit the first step have its part of the solutions: an incident of last month takes nothing from
-// today's.
+// limitShare limits the solutions for the next of n matches of the first step, so that last month's incident cannot use
+// up the budget for today's.
 func (s *solver) share(of int) {
 	s.most = min(mostSolutions, len(s.found)+max(1, min(mostShare, mostSolutions/of)))
 }
 
-// firsts gives how many matches there are of a step's signatures.
+// countMatches returns the number of matches of the step's signatures.
 func (s *solver) firsts(st *Step) int {
 	n := 0
 	for _, id := range st.See {
@@ -220,7 +221,7 @@ func (s *solver) firsts(st *Step) int {
 	return n
 }
 
-// few keeps the first three and the last of many.
+// sampleMatches returns the first three matches and the last.
 func few(ms []*event.Match) []*event.Match {
 	if len(ms) <= 4 {
 		return ms
@@ -228,7 +229,8 @@ func few(ms []*event.Match) []*event.Match {
 	return append(append([]*event.Match{}, ms[:3]...), ms[len(ms)-1])
 }
 
-// absent goes on if no match meets the step, and the lines that could show one are all there.
+// searchAbsent continues the search if no match violates the absent step st and the logs are complete enough to show
+// that.
 func (s *solver) absent(i int, st *Step, a *solution) {
 	some := false
 	s.each(st, st.No, a, func(*event.Match) bool {
@@ -248,10 +250,11 @@ func (s *solver) absent(i int, st *Step, a *solution) {
 	s.step(i+1, a)
 }
 
-// meanwhile is how far from something what happened during it may be: the others notice late, and clocks differ.
+// timeSlack is how far outside a period a line may be and still count as during it. Peers notice failures late, and
+// clocks differ.
 const meanwhile = time.Minute
 
-// window gives the span that a step looks at, zero times for no bound.
+// window returns the period that a step applies to. A zero time means no bound.
 func (s *solver) window(st *Step, a *solution) (from, to time.Time) {
 	if of, has := a.named.get(st.Within.Of); has {
 		from, to = of.At.Add(st.Within.From.Duration), of.At.Add(st.Within.To.Duration)
@@ -268,7 +271,7 @@ func (s *solver) window(st *Step, a *solution) (from, to time.Time) {
 	return from, to
 }
 
-// candidates gives the matches of some signatures that meet a step's conditions, in time order.
+// candidates returns the matches of the given signatures that satisfy a step, in time order.
 func (s *solver) candidates(st *Step, ids []string, a *solution) []*event.Match {
 	var out []*event.Match
 	s.each(st, ids, a, func(m *event.Match) bool {
@@ -281,7 +284,7 @@ func (s *solver) candidates(st *Step, ids []string, a *solution) []*event.Match 
 	return out
 }
 
-// each hands the candidates to yield, those of one signature after those of another, until it gives false.
+// eachCandidate calls yield for each candidate, one signature after another, until yield returns false.
 func (s *solver) each(st *Step, ids []string, a *solution, yield func(*event.Match) bool) {
 	from, to := s.window(st, a)
 	before, _ := a.named.get(st.Within.Of)
@@ -303,7 +306,8 @@ func (s *solver) each(st *Step, ids []string, a *solution, yield func(*event.Mat
 			if !from.IsZero() && m.LastAt.Before(from) || !s.fits(st, m, a, &where) {
 				continue
 			}
-			if before != nil && m.Signature == before.Signature && m.At.Before(from) { // lines that began before are not the next of their kind
+			// a run that began earlier is not a recurrence
+			if before != nil && m.Signature == before.Signature && m.At.Before(from) {
 				continue
 			}
 			if !yield(m) {
@@ -313,10 +317,10 @@ func (s *solver) each(st *Step, ids []string, a *solution, yield func(*event.Mat
 	}
 }
 
-// lasting gives the number of the first of a signature's matches that lasts until some time: all before it end earlier.
+// firstEndingAfter returns the index of the first of a signature's matches that lasts at least until the given time.
 func (s *solver) lasting(id string, list []*event.Match, until time.Time) int {
 	reached, known := s.lasts[id]
-	if !known { // until when the first n+1 of them last
+	if !known { // reached[i] is the latest end in list[:i+1]
 		reached = make([]time.Time, len(list))
 		last := time.Time{}
 		for i, m := range list {
@@ -330,7 +334,8 @@ func (s *solver) lasting(id string, list []*event.Match, until time.Time) int {
 	return sort.Search(len(reached), func(i int) bool { return !reached[i].Before(until) })
 }
 
-// fits says whether a match meets a step's conditions other than time. where keeps what was asked of the matches before.
+// satisfies reports whether m meets the conditions of st other than time. where caches the parsed comparisons between
+// calls.
 func (s *solver) fits(st *Step, m *event.Match, a *solution, where *[]asked) bool {
 	if st.On != "" {
 		if n, bound := a.nodes.get(st.On); bound && n != m.Node {
@@ -363,7 +368,8 @@ func (s *solver) fits(st *Step, m *event.Match, a *solution, where *[]asked) boo
 	return true
 }
 
-// often gives groups of matches that meet Times, In and Nodes: one group for each node if the step has On, else one.
+// frequentGroups returns the runs of matches that satisfy Times, In and Nodes. Matches are counted separately for each
+// node, if the step has At, and for each value that it binds.
 func (s *solver) often(st *Step, a *solution) [][]*event.Match {
 	all := s.candidates(st, st.See, a)
 	groups := map[string][]*event.Match{}
@@ -388,15 +394,15 @@ func (s *solver) often(st *Step, a *solution) [][]*event.Match {
 	return out
 }
 
-// stretches gives the longest stretches of matches in which each is one of often enough, on enough nodes, within the timespan.
-// Without one all of them count, and a stretch ends where they pause. The matches are in time order.
+// denseRuns returns the maximal runs in which every match lies in a window of length st.In with enough matches and
+// nodes. If st.In is zero, it uses splitAtPauses. The matches must be in time order.
 func stretches(ms []*event.Match, st *Step) [][]*event.Match {
 	if st.In.Duration == 0 {
 		return bouts(ms, st)
 	}
 	var out [][]*event.Match
-	count, nodes, end := 0, map[string]int{}, 0 // of ms[i:end]
-	begin, until := 0, 0                        // of the stretch at hand
+	count, nodes, end := 0, map[string]int{}, 0 // totals for ms[i:end]
+	begin, until := 0, 0                        // bounds of the current run
 	for i, first := range ms {
 		for end < len(ms) && ms[end].At.Sub(first.At) <= st.In.Duration {
 			count += ms[end].Count
@@ -423,7 +429,7 @@ func stretches(ms []*event.Match, st *Step) [][]*event.Match {
 	return out
 }
 
-// bouts gives the stretches of matches between long pauses, if they are often enough, on enough nodes.
+// splitAtPauses splits the matches at long pauses. It returns nil unless they have enough lines and nodes in total.
 func bouts(ms []*event.Match, st *Step) [][]*event.Match {
 	count, nodes := 0, map[string]bool{}
 	var out [][]*event.Match

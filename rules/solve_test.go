@@ -10,7 +10,7 @@ import (
 	"zlog/internal/event"
 )
 
-// TestARunBehindShorterOnesIsSeen: of two folded runs the one that begins first may end last.
+// Of two folded runs, the one that starts first may end last.
 func TestARunBehindShorterOnesIsSeen(t *testing.T) {
 	at := func(minute int) time.Time { return time.Date(2026, 11, 22, 19, minute, 0, 0, time.UTC) }
 	long := &event.Match{Signature: "s", At: at(0), LastAt: at(10), Line: 1}
@@ -25,7 +25,7 @@ func TestARunBehindShorterOnesIsSeen(t *testing.T) {
 	}
 }
 
-// TestASearchThatLeadsNowhereIsGivenUp: the last step never holds, and the others do in 2^40 ways.
+// The last step never holds, and the others hold in 2^40 ways.
 func TestASearchThatLeadsNowhereIsGivenUp(t *testing.T) {
 	minute := func(n int) time.Time { return time.Date(2026, 11, 22, 19, n, 0, 0, time.UTC) }
 	var ms []*event.Match
@@ -43,7 +43,7 @@ func TestASearchThatLeadsNowhereIsGivenUp(t *testing.T) {
 			v := &Way{}
 			for i := range 40 {
 				if st.Times > 1 && name == "groups on nodes" {
-					st.On = "n" + strings.Repeat("x", i) // a new one each time
+					st.On = "n" + strings.Repeat("x", i) // a new variable for each step
 				}
 				v.Steps = append(v.Steps, st)
 			}
@@ -52,14 +52,14 @@ func TestASearchThatLeadsNowhereIsGivenUp(t *testing.T) {
 			if len(found) > 0 {
 				t.Errorf("%d found", len(found))
 			}
-			if tells := slices.Contains(missing, givenUp); tells != (name != "groups of matches") { // there is one group, and so one way
+			// one group allows only one choice
+			if tells := slices.Contains(missing, givenUp); tells != (name != "groups of matches") {
 				t.Errorf("says %q", missing)
 			}
 		})
 	}
 }
 
-// TestManyWaysShareTheSearch: all of them together are bounded, too.
 func TestManyWaysShareTheSearch(t *testing.T) {
 	one, many := newSolver(&Case{}, 1), newSolver(&Case{}, 100*mostSearches)
 	if one.tries != mostTries || one.looks != mostLooks {
@@ -70,8 +70,7 @@ func TestManyWaysShareTheSearch(t *testing.T) {
 	}
 }
 
-// TestStretchesAreAllThatIsOftenEnough: the window that moves gives what looking at each stretch from each match gives, put together
-// where they share matches.
+// The sliding window must agree with testing a window from every match and merging those that overlap.
 func TestStretchesAreAllThatIsOftenEnough(t *testing.T) {
 	slow := func(ms []*event.Match, st *Step) [][]*event.Match {
 		var out [][]*event.Match
@@ -118,7 +117,7 @@ func TestStretchesAreAllThatIsOftenEnough(t *testing.T) {
 	}
 }
 
-// TestWhatBeganBeforeIsNotTheNextOfItsKind: of a flooded log one match stands for lines hours apart, and would be five in a row.
+// In a flooded log, one match stands for lines that are hours apart. It must not count as its own recurrence.
 func TestWhatBeganBeforeIsNotTheNextOfItsKind(t *testing.T) {
 	at := func(minutes int) time.Time {
 		return time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC).Add(time.Duration(minutes) * time.Minute)

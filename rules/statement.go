@@ -8,33 +8,34 @@ import (
 	"zlog/internal/event"
 )
 
-// A signature can say by `texts` which statements it explains. Of all that fit a record one is taken, the one that says most:
+// A signature's texts are the format strings of the messages that it explains. Of all that fit a record, the most
+// specific wins:
 //
-//	message, values ─► whose constant words stand in it, all and in order? ─► the best by place, length and program
+//	message, fields ─► texts whose literal parts occur in order ─► the best by nesting, source file, length and program
 //
-// They are looked for in records of level warning and above, and in those without a level, which are parsed in any case. So there may
-// be thousands, and the prefilter knows none of them.
+// Texts are sought only in records of warning level and above, or without a level, which are parsed anyway. So there
+// can be thousands without slowing the prefilter.
 
-// statements are the texts and stacks of all signatures.
+// messageIndex finds the texts and stack frames of all signatures.
 type statements struct {
 	texts  *lookup
 	frames *lookup
 	all    []saidBy
 }
 
-// saidBy is whose a statement is: one text of a signature, or the stack that it is known by.
+// A messageRef identifies one text of a signature, or its stack frames.
 type saidBy struct {
 	signature int
-	text      *Text // nil for a stack
+	text      *Text // nil for stack frames
 }
 
-// statement is what is compared of one; it is made when the lookup first finds it.
+// A messagePattern is a messageRef prepared for matching. It is built when the index first finds it.
 type statement struct {
 	signature int
 	parts     []string
-	size      int  // letters that do not vary
-	short     bool // too short to count as a part of a message
-	weak      bool // it counts only if no other stands there
+	size      int  // number of literal characters
+	short     bool // too short to match inside a longer message
+	weak      bool // matches only if no other text does
 	file      string
 	level     event.Level
 	program   string
@@ -42,10 +43,10 @@ type statement struct {
 	panic     string
 }
 
-// shortText is how many constant letters a text needs to be recognised within a longer message.
+// minEmbeddedText is the number of literal characters that a text needs to match inside a longer message.
 const shortText = 14
 
-// newStatements collects the texts of signatures.
+// newMessageIndex indexes the texts and frames of the signatures.
 func newStatements(sigs []*Signature) *statements {
 	s := &statements{}
 	var texts, frames []literal
@@ -56,7 +57,7 @@ func newStatements(sigs []*Signature) *statements {
 		}
 	}
 	for i, sig := range sigs {
-		if len(sig.Frames) > 0 { // its texts stand in other lines, and say nothing without the stack
+		if len(sig.Frames) > 0 { // its texts are on other lines, and prove nothing without the stack
 			add(&frames, saidBy{signature: i}, longestRun(sig.Frames))
 			continue
 		}
@@ -73,7 +74,7 @@ func newStatements(sigs []*Signature) *statements {
 	return s
 }
 
-// longestRun gives the longest run of letters in some texts that is written as it is in every format.
+// longestUnescapedOf returns the longest substring of the texts that every log format leaves unchanged.
 func longestRun(texts []string) (longest string) {
 	for _, t := range texts {
 		if run := PlainRun(t); len(strings.TrimSpace(run)) > len(strings.TrimSpace(longest)) {
@@ -83,7 +84,7 @@ func longestRun(texts []string) (longest string) {
 	return longest
 }
 
-// markTexts notes by which letters the lookup finds each text, so that who loads the compiled pack need not choose them.
+// storeAnchors stores each text's anchor in the text, so that loading the compiled pack need not choose it again.
 func (s *Set) markTexts() {
 	all := s.statements()
 	for _, b := range all.texts.all {
@@ -94,7 +95,7 @@ func (s *Set) markTexts() {
 	}
 }
 
-// statement gives one by its number.
+// pattern returns the pattern with the given index in the messageIndex.
 func (m *Matcher) statement(i int) *statement {
 	st := m.statements[i]
 	if st == nil {
@@ -120,10 +121,10 @@ func (by saidBy) statement(set *Set) *statement {
 	return st
 }
 
-// candidate is a statement that occurs in a record.
+// A textMatch is a pattern that occurs in a record.
 type candidate struct {
 	*statement
-	score int    // see statement.fits
+	score int    // see messagePattern.fitScore
 	depth int    // 0 in the message, higher in an error field; -1 if it is not part of the error chain
 	value string // the message or field in which it occurs
 }
@@ -144,15 +145,15 @@ func (c *candidate) encloses(inner *candidate) bool {
 	return within(rest, inner.parts, false) && !within(strings.Join(c.parts, "%s"), inner.parts, false)
 }
 
-// explanation is the search for the signature that explains a record best.
+// A textSelector chooses the text that explains a record best.
 type explanation struct {
 	*event.Event
 	set     *Set
-	best    candidate // its statement is nil if there is none yet
+	best    candidate // its pattern is nil if there is none yet
 	defects []candidate
 }
 
-// explainedBy returns the statement that explains a record best, and the known bugs that the record matches.
+// selectText returns the text that explains a record best, and the known bugs that the record matches.
 func (m *Matcher) explainedBy(e *event.Event) explanation {
 	x := explanation{Event: e, set: m.set, defects: m.defects[:0]}
 	for _, st := range m.in(e.Msg) {
@@ -186,7 +187,7 @@ func (m *Matcher) explainedBy(e *event.Event) explanation {
 	return x
 }
 
-// in gives the statements whose text stands in a value, until it is called again.
+// messagesIn returns the patterns that occur in value. The result is valid until the next call.
 func (m *Matcher) in(value string) []*statement {
 	m.stand = m.stand[:0]
 	m.found = m.set.statements().texts.find(value, m.found[:0])
@@ -198,7 +199,8 @@ func (m *Matcher) in(value string) []*statement {
 	return m.stand
 }
 
-// handedOn gives the words of another program that a line repeats. Others have a field for them; clients in C put them into the message:
+// relayedError returns the part of a message that quotes another program's error. Most programs use a field for that,
+// but the C SDK puts it in the message:
 //
 //	failed to connect, reason=service 5xTq has no terminators
 //	API request[/enroll] failed code[X] message[The supplied csr could not be processed]
@@ -211,7 +213,7 @@ func handedOn(msg string) string {
 	return ""
 }
 
-// weigh considers a statement that occurs in value, which is the part of the record at the given depth.
+// consider evaluates a pattern that occurs in value, which is the part of the record at the given depth.
 func (x *explanation) weigh(st *statement, value string, depth int) {
 	c := candidate{statement: st, score: st.fits(x.set, x.Event), depth: depth, value: value}
 	if c.score <= 0 {
@@ -245,15 +247,15 @@ func (x *explanation) wraps(outer, inner *candidate) bool {
 	return outer.encloses(inner) && x.specific(inner) && x.set.Signatures[outer.signature].Severity != diagnosis.Info
 }
 
-// specific reports whether a statement names a cause by itself. That of another program counts only if the program is
-// a server, whose errors reach its clients; otherwise the same words are more likely a coincidence.
+// isSpecific reports whether a text names a cause by itself. That of another program counts only if the program is a
+// server, whose errors reach its clients; otherwise the same words are more likely a coincidence.
 func (x *explanation) specific(c *candidate) bool {
 	sig := x.set.Signatures[c.signature]
 	quotable := x.set.writes(c.program, x.Program) || c.program == "controller" || c.program == "router"
 	return quotable && !c.weak && !c.short && !sig.Vague && sig.Severity != diagnosis.Info
 }
 
-// fits says how well a statement that stands in a record explains it, 0 for not at all.
+// fitScore returns how well a pattern that occurs in e explains it, or 0 if it does not apply.
 func (st *statement) fits(set *Set, e *event.Event) int {
 	if st.level != 0 && e.Level != 0 && st.level != e.Level && !(st.level < event.LevelWarning && e.Level > st.level) {
 		return 0
@@ -266,7 +268,7 @@ func (st *statement) fits(set *Set, e *event.Event) int {
 		return 4 * st.size
 	}
 	if st.frames != nil {
-		// A log that begins with lines of a library is from whatever program has it built in.
+		// A log that starts with a library's lines may be from any program that embeds the library.
 		if !own && !set.writes(e.Program, st.program) || !st.stack(e.Text) {
 			return 0
 		}
@@ -296,22 +298,23 @@ func (st *statement) fits(set *Set, e *event.Event) int {
 	return score
 }
 
-// crashes says whether a text tells of a crash. A caught panic is told in the line before its stack.
+// hasCrashHeader reports whether text includes a panic or fatal error line. The stack of a recovered panic does not.
 func crashes(text string) bool {
 	return strings.Contains(text, "panic: ") || strings.Contains(text, "fatal error: ")
 }
 
-// stackWords are those of which one stands in each text with a stack: in those that crashes looks for, too.
+// stackMarkers finds the strings of which every Go stack trace contains at least one.
 var stackWords = newHandful([]literal{{text: "panic: "}, {text: "fatal error: "}, {text: "goroutine "}})
 
 func hasStack(text string) bool {
 	var room [8]hit
-	return strings.HasPrefix(text, "#") || len(stackWords.find(text, room[:0])) > 0 // the first is of a program in C
+	return strings.HasPrefix(text, "#") || len(stackWords.find(text, room[:0])) > 0 // "#" starts a C backtrace
 }
 
-// stack says whether the functions of a known crash stand in a text, and its words. A module's version is no part of a function's name.
+// matchesStack reports whether text is a stack trace with the frames and panic value of a known crash. It ignores major
+// versions in import paths.
 func (st *statement) stack(text string) bool {
-	if !hasStack(text) { // the function that wrote an ordinary line is no stack
+	if !hasStack(text) { // an ordinary line may name the function that logged it
 		return false
 	}
 	told := crashes(text)
@@ -329,7 +332,7 @@ func (st *statement) stack(text string) bool {
 	return true
 }
 
-// withoutVersions takes the major versions out of the names of packages: github.com/openziti/channel/v4.(*impl).rx.
+// stripMajorVersions removes major versions from import paths such as github.com/openziti/channel/v4.(*impl).rx.
 func withoutVersions(text string) string {
 	var b strings.Builder
 	b.Grow(len(text))
@@ -352,7 +355,7 @@ func withoutVersions(text string) string {
 	}
 }
 
-// placeOf gives a file as printed, without its line.
+// stripLineNumber removes the ":LINE" suffix from a source file name.
 func placeOf(file string) string {
 	if i := strings.LastIndexByte(file, ':'); i > 0 {
 		return file[:i]
@@ -360,7 +363,7 @@ func placeOf(file string) string {
 	return file
 }
 
-// writes says whether lines of a program's may be written by a part, such as those of an SDK that a router has built in.
+// canAppearIn reports whether the messages of program can appear in the log of host, as an SDK's do in a router's log.
 func (s *Set) writes(program, part string) bool {
 	if program == part || program == "" || part == "" {
 		return true

@@ -11,7 +11,7 @@ import (
 
 var varies = regexp.MustCompile(`%[+#]?[0-9.]*[a-zA-Z]`)
 
-// written gives a record of a text as its program writes it.
+// eventFor returns the record that a program would log for a text.
 func written(sig *Signature, t *Text) *event.Event {
 	msg := varies.ReplaceAllString(t.Text, "x7")
 	e := &event.Event{Level: event.LevelError, Msg: msg, Program: sig.Program, File: t.File, Text: `{"level":"error","msg":"` + msg + `"}`}
@@ -24,13 +24,13 @@ func written(sig *Signature, t *Text) *event.Event {
 	return e
 }
 
-// TestEveryTextIsExplained: each text of the pack is found by its signature, or by one that has the same text.
+// Each text of the pack must match its own signature, or another with the same text.
 func TestEveryTextIsExplained(t *testing.T) {
 	set := loadPack(t)
 	texts, lost := 0, 0
 	for _, sig := range set.Signatures {
 		if sig.Defect != nil && (len(sig.Frames) > 0 || sig.Panic != "") {
-			continue // the crash must be there too
+			continue // it also needs the stack trace
 		}
 		for i := range sig.Texts {
 			texts++
@@ -46,7 +46,7 @@ func TestEveryTextIsExplained(t *testing.T) {
 	}
 }
 
-// TestAPastedCrashIsKnown: who posts a stack leaves out lines, and the log before it may be that of a library that the program has built in.
+// A pasted stack may lack lines, and the log before it may come from a library that the program embeds.
 func TestAPastedCrashIsKnown(t *testing.T) {
 	set := loadPack(t)
 	const stack = "panic: runtime error: invalid memory address or nil pointer dereference\n%s" +
@@ -60,7 +60,6 @@ func TestAPastedCrashIsKnown(t *testing.T) {
 	}
 }
 
-// TestALineCutByThePagerIsExplained: its beginning is enough, if enough is left.
 func TestALineCutByThePagerIsExplained(t *testing.T) {
 	set := loadPack(t)
 	for msg, known := range map[string]bool{

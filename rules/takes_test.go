@@ -8,7 +8,7 @@ import (
 	"zlog/internal/event"
 )
 
-// TestAStepSaysFromWhomItTakes: without a member it is from those that the diagnosis is about; of one that no line names nothing is said.
+// Without a member, a step's impact applies to the affected nodes. If the member is unknown, the impact is dropped.
 func TestAStepSaysFromWhomItTakes(t *testing.T) {
 	set, err := Load([]File{{Name: "a.yaml", Text: `
 signatures:

@@ -8,7 +8,7 @@ import (
 	"zlog/internal/event"
 )
 
-// Text is what a program writes, as its source has it: constant words, and %s, %d, %v and their like for what varies.
+// Text is a message as it appears in a program's source: a format string with verbs such as %s for the variable parts.
 //
 //	service %s has no terminators
 type Text struct {
@@ -18,10 +18,10 @@ type Text struct {
 	End   bool   `yaml:"at-end,end"`   // for a reason: match only at the end of the error
 	Weak  bool   `yaml:"generic,weak"` // match only if no other text does
 
-	mark string // the letters by which a lookup finds it, "" if they were not chosen yet; see statements
+	mark string // the substring by which the messageIndex finds it; "" if not yet chosen
 }
 
-// readNode implements nodeReader: a text alone, or a mapping.
+// readNode implements nodeReader. The node is a string or a mapping.
 func (t *Text) readNode(d *decoder, n *yaml.Node) {
 	if n.Kind == yaml.ScalarNode {
 		t.Text = n.Value
@@ -40,13 +40,13 @@ func (t *Text) readNode(d *decoder, n *yaml.Node) {
 	}
 }
 
-// quiet says whether lines of the text are below warning, so that the prefilter must look for them.
+// belowWarning reports whether the text is logged below warning level, so that the prefilter must look for it.
 func (t *Text) quiet() bool {
 	l := event.ParseLevel(t.Level)
 	return l != event.LevelUnknown && l < event.LevelWarning
 }
 
-// test gives what finds a quiet text's lines.
+// condition returns a condition that requires the text's literal parts in the message.
 func (t *Text) test() *Test {
 	out := &Test{}
 	for _, p := range t.parts() {
@@ -59,7 +59,7 @@ func (t *Text) test() *Test {
 	return out
 }
 
-// constant counts the letters that do not vary.
+// literalLen returns the number of literal characters in the text.
 func (t *Text) constant() int { return letters(t.parts()) }
 
 func letters(parts []string) int {
@@ -70,7 +70,7 @@ func letters(parts []string) int {
 	return n
 }
 
-// parts gives the constant pieces, in order; the first and the last may be "".
+// parts splits the text at its verbs. The first and the last part may be empty.
 func (t *Text) parts() []string {
 	var out []string
 	rest, from := t.Text, 0
@@ -94,8 +94,8 @@ func (t *Text) parts() []string {
 	return append(out, rest[from:])
 }
 
-// find finds the pieces in a text, one behind the other, and gives where they begin and end. A piece at the end may lack its last
-// blanks, behind which nothing came: "for instanceId %s" of no instance.
+// findParts finds the parts in text, in order, and returns where they start and end. The final literal may lack its
+// trailing spaces, as when "for instanceId %s" is logged with an empty ID.
 func find(text string, parts []string) (from, to int, ok bool) {
 	from = -1
 	for i, p := range parts {
@@ -127,7 +127,8 @@ func find(text string, parts []string) (from, to int, ok bool) {
 	return max(from, 0), to, true
 }
 
-// within says whether the pieces stand in a text. alone asks that they are a whole part of it, between its colons.
+// containsParts reports whether the parts occur in text. If alone is set, they must form a whole link of an error
+// chain.
 func within(text string, parts []string, alone bool) bool {
 	from, to, ok := find(text, parts)
 	if !ok || !alone {

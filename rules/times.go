@@ -9,15 +9,16 @@ import (
 	"zlog/internal/event"
 )
 
-// subject is whom a diagnosis is about, or between whom: solutions for which the same lines show that all is well again.
+// A subject is the node, or pair of nodes, that a diagnosis is about. It groups the solutions for which the same lines
+// would show recovery.
 type subject struct {
 	sols  []*solution
-	well  []*event.Match // these lines, in order
-	shows bool           // if it were well again, such a line would be there
-	end   time.Time      // of the logs that would have it
+	well  []*event.Match // the lines that show recovery, in order
+	shows bool           // a recovery would appear in the logs
+	end   time.Time      // of the logs that would show it
 }
 
-// subjects sorts the solutions of a diagnosis by subject.
+// groupBySubject groups the solutions of a diagnosis by subject.
 func (s *solver) subjects(dg *Diagnosis, sols []*solution) []*subject {
 	s.refill()
 	known, out := map[string]*subject{}, []*subject(nil)
@@ -41,8 +42,8 @@ func (s *solver) subjects(dg *Diagnosis, sols []*solution) []*subject {
 	return out
 }
 
-// recoveries gives the steps that would show the recovery from what a solution found, and a key that is the same for solutions of
-// which they ask the same.
+// recoveryStepsFor returns the resolved-by steps that apply to a solution, and a key that is equal for solutions for
+// which those steps select the same lines.
 func (s *solver) recoveries(dg *Diagnosis, a *solution) ([]*Step, string) {
 	var steps []*Step
 	var key strings.Builder
@@ -51,7 +52,7 @@ func (s *solver) recoveries(dg *Diagnosis, a *solution) ([]*Step, string) {
 		node, bound := a.nodes.get(st.On)
 		if st.On != "" && !bound || slices.ContainsFunc(st.Where, func(t Term) bool { return !s.knows(t.Of, a) }) {
 			key.WriteString("\x00-")
-			continue // it is about a node or value that this way does not name
+			continue // the step refers to a node or value that this variant does not bind
 		}
 		steps = append(steps, st)
 		key.WriteString("\x00" + node)
@@ -67,7 +68,7 @@ func (s *solver) recoveries(dg *Diagnosis, a *solution) ([]*Step, string) {
 	return steps, key.String()
 }
 
-// knows says whether a solution gives all that a condition names.
+// resolvesAll reports whether a solution binds every name in a where condition.
 func (s *solver) knows(want string, a *solution) bool {
 	for _, ref := range references(want) {
 		if head, _, _ := strings.Cut(ref, "."); head != "self" && s.value(ref, nil, a) == "" {
@@ -77,8 +78,8 @@ func (s *solver) knows(want string, a *solution) bool {
 	return true
 }
 
-// seesRecovery finds out whether a subject's logs would show a recovery after the trouble: they have such lines at other times, and
-// none are missing.
+// setObservable determines whether the logs would show the subject's recovery: they contain such lines at other times,
+// and have no gaps after the failure.
 func (s *solver) seesRecovery(dg *Diagnosis, p *subject) {
 	var last time.Time
 	for _, a := range p.sols {
@@ -102,7 +103,7 @@ func (s *solver) seesRecovery(dg *Diagnosis, p *subject) {
 	p.shows = wrote && !s.spent() && (s.c.Missing == nil || s.c.Missing(node, last, p.end) == "")
 }
 
-// extent gives from when until when a solution shows trouble, zero times if no line of it has a time.
+// span returns the start and end of a solution's lines, or zero times if none has a timestamp.
 func (a *solution) extent() (from, to time.Time) {
 	first, begins := a.named.get(a.way.Begins)
 	for _, m := range a.seen {
@@ -119,7 +120,7 @@ func (a *solution) extent() (from, to time.Time) {
 	return from, to
 }
 
-// in says whether a solution is of one of the times that its diagnosis happened.
+// overlaps reports whether the solution belongs to the occurrence o.
 func (a *solution) in(o diagnosis.Occurrence) bool { return o.Meets(a.extent()) }
 
 // occurrences returns the occurrences of dg for this subject.

@@ -9,7 +9,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// toldValues extracts values such as {.host} from a line's text when no signature captures them. These values are
+// lineValues extracts values such as {.host} from a line's text when no signature captures them. These values are
 // guesses, so they are used only in read-only commands.
 type toldValues struct {
 	Looks  []string `yaml:"read-only-commands,looks"` // prefixes of commands that change nothing
@@ -17,7 +17,7 @@ type toldValues struct {
 	Ignore []string `yaml:"ignore"`                   // text to skip, such as the client's own address
 }
 
-// by gives a value from a line's text, "" if it does not tell it.
+// extract returns the named value from a line's text, or "" if the line does not contain it.
 func (t *toldValues) by(name, text string) string {
 	plain := strings.TrimPrefix(name, ".")
 	for _, pattern := range t.Ignore {
@@ -33,17 +33,17 @@ func (t *toldValues) by(name, text string) string {
 			return strings.Trim(m[i], "[]")
 		}
 	}
-	if plain != name || !strings.Contains(text, name) { // it has no field of that name
+	if plain != name || !strings.Contains(text, name) { // the line has no field of that name
 		return ""
 	}
 	field := patternOf(`\b` + regexp.QuoteMeta(name) + `"?(?:=\[([^\]]+)\]|(?:: ?|=)(?:"([^"]+)"|'([^']+)'|([^\s\[\]"',)}]+)))`)
 	if m := field.FindStringSubmatch(text); m != nil {
-		return strings.Join(m[1:], "") // one of them has matched
+		return strings.Join(m[1:], "") // exactly one group matched
 	}
 	return ""
 }
 
-// patterns keeps those that were compiled: they are few, and asked for again for each step.
+// regexpCache holds compiled patterns by their source. There are few, and every step uses them again.
 var patterns sync.Map
 
 func patternOf(pattern string) *regexp.Regexp {
@@ -55,7 +55,7 @@ func patternOf(pattern string) *regexp.Regexp {
 	return re.(*regexp.Regexp)
 }
 
-// lookAt is like fill, but read-only commands also receive values that are parsed from the line's text.
+// fillFromLine is like fill, but read-only commands also receive values that are parsed from the line's text.
 func (at *situation) lookAt(list []Todo, value Value) []diagnosis.Step {
 	s, text := at.set, at.text
 	out := at.fill(list, value)
@@ -77,7 +77,7 @@ func (at *situation) lookAt(list []Todo, value Value) []diagnosis.Step {
 	return out
 }
 
-// looks says whether all that a command calls only looks.
+// isReadOnly reports whether every simple command in command is listed as read-only.
 func (t *toldValues) looks(command string) bool {
 	for _, call := range separator().Split(command, -1) {
 		call = strings.TrimPrefix(strings.TrimSpace(call), "sudo ") + " "

@@ -2,7 +2,7 @@ package rules
 
 import "testing"
 
-// TestACommandThatLooksIsFilledFromTheLine: with the address that could not be reached, and what changes something still asks.
+// A read-only command gets the address from the line. A command that changes something still requires variables.
 func TestACommandThatLooksIsFilledFromTheLine(t *testing.T) {
 	s := newSet()
 	s.told = toldValues{Looks: []string{"nc", "ziti edge list"}, Texts: []string{`dial tcp (?P<host>\[[^\]]+\]|[^\s:]+):(?P<port>\d+)`}}
@@ -19,7 +19,6 @@ func TestACommandThatLooksIsFilledFromTheLine(t *testing.T) {
 	}
 }
 
-// TestAValueIsTakenOutOfItsQuotes: whole, with the blanks in it.
 func TestAValueIsTakenOutOfItsQuotes(t *testing.T) {
 	var told toldValues
 	for text, want := range map[string]string{

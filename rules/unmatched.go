@@ -90,7 +90,7 @@ func (u Unmatched) AddLeadUp(r *diagnosis.Result, d *diagnosis.Diagnosis) {
 	}
 }
 
-// MostTelling describes the unknown warning or error that a reader should see first. ok is false if there is none.
+// MostRelevant describes the unknown warning or error that a reader should see first. ok is false if there is none.
 func (u Unmatched) MostTelling(r *diagnosis.Result) (d diagnosis.Diagnosis, ok bool) {
 	groups := u.byRelevance(r.Unrecognised)
 	if len(groups) == 0 {
@@ -192,7 +192,7 @@ func precedes(source string, line int, at diagnosis.Time, next *diagnosis.Eviden
 		(untimed || next.Time.Sub(at.Time) <= precedesWithin)
 }
 
-// isLoud reports whether a diagnosis is a problem in its own right.
+// isPrimaryProblem reports whether a diagnosis is a problem in its own right.
 func isLoud(d *diagnosis.Diagnosis) bool {
 	return (d.Role == diagnosis.RootCause || d.Role == diagnosis.Contributing) &&
 		d.Severity.Rank() >= diagnosis.Warning.Rank()
