@@ -11,30 +11,30 @@ import (
 )
 
 // assemble combines the solutions of all variants of a rule into one diagnosis.
-func (s *Set) assemble(sv *solver, a *answer) *diagnosis.Diagnosis {
+func (s *Set) assemble(sv *solver, a *evaluation) *diagnosis.Diagnosis {
 	dg := a.dg
 	d := &diagnosis.Diagnosis{ID: dg.ID, Title: dg.Title, Cause: strings.TrimSpace(dg.Cause), Prevention: strings.TrimSpace(dg.Prevention),
 		Nodes: []string{}, Remediation: []diagnosis.Step{}, Confirm: []diagnosis.Confirm{}, Rivals: append([]diagnosis.Rival{}, dg.Rivals.Get()...),
 		Explains: []string{}, References: append([]string{}, dg.References...)}
-	d.SetOccurrences(a.times()...)
+	d.SetOccurrences(a.occurrences()...)
 	if d.Status == "" {
 		d.Status = diagnosis.UnknownStatus // no line has a time
 	}
 	sols := a.solutions()
-	best := bestOf(sols, d)
-	d.Role, d.Severity, d.Confidence = diagnosis.RootCause, dg.Severity, best.way.Confidence
-	if best.way.Severity != "" {
-		d.Severity = best.way.Severity
+	best := bestSolution(sols, d)
+	d.Role, d.Severity, d.Confidence = diagnosis.RootCause, dg.Severity, best.variant.Confidence
+	if best.variant.Severity != "" {
+		d.Severity = best.variant.Severity
 	}
-	if best.way.Kind == "transient" || best.way.Kind == "" && dg.Kind == "transient" {
+	if best.variant.Kind == "transient" || best.variant.Kind == "" && dg.Kind == "transient" {
 		d.MarkTransient()
 	} else if dg.Retried != nil && sv.briefAndRare(d, dg.Retried.Limit.Duration) {
 		d.MarkTransient()
 		d.Severity = diagnosis.Info
 	}
-	sv.blame(d, sols)
-	s.prove(sv, d, a, sols)
-	s.tell(sv, d, dg, best)
+	sv.assignNodes(d, sols)
+	s.addEvidence(sv, d, a, sols)
+	s.fillText(sv, d, dg, best)
 	return d
 }
 
@@ -44,7 +44,7 @@ const maxBriefPerDay = 4
 // briefAndRare reports whether every occurrence of d recovered within limit, there were few of them, and the logs
 // continue long enough to show that.
 func (s *solver) briefAndRare(d *diagnosis.Diagnosis, limit time.Duration) bool {
-	if limit == 0 || d.Status != diagnosis.Over || s.c.End == nil || s.c.End("").Sub(d.Until.Time) < settleTime {
+	if limit == 0 || d.Status != diagnosis.Over || s.input.End == nil || s.input.End("").Sub(d.Until.Time) < settleTime {
 		return false
 	}
 	for i, o := range d.Occurrences {
@@ -57,11 +57,11 @@ func (s *solver) briefAndRare(d *diagnosis.Diagnosis, limit time.Duration) bool 
 }
 
 // bestSolution returns the most confident solution, preferring those in the occurrence that d reports.
-func bestOf(sols []*solution, d *diagnosis.Diagnosis) *solution {
+func bestSolution(sols []*solution, d *diagnosis.Diagnosis) *solution {
 	best, now := sols[0], false
 	for _, a := range sols {
-		here := slices.ContainsFunc(d.Occurrences, func(o diagnosis.Occurrence) bool { return o.From == d.From && a.in(o) })
-		if here && !now || here == now && a.way.Confidence.Rank() > best.way.Confidence.Rank() {
+		here := slices.ContainsFunc(d.Occurrences, func(o diagnosis.Occurrence) bool { return o.From == d.From && a.overlaps(o) })
+		if here && !now || here == now && a.variant.Confidence.Rank() > best.variant.Confidence.Rank() {
 			best, now = a, here
 		}
 	}
@@ -69,42 +69,42 @@ func bestOf(sols []*solution, d *diagnosis.Diagnosis) *solution {
 }
 
 // assignNodes sets the affected nodes of d and of each of its occurrences.
-func (s *solver) blame(d *diagnosis.Diagnosis, sols []*solution) {
+func (s *solver) assignNodes(d *diagnosis.Diagnosis, sols []*solution) {
 	all := map[string]bool{}
 	for i := range d.Occurrences {
 		o := &d.Occurrences[i]
-		o.Nodes = s.blamed(slices.DeleteFunc(slices.Clone(sols), func(a *solution) bool { return !a.in(*o) }))
+		o.Nodes = s.blamedNodes(slices.DeleteFunc(slices.Clone(sols), func(a *solution) bool { return !a.overlaps(*o) }))
 		for _, n := range o.Nodes {
 			all[n] = true
 		}
 	}
 	if len(all) == 0 { // no line has a time
-		d.Nodes = s.blamed(sols)
+		d.Nodes = s.blamedNodes(sols)
 		return
 	}
 	d.Nodes = sortedKeys(all)
 }
 
 // blamedNodes returns the nodes that the solutions' variants blame or, if none is known, all nodes that they involve.
-func (s *solver) blamed(sols []*solution) []string {
+func (s *solver) blamedNodes(sols []*solution) []string {
 	blamed, others := map[string]bool{}, map[string]bool{}
 	for _, a := range sols {
 		to := blamed
-		if len(a.way.Blame) > 0 {
+		if len(a.variant.Blame) > 0 {
 			to = others
 		}
 		for _, n := range a.nodes {
-			to[n.to] = true
+			to[n.value] = true
 		}
 		if len(a.nodes) == 0 {
 			for _, m := range a.evidence {
 				to[m.Node] = true
 			}
 		}
-		for _, v := range a.way.Blame {
+		for _, v := range a.variant.Blame {
 			n, bound := a.nodes.get(v)
-			if !bound && s.c.Whose != nil {
-				n = s.c.Whose(s.value(v, nil, a))
+			if !bound && s.input.Whose != nil {
+				n = s.input.Whose(s.resolve(v, nil, a))
 			}
 			if n != "" {
 				blamed[n] = true
@@ -119,15 +119,15 @@ func (s *solver) blamed(sols []*solution) []string {
 
 // addEvidence sets the evidence of d: the lines that satisfied its steps, the lines that show recovery, and the
 // supporting lines that its rule lists.
-func (s *Set) prove(sv *solver, d *diagnosis.Diagnosis, a *answer, sols []*solution) {
-	var proof, over, shown []*event.Match
+func (s *Set) addEvidence(sv *solver, d *diagnosis.Diagnosis, a *evaluation, sols []*solution) {
+	var required, recoveries, supporting []*event.Match
 	for _, x := range sols {
 		for _, m := range x.evidence {
-			proof = append(proof, underlying(m)...)
+			required = append(required, loggedMatches(m)...)
 		}
 	}
-	proof = inOrder(proof)
-	for _, m := range proof {
+	required = sortedUnique(required)
+	for _, m := range required {
 		if !m.At.IsZero() && (d.First.IsZero() || m.At.Before(d.First.Time)) {
 			d.First.Time = m.At
 		}
@@ -138,59 +138,59 @@ func (s *Set) prove(sv *solver, d *diagnosis.Diagnosis, a *answer, sols []*solut
 	}
 	for _, o := range d.Occurrences {
 		if m := a.recovery(o); m != nil {
-			over = append(over, underlying(m)...)
+			recoveries = append(recoveries, loggedMatches(m)...)
 		}
 		for _, id := range a.dg.Shows {
 			for _, m := range sv.byID[id] {
-				if o.Meets(m.At.Add(-meanwhile), m.LastAt.Add(meanwhile)) && sv.concerns(m, d.Nodes) {
-					shown = append(shown, underlying(m)...)
+				if o.Meets(m.At.Add(-timeSlack), m.LastAt.Add(timeSlack)) && sv.mayConcern(m, d.Nodes) {
+					supporting = append(supporting, loggedMatches(m)...)
 				}
 			}
 		}
 	}
-	shown = inOrder(shown)
-	sv.owns(d, proof)
-	sv.owns(d, shown)
-	d.Evidence = s.evidence(proof, inOrder(over), shown)
-	key := map[line]bool{}
-	for _, m := range slices.Concat(bestOf(sols, d).evidence, over) {
-		for _, logged := range underlying(m) {
+	supporting = sortedUnique(supporting)
+	sv.attribute(d, required)
+	sv.attribute(d, supporting)
+	d.Evidence = s.buildEvidence(required, sortedUnique(recoveries), supporting)
+	key := map[lineKey]bool{}
+	for _, m := range slices.Concat(bestSolution(sols, d).evidence, recoveries) {
+		for _, logged := range loggedMatches(m) {
 			key[lineOf(logged)] = true
 		}
 	}
 	for i, e := range d.Evidence {
-		d.Evidence[i].Key = key[line{e.Source, e.Line}]
+		d.Evidence[i].Key = key[lineKey{e.Source, e.Line}]
 	}
 }
 
 // mayConcern reports whether m can be about one of the nodes. It cannot if another node logged it about a known peer
 // that is not among them either.
-func (s *solver) concerns(m *event.Match, nodes []string) bool {
-	if s.c.Whose == nil || slices.Contains(nodes, m.Node) {
+func (s *solver) mayConcern(m *event.Match, nodes []string) bool {
+	if s.input.Whose == nil || slices.Contains(nodes, m.Node) {
 		return true
 	}
-	other := s.c.Whose(m.Capture("address"))
+	other := s.input.Whose(m.Capture("address"))
 	if other == "" {
-		other = s.c.Whose(m.Capture("peer"))
+		other = s.input.Whose(m.Capture("peer"))
 	}
 	return other == "" || slices.Contains(nodes, other)
 }
 
 // fillText fills in the headline, summary, cause and steps of d.
-func (s *Set) tell(sv *solver, d *diagnosis.Diagnosis, dg *Diagnosis, best *solution) {
+func (s *Set) fillText(sv *solver, d *diagnosis.Diagnosis, dg *Diagnosis, best *solution) {
 	summary := dg.Summary
-	if best.way.Summary != "" {
-		summary = best.way.Summary
+	if best.variant.Summary != "" {
+		summary = best.variant.Summary
 	}
-	value := sv.told(best, d)
+	value := sv.placeholderValues(best, d)
 	d.Summary, d.Cause = Fill(summary, value), Fill(d.Cause, value)
-	d.Headline = dg.headline(best.way, d, value)
+	d.Headline = dg.fillHeadline(best.variant, d, value)
 	steps := dg.Remedy.Get()
 	if after := dg.AfterRecovery.Get(); len(after) > 0 && d.Status == diagnosis.Over {
 		steps, d.AfterRecovery = after, true
 	}
 	for _, st := range s.Steps(steps, value, d.Evidence...) {
-		if fitsVersions(st.Versions, d.Nodes, sv) {
+		if appliesToNodes(st.Versions, d.Nodes, sv) {
 			d.Remediation = append(d.Remediation, st)
 		}
 	}
@@ -204,7 +204,7 @@ func (s *Set) tell(sv *solver, d *diagnosis.Diagnosis, dg *Diagnosis, best *solu
 }
 
 // placeholderValues returns the values that the text of d may refer to.
-func (s *solver) told(a *solution, d *diagnosis.Diagnosis) Value {
+func (s *solver) placeholderValues(a *solution, d *diagnosis.Diagnosis) Value {
 	return func(name string) string {
 		switch name {
 		case "nodes":
@@ -216,16 +216,16 @@ func (s *solver) told(a *solution, d *diagnosis.Diagnosis) Value {
 		case "count":
 			return strconv.Itoa(d.Count)
 		}
-		if v := s.value(name, nil, a); v != "" {
+		if v := s.resolve(name, nil, a); v != "" {
 			return v
 		}
-		return s.whose(name, a)
+		return s.peerProperty(name, a)
 	}
 }
 
 // peerProperty resolves a placeholder such as {gone.peer.address}: the ID, address or name of the node that a capture
 // identifies by ID or address.
-func (s *solver) whose(name string, a *solution) string {
+func (s *solver) peerProperty(name string, a *solution) string {
 	dot := strings.LastIndexByte(name, '.')
 	if dot < 0 {
 		return ""
@@ -233,11 +233,11 @@ func (s *solver) whose(name string, a *solution) string {
 	if _, isNode := a.nodes.get(name[:dot]); isNode {
 		return ""
 	}
-	of, part := s.value(name[:dot], nil, a), name[dot+1:]
+	of, part := s.resolve(name[:dot], nil, a), name[dot+1:]
 	if of == "" {
 		return ""
 	}
-	for _, n := range s.c.Nodes {
+	for _, n := range s.input.Nodes {
 		if n.ID != of && n.Address != of {
 			continue
 		}
@@ -257,7 +257,7 @@ func (s *solver) whose(name string, a *solution) string {
 }
 
 // appliesToNodes reports whether one of the nodes runs a version in the given range.
-func fitsVersions(versions string, nodes []string, sv *solver) bool {
+func appliesToNodes(versions string, nodes []string, sv *solver) bool {
 	r, ok := ParseRange(versions)
 	if versions == "" || !ok || len(nodes) == 0 {
 		return true

@@ -53,9 +53,9 @@ func (cs *Captures) readNode(d *decoder, n *yaml.Node) {
 			nodes = nodes[0].Content
 		}
 		for _, x := range nodes {
-			if name := valueOf(x, "shared"); name != nil {
+			if name := mappingValue(x, "shared"); name != nil {
 				c.From = append(c.From, d.sharedCapture(name)...)
-			} else if e, ok := readExtract(d, x); ok {
+			} else if e, ok := readExtractor(d, x); ok {
 				c.From = append(c.From, e)
 			}
 		}
@@ -74,7 +74,7 @@ func (d *decoder) sharedCapture(name *yaml.Node) []Extract {
 	return from
 }
 
-func readExtract(d *decoder, n *yaml.Node) (Extract, bool) {
+func readExtractor(d *decoder, n *yaml.Node) (Extract, bool) {
 	if n.Kind == yaml.ScalarNode {
 		return Extract{Field: n.Value}, true
 	}
@@ -115,7 +115,7 @@ func readExtract(d *decoder, n *yaml.Node) (Extract, bool) {
 }
 
 // extract returns the captured value, or "" if e has none.
-func (c *Capture) value(e *event.Event) string {
+func (c *Capture) extract(e *event.Event) string {
 	for i := range c.From {
 		x := &c.From[i]
 		if x.Text != "" && x.re == nil {
@@ -127,12 +127,12 @@ func (c *Capture) value(e *event.Event) string {
 		}
 		switch {
 		case x.Text != "":
-			if x.re.in(v) {
+			if x.re.matches(v) {
 				return x.Text
 			}
 			continue
 		case x.re != nil:
-			v = x.re.find(v)
+			v = x.re.firstGroup(v)
 		}
 		if v != "" {
 			return v

@@ -16,24 +16,24 @@ func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
 	c.Programs = append(c.Programs, more.Programs...)
 	for _, t := range patterns {
 		if _, err := regexp.Compile(t.Of); err != nil {
-			d.fail(valueOf(root, "clues"), "%s: %v", t.Name, err)
+			d.fail(mappingValue(root, "clues"), "%s: %v", t.Name, err)
 		}
 	}
 	c.Stages, c.Platforms = append(c.Stages, more.Stages...), append(c.Platforms, more.Platforms...)
 }
 
 // checkAdvice checks the conditions of the causes and steps of a signature or a reason.
-func (c *checker) advice(p position, id string, causes []Cause, steps []Todo) {
+func (c *checker) checkAdvice(p position, id string, causes []Cause, steps []Todo) {
 	for _, cause := range causes {
-		c.guard(p, id, cause.If, cause.Stage)
+		c.checkGuard(p, id, cause.If, cause.Stage)
 	}
 	for _, step := range steps {
-		c.guard(p, id, step.If, step.Stage)
+		c.checkGuard(p, id, step.If, step.Stage)
 	}
 }
 
 // checkGuard checks that the conditions of a cause or a step use known names.
-func (c *checker) guard(p position, id string, g *Guard, stage Stage) {
+func (c *checker) checkGuard(p position, id string, g *Guard, stage Stage) {
 	if stage != "" && !slices.Contains(stages, stage) {
 		c.fail(p, id, "invalid stage %q; use dns, connect, tls or response", stage)
 	}
@@ -46,8 +46,8 @@ func (c *checker) guard(p position, id string, g *Guard, stage Stage) {
 		}
 	}
 	for _, name := range g.Operation {
-		if c.set.attempts[name] == nil {
-			c.fail(p, id, "if: unknown operation %q%s", name, didYouMean(name, c.set.attempts))
+		if c.set.operations[name] == nil {
+			c.fail(p, id, "if: unknown operation %q%s", name, didYouMean(name, c.set.operations))
 		}
 	}
 	for _, name := range g.Platform {

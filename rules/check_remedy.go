@@ -3,10 +3,10 @@ package rules
 import "slices"
 
 // maxRemedySteps limits the steps of a remedy after recipes are expanded. The longest built-in remedy has about 20.
-const mostTodos = 100
+const maxRemedySteps = 100
 
 // checkRecipes validates every recipe.
-func (c *checker) recipes() {
+func (c *checker) checkRecipes() {
 	for _, id := range sortedKeys(c.set.recipes) {
 		r := c.set.recipes[id]
 		if !isID(id) {
@@ -15,19 +15,19 @@ func (c *checker) recipes() {
 		if len(r.Steps.Get()) == 0 {
 			c.fail(r.pos, id, "recipe has no steps")
 		}
-		c.todos(r.pos, id, "steps", r.Steps.Get())
+		c.checkRemedy(r.pos, id, "steps", r.Steps.Get())
 	}
 }
 
 // checkRemedy validates the steps listed under key.
-func (c *checker) todos(p position, id, key string, list []Todo) {
+func (c *checker) checkRemedy(p position, id, key string, list []Todo) {
 	for _, t := range list {
-		c.guard(p, id, t.If, t.Stage)
+		c.checkGuard(p, id, t.If, t.Stage)
 		if _, ok := ParseRange(t.Versions); !ok {
 			c.fail(p, id, "%s: invalid versions %q; use comparisons such as \">=1.2 <2.1\"", key, t.Versions)
 		}
 		switch {
-		case t.Takes != "" && !slices.Contains(takings, t.Takes):
+		case t.Takes != "" && !slices.Contains(validImpacts, t.Takes):
 			c.fail(p, id, "%s: invalid impact %q; use stop, remove or reset", key, t.Takes)
 		case t.Takes == "" && t.Member != "":
 			c.fail(p, id, "%s: member %q needs an impact: stop, remove or reset", key, t.Member)
@@ -44,33 +44,33 @@ func (c *checker) todos(p position, id, key string, list []Todo) {
 		case r == nil:
 			c.fail(p, id, "%s: unknown recipe %q%s", key, t.Recipe, didYouMean(t.Recipe, c.set.recipes))
 		default:
-			c.given(p, id, r, t.With)
+			c.checkRecipeArgs(p, id, r, t.With)
 		}
 	}
-	if c.count(list, 0) > mostTodos {
-		c.fail(p, id, "%s: recipes expand to more than %d steps, or a recipe includes itself", key, mostTodos)
+	if c.countExpanded(list, 0) > maxRemedySteps {
+		c.fail(p, id, "%s: recipes expand to more than %d steps, or a recipe includes itself", key, maxRemedySteps)
 	}
 }
 
 // countExpanded adds the number of expanded steps in list to n. It stops above maxRemedySteps, so it ends on cycles.
-func (c *checker) count(list []Todo, n int) int {
+func (c *checker) countExpanded(list []Todo, n int) int {
 	for _, t := range list {
-		if n++; n > mostTodos {
+		if n++; n > maxRemedySteps {
 			break
 		}
 		if r := c.set.recipes[t.Recipe]; r != nil {
-			n = c.count(r.Steps.Get(), n)
+			n = c.countExpanded(r.Steps.Get(), n)
 		}
 	}
 	return n
 }
 
 // checkRecipeArgs checks that r has a placeholder for each value in with.
-func (c *checker) given(p position, id string, r *Recipe, with Terms) {
+func (c *checker) checkRecipeArgs(p position, id string, r *Recipe, with Terms) {
 	names := map[string]bool{}
 	for _, t := range r.Steps.Get() {
-		for _, text := range append([]string{t.Do, t.Command, t.Machine, t.Danger, t.Member}, t.With.texts()...) {
-			for _, name := range inBraces(text) {
+		for _, text := range append([]string{t.Do, t.Command, t.Machine, t.Danger, t.Member}, t.With.values()...) {
+			for _, name := range placeholderNames(text) {
 				names[name] = true
 			}
 		}
@@ -82,7 +82,7 @@ func (c *checker) given(p position, id string, r *Recipe, with Terms) {
 	}
 }
 
-func (ts Terms) texts() []string {
+func (ts Terms) values() []string {
 	var out []string
 	for _, t := range ts {
 		out = append(out, t.Of)

@@ -16,46 +16,46 @@ import (
 // It returns "" and false if a value cannot be inserted safely.
 func FillCommand(command string, value Value) (filled string, ok bool) {
 	var b strings.Builder
-	var asked []string // variables to check before the first command
-	several := callsSeveral(placeholder().ReplaceAllLiteralString(command, "x"))
+	var required []string // variables to check before the first command
+	compound := isCompound(placeholder().ReplaceAllLiteralString(command, "x"))
 	quote, last := byte(0), 0
 	for _, at := range placeholder().FindAllStringSubmatchIndex(command, -1) {
 		b.WriteString(command[last:at[0]])
 		quote = quoteAfter(quote, command[last:at[0]])
 		last = at[1]
 		m := placeholder().FindStringSubmatch(command[at[0]:at[1]])
-		v := value.first(m[1])
+		v := value.First(m[1])
 		switch {
 		case v == "":
-			variable, ask := missing(m[1], m[2])
-			if several {
-				if ask = `"` + ask + `"`; !slices.Contains(asked, ask) {
-					asked = append(asked, ask)
+			variable, ask := requiredVariable(m[1], m[2])
+			if compound {
+				if ask = `"` + ask + `"`; !slices.Contains(required, ask) {
+					required = append(required, ask)
 				}
 				ask = variable
 			}
 			b.WriteString(map[byte]string{0: `"` + ask + `"`, '"': ask, '\'': `'"` + ask + `"'`}[quote])
-		case v[0] == '-' && !begun(b.String()) || quote != 0 && !fits(v, command) || !printable(v):
+		case v[0] == '-' && !insideWord(b.String()) || quote != 0 && !safeInQuotes(v, command) || !isPrintable(v):
 			return "", false
 		case quote == 0:
-			b.WriteString(word(v))
+			b.WriteString(shellQuote(v))
 		default:
 			b.WriteString(v)
 		}
 	}
-	filled = wholeWord.Replace(strings.TrimSpace(b.String() + command[last:]))
-	if len(asked) > 0 {
-		filled = ": " + strings.Join(asked, " ") + " && " + filled
+	filled = emptyQuoteRemover.Replace(strings.TrimSpace(b.String() + command[last:]))
+	if len(required) > 0 {
+		filled = ": " + strings.Join(required, " ") + " && " + filled
 	}
 	return filled, true
 }
 
 // emptyQuoteRemover removes the empty quotes that remain when a quoted word held only a required variable.
-var wholeWord = strings.NewReplacer(`''"${`, `"${`, `}"''`, `}"`)
+var emptyQuoteRemover = strings.NewReplacer(`''"${`, `"${`, `}"''`, `}"`)
 
 // isCompound reports whether command runs more than one program, so that the first could run before the shell notices
 // that a variable for the second is unset.
-func callsSeveral(command string) bool {
+func isCompound(command string) bool {
 	quote := byte(0)
 	for i := 0; i < len(command); i++ {
 		quote = quoteAfter(quote, command[i:i+1])
@@ -87,40 +87,40 @@ func quoteAfter(quote byte, text string) byte {
 
 // insideWord reports whether text appended to before would continue a word. At the start of a word, a value that begins
 // with "-" would be taken for an option.
-func begun(before string) bool {
+func insideWord(before string) bool {
 	return before != "" && strings.IndexByte(" \t\n'\"", before[len(before)-1]) < 0
 }
 
 // safeWord matches a value that needs no quoting. safeQuoted matches one that is inert inside quotes, both to a shell
 // and to a ziti filter. innerShell matches a command that evaluates its arguments again.
 var (
-	plainWord  = lazy(`^[A-Za-z0-9_./:@][A-Za-z0-9_./:@%+,=-]*$`)
-	gentle     = lazy(`^[\p{L}\p{N} _./:@%+,=-]*$`)
-	innerShell = lazy("sh -c|eval|\\$\\(|`")
+	safeWord   = lazyRegexp(`^[A-Za-z0-9_./:@][A-Za-z0-9_./:@%+,=-]*$`)
+	safeQuoted = lazyRegexp(`^[\p{L}\p{N} _./:@%+,=-]*$`)
+	innerShell = lazyRegexp("sh -c|eval|\\$\\(|`")
 )
 
 // safeInQuotes reports whether v can be inserted into a quoted part of command, which a filter or an inner shell may
 // interpret.
-func fits(v, command string) bool {
-	return gentle().MatchString(v) && !(strings.Contains(v, " ") && innerShell().MatchString(command))
+func safeInQuotes(v, command string) bool {
+	return safeQuoted().MatchString(v) && !(strings.Contains(v, " ") && innerShell().MatchString(command))
 }
 
 // shellQuote quotes a value for a POSIX shell, if necessary.
-func word(v string) string {
-	if plainWord().MatchString(v) {
+func shellQuote(v string) string {
+	if safeWord().MatchString(v) {
 		return v
 	}
 	return "'" + strings.ReplaceAll(v, "'", `'\''`) + "'"
 }
 
 // isPrintable reports whether v is valid UTF-8 without control or invisible characters.
-func printable(v string) bool {
+func isPrintable(v string) bool {
 	return utf8.ValidString(v) && strings.IndexFunc(v, func(r rune) bool { return !unicode.IsPrint(r) }) < 0
 }
 
 // requiredVariable returns the plain and the required form of the shell variable for an unknown value, such as
 // ${MY_PEER_ID} and ${MY_PEER_ID:?the id of the peer}. The MY_ prefix avoids variables that the user has already set.
-func missing(name, words string) (variable, ask string) {
+func requiredVariable(name, words string) (variable, ask string) {
 	name, _, _ = strings.Cut(strings.TrimPrefix(name, "."), ",")
 	if words == "" {
 		head, part, dotted := strings.Cut(name, ".")

@@ -9,44 +9,44 @@ import (
 )
 
 // A comparison is a parsed where condition: an optional operator and the operand, with references resolved.
-type asked struct {
+type comparison struct {
 	op, want string
 	list     bool // want may list alternatives, as in "0|AddVoter" (raft's command in JSON and in text)
-	own      bool // want may depend on the match being tested
+	perMatch bool // want may depend on the match being tested
 }
 
 // parseComparison parses a where condition and resolves its references.
-func (s *solver) asked(want string, m *event.Match, a *solution) asked {
+func (s *solver) parseComparison(want string, m *event.Match, a *solution) comparison {
 	n := 0
 	for n < len(want) && strings.IndexByte("!<>=~", want[n]) >= 0 {
 		n++
 	}
-	x := asked{op: want[:n], want: strings.TrimSpace(want[n:])}
+	x := comparison{op: want[:n], want: strings.TrimSpace(want[n:])}
 	if ref, ok := strings.CutPrefix(x.want, "$"); ok {
-		x.want = s.value(ref, m, a)
+		x.want = s.resolve(ref, m, a)
 	} else if strings.Contains(x.want, "{") {
-		x.want = replaceNames(x.want, func(_, name, _ string) string { return s.value(name, m, a) })
+		x.want = replacePlaceholders(x.want, func(_, name, _ string) string { return s.resolve(name, m, a) })
 	} else {
 		x.list = true
 		return x
 	}
-	x.own = strings.Contains(want, "self") || strings.Contains(want, "node")
+	x.perMatch = strings.Contains(want, "self") || strings.Contains(want, "node")
 	return x
 }
 
 // holds reports whether a captured value satisfies the comparison.
-func (x *asked) by(got string) bool {
+func (x *comparison) holds(got string) bool {
 	switch x.op {
 	case "", "=":
-		return got == x.want || x.list && among(got, x.want)
+		return got == x.want || x.list && isAlternative(got, x.want)
 	case "!":
-		return got != x.want && !(x.list && among(got, x.want))
+		return got != x.want && !(x.list && isAlternative(got, x.want))
 	case "~":
 		return strings.Contains(got, x.want)
 	case "!~":
 		return !strings.Contains(got, x.want)
 	}
-	is, than := numeric(got), numeric(x.want)
+	is, than := parseNumber(got), parseNumber(x.want)
 	switch x.op {
 	case ">":
 		return is > than
@@ -61,7 +61,7 @@ func (x *asked) by(got string) bool {
 }
 
 // isAlternative reports whether text is an element of a list separated by "|".
-func among(text, list string) bool {
+func isAlternative(text, list string) bool {
 	for more := true; more; {
 		var one string
 		if one, list, more = strings.Cut(list, "|"); one == text {
@@ -72,7 +72,7 @@ func among(text, list string) bool {
 }
 
 // parseNumber parses a number, or a duration as seconds. It returns 0 for anything else.
-func numeric(s string) float64 {
+func parseNumber(s string) float64 {
 	if d, err := time.ParseDuration(s); err == nil {
 		return d.Seconds()
 	}
@@ -82,7 +82,7 @@ func numeric(s string) float64 {
 
 // resolve returns the value of a reference: node.id, match.capture, a variable or a node's name. "self" refers to m,
 // and "node" to the node of m unless a step has bound it.
-func (s *solver) value(ref string, m *event.Match, a *solution) string {
+func (s *solver) resolve(ref string, m *event.Match, a *solution) string {
 	head, part, _ := strings.Cut(ref, ".")
 	if node, ok := a.nodes.get(head); ok || head == "node" {
 		if !ok && m != nil {

@@ -16,23 +16,23 @@ import (
 // instead.
 
 // compiledPack is the serialized form of a Set. It holds the exported fields of each rule, and the rule's position.
-type compiled struct {
+type compiledPack struct {
 	Files      []string
 	Effects    []string
 	Shared     Captures
-	Signatures []placed[Signature]
-	Diagnoses  []placed[Diagnosis]
-	Recipes    []placed[Recipe]
+	Signatures []positioned[Signature]
+	Diagnoses  []positioned[Diagnosis]
+	Recipes    []positioned[Recipe]
 	Programs   Terms
-	Repeated   repeated
-	Told       toldValues
-	Installed  installed
+	Repeated   retryDefaults
+	Told       lineValues
+	Installed  installations
 	Clues      clues
 	Attempts   []*Attempt
 	Reasons    []*Reason
 }
 
-type placed[T any] struct {
+type positioned[T any] struct {
 	Rule      T
 	Files     string // space-separated; Line and Col refer to the last
 	Line, Col int
@@ -43,50 +43,50 @@ var ErrStale = errors.New("the compiled pack is not of these rule files")
 
 // Compile serializes s for LoadCompiled. sum is a checksum of the files that s was loaded from.
 func (s *Set) Compile(sum string) []byte {
-	s.markTexts()
-	c := compiled{Files: s.Files, Effects: sortedKeys(s.effects)}
+	s.storeAnchors()
+	c := compiledPack{Files: s.Files, Effects: sortedKeys(s.effects)}
 	for _, name := range sortedKeys(s.shared) {
 		c.Shared = append(c.Shared, Capture{name, s.shared[name]})
 	}
 	for _, id := range sortedKeys(s.byID) {
 		sig := s.byID[id]
-		c.Signatures = append(c.Signatures, placed[Signature]{*sig, strings.Join(sig.files, " "), sig.pos.line, sig.pos.col})
+		c.Signatures = append(c.Signatures, positioned[Signature]{*sig, strings.Join(sig.files, " "), sig.pos.line, sig.pos.col})
 	}
 	for _, id := range sortedKeys(s.diagByID) {
 		dg := s.diagByID[id]
-		c.Diagnoses = append(c.Diagnoses, placed[Diagnosis]{*dg, strings.Join(dg.files, " "), dg.pos.line, dg.pos.col})
+		c.Diagnoses = append(c.Diagnoses, positioned[Diagnosis]{*dg, strings.Join(dg.files, " "), dg.pos.line, dg.pos.col})
 	}
 	for _, id := range sortedKeys(s.recipes) {
 		r := s.recipes[id]
-		c.Recipes = append(c.Recipes, placed[Recipe]{*r, r.pos.file, r.pos.line, r.pos.col})
+		c.Recipes = append(c.Recipes, positioned[Recipe]{*r, r.pos.file, r.pos.line, r.pos.col})
 	}
-	c.Repeated, c.Told, c.Installed, c.Clues = s.repeated, s.told, s.installed, s.clues
+	c.Repeated, c.Told, c.Installed, c.Clues = s.retryDefaults, s.lineValues, s.installations, s.clues
 	for _, name := range sortedKeys(s.programs) {
 		c.Programs = append(c.Programs, Term{name, strings.Join(s.programs[name], " ")})
 	}
-	for _, id := range sortedKeys(s.attempts) {
-		c.Attempts = append(c.Attempts, s.attempts[id])
+	for _, id := range sortedKeys(s.operations) {
+		c.Attempts = append(c.Attempts, s.operations[id])
 	}
 	for _, id := range sortedKeys(s.reasonByID) {
 		c.Reasons = append(c.Reasons, s.reasonByID[id])
 	}
-	types := newCodecs(reflect.TypeFor[compiled]())
+	types := newCodecSet(reflect.TypeFor[compiledPack]())
 	var p packer
-	p.number(types.sum())
+	p.number(types.checksum())
 	p.texts(sum)
-	types.make(reflect.TypeFor[compiled]()).write(&p, reflect.ValueOf(&c).Elem())
+	types.codecFor(reflect.TypeFor[compiledPack]()).write(&p, reflect.ValueOf(&c).Elem())
 	return p.b
 }
 
 // LoadCompiled loads a compiled pack and then, like Load, any further files. It returns ErrStale if data was not
 // compiled with the same sum.
 func LoadOnto(data, sum string, files []File, facts []string) (*Set, error) {
-	types, u := newCodecs(reflect.TypeFor[compiled]()), unpacker{data}
-	if u.s == "" || u.number() != types.sum() || u.text() != sum {
+	types, u := newCodecSet(reflect.TypeFor[compiledPack]()), unpacker{data}
+	if u.s == "" || u.number() != types.checksum() || u.text() != sum {
 		return nil, ErrStale
 	}
-	var c compiled
-	types.make(reflect.TypeFor[compiled]()).read(&u, reflect.ValueOf(&c).Elem())
+	var c compiledPack
+	types.codecFor(reflect.TypeFor[compiledPack]()).read(&u, reflect.ValueOf(&c).Elem())
 	s := newSet()
 	s.Files, s.precompiled = c.Files, true
 	for _, f := range c.Files {
@@ -131,9 +131,9 @@ func LoadOnto(data, sum string, files []File, facts []string) (*Set, error) {
 	for _, p := range c.Programs {
 		s.programs[p.Name] = strings.Fields(p.Of)
 	}
-	s.repeated, s.told, s.installed, s.clues = c.Repeated, c.Told, c.Installed, c.Clues
+	s.retryDefaults, s.lineValues, s.installations, s.clues = c.Repeated, c.Told, c.Installed, c.Clues
 	for _, a := range c.Attempts {
-		s.attempts[a.Attempt] = a
+		s.operations[a.Attempt] = a
 	}
 	for _, r := range c.Reasons {
 		s.reasonByID[r.ID] = r
@@ -173,8 +173,8 @@ func (l *Later[T]) unpack(u *unpacker) { l.data = u.text() }
 
 func (t *Text) pack(p *packer) {
 	p.texts(t.Text, t.File, t.Level)
-	p.number(strings.Index(t.Text, t.mark))
-	p.number(len(t.mark))
+	p.number(strings.Index(t.Text, t.anchor))
+	p.number(len(t.anchor))
 	p.flag(t.End)
 	p.flag(t.Weak)
 }
@@ -182,7 +182,7 @@ func (t *Text) pack(p *packer) {
 func (t *Text) unpack(u *unpacker) {
 	t.Text, t.File, t.Level = u.text(), u.text(), u.text()
 	at := u.number()
-	t.mark = t.Text[at : at+u.number()]
+	t.anchor = t.Text[at : at+u.number()]
 	t.End, t.Weak = u.flag(), u.flag()
 }
 

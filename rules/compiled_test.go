@@ -2,7 +2,7 @@ package rules
 
 import "testing"
 
-func TestACompiledRuleIsWhatItWas(t *testing.T) {
+func TestCompile_PreservesExplicitFalse(t *testing.T) {
 	s, err := Load([]File{{Name: "x.yaml", Text: `
 signatures:
   - id: known
@@ -25,7 +25,7 @@ signatures:
 	if err != nil {
 		t.Fatal(err)
 	}
-	if d := again.Signature("known").Defect; d == nil || d.sure() || d.Issue != "openziti/ziti#1" {
+	if d := again.Signature("known").Defect; d == nil || d.IsConclusive() || d.Issue != "openziti/ziti#1" {
 		t.Errorf("%+v", d)
 	}
 	if off := again.Signature("off"); off != nil && (off.Enabled == nil || *off.Enabled) {

@@ -63,7 +63,7 @@ func (t *Test) readNode(d *decoder, n *yaml.Node) {
 			d.read(val, &t.hint)
 			continue
 		}
-		if f := readFieldTest(d, key.Value, val); f != nil && f.areLevels(d, val) {
+		if f := readFieldCondition(d, key.Value, val); f != nil && f.checkLevels(d, val) {
 			f.prepare()
 			t.Fields = append(t.Fields, *f)
 		}
@@ -89,7 +89,7 @@ func (f *FieldTest) prepare() {
 }
 
 // checkLevels reports whether a condition on the level names only valid levels. If not, it records an error.
-func (f *FieldTest) areLevels(d *decoder, n *yaml.Node) bool {
+func (f *FieldTest) checkLevels(d *decoder, n *yaml.Node) bool {
 	if f.Field != "level" || f.Op != OpContains && f.Op != OpIs && f.Op != OpIn {
 		return true
 	}
@@ -102,12 +102,12 @@ func (f *FieldTest) areLevels(d *decoder, n *yaml.Node) bool {
 	return true
 }
 
-var testOps = map[string]Op{
+var opsByKey = map[string]Op{
 	"contains": OpContains, "is": OpIs, "prefix": OpPrefix, "suffix": OpSuffix, "regex": OpRegex, "in": OpIn,
 	"gt": OpGreater, "lt": OpLess, "exists": OpExists, "not": OpNot,
 }
 
-func readFieldTest(d *decoder, field string, n *yaml.Node) *FieldTest {
+func readFieldCondition(d *decoder, field string, n *yaml.Node) *FieldTest {
 	f := &FieldTest{Field: field}
 	if n.Kind == yaml.ScalarNode {
 		if n.Value == "" {
@@ -127,9 +127,9 @@ func readFieldTest(d *decoder, field string, n *yaml.Node) *FieldTest {
 		return nil
 	}
 	key, val := n.Content[0], n.Content[1]
-	o, ok := testOps[key.Value]
+	o, ok := opsByKey[key.Value]
 	if !ok {
-		d.fail(key, "field %q: unknown operator %q%s", field, key.Value, didYouMean(key.Value, testOps))
+		d.fail(key, "field %q: unknown operator %q%s", field, key.Value, didYouMean(key.Value, opsByKey))
 		return nil
 	}
 	f.Op, f.Text = o, val.Value
@@ -162,7 +162,7 @@ func readFieldTest(d *decoder, field string, n *yaml.Node) *FieldTest {
 			return nil
 		}
 	case OpNot:
-		if f.Not = readFieldTest(d, field, val); f.Not == nil {
+		if f.Not = readFieldCondition(d, field, val); f.Not == nil {
 			return nil
 		}
 	}
@@ -188,11 +188,11 @@ func (f *FieldTest) Holds(e *event.Event) bool {
 		return f.levels>>e.Level&1 == 1
 	}
 	v, has := e.Field(f.Field)
-	return f.meets(e, v, has)
+	return f.holdsFor(e, v, has)
 }
 
 // holdsFor reports whether v, the value of the field in e, satisfies the condition. has is false if e lacks the field.
-func (f *FieldTest) meets(e *event.Event, v string, has bool) bool {
+func (f *FieldTest) holdsFor(e *event.Event, v string, has bool) bool {
 	switch f.Op {
 	case OpNot:
 		return !f.Not.Holds(e)
@@ -212,7 +212,7 @@ func (f *FieldTest) meets(e *event.Event, v string, has bool) bool {
 	case OpSuffix:
 		return strings.HasSuffix(v, f.Text)
 	case OpRegex:
-		return f.re.in(v)
+		return f.re.matches(v)
 	case OpIn:
 		for _, t := range f.Texts {
 			if v == t {

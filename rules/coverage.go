@@ -46,7 +46,7 @@ func (s *Set) Cover(cases []Expected) Coverage {
 	for _, t := range s.Tests {
 		cases = append(cases, Expected{Name: t.File + ": " + t.Name, Want: t.Want, Allowed: []string{"*"}})
 	}
-	used := s.users()
+	used := s.usersBySignature()
 	out := Coverage{Signatures: []SignatureCover{}, Diagnoses: []DiagnosisCover{}}
 	for _, sig := range s.Signatures {
 		samples := sig.Lines.Get()
@@ -70,7 +70,7 @@ func (s *Set) Cover(cases []Expected) Coverage {
 }
 
 // usersBySignature returns, for each signature, the diagnoses whose steps or evidence name it.
-func (s *Set) users() map[string]map[string]bool {
+func (s *Set) usersBySignature() map[string]map[string]bool {
 	used := map[string]map[string]bool{}
 	use := func(ids []string, dg string) {
 		for _, id := range ids {
@@ -95,7 +95,7 @@ func (s *Set) users() map[string]map[string]bool {
 }
 
 // UsedBy returns the diagnoses that use a signature, or a fact such as "fact:killed".
-func (s *Set) UsedBy(id string) []string { return sortedKeys(s.users()[id]) }
+func (s *Set) UsedBy(id string) []string { return sortedKeys(s.usersBySignature()[id]) }
 
 func has(list []string, s string) bool {
 	for _, x := range list {

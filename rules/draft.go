@@ -15,53 +15,53 @@ import (
 // become captures. line is the sample that must match; other, if not empty, is one that must not. The parts that the
 // author must write are marked TODO.
 func Draft(e *event.Event, line, other string) ([]byte, error) {
-	msg, err := stable(firstLine(e.Msg)), ""
+	msg, err := longestConstant(firstLine(e.Msg)), ""
 	if v, ok := e.Field("error"); ok {
-		err = stable(firstLine(v))
+		err = longestConstant(firstLine(v))
 	}
-	if len(msg) < shortestLiteral && len(err) < shortestLiteral {
+	if len(msg) < minLiteral && len(err) < minLiteral {
 		return nil, fmt.Errorf("%q has no constant text to match", firstLine(e.Msg))
 	}
 	id := draftID(msg + " " + err)
-	when := mapping()
-	if len(msg) >= shortestLiteral {
-		pair(when, "msg", text(msg, false))
+	when := mappingNode()
+	if len(msg) >= minLiteral {
+		addPair(when, "msg", stringNode(msg, false))
 	}
-	if len(err) >= shortestLiteral {
-		pair(when, "error", text(err, false))
+	if len(err) >= minLiteral {
+		addPair(when, "error", stringNode(err, false))
 	}
 	when.Style = yaml.FlowStyle
-	sig := mapping()
-	pair(sig, "id", text(id, false))
+	sig := mappingNode()
+	addPair(sig, "id", stringNode(id, false))
 	title := strings.TrimSpace("TODO name the component and the failure: " + firstLine(e.Msg))
 	if len(title) > 100 {
 		title = strings.ToValidUTF8(title[:100], "")
 	}
-	pair(sig, "title", text(title, true))
-	pair(sig, "category", text("site", false))
-	pair(sig, "severity", text(draftSeverity(e.Level), false))
+	addPair(sig, "title", stringNode(title, true))
+	addPair(sig, "category", stringNode("site", false))
+	addPair(sig, "severity", stringNode(draftSeverity(e.Level), false))
 	if e.Level >= event.LevelWarning { // otherwise the error would be recognized but never reported
-		pair(sig, "finding", &yaml.Node{Kind: yaml.ScalarNode, Value: "true"})
+		addPair(sig, "finding", &yaml.Node{Kind: yaml.ScalarNode, Value: "true"})
 	}
-	pair(sig, "when", list(when))
+	addPair(sig, "when", sequenceNode(when))
 	if captures := draftCaptures(e); len(captures.Content) > 0 {
-		pair(sig, "capture", captures)
+		addPair(sig, "capture", captures)
 	}
-	pair(sig, "meaning", text("TODO state the cause, then the impact.", true))
+	addPair(sig, "meaning", stringNode("TODO state the cause, then the impact.", true))
 	if e.Level >= event.LevelWarning {
-		step := mapping()
-		pair(step, "do", text("TODO describe the first step, starting with a verb.", true))
-		pair(sig, "steps", list(step))
+		step := mappingNode()
+		addPair(step, "do", stringNode("TODO describe the first step, starting with a verb.", true))
+		addPair(sig, "steps", sequenceNode(step))
 	}
-	samples := mapping()
-	pair(samples, "match", list(text(line, true)))
+	samples := mappingNode()
+	addPair(samples, "match", sequenceNode(stringNode(line, true)))
 	if other != "" {
-		pair(samples, "no-match", list(text(other, true)))
+		addPair(samples, "no-match", sequenceNode(stringNode(other, true)))
 	}
-	pair(sig, "samples", samples)
-	doc := mapping()
-	pair(doc, "version", &yaml.Node{Kind: yaml.ScalarNode, Value: "1"})
-	pair(doc, "signatures", list(sig))
+	addPair(sig, "samples", samples)
+	doc := mappingNode()
+	addPair(doc, "version", &yaml.Node{Kind: yaml.ScalarNode, Value: "1"})
+	addPair(doc, "signatures", sequenceNode(sig))
 	var b strings.Builder
 	enc := yaml.NewEncoder(&b)
 	enc.SetIndent(2)
@@ -71,16 +71,18 @@ func Draft(e *event.Event, line, other string) ([]byte, error) {
 	return []byte(b.String()), enc.Close()
 }
 
-func mapping() *yaml.Node { return &yaml.Node{Kind: yaml.MappingNode} }
+func mappingNode() *yaml.Node { return &yaml.Node{Kind: yaml.MappingNode} }
 
-func list(ns ...*yaml.Node) *yaml.Node { return &yaml.Node{Kind: yaml.SequenceNode, Content: ns} }
+func sequenceNode(ns ...*yaml.Node) *yaml.Node {
+	return &yaml.Node{Kind: yaml.SequenceNode, Content: ns}
+}
 
-func pair(m *yaml.Node, key string, v *yaml.Node) {
-	m.Content = append(m.Content, text(key, false), v)
+func addPair(m *yaml.Node, key string, v *yaml.Node) {
+	m.Content = append(m.Content, stringNode(key, false), v)
 }
 
 // stringNode returns a YAML string. It is quoted if quoted is set or YAML requires it.
-func text(s string, quoted bool) *yaml.Node {
+func stringNode(s string, quoted bool) *yaml.Node {
 	n := &yaml.Node{}
 	n.SetString(s)
 	switch {
@@ -97,15 +99,15 @@ func firstLine(s string) string {
 	return s
 }
 
-var mask = lazy(`<(?:addr|time|id|text|span|n)>`)
+var maskToken = lazyRegexp(`<(?:addr|time|id|text|span|n)>`)
 
 // longestConstant returns the longest part of s that a template does not mask, without surrounding punctuation.
-func stable(s string) string {
+func longestConstant(s string) string {
 	if len(s) > 1000 {
 		s = strings.ToValidUTF8(s[:1000], "")
 	}
 	best := ""
-	for _, part := range mask().Split(string(maskText(nil, []byte(s))), -1) {
+	for _, part := range maskToken().Split(string(appendMasked(nil, []byte(s))), -1) {
 		part = strings.Trim(part, " \t[](){}<>\"'`,;:=-/")
 		if len(part) > len(best) && strings.Contains(s, part) {
 			best = part
@@ -114,11 +116,11 @@ func stable(s string) string {
 	return best
 }
 
-var notID = lazy(`[^a-z0-9]+`)
+var nonIDChars = lazyRegexp(`[^a-z0-9]+`)
 
 // draftID derives a rule ID from the first words of s.
 func draftID(s string) string {
-	words := strings.Fields(notID().ReplaceAllString(strings.ToLower(s), " "))
+	words := strings.Fields(nonIDChars().ReplaceAllString(strings.ToLower(s), " "))
 	if len(words) > 6 {
 		words = words[:6]
 	}
@@ -141,32 +143,32 @@ func draftSeverity(l event.Level) string {
 }
 
 // metadataFields describe where a line was logged rather than what it is about. Drafts do not capture them.
-var plumbing = map[string]bool{"error": true, "time": true, "level": true, "msg": true, "file": true, "func": true, "channel": true,
+var metadataFields = map[string]bool{"error": true, "time": true, "level": true, "msg": true, "file": true, "func": true, "channel": true,
 	"_channels": true, "_context": true, "frames": true, "version": true}
 
-var captureName = lazy(`^[A-Za-z][A-Za-z0-9_.-]*$`)
+var captureName = lazyRegexp(`^[A-Za-z][A-Za-z0-9_.-]*$`)
 
 // draftCaptures returns a capture for each field of e that has a scalar value.
 func draftCaptures(e *event.Event) *yaml.Node {
 	var keys []string
 	for _, f := range e.Fields {
-		if !plumbing[f.Key] && captureName().MatchString(f.Key) && f.Value != "" && !strings.HasPrefix(f.Value, "{") && !strings.HasPrefix(f.Value, "[") {
+		if !metadataFields[f.Key] && captureName().MatchString(f.Key) && f.Value != "" && !strings.HasPrefix(f.Value, "{") && !strings.HasPrefix(f.Value, "[") {
 			keys = append(keys, f.Key)
 		}
 	}
 	sort.Strings(keys)
-	m, seen := mapping(), map[string]bool{}
+	m, seen := mappingNode(), map[string]bool{}
 	for _, k := range keys {
-		if name := draftName(k); name != "" && !seen[name] {
+		if name := kebabCase(k); name != "" && !seen[name] {
 			seen[name] = true
-			pair(m, name, text(k, false))
+			addPair(m, name, stringNode(k, false))
 		}
 	}
 	return m
 }
 
 // kebabCase converts a field name to the style of capture names: peerId becomes peer-id.
-func draftName(key string) string {
+func kebabCase(key string) string {
 	var b strings.Builder
 	for i, r := range key {
 		switch {

@@ -9,7 +9,7 @@ import (
 	"zlog/internal/fuzzseed"
 )
 
-func TestADraftLoadsAndMatchesItsLine(t *testing.T) {
+func TestDraft_LoadsAndMatchesItsLine(t *testing.T) {
 	for _, c := range []struct {
 		name string
 		e    event.Event
@@ -53,7 +53,7 @@ func TestADraftLoadsAndMatchesItsLine(t *testing.T) {
 	}
 }
 
-func TestALineOfNumbersAloneMakesNoDraft(t *testing.T) {
+func TestDraft_RejectsLineWithoutConstantText(t *testing.T) {
 	if d, err := Draft(&event.Event{Msg: "12345 67890"}, "12345 67890", ""); err == nil {
 		t.Errorf("draft:\n%s", d)
 	}
@@ -74,14 +74,14 @@ func FuzzDraft(f *testing.F) {
 	})
 }
 
-func TestWhatADraftLeavesOpenIsSaid(t *testing.T) {
+func TestLoad_WarnsAboutUnfinishedDraft(t *testing.T) {
 	const rule = `signatures: [{id: site-one, title: %s, category: site, severity: error, when: [{msg: some text}], steps: [{do: Look.}]%s}]`
 	for text, want := range map[string]string{
 		fmt.Sprintf(rule, "TODO what it says", ", finding: true"): "a.yaml:1:36: rule \"site-one\": replace the placeholder \"TODO what it says\"",
 		fmt.Sprintf(rule, "One", ""):                              "a.yaml:1:14: rule \"site-one\": only \"zlog explain\" shows these steps; add \"finding: true\" to report matches, or \"finding: false\"",
 		fmt.Sprintf(rule, "One", ", finding: false"):              "",
 	} {
-		if got := load(t, text).Unfinished.Error(); got != want {
+		if got := loadWithBase(t, text).Unfinished.Error(); got != want {
 			t.Errorf("%s\n%s", got, want)
 		}
 	}

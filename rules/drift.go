@@ -15,7 +15,7 @@ import (
 // of a format string such as "dialing peer %s: %w".
 type Drift struct {
 	found   []Traced
-	finder  *lookup // of the literals in found
+	finder  *recordFinder // of the literals in found
 	modules map[string]bool
 }
 
@@ -44,8 +44,8 @@ const (
 )
 
 const (
-	mostPlaces = 5
-	leastPart  = 8 // a shorter constant part of a format string is too unspecific
+	maxLocations  = 5
+	minFormatPart = 8 // a shorter constant part of a format string is too unspecific
 )
 
 // NewDrift starts a search for the literals of s.
@@ -56,11 +56,11 @@ func (s *Set) NewDrift() *Drift {
 	}
 	var ls []literal
 	for i := range d.found {
-		if text := d.found[i].Text; len(text) >= shortestLiteral {
+		if text := d.found[i].Text; len(text) >= minLiteral {
 			ls = append(ls, literal{text, i})
 		}
 	}
-	d.finder = newLookup(ls)
+	d.finder = newRecordFinder(ls)
 	return d
 }
 
@@ -80,9 +80,9 @@ func (d *Drift) Add(name string, src []byte) error {
 		if !ok || inside[n] {
 			return true
 		}
-		text, ok := constant(e, inside)
-		if ok && len(text) >= shortestLiteral {
-			d.look(text, Place{name, fset.Position(e.Pos()).Line})
+		text, ok := stringConstant(e, inside)
+		if ok && len(text) >= minLiteral {
+			d.searchString(text, Place{name, fset.Position(e.Pos()).Line})
 		}
 		return true
 	})
@@ -91,7 +91,7 @@ func (d *Drift) Add(name string, src []byte) error {
 
 // stringConstant returns the value of a string literal or a concatenation of literals. It adds the operands to inside,
 // so that they are not searched again.
-func constant(e ast.Expr, inside map[ast.Node]bool) (string, bool) {
+func stringConstant(e ast.Expr, inside map[ast.Node]bool) (string, bool) {
 	switch x := e.(type) {
 	case *ast.BasicLit:
 		if x.Kind != token.STRING {
@@ -103,8 +103,8 @@ func constant(e ast.Expr, inside map[ast.Node]bool) (string, bool) {
 		if x.Op != token.ADD {
 			return "", false
 		}
-		a, ok1 := constant(x.X, inside)
-		b, ok2 := constant(x.Y, inside)
+		a, ok1 := stringConstant(x.X, inside)
+		b, ok2 := stringConstant(x.Y, inside)
 		if ok1 && ok2 {
 			inside[x.X], inside[x.Y] = true, true
 			return a + b, true
@@ -114,20 +114,20 @@ func constant(e ast.Expr, inside map[ast.Node]bool) (string, bool) {
 }
 
 // formatVerb matches a verb of package fmt.
-var verb = lazy(`%[-+# 0]*(?:\d+|\*)?(?:\.(?:\d+|\*)?)?(?:\[\d+\])?[a-zA-Z]`)
+var formatVerb = lazyRegexp(`%[-+# 0]*(?:\d+|\*)?(?:\.(?:\d+|\*)?)?(?:\[\d+\])?[a-zA-Z]`)
 
-func (d *Drift) look(text string, at Place) {
+func (d *Drift) searchString(text string, at Place) {
 	for _, h := range d.finder.find(text, nil) {
 		t := &d.found[h.owner]
 		if t.State == TraceForm {
 			t.Places = t.Places[:0]
 		}
 		t.State = TraceFound
-		if n := len(t.Places); n < mostPlaces && (n == 0 || t.Places[n-1] != at) {
+		if n := len(t.Places); n < maxLocations && (n == 0 || t.Places[n-1] != at) {
 			t.Places = append(t.Places, at)
 		}
 	}
-	parts := verb().Split(text, -1)
+	parts := formatVerb().Split(text, -1)
 	if len(parts) < 2 {
 		return
 	}
@@ -137,12 +137,12 @@ func (d *Drift) look(text string, at Place) {
 			long = p
 		}
 	}
-	if len(long) < leastPart {
+	if len(long) < minFormatPart {
 		return
 	}
 	for i := range d.found {
 		t := &d.found[i]
-		if t.State != TraceFound && len(t.Places) < mostPlaces && strings.Contains(t.Text, long) {
+		if t.State != TraceFound && len(t.Places) < maxLocations && strings.Contains(t.Text, long) {
 			t.State = TraceForm
 			t.Places = append(t.Places, at)
 		}

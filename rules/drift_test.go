@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-func TestDriftTellsWhereATextIsAndWhatIsGone(t *testing.T) {
-	set := load(t, `
+func TestDrift_ReportsStateAndLocations(t *testing.T) {
+	set := loadWithBase(t, `
 signatures:
   - {id: a-plain, title: A, category: x, severity: info, when: [{msg: peer has gone away}]}
   - {id: b-joined, title: B, category: x, severity: info, when: [{msg: one text made of two}]}

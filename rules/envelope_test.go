@@ -24,14 +24,14 @@ func TestMatch_SpecificErrorBeatsEnvelope(t *testing.T) {
 	for _, sig := range set.Signatures {
 		for i := range sig.Texts {
 			text := &sig.Texts[i]
-			e := written(sig, text)
+			e := eventFor(sig, text)
 			m := set.Meaning(e)
-			if sig.Defect != nil || sig.Severity == diagnosis.Info || text.Level != "" || !m.named() || m.Signature != sig {
+			if sig.Defect != nil || sig.Severity == diagnosis.Info || text.Level != "" || !m.hasSignature() || m.Signature != sig {
 				continue
 			}
 			if strings.HasSuffix(text.Text, ": %s") || strings.HasSuffix(text.Text, ": %v") {
 				envelopes[sig.Program] = append(envelopes[sig.Program], message{sig, text, e})
-			} else if !sig.Vague && !text.Weak && len(sig.When) == 0 && text.constant() >= shortText {
+			} else if !sig.Vague && !text.Weak && len(sig.When) == 0 && text.literalLen() >= minEmbeddedText {
 				specifics = append(specifics, message{sig, text, e})
 			}
 		}
@@ -40,7 +40,7 @@ func TestMatch_SpecificErrorBeatsEnvelope(t *testing.T) {
 	for _, inner := range specifics {
 		for _, outer := range envelopes[inner.sig.Program] {
 			// An envelope that spells out the inner text is itself the more specific rule.
-			if testing.Short() && random.IntN(30) > 0 || within(outer.Msg, inner.text.parts(), false) {
+			if testing.Short() && random.IntN(30) > 0 || containsParts(outer.Msg, inner.text.parts(), false) {
 				continue
 			}
 			inMessage, inField := *outer.Event, *outer.Event
@@ -67,7 +67,7 @@ func TestMatch_CLIRulesStayWithTheCLI(t *testing.T) {
 		const text = "The authentication request failed"
 		e := &event.Event{Level: event.LevelError, Program: program, Msg: "kettle is cold", Text: text}
 		e.Add("error", text)
-		if m := set.Meaning(e); (m.named() && m.Signature.ID == "cli-login-refused") != want {
+		if m := set.Meaning(e); (m.hasSignature() && m.Signature.ID == "cli-login-refused") != want {
 			t.Errorf("%s: CLI rule applies: got %v, want %v", program, !want, want)
 		}
 	}

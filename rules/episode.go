@@ -59,7 +59,7 @@ func (tl *timeline) split(failures []episode) []episode {
 			if since := f.from.Sub(e.last); since > time.Second { // one attempt may write several lines
 				pause = since
 			}
-			e.last, e.lines = later(e.last, f.last), append(e.lines, f.lines...)
+			e.last, e.lines = maxTime(e.last, f.last), append(e.lines, f.lines...)
 			continue
 		}
 		f.lines, pause = slices.Clip(f.lines), 0
@@ -114,9 +114,9 @@ func firstBetween(times []time.Time, from, to time.Time) (time.Time, bool) {
 
 // requiredSilence returns how long the log must be silent before e, which repeats at its own pace, has stopped: twice
 // the longest of its recent pauses, and at least floor.
-func (e *episode) patience(floor time.Duration) time.Duration {
+func (e *episode) requiredSilence(floor time.Duration) time.Duration {
 	const recent = 12
-	lines := inOrder(e.lines)
+	lines := sortedUnique(e.lines)
 	for i, pauses := len(lines)-1, 0; i > 0 && pauses < recent; i-- {
 		if pause := lines[i].At.Sub(lines[i-1].LastAt); pause > time.Minute {
 			floor = max(floor, 2*pause)
@@ -137,7 +137,7 @@ func (e *episode) occurrence(open diagnosis.Status) diagnosis.Occurrence {
 
 // persistentOccurrences returns the occurrences of a failure that is not retried, which only a success line can end.
 // observable reports whether the log would contain that line; if not, the status of an old failure is unknown.
-func persistent(failures []episode, successes []time.Time, observable bool, end time.Time) []diagnosis.Occurrence {
+func persistentOccurrences(failures []episode, successes []time.Time, observable bool, end time.Time) []diagnosis.Occurrence {
 	tl := timeline{successes: successes, end: end}
 	if !observable {
 		tl.gap = unrelatedGap
@@ -157,11 +157,11 @@ func persistent(failures []episode, successes []time.Time, observable bool, end 
 
 // recurringOccurrences returns the occurrences of a diagnosis whose lines repeat for as long as the fault lasts, so
 // that silence ends it, too.
-func recurring(failures []episode, successes []time.Time, end time.Time) []diagnosis.Occurrence {
+func recurringOccurrences(failures []episode, successes []time.Time, end time.Time) []diagnosis.Occurrence {
 	tl := timeline{successes: successes, end: end, gap: unrelatedGap}
 	var out []diagnosis.Occurrence
 	for _, e := range tl.split(failures) {
-		if e.end == stillOpen && end.Sub(e.last) > e.patience(unrelatedGap) {
+		if e.end == stillOpen && end.Sub(e.last) > e.requiredSilence(unrelatedGap) {
 			e.until, e.end = e.last, bySilence
 		}
 		out = append(out, e.occurrence(diagnosis.Ongoing))
@@ -191,17 +191,17 @@ func failuresOf(ms []*event.Match) []episode {
 func byStart(a, b episode) int { return a.from.Compare(b.from) }
 
 // mergeEpisodes returns one episode that spans all of es, which must be in order, and ends as the last one does.
-func merged(es []episode) episode {
+func mergeEpisodes(es []episode) episode {
 	out := es[len(es)-1]
 	out.from, out.lines = es[0].from, nil
 	for _, e := range es {
-		out.last, out.lines = later(out.last, e.last), append(out.lines, e.lines...)
+		out.last, out.lines = maxTime(out.last, e.last), append(out.lines, e.lines...)
 	}
 	return out
 }
 
 // splitAtGaps splits episodes, which must be in order, wherever more than gap passes without a failure.
-func runs(es []episode, gap time.Duration) [][]episode {
+func splitAtGaps(es []episode, gap time.Duration) [][]episode {
 	var out [][]episode
 	var last time.Time
 	start := 0
@@ -209,7 +209,7 @@ func runs(es []episode, gap time.Duration) [][]episode {
 		if i > 0 && e.from.Sub(last) > gap {
 			out, start = append(out, es[start:i]), i
 		}
-		last = later(last, e.last)
+		last = maxTime(last, e.last)
 	}
 	if len(es) > 0 {
 		out = append(out, es[start:])
@@ -217,7 +217,7 @@ func runs(es []episode, gap time.Duration) [][]episode {
 	return out
 }
 
-func later(a, b time.Time) time.Time {
+func maxTime(a, b time.Time) time.Time {
 	if b.After(a) {
 		return b
 	}

@@ -260,7 +260,7 @@ func TestPersistent_OnlySuccessEndsAnOccurrence(t *testing.T) {
 		"the last one is recent": {nil, false, 11, []diagnosis.Status{unknown, ongoing}},
 	} {
 		var got []diagnosis.Status
-		for _, o := range persistent(failures, tc.successes, tc.observable, at(tc.end)) {
+		for _, o := range persistentOccurrences(failures, tc.successes, tc.observable, at(tc.end)) {
 			got = append(got, o.Status)
 		}
 		if !slices.Equal(got, tc.want) {

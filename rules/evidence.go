@@ -9,7 +9,7 @@ import (
 )
 
 // loggedMatches returns the matches that a fact was derived from, or m itself if it is not a fact.
-func underlying(m *event.Match) []*event.Match {
+func loggedMatches(m *event.Match) []*event.Match {
 	if _, ok := m.Fact(); ok {
 		return m.Because
 	}
@@ -17,8 +17,8 @@ func underlying(m *event.Match) []*event.Match {
 }
 
 // sortedUnique returns the matches in time order, with one match per line.
-func inOrder(ms []*event.Match) []*event.Match {
-	seen := places{}
+func sortedUnique(ms []*event.Match) []*event.Match {
+	seen := lineSet{}
 	out := make([]*event.Match, 0, len(ms))
 	for _, m := range ms {
 		if seen.add(m.Source, m.Line) {
@@ -35,10 +35,10 @@ func inOrder(ms []*event.Match) []*event.Match {
 }
 
 // A lineSet holds line numbers by source.
-type places map[string]map[int]bool
+type lineSet map[string]map[int]bool
 
 // add adds a line and reports whether it was new.
-func (p places) add(source string, line int) bool {
+func (p lineSet) add(source string, line int) bool {
 	lines := p[source]
 	if lines == nil {
 		lines = map[int]bool{}
@@ -54,14 +54,14 @@ func (p places) add(source string, line int) bool {
 // Limits on the evidence of one diagnosis. Of many lines with the same signature and node, the first three and the last
 // are kept.
 const (
-	mostAlike    = 4
-	mostEvidence = 60
+	maxSimilarLines = 4
+	maxEvidence     = 60
 )
 
 // buildEvidence converts lists of matches to evidence. Earlier lists take precedence if there is too much.
-func (s *Set) evidence(lists ...[]*event.Match) []diagnosis.Evidence {
+func (s *Set) buildEvidence(lists ...[]*event.Match) []diagnosis.Evidence {
 	out := []diagnosis.Evidence{}
-	seen := places{}
+	seen := lineSet{}
 	type kind struct{ signature, node string }
 	for _, list := range lists {
 		groups := map[kind]*[]*event.Match{}
@@ -76,10 +76,10 @@ func (s *Set) evidence(lists ...[]*event.Match) []diagnosis.Evidence {
 		for i, m := range list {
 			g := *of[i]
 			n := len(g)
-			if len(out) >= mostEvidence {
+			if len(out) >= maxEvidence {
 				break
 			}
-			if n > mostAlike && m != g[0] && m != g[1] && m != g[2] && m != g[n-1] || !seen.add(m.Source, m.Line) {
+			if n > maxSimilarLines && m != g[0] && m != g[1] && m != g[2] && m != g[n-1] || !seen.add(m.Source, m.Line) {
 				continue
 			}
 			e := diagnosis.Evidence{Source: m.Source, Line: m.Line, Time: diagnosis.Time{Time: m.Time}, Node: m.Node, Signature: m.Signature,
@@ -87,7 +87,7 @@ func (s *Set) evidence(lists ...[]*event.Match) []diagnosis.Evidence {
 			if sig := s.byID[m.Signature]; sig != nil {
 				e.Says = sig.Title
 			}
-			if n > mostAlike && m == g[2] { // the third line stands for those omitted
+			if n > maxSimilarLines && m == g[2] { // the third line stands for those omitted
 				for _, o := range g[3 : n-1] {
 					e.Count += o.Count
 				}
@@ -100,7 +100,7 @@ func (s *Set) evidence(lists ...[]*event.Match) []diagnosis.Evidence {
 }
 
 // summarizeSignatures counts the matches of each signature and records which diagnosis explains them.
-func (s *Set) tally(sv *solver, found map[string]*diagnosis.Diagnosis) []diagnosis.Signature {
+func (s *Set) summarizeSignatures(sv *solver, found map[string]*diagnosis.Diagnosis) []diagnosis.Signature {
 	by := map[string]*diagnosis.Signature{}
 	for id, ms := range sv.byID {
 		sig := s.byID[id]

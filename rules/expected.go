@@ -31,7 +31,7 @@ func (s *solver) lifecycle(node string) *lifecycle {
 
 func (s *solver) findLifecycles() map[string]*lifecycle {
 	all, stopped := map[string]*lifecycle{}, map[string]time.Time{}
-	for _, m := range s.c.Matches {
+	for _, m := range s.input.Matches {
 		if m.At.IsZero() || m.Effect == "" && m.Silence < minSleep {
 			continue
 		}
@@ -59,7 +59,7 @@ func (s *solver) findLifecycles() map[string]*lifecycle {
 
 func (l *lifecycle) addIdle(from, to time.Time) {
 	if n := len(l.idle); n > 0 {
-		from = later(from, l.idle[n-1].to)
+		from = maxTime(from, l.idle[n-1].to)
 	}
 	if to.After(from) {
 		l.idle = append(l.idle, interval{from, to})
@@ -91,7 +91,7 @@ const maxSideEffect = 30 * time.Minute
 
 func newExpectations(sv *solver, found map[string]*diagnosis.Diagnosis) *expectations {
 	x := &expectations{sv: sv, restarts: map[string][]interval{}}
-	around := func(from, to time.Time) interval { return interval{from.Add(-meanwhile), to.Add(meanwhile)} }
+	around := func(from, to time.Time) interval { return interval{from.Add(-timeSlack), to.Add(timeSlack)} }
 	for _, d := range found {
 		for _, o := range d.Occurrences {
 			if d.Role == diagnosis.Transient && o.End().Sub(o.From.Time) <= maxSideEffect {
@@ -111,31 +111,31 @@ func newExpectations(sv *solver, found map[string]*diagnosis.Diagnosis) *expecta
 
 // explains reports whether e lies entirely within an expected event.
 func (x *expectations) explains(e *episode) bool {
-	contains := func(v interval) bool { return !e.from.Before(v.from) && !later(e.last, e.until).After(v.to) }
+	contains := func(v interval) bool { return !e.from.Before(v.from) && !maxTime(e.last, e.until).After(v.to) }
 	if slices.ContainsFunc(x.events, contains) {
 		return true
 	}
-	if x.sv.c.Whose == nil || len(x.restarts) == 0 {
+	if x.sv.input.Whose == nil || len(x.restarts) == 0 {
 		return false
 	}
 	peer := ""
-	for _, m := range few(e.lines) {
-		peer = cmp.Or(peer, x.sv.c.Whose(m.Capture("address")), x.sv.c.Whose(m.Capture("peer")))
+	for _, m := range sampleMatches(e.lines) {
+		peer = cmp.Or(peer, x.sv.input.Whose(m.Capture("address")), x.sv.input.Whose(m.Capture("peer")))
 	}
 	return peer != "" && slices.ContainsFunc(x.restarts[peer], contains)
 }
 
 // summarizeInterruptions returns the summary of brief episodes, or nil if there are none. Isolated lines are not
 // interruptions.
-func summarize(brief []episode) *diagnosis.Interruptions {
+func summarizeInterruptions(brief []episode) *diagnosis.Interruptions {
 	var sum *diagnosis.Interruptions
 	brief = slices.DeleteFunc(brief, func(e episode) bool { return e.end == stillOpen && e.last.Equal(e.from) })
 	for i := range brief {
-		brief[i].last = later(brief[i].last, brief[i].until)
+		brief[i].last = maxTime(brief[i].last, brief[i].until)
 	}
 	slices.SortStableFunc(brief, byStart)
-	for _, run := range runs(brief, 0) {
-		e := merged(run)
+	for _, run := range splitAtGaps(brief, 0) {
+		e := mergeEpisodes(run)
 		if e.last.Sub(e.from) < time.Second {
 			continue
 		}

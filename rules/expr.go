@@ -9,41 +9,41 @@ import (
 // An expr is a regular expression in a rule, in Go's syntax. Most are simple enough for a literalChain, which is
 // faster. The others are compiled on first use.
 type expr struct {
-	text   string
-	once   sync.Once // guards the fields below
-	groups int
-	re     func() *regexp.Regexp
-	chain  *chain   // equivalent to the pattern; nil if it needs package regexp
-	needs  []*chain // every match contains one of these
+	text     string
+	once     sync.Once // guards the fields below
+	groups   int
+	re       func() *regexp.Regexp
+	chain    *literalChain   // equivalent to the pattern; nil if it needs package regexp
+	required []*literalChain // every match contains one of these
 }
 
 // lazyRegexp returns a function that compiles a pattern on first use. A typical run needs very few of them.
-func lazy(text string) func() *regexp.Regexp {
+func lazyRegexp(text string) func() *regexp.Regexp {
 	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(text) })
 }
 
 // newExpr parses a pattern.
 func newExpr(text string) (x *expr, err error) {
 	x = &expr{text: text}
-	x.once.Do(func() { err = x.read() })
+	x.once.Do(func() { err = x.parse() })
 	return x, err
 }
 
-func (x *expr) read() error {
+func (x *expr) parse() error {
 	tree, err := syntax.Parse(x.text, syntax.Perl)
 	if err != nil {
 		return err
 	}
-	x.groups, x.chain, x.needs = tree.MaxCap(), newChain(tree), newNeeds(tree)
-	x.re = lazy(x.text)
+	x.groups, x.chain, x.required = tree.MaxCap(), newLiteralChain(tree), requiredChains(tree)
+	x.re = lazyRegexp(x.text)
 	return nil
 }
 
 // ensureParsed parses the pattern on first use. Patterns in the compiled pack are known to be valid.
-func (x *expr) ready() { x.once.Do(func() { _ = x.read() }) }
+func (x *expr) ensureParsed() { x.once.Do(func() { _ = x.parse() }) }
 
 // concatParts returns the operands of a concatenation, or else re itself.
-func sequence(re *syntax.Regexp) []*syntax.Regexp {
+func concatParts(re *syntax.Regexp) []*syntax.Regexp {
 	if re.Op == syntax.OpConcat {
 		return re.Sub
 	}
@@ -52,34 +52,34 @@ func sequence(re *syntax.Regexp) []*syntax.Regexp {
 
 // groupCount returns the number of capturing groups.
 func (x *expr) groupCount() int {
-	x.ready()
+	x.ensureParsed()
 	return x.groups
 }
 
 // matches reports whether text contains a match.
-func (x *expr) in(text string) bool {
-	x.ready()
+func (x *expr) matches(text string) bool {
+	x.ensureParsed()
 	if x.chain != nil {
-		return x.chain.in(text)
+		return x.chain.matches(text)
 	}
-	return x.may(text) && x.re().MatchString(text)
+	return x.mayMatch(text) && x.re().MatchString(text)
 }
 
 // mayMatch reports whether text contains the literals that a match requires. It rejects most texts in a tenth of the
 // time that package regexp takes.
-func (x *expr) may(text string) bool {
-	for _, c := range x.needs {
-		if c.inLine(text) {
+func (x *expr) mayMatch(text string) bool {
+	for _, c := range x.required {
+		if c.matchesLine(text) {
 			return true
 		}
 	}
-	return len(x.needs) == 0
+	return len(x.required) == 0
 }
 
 // firstGroup returns the first group of the first match, or "" if there is no match.
-func (x *expr) find(text string) string {
-	x.ready()
-	if !x.may(text) {
+func (x *expr) firstGroup(text string) string {
+	x.ensureParsed()
+	if !x.mayMatch(text) {
 		return ""
 	}
 	if m := x.re().FindStringSubmatch(text); m != nil {

@@ -29,15 +29,15 @@ const (
 
 var (
 	// wrapperLink matches a link that only says that something failed, so that the cause follows it.
-	wrapperLink = lazy(`(?i)\b(?:fail(?:ed|ure|s)?|errors?|unable|could ?n[o']t|cannot|can't|panic|exception)\b|` +
+	wrapperLink = lazyRegexp(`(?i)\b(?:fail(?:ed|ure|s)?|errors?|unable|could ?n[o']t|cannot|can't|panic|exception)\b|` +
 		`[a-z](?:Error|Exception)$|see cause$|^(?:get|post|put|patch|delete|head) "`)
 	// crashPrefix matches the start of a Go crash.
-	crashPrefix = lazy(`^(?:panic|fatal error): (?:runtime error: )?`)
+	crashPrefix = lazyRegexp(`^(?:panic|fatal error): (?:runtime error: )?`)
 	// errorPrefix matches the label with which commands, scripts and interpreters print an error.
-	errorPrefix = lazy(`^(?:\[(?:ERROR|FATAL)\]:?|(?:error|Error|ERROR|FATAL|fatal|[A-Z]\w+(?:Error|Exception)):) +`)
+	errorPrefix = lazyRegexp(`^(?:\[(?:ERROR|FATAL)\]:?|(?:error|Error|ERROR|FATAL|fatal|[A-Z]\w+(?:Error|Exception)):) +`)
 	// opaqueValue matches tokens and keys, which do not belong in a headline.
-	opaqueValue = lazy(`eyJ[\w.-]{16,}|[\w+=-]{48,}`)
-	retrySuffix = lazy(`(?:, Attempt \d+| \[recovered[^\]]*\])$`)
+	opaqueValue = lazyRegexp(`eyJ[\w.-]{16,}|[\w+=-]{48,}`)
+	retrySuffix = lazyRegexp(`(?:, Attempt \d+| \[recovered[^\]]*\])$`)
 )
 
 // ParseFailure splits an event's message into the attempted operation and the innermost error.
@@ -89,7 +89,7 @@ func headLine(text string) string {
 	return retrySuffix().ReplaceAllString(strings.TrimSpace(line), "")
 }
 
-var apiErrorStart = lazy(`\{\s*"error":\s*\{`)
+var apiErrorStart = lazyRegexp(`\{\s*"error":\s*\{`)
 
 // apiError returns the most specific message of an API error object in text, or "" if there is none.
 //

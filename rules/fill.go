@@ -6,16 +6,16 @@ import (
 
 // placeholder matches {name} and {name,other|fallback}, which stand for the first known name or else the fallback text.
 // A leading dot marks a recipe's parameter that the caller did not supply.
-var placeholder = lazy(`\{(\.?[a-z][A-Za-z0-9_.,-]*)(?:\|([^{}]*))?\}`)
+var placeholder = lazyRegexp(`\{(\.?[a-z][A-Za-z0-9_.,-]*)(?:\|([^{}]*))?\}`)
 
 // placeholderName returns the names in a placeholder, without the braces and the fallback.
-func nameOf(p string) string {
+func placeholderName(p string) string {
 	name, _, _ := strings.Cut(p[1:len(p)-1], "|")
 	return name
 }
 
 // replacePlaceholders replaces each placeholder p in text with the result of calling with.
-func replaceNames(text string, with func(p, name, words string) string) string {
+func replacePlaceholders(text string, with func(p, name, words string) string) string {
 	if strings.IndexByte(text, '{') < 0 { // the common case
 		return text
 	}
@@ -31,7 +31,7 @@ type Value func(name string) string
 // First returns the value of the first known name in a comma-separated list. NAME.host and NAME.port are the parts of
 // an address. NAME.function (formerly NAME.words) and NAME.called are the qualified and the bare name of the first
 // function of a stack.
-func (value Value) first(names string) string {
+func (value Value) First(names string) string {
 	for name := range strings.SplitSeq(names, ",") {
 		if v := value(name); v != "" {
 			return v
@@ -60,17 +60,17 @@ func (value Value) first(names string) string {
 	return ""
 }
 
-var hostAndPort = lazy(`^(?:[a-z]+:)??(\[.*\]|[^:]+):(\d+)$`) // tls:host:6262, host:6262, [::1]:6262
+var hostAndPort = lazyRegexp(`^(?:[a-z]+:)??(\[.*\]|[^:]+):(\d+)$`) // tls:host:6262, host:6262, [::1]:6262
 
 // Fill replaces the placeholders in prose. An unknown value becomes its fallback text or else <name>.
 func Fill(text string, value Value) string {
-	return strings.TrimSpace(fillWith(text, value, func(v string) string { return v }, blank))
+	return strings.TrimSpace(fillWith(text, value, func(v string) string { return v }, fallbackText))
 }
 
 // fillWith replaces each placeholder with the result of known or unknown, depending on whether it has a value.
 func fillWith(text string, value Value, known func(string) string, unknown func(name, words string) string) string {
-	return replaceNames(text, func(_, name, words string) string {
-		if v := value.first(name); v != "" {
+	return replacePlaceholders(text, func(_, name, words string) string {
+		if v := value.First(name); v != "" {
 			return known(v)
 		}
 		return unknown(name, words)
@@ -78,7 +78,7 @@ func fillWith(text string, value Value, known func(string) string, unknown func(
 }
 
 // fallbackText returns what prose shows for an unknown value: the given words or else, for link.address, <address>.
-func blank(name, words string) string {
+func fallbackText(name, words string) string {
 	if words != "" {
 		return words
 	}

@@ -8,14 +8,14 @@ import (
 )
 
 // testValues returns ordinary and hostile values from a log.
-func values(name string) string {
+func testValues(name string) string {
 	return map[string]string{
 		"node": "ctrl1", "six": "tls:[::1]:6262", "plain": "localhost:1280", "link.address": "tls:ctrl2.example:6262", "evil": "x'; reboot; '$(id)`id`\\\"!", "two": "Lucia Perez",
 		"option": "--all", "colour": "a\x1b[31mb", "hidden": "a\u202eb", "broken": "a\xffb", "": "enroll.c:66", "line": "a\nreboot", "home": "~root", "zsh": "=ls",
 	}[name]
 }
 
-func TestAValueStaysOneWordOfACommand(t *testing.T) {
+func TestFillCommand_QuotesValues(t *testing.T) {
 	for _, c := range []struct{ command, want string }{
 		{"ziti agent cluster list", "ziti agent cluster list"},
 		{"cluster add {link.address}", "cluster add tls:ctrl2.example:6262"},
@@ -49,20 +49,20 @@ func TestAValueStaysOneWordOfACommand(t *testing.T) {
 		{"echo $(id) {peer}", `: "${MY_PEER:?the peer}" && echo $(id) "${MY_PEER}"`},
 		{`echo it\'s {two}`, `echo it\'s 'Lucia Perez'`},
 	} {
-		got, ok := FillCommand(c.command, values)
+		got, ok := FillCommand(c.command, testValues)
 		if got != c.want || ok != (c.want != "") {
 			t.Errorf("%s: %s, %v; want %s", c.command, got, ok, c.want)
 		}
 	}
 }
 
-func TestProseTellsWhatIsNotKnown(t *testing.T) {
+func TestFill_UnknownValues(t *testing.T) {
 	for text, want := range map[string]string{
 		"Stop {node}.":                      "Stop ctrl1.",
 		"Stop {peer}.":                      "Stop <peer>.",
 		"Stop {peer|the other controller}.": "Stop the other controller.",
 	} {
-		if got := Fill(text, values); got != want {
+		if got := Fill(text, testValues); got != want {
 			t.Errorf("%s: %s; want %s", text, got, want)
 		}
 	}
@@ -91,7 +91,7 @@ diagnoses:
       - {confidence: certain, steps: [{see: fact:killed, on: node}]}
 `
 
-func TestTheStepsOfARecipeStandInItsPlace(t *testing.T) {
+func TestSteps_ExpandsRecipes(t *testing.T) {
 	s, err := Load([]File{{Name: "x.yaml", Text: recipeRules}}, facts)
 	if err != nil {
 		t.Fatal(err)
@@ -114,7 +114,7 @@ func TestTheStepsOfARecipeStandInItsPlace(t *testing.T) {
 	}
 }
 
-func TestTheCauseIsFilledInLikeTheSummary(t *testing.T) {
+func TestRun_FillsPlaceholdersInCause(t *testing.T) {
 	set, err := Load([]File{{Name: "a.yaml", Text: `
 signatures:
   - {id: full, title: Full, category: site, severity: error, when: [{msg: disk full}], capture: {disk: disk}}

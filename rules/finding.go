@@ -15,80 +15,80 @@ import (
 // its own, unless it is harmless in its context:
 //
 //	matches ─► most specific signature per line ─► unexplained ─► not harmless ─► occurrences and status ─► finding
-type telling struct {
+type findingBuilder struct {
 	*Signature
-	set     *Set
-	nodes   map[string][]*event.Match
-	all     []*event.Match // the lines that are problems, in order
-	reason  *Reason
-	places  [][]diagnosis.Occurrence
-	brief   []episode    // episodes that recovered, and are not part of the finding
-	latest  *problem     // the last problem that consists of several episodes
-	past    bool         // it has recovered or is stale
-	quiet   bool         // it has not been logged recently
-	retried bool         // its lines were judged by episode
-	stack   *event.Match // the stack trace that follows the last line, if any
-	asked   bool         // a controller's line that explains another program's failure
+	set            *Set
+	byNode         map[string][]*event.Match
+	matches        []*event.Match // the lines that are problems, in order
+	reason         *Reason
+	occurrences    [][]diagnosis.Occurrence
+	brief          []episode    // episodes that recovered, and are not part of the finding
+	latest         *problem     // the last problem that consists of several episodes
+	past           bool         // it has recovered or is stale
+	quiet          bool         // it has not been logged recently
+	retried        bool         // its lines were judged by episode
+	stack          *event.Match // the stack trace that follows the last line, if any
+	controllerSide bool         // a controller's line that explains another program's failure
 
-	cause    *telling     // the finding that causes this symptom
-	defect   *Signature   // a known bug with the same lines that the version has
-	possible []*Signature // known bugs with the same lines, if the version is unknown
+	cause        *findingBuilder // the finding that causes this symptom
+	confirmedBug *Signature      // a known bug with the same lines that the version has
+	possibleBugs []*Signature    // known bugs with the same lines, if the version is unknown
 }
 
 // signatureFindings returns the findings that rest on a single signature, most important first, together with their
 // builders by ID. It also returns the brief episodes that are not findings.
-func (s *Set) findings(sv *solver, found map[string]*diagnosis.Diagnosis) ([]diagnosis.Diagnosis, map[string]*telling, []episode) {
-	s.dropForeign(sv, found)
-	says := s.mostSaid(sv)
-	heads := headsOfStacks(sv, says)
-	known := sv.accounted(s, found)
+func (s *Set) signatureFindings(sv *solver, found map[string]*diagnosis.Diagnosis) ([]diagnosis.Diagnosis, map[string]*findingBuilder, []episode) {
+	s.dropNonController(sv, found)
+	says := s.bestSignatures(sv)
+	heads := stackHeaders(sv, says)
+	known := sv.buildAttribution(s, found)
 	sv.expected = newExpectations(sv, found)
 	var brief []episode
-	var all []*telling
+	var all []*findingBuilder
 	for _, id := range sortedKeys(sv.byID) {
 		sig := s.byID[id]
-		if sig == nil || !sig.finds() || found[id] != nil {
+		if sig == nil || !sig.IsFinding() || found[id] != nil {
 			continue
 		}
-		t := &telling{Signature: sig, set: s, nodes: map[string][]*event.Match{}}
-		overrides := sig.certain() || s.revealsCause(sig, sv.byID[id], found)
+		t := &findingBuilder{Signature: sig, set: s, byNode: map[string][]*event.Match{}}
+		overrides := sig.isConclusiveBug() || s.revealsCause(sig, sv.byID[id], found)
 		for _, m := range sv.byID[id] {
-			if says[lineOf(m)] == sig && (overrides || !known.has(m)) {
+			if says[lineOf(m)] == sig && (overrides || !known.explains(m)) {
 				head := heads[lineOf(m)]
 				if head != nil {
 					t.stack = m
 				}
-				t.nodes[m.Node] = append(t.nodes[m.Node], cmp.Or(head, m))
+				t.byNode[m.Node] = append(t.byNode[m.Node], cmp.Or(head, m))
 			}
 		}
 		t.judge(sv)
 		brief = append(brief, t.brief...)
-		if len(t.all) > 0 && !t.shown(found) {
-			t.mayBe(sv)
+		if len(t.matches) > 0 && !t.coveredByDiagnosis(found) {
+			t.findBugs(sv)
 			all = append(all, t)
 		}
 	}
-	all = append(all, s.answered(sv, all, says)...)
+	all = append(all, s.controllerFindings(sv, all, says)...)
 	var out []diagnosis.Diagnosis
-	byID := map[string]*telling{}
-	for _, t := range causesFirst(all) {
+	byID := map[string]*findingBuilder{}
+	for _, t := range orderCausesFirst(all) {
 		byID[t.ID] = t
-		d := t.diagnosis(sv)
+		d := t.build(sv)
 		switch {
-		case t.certain():
+		case t.isConclusiveBug():
 			d.Role = diagnosis.RootCause
 		case t.cause != nil:
 			d.Role, d.ExplainedBy = diagnosis.Consequence, t.cause.ID
 			i := slices.IndexFunc(out, func(by diagnosis.Diagnosis) bool { return by.ID == t.cause.ID })
 			out[i].Explains = append(out[i].Explains, d.ID)
-			if t.cause.answers(t.Signature) {
-				bothEnds(&out[i], &d)
+			if t.cause.explainsClientFailure(t.Signature) {
+				mergeEvidence(&out[i], &d)
 			}
 		}
-		t.names(found)
+		t.supersede(found)
 		out = append(out, d)
 	}
-	if !slices.ContainsFunc(sortedKeys(found), func(id string) bool { return isCause(found[id]) }) && len(out) > 0 {
+	if !slices.ContainsFunc(sortedKeys(found), func(id string) bool { return isRootCause(found[id]) }) && len(out) > 0 {
 		out[0].Role = diagnosis.RootCause
 	}
 	return out, byID, brief
@@ -99,28 +99,28 @@ func (s *Set) findings(sv *solver, found map[string]*diagnosis.Diagnosis) ([]dia
 func (s *Set) revealsCause(sig *Signature, ms []*event.Match, found map[string]*diagnosis.Diagnosis) bool {
 	for id := range found {
 		if slices.Contains(s.diagByID[id].Needs, sig.Attempt) {
-			t := &telling{Signature: sig, set: s, all: ms}
+			t := &findingBuilder{Signature: sig, set: s, matches: ms}
 			t.findReason()
-			return t.decisive()
+			return t.isDecisive()
 		}
 	}
 	return false
 }
 
 // isDecisive reports whether the finding's error identifies a root cause, unlike a timeout or a refused connection.
-func (t *telling) decisive() bool {
-	list := t.set.repeated.Decisive
+func (t *findingBuilder) isDecisive() bool {
+	list := t.set.retryDefaults.Decisive
 	return t.reason != nil && !t.Vague && (slices.Contains(list, t.reason.ID) || slices.Contains(list, t.reason.Whose))
 }
 
 // coveredByDiagnosis reports whether t is a symptom that a diagnosis of the same nodes already reports, even if that
 // diagnosis is only a symptom too. A crash is then reported once.
-func (t *telling) shown(found map[string]*diagnosis.Diagnosis) bool {
+func (t *findingBuilder) coveredByDiagnosis(found map[string]*diagnosis.Diagnosis) bool {
 	if !t.Vague {
 		return false
 	}
 	for _, id := range sortedKeys(found) {
-		if t.set.tells(t.set.diagByID[id], t.ID) && !slices.ContainsFunc(t.all, func(m *event.Match) bool { return !slices.Contains(found[id].Nodes, m.Node) }) {
+		if t.set.listsAsEvidence(t.set.diagByID[id], t.ID) && !slices.ContainsFunc(t.matches, func(m *event.Match) bool { return !slices.Contains(found[id].Nodes, m.Node) }) {
 			return true
 		}
 	}
@@ -128,7 +128,7 @@ func (t *telling) shown(found map[string]*diagnosis.Diagnosis) bool {
 }
 
 // listsAsEvidence reports whether d, or a diagnosis that it suppresses, lists the signature as evidence.
-func (s *Set) tells(d *Diagnosis, signature string) bool {
+func (s *Set) listsAsEvidence(d *Diagnosis, signature string) bool {
 	return slices.Contains(d.Shows, signature) || slices.ContainsFunc(d.Hides, func(hidden string) bool {
 		h := s.diagByID[hidden]
 		return h != nil && slices.Contains(h.Shows, signature)
@@ -136,7 +136,7 @@ func (s *Set) tells(d *Diagnosis, signature string) bool {
 }
 
 // dropNonController removes the diagnoses for controllers that affect only routers or clients.
-func (s *Set) dropForeign(sv *solver, found map[string]*diagnosis.Diagnosis) {
+func (s *Set) dropNonController(sv *solver, found map[string]*diagnosis.Diagnosis) {
 	for _, id := range sortedKeys(found) {
 		if s.diagByID[id].Program == "any" || len(found[id].Nodes) == 0 {
 			continue
@@ -151,25 +151,25 @@ func (s *Set) dropForeign(sv *solver, found map[string]*diagnosis.Diagnosis) {
 }
 
 // isRootCause reports whether d is a root cause of at least warning severity.
-func isCause(d *diagnosis.Diagnosis) bool {
+func isRootCause(d *diagnosis.Diagnosis) bool {
 	return d.Role == diagnosis.RootCause && d.Severity.Rank() >= diagnosis.Warning.Rank()
 }
 
 // isConclusiveBug reports whether sig is a known bug whose lines have no other cause, whatever else is found.
-func (sig *Signature) certain() bool { return sig.Defect != nil && sig.Defect.sure() }
+func (sig *Signature) isConclusiveBug() bool { return sig.Defect != nil && sig.Defect.IsConclusive() }
 
 // supersede removes the diagnoses that report the finding's lines without naming their cause. "The controller crashed"
 // adds nothing once the cause of the crash is known.
-func (t *telling) names(found map[string]*diagnosis.Diagnosis) {
-	lines := map[line]bool{}
-	for _, m := range t.all {
+func (t *findingBuilder) supersede(found map[string]*diagnosis.Diagnosis) {
+	lines := map[lineKey]bool{}
+	for _, m := range t.matches {
 		lines[lineOf(m)] = true
 	}
 	for _, id := range sortedKeys(found) {
-		if !t.certain() && !t.set.diagByID[id].Vague {
+		if !t.isConclusiveBug() && !t.set.diagByID[id].Vague {
 			continue
 		}
-		if slices.ContainsFunc(found[id].Evidence, func(e diagnosis.Evidence) bool { return lines[line{e.Source, e.Line}] }) {
+		if slices.ContainsFunc(found[id].Evidence, func(e diagnosis.Evidence) bool { return lines[lineKey{e.Source, e.Line}] }) {
 			delete(found, id)
 		}
 	}
@@ -177,29 +177,29 @@ func (t *telling) names(found map[string]*diagnosis.Diagnosis) {
 
 // IsFinding reports whether a match is reported on its own. Unless the rule says otherwise, that requires at least
 // warning severity, and either texts, frames, or a built-in signature without a harmless-note.
-func (sig *Signature) finds() bool {
+func (sig *Signature) IsFinding() bool {
 	if sig.Finding != "" {
 		return sig.Finding == Yes
 	}
-	return sig.Severity.Rank() >= diagnosis.Warning.Rank() && (len(sig.Texts)+len(sig.Frames) > 0 || sig.Normal == "" && sig.shipped)
+	return sig.Severity.Rank() >= diagnosis.Warning.Rank() && (len(sig.Texts)+len(sig.Frames) > 0 || sig.Normal == "" && sig.builtin)
 }
 
-type line struct {
+type lineKey struct {
 	source string
 	number int
 }
 
-func lineOf(m *event.Match) line { return line{m.Source, m.Line} }
+func lineOf(m *event.Match) lineKey { return lineKey{m.Source, m.Line} }
 
 // bestSignatures returns the most specific signature of each line.
-func (s *Set) mostSaid(sv *solver) map[line]*Signature {
-	out := make(map[line]*Signature, len(sv.c.Matches))
-	for _, m := range sv.c.Matches {
+func (s *Set) bestSignatures(sv *solver) map[lineKey]*Signature {
+	out := make(map[lineKey]*Signature, len(sv.input.Matches))
+	for _, m := range sv.input.Matches {
 		sig := s.byID[m.Signature]
 		if sig == nil {
 			continue
 		}
-		if best := out[lineOf(m)]; best == nil || sig.tells() > best.tells() {
+		if best := out[lineOf(m)]; best == nil || sig.Specificity() > best.Specificity() {
 			out[lineOf(m)] = sig
 		}
 	}
@@ -209,30 +209,30 @@ func (s *Set) mostSaid(sv *solver) map[line]*Signature {
 // stackHeaders returns the line that precedes each recognized stack trace, keyed by the trace's line, and assigns it
 // the trace's signature in says. A recovered panic is logged on a line of its own, which is better evidence than
 // "goroutine 7 [running]:".
-func headsOfStacks(sv *solver, says map[line]*Signature) map[line]*event.Match {
-	by := map[line]*Signature{}
-	for _, m := range sv.c.Matches {
+func stackHeaders(sv *solver, says map[lineKey]*Signature) map[lineKey]*event.Match {
+	by := map[lineKey]*Signature{}
+	for _, m := range sv.input.Matches {
 		if at := lineOf(m); strings.HasPrefix(m.Text, "goroutine ") && says[at] != nil && len(says[at].Frames) > 0 {
-			by[line{at.source, at.number - 1}] = says[at]
+			by[lineKey{at.source, at.number - 1}] = says[at]
 		}
 	}
-	heads := map[line]*event.Match{}
-	for _, m := range sv.c.Matches {
+	heads := map[lineKey]*event.Match{}
+	for _, m := range sv.input.Matches {
 		if at := lineOf(m); by[at] != nil {
 			says[at] = by[at]
-			heads[line{at.source, at.number + 1}] = m
+			heads[lineKey{at.source, at.number + 1}] = m
 		}
 	}
 	return heads
 }
 
 // judge keeps the matches that are problems and works out their occurrences.
-func (t *telling) judge(sv *solver) {
+func (t *findingBuilder) judge(sv *solver) {
 	policy := t.set.retryPolicy(t.Signature)
-	for _, node := range sortedKeys(t.nodes) {
-		fatal := slices.SortedStableFunc(slices.Values(t.nodes[node]), byTime)
+	for _, node := range sortedKeys(t.byNode) {
+		fatal := slices.SortedStableFunc(slices.Values(t.byNode[node]), byTime)
 		var retried []*event.Match
-		if !t.asked {
+		if !t.controllerSide {
 			retried, fatal = sv.classify(t.set, t.Signature, fatal)
 		}
 		if len(retried) > 0 {
@@ -240,31 +240,31 @@ func (t *telling) judge(sv *solver) {
 			t.addRetried(sv, policy, retried)
 		}
 		if len(fatal) > 0 {
-			var works []time.Time
-			if a := t.set.attempts[t.Attempt]; a != nil {
-				works = sv.moments(a.Works, nil)[node]
+			var successes []time.Time
+			if a := t.set.operations[t.Attempt]; a != nil {
+				successes = sv.matchTimes(a.Works, nil)[node]
 			}
-			_, end := sv.extent(node)
-			t.all = append(t.all, fatal...)
-			t.places = append(t.places, persistent(failuresOf(fatal), works, len(works) > 0, end))
+			_, end := sv.logSpan(node)
+			t.matches = append(t.matches, fatal...)
+			t.occurrences = append(t.occurrences, persistentOccurrences(failuresOf(fatal), successes, len(successes) > 0, end))
 		}
 	}
-	slices.SortStableFunc(t.all, byTime)
-	if len(t.all) > 0 {
+	slices.SortStableFunc(t.matches, byTime)
+	if len(t.matches) > 0 {
 		t.findReason()
 		var d diagnosis.Diagnosis
 		t.setStatus(&d, sv)
-		last := t.all[len(t.all)-1]
-		_, end := sv.extent(last.Node)
+		last := t.matches[len(t.matches)-1]
+		_, end := sv.logSpan(last.Node)
 		t.past, t.quiet = d.Past(), end.Sub(last.LastAt) > unrelatedGap && (t.latest == nil || d.Past())
 	}
 }
 
 // addRetried adds the problems among the retried failures of one node.
-func (t *telling) addRetried(sv *solver, policy *retryPolicy, ms []*event.Match) {
+func (t *findingBuilder) addRetried(sv *solver, policy *retryPolicy, ms []*event.Match) {
 	for n := len(ms); len(ms) > 0 && ms[0].At.IsZero(); ms = ms[1:] {
 		if !policy.harmlessUntimed(sv, ms[0], n) {
-			t.all = append(t.all, ms[0])
+			t.matches = append(t.matches, ms[0])
 		}
 	}
 	if len(ms) == 0 {
@@ -276,30 +276,30 @@ func (t *telling) addRetried(sv *solver, policy *retryPolicy, ms []*event.Match)
 		var place []diagnosis.Occurrence
 		for i := range problems {
 			p := &problems[i]
-			t.all = append(t.all, p.lines...)
+			t.matches = append(t.matches, p.lines...)
 			place = append(place, p.occurrence(p.status))
 			if p.pattern != "" && (t.latest == nil || p.last.After(t.latest.last)) {
 				t.latest = p
 			}
 		}
-		t.places = append(t.places, place)
+		t.occurrences = append(t.occurrences, place)
 	}
 }
 
 func byTime(a, b *event.Match) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.Seq, b.Seq)) }
 
 // build returns the finding with its text, evidence, nodes and times.
-func (t *telling) diagnosis(sv *solver) diagnosis.Diagnosis {
+func (t *findingBuilder) build(sv *solver) diagnosis.Diagnosis {
 	d := t.describe(sv)
 	d.Nodes = []string{}
-	for _, m := range t.all {
+	for _, m := range t.matches {
 		d.Count += m.Count
 		d.Nodes = append(d.Nodes, m.Node)
 	}
 	slices.Sort(d.Nodes)
 	d.Nodes = slices.Compact(d.Nodes)
-	d.Evidence = t.set.evidence(t.all, nil)
-	d.First, d.Last = diagnosis.Time{Time: t.all[0].At}, diagnosis.Time{Time: t.all[len(t.all)-1].LastAt}
+	d.Evidence = t.set.buildEvidence(t.matches, nil)
+	d.First, d.Last = diagnosis.Time{Time: t.matches[0].At}, diagnosis.Time{Time: t.matches[len(t.matches)-1].LastAt}
 	t.setStatus(&d, sv)
 	if p := t.latest; p != nil && !p.last.Before(d.From.Time) {
 		d.Pattern, d.Summary = p.pattern, p.sentence(t.set.retryPolicy(t.Signature).subject)+" "+d.Summary
@@ -308,12 +308,12 @@ func (t *telling) diagnosis(sv *solver) diagnosis.Diagnosis {
 }
 
 // setStatus sets the occurrences and the status of d.
-func (t *telling) setStatus(d *diagnosis.Diagnosis, sv *solver) {
-	d.SetOccurrences(t.places...)
+func (t *findingBuilder) setStatus(d *diagnosis.Diagnosis, sv *solver) {
+	d.SetOccurrences(t.occurrences...)
 	// Damage that is logged once does not go away with time. A crash does, since the log continues.
 	lasting := t.Severity == diagnosis.Critical && t.Effect != effect.Panicked && len(t.Frames) == 0
-	d.Stale = d.Status == diagnosis.UnknownStatus && !lasting && !slices.ContainsFunc(t.all, func(m *event.Match) bool {
-		_, end := sv.extent(m.Node)
+	d.Stale = d.Status == diagnosis.UnknownStatus && !lasting && !slices.ContainsFunc(t.matches, func(m *event.Match) bool {
+		_, end := sv.logSpan(m.Node)
 		return m.At.IsZero() || end.Sub(m.LastAt) < staleAfter
 	})
 }

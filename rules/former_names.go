@@ -19,7 +19,7 @@ func (a *Attempt) upgrade() {
 	renameOperations(a.Needs)
 }
 
-func (r *repeated) upgrade() {
+func (r *retryDefaults) upgrade() {
 	renameOperations(r.Attempts)
 	renameOperations(r.OnDemand)
 }

@@ -69,14 +69,14 @@ var programNames = map[string]string{
 }
 
 // LineContext is what the log shows about a failure. The zero value of a field means that it is unknown.
-type situation struct {
+type LineContext struct {
 	set       *Set
-	text      string // the line as written
+	Text      string // the line as written
 	partial   bool   // text is only a phrase, so the absence of a word proves nothing
 	program   string
-	kind      diagnosis.Kind
+	Kind      diagnosis.Kind
 	operation string
-	version   string
+	Version   string
 	readOnly  bool // offer only commands that change nothing
 }
 
@@ -88,15 +88,15 @@ type applicability struct {
 }
 
 // check evaluates the conditions of a cause or a step.
-func (at *situation) check(g *Guard, confirmedBy []string, stage Stage) applicability {
+func (at *LineContext) check(g *Guard, confirmedBy []string, stage Stage) applicability {
 	a := applicability{confirmed: at.containsAny(confirmedBy)}
-	if at.passed(stage) {
+	if at.passedStage(stage) {
 		return applicability{ruledOut: true}
 	}
 	if g == nil {
 		return a
 	}
-	wholeLine := at.text != "" && !at.partial
+	wholeLine := at.Text != "" && !at.partial
 	// decide records the result for one key and returns its values if they remain open.
 	decide := func(values []string, holds, known bool) []string {
 		if len(values) == 0 || holds {
@@ -117,11 +117,11 @@ func (at *situation) check(g *Guard, confirmedBy []string, stage Stage) applicab
 		on := at.platforms()
 		a.open.Platform = decide(g.Platform,
 			slices.ContainsFunc(g.Platform, func(p string) bool { return slices.Contains(on, p) }),
-			!slices.ContainsFunc(g.Platform, func(p string) bool { return compatible(on, p) }))
+			!slices.ContainsFunc(g.Platform, func(p string) bool { return compatiblePlatform(on, p) }))
 	}
-	if r, _ := ParseRange(g.Versions); !r.Holds(at.version) {
+	if r, _ := ParseRange(g.Versions); !r.Holds(at.Version) {
 		a.ruledOut = true
-	} else if !knownVersion(at.version) {
+	} else if !knownVersion(at.Version) {
 		a.open.Versions = g.Versions
 	}
 	a.confirmed = (a.confirmed || hasText || hasField) && a.open.clause() == ""
@@ -134,14 +134,14 @@ func knownVersion(version string) bool {
 }
 
 // containsAny reports whether the line contains one of the phrases as whole words, ignoring case.
-func (at *situation) containsAny(phrases []string) bool {
-	if len(phrases) == 0 || at.text == "" {
+func (at *LineContext) containsAny(phrases []string) bool {
+	if len(phrases) == 0 || at.Text == "" {
 		return false
 	}
-	text := strings.ToLower(at.text)
+	text := strings.ToLower(at.Text)
 	unescaped := jsonEscapes.Replace(text)
 	return slices.ContainsFunc(phrases, func(phrase string) bool {
-		parts := varying().Split(phrase, -1)
+		parts := wildcard().Split(phrase, -1)
 		for i := range parts {
 			parts[i] = strings.ToLower(parts[i])
 		}
@@ -152,32 +152,32 @@ func (at *situation) containsAny(phrases []string) bool {
 var jsonEscapes = strings.NewReplacer(`\"`, `"`, `\\`, `\`, `\u003c`, "<", `\u003e`, ">", `\u0026`, "&", `\n`, "\n")
 
 // hasField reports whether the line has a field, in any log format. Only the last element of a dotted name is sought.
-func (at *situation) hasField(name string) bool {
+func (at *LineContext) hasField(name string) bool {
 	name = regexp.QuoteMeta(name[strings.LastIndexByte(name, '.')+1:])
-	return patternOf(`(?:^|[^\w-])` + name + `(?:\\?"\s*:|[=\[])`).MatchString(at.text)
+	return cachedRegexp(`(?:^|[^\w-])` + name + `(?:\\?"\s*:|[=\[])`).MatchString(at.Text)
 }
 
 // passedStage reports whether the line proves that a stage succeeded.
-func (at *situation) passed(stage Stage) bool {
+func (at *LineContext) passedStage(stage Stage) bool {
 	from := slices.Index(stages, stage)
 	return from >= 0 && slices.ContainsFunc(at.set.clues.Stages, func(t Term) bool {
-		return slices.Contains(stages[from:], Stage(t.Name)) && patternOf(t.Of).MatchString(at.text)
+		return slices.Contains(stages[from:], Stage(t.Name)) && cachedRegexp(t.Of).MatchString(at.Text)
 	})
 }
 
 // isProgram reports whether the line is known to come from the named program.
-func (at *situation) isProgram(name string) bool {
-	return name == at.program || name == string(at.kind) || at.program != "" && !at.knownKind() &&
+func (at *LineContext) isProgram(name string) bool {
+	return name == at.program || name == string(at.Kind) || at.program != "" && !at.knownKind() &&
 		len(programKinds[at.program]) == 1 && name == string(programKinds[at.program][0])
 }
 
 // mayBeProgram reports whether the line can come from the named program.
-func (at *situation) mayBeProgram(name string) bool {
+func (at *LineContext) mayBeProgram(name string) bool {
 	switch {
 	case at.isProgram(name):
 		return true
 	case at.knownKind():
-		return slices.Contains(programKinds[name], at.kind)
+		return slices.Contains(programKinds[name], at.Kind)
 	case programKinds[at.program] == nil:
 		return true
 	}
@@ -186,13 +186,13 @@ func (at *situation) mayBeProgram(name string) bool {
 	})
 }
 
-func (at *situation) knownKind() bool { return at.kind != "" && at.kind != diagnosis.UnknownKind }
+func (at *LineContext) knownKind() bool { return at.Kind != "" && at.Kind != diagnosis.UnknownKind }
 
 // platforms returns the platforms that the line proves. Containers run on Linux.
-func (at *situation) platforms() []string {
+func (at *LineContext) platforms() []string {
 	var on []string
 	for _, t := range at.set.clues.Platforms {
-		if patternOf(t.Of).MatchString(at.text) {
+		if cachedRegexp(t.Of).MatchString(at.Text) {
 			on = append(on, t.Name)
 		}
 	}
@@ -203,7 +203,7 @@ func (at *situation) platforms() []string {
 }
 
 // compatiblePlatform reports whether a program known to run on some platforms may also run on another.
-func compatible(known []string, platform string) bool {
+func compatiblePlatform(known []string, platform string) bool {
 	return len(known) == 0 || slices.Contains(known, platform) ||
 		(platform == "docker" || platform == "kubernetes") && slices.Equal(known, []string{"linux"})
 }
@@ -254,20 +254,20 @@ func (g *Guard) qualify(sentence string) string {
 		unstated.Versions = ""
 	}
 	if clause := unstated.clause(); clause != "" {
-		return capital(clause) + ": " + sentence
+		return capitalize(clause) + ": " + sentence
 	}
 	return sentence
 }
 
 // causes returns the causes that the log points to and those that remain possible. A condition that the log does not
 // decide becomes part of the cause's text.
-func (at *situation) causes(list []Cause) (confirmed, possible []Cause) {
-	lower := strings.ToLower(at.text)
+func (at *LineContext) causes(list []Cause) (confirmed, possible []Cause) {
+	lower := strings.ToLower(at.Text)
 	for _, c := range list {
 		a := at.check(c.If, append(quotedInCheck(c.Check), c.ConfirmedBy...), c.Stage)
-		if rest, conditional, holds := concerns(c.Cause, ": ", lower); holds {
+		if rest, conditional, holds := openingCondition(c.Cause, ": ", lower); holds {
 			c.Cause, a.confirmed = rest, true
-		} else if conditional && at.text != "" && !at.partial {
+		} else if conditional && at.Text != "" && !at.partial {
 			continue
 		}
 		c = Cause{Cause: a.open.qualify(c.Cause), Check: c.Check, Confirmed: a.confirmed}
@@ -289,20 +289,20 @@ func (at *situation) causes(list []Cause) (confirmed, possible []Cause) {
 
 // steps returns the steps that the log does not rule out, with their conditions resolved, and how many at the front
 // were promoted because the log confirms them. No step moves ahead of a risky step or a recipe, which it may depend on.
-func (at *situation) steps(list []Todo) (steps []Todo, promoted int) {
-	lower := strings.ToLower(at.text)
+func (at *LineContext) steps(list []Todo) (steps []Todo, promoted int) {
+	lower := strings.ToLower(at.Text)
 	movable := true
 	for _, t := range list {
 		a := at.check(t.If, t.ConfirmedBy, t.Stage)
-		if rest, conditional, holds := concerns(t.Do, ", ", lower); holds {
-			t.Do = capital(rest)
-		} else if conditional && at.text != "" && !at.partial {
+		if rest, conditional, holds := openingCondition(t.Do, ", ", lower); holds {
+			t.Do = capitalize(rest)
+		} else if conditional && at.Text != "" && !at.partial {
 			continue
 		}
-		if r, _ := ParseRange(t.Versions); a.ruledOut || !r.Holds(at.version) {
+		if r, _ := ParseRange(t.Versions); a.ruledOut || !r.Holds(at.Version) {
 			continue
 		}
-		if at.readOnly && (t.Danger != "" || t.Command == "" || !at.set.told.looks(t.Command)) {
+		if at.readOnly && (t.Danger != "" || t.Command == "" || !at.set.lineValues.isReadOnly(t.Command)) {
 			continue
 		}
 		t.If, t.ConfirmedBy, t.Stage = &a.open, nil, ""

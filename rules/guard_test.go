@@ -37,7 +37,7 @@ func loadGuardRules(t *testing.T, more string) (*Set, error) {
 	return Load([]File{{Name: "rules.yaml", Text: guardRules + more}}, nil)
 }
 
-func causeTexts(at situation, list []Cause) []string {
+func causeTexts(at LineContext, list []Cause) []string {
 	confirmed, possible := at.causes(list)
 	var out []string
 	for _, c := range append(confirmed, possible...) {
@@ -53,25 +53,25 @@ func TestGuard_Causes(t *testing.T) {
 	}
 	for _, tt := range []struct {
 		name string
-		at   situation
+		at   LineContext
 		want []string
 	}{
 		{
 			"everything known",
-			situation{text: "lookup a on 127.0.0.11:53: eof", kind: diagnosis.Router, operation: "authenticate", version: "v2.0.1"},
+			LineContext{Text: "lookup a on 127.0.0.11:53: eof", Kind: diagnosis.Router, operation: "authenticate", Version: "v2.0.1"},
 			[]string{"eof", "any", "dns", "port", "expired", "edge"},
 		},
 		{
 			"a later stage proves the earlier ones",
-			situation{
-				text: `connectex: x509: it has expired issuer=[a]`, kind: diagnosis.Controller, operation: "enroll",
-				version: "v1.6.8",
+			LineContext{
+				Text: `connectex: x509: it has expired issuer=[a]`, Kind: diagnosis.Controller, operation: "enroll",
+				Version: "v1.6.8",
 			},
 			[]string{"expired", "issuer", "any", "not-eof", "enroll", "os", "old"},
 		},
 		{
 			"a phrase rules out only what it contradicts",
-			situation{text: "connection refused", partial: true},
+			LineContext{Text: "connection refused", partial: true},
 			[]string{
 				"any", "port", "If the message contains `EOF` or `reset … peer`: eof", "expired",
 				"If the message has the field `issuer`: issuer", "If the message does not contain `EOF`: not-eof",
@@ -95,7 +95,7 @@ func TestGuard_OpeningWords(t *testing.T) {
 		"thread 7 is not ready": {"it is down"},
 		"read tcp: i/o timeout": {"it was lost", "it is down"},
 	} {
-		if got := causeTexts(situation{set: newSet(), text: text}, list); !slices.Equal(got, want) {
+		if got := causeTexts(LineContext{set: newSet(), Text: text}, list); !slices.Equal(got, want) {
 			t.Errorf("%q: got %q, want %q", text, got, want)
 		}
 	}
@@ -103,7 +103,7 @@ func TestGuard_OpeningWords(t *testing.T) {
 
 func TestGuard_Steps(t *testing.T) {
 	denied := &Guard{Text: []string{"permission denied"}}
-	at := situation{set: newSet(), text: "open /srv/x: Permission denied"}
+	at := LineContext{set: newSet(), Text: "open /srv/x: Permission denied"}
 	steps, _ := at.steps([]Todo{
 		{Do: "Look."},
 		{Do: "If the text says `disk full`, make room."},
@@ -113,7 +113,7 @@ func TestGuard_Steps(t *testing.T) {
 		{Do: "Move the file.", If: denied},
 	})
 	var got []string
-	for _, s := range at.flat(steps, nil) {
+	for _, s := range at.expand(steps, nil) {
 		got = append(got, s.Do)
 	}
 	want := []string{"Check the owner.", "Look.", "Correct the owner.", "Stop it.", "Move the file."}

@@ -29,12 +29,12 @@ type Circumstance struct {
 }
 
 // DependsOnEpisode reports whether c depends on the episode that a line belongs to.
-func (c *Circumstance) timed() bool {
+func (c *Circumstance) DependsOnEpisode() bool {
 	return c.Times > 0 || c.Lasts.Duration > 0 || c.Works.Duration > 0
 }
 
 // retryDefaults holds the defaults for failures that programs or people retry.
-type repeated struct {
+type retryDefaults struct {
 	Attempts []string       `yaml:"operations,attempts"` // the operations whose signatures get these defaults
 	Harmless []Circumstance `yaml:"harmless"`            // the default for harmless
 	Retried  *Retry         `yaml:"retried"`             // the default for retried
@@ -44,21 +44,21 @@ type repeated struct {
 
 // usesDefaults reports whether the retry defaults apply to sig.
 func (s *Set) usesDefaults(sig *Signature) bool {
-	return len(sig.Harmless) == 0 && sig.Retried == nil && slices.Contains(s.repeated.Attempts, sig.Attempt)
+	return len(sig.Harmless) == 0 && sig.Retried == nil && slices.Contains(s.retryDefaults.Attempts, sig.Attempt)
 }
 
 // HarmlessConditions returns the conditions under which the lines of sig are harmless.
-func (s *Set) circumstancesOf(sig *Signature) []Circumstance {
+func (s *Set) HarmlessConditions(sig *Signature) []Circumstance {
 	if s.usesDefaults(sig) {
-		return s.repeated.Harmless
+		return s.retryDefaults.Harmless
 	}
 	return sig.Harmless
 }
 
 // checkHarmless checks that the signatures and captures named by harmless and retried exist.
-func (c *checker) circumstances(sig *Signature) {
+func (c *checker) checkHarmless(sig *Signature) {
 	if r := sig.Retried; r != nil {
-		c.retry(sig, r)
+		c.checkRetry(sig, r)
 	}
 	for i := range sig.Harmless {
 		x := &sig.Harmless[i]
@@ -72,13 +72,13 @@ func (c *checker) circumstances(sig *Signature) {
 				c.fail(sig.pos, sig.ID, "harmless: same: the signature does not capture %q", name)
 			}
 		}
-		if a := c.set.attempts[sig.Attempt]; x.Works.Duration > 0 && (a == nil || len(a.Works) == 0) {
+		if a := c.set.operations[sig.Attempt]; x.Works.Duration > 0 && (a == nil || len(a.Works) == 0) {
 			c.fail(sig.pos, sig.ID, "harmless: recovers: operation %q has no success signatures", sig.Attempt)
 		}
 	}
 }
 
-func (c *checker) retry(sig *Signature, r *Retry) {
+func (c *checker) checkRetry(sig *Signature, r *Retry) {
 	for _, id := range r.Success {
 		if c.set.byID[id] == nil {
 			c.fail(sig.pos, sig.ID, "retried: success: unknown signature %q%s", id, didYouMean(id, c.set.byID))
@@ -90,17 +90,17 @@ func (c *checker) retry(sig *Signature, r *Retry) {
 			c.fail(sig.pos, sig.ID, "retried: subject: the signature does not capture %q", name)
 		}
 	}
-	if a := c.set.attempts[sig.Attempt]; r.Once && len(r.Success) == 0 && (a == nil || len(a.Works) == 0) {
+	if a := c.set.operations[sig.Attempt]; r.Once && len(r.Success) == 0 && (a == nil || len(a.Works) == 0) {
 		c.fail(sig.pos, sig.ID, "retried: once: nothing can end an episode; list the signatures that do in success")
 	}
 }
 
 // HarmlessCapture is the capture that lists the harmless conditions whose "when" a record satisfies. Each index is
 // followed by a space.
-const harmlessMark = "harmless"
+const HarmlessCapture = "harmless"
 
 // harmlessIndexes returns the value of HarmlessCapture for e.
-func (sig *Signature) circumstances(e *event.Event) string {
+func (sig *Signature) harmlessIndexes(e *event.Event) string {
 	out := ""
 	for i := range sig.Harmless {
 		if t := sig.Harmless[i].When; t != nil && t.holds(e) {
@@ -113,17 +113,17 @@ func (sig *Signature) circumstances(e *event.Event) string {
 // classify drops the matches of one signature on one node that are harmless in their circumstances. It splits the
 // rest into failures that are judged by episode and failures that are a problem on their own. Both are in order.
 func (s *solver) classify(set *Set, sig *Signature, ms []*event.Match) (retried, fatal []*event.Match) {
-	all := set.circumstancesOf(sig)
+	all := set.HarmlessConditions(sig)
 	holds := make([]func(*event.Match) bool, len(all))
 	for i := range all {
-		holds[i] = s.circumstance(&all[i], i)
+		holds[i] = s.harmlessPredicate(&all[i], i)
 	}
-	allRetried := set.retryOf(sig) != nil && !slices.ContainsFunc(all, func(c Circumstance) bool { return c.timed() })
+	allRetried := set.RetrySettings(sig) != nil && !slices.ContainsFunc(all, func(c Circumstance) bool { return c.DependsOnEpisode() })
 	for _, m := range ms {
 		harmless, timed := false, allRetried
 		for i := range all {
 			if holds[i](m) {
-				timed, harmless = timed || all[i].timed(), harmless || !all[i].timed()
+				timed, harmless = timed || all[i].DependsOnEpisode(), harmless || !all[i].DependsOnEpisode()
 			}
 		}
 		switch {
@@ -145,17 +145,17 @@ var (
 
 // harmlessPredicate returns a function that reports whether c, the nth harmless condition of its signature, holds for a
 // match. It ignores the fields of c that depend on episodes.
-func (s *solver) circumstance(c *Circumstance, n int) func(*event.Match) bool {
+func (s *solver) harmlessPredicate(c *Circumstance, n int) func(*event.Match) bool {
 	var all []func(*event.Match) bool
 	near := func(want bool, ids, same []string, from, to time.Duration) {
-		when := s.moments(ids, same)
+		when := s.matchTimes(ids, same)
 		all = append(all, func(m *event.Match) bool {
-			return between(when[valuesOf(m, same)], m.At.Add(from), m.LastAt.Add(to)) == want
+			return anyBetween(when[subjectKey(m, same)], m.At.Add(from), m.LastAt.Add(to)) == want
 		})
 	}
 	within := cmp.Or(c.Within.Duration, 1<<62)
 	if mark := " " + strconv.Itoa(n) + " "; c.When != nil {
-		all = append(all, func(m *event.Match) bool { return strings.Contains(" "+m.Capture(harmlessMark), mark) })
+		all = append(all, func(m *event.Match) bool { return strings.Contains(" "+m.Capture(HarmlessCapture), mark) })
 	}
 	if len(c.Then) > 0 {
 		near(true, c.Then, c.Same, 0, within)
@@ -173,7 +173,7 @@ func (s *solver) circumstance(c *Circumstance, n int) func(*event.Match) bool {
 		near(true, stopEffects, nil, -c.Stop.Duration, c.Stop.Duration)
 	}
 	if d := c.Restart.Duration; d > 0 {
-		all = append(all, func(m *event.Match) bool { return between(s.turns(), m.At.Add(-d), m.LastAt.Add(d)) })
+		all = append(all, func(m *event.Match) bool { return anyBetween(s.restartTimes(), m.At.Add(-d), m.LastAt.Add(d)) })
 	}
 	return func(m *event.Match) bool {
 		return !slices.ContainsFunc(all, func(holds func(*event.Match) bool) bool { return !holds(m) })
@@ -182,24 +182,24 @@ func (s *solver) circumstance(c *Circumstance, n int) func(*event.Match) bool {
 
 // matchTimes returns the times, in order, of the lines of some signatures, keyed by subjectKey. An ID that starts with
 // "effect:" stands for all signatures with that effect.
-func (s *solver) moments(ids, same []string) map[string][]time.Time {
+func (s *solver) matchTimes(ids, same []string) map[string][]time.Time {
 	key := strings.Join(ids, " ") + "\x00" + strings.Join(same, " ")
-	if known := s.when[key]; known != nil {
+	if known := s.times[key]; known != nil {
 		return known
 	}
 	out := map[string][]time.Time{}
-	s.when[key] = out
+	s.times[key] = out
 	for _, id := range ids {
 		matches := s.byID[id]
 		if name, ok := strings.CutPrefix(id, "effect:"); ok {
-			matches = s.effects()[name]
+			matches = s.matchesByEffect()[name]
 		}
 		for _, m := range matches {
-			v := valuesOf(m, same)
+			v := subjectKey(m, same)
 			out[v] = append(out[v], m.At, m.LastAt)
 			// In a very large log, one match stands for hours of lines about any subject. Assume an even spread.
 			if span := m.LastAt.Sub(m.At); span > backoffGap {
-				v = valuesOf(&event.Match{Node: m.Node}, same)
+				v = subjectKey(&event.Match{Node: m.Node}, same)
 				step := max(time.Minute, span/time.Duration(max(1, m.Count)))
 				for at := m.At.Add(step); at.Before(m.LastAt); at = at.Add(step) {
 					out[v] = append(out[v], at)
@@ -214,18 +214,18 @@ func (s *solver) moments(ids, same []string) map[string][]time.Time {
 }
 
 // restartTimes returns the times, in order, at which any program started or stopped.
-func (s *solver) turns() []time.Time {
-	if s.turned == nil {
-		for _, node := range s.moments(slices.Concat(startEffects, stopEffects), nil) {
-			s.turned = append(s.turned, node...)
+func (s *solver) restartTimes() []time.Time {
+	if s.restarts == nil {
+		for _, node := range s.matchTimes(slices.Concat(startEffects, stopEffects), nil) {
+			s.restarts = append(s.restarts, node...)
 		}
-		slices.SortFunc(s.turned, time.Time.Compare)
+		slices.SortFunc(s.restarts, time.Time.Compare)
 	}
-	return s.turned
+	return s.restarts
 }
 
 // subjectKey returns a key made of the node of m and the values of some of its captures.
-func valuesOf(m *event.Match, same []string) string {
+func subjectKey(m *event.Match, same []string) string {
 	out := m.Node
 	for _, name := range same {
 		out += "\x00" + m.Capture(name)
@@ -234,23 +234,23 @@ func valuesOf(m *event.Match, same []string) string {
 }
 
 // anyBetween reports whether one of the sorted times is in [from, to].
-func between(when []time.Time, from, to time.Time) bool {
+func anyBetween(when []time.Time, from, to time.Time) bool {
 	i, _ := slices.BinarySearchFunc(when, from, time.Time.Compare)
 	return i < len(when) && !when[i].After(to)
 }
 
 // logSpan returns the start and end of a node's log.
-func (s *solver) extent(node string) (from, to time.Time) {
+func (s *solver) logSpan(node string) (from, to time.Time) {
 	if s.spans == nil {
-		s.spans = s.extents()
+		s.spans = s.findLogSpans()
 	}
 	of := s.spans[node]
 	return of[0], of[1]
 }
 
-func (s *solver) extents() map[string][2]time.Time {
+func (s *solver) findLogSpans() map[string][2]time.Time {
 	all := map[string][2]time.Time{}
-	for _, m := range s.c.Matches {
+	for _, m := range s.input.Matches {
 		if m.At.IsZero() {
 			continue
 		}
@@ -263,11 +263,11 @@ func (s *solver) extents() map[string][2]time.Time {
 		}
 		all[m.Node] = of
 	}
-	if s.c.End == nil {
+	if s.input.End == nil {
 		return all
 	}
 	for node, of := range all { // the log may continue after its last match
-		if end := s.c.End(node); end.After(of[1]) {
+		if end := s.input.End(node); end.After(of[1]) {
 			all[node] = [2]time.Time{of[0], end}
 		}
 	}
@@ -275,10 +275,10 @@ func (s *solver) extents() map[string][2]time.Time {
 }
 
 // matchesByEffect returns the matches grouped by effect.
-func (s *solver) effects() map[string][]*event.Match {
+func (s *solver) matchesByEffect() map[string][]*event.Match {
 	if s.byEffect == nil {
 		s.byEffect = map[string][]*event.Match{}
-		for _, m := range s.c.Matches {
+		for _, m := range s.input.Matches {
 			if m.Effect != "" {
 				s.byEffect[string(m.Effect)] = append(s.byEffect[string(m.Effect)], m)
 			}

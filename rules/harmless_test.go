@@ -9,7 +9,7 @@ import (
 )
 
 // A pasted line without a timestamp is as serious next to a long log from the same node as it is alone.
-func TestOfALineWithoutATimeNobodySaysThatItPassed(t *testing.T) {
+func TestHarmless_UntimedLineIsNotBrief(t *testing.T) {
 	set, err := Load([]File{{Name: "a.yaml", Text: `
 signatures:
   - {id: refused, title: Refused, category: site, severity: error, finding: true, when: [{msg: refused}], harmless: [{lasts: 1m}]}
@@ -37,7 +37,7 @@ signatures:
 }
 
 // A log that was reduced to warnings and errors has no success lines, so a long silence has to show recovery.
-func TestWhatPassedIsHarmlessWhereSuccessCannotBeSeen(t *testing.T) {
+func TestHarmless_SilenceEndsEpisodeInWarningsOnlyLog(t *testing.T) {
 	set, err := Load([]File{{Name: "a.yaml", Text: `
 attempts:
   - {attempt: connect, cannot: cannot connect, works: [connected]}

@@ -10,14 +10,14 @@ import (
 
 // fillHeadline fills in the headline that suits the variant and status of d. It returns "" if the rule has none or a
 // value is unknown, so that the title is shown instead. {duration} is how long a resolved problem lasted.
-func (dg *Diagnosis) headline(variant *Way, d *diagnosis.Diagnosis, value Value) string {
+func (dg *Diagnosis) fillHeadline(variant *Way, d *diagnosis.Diagnosis, value Value) string {
 	template := dg.Headline
 	if d.Status == diagnosis.Over {
 		template = dg.Resolved
 	}
 	complete := true
-	headline := replaceNames(cmp.Or(variant.Headline, template), func(_, name, _ string) string {
-		v := value.first(name)
+	headline := replacePlaceholders(cmp.Or(variant.Headline, template), func(_, name, _ string) string {
+		v := value.First(name)
 		if name == "duration" && d.Until.After(d.From.Time) {
 			v = textutil.Duration(d.Until.Sub(d.From.Time))
 		}

@@ -9,28 +9,28 @@ import (
 
 const (
 	// incidentWindow is how close the starts of two findings on one node must be for them to be one incident.
-	together = 5 * time.Minute
+	incidentWindow = 5 * time.Minute
 	// staleAfter is how long a log must continue without a message before that message is no longer a current problem.
 	staleAfter = day
 )
 
 // An incidentMember is a finding with what is needed to place it in an incident.
-type member struct {
+type incidentMember struct {
 	*diagnosis.Diagnosis
-	finding  *telling // nil for a diagnosis that combines several lines
-	needs    []string // operations whose failure can cause it
-	subjects []string // the peers, routers and services that its lines name
+	finding  *findingBuilder // nil for a diagnosis that combines several lines
+	needs    []string        // operations whose failure can cause it
+	subjects []string        // the peers, routers and services that its lines name
 }
 
 // subjectCaptures are the captures that name a peer, router, link or service.
 var subjectCaptures = []string{"address", "peer", "routerId", "linkId", "service", "serviceId"}
 
 // linkIncidents makes each finding that belongs to another's incident a consequence of it. ds must be ranked.
-func (s *Set) linkIncidents(ds []diagnosis.Diagnosis, findings map[string]*telling) {
-	var all []*member
+func (s *Set) linkIncidents(ds []diagnosis.Diagnosis, findings map[string]*findingBuilder) {
+	var all []*incidentMember
 	for i := range ds {
 		if d := &ds[i]; d.Alarming() && len(d.Occurrences) > 0 {
-			all = append(all, s.member(d, findings[d.ID]))
+			all = append(all, s.newIncidentMember(d, findings[d.ID]))
 		}
 	}
 	// Known dependencies decide first. Of findings that merely coincide, the one that ranks higher leads.
@@ -49,16 +49,16 @@ func (s *Set) linkIncidents(ds []diagnosis.Diagnosis, findings map[string]*telli
 	}
 }
 
-func (s *Set) member(d *diagnosis.Diagnosis, t *telling) *member {
-	m := &member{Diagnosis: d, finding: t}
+func (s *Set) newIncidentMember(d *diagnosis.Diagnosis, t *findingBuilder) *incidentMember {
+	m := &incidentMember{Diagnosis: d, finding: t}
 	if t == nil {
 		m.needs = s.diagByID[d.ID].Needs
 		return m
 	}
-	if a := s.attempts[t.Attempt]; a != nil {
+	if a := s.operations[t.Attempt]; a != nil {
 		m.needs = a.Needs
 	}
-	for _, line := range few(t.all) {
+	for _, line := range sampleMatches(t.matches) {
 		for _, name := range subjectCaptures {
 			if v := line.Capture(name); v != "" {
 				m.subjects = append(m.subjects, v)
@@ -69,61 +69,61 @@ func (s *Set) member(d *diagnosis.Diagnosis, t *telling) *member {
 }
 
 // causes reports whether effect depends on the operation that fails in m, or was logged only while m lasted.
-func (m *member) causes(effect *member) bool {
+func (m *incidentMember) causes(effect *incidentMember) bool {
 	if !intersects(m.Nodes, effect.Nodes) {
 		return false
 	}
 	if m.Past() && effect.Status == diagnosis.Ongoing && effect.stoppedWith(m) {
-		return !effect.finding.certain() && !effect.finding.decisive() && m.startsWith(effect)
+		return !effect.finding.isConclusiveBug() && !effect.finding.isDecisive() && m.startsWith(effect)
 	}
 	if m.finding == nil {
 		return false
 	}
 	needed := slices.Contains(effect.needs, m.finding.Attempt)
 	if effect.finding == nil { // a diagnosis says more than a line, unless the line names the root cause
-		return needed && m.finding.decisive()
+		return needed && m.finding.isDecisive()
 	}
-	if !effect.finding.retried || effect.finding.decisive() && !needed {
+	if !effect.finding.retried || effect.finding.isDecisive() && !needed {
 		return false
 	}
-	return needed && !m.finding.Vague || m.finding.decisive() && m.startsWith(effect)
+	return needed && !m.finding.Vague || m.finding.isDecisive() && m.startsWith(effect)
 }
 
 // accompanies reports whether effect is about the same subject as m, or started with m on the same node.
-func (m *member) accompanies(effect *member) bool {
-	if effect.finding == nil || effect.finding.certain() {
+func (m *incidentMember) accompanies(effect *incidentMember) bool {
+	if effect.finding == nil || effect.finding.isConclusiveBug() {
 		return false
 	}
 	return intersects(m.subjects, effect.subjects) || intersects(m.Nodes, effect.Nodes) && m.startsWith(effect)
 }
 
 // startsWith reports whether each occurrence of o started at about the same time as one of m.
-func (m *member) startsWith(o *member) bool {
+func (m *incidentMember) startsWith(o *incidentMember) bool {
 	return !slices.ContainsFunc(o.Occurrences, func(x diagnosis.Occurrence) bool {
 		return !slices.ContainsFunc(m.Occurrences, func(y diagnosis.Occurrence) bool {
 			// A failure that depends on demand shows some time after its cause.
-			return x.From.Sub(y.From.Time).Abs() <= max(together, y.End().Sub(y.From.Time)/10)
+			return x.From.Sub(y.From.Time).Abs() <= max(incidentWindow, y.End().Sub(y.From.Time)/10)
 		})
 	})
 }
 
 // spans reports whether m was present during every occurrence of effect. A past problem cannot explain one that
 // continued after it.
-func (m *member) spans(effect *member) bool {
-	return covers(m.Diagnosis, effect.Diagnosis) &&
+func (m *incidentMember) spans(effect *incidentMember) bool {
+	return coversOccurrences(m.Diagnosis, effect.Diagnosis) &&
 		(!m.Past() || effect.Status != diagnosis.Ongoing || effect.stoppedWith(m))
 }
 
 // stoppedWith reports whether m was last logged when cause recovered, and counts as ongoing only because the log ends
 // soon afterward and no line could show its recovery.
-func (m *member) stoppedWith(cause *member) bool {
+func (m *incidentMember) stoppedWith(cause *incidentMember) bool {
 	t := m.finding
 	return t != nil && t.Attempt == "" && !t.retried && m.Severity != diagnosis.Critical &&
-		!m.Last.After(cause.Until.Add(moment))
+		!m.Last.After(cause.Until.Add(burstWindow))
 }
 
 // adopt makes effect and its consequences consequences of m.
-func (m *member) adopt(effect *member, all []diagnosis.Diagnosis) {
+func (m *incidentMember) adopt(effect *incidentMember, all []diagnosis.Diagnosis) {
 	if effect.Role == diagnosis.RootCause {
 		m.Role = diagnosis.RootCause
 	}

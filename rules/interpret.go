@@ -29,9 +29,9 @@ type Candidate struct {
 
 var (
 	// timePrefix matches a timestamp that a terminal, a pager or a ticket has put before a line.
-	timePrefix = lazy(`^\W*(?:[A-Z][a-z]{2} +\d+ |[\d/.-]+[T ])?\d+:\d+(?::\d+)?\S*\s+`)
-	stackFrame = lazy(`\.go:\d+( \+0x[0-9a-f]+)?$|^\S+\((\.\.\.|[{0].*)?\)$|^goroutine \d+ `)
-	errorCode  = lazy(`^(?:[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)+|E[A-Z]{4,}|(?:[A-Z][a-z]+){3,})$`)
+	timePrefix = lazyRegexp(`^\W*(?:[A-Z][a-z]{2} +\d+ |[\d/.-]+[T ])?\d+:\d+(?::\d+)?\S*\s+`)
+	stackFrame = lazyRegexp(`\.go:\d+( \+0x[0-9a-f]+)?$|^\S+\((\.\.\.|[{0].*)?\)$|^goroutine \d+ `)
+	errorCode  = lazyRegexp(`^(?:[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)+|E[A-Z]{4,}|(?:[A-Z][a-z]+){3,})$`)
 )
 
 // Interpret explains text. It tries, in order: the text as a log record, as a bare or truncated message, as a phrase
@@ -42,26 +42,26 @@ func (s *Set) Interpret(text string, read Reader) Interpretation {
 	}
 	phrase := strings.Trim(text, "\"'`…. ")
 	m, e := s.matchText(text, phrase, read)
-	if rest := timePrefix().ReplaceAllString(phrase, ""); !m.named() && rest != phrase {
-		if other, _ := s.matchText(rest, rest, read); other.named() || m == nil {
+	if rest := timePrefix().ReplaceAllString(phrase, ""); !m.hasSignature() && rest != phrase {
+		if other, _ := s.matchText(rest, rest, read); other.hasSignature() || m == nil {
 			m = other
 		}
 		phrase = rest
 	}
-	if m.named() && !(m.Signature.Defect != nil && errorCode().MatchString(phrase)) {
+	if m.hasSignature() && !(m.Signature.Defect != nil && errorCode().MatchString(phrase)) {
 		return Interpretation{Meaning: m}
 	}
 	x := Interpretation{Meaning: m, Candidates: s.candidates(phrase)}
 	// A generic error is explained as just that, even though the messages of some rules contain it.
-	generic := m != nil && !m.named()
+	generic := m != nil && !m.hasSignature()
 	if !generic && standsOut(x.Candidates, phrase) {
-		x.Meaning = s.meaning(x.Candidates[0].Signature, nil, situation{text: phrase, partial: true}, noValues)
+		x.Meaning = s.Describe(x.Candidates[0].Signature, nil, LineContext{Text: phrase, partial: true}, noValues)
 		x.Approx, x.Candidates = len(x.Candidates) > 1, x.Candidates[1:]
 	} else if len(x.Candidates) == 0 {
 		if sig := s.nearestMessage(phrase); sig != nil && generic {
 			x.Candidates = []Candidate{{Signature: sig}}
 		} else if sig != nil {
-			x.Meaning, x.Approx = s.meaning(sig, nil, situation{text: phrase, partial: true}, noValues), true
+			x.Meaning, x.Approx = s.Describe(sig, nil, LineContext{Text: phrase, partial: true}, noValues), true
 		}
 	}
 	if x.Meaning == nil {
@@ -72,7 +72,7 @@ func (s *Set) Interpret(text string, read Reader) Interpretation {
 }
 
 // hasSignature reports whether a signature, rather than only a generic error, explains the line.
-func (m *Meaning) named() bool { return m != nil && m.Signature != nil }
+func (m *Meaning) hasSignature() bool { return m != nil && m.Signature != nil }
 
 // matchText matches text as a record, and then phrase as a bare message. It also returns the parsed text.
 func (s *Set) matchText(text, phrase string, read Reader) (*Meaning, *event.Event) {
@@ -80,11 +80,11 @@ func (s *Set) matchText(text, phrase string, read Reader) (*Meaning, *event.Even
 	isRecord := e.Level != event.LevelUnknown
 	best := s.meaningOfEvent(e, !isRecord)
 	for _, msg := range append([]string{phrase}, truncatedValues(phrase)...) {
-		if best.named() {
+		if best.hasSignature() {
 			break
 		}
 		bare := &event.Event{Msg: msg, Text: msg, Lines: 1, Line: 1, Program: e.Program}
-		if m := s.meaningOfEvent(bare, true); m.named() || best == nil {
+		if m := s.meaningOfEvent(bare, true); m.hasSignature() || best == nil {
 			best = m
 		}
 	}
@@ -121,11 +121,11 @@ func (s *Set) nearestMessage(phrase string) *Signature {
 
 // startingWith returns the only signature with a message, or a link of one, that starts with a truncated text.
 func (s *Set) startingWith(prefix string) (found *Signature) {
-	if len(prefix) < leastCut {
+	if len(prefix) < minTruncatedMatch {
 		return nil
 	}
 	for _, sig := range s.Signatures {
-		if sig.Defect == nil && slices.ContainsFunc(sig.says(), func(msg string) bool {
+		if sig.Defect == nil && slices.ContainsFunc(sig.messages(), func(msg string) bool {
 			return strings.HasPrefix(msg, prefix) || strings.Contains(msg, ": "+prefix)
 		}) {
 			if found != nil {
@@ -140,14 +140,14 @@ func (s *Set) startingWith(prefix string) (found *Signature) {
 // candidates returns the rules whose messages contain a phrase as whole words. An error code is also sought in the
 // rules' explanations, since many codes appear only in events and API responses. Ordinary causes precede known bugs.
 func (s *Set) candidates(phrase string) []Candidate {
-	if len(phrase) < shortestLiteral {
+	if len(phrase) < minLiteral {
 		return nil
 	}
 	words, isCode := []string{strings.ToLower(phrase)}, errorCode().MatchString(phrase)
 	var out []Candidate
 	for _, sig := range s.Signatures {
 		c := Candidate{Signature: sig}
-		for _, msg := range sig.says() {
+		for _, msg := range sig.messages() {
 			if share := float64(len(phrase)) / float64(len(msg)); share > c.share && hasWords(strings.ToLower(msg), words) {
 				c.Message, c.share = msg, share
 			}

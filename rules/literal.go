@@ -21,7 +21,7 @@ type Literal struct {
 func (s *Set) Literals() []Literal {
 	var out []Literal
 	for _, sig := range s.Signatures {
-		module := sig.module()
+		module := sig.sourceModule()
 		seen := map[string]bool{}
 		for i := range sig.When {
 			for _, l := range sig.When[i].literals() {
@@ -86,7 +86,7 @@ func RequiredTexts(pattern string) []string {
 
 // sourceModule returns the Go module that logs the message, from a file name in the samples such as
 // "github.com/openziti/ziti/controller/…" or "github.com/hashicorp/raft@v1.7.1/raft.go".
-func (sig *Signature) module() string {
+func (sig *Signature) sourceModule() string {
 	for _, sample := range sig.Lines.Get().Match {
 		file := gjson.Get(sample, "file").String()
 		if file == "" {

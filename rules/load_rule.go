@@ -22,7 +22,7 @@ type fileLoader struct {
 // each calls add for every rule that has a unique ID.
 func (l *fileLoader) each(kind string, nodes []ruleNode, add func(id string, n *yaml.Node)) {
 	for _, r := range nodes {
-		id := idOf(r.node)
+		id := ruleID(r.node)
 		l.d.rule = id
 		if id == "" {
 			l.d.fail(r.node, "this %s has no id", kind)
@@ -53,7 +53,7 @@ func (l *fileLoader) claim(key ruleKey) string {
 
 func (l *fileLoader) addReason(r *Reason) {
 	if where := l.claim(ruleKey{"reason", r.ID}); where != "" && l.file.Builtin {
-		l.d.mistakes.add(r.pos, r.ID, "this reason is already defined in %s", where)
+		l.d.errs.add(r.pos, r.ID, "this reason is already defined in %s", where)
 	}
 	l.set.reasonByID[r.ID] = r
 }
@@ -62,11 +62,11 @@ func (l *fileLoader) addSignature(id string, n *yaml.Node) {
 	for _, current := range l.set.Now(id) {
 		sig := copyOf(l.set.byID[current])
 		inherited := sig.Capture
-		if valueOf(n, "harmless") != nil || valueOf(n, "retried") != nil {
+		if mappingValue(n, "harmless") != nil || mappingValue(n, "retried") != nil {
 			sig.Retried = nil // overriding harmless replaces every condition, as it did before retried existed
 		}
 		l.d.read(n, sig)
-		if valueOf(n, "capture") != nil {
+		if mappingValue(n, "capture") != nil {
 			sig.Capture = mergeCaptures(sig.Capture, inherited)
 		}
 		if l.file.Builtin {

@@ -16,7 +16,7 @@ var update = flag.Bool("update", false, "rewrite golden files")
 // facts are the facts that test rules may refer to.
 var facts = []string{"killed", "leader-changed"}
 
-func TestEveryMistakeIsToldWithItsPlaceAndAHint(t *testing.T) {
+func TestLoad_ErrorMessages(t *testing.T) {
 	files, err := filepath.Glob("testdata/bad/*.bad.yaml")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no files: %v", err)
@@ -85,7 +85,7 @@ diagnoses:
         steps: [{see: peer-lost, on: node, as: lost, times: 3, in: 1m}]
 `
 
-func TestAnEmptyFileIsNoMistake(t *testing.T) {
+func TestLoad_AcceptsEmptyFile(t *testing.T) {
 	for _, text := range []string{"", "\n", "# nothing\n", "version: 1\n", "~"} {
 		if _, err := Load([]File{{Name: "x.yaml", Text: text}}, nil); err != nil {
 			t.Errorf("%q: %v", text, err)
@@ -93,7 +93,7 @@ func TestAnEmptyFileIsNoMistake(t *testing.T) {
 	}
 }
 
-func TestAHugeFileIsRefusedBeforeItIsRead(t *testing.T) {
+func TestLoad_RejectsHugeFile(t *testing.T) {
 	_, err := Load([]File{{Name: "x.yaml", Text: strings.Repeat("\x00", MaxFile+1)}}, nil)
 	if err == nil || !strings.Contains(err.Error(), "x.yaml: 8388609 bytes") {
 		t.Error(err)
@@ -101,7 +101,7 @@ func TestAHugeFileIsRefusedBeforeItIsRead(t *testing.T) {
 }
 
 // These aliases would expand to 10^9 nodes.
-func TestABombOfAliasesIsRefusedAtOnce(t *testing.T) {
+func TestLoad_RejectsAliasBomb(t *testing.T) {
 	var b strings.Builder
 	b.WriteString("a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n")
 	for i := 1; i < 9; i++ {
@@ -113,7 +113,7 @@ func TestABombOfAliasesIsRefusedAtOnce(t *testing.T) {
 	}
 }
 
-func TestDeepNestingIsRefused(t *testing.T) {
+func TestLoad_RejectsDeepNesting(t *testing.T) {
 	for _, text := range []string{
 		"signatures: " + strings.Repeat("[", 5000) + strings.Repeat("]", 5000),
 		"signatures: " + strings.Repeat("{a: ", 5000) + strings.Repeat("}", 5000),
@@ -126,7 +126,7 @@ func TestDeepNestingIsRefused(t *testing.T) {
 	}
 }
 
-func TestExplainsThatLeadBackAreRefused(t *testing.T) {
+func TestLoad_RejectsExplainsCycle(t *testing.T) {
 	text := strings.ReplaceAll(`diagnoses:
   - {id: a, explains: [b], REST}
   - {id: b, explains: [c], REST}
@@ -159,9 +159,9 @@ func FuzzLoad(f *testing.F) {
 	})
 }
 
-func TestAnErrorOfVeryManyMistakesIsShort(t *testing.T) {
+func TestLoad_TruncatesLongErrorList(t *testing.T) {
 	_, err := Load([]File{{Name: "x.yaml", Text: "signatures:\n" + strings.Repeat("  - {}\n", 5000)}}, nil)
-	if lines := strings.Split(err.Error(), "\n"); len(lines) != mostTold+1 || lines[mostTold] != `4900 more not shown; run "zlog rules check" to list all errors` {
+	if lines := strings.Split(err.Error(), "\n"); len(lines) != maxErrorsShown+1 || lines[maxErrorsShown] != `4900 more not shown; run "zlog rules check" to list all errors` {
 		t.Errorf("%d lines, the last %s", len(lines), lines[len(lines)-1])
 	}
 	var wrong Mistakes
@@ -171,8 +171,8 @@ func TestAnErrorOfVeryManyMistakesIsShort(t *testing.T) {
 }
 
 // Hints are expensive, so they are limited, but every error is still reported.
-func TestOfManyMistakesTheLastHaveNoHint(t *testing.T) {
-	const many = 4 * mostHints
+func TestLoad_LimitsHints(t *testing.T) {
+	const many = 4 * maxHints
 	for name, text := range map[string]string{
 		"keys":    "version: 1\n" + strings.Repeat("signatres: []\n", many),
 		"disable": "version: 1\ndisable:\n" + strings.Repeat("  - peer-last\n", many),
@@ -183,8 +183,8 @@ func TestOfManyMistakesTheLastHaveNoHint(t *testing.T) {
 			if !errors.As(err, &wrong) || len(wrong) != many {
 				t.Fatalf("%d mistakes, want %d", len(wrong), many)
 			}
-			if hints := strings.Count(fmt.Sprint([]Mistake(wrong)), "did you mean"); hints != mostHints {
-				t.Errorf("%d hints, want %d", hints, mostHints)
+			if hints := strings.Count(fmt.Sprint([]Mistake(wrong)), "did you mean"); hints != maxHints {
+				t.Errorf("%d hints, want %d", hints, maxHints)
 			}
 		})
 	}

@@ -17,40 +17,40 @@ import (
 
 // The characters that may precede and follow a standalone message: the end of a log prefix or a path, and the rest of
 // an error chain.
-const beforeSay, afterSay = ":|]>()=-/\"'`", ":()[,.;\"'`\\"
+const standalonePrefixes, standaloneSuffixes = ":|]>()=-/\"'`", ":()[,.;\"'`\\"
 
 // minLooseText is the number of literal characters that a message needs to match outside a log record. After a level,
 // as commands print it, fewer are enough:
 //
 //	ERROR   failed to enroll: Post "https://…": EOF
-const looseText = 18
+const minLooseText = 18
 
 // matchLoose matches text that is not a log record and returns the number of matches.
 func (m *Matcher) matchLoose(e *event.Event) int {
 	if !strings.Contains(e.Text, "\n") {
-		return m.explain(e, 0)
+		return m.matchTexts(e, 0)
 	}
 	whole := *e // undo a terminal's line wrapping
 	whole.Text = strings.Join(strings.Fields(e.Text), " ")
 	whole.Msg = whole.Text
-	return m.explain(&whole, 0)
+	return m.matchTexts(&whole, 0)
 }
 
 // standsAlone reports whether the message occurs on its own in text that is not a log record.
-func (st *statement) saysLoose(text string) bool {
-	level, said, _ := strings.Cut(text, " ")
+func (st *messagePattern) standsAlone(text string) bool {
+	level, rest, _ := strings.Cut(text, " ")
 	if event.ParseLevel(level) >= event.LevelWarning && level == strings.ToUpper(level) {
-		text = strings.TrimLeft(said, " ")
+		text = strings.TrimLeft(rest, " ")
 	} else {
 		level = ""
 	}
-	if st.short || level == "" && st.size < looseText || st.weak || st.frames != nil {
+	if st.short || level == "" && st.size < minLooseText || st.generic || st.frames != nil {
 		return false
 	}
-	from, to, ok := find(text, st.parts)
+	from, to, ok := findParts(text, st.parts)
 	if !ok {
 		return false
 	}
 	before, after := strings.TrimRight(text[:from], " "), strings.TrimLeft(text[to:], " ")
-	return (before == "" || strings.IndexByte(beforeSay, before[len(before)-1]) >= 0) && (after == "" || strings.IndexByte(afterSay, after[0]) >= 0)
+	return (before == "" || strings.IndexByte(standalonePrefixes, before[len(before)-1]) >= 0) && (after == "" || strings.IndexByte(standaloneSuffixes, after[0]) >= 0)
 }

@@ -8,7 +8,7 @@ import (
 
 // Output from packages, systemd and shells matches if the message stands alone. A note that quotes the same words does
 // not.
-func TestTextThatIsNoLogRecordIsExplained(t *testing.T) {
+func TestMatch_LooseText(t *testing.T) {
 	set := loadPack(t)
 	for text, want := range map[string]string{
 		"WARN: failed to chown /srv/ziti to ziti-controller:ziti-controller":                                                                 "package-data-owner-not-changed",

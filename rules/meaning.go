@@ -32,35 +32,35 @@ func (s *Set) Meaning(e *event.Event) *Meaning { return s.meaningOfEvent(e, fals
 
 // meaningOfEvent is Meaning for an event that may be only a fragment of a line.
 func (s *Set) meaningOfEvent(e *event.Event, fragment bool) *Meaning {
-	at := situation{text: e.Text, program: e.Program, partial: fragment}
+	at := LineContext{Text: e.Text, program: e.Program, partial: fragment}
 	var best *Signature
 	var match, innermostBug *event.Match
 	for _, m := range s.Match(e) {
-		if sig := s.byID[m.Signature]; best == nil || sig.tells() > best.tells() {
+		if sig := s.byID[m.Signature]; best == nil || sig.Specificity() > best.Specificity() {
 			best, match = sig, m
 		}
-		if m.Capture(innermostMark) != "" {
+		if m.Capture(InnermostCapture) != "" {
 			innermostBug = m
 		}
 	}
 	if best == nil {
-		if r := s.Reason(failure(e)); r != nil {
-			return s.meaning(nil, r, at, noValues)
+		if r := s.Reason(errorText(e)); r != nil {
+			return s.Describe(nil, r, at, noValues)
 		}
 		return nil
 	}
-	reason := s.reasonOf(best, failure(e))
+	reason := s.ReasonFor(best, errorText(e))
 	if reason != nil { // a fragment that includes its error has all that the conditions ask about
 		at.partial = false
 	} else if innermostBug != nil {
 		best, match = s.byID[innermostBug.Signature], innermostBug
 	}
-	return s.meaning(best, reason, at, match.Capture)
+	return s.Describe(best, reason, at, match.Capture)
 }
 
 // Specificity ranks the signatures that match one line. From the highest: a conclusive bug, a signature with texts or
 // frames, one with only conditions, and a bug whose lines also have ordinary causes.
-func (sig *Signature) tells() int {
+func (sig *Signature) Specificity() int {
 	n := sig.Severity.Rank()
 	if sig.Vague {
 		n--
@@ -72,7 +72,7 @@ func (sig *Signature) tells() int {
 	default: // it may have matched by "when", while another signature's text fits better
 		n += 5
 	}
-	if sig.Defect != nil && sig.Defect.sure() {
+	if sig.Defect != nil && sig.Defect.IsConclusive() {
 		n += 10
 	} else if sig.Defect != nil {
 		n -= 15
@@ -81,17 +81,17 @@ func (sig *Signature) tells() int {
 }
 
 // errorText returns the part of a record that says why something failed.
-func failure(e *event.Event) string { return cmp.Or(errorField(e), e.Msg) }
+func errorText(e *event.Event) string { return cmp.Or(errorField(e), e.Msg) }
 
 // ReasonFor returns the reason in failure, the error text of a line of sig. It returns nil if sig names no operation,
 // or if its own text is that reason.
-func (s *Set) reasonOf(sig *Signature, failure string) *Reason {
+func (s *Set) ReasonFor(sig *Signature, failure string) *Reason {
 	if sig.Attempt == "" {
 		return nil
 	}
 	r := s.Reason(failure)
 	for i := range sig.Texts {
-		if r == nil || s.Reason(sig.Texts[i].Text) == r && within(strings.ToLower(failure), (&Text{Text: strings.ToLower(sig.Texts[i].Text)}).parts(), false) {
+		if r == nil || s.Reason(sig.Texts[i].Text) == r && containsParts(strings.ToLower(failure), (&Text{Text: strings.ToLower(sig.Texts[i].Text)}).parts(), false) {
 			return nil
 		}
 	}
@@ -100,17 +100,17 @@ func (s *Set) reasonOf(sig *Signature, failure string) *Reason {
 
 // Describe combines a signature and a reason, either of which may be nil. What the line confirms comes first. After
 // that the reason precedes the signature: an expired certificate says more than a failure to connect.
-func (s *Set) meaning(sig *Signature, r *Reason, at situation, value Value) *Meaning {
+func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value Value) *Meaning {
 	m := &Meaning{Signature: sig, Reason: r, Severity: diagnosis.Info}
 	at.set = s
 	if sig != nil {
 		at.operation, at.program = sig.Attempt, cmp.Or(at.program, sig.Program)
 	}
 	if r != nil {
-		m.Title, m.What, m.Beside = capital(r.Because), r.Meaning.Get(), r.Beside.Get()
+		m.Title, m.What, m.Beside = capitalize(r.Because), r.Meaning.Get(), r.Beside.Get()
 		confirmed, possible := at.causes(r.Causes.Get())
 		steps, _ := at.steps(r.Steps.Get())
-		m.Causes, m.Steps = append(confirmed, possible...), at.lookAt(steps, value)
+		m.Causes, m.Steps = append(confirmed, possible...), at.fillFromLine(steps, value)
 	}
 	if sig == nil {
 		return m
@@ -131,7 +131,7 @@ func (s *Set) meaning(sig *Signature, r *Reason, at situation, value Value) *Mea
 	if len(confirmed) > 0 {
 		promoted = len(steps)
 	}
-	m.Steps = slices.Concat(at.lookAt(steps[:promoted], value), m.Steps, at.lookAt(steps[promoted:], value))
+	m.Steps = slices.Concat(at.fillFromLine(steps[:promoted], value), m.Steps, at.fillFromLine(steps[promoted:], value))
 	if sig.Defect != nil {
 		m.References = append([]string{sig.Defect.Link()}, m.References...)
 	}
@@ -155,10 +155,10 @@ func (d *Defect) Link() string {
 }
 
 // lowercaseName matches a first word whose spelling must not change: an identifier, a path or the name of a program.
-var lowercaseName = lazy(`^(?:ziti|zrok|systemd|iptables|kubectl|curl|polkit)|^[a-z]*[\d_./A-Z]\w`)
+var lowercaseName = lazyRegexp(`^(?:ziti|zrok|systemd|iptables|kubectl|curl|polkit)|^[a-z]*[\d_./A-Z]\w`)
 
 // capitalize capitalizes the first word of a sentence, unless it is a name.
-func capital(text string) string {
+func capitalize(text string) string {
 	if text == "" || text[0] < 'a' || text[0] > 'z' || lowercaseName().MatchString(text) {
 		return text
 	}

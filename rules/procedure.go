@@ -20,7 +20,7 @@ func (s *Set) Procedure(r *Recipe, version string) *Procedure {
 		return parsed.Holds(version)
 	}
 	expand := func(id string, skip map[string]bool) []diagnosis.Step {
-		steps := (&situation{set: s}).flat([]Todo{{Recipe: id}}, skip)
+		steps := (&LineContext{set: s}).expand([]Todo{{Recipe: id}}, skip)
 		return slices.DeleteFunc(withPlaceholders(steps), func(st diagnosis.Step) bool { return !applies(st.Versions) })
 	}
 	included, setup := map[string]bool{}, map[string]bool{}

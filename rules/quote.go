@@ -68,7 +68,7 @@ func (s *Set) decisivePart(text string) string {
 }
 
 // ownFrame matches the innermost frame of a stack that is in OpenZiti's code.
-var ownFrame = lazy(`(?m)^(github\.com/openziti/\S+)\(.*\)$`)
+var ownFrame = lazyRegexp(`(?m)^(github\.com/openziti/\S+)\(.*\)$`)
 
 func isStackDump(text string) bool { return strings.HasPrefix(text, "goroutine ") }
 
@@ -156,7 +156,7 @@ func (s *Set) component(nodes []diagnosis.Node, node, program, text string) comp
 // programIn returns the program that a stack trace or a message names, or "" if there is none.
 func (s *Set) programIn(text string) string {
 	for _, clue := range s.clues.Programs {
-		if patternOf(clue.Pattern).MatchString(text) {
+		if cachedRegexp(clue.Pattern).MatchString(text) {
 			return clue.Program
 		}
 	}
@@ -165,7 +165,7 @@ func (s *Set) programIn(text string) string {
 
 // headline names the component at the start of a headline: "Router er1", "Router".
 func (s component) headline() string {
-	return strings.TrimSpace(capital(cmp.Or(s.noun, "process")) + " " + s.node)
+	return strings.TrimSpace(capitalize(cmp.Or(s.noun, "process")) + " " + s.node)
 }
 
 // sentence names the component at the start of a sentence: "Router er1", "The router".

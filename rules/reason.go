@@ -49,8 +49,8 @@ func (c Cause) String() string {
 }
 
 // reasonIndex finds the reasons that occur in a text.
-type reasons struct {
-	finder *lookup
+type reasonIndex struct {
+	finder *recordFinder
 	all    []reasonText
 	tiny   []int // texts such as EOF, which are too short for the finder
 }
@@ -62,20 +62,20 @@ type reasonText struct {
 	size  int
 }
 
-func newReasons(list []*Reason) *reasons {
-	r := &reasons{}
+func newReasonIndex(list []*Reason) *reasonIndex {
+	r := &reasonIndex{}
 	var ls []literal
 	for _, one := range list {
 		for _, t := range one.Texts {
 			low := Text{Text: strings.ToLower(t.Text)}
-			x := reasonText{Reason: one, text: t, parts: low.parts(), size: t.constant()}
+			x := reasonText{Reason: one, text: t, parts: low.parts(), size: t.literalLen()}
 			longest := ""
 			for _, p := range x.parts {
 				if p = strings.TrimSpace(p); len(p) > len(longest) {
 					longest = p
 				}
 			}
-			if len(longest) >= shortestLiteral {
+			if len(longest) >= minLiteral {
 				ls = append(ls, literal{longest, len(r.all)})
 			} else {
 				r.tiny = append(r.tiny, len(r.all))
@@ -83,7 +83,7 @@ func newReasons(list []*Reason) *reasons {
 			r.all = append(r.all, x)
 		}
 	}
-	r.finder = newLookup(ls)
+	r.finder = newRecordFinder(ls)
 	return r
 }
 
@@ -105,11 +105,11 @@ func (s *Set) findReason(text string) (reason *Reason, from, to int) {
 	var best *reasonText
 	for _, i := range owners {
 		x := &r.all[i]
-		start, end, ok := find(low, x.parts)
+		start, end, ok := findParts(low, x.parts)
 		if !ok || x.text.End && strings.Trim(low[end:], " \"'`)]}.\\\n") != "" {
 			continue
 		}
-		if best == nil || x.better(end, best, to) {
+		if best == nil || x.beats(end, best, to) {
 			best, from, to = x, start, end
 		}
 	}
@@ -121,7 +121,7 @@ func (s *Set) findReason(text string) (reason *Reason, from, to int) {
 
 // beats reports whether x, which ends at end, is a better reason than another. A specific text beats a generic one,
 // then the later in the error chain wins, and then the longer.
-func (x *reasonText) better(end int, than *reasonText, thanEnd int) bool {
+func (x *reasonText) beats(end int, than *reasonText, thanEnd int) bool {
 	switch {
 	case x.text.Weak != than.text.Weak:
 		return than.text.Weak
@@ -132,16 +132,16 @@ func (x *reasonText) better(end int, than *reasonText, thanEnd int) bool {
 }
 
 // Operation returns the operation with the given name, or nil if there is none.
-func (s *Set) Attempt(phrase string) *Attempt { return s.attempts[phrase] }
+func (s *Set) Attempt(phrase string) *Attempt { return s.operations[phrase] }
 
 // initLazyIndexes arranges for the message and reason indexes to be built on first use. Many commands need neither.
-func (s *Set) lookers() {
-	s.statements = sync.OnceValue(func() *statements { return newStatements(s.Signatures) })
-	s.reasons = sync.OnceValue(func() *reasons {
+func (s *Set) initLazyIndexes() {
+	s.messages = sync.OnceValue(func() *messageIndex { return newMessageIndex(s.Signatures) })
+	s.reasons = sync.OnceValue(func() *reasonIndex {
 		var list []*Reason
 		for _, id := range sortedKeys(s.reasonByID) {
 			list = append(list, s.reasonByID[id])
 		}
-		return newReasons(list)
+		return newReasonIndex(list)
 	})
 }

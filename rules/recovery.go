@@ -25,15 +25,15 @@ var recoveredFacts = map[string]string{"fact:came-up": "it starts and goes on ru
 // mentions the value.
 func (s *Set) Recovered(c *Case, e Earlier) (lines []*event.Match, words []string) {
 	sv := newSolver(c, 1)
-	steps := s.over(e.ID)
+	steps := s.recoverySteps(e.ID)
 	for i := range steps {
 		st, of := steps[i], Terms{}
 		st.Where = slices.DeleteFunc(slices.Clone(st.Where), func(t Term) bool {
-			told := strings.ContainsAny(t.Of, "${")
-			if told {
+			hasReference := strings.ContainsAny(t.Of, "${")
+			if hasReference {
 				of = append(of, t)
 			}
-			return told
+			return hasReference
 		})
 		for _, m := range sv.candidates(&st, st.See, &solution{}) {
 			if m.At.After(e.Since) && (st.On == "" || slices.Contains(e.Nodes, m.Node)) &&
@@ -57,12 +57,12 @@ func (s *Set) Recovered(c *Case, e Earlier) (lines []*event.Match, words []strin
 
 // recoverySteps returns the steps that show that a finding is resolved: the resolved-by steps of a diagnosis, or the
 // success signatures of a signature's operation.
-func (s *Set) over(id string) []Step {
+func (s *Set) recoverySteps(id string) []Step {
 	if dg := s.diagByID[id]; dg != nil {
 		return dg.Over
 	}
-	if sig := s.byID[id]; sig != nil && s.attempts[sig.Attempt] != nil && len(s.attempts[sig.Attempt].Works) > 0 {
-		return []Step{{See: s.attempts[sig.Attempt].Works, On: "node"}}
+	if sig := s.byID[id]; sig != nil && s.operations[sig.Attempt] != nil && len(s.operations[sig.Attempt].Works) > 0 {
+		return []Step{{See: s.operations[sig.Attempt].Works, On: "node"}}
 	}
 	return nil
 }

@@ -20,11 +20,11 @@ const (
 	// maxChance is the probability below which a cluster of episodes is not attributed to the background rate.
 	maxChance = 0.02
 
-	minWidespreadLines = 10
-	minPeriodicRuns    = 5
-	minUnrelieved      = 3
-	minRisingEpisodes  = 20
-	minRisingPerDay    = 8
+	minWidespreadLines    = 10
+	minPeriodicRuns       = 5
+	minPersistentEpisodes = 3
+	minRisingEpisodes     = 20
+	minRisingPerDay       = 8
 	// rateFactor is how many times higher than elsewhere in the log a rate must be to count as a change.
 	rateFactor = 8
 	// demandBaseline is long enough to include a working day, so that a Monday is not compared with a weekend.
@@ -35,7 +35,7 @@ const (
 
 // isFrequent reports whether a series has too many episodes in a short time. total is the number of the subject's
 // episodes in the whole log; those outside the series set the background rate.
-func (j *retryJudge) frequent(series []episode, total int) bool {
+func (j *retryJudge) isFrequent(series []episode, total int) bool {
 	span := series[len(series)-1].last.Sub(series[0].from)
 	if span <= j.limit {
 		return false
@@ -43,34 +43,34 @@ func (j *retryJudge) frequent(series []episode, total int) bool {
 	others := float64(total - len(series))
 	rate := others / max(1, (j.end.Sub(j.begin)-span).Hours())
 	exceeds := func(episodes []episode, limit int, window time.Duration) bool {
-		n := mostWithin(episodes, window)
+		n := maxWithin(episodes, window)
 		// Any of the other episodes could have been the first of such a cluster by chance.
 		return n >= limit && others*poissonTail(rate*window.Hours(), n-1) < maxChance
 	}
 	switch {
-	case mostWithin(series, time.Hour) >= 2*flapsPerHour: // too many whatever the background
+	case maxWithin(series, time.Hour) >= 2*flapsPerHour: // too many whatever the background
 		return true
 	case j.onDemand: // only the outages that a request runs into are logged, so each stands for several
 		return exceeds(series, unprovenPerHour, time.Hour) || exceeds(series, requestsPerWindow, requestWindow)
 	}
-	return exceeds(series, flapsPerHour, time.Hour) || exceeds(unproven(series), unprovenPerHour, time.Hour)
+	return exceeds(series, flapsPerHour, time.Hour) || exceeds(withoutSuccess(series), unprovenPerHour, time.Hour)
 }
 
 // withoutSuccess returns the episodes that no success line ended.
-func unproven(episodes []episode) []episode {
+func withoutSuccess(episodes []episode) []episode {
 	return slices.DeleteFunc(slices.Clone(episodes), func(e episode) bool { return e.end == bySuccess })
 }
 
 // maxWithin returns the largest number of episodes that start within one window.
-func mostWithin(episodes []episode, window time.Duration) int {
-	most, first := 0, 0
+func maxWithin(episodes []episode, window time.Duration) int {
+	largest, first := 0, 0
 	for i, e := range episodes {
 		for e.from.Sub(episodes[first].from) > window {
 			first++
 		}
-		most = max(most, i-first+1)
+		largest = max(largest, i-first+1)
 	}
-	return most
+	return largest
 }
 
 // poissonTail returns the probability of at least n events when mean are expected.
@@ -85,8 +85,8 @@ func poissonTail(mean float64, n int) float64 {
 
 // findPersistent finds requests that keep failing, however rarely they are made, with no success in between although
 // the log records successes. It returns those problems and the remaining episodes.
-func (j *retryJudge) unrelieved(episodes []episode, successes []time.Time) (problems []problem, rest []episode) {
-	if !j.provable || len(j.sv.moments(j.success, nil)[j.node]) == 0 {
+func (j *retryJudge) findPersistent(episodes []episode, successes []time.Time) (problems []problem, rest []episode) {
+	if !j.provable || len(j.sv.matchTimes(j.success, nil)[j.node]) == 0 {
 		return nil, episodes
 	}
 	for len(episodes) > 0 {
@@ -96,7 +96,7 @@ func (j *retryJudge) unrelieved(episodes []episode, successes []time.Time) (prob
 			n, _ = slices.BinarySearchFunc(episodes, episode{from: success}, byStart)
 			n = max(n, 1)
 		}
-		if all := merged(episodes[:n]); n >= minUnrelieved && all.last.Sub(all.from) > j.limit {
+		if all := mergeEpisodes(episodes[:n]); n >= minPersistentEpisodes && all.last.Sub(all.from) > j.limit {
 			if recovered && !success.Before(all.last) {
 				all.until, all.end = success, bySuccess
 			}
@@ -111,9 +111,9 @@ func (j *retryJudge) unrelieved(episodes []episode, successes []time.Time) (prob
 
 // findWidespread finds runs in which many subjects fail briefly, one after another, at a rate well above that of the
 // rest of the log. It returns those and the remaining episodes.
-func (j *retryJudge) widespread(episodes []episode) (problems []problem, brief []episode) {
-	for _, run := range runs(episodes, retryGap) {
-		all := merged(run)
+func (j *retryJudge) findWidespread(episodes []episode) (problems []problem, brief []episode) {
+	for _, run := range splitAtGaps(episodes, retryGap) {
+		all := mergeEpisodes(run)
 		span := all.last.Sub(all.from)
 		rest := j.end.Sub(j.begin) - span
 		if len(run) < minWidespreadLines || span <= j.limit || rest < span || !j.significant(&all) ||
@@ -130,16 +130,16 @@ func (j *retryJudge) widespread(episodes []episode) (problems []problem, brief [
 
 // findLongTerm finds a problem among the brief episodes of one subject that shows only over hours or days. It returns
 // that problem, if any, and the remaining episodes.
-func (j *retryJudge) slow(episodes []episode) ([]problem, []episode) {
-	if chain, period := j.periodic(episodes); chain != nil {
+func (j *retryJudge) findLongTerm(episodes []episode) ([]problem, []episode) {
+	if chain, period := j.findPeriodic(episodes); chain != nil {
 		rest := slices.DeleteFunc(slices.Clone(episodes), func(e episode) bool {
 			_, found := slices.BinarySearchFunc(chain, e, byStart)
 			return found
 		})
-		return []problem{{episode: merged(chain), pattern: diagnosis.Periodic, count: len(chain), period: period}}, rest
+		return []problem{{episode: mergeEpisodes(chain), pattern: diagnosis.Periodic, count: len(chain), period: period}}, rest
 	}
-	if i := j.rising(episodes); i >= 0 {
-		rise := problem{episode: merged(episodes[i:]), pattern: diagnosis.Rising, count: len(episodes) - i}
+	if i := j.findRise(episodes); i >= 0 {
+		rise := problem{episode: mergeEpisodes(episodes[i:]), pattern: diagnosis.Rising, count: len(episodes) - i}
 		return []problem{rise}, episodes[:i]
 	}
 	return nil, episodes
@@ -149,8 +149,8 @@ func (j *retryJudge) slow(episodes []episode) ([]problem, []episode) {
 //
 // Regular maintenance also causes failures on a schedule. It differs in that a success line follows, or else in that it
 // has always been there and hits a varying number of requests.
-func (j *retryJudge) periodic(episodes []episode) ([]episode, time.Duration) {
-	episodes = unproven(episodes)
+func (j *retryJudge) findPeriodic(episodes []episode) ([]episode, time.Duration) {
+	episodes = withoutSuccess(episodes)
 	if !j.onDemand || len(episodes) < minPeriodicRuns {
 		return nil, 0
 	}
@@ -211,7 +211,7 @@ func longestChain(episodes []episode, period time.Duration) (chain []episode, am
 }
 
 // findRise returns the index of the episode from which the rate stays far above the log's earlier rate, or -1.
-func (j *retryJudge) rising(episodes []episode) int {
+func (j *retryJudge) findRise(episodes []episode) int {
 	minEpisodes, minPerDay := minRisingEpisodes, float64(minRisingPerDay)
 	if j.onDemand { // each episode is a failed request, and there may be few requests
 		minEpisodes, minPerDay = minEpisodes*3/5, minPerDay/2

@@ -58,7 +58,7 @@ func (s *Set) Reasons() []*Reason {
 
 // ExpandSteps expands steps without a log to take values from.
 func (s *Set) Todos(list []Todo) []diagnosis.Step {
-	return withPlaceholders((&situation{set: s}).flat(list, map[string]bool{}))
+	return withPlaceholders((&LineContext{set: s}).expand(list, map[string]bool{}))
 }
 
 // withPlaceholders prepares unfilled steps for display. Placeholders stay in prose, and become shell variables in
@@ -66,7 +66,7 @@ func (s *Set) Todos(list []Todo) []diagnosis.Step {
 func withPlaceholders(out []diagnosis.Step) []diagnosis.Step {
 	for i := range out {
 		st := &out[i]
-		st.Do, st.Machine, st.Danger = asWritten(st.Do), asWritten(st.Machine), asWritten(st.Danger)
+		st.Do, st.Machine, st.Danger = stripFallbacks(st.Do), stripFallbacks(st.Machine), stripFallbacks(st.Danger)
 		st.Command, _ = FillCommand(st.Command, func(string) string { return "" })
 	}
 	return out
@@ -74,10 +74,10 @@ func withPlaceholders(out []diagnosis.Step) []diagnosis.Step {
 
 // stripFallbacks removes the fallback text from placeholders. An unsupplied recipe parameter becomes its fallback text
 // instead, since its name means nothing outside the recipe.
-func asWritten(text string) string {
-	return replaceNames(text, func(_, name, words string) string {
+func stripFallbacks(text string) string {
+	return replacePlaceholders(text, func(_, name, words string) string {
 		if name[0] == '.' {
-			return blank(name, words)
+			return fallbackText(name, words)
 		}
 		return "{" + name + "}"
 	})
@@ -85,14 +85,14 @@ func asWritten(text string) string {
 
 // expand expands recipes, drops their steps that the context rules out, and states the conditions that remain open. The
 // caller has already resolved the conditions of list itself. used records the recipes that were expanded.
-func (at *situation) flat(list []Todo, used map[string]bool) []diagnosis.Step {
+func (at *LineContext) expand(list []Todo, used map[string]bool) []diagnosis.Step {
 	var out []diagnosis.Step
 	for _, t := range list {
 		var open Guard
 		if t.If != nil {
 			open = *t.If
 		}
-		t.Versions, open.Versions = bothHold(t.Versions, open.Versions), ""
+		t.Versions, open.Versions = intersectRanges(t.Versions, open.Versions), ""
 		r := at.set.recipes[t.Recipe]
 		if r == nil {
 			out = append(out, diagnosis.Step{
@@ -105,13 +105,13 @@ func (at *situation) flat(list []Todo, used map[string]bool) []diagnosis.Step {
 			continue
 		}
 		used[r.ID] = true
-		for _, st := range at.flat(at.procedure(r.Steps.Get()), used) {
+		for _, st := range at.expand(at.applicableSteps(r.Steps.Get()), used) {
 			st.Do = open.qualify(st.Do)
 			st.Recipe = &diagnosis.Recipe{ID: r.ID, Title: r.Title}
 			for _, text := range []*string{&st.Do, &st.Command, &st.Machine, &st.Danger, &st.Member} {
-				*text = t.With.give(*text)
+				*text = t.With.substitute(*text)
 			}
-			st.Versions = bothHold(t.Versions, st.Versions)
+			st.Versions = intersectRanges(t.Versions, st.Versions)
 			// a phrase such as "each of the others" names no member
 			if strings.Contains(st.Member, " ") && !placeholder().MatchString(st.Member) {
 				st.Takes, st.Member = "", ""
@@ -124,8 +124,8 @@ func (at *situation) flat(list []Todo, used map[string]bool) []diagnosis.Step {
 
 // substitute replaces a recipe's placeholders with the arguments in ts. It marks the others with a leading dot so that
 // the diagnosis does not fill them: the same name may refer to a different node there.
-func (ts Terms) give(text string) string {
-	return replaceNames(text, func(p, name, words string) string {
+func (ts Terms) substitute(text string) string {
+	return replacePlaceholders(text, func(p, name, words string) string {
 		for _, t := range ts {
 			if t.Name != name {
 				continue
@@ -145,12 +145,12 @@ func (s *Set) Steps(list []Todo, value Value, evidence ...diagnosis.Evidence) []
 	for i := range evidence {
 		text.WriteString(evidence[i].Text + "\n")
 	}
-	at := &situation{set: s, text: text.String()}
-	return at.fill(at.procedure(list), value)
+	at := &LineContext{set: s, Text: text.String()}
+	return at.fill(at.applicableSteps(list), value)
 }
 
 // applicableSteps drops the steps that the context rules out and keeps the others in order.
-func (at *situation) procedure(list []Todo) []Todo {
+func (at *LineContext) applicableSteps(list []Todo) []Todo {
 	var out []Todo
 	for _, t := range list {
 		if a := at.check(t.If, nil, t.Stage); !a.ruledOut {
@@ -162,8 +162,8 @@ func (at *situation) procedure(list []Todo) []Todo {
 }
 
 // fill expands steps and fills in values. If a value would make a command unsafe, the step stays without its command.
-func (at *situation) fill(list []Todo, value Value) []diagnosis.Step {
-	out := at.flat(list, map[string]bool{})
+func (at *LineContext) fill(list []Todo, value Value) []diagnosis.Step {
+	out := at.expand(list, map[string]bool{})
 	for i := range out {
 		st := &out[i]
 		st.Do, st.Machine, st.Danger = Fill(st.Do, value), Fill(st.Machine, value), Fill(st.Danger, value)

@@ -44,14 +44,14 @@ type retryPolicy struct {
 // retryPolicy returns how the failures of sig are retried, or nil if they are not. The lasts, recovers and times
 // conditions of harmless take precedence over retried.
 func (s *Set) retryPolicy(sig *Signature) *retryPolicy {
-	p := &retryPolicy{onDemand: slices.Contains(s.repeated.OnDemand, sig.Attempt)}
-	if a := s.attempts[sig.Attempt]; a != nil {
+	p := &retryPolicy{onDemand: slices.Contains(s.retryDefaults.OnDemand, sig.Attempt)}
+	if a := s.operations[sig.Attempt]; a != nil {
 		p.success = a.Works
 	}
-	if p.adopt(s.circumstancesOf(sig)) {
+	if p.applyHarmless(s.HarmlessConditions(sig)) {
 		return p
 	}
-	r := s.retryOf(sig)
+	r := s.RetrySettings(sig)
 	if r == nil {
 		return nil
 	}
@@ -65,20 +65,20 @@ func (s *Set) retryPolicy(sig *Signature) *retryPolicy {
 }
 
 // RetrySettings returns the retried settings of sig or of its operation, or nil if there are none.
-func (s *Set) retryOf(sig *Signature) *Retry {
+func (s *Set) RetrySettings(sig *Signature) *Retry {
 	if sig.Retried == nil && s.usesDefaults(sig) {
-		return s.repeated.Retried
+		return s.retryDefaults.Retried
 	}
 	return sig.Retried
 }
 
 // applyHarmless configures p from the conditions in cs that depend on episodes, and reports whether there are any.
-func (p *retryPolicy) adopt(cs []Circumstance) bool {
+func (p *retryPolicy) applyHarmless(cs []Circumstance) bool {
 	found := false
 	p.once = true
 	for i := range cs {
 		c := &cs[i]
-		if !c.timed() {
+		if !c.DependsOnEpisode() {
 			continue
 		}
 		found = true
@@ -136,13 +136,13 @@ type retryJudge struct {
 // problems of each subject and the brief episodes that recovered. Episodes that expected accepts are neither.
 func (p retryPolicy) judge(sv *solver, ms []*event.Match, expected func(*episode) bool) ([][]problem, []episode) {
 	j := &retryJudge{retryPolicy: &p, sv: sv, node: ms[0].Node, expected: expected}
-	j.begin, j.end = sv.extent(j.node)
+	j.begin, j.end = sv.logSpan(j.node)
 	// A log reduced to warnings and errors has no success lines, so silence has to do.
 	j.minSilence = p.limit
-	if p.once && sv.c.Loud {
+	if p.once && sv.input.Loud {
 		p.once, j.minSilence = false, settleTime
 	}
-	j.familiar = len(runs(failuresOf(ms), seriesGap)) > familiarAfter
+	j.familiar = len(splitAtGaps(failuresOf(ms), seriesGap)) > familiarAfter
 	j.excess = j.aboveNoise(ms)
 
 	var problems [][]problem
@@ -157,7 +157,7 @@ func (p retryPolicy) judge(sv *solver, ms []*event.Match, expected func(*episode
 	slices.SortStableFunc(brief, byStart)
 	if len(bySubject) > 1 && !p.once {
 		var found []problem
-		if found, brief = j.widespread(brief); len(found) > 0 {
+		if found, brief = j.findWidespread(brief); len(found) > 0 {
 			problems = append(problems, found)
 		}
 	}
@@ -177,16 +177,16 @@ func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems [
 	}
 	episodes := slices.DeleteFunc(tl.split(failuresOf(ms)), func(e episode) bool { return j.expected(&e) })
 	total := len(episodes)
-	problems, episodes = j.unrelieved(episodes, tl.successes)
+	problems, episodes = j.findPersistent(episodes, tl.successes)
 	gap := seriesGap
 	if j.onDemand {
 		gap = demandPatience
 	}
-	for _, series := range runs(episodes, gap) {
+	for _, series := range splitAtGaps(episodes, gap) {
 		found, rest := j.judgeSeries(series, total)
 		problems, brief = append(problems, found...), append(brief, rest...)
 	}
-	slow, brief := j.slow(brief)
+	slow, brief := j.findLongTerm(brief)
 	problems = append(problems, slow...)
 	slices.SortStableFunc(problems, func(a, b problem) int { return byStart(a.episode, b.episode) })
 	for i := range problems {
@@ -198,7 +198,7 @@ func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems [
 
 // judgeSeries judges episodes that follow each other closely. total is the number of the subject's episodes.
 func (j *retryJudge) judgeSeries(series []episode, total int) (problems []problem, brief []episode) {
-	if all := merged(series); j.significant(&all) && j.frequent(series, total) {
+	if all := mergeEpisodes(series); j.significant(&all) && j.isFrequent(series, total) {
 		return []problem{{episode: all, pattern: diagnosis.Frequent, count: len(series)}}, nil
 	}
 	// Without a success line between them, the neighbors of an alarming episode are part of the same outage.
@@ -208,7 +208,7 @@ func (j *retryJudge) judgeSeries(series []episode, total int) (problems []proble
 			n++
 		}
 		if slices.ContainsFunc(series[:n], j.alarming) {
-			problems = append(problems, problem{episode: merged(series[:n]), count: n})
+			problems = append(problems, problem{episode: mergeEpisodes(series[:n]), count: n})
 		} else {
 			brief = append(brief, series[:n]...)
 		}
@@ -249,9 +249,9 @@ func (j *retryJudge) runningTime(e *episode) time.Duration {
 // a success, until the log has been quiet for longer than the episodes were apart.
 func (j *retryJudge) settle(p *problem) {
 	p.status = diagnosis.Ongoing
-	if j.once && j.end.Sub(p.last) > p.patience(unrelatedGap) {
+	if j.once && j.end.Sub(p.last) > p.requiredSilence(unrelatedGap) {
 		// The outcome is unknown if the log never records a success, or if retries stopped without one.
-		if len(j.sv.moments(j.success, nil)[j.node]) == 0 || len(p.lines) > 3 && p.last.Sub(p.from) > time.Minute {
+		if len(j.sv.matchTimes(j.success, nil)[j.node]) == 0 || len(p.lines) > 3 && p.last.Sub(p.from) > time.Minute {
 			p.status = diagnosis.UnknownStatus
 		}
 	}
@@ -263,7 +263,7 @@ func (j *retryJudge) settle(p *problem) {
 		floor = demandPatience
 	}
 	switch {
-	case j.end.Sub(p.last) <= p.patience(floor):
+	case j.end.Sub(p.last) <= p.requiredSilence(floor):
 		p.end = stillOpen
 	case p.pattern == diagnosis.Persistent:
 		p.end, p.status = stillOpen, diagnosis.UnknownStatus
@@ -311,7 +311,7 @@ func countWithin(m *event.Match, window time.Duration) int {
 func groupBy(ms []*event.Match, captures []string) map[string][]*event.Match {
 	out := map[string][]*event.Match{}
 	for _, m := range ms {
-		key := strings.TrimSpace(strings.ReplaceAll(valuesOf(m, captures)[len(m.Node):], "\x00", " "))
+		key := strings.TrimSpace(strings.ReplaceAll(subjectKey(m, captures)[len(m.Node):], "\x00", " "))
 		out[key] = append(out[key], m)
 	}
 	return out
@@ -320,11 +320,11 @@ func groupBy(ms []*event.Match, captures []string) map[string][]*event.Match {
 // successes returns the times, in order, of the lines of the given signatures that are on m's node and about m's
 // subject. A line that names no subject is about all of them.
 func (s *solver) successes(ids, subject []string, m *event.Match) []time.Time {
-	own, anonymous := valuesOf(m, subject), valuesOf(&event.Match{Node: m.Node}, subject)
+	own, anonymous := subjectKey(m, subject), subjectKey(&event.Match{Node: m.Node}, subject)
 	if own == anonymous {
-		return s.moments(ids, nil)[m.Node]
+		return s.matchTimes(ids, nil)[m.Node]
 	}
-	all := s.moments(ids, subject)
+	all := s.matchTimes(ids, subject)
 	if len(all[own]) == 0 {
 		return all[anonymous]
 	}

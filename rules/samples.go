@@ -21,24 +21,24 @@ type Proof struct {
 
 // RunSamples parses and matches the samples of the signatures that files define, or of all signatures if files is nil.
 // unfiltered, which may be nil, parses without the prefilter, to explain why a line was skipped.
-func (s *Set) Prove(read, every Reader, files map[string]bool) []Proof {
+func (s *Set) Prove(read, unfiltered Reader, files map[string]bool) []Proof {
 	var out []Proof
 	for _, sig := range s.Signatures {
-		if files != nil && !sig.in(files) {
+		if files != nil && !sig.definedIn(files) {
 			continue
 		}
 		for _, text := range sig.Lines.Get().Match {
-			out = append(out, Proof{sig.ID, sig.pos.String(), "match", text, s.wrong(sig, text, read, every, true)})
+			out = append(out, Proof{sig.ID, sig.pos.String(), "match", text, s.checkSample(sig, text, read, unfiltered, true)})
 		}
 		for _, text := range sig.Lines.Get().Other {
-			out = append(out, Proof{sig.ID, sig.pos.String(), "not match", text, s.wrong(sig, text, read, every, false)})
+			out = append(out, Proof{sig.ID, sig.pos.String(), "not match", text, s.checkSample(sig, text, read, unfiltered, false)})
 		}
 	}
 	return out
 }
 
 // definedIn reports whether one of the files defines or overrides the signature.
-func (sig *Signature) in(files map[string]bool) bool {
+func (sig *Signature) definedIn(files map[string]bool) bool {
 	for _, f := range sig.files {
 		if files[f] {
 			return true
@@ -47,7 +47,7 @@ func (sig *Signature) in(files map[string]bool) bool {
 	return false
 }
 
-func (s *Set) wrong(sig *Signature, text string, read, every Reader, must bool) string {
+func (s *Set) checkSample(sig *Signature, text string, read, unfiltered Reader, must bool) string {
 	var events, hits int
 	near, lost := "", ""
 	read(text, func(e *event.Event) {
@@ -59,9 +59,9 @@ func (s *Set) wrong(sig *Signature, text string, read, every Reader, must bool) 
 		switch {
 		case hit:
 			hits++
-			lost = sig.lost(e)
+			lost = sig.missingLiteral(e)
 		case must && near == "":
-			near = sig.near(e).why()
+			near = sig.nearness(e).describe()
 		}
 	})
 	switch {
@@ -69,8 +69,8 @@ func (s *Set) wrong(sig *Signature, text string, read, every Reader, must bool) 
 		return fmt.Sprintf("the conditions hold, but the line does not contain the hint %q", lost)
 	case must && hits > 0 || !must && hits == 0 && events > 0:
 		return ""
-	case events == 0 && must && every != nil:
-		return s.wrong(sig, text, every, nil, true)
+	case events == 0 && must && unfiltered != nil:
+		return s.checkSample(sig, text, unfiltered, nil, true)
 	case events == 0 && must:
 		return "the line is not in a supported log format"
 	case events == 0:
@@ -91,7 +91,7 @@ type Nearness struct {
 }
 
 // describe returns the reason why the event did not match.
-func (n Nearness) why() string {
+func (n Nearness) describe() string {
 	if n.Unless != "" {
 		return "it is excluded by unless: " + n.Unless
 	}
@@ -102,7 +102,7 @@ func (n Nearness) why() string {
 }
 
 // nearness compares e with the alternative that it comes closest to.
-func (sig *Signature) near(e *event.Event) Nearness {
+func (sig *Signature) nearness(e *event.Event) Nearness {
 	var best Nearness
 	for i := range sig.When {
 		t := &sig.When[i]
@@ -116,8 +116,8 @@ func (sig *Signature) near(e *event.Event) Nearness {
 				continue
 			}
 			v, has := e.Field(f.Field)
-			n.Failed = append(n.Failed, f.String()+", but "+found(f.Field, v, has))
-			sum += f.likeness(v)
+			n.Failed = append(n.Failed, f.String()+", but "+describeField(f.Field, v, has))
+			sum += f.similarity(v)
 		}
 		if n.Score = sum / float64(len(t.Fields)); i == 0 || n.Score > best.Score {
 			best = n
@@ -132,7 +132,7 @@ func (sig *Signature) near(e *event.Event) Nearness {
 }
 
 // describeField briefly describes the actual value of a field.
-func found(field, v string, has bool) string {
+func describeField(field, v string, has bool) string {
 	if !has {
 		return "the line has no " + field
 	}
@@ -143,7 +143,7 @@ func found(field, v string, has bool) string {
 }
 
 // similarity returns roughly the fraction of the condition's words that occur in v. It is always less than 1.
-func (f *FieldTest) likeness(v string) float64 {
+func (f *FieldTest) similarity(v string) float64 {
 	text := f.Text
 	if f.Op == OpRegex || f.Op == OpNot || f.Op == OpExists || f.Op == OpGreater || f.Op == OpLess || v == "" {
 		return 0
@@ -167,7 +167,7 @@ func (f *FieldTest) likeness(v string) float64 {
 
 // missingLiteral returns the prefilter literal of an alternative that holds for e although the raw text lacks that
 // literal, or "" if there is none.
-func (sig *Signature) lost(e *event.Event) string {
+func (sig *Signature) missingLiteral(e *event.Event) string {
 	for i := range sig.When {
 		if l := sig.When[i].literal(); sig.When[i].holds(e) && !strings.Contains(e.Text, l) {
 			return l

@@ -18,8 +18,8 @@ func plainLines(text string, emit func(*event.Event)) {
 	}
 }
 
-func TestProveTellsWhatIsWrongWithASample(t *testing.T) {
-	set := load(t, `
+func TestRunSamples_ExplainsFailures(t *testing.T) {
+	set := loadWithBase(t, `
 signatures:
   - id: one
     title: One
@@ -52,7 +52,7 @@ signatures:
 	}
 }
 
-func TestATrialComparesDiagnosesSignaturesAndVerdict(t *testing.T) {
+func TestTestCase_Failures(t *testing.T) {
 	r := &diagnosis.Result{Verdict: diagnosis.Problem, Diagnoses: []diagnosis.Diagnosis{{ID: "a-one"}, {ID: "b-two"}}, Signatures: []diagnosis.Signature{{ID: "s"}}}
 	for _, c := range []struct {
 		trial Trial
@@ -71,8 +71,8 @@ func TestATrialComparesDiagnosesSignaturesAndVerdict(t *testing.T) {
 	}
 }
 
-func TestCoverageCountsSamplesUsersAndCases(t *testing.T) {
-	set := load(t, `tests: [{name: one, logs: [a.log], want: [mesh-lost]}]`)
+func TestCoverage_CountsSamplesUsersAndCases(t *testing.T) {
+	set := loadWithBase(t, `tests: [{name: one, logs: [a.log], want: [mesh-lost]}]`)
 	c := set.Cover([]Expected{{Name: "case", Want: []string{"mesh-lost"}}, {Name: "calm"}, {Name: "noisy", Allowed: []string{"mesh-lost"}}})
 	if s := c.Signatures[0]; s.Match != 1 || s.Other != 1 || strings.Join(s.UsedBy, " ") != "mesh-lost" || s.Effect != effect.PeerDisconnected {
 		t.Errorf("%+v", s)

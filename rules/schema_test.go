@@ -29,13 +29,13 @@ var scalar = object{"type": []string{"string", "number", "boolean"}}
 func anyOf(forms ...any) object { return object{"anyOf": forms} }
 
 // schemaBuilder derives a JSON schema from the Go types of rule files. Field comments become descriptions.
-type describer struct {
+type schemaBuilder struct {
 	comments map[string]string // by "Type.Field"
 	defs     object
 }
 
 // special returns the schema of an enumeration or a type that decodes itself, and nil for other types.
-func (d *describer) special(t reflect.Type) any {
+func (d *schemaBuilder) special(t reflect.Type) any {
 	switch t {
 	case reflect.TypeFor[Range]():
 		return object{"type": "string", "pattern": `^\s*((>=|<=|>|<|=)v?\d+(\.\d+){0,2}\s*)*$`, "examples": []string{">=1.2 <2.1"}}
@@ -78,9 +78,9 @@ func (d *describer) special(t reflect.Type) any {
 	return nil
 }
 
-func (d *describer) condition() any {
+func (d *schemaBuilder) condition() any {
 	props := object{}
-	for name := range testOps {
+	for name := range opsByKey {
 		props[name] = scalar
 	}
 	props["in"] = anyOf(scalar, object{"type": "array", "items": scalar})
@@ -91,7 +91,7 @@ func (d *describer) condition() any {
 }
 
 // define adds a schema to $defs and returns a reference to it.
-func (d *describer) define(name string, make func() any) any {
+func (d *schemaBuilder) define(name string, make func() any) any {
 	if d.defs[name] == nil {
 		d.defs[name] = true // stops recursion
 		d.defs[name] = make()
@@ -99,7 +99,7 @@ func (d *describer) define(name string, make func() any) any {
 	return object{"$ref": "#/$defs/" + name}
 }
 
-func (d *describer) of(t reflect.Type) any {
+func (d *schemaBuilder) of(t reflect.Type) any {
 	if s := d.special(t); s != nil {
 		return s
 	}
@@ -121,7 +121,7 @@ func (d *describer) of(t reflect.Type) any {
 	return object{"type": []string{"string", "number", "boolean", "null"}}
 }
 
-func (d *describer) structure(t reflect.Type) any {
+func (d *schemaBuilder) structure(t reflect.Type) any {
 	props := object{}
 	for i := range t.NumField() {
 		f := t.Field(i)
@@ -139,7 +139,7 @@ func (d *describer) structure(t reflect.Type) any {
 		case t == reflect.TypeFor[document]() && f.Name == "Recipes":
 			s = object{"type": "array", "items": d.of(reflect.TypeFor[Recipe]())}
 		case name == "kind":
-			s = object{"enum": sortedKeys(kinds)}
+			s = object{"enum": sortedKeys(validKinds)}
 		default:
 			s = d.of(f.Type)
 		}
@@ -193,7 +193,7 @@ func fieldComments(t *testing.T) map[string]string {
 
 func schema(t *testing.T) []byte {
 	t.Helper()
-	d := &describer{comments: fieldComments(t), defs: object{}}
+	d := &schemaBuilder{comments: fieldComments(t), defs: object{}}
 	doc := d.structure(reflect.TypeFor[document]()).(object)
 	doc["$schema"], doc["$defs"] = "https://json-schema.org/draft/2020-12/schema", d.defs
 	doc["title"], doc["description"] = "zlog rules", "A zlog rule file. See docs/rules.md."
@@ -207,7 +207,7 @@ func schema(t *testing.T) []byte {
 	return b.Bytes()
 }
 
-func TestTheSchemaHasTheKeysOfTheGoTypes(t *testing.T) {
+func TestSchema_MatchesGoTypes(t *testing.T) {
 	want := schema(t)
 	if *update {
 		if err := os.WriteFile(schemaFile, want, 0o644); err != nil {
@@ -224,7 +224,7 @@ func TestTheSchemaHasTheKeysOfTheGoTypes(t *testing.T) {
 }
 
 // yamlToJSON converts YAML to the value that the validator expects.
-func value(t *testing.T, text []byte) any {
+func yamlToJSON(t *testing.T, text []byte) any {
 	t.Helper()
 	var v any
 	if err := yaml.Unmarshal(text, &v); err != nil {
@@ -250,7 +250,7 @@ func compiledSchema(t *testing.T) *jsonschema.Schema {
 	return s
 }
 
-func TestTheSchemaAcceptsThePack(t *testing.T) {
+func TestSchema_AcceptsPack(t *testing.T) {
 	files, err := filepath.Glob("../pack/*/*.yaml")
 	if err != nil || len(files) == 0 {
 		t.Fatal("no pack", err)
@@ -261,13 +261,13 @@ func TestTheSchemaAcceptsThePack(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if err := s.Validate(value(t, data)); err != nil {
+		if err := s.Validate(yamlToJSON(t, data)); err != nil {
 			t.Errorf("%s: %v", file, err)
 		}
 	}
 }
 
-func TestTheSchemaRefusesWhatTheLoaderRefusesByShape(t *testing.T) {
+func TestSchema_RejectsMalformedFiles(t *testing.T) {
 	s := compiledSchema(t)
 	for _, name := range []string{"unknown-key", "unknown-key-deep", "unknown-top-key", "severity", "confidence", "kind", "unknown-test",
 		"timespan", "times", "versions", "no-id", "not-a-mapping", "long-regex"} {
@@ -275,7 +275,7 @@ func TestTheSchemaRefusesWhatTheLoaderRefusesByShape(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if s.Validate(value(t, data)) == nil {
+		if s.Validate(yamlToJSON(t, data)) == nil {
 			t.Errorf("%s is valid", name)
 		}
 	}

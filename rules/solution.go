@@ -8,12 +8,12 @@ import (
 
 // A solution is one choice of nodes and matches for which all steps of a variant hold.
 type solution struct {
-	way      *Way
+	variant  *Way
 	nodes    bindings[string] // node names by variable
 	vars     bindings[string]
 	named    bindings[*event.Match]
 	evidence []*event.Match
-	seen     []*event.Match // the evidence that "see" steps required
+	required []*event.Match // the evidence that "see" steps required
 	marks    []int          // for Explain: the length of evidence before each step
 }
 
@@ -21,15 +21,15 @@ type solution struct {
 type bindings[V comparable] []binding[V]
 
 type binding[V comparable] struct {
-	name string
-	to   V
+	name  string
+	value V
 }
 
 // get returns the latest value bound to name, and whether there is one.
 func (b bindings[V]) get(name string) (V, bool) {
 	for i := len(b) - 1; i >= 0; i-- {
 		if b[i].name == name {
-			return b[i].to, true
+			return b[i].value, true
 		}
 	}
 	var none V
@@ -56,7 +56,7 @@ func (a *solution) extend(st *Step, ms ...*event.Match) *solution {
 	if len(ms) > 0 {
 		a.evidence = append(a.evidence, ms...)
 		if len(st.See) > 0 {
-			a.seen = append(a.seen, ms...)
+			a.required = append(a.required, ms...)
 		}
 		m := ms[0]
 		if st.On != "" {
@@ -73,19 +73,19 @@ func (a *solution) extend(st *Step, ms ...*event.Match) *solution {
 }
 
 // A checkpoint records the size of a solution, for restore.
-type size struct{ nodes, vars, named, evidence, seen int }
+type checkpoint struct{ nodes, vars, named, evidence, seen int }
 
-func (a *solution) size() size {
-	return size{len(a.nodes), len(a.vars), len(a.named), len(a.evidence), len(a.seen)}
+func (a *solution) checkpoint() checkpoint {
+	return checkpoint{len(a.nodes), len(a.vars), len(a.named), len(a.evidence), len(a.required)}
 }
 
 // restore undoes everything that was bound since the checkpoint.
-func (a *solution) cut(to size) {
-	a.nodes, a.vars, a.named, a.evidence, a.seen = a.nodes[:to.nodes], a.vars[:to.vars], a.named[:to.named], a.evidence[:to.evidence], a.seen[:to.seen]
+func (a *solution) restore(to checkpoint) {
+	a.nodes, a.vars, a.named, a.evidence, a.required = a.nodes[:to.nodes], a.vars[:to.vars], a.named[:to.named], a.evidence[:to.evidence], a.required[:to.seen]
 }
 
 // clone returns a copy that later calls to extend and restore do not affect.
 func (a *solution) clone() *solution {
-	return &solution{a.way, slices.Clone(a.nodes), slices.Clone(a.vars), slices.Clone(a.named), slices.Clone(a.evidence), slices.Clone(a.seen),
+	return &solution{a.variant, slices.Clone(a.nodes), slices.Clone(a.vars), slices.Clone(a.named), slices.Clone(a.evidence), slices.Clone(a.required),
 		slices.Clone(a.marks)}
 }

@@ -29,56 +29,56 @@ type Case struct {
 // Limits on the search for one variant. The most demanding built-in variant was seen to need 46,000 tries and 150,000
 // checks. At the limits, a variant takes a few tenths of a second.
 const (
-	mostSolutions = 20_000    // more than there are matches, so that each start gets a share
-	mostShare     = 200       // solutions that start with the same match
-	mostTries     = 200_000   // matches that are bound to a step
-	mostLooks     = 4_000_000 // conditions that are tested against matches
-	mostSearches  = 200       // variants that get the full budget; any more must share it
+	maxSolutions         = 20_000    // more than there are matches, so that each start gets a share
+	maxSolutionsPerStart = 200       // solutions that start with the same match
+	maxTries             = 200_000   // matches that are bound to a step
+	maxChecks            = 4_000_000 // conditions that are tested against matches
+	maxFullSearches      = 200       // variants that get the full budget; any more must share it
 )
 
 // A solver searches for the choices of nodes and matches for which a variant holds.
 type solver struct {
-	c          *Case
+	input      *Case
 	byID       map[string][]*event.Match
 	byEffect   map[string][]*event.Match         // cache for matchesByEffect
 	spans      map[string][2]time.Time           // cache for logSpan
-	lasts      map[string][]time.Time            // cache for firstEndingAfter
-	byLine     map[line][]suspect                // cache for bugMatches
-	when       map[string]map[string][]time.Time // cache for matchTimes
-	turned     []time.Time                       // cache for restartTimes
+	latestEnds map[string][]time.Time            // cache for firstEndingAfter
+	bugsByLine map[lineKey][]bugMatch            // cache for bugMatches
+	times      map[string]map[string][]time.Time // cache for matchTimes
+	restarts   []time.Time                       // cache for restartTimes
 	lifecycles map[string]*lifecycle             // cache for lifecycle
 	expected   *expectations
 	nodes      map[string]diagnosis.Node
-	of         int // total of all diagnoses
-	way        *Way
+	variants   int // total of all diagnoses
+	variant    *Way
 	found      []*solution
-	most       int                           // len(found) at which the current start is exhausted
-	tries      int                           // remaining budget
-	looks      int                           // remaining budget
-	missing    []string                      // why an absent step could not be decided
-	owned      map[line]*diagnosis.Diagnosis // the diagnosis that explains each line
+	shareLimit int                              // len(found) at which the current start is exhausted
+	tries      int                              // remaining budget
+	checks     int                              // remaining budget
+	missing    []string                         // why an absent step could not be decided
+	attributed map[lineKey]*diagnosis.Diagnosis // the diagnosis that explains each line
 
-	explain bool        // record progress for Explain
-	reach   int         // index of the furthest step that was tried
-	deepest []*solution // partial solutions that reached it
+	tracing     bool        // record progress for Explain
+	deepestStep int         // index of the furthest step that was tried
+	deepest     []*solution // partial solutions that reached it
 }
 
-func newSolver(c *Case, ways int) *solver {
-	s := &solver{c: c, of: ways, byID: grouped(c.Matches, c.Facts), lasts: map[string][]time.Time{}, when: map[string]map[string][]time.Time{}, nodes: map[string]diagnosis.Node{}, owned: make(map[line]*diagnosis.Diagnosis, len(c.Matches))}
+func newSolver(c *Case, variants int) *solver {
+	s := &solver{input: c, variants: variants, byID: groupBySignature(c.Matches, c.Facts), latestEnds: map[string][]time.Time{}, times: map[string]map[string][]time.Time{}, nodes: map[string]diagnosis.Node{}, attributed: make(map[lineKey]*diagnosis.Diagnosis, len(c.Matches))}
 	for _, n := range c.Nodes {
 		s.nodes[n.Name] = n
 	}
-	s.refill()
+	s.resetBudget()
 	return s
 }
 
 // fork returns a solver for the same input, for use in another goroutine.
-func (s *solver) another() *solver {
-	return &solver{c: s.c, of: s.of, byID: s.byID, lasts: map[string][]time.Time{}, nodes: s.nodes}
+func (s *solver) fork() *solver {
+	return &solver{input: s.input, variants: s.variants, byID: s.byID, latestEnds: map[string][]time.Time{}, nodes: s.nodes}
 }
 
 // groupBySignature groups matches by signature, preserving their order.
-func grouped(lists ...[]*event.Match) map[string][]*event.Match {
+func groupBySignature(lists ...[]*event.Match) map[string][]*event.Match {
 	all := slices.Concat(lists...)
 	numbers, counts := map[string]int{}, []int(nil)
 	of := make([]int, len(all)) // the group of each match
@@ -107,86 +107,86 @@ func grouped(lists ...[]*event.Match) map[string][]*event.Match {
 
 // solve returns the solutions of a variant, and the reasons why any part of the search was inconclusive.
 func (s *solver) solve(v *Way) ([]*solution, []string) {
-	s.way, s.found, s.missing, s.most = v, nil, nil, mostSolutions
-	s.refill()
-	s.step(0, &solution{way: v})
-	if len(s.found) == 0 && s.spent() {
-		s.missing = append(s.missing, givenUp)
+	s.variant, s.found, s.missing, s.shareLimit = v, nil, nil, maxSolutions
+	s.resetBudget()
+	s.search(0, &solution{variant: v})
+	if len(s.found) == 0 && s.exhausted() {
+		s.missing = append(s.missing, searchLimitReason)
 	}
 	return s.found, s.missing
 }
 
-const givenUp = "the search hit its limit because too many lines match the first steps"
+const searchLimitReason = "the search hit its limit because too many lines match the first steps"
 
 // resetBudget restores the budget for a new search.
-func (s *solver) refill() {
-	s.tries, s.looks = mostTries, mostLooks
-	if s.of > mostSearches {
-		s.tries, s.looks = max(1, mostTries*mostSearches/s.of), max(1, mostLooks*mostSearches/s.of)
+func (s *solver) resetBudget() {
+	s.tries, s.checks = maxTries, maxChecks
+	if s.variants > maxFullSearches {
+		s.tries, s.checks = max(1, maxTries*maxFullSearches/s.variants), max(1, maxChecks*maxFullSearches/s.variants)
 	}
 }
 
 // exhausted reports whether the search has used up its budget.
-func (s *solver) spent() bool { return s.tries < 0 || s.looks < 0 }
+func (s *solver) exhausted() bool { return s.tries < 0 || s.checks < 0 }
 
-func (s *solver) step(i int, a *solution) {
-	if s.explain {
-		s.reached(i, a)
+func (s *solver) search(i int, a *solution) {
+	if s.tracing {
+		s.recordProgress(i, a)
 	}
-	if len(s.found) >= s.most || s.spent() {
+	if len(s.found) >= s.shareLimit || s.exhausted() {
 		return
 	}
-	if i == len(s.way.Steps) {
+	if i == len(s.variant.Steps) {
 		s.found = append(s.found, a.clone())
 		return
 	}
-	st := &s.way.Steps[i]
-	was := a.size()
+	st := &s.variant.Steps[i]
+	saved := a.checkpoint()
 	var alike []*event.Match // interchangeable matches, which form a single solution
-	last := i > 0 && i == len(s.way.Steps)-1
-	together := last && !st.names(a)
+	last := i > 0 && i == len(s.variant.Steps)-1
+	together := last && !st.bindsNewName(a)
 	try := func(m *event.Match) bool {
 		// Once the share of solutions is nearly used up, the remaining matches of one node form a single solution.
-		overflow := last && len(s.found) >= s.most-1 && len(st.Bind) == 0
+		overflow := last && len(s.found) >= s.shareLimit-1 && len(st.Bind) == 0
 		if overflow && !together && len(alike) > 0 && m.Node != alike[0].Node {
 			return true
 		}
 		if together || overflow {
 			// Of too many, keep the first ones and the last, which shows how long the trouble lasted.
-			alike = append(alike[:min(len(alike), max(1, s.most-len(s.found)-1))], m)
-			return len(alike) < s.most-len(s.found) || s.looks > mostLooks/2
+			alike = append(alike[:min(len(alike), max(1, s.shareLimit-len(s.found)-1))], m)
+			return len(alike) < s.shareLimit-len(s.found) || s.checks > maxChecks/2
 		}
 		if i == 0 {
-			s.share(s.firsts(st))
+			s.limitShare(s.countMatches(st))
 		}
-		if s.tries--; s.spent() || len(s.found) >= s.most {
+		if s.tries--; s.exhausted() || len(s.found) >= s.shareLimit {
 			return false
 		}
-		s.step(i+1, a.extend(st, m))
-		a.cut(was)
+		s.search(i+1, a.extend(st, m))
+		a.restore(saved)
 		return true
 	}
 	switch {
 	case len(st.No) > 0:
-		s.absent(i, st, a)
+		s.searchAbsent(i, st, a)
 	case len(st.Maybe) > 0:
 		ms := s.candidates(st, st.Maybe, a)
-		s.step(i+1, a.extend(&Step{As: st.As}, few(ms)...))
-		a.cut(was)
+		s.search(i+1, a.extend(&Step{As: st.As}, sampleMatches(ms)...))
+		a.restore(saved)
 	case st.Times > 1 || st.Nodes > 1:
-		groups := s.often(st, a)
+		groups := s.frequentGroups(st, a)
 		for _, ms := range groups {
 			if i == 0 {
-				s.share(len(groups))
+				s.limitShare(len(groups))
 			}
-			if s.tries--; s.spent() {
+			if s.tries--; s.exhausted() {
 				return
 			}
-			s.step(i+1, a.extend(st, ms...))
-			a.cut(was)
+			s.search(i+1, a.extend(st, ms...))
+			a.restore(saved)
 		}
 	case len(st.See) == 1:
-		s.each(st, st.See, a, try)
+		s.eachCandidate(st, st.See, a, try)
 	default:
 		for _, m := range s.candidates(st, st.See, a) {
 			if !try(m) {
@@ -196,24 +196,24 @@ func (s *solver) step(i int, a *solution) {
 	}
 	if len(alike) > 0 {
 		s.found = append(s.found, a.extend(st, alike...).clone())
-		a.cut(was)
+		a.restore(saved)
 	}
 }
 
 // bindsNewName reports whether st binds a name that would distinguish its matches in the solution a.
-func (st *Step) names(a *solution) bool {
+func (st *Step) bindsNewName(a *solution) bool {
 	_, bound := a.nodes.get(st.On)
 	return st.As != "" || len(st.Bind) > 0 || st.On != "" && !bound
 }
 
 // limitShare limits the solutions for the next of n matches of the first step, so that last month's incident cannot use
 // up the budget for today's.
-func (s *solver) share(of int) {
-	s.most = min(mostSolutions, len(s.found)+max(1, min(mostShare, mostSolutions/of)))
+func (s *solver) limitShare(n int) {
+	s.shareLimit = min(maxSolutions, len(s.found)+max(1, min(maxSolutionsPerStart, maxSolutions/n)))
 }
 
 // countMatches returns the number of matches of the step's signatures.
-func (s *solver) firsts(st *Step) int {
+func (s *solver) countMatches(st *Step) int {
 	n := 0
 	for _, id := range st.See {
 		n += len(s.byID[id])
@@ -222,7 +222,7 @@ func (s *solver) firsts(st *Step) int {
 }
 
 // sampleMatches returns the first three matches and the last.
-func few(ms []*event.Match) []*event.Match {
+func sampleMatches(ms []*event.Match) []*event.Match {
 	if len(ms) <= 4 {
 		return ms
 	}
@@ -231,9 +231,9 @@ func few(ms []*event.Match) []*event.Match {
 
 // searchAbsent continues the search if no match violates the absent step st and the logs are complete enough to show
 // that.
-func (s *solver) absent(i int, st *Step, a *solution) {
+func (s *solver) searchAbsent(i int, st *Step, a *solution) {
 	some := false
-	s.each(st, st.No, a, func(*event.Match) bool {
+	s.eachCandidate(st, st.No, a, func(*event.Match) bool {
 		some = true
 		return false
 	})
@@ -241,18 +241,18 @@ func (s *solver) absent(i int, st *Step, a *solution) {
 		return
 	}
 	from, to := s.window(st, a)
-	if s.c.Missing != nil {
-		if why := s.c.Missing(a.node(st.On), from, to); why != "" {
+	if s.input.Missing != nil {
+		if why := s.input.Missing(a.node(st.On), from, to); why != "" {
 			s.missing = append(s.missing, why)
 			return
 		}
 	}
-	s.step(i+1, a)
+	s.search(i+1, a)
 }
 
 // timeSlack is how far outside a period a line may be and still count as during it. Peers notice failures late, and
 // clocks differ.
-const meanwhile = time.Minute
+const timeSlack = time.Minute
 
 // window returns the period that a step applies to. A zero time means no bound.
 func (s *solver) window(st *Step, a *solution) (from, to time.Time) {
@@ -260,7 +260,7 @@ func (s *solver) window(st *Step, a *solution) (from, to time.Time) {
 		from, to = of.At.Add(st.Within.From.Duration), of.At.Add(st.Within.To.Duration)
 	}
 	if m, has := a.named.get(st.During); has {
-		from, to = m.At.Add(-meanwhile), m.LastAt.Add(meanwhile)
+		from, to = m.At.Add(-timeSlack), m.LastAt.Add(timeSlack)
 	}
 	if m, has := a.named.get(st.After); has && m.At.After(from) {
 		from = m.At
@@ -274,7 +274,7 @@ func (s *solver) window(st *Step, a *solution) (from, to time.Time) {
 // candidates returns the matches of the given signatures that satisfy a step, in time order.
 func (s *solver) candidates(st *Step, ids []string, a *solution) []*event.Match {
 	var out []*event.Match
-	s.each(st, ids, a, func(m *event.Match) bool {
+	s.eachCandidate(st, ids, a, func(m *event.Match) bool {
 		out = append(out, m)
 		return true
 	})
@@ -285,25 +285,25 @@ func (s *solver) candidates(st *Step, ids []string, a *solution) []*event.Match 
 }
 
 // eachCandidate calls yield for each candidate, one signature after another, until yield returns false.
-func (s *solver) each(st *Step, ids []string, a *solution, yield func(*event.Match) bool) {
+func (s *solver) eachCandidate(st *Step, ids []string, a *solution, yield func(*event.Match) bool) {
 	from, to := s.window(st, a)
 	before, _ := a.named.get(st.Within.Of)
 	if st.Within.From.Duration <= 0 {
 		before = nil
 	}
 	cost := 1 + len(st.NotOn) + len(st.Bind) + len(st.Where)
-	var room [4]asked
+	var room [4]comparison
 	where := room[:0]
 	for _, id := range ids {
 		list := s.byID[id]
 		if !from.IsZero() {
-			list = list[s.lasting(id, list, from):]
+			list = list[s.firstEndingAfter(id, list, from):]
 		}
 		for _, m := range list {
-			if s.looks -= cost; s.looks < 0 || !to.IsZero() && m.At.After(to) {
+			if s.checks -= cost; s.checks < 0 || !to.IsZero() && m.At.After(to) {
 				break
 			}
-			if !from.IsZero() && m.LastAt.Before(from) || !s.fits(st, m, a, &where) {
+			if !from.IsZero() && m.LastAt.Before(from) || !s.satisfies(st, m, a, &where) {
 				continue
 			}
 			// a run that began earlier is not a recurrence
@@ -318,8 +318,8 @@ func (s *solver) each(st *Step, ids []string, a *solution, yield func(*event.Mat
 }
 
 // firstEndingAfter returns the index of the first of a signature's matches that lasts at least until the given time.
-func (s *solver) lasting(id string, list []*event.Match, until time.Time) int {
-	reached, known := s.lasts[id]
+func (s *solver) firstEndingAfter(id string, list []*event.Match, until time.Time) int {
+	reached, known := s.latestEnds[id]
 	if !known { // reached[i] is the latest end in list[:i+1]
 		reached = make([]time.Time, len(list))
 		last := time.Time{}
@@ -329,14 +329,14 @@ func (s *solver) lasting(id string, list []*event.Match, until time.Time) int {
 			}
 			reached[i] = last
 		}
-		s.lasts[id] = reached
+		s.latestEnds[id] = reached
 	}
 	return sort.Search(len(reached), func(i int) bool { return !reached[i].Before(until) })
 }
 
 // satisfies reports whether m meets the conditions of st other than time. where caches the parsed comparisons between
 // calls.
-func (s *solver) fits(st *Step, m *event.Match, a *solution, where *[]asked) bool {
+func (s *solver) satisfies(st *Step, m *event.Match, a *solution, where *[]comparison) bool {
 	if st.On != "" {
 		if n, bound := a.nodes.get(st.On); bound && n != m.Node {
 			return false
@@ -355,13 +355,13 @@ func (s *solver) fits(st *Step, m *event.Match, a *solution, where *[]asked) boo
 	}
 	for i, t := range st.Where {
 		if i == len(*where) {
-			*where = append(*where, s.asked(t.Of, m, a))
+			*where = append(*where, s.parseComparison(t.Of, m, a))
 		}
 		x := &(*where)[i]
-		if x.own {
-			*x = s.asked(t.Of, m, a)
+		if x.perMatch {
+			*x = s.parseComparison(t.Of, m, a)
 		}
-		if !x.by(m.Capture(t.Name)) {
+		if !x.holds(m.Capture(t.Name)) {
 			return false
 		}
 	}
@@ -370,7 +370,7 @@ func (s *solver) fits(st *Step, m *event.Match, a *solution, where *[]asked) boo
 
 // frequentGroups returns the runs of matches that satisfy Times, In and Nodes. Matches are counted separately for each
 // node, if the step has At, and for each value that it binds.
-func (s *solver) often(st *Step, a *solution) [][]*event.Match {
+func (s *solver) frequentGroups(st *Step, a *solution) [][]*event.Match {
 	all := s.candidates(st, st.See, a)
 	groups := map[string][]*event.Match{}
 	var order []string
@@ -389,16 +389,16 @@ func (s *solver) often(st *Step, a *solution) [][]*event.Match {
 	}
 	var out [][]*event.Match
 	for _, k := range order {
-		out = append(out, stretches(groups[k], st)...)
+		out = append(out, denseRuns(groups[k], st)...)
 	}
 	return out
 }
 
 // denseRuns returns the maximal runs in which every match lies in a window of length st.In with enough matches and
 // nodes. If st.In is zero, it uses splitAtPauses. The matches must be in time order.
-func stretches(ms []*event.Match, st *Step) [][]*event.Match {
+func denseRuns(ms []*event.Match, st *Step) [][]*event.Match {
 	if st.In.Duration == 0 {
-		return bouts(ms, st)
+		return splitAtPauses(ms, st)
 	}
 	var out [][]*event.Match
 	count, nodes, end := 0, map[string]int{}, 0 // totals for ms[i:end]
@@ -430,7 +430,7 @@ func stretches(ms []*event.Match, st *Step) [][]*event.Match {
 }
 
 // splitAtPauses splits the matches at long pauses. It returns nil unless they have enough lines and nodes in total.
-func bouts(ms []*event.Match, st *Step) [][]*event.Match {
+func splitAtPauses(ms []*event.Match, st *Step) [][]*event.Match {
 	count, nodes := 0, map[string]bool{}
 	var out [][]*event.Match
 	begin, last := 0, time.Time{}

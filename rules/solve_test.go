@@ -11,7 +11,7 @@ import (
 )
 
 // Of two folded runs, the one that starts first may end last.
-func TestARunBehindShorterOnesIsSeen(t *testing.T) {
+func TestCandidates_IncludesLongRunThatStartedEarlier(t *testing.T) {
 	at := func(minute int) time.Time { return time.Date(2026, 11, 22, 19, minute, 0, 0, time.UTC) }
 	long := &event.Match{Signature: "s", At: at(0), LastAt: at(10), Line: 1}
 	short := &event.Match{Signature: "s", At: at(1), LastAt: at(1), Line: 2}
@@ -26,7 +26,7 @@ func TestARunBehindShorterOnesIsSeen(t *testing.T) {
 }
 
 // The last step never holds, and the others hold in 2^40 ways.
-func TestASearchThatLeadsNowhereIsGivenUp(t *testing.T) {
+func TestSolve_StopsAtSearchLimit(t *testing.T) {
 	minute := func(n int) time.Time { return time.Date(2026, 11, 22, 19, n, 0, 0, time.UTC) }
 	var ms []*event.Match
 	for i := range 8 {
@@ -53,25 +53,25 @@ func TestASearchThatLeadsNowhereIsGivenUp(t *testing.T) {
 				t.Errorf("%d found", len(found))
 			}
 			// one group allows only one choice
-			if tells := slices.Contains(missing, givenUp); tells != (name != "groups of matches") {
+			if tells := slices.Contains(missing, searchLimitReason); tells != (name != "groups of matches") {
 				t.Errorf("says %q", missing)
 			}
 		})
 	}
 }
 
-func TestManyWaysShareTheSearch(t *testing.T) {
-	one, many := newSolver(&Case{}, 1), newSolver(&Case{}, 100*mostSearches)
-	if one.tries != mostTries || one.looks != mostLooks {
-		t.Errorf("one has %d tries and %d looks", one.tries, one.looks)
+func TestSolver_VariantsShareBudget(t *testing.T) {
+	one, many := newSolver(&Case{}, 1), newSolver(&Case{}, 100*maxFullSearches)
+	if one.tries != maxTries || one.checks != maxChecks {
+		t.Errorf("one has %d tries and %d looks", one.tries, one.checks)
 	}
-	if many.tries != mostTries/100 || many.looks != mostLooks/100 {
-		t.Errorf("each of many has %d tries and %d looks", many.tries, many.looks)
+	if many.tries != maxTries/100 || many.checks != maxChecks/100 {
+		t.Errorf("each of many has %d tries and %d looks", many.tries, many.checks)
 	}
 }
 
 // The sliding window must agree with testing a window from every match and merging those that overlap.
-func TestStretchesAreAllThatIsOftenEnough(t *testing.T) {
+func TestDenseRuns_AgreesWithNaiveSearch(t *testing.T) {
 	slow := func(ms []*event.Match, st *Step) [][]*event.Match {
 		var out [][]*event.Match
 		begin, until := 0, 0
@@ -101,7 +101,7 @@ func TestStretchesAreAllThatIsOftenEnough(t *testing.T) {
 			ms = append(ms, &event.Match{At: at, Node: string(rune('a' + r.IntN(4))), Count: 1 + r.IntN(3)})
 		}
 		st := &Step{Times: 1 + r.IntN(8), Nodes: r.IntN(4), In: Span{time.Duration(1+r.IntN(6)) * time.Second}}
-		got, want := stretches(ms, st), slow(ms, st)
+		got, want := denseRuns(ms, st), slow(ms, st)
 		if !slices.EqualFunc(got, want, slices.Equal) {
 			t.Fatalf("of %d matches %d stretches, want %d: %+v", len(ms), len(got), len(want), st)
 		}
@@ -118,7 +118,7 @@ func TestStretchesAreAllThatIsOftenEnough(t *testing.T) {
 }
 
 // In a flooded log, one match stands for lines that are hours apart. It must not count as its own recurrence.
-func TestWhatBeganBeforeIsNotTheNextOfItsKind(t *testing.T) {
+func TestCandidates_FoldedRunIsNotItsOwnRecurrence(t *testing.T) {
 	at := func(minutes int) time.Time {
 		return time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC).Add(time.Duration(minutes) * time.Minute)
 	}

@@ -18,7 +18,7 @@ type Text struct {
 	End   bool   `yaml:"at-end,end"`   // for a reason: match only at the end of the error
 	Weak  bool   `yaml:"generic,weak"` // match only if no other text does
 
-	mark string // the substring by which the messageIndex finds it; "" if not yet chosen
+	anchor string // the substring by which the messageIndex finds it; "" if not yet chosen
 }
 
 // readNode implements nodeReader. The node is a string or a mapping.
@@ -29,11 +29,11 @@ func (t *Text) readNode(d *decoder, n *yaml.Node) {
 		type plain Text
 		d.read(n, (*plain)(t))
 	}
-	if t.constant() < shortestLiteral && !t.End {
-		d.fail(n, "text %q has fewer than %d literal characters", t.Text, shortestLiteral)
+	if t.literalLen() < minLiteral && !t.End {
+		d.fail(n, "text %q has fewer than %d literal characters", t.Text, minLiteral)
 	}
-	if l := len(t.test().literal()); t.quiet() && l < longLiteral {
-		d.fail(n, "text %q: at level %s, a text needs %d consecutive literal characters", t.Text, t.Level, longLiteral)
+	if l := len(t.condition().literal()); t.belowWarning() && l < minLongLiteral {
+		d.fail(n, "text %q: at level %s, a text needs %d consecutive literal characters", t.Text, t.Level, minLongLiteral)
 	}
 	if t.Level != "" && event.ParseLevel(t.Level).String() != t.Level {
 		d.fail(n, "text %q: invalid level %q", t.Text, t.Level)
@@ -41,16 +41,16 @@ func (t *Text) readNode(d *decoder, n *yaml.Node) {
 }
 
 // belowWarning reports whether the text is logged below warning level, so that the prefilter must look for it.
-func (t *Text) quiet() bool {
+func (t *Text) belowWarning() bool {
 	l := event.ParseLevel(t.Level)
 	return l != event.LevelUnknown && l < event.LevelWarning
 }
 
 // condition returns a condition that requires the text's literal parts in the message.
-func (t *Text) test() *Test {
+func (t *Text) condition() *Test {
 	out := &Test{}
 	for _, p := range t.parts() {
-		if p = strings.TrimSpace(p); len(p) >= shortestLiteral {
+		if p = strings.TrimSpace(p); len(p) >= minLiteral {
 			f := FieldTest{Field: "msg", Text: p}
 			f.prepare()
 			out.Fields = append(out.Fields, f)
@@ -60,9 +60,9 @@ func (t *Text) test() *Test {
 }
 
 // literalLen returns the number of literal characters in the text.
-func (t *Text) constant() int { return letters(t.parts()) }
+func (t *Text) literalLen() int { return totalLiteralLen(t.parts()) }
 
-func letters(parts []string) int {
+func totalLiteralLen(parts []string) int {
 	n := 0
 	for _, p := range parts {
 		n += len(strings.TrimSpace(p))
@@ -96,7 +96,7 @@ func (t *Text) parts() []string {
 
 // findParts finds the parts in text, in order, and returns where they start and end. The final literal may lack its
 // trailing spaces, as when "for instanceId %s" is logged with an empty ID.
-func find(text string, parts []string) (from, to int, ok bool) {
+func findParts(text string, parts []string) (from, to int, ok bool) {
 	from = -1
 	for i, p := range parts {
 		last := i == len(parts)-1
@@ -129,8 +129,8 @@ func find(text string, parts []string) (from, to int, ok bool) {
 
 // containsParts reports whether the parts occur in text. If alone is set, they must form a whole link of an error
 // chain.
-func within(text string, parts []string, alone bool) bool {
-	from, to, ok := find(text, parts)
+func containsParts(text string, parts []string, alone bool) bool {
+	from, to, ok := findParts(text, parts)
 	if !ok || !alone {
 		return ok
 	}

@@ -72,12 +72,12 @@ func (u Unmatched) Promote(r *diagnosis.Result, groups []diagnosis.Unknown, acce
 // AddLeadUp adds to a finding the unknown warning or error that was first logged just before the finding began, on any
 // node. Such a message often names the cause that the finding's own lines lack.
 func (u Unmatched) AddLeadUp(r *diagnosis.Result, d *diagnosis.Diagnosis) {
-	if !isLoud(d) || d.Unmatched || d.Defect != nil || u.Rules.diagByID[d.ID] != nil || len(d.Evidence) == 0 {
+	if !isPrimaryProblem(d) || d.Unmatched || d.Defect != nil || u.Rules.diagByID[d.ID] != nil || len(d.Evidence) == 0 {
 		return
 	}
 	first := &d.Evidence[0]
 	for _, g := range u.byRelevance(r.Unrecognised) {
-		elsewhere := g.Source != first.Source && !g.First.IsZero() && g.First.Sub(first.Time.Time).Abs() <= moment
+		elsewhere := g.Source != first.Source && !g.First.IsZero() && g.First.Sub(first.Time.Time).Abs() <= burstWindow
 		if !elsewhere && !precedes(g.Source, g.Line, g.First, first) || apiError(first.Text) != "" {
 			continue
 		}
@@ -104,8 +104,8 @@ func (u Unmatched) MostTelling(r *diagnosis.Result) (d diagnosis.Diagnosis, ok b
 
 // byRelevance looks up the details of groups and sorts them: the most severe first, then those that recur, then in the
 // order of the log, since the first error of a burst usually causes the others.
-func (u Unmatched) byRelevance(groups []diagnosis.Unknown) []*unknown {
-	var out []*unknown
+func (u Unmatched) byRelevance(groups []diagnosis.Unknown) []*unknownGroup {
+	var out []*unknownGroup
 	for _, g := range groups {
 		details := u.Unknowns.groups[string(rune(event.ParseLevel(g.Level)))+g.Template]
 		if details != nil && !isStackDump(g.Text) && !introducesResponse(g, groups) {
@@ -114,7 +114,7 @@ func (u Unmatched) byRelevance(groups []diagnosis.Unknown) []*unknown {
 			out = append(out, &group)
 		}
 	}
-	slices.SortStableFunc(out, func(a, b *unknown) int {
+	slices.SortStableFunc(out, func(a, b *unknownGroup) int {
 		return cmp.Or(cmp.Compare(b.level, a.level), cmp.Compare(b.Count/minRecurrences, a.Count/minRecurrences),
 			a.First.Compare(b.First.Time), cmp.Compare(a.Source, b.Source), cmp.Compare(a.Line, b.Line))
 	})
@@ -137,7 +137,7 @@ func sourceNamed(r *diagnosis.Result, name string) *diagnosis.Source {
 }
 
 // endsProcess reports whether the error is fatal, or is the last thing that one of OpenZiti's commands printed.
-func (u Unmatched) endsProcess(g *unknown, last *diagnosis.Source) bool {
+func (u Unmatched) endsProcess(g *unknownGroup, last *diagnosis.Source) bool {
 	if g.level >= event.LevelFatal {
 		return true
 	}
@@ -146,7 +146,7 @@ func (u Unmatched) endsProcess(g *unknown, last *diagnosis.Source) bool {
 }
 
 // recursToEnd reports whether the error began well after the start of the log and was still recurring at its end.
-func (g *unknown) recursToEnd(first, last *diagnosis.Source) bool {
+func (g *unknownGroup) recursToEnd(first, last *diagnosis.Source) bool {
 	span := g.Last.Sub(g.First.Time)
 	if g.First.IsZero() || first.First.IsZero() || g.Count < minRecurrences || span < minRecurring {
 		return false
@@ -159,11 +159,11 @@ func (g *unknown) recursToEnd(first, last *diagnosis.Source) bool {
 }
 
 // symptomsAfter returns the indexes of the vague findings whose first line directly follows the error.
-func (u Unmatched) symptomsAfter(g *unknown, all []diagnosis.Diagnosis) []int {
+func (u Unmatched) symptomsAfter(g *unknownGroup, all []diagnosis.Diagnosis) []int {
 	var out []int
 	for i := range all {
 		d := &all[i]
-		if !isLoud(d) || !u.isSymptom(d) {
+		if !isPrimaryProblem(d) || !u.isSymptom(d) {
 			continue
 		}
 		first := &d.Evidence[0]
@@ -188,26 +188,26 @@ func (u Unmatched) isSymptom(d *diagnosis.Diagnosis) bool {
 
 func precedes(source string, line int, at diagnosis.Time, next *diagnosis.Evidence) bool {
 	untimed := at.IsZero() || next.Time.IsZero()
-	return source == next.Source && line < next.Line && next.Line-line <= nearLines &&
+	return source == next.Source && line < next.Line && next.Line-line <= burstLines &&
 		(untimed || next.Time.Sub(at.Time) <= precedesWithin)
 }
 
 // isPrimaryProblem reports whether a diagnosis is a problem in its own right.
-func isLoud(d *diagnosis.Diagnosis) bool {
+func isPrimaryProblem(d *diagnosis.Diagnosis) bool {
 	return (d.Role == diagnosis.RootCause || d.Role == diagnosis.Contributing) &&
 		d.Severity.Rank() >= diagnosis.Warning.Rank()
 }
 
 // accompaniesFinding reports whether the error began during a finding that names a cause, and so is probably one more
 // of its effects.
-func (u Unmatched) accompaniesFinding(g *unknown, all []diagnosis.Diagnosis) bool {
+func (u Unmatched) accompaniesFinding(g *unknownGroup, all []diagnosis.Diagnosis) bool {
 	return slices.ContainsFunc(all, func(d diagnosis.Diagnosis) bool {
-		if !isLoud(&d) || u.isSymptom(&d) {
+		if !isPrimaryProblem(&d) || u.isSymptom(&d) {
 			return false
 		}
 		if g.First.IsZero() || d.First.IsZero() {
 			return slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool {
-				return e.Source == g.Source && max(e.Line-g.Line, g.Line-e.Line) <= nearLines
+				return e.Source == g.Source && max(e.Line-g.Line, g.Line-e.Line) <= burstLines
 			})
 		}
 		return !g.First.Before(d.First.Add(-relatedWithin)) && !g.First.After(d.Last.Add(relatedWithin))
@@ -221,7 +221,7 @@ func insertCause(all []diagnosis.Diagnosis, d diagnosis.Diagnosis, symptoms []in
 		all[i].Role, all[i].ExplainedBy = diagnosis.Consequence, d.ID
 		d.Explains = append(d.Explains, all[i].ID)
 	}
-	at := slices.IndexFunc(all, func(o diagnosis.Diagnosis) bool { return !isLoud(&o) || o.Status == diagnosis.Over })
+	at := slices.IndexFunc(all, func(o diagnosis.Diagnosis) bool { return !isPrimaryProblem(&o) || o.Status == diagnosis.Over })
 	if at < 0 {
 		at = len(all)
 	}
@@ -231,9 +231,9 @@ func insertCause(all []diagnosis.Diagnosis, d diagnosis.Diagnosis, symptoms []in
 	all = slices.Insert(all, at, d)
 	// The symptoms are consequences now, and those follow the causes.
 	slices.SortStableFunc(all[at:], func(a, b diagnosis.Diagnosis) int {
-		if isLoud(&a) == isLoud(&b) {
+		if isPrimaryProblem(&a) == isPrimaryProblem(&b) {
 			return 0
-		} else if isLoud(&a) {
+		} else if isPrimaryProblem(&a) {
 			return -1
 		}
 		return 1
@@ -242,7 +242,7 @@ func insertCause(all []diagnosis.Diagnosis, d diagnosis.Diagnosis, symptoms []in
 }
 
 // finding describes a group of unknown errors. verb completes the headline after the component's name.
-func (u Unmatched) finding(g *unknown, nodes []diagnosis.Node, verb string) diagnosis.Diagnosis {
+func (u Unmatched) finding(g *unknownGroup, nodes []diagnosis.Node, verb string) diagnosis.Diagnosis {
 	e := parseLine(g.Text, u.Read)
 	f := ParseFailure(e)
 	node := ""
@@ -278,14 +278,14 @@ func (u Unmatched) finding(g *unknown, nodes []diagnosis.Node, verb string) diag
 	if len(f.Error) > maxHeadlineError {
 		sentences = append(sentences, fmt.Sprintf(`The full error is "%s".`, strings.TrimSuffix(f.Error, ".")))
 	}
-	at := situation{set: u.Rules, text: g.Text, program: cmp.Or(g.program, e.Program), readOnly: true}
-	if reason := u.Rules.Reason(failure(e)); reason != nil {
-		m := u.Rules.meaning(nil, reason, at, noValues)
+	at := LineContext{set: u.Rules, Text: g.Text, program: cmp.Or(g.program, e.Program), readOnly: true}
+	if reason := u.Rules.Reason(errorText(e)); reason != nil {
+		m := u.Rules.Describe(nil, reason, at, noValues)
 		sentences = append(sentences, m.What)
 		for i := range m.Causes { // without a rule for the operation, an error's usual causes are only guesses
 			m.Causes[i].Confirmed = false
 		}
-		d.Cause, d.Rivals = explainCause(m)
+		d.Cause, d.Rivals = SplitCauses(m)
 		d.Remediation = m.Steps
 	}
 	d.Summary = strings.Join(append(sentences, "This error does not match a known problem."), " ")

@@ -1,0 +1,96 @@
+package rules
+
+import (
+	"slices"
+	"strings"
+
+	"zlog/internal/diagnosis"
+)
+
+// CurrentIDs returns the current IDs for a signature ID that may come from an earlier version. A signature that was
+// split has several. Any other ID is returned unchanged.
+func (s *Set) Now(id string) []string {
+	if s.byID[id] != nil || strings.HasPrefix(id, "fact:") {
+		return []string{id}
+	}
+	var out []string
+	for now, sig := range s.byID {
+		if slices.Contains(sig.Was, id) {
+			out = append(out, now)
+		}
+	}
+	if out == nil {
+		return []string{id}
+	}
+	slices.Sort(out)
+	return out
+}
+
+// AllIDs returns a rule's ID followed by the IDs that it had in earlier versions.
+func (s *Set) Was(id string) []string {
+	if sig := s.byID[id]; sig != nil {
+		return append([]string{id}, sig.Was...)
+	}
+	return []string{id}
+}
+
+// WithAliases returns rows followed by a copy of each row under each of its former IDs, so that scripts which select
+// signatures by ID keep working after a rename.
+func (s *Set) WithAliases(rows []diagnosis.Signature) []diagnosis.Signature {
+	all := slices.Clip(rows)
+	for _, row := range rows {
+		row.AliasOf = row.ID
+		for _, row.ID = range s.Was(row.AliasOf)[1:] {
+			row.Nodes = slices.Clone(row.Nodes)
+			all = append(all, row)
+		}
+	}
+	return all
+}
+
+// resolveAliases replaces former IDs in references between rules with the current ones.
+func (s *Set) resolveAliases() {
+	now := func(ids *[]string) {
+		if slices.ContainsFunc(*ids, func(id string) bool { return s.Now(id)[0] != id }) {
+			var out []string
+			for _, id := range *ids {
+				out = append(out, s.Now(id)...)
+			}
+			*ids = slices.Compact(out)
+		}
+	}
+	steps := func(list []Step) {
+		for i := range list {
+			now(&list[i].See)
+			now(&list[i].Maybe)
+			now(&list[i].No)
+		}
+	}
+	for _, dg := range s.diagByID {
+		now(&dg.Shows)
+		steps(dg.Over)
+		for i := range dg.When {
+			steps(dg.When[i].Steps)
+		}
+	}
+	for _, sig := range s.byID {
+		if sig.Retried != nil {
+			now(&sig.Retried.Success)
+		}
+		for i := range sig.Harmless {
+			c := &sig.Harmless[i]
+			now(&c.Then)
+			now(&c.After)
+			now(&c.Without)
+		}
+	}
+	for _, a := range s.operations {
+		now(&a.Works)
+	}
+	for i := range s.Tests {
+		t := &s.Tests[i]
+		now(&t.Want)
+		now(&t.Not)
+		now(&t.Matches)
+	}
+}

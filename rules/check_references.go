@@ -1,0 +1,179 @@
+package rules
+
+import (
+	"maps"
+	"strings"
+
+	"zlog/internal/diagnosis"
+)
+
+// A scope holds the names that earlier steps have bound, and that a step may therefore refer to.
+type scope struct {
+	matches map[string]bool // bound by "as"
+	nodes   map[string]bool // bound by "at"
+	vars    map[string]bool // bound by "bind"
+}
+
+func newScope() *scope {
+	return &scope{map[string]bool{}, map[string]bool{}, map[string]bool{}}
+}
+
+func (n *scope) add(st *Step) {
+	if st.As != "" {
+		n.matches[st.As] = true
+	}
+	if st.On != "" {
+		n.nodes[st.On] = true
+	}
+	for _, t := range st.Bind {
+		n.vars[t.Of] = true
+	}
+}
+
+// copyTo adds the names of n to all.
+func (n *scope) copyTo(all *scope) {
+	maps.Copy(all.matches, n.matches)
+	maps.Copy(all.nodes, n.nodes)
+	maps.Copy(all.vars, n.vars)
+}
+
+// all returns every name in scope, for hints.
+func (n *scope) all() map[string]bool {
+	out := map[string]bool{"self": true, "node": true}
+	for _, m := range []map[string]bool{n.matches, n.nodes, n.vars} {
+		for k := range m {
+			out[k] = true
+		}
+	}
+	return out
+}
+
+// checkReferences checks that the names in a step's conditions are defined. An undefined name would be compared as "",
+// and the step would silently never hold.
+func (c *checker) checkReferences(dg *Diagnosis, st *Step, n *scope) {
+	ids := append(append(append([]string{}, st.See...), st.Maybe...), st.No...)
+	for _, t := range st.Where {
+		c.checkCaptured(dg, st, ids, "where", t.Name)
+		for _, ref := range References(t.Of) {
+			head, part, dotted := strings.Cut(ref, ".")
+			switch {
+			case n.vars[ref], head == "self":
+			case n.nodes[head], head == "node":
+				if dotted && part != "id" && part != "address" && part != "version" && part != "cluster" && part != "name" {
+					c.fail(st.pos, dg.ID, "where: unknown node property %q; use id, address, version, cluster or name", part)
+				}
+			case n.matches[head]:
+				if !dotted {
+					c.fail(st.pos, dg.ID, "where: %q is a match; name one of its captures, such as %s.peer", head, head)
+				}
+			default:
+				c.fail(st.pos, dg.ID, "where: no earlier step defines %q%s", head, didYouMean(head, n.all()))
+			}
+		}
+	}
+	for _, t := range st.Bind {
+		c.checkCaptured(dg, st, ids, "bind", t.Name)
+	}
+	for _, v := range st.NotOn {
+		if !n.nodes[v] {
+			c.fail(st.pos, dg.ID, "not-at: no earlier step has \"at: %s\"%s", v, didYouMean(v, n.nodes))
+		}
+	}
+}
+
+// checkSummary checks that a variant defines every placeholder in its summary, since the reader could not guess a
+// missing value. Remedies are different: there the reader fills in unknown values.
+func (c *checker) checkSummary(dg *Diagnosis, v *Way, n *scope) {
+	text := v.Summary
+	if text == "" {
+		text = dg.Summary
+	}
+	for _, ref := range References(text) {
+		head, _, _ := strings.Cut(ref, ".")
+		if head != "nodes" && head != "count" && head != "node" && !n.vars[ref] && !n.nodes[head] && !n.matches[head] {
+			c.fail(v.pos, dg.ID, "summary: this variant does not define %q%s", ref, didYouMean(head, n.all()))
+		}
+	}
+}
+
+// checkCaptured checks that one of the step's signatures captures name. The captures of facts are not checked.
+func (c *checker) checkCaptured(dg *Diagnosis, st *Step, ids []string, key, name string) {
+	has := map[string]bool{}
+	for _, id := range ids {
+		sig := c.set.byID[id]
+		if sig == nil {
+			return // a fact, or an unknown ID that is reported elsewhere
+		}
+		for i := range sig.Capture {
+			has[sig.Capture[i].Name] = true
+		}
+	}
+	if !has[name] {
+		c.fail(st.pos, dg.ID, "%s: %s does not capture %q%s", key, strings.Join(ids, ", "), name, didYouMean(name, has))
+	}
+}
+
+// References returns the names that a where condition refers to, as $name or {name}.
+func References(want string) []string {
+	want = strings.TrimSpace(strings.TrimLeft(want, "!<>=~"))
+	if ref, ok := strings.CutPrefix(want, "$"); ok {
+		return []string{ref}
+	}
+	return placeholderNames(want)
+}
+
+func placeholderNames(text string) []string {
+	var out []string
+	for _, p := range placeholder().FindAllString(text, -1) {
+		out = append(out, strings.Split(placeholderName(p), ",")...)
+	}
+	return out
+}
+
+// checkSamples checks that a built-in signature with conditions has a sample that matches and one that does not.
+func (c *checker) checkSamples(sig *Signature) {
+	for _, f := range sig.files {
+		if !c.set.builtin[f] {
+			continue
+		}
+		if len(sig.When) == 0 {
+			return
+		}
+		samples := sig.Lines.Get()
+		if len(samples.Match) == 0 {
+			c.fail(sig.pos, sig.ID, "missing samples.match; add a real log line that the signature must match")
+		}
+		if len(samples.Other) == 0 {
+			c.fail(sig.pos, sig.ID, "missing samples.no-match; add a similar line that the signature must not match")
+		}
+		return
+	}
+}
+
+// checkEffect checks that the effect is one that the built-in pack uses, since the cluster history understands no
+// others.
+func (c *checker) checkEffect(sig *Signature) {
+	if sig.Effect == "" || len(c.set.builtin) == 0 || c.set.effects[string(sig.Effect)] {
+		return
+	}
+	c.fail(sig.pos, sig.ID, "unknown effect %q%s", sig.Effect, didYouMean(string(sig.Effect), c.set.effects))
+}
+
+// checkPresentation checks the remedies of a diagnosis, and the severities and kinds of its variants.
+func (c *checker) checkPresentation(dg *Diagnosis) {
+	c.checkRemedy(dg.pos, dg.ID, "remedy", dg.Remedy.Get())
+	c.checkRemedy(dg.pos, dg.ID, "after-recovery", dg.AfterRecovery.Get())
+	for i := range dg.When {
+		v := &dg.When[i]
+		if v.Severity != "" && v.Severity.Rank() < 0 {
+			c.fail(v.pos, dg.ID, "invalid severity %q; use info, warning, error or critical", v.Severity)
+		}
+		if v.Kind != "" && !validKinds[v.Kind] {
+			c.fail(v.pos, dg.ID, "invalid kind %q; use fault, transient or client", v.Kind)
+		}
+	}
+}
+
+var validImpacts = []diagnosis.Taking{diagnosis.TakesProcess, diagnosis.TakesVote, diagnosis.TakesData}
+
+var validKinds = map[string]bool{"fault": true, "transient": true, "client": true}

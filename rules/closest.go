@@ -1,0 +1,94 @@
+package rules
+
+import "strings"
+
+// ClosestSignature returns the signature whose message best fits a fragment, which may be truncated at either end or
+// typed from memory. It returns nil if no message is close enough, or if several signatures are equally close.
+func (s *Set) Near(piece string) *Signature {
+	words := splitWords(piece)
+	if len(words) < minCommonWords {
+		return nil
+	}
+	var best *Signature
+	bestScore, ties := 0.0, 0
+	for _, sig := range s.Signatures {
+		for _, text := range sig.messages() {
+			has := splitWords(text)
+			n := longestCommonRun(words, has)
+			if n < minCommonWords {
+				continue
+			}
+			of := float64(n) / float64(len(has))
+			score := float64(n) / float64(len(words)) // most of the fragment matches
+			if n > minCommonWords {
+				score = max(score, of) // or most of the message does
+			}
+			if score < minCommonShare {
+				continue
+			}
+			score += float64(n)/1000 + of/10_000
+			switch {
+			case score > bestScore:
+				best, bestScore, ties = sig, score, 1
+			case score == bestScore && sig != best:
+				ties++
+			}
+		}
+	}
+	if ties > 1 {
+		return nil
+	}
+	return best
+}
+
+// messages returns the message and error texts that a signature matches.
+func (sig *Signature) messages() []string {
+	var out []string
+	for i := range sig.Texts {
+		out = append(out, sig.Texts[i].Text)
+	}
+	for i := range sig.When {
+		for _, f := range sig.When[i].Fields {
+			if (f.Field == "msg" || f.Field == "error") && f.Text != "" && f.Op != OpRegex && f.Op != OpNot {
+				out = append(out, f.Text)
+			}
+		}
+	}
+	return out
+}
+
+const (
+	minCommonWords = 3
+	minCommonShare = 0.7
+)
+
+// splitWords returns the words of text in lowercase. A variable part becomes "".
+func splitWords(text string) []string {
+	words := strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return strings.ContainsRune(" \t\"'`:,;()[]{}=", r) })
+	for i, w := range words {
+		if strings.Contains(w, "%") || w == "…" || w == "..." {
+			words[i] = ""
+		}
+	}
+	return words
+}
+
+// longestCommonRun returns the length of the longest run of words that both piece and text contain. The last word of
+// piece may be truncated.
+func longestCommonRun(piece, text []string) int {
+	row, longest := make([]int, len(text)+1), 0
+	for i, x := range piece {
+		for j := len(text); j > 0; j-- {
+			switch w := text[j-1]; {
+			case w == "":
+				row[j] = row[j-1]
+			case w == x || i == len(piece)-1 && len(x) > 1 && strings.HasPrefix(w, x):
+				row[j] = row[j-1] + 1
+			default:
+				row[j] = 0
+			}
+			longest = max(longest, row[j])
+		}
+	}
+	return longest
+}

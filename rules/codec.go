@@ -1,0 +1,187 @@
+package rules
+
+import (
+	"encoding/binary"
+	"fmt"
+	"hash/crc32"
+	"reflect"
+)
+
+// The compiled pack is decoded on every run, so its encoding favors decoding speed: values follow each other in the
+// order of their types' fields, and strings point into the data instead of being copied. encoding/gob takes four times
+// as long.
+
+// A packer encodes values, and an unpacker decodes them.
+type (
+	packer   struct{ b []byte }
+	unpacker struct{ s string }
+)
+
+func (p *packer) texts(texts ...string) {
+	for _, t := range texts {
+		p.b = append(binary.AppendUvarint(p.b, uint64(len(t))), t...)
+	}
+}
+
+func (p *packer) flag(is bool) {
+	if is {
+		p.number(1)
+	} else {
+		p.number(0)
+	}
+}
+
+func (p *packer) number(n int) { p.b = binary.AppendVarint(p.b, int64(n)) }
+
+func (u *unpacker) text() string {
+	n := u.uvarint()
+	t := u.s[:n]
+	u.s = u.s[n:]
+	return t
+}
+
+func (u *unpacker) flag() bool { return u.number() == 1 }
+
+func (u *unpacker) number() int {
+	n := u.uvarint()
+	return int(n>>1) ^ -int(n&1)
+}
+
+func (u *unpacker) uvarint() (n uint64) {
+	for i, shift := 0, 0; ; i, shift = i+1, shift+7 {
+		b := u.s[i]
+		n |= uint64(b&0x7f) << shift
+		if b < 0x80 {
+			u.s = u.s[i+1:]
+			return n
+		}
+	}
+}
+
+// selfPacker is implemented by types that encode themselves because they have unexported fields.
+type selfPacker interface {
+	pack(*packer)
+	unpack(*unpacker)
+}
+
+// selfPackerVersion must be incremented whenever the encoding of a selfPacker changes.
+const selfPackerVersion = "2 "
+
+// A codec encodes and decodes values of one type. It ignores unexported struct fields.
+type codec struct {
+	write func(*packer, reflect.Value)
+	read  func(*unpacker, reflect.Value)
+}
+
+// A codecSet holds the codecs of all types reachable from one type, and a description of their layout.
+type codecSet struct {
+	byType map[reflect.Type]*codec
+	layout []byte
+}
+
+func newCodecSet(t reflect.Type) *codecSet {
+	c := &codecSet{byType: map[reflect.Type]*codec{}, layout: []byte(selfPackerVersion)}
+	c.codecFor(t)
+	return c
+}
+
+// checksum identifies the layout of the types. Data written for a different layout cannot be decoded.
+func (c *codecSet) checksum() int {
+	return int(crc32.Checksum(c.layout, crc32.MakeTable(crc32.Castagnoli)))
+}
+
+func (c *codecSet) codecFor(t reflect.Type) *codec {
+	c.layout = append(append(c.layout, t.String()...), ' ')
+	if made := c.byType[t]; made != nil {
+		return made
+	}
+	made := &codec{}
+	c.byType[t] = made // before its elements, since types may be recursive
+	switch {
+	case reflect.PointerTo(t).Implements(reflect.TypeFor[selfPacker]()):
+		made.write = func(p *packer, v reflect.Value) { v.Addr().Interface().(selfPacker).pack(p) }
+		made.read = func(u *unpacker, v reflect.Value) { v.Addr().Interface().(selfPacker).unpack(u) }
+	case t.Kind() == reflect.String:
+		made.write = func(p *packer, v reflect.Value) { p.texts(v.String()) }
+		made.read = func(u *unpacker, v reflect.Value) { v.SetString(u.text()) }
+	case t.Kind() == reflect.Bool:
+		made.write = func(p *packer, v reflect.Value) { p.flag(v.Bool()) }
+		made.read = func(u *unpacker, v reflect.Value) { v.SetBool(u.flag()) }
+	case reflect.Zero(t).CanInt():
+		made.write = func(p *packer, v reflect.Value) { p.number(int(v.Int())) }
+		made.read = func(u *unpacker, v reflect.Value) { v.SetInt(int64(u.number())) }
+	case t.Kind() == reflect.Slice:
+		c.buildSlice(made, t)
+	case t.Kind() == reflect.Pointer:
+		c.buildPointer(made, t)
+	case t.Kind() == reflect.Struct:
+		c.buildStruct(made, t)
+	default:
+		panic(fmt.Sprintf("a rule has a %s, which the compiled pack has no form for", t))
+	}
+	return made
+}
+
+func (c *codecSet) buildSlice(made *codec, t reflect.Type) {
+	of := c.codecFor(t.Elem())
+	made.write = func(p *packer, v reflect.Value) {
+		p.number(v.Len())
+		for i := range v.Len() {
+			of.write(p, v.Index(i))
+		}
+	}
+	made.read = func(u *unpacker, v reflect.Value) {
+		n := u.number()
+		if n == 0 {
+			return
+		}
+		v.Grow(n)
+		v.SetLen(n)
+		for i := range n {
+			of.read(u, v.Index(i))
+		}
+	}
+}
+
+func (c *codecSet) buildPointer(made *codec, t reflect.Type) {
+	of := c.codecFor(t.Elem())
+	made.write = func(p *packer, v reflect.Value) {
+		if v.IsNil() {
+			p.number(0)
+			return
+		}
+		p.number(1)
+		of.write(p, v.Elem())
+	}
+	made.read = func(u *unpacker, v reflect.Value) {
+		if u.number() == 1 {
+			v.Set(reflect.New(t.Elem()))
+			of.read(u, v.Elem())
+		}
+	}
+}
+
+// buildStruct fills in a codec that writes each nonzero exported field after its 1-based index, and then a 0.
+func (c *codecSet) buildStruct(made *codec, t reflect.Type) {
+	of := make([]*codec, t.NumField())
+	for i := range of {
+		if f := t.Field(i); f.IsExported() {
+			c.layout = append(append(c.layout, f.Name...), ' ')
+			of[i] = c.codecFor(f.Type)
+		}
+	}
+	made.write = func(p *packer, v reflect.Value) {
+		for i, f := range of {
+			if f != nil && !v.Field(i).IsZero() && !(v.Field(i).Kind() == reflect.Slice && v.Field(i).Len() == 0) {
+				p.number(i + 1)
+				f.write(p, v.Field(i))
+			}
+		}
+		p.number(0)
+	}
+	made.read = func(u *unpacker, v reflect.Value) {
+		for i := u.number(); i != 0; i = u.number() {
+			of[i-1].read(u, v.Field(i-1))
+		}
+	}
+}

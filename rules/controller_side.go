@@ -1,0 +1,58 @@
+package rules
+
+import (
+	"slices"
+	"strings"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+)
+
+// When a client or a router fails to do something, the controller often logs the reason:
+//
+//	client      09:12:04.611  enrollment failed: not valid      the symptom
+//	controller  09:12:04.598  no CA matches the certificate     the reason
+//
+// On its own the controller's line is routine, since clients send many invalid requests. Together with the client's
+// line it is the cause.
+
+// controllerFindings returns findings for controller lines that accompany every occurrence of another program's
+// failure.
+func (s *Set) controllerFindings(sv *solver, all []*findingBuilder, says map[lineKey]*Signature) []*findingBuilder {
+	var out []*findingBuilder
+	for _, id := range sortedKeys(sv.byID) {
+		sig := s.byID[id]
+		if sig == nil || sig.Vague || sig.Program != string(diagnosis.Controller) || sig.Severity.Rank() < diagnosis.Warning.Rank() ||
+			slices.ContainsFunc(all, func(t *findingBuilder) bool { return t.Signature == sig }) {
+			continue
+		}
+		candidate := &findingBuilder{Signature: sig, set: s, byNode: map[string][]*event.Match{}, controllerSide: true}
+		for _, m := range sv.byID[id] {
+			if says[lineOf(m)] == sig && slices.ContainsFunc(all, func(t *findingBuilder) bool {
+				return t.Vague && sig.explainsClientFailure(t.Signature) && slices.ContainsFunc(t.matches, func(x *event.Match) bool { return coincide(x, m) })
+			}) {
+				candidate.byNode[m.Node] = append(candidate.byNode[m.Node], m)
+			}
+		}
+		if candidate.judge(sv); slices.ContainsFunc(all, func(t *findingBuilder) bool { return t.findCause([]*findingBuilder{candidate}) != nil }) {
+			out = append(out, candidate)
+		}
+	}
+	return out
+}
+
+// explainsClientFailure reports whether sig is a controller's message about the operation that failed in another
+// program's message, or about a more or less specific form of that operation.
+func (sig *Signature) explainsClientFailure(of *Signature) bool {
+	return sig.Program == string(diagnosis.Controller) && of.Program != sig.Program && of.Attempt != "" && sig.Attempt != "" &&
+		(strings.HasPrefix(sig.Attempt, of.Attempt) || strings.HasPrefix(of.Attempt, sig.Attempt))
+}
+
+// mergeEvidence adds the evidence and nodes of the other program's finding to the controller's.
+func mergeEvidence(controller, other *diagnosis.Diagnosis) {
+	controller.Evidence = append(controller.Evidence, other.Evidence...)
+	slices.SortStableFunc(controller.Evidence, func(a, b diagnosis.Evidence) int { return a.Time.Compare(b.Time.Time) })
+	controller.Nodes = append(controller.Nodes, other.Nodes...)
+	slices.Sort(controller.Nodes)
+	controller.Nodes = slices.Compact(controller.Nodes)
+}

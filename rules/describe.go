@@ -1,0 +1,165 @@
+package rules
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// opNames maps each operator to its name in messages.
+var opNames = map[Op]string{
+	OpContains: "contains", OpIs: "is", OpPrefix: "starts with", OpSuffix: "ends with", OpRegex: "matches", OpIn: "is one of",
+	OpGreater: ">", OpLess: "<",
+}
+
+// String describes the condition, as in: msg contains "peer connected".
+func (f *FieldTest) String() string {
+	switch f.Op {
+	case OpNot:
+		return "not (" + f.Not.String() + ")"
+	case OpExists:
+		if f.Text == "false" {
+			return "no " + f.Field
+		}
+		return "has " + f.Field
+	case OpIn:
+		quoted := make([]string, len(f.Texts))
+		for i, t := range f.Texts {
+			quoted[i] = strconv.Quote(t)
+		}
+		return f.Field + " is one of " + strings.Join(quoted, ", ")
+	case OpRegex:
+		return f.Field + " matches /" + f.Text + "/"
+	case OpGreater, OpLess:
+		return f.Field + " " + opNames[f.Op] + " " + f.Text
+	}
+	return f.Field + " " + opNames[f.Op] + " " + strconv.Quote(f.Text)
+}
+
+// String describes the field conditions, joined by "and".
+func (t *Test) String() string {
+	all := make([]string, len(t.Fields))
+	for i := range t.Fields {
+		all[i] = t.Fields[i].String()
+	}
+	return strings.Join(all, " and ")
+}
+
+// String returns the range in rule syntax, or "" if it contains every version.
+func (r Range) String() string {
+	all := make([]string, len(r.parts))
+	for i, b := range r.parts {
+		all[i] = fmt.Sprintf("%s%d.%d.%d", b.op, b.version[0], b.version[1], b.version[2])
+	}
+	return strings.Join(all, " ")
+}
+
+// String describes the step, as in: see raft-failed-to-contact at leader, 5 times in 1m.
+func (st *Step) String() string {
+	var b strings.Builder
+	verb, ids := "see ", st.See
+	switch {
+	case len(st.No) > 0:
+		verb, ids = "absent ", st.No
+	case len(st.Maybe) > 0:
+		verb, ids = "maybe ", st.Maybe
+	}
+	b.WriteString(verb + strings.Join(ids, " or "))
+	if st.On != "" {
+		b.WriteString(" at " + st.On)
+	}
+	if len(st.NotOn) > 0 {
+		b.WriteString(" not at " + strings.Join(st.NotOn, ", "))
+	}
+	if st.As != "" {
+		b.WriteString(" as " + st.As)
+	}
+	for _, t := range st.Where {
+		b.WriteString(", where " + t.Name + " " + Asks(t.Of))
+	}
+	for _, t := range st.Bind {
+		b.WriteString(", " + t.Name + " is $" + t.Of)
+	}
+	if st.Within.Of != "" {
+		fmt.Fprintf(&b, ", within %s to %s of %s", st.Within.From, st.Within.To, st.Within.Of)
+	}
+	if st.After != "" {
+		b.WriteString(", after " + st.After)
+	}
+	if st.Before != "" {
+		b.WriteString(", before " + st.Before)
+	}
+	if st.Times > 1 {
+		fmt.Fprintf(&b, ", %d times", st.Times)
+		if st.In.Duration > 0 {
+			b.WriteString(" in " + st.In.String())
+		}
+	}
+	if st.Nodes > 1 {
+		fmt.Fprintf(&b, ", on %d nodes", st.Nodes)
+	}
+	return b.String()
+}
+
+// DescribeWhere describes a where condition, such as "is not 0" for "!0".
+func Asks(want string) string {
+	for _, w := range []struct{ op, word string }{{"!~", "does not contain "}, {"~", "contains "}, {"!", "is not "}} {
+		if rest, ok := strings.CutPrefix(want, w.op); ok {
+			if rest == "" {
+				return "is set"
+			}
+			if w.op == "!" {
+				rest = joinWithOr(rest)
+			}
+			return w.word + rest
+		}
+	}
+	if want != "" && strings.ContainsRune("<>=", rune(want[0])) {
+		return want
+	}
+	return "is " + joinWithOr(want)
+}
+
+// joinWithOr turns "0|AddVoter" into "0 or AddVoter".
+func joinWithOr(want string) string { return strings.ReplaceAll(want, "|", " or ") }
+
+// String formats the duration without trailing zero units: 5m, not 5m0s.
+func (s Span) String() string {
+	text := s.Round(time.Millisecond).String()
+	if strings.HasSuffix(text, "m0s") {
+		text = strings.TrimSuffix(text, "0s")
+	}
+	if strings.HasSuffix(text, "h0m") {
+		text = strings.TrimSuffix(text, "0m")
+	}
+	return text
+}
+
+// String describes the capture, as in "peer: peerId, or target.ID".
+func (c Capture) String() string {
+	all := make([]string, len(c.From))
+	for i, x := range c.From {
+		switch {
+		case x.Text != "":
+			all[i] = strconv.Quote(x.Text)
+		case x.re != nil:
+			all[i] = x.Field + " matching /" + x.re.text + "/"
+		default:
+			all[i] = x.Field
+		}
+	}
+	return c.Name + ": " + strings.Join(all, ", or ")
+}
+
+// Position returns the file:line:col of the signature's last definition.
+func (sig *Signature) Position() string { return sig.pos.String() }
+
+// Files returns the files that define or override the signature, in load order.
+func (sig *Signature) Files() []string { return sig.files }
+
+// Position returns the file:line:col of the diagnosis's last definition.
+func (dg *Diagnosis) Position() string { return dg.pos.String() }
+
+// Files returns the files that define or override the diagnosis, in load order.
+func (dg *Diagnosis) Files() []string { return dg.files }

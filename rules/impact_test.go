@@ -1,0 +1,42 @@
+package rules
+
+import (
+	"testing"
+	"time"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+)
+
+// Without a member, a step's impact applies to the affected nodes. If the member is unknown, the impact is dropped.
+func TestRun_StepImpactAndMember(t *testing.T) {
+	set, err := Load([]File{{Name: "a.yaml", Text: `
+signatures:
+  - {id: lost, title: Lost, category: site, severity: warning, when: [{msg: peer lost}], capture: {peer: peer}}
+diagnoses:
+  - id: one
+    title: One
+    kind: fault
+    severity: error
+    summary: One
+    cause: One
+    remedy:
+      - {do: "Take out {gone.peer}.", takes: remove, member: "{gone.peer}"}
+      - {do: "Empty it.", takes: empty}
+      - {do: "Stop another.", takes: stop, member: "{nobody}"}
+    when: [{confidence: likely, steps: [{see: lost, on: node, as: gone}]}]
+`}}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
+	f := set.Diagnose(&Case{Matches: []*event.Match{{Signature: "lost", Node: "ctrl1", At: at, LastAt: at, Count: 1, Captures: []event.Field{{Key: "peer", Value: "ctrl2"}}}}})
+	if len(f.Diagnoses) != 1 || len(f.Diagnoses[0].Remediation) != 3 {
+		t.Fatalf("%+v", f.Diagnoses)
+	}
+	for i, want := range []diagnosis.Step{{Takes: diagnosis.TakesVote, Member: "ctrl2"}, {Takes: diagnosis.TakesData}, {}} {
+		if got := f.Diagnoses[0].Remediation[i]; got.Takes != want.Takes || got.Member != want.Member {
+			t.Errorf("step %d takes %q from %q, want %q from %q", i, got.Takes, got.Member, want.Takes, want.Member)
+		}
+	}
+}

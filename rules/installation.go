@@ -1,0 +1,262 @@
+package rules
+
+import (
+	"regexp"
+	"strings"
+
+	"zlog/internal/diagnosis"
+)
+
+// installations describes how to detect each installation type and how to rewrite commands for it. Steps are written
+// for the Debian and RPM packages.
+type installations struct {
+	Whose []Whose        `yaml:"targets,whose"`
+	In    []Installation `yaml:"types,in"`
+}
+
+// A StepTarget identifies the component that a step acts on.
+type Whose struct {
+	Kind     diagnosis.Kind `yaml:"component,of"`   // empty for whichever component the diagnosis is about
+	Machine  string         `yaml:"run-on,machine"` // a pattern for a run-on that refers to the affected node
+	Commands string         `yaml:"commands"`       // a pattern for commands that apply to any such component
+}
+
+// An InstallationType is a way to install OpenZiti, such as Docker or Kubernetes.
+type Installation struct {
+	ID       string `yaml:"id"`
+	Wrappers Terms  `yaml:"wrappers"`          // log wrappers that imply this type, each with its value of {tool}
+	Texts    string `yaml:"pattern,texts"`     // matches text that occurs only in logs of this type
+	Tool     string `yaml:"tool"`              // the value of {tool} when pattern matched
+	Names    Terms  `yaml:"names"`             // per placeholder, a pattern that extracts it from the wrapper's label
+	Machine  string `yaml:"run-on,machine"`    // appended to the run-on of a rewritten step
+	Others   string `yaml:"excludes,others"`   // steps whose run-on matches this pattern are dropped
+	Lacks    string `yaml:"unsupported,lacks"` // commands that still match this pattern are dropped
+	Calls    []Call `yaml:"rewrites,calls"`    // the first that matches applies
+}
+
+// A Rewrite replaces one simple command.
+type Call struct {
+	Call     string `yaml:"match,call"` // a pattern for the whole command
+	Is       string `yaml:"replace,is"` // may use ${group} and {name}; ":" drops the command, empty drops the step
+	Versions string `yaml:"versions"`   // the OpenZiti versions that it applies to
+
+	Clustered bool `yaml:"clustered"` // it applies only to a controller that runs Raft
+}
+
+// An InstallationDetector determines from a log how a program is installed.
+type Homes struct {
+	config   *installations
+	texts    []*expr // the pattern of each installation type
+	patterns map[string]*regexp.Regexp
+}
+
+// InstallationDetector returns a detector for the installation types that the rules define.
+func (s *Set) Homes() *Homes {
+	hs := &Homes{config: &s.installations, patterns: map[string]*regexp.Regexp{}}
+	for _, in := range s.installations.In {
+		hs.texts = append(hs.texts, &expr{text: in.Texts})
+	}
+	return hs
+}
+
+// compile returns a compiled pattern from the cache. Compiling takes about a thousand times as long as matching.
+func (hs *Homes) compile(pattern string) *regexp.Regexp {
+	if hs.patterns[pattern] == nil {
+		hs.patterns[pattern] = regexp.MustCompile(pattern)
+	}
+	return hs.patterns[pattern]
+}
+
+// matches reports whether text matches pattern. An empty pattern matches nothing.
+func (hs *Homes) matches(pattern, text string) bool {
+	return pattern != "" && hs.compile(pattern).MatchString(text)
+}
+
+func anchorPattern(pattern string) string { return "^(?:" + pattern + ")$" }
+
+// validate returns the error for the first invalid pattern.
+func (in *installations) validate() (err error) {
+	check := func(pattern string) {
+		if _, compileErr := regexp.Compile(pattern); err == nil {
+			err = compileErr
+		}
+	}
+	for _, w := range in.Whose {
+		check(w.Machine)
+		check(w.Commands)
+	}
+	for _, at := range in.In {
+		check(at.Texts)
+		check(at.Others)
+		check(at.Lacks)
+		for _, t := range at.Names {
+			check(t.Of)
+		}
+		for _, c := range at.Calls {
+			check(c.Call)
+		}
+	}
+	return err
+}
+
+// An Installation describes how one program is installed. The zero value means unknown.
+type Home struct {
+	detector *Homes
+	typ      *Installation
+	tool     string
+	label    string // the program's name in the log wrapper; "" if unknown
+
+	Clustered bool // the process is a controller that runs Raft
+}
+
+// ID returns the ID of the installation type, or "" if it is unknown.
+func (h Home) ID() string {
+	if h.typ == nil {
+		return ""
+	}
+	return h.typ.ID
+}
+
+// ByWrapper detects an installation from a log's wrapper and the name that the wrapper uses for the program.
+func (hs *Homes) ByWrapper(wrapper, label string) Home {
+	for i := range hs.config.In {
+		in := &hs.config.In[i]
+		for _, w := range in.Wrappers {
+			if w.Name == wrapper {
+				return Home{detector: hs, typ: in, tool: w.Of, label: label}
+			}
+		}
+	}
+	return Home{}
+}
+
+// ByText detects an installation from the text of a line.
+func (hs *Homes) ByText(text string) Home {
+	for i := range hs.config.In {
+		if in := &hs.config.In[i]; in.Texts != "" && hs.texts[i].matches(text) {
+			return Home{detector: hs, typ: in, tool: in.Tool}
+		}
+	}
+	return Home{}
+}
+
+// Target returns the kind of component that a step acts on. If one is true, it is the component that the diagnosis is
+// about, and kind may be "" for any.
+func (hs *Homes) For(command, machine string) (kind diagnosis.Kind, one bool) {
+	for _, w := range hs.config.Whose {
+		if w.Machine != "" && hs.matches(anchorPattern("(?:on )?(?:"+w.Machine+")"), machine) {
+			return w.Kind, true
+		}
+	}
+	for _, w := range hs.config.Whose {
+		if hs.matches(w.Commands, command) {
+			return w.Kind, false
+		}
+	}
+	return "", false
+}
+
+// Unnamed returns the installation of another program that is installed in the same way.
+func (h Home) Unnamed() Home {
+	h.label = ""
+	return h
+}
+
+// RunOn adapts the run-on text of a step whose command was rewritten. It drops any text in parentheses, which described
+// the original command.
+func (h Home) Machine(on string) string {
+	on = inParentheses().ReplaceAllString(on, "")
+	if h.typ.Machine == "" || on == "" {
+		return on
+	}
+	return on + ", " + h.typ.Machine
+}
+
+var inParentheses = lazyRegexp(` *\([^)]*\)`)
+
+// Excludes reports whether a step's run-on text restricts it to other installation types.
+func (h Home) Excludes(machine string) bool { return h.detector.matches(h.typ.Others, machine) }
+
+const (
+	hiddenBrace = "\x00" // hides the command's own braces while placeholders are filled
+	noopCommand = ":"    // the replacement for a command that is not needed
+)
+
+// Rewrite returns command as it must be run in this installation, or "" if it cannot be run there. If needed is false,
+// the whole step does not apply.
+func (h Home) Fit(command, version string) (fitted string, needed bool) {
+	var b strings.Builder
+	changed := false
+	for call, after := range simpleCommands(strings.ReplaceAll(command, "{", hiddenBrace)) {
+		replacement, found := h.rewriteSimple(call, version)
+		if found && replacement == "" {
+			return "", false
+		}
+		if changed = changed || found; replacement != noopCommand {
+			b.WriteString(replacement + after)
+		}
+	}
+	fitted = b.String()
+	if h.detector.matches(h.typ.Lacks, strings.ReplaceAll(fitted, hiddenBrace, "{")) {
+		return "", true
+	}
+	if !changed {
+		return command, true
+	}
+	fitted, _ = FillCommand(strings.ReplaceAll(fitted, "{tool}", h.tool), h.placeholderValue)
+	return strings.ReplaceAll(fitted, hiddenBrace, "{"), true
+}
+
+// placeholderValue extracts the value of a placeholder from the program's name in the log wrapper.
+func (h Home) placeholderValue(name string) string {
+	for _, t := range h.typ.Names {
+		if t.Name != name {
+			continue
+		}
+		if m := h.detector.compile(t.Of).FindStringSubmatch(h.label); m != nil {
+			return m[1]
+		}
+	}
+	return ""
+}
+
+// rewriteSimple returns the replacement for a simple command in this installation, and whether there is one.
+func (h Home) rewriteSimple(call, version string) (replacement string, found bool) {
+	for _, c := range h.typ.Calls {
+		if c.Clustered && !h.Clustered {
+			continue
+		}
+		re := h.detector.compile(anchorPattern(c.Call))
+		at := re.FindStringSubmatchIndex(call)
+		if r, _ := ParseRange(c.Versions); at != nil && (c.Versions == "" || version != "" && r.Holds(version)) {
+			return string(re.ExpandString(nil, c.Is, call, at)), true
+		}
+	}
+	return call, false
+}
+
+// simpleCommands yields each simple command in command, with the separator that follows it. A command that uses command
+// substitution is not split.
+func simpleCommands(command string) func(yield func(call, after string) bool) {
+	return func(yield func(string, string) bool) {
+		quote, from := byte(0), 0
+		for i := 0; i < len(command) && !strings.ContainsAny(command, "`") && !strings.Contains(command, "$("); i++ {
+			if command[i] == '\\' && quote != '\'' {
+				i++
+				continue
+			}
+			quote = quoteAfter(quote, command[i:i+1])
+			// 2>&1 is not a separator
+			if quote != 0 || strings.IndexByte(";|&\n", command[i]) < 0 || i > 0 && command[i-1] == '>' {
+				continue
+			}
+			end := len(command) - len(strings.TrimLeft(command[i:], ";|&\n "))
+			call := strings.TrimRight(command[from:i], " ")
+			if !yield(call, command[from+len(call):end]) {
+				return
+			}
+			from, i = end, end-1
+		}
+		yield(command[from:], "")
+	}
+}

@@ -1,0 +1,91 @@
+package rules
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+
+	"zlog/internal/diagnosis"
+)
+
+// lineValues extracts values such as {.host} from a line's text when no signature captures them. These values are
+// guesses, so they are used only in read-only commands.
+type lineValues struct {
+	Looks  []string `yaml:"read-only-commands,looks"` // prefixes of commands that change nothing
+	Texts  []string `yaml:"patterns,texts"`           // the first match with a group of that name wins
+	Ignore []string `yaml:"ignore"`                   // text to skip, such as the client's own address
+}
+
+// extract returns the named value from a line's text, or "" if the line does not contain it.
+func (t *lineValues) extract(name, text string) string {
+	plain := strings.TrimPrefix(name, ".")
+	for _, pattern := range t.Ignore {
+		text = cachedRegexp(pattern).ReplaceAllString(text, "")
+	}
+	for _, pattern := range t.Texts {
+		re := cachedRegexp(pattern)
+		i := re.SubexpIndex(plain)
+		if i < 0 {
+			continue
+		}
+		if m := re.FindStringSubmatch(text); m != nil && m[i] != "" {
+			return strings.Trim(m[i], "[]")
+		}
+	}
+	if plain != name || !strings.Contains(text, name) { // the line has no field of that name
+		return ""
+	}
+	field := cachedRegexp(`\b` + regexp.QuoteMeta(name) + `"?(?:=\[([^\]]+)\]|(?:: ?|=)(?:"([^"]+)"|'([^']+)'|([^\s\[\]"',)}]+)))`)
+	if m := field.FindStringSubmatch(text); m != nil {
+		return strings.Join(m[1:], "") // exactly one group matched
+	}
+	return ""
+}
+
+// regexpCache holds compiled patterns by their source. There are few, and every step uses them again.
+var regexpCache sync.Map
+
+func cachedRegexp(pattern string) *regexp.Regexp {
+	re, ok := regexpCache.Load(pattern)
+	if !ok {
+		re = regexp.MustCompile(pattern)
+		regexpCache.Store(pattern, re)
+	}
+	return re.(*regexp.Regexp)
+}
+
+// fillFromLine is like fill, but read-only commands also receive values that are parsed from the line's text.
+func (at *LineContext) fillFromLine(list []Todo, value Value) []diagnosis.Step {
+	s, text := at.set, at.Text
+	out := at.fill(list, value)
+	valueOrGuess := func(name string) string {
+		if v := value(name); v != "" {
+			return v
+		}
+		return s.lineValues.extract(name, text)
+	}
+	for i, st := range at.expand(list, map[string]bool{}) {
+		out[i].Machine = Fill(st.Machine, valueOrGuess)
+		if st.Danger != "" || st.Takes != "" || !s.lineValues.isReadOnly(st.Command) {
+			continue
+		}
+		if filled, ok := FillCommand(st.Command, valueOrGuess); ok {
+			out[i].Command = filled
+		}
+	}
+	return out
+}
+
+// isReadOnly reports whether every simple command in command is listed as read-only.
+func (t *lineValues) isReadOnly(command string) bool {
+	for _, call := range commandSeparator().Split(command, -1) {
+		call = strings.TrimPrefix(strings.TrimSpace(call), "sudo ") + " "
+		if !slices.ContainsFunc(t.Looks, func(p string) bool { return strings.HasPrefix(call, p+" ") }) {
+			return false
+		}
+	}
+	return true
+}
+
+var commandSeparator = lazyRegexp(`[;|&]+`)

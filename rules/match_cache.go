@@ -1,0 +1,97 @@
+package rules
+
+import (
+	"hash/maphash"
+	"slices"
+	"strings"
+
+	"zlog/internal/event"
+)
+
+// A matchCache remembers the matches of recent records. In a log storm, many records differ only in their time:
+//
+//	record ─► everything but its time ─► seen before? ─► its signatures and captures
+//
+// A record is cached the second time that it occurs. The first time, only its hash is stored.
+type matchCache struct {
+	seed    maphash.Seed
+	hashes  [maxCachedRecords]uint64
+	entries [maxCachedRecords]cacheEntry
+	key     []byte
+}
+
+type cacheEntry struct {
+	key     string
+	matches []cachedMatch
+}
+
+// A cachedMatch is a signature and its captures. Captures that depend on the raw text, which includes the time, are not
+// cached.
+type cachedMatch struct {
+	*Signature
+	captures []event.Field
+}
+
+// Limits on the number and the length of cached records.
+const (
+	maxCachedRecords = 1 << 13
+	maxCachedBytes   = 1 << 10
+)
+
+// lookup returns the cache entry for e, or nil if e is new or cannot be cached. On the second occurrence it returns an
+// entry without a key, which the caller should fill with store.
+func (r *matchCache) lookup(e *event.Event) *cacheEntry {
+	if r == nil || e.Loose || len(e.Text) > maxCachedBytes || strings.IndexByte(e.Text, '\n') >= 0 {
+		return nil
+	}
+	key := append(append(r.key[:0], byte(e.Level)), e.Program...)
+	for _, s := range [...]string{e.File, e.Func, e.Msg} {
+		key = append(append(key, 0), s...)
+	}
+	for i := range e.Fields {
+		f := &e.Fields[i]
+		key = append(append(append(append(key, 0), f.Key...), 0), f.Value...)
+	}
+	r.key = key
+	hash := maphash.Bytes(r.seed, key)
+	if x := &r.entries[hash%maxCachedRecords]; x.key == string(key) {
+		return x
+	}
+	if last := &r.hashes[hash%maxCachedRecords]; *last != hash {
+		*last = hash
+		return nil
+	}
+	x := &r.entries[hash%maxCachedRecords]
+	*x = cacheEntry{}
+	return x
+}
+
+// store fills x with the matches of the record that was last passed to lookup.
+func (r *matchCache) store(x *cacheEntry, matches []event.Match, set *Set) {
+	x.key, x.matches = string(r.key), make([]cachedMatch, len(matches))
+	for i := range matches {
+		of := &x.matches[i]
+		if of.Signature = set.byID[matches[i].Signature]; of.capturesRaw {
+			continue
+		}
+		of.captures = slices.Clone(matches[i].Captures)
+		for j := range of.captures {
+			of.captures[j].Value = strings.Clone(of.captures[j].Value)
+		}
+	}
+}
+
+// usesRawText reports whether one of the conditions tests a record's raw text.
+func usesRawText(tests ...Test) bool {
+	return slices.ContainsFunc(tests, func(t Test) bool {
+		return slices.ContainsFunc(t.Fields, func(f FieldTest) bool { return f.Field == "text" })
+	})
+}
+
+// capturesRawText reports whether the captures or harmless conditions of sig depend on a record's raw text.
+func (sig *Signature) capturesRawText() bool {
+	return slices.ContainsFunc(sig.Harmless, func(c Circumstance) bool { return c.When != nil && usesRawText(*c.When) }) ||
+		slices.ContainsFunc(sig.Capture, func(c Capture) bool {
+			return slices.ContainsFunc(c.From, func(x Extract) bool { return x.Field == "text" })
+		})
+}

@@ -1,0 +1,353 @@
+package rules
+
+import (
+	"hash/maphash"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/event"
+)
+
+// Match returns a match for every signature that e matches, in rule order. The caller may keep the matches, but they
+// share strings with e.
+func (s *Set) Match(e *event.Event) []*event.Match {
+	m := Matcher{set: s}
+	return m.Match(e)
+}
+
+// A Matcher matches a stream of events, reusing its memory. It is not safe for concurrent use.
+type Matcher struct {
+	set        *Set
+	found      []hit
+	candidates []int
+	bugs       []textMatch
+	matches    []event.Match
+	out        []*event.Match
+	patterns   map[int]*messagePattern // by index, compiled on first use
+	present    []*messagePattern       // buffer for messagesIn
+	cache      *matchCache             // nil to disable caching
+	testedRaw  bool                    // a signature tried for the last record tests its raw text
+}
+
+// Matcher returns a new Matcher for s.
+func (s *Set) Matcher() *Matcher {
+	return &Matcher{set: s, cache: &matchCache{seed: maphash.MakeSeed()}}
+}
+
+// Match returns a match for every signature that e matches, in rule order. The matches are valid until the next call,
+// and share strings with e; see event.MatchCloner.
+func (m *Matcher) Match(e *event.Event) []*event.Match {
+	n := 0
+	if e.Loose {
+		n = m.matchLoose(e)
+	} else if !mayAlarm(e) { // prefilter marks make this cheaper than the cache
+		n = m.matchRecord(e)
+	} else if known := m.cache.lookup(e); known == nil {
+		n = m.matchRecord(e)
+	} else if known.key != "" {
+		n = m.replayCached(e, known.matches)
+	} else if n = m.matchRecord(e); !m.testedRaw {
+		m.cache.store(known, m.matches[:n], m.set)
+	}
+	m.out = m.out[:0]
+	for i := range n {
+		m.out = append(m.out, &m.matches[i])
+	}
+	return m.out
+}
+
+// matchRecord matches a log record without the cache and returns the number of matches.
+func (m *Matcher) matchRecord(e *event.Event) int {
+	n, done := 0, -1
+	m.testedRaw = false
+	for _, i := range m.findCandidates(e) {
+		w := &m.set.alternatives[i]
+		if w.signature == done {
+			continue
+		}
+		sig := m.set.Signatures[w.signature]
+		m.testedRaw = m.testedRaw || sig.testsRaw
+		if !w.condition.holds(e) {
+			continue
+		}
+		done = w.signature // skip its other alternatives
+		if anyHolds(sig.Unless, e) {
+			continue
+		}
+		n = m.add(sig, e, n)
+	}
+	if mayAlarm(e) {
+		n = m.matchTexts(e, n)
+	}
+	return n
+}
+
+// mayAlarm reports whether a record is a warning or worse, or has no level.
+func mayAlarm(e *event.Event) bool {
+	return e.Level == event.LevelUnknown || e.Level >= event.LevelWarning
+}
+
+// replayCached rebuilds cached matches for e and returns their count.
+func (m *Matcher) replayCached(e *event.Event, known []cachedMatch) int {
+	for n := range known {
+		to := m.slot(n)
+		if known[n].capturesRaw {
+			known[n].fillMatch(e, to)
+			continue
+		}
+		to.Signature, to.Effect, to.Captures = known[n].ID, known[n].Effect, append(to.Captures[:0], known[n].captures...)
+		setLocation(to, e)
+	}
+	return len(known)
+}
+
+// slot returns the nth match, growing the buffer if necessary.
+func (m *Matcher) slot(n int) *event.Match {
+	if n == len(m.matches) {
+		m.matches = append(m.matches, event.Match{})
+	}
+	return &m.matches[n]
+}
+
+// add stores a match of sig as the nth match and returns the new count.
+func (m *Matcher) add(sig *Signature, e *event.Event, n int) int {
+	sig.fillMatch(e, m.slot(n))
+	return n + 1
+}
+
+// InnermostCapture is the capture that marks a known bug's match when its text is inside that of the record's
+// signature.
+const InnermostCapture = "innermost"
+
+// matchTexts adds the known bugs that e matches and the signature whose text explains it best. n is the number of
+// matches so far, and the result is the new number.
+func (m *Matcher) matchTexts(e *event.Event, n int) int {
+	x := m.selectText(e)
+	addOnce := func(signature int) bool {
+		sig := m.set.Signatures[signature]
+		for i := range n {
+			if m.matches[i].Signature == sig.ID {
+				return false
+			}
+		}
+		n = m.add(sig, e, n)
+		return true
+	}
+	for i := range x.bugs {
+		bug := &x.bugs[i]
+		if addOnce(bug.signature) && x.best.messagePattern != nil && x.wraps(&x.best, bug) {
+			m.matches[n-1].Captures = append(m.matches[n-1].Captures, event.Field{Key: InnermostCapture, Value: "true"})
+		}
+	}
+	if x.best.messagePattern != nil {
+		addOnce(x.best.signature)
+	} else if cut := m.matchTruncated(e); cut >= 0 {
+		addOnce(cut)
+	}
+	return n
+}
+
+// prefilterConditions returns the alternatives of sig, and a condition for each of its texts that is logged below
+// warning level.
+func (sig *Signature) prefilterConditions() []*Test {
+	var out []*Test
+	for i := range sig.When {
+		out = append(out, &sig.When[i])
+	}
+	for i := range sig.Texts {
+		if sig.Texts[i].belowWarning() {
+			out = append(out, sig.Texts[i].condition())
+		}
+	}
+	return out
+}
+
+// Conditions expresses sig as alternative conditions alone, for export to other tools. Each text becomes one condition
+// on the message and one on the error.
+func (sig *Signature) Tests() []*Test {
+	out := sig.prefilterConditions()[:len(sig.When)]
+	for i := range sig.Texts {
+		for _, field := range []string{"msg", "error"} {
+			t := sig.Texts[i].condition()
+			for j := range t.Fields {
+				t.Fields[j].Field = field
+			}
+			if file := sig.Texts[i].File; file != "" {
+				t.Fields = append(t.Fields, FieldTest{Field: "file", Text: file})
+			}
+			out = append(out, t)
+		}
+	}
+	return out
+}
+
+// An alternative is one condition of a signature, which is identified by its index.
+type alternative struct {
+	signature int
+	condition *Test
+}
+
+// findCandidates returns the sorted indexes of the alternatives whose literal occurs in e, using the prefilter's marks
+// if e has them. Short literals would cost the prefilter a second pass over all lines, so those that apply only to
+// warnings and errors are searched for here.
+func (m *Matcher) findCandidates(e *event.Event) []int {
+	m.candidates, m.found = m.candidates[:0], m.found[:0]
+	if mayAlarm(e) {
+		m.found = m.set.short.find(e.Text, m.found)
+	}
+	if e.Marked {
+		for _, i := range e.Marks {
+			m.addCandidate(i)
+		}
+	} else {
+		m.found = m.set.finder().find(e.Text, m.found)
+	}
+	for _, h := range m.found {
+		m.addCandidate(h.owner)
+	}
+	return m.candidates
+}
+
+func (m *Matcher) addCandidate(i int) {
+	if at, has := slices.BinarySearch(m.candidates, i); !has {
+		m.candidates = slices.Insert(m.candidates, at, i)
+	}
+}
+
+func (sig *Signature) holds(e *event.Event) bool {
+	return anyHolds(sig.When, e) && !anyHolds(sig.Unless, e)
+}
+
+func anyHolds(tests []Test, e *event.Event) bool {
+	for i := range tests {
+		if tests[i].holds(e) {
+			return true
+		}
+	}
+	return false
+}
+
+// setLocation sets the source, time and text of m. It assigns field by field because overwriting the whole struct is
+// several times slower while the garbage collector is marking.
+func setLocation(m *event.Match, e *event.Event) {
+	m.Source, m.Stream = e.Source, e.Stream
+	m.Line, m.Time, m.Last, m.Clock, m.Level, m.Silence = e.Line, e.Time, e.Time, e.Clock, e.Level, e.Silence
+	m.Text, m.Count = clipRecord(e.Text), 1
+	m.Node, m.At, m.LastAt, m.Because, m.Seq = "", time.Time{}, time.Time{}, nil, 0
+}
+
+// fillMatch overwrites m with a match of sig on e.
+func (sig *Signature) fillMatch(e *event.Event, m *event.Match) {
+	m.Signature, m.Effect, m.Captures = sig.ID, sig.Effect, m.Captures[:0]
+	setLocation(m, e)
+	if len(sig.Harmless) > 0 {
+		if met := sig.harmlessIndexes(e); met != "" {
+			m.Captures = append(m.Captures, event.Field{Key: HarmlessCapture, Value: met})
+		}
+	}
+	if len(sig.Capture) == 0 {
+		return
+	}
+	for i := range sig.Capture {
+		if v := sig.Capture[i].extract(e); v != "" {
+			m.Captures = append(m.Captures, event.Field{Key: sig.Capture[i].Name, Value: v})
+		}
+	}
+}
+
+// clipRecord shortens a record to 4 KiB for use as evidence, preferably at a line break. It copies a shortened record
+// so that the rest can be freed.
+func clipRecord(text string) string {
+	const maxBytes = 4 << 10
+	if len(text) <= maxBytes {
+		return text
+	}
+	text = strings.Clone(text[:maxBytes])
+	if nl := strings.LastIndexByte(text, '\n'); nl > maxBytes/2 {
+		text = text[:nl]
+	}
+	return strings.ToValidUTF8(text, "") + " …"
+}
+
+// alarmsOnly reports whether the condition can hold only for warnings, errors and crash dumps.
+func (t *Test) alarmsOnly() bool {
+	begins := false
+	for i := range t.Fields {
+		f := &t.Fields[i]
+		if f.levels != 0 {
+			return t.requiresWarning()
+		}
+		begins = begins || f.Field == "msg" && f.Op == OpPrefix && DumpHead.MatchString(f.Text)
+	}
+	return begins
+}
+
+// requiresWarning reports whether the condition restricts the level to warning or above.
+func (t *Test) requiresWarning() bool {
+	const alarmLevels = 1<<event.LevelWarning | 1<<event.LevelError | 1<<event.LevelFatal | 1<<event.LevelPanic
+	for i := range t.Fields {
+		if l := t.Fields[i].levels; l != 0 && l&^alarmLevels == 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// DumpStart matches the start of a crash dump.
+var DumpHead = regexp.MustCompile(`^(panic: |fatal error: |unexpected fault address|SIG[A-Z]+: |runtime: out of memory)`)
+
+// literal returns the longest string that occurs in every raw line that satisfies the condition, whatever its format
+// and wrapper, or "" if there is none.
+func (t *Test) literal() string {
+	best, _ := t.longestLiteral(nil)
+	return best
+}
+
+// longestLiteral is like literal, but ignores the field condition without. It also returns the field condition that the
+// literal comes from, or nil for the hint.
+func (t *Test) longestLiteral(without *FieldTest) (best string, of *FieldTest) {
+	best = t.hint
+	for i := range t.Fields {
+		f := &t.Fields[i]
+		if f != without && (f.Op == OpContains || f.Op == OpIs || f.Op == OpPrefix || f.Op == OpSuffix) {
+			if run := PlainRun(f.Text); len(run) > len(best) && f.Field != "level" {
+				best, of = run, f
+			}
+		}
+	}
+	return best, of
+}
+
+// mark returns the prefilter mark for an occurrence of the condition's literal.
+func (t *Test) mark() event.Mark {
+	m := event.Mark{Weak: t.alarmsOnly()}
+	run, of := t.longestLiteral(nil)
+	if t.hint != "" || of == nil { // the fields may not appear verbatim in the line
+		return m
+	}
+	m.Begins = (of.Op == OpIs || of.Op == OpPrefix) && run == of.Text && isWord(run[0]) && byteClasses[run[0]]&classDigit == 0
+	if besides, by := t.longestLiteral(of); by != nil && by.Field != "program" && len(besides) >= minLiteral {
+		m.Besides = besides
+	}
+	return m
+}
+
+// LongestUnescaped returns the longest substring of s that JSON, HTML-safe JSON and Go's %q all leave unchanged.
+func PlainRun(s string) string {
+	best, from := "", 0
+	for i := 0; i <= len(s); i++ {
+		if i < len(s) && s[i] >= ' ' && s[i] <= '~' && !escapedBytes[s[i]] {
+			continue
+		}
+		if i-from > len(best) {
+			best = s[from:i]
+		}
+		from = i + 1
+	}
+	return best
+}
+
+// escapedBytes holds the printable bytes that some log encoder escapes.
+var escapedBytes = [256]bool{'"': true, '\\': true, '/': true, '<': true, '>': true, '&': true, '\'': true}

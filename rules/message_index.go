@@ -1,0 +1,377 @@
+package rules
+
+import (
+	"slices"
+	"strings"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+)
+
+// A signature's texts are the format strings of the messages that it explains. Of all that fit a record, the most
+// specific wins:
+//
+//	message, fields ─► texts whose literal parts occur in order ─► the best by nesting, source file, length and program
+//
+// Texts are sought only in records of warning level and above, or without a level, which are parsed anyway. So there
+// can be thousands without slowing the prefilter.
+
+// messageIndex finds the texts and stack frames of all signatures.
+type messageIndex struct {
+	texts  *recordFinder
+	frames *recordFinder
+	all    []messageRef
+}
+
+// A messageRef identifies one text of a signature, or its stack frames.
+type messageRef struct {
+	signature int
+	text      *Text // nil for stack frames
+}
+
+// A messagePattern is a messageRef prepared for matching. It is built when the index first finds it.
+type messagePattern struct {
+	signature int
+	parts     []string
+	size      int  // number of literal characters
+	short     bool // too short to match inside a longer message
+	generic   bool // matches only if no other text does
+	file      string
+	level     event.Level
+	program   string
+	frames    []string // of a known crash; parts is then nil
+	panic     string
+}
+
+// minEmbeddedText is the number of literal characters that a text needs to match inside a longer message.
+const minEmbeddedText = 14
+
+// newMessageIndex indexes the texts and frames of the signatures.
+func newMessageIndex(sigs []*Signature) *messageIndex {
+	s := &messageIndex{}
+	var texts, frames []literal
+	add := func(to *[]literal, by messageRef, text string) {
+		if len(text) >= minLiteral {
+			*to = append(*to, literal{text, len(s.all)})
+			s.all = append(s.all, by)
+		}
+	}
+	for i, sig := range sigs {
+		if len(sig.Frames) > 0 { // its texts are on other lines, and prove nothing without the stack
+			add(&frames, messageRef{signature: i}, longestUnescapedOf(sig.Frames))
+			continue
+		}
+		for j := range sig.Texts {
+			t := &sig.Texts[j]
+			if t.anchor != "" {
+				add(&texts, messageRef{i, t}, t.anchor)
+			} else {
+				add(&texts, messageRef{i, t}, strings.TrimSpace(longestUnescapedOf(t.parts())))
+			}
+		}
+	}
+	s.texts, s.frames = newRecordFinder(texts), newRecordFinder(frames)
+	return s
+}
+
+// longestUnescapedOf returns the longest substring of the texts that every log format leaves unchanged.
+func longestUnescapedOf(texts []string) (longest string) {
+	for _, t := range texts {
+		if run := PlainRun(t); len(strings.TrimSpace(run)) > len(strings.TrimSpace(longest)) {
+			longest = run
+		}
+	}
+	return longest
+}
+
+// storeAnchors stores each text's anchor in the text, so that loading the compiled pack need not choose it again.
+func (s *Set) storeAnchors() {
+	all := s.messages()
+	for _, b := range all.texts.all {
+		all.all[b.owner].text.anchor = b.text[b.at : b.at+anchorSize]
+	}
+	for _, l := range all.texts.short.texts {
+		all.all[l.owner].text.anchor = l.text
+	}
+}
+
+// pattern returns the pattern with the given index in the messageIndex.
+func (m *Matcher) pattern(i int) *messagePattern {
+	st := m.patterns[i]
+	if st == nil {
+		if m.patterns == nil {
+			m.patterns = map[int]*messagePattern{}
+		}
+		st = m.set.messages().all[i].compile(m.set)
+		m.patterns[i] = st
+	}
+	return st
+}
+
+func (by messageRef) compile(set *Set) *messagePattern {
+	sig := set.Signatures[by.signature]
+	st := &messagePattern{signature: by.signature, program: sig.Program, panic: sig.Panic}
+	if t := by.text; t != nil {
+		st.parts, st.file, st.level, st.generic = t.parts(), t.File, event.ParseLevel(t.Level), t.Weak
+		st.size = totalLiteralLen(st.parts)
+		st.short = st.size < minEmbeddedText
+	} else {
+		st.frames, st.size = sig.Frames, len(strings.Join(sig.Frames, ""))
+	}
+	return st
+}
+
+// A textMatch is a pattern that occurs in a record.
+type textMatch struct {
+	*messagePattern
+	score int    // see messagePattern.fitScore
+	depth int    // 0 in the message, higher in an error field; -1 if it is not part of the error chain
+	value string // the message or field in which it occurs
+}
+
+// encloses reports whether inner is further down the record's error chain than c: in a deeper field, in place of one of
+// c's wildcards, or in a link that follows c.
+func (c *textMatch) encloses(inner *textMatch) bool {
+	if c.depth < 0 || inner.depth != c.depth {
+		return c.depth >= 0 && inner.depth > c.depth
+	}
+	_, end, _ := findParts(c.value, c.parts)
+	if after := c.value[end:]; strings.HasPrefix(after, ": ") || strings.HasPrefix(after, " (") {
+		end = len(c.value)
+	}
+	first := slices.IndexFunc(c.parts, func(p string) bool { return p != "" })
+	_, rest, _ := strings.Cut(c.value[:end], c.parts[first])
+	// If c itself spells out the inner text, c is the more specific of the two.
+	return containsParts(rest, inner.parts, false) && !containsParts(strings.Join(c.parts, "%s"), inner.parts, false)
+}
+
+// A textSelector chooses the text that explains a record best.
+type textSelector struct {
+	*event.Event
+	set  *Set
+	best textMatch // its pattern is nil if there is none yet
+	bugs []textMatch
+}
+
+// selectText returns the text that explains a record best, and the known bugs that the record matches.
+func (m *Matcher) selectText(e *event.Event) textSelector {
+	x := textSelector{Event: e, set: m.set, bugs: m.bugs[:0]}
+	for _, st := range m.messagesIn(e.Msg) {
+		if m.set.canAppearIn(st.program, e.Program) {
+			x.consider(st, e.Msg, 0)
+		}
+	}
+	// An error travels from the program that raised it to others.
+	if relayed := relayedError(e.Msg); relayed != "" {
+		for _, st := range m.messagesIn(relayed) {
+			x.consider(st, e.Msg, 0)
+		}
+	}
+	for i := range e.Fields {
+		f := &e.Fields[i]
+		for _, st := range m.messagesIn(f.Value) {
+			depth := slices.Index(errorFields, f.Key)
+			if depth >= 0 {
+				depth++
+			}
+			x.consider(st, f.Value, depth)
+		}
+	}
+	if hasStack(e.Text) {
+		m.found = m.set.messages().frames.find(e.Text, m.found[:0])
+		for _, h := range m.found {
+			x.consider(m.pattern(h.owner), "", -1)
+		}
+	}
+	m.bugs = x.bugs
+	return x
+}
+
+// messagesIn returns the patterns that occur in value. The result is valid until the next call.
+func (m *Matcher) messagesIn(value string) []*messagePattern {
+	m.present = m.present[:0]
+	m.found = m.set.messages().texts.find(value, m.found[:0])
+	for _, h := range m.found {
+		if st := m.pattern(h.owner); containsParts(value, st.parts, st.short) {
+			m.present = append(m.present, st)
+		}
+	}
+	return m.present
+}
+
+// relayedError returns the part of a message that quotes another program's error. Most programs use a field for that,
+// but the C SDK puts it in the message:
+//
+//	failed to connect, reason=service 5xTq has no terminators
+//	API request[/enroll] failed code[X] message[The supplied csr could not be processed]
+func relayedError(msg string) string {
+	for _, mark := range []string{"reason=", "message["} {
+		if _, rest, ok := strings.Cut(msg, mark); ok {
+			return rest
+		}
+	}
+	return ""
+}
+
+// consider evaluates a pattern that occurs in value, which is the part of the record at the given depth.
+func (x *textSelector) consider(st *messagePattern, value string, depth int) {
+	c := textMatch{messagePattern: st, score: st.fitScore(x.set, x.Event), depth: depth, value: value}
+	if c.score <= 0 {
+		return
+	}
+	// A short text such as "cannot open %s: %s" is known by its source file. In a record without one, it must be the
+	// whole message.
+	if st.short && st.file != "" && x.File == "" && !strings.HasPrefix(value, st.parts[0]) {
+		return
+	}
+	switch {
+	case x.set.Signatures[st.signature].Defect != nil:
+		x.bugs = append(x.bugs, c)
+	case x.best.messagePattern == nil || x.beats(&c, &x.best):
+		x.best = c
+	}
+}
+
+// beats reports whether a explains the record better than b. A specific error beats the message that wraps it.
+// Otherwise the higher score wins.
+func (x *textSelector) beats(a, b *textMatch) bool {
+	if inner, outer := x.wraps(b, a), x.wraps(a, b); inner != outer {
+		return inner
+	}
+	return a.score > b.score || a.score == b.score && a.signature < b.signature
+}
+
+// wraps reports whether outer only carries inner, which names the cause. An informational message is not a mere
+// wrapper: its rule says that the program carries on whatever the error is.
+func (x *textSelector) wraps(outer, inner *textMatch) bool {
+	return outer.encloses(inner) && x.isSpecific(inner) && x.set.Signatures[outer.signature].Severity != diagnosis.Info
+}
+
+// isSpecific reports whether a text names a cause by itself. That of another program counts only if the program is a
+// server, whose errors reach its clients; otherwise the same words are more likely a coincidence.
+func (x *textSelector) isSpecific(c *textMatch) bool {
+	sig := x.set.Signatures[c.signature]
+	quotable := x.set.canAppearIn(c.program, x.Program) || c.program == "controller" || c.program == "router"
+	return quotable && !c.generic && !c.short && !sig.Vague && sig.Severity != diagnosis.Info
+}
+
+// fitScore returns how well a pattern that occurs in e explains it, or 0 if it does not apply.
+func (st *messagePattern) fitScore(set *Set, e *event.Event) int {
+	if st.level != 0 && e.Level != 0 && st.level != e.Level && !(st.level < event.LevelWarning && e.Level > st.level) {
+		return 0
+	}
+	own := set.canAppearIn(st.program, e.Program)
+	if e.Loose {
+		if !own || !st.standsAlone(e.Msg) {
+			return 0
+		}
+		return 4 * st.size
+	}
+	if st.frames != nil {
+		// A log that starts with a library's lines may be from any program that embeds the library.
+		if !own && !set.canAppearIn(e.Program, st.program) || !st.matchesStack(e.Text) {
+			return 0
+		}
+		return 2 * st.size
+	}
+	// The CLI serves no other program, so none can be quoting its errors.
+	if !own && (st.short || st.program == "cli") {
+		return 0
+	}
+	if st.panic != "" && !strings.Contains(e.Text, st.panic) {
+		return 0
+	}
+	placed := st.file != "" && strings.HasSuffix(stripLineNumber(e.File), st.file)
+	if st.file != "" && e.File != "" && !placed && st.short {
+		return 0
+	}
+	if st.generic {
+		return 1
+	}
+	score := 4 * st.size
+	if placed {
+		score += 1000
+	}
+	if st.program == e.Program {
+		score += 2
+	}
+	return score
+}
+
+// hasCrashHeader reports whether text includes a panic or fatal error line. The stack of a recovered panic does not.
+func hasCrashHeader(text string) bool {
+	return strings.Contains(text, "panic: ") || strings.Contains(text, "fatal error: ")
+}
+
+// stackMarkers finds the strings of which every Go stack trace contains at least one.
+var stackMarkers = newSmallFinder([]literal{{text: "panic: "}, {text: "fatal error: "}, {text: "goroutine "}})
+
+func hasStack(text string) bool {
+	var room [8]hit
+	return strings.HasPrefix(text, "#") || len(stackMarkers.find(text, room[:0])) > 0 // "#" starts a C backtrace
+}
+
+// matchesStack reports whether text is a stack trace with the frames and panic value of a known crash. It ignores major
+// versions in import paths.
+func (st *messagePattern) matchesStack(text string) bool {
+	if !hasStack(text) { // an ordinary line may name the function that logged it
+		return false
+	}
+	hasHeader := hasCrashHeader(text)
+	if st.panic != "" && hasHeader && !strings.Contains(strings.ToLower(text), strings.ToLower(st.panic)) {
+		return false
+	}
+	if strings.Contains(text, "/v") {
+		text = stripMajorVersions(text)
+	}
+	for _, f := range st.frames {
+		if !strings.Contains(text, f) {
+			return false
+		}
+	}
+	return true
+}
+
+// stripMajorVersions removes major versions from import paths such as github.com/openziti/channel/v4.(*impl).rx.
+func stripMajorVersions(text string) string {
+	var b strings.Builder
+	b.Grow(len(text))
+	for {
+		i := strings.Index(text, "/v")
+		if i < 0 {
+			b.WriteString(text)
+			return b.String()
+		}
+		end := i + 2
+		for end < len(text) && text[end] >= '0' && text[end] <= '9' {
+			end++
+		}
+		if end == i+2 || end < len(text) && text[end] != '/' && text[end] != '.' {
+			b.WriteString(text[:end])
+		} else {
+			b.WriteString(text[:i])
+		}
+		text = text[end:]
+	}
+}
+
+// stripLineNumber removes the ":LINE" suffix from a source file name.
+func stripLineNumber(file string) string {
+	if i := strings.LastIndexByte(file, ':'); i > 0 {
+		return file[:i]
+	}
+	return file
+}
+
+// canAppearIn reports whether the messages of program can appear in the log of host, as an SDK's do in a router's log.
+func (s *Set) canAppearIn(program, host string) bool {
+	if program == host || program == "" || host == "" {
+		return true
+	}
+	for _, in := range s.programs[program] {
+		if in == host || in == "*" {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,77 @@
+package rules
+
+import (
+	"regexp"
+	"strings"
+)
+
+// Before `if` existed, the opening words of a cause or a step stated its condition: "`EOF`: the peer hung up", "With
+// `EOF`, …". Rule files that use this form keep working.
+
+// quoteOpening and aboutStep match openings that are removed once they hold. aboutMore matches an opening that is kept.
+var (
+	quoteOpening = lazyRegexp("^(?:[Ww]ith |[Ff]or )?((?:`[^`]+`(?: \\([^)]*\\))?(?:, or |, | or )?)+)(: |, )")
+	ifOpening    = lazyRegexp("^If (?:the text|the line|the reason|it|`error`) (?:says|has|is|speaks of|ends in) (`[^`]+`(?:(?:, or |, | or )`[^`]+`)*)(, )")
+	keptOpening  = lazyRegexp("^with (`[^`]+`)[^:]*(: )")
+	backquoted   = lazyRegexp("`([^`]+)`")
+	wildcard     = lazyRegexp(`…|%s|\b[NXY]\b`)
+)
+
+// openingCondition reports whether a sentence opens with a condition and whether the lowercase text meets it. If it
+// does, rest is the sentence without the condition.
+func openingCondition(sentence, separator, text string) (rest string, conditional, holds bool) {
+	var m []string
+	keep := false
+	for i, form := range []func() *regexp.Regexp{quoteOpening, ifOpening, keptOpening} {
+		if m = form().FindStringSubmatch(sentence); m != nil && m[2] == separator {
+			keep = i == 2
+			break
+		}
+		m = nil
+	}
+	if m == nil {
+		return sentence, false, false
+	}
+	for _, q := range backquoted().FindAllStringSubmatch(m[1], -1) {
+		if hasWords(text, wildcard().Split(strings.ToLower(q[1]), -1)) {
+			if keep {
+				return sentence, true, true
+			}
+			return sentence[len(m[0]):], true, true
+		}
+	}
+	return sentence, true, false
+}
+
+// hasWords reports whether text contains the parts in order, beginning and ending at word boundaries.
+func hasWords(text string, parts []string) bool {
+	inWord := func(at int) bool { return at > 0 && at < len(text) && isLetter(text[at-1]) && isLetter(text[at]) }
+	for {
+		from, to, ok := findParts(text, parts)
+		if !ok {
+			return false
+		}
+		if !inWord(from) && !inWord(to) {
+			return true
+		}
+		text = text[from+1:]
+	}
+}
+
+func isLetter(b byte) bool { return b >= 'a' && b <= 'z' }
+
+// onlyQuotes matches a check that does nothing but quote the line, such as "`unknown authority` in `error`".
+var onlyQuotes = lazyRegexp("^((?:`[^`]+`(?:, or |, | or )?)+)(?: in `\\w+`| in the (?:text|message|error))?\\.?$")
+
+// quotedInCheck returns the texts of a check that only asks the reader to look for them in the line.
+func quotedInCheck(check string) []string {
+	m := onlyQuotes().FindStringSubmatch(check)
+	if m == nil {
+		return nil
+	}
+	var texts []string
+	for _, q := range backquoted().FindAllStringSubmatch(m[1], -1) {
+		texts = append(texts, q[1])
+	}
+	return texts
+}

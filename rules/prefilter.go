@@ -1,0 +1,74 @@
+package rules
+
+import (
+	"slices"
+	"sync"
+
+	"zlog/internal/event"
+	"zlog/internal/event/effect"
+)
+
+// Filter returns the parser's prefilter, which is safe for concurrent use. For each signature literal in a block of raw
+// lines, it appends a mark with the index of the alternative, which a Matcher of the same Set understands.
+//
+// A record below warning level without any mark matches no signature, unless it is a crash dump. An alternative that
+// holds only for warnings, errors or dumps gets a weak mark, since the parser passes those records anyway.
+//
+// The alarms texts are marked with event.AlarmMark. Once enough returns true for a source, signatures with one of the
+// effects get weak marks too, because the cluster history keeps no more of their lines.
+func (s *Set) Filter(alarms []string, enough func(source string) bool, effects ...effect.Effect) func(source string, block []byte, marks []event.Mark) []event.Mark {
+	var finder *blockFinder
+	var all []event.Mark
+	var once sync.Once // builds finder and all on first use
+	scratch := sync.Pool{New: func() any { return new([]hit) }}
+	limited := make([]bool, len(s.alternatives)) // by alternative: it has one of the effects
+	for i, w := range s.alternatives {
+		limited[i] = slices.Contains(effects, s.Signatures[w.signature].Effect)
+	}
+	const parts = scanParts // bucketed by part, marks come out nearly in block order
+	return func(source string, block []byte, marks []event.Mark) []event.Mark {
+		once.Do(func() { finder, all = s.newPrefilter(alarms) })
+		saturated := enough != nil && enough(source)
+		hits := scratch.Get().(*[]hit)
+		defer scratch.Put(hits)
+		found := finder.find(block, (*hits)[:0])
+		*hits = found
+		var at [parts + 1]int // where each part's marks start
+		for _, h := range found {
+			at[h.at*parts/len(block)+1]++
+		}
+		at[0] = len(marks)
+		for i := range parts {
+			at[i+1] += at[i]
+		}
+		marks = slices.Grow(marks, len(found))[:at[parts]]
+		for _, h := range found {
+			m := all[h.owner]
+			m.At = h.at
+			m.Weak = m.Weak || saturated && m.Of != event.AlarmMark && limited[m.Of]
+			part := h.at * parts / len(block)
+			marks[at[part]] = m
+			at[part]++
+		}
+		return marks
+	}
+}
+
+// newPrefilter returns a finder for the signatures' literals and for alarms, and the mark for each of them.
+func (s *Set) newPrefilter(alarms []string) (*blockFinder, []event.Mark) {
+	ls, all := slices.Clone(s.literals), slices.Clone(s.marks)
+	for _, text := range alarms {
+		ls = append(ls, literal{text, len(all)})
+		all = append(all, event.Mark{Of: event.AlarmMark})
+	}
+	return newBlockFinder(ls, s.sampleGrams()), all
+}
+
+// sampleGrams counts the four-byte sequences in the signatures' samples, which resemble ordinary log lines.
+func (s *Set) sampleGrams() *gramCounts {
+	c := new(gramCounts)
+	for _, sig := range s.Signatures {
+		countGrams(c, sig.Lines.data) // the JSON encoding is close enough
+	}
+	return c
+}

@@ -1,0 +1,44 @@
+package rules
+
+import (
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// The literals have various lengths, and are prefixes, suffixes and overlaps of each other.
+func TestRecordFinder_AgreesWithContains(t *testing.T) {
+	r := rand.New(rand.NewPCG(1, 2))
+	letters := func(n int) string {
+		var b strings.Builder
+		for range n {
+			b.WriteByte("ab c"[r.IntN(4)])
+		}
+		return b.String()
+	}
+	for range 300 {
+		var ls []literal
+		for i := range 1 + r.IntN(40) {
+			ls = append(ls, literal{letters(4 + r.IntN(12)), i})
+		}
+		text := letters(r.IntN(80)) + ls[0].text + letters(r.IntN(5))
+		var want []int
+		for _, l := range ls {
+			if strings.Contains(text, l.text) {
+				want = append(want, l.owner)
+			}
+		}
+		var got []int
+		for _, h := range newRecordFinder(ls).find(text, nil) {
+			if !strings.HasPrefix(text[h.at:], ls[h.owner].text) {
+				t.Fatalf("%q is not at %d of %q", ls[h.owner].text, h.at, text)
+			}
+			got = append(got, h.owner)
+		}
+		slices.Sort(got)
+		if got = slices.Compact(got); !slices.Equal(got, want) {
+			t.Fatalf("in %q found %v, want %v of %v", text, got, want, ls)
+		}
+	}
+}

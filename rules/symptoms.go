@@ -1,0 +1,135 @@
+package rules
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+)
+
+// CanBeHarmless reports whether healthy systems log a signature's lines too, for example during a restart.
+func (s *Set) CanBeHarmless(id string) bool {
+	sig := s.byID[id]
+	return sig != nil && (sig.Severity == diagnosis.Info || !sig.IsFinding() || len(s.HarmlessConditions(sig)) > 0 ||
+		s.RetrySettings(sig) != nil)
+}
+
+// Symptoms returns, for each signature, a description of the matches that may be symptoms of a fault although they
+// are no finding by themselves. Of several matches on one line, the most specific describes it.
+//
+// A match is left out if its signature is always harmless, or can only have been dismissed on positive evidence such
+// as a success line.
+func (s *Set) Symptoms(matches []*event.Match) []diagnosis.Diagnosis {
+	premises := s.faultPremises()
+	best := map[lineKey]*event.Match{}
+	for _, m := range matches {
+		sig := s.byID[m.Signature]
+		if sig == nil || sig.Defect != nil || !s.isSymptom(sig, m, premises) {
+			continue
+		}
+		if other := best[lineOf(m)]; other == nil || sig.Specificity() > s.byID[other.Signature].Specificity() {
+			best[lineOf(m)] = m
+		}
+	}
+	bySignature := map[string][]*event.Match{}
+	for _, m := range matches {
+		if best[lineOf(m)] == m {
+			bySignature[m.Signature] = append(bySignature[m.Signature], m)
+		}
+	}
+	var symptoms []diagnosis.Diagnosis
+	for _, id := range sortedKeys(bySignature) {
+		d := s.describeSymptom(s.byID[id], bySignature[id])
+		if p := premises[id]; p.required {
+			d.Cause = strings.TrimSpace(d.Cause + " It is also a symptom of " + p.fault.ID + ".")
+		}
+		symptoms = append(symptoms, d)
+	}
+	slices.SortStableFunc(symptoms, func(a, b diagnosis.Diagnosis) int {
+		return cmp.Or(
+			cmp.Compare(premises[b.ID].weight(), premises[a.ID].weight()),
+			cmp.Compare(b.Severity.Rank(), a.Severity.Rank()),
+			a.First.Compare(b.First.Time))
+	})
+	return symptoms
+}
+
+func (s *Set) isSymptom(sig *Signature, m *event.Match, premises map[string]premise) bool {
+	_, isPremise := premises[sig.ID]
+	switch {
+	case m.Level != event.LevelUnknown && m.Level < event.LevelWarning:
+		return false
+	case sig.Severity == diagnosis.Info:
+		return isPremise && m.Level != event.LevelUnknown
+	case sig.IsFinding() && !isPremise:
+		return slices.ContainsFunc(s.HarmlessConditions(sig), func(c Circumstance) bool {
+			return c.Times > 0 && c.In.Duration == 0 || len(c.Without) > 0
+		})
+	}
+	return true
+}
+
+// premise is the role of a signature in the diagnosis of a fault.
+type premise struct {
+	fault    *Diagnosis
+	required bool // the diagnosis depends on the signature, rather than only accounting for it
+}
+
+// weight orders premises by how much their lines suggest a serious fault.
+func (p premise) weight() int {
+	if !p.required {
+		return -1
+	}
+	return p.fault.Severity.Rank()
+}
+
+// faultPremises returns the most significant role of each signature that the diagnosis of some fault uses.
+func (s *Set) faultPremises() map[string]premise {
+	premises := map[string]premise{}
+	add := func(ids []string, p premise) {
+		for _, id := range ids {
+			if old, ok := premises[id]; !ok || p.weight() > old.weight() {
+				premises[id] = p
+			}
+		}
+	}
+	for _, dg := range s.Diagnoses {
+		if dg.Kind == "transient" || dg.Severity == diagnosis.Info {
+			continue
+		}
+		add(dg.Shows, premise{fault: dg})
+		for i := range dg.When {
+			for j := range dg.When[i].Steps {
+				add(dg.When[i].Steps[j].See, premise{fault: dg, required: true})
+			}
+		}
+	}
+	return premises
+}
+
+// describeSymptom returns what the matches of one signature mean. Cause says when they are harmless.
+func (s *Set) describeSymptom(sig *Signature, matches []*event.Match) diagnosis.Diagnosis {
+	first, last := matches[0], matches[len(matches)-1]
+	meaning := s.Describe(sig, nil, LineContext{set: s, Text: last.Text}, last.Capture)
+	d := diagnosis.Diagnosis{
+		ID: sig.ID, Title: meaning.Title, Summary: meaning.What, Cause: sig.Normal,
+		Role: diagnosis.Contributing, Severity: sig.Severity, Confidence: diagnosis.Possible,
+		Status: diagnosis.UnknownStatus, First: diagnosis.Time{Time: first.At}, Last: diagnosis.Time{Time: last.LastAt},
+		Evidence: s.buildEvidence(matches), References: append([]string{}, sig.References...),
+		Remediation: []diagnosis.Step{}, Confirm: []diagnosis.Confirm{}, Rivals: []diagnosis.Rival{}, Explains: []string{},
+	}
+	nodes := map[string]bool{}
+	for _, m := range matches {
+		d.Count += m.Count
+		nodes[m.Node] = true
+	}
+	d.Nodes = sortedKeys(nodes)
+	for _, c := range meaning.Causes {
+		if c.Check != "" {
+			d.Rivals = append(d.Rivals, diagnosis.Rival{Cause: c.Cause, Tell: c.Check})
+		}
+	}
+	return d
+}

@@ -1,0 +1,97 @@
+package rules
+
+import (
+	"fmt"
+	"sort"
+	"strings"
+)
+
+// position is a location in a rule file, for error messages.
+type position struct {
+	file      string
+	line, col int
+}
+
+func (p position) String() string {
+	if p.line == 0 {
+		return p.file
+	}
+	return fmt.Sprintf("%s:%d:%d", p.file, p.line, p.col)
+}
+
+// A ValidationError is one problem in a rule file.
+type Mistake struct {
+	File string `json:"file"`
+	Line int    `json:"line"` // 1-based; 0 for the whole file
+	Col  int    `json:"col"`
+	Rule string `json:"rule"` // the rule's ID; "" outside a rule
+	What string `json:"what"` // the message, including any hint
+}
+
+func (m Mistake) String() string {
+	at := position{m.File, m.Line, m.Col}
+	if m.Rule == "" {
+		return fmt.Sprintf("%s: %s", at, m.What)
+	}
+	return fmt.Sprintf("%s: rule %q: %s", at, m.Rule, m.What)
+}
+
+// ValidationErrors lists the problems in a set of rule files, sorted by load order and position, without duplicates.
+type Mistakes []Mistake
+
+// maxHints limits how many errors in one list get a hint, since computing a hint searches all known names.
+const maxHints = 500
+
+// add appends an error. After maxHints errors, it omits hints.
+func (m *Mistakes) add(p position, rule, format string, args ...any) {
+	if len(*m) >= maxHints {
+		for i, a := range args {
+			if _, is := a.(hint); is {
+				args[i] = ""
+			}
+		}
+	}
+	*m = append(*m, Mistake{p.file, p.line, p.col, rule, fmt.Sprintf(format, args...)})
+}
+
+// maxErrorsShown limits the errors in one message. More than that usually means that one mistake is repeated.
+const maxErrorsShown = 100
+
+// Error returns up to maxErrorsShown errors, one per line. "zlog rules check" prints them all.
+func (m Mistakes) Error() string {
+	var lines []string
+	for i := range m[:min(len(m), maxErrorsShown)] {
+		lines = append(lines, m[i].String())
+	}
+	if more := len(m) - maxErrorsShown; more > 0 {
+		lines = append(lines, fmt.Sprintf("%d more not shown; run \"zlog rules check\" to list all errors", more))
+	}
+	return strings.Join(lines, "\n")
+}
+
+// sorted sorts the errors by position, with files in the given order, and removes duplicates.
+func (m Mistakes) sorted(files []string) Mistakes {
+	rank := map[string]int{}
+	for i, f := range files {
+		rank[f] = i
+	}
+	sort.SliceStable(m, func(i, j int) bool {
+		a, b := m[i], m[j]
+		switch {
+		case a.File != b.File:
+			return rank[a.File] < rank[b.File]
+		case a.Line != b.Line:
+			return a.Line < b.Line
+		case a.Col != b.Col:
+			return a.Col < b.Col
+		}
+		return a.What < b.What
+	})
+	var out Mistakes
+	for i := range m {
+		if i == 0 || m[i] != m[i-1] {
+			out = append(out, m[i])
+		}
+	}
+	return out
+}
