@@ -33,16 +33,25 @@ signatures:
       match: [the first text, the last text, "-", "the first text, not now", second great text, "one more\nthe first text"]
       other: [some text, the first text again, "-"]
 `)
-	want := []string{"", `test 1 fails: msg contains "the first text", but it is "the last text"`, "no record was read from it: it is in no log format, or holds no text of a test",
-		`it is excepted: msg contains "not now"`, `test 2 fails: msg is like /second .*text/, but it is "second great text"`, "", "", "it matches", ""}
+	want := []string{
+		"",
+		`alternative 1 failed: msg contains "the first text", but it is "the last text"`,
+		"the line is not in a supported log format",
+		`it is excluded by unless: msg contains "not now"`,
+		"any failure",
+		"",
+		"",
+		"the signature matched it",
+		"",
+	}
 	proofs := set.Prove(plainLines, nil, map[string]bool{"a.yaml": true})
 	if len(proofs) != len(want) {
-		t.Fatalf("%d proofs", len(proofs))
+		t.Fatalf("got %d results, want %d", len(proofs), len(want))
 	}
 	for i, p := range proofs {
 		if i == 4 { // the line lacks the hint, so the prefilter misses it
 			if p.Wrong == "" {
-				t.Errorf("%q holds", p.Sample)
+				t.Errorf("%q passed, want a failure", p.Sample)
 			}
 			continue
 		}
@@ -59,11 +68,11 @@ func TestTestCase_Failures(t *testing.T) {
 		want  string
 	}{
 		{Trial{Want: []string{"a-one"}, Matches: []string{"s"}, Verdict: "problem"}, ""},
-		{Trial{Want: []string{"c"}}, "want c, which was not diagnosed"},
-		{Trial{Want: []string{"a-one"}, Not: []string{"*"}}, "diagnosed b-two, which must not be (not: *)"},
-		{Trial{Not: []string{"a-*", "b-*"}}, "diagnosed a-one, which must not be (not: a-*)|diagnosed b-two, which must not be (not: b-*)"},
-		{Trial{Matches: []string{"x"}}, "want a match of x, but no line matched it"},
-		{Trial{Verdict: "healthy"}, "verdict problem, want healthy"},
+		{Trial{Want: []string{"c"}}, "expected c, but it was not reported"},
+		{Trial{Want: []string{"a-one"}, Not: []string{"*"}}, "b-two was reported, but the test forbids it (not: *)"},
+		{Trial{Not: []string{"a-*", "b-*"}}, "a-one was reported, but the test forbids it (not: a-*)|b-two was reported, but the test forbids it (not: b-*)"},
+		{Trial{Matches: []string{"x"}}, "expected a match of x, but no line matched"},
+		{Trial{Verdict: "healthy"}, "the verdict is problem; expected healthy"},
 	} {
 		if got := strings.Join(c.trial.Failures(r), "|"); got != c.want {
 			t.Errorf("%+v: %q, want %q", c.trial, got, c.want)

@@ -72,7 +72,7 @@ func (d *schemaBuilder) special(t reflect.Type) any {
 	case reflect.TypeFor[Log]():
 		return anyOf(object{"type": "string"}, d.structure(t))
 	}
-	if strings.HasPrefix(t.Name(), "Later[") {
+	if t.Kind() == reflect.Struct && t.NumField() > 0 && t.Field(0).Name == "_" { // Lazy[T] records T in this field
 		return d.of(t.Field(0).Type.Elem())
 	}
 	return nil
@@ -219,7 +219,7 @@ func TestSchema_MatchesGoTypes(t *testing.T) {
 		t.Fatal(err)
 	}
 	if !bytes.Equal(got, want) {
-		t.Error("docs/rules.schema.json is not the schema of the Go types; run go test ./rules -update, and look at the difference")
+		t.Error("docs/rules.schema.json is out of date; run go test ./rules -update and review the diff")
 	}
 }
 
