@@ -254,8 +254,8 @@ func (u *unwrapper) streamName(host, container string) string {
 	return container
 }
 
-// fieldRole is what a field's name implies about its value. line and node are its shipperRank in event.ShipperLineFields and
-// event.ShipperNodeFields.
+// fieldRole is what a field's name implies about its value. line and node are its shipperRank in
+// event.ShipperLineFields and event.ShipperNodeFields.
 type fieldRole struct {
 	line, node             int
 	container, time, level bool
