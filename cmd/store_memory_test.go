@@ -70,7 +70,7 @@ func (h *memoryStore) selectLines(sel logstore.Selection) (out []logstore.Line) 
 	return out
 }
 
-// Presence implements logstore.Store.
+// Histogram implements logstore.Store.
 func (h *memoryStore) Histogram(_ context.Context, sel logstore.Selection, width time.Duration) ([]logstore.Bucket, error) {
 	var out []logstore.Bucket
 	open := map[string]int{}
@@ -103,7 +103,7 @@ func (h *memoryStore) Values(_ context.Context, sel logstore.Selection, label st
 	return slices.Sorted(maps.Keys(nodes)), nil
 }
 
-// Within implements logstore.Store.
+// AddFilter implements logstore.Store.
 func (h *memoryStore) AddFilter(query, _, _ string) string { return query }
 
 // Explain implements logstore.Store.
