@@ -7,26 +7,29 @@ import (
 
 var emailShape = later(`[\p{L}0-9._%+\-]+@[\p{L}0-9\-]+(?:\.[\p{L}0-9\-]+)*\.\p{L}[\p{L}0-9\-]+`)
 
-// dialled names the host in an address with a scheme: tls:ctrl1.example.com:6262, https://ziti:1280/edge,
+// urlHostPattern captures the host of an address with a scheme: tls:ctrl1.example.com:6262, https://ziti:1280/edge,
 // spiffe://trust-domain/controller/ctrl1.
 var dialled = later(`(?i)\b(?:` + strings.Join(schemes, "|") + `)(?:://(?:[^\s/@"']*@)?|:)([A-Za-z0-9_][A-Za-z0-9_.\-]*)(?::\d+|[/?"'\s\])},]|$)`)
 
 var schemes = []string{"tls", "tcp", "dtls", "udp", "ws", "wss", "http", "https", "transport", "quic", "ldap", "ldaps", "amqp", "amqps", "redis", "postgres",
 	"postgresql", "mysql", "ssh", "ftp", "sftp", "spiffe"}
 
-// named names hosts that stand in phrases of Go's net and crypto/tls packages.
+// netErrorHostPattern captures a host in the errors of Go's net and crypto/tls packages, as in "lookup hera: no such
+// host".
 var named = later(`(?:\blookup |\bdial (?:tcp|udp)[46]? |\b(?:read|write) (?:tcp|udp)[46]? |->|\bHost: ?|\bDNS: ?|\bname resolution for |\bssh |\bresolve host )([A-Za-z0-9_][A-Za-z0-9_.\-]*)(?::\d+|:? |,|$)`)
 
-// withPort names hosts without a scheme after a word that announces one: "Address:hera:6262", "server hera:6262".
+// hostPortPattern captures a host that has a port but no scheme and follows one of addressKeywords:
+// "Address:hera:6262", "server hera:6262".
 var withPort = later(`(?i)(?:` + strings.Join(announcing, "|") + `)[ :=]{1,2}['"\[]*([A-Za-z0-9_][A-Za-z0-9_.\-]*):\d{2,5}\b`)
 
 var announcing = []string{"addr", "address", "endpoint", "bind", "bindpoint", "advertise", "upstream", "peer", "remote", "server", "broker", "connect to"}
 
-// valid lists the names of a certificate: "certificate is valid for a, b, not c", "is valid for: [a, b]".
+// certNamesPattern captures the SANs in an x509 error: "certificate is valid for a, b, not c", "is valid for: [a, b]".
 var valid = later(`valid for:? \[?([^\n"\]]+?)(?:\]|, not |: |$)`)
 var notValid = later(`valid for .+?, not ([A-Za-z0-9_.\-]+)|provided host: \[([^\]]*)\]`)
 
-// addresses replaces e-mail addresses, hosts and IP addresses. seen restricts that to what has a token already.
+// redactAddresses replaces email addresses, hostnames and IP addresses in s. If knownOnly is set, it replaces only
+// those that already have an alias.
 func (r *Redactor) addresses(s string, seen bool) string {
 	if r.mode < Standard {
 		return s
@@ -78,7 +81,7 @@ func replaceWord(list, word, by string) string {
 	return list
 }
 
-// dialled redacts the host of an address. A word that OpenZiti uses after a scheme in prose stays.
+// redactURLHost returns the alias for a host that follows a scheme. A bare port or an IP alias is kept.
 func (r *Redactor) dialled(v string) string {
 	if strings.HasPrefix(v, "net-") && r.isToken(v) || digits(v) {
 		return v
@@ -93,13 +96,13 @@ func (r *Redactor) phraseHost(v string) string {
 	return r.host(v)
 }
 
-// seenAddresses replaces addresses that have a token.
+// redactKnownAddresses replaces the IP addresses and DNS names in s that already have an alias.
 func (r *Redactor) seenAddresses(s string) string {
 	s = r.ips(s, true)
 	return r.domains(s, true)
 }
 
-// host gives a host's token, unless it stays.
+// redactHost returns the alias for hostname v, or v if the host is allowed.
 func (r *Redactor) host(v string) string {
 	v2 := strings.TrimSuffix(v, ".")
 	if r.hostStays(v2) {
@@ -113,12 +116,13 @@ func (r *Redactor) host(v string) string {
 		return v
 	}
 	if first, _, dotted := strings.Cut(v2, "."); dotted && len(first) > 3 && strings.ContainsAny(first, "-0123456789") && !r.stays(Host, first) && !digits(first) {
-		r.spread(Host, first) // it is called by its short name too
+		r.spread(Host, first) // other lines may use the short hostname
 	}
 	return star + r.put(Host, v2) + v[len(star)+len(v2):]
 }
 
-// hostStays: an address, a public home of code, or a token.
+// isAllowedHost reports whether v is exempt from hostname redaction: an IP address, an alias, localhost, or a name in
+// an allowed domain.
 func (r *Redactor) hostStays(v string) bool {
 	if v == "" || r.isToken(v) || v == "localhost" {
 		return true
@@ -139,7 +143,7 @@ func (r *Redactor) hostStays(v string) bool {
 	}
 }
 
-// ips replaces IP addresses.
+// redactIPs replaces the IP addresses in s. If knownOnly is set, it replaces only those that already have an alias.
 func (r *Redactor) ips(s string, seen bool) string {
 	var b *strings.Builder
 	last := 0
@@ -181,10 +185,10 @@ func ipByte(c byte) bool {
 	return c >= '0' && c <= '9' || c >= 'a' && c <= 'f' || c >= 'A' && c <= 'F' || c == ':' || c == '.'
 }
 
-// ip looks for an address in a run of its letters, and gives its token and place.
+// findIP looks for an IP address in s[from:to], a run of hex digits, dots and colons. It returns the address's alias
+// and its start and end in s. The alias is empty if there is nothing to replace.
 func (r *Redactor) ip(s string, from, to int, seen bool) (string, int, int) {
 	run := s[from:to]
-	// IPv6: the whole run, perhaps with a zone; the sign after it may end a sentence
 	if strings.Count(run, ":") >= 2 && strings.ContainsAny(run, "0123456789") {
 		a, z := from, to
 		for z > a && (s[z-1] == '.' || s[z-1] == ':' && (z < a+2 || s[z-2] != ':')) {
@@ -193,7 +197,7 @@ func (r *Redactor) ip(s string, from, to int, seen bool) (string, int, int) {
 		for a < z && (s[a] == '.' || s[a] == ':' && s[a+1] != ':') {
 			a++
 		}
-		if a > 0 && wordByte(s[a-1]) && !escaped(s, a) { // "node:fd00::1": the end of a word stands before it
+		if a > 0 && wordByte(s[a-1]) && !escaped(s, a) { // "node:fd00::1": the run starts inside a word
 			a += strings.IndexByte(s[a:z], ':') + 1
 		}
 		if a < z {
@@ -210,7 +214,6 @@ func (r *Redactor) ip(s string, from, to int, seen bool) (string, int, int) {
 			}
 		}
 	}
-	// IPv4
 	for a := from; a < to; a++ {
 		if s[a] < '0' || s[a] > '9' || a > 0 && (wordByte(s[a-1]) && s[a-1] != '_' && !escaped(s, a) || s[a-1] == '.') {
 			continue
@@ -238,7 +241,7 @@ func (r *Redactor) ip(s string, from, to int, seen bool) (string, int, int) {
 	return "", 0, 0
 }
 
-// plausible6: not every hex word with two colons is an address.
+// isPlausibleIPv6 reports whether s, which parses as IPv6, is likely to be an address rather than text such as a::b.
 func plausible6(s string) bool {
 	return len(s) > 4 || strings.HasPrefix(s, "::")
 }
@@ -265,11 +268,13 @@ func (r *Redactor) addr(a netip.Addr, text string, seen bool) string {
 
 var versionWords = []string{"version", "release", "build", "ver", "rev", "revision", "oid", "schema", "protocol", "kernel", "linux", "windows", "macos", "ubuntu", "driver", "firmware", "openssl"}
 
-// versionBefore: four numbers after such a word, or after a product and a slash, are a version.
+// followsVersionWord reports whether the dotted quad at s[i] is a version number, because it follows a word such as
+// "version" or a product name and a slash.
 func versionBefore(s string, i int) bool {
 	p := strings.ToLower(strings.TrimRight(s[max(0, i-24):i], ` :="'[(`))
 	for _, w := range versionWords {
-		if before, ok := strings.CutSuffix(p, w); ok && (len(w) > 3 || before == "" || !wordByte(before[len(before)-1])) { // a server has no version
+		// "ver" must not match "server"
+		if before, ok := strings.CutSuffix(p, w); ok && (len(w) > 3 || before == "" || !wordByte(before[len(before)-1])) {
 			return true
 		}
 	}

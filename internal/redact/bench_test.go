@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// BenchmarkRedact reads a log of a controller as it is most of the time twice, as every run does.
+// BenchmarkRedact measures both passes, learning and copying, over a typical controller log.
 func BenchmarkRedact(b *testing.B) {
 	var log [][]byte
 	for i := range 5000 {

@@ -8,31 +8,31 @@ import (
 	"strings"
 )
 
-// book knows which token stands for which value. One value has one token, whatever it is seen as.
+// aliasTable maps private values to their aliases. A value has one alias, whichever classes it appears as.
 type book struct {
-	places map[string]int32 // value, folded to lower case → where it stands in values
-	values []value          // in the order of appearance
+	places map[string]int32 // position in entries, by lowercase value
+	values []value          // in order of appearance
 	next   map[Class]int
-	nets   map[netip.Prefix]int // nil in the book of a lane that learns: what a value's token is, others will say
-	net    int                  // the greatest number of one
-	low    []byte               // a value in lower case, for the time of a search
-	texts  strings.Builder      // of many values: the collector looks at few large texts sooner than at many small ones
-	drafts bool                 // tokens are only made, and nobody sees them yet
-	frozen bool                 // others look into it, too: nothing may change
-	late   bool                 // something had to
-	wrote  []*value             // whose token was written for the first time, of a frozen book
+	nets   map[netip.Prefix]int // subnet numbers; nil in a learning worker, which assigns no real aliases
+	net    int                  // highest subnet number in use
+	low    []byte               // scratch space for lookups
+	texts  strings.Builder      // backs many values, which reduces garbage collection work
+	drafts bool                 // aliases are being assigned but not yet written to output
+	frozen bool                 // shared with other workers and must not change
+	late   bool                 // a change was needed while read-only
+	wrote  []*value             // entries first written to output while read-only
 }
 
-// value is one that has a token, or will have one as soon as it is met.
+// aliasEntry is a private value and its alias. The alias is empty until the value is first replaced.
 type value struct {
 	text, token string
 	class       Class
-	sought      bool // it is looked for in texts that do not say where a name stands
-	exactly     bool // only as it is written: in small letters it is a word
-	written     bool // the token stands in something that was written, now or in an earlier run
+	sought      bool // the value is also replaced in free text
+	exactly     bool // match case, because the lowercase form is a common word
+	written     bool // the alias appears in the output of this or an earlier run
 }
 
-// Entry is one line of the map that gives the owner of the logs the values back.
+// Entry is one entry of a redaction map, which lets the owner of the logs translate aliases back to values.
 type Entry struct {
 	Token string `json:"token"`
 	Class Class  `json:"class"`
@@ -43,7 +43,7 @@ func newBook() *book {
 	return &book{places: map[string]int32{}, next: map[Class]int{}, nets: map[netip.Prefix]int{}}
 }
 
-// find gives a value's entry, nil if it has none. It is good until the next value is entered.
+// find returns the entry for text, ignoring ASCII case, or nil. The pointer is valid until the next insertion.
 func (b *book) find(text string) *value {
 	b.low = b.low[:0]
 	for i := range len(text) {
@@ -55,21 +55,22 @@ func (b *book) find(text string) *value {
 	return nil
 }
 
-// token gives a value's token, a new one if it has none.
+// aliasFor returns the alias for text, assigning one of class c if it has none.
 func (b *book) token(c Class, text string) string { return b.given(b.entry(c, shortened(text))) }
 
-// entry gives a value's entry, a new one if it has none. It is good until the next value is entered.
+// findOrInsert returns the entry for text, creating one of class c if needed. The pointer is valid until the next
+// insertion.
 func (b *book) entry(c Class, text string) *value {
 	if v := b.find(text); v != nil {
 		return v
 	}
-	if !b.frozen { // else it is not kept
+	if !b.frozen { // a read-only table does not retain text
 		text = b.clone(text)
 	}
 	return b.enter(value{text: text, class: c})
 }
 
-// clone keeps a text.
+// copyToArena returns a copy of text that is stored in the table's arena.
 func (b *book) clone(text string) string {
 	if b.texts.Cap()-b.texts.Len() < len(text) {
 		b.texts = strings.Builder{}
@@ -79,7 +80,7 @@ func (b *book) clone(text string) string {
 	return b.texts.String()[b.texts.Len()-len(text):]
 }
 
-// given gives the token of an entry that is written now.
+// useAlias returns v's alias, assigning one if needed, and records that it appears in the output.
 func (b *book) given(v *value) string {
 	if v.token == "" && b.nets == nil {
 		v.token = "name-1"
@@ -91,7 +92,7 @@ func (b *book) given(v *value) string {
 	return v.token
 }
 
-// write notes that a value's token is written.
+// markWritten records that v's alias appears in the output.
 func (b *book) write(v *value) {
 	switch {
 	case b.frozen && v.token == "":
@@ -109,7 +110,7 @@ func (b *book) enter(v value) *value {
 		b.late = true
 		return &v
 	}
-	low := folded(v.text) // one text, if it has no capitals
+	low := folded(v.text) // shares memory with v.text if that is lowercase
 	if low != v.text {
 		low = b.clone(low)
 	}
@@ -118,7 +119,7 @@ func (b *book) enter(v value) *value {
 	return &b.values[len(b.values)-1]
 }
 
-// folded writes a text in lower case, byte by byte, so that it keeps its length.
+// lowerASCII returns s with its ASCII letters in lowercase. Unlike strings.ToLower, it preserves byte offsets.
 func folded(s string) string {
 	for i := range len(s) {
 		if lower(s[i]) != s[i] {
@@ -132,8 +133,8 @@ func folded(s string) string {
 	return s
 }
 
-// address gives an IP address its token, in which the subnet (/24, or /64 of IPv6) can be told: net-1.ip-3. A mapped
-// address (::ffff:10.0.0.1) is the one it maps.
+// aliasForIP returns the alias for an IP address, such as net-1.ip-3. Addresses in the same subnet (/24, or /64 for
+// IPv6) share the net number. An IPv4-mapped address has the alias of its IPv4 address.
 func (b *book) address(a netip.Addr) string {
 	a = a.Unmap().WithZone("")
 	var room [48]byte
@@ -167,7 +168,7 @@ func subnet(a netip.Addr) netip.Prefix {
 	return p
 }
 
-// isToken says whether a value looks like a token of ours. It is left alone then, so that redacting twice changes nothing.
+// isAlias reports whether s has the form of an alias. Aliases are never replaced, which makes redaction idempotent.
 func (r *Redactor) isToken(s string) bool {
 	s = strings.TrimPrefix(s, "*")
 	dash := len(s)
@@ -185,7 +186,7 @@ func (r *Redactor) isToken(s string) bool {
 	return r.classes[Class(word)]
 }
 
-// Map gives every value that was replaced, by token. It is for the owner of the logs alone.
+// Map returns every value that was replaced, sorted by alias. The result is private and must not be shared.
 func (r *Redactor) Map() []Entry {
 	out := []Entry{}
 	for _, v := range r.book.values {
@@ -207,7 +208,7 @@ func number(token string) int {
 	return n
 }
 
-// Continue takes over the map of an earlier run, so that a value keeps the token that it had there.
+// LoadMap loads the redaction map of an earlier run, so that its values keep their aliases.
 func (r *Redactor) Continue(entries []Entry) error {
 	for i, e := range entries {
 		dash := strings.LastIndexByte(e.Token, '-')

@@ -10,13 +10,13 @@ import (
 	"testing"
 )
 
-// canary is a planted value: how it is written where a program would write it, and what must not be found.
+// canary is a private value that tests plant in logs and then search for in the redacted output.
 type canary struct {
 	class Class
-	text  string   // as it stands in a message or an error
-	field string   // the data key that it stands under when it is a field
-	value string   // its value there
-	find  []string // none of these may be left
+	text  string   // the value within a message or error
+	field string   // name of a field that holds the value
+	value string   // the field's value
+	find  []string // substrings that must not survive redaction
 }
 
 const (
@@ -73,7 +73,7 @@ func canaries() []canary {
 	}
 }
 
-// places are where a value can stand in what a controller, a collector or a crash writes.
+// placements lists the ways in which a controller, a log collector or a crash can write a value.
 var places = []struct {
 	name  string
 	lines func(c canary) string
@@ -160,7 +160,7 @@ func line(v any) string {
 
 func oneLine(s string) string { return strings.ReplaceAll(s, "\n", `\n`) }
 
-// TestCanaries plants every value in every place and looks for it in the redacted lines, as it is and encoded.
+// TestRedact_RemovesCanaries plants every canary in every placement and searches the output for it, plain and encoded.
 func TestCanaries(t *testing.T) {
 	var lines []string
 	planted := 0
@@ -193,7 +193,7 @@ func TestCanaries(t *testing.T) {
 	t.Logf("%d values planted, %d found", planted, found)
 }
 
-// leak looks for a value as it is, JSON-escaped, URL-encoded, in hex, and in what decodes as base64.
+// findLeak returns the encoding in which line contains value (raw, JSON, URL, hex or base64), or "" if it does not.
 func leak(line, value string) string {
 	low := strings.ToLower(line)
 	has := func(s string) bool { return s != "" && strings.Contains(low, strings.ToLower(s)) }

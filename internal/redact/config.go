@@ -12,40 +12,40 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// Config is what an operator adds to the built-in patterns: his own, and what must stay.
+// Config extends the built-in redaction rules with a user's patterns, keys and exceptions.
 //
 //	version: 1
 //	patterns:
-//	  - {class: customer, regex: 'cust-(\d{6})', mode: standard}   # the first group is the value, else the whole match
-//	keys:                                                           # data keys and what their values are
+//	  - {class: customer, regex: 'cust-(\d{6})', mode: standard}   # replaces the first group, or the whole match
+//	keys:                                                           # field names, by the class of their values
 //	  secret: [vaultPass]
 //	  host: [siteName]
 //	allow:
 //	  values: [lab-gw]             # never replaced, except as a secret
-//	  hosts: [docs.example.org]    # and what is below them
+//	  hosts: [docs.example.org]    # includes subdomains
 type Config struct {
 	Version  int                `yaml:"version"`
 	Patterns []Pattern          `yaml:"patterns"`
 	Keys     map[Class][]string `yaml:"keys"`
 	Allow    Allow              `yaml:"allow"`
-	Names    []string           `yaml:"names"`  // that are replaced wherever they stand
-	Common   []string           `yaml:"common"` // words that name nobody
-	Own      []string           `yaml:"own"`    // data keys in which a node says what it is called itself
+	Names    []string           `yaml:"names"`  // replaced wherever they appear
+	Common   []string           `yaml:"common"` // words that are not private
+	Own      []string           `yaml:"own"`    // fields in which a node logs its own name
 
 	statements *statements
 }
 
-// Pattern is an operator's own pattern.
+// Pattern is a user-defined regular expression whose matches are redacted.
 type Pattern struct {
 	Class Class  `yaml:"class"`
 	Regex string `yaml:"regex"`
-	Mode  string `yaml:"mode"` // from which mode on; standard if not given
+	Mode  string `yaml:"mode"` // lowest mode that applies it; the default is standard
 
 	compiled *pattern
 	from     Mode
 }
 
-// Allow lists what stays.
+// Allow lists the values and domains that are exempt from redaction.
 type Allow struct {
 	Values []string `yaml:"values"`
 	Hosts  []string `yaml:"hosts"`
@@ -56,7 +56,7 @@ var builtin []byte
 
 var className = later(`^[a-z]{2,20}$`)
 
-// Load reads a configuration. It reports all mistakes, not the first.
+// Load parses a redaction configuration and reports all of its errors. The name is used in error messages.
 func Load(name string, data []byte) (*Config, error) {
 	c := &Config{}
 	d := yaml.NewDecoder(bytes.NewReader(data))

@@ -6,8 +6,8 @@ import (
 	"unicode/utf8"
 )
 
-// domains replaces DNS names: labels of lower-case letters, digits and dashes (or all capitals) that end in a
-// top-level domain. Names of functions and files look alike, but end in other words.
+// redactDomains replaces the DNS names in s. It requires a known top-level domain, which distinguishes them from
+// function and file names. If knownOnly is set, it replaces only names that already have an alias.
 func (r *Redactor) domains(s string, seen bool) string {
 	if strings.IndexByte(s, '.') < 0 && !strings.Contains(s, "ip-") {
 		return s
@@ -73,8 +73,8 @@ func (r *Redactor) domains(s string, seen bool) string {
 	return b.String()
 }
 
-// labelRune gives the length of the letter that s begins with, 0 if it can be in no name: bücher.example has some that
-// are no ASCII.
+// labelRuneLen returns the size of the first rune of s, or 0 if that rune cannot be part of a DNS label. Non-ASCII
+// letters are allowed, as in bücher.example.
 func labelRune(s string) int {
 	if c := s[0]; c < utf8.RuneSelf {
 		if wordByte(c) || c == '-' {
@@ -88,7 +88,7 @@ func labelRune(s string) int {
 	return 0
 }
 
-// awsName: ip-10-0-0-5, as clouds call machines.
+// isEC2Hostname reports whether s is a default cloud hostname such as ip-10-0-0-5.
 func awsName(s string) bool {
 	if !strings.HasPrefix(s, "ip-") || strings.Count(s, "-") != 4 {
 		return false
@@ -96,7 +96,7 @@ func awsName(s string) bool {
 	return strings.Trim(s[3:], "0123456789-") == "" && len(s) > 9
 }
 
-// domain says whether a dotted name is a DNS name.
+// isDomain reports whether the dotted name s looks like a DNS name.
 func domain(s string) bool {
 	at := strings.LastIndexByte(s, '.')
 	if at <= 0 || strings.Contains(s, "..") {
@@ -123,7 +123,7 @@ func domain(s string) bool {
 		return false
 	}
 	switch {
-	case ambiguous[strings.ToLower(tld)]: // "target.ID", "edge.api": as lower-case names with a dash, a digit or two dots only
+	case ambiguous[strings.ToLower(tld)]: // reject identifiers such as "target.ID" and "edge.api"
 		return lower && !allUpper && (strings.Count(s, ".") >= 2 || strings.ContainsAny(s[:at], "-0123456789"))
 	case allUpper:
 		return upper
@@ -131,7 +131,7 @@ func domain(s string) bool {
 	return true
 }
 
-// sourceFile: main.go, raft.db: a file's name, which is no host.
+// hasFileExtension reports whether s ends in a known file extension, as main.go and raft.db do.
 func sourceFile(s string) bool {
 	at := strings.LastIndexByte(s, '.')
 	return at > 0 && fileEnding[strings.ToLower(s[at+1:])]
@@ -140,7 +140,7 @@ func sourceFile(s string) bool {
 var fileEnding = set(`go c h s py js ts rs java yml yaml json toml ini cfg conf env xml html txt md log db bin gz zip tar zst pem crt key
 	cert csr p12 jwt sock pid lock tmp so dll exe service out err sh`)
 
-// topLevel holds the domains that hosts end in: the generic ones in use, countries, and those for private use.
+// topLevelDomains holds the common generic, country and private-use top-level domains.
 var topLevel = set(`com net org io dev app cloud internal local lan corp home intern intranet private priv example test invalid localdomain
 	localhost arpa svc edu gov mil int info biz tech online site xyz ai me tv gg ly eu de uk fr us ca ch at nl be se no fi dk pl it es pt
 	jp cn kr in au nz br ru ua cz sk hu ro bg gr tr il ie is lt lv ee si hr rs by kz mx ar cl co pe za ng ke eg ma ae sa pk bd lk th vn my
@@ -148,7 +148,7 @@ var topLevel = set(`com net org io dev app cloud internal local lan corp home in
 	engineering works software computer security email agency academy center media studio zone run page team ninja rocks onion ziti mesh
 	cluster k8s vpn dmz consul domain site1 dc ad office bank energy health city hospital school`)
 
-// ambiguous ones are also words that dotted keys and sentences end in.
+// ambiguousTLDs holds the top-level domains that are also common last words of dotted keys and sentences.
 var ambiguous = set(`me is in no it at be us id name info link network services host cluster app test group live run page email store
 	local private internal home security domain media center zone int co so mesh ziti space site global security works pro team ad dc
 	invalid example my by de`)

@@ -2,7 +2,7 @@ package redact
 
 import "testing"
 
-// TestIdsThatAProgramDrewAreToldFromNames: the ids stay, so that a reader can follow a circuit, and the names do not.
+// Generated IDs are kept, so that a reader can follow a circuit through the logs. Names must not be mistaken for them.
 func TestIdsThatAProgramDrewAreToldFromNames(t *testing.T) {
 	for id, want := range map[string]bool{
 		"3waMmq7w7": true, "6TQxkqhUR": true, "40X2wPSbvVMiIuHE7N4J6J": true, "4TZ6RbUykpvMQsrQSvud8L": true, "7CFpHhwHLxBzeagFB4ulLz": true,

@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 )
 
-// encoded redacts what is URL-encoded, base64 or hexadecimal in a text, and writes it back encoded alike.
+// redactEncoded decodes the URL-encoded, base64 and hex runs in s, redacts them and re-encodes those that changed.
 func (r *Redactor) encoded(s string, depth int) string {
 	if depth >= deepest {
 		return s
@@ -57,12 +57,13 @@ func encodedByte(c byte) bool {
 	return wordByte(c) || c == '+' || c == '/' || c == '=' || c == '-' || c == '%' || c == '.' || c == '~'
 }
 
-// userPassword is what a header of basic authentication holds; nothing else that is said in base64 looks like it.
+// basicAuthPattern matches the decoded user:password of an HTTP Basic authentication header.
 var userPassword = later(`^[A-Za-z0-9._@+\-]{1,64}:[!-~]{3,128}$`)
 
 func (r *Redactor) urlEncoded(run string, depth int) string {
 	n := strings.Count(run, "%")
-	if key, value, ok := strings.Cut(run, "="); ok && r.pairClass(key) == Secret { // password=a%26b: the sign belongs to the value
+	// in password=a%26b, the & is part of the value
+	if key, value, ok := strings.Cut(run, "="); ok && r.pairClass(key) == Secret {
 		if v, err := url.QueryUnescape(value); err == nil && !emptyValue(v) && !r.isToken(v) {
 			return key + "=" + r.put(Secret, v)
 		}
@@ -86,8 +87,8 @@ func (r *Redactor) urlEncoded(run string, depth int) string {
 	return url.QueryEscape(out)
 }
 
-// packed redacts what is base64 or hexadecimal. Of a run with a sign that also parts key and value, the last part is
-// tried.
+// redactBase64OrHex redacts the content of a base64 or hex string. If run has the form key=value, only the value is
+// decoded.
 func (r *Redactor) packed(run string, depth int) string {
 	if at := strings.LastIndexByte(strings.TrimRight(run, "="), '='); at >= 0 {
 		if len(run)-at-1 < 8 {
@@ -114,7 +115,7 @@ func (r *Redactor) packed(run string, depth int) string {
 	if strings.ContainsAny(body, "-_") {
 		enc = base64.RawURLEncoding
 	}
-	if len(body)%4 == 1 { // cut
+	if len(body)%4 == 1 { // truncated
 		body = body[:len(body)-1]
 	}
 	raw, err := enc.DecodeString(body)
@@ -137,7 +138,7 @@ func (r *Redactor) packed(run string, depth int) string {
 	return enc.EncodeToString([]byte(out))
 }
 
-// inside redacts what was decoded, and says whether anything was.
+// redactDecoded redacts decoded bytes if they are text, and reports whether anything changed.
 func (r *Redactor) inside(raw []byte, depth int) (string, bool) {
 	s := string(raw)
 	if len(s) < 4 || !printable(s) {
@@ -147,7 +148,7 @@ func (r *Redactor) inside(raw []byte, depth int) (string, bool) {
 	return out, out != s
 }
 
-// printable: text that someone wrote, not bytes that happen to be UTF-8.
+// isPrintable reports whether s is readable text, as opposed to binary data that happens to be valid UTF-8.
 func printable(s string) bool {
 	if !utf8.ValidString(s) {
 		return false

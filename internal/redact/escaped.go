@@ -5,12 +5,12 @@ import (
 	"strings"
 )
 
-// escapes is a text with escapes such as \x70 or \u0070 in it, as %q of bytes and other languages write them.
+// escapedRunPattern matches a word with at least four escapes such as \x70 or \u0070.
 var escapes = later(`(?:[\w+/=\-.~%:@!]*\\{1,4}(?:x|u00)[0-9a-fA-F]{2}){4,}[\w+/=\-.~%:@!]*`)
 
 var escape = later(`\\{1,4}(?:x|u00)([0-9a-fA-F]{2})`)
 
-// unescaped redacts what is written in escapes. What is taken out stands there as a token, and what stays as it was.
+// redactEscaped redacts text that is written with hex escapes. Text with nothing to redact keeps its escapes.
 func (r *Redactor) unescaped(s string, depth int) string {
 	if depth >= deepest || !strings.Contains(s, `\x`) && !strings.Contains(s, `\u00`) {
 		return s

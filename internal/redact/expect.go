@@ -7,11 +7,11 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// Expected is what will be handed over, known before the first line is learned from. Then a value is learned only if its words stand there, so that
-// what a report takes grows with the report and not with the logs.
+// LearnFilter collects the words of everything that will be shared, before learning starts. The Redactor then learns
+// only values made of those words, so that memory use grows with the report rather than with the logs.
 type Expected struct{ by *Redactor }
 
-// Expected begins it, with the answer, which is written to.
+// NewLearnFilter returns a filter that holds the words of res. It modifies res, so pass a copy.
 func (r *Redactor) Expected(res *diagnosis.Result) *Expected {
 	x := r.newLane(true)
 	x.learn, x.hears = false, &words{}
@@ -19,7 +19,7 @@ func (r *Redactor) Expected(res *diagnosis.Result) *Expected {
 	return &Expected{x}
 }
 
-// Line adds a line.
+// AddLine adds the words of a line that will be shared.
 func (x *Expected) Line(h *Held) {
 	x.by.now = &Stream{}
 	x.by.out = x.by.turn(x.by.out[:0], &h.turn, h.text)
@@ -27,26 +27,26 @@ func (x *Expected) Line(h *Held) {
 	x.by.hears.add(h.raw)
 }
 
-// Expect has the redactor learn for this alone; for nil, all.
+// SetLearnFilter restricts learning to the values that x allows. If x is nil, all values are learned.
 func (r *Redactor) Expect(x *Expected) {
 	if r.only = nil; x != nil {
 		r.only = x.by.hears
 	}
 }
 
-// hear notes the words of a text that is looked at.
+// collectWords adds the words of s to the LearnFilter that is being built, if there is one.
 func (r *Redactor) hear(s string) {
 	if r.hears != nil {
 		r.hears.add(s)
 	}
 }
 
-// needless says whether a place in which names stand has none that will be looked for: no word of it is one of those expected. Of what is
-// written in brackets or escaped, more than its words may be private.
+// filterExcludesField reports whether learning can skip the field value v, because none of its words will be shared.
+// Values with brackets or escapes are never skipped, since they may contain other words once decoded.
 func (r *Redactor) needless(v string) bool { return r.learn && r.only != nil && !r.only.any(v) }
 
-// unseen says whether a value will not be met. A text that was cut may end within one, but then it has all that stands before its first blank or
-// quote, as seam cuts there.
+// filterExcludesValue reports whether learning can skip the private value v, because it cannot appear in the shared
+// text. Only the part before the first space or quote is checked, because redactClipped may cut a value there.
 func (r *Redactor) unseen(v string) bool {
 	if !r.learn || r.only == nil {
 		return false
@@ -57,7 +57,7 @@ func (r *Redactor) unseen(v string) bool {
 	return !r.only.all(v)
 }
 
-// strange is unseen for an address, which is one word of those that are expected.
+// filterExcludesIP reports whether learning can skip a, because it does not appear in the shared text.
 func (r *Redactor) strange(a netip.Addr) bool {
 	if !r.learn || r.only == nil {
 		return false
@@ -66,10 +66,11 @@ func (r *Redactor) strange(a netip.Addr) bool {
 	return !r.only.has(string(a.Unmap().WithZone("").AppendTo(room[:0])))
 }
 
-// words is a set of words by their checksums, in capitals or not. A word that is not in it may seem to be.
+// wordFilter is a case-insensitive Bloom filter of words. It can have false positives but no false negatives.
 type words [1 << 13]uint64
 
-// add adds all words of a text. One behind a backslash may begin within an escape: \nctrl1, \u003ectrl1.
+// addWords adds every word of s. A word after a backslash is also added without a possible escape prefix, such as the
+// u003e in \u003ectrl1.
 func (x *words) add(s string) {
 	for from, to := range runs(s) {
 		x.put(s[from:to])
@@ -94,10 +95,10 @@ func (x *words) at(sum uint32) bool {
 	return x[sum>>6]&(1<<(sum&63)) != 0
 }
 
-// place gives a checksum's place in the set.
+// bitIndex returns the bit that represents a hash in a wordFilter.
 func place(sum uint32) uint32 { return (sum ^ sum>>16) & (1<<19 - 1) }
 
-// all says whether all words of a value are there.
+// containsAll reports whether the filter contains every word of s.
 func (x *words) all(s string) bool {
 	for from, to := range runs(s) {
 		if !x.has(s[from:to]) {
@@ -107,7 +108,8 @@ func (x *words) all(s string) bool {
 	return true
 }
 
-// any says whether one of a text's words is there, or may be.
+// mayContainAny reports whether the filter contains any word of s. It also returns true if s has no words, or has a
+// character that may start an escape or a nested value.
 func (x *words) any(s string) bool {
 	sum, letters, some := uint32(firstSum), 0, false
 	for i := range len(s) {
@@ -128,7 +130,7 @@ func (x *words) any(s string) bool {
 	return !some || letters > 0 && x.at(sum)
 }
 
-// folds gives a letter of a word in small, a blank for what stands between words, and 0 for a sign that may begin something else.
+// wordFoldTable maps a word byte to its lowercase form, a plain separator to a space, and any other byte to 0.
 var folds = func() (to [256]byte) {
 	for i := range to {
 		if c := byte(i); wordByte(c) {
@@ -140,7 +142,7 @@ var folds = func() (to [256]byte) {
 	return to
 }()
 
-// runs gives where the words of a text stand.
+// wordSpans iterates over the start and end offsets of the words in s.
 func runs(s string) func(func(from, to int) bool) {
 	return func(yield func(from, to int) bool) {
 		for i := 0; i < len(s); i++ {
@@ -155,7 +157,7 @@ func runs(s string) func(func(from, to int) bool) {
 	}
 }
 
-// The checksum is FNV-1a's.
+// Parameters of the 32-bit FNV-1a hash.
 const (
 	firstSum  = 2166136261
 	sumFactor = 16777619

@@ -10,8 +10,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// TestWhatIsExpectedIsLearned: a line that is handed over alone has the same replaced as when all names of the logs are known, and the book
-// holds little more than it.
+// A shared line must be redacted the same way with a filter as without one, while far fewer values are learned.
 func TestWhatIsExpectedIsLearned(t *testing.T) {
 	lines := []string{
 		`{"level":"info","msg":"router already connected","routerId":"north-hall","name":"Petra's laptop","time":"2026-11-22T19:32:09.475Z"}`,
@@ -66,7 +65,7 @@ func TestWhatIsExpectedIsLearned(t *testing.T) {
 	}
 }
 
-// asClasses leaves out the numbers of stand-ins, which follow the order in which names are met.
+// stripAliasNumbers removes the numbers from the aliases in s, since they depend on which other values were learned.
 func asClasses(s string) string {
 	for _, c := range append([]Class{"net"}, builtinClasses...) {
 		class := string(c)
@@ -79,7 +78,6 @@ func asClasses(s string) string {
 	return s
 }
 
-// TestOnlyTimesAreNoNews: a line that was learned from is known again by all but its times.
 func TestOnlyTimesAreNoNews(t *testing.T) {
 	for _, c := range []struct {
 		a, b string

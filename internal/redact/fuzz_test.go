@@ -5,9 +5,9 @@ import (
 	"testing"
 )
 
-// FuzzLine holds three promises for any bytes: no panic, the same number of lines, and nothing changes the second time.
+// FuzzLine checks that redacting any input does not panic, preserves the number of lines, and is idempotent.
 func FuzzLine(f *testing.F) {
-	for i, c := range canaries() { // TestCanaries has each in all places
+	for i, c := range canaries() { // TestRedact_RemovesCanaries covers all combinations
 		for j := range 3 {
 			f.Add(places[(3*i+j)%len(places)].lines(c), uint8(2))
 		}

@@ -5,9 +5,8 @@ import (
 	"strings"
 )
 
-// said adds what a program said, with what is private in it replaced: a statement's text with its gaps, or several, each the reason of
-// the one before it ("error connecting ctrl: dial tcp 10.0.0.1:6262: connection refused"). It says whether statements cover all of it;
-// if not, nothing is added.
+// appendMessage appends the redacted message s to dst if it matches a known log statement, or a chain of them such as
+// "error connecting ctrl: dial tcp 10.0.0.1:6262: connection refused". Otherwise it returns dst unchanged and false.
 func (r *Redactor) said(dst []byte, s string, depth int) ([]byte, bool) {
 	if r.texts == nil || r.mode < Standard || len(s) > longestSaid || depth > deepest {
 		return dst, false
@@ -32,11 +31,11 @@ func (r *Redactor) said(dst []byte, s string, depth int) ([]byte, bool) {
 }
 
 const (
-	longestSaid = 4 << 10 // a longer text is a dump
-	mostReasons = 4       // colons of a text at which a reason may begin; each reason has as many
+	longestSaid = 4 << 10 // longer messages are data dumps
+	mostReasons = 4       // colons to try as the start of a wrapped error, per level
 )
 
-// stated is said for one statement.
+// appendStatement appends the redacted message s to dst and returns true if s matches a single known log statement.
 func (r *Redactor) stated(dst []byte, s string, depth int) ([]byte, bool) {
 	text := strings.TrimRight(s, " \n\r")
 	if r.texts.whole[text] {
@@ -59,7 +58,7 @@ func (r *Redactor) stated(dst []byte, s string, depth int) ([]byte, bool) {
 	return append(dst, s[at:]...), true
 }
 
-// gap adds what may be seen of what stands in a gap.
+// appendPlaceholder appends the redacted form of v, the value of a statement's placeholder.
 func (r *Redactor) gap(dst []byte, g *gap, v string, depth int) []byte {
 	switch g.holds {
 	case holdsHarmless:
@@ -67,13 +66,14 @@ func (r *Redactor) gap(dst []byte, g *gap, v string, depth int) []byte {
 	case holdsReason:
 		return r.reason(dst, v, depth)
 	}
-	if g.holds == holdsPrivate && strings.Contains(v, ": ") { // an address and the reason why it failed
+	if g.holds == holdsPrivate && strings.Contains(v, ": ") { // an address followed by an error
 		return r.reason(dst, v, depth)
 	}
 	return r.private(dst, g.class, v, depth)
 }
 
-// harmless adds a value of a place that holds no names. To be sure, an address and words that are not known are replaced there too.
+// appendHarmless appends the value of a field or placeholder that should hold nothing private. Addresses and unknown
+// words are still replaced, as a precaution.
 func (r *Redactor) harmless(dst []byte, v string) []byte {
 	if figure(v) || r.knowsAll(v) || drawn(v) {
 		return append(dst, v...)
@@ -84,7 +84,7 @@ func (r *Redactor) harmless(dst []byte, v string) []byte {
 	return append(dst, r.words(v, true)...)
 }
 
-// reason adds a text that may be known, but need not be.
+// appendFreeText appends a redacted message or error, whether or not it matches a known log statement.
 func (r *Redactor) reason(dst []byte, s string, depth int) []byte {
 	if out, ok := r.said(dst, s, depth); ok {
 		return out
@@ -92,15 +92,17 @@ func (r *Redactor) reason(dst []byte, s string, depth int) []byte {
 	if out, rest := r.speaker(dst, s, depth); len(rest) < len(s) {
 		return r.reason(out, rest, depth+1)
 	}
-	if strings.IndexByte(s, ' ') < 0 && len(s) < longestKept { // no text
+	if strings.IndexByte(s, ' ') < 0 && len(s) < longestKept { // a single value rather than a sentence
 		return r.private(dst, Word, s, depth)
 	}
 	return append(dst, r.unheard(s, depth)...)
 }
 
-// speaker adds what says a text in the C SDK, and gives what it says.
+// appendSDKPrefix appends the redacted context prefix of a C SDK message and returns the rest of the message. If there
+// is no prefix, it returns dst and s.
 //
-//	conn[0.88/7Jd0sUqA/Connecting](payroll) failed to connect    ctrl[https://ctrl1.acme.com:1280] no controllers are online
+//	conn[0.88/7Jd0sUqA/Connecting](payroll) failed to connect
+//	ctrl[https://ctrl1.acme.com:1280] no controllers are online
 func (r *Redactor) speaker(dst []byte, s string, depth int) ([]byte, string) {
 	end := strings.IndexByte(s, ']') + 1
 	for open := range end {
@@ -114,11 +116,12 @@ func (r *Redactor) speaker(dst []byte, s string, depth int) ([]byte, string) {
 	if end == 0 || end == len(s) || strings.IndexByte(" :(", s[end]) < 0 || depth > deepest {
 		return dst, s
 	}
-	if s[end] != '(' && !strings.Contains(strings.TrimLeft(s[end:], " :"), " ") { // controller[ctrl1] url[https://…]: it says nothing
+	// no message follows: controller[ctrl1] url[https://…]
+	if s[end] != '(' && !strings.Contains(strings.TrimLeft(s[end:], " :"), " ") {
 		return dst, s
 	}
 	dst = append(dst, r.unheard(s[:end], depth+1)...)
-	if to := strings.Index(s[end:], ") "); s[end] == '(' && to > 0 { // the service
+	if to := strings.Index(s[end:], ") "); s[end] == '(' && to > 0 { // the service name
 		dst = append(r.private(append(dst, '('), Service, s[end+1:end+to], depth+1), ')')
 		end += to + 1
 	}
@@ -129,7 +132,8 @@ func (r *Redactor) speaker(dst []byte, s string, depth int) ([]byte, string) {
 	return append(dst, s[colon:end]...), s[end:]
 }
 
-// private adds what stands for a value in a place that holds a name, an address, an id or a secret; of class Word it may be anything.
+// appendPrivate appends the redacted form of v, which its context marks as a name, address, ID or secret of class c.
+// Class Word means that the kind of value is unknown.
 func (r *Redactor) private(dst []byte, c Class, v string, depth int) []byte {
 	person := c == User || c == Identity || c == Email
 	r.hear(v)
@@ -142,7 +146,7 @@ func (r *Redactor) private(dst []byte, c Class, v string, depth int) []byte {
 		return append(dst, r.put(Secret, v)...)
 	case r.needless(v):
 		return append(dst, v...)
-	case r.learn && r.mode < Strict && c == ID && drawn(v): // nobody's, unless it is known as somebody's
+	case r.learn && r.mode < Strict && c == ID && drawn(v): // a generated ID is not worth learning
 		return append(dst, v...)
 	case r.keeps(v):
 		return append(dst, v...)
@@ -158,7 +162,7 @@ func (r *Redactor) private(dst []byte, c Class, v string, depth int) []byte {
 	if strings.Contains(v, "->") && strings.IndexByte(v, '{') < 0 && strings.IndexByte(v, ' ') < 0 && depth <= deepest {
 		return r.linkKey(dst, v, depth+1)
 	}
-	if !person && (c != Name && c != Host && c != Word || hash(v)) && drawn(v) { // in any place a hash is one
+	if !person && (c != Name && c != Host && c != Word || hash(v)) && drawn(v) { // a hash is an ID in any field
 		if r.mode >= Strict {
 			return append(dst, r.put(ID, v)...)
 		}
@@ -177,7 +181,7 @@ func (r *Redactor) private(dst []byte, c Class, v string, depth int) []byte {
 			return out
 		}
 	}
-	if n := strings.Count(v, ", "); n > 0 && n == strings.Count(v, " ") { // a list
+	if n := strings.Count(v, ", "); n > 0 && n == strings.Count(v, " ") { // a comma-separated list
 		for i, one := range strings.Split(v, ", ") {
 			if i > 0 {
 				dst = append(dst, ", "...)
@@ -192,21 +196,24 @@ func (r *Redactor) private(dst []byte, c Class, v string, depth int) []byte {
 	if v[0] == '/' || c == Path {
 		return r.path(dst, v)
 	}
-	if one, other, both := strings.Cut(v, "/"); both && shortName(one) && shortName(other) && depth <= deepest { // a name and an id: controller[ctrl1/ctrl1]
+	// a name and an ID: controller[ctrl1/ctrl1]
+	if one, other, both := strings.Cut(v, "/"); both && shortName(one) && shortName(other) && depth <= deepest {
 		return r.private(append(r.private(dst, c, one, depth+1), '/'), c, other, depth+1)
 	}
-	constant := strings.Contains(v, "_") && strings.ToUpper(v) == v                                         // CONTROLLER_UNAVAILABLE
-	named := person || (c == Node || c == Service || c == Router || c == Name) && shortName(v) && !constant // whatever it is called
+	constant := strings.Contains(v, "_") && strings.ToUpper(v) == v // CONTROLLER_UNAVAILABLE
+	// private even if it is a common word
+	named := person || (c == Node || c == Service || c == Router || c == Name) && shortName(v) && !constant
 	if !named && r.saysNothing(v) {
 		return append(dst, v...)
 	}
-	if c == ID || c == Fingerprint || c == Path || c == Word { // somebody chose it
+	if c == ID || c == Fingerprint || c == Path || c == Word { // not generated, so a person chose it
 		c = Name
 	}
 	return append(dst, r.put(c, v)...)
 }
 
-// linkKey adds the key of a link, which holds the id of the router at its end: default->tls:3waMmq7w7->default.
+// appendLinkKey appends a redacted link key, which contains the ID of the remote router:
+// default->tls:3waMmq7w7->default.
 func (r *Redactor) linkKey(dst []byte, v string, depth int) []byte {
 	for i, part := range strings.Split(v, "->") {
 		if i > 0 {
@@ -220,10 +227,10 @@ func (r *Redactor) linkKey(dst []byte, v string, depth int) []byte {
 	return dst
 }
 
-// configType is the name of a kind of configuration: host.v1.
+// configTypePattern matches the name of an OpenZiti config type, such as host.v1.
 var configType = later(`^[a-z.\-]+\.v\d$`)
 
-// keeps says whether a value stays wherever it stands.
+// isAllowed reports whether v is on the list of values that are never replaced, ignoring ASCII case.
 func (r *Redactor) keeps(v string) bool {
 	if len(v) > longestKept {
 		return false
@@ -237,8 +244,8 @@ func (r *Redactor) keeps(v string) bool {
 
 const longestKept = 64
 
-// address adds an address with its host replaced, and says whether the value is one: tls:ctrl1.acme.com:6262, 10.0.0.1:443,
-// https://hera/edge. certain says that nothing else is expected there, so that a lone word is a host.
+// appendAddress appends v with its host replaced, and reports whether v is an address such as tls:ctrl1.acme.com:6262,
+// 10.0.0.1:443 or https://hera/edge. If expectHost is set, a single word also counts as a host.
 func (r *Redactor) address(dst []byte, v string, certain bool) ([]byte, bool) {
 	from, rest := len(dst), v
 	scheme := strings.IndexByte(v, ':')
@@ -288,7 +295,7 @@ func (r *Redactor) address(dst []byte, v string, certain bool) ([]byte, bool) {
 	return append(append(dst, host...), tail...), true
 }
 
-// path appends a redacted path. File extensions, and names that every installation has, are kept.
+// appendPath appends a redacted path. File extensions, and names that every installation has, are kept.
 func (r *Redactor) path(dst []byte, v string) []byte {
 	if r.mode >= Strict && strings.ContainsAny(v, `/\`) {
 		if out := r.strict(v); out != v {
@@ -325,8 +332,11 @@ func (r *Redactor) path(dst []byte, v string) []byte {
 	return dst
 }
 
-// dump adds a value that Go printed with its fields: {Suffrage:Voter ID:ctrl1 Address:tls:10.0.0.1:6262}, map[a:b c:d], [a b], &{v1 x}.
-// A field's value goes on until the next field begins, for it may have blanks.
+// appendGoValue appends a redacted struct, map or slice in the format of fmt's %v or %+v:
+//
+//	{Suffrage:Voter ID:ctrl1 Address:tls:10.0.0.1:6262}    map[a:b c:d]    [a b]    &{v1 x}
+//
+// A field's value may contain spaces, so it extends to the next field name.
 func (r *Redactor) dump(dst []byte, c Class, v string, depth int) []byte {
 	if depth > deepest {
 		return append(dst, r.put(Name, v)...)
@@ -360,7 +370,8 @@ func (r *Redactor) dump(dst []byte, c Class, v string, depth int) []byte {
 	return dst
 }
 
-// keyAt gives the name of a field that begins at i, and where its value does; "" and i if none does.
+// goFieldAt returns the name of the struct field or map key that starts at v[i], and the offset of its value. If there
+// is none, it returns "" and i.
 func keyAt(v string, i int) (string, int) {
 	end := i
 	for end < len(v) && (wordByte(v[end]) || v[end] == '-') {
@@ -372,7 +383,8 @@ func keyAt(v string, i int) (string, int) {
 	return v[i:end], end + 1
 }
 
-// dumpEnd gives the end of the value at i: before the next field, or where what is around it closes. Without a name a blank ends it.
+// goValueEnd returns the end of the fmt-printed value that starts at v[i]. A named value ends at the next field or the
+// enclosing bracket; an unnamed one also ends at a space or comma.
 func dumpEnd(v string, i int, named bool) int {
 	open := 0
 	for j := i; j < len(v); j++ {

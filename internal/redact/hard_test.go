@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// TestHardCanaries looks for values that stand in testdata/hard.txt in forms which are easily missed: cut, escaped,
-// encoded, in prose, in another program's words. Each line is a log of its own, so nothing but it gives its value away.
+// The values in testdata/hard.txt are easy to miss: truncated, escaped, encoded, in prose or in another program's
+// format. Each line is redacted alone, so that it cannot benefit from values learned elsewhere.
 func TestHardCanaries(t *testing.T) {
 	data, err := os.ReadFile("testdata/hard.txt")
 	if err != nil {

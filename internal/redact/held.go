@@ -2,20 +2,20 @@ package redact
 
 import "strings"
 
-// Held is a line that is redacted later, when all is learned. What that depends on those before it is known by then.
+// HeldLine is a line that is saved for redaction after learning, with the state it inherits from the preceding lines.
 type Held struct {
 	turn
 	number int
 	text   string
-	raw    string // of the beginning of a line that a container's runtime cut
+	raw    string // the original line, if it is a partial container log record
 }
 
-// Reader gives a stream to read lines from of which some are held.
+// NewStream returns an unnamed stream for use with Hold and Skip. It does not appear in the Summary.
 func (r *Redactor) Reader() *Stream {
 	return &Stream{r: r, parts: map[string]part{}}
 }
 
-// Hold keeps a line.
+// Hold saves the next line of the stream for a later call to RedactHeld.
 func (s *Stream) Hold(line []byte) *Held {
 	h := &Held{}
 	if s.r.mode == Off {
@@ -29,12 +29,12 @@ func (s *Stream) Hold(line []byte) *Held {
 	return h
 }
 
-// HoldNote keeps what stands for a line that is too long.
+// HoldTooLong is like Hold for a line of n bytes that is too long to redact. It saves a notice instead.
 func (s *Stream) HoldNote(head []byte, n int) *Held {
 	return &Held{turn: turn{as: true}, text: string(s.TooLong(head, n))}
 }
 
-// Redact redacts a line of this stream that was held.
+// RedactHeld returns the redacted text of a line that was saved by Hold.
 func (s *Stream) Redact(h *Held) string {
 	r := s.r
 	r.settle()

@@ -5,10 +5,11 @@ import (
 	"strings"
 )
 
-// The patterns of addresses are slow, and most texts have nothing that they match. What follows says where they may match: at a
-// colon, an arrow, or a word.
+// The address patterns are slow and rarely match. The functions in this file are cheap tests that rule out most texts.
+// They may return true for a text that does not match, but never false for one that does.
 
-// mayDial says whether dialled may match: a scheme stands before a colon. A letter beyond ASCII may be folded to one within.
+// mayMatchURLHost reports whether urlHostPattern may match s, which requires a scheme before a colon. Non-ASCII letters
+// count as a possible match, because some of them case-fold to ASCII.
 func mayDial(s string) bool {
 	const longest = len("postgresql")
 	for i := nextColon(s, 0); i < len(s); i = nextColon(s, i+1) {
@@ -23,8 +24,8 @@ func mayDial(s string) bool {
 	return false
 }
 
-// mayHavePort says whether withPort may match: before a colon and two digits there is a host, and before that, behind what may part
-// them, a word.
+// mayMatchHostPort reports whether hostPortPattern may match s, which requires a keyword, a separator, a host, a colon
+// and two digits.
 func mayHavePort(s string) bool {
 	for i := nextColon(s, 0); i < len(s); i = nextColon(s, i+1) {
 		if i+2 >= len(s) || !digits(s[i+1:i+3]) {
@@ -49,7 +50,8 @@ func mayHavePort(s string) bool {
 	return false
 }
 
-// announces says whether a text ends in a word of withPort, or may by a letter beyond ASCII.
+// endsInAddressKeyword reports whether s ends in one of addressKeywords, or in non-ASCII text that may case-fold to
+// one.
 func announces(s string) bool {
 	tail := s[max(0, len(s)-len("connect to")):]
 	for i := range len(tail) {
@@ -61,7 +63,7 @@ func announces(s string) bool {
 	return slices.ContainsFunc(announcing, func(word string) bool { return strings.HasSuffix(tail, word) })
 }
 
-// mayName says whether named may match.
+// mayMatchNetErrorHost reports whether netErrorHostPattern may match s.
 func mayName(s string) bool {
 	for _, word := range []string{"tcp", "udp", "lookup ", "Host:", "DNS:", "ssh ", "resol"} {
 		if strings.Contains(s, word) {
@@ -93,7 +95,7 @@ func nextColon(s string, from int) int {
 
 func hostByte(c byte) bool { return wordByte(c) || c == '.' || c == '-' }
 
-// isScheme says whether a word is one of those before an address.
+// isScheme reports whether s is a known URL or transport scheme, such as https or tls.
 func isScheme(s string) bool {
 	return len(s) > 1 && slices.Contains(schemes, s)
 }

@@ -6,7 +6,7 @@ import (
 	"zlog/internal/fuzzseed"
 )
 
-// FuzzPatternsMatchOnlyWhereTheyAreTried: a pattern of addresses matches no text in which it is not looked for.
+// FuzzAddressPrefilters checks that no prefilter rejects a text that its pattern matches.
 func FuzzPatternsMatchOnlyWhereTheyAreTried(f *testing.F) {
 	for _, s := range []string{
 		"tls:ctrl1.example.com:6262", "HTTPS://ziti:1280/edge", "xtls:a:1", "\u017fsh:host:22", "http\u017f://host", "x\u212aamqp:h:1", "spiffe://trust/controller/c", "transport:a",

@@ -7,19 +7,19 @@ import (
 	"unicode/utf8"
 )
 
-// member is one member of a JSON object, by its place in the text.
+// jsonMember holds the key of a JSON object member and the member's offsets in the source text.
 type member struct {
 	key            string
-	keyFrom, keyTo int  // with the quotes
-	from, to       int  // the value
-	plain          bool // the value is a text without escapes
+	keyFrom, keyTo int  // including the quotes
+	from, to       int  // offsets of the value
+	plain          bool // the value is a string without escapes
 }
 
-// deepest is the depth beyond which nothing is taken apart any more, and a text is looked at as it stands. Hostile input may
-// nest as it likes; what is decoded gets shorter each time, so no text of a log's length comes near it by itself.
+// maxDepth limits recursion on hostile input. Text that is nested more deeply is searched for patterns but not parsed.
+// Real logs do not come close to this depth.
 const deepest = 64
 
-// jsonEnd gives the end of the JSON value at i, -1 if there is none. It is lenient about what a value may hold.
+// jsonEnd returns the end of the JSON value that starts at s[i], or -1. It does not validate numbers and literals.
 func jsonEnd(s string, i, depth int) int {
 	if i >= len(s) || depth > deepest {
 		return -1
@@ -76,13 +76,13 @@ func jsonEnd(s string, i, depth int) int {
 	return i
 }
 
-// stringEnd gives the end of the text that begins at i, -1 if it has none in its line.
+// stringEnd returns the offset after the JSON string that starts at s[i], or -1 if the string does not end on its line.
 func stringEnd(s string, i int) int {
 	end, _ := textEnd(s, i)
 	return end
 }
 
-// textEnd is stringEnd, and says whether the text is without escapes.
+// scanString is like stringEnd, but also reports whether the string has no escapes.
 func textEnd(s string, i int) (int, bool) {
 	plain := true
 	for i++; ; i++ {
@@ -112,7 +112,8 @@ func space(s string, i int) int {
 	return i
 }
 
-// scan lists the members of the object that s begins with, behind those that r.members has, and gives its end, -1 if it is none.
+// scanObject appends the members of the JSON object at the start of s to r.members. It returns the end of the object,
+// or -1 if it is malformed.
 func (r *Redactor) scan(s string) int {
 	i, begin := space(s, 1), len(r.members)
 	if i < len(s) && s[i] == '}' {
@@ -151,13 +152,13 @@ func (r *Redactor) scan(s string) int {
 	return -1
 }
 
-// scope is what is known of an object before it is read.
+// objectContext is what the enclosing JSON reveals about an object.
 type scope struct {
-	of   Class // what it describes; its name is of that class
-	ours bool  // it is, or lies in, a record of a program of OpenZiti's
+	of   Class // class of the object's "name" member
+	ours bool  // the object is, or is inside, an OpenZiti log record
 }
 
-// object adds the JSON object s, keeping its layout.
+// appendObject appends the redacted JSON object s to dst, preserving its formatting.
 func (r *Redactor) object(dst []byte, s string, in scope, depth int) []byte {
 	begin := len(r.members)
 	if r.scan(s) < 0 {
@@ -202,7 +203,7 @@ func (r *Redactor) object(dst []byte, s string, in scope, depth int) []byte {
 	return append(dst, s[last:]...)
 }
 
-// memberName redacts a member's name: addresses and names may stand there too.
+// redactMemberName redacts the key of a JSON member, which may itself be an address or a name. raw is the quoted key.
 func (r *Redactor) memberName(raw, key string, depth int) string {
 	out := ""
 	if strings.ContainsAny(key, ".@:%") || len(key) >= 12 {
@@ -216,7 +217,7 @@ func (r *Redactor) memberName(raw, key string, depth int) string {
 	return raw
 }
 
-// value redacts one JSON value, which belongs to a key.
+// redactJSONValue redacts raw, the JSON value of the member with the given key.
 func (r *Redactor) value(raw, key string, class Class, depth int) string {
 	if raw == "" {
 		return raw
@@ -242,7 +243,7 @@ func (r *Redactor) value(raw, key string, class Class, depth int) string {
 		}
 		return string(r.object(nil, raw, scope{}, depth+1))
 	case '[':
-		if text, ok := byteArray(raw); ok { // journald writes what is not plain text as numbers
+		if text, ok := byteArray(raw); ok { // journald encodes non-printable text as an array of bytes
 			if out := r.field(key, class, text, depth); out != text {
 				return quote(out, raw)
 			}
@@ -258,7 +259,8 @@ func (r *Redactor) value(raw, key string, class Class, depth int) string {
 	return raw
 }
 
-// array redacts each element as a value of the array's key. In a list of arguments what follows --password is one.
+// redactArray redacts each element of a JSON array as a value of key. An element that follows a flag such as --password
+// is treated as a secret.
 func (r *Redactor) array(s, key string, class Class, depth int) string {
 	if depth > deepest {
 		return r.asItStands(s, deepest+1)
@@ -294,10 +296,11 @@ func (r *Redactor) array(s, key string, class Class, depth int) string {
 	return b.String()
 }
 
-// headers are names that a list begins with if it is one of a header and its values.
+// secretHeaders holds the normalized names of the HTTP headers whose values are secrets.
 var headers = map[string]bool{"cookie": true, "setcookie": true, "authorization": true, "proxyauthorization": true, "ztsession": true, "xapikey": true}
 
-// arguments learns from a command line that comes as a list what would give itself away in one text.
+// learnArguments learns from a JSON array of command-line arguments by joining them, so that the patterns for commands
+// can match.
 func (r *Redactor) arguments(s, key string, depth int) {
 	if !r.learn || !strings.HasPrefix(fold(key), "arg") && !strings.HasPrefix(fold(key), "c") || depth > deepest {
 		return
@@ -312,13 +315,13 @@ func (r *Redactor) arguments(s, key string, depth int) {
 	}
 	if len(args) > 2 {
 		now := r.now
-		r.now = nil // counted where it stands
+		r.now = nil // the elements are counted when they are redacted
 		r.text(strings.Join(args, " "), depth+1)
 		r.now = now
 	}
 }
 
-// allSecret replaces every string and number in an object that belongs to a secret's key.
+// redactSecretObject replaces every string and number in a JSON object that is the value of a secret's key.
 func (r *Redactor) allSecret(s string) string {
 	begin, last := len(r.members), 0
 	r.scan(s)
@@ -335,7 +338,7 @@ func (r *Redactor) allSecret(s string) string {
 	return b.String()
 }
 
-// byteArray reads [123,34,…] as the text that it is.
+// decodeByteArray decodes a JSON array of bytes, such as [123,34,…], and reports whether it holds printable text.
 func byteArray(s string) (string, bool) {
 	if len(s) < 16 || s[1] < '0' || s[1] > '9' || strings.ContainsAny(s, `"{.-`) {
 		return "", false
@@ -376,7 +379,8 @@ func unquote(s string) string {
 	return in
 }
 
-// unescape reads the escapes that Go writes into JSON for signs of ASCII, and says whether the text has no others.
+// unescapeASCII is a fast path for decoding the content of a JSON string. It returns false if s has any escapes other
+// than the common ones for ASCII characters.
 func unescape(s string) (string, bool) {
 	out := make([]byte, 0, len(s))
 	for i := 0; i < len(s); i++ {
@@ -409,7 +413,7 @@ func unescape(s string) (string, bool) {
 	return string(out), utf8.Valid(out)
 }
 
-// quote writes a JSON string as the one that it replaces was written: with < and > escaped or not.
+// quoteLike returns s as a JSON string. It escapes <, > and & only if like, the string being replaced, does.
 func quote(s, like string) string {
 	var b strings.Builder
 	e := json.NewEncoder(&b)

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// fold writes a data key without case, dots, dashes, underscores and spaces.
+// normalizeKey returns a field name in lowercase and without dots, dashes, underscores, spaces or @.
 func fold(key string) string {
 	plain := true
 	for i := 0; i < len(key); i++ {
@@ -31,32 +31,32 @@ func fold(key string) string {
 	return string(out)
 }
 
-// untouched keys hold what zlog reads and nobody needs to hide: where in the source code a line comes from, when, how
-// bad it is, and versions.
+// harmlessKeys holds the fields whose values are not private and may be needed for a diagnosis, such as source
+// locations, times, levels and versions.
 var untouched = map[string]bool{"file": true, "func": true, "level": true, "time": true, "timestamp": true, "version": true,
 	"goversion": true, "builddate": true, "revision": true, "serverversion": true, "localversion": true, "remoteversion": true,
 	"routerversion": true, "arch": true, "os": true, "eventtype": true, "namespace": true, "module": true, "pooltype": true,
 	"logger": true, "caller": true, "term": true, "index": true, "realtimetimestamp": true, "sourcerealtimetimestamp": true,
 	"type": true, "entitytype": true, "priority": true, "transport": true, "useragentversion": true, "oid": true}
 
-// secretWords make a key a secret's, wherever in it they stand.
+// secretKeyWords holds the substrings that mark a field as a secret.
 var secretWords = []string{"passw", "passphrase", "secret", "apikey", "accesskey", "privatekey", "authorization", "cookie", "credential",
 	"token", "bearer", "jwt", "recoverycode", "encryptionkey", "signingkey", "sharedkey", "accountkey", "sessionkey", "masterkey", "privkey", "zitipwd",
 	"contraseña", "passwort", "kennwort", "motdepasse", "senha", "wachtwoord", "lösenord", "hasło", "пароль", "密码", "密碼", "パスワード", "비밀번호"}
 
-// secretKeys are secrets' keys as a whole.
+// secretKeys holds the field names that mark a secret only as an exact match.
 var secretKeys = map[string]bool{"pwd": true, "pass": true, "otp": true, "totp": true, "sig": true, "signature": true, "xamzsignature": true,
 	"auth": true, "pin": true, "seed": true, "salt": true, "nonce": true, "ztsession": true, "xauth": true, "ott": true, "ottca": true, "erott": true, "csrf": true, "xsrf": true,
 	"pgpass": true, "psk": true, "userpass": true, "hmac": true, "mfacode": true, "basicauth": true, "connectionstring": true, "dsn": true, "codeverifier": true}
 
-// harmless ends make a key one about a secret: its name, its size, its time.
+// metadataSuffixes mark a field as describing a secret rather than holding it, as in tokenType or secretName.
 var harmless = []string{"id", "type", "count", "name", "audience", "audiences", "expires", "expiresat", "expiry", "expiration", "ttl",
 	"timeout", "length", "size", "url", "uri", "endpoint", "path", "file", "limit", "lifetime", "duration", "issuer", "status", "method",
 	"policy", "resetat", "age", "valid", "error", "enabled", "required", "minutes", "seconds", "bucket", "used", "remaining", "kind",
 	"algorithm", "alg", "version", "hint", "state", "len",
 	"attempts", "attempt", "changed", "failures", "errors", "usage", "source", "provider"}
 
-// secretKey gives Secret for the folded key of a secret, else "".
+// secretClass returns Secret if the normalized key f names a secret, and "" otherwise.
 func secretKey(f string) Class {
 	if secretKeys[f] {
 		return Secret
@@ -105,7 +105,7 @@ func (r *Redactor) classifyKey(key string) Class {
 		return c
 	}
 	if at := strings.Index(key, "secret-"); at >= 0 && at+7 < len(key) && key[at+7] >= '0' && key[at+7] <= '9' {
-		return "" // a token that stands in a key
+		return "" // the key contains an alias
 	}
 	if c := secretKey(f); c != "" {
 		return c
@@ -136,7 +136,7 @@ func (r *Redactor) classifyKey(key string) Class {
 	return ""
 }
 
-// field redacts the text of a data field.
+// redactField redacts s, the string value of the field key. The class is empty if the key does not imply one.
 func (r *Redactor) field(key string, class Class, s string, depth int) string {
 	if s == "" {
 		return s
@@ -173,7 +173,7 @@ func (r *Redactor) field(key string, class Class, s string, depth int) string {
 	return r.name(class, s, depth)
 }
 
-// name redacts the value of a key that holds a name.
+// redactNameField redacts the value of a field that holds the name of a user, identity, service or router.
 func (r *Redactor) name(class Class, s string, depth int) string {
 	v := strings.TrimSpace(s)
 	if _, err := netip.ParseAddr(v); err == nil || len(v) > 256 || strings.ContainsAny(v, "\n{}") {
@@ -191,13 +191,13 @@ func (r *Redactor) name(class Class, s string, depth int) string {
 	if emailShape.get().MatchString(v) && emailShape.get().FindString(v) == v {
 		class = Email
 	}
-	if out := r.text(v, depth+1); tokensOnly(r, out) { // a host, an address, or already taken out
+	if out := r.text(v, depth+1); tokensOnly(r, out) { // a host, an address or an alias
 		return strings.Replace(s, v, out, 1)
 	}
 	return strings.Replace(s, v, r.put(class, v), 1)
 }
 
-// tokensOnly says whether a text consists of tokens and signs.
+// onlyAliases reports whether s consists of one or more aliases and separators.
 func tokensOnly(r *Redactor, s string) bool {
 	some := false
 	for _, w := range strings.FieldsFunc(s, func(c rune) bool { return strings.ContainsRune(" ,;/@:[]()", c) }) {
@@ -209,7 +209,7 @@ func tokensOnly(r *Redactor, s string) bool {
 	return some
 }
 
-// commonOnly says whether each word of a name is one that OpenZiti's own texts use.
+// onlyCommonWords reports whether every run of letters in s is a common word.
 func (r *Redactor) commonOnly(s string) bool {
 	for _, w := range strings.FieldsFunc(strings.ToLower(s), func(c rune) bool { return c < 'a' || c > 'z' }) {
 		if !r.common[w] {
@@ -219,7 +219,7 @@ func (r *Redactor) commonOnly(s string) bool {
 	return true
 }
 
-// hostField redacts the value of a key that holds hosts: one or several, with or without scheme and port.
+// redactHostField redacts a field that holds a comma-separated list of hosts, each with an optional scheme and port.
 func (r *Redactor) hostField(s string, depth int) string {
 	if len(s) > 1024 || strings.ContainsAny(s, "\n{}\"=") {
 		return r.text(s, depth+1)
@@ -245,13 +245,13 @@ func (r *Redactor) hostField(s string, depth int) string {
 	return strings.Join(parts, ",")
 }
 
-// addressKey: a key whose values are addresses, perhaps "hera:6262", in which nothing but the key tells a host.
+// isAddressKey reports whether a field name implies an address, so that a value such as hera:6262 contains a host.
 func addressKey(key string) bool {
 	f := fold(key)
 	return strings.HasSuffix(f, "address") || strings.HasSuffix(f, "addr") || strings.HasSuffix(f, "endpoint")
 }
 
-// hostAndPort redacts the host of hera:6262.
+// redactHostPort replaces the host if s has the form host:port.
 func (r *Redactor) hostAndPort(s string) string {
 	host, port, ok := strings.Cut(s, ":")
 	if r.mode < Standard || !ok || !digits(port) || len(port) > 5 || !hostShape(host) {
@@ -269,7 +269,7 @@ func digits(s string) bool {
 	return len(s) > 0
 }
 
-// hostShape: letters, digits, dots, dashes, with a letter.
+// looksLikeHost reports whether s has the syntax of a hostname or wildcard name and contains at least one letter.
 func hostShape(s string) bool {
 	letter := false
 	for i := 0; i < len(s); i++ {
@@ -283,7 +283,7 @@ func hostShape(s string) bool {
 	return letter && len(s) <= 253
 }
 
-// emptyValue: a secret's value that says nothing.
+// isBlankSecret reports whether s stands for an absent or masked secret, such as "null" or "****".
 func emptyValue(s string) bool {
 	switch strings.ToLower(strings.TrimSpace(s)) {
 	case "", "null", "nil", "<nil>", "none", "true", "false", "redacted", "[redacted]", "<redacted>", "n/a", "unset", "undefined":

@@ -5,14 +5,15 @@ import (
 	"strings"
 )
 
-// index finds known values in texts: by their first three bytes, and only where a word starts and ends. The book says which they are.
+// valueIndex is a prefix index for finding known private values in free text. It yields candidate lengths, which are
+// then looked up in the aliasTable.
 type index struct {
-	lengths map[[3]byte][]int // of the values that begin so, the greatest first
-	first   [256][4]uint64    // first byte → set of second bytes
-	low     []byte            // a text in lower case, for the time of a search
+	lengths map[[3]byte][]int // value lengths by three-byte prefix, longest first
+	first   [256][4]uint64    // bit set of second bytes, by first byte
+	low     []byte            // scratch space for the lowercase text
 }
 
-// add adds a folded value.
+// add indexes a lowercase value of at least minSearchBytes.
 func (x *index) add(v string) {
 	if x.lengths == nil {
 		x.lengths = map[[3]byte][]int{}
@@ -25,38 +26,37 @@ func (x *index) add(v string) {
 	x.first[v[0]][v[1]>>6] |= 1 << (v[1] & 63)
 }
 
-// shortest is the length from which on a value is searched for in texts; a shorter one says too little.
-// Nor are those beyond longestKnown.
+// Length limits for the values that are searched for in free text. Shorter values would match too often.
 const (
 	shortest     = 3
 	longestKnown = 512
 )
 
-// spread has a value searched for in texts from now on.
+// addKnownValue registers a private value, so that it is replaced wherever it appears from now on.
 func (r *Redactor) spread(c Class, text string) {
 	if !r.unseen(text) {
 		r.seek(r.book.entry(c, text))
 	}
 }
 
-// seek is spread for an entry.
+// enableSearch adds v to the index of values that are replaced in free text, unless it is too generic to search for.
 func (r *Redactor) seek(v *value) {
 	c, text := v.class, v.text
 	if v.sought || len(text) < shortest || len(text) > longestKnown || strings.Contains(text, "\n") || digits(text) && len(text) < 6 || c == IP || c == Path || c == Word || c == Secret && len(text) < 4 {
-		return // too little to be told from other words, or found in another way
+		return // ambiguous, or found by other means
 	}
 	exactly := false
 	if !r.side && r.isCommon(text) {
 		if text[0] < 'A' || text[0] > 'Z' || lower(text[1]) != text[1] {
 			return
 		}
-		exactly = true // Max is somebody, max is not
+		exactly = true // "Max" is a name, "max" is not
 	}
 	if r.book.frozen {
 		r.book.late = true
 		return
 	}
-	if v.sought, v.exactly = true, exactly; r.side { // the others are told, and decide
+	if v.sought, v.exactly = true, exactly; r.side { // the main redactor indexes it in mergeWorker
 		return
 	}
 	r.known.add(folded(text))
@@ -75,7 +75,7 @@ func (r *Redactor) replaceKnownFrom(dst []byte, from int) []byte {
 	return dst
 }
 
-// knownValues replaces the values that were seen elsewhere.
+// redactKnownValues replaces the whole-word occurrences in s of private values that were learned elsewhere.
 func (r *Redactor) knownValues(s string) string {
 	if r.learn || len(r.known.lengths) == 0 {
 		return s
@@ -131,12 +131,13 @@ func (r *Redactor) knownValues(s string) string {
 	return b.String()
 }
 
-// escaped: the letter before i belongs to an escape (\n, \u003e), so that a word may start at i.
+// followsEscape reports whether s[i] follows an escape such as
+// or \u003e, and so may start a word.
 func escaped(s string, i int) bool {
 	return i >= 2 && s[i-2] == '\\' && strings.IndexByte("nrt", s[i-1]) >= 0 || i >= 6 && s[i-6] == '\\' && s[i-5] == 'u'
 }
 
-// inToken reports whether s[i:end] is the class in an alias such as secret-4.
+// isAliasPrefix reports whether s[i:end] is the class in an alias such as secret-4.
 func inToken(s string, i, end int) bool {
 	if end+1 >= len(s) || s[end] != '-' || s[end+1] < '0' || s[end+1] > '9' {
 		return false

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// TestNothingLentIsKept: a line is lent for the time of a call. What is overwritten afterwards must not change what is made of other lines.
+// Callers reuse their line buffers. Overwriting a buffer after a call must not change any later output.
 func TestNothingLentIsKept(t *testing.T) {
 	lines := []string{
 		`{"level":"info","msg":"router already connected","routerId":"north-hall","name":"Petra's laptop","time":"2026-11-22T19:32:09.475Z"}`,

@@ -2,13 +2,13 @@ package redact
 
 import "strings"
 
-// whole adds a line, or a text that stands alone:
+// appendRedacted appends a redacted log line or standalone text to dst. A line has up to four parts:
 //
 //	Nov 22 19:32:09 box ziti[711]: [ 0.512]  ERROR ziti/controller.run: {routerId=[x]} router x connected
-//	└────────── front ───────────┘└────────── head ───────────┘└─── fields ──┘└──── message ───┘
+//	└────────── prefix ───────────┘└───────────── header ──────────────┘└── fields ──┘ └─── message ────┘
 //
-// The front is a collector's, the head tells time, level and function, and what comes after may be all known. What is no record of
-// OpenZiti's is searched for patterns.
+// The prefix comes from a log collector. The fields and message of an OpenZiti record are redacted by their structure;
+// any other text is searched for patterns.
 func (r *Redactor) whole(dst []byte, s string) []byte {
 	r.hear(s)
 	if r.mode < Standard || len(s) < 3 {
@@ -16,9 +16,9 @@ func (r *Redactor) whole(dst []byte, s string) []byte {
 	}
 	s = r.withoutSecrets(s)
 	at, h := recordAt(s)
-	if h.Tag != "" { // any program's
+	if h.Tag != "" { // a tagged line, which any program may have written
 		dst, s = append(dst, r.settled(s[:at+h.End], 0)...), s[at+h.End:]
-		if strings.Contains(h.Tag, ".c:") { // the place in the C SDK
+		if strings.Contains(h.Tag, ".c:") { // the tag is a source location in the C SDK
 			if out, ok := r.said(dst, s, 0); ok {
 				return out
 			}
@@ -35,9 +35,10 @@ func (r *Redactor) whole(dst []byte, s string) []byte {
 		return out
 	}
 	word := strings.TrimSpace(s)
-	all := r.mode >= Strict || r.now != nil && shortName(word) && !drawn(word) // a line that is but a word ends what another one says
+	// a lone word continues a multiline message
+	all := r.mode >= Strict || r.now != nil && shortName(word) && !drawn(word)
 	out := r.words(r.settled(s, 0), all)
-	for range 3 { // a word that is gone may have been what told a version from an address
+	for range 3 { // replacing a word such as "build" can expose an address
 		next := r.words(r.settled(out, 0), all)
 		if r.mode < Strict || next == out {
 			break

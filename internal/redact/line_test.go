@@ -1,6 +1,6 @@
 package redact
 
-// Line gives a line, which has no line feed in it, with its values replaced. The result has none either; it is good until the next line.
+// Line redacts one line synchronously. The result is valid until the next call.
 func (s *Stream) Line(line []byte) []byte {
 	var out []byte
 	s.r.Flush()

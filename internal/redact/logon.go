@@ -2,17 +2,16 @@ package redact
 
 import "strings"
 
-// logon is an account as Windows writes it, DOMAIN\user, the backslash escaped or not. A path is none: it has another
-// backslash before or after.
+// windowsAccountPattern matches DOMAIN\user, with or without an escaped backslash. It does not match inside a path.
 var logon = later(`(?:^|[\s"'=(\[,;{])([A-Za-z][\w.\-]{1,62})\\{1,4}([A-Za-z_][\w.$\-]{0,62})(?:$|[^\w\\$.\-])`)
 
-// logonWords before an account leave no doubt that it is one.
+// accountKeywords holds the words that confirm that the following text is a Windows account.
 var logonWords = set(`user username login logon account principal for as by of owner runas`)
 
-// wellKnown are domains of accounts that every machine has, and roots of the registry.
+// wellKnownDomains holds the built-in Windows account domains and the registry roots, which are not private.
 var wellKnown = set(`authority builtin hklm hkcu hkcr hku`)
 
-// logons replaces the accounts in a text, domain and user each.
+// redactWindowsAccounts replaces both parts of each DOMAIN\user in s.
 func (r *Redactor) logons(s string) string {
 	if strings.IndexByte(s, '\\') < 0 {
 		return s
@@ -43,15 +42,15 @@ func (r *Redactor) logons(s string) string {
 	return b.String()
 }
 
-// account says whether area\user is one, by the words that stand there and the word before them: EOF\nerror is a line
-// feed, READ\WRITE is prose.
+// isWindowsAccount reports whether domain\user is an account, judging by both words and the preceding text. It rejects
+// escapes such as EOF\terror and prose such as READ\WRITE.
 func (r *Redactor) account(before, area, user string) bool {
 	lowArea, low := strings.ToLower(area), strings.ToLower(user)
 	if r.isToken(user) || wellKnown[lowArea] || sourceFile(user) {
 		return false
 	}
 	ours := r.common[lowArea] || proseWords[lowArea]
-	words := strings.Fields(strings.ToLower(before[max(0, len(before)-64):])) // the last is enough
+	words := strings.Fields(strings.ToLower(before[max(0, len(before)-64):])) // only the last word matters
 	told := len(words) > 0 && logonWords[strings.Trim(words[len(words)-1], `"'=([,:;{`)]
 	if strings.IndexByte("abfnrtuvx", user[0]) >= 0 { // \n, \t, \u003e, \x16
 		rest := low[1:]
@@ -68,7 +67,7 @@ func (r *Redactor) account(before, area, user string) bool {
 	return r.isToken(area) || domain(area) || netbios(area)
 }
 
-// netbios says whether s is a domain's short name, in capitals.
+// isNetBIOSName reports whether s has the form of a NetBIOS domain name: short, uppercase and without dots.
 func netbios(s string) bool {
 	return len(s) <= 15 && s == strings.ToUpper(s) && strings.IndexByte(s, '.') < 0
 }

@@ -8,14 +8,14 @@ import (
 	"strings"
 )
 
-// Notice returns the text that replaces a line of n bytes that is too long to redact.
+// LongLineNotice returns the text that replaces a line of n bytes that is too long to redact.
 func Notice(n int) string {
 	return fmt.Sprintf("[zlog: omitted a line of %d bytes: too long to redact]", n)
 }
 
-// TooLong gives what stands for a line of n bytes of which only the head is there, and is called in its place both for Learn
-// and for Copy. A head is not redacted: what gives a value away may stand in what is missing, as the end of the
-// object that it is in. A PEM block may have begun there, too. In mode Off the head stays.
+// OmitLongLine returns the notice that replaces a line of n bytes, of which only head was read. Call it instead of
+// Learn or Copy. The head is dropped, because the context that identifies a secret may be in the missing part, and the
+// line is assumed to open a PEM block. In mode Off, the head is kept.
 func (s *Stream) TooLong(head []byte, n int) []byte {
 	if s.r.mode == Off {
 		return fmt.Appendf(head[:len(head):len(head)], " [zlog: omitted %d more bytes]", n-len(head))
@@ -25,11 +25,11 @@ func (s *Stream) TooLong(head []byte, n int) []byte {
 	return []byte(Notice(n))
 }
 
-// clipped is what a text ends with that rules clipped.
+// clipMarker is the suffix that package rules adds to a truncated record.
 const clipped = " …"
 
-// seam redacts a text that may have been clipped: what stands at its end may be the beginning of a value that is known only whole, or
-// lie in something that is a secret's.
+// redactClipped redacts a record that may have been truncated. It first removes any trailing text that could be the
+// start of a known value, or part of a secret's unterminated object or array.
 func (r *Redactor) seam(s string) string {
 	s, cut := strings.CutSuffix(s, clipped)
 	if !cut {
@@ -41,7 +41,8 @@ func (r *Redactor) seam(s string) string {
 	return strings.TrimRight(r.Text(s), " ") + clipped
 }
 
-// torn gives where the value of a secret's key begins that is an object or a list without an end, len(s) if there is none.
+// unterminatedSecretStart returns the offset in s of a secret's value that is an unterminated object or array, or
+// len(s) if there is none.
 func (r *Redactor) torn(s string) int {
 	for i := 1; i < len(s); i++ {
 		if s[i] != ':' && s[i] != '=' {
@@ -59,7 +60,8 @@ func (r *Redactor) torn(s string) int {
 	return len(s)
 }
 
-// before gives where a known value begins of which the text has only the beginning, len(s) if it ends in none.
+// partialValueStart returns the offset of a suffix of s that is the beginning of a known value, or len(s) if there is
+// none.
 func (r *Redactor) before(s string) int {
 	if r.sorted == nil || r.sorted.of != len(r.book.values) {
 		r.sorted = sortedValues(r.book.values)
@@ -76,7 +78,8 @@ func (r *Redactor) before(s string) int {
 	return len(s)
 }
 
-// inOrder is the values that are sought, in alphabetical order; of how many they were taken.
+// sortedValueList holds the searchable values in lowercase and in sorted order. tableSize is the size of the aliasTable
+// when they were copied.
 type inOrder struct {
 	of    int
 	texts []string
@@ -93,7 +96,7 @@ func sortedValues(values []value) *inOrder {
 	return x
 }
 
-// beginning says whether a value goes on after the text that it begins with.
+// hasProperPrefix reports whether any value starts with s and is longer than s.
 func (x *inOrder) beginning(s string) bool {
 	i, whole := slices.BinarySearch(x.texts, s)
 	if whole {
@@ -102,10 +105,10 @@ func (x *inOrder) beginning(s string) bool {
 	return i < len(x.texts) && strings.HasPrefix(x.texts[i], s)
 }
 
-// A value that is longer than longestValue stands in the map with its head and what tells it from others.
+// maxValueBytes is the length above which a value is abbreviated in the redaction map.
 const longestValue = 4 << 10
 
-// shortened gives a value as the book keeps it.
+// abbreviate returns value unchanged if it is at most maxValueBytes long, and otherwise its start, length and hash.
 func shortened(value string) string {
 	if len(value) <= longestValue {
 		return value

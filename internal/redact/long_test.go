@@ -10,7 +10,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// TestNoSecretIsCutOpenAtTheSeam: evidence holds the head of a record, wherever that ends, and no head of a secret.
+// Evidence can be clipped at any offset. The result must never contain the beginning of a secret.
 func TestNoSecretIsCutOpenAtTheSeam(t *testing.T) {
 	quoted := func(s string) string {
 		b, err := json.Marshal(s)
@@ -60,7 +60,7 @@ func TestNoSecretIsCutOpenAtTheSeam(t *testing.T) {
 	}
 }
 
-// TestALineThatIsTooLongLeavesNothing: neither of its head nor of a key that begins in it.
+// Neither the head of an omitted line nor the rest of a PEM block that starts in it may appear in the output.
 func TestALineThatIsTooLongLeavesNothing(t *testing.T) {
 	lines := []string{`{"msg":"before"}`, "", "MHcCAQEEIBkg4LVWM9nuwNSk3yByxZpYRTBnVJk5GkMuMbCRnVeEoAoGCCqGSM49", "AwEHoUQDQgAEsecretsecretPEMbody==",
 		"-----END EC PRIVATE KEY----- done", `{"level":"info","msg":"raft entered follower state"}`}
@@ -99,7 +99,7 @@ func TestALineThatIsTooLongLeavesNothing(t *testing.T) {
 	}
 }
 
-// TestALongValueIsKeptShort: the map names it by its head, and it is one value nevertheless.
+// A very long value is abbreviated in the table but remains distinct from similar values.
 func TestALongValueIsKeptShort(t *testing.T) {
 	b := newBook()
 	one, two := strings.Repeat("a", 1<<20), strings.Repeat("a", 1<<20)+"b"
@@ -113,7 +113,7 @@ func TestALongValueIsKeptShort(t *testing.T) {
 	}
 }
 
-// TestTheIndexFindsWhatLookingAtEachFinds compares the search for known values with trying each of them, the longest first.
+// The indexed search for known values must agree with trying each value at each position, longest first.
 func TestTheIndexFindsWhatLookingAtEachFinds(t *testing.T) {
 	rnd := rand.New(rand.NewPCG(7, 1))
 	text := func(most int) string {

@@ -2,9 +2,9 @@ package redact
 
 import "testing"
 
-// lookalikes are texts that a careless pattern takes for a secret, an address or a name.
+// lookalikes are harmless texts that a careless pattern would mistake for a secret, an address or a name.
 var lookalikes = []string{
-	// a container's stream, a pool, a kernel, words of certificates
+	// container streams, pools, kernel versions and certificate terms
 	`2026-11-22T19:32:09.475123456Z stderr F {"level":"info","msg":"started","time":"2026-11-22T19:32:09.475Z"}`,
 	`pool.listener.link is full`,
 	`Linux kernel 5.15.0.91 booted`,
@@ -19,7 +19,7 @@ var lookalikes = []string{
 	`github.com/hashicorp/raft@v1.7.1/replication.go`,
 	`github.com/rcrowley/go-metrics@v0.0.0-20201227073835-cf1acfcdf475/registry.go:12`,
 	`gopkg.in/yaml.v3@v3.0.1/decode.go:43`,
-	// raft
+	// Raft
 	`{"msg":"entering candidate state","node":"Node at ctrl","term":77}`,
 	`{"index":104857601,"term":12,"msg":"appendEntries rejected, sending older logs","next":13}`,
 	`{"msg":"failed to get previous log","previous-index":1234567,"last-index":1234000,"error":"log not found"}`,
@@ -28,7 +28,7 @@ var lookalikes = []string{
 	`{"msg":"raft cluster bootstrap complete","index":1}`,
 	`cluster id 4c6f1f7e9b0d4c2e8f570a1b2c3d4e5f does not match`,
 	`{"clusterId":"6ba7b810-9dad-11d1-80b4-00c04fd430c8","msg":"cluster id initialised"}`,
-	// hashes and ids
+	// hashes and IDs
 	`{"fingerprint":"fccb669cbc6da8fcde8e039c36a53007bfd1f715","msg":"unknown fingerprint"}`,
 	`sha256:e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855`,
 	`fingerprint 9F:86:D0:81:88:4C:7D:65:9A:2F:EA:A0:C5:5A:D0:15:A3:BF:4F:1B`,
@@ -47,7 +47,7 @@ var lookalikes = []string{
 	`elapsed 1.234567891s, backoff 2.5s, timeout 30m0s`,
 	`fields.time=2.503418276s`,
 	`at 19:32:09.475 for 00:00:10`,
-	// Go names, stack dumps, files
+	// Go identifiers, stack traces and file names
 	`{"func":"github.com/openziti/ziti/controller/raft.(*Controller).tryBootstrap","file":"github.com/openziti/ziti/controller/raft/raft.go:812"}`,
 	`main.main()`,
 	`runtime.gopark(0xc000123456?, 0x18?, 0x0?, 0x0?, 0xc00009e7b8?)`,
@@ -61,7 +61,7 @@ var lookalikes = []string{
 	`k8s.io/client-go/tools/cache.(*Reflector).Run`,
 	`ctrl-ha.db, raft.db, ctrl.yml and main.go:42`,
 	`meta.json and state.bin in snapshots`,
-	// OpenZiti's own words
+	// OpenZiti's vocabulary
 	`[edge.api.sessionTimeout] defaulted to 30m0s`,
 	`pool.router.messaging pool.listener.ctrl`,
 	`adding xmgmt *server.submgmt, enabled? true`,
@@ -91,7 +91,7 @@ var lookalikes = []string{
 	`{"service":"ziti-controller","container":"ctrl1","leader-id":"ctrl1","peerId":"ctrl1"}`,
 	`{"nodeId":"ctrl1","msg":"starting ziti-controller","os":"linux","arch":"amd64"}`,
 	`{"maxWorkers":100,"poolType":"pool.router.messaging","idleTime":30000000000}`,
-	// prose in which a name could stand
+	// prose that could be mistaken for a name
 	`identity is not known, service was not found, router is connected, user is not authorized`,
 	`no terminators for service ziti-controller; host key-verification failed`,
 	`password policy changed, with password set, the "password" is required, secret 'is missing'`,

@@ -9,36 +9,36 @@ import (
 	"unsafe"
 )
 
-// lot is lines of one stream that are redacted at once, a part of them in each lane. What becomes of a line depends on what is known, and on
-// what the lines before it began, which a turn says; so all cores work, and the result is that of one.
+// batch holds lines from one stream that workers redact in parallel. Each batchLine carries the state that it inherits
+// from earlier lines, so the result is the same as for sequential redaction.
 type lot struct {
 	of    *Stream
-	text  []byte // of all turns
+	text  []byte // all lines, concatenated
 	turns []turn
-	give  func([]byte) // takes the lines, in order, one or more at once; nil while learning
+	give  func([]byte) // receives the output in order; nil while learning
 
-	parts [lanes][]turn // for each lane, while these work
+	parts [lanes][]turn // each worker's share of lines
 	wait  sync.WaitGroup
 }
 
-// turn is a line as it is to be redacted, whatever stands before it.
+// batchLine locates a line in a batch and records how it depends on the preceding lines.
 type turn struct {
-	from, to int    // of the lot's text
-	key      string // that the line before ended in, if this is its value
-	pem      bool   // it begins with what was a line of a PEM block
-	as       bool   // it stays as it is
-	feed     bool   // a line feed follows
+	from, to int    // offsets in the batch's text
+	key      string // JSON key at the end of the previous line, if its value is private
+	pem      bool   // the line started inside a PEM block
+	as       bool   // copy the line without redaction
+	feed     bool   // append a newline
 }
 
-// The lanes are the same on every machine, for what is met first may depend on where a lane begins. Fewer lines than leastShared are not
-// worth the sharing.
+// numWorkers is fixed, rather than based on the CPU count, because alias numbers may depend on how a batch is divided.
+// A batch smaller than minParallelBytes is processed sequentially.
 const (
 	lanes       = 4
 	lotSize     = 2 << 20
 	leastShared = 64 << 10
 )
 
-// add puts a line into the lot; Flush redacts those that are left.
+// enqueue adds a line to the pending batch, first dispatching that batch if it is full or belongs to another stream.
 func (s *Stream) add(line []byte, t turn, give func([]byte)) {
 	r := s.r
 	if r.lot.of != s || len(r.lot.text) >= lotSize {
@@ -54,13 +54,13 @@ func (s *Stream) add(line []byte, t turn, give func([]byte)) {
 	r.lot.of, r.lot.give, r.lot.turns = s, give, append(r.lot.turns, t)
 }
 
-// Flush redacts the lines that are in the lot.
+// Flush processes all queued lines and waits for their output to be delivered.
 func (r *Redactor) Flush() {
 	r.send()
 	r.finish()
 }
 
-// send has the lines of the lot redacted, if they are many while the next are gathered.
+// dispatchBatch processes the pending batch. A large batch runs in the background while the next one is filled.
 func (r *Redactor) send() {
 	r.finish()
 	l := r.lot
@@ -76,7 +76,7 @@ func (r *Redactor) send() {
 	r.lot.text, r.lot.turns = r.lot.text[:0], r.lot.turns[:0]
 }
 
-// each redacts lines one after the other.
+// processSequentially learns from or redacts the given lines of b on the calling goroutine.
 func (r *Redactor) each(l *lot, turns []turn, give func([]byte)) {
 	r.now = l.of
 	for i := range turns {
@@ -92,7 +92,7 @@ func (r *Redactor) each(l *lot, turns []turn, give func([]byte)) {
 	l.of.tally(r)
 }
 
-// share has lines redacted in all lanes at once.
+// startWorkers divides b's lines among the workers and starts them.
 func (r *Redactor) share(l *lot) {
 	if r.lanes == nil {
 		for range lanes {
@@ -110,8 +110,8 @@ func (r *Redactor) share(l *lot) {
 	}
 }
 
-// finish puts together in order what came of the lines that were shared. Where a lane met a value that nobody knew of, the lines from there on
-// are redacted once more, one after the other.
+// awaitBatch waits for the running batch and merges the workers' results in order. If a worker found a value that is
+// not in the shared table, its lines and all later ones are redone sequentially.
 func (r *Redactor) finish() {
 	l := r.sent
 	if len(l.turns) == 0 {
@@ -133,15 +133,15 @@ func (r *Redactor) finish() {
 	l.turns = l.turns[:0]
 }
 
-// lane is what a redactor has besides that works for another one.
+// workerState holds the fields that are used only by a Redactor that is a worker of another Redactor.
 type lane struct {
-	side   bool     // it learns
-	kept   []string // that are new
-	joined int      // values that the other one has
+	side   bool     // the worker is learning, with its own aliasTable
+	kept   []string // values passed to Keep since the last merge
+	joined int      // number of table entries already merged
 }
 
-// newLane gives a redactor that works beside this one. While learning it has a book of its own; afterwards it looks into the one that all share,
-// and writes nothing there.
+// newWorker returns a copy of r for use on another goroutine. A learning worker has its own aliasTable; any other
+// worker has a read-only view of r's.
 func (r *Redactor) newLane(learn bool) *Redactor {
 	x := *r
 	x.fields, x.fronts, x.left, x.seen = map[string]*key{}, map[string]string{}, map[string]int{}, memory{}
@@ -160,7 +160,7 @@ func (r *Redactor) newLane(learn bool) *Redactor {
 	return &x
 }
 
-// part redacts the lines of one lane.
+// processShare learns from or redacts a worker's share of b. It stops early if a line needs a new alias.
 func (r *Redactor) part(l *lot, turns []turn) {
 	r.now, r.out = l.of, r.out[:0]
 	for i := 0; i < len(turns) && !r.book.late; i++ {
@@ -173,7 +173,7 @@ func (r *Redactor) part(l *lot, turns []turn) {
 	}
 }
 
-// join takes over what a lane found.
+// mergeWorker merges the counts, unknown words and learned values of worker w into r and s.
 func (r *Redactor) join(x *Redactor, s *Stream) {
 	s.tally(x)
 	for _, w := range slices.Sorted(maps.Keys(x.left)) {
@@ -213,13 +213,13 @@ func (r *Redactor) join(x *Redactor, s *Stream) {
 	}
 }
 
-// tally adds what was replaced to a stream's counts.
+// collectCounts moves r's pending replacement counts to the stream's totals.
 func (s *Stream) tally(r *Redactor) {
 	counts := s.counts
 	if r.learn {
 		counts = s.seen
 	}
-	if !r.learn || r.only == nil { // else not all is looked for
+	if !r.learn || r.only == nil { // counts from filtered learning are incomplete
 		for _, c := range r.counted {
 			counts[c]++
 		}
@@ -227,7 +227,8 @@ func (s *Stream) tally(r *Redactor) {
 	r.counted = r.counted[:0]
 }
 
-// lent gives a line as a text that is good until the caller reads the next: whatever is kept of it has to be cloned.
+// borrowString returns line as a string without copying it. The string is valid only until the buffer is reused, so
+// anything that is retained must be cloned.
 func lent(line []byte) string {
 	if len(line) == 0 {
 		return ""
@@ -235,7 +236,7 @@ func lent(line []byte) string {
 	return unsafe.String(&line[0], len(line)) //nolint:gosec // audited: TestNothingLentIsKept
 }
 
-// turn adds a line, redacted.
+// appendBatchLine appends the output for a line with text s, including its newline.
 func (r *Redactor) turn(dst []byte, t *turn, s string) []byte {
 	if t.as {
 		dst = append(dst, s...)
@@ -248,7 +249,7 @@ func (r *Redactor) turn(dst []byte, t *turn, s string) []byte {
 	return dst
 }
 
-// line is turn for a line that may have something in it.
+// appendStreamLine appends the redacted line s, taking into account a PEM block or JSON key from the previous line.
 func (r *Redactor) line(dst []byte, t *turn, s string) []byte {
 	if t.pem {
 		r.count(Secret)
@@ -256,7 +257,7 @@ func (r *Redactor) line(dst []byte, t *turn, s string) []byte {
 			return dst
 		}
 	}
-	if t.key != "" { // "password":, and the value in the next line
+	if t.key != "" { // the previous line ended in a key such as "password":
 		key := `"` + t.key + `":`
 		value := strings.TrimLeft(s, " \t")
 		if redacted, ok := strings.CutPrefix(string(r.whole(nil, key+value)), key); ok {

@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// TestLanesGiveWhatOneGives: lines that are redacted in several lanes at once have the same stand-ins as lines that come one by one, also
-// where a part of them begins in the middle of a block, and where a name is met only while copying.
+// Parallel and sequential redaction must produce the same aliases, even if a worker's share starts inside a PEM block
+// or a name first appears while copying.
 func TestLanesGiveWhatOneGives(t *testing.T) {
 	var lines []string
 	for i := range 1000 {
@@ -56,7 +56,7 @@ func TestLanesGiveWhatOneGives(t *testing.T) {
 	}
 }
 
-// TestALaneMayMeetWhatNobodyLearned: others were redacted before, so that the book has texts of its own.
+// A worker must handle values that were never learned, even when the shared table's arena is already in use.
 func TestALaneMayMeetWhatNobodyLearned(t *testing.T) {
 	r, err := New(Standard, statementsOf(t))
 	if err != nil {

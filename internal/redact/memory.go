@@ -6,25 +6,25 @@ import (
 	"unsafe"
 )
 
-// memory is what became of texts that were seen before: logs repeat themselves, but for their times.
+// resultCache maps texts to their redacted forms. Most log messages and field values occur many times.
 type memory map[string]made
 
 type made struct {
 	out    string
-	counts []Class // what was replaced in it
+	counts []Class // one element per replacement
 }
 
-// What is remembered: texts up to longestRemembered bytes, nested up to deepRemembered (what is nested deeper may not be taken apart to
-// its end), and no more than mostRemembered bytes in all, with what a map takes for a text.
+// Cache limits. Deeply nested text is not cached, because maxDepth may have cut its redaction short. cacheEntryOverhead
+// estimates the bytes that a map uses per entry.
 const (
 	longestRemembered = 1024
 	deepRemembered    = 16
 	mostRemembered    = 16 << 20
 	aboutEach         = 96
-	quicklyMade       = 48 // a name or an address that is shorter takes no longer than remembering it
+	quicklyMade       = 48 // a shorter name or address is faster to redact than to cache
 )
 
-// forget drops what was made of texts: it may be another thing from now on.
+// clearCaches discards all cached results. Call it after any change that could alter how a text is redacted.
 func (r *Redactor) forget() {
 	clear(r.seen)
 	clear(r.seenSecrets)
@@ -33,7 +33,7 @@ func (r *Redactor) forget() {
 	r.room = mostRemembered
 }
 
-// recall gives what became of a text, and counts what was replaced in it once more.
+// lookupCache returns the cached result for s, if there is one, and counts its replacements again.
 func (r *Redactor) recall(m memory, s string) (string, bool) {
 	x, ok := m[s]
 	if ok {
@@ -42,16 +42,16 @@ func (r *Redactor) recall(m memory, s string) (string, bool) {
 	return x.out, ok
 }
 
-// begun is how things stand before something is made of a text.
+// checkpoint records the redactor's counters before a text is redacted, so that storeCache can see what changed.
 type begun struct{ counted, values, noted int }
 
 func (r *Redactor) begin() begun { return begun{len(r.counted), len(r.book.values), r.noted} }
 
-// castagnoli is the checksum that processors have an instruction for.
+// castagnoli is the CRC-32 table for which CPUs have a hardware instruction.
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-// again says whether a text was seen before, as far as a table of checksums tells: what comes but once is not kept. They are the same in
-// every run, since what is counted depends a little on what is kept.
+// seenBefore records s in a fixed-size hash table and reports whether it was already there, so that texts which occur
+// only once are not cached. The hash is unseeded because the replacement counts depend slightly on what is cached.
 func (r *Redactor) again(s string) bool {
 	h := crc32.Checksum(unsafe.Slice(unsafe.StringData(s), len(s)), castagnoli) //nolint:gosec // audited: it only reads
 	at := &r.met[h%uint32(len(r.met))]
@@ -60,7 +60,8 @@ func (r *Redactor) again(s string) bool {
 	return before == h
 }
 
-// remember keeps what became of a text, unless it would become something else next time: a value was new in it, or a word is counted.
+// storeCache caches out as the result for s, unless redacting s had a side effect: it added a value or reported an
+// unknown word.
 func (r *Redactor) remember(m memory, s, out string, since begun) {
 	if len(s) > longestRemembered || !r.again(s) || since.noted != r.noted || since.values != len(r.book.values) && out != s {
 		return

@@ -1,33 +1,35 @@
-// Package redact takes secrets and names out of logs and results, so that they can be handed over, and leaves what a
-// diagnosis needs: texts, indexes, terms, versions, times, and which value is the same as which.
+// Package redact removes secrets and names from logs and diagnoses so that they can be shared. It preserves what a
+// diagnosis needs: message text, Raft indexes and terms, versions, times, and which values are equal.
 //
-//	line ─► Learn (once over all input: what is sensitive, and what it is called)
-//	line ─► Copy  ─► object members by key ─► texts: what is encoded, key=value, patterns, known values ─► tokens
+// Redaction takes two passes over the input:
 //
-// A value is replaced by a token that says what it was and which one: ip-3, host-2, identity-7. The same value gets the
-// same token wherever it stands, whole or inside a text, in all files of a run. Tokens are numbered in the order of
-// appearance, so the same input gives the same output. What a token stands for is in Map, and nowhere else.
+//	Learn  finds the private values in every line
+//	Copy   replaces them, using field names, known log statements, patterns and the learned values
+//
+// Each value is replaced by an alias that shows its class, such as host-2 or identity-7. A value has the same alias
+// everywhere in a run. Aliases are numbered in order of appearance, so the same input produces the same output. Only
+// [Redactor.Map] reveals the original values.
 package redact
 
 import "fmt"
 
-// Mode is how much is taken out.
+// Mode is a redaction level.
 type Mode uint8
 
-// The modes; each takes out what the one before it does.
+// The redaction levels. Each removes everything that the previous one does.
 const (
 	Off      Mode = iota // nothing
-	Secrets              // what gives access: passwords, tokens, keys, PEM blocks, credentials in URLs
-	Standard             // also addresses, hosts, e-mail addresses and the names of users, identities, services, routers
-	Strict               // also ids, fingerprints, paths, and the names of nodes, pods and namespaces
+	Secrets              // passwords, tokens, keys, PEM blocks and credentials in URLs
+	Standard             // also addresses, hosts, and the names of users, identities, services and routers
+	Strict               // also IDs, fingerprints, paths, and the names of nodes, pods and namespaces
 )
 
 var modeNames = [...]string{"off", "secrets", "standard", "strict"}
 
-// String gives the mode's name.
+// String returns the name of the mode.
 func (m Mode) String() string { return modeNames[m] }
 
-// ParseMode reads a mode's name.
+// ParseMode returns the mode with the given name.
 func ParseMode(s string) (Mode, error) {
 	for i, n := range modeNames {
 		if s == n {
@@ -37,10 +39,10 @@ func ParseMode(s string) (Mode, error) {
 	return Off, fmt.Errorf("%q: want off, secrets, standard or strict", s)
 }
 
-// Class is what a value is; it is the first part of its token.
+// Class is a kind of private value. It is the prefix of the value's alias.
 type Class string
 
-// The classes. Own patterns add more.
+// The built-in classes. A Config can define more.
 const (
 	Secret      Class = "secret"
 	IP          Class = "ip"
@@ -50,16 +52,16 @@ const (
 	Identity    Class = "identity"
 	Service     Class = "service"
 	Router      Class = "router"
-	Name        Class = "name" // of an identity, a service, a router: it is not told of which
+	Name        Class = "name" // the name of an entity of unknown type
 	ID          Class = "id"
 	Fingerprint Class = "fingerprint"
 	Path        Class = "path"
 	Node        Class = "node"
 	Pod         Class = "pod"
-	Namespace   Class = "namespace" // of Kubernetes
-	Word        Class = "word"      // that zlog does not know: it may be a name
+	Namespace   Class = "namespace" // a Kubernetes namespace
+	Word        Class = "word"      // an unknown word that may be a name
 	Phone       Class = "phone"
-	Device      Class = "device" // by its hardware address
+	Device      Class = "device" // a MAC address
 	Controller  Class = "controller"
 	Tunneler    Class = "tunneler"
 	Client      Class = "client"
@@ -70,7 +72,7 @@ var builtinClasses = []Class{
 	Phone, Device, Controller, Tunneler, Client,
 }
 
-// from is the mode from which on a class is taken out.
+// minMode returns the lowest mode that redacts values of class c.
 func (c Class) from() Mode {
 	switch c {
 	case Secret:

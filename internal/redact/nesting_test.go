@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// TestNestingHidesNothing: a value is found however deep it stands, and so is the same text nested less deep behind it.
+// A value must be found at any depth, and a result cached for deep nesting must not be reused for shallow nesting.
 func TestNestingHidesNothing(t *testing.T) {
 	quoted := func(s string) string {
 		b, err := json.Marshal(s)
@@ -21,7 +21,7 @@ func TestNestingHidesNothing(t *testing.T) {
 		"objects": func(v string, n int) string { return strings.Repeat(`{"k":`, n) + v + strings.Repeat("}", n) },
 		"lists":   func(v string, n int) string { return strings.Repeat(`[{"k":`, n) + v + strings.Repeat("}]", n) },
 		"texts": func(v string, n int) string {
-			for range n % 12 { // each twice as long as the one in it
+			for range n % 12 { // each level doubles the length
 				v = quoted(`{"k":` + v + `}`)
 			}
 			return v

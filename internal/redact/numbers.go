@@ -3,15 +3,15 @@ package redact
 import "strings"
 
 var (
-	// +34 600 111 222, +1 (202) 555-0143; without a country only behind a word that announces one
+	// +34 600 111 222, +1 (202) 555-0143, or a number without a country code after a word such as "phone"
 	phone = later(`(?:^|[^\w.+])(\+[1-9]\d{0,2}[ \-]?\(?\d{1,4}\)?(?:[ \-]?\d{2,4}){2,4})\b|(?i:\b(?:phone|tel|mobile|fax|call)[ :.=]{1,2})(\d{2,4}(?:[ \-]?\d{2,4}){2,4})\b`)
 	// 4111 1111 1111 1111
 	card = later(`(?:^|[^\w.\-])([3-6]\d{3}(?:[ \-]?\d{4}){2}[ \-]?\d{1,4})(?:[^\w.\-]|$)`)
-	// 02:42:ac:11:00:02; a fingerprint is longer
+	// 02:42:ac:11:00:02, but not part of a longer fingerprint
 	mac = later(`(?:^|[^\w:\-])([0-9a-fA-F]{2}(?::[0-9a-fA-F]{2}){5}|[0-9a-fA-F]{2}(?:-[0-9a-fA-F]{2}){5})(?:[^\w:\-]|$)`)
 )
 
-// numbers replaces the numbers of telephones, cards and network hardware.
+// redactNumbers replaces phone numbers, payment card numbers and MAC addresses.
 func (r *Redactor) numbers(s string) string {
 	if strings.IndexByte(s, '+') >= 0 || strings.IndexByte(s, ' ') >= 0 && mayCall(s) {
 		s = r.replace(s, phone, func(v string) string { return r.put(Phone, v) })
@@ -40,7 +40,7 @@ func (r *Redactor) numbers(s string) string {
 	return s
 }
 
-// mayCall says whether a text has a word that announces a telephone's number.
+// hasPhoneKeyword reports whether s contains a word that can introduce a phone number.
 func mayCall(s string) bool {
 	low := strings.ToLower(s)
 	for _, w := range []string{"phone", "tel", "mobile", "fax", "call"} {
@@ -51,7 +51,7 @@ func mayCall(s string) bool {
 	return false
 }
 
-// luhn says whether a number ends in the digit by which cards are told from other numbers.
+// isCardNumber reports whether s has at least 13 digits and passes the Luhn check.
 func luhn(s string) bool {
 	sum, n := 0, 0
 	for i := len(s) - 1; i >= 0; i-- {

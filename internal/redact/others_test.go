@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// TestNamesInLinesOfOtherPrograms: a journal has more programs than OpenZiti's. Prose and what belongs to the system stay readable.
+// A journal also contains other programs' lines. Their names are replaced, but prose and system terms stay readable.
 func TestNamesInLinesOfOtherPrograms(t *testing.T) {
 	for _, c := range []struct{ line, want string }{
 		{"Nov 22 19:32:09 kiosk-7 app[77]: User Lucia Perez logged in from Madrid office", "Nov 22 19:32:09 host-1 app[77]: User word-1 word-2 logged in from word-3 office"},
@@ -21,7 +21,7 @@ func TestNamesInLinesOfOtherPrograms(t *testing.T) {
 	}
 }
 
-// TestNamesBesideRecords: what is no record of a program may still be its word.
+// OpenZiti also writes names outside of log records, such as in events, panics and CLI errors.
 func TestNamesBesideRecords(t *testing.T) {
 	r, err := New(Standard, statementsOf(t))
 	if err != nil {
@@ -36,7 +36,7 @@ func TestNamesBesideRecords(t *testing.T) {
 		{`(411)[2026-10-02T08:48:07.048Z]   ERROR ziti-sdk:ziti.c:148 ziti_x() received cmd <{"Command":"AddIdentity","Data":{"IdentityFilename":"olufemi2"}}>`, "olufemi2"},
 		{`{"level":"info","msg":"interfaces reported","addresses":["10.88.40.2/24","fd00::7:1/64"]}`, "10.88.40"},
 		{`upstream dns server 10.88.0.53 is used`, "10.88.0"},
-		{`okonkwo`, "okonkwo"}, // of a message of several lines
+		{`okonkwo`, "okonkwo"}, // the last line of a multiline message
 		{`192.0.2.7 - - "GET /edge/management/v1/identities?filter=name=%22Mika%20Laine%22 HTTP/1.1" 200`, "Laine"},
 		{`{"level":"info","msg":"posting to https://hooks.corp.example/services/T0AKJ2/B991/xYz123AbCdEfGh"}`, "xYz123AbCdEfGh"},
 	} {

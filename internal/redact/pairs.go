@@ -4,12 +4,12 @@ import (
 	"strings"
 )
 
-// pairs redacts the values of key=value, key: value, key=[value] and "key":"value" in a text, at any depth of
-// escaping: what pfxlog, logrus, hclog, URLs, environments, headers and torn JSON look like.
+// redactPairs redacts the values of key-value pairs in free text, at any level of escaping. It covers pfxlog, logrus,
+// hclog, URLs, environment variables, HTTP headers and truncated JSON:
 //
 //	{authenticatorId=[x] username=[alice]} …    key=[value]
 //	…?token=abc&zt-session=def                  key=value
-//	Authorization: Basic YWxpY2U6…              a header: the value goes on to the end
+//	Authorization: Basic YWxpY2U6…              a header, whose value extends to the end
 //	…{\"password\":\"x\"…                       escaped quotes
 func (r *Redactor) pairs(s string, depth int) string {
 	if strings.IndexByte(s, '=') < 0 && strings.IndexByte(s, ':') < 0 {
@@ -21,7 +21,7 @@ func (r *Redactor) pairs(s string, depth int) string {
 		if s[i] != '=' && s[i] != ':' {
 			continue
 		}
-		key, quoted := keyBefore(s, i) // spaces may stand around both signs
+		key, quoted := keyBefore(s, i)
 		if len(key) < 1 {
 			continue
 		}
@@ -55,7 +55,7 @@ func (r *Redactor) pairs(s string, depth int) string {
 	return b.String()
 }
 
-// pairClass is classOf for the keys of a text, where words such as "service:" are prose and not keys.
+// pairClass is like classOf for a key in free text, where o, ou and cn count only in uppercase.
 func (r *Redactor) pairClass(key string) Class {
 	c := r.classOf(key)
 	if f := fold(key); (f == "o" || f == "ou" || f == "cn") && key != strings.ToUpper(key) {
@@ -64,8 +64,8 @@ func (r *Redactor) pairClass(key string) Class {
 	return c
 }
 
-// attribute gives the class of one of a distinguished name whose sign is at i: uid=rcasas,ou=People,dc=acme. Elsewhere such short
-// words say nothing.
+// dnAttributeClass returns the class of key if the equals sign at s[i] belongs to a distinguished name, such as
+// uid=rcasas,ou=People,dc=acme. It returns "" otherwise, because these short keys are ambiguous elsewhere.
 func attribute(s, key string, i int) Class {
 	c := attributes[strings.ToLower(key)]
 	if c == "" || s[i] != '=' {
@@ -84,10 +84,11 @@ func attribute(s, key string, i int) Class {
 	return ""
 }
 
-// attributes are those of distinguished names.
+// dnAttributes maps the attributes of an X.500 distinguished name to their classes.
 var attributes = map[string]Class{"uid": User, "cn": Identity, "ou": Identity, "o": Identity, "dc": Host, "l": Name, "st": Name, "street": Name, "sn": User, "mail": Email}
 
-// pair redacts one value. strong says that the signs around it leave no doubt that it is one.
+// redactPairValue redacts v, the value of key in free text. If delimited is set, an equals sign, quote or bracket shows
+// that this is a key-value pair rather than prose with a colon.
 func (r *Redactor) pair(class Class, key, v string, strong bool, depth int) string {
 	if emptyValue(v) || r.isToken(v) {
 		return v
@@ -128,7 +129,7 @@ var proseWords = map[string]bool{"is": true, "was": true, "not": true, "the": tr
 	"incorrect": true, "invalid": true, "required": true, "mismatch": true, "missing": true, "wrong": true, "expired": true, "failed": true,
 	"no": true, "could": true, "cannot": true, "unable": true, "error": true, "unknown": true, "empty": true, "and": true, "or": true, "of": true}
 
-// keyBefore gives the key that ends at i, and whether it is quoted.
+// keyBefore returns the key that precedes the separator at s[i], and whether the key is quoted.
 func keyBefore(s string, i int) (string, bool) {
 	end := i
 	for end > 0 && s[end-1] == ' ' && i-end < 3 {
@@ -155,7 +156,7 @@ func keyBefore(s string, i int) (string, bool) {
 	return key, quoted
 }
 
-// valueAfter gives the place of the value after the sign at i.
+// valueAfter returns the start and end of the value that follows the separator at s[i]. The key must be normalized.
 func valueAfter(s string, i int, key string) (from, to int) {
 	from = i + 1
 	if s[i] == '=' && from < len(s) && s[from] == '=' {
@@ -224,7 +225,7 @@ func valueAfter(s string, i int, key string) (from, to int) {
 	return from, to
 }
 
-// wordsEnd gives the end of a name of several words, each with a capital, of which the first ends at i: CN=Lucia Perez,O=Kappa Bank SA.
+// capitalizedWordsEnd returns the end of the capitalized words that follow s[:i], as in CN=Lucia Perez,O=Kappa Bank SA.
 func wordsEnd(s string, i int) int {
 	for i+1 < len(s) && s[i] == ' ' && (s[i+1] >= 'A' && s[i+1] <= 'Z' || s[i+1] >= 0x80 || s[i+1] >= '0' && s[i+1] <= '9') {
 		end := i + 1
@@ -239,10 +240,11 @@ func wordsEnd(s string, i int) int {
 	return i
 }
 
-// farEnd is how far off the end of an object is looked for that belongs to one key of very many.
+// maxObjectScan limits the search for the end of an object, so that a line with many keys takes linear time.
 const farEnd = 8 << 10
 
-// torn says whether a text is the beginning of an object, escaped or not, whose end is missing or far off.
+// isUnterminatedObject reports whether s starts with a JSON object, possibly escaped, that does not end within
+// maxObjectScan bytes.
 func torn(s string) bool {
 	if len(s) < 2 || s[0] != '{' || s[1] != '"' && s[1] != '\\' {
 		return false
@@ -261,7 +263,8 @@ func torn(s string) bool {
 	return true
 }
 
-// quotes passes over a quoted value within a header: what stands between ="…" or =\"…\" from to on.
+// skipQuotedParam reports whether s[*to] starts a quoted header parameter, ="…" or =\"…\". If so, it advances *to to
+// the closing quote.
 func quotes(s string, to *int) bool {
 	open := *to
 	for open < len(s) && s[open] == '\\' {

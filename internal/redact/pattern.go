@@ -5,15 +5,15 @@ import (
 	"sync"
 )
 
-// pattern is a regular expression that is compiled when it is first used: compiling all of them takes longer than the rest of
-// a short run. A pattern is safe for concurrent use.
+// lazyRegexp is a regular expression that is compiled on first use, because compiling every pattern takes longer than
+// the rest of a short run. It is safe for concurrent use.
 type pattern struct {
 	text string
 	once sync.Once
 	re   *regexp.Regexp
 }
 
-// builtins are the patterns of this package.
+// builtinPatterns lists every pattern of this package, so that a test can compile them.
 var builtins []*pattern
 
 func later(text string) *pattern {
@@ -22,7 +22,7 @@ func later(text string) *pattern {
 	return p
 }
 
-// get gives the compiled pattern. A wrong one is a mistake of zlog's own; TestPatternsCompile finds it.
+// get returns the compiled expression. It panics if the pattern is invalid.
 func (p *pattern) get() *regexp.Regexp {
 	p.once.Do(func() { p.re = regexp.MustCompile(p.text) })
 	return p.re

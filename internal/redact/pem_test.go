@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// ssh2Key is a key as SSH2 writes it: four dashes, and a header that goes on in the next line.
+// ssh2Key is a key in SSH2 format, which has four dashes and a header that continues on the next line.
 const ssh2Key = `loaded ---- BEGIN SSH2 ENCRYPTED PRIVATE KEY ----
 Comment: "3des-cbc, made by carolmeyer on \
 zbox77 in 2031"
@@ -29,7 +29,7 @@ func TestAKeyOfSSH2OverLines(t *testing.T) {
 	}
 }
 
-// TestABlockThatIsPassedOverIsKnownOf: of lines that are not needed only what begins and ends a block counts.
+// Skipped lines must still open and close PEM blocks.
 func TestABlockThatIsPassedOverIsKnownOf(t *testing.T) {
 	for passed := 1; passed <= 5; passed++ {
 		r, err := New(Secrets, statementsOf(t))

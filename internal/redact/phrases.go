@@ -5,16 +5,16 @@ import (
 	"strings"
 )
 
-// did follows a name that stands in a sentence without quotes; dashed is such a name: with a dash or an underscore, as
-// words have none.
+// Fragments of phrasePatterns. verbFragment matches a word that follows an unquoted name in a sentence.
+// dashedNameFragment captures a name with a dash or underscore, which distinguishes it from an English word.
 const (
 	did    = `(?:is|was|has|had|does|did|not|no|already|exists?|could|cannot|failed|logged|connected|disconnected|created|updated|deleted|removed|added|disabled|enabled|locked|online|offline|authenticated)\b`
 	named1 = `(?:with name |named |name )?`
 	dashed = `([A-Za-z0-9][\w.]*[\-_][\w.\-]*)`
 )
 
-// phrases are texts in which a name stands without a key. bare says that no sign tells a name from prose, so that what
-// consists of OpenZiti's own words is left alone.
+// phrasePatterns match names that appear in prose rather than in a field. A pattern is tried only if the lowercase text
+// contains its keyword. If unquoted is set, nothing delimits the name, so a match made of common words is kept.
 var phrases = []struct {
 	hint  string
 	class Class
@@ -52,9 +52,10 @@ var phrases = []struct {
 	{"host", Host, later(`(?i)\bhost(?:name)? \\*['"\[]([A-Za-z0-9_.\-]{1,120})\\*['"\]]`), false},
 }
 
-// syslogHost is the machine before the process in a line of syslog or of journalctl.
+// syslogHostPattern captures the hostname in a line from syslog or journalctl:
 //
-//	Nov 22 19:32:09 edge-box ziti[711]: …    <30>1 2026-11-22T19:32:09Z edge-box ziti 711 …
+//	Nov 22 19:32:09 edge-box ziti[711]: …
+//	<30>1 2026-11-22T19:32:09Z edge-box ziti 711 …
 var syslogHost = later(`^(?:<\d{1,3}>(?:1 )?)?(?:[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d(?:\.\d+)?|\d{4}-\d\d-\d\d[T ][\d:.,]+(?:Z|[+-]\d\d:?\d\d)?) ([A-Za-z0-9][\w.\-]*) [\w./\-]+(?:\[\d+\])?:? `)
 
 func (r *Redactor) phrases(s string) string {
@@ -82,7 +83,8 @@ func (r *Redactor) phrases(s string) string {
 	}
 	if len(s) > 20 && (s[0] == '<' || s[0] >= 'A' && s[0] <= 'Z' || s[0] >= '0' && s[0] <= '9') {
 		s = r.replace(s, syslogHost, func(v string) string {
-			if levelWord[strings.ToUpper(v)] || v == "stdout" || v == "stderr" || !hostShape(v) { // an event, or a container's stream
+			// a log level or a container's stream
+			if levelWord[strings.ToUpper(v)] || v == "stdout" || v == "stderr" || !hostShape(v) {
 				return v
 			}
 			return r.host(v)
@@ -91,13 +93,13 @@ func (r *Redactor) phrases(s string) string {
 	return s
 }
 
-// tokenFirst: a dotted name that begins with a token, which stands for the name by which a host was known already.
+// startsWithAlias reports whether v is a dotted name whose first label has already been replaced by an alias.
 func (r *Redactor) tokenFirst(v string) bool {
 	first, _, dotted := strings.Cut(v, ".")
 	return dotted && r.isToken(first)
 }
 
-// moduleVersion: raft@v1.7.1 is no mail address.
+// moduleVersionPattern distinguishes a Go module version, such as raft@v1.7.1, from an email address.
 var moduleVersion = later(`@v\d`)
 
 var levelWord = map[string]bool{"INFO": true, "WARN": true, "WARNING": true, "ERROR": true, "DEBUG": true, "TRACE": true, "FATAL": true, "PANIC": true}
@@ -111,8 +113,8 @@ var (
 	goSourceDir = later(`/(?:src/runtime|go/src|go/pkg/mod)/|^/usr/local/go/`)
 )
 
-// strict replaces pods, ids, fingerprints and paths in a text. Of a path the name of the file stays, if its ending tells that
-// it is one and its words are known.
+// redactStrict replaces the pod names, IDs, fingerprints and paths in s. A file name at the end of a path is kept if it
+// has a known extension and consists of common words.
 func (r *Redactor) strict(s string) string {
 	s = r.podsIn(s)
 	if strings.Count(s, "-") >= 4 {
@@ -143,7 +145,7 @@ func (r *Redactor) strict(s string) string {
 	return s
 }
 
-// fileName redacts the name of a file, but for its ending.
+// redactBaseName redacts a file name, keeping its extension.
 func (r *Redactor) fileName(file string) string {
 	dot := strings.LastIndexByte(file, '.')
 	if dot <= 0 || r.knowsAll(file[:dot]) || r.keeps(file[:dot]) {

@@ -2,20 +2,21 @@ package redact
 
 import "strings"
 
-// What is known to name nobody: numbers, times, versions, ids that a program drew by itself, and the words that OpenZiti's texts and
-// plain English are made of.
+// This file recognizes values that identify no one: numbers, times, versions, generated IDs, and common words from
+// English and from OpenZiti's log statements.
 
-// figure says whether a value is a number, a span or a point of time, a version, or a truth: it begins with a digit, and what follows are
-// digits, signs and units. An IP address is none, and neither is a number as long as a telephone's.
+// isScalar reports whether v is a number, duration, timestamp, version, boolean or empty value. IP addresses, and
+// numbers that are as long as a phone number, do not count.
 func figure(v string) bool {
 	switch v {
 	case "", "true", "false", "nil", "<nil>", "null", "none", "-", "[]", "{}", "map[]":
 		return true
 	}
-	if hex, ok := strings.CutPrefix(strings.TrimPrefix(v, "+"), "0x"); ok { // a pointer, an offset
+	if hex, ok := strings.CutPrefix(strings.TrimPrefix(v, "+"), "0x"); ok { // a pointer or offset
 		return strings.Trim(hex, "0123456789abcdefABCDEF") == ""
 	}
-	if len(v) == 8 && v[0] == 'g' && strings.Trim(v[1:], "0123456789abcdef") == "" && strings.ContainsAny(v, "0123456789") { // a commit
+	// a Git commit
+	if len(v) == 8 && v[0] == 'g' && strings.Trim(v[1:], "0123456789abcdef") == "" && strings.ContainsAny(v, "0123456789") {
 		return true
 	}
 	i := 0
@@ -56,8 +57,8 @@ func figure(v string) bool {
 	return dots < 3 && letters < 8
 }
 
-// drawn says whether an id was drawn by a program rather than chosen by somebody: 3waMmq7w7, 40X2wPSbvVMiIuHE7N4J6J, a UUID, a hash.
-// What a person writes has few changes between small letters, capitals and digits, or words in it.
+// isGeneratedID reports whether v looks machine-generated, like 3waMmq7w7, a UUID or a hash. Names that people choose
+// contain words, or switch less often between lowercase, uppercase and digits.
 func drawn(v string) bool {
 	switch {
 	case len(v) == 36 && v[8] == '-' && v[13] == '-' && v[18] == '-' && v[23] == '-':
@@ -78,7 +79,7 @@ func drawn(v string) bool {
 			return false
 		}
 		is := kind &^ aVowel
-		begins := last == capital && is == small && word == 1 // a word's first letter
+		begins := last == capital && is == small && word == 1 // a capitalized word continues
 		if is != last && !begins {
 			if is != other && last != other {
 				changes++
@@ -93,12 +94,13 @@ func drawn(v string) bool {
 			}
 		}
 	}
-	return changes >= 3 && longest < 5 || changes == 2 && longest < 3 || len(v) > 20 && changes >= 8 && longest < 7 // in a long one chance writes a word
+	// a long ID may contain a word by chance
+	return changes >= 3 && longest < 5 || changes == 2 && longest < 3 || len(v) > 20 && changes >= 8 && longest < 7
 }
 
-// The kinds of letters that an id is made of.
+// Character kinds in a generated ID. vowelFlag is combined with charLower or charUpper.
 const (
-	none = iota // in no id
+	none = iota // never occurs in an ID
 	other
 	small
 	capital
@@ -118,11 +120,11 @@ var kinds = func() (k [256]byte) {
 	return k
 }()
 
-// hash says whether an id that was drawn is one of SHA-1 or SHA-256, by its length.
+// hasHashLength reports whether v is as long as a SHA-1 or SHA-256 hash in hex.
 func hash(v string) bool { return len(v) == 40 || len(v) == 64 }
 
-// knows says whether a word names nobody: each part of it is a word that zlog knows, or a number. CreateCircuit, pool.listener.link and
-// edge-router-7 have several.
+// isCommonCompound reports whether every part of word is a common word or a number, as in CreateCircuit,
+// pool.listener.link and edge-router-7.
 func (r *Redactor) knows(word string) bool {
 	for i := 0; i < len(word); {
 		if word[i] >= 0x80 {
@@ -141,7 +143,7 @@ func (r *Redactor) knows(word string) bool {
 	return true
 }
 
-// knowsLetters is knows for letters alone. If they are no word, each capital may begin one.
+// isCommonCamelCase reports whether s, a run of letters, is a common word or a camel-case sequence of common words.
 func (r *Redactor) knowsLetters(s string) bool {
 	if len(s) < 2 || r.isCommon(s) {
 		return true
@@ -159,7 +161,7 @@ func (r *Redactor) knowsLetters(s string) bool {
 	return true
 }
 
-// isCommon says whether a word is one that zlog knows, in capitals or not.
+// isCommonWord reports whether word is in the dictionary of non-private words, ignoring ASCII case.
 func (r *Redactor) isCommon(word string) bool {
 	var low [32]byte
 	if len(word) > len(low) {
@@ -171,7 +173,7 @@ func (r *Redactor) isCommon(word string) bool {
 	return r.common[string(low[:len(word)])]
 }
 
-// lettersEnd gives the end of the letters from i on.
+// lettersEnd returns the end of the run of ASCII letters that starts at s[i].
 func lettersEnd(s string, i int) int {
 	for i < len(s) && s[i]|0x20 >= 'a' && s[i]|0x20 <= 'z' {
 		i++
@@ -179,7 +181,8 @@ func lettersEnd(s string, i int) int {
 	return i
 }
 
-// knowsAll says whether a value consists of words that name nobody.
+// isCommonText reports whether v is non-empty and each of its space-separated fields is a scalar or made of common
+// words.
 func (r *Redactor) knowsAll(v string) bool {
 	for w := range strings.FieldsSeq(v) {
 		if !figure(w) && !r.knows(w) {
@@ -189,7 +192,8 @@ func (r *Redactor) knowsAll(v string) bool {
 	return v != ""
 }
 
-// saysNothing says whether a value is a state or a type rather than a name: known words without a number, a pattern, or host.v1.
+// isStateOrType reports whether v is a state or type rather than a name. It must consist of common words, with digits
+// only in a pattern or a config type such as host.v1.
 func (r *Redactor) saysNothing(v string) bool {
 	return r.knowsAll(v) && (!strings.ContainsAny(v, "0123456789") || strings.ContainsAny(v, "*/") || configType.get().MatchString(v))
 }

@@ -2,7 +2,7 @@ package redact
 
 import "testing"
 
-// TestWordsOfOpenZitiStayWhereNothingSaysThatTheyAreNames: a gap of a statement holds a verb, a state or an error's code as well.
+// A placeholder can also hold a verb, a state or an error code, which must be kept.
 func TestWordsOfOpenZitiStayWhereNothingSaysThatTheyAreNames(t *testing.T) {
 	for line, want := range map[string]string{
 		`(7)[        0.1]    INFO ziti-sdk:ziti.c:367 ctrl_list_cb() ztx[0] controller[ctrl1] url[https://ctrl1.acme.example:1280/edge/client/v1]`:                          `(7)[        0.1]    INFO ziti-sdk:ziti.c:367 ctrl_list_cb() ztx[0] controller[host-2] url[https://host-1:1280/edge/client/v1]`,
@@ -20,7 +20,7 @@ func TestWordsOfOpenZitiStayWhereNothingSaysThatTheyAreNames(t *testing.T) {
 	}
 }
 
-// TestAPairHasTheStandInsOfItsNames: a controller's name and id stand in one value, and a service's at one event.
+// The C SDK logs a name and an ID as one value. Each part must get the alias that it has elsewhere.
 func TestAPairHasTheStandInsOfItsNames(t *testing.T) {
 	got := redactLines(t, Standard, []string{
 		`(7)[        0.1]    INFO ziti-sdk:ziti_ctrl.c:170 ctrl_online() controller[kappa/kappa] is online`,

@@ -2,7 +2,7 @@ package redact
 
 import "strings"
 
-// places in which a pod or a namespace of Kubernetes stands in a text:
+// Patterns for Kubernetes pod and namespace names in free text:
 //
 //	pod ziti-controller-0    [pod/ziti-controller-0/controller] …    namespace "acme-prod"
 //	ziti-controller-0_acme-prod_controller-4f2c….log
@@ -13,7 +13,7 @@ var (
 	containerIn   = later(`\b[a-z0-9][a-z0-9.\-]*_([a-z0-9][a-z0-9\-]*)_[a-z0-9.\-]+-[0-9a-f]{64}\.log`)
 )
 
-// podsIn replaces the names of pods and namespaces in a text.
+// redactPods replaces the names of Kubernetes pods and namespaces in s.
 func (r *Redactor) podsIn(s string) string {
 	low := strings.ToLower(s)
 	if strings.Contains(s, ".log") && strings.Count(s, "_") >= 2 {
@@ -26,7 +26,7 @@ func (r *Redactor) podsIn(s string) string {
 	if strings.Contains(low, "namespace") {
 		s = r.replace(s, namespaceText, func(v string) string {
 			if r.commonOnly(v) || proseWords[strings.ToLower(v)] || digits(v) {
-				return v // an event's namespace, or prose
+				return v // an OpenZiti event namespace, or prose
 			}
 			return r.pod(Namespace, v)
 		})
@@ -34,8 +34,8 @@ func (r *Redactor) podsIn(s string) string {
 	return s
 }
 
-// pod gives the token of a pod or of a namespace. A name that is made of OpenZiti's own words, such as
-// ziti-controller, is not searched for elsewhere: its messages say it, too.
+// redactPodName returns the alias for a pod or namespace. A name made of common words, such as ziti-controller, is not
+// searched for elsewhere, because OpenZiti's own messages contain it too.
 func (r *Redactor) pod(c Class, v string) string {
 	if emptyValue(v) || r.stays(c, v) {
 		return v
@@ -47,7 +47,7 @@ func (r *Redactor) pod(c Class, v string) string {
 	return r.put(c, v)
 }
 
-// podField redacts the value of a key that holds a pod or a namespace: acme-prod/ziti-controller-0 is both.
+// redactPodField redacts a field that holds a pod, a namespace, or both, as in acme-prod/ziti-controller-0.
 func (r *Redactor) podField(c Class, s string, depth int) string {
 	if len(s) > 253 || strings.ContainsAny(s, " \n{}\"") {
 		return r.text(s, depth+1)
@@ -58,7 +58,8 @@ func (r *Redactor) podField(c Class, s string, depth int) string {
 	return r.pod(c, s)
 }
 
-// ofPod says whether an object describes a pod, so that its "namespace" is one of Kubernetes and no event's.
+// describesPod reports whether an object has a pod field, so that its "namespace" refers to Kubernetes rather than to
+// an OpenZiti event. It returns false below mode Strict.
 func (r *Redactor) ofPod(ms []member) bool {
 	if r.mode < Strict {
 		return false

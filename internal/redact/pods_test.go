@@ -2,7 +2,7 @@ package redact
 
 import "testing"
 
-// TestWhatIsNoPodStays: strict mode takes pods and namespaces out, not what OpenZiti calls so, nor its own words.
+// Strict mode replaces Kubernetes pods and namespaces, but not OpenZiti's event namespaces or its own vocabulary.
 func TestWhatIsNoPodStays(t *testing.T) {
 	lines := []string{
 		`{"namespace":"cluster","eventType":"state.is_leaderless"}`,

@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// isRecord says whether an object is a log record of a program of OpenZiti's, which has a message and a level, or one of its events,
-// which has a namespace and a type or a time.
+// isRecord reports whether a JSON object is an OpenZiti log record, with a message and a level, or an OpenZiti event,
+// with a namespace and a type or timestamp.
 func isRecord(ms []member) bool {
 	message, level, namespace, event := false, false, false, false
 	for i := range ms {
@@ -24,8 +24,8 @@ func isRecord(ms []member) bool {
 	return message && level || namespace && event
 }
 
-// record adds a record, or an object in one, whose members r.members has from begin to end. All that its fields hold is private unless
-// it is known not to be.
+// appendJSONRecord appends the redacted JSON record s, or an object nested in one, whose members are
+// r.members[begin:end]. Every field is treated as private unless it is known to be harmless.
 func (r *Redactor) record(dst []byte, s string, begin, end, depth int) []byte {
 	last := 0
 	for i := begin; i < end; i++ {
@@ -36,7 +36,7 @@ func (r *Redactor) record(dst []byte, s string, begin, end, depth int) []byte {
 			last = m.keyTo
 		}
 		dst = append(dst, s[last:m.from]...)
-		if last = m.to; m.plain { // what replaces a value needs no escape
+		if last = m.to; m.plain { // aliases need no escaping
 			dst = append(r.datum(append(dst, '"'), k, s[m.from+1:m.to-1], depth), '"')
 			continue
 		}
@@ -45,11 +45,11 @@ func (r *Redactor) record(dst []byte, s string, begin, end, depth int) []byte {
 	return append(dst, s[last:]...)
 }
 
-// member adds the JSON value of a record's member.
+// appendRecordValue appends raw, the JSON value of a record's field, in redacted form.
 func (r *Redactor) member(dst []byte, k *key, raw string, depth int) []byte {
 	switch raw[0] {
 	case '"':
-		if strings.IndexByte(raw, '\\') < 0 { // what replaces a value needs no escape
+		if strings.IndexByte(raw, '\\') < 0 { // aliases need no escaping
 			return append(r.datum(append(dst, '"'), k, raw[1:len(raw)-1], depth), '"')
 		}
 		text, from := unquote(raw), len(dst)
@@ -77,7 +77,7 @@ func (r *Redactor) member(dst []byte, k *key, raw string, depth int) []byte {
 	return append(dst, raw...)
 }
 
-// elements adds a JSON list, each element as a value of the list's member.
+// appendRecordArray appends the redacted JSON array s, treating each element as a value of field k.
 func (r *Redactor) elements(dst []byte, k *key, s string, depth int) []byte {
 	if depth > deepest {
 		return append(dst, r.asItStands(s, deepest+1)...)
@@ -97,36 +97,36 @@ func (r *Redactor) elements(dst []byte, k *key, s string, depth int) []byte {
 	return append(dst, s[last:]...)
 }
 
-// key is what is known of a field by its name.
+// fieldInfo describes how to redact a record's field, based on the field's name.
 type key struct {
-	holds byte  // as a gap of a statement does
-	class Class // of what is private in it
-	own   bool  // what the node that writes is called
-	odd   bool  // the name is no word of OpenZiti's: it may be somebody's
+	holds byte  // one of the holds constants
+	class Class // class of the field's private values
+	own   bool  // the field holds the name of the node that wrote the record
+	odd   bool  // the field's name is not made of common words and may be private
 
-	seen memory // what became of its values
-	age  int    // of what is seen
+	seen memory // results by field value
+	age  int    // value of Redactor.cacheGeneration when cache was created
 }
 
-// spoken are the fields that hold texts: what was said, and why.
+// messageKeys holds the names of the fields that contain messages or errors.
 var spoken = map[string]bool{"msg": true, "message": true, "error": true, "err": true, "cause": true, "reason": true, "context": true, "details": true, "panic": true,
 	"failure": true, "warning": true, "result": true, "response": true, "body": true, "output": true}
 
-// whereabouts are the fields that stay whatever is in them: when a record was written, where in the source, and how bad it is.
+// headerKeys holds the names of the fields that are never redacted: a record's time, level and source location.
 var whereabouts = map[string]bool{"file": true, "func": true, "level": true, "time": true, "timestamp": true, "caller": true}
 
-// holdsPlace is what such a field holds.
+// holdsHeader is the fieldInfo.holds value of the fields in headerKeys.
 const holdsPlace = 0
 
-// anything are fields that may hold anything, a password too.
+// genericKeys holds the names of the fields that may contain anything, including a password.
 var anything = set(`value val values data input args arg env content payload raw text string query filter option`)
 
-// key gives what a field of a record holds.
+// lookupField returns the fieldInfo for the named field of a record.
 func (r *Redactor) key(name string) *key {
 	if k, ok := r.fields[name]; ok {
 		return k
 	}
-	f, k := fold(name), &key{holds: holdsPrivate, class: ID} // an id that was drawn may stay, all else is somebody's
+	f, k := fold(name), &key{holds: holdsPrivate, class: ID} // by default, only generated IDs are kept
 	c := r.classOf(name)
 	switch {
 	case c == Secret:
@@ -160,10 +160,10 @@ func (r *Redactor) key(name string) *key {
 	return k
 }
 
-// mostFields bounds the names that are remembered: hostile logs have one of their own in each line.
+// maxCachedKeys limits the caches of field names and line prefixes, which hostile input could make unique per line.
 const mostFields = 1 << 14
 
-// datum adds the text of a field.
+// appendField appends v, the text of field k, in redacted form. It uses the field's cache where that is faster.
 func (r *Redactor) datum(dst []byte, k *key, v string, depth int) []byte {
 	if k.holds == holdsPlace && !k.own {
 		return append(dst, v...)
@@ -185,7 +185,7 @@ func (r *Redactor) datum(dst []byte, k *key, v string, depth int) []byte {
 	return dst
 }
 
-// newDatum is datum for a text that was not seen before.
+// appendFieldUncached is like appendField but bypasses the cache.
 func (r *Redactor) newDatum(dst []byte, k *key, v string, depth int) []byte {
 	switch {
 	case k.own:
@@ -198,8 +198,8 @@ func (r *Redactor) newDatum(dst []byte, k *key, v string, depth int) []byte {
 	return r.replaceKnownFrom(r.private(dst, k.class, v, depth), len(dst))
 }
 
-// unheard redacts what a program of OpenZiti's said in words that no statement covers: by patterns, then what stands in brackets or quotes
-// behind a word that tells whose it is, then every word that zlog does not know.
+// redactUnknownMessage redacts an OpenZiti message that matches no known statement. It replaces pattern matches, then
+// quoted names after words such as "identity", then every unknown word.
 func (r *Redactor) unheard(s string, depth int) string {
 	if out, ok := r.printed(s, depth); ok {
 		return out
@@ -207,7 +207,8 @@ func (r *Redactor) unheard(s string, depth int) string {
 	return r.words(r.quoted(r.settled(s, depth), depth), true)
 }
 
-// printed redacts the objects that are printed into a message, which are as private as what is around them, and says whether there are any.
+// redactObjectsInMessage redacts a message with embedded JSON objects, treating their members as record fields. It
+// returns false if s contains no object.
 func (r *Redactor) printed(s string, depth int) (string, bool) {
 	var dst []byte
 	last := 0

@@ -8,45 +8,45 @@ import (
 	"sync"
 )
 
-// Redactor replaces values by tokens. It is for one run, and for one goroutine.
+// Redactor replaces private values with aliases. Use one Redactor per run. It is not safe for concurrent use.
 type Redactor struct {
 	mode    Mode
 	book    *book
-	keys    map[string]Class  // data key, folded, → class of its value
-	classes map[Class]bool    // all that tokens may start with
-	shapes  []Pattern         // the operator's own
-	hosts   map[string]bool   // hosts that stay, and what is below them
-	keep    map[string]bool   // values that stay, folded; never an excuse for a secret
-	common  map[string]bool   // words that name nobody, in lower case
-	own     map[string]bool   // fields, folded, in which a node says what it is called itself
-	texts   *statements       // what OpenZiti's programs say; nil if that is not known
-	fields  map[string]*key   // what is known of a record's fields
-	fronts  map[string]string // what collectors put before records, and what is shown of it
-	left    map[string]int    // words that stayed although they may be names
-	known   index             // values to search for in texts
-	sorted  *inOrder          // the same, for texts that were cut; nil until one comes
-	marks   []int             // where gaps begin and end, of all statements at hand
-	members []member          // of all objects at hand
-	out     []byte            // a line as it is written
-	seen    memory            // texts seen before; logs repeat themselves
-	room    int               // bytes that may still be remembered
-	met     [1 << 14]uint32   // hashes of texts that were seen once
-	age     int               // how often all that was remembered was forgotten
-	counted []Class           // what was replaced and is not in its stream's counts yet
-	noted   int               // words that were noted as left
+	keys    map[string]Class  // class of a field's values, by normalized field name
+	classes map[Class]bool    // all valid alias prefixes
+	shapes  []Pattern         // from configurations
+	hosts   map[string]bool   // domains that are kept, with their subdomains
+	keep    map[string]bool   // lowercase values that are kept, except as secrets
+	common  map[string]bool   // lowercase words that are not private
+	own     map[string]bool   // normalized fields in which a node logs its own name
+	texts   *statements       // OpenZiti's log statements; may be nil
+	fields  map[string]*key   // cache of lookupField
+	fronts  map[string]string // cache of appendCollectorPrefix
+	left    map[string]int    // counts of unknown words that were kept
+	known   index             // values to search for in free text
+	sorted  *inOrder          // the same values, for clipped text; built on demand
+	marks   []int             // stack of placeholder offsets of the statements in progress
+	members []member          // stack of members of the JSON objects in progress
+	out     []byte            // output buffer
+	seen    memory            // cache of redactOnce
+	room    int               // bytes that the caches may still use
+	met     [1 << 14]uint32   // hashes for seenBefore
+	age     int               // number of calls to clearCaches
+	counted []Class           // replacements not yet added to a stream's counts
+	noted   int               // number of calls to noteUnknownWord
 	sources []*Stream
-	now     *Stream  // whose counts go up
-	learn   bool     // only collect values
-	only    *words   // that names are learned for; nil for all
-	studied *studied // lines that were learned from
-	hears   *words   // the words of all that is looked at; nil if nobody asks
-	lot     *lot     // lines that are gathered
-	sent    *lot     // lines that the lanes have
+	now     *Stream  // receives the counts; nil disables counting and caching
+	learn   bool     // values are being collected and output is discarded
+	only    *words   // restricts learning; nil to learn everything
+	studied *studied // lines that were already learned
+	hears   *words   // receives all words while a LearnFilter is built
+	lot     *lot     // the batch that is being filled
+	sent    *lot     // the batch that the workers are processing
 	lanes   []*Redactor
-	lane    // if it is one
+	lane
 
 	secretsPass bool                 // withoutSecrets has lowered mode temporarily
-	seenSecrets memory               // the counterpart of seen for withoutSecrets
+	seenSecrets memory               // the counterpart of textCache for withoutSecrets
 	keyClasses  map[keyAtLevel]Class // cache of classOf
 }
 
@@ -103,14 +103,14 @@ func New(mode Mode, configs ...*Config) (*Redactor, error) {
 	return r, nil
 }
 
-// base is the built-in configuration; it is read once.
+// builtinConfig returns the parsed built-in configuration.
 var base = sync.OnceValues(func() (*Config, error) { return Load("builtin.yaml", builtin) })
 
-// Mode gives the redactor's mode.
+// Mode returns the redaction level.
 func (r *Redactor) Mode() Mode { return r.mode }
 
-// Keep names values that stay unless the mode is strict: the nodes' short names. What is seen to be a secret, or a host
-// with dots, does not stay for that.
+// Keep exempts short node names from redaction, except in mode Strict. A name is still replaced where it appears as a
+// secret, and DNS names are never exempted.
 func (r *Redactor) Keep(names ...string) {
 	if r.mode >= Strict || r.secretsPass {
 		return
@@ -131,7 +131,7 @@ func (r *Redactor) Keep(names ...string) {
 	}
 }
 
-// shortName: a name that may be a node's and is no host's.
+// isShortName reports whether s could be a node name: one word of at most 40 bytes that is not a DNS name.
 func shortName(s string) bool {
 	if len(s) == 0 || len(s) > 40 {
 		return false
@@ -144,7 +144,8 @@ func shortName(s string) bool {
 	return !domain(s)
 }
 
-// settle ends learning.
+// finishLearning processes the queued lines and switches from learning to redacting. It does nothing if r is not
+// learning.
 func (r *Redactor) settle() {
 	if r.learn {
 		r.Flush()
@@ -153,15 +154,15 @@ func (r *Redactor) settle() {
 	}
 }
 
-// settled redacts a text until nothing changes any more: a token may end a value earlier than what it stands for did,
-// and what follows is then seen in another light. Redacting what is redacted is to change nothing.
+// redactUntilStable redacts s repeatedly until it stops changing, which makes redaction idempotent. One pass may not be
+// enough, because an alias can change where a neighboring value appears to end.
 func (r *Redactor) settled(s string, depth int) string {
 	out := r.text(s, depth)
 	if out == s || r.learn {
 		return out
 	}
 	now := r.now
-	r.now = nil // what is found only now is not counted
+	r.now = nil // later passes are not counted
 	defer func() { r.now = now }()
 	for range 6 {
 		next := r.text(out, depth)
@@ -173,7 +174,7 @@ func (r *Redactor) settled(s string, depth int) string {
 	return out
 }
 
-// Text redacts a text that is no line of a source: a summary, a name.
+// RedactText redacts text that does not belong to a stream, such as a summary or a name.
 func (r *Redactor) Text(s string) string {
 	if r.mode == Off {
 		return s
@@ -182,28 +183,30 @@ func (r *Redactor) Text(s string) string {
 	return string(r.whole(nil, r.pemBlocks(s)))
 }
 
-// Known replaces only values that were seen in the logs; for texts that rules wrote. In their commands much looks like a secret: -p User.
+// RedactKnown replaces only the values that were learned from the logs. Use it for text written by rules, whose
+// commands contain arguments that look like secrets, such as "-p User".
 func (r *Redactor) Known(s string) string {
 	if r.mode == Off {
 		return s
 	}
 	r.settle()
 	r.hear(s)
-	if len(s) > longestKnown { // a value that is as long is not sought
+	if len(s) > longestKnown { // values this long are not indexed
 		s = r.secrets(s)
 	}
 	s = r.addresses(s, true)
 	return r.knownValues(s)
 }
 
-// count counts a value of a class for the source at hand.
+// countReplacement counts one replaced value of class c for the current stream.
 func (r *Redactor) count(c Class) {
 	if r.now != nil {
 		r.counted = append(r.counted, c)
 	}
 }
 
-// put gives the token of a value, counts it, and has it searched for in texts from then on.
+// replaceValue returns the alias for value and counts the replacement. The value is searched for in free text from then
+// on. An exempt value is returned unchanged.
 func (r *Redactor) put(c Class, value string) string {
 	r.hear(value)
 	if r.stays(c, value) {
@@ -218,26 +221,27 @@ func (r *Redactor) put(c Class, value string) string {
 	return r.book.given(v)
 }
 
-// stays says whether a value is left as it is.
+// isExempt reports whether a value of class c is kept: it is empty, allowed or already an alias, or the mode is too
+// low.
 func (r *Redactor) stays(c Class, value string) bool {
 	return value == "" || c.from() > r.mode || r.isToken(value) || c != Secret && r.keeps(value)
 }
 
-// Summary is what was replaced: how many values of each class, by source.
+// Summary counts the replacements by class, in total and for each source.
 type Summary struct {
 	Mode    string         `json:"mode"`
 	Classes map[Class]int  `json:"classes"`
 	Sources []SourceCounts `json:"sources"`
 }
 
-// SourceCounts is the summary of one source.
+// SourceCounts counts the replacements in one source by class.
 type SourceCounts struct {
 	Name    string        `json:"name"`
 	Classes map[Class]int `json:"classes"`
 }
 
-// Summary counts what was replaced in the lines of each source, or, where they were only learned from, what was found
-// there. The sources' names are redacted too.
+// Summary returns the number of replacements in each source. For a source that was learned but not copied, it counts
+// the values found. Source names are redacted.
 func (r *Redactor) Summary() Summary {
 	out := Summary{Mode: r.mode.String(), Classes: map[Class]int{}, Sources: []SourceCounts{}}
 	for _, s := range r.sources {
@@ -253,7 +257,7 @@ func (r *Redactor) Summary() Summary {
 	return out
 }
 
-// Recount has the lines counted from now on: those until then are handed over again.
+// ResetCounts clears the replacement counts of all sources. Call it before redacting the same lines again.
 func (r *Redactor) Recount() {
 	for _, s := range r.sources {
 		clear(s.counts)
@@ -261,19 +265,20 @@ func (r *Redactor) Recount() {
 	}
 }
 
-// Check is what to look at before something is handed over: how many different values have a stand-in, and which words were left.
+// Review summarizes the output for the person who will share it: the number of distinct values that were replaced, and
+// the unknown words that were kept.
 type Check struct {
 	Names, Addresses, Secrets int
 	Left                      []Left
 }
 
-// Left is a word that stays although it may be a name.
+// KeptWord is an unknown word that was not replaced although it may be a name.
 type Left struct {
 	Word  string
 	Count int
 }
 
-// Check sums up what was written so far. The words that stand most often come first.
+// Review summarizes the output so far. The most frequent kept words come first.
 func (r *Redactor) Check() Check {
 	var c Check
 	for i := range r.book.values {
@@ -294,7 +299,7 @@ func (r *Redactor) Check() Check {
 	return c
 }
 
-// Classes gives the classes of a count in order: secrets first, then by name.
+// SortedClasses returns the keys of m, with Secret first and the rest in alphabetical order.
 func Classes(m map[Class]int) []Class {
 	out := slices.Sorted(maps.Keys(m))
 	sort.SliceStable(out, func(i, j int) bool { return out[i] == Secret && out[j] != Secret })

@@ -11,11 +11,13 @@ import (
 	"zlog/internal/textutil"
 )
 
-// ending is what logs' names end in: ctrl1.log, ctrl1.log.2.gz, ctrl1.json-20261122.zst. All else may be a host's.
+// logExtensionPattern splits a file name such as ctrl1.log.2.gz or ctrl1.json-20261122.zst into its stem, which may be
+// a hostname, and its extensions.
 var ending = later(`(?s)^(.*?)((?:\.(?:log|json|jsonl|ndjson|txt|out|err|gz|zst|zip|tar|tgz|yml|yaml|pem|crt|cert|cas)` +
 	`(?:[.-]\d[\dT:_-]{0,24})?)*)$`)
 
-// Name redacts the name of a source or a file. A name without dots, but for its ending, stays unless it is known.
+// RedactFileName redacts the name of a source or file. Below mode Strict, a stem without dots is kept unless it is a
+// known private value.
 func (r *Redactor) Name(name string) string {
 	if r.mode < Standard || name == "" {
 		return name
@@ -33,7 +35,7 @@ func (r *Redactor) Name(name string) string {
 	return r.Text(dir) + out + ext
 }
 
-// Stem gives what of a source's name may be a node's short name: "ctrl1" of "logs/ctrl1.log.2.gz".
+// FileStem returns the base name up to its first dot, which is often a node's name: "ctrl1" for "logs/ctrl1.log.2.gz".
 func Stem(name string) string {
 	base := path.Base(name)
 	stem, _, _ := strings.Cut(base, ".")
@@ -107,7 +109,7 @@ var treatments = func() map[string]treatment {
 	return byField
 }()
 
-// Result redacts every string in res, in place.
+// RedactResult redacts every string in res, in place.
 func (r *Redactor) Result(res *diagnosis.Result) {
 	if r.mode == Off {
 		return
@@ -119,8 +121,8 @@ func (r *Redactor) Result(res *diagnosis.Result) {
 	r.Struct(res)
 }
 
-// Struct redacts every string in the value that p points to, in place. Strings of named types are enumerations and
-// are left alone.
+// RedactStruct redacts every string in the value that p points to, in place. Strings of named types are enumerations
+// and are left alone.
 func (r *Redactor) Struct(p any) {
 	if r.mode != Off {
 		r.settle()
@@ -207,8 +209,9 @@ func (r *Redactor) treat(s string, t treatment) string {
 	return r.Text(s)
 }
 
-// learnedWords replaces the words of s that were replaced in the logs, and those that were cut short and so cannot be
-// looked up. Unlike Text, it does not guess at other unfamiliar words, which in zlog's own prose are not names.
+// redactLearnedWords replaces the words of s that were replaced in the logs, and those that were cut short and so
+// cannot be looked up. Unlike RedactText, it does not guess at other unfamiliar words, which in zlog's own prose are
+// not names.
 func (r *Redactor) learnedWords(s string) string {
 	if r.mode < Standard {
 		return s
@@ -226,7 +229,7 @@ func (r *Redactor) learnedWords(s string) string {
 	return b.String() + s[last:]
 }
 
-// nodeName redacts the name of a node. Below level Strict, short names are kept unless they identify a host.
+// redactNodeName redacts the name of a node. Below level Strict, short names are kept unless they identify a host.
 func (r *Redactor) nodeName(n string) string {
 	if n == "" || n == diagnosis.ThisNode {
 		return n
@@ -257,7 +260,7 @@ func (r *Redactor) noteAliases(text, command string) string {
 	return strings.TrimSpace(fmt.Sprintf("%s Replace %s with the real %s.", text, textutil.And(aliases), values))
 }
 
-// drawnID redacts an id that a program draws; if it was not drawn, it may be somebody's.
+// redactID redacts a value that should be a generated ID. Any other value is treated as a name.
 func (r *Redactor) drawnID(id string) string {
 	if r.mode < Standard {
 		return id
@@ -265,7 +268,7 @@ func (r *Redactor) drawnID(id string) string {
 	return string(r.private(nil, ID, id, 0))
 }
 
-// figures redacts what should be a number or a version.
+// redactScalar redacts a value that should be a number or a version.
 func (r *Redactor) figures(s string) string {
 	if r.mode < Standard || s == "" {
 		return s
@@ -273,7 +276,8 @@ func (r *Redactor) figures(s string) string {
 	return string(r.harmless(nil, s))
 }
 
-// command is Known for a command of a shell, in which a name with an apostrophe is written 'Petra'\”s laptop'.
+// redactCommand is like RedactKnown for a shell command. It also finds names with an apostrophe, which shell quoting
+// splits into several pieces.
 func (r *Redactor) command(s string) string {
 	const apostrophe = `'\''`
 	if strings.Contains(s, apostrophe) {

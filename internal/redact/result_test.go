@@ -9,8 +9,8 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// TestEveryTextOfAResultIsRedacted fills every text of a result with values and looks for them afterwards, so that a
-// field that is added later is not forgotten. Words that zlog chose itself are let be.
+// This test fills every string of a Result by reflection, so that it also covers fields that are added later. Fields
+// that only zlog writes are skipped.
 func TestEveryTextOfAResultIsRedacted(t *testing.T) {
 	const planted = "10.42.7.19 and zc1.acme.com"
 	own := map[string]bool{"Schema": true, "Verdict": true, "ID": true, "Role": true, "Severity": true, "Confidence": true, "Format": true, "Wrapper": true,
@@ -89,7 +89,7 @@ func TestNamesOfFiles(t *testing.T) {
 	}
 }
 
-// TestStrictTakesOutNamesOfNodesThatAreFolders: a node that does not say who it is is called by its folder, or has it behind its id.
+// A node that does not log its ID is named after its directory, and nodes with the same ID have it as a suffix.
 func TestStrictTakesOutNamesOfNodesThatAreFolders(t *testing.T) {
 	r, err := New(Strict, statementsOf(t))
 	if err != nil {
@@ -113,7 +113,7 @@ func TestStrictTakesOutNamesOfNodesThatAreFolders(t *testing.T) {
 	}
 }
 
-// TestCommandsOfRulesStayWhole: what looks like a secret in them is an option or a variable, and a changed command fails or does harm.
+// Flags and variables in a rule's command can look like secrets. Replacing them would break the command.
 func TestCommandsOfRulesStayWhole(t *testing.T) {
 	r, err := New(Standard, statementsOf(t))
 	if err != nil {
@@ -135,7 +135,7 @@ func TestCommandsOfRulesStayWhole(t *testing.T) {
 	}
 }
 
-// TestANameWithAnApostropheIsReplacedInACommand: a shell wants it written in pieces.
+// Shell quoting splits a name with an apostrophe into several pieces.
 func TestANameWithAnApostropheIsReplacedInACommand(t *testing.T) {
 	r, err := New(Standard, statementsOf(t))
 	if err != nil {

@@ -4,23 +4,24 @@ import "strings"
 
 var awsKey = later(`\b(?:AKIA|ASIA|ABIA|AROA|AIDA)[A-Z0-9]{16}\b`)
 
-// sure is how sure a shape's match is a secret.
+// secretCondition is an additional test that a pattern's match must pass to count as a secret.
 type sure uint8
 
 const (
-	shape      sure = iota // nothing else looks like that
-	looksDrawn             // if it looks drawn rather than written
-	said                   // if it does not consist of a message's words
-	mixed                  // and if it has letters and digits
+	shape      sure = iota // the pattern is sufficient
+	looksDrawn             // the match looks random
+	said                   // the match does not consist of common words
+	mixed                  // like ifNotProse, and the match has both letters and digits
 )
 
-// shapes are secrets that give themselves away. hint is a text, folded, without which the pattern cannot match.
+// secretPatterns match secrets that are recognizable by their form or by the surrounding words. A pattern is tried only
+// if the lowercase text contains its keyword.
 var shapes = []struct {
 	hint string
 	how  sure
 	re   *pattern
 }{
-	// a JWT, whole or its parts, e.g. of an enrolment: eyJhbGciOiJSUzI1NiIsImtpZCI6…
+	// a whole or partial JWT: eyJhbGciOiJSUzI1NiIsImtpZCI6…
 	{"eyj", shape, later(`eyJ[A-Za-z0-9_\-]{8,}(?:\.[A-Za-z0-9_\-]*){0,4}={0,2}`)},
 	{"bearer", shape, later(`(?i)\bbearer[ :=]+"?([A-Za-z0-9._~+/\-]{6,}=*)`)},
 	{"basic", looksDrawn, later(`(?i)\bbasic ([A-Za-z0-9+/]{8,}={0,2})`)},
@@ -41,7 +42,7 @@ var shapes = []struct {
 	{"github_pat_", shape, later(`\bgithub_pat_[A-Za-z0-9_]{20,}\b`)},
 	{"glpat-", shape, later(`\bglpat-[A-Za-z0-9_\-]{16,}`)},
 	{"xox", shape, later(`\bxox[abeoprs]-[A-Za-z0-9\-]{10,}`)},
-	// https://hooks.slack.com/services/T0/B0/…: who knows the address of a hook may use it
+	// https://hooks.slack.com/services/T0/B0/…: a webhook's URL is its credential
 	{"hook", looksDrawn, later(`(?i)\bhttps?://[^\s"'/]*(?:/[^\s"'/]*)*?hooks?[^\s"'/]*/([^\s"'?]{12,})`)},
 	{"aiza", shape, later(`\bAIza[A-Za-z0-9_\-]{30,}`)},
 	{"k_live_", shape, later(`\b[spr]k_live_[A-Za-z0-9]{10,}`)},
@@ -64,7 +65,7 @@ var shapes = []struct {
 	{"secret", said, later(`(?i)\bsecret\b ?(?:is|was|of|=|:)? ?[\[('"]([^\s'"\])]{3,})[\])'"]`)},
 	{"passw", said, later(`(?i)\bpassw(?:or)?d (?:is|was|of) ([^\s'"\]),;]{4,})`)},
 	{"pass", mixed, later(`(?i)\bpass(?:w(?:or)?d|phrase|code) ([^\s'"\]),;:=]{5,})`)},
-	// {Name:ZITI_PWD Value:…}, as Go prints an environment
+	// {Name:ZITI_PWD Value:…}, an environment variable printed by Go
 	{"value:", shape, later(`(?i)\bname:[\w.\-]*(?:pwd|passw|secret|token|key)[\w.\-]* +value:([^\s}\]]+)`)},
 	{"pass", said, later(`(?i)\bpass(?:word|wd|phrase)\b ?(?:is|was|of|=|:|->)? ?(?:"([^"\n\\= ][^"\n\\=]{2,80})"|'([^'\n\\= ][^'\n\\=]{2,80})')`)},
 	{"secret", said, later(`(?i)\bsecret\b ?(?:is|was|of|=|:|->)? ?(?:"([^"\n\\= ][^"\n\\=]{2,80})"|'([^'\n\\= ][^'\n\\=]{2,80})')`)},
@@ -83,7 +84,7 @@ var shapes = []struct {
 	{"code", looksDrawn, later(`(?i)\b(?:mfa|totp|otp|verification|recovery|one.time)[ _-]?codes?\b[ :=]*(?:is |was )?[\[('"]*([A-Za-z0-9]{6,12})\b`)},
 }
 
-// secrets replaces secrets that are known by their shape.
+// redactSecrets replaces the matches of secretPatterns in s.
 func (r *Redactor) secrets(s string) string {
 	low := ""
 	for i := range shapes {
@@ -110,13 +111,13 @@ func (r *Redactor) secrets(s string) string {
 	return s
 }
 
-// oneTimeCode matches a TOTP or recovery code in a field that is just called "code":
+// oneTimeCodePattern matches a TOTP or recovery code in a field that is just called "code":
 //
 //	{"Command":"SubmitMFA","Data":{"Identifier":"a.json","Code":"915370"}}
 var oneTimeCode = later(`(?i)(?:mfa|totp).*?\bcode\\*"\s*:\s*\\*"([a-z0-9]{6,8})\\*"` +
 	`|\bcode\\*"\s*:\s*\\*"(\d{6})\\*"`)
 
-// oneTimeCodes replaces MFA codes.
+// redactOneTimeCodes replaces MFA codes.
 func (r *Redactor) oneTimeCodes(s string) string {
 	if !strings.Contains(s, `ode"`) && !strings.Contains(s, `ode\`) {
 		return s
@@ -129,13 +130,13 @@ func (r *Redactor) oneTimeCodes(s string) string {
 	})
 }
 
-// plainUser: what stands before the @ is a token of ours, or a scheme's like in user:pw.
+// isRedactedUserinfo reports whether v, the user or user:password part of a URL, already consists of aliases.
 func (r *Redactor) plainUser(v string) bool {
 	user, pass, both := strings.Cut(v, ":")
 	return r.isToken(user) && (!both || r.isToken(pass))
 }
 
-// prose says whether a text consists of words that messages are made of: what is said about a password is none.
+// isProse reports whether v consists of common words, as the end of "password is incorrect" does.
 func (r *Redactor) prose(v string) bool {
 	for _, w := range strings.Fields(strings.ToLower(v)) {
 		if w = strings.Trim(w, ".,;!"); !r.common[w] && !proseWords[w] {
@@ -145,12 +146,12 @@ func (r *Redactor) prose(v string) bool {
 	return true
 }
 
-// letterAndDigit says whether a word has both, as words in prose have not.
+// hasLetterAndDigit reports whether v contains a digit but is not just a number, time or percentage.
 func letterAndDigit(v string) bool {
 	return strings.ContainsAny(v, "0123456789") && strings.Trim(v, "0123456789.:-%") != ""
 }
 
-// random says whether a word looks drawn rather than written: it has digits, or capitals inside.
+// looksRandom reports whether v resembles a random token: it has several digits, or a mix of upper and lower case.
 func random(v string) bool {
 	digit, upper, low := 0, 0, 0
 	for i := 0; i < len(v); i++ {
@@ -169,14 +170,13 @@ func random(v string) bool {
 	return digit > 1 || upper > 2 && low > 2
 }
 
-// begin and end of a PEM block, and of SSH2's own kind of it; the line feeds in it may be escaped, once or twice, or
-// encoded.
+// pemBlockPattern matches a complete PEM or SSH2 key block. Its newlines may be escaped or encoded.
 var pemBlock = later(`(?s)-----BEGIN [A-Z0-9 ]+-----.*?-----END [A-Z0-9 ]+-----|---- BEGIN SSH2 [A-Z0-9 ]+----.*?---- END SSH2 [A-Z0-9 ]+----`)
 var pemOpen = later(`(?s)(?:-----BEGIN [A-Z0-9 ]+-----|---- BEGIN SSH2 [A-Z0-9 ]+----)((?:\\.|[^"\\])*)`)
 
 const pemBegin, pemEnd, ssh2Begin, ssh2End = "-----BEGIN ", "-----END ", "---- BEGIN SSH2 ", "---- END SSH2 "
 
-// pemBlocks replaces PEM blocks, whatever is in them.
+// redactPEM replaces the PEM blocks in s, whatever their type, including one that is not terminated.
 func (r *Redactor) pemBlocks(s string) string {
 	if !strings.Contains(s, "BEGIN ") {
 		return s
@@ -191,9 +191,9 @@ func (r *Redactor) pemBlocks(s string) string {
 	})
 }
 
-// pemOpens says whether a block begins in a line that goes on in the next.
+// opensPEMBlock reports whether line starts a PEM block that continues on the next line.
 func pemOpens(line string) bool {
-	if !strings.Contains(line, "BEGIN ") { // quicker than to look from the end
+	if !strings.Contains(line, "BEGIN ") { // faster than LastIndex
 		return false
 	}
 	begin := max(strings.LastIndex(line, pemBegin), strings.LastIndex(line, ssh2Begin))
@@ -204,7 +204,7 @@ func pemOpens(line string) bool {
 	return !end
 }
 
-// pemEnds gives what follows the end of a block in a line that has one.
+// cutPEMEnd returns the text after the END marker of a PEM block, and whether line has such a marker.
 func pemEnds(line string) (string, bool) {
 	for _, mark := range [...]string{pemEnd, ssh2End} {
 		if _, rest, ok := strings.Cut(line, mark); ok {
@@ -217,7 +217,7 @@ func pemEnds(line string) (string, bool) {
 	return "", false
 }
 
-// pemValue writes a block as it is in its file, so that the same key has the same token however it is escaped.
+// normalizePEM unescapes the newlines in a PEM block, so that a key has the same alias however it is escaped.
 func pemValue(v string) string {
 	v = strings.NewReplacer(`\\n`, "\n", `\n`, "\n", `\r`, "", "\r", "").Replace(v)
 	return v
@@ -225,8 +225,8 @@ func pemValue(v string) string {
 
 var pemBody = later(`^[A-Za-z0-9+/=]+`)
 
-// pemLine: a line inside a block is base64, or a header such as "Proc-Type: 4,ENCRYPTED", which SSH2 carries over to the
-// next line with a backslash, or blank. A wrapper may stand before it.
+// isPEMBodyLine reports whether s could be a line inside a PEM block: base64 with an optional log prefix, a header such
+// as "Proc-Type: 4,ENCRYPTED", an SSH2 header that continues with a backslash, or a blank line.
 func pemLine(s string) bool {
 	t := strings.TrimSpace(s)
 	if t == "" || strings.HasSuffix(t, `\`) {

@@ -2,10 +2,10 @@ package redact
 
 import "strings"
 
-// passesOn are keys under which an object describes the same thing as the one around it.
+// wrapperKeys holds the keys whose object describes the same entity as the enclosing object.
 var passesOn = map[string]bool{"initialstate": true, "finalstate": true, "entity": true, "data": true, "attributes": true, "state": true}
 
-// described gives the class of what an object describes, by its entityType.
+// describedClass returns the class of the entity named by the object's entityType or entity member, or fallback.
 func described(s string, ms []member, of Class) Class {
 	for _, m := range ms {
 		if f := fold(m.key); f == "entitytype" || f == "entity" && s[m.from] == '"' {
@@ -17,7 +17,7 @@ func described(s string, ms []member, of Class) Class {
 	return of
 }
 
-// kindOf gives the class of an entity type's names.
+// entityClass returns the class for the names of an entity type such as "identities", or "" if the type is unknown.
 func kindOf(kind string) Class {
 	switch k := strings.ToLower(kind); {
 	case strings.HasPrefix(k, "identit"):
@@ -34,8 +34,9 @@ func kindOf(kind string) Class {
 	return ""
 }
 
-// siblings gives classes to values whose neighbours say what they are: {"name":"password","value":"…"} and
-// {"entityType":"services","name":"…"}.
+// classesFromSiblings returns each member's class as implied by the other members, as in
+// {"name":"password","value":"…"} and {"entityType":"services","name":"…"}. It returns nil if the object has neither
+// form.
 func siblings(s string, ms []member) []Class {
 	name, kind, value := -1, -1, -1
 	for i, m := range ms {

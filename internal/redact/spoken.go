@@ -8,18 +8,18 @@ import (
 	"zlog/parser/format"
 )
 
-// farthest is how far into a line a record begins at most.
+// maxPrefixBytes limits how far into a line findRecord looks for the start of a record.
 const farthest = 256
 
-// recordAt gives where in a line a record of OpenZiti's begins, behind what a collector put before it, and its head if it is text; -1 for
-// nowhere.
+// findRecord returns the offset of the OpenZiti record in line s, after any collector prefix, or -1. For a text format,
+// it also returns the record's header.
 func recordAt(s string) (int, format.Head) {
 	near := s[:min(len(s), farthest)]
 	object := strings.Index(near, `{"`)
 	if object >= 0 {
 		near = near[:object]
 	}
-	if at, h := format.In(near); at >= 0 { // an object behind it stands in a message: received cmd <{"Command":"AddIdentity"…
+	if at, h := format.In(near); at >= 0 { // a later object is part of the message: cmd <{"Command":…
 		return at, h
 	}
 	if object >= 0 {
@@ -28,7 +28,8 @@ func recordAt(s string) (int, format.Head) {
 	return strings.Index(near, "level="), format.Head{}
 }
 
-// spoken adds a record, s, the level of which ends at a place if it is text, and says whether it is one.
+// appendRecord appends the redacted record s to dst and reports whether s was recognized. For text formats, at is the
+// offset after the level.
 func (r *Redactor) spoken(dst []byte, s string, at int) ([]byte, bool) {
 	if s[0] == '{' {
 		begin := len(r.members)
@@ -53,7 +54,7 @@ func (r *Redactor) spoken(dst []byte, s string, at int) ([]byte, bool) {
 	place := placeEnd(s)
 	dst = append(dst, s[:place]...)
 	s = s[place:]
-	if strings.HasPrefix(s, "[") { // the channel or listener that speaks
+	if strings.HasPrefix(s, "[") { // the name of a channel or listener
 		if end := strings.Index(s, "]: "); end > 0 {
 			dst = append(r.reason(append(dst, '['), s[1:end], 1), "]: "...)
 			s = s[end+3:]
@@ -73,7 +74,7 @@ func (r *Redactor) spoken(dst []byte, s string, at int) ([]byte, bool) {
 	return r.reason(dst, s, 0), true
 }
 
-// placeEnd gives the end of what tells where in the source a record comes from.
+// sourceLocationEnd returns the length of the source location or logger name at the start of s, or 0 if there is none:
 //
 //	ziti/controller/raft.(*BoltDbFsm).Apply: …    ziti-sdk:utils.c:170 ziti_log_init() …    raft: …
 func placeEnd(s string) int {
@@ -96,7 +97,7 @@ func placeEnd(s string) int {
 	return 0
 }
 
-// braces adds the fields that pfxlog puts before a message, and gives what is behind them.
+// appendPfxlogFields appends the redacted fields that pfxlog writes before a message, and returns the rest of s:
 //
 //	{peerId=[ctrl1] peerAddr=[tls:10.0.0.1:6262]} peer connected
 func (r *Redactor) braces(dst []byte, s string) ([]byte, string) {
@@ -112,7 +113,7 @@ func (r *Redactor) braces(dst []byte, s string) ([]byte, string) {
 		}
 		value := at + eq + 2
 		end := value
-		for ; end < len(s); end++ { // until the next field, or the end of all
+		for ; end < len(s); end++ { // find the ] before the next field or the closing brace
 			if s[end] == ']' && end+1 < len(s) && (s[end+1] == '}' && (end+2 == len(s) || s[end+2] == ' ') || s[end+1] == ' ' && assigned(s, end+2, "=[")) {
 				break
 			}
@@ -130,7 +131,7 @@ func (r *Redactor) braces(dst []byte, s string) ([]byte, string) {
 	}
 }
 
-// assigned says whether a key begins at i, with a sign behind it.
+// hasKeyAt reports whether s[i:] starts with a field name followed by separator.
 func assigned(s string, i int, sign string) bool {
 	end := i
 	for end < len(s) && (wordByte(s[end]) || s[end] == '-' || s[end] == '.' || s[end] == '_') {
@@ -139,7 +140,7 @@ func assigned(s string, i int, sign string) bool {
 	return end > i && strings.HasPrefix(s[end:], sign)
 }
 
-// fieldsAt gives where the fields begin that hclog puts behind a message and a colon, 0 if there are none.
+// hclogFieldsStart returns the offset of the key=value fields that hclog writes after a message and a colon, or 0.
 func fieldsAt(s string) int {
 	for i := strings.Index(s, ": "); i >= 0; {
 		if assigned(s, i+2, "=") {
@@ -154,7 +155,7 @@ func fieldsAt(s string) int {
 	return 0
 }
 
-// assignments adds a text that consists of fields, key=value or key="value", and says whether it does.
+// appendLogfmt appends the redacted form of s, and reports whether s consists only of key=value and key="value" fields.
 func (r *Redactor) assignments(dst []byte, s string) ([]byte, bool) {
 	from := len(dst)
 	for i := 0; i < len(s); {
@@ -196,7 +197,8 @@ func (r *Redactor) assignments(dst []byte, s string) ([]byte, bool) {
 	return dst, true
 }
 
-// front adds what a collector put before a record: times, hosts, pods, programs. Between two times it repeats itself.
+// appendCollectorPrefix appends the redacted prefix that a log collector added to a record, such as a time, host and
+// program. The part between the timestamps rarely changes and is cached.
 func (r *Redactor) front(dst []byte, s string) []byte {
 	const times = "0123456789-:.+TZ <>"
 	from := len(s) - len(strings.TrimLeft(s, times))

@@ -7,24 +7,25 @@ import (
 	"strings"
 )
 
-// statement is the text of a log statement of OpenZiti's: constant words, which are public, and gaps, in which stands what varies.
+// statement is the parsed format string of an OpenZiti log statement. Its literal text is public; the values of its
+// placeholders may be private.
 //
 //	router already connected id: %s, name: %s
-//	└────── head ───────────────┘ └─after─┘
+//	└────────── head ───────────┘  └ after ┘
 type statement struct {
 	head string
 	gaps []gap
-	size int // letters of the constant words
+	size int // number of letters in the literal text
 }
 
-// gap is one place of a statement in which something varies.
+// placeholder is a formatting verb in a statement, such as %s.
 type gap struct {
-	holds byte   // what the data file says: one of the letters below
-	class Class  // of what is private in it, as the words before it say
-	after string // the constant words up to the next gap or the end
+	holds byte   // one of the holds constants
+	class Class  // class of a private value, inferred from the preceding words
+	after string // literal text up to the next placeholder or the end
 }
 
-// What a gap holds.
+// Kinds of values in a placeholder or field. Each is the letter of its verb in statements.txt.
 const (
 	holdsPrivate  = 's'
 	holdsSecret   = 'p'
@@ -32,25 +33,27 @@ const (
 	holdsReason   = 'v'
 )
 
-// statements are the texts that are known, found by their beginning.
+// statementIndex holds the known log statements, indexed by their first bytes.
 type statements struct {
-	whole map[string]bool         // those without a gap
-	long  map[string][]*statement // by the first longHead bytes
-	short map[string][]*statement // by the first shortHead bytes
-	open  []*statement            // those that begin with a gap, or nearly so
-	words map[string]bool         // all of their constant words, in lower case
+	whole map[string]bool         // statements without placeholders
+	long  map[string][]*statement // by the first longPrefixLen bytes
+	short map[string][]*statement // by the first shortPrefixLen bytes
+	open  []*statement            // statements whose head is too short to index
+	words map[string]bool         // all literal words, in lowercase
 }
 
-// The statements that begin alike are few enough to be tried one after the other.
+// Key lengths for statementIndex. Few enough statements share a prefix that they can be tried in turn.
 const (
 	longHead  = 14
 	shortHead = 5
 )
 
-// leastLetters is how many letters a statement needs that begins with a gap: fewer fit texts that are another program's.
+// minUnindexedLetters is the number of literal letters required in a statement that starts with a placeholder. With
+// fewer, it would match other programs' messages.
 const leastLetters = 8
 
-// Statements reads the texts of statements, one a line; the file's head says how gaps are written. It gives a configuration for New.
+// LoadStatements parses a file of log statements, one per line, and returns them as a configuration for New. The format
+// is described at the top of pack/redaction/statements.txt.
 func Statements(name string, data []byte) (*Config, error) {
 	c := &Config{statements: &statements{whole: map[string]bool{}, long: map[string][]*statement{}, short: map[string][]*statement{}, words: map[string]bool{}}}
 	n := 0
@@ -68,7 +71,7 @@ func Statements(name string, data []byte) (*Config, error) {
 	return c, nil
 }
 
-// add reads one text.
+// add parses one line of a statements file and adds it to the index.
 func (t *statements) add(line string) error {
 	x, constant, from := &statement{}, make([]byte, 0, len(line)), 0
 	close := func() {
@@ -105,12 +108,13 @@ func (t *statements) add(line string) error {
 		x.size += len(w)
 	}
 	for w := range strings.FieldsFuncSeq(string(constant), func(c rune) bool { return (c|0x20 < 'a' || c|0x20 > 'z') && c != '-' && c != '_' }) {
-		t.words[strings.ToLower(w)] = true // edge-router; who names something so has it replaced where it is named only
+		t.words[strings.ToLower(w)] = true // compounds such as edge-router are common words too
 	}
-	for i := len(x.gaps) - 2; i >= 0; i-- { // two gaps without a word between them are one
+	for i := len(x.gaps) - 2; i >= 0; i-- { // merge adjacent placeholders
 		if x.gaps[i].after == "" {
 			next := x.gaps[i+1]
-			if strings.IndexByte("dvsp", next.holds) > strings.IndexByte("dvsp", x.gaps[i].holds) { // the more private one counts
+			// the more private kind wins
+			if strings.IndexByte("dvsp", next.holds) > strings.IndexByte("dvsp", x.gaps[i].holds) {
 				x.gaps[i].holds, x.gaps[i].class = next.holds, next.class
 			}
 			x.gaps[i].after = next.after
@@ -130,7 +134,7 @@ func (t *statements) add(line string) error {
 	return nil
 }
 
-// sort puts the texts that say most first, and of those the ones with more gaps.
+// sortBySpecificity orders the candidates for each prefix by most literal text, then by most placeholders.
 func (t *statements) sort() {
 	most := func(a, b *statement) int { return cmp.Or(b.size-a.size, len(b.gaps)-len(a.gaps)) }
 	for _, list := range t.long {
@@ -142,7 +146,8 @@ func (t *statements) sort() {
 	slices.SortStableFunc(t.open, most)
 }
 
-// find gives the statement that covers all of a text, and where its gaps begin and end, which it adds to at.
+// find returns the statement that matches all of s, or nil. It appends the start and end of each placeholder's value to
+// offsets.
 func (t *statements) find(s string, at []int) (*statement, []int) {
 	if len(s) >= longHead {
 		if x, got := first(t.long[s[:longHead]], s, at); x != nil {
@@ -166,7 +171,8 @@ func first(list []*statement, s string, at []int) (*statement, []int) {
 	return nil, at
 }
 
-// fits says whether the statement covers all of a text.
+// match reports whether the statement matches all of s. If so, it appends the start and end of each placeholder's value
+// to offsets.
 func (x *statement) fits(s string, at []int) ([]int, bool) {
 	if !strings.HasPrefix(s, x.head) {
 		return at, false
@@ -189,15 +195,15 @@ func (x *statement) fits(s string, at []int) ([]int, bool) {
 	return at, true
 }
 
-// wordClasses say what stands behind a word.
+// keywordClasses maps a word to the class of the value that follows it in a message.
 var wordClasses = map[string]Class{"router": Router, "routers": Router, "er": Router, "service": Service, "services": Service, "identity": Identity, "client": Identity,
 	"cn": Identity, "common": Identity, "signer": Name, "user": User, "username": User, "admin": User, "lookup": Host, "host": Host, "hostname": Host, "server": Host, "address": Host, "addr": Host, "endpoint": Host,
 	"url": Host, "domain": Host, "proxy": Host, "password": Secret, "passphrase": Secret, "secret": Secret, "token": Secret, "tokens": Secret, "jwt": Secret, "id": ID, "ids": ID,
 	"circuit": ID, "session": ID, "link": ID, "terminator": ID, "fingerprint": ID, "sequence": ID, "replyfor": ID, "r": ID, "s": ID, "c": ID, "t": ID, "l": ID, "i": ID,
 	"file": Path, "path": Path, "directory": Path, "dir": Path, "folder": Path, "peer": Node, "node": Node, "controller": Node, "email": Email}
 
-// classInGap gives the class of what stands behind a text whose last gap was at from. If nothing but "name" stands between the two, what is
-// before the last one tells whose.
+// placeholderClass returns the class of a placeholder that follows the literal text, in which the previous placeholder
+// is at offset from. If only punctuation or "name" separates the two, the words before the previous one count too.
 func classInGap(text string, from int, holds byte) Class {
 	if between := strings.Trim(text[from:], " ,:=[]()'\"/"); between == "" || between == "name" {
 		return classBefore(text, holds)
@@ -205,7 +211,7 @@ func classInGap(text string, from int, holds byte) Class {
 	return classBefore(text[from:], holds)
 }
 
-// classBefore gives the class of what stands in a gap by the last word before it that tells one.
+// classBefore returns the class of a value that follows text, based on the nearest keyword among the last four words.
 func classBefore(text string, holds byte) Class {
 	if holds == holdsSecret {
 		return Secret
@@ -228,5 +234,5 @@ func classBefore(text string, holds byte) Class {
 		whose = whose || word == "for" || word == "of"
 		text = text[:from]
 	}
-	return Word // it may be anything: creating, link
+	return Word // no keyword, so the value could be anything
 }

@@ -20,7 +20,7 @@ var packStatements = sync.OnceValues(func() (*Config, error) {
 	return Statements(name, data)
 })
 
-// statementsOf gives the statements of the pack.
+// mustLoadStatements returns the log statements of the built-in rule pack.
 func statementsOf(t testing.TB) *Config {
 	t.Helper()
 	c, err := packStatements()
@@ -30,7 +30,7 @@ func statementsOf(t testing.TB) *Config {
 	return c
 }
 
-// TestEveryGapOfThePackHasAStatement: what varies in a text that rules explain is a name or a number, and only statements.txt says which.
+// Every rule text with placeholders needs an entry in statements.txt, which says whether each value is private.
 func TestEveryGapOfThePackHasAStatement(t *testing.T) {
 	files, err := filepath.Glob(filepath.Join("..", "..", "pack", "*", "*.yaml"))
 	if err != nil || len(files) < 20 {
@@ -64,7 +64,8 @@ func TestEveryGapOfThePackHasAStatement(t *testing.T) {
 					continue
 				}
 				s = strings.TrimSpace(gap.ReplaceAllString(s, "7"))
-				if _, ok := r.said(nil, s, 0); !ok && s != "7 error (7)" { // too few words to be told from another program's
+				// too generic to tell from other programs' messages
+				if _, ok := r.said(nil, s, 0); !ok && s != "7 error (7)" {
 					t.Errorf("%s:%d: no statement in pack/redaction/statements.txt covers %q", name, text.Line, s)
 				}
 				n++

@@ -5,23 +5,24 @@ import (
 	"strings"
 )
 
-// Stream is one source of lines. What a line begins may end in a later one, so lines come in order.
+// Stream redacts the lines of one log. Lines must be passed in order, because a secret can span several of them.
 type Stream struct {
 	Name   string
 	alias  string
 	r      *Redactor
-	number int             // of the line at hand
-	pem    bool            // the line before was of a PEM block
-	header bool            // and a header that goes on in the next line
-	bare   bool            // the block has no beginning, so that only its form tells it
-	after  string          // the key that the line before ended in, if its value is to be looked at
-	parts  map[string]part // of lines that a container's runtime cut, by what they were written to
-	torn   map[string]int  // the line from which on such a line has no end
-	counts map[Class]int   // replaced
-	seen   map[Class]int   // found while learning
+	number int             // of the current line
+	pem    bool            // the previous line was part of a PEM block
+	header bool            // the previous line was an SSH2 header that continues
+	bare   bool            // the block had no BEGIN line and was recognized by its form
+	after  string          // JSON key at the end of the previous line, if its value is private
+	parts  map[string]part // unfinished container log records, by output stream
+	torn   map[string]int  // first line of a record that never ends, by output stream
+	counts map[Class]int   // values replaced
+	seen   map[Class]int   // values found while learning
 }
 
-// Source gives the stream of that name. Lines of a stream are given in order, once to Learn and then once to Copy.
+// Source returns the named stream, positioned at its first line. Pass all lines to Learn, then call Source again and
+// pass them to Copy.
 func (r *Redactor) Source(name string) *Stream {
 	for _, s := range r.sources {
 		if s.Name == name || s.alias == name {
@@ -34,7 +35,7 @@ func (r *Redactor) Source(name string) *Stream {
 	return s
 }
 
-// rewind makes a stream ready for its first line.
+// rewind resets the stream for another pass over its lines.
 func (s *Stream) rewind() {
 	s.r.Flush()
 	for to, p := range s.parts {
@@ -44,8 +45,8 @@ func (s *Stream) rewind() {
 	s.number, s.pem, s.header, s.bare, s.after = 0, false, false, false, ""
 }
 
-// Learn takes note of the values in a line, so that they are found where nothing but the value gives them away. All lines of a run are
-// learned before the first is redacted.
+// Learn records the private values in a line, so that they are also replaced where they appear without context. Learn
+// the lines of all streams before copying any.
 func (s *Stream) Learn(line []byte) {
 	if s.r.mode == Off {
 		return
@@ -58,8 +59,8 @@ func (s *Stream) Learn(line []byte) {
 	s.add(line, turn{}, nil)
 }
 
-// Copy redacts a line, which has no line feed in it: give gets them in order, with a line feed if one follows, some of them only when Flush is
-// called.
+// Copy queues a line, which must not contain a newline, for redaction. The output is passed to emit in order, followed
+// by a newline if newline is set. Call Flush to receive the remaining output.
 func (s *Stream) Copy(line []byte, feed bool, give func([]byte)) {
 	if s.r.mode == Off {
 		s.Put(line, feed, give)
@@ -69,19 +70,19 @@ func (s *Stream) Copy(line []byte, feed bool, give func([]byte)) {
 	s.add(line, turn{feed: feed}, give)
 }
 
-// Put has something stand between the lines that Copy is given.
+// CopyVerbatim is like Copy but does not redact text.
 func (s *Stream) Put(text []byte, feed bool, give func([]byte)) {
 	s.add(text, turn{as: true, feed: feed}, give)
 }
 
-// Skip passes over a line that is not needed, so that what it begins or ends is known of.
+// Skip advances past a line without output. The line may still open or close a multiline secret.
 func (s *Stream) Skip(line []byte) { s.next(lent(line), &turn{}) }
 
-// colorCode matches the sequences with which grep and logrus color their output, raw or escaped as in JSON. Left in
-// place, they would separate a key from its value, or split a name.
+// colorCodePattern matches the sequences with which grep and logrus color their output, raw or escaped as in JSON. Left
+// in place, they would separate a key from its value, or split a name.
 var colorCode = later(`(?:\x1b|\\+u001[bB])\[[0-9;]*[mK]`)
 
-// next returns the text of a line to redact, and records in t how it depends on the preceding lines.
+// advance returns the text of the next line to redact, and records in t how it depends on the preceding lines.
 func (s *Stream) next(line string, t *turn) string {
 	if strings.Contains(line, "\x1b[") || strings.Contains(line, `\u001`) {
 		line = colorCode.get().ReplaceAllString(line, "")
@@ -109,7 +110,8 @@ func (s *Stream) next(line string, t *turn) string {
 	return text
 }
 
-// openKey gives the key that a line ends in, if its value is private: of pretty-printed JSON that was broken once more.
+// trailingPrivateKey returns the JSON key at the end of line if its value, on the next line, is private. Otherwise it
+// returns "".
 func (r *Redactor) openKey(line string) string {
 	line = strings.TrimRight(line, " \t\r")
 	if !strings.HasSuffix(line, `":`) {
@@ -122,7 +124,8 @@ func (r *Redactor) openKey(line string) string {
 	return strings.Clone(key)
 }
 
-// bareBlock says whether a line is one of a PEM block by its form: a word of base64 as long as such blocks have, and nothing else.
+// looksLikePEMBody reports whether line is a base64 string of the length used in PEM blocks, with an optional log
+// prefix.
 func bareBlock(line string) bool {
 	if len(line) < 60 || !strings.ContainsRune("=+/ ", rune(line[len(line)-1])) && !wordByte(line[len(line)-1]) { // most lines end in a brace
 		return false
@@ -134,18 +137,19 @@ func bareBlock(line string) bool {
 	return pemBody.get().FindString(word) == word && strings.ContainsAny(word, "0123456789") && strings.ToLower(word) != word && strings.ToUpper(word) != word
 }
 
-// part is the beginning of a line that a container's runtime cut.
+// partialRecord accumulates a log line that a container runtime split into fragments.
 type part struct {
-	from int // line
+	from int // line number of the first fragment
 	text string
-	left int // bytes that are left out, for it would be too long
+	left int // bytes omitted because the line exceeds maxJoinedBytes
 }
 
-// mostJoined is how long a line may be that is put together.
+// maxJoinedBytes limits the length of a line that is reassembled from fragments.
 const mostJoined = 1 << 20
 
-// join puts a line together that a container's runtime cut, so that it is redacted as the one that it is. It gives the line, and whether
-// there is anything in it to redact. Of a part nothing is written but what stands around it: all of the line stands where its last part does.
+// joinFragments reassembles a line that a container runtime split, so that it is redacted as a whole. The full text
+// replaces the last fragment; earlier fragments keep only their envelope. It returns the resulting line and whether
+// that needs redaction.
 //
 //	2026-11-22T19:32:09.475123456Z stdout P {"level":"info","msg":"token eyJhb
 //	2026-11-22T19:32:09.475123457Z stdout F GciOiJS…"}
@@ -165,7 +169,7 @@ func (s *Stream) join(line string) (string, bool) {
 	if p.left > 0 || len(p.text)+len(c.text) > mostJoined {
 		p.text, p.left = "", p.left+len(p.text)+len(c.text)
 	} else {
-		p.text = strings.Clone(p.text + c.text) // a text that is added to none is not copied
+		p.text = strings.Clone(p.text + c.text) // concatenation does not copy if p.text is empty
 	}
 	if c.more {
 		s.parts[strings.Clone(c.to)] = p
@@ -178,19 +182,20 @@ func (s *Stream) join(line string) (string, bool) {
 	return c.head + p.text + c.tail, true
 }
 
-// endless says whether a line that a runtime began to write somewhere has no end in the log.
+// isUnterminated reports whether the fragment on the given line belongs to a record whose last fragment was missing in
+// the previous pass.
 func (s *Stream) endless(to string, number int) bool { return s.torn[to] > 0 && number >= s.torn[to] }
 
-// piece is a line as a container's runtime writes it.
+// fragment is a line in a container runtime's log format, split into its envelope and its text.
 type piece struct {
 	head, text, tail string
-	end              string // a tail that says nothing
-	to               string // what it was written to; "" if the line is none of a runtime's
+	end              string // minimal tail, for use when the text is omitted
+	to               string // output stream, such as stdout; empty if the line is not a fragment
 	more             bool   // the text continues in the next line
 	hasFields        bool   // head and end contain fields that need redaction
 }
 
-// cut takes a container's line apart.
+// parseFragment parses a line in the CRI, Docker or journald format. For any other line it returns the zero fragment.
 func cut(line string) piece {
 	if strings.HasPrefix(line, dockerHead) {
 		return cutByDocker(line)
@@ -211,10 +216,10 @@ func cut(line string) piece {
 
 const (
 	dockerHead = `{"log":"`
-	dockerCut  = 16 << 10 // bytes after which Docker cuts a line; written in JSON they are no fewer
+	dockerCut  = 16 << 10 // Docker splits lines at this size; JSON escaping only adds to it
 )
 
-// cutByDocker takes a line of Docker's json-file apart. The last part of a log ends with its line feed.
+// parseDockerFragment parses a line from Docker's json-file driver. The text of a final fragment ends in a newline.
 //
 //	{"log":"{\"level\":\"info\",\"msg\":\"…","stream":"stderr","time":"2026-11-22T19:22:42.208486814Z"}
 func cutByDocker(line string) piece {
@@ -232,7 +237,8 @@ func cutByDocker(line string) piece {
 
 const journalMessage = `"MESSAGE":"`
 
-// cutByJournald splits an entry of journalctl -o json. Docker's journald driver marks all but the last part of a line:
+// parseJournaldFragment parses an entry of journalctl -o json. Docker's journald driver marks all but the last fragment
+// of a line:
 //
 //	{"CONTAINER_NAME":"ziti","MESSAGE":"{\"level\":\"info\",\"ms","CONTAINER_PARTIAL_MESSAGE":"true"}
 func cutByJournald(line string) piece {
@@ -249,7 +255,7 @@ func cutByJournald(line string) piece {
 	}
 }
 
-// Rename gives a source that was read under a name of its own its name.
+// RenameSource renames a stream. Source still finds it under its previous name.
 func (r *Redactor) Rename(from, to string) {
 	for _, s := range r.sources {
 		if s.Name == from {
@@ -258,7 +264,8 @@ func (r *Redactor) Rename(from, to string) {
 	}
 }
 
-// SourceAt gives the stream of a member that was learned under the source's name and its number.
+// MemberSource returns the stream of an archive member that was learned under its source's name and its index. If there
+// is none, it returns Source(source).
 func (r *Redactor) SourceAt(source string, member int) *Stream {
 	alias := source + "\x00" + strconv.Itoa(member)
 	for _, s := range r.sources {

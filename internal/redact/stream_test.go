@@ -5,7 +5,8 @@ import (
 	"testing"
 )
 
-// TestWhatIsCutIntoLinesIsOne: a container's runtime cuts long lines, printers break after a key, and a block may have lost its beginning.
+// A value can span lines because a container runtime split it, JSON was wrapped after a key, or a PEM block lost its
+// BEGIN line.
 func TestWhatIsCutIntoLinesIsOne(t *testing.T) {
 	for _, c := range []struct {
 		name  string
@@ -32,7 +33,7 @@ func TestWhatIsCutIntoLinesIsOne(t *testing.T) {
 	}
 }
 
-// TestWhatDockerCutsIsOneLine: Docker writes a long line in parts of 16 KB, and a name may stand where it was cut.
+// Docker splits long lines into 16 KB fragments, possibly in the middle of a name.
 func TestWhatDockerCutsIsOneLine(t *testing.T) {
 	head, name := `{\"level\":\"info\",\"msg\":\"client `, "Olga Fernandez"
 	long := strings.Repeat("x ", 8<<10)[:16<<10-len(head)-5]
@@ -49,7 +50,7 @@ func TestWhatDockerCutsIsOneLine(t *testing.T) {
 	}
 }
 
-// TestAMapGoesOn: a value that an earlier run replaced has the token that it had there, and new ones do not take it.
+// Values from an earlier run keep their aliases, and new values do not reuse them.
 func TestAMapGoesOn(t *testing.T) {
 	r, err := New(Standard, statementsOf(t))
 	if err != nil {

@@ -6,15 +6,15 @@ import (
 	"strings"
 )
 
-// studied are lines that were learned from, by their checksums without their times: nothing new is in one that comes again. Where one stands
-// its checksum says, and a later one takes its place.
+// learnedLines is a direct-mapped cache of the lines that were learned, keyed by their hash without timestamps. A
+// repeated line has no new values and can be skipped.
 type studied [1 << 15]struct {
 	sum    uint64
-	twice  bool    // it came again, so that it is known what is counted for it
-	counts []Class // by then
+	twice  bool    // the line has been learned twice, so counts is valid
+	counts []Class // the replacements counted for the line
 }
 
-// study learns from a line.
+// learnLine learns the private values in line s, unless it differs from an earlier line only in its timestamps.
 func (r *Redactor) study(t *turn, s string) {
 	if t.as {
 		return
@@ -42,7 +42,7 @@ func (r *Redactor) study(t *turn, s string) {
 
 var seed = maphash.MakeSeed()
 
-// untimed gives a checksum of a line without the times of day that it has, 19:32:09.475: all else may be somebody's.
+// hashIgnoringTimes returns a hash of s that ignores times of day such as 19:32:09.475.
 func untimed(s string) uint64 {
 	sum, last := uint64(0), 0
 	for i := 2; i+6 <= len(s); i++ {
@@ -57,7 +57,7 @@ func untimed(s string) uint64 {
 		for end < len(s) && (s[end] >= '0' && s[end] <= '9' || s[end] == '.') {
 			end++
 		}
-		if end < len(s) && s[end] == ':' { // of an address
+		if end < len(s) && s[end] == ':' { // part of a MAC or IPv6 address
 			continue
 		}
 		sum = sum*0x9e3779b97f4a7c15 ^ maphash.String(seed, s[last:i-2])

@@ -2,8 +2,8 @@ package redact
 
 import "strings"
 
-// text redacts a text: what is JSON in it, what is encoded in it, key=value pairs, patterns, and values known from
-// elsewhere.
+// redactOnce makes one cached redaction pass over free text. It handles embedded JSON, encoded data, key-value pairs,
+// patterns and known values.
 func (r *Redactor) text(s string, depth int) string {
 	if len(s) < 3 {
 		return s
@@ -24,7 +24,7 @@ func (r *Redactor) text(s string, depth int) string {
 	return out
 }
 
-// fresh redacts a text that is not in the cache.
+// redactUncached is like redactOnce but bypasses the cache.
 func (r *Redactor) fresh(s string, depth int) string {
 	s = r.oneTimeCodes(s) // before JSON is split into members, because the context is in another member
 	if at := strings.Index(s, `{"`); at >= 0 || len(s) > 1 && (s[0] == '{' || s[0] == '[') {
@@ -38,15 +38,15 @@ func (r *Redactor) fresh(s string, depth int) string {
 	return r.byForm(s)
 }
 
-// asItStands redacts what is nested too deep to be taken apart.
+// redactTooDeep redacts text that is nested too deeply to parse, using only key-value pairs and patterns.
 func (r *Redactor) asItStands(s string, depth int) string {
-	if depth <= deepest+3 { // a value within a value within a value is the end of it
+	if depth <= deepest+3 { // allow a few more levels of nested pairs
 		s = r.pairs(s, depth)
 	}
 	return r.byForm(s)
 }
 
-// byForm redacts what its own form gives away, and what is known already.
+// redactByPattern replaces the values in s that match a pattern of the current mode, and those that are already known.
 func (r *Redactor) byForm(s string) string {
 	s = r.secrets(s)
 	if r.mode >= Standard {
@@ -61,7 +61,8 @@ func (r *Redactor) byForm(s string) string {
 	return r.knownValues(s)
 }
 
-// embedded redacts the JSON objects and arrays that a text consists of or holds, and what is around them.
+// redactEmbeddedJSON redacts the JSON objects and arrays in s, and the text around them. It returns false if s has
+// none.
 func (r *Redactor) embedded(s string, depth int) (string, bool) {
 	var b strings.Builder
 	last, found := 0, false
@@ -75,7 +76,7 @@ func (r *Redactor) embedded(s string, depth int) (string, bool) {
 		end := jsonEnd(s, i, 0)
 		if end < 0 {
 			if s[i] == '{' && len(s)-i > 4096 {
-				i += 512 // torn: what follows is looked at as text
+				i += 512 // truncated; skip ahead to avoid rescanning it
 			}
 			continue
 		}
@@ -88,7 +89,7 @@ func (r *Redactor) embedded(s string, depth int) (string, bool) {
 		}
 		key, class := "", Class("")
 		if i > 0 && (s[i-1] == ':' || s[i-1] == '=' || s[i-1] == ' ') {
-			if key = keyOf(s, i); key != "" { // of an object that is torn, or of a text
+			if key = keyOf(s, i); key != "" { // a key in truncated JSON or in free text
 				class = r.classOf(key)
 			}
 		}
@@ -110,7 +111,7 @@ func (r *Redactor) embedded(s string, depth int) (string, bool) {
 	return b.String(), true
 }
 
-// keyOf gives the key whose value begins at i, "" if none does.
+// keyForValueAt returns the key of the value that starts at s[i], or "" if it has none.
 func keyOf(s string, i int) string {
 	for i > 0 && s[i-1] == ' ' {
 		i--
@@ -122,7 +123,7 @@ func keyOf(s string, i int) string {
 	return key
 }
 
-// patterns replaces what the operator's own patterns match: their first group, or all.
+// redactConfigPatterns replaces the matches of the patterns from the built-in and user configurations.
 func (r *Redactor) patterns(s string) string {
 	for i := range r.shapes {
 		p := &r.shapes[i]
@@ -136,7 +137,7 @@ func (r *Redactor) patterns(s string) string {
 			if t := r.put(p.Class, v); t != v {
 				return t
 			}
-			t := r.book.token(p.Class, v) // asked for from a lower mode on than its class
+			t := r.book.token(p.Class, v) // the pattern's mode is lower than that of its class
 			r.count(p.Class)
 			return t
 		})
@@ -144,7 +145,8 @@ func (r *Redactor) patterns(s string) string {
 	return s
 }
 
-// replace puts f of the first group (or of the match, if there is no group) in its place.
+// replaceMatches replaces each match of re in s by the result of f. If a capture group matched, only the first such
+// group is replaced.
 func (r *Redactor) replace(s string, re *pattern, f func(string) string) string {
 	all := re.get().FindAllStringSubmatchIndex(s, -1)
 	if all == nil {

@@ -7,19 +7,19 @@ import (
 	"unicode"
 )
 
-// plainWords are words of plain English and of the trade that OpenZiti's own texts lack.
+// dictionary lists common English and technical words that do not occur in OpenZiti's log statements.
 //
 //go:embed words.txt
 var plainWords string
 
-// words replaces the words of a text that zlog does not know: all of them, or those that have a token or are written as names are. The
-// others are counted, for a person to look at.
+// redactUnknownWords replaces the words of s that are not in the dictionary. Unless all is set, it replaces only those
+// that have an alias or look like names, and notes the rest for Review.
 func (r *Redactor) words(s string, all bool) string {
 	var b *strings.Builder
 	last := 0
 	for from, to := range r.unknownWords(s) {
 		if all && r.mode < Strict && drawn(s[from:to]) && (hash(s[from:to]) || classBefore(s[:from], holdsPrivate) == ID) {
-			continue // circuit=1gW.Bb0aI, a commit
+			continue // circuit=1gW.Bb0aI, or a commit hash
 		}
 		if v := r.book.find(s[from:to]); !all && (v == nil || v.token == "") && !r.likeAName(s[from:to]) {
 			r.note(s[from:to])
@@ -39,8 +39,8 @@ func (r *Redactor) words(s string, all bool) string {
 	return b.String()
 }
 
-// likeAName says whether a word is written as names are: Lucia, hera-2, kappa_crm, Zürich. Ids that a program drew, versions and
-// SYSLOG_IDENTIFIER are not.
+// looksLikeName reports whether word is written like a name: Lucia, hera-2, kappa_crm, Zürich. Generated IDs, versions
+// and constants such as SYSLOG_IDENTIFIER do not count.
 func (r *Redactor) likeAName(word string) bool {
 	if first := strings.TrimPrefix(word, "v")[:1]; first >= "0" && first <= "9" || strings.ToUpper(word) == word || drawn(word) {
 		return false
@@ -55,10 +55,11 @@ func (r *Redactor) likeAName(word string) bool {
 	return is
 }
 
-// unknownWords gives where the words stand that zlog does not know. Names of functions and files of source code are none.
+// unknownWords iterates over the start and end offsets of the words in s that are not in the dictionary. It skips
+// function names and source locations.
 func (r *Redactor) unknownWords(s string) iter.Seq2[int, int] {
 	return func(yield func(from, to int) bool) {
-		code := 0 // until there
+		code := 0 // end of the text already checked for source locations
 		for i := 0; i < len(s); i++ {
 			if i >= code && (i == 0 || s[i-1] <= ' ') {
 				end := i
@@ -91,17 +92,19 @@ func (r *Redactor) unknownWords(s string) iter.Seq2[int, int] {
 	}
 }
 
-// program holds the endings of files whose names programmers chose.
+// programExtensions holds the extensions of files that are named by programmers rather than by users.
 var program = set(`go c h s py js ts rs java sh so dll exe service sock pid lock tmp`)
 
-// frame: a sign beyond ASCII that is in no word, such as those that a program draws boxes with.
+// isNonASCIISymbol reports whether c is a non-ASCII character other than a letter or digit, such as a box-drawing one.
 func frame(c rune) bool { return c >= 0x80 && !letterOrDigit(c) }
 
 func letterOrDigit(c rune) bool { return unicode.IsLetter(c) || unicode.IsDigit(c) }
 
-// ofSource says whether what stands between two blanks names a place in source code, as dumps of a stack do:
+// isSourceLocation reports whether s, which has no spaces, is a function name or file position from a stack trace:
 //
-//	github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply(0xc0001b2000,    /src/controller/raft/fsm.go:201    main.main()
+//	github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply(0xc0001b2000,
+//	/src/controller/raft/fsm.go:201
+//	main.main()
 func ofSource(s string) bool {
 	if strings.Contains(s, ".go:") || strings.Contains(s, "(*") || strings.HasPrefix(s, "*") && strings.Contains(s, ".") {
 		return true
@@ -114,7 +117,7 @@ func ofSource(s string) bool {
 	return dot > 0 && (call < len(s) || strings.HasPrefix(s, "github.com/"))
 }
 
-// quoted replaces what stands in brackets or quotes behind a word that tells whose it is: client[max], identity 'west'.
+// redactQuotedNames replaces bracketed or quoted values that follow a keyword, as in client[max] and identity 'west'.
 func (r *Redactor) quoted(s string, depth int) string {
 	var out []byte
 	last := 0
@@ -142,19 +145,19 @@ func (r *Redactor) quoted(s string, depth int) string {
 	return string(append(out, s[last:]...))
 }
 
-// classOfLast says whether the word that a text ends in tells whose it is what follows.
+// endsInClassKeyword reports whether the last word of s is in keywordClasses.
 func classOfLast(s string) bool {
 	s = strings.TrimRight(s, " =:")
 	_, ok := wordClasses[strings.ToLower(s[strings.LastIndexFunc(s, func(c rune) bool { return c|0x20 < 'a' || c|0x20 > 'z' })+1:])]
 	return ok
 }
 
-// partsWords: a sign that is in no word.
+// isWordSeparator reports whether c is whitespace, or punctuation that cannot be part of a name.
 func partsWords(c byte) bool {
 	return c <= ' ' || strings.IndexByte("\"'`()[]{}<>,;:=|/\\@&%#*!?", c) >= 0
 }
 
-// note counts a word that was left although it may be a name.
+// noteUnknownWord records for Review that an unknown word was kept.
 func (r *Redactor) note(word string) {
 	r.noted++
 	if !r.learn && r.now != nil {
