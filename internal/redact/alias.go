@@ -8,15 +8,15 @@ func (r *Redactor) Alias(c Class, value string) string {
 	if r.mode == Off || value == "" {
 		return value
 	}
-	r.settle()
+	r.finishLearning()
 	_, err := netip.ParseAddr(value)
 	switch {
 	case c == Node:
-		return r.nodeName(value)
-	case c == Host && err == nil, c.from() > r.mode:
+		return r.redactNodeName(value)
+	case c == Host && err == nil, c.minMode() > r.mode:
 		return r.Text(value)
 	case c == Host:
-		return r.host(value)
+		return r.redactHost(value)
 	}
-	return r.put(c, value)
+	return r.replaceValue(c, value)
 }

@@ -17,7 +17,7 @@ func BenchmarkRedact(b *testing.B) {
 	}
 	b.SetBytes(int64(len(bytes.Join(log, []byte("\n")))))
 	for b.Loop() {
-		r, err := New(Standard, statementsOf(b))
+		r, err := New(Standard, mustLoadStatements(b))
 		if err != nil {
 			b.Fatal(err)
 		}

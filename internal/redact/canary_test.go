@@ -12,16 +12,16 @@ import (
 
 // canary is a private value that tests plant in logs and then search for in the redacted output.
 type canary struct {
-	class Class
-	text  string   // the value within a message or error
-	field string   // name of a field that holds the value
-	value string   // the field's value
-	find  []string // substrings that must not survive redaction
+	class     Class
+	text      string   // the value within a message or error
+	field     string   // name of a field that holds the value
+	value     string   // the field's value
+	forbidden []string // substrings that must not survive redaction
 }
 
 const (
-	jwt = "eyJhbGciOiJSUzI1NiIsInR5cCI6IkpXVCJ9.eyJzdWIiOiJhbGljZSIsImp0aSI6IjdkM2Y0YTUxIn0.QnVuZGxlU2lnbmF0dXJlLTEyMzQ1Njc4OTAtYWJjZGVm"
-	pem = "-----BEGIN EC PRIVATE KEY-----\nMHcCAQEEIBkg4LVWM9nuwNSk3yByxZpYRTBnVJk5GkMuMbCRnVeEoAoGCCqGSM49\nAwEHoUQDQgAEsecretsecretPEMbody==\n-----END EC PRIVATE KEY-----"
+	sampleJWT = "eyJhbGciOiJSUzI1NiIsInR5cCI6IkpXVCJ9.eyJzdWIiOiJhbGljZSIsImp0aSI6IjdkM2Y0YTUxIn0.QnVuZGxlU2lnbmF0dXJlLTEyMzQ1Njc4OTAtYWJjZGVm"
+	samplePEM = "-----BEGIN EC PRIVATE KEY-----\nMHcCAQEEIBkg4LVWM9nuwNSk3yByxZpYRTBnVJk5GkMuMbCRnVeEoAoGCCqGSM49\nAwEHoUQDQgAEsecretsecretPEMbody==\n-----END EC PRIVATE KEY-----"
 )
 
 func canaries() []canary {
@@ -36,7 +36,7 @@ func canaries() []canary {
 		c(Secret, `updb: {"username":"carol","password":"S3same!Open"}`, "newPassword", "S3same!Open"),
 		c(Secret, "ziti edge login -u admin -p Winter2031! ctrl", "zitiPwd", "Winter2031!"),
 		c(Secret, "PGPASSWORD=pg-Secr3t-77 pg_dump", "dbPassword", "pg-Secr3t-77"),
-		c(Secret, "enroll --jwt "+jwt, "enrollmentJwt", jwt, "QnVuZGxlU2lnbmF0dXJl", "eyJzdWIiOiJhbGljZSI"),
+		c(Secret, "enroll --jwt "+sampleJWT, "enrollmentJwt", sampleJWT, "QnVuZGxlU2lnbmF0dXJl", "eyJzdWIiOiJhbGljZSI"),
 		c(Secret, "Authorization: Bearer 9f86d081884c7d659a2feaa0c55ad015", "authorization", "Bearer 9f86d081884c7d659a2feaa0c55ad015", "9f86d081884c7d659a2feaa0c55ad015"),
 		c(Secret, "Authorization: Basic Y2Fyb2w6aHVudGVyMg==", "Authorization", "Basic Y2Fyb2w6aHVudGVyMg==", "Y2Fyb2w6aHVudGVyMg", "carol:hunter2"),
 		c(Secret, "Cookie: zitiSession=c00k1e-4711-abcdef; theme=dark", "cookie", "zitiSession=c00k1e-4711-abcdef", "c00k1e-4711-abcdef"),
@@ -50,7 +50,7 @@ func canaries() []canary {
 		c(Secret, "push with ghp_16C7e42F292c6912E7710c838347Ae178B4a", "githubToken", "ghp_16C7e42F292c6912E7710c838347Ae178B4a"),
 		c(Secret, "slack xoxb-263594206564-FGqddMF8t08v8N7Oq4i57vs1", "slackToken", "xoxb-263594206564-FGqddMF8t08v8N7Oq4i57vs1"),
 		c(Secret, "client_secret=cs_9f2b7c1d&grant_type=client_credentials", "client_secret", "cs_9f2b7c1d"),
-		c(Secret, "loaded key "+pem, "privateKey", pem, "MHcCAQEEIBkg4LVWM9nuwNSk3yByxZpYRTBnVJk5GkMuMbCRnVeEoAoGCCqGSM49", "PEMbody"),
+		c(Secret, "loaded key "+samplePEM, "privateKey", samplePEM, "MHcCAQEEIBkg4LVWM9nuwNSk3yByxZpYRTBnVJk5GkMuMbCRnVeEoAoGCCqGSM49", "PEMbody"),
 		c(Secret, "mfa code 482913 rejected", "totp", "482913"),
 		c(Secret, "refresh_token=rt-5512-xyzzy-plugh", "refreshToken", "rt-5512-xyzzy-plugh"),
 		c(IP, "dial tcp 10.42.7.19:6262: i/o timeout", "address", "tls:10.42.7.19:6262", "10.42.7.19"),
@@ -74,36 +74,36 @@ func canaries() []canary {
 }
 
 // placements lists the ways in which a controller, a log collector or a crash can write a value.
-var places = []struct {
+var placements = []struct {
 	name  string
 	lines func(c canary) string
 }{
 	{"message", func(c canary) string {
-		return line(map[string]any{"level": "error", "msg": c.text, "time": "2026-11-22T19:32:09.475Z"})
+		return toJSON(map[string]any{"level": "error", "msg": c.text, "time": "2026-11-22T19:32:09.475Z"})
 	}},
 	{"error", func(c canary) string {
-		return line(map[string]any{"error": "wrapped: " + c.text, "level": "error", "msg": "failed", "time": "2026-11-22T19:32:09.475Z"})
+		return toJSON(map[string]any{"error": "wrapped: " + c.text, "level": "error", "msg": "failed", "time": "2026-11-22T19:32:09.475Z"})
 	}},
 	{"field", func(c canary) string {
-		return line(map[string]any{c.field: c.value, "level": "info", "msg": "with field", "time": "2026-11-22T19:32:09.475Z"})
+		return toJSON(map[string]any{c.field: c.value, "level": "info", "msg": "with field", "time": "2026-11-22T19:32:09.475Z"})
 	}},
 	{"nested JSON", func(c canary) string {
-		return line(map[string]any{"data": map[string]any{"list": []any{map[string]any{c.field: c.value}}}, "msg": "nested"})
+		return toJSON(map[string]any{"data": map[string]any{"list": []any{map[string]any{c.field: c.value}}}, "msg": "nested"})
 	}},
 	{"JSON in a string", func(c canary) string {
-		return line(map[string]any{"msg": "request body " + line(map[string]any{c.field: c.value, "n": 1})})
+		return toJSON(map[string]any{"msg": "request body " + toJSON(map[string]any{c.field: c.value, "n": 1})})
 	}},
 	{"JSON in JSON in a string", func(c canary) string {
-		return line(map[string]any{"log": line(map[string]any{"msg": line(map[string]any{c.field: c.value})}) + "\n", "stream": "stderr"})
+		return toJSON(map[string]any{"log": toJSON(map[string]any{"msg": toJSON(map[string]any{c.field: c.value})}) + "\n", "stream": "stderr"})
 	}},
 	{"base64", func(c canary) string {
-		return line(map[string]any{"msg": "payload " + base64.StdEncoding.EncodeToString([]byte(line(map[string]any{c.field: c.value})))})
+		return toJSON(map[string]any{"msg": "payload " + base64.StdEncoding.EncodeToString([]byte(toJSON(map[string]any{c.field: c.value})))})
 	}},
 	{"URL-encoded", func(c canary) string {
-		return line(map[string]any{"uri": "/oidc?state=" + url.QueryEscape(line(map[string]any{c.field: c.value})) + "&n=1"})
+		return toJSON(map[string]any{"uri": "/oidc?state=" + url.QueryEscape(toJSON(map[string]any{c.field: c.value})) + "&n=1"})
 	}},
 	{"pfxlog text", func(c canary) string {
-		return fmt.Sprintf("[   1.204]   ERROR ziti/controller.(*Foo).bar: {%s=[%s]} %s", c.field, oneLine(c.value), oneLine(c.text))
+		return fmt.Sprintf("[   1.204]   ERROR ziti/controller.(*Foo).bar: {%s=[%s]} %s", c.field, escapeNewlines(c.value), escapeNewlines(c.text))
 	}},
 	{"logrus text", func(c canary) string {
 		return fmt.Sprintf("time=\"2026-11-22T19:32:09Z\" level=error msg=%q %s=%q", c.text, c.field, c.value)
@@ -112,45 +112,45 @@ var places = []struct {
 		return "panic: " + c.text + "\n\ngoroutine 1 [running]:\nmain.main()\n\t/usr/local/go/src/main.go:12 +0x1d"
 	}},
 	{"journald", func(c canary) string {
-		return line(map[string]any{"MESSAGE": line(map[string]any{"msg": c.text}), "_HOSTNAME": "zlab-box-12", "_CMDLINE": "ziti controller run --config /home/dmueller/c.yml"})
+		return toJSON(map[string]any{"MESSAGE": toJSON(map[string]any{"msg": c.text}), "_HOSTNAME": "zlab-box-12", "_CMDLINE": "ziti controller run --config /home/dmueller/c.yml"})
 	}},
 	{"journald bytes", func(c canary) string {
 		var nums []int
-		for _, b := range []byte(line(map[string]any{"msg": c.text, c.field: c.value})) {
+		for _, b := range []byte(toJSON(map[string]any{"msg": c.text, c.field: c.value})) {
 			nums = append(nums, int(b))
 		}
-		return line(map[string]any{"MESSAGE": nums})
+		return toJSON(map[string]any{"MESSAGE": nums})
 	}},
 	{"syslog", func(c canary) string {
-		return "Nov 22 19:32:09 zlab-box-12 ziti-controller[711]: " + line(map[string]any{"msg": c.text, c.field: c.value})
+		return "Nov 22 19:32:09 zlab-box-12 ziti-controller[711]: " + toJSON(map[string]any{"msg": c.text, c.field: c.value})
 	}},
-	{"compose", func(c canary) string { return "ctrl1-1  | " + line(map[string]any{"msg": c.text, c.field: c.value}) }},
+	{"compose", func(c canary) string { return "ctrl1-1  | " + toJSON(map[string]any{"msg": c.text, c.field: c.value}) }},
 	{"value alone in prose", func(c canary) string {
-		return line(map[string]any{"msg": "gave up on " + oneLine(c.value) + " after 3 tries"})
+		return toJSON(map[string]any{"msg": "gave up on " + escapeNewlines(c.value) + " after 3 tries"})
 	}},
 	{"key of an object", func(c canary) string {
-		return line(map[string]any{"msg": "states", "states": map[string]any{oneLine(c.value): "up"}})
+		return toJSON(map[string]any{"msg": "states", "states": map[string]any{escapeNewlines(c.value): "up"}})
 	}},
 	{"name under its kind", func(c canary) string {
 		if c.class != Identity && c.class != Service && c.class != Router {
-			return line(map[string]any{c.field: []string{c.value}})
+			return toJSON(map[string]any{c.field: []string{c.value}})
 		}
-		return line(map[string]any{"namespace": "entityChange", "entityType": map[Class]string{Identity: "identities", Service: "services", Router: "routers"}[c.class],
-			"initialState": nil, "finalState": map[string]any{"id": "3waMmq7w7", "name": c.value}}) + "\n" + line(map[string]any{string(c.class): map[string]any{"name": c.value}})
+		return toJSON(map[string]any{"namespace": "entityChange", "entityType": map[Class]string{Identity: "identities", Service: "services", Router: "routers"}[c.class],
+			"initialState": nil, "finalState": map[string]any{"id": "3waMmq7w7", "name": c.value}}) + "\n" + toJSON(map[string]any{string(c.class): map[string]any{"name": c.value}})
 	}},
 	{"arguments", func(c canary) string {
-		return line(map[string]any{"msg": "exec", "args": []string{"run", "--" + c.field, c.value, "--verbose"}, "env": []string{"X=1", c.field + "=" + c.value}})
+		return toJSON(map[string]any{"msg": "exec", "args": []string{"run", "--" + c.field, c.value, "--verbose"}, "env": []string{"X=1", c.field + "=" + c.value}})
 	}},
 	{"name and value", func(c canary) string {
-		return line(map[string]any{"headers": []any{map[string]any{"name": c.field, "value": c.value}}})
+		return toJSON(map[string]any{"headers": []any{map[string]any{"name": c.field, "value": c.value}}})
 	}},
 	{"torn line", func(c canary) string {
-		l := line(map[string]any{c.field: c.value, "msg": c.text, "zz": "tail tail tail"})
+		l := toJSON(map[string]any{c.field: c.value, "msg": c.text, "zz": "tail tail tail"})
 		return l[:len(l)-8]
 	}},
 }
 
-func line(v any) string {
+func toJSON(v any) string {
 	b, err := json.Marshal(v)
 	if err != nil {
 		panic(err)
@@ -158,14 +158,14 @@ func line(v any) string {
 	return string(b)
 }
 
-func oneLine(s string) string { return strings.ReplaceAll(s, "\n", `\n`) }
+func escapeNewlines(s string) string { return strings.ReplaceAll(s, "\n", `\n`) }
 
 // TestRedact_RemovesCanaries plants every canary in every placement and searches the output for it, plain and encoded.
-func TestCanaries(t *testing.T) {
+func TestRedact_RemovesCanaries(t *testing.T) {
 	var lines []string
 	planted := 0
 	for _, c := range canaries() {
-		for _, p := range places {
+		for _, p := range placements {
 			lines = append(lines, strings.Split(p.lines(c), "\n")...)
 			planted++
 		}
@@ -176,9 +176,9 @@ func TestCanaries(t *testing.T) {
 	}
 	found := 0
 	for _, c := range canaries() {
-		for _, f := range c.find {
+		for _, f := range c.forbidden {
 			for i, l := range out {
-				if where := leak(l, f); where != "" {
+				if where := findLeak(l, f); where != "" {
 					found++
 					if found <= 40 {
 						t.Errorf("%s %q found %s in line %d\n  was %.300s\n  is  %.300s", c.class, f, where, i, lines[i], l)
@@ -194,7 +194,7 @@ func TestCanaries(t *testing.T) {
 }
 
 // findLeak returns the encoding in which line contains value (raw, JSON, URL, hex or base64), or "" if it does not.
-func leak(line, value string) string {
+func findLeak(line, value string) string {
 	low := strings.ToLower(line)
 	has := func(s string) bool { return s != "" && strings.Contains(low, strings.ToLower(s)) }
 	esc := strings.Trim(line2(value), `"`)
@@ -223,11 +223,11 @@ func leak(line, value string) string {
 	return ""
 }
 
-func line2(s string) string { return line(s) }
+func line2(s string) string { return toJSON(s) }
 
 func redactLines(t testing.TB, mode Mode, lines []string) []string {
 	t.Helper()
-	r, err := New(mode, statementsOf(t))
+	r, err := New(mode, mustLoadStatements(t))
 	if err != nil {
 		t.Fatal(err)
 	}

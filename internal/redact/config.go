@@ -32,7 +32,7 @@ type Config struct {
 	Common   []string           `yaml:"common"` // words that are not private
 	Own      []string           `yaml:"own"`    // fields in which a node logs its own name
 
-	statements *statements
+	statements *statementIndex
 }
 
 // Pattern is a user-defined regular expression whose matches are redacted.
@@ -41,8 +41,8 @@ type Pattern struct {
 	Regex string `yaml:"regex"`
 	Mode  string `yaml:"mode"` // lowest mode that applies it; the default is standard
 
-	compiled *pattern
-	from     Mode
+	compiled *lazyRegexp
+	minMode  Mode
 }
 
 // Allow lists the values and domains that are exempt from redaction.
@@ -52,9 +52,9 @@ type Allow struct {
 }
 
 //go:embed builtin.yaml
-var builtin []byte
+var builtinYAML []byte
 
-var className = later(`^[a-z]{2,20}$`)
+var classNamePattern = newLazyRegexp(`^[a-z]{2,20}$`)
 
 // Load parses a redaction configuration and reports all of its errors. The name is used in error messages.
 func Load(name string, data []byte) (*Config, error) {
@@ -70,24 +70,24 @@ func Load(name string, data []byte) (*Config, error) {
 	}
 	for i := range c.Patterns {
 		p := &c.Patterns[i]
-		if !className.get().MatchString(string(p.Class)) {
+		if !classNamePattern.get().MatchString(string(p.Class)) {
 			errs = append(errs, fmt.Errorf("%s: pattern %d: class %q: want 2 to 20 lower-case letters", name, i+1, p.Class))
 		}
-		p.compiled = &pattern{text: p.Regex}
+		p.compiled = &lazyRegexp{text: p.Regex}
 		re, err := regexp.Compile(p.Regex)
 		if err != nil {
 			errs = append(errs, fmt.Errorf("%s: pattern %d: %w", name, i+1, err))
 		} else if re.MatchString("") {
 			errs = append(errs, fmt.Errorf("%s: pattern %d: regex %q matches the empty string", name, i+1, p.Regex))
 		}
-		if p.from = Standard; p.Mode != "" {
-			if p.from, err = ParseMode(p.Mode); err != nil {
+		if p.minMode = Standard; p.Mode != "" {
+			if p.minMode, err = ParseMode(p.Mode); err != nil {
 				errs = append(errs, fmt.Errorf("%s: pattern %d: mode %w", name, i+1, err))
 			}
 		}
 	}
 	for k := range c.Keys {
-		if !className.get().MatchString(string(k)) {
+		if !classNamePattern.get().MatchString(string(k)) {
 			errs = append(errs, fmt.Errorf("%s: keys: class %q: want 2 to 20 lower-case letters", name, k))
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestLoadReportsAllMistakes(t *testing.T) {
+func TestLoad_ReportsAllErrors(t *testing.T) {
 	_, err := Load("own.yaml", []byte("version: 1\npatterns:\n  - {class: X1, regex: '('}\n  - {class: ok, regex: 'a*'}\n  - {class: ok, regex: a, mode: loud}\n"))
 	for _, want := range []string{`class "X1"`, "missing closing )", "matches the empty string", `"loud"`} {
 		if err == nil || !strings.Contains(err.Error(), want) {
@@ -17,12 +17,12 @@ func TestLoadReportsAllMistakes(t *testing.T) {
 	}
 }
 
-func TestOwnPatternsKeysAndWhatStays(t *testing.T) {
+func TestConfig_PatternsKeysAndAllowList(t *testing.T) {
 	c, err := Load("own.yaml", []byte("patterns:\n  - {class: customer, regex: 'cust-(\\d{6})'}\nkeys:\n  secret: [vaultPhrase]\n  host: [siteName]\nallow:\n  values: [10.9.8.7]\n  hosts: [acme.org]\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := New(Standard, statementsOf(t), c)
+	r, err := New(Standard, mustLoadStatements(t), c)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -33,7 +33,7 @@ func TestOwnPatternsKeysAndWhatStays(t *testing.T) {
 	}
 }
 
-func TestTokensAreTheSameEverywhere(t *testing.T) {
+func TestAliases_ConsistentAcrossLines(t *testing.T) {
 	out := redactLines(t, Standard, []string{
 		`{"address":"tls:10.1.2.3:6262","identityName":"Bob's Laptop"}`,
 		`dial ::ffff:10.1.2.3 for bob's laptop, next 10.1.2.4, far 10.9.9.9`,

@@ -8,20 +8,20 @@ import (
 
 // redactDomains replaces the DNS names in s. It requires a known top-level domain, which distinguishes them from
 // function and file names. If knownOnly is set, it replaces only names that already have an alias.
-func (r *Redactor) domains(s string, seen bool) string {
+func (r *Redactor) redactDomains(s string, knownOnly bool) string {
 	if strings.IndexByte(s, '.') < 0 && !strings.Contains(s, "ip-") {
 		return s
 	}
 	var b *strings.Builder
 	last := 0
 	for i := 0; i < len(s); {
-		if n := labelRune(s[i:]); n == 0 {
+		if n := labelRuneLen(s[i:]); n == 0 {
 			i++
 			continue
 		}
 		end := i
 		for end < len(s) {
-			n := labelRune(s[end:])
+			n := labelRuneLen(s[end:])
 			if n == 0 && s[end] == '.' {
 				n = 1
 			}
@@ -39,22 +39,22 @@ func (r *Redactor) domains(s string, seen bool) string {
 			from++
 		}
 		name := s[from:to]
-		if len(name) < 4 || len(name) > 253 || !domain(name) && !awsName(name) {
+		if len(name) < 4 || len(name) > 253 || !isDomain(name) && !isEC2Hostname(name) {
 			continue
 		}
 		if to < len(s) && (s[to] == '(' || s[to] == '_') {
 			continue
 		}
-		if ambiguous[strings.ToLower(name[strings.LastIndexByte(name, '.')+1:])] && r.knows(name) && !strings.ContainsAny(name, "0123456789") {
+		if ambiguousTLDs[strings.ToLower(name[strings.LastIndexByte(name, '.')+1:])] && r.isCommonCompound(name) && !strings.ContainsAny(name, "0123456789") {
 			continue // pool.listener.link
 		}
 		out := name
-		if seen {
-			if v := r.book.find(name); v != nil && !r.hostStays(name) {
-				out = v.token
+		if knownOnly {
+			if v := r.aliases.find(name); v != nil && !r.isAllowedHost(name) {
+				out = v.alias
 			}
 		} else {
-			out = r.host(name)
+			out = r.redactHost(name)
 		}
 		if out == name {
 			continue
@@ -75,9 +75,9 @@ func (r *Redactor) domains(s string, seen bool) string {
 
 // labelRuneLen returns the size of the first rune of s, or 0 if that rune cannot be part of a DNS label. Non-ASCII
 // letters are allowed, as in bücher.example.
-func labelRune(s string) int {
+func labelRuneLen(s string) int {
 	if c := s[0]; c < utf8.RuneSelf {
-		if wordByte(c) || c == '-' {
+		if isWordByte(c) || c == '-' {
 			return 1
 		}
 		return 0
@@ -89,7 +89,7 @@ func labelRune(s string) int {
 }
 
 // isEC2Hostname reports whether s is a default cloud hostname such as ip-10-0-0-5.
-func awsName(s string) bool {
+func isEC2Hostname(s string) bool {
 	if !strings.HasPrefix(s, "ip-") || strings.Count(s, "-") != 4 {
 		return false
 	}
@@ -97,13 +97,13 @@ func awsName(s string) bool {
 }
 
 // isDomain reports whether the dotted name s looks like a DNS name.
-func domain(s string) bool {
+func isDomain(s string) bool {
 	at := strings.LastIndexByte(s, '.')
 	if at <= 0 || strings.Contains(s, "..") {
 		return false
 	}
 	tld := s[at+1:]
-	if !topLevel[strings.ToLower(tld)] && !strings.HasPrefix(strings.ToLower(tld), "xn--") {
+	if !topLevelDomains[strings.ToLower(tld)] && !strings.HasPrefix(strings.ToLower(tld), "xn--") {
 		return false
 	}
 	lower, upper, letters := true, true, false
@@ -123,7 +123,7 @@ func domain(s string) bool {
 		return false
 	}
 	switch {
-	case ambiguous[strings.ToLower(tld)]: // reject identifiers such as "target.ID" and "edge.api"
+	case ambiguousTLDs[strings.ToLower(tld)]: // reject identifiers such as "target.ID" and "edge.api"
 		return lower && !allUpper && (strings.Count(s, ".") >= 2 || strings.ContainsAny(s[:at], "-0123456789"))
 	case allUpper:
 		return upper
@@ -132,16 +132,16 @@ func domain(s string) bool {
 }
 
 // hasFileExtension reports whether s ends in a known file extension, as main.go and raft.db do.
-func sourceFile(s string) bool {
+func hasFileExtension(s string) bool {
 	at := strings.LastIndexByte(s, '.')
-	return at > 0 && fileEnding[strings.ToLower(s[at+1:])]
+	return at > 0 && fileExtensions[strings.ToLower(s[at+1:])]
 }
 
-var fileEnding = set(`go c h s py js ts rs java yml yaml json toml ini cfg conf env xml html txt md log db bin gz zip tar zst pem crt key
+var fileExtensions = newStringSet(`go c h s py js ts rs java yml yaml json toml ini cfg conf env xml html txt md log db bin gz zip tar zst pem crt key
 	cert csr p12 jwt sock pid lock tmp so dll exe service out err sh`)
 
 // topLevelDomains holds the common generic, country and private-use top-level domains.
-var topLevel = set(`com net org io dev app cloud internal local lan corp home intern intranet private priv example test invalid localdomain
+var topLevelDomains = newStringSet(`com net org io dev app cloud internal local lan corp home intern intranet private priv example test invalid localdomain
 	localhost arpa svc edu gov mil int info biz tech online site xyz ai me tv gg ly eu de uk fr us ca ch at nl be se no fi dk pl it es pt
 	jp cn kr in au nz br ru ua cz sk hu ro bg gr tr il ie is lt lv ee si hr rs by kz mx ar cl co pe za ng ke eg ma ae sa pk bd lk th vn my
 	sg ph id hk tw network systems services solutions digital global group company store shop space website host link live cc ws name pro
@@ -149,11 +149,11 @@ var topLevel = set(`com net org io dev app cloud internal local lan corp home in
 	cluster k8s vpn dmz consul domain site1 dc ad office bank energy health city hospital school`)
 
 // ambiguousTLDs holds the top-level domains that are also common last words of dotted keys and sentences.
-var ambiguous = set(`me is in no it at be us id name info link network services host cluster app test group live run page email store
+var ambiguousTLDs = newStringSet(`me is in no it at be us id name info link network services host cluster app test group live run page email store
 	local private internal home security domain media center zone int co so mesh ziti space site global security works pro team ad dc
 	invalid example my by de`)
 
-func set(words string) map[string]bool {
+func newStringSet(words string) map[string]bool {
 	m := map[string]bool{}
 	for _, w := range strings.Fields(words) {
 		m[w] = true

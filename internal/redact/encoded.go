@@ -9,19 +9,19 @@ import (
 )
 
 // redactEncoded decodes the URL-encoded, base64 and hex runs in s, redacts them and re-encodes those that changed.
-func (r *Redactor) encoded(s string, depth int) string {
-	if depth >= deepest {
+func (r *Redactor) redactEncoded(s string, depth int) string {
+	if depth >= maxDepth {
 		return s
 	}
 	var b *strings.Builder
 	last := 0
 	for i := 0; i < len(s); {
-		if !encodedByte(s[i]) {
+		if !isEncodedByte(s[i]) {
 			i++
 			continue
 		}
 		end, percent := i, false
-		for end < len(s) && encodedByte(s[end]) {
+		for end < len(s) && isEncodedByte(s[end]) {
 			percent = percent || s[end] == '%'
 			end++
 		}
@@ -32,9 +32,9 @@ func (r *Redactor) encoded(s string, depth int) string {
 		}
 		var out string
 		if percent {
-			out = r.urlEncoded(run, depth)
+			out = r.redactURLEncoded(run, depth)
 		} else {
-			out = r.packed(run, depth)
+			out = r.redactBase64OrHex(run, depth)
 		}
 		if out == run {
 			continue
@@ -53,19 +53,19 @@ func (r *Redactor) encoded(s string, depth int) string {
 	return b.String()
 }
 
-func encodedByte(c byte) bool {
-	return wordByte(c) || c == '+' || c == '/' || c == '=' || c == '-' || c == '%' || c == '.' || c == '~'
+func isEncodedByte(c byte) bool {
+	return isWordByte(c) || c == '+' || c == '/' || c == '=' || c == '-' || c == '%' || c == '.' || c == '~'
 }
 
 // basicAuthPattern matches the decoded user:password of an HTTP Basic authentication header.
-var userPassword = later(`^[A-Za-z0-9._@+\-]{1,64}:[!-~]{3,128}$`)
+var basicAuthPattern = newLazyRegexp(`^[A-Za-z0-9._@+\-]{1,64}:[!-~]{3,128}$`)
 
-func (r *Redactor) urlEncoded(run string, depth int) string {
+func (r *Redactor) redactURLEncoded(run string, depth int) string {
 	n := strings.Count(run, "%")
 	// in password=a%26b, the & is part of the value
 	if key, value, ok := strings.Cut(run, "="); ok && r.pairClass(key) == Secret {
-		if v, err := url.QueryUnescape(value); err == nil && !emptyValue(v) && !r.isToken(v) {
-			return key + "=" + r.put(Secret, v)
+		if v, err := url.QueryUnescape(value); err == nil && !isBlankSecret(v) && !r.isAlias(v) {
+			return key + "=" + r.replaceValue(Secret, v)
 		}
 	}
 	plain, err := url.QueryUnescape(run)
@@ -74,12 +74,12 @@ func (r *Redactor) urlEncoded(run string, depth int) string {
 			return run
 		}
 	}
-	if plain == run || n == 0 || !printable(plain) {
+	if plain == run || n == 0 || !isPrintable(plain) {
 		return run
 	}
-	out := r.text(plain, depth+1)
+	out := r.redactOnce(plain, depth+1)
 	if r.mode >= Standard {
-		out = r.words(out, r.mode >= Strict)
+		out = r.redactUnknownWords(out, r.mode >= Strict)
 	}
 	if out == plain {
 		return run
@@ -89,12 +89,12 @@ func (r *Redactor) urlEncoded(run string, depth int) string {
 
 // redactBase64OrHex redacts the content of a base64 or hex string. If run has the form key=value, only the value is
 // decoded.
-func (r *Redactor) packed(run string, depth int) string {
+func (r *Redactor) redactBase64OrHex(run string, depth int) string {
 	if at := strings.LastIndexByte(strings.TrimRight(run, "="), '='); at >= 0 {
 		if len(run)-at-1 < 8 {
 			return run
 		}
-		return run[:at+1] + r.packed(run[at+1:], depth)
+		return run[:at+1] + r.redactBase64OrHex(run[at+1:], depth)
 	}
 	if strings.HasPrefix(run, "eyJ") {
 		return run // a JWT is replaced as a whole
@@ -104,7 +104,7 @@ func (r *Redactor) packed(run string, depth int) string {
 	}
 	if len(run)%2 == 0 && len(run) >= 12 {
 		if raw, err := hex.DecodeString(run); err == nil {
-			if out, ok := r.inside(raw, depth); ok {
+			if out, ok := r.redactDecoded(raw, depth); ok {
 				return hex.EncodeToString([]byte(out))
 			}
 			return run
@@ -122,10 +122,10 @@ func (r *Redactor) packed(run string, depth int) string {
 	if err != nil {
 		return run
 	}
-	if len(run) >= 12 && userPassword.get().Match(raw) {
-		return r.put(Secret, run)
+	if len(run) >= 12 && basicAuthPattern.get().Match(raw) {
+		return r.replaceValue(Secret, run)
 	}
-	out, ok := r.inside(raw, depth)
+	out, ok := r.redactDecoded(raw, depth)
 	if !ok {
 		return run
 	}
@@ -139,28 +139,28 @@ func (r *Redactor) packed(run string, depth int) string {
 }
 
 // redactDecoded redacts decoded bytes if they are text, and reports whether anything changed.
-func (r *Redactor) inside(raw []byte, depth int) (string, bool) {
+func (r *Redactor) redactDecoded(raw []byte, depth int) (string, bool) {
 	s := string(raw)
-	if len(s) < 4 || !printable(s) {
+	if len(s) < 4 || !isPrintable(s) {
 		return "", false
 	}
-	out := r.text(r.pemBlocks(s), depth+1)
+	out := r.redactOnce(r.redactPEM(s), depth+1)
 	return out, out != s
 }
 
 // isPrintable reports whether s is readable text, as opposed to binary data that happens to be valid UTF-8.
-func printable(s string) bool {
+func isPrintable(s string) bool {
 	if !utf8.ValidString(s) {
 		return false
 	}
-	odd := 0
+	nonASCII := 0
 	for _, c := range s {
 		if c < ' ' && c != '\n' && c != '\r' && c != '\t' && c != 0x1b || c == 0x7f {
 			return false
 		}
 		if c > 0x7e {
-			odd++
+			nonASCII++
 		}
 	}
-	return odd*8 <= len(s)
+	return nonASCII*8 <= len(s)
 }

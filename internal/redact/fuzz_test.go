@@ -9,7 +9,7 @@ import (
 func FuzzLine(f *testing.F) {
 	for i, c := range canaries() { // TestRedact_RemovesCanaries covers all combinations
 		for j := range 3 {
-			f.Add(places[(3*i+j)%len(places)].lines(c), uint8(2))
+			f.Add(placements[(3*i+j)%len(placements)].lines(c), uint8(2))
 		}
 	}
 	for _, l := range lookalikes {

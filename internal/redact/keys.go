@@ -6,7 +6,7 @@ import (
 )
 
 // normalizeKey returns a field name in lowercase and without dots, dashes, underscores, spaces or @.
-func fold(key string) string {
+func normalizeKey(key string) string {
 	plain := true
 	for i := 0; i < len(key); i++ {
 		if c := key[i]; c < 'a' || c > 'z' {
@@ -33,14 +33,14 @@ func fold(key string) string {
 
 // harmlessKeys holds the fields whose values are not private and may be needed for a diagnosis, such as source
 // locations, times, levels and versions.
-var untouched = map[string]bool{"file": true, "func": true, "level": true, "time": true, "timestamp": true, "version": true,
+var harmlessKeys = map[string]bool{"file": true, "func": true, "level": true, "time": true, "timestamp": true, "version": true,
 	"goversion": true, "builddate": true, "revision": true, "serverversion": true, "localversion": true, "remoteversion": true,
 	"routerversion": true, "arch": true, "os": true, "eventtype": true, "namespace": true, "module": true, "pooltype": true,
 	"logger": true, "caller": true, "term": true, "index": true, "realtimetimestamp": true, "sourcerealtimetimestamp": true,
 	"type": true, "entitytype": true, "priority": true, "transport": true, "useragentversion": true, "oid": true}
 
 // secretKeyWords holds the substrings that mark a field as a secret.
-var secretWords = []string{"passw", "passphrase", "secret", "apikey", "accesskey", "privatekey", "authorization", "cookie", "credential",
+var secretKeyWords = []string{"passw", "passphrase", "secret", "apikey", "accesskey", "privatekey", "authorization", "cookie", "credential",
 	"token", "bearer", "jwt", "recoverycode", "encryptionkey", "signingkey", "sharedkey", "accountkey", "sessionkey", "masterkey", "privkey", "zitipwd",
 	"contraseña", "passwort", "kennwort", "motdepasse", "senha", "wachtwoord", "lösenord", "hasło", "пароль", "密码", "密碼", "パスワード", "비밀번호"}
 
@@ -50,19 +50,19 @@ var secretKeys = map[string]bool{"pwd": true, "pass": true, "otp": true, "totp":
 	"pgpass": true, "psk": true, "userpass": true, "hmac": true, "mfacode": true, "basicauth": true, "connectionstring": true, "dsn": true, "codeverifier": true}
 
 // metadataSuffixes mark a field as describing a secret rather than holding it, as in tokenType or secretName.
-var harmless = []string{"id", "type", "count", "name", "audience", "audiences", "expires", "expiresat", "expiry", "expiration", "ttl",
+var metadataSuffixes = []string{"id", "type", "count", "name", "audience", "audiences", "expires", "expiresat", "expiry", "expiration", "ttl",
 	"timeout", "length", "size", "url", "uri", "endpoint", "path", "file", "limit", "lifetime", "duration", "issuer", "status", "method",
 	"policy", "resetat", "age", "valid", "error", "enabled", "required", "minutes", "seconds", "bucket", "used", "remaining", "kind",
 	"algorithm", "alg", "version", "hint", "state", "len",
 	"attempts", "attempt", "changed", "failures", "errors", "usage", "source", "provider"}
 
 // secretClass returns Secret if the normalized key f names a secret, and "" otherwise.
-func secretKey(f string) Class {
+func secretClass(f string) Class {
 	if secretKeys[f] {
 		return Secret
 	}
 	hit := strings.HasSuffix(f, "pwd")
-	for _, w := range secretWords {
+	for _, w := range secretKeyWords {
 		if strings.Contains(f, w) {
 			hit = true
 			break
@@ -71,7 +71,7 @@ func secretKey(f string) Class {
 	if !hit {
 		return ""
 	}
-	for _, h := range harmless {
+	for _, h := range metadataSuffixes {
 		if strings.HasSuffix(f, h) {
 			return ""
 		}
@@ -89,7 +89,7 @@ type keyAtLevel struct {
 func (r *Redactor) classOf(key string) Class {
 	c, ok := r.keyClasses[keyAtLevel{key, r.mode}]
 	if !ok {
-		if c = r.classifyKey(key); len(r.keyClasses) < mostFields {
+		if c = r.classifyKey(key); len(r.keyClasses) < maxCachedKeys {
 			r.keyClasses[keyAtLevel{strings.Clone(key), r.mode}] = c
 		}
 	}
@@ -97,8 +97,8 @@ func (r *Redactor) classOf(key string) Class {
 }
 
 func (r *Redactor) classifyKey(key string) Class {
-	f := fold(key)
-	if c, ok := r.keys[f]; ok {
+	f := normalizeKey(key)
+	if c, ok := r.configuredKeys[f]; ok {
 		if (c == Pod || c == Namespace) && r.mode < Strict {
 			return ""
 		}
@@ -107,7 +107,7 @@ func (r *Redactor) classifyKey(key string) Class {
 	if at := strings.Index(key, "secret-"); at >= 0 && at+7 < len(key) && key[at+7] >= '0' && key[at+7] <= '9' {
 		return "" // the key contains an alias
 	}
-	if c := secretKey(f); c != "" {
+	if c := secretClass(f); c != "" {
 		return c
 	}
 	switch {
@@ -137,71 +137,71 @@ func (r *Redactor) classifyKey(key string) Class {
 }
 
 // redactField redacts s, the string value of the field key. The class is empty if the key does not imply one.
-func (r *Redactor) field(key string, class Class, s string, depth int) string {
+func (r *Redactor) redactField(key string, class Class, s string, depth int) string {
 	if s == "" {
 		return s
 	}
-	if class == "" && untouched[fold(key)] {
+	if class == "" && harmlessKeys[normalizeKey(key)] {
 		return s
 	}
 	switch class {
 	case "":
-		if out := r.text(s, depth+1); out != s || !addressKey(key) {
+		if out := r.redactOnce(s, depth+1); out != s || !isAddressKey(key) {
 			return out
 		}
-		return r.hostAndPort(s)
+		return r.redactHostPort(s)
 	case Node:
-		if r.own[fold(key)] {
+		if r.nodeNameKeys[normalizeKey(key)] {
 			r.Keep(s)
 		}
-		return string(r.private(nil, Node, s, depth+1))
+		return string(r.appendPrivate(nil, Node, s, depth+1))
 	case Secret:
-		if emptyValue(s) {
+		if isBlankSecret(s) {
 			return s
 		}
-		return r.put(Secret, s)
+		return r.replaceValue(Secret, s)
 	case Pod, Namespace:
-		return r.podField(class, s, depth)
+		return r.redactPodField(class, s, depth)
 	case Host:
-		return r.hostField(s, depth)
+		return r.redactHostField(s, depth)
 	case ID, Fingerprint:
 		if len(s) > 128 || strings.ContainsAny(s, " \n") || strings.Trim(s, "0123456789") == "" {
-			return r.text(s, depth+1)
+			return r.redactOnce(s, depth+1)
 		}
-		return r.put(class, s)
+		return r.replaceValue(class, s)
 	}
-	return r.name(class, s, depth)
+	return r.redactNameField(class, s, depth)
 }
 
 // redactNameField redacts the value of a field that holds the name of a user, identity, service or router.
-func (r *Redactor) name(class Class, s string, depth int) string {
+func (r *Redactor) redactNameField(class Class, s string, depth int) string {
 	v := strings.TrimSpace(s)
 	if _, err := netip.ParseAddr(v); err == nil || len(v) > 256 || strings.ContainsAny(v, "\n{}") {
-		return r.text(s, depth+1)
+		return r.redactOnce(s, depth+1)
 	}
-	if (class == Service || class == Router) && r.commonOnly(v) {
+	if (class == Service || class == Router) && r.onlyCommonWords(v) {
 		return s
 	}
 	if strings.Contains(v, "://") || strings.HasPrefix(v, "tls:") || strings.HasPrefix(v, "/") {
-		return r.text(s, depth+1)
+		return r.redactOnce(s, depth+1)
 	}
-	if r.stays(class, v) {
+	if r.isExempt(class, v) {
 		return s
 	}
-	if emailShape.get().MatchString(v) && emailShape.get().FindString(v) == v {
+	if emailPattern.get().MatchString(v) && emailPattern.get().FindString(v) == v {
 		class = Email
 	}
-	if out := r.text(v, depth+1); tokensOnly(r, out) { // a host, an address or an alias
+	if out := r.redactOnce(v, depth+1); onlyAliases(r, out) { // a host, an address or an alias
 		return strings.Replace(s, v, out, 1)
 	}
-	return strings.Replace(s, v, r.put(class, v), 1)
+	return strings.Replace(s, v, r.replaceValue(class, v), 1)
 }
 
 // onlyAliases reports whether s consists of one or more aliases and separators.
-func tokensOnly(r *Redactor, s string) bool {
+func onlyAliases(r *Redactor, s string) bool {
 	some := false
 	for _, w := range strings.FieldsFunc(s, func(c rune) bool { return strings.ContainsRune(" ,;/@:[]()", c) }) {
-		if !r.isToken(w) {
+		if !r.isAlias(w) {
 			return false
 		}
 		some = true
@@ -210,9 +210,9 @@ func tokensOnly(r *Redactor, s string) bool {
 }
 
 // onlyCommonWords reports whether every run of letters in s is a common word.
-func (r *Redactor) commonOnly(s string) bool {
+func (r *Redactor) onlyCommonWords(s string) bool {
 	for _, w := range strings.FieldsFunc(strings.ToLower(s), func(c rune) bool { return c < 'a' || c > 'z' }) {
-		if !r.common[w] {
+		if !r.commonWords[w] {
 			return false
 		}
 	}
@@ -220,24 +220,24 @@ func (r *Redactor) commonOnly(s string) bool {
 }
 
 // redactHostField redacts a field that holds a comma-separated list of hosts, each with an optional scheme and port.
-func (r *Redactor) hostField(s string, depth int) string {
+func (r *Redactor) redactHostField(s string, depth int) string {
 	if len(s) > 1024 || strings.ContainsAny(s, "\n{}\"=") {
-		return r.text(s, depth+1)
+		return r.redactOnce(s, depth+1)
 	}
 	if strings.Count(s, " ") > 0 && !strings.Contains(s, ",") {
-		return r.text(s, depth+1)
+		return r.redactOnce(s, depth+1)
 	}
 	parts := strings.Split(s, ",")
 	for i, p := range parts {
 		v := strings.TrimSpace(p)
-		out := r.text(v, depth+1)
+		out := r.redactOnce(v, depth+1)
 		if out == v {
 			host, rest := v, ""
-			if at := strings.LastIndexByte(v, ':'); at > 0 && digits(v[at+1:]) && !strings.Contains(v[:at], ":") {
+			if at := strings.LastIndexByte(v, ':'); at > 0 && isDigits(v[at+1:]) && !strings.Contains(v[:at], ":") {
 				host, rest = v[:at], v[at:]
 			}
-			if _, err := netip.ParseAddr(host); err != nil && hostShape(host) {
-				out = r.host(host) + rest
+			if _, err := netip.ParseAddr(host); err != nil && looksLikeHost(host) {
+				out = r.redactHost(host) + rest
 			}
 		}
 		parts[i] = strings.Replace(p, v, out, 1)
@@ -246,21 +246,21 @@ func (r *Redactor) hostField(s string, depth int) string {
 }
 
 // isAddressKey reports whether a field name implies an address, so that a value such as hera:6262 contains a host.
-func addressKey(key string) bool {
-	f := fold(key)
+func isAddressKey(key string) bool {
+	f := normalizeKey(key)
 	return strings.HasSuffix(f, "address") || strings.HasSuffix(f, "addr") || strings.HasSuffix(f, "endpoint")
 }
 
 // redactHostPort replaces the host if s has the form host:port.
-func (r *Redactor) hostAndPort(s string) string {
+func (r *Redactor) redactHostPort(s string) string {
 	host, port, ok := strings.Cut(s, ":")
-	if r.mode < Standard || !ok || !digits(port) || len(port) > 5 || !hostShape(host) {
+	if r.mode < Standard || !ok || !isDigits(port) || len(port) > 5 || !looksLikeHost(host) {
 		return s
 	}
-	return r.host(host) + ":" + port
+	return r.redactHost(host) + ":" + port
 }
 
-func digits(s string) bool {
+func isDigits(s string) bool {
 	for i := 0; i < len(s); i++ {
 		if s[i] < '0' || s[i] > '9' {
 			return false
@@ -270,7 +270,7 @@ func digits(s string) bool {
 }
 
 // looksLikeHost reports whether s has the syntax of a hostname or wildcard name and contains at least one letter.
-func hostShape(s string) bool {
+func looksLikeHost(s string) bool {
 	letter := false
 	for i := 0; i < len(s); i++ {
 		c := s[i]
@@ -284,7 +284,7 @@ func hostShape(s string) bool {
 }
 
 // isBlankSecret reports whether s stands for an absent or masked secret, such as "null" or "****".
-func emptyValue(s string) bool {
+func isBlankSecret(s string) bool {
 	switch strings.ToLower(strings.TrimSpace(s)) {
 	case "", "null", "nil", "<nil>", "none", "true", "false", "redacted", "[redacted]", "<redacted>", "n/a", "unset", "undefined":
 		return true

@@ -13,11 +13,11 @@ import (
 func recordShapes(text string) []string {
 	return []string{
 		text,
-		`{"level":"error","msg":"unhandled error returned to REST API","uri":` + line(text) + `}`,
-		`{"level":"error","msg":"request failed","circuitId":` + line(text) + `}`,
-		`{"level":"error","msg":` + line(`enrollment failure: (Post "https://ctrl.corp.example`+text+`": EOF)`) + `}`,
+		`{"level":"error","msg":"unhandled error returned to REST API","uri":` + toJSON(text) + `}`,
+		`{"level":"error","msg":"request failed","circuitId":` + toJSON(text) + `}`,
+		`{"level":"error","msg":` + toJSON(`enrollment failure: (Post "https://ctrl.corp.example`+text+`": EOF)`) + `}`,
 		`[  12.031]   ERROR ziti/router/enroll.Enroll: {url=[` + text + `]} request failed`,
-		`time="2026-01-05T10:00:00Z" level=error msg="request failed" path=` + line(text),
+		`time="2026-01-05T10:00:00Z" level=error msg="request failed" path=` + toJSON(text),
 		`(77)[        1.500]   ERROR ziti-sdk:ziti_ctrl.c:522 ctrl_body_cb() ctrl[ctrl.corp.example] API request[` + text +
 			`] failed code[UNAUTHORIZED] message[no]`,
 	}
@@ -30,7 +30,7 @@ func TestLevels_SecretsThatLookLikeIDsAreRemoved(t *testing.T) {
 			lines := append(recordShapes(query), recordShapes(base64.StdEncoding.EncodeToString([]byte(query)))[:3]...)
 			for _, mode := range []Mode{Secrets, Standard, Strict} {
 				for _, l := range lines { // one at a time, so that no line learns from another
-					if out := redactLines(t, mode, []string{l})[0]; leak(out, value) != "" {
+					if out := redactLines(t, mode, []string{l})[0]; findLeak(out, value) != "" {
 						t.Errorf("level %s: %s", mode, out)
 					}
 				}
@@ -73,7 +73,7 @@ func TestKnownName_IsReplacedInValuesThatAreKept(t *testing.T) {
 func TestLevels_EachRemovesWhatTheOneBelowRemoves(t *testing.T) {
 	var planted []string
 	for _, c := range canaries() {
-		planted = append(planted, recordShapes(oneLine(c.text))...)
+		planted = append(planted, recordShapes(escapeNewlines(c.text))...)
 	}
 	inputs := map[string][]string{"canaries": planted}
 	files, _ := filepath.Glob("../../testdata/logs/*/*.log")
@@ -89,7 +89,7 @@ func TestLevels_EachRemovesWhatTheOneBelowRemoves(t *testing.T) {
 	}
 	wordsOf := func(s string) map[string]bool {
 		words := map[string]bool{}
-		for from, to := range runs(s) {
+		for from, to := range wordSpans(s) {
 			words[s[from:to]] = true
 		}
 		return words
@@ -101,7 +101,7 @@ func TestLevels_EachRemovesWhatTheOneBelowRemoves(t *testing.T) {
 			for i := range lines {
 				original, kept := wordsOf(lines[i]), wordsOf(lower[i])
 				for word := range wordsOf(higher[i]) {
-					isAliasPart := len(word) < 4 || inToken(word+"-1", 0, len(word))
+					isAliasPart := len(word) < 4 || isAliasPrefix(word+"-1", 0, len(word))
 					if original[word] && !kept[word] && !isAliasPart {
 						t.Fatalf("%s: level %s keeps %q:\n%s\n%s", name, mode, word, lower[i], higher[i])
 					}

@@ -9,37 +9,37 @@ import "strings"
 //
 // The prefix comes from a log collector. The fields and message of an OpenZiti record are redacted by their structure;
 // any other text is searched for patterns.
-func (r *Redactor) whole(dst []byte, s string) []byte {
-	r.hear(s)
+func (r *Redactor) appendRedacted(dst []byte, s string) []byte {
+	r.collectWords(s)
 	if r.mode < Standard || len(s) < 3 {
-		return append(dst, r.settled(s, 0)...)
+		return append(dst, r.redactUntilStable(s, 0)...)
 	}
 	s = r.withoutSecrets(s)
-	at, h := recordAt(s)
+	at, h := findRecord(s)
 	if h.Tag != "" { // a tagged line, which any program may have written
-		dst, s = append(dst, r.settled(s[:at+h.End], 0)...), s[at+h.End:]
+		dst, s = append(dst, r.redactUntilStable(s[:at+h.End], 0)...), s[at+h.End:]
 		if strings.Contains(h.Tag, ".c:") { // the tag is a source location in the C SDK
-			if out, ok := r.said(dst, s, 0); ok {
+			if out, ok := r.appendMessage(dst, s, 0); ok {
 				return out
 			}
-			return r.reason(dst, s, 0)
+			return r.appendFreeText(dst, s, 0)
 		}
-		at, h = recordAt(s)
+		at, h = findRecord(s)
 	}
 	if at >= 0 {
-		if out, ok := r.spoken(r.front(dst, s[:at]), s[at:], h.End); ok {
+		if out, ok := r.appendRecord(r.appendCollectorPrefix(dst, s[:at]), s[at:], h.End); ok {
 			return out
 		}
 	}
-	if out, ok := r.said(dst, s, 0); ok {
+	if out, ok := r.appendMessage(dst, s, 0); ok {
 		return out
 	}
 	word := strings.TrimSpace(s)
 	// a lone word continues a multiline message
-	all := r.mode >= Strict || r.now != nil && shortName(word) && !drawn(word)
-	out := r.words(r.settled(s, 0), all)
+	all := r.mode >= Strict || r.current != nil && isShortName(word) && !isGeneratedID(word)
+	out := r.redactUnknownWords(r.redactUntilStable(s, 0), all)
 	for range 3 { // replacing a word such as "build" can expose an address
-		next := r.words(r.settled(out, 0), all)
+		next := r.redactUnknownWords(r.redactUntilStable(out, 0), all)
 		if r.mode < Strict || next == out {
 			break
 		}

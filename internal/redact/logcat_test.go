@@ -2,7 +2,7 @@ package redact
 
 import "testing"
 
-func TestLogcatIsRedactedAsTheLinesBehindIt(t *testing.T) {
+func TestRedact_LogcatLines(t *testing.T) {
 	lines := []string{
 		"11-22 19:32:10.476  7181  7205 E ziti-sdk:ziti.c:21 request_cb(): ctrl[ctrl.example.com:1280] has no identity[alice]",
 		"11-22 19:32:10.476 E/ziti-sdk:ziti.c:21 request_cb()( 7181): ctrl[ctrl.example.com:1280] has no identity[alice]",

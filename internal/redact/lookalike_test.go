@@ -123,7 +123,7 @@ var lookalikes = []string{
 	`0xdeadbeef 0x7f3c 12345678 1e9`,
 }
 
-func TestLookalikes(t *testing.T) {
+func TestRedact_KeepsLookalikes(t *testing.T) {
 	if len(lookalikes) < 60 {
 		t.Fatalf("only %d", len(lookalikes))
 	}

@@ -73,7 +73,7 @@ var builtinClasses = []Class{
 }
 
 // minMode returns the lowest mode that redacts values of class c.
-func (c Class) from() Mode {
+func (c Class) minMode() Mode {
 	switch c {
 	case Secret:
 		return Secrets

@@ -9,7 +9,7 @@ import (
 )
 
 // A value must be found at any depth, and a result cached for deep nesting must not be reused for shallow nesting.
-func TestNestingHidesNothing(t *testing.T) {
+func TestRedact_DeeplyNestedValues(t *testing.T) {
 	quoted := func(s string) string {
 		b, err := json.Marshal(s)
 		if err != nil {
@@ -41,7 +41,7 @@ func TestNestingHidesNothing(t *testing.T) {
 			flat := `{"detail":` + value + `,"level":"error","msg":"x"}`
 			for i, line := range redactLines(t, Standard, []string{deep, flat}) {
 				for _, canary := range []string{address, secret} {
-					if where := leak(line, canary); where != "" {
+					if where := findLeak(line, canary); where != "" {
 						t.Fatalf("%s, %d deep, line %d: %q is there %s: %s", name, n, i, canary, where, line)
 					}
 				}

@@ -4,17 +4,17 @@ import "strings"
 
 var (
 	// +34 600 111 222, +1 (202) 555-0143, or a number without a country code after a word such as "phone"
-	phone = later(`(?:^|[^\w.+])(\+[1-9]\d{0,2}[ \-]?\(?\d{1,4}\)?(?:[ \-]?\d{2,4}){2,4})\b|(?i:\b(?:phone|tel|mobile|fax|call)[ :.=]{1,2})(\d{2,4}(?:[ \-]?\d{2,4}){2,4})\b`)
+	phonePattern = newLazyRegexp(`(?:^|[^\w.+])(\+[1-9]\d{0,2}[ \-]?\(?\d{1,4}\)?(?:[ \-]?\d{2,4}){2,4})\b|(?i:\b(?:phone|tel|mobile|fax|call)[ :.=]{1,2})(\d{2,4}(?:[ \-]?\d{2,4}){2,4})\b`)
 	// 4111 1111 1111 1111
-	card = later(`(?:^|[^\w.\-])([3-6]\d{3}(?:[ \-]?\d{4}){2}[ \-]?\d{1,4})(?:[^\w.\-]|$)`)
+	cardPattern = newLazyRegexp(`(?:^|[^\w.\-])([3-6]\d{3}(?:[ \-]?\d{4}){2}[ \-]?\d{1,4})(?:[^\w.\-]|$)`)
 	// 02:42:ac:11:00:02, but not part of a longer fingerprint
-	mac = later(`(?:^|[^\w:\-])([0-9a-fA-F]{2}(?::[0-9a-fA-F]{2}){5}|[0-9a-fA-F]{2}(?:-[0-9a-fA-F]{2}){5})(?:[^\w:\-]|$)`)
+	macPattern = newLazyRegexp(`(?:^|[^\w:\-])([0-9a-fA-F]{2}(?::[0-9a-fA-F]{2}){5}|[0-9a-fA-F]{2}(?:-[0-9a-fA-F]{2}){5})(?:[^\w:\-]|$)`)
 )
 
 // redactNumbers replaces phone numbers, payment card numbers and MAC addresses.
-func (r *Redactor) numbers(s string) string {
-	if strings.IndexByte(s, '+') >= 0 || strings.IndexByte(s, ' ') >= 0 && mayCall(s) {
-		s = r.replace(s, phone, func(v string) string { return r.put(Phone, v) })
+func (r *Redactor) redactNumbers(s string) string {
+	if strings.IndexByte(s, '+') >= 0 || strings.IndexByte(s, ' ') >= 0 && hasPhoneKeyword(s) {
+		s = r.replaceMatches(s, phonePattern, func(v string) string { return r.replaceValue(Phone, v) })
 	}
 	longest, run := 0, 0
 	for i := range len(s) {
@@ -27,21 +27,21 @@ func (r *Redactor) numbers(s string) string {
 		}
 	}
 	if longest >= 13 {
-		s = r.replace(s, card, func(v string) string {
-			if !luhn(v) {
+		s = r.replaceMatches(s, cardPattern, func(v string) string {
+			if !isCardNumber(v) {
 				return v
 			}
-			return r.put(Secret, v)
+			return r.replaceValue(Secret, v)
 		})
 	}
 	if strings.Count(s, ":") >= 5 || strings.Count(s, "-") >= 5 {
-		s = r.replace(s, mac, func(v string) string { return r.put(Device, v) })
+		s = r.replaceMatches(s, macPattern, func(v string) string { return r.replaceValue(Device, v) })
 	}
 	return s
 }
 
 // hasPhoneKeyword reports whether s contains a word that can introduce a phone number.
-func mayCall(s string) bool {
+func hasPhoneKeyword(s string) bool {
 	low := strings.ToLower(s)
 	for _, w := range []string{"phone", "tel", "mobile", "fax", "call"} {
 		if strings.Contains(low, w) {
@@ -52,7 +52,7 @@ func mayCall(s string) bool {
 }
 
 // isCardNumber reports whether s has at least 13 digits and passes the Luhn check.
-func luhn(s string) bool {
+func isCardNumber(s string) bool {
 	sum, n := 0, 0
 	for i := len(s) - 1; i >= 0; i-- {
 		if s[i] < '0' || s[i] > '9' {

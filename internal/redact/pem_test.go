@@ -14,7 +14,7 @@ c2VjcmV0c2VjcmV0c2VjcmV0
 ---- END SSH2 ENCRYPTED PRIVATE KEY ---- and went on
 raft entered follower state on zbox`
 
-func TestAKeyOfSSH2OverLines(t *testing.T) {
+func TestStream_MultilineSSH2Key(t *testing.T) {
 	lines := strings.Split(ssh2Key, "\n")
 	out := strings.Join(redactLines(t, Secrets, lines), "\n")
 	for _, v := range []string{"carolmeyer", "zbox77", "P2/56w", "c2VjcmV0"} {
@@ -30,9 +30,9 @@ func TestAKeyOfSSH2OverLines(t *testing.T) {
 }
 
 // Skipped lines must still open and close PEM blocks.
-func TestABlockThatIsPassedOverIsKnownOf(t *testing.T) {
+func TestStream_SkipTracksPEMBlocks(t *testing.T) {
 	for passed := 1; passed <= 5; passed++ {
-		r, err := New(Secrets, statementsOf(t))
+		r, err := New(Secrets, mustLoadStatements(t))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -3,7 +3,7 @@ package redact
 import "testing"
 
 // Strict mode replaces Kubernetes pods and namespaces, but not OpenZiti's event namespaces or its own vocabulary.
-func TestWhatIsNoPodStays(t *testing.T) {
+func TestRedactPods_KeepsEventNamespaces(t *testing.T) {
 	lines := []string{
 		`{"namespace":"cluster","eventType":"state.is_leaderless"}`,
 		`{"namespace":"fabric.circuits","msg":"x"} namespace=entityChange namespace=usage`,

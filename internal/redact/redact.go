@@ -10,59 +10,59 @@ import (
 
 // Redactor replaces private values with aliases. Use one Redactor per run. It is not safe for concurrent use.
 type Redactor struct {
-	mode    Mode
-	book    *book
-	keys    map[string]Class  // class of a field's values, by normalized field name
-	classes map[Class]bool    // all valid alias prefixes
-	shapes  []Pattern         // from configurations
-	hosts   map[string]bool   // domains that are kept, with their subdomains
-	keep    map[string]bool   // lowercase values that are kept, except as secrets
-	common  map[string]bool   // lowercase words that are not private
-	own     map[string]bool   // normalized fields in which a node logs its own name
-	texts   *statements       // OpenZiti's log statements; may be nil
-	fields  map[string]*key   // cache of lookupField
-	fronts  map[string]string // cache of appendCollectorPrefix
-	left    map[string]int    // counts of unknown words that were kept
-	known   index             // values to search for in free text
-	sorted  *inOrder          // the same values, for clipped text; built on demand
-	marks   []int             // stack of placeholder offsets of the statements in progress
-	members []member          // stack of members of the JSON objects in progress
-	out     []byte            // output buffer
-	seen    memory            // cache of redactOnce
-	room    int               // bytes that the caches may still use
-	met     [1 << 14]uint32   // hashes for seenBefore
-	age     int               // number of calls to clearCaches
-	counted []Class           // replacements not yet added to a stream's counts
-	noted   int               // number of calls to noteUnknownWord
-	sources []*Stream
-	now     *Stream  // receives the counts; nil disables counting and caching
-	learn   bool     // values are being collected and output is discarded
-	only    *words   // restricts learning; nil to learn everything
-	studied *studied // lines that were already learned
-	hears   *words   // receives all words while a LearnFilter is built
-	lot     *lot     // the batch that is being filled
-	sent    *lot     // the batch that the workers are processing
-	lanes   []*Redactor
-	lane
+	mode            Mode
+	aliases         *aliasTable
+	configuredKeys  map[string]Class      // class of a field's values, by normalized field name
+	classes         map[Class]bool        // all valid alias prefixes
+	configPatterns  []Pattern             // from configurations
+	allowedHosts    map[string]bool       // domains that are kept, with their subdomains
+	allowedValues   map[string]bool       // lowercase values that are kept, except as secrets
+	commonWords     map[string]bool       // lowercase words that are not private
+	nodeNameKeys    map[string]bool       // normalized fields in which a node logs its own name
+	statements      *statementIndex       // OpenZiti's log statements; may be nil
+	fieldCache      map[string]*fieldInfo // cache of lookupField
+	prefixCache     map[string]string     // cache of appendCollectorPrefix
+	keptWords       map[string]int        // counts of unknown words that were kept
+	knownIndex      valueIndex            // values to search for in free text
+	sortedKnown     *sortedValueList      // the same values, for clipped text; built on demand
+	offsets         []int                 // stack of placeholder offsets of the statements in progress
+	members         []jsonMember          // stack of members of the JSON objects in progress
+	out             []byte                // output buffer
+	textCache       resultCache           // cache of redactOnce
+	cacheBudget     int                   // bytes that the caches may still use
+	recentHashes    [1 << 14]uint32       // hashes for seenBefore
+	cacheGeneration int                   // number of calls to clearCaches
+	pendingCounts   []Class               // replacements not yet added to a stream's counts
+	numNoted        int                   // number of calls to noteUnknownWord
+	sources         []*Stream
+	current         *Stream       // receives the counts; nil disables counting and caching
+	learning        bool          // values are being collected and output is discarded
+	learnFilter     *wordFilter   // restricts learning; nil to learn everything
+	learned         *learnedLines // lines that were already learned
+	wordCollector   *wordFilter   // receives all words while a LearnFilter is built
+	pending         *batch        // the batch that is being filled
+	running         *batch        // the batch that the workers are processing
+	workers         []*Redactor
+	workerState
 
-	secretsPass bool                 // withoutSecrets has lowered mode temporarily
-	seenSecrets memory               // the counterpart of textCache for withoutSecrets
-	keyClasses  map[keyAtLevel]Class // cache of classOf
+	secretsPass  bool                 // withoutSecrets has lowered mode temporarily
+	secretsCache resultCache          // the counterpart of textCache for withoutSecrets
+	keyClasses   map[keyAtLevel]Class // cache of classOf
 }
 
 // New returns a Redactor that uses the built-in configuration, extended by configs.
 func New(mode Mode, configs ...*Config) (*Redactor, error) {
 	r := &Redactor{
-		lot: &lot{}, sent: &lot{}, mode: mode, book: newBook(), room: mostRemembered,
-		keys: map[string]Class{}, keyClasses: map[keyAtLevel]Class{}, classes: map[Class]bool{},
-		hosts: map[string]bool{}, keep: map[string]bool{}, common: map[string]bool{}, own: map[string]bool{},
-		fields: map[string]*key{}, fronts: map[string]string{}, left: map[string]int{},
-		seen: memory{}, seenSecrets: memory{},
+		pending: &batch{}, running: &batch{}, mode: mode, aliases: newAliasTable(), cacheBudget: maxCacheBytes,
+		configuredKeys: map[string]Class{}, keyClasses: map[keyAtLevel]Class{}, classes: map[Class]bool{},
+		allowedHosts: map[string]bool{}, allowedValues: map[string]bool{}, commonWords: map[string]bool{}, nodeNameKeys: map[string]bool{},
+		fieldCache: map[string]*fieldInfo{}, prefixCache: map[string]string{}, keptWords: map[string]int{},
+		textCache: resultCache{}, secretsCache: resultCache{},
 	}
 	for _, c := range builtinClasses {
 		r.classes[c] = true
 	}
-	base, err := base()
+	base, err := builtinConfig()
 	if err != nil {
 		return nil, err
 	}
@@ -70,41 +70,41 @@ func New(mode Mode, configs ...*Config) (*Redactor, error) {
 		for class, keys := range c.Keys {
 			r.classes[class] = true
 			for _, k := range keys {
-				r.keys[fold(k)] = class
+				r.configuredKeys[normalizeKey(k)] = class
 			}
 		}
 		for _, p := range c.Patterns {
 			r.classes[p.Class] = true
-			r.shapes = append(r.shapes, p)
+			r.configPatterns = append(r.configPatterns, p)
 		}
 		for _, h := range c.Allow.Hosts {
-			r.hosts[strings.ToLower(h)] = true
+			r.allowedHosts[strings.ToLower(h)] = true
 		}
 		for _, v := range c.Allow.Values {
-			r.keep[strings.ToLower(v)] = true
+			r.allowedValues[strings.ToLower(v)] = true
 		}
 		for _, name := range c.Names {
-			r.spread(Name, name)
+			r.addKnownValue(Name, name)
 		}
 		for _, w := range c.Common {
-			r.common[w] = true
+			r.commonWords[w] = true
 		}
 		for _, k := range c.Own {
-			r.own[fold(k)] = true
+			r.nodeNameKeys[normalizeKey(k)] = true
 		}
 		if c.statements != nil {
-			r.texts = c.statements
-			maps.Copy(r.common, c.statements.words)
+			r.statements = c.statements
+			maps.Copy(r.commonWords, c.statements.words)
 		}
 	}
-	for w := range strings.FieldsSeq(plainWords) {
-		r.common[w] = true
+	for w := range strings.FieldsSeq(dictionary) {
+		r.commonWords[w] = true
 	}
 	return r, nil
 }
 
 // builtinConfig returns the parsed built-in configuration.
-var base = sync.OnceValues(func() (*Config, error) { return Load("builtin.yaml", builtin) })
+var builtinConfig = sync.OnceValues(func() (*Config, error) { return Load("builtin.yaml", builtinYAML) })
 
 // Mode returns the redaction level.
 func (r *Redactor) Mode() Mode { return r.mode }
@@ -116,56 +116,56 @@ func (r *Redactor) Keep(names ...string) {
 		return
 	}
 	for _, n := range names {
-		if shortName(n) && !r.keep[folded(n)] {
-			if r.book.frozen {
-				r.book.late = true
+		if isShortName(n) && !r.allowedValues[lowerASCII(n)] {
+			if r.aliases.readOnly {
+				r.aliases.missed = true
 				return
 			}
 			n = strings.Clone(n)
-			if r.side {
-				r.kept = append(r.kept, n)
+			if r.learningWorker {
+				r.newlyAllowed = append(r.newlyAllowed, n)
 			}
-			r.keep[strings.ToLower(n)], r.keep[folded(n)] = true, true
-			r.forget()
+			r.allowedValues[strings.ToLower(n)], r.allowedValues[lowerASCII(n)] = true, true
+			r.clearCaches()
 		}
 	}
 }
 
 // isShortName reports whether s could be a node name: one word of at most 40 bytes that is not a DNS name.
-func shortName(s string) bool {
+func isShortName(s string) bool {
 	if len(s) == 0 || len(s) > 40 {
 		return false
 	}
 	for _, c := range s {
-		if !letterOrDigit(c) && c != '_' && c != '-' && c != '.' {
+		if !isLetterOrDigit(c) && c != '_' && c != '-' && c != '.' {
 			return false
 		}
 	}
-	return !domain(s)
+	return !isDomain(s)
 }
 
 // finishLearning processes the queued lines and switches from learning to redacting. It does nothing if r is not
 // learning.
-func (r *Redactor) settle() {
-	if r.learn {
+func (r *Redactor) finishLearning() {
+	if r.learning {
 		r.Flush()
-		r.learn, r.book.drafts, r.lanes = false, false, nil
-		r.forget()
+		r.learning, r.aliases.learning, r.workers = false, false, nil
+		r.clearCaches()
 	}
 }
 
 // redactUntilStable redacts s repeatedly until it stops changing, which makes redaction idempotent. One pass may not be
 // enough, because an alias can change where a neighboring value appears to end.
-func (r *Redactor) settled(s string, depth int) string {
-	out := r.text(s, depth)
-	if out == s || r.learn {
+func (r *Redactor) redactUntilStable(s string, depth int) string {
+	out := r.redactOnce(s, depth)
+	if out == s || r.learning {
 		return out
 	}
-	now := r.now
-	r.now = nil // later passes are not counted
-	defer func() { r.now = now }()
+	now := r.current
+	r.current = nil // later passes are not counted
+	defer func() { r.current = now }()
 	for range 6 {
-		next := r.text(out, depth)
+		next := r.redactOnce(out, depth)
 		if next == out {
 			break
 		}
@@ -179,8 +179,8 @@ func (r *Redactor) Text(s string) string {
 	if r.mode == Off {
 		return s
 	}
-	r.settle()
-	return string(r.whole(nil, r.pemBlocks(s)))
+	r.finishLearning()
+	return string(r.appendRedacted(nil, r.redactPEM(s)))
 }
 
 // RedactKnown replaces only the values that were learned from the logs. Use it for text written by rules, whose
@@ -189,42 +189,42 @@ func (r *Redactor) Known(s string) string {
 	if r.mode == Off {
 		return s
 	}
-	r.settle()
-	r.hear(s)
-	if len(s) > longestKnown { // values this long are not indexed
-		s = r.secrets(s)
+	r.finishLearning()
+	r.collectWords(s)
+	if len(s) > maxSearchBytes { // values this long are not indexed
+		s = r.redactSecrets(s)
 	}
-	s = r.addresses(s, true)
-	return r.knownValues(s)
+	s = r.redactAddresses(s, true)
+	return r.redactKnownValues(s)
 }
 
 // countReplacement counts one replaced value of class c for the current stream.
-func (r *Redactor) count(c Class) {
-	if r.now != nil {
-		r.counted = append(r.counted, c)
+func (r *Redactor) countReplacement(c Class) {
+	if r.current != nil {
+		r.pendingCounts = append(r.pendingCounts, c)
 	}
 }
 
 // replaceValue returns the alias for value and counts the replacement. The value is searched for in free text from then
 // on. An exempt value is returned unchanged.
-func (r *Redactor) put(c Class, value string) string {
-	r.hear(value)
-	if r.stays(c, value) {
+func (r *Redactor) replaceValue(c Class, value string) string {
+	r.collectWords(value)
+	if r.isExempt(c, value) {
 		return value
 	}
-	r.count(c)
-	if r.unseen(value) {
+	r.countReplacement(c)
+	if r.filterExcludesValue(value) {
 		return "name-1"
 	}
-	v := r.book.entry(c, shortened(value))
-	r.seek(v)
-	return r.book.given(v)
+	v := r.aliases.findOrInsert(c, abbreviate(value))
+	r.enableSearch(v)
+	return r.aliases.useAlias(v)
 }
 
 // isExempt reports whether a value of class c is kept: it is empty, allowed or already an alias, or the mode is too
 // low.
-func (r *Redactor) stays(c Class, value string) bool {
-	return value == "" || c.from() > r.mode || r.isToken(value) || c != Secret && r.keeps(value)
+func (r *Redactor) isExempt(c Class, value string) bool {
+	return value == "" || c.minMode() > r.mode || r.isAlias(value) || c != Secret && r.isAllowed(value)
 }
 
 // Summary counts the replacements by class, in total and for each source.
@@ -245,7 +245,7 @@ type SourceCounts struct {
 func (r *Redactor) Summary() Summary {
 	out := Summary{Mode: r.mode.String(), Classes: map[Class]int{}, Sources: []SourceCounts{}}
 	for _, s := range r.sources {
-		c := maps.Clone(s.seen)
+		c := maps.Clone(s.learnedCounts)
 		for k, n := range s.counts {
 			c[k] = max(c[k], n)
 		}
@@ -261,7 +261,7 @@ func (r *Redactor) Summary() Summary {
 func (r *Redactor) Recount() {
 	for _, s := range r.sources {
 		clear(s.counts)
-		clear(s.seen)
+		clear(s.learnedCounts)
 	}
 }
 
@@ -281,8 +281,8 @@ type Left struct {
 // Review summarizes the output so far. The most frequent kept words come first.
 func (r *Redactor) Check() Check {
 	var c Check
-	for i := range r.book.values {
-		switch v := &r.book.values[i]; {
+	for i := range r.aliases.entries {
+		switch v := &r.aliases.entries[i]; {
 		case !v.written:
 		case v.class == Secret:
 			c.Secrets++
@@ -292,8 +292,8 @@ func (r *Redactor) Check() Check {
 			c.Names++
 		}
 	}
-	for _, w := range slices.Sorted(maps.Keys(r.left)) {
-		c.Left = append(c.Left, Left{w, r.left[w]})
+	for _, w := range slices.Sorted(maps.Keys(r.keptWords)) {
+		c.Left = append(c.Left, Left{w, r.keptWords[w]})
 	}
 	slices.SortStableFunc(c.Left, func(a, b Left) int { return b.Count - a.Count })
 	return c

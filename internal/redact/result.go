@@ -13,7 +13,7 @@ import (
 
 // logExtensionPattern splits a file name such as ctrl1.log.2.gz or ctrl1.json-20261122.zst into its stem, which may be
 // a hostname, and its extensions.
-var ending = later(`(?s)^(.*?)((?:\.(?:log|json|jsonl|ndjson|txt|out|err|gz|zst|zip|tar|tgz|yml|yaml|pem|crt|cert|cas)` +
+var logExtensionPattern = newLazyRegexp(`(?s)^(.*?)((?:\.(?:log|json|jsonl|ndjson|txt|out|err|gz|zst|zip|tar|tgz|yml|yaml|pem|crt|cert|cas)` +
 	`(?:[.-]\d[\dT:_-]{0,24})?)*)$`)
 
 // RedactFileName redacts the name of a source or file. Below mode Strict, a stem without dots is kept unless it is a
@@ -23,13 +23,13 @@ func (r *Redactor) Name(name string) string {
 		return name
 	}
 	dir, base := path.Split(name)
-	parts := ending.get().FindStringSubmatch(base)
+	parts := logExtensionPattern.get().FindStringSubmatch(base)
 	stem, ext := parts[1], parts[2]
 	out := r.Text(stem)
 	if r.mode >= Strict {
 		dir = ""
-		if out == stem && shortName(stem) && stem != "-" {
-			out = r.put(Node, stem)
+		if out == stem && isShortName(stem) && stem != "-" {
+			out = r.replaceValue(Node, stem)
 		}
 	}
 	return r.Text(dir) + out + ext
@@ -48,11 +48,11 @@ func (r *Redactor) AssignRoles(nodes []diagnosis.Node) {
 	for _, n := range nodes {
 		class, ok := roleClasses[n.Kind]
 		switch {
-		case r.isToken(n.Name): // a real name that looks like an alias stays, so no other value may get it
+		case r.isAlias(n.Name): // a real name that looks like an alias stays, so no other value may get it
 			c := Class(n.Name[:strings.LastIndexByte(n.Name, '-')])
-			r.book.next[c] = max(r.book.next[c], number(n.Name))
-		case ok && shortName(n.Name) && hostShape(n.Name) && !r.stays(class, n.Name) && !r.isCommon(n.Name):
-			r.book.entry(class, n.Name)
+			r.aliases.lastNumber[c] = max(r.aliases.lastNumber[c], aliasNumber(n.Name))
+		case ok && isShortName(n.Name) && looksLikeHost(n.Name) && !r.isExempt(class, n.Name) && !r.isCommonWord(n.Name):
+			r.aliases.findOrInsert(class, n.Name)
 		}
 	}
 }
@@ -114,9 +114,9 @@ func (r *Redactor) Result(res *diagnosis.Result) {
 	if r.mode == Off {
 		return
 	}
-	r.settle()
+	r.finishLearning()
 	for _, n := range res.Nodes { // first, so that texts which mention a node find its alias
-		r.nodeName(n.Name)
+		r.redactNodeName(n.Name)
 	}
 	r.Struct(res)
 }
@@ -125,24 +125,24 @@ func (r *Redactor) Result(res *diagnosis.Result) {
 // and are left alone.
 func (r *Redactor) Struct(p any) {
 	if r.mode != Off {
-		r.settle()
-		r.walk(reflect.ValueOf(p), asText)
+		r.finishLearning()
+		r.redactReflected(reflect.ValueOf(p), asText)
 	}
 }
 
-func (r *Redactor) walk(v reflect.Value, t treatment) {
+func (r *Redactor) redactReflected(v reflect.Value, t treatment) {
 	switch v.Kind() {
 	case reflect.String:
 		if v.Type() == reflect.TypeFor[string]() && v.Len() > 0 {
-			v.SetString(r.treat(v.String(), t))
+			v.SetString(r.applyTreatment(v.String(), t))
 		}
 	case reflect.Pointer:
 		if !v.IsNil() {
-			r.walk(v.Elem(), t)
+			r.redactReflected(v.Elem(), t)
 		}
 	case reflect.Slice, reflect.Array:
 		for i := range v.Len() {
-			r.walk(v.Index(i), t)
+			r.redactReflected(v.Index(i), t)
 		}
 	case reflect.Map:
 		keys := v.MapKeys()
@@ -150,15 +150,15 @@ func (r *Redactor) walk(v reflect.Value, t treatment) {
 		for _, key := range keys {
 			elem := reflect.New(v.Type().Elem()).Elem()
 			elem.Set(v.MapIndex(key))
-			r.walk(elem, t)
+			r.redactReflected(elem, t)
 			v.SetMapIndex(key, elem)
 		}
 	case reflect.Struct:
-		r.walkStruct(v)
+		r.redactStructFields(v)
 	}
 }
 
-func (r *Redactor) walkStruct(v reflect.Value) {
+func (r *Redactor) redactStructFields(v reflect.Value) {
 	switch x := v.Addr().Interface().(type) {
 	case *diagnosis.Redaction: // built from redacted values
 		return
@@ -167,7 +167,7 @@ func (r *Redactor) walkStruct(v reflect.Value) {
 	}
 	for i := range v.NumField() {
 		if f := v.Type().Field(i); f.IsExported() {
-			r.walk(v.Field(i), treatments[v.Type().Name()+"."+f.Name])
+			r.redactReflected(v.Field(i), treatments[v.Type().Name()+"."+f.Name])
 		}
 	}
 	switch x := v.Addr().Interface().(type) {
@@ -177,34 +177,34 @@ func (r *Redactor) walkStruct(v reflect.Value) {
 		x.Expect = r.noteAliases(x.Expect, x.Command)
 	case *diagnosis.Unknown:
 		if r.mode >= Standard { // a template may contain only part of a name
-			x.Template = r.words(x.Template, true)
+			x.Template = r.redactUnknownWords(x.Template, true)
 		}
 	}
 }
 
-func (r *Redactor) treat(s string, t treatment) string {
-	r.hear(s)
+func (r *Redactor) applyTreatment(s string, t treatment) string {
+	r.collectWords(s)
 	switch t {
 	case asIs:
 		return s
 	case asNode:
-		return r.nodeName(s)
+		return r.redactNodeName(s)
 	case asSource:
 		return r.Name(s)
 	case asRuleText:
 		return r.Known(s)
 	case asQuoting:
-		return r.learnedWords(r.Known(r.withoutSecrets(s)))
+		return r.redactLearnedWords(r.Known(r.withoutSecrets(s)))
 	case asProse:
-		return r.learnedWords(r.settled(r.pemBlocks(s), 0))
+		return r.redactLearnedWords(r.redactUntilStable(r.redactPEM(s), 0))
 	case asCommand:
-		return r.command(s)
+		return r.redactCommand(s)
 	case asRecord:
-		return r.seam(s)
+		return r.redactClipped(s)
 	case asID:
-		return r.drawnID(s)
+		return r.redactID(s)
 	case asNumber:
-		return r.figures(s)
+		return r.redactScalar(s)
 	}
 	return r.Text(s)
 }
@@ -212,17 +212,17 @@ func (r *Redactor) treat(s string, t treatment) string {
 // redactLearnedWords replaces the words of s that were replaced in the logs, and those that were cut short and so
 // cannot be looked up. Unlike RedactText, it does not guess at other unfamiliar words, which in zlog's own prose are
 // not names.
-func (r *Redactor) learnedWords(s string) string {
+func (r *Redactor) redactLearnedWords(s string) string {
 	if r.mode < Standard {
 		return s
 	}
 	var b strings.Builder
 	last := 0
 	for from, to := range r.unknownWords(s) {
-		v := r.book.find(s[from:to])
-		if v != nil && v.token != "" || strings.HasPrefix(s[to:], "…") {
+		v := r.aliases.find(s[from:to])
+		if v != nil && v.alias != "" || strings.HasPrefix(s[to:], "…") {
 			b.WriteString(s[last:from])
-			b.WriteString(r.put(Word, s[from:to]))
+			b.WriteString(r.replaceValue(Word, s[from:to]))
 			last = to
 		}
 	}
@@ -230,12 +230,12 @@ func (r *Redactor) learnedWords(s string) string {
 }
 
 // redactNodeName redacts the name of a node. Below level Strict, short names are kept unless they identify a host.
-func (r *Redactor) nodeName(n string) string {
+func (r *Redactor) redactNodeName(n string) string {
 	if n == "" || n == diagnosis.ThisNode {
 		return n
 	}
 	if r.mode >= Strict {
-		return r.put(Node, n)
+		return r.replaceValue(Node, n)
 	}
 	return r.Text(n)
 }
@@ -244,9 +244,9 @@ func (r *Redactor) nodeName(n string) string {
 // fail or act on the wrong entity.
 func (r *Redactor) noteAliases(text, command string) string {
 	var aliases []string
-	separator := func(c rune) bool { return c >= 0x80 || !wordByte(byte(c)) && c != '-' && c != '.' }
+	separator := func(c rune) bool { return c >= 0x80 || !isWordByte(byte(c)) && c != '-' && c != '.' }
 	for word := range strings.FieldsFuncSeq(command, separator) {
-		if word = strings.Trim(word, ".-"); r.isToken(word) && !slices.Contains(aliases, word) {
+		if word = strings.Trim(word, ".-"); r.isAlias(word) && !slices.Contains(aliases, word) {
 			aliases = append(aliases, word)
 		}
 	}
@@ -261,27 +261,27 @@ func (r *Redactor) noteAliases(text, command string) string {
 }
 
 // redactID redacts a value that should be a generated ID. Any other value is treated as a name.
-func (r *Redactor) drawnID(id string) string {
+func (r *Redactor) redactID(id string) string {
 	if r.mode < Standard {
 		return id
 	}
-	return string(r.private(nil, ID, id, 0))
+	return string(r.appendPrivate(nil, ID, id, 0))
 }
 
 // redactScalar redacts a value that should be a number or a version.
-func (r *Redactor) figures(s string) string {
+func (r *Redactor) redactScalar(s string) string {
 	if r.mode < Standard || s == "" {
 		return s
 	}
-	return string(r.harmless(nil, s))
+	return string(r.appendHarmless(nil, s))
 }
 
 // redactCommand is like RedactKnown for a shell command. It also finds names with an apostrophe, which shell quoting
 // splits into several pieces.
-func (r *Redactor) command(s string) string {
+func (r *Redactor) redactCommand(s string) string {
 	const apostrophe = `'\''`
 	if strings.Contains(s, apostrophe) {
-		s = inQuotes.get().ReplaceAllStringFunc(s, func(word string) string {
+		s = shellQuotedPattern.get().ReplaceAllStringFunc(s, func(word string) string {
 			plain := strings.ReplaceAll(word[1:len(word)-1], apostrophe, "'")
 			return "'" + strings.ReplaceAll(r.Known(plain), "'", apostrophe) + "'"
 		})
@@ -289,4 +289,4 @@ func (r *Redactor) command(s string) string {
 	return r.Known(s)
 }
 
-var inQuotes = later(`'(?:[^']|'\\'')*'`)
+var shellQuotedPattern = newLazyRegexp(`'(?:[^']|'\\'')*'`)

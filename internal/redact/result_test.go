@@ -11,7 +11,7 @@ import (
 
 // This test fills every string of a Result by reflection, so that it also covers fields that are added later. Fields
 // that only zlog writes are skipped.
-func TestEveryTextOfAResultIsRedacted(t *testing.T) {
+func TestResult_RedactsEveryString(t *testing.T) {
 	const planted = "10.42.7.19 and zc1.acme.com"
 	own := map[string]bool{"Schema": true, "Verdict": true, "ID": true, "Role": true, "Severity": true, "Confidence": true, "Format": true, "Wrapper": true,
 		"State": true, "Term": true, "Why": true, "Signature": true, "Level": true, "Versions": true, "Explains": true, "ExplainedBy": true, "References": true,
@@ -38,7 +38,7 @@ func TestEveryTextOfAResultIsRedacted(t *testing.T) {
 	res := &diagnosis.Result{}
 	fill(reflect.ValueOf(res).Elem(), "")
 	res.Redaction = nil
-	r, err := New(Standard, statementsOf(t))
+	r, err := New(Standard, mustLoadStatements(t))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -69,8 +69,8 @@ func TestEveryTextOfAResultIsRedacted(t *testing.T) {
 	look(doc, "")
 }
 
-func TestNamesOfFiles(t *testing.T) {
-	r, err := New(Standard, statementsOf(t))
+func TestRedactFileName(t *testing.T) {
+	r, err := New(Standard, mustLoadStatements(t))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -90,8 +90,8 @@ func TestNamesOfFiles(t *testing.T) {
 }
 
 // A node that does not log its ID is named after its directory, and nodes with the same ID have it as a suffix.
-func TestStrictTakesOutNamesOfNodesThatAreFolders(t *testing.T) {
-	r, err := New(Strict, statementsOf(t))
+func TestResult_StrictRedactsDirectoryNodeNames(t *testing.T) {
+	r, err := New(Strict, mustLoadStatements(t))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -114,8 +114,8 @@ func TestStrictTakesOutNamesOfNodesThatAreFolders(t *testing.T) {
 }
 
 // Flags and variables in a rule's command can look like secrets. Replacing them would break the command.
-func TestCommandsOfRulesStayWhole(t *testing.T) {
-	r, err := New(Standard, statementsOf(t))
+func TestRedactKnown_PreservesRuleCommands(t *testing.T) {
+	r, err := New(Standard, mustLoadStatements(t))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -136,8 +136,8 @@ func TestCommandsOfRulesStayWhole(t *testing.T) {
 }
 
 // Shell quoting splits a name with an apostrophe into several pieces.
-func TestANameWithAnApostropheIsReplacedInACommand(t *testing.T) {
-	r, err := New(Standard, statementsOf(t))
+func TestRedactCommand_NameWithApostrophe(t *testing.T) {
+	r, err := New(Standard, mustLoadStatements(t))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -147,14 +147,14 @@ func TestANameWithAnApostropheIsReplacedInACommand(t *testing.T) {
 		`ziti edge list identities 'name="Petra'\''s laptop"'`:          `ziti edge list identities 'name="identity-1"'`,
 		`ziti edge list identities "Petra's laptop"; echo 'it'\''s ok'`: `ziti edge list identities "identity-1"; echo 'it'\''s ok'`,
 	} {
-		if got := r.command(command); got != want {
+		if got := r.redactCommand(command); got != want {
 			t.Errorf("%s\nwant %s", got, want)
 		}
 	}
 }
 
 func TestResult_TitleAndCauseMayQuoteLogText(t *testing.T) {
-	r, err := New(Standard, statementsOf(t))
+	r, err := New(Standard, mustLoadStatements(t))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -169,7 +169,7 @@ func TestResult_TitleAndCauseMayQuoteLogText(t *testing.T) {
 }
 
 func TestAssignRoles(t *testing.T) {
-	r, err := New(Strict, statementsOf(t))
+	r, err := New(Strict, mustLoadStatements(t))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,9 +6,9 @@ package redact
 func (r *Redactor) withoutSecrets(s string) string {
 	mode := r.mode
 	r.mode, r.secretsPass = Secrets, true
-	r.seen, r.seenSecrets = r.seenSecrets, r.seen // cached results depend on the level
-	s = r.settled(s, 0)
-	r.seen, r.seenSecrets = r.seenSecrets, r.seen
+	r.textCache, r.secretsCache = r.secretsCache, r.textCache // cached results depend on the level
+	s = r.redactUntilStable(s, 0)
+	r.textCache, r.secretsCache = r.secretsCache, r.textCache
 	r.mode, r.secretsPass = mode, false
 	return s
 }

@@ -13,13 +13,13 @@ import (
 //	router already connected id: %s, name: %s
 //	└────────── head ───────────┘  └ after ┘
 type statement struct {
-	head string
-	gaps []gap
-	size int // number of letters in the literal text
+	head         string
+	placeholders []placeholder
+	numLetters   int // number of letters in the literal text
 }
 
 // placeholder is a formatting verb in a statement, such as %s.
-type gap struct {
+type placeholder struct {
 	holds byte   // one of the holds constants
 	class Class  // class of a private value, inferred from the preceding words
 	after string // literal text up to the next placeholder or the end
@@ -30,32 +30,32 @@ const (
 	holdsPrivate  = 's'
 	holdsSecret   = 'p'
 	holdsHarmless = 'd'
-	holdsReason   = 'v'
+	holdsMessage  = 'v'
 )
 
 // statementIndex holds the known log statements, indexed by their first bytes.
-type statements struct {
-	whole map[string]bool         // statements without placeholders
-	long  map[string][]*statement // by the first longPrefixLen bytes
-	short map[string][]*statement // by the first shortPrefixLen bytes
-	open  []*statement            // statements whose head is too short to index
-	words map[string]bool         // all literal words, in lowercase
+type statementIndex struct {
+	literal       map[string]bool         // statements without placeholders
+	byLongPrefix  map[string][]*statement // by the first longPrefixLen bytes
+	byShortPrefix map[string][]*statement // by the first shortPrefixLen bytes
+	unindexed     []*statement            // statements whose head is too short to index
+	words         map[string]bool         // all literal words, in lowercase
 }
 
 // Key lengths for statementIndex. Few enough statements share a prefix that they can be tried in turn.
 const (
-	longHead  = 14
-	shortHead = 5
+	longPrefixLen  = 14
+	shortPrefixLen = 5
 )
 
 // minUnindexedLetters is the number of literal letters required in a statement that starts with a placeholder. With
 // fewer, it would match other programs' messages.
-const leastLetters = 8
+const minUnindexedLetters = 8
 
 // LoadStatements parses a file of log statements, one per line, and returns them as a configuration for New. The format
 // is described at the top of pack/redaction/statements.txt.
 func Statements(name string, data []byte) (*Config, error) {
-	c := &Config{statements: &statements{whole: map[string]bool{}, long: map[string][]*statement{}, short: map[string][]*statement{}, words: map[string]bool{}}}
+	c := &Config{statements: &statementIndex{literal: map[string]bool{}, byLongPrefix: map[string][]*statement{}, byShortPrefix: map[string][]*statement{}, words: map[string]bool{}}}
 	n := 0
 	for line := range strings.Lines(string(data)) {
 		n++
@@ -67,136 +67,138 @@ func Statements(name string, data []byte) (*Config, error) {
 			return nil, fmt.Errorf("%s:%d: %w", name, n, err)
 		}
 	}
-	c.statements.sort()
+	c.statements.sortBySpecificity()
 	return c, nil
 }
 
 // add parses one line of a statements file and adds it to the index.
-func (t *statements) add(line string) error {
-	x, constant, from := &statement{}, make([]byte, 0, len(line)), 0
-	close := func() {
-		if len(x.gaps) == 0 {
-			x.head = string(constant)
+func (t *statementIndex) add(line string) error {
+	stmt, literal, from := &statement{}, make([]byte, 0, len(line)), 0
+	endLiteral := func() {
+		if len(stmt.placeholders) == 0 {
+			stmt.head = string(literal)
 		} else {
-			x.gaps[len(x.gaps)-1].after = string(constant[from:])
+			stmt.placeholders[len(stmt.placeholders)-1].after = string(literal[from:])
 		}
-		from = len(constant)
+		from = len(literal)
 	}
 	for i := 0; i < len(line); i++ {
 		c := line[i]
 		if c != '%' && c != '\\' {
-			constant = append(constant, c)
+			literal = append(literal, c)
 			continue
 		}
 		i++
 		switch {
 		case i < len(line) && line[i] == c:
-			constant = append(constant, c)
+			literal = append(literal, c)
 		case c == '\\' && i < len(line) && line[i] == 'n':
-			constant = append(constant, '\n')
+			literal = append(literal, '\n')
 		case c == '%' && i < len(line) && strings.IndexByte("spdv", line[i]) >= 0:
-			class := classInGap(string(constant), from, line[i])
-			close()
-			x.gaps = append(x.gaps, gap{holds: line[i], class: class})
+			class := placeholderClass(string(literal), from, line[i])
+			endLiteral()
+			stmt.placeholders = append(stmt.placeholders, placeholder{holds: line[i], class: class})
 		default:
 			return fmt.Errorf("%q: invalid escape; want %%s, %%p, %%d, %%v, %%%%, \\n or \\\\", line)
 		}
 	}
-	close()
-	for w := range strings.FieldsFuncSeq(string(constant), func(c rune) bool { return c|0x20 < 'a' || c|0x20 > 'z' }) {
+	endLiteral()
+	for w := range strings.FieldsFuncSeq(string(literal), func(c rune) bool { return c|0x20 < 'a' || c|0x20 > 'z' }) {
 		t.words[strings.ToLower(w)] = true
-		x.size += len(w)
+		stmt.numLetters += len(w)
 	}
-	for w := range strings.FieldsFuncSeq(string(constant), func(c rune) bool { return (c|0x20 < 'a' || c|0x20 > 'z') && c != '-' && c != '_' }) {
+	for w := range strings.FieldsFuncSeq(string(literal), func(c rune) bool { return (c|0x20 < 'a' || c|0x20 > 'z') && c != '-' && c != '_' }) {
 		t.words[strings.ToLower(w)] = true // compounds such as edge-router are common words too
 	}
-	for i := len(x.gaps) - 2; i >= 0; i-- { // merge adjacent placeholders
-		if x.gaps[i].after == "" {
-			next := x.gaps[i+1]
+	for i := len(stmt.placeholders) - 2; i >= 0; i-- { // merge adjacent placeholders
+		if stmt.placeholders[i].after == "" {
+			next := stmt.placeholders[i+1]
 			// the more private kind wins
-			if strings.IndexByte("dvsp", next.holds) > strings.IndexByte("dvsp", x.gaps[i].holds) {
-				x.gaps[i].holds, x.gaps[i].class = next.holds, next.class
+			if strings.IndexByte("dvsp", next.holds) > strings.IndexByte("dvsp", stmt.placeholders[i].holds) {
+				stmt.placeholders[i].holds, stmt.placeholders[i].class = next.holds, next.class
 			}
-			x.gaps[i].after = next.after
-			x.gaps = slices.Delete(x.gaps, i+1, i+2)
+			stmt.placeholders[i].after = next.after
+			stmt.placeholders = slices.Delete(stmt.placeholders, i+1, i+2)
 		}
 	}
 	switch {
-	case len(x.gaps) == 0:
-		t.whole[x.head] = true
-	case len(x.head) >= longHead:
-		t.long[x.head[:longHead]] = append(t.long[x.head[:longHead]], x)
-	case len(x.head) >= shortHead:
-		t.short[x.head[:shortHead]] = append(t.short[x.head[:shortHead]], x)
-	case x.size >= leastLetters || strings.Contains(string(constant), "}->"): // ch{ctrl}->u{classic}->i{x/y}
-		t.open = append(t.open, x)
+	case len(stmt.placeholders) == 0:
+		t.literal[stmt.head] = true
+	case len(stmt.head) >= longPrefixLen:
+		t.byLongPrefix[stmt.head[:longPrefixLen]] = append(t.byLongPrefix[stmt.head[:longPrefixLen]], stmt)
+	case len(stmt.head) >= shortPrefixLen:
+		t.byShortPrefix[stmt.head[:shortPrefixLen]] = append(t.byShortPrefix[stmt.head[:shortPrefixLen]], stmt)
+	case stmt.numLetters >= minUnindexedLetters || strings.Contains(string(literal), "}->"): // ch{ctrl}->u{classic}->i{x/y}
+		t.unindexed = append(t.unindexed, stmt)
 	}
 	return nil
 }
 
 // sortBySpecificity orders the candidates for each prefix by most literal text, then by most placeholders.
-func (t *statements) sort() {
-	most := func(a, b *statement) int { return cmp.Or(b.size-a.size, len(b.gaps)-len(a.gaps)) }
-	for _, list := range t.long {
-		slices.SortStableFunc(list, most)
+func (t *statementIndex) sortBySpecificity() {
+	bySpecificity := func(a, b *statement) int {
+		return cmp.Or(b.numLetters-a.numLetters, len(b.placeholders)-len(a.placeholders))
 	}
-	for _, list := range t.short {
-		slices.SortStableFunc(list, most)
+	for _, list := range t.byLongPrefix {
+		slices.SortStableFunc(list, bySpecificity)
 	}
-	slices.SortStableFunc(t.open, most)
+	for _, list := range t.byShortPrefix {
+		slices.SortStableFunc(list, bySpecificity)
+	}
+	slices.SortStableFunc(t.unindexed, bySpecificity)
 }
 
 // find returns the statement that matches all of s, or nil. It appends the start and end of each placeholder's value to
 // offsets.
-func (t *statements) find(s string, at []int) (*statement, []int) {
-	if len(s) >= longHead {
-		if x, got := first(t.long[s[:longHead]], s, at); x != nil {
+func (t *statementIndex) find(s string, offsets []int) (*statement, []int) {
+	if len(s) >= longPrefixLen {
+		if x, got := firstMatch(t.byLongPrefix[s[:longPrefixLen]], s, offsets); x != nil {
 			return x, got
 		}
 	}
-	if len(s) >= shortHead {
-		if x, got := first(t.short[s[:shortHead]], s, at); x != nil {
+	if len(s) >= shortPrefixLen {
+		if x, got := firstMatch(t.byShortPrefix[s[:shortPrefixLen]], s, offsets); x != nil {
 			return x, got
 		}
 	}
-	return first(t.open, s, at)
+	return firstMatch(t.unindexed, s, offsets)
 }
 
-func first(list []*statement, s string, at []int) (*statement, []int) {
+func firstMatch(list []*statement, s string, offsets []int) (*statement, []int) {
 	for _, x := range list {
-		if got, ok := x.fits(s, at); ok {
+		if got, ok := x.match(s, offsets); ok {
 			return x, got
 		}
 	}
-	return nil, at
+	return nil, offsets
 }
 
 // match reports whether the statement matches all of s. If so, it appends the start and end of each placeholder's value
 // to offsets.
-func (x *statement) fits(s string, at []int) ([]int, bool) {
+func (x *statement) match(s string, offsets []int) ([]int, bool) {
 	if !strings.HasPrefix(s, x.head) {
-		return at, false
+		return offsets, false
 	}
-	pos, from := len(x.head), len(at)
-	for i := range x.gaps {
-		g, end := &x.gaps[i], len(s)-len(x.gaps[i].after)
-		if i < len(x.gaps)-1 {
+	pos, from := len(x.head), len(offsets)
+	for i := range x.placeholders {
+		g, end := &x.placeholders[i], len(s)-len(x.placeholders[i].after)
+		if i < len(x.placeholders)-1 {
 			n := strings.Index(s[pos:], g.after)
 			if n < 0 {
-				return at[:from], false
+				return offsets[:from], false
 			}
 			end = pos + n
 		} else if end < pos || s[end:] != g.after || (g.after == "]" || g.after == ")") && strings.Contains(s[pos:end], g.after) {
-			return at[:from], false
+			return offsets[:from], false
 		}
-		at = append(at, pos, end)
+		offsets = append(offsets, pos, end)
 		pos = end + len(g.after)
 	}
-	return at, true
+	return offsets, true
 }
 
 // keywordClasses maps a word to the class of the value that follows it in a message.
-var wordClasses = map[string]Class{"router": Router, "routers": Router, "er": Router, "service": Service, "services": Service, "identity": Identity, "client": Identity,
+var keywordClasses = map[string]Class{"router": Router, "routers": Router, "er": Router, "service": Service, "services": Service, "identity": Identity, "client": Identity,
 	"cn": Identity, "common": Identity, "signer": Name, "user": User, "username": User, "admin": User, "lookup": Host, "host": Host, "hostname": Host, "server": Host, "address": Host, "addr": Host, "endpoint": Host,
 	"url": Host, "domain": Host, "proxy": Host, "password": Secret, "passphrase": Secret, "secret": Secret, "token": Secret, "tokens": Secret, "jwt": Secret, "id": ID, "ids": ID,
 	"circuit": ID, "session": ID, "link": ID, "terminator": ID, "fingerprint": ID, "sequence": ID, "replyfor": ID, "r": ID, "s": ID, "c": ID, "t": ID, "l": ID, "i": ID,
@@ -204,7 +206,7 @@ var wordClasses = map[string]Class{"router": Router, "routers": Router, "er": Ro
 
 // placeholderClass returns the class of a placeholder that follows the literal text, in which the previous placeholder
 // is at offset from. If only punctuation or "name" separates the two, the words before the previous one count too.
-func classInGap(text string, from int, holds byte) Class {
+func placeholderClass(text string, from int, holds byte) Class {
 	if between := strings.Trim(text[from:], " ,:=[]()'\"/"); between == "" || between == "name" {
 		return classBefore(text, holds)
 	}
@@ -217,7 +219,7 @@ func classBefore(text string, holds byte) Class {
 		return Secret
 	}
 	text = strings.ToLower(text[max(0, len(text)-48):])
-	whose := false
+	possessive := false
 	for n := 0; n < 4; n++ {
 		end := strings.LastIndexFunc(text, func(c rune) bool { return c >= 'a' && c <= 'z' })
 		if end < 0 {
@@ -225,13 +227,13 @@ func classBefore(text string, holds byte) Class {
 		}
 		from := strings.LastIndexFunc(text[:end+1], func(c rune) bool { return c < 'a' || c > 'z' }) + 1
 		word := text[from : end+1]
-		if c, ok := wordClasses[word]; ok {
-			if c == Secret && whose {
+		if c, ok := keywordClasses[word]; ok {
+			if c == Secret && possessive {
 				return User // password for …
 			}
 			return c
 		}
-		whose = whose || word == "for" || word == "of"
+		possessive = possessive || word == "for" || word == "of"
 		text = text[:from]
 	}
 	return Word // no keyword, so the value could be anything

@@ -21,7 +21,7 @@ var packStatements = sync.OnceValues(func() (*Config, error) {
 })
 
 // mustLoadStatements returns the log statements of the built-in rule pack.
-func statementsOf(t testing.TB) *Config {
+func mustLoadStatements(t testing.TB) *Config {
 	t.Helper()
 	c, err := packStatements()
 	if err != nil {
@@ -31,12 +31,12 @@ func statementsOf(t testing.TB) *Config {
 }
 
 // Every rule text with placeholders needs an entry in statements.txt, which says whether each value is private.
-func TestEveryGapOfThePackHasAStatement(t *testing.T) {
+func TestStatements_CoverAllRuleTexts(t *testing.T) {
 	files, err := filepath.Glob(filepath.Join("..", "..", "pack", "*", "*.yaml"))
 	if err != nil || len(files) < 20 {
 		t.Fatal(files, err)
 	}
-	r, err := New(Standard, statementsOf(t))
+	r, err := New(Standard, mustLoadStatements(t))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -65,7 +65,7 @@ func TestEveryGapOfThePackHasAStatement(t *testing.T) {
 				}
 				s = strings.TrimSpace(gap.ReplaceAllString(s, "7"))
 				// too generic to tell from other programs' messages
-				if _, ok := r.said(nil, s, 0); !ok && s != "7 error (7)" {
+				if _, ok := r.appendMessage(nil, s, 0); !ok && s != "7 error (7)" {
 					t.Errorf("%s:%d: no statement in pack/redaction/statements.txt covers %q", name, text.Line, s)
 				}
 				n++

@@ -7,7 +7,7 @@ import (
 
 // A value can span lines because a container runtime split it, JSON was wrapped after a key, or a PEM block lost its
 // BEGIN line.
-func TestWhatIsCutIntoLinesIsOne(t *testing.T) {
+func TestStream_ValuesSpanningLines(t *testing.T) {
 	for _, c := range []struct {
 		name  string
 		lines []string
@@ -34,7 +34,7 @@ func TestWhatIsCutIntoLinesIsOne(t *testing.T) {
 }
 
 // Docker splits long lines into 16 KB fragments, possibly in the middle of a name.
-func TestWhatDockerCutsIsOneLine(t *testing.T) {
+func TestStream_JoinsDockerFragments(t *testing.T) {
 	head, name := `{\"level\":\"info\",\"msg\":\"client `, "Olga Fernandez"
 	long := strings.Repeat("x ", 8<<10)[:16<<10-len(head)-5]
 	for at := range len(name) {
@@ -51,8 +51,8 @@ func TestWhatDockerCutsIsOneLine(t *testing.T) {
 }
 
 // Values from an earlier run keep their aliases, and new values do not reuse them.
-func TestAMapGoesOn(t *testing.T) {
-	r, err := New(Standard, statementsOf(t))
+func TestLoadMap_KeepsEarlierAliases(t *testing.T) {
+	r, err := New(Standard, mustLoadStatements(t))
 	if err != nil {
 		t.Fatal(err)
 	}

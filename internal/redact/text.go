@@ -4,73 +4,73 @@ import "strings"
 
 // redactOnce makes one cached redaction pass over free text. It handles embedded JSON, encoded data, key-value pairs,
 // patterns and known values.
-func (r *Redactor) text(s string, depth int) string {
+func (r *Redactor) redactOnce(s string, depth int) string {
 	if len(s) < 3 {
 		return s
 	}
-	r.hear(s)
-	if depth > deepest {
-		return r.asItStands(s, depth)
+	r.collectWords(s)
+	if depth > maxDepth {
+		return r.redactTooDeep(s, depth)
 	}
-	if r.now == nil || depth > deepRemembered {
-		return r.fresh(s, depth)
+	if r.current == nil || depth > maxCachedDepth {
+		return r.redactUncached(s, depth)
 	}
-	if out, ok := r.recall(r.seen, s); ok {
+	if out, ok := r.lookupCache(r.textCache, s); ok {
 		return out
 	}
-	begun := r.begin()
-	out := r.fresh(s, depth)
-	r.remember(r.seen, s, out, begun)
+	begun := r.newCheckpoint()
+	out := r.redactUncached(s, depth)
+	r.storeCache(r.textCache, s, out, begun)
 	return out
 }
 
 // redactUncached is like redactOnce but bypasses the cache.
-func (r *Redactor) fresh(s string, depth int) string {
-	s = r.oneTimeCodes(s) // before JSON is split into members, because the context is in another member
+func (r *Redactor) redactUncached(s string, depth int) string {
+	s = r.redactOneTimeCodes(s) // before JSON is split into members, because the context is in another member
 	if at := strings.Index(s, `{"`); at >= 0 || len(s) > 1 && (s[0] == '{' || s[0] == '[') {
-		if out, ok := r.embedded(s, depth); ok {
+		if out, ok := r.redactEmbeddedJSON(s, depth); ok {
 			return out
 		}
 	}
-	s = r.unescaped(r.pemBlocks(s), depth)
-	s = r.encoded(s, depth)
-	s = r.pairs(s, depth)
-	return r.byForm(s)
+	s = r.redactEscaped(r.redactPEM(s), depth)
+	s = r.redactEncoded(s, depth)
+	s = r.redactPairs(s, depth)
+	return r.redactByPattern(s)
 }
 
 // redactTooDeep redacts text that is nested too deeply to parse, using only key-value pairs and patterns.
-func (r *Redactor) asItStands(s string, depth int) string {
-	if depth <= deepest+3 { // allow a few more levels of nested pairs
-		s = r.pairs(s, depth)
+func (r *Redactor) redactTooDeep(s string, depth int) string {
+	if depth <= maxDepth+3 { // allow a few more levels of nested pairs
+		s = r.redactPairs(s, depth)
 	}
-	return r.byForm(s)
+	return r.redactByPattern(s)
 }
 
 // redactByPattern replaces the values in s that match a pattern of the current mode, and those that are already known.
-func (r *Redactor) byForm(s string) string {
-	s = r.secrets(s)
+func (r *Redactor) redactByPattern(s string) string {
+	s = r.redactSecrets(s)
 	if r.mode >= Standard {
-		s = r.logons(s)
-		s = r.addresses(s, false)
-		s = r.phrases(s)
+		s = r.redactWindowsAccounts(s)
+		s = r.redactAddresses(s, false)
+		s = r.redactPhrases(s)
 	}
-	s = r.patterns(s)
+	s = r.redactConfigPatterns(s)
 	if r.mode >= Strict {
-		s = r.strict(s)
+		s = r.redactStrict(s)
 	}
-	return r.knownValues(s)
+	return r.redactKnownValues(s)
 }
 
 // redactEmbeddedJSON redacts the JSON objects and arrays in s, and the text around them. It returns false if s has
 // none.
-func (r *Redactor) embedded(s string, depth int) (string, bool) {
+func (r *Redactor) redactEmbeddedJSON(s string, depth int) (string, bool) {
 	var b strings.Builder
 	last, found := 0, false
 	for i := 0; i < len(s); i++ {
 		if s[i] != '{' && s[i] != '[' {
 			continue
 		}
-		if j := space(s, i+1); j >= len(s) || s[j] != '"' && (s[i] != '[' || s[j] != '{') {
+		if j := skipSpace(s, i+1); j >= len(s) || s[j] != '"' && (s[i] != '[' || s[j] != '{') {
 			continue
 		}
 		end := jsonEnd(s, i, 0)
@@ -85,20 +85,20 @@ func (r *Redactor) embedded(s string, depth int) (string, bool) {
 		}
 		found = true
 		if i > last {
-			b.WriteString(r.text(s[last:i], depth+1))
+			b.WriteString(r.redactOnce(s[last:i], depth+1))
 		}
 		key, class := "", Class("")
 		if i > 0 && (s[i-1] == ':' || s[i-1] == '=' || s[i-1] == ' ') {
-			if key = keyOf(s, i); key != "" { // a key in truncated JSON or in free text
+			if key = keyForValueAt(s, i); key != "" { // a key in truncated JSON or in free text
 				class = r.classOf(key)
 			}
 		}
 		if class != "" {
-			b.WriteString(r.value(s[i:end], key, class, depth+1))
+			b.WriteString(r.redactJSONValue(s[i:end], key, class, depth+1))
 		} else if s[i] == '{' {
-			b.Write(r.object(nil, s[i:end], scope{}, depth+1))
+			b.Write(r.appendObject(nil, s[i:end], objectContext{}, depth+1))
 		} else {
-			b.WriteString(r.array(s[i:end], "", "", depth+1))
+			b.WriteString(r.redactArray(s[i:end], "", "", depth+1))
 		}
 		last, i = end, end-1
 	}
@@ -106,13 +106,13 @@ func (r *Redactor) embedded(s string, depth int) (string, bool) {
 		return "", false
 	}
 	if last < len(s) {
-		b.WriteString(r.text(s[last:], depth+1))
+		b.WriteString(r.redactOnce(s[last:], depth+1))
 	}
 	return b.String(), true
 }
 
 // keyForValueAt returns the key of the value that starts at s[i], or "" if it has none.
-func keyOf(s string, i int) string {
+func keyForValueAt(s string, i int) string {
 	for i > 0 && s[i-1] == ' ' {
 		i--
 	}
@@ -124,21 +124,21 @@ func keyOf(s string, i int) string {
 }
 
 // redactConfigPatterns replaces the matches of the patterns from the built-in and user configurations.
-func (r *Redactor) patterns(s string) string {
-	for i := range r.shapes {
-		p := &r.shapes[i]
-		if p.from > r.mode || p.compiled == nil {
+func (r *Redactor) redactConfigPatterns(s string) string {
+	for i := range r.configPatterns {
+		p := &r.configPatterns[i]
+		if p.minMode > r.mode || p.compiled == nil {
 			continue
 		}
-		s = r.replace(s, p.compiled, func(v string) string {
-			if r.isToken(v) || r.keep[strings.ToLower(v)] {
+		s = r.replaceMatches(s, p.compiled, func(v string) string {
+			if r.isAlias(v) || r.allowedValues[strings.ToLower(v)] {
 				return v
 			}
-			if t := r.put(p.Class, v); t != v {
+			if t := r.replaceValue(p.Class, v); t != v {
 				return t
 			}
-			t := r.book.token(p.Class, v) // the pattern's mode is lower than that of its class
-			r.count(p.Class)
+			t := r.aliases.aliasFor(p.Class, v) // the pattern's mode is lower than that of its class
+			r.countReplacement(p.Class)
 			return t
 		})
 	}
@@ -147,7 +147,7 @@ func (r *Redactor) patterns(s string) string {
 
 // replaceMatches replaces each match of re in s by the result of f. If a capture group matched, only the first such
 // group is replaced.
-func (r *Redactor) replace(s string, re *pattern, f func(string) string) string {
+func (r *Redactor) replaceMatches(s string, re *lazyRegexp, f func(string) string) string {
 	all := re.get().FindAllStringSubmatchIndex(s, -1)
 	if all == nil {
 		return s

@@ -20,30 +20,30 @@ func (s *Stream) TooLong(head []byte, n int) []byte {
 	if s.r.mode == Off {
 		return fmt.Appendf(head[:len(head):len(head)], " [zlog: omitted %d more bytes]", n-len(head))
 	}
-	s.number++
-	s.pem, s.header, s.after = true, false, ""
+	s.lineNumber++
+	s.inPEM, s.inPEMHeader, s.pendingKey = true, false, ""
 	return []byte(Notice(n))
 }
 
 // clipMarker is the suffix that package rules adds to a truncated record.
-const clipped = " …"
+const clipMarker = " …"
 
 // redactClipped redacts a record that may have been truncated. It first removes any trailing text that could be the
 // start of a known value, or part of a secret's unterminated object or array.
-func (r *Redactor) seam(s string) string {
-	s, cut := strings.CutSuffix(s, clipped)
+func (r *Redactor) redactClipped(s string) string {
+	s, cut := strings.CutSuffix(s, clipMarker)
 	if !cut {
 		return r.Text(s)
 	}
-	s = s[:r.torn(s)]
+	s = s[:r.unterminatedSecretStart(s)]
 	s = s[:strings.LastIndexAny(s, " \t\n\"',;")+1]
-	s = s[:r.before(s)]
-	return strings.TrimRight(r.Text(s), " ") + clipped
+	s = s[:r.partialValueStart(s)]
+	return strings.TrimRight(r.Text(s), " ") + clipMarker
 }
 
 // unterminatedSecretStart returns the offset in s of a secret's value that is an unterminated object or array, or
 // len(s) if there is none.
-func (r *Redactor) torn(s string) int {
+func (r *Redactor) unterminatedSecretStart(s string) int {
 	for i := 1; i < len(s); i++ {
 		if s[i] != ':' && s[i] != '=' {
 			continue
@@ -52,7 +52,7 @@ func (r *Redactor) torn(s string) int {
 		if key == "" || r.classOf(key) != Secret {
 			continue
 		}
-		from := space(s, i+1)
+		from := skipSpace(s, i+1)
 		if from < len(s) && (s[from] == '{' || s[from] == '[') && jsonEnd(s, from, 0) < 0 && (s[from] == '{' || strings.IndexByte(s[from:], ']') < 0) {
 			return from
 		}
@@ -62,16 +62,16 @@ func (r *Redactor) torn(s string) int {
 
 // partialValueStart returns the offset of a suffix of s that is the beginning of a known value, or len(s) if there is
 // none.
-func (r *Redactor) before(s string) int {
-	if r.sorted == nil || r.sorted.of != len(r.book.values) {
-		r.sorted = sortedValues(r.book.values)
+func (r *Redactor) partialValueStart(s string) int {
+	if r.sortedKnown == nil || r.sortedKnown.tableSize != len(r.aliases.entries) {
+		r.sortedKnown = newSortedValueList(r.aliases.entries)
 	}
-	low := folded(s)
-	for i := max(0, len(low)-longestKnown); i+shortest <= len(low); i++ {
-		if i > 0 && wordByte(low[i-1]) && wordByte(low[i]) {
+	low := lowerASCII(s)
+	for i := max(0, len(low)-maxSearchBytes); i+minSearchBytes <= len(low); i++ {
+		if i > 0 && isWordByte(low[i-1]) && isWordByte(low[i]) {
 			continue
 		}
-		if r.sorted.beginning(low[i:]) {
+		if r.sortedKnown.hasProperPrefix(low[i:]) {
 			return i
 		}
 	}
@@ -80,16 +80,16 @@ func (r *Redactor) before(s string) int {
 
 // sortedValueList holds the searchable values in lowercase and in sorted order. tableSize is the size of the aliasTable
 // when they were copied.
-type inOrder struct {
-	of    int
-	texts []string
+type sortedValueList struct {
+	tableSize int
+	texts     []string
 }
 
-func sortedValues(values []value) *inOrder {
-	x := &inOrder{of: len(values)}
+func newSortedValueList(values []aliasEntry) *sortedValueList {
+	x := &sortedValueList{tableSize: len(values)}
 	for i := range values {
-		if values[i].sought {
-			x.texts = append(x.texts, folded(values[i].text))
+		if values[i].searchable {
+			x.texts = append(x.texts, lowerASCII(values[i].text))
 		}
 	}
 	slices.Sort(x.texts)
@@ -97,7 +97,7 @@ func sortedValues(values []value) *inOrder {
 }
 
 // hasProperPrefix reports whether any value starts with s and is longer than s.
-func (x *inOrder) beginning(s string) bool {
+func (x *sortedValueList) hasProperPrefix(s string) bool {
 	i, whole := slices.BinarySearch(x.texts, s)
 	if whole {
 		i++
@@ -106,11 +106,11 @@ func (x *inOrder) beginning(s string) bool {
 }
 
 // maxValueBytes is the length above which a value is abbreviated in the redaction map.
-const longestValue = 4 << 10
+const maxValueBytes = 4 << 10
 
 // abbreviate returns value unchanged if it is at most maxValueBytes long, and otherwise its start, length and hash.
-func shortened(value string) string {
-	if len(value) <= longestValue {
+func abbreviate(value string) string {
+	if len(value) <= maxValueBytes {
 		return value
 	}
 	sum := sha256.Sum256([]byte(value))

@@ -7,14 +7,14 @@ import (
 
 // valueIndex is a prefix index for finding known private values in free text. It yields candidate lengths, which are
 // then looked up in the aliasTable.
-type index struct {
-	lengths map[[3]byte][]int // value lengths by three-byte prefix, longest first
-	first   [256][4]uint64    // bit set of second bytes, by first byte
-	low     []byte            // scratch space for the lowercase text
+type valueIndex struct {
+	lengths       map[[3]byte][]int // value lengths by three-byte prefix, longest first
+	firstTwoBytes [256][4]uint64    // bit set of second bytes, by first byte
+	lowerBuf      []byte            // scratch space for the lowercase text
 }
 
 // add indexes a lowercase value of at least minSearchBytes.
-func (x *index) add(v string) {
+func (x *valueIndex) add(v string) {
 	if x.lengths == nil {
 		x.lengths = map[[3]byte][]int{}
 	}
@@ -23,107 +23,107 @@ func (x *index) add(v string) {
 	if at, has := slices.BinarySearchFunc(all, len(v), func(have, want int) int { return want - have }); !has {
 		x.lengths[k] = slices.Insert(all, at, len(v))
 	}
-	x.first[v[0]][v[1]>>6] |= 1 << (v[1] & 63)
+	x.firstTwoBytes[v[0]][v[1]>>6] |= 1 << (v[1] & 63)
 }
 
 // Length limits for the values that are searched for in free text. Shorter values would match too often.
 const (
-	shortest     = 3
-	longestKnown = 512
+	minSearchBytes = 3
+	maxSearchBytes = 512
 )
 
 // addKnownValue registers a private value, so that it is replaced wherever it appears from now on.
-func (r *Redactor) spread(c Class, text string) {
-	if !r.unseen(text) {
-		r.seek(r.book.entry(c, text))
+func (r *Redactor) addKnownValue(c Class, text string) {
+	if !r.filterExcludesValue(text) {
+		r.enableSearch(r.aliases.findOrInsert(c, text))
 	}
 }
 
 // enableSearch adds v to the index of values that are replaced in free text, unless it is too generic to search for.
-func (r *Redactor) seek(v *value) {
+func (r *Redactor) enableSearch(v *aliasEntry) {
 	c, text := v.class, v.text
-	if v.sought || len(text) < shortest || len(text) > longestKnown || strings.Contains(text, "\n") || digits(text) && len(text) < 6 || c == IP || c == Path || c == Word || c == Secret && len(text) < 4 {
+	if v.searchable || len(text) < minSearchBytes || len(text) > maxSearchBytes || strings.Contains(text, "\n") || isDigits(text) && len(text) < 6 || c == IP || c == Path || c == Word || c == Secret && len(text) < 4 {
 		return // ambiguous, or found by other means
 	}
 	exactly := false
-	if !r.side && r.isCommon(text) {
-		if text[0] < 'A' || text[0] > 'Z' || lower(text[1]) != text[1] {
+	if !r.learningWorker && r.isCommonWord(text) {
+		if text[0] < 'A' || text[0] > 'Z' || lowerByte(text[1]) != text[1] {
 			return
 		}
 		exactly = true // "Max" is a name, "max" is not
 	}
-	if r.book.frozen {
-		r.book.late = true
+	if r.aliases.readOnly {
+		r.aliases.missed = true
 		return
 	}
-	if v.sought, v.exactly = true, exactly; r.side { // the main redactor indexes it in mergeWorker
+	if v.searchable, v.matchCase = true, exactly; r.learningWorker { // the main redactor indexes it in mergeWorker
 		return
 	}
-	r.known.add(folded(text))
-	if !r.learn {
-		r.forget()
+	r.knownIndex.add(lowerASCII(text))
+	if !r.learning {
+		r.clearCaches()
 	}
 }
 
 // replaceKnownFrom replaces known values in dst[from:]. A value that is kept for its form, such as a file name or an ID,
 // may still contain a name that is known from another line.
 func (r *Redactor) replaceKnownFrom(dst []byte, from int) []byte {
-	s := lent(dst[from:])
-	if out := r.knownValues(s); out != s {
+	s := borrowString(dst[from:])
+	if out := r.redactKnownValues(s); out != s {
 		return append(dst[:from], out...)
 	}
 	return dst
 }
 
 // redactKnownValues replaces the whole-word occurrences in s of private values that were learned elsewhere.
-func (r *Redactor) knownValues(s string) string {
-	if r.learn || len(r.known.lengths) == 0 {
+func (r *Redactor) redactKnownValues(s string) string {
+	if r.learning || len(r.knownIndex.lengths) == 0 {
 		return s
 	}
 	var b *strings.Builder
-	last, low := 0, r.known.low[:0]
-	for i := 0; i+shortest <= len(s); i++ {
-		c, d := lower(s[i]), lower(s[i+1])
-		if r.known.first[c][d>>6]&(1<<(d&63)) == 0 {
+	last, low := 0, r.knownIndex.lowerBuf[:0]
+	for i := 0; i+minSearchBytes <= len(s); i++ {
+		c, d := lowerByte(s[i]), lowerByte(s[i+1])
+		if r.knownIndex.firstTwoBytes[c][d>>6]&(1<<(d&63)) == 0 {
 			continue
 		}
-		if i > 0 && wordByte(s[i]) && wordByte(s[i-1]) && !escaped(s, i) {
+		if i > 0 && isWordByte(s[i]) && isWordByte(s[i-1]) && !followsEscape(s, i) {
 			continue
 		}
-		lengths := r.known.lengths[[3]byte{c, d, lower(s[i+2])}]
+		lengths := r.knownIndex.lengths[[3]byte{c, d, lowerByte(s[i+2])}]
 		if lengths == nil {
 			continue
 		}
 		if len(low) == 0 {
 			for j := range len(s) {
-				low = append(low, lower(s[j]))
+				low = append(low, lowerByte(s[j]))
 			}
 		}
 		for _, n := range lengths {
 			end := i + n
-			if end > len(s) || end < len(s) && wordByte(s[end]) && wordByte(s[end-1]) {
+			if end > len(s) || end < len(s) && isWordByte(s[end]) && isWordByte(s[end-1]) {
 				continue
 			}
-			at, known := r.book.places[string(low[i:end])]
+			at, known := r.aliases.positions[string(low[i:end])]
 			if !known {
 				continue
 			}
-			v := &r.book.values[at]
-			if !v.sought || v.exactly && s[i:end] != v.text || r.stays(v.class, s[i:end]) || inToken(s, i, end) {
+			v := &r.aliases.entries[at]
+			if !v.searchable || v.matchCase && s[i:end] != v.text || r.isExempt(v.class, s[i:end]) || isAliasPrefix(s, i, end) {
 				continue
 			}
 			if b == nil {
 				b = &strings.Builder{}
 			}
 			b.WriteString(s[last:i])
-			b.WriteString(r.book.token(v.class, v.text))
-			r.count(v.class)
+			b.WriteString(r.aliases.aliasFor(v.class, v.text))
+			r.countReplacement(v.class)
 			last = end
 			i = end - 1
 			break
 		}
 	}
-	r.known.low = low
+	r.knownIndex.lowerBuf = low
 	if b == nil {
 		return s
 	}
@@ -133,19 +133,19 @@ func (r *Redactor) knownValues(s string) string {
 
 // followsEscape reports whether s[i] follows an escape such as
 // or \u003e, and so may start a word.
-func escaped(s string, i int) bool {
+func followsEscape(s string, i int) bool {
 	return i >= 2 && s[i-2] == '\\' && strings.IndexByte("nrt", s[i-1]) >= 0 || i >= 6 && s[i-6] == '\\' && s[i-5] == 'u'
 }
 
 // isAliasPrefix reports whether s[i:end] is the class in an alias such as secret-4.
-func inToken(s string, i, end int) bool {
+func isAliasPrefix(s string, i, end int) bool {
 	if end+1 >= len(s) || s[end] != '-' || s[end+1] < '0' || s[end+1] > '9' {
 		return false
 	}
 	return s[i:end] == "net" || slices.Contains(builtinClasses, Class(s[i:end]))
 }
 
-func lower(c byte) byte {
+func lowerByte(c byte) byte {
 	if c >= 'A' && c <= 'Z' {
 		return c | 0x20
 	}

@@ -9,12 +9,12 @@ import (
 )
 
 // maxPrefixBytes limits how far into a line findRecord looks for the start of a record.
-const farthest = 256
+const maxPrefixBytes = 256
 
 // findRecord returns the offset of the OpenZiti record in line s, after any collector prefix, or -1. For a text format,
 // it also returns the record's header.
-func recordAt(s string) (int, format.Head) {
-	near := s[:min(len(s), farthest)]
+func findRecord(s string) (int, format.Head) {
+	near := s[:min(len(s), maxPrefixBytes)]
 	object := strings.Index(near, `{"`)
 	if object >= 0 {
 		near = near[:object]
@@ -30,10 +30,10 @@ func recordAt(s string) (int, format.Head) {
 
 // appendRecord appends the redacted record s to dst and reports whether s was recognized. For text formats, at is the
 // offset after the level.
-func (r *Redactor) spoken(dst []byte, s string, at int) ([]byte, bool) {
+func (r *Redactor) appendRecord(dst []byte, s string, at int) ([]byte, bool) {
 	if s[0] == '{' {
 		begin := len(r.members)
-		end := r.scan(s)
+		end := r.scanObject(s)
 		defer func() { r.members = r.members[:begin] }()
 		if end < 0 || strings.TrimSpace(s[end:]) != "" {
 			return dst, false
@@ -43,48 +43,48 @@ func (r *Redactor) spoken(dst []byte, s string, at int) ([]byte, bool) {
 				return dst, false
 			}
 		}
-		return append(r.record(dst, s[:end], begin, len(r.members), 0), s[end:]...), true
+		return append(r.appendJSONRecord(dst, s[:end], begin, len(r.members), 0), s[end:]...), true
 	}
 	if strings.HasPrefix(s, "time=") || strings.HasPrefix(s, "level=") {
-		return r.assignments(dst, s)
+		return r.appendLogfmt(dst, s)
 	}
 	at += len(s[at:]) - len(strings.TrimLeft(s[at:], " "))
 	dst = append(dst, s[:at]...)
 	s = s[at:]
-	place := placeEnd(s)
+	place := sourceLocationEnd(s)
 	dst = append(dst, s[:place]...)
 	s = s[place:]
 	if strings.HasPrefix(s, "[") { // the name of a channel or listener
 		if end := strings.Index(s, "]: "); end > 0 {
-			dst = append(r.reason(append(dst, '['), s[1:end], 1), "]: "...)
+			dst = append(r.appendFreeText(append(dst, '['), s[1:end], 1), "]: "...)
 			s = s[end+3:]
 		}
 	}
-	dst, s = r.braces(dst, s)
+	dst, s = r.appendPfxlogFields(dst, s)
 	blank := len(s) - len(strings.TrimLeft(s, " "))
 	dst, s = append(dst, s[:blank]...), s[blank:]
-	if out, ok := r.said(dst, s, 0); ok {
+	if out, ok := r.appendMessage(dst, s, 0); ok {
 		return out, true
 	}
-	if i := fieldsAt(s); i > 0 { // entering follower state: follower="Node at …" leader-id=ctrl1
-		if out, ok := r.assignments(append(r.reason(slices.Clip(dst), s[:i-2], 1), ": "...), s[i:]); ok {
+	if i := hclogFieldsStart(s); i > 0 { // entering follower state: follower="Node at …" leader-id=ctrl1
+		if out, ok := r.appendLogfmt(append(r.appendFreeText(slices.Clip(dst), s[:i-2], 1), ": "...), s[i:]); ok {
 			return out, true
 		}
 	}
-	return r.reason(dst, s, 0), true
+	return r.appendFreeText(dst, s, 0), true
 }
 
 // sourceLocationEnd returns the length of the source location or logger name at the start of s, or 0 if there is none:
 //
 //	ziti/controller/raft.(*BoltDbFsm).Apply: …    ziti-sdk:utils.c:170 ziti_log_init() …    raft: …
-func placeEnd(s string) int {
+func sourceLocationEnd(s string) int {
 	end := strings.IndexByte(s, ' ')
 	switch {
 	case end < 1:
 		return 0
 	case strings.HasPrefix(s[end:], " |"): // func |link, linkListener|: …
-		if close := strings.Index(s, "|: "); close > 0 && close < end+80 {
-			return close + 3
+		if bar := strings.Index(s, "|: "); bar > 0 && bar < end+80 {
+			return bar + 3
 		}
 	case s[end-1] == ':' || s[end+1:] != "" && s[end+1] == '[' && strings.ContainsAny(s[:end], "/."):
 		return end + 1
@@ -100,7 +100,7 @@ func placeEnd(s string) int {
 // appendPfxlogFields appends the redacted fields that pfxlog writes before a message, and returns the rest of s:
 //
 //	{peerId=[ctrl1] peerAddr=[tls:10.0.0.1:6262]} peer connected
-func (r *Redactor) braces(dst []byte, s string) ([]byte, string) {
+func (r *Redactor) appendPfxlogFields(dst []byte, s string) ([]byte, string) {
 	if !strings.HasPrefix(s, "{") {
 		return dst, s
 	}
@@ -114,7 +114,7 @@ func (r *Redactor) braces(dst []byte, s string) ([]byte, string) {
 		value := at + eq + 2
 		end := value
 		for ; end < len(s); end++ { // find the ] before the next field or the closing brace
-			if s[end] == ']' && end+1 < len(s) && (s[end+1] == '}' && (end+2 == len(s) || s[end+2] == ' ') || s[end+1] == ' ' && assigned(s, end+2, "=[")) {
+			if s[end] == ']' && end+1 < len(s) && (s[end+1] == '}' && (end+2 == len(s) || s[end+2] == ' ') || s[end+1] == ' ' && hasKeyAt(s, end+2, "=[")) {
 				break
 			}
 		}
@@ -122,7 +122,7 @@ func (r *Redactor) braces(dst []byte, s string) ([]byte, string) {
 			return dst[:from], s
 		}
 		dst = append(dst, s[at:value]...)
-		dst = append(r.datum(dst, r.key(s[at:at+eq]), s[value:end], 1), ']')
+		dst = append(r.appendField(dst, r.lookupField(s[at:at+eq]), s[value:end], 1), ']')
 		if s[end+1] == '}' {
 			return append(dst, '}'), s[end+2:]
 		}
@@ -132,18 +132,18 @@ func (r *Redactor) braces(dst []byte, s string) ([]byte, string) {
 }
 
 // hasKeyAt reports whether s[i:] starts with a field name followed by separator.
-func assigned(s string, i int, sign string) bool {
+func hasKeyAt(s string, i int, separator string) bool {
 	end := i
-	for end < len(s) && (wordByte(s[end]) || s[end] == '-' || s[end] == '.' || s[end] == '_') {
+	for end < len(s) && (isWordByte(s[end]) || s[end] == '-' || s[end] == '.' || s[end] == '_') {
 		end++
 	}
-	return end > i && strings.HasPrefix(s[end:], sign)
+	return end > i && strings.HasPrefix(s[end:], separator)
 }
 
 // hclogFieldsStart returns the offset of the key=value fields that hclog writes after a message and a colon, or 0.
-func fieldsAt(s string) int {
+func hclogFieldsStart(s string) int {
 	for i := strings.Index(s, ": "); i >= 0; {
-		if assigned(s, i+2, "=") {
+		if hasKeyAt(s, i+2, "=") {
 			return i + 2
 		}
 		next := strings.Index(s[i+2:], ": ")
@@ -156,7 +156,7 @@ func fieldsAt(s string) int {
 }
 
 // appendLogfmt appends the redacted form of s, and reports whether s consists only of key=value and key="value" fields.
-func (r *Redactor) assignments(dst []byte, s string) ([]byte, bool) {
+func (r *Redactor) appendLogfmt(dst []byte, s string) ([]byte, bool) {
 	from := len(dst)
 	for i := 0; i < len(s); {
 		if s[i] == ' ' {
@@ -164,11 +164,11 @@ func (r *Redactor) assignments(dst []byte, s string) ([]byte, bool) {
 			i++
 			continue
 		}
-		if !assigned(s, i, "=") {
+		if !hasKeyAt(s, i, "=") {
 			return dst[:from], false
 		}
 		value := i + strings.IndexByte(s[i:], '=') + 1
-		k := r.key(s[i : value-1])
+		k := r.lookupField(s[i : value-1])
 		dst = append(dst, s[i:value]...)
 		if value < len(s) && s[value] == '"' {
 			end := stringEnd(s, value)
@@ -179,7 +179,7 @@ func (r *Redactor) assignments(dst []byte, s string) ([]byte, bool) {
 			if end < 0 || err != nil {
 				return dst[:from], false
 			}
-			if out := string(r.datum(nil, k, text, 1)); out != text {
+			if out := string(r.appendField(nil, k, text, 1)); out != text {
 				dst = strconv.AppendQuote(dst, out)
 			} else {
 				dst = append(dst, s[value:end]...)
@@ -191,7 +191,7 @@ func (r *Redactor) assignments(dst []byte, s string) ([]byte, bool) {
 		for end < len(s) && s[end] != ' ' {
 			end++
 		}
-		dst = r.datum(dst, k, s[value:end], 1)
+		dst = r.appendField(dst, k, s[value:end], 1)
 		i = end
 	}
 	return dst, true
@@ -199,7 +199,7 @@ func (r *Redactor) assignments(dst []byte, s string) ([]byte, bool) {
 
 // appendCollectorPrefix appends the redacted prefix that a log collector added to a record, such as a time, host and
 // program. The part between the timestamps rarely changes and is cached.
-func (r *Redactor) front(dst []byte, s string) []byte {
+func (r *Redactor) appendCollectorPrefix(dst []byte, s string) []byte {
 	const times = "0123456789-:.+TZ <>"
 	from := len(s) - len(strings.TrimLeft(s, times))
 	if month := strings.Index("JanFebMarAprMayJunJulAugSepOctNovDec", s[from:min(len(s), from+3)]); len(s) > from+3 && month >= 0 && month%3 == 0 {
@@ -210,18 +210,18 @@ func (r *Redactor) front(dst []byte, s string) []byte {
 	if from == to {
 		return append(dst, s...)
 	}
-	middle := s[from:to]
-	known, ok := r.fronts[middle]
+	between := s[from:to]
+	known, ok := r.prefixCache[between]
 	if !ok {
-		out := r.settled(s, 1)
+		out := r.redactUntilStable(s, 1)
 		if !strings.HasPrefix(out, s[:from]) || !strings.HasSuffix(out, s[to:]) || len(out) < from+len(s)-to {
 			return append(dst, out...)
 		}
 		known = strings.Clone(out[from : len(out)-(len(s)-to)])
-		if len(r.fronts) >= mostFields {
-			clear(r.fronts)
+		if len(r.prefixCache) >= maxCachedKeys {
+			clear(r.prefixCache)
 		}
-		r.fronts[strings.Clone(middle)] = known
+		r.prefixCache[strings.Clone(between)] = known
 	}
 	return append(append(append(dst, s[:from]...), known...), s[to:]...)
 }

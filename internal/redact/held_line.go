@@ -4,26 +4,26 @@ import "strings"
 
 // HeldLine is a line that is saved for redaction after learning, with the state it inherits from the preceding lines.
 type Held struct {
-	turn
-	number int
-	text   string
-	raw    string // the original line, if it is a partial container log record
+	batchLine
+	lineNumber int
+	text       string
+	raw        string // the original line, if it is a partial container log record
 }
 
 // NewStream returns an unnamed stream for use with Hold and Skip. It does not appear in the Summary.
 func (r *Redactor) Reader() *Stream {
-	return &Stream{r: r, parts: map[string]part{}}
+	return &Stream{r: r, partials: map[string]partialRecord{}}
 }
 
 // Hold saves the next line of the stream for a later call to RedactHeld.
 func (s *Stream) Hold(line []byte) *Held {
 	h := &Held{}
 	if s.r.mode == Off {
-		h.as, h.text = true, string(line)
+		h.verbatim, h.text = true, string(line)
 		return h
 	}
-	h.text = strings.Clone(s.next(lent(line), &h.turn))
-	if h.number = s.number; cut(lent(line)).more {
+	h.text = strings.Clone(s.advance(borrowString(line), &h.batchLine))
+	if h.lineNumber = s.lineNumber; parseFragment(borrowString(line)).partial {
 		h.raw = string(line)
 	}
 	return h
@@ -31,21 +31,21 @@ func (s *Stream) Hold(line []byte) *Held {
 
 // HoldTooLong is like Hold for a line of n bytes that is too long to redact. It saves a notice instead.
 func (s *Stream) HoldNote(head []byte, n int) *Held {
-	return &Held{turn: turn{as: true}, text: string(s.TooLong(head, n))}
+	return &Held{batchLine: batchLine{verbatim: true}, text: string(s.TooLong(head, n))}
 }
 
 // RedactHeld returns the redacted text of a line that was saved by Hold.
 func (s *Stream) Redact(h *Held) string {
 	r := s.r
-	r.settle()
+	r.finishLearning()
 	r.Flush()
-	t, text := h.turn, h.text
-	if h.raw != "" && s.endless(cut(h.raw).to, h.number) {
-		t, text = turn{}, h.raw
+	t, text := h.batchLine, h.text
+	if h.raw != "" && s.isUnterminated(parseFragment(h.raw).stream, h.lineNumber) {
+		t, text = batchLine{}, h.raw
 	}
-	r.now = s
-	r.out = r.turn(r.out[:0], &t, text)
-	r.now = nil
-	s.tally(r)
+	r.current = s
+	r.out = r.appendBatchLine(r.out[:0], &t, text)
+	r.current = nil
+	s.collectCounts(r)
 	return string(r.out)
 }

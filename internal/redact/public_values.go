@@ -7,7 +7,7 @@ import "strings"
 
 // isScalar reports whether v is a number, duration, timestamp, version, boolean or empty value. IP addresses, and
 // numbers that are as long as a phone number, do not count.
-func figure(v string) bool {
+func isScalar(v string) bool {
 	switch v {
 	case "", "true", "false", "nil", "<nil>", "null", "none", "-", "[]", "{}", "map[]":
 		return true
@@ -59,7 +59,7 @@ func figure(v string) bool {
 
 // isGeneratedID reports whether v looks machine-generated, like 3waMmq7w7, a UUID or a hash. Names that people choose
 // contain words, or switch less often between lowercase, uppercase and digits.
-func drawn(v string) bool {
+func isGeneratedID(v string) bool {
 	switch {
 	case len(v) == 36 && v[8] == '-' && v[13] == '-' && v[18] == '-' && v[23] == '-':
 		return strings.Trim(v, "0123456789abcdefABCDEF-") == ""
@@ -72,24 +72,24 @@ func drawn(v string) bool {
 	case len(v) > 24:
 		return false
 	}
-	last, changes, word, longest, vowel := byte(other), 0, 0, 0, false
+	last, changes, word, longest, vowel := byte(charSeparator), 0, 0, 0, false
 	for i := 0; i < len(v); i++ {
-		kind := kinds[v[i]]
-		if kind == none {
+		kind := idCharKinds[v[i]]
+		if kind == charInvalid {
 			return false
 		}
-		is := kind &^ aVowel
-		begins := last == capital && is == small && word == 1 // a capitalized word continues
+		is := kind &^ vowelFlag
+		begins := last == charUpper && is == charLower && word == 1 // a capitalized word continues
 		if is != last && !begins {
-			if is != other && last != other {
+			if is != charSeparator && last != charSeparator {
 				changes++
 			}
 			word, vowel = 0, false
 		}
 		last = is
-		if last == small || last == capital {
+		if last == charLower || last == charUpper {
 			word++
-			if vowel = vowel || kind&aVowel != 0; vowel {
+			if vowel = vowel || kind&vowelFlag != 0; vowel {
 				longest = max(longest, word)
 			}
 		}
@@ -100,19 +100,19 @@ func drawn(v string) bool {
 
 // Character kinds in a generated ID. vowelFlag is combined with charLower or charUpper.
 const (
-	none = iota // never occurs in an ID
-	other
-	small
-	capital
-	digit
-	aVowel = 8
+	charInvalid = iota // never occurs in an ID
+	charSeparator
+	charLower
+	charUpper
+	charDigit
+	vowelFlag = 8
 )
 
-var kinds = func() (k [256]byte) {
+var idCharKinds = func() (k [256]byte) {
 	for _, of := range []struct {
 		letters string
 		kind    byte
-	}{{".-_", other}, {"bcdfghjklmnpqrstvwxz", small}, {"BCDFGHJKLMNPQRSTVWXZ", capital}, {"0123456789", digit}, {"aeiouy", small | aVowel}, {"AEIOUY", capital | aVowel}} {
+	}{{".-_", charSeparator}, {"bcdfghjklmnpqrstvwxz", charLower}, {"BCDFGHJKLMNPQRSTVWXZ", charUpper}, {"0123456789", charDigit}, {"aeiouy", charLower | vowelFlag}, {"AEIOUY", charUpper | vowelFlag}} {
 		for _, c := range []byte(of.letters) {
 			k[c] = of.kind
 		}
@@ -121,11 +121,11 @@ var kinds = func() (k [256]byte) {
 }()
 
 // hasHashLength reports whether v is as long as a SHA-1 or SHA-256 hash in hex.
-func hash(v string) bool { return len(v) == 40 || len(v) == 64 }
+func hasHashLength(v string) bool { return len(v) == 40 || len(v) == 64 }
 
 // isCommonCompound reports whether every part of word is a common word or a number, as in CreateCircuit,
 // pool.listener.link and edge-router-7.
-func (r *Redactor) knows(word string) bool {
+func (r *Redactor) isCommonCompound(word string) bool {
 	for i := 0; i < len(word); {
 		if word[i] >= 0x80 {
 			return false
@@ -135,7 +135,7 @@ func (r *Redactor) knows(word string) bool {
 			i++
 			continue
 		}
-		if !r.knowsLetters(word[i:end]) {
+		if !r.isCommonCamelCase(word[i:end]) {
 			return false
 		}
 		i = end
@@ -144,8 +144,8 @@ func (r *Redactor) knows(word string) bool {
 }
 
 // isCommonCamelCase reports whether s, a run of letters, is a common word or a camel-case sequence of common words.
-func (r *Redactor) knowsLetters(s string) bool {
-	if len(s) < 2 || r.isCommon(s) {
+func (r *Redactor) isCommonCamelCase(s string) bool {
+	if len(s) < 2 || r.isCommonWord(s) {
 		return true
 	}
 	from := 0
@@ -153,7 +153,7 @@ func (r *Redactor) knowsLetters(s string) bool {
 		if i < len(s) && (s[i] >= 'a' || s[i-1] < 'a' && (i+1 == len(s) || s[i+1] < 'a')) {
 			continue
 		}
-		if from == 0 && i == len(s) || i-from > 1 && !r.isCommon(s[from:i]) {
+		if from == 0 && i == len(s) || i-from > 1 && !r.isCommonWord(s[from:i]) {
 			return false
 		}
 		from = i
@@ -162,15 +162,15 @@ func (r *Redactor) knowsLetters(s string) bool {
 }
 
 // isCommonWord reports whether word is in the dictionary of non-private words, ignoring ASCII case.
-func (r *Redactor) isCommon(word string) bool {
+func (r *Redactor) isCommonWord(word string) bool {
 	var low [32]byte
 	if len(word) > len(low) {
 		return false
 	}
 	for i := range len(word) {
-		low[i] = lower(word[i])
+		low[i] = lowerByte(word[i])
 	}
-	return r.common[string(low[:len(word)])]
+	return r.commonWords[string(low[:len(word)])]
 }
 
 // lettersEnd returns the end of the run of ASCII letters that starts at s[i].
@@ -183,9 +183,9 @@ func lettersEnd(s string, i int) int {
 
 // isCommonText reports whether v is non-empty and each of its space-separated fields is a scalar or made of common
 // words.
-func (r *Redactor) knowsAll(v string) bool {
+func (r *Redactor) isCommonText(v string) bool {
 	for w := range strings.FieldsSeq(v) {
-		if !figure(w) && !r.knows(w) {
+		if !isScalar(w) && !r.isCommonCompound(w) {
 			return false
 		}
 	}
@@ -194,6 +194,6 @@ func (r *Redactor) knowsAll(v string) bool {
 
 // isStateOrType reports whether v is a state or type rather than a name. It must consist of common words, with digits
 // only in a pattern or a config type such as host.v1.
-func (r *Redactor) saysNothing(v string) bool {
-	return r.knowsAll(v) && (!strings.ContainsAny(v, "0123456789") || strings.ContainsAny(v, "*/") || configType.get().MatchString(v))
+func (r *Redactor) isStateOrType(v string) bool {
+	return r.isCommonText(v) && (!strings.ContainsAny(v, "0123456789") || strings.ContainsAny(v, "*/") || configTypePattern.get().MatchString(v))
 }

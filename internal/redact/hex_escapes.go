@@ -6,24 +6,24 @@ import (
 )
 
 // escapedRunPattern matches a word with at least four escapes such as \x70 or \u0070.
-var escapes = later(`(?:[\w+/=\-.~%:@!]*\\{1,4}(?:x|u00)[0-9a-fA-F]{2}){4,}[\w+/=\-.~%:@!]*`)
+var escapedRunPattern = newLazyRegexp(`(?:[\w+/=\-.~%:@!]*\\{1,4}(?:x|u00)[0-9a-fA-F]{2}){4,}[\w+/=\-.~%:@!]*`)
 
-var escape = later(`\\{1,4}(?:x|u00)([0-9a-fA-F]{2})`)
+var hexEscapePattern = newLazyRegexp(`\\{1,4}(?:x|u00)([0-9a-fA-F]{2})`)
 
 // redactEscaped redacts text that is written with hex escapes. Text with nothing to redact keeps its escapes.
-func (r *Redactor) unescaped(s string, depth int) string {
-	if depth >= deepest || !strings.Contains(s, `\x`) && !strings.Contains(s, `\u00`) {
+func (r *Redactor) redactEscaped(s string, depth int) string {
+	if depth >= maxDepth || !strings.Contains(s, `\x`) && !strings.Contains(s, `\u00`) {
 		return s
 	}
-	return escapes.get().ReplaceAllStringFunc(s, func(run string) string {
-		plain := escape.get().ReplaceAllStringFunc(run, func(e string) string {
+	return escapedRunPattern.get().ReplaceAllStringFunc(s, func(run string) string {
+		plain := hexEscapePattern.get().ReplaceAllStringFunc(run, func(e string) string {
 			c, _ := strconv.ParseUint(e[len(e)-2:], 16, 8)
 			return string([]byte{byte(c)})
 		})
-		if !printable(plain) {
+		if !isPrintable(plain) {
 			return run
 		}
-		out := r.text(plain, depth+1)
+		out := r.redactOnce(plain, depth+1)
 		if out == plain {
 			return run
 		}

@@ -3,36 +3,36 @@ package redact
 import "strings"
 
 // windowsAccountPattern matches DOMAIN\user, with or without an escaped backslash. It does not match inside a path.
-var logon = later(`(?:^|[\s"'=(\[,;{])([A-Za-z][\w.\-]{1,62})\\{1,4}([A-Za-z_][\w.$\-]{0,62})(?:$|[^\w\\$.\-])`)
+var windowsAccountPattern = newLazyRegexp(`(?:^|[\s"'=(\[,;{])([A-Za-z][\w.\-]{1,62})\\{1,4}([A-Za-z_][\w.$\-]{0,62})(?:$|[^\w\\$.\-])`)
 
 // accountKeywords holds the words that confirm that the following text is a Windows account.
-var logonWords = set(`user username login logon account principal for as by of owner runas`)
+var accountKeywords = newStringSet(`user username login logon account principal for as by of owner runas`)
 
 // wellKnownDomains holds the built-in Windows account domains and the registry roots, which are not private.
-var wellKnown = set(`authority builtin hklm hkcu hkcr hku`)
+var wellKnownDomains = newStringSet(`authority builtin hklm hkcu hkcr hku`)
 
 // redactWindowsAccounts replaces both parts of each DOMAIN\user in s.
-func (r *Redactor) logons(s string) string {
+func (r *Redactor) redactWindowsAccounts(s string) string {
 	if strings.IndexByte(s, '\\') < 0 {
 		return s
 	}
 	var b strings.Builder
 	last := 0
 	for at := 0; at < len(s); {
-		m := logon.get().FindStringSubmatchIndex(s[at:])
+		m := windowsAccountPattern.get().FindStringSubmatchIndex(s[at:])
 		if m == nil {
 			break
 		}
 		from, slash, name, to := at+m[2], at+m[3], at+m[4], at+m[5]
 		at = to
-		area, user := s[from:slash], strings.TrimRight(s[name:to], ".-$")
-		if user == "" || !r.account(s[:from], area, user) {
+		domainName, user := s[from:slash], strings.TrimRight(s[name:to], ".-$")
+		if user == "" || !r.isWindowsAccount(s[:from], domainName, user) {
 			continue
 		}
 		b.WriteString(s[last:from])
-		b.WriteString(r.put(Host, area))
+		b.WriteString(r.replaceValue(Host, domainName))
 		b.WriteString(s[slash:name])
-		b.WriteString(r.put(User, user))
+		b.WriteString(r.replaceValue(User, user))
 		last = name + len(user)
 	}
 	if last == 0 {
@@ -44,30 +44,30 @@ func (r *Redactor) logons(s string) string {
 
 // isWindowsAccount reports whether domain\user is an account, judging by both words and the preceding text. It rejects
 // escapes such as EOF\terror and prose such as READ\WRITE.
-func (r *Redactor) account(before, area, user string) bool {
-	lowArea, low := strings.ToLower(area), strings.ToLower(user)
-	if r.isToken(user) || wellKnown[lowArea] || sourceFile(user) {
+func (r *Redactor) isWindowsAccount(before, domainName, user string) bool {
+	lowArea, low := strings.ToLower(domainName), strings.ToLower(user)
+	if r.isAlias(user) || wellKnownDomains[lowArea] || hasFileExtension(user) {
 		return false
 	}
-	ours := r.common[lowArea] || proseWords[lowArea]
+	commonDomain := r.commonWords[lowArea] || proseWords[lowArea]
 	words := strings.Fields(strings.ToLower(before[max(0, len(before)-64):])) // only the last word matters
-	told := len(words) > 0 && logonWords[strings.Trim(words[len(words)-1], `"'=([,:;{`)]
+	hasKeyword := len(words) > 0 && accountKeywords[strings.Trim(words[len(words)-1], `"'=([,:;{`)]
 	if strings.IndexByte("abfnrtuvx", user[0]) >= 0 { // \n, \t, \u003e, \x16
 		rest := low[1:]
-		if rest == "" || r.common[rest] || proseWords[rest] || rest[0] >= '0' && rest[0] <= '9' || ours && !told {
+		if rest == "" || r.commonWords[rest] || proseWords[rest] || rest[0] >= '0' && rest[0] <= '9' || commonDomain && !hasKeyword {
 			return false
 		}
 	}
-	if told {
+	if hasKeyword {
 		return true
 	}
-	if ours && (r.common[low] || proseWords[low]) {
+	if commonDomain && (r.commonWords[low] || proseWords[low]) {
 		return false
 	}
-	return r.isToken(area) || domain(area) || netbios(area)
+	return r.isAlias(domainName) || isDomain(domainName) || isNetBIOSName(domainName)
 }
 
 // isNetBIOSName reports whether s has the form of a NetBIOS domain name: short, uppercase and without dots.
-func netbios(s string) bool {
+func isNetBIOSName(s string) bool {
 	return len(s) <= 15 && s == strings.ToUpper(s) && strings.IndexByte(s, '.') < 0
 }

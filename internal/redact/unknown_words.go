@@ -10,26 +10,26 @@ import (
 // dictionary lists common English and technical words that do not occur in OpenZiti's log statements.
 //
 //go:embed words.txt
-var plainWords string
+var dictionary string
 
 // redactUnknownWords replaces the words of s that are not in the dictionary. Unless all is set, it replaces only those
 // that have an alias or look like names, and notes the rest for Review.
-func (r *Redactor) words(s string, all bool) string {
+func (r *Redactor) redactUnknownWords(s string, all bool) string {
 	var b *strings.Builder
 	last := 0
 	for from, to := range r.unknownWords(s) {
-		if all && r.mode < Strict && drawn(s[from:to]) && (hash(s[from:to]) || classBefore(s[:from], holdsPrivate) == ID) {
+		if all && r.mode < Strict && isGeneratedID(s[from:to]) && (hasHashLength(s[from:to]) || classBefore(s[:from], holdsPrivate) == ID) {
 			continue // circuit=1gW.Bb0aI, or a commit hash
 		}
-		if v := r.book.find(s[from:to]); !all && (v == nil || v.token == "") && !r.likeAName(s[from:to]) {
-			r.note(s[from:to])
+		if v := r.aliases.find(s[from:to]); !all && (v == nil || v.alias == "") && !r.looksLikeName(s[from:to]) {
+			r.noteUnknownWord(s[from:to])
 			continue
 		}
 		if b == nil {
 			b = &strings.Builder{}
 		}
 		b.WriteString(s[last:from])
-		b.WriteString(r.put(Word, s[from:to]))
+		b.WriteString(r.replaceValue(Word, s[from:to]))
 		last = to
 	}
 	if b == nil {
@@ -41,48 +41,48 @@ func (r *Redactor) words(s string, all bool) string {
 
 // looksLikeName reports whether word is written like a name: Lucia, hera-2, kappa_crm, Zürich. Generated IDs, versions
 // and constants such as SYSLOG_IDENTIFIER do not count.
-func (r *Redactor) likeAName(word string) bool {
-	if first := strings.TrimPrefix(word, "v")[:1]; first >= "0" && first <= "9" || strings.ToUpper(word) == word || drawn(word) {
+func (r *Redactor) looksLikeName(word string) bool {
+	if first := strings.TrimPrefix(word, "v")[:1]; first >= "0" && first <= "9" || strings.ToUpper(word) == word || isGeneratedID(word) {
 		return false
 	}
-	is := word[0] >= 'A' && word[0] <= 'Z'
+	isName := word[0] >= 'A' && word[0] <= 'Z'
 	for i := range len(word) {
-		if word[i] == '-' && r.isToken(word[i+1:]) { // cust-customer-1
+		if word[i] == '-' && r.isAlias(word[i+1:]) { // cust-customer-1
 			return false
 		}
-		is = is || word[i] >= 0x80 || i > 0 && i < len(word)-1 && (word[i] == '-' || word[i] == '_')
+		isName = isName || word[i] >= 0x80 || i > 0 && i < len(word)-1 && (word[i] == '-' || word[i] == '_')
 	}
-	return is
+	return isName
 }
 
 // unknownWords iterates over the start and end offsets of the words in s that are not in the dictionary. It skips
 // function names and source locations.
 func (r *Redactor) unknownWords(s string) iter.Seq2[int, int] {
 	return func(yield func(from, to int) bool) {
-		code := 0 // end of the text already checked for source locations
+		checked := 0 // end of the text already checked for source locations
 		for i := 0; i < len(s); i++ {
-			if i >= code && (i == 0 || s[i-1] <= ' ') {
+			if i >= checked && (i == 0 || s[i-1] <= ' ') {
 				end := i
 				for end < len(s) && s[end] > ' ' {
 					end++
 				}
-				if ofSource(s[i:end]) || strings.HasSuffix(s[:i], "created by ") {
-					i, code = end, end
+				if isSourceLocation(s[i:end]) || strings.HasSuffix(s[:i], "created by ") {
+					i, checked = end, end
 					continue
 				}
-				code = end
+				checked = end
 			}
 			from := i
-			for i < len(s) && !partsWords(s[i]) {
+			for i < len(s) && !isWordSeparator(s[i]) {
 				i++
 			}
-			word := strings.TrimLeftFunc(s[from:i], frame)
+			word := strings.TrimLeftFunc(s[from:i], isNonASCIISymbol)
 			from = i - len(word)
-			word = strings.TrimRight(strings.TrimRightFunc(word, frame), ".!?-_")
-			if sourceFile(word) && !program[word[strings.LastIndexByte(word, '.')+1:]] { // petra.yml
+			word = strings.TrimRight(strings.TrimRightFunc(word, isNonASCIISymbol), ".!?-_")
+			if hasFileExtension(word) && !programExtensions[word[strings.LastIndexByte(word, '.')+1:]] { // petra.yml
 				word = word[:strings.LastIndexByte(word, '.')]
 			}
-			if len(word) < 2 || strings.IndexFunc(word, letterOrDigit) < 0 || figure(word) || r.knows(word) || r.isToken(word) || r.keeps(word) || sourceFile(word) {
+			if len(word) < 2 || strings.IndexFunc(word, isLetterOrDigit) < 0 || isScalar(word) || r.isCommonCompound(word) || r.isAlias(word) || r.isAllowed(word) || hasFileExtension(word) {
 				continue
 			}
 			if !yield(from, from+len(word)) {
@@ -93,19 +93,19 @@ func (r *Redactor) unknownWords(s string) iter.Seq2[int, int] {
 }
 
 // programExtensions holds the extensions of files that are named by programmers rather than by users.
-var program = set(`go c h s py js ts rs java sh so dll exe service sock pid lock tmp`)
+var programExtensions = newStringSet(`go c h s py js ts rs java sh so dll exe service sock pid lock tmp`)
 
 // isNonASCIISymbol reports whether c is a non-ASCII character other than a letter or digit, such as a box-drawing one.
-func frame(c rune) bool { return c >= 0x80 && !letterOrDigit(c) }
+func isNonASCIISymbol(c rune) bool { return c >= 0x80 && !isLetterOrDigit(c) }
 
-func letterOrDigit(c rune) bool { return unicode.IsLetter(c) || unicode.IsDigit(c) }
+func isLetterOrDigit(c rune) bool { return unicode.IsLetter(c) || unicode.IsDigit(c) }
 
 // isSourceLocation reports whether s, which has no spaces, is a function name or file position from a stack trace:
 //
 //	github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply(0xc0001b2000,
 //	/src/controller/raft/fsm.go:201
 //	main.main()
-func ofSource(s string) bool {
+func isSourceLocation(s string) bool {
 	if strings.Contains(s, ".go:") || strings.Contains(s, "(*") || strings.HasPrefix(s, "*") && strings.Contains(s, ".") {
 		return true
 	}
@@ -118,7 +118,7 @@ func ofSource(s string) bool {
 }
 
 // redactQuotedNames replaces bracketed or quoted values that follow a keyword, as in client[max] and identity 'west'.
-func (r *Redactor) quoted(s string, depth int) string {
+func (r *Redactor) redactQuotedNames(s string, depth int) string {
 	var out []byte
 	last := 0
 	for i := 1; i < len(s); i++ {
@@ -133,8 +133,8 @@ func (r *Redactor) quoted(s string, depth int) string {
 		if end < 0 {
 			break
 		}
-		if c := classBefore(s[:i], holdsPrivate); c != Name && c != ID && classOfLast(s[:i]) {
-			out = r.private(append(out, s[last:i+1]...), c, s[i+1:i+1+end], depth+1)
+		if c := classBefore(s[:i], holdsPrivate); c != Name && c != ID && endsInClassKeyword(s[:i]) {
+			out = r.appendPrivate(append(out, s[last:i+1]...), c, s[i+1:i+1+end], depth+1)
 			last = i + 1 + end
 		}
 		i += end + 1
@@ -146,29 +146,29 @@ func (r *Redactor) quoted(s string, depth int) string {
 }
 
 // endsInClassKeyword reports whether the last word of s is in keywordClasses.
-func classOfLast(s string) bool {
+func endsInClassKeyword(s string) bool {
 	s = strings.TrimRight(s, " =:")
-	_, ok := wordClasses[strings.ToLower(s[strings.LastIndexFunc(s, func(c rune) bool { return c|0x20 < 'a' || c|0x20 > 'z' })+1:])]
+	_, ok := keywordClasses[strings.ToLower(s[strings.LastIndexFunc(s, func(c rune) bool { return c|0x20 < 'a' || c|0x20 > 'z' })+1:])]
 	return ok
 }
 
 // isWordSeparator reports whether c is whitespace, or punctuation that cannot be part of a name.
-func partsWords(c byte) bool {
+func isWordSeparator(c byte) bool {
 	return c <= ' ' || strings.IndexByte("\"'`()[]{}<>,;:=|/\\@&%#*!?", c) >= 0
 }
 
 // noteUnknownWord records for Review that an unknown word was kept.
-func (r *Redactor) note(word string) {
-	r.noted++
-	if !r.learn && r.now != nil {
-		r.leave(word, 1)
+func (r *Redactor) noteUnknownWord(word string) {
+	r.numNoted++
+	if !r.learning && r.current != nil {
+		r.countKeptWord(word, 1)
 	}
 }
 
-func (r *Redactor) leave(word string, times int) {
-	if _, there := r.left[word]; there || len(r.left) < mostLeft {
-		r.left[strings.Clone(word)] += times
+func (r *Redactor) countKeptWord(word string, times int) {
+	if _, there := r.keptWords[word]; there || len(r.keptWords) < maxKeptWords {
+		r.keptWords[strings.Clone(word)] += times
 	}
 }
 
-const mostLeft = 1 << 14
+const maxKeptWords = 1 << 14

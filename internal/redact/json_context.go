@@ -3,22 +3,22 @@ package redact
 import "strings"
 
 // wrapperKeys holds the keys whose object describes the same entity as the enclosing object.
-var passesOn = map[string]bool{"initialstate": true, "finalstate": true, "entity": true, "data": true, "attributes": true, "state": true}
+var wrapperKeys = map[string]bool{"initialstate": true, "finalstate": true, "entity": true, "data": true, "attributes": true, "state": true}
 
 // describedClass returns the class of the entity named by the object's entityType or entity member, or fallback.
-func described(s string, ms []member, of Class) Class {
+func describedClass(s string, ms []jsonMember, fallback Class) Class {
 	for _, m := range ms {
-		if f := fold(m.key); f == "entitytype" || f == "entity" && s[m.from] == '"' {
-			if c := kindOf(unquote(s[m.from:m.to])); c != "" {
+		if f := normalizeKey(m.key); f == "entitytype" || f == "entity" && s[m.from] == '"' {
+			if c := entityClass(unquoteJSON(s[m.from:m.to])); c != "" {
 				return c
 			}
 		}
 	}
-	return of
+	return fallback
 }
 
 // entityClass returns the class for the names of an entity type such as "identities", or "" if the type is unknown.
-func kindOf(kind string) Class {
+func entityClass(kind string) Class {
 	switch k := strings.ToLower(kind); {
 	case strings.HasPrefix(k, "identit"):
 		return Identity
@@ -37,10 +37,10 @@ func kindOf(kind string) Class {
 // classesFromSiblings returns each member's class as implied by the other members, as in
 // {"name":"password","value":"…"} and {"entityType":"services","name":"…"}. It returns nil if the object has neither
 // form.
-func siblings(s string, ms []member) []Class {
+func classesFromSiblings(s string, ms []jsonMember) []Class {
 	name, kind, value := -1, -1, -1
 	for i, m := range ms {
-		switch fold(m.key) {
+		switch normalizeKey(m.key) {
 		case "name", "key", "k", "header", "field", "option", "param":
 			if name < 0 {
 				name = i
@@ -56,10 +56,10 @@ func siblings(s string, ms []member) []Class {
 	}
 	out := make([]Class, len(ms))
 	if value >= 0 {
-		out[value] = secretKey(fold(unquote(s[ms[name].from:ms[name].to])))
+		out[value] = secretClass(normalizeKey(unquoteJSON(s[ms[name].from:ms[name].to])))
 	}
-	if kind >= 0 && fold(ms[name].key) == "name" {
-		out[name] = kindOf(unquote(s[ms[kind].from:ms[kind].to]))
+	if kind >= 0 && normalizeKey(ms[name].key) == "name" {
+		out[name] = entityClass(unquoteJSON(s[ms[kind].from:ms[kind].to]))
 	}
 	return out
 }

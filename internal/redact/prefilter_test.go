@@ -7,7 +7,7 @@ import (
 )
 
 // FuzzAddressPrefilters checks that no prefilter rejects a text that its pattern matches.
-func FuzzPatternsMatchOnlyWhereTheyAreTried(f *testing.F) {
+func FuzzAddressPrefilters(f *testing.F) {
 	for _, s := range []string{
 		"tls:ctrl1.example.com:6262", "HTTPS://ziti:1280/edge", "xtls:a:1", "\u017fsh:host:22", "http\u017f://host", "x\u212aamqp:h:1", "spiffe://trust/controller/c", "transport:a",
 		"Address:hera:6262", "server hera:6262", "peer= ['hera:62", "09:20:06", "[2024-05-22 09:20:06.008]", "connect to\n hera:6262", "ADDR\u017f: hera:6262", "addre\u017f\u017f=a:22",
@@ -18,9 +18,9 @@ func FuzzPatternsMatchOnlyWhereTheyAreTried(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, s string) {
 		for name, p := range map[string]struct {
-			re  *pattern
+			re  *lazyRegexp
 			may func(string) bool
-		}{"dialled": {dialled, mayDial}, "named": {named, mayName}, "withPort": {withPort, mayHavePort}} {
+		}{"dialled": {urlHostPattern, mayMatchURLHost}, "named": {netErrorHostPattern, mayMatchNetErrorHost}, "withPort": {hostPortPattern, mayMatchHostPort}} {
 			for _, in := range []string{s, "x " + s, strings.ToUpper(s), s + ":62 tls:"} {
 				if !p.may(in) && p.re.get().MatchString(in) {
 					t.Errorf("%s matches %q and is not tried there", name, in)

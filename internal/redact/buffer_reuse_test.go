@@ -7,7 +7,7 @@ import (
 )
 
 // Callers reuse their line buffers. Overwriting a buffer after a call must not change any later output.
-func TestNothingLentIsKept(t *testing.T) {
+func TestStream_DoesNotRetainLineBuffers(t *testing.T) {
 	lines := []string{
 		`{"level":"info","msg":"router already connected","routerId":"north-hall","name":"Petra's laptop","time":"2026-11-22T19:32:09.475Z"}`,
 		`Nov 22 19:32:09 edge-box ziti[711]: [   0.512]    INFO ziti/router.run: {peer=[north-hall]} connected to tls:hera.acme.com:6262`,
@@ -19,7 +19,7 @@ func TestNothingLentIsKept(t *testing.T) {
 		`the job of Petra's laptop in north-hall on hera ended with 3`,
 	}
 	redacted := func(overwrite bool) string {
-		r, err := New(Standard, statementsOf(t))
+		r, err := New(Standard, mustLoadStatements(t))
 		if err != nil {
 			t.Fatal(err)
 		}

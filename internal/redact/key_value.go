@@ -11,7 +11,7 @@ import (
 //	…?token=abc&zt-session=def                  key=value
 //	Authorization: Basic YWxpY2U6…              a header, whose value extends to the end
 //	…{\"password\":\"x\"…                       escaped quotes
-func (r *Redactor) pairs(s string, depth int) string {
+func (r *Redactor) redactPairs(s string, depth int) string {
 	if strings.IndexByte(s, '=') < 0 && strings.IndexByte(s, ':') < 0 {
 		return s
 	}
@@ -27,16 +27,16 @@ func (r *Redactor) pairs(s string, depth int) string {
 		}
 		class := r.pairClass(key)
 		if class == "" {
-			if class = attribute(s, key, i); class == "" {
+			if class = dnAttributeClass(s, key, i); class == "" {
 				continue
 			}
 		}
-		from, to := valueAfter(s, i, fold(key))
+		from, to := valueAfter(s, i, normalizeKey(key))
 		if from < last || from >= to {
 			continue
 		}
 		v := s[from:to]
-		out := r.pair(class, key, v, s[i] == '=' || quoted || s[from-1] == '[' || s[from-1] == '"', depth)
+		out := r.redactPairValue(class, key, v, s[i] == '=' || quoted || s[from-1] == '[' || s[from-1] == '"', depth)
 		if out == v {
 			continue
 		}
@@ -58,7 +58,7 @@ func (r *Redactor) pairs(s string, depth int) string {
 // pairClass is like classOf for a key in free text, where o, ou and cn count only in uppercase.
 func (r *Redactor) pairClass(key string) Class {
 	c := r.classOf(key)
-	if f := fold(key); (f == "o" || f == "ou" || f == "cn") && key != strings.ToUpper(key) {
+	if f := normalizeKey(key); (f == "o" || f == "ou" || f == "cn") && key != strings.ToUpper(key) {
 		return ""
 	}
 	return c
@@ -66,8 +66,8 @@ func (r *Redactor) pairClass(key string) Class {
 
 // dnAttributeClass returns the class of key if the equals sign at s[i] belongs to a distinguished name, such as
 // uid=rcasas,ou=People,dc=acme. It returns "" otherwise, because these short keys are ambiguous elsewhere.
-func attribute(s, key string, i int) Class {
-	c := attributes[strings.ToLower(key)]
+func dnAttributeClass(s, key string, i int) Class {
+	c := dnAttributes[strings.ToLower(key)]
 	if c == "" || s[i] != '=' {
 		return ""
 	}
@@ -77,7 +77,7 @@ func attribute(s, key string, i int) Class {
 	}
 	if after > 0 {
 		rest := strings.TrimLeft(s[i+after+1:], " ")
-		if end := strings.IndexByte(rest, '='); end > 0 && attributes[strings.ToLower(rest[:end])] != "" {
+		if end := strings.IndexByte(rest, '='); end > 0 && dnAttributes[strings.ToLower(rest[:end])] != "" {
 			return c
 		}
 	}
@@ -85,44 +85,44 @@ func attribute(s, key string, i int) Class {
 }
 
 // dnAttributes maps the attributes of an X.500 distinguished name to their classes.
-var attributes = map[string]Class{"uid": User, "cn": Identity, "ou": Identity, "o": Identity, "dc": Host, "l": Name, "st": Name, "street": Name, "sn": User, "mail": Email}
+var dnAttributes = map[string]Class{"uid": User, "cn": Identity, "ou": Identity, "o": Identity, "dc": Host, "l": Name, "st": Name, "street": Name, "sn": User, "mail": Email}
 
 // redactPairValue redacts v, the value of key in free text. If delimited is set, an equals sign, quote or bracket shows
 // that this is a key-value pair rather than prose with a colon.
-func (r *Redactor) pair(class Class, key, v string, strong bool, depth int) string {
-	if emptyValue(v) || r.isToken(v) {
+func (r *Redactor) redactPairValue(class Class, key, v string, delimited bool, depth int) string {
+	if isBlankSecret(v) || r.isAlias(v) {
 		return v
 	}
 	switch class {
 	case Secret:
-		f := fold(key)
-		if !strong {
-			if w := strings.ToLower(strings.Trim(v, ".,;")); r.common[w] || proseWords[w] {
+		f := normalizeKey(key)
+		if !delimited {
+			if w := strings.ToLower(strings.Trim(v, ".,;")); r.commonWords[w] || proseWords[w] {
 				return v
 			}
 			if strings.Contains(f, "token") && !strings.ContainsAny(key, "-_") || f == "auth" || f == "sig" || f == "signature" || f == "nonce" || f == "seed" || f == "salt" || f == "pass" || f == "pin" {
-				if !random(v) {
+				if !looksRandom(v) {
 					return v
 				}
 			}
 		}
 		if f == "authorization" || f == "proxyauthorization" || f == "cookie" || f == "setcookie" {
-			return r.put(Secret, v)
+			return r.replaceValue(Secret, v)
 		}
 		if strings.HasPrefix(v, "%!") || strings.HasPrefix(v, "0x") && len(v) <= 18 {
 			return v // a Go pointer
 		}
-		return r.put(Secret, v)
+		return r.replaceValue(Secret, v)
 	case Node, ID, Fingerprint:
-		if !strong {
+		if !delimited {
 			return v
 		}
 	default:
-		if !strong && (r.common[strings.ToLower(v)] || proseWords[strings.ToLower(v)] || strings.Contains(v, "(")) {
+		if !delimited && (r.commonWords[strings.ToLower(v)] || proseWords[strings.ToLower(v)] || strings.Contains(v, "(")) {
 			return v
 		}
 	}
-	return r.field(key, class, v, depth)
+	return r.redactField(key, class, v, depth)
 }
 
 var proseWords = map[string]bool{"is": true, "was": true, "not": true, "the": true, "a": true, "an": true, "for": true, "must": true,
@@ -144,7 +144,7 @@ func keyBefore(s string, i int) (string, bool) {
 	start := end
 	for start > 0 && end-start < 64 {
 		c := s[start-1]
-		if !wordByte(c) && c != '-' && c != '.' && c != '@' && c < 0x80 {
+		if !isWordByte(c) && c != '-' && c != '.' && c != '@' && c < 0x80 {
 			break
 		}
 		start--
@@ -184,11 +184,11 @@ func valueAfter(s string, i int, key string) (from, to int) {
 		}
 		return from + 1, len(s)
 	}
-	if torn(s[from:]) {
+	if isUnterminatedObject(s[from:]) {
 		return from, len(s)
 	}
 	if s[i] == ':' && from == i+1 && strings.LastIndexByte(s[:i], '{') > strings.LastIndexByte(s[:i], '}') && s[from] != '"' && s[from] != '\\' {
-		return from, dumpEnd(s, from, true) // {Username:lp Password:violet lantern}
+		return from, goValueEnd(s, from, true) // {Username:lp Password:violet lantern}
 	}
 	q := from
 	for q < len(s) && s[q] == '\\' {
@@ -197,7 +197,7 @@ func valueAfter(s string, i int, key string) (from, to int) {
 	if q < len(s) && (s[q] == '"' || s[q] == '\'') {
 		slashes, mark := q-from, s[q]
 		for to = q + 1; to < len(s); to++ {
-			if s[to] == mark && backslashes(s, to) == slashes {
+			if s[to] == mark && countBackslashesBefore(s, to) == slashes {
 				return q + 1, to - slashes
 			}
 		}
@@ -206,7 +206,7 @@ func valueAfter(s string, i int, key string) (from, to int) {
 	header := key == "authorization" || key == "proxyauthorization" || key == "cookie" || key == "setcookie"
 	for to = from; to < len(s); to++ {
 		c := s[to]
-		if header && quotes(s, &to) { // Digest username="carol", response="…"
+		if header && skipQuotedParam(s, &to) { // Digest username="carol", response="…"
 			continue
 		}
 		if c == '"' || c == '\n' || c == '\'' || c == '\\' && to+1 < len(s) && strings.IndexByte(`nrt"`, s[to+1]) >= 0 {
@@ -220,16 +220,16 @@ func valueAfter(s string, i int, key string) (from, to int) {
 		to--
 	}
 	if s[i] == '=' && (key == "cn" || key == "o" || key == "ou") {
-		to = wordsEnd(s, to)
+		to = capitalizedWordsEnd(s, to)
 	}
 	return from, to
 }
 
 // capitalizedWordsEnd returns the end of the capitalized words that follow s[:i], as in CN=Lucia Perez,O=Kappa Bank SA.
-func wordsEnd(s string, i int) int {
+func capitalizedWordsEnd(s string, i int) int {
 	for i+1 < len(s) && s[i] == ' ' && (s[i+1] >= 'A' && s[i+1] <= 'Z' || s[i+1] >= 0x80 || s[i+1] >= '0' && s[i+1] <= '9') {
 		end := i + 1
-		for end < len(s) && (wordByte(s[end]) || s[end] == '.' || s[end] == '-' || s[end] == '\'' || s[end] >= 0x80) {
+		for end < len(s) && (isWordByte(s[end]) || s[end] == '.' || s[end] == '-' || s[end] == '\'' || s[end] >= 0x80) {
 			end++
 		}
 		if end < len(s) && (s[end] == ':' || s[end] == '=') {
@@ -241,16 +241,16 @@ func wordsEnd(s string, i int) int {
 }
 
 // maxObjectScan limits the search for the end of an object, so that a line with many keys takes linear time.
-const farEnd = 8 << 10
+const maxObjectScan = 8 << 10
 
 // isUnterminatedObject reports whether s starts with a JSON object, possibly escaped, that does not end within
 // maxObjectScan bytes.
-func torn(s string) bool {
+func isUnterminatedObject(s string) bool {
 	if len(s) < 2 || s[0] != '{' || s[1] != '"' && s[1] != '\\' {
 		return false
 	}
 	open := 0
-	for i := range min(len(s), farEnd) {
+	for i := range min(len(s), maxObjectScan) {
 		switch s[i] {
 		case '{':
 			open++
@@ -265,7 +265,7 @@ func torn(s string) bool {
 
 // skipQuotedParam reports whether s[*to] starts a quoted header parameter, ="…" or =\"…\". If so, it advances *to to
 // the closing quote.
-func quotes(s string, to *int) bool {
+func skipQuotedParam(s string, to *int) bool {
 	open := *to
 	for open < len(s) && s[open] == '\\' {
 		open++
@@ -282,7 +282,7 @@ func quotes(s string, to *int) bool {
 	return true
 }
 
-func backslashes(s string, i int) int {
+func countBackslashesBefore(s string, i int) int {
 	n := 0
 	for i > 0 && s[i-1] == '\\' {
 		n++

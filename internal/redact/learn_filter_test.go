@@ -11,7 +11,7 @@ import (
 )
 
 // A shared line must be redacted the same way with a filter as without one, while far fewer values are learned.
-func TestWhatIsExpectedIsLearned(t *testing.T) {
+func TestLearnFilter_SameOutputWithFewerValues(t *testing.T) {
 	lines := []string{
 		`{"level":"info","msg":"router already connected","routerId":"north-hall","name":"Petra's laptop","time":"2026-11-22T19:32:09.475Z"}`,
 		`{"level":"info","msg":"dialing","address":"tls:hera-2.acme.com:6262","service":"git","time":"2026-11-22T19:32:09.475Z"}`,
@@ -36,7 +36,7 @@ func TestWhatIsExpectedIsLearned(t *testing.T) {
 		lines = append(lines, strings.Split(strings.TrimSpace(string(data)), "\n")...)
 	}
 	shown := func(at int, expect bool) (string, int) {
-		r, err := New(Standard, statementsOf(t))
+		r, err := New(Standard, mustLoadStatements(t))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -54,19 +54,19 @@ func TestWhatIsExpectedIsLearned(t *testing.T) {
 		for _, l := range lines {
 			s.Learn([]byte(l))
 		}
-		return r.Source("a").Redact(held) + "\n" + r.Known(title), len(r.book.values)
+		return r.Source("a").Redact(held) + "\n" + r.Known(title), len(r.aliases.entries)
 	}
 	for at := 0; at < len(lines); at += 1 + at/10*at/8 {
 		want, all := shown(at, false)
 		got, some := shown(at, true)
-		if asClasses(got) != asClasses(want) || some > all/4 {
+		if stripAliasNumbers(got) != stripAliasNumbers(want) || some > all/4 {
 			t.Errorf("line %d: %d of %d values, and\n%s\nwant\n%s", at, some, all, got, want)
 		}
 	}
 }
 
 // stripAliasNumbers removes the numbers from the aliases in s, since they depend on which other values were learned.
-func asClasses(s string) string {
+func stripAliasNumbers(s string) string {
 	for _, c := range append([]Class{"net"}, builtinClasses...) {
 		class := string(c)
 		parts := strings.Split(s, class+"-")
@@ -78,7 +78,7 @@ func asClasses(s string) string {
 	return s
 }
 
-func TestOnlyTimesAreNoNews(t *testing.T) {
+func TestHashIgnoringTimes(t *testing.T) {
 	for _, c := range []struct {
 		a, b string
 		same bool
@@ -92,7 +92,7 @@ func TestOnlyTimesAreNoNews(t *testing.T) {
 		{`19:32:09`, `19:32:10`, true},
 		{`a:`, `b:`, false},
 	} {
-		if got := untimed(c.a) == untimed(c.b); got != c.same {
+		if got := hashIgnoringTimes(c.a) == hashIgnoringTimes(c.b); got != c.same {
 			t.Errorf("%s and %s: the same %v, want %v", c.a, c.b, got, c.same)
 		}
 	}

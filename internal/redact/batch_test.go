@@ -9,7 +9,7 @@ import (
 
 // Parallel and sequential redaction must produce the same aliases, even if a worker's share starts inside a PEM block
 // or a name first appears while copying.
-func TestLanesGiveWhatOneGives(t *testing.T) {
+func TestBatch_ParallelMatchesSequential(t *testing.T) {
 	var lines []string
 	for i := range 1000 {
 		lines = append(lines,
@@ -22,7 +22,7 @@ func TestLanesGiveWhatOneGives(t *testing.T) {
 			"2026-11-22T19:32:09.475123457Z stdout F nandez requesting configTypes: []\",\"time\":\"x\"}")
 	}
 	redacted := func(alone, learn bool) (string, []Entry, Check) {
-		r, err := New(Standard, statementsOf(t))
+		r, err := New(Standard, mustLoadStatements(t))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -47,7 +47,7 @@ func TestLanesGiveWhatOneGives(t *testing.T) {
 	for _, learn := range []bool{true, false} {
 		want, entries, check := redacted(true, learn)
 		got, gotEntries, gotCheck := redacted(false, learn)
-		if got != want || len(want) < 5*leastShared || strings.Contains(got, "hall-") && learn {
+		if got != want || len(want) < 5*minParallelBytes || strings.Contains(got, "hall-") && learn {
 			t.Errorf("learned %v: the lines differ, or have names", learn)
 		}
 		if !reflect.DeepEqual(gotEntries, entries) || !reflect.DeepEqual(gotCheck, check) || len(entries) < 500 {
@@ -57,8 +57,8 @@ func TestLanesGiveWhatOneGives(t *testing.T) {
 }
 
 // A worker must handle values that were never learned, even when the shared table's arena is already in use.
-func TestALaneMayMeetWhatNobodyLearned(t *testing.T) {
-	r, err := New(Standard, statementsOf(t))
+func TestBatch_WorkerFindsUnlearnedValue(t *testing.T) {
+	r, err := New(Standard, mustLoadStatements(t))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -72,7 +72,7 @@ func TestALaneMayMeetWhatNobodyLearned(t *testing.T) {
 			func(got []byte) { out.Write(got) })
 	}
 	r.Flush()
-	if got := out.String(); len(got) < 2*leastShared || strings.Contains(got, "hall-") || strings.Contains(got, "north-") {
+	if got := out.String(); len(got) < 2*minParallelBytes || strings.Contains(got, "hall-") || strings.Contains(got, "north-") {
 		t.Errorf("%d bytes: %.300s", len(got), got)
 	}
 }

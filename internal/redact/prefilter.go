@@ -10,11 +10,11 @@ import (
 
 // mayMatchURLHost reports whether urlHostPattern may match s, which requires a scheme before a colon. Non-ASCII letters
 // count as a possible match, because some of them case-fold to ASCII.
-func mayDial(s string) bool {
+func mayMatchURLHost(s string) bool {
 	const longest = len("postgresql")
 	for i := nextColon(s, 0); i < len(s); i = nextColon(s, i+1) {
 		from := i
-		for from > 0 && i-from <= longest && wordByte(s[from-1]) {
+		for from > 0 && i-from <= longest && isWordByte(s[from-1]) {
 			from--
 		}
 		if from > 0 && s[from-1] >= 0x80 || slices.Contains(schemes, strings.ToLower(s[from:i])) {
@@ -26,13 +26,13 @@ func mayDial(s string) bool {
 
 // mayMatchHostPort reports whether hostPortPattern may match s, which requires a keyword, a separator, a host, a colon
 // and two digits.
-func mayHavePort(s string) bool {
+func mayMatchHostPort(s string) bool {
 	for i := nextColon(s, 0); i < len(s); i = nextColon(s, i+1) {
-		if i+2 >= len(s) || !digits(s[i+1:i+3]) {
+		if i+2 >= len(s) || !isDigits(s[i+1:i+3]) {
 			continue
 		}
 		from := i
-		for from > 0 && hostByte(s[from-1]) {
+		for from > 0 && isHostByte(s[from-1]) {
 			from--
 		}
 		host := from
@@ -43,7 +43,7 @@ func mayHavePort(s string) bool {
 		for from > 0 && strings.IndexByte(" :=", s[from-1]) >= 0 {
 			from--
 		}
-		if host < i && from < parted && announces(s[:from]) {
+		if host < i && from < parted && endsInAddressKeyword(s[:from]) {
 			return true
 		}
 	}
@@ -52,7 +52,7 @@ func mayHavePort(s string) bool {
 
 // endsInAddressKeyword reports whether s ends in one of addressKeywords, or in non-ASCII text that may case-fold to
 // one.
-func announces(s string) bool {
+func endsInAddressKeyword(s string) bool {
 	tail := s[max(0, len(s)-len("connect to")):]
 	for i := range len(tail) {
 		if tail[i] >= 0x80 {
@@ -60,11 +60,11 @@ func announces(s string) bool {
 		}
 	}
 	tail = strings.ToLower(tail)
-	return slices.ContainsFunc(announcing, func(word string) bool { return strings.HasSuffix(tail, word) })
+	return slices.ContainsFunc(addressKeywords, func(word string) bool { return strings.HasSuffix(tail, word) })
 }
 
 // mayMatchNetErrorHost reports whether netErrorHostPattern may match s.
-func mayName(s string) bool {
+func mayMatchNetErrorHost(s string) bool {
 	for _, word := range []string{"tcp", "udp", "lookup ", "Host:", "DNS:", "ssh ", "resol"} {
 		if strings.Contains(s, word) {
 			return true
@@ -76,7 +76,7 @@ func mayName(s string) bool {
 			return false
 		}
 		end := 0
-		for end < len(behind) && hostByte(behind[end]) {
+		for end < len(behind) && isHostByte(behind[end]) {
 			end++
 		}
 		if end > 0 && (end == len(behind) || strings.IndexByte(": ,", behind[end]) >= 0) {
@@ -93,7 +93,7 @@ func nextColon(s string, from int) int {
 	return len(s)
 }
 
-func hostByte(c byte) bool { return wordByte(c) || c == '.' || c == '-' }
+func isHostByte(c byte) bool { return isWordByte(c) || c == '.' || c == '-' }
 
 // isScheme reports whether s is a known URL or transport scheme, such as https or tls.
 func isScheme(s string) bool {

@@ -8,7 +8,7 @@ import (
 
 // The values in testdata/hard.txt are easy to miss: truncated, escaped, encoded, in prose or in another program's
 // format. Each line is redacted alone, so that it cannot benefit from values learned elsewhere.
-func TestHardCanaries(t *testing.T) {
+func TestRedact_RemovesObscuredValues(t *testing.T) {
 	data, err := os.ReadFile("testdata/hard.txt")
 	if err != nil {
 		t.Fatal(err)
@@ -40,7 +40,7 @@ func TestHardCanaries(t *testing.T) {
 		}
 		for value := range strings.SplitSeq(values, " ;; ") {
 			planted[class]++
-			if where := leak(out, value); where != "" {
+			if where := findLeak(out, value); where != "" {
 				t.Errorf("line %d: %q is there %s\n  was %s\n  is  %s", n+1, value, where, text, out)
 			}
 		}

@@ -11,7 +11,7 @@ import (
 )
 
 // Evidence can be clipped at any offset. The result must never contain the beginning of a secret.
-func TestNoSecretIsCutOpenAtTheSeam(t *testing.T) {
+func TestRedactClipped_LeavesNoPartialSecret(t *testing.T) {
 	quoted := func(s string) string {
 		b, err := json.Marshal(s)
 		if err != nil {
@@ -28,8 +28,8 @@ func TestNoSecretIsCutOpenAtTheSeam(t *testing.T) {
 		if c.class != Secret {
 			continue
 		}
-		all = append(all, planted{`{"level":"error","msg":` + quoted(c.text) + `,"peerId":"ctrl2"}`, c.find})
-		all = append(all, planted{`{"level":"error","msg":"x",` + quoted(c.field) + `:` + quoted(c.value) + `,"peerId":"ctrl2"}`, c.find})
+		all = append(all, planted{`{"level":"error","msg":` + quoted(c.text) + `,"peerId":"ctrl2"}`, c.forbidden})
+		all = append(all, planted{`{"level":"error","msg":"x",` + quoted(c.field) + `:` + quoted(c.value) + `,"peerId":"ctrl2"}`, c.forbidden})
 	}
 	words, long := "quokka jumps over wombat", strings.Repeat("kangaroo7", 100)
 	for _, of := range []string{`["` + words + `","b"]`, `{"a":["` + words + `"],"b":"c"}`, `{"a":{"b":"` + words + `"}}`, `"` + words + `"`, `{"a":["` + long + `"]}`, `{"a":"` + long + ` ` + long + `"}`} {
@@ -39,13 +39,13 @@ func TestNoSecretIsCutOpenAtTheSeam(t *testing.T) {
 	}
 	all = append(all, planted{`{"level":"error","msg":"it said quokka jumps over wombat","password":"quokka jumps over wombat"}`, []string{"quokka", "wombat"}})
 	for _, p := range all {
-		r, err := New(Standard, statementsOf(t))
+		r, err := New(Standard, mustLoadStatements(t))
 		if err != nil {
 			t.Fatal(err)
 		}
 		r.Source("x").Learn([]byte(p.line))
 		for at := range p.line {
-			res := &diagnosis.Result{Diagnoses: []diagnosis.Diagnosis{{Evidence: []diagnosis.Evidence{{Text: p.line[:at] + clipped}}}}}
+			res := &diagnosis.Result{Diagnoses: []diagnosis.Diagnosis{{Evidence: []diagnosis.Evidence{{Text: p.line[:at] + clipMarker}}}}}
 			r.Result(res)
 			got := res.Diagnoses[0].Evidence[0].Text
 			for _, f := range p.find {
@@ -53,7 +53,7 @@ func TestNoSecretIsCutOpenAtTheSeam(t *testing.T) {
 					t.Fatalf("%s\ncut at %d, %q is there: %s", p.line, at, head, got)
 				}
 			}
-			if !strings.HasSuffix(got, clipped) {
+			if !strings.HasSuffix(got, clipMarker) {
 				t.Fatalf("cut at %d, it does not say so: %s", at, got)
 			}
 		}
@@ -61,11 +61,11 @@ func TestNoSecretIsCutOpenAtTheSeam(t *testing.T) {
 }
 
 // Neither the head of an omitted line nor the rest of a PEM block that starts in it may appear in the output.
-func TestALineThatIsTooLongLeavesNothing(t *testing.T) {
+func TestOmitLongLine_LeaksNothing(t *testing.T) {
 	lines := []string{`{"msg":"before"}`, "", "MHcCAQEEIBkg4LVWM9nuwNSk3yByxZpYRTBnVJk5GkMuMbCRnVeEoAoGCCqGSM49", "AwEHoUQDQgAEsecretsecretPEMbody==",
 		"-----END EC PRIVATE KEY----- done", `{"level":"info","msg":"raft entered follower state"}`}
 	for _, mode := range []Mode{Secrets, Standard, Strict} {
-		r, err := New(mode, statementsOf(t))
+		r, err := New(mode, mustLoadStatements(t))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -100,13 +100,13 @@ func TestALineThatIsTooLongLeavesNothing(t *testing.T) {
 }
 
 // A very long value is abbreviated in the table but remains distinct from similar values.
-func TestALongValueIsKeptShort(t *testing.T) {
-	b := newBook()
+func TestAliasTable_AbbreviatesLongValues(t *testing.T) {
+	b := newAliasTable()
 	one, two := strings.Repeat("a", 1<<20), strings.Repeat("a", 1<<20)+"b"
-	if b.token(Secret, one) != b.token(Secret, strings.Clone(one)) || b.token(Secret, one) == b.token(Secret, two) {
+	if b.aliasFor(Secret, one) != b.aliasFor(Secret, strings.Clone(one)) || b.aliasFor(Secret, one) == b.aliasFor(Secret, two) {
 		t.Error("values are mixed up")
 	}
-	for _, e := range b.values {
+	for _, e := range b.entries {
 		if len(e.text) > 300 {
 			t.Errorf("%d bytes are kept", len(e.text))
 		}
@@ -114,7 +114,7 @@ func TestALongValueIsKeptShort(t *testing.T) {
 }
 
 // The indexed search for known values must agree with trying each value at each position, longest first.
-func TestTheIndexFindsWhatLookingAtEachFinds(t *testing.T) {
+func TestValueIndex_MatchesLinearSearch(t *testing.T) {
 	rnd := rand.New(rand.NewPCG(7, 1))
 	text := func(most int) string {
 		b := make([]byte, rnd.IntN(most))
@@ -125,15 +125,15 @@ func TestTheIndexFindsWhatLookingAtEachFinds(t *testing.T) {
 	}
 	found := 0
 	for range 3000 {
-		r, err := New(Standard, statementsOf(t))
+		r, err := New(Standard, mustLoadStatements(t))
 		if err != nil {
 			t.Fatal(err)
 		}
 		var values []string
 		for range 1 + rnd.IntN(12) {
 			v := "ab" + text(6)
-			r.spread(Host, v)
-			if v = strings.ToLower(v); len(v) >= shortest {
+			r.addKnownValue(Host, v)
+			if v = strings.ToLower(v); len(v) >= minSearchBytes {
 				values = append(values, v)
 			}
 		}
@@ -148,11 +148,11 @@ func TestTheIndexFindsWhatLookingAtEachFinds(t *testing.T) {
 		want, low := "", strings.ToLower(s)
 	next:
 		for i := 0; i < len(s); {
-			if i == 0 || !wordByte(s[i]) || !wordByte(s[i-1]) {
+			if i == 0 || !isWordByte(s[i]) || !isWordByte(s[i-1]) {
 				for _, v := range values {
 					end := i + len(v)
-					if strings.HasPrefix(low[i:], v) && (end == len(s) || !wordByte(s[end]) || !wordByte(s[end-1])) {
-						want += r.book.token(Host, v)
+					if strings.HasPrefix(low[i:], v) && (end == len(s) || !isWordByte(s[end]) || !isWordByte(s[end-1])) {
+						want += r.aliases.aliasFor(Host, v)
 						i = end
 						found++
 						continue next
@@ -162,7 +162,7 @@ func TestTheIndexFindsWhatLookingAtEachFinds(t *testing.T) {
 			want += s[i : i+1]
 			i++
 		}
-		if got := r.knownValues(s); got != want {
+		if got := r.redactKnownValues(s); got != want {
 			t.Fatalf("%q of %q: %q, want %q", s, values, got, want)
 		}
 	}

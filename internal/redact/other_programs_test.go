@@ -6,7 +6,7 @@ import (
 )
 
 // A journal also contains other programs' lines. Their names are replaced, but prose and system terms stay readable.
-func TestNamesInLinesOfOtherPrograms(t *testing.T) {
+func TestRedact_NamesInOtherProgramsLines(t *testing.T) {
 	for _, c := range []struct{ line, want string }{
 		{"Nov 22 19:32:09 kiosk-7 app[77]: User Lucia Perez logged in from Madrid office", "Nov 22 19:32:09 host-1 app[77]: User word-1 word-2 logged in from word-3 office"},
 		{"Nov 22 19:32:09 kiosk-7 haproxy[77]: backend ziti_ctrl/hera-2 is DOWN, reason: Layer4 timeout", "Nov 22 19:32:09 host-1 haproxy[77]: backend ziti_ctrl/word-1 is DOWN, reason: Layer4 timeout"},
@@ -22,8 +22,8 @@ func TestNamesInLinesOfOtherPrograms(t *testing.T) {
 }
 
 // OpenZiti also writes names outside of log records, such as in events, panics and CLI errors.
-func TestNamesBesideRecords(t *testing.T) {
-	r, err := New(Standard, statementsOf(t))
+func TestRedact_NamesOutsideRecords(t *testing.T) {
+	r, err := New(Standard, mustLoadStatements(t))
 	if err != nil {
 		t.Fatal(err)
 	}

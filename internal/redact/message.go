@@ -7,22 +7,22 @@ import (
 
 // appendMessage appends the redacted message s to dst if it matches a known log statement, or a chain of them such as
 // "error connecting ctrl: dial tcp 10.0.0.1:6262: connection refused". Otherwise it returns dst unchanged and false.
-func (r *Redactor) said(dst []byte, s string, depth int) ([]byte, bool) {
-	if r.texts == nil || r.mode < Standard || len(s) > longestSaid || depth > deepest {
+func (r *Redactor) appendMessage(dst []byte, s string, depth int) ([]byte, bool) {
+	if r.statements == nil || r.mode < Standard || len(s) > maxMessageBytes || depth > maxDepth {
 		return dst, false
 	}
-	if out, ok := r.stated(dst, s, depth); ok {
+	if out, ok := r.appendStatement(dst, s, depth); ok {
 		return out, true
 	}
 	from, at := len(dst), 0
-	for range mostReasons {
+	for range maxErrorSplits {
 		n := strings.Index(s[at:], ": ")
 		if n < 0 {
 			break
 		}
 		at += n + 2
-		if head, ok := r.stated(dst, s[:at-2], depth); ok {
-			if all, ok := r.said(append(head, ": "...), s[at:], depth+8); ok {
+		if head, ok := r.appendStatement(dst, s[:at-2], depth); ok {
+			if all, ok := r.appendMessage(append(head, ": "...), s[at:], depth+8); ok {
 				return all, true
 			}
 		}
@@ -31,71 +31,71 @@ func (r *Redactor) said(dst []byte, s string, depth int) ([]byte, bool) {
 }
 
 const (
-	longestSaid = 4 << 10 // longer messages are data dumps
-	mostReasons = 4       // colons to try as the start of a wrapped error, per level
+	maxMessageBytes = 4 << 10 // longer messages are data dumps
+	maxErrorSplits  = 4       // colons to try as the start of a wrapped error, per level
 )
 
 // appendStatement appends the redacted message s to dst and returns true if s matches a single known log statement.
-func (r *Redactor) stated(dst []byte, s string, depth int) ([]byte, bool) {
+func (r *Redactor) appendStatement(dst []byte, s string, depth int) ([]byte, bool) {
 	text := strings.TrimRight(s, " \n\r")
-	if r.texts.whole[text] {
+	if r.statements.literal[text] {
 		return append(dst, s...), true
 	}
-	begin := len(r.marks)
-	x, marks := r.texts.find(text, r.marks)
-	r.marks = marks
-	if x == nil {
+	begin := len(r.offsets)
+	stmt, marks := r.statements.find(text, r.offsets)
+	r.offsets = marks
+	if stmt == nil {
 		return dst, false
 	}
 	at := 0
-	for i := range x.gaps {
-		from, to := r.marks[begin+2*i], r.marks[begin+2*i+1]
+	for i := range stmt.placeholders {
+		from, to := r.offsets[begin+2*i], r.offsets[begin+2*i+1]
 		dst = append(dst, text[at:from]...)
-		dst = r.replaceKnownFrom(r.gap(dst, &x.gaps[i], text[from:to], depth+1), len(dst))
+		dst = r.replaceKnownFrom(r.appendPlaceholder(dst, &stmt.placeholders[i], text[from:to], depth+1), len(dst))
 		at = to
 	}
-	r.marks = r.marks[:begin]
+	r.offsets = r.offsets[:begin]
 	return append(dst, s[at:]...), true
 }
 
 // appendPlaceholder appends the redacted form of v, the value of a statement's placeholder.
-func (r *Redactor) gap(dst []byte, g *gap, v string, depth int) []byte {
-	switch g.holds {
+func (r *Redactor) appendPlaceholder(dst []byte, p *placeholder, v string, depth int) []byte {
+	switch p.holds {
 	case holdsHarmless:
-		return r.harmless(dst, v)
-	case holdsReason:
-		return r.reason(dst, v, depth)
+		return r.appendHarmless(dst, v)
+	case holdsMessage:
+		return r.appendFreeText(dst, v, depth)
 	}
-	if g.holds == holdsPrivate && strings.Contains(v, ": ") { // an address followed by an error
-		return r.reason(dst, v, depth)
+	if p.holds == holdsPrivate && strings.Contains(v, ": ") { // an address followed by an error
+		return r.appendFreeText(dst, v, depth)
 	}
-	return r.private(dst, g.class, v, depth)
+	return r.appendPrivate(dst, p.class, v, depth)
 }
 
 // appendHarmless appends the value of a field or placeholder that should hold nothing private. Addresses and unknown
 // words are still replaced, as a precaution.
-func (r *Redactor) harmless(dst []byte, v string) []byte {
-	if figure(v) || r.knowsAll(v) || drawn(v) {
+func (r *Redactor) appendHarmless(dst []byte, v string) []byte {
+	if isScalar(v) || r.isCommonText(v) || isGeneratedID(v) {
 		return append(dst, v...)
 	}
-	if out, ok := r.address(dst, v, false); ok {
+	if out, ok := r.appendAddress(dst, v, false); ok {
 		return out
 	}
-	return append(dst, r.words(v, true)...)
+	return append(dst, r.redactUnknownWords(v, true)...)
 }
 
 // appendFreeText appends a redacted message or error, whether or not it matches a known log statement.
-func (r *Redactor) reason(dst []byte, s string, depth int) []byte {
-	if out, ok := r.said(dst, s, depth); ok {
+func (r *Redactor) appendFreeText(dst []byte, s string, depth int) []byte {
+	if out, ok := r.appendMessage(dst, s, depth); ok {
 		return out
 	}
-	if out, rest := r.speaker(dst, s, depth); len(rest) < len(s) {
-		return r.reason(out, rest, depth+1)
+	if out, rest := r.appendSDKPrefix(dst, s, depth); len(rest) < len(s) {
+		return r.appendFreeText(out, rest, depth+1)
 	}
-	if strings.IndexByte(s, ' ') < 0 && len(s) < longestKept { // a single value rather than a sentence
-		return r.private(dst, Word, s, depth)
+	if strings.IndexByte(s, ' ') < 0 && len(s) < maxAllowedValueBytes { // a single value rather than a sentence
+		return r.appendPrivate(dst, Word, s, depth)
 	}
-	return append(dst, r.unheard(s, depth)...)
+	return append(dst, r.redactUnknownMessage(s, depth)...)
 }
 
 // appendSDKPrefix appends the redacted context prefix of a C SDK message and returns the rest of the message. If there
@@ -103,26 +103,26 @@ func (r *Redactor) reason(dst []byte, s string, depth int) []byte {
 //
 //	conn[0.88/7Jd0sUqA/Connecting](payroll) failed to connect
 //	ctrl[https://ctrl1.acme.com:1280] no controllers are online
-func (r *Redactor) speaker(dst []byte, s string, depth int) ([]byte, string) {
+func (r *Redactor) appendSDKPrefix(dst []byte, s string, depth int) ([]byte, string) {
 	end := strings.IndexByte(s, ']') + 1
 	for open := range end {
 		if s[open] == '[' && open > 0 {
 			break
 		}
-		if !wordByte(s[open]) {
+		if !isWordByte(s[open]) {
 			return dst, s
 		}
 	}
-	if end == 0 || end == len(s) || strings.IndexByte(" :(", s[end]) < 0 || depth > deepest {
+	if end == 0 || end == len(s) || strings.IndexByte(" :(", s[end]) < 0 || depth > maxDepth {
 		return dst, s
 	}
 	// no message follows: controller[ctrl1] url[https://…]
 	if s[end] != '(' && !strings.Contains(strings.TrimLeft(s[end:], " :"), " ") {
 		return dst, s
 	}
-	dst = append(dst, r.unheard(s[:end], depth+1)...)
+	dst = append(dst, r.redactUnknownMessage(s[:end], depth+1)...)
 	if to := strings.Index(s[end:], ") "); s[end] == '(' && to > 0 { // the service name
-		dst = append(r.private(append(dst, '('), Service, s[end+1:end+to], depth+1), ')')
+		dst = append(r.appendPrivate(append(dst, '('), Service, s[end+1:end+to], depth+1), ')')
 		end += to + 1
 	}
 	colon := end
@@ -134,50 +134,50 @@ func (r *Redactor) speaker(dst []byte, s string, depth int) ([]byte, string) {
 
 // appendPrivate appends the redacted form of v, which its context marks as a name, address, ID or secret of class c.
 // Class Word means that the kind of value is unknown.
-func (r *Redactor) private(dst []byte, c Class, v string, depth int) []byte {
+func (r *Redactor) appendPrivate(dst []byte, c Class, v string, depth int) []byte {
 	person := c == User || c == Identity || c == Email
-	r.hear(v)
+	r.collectWords(v)
 	switch {
-	case v == "" || c != Secret && figure(v) && (!person || !digits(v)):
+	case v == "" || c != Secret && isScalar(v) && (!person || !isDigits(v)):
 		return append(dst, v...)
-	case c == Secret && emptyValue(v):
+	case c == Secret && isBlankSecret(v):
 		return append(dst, v...)
 	case c == Secret:
-		return append(dst, r.put(Secret, v)...)
-	case r.needless(v):
+		return append(dst, r.replaceValue(Secret, v)...)
+	case r.filterExcludesField(v):
 		return append(dst, v...)
-	case r.learn && r.mode < Strict && c == ID && drawn(v): // a generated ID is not worth learning
+	case r.learning && r.mode < Strict && c == ID && isGeneratedID(v): // a generated ID is not worth learning
 		return append(dst, v...)
-	case r.keeps(v):
-		return append(dst, v...)
-	}
-	if known := r.book.find(v); known != nil && known.class.from() <= r.mode {
-		r.count(known.class)
-		r.seek(known)
-		return append(dst, r.book.given(known)...)
-	}
-	if r.isToken(strings.TrimSuffix(v, ".")) {
+	case r.isAllowed(v):
 		return append(dst, v...)
 	}
-	if strings.Contains(v, "->") && strings.IndexByte(v, '{') < 0 && strings.IndexByte(v, ' ') < 0 && depth <= deepest {
-		return r.linkKey(dst, v, depth+1)
+	if known := r.aliases.find(v); known != nil && known.class.minMode() <= r.mode {
+		r.countReplacement(known.class)
+		r.enableSearch(known)
+		return append(dst, r.aliases.useAlias(known)...)
 	}
-	if !person && (c != Name && c != Host && c != Word || hash(v)) && drawn(v) { // a hash is an ID in any field
+	if r.isAlias(strings.TrimSuffix(v, ".")) {
+		return append(dst, v...)
+	}
+	if strings.Contains(v, "->") && strings.IndexByte(v, '{') < 0 && strings.IndexByte(v, ' ') < 0 && depth <= maxDepth {
+		return r.appendLinkKey(dst, v, depth+1)
+	}
+	if !person && (c != Name && c != Host && c != Word || hasHashLength(v)) && isGeneratedID(v) { // a hash is an ID in any field
 		if r.mode >= Strict {
-			return append(dst, r.put(ID, v)...)
+			return append(dst, r.replaceValue(ID, v)...)
 		}
 		return append(dst, v...)
 	}
 	if v[0] == '[' { // [fd00::53]:53
-		if out, ok := r.address(dst, v, false); ok {
+		if out, ok := r.appendAddress(dst, v, false); ok {
 			return out
 		}
 	}
 	if strings.IndexByte("{[&(", v[0]) >= 0 || strings.HasPrefix(v, "map[") {
-		return r.dump(dst, c, v, depth+1)
+		return r.appendGoValue(dst, c, v, depth+1)
 	}
 	if strings.IndexByte(v, '{') > 0 || strings.HasSuffix(v, "]") { // ch{ctrl}->u{classic}->i{x/y}
-		if out, ok := r.said(dst, v, depth+1); ok {
+		if out, ok := r.appendMessage(dst, v, depth+1); ok {
 			return out
 		}
 	}
@@ -186,35 +186,35 @@ func (r *Redactor) private(dst []byte, c Class, v string, depth int) []byte {
 			if i > 0 {
 				dst = append(dst, ", "...)
 			}
-			dst = r.private(dst, c, one, depth+1)
+			dst = r.appendPrivate(dst, c, one, depth+1)
 		}
 		return dst
 	}
-	if out, ok := r.address(dst, v, c == Host && !r.knowsAll(v)); ok {
+	if out, ok := r.appendAddress(dst, v, c == Host && !r.isCommonText(v)); ok {
 		return out
 	}
 	if v[0] == '/' || c == Path {
-		return r.path(dst, v)
+		return r.appendPath(dst, v)
 	}
 	// a name and an ID: controller[ctrl1/ctrl1]
-	if one, other, both := strings.Cut(v, "/"); both && shortName(one) && shortName(other) && depth <= deepest {
-		return r.private(append(r.private(dst, c, one, depth+1), '/'), c, other, depth+1)
+	if one, other, both := strings.Cut(v, "/"); both && isShortName(one) && isShortName(other) && depth <= maxDepth {
+		return r.appendPrivate(append(r.appendPrivate(dst, c, one, depth+1), '/'), c, other, depth+1)
 	}
 	constant := strings.Contains(v, "_") && strings.ToUpper(v) == v // CONTROLLER_UNAVAILABLE
 	// private even if it is a common word
-	named := person || (c == Node || c == Service || c == Router || c == Name) && shortName(v) && !constant
-	if !named && r.saysNothing(v) {
+	named := person || (c == Node || c == Service || c == Router || c == Name) && isShortName(v) && !constant
+	if !named && r.isStateOrType(v) {
 		return append(dst, v...)
 	}
 	if c == ID || c == Fingerprint || c == Path || c == Word { // not generated, so a person chose it
 		c = Name
 	}
-	return append(dst, r.put(c, v)...)
+	return append(dst, r.replaceValue(c, v)...)
 }
 
 // appendLinkKey appends a redacted link key, which contains the ID of the remote router:
 // default->tls:3waMmq7w7->default.
-func (r *Redactor) linkKey(dst []byte, v string, depth int) []byte {
+func (r *Redactor) appendLinkKey(dst []byte, v string, depth int) []byte {
 	for i, part := range strings.Split(v, "->") {
 		if i > 0 {
 			dst = append(dst, "->"...)
@@ -222,31 +222,31 @@ func (r *Redactor) linkKey(dst []byte, v string, depth int) []byte {
 		if scheme, id, ok := strings.Cut(part, ":"); ok && isScheme(scheme) && !strings.Contains(id, ":") {
 			dst, part = append(append(dst, scheme...), ':'), id
 		}
-		dst = r.private(dst, ID, part, depth)
+		dst = r.appendPrivate(dst, ID, part, depth)
 	}
 	return dst
 }
 
 // configTypePattern matches the name of an OpenZiti config type, such as host.v1.
-var configType = later(`^[a-z.\-]+\.v\d$`)
+var configTypePattern = newLazyRegexp(`^[a-z.\-]+\.v\d$`)
 
 // isAllowed reports whether v is on the list of values that are never replaced, ignoring ASCII case.
-func (r *Redactor) keeps(v string) bool {
-	if len(v) > longestKept {
+func (r *Redactor) isAllowed(v string) bool {
+	if len(v) > maxAllowedValueBytes {
 		return false
 	}
-	var low [longestKept]byte
+	var low [maxAllowedValueBytes]byte
 	for i := range len(v) {
-		low[i] = lower(v[i])
+		low[i] = lowerByte(v[i])
 	}
-	return r.keep[string(low[:len(v)])]
+	return r.allowedValues[string(low[:len(v)])]
 }
 
-const longestKept = 64
+const maxAllowedValueBytes = 64
 
 // appendAddress appends v with its host replaced, and reports whether v is an address such as tls:ctrl1.acme.com:6262,
 // 10.0.0.1:443 or https://hera/edge. If expectHost is set, a single word also counts as a host.
-func (r *Redactor) address(dst []byte, v string, certain bool) ([]byte, bool) {
+func (r *Redactor) appendAddress(dst []byte, v string, expectHost bool) ([]byte, bool) {
 	from, rest := len(dst), v
 	scheme := strings.IndexByte(v, ':')
 	if scheme > 0 && isScheme(v[:scheme]) {
@@ -254,12 +254,12 @@ func (r *Redactor) address(dst []byte, v string, certain bool) ([]byte, bool) {
 		if strings.HasPrefix(v[n:], "//") {
 			n += 2
 		}
-		dst, rest, certain = append(dst, v[:n]...), v[n:], true
+		dst, rest, expectHost = append(dst, v[:n]...), v[n:], true
 	}
 	host, tail := rest, ""
-	if slash := strings.LastIndexByte(rest, '/'); slash > 0 && digits(rest[slash+1:]) && strings.IndexByte(rest[:slash], '/') < 0 { // 10.88.40.2/24
+	if slash := strings.LastIndexByte(rest, '/'); slash > 0 && isDigits(rest[slash+1:]) && strings.IndexByte(rest[:slash], '/') < 0 { // 10.88.40.2/24
 		if a, err := netip.ParseAddr(rest[:slash]); err == nil {
-			if t := r.addr(a, rest[:slash], false); t != "" {
+			if t := r.aliasForIP(a, rest[:slash], false); t != "" {
 				return append(append(dst, t...), rest[slash:]...), true
 			}
 		}
@@ -274,21 +274,21 @@ func (r *Redactor) address(dst []byte, v string, certain bool) ([]byte, bool) {
 	} else if end := strings.IndexAny(rest, ":/"); end >= 0 && strings.Count(rest, ":") < 2 {
 		host, tail = rest[:end], rest[end:]
 	}
-	way := strings.TrimPrefix(tail, "]")
-	port, isPort := strings.CutPrefix(way, ":")
+	urlPath := strings.TrimPrefix(tail, "]")
+	port, isPort := strings.CutPrefix(urlPath, ":")
 	if isPort {
 		end := strings.IndexByte(port+"/", '/')
-		port, way = port[:end], port[end:]
+		port, urlPath = port[:end], port[end:]
 	}
-	if isPort && (len(port) > 5 || !digits(port)) || way != "" && way != "/" && !webPath.get().MatchString(way) {
+	if isPort && (len(port) > 5 || !isDigits(port)) || urlPath != "" && urlPath != "/" && !apiPathPattern.get().MatchString(urlPath) {
 		return dst[:from], false
 	}
 	if a, err := netip.ParseAddr(host); err == nil {
-		if t := r.addr(a, host, false); t != "" {
+		if t := r.aliasForIP(a, host, false); t != "" {
 			host = t
 		}
-	} else if hostShape(host) && (certain || isPort || domain(host)) {
-		host = r.host(host)
+	} else if looksLikeHost(host) && (expectHost || isPort || isDomain(host)) {
+		host = r.redactHost(host)
 	} else {
 		return dst[:from], false
 	}
@@ -296,9 +296,9 @@ func (r *Redactor) address(dst []byte, v string, certain bool) ([]byte, bool) {
 }
 
 // appendPath appends a redacted path. File extensions, and names that every installation has, are kept.
-func (r *Redactor) path(dst []byte, v string) []byte {
+func (r *Redactor) appendPath(dst []byte, v string) []byte {
 	if r.mode >= Strict && strings.ContainsAny(v, `/\`) {
-		if out := r.strict(v); out != v {
+		if out := r.redactStrict(v); out != v {
 			return append(dst, out...)
 		}
 	}
@@ -308,19 +308,19 @@ func (r *Redactor) path(dst []byte, v string) []byte {
 			end++
 		}
 		part, ending := v[i:end], ""
-		if sourceFile(part) {
+		if hasFileExtension(part) {
 			dot := strings.LastIndexByte(part, '.')
 			part, ending = part[:dot], part[dot:]
 		}
 		switch {
-		case part == "" || r.keeps(part) || r.isToken(part) || r.knowsAll(part) || figure(part) || drawn(part):
+		case part == "" || r.isAllowed(part) || r.isAlias(part) || r.isCommonText(part) || isScalar(part) || isGeneratedID(part):
 			dst = append(dst, part...)
 		default:
 			c := Name
 			if before := v[:i]; strings.HasSuffix(before, "home/") || strings.HasSuffix(before, `Users\`) || strings.HasSuffix(before, "Users/") {
 				c = User
 			}
-			dst = append(dst, r.put(c, part)...)
+			dst = append(dst, r.replaceValue(c, part)...)
 		}
 		dst = append(dst, ending...)
 		if end < len(v) {
@@ -337,9 +337,9 @@ func (r *Redactor) path(dst []byte, v string) []byte {
 //	{Suffrage:Voter ID:ctrl1 Address:tls:10.0.0.1:6262}    map[a:b c:d]    [a b]    &{v1 x}
 //
 // A field's value may contain spaces, so it extends to the next field name.
-func (r *Redactor) dump(dst []byte, c Class, v string, depth int) []byte {
-	if depth > deepest {
-		return append(dst, r.put(Name, v)...)
+func (r *Redactor) appendGoValue(dst []byte, c Class, v string, depth int) []byte {
+	if depth > maxDepth {
+		return append(dst, r.replaceValue(Name, v)...)
 	}
 	for i := 0; i < len(v); {
 		if strings.HasPrefix(v[i:], "map[") {
@@ -353,17 +353,17 @@ func (r *Redactor) dump(dst []byte, c Class, v string, depth int) []byte {
 			i++
 			continue
 		}
-		key, from := keyAt(v, i)
+		key, from := goFieldAt(v, i)
 		if key != "" {
 			dst = append(dst, v[i:from]...)
 		}
-		to := dumpEnd(v, from, key != "")
+		to := goValueEnd(v, from, key != "")
 		if inner := v[from:to]; inner != "" && strings.IndexByte("{[&", inner[0]) >= 0 {
-			dst = r.dump(dst, c, inner, depth+1)
+			dst = r.appendGoValue(dst, c, inner, depth+1)
 		} else if key != "" {
-			dst = r.datum(dst, r.key(key), inner, depth+1)
+			dst = r.appendField(dst, r.lookupField(key), inner, depth+1)
 		} else {
-			dst = r.private(dst, c, inner, depth+1)
+			dst = r.appendPrivate(dst, c, inner, depth+1)
 		}
 		i = to
 	}
@@ -372,9 +372,9 @@ func (r *Redactor) dump(dst []byte, c Class, v string, depth int) []byte {
 
 // goFieldAt returns the name of the struct field or map key that starts at v[i], and the offset of its value. If there
 // is none, it returns "" and i.
-func keyAt(v string, i int) (string, int) {
+func goFieldAt(v string, i int) (string, int) {
 	end := i
-	for end < len(v) && (wordByte(v[end]) || v[end] == '-') {
+	for end < len(v) && (isWordByte(v[end]) || v[end] == '-') {
 		end++
 	}
 	if end == i || end == len(v) || v[end] != ':' || v[i] >= '0' && v[i] <= '9' || isScheme(v[i:end]) || strings.HasPrefix(v[end:], "::") {
@@ -385,7 +385,7 @@ func keyAt(v string, i int) (string, int) {
 
 // goValueEnd returns the end of the fmt-printed value that starts at v[i]. A named value ends at the next field or the
 // enclosing bracket; an unnamed one also ends at a space or comma.
-func dumpEnd(v string, i int, named bool) int {
+func goValueEnd(v string, i int, named bool) int {
 	open := 0
 	for j := i; j < len(v); j++ {
 		switch v[j] {
@@ -405,7 +405,7 @@ func dumpEnd(v string, i int, named bool) int {
 			if !named {
 				return j
 			}
-			if key, _ := keyAt(v, j+1); key != "" {
+			if key, _ := goFieldAt(v, j+1); key != "" {
 				return j
 			}
 		}

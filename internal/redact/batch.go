@@ -1,0 +1,268 @@
+package redact
+
+import (
+	"maps"
+	"net/netip"
+	"slices"
+	"strings"
+	"sync"
+	"unsafe"
+)
+
+// batch holds lines from one stream that workers redact in parallel. Each batchLine carries the state that it inherits
+// from earlier lines, so the result is the same as for sequential redaction.
+type batch struct {
+	stream *Stream
+	text   []byte // all lines, concatenated
+	lines  []batchLine
+	emit   func([]byte) // receives the output in order; nil while learning
+
+	shares [numWorkers][]batchLine // each worker's share of lines
+	wg     sync.WaitGroup
+}
+
+// batchLine locates a line in a batch and records how it depends on the preceding lines.
+type batchLine struct {
+	from, to   int    // offsets in the batch's text
+	pendingKey string // JSON key at the end of the previous line, if its value is private
+	inPEM      bool   // the line started inside a PEM block
+	verbatim   bool   // copy the line without redaction
+	newline    bool   // append a newline
+}
+
+// numWorkers is fixed, rather than based on the CPU count, because alias numbers may depend on how a batch is divided.
+// A batch smaller than minParallelBytes is processed sequentially.
+const (
+	numWorkers       = 4
+	maxBatchBytes    = 2 << 20
+	minParallelBytes = 64 << 10
+)
+
+// enqueue adds a line to the pending batch, first dispatching that batch if it is full or belongs to another stream.
+func (s *Stream) enqueue(line []byte, t batchLine, emit func([]byte)) {
+	r := s.r
+	if r.pending.stream != s || len(r.pending.text) >= maxBatchBytes {
+		r.dispatchBatch()
+	}
+	text := borrowString(line)
+	if !t.verbatim {
+		text = s.advance(text, &t)
+	}
+	t.from = len(r.pending.text)
+	r.pending.text = append(r.pending.text, text...)
+	t.to = len(r.pending.text)
+	r.pending.stream, r.pending.emit, r.pending.lines = s, emit, append(r.pending.lines, t)
+}
+
+// Flush processes all queued lines and waits for their output to be delivered.
+func (r *Redactor) Flush() {
+	r.dispatchBatch()
+	r.awaitBatch()
+}
+
+// dispatchBatch processes the pending batch. A large batch runs in the background while the next one is filled.
+func (r *Redactor) dispatchBatch() {
+	r.awaitBatch()
+	b := r.pending
+	switch {
+	case len(b.lines) == 0:
+		return
+	case len(b.text) >= minParallelBytes:
+		r.pending, r.running = r.running, b
+		r.startWorkers(b)
+	default:
+		r.processSequentially(b, b.lines, b.emit)
+	}
+	r.pending.text, r.pending.lines = r.pending.text[:0], r.pending.lines[:0]
+}
+
+// processSequentially learns from or redacts the given lines of b on the calling goroutine.
+func (r *Redactor) processSequentially(b *batch, lines []batchLine, emit func([]byte)) {
+	r.current = b.stream
+	for i := range lines {
+		t := &lines[i]
+		if s := borrowString(b.text[t.from:t.to]); r.learning {
+			r.learnLine(t, s)
+		} else {
+			r.out = r.appendBatchLine(r.out[:0], t, s)
+			emit(r.out)
+		}
+	}
+	r.current = nil
+	b.stream.collectCounts(r)
+}
+
+// startWorkers divides b's lines among the workers and starts them.
+func (r *Redactor) startWorkers(b *batch) {
+	if r.workers == nil {
+		for range numWorkers {
+			r.workers = append(r.workers, r.newWorker(r.learning))
+		}
+	}
+	from := 0
+	for i, w := range r.workers {
+		to := len(b.lines)
+		if i < numWorkers-1 {
+			to, _ = slices.BinarySearchFunc(b.lines, len(b.text)*(i+1)/numWorkers, func(t batchLine, at int) int { return t.from - at })
+		}
+		b.shares[i], from = b.lines[from:to], to
+		b.wg.Go(func() { w.processShare(b, b.shares[i]) })
+	}
+}
+
+// awaitBatch waits for the running batch and merges the workers' results in order. If a worker found a value that is
+// not in the shared table, its lines and all later ones are redone sequentially.
+func (r *Redactor) awaitBatch() {
+	b := r.running
+	if len(b.lines) == 0 {
+		return
+	}
+	b.wg.Wait()
+	for i, w := range r.workers {
+		if w.aliases.missed {
+			r.workers = nil
+		}
+		if r.workers == nil {
+			r.processSequentially(b, b.shares[i], b.emit)
+			continue
+		}
+		if r.mergeWorker(w, b.stream); b.emit != nil {
+			b.emit(w.out)
+		}
+	}
+	b.lines = b.lines[:0]
+}
+
+// workerState holds the fields that are used only by a Redactor that is a worker of another Redactor.
+type workerState struct {
+	learningWorker bool     // the worker is learning, with its own aliasTable
+	newlyAllowed   []string // values passed to Keep since the last merge
+	numMerged      int      // number of table entries already merged
+}
+
+// newWorker returns a copy of r for use on another goroutine. A learning worker has its own aliasTable; any other
+// worker has a read-only view of r's.
+func (r *Redactor) newWorker(learn bool) *Redactor {
+	w := *r
+	w.fieldCache, w.prefixCache, w.keptWords, w.textCache = map[string]*fieldInfo{}, map[string]string{}, map[string]int{}, resultCache{}
+	w.offsets, w.members, w.out, w.pendingCounts, w.pending, w.running, w.workers, w.learned = nil, nil, nil, nil, nil, nil, nil, nil
+	w.secretsCache, w.keyClasses = resultCache{}, map[keyAtLevel]Class{}
+	w.cacheBudget = maxCacheBytes / numWorkers
+	w.knownIndex.lowerBuf = nil
+	w.workerState = workerState{learningWorker: learn}
+	if learn {
+		w.aliases, w.allowedValues = newAliasTable(), maps.Clone(r.allowedValues)
+		w.aliases.learning, w.aliases.subnets = true, nil
+		return &w
+	}
+	book := *r.aliases
+	w.aliases, book.lowerBuf, book.readOnly = &book, nil, true
+	return &w
+}
+
+// processShare learns from or redacts a worker's share of b. It stops early if a line needs a new alias.
+func (r *Redactor) processShare(b *batch, lines []batchLine) {
+	r.current, r.out = b.stream, r.out[:0]
+	for i := 0; i < len(lines) && !r.aliases.missed; i++ {
+		t := &lines[i]
+		if s := borrowString(b.text[t.from:t.to]); r.learning {
+			r.learnLine(t, s)
+		} else {
+			r.out = r.appendBatchLine(r.out, t, s)
+		}
+	}
+}
+
+// mergeWorker merges the counts, unknown words and learned values of worker w into r and s.
+func (r *Redactor) mergeWorker(w *Redactor, s *Stream) {
+	s.collectCounts(w)
+	for _, word := range slices.Sorted(maps.Keys(w.keptWords)) {
+		r.countKeptWord(word, w.keptWords[word])
+	}
+	clear(w.keptWords)
+	for _, v := range w.aliases.newlyWritten {
+		v.written = true
+	}
+	w.aliases.newlyWritten = w.aliases.newlyWritten[:0]
+	r.Keep(w.newlyAllowed...)
+	w.newlyAllowed = w.newlyAllowed[:0]
+	if !w.learning {
+		return
+	}
+	for ; w.numMerged < len(w.aliases.entries); w.numMerged++ {
+		v := &w.aliases.entries[w.numMerged]
+		if v.class == IP {
+			if a, err := netip.ParseAddr(v.text); err == nil {
+				r.aliases.aliasForIP(a)
+				continue
+			}
+		}
+		if v.class != Secret && r.isAllowed(v.text) {
+			continue
+		}
+		entry := r.aliases.find(v.text)
+		if entry == nil {
+			entry = r.aliases.insert(aliasEntry{text: v.text, class: v.class})
+		}
+		if v.searchable {
+			r.enableSearch(entry)
+		}
+		if v.alias != "" {
+			r.aliases.useAlias(entry)
+		}
+	}
+}
+
+// collectCounts moves r's pending replacement counts to the stream's totals.
+func (s *Stream) collectCounts(r *Redactor) {
+	counts := s.counts
+	if r.learning {
+		counts = s.learnedCounts
+	}
+	if !r.learning || r.learnFilter == nil { // counts from filtered learning are incomplete
+		for _, c := range r.pendingCounts {
+			counts[c]++
+		}
+	}
+	r.pendingCounts = r.pendingCounts[:0]
+}
+
+// borrowString returns line as a string without copying it. The string is valid only until the buffer is reused, so
+// anything that is retained must be cloned.
+func borrowString(line []byte) string {
+	if len(line) == 0 {
+		return ""
+	}
+	return unsafe.String(&line[0], len(line)) //nolint:gosec // see TestStream_DoesNotRetainLineBuffers
+}
+
+// appendBatchLine appends the output for a line with text s, including its newline.
+func (r *Redactor) appendBatchLine(dst []byte, t *batchLine, s string) []byte {
+	if t.verbatim {
+		dst = append(dst, s...)
+	} else {
+		dst = r.appendStreamLine(dst, t, s)
+	}
+	if t.newline {
+		dst = append(dst, '\n')
+	}
+	return dst
+}
+
+// appendStreamLine appends the redacted line s, taking into account a PEM block or JSON key from the previous line.
+func (r *Redactor) appendStreamLine(dst []byte, t *batchLine, s string) []byte {
+	if t.inPEM {
+		r.countReplacement(Secret)
+		if dst = append(dst, r.aliases.aliasFor(Secret, "PEM block")...); s == "" {
+			return dst
+		}
+	}
+	if t.pendingKey != "" { // the previous line ended in a key such as "password":
+		key := `"` + t.pendingKey + `":`
+		value := strings.TrimLeft(s, " \t")
+		if redacted, ok := strings.CutPrefix(string(r.appendRedacted(nil, key+value)), key); ok {
+			return append(append(dst, s[:len(s)-len(value)]...), redacted...)
+		}
+	}
+	return r.appendRedacted(dst, r.redactPEM(s))
+}

@@ -1,0 +1,84 @@
+package redact
+
+import (
+	"hash/crc32"
+	"strings"
+	"unsafe"
+)
+
+// resultCache maps texts to their redacted forms. Most log messages and field values occur many times.
+type resultCache map[string]cachedResult
+
+type cachedResult struct {
+	out    string
+	counts []Class // one element per replacement
+}
+
+// Cache limits. Deeply nested text is not cached, because maxDepth may have cut its redaction short. cacheEntryOverhead
+// estimates the bytes that a map uses per entry.
+const (
+	maxCachedTextBytes  = 1024
+	maxCachedDepth      = 16
+	maxCacheBytes       = 16 << 20
+	cacheEntryOverhead  = 96
+	minCachedValueBytes = 48 // a shorter name or address is faster to redact than to cache
+)
+
+// clearCaches discards all cached results. Call it after any change that could alter how a text is redacted.
+func (r *Redactor) clearCaches() {
+	clear(r.textCache)
+	clear(r.secretsCache)
+	clear(r.prefixCache)
+	r.cacheGeneration++
+	r.cacheBudget = maxCacheBytes
+}
+
+// lookupCache returns the cached result for s, if there is one, and counts its replacements again.
+func (r *Redactor) lookupCache(m resultCache, s string) (string, bool) {
+	x, ok := m[s]
+	if ok {
+		r.pendingCounts = append(r.pendingCounts, x.counts...)
+	}
+	return x.out, ok
+}
+
+// checkpoint records the redactor's counters before a text is redacted, so that storeCache can see what changed.
+type checkpoint struct{ numCounts, numEntries, numNoted int }
+
+func (r *Redactor) newCheckpoint() checkpoint {
+	return checkpoint{len(r.pendingCounts), len(r.aliases.entries), r.numNoted}
+}
+
+// castagnoli is the CRC-32 table for which CPUs have a hardware instruction.
+var castagnoli = crc32.MakeTable(crc32.Castagnoli)
+
+// seenBefore records s in a fixed-size hash table and reports whether it was already there, so that texts which occur
+// only once are not cached. The hash is unseeded because the replacement counts depend slightly on what is cached.
+func (r *Redactor) seenBefore(s string) bool {
+	h := crc32.Checksum(unsafe.Slice(unsafe.StringData(s), len(s)), castagnoli) //nolint:gosec // the bytes are only read
+	at := &r.recentHashes[h%uint32(len(r.recentHashes))]
+	before := *at
+	*at = h
+	return before == h
+}
+
+// storeCache caches out as the result for s, unless redacting s had a side effect: it added a value or reported an
+// unknown word.
+func (r *Redactor) storeCache(m resultCache, s, out string, since checkpoint) {
+	if len(s) > maxCachedTextBytes || !r.seenBefore(s) || since.numNoted != r.numNoted || since.numEntries != len(r.aliases.entries) && out != s {
+		return
+	}
+	if r.cacheBudget -= len(s) + len(out) + cacheEntryOverhead; r.cacheBudget < 0 {
+		r.clearCaches()
+		return
+	}
+	s = strings.Clone(s)
+	x := cachedResult{out: s}
+	if out != s {
+		x.out = strings.Clone(out)
+	}
+	if n := len(r.pendingCounts) - since.numCounts; n > 0 {
+		x.counts = append(make([]Class, 0, n), r.pendingCounts[since.numCounts:]...)
+	}
+	m[s] = x
+}

@@ -1,0 +1,238 @@
+package redact
+
+import (
+	"strconv"
+	"strings"
+)
+
+// isRecord reports whether a JSON object is an OpenZiti log record, with a message and a level, or an OpenZiti event,
+// with a namespace and a type or timestamp.
+func isRecord(ms []jsonMember) bool {
+	message, level, namespace, event := false, false, false, false
+	for i := range ms {
+		switch ms[i].key {
+		case "msg":
+			message = true
+		case "level":
+			level = true
+		case "namespace":
+			namespace = true
+		case "event_type", "eventType", "event_src_id", "timestamp":
+			event = true
+		}
+	}
+	return message && level || namespace && event
+}
+
+// appendJSONRecord appends the redacted JSON record s, or an object nested in one, whose members are
+// r.members[begin:end]. Every field is treated as private unless it is known to be harmless.
+func (r *Redactor) appendJSONRecord(dst []byte, s string, begin, end, depth int) []byte {
+	last := 0
+	for i := begin; i < end; i++ {
+		m := r.members[i]
+		k := r.lookupField(m.key)
+		if k.unknownName {
+			dst = append(append(dst, s[last:m.keyFrom]...), r.redactMemberName(s[m.keyFrom:m.keyTo], m.key, depth)...)
+			last = m.keyTo
+		}
+		dst = append(dst, s[last:m.from]...)
+		if last = m.to; m.unescaped { // aliases need no escaping
+			dst = append(r.appendField(append(dst, '"'), k, s[m.from+1:m.to-1], depth), '"')
+			continue
+		}
+		dst = r.appendRecordValue(dst, k, s[m.from:m.to], depth)
+	}
+	return append(dst, s[last:]...)
+}
+
+// appendRecordValue appends raw, the JSON value of a record's field, in redacted form.
+func (r *Redactor) appendRecordValue(dst []byte, k *fieldInfo, raw string, depth int) []byte {
+	switch raw[0] {
+	case '"':
+		if strings.IndexByte(raw, '\\') < 0 { // aliases need no escaping
+			return append(r.appendField(append(dst, '"'), k, raw[1:len(raw)-1], depth), '"')
+		}
+		text, from := unquoteJSON(raw), len(dst)
+		if dst = r.appendField(dst, k, text, depth); r.learning || string(dst[from:]) == text {
+			return append(dst[:from], raw...)
+		}
+		out := quoteLike(string(dst[from:]), raw)
+		return append(dst[:from], out...)
+	case '{':
+		if k.holds == holdsSecret {
+			return append(dst, r.redactSecretObject(raw)...)
+		}
+		if depth > maxDepth {
+			return append(dst, r.redactTooDeep(raw, maxDepth+1)...)
+		}
+		return r.appendObject(dst, raw, objectContext{inRecord: true}, depth+1)
+	case '[':
+		return r.appendRecordArray(dst, k, raw, depth+1)
+	}
+	if k.class == Secret && raw != "null" && raw != "true" && raw != "false" || (k.class == User || k.class == Identity) && len(raw) > 2 && isDigits(raw) {
+		if out := r.replaceValue(k.class, raw); out != raw {
+			return strconv.AppendQuote(dst, out)
+		}
+	}
+	return append(dst, raw...)
+}
+
+// appendRecordArray appends the redacted JSON array s, treating each element as a value of field k.
+func (r *Redactor) appendRecordArray(dst []byte, k *fieldInfo, s string, depth int) []byte {
+	if depth > maxDepth {
+		return append(dst, r.redactTooDeep(s, maxDepth+1)...)
+	}
+	last := 0
+	for i := skipSpace(s, 1); i < len(s) && s[i] != ']'; {
+		end := jsonEnd(s, i, 0)
+		if end < 0 {
+			break
+		}
+		dst = r.appendRecordValue(append(dst, s[last:i]...), k, s[i:end], depth)
+		last = end
+		if i = skipSpace(s, end); i < len(s) && s[i] == ',' {
+			i = skipSpace(s, i+1)
+		}
+	}
+	return append(dst, s[last:]...)
+}
+
+// fieldInfo describes how to redact a record's field, based on the field's name.
+type fieldInfo struct {
+	holds       byte  // one of the holds constants
+	class       Class // class of the field's private values
+	isNodeName  bool  // the field holds the name of the node that wrote the record
+	unknownName bool  // the field's name is not made of common words and may be private
+
+	cache      resultCache // results by field value
+	generation int         // value of Redactor.cacheGeneration when cache was created
+}
+
+// messageKeys holds the names of the fields that contain messages or errors.
+var messageKeys = map[string]bool{"msg": true, "message": true, "error": true, "err": true, "cause": true, "reason": true, "context": true, "details": true, "panic": true,
+	"failure": true, "warning": true, "result": true, "response": true, "body": true, "output": true}
+
+// headerKeys holds the names of the fields that are never redacted: a record's time, level and source location.
+var headerKeys = map[string]bool{"file": true, "func": true, "level": true, "time": true, "timestamp": true, "caller": true}
+
+// holdsHeader is the fieldInfo.holds value of the fields in headerKeys.
+const holdsHeader = 0
+
+// genericKeys holds the names of the fields that may contain anything, including a password.
+var genericKeys = newStringSet(`value val values data input args arg env content payload raw text string query filter option`)
+
+// lookupField returns the fieldInfo for the named field of a record.
+func (r *Redactor) lookupField(name string) *fieldInfo {
+	if k, ok := r.fieldCache[name]; ok {
+		return k
+	}
+	f, k := normalizeKey(name), &fieldInfo{holds: holdsPrivate, class: ID} // by default, only generated IDs are kept
+	c := r.classOf(name)
+	switch {
+	case c == Secret:
+		k.holds, k.class = holdsSecret, Secret
+	case r.configuredKeys[f] != "":
+		k.class = c
+	case headerKeys[f]:
+		k.holds = holdsHeader
+	case harmlessKeys[f]:
+		k.holds = holdsHarmless
+	case messageKeys[f]:
+		k.holds = holdsMessage
+	case c != "":
+		k.class = c
+	case strings.HasSuffix(f, "ids") || strings.HasSuffix(name, "Id") || strings.HasSuffix(name, "ID") || strings.HasSuffix(f, "id") && strings.ContainsAny(name, "-_ ") || f == "id" || strings.Contains(f, "fingerprint"):
+		k.class = ID
+	case strings.HasSuffix(f, "path") || strings.HasSuffix(f, "file") || strings.HasSuffix(f, "dir"):
+		k.class = Path
+	case isAddressKey(name):
+		k.class = Host
+	case genericKeys[f]:
+		k.class = Word
+	case strings.HasSuffix(f, "name"):
+		k.class = Name
+	}
+	k.isNodeName = r.nodeNameKeys[f]
+	k.unknownName = r.configuredKeys[f] == "" && !r.isCommonCompound(name)
+	if len(r.fieldCache) < maxCachedKeys {
+		r.fieldCache[strings.Clone(name)] = k
+	}
+	return k
+}
+
+// maxCachedKeys limits the caches of field names and line prefixes, which hostile input could make unique per line.
+const maxCachedKeys = 1 << 14
+
+// appendField appends v, the text of field k, in redacted form. It uses the field's cache where that is faster.
+func (r *Redactor) appendField(dst []byte, k *fieldInfo, v string, depth int) []byte {
+	if k.holds == holdsHeader && !k.isNodeName {
+		return append(dst, v...)
+	}
+	if k.holds == holdsPrivate && len(v) < minCachedValueBytes || r.current == nil || depth > maxCachedDepth {
+		return r.appendFieldUncached(dst, k, v, depth)
+	}
+	if k.generation != r.cacheGeneration || k.cache == nil {
+		k.cache, k.generation = resultCache{}, r.cacheGeneration
+	}
+	if out, ok := r.lookupCache(k.cache, v); ok {
+		return append(dst, out...)
+	}
+	begun, from := r.newCheckpoint(), len(dst)
+	dst = r.appendFieldUncached(dst, k, v, depth)
+	if k.generation == r.cacheGeneration {
+		r.storeCache(k.cache, v, string(dst[from:]), begun)
+	}
+	return dst
+}
+
+// appendFieldUncached is like appendField but bypasses the cache.
+func (r *Redactor) appendFieldUncached(dst []byte, k *fieldInfo, v string, depth int) []byte {
+	switch {
+	case k.isNodeName:
+		r.Keep(v)
+	case k.holds == holdsHarmless:
+		return r.replaceKnownFrom(r.appendHarmless(dst, v), len(dst))
+	case k.holds == holdsMessage:
+		return r.appendFreeText(dst, v, depth)
+	}
+	return r.replaceKnownFrom(r.appendPrivate(dst, k.class, v, depth), len(dst))
+}
+
+// redactUnknownMessage redacts an OpenZiti message that matches no known statement. It replaces pattern matches, then
+// quoted names after words such as "identity", then every unknown word.
+func (r *Redactor) redactUnknownMessage(s string, depth int) string {
+	if out, ok := r.redactObjectsInMessage(s, depth); ok {
+		return out
+	}
+	return r.redactUnknownWords(r.redactQuotedNames(r.redactUntilStable(s, depth), depth), true)
+}
+
+// redactObjectsInMessage redacts a message with embedded JSON objects, treating their members as record fields. It
+// returns false if s contains no object.
+func (r *Redactor) redactObjectsInMessage(s string, depth int) (string, bool) {
+	var dst []byte
+	last := 0
+	for from := 0; depth < maxDepth; {
+		at := strings.Index(s[from:], `{"`)
+		if at < 0 {
+			break
+		}
+		at += from
+		end := jsonEnd(s, at, depth)
+		if end < 0 {
+			break
+		}
+		if at > last {
+			dst = r.appendFreeText(dst, s[last:at], depth+1)
+		}
+		dst = r.appendObject(dst, s[at:end], objectContext{inRecord: true}, depth+1)
+		last, from = end, end
+	}
+	if last == 0 {
+		return "", false
+	}
+	if last < len(s) {
+		dst = r.appendFreeText(dst, s[last:], depth+1)
+	}
+	return string(dst), true
+}
