@@ -9,20 +9,28 @@ var emailPattern = newLazyRegexp(`[\p{L}0-9._%+\-]+@[\p{L}0-9\-]+(?:\.[\p{L}0-9\
 
 // urlHostPattern captures the host of an address with a scheme: tls:ctrl1.example.com:6262, https://ziti:1280/edge,
 // spiffe://trust-domain/controller/ctrl1.
-var urlHostPattern = newLazyRegexp(`(?i)\b(?:` + strings.Join(schemes, "|") + `)(?:://(?:[^\s/@"']*@)?|:)([A-Za-z0-9_][A-Za-z0-9_.\-]*)(?::\d+|[/?"'\s\])},]|$)`)
+var urlHostPattern = newLazyRegexp(`(?i)\b(?:` + strings.Join(schemes, "|") + `)(?:://(?:[^\s/@"']*@)?|:)` +
+	`([A-Za-z0-9_][A-Za-z0-9_.\-]*)(?::\d+|[/?"'\s\])},]|$)`)
 
-var schemes = []string{"tls", "tcp", "dtls", "udp", "ws", "wss", "http", "https", "transport", "quic", "ldap", "ldaps", "amqp", "amqps", "redis", "postgres",
-	"postgresql", "mysql", "ssh", "ftp", "sftp", "spiffe"}
+var schemes = strings.Fields(`tls tcp dtls udp ws wss http https transport quic ldap ldaps amqp amqps redis
+	postgres postgresql mysql ssh ftp sftp spiffe`)
 
 // netErrorHostPattern captures a host in the errors of Go's net and crypto/tls packages, as in "lookup hera: no such
 // host".
-var netErrorHostPattern = newLazyRegexp(`(?:\blookup |\bdial (?:tcp|udp)[46]? |\b(?:read|write) (?:tcp|udp)[46]? |->|\bHost: ?|\bDNS: ?|\bname resolution for |\bssh |\bresolve host )([A-Za-z0-9_][A-Za-z0-9_.\-]*)(?::\d+|:? |,|$)`)
+var netErrorHostPattern = newLazyRegexp(
+	`(?:\blookup |\bdial (?:tcp|udp)[46]? |\b(?:read|write) (?:tcp|udp)[46]? |->|\bHost: ?|\bDNS: ?` +
+		`|\bname resolution for |\bssh |\bresolve host )([A-Za-z0-9_][A-Za-z0-9_.\-]*)(?::\d+|:? |,|$)`)
 
 // hostPortPattern captures a host that has a port but no scheme and follows one of addressKeywords:
 // "Address:hera:6262", "server hera:6262".
-var hostPortPattern = newLazyRegexp(`(?i)(?:` + strings.Join(addressKeywords, "|") + `)[ :=]{1,2}['"\[]*([A-Za-z0-9_][A-Za-z0-9_.\-]*):\d{2,5}\b`)
+var hostPortPattern = newLazyRegexp(
+	`(?i)(?:` + strings.Join(addressKeywords, "|") + `)[ :=]{1,2}['"\[]*([A-Za-z0-9_][A-Za-z0-9_.\-]*):\d{2,5}\b`,
+)
 
-var addressKeywords = []string{"addr", "address", "endpoint", "bind", "bindpoint", "advertise", "upstream", "peer", "remote", "server", "broker", "connect to"}
+var addressKeywords = []string{
+	"addr", "address", "endpoint", "bind", "bindpoint", "advertise", "upstream", "peer", "remote", "server", "broker",
+	"connect to",
+}
 
 // certNamesPattern captures the SANs in an x509 error: "certificate is valid for a, b, not c", "is valid for: [a, b]".
 var certNamesPattern = newLazyRegexp(`valid for:? \[?([^\n"\]]+?)(?:\]|, not |: |$)`)
@@ -74,7 +82,8 @@ func (r *Redactor) redactAddresses(s string, knownOnly bool) string {
 func replaceListItem(list, word, replacement string) string {
 	for i := 0; i+len(word) <= len(list); i++ {
 		end := i + len(word)
-		if list[i:end] == word && (i == 0 || list[i-1] == ' ' || list[i-1] == ',') && (end == len(list) || list[end] == ',' || list[end] == ' ') {
+		if list[i:end] == word && (i == 0 || list[i-1] == ' ' || list[i-1] == ',') &&
+			(end == len(list) || list[end] == ',' || list[end] == ' ') {
 			return list[:i] + replacement + list[end:]
 		}
 	}
@@ -115,7 +124,9 @@ func (r *Redactor) redactHost(v string) string {
 	if !strings.Contains(name, ".") && r.allowedValues[strings.ToLower(name)] {
 		return v
 	}
-	if first, _, dotted := strings.Cut(name, "."); dotted && len(first) > 3 && strings.ContainsAny(first, "-0123456789") && !r.isExempt(Host, first) && !isDigits(first) {
+	first, _, dotted := strings.Cut(name, ".")
+	distinctive := len(first) > 3 && strings.ContainsAny(first, "-0123456789") && !isDigits(first)
+	if dotted && distinctive && !r.isExempt(Host, first) {
 		r.addKnownValue(Host, first) // other lines may use the short hostname
 	}
 	return star + r.replaceValue(Host, name) + v[len(star)+len(name):]
@@ -145,8 +156,7 @@ func (r *Redactor) isAllowedHost(v string) bool {
 
 // redactIPs replaces the IP addresses in s. If knownOnly is set, it replaces only those that already have an alias.
 func (r *Redactor) redactIPs(s string, knownOnly bool) string {
-	var b *strings.Builder
-	last := 0
+	sp := splicer{src: s}
 	for i := 0; i < len(s); {
 		c := s[i]
 		if !isIPByte(c) {
@@ -162,83 +172,89 @@ func (r *Redactor) redactIPs(s string, knownOnly bool) string {
 		if to-from < 3 || to-from > 60 || strings.IndexByte(s[from:to], '.') < 0 && strings.Count(s[from:to], ":") < 2 {
 			continue
 		}
-		out, a, z := r.findIP(s, from, to, knownOnly)
-		if out == "" {
-			continue
+		if alias, start, end := r.findIP(s, from, to, knownOnly); alias != "" {
+			sp.replace(start, end, alias)
+			i = end
 		}
-		if b == nil {
-			b = &strings.Builder{}
-		}
-		b.WriteString(s[last:a])
-		b.WriteString(out)
-		last = z
-		i = z
 	}
-	if b == nil {
-		return s
-	}
-	b.WriteString(s[last:])
-	return b.String()
+	return sp.finish()
 }
 
 func isIPByte(c byte) bool {
-	return c >= '0' && c <= '9' || c >= 'a' && c <= 'f' || c >= 'A' && c <= 'F' || c == ':' || c == '.'
+	return isDigit(c) || c >= 'a' && c <= 'f' || c >= 'A' && c <= 'F' || c == ':' || c == '.'
 }
 
 // findIP looks for an IP address in s[from:to], a run of hex digits, dots and colons. It returns the address's alias
 // and its start and end in s. The alias is empty if there is nothing to replace.
-func (r *Redactor) findIP(s string, from, to int, knownOnly bool) (string, int, int) {
-	run := s[from:to]
-	if strings.Count(run, ":") >= 2 && strings.ContainsAny(run, "0123456789") {
-		a, z := from, to
-		for z > a && (s[z-1] == '.' || s[z-1] == ':' && (z < a+2 || s[z-2] != ':')) {
-			z--
+func (r *Redactor) findIP(s string, from, to int, knownOnly bool) (alias string, start, end int) {
+	addr, start, end := findIPv6(s, from, to)
+	if addr.IsValid() {
+		if end < len(s) && (isWordByte(s[end]) || s[end] == '-') || !isPlausibleIPv6(s[start:end]) {
+			return "", 0, 0
 		}
-		for a < z && (s[a] == '.' || s[a] == ':' && s[a+1] != ':') {
-			a++
-		}
-		if a > 0 && isWordByte(s[a-1]) && !followsEscape(s, a) { // "node:fd00::1": the run starts inside a word
-			a += strings.IndexByte(s[a:z], ':') + 1
-		}
-		if a < z {
-			if addr, err := netip.ParseAddr(s[a:z]); err == nil && addr.Is6() {
-				if z < len(s) && (isWordByte(s[z]) || s[z] == '-') || !isPlausibleIPv6(s[a:z]) {
-					return "", 0, 0
-				}
-				zone := z
-				if z < len(s) && s[z] == '%' {
-					for zone = z + 1; zone < len(s) && (isWordByte(s[zone]) || s[zone] == '-'); zone++ {
-					}
-				}
-				return r.aliasForIP(addr, s[a:zone], knownOnly), a, zone
-			}
-		}
+		end = zoneEnd(s, end)
+	} else if addr, start, end = findIPv4(s, from, to); !addr.IsValid() {
+		return "", 0, 0
 	}
-	for a := from; a < to; a++ {
-		if s[a] < '0' || s[a] > '9' || a > 0 && (isWordByte(s[a-1]) && s[a-1] != '_' && !followsEscape(s, a) || s[a-1] == '.') {
+	return r.aliasForIP(addr, s[start:end], knownOnly), start, end
+}
+
+// findIPv6 parses s[from:to], without surrounding punctuation, as an IPv6 address. It returns the address and its
+// start and end in s, or the zero Addr.
+func findIPv6(s string, from, to int) (addr netip.Addr, start, end int) {
+	if run := s[from:to]; strings.Count(run, ":") < 2 || !strings.ContainsAny(run, "0123456789") {
+		return netip.Addr{}, 0, 0
+	}
+	start, end = from, to
+	for end > start && (s[end-1] == '.' || s[end-1] == ':' && (end < start+2 || s[end-2] != ':')) {
+		end--
+	}
+	for start < end && (s[start] == '.' || s[start] == ':' && s[start+1] != ':') {
+		start++
+	}
+	if start > 0 && isWordByte(s[start-1]) && !followsEscape(s, start) { // "node:fd00::1": the run starts inside a word
+		start += strings.IndexByte(s[start:end], ':') + 1
+	}
+	if addr, err := netip.ParseAddr(s[start:end]); err == nil && addr.Is6() {
+		return addr, start, end
+	}
+	return netip.Addr{}, 0, 0
+}
+
+// zoneEnd returns the end of the IPv6 zone, such as %eth0, that starts at s[i], or i if there is none.
+func zoneEnd(s string, i int) int {
+	if i == len(s) || s[i] != '%' {
+		return i
+	}
+	i++
+	for i < len(s) && (isWordByte(s[i]) || s[i] == '-') {
+		i++
+	}
+	return i
+}
+
+// findIPv4 returns the first IPv4 address in s[from:to] and its start and end in s, or the zero Addr.
+func findIPv4(s string, from, to int) (addr netip.Addr, start, end int) {
+	for start = from; start < to; start++ {
+		inWord := start > 0 && isWordByte(s[start-1]) && s[start-1] != '_' && !followsEscape(s, start)
+		if !isDigit(s[start]) || inWord || start > 0 && s[start-1] == '.' {
 			continue
 		}
-		z, dots := a, 0
-		for z < to && (s[z] >= '0' && s[z] <= '9' || s[z] == '.') {
-			if s[z] == '.' {
-				dots++
+		end = start
+		for end < to && (isDigit(s[end]) || s[end] == '.') {
+			end++
+		}
+		text := strings.TrimRight(s[start:end], ".")
+		end = start + len(text)
+		endsWord := end == len(s) || !isWordByte(s[end]) || s[end] == '_'
+		if strings.Count(text, ".") == 3 && endsWord && !followsVersionWord(s, start) {
+			if addr, err := netip.ParseAddr(text); err == nil {
+				return addr, start, end
 			}
-			z++
 		}
-		for z > a && s[z-1] == '.' {
-			z--
-			dots--
-		}
-		if dots != 3 || z < len(s) && isWordByte(s[z]) && s[z] != '_' || followsVersionWord(s, a) {
-			a = z
-			continue
-		}
-		if addr, err := netip.ParseAddr(s[a:z]); err == nil {
-			return r.aliasForIP(addr, s[a:z], knownOnly), a, z
-		}
-		a = z
+		start = end
 	}
-	return "", 0, 0
+	return netip.Addr{}, 0, 0
 }
 
 // isPlausibleIPv6 reports whether s, which parses as IPv6, is likely to be an address rather than text such as a::b.
@@ -266,7 +282,10 @@ func (r *Redactor) aliasForIP(a netip.Addr, text string, knownOnly bool) string 
 	return r.aliases.aliasForIP(a)
 }
 
-var versionWords = []string{"version", "release", "build", "ver", "rev", "revision", "oid", "schema", "protocol", "kernel", "linux", "windows", "macos", "ubuntu", "driver", "firmware", "openssl"}
+var userAgentProducts = newStringSet(`chrome chromium safari firefox edg edge opr opera applewebkit curl python java`)
+
+var versionWords = strings.Fields(`version release build ver rev revision oid schema protocol kernel linux
+	windows macos ubuntu driver firmware openssl`)
 
 // followsVersionWord reports whether the dotted quad at s[i] is a version number, because it follows a word such as
 // "version" or a product name and a slash.
@@ -274,7 +293,8 @@ func followsVersionWord(s string, i int) bool {
 	p := strings.ToLower(strings.TrimRight(s[max(0, i-24):i], ` :="'[(`))
 	for _, w := range versionWords {
 		// "ver" must not match "server"
-		if before, ok := strings.CutSuffix(p, w); ok && (len(w) > 3 || before == "" || !isWordByte(before[len(before)-1])) {
+		before, ok := strings.CutSuffix(p, w)
+		if ok && (len(w) > 3 || before == "" || !isWordByte(before[len(before)-1])) {
 			return true
 		}
 	}
@@ -283,10 +303,7 @@ func followsVersionWord(s string, i int) bool {
 		for start > 0 && isWordByte(s[start-1]) {
 			start--
 		}
-		switch strings.ToLower(s[start : i-1]) {
-		case "chrome", "chromium", "safari", "firefox", "edg", "edge", "opr", "opera", "applewebkit", "curl", "python", "java":
-			return true
-		}
+		return userAgentProducts[strings.ToLower(s[start:i-1])]
 	}
 	return false
 }

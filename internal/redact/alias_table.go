@@ -44,121 +44,109 @@ func newAliasTable() *aliasTable {
 }
 
 // find returns the entry for text, ignoring ASCII case, or nil. The pointer is valid until the next insertion.
-func (b *aliasTable) find(text string) *aliasEntry {
-	b.lowerBuf = b.lowerBuf[:0]
+func (t *aliasTable) find(text string) *aliasEntry {
+	t.lowerBuf = t.lowerBuf[:0]
 	for i := range len(text) {
-		b.lowerBuf = append(b.lowerBuf, lowerByte(text[i]))
+		t.lowerBuf = append(t.lowerBuf, lowerByte(text[i]))
 	}
-	if i, ok := b.positions[string(b.lowerBuf)]; ok {
-		return &b.entries[i]
+	if i, ok := t.positions[string(t.lowerBuf)]; ok {
+		return &t.entries[i]
 	}
 	return nil
 }
 
 // aliasFor returns the alias for text, assigning one of class c if it has none.
-func (b *aliasTable) aliasFor(c Class, text string) string {
-	return b.useAlias(b.findOrInsert(c, abbreviate(text)))
+func (t *aliasTable) aliasFor(c Class, text string) string {
+	return t.useAlias(t.findOrInsert(c, abbreviate(text)))
 }
 
 // findOrInsert returns the entry for text, creating one of class c if needed. The pointer is valid until the next
 // insertion.
-func (b *aliasTable) findOrInsert(c Class, text string) *aliasEntry {
-	if v := b.find(text); v != nil {
+func (t *aliasTable) findOrInsert(c Class, text string) *aliasEntry {
+	if v := t.find(text); v != nil {
 		return v
 	}
-	if !b.readOnly { // a read-only table does not retain text
-		text = b.copyToArena(text)
+	if !t.readOnly { // a read-only table does not retain text
+		text = t.copyToArena(text)
 	}
-	return b.insert(aliasEntry{text: text, class: c})
+	return t.insert(aliasEntry{text: text, class: c})
 }
 
 // copyToArena returns a copy of text that is stored in the table's arena.
-func (b *aliasTable) copyToArena(text string) string {
-	if b.arena.Cap()-b.arena.Len() < len(text) {
-		b.arena = strings.Builder{}
-		b.arena.Grow(max(64<<10, len(text)))
+func (t *aliasTable) copyToArena(text string) string {
+	if t.arena.Cap()-t.arena.Len() < len(text) {
+		t.arena = strings.Builder{}
+		t.arena.Grow(max(64<<10, len(text)))
 	}
-	b.arena.WriteString(text)
-	return b.arena.String()[b.arena.Len()-len(text):]
+	t.arena.WriteString(text)
+	return t.arena.String()[t.arena.Len()-len(text):]
 }
 
 // useAlias returns v's alias, assigning one if needed, and records that it appears in the output.
-func (b *aliasTable) useAlias(v *aliasEntry) string {
-	if v.alias == "" && b.subnets == nil {
+func (t *aliasTable) useAlias(v *aliasEntry) string {
+	if v.alias == "" && t.subnets == nil {
 		v.alias = "name-1"
-	} else if v.alias == "" && !b.readOnly {
-		b.lastNumber[v.class]++
-		v.alias = b.copyToArena(string(v.class) + "-" + strconv.Itoa(b.lastNumber[v.class]))
+	} else if v.alias == "" && !t.readOnly {
+		t.lastNumber[v.class]++
+		v.alias = t.copyToArena(string(v.class) + "-" + strconv.Itoa(t.lastNumber[v.class]))
 	}
-	b.markWritten(v)
+	t.markWritten(v)
 	return v.alias
 }
 
 // markWritten records that v's alias appears in the output.
-func (b *aliasTable) markWritten(v *aliasEntry) {
+func (t *aliasTable) markWritten(v *aliasEntry) {
 	switch {
-	case b.readOnly && v.alias == "":
-		b.missed = true
-	case v.written || b.learning:
-	case b.readOnly:
-		b.newlyWritten = append(b.newlyWritten, v)
+	case t.readOnly && v.alias == "":
+		t.missed = true
+	case v.written || t.learning:
+	case t.readOnly:
+		t.newlyWritten = append(t.newlyWritten, v)
 	default:
 		v.written = true
 	}
 }
 
-func (b *aliasTable) insert(v aliasEntry) *aliasEntry {
-	if b.readOnly {
-		b.missed = true
+func (t *aliasTable) insert(v aliasEntry) *aliasEntry {
+	if t.readOnly {
+		t.missed = true
 		return &v
 	}
 	low := lowerASCII(v.text) // shares memory with v.text if that is lowercase
 	if low != v.text {
-		low = b.copyToArena(low)
+		low = t.copyToArena(low)
 	}
-	b.positions[low] = int32(len(b.entries))
-	b.entries = append(b.entries, v)
-	return &b.entries[len(b.entries)-1]
-}
-
-// lowerASCII returns s with its ASCII letters in lowercase. Unlike strings.ToLower, it preserves byte offsets.
-func lowerASCII(s string) string {
-	for i := range len(s) {
-		if lowerByte(s[i]) != s[i] {
-			out := []byte(s)
-			for j := i; j < len(out); j++ {
-				out[j] = lowerByte(out[j])
-			}
-			return string(out)
-		}
-	}
-	return s
+	t.positions[low] = int32(len(t.entries))
+	t.entries = append(t.entries, v)
+	return &t.entries[len(t.entries)-1]
 }
 
 // aliasForIP returns the alias for an IP address, such as net-1.ip-3. Addresses in the same subnet (/24, or /64 for
 // IPv6) share the net number. An IPv4-mapped address has the alias of its IPv4 address.
-func (b *aliasTable) aliasForIP(a netip.Addr) string {
+func (t *aliasTable) aliasForIP(a netip.Addr) string {
 	a = a.Unmap().WithZone("")
 	var buf [48]byte
 	text := a.AppendTo(buf[:0])
-	if i, ok := b.positions[string(text)]; ok {
-		b.markWritten(&b.entries[i])
-		return b.entries[i].alias
+	if i, ok := t.positions[string(text)]; ok {
+		t.markWritten(&t.entries[i])
+		return t.entries[i].alias
 	}
 	switch {
-	case b.readOnly:
-		b.missed = true
+	case t.readOnly:
+		t.missed = true
 		return ""
-	case b.subnets == nil:
-		return b.insert(aliasEntry{text: b.copyToArena(string(text)), class: IP, alias: "net-1.ip-1"}).alias
+	case t.subnets == nil:
+		return t.insert(aliasEntry{text: t.copyToArena(string(text)), class: IP, alias: "net-1.ip-1"}).alias
 	}
 	p := subnetOf(a)
-	if b.subnets[p] == 0 {
-		b.lastSubnet++
-		b.subnets[p] = b.lastSubnet
+	if t.subnets[p] == 0 {
+		t.lastSubnet++
+		t.subnets[p] = t.lastSubnet
 	}
-	b.lastNumber[IP]++
-	return b.insert(aliasEntry{text: b.copyToArena(string(text)), class: IP, written: !b.learning, alias: b.copyToArena("net-" + strconv.Itoa(b.subnets[p]) + ".ip-" + strconv.Itoa(b.lastNumber[IP]))}).alias
+	t.lastNumber[IP]++
+	alias := t.copyToArena("net-" + strconv.Itoa(t.subnets[p]) + ".ip-" + strconv.Itoa(t.lastNumber[IP]))
+	t.insert(aliasEntry{text: t.copyToArena(string(text)), class: IP, written: !t.learning, alias: alias})
+	return alias
 }
 
 func subnetOf(a netip.Addr) netip.Prefix {
@@ -174,7 +162,7 @@ func subnetOf(a netip.Addr) netip.Prefix {
 func (r *Redactor) isAlias(s string) bool {
 	s = strings.TrimPrefix(s, "*")
 	dash := len(s)
-	for dash > 0 && s[dash-1] >= '0' && s[dash-1] <= '9' {
+	for dash > 0 && isDigit(s[dash-1]) {
 		dash--
 	}
 	if dash == len(s) || dash < 3 || dash > 32 || s[dash-1] != '-' {
@@ -214,7 +202,8 @@ func aliasNumber(token string) int {
 func (r *Redactor) Continue(entries []Entry) error {
 	for i, e := range entries {
 		dash := strings.LastIndexByte(e.Token, '-')
-		if dash < 0 || !isDigits(e.Token[dash+1:]) || e.Value == "" || !classNamePattern.get().MatchString(string(e.Class)) {
+		if dash < 0 || !isDigits(e.Token[dash+1:]) || e.Value == "" ||
+			!classNamePattern.get().MatchString(string(e.Class)) {
 			return fmt.Errorf("entry %d (%q) is not a valid alias", i+1, e.Token)
 		}
 		r.classes[e.Class] = true

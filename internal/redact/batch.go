@@ -103,7 +103,8 @@ func (r *Redactor) startWorkers(b *batch) {
 	for i, w := range r.workers {
 		to := len(b.lines)
 		if i < numWorkers-1 {
-			to, _ = slices.BinarySearchFunc(b.lines, len(b.text)*(i+1)/numWorkers, func(t batchLine, at int) int { return t.from - at })
+			end := len(b.text) * (i + 1) / numWorkers
+			to, _ = slices.BinarySearchFunc(b.lines, end, func(t batchLine, at int) int { return t.from - at })
 		}
 		b.shares[i], from = b.lines[from:to], to
 		b.wg.Go(func() { w.processShare(b, b.shares[i]) })
@@ -144,9 +145,10 @@ type workerState struct {
 // worker has a read-only view of r's.
 func (r *Redactor) newWorker(learn bool) *Redactor {
 	w := *r
-	w.fieldCache, w.prefixCache, w.keptWords, w.textCache = map[string]*fieldInfo{}, map[string]string{}, map[string]int{}, resultCache{}
-	w.offsets, w.members, w.out, w.pendingCounts, w.pending, w.running, w.workers, w.learned = nil, nil, nil, nil, nil, nil, nil, nil
-	w.secretsCache, w.keyClasses = resultCache{}, map[keyAtLevel]Class{}
+	w.fieldCache, w.prefixCache, w.keyClasses = map[string]*fieldInfo{}, map[string]string{}, map[keyAtLevel]Class{}
+	w.textCache, w.secretsCache, w.keptWords = resultCache{}, resultCache{}, map[string]int{}
+	w.offsets, w.members, w.out, w.pendingCounts = nil, nil, nil, nil
+	w.pending, w.running, w.workers, w.learned = nil, nil, nil, nil
 	w.cacheBudget = maxCacheBytes / numWorkers
 	w.knownIndex.lowerBuf = nil
 	w.workerState = workerState{learningWorker: learn}
@@ -155,8 +157,8 @@ func (r *Redactor) newWorker(learn bool) *Redactor {
 		w.aliases.learning, w.aliases.subnets = true, nil
 		return &w
 	}
-	book := *r.aliases
-	w.aliases, book.lowerBuf, book.readOnly = &book, nil, true
+	view := *r.aliases
+	w.aliases, view.lowerBuf, view.readOnly = &view, nil, true
 	return &w
 }
 

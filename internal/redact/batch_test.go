@@ -48,7 +48,7 @@ func TestBatch_ParallelMatchesSequential(t *testing.T) {
 		want, entries, check := redacted(true, learn)
 		got, gotEntries, gotCheck := redacted(false, learn)
 		if got != want || len(want) < 5*minParallelBytes || strings.Contains(got, "hall-") && learn {
-			t.Errorf("learned %v: the lines differ, or have names", learn)
+			t.Errorf("learned %v: outputs differ or contain names", learn)
 		}
 		if !reflect.DeepEqual(gotEntries, entries) || !reflect.DeepEqual(gotCheck, check) || len(entries) < 500 {
 			t.Errorf("learned %v: the maps differ: %d entries, want %d", learn, len(gotEntries), len(entries))

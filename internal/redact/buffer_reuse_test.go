@@ -39,6 +39,6 @@ func TestStream_DoesNotRetainLineBuffers(t *testing.T) {
 		return out.String() + fmt.Sprint(r.Map(), r.Summary(), r.Check())
 	}
 	if got, want := redacted(true), redacted(false); got != want {
-		t.Errorf("lines that were overwritten afterwards give\n%s\nwant\n%s", got, want)
+		t.Errorf("with overwritten buffers, got\n%s\nwant\n%s", got, want)
 	}
 }

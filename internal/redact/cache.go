@@ -55,7 +55,8 @@ var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 // seenBefore records s in a fixed-size hash table and reports whether it was already there, so that texts which occur
 // only once are not cached. The hash is unseeded because the replacement counts depend slightly on what is cached.
 func (r *Redactor) seenBefore(s string) bool {
-	h := crc32.Checksum(unsafe.Slice(unsafe.StringData(s), len(s)), castagnoli) //nolint:gosec // the bytes are only read
+	data := unsafe.Slice(unsafe.StringData(s), len(s)) //nolint:gosec // the bytes are only read
+	h := crc32.Checksum(data, castagnoli)
 	at := &r.recentHashes[h%uint32(len(r.recentHashes))]
 	before := *at
 	*at = h
@@ -65,7 +66,8 @@ func (r *Redactor) seenBefore(s string) bool {
 // storeCache caches out as the result for s, unless redacting s had a side effect: it added a value or reported an
 // unknown word.
 func (r *Redactor) storeCache(m resultCache, s, out string, since checkpoint) {
-	if len(s) > maxCachedTextBytes || !r.seenBefore(s) || since.numNoted != r.numNoted || since.numEntries != len(r.aliases.entries) && out != s {
+	if len(s) > maxCachedTextBytes || !r.seenBefore(s) || since.numNoted != r.numNoted ||
+		since.numEntries != len(r.aliases.entries) && out != s {
 		return
 	}
 	if r.cacheBudget -= len(s) + len(out) + cacheEntryOverhead; r.cacheBudget < 0 {

@@ -181,7 +181,7 @@ func TestRedact_RemovesCanaries(t *testing.T) {
 				if where := findLeak(l, f); where != "" {
 					found++
 					if found <= 40 {
-						t.Errorf("%s %q found %s in line %d\n  was %.300s\n  is  %.300s", c.class, f, where, i, lines[i], l)
+						t.Errorf("%s %q found %s in line %d\n  input  %.300s\n  output %.300s", c.class, f, where, i, lines[i], l)
 					}
 				}
 			}
@@ -197,13 +197,13 @@ func TestRedact_RemovesCanaries(t *testing.T) {
 func findLeak(line, value string) string {
 	low := strings.ToLower(line)
 	has := func(s string) bool { return s != "" && strings.Contains(low, strings.ToLower(s)) }
-	esc := strings.Trim(line2(value), `"`)
+	esc := strings.Trim(toJSON(value), `"`)
 	switch {
 	case has(value):
 		return "raw"
 	case has(esc):
 		return "JSON-escaped"
-	case has(strings.Trim(line2(esc), `"`)):
+	case has(strings.Trim(toJSON(esc), `"`)):
 		return "JSON-escaped twice"
 	case has(url.QueryEscape(value)), has(url.PathEscape(value)):
 		return "URL-encoded"
@@ -222,8 +222,6 @@ func findLeak(line, value string) string {
 	}
 	return ""
 }
-
-func line2(s string) string { return toJSON(s) }
 
 func redactLines(t testing.TB, mode Mode, lines []string) []string {
 	t.Helper()

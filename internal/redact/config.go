@@ -71,7 +71,8 @@ func Load(name string, data []byte) (*Config, error) {
 	for i := range c.Patterns {
 		p := &c.Patterns[i]
 		if !classNamePattern.get().MatchString(string(p.Class)) {
-			errs = append(errs, fmt.Errorf("%s: pattern %d: class %q: want 2 to 20 lower-case letters", name, i+1, p.Class))
+			errs = append(errs,
+				fmt.Errorf("%s: pattern %d: class %q: want 2 to 20 lower-case letters", name, i+1, p.Class))
 		}
 		p.compiled = &lazyRegexp{text: p.Regex}
 		re, err := regexp.Compile(p.Regex)

@@ -9,11 +9,11 @@ func TestLoad_ReportsAllErrors(t *testing.T) {
 	_, err := Load("own.yaml", []byte("version: 1\npatterns:\n  - {class: X1, regex: '('}\n  - {class: ok, regex: 'a*'}\n  - {class: ok, regex: a, mode: loud}\n"))
 	for _, want := range []string{`class "X1"`, "missing closing )", "matches the empty string", `"loud"`} {
 		if err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%q is not in %v", want, err)
+			t.Errorf("missing %q in error %v", want, err)
 		}
 	}
 	if _, err := Load("own.yaml", []byte("patern: []\n")); err == nil {
-		t.Error("an unknown key is taken")
+		t.Error("Load accepted an unknown key")
 	}
 }
 

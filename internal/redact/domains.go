@@ -12,26 +12,14 @@ func (r *Redactor) redactDomains(s string, knownOnly bool) string {
 	if strings.IndexByte(s, '.') < 0 && !strings.Contains(s, "ip-") {
 		return s
 	}
-	var b *strings.Builder
-	last := 0
+	sp := splicer{src: s}
 	for i := 0; i < len(s); {
 		if n := labelRuneLen(s[i:]); n == 0 {
 			i++
 			continue
 		}
-		end := i
-		for end < len(s) {
-			n := labelRuneLen(s[end:])
-			if n == 0 && s[end] == '.' {
-				n = 1
-			}
-			if n == 0 {
-				break
-			}
-			end += n
-		}
-		from, to := i, end
-		i = end
+		from, to := i, dottedNameEnd(s, i)
+		i = to
 		for to > from && (s[to-1] == '.' || s[to-1] == '-') {
 			to--
 		}
@@ -45,7 +33,8 @@ func (r *Redactor) redactDomains(s string, knownOnly bool) string {
 		if to < len(s) && (s[to] == '(' || s[to] == '_') {
 			continue
 		}
-		if ambiguousTLDs[strings.ToLower(name[strings.LastIndexByte(name, '.')+1:])] && r.isCommonCompound(name) && !strings.ContainsAny(name, "0123456789") {
+		tld := strings.ToLower(name[strings.LastIndexByte(name, '.')+1:])
+		if ambiguousTLDs[tld] && r.isCommonCompound(name) && !strings.ContainsAny(name, "0123456789") {
 			continue // pool.listener.link
 		}
 		out := name
@@ -59,18 +48,21 @@ func (r *Redactor) redactDomains(s string, knownOnly bool) string {
 		if out == name {
 			continue
 		}
-		if b == nil {
-			b = &strings.Builder{}
+		sp.replace(from, to, out)
+	}
+	return sp.finish()
+}
+
+// dottedNameEnd returns the end of the run of DNS label characters and dots that starts at s[i].
+func dottedNameEnd(s string, i int) int {
+	for i < len(s) {
+		n := labelRuneLen(s[i:])
+		if n == 0 && s[i] != '.' {
+			break
 		}
-		b.WriteString(s[last:from])
-		b.WriteString(out)
-		last = to
+		i += max(n, 1)
 	}
-	if b == nil {
-		return s
-	}
-	b.WriteString(s[last:])
-	return b.String()
+	return i
 }
 
 // labelRuneLen returns the size of the first rune of s, or 0 if that rune cannot be part of a DNS label. Non-ASCII
@@ -137,26 +129,20 @@ func hasFileExtension(s string) bool {
 	return at > 0 && fileExtensions[strings.ToLower(s[at+1:])]
 }
 
-var fileExtensions = newStringSet(`go c h s py js ts rs java yml yaml json toml ini cfg conf env xml html txt md log db bin gz zip tar zst pem crt key
-	cert csr p12 jwt sock pid lock tmp so dll exe service out err sh`)
+var fileExtensions = newStringSet(`go c h s py js ts rs java yml yaml json toml ini cfg conf env xml html txt md
+	log db bin gz zip tar zst pem crt key cert csr p12 jwt sock pid lock tmp so dll exe service out err sh`)
 
 // topLevelDomains holds the common generic, country and private-use top-level domains.
-var topLevelDomains = newStringSet(`com net org io dev app cloud internal local lan corp home intern intranet private priv example test invalid localdomain
-	localhost arpa svc edu gov mil int info biz tech online site xyz ai me tv gg ly eu de uk fr us ca ch at nl be se no fi dk pl it es pt
-	jp cn kr in au nz br ru ua cz sk hu ro bg gr tr il ie is lt lv ee si hr rs by kz mx ar cl co pe za ng ke eg ma ae sa pk bd lk th vn my
-	sg ph id hk tw network systems services solutions digital global group company store shop space website host link live cc ws name pro
-	engineering works software computer security email agency academy center media studio zone run page team ninja rocks onion ziti mesh
-	cluster k8s vpn dmz consul domain site1 dc ad office bank energy health city hospital school`)
+var topLevelDomains = newStringSet(`com net org io dev app cloud internal local lan corp home intern intranet
+	private priv example test invalid localdomain localhost arpa svc edu gov mil int info biz tech online site xyz
+	ai me tv gg ly eu de uk fr us ca ch at nl be se no fi dk pl it es pt jp cn kr in au nz br ru ua cz sk hu ro bg
+	gr tr il ie is lt lv ee si hr rs by kz mx ar cl co pe za ng ke eg ma ae sa pk bd lk th vn my sg ph id hk tw
+	network systems services solutions digital global group company store shop space website host link live cc ws
+	name pro engineering works software computer security email agency academy center media studio zone run page
+	team ninja rocks onion ziti mesh cluster k8s vpn dmz consul domain site1 dc ad office bank energy health city
+	hospital school`)
 
 // ambiguousTLDs holds the top-level domains that are also common last words of dotted keys and sentences.
-var ambiguousTLDs = newStringSet(`me is in no it at be us id name info link network services host cluster app test group live run page email store
-	local private internal home security domain media center zone int co so mesh ziti space site global security works pro team ad dc
-	invalid example my by de`)
-
-func newStringSet(words string) map[string]bool {
-	m := map[string]bool{}
-	for _, w := range strings.Fields(words) {
-		m[w] = true
-	}
-	return m
-}
+var ambiguousTLDs = newStringSet(`me is in no it at be us id name info link network services host cluster app
+	test group live run page email store local private internal home security domain media center zone int co so
+	mesh ziti space site global security works pro team ad dc invalid example my by de`)

@@ -13,8 +13,7 @@ func (r *Redactor) redactEncoded(s string, depth int) string {
 	if depth >= maxDepth {
 		return s
 	}
-	var b *strings.Builder
-	last := 0
+	sp := splicer{src: s}
 	for i := 0; i < len(s); {
 		if !isEncodedByte(s[i]) {
 			i++
@@ -39,18 +38,9 @@ func (r *Redactor) redactEncoded(s string, depth int) string {
 		if out == run {
 			continue
 		}
-		if b == nil {
-			b = &strings.Builder{}
-		}
-		b.WriteString(s[last:from])
-		b.WriteString(out)
-		last = end
+		sp.replace(from, end, out)
 	}
-	if b == nil {
-		return s
-	}
-	b.WriteString(s[last:])
-	return b.String()
+	return sp.finish()
 }
 
 func isEncodedByte(c byte) bool {

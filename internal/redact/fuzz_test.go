@@ -32,7 +32,7 @@ func FuzzLine(f *testing.F) {
 		twice := redactLines(t, m, once)
 		for i := range once {
 			if once[i] != twice[i] {
-				t.Fatalf("%v line %d changes again\n was %q\n is  %q\n now %q", m, i, lines[i], once[i], twice[i])
+				t.Fatalf("%v line %d is not idempotent\n input %q\n once  %q\n twice %q", m, i, lines[i], once[i], twice[i])
 			}
 		}
 	})

@@ -282,7 +282,8 @@ func (r *Redactor) redactArray(s, key string, class Class, depth int) string {
 		last = end
 		flag = ""
 		if arg := s[i:end]; len(arg) > 3 && arg[1] == '-' {
-			if a := normalizeKey(unquoteJSON(arg)); !strings.ContainsAny(a, "= ") && secretClass(a) == Secret || a == "p" {
+			name := normalizeKey(unquoteJSON(arg))
+			if !strings.ContainsAny(name, "= ") && secretClass(name) == Secret || name == "p" {
 				flag = Secret
 			}
 		} else if last-len(arg) < 3 && secretHeaders[normalizeKey(unquoteJSON(arg))] { // ["Cookie","sid=…"]
@@ -297,12 +298,13 @@ func (r *Redactor) redactArray(s, key string, class Class, depth int) string {
 }
 
 // secretHeaders holds the normalized names of the HTTP headers whose values are secrets.
-var secretHeaders = map[string]bool{"cookie": true, "setcookie": true, "authorization": true, "proxyauthorization": true, "ztsession": true, "xapikey": true}
+var secretHeaders = newStringSet(`cookie setcookie authorization proxyauthorization ztsession xapikey`)
 
 // learnArguments learns from a JSON array of command-line arguments by joining them, so that the patterns for commands
 // can match.
 func (r *Redactor) learnArguments(s, key string, depth int) {
-	if !r.learning || !strings.HasPrefix(normalizeKey(key), "arg") && !strings.HasPrefix(normalizeKey(key), "c") || depth > maxDepth {
+	if !r.learning || !strings.HasPrefix(normalizeKey(key), "arg") && !strings.HasPrefix(normalizeKey(key), "c") ||
+		depth > maxDepth {
 		return
 	}
 	var args []string
@@ -340,7 +342,7 @@ func (r *Redactor) redactSecretObject(s string) string {
 
 // decodeByteArray decodes a JSON array of bytes, such as [123,34,…], and reports whether it holds printable text.
 func decodeByteArray(s string) (string, bool) {
-	if len(s) < 16 || s[1] < '0' || s[1] > '9' || strings.ContainsAny(s, `"{.-`) {
+	if len(s) < 16 || !isDigit(s[1]) || strings.ContainsAny(s, `"{.-`) {
 		return "", false
 	}
 	var nums []uint8
@@ -420,8 +422,4 @@ func quoteLike(s, like string) string {
 	e.SetEscapeHTML(strings.Contains(like, `\u003`) || strings.Contains(like, `\u0026`))
 	_ = e.Encode(s)
 	return strings.TrimSuffix(b.String(), "\n")
-}
-
-func isWordByte(c byte) bool {
-	return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || c == '_'
 }

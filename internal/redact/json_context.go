@@ -3,7 +3,7 @@ package redact
 import "strings"
 
 // wrapperKeys holds the keys whose object describes the same entity as the enclosing object.
-var wrapperKeys = map[string]bool{"initialstate": true, "finalstate": true, "entity": true, "data": true, "attributes": true, "state": true}
+var wrapperKeys = newStringSet(`initialstate finalstate entity data attributes state`)
 
 // describedClass returns the class of the entity named by the object's entityType or entity member, or fallback.
 func describedClass(s string, ms []jsonMember, fallback Class) Class {

@@ -69,7 +69,8 @@ func (r *Redactor) appendRecordValue(dst []byte, k *fieldInfo, raw string, depth
 	case '[':
 		return r.appendRecordArray(dst, k, raw, depth+1)
 	}
-	if k.class == Secret && raw != "null" && raw != "true" && raw != "false" || (k.class == User || k.class == Identity) && len(raw) > 2 && isDigits(raw) {
+	if k.class == Secret && raw != "null" && raw != "true" && raw != "false" ||
+		(k.class == User || k.class == Identity) && len(raw) > 2 && isDigits(raw) {
 		if out := r.replaceValue(k.class, raw); out != raw {
 			return strconv.AppendQuote(dst, out)
 		}
@@ -109,17 +110,18 @@ type fieldInfo struct {
 }
 
 // messageKeys holds the names of the fields that contain messages or errors.
-var messageKeys = map[string]bool{"msg": true, "message": true, "error": true, "err": true, "cause": true, "reason": true, "context": true, "details": true, "panic": true,
-	"failure": true, "warning": true, "result": true, "response": true, "body": true, "output": true}
+var messageKeys = newStringSet(`msg message error err cause reason context details panic failure warning result
+	response body output`)
 
 // headerKeys holds the names of the fields that are never redacted: a record's time, level and source location.
-var headerKeys = map[string]bool{"file": true, "func": true, "level": true, "time": true, "timestamp": true, "caller": true}
+var headerKeys = newStringSet(`file func level time timestamp caller`)
 
 // holdsHeader is the fieldInfo.holds value of the fields in headerKeys.
 const holdsHeader = 0
 
 // genericKeys holds the names of the fields that may contain anything, including a password.
-var genericKeys = newStringSet(`value val values data input args arg env content payload raw text string query filter option`)
+var genericKeys = newStringSet(`value val values data input args arg env content payload raw text string query
+	filter option`)
 
 // lookupField returns the fieldInfo for the named field of a record.
 func (r *Redactor) lookupField(name string) *fieldInfo {
@@ -141,9 +143,10 @@ func (r *Redactor) lookupField(name string) *fieldInfo {
 		k.holds = holdsMessage
 	case c != "":
 		k.class = c
-	case strings.HasSuffix(f, "ids") || strings.HasSuffix(name, "Id") || strings.HasSuffix(name, "ID") || strings.HasSuffix(f, "id") && strings.ContainsAny(name, "-_ ") || f == "id" || strings.Contains(f, "fingerprint"):
+	case strings.HasSuffix(f, "ids"), hasAnySuffix(name, "Id", "ID"), f == "id", strings.Contains(f, "fingerprint"),
+		strings.HasSuffix(f, "id") && strings.ContainsAny(name, "-_ "):
 		k.class = ID
-	case strings.HasSuffix(f, "path") || strings.HasSuffix(f, "file") || strings.HasSuffix(f, "dir"):
+	case hasAnySuffix(f, "path", "file", "dir"):
 		k.class = Path
 	case isAddressKey(name):
 		k.class = Host

@@ -15,8 +15,7 @@ func (r *Redactor) redactPairs(s string, depth int) string {
 	if strings.IndexByte(s, '=') < 0 && strings.IndexByte(s, ':') < 0 {
 		return s
 	}
-	var b *strings.Builder
-	last := 0
+	sp := splicer{src: s}
 	for i := 1; i < len(s); i++ {
 		if s[i] != '=' && s[i] != ':' {
 			continue
@@ -32,7 +31,7 @@ func (r *Redactor) redactPairs(s string, depth int) string {
 			}
 		}
 		from, to := valueAfter(s, i, normalizeKey(key))
-		if from < last || from >= to {
+		if from < sp.last || from >= to {
 			continue
 		}
 		v := s[from:to]
@@ -40,19 +39,10 @@ func (r *Redactor) redactPairs(s string, depth int) string {
 		if out == v {
 			continue
 		}
-		if b == nil {
-			b = &strings.Builder{}
-		}
-		b.WriteString(s[last:from])
-		b.WriteString(out)
-		last = to
+		sp.replace(from, to, out)
 		i = to - 1
 	}
-	if b == nil {
-		return s
-	}
-	b.WriteString(s[last:])
-	return b.String()
+	return sp.finish()
 }
 
 // pairClass is like classOf for a key in free text, where o, ou and cn count only in uppercase.
@@ -85,7 +75,18 @@ func dnAttributeClass(s, key string, i int) Class {
 }
 
 // dnAttributes maps the attributes of an X.500 distinguished name to their classes.
-var dnAttributes = map[string]Class{"uid": User, "cn": Identity, "ou": Identity, "o": Identity, "dc": Host, "l": Name, "st": Name, "street": Name, "sn": User, "mail": Email}
+var dnAttributes = map[string]Class{
+	"uid":    User,
+	"cn":     Identity,
+	"ou":     Identity,
+	"o":      Identity,
+	"dc":     Host,
+	"l":      Name,
+	"st":     Name,
+	"street": Name,
+	"sn":     User,
+	"mail":   Email,
+}
 
 // redactPairValue redacts v, the value of key in free text. If delimited is set, an equals sign, quote or bracket shows
 // that this is a key-value pair rather than prose with a colon.
@@ -100,17 +101,13 @@ func (r *Redactor) redactPairValue(class Class, key, v string, delimited bool, d
 			if w := strings.ToLower(strings.Trim(v, ".,;")); r.commonWords[w] || proseWords[w] {
 				return v
 			}
-			if strings.Contains(f, "token") && !strings.ContainsAny(key, "-_") || f == "auth" || f == "sig" || f == "signature" || f == "nonce" || f == "seed" || f == "salt" || f == "pass" || f == "pin" {
-				if !looksRandom(v) {
-					return v
-				}
+			isEnglishWord := ambiguousSecretKeys[f] || strings.Contains(f, "token") && !strings.ContainsAny(key, "-_")
+			if isEnglishWord && !looksRandom(v) {
+				return v
 			}
 		}
-		if f == "authorization" || f == "proxyauthorization" || f == "cookie" || f == "setcookie" {
-			return r.replaceValue(Secret, v)
-		}
-		if strings.HasPrefix(v, "%!") || strings.HasPrefix(v, "0x") && len(v) <= 18 {
-			return v // a Go pointer
+		if !isCredentialHeader(f) && (strings.HasPrefix(v, "%!") || strings.HasPrefix(v, "0x") && len(v) <= 18) {
+			return v // a formatting error or a Go pointer
 		}
 		return r.replaceValue(Secret, v)
 	case Node, ID, Fingerprint:
@@ -118,16 +115,24 @@ func (r *Redactor) redactPairValue(class Class, key, v string, delimited bool, d
 			return v
 		}
 	default:
-		if !delimited && (r.commonWords[strings.ToLower(v)] || proseWords[strings.ToLower(v)] || strings.Contains(v, "(")) {
+		if w := strings.ToLower(v); !delimited && (r.commonWords[w] || proseWords[w] || strings.Contains(v, "(")) {
 			return v
 		}
 	}
 	return r.redactField(key, class, v, depth)
 }
 
-var proseWords = map[string]bool{"is": true, "was": true, "not": true, "the": true, "a": true, "an": true, "for": true, "must": true,
-	"incorrect": true, "invalid": true, "required": true, "mismatch": true, "missing": true, "wrong": true, "expired": true, "failed": true,
-	"no": true, "could": true, "cannot": true, "unable": true, "error": true, "unknown": true, "empty": true, "and": true, "or": true, "of": true}
+// ambiguousSecretKeys holds the names of secrets that also precede a colon in ordinary error messages.
+var ambiguousSecretKeys = newStringSet(`auth sig signature nonce seed salt pass pin`)
+
+// isCredentialHeader reports whether a normalized key is an HTTP header whose entire value is a secret.
+func isCredentialHeader(key string) bool {
+	return key == "authorization" || key == "proxyauthorization" || key == "cookie" || key == "setcookie"
+}
+
+// proseWords holds words that often follow a key in an error message, as in "password: invalid".
+var proseWords = newStringSet(`is was not the a an for must incorrect invalid required mismatch missing wrong
+	expired failed no could cannot unable error unknown empty and or of`)
 
 // keyBefore returns the key that precedes the separator at s[i], and whether the key is quoted.
 func keyBefore(s string, i int) (string, bool) {
@@ -172,62 +177,87 @@ func valueAfter(s string, i int, key string) (from, to int) {
 		return 0, 0
 	}
 	if s[from] == '[' {
-		d := 0
-		for to = from; to < len(s); to++ {
-			if s[to] == '[' {
-				d++
-			} else if s[to] == ']' {
-				if d--; d == 0 {
-					return from + 1, to
-				}
-			}
-		}
-		return from + 1, len(s)
+		return from + 1, closingBracket(s, from)
 	}
 	if isUnterminatedObject(s[from:]) {
 		return from, len(s)
 	}
-	if s[i] == ':' && from == i+1 && strings.LastIndexByte(s[:i], '{') > strings.LastIndexByte(s[:i], '}') && s[from] != '"' && s[from] != '\\' {
+	if s[i] == ':' && from == i+1 && isInsideBraces(s, i) && s[from] != '"' && s[from] != '\\' {
 		return from, goValueEnd(s, from, true) // {Username:lp Password:violet lantern}
 	}
-	q := from
-	for q < len(s) && s[q] == '\\' {
-		q++
+	if start, end, ok := quotedValueAt(s, from); ok {
+		return start, end
 	}
-	if q < len(s) && (s[q] == '"' || s[q] == '\'') {
-		slashes, mark := q-from, s[q]
-		for to = q + 1; to < len(s); to++ {
-			if s[to] == mark && countBackslashesBefore(s, to) == slashes {
-				return q + 1, to - slashes
-			}
-		}
-		return q + 1, len(s)
-	}
-	header := key == "authorization" || key == "proxyauthorization" || key == "cookie" || key == "setcookie"
-	for to = from; to < len(s); to++ {
-		c := s[to]
-		if header && skipQuotedParam(s, &to) { // Digest username="carol", response="…"
-			continue
-		}
-		if c == '"' || c == '\n' || c == '\'' || c == '\\' && to+1 < len(s) && strings.IndexByte(`nrt"`, s[to+1]) >= 0 {
-			break
-		}
-		if !header && strings.IndexByte(" \t,;&)}]<>|", c) >= 0 {
-			break
-		}
-	}
-	for to > from && !header && (s[to-1] == '.' || s[to-1] == ':') {
-		to--
-	}
+	to = unquotedValueEnd(s, from, isCredentialHeader(key))
 	if s[i] == '=' && (key == "cn" || key == "o" || key == "ou") {
 		to = capitalizedWordsEnd(s, to)
 	}
 	return from, to
 }
 
+// isInsideBraces reports whether the last brace before s[i] is an opening one.
+func isInsideBraces(s string, i int) bool {
+	return strings.LastIndexByte(s[:i], '{') > strings.LastIndexByte(s[:i], '}')
+}
+
+// closingBracket returns the offset of the ] that matches the [ at s[open], or len(s).
+func closingBracket(s string, open int) int {
+	depth := 0
+	for i := open; i < len(s); i++ {
+		switch s[i] {
+		case '[':
+			depth++
+		case ']':
+			if depth--; depth == 0 {
+				return i
+			}
+		}
+	}
+	return len(s)
+}
+
+// quotedValueAt reports whether s[i] starts a quoted string, whose quotes may be escaped any number of times, and
+// returns the start and end of its content. An unterminated string extends to the end of s.
+func quotedValueAt(s string, i int) (from, to int, ok bool) {
+	open := i
+	for open < len(s) && s[open] == '\\' {
+		open++
+	}
+	if open == len(s) || s[open] != '"' && s[open] != '\'' {
+		return 0, 0, false
+	}
+	backslashes := open - i
+	for to = open + 1; to < len(s); to++ {
+		if s[to] == s[open] && countBackslashesBefore(s, to) == backslashes {
+			return open + 1, to - backslashes, true
+		}
+	}
+	return open + 1, len(s), true
+}
+
+// unquotedValueEnd returns the end of the unquoted value that starts at s[from]. The value of an HTTP header may
+// contain spaces, punctuation and quoted parameters.
+func unquotedValueEnd(s string, from int, header bool) int {
+	to := from
+	for ; to < len(s); to++ {
+		c := s[to]
+		if header && skipQuotedParam(s, &to) { // Digest username="carol", response="…"
+			continue
+		}
+		isEscape := c == '\\' && to+1 < len(s) && strings.IndexByte(`nrt"`, s[to+1]) >= 0
+		if c == '"' || c == '\n' || c == '\'' || isEscape || !header && strings.IndexByte(" \t,;&)}]<>|", c) >= 0 {
+			break
+		}
+	}
+	if header {
+		return to
+	}
+	return from + len(strings.TrimRight(s[from:to], ".:"))
+}
+
 // capitalizedWordsEnd returns the end of the capitalized words that follow s[:i], as in CN=Lucia Perez,O=Kappa Bank SA.
 func capitalizedWordsEnd(s string, i int) int {
-	for i+1 < len(s) && s[i] == ' ' && (s[i+1] >= 'A' && s[i+1] <= 'Z' || s[i+1] >= 0x80 || s[i+1] >= '0' && s[i+1] <= '9') {
+	for i+1 < len(s) && s[i] == ' ' && (s[i+1] >= 'A' && s[i+1] <= 'Z' || s[i+1] >= 0x80 || isDigit(s[i+1])) {
 		end := i + 1
 		for end < len(s) && (isWordByte(s[end]) || s[end] == '.' || s[end] == '-' || s[end] == '\'' || s[end] >= 0x80) {
 			end++

@@ -33,28 +33,25 @@ func normalizeKey(key string) string {
 
 // harmlessKeys holds the fields whose values are not private and may be needed for a diagnosis, such as source
 // locations, times, levels and versions.
-var harmlessKeys = map[string]bool{"file": true, "func": true, "level": true, "time": true, "timestamp": true, "version": true,
-	"goversion": true, "builddate": true, "revision": true, "serverversion": true, "localversion": true, "remoteversion": true,
-	"routerversion": true, "arch": true, "os": true, "eventtype": true, "namespace": true, "module": true, "pooltype": true,
-	"logger": true, "caller": true, "term": true, "index": true, "realtimetimestamp": true, "sourcerealtimetimestamp": true,
-	"type": true, "entitytype": true, "priority": true, "transport": true, "useragentversion": true, "oid": true}
+var harmlessKeys = newStringSet(`file func level time timestamp version goversion builddate revision
+	serverversion localversion remoteversion routerversion arch os eventtype namespace module pooltype logger caller
+	term index realtimetimestamp sourcerealtimetimestamp type entitytype priority transport useragentversion oid`)
 
 // secretKeyWords holds the substrings that mark a field as a secret.
-var secretKeyWords = []string{"passw", "passphrase", "secret", "apikey", "accesskey", "privatekey", "authorization", "cookie", "credential",
-	"token", "bearer", "jwt", "recoverycode", "encryptionkey", "signingkey", "sharedkey", "accountkey", "sessionkey", "masterkey", "privkey", "zitipwd",
-	"contraseña", "passwort", "kennwort", "motdepasse", "senha", "wachtwoord", "lösenord", "hasło", "пароль", "密码", "密碼", "パスワード", "비밀번호"}
+var secretKeyWords = strings.Fields(`passw passphrase secret apikey accesskey privatekey authorization cookie
+	credential token bearer jwt recoverycode encryptionkey signingkey sharedkey accountkey sessionkey masterkey
+	privkey zitipwd contraseña passwort kennwort motdepasse senha wachtwoord lösenord hasło пароль 密码 密碼 パスワード
+	비밀번호`)
 
 // secretKeys holds the field names that mark a secret only as an exact match.
-var secretKeys = map[string]bool{"pwd": true, "pass": true, "otp": true, "totp": true, "sig": true, "signature": true, "xamzsignature": true,
-	"auth": true, "pin": true, "seed": true, "salt": true, "nonce": true, "ztsession": true, "xauth": true, "ott": true, "ottca": true, "erott": true, "csrf": true, "xsrf": true,
-	"pgpass": true, "psk": true, "userpass": true, "hmac": true, "mfacode": true, "basicauth": true, "connectionstring": true, "dsn": true, "codeverifier": true}
+var secretKeys = newStringSet(`pwd pass otp totp sig signature xamzsignature auth pin seed salt nonce ztsession
+	xauth ott ottca erott csrf xsrf pgpass psk userpass hmac mfacode basicauth connectionstring dsn codeverifier`)
 
 // metadataSuffixes mark a field as describing a secret rather than holding it, as in tokenType or secretName.
-var metadataSuffixes = []string{"id", "type", "count", "name", "audience", "audiences", "expires", "expiresat", "expiry", "expiration", "ttl",
-	"timeout", "length", "size", "url", "uri", "endpoint", "path", "file", "limit", "lifetime", "duration", "issuer", "status", "method",
-	"policy", "resetat", "age", "valid", "error", "enabled", "required", "minutes", "seconds", "bucket", "used", "remaining", "kind",
-	"algorithm", "alg", "version", "hint", "state", "len",
-	"attempts", "attempt", "changed", "failures", "errors", "usage", "source", "provider"}
+var metadataSuffixes = strings.Fields(`id type count name audience audiences expires expiresat expiry expiration
+	ttl timeout length size url uri endpoint path file limit lifetime duration issuer status method policy resetat
+	age valid error enabled required minutes seconds bucket used remaining kind algorithm alg version hint state len
+	attempts attempt changed failures errors usage source provider`)
 
 // secretClass returns Secret if the normalized key f names a secret, and "" otherwise.
 func secretClass(f string) Class {
@@ -104,7 +101,7 @@ func (r *Redactor) classifyKey(key string) Class {
 		}
 		return c
 	}
-	if at := strings.Index(key, "secret-"); at >= 0 && at+7 < len(key) && key[at+7] >= '0' && key[at+7] <= '9' {
+	if at := strings.Index(key, "secret-"); at >= 0 && at+7 < len(key) && isDigit(key[at+7]) {
 		return "" // the key contains an alias
 	}
 	if c := secretClass(f); c != "" {
@@ -130,7 +127,7 @@ func (r *Redactor) classifyKey(key string) Class {
 	switch {
 	case strings.Contains(f, "fingerprint") || strings.HasSuffix(f, "thumbprint"):
 		return Fingerprint
-	case strings.HasSuffix(key, "Id") || strings.HasSuffix(key, "ID") || strings.HasSuffix(key, "Ids") || strings.HasSuffix(key, "_id") || f == "id":
+	case hasAnySuffix(key, "Id", "ID", "Ids", "_id") || f == "id":
 		return ID
 	}
 	return ""
@@ -247,8 +244,7 @@ func (r *Redactor) redactHostField(s string, depth int) string {
 
 // isAddressKey reports whether a field name implies an address, so that a value such as hera:6262 contains a host.
 func isAddressKey(key string) bool {
-	f := normalizeKey(key)
-	return strings.HasSuffix(f, "address") || strings.HasSuffix(f, "addr") || strings.HasSuffix(f, "endpoint")
+	return hasAnySuffix(normalizeKey(key), "address", "addr", "endpoint")
 }
 
 // redactHostPort replaces the host if s has the form host:port.
@@ -258,15 +254,6 @@ func (r *Redactor) redactHostPort(s string) string {
 		return s
 	}
 	return r.redactHost(host) + ":" + port
-}
-
-func isDigits(s string) bool {
-	for i := 0; i < len(s); i++ {
-		if s[i] < '0' || s[i] > '9' {
-			return false
-		}
-	}
-	return len(s) > 0
 }
 
 // looksLikeHost reports whether s has the syntax of a hostname or wildcard name and contains at least one letter.
@@ -286,7 +273,8 @@ func looksLikeHost(s string) bool {
 // isBlankSecret reports whether s stands for an absent or masked secret, such as "null" or "****".
 func isBlankSecret(s string) bool {
 	switch strings.ToLower(strings.TrimSpace(s)) {
-	case "", "null", "nil", "<nil>", "none", "true", "false", "redacted", "[redacted]", "<redacted>", "n/a", "unset", "undefined":
+	case "", "null", "nil", "<nil>", "none", "true", "false", "n/a", "unset", "undefined",
+		"redacted", "[redacted]", "<redacted>":
 		return true
 	}
 	return strings.Trim(s, "*x•.") == ""

@@ -41,8 +41,13 @@ func (r *Redactor) addKnownValue(c Class, text string) {
 
 // enableSearch adds v to the index of values that are replaced in free text, unless it is too generic to search for.
 func (r *Redactor) enableSearch(v *aliasEntry) {
+	if v.searchable {
+		return
+	}
 	c, text := v.class, v.text
-	if v.searchable || len(text) < minSearchBytes || len(text) > maxSearchBytes || strings.Contains(text, "\n") || isDigits(text) && len(text) < 6 || c == IP || c == Path || c == Word || c == Secret && len(text) < 4 {
+	tooShort := len(text) < minSearchBytes || isDigits(text) && len(text) < 6 || c == Secret && len(text) < 4
+	tooLong := len(text) > maxSearchBytes || strings.Contains(text, "\n")
+	if tooShort || tooLong || c == IP || c == Path || c == Word {
 		return // ambiguous, or found by other means
 	}
 	exactly := false
@@ -65,8 +70,8 @@ func (r *Redactor) enableSearch(v *aliasEntry) {
 	}
 }
 
-// replaceKnownFrom replaces known values in dst[from:]. A value that is kept for its form, such as a file name or an ID,
-// may still contain a name that is known from another line.
+// replaceKnownFrom replaces known values in dst[from:]. A value that is kept for its form, such as a file name or an
+// ID, may still contain a name that is known from another line.
 func (r *Redactor) replaceKnownFrom(dst []byte, from int) []byte {
 	s := borrowString(dst[from:])
 	if out := r.redactKnownValues(s); out != s {
@@ -80,8 +85,8 @@ func (r *Redactor) redactKnownValues(s string) string {
 	if r.learning || len(r.knownIndex.lengths) == 0 {
 		return s
 	}
-	var b *strings.Builder
-	last, low := 0, r.knownIndex.lowerBuf[:0]
+	sp := splicer{src: s}
+	low := r.knownIndex.lowerBuf[:0]
 	for i := 0; i+minSearchBytes <= len(s); i++ {
 		c, d := lowerByte(s[i]), lowerByte(s[i+1])
 		if r.knownIndex.firstTwoBytes[c][d>>6]&(1<<(d&63)) == 0 {
@@ -109,45 +114,31 @@ func (r *Redactor) redactKnownValues(s string) string {
 				continue
 			}
 			v := &r.aliases.entries[at]
-			if !v.searchable || v.matchCase && s[i:end] != v.text || r.isExempt(v.class, s[i:end]) || isAliasPrefix(s, i, end) {
+			if !v.searchable || v.matchCase && s[i:end] != v.text || r.isExempt(v.class, s[i:end]) ||
+				isAliasPrefix(s, i, end) {
 				continue
 			}
-			if b == nil {
-				b = &strings.Builder{}
-			}
-			b.WriteString(s[last:i])
-			b.WriteString(r.aliases.aliasFor(v.class, v.text))
+			sp.replace(i, end, r.aliases.aliasFor(v.class, v.text))
 			r.countReplacement(v.class)
-			last = end
 			i = end - 1
 			break
 		}
 	}
 	r.knownIndex.lowerBuf = low
-	if b == nil {
-		return s
-	}
-	b.WriteString(s[last:])
-	return b.String()
+	return sp.finish()
 }
 
 // followsEscape reports whether s[i] follows an escape such as
 // or \u003e, and so may start a word.
 func followsEscape(s string, i int) bool {
-	return i >= 2 && s[i-2] == '\\' && strings.IndexByte("nrt", s[i-1]) >= 0 || i >= 6 && s[i-6] == '\\' && s[i-5] == 'u'
+	return i >= 2 && s[i-2] == '\\' && strings.IndexByte("nrt", s[i-1]) >= 0 ||
+		i >= 6 && s[i-6] == '\\' && s[i-5] == 'u'
 }
 
 // isAliasPrefix reports whether s[i:end] is the class in an alias such as secret-4.
 func isAliasPrefix(s string, i, end int) bool {
-	if end+1 >= len(s) || s[end] != '-' || s[end+1] < '0' || s[end+1] > '9' {
+	if end+1 >= len(s) || s[end] != '-' || !isDigit(s[end+1]) {
 		return false
 	}
 	return s[i:end] == "net" || slices.Contains(builtinClasses, Class(s[i:end]))
-}
-
-func lowerByte(c byte) byte {
-	if c >= 'A' && c <= 'Z' {
-		return c | 0x20
-	}
-	return c
 }

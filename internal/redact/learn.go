@@ -50,11 +50,12 @@ func hashIgnoringTimes(s string) uint64 {
 		if n < 0 {
 			break
 		}
-		if i += n; s[i+3] != ':' || !isDigits(s[i-2:i]) || !isDigits(s[i+1:i+3]) || !isDigits(s[i+4:i+6]) || i > 2 && s[i-3] == ':' {
+		if i += n; s[i+3] != ':' || !isDigits(s[i-2:i]) || !isDigits(s[i+1:i+3]) || !isDigits(s[i+4:i+6]) ||
+			i > 2 && s[i-3] == ':' {
 			continue
 		}
 		end := i + 6
-		for end < len(s) && (s[end] >= '0' && s[end] <= '9' || s[end] == '.') {
+		for end < len(s) && (isDigit(s[end]) || s[end] == '.') {
 			end++
 		}
 		if end < len(s) && s[end] == ':' { // part of a MAC or IPv6 address

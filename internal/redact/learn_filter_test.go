@@ -60,7 +60,7 @@ func TestLearnFilter_SameOutputWithFewerValues(t *testing.T) {
 		want, all := shown(at, false)
 		got, some := shown(at, true)
 		if stripAliasNumbers(got) != stripAliasNumbers(want) || some > all/4 {
-			t.Errorf("line %d: %d of %d values, and\n%s\nwant\n%s", at, some, all, got, want)
+			t.Errorf("line %d: learned %d of %d values, got\n%s\nwant\n%s", at, some, all, got, want)
 		}
 	}
 }
@@ -93,7 +93,7 @@ func TestHashIgnoringTimes(t *testing.T) {
 		{`a:`, `b:`, false},
 	} {
 		if got := hashIgnoringTimes(c.a) == hashIgnoringTimes(c.b); got != c.same {
-			t.Errorf("%s and %s: the same %v, want %v", c.a, c.b, got, c.same)
+			t.Errorf("%s and %s: equal hashes = %v, want %v", c.a, c.b, got, c.same)
 		}
 	}
 }

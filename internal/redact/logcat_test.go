@@ -15,7 +15,7 @@ func TestRedact_LogcatLines(t *testing.T) {
 	}
 	for i, l := range redactLines(t, Standard, lines) {
 		if l != want[i] {
-			t.Errorf("is %s\nnot %s", l, want[i])
+			t.Errorf("got  %s\nwant %s", l, want[i])
 		}
 	}
 }

@@ -2,7 +2,6 @@ package redact
 
 import (
 	"crypto/sha256"
-	"encoding/hex"
 	"fmt"
 	"slices"
 	"strings"
@@ -53,7 +52,8 @@ func (r *Redactor) unterminatedSecretStart(s string) int {
 			continue
 		}
 		from := skipSpace(s, i+1)
-		if from < len(s) && (s[from] == '{' || s[from] == '[') && jsonEnd(s, from, 0) < 0 && (s[from] == '{' || strings.IndexByte(s[from:], ']') < 0) {
+		if from < len(s) && (s[from] == '{' || s[from] == '[') && jsonEnd(s, from, 0) < 0 &&
+			(s[from] == '{' || strings.IndexByte(s[from:], ']') < 0) {
 			return from
 		}
 	}
@@ -114,5 +114,5 @@ func abbreviate(value string) string {
 		return value
 	}
 	sum := sha256.Sum256([]byte(value))
-	return fmt.Sprintf("%s… (%d bytes, sha256 %s)", strings.ToValidUTF8(value[:64], ""), len(value), hex.EncodeToString(sum[:]))
+	return fmt.Sprintf("%s… (%d bytes, sha256 %x)", strings.ToValidUTF8(value[:64], ""), len(value), sum)
 }

@@ -50,11 +50,11 @@ func TestRedactClipped_LeavesNoPartialSecret(t *testing.T) {
 			got := res.Diagnoses[0].Evidence[0].Text
 			for _, f := range p.find {
 				if head := f[:min(len(f), 5)]; strings.Contains(got, head) {
-					t.Fatalf("%s\ncut at %d, %q is there: %s", p.line, at, head, got)
+					t.Fatalf("%s\ncut at %d, %q leaked: %s", p.line, at, head, got)
 				}
 			}
 			if !strings.HasSuffix(got, clipMarker) {
-				t.Fatalf("cut at %d, it does not say so: %s", at, got)
+				t.Fatalf("cut at %d, the clip marker is missing: %s", at, got)
 			}
 		}
 	}
@@ -90,7 +90,7 @@ func TestOmitLongLine_LeaksNothing(t *testing.T) {
 		all := strings.Join(out, "\n")
 		for _, v := range []string{"hunter2", "MHcCAQ", "AwEHoUQ"} {
 			if strings.Contains(all, v) {
-				t.Errorf("%v: %q is there:\n%s", mode, v, all)
+				t.Errorf("%v: %q leaked:\n%s", mode, v, all)
 			}
 		}
 		if out[1] != Notice(12345) || out[5] != lines[5] || !strings.HasSuffix(out[4], " done") {
@@ -104,7 +104,7 @@ func TestAliasTable_AbbreviatesLongValues(t *testing.T) {
 	b := newAliasTable()
 	one, two := strings.Repeat("a", 1<<20), strings.Repeat("a", 1<<20)+"b"
 	if b.aliasFor(Secret, one) != b.aliasFor(Secret, strings.Clone(one)) || b.aliasFor(Secret, one) == b.aliasFor(Secret, two) {
-		t.Error("values are mixed up")
+		t.Error("want one alias per distinct value")
 	}
 	for _, e := range b.entries {
 		if len(e.text) > 300 {

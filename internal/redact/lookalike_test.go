@@ -130,7 +130,7 @@ func TestRedact_KeepsLookalikes(t *testing.T) {
 	out := redactLines(t, Standard, lookalikes)
 	for i, l := range out {
 		if l != lookalikes[i] {
-			t.Errorf("touched\n  was %s\n  is  %s", lookalikes[i], l)
+			t.Errorf("harmless line changed\n  input  %s\n  output %s", lookalikes[i], l)
 		}
 	}
 	t.Logf("%d look-alikes", len(lookalikes))

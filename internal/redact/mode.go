@@ -72,6 +72,9 @@ var builtinClasses = []Class{
 	Phone, Device, Controller, Tunneler, Client,
 }
 
+// isPersonal reports whether values of class c identify a person or a person's device.
+func (c Class) isPersonal() bool { return c == User || c == Identity || c == Email }
+
 // minMode returns the lowest mode that redacts values of class c.
 func (c Class) minMode() Mode {
 	switch c {

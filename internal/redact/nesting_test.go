@@ -42,11 +42,11 @@ func TestRedact_DeeplyNestedValues(t *testing.T) {
 			for i, line := range redactLines(t, Standard, []string{deep, flat}) {
 				for _, canary := range []string{address, secret} {
 					if where := findLeak(line, canary); where != "" {
-						t.Fatalf("%s, %d deep, line %d: %q is there %s: %s", name, n, i, canary, where, line)
+						t.Fatalf("%s, %d deep, line %d: %q leaked (%s): %s", name, n, i, canary, where, line)
 					}
 				}
 				if !json.Valid([]byte(line)) {
-					t.Fatalf("%s, %d deep, line %d: no JSON any more: %s", name, n, i, line)
+					t.Fatalf("%s, %d deep, line %d: invalid JSON: %s", name, n, i, line)
 				}
 			}
 		}

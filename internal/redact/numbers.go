@@ -4,11 +4,15 @@ import "strings"
 
 var (
 	// +34 600 111 222, +1 (202) 555-0143, or a number without a country code after a word such as "phone"
-	phonePattern = newLazyRegexp(`(?:^|[^\w.+])(\+[1-9]\d{0,2}[ \-]?\(?\d{1,4}\)?(?:[ \-]?\d{2,4}){2,4})\b|(?i:\b(?:phone|tel|mobile|fax|call)[ :.=]{1,2})(\d{2,4}(?:[ \-]?\d{2,4}){2,4})\b`)
+	phonePattern = newLazyRegexp(
+		`(?:^|[^\w.+])(\+[1-9]\d{0,2}[ \-]?\(?\d{1,4}\)?(?:[ \-]?\d{2,4}){2,4})\b` +
+			`|(?i:\b(?:phone|tel|mobile|fax|call)[ :.=]{1,2})(\d{2,4}(?:[ \-]?\d{2,4}){2,4})\b`)
 	// 4111 1111 1111 1111
 	cardPattern = newLazyRegexp(`(?:^|[^\w.\-])([3-6]\d{3}(?:[ \-]?\d{4}){2}[ \-]?\d{1,4})(?:[^\w.\-]|$)`)
 	// 02:42:ac:11:00:02, but not part of a longer fingerprint
-	macPattern = newLazyRegexp(`(?:^|[^\w:\-])([0-9a-fA-F]{2}(?::[0-9a-fA-F]{2}){5}|[0-9a-fA-F]{2}(?:-[0-9a-fA-F]{2}){5})(?:[^\w:\-]|$)`)
+	macPattern = newLazyRegexp(
+		`(?:^|[^\w:\-])([0-9a-fA-F]{2}(?::[0-9a-fA-F]{2}){5}|[0-9a-fA-F]{2}(?:-[0-9a-fA-F]{2}){5})` +
+			`(?:[^\w:\-]|$)`)
 )
 
 // redactNumbers replaces phone numbers, payment card numbers and MAC addresses.
@@ -19,7 +23,7 @@ func (r *Redactor) redactNumbers(s string) string {
 	longest, run := 0, 0
 	for i := range len(s) {
 		switch c := s[i]; {
-		case c >= '0' && c <= '9':
+		case isDigit(c):
 			run++
 			longest = max(longest, run)
 		case c != ' ' && c != '-':
@@ -55,7 +59,7 @@ func hasPhoneKeyword(s string) bool {
 func isCardNumber(s string) bool {
 	sum, n := 0, 0
 	for i := len(s) - 1; i >= 0; i-- {
-		if s[i] < '0' || s[i] > '9' {
+		if !isDigit(s[i]) {
 			continue
 		}
 		d := int(s[i] - '0')

@@ -33,15 +33,15 @@ func TestRedact_RemovesObscuredValues(t *testing.T) {
 		}
 		out := redactLines(t, mode, []string{text})[0]
 		if out == text {
-			t.Errorf("line %d: nothing was taken out of %s", n+1, text)
+			t.Errorf("line %d: nothing was redacted in %s", n+1, text)
 		}
 		if again := redactLines(t, mode, []string{out})[0]; again != out {
-			t.Errorf("line %d changes again\n  was %s\n  now %s", n+1, out, again)
+			t.Errorf("line %d is not idempotent\n  once  %s\n  twice %s", n+1, out, again)
 		}
 		for value := range strings.SplitSeq(values, " ;; ") {
 			planted[class]++
 			if where := findLeak(out, value); where != "" {
-				t.Errorf("line %d: %q is there %s\n  was %s\n  is  %s", n+1, value, where, text, out)
+				t.Errorf("line %d: %q leaked (%s)\n  input  %s\n  output %s", n+1, value, where, text, out)
 			}
 		}
 	}

@@ -41,7 +41,7 @@ func TestRedact_NamesOutsideRecords(t *testing.T) {
 		{`{"level":"info","msg":"posting to https://hooks.corp.example/services/T0AKJ2/B991/xYz123AbCdEfGh"}`, "xYz123AbCdEfGh"},
 	} {
 		if got := string(s.Line([]byte(c.line))); strings.Contains(got, c.name) {
-			t.Errorf("%s is left in %s", c.name, got)
+			t.Errorf("%s leaked in %s", c.name, got)
 		}
 	}
 }

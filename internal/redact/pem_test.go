@@ -19,12 +19,12 @@ func TestStream_MultilineSSH2Key(t *testing.T) {
 	out := strings.Join(redactLines(t, Secrets, lines), "\n")
 	for _, v := range []string{"carolmeyer", "zbox77", "P2/56w", "c2VjcmV0"} {
 		if strings.Contains(out, v) {
-			t.Errorf("%q is there:\n%s", v, out)
+			t.Errorf("%q leaked:\n%s", v, out)
 		}
 	}
 	for _, v := range []string{"loaded ", " and went on", "raft entered follower state on zbox"} {
 		if !strings.Contains(out, v) {
-			t.Errorf("%q is gone:\n%s", v, out)
+			t.Errorf("%q was removed:\n%s", v, out)
 		}
 	}
 }
@@ -47,7 +47,7 @@ func TestStream_SkipTracksPEMBlocks(t *testing.T) {
 		}
 		all := strings.Join(out, "\n")
 		if strings.Contains(all, "c2VjcmV0") || strings.Contains(all, "zbox77") || !strings.Contains(all, "raft entered follower state on zbox") {
-			t.Errorf("after %d lines that were passed over:\n%s", passed, all)
+			t.Errorf("after %d skipped lines:\n%s", passed, all)
 		}
 	}
 }

@@ -8,25 +8,27 @@ import (
 // Fragments of phrasePatterns. verbFragment matches a word that follows an unquoted name in a sentence.
 // dashedNameFragment captures a name with a dash or underscore, which distinguishes it from an English word.
 const (
-	verbFragment       = `(?:is|was|has|had|does|did|not|no|already|exists?|could|cannot|failed|logged|connected|disconnected|created|updated|deleted|removed|added|disabled|enabled|locked|online|offline|authenticated)\b`
-	withNameFragment   = `(?:with name |named |name )?`
-	dashedNameFragment = `([A-Za-z0-9][\w.]*[\-_][\w.\-]*)`
+	verbFragment = `(?:is|was|has|had|does|did|not|no|already|exists?|could|cannot|failed|logged|connected` +
+		`|disconnected|created|updated|deleted|removed|added|disabled|enabled|locked|online|offline|authenticated)\b`
+	dashedNameFragment  = `([A-Za-z0-9][\w.]*[\-_][\w.\-]*)`
+	nameAndVerbFragment = `(?:with name |named |name )?['"\[]?` + dashedNameFragment + `['"\]]? ` + verbFragment
 )
 
 // phrasePatterns match names that appear in prose rather than in a field. A pattern is tried only if the lowercase text
 // contains its keyword. If unquoted is set, nothing delimits the name, so a match made of common words is kept.
 var phrasePatterns = []struct {
-	hint  string
-	class Class
-	re    *lazyRegexp
-	bare  bool
+	keyword  string
+	class    Class
+	re       *lazyRegexp
+	unquoted bool
 }{
 	{"home/", User, newLazyRegexp(`(?:/home|/var/home)/([^/\s"':]+)`), false},
 	{"users", User, newLazyRegexp(`(?i)(?:/|\\)Users(?:/|\\+)(?:([^/\\"'\n:]{1,40})[/\\]|([^/\\\s"':]+))`), false},
 	{"~", User, newLazyRegexp(`(?:^|[\s"'=:(])~([A-Za-z_][\w.\-]*)/`), false},
 	{"id=", User, newLazyRegexp(`\b[ug]id=\d+\(([^)\s]+)\)`), false},
 	{"sudo", User, newLazyRegexp(`\bsudo: +([\w.\-]+) : `), false},
-	{" for ", User, newLazyRegexp(`\b(?:publickey|password|keyboard-interactive\S*) for (?:invalid user )?([\w.@\-]+) from `), false},
+	{" for ", User, newLazyRegexp(
+		`\b(?:publickey|password|keyboard-interactive\S*) for (?:invalid user )?([\w.@\-]+) from `), false},
 	{"user", User, newLazyRegexp(`(?i)\b(?:for|by|of) user:? ['"\[]?([A-Za-z0-9][\w.@\-]*)`), false},
 	{"user", User, newLazyRegexp(`(?i)\buser \\*['"\[]([^'"\]\n\\]{1,80})\\*['"\]]`), false},
 	{"user", User, newLazyRegexp(`(?i)\buser(?:name)? ([A-Za-z0-9][\w.@\-]*) ` + verbFragment), true},
@@ -34,9 +36,9 @@ var phrasePatterns = []struct {
 	{"\\\\", Host, newLazyRegexp(`(?:^|[\s"'=(])(?:\\\\){1,2}([A-Za-z0-9][\w.\-]{2,})\\`), false},
 	{"name'", Name, newLazyRegexp(`\bvalue '([^\n]{1,120}?)' for 'name'`), false},
 	{"unique index", Name, newLazyRegexp(`\bvalue '([^\n]{1,120}?)' in unique index`), false},
-	{"identity ", Identity, newLazyRegexp(`(?i)\bidentity ` + withNameFragment + `['"\[]?` + dashedNameFragment + `['"\]]? ` + verbFragment), true},
-	{"service ", Service, newLazyRegexp(`(?i)\bservice ` + withNameFragment + `['"\[]?` + dashedNameFragment + `['"\]]? ` + verbFragment), true},
-	{"router ", Router, newLazyRegexp(`(?i)\brouter ` + withNameFragment + `['"\[]?` + dashedNameFragment + `['"\]]? ` + verbFragment), true},
+	{"identity ", Identity, newLazyRegexp(`(?i)\bidentity ` + nameAndVerbFragment), true},
+	{"service ", Service, newLazyRegexp(`(?i)\bservice ` + nameAndVerbFragment), true},
+	{"router ", Router, newLazyRegexp(`(?i)\brouter ` + nameAndVerbFragment), true},
 	{"with name", Name, newLazyRegexp(`(?i)\bwith name ['"\[]([^'"\]\n\\]{1,120})\\*['"\]]`), false},
 	{"identity", Identity, newLazyRegexp(`(?i)\bidentity:? \\*['"\[]([^'"\]\n\\]{1,120})\\*['"\]]`), false},
 	{"service", Service, newLazyRegexp(`(?i)\bservice:? \\*['"\[]([^'"\]\n\\]{1,120})\\*['"\]]`), false},
@@ -56,32 +58,34 @@ var phrasePatterns = []struct {
 //
 //	Nov 22 19:32:09 edge-box ziti[711]: …
 //	<30>1 2026-11-22T19:32:09Z edge-box ziti 711 …
-var syslogHostPattern = newLazyRegexp(`^(?:<\d{1,3}>(?:1 )?)?(?:[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d(?:\.\d+)?|\d{4}-\d\d-\d\d[T ][\d:.,]+(?:Z|[+-]\d\d:?\d\d)?) ([A-Za-z0-9][\w.\-]*) [\w./\-]+(?:\[\d+\])?:? `)
+var syslogHostPattern = newLazyRegexp(
+	`^(?:<\d{1,3}>(?:1 )?)?(?:[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d(?:\.\d+)?` +
+		`|\d{4}-\d\d-\d\d[T ][\d:.,]+(?:Z|[+-]\d\d:?\d\d)?) ([A-Za-z0-9][\w.\-]*) [\w./\-]+(?:\[\d+\])?:? `)
 
+// redactPhrases replaces the matches of phrasePatterns in s, and the hostname in a syslog prefix.
 func (r *Redactor) redactPhrases(s string) string {
 	low := strings.ToLower(s)
 	for i := range phrasePatterns {
 		p := &phrasePatterns[i]
-		if !strings.Contains(low, p.hint) {
+		if !strings.Contains(low, p.keyword) {
 			continue
 		}
 		s = r.replaceMatches(s, p.re, func(v string) string {
-			if r.commonWords[strings.ToLower(v)] || p.bare && r.onlyCommonWords(v) || r.isExempt(p.class, v) || isDigits(v) || strings.ContainsAny(v, "=%{}") || uuidPattern.get().MatchString(v) || proseWords[v] {
-				return v
-			}
 			switch {
-			case p.class == Host && (hasFileExtension(v) || r.startsWithAlias(v)) || p.class == Email && moduleVersionPattern.get().MatchString(v):
+			case r.commonWords[strings.ToLower(v)], proseWords[v], p.unquoted && r.onlyCommonWords(v),
+				r.isExempt(p.class, v), isDigits(v), strings.ContainsAny(v, "=%{}"), uuidPattern.get().MatchString(v),
+				p.class == Host && (hasFileExtension(v) || r.startsWithAlias(v)),
+				p.class == Email && moduleVersionPattern.get().MatchString(v):
 				return v
 			case p.class == Host:
 				return r.redactHost(v)
-			}
-			if onlyAliases(r, v) {
+			case onlyAliases(r, v):
 				return v
 			}
 			return r.replaceValue(p.class, v)
 		})
 	}
-	if len(s) > 20 && (s[0] == '<' || s[0] >= 'A' && s[0] <= 'Z' || s[0] >= '0' && s[0] <= '9') {
+	if len(s) > 20 && (s[0] == '<' || s[0] >= 'A' && s[0] <= 'Z' || isDigit(s[0])) {
 		s = r.replaceMatches(s, syslogHostPattern, func(v string) string {
 			// a log level or a container's stream
 			if levelNames[strings.ToUpper(v)] || v == "stdout" || v == "stderr" || !looksLikeHost(v) {
@@ -102,14 +106,20 @@ func (r *Redactor) startsWithAlias(v string) bool {
 // moduleVersionPattern distinguishes a Go module version, such as raft@v1.7.1, from an email address.
 var moduleVersionPattern = newLazyRegexp(`@v\d`)
 
-var levelNames = map[string]bool{"INFO": true, "WARN": true, "WARNING": true, "ERROR": true, "DEBUG": true, "TRACE": true, "FATAL": true, "PANIC": true}
+var levelNames = newStringSet(`INFO WARN WARNING ERROR DEBUG TRACE FATAL PANIC`)
 
 var (
-	uuidPattern        = newLazyRegexp(`\b[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}\b`)
-	hexHashPattern     = newLazyRegexp(`\b(?:[0-9a-f]{64}|[0-9a-f]{40}|[0-9a-f]{32}|[0-9A-F]{64}|[0-9A-F]{40}|[0-9A-F]{32})\b|\b(?:[0-9a-fA-F]{2}:){15,}[0-9a-fA-F]{2}\b`)
-	pathPattern        = newLazyRegexp(`(?:^|[\s\["'=(:,]|file://|~|\.{1,2})(/(?:[\w.@+\-]+/)+[\w.@+\-]*)|\b([A-Za-z]:\\{1,2}(?:[^\\\s"':]+(?: [^\\\s"':]+){0,3}\\{1,2})+)`)
-	cuidPattern        = newLazyRegexp(`\bc[a-z0-9]{24}\b`)
-	apiPathPattern     = newLazyRegexp(`^/(?:edge|fabric|health|version|oidc|zac|sdk|api|ctrl|controller|router|identity|\.well-known)(?:/|$)`)
+	uuidPattern = newLazyRegexp(
+		`\b[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}\b`)
+	hexHashPattern = newLazyRegexp(
+		`\b(?:[0-9a-f]{64}|[0-9a-f]{40}|[0-9a-f]{32}|[0-9A-F]{64}|[0-9A-F]{40}|[0-9A-F]{32})\b` +
+			`|\b(?:[0-9a-fA-F]{2}:){15,}[0-9a-fA-F]{2}\b`)
+	pathPattern = newLazyRegexp(
+		`(?:^|[\s\["'=(:,]|file://|~|\.{1,2})(/(?:[\w.@+\-]+/)+[\w.@+\-]*)` +
+			`|\b([A-Za-z]:\\{1,2}(?:[^\\\s"':]+(?: [^\\\s"':]+){0,3}\\{1,2})+)`)
+	cuidPattern    = newLazyRegexp(`\bc[a-z0-9]{24}\b`)
+	apiPathPattern = newLazyRegexp(
+		`^/(?:edge|fabric|health|version|oidc|zac|sdk|api|ctrl|controller|router|identity|\.well-known)(?:/|$)`)
 	goSourceDirPattern = newLazyRegexp(`/(?:src/runtime|go/src|go/pkg/mod)/|^/usr/local/go/`)
 )
 
@@ -132,7 +142,9 @@ func (r *Redactor) redactStrict(s string) string {
 			if !hasFileExtension(file) {
 				dir, file = v, ""
 			}
-			if inner := strings.Trim(dir, "/"); inner == "" || r.isAlias(inner) || apiPathPattern.get().MatchString(v) || goSourceDirPattern.get().MatchString(v) {
+			inner := strings.Trim(dir, "/")
+			if inner == "" || r.isAlias(inner) || apiPathPattern.get().MatchString(v) ||
+				goSourceDirPattern.get().MatchString(v) {
 				return v
 			}
 			out := "/" + r.replaceValue(Path, strings.TrimRight(dir, `/\`))

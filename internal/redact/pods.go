@@ -7,10 +7,18 @@ import "strings"
 //	pod ziti-controller-0    [pod/ziti-controller-0/controller] …    namespace "acme-prod"
 //	ziti-controller-0_acme-prod_controller-4f2c….log
 var (
-	podPattern              = newLazyRegexp(`\b(?i:pods?(?: named)?)[ /:="'\[]{1,3}([a-z0-9][a-z0-9.]*-[a-z0-9.\-]*[a-z0-9])`)
-	namespacePattern        = newLazyRegexp(`\b(?i:namespaces?)[ /:="'\[]{1,3}([a-z0-9][a-z0-9\-]*[a-z0-9])(?:[\s"'\]/,;)]|$)`)
-	logFilePodPattern       = newLazyRegexp(`\b([a-z0-9][a-z0-9.\-]*)_[a-z0-9][a-z0-9\-]*_[a-z0-9.\-]+-[0-9a-f]{64}\.log`)
-	logFileNamespacePattern = newLazyRegexp(`\b[a-z0-9][a-z0-9.\-]*_([a-z0-9][a-z0-9\-]*)_[a-z0-9.\-]+-[0-9a-f]{64}\.log`)
+	podPattern = newLazyRegexp(
+		`\b(?i:pods?(?: named)?)[ /:="'\[]{1,3}([a-z0-9][a-z0-9.]*-[a-z0-9.\-]*[a-z0-9])`,
+	)
+	namespacePattern = newLazyRegexp(
+		`\b(?i:namespaces?)[ /:="'\[]{1,3}([a-z0-9][a-z0-9\-]*[a-z0-9])(?:[\s"'\]/,;)]|$)`,
+	)
+	logFilePodPattern = newLazyRegexp(
+		`\b([a-z0-9][a-z0-9.\-]*)_[a-z0-9][a-z0-9\-]*_[a-z0-9.\-]+-[0-9a-f]{64}\.log`,
+	)
+	logFileNamespacePattern = newLazyRegexp(
+		`\b[a-z0-9][a-z0-9.\-]*_([a-z0-9][a-z0-9\-]*)_[a-z0-9.\-]+-[0-9a-f]{64}\.log`,
+	)
 )
 
 // redactPods replaces the names of Kubernetes pods and namespaces in s.

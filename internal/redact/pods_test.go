@@ -13,7 +13,7 @@ func TestRedactPods_KeepsEventNamespaces(t *testing.T) {
 	}
 	for i, l := range redactLines(t, Strict, lines) {
 		if l != lines[i] {
-			t.Errorf("touched\n  was %s\n  is  %s", lines[i], l)
+			t.Errorf("harmless line changed\n  input  %s\n  output %s", lines[i], l)
 		}
 	}
 	own := []string{
@@ -22,14 +22,14 @@ func TestRedactPods_KeepsEventNamespaces(t *testing.T) {
 	}
 	out := redactLines(t, Strict, own)
 	if want := `{"kubernetes":{"pod_name":"pod-1","namespace_name":"namespace-1"},"log":"{\"msg\":\"starting ziti-controller\"}"}`; out[0] != want {
-		t.Errorf("is %s\nnot %s", out[0], want)
+		t.Errorf("got  %s\nwant %s", out[0], want)
 	}
 	if out[1] != own[1] {
-		t.Errorf("a message of OpenZiti's became %s", out[1])
+		t.Errorf("an OpenZiti message became %s", out[1])
 	}
 	for i, l := range redactLines(t, Standard, own) {
 		if l != own[i] {
-			t.Errorf("standard mode touched %s", l)
+			t.Errorf("standard mode changed %s", l)
 		}
 	}
 }

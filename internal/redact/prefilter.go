@@ -93,8 +93,6 @@ func nextColon(s string, from int) int {
 	return len(s)
 }
 
-func isHostByte(c byte) bool { return isWordByte(c) || c == '.' || c == '-' }
-
 // isScheme reports whether s is a known URL or transport scheme, such as https or tls.
 func isScheme(s string) bool {
 	return len(s) > 1 && slices.Contains(schemes, s)

@@ -3,6 +3,7 @@ package redact
 import (
 	"strings"
 	"testing"
+
 	"zlog/internal/fuzzseed"
 )
 
@@ -20,10 +21,10 @@ func FuzzAddressPrefilters(f *testing.F) {
 		for name, p := range map[string]struct {
 			re  *lazyRegexp
 			may func(string) bool
-		}{"dialled": {urlHostPattern, mayMatchURLHost}, "named": {netErrorHostPattern, mayMatchNetErrorHost}, "withPort": {hostPortPattern, mayMatchHostPort}} {
+		}{"urlHostPattern": {urlHostPattern, mayMatchURLHost}, "netErrorHostPattern": {netErrorHostPattern, mayMatchNetErrorHost}, "hostPortPattern": {hostPortPattern, mayMatchHostPort}} {
 			for _, in := range []string{s, "x " + s, strings.ToUpper(s), s + ":62 tls:"} {
 				if !p.may(in) && p.re.get().MatchString(in) {
-					t.Errorf("%s matches %q and is not tried there", name, in)
+					t.Errorf("%s matches %q but its prefilter rejects it", name, in)
 				}
 			}
 		}

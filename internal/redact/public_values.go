@@ -15,8 +15,8 @@ func isScalar(v string) bool {
 	if hex, ok := strings.CutPrefix(strings.TrimPrefix(v, "+"), "0x"); ok { // a pointer or offset
 		return strings.Trim(hex, "0123456789abcdefABCDEF") == ""
 	}
-	// a Git commit
-	if len(v) == 8 && v[0] == 'g' && strings.Trim(v[1:], "0123456789abcdef") == "" && strings.ContainsAny(v, "0123456789") {
+	isGitCommit := len(v) == 8 && v[0] == 'g' && isLowerHexWithDigit(v[1:])
+	if isGitCommit {
 		return true
 	}
 	i := 0
@@ -26,17 +26,23 @@ func isScalar(v string) bool {
 	for i < len(v) && strings.IndexByte("v+-#.", v[i]) >= 0 {
 		i++
 	}
-	if i == len(v) || i > 1 || v[i] < '0' || v[i] > '9' {
+	if i == len(v) || i > 1 || !isDigit(v[i]) {
 		return false
 	}
-	if len(v) > 18 && len(v) < 64 && v[i+4] == '-' && v[i+7] == '-' { // 2026-11-22T19:32:09.475Z, 2026-11-22 19:32:09 +0000 UTC m=+0.01
+	// 2026-11-22T19:32:09.475Z, 2026-11-22 19:32:09 +0000 UTC m=+0.01
+	if len(v) > 18 && len(v) < 64 && v[i+4] == '-' && v[i+7] == '-' {
 		return strings.Trim(v, "0123456789-:.+TZUCmMSE= ") == ""
 	}
-	digits, run, letters, dots := 0, 0, 0, 0
+	return isNumeric(v, i)
+}
+
+// isNumeric reports whether v[i:], which starts with a digit, is a number with an optional unit, a duration, a time of
+// day or a version.
+func isNumeric(v string, i int) bool {
+	run, letters, dots := 0, 0, 0
 	for ; i < len(v); i++ {
 		switch c := v[i]; {
-		case c >= '0' && c <= '9':
-			digits++
+		case isDigit(c):
 			run++
 			if run > 8 && letters == 0 && dots == 0 || run > 12 {
 				return false
@@ -46,8 +52,8 @@ func isScalar(v string) bool {
 			dots++
 		case strings.IndexByte("hmsunµ\xc2%", c) >= 0: // 30m0s, 288.996ms, 12µs, 40%
 			letters++
-		case c == ':' && i == 2 || c == ':' && i == 5: // 19:32:09
-		case c == '-' && dots == 2 && strings.HasPrefix(v[i:], "-pre") || c == '-' && dots == 2 && strings.HasPrefix(v[i:], "-rc"):
+		case c == ':' && (i == 2 || i == 5): // 19:32:09
+		case c == '-' && dots == 2 && (strings.HasPrefix(v[i:], "-pre") || strings.HasPrefix(v[i:], "-rc")):
 			return len(v)-i < 8
 		default:
 			return false
@@ -67,30 +73,38 @@ func isGeneratedID(v string) bool {
 		return strings.Trim(v, "0123456789abcdefghijklmnopqrstuvwxyz") == "" && strings.ContainsAny(v, "0123456789")
 	case len(v) < 8 || len(v) > 64:
 		return false
-	case len(v) >= 12 && strings.Trim(v, "0123456789abcdef") == "" && strings.ContainsAny(v, "0123456789"):
+	case len(v) >= 12 && isLowerHexWithDigit(v):
 		return true
-	case len(v) > 24:
-		return false
 	}
-	last, changes, word, longest, vowel := byte(charSeparator), 0, 0, 0, false
+	return len(v) <= 24 && isRandomMixedCase(v)
+}
+
+func isLowerHexWithDigit(v string) bool {
+	return strings.Trim(v, "0123456789abcdef") == "" && strings.ContainsAny(v, "0123456789")
+}
+
+// isRandomMixedCase reports whether v switches often between lowercase, uppercase and digits, and has no long run of
+// letters that could be a word.
+func isRandomMixedCase(v string) bool {
+	last, changes, wordLen, longest, hasVowel := byte(charSeparator), 0, 0, 0, false
 	for i := 0; i < len(v); i++ {
-		kind := idCharKinds[v[i]]
-		if kind == charInvalid {
+		flags := idCharKinds[v[i]]
+		if flags == charInvalid {
 			return false
 		}
-		is := kind &^ vowelFlag
-		begins := last == charUpper && is == charLower && word == 1 // a capitalized word continues
-		if is != last && !begins {
-			if is != charSeparator && last != charSeparator {
+		kind := flags &^ vowelFlag
+		capitalized := last == charUpper && kind == charLower && wordLen == 1
+		if kind != last && !capitalized {
+			if kind != charSeparator && last != charSeparator {
 				changes++
 			}
-			word, vowel = 0, false
+			wordLen, hasVowel = 0, false
 		}
-		last = is
+		last = kind
 		if last == charLower || last == charUpper {
-			word++
-			if vowel = vowel || kind&vowelFlag != 0; vowel {
-				longest = max(longest, word)
+			wordLen++
+			if hasVowel = hasVowel || flags&vowelFlag != 0; hasVowel {
+				longest = max(longest, wordLen)
 			}
 		}
 	}
@@ -109,12 +123,13 @@ const (
 )
 
 var idCharKinds = func() (k [256]byte) {
-	for _, of := range []struct {
-		letters string
-		kind    byte
-	}{{".-_", charSeparator}, {"bcdfghjklmnpqrstvwxz", charLower}, {"BCDFGHJKLMNPQRSTVWXZ", charUpper}, {"0123456789", charDigit}, {"aeiouy", charLower | vowelFlag}, {"AEIOUY", charUpper | vowelFlag}} {
-		for _, c := range []byte(of.letters) {
-			k[c] = of.kind
+	for chars, kind := range map[string]byte{
+		".-_": charSeparator, "0123456789": charDigit,
+		"bcdfghjklmnpqrstvwxz": charLower, "aeiouy": charLower | vowelFlag,
+		"BCDFGHJKLMNPQRSTVWXZ": charUpper, "AEIOUY": charUpper | vowelFlag,
+	} {
+		for _, c := range []byte(chars) {
+			k[c] = kind
 		}
 	}
 	return k
@@ -195,5 +210,9 @@ func (r *Redactor) isCommonText(v string) bool {
 // isStateOrType reports whether v is a state or type rather than a name. It must consist of common words, with digits
 // only in a pattern or a config type such as host.v1.
 func (r *Redactor) isStateOrType(v string) bool {
-	return r.isCommonText(v) && (!strings.ContainsAny(v, "0123456789") || strings.ContainsAny(v, "*/") || configTypePattern.get().MatchString(v))
+	if !r.isCommonText(v) {
+		return false
+	}
+	return !strings.ContainsAny(v, "0123456789") || strings.ContainsAny(v, "*/") ||
+		configTypePattern.get().MatchString(v)
 }

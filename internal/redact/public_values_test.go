@@ -10,7 +10,7 @@ func TestIsGeneratedID(t *testing.T) {
 		"router-west": false, "FactoryFloor2Sensor14A": false, "ACMEberlinGW01toHamburg": false, "CustomerA1SiteB2RackC3": false, "RaspberryPi4": false,
 	} {
 		if got := isGeneratedID(id); got != want {
-			t.Errorf("%s: drawn %v, want %v", id, got, want)
+			t.Errorf("isGeneratedID(%q) = %v, want %v", id, got, want)
 		}
 	}
 }

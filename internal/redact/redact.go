@@ -53,11 +53,23 @@ type Redactor struct {
 // New returns a Redactor that uses the built-in configuration, extended by configs.
 func New(mode Mode, configs ...*Config) (*Redactor, error) {
 	r := &Redactor{
-		pending: &batch{}, running: &batch{}, mode: mode, aliases: newAliasTable(), cacheBudget: maxCacheBytes,
-		configuredKeys: map[string]Class{}, keyClasses: map[keyAtLevel]Class{}, classes: map[Class]bool{},
-		allowedHosts: map[string]bool{}, allowedValues: map[string]bool{}, commonWords: map[string]bool{}, nodeNameKeys: map[string]bool{},
-		fieldCache: map[string]*fieldInfo{}, prefixCache: map[string]string{}, keptWords: map[string]int{},
-		textCache: resultCache{}, secretsCache: resultCache{},
+		pending:        &batch{},
+		running:        &batch{},
+		mode:           mode,
+		aliases:        newAliasTable(),
+		cacheBudget:    maxCacheBytes,
+		configuredKeys: map[string]Class{},
+		keyClasses:     map[keyAtLevel]Class{},
+		classes:        map[Class]bool{},
+		allowedHosts:   map[string]bool{},
+		allowedValues:  map[string]bool{},
+		commonWords:    map[string]bool{},
+		nodeNameKeys:   map[string]bool{},
+		fieldCache:     map[string]*fieldInfo{},
+		prefixCache:    map[string]string{},
+		keptWords:      map[string]int{},
+		textCache:      resultCache{},
+		secretsCache:   resultCache{},
 	}
 	for _, c := range builtinClasses {
 		r.classes[c] = true

@@ -13,8 +13,10 @@ import (
 
 // logExtensionPattern splits a file name such as ctrl1.log.2.gz or ctrl1.json-20261122.zst into its stem, which may be
 // a hostname, and its extensions.
-var logExtensionPattern = newLazyRegexp(`(?s)^(.*?)((?:\.(?:log|json|jsonl|ndjson|txt|out|err|gz|zst|zip|tar|tgz|yml|yaml|pem|crt|cert|cas)` +
-	`(?:[.-]\d[\dT:_-]{0,24})?)*)$`)
+var logExtensionPattern = newLazyRegexp(
+	`(?s)^(.*?)((?:\.(?:log|json|jsonl|ndjson|txt|out|err|gz|zst|zip|tar|tgz|yml|yaml|pem|crt|cert|cas)` +
+		`(?:[.-]\d[\dT:_-]{0,24})?)*)$`,
+)
 
 // RedactFileName redacts the name of a source or file. Below mode Strict, a stem without dots is kept unless it is a
 // known private value.
@@ -51,7 +53,8 @@ func (r *Redactor) AssignRoles(nodes []diagnosis.Node) {
 		case r.isAlias(n.Name): // a real name that looks like an alias stays, so no other value may get it
 			c := Class(n.Name[:strings.LastIndexByte(n.Name, '-')])
 			r.aliases.lastNumber[c] = max(r.aliases.lastNumber[c], aliasNumber(n.Name))
-		case ok && isShortName(n.Name) && looksLikeHost(n.Name) && !r.isExempt(class, n.Name) && !r.isCommonWord(n.Name):
+		case ok && isShortName(n.Name) && looksLikeHost(n.Name) && !r.isExempt(class, n.Name) &&
+			!r.isCommonWord(n.Name):
 			r.aliases.findOrInsert(class, n.Name)
 		}
 	}
@@ -91,7 +94,8 @@ var treatments = func() map[string]treatment {
 		asNode: `Question.Node Moment.Node Source.Node Node.Name Node.ID Node.Cluster Cluster.Name Cluster.Nodes
 			Diagnosis.Nodes Diagnosis.Cluster Occurrence.Nodes Step.Member Evidence.Node Signature.Nodes Unknown.Nodes
 			Wanted.Node HiddenFinding.Nodes Lane.Node DownLink.Peer RuledOut.Nodes`,
-		asSource: `Moment.Source Source.Name Source.Repeats Node.Sources Evidence.Source Unknown.Source RuledOut.Source`,
+		asSource: `Moment.Source Source.Name Source.Repeats Node.Sources Evidence.Source Unknown.Source
+			RuledOut.Source`,
 		asRuleText: `Diagnosis.Prevention Step.Do Step.Machine Step.Danger Confirm.Expect Rival.Cause Rival.Tell
 			Signature.Normal Unknown.Because Diagnosis.Caveat Wanted.Why Recipe.Title RuledOut.Title`,
 		asQuoting: `Diagnosis.Title Diagnosis.Headline Diagnosis.Cause Signature.Title HiddenFinding.Title`,
@@ -216,17 +220,14 @@ func (r *Redactor) redactLearnedWords(s string) string {
 	if r.mode < Standard {
 		return s
 	}
-	var b strings.Builder
-	last := 0
+	sp := splicer{src: s}
 	for from, to := range r.unknownWords(s) {
 		v := r.aliases.find(s[from:to])
 		if v != nil && v.alias != "" || strings.HasPrefix(s[to:], "…") {
-			b.WriteString(s[last:from])
-			b.WriteString(r.replaceValue(Word, s[from:to]))
-			last = to
+			sp.replace(from, to, r.replaceValue(Word, s[from:to]))
 		}
 	}
-	return b.String() + s[last:]
+	return sp.finish()
 }
 
 // redactNodeName redacts the name of a node. Below level Strict, short names are kept unless they identify a host.

@@ -131,7 +131,7 @@ func TestRedactKnown_PreservesRuleCommands(t *testing.T) {
 		}
 	}
 	if got := r.Known("ziti edge list identities 'name=\"okonkwo\"'"); strings.Contains(got, "okonkwo") {
-		t.Errorf("a name is left: %s", got)
+		t.Errorf("a name leaked: %s", got)
 	}
 }
 

@@ -17,9 +17,9 @@ const (
 // secretPatterns match secrets that are recognizable by their form or by the surrounding words. A pattern is tried only
 // if the lowercase text contains its keyword.
 var secretPatterns = []struct {
-	hint string
-	how  secretCondition
-	re   *lazyRegexp
+	keyword   string
+	condition secretCondition
+	re        *lazyRegexp
 }{
 	// a whole or partial JWT: eyJhbGciOiJSUzI1NiIsImtpZCI6…
 	{"eyj", alwaysSecret, newLazyRegexp(`eyJ[A-Za-z0-9_\-]{8,}(?:\.[A-Za-z0-9_\-]*){0,4}={0,2}`)},
@@ -28,7 +28,8 @@ var secretPatterns = []struct {
 	{"negotiate", alwaysSecret, newLazyRegexp(`(?i)\bnegotiate ([A-Za-z0-9+/]{16,}={0,2})`)},
 	{"digest ", alwaysSecret, newLazyRegexp(`(?i)\bdigest (username=[^\n]{8,})`)},
 	// https://user:password@host
-	{"@", alwaysSecret, newLazyRegexp(`[a-zA-Z][a-zA-Z0-9+.\-]*:(?://)?([^\s/@:"'<>]*:[^\s@"'<>]+|[^\s/@:"'<>]{3,})@[\w\[]`)},
+	{"@", alwaysSecret, newLazyRegexp(
+		`[a-zA-Z][a-zA-Z0-9+.\-]*:(?://)?([^\s/@:"'<>]*:[^\s@"'<>]+|[^\s/@:"'<>]{3,})@[\w\[]`)},
 	{"akia", alwaysSecret, awsKeyPattern},
 	{"asia", alwaysSecret, awsKeyPattern},
 	{"abia", alwaysSecret, awsKeyPattern},
@@ -59,16 +60,24 @@ var secretPatterns = []struct {
 	{"--token", alwaysSecret, newLazyRegexp(`(?i)--token[ =]+['"]?([^\s'",\]]{2,})`)},
 	{"--jwt", alwaysSecret, newLazyRegexp(`(?i)--jwt[ =]+['"]?([^\s'",\]]{2,})`)},
 	// "session token 0c7f0d3e-… not found", "with api key abc123…"
-	{"token", ifRandom, newLazyRegexp(`(?i)\btokens?\b[ :=]*(?:is |was |of |for |value )?[\[('"]*([A-Za-z0-9+/=_.~\-]{12,})`)},
-	{"key", ifRandom, newLazyRegexp(`(?i)(?:\b|_)(?:api|access|private|secret|shared|signing|encryption|session|account)[ _-]?key\b[ :=]*(?:is |was )?[\[('"]*([A-Za-z0-9+/=_.~\-]{12,})`)},
+	{"token", ifRandom, newLazyRegexp(
+		`(?i)\btokens?\b[ :=]*(?:is |was |of |for |value )?[\[('"]*([A-Za-z0-9+/=_.~\-]{12,})`)},
+	{"key", ifRandom, newLazyRegexp(
+		`(?i)(?:\b|_)(?:api|access|private|secret|shared|signing|encryption|session|account)[ _-]?key\b[ :=]*` +
+			`(?:is |was )?[\[('"]*([A-Za-z0-9+/=_.~\-]{12,})`)},
 	{"passw", ifNotProse, newLazyRegexp(`(?i)\bpassw(?:or)?d\b ?(?:is|was|of|=|:)? ?[\[('"]([^\s'"\])]{3,})[\])'"]`)},
 	{"secret", ifNotProse, newLazyRegexp(`(?i)\bsecret\b ?(?:is|was|of|=|:)? ?[\[('"]([^\s'"\])]{3,})[\])'"]`)},
 	{"passw", ifNotProse, newLazyRegexp(`(?i)\bpassw(?:or)?d (?:is|was|of) ([^\s'"\]),;]{4,})`)},
 	{"pass", ifAlphanumeric, newLazyRegexp(`(?i)\bpass(?:w(?:or)?d|phrase|code) ([^\s'"\]),;:=]{5,})`)},
 	// {Name:ZITI_PWD Value:…}, an environment variable printed by Go
-	{"value:", alwaysSecret, newLazyRegexp(`(?i)\bname:[\w.\-]*(?:pwd|passw|secret|token|key)[\w.\-]* +value:([^\s}\]]+)`)},
-	{"pass", ifNotProse, newLazyRegexp(`(?i)\bpass(?:word|wd|phrase)\b ?(?:is|was|of|=|:|->)? ?(?:"([^"\n\\= ][^"\n\\=]{2,80})"|'([^'\n\\= ][^'\n\\=]{2,80})')`)},
-	{"secret", ifNotProse, newLazyRegexp(`(?i)\bsecret\b ?(?:is|was|of|=|:|->)? ?(?:"([^"\n\\= ][^"\n\\=]{2,80})"|'([^'\n\\= ][^'\n\\=]{2,80})')`)},
+	{"value:", alwaysSecret, newLazyRegexp(
+		`(?i)\bname:[\w.\-]*(?:pwd|passw|secret|token|key)[\w.\-]* +value:([^\s}\]]+)`)},
+	{"pass", ifNotProse, newLazyRegexp(
+		`(?i)\bpass(?:word|wd|phrase)\b ?(?:is|was|of|=|:|->)? ?` +
+			`(?:"([^"\n\\= ][^"\n\\=]{2,80})"|'([^'\n\\= ][^'\n\\=]{2,80})')`)},
+	{"secret", ifNotProse, newLazyRegexp(
+		`(?i)\bsecret\b ?(?:is|was|of|=|:|->)? ?` +
+			`(?:"([^"\n\\= ][^"\n\\=]{2,80})"|'([^'\n\\= ][^'\n\\=]{2,80})')`)},
 	{"secret", ifRandom, newLazyRegexp(`(?i)\bsecret[ :=]+(?:is |was )?([A-Za-z0-9+/=_.~\-]{16,})`)},
 	{"code", alwaysSecret, newLazyRegexp(`(?i)\b(?:recovery|backup)[ _-]?codes?\b[^\[\n]{0,12}\[([^\]\n]{4,})\]`)},
 	{"code=", alwaysSecret, newLazyRegexp(`[?&]code=([\w\-./~%]{8,})`)},
@@ -79,9 +88,15 @@ var secretPatterns = []struct {
 	// curl -u admin:…
 	{"-u", alwaysSecret, newLazyRegexp(`(?:^|\s)(?:-u|--user|--proxy-user)[ =]?['"]?[^\s:'"]+:([^\s'"]+)`)},
 	// <password>…</password>, <add key="password" value="…"/>
-	{"</", alwaysSecret, newLazyRegexp(`(?i)<[\w:.\-]*(?:passw(?:or)?d|secret|token|api_?key|passphrase|credential)[\w.\-]*(?: [^<>]*)?>([^<\s][^<]*)</`)},
-	{"value=", alwaysSecret, newLazyRegexp(`(?i)(?:key|name)=\\?"[^"\\]*(?:passw(?:or)?d|secret|token|api_?key|passphrase)[^"\\]*\\?" +value=\\?"([^"\\]+)`)},
-	{"code", ifRandom, newLazyRegexp(`(?i)\b(?:mfa|totp|otp|verification|recovery|one.time)[ _-]?codes?\b[ :=]*(?:is |was )?[\[('"]*([A-Za-z0-9]{6,12})\b`)},
+	{"</", alwaysSecret, newLazyRegexp(
+		`(?i)<[\w:.\-]*(?:passw(?:or)?d|secret|token|api_?key|passphrase|credential)[\w.\-]*(?: [^<>]*)?>` +
+			`([^<\s][^<]*)</`)},
+	{"value=", alwaysSecret, newLazyRegexp(
+		`(?i)(?:key|name)=\\?"[^"\\]*` +
+			`(?:passw(?:or)?d|secret|token|api_?key|passphrase)[^"\\]*\\?" +value=\\?"([^"\\]+)`)},
+	{"code", ifRandom, newLazyRegexp(
+		`(?i)\b(?:mfa|totp|otp|verification|recovery|one.time)[ _-]?codes?\b[ :=]*(?:is |was )?[\[('"]*` +
+			`([A-Za-z0-9]{6,12})\b`)},
 }
 
 // redactSecrets replaces the matches of secretPatterns in s.
@@ -92,14 +107,16 @@ func (r *Redactor) redactSecrets(s string) string {
 		if low == "" {
 			low = strings.ToLower(s)
 		}
-		if !strings.Contains(low, p.hint) {
+		if !strings.Contains(low, p.keyword) {
 			continue
 		}
 		out := r.replaceMatches(s, p.re, func(v string) string {
-			if r.isAlias(v) || isBlankSecret(v) || p.how == ifRandom && !looksRandom(v) || p.how == ifAlphanumeric && !hasLetterAndDigit(v) || p.how >= ifNotProse && r.isProse(v) {
+			if r.isAlias(v) || isBlankSecret(v) || p.condition == ifRandom && !looksRandom(v) ||
+				p.condition == ifAlphanumeric && !hasLetterAndDigit(v) ||
+				p.condition >= ifNotProse && r.isProse(v) {
 				return v
 			}
-			if p.hint == "@" && r.isRedactedUserinfo(v) {
+			if p.keyword == "@" && r.isRedactedUserinfo(v) {
 				return v
 			}
 			return r.replaceValue(Secret, v)
@@ -156,7 +173,7 @@ func looksRandom(v string) bool {
 	digit, upper, low := 0, 0, 0
 	for i := 0; i < len(v); i++ {
 		switch c := v[i]; {
-		case c >= '0' && c <= '9':
+		case isDigit(c):
 			digit++
 		case c >= 'A' && c <= 'Z' && i > 0:
 			upper++
@@ -171,8 +188,12 @@ func looksRandom(v string) bool {
 }
 
 // pemBlockPattern matches a complete PEM or SSH2 key block. Its newlines may be escaped or encoded.
-var pemBlockPattern = newLazyRegexp(`(?s)-----BEGIN [A-Z0-9 ]+-----.*?-----END [A-Z0-9 ]+-----|---- BEGIN SSH2 [A-Z0-9 ]+----.*?---- END SSH2 [A-Z0-9 ]+----`)
-var unterminatedPEMPattern = newLazyRegexp(`(?s)(?:-----BEGIN [A-Z0-9 ]+-----|---- BEGIN SSH2 [A-Z0-9 ]+----)((?:\\.|[^"\\])*)`)
+var pemBlockPattern = newLazyRegexp(
+	`(?s)-----BEGIN [A-Z0-9 ]+-----.*?-----END [A-Z0-9 ]+-----` +
+		`|---- BEGIN SSH2 [A-Z0-9 ]+----.*?---- END SSH2 [A-Z0-9 ]+----`)
+
+var unterminatedPEMPattern = newLazyRegexp(
+	`(?s)(?:-----BEGIN [A-Z0-9 ]+-----|---- BEGIN SSH2 [A-Z0-9 ]+----)((?:\\.|[^"\\])*)`)
 
 const pemBegin, pemEnd, ssh2Begin, ssh2End = "-----BEGIN ", "-----END ", "---- BEGIN SSH2 ", "---- END SSH2 "
 
@@ -219,8 +240,7 @@ func cutPEMEnd(line string) (string, bool) {
 
 // normalizePEM unescapes the newlines in a PEM block, so that a key has the same alias however it is escaped.
 func normalizePEM(v string) string {
-	v = strings.NewReplacer(`\\n`, "\n", `\n`, "\n", `\r`, "", "\r", "").Replace(v)
-	return v
+	return strings.NewReplacer(`\\n`, "\n", `\n`, "\n", `\r`, "", "\r", "").Replace(v)
 }
 
 var base64PrefixPattern = newLazyRegexp(`^[A-Za-z0-9+/=]+`)

@@ -55,7 +55,14 @@ const minUnindexedLetters = 8
 // LoadStatements parses a file of log statements, one per line, and returns them as a configuration for New. The format
 // is described at the top of pack/redaction/statements.txt.
 func Statements(name string, data []byte) (*Config, error) {
-	c := &Config{statements: &statementIndex{literal: map[string]bool{}, byLongPrefix: map[string][]*statement{}, byShortPrefix: map[string][]*statement{}, words: map[string]bool{}}}
+	c := &Config{
+		statements: &statementIndex{
+			literal:       map[string]bool{},
+			byLongPrefix:  map[string][]*statement{},
+			byShortPrefix: map[string][]*statement{},
+			words:         map[string]bool{},
+		},
+	}
 	n := 0
 	for line := range strings.Lines(string(data)) {
 		n++
@@ -103,11 +110,12 @@ func (t *statementIndex) add(line string) error {
 		}
 	}
 	endLiteral()
-	for w := range strings.FieldsFuncSeq(string(literal), func(c rune) bool { return c|0x20 < 'a' || c|0x20 > 'z' }) {
+	for w := range strings.FieldsFuncSeq(string(literal), isNotLetter) {
 		t.words[strings.ToLower(w)] = true
 		stmt.numLetters += len(w)
 	}
-	for w := range strings.FieldsFuncSeq(string(literal), func(c rune) bool { return (c|0x20 < 'a' || c|0x20 > 'z') && c != '-' && c != '_' }) {
+	endsCompound := func(c rune) bool { return isNotLetter(c) && c != '-' && c != '_' }
+	for w := range strings.FieldsFuncSeq(string(literal), endsCompound) {
 		t.words[strings.ToLower(w)] = true // compounds such as edge-router are common words too
 	}
 	for i := len(stmt.placeholders) - 2; i >= 0; i-- { // merge adjacent placeholders
@@ -128,7 +136,8 @@ func (t *statementIndex) add(line string) error {
 		t.byLongPrefix[stmt.head[:longPrefixLen]] = append(t.byLongPrefix[stmt.head[:longPrefixLen]], stmt)
 	case len(stmt.head) >= shortPrefixLen:
 		t.byShortPrefix[stmt.head[:shortPrefixLen]] = append(t.byShortPrefix[stmt.head[:shortPrefixLen]], stmt)
-	case stmt.numLetters >= minUnindexedLetters || strings.Contains(string(literal), "}->"): // ch{ctrl}->u{classic}->i{x/y}
+	case stmt.numLetters >= minUnindexedLetters,
+		strings.Contains(string(literal), "}->"): // ch{ctrl}->u{classic}->i{x/y}
 		t.unindexed = append(t.unindexed, stmt)
 	}
 	return nil
@@ -188,7 +197,8 @@ func (x *statement) match(s string, offsets []int) ([]int, bool) {
 				return offsets[:from], false
 			}
 			end = pos + n
-		} else if end < pos || s[end:] != g.after || (g.after == "]" || g.after == ")") && strings.Contains(s[pos:end], g.after) {
+		} else if end < pos || s[end:] != g.after ||
+			(g.after == "]" || g.after == ")") && strings.Contains(s[pos:end], g.after) {
 			return offsets[:from], false
 		}
 		offsets = append(offsets, pos, end)
@@ -198,11 +208,20 @@ func (x *statement) match(s string, offsets []int) ([]int, bool) {
 }
 
 // keywordClasses maps a word to the class of the value that follows it in a message.
-var keywordClasses = map[string]Class{"router": Router, "routers": Router, "er": Router, "service": Service, "services": Service, "identity": Identity, "client": Identity,
-	"cn": Identity, "common": Identity, "signer": Name, "user": User, "username": User, "admin": User, "lookup": Host, "host": Host, "hostname": Host, "server": Host, "address": Host, "addr": Host, "endpoint": Host,
-	"url": Host, "domain": Host, "proxy": Host, "password": Secret, "passphrase": Secret, "secret": Secret, "token": Secret, "tokens": Secret, "jwt": Secret, "id": ID, "ids": ID,
-	"circuit": ID, "session": ID, "link": ID, "terminator": ID, "fingerprint": ID, "sequence": ID, "replyfor": ID, "r": ID, "s": ID, "c": ID, "t": ID, "l": ID, "i": ID,
-	"file": Path, "path": Path, "directory": Path, "dir": Path, "folder": Path, "peer": Node, "node": Node, "controller": Node, "email": Email}
+var keywordClasses = map[string]Class{
+	"router": Router, "routers": Router, "er": Router,
+	"service": Service, "services": Service,
+	"identity": Identity, "client": Identity, "cn": Identity, "common": Identity,
+	"signer": Name, "email": Email,
+	"user": User, "username": User, "admin": User,
+	"lookup": Host, "host": Host, "hostname": Host, "server": Host, "address": Host, "addr": Host, "endpoint": Host,
+	"url": Host, "domain": Host, "proxy": Host,
+	"password": Secret, "passphrase": Secret, "secret": Secret, "token": Secret, "tokens": Secret, "jwt": Secret,
+	"id": ID, "ids": ID, "circuit": ID, "session": ID, "link": ID, "terminator": ID, "fingerprint": ID, "sequence": ID,
+	"replyfor": ID, "r": ID, "s": ID, "c": ID, "t": ID, "l": ID, "i": ID,
+	"file": Path, "path": Path, "directory": Path, "dir": Path, "folder": Path,
+	"peer": Node, "node": Node, "controller": Node,
+}
 
 // placeholderClass returns the class of a placeholder that follows the literal text, in which the previous placeholder
 // is at offset from. If only punctuation or "name" separates the two, the words before the previous one count too.

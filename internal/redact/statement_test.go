@@ -73,6 +73,6 @@ func TestStatements_CoverAllRuleTexts(t *testing.T) {
 		}
 	}
 	if n < 900 {
-		t.Errorf("only %d texts were looked at", n)
+		t.Errorf("only %d texts were checked", n)
 	}
 }

@@ -30,7 +30,14 @@ func (r *Redactor) Source(name string) *Stream {
 			return s
 		}
 	}
-	s := &Stream{Name: name, r: r, counts: map[Class]int{}, learnedCounts: map[Class]int{}, partials: map[string]partialRecord{}, unterminated: map[string]int{}}
+	s := &Stream{
+		Name:          name,
+		r:             r,
+		counts:        map[Class]int{},
+		learnedCounts: map[Class]int{},
+		partials:      map[string]partialRecord{},
+		unterminated:  map[string]int{},
+	}
 	r.sources = append(r.sources, s)
 	return s
 }
@@ -97,7 +104,8 @@ func (s *Stream) advance(line string, t *batchLine) string {
 	if s.inPEM || looksLikePEMBody(text) {
 		rest, end := cutPEMEnd(text)
 		s.headlessPEM = s.headlessPEM || !s.inPEM
-		if !end && (s.inPEMHeader || looksLikePEMBody(text) || isPEMBodyLine(text) && (!s.headlessPEM || looksRandom(text))) {
+		if !end &&
+			(s.inPEMHeader || looksLikePEMBody(text) || isPEMBodyLine(text) && (!s.headlessPEM || looksRandom(text))) {
 			s.inPEM, s.inPEMHeader = true, strings.HasSuffix(text, `\`)
 			t.inPEM = true
 			return ""
@@ -127,14 +135,19 @@ func (r *Redactor) trailingPrivateKey(line string) string {
 // looksLikePEMBody reports whether line is a base64 string of the length used in PEM blocks, with an optional log
 // prefix.
 func looksLikePEMBody(line string) bool {
-	if len(line) < 60 || !strings.ContainsRune("=+/ ", rune(line[len(line)-1])) && !isWordByte(line[len(line)-1]) { // most lines end in a brace
+	if len(line) < 60 ||
+		!strings.ContainsRune("=+/ ", rune(line[len(line)-1])) &&
+			!isWordByte(line[len(line)-1]) { // most lines end in a brace
 		return false
 	}
 	word := line[strings.LastIndexByte(line, ' ')+1:]
-	if len(word) < 60 || len(word) > 76 || len(word) < len(line) && !strings.HasSuffix(strings.TrimRight(line[:len(line)-len(word)], " "), ":") {
+	if len(word) < 60 || len(word) > 76 ||
+		len(word) < len(line) && !strings.HasSuffix(strings.TrimRight(line[:len(line)-len(word)], " "), ":") {
 		return false
 	}
-	return base64PrefixPattern.get().FindString(word) == word && strings.ContainsAny(word, "0123456789") && strings.ToLower(word) != word && strings.ToUpper(word) != word
+	return base64PrefixPattern.get().FindString(word) == word && strings.ContainsAny(word, "0123456789") &&
+		strings.ToLower(word) != word &&
+		strings.ToUpper(word) != word
 }
 
 // partialRecord accumulates a log line that a container runtime split into fragments.
@@ -206,11 +219,12 @@ func parseFragment(line string) fragment {
 		return parseJournaldFragment(line)
 	}
 	at := strings.IndexByte(line, ' ')
-	if at < 20 || at > 36 || line[0] < '0' || line[0] > '9' || len(line) < at+10 {
+	if at < 20 || at > 36 || !isDigit(line[0]) || len(line) < at+10 {
 		return fragment{}
 	}
 	to := line[at+1 : at+7]
-	if to != "stdout" && to != "stderr" || line[at+7] != ' ' || line[at+8] != 'P' && line[at+8] != 'F' || line[at+9] != ' ' {
+	if to != "stdout" && to != "stderr" || line[at+7] != ' ' || line[at+8] != 'P' && line[at+8] != 'F' ||
+		line[at+9] != ' ' {
 		return fragment{}
 	}
 	return fragment{head: line[:at+10], text: line[at+10:], stream: to, partial: line[at+8] == 'P'}
@@ -234,7 +248,14 @@ func parseDockerFragment(line string) fragment {
 	if strings.Contains(tail, `"stream":"stderr"`) {
 		to = "docker, stderr"
 	}
-	return fragment{head: dockerPrefix, text: text, tail: tail, minimalTail: `\n"}`, stream: to, partial: len(text) >= dockerFragmentBytes && !strings.HasSuffix(text, `\n`)}
+	return fragment{
+		head:        dockerPrefix,
+		text:        text,
+		tail:        tail,
+		minimalTail: `\n"}`,
+		stream:      to,
+		partial:     len(text) >= dockerFragmentBytes && !strings.HasSuffix(text, `\n`),
+	}
 }
 
 const journalMessageKey = `"MESSAGE":"`

@@ -13,7 +13,7 @@ func TestStream_ValuesSpanningLines(t *testing.T) {
 		lines []string
 		want  []string
 	}{
-		{"parts of a container's line", []string{
+		{"CRI fragments", []string{
 			`2026-11-22T19:32:09.475123456Z stdout P {"level":"info","msg":"client Olga Fer`,
 			`2026-11-22T19:32:09.475123456Z stderr F {"level":"info","msg":"started","time":"x"}`,
 			`2026-11-22T19:32:09.475123457Z stdout F nandez requesting configTypes: []","time":"x"}`,
@@ -22,9 +22,9 @@ func TestStream_ValuesSpanningLines(t *testing.T) {
 			`2026-11-22T19:32:09.475123456Z stderr F {"level":"info","msg":"started","time":"x"}`,
 			`2026-11-22T19:32:09.475123457Z stdout F {"level":"info","msg":"client identity-1 requesting configTypes: []","time":"x"}`,
 		}},
-		{"a part without an end", []string{`2026-11-22T19:32:09.475123456Z stdout P {"level":"info","msg":"started`}, []string{`2026-11-22T19:32:09.475123456Z stdout P {"level":"info","msg":"started`}},
+		{"unterminated fragment", []string{`2026-11-22T19:32:09.475123456Z stdout P {"level":"info","msg":"started`}, []string{`2026-11-22T19:32:09.475123456Z stdout P {"level":"info","msg":"started`}},
 		{"a value below its key", []string{`  "password":`, `    "V7uN4mXz1",`}, []string{`  "password":`, `    "secret-1",`}},
-		{"a key without its head", []string{"MHcCAQEEIBkg4LVWM9nuwNSk3yByxZpYRTBnVJk5GkMuMbCRnVeEoAoGCCqGSM49", "AwEHoUQDQgAEsecretsecretPEMbody==", "-----END EC PRIVATE KEY-----", "exited"},
+		{"PEM block without BEGIN", []string{"MHcCAQEEIBkg4LVWM9nuwNSk3yByxZpYRTBnVJk5GkMuMbCRnVeEoAoGCCqGSM49", "AwEHoUQDQgAEsecretsecretPEMbody==", "-----END EC PRIVATE KEY-----", "exited"},
 			[]string{"secret-1", "secret-1", "secret-1", "exited"}},
 	} {
 		if got := strings.Join(redactLines(t, Standard, c.lines), "\n"); got != strings.Join(c.want, "\n") {
@@ -69,7 +69,7 @@ func TestLoadMap_KeepsEarlierAliases(t *testing.T) {
 	}
 	for _, wrong := range []Entry{{"", Host, "x"}, {"host", Host, "x"}, {"host-1", Host, ""}, {"host-x", Host, "x"}, {"what is it", "", "x"}} {
 		if r.Continue([]Entry{wrong}) == nil {
-			t.Errorf("%v is taken", wrong)
+			t.Errorf("invalid entry %v was accepted", wrong)
 		}
 	}
 }

@@ -148,13 +148,8 @@ func (r *Redactor) redactConfigPatterns(s string) string {
 // replaceMatches replaces each match of re in s by the result of f. If a capture group matched, only the first such
 // group is replaced.
 func (r *Redactor) replaceMatches(s string, re *lazyRegexp, f func(string) string) string {
-	all := re.get().FindAllStringSubmatchIndex(s, -1)
-	if all == nil {
-		return s
-	}
-	var b strings.Builder
-	last := 0
-	for _, m := range all {
+	sp := splicer{src: s}
+	for _, m := range re.get().FindAllStringSubmatchIndex(s, -1) {
 		from, to := m[0], m[1]
 		for g := 2; g+1 < len(m); g += 2 {
 			if m[g] >= 0 {
@@ -162,13 +157,9 @@ func (r *Redactor) replaceMatches(s string, re *lazyRegexp, f func(string) strin
 				break
 			}
 		}
-		if from < last || from == to {
-			continue
+		if from >= sp.last && from < to {
+			sp.replace(from, to, f(s[from:to]))
 		}
-		b.WriteString(s[last:from])
-		b.WriteString(f(s[from:to]))
-		last = to
 	}
-	b.WriteString(s[last:])
-	return b.String()
+	return sp.finish()
 }

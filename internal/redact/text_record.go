@@ -113,10 +113,8 @@ func (r *Redactor) appendPfxlogFields(dst []byte, s string) ([]byte, string) {
 		}
 		value := at + eq + 2
 		end := value
-		for ; end < len(s); end++ { // find the ] before the next field or the closing brace
-			if s[end] == ']' && end+1 < len(s) && (s[end+1] == '}' && (end+2 == len(s) || s[end+2] == ' ') || s[end+1] == ' ' && hasKeyAt(s, end+2, "=[")) {
-				break
-			}
+		for end < len(s) && !endsPfxlogValue(s, end) {
+			end++
 		}
 		if end == len(s) {
 			return dst[:from], s
@@ -129,6 +127,14 @@ func (r *Redactor) appendPfxlogFields(dst []byte, s string) ([]byte, string) {
 		dst = append(dst, ' ')
 		at = end + 2
 	}
+}
+
+// endsPfxlogValue reports whether s[i] is a ] that is followed by another pfxlog field or by the closing brace.
+func endsPfxlogValue(s string, i int) bool {
+	if s[i] != ']' || i+1 == len(s) {
+		return false
+	}
+	return s[i+1] == '}' && (i+2 == len(s) || s[i+2] == ' ') || s[i+1] == ' ' && hasKeyAt(s, i+2, "=[")
 }
 
 // hasKeyAt reports whether s[i:] starts with a field name followed by separator.
@@ -202,7 +208,8 @@ func (r *Redactor) appendLogfmt(dst []byte, s string) ([]byte, bool) {
 func (r *Redactor) appendCollectorPrefix(dst []byte, s string) []byte {
 	const times = "0123456789-:.+TZ <>"
 	from := len(s) - len(strings.TrimLeft(s, times))
-	if month := strings.Index("JanFebMarAprMayJunJulAugSepOctNovDec", s[from:min(len(s), from+3)]); len(s) > from+3 && month >= 0 && month%3 == 0 {
+	month := strings.Index("JanFebMarAprMayJunJulAugSepOctNovDec", s[from:min(len(s), from+3)])
+	if len(s) > from+3 && month >= 0 && month%3 == 0 {
 		from += 3
 		from += len(s[from:]) - len(strings.TrimLeft(s[from:], times))
 	}

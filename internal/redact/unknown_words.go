@@ -15,34 +15,26 @@ var dictionary string
 // redactUnknownWords replaces the words of s that are not in the dictionary. Unless all is set, it replaces only those
 // that have an alias or look like names, and notes the rest for Review.
 func (r *Redactor) redactUnknownWords(s string, all bool) string {
-	var b *strings.Builder
-	last := 0
+	sp := splicer{src: s}
 	for from, to := range r.unknownWords(s) {
-		if all && r.mode < Strict && isGeneratedID(s[from:to]) && (hasHashLength(s[from:to]) || classBefore(s[:from], holdsPrivate) == ID) {
+		if all && r.mode < Strict && isGeneratedID(s[from:to]) &&
+			(hasHashLength(s[from:to]) || classBefore(s[:from], holdsPrivate) == ID) {
 			continue // circuit=1gW.Bb0aI, or a commit hash
 		}
 		if v := r.aliases.find(s[from:to]); !all && (v == nil || v.alias == "") && !r.looksLikeName(s[from:to]) {
 			r.noteUnknownWord(s[from:to])
 			continue
 		}
-		if b == nil {
-			b = &strings.Builder{}
-		}
-		b.WriteString(s[last:from])
-		b.WriteString(r.replaceValue(Word, s[from:to]))
-		last = to
+		sp.replace(from, to, r.replaceValue(Word, s[from:to]))
 	}
-	if b == nil {
-		return s
-	}
-	b.WriteString(s[last:])
-	return b.String()
+	return sp.finish()
 }
 
 // looksLikeName reports whether word is written like a name: Lucia, hera-2, kappa_crm, Zürich. Generated IDs, versions
 // and constants such as SYSLOG_IDENTIFIER do not count.
 func (r *Redactor) looksLikeName(word string) bool {
-	if first := strings.TrimPrefix(word, "v")[:1]; first >= "0" && first <= "9" || strings.ToUpper(word) == word || isGeneratedID(word) {
+	if first := strings.TrimPrefix(word, "v")[:1]; first >= "0" && first <= "9" || strings.ToUpper(word) == word ||
+		isGeneratedID(word) {
 		return false
 	}
 	isName := word[0] >= 'A' && word[0] <= 'Z'
@@ -82,7 +74,11 @@ func (r *Redactor) unknownWords(s string) iter.Seq2[int, int] {
 			if hasFileExtension(word) && !programExtensions[word[strings.LastIndexByte(word, '.')+1:]] { // petra.yml
 				word = word[:strings.LastIndexByte(word, '.')]
 			}
-			if len(word) < 2 || strings.IndexFunc(word, isLetterOrDigit) < 0 || isScalar(word) || r.isCommonCompound(word) || r.isAlias(word) || r.isAllowed(word) || hasFileExtension(word) {
+			if len(word) < 2 || strings.IndexFunc(word, isLetterOrDigit) < 0 || isScalar(word) ||
+				r.isCommonCompound(word) ||
+				r.isAlias(word) ||
+				r.isAllowed(word) ||
+				hasFileExtension(word) {
 				continue
 			}
 			if !yield(from, from+len(word)) {
@@ -106,7 +102,8 @@ func isLetterOrDigit(c rune) bool { return unicode.IsLetter(c) || unicode.IsDigi
 //	/src/controller/raft/fsm.go:201
 //	main.main()
 func isSourceLocation(s string) bool {
-	if strings.Contains(s, ".go:") || strings.Contains(s, "(*") || strings.HasPrefix(s, "*") && strings.Contains(s, ".") {
+	if strings.Contains(s, ".go:") || strings.Contains(s, "(*") ||
+		strings.HasPrefix(s, "*") && strings.Contains(s, ".") {
 		return true
 	}
 	call := strings.IndexByte(s, '(')
@@ -148,7 +145,7 @@ func (r *Redactor) redactQuotedNames(s string, depth int) string {
 // endsInClassKeyword reports whether the last word of s is in keywordClasses.
 func endsInClassKeyword(s string) bool {
 	s = strings.TrimRight(s, " =:")
-	_, ok := keywordClasses[strings.ToLower(s[strings.LastIndexFunc(s, func(c rune) bool { return c|0x20 < 'a' || c|0x20 > 'z' })+1:])]
+	_, ok := keywordClasses[strings.ToLower(s[strings.LastIndexFunc(s, isNotLetter)+1:])]
 	return ok
 }
 

@@ -3,7 +3,9 @@ package redact
 import "strings"
 
 // windowsAccountPattern matches DOMAIN\user, with or without an escaped backslash. It does not match inside a path.
-var windowsAccountPattern = newLazyRegexp(`(?:^|[\s"'=(\[,;{])([A-Za-z][\w.\-]{1,62})\\{1,4}([A-Za-z_][\w.$\-]{0,62})(?:$|[^\w\\$.\-])`)
+var windowsAccountPattern = newLazyRegexp(
+	`(?:^|[\s"'=(\[,;{])([A-Za-z][\w.\-]{1,62})\\{1,4}([A-Za-z_][\w.$\-]{0,62})(?:$|[^\w\\$.\-])`,
+)
 
 // accountKeywords holds the words that confirm that the following text is a Windows account.
 var accountKeywords = newStringSet(`user username login logon account principal for as by of owner runas`)
@@ -16,8 +18,7 @@ func (r *Redactor) redactWindowsAccounts(s string) string {
 	if strings.IndexByte(s, '\\') < 0 {
 		return s
 	}
-	var b strings.Builder
-	last := 0
+	sp := splicer{src: s}
 	for at := 0; at < len(s); {
 		m := windowsAccountPattern.get().FindStringSubmatchIndex(s[at:])
 		if m == nil {
@@ -29,17 +30,10 @@ func (r *Redactor) redactWindowsAccounts(s string) string {
 		if user == "" || !r.isWindowsAccount(s[:from], domainName, user) {
 			continue
 		}
-		b.WriteString(s[last:from])
-		b.WriteString(r.replaceValue(Host, domainName))
-		b.WriteString(s[slash:name])
-		b.WriteString(r.replaceValue(User, user))
-		last = name + len(user)
+		sp.replace(from, slash, r.replaceValue(Host, domainName))
+		sp.replace(name, name+len(user), r.replaceValue(User, user))
 	}
-	if last == 0 {
-		return s
-	}
-	b.WriteString(s[last:])
-	return b.String()
+	return sp.finish()
 }
 
 // isWindowsAccount reports whether domain\user is an account, judging by both words and the preceding text. It rejects
@@ -54,7 +48,7 @@ func (r *Redactor) isWindowsAccount(before, domainName, user string) bool {
 	hasKeyword := len(words) > 0 && accountKeywords[strings.Trim(words[len(words)-1], `"'=([,:;{`)]
 	if strings.IndexByte("abfnrtuvx", user[0]) >= 0 { // \n, \t, \u003e, \x16
 		rest := low[1:]
-		if rest == "" || r.commonWords[rest] || proseWords[rest] || rest[0] >= '0' && rest[0] <= '9' || commonDomain && !hasKeyword {
+		if rest == "" || r.commonWords[rest] || proseWords[rest] || isDigit(rest[0]) || commonDomain && !hasKeyword {
 			return false
 		}
 	}

@@ -1,0 +1,63 @@
+package redact
+
+import (
+	"slices"
+	"strings"
+)
+
+func isDigit(c byte) bool { return c >= '0' && c <= '9' }
+
+// isDigits reports whether s consists of one or more ASCII digits.
+func isDigits(s string) bool {
+	for i := 0; i < len(s); i++ {
+		if s[i] < '0' || s[i] > '9' {
+			return false
+		}
+	}
+	return len(s) > 0
+}
+
+// isWordByte reports whether c is an ASCII letter, a digit or an underscore.
+func isWordByte(c byte) bool {
+	return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || c == '_'
+}
+
+// isHostByte reports whether c can be part of a hostname.
+func isHostByte(c byte) bool { return isWordByte(c) || c == '.' || c == '-' }
+
+func lowerByte(c byte) byte {
+	if c >= 'A' && c <= 'Z' {
+		return c | 0x20
+	}
+	return c
+}
+
+// lowerASCII returns s with its ASCII letters in lowercase. Unlike strings.ToLower, it preserves byte offsets.
+func lowerASCII(s string) string {
+	for i := range len(s) {
+		if lowerByte(s[i]) != s[i] {
+			out := []byte(s)
+			for j := i; j < len(out); j++ {
+				out[j] = lowerByte(out[j])
+			}
+			return string(out)
+		}
+	}
+	return s
+}
+
+// isNotLetter reports whether c is anything other than an ASCII letter.
+func isNotLetter(c rune) bool { return c|0x20 < 'a' || c|0x20 > 'z' }
+
+func hasAnySuffix(s string, suffixes ...string) bool {
+	return slices.ContainsFunc(suffixes, func(suffix string) bool { return strings.HasSuffix(s, suffix) })
+}
+
+// newStringSet returns the set of the space-separated words.
+func newStringSet(words string) map[string]bool {
+	m := map[string]bool{}
+	for _, w := range strings.Fields(words) {
+		m[w] = true
+	}
+	return m
+}

@@ -1,0 +1,312 @@
+package redact
+
+import (
+	"net/netip"
+	"strings"
+)
+
+// appendPrivate appends the redacted form of v, which its context marks as a name, address, ID or secret of class c.
+// Class Word means that the kind of value is unknown.
+func (r *Redactor) appendPrivate(dst []byte, c Class, v string, depth int) []byte {
+	r.collectWords(v)
+	switch {
+	case v == "" || c != Secret && isScalar(v) && (!c.isPersonal() || !isDigits(v)):
+		return append(dst, v...)
+	case c == Secret && isBlankSecret(v):
+		return append(dst, v...)
+	case c == Secret:
+		return append(dst, r.replaceValue(Secret, v)...)
+	case r.filterExcludesField(v):
+		return append(dst, v...)
+	case r.learning && r.mode < Strict && c == ID && isGeneratedID(v): // a generated ID is not worth learning
+		return append(dst, v...)
+	case r.isAllowed(v):
+		return append(dst, v...)
+	}
+	if known := r.aliases.find(v); known != nil && known.class.minMode() <= r.mode {
+		r.countReplacement(known.class)
+		r.enableSearch(known)
+		return append(dst, r.aliases.useAlias(known)...)
+	}
+	if r.isAlias(strings.TrimSuffix(v, ".")) {
+		return append(dst, v...)
+	}
+	return r.appendUnknownValue(dst, c, v, depth)
+}
+
+// appendUnknownValue appends the redacted form of a non-empty private value that has no alias, based on its form.
+func (r *Redactor) appendUnknownValue(dst []byte, c Class, v string, depth int) []byte {
+	if strings.Contains(v, "->") && !strings.ContainsAny(v, "{ ") && depth <= maxDepth {
+		return r.appendLinkKey(dst, v, depth+1)
+	}
+	mayBeID := c != Name && c != Host && c != Word || hasHashLength(v)
+	if !c.isPersonal() && mayBeID && isGeneratedID(v) {
+		if r.mode >= Strict {
+			return append(dst, r.replaceValue(ID, v)...)
+		}
+		return append(dst, v...)
+	}
+	if out, ok := r.appendComposite(dst, c, v, depth); ok {
+		return out
+	}
+	if out, ok := r.appendAddress(dst, v, c == Host && !r.isCommonText(v)); ok {
+		return out
+	}
+	if v[0] == '/' || c == Path {
+		return r.appendPath(dst, v)
+	}
+	// The C SDK logs a name and an ID together: controller[ctrl1/ctrl1].
+	if name, id, ok := strings.Cut(v, "/"); ok && isShortName(name) && isShortName(id) && depth <= maxDepth {
+		return r.appendPrivate(append(r.appendPrivate(dst, c, name, depth+1), '/'), c, id, depth+1)
+	}
+	return r.appendName(dst, c, v)
+}
+
+// appendComposite appends the redacted form of v and returns true if v has parts: a bracketed address, a value printed
+// by fmt, a known statement or a list.
+func (r *Redactor) appendComposite(dst []byte, c Class, v string, depth int) ([]byte, bool) {
+	if v[0] == '[' { // [fd00::53]:53
+		if out, ok := r.appendAddress(dst, v, false); ok {
+			return out, true
+		}
+	}
+	if strings.IndexByte("{[&(", v[0]) >= 0 || strings.HasPrefix(v, "map[") {
+		return r.appendGoValue(dst, c, v, depth+1), true
+	}
+	if strings.IndexByte(v, '{') > 0 || strings.HasSuffix(v, "]") { // ch{ctrl}->u{classic}->i{x/y}
+		if out, ok := r.appendMessage(dst, v, depth+1); ok {
+			return out, true
+		}
+	}
+	if n := strings.Count(v, ", "); n > 0 && n == strings.Count(v, " ") { // a comma-separated list
+		for i, item := range strings.Split(v, ", ") {
+			if i > 0 {
+				dst = append(dst, ", "...)
+			}
+			dst = r.appendPrivate(dst, c, item, depth+1)
+		}
+		return dst, true
+	}
+	return dst, false
+}
+
+// appendName appends the alias for v. It keeps a state or type, unless class c says that v is the name of an entity.
+func (r *Redactor) appendName(dst []byte, c Class, v string) []byte {
+	isConstant := strings.Contains(v, "_") && strings.ToUpper(v) == v // CONTROLLER_UNAVAILABLE
+	isEntityName := (c == Node || c == Service || c == Router || c == Name) && isShortName(v) && !isConstant
+	if !c.isPersonal() && !isEntityName && r.isStateOrType(v) {
+		return append(dst, v...)
+	}
+	if c == ID || c == Fingerprint || c == Path || c == Word { // not generated, so a person chose it
+		c = Name
+	}
+	return append(dst, r.replaceValue(c, v)...)
+}
+
+// appendLinkKey appends a redacted link key, which contains the ID of the remote router:
+// default->tls:3waMmq7w7->default.
+func (r *Redactor) appendLinkKey(dst []byte, v string, depth int) []byte {
+	for i, part := range strings.Split(v, "->") {
+		if i > 0 {
+			dst = append(dst, "->"...)
+		}
+		if scheme, id, ok := strings.Cut(part, ":"); ok && isScheme(scheme) && !strings.Contains(id, ":") {
+			dst, part = append(append(dst, scheme...), ':'), id
+		}
+		dst = r.appendPrivate(dst, ID, part, depth)
+	}
+	return dst
+}
+
+// configTypePattern matches the name of an OpenZiti config type, such as host.v1.
+var configTypePattern = newLazyRegexp(`^[a-z.\-]+\.v\d$`)
+
+// isAllowed reports whether v is on the list of values that are never replaced, ignoring ASCII case.
+func (r *Redactor) isAllowed(v string) bool {
+	if len(v) > maxAllowedValueBytes {
+		return false
+	}
+	var low [maxAllowedValueBytes]byte
+	for i := range len(v) {
+		low[i] = lowerByte(v[i])
+	}
+	return r.allowedValues[string(low[:len(v)])]
+}
+
+const maxAllowedValueBytes = 64
+
+// appendAddress appends v with its host replaced, and reports whether v is an address such as tls:ctrl1.acme.com:6262,
+// 10.0.0.1:443 or https://hera/edge. If expectHost is set, a single word also counts as a host.
+func (r *Redactor) appendAddress(dst []byte, v string, expectHost bool) ([]byte, bool) {
+	from, rest := len(dst), v
+	scheme := strings.IndexByte(v, ':')
+	if scheme > 0 && isScheme(v[:scheme]) {
+		n := scheme + 1
+		if strings.HasPrefix(v[n:], "//") {
+			n += 2
+		}
+		dst, rest, expectHost = append(dst, v[:n]...), v[n:], true
+	}
+	host, tail := rest, ""
+	if slash := strings.LastIndexByte(
+		rest,
+		'/',
+	); slash > 0 && isDigits(rest[slash+1:]) &&
+		strings.IndexByte(rest[:slash], '/') < 0 { // 10.88.40.2/24
+		if a, err := netip.ParseAddr(rest[:slash]); err == nil {
+			if t := r.aliasForIP(a, rest[:slash], false); t != "" {
+				return append(append(dst, t...), rest[slash:]...), true
+			}
+		}
+	}
+	if strings.HasPrefix(rest, "[") {
+		end := strings.IndexByte(rest, ']')
+		if end < 0 {
+			return dst[:from], false
+		}
+		host, tail = rest[1:end], rest[end:]
+		dst = append(dst, '[')
+	} else if end := strings.IndexAny(rest, ":/"); end >= 0 && strings.Count(rest, ":") < 2 {
+		host, tail = rest[:end], rest[end:]
+	}
+	urlPath := strings.TrimPrefix(tail, "]")
+	port, isPort := strings.CutPrefix(urlPath, ":")
+	if isPort {
+		end := strings.IndexByte(port+"/", '/')
+		port, urlPath = port[:end], port[end:]
+	}
+	if isPort && (len(port) > 5 || !isDigits(port)) ||
+		urlPath != "" && urlPath != "/" && !apiPathPattern.get().MatchString(urlPath) {
+		return dst[:from], false
+	}
+	if a, err := netip.ParseAddr(host); err == nil {
+		if t := r.aliasForIP(a, host, false); t != "" {
+			host = t
+		}
+	} else if looksLikeHost(host) && (expectHost || isPort || isDomain(host)) {
+		host = r.redactHost(host)
+	} else {
+		return dst[:from], false
+	}
+	return append(append(dst, host...), tail...), true
+}
+
+// appendPath appends a redacted path. File extensions, and names that every installation has, are kept.
+func (r *Redactor) appendPath(dst []byte, v string) []byte {
+	if r.mode >= Strict && strings.ContainsAny(v, `/\`) {
+		if out := r.redactStrict(v); out != v {
+			return append(dst, out...)
+		}
+	}
+	for i := 0; i < len(v); {
+		end := i
+		for end < len(v) && v[end] != '/' && v[end] != '\\' {
+			end++
+		}
+		part, ending := v[i:end], ""
+		if hasFileExtension(part) {
+			dot := strings.LastIndexByte(part, '.')
+			part, ending = part[:dot], part[dot:]
+		}
+		switch {
+		case part == "", r.isAllowed(part), r.isAlias(part), r.isCommonText(part), isScalar(part), isGeneratedID(part):
+			dst = append(dst, part...)
+		default:
+			c := Name
+			if before := v[:i]; strings.HasSuffix(before, "home/") || strings.HasSuffix(before, `Users\`) ||
+				strings.HasSuffix(before, "Users/") {
+				c = User
+			}
+			dst = append(dst, r.replaceValue(c, part)...)
+		}
+		dst = append(dst, ending...)
+		if end < len(v) {
+			dst = append(dst, v[end])
+			end++
+		}
+		i = end
+	}
+	return dst
+}
+
+// appendGoValue appends a redacted struct, map or slice in the format of fmt's %v or %+v:
+//
+//	{Suffrage:Voter ID:ctrl1 Address:tls:10.0.0.1:6262}    map[a:b c:d]    [a b]    &{v1 x}
+//
+// A field's value may contain spaces, so it extends to the next field name.
+func (r *Redactor) appendGoValue(dst []byte, c Class, v string, depth int) []byte {
+	if depth > maxDepth {
+		return append(dst, r.replaceValue(Name, v)...)
+	}
+	for i := 0; i < len(v); {
+		if strings.HasPrefix(v[i:], "map[") {
+			dst = append(dst, "map["...)
+			i += len("map[")
+			continue
+		}
+		switch v[i] {
+		case '{', '}', '[', ']', '(', ')', '&', ' ', ',', '\n', '*':
+			dst = append(dst, v[i])
+			i++
+			continue
+		}
+		key, from := goFieldAt(v, i)
+		if key != "" {
+			dst = append(dst, v[i:from]...)
+		}
+		to := goValueEnd(v, from, key != "")
+		if inner := v[from:to]; inner != "" && strings.IndexByte("{[&", inner[0]) >= 0 {
+			dst = r.appendGoValue(dst, c, inner, depth+1)
+		} else if key != "" {
+			dst = r.appendField(dst, r.lookupField(key), inner, depth+1)
+		} else {
+			dst = r.appendPrivate(dst, c, inner, depth+1)
+		}
+		i = to
+	}
+	return dst
+}
+
+// goFieldAt returns the name of the struct field or map key that starts at v[i], and the offset of its value. If there
+// is none, it returns "" and i.
+func goFieldAt(v string, i int) (string, int) {
+	end := i
+	for end < len(v) && (isWordByte(v[end]) || v[end] == '-') {
+		end++
+	}
+	if end == i || end == len(v) || v[end] != ':' || isDigit(v[i]) || isScheme(v[i:end]) ||
+		strings.HasPrefix(v[end:], "::") {
+		return "", i
+	}
+	return v[i:end], end + 1
+}
+
+// goValueEnd returns the end of the fmt-printed value that starts at v[i]. A named value ends at the next field or the
+// enclosing bracket; an unnamed one also ends at a space or comma.
+func goValueEnd(v string, i int, named bool) int {
+	open := 0
+	for j := i; j < len(v); j++ {
+		switch v[j] {
+		case '{', '[', '(':
+			open++
+		case '}', ']', ')':
+			if open--; open < 0 {
+				return j
+			}
+			if open == 0 && strings.IndexByte("{[&", v[i]) >= 0 {
+				return j + 1
+			}
+		case ' ', ',':
+			if open > 0 {
+				continue
+			}
+			if !named {
+				return j
+			}
+			if key, _ := goFieldAt(v, j+1); key != "" {
+				return j
+			}
+		}
+	}
+	return len(v)
+}
