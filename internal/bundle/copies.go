@@ -68,7 +68,8 @@ func CopyLogs(ctx context.Context, in Input, r *redact.Redactor, opts CopyOption
 			return nil, fmt.Errorf("%s: %w", r.Name(src.Name), err)
 		}
 		if c.longLines > 0 {
-			result.Warnings = append(result.Warnings, fmt.Sprintf("%s: omitted %s longer than %d bytes: too long to redact",
+			result.Warnings = append(result.Warnings, fmt.Sprintf(
+				"%s: omitted %s longer than %d bytes: too long to redact",
 				logName(src.Name), textutil.Count(c.longLines, "line", "lines"), in.Limits.Line))
 		}
 		for _, log := range logs {

@@ -7,7 +7,7 @@ import (
 	"zlog/parser"
 )
 
-// TestCopyNames_SameBaseNameKeepsDirectories: so that a copy is of the same node as its log.
+// The directory may be all that identifies the node that wrote a log.
 func TestCopyNames_SameBaseNameKeepsDirectories(t *testing.T) {
 	for _, x := range []struct{ logs, want []string }{
 		{[]string{"host1/ziti.log", "host2/ziti.log", "host3/ctrl.log"}, []string{"host1/ziti.log", "host2/ziti.log", "ctrl.log"}},

@@ -29,7 +29,7 @@ const (
 	maxFiles         = 100_000
 )
 
-// Reader reads a bundle: an archive written by zlog, one that was repacked, or a directory. Calling it passes walk
+// Reader reads a bundle: an archive written by zlog, one that was repacked, or a directory. Calling it passes each
 // file to visit, in order. Nothing is extracted to disk.
 type Reader func(visit func(name string, r io.Reader) error) error
 

@@ -102,7 +102,7 @@ func (v *Verification) checkCitations(ctx context.Context, b Reader, m *diagnosi
 		}
 	}
 	// First compare raw lines, which is cheap, then parse the logs that still have unconfirmed citations.
-	for _, confirm := range []func(context.Context, io.Reader, map[int][]*citation) error{confirmLines, confirmRecords} {
+	for _, confirm := range confirmPasses {
 		err := b.walk(func(name string, log io.Reader) error {
 			if !slices.ContainsFunc(all, func(c *citation) bool { return c.file == name && !c.confirmed }) {
 				return nil
@@ -123,6 +123,9 @@ func (v *Verification) checkCitations(ctx context.Context, b Reader, m *diagnosi
 	}
 	return nil
 }
+
+// confirmPasses lists the ways to confirm citations in a log, cheapest first.
+var confirmPasses = []func(context.Context, io.Reader, map[int][]*citation) error{confirmLines, confirmRecords}
 
 // confirmLines confirms the citations whose first line appears verbatim in the cited line. This does not depend on the
 // parser, which may split an excerpt into records differently from the whole log.

@@ -195,7 +195,8 @@ func (w *writer) reports() ([]file, error) {
 	page := w.rep.Page
 	err := errors.Join(report.HTML(&html, page), report.Markdown(&markdown, page), report.JSON(&data, page.Result))
 	return []file{
-		textFile("report.html", html.Bytes()), textFile("report.md", markdown.Bytes()), textFile(reportFile, data.Bytes()),
+		textFile("report.html", html.Bytes()), textFile("report.md", markdown.Bytes()),
+		textFile(reportFile, data.Bytes()),
 	}, err
 }
 
@@ -276,7 +277,7 @@ func (w *writer) requote(ctx context.Context, logs []file) error {
 				byLine[e.Line], quotes[c] = append(byLine[e.Line], c), e
 			}
 		}
-		for _, confirm := range []func(context.Context, io.Reader, map[int][]*citation) error{confirmLines, confirmRecords} {
+		for _, confirm := range confirmPasses {
 			if len(quotes) == 0 {
 				break
 			}
