@@ -26,8 +26,8 @@ func TestWrap(t *testing.T) {
 	}
 }
 
-// TestNarrowTextsAreMeasuredAsOthersAre: without runewidth's table as with it.
-func TestNarrowTextsAreMeasuredAsOthersAre(t *testing.T) {
+// The fast path for narrow characters must agree with runewidth.
+func TestWidth_FastPathMatchesRunewidth(t *testing.T) {
 	texts := []string{"", "plain", "3 × 4 … 5 · 6", "✘ problem", "節点 ✘", "a\u0301b", "\u200b", "\xff", "☺️", "\t"}
 	for _, r := range narrow {
 		texts = append(texts, string(r), "a"+string(r)+"b")
