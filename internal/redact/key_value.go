@@ -30,6 +30,9 @@ func (r *Redactor) redactPairs(s string, depth int) string {
 				continue
 			}
 		}
+		if quoted && endsInQueryParam(s[:strings.LastIndex(s[:i], key)]) {
+			continue // the end of a quoted URL: Post "https://ctrl/authenticate?method=password": EOF
+		}
 		from, to := valueAfter(s, i, normalizeKey(key))
 		if from < sp.last || from >= to {
 			continue
@@ -43,6 +46,16 @@ func (r *Redactor) redactPairs(s string, depth int) string {
 		i = to - 1
 	}
 	return sp.finish()
+}
+
+// endsInQueryParam reports whether s ends in ?name= or &name=.
+func endsInQueryParam(s string) bool {
+	s, ok := strings.CutSuffix(s, "=")
+	start := len(s)
+	for start > 0 && isWordByte(s[start-1]) {
+		start--
+	}
+	return ok && start > 0 && start < len(s) && (s[start-1] == '?' || s[start-1] == '&')
 }
 
 // pairClass is like classOf for a key in free text, where o, ou and cn count only in uppercase.

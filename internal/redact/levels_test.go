@@ -56,6 +56,20 @@ func TestLevels_CommandsAndOneTimeCodes(t *testing.T) {
 	}
 }
 
+func TestLevels_KeepErrorsThatMentionCredentials(t *testing.T) {
+	lines := []string{
+		`authorization header missing Bearer prefix`,
+		`Post "https://localhost/authenticate?method=password": tls: failed to verify certificate`,
+	}
+	for _, mode := range []Mode{Secrets, Standard} {
+		for i, got := range redactLines(t, mode, lines) {
+			if got != lines[i] {
+				t.Errorf("level %s: got %s, want %s", mode, got, lines[i])
+			}
+		}
+	}
+}
+
 func TestKnownName_IsReplacedInValuesThatAreKept(t *testing.T) {
 	const sdk = `(9)[        0.020]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:429 load_identities() `
 	out := redactLines(t, Standard, []string{

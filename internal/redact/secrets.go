@@ -23,7 +23,7 @@ var secretPatterns = []struct {
 }{
 	// a whole or partial JWT: eyJhbGciOiJSUzI1NiIsImtpZCI6…
 	{"eyj", alwaysSecret, newLazyRegexp(`eyJ[A-Za-z0-9_\-]{8,}(?:\.[A-Za-z0-9_\-]*){0,4}={0,2}`)},
-	{"bearer", alwaysSecret, newLazyRegexp(`(?i)\bbearer[ :=]+"?([A-Za-z0-9._~+/\-]{6,}=*)`)},
+	{"bearer", ifNotProse, newLazyRegexp(`(?i)\bbearer[ :=]+"?([A-Za-z0-9._~+/\-]{6,}=*)`)},
 	{"basic", ifRandom, newLazyRegexp(`(?i)\bbasic ([A-Za-z0-9+/]{8,}={0,2})`)},
 	{"negotiate", alwaysSecret, newLazyRegexp(`(?i)\bnegotiate ([A-Za-z0-9+/]{16,}={0,2})`)},
 	{"digest ", alwaysSecret, newLazyRegexp(`(?i)\bdigest (username=[^\n]{8,})`)},
