@@ -28,7 +28,7 @@ func (e *env) runFollowUp(c *cobra.Command, in *inputFlags, earlier string, path
 	if err != nil {
 		return fmt.Errorf("--after %s: %w", earlier, err)
 	}
-	set, err := e.ruleSet(in.rules)
+	set, err := e.loadRules(in.rules)
 	if err != nil {
 		return err
 	}

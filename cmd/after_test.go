@@ -42,11 +42,11 @@ func TestAfter_ReportsStatusOfEarlierFindings(t *testing.T) {
 		name, earlier, log, want string
 		code                     int
 	}{
-		{"a line proves the recovery", old, copyLines(t, log, 291, 400), "✔ Resolved: ", exitOK},
-		{"the earlier report is in a ticket", ticket, copyLines(t, log, 291, 400), "✔ Resolved: ", exitOK},
-		{"the log has all from the beginning", old, log, "entering leader state", exitOK},
-		{"its lines go on", old, copyLines(t, log, 291, 300), "✘ Still present: ", exitFound},
-		{"nothing is newer", old, copyLines(t, log, 1, 290), "Export the current logs.", exitError},
+		{"recovery is logged", old, copyLines(t, log, 291, 400), "✔ Resolved: ", exitOK},
+		{"earlier report in a bundle", ticket, copyLines(t, log, 291, 400), "✔ Resolved: ", exitOK},
+		{"complete log", old, log, "entering leader state", exitOK},
+		{"errors continue", old, copyLines(t, log, 291, 300), "✘ Still present: ", exitFound},
+		{"no newer lines", old, copyLines(t, log, 1, 290), "Export the current logs.", exitError},
 		{"another node's log", old, "../testdata/logs/quorum-loss/ctrl2.log", "Include the log from ctrl1", exitError},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -56,6 +56,6 @@ func TestAfter_ReportsStatusOfEarlierFindings(t *testing.T) {
 		})
 	}
 	if _, errs, code := zlog(t, "", "diagnose", "--after", log, log); code != exitError || !strings.Contains(errs, "not a zlog JSON report or bundle") {
-		t.Errorf("a log is no report: %d %s", code, errs)
+		t.Errorf("a log was accepted as a report: %d %s", code, errs)
 	}
 }

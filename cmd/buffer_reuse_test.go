@@ -29,7 +29,7 @@ func TestAnalysis_RetainsNoParserBuffers(t *testing.T) {
 			r, poisoned := a.Begin(), 0
 			sources, errs := parser.Expand([]string{dir}, os.Stdin, a.Limits)
 			if !r.Options.Lend || len(errs) > 0 {
-				t.Fatal("nothing is lent, or nothing read: ", errs)
+				t.Fatal("buffers are not reused, or no source was opened: ", errs)
 			}
 			var all []diagnosis.Source
 			for _, src := range sources {
@@ -50,7 +50,7 @@ func TestAnalysis_RetainsNoParserBuffers(t *testing.T) {
 				t.Errorf("%s: nothing was poisoned", dir)
 			}
 			if got := normalizedJSON(t, r.Answer(all, false), dir); got != want {
-				t.Errorf("%s, slow %t, poisoned:\n%s\nas it should be:\n%s", dir, slow, got, want)
+				t.Errorf("%s, slow %t, poisoned:\n%s\nwant:\n%s", dir, slow, got, want)
 			}
 		}
 	}

@@ -28,11 +28,12 @@ type bundleFlags struct {
 func bundleCommand(e *env) *cobra.Command {
 	in, x, bf := &inputFlags{}, &redactionFlags{}, &bundleFlags{}
 	c := &cobra.Command{
-		Use:   "bundle [PATH…] -o ticket.tar.gz",
+		Use:   "bundle [PATH...] -o ticket.tar.gz",
 		Short: "Create a redacted archive of reports and related log lines",
-		Long: `Create an archive for a support ticket. It contains HTML, Markdown and JSON reports, log excerpts from every
-node, a manifest with checksums, and a checklist of what else support may need. Secrets, addresses and names are
-redacted by default; see --level. If excerpts would not reproduce the diagnosis, the whole logs are included.`,
+		Long: `Create an archive for a support ticket. It contains HTML, Markdown and JSON reports, log excerpts from
+every node, a manifest with checksums, and a checklist of what else support may need. Secrets, addresses
+and names are redacted by default; see --level. If excerpts would not reproduce the diagnosis, the whole
+logs are included.`,
 		Example: `  zlog bundle ctrl1.log ctrl2.log ctrl3.log -o ticket.tar.gz
   zlog bundle logs/ -o ticket.tar.gz --issue
   zlog bundle logs/ -o ticket.tar.gz --full --level strict

@@ -29,7 +29,7 @@ func TestBundle_IssueFitsSizeLimit(t *testing.T) {
 				t.Errorf("%v, %d bytes, want %q:\n%.300s…%s", err, len(text), c.says, text, text[max(0, len(text)-600):])
 			}
 			if out, errs, code := zlog(t, "", "bundle", "verify", file); code != exitOK {
-				t.Errorf("it does not verify: %s%s", out, errs)
+				t.Errorf("verification failed: %s%s", out, errs)
 			}
 		})
 	}
@@ -47,7 +47,7 @@ func TestBundle_ToStandardOutput(t *testing.T) {
 		t.Fatal(err, code, errs)
 	}
 	if out, errs, code := zlog(t, "", "bundle", "verify", ticket); code != exitOK {
-		t.Errorf("it does not verify: %s%s", out, errs)
+		t.Errorf("verification failed: %s%s", out, errs)
 	}
 	if _, errs, code := zlog(t, "", "bundle", "../testdata/logs/disk-full", "-o", "-", "--issue"); code != exitError || !strings.Contains(errs, "two files") {
 		t.Errorf("with --issue: %d %s", code, errs)

@@ -96,14 +96,14 @@ func TestBundleVerify_DetectsTampering(t *testing.T) {
 		want   string
 	}{
 		{"one byte of a log", func(t *testing.T, f map[string]string) { edit(t, f, log, `"level":"info"`, `"level":"infO"`) }, "logs/ctrl1.log was changed"},
-		{"one byte of a report for people", func(t *testing.T, f map[string]string) { edit(t, f, "ticket/report.html", "<h1>", "<h1> ") }, "report.html was changed"},
+		{"one byte of the HTML report", func(t *testing.T, f map[string]string) { edit(t, f, "ticket/report.html", "<h1>", "<h1> ") }, "report.html was changed"},
 		{"a log is missing", func(_ *testing.T, f map[string]string) { delete(f, log) }, "logs/ctrl1.log is missing"},
-		{"a file more", func(_ *testing.T, f map[string]string) { f["ticket/map.json"] = "{}" }, "map.json is not in the manifest"},
-		{"a log whose lines moved, its hash made right", func(t *testing.T, f map[string]string) {
+		{"an extra file", func(_ *testing.T, f map[string]string) { f["ticket/map.json"] = "{}" }, "map.json is not in the manifest"},
+		{"a log whose lines moved, with a matching checksum", func(t *testing.T, f map[string]string) {
 			f[log] = "\n" + f[log]
 			updateChecksum(t, f, log)
 		}, "does not match the report"},
-		{"a claim that points elsewhere, its hash made right", func(t *testing.T, f map[string]string) {
+		{"a claim that points elsewhere, with a matching checksum", func(t *testing.T, f map[string]string) {
 			var r diagnosis.Result
 			if err := json.Unmarshal([]byte(f[report]), &r); err != nil {
 				t.Fatal(err)
@@ -126,7 +126,7 @@ func TestBundleVerify_DetectsTampering(t *testing.T) {
 			edit(t, f, report, `"verdict": "problem"`, `"verdict": "healthy"`)
 			updateChecksum(t, f, report)
 		}, "differ from those in the manifest"},
-		{"a report that is none", func(t *testing.T, f map[string]string) {
+		{"an invalid report", func(t *testing.T, f map[string]string) {
 			f[report] = "[]"
 			updateChecksum(t, f, report)
 		}, "report.json is invalid"},
@@ -151,7 +151,7 @@ func TestBundleVerify_AcceptsRepackedBundles(t *testing.T) {
 	root := filepath.Join(t.TempDir(), "a ticket", "ticket")
 	for name, text := range files {
 		path := filepath.Join(filepath.Dir(root), name)
-		if err := errorsOf(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte(text), 0o600)); err != nil {
+		if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte(text), 0o600)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -160,7 +160,7 @@ func TestBundleVerify_AcceptsRepackedBundles(t *testing.T) {
 	}
 	var again bytes.Buffer
 	w := tar.NewWriter(&again)
-	if err := errorsOf(w.AddFS(os.DirFS(filepath.Dir(filepath.Dir(root)))), w.Close()); err != nil {
+	if err := errors.Join(w.AddFS(os.DirFS(filepath.Dir(filepath.Dir(root)))), w.Close()); err != nil {
 		t.Fatal(err)
 	}
 	packed := filepath.Join(t.TempDir(), "again.tar")
@@ -213,16 +213,16 @@ func TestBundleVerify_RejectsMalformedArchives(t *testing.T) {
 		{"nothing", nil, "EOF"},
 		{"no archive", []byte("hello, this is a log\n"), "gzip"},
 		{"cut", good[:len(good)-12], "unexpected EOF"},
-		{"a way out of the folder", archive(file("ticket/../../x", 1)), "is outside the bundle"},
+		{"path traversal", archive(file("ticket/../../x", 1)), "is outside the bundle"},
 		{"an absolute name", archive(file("/etc/passwd", 1)), "is outside the bundle"},
-		{"a name of another system", archive(file(`ticket/..\x`, 1)), "is outside the bundle"},
+		{"Windows path traversal", archive(file(`ticket/..\x`, 1)), "is outside the bundle"},
 		{"a link", archive(tar.Header{Typeflag: tar.TypeSymlink, Name: "ticket/report.json", Linkname: "/etc/passwd"}), "is not a regular file"},
 		{"a device", archive(tar.Header{Typeflag: tar.TypeChar, Name: "ticket/report.json"}), "is not a regular file"},
 		{"the same name twice", archive(file("ticket/report.json", 1), file("ticket/report.json", 1)), "appears twice"},
 		{"an empty name twice", archive(file("ticket/a", 0), file("ticket/a", 0)), "appears twice"},
 		{"a bomb", archive(file("ticket/report.json", 64<<20)), "decompresses to more than"},
 		{"no manifest", archive(file("ticket/report.json", 1)), "manifest.json is missing"},
-		{"a manifest that is none", good, "manifest.json is missing or invalid"},
+		{"an invalid manifest", good, "manifest.json is missing or invalid"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			dir := t.TempDir()

@@ -37,12 +37,12 @@ func TestClusters_DiagnosedIndependently(t *testing.T) {
 	for _, c := range cases {
 		alone := analyzeFiles(t, fixtureLogs(t, c.Name())).Result
 		if alone.Clusters != nil {
-			t.Errorf("%s alone is taken for %d clusters", c.Name(), len(alone.Clusters))
+			t.Errorf("%s alone: got %d clusters, want one", c.Name(), len(alone.Clusters))
 		}
 		row := *all
 		row.Diagnoses = slices.DeleteFunc(slices.Clone(all.Diagnoses), func(d diagnosis.Diagnosis) bool { return d.Cluster != c.Name() })
 		if got, want := findingSummary(&row), findingSummary(alone); got != want || verdicts[c.Name()] != alone.Verdict {
-			t.Errorf("%s is %s among all, and %s alone:\n%s\nwant\n%s", c.Name(), verdicts[c.Name()], alone.Verdict, got, want)
+			t.Errorf("%s: verdict is %s with the other clusters and %s alone:\n%s\nwant\n%s", c.Name(), verdicts[c.Name()], alone.Verdict, got, want)
 		}
 	}
 }

@@ -22,8 +22,8 @@ func collectCommand(e *env) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "collect",
 		Short: "Gather logs, configurations and certificates, then diagnose them",
-		Long: "Gathers logs, configurations, certificates and member lists into one archive, then diagnoses it. " +
-			"It runs read-only commands through your own journalctl, docker, podman, ssh and kubectl, and never " +
+		Long: "Gather logs, configurations, certificates and member lists into one archive, then diagnose it. " +
+			"zlog runs read-only commands through your own journalctl, docker, podman, ssh and kubectl, and never " +
 			"reads key files, databases or environment files.\n\n" +
 			"The archive is not redacted. To share it, run zlog bundle on it.\n\n" +
 			"Exit status: 0 no problems found, 1 problems found, 2 error or incomplete collection.",
@@ -37,14 +37,19 @@ func collectCommand(e *env) *cobra.Command {
 	f.StringSliceVar(&opt.Hosts, "ssh", nil, "`HOSTS` collect from these hosts over SSH")
 	f.BoolVar(&opt.Sudo, "sudo", false, "run the commands on hosts with sudo -n")
 	f.BoolVar(&opt.Kube, "kube", false, "collect from Kubernetes pods")
-	f.StringVarP(&opt.Namespace, "namespace", "n", "", "`NAME` of the Kubernetes namespace")
-	f.StringVarP(&since, "since", "S", "24h", "`TIME` from 6h or 2d ago, or from 2026-11-22 14:30 (UTC)")
-	f.StringVarP(&archive, "output", "o", "", "`FILE` to write instead of zlog-DATE-TIME.tar.gz")
+	f.StringVarP(&opt.Namespace, "namespace", "n", "", "`NAME` Kubernetes namespace")
+	f.StringVarP(&since, "since", "S", "24h", "`TIME` start at 6h or 2d ago, or at 2026-11-22 14:30 UTC")
+	f.StringVarP(&archive, "output", "o", "", "`FILE` archive to write (default zlog-DATE-TIME.tar.gz)")
 	f.BoolVar(&dryRun, "dry-run", false, "print the commands without running them")
-	f.StringArrayVar(&opt.Configs, "config", nil, "`PATH` of a configuration that is not in /var/lib")
-	f.StringVar(&opt.SSHConfig, "ssh-config", "", "`FILE` to use instead of ~/.ssh/config")
-	f.StringVar(&opt.Context, "context", "", "`NAME` of the kubectl context")
-	f.DurationVar(&opt.Timeout, "timeout", 2*time.Minute, "`DURATION` after which a command is stopped")
+	f.StringArrayVar(
+		&opt.Configs,
+		"config",
+		nil,
+		"`PATH` also collect this configuration file, if it is outside /var/lib",
+	)
+	f.StringVar(&opt.SSHConfig, "ssh-config", "", "`FILE` SSH configuration (default ~/.ssh/config)")
+	f.StringVar(&opt.Context, "context", "", "`NAME` kubectl context")
+	f.DurationVar(&opt.Timeout, "timeout", 2*time.Minute, "`DURATION` timeout for each command")
 	f.Int64Var(&opt.MaxLogBytes, "max-log", 256<<20, "`BYTES` keep at most this much of each log")
 	c.RunE = func(c *cobra.Command, _ []string) (err error) {
 		opt.Time = time.Now()

@@ -22,7 +22,7 @@ func dialCommand(e *env) *cobra.Command {
 		Short: "Find out why dials to a service fail",
 		Long: "Trace the dials of a service through the logs of the client, the routers, the controllers and the " +
 			"hosting tunneler, and report where and why they fail. Circuit events are used too, and terminator and " +
-			"edge router lists supply the names that they lack. Clocks do not need to agree.\n\n" +
+			"edge router lists supply the names of services and routers. Clocks do not need to agree.\n\n" +
 			"Without a service, list the services that were dialed. If a file or directory has the same name as the " +
 			"service, use --service.\n\n" +
 			"Exit status: 0 dials succeed, 1 dials fail, 2 unknown service, not enough data or an error.",
@@ -31,13 +31,13 @@ func dialCommand(e *env) *cobra.Command {
   zlog dial *.log`,
 	}
 	in.register(e, c)
-	kind := addOutputFlags(c, "text", "text", "json")
+	formats := addOutputFlags(c, "text", "text", "json")
 	f := c.Flags()
 	f.StringVar(&service, "service", "", "`NAME` name or ID of the service")
 	groupFlags(f, outputGroup, "service")
 	hideFlags(f, "node", "only", "skip", "baseline")
 	c.RunE = func(cc *cobra.Command, args []string) error {
-		outs, err := e.parseOutputs(kind)
+		outs, err := e.parseOutputs(formats)
 		if err != nil {
 			return err
 		}

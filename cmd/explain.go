@@ -26,16 +26,17 @@ const (
 
 func explainCommand(e *env) *cobra.Command {
 	c := &cobra.Command{
-		Use:   "explain LINE…",
-		Short: "explain a log line, phrase or error code",
-		Long: `Explains what an OpenZiti log message means, when it is harmless, what can cause it and what to do. A phrase
-or an error code is enough; if several messages contain it, they are listed. If up to 20 lines point to one
-problem together, its diagnosis follows. Without arguments, or with -, lines are read from standard input.`,
+		Use:   "explain LINE...",
+		Short: "Explain a log message",
+		Long: `Explain what an OpenZiti log message means, when it is harmless, what can cause it and what to do. A
+phrase or an error code is enough; if several messages contain it, they are listed. If up to 20 lines
+point to one problem together, its diagnosis follows. Without arguments, or with -, lines are read from
+standard input.`,
 		Example: `  zlog explain 'service 5xTq has no terminators'
   zlog explain INVALID_AUTH
   journalctl -u ziti-router -n 5 -o cat | zlog explain`,
 	}
-	kind := addOutputFlags(c, "text", "text", "json")
+	formats := addOutputFlags(c, "text", "text", "json")
 	return e.withRules(c, func(cc *cobra.Command, set *rules.Set, args []string) error {
 		if len(args) > 1 && !slices.ContainsFunc(args, func(a string) bool { return strings.Contains(a, " ") }) {
 			args = []string{strings.Join(args, " ")} // one line without quotes
@@ -47,7 +48,7 @@ problem together, its diagnosis follows. Without arguments, or with -, lines are
 			}
 			in = e.in
 		}
-		outs, err := e.parseOutputs(kind)
+		outs, err := e.parseOutputs(formats)
 		if err != nil {
 			return err
 		}
@@ -134,8 +135,15 @@ func diagnoseTogether(ctx context.Context, set *rules.Set, lines, explained []st
 // newExplanation converts an interpretation for output.
 func newExplanation(line int, in rules.Interpretation) *report.Explanation {
 	x := &report.Explanation{
-		Line: line, Severity: diagnosis.Info, Causes: []report.Cause{}, Steps: []diagnosis.Step{}, References: []string{},
-		Approximate: in.Approx, Error: in.Failure.Error, Component: in.Component, StackFrame: in.StackFrame,
+		Line:        line,
+		Severity:    diagnosis.Info,
+		Causes:      []report.Cause{},
+		Steps:       []diagnosis.Step{},
+		References:  []string{},
+		Approximate: in.Approx,
+		Error:       in.Failure.Error,
+		Component:   in.Component,
+		StackFrame:  in.StackFrame,
 	}
 	for _, c := range in.Candidates {
 		x.Candidates = append(x.Candidates, report.Candidate{ID: c.ID, Title: c.Title, Message: c.Message})

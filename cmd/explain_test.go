@@ -66,7 +66,7 @@ func TestRulesTrace_ShowsSupersededMatch(t *testing.T) {
 	}
 	var out, errOut bytes.Buffer
 	code := Main([]string{"rules", "trace", "controller-panic", log}, strings.NewReader(""), &out, &errOut, os.DirFS(".."))
-	if code != 0 || !strings.Contains(out.String(), "way 1 (certain): holds") {
+	if code != 0 || !strings.Contains(out.String(), "Variant 1 (certain) matched") {
 		t.Errorf("%d\n%s%s", code, out.String(), errOut.String())
 	}
 }
@@ -78,7 +78,7 @@ func TestExplain_PhrasesAndCodes(t *testing.T) {
 	}{
 		{"no terminators", "dial-service-no-terminators", true},
 		{"INVALID_AUTH", "client-identity-refused", true},
-		{"ROUTER_ERR_CONN_REFUSED", "router-could-not-reach-server", true},
+		{"ROUTER_ERR_CONN_REFUSED", "circuit-router-err-conn-refused", false},
 		{"context deadline exceeded", "deadline-exceeded", true},
 		{"timeout", "", true},
 		{"leadership lost", "raft-leadership-lost-committing", false},

@@ -18,7 +18,7 @@ func TestConfigFiles_SizeIsLimited(t *testing.T) {
 		t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 		var out, errOut strings.Builder
 		if code := newEnv(nil, &out, &errOut, os.DirFS("..")).run(context.Background(), args); code != exitError || !strings.Contains(errOut.String(), "exceeds the limit") {
-			t.Errorf("%v: exit code %d, said %s", args, code, errOut.String())
+			t.Errorf("%v: exit code %d, stderr: %s", args, code, errOut.String())
 		}
 	}
 }

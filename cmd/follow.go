@@ -97,7 +97,12 @@ func (e *env) runFollow(
 }
 
 // followConfig validates the flags and returns the input side of a session's configuration.
-func (e *env) followConfig(ctx context.Context, in *inputFlags, ff *followFlags, paths []string) (*follow.Config, error) {
+func (e *env) followConfig(
+	ctx context.Context,
+	in *inputFlags,
+	ff *followFlags,
+	paths []string,
+) (*follow.Config, error) {
 	switch {
 	case in.store.from != "" && in.until != "":
 		return nil, errors.New("--until cannot be used when following a log store")
@@ -118,7 +123,14 @@ func (e *env) followConfig(ctx context.Context, in *inputFlags, ff *followFlags,
 	if !a.Until.Known() {
 		return nil, errors.New("--until must include a date when used with --follow")
 	}
-	cfg := &follow.Config{Analysis: a, Paths: paths, Stdin: e.in, StateFile: ff.stateFile, Settle: ff.settle, Warn: e.warn}
+	cfg := &follow.Config{
+		Analysis:  a,
+		Paths:     paths,
+		Stdin:     e.in,
+		StateFile: ff.stateFile,
+		Settle:    ff.settle,
+		Warn:      e.warn,
+	}
 	if ff.onFinding != "" {
 		if cfg.Hook, err = follow.NewHook(ff.onFinding, ff.timeout); err != nil {
 			return nil, fmt.Errorf("--on-finding: %w", err)
@@ -156,7 +168,8 @@ func (e *env) setFollowOutputs(cfg *follow.Config, outs []output) {
 	streams := e.redirectedStreams()
 	cfg.IsOutput = func(name string) bool {
 		info, err := os.Stat(name)
-		return err == nil && slices.ContainsFunc(streams, func(t outputFile) bool { return os.SameFile(t.info, info) }) ||
+		return err == nil &&
+			slices.ContainsFunc(streams, func(t outputFile) bool { return os.SameFile(t.info, info) }) ||
 			slices.ContainsFunc(metricsFiles, func(file string) bool { return samePath(file, name) })
 	}
 }

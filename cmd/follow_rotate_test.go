@@ -67,7 +67,7 @@ func TestFollow_RotationReadsEachLineOnce(t *testing.T) {
 			f.stop(t)
 			_, r := f.events(t)
 			if got := strings.TrimSuffix(lineCounts(r), " ready.log=1"); got != c.want {
-				t.Errorf("%s, want %s; said %s", got, c.want, f.err)
+				t.Errorf("%s, want %s; stderr: %s", got, c.want, f.err)
 			}
 		})
 	}
@@ -107,11 +107,11 @@ func must(t testing.TB, err error) {
 
 func TestFollow_PicksUpNewFiles(t *testing.T) {
 	for what, c := range map[string]struct{ arg, file string }{
-		"a named file":           {"named.txt", "named.txt"},
-		"a pattern":              {"c*.log", "ctrl9.log"},
-		"a folder":               {".", "later.log"},
-		"a folder in the folder": {".", "sub/deep.log"},
-		"a folder of a pattern":  {"n*/*.log", "nodes/x.log"},
+		"a named file":               {"named.txt", "named.txt"},
+		"a pattern":                  {"c*.log", "ctrl9.log"},
+		"a directory":                {".", "later.log"},
+		"a subdirectory":             {".", "sub/deep.log"},
+		"a pattern with a directory": {"n*/*.log", "nodes/x.log"},
 	} {
 		t.Run(what, func(t *testing.T) {
 			dir, first := t.TempDir(), filepath.Join(t.TempDir(), "first.log")
@@ -136,7 +136,7 @@ func TestFollow_ResumeRepeatsNoEvents(t *testing.T) {
 		}
 		f.stop(t)
 		if f.err.String() != "" {
-			t.Errorf("said %s", f.err)
+			t.Errorf("stderr: %s", f.err)
 		}
 		events, r := f.events(t)
 		return formatEvents(events), r
@@ -161,7 +161,7 @@ func TestFollow_ResumeRepeatsNoEvents(t *testing.T) {
 		t.Errorf("rotated: %q, %s", got, lineCounts(r))
 	}
 	if src := r.Sources[0]; src.Unparsed != 0 {
-		t.Errorf("the line that was half written is not understood: %+v", src)
+		t.Errorf("the partially written line was not parsed: %+v", src)
 	}
 }
 
@@ -203,7 +203,7 @@ func TestFollow_RotationBetweenRunsReadsEachLineOnce(t *testing.T) {
 			appendTo(t, log, plainLine(5))
 		}, "ctrl.log.1=1 ctrl.log.2=3 ctrl.log=1", "ctrl.log.2=3 ctrl.log=1"},
 	} {
-		for how, want := range map[string]string{"the folder": c.want, "the log": c.alone} {
+		for how, want := range map[string]string{"the directory": c.want, "the log": c.alone} {
 			t.Run(name+", "+how, func(t *testing.T) {
 				dir, state := t.TempDir(), filepath.Join(t.TempDir(), "zlog.state")
 				log := filepath.Join(dir, "ctrl.log")
@@ -243,7 +243,7 @@ func TestFollow_RejectsInvalidStateFile(t *testing.T) {
 		f := startFollow(t, strings.NewReader(diskFullLine), "--state", state)
 		code := f.waitForExit(t)
 		if got := f.err.String(); want != "" && (code != exitError || !strings.Contains(got, want)) || want == "" && got != "" {
-			t.Errorf("%s: exit code %d, said %s", text, code, got)
+			t.Errorf("%s: exit code %d, stderr: %s", text, code, got)
 		}
 	}
 }
@@ -252,7 +252,7 @@ func TestFollow_UnwritableStateWarnsOnce(t *testing.T) {
 	f := startFollow(t, strings.NewReader(diskFullLine), "--state", filepath.Join(t.TempDir(), "none", "x"))
 	f.waitForExit(t)
 	if got := f.err.String(); strings.Count(got, "--resume: write ") != 1 || !strings.Contains(f.out.String(), "OPEN") {
-		t.Errorf("said %q and\n%s", got, f.out)
+		t.Errorf("stderr: %q and\n%s", got, f.out)
 	}
 }
 
@@ -283,13 +283,13 @@ func TestFollow_ReportsHookFailureAndTimeout(t *testing.T) {
 		f := startFollow(t, strings.NewReader(diskFullLine), "--on-finding", c.command, "--on-finding-timeout", c.timeout)
 		f.waitForExit(t)
 		if said := f.err.String(); !strings.Contains(said, c.want) || len(said) > 10<<10 {
-			t.Errorf("%s: said %.5000q, want %q", c.command, said, c.want)
+			t.Errorf("%s: stderr: %.5000q, want %q", c.command, said, c.want)
 		}
 	}
 	for command, want := range map[string]string{" ": "no command", "'x": "not closed", `x\`: "backslash", "no-such-command-here": "not found"} {
 		f := startFollow(t, strings.NewReader(diskFullLine), "--on-finding", command)
 		if code := f.waitForExit(t); code != exitError || !strings.Contains(f.err.String(), want) {
-			t.Errorf("%q: exit code %d, said %q", command, code, f.err)
+			t.Errorf("%q: exit code %d, stderr: %q", command, code, f.err)
 		}
 	}
 }

@@ -81,7 +81,7 @@ func TestFollow_ResumesLogStore(t *testing.T) {
 	run.stop(t)
 	first, report := run.events(t)
 	if report == nil || !strings.Contains(formatEvents(first), "open quorum-loss") || strings.Contains(formatEvents(first), "resolved quorum-loss") {
-		t.Fatalf("said %s, and %v", formatEvents(first), report)
+		t.Fatalf("events %s, report %v", formatEvents(first), report)
 	}
 
 	s.put(log[lost:back]...)
@@ -90,7 +90,7 @@ func TestFollow_ResumesLogStore(t *testing.T) {
 	run.stop(t)
 	second, _ := run.events(t)
 	if got := formatEvents(second); strings.Contains(got, "open quorum-loss") || !strings.Contains(got, "resolved quorum-loss") {
-		t.Errorf("what was told already was told again: %s", got)
+		t.Errorf("an event was repeated: %s", got)
 	}
 
 	s.put(`{"error":"failed to create snapshot: write /data/snapshots/2-286.tmp/meta.json: no space left on device","level":"error","msg":"failed to install snapshot","peer":"ctrl3","time":"2026-11-22T19:59:00.000Z"}`)
@@ -99,6 +99,6 @@ func TestFollow_ResumesLogStore(t *testing.T) {
 	run.stop(t)
 	third, _ := run.events(t)
 	if len(third) == 0 || strings.Contains(formatEvents(third), "quorum") {
-		t.Errorf("only the disk is new: %s", formatEvents(third))
+		t.Errorf("want only the new disk finding: %s", formatEvents(third))
 	}
 }

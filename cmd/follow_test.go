@@ -54,7 +54,7 @@ func (s *syncBuffer) wait(t testing.TB, text string) {
 		select {
 		case <-s.written:
 		case <-net:
-			t.Fatalf("%q was never said, but:\n%s", text, s)
+			t.Fatalf("timed out waiting for %q; output:\n%s", text, s)
 		}
 	}
 }
@@ -92,7 +92,7 @@ func (f *followRun) waitForExit(t testing.TB) int {
 		f.done <- code
 		return code
 	case <-time.After(waitTimeout):
-		t.Fatalf("the run does not end; it said:\n%s%s", f.out, f.err)
+		t.Fatalf("timed out waiting for the run to exit; output:\n%s%s", f.out, f.err)
 		return 0
 	}
 }
@@ -184,7 +184,7 @@ func TestFollow_IncidentOpensAndResolvesOnce(t *testing.T) {
 	f.out.wait(t, `{"event":"resolved"`)
 	appendTo(t, name, log[back:]...)
 	if code := f.stop(t); code != exitFound {
-		t.Errorf("exit code %d, want %d; said %s", code, exitFound, f.err)
+		t.Errorf("exit code %d, want %d; stderr: %s", code, exitFound, f.err)
 	}
 	events, report := f.events(t)
 	if got := formatEvents(events); strings.Count(got, "open quorum-loss") != 1 || strings.Count(got, "resolved quorum-loss") != 1 {
@@ -283,10 +283,10 @@ func BenchmarkFollow(b *testing.B) {
 		name := filepath.Join(dir, "ctrl1.log")
 		appendTo(b, name, log[:lost]...)
 		f := startFollow(b, nil, dir)
-		f.out.wait(b, "lost its quorum")
+		f.out.wait(b, "quorum")
 		began := time.Now()
 		appendTo(b, name, diskFullLine)
-		f.out.wait(b, "is full")
+		f.out.wait(b, "full")
 		took = append(took, time.Since(began))
 		f.stop(b)
 	}

@@ -3,6 +3,7 @@ package cmd
 import (
 	"bytes"
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -54,7 +55,10 @@ var commandGroups = []struct {
 	title    string
 	commands []string
 }{
-	{"Troubleshoot", []string{"diagnose", "collect", "explain", "dial", "timeline", "state", "preflight", "tui", "fleet"}},
+	{
+		"Troubleshoot",
+		[]string{"diagnose", "collect", "explain", "dial", "timeline", "state", "preflight", "tui", "fleet"},
+	},
 	{"Share", []string{"report", "bundle", "redact", "mcp"}},
 	{"Find", []string{"list", "search", "show"}},
 	{"Write", []string{"new", "check", "test", "trace"}},
@@ -122,7 +126,8 @@ func (h *helpWriter) commandList(c *cobra.Command) {
 				h.line("\n%s:", title)
 			}
 			title, listed[sub] = "", true
-			for _, l := range wrapWords(fmt.Sprintf("  %-11s ", sub.Name()), strings.Repeat(" ", 14), sub.Short, h.width) {
+			name := fmt.Sprintf("  %-11s ", sub.Name())
+			for _, l := range wrapWords(name, strings.Repeat(" ", len(name)), sub.Short, h.width) {
 				h.line("%s", l)
 			}
 		}
@@ -224,7 +229,9 @@ func (e *env) helpCommand(root *cobra.Command) *cobra.Command {
 	return &cobra.Command{
 		Use:   "help [COMMAND]",
 		Short: "Show help for a command",
-		ValidArgsFunction: func(_ *cobra.Command, args []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
+		ValidArgsFunction: func(
+			_ *cobra.Command, args []string, typed string,
+		) ([]cobra.Completion, cobra.ShellCompDirective) {
 			c, _, err := root.Find(args)
 			if err != nil {
 				return nil, cobra.ShellCompDirectiveNoFileComp
@@ -257,7 +264,7 @@ func (e *env) printMissingInput(c *cobra.Command) error {
 // flagError adds a hint to a flag parsing error: a similar flag name, the expected kind of value, or a pointer to
 // --help.
 func flagError(c *cobra.Command, err error) error {
-	if unknown, ok := err.(*pflag.NotExistError); ok { //nolint:errorlint // it comes as it is
+	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
 		names := &cobra.Command{SuggestionsMinimumDistance: 2} // reuse cobra's command suggestions
 		c.Flags().VisitAll(func(f *pflag.Flag) {
 			if !f.Hidden {
@@ -268,8 +275,9 @@ func flagError(c *cobra.Command, err error) error {
 			return fmt.Errorf("%w; did you mean --%s?", err, near[0])
 		}
 	}
-	if invalid, ok := err.(*pflag.InvalidValueError); ok { //nolint:errorlint // as above
-		if want := map[string]string{"int": "a number", "int64": "a number", "duration": "a duration such as 90s or 10m"}[invalid.GetFlag().Value.Type()]; want != "" {
+	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
+		hints := map[string]string{"int": "a number", "int64": "a number", "duration": "a duration such as 90s or 10m"}
+		if want := hints[invalid.GetFlag().Value.Type()]; want != "" {
 			return fmt.Errorf("--%s %s: want %s", invalid.GetFlag().Name, invalid.GetValue(), want)
 		}
 	}

@@ -87,15 +87,15 @@ func TestDiagnose_IncompleteLogsCauseNoFalseFindings(t *testing.T) {
 
 // undetectableCuts lists the cuts that leave no trace of the fault in any log, with the reason.
 var undetectableCuts = map[string]string{
-	"database-locked-v2.0.3: without prod3-ctrl-second.log":            "only the log of a second process on one data directory tells of it",
-	"never-joined-v2.0.3: without kyiv.log":                            "nobody else knows of a controller that was never added",
-	"two-of-one-name-v1.1.15: oslo.log without 5.25s from 40% on":      "the joins, which releases up to 1.3 tell of nowhere else",
-	"frozen-follower-text-v2.0.3: oslo.log without 19.75s from 25% on": "a leader's complaint, of which the follower that stood still has no trace in a text log",
-	"data-rolled-back: kyiv.log without the last third of its lines":   "the start on older data is the last thing that was written",
-	"clock-skew-v2.0.3: north.log without the last third of its lines": "its lines that could be compared with those of the others are gone",
-	"router-of-another-network-v1.3.3: without alien1.log":             "only a router tells that it trusts another CA; a controller sees a client that hangs up",
-	"standalone-is-added-v1.5.4: zt0.prod.log without 12s from 25% on": "the operator's command, and that it failed, of which no other log tells",
-	"removed-member-runs: prod1-ctrl.log without 21.75s from 25% on":   "the removal itself, and nothing else, was written in those seconds of silence",
+	"database-locked-v2.0.3: without prod3-ctrl-second.log":            "only the second process logs the lock",
+	"never-joined-v2.0.3: without kyiv.log":                            "no other log mentions a controller that never joined",
+	"two-of-one-name-v1.1.15: oslo.log without 5.25s from 40% on":      "versions up to 1.3 log the joins nowhere else",
+	"frozen-follower-text-v2.0.3: oslo.log without 19.75s from 25% on": "only the leader logs the frozen follower",
+	"data-rolled-back: kyiv.log without the last third of its lines":   "the restart with older data is at the end of the log",
+	"clock-skew-v2.0.3: north.log without the last third of its lines": "the lines that allow a clock comparison are removed",
+	"router-of-another-network-v1.3.3: without alien1.log":             "only the router logs the CA mismatch",
+	"standalone-is-added-v1.5.4: zt0.prod.log without 12s from 25% on": "no other log shows the failed command",
+	"removed-member-runs: prod1-ctrl.log without 21.75s from 25% on":   "only the removal was logged in that period",
 }
 
 // misleadingCuts lists the cuts that are known to produce a wrong diagnosis, with its ID. Versions up to 1.3 log little
@@ -111,14 +111,14 @@ func (want *expectation) check(t *testing.T, what string, acceptable, whole []st
 	found, key := problemIDs(r), filepath.Base(t.Name())+": "+what
 	wrong := slices.DeleteFunc(slices.Clone(found), func(id string) bool { return slices.Contains(acceptable, id) })
 	if got := strings.Join(wrong, ", "); got != misleadingCuts[key] {
-		t.Errorf("%s: %q, which is not so; known is %q", what, got, misleadingCuts[key])
+		t.Errorf("%s: false findings %q, want %q", what, got, misleadingCuts[key])
 	}
 	silent := len(found) == 0 && len(whole) > 0 && len(r.NotAssessable) == 0 && r.Verdict != diagnosis.NotAssessable
 	switch _, known := undetectableCuts[key]; {
 	case silent && !known:
-		t.Errorf("%s: nothing is said, not even what is missing", what)
+		t.Errorf("%s: neither a finding nor the missing input is reported", what)
 	case known && !silent:
-		t.Errorf("%s: something is said now; it is no longer unseen", what)
+		t.Errorf("%s: now detected; remove it from undetectableCuts", what)
 	}
 	for _, u := range r.NotAssessable {
 		if strings.HasPrefix(u.ID, "log-") && (u.Need == "" || u.Reason == "") {

@@ -7,7 +7,6 @@ import (
 
 	"zlog/internal/analysis"
 	"zlog/internal/diagnosis"
-	"zlog/internal/textutil"
 	"zlog/rules"
 )
 
@@ -59,10 +58,11 @@ func (e *env) warnHiddenFindings(r *diagnosis.Result, warned map[string]bool) {
 			continue
 		}
 		warned[f.ID] = true
-		how := "hides"
-		if f.ShownAs != "" {
-			how = "lowers to " + string(f.ShownAs)
+		finding := fmt.Sprintf(`the %s finding "%s"`, f.Severity, f.Title)
+		if f.ShownAs == "" {
+			e.warn(fmt.Sprintf("./%s hides %s; use --no-ignore to show it", f.File, finding))
+		} else {
+			e.warn(fmt.Sprintf("./%s downgrades %s to %s; use --no-ignore to restore it", f.File, finding, f.ShownAs))
 		}
-		fmt.Fprintf(e.err, "zlog: ./%s %s: %s (%s); --no-ignore shows it\n", f.File, how, textutil.Escape(f.Title), f.Severity)
 	}
 }

@@ -47,7 +47,7 @@ type env struct {
 }
 
 // errAlreadyReported ends a command with exit code 2 after it has printed its own error message.
-var errAlreadyReported = errors.New("trouble")
+var errAlreadyReported = errors.New("error already reported")
 
 // Main runs zlog with the given arguments and streams, and returns the exit code. pack holds rules.yaml and
 // pack/*/*.yaml.
@@ -135,7 +135,9 @@ func rootCommand(e *env) *cobra.Command {
 		SilenceErrors:     true,
 		Version:           version(),
 		PersistentPreRunE: func(*cobra.Command, []string) error { return e.validateColor() },
-		ValidArgsFunction: func(_ *cobra.Command, _ []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
+		ValidArgsFunction: func(
+			_ *cobra.Command, _ []string, typed string,
+		) ([]cobra.Completion, cobra.ShellCompDirective) {
 			return completePaths("", typed) // in addition to commands: "zlog c" may complete to ctrl1.log
 		},
 	}
@@ -187,7 +189,10 @@ func completeValues(c *cobra.Command, flag string, values []string) {
 func completePaths(prefix, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	found, _ := filepath.Glob(typed + "*")
 	dir, name := filepath.Split(typed)
-	found = slices.DeleteFunc(found, func(f string) bool { return name == "" && strings.HasPrefix(filepath.Base(f), ".") })
+	found = slices.DeleteFunc(
+		found,
+		func(f string) bool { return name == "" && strings.HasPrefix(filepath.Base(f), ".") },
+	)
 	if len(found) == 0 {
 		return nil, cobra.ShellCompDirectiveDefault
 	}
@@ -200,14 +205,6 @@ func completePaths(prefix, typed string) ([]cobra.Completion, cobra.ShellCompDir
 		}
 	}
 	return found, more
-}
-
-// list gives "a, b or c".
-func list(names []string) string {
-	if len(names) < 2 {
-		return strings.Join(names, "")
-	}
-	return strings.Join(names[:len(names)-1], ", ") + " or " + names[len(names)-1]
 }
 
 // mapSlice returns the result of applying to to each element of list.

@@ -19,11 +19,11 @@ import (
 func manCommand(*env) *cobra.Command {
 	return &cobra.Command{
 		Use:    "man DIR",
-		Short:  "Write the manual pages to a folder",
+		Short:  "Write the man pages to a directory",
 		Args:   cobra.ExactArgs(1),
 		Hidden: true,
 		RunE: func(c *cobra.Command, args []string) error {
-			if err := os.MkdirAll(args[0], 0o755); err != nil { //nolint:gosec // a manual is for everybody
+			if err := os.MkdirAll(args[0], 0o755); err != nil { //nolint:gosec // man pages are world-readable
 				return err
 			}
 			return walkCommands(c.Root(), func(c *cobra.Command) error {
@@ -60,12 +60,18 @@ func manPageName(c *cobra.Command) string { return strings.ReplaceAll(c.CommandP
 // manPage returns the man page for c as troff source.
 func manPage(c *cobra.Command) []byte {
 	var b bytes.Buffer
-	fmt.Fprintf(&b, ".TH %s 1 \"%s\" \"zlog %s\"\n", escapeTroff(strings.ToUpper(manPageName(c))), manDate(), escapeTroff(version()))
+	fmt.Fprintf(
+		&b,
+		".TH %s 1 \"%s\" \"zlog %s\"\n",
+		escapeTroff(strings.ToUpper(manPageName(c))),
+		manDate(),
+		escapeTroff(version()),
+	)
 	fmt.Fprintf(&b, ".SH NAME\n%s \\- %s\n", escapeTroff(manPageName(c)), escapeTroff(c.Short))
 	b.WriteString(".SH SYNOPSIS\n.nf\n")
 	switch {
 	case !c.HasParent():
-		b.WriteString(escapeTroff(c.CommandPath()) + " [PATH…] [flags]\n")
+		b.WriteString(escapeTroff(c.CommandPath()) + " [PATH...] [flags]\n")
 	case c.Runnable():
 		b.WriteString(escapeTroff(c.UseLine()) + "\n")
 	case !c.HasAvailableSubCommands():
@@ -97,9 +103,9 @@ func manPage(c *cobra.Command) []byte {
 		}
 	}
 	writeManOptions(&b, "OPTIONS", c.NonInheritedFlags())
-	writeManOptions(&b, "OPTIONS OF EVERY COMMAND", c.InheritedFlags())
+	writeManOptions(&b, "GLOBAL OPTIONS", c.InheritedFlags())
 	if !c.HasParent() {
-		b.WriteString(".SH EXIT STATUS\n" + exitStatusHelp + " 130 interrupted.\n")
+		b.WriteString(".SH EXIT STATUS\n" + exitStatusHelp + " After Ctrl-C, the status is 130.\n")
 		writeManEntries(&b, "FILES", manFiles)
 		writeManEntries(&b, "ENVIRONMENT", manEnvironment)
 	}
@@ -151,22 +157,22 @@ func writeManOptions(b *bytes.Buffer, title string, flags *pflag.FlagSet) {
 // manFiles and manEnvironment are the FILES and ENVIRONMENT sections of zlog(1).
 var (
 	manFiles = [][2]string{
-		{"/etc/zlog/rules.d/*.yaml", "rules of everybody on the machine"},
-		{"$XDG_CONFIG_HOME/zlog/rules.d/*.yaml", "your own rules; without that variable they are in ~/.config"},
-		{"./zlog.rules.yaml", "rules of the current folder; what they hide is named"},
-		{"./.zlogignore", "ids of what is accepted, one a line"},
+		{"/etc/zlog/rules.d/*.yaml", "System-wide rules."},
+		{"$XDG_CONFIG_HOME/zlog/rules.d/*.yaml", "Per-user rules. XDG_CONFIG_HOME defaults to ~/.config."},
+		{"./zlog.rules.yaml", "Rules for the current directory. Reports list any findings that they hide."},
+		{"./.zlogignore", "IDs of accepted findings, one per line."},
 	}
 	manEnvironment = [][2]string{
-		{"ZLOG_PAGER, PAGER", "what shows long texts on a terminal; less if neither is set, none if it is set to nothing or to cat"},
-		{"LESS", "options of less; FRX if it is not set"},
-		{"NO_COLOR, CLICOLOR, CLICOLOR_FORCE, TERM", "whether there are colours, if --color does not say"},
-		{"LC_ALL, LC_CTYPE, LANG", "whether the terminal knows UTF-8"},
-		{"ZLOG_FROM, ZLOG_QUERY", "the log store, and the lines in it, to read where no logs are given"},
-		{"ZLOG_STORE_TOKEN, ZLOG_STORE_API_KEY, ZLOG_STORE_USER, ZLOG_STORE_PASSWORD", "credentials for it"},
-		{"HTTPS_PROXY, HTTP_PROXY, NO_PROXY", "the way to it"},
-		{"XDG_CONFIG_HOME, HOME", "where your own rules are"},
-		{"TMUX", "set by tmux, which then takes what y copies on the screen"},
-		{"TMPDIR", "where standard input is kept if it must be read twice"},
+		{"ZLOG_PAGER, PAGER", "The pager for long output (default less). An empty value or cat disables paging."},
+		{"LESS", "Options for less (default FRX)."},
+		{"NO_COLOR, CLICOLOR, CLICOLOR_FORCE, TERM", "Control color when --color is auto."},
+		{"LC_ALL, LC_CTYPE, LANG", "With a locale that is not UTF-8, zlog prints ASCII symbols."},
+		{"ZLOG_FROM, ZLOG_QUERY", "The log store and query to use if there is no other input."},
+		{"ZLOG_STORE_TOKEN, ZLOG_STORE_API_KEY, ZLOG_STORE_USER, ZLOG_STORE_PASSWORD", "Log store credentials."},
+		{"HTTPS_PROXY, HTTP_PROXY, NO_PROXY", "Proxy settings for the log store."},
+		{"XDG_CONFIG_HOME, HOME", "The location of per-user rules."},
+		{"TMUX", "If set, the TUI copies text to the clipboard through tmux."},
+		{"TMPDIR", "The directory for temporary files, such as buffered standard input."},
 	}
 )
 
@@ -189,7 +195,8 @@ func manDate() string {
 
 // escapeTroff escapes s so that troff does not interpret any of it as a request or escape sequence.
 func escapeTroff(s string) string {
-	s = strings.NewReplacer("\t", "        ", `\`, `\e`, "-", `\-`, "'", `\(aq`, "`", `\(ga`, "^", `\(ha`, "~", `\(ti`).Replace(s)
+	s = strings.NewReplacer("\t", "        ", `\`, `\e`, "-", `\-`, "'", `\(aq`, "`", `\(ga`, "^", `\(ha`, "~", `\(ti`).
+		Replace(s)
 	lines := strings.Split(s, "\n")
 	for i, l := range lines {
 		if strings.HasPrefix(l, ".") {

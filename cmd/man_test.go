@@ -53,11 +53,11 @@ func TestEscapeTroff(t *testing.T) {
 
 // Every environment variable that the code reads must be documented in zlog(1).
 func TestMan_ListsEveryEnvironmentVariable(t *testing.T) {
-	told := ""
+	documented := ""
 	for _, e := range manEnvironment {
-		told += e[0] + ", "
+		documented += e[0] + ", "
 	}
-	asked := regexp.MustCompile(`(?:os\.Getenv|os\.LookupEnv|\benv)\("([A-Z_]+)"\)`)
+	getenv := regexp.MustCompile(`(?:os\.Getenv|os\.LookupEnv|\benv)\("([A-Z_]+)"\)`)
 	for _, dir := range []string{".", "../tui"} {
 		names, err := filepath.Glob(filepath.Join(dir, "*.go"))
 		if err != nil || len(names) == 0 {
@@ -68,9 +68,9 @@ func TestMan_ListsEveryEnvironmentVariable(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			for _, m := range asked.FindAllStringSubmatch(string(text), -1) {
-				if v := m[1]; !strings.HasSuffix(name, "_test.go") && !strings.Contains(told, v+", ") && v != "GOGC" && v != "SOURCE_DATE_EPOCH" {
-					t.Errorf("%s asks for %s", name, v)
+			for _, m := range getenv.FindAllStringSubmatch(string(text), -1) {
+				if v := m[1]; !strings.HasSuffix(name, "_test.go") && !strings.Contains(documented, v+", ") && v != "GOGC" && v != "SOURCE_DATE_EPOCH" {
+					t.Errorf("%s reads the undocumented variable %s", name, v)
 				}
 			}
 		}

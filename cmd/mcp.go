@@ -17,11 +17,11 @@ import (
 func mcpCommand(e *env) *cobra.Command {
 	in, x := &inputFlags{limits: parser.DefaultLimits()}, &redactionFlags{}
 	c := &cobra.Command{
-		Use:   "mcp PATH…",
+		Use:   "mcp PATH...",
 		Short: "Serve the logs to an AI assistant, redacted",
-		Long: `Run a Model Context Protocol server on standard input and output. Its read-only tools diagnose and search a
-redacted snapshot of the given logs, taken at startup. zlog opens no port and contacts no service, but the assistant
-may send the results to its provider.`,
+		Long: `Run a Model Context Protocol server on standard input and output. Its read-only tools diagnose and
+search a redacted snapshot of the given logs, taken at startup. zlog opens no port and contacts no
+service, but the assistant may send the results to its provider.`,
 		Example: `  zlog mcp /var/log/ziti/ --map aliases.json`,
 	}
 	x.register(c)
@@ -64,7 +64,9 @@ may send the results to its provider.`,
 				}
 				return copies.Errors, bundle.WriteMap(x.mapFile, r)
 			},
-			Query: func(ctx context.Context, args ...string) ([]byte, error) { return e.runInProcess(ctx, in.rules, args) },
+			Query: func(ctx context.Context, args ...string) ([]byte, error) {
+				return e.runInProcess(ctx, in.rules, args)
+			},
 		})
 	}
 	return c

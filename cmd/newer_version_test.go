@@ -11,7 +11,7 @@ import (
 func TestDiagnose_ReportsNewerOpenZitiVersion(t *testing.T) {
 	for name, released := range map[string]string{"healthy-join-v2.0.3": "v2.0.3", "clock-skew-v2.0.3": "v2.0.3"} {
 		dir := t.TempDir()
-		for _, log := range caseLogs(t, name) {
+		for _, log := range fixtureLogs(t, name) {
 			text, err := os.ReadFile(log)
 			if err != nil {
 				t.Fatal(err)
@@ -22,10 +22,10 @@ func TestDiagnose_ReportsNewerOpenZitiVersion(t *testing.T) {
 		}
 		const want = "These logs are from OpenZiti 2.3; this version of zlog supports up to 2.1."
 		if out, _, _ := zlog(t, "", "diagnose", dir); !strings.Contains(strings.Join(strings.Fields(out), " "), want) {
-			t.Errorf("%s: it is not said:\n%.600s", name, out)
+			t.Errorf("%s: the notice is missing:\n%.600s", name, out)
 		}
-		if out, _, _ := zlog(t, "", "diagnose", filepath.Dir(caseLogs(t, name)[0])); strings.Contains(out, "supports up to") {
-			t.Errorf("%s: it is said of %s", name, released)
+		if out, _, _ := zlog(t, "", "diagnose", filepath.Dir(fixtureLogs(t, name)[0])); strings.Contains(out, "supports up to") {
+			t.Errorf("%s: unexpected notice for %s", name, released)
 		}
 	}
 }

@@ -57,7 +57,12 @@ type outputFlags struct {
 func addOutputFlags(c *cobra.Command, defaultFormat string, formats ...string) *outputFlags {
 	o := &outputFlags{formats: formats, defaultFormat: defaultFormat}
 	f := c.Flags()
-	f.VarP(outputValue{o, ""}, "output", "o", "`FORMAT` "+list(formats)+", or a file such as "+exampleFile(formats))
+	f.VarP(
+		outputValue{o, ""},
+		"output",
+		"o",
+		"`FORMAT` "+textutil.Or(formats)+", or a file such as "+exampleFile(formats),
+	)
 	f.Var(outputValue{o, ""}, "format", "alias for --output")
 	f.Var(outputValue{o, "json"}, "json", "alias for -o json")
 	f.Lookup("json").NoOptDefVal = "true"
@@ -98,7 +103,11 @@ func (v outputValue) Set(s string) error {
 }
 
 // complete suggests formats, and file names after FORMAT=.
-func (o *outputFlags) complete(_ *cobra.Command, _ []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
+func (o *outputFlags) complete(
+	_ *cobra.Command,
+	_ []string,
+	typed string,
+) ([]cobra.Completion, cobra.ShellCompDirective) {
 	kind, file, named := strings.Cut(typed, "=")
 	if !named {
 		return o.formats, cobra.ShellCompDirectiveDefault
@@ -153,13 +162,13 @@ func (o *outputFlags) parseValue(v string) (output, error) {
 		return output{kind, v}, nil
 	}
 	if len(o.formats) < 4 {
-		return output{}, fmt.Errorf("-o %s: want %s", v, list(o.formats))
+		return output{}, fmt.Errorf("-o %s: want %s", v, textutil.Or(o.formats))
 	}
 	if end := filepath.Ext(v); end != "" && !named {
 		return output{}, fmt.Errorf("-o %s: unknown file extension %s; use a name such as %s, or FORMAT=FILE",
 			v, end, exampleFile(o.formats))
 	}
-	return output{}, fmt.Errorf("-o %s: unknown format %q; want %s, or FORMAT=FILE", v, kind, list(o.formats))
+	return output{}, fmt.Errorf("-o %s: unknown format %q; want %s, or FORMAT=FILE", v, kind, textutil.Or(o.formats))
 }
 
 // parseOutputs parses -o and registers its files with the overwrite check. Call it before reading input.

@@ -26,15 +26,15 @@ func TestParseOutputs(t *testing.T) {
 	}{
 		{"one to standard output", []string{"text"}, []output{{"text", ""}}, ""},
 		{"- is standard output", []string{"json=-"}, []output{{"json", ""}}, ""},
-		{"one for people, one for machines", []string{"text", "json=r.json"}, []output{{"text", ""}, {"json", "r.json"}}, ""},
-		{"a file's name may hold =", []string{"json=a=b"}, []output{{"json", "a=b"}}, ""},
+		{"standard output and a file", []string{"text", "json=r.json"}, []output{{"text", ""}, {"json", "r.json"}}, ""},
+		{"file name contains =", []string{"json=a=b"}, []output{{"json", "a=b"}}, ""},
 		{"two to standard output", []string{"text", "json=-"}, nil, "both write to standard output"},
 		{"two to one file", []string{"text=a", "json=./a"}, nil, "same file"},
-		{"an unknown kind", []string{"pdf"}, nil, `unknown kind "pdf"`},
-		{"no file", []string{"json="}, nil, "no file after ="},
+		{"unknown format", []string{"pdf"}, nil, `unknown format "pdf"`},
+		{"no file", []string{"json="}, nil, "missing file name after ="},
 		{"nothing", nil, []output{{"text", ""}}, ""},
-		{"a file's ending tells the kind", []string{"a/b.html", "Report.MD", "x.junit"}, []output{{"html", "a/b.html"}, {"markdown", "Report.MD"}, {"junit", "x.junit"}}, ""},
-		{"an ending that tells nothing", []string{"report.pdf"}, nil, "want one such as report.html"},
+		{"extension selects the format", []string{"a/b.html", "Report.MD", "x.junit"}, []output{{"html", "a/b.html"}, {"markdown", "Report.MD"}, {"junit", "x.junit"}}, ""},
+		{"unknown extension", []string{"report.pdf"}, nil, "use a name such as report.html"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			got, err := (&outputFlags{formats: formatNames(), defaultFormat: "text", values: c.values}).parse()
@@ -94,11 +94,11 @@ func TestProgressMeter(t *testing.T) {
 	m := &progressMeter{w: &b, size: 3_000_000_000, width: 60, start: start}
 	m.updateAt(start.Add(900*time.Millisecond), "ctrl1.log", 900_000_000)
 	if b.Len() > 0 {
-		t.Errorf("it shows within a second: %q", b.String())
+		t.Errorf("drawn within the first second: %q", b.String())
 	}
 	m.stop()
 	if b.Len() > 0 {
-		t.Errorf("it clears what it has not drawn: %q", b.String())
+		t.Errorf("cleared a line that was never drawn: %q", b.String())
 	}
 	m.updateAt(start.Add(2*time.Second), "ctrl1.log", 1_000_000_000)
 	if want := "\rreading 1.0 GB of 3.0 GB  500.0 MB/s  ctrl1.log\x1b[K"; b.String() != want {
@@ -107,7 +107,7 @@ func TestProgressMeter(t *testing.T) {
 	b.Reset()
 	m.updateAt(start.Add(2100*time.Millisecond), "ctrl1.log", 1_100_000_000)
 	if b.Len() > 0 {
-		t.Errorf("it shows again after 100 ms: %q", b.String())
+		t.Errorf("redrawn after only 100 ms: %q", b.String())
 	}
 	m.updateAt(start.Add(4*time.Second), "logs/\x1b[2J/a-name-that-is-much-too-long-for-a-line", 900_000_000)
 	if want := "\rreading 2.0 GB of 3.0 GB  500.0 MB/s  logs/\\x1b[2J/a-name-…\x1b[K"; b.String() != want {
@@ -116,10 +116,10 @@ func TestProgressMeter(t *testing.T) {
 	b.Reset()
 	m.stop()
 	if b.String() != "\r\x1b[K" {
-		t.Errorf("done writes %q", b.String())
+		t.Errorf("stop wrote %q", b.String())
 	}
 	if newProgressMeter(&b, nil, nil) != nil {
-		t.Error("a meter for what is no terminal")
+		t.Error("got a meter for a writer that is not a terminal")
 	}
 	(*progressMeter)(nil).stop()
 }
@@ -132,6 +132,6 @@ func TestRun_ReportsInterruption(t *testing.T) {
 	pack := fstest.MapFS{"rules.yaml": {Data: []byte("version: 1\n")}}
 	newEnv(strings.NewReader("{}\n"), &out, &errOut, pack).run(ctx, []string{"diagnose"})
 	if errOut.String() != "zlog: interrupted\n" || out.Len() > 0 {
-		t.Errorf("said %q and %q", errOut.String(), out.String())
+		t.Errorf("stderr: %q and %q", errOut.String(), out.String())
 	}
 }

@@ -21,7 +21,7 @@ func timedLog(node, from, to int, layout string) string {
 
 // A log that was saved twice or exported again counts once, but two nodes that log the same messages count separately.
 func TestOverlap_DuplicateLogCountsOnce(t *testing.T) {
-	const fine, coarse = `{"level":"warning","msg":"nobody knows this","time":"2026-11-22T19:%02d:%02d.%03dZ"}`, `time="2026-11-22T19:%02d:%02dZ" level=warning msg="nobody knows this" n=%[3]d`
+	const fine, coarse = `{"level":"warning","msg":"unknown warning","time":"2026-11-22T19:%02d:%02d.%03dZ"}`, `time="2026-11-22T19:%02d:%02dZ" level=warning msg="unknown warning" n=%[3]d`
 	for _, c := range []struct {
 		name    string
 		files   map[string]string
@@ -30,7 +30,7 @@ func TestOverlap_DuplicateLogCountsOnce(t *testing.T) {
 		unsure  bool
 	}{
 		{"saved again", map[string]string{"a.log": timedLog(1, 0, 100, fine), "a (1).log": timedLog(1, 0, 100, fine)}, 100, "a (1).log a.log", false},
-		{"exported anew", map[string]string{"10.log": timedLog(1, 0, 100, fine), "11.log": timedLog(1, 50, 150, fine)}, 150, "11.log 10.log", false},
+		{"exported again", map[string]string{"10.log": timedLog(1, 0, 100, fine), "11.log": timedLog(1, 50, 150, fine)}, 150, "11.log 10.log", false},
 		{"whole seconds, but texts of its own", map[string]string{"a.log": timedLog(1, 0, 400, coarse), "b.log": timedLog(1, 0, 400, coarse)}, 400, "b.log a.log", false},
 		{"two nodes", map[string]string{"a.log": timedLog(1, 0, 100, fine), "b.log": timedLog(2, 0, 100, fine)}, 200, "", false},
 		{"two nodes, or one log", map[string]string{"a.log": timedLog(1, 0, 37, coarse), "b.log": timedLog(1, 0, 37, coarse)}, 74, "", true},
@@ -83,7 +83,7 @@ func TestOverlap_SameTimestampsAreNotCopies(t *testing.T) {
 	r := analyzeFiles(t, files).Result
 	for _, s := range r.Sources {
 		if s.Repeats != "" {
-			t.Errorf("%s is taken for a copy of %s", s.Name, s.Repeats)
+			t.Errorf("%s is mistaken for a copy of %s", s.Name, s.Repeats)
 		}
 	}
 	if len(r.Nodes) != len(files) {

@@ -69,25 +69,39 @@ func (e *env) guardLogs(sources []*parser.Source) ([]*parser.Source, error) {
 		}
 		if i := slices.IndexFunc(streams, func(t outputFile) bool { return os.SameFile(t.info, info) }); i >= 0 {
 			if info.Size() > 0 && !isOwnReport(s) {
-				return nil, fmt.Errorf("%s goes into %s, which is read: write to another file", streams[i].file, name)
+				return nil, fmt.Errorf(
+					"%s is redirected to the input file %s; write to another file",
+					streams[i].file,
+					name,
+				)
 			}
-			skipErr = noLogsError(fmt.Sprintf("%s is empty: %s goes there; write to another file", name, streams[i].file))
+			skipErr = noLogsError(name + " is empty because " + streams[i].file +
+				" is redirected to it; write to another file")
 			continue
 		}
 		if isOwnReport(s) {
-			skipErr = noLogsError(name + " is no log: zlog wrote it")
+			skipErr = noLogsError(name + " is a zlog report, not a log")
 			continue
 		}
 		for _, t := range e.outputFiles {
 			if os.SameFile(t.info, info) {
-				return nil, fmt.Errorf("%s %s would replace the log %s: write to another file", t.flag, textutil.Escape(t.file), name)
+				return nil, fmt.Errorf(
+					"%s %s would overwrite the log %s; write to another file",
+					t.flag,
+					textutil.Escape(t.file),
+					name,
+				)
 			}
 		}
 		kept = append(kept, s)
 	}
 	for _, t := range e.outputFiles {
 		if t.isLog {
-			return nil, fmt.Errorf("%s %s would replace a log: write to another file", t.flag, textutil.Escape(t.file))
+			return nil, fmt.Errorf(
+				"%s %s would overwrite a log; write to another file",
+				t.flag,
+				textutil.Escape(t.file),
+			)
 		}
 	}
 	if len(kept) == 0 && skipErr != nil {

@@ -2,6 +2,7 @@ package cmd
 
 import (
 	"bytes"
+	"errors"
 	"io"
 	"os"
 	"path/filepath"
@@ -23,11 +24,11 @@ func TestOutput_NeverOverwritesALog(t *testing.T) {
 	setUp := func(t *testing.T) {
 		t.Chdir(t.TempDir())
 		for i, name := range made {
-			if err := errorsOf(os.MkdirAll(filepath.Dir(name), 0o755), os.WriteFile(name, []byte(strings.Repeat(line, i+1)), 0o600)); err != nil {
+			if err := errors.Join(os.MkdirAll(filepath.Dir(name), 0o755), os.WriteFile(name, []byte(strings.Repeat(line, i+1)), 0o600)); err != nil {
 				t.Fatal(err)
 			}
 		}
-		if err := errorsOf(os.Symlink("ctrl1.log", "soft.log"), os.Link("ctrl1.log", "hard.log"), os.Symlink("other", "folder")); err != nil {
+		if err := errors.Join(os.Symlink("ctrl1.log", "soft.log"), os.Link("ctrl1.log", "hard.log"), os.Symlink("other", "folder")); err != nil {
 			t.Skip(err)
 		}
 	}
@@ -100,13 +101,4 @@ func TestOutput_NeverOverwritesALog(t *testing.T) {
 			}
 		})
 	}
-}
-
-func errorsOf(errs ...error) error {
-	for _, err := range errs {
-		if err != nil {
-			return err
-		}
-	}
-	return nil
 }

@@ -11,17 +11,18 @@ import (
 
 func preflightCommand(e *env) *cobra.Command {
 	in, c := &inputFlags{}, &cobra.Command{
-		Use:   "preflight [PATH…]",
+		Use:   "preflight [PATH...]",
 		Short: "Check whether a controller can safely join a cluster",
-		Long: "Checks whether a controller can safely join a cluster. Provide the configurations and certificates of " +
+		Long: "Check whether a controller can safely join a cluster. Provide the configurations and certificates of " +
 			"the joining controller and a member, the leader's member list, their logs, or an archive from zlog " +
-			"collect. Without --joiner, it checks the controller that is uninitialized or not in the member list.\n\n" +
+			"collect. Without --joiner, zlog checks the controller that is uninitialized or not " +
+			"in the member list.\n\n" +
 			"Exit status: 0 no problems found, 1 problems found, 2 error or no joining controller.",
 		Example: `  zlog preflight ctrl1.yml ctrl2.yml pki/ ctrl1-members.txt
   zlog preflight --joiner ctrl3 ctrl1.log ctrl2.log ctrl3.log`,
 	}
 	in.register(e, c)
-	joiner := c.Flags().String("joiner", "", "`NAME` of the controller that is to join")
+	joiner := c.Flags().String("joiner", "", "`NAME` name of the joining controller")
 	hideFlags(c.Flags(), "node")
 	return e.withAnalysis(c, in, []string{"text", "json"}, func(o *analysis.Outcome, outs []output) error {
 		result, err := preflight.Run(o, *joiner)

@@ -94,7 +94,8 @@ func (m *progressMeter) show(now time.Time, text string) {
 // updateDownload shows how many lines and bytes have been downloaded from a log store.
 func (m *progressMeter) updateDownload(done, all, wire int64) {
 	if took := time.Since(m.start); took >= meterDelay {
-		m.show(time.Now(), fmt.Sprintf("fetching: %d of %d stored lines  %s, %s/s", done, all, report.Bytes(wire), report.Bytes(int64(float64(wire)/took.Seconds()))))
+		m.show(time.Now(), fmt.Sprintf("downloading %d of %d lines  %s, %s/s",
+			done, all, report.Bytes(wire), report.Bytes(int64(float64(wire)/took.Seconds()))))
 	}
 }
 
@@ -102,7 +103,7 @@ func (m *progressMeter) updateDownload(done, all, wire int64) {
 func (m *progressMeter) statusLine(took time.Duration) string {
 	done := m.total
 	if m.pipeTimer != nil && m.name == "-" && took >= openPipeDelay {
-		return fmt.Sprintf("still reading, %s so far; Ctrl-C shows the answer up to here", report.Bytes(done))
+		return fmt.Sprintf("still reading, %s so far; press Ctrl-C to stop and diagnose", report.Bytes(done))
 	}
 	s := "reading " + report.Bytes(done)
 	if m.size >= done && m.size > 0 {

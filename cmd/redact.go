@@ -21,7 +21,7 @@ func redactCommand(e *env) *cobra.Command {
 	in, x := &inputFlags{limits: parser.DefaultLimits()}, &redactionFlags{}
 	dir := ""
 	c := &cobra.Command{
-		Use:   "redact [PATH…] -o DIR",
+		Use:   "redact [PATH...] -o DIR",
 		Short: "Remove secrets, addresses and names from logs",
 		Long: `Copy logs to a directory, replacing secrets, addresses, hostnames and other names with aliases such as
 host-2 and router-1. A value gets the same alias in every file, and line numbers are preserved, so the copies produce
@@ -99,6 +99,11 @@ func (e *env) printCopySummary(s redact.Summary, dir string) {
 		for _, c := range redact.Classes(src.Classes) {
 			counts = append(counts, fmt.Sprintf("%d %s", src.Classes[c], c))
 		}
-		fmt.Fprintf(e.err, "  %-24s %s\n", textutil.Escape(src.Name), cmp.Or(strings.Join(counts, ", "), "nothing to redact"))
+		fmt.Fprintf(
+			e.err,
+			"  %-24s %s\n",
+			textutil.Escape(src.Name),
+			cmp.Or(strings.Join(counts, ", "), "nothing to redact"),
+		)
 	}
 }

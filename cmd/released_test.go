@@ -30,9 +30,9 @@ func TestReleased_Flags(t *testing.T) {
 			case f == nil:
 				t.Errorf("%s --%s is gone", command, name)
 			case f.Shorthand != letter && letter != "":
-				t.Errorf("%s -%s is --%s no more", command, letter, name)
+				t.Errorf("%s -%s is no longer short for --%s", command, letter, name)
 			case (f.NoOptDefVal != "") != without:
-				t.Errorf("%s --%s: with a value, or without one, as it was not before", command, name)
+				t.Errorf("%s --%s: whether it takes a value has changed", command, name)
 			}
 			seen++
 		}
@@ -52,7 +52,7 @@ func TestReleased_RuleIDs(t *testing.T) {
 	set, seen := loadBuiltinRules(t), 0
 	for id := range strings.FieldsSeq(string(list)) {
 		if seen++; set.Signature(id) == nil && set.Diagnosis(id) == nil {
-			t.Errorf("%s is gone: the rule that took its place needs it in was:", id)
+			t.Errorf("%s no longer resolves; list it as a former ID of its replacement", id)
 		}
 	}
 	if seen < 1000 {

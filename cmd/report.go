@@ -25,11 +25,11 @@ func reportCommand(e *env) *cobra.Command {
 	in, x := &inputFlags{}, &redactionFlags{}
 	timestamp, briefSize := "", 0
 	c := &cobra.Command{
-		Use:   "report [PATH…] -o FILE…",
+		Use:   "report [PATH...] -o FILE...",
 		Short: "Write an HTML, Markdown, JSON, SARIF or JUnit report",
-		Long: `Diagnose the logs and write a report to each output file. The extension selects the format: .html, .md, .json,
-.sarif, .xml, .junit or .txt. To use another extension, write FORMAT=FILE. Secrets, addresses and names are redacted
-by default; see --level. The same logs always produce the same report.
+		Long: `Diagnose the logs and write a report to each output file. The extension selects the format: .html, .md,
+.json, .sarif, .xml, .junit or .txt. To use another extension, write FORMAT=FILE. Secrets, addresses and
+names are redacted by default; see --level. The same logs always produce the same report.
 
 -o brief writes a short summary in Markdown, to paste into a chat, a forum post or an AI assistant.`,
 		Example: `  zlog report ctrl1.log ctrl2.log ctrl3.log -o report.html -o report.md
@@ -79,7 +79,7 @@ by default; see --level. The same logs always produce the same report.
 			}
 		}
 		if slices.ContainsFunc(outs, func(o output) bool { return o.format == briefFormat }) {
-			set, err := e.ruleSet(in.rules)
+			set, err := e.loadRules(in.rules)
 			if err != nil {
 				return err
 			}

@@ -123,9 +123,14 @@ func looksLikePath(word string) bool {
 }
 
 // commandSynonyms maps command names from other tools to the zlog command to suggest.
-var commandSynonyms = map[string]string{"tail": "zlog -f", "follow": "zlog -f", "watch": "zlog -f", "monitor": "zlog -f", "browse": "zlog tui", "view": "zlog tui", "open": "zlog tui", "ui": "zlog tui",
-	"less": "zlog tui", "cat": "zlog", "read": "zlog", "run": "zlog", "scan": "zlog", "parse": "zlog", "grep": "zlog rules search", "search": "zlog rules search", "find": "zlog rules search",
-	"list": "zlog rules list", "export": "zlog report", "html": "zlog report", "ticket": "zlog bundle", "anonymize": "zlog redact", "anonymise": "zlog redact", "sanitize": "zlog redact"}
+var commandSynonyms = map[string]string{
+	"cat": "zlog", "read": "zlog", "run": "zlog", "scan": "zlog", "parse": "zlog",
+	"tail": "zlog -f", "follow": "zlog -f", "watch": "zlog -f", "monitor": "zlog -f",
+	"browse": "zlog tui", "view": "zlog tui", "open": "zlog tui", "ui": "zlog tui", "less": "zlog tui",
+	"grep": "zlog rules search", "search": "zlog rules search", "find": "zlog rules search", "list": "zlog rules list",
+	"export": "zlog report", "html": "zlog report", "ticket": "zlog bundle",
+	"anonymize": "zlog redact", "anonymise": "zlog redact", "sanitize": "zlog redact",
+}
 
 // unknownCommandError returns an error that suggests a similar command. If there is none, detail is appended to the
 // message.

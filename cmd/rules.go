@@ -33,7 +33,7 @@ recipe is a procedure that their steps can share. To write your own, see docs/fi
 func (e *env) withRules(c *cobra.Command, run func(*cobra.Command, *rules.Set, []string) error) *cobra.Command {
 	extra := c.Flags().StringSlice("rules", nil, "`FILE` load additional rules from a file or directory")
 	c.RunE = func(cc *cobra.Command, args []string) error {
-		set, err := e.ruleSet(*extra)
+		set, err := e.loadRules(*extra)
 		if err != nil {
 			return err
 		}

@@ -21,7 +21,7 @@ func rulesCoverageCommand(e *env) *cobra.Command {
 diagnosis. A case is a directory with logs and an expect.json file.`,
 		Args: cobra.NoArgs,
 	}
-	kind := addOutputFlags(c, "text", "text", "json")
+	formats := addOutputFlags(c, "text", "text", "json")
 	dir := c.Flags().String("cases", filepath.Join("testdata", "logs"), "`DIR` the directory that holds the cases")
 	return e.withRules(c, func(_ *cobra.Command, set *rules.Set, _ []string) error {
 		cases, err := ruletest.ReadCases(*dir)
@@ -29,7 +29,7 @@ diagnosis. A case is a directory with logs and an expect.json file.`,
 			return err
 		}
 		coverage := set.Cover(cases)
-		return e.writeAsSelected(kind, coverage, func() error { return e.printCoverage(coverage, *dir, len(cases)) })
+		return e.writeAsSelected(formats, coverage, func() error { return e.printCoverage(coverage, *dir, len(cases)) })
 	})
 }
 

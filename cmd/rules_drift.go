@@ -22,7 +22,7 @@ func rulesDriftCommand(e *env) *cobra.Command {
 		Example: "  zlog rules drift --source ~/src/ziti --source ~/src/raft",
 		Args:    cobra.NoArgs,
 	}
-	kind := addOutputFlags(c, "text", "text", "json")
+	formats := addOutputFlags(c, "text", "text", "json")
 	roots := c.Flags().StringSlice("source", nil, "`DIR` a directory of Go source; can be repeated")
 	all := c.Flags().Bool("all", false, "list every text, not only those that are gone")
 	_ = c.MarkFlagRequired("source")
@@ -31,7 +31,7 @@ func rulesDriftCommand(e *env) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		return e.writeAsSelected(kind, r, func() error { return e.printDrift(r, *all) })
+		return e.writeAsSelected(formats, r, func() error { return e.printDrift(r, *all) })
 	})
 }
 

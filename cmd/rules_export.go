@@ -21,7 +21,7 @@ func rulesExportCommand(e *env) *cobra.Command {
 	var filter ruleFilter
 	var file string
 	c := &cobra.Command{
-		Use:   "export --to LANGUAGE [ID…]",
+		Use:   "export --to LANGUAGE [ID...]",
 		Short: "Export rules as queries or alerts for a log store",
 		Long: `Export signatures, and diagnoses that depend only on log lines, as queries,
 alerting rules or Sigma rules.
@@ -40,9 +40,11 @@ matches, or --skip to omit such rules.`,
 	}
 	c.Flags().StringVar(&x.To, "to", "", "`LANGUAGE` "+strings.Join(export.Languages, ", "))
 	c.Flags().StringVarP(&file, "output", "o", "", "`FILE` write to FILE")
-	c.Flags().StringVar(&x.Selector, "selector", "", "`FILTER` stream filter; {app=\"ziti-controller\"} by default, none in Elasticsearch")
+	c.Flags().StringVar(&x.Selector, "selector", "",
+		"`FILTER` stream filter; {app=\"ziti-controller\"} by default, none in Elasticsearch")
 	c.Flags().StringVar(&x.Node, "node-label", "node", "`LABEL` label that identifies the node")
-	c.Flags().StringVar(&x.Cluster, "cluster-label", "", "`LABEL` label that identifies the cluster, if there are several")
+	c.Flags().StringVar(&x.Cluster, "cluster-label", "",
+		"`LABEL` label that identifies the cluster, if there are several")
 	c.Flags().DurationVar(&x.Window, "window", x.Window, "`TIME` alert lookback if the rule sets none (default 10m)")
 	c.Flags().StringVar(&x.Keyword, "keyword", "", "`SUFFIX` suffix of Elasticsearch keyword fields, such as .keyword")
 	c.Flags().BoolVar(&x.Weaken, "weaken", false, "omit conditions that the language cannot express")
@@ -65,8 +67,11 @@ matches, or --skip to omit such rules.`,
 		var refused export.Losses
 		switch {
 		case errors.As(err, &refused):
-			return fmt.Errorf("%s cannot express these conditions; use --weaken to omit them or --skip to omit the rules\n%w",
-				x.To, err)
+			return fmt.Errorf(
+				"%s cannot express these conditions; use --weaken to omit them or --skip to omit the rules\n%w",
+				x.To,
+				err,
+			)
 		case err != nil:
 			e.warnLosses(losses)
 			return fmt.Errorf("--to %s: %w", x.To, err)
@@ -74,7 +79,9 @@ matches, or --skip to omit such rules.`,
 		e.warnLosses(losses)
 		for _, id := range ids {
 			if current := set.Now(id); current[0] != id && set.Diagnosis(id) == nil {
-				e.warn(id + " has been replaced by " + textutil.And(current) + "; update any references to the old name")
+				e.warn(
+					id + " has been replaced by " + textutil.And(current) + "; update any references to the old name",
+				)
 			}
 		}
 		if filter.alertsOnly {
@@ -133,7 +140,8 @@ type ruleFilter struct {
 
 func (f *ruleFilter) register(c *cobra.Command) {
 	c.Flags().StringVar(&f.kind, "kind", "", "`KIND` signature or diagnosis")
-	c.Flags().StringVar(&f.category, "category", "", "`CATEGORY` such as raft or mesh; for diagnoses, fault, transient or client")
+	c.Flags().StringVar(&f.category, "category", "",
+		"`CATEGORY` such as raft or mesh; for diagnoses, fault, transient or client")
 	c.Flags().StringVar(&f.severity, "severity", "", "`LEVEL` info, warning, error or critical")
 	completeValues(c, "kind", []string{"signature", "diagnosis"})
 	completeValues(c, "severity", []string{"info", "warning", "error", "critical"})
@@ -150,7 +158,12 @@ func (f *ruleFilter) entries(set *rules.Set) ([]catalog.Entry, error) {
 	if err := validateFilterValue("--kind", f.kind, all, func(r catalog.Entry) string { return r.Kind }); err != nil {
 		return nil, err
 	}
-	if err := validateFilterValue("--category", f.category, all, func(r catalog.Entry) string { return r.Category }); err != nil {
+	if err := validateFilterValue(
+		"--category",
+		f.category,
+		all,
+		func(r catalog.Entry) string { return r.Category },
+	); err != nil {
 		return nil, err
 	}
 	rows := []catalog.Entry{}
@@ -158,7 +171,8 @@ func (f *ruleFilter) entries(set *rules.Set) ([]catalog.Entry, error) {
 		if f.alertsOnly && !justifiesAlert(set, r) {
 			continue
 		}
-		if (f.kind == "" || r.Kind == f.kind) && (f.category == "" || r.Category == f.category) && (f.severity == "" || string(r.Severity) == f.severity) {
+		if (f.kind == "" || r.Kind == f.kind) && (f.category == "" || r.Category == f.category) &&
+			(f.severity == "" || string(r.Severity) == f.severity) {
 			rows = append(rows, r)
 		}
 	}
@@ -183,7 +197,8 @@ func (f *ruleFilter) predicate(set *rules.Set, ids []string) (func(kind, id stri
 	}
 	picked := map[string]bool{}
 	for _, r := range rows {
-		if len(ids) == 0 || slices.ContainsFunc(set.Was(r.ID), func(id string) bool { return slices.Contains(ids, id) }) {
+		if len(ids) == 0 ||
+			slices.ContainsFunc(set.Was(r.ID), func(id string) bool { return slices.Contains(ids, id) }) {
 			picked[r.Kind+" "+r.ID] = true
 		}
 	}

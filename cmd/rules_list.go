@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"zlog/internal/textutil"
 	"zlog/rules"
 	"zlog/rules/catalog"
 	"zlog/rules/ruletest"
@@ -24,7 +25,7 @@ func rulesListCommand(e *env) *cobra.Command {
 	filter.register(c)
 	c.Flags().Lookup("kind").Usage = "`KIND` signature, diagnosis or recipe"
 	text := c.Flags().String("text", "", "`TEXT` list only rules whose ID, title or matched text contains TEXT")
-	kind := addOutputFlags(c, "text", "text", "json")
+	formats := addOutputFlags(c, "text", "text", "json")
 	return e.withRules(c, func(_ *cobra.Command, set *rules.Set, _ []string) (err error) {
 		entries := catalog.Recipes(set)
 		if filter.kind != "recipe" {
@@ -33,22 +34,22 @@ func rulesListCommand(e *env) *cobra.Command {
 			}
 		}
 		entries = slices.DeleteFunc(entries, func(r catalog.Entry) bool { return !r.Contains(*text) })
-		return e.printRules(catalog.WithAliases(set, entries), kind)
+		return e.printRules(catalog.WithAliases(set, entries), formats)
 	})
 }
 
 func rulesSearchCommand(e *env) *cobra.Command {
 	c := &cobra.Command{
-		Use:     "search WORD…",
+		Use:     "search WORD...",
 		Short:   "Find rules and recipes by keyword or log message",
 		Example: "  zlog rules search quorum\n  zlog rules search 'log not found'",
 		Args:    cobra.MinimumNArgs(1),
 	}
 	limit := c.Flags().Int("most", 20, "`N` the maximum number of results")
-	kind := addOutputFlags(c, "text", "text", "json")
+	formats := addOutputFlags(c, "text", "text", "json")
 	return e.withRules(c, func(cc *cobra.Command, set *rules.Set, words []string) error {
 		found := catalog.Search(set, strings.Join(words, " "), ruletest.Reader(cc.Context(), nil), *limit)
-		return e.printRules(found, kind)
+		return e.printRules(found, formats)
 	})
 }
 
@@ -61,11 +62,11 @@ func validateFilterValue(flag, value string, entries []catalog.Entry, field func
 	if value == "" || seen[value] {
 		return nil
 	}
-	return fmt.Errorf("invalid %s %q; use %s", flag, value, list(slices.Sorted(maps.Keys(seen))))
+	return fmt.Errorf("invalid %s %q; use %s", flag, value, textutil.Or(slices.Sorted(maps.Keys(seen))))
 }
 
-func (e *env) printRules(entries []catalog.Entry, kind *outputFlags) error {
-	return e.writeAsSelected(kind, entries, func() error {
+func (e *env) printRules(entries []catalog.Entry, formats *outputFlags) error {
+	return e.writeAsSelected(formats, entries, func() error {
 		if len(entries) == 0 {
 			_, err := fmt.Fprintln(e.out, "No rules match.")
 			return err

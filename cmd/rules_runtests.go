@@ -11,13 +11,13 @@ import (
 
 func rulesTestCommand(e *env) *cobra.Command {
 	c := &cobra.Command{
-		Use:   "test [FILE…]",
+		Use:   "test [FILE...]",
 		Short: "Run the samples and tests in rule files",
 		Long: `Run the samples and tests in the given rule files or, without arguments, in the built-in rules. The exit
 status is 1 if any of them fails, and 2 if a rule file is invalid.`,
 		Example: "  zlog rules test\n  zlog rules test zlog.rules.yaml",
 	}
-	kind := addOutputFlags(c, "text", "text", "json")
+	formats := addOutputFlags(c, "text", "text", "json")
 	c.RunE = func(cc *cobra.Command, paths []string) error {
 		set, files, err := e.loadNamedRules(paths)
 		if err != nil {
@@ -36,7 +36,7 @@ status is 1 if any of them fails, and 2 if a rule file is invalid.`,
 		if len(r.Failed)+r.FailedTests() > 0 {
 			e.exitCode = exitFound
 		}
-		return e.writeAsSelected(kind, r, func() error { return e.printTests(r) })
+		return e.writeAsSelected(formats, r, func() error { return e.printTests(r) })
 	}
 	return c
 }

@@ -16,7 +16,7 @@ import (
 func rulesTraceCommand(e *env) *cobra.Command {
 	in := &inputFlags{}
 	c := &cobra.Command{
-		Use:     "trace ID PATH…",
+		Use:     "trace ID PATH...",
 		Aliases: []string{"explain"},
 		Short:   "Show why a rule does or does not match",
 		Long: `For a diagnosis, show each step of each variant with the line that satisfied it, or with the closest line

@@ -241,7 +241,7 @@ func TestSharing_NoSecretInAnyOutput(t *testing.T) {
 	if left, err := os.ReadDir(temp); err != nil || len(left) > 0 {
 		t.Errorf("%d temporary files are left, %v", len(left), err)
 	}
-	texts := map[string]string{"what was said": said}
+	texts := map[string]string{"stdout and stderr": said}
 	err := filepath.WalkDir(out, func(path string, d os.DirEntry, err error) error {
 		if err != nil || d.IsDir() {
 			return err
@@ -309,7 +309,7 @@ func TestSharing_MapFileIsPrivate(t *testing.T) {
 		}
 		for _, s := range []string{secrets[0], secrets[5], secrets[7], secrets[10]} {
 			if !strings.Contains(string(data), s) {
-				t.Errorf("%s: the map does not give %q back", command, s)
+				t.Errorf("%s: the map does not contain %q", command, s)
 			}
 		}
 		if command == "bundle" {

@@ -18,7 +18,8 @@ func renameDescriptorSources(r *diagnosis.Result) {
 	names := map[string]string{}
 	var taken []string
 	for _, s := range r.Sources {
-		if descriptorPath.MatchString(s.Name) && s.Node != "" && !strings.HasSuffix(s.Name, "/"+s.Node) && !slices.Contains(taken, s.Node) {
+		identified := s.Node != "" && !strings.HasSuffix(s.Name, "/"+s.Node)
+		if descriptorPath.MatchString(s.Name) && identified && !slices.Contains(taken, s.Node) {
 			names[s.Name] = s.Node
 			taken = append(taken, s.Node)
 		}

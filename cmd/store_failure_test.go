@@ -65,7 +65,7 @@ func TestStore_ReportsPossiblyRejectedLines(t *testing.T) {
 		t.Fatal(err)
 	}
 	if x, y := fmt.Sprint(problemIDs(want.Result)), fmt.Sprint(problemIDs(got.Result)); x != y || x == "[]" {
-		t.Errorf("said %s, and of a store that takes all lines %s", y, x)
+		t.Errorf("findings = %s, want %s", y, x)
 	}
 	for _, s := range got.Result.Sources {
 		if len(s.Gaps) == 0 || !strings.Contains(s.Gaps[0].Reason, "index mapping") {

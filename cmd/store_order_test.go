@@ -28,7 +28,7 @@ func TestStore_MisdatedLineKeepsItsPosition(t *testing.T) {
 		slices.SortStableFunc(h.lines, func(a, b logstore.Line) int { return cmp.Compare(a.Time, b.Time) })
 		got, _ := analyzeStore(t, h)
 		if x, y := fmt.Sprint(want.Verdict, problemIDs(want)), fmt.Sprint(got.Verdict, problemIDs(got)); x != y {
-			t.Errorf("%s: said %s, and with the right times %s", name, y, x)
+			t.Errorf("%s: got %s, want %s", name, y, x)
 		}
 	}
 	if moved < 4 {

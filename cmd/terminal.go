@@ -24,7 +24,7 @@ func (e *env) validateColor() error {
 		e.color = "never"
 	}
 	if !slices.Contains(colorModes, e.color) {
-		return fmt.Errorf("--color %q: want %s", e.color, list(colorModes))
+		return fmt.Errorf("--color %q: want %s", e.color, textutil.Or(colorModes))
 	}
 	return nil
 }

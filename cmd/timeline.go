@@ -15,7 +15,7 @@ import (
 
 func timelineCommand(e *env) *cobra.Command {
 	in, c := &inputFlags{}, &cobra.Command{
-		Use:   "timeline [PATH…]",
+		Use:   "timeline [PATH...]",
 		Short: "Show events over time, with one column per node",
 		Example: `  zlog timeline ctrl1.log ctrl2.log ctrl3.log
   zlog timeline --since 2026-11-22T19:34:00Z -o json support-bundle.tar.gz
@@ -40,7 +40,11 @@ func timelineCommand(e *env) *cobra.Command {
 }
 
 // filterTimeline returns only the named node and its events.
-func filterTimeline(nodes []diagnosis.Node, moments []diagnosis.Moment, name string) ([]diagnosis.Node, []diagnosis.Moment) {
+func filterTimeline(
+	nodes []diagnosis.Node,
+	moments []diagnosis.Moment,
+	name string,
+) ([]diagnosis.Node, []diagnosis.Moment) {
 	kept := []diagnosis.Moment{}
 	for _, m := range moments {
 		if slices.Contains(strings.Split(m.Node, ", "), name) {
@@ -53,19 +57,20 @@ func filterTimeline(nodes []diagnosis.Node, moments []diagnosis.Moment, name str
 
 func stateCommand(e *env) *cobra.Command {
 	in, c := &inputFlags{}, &cobra.Command{
-		Use:   "state [PATH…]",
+		Use:   "state [PATH...]",
 		Short: "Show each node's role and connections at a given time",
 		Example: `  zlog state --at 2026-11-22T19:34:50Z ctrl1.log ctrl2.log ctrl3.log
   zlog state --at end logs/`,
 	}
 	in.register(e, c)
-	at := c.Flags().String("at", "end", "`TIME` in any form that --since accepts, or end")
+	at := c.Flags().String("at", "end", "`TIME` the time to show: end, or any time that --since accepts")
 	return e.withAnalysis(c, in, []string{"text", "json"}, func(o *analysis.Outcome, outs []output) error {
 		when, err := parseAtFlag(o, *at)
 		if err != nil {
 			return err
 		}
-		states := slices.DeleteFunc(append([]diagnosis.State{}, o.Story.At(when)...), func(s diagnosis.State) bool { return in.node != "" && s.Node != in.node })
+		otherNode := func(s diagnosis.State) bool { return in.node != "" && s.Node != in.node }
+		states := slices.DeleteFunc(append([]diagnosis.State{}, o.Story.At(when)...), otherNode)
 		return e.writeJSONOrText(outs, map[string]any{"at": diagnosis.Time{Time: when}, "nodes": states}, func() error {
 			return report.States(e.out, states, when, o.Story.Begin(), o.Story.End(), terminalWidth(e.out))
 		})
@@ -74,11 +79,16 @@ func stateCommand(e *env) *cobra.Command {
 
 // withAnalysis makes c analyze its input and pass the outcome to run. Findings do not affect the exit code unless run
 // sets it.
-func (e *env) withAnalysis(c *cobra.Command, in *inputFlags, formats []string, run func(*analysis.Outcome, []output) error) *cobra.Command {
-	kind := addOutputFlags(c, "text", formats...)
+func (e *env) withAnalysis(
+	c *cobra.Command,
+	in *inputFlags,
+	formats []string,
+	run func(*analysis.Outcome, []output) error,
+) *cobra.Command {
+	outputs := addOutputFlags(c, "text", formats...)
 	hideFlags(c.Flags(), "only", "skip", "baseline")
 	c.RunE = func(cc *cobra.Command, args []string) error {
-		outs, err := e.parseOutputs(kind)
+		outs, err := e.parseOutputs(outputs)
 		if err != nil {
 			return err
 		}

@@ -18,6 +18,7 @@ import (
 	"zlog/internal/bundle"
 	"zlog/internal/diagnosis"
 	"zlog/internal/report"
+	"zlog/internal/textutil"
 	"zlog/parser"
 	"zlog/tui"
 	"zlog/tui/loader"
@@ -32,7 +33,7 @@ type tuiFlags struct {
 func tuiCommand(e *env) *cobra.Command {
 	in, sf := &inputFlags{}, &tuiFlags{}
 	c := &cobra.Command{
-		Use:   "tui [PATH…]",
+		Use:   "tui [PATH...]",
 		Short: "Browse findings and logs interactively",
 		Long: `Browse the findings, the logs behind them and the timeline. Press ? for a list of keys.
 Logs can be piped in. Without a terminal, the report is printed instead.`,
@@ -52,8 +53,8 @@ func (sf *tuiFlags) register(c *cobra.Command) {
 	f.BoolVar(&sf.plain, "plain", false, "use a line-based interface, for screen readers and dumb terminals")
 	f.BoolVar(&sf.noMouse, "no-mouse", false, "do not capture the mouse (the default)")
 	_ = f.MarkHidden("no-mouse") // it is now the default
-	f.StringVar(&sf.at, "at", "", "start at `FILE:LINE`")
-	f.StringVar(&sf.filter, "filter", "", "start with a filter of these `TERMS`")
+	f.StringVar(&sf.at, "at", "", "`FILE:LINE` open the log view at this line")
+	f.StringVar(&sf.filter, "filter", "", "`TERMS` start with this filter applied")
 	f.BoolVar(&sf.ascii, "ascii", false, "use only ASCII characters (the default without a UTF-8 locale)")
 	groupFlags(f, inputGroup, "follow")
 	groupFlags(f, outputGroup, "at", "filter", "plain", "ascii")
@@ -67,13 +68,13 @@ func (e *env) runTUI(c *cobra.Command, in *inputFlags, sf *tuiFlags, paths []str
 	if len(paths) == 0 && in.store.from == "" && isTerminal(e.in) {
 		return e.printMissingInput(c)
 	}
-	for flag, v := range map[string]string{"since": in.since, "until": in.until} {
-		if _, err := analysis.ParseWhen(v); err != nil {
-			return fmt.Errorf("--%s %w", flag, err)
-		}
+	if _, _, err := in.timeWindow(); err != nil {
+		return err
 	}
 	if in.store.from != "" && sf.follow {
-		return errors.New("tui --follow supports only files and pipes; to follow a log store, use zlog diagnose --follow")
+		return errors.New(
+			"tui --follow supports only files and pipes; to follow a log store, use zlog diagnose --follow",
+		)
 	}
 	keys, done, err := e.openKeyboard()
 	if err != nil || !isTTY(e.out) {
@@ -134,7 +135,8 @@ func (e *env) runTUI(c *cobra.Command, in *inputFlags, sf *tuiFlags, paths []str
 		e.exitCode = exitError
 	}
 	if addedPath != "" && err == nil {
-		return e.runTUI(c, in, &tuiFlags{follow: sf.follow, plain: sf.plain, ascii: sf.ascii}, append(slices.Clone(paths), addedPath), limit)
+		reopened := &tuiFlags{follow: sf.follow, plain: sf.plain, ascii: sf.ascii}
+		return e.runTUI(c, in, reopened, append(slices.Clone(paths), addedPath), limit)
 	}
 	if loadErr != nil && c.Context().Err() == nil && !errors.Is(loadErr, context.Canceled) {
 		return loadErr
@@ -173,7 +175,8 @@ func reopenArgs(typed []string) []string {
 	var out []string
 	for i := 0; i < len(typed); i++ {
 		switch a := typed[i]; {
-		case a == "tui" && i == 0, a == "diagnose" && i == 0, a == "--tui", strings.HasPrefix(a, "--at="), strings.HasPrefix(a, "--filter="):
+		case i == 0 && (a == "tui" || a == "diagnose"):
+		case a == "--tui", strings.HasPrefix(a, "--at="), strings.HasPrefix(a, "--filter="):
 		case a == "--at", a == "--filter":
 			i++
 		default:
@@ -200,7 +203,7 @@ func (e *env) openKeyboard() (io.Reader, func(), error) {
 func (e *env) writeUnredacted(kind string, w io.Writer, r *diagnosis.Result) error {
 	write := reportWriters[kind]
 	if write == nil {
-		return fmt.Errorf("unknown report format %q; want %s", kind, list(formatNames()))
+		return fmt.Errorf("unknown report format %q; want %s", kind, textutil.Or(formatNames()))
 	}
 	return write(w, report.Page{Result: r}, sharedTextOptions)
 }

@@ -56,7 +56,7 @@ func (f *followedLoader) texts() []string {
 func TestTUI_FollowsRotatedFiles(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	t.Setenv("TMPDIR", t.TempDir())
-	logs := caseLogs(t, "quorum-loss")
+	logs := fixtureLogs(t, "quorum-loss")
 	data, err := os.ReadFile(logs[0])
 	if err != nil {
 		t.Fatal(err)

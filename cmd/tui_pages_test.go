@@ -64,11 +64,11 @@ func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
 
 // A killed node logs nothing, so the log view has a row for the downtime. Enter on the evidence must jump there.
 func TestTUI_DowntimeHasALogRow(t *testing.T) {
-	_, l, last := loadTUI(t, false, nil, caseLogs(t, "failover")...)
+	_, l, last := loadTUI(t, false, nil, fixtureLogs(t, "failover")...)
 	s := newTUIDriver(t, l, last, tui.Options{})
 	s.resize(80, 24)
 	if got := s.text(); !strings.Contains(got, "19:36:13  ctrl1 exited without logging a shutdown") {
-		t.Fatalf("the silence does not decide:\n%s", got)
+		t.Fatalf("the silent exit is not the key evidence:\n%s", got)
 	}
 	s.press("enter")
 	rows := strings.Split(s.text(), "\n")
@@ -80,12 +80,12 @@ func TestTUI_DowntimeHasALogRow(t *testing.T) {
 			return
 		}
 	}
-	t.Errorf("the silence has no row:\n%s", s.text())
+	t.Errorf("the downtime has no row:\n%s", s.text())
 }
 
 // Compared with a healthy join, the first difference in the two-bootstrap fixture is the second bootstrap.
 func TestTUI_CompareShowsFirstDifference(t *testing.T) {
-	_, l, last := loadTUI(t, false, nil, caseLogs(t, "two-bootstrapped-join")...)
+	_, l, last := loadTUI(t, false, nil, fixtureLogs(t, "two-bootstrapped-join")...)
 	s := newTUIDriver(t, l, last, tui.Options{Load: func(path string) (*tui.Update, error) {
 		c := &cobra.Command{}
 		c.SetContext(context.Background())
@@ -94,7 +94,7 @@ func TestTUI_CompareShowsFirstDifference(t *testing.T) {
 	s.resize(100, 40)
 	s.press("W", filepath.Join("..", "testdata", "logs", "healthy-join"), "enter")
 	if got := s.text(); !strings.Contains(got, "”: ctrl2 bootstrapped a Raft cluster.") {
-		t.Errorf("the first difference is another:\n%s", got)
+		t.Errorf("wrong first difference:\n%s", got)
 	}
 }
 
@@ -108,6 +108,6 @@ func TestTUI_UnparsedEvidenceIsInLogView(t *testing.T) {
 	s.resize(80, 24)
 	s.press("enter")
 	if got := s.text(); !strings.Contains(got, "[2 Log]") || !strings.Contains(got, "waiting for https://") {
-		t.Errorf("Enter does not lead to the proof:\n%s", got)
+		t.Errorf("Enter does not jump to the evidence:\n%s", got)
 	}
 }

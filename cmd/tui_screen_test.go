@@ -130,22 +130,13 @@ func newTUIDriver(t *testing.T, l *loader.Loader, last tui.Update, opt tui.Optio
 	return s
 }
 
-func caseLogs(t *testing.T, name string) []string {
-	t.Helper()
-	logs, err := filepath.Glob(filepath.Join("..", "testdata", "logs", name, "*.log"))
-	if err != nil || len(logs) == 0 {
-		t.Fatalf("case %s has no logs: %v", name, err)
-	}
-	return logs
-}
-
 // screenLogs returns the logs of a case in testdata/network, or else of the shared fixture with that name.
 func screenLogs(t *testing.T, name string) []string {
 	t.Helper()
 	if logs, _ := filepath.Glob(filepath.Join("testdata", "network", name, "*.log")); len(logs) > 0 {
 		return logs
 	}
-	return caseLogs(t, name)
+	return fixtureLogs(t, name)
 }
 
 // TestTUI_GoldenScreens compares every view of four fixtures with testdata/screens: at four sizes, in ASCII, and at a
@@ -232,7 +223,7 @@ func checkGolden(t *testing.T, file, got string) {
 
 // The TUI must show the same result as diagnose, for files and for a pipe.
 func TestTUI_ResultMatchesDiagnose(t *testing.T) {
-	logs := caseLogs(t, "quorum-loss")
+	logs := fixtureLogs(t, "quorum-loss")
 	_, _, u := loadTUI(t, false, nil, logs...)
 	e, in, c := testEnv(nil), &inputFlags{}, &cobra.Command{}
 	in.register(e, c)
@@ -244,7 +235,7 @@ func TestTUI_ResultMatchesDiagnose(t *testing.T) {
 	want, _ := json.Marshal(o.Result)
 	got, _ := json.Marshal(u.Result)
 	if !bytes.Equal(got, want) {
-		t.Errorf("files: the screen's answer is another than that of diagnose")
+		t.Errorf("files: the TUI's result differs from that of diagnose")
 	}
 	data, err := os.ReadFile(logs[0])
 	if err != nil {
@@ -253,12 +244,12 @@ func TestTUI_ResultMatchesDiagnose(t *testing.T) {
 	_, _, file := loadTUI(t, false, nil, logs[0])
 	_, _, pipe := loadTUI(t, false, bytes.NewReader(data), "-")
 	if a, b := len(file.Result.Diagnoses), len(pipe.Result.Diagnoses); a == 0 || a != b {
-		t.Errorf("a file gives %d diagnoses, the same in a pipe %d", a, b)
+		t.Errorf("got %d diagnoses from a file and %d from a pipe", a, b)
 	}
 	for i := range pipe.Result.Diagnoses {
 		a, b := file.Result.Diagnoses[i], pipe.Result.Diagnoses[i]
 		if a.ID != b.ID || a.Summary != b.Summary || len(a.Evidence) != len(b.Evidence) {
-			t.Errorf("a file gives %s: %s, the same in a pipe %s: %s", a.ID, a.Summary, b.ID, b.Summary)
+			t.Errorf("got %s: %s from a file and %s: %s from a pipe", a.ID, a.Summary, b.ID, b.Summary)
 		}
 	}
 }
@@ -267,7 +258,7 @@ func TestTUI_ResultMatchesDiagnose(t *testing.T) {
 func TestTUI_IndexHoldsEveryEvent(t *testing.T) {
 	for _, name := range []string{"quorum-loss", "healthy-text", "certificate-expired"} {
 		t.Run(name, func(t *testing.T) {
-			_, l, u := loadTUI(t, false, nil, caseLogs(t, name)...)
+			_, l, u := loadTUI(t, false, nil, fixtureLogs(t, name)...)
 			events := 0
 			for _, s := range u.Result.Sources {
 				events += s.Events
@@ -302,7 +293,7 @@ func TestTUI_IndexHoldsEveryEvent(t *testing.T) {
 
 // This test copies two commands of the two-bootstrap procedure. Without a terminal they go to a file.
 func TestTUI_CopiesStepCommands(t *testing.T) {
-	_, l, last := loadTUI(t, false, nil, caseLogs(t, "two-bootstrapped-join")...)
+	_, l, last := loadTUI(t, false, nil, fixtureLogs(t, "two-bootstrapped-join")...)
 	copied := func(navigate func(*tuiDriver)) string {
 		dir := t.TempDir()
 		s := newTUIDriver(t, l, last, tui.Options{Dir: dir})
@@ -339,7 +330,7 @@ func TestTUI_CopiesStepCommands(t *testing.T) {
 // The node's own log simply ends, but its peers report that connections to it are refused.
 func TestTUI_UnreachableNodeIsDownInItsLane(t *testing.T) {
 	dir := t.TempDir()
-	for _, name := range caseLogs(t, "quorum-loss") {
+	for _, name := range fixtureLogs(t, "quorum-loss") {
 		data, err := os.ReadFile(name)
 		if err != nil {
 			t.Fatal(err)
@@ -374,7 +365,7 @@ func TestTUI_LoaderLeaksNothing(t *testing.T) {
 	}
 	defer r.Close()
 	defer w.Close()
-	data, err := os.ReadFile(caseLogs(t, "quorum-loss")[0])
+	data, err := os.ReadFile(fixtureLogs(t, "quorum-loss")[0])
 	if err != nil {
 		t.Fatal(err)
 	}

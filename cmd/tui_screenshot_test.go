@@ -25,7 +25,7 @@ func TestTUI_DocScreenshots(t *testing.T) {
 		{"filter.svg", "two-bootstrapped-join", 100, 30, []string{"2", "f", "ctrl2 warn !exited|defaulted"}},
 	} {
 		t.Run(p.file, func(t *testing.T) {
-			_, l, last := loadTUI(t, false, nil, caseLogs(t, p.name)...)
+			_, l, last := loadTUI(t, false, nil, fixtureLogs(t, p.name)...)
 			s := newTUIDriver(t, l, last, tui.Options{Color: true})
 			s.resize(p.w, p.h)
 			s.press(p.keys...)

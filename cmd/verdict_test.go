@@ -15,7 +15,7 @@ func TestVerdict_TruncatedRecordIsNotHealthy(t *testing.T) {
 		var out, errOut strings.Builder
 		code := newEnv(strings.NewReader(in), &out, &errOut, os.DirFS("..")).run(context.Background(), []string{"diagnose", "--no-ignore", "-q"})
 		if code != want {
-			t.Errorf("%s: exit code %d, want %d; said %s%s", in, code, want, out.String(), errOut.String())
+			t.Errorf("%s: exit code %d, want %d; stderr: %s%s", in, code, want, out.String(), errOut.String())
 		}
 	}
 }

@@ -39,7 +39,11 @@ var thisBuild = sync.OnceValue(func() buildInfo {
 // newBuildInfo describes a build. Without a release version, the version is made from the commit's date and hash, as
 // in "devel-20261225-a5a221d". It is plain "devel" if the toolchain recorded no commit, as with "go run".
 func newBuildInfo(release string, settings []debug.BuildSetting) buildInfo {
-	b := buildInfo{Version: cmp.Or(release, "devel"), Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH}
+	b := buildInfo{
+		Version:  cmp.Or(release, "devel"),
+		Go:       runtime.Version(),
+		Platform: runtime.GOOS + "/" + runtime.GOARCH,
+	}
 	for _, s := range settings {
 		switch s.Key {
 		case "vcs.revision":
@@ -74,9 +78,9 @@ func versionCommand(e *env) *cobra.Command {
 		Use: "version", Short: "Print the version", Args: cobra.NoArgs,
 		Example: "  zlog version\n  zlog version -o json",
 	}
-	kind := addOutputFlags(c, "text", "text", "json")
+	formats := addOutputFlags(c, "text", "text", "json")
 	c.RunE = func(*cobra.Command, []string) error {
-		return e.writeAsSelected(kind, thisBuild(), func() error {
+		return e.writeAsSelected(formats, thisBuild(), func() error {
 			_, err := fmt.Fprintln(e.out, thisBuild())
 			return err
 		})

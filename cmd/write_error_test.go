@@ -28,12 +28,12 @@ func TestOutput_WriteErrorSetsExitCode(t *testing.T) {
 				t.Errorf("exit code %d", got)
 			}
 			if more := strings.TrimPrefix(errOut.String(), before); strings.Count(more, "\n") != 1 || !strings.Contains(more, syscall.ENOSPC.Error()) {
-				t.Errorf("says %q, before %q", errOut.String(), before)
+				t.Errorf("stderr = %q; without the write error it is %q", errOut.String(), before)
 			}
 		})
 	}
 	var errOut bytes.Buffer
 	if code := Main([]string{"--help"}, strings.NewReader(""), failingWriter{syscall.EPIPE}, &errOut, os.DirFS("..")); code != exitOK || errOut.Len() > 0 {
-		t.Errorf("a reader that had enough: exit code %d: %s", code, errOut.String())
+		t.Errorf("broken pipe: exit code %d: %s", code, errOut.String())
 	}
 }

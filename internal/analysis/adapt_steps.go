@@ -47,7 +47,8 @@ func (f *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnos
 	for _, st := range all {
 		original, needed := st.Command, false
 		st.Command, st.Machine, needed = f.adaptCommand(st.Command, st.Machine, about)
-		duplicate := original != st.Command && slices.ContainsFunc(all, func(o diagnosis.Step) bool { return o.Command == st.Command && st.Command != "" })
+		duplicate := original != st.Command && st.Command != "" &&
+			slices.ContainsFunc(all, func(o diagnosis.Step) bool { return o.Command == st.Command })
 		if needed && !duplicate {
 			out = append(out, st)
 		}

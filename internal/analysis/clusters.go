@@ -12,7 +12,10 @@ func (x *Reading) diagnoseClusters(story *cluster.Story) rules.Finding {
 	a, dials := x.analyzer, x.dialFacts(story)
 	for _, p := range story.Parts() {
 		c := p.Case()
-		f := a.Rules.Diagnose(&rules.Case{Matches: c.Matches, Facts: append(c.Facts, dials...), Nodes: c.Nodes, Missing: p.Missing, End: p.EndOf, Whose: p.Called, Loud: x.onlyWarnings})
+		f := a.Rules.Diagnose(&rules.Case{
+			Matches: c.Matches, Facts: append(c.Facts, dials...), Nodes: c.Nodes,
+			Missing: p.Missing, End: p.EndOf, Whose: p.Called, Loud: x.onlyWarnings,
+		})
 		if len(dials) > 0 {
 			x.addDialIncidents(f.Diagnoses)
 		}
@@ -25,7 +28,9 @@ func (x *Reading) diagnoseClusters(story *cluster.Story) rules.Finding {
 		all = append(all, f)
 	}
 	if facts := story.Beside(); len(facts) > 0 {
-		all = append(all, a.Rules.Diagnose(&rules.Case{Facts: facts, Nodes: story.Case().Nodes, Missing: story.Missing, End: story.EndOf, Whose: story.Called}))
+		all = append(all, a.Rules.Diagnose(&rules.Case{
+			Facts: facts, Nodes: story.Case().Nodes, Missing: story.Missing, End: story.EndOf, Whose: story.Called,
+		}))
 	}
 	return rules.Join(all)
 }
@@ -52,7 +57,8 @@ func clusterVerdicts(story *cluster.Story, r *diagnosis.Result, partial bool) []
 			events += s.Known()
 			failed = failed || s.Error != ""
 		}
-		if c.Verdict = Verdict(found[p.Name], events, failed); c.Verdict == diagnosis.Healthy && (partial || len(p.Unreached()) > 0) {
+		c.Verdict = Verdict(found[p.Name], events, failed)
+		if c.Verdict == diagnosis.Healthy && (partial || len(p.Unreached()) > 0) {
 			c.Verdict = diagnosis.NotAssessable
 		}
 		out = append(out, c)

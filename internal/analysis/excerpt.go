@@ -122,7 +122,10 @@ func exportSteps(kind diagnosis.Kind) []diagnosis.Step {
 	case diagnosis.Tunneler:
 		export.Do = "Export the tunneler's full log."
 	}
-	return []diagnosis.Step{export, {Do: "Copy the files to one directory and analyze them together.", Command: "zlog *.log"}}
+	return []diagnosis.Step{
+		export,
+		{Do: "Copy the files to one directory and analyze them together.", Command: "zlog *.log"},
+	}
 }
 
 func journalStep(do, unit string) diagnosis.Step {

@@ -16,11 +16,15 @@ func (a *Run) applyFilters(r *diagnosis.Result, aliases map[string]string) {
 	node := cmp.Or(aliases[a.Node], a.Node)
 	kept := []diagnosis.Diagnosis{}
 	for _, d := range r.Diagnoses {
-		if isSelected(d.ID, a.Only, a.Skip) && matchesNodeFilter(d.Nodes, node) && !(a.Ongoing && !d.Current(r.Diagnoses)) {
+		if isSelected(d.ID, a.Only, a.Skip) && matchesNodeFilter(d.Nodes, node) &&
+			!(a.Ongoing && !d.Current(r.Diagnoses)) {
 			kept = append(kept, d)
 		}
 	}
-	r.Asked = diagnosis.Question{Node: a.Node, Only: slices.Clone(a.Only), Skip: slices.Clone(a.Skip), Ongoing: a.Ongoing, LeftOut: len(r.Diagnoses) - len(kept)}
+	r.Asked = diagnosis.Question{
+		Node: a.Node, Only: slices.Clone(a.Only), Skip: slices.Clone(a.Skip), Ongoing: a.Ongoing,
+		LeftOut: len(r.Diagnoses) - len(kept),
+	}
 	r.Diagnoses = kept
 	r.Hidden.Files = []string{}
 	if a.Accepted != nil {
@@ -36,9 +40,11 @@ func (a *Run) Knows(pattern string) bool {
 			return true
 		}
 	}
-	return a.Rules.Diagnosis(pattern) != nil || strings.HasPrefix(pattern, strings.TrimSuffix(rules.UnmatchedPrefix, "-"))
+	return a.Rules.Diagnosis(pattern) != nil ||
+		strings.HasPrefix(pattern, strings.TrimSuffix(rules.UnmatchedPrefix, "-"))
 }
 
+// isSelected reports whether id passes the patterns of --only and --skip.
 func isSelected(id string, only, skip []string) bool {
 	match := func(list []string) bool {
 		for _, p := range list {
@@ -51,14 +57,7 @@ func isSelected(id string, only, skip []string) bool {
 	return (len(only) == 0 || match(only)) && !match(skip)
 }
 
+// matchesNodeFilter reports whether nodes includes node, the value of --node, or that value is empty.
 func matchesNodeFilter(nodes []string, node string) bool {
-	if node == "" {
-		return true
-	}
-	for _, n := range nodes {
-		if n == node {
-			return true
-		}
-	}
-	return false
+	return node == "" || slices.Contains(nodes, node)
 }

@@ -15,7 +15,10 @@ func newerVersionLimit(nodes []diagnosis.Node) []diagnosis.Unassessed {
 	major, minor := knownMajor, knownMinor
 	for _, n := range nodes {
 		var a, b int
-		if got, _ := fmt.Sscanf(n.Version, "v%d.%d", &a, &b); got == 2 && (n.Kind == diagnosis.Controller || n.Kind == diagnosis.Router) && (a > major || a == major && b > minor) {
+		if _, err := fmt.Sscanf(n.Version, "v%d.%d", &a, &b); err != nil {
+			continue
+		}
+		if (n.Kind == diagnosis.Controller || n.Kind == diagnosis.Router) && (a > major || a == major && b > minor) {
 			major, minor = a, b
 		}
 	}
@@ -23,5 +26,6 @@ func newerVersionLimit(nodes []diagnosis.Node) []diagnosis.Unassessed {
 		return nil
 	}
 	return []diagnosis.Unassessed{{ID: diagnosis.NewerRelease, Need: "a newer version of zlog",
-		Reason: fmt.Sprintf("these logs are from OpenZiti %d.%d; this version of zlog supports up to %d.%d", major, minor, knownMajor, knownMinor)}}
+		Reason: fmt.Sprintf("these logs are from OpenZiti %d.%d; this version of zlog supports up to %d.%d",
+			major, minor, knownMajor, knownMinor)}}
 }

@@ -20,7 +20,8 @@ func (x *Reading) buildOutcome(all []diagnosis.Source) *Outcome {
 	var limits []diagnosis.Unassessed
 	var wg sync.WaitGroup // the sections that need only the history are built concurrently with the diagnoses
 	wg.Go(func() {
-		r.Unrecognised, r.Wanted, r.Timeline, limits = x.unknown.Groups(history.NodeOf), history.Wanted(), history.Lanes(), history.Limits()
+		r.Unrecognised = x.unknown.Groups(history.NodeOf)
+		r.Wanted, r.Timeline, limits = history.Wanted(), history.Lanes(), history.Limits()
 	})
 	missing := x.missingLines(all)
 	f := x.diagnoseClusters(history)
@@ -40,7 +41,9 @@ func (x *Reading) buildOutcome(all []diagnosis.Source) *Outcome {
 	missing = append(missing, x.collectionFailures()...)
 	a.adaptSteps(r, history)
 	r.Story, r.Untold = briefTimeline(history, f.Diagnoses)
-	r.Zlog = diagnosis.Tool{Version: a.Version, Rules: diagnosis.Rules{Files: a.Rules.Files, Signatures: len(a.Rules.Signatures), Diagnoses: len(a.Rules.Diagnoses)}}
+	r.Zlog = diagnosis.Tool{Version: a.Version, Rules: diagnosis.Rules{
+		Files: a.Rules.Files, Signatures: len(a.Rules.Signatures), Diagnoses: len(a.Rules.Diagnoses),
+	}}
 	a.applyFilters(r, history.Aliases())
 	x.appendEvidenceSources(r, out.Evidence)
 	events := 0
@@ -53,7 +56,8 @@ func (x *Reading) buildOutcome(all []diagnosis.Source) *Outcome {
 			r.Sources[i].Node = history.NodeOf(r.Sources[i].Name, "")
 		}
 	}
-	r.Asked.Since, r.Asked.Until, r.Asked.Empty = diagnosis.Time{Time: x.from}, diagnosis.Time{Time: x.to}, x.windowIsEmpty(r.Sources)
+	r.Asked.Since.Time, r.Asked.Until.Time = x.from, x.to
+	r.Asked.Empty = x.windowIsEmpty(r.Sources)
 	if r.Asked.Empty {
 		events = 0
 	}
@@ -65,8 +69,10 @@ func (x *Reading) buildOutcome(all []diagnosis.Source) *Outcome {
 	if a.Stored != nil {
 		stored = a.Stored.Limits(r.Sources)
 	}
-	r.NotAssessable = append(append(r.NotAssessable, limits...), slices.Concat(missing, stored, a.overlaps.limits(), lostLines(r.Sources), newerVersionLimit(r.Nodes))...)
-	if lost := append(history.Mixed(), history.Unreached()...); r.Verdict != diagnosis.Problem && len(lost)+len(missing) > 0 {
+	r.NotAssessable = slices.Concat(r.NotAssessable, limits, missing, stored,
+		a.overlaps.limits(), lostLines(r.Sources), newerVersionLimit(r.Nodes))
+	lost := append(history.Mixed(), history.Unreached()...)
+	if r.Verdict != diagnosis.Problem && len(lost)+len(missing) > 0 {
 		r.Verdict, r.NotAssessable = diagnosis.NotAssessable, append(r.NotAssessable, lost...)
 		out.Undecided = out.Undecided && r.Excerpt != nil && len(r.Inconclusive) > 0
 	}

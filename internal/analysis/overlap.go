@@ -53,7 +53,12 @@ func (a *Run) findOverlaps(sources []diagnosis.Source) *overlappingSources {
 		order[i].Copy = order[i].Copy || a.Copy != nil && a.Copy(order[i].Name)
 	}
 	slices.SortStableFunc(order, func(a, b diagnosis.Source) int { // the preferred copy sorts first
-		return cmp.Or(boolToInt(a.Copy)-boolToInt(b.Copy), cmp.Compare(b.Events, a.Events), cmp.Compare(strings.Count(a.Name, "/"), strings.Count(b.Name, "/")), cmp.Compare(len(a.Name), len(b.Name)))
+		return cmp.Or(
+			boolToInt(a.Copy)-boolToInt(b.Copy),
+			cmp.Compare(b.Events, a.Events),
+			cmp.Compare(strings.Count(a.Name, "/"), strings.Count(b.Name, "/")),
+			cmp.Compare(len(a.Name), len(b.Name)),
+		)
 	})
 	stride := samplingStride(sources)
 	type first struct {
@@ -75,7 +80,8 @@ func (a *Run) findOverlaps(sources []diagnosis.Source) *overlappingSources {
 		best := -1
 		for j, n := range matching {
 			same := differentText[j] == 0 || s.Copy || order[j].Copy
-			if same && sameLog(s, &order[j], n, stride) && (best < 0 || n > matching[best] || n == matching[best] && j < best) {
+			if same && sameLog(s, &order[j], n, stride) &&
+				(best < 0 || n > matching[best] || n == matching[best] && j < best) {
 				best = j
 			}
 		}
@@ -136,8 +142,12 @@ func sameLog(a, b *diagnosis.Source, matching int, stride int64) bool {
 // add records that s shares lines with kept, or only a warning if whole-second timestamps leave that uncertain.
 func (r *overlappingSources) add(s, kept *diagnosis.Source, matching int) {
 	if s.Beats.Coarse && matching < minMatchingSecondsCoarse {
-		r.uncertain = append(r.uncertain, diagnosis.Unassessed{ID: diagnosis.LinesTwice, Need: "only one of the two files, if they are the same log",
-			Reason: fmt.Sprintf("%s and %s match where they overlap, but have only whole-second timestamps, so they may be copies of one log", s.Name, kept.Name)})
+		r.uncertain = append(r.uncertain, diagnosis.Unassessed{
+			ID:   diagnosis.LinesTwice,
+			Need: "only one of the two files, if they are the same log",
+			Reason: fmt.Sprintf("%s and %s match where they overlap, but have only whole-second timestamps, "+
+				"so they may be copies of one log", s.Name, kept.Name),
+		})
 		return
 	}
 	x := overlap{from: kept.First.Time, to: kept.Last.Time, otherSource: kept.Name}

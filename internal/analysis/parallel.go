@@ -69,7 +69,12 @@ func (r *Reading) readAll(ctx context.Context, sources []*parser.Source, rec *re
 	var pending []*readJob
 	for {
 		for ; len(pending) < readWindow && len(sources) > 0 && ctx.Err() == nil; sources = sources[1:] {
-			j := &readJob{source: sources[0], matchCount: r.Story.Kept(), turn: make(chan struct{}), done: make(chan struct{})}
+			j := &readJob{
+				source:     sources[0],
+				matchCount: r.Story.Kept(),
+				turn:       make(chan struct{}),
+				done:       make(chan struct{}),
+			}
 			pending = append(pending, j)
 			queue <- j
 		}

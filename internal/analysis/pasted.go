@@ -38,7 +38,8 @@ func (rec *recorder) add(e *event.Event) {
 
 // merge appends the events of a later source.
 func (rec *recorder) merge(later *recorder) {
-	if rec.overflow = rec.overflow || later.overflow || len(rec.events)+len(later.events) > maxExcerptRecords; !rec.overflow {
+	rec.overflow = rec.overflow || later.overflow || len(rec.events)+len(later.events) > maxExcerptRecords
+	if !rec.overflow {
 		rec.events = append(rec.events, later.events...)
 	}
 }

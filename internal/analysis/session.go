@@ -63,11 +63,18 @@ func (a *Run) Begin() *Reading {
 }
 
 func (a *Run) newSingleSession() *Reading {
-	r := &Reading{analyzer: a, Story: cluster.NewBuilder(), unknown: rules.NewUnknowns(), network: dial.New(), evidence: &evidence.Set{}}
+	r := &Reading{
+		analyzer: a,
+		Story:    cluster.NewBuilder(),
+		unknown:  rules.NewUnknowns(),
+		network:  dial.New(),
+		evidence: &evidence.Set{},
+	}
 	r.Options = parser.Options{Limits: a.Limits, Loose: true, Lend: true, Ahead: runtime.GOMAXPROCS(0) > 1}
 	r.Options.Evidence = r.addEvidence
 	if !a.Slow {
-		r.Options.Filter, r.Options.Alarms, r.Options.Told = a.Rules.Filter(parser.PlainAlarms(), r.Story.Enough, effect.Applied), true, true
+		r.Options.Filter = a.Rules.Filter(parser.PlainAlarms(), r.Story.Enough, effect.Applied)
+		r.Options.Alarms, r.Options.Told = true, true
 	}
 	if a.Since.Known() {
 		r.from = a.Since.at
@@ -93,7 +100,8 @@ func (r *Reading) newEventHandler(matcher *rules.Matcher, addDial func(*event.Ma
 		if !e.Loose && (e.Level >= event.LevelWarning || e.Level == event.LevelUnknown) {
 			r.warnings++
 		}
-		if !from.IsZero() && !e.Time.IsZero() && e.Time.Before(from) || !to.IsZero() && e.Time.After(to) || repeats.covers(e) {
+		outside := !from.IsZero() && !e.Time.IsZero() && e.Time.Before(from) || !to.IsZero() && e.Time.After(to)
+		if outside || repeats.covers(e) {
 			return
 		}
 		explained := false

@@ -21,7 +21,10 @@ type When struct {
 // time, so they also work for old logs.
 var namedTimes = map[string]When{"now": {before: time.Nanosecond}, "today": {day: 1}, "yesterday": {day: 2}}
 
-var timeLayouts = []string{time.RFC3339Nano, "2006-01-02T15:04:05", "2006-01-02 15:04:05", "2006-01-02 15:04:05Z07:00", "2006-01-02 15:04:05 MST", "2006-01-02T15:04", "2006-01-02 15:04", "2006-01-02"}
+var timeLayouts = []string{
+	time.RFC3339Nano, "2006-01-02T15:04:05", "2006-01-02 15:04:05", "2006-01-02 15:04:05Z07:00",
+	"2006-01-02 15:04:05 MST", "2006-01-02T15:04", "2006-01-02 15:04", "2006-01-02",
+}
 
 // ParseTimeSpec parses an RFC 3339 time, a date with an optional time (UTC unless it has an offset), a time of day, or
 // a duration before the end of the logs. It also accepts journalctl's forms: "yesterday", "2 hours ago", "-2h" and
@@ -38,7 +41,11 @@ func ParseWhen(s string) (When, error) {
 	}
 	for _, layout := range timeLayouts {
 		// zone abbreviations other than UTC are ambiguous
-		if t, err := time.Parse(layout, s); err == nil && (t.Location() == time.UTC || !strings.HasSuffix(layout, "MST")) {
+		if t, err := time.Parse(
+			layout,
+			s,
+		); err == nil &&
+			(t.Location() == time.UTC || !strings.HasSuffix(layout, "MST")) {
 			return When{at: t}, nil
 		}
 	}
@@ -50,11 +57,15 @@ func ParseWhen(s string) (When, error) {
 	if n, err := strconv.ParseInt(strings.TrimPrefix(s, "@"), 10, 64); err == nil && s[0] == '@' {
 		return When{at: time.Unix(n, 0).UTC()}, nil
 	}
-	return When{}, fmt.Errorf("%q: want a time such as 2026-11-22T19:32:20Z, a time of day such as 19:32:20, or a duration before the end of the logs such as 10m", s)
+	return When{}, fmt.Errorf("%q: want a time such as 2026-11-22T19:32:20Z, a time of day such as 19:32:20, "+
+		"or a duration before the end of the logs such as 10m", s)
 }
 
 // timeUnits are journalctl's names for units of time. Abbreviations such as "2h" are left to parseDuration.
-var timeUnits = map[string]time.Duration{"second": time.Second, "sec": time.Second, "minute": time.Minute, "min": time.Minute, "hour": time.Hour, "hr": time.Hour, "day": 24 * time.Hour, "week": 7 * 24 * time.Hour}
+var timeUnits = map[string]time.Duration{
+	"second": time.Second, "sec": time.Second, "minute": time.Minute, "min": time.Minute,
+	"hour": time.Hour, "hr": time.Hour, "day": 24 * time.Hour, "week": 7 * 24 * time.Hour,
+}
 
 // parseAgo parses a duration into the past, such as "2h", "-2h", "2h ago" or "1 day 2 hours ago".
 func parseAgo(s string) (time.Duration, error) {

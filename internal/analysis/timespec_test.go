@@ -49,7 +49,7 @@ func TestParseTimeSpec(t *testing.T) {
 	}
 	for _, bad := range []string{"soon", "25:00", "0s", "0d", "--1d", "1.5d", "2 moons ago", "ago", "@", "2026-11-22 19:32:20 CET", "9999d", "2026-13-01"} {
 		if w, err := ParseWhen(bad); err == nil {
-			t.Errorf("%q is taken as %v", bad, w)
+			t.Errorf("%q parsed as %v, want an error", bad, w)
 		}
 	}
 }

@@ -24,7 +24,9 @@ func (r *Result) severityOf(d *Diagnosis) Severity {
 	found := Severity("")
 	for i := range r.Diagnoses {
 		o := &r.Diagnoses[i]
-		if o.ID == d.ID && (found == "" || o.Severity.Rank() > found.Rank()) && (len(d.Nodes) == 0 || len(o.Nodes) == 0 || slices.ContainsFunc(d.Nodes, func(n string) bool { return slices.Contains(o.Nodes, n) })) {
+		sharesNode := len(d.Nodes) == 0 || len(o.Nodes) == 0 ||
+			slices.ContainsFunc(d.Nodes, func(n string) bool { return slices.Contains(o.Nodes, n) })
+		if o.ID == d.ID && sharesNode && (found == "" || o.Severity.Rank() > found.Rank()) {
 			found = o.Severity
 		}
 	}
