@@ -23,14 +23,15 @@ func demoCommand(e *env) *cobra.Command {
 	verbose := false
 	c := &cobra.Command{
 		Use:   "demo",
-		Short: "a real incident, if you have no logs",
-		Long:  `Diagnoses the logs of two controllers that come with zlog: each had founded a cluster, and then one was added to the other. With --save you have the logs, to try everything else on them.`,
+		Short: "Analyze a sample incident",
+		Long: `Diagnose the built-in logs of two controllers that each bootstrapped a cluster and were then joined.
+Use --save to write the logs to a directory and try other commands on them.`,
 		Example: `  zlog demo
   zlog demo --save incident/ && zlog timeline incident/`,
 		Args: cobra.NoArgs,
 	}
-	c.Flags().StringVar(&dir, "save", "", "`DIR` write the logs to this folder instead")
-	c.Flags().BoolVarP(&verbose, "verbose", "v", false, "all evidence")
+	c.Flags().StringVar(&dir, "save", "", "`DIR` write the logs to this directory instead of diagnosing them")
+	c.Flags().BoolVarP(&verbose, "verbose", "v", false, "add the timeline, all evidence and every step")
 	_ = c.MarkFlagDirname("save")
 	c.RunE = func(cc *cobra.Command, _ []string) error {
 		names, err := fs.Glob(e.pack, demoLogs+"/*.log")
@@ -51,16 +52,18 @@ func demoCommand(e *env) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			sources = append(sources, parser.Fetched(path.Base(name), bytes.NewReader(text), int64(len(text)), in.limits))
+			source := parser.Fetched(path.Base(name), bytes.NewReader(text), int64(len(text)), in.limits)
+			sources = append(sources, source)
 		}
 		o, err := a.Read(cc.Context(), sources, nil)
 		if err != nil {
 			return err
 		}
-		if err := e.writeReports([]output{{format: "text"}}, o.Result, report.TextOptions{Verbose: verbose}); err != nil {
+		err = e.writeReports([]output{{format: "text"}}, o.Result, report.TextOptions{Verbose: verbose})
+		if err != nil {
 			return err
 		}
-		fmt.Fprintln(e.err, "This is a real incident. Its logs: zlog demo --save DIR. Yours: zlog LOG…")
+		fmt.Fprintln(e.err, "This was a sample incident. To diagnose your own logs, run: zlog PATH...")
 		return nil
 	}
 	return c
@@ -77,7 +80,7 @@ func (e *env) saveDemo(names []string, dir string) error {
 			return err
 		}
 		file := filepath.Join(dir, path.Base(name))
-		f, err := os.OpenFile(file, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o644) //nolint:gosec // as above
+		f, err := os.OpenFile(file, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o644) //nolint:gosec // the logs are public
 		if err != nil {
 			return fmt.Errorf("demo: %w", err)
 		}

@@ -99,7 +99,6 @@ func (e *env) run(ctx context.Context, args []string) int {
 	}
 	root.SetArgs(args)
 	root.SetIn(e.in)
-	root.SetOut(e.out)
 	root.SetErr(e.err)
 	switch err := root.ExecuteContext(ctx); {
 	case err == nil:
@@ -173,6 +172,7 @@ func rootCommand(e *env) *cobra.Command {
 		demoCommand(e),
 		manCommand(e),
 	)
+	c.SetOut(e.out) // before the next line, because the completion command captures the writer
 	c.InitDefaultCompletionCmd()
 	findCommand(c, "completion").Short = "Generate a shell completion script"
 	addUsageErrors(c)

@@ -73,7 +73,7 @@ func TestTUI_DowntimeHasALogRow(t *testing.T) {
 	s.press("enter")
 	rows := strings.Split(s.text(), "\n")
 	for i, row := range rows {
-		if strings.Contains(row, "‥ ctrl1 was down for 16 s ‥") {
+		if strings.Contains(row, "‥ ctrl1 was down for 16s ‥") {
 			if i < 11 || !strings.HasPrefix(rows[i-1], "▌19:36:13") {
 				t.Errorf("the cursor is not at its last line, with four above it:\n%s", s.text())
 			}
