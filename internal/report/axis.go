@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// axis puts times on a line so that what happened has room: long stretches in which nothing did are folded.
+// timeAxis maps times to x coordinates. Long gaps without events are folded, which leaves more room for the events.
 //
 //	22 Nov 19:34   19:35      2 Dec 08:10        8:11
 //	├───────────────────┤ ⋯ 9 days ⋯ ├──────────────┤
@@ -15,20 +15,20 @@ type axis struct {
 	parts    []stretch
 }
 
-// stretch is a part of the axis that is drawn to one scale; between two of them time is folded.
+// axisSegment is a linear part of a timeAxis. The time between two segments is folded.
 type stretch struct {
 	from, to time.Time
-	a, b     float64 // where it lies, in pixels
+	a, b     float64 // in pixels
 }
 
 const (
 	mostFolds   = 8
-	foldWidth   = 64.0 // pixels, enough to say how long it was
+	foldWidth   = 64.0 // pixels; enough for the gap's duration label
 	leastFolded = 30 * time.Second
-	smallPart   = 200 // of the whole time: what is shorter is part of what happened
+	smallPart   = 200 // gaps shorter than this fraction of the whole range are never folded
 )
 
-// newAxis lays the time between from and to over the pixels from a to b; at holds the times at which something happened.
+// newTimeAxis maps the range [from, to] to the pixels [a, b]. at holds the times of the events.
 func newAxis(from, to time.Time, at []time.Time, a, b float64) *axis {
 	x := &axis{from: from, to: to}
 	at = append(slices.DeleteFunc(slices.Clone(at), func(t time.Time) bool { return t.Before(from) || t.After(to) }), from, to)
@@ -40,7 +40,7 @@ func newAxis(from, to time.Time, at []time.Time, a, b float64) *axis {
 		begin = g[1]
 	}
 	x.parts = append(x.parts, stretch{from: begin, to: to})
-	for i := range x.parts { // what happened does not stand at the very edge
+	for i := range x.parts { // pad, so that no event is at the very edge
 		s := &x.parts[i]
 		edge := max(s.to.Sub(s.from)/10, 2*time.Second)
 		if i > 0 {
@@ -54,7 +54,8 @@ func newAxis(from, to time.Time, at []time.Time, a, b float64) *axis {
 	return x
 }
 
-// quiet gives the spans to fold, in order: the longest ones, as long as one takes more than a quarter of what is left.
+// gapsToFold returns at most limit gaps between the times in at, in time order. It picks the longest first, and stops
+// when a gap is no more than a quarter of the remaining time.
 func (x *axis) quiet(at []time.Time, most int) [][2]time.Time {
 	var gaps [][2]time.Time
 	least := max(leastFolded, x.to.Sub(x.from)/smallPart)
@@ -75,8 +76,8 @@ func (x *axis) quiet(at []time.Time, most int) [][2]time.Time {
 	return gaps
 }
 
-// place shares the pixels out. A stretch that is a hundred times as long gets ten times the room, so that minutes show beside
-// hours.
+// assignPixels distributes the pixels [a, b] among the segments by the square root of their duration, so that minutes
+// stay visible next to hours.
 func (x *axis) place(a, b float64) {
 	total := 0.0
 	weigh := func(s stretch) float64 { return math.Sqrt(max(s.to.Sub(s.from).Seconds(), 1)) }
@@ -94,7 +95,7 @@ func (x *axis) place(a, b float64) {
 	}
 }
 
-// at gives the place of a time.
+// position returns the x coordinate of t.
 func (x *axis) at(t time.Time) float64 {
 	for i, s := range x.parts {
 		if t.Before(s.from) {

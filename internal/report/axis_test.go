@@ -5,14 +5,13 @@ import (
 	"time"
 )
 
-// moment gives a time so many seconds after the first.
 func moment(s int) time.Time {
 	return time.Date(2026, 11, 22, 0, 0, 0, 0, time.UTC).Add(time.Duration(s) * time.Second)
 }
 
 func TestQuietDaysAreFoldedAndWhatHappenedHasRoom(t *testing.T) {
 	const day = 24 * 3600
-	// 50 seconds of trouble on the second day, two hours on the 20th, in a month
+	// a month with a 50-second incident on day 2 and a two-hour incident on day 20
 	x := newAxis(moment(0), moment(30*day), []time.Time{moment(2 * day), moment(2*day + 50), moment(20 * day), moment(20*day + 7200)}, 0, 1000)
 	if n := len(x.parts); n != 4 {
 		t.Fatalf("%d stretches: %v", n, x.parts)

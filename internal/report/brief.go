@@ -20,7 +20,7 @@ const (
 
 const (
 	briefLineWidth    = 480 // of a quoted message
-	briefContextWidth = 160 // of a line around it
+	briefContextWidth = 160 // of a surrounding line
 	briefContexts     = 3   // number of unexplained messages that are shown with the lines around them
 	briefStackLines   = 9   // of a record with several lines
 )
@@ -45,7 +45,7 @@ type briefSection struct {
 	shown   []bool
 }
 
-// Write writes b as Markdown of at most size bytes, which must be at least MinBriefSize.
+// Write writes b as Markdown of at most size bytes. size must be at least MinBriefSize.
 func (b *Brief) Write(w io.Writer, size int) error {
 	r, err := clean(b.Result)
 	if err != nil {
@@ -163,7 +163,7 @@ func (s *briefSection) render() string {
 type quoter struct {
 	pl       *places
 	contexts []diagnosis.Context
-	quoted   map[string]bool // by place
+	quoted   map[string]bool // by lineKey
 }
 
 // findings formats each diagnosis with its evidence, the main findings first.

@@ -14,7 +14,7 @@ import (
 	"time"
 )
 
-// browser finds a Chromium; the test that needs one says loudly that it did not run.
+// findBrowser returns the path of a Chromium binary, or skips the test.
 func browser(t *testing.T) string {
 	t.Helper()
 	for _, name := range []string{os.Getenv("ZLOG_BROWSER"), "chromium", "chromium-browser", "google-chrome", "chrome"} {
@@ -26,8 +26,8 @@ func browser(t *testing.T) string {
 	return ""
 }
 
-// open loads a page and gives the document as it is after its script has run, what the console said, and the
-// requests that the page made. The browser cannot resolve any name.
+// openInBrowser loads page and returns the DOM after its script has run, the console output and the page's network
+// requests. DNS is disabled.
 func open(t *testing.T, page, fragment string, flags ...string) (dom, console string, requests []string) {
 	t.Helper()
 	chromium := browser(t)
@@ -56,14 +56,14 @@ func open(t *testing.T, page, fragment string, flags ...string) (dom, console st
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, l := range strings.Split(string(data), "\n") { // an event a line
+	for _, l := range strings.Split(string(data), "\n") { // one event per line
 		var e struct {
 			Params struct{ URL, Initiator string }
 		}
 		if json.Unmarshal([]byte(strings.TrimSuffix(strings.TrimSpace(l), ",")), &e) != nil {
 			continue
 		}
-		// what the browser does of its own accord has no origin; the page itself has none either, but is a file
+		// ignore the browser's own requests, which have no origin, and the page file itself
 		if p := e.Params; p.Initiator != "" && p.Initiator != "not an origin" && !strings.HasPrefix(p.URL, "file:") {
 			requests = append(requests, p.URL)
 		}
@@ -98,12 +98,11 @@ func TestPageInABrowser(t *testing.T) {
 	}
 }
 
-// intruder is what a page must hold up against if ever a text got into it as markup.
+// injectedMarkup simulates log text that escaped into the page as markup.
 const intruder = `<script>document.title="pwned"</script><img src="http://example.invalid/x.png" onerror="document.title='pwned'">` +
 	`<link rel="stylesheet" href="http://example.invalid/y.css"><iframe src="http://example.invalid/z"></iframe><p id="i" style="color:red">x</p>`
 
-// TestThePolicyStopsWhatGotThrough puts markup into the page as nothing in a log can: the policy lets none of it act.
-// Without the policy all of it does, and this test sees it.
+// The content security policy must block injected markup. As a control, the markup must run without the policy.
 func TestThePolicyStopsWhatGotThrough(t *testing.T) {
 	page := strings.Replace(pageOf(t, hostilePage()), "<main>", "<main>"+intruder, 1)
 	dom, console, requests := open(t, page, "")
@@ -120,12 +119,12 @@ func TestThePolicyStopsWhatGotThrough(t *testing.T) {
 	}
 }
 
-// framed puts a page into a frame of so many pixels, as wide as a phone or a desk's screen, and lets a script within
-// look at it; what it tells comes back.
+// evalInFrame loads page in a frame of the given width, runs script in it, and returns the text that the script wrote
+// to the outer page's #told element.
 func framed(t *testing.T, page string, width int, script string, flags ...string) string {
 	t.Helper()
 	policy := regexp.MustCompile(`<meta http-equiv="Content-Security-Policy"[^>]*>`)
-	page = policy.ReplaceAllString(page, "") // it would not let the script look
+	page = policy.ReplaceAllString(page, "") // the policy would block the script
 	page = strings.Replace(page, "</body>", "<script>"+script+"</script></body>", 1)
 	outer := `<!doctype html><html lang="en"><title>x</title><body style="margin:0"><iframe title="x" width="` + strconv.Itoa(width) +
 		`" height="900" style="border:0" srcdoc="` + html.EscapeString(page) + `"></iframe><pre id="told"></pre></body>`
@@ -137,8 +136,8 @@ func framed(t *testing.T, page string, width int, script string, flags ...string
 	return html.UnescapeString(told[1])
 }
 
-// TestNothingIsCutOffOnAPhone opens all folds on a small phone and on a tablet: the page never scrolls sideways, and nothing that a
-// finger is to hit is smaller than 24 pixels.
+// With all sections expanded on a phone or tablet, the page must not scroll horizontally, and touch targets must be at
+// least 24 pixels high.
 func TestNothingIsCutOffOnAPhone(t *testing.T) {
 	const look = `document.querySelectorAll("details").forEach(function(d){d.open=true});
 var w=document.documentElement.clientWidth,out=[];
@@ -157,7 +156,7 @@ top.document.getElementById("told").textContent=w+" "+document.documentElement.s
 	}
 }
 
-// TestThePageSaysAllWithoutItsScript: the answer is in sight, and no button is that would do nothing.
+// Without JavaScript, the summary must be visible and the copy buttons hidden.
 func TestThePageSaysAllWithoutItsScript(t *testing.T) {
 	const look = `var h=document.querySelector("header"),seen=function(q){return Array.prototype.filter.call(document.querySelectorAll(q),function(e){return e.getClientRects().length}).length};
 top.document.getElementById("told").textContent=[seen("header h1"),seen("header .first"),seen("header .proof li"),seen("header pre"),seen("svg.chart"),seen("button")].join(" ")`
@@ -169,8 +168,8 @@ top.document.getElementById("told").textContent=[seen("header h1"),seen("header 
 	}
 }
 
-// TestPageIsAccessible has axe-core look at the page, light and dark, wide and narrow, with all folds open. ZLOG_AXE is
-// the path of its axe.min.js; ./check.sh page fetches one.
+// TestHTML_PassesAxe runs axe-core on the expanded page in light and dark mode, wide and narrow. ZLOG_AXE is the path
+// of axe.min.js, which "./check.sh page" downloads.
 func TestPageIsAccessible(t *testing.T) {
 	path := os.Getenv("ZLOG_AXE")
 	if path == "" {

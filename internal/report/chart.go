@@ -11,23 +11,23 @@ import (
 	"zlog/internal/textutil"
 )
 
-// chart is the picture of all nodes over time, as shapes: a lane a node, what it was doing, and over all of them when
-// something was wrong.
+// chart is the laid-out timeline graphic: one lane per node that shows its state, with incidents shaded across all
+// lanes.
 //
-//	            ①──────┐
+//	             ①───────────┐
 //	ctrl1
-//	▇ leads ▇▇▇▇│▇ no leader ▇│▇▇▇▇▇▇    its process, and over it leading and seeking
-//	            │▂▂▂▂  │                 links that are down
+//	▇ leader ▇▇▇▇│▇ no leader │▇▇▇▇▇▇    process state and Raft role
+//	             │▂▂▂▂        │          connections that are down
 type chart struct {
-	Name      string // of the size: the page shows the one that fits
+	Name      string // size class; CSS shows the chart that fits the screen
 	W, H      int
-	Title     string // for a picture that stands alone
+	Title     string // only for a standalone SVG file
 	Ticks     []chartText
 	Folds     []chartText
 	Incidents []chartBar
 	Lanes     []chartLane
-	Texts     []chartText     // within bars; Anchor is the state
-	States    map[string]bool // what a legend must explain
+	Texts     []chartText     // labels inside bars; Anchor holds the state
+	States    map[string]bool // states that occur, for the legend
 	Caps      []string
 }
 
@@ -38,12 +38,12 @@ type chartLane struct {
 	Marks       []chartMark
 }
 
-// chartBar is a span of time. Text stands in it if there is room.
+// chartBar is a rectangle that represents a time span.
 type chartBar struct {
 	Class, Tip, Text string
 	X, Width         float64
 	Y, Height        int
-	Ref              string // what an incident leads to
+	Ref              string // anchor of an incident's details
 }
 
 type chartText struct {
@@ -59,7 +59,7 @@ type chartMark struct {
 	Y        int
 }
 
-// Measures of the chart, in pixels.
+// Chart dimensions, in pixels.
 const (
 	wideChart   = 1040
 	middleChart = 700
@@ -68,11 +68,11 @@ const (
 	labelHeight = 19
 	barHeight   = 18
 	linkHeight  = 4
-	mostLinks   = 3 // rows of links in a lane
+	mostLinks   = 3 // per lane
 	letter      = 6.4
 )
 
-// draw lays the picture out for so many pixels.
+// layoutChart lays out the timeline of r for the given width in pixels.
 func draw(r *diagnosis.Result, a *summary.Answer, width int) chart {
 	from, to := r.Timeline.From.Time, r.Timeline.To.Time
 	c := chart{Name: map[int]string{wideChart: "wide", middleChart: "middle", narrowChart: "narrow"}[width], W: width, States: map[string]bool{}}
@@ -100,7 +100,7 @@ func draw(r *diagnosis.Result, a *summary.Answer, width int) chart {
 	return c
 }
 
-// moments gives the times at which something happened, so that the axis gives them room.
+// eventTimes returns every time that the chart draws, so that the axis does not fold it away.
 func moments(r *diagnosis.Result, found []*diagnosis.Diagnosis) []time.Time {
 	var out []time.Time
 	for i := range r.Timeline.Lanes {
@@ -128,7 +128,7 @@ type laidOut struct {
 	height int
 }
 
-// lane draws what a node was doing.
+// layoutLane lays out the state bars and lost connections of one node, starting at y coordinate top.
 func (c *chart) lane(x *axis, clock summary.Clock, l *diagnosis.Lane, top int) laidOut {
 	out := laidOut{chartLane{Node: l.Node, Label: textutil.Clip(l.Node, int(float64(c.W)/8)), Top: top, LabelY: top + 14}, labelHeight + barHeight + 14}
 	bar := func(class, tip, text string, from, to time.Time, y, h int) {
@@ -161,7 +161,7 @@ func (c *chart) lane(x *axis, clock summary.Clock, l *diagnosis.Lane, top int) l
 	return out
 }
 
-// incidents marks over all lanes when something was wrong, with a number that leads to it.
+// addIncidents shades the duration of each finding across all lanes, numbered and linked to its details.
 func (c *chart) incidents(r *diagnosis.Result, found []*diagnosis.Diagnosis, x *axis, clock summary.Clock) {
 	for i, d := range found[:min(len(found), mostDiagnoses)] {
 		number := ""
@@ -204,7 +204,7 @@ func (c *chart) precedingEvents(r *diagnosis.Result, found []*diagnosis.Diagnosi
 	}
 }
 
-// marks puts the lines that prove the answer on the lanes.
+// addEvidenceMarks marks the summary's evidence lines on their nodes' lanes.
 func (c *chart) marks(r *diagnosis.Result, a *summary.Answer, x *axis) {
 	if a.Finding == nil {
 		return
@@ -221,7 +221,7 @@ func (c *chart) marks(r *diagnosis.Result, a *summary.Answer, x *axis) {
 	}
 }
 
-// times writes the hours on the axis, and how long the folded stretches were.
+// addTicks adds the time labels and the duration of each folded gap.
 func (c *chart) times(x *axis, clock summary.Clock) {
 	for i, s := range x.parts {
 		if i > 0 {
@@ -246,7 +246,7 @@ func (c *chart) times(x *axis, clock summary.Clock) {
 	}
 }
 
-// tickStep gives a round time of which each takes at least so many pixels.
+// tickStep returns the smallest round interval that spans at least the given number of pixels in s.
 func tickStep(s stretch, pixels float64) time.Duration {
 	least := time.Duration(float64(s.to.Sub(s.from)) * pixels / (s.b - s.a))
 	for _, d := range []time.Duration{time.Second, 2 * time.Second, 5 * time.Second, 10 * time.Second, 15 * time.Second, 30 * time.Second, time.Minute,

@@ -133,7 +133,8 @@ func ChecklistMarkdown(w io.Writer, m *diagnosis.Manifest) error {
 	return err
 }
 
-// Attached writes the note that follows the Markdown report in an issue: which archive is attached, and what it lacks.
+// AttachmentNote writes the note that follows the Markdown report in an issue: which archive is attached, and what is
+// missing from it.
 func Attached(w io.Writer, name string, size int64, m *diagnosis.Manifest) error {
 	var b strings.Builder
 	lines, kept := 0, 0

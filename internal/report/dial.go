@@ -12,7 +12,7 @@ import (
 	"zlog/internal/textutil"
 )
 
-// dialSteps says where a dial fails, for each step.
+// dialFailureLocations describes where a dial fails, for each step.
 var dialSteps = map[string]string{
 	"intercept":      "at the client, which does not intercept the service",
 	"client-login":   "at the client, which is not authenticated",

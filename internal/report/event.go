@@ -8,8 +8,8 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// Event writes one step of an incident as one line, whatever the logs hold: when, what happened to it, how bad it is,
-// what it is, where, and in which words. kind is open, update or resolved; why is what changed, or what ended it.
+// Event writes a change to an incident as exactly one line: time, kind, severity, title, nodes and summary. kind is
+// "open", "update" or "resolved". why describes what changed or what resolved the incident.
 func Event(w io.Writer, kind, why string, d *diagnosis.Diagnosis, color bool) error {
 	at := d.Last
 	if kind == "open" && at.IsZero() {

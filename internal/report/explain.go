@@ -9,7 +9,7 @@ import (
 	"zlog/internal/textutil"
 )
 
-// Explanation is what zlog explain says about one line. Its JSON form is the command's output.
+// Explanation is the result of zlog explain for one line. Its JSON form is the command's output.
 type Explanation struct {
 	Line       int                `json:"line"`
 	Known      bool               `json:"known"`
@@ -25,12 +25,12 @@ type Explanation struct {
 	Defect     *diagnosis.Defect  `json:"defect"`
 
 	Approximate bool        `json:"approximate,omitempty"` // ID is the closest rule, not an exact match
-	Candidates  []Candidate `json:"candidates,omitempty"`  // other rules that fit
+	Candidates  []Candidate `json:"candidates,omitempty"`  // other rules that match
 	Error       string      `json:"error,omitempty"`       // the innermost error of a line that is not known
 	// Diagnosis is what this line and the preceding ones show together, if that is more than each shows alone.
 	Diagnosis *diagnosis.Diagnosis `json:"diagnosis,omitempty"`
 
-	Component  string `json:"-"` // who logged a line that is not known
+	Component  string `json:"-"` // the component that logged an unrecognized line
 	StackFrame bool   `json:"-"`
 	IsRule     bool   `json:"-"` // zlog rules show accepts ID
 }

@@ -11,7 +11,7 @@ import (
 	"zlog/internal/textutil"
 )
 
-// fates are how a terminal shows what became of a finding, in the order in which they are told.
+// followUpLabels holds the symbol and label of each follow-up status, in output order.
 var fates = []struct {
 	fate diagnosis.Fate
 	mark span
@@ -24,7 +24,7 @@ var fates = []struct {
 	{diagnosis.WasOver, span{"● ", yellow}, "already resolved"},
 }
 
-// FollowUp writes for people what became of the findings of an earlier report.
+// FollowUp writes the current status of an earlier report's findings, for a terminal.
 func FollowUp(w io.Writer, f *diagnosis.FollowUp, o TextOptions) error {
 	p := newPage(o)
 	clock := summary.Clock{Days: f.Earlier.UTC().Format(time.DateOnly) != f.Until.UTC().Format(time.DateOnly)}
@@ -61,7 +61,7 @@ func FollowUp(w io.Writer, f *diagnosis.FollowUp, o TextOptions) error {
 	return p.flush(w, o)
 }
 
-// outcome writes one finding, and the line that proves what became of it.
+// followUpFinding writes one finding and the log line that shows its current status.
 func (p *page) outcome(clock summary.Clock, mark span, says string, x *diagnosis.Outcome) {
 	title := strings.ToUpper(says[:1]) + says[1:] + ": " + x.Title
 	if len(x.Nodes) > 0 {

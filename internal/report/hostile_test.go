@@ -7,7 +7,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// probes are texts that try to become markup, script, or the end of what they stand in.
+// hostileStrings try to inject markup or script, or to break out of their enclosing element.
 var probes = []string{
 	`<script>document.title="pwned"</script>`,
 	`"><img src=x onerror="document.title='pwned'">`,
@@ -31,7 +31,7 @@ var probes = []string{
 	`<a href="http://example.invalid/">x</a><iframe src="http://example.invalid/"></iframe><link rel=stylesheet href=http://example.invalid/x.css>`,
 }
 
-// hostile is a result in which every text that a log can bring is a probe.
+// hostileResult returns a result in which every string that can come from a log is one of hostileStrings.
 func hostile() *diagnosis.Result {
 	at := func(s int) diagnosis.Time {
 		return diagnosis.Time{Time: time.Date(2026, 11, 22, 19, 32, s, 0, time.UTC)}
@@ -68,7 +68,7 @@ func hostile() *diagnosis.Result {
 	return r
 }
 
-// full makes every list that is nil an empty one, as a result has them.
+// replaceNilSlices recursively replaces nil slices with empty ones, as in a real result.
 func full(v reflect.Value) {
 	switch v.Kind() {
 	case reflect.Struct:

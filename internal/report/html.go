@@ -267,7 +267,7 @@ func hashOf(s string) string {
 	return "sha256-" + base64.StdEncoding.EncodeToString(sum[:])
 }
 
-// align takes a node's clock offset out of a time of its log.
+// correctClockOffset returns t, a time from node's log, corrected for that node's clock offset.
 func align(t diagnosis.Time, node string, r *diagnosis.Result) time.Time {
 	for _, n := range r.Nodes {
 		if n.Name == node {

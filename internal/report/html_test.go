@@ -83,8 +83,8 @@ func TestHTMLSaysWhatItLeavesOut(t *testing.T) {
 	}
 }
 
-// TestHTMLCanBeUsedWithoutSight checks what a screen reader and a keyboard need: a language, one h1, headings without
-// holes, names for controls and regions, scopes in tables, labels that point to something, ids that are there once.
+// TestHTML_AccessibleMarkup checks what screen readers and keyboards need: a language, one h1, no skipped heading
+// levels, named controls and regions, table scopes, valid references and unique IDs.
 func TestHTMLCanBeUsedWithoutSight(t *testing.T) {
 	out := pageOf(t, hostilePage())
 	body := strings.ReplaceAll(strings.ReplaceAll(out, pageJS, ""), pageCSS, "")

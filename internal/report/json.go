@@ -1,5 +1,5 @@
-// Package report turns a result into bytes: text for people, JSON for machines, and what goes along with a ticket.
-// It knows nothing of YAML, patterns or parsing: a diagnosis carries all that is shown.
+// Package report renders a diagnosis.Result for terminals and as JSON, HTML, Markdown, SARIF, JUnit, SVG and Prometheus
+// metrics. It escapes log text as each format requires.
 package report
 
 import (
@@ -13,11 +13,12 @@ import (
 	"zlog/internal/textutil"
 )
 
-// JSON writes the report contract zlog.report/v1, indented, ending in a line feed.
+// JSON writes r as indented JSON in the zlog.report/v1 schema, followed by a newline.
 func JSON(w io.Writer, r *diagnosis.Result) error { return Encode(w, r, "  ") }
 
-// Encode writes a value as JSON, on one line if there is no indent, ending in a line feed. JSON itself asks for escapes below
-// U+0020 only; here all that textutil.Escape makes visible is escaped, for a log's line may stand in it, and a terminal may show it.
+// EncodeJSON writes v as JSON followed by a newline, on one line if indent is empty. JSON requires escapes only below
+// U+0020, but EncodeJSON also escapes the other control and invisible characters, because the output may contain log
+// text and be shown in a terminal.
 func Encode(w io.Writer, v any, indent string) error {
 	enc := json.NewEncoder(escaper{w})
 	enc.SetEscapeHTML(false)
@@ -25,14 +26,15 @@ func Encode(w io.Writer, v any, indent string) error {
 	return enc.Encode(v)
 }
 
-// escaper writes JSON on with what hides or moves text escaped as \u009b is. It wants whole runes.
+// jsonEscaper replaces control and invisible characters in encoded JSON with escapes such as \u009b. Each Write must
+// contain whole runes.
 type escaper struct{ w io.Writer }
 
 func (e escaper) Write(p []byte) (int, error) {
 	var out []byte
 	done := 0
 	for i := 0; i < len(p); {
-		if p[i] < 0x7f { // what is below U+0020 is between the values
+		if p[i] < 0x7f { // any remaining ASCII control character is whitespace between values
 			i++
 			continue
 		}

@@ -35,7 +35,7 @@ func TestWhatCannotBeJudgedIsNotGreen(t *testing.T) {
 	}
 }
 
-// TestEveryNoteSaysTheSameWhereGitLabLooks: it reads the text of an element and no attribute.
+// GitLab shows only an element's text, not its message attribute.
 func TestEveryNoteSaysTheSameWhereGitLabLooks(t *testing.T) {
 	n := 0
 	for _, name := range []string{"quorum-loss", "unreadable", "multi-root", "healthy"} {
@@ -55,7 +55,7 @@ func TestEveryNoteSaysTheSameWhereGitLabLooks(t *testing.T) {
 	}
 }
 
-// TestJenkinsKnowsEveryAttribute: its xUnit plugin refuses a whole report for one that its schema lacks.
+// The Jenkins xUnit plugin rejects a whole report if it has an attribute that is not in the plugin's schema.
 func TestJenkinsKnowsEveryAttribute(t *testing.T) {
 	known := map[string]string{
 		"testsuite": " name tests failures errors skipped timestamp ", "testcase": " classname name time group ",

@@ -20,7 +20,7 @@ import (
 	"zlog/internal/report/summary"
 )
 
-// shape sums up a Markdown document as a reader sees it: the kinds of its blocks, level by level, with numbers only.
+// markdownStructure parses src and returns the number of nodes of each kind, and all raw HTML in it.
 func shapeOf(t *testing.T, src []byte) (map[string]int, []string) {
 	t.Helper()
 	md := goldmark.New(goldmark.WithExtensions(extension.GFM))
@@ -52,8 +52,8 @@ func shapeOf(t *testing.T, src []byte) (map[string]int, []string) {
 	return kinds, html
 }
 
-// TestMarkdownKeepsItsStructure renders a report of hostile texts and one of plain texts: the same blocks must come
-// out, and no markup but zlog's own folds.
+// A report with hostile strings must have the same blocks as one with plain strings, and no HTML except zlog's own
+// collapsed sections.
 func TestMarkdownKeepsItsStructure(t *testing.T) {
 	hostileOut := markdownOf(t, hostile())
 	plain := hostile()
@@ -79,7 +79,7 @@ func TestMarkdownKeepsItsStructure(t *testing.T) {
 			t.Errorf("markup from a log: %.200q", h)
 		}
 	}
-	if got["Link"]+got["Image"] > 0 { // autolinks are the references of rules, as many as in the plain report
+	if got["Link"]+got["Image"] > 0 { // rule references are autolinks, which were counted above
 		t.Errorf("links from a log: %v", got)
 	}
 	if open, shut := bytes.Count(hostileOut, []byte("\n<details>")), bytes.Count(hostileOut, []byte("\n</details>\n")); open > shut {
@@ -146,12 +146,12 @@ func TestJUnit(t *testing.T) {
 			}
 		}
 	}
-	if cases != 2*len(probes)+1 || failures != 15 { // what cannot be judged for one reason is one test
+	if cases != 2*len(probes)+1 || failures != 15 { // undecided diagnoses with the same ID share one test case
 		t.Errorf("%d cases, %d failures", cases, failures)
 	}
 }
 
-// TestMarkdownTellsNobody: GitHub sends word to whom a comment mentions, and notes in an issue that another speaks of it.
+// GitHub notifies the users that a comment mentions, and adds a backlink to the issues that it mentions.
 func TestMarkdownTellsNobody(t *testing.T) {
 	var b bytes.Buffer
 	if err := goldmark.New(goldmark.WithExtensions(extension.GFM)).Convert(markdownOf(t, hostile()), &b); err != nil {

@@ -10,28 +10,28 @@ import (
 	"zlog/parser/format"
 )
 
-// longest is how much of a record is looked at for its message.
+// maxRecordBytes limits how much of a record is parsed for its message.
 const longest = 16 << 10
 
-// dull are the fields of a record that do not help to read its message: where it was written, when, how loud.
+// boilerplateFields are the fields that add nothing to a quoted message, such as the time, level and code location.
 var dull = map[string]bool{
 	"time": true, "level": true, "file": true, "func": true, "msg": true, "error": true, "source": true, "ts": true, "timestamp": true,
 	"_context": true, "_channels": true, "channel": true, "@timestamp": true, "@level": true, "@message": true,
 	"severity": true, "message": true, "arch": true, "os": true, "build-date": true, "go-version": true, "revision": true,
 }
 
-// Message gives the readable part of a record in its own words: its message, the error, and the short fields that
-// belong to it, the shortest first. What is not recognised is given as it is, its first line.
+// Message returns the readable part of a log record: its message, its error and its fields, short ones first. If the
+// format is not recognized, it returns the first line unchanged.
 func Message(text string) string { return read(text).within(1 << 20) }
 
-// message is a record's readable part, taken apart.
+// message is the readable part of a log record.
 type message struct {
 	main  string   // message and error
-	more  []string // key=value, the short ones first
-	short int      // so many of them
+	more  []string // key=value, short ones first
+	short int
 }
 
-// within puts a message together; fields that would make it wider than so many cells are left out.
+// format returns the message with as many of its fields as fit in width cells.
 func (m message) within(width int) string {
 	out := m.main
 	for i, f := range m.more {
@@ -72,7 +72,7 @@ func (m message) withDecisiveFields(context string) string {
 	return m.main + " (" + strings.Join(fields, ", ") + ")"
 }
 
-// read takes a record apart.
+// parseMessage extracts the message, error and fields from a log record in any supported format.
 func read(text string) message {
 	if len(text) > longest {
 		text = strings.ToValidUTF8(text[:longest], "")
@@ -97,7 +97,7 @@ func read(text string) message {
 	return message{main: strings.TrimSpace(line)}
 }
 
-// uncoloured takes SGR sequences out: pfxlog colours its level on a terminal.
+// stripColor removes SGR escape sequences, with which pfxlog colors its level on a terminal.
 func uncoloured(s string) string {
 	for {
 		at := strings.Index(s, "\x1b[")
@@ -126,7 +126,7 @@ func objectPairs(text string) []pair {
 	return out
 }
 
-// compose puts the telling parts together: message: error, and key=value.
+// composeMessage builds a message from a record's fields. If they contain no message, it uses the raw text.
 func compose(pairs []pair, text string) message {
 	msg, err, cause := "", "", ""
 	var more, long []string

@@ -13,7 +13,7 @@ import (
 	"zlog/internal/textutil"
 )
 
-// Page is the input of a report. A zero Made means the last time in the logs, which keeps reports reproducible.
+// Page is the input of a report. A zero CreatedAt means the last time in the logs, which keeps reports reproducible.
 type Page struct {
 	Result   *diagnosis.Result
 	Contexts []diagnosis.Context
@@ -33,7 +33,7 @@ const (
 	mostText       = 4 << 10 // bytes of one line
 )
 
-// clean returns a copy of r in which every string has passed through show.
+// sanitizeResult returns a deep copy of r in which every string has been sanitized.
 func clean(r *diagnosis.Result) (*diagnosis.Result, error) {
 	data, err := json.Marshal(r)
 	if err != nil {

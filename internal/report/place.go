@@ -10,18 +10,18 @@ import (
 	"zlog/internal/textutil"
 )
 
-// places names sources and times as shortly as they are still clear in one report.
+// citationFormatter formats source names and times as briefly as is unambiguous within one report.
 type places struct {
-	folder string            // what all sources' names begin with, up to a slash; "" for nothing
-	label  map[string]string // of each source
+	folder string            // shared by all source names, with its trailing slash
+	label  map[string]string // by source name
 	clock  summary.Clock
-	layout int    // cells of a time
-	date   string // of all times, "" if there are several or none
+	layout int    // in cells
+	date   string // shared by all times; empty if there are several dates or none
 	offset map[string]time.Duration
-	parts  map[string]bool // sources of which a store has more lines: a line's number says nothing, its time does
+	parts  map[string]bool // sources fetched in part from a log store, whose line numbers are meaningless
 }
 
-// stdin is what standard input is called on the page.
+// stdinLabel is the display name of standard input.
 const stdin = "stdin"
 
 func newPlaces(r *diagnosis.Result) *places {
@@ -48,7 +48,7 @@ func newPlaces(r *diagnosis.Result) *places {
 	return pl
 }
 
-// time gives a time to the millisecond, with its day if there are several, "-" for none.
+// time formats t to the millisecond, with its day if the logs span several. It returns "-" for the zero time.
 func (pl *places) time(t diagnosis.Time) string {
 	if t.IsZero() {
 		return "-"
@@ -56,7 +56,7 @@ func (pl *places) time(t diagnosis.Time) string {
 	return pl.clock.At(t) + t.UTC().Format(".000")
 }
 
-// source gives a source's short name.
+// source returns the short display name of a source.
 func (pl *places) source(name string) string {
 	if l, ok := pl.label[name]; ok {
 		return l
@@ -64,7 +64,7 @@ func (pl *places) source(name string) string {
 	return strings.TrimPrefix(name, pl.folder)
 }
 
-// at gives source:line, the source alone if its lines came from a store.
+// location returns SOURCE:LINE, or only the source if its lines came from a log store.
 func (pl *places) at(source string, line int) string {
 	if pl.parts[source] {
 		return pl.source(source)
@@ -72,13 +72,12 @@ func (pl *places) at(source string, line int) string {
 	return fmt.Sprintf("%s:%d", pl.source(source), line)
 }
 
-// common gives a node's time with its clock's known offset taken out, for ordering.
+// correctedTime returns t corrected for node's clock offset, for ordering times across nodes.
 func (pl *places) common(node string, t diagnosis.Time) time.Time { return t.Add(-pl.offset[node]) }
 
-// Shorthands for the text helpers that every format uses.
 var count, thousands, list, sentence = textutil.Count, textutil.Thousands[int64], textutil.And, summary.Sentence
 
-// zones says how the times of the logs are taken, "" if there is nothing to say.
+// timeZoneNote explains how ambiguous timestamps were interpreted. It returns "" if there are none.
 func zones(r *diagnosis.Result) string {
 	local, undated := false, false
 	for i := range r.Sources {
@@ -90,7 +89,7 @@ func zones(r *diagnosis.Result) string {
 		if s.Zoned {
 			continue
 		}
-		switch s.Wrapper { // these give a time with its zone
+		switch s.Wrapper { // these wrappers record the time zone
 		case "journald-json", "journald-export", "docker-json", "cri", "syslog-5424", "journald-iso":
 			continue
 		}
@@ -106,7 +105,7 @@ func zones(r *diagnosis.Result) string {
 	return strings.TrimSpace(note)
 }
 
-// dateTime writes a time in full, without the date if it has none.
+// dateTime formats t to the second, with its date if it has one.
 func dateTime(t diagnosis.Time) string {
 	switch {
 	case t.IsZero():
@@ -117,7 +116,7 @@ func dateTime(t diagnosis.Time) string {
 	return t.UTC().Format(time.DateTime)
 }
 
-// proof quotes a line of evidence with its count. It names the node unless the source's name already does.
+// quote returns a line of evidence with its count. It names the node unless the source's name already does.
 func (pl *places) proof(l *summary.Line) string {
 	if l.Source == "" {
 		return l.Says

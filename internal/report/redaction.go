@@ -8,7 +8,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// mostTaken limits the number of sources that takenOut lists.
+// maxRedactedSources limits the number of sources that redactionSummary lists.
 const mostTaken = 12
 
 // takenOut summarizes what was redacted, in total and by source. It returns zero values for an unredacted report.

@@ -8,7 +8,6 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// TestReportsSayWhatWasTakenOut: how much of each class, by source, in each report that people read.
 func TestReportsSayWhatWasTakenOut(t *testing.T) {
 	r := hostile()
 	count := func(class string, n int) []diagnosis.ClassCount {

@@ -11,16 +11,16 @@ import (
 	"zlog/internal/textutil"
 )
 
-// Row is the answer to one of several tickets.
+// Ticket is the result for one of several support tickets.
 type Row struct {
 	Name   string
 	Result *diagnosis.Result
 }
 
-// urgency is the order of rows: what is wrong now first.
+// statusOrder sorts current problems first.
 var urgency = map[summary.Mark]int{summary.Wrong: 0, summary.Unclear: 1, summary.Over: 2, summary.Well: 3}
 
-// Rows writes a row for each ticket, the urgent ones first.
+// Tickets writes a one-line summary of each ticket, most urgent first.
 func Rows(w io.Writer, rows []Row, o TextOptions) error {
 	p := newPage(o)
 	p.prose = p.width

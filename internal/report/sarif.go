@@ -170,7 +170,7 @@ func sarifLevel(s diagnosis.Severity) string {
 	return "note"
 }
 
-// firstText returns the first non-empty text, prepared by show.
+// firstNonEmpty returns the first non-empty text, sanitized, or "-" if there is none.
 func firstText(all ...string) string {
 	for _, s := range all {
 		if s != "" {

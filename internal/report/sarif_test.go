@@ -59,8 +59,8 @@ func TestSARIF(t *testing.T) {
 	}
 }
 
-// sarifKeys are the properties that SARIF 2.1.0 knows of the objects that zlog writes (sections 3.13 to 3.58), by where
-// the object stands. All others are refused by readers that go by the schema.
+// sarifKeys lists the properties that SARIF 2.1.0 (sections 3.13 to 3.58) allows on each object that zlog writes, by
+// the object's key. Validating readers reject any other property.
 var sarifKeys = map[string]string{
 	"":                           "$schema version runs",
 	"runs":                       "tool invocations columnKind results properties",
@@ -80,7 +80,6 @@ var sarifKeys = map[string]string{
 	"message shortDescription fullDescription help snippet": "text",
 }
 
-// TestSARIFHasNoPropertyOfItsOwn goes through a whole log file of SARIF.
 func TestSARIFHasNoPropertyOfItsOwn(t *testing.T) {
 	known := map[string][]string{}
 	for names, keys := range sarifKeys {
@@ -98,7 +97,7 @@ func TestSARIFHasNoPropertyOfItsOwn(t *testing.T) {
 			}
 		case map[string]any:
 			if at == "properties" {
-				return // a bag for what SARIF does not know
+				return // a property bag may contain anything
 			}
 			seen[at] = true
 			for k, x := range v {
@@ -121,8 +120,8 @@ func TestSARIFHasNoPropertyOfItsOwn(t *testing.T) {
 	}
 }
 
-// TestSARIFIsValid validates against the schema of OASIS, whose terms do not let us keep it here. ZLOG_SARIF_SCHEMA is
-// the path of sarif-schema-2.1.0.json.
+// TestSARIF_MatchesSchema validates against the OASIS schema, whose license does not allow including it here.
+// ZLOG_SARIF_SCHEMA is the path of sarif-schema-2.1.0.json.
 func TestSARIFIsValid(t *testing.T) {
 	path := os.Getenv("ZLOG_SARIF_SCHEMA")
 	if path == "" {
@@ -161,7 +160,7 @@ func sarifOf(t *testing.T, r *diagnosis.Result) any {
 	return v
 }
 
-// TestSARIFTellsOfANewerRelease: what a later OpenZiti writes anew has no meaning here, so a result without a finding says less.
+// The rules may not know the messages of a newer OpenZiti version, so a result without findings needs a warning.
 func TestSARIFTellsOfANewerRelease(t *testing.T) {
 	r := &diagnosis.Result{Verdict: diagnosis.Healthy, NotAssessable: []diagnosis.Unassessed{{ID: diagnosis.NewerRelease, Reason: "these logs are from OpenZiti 9.3"}}}
 	var b bytes.Buffer

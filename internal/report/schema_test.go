@@ -16,7 +16,7 @@ import (
 
 const schemaFile = "../../docs/report.schema.json"
 
-// enums are the words that a field may hold.
+// enums lists the allowed values of string types and fields.
 var enums = map[string][]any{
 	"diagnosis.Verdict":    {"problem", "healthy", "not-assessable"},
 	"diagnosis.Severity":   {"info", "warning", "error", "critical"},
@@ -28,7 +28,7 @@ var enums = map[string][]any{
 	"Redaction.mode":       {"off", "secrets", "standard", "strict"},
 }
 
-// schemaOf makes the JSON Schema of a Go type, so that the schema in docs cannot fall behind.
+// schemaOf generates the JSON Schema of a Go type, so that the schema in docs cannot become outdated.
 func schemaOf(t reflect.Type, defs map[string]any) map[string]any {
 	if e, ok := enums[t.String()]; ok {
 		return map[string]any{"type": "string", "enum": e}
@@ -52,7 +52,7 @@ func schemaOf(t reflect.Type, defs map[string]any) map[string]any {
 	}
 	name := t.Name()
 	if _, ok := defs[name]; !ok {
-		defs[name] = nil // against going round
+		defs[name] = nil // stops recursion
 		props, required := map[string]any{}, []string{}
 		for i := range t.NumField() {
 			f := t.Field(i)

@@ -10,7 +10,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// TestEveryFormatShowsEachStepWhole holds that no step stands without its machine, its releases and its danger.
+// Every format must show each step's host, versions and warning.
 func TestEveryFormatShowsEachStepWhole(t *testing.T) {
 	steps := []diagnosis.Step{
 		{Do: "Stop the second one.", Command: "systemctl stop ziti-controller", Machine: "the host of ctrl2", Danger: "what is connected through it breaks off", Versions: ">=1.2 <2.1"},
@@ -19,7 +19,7 @@ func TestEveryFormatShowsEachStepWhole(t *testing.T) {
 	r := result(t, "two-bootstrapped-join")
 	r.Diagnoses = r.Diagnoses[:1]
 	r.Diagnoses[0].Remediation = steps
-	also := *r // the same below the main findings
+	also := *r // the same steps on a secondary finding
 	also.Diagnoses = append([]diagnosis.Diagnosis{r.Diagnoses[0]}, r.Diagnoses[0])
 	also.Diagnoses[0].ID, also.Diagnoses[0].Remediation = "other", nil
 	also.Diagnoses[1].Role = diagnosis.Contributing
@@ -59,7 +59,7 @@ func TestEveryFormatShowsEachStepWhole(t *testing.T) {
 	}
 }
 
-// flat takes away what formats put into a text: escapes, line breaks, the case of a sentence's first letter.
+// normalizeText removes the differences between formats: escapes, line breaks and letter case.
 func flat(s string) string {
 	s = strings.NewReplacer(`\u003c`, "<", `\u003e`, ">", `\u0026`, "&", `\n`, " ").Replace(s)
 	s = strings.ReplaceAll(html.UnescapeString(s), `\`, "")

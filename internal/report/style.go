@@ -8,8 +8,8 @@ import (
 	"zlog/internal/textutil"
 )
 
-// style is a set of SGR codes of the 16 basic colours, which the terminal's own theme chooses. No style carries a
-// meaning that the words do not carry too.
+// style holds SGR codes. Only the 16 basic colors are used, so that the terminal's theme applies. A style never carries
+// information that the text does not.
 type style string
 
 const (
@@ -22,20 +22,20 @@ const (
 	cyan   style = "36"
 )
 
-// span is a piece of a line in one style.
+// span is a piece of text in one style.
 type span struct {
 	text  string
 	style style
 }
 
-// page is a report on its way to text. All that goes into it is escaped in line, so that nothing from a log can
-// reach the terminal's controls.
+// termWriter buffers styled text for a terminal. Its line method escapes everything, so that log text cannot inject
+// control sequences.
 type page struct {
 	buf    bytes.Buffer
-	width  int  // cells of a line
-	prose  int  // cells of a paragraph's line, for the eye's sake at most 100
-	color  bool // SGR codes are wanted
-	filled bool // something was written
+	width  int  // in cells
+	prose  int  // maximum width of a paragraph
+	color  bool // emit SGR codes
+	filled bool // at least one line has been written
 }
 
 // line writes one line of spans. It does not wrap.
@@ -58,14 +58,14 @@ func (p *page) line(spans ...span) {
 	p.filled = true
 }
 
-// blank writes an empty line, but not as the first.
+// blank writes an empty line, unless nothing has been written yet.
 func (p *page) blank() {
 	if p.filled {
 		p.buf.WriteByte('\n')
 	}
 }
 
-// head begins a section: an empty line and its name.
+// heading starts a section with an empty line, its name and an optional note.
 func (p *page) head(name string, note string) {
 	p.blank()
 	if note == "" {
@@ -80,8 +80,7 @@ func (p *page) head(name string, note string) {
 	p.line(span{name, bold}, span{"  " + note, dim})
 }
 
-// para writes a wrapped paragraph. lead stands before its first line; the others are indented to where the text
-// began.
+// wrapped writes text after lead, wrapped with a hanging indent as wide as lead.
 func (p *page) para(lead span, text string, st style) {
 	lead.text = textutil.Escape(lead.text)
 	in := textutil.Width(lead.text)
@@ -93,10 +92,10 @@ func (p *page) para(lead span, text string, st style) {
 	}
 }
 
-// in is a lead of so many blanks.
+// indentBy returns a span of n spaces.
 func in(n int) span { return span{strings.Repeat(" ", n), plain} }
 
-// look is how a severity is marked: a symbol in text presentation, and a colour.
+// severitySymbol returns the symbol and style for a severity.
 func look(s diagnosis.Severity) (string, style) {
 	switch s {
 	case diagnosis.Critical, diagnosis.Error:

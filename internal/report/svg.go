@@ -8,8 +8,8 @@ import (
 	"zlog/internal/report/summary"
 )
 
-// picture is the chart of the page as a file of its own, for documents: with its day, a title and a legend, its style inside
-// and without script, so that any viewer shows it.
+// svgTemplate renders the chart as a standalone file with a title and a legend. It has inline styles and no script, so
+// that any viewer can show it.
 var picture = template.Must(template.New("svg").Parse(`<svg xmlns="http://www.w3.org/2000/svg" width="{{.W}}" height="{{.Whole}}" viewBox="0 -44 {{.W}} {{.Whole}}" role="img" aria-label="{{.Title}}">
 <style>svg{background:#fff;font:12px system-ui,sans-serif}text{fill:#57606d}.title{fill:#1a1f28;font-size:16px;font-weight:600}.lane{fill:#1a1f28;font-weight:600;font-size:13.5px}.in-leader,.in-seeking{fill:#fff}.in-down{fill:#b3261e}.foldline{stroke:#d9dde3;stroke-dasharray:2 5}.s-up{fill:#b9c7d6}.s-leader{fill:#1f6fa8}.s-seeking{fill:#b45f06}.s-down{fill:none;stroke:#b3261e;stroke-dasharray:4 3}.s-unseen{fill:#c9ced6}.s-event{fill:#1a1f28}.s-link{fill:#8e44ad}.i-critical,.i-error{fill:#a3122b;fill-opacity:.13}.i-warning,.i-info{fill:#8a5300;fill-opacity:.15}</style>
 <rect x="0" y="-44" width="{{.W}}" height="{{.Whole}}" fill="#fff"/><text class="title" x="2" y="-24">{{.Title}}</text>
@@ -29,7 +29,7 @@ var stateNames = []struct{ state, says string }{
 	{"link", "connection down"}, {"event", "event before an incident"},
 }
 
-// SVG writes what each node was doing as a picture that stands alone: 1,040 pixels wide, light, one lane a node.
+// SVG writes the timeline chart of r as a standalone image, 1,040 pixels wide on a white background.
 func SVG(w io.Writer, r *diagnosis.Result) error {
 	r, err := clean(r)
 	if err != nil {

@@ -42,7 +42,7 @@ type text struct {
 	pl *places
 }
 
-// newPage returns an empty page. Paragraphs are limited to 100 columns, beyond which they are hard to read.
+// newTermWriter returns an empty termWriter. Paragraphs are limited to 100 columns, beyond which they are hard to read.
 func newPage(o TextOptions) page {
 	if o.Width <= 0 {
 		o.Width = 80
@@ -50,7 +50,7 @@ func newPage(o TextOptions) page {
 	return page{width: max(o.Width, 40), prose: 100, color: o.Color}
 }
 
-// flush writes the page to w.
+// flush writes the buffered text to w.
 func (p *page) flush(w io.Writer, o TextOptions) error {
 	if o.ASCII {
 		_, err := inASCII.WriteString(w, p.buf.String())

@@ -18,7 +18,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the golden files")
 
-// result reads a report that was kept as JSON.
+// loadResult reads testdata/name.json.
 func result(t *testing.T, name string) *diagnosis.Result {
 	t.Helper()
 	data, err := os.ReadFile(filepath.Join("testdata", name+".json"))
@@ -41,7 +41,7 @@ func render(t *testing.T, r *diagnosis.Result, o TextOptions) string {
 	return b.String()
 }
 
-// golden compares with a file of testdata, or writes it.
+// checkGolden compares got with testdata/name.golden, or rewrites that file if -update is set.
 func golden(t *testing.T, name, got string) {
 	t.Helper()
 	file := filepath.Join("testdata", name+".golden")
@@ -82,7 +82,7 @@ func TestTextGolden(t *testing.T) {
 func TestTextFitsTheWidth(t *testing.T) {
 	for _, name := range kept {
 		r := result(t, name)
-		whole := map[string]bool{} // lines that are never broken: commands and references
+		whole := map[string]bool{} // commands and references are never wrapped
 		for _, d := range r.Diagnoses {
 			for _, s := range d.Remediation {
 				short, _ := shortenVariables(s.Command, map[string]bool{})

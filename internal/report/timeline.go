@@ -13,7 +13,7 @@ import (
 
 const stampWidth = len("15:04:05.000")
 
-// leastColumn is the width below which a column cannot be read.
+// minColumnWidth is the narrowest node column that is still readable.
 const leastColumn = 14
 
 // Timeline writes events as a table with one column per node, at most width cells wide. An idle node shows │ and one
@@ -48,16 +48,16 @@ func Timeline(w io.Writer, all []diagnosis.Node, moments []diagnosis.Moment, wid
 	return nil
 }
 
-// table is a timeline being written.
+// timelineWriter holds the state of Timeline while it writes.
 type table struct {
 	w      io.Writer
 	nodes  []string
 	width  int
-	column int // cells of a node's
+	column int // of each node column, in cells
 	day    string
 }
 
-// date writes the day, if it is another than that of the moment before.
+// writeDate writes the date of m if it differs from that of the previous event.
 func (t *table) date(m *diagnosis.Moment) {
 	if d := m.Time.UTC().Format(time.DateOnly); d != t.day && !m.Time.IsZero() && m.Time.UTC().Year() > 1970 {
 		t.day = d
@@ -79,7 +79,7 @@ func (t *table) rows(moments []diagnosis.Moment) {
 	}
 }
 
-// row writes a moment across the full width.
+// writeRow writes an event across the full width.
 func (t *table) row(m *diagnosis.Moment) {
 	lead, text := textutil.Pad(timeText(m.Time, "15:04:05.000"), stampWidth)+"  ", momentSays(m)
 	switch m.Kind {
@@ -142,7 +142,8 @@ func (t *table) columns(moments []diagnosis.Moment) {
 	}
 }
 
-// distinct shortens names to so many cells so that they still differ: at their end, their beginning, or in the middle.
+// shortenDistinct shortens names to width cells. It cuts the end, the start or the middle, whichever keeps the names
+// distinct.
 func distinct(names []string, width int) []string {
 	cuts := []func(string) string{
 		func(s string) string { return textutil.Clip(s, width) },
@@ -169,7 +170,7 @@ func distinct(names []string, width int) []string {
 	return out
 }
 
-// hang writes a text behind a lead, with what does not fit into width below it.
+// writeHanging writes text after lead, wrapped to width with a hanging indent.
 func hang(w io.Writer, lead, text string, width int) {
 	for i, line := range textutil.Wrap(text, max(width-textutil.Width(lead), 24)) {
 		if i == 1 {

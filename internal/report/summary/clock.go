@@ -18,7 +18,7 @@ type Clock struct {
 	year int // of the logs
 }
 
-// Dated reports whether t has a real date. Times that count from midnight or from process start fall in 1970.
+// HasDate reports whether t has a real date. Times that count from midnight or from process start fall in 1970.
 func Dated(t diagnosis.Time) bool { return t.UTC().Year() > 1970 }
 
 // ClockOf returns the clock for r. It considers more than the ends of each source, because a host that boots in 1970

@@ -9,13 +9,13 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// Line is one row of evidence. It stands for all lines of one node that match the same signature. Source is empty for
-// an event that has no line of its own, such as an exit without a shutdown message.
+// EvidenceLine is one row of evidence. It represents all lines of one node that match the same signature. Source is
+// empty for an event that has no line of its own, such as an exit without a shutdown message.
 type Line struct {
 	diagnosis.Evidence
-	Says  string // a description of the event; "" if the message speaks for itself
+	Says  string // of the event; empty if the message is self-explanatory
 	Names bool   // Says starts with a node's name
-	Tells int    // weight; when space is short, the lightest row is dropped first
+	Tells int    // when space is short, the lightest row is dropped first
 }
 
 const (

@@ -122,8 +122,8 @@ func hasLimit(r *diagnosis.Result, id string) bool {
 	return slices.ContainsFunc(r.NotAssessable, func(u diagnosis.Unassessed) bool { return u.ID == id })
 }
 
-// OutOfReach describes the first member that is unreachable for a reason that only its missing log could show. It
-// returns "" if there is none.
+// UnreachableMember describes the first member that is unreachable for a reason that only its missing log could show.
+// It returns "" if there is none.
 func OutOfReach(r *diagnosis.Result) string {
 	for _, u := range r.NotAssessable {
 		if u.ID == diagnosis.MemberUnreachable {

@@ -87,7 +87,7 @@ func unreadLogs(r *diagnosis.Result) []string {
 	return out
 }
 
-// Reason returns a source's error, prefixed with the source's name relative to dir.
+// SourceError returns a source's error, prefixed with the source's name relative to dir.
 func Reason(s *diagnosis.Source, dir string) string {
 	msg := strings.TrimPrefix(strings.TrimPrefix(s.Error, "open "), "read ")
 	msg = strings.TrimPrefix(strings.TrimPrefix(msg, s.Name), ": ")
@@ -101,7 +101,7 @@ func sourceName(s *diagnosis.Source, dir string) string {
 	return cmp.Or(strings.TrimPrefix(s.Name, dir), s.Name)
 }
 
-// Folder returns the directory prefix that all source names share, including its trailing separator.
+// CommonDir returns the directory prefix that all source names share, including its trailing separator.
 func Folder(r *diagnosis.Result) string {
 	if len(r.Sources) == 0 {
 		return ""

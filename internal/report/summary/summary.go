@@ -12,10 +12,10 @@ import (
 	"zlog/internal/textutil"
 )
 
-// Mark is the overall state that an answer or finding reports.
+// Status is the overall state that an answer or finding reports.
 type Mark int
 
-// The marks.
+// The possible statuses.
 const (
 	Wrong   Mark = iota // a problem is, or may still be, present
 	Over                // every problem has been resolved
@@ -26,23 +26,23 @@ const (
 // Answer is the opening of a report.
 type Answer struct {
 	Mark  Mark
-	Head  string // the headline
+	Head  string
 	Aside string // severity, nodes, status and time of Finding; otherwise what was analyzed
 	List  []Row  // every finding, if there is more than one
 
-	Finding *diagnosis.Diagnosis // the subject of Why, Proof, Steps and First; nil if there is none
+	Finding *diagnosis.Diagnosis // the subject of Explanation, Evidence and the steps; nil if there is none
 	Why     string               // cause and impact, as one paragraph
 	Proof   []Line
 	Steps   []diagnosis.Step // the next steps, with each long procedure collapsed into a reference
 	First   *diagnosis.Step  // the first step of the full procedure; nil if there is none
-	More    int              // number of steps after First
+	More    int              // number of steps after FirstStep
 	Prevent string           // how to prevent a resolved incident from recurring
 
 	Unknown []diagnosis.Unknown // errors that match no rule
-	Alerts  []string            // what must be read before the answer, such as that most input was not parsed
+	Alerts  []string            // must be read before the answer, such as that most input was not parsed
 	Hidden  []string            // what ignore files and flags removed from the answer
 	Notes   []string            // events worth mentioning that are not problems
-	Doubts  []string            // what limits the answer: missing, unreadable or unparsed input
+	Doubts  []string            // missing, unreadable or unparsed input
 	Clock   Clock
 }
 
@@ -54,7 +54,7 @@ type Row struct {
 	Says    string
 }
 
-// Of returns the answer for a result. With several findings it leads with the first current one.
+// ForResult returns the answer for r. With several findings it leads with the first current one.
 func Of(r *diagnosis.Result) *Answer {
 	a := &Answer{Clock: ClockOf(r)}
 	found := Findings(r)
@@ -100,7 +100,7 @@ func markOf(r *diagnosis.Result, d *diagnosis.Diagnosis) Mark {
 	return Over
 }
 
-// About returns the answer for d as if it were the only finding in r.
+// ForFinding returns the answer for d as if it were the only finding in r.
 func About(r *diagnosis.Result, d *diagnosis.Diagnosis) *Answer {
 	a := &Answer{Clock: ClockOf(r), Finding: d, Mark: markOf(r, d), Head: Title(d), Proof: selectEvidence(r, d)}
 	severity := string(d.Severity)
@@ -166,7 +166,7 @@ func unnamedNodes(d *diagnosis.Diagnosis) string {
 	return strings.Join(d.Nodes, ", ")
 }
 
-// Lead returns the label for First, including the host on which to run it.
+// FirstStepLabel returns the label for FirstStep, including the host on which to run it.
 func (a *Answer) Lead() string {
 	lead := "First step"
 	if a.Mark == Over {

@@ -31,7 +31,7 @@ func TestFolderIsWhatAllNamesBeginWith(t *testing.T) {
 	}
 }
 
-// TestALineThatShowsWhatBecameOfAnotherNamesThatOne: that nothing listens on ctrl3's port stands in the log of ctrl1.
+// The evidence that ctrl3 exited is in the log of ctrl1, but must be attributed to ctrl3.
 func TestALineThatShowsWhatBecameOfAnotherNamesThatOne(t *testing.T) {
 	r := &diagnosis.Result{
 		Story: []diagnosis.Moment{{Node: "ctrl3", What: "stopped, no trace; its peers find the port closed", Source: "ctrl1.log", Line: 143}},
