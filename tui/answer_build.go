@@ -31,7 +31,7 @@ func (p *answerPage) build(m *Model, w int) {
 	}
 	if i >= 0 {
 		p.chosen, p.finding = all[i].key, all[i].finding
-		if len(found) == 1 && len(a.List) > 1 || i >= len(found) { // otherwise the list shows the title
+		if len(found) == 1 && len(a.Rows) > 1 || i >= len(found) { // otherwise the list shows the title
 			b.addTitle(summary.Title(p.finding))
 		}
 		b.addFinding(p.finding)
@@ -107,9 +107,9 @@ func (b *answerBuilder) addIncidentList(found []incidentEntry, chosen int) {
 			inIncidentList: true,
 		}
 		room := b.w - 1 - width(lead)
-		rows := []string{truncate(sanitize(o.row.Says), room)}
+		rows := []string{truncate(sanitize(o.row.Title), room)}
 		if i == chosen { // the chosen incident is wrapped, not truncated
-			rows = wrap(sanitize(o.row.Says), room)
+			rows = wrap(sanitize(o.row.Title), room)
 		}
 		for _, l := range rows {
 			u.lines = append(u.lines, lead+textStyle(l))
@@ -128,12 +128,12 @@ func incidentStart(d *diagnosis.Diagnosis) diagnosis.Time {
 func (b *answerBuilder) addFinding(d *diagnosis.Diagnosis) {
 	a := summary.About(b.m.result, d)
 	if width(b.m.headline()) > b.m.w && len(b.page.items) == 0 { // the headline is truncated and no list repeats it
-		b.addText(b.m.styles.bold.Render, a.Head)
+		b.addText(b.m.styles.bold.Render, a.Headline)
 	}
 	if aside := b.m.overflowSubtitle(); aside != "" {
 		b.addText(b.m.styles.dim.Render, aside)
 	}
-	b.addText(b.m.styles.plain.Render, a.Why)
+	b.addText(b.m.styles.plain.Render, a.Explanation)
 	if d.Dial != nil {
 		b.addDialPath(d.Dial.Path)
 	}
@@ -172,11 +172,11 @@ func (b *answerBuilder) addDialPath(hops []diagnosis.Hop) {
 
 // addEvidence adds the most informative evidence lines of d, or all of them after Space is pressed.
 func (b *answerBuilder) addEvidence(d *diagnosis.Diagnosis, a *summary.Answer) {
-	rows := slices.Clone(a.Proof)
+	rows := slices.Clone(a.Evidence)
 	for b.m.h < 30 && len(rows) > 3 { // leave room for the first step
 		lightest := 0
 		for i := range rows {
-			if rows[i].Tells <= rows[lightest].Tells {
+			if rows[i].Weight <= rows[lightest].Weight {
 				lightest = i
 			}
 		}
@@ -189,7 +189,7 @@ func (b *answerBuilder) addEvidence(d *diagnosis.Diagnosis, a *summary.Answer) {
 	if b.page.showAllEvidence {
 		rows, right = nil, plural(len(d.Evidence), "line")+", Space: fewer"
 		for _, e := range d.Evidence {
-			rows = append(rows, summary.Line{Evidence: e, Says: e.Says})
+			rows = append(rows, summary.EvidenceLine{Evidence: e, Description: e.Says})
 		}
 	}
 	if len(rows) == 0 {
@@ -197,7 +197,7 @@ func (b *answerBuilder) addEvidence(d *diagnosis.Diagnosis, a *summary.Answer) {
 	}
 	clock, firstDay := a.Clock, formatDay(rows[0].Time.Time)
 	if clock.Days &&
-		!slices.ContainsFunc(rows, func(l summary.Line) bool { return formatDay(l.Time.Time) != firstDay }) {
+		!slices.ContainsFunc(rows, func(l summary.EvidenceLine) bool { return formatDay(l.Time.Time) != firstDay }) {
 		clock.Days = false
 		right = strings.TrimSuffix(firstDay+" "+b.m.symbols.dot+" "+right, " "+b.m.symbols.dot+" ")
 	}
@@ -209,12 +209,12 @@ func (b *answerBuilder) addEvidence(d *diagnosis.Diagnosis, a *summary.Answer) {
 		}
 		placeWidth, timeWidth = max(placeWidth, width(places[i])), max(timeWidth, width(clock.At(l.Time)))
 	}
-	context, heaviest := a.Head+" "+a.Why+" "+strings.Join(d.Nodes, " "), -1
+	context, heaviest := a.Headline+" "+a.Explanation+" "+strings.Join(d.Nodes, " "), -1
 	for i := range rows {
 		l := &rows[i]
 		key := fmt.Sprint("line ", l.Source, ":", l.Line, " ", l.Time.UnixNano())
-		if l.Tells > heaviest && !b.page.showAllEvidence {
-			heaviest, b.page.bestEvidenceKey = l.Tells, key
+		if l.Weight > heaviest && !b.page.showAllEvidence {
+			heaviest, b.page.bestEvidenceKey = l.Weight, key
 		}
 		lead := fitWidth(places[i], placeWidth) + fitWidth(clock.At(l.Time), timeWidth) + "  "
 		b.add(answerItem{
@@ -225,8 +225,8 @@ func (b *answerBuilder) addEvidence(d *diagnosis.Diagnosis, a *summary.Answer) {
 }
 
 // formatEvidence lays out one quoted log line, prefixed with lead.
-func (b *answerBuilder) formatEvidence(lead string, l *summary.Line, context string) []string {
-	text, suffix := l.Says, ""
+func (b *answerBuilder) formatEvidence(lead string, l *summary.EvidenceLine, context string) []string {
+	text, suffix := l.Description, ""
 	if l.Source != "" {
 		text = report.Quote(l.Text, context)
 	}
@@ -304,7 +304,7 @@ func (b *answerBuilder) addDetails(d *diagnosis.Diagnosis, a *summary.Answer) {
 			b.add(u)
 		}
 	}
-	if cause := d.EstablishedCause(); !strings.Contains(a.Why, cause) {
+	if cause := d.EstablishedCause(); !strings.Contains(a.Explanation, cause) {
 		add("cause", "Cause", cause)
 	}
 	for i, r := range d.Rivals {
@@ -330,10 +330,10 @@ func (b *answerBuilder) addDetails(d *diagnosis.Diagnosis, a *summary.Answer) {
 
 // addNoFindings explains that no problem was found, or why the logs could not be assessed.
 func (b *answerBuilder) addNoFindings(a *summary.Answer) {
-	if a.Why != "" {
-		b.addText(b.m.styles.plain.Render, a.Why)
+	if a.Explanation != "" {
+		b.addText(b.m.styles.plain.Render, a.Explanation)
 	}
-	if a.Mark == summary.Well {
+	if a.Status == summary.StatusHealthy {
 		text := "No rule found a problem in these logs."
 		if b.m.latest.Live || b.m.latest.Share < 1 {
 			text = "A new finding will stay at the top of every page until you open it."
@@ -350,7 +350,7 @@ func (b *answerBuilder) addNoFindings(a *summary.Answer) {
 
 // addCaveats adds the warnings that limit confidence in the result.
 func (b *answerBuilder) addCaveats() {
-	for _, d := range slices.Concat(b.m.overallSummary().Alerts, b.m.overallSummary().Doubts) {
+	for _, d := range slices.Concat(b.m.overallSummary().Alerts, b.m.overallSummary().Limitations) {
 		b.addText(b.m.styles.warning.Render, b.m.symbols.danger+" "+d)
 	}
 }
@@ -358,7 +358,7 @@ func (b *answerBuilder) addCaveats() {
 // addOtherFindings adds transient findings, consequences, other warnings and errors, and missing logs.
 func (b *answerBuilder) addOtherFindings(a *summary.Answer, others []incidentEntry) {
 	b.addBlankLine()
-	notes := slices.Concat(a.Hidden, a.Notes)
+	notes := slices.Concat(a.Suppressed, a.Notes)
 	b.addHeading("Also in these logs", "")
 	for _, o := range others {
 		right := strings.ReplaceAll(string(o.finding.Role), "-", " ")
@@ -370,7 +370,7 @@ func (b *answerBuilder) addOtherFindings(a *summary.Answer, others []incidentEnt
 			timeWidth = len("02 Jan 15:04:05")
 		}
 		lead := b.m.symbols.severity(o.finding.Severity) + " " + fitWidth(a.Clock.At(o.finding.First), timeWidth) + "  "
-		title := fitWidth(sanitize(o.row.Says), b.w-2-width(lead)-width(right))
+		title := fitWidth(sanitize(o.row.Title), b.w-2-width(lead)-width(right))
 		b.add(answerItem{
 			key: "also " + o.key.finding, finding: o.finding, time: incidentStart(o.finding), incident: o.key,
 			ignorePattern: o.finding.ID, lines: []string{lead + title + b.m.styles.dim.Render(" "+right)},

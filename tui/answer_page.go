@@ -57,8 +57,8 @@ type incidentKey struct{ finding, from string }
 type incidentEntry struct {
 	key     incidentKey
 	finding *diagnosis.Diagnosis // with the times of this occurrence
-	row     summary.Row
-	mark    summary.Mark
+	row     summary.FindingRow
+	mark    summary.Status
 }
 
 func findingKey(d *diagnosis.Diagnosis) string { return d.ID + " " + strings.Join(d.Nodes, " ") }
@@ -69,9 +69,9 @@ const maxOccurrenceRows = 12
 // incidents returns each occurrence of the main findings in found, and consequences and transient findings in others.
 func (m *Model) incidents() (found, others []incidentEntry) {
 	a := m.overallSummary()
-	rows := a.List
+	rows := a.Rows
 	if len(rows) == 0 && a.Finding != nil {
-		rows = []summary.Row{{Finding: a.Finding, Mark: a.Mark, Says: a.Head}}
+		rows = []summary.FindingRow{{Finding: a.Finding, Status: a.Status, Title: a.Headline}}
 	}
 	for _, r := range rows {
 		times := r.Finding.Occurrences
@@ -81,7 +81,7 @@ func (m *Model) incidents() (found, others []incidentEntry) {
 				r.When = a.Clock.Date(t) + " " + t.UTC().Format("15:04")
 			}
 			found = append(found, incidentEntry{
-				key: incidentKey{findingKey(r.Finding), ""}, finding: r.Finding, row: r, mark: r.Mark,
+				key: incidentKey{findingKey(r.Finding), ""}, finding: r.Finding, row: r, mark: r.Status,
 			})
 			continue
 		}
@@ -91,38 +91,38 @@ func (m *Model) incidents() (found, others []incidentEntry) {
 			if len(o.Nodes) > 0 {
 				d.Nodes = o.Nodes
 			}
-			row := summary.Row{Finding: &d, Mark: summary.Wrong, Says: summary.Title(&d), When: "now"}
+			row := summary.FindingRow{Finding: &d, Status: summary.StatusProblem, Title: summary.Title(&d), When: "now"}
 			if o.Status == diagnosis.Over {
-				row.Mark = summary.Over
+				row.Status = summary.StatusResolved
 			}
 			if o.Status != diagnosis.Ongoing {
 				row.When = a.Clock.Date(o.From) + " " + o.From.UTC().Format("15:04")
 			}
 			if len(d.Nodes) > 0 && len(d.Nodes) < 4 {
-				row.Says += " (" + strings.Join(d.Nodes, ", ") + ")"
+				row.Title += " (" + strings.Join(d.Nodes, ", ") + ")"
 			}
 			if !o.Until.IsZero() {
-				row.Says += ", lasted " + textutil.Duration(o.Until.Sub(o.From.Time))
+				row.Title += ", lasted " + textutil.Duration(o.Until.Sub(o.From.Time))
 			}
-			found = append(found, incidentEntry{incidentKey{findingKey(r.Finding), o.From.String()}, &d, row, row.Mark})
+			found = append(found, incidentEntry{incidentKey{findingKey(r.Finding), o.From.String()}, &d, row, row.Status})
 		}
 	}
 	slices.SortStableFunc(found, func(x, y incidentEntry) int { // resolved incidents go last, newest first
 		switch {
-		case x.mark != summary.Over && y.mark != summary.Over:
+		case x.mark != summary.StatusResolved && y.mark != summary.StatusResolved:
 			return 0
-		case x.mark != summary.Over:
+		case x.mark != summary.StatusResolved:
 			return -1
-		case y.mark != summary.Over:
+		case y.mark != summary.StatusResolved:
 			return 1
 		}
 		return incidentStart(y.finding).Compare(incidentStart(x.finding).Time)
 	})
 	for i := range m.result.Diagnoses {
 		d := &m.result.Diagnoses[i]
-		if !slices.ContainsFunc(rows, func(r summary.Row) bool { return r.Finding == d }) {
+		if !slices.ContainsFunc(rows, func(r summary.FindingRow) bool { return r.Finding == d }) {
 			others = append(others, incidentEntry{
-				key: incidentKey{findingKey(d), ""}, finding: d, row: summary.Row{Finding: d, Says: summary.Title(d)},
+				key: incidentKey{findingKey(d), ""}, finding: d, row: summary.FindingRow{Finding: d, Title: summary.Title(d)},
 			})
 		}
 	}

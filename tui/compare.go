@@ -58,7 +58,7 @@ func (m *Model) compareChoices() []promptItem {
 			continue
 		}
 		out = append(out, promptItem{
-			name:    strings.TrimSpace(o.row.When + "  " + o.row.Says),
+			name:    strings.TrimSpace(o.row.When + "  " + o.row.Title),
 			enabled: true,
 			run: func(m *Model) tea.Cmd {
 				if m.answer.finding == nil {

@@ -90,12 +90,12 @@ func (m *Model) headline() string {
 		return m.styles.bold.Render("Reading logs" + m.symbols.ellipsis)
 	}
 	a := m.overallSummary()
-	head, aside := a.Head, a.Aside
-	mark := a.Mark
+	head, aside := a.Headline, a.Subtitle
+	mark := a.Status
 	if d := m.unseenFinding(); d != nil {
 		about := summary.About(m.result, d)
-		head, aside, mark = "NEW: "+about.Head, about.Aside+" "+m.symbols.dot+" press 1 to open", about.Mark
-	} else if a.Mark == summary.Well && (m.latest.Live || m.latest.Share < 1) {
+		head, aside, mark = "NEW: "+about.Headline, about.Subtitle+" "+m.symbols.dot+" press 1 to open", about.Status
+	} else if a.Status == summary.StatusHealthy && (m.latest.Live || m.latest.Share < 1) {
 		head += " so far"
 	}
 	sign, style := m.statusSymbol(mark)
@@ -111,10 +111,10 @@ func (m *Model) headline() string {
 // overflowSubtitle returns the summary's nodes and time if they do not fit in the headline, and otherwise "".
 func (m *Model) overflowSubtitle() string {
 	a := m.overallSummary()
-	if strings.Contains(stripANSI(m.headline()), afterSeparator(a.Aside, " · ")) {
+	if strings.Contains(stripANSI(m.headline()), afterSeparator(a.Subtitle, " · ")) {
 		return ""
 	}
-	return a.Aside
+	return a.Subtitle
 }
 
 // afterSeparator returns the part of s after the first sep, or all of s if there is no sep.

@@ -119,16 +119,16 @@ func (m *Model) levelSymbol(level string) (string, func(...string) string) {
 }
 
 // statusSymbol returns the symbol and style for a summary status.
-func (m *Model) statusSymbol(a summary.Mark) (string, func(...string) string) {
+func (m *Model) statusSymbol(a summary.Status) (string, func(...string) string) {
 	switch a {
-	case summary.Wrong:
+	case summary.StatusProblem:
 		return m.symbols.critical, m.styles.critical.Render
-	case summary.Over:
+	case summary.StatusResolved:
 		if m.opt.ASCII {
 			return "o", m.styles.warning.Bold(true).Render
 		}
 		return m.symbols.failure, m.styles.warning.Bold(true).Render
-	case summary.Well:
+	case summary.StatusHealthy:
 		return m.symbols.good, m.styles.good.Render
 	}
 	return m.symbols.unclear, m.styles.warning.Bold(true).Render

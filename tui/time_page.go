@@ -174,9 +174,9 @@ func (p *timePage) drawEvents(m *Model, w, h, y int) []string {
 			text += " " + m.symbols.times + textutil.Thousands(o.Count)
 		}
 		if o.IsIncident() { // spans the node column, because a headline needs the room
-			sign, style := m.statusSymbol(summary.Wrong)
+			sign, style := m.statusSymbol(summary.StatusProblem)
 			if o.Kind == diagnosis.IncidentResolved {
-				sign, style = m.statusSymbol(summary.Well)
+				sign, style = m.statusSymbol(summary.StatusHealthy)
 			}
 			left, text = formatClock(o.Time.Time)+"  ", style(sign+" "+text)
 		}

@@ -31,7 +31,7 @@ type Cluster struct {
 	// Worst is the highest severity among the findings, or empty if there are none.
 	Worst diagnosis.Severity `json:"-"`
 
-	mark     summary.Mark
+	mark     summary.Status
 	findings []string // rule IDs
 	metrics  report.Metrics
 }
@@ -45,7 +45,7 @@ const (
 
 func newCluster(name string) Cluster {
 	return Cluster{
-		Name: name, Verdict: diagnosis.NotAssessable, Nodes: []string{}, Limits: []string{}, mark: summary.Unclear,
+		Name: name, Verdict: diagnosis.NotAssessable, Nodes: []string{}, Limits: []string{}, mark: summary.StatusInconclusive,
 	}
 }
 
@@ -62,14 +62,14 @@ func (c *Cluster) setError(message string) {
 func (c *Cluster) summarize(r *diagnosis.Result) {
 	c.Verdict, c.metrics = r.Verdict, report.MetricsOf(r)
 	s := summary.Of(r)
-	c.mark, c.Headline, c.Status = s.Mark, s.Head, s.Aside
+	c.mark, c.Headline, c.Status = s.Status, s.Headline, s.Subtitle
 	findings := summary.Findings(r)
 	for _, d := range findings {
 		c.findings = append(c.findings, d.ID)
 	}
 	if len(findings) > 1 {
 		s = summary.About(r, findings[0])
-		c.Headline, c.Status = s.Head, s.Aside+" · "+textutil.Count(len(findings)-1, "more finding", "more findings")
+		c.Headline, c.Status = s.Headline, s.Subtitle+" · "+textutil.Count(len(findings)-1, "more finding", "more findings")
 	}
 	for i := range r.Nodes {
 		c.Nodes = append(c.Nodes, r.Nodes[i].Name)
@@ -100,11 +100,11 @@ func (c *Cluster) summarize(r *diagnosis.Result) {
 // rank returns the position of c in the output. Lower is more urgent.
 func (c *Cluster) rank() int {
 	switch {
-	case c.mark == summary.Wrong:
+	case c.mark == summary.StatusProblem:
 		return diagnosis.Critical.Rank() - c.Worst.Rank()
-	case c.Silent != nil, c.Error != "", c.mark == summary.Unclear:
+	case c.Silent != nil, c.Error != "", c.mark == summary.StatusInconclusive:
 		return rankUnknown
-	case c.mark == summary.Over:
+	case c.mark == summary.StatusResolved:
 		return rankResolved
 	}
 	return rankHealthy

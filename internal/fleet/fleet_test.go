@@ -15,12 +15,12 @@ func sampleClusters() []Cluster {
 	silent := &diagnosis.Time{Time: time.Date(2026, 11, 22, 19, 36, 11, 0, time.UTC)}
 	return []Cluster{
 		{Name: "c\x1b[2J", Verdict: diagnosis.Problem, Headline: "The disk is full", Status: "ongoing",
-			mark: summary.Wrong, Worst: diagnosis.Critical},
-		{Name: "dark", Verdict: diagnosis.NotAssessable, Error: "timeout", mark: summary.Unclear},
-		{Name: "mute", Verdict: diagnosis.Healthy, Headline: "No problems found", Silent: silent, mark: summary.Well},
-		{Name: "past", Headline: "Quorum was lost", mark: summary.Over, Worst: diagnosis.Warning},
-		{Name: "a", Verdict: diagnosis.Healthy, mark: summary.Well},
-		{Name: "b", Verdict: diagnosis.Healthy, mark: summary.Well},
+			mark: summary.StatusProblem, Worst: diagnosis.Critical},
+		{Name: "dark", Verdict: diagnosis.NotAssessable, Error: "timeout", mark: summary.StatusInconclusive},
+		{Name: "mute", Verdict: diagnosis.Healthy, Headline: "No problems found", Silent: silent, mark: summary.StatusHealthy},
+		{Name: "past", Headline: "Quorum was lost", mark: summary.StatusResolved, Worst: diagnosis.Warning},
+		{Name: "a", Verdict: diagnosis.Healthy, mark: summary.StatusHealthy},
+		{Name: "b", Verdict: diagnosis.Healthy, mark: summary.StatusHealthy},
 	}
 }
 
@@ -59,9 +59,9 @@ func TestWritePrometheus(t *testing.T) {
 
 func TestState_ReportsEachConditionOnce(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "fleet.json")
-	withFindings := func(ids ...string) Cluster { return Cluster{Name: "a", mark: summary.Wrong, findings: ids} }
-	full, healthy := withFindings("disk-full"), Cluster{Name: "a", mark: summary.Well}
-	unreadable := Cluster{Name: "a", mark: summary.Unclear, Error: "timeout"}
+	withFindings := func(ids ...string) Cluster { return Cluster{Name: "a", mark: summary.StatusProblem, findings: ids} }
+	full, healthy := withFindings("disk-full"), Cluster{Name: "a", mark: summary.StatusHealthy}
+	unreadable := Cluster{Name: "a", mark: summary.StatusInconclusive, Error: "timeout"}
 	allIDs := func(id string) []string { return []string{id, strings.TrimPrefix(id, "renamed-")} }
 	for i, run := range []struct {
 		cluster Cluster

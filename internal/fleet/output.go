@@ -14,7 +14,7 @@ import (
 // Schema identifies the JSON output.
 const Schema = "zlog.fleet/v1"
 
-var symbols = map[summary.Mark]string{summary.Wrong: "✘", summary.Over: "●", summary.Unclear: "?"}
+var symbols = map[summary.Status]string{summary.StatusProblem: "✘", summary.StatusResolved: "●", summary.StatusInconclusive: "?"}
 
 // WriteText writes a headline for each cluster that needs attention, followed by one line for all healthy clusters.
 func WriteText(w io.Writer, clusters []Cluster) error {
@@ -61,9 +61,9 @@ func headline(problems, unknown int) string {
 }
 
 func (c *Cluster) writeText(b *bytes.Buffer, nameWidth int) {
-	symbol := symbols[summary.Unclear]
+	symbol := symbols[summary.StatusInconclusive]
 	var lines []string
-	if c.Headline != "" && c.mark != summary.Well {
+	if c.Headline != "" && c.mark != summary.StatusHealthy {
 		symbol, lines = symbols[c.mark], []string{c.Headline, c.Status}
 	}
 	if c.Silent != nil {

@@ -89,13 +89,13 @@ func (s *State) Save(name string, clusters []Cluster) error {
 // conditions returns everything about c that is worth reporting.
 func (c *Cluster) conditions() []string {
 	var ids []string
-	if c.mark == summary.Wrong || c.mark == summary.Over {
+	if c.mark == summary.StatusProblem || c.mark == summary.StatusResolved {
 		ids = append(ids, c.findings...)
 	}
 	switch {
 	case c.Silent != nil:
 		ids = append(ids, conditionSilent)
-	case c.Error != "", c.mark == summary.Unclear:
+	case c.Error != "", c.mark == summary.StatusInconclusive:
 		ids = append(ids, conditionNotAssessable)
 	}
 	return ids

@@ -84,8 +84,8 @@ func (s *server) diagnose(_ context.Context, args diagnoseArgs) (out diagnoseRes
 	r := s.logs.result
 	a, all := summary.Of(r), slices.Concat(r.Diagnoses, r.Inconclusive)
 	out = diagnoseResult{
-		Verdict: string(r.Verdict), Headline: a.Head, TotalFindings: len(all), TotalNodes: len(r.Nodes),
-		TotalUnexplained: len(r.Unrecognised), Limits: first(slices.Concat(s.logs.problems, a.Alerts, a.Hidden, a.Doubts)),
+		Verdict: string(r.Verdict), Headline: a.Headline, TotalFindings: len(all), TotalNodes: len(r.Nodes),
+		TotalUnexplained: len(r.Unrecognised), Limits: first(slices.Concat(s.logs.problems, a.Alerts, a.Suppressed, a.Limitations)),
 	}
 	if len(s.logs.problems) > 0 && r.Verdict == diagnosis.Healthy {
 		out.Verdict, out.Headline = string(diagnosis.NotAssessable), "Some logs could not be read"
@@ -114,11 +114,11 @@ func (s *server) diagnose(_ context.Context, args diagnoseArgs) (out diagnoseRes
 func (s *server) finding(d *diagnosis.Diagnosis) finding {
 	a := summary.About(s.logs.result, d)
 	f := finding{
-		ID: d.ID, Title: a.Head, Role: string(d.Role), Severity: string(d.Severity), Confidence: string(d.Confidence),
-		Status: a.Clock.When(d), Nodes: first(d.Nodes), Cause: a.Why, Steps: steps(a.Steps),
+		ID: d.ID, Title: a.Headline, Role: string(d.Role), Severity: string(d.Severity), Confidence: string(d.Confidence),
+		Status: a.Clock.When(d), Nodes: first(d.Nodes), Cause: a.Explanation, Steps: steps(a.Steps),
 	}
-	for _, l := range a.Proof {
-		l.Text = cmp.Or(l.Text, l.Says)
+	for _, l := range a.Evidence {
+		l.Text = cmp.Or(l.Text, l.Description)
 		f.Evidence = append(f.Evidence, s.evidence(l.Evidence))
 	}
 	return f

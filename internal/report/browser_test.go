@@ -15,8 +15,11 @@ import (
 )
 
 // findBrowser returns the path of a Chromium binary, or skips the test.
-func browser(t *testing.T) string {
+func findBrowser(t *testing.T) string {
 	t.Helper()
+	if testing.Short() {
+		t.Skip("starting a browser is slow")
+	}
 	for _, name := range []string{os.Getenv("ZLOG_BROWSER"), "chromium", "chromium-browser", "google-chrome", "chrome"} {
 		if path, err := exec.LookPath(name); name != "" && err == nil {
 			return path
@@ -28,9 +31,9 @@ func browser(t *testing.T) string {
 
 // openInBrowser loads page and returns the DOM after its script has run, the console output and the page's network
 // requests. DNS is disabled.
-func open(t *testing.T, page, fragment string, flags ...string) (dom, console string, requests []string) {
+func openInBrowser(t *testing.T, page, fragment string, flags ...string) (dom, console string, requests []string) {
 	t.Helper()
-	chromium := browser(t)
+	chromium := findBrowser(t)
 	dir := t.TempDir()
 	file, netLog := filepath.Join(dir, "report.html"), filepath.Join(dir, "net.json")
 	if err := os.WriteFile(file, []byte(page), 0o600); err != nil {
@@ -71,8 +74,8 @@ func open(t *testing.T, page, fragment string, flags ...string) (dom, console st
 	return out.String(), console, requests
 }
 
-func TestPageInABrowser(t *testing.T) {
-	dom, console, requests := open(t, pageOf(t, hostilePage()), "#d1e1")
+func TestHTML_InBrowser(t *testing.T) {
+	dom, console, requests := openInBrowser(t, renderHTML(t, hostilePage()), "#d1e1")
 	if console != "" {
 		t.Errorf("the console says:\n%s", console)
 	}
@@ -80,7 +83,7 @@ func TestPageInABrowser(t *testing.T) {
 		t.Errorf("requests went out: %q", requests)
 	}
 	if strings.Contains(dom, "<title>pwned") || !strings.Contains(dom, "<title>zlog: ") {
-		t.Error("a probe ran")
+		t.Error("injected script ran")
 	}
 	if n := strings.Count(dom, "<script"); n != 1 {
 		t.Errorf("%d scripts in the document", n)
@@ -99,46 +102,46 @@ func TestPageInABrowser(t *testing.T) {
 }
 
 // injectedMarkup simulates log text that escaped into the page as markup.
-const intruder = `<script>document.title="pwned"</script><img src="http://example.invalid/x.png" onerror="document.title='pwned'">` +
+const injectedMarkup = `<script>document.title="pwned"</script><img src="http://example.invalid/x.png" onerror="document.title='pwned'">` +
 	`<link rel="stylesheet" href="http://example.invalid/y.css"><iframe src="http://example.invalid/z"></iframe><p id="i" style="color:red">x</p>`
 
 // The content security policy must block injected markup. As a control, the markup must run without the policy.
-func TestThePolicyStopsWhatGotThrough(t *testing.T) {
-	page := strings.Replace(pageOf(t, hostilePage()), "<main>", "<main>"+intruder, 1)
-	dom, console, requests := open(t, page, "")
+func TestHTML_CSPBlocksInjectedMarkup(t *testing.T) {
+	page := strings.Replace(renderHTML(t, hostilePage()), "<main>", "<main>"+injectedMarkup, 1)
+	dom, console, requests := openInBrowser(t, page, "")
 	if strings.Contains(dom, "<title>pwned") || len(requests) > 0 {
-		t.Errorf("the policy let it act: requests %q", requests)
+		t.Errorf("the policy did not block the markup: requests %q", requests)
 	}
 	if !strings.Contains(console, "Content Security Policy") {
 		t.Error("the browser does not say that the policy stopped anything")
 	}
 	policy := regexp.MustCompile(`<meta http-equiv="Content-Security-Policy"[^>]*>`)
-	dom, _, requests = open(t, policy.ReplaceAllString(page, ""), "")
+	dom, _, requests = openInBrowser(t, policy.ReplaceAllString(page, ""), "")
 	if !strings.Contains(dom, "<title>pwned") || len(requests) == 0 {
-		t.Errorf("without the policy nothing acts either (requests %q), so this test tells nothing", requests)
+		t.Errorf("the markup is also inert without the policy (requests %q), so this test proves nothing", requests)
 	}
 }
 
 // evalInFrame loads page in a frame of the given width, runs script in it, and returns the text that the script wrote
 // to the outer page's #told element.
-func framed(t *testing.T, page string, width int, script string, flags ...string) string {
+func evalInFrame(t *testing.T, page string, width int, script string, flags ...string) string {
 	t.Helper()
 	policy := regexp.MustCompile(`<meta http-equiv="Content-Security-Policy"[^>]*>`)
 	page = policy.ReplaceAllString(page, "") // the policy would block the script
 	page = strings.Replace(page, "</body>", "<script>"+script+"</script></body>", 1)
 	outer := `<!doctype html><html lang="en"><title>x</title><body style="margin:0"><iframe title="x" width="` + strconv.Itoa(width) +
 		`" height="900" style="border:0" srcdoc="` + html.EscapeString(page) + `"></iframe><pre id="told"></pre></body>`
-	dom, console, _ := open(t, outer, "", append(flags, "--window-size=1400,1000", "--virtual-time-budget=60000")...)
-	told := regexp.MustCompile(`(?s)<pre id="told">(.+?)</pre>`).FindStringSubmatch(dom)
-	if told == nil {
-		t.Fatalf("the page in the frame tells nothing\n%s", console)
+	dom, console, _ := openInBrowser(t, outer, "", append(flags, "--window-size=1400,1000", "--virtual-time-budget=60000")...)
+	output := regexp.MustCompile(`(?s)<pre id="told">(.+?)</pre>`).FindStringSubmatch(dom)
+	if output == nil {
+		t.Fatalf("the script produced no output\n%s", console)
 	}
-	return html.UnescapeString(told[1])
+	return html.UnescapeString(output[1])
 }
 
 // With all sections expanded on a phone or tablet, the page must not scroll horizontally, and touch targets must be at
 // least 24 pixels high.
-func TestNothingIsCutOffOnAPhone(t *testing.T) {
+func TestHTML_FitsSmallScreens(t *testing.T) {
 	const look = `document.querySelectorAll("details").forEach(function(d){d.open=true});
 var w=document.documentElement.clientWidth,out=[];
 document.querySelectorAll("body *").forEach(function(e){
@@ -147,8 +150,8 @@ document.querySelectorAll("body *").forEach(function(e){
   if(/^(BUTTON|SELECT|SUMMARY)$/.test(e.tagName)&&r.height<24)out.push(e.tagName+"."+e.className+" is "+r.height+" high")});
 top.document.getElementById("told").textContent=w+" "+document.documentElement.scrollWidth+"\n"+out.slice(0,20).join("\n")`
 	for _, width := range []int{320, 700} {
-		told := framed(t, pageOf(t, hostilePage()), width, look)
-		first, rest, _ := strings.Cut(told, "\n")
+		output := evalInFrame(t, renderHTML(t, hostilePage()), width, look)
+		first, rest, _ := strings.Cut(output, "\n")
 		client, scroll, _ := strings.Cut(first, " ")
 		if c, _ := strconv.Atoi(client); c < width-20 || client != scroll || rest != "" {
 			t.Errorf("%d pixels: %s wide, %s to scroll\n%s", width, client, scroll, rest)
@@ -157,20 +160,20 @@ top.document.getElementById("told").textContent=w+" "+document.documentElement.s
 }
 
 // Without JavaScript, the summary must be visible and the copy buttons hidden.
-func TestThePageSaysAllWithoutItsScript(t *testing.T) {
+func TestHTML_ReadableWithoutScript(t *testing.T) {
 	const look = `var h=document.querySelector("header"),seen=function(q){return Array.prototype.filter.call(document.querySelectorAll(q),function(e){return e.getClientRects().length}).length};
 top.document.getElementById("told").textContent=[seen("header h1"),seen("header .first"),seen("header .proof li"),seen("header pre"),seen("svg.chart"),seen("button")].join(" ")`
-	r := result(t, "two-bootstrapped-join")
-	r.Timeline = hostile().Timeline
-	page := strings.Replace(pageOf(t, Page{Result: r}), pageJS, "", 1)
-	if got := framed(t, page, 1000, look); got != "1 1 5 1 1 0" {
-		t.Errorf("headline, first step, proof, command, picture and buttons in sight: %s", got)
+	r := loadResult(t, "two-bootstrapped-join")
+	r.Timeline = hostileResult().Timeline
+	page := strings.Replace(renderHTML(t, Page{Result: r}), pageJS, "", 1)
+	if got := evalInFrame(t, page, 1000, look); got != "1 1 5 1 1 0" {
+		t.Errorf("visible headlines, first steps, evidence lines, commands, charts and buttons: %s", got)
 	}
 }
 
 // TestHTML_PassesAxe runs axe-core on the expanded page in light and dark mode, wide and narrow. ZLOG_AXE is the path
 // of axe.min.js, which "./check.sh page" downloads.
-func TestPageIsAccessible(t *testing.T) {
+func TestHTML_PassesAxe(t *testing.T) {
 	path := os.Getenv("ZLOG_AXE")
 	if path == "" {
 		t.Skip("NOT RUN: ZLOG_AXE does not name an axe.min.js; the page was not checked by axe-core")
@@ -199,12 +202,12 @@ axe.run(document,{resultTypes:["violations","incomplete"]}).then(function(r){
 				Passes        int
 				Found, Unsure []string
 			}
-			told := framed(t, pageOf(t, hostilePage()), c.width, run, scheme)
-			if err := json.Unmarshal([]byte(told), &got); err != nil {
-				t.Fatalf("%v: %s", err, told)
+			output := evalInFrame(t, renderHTML(t, hostilePage()), c.width, run, scheme)
+			if err := json.Unmarshal([]byte(output), &got); err != nil {
+				t.Fatalf("%v: %s", err, output)
 			}
 			if got.Dark != c.dark || got.Passes < 20 {
-				t.Errorf("dark: %v, %d checks passed: axe did not look at the page that was meant", got.Dark, got.Passes)
+				t.Errorf("dark: %v, %d checks passed: axe did not check the intended page", got.Dark, got.Passes)
 			}
 			for _, f := range got.Found {
 				t.Error(f)

@@ -28,7 +28,7 @@ type chart struct {
 	Lanes     []chartLane
 	Texts     []chartText     // labels inside bars; Anchor holds the state
 	States    map[string]bool // states that occur, for the legend
-	Caps      []string
+	Notes     []string
 }
 
 type chartLane struct {
@@ -61,47 +61,50 @@ type chartMark struct {
 
 // Chart dimensions, in pixels.
 const (
-	wideChart   = 1040
-	middleChart = 700
-	narrowChart = 340
-	chartTop    = 40
-	labelHeight = 19
-	barHeight   = 18
-	linkHeight  = 4
-	mostLinks   = 3 // per lane
-	letter      = 6.4
+	wideChartWidth   = 1040
+	mediumChartWidth = 700
+	narrowChartWidth = 340
+	chartTop         = 40
+	labelHeight      = 19
+	barHeight        = 18
+	linkHeight       = 4
+	maxLinkRows      = 3 // per lane
+	charWidth        = 6.4
 )
 
 // layoutChart lays out the timeline of r for the given width in pixels.
-func draw(r *diagnosis.Result, a *summary.Answer, width int) chart {
+func layoutChart(r *diagnosis.Result, a *summary.Answer, width int) chart {
 	from, to := r.Timeline.From.Time, r.Timeline.To.Time
-	c := chart{Name: map[int]string{wideChart: "wide", middleChart: "middle", narrowChart: "narrow"}[width], W: width, States: map[string]bool{}}
+	c := chart{
+		Name: map[int]string{wideChartWidth: "wide", mediumChartWidth: "middle", narrowChartWidth: "narrow"}[width],
+		W:    width, States: map[string]bool{},
+	}
 	lanes := r.Timeline.Lanes
 	if from.IsZero() || !to.After(from) || len(lanes) == 0 {
 		return c
 	}
 	found := summary.Findings(r)
-	x := newAxis(from, to, moments(r, found), 2, float64(width)-2)
-	if len(lanes) > mostLanes {
-		c.Caps = append(c.Caps, fmt.Sprintf("Showing %d of %d nodes.", mostLanes, len(lanes)))
-		lanes = lanes[:mostLanes]
+	x := newTimeAxis(from, to, eventTimes(r, found), 2, float64(width)-2)
+	if len(lanes) > maxChartLanes {
+		c.Notes = append(c.Notes, fmt.Sprintf("Showing %d of %d nodes.", maxChartLanes, len(lanes)))
+		lanes = lanes[:maxChartLanes]
 	}
 	top := chartTop
 	for i := range lanes {
-		l := c.lane(x, a.Clock, &lanes[i], top)
+		l := c.layoutLane(x, a.Clock, &lanes[i], top)
 		top += l.height
 		c.Lanes = append(c.Lanes, l.chartLane)
 	}
 	c.H = top + 2
-	c.incidents(r, found, x, a.Clock)
-	c.precedingEvents(r, found, x, a.Clock)
-	c.marks(r, a, x)
-	c.times(x, a.Clock)
+	c.addIncidents(r, found, x, a.Clock)
+	c.addPrecedingEvents(r, found, x, a.Clock)
+	c.addEvidenceMarks(r, a, x)
+	c.addTicks(x, a.Clock)
 	return c
 }
 
 // eventTimes returns every time that the chart draws, so that the axis does not fold it away.
-func moments(r *diagnosis.Result, found []*diagnosis.Diagnosis) []time.Time {
+func eventTimes(r *diagnosis.Result, found []*diagnosis.Diagnosis) []time.Time {
 	var out []time.Time
 	for i := range r.Timeline.Lanes {
 		l := &r.Timeline.Lanes[i]
@@ -123,18 +126,19 @@ func moments(r *diagnosis.Result, found []*diagnosis.Diagnosis) []time.Time {
 	return out
 }
 
-type laidOut struct {
+type sizedLane struct {
 	chartLane
 	height int
 }
 
 // layoutLane lays out the state bars and lost connections of one node, starting at y coordinate top.
-func (c *chart) lane(x *axis, clock summary.Clock, l *diagnosis.Lane, top int) laidOut {
-	out := laidOut{chartLane{Node: l.Node, Label: textutil.Clip(l.Node, int(float64(c.W)/8)), Top: top, LabelY: top + 14}, labelHeight + barHeight + 14}
+func (c *chart) layoutLane(x *timeAxis, clock summary.Clock, l *diagnosis.Lane, top int) sizedLane {
+	out := sizedLane{chartLane{Node: l.Node, Label: textutil.Clip(l.Node, int(float64(c.W)/8)), Top: top,
+		LabelY: top + 14}, labelHeight + barHeight + 14}
 	bar := func(class, tip, text string, from, to time.Time, y, h int) {
-		a, b := x.at(from), x.at(to)
+		a, b := x.position(from), x.position(to)
 		c.States[class] = true
-		if text != "" && float64(textutil.Width(text))*letter+10 <= b-a {
+		if text != "" && float64(textutil.Width(text))*charWidth+10 <= b-a {
 			c.Texts = append(c.Texts, chartText{Text: text, Anchor: class, X: a + 5, Y: y + 13})
 		}
 		out.Bars = append(out.Bars, chartBar{Class: class, Tip: tip, X: a, Width: max(2, b-a), Y: y, Height: h})
@@ -142,7 +146,7 @@ func (c *chart) lane(x *axis, clock summary.Clock, l *diagnosis.Lane, top int) l
 	for _, layer := range []string{"unseen", "down", "up", "leader", "seeking"} {
 		for _, s := range l.Spans {
 			if s.State == layer {
-				tip, text := spanSays(clock, l.Node, s)
+				tip, text := spanLabels(clock, l.Node, s)
 				bar(s.State, tip, text, s.From.Time, s.To.Time, top+labelHeight, barHeight)
 			}
 		}
@@ -152,9 +156,9 @@ func (c *chart) lane(x *axis, clock summary.Clock, l *diagnosis.Lane, top int) l
 		if _, ok := rows[k.Peer]; !ok {
 			rows[k.Peer] = len(rows)
 		}
-		row := min(rows[k.Peer], mostLinks-1)
+		row := min(rows[k.Peer], maxLinkRows-1)
 		tip := fmt.Sprintf("%s lost its connection to %s: %s\n%s for %s",
-			l.Node, k.Peer, linkWhy(k.Why), clock.At(k.From), textutil.Duration(k.To.Sub(k.From.Time)))
+			l.Node, k.Peer, linkDownReason(k.Why), clock.At(k.From), textutil.Duration(k.To.Sub(k.From.Time)))
 		bar("link", tip, "", k.From.Time, k.To.Time, top+labelHeight+barHeight+2+row*(linkHeight+1), linkHeight)
 		out.height = max(out.height, labelHeight+barHeight+14+(row+1)*(linkHeight+1))
 	}
@@ -162,32 +166,34 @@ func (c *chart) lane(x *axis, clock summary.Clock, l *diagnosis.Lane, top int) l
 }
 
 // addIncidents shades the duration of each finding across all lanes, numbered and linked to its details.
-func (c *chart) incidents(r *diagnosis.Result, found []*diagnosis.Diagnosis, x *axis, clock summary.Clock) {
-	for i, d := range found[:min(len(found), mostDiagnoses)] {
+func (c *chart) addIncidents(r *diagnosis.Result, found []*diagnosis.Diagnosis, x *timeAxis, clock summary.Clock) {
+	for i, d := range found[:min(len(found), maxPageDiagnoses)] {
 		number := ""
 		if len(found) > 1 {
 			number = fmt.Sprint(i + 1)
 		}
 		for _, o := range summary.Spans(r, d) {
-			a, b := x.at(o.From.Time), x.at(o.Until.Time)
-			c.Incidents = append(c.Incidents, chartBar{Class: string(d.Severity), Tip: summary.Title(d) + "\n" + clock.When(d), Text: number, X: a, Width: max(3, b-a),
-				Y: 34, Height: c.H - 34, Ref: refOf(r, d)})
+			a, b := x.position(o.From.Time), x.position(o.Until.Time)
+			c.Incidents = append(c.Incidents, chartBar{Class: string(d.Severity),
+				Tip: summary.Title(d) + "\n" + clock.When(d), Text: number, X: a, Width: max(3, b-a),
+				Y: 34, Height: c.H - 34, Ref: anchorOf(r, d)})
 		}
 	}
 }
 
-// leadUp is how long before the start of an incident an event is marked on the chart.
-const leadUp = 15 * time.Minute
+// precedingEventWindow is how long before the start of an incident an event is marked on the chart.
+const precedingEventWindow = 15 * time.Minute
 
-// precedingEvents marks the timeline events that came shortly before an incident on their nodes' lanes.
-func (c *chart) precedingEvents(r *diagnosis.Result, found []*diagnosis.Diagnosis, x *axis, clock summary.Clock) {
+// addPrecedingEvents marks the timeline events that came shortly before an incident on their nodes' lanes.
+func (c *chart) addPrecedingEvents(r *diagnosis.Result, found []*diagnosis.Diagnosis, x *timeAxis,
+	clock summary.Clock) {
 	var spans []diagnosis.Occurrence
 	for _, d := range found {
 		spans = append(spans, summary.Spans(r, d)...)
 	}
 	for _, m := range r.Story {
 		precedes := func(o diagnosis.Occurrence) bool {
-			return !m.Time.After(o.From.Time) && o.From.Sub(m.Time.Time) <= leadUp
+			return !m.Time.After(o.From.Time) && o.From.Sub(m.Time.Time) <= precedingEventWindow
 		}
 		if m.Kind == diagnosis.LogBoundary || !slices.ContainsFunc(spans, precedes) {
 			continue
@@ -197,7 +203,7 @@ func (c *chart) precedingEvents(r *diagnosis.Result, found []*diagnosis.Diagnosi
 				c.States["event"] = true
 				l.Bars = append(l.Bars, chartBar{
 					Class: "event", Tip: clock.At(m.Time) + " " + l.Node + " " + m.What,
-					X: x.at(m.Time.Time), Width: 3, Y: l.Top + labelHeight - 2, Height: 6,
+					X: x.position(m.Time.Time), Width: 3, Y: l.Top + labelHeight - 2, Height: 6,
 				})
 			}
 		}
@@ -205,40 +211,43 @@ func (c *chart) precedingEvents(r *diagnosis.Result, found []*diagnosis.Diagnosi
 }
 
 // addEvidenceMarks marks the summary's evidence lines on their nodes' lanes.
-func (c *chart) marks(r *diagnosis.Result, a *summary.Answer, x *axis) {
+func (c *chart) addEvidenceMarks(r *diagnosis.Result, a *summary.Answer, x *timeAxis) {
 	if a.Finding == nil {
 		return
 	}
 	for i := range c.Lanes {
 		l := &c.Lanes[i]
-		for n, p := range a.Proof {
+		for n, p := range a.Evidence {
 			if p.Node != l.Node || p.Time.IsZero() || p.Source == "" {
 				continue
 			}
-			l.Marks = append(l.Marks, chartMark{Ref: fmt.Sprintf("p%d", n+1), Tip: a.Clock.At(p.Time) + " " + firstText(p.Says, p.Text), Severity: a.Finding.Severity,
-				X: x.at(align(p.Time, p.Node, r)), Y: l.Top + labelHeight + barHeight + 4})
+			l.Marks = append(l.Marks, chartMark{Ref: fmt.Sprintf("p%d", n+1),
+				Tip: a.Clock.At(p.Time) + " " + firstNonEmpty(p.Description, p.Text), Severity: a.Finding.Severity,
+				X: x.position(correctClockOffset(p.Time, p.Node, r)), Y: l.Top + labelHeight + barHeight + 4})
 		}
 	}
 }
 
 // addTicks adds the time labels and the duration of each folded gap.
-func (c *chart) times(x *axis, clock summary.Clock) {
-	for i, s := range x.parts {
+func (c *chart) addTicks(x *timeAxis, clock summary.Clock) {
+	for i, s := range x.segments {
 		if i > 0 {
-			before := x.parts[i-1]
-			c.Folds = append(c.Folds, chartText{Text: textutil.Duration(s.from.Sub(before.to)), X: (before.b + s.a) / 2, Y: 28})
+			before := x.segments[i-1]
+			c.Folds = append(c.Folds, chartText{
+				Text: textutil.Duration(s.from.Sub(before.to)), X: (before.right + s.left) / 2, Y: 28,
+			})
 		}
 		text := clock.At(diagnosis.Time{Time: s.from})
-		c.Ticks = append(c.Ticks, chartText{Text: text, Anchor: "start", X: s.a, Y: 12})
-		taken := s.a + float64(len(text))*letter + 24
+		c.Ticks = append(c.Ticks, chartText{Text: text, Anchor: "start", X: s.left, Y: 12})
+		taken := s.left + float64(len(text))*charWidth + 24
 		step := tickStep(s, 90)
 		for t := s.from.Truncate(step).Add(step); t.Before(s.to); t = t.Add(step) {
 			text := t.UTC().Format(time.TimeOnly)
 			if clock.Days && step >= 24*time.Hour {
 				text = clock.Date(diagnosis.Time{Time: t})
 			}
-			half := float64(len(text)) * letter / 2
-			if at := x.at(t); at-half >= taken && at+half <= s.b {
+			half := float64(len(text)) * charWidth / 2
+			if at := x.position(t); at-half >= taken && at+half <= s.right {
 				c.Ticks = append(c.Ticks, chartText{Text: text, Anchor: "middle", X: at, Y: 12})
 				taken = at + half + 24
 			}
@@ -247,24 +256,26 @@ func (c *chart) times(x *axis, clock summary.Clock) {
 }
 
 // tickStep returns the smallest round interval that spans at least the given number of pixels in s.
-func tickStep(s stretch, pixels float64) time.Duration {
-	least := time.Duration(float64(s.to.Sub(s.from)) * pixels / (s.b - s.a))
-	for _, d := range []time.Duration{time.Second, 2 * time.Second, 5 * time.Second, 10 * time.Second, 15 * time.Second, 30 * time.Second, time.Minute,
-		2 * time.Minute, 5 * time.Minute, 10 * time.Minute, 15 * time.Minute, 30 * time.Minute, time.Hour, 2 * time.Hour, 3 * time.Hour, 6 * time.Hour,
+func tickStep(s axisSegment, pixels float64) time.Duration {
+	minStep := time.Duration(float64(s.to.Sub(s.from)) * pixels / (s.right - s.left))
+	for _, d := range []time.Duration{time.Second, 2 * time.Second, 5 * time.Second, 10 * time.Second, 15 * time.Second,
+		30 * time.Second, time.Minute,
+		2 * time.Minute, 5 * time.Minute, 10 * time.Minute, 15 * time.Minute, 30 * time.Minute, time.Hour,
+		2 * time.Hour, 3 * time.Hour, 6 * time.Hour,
 		12 * time.Hour, 24 * time.Hour, 48 * time.Hour, 168 * time.Hour} {
-		if d >= least {
+		if d >= minStep {
 			return d
 		}
 	}
-	return max(least, 168*time.Hour)
+	return max(minStep, 168*time.Hour)
 }
 
-// spanSays returns the tooltip of a span and the short label drawn inside it.
-func spanSays(clock summary.Clock, node string, s diagnosis.Span) (tip, text string) {
+// spanLabels returns the tooltip of a span and the short label drawn inside it.
+func spanLabels(clock summary.Clock, node string, s diagnosis.Span) (tip, text string) {
 	length, label := textutil.Duration(s.To.Sub(s.From.Time)), s.State
 	for _, name := range stateNames {
 		if name.state == s.State {
-			label = name.says
+			label = name.label
 		}
 	}
 	if s.State == "down" {
@@ -282,7 +293,7 @@ func spanSays(clock summary.Clock, node string, s diagnosis.Span) (tip, text str
 	return tip, text
 }
 
-func linkWhy(why string) string {
+func linkDownReason(why string) string {
 	switch why {
 	case "refused":
 		return "connection refused"

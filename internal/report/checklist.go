@@ -11,7 +11,7 @@ import (
 	"zlog/internal/textutil"
 )
 
-var otherKinds = []diagnosis.Kind{diagnosis.Router, diagnosis.Tunneler, diagnosis.Client}
+var nonControllerKinds = []diagnosis.Kind{diagnosis.Router, diagnosis.Tunneler, diagnosis.Client}
 
 // Checklist lists what support may ask for, and whether the logs already provide it.
 func Checklist(r *diagnosis.Result) []diagnosis.Asked {
@@ -23,23 +23,23 @@ func Checklist(r *diagnosis.Result) []diagnosis.Asked {
 	}
 	logs := diagnosis.Asked{What: "logs from every node, covering the whole incident", State: "present",
 		Command: "journalctl -u ziti-controller -o cat" + window + " > NODE.log"}
-	var lacks []string
+	var missing []string
 	for _, w := range r.Wanted {
-		lacks = append(lacks, w.What)
+		missing = append(missing, w.What)
 	}
 	for _, s := range r.Sources {
 		if s.Error != "" {
-			lacks = append(lacks, s.Name+" could not be read")
+			missing = append(missing, s.Name+" could not be read")
 		}
 		if len(s.Gaps) > 0 {
-			lacks = append(lacks, s.Name+" has gaps")
+			missing = append(missing, s.Name+" has gaps")
 		}
 	}
 	switch {
 	case len(r.Nodes) == 0:
 		logs.State, logs.Says = "missing", "no log could be parsed"
-	case len(lacks) > 0:
-		logs.State, logs.Says = "partly", "missing: "+strings.Join(lacks, "; ")
+	case len(missing) > 0:
+		logs.State, logs.Says = "partly", "missing: "+strings.Join(missing, "; ")
 	default:
 		logs.Says = textutil.Count(len(r.Nodes), "node", "nodes") + "; the logs mention no others"
 	}
@@ -92,7 +92,7 @@ func Checklist(r *diagnosis.Result) []diagnosis.Asked {
 			asked[i].State, asked[i].Says = "present", "in evidence.json"
 		}
 	}
-	mayBeController := func(n diagnosis.Node) bool { return !slices.Contains(otherKinds, n.Kind) }
+	mayBeController := func(n diagnosis.Node) bool { return !slices.Contains(nonControllerKinds, n.Kind) }
 	if len(r.Nodes) > 0 && !slices.ContainsFunc(r.Nodes, mayBeController) { // the rest applies only to controllers
 		return []diagnosis.Asked{logs, versions}
 	}
@@ -101,32 +101,33 @@ func Checklist(r *diagnosis.Result) []diagnosis.Asked {
 
 // ChecklistMarkdown writes a bundle's contents and checklist.
 func ChecklistMarkdown(w io.Writer, m *diagnosis.Manifest) error {
-	md := &markdown{}
-	md.f("# Bundle contents\n\n")
-	md.f("| File | Description |\n| --- | --- |\n")
+	md := &markdownBuilder{}
+	md.printf("# Bundle contents\n\n")
+	md.printf("| File | Description |\n| --- | --- |\n")
 	for _, f := range m.Files {
 		what := "report"
 		switch {
 		case f.Name == "evidence.json":
 			what = "the checked values of the configurations, certificates and lists"
 		case f.Source != "" && m.Logs == "whole":
-			what = fmt.Sprintf("log of %s, %d lines", cell(show(f.Node)), f.Lines)
+			what = fmt.Sprintf("log of %s, %d lines", escapeCell(sanitize(f.Node)), f.Lines)
 		case f.Source != "":
 			what = fmt.Sprintf("log of %s, %d of %d lines; omitted lines are blank to preserve line numbers",
-				cell(show(f.Node)), f.Kept, f.Lines)
+				escapeCell(sanitize(f.Node)), f.Kept, f.Lines)
 		}
-		md.f("| %s | %s |\n", cell(show(f.Name)), what)
+		md.printf("| %s | %s |\n", escapeCell(sanitize(f.Name)), what)
 	}
-	md.f("\nCheck the bundle with `zlog bundle verify`, and analyze it with `zlog diagnose`.\n\n")
-	md.f("# What support may ask for\n\n")
+	md.printf("\nCheck the bundle with `zlog bundle verify`, and analyze it with `zlog diagnose`.\n\n")
+	md.printf("# What support may ask for\n\n")
 	for _, a := range m.Asked {
 		box := " "
 		if a.State == "present" {
 			box = "x"
 		}
-		md.f("- [%s] **%s** (%s): %s\n\n", box, inline(show(a.What)), a.State, inline(show(a.Says)))
+		md.printf("- [%s] **%s** (%s): %s\n\n", box, escapeMarkdown(sanitize(a.What)), a.State,
+			escapeMarkdown(sanitize(a.Says)))
 		if a.State != "present" {
-			md.fence(a.Command, "  ", "sh")
+			md.writeCodeBlock(a.Command, "  ", "sh")
 		}
 	}
 	_, err := io.WriteString(w, md.b.String())
@@ -144,17 +145,18 @@ func Attached(w io.Writer, name string, size int64, m *diagnosis.Manifest) error
 	fmt.Fprintf(&b, "\n**Attached:** `%s` (%s), which `zlog diagnose` can read. ",
 		strings.ReplaceAll(name, "`", "'"), textutil.Size(size))
 	if kept >= lines {
-		fmt.Fprintf(&b, "It contains all %s log lines.", thousands(int64(lines)))
+		fmt.Fprintf(&b, "It contains all %s log lines.", textutil.Thousands(lines))
 	} else {
-		fmt.Fprintf(&b, "It contains the %s most relevant of %s log lines.", thousands(int64(kept)), thousands(int64(lines)))
+		fmt.Fprintf(&b, "It contains the %s most relevant of %s log lines.", textutil.Thousands(kept),
+			textutil.Thousands(lines))
 		if m.Why != "" {
-			fmt.Fprintf(&b, " It was reduced because %s.", inline(m.Why))
+			fmt.Fprintf(&b, " It was reduced because %s.", escapeMarkdown(m.Why))
 		}
 	}
 	b.WriteString("\n")
 	for _, a := range m.Asked {
 		if a.State != "present" {
-			fmt.Fprintf(&b, "- Not included: %s\n", inline(a.What))
+			fmt.Fprintf(&b, "- Not included: %s\n", escapeMarkdown(a.What))
 		}
 	}
 	_, err := io.WriteString(w, b.String())

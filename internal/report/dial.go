@@ -13,7 +13,7 @@ import (
 )
 
 // dialFailureLocations describes where a dial fails, for each step.
-var dialSteps = map[string]string{
+var dialFailureLocations = map[string]string{
 	"intercept":      "at the client, which does not intercept the service",
 	"client-login":   "at the client, which is not authenticated",
 	"client-session": "at the client, which has no session",
@@ -27,7 +27,7 @@ var dialSteps = map[string]string{
 
 // Dial writes the report on the dials of one service. r is the result of the same input.
 func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) error {
-	t := &text{page: newPage(o), r: r, o: o, pl: newPlaces(r)}
+	t := &textReport{termWriter: newTermWriter(o), r: r, o: o, cite: newCitationFormatter(r)}
 	mark, head := dialHeadline(d)
 	status := t.dialStatus(d)
 	t.headline(mark, head, status)
@@ -39,11 +39,11 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 		steps = a.Steps
 		switch {
 		case d.Unknown:
-			why = strings.TrimSpace(why + " If the name is correct: " + a.Why)
-		case strings.Contains(a.Why, why):
-			why = a.Why
+			why = strings.TrimSpace(why + " If the name is correct: " + a.Explanation)
+		case strings.Contains(a.Explanation, why):
+			why = a.Explanation
 		default:
-			why = a.Why + " " + why
+			why = a.Explanation + " " + why
 		}
 	}
 	t.paragraph(why)
@@ -54,37 +54,40 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 	if len(d.Missing) > 0 && !d.Unknown {
 		t.blank()
 		for _, missing := range d.Missing {
-			t.para(in(0), "Missing: "+missing+".", plain)
+			t.wrapped(indentBy(0), "Missing: "+missing+".", plain)
 		}
 	}
 	return t.flush(w, o)
 }
 
-func dialHeadline(d *diagnosis.Dial) (summary.Mark, string) {
+func dialHeadline(d *diagnosis.Dial) (summary.Status, string) {
 	switch {
 	case d.Suggestion != "":
-		return summary.Unclear, fmt.Sprintf("Unknown service %q; did you mean %q?", d.Service, d.Suggestion)
+		return summary.StatusInconclusive, fmt.Sprintf("Unknown service %q; did you mean %q?", d.Service, d.Suggestion)
 	case d.Unknown:
-		return summary.Unclear, fmt.Sprintf("Service %q does not appear in these logs", d.Service)
+		return summary.StatusInconclusive, fmt.Sprintf("Service %q does not appear in these logs", d.Service)
 	case d.Step == diagnosis.StepNone && d.Failed == 0:
-		return summary.Well, fmt.Sprintf("Dials to service %s succeed", d.Service)
+		return summary.StatusHealthy, fmt.Sprintf("Dials to service %s succeed", d.Service)
 	case d.Step == diagnosis.StepNone:
-		return summary.Well, fmt.Sprintf("Dials to service %s have recovered", d.Service)
+		return summary.StatusHealthy, fmt.Sprintf("Dials to service %s have recovered", d.Service)
 	case d.Why == "not-caught":
 		client := cmp.Or(d.Steps[0].Node, "the client")
-		return summary.Unclear, fmt.Sprintf("The logs show no dials from %s to service %s", client, d.Service)
+		return summary.StatusInconclusive,
+			fmt.Sprintf("The logs show no dials from %s to service %s", client, d.Service)
 	case d.Diagnosis != nil:
-		return summary.Wrong, cmp.Or(d.Diagnosis.Headline, d.Diagnosis.Title)
+		return summary.StatusProblem, cmp.Or(d.Diagnosis.Headline, d.Diagnosis.Title)
 	case d.Step != "":
-		return summary.Wrong, fmt.Sprintf("Dials to service %s fail %s", d.Service, dialSteps[d.Step])
+		return summary.StatusProblem,
+			fmt.Sprintf("Dials to service %s fail %s", d.Service, dialFailureLocations[d.Step])
 	case d.Trouble > 0:
-		return summary.Unclear, fmt.Sprintf("Dials to service %s fail, but these logs do not show why", d.Service)
+		return summary.StatusInconclusive,
+			fmt.Sprintf("Dials to service %s fail, but these logs do not show why", d.Service)
 	}
-	return summary.Unclear, fmt.Sprintf("The logs show no current dial failures for service %s", d.Service)
+	return summary.StatusInconclusive, fmt.Sprintf("The logs show no current dial failures for service %s", d.Service)
 }
 
 // dialStatus returns the line below the headline: "error · 4 of 4 dials failed since 10 Mar 08:40 · dial-no-path".
-func (t *text) dialStatus(d *diagnosis.Dial) string {
+func (t *textReport) dialStatus(d *diagnosis.Dial) string {
 	if d.Unknown {
 		return ""
 	}
@@ -93,7 +96,7 @@ func (t *text) dialStatus(d *diagnosis.Dial) string {
 	case d.Trouble > 0:
 		failed := textutil.Thousands(d.Trouble) + " of " + textutil.Count(d.Among, "dial", "dials") + " failed"
 		if summary.Dated(d.First) {
-			failed += " since " + t.pl.clock.Date(d.First) + d.First.UTC().Format(" 15:04")
+			failed += " since " + t.cite.clock.Date(d.First) + d.First.UTC().Format(" 15:04")
 		}
 		parts = append(parts, failed)
 	case d.Failed > 0:
@@ -109,24 +112,24 @@ func (t *text) dialStatus(d *diagnosis.Dial) string {
 }
 
 // dialEvidence quotes lines under a title. It omits the day of lines from the day in the status line.
-func (t *text) dialEvidence(title string, lines []diagnosis.Evidence, status, context string) {
+func (t *textReport) dialEvidence(title string, lines []diagnosis.Evidence, status, context string) {
 	if len(lines) == 0 {
 		return
 	}
-	clock := t.pl.clock
+	clock := t.cite.clock
 	clock.Days = false
 	for _, e := range lines {
-		clock.Days = clock.Days || t.pl.clock.Days && !strings.Contains(status, " "+clock.Date(e.Time))
+		clock.Days = clock.Days || t.cite.clock.Days && !strings.Contains(status, " "+clock.Date(e.Time))
 	}
 	rows := make([]evidenceRow, len(lines))
 	for i := range lines {
 		rows[i] = t.evidenceRow(&lines[i], clock.At(lines[i].Time))
 		rows[i].count = 0 // the status line has the total
 		if lines[i].Says != "" {
-			rows[i].message = message{main: lines[i].Says}
+			rows[i].message = message{text: lines[i].Says}
 		}
 	}
-	t.head(title, "")
+	t.heading(title, "")
 	t.evidenceRows(rows, 3, context)
 }
 
@@ -140,7 +143,7 @@ func changesNotIn(changes, evidence []diagnosis.Evidence) []diagnosis.Evidence {
 
 // DialedServices writes a line for each service that was dialed.
 func DialedServices(w io.Writer, services []diagnosis.Dialled, o TextOptions) error {
-	p := newPage(o)
+	p := newTermWriter(o)
 	const maxNameWidth = 40
 	width, failing := 0, false
 	for _, s := range services {
@@ -148,7 +151,7 @@ func DialedServices(w io.Writer, services []diagnosis.Dialled, o TextOptions) er
 		failing = failing || s.Trouble > 0
 	}
 	for _, s := range services {
-		mark, dials := marks[summary.Well], textutil.Count(s.Dials, "dial", "dials")
+		mark, dials := statusSymbols[summary.StatusHealthy], textutil.Count(s.Dials, "dial", "dials")
 		outcome := textutil.Thousands(s.Failed) + " of " + dials + " failed"
 		switch {
 		case s.Failed == 0:
@@ -156,17 +159,18 @@ func DialedServices(w io.Writer, services []diagnosis.Dialled, o TextOptions) er
 		case s.Trouble == 0:
 			outcome += " earlier; recovered"
 		default:
-			mark, outcome = marks[summary.Wrong], strings.TrimSpace(outcome+" "+dialSteps[s.Step])
+			mark, outcome = statusSymbols[summary.StatusProblem],
+				strings.TrimSpace(outcome+" "+dialFailureLocations[s.Step])
 		}
 		name := textutil.Pad(textutil.Clip(textutil.Escape(s.Service), width), width)
-		p.para(span{mark.text + name + "  ", mark.style}, outcome, plain)
+		p.wrapped(span{mark.text + name + "  ", mark.style}, outcome, plain)
 	}
 	if failing {
 		p.blank()
-		p.para(in(0), `Run "zlog dial SERVICE PATH..." for the cause and next steps.`, dim)
+		p.wrapped(indentBy(0), `Run "zlog dial SERVICE PATH..." for the cause and next steps.`, dim)
 	}
 	if len(services) == 0 {
-		p.headline(summary.Unclear, "The logs show no dials", "")
+		p.headline(summary.StatusInconclusive, "The logs show no dials", "")
 		p.paragraph("Include the logs from the client, the routers, the controllers and the hosting tunneler.")
 	}
 	return p.flush(w, o)

@@ -7,7 +7,7 @@ import (
 	"zlog/internal/textutil"
 )
 
-var hopMarks = map[diagnosis.StepState]span{
+var hopSymbols = map[diagnosis.StepState]span{
 	diagnosis.StepOK: {"✔ ", green}, diagnosis.StepFailed: {"✘ ", red}, diagnosis.StepNotSeen: {"? ", yellow},
 }
 
@@ -19,31 +19,31 @@ func DialPath(hops []diagnosis.Hop) []string {
 		if strings.HasPrefix(h.Node, h.Role) || h.Role == "controller" && strings.HasPrefix(h.Node, "ctrl") {
 			name = h.Node // it already shows the role
 		}
-		labels[i] = hopMarks[h.State].text + name
+		labels[i] = hopSymbols[h.State].text + name
 	}
 	return labels
 }
 
 // dialPath writes the hops of a dial, wrapping only between hops.
-func (p *page) dialPath(hops []diagnosis.Hop) {
+func (p *termWriter) dialPath(hops []diagnosis.Hop) {
 	if len(hops) == 0 {
 		return
 	}
 	p.blank()
-	row, width := []span{in(2)}, 2
+	row, width := []span{indentBy(2)}, 2
 	for i, label := range DialPath(hops) {
 		label = textutil.Clip(textutil.Escape(label), p.width-4)
 		if i > 0 {
 			arrow := " → "
 			if width+3+textutil.Width(label) > p.width {
 				p.line(row...)
-				row, width, arrow = []span{in(2)}, 2, "→ "
+				row, width, arrow = []span{indentBy(2)}, 2, "→ "
 			}
 			row, width = append(row, span{arrow, dim}), width+textutil.Width(arrow)
 		}
 		style := plain
 		if hops[i].State != diagnosis.StepOK {
-			style = hopMarks[hops[i].State].style
+			style = hopSymbols[hops[i].State].style
 		}
 		row, width = append(row, span{label, style}), width+textutil.Width(label)
 	}

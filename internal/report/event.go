@@ -29,12 +29,13 @@ func Event(w io.Writer, kind, why string, d *diagnosis.Diagnosis, color bool) er
 	if kind != "resolved" && d.Summary != "" {
 		parts = append(parts, strings.Join(strings.Fields(d.Summary), " "))
 	}
-	_, st := look(d.Severity)
+	_, st := severitySymbol(d.Severity)
 	if kind == "resolved" {
 		st = green
 	}
-	p := page{color: color}
-	p.line(span{when + " ", plain}, span{fmt.Sprintf("%-8s %-8s", strings.ToUpper(kind), d.Severity), st}, span{"  " + strings.Join(parts, " · "), plain})
+	p := termWriter{color: color}
+	p.line(span{when + " ", plain}, span{fmt.Sprintf("%-8s %-8s", strings.ToUpper(kind), d.Severity), st},
+		span{"  " + strings.Join(parts, " · "), plain})
 	_, err := w.Write(p.buf.Bytes())
 	return err
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
 	"zlog/internal/textutil"
 )
 
@@ -56,40 +57,40 @@ const (
 
 // Explain writes an explanation for a terminal.
 func Explain(w io.Writer, x *Explanation, o TextOptions) error {
-	p := newPage(o)
+	p := newTermWriter(o)
 	switch {
 	case x.Known:
 		p.explanation(x)
 		p.candidates("Similar known messages", x.Candidates)
 	case len(x.Candidates) > 0:
-		p.para(span{}, fmt.Sprintf("%d known messages contain this text", len(x.Candidates)), bold)
+		p.wrapped(span{}, fmt.Sprintf("%d known messages contain this text", len(x.Candidates)), bold)
 		p.candidates("Closest matches", x.Candidates)
 	default:
 		p.unknownLine(x)
 	}
 	if len(x.Candidates) > 0 {
 		p.blank()
-		p.para(span{}, "Paste the whole line for an exact answer, or run: zlog rules show ID", dim)
+		p.wrapped(span{}, "Paste the whole line for an exact answer, or run: zlog rules show ID", dim)
 	}
 	return p.flush(w, o)
 }
 
-func (p *page) explanation(x *Explanation) {
-	p.para(span{}, strings.TrimSuffix(x.Title, "."), bold)
+func (p *termWriter) explanation(x *Explanation) {
+	p.wrapped(span{}, strings.TrimSuffix(x.Title, "."), bold)
 	if x.Approximate {
-		p.para(in(2), "closest known message, not an exact match · "+x.ID, dim)
+		p.wrapped(indentBy(2), "closest known message, not an exact match · "+x.ID, dim)
 	} else if x.IsRule {
-		p.para(in(2), string(x.Severity)+" · "+x.ID, dim)
+		p.wrapped(indentBy(2), string(x.Severity)+" · "+x.ID, dim)
 	}
 	text, causes := x.Meaning, x.Causes
 	if len(causes) > 0 && causes[0].Confirmed {
-		text, causes = text+" "+sentence(causes[0].Cause), nil
+		text, causes = text+" "+summary.Sentence(causes[0].Cause), nil
 	}
 	p.paragraph(text)
 	stepsTitle := "Next steps"
 	if x.Harmless != "" {
-		p.head("When it is harmless", "")
-		p.para(in(2), sentence(x.Harmless), plain)
+		p.heading("When it is harmless", "")
+		p.wrapped(indentBy(2), summary.Sentence(x.Harmless), plain)
 		stepsTitle = "Next steps, if the message keeps appearing"
 	}
 
@@ -109,40 +110,41 @@ func (p *page) explanation(x *Explanation) {
 	}
 	p.stepList(stepsTitle, x.Steps)
 	if len(x.References) > 0 {
-		p.head("References", "")
+		p.heading("References", "")
 		for _, r := range x.References {
-			p.line(in(2), span{r, plain})
+			p.line(indentBy(2), span{r, plain})
 		}
 	}
 }
 
-func (p *page) candidates(title string, list []Candidate) {
+func (p *termWriter) candidates(title string, list []Candidate) {
 	if len(list) == 0 {
 		return
 	}
-	p.head(title, "")
+	p.heading(title, "")
 	shown := list[:min(len(list), maxCandidates)]
 	for _, c := range shown {
-		p.para(span{"  - ", plain}, c.Title+" ("+c.ID+")", plain)
+		p.wrapped(span{"  - ", plain}, c.Title+" ("+c.ID+")", plain)
 		if c.Message != "" {
-			p.line(in(4), span{textutil.Clip(c.Message, p.width-4), dim})
+			p.line(indentBy(4), span{textutil.Clip(c.Message, p.width-4), dim})
 		}
 	}
 	p.omittedRows(len(list) - len(shown))
 }
 
-func (p *page) unknownLine(x *Explanation) {
+func (p *termWriter) unknownLine(x *Explanation) {
 	if x.StackFrame {
-		p.para(span{}, "This line is part of a stack trace", bold)
+		p.wrapped(span{}, "This line is part of a stack trace", bold)
 		p.paragraph(`Explain the line above it that starts with "panic:" or "fatal error:" instead.`)
 		return
 	}
-	p.para(span{}, "This message does not match a known problem", bold)
+	p.wrapped(span{}, "This message does not match a known problem", bold)
 	if x.Component != "" && x.Error != "" {
 		p.paragraph(fmt.Sprintf(`The %s reported "%s".`, x.Component, strings.TrimSuffix(x.Error, ".")))
 	}
 	p.stepList("Next steps", []diagnosis.Step{
 		{Do: "Paste the whole line if its beginning or end is missing."},
-		{Do: "Analyze the whole log, since the preceding lines may name the cause.", Command: `zlog "${LOG:?its path}"`},
+		{Do: "Analyze the whole log, since the preceding lines may name the cause.",
+			Command: `zlog "${LOG:?its path}"`},
 	})
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // A rule file can arrive with someone else's logs, so every format must name the findings that it hides.
-func TestEveryKindNamesWhatAFileHides(t *testing.T) {
+func TestReports_NameHiddenFindings(t *testing.T) {
 	r := &diagnosis.Result{Verdict: diagnosis.Healthy, Sources: []diagnosis.Source{{Name: "a.log", Lines: 9, Events: 9, Format: "pfxlog-json"}}, Hidden: diagnosis.Hidden{
 		Diagnoses: 1, Files: []string{"zlog.rules.yaml"}, Findings: []diagnosis.HiddenFinding{{ID: "quorum-loss", Title: "Quorum is lost", Severity: diagnosis.Critical, Nodes: []string{"ctrl1"}, File: "zlog.rules.yaml"}}}}
 	for name, write := range map[string]func(io.Writer) error{

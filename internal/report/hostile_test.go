@@ -8,7 +8,7 @@ import (
 )
 
 // hostileStrings try to inject markup or script, or to break out of their enclosing element.
-var probes = []string{
+var hostileStrings = []string{
 	`<script>document.title="pwned"</script>`,
 	`"><img src=x onerror="document.title='pwned'">`,
 	`</script><script>document.title='pwned'</script>`,
@@ -32,7 +32,7 @@ var probes = []string{
 }
 
 // hostileResult returns a result in which every string that can come from a log is one of hostileStrings.
-func hostile() *diagnosis.Result {
+func hostileResult() *diagnosis.Result {
 	at := func(s int) diagnosis.Time {
 		return diagnosis.Time{Time: time.Date(2026, 11, 22, 19, 32, s, 0, time.UTC)}
 	}
@@ -42,7 +42,7 @@ func hostile() *diagnosis.Result {
 	r.Zlog = diagnosis.Tool{Version: "1.0", Rules: diagnosis.Rules{Files: []string{"(built in)"}, Signatures: 2, Diagnoses: 1}}
 	r.Timeline = diagnosis.Timeline{From: at(0), To: at(59), Lanes: []diagnosis.Lane{}}
 	severities := []diagnosis.Severity{diagnosis.Critical, diagnosis.Error, diagnosis.Warning, diagnosis.Info}
-	for i, p := range probes {
+	for i, p := range hostileStrings {
 		node := p
 		r.Nodes = append(r.Nodes, diagnosis.Node{Name: node, ID: p, Address: p, Version: p, ClusterID: p, LastState: p, Sources: []string{p}})
 		r.Sources = append(r.Sources, diagnosis.Source{Name: p, Node: node, Format: p, Wrapper: p, Lines: 10, Events: 10, First: at(0), Last: at(59),
@@ -63,18 +63,18 @@ func hostile() *diagnosis.Result {
 			Links: []diagnosis.DownLink{{From: at(3), To: at(9), Peer: p, Why: "refused"}}})
 	}
 	r.Redaction = &diagnosis.Redaction{Mode: "standard", Classes: []diagnosis.ClassCount{{Class: "ip", Count: 3}},
-		Sources: []diagnosis.RedactedSource{{Name: probes[0], Classes: []diagnosis.ClassCount{{Class: "ip", Count: 3}}}}}
-	full(reflect.ValueOf(r).Elem())
+		Sources: []diagnosis.RedactedSource{{Name: hostileStrings[0], Classes: []diagnosis.ClassCount{{Class: "ip", Count: 3}}}}}
+	replaceNilSlices(reflect.ValueOf(r).Elem())
 	return r
 }
 
 // replaceNilSlices recursively replaces nil slices with empty ones, as in a real result.
-func full(v reflect.Value) {
+func replaceNilSlices(v reflect.Value) {
 	switch v.Kind() {
 	case reflect.Struct:
 		for i := range v.NumField() {
 			if v.Type().Field(i).IsExported() {
-				full(v.Field(i))
+				replaceNilSlices(v.Field(i))
 			}
 		}
 	case reflect.Slice:
@@ -82,18 +82,18 @@ func full(v reflect.Value) {
 			v.Set(reflect.MakeSlice(v.Type(), 0, 0))
 		}
 		for i := range v.Len() {
-			full(v.Index(i))
+			replaceNilSlices(v.Index(i))
 		}
 	case reflect.Pointer:
 		if !v.IsNil() {
-			full(v.Elem())
+			replaceNilSlices(v.Elem())
 		}
 	}
 }
 
 func hostilePage() Page {
-	p := Page{Result: hostile()}
-	for i, probe := range probes {
+	p := Page{Result: hostileResult()}
+	for i, probe := range hostileStrings {
 		p.Contexts = append(p.Contexts, diagnosis.Context{Source: probe, Line: i + 1, Lines: []diagnosis.ContextLine{{Number: i + 1, Text: probe}, {Number: i + 2, Text: probe}}})
 	}
 	return p

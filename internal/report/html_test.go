@@ -9,7 +9,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-func pageOf(t testing.TB, p Page) string {
+func renderHTML(t testing.TB, p Page) string {
 	t.Helper()
 	var b bytes.Buffer
 	if err := HTML(&b, p); err != nil {
@@ -18,8 +18,8 @@ func pageOf(t testing.TB, p Page) string {
 	return b.String()
 }
 
-func TestHTMLKeepsHostileTextInert(t *testing.T) {
-	out := pageOf(t, hostilePage())
+func TestHTML_EscapesHostileText(t *testing.T) {
+	out := renderHTML(t, hostilePage())
 	if n := strings.Count(out, "<script"); n != 1 {
 		t.Errorf("%d scripts, want one", n)
 	}
@@ -32,50 +32,50 @@ func TestHTMLKeepsHostileTextInert(t *testing.T) {
 		}
 	}
 	if m := regexp.MustCompile(`(?i)<[a-z][a-z0-9]*(?:\s+[a-z:-]+(?:="[^"]*")?)*\s+(on[a-z]+|style)=`).FindString(out); m != "" {
-		t.Errorf("an attribute that acts: %.120s", m)
+		t.Errorf("event handler or style attribute: %.120s", m)
 	}
 	if m := regexp.MustCompile(`(?i)(src|href|action|data|xlink:href)="(?:https?:)?//`).FindAllString(out, -1); len(m) != strings.Count(out, `href="https://openziti.io/docs"`) {
-		t.Errorf("references outside: %q", m)
+		t.Errorf("external references: %q", m)
 	}
 }
 
-func TestHTMLPolicyAllowsThePagesOwnScriptAndStyleAlone(t *testing.T) {
-	out := pageOf(t, Page{Result: hostile()})
+func TestHTML_CSPAllowsOnlyOwnAssets(t *testing.T) {
+	out := renderHTML(t, Page{Result: hostileResult()})
 	i := strings.Index(out, "Content-Security-Policy")
 	if i < 0 || i > strings.Index(out, "<style") {
 		t.Fatal("no policy before the style")
 	}
 	policy := strings.ReplaceAll(out[i:i+400], "&#39;", "'")
 	policy = strings.ReplaceAll(policy, "&#43;", "+")
-	for _, want := range []string{"default-src 'none'", "'" + hashOf(pageCSS) + "'", "'" + hashOf(pageJS) + "'", "base-uri 'none'", "form-action 'none'"} {
+	for _, want := range []string{"default-src 'none'", "'" + cspHash(pageCSS) + "'", "'" + cspHash(pageJS) + "'", "base-uri 'none'", "form-action 'none'"} {
 		if !strings.Contains(policy, want) {
 			t.Errorf("policy lacks %s", want)
 		}
 	}
 	if strings.Contains(policy, "unsafe") {
-		t.Error("policy allows what is unsafe")
+		t.Error("policy has an unsafe source")
 	}
 	if !strings.Contains(out, "<style>"+pageCSS+"</style>") || !strings.Contains(out, "<script>"+pageJS+"</script>") {
-		t.Error("the page's script or style is not what the policy's hash was made of")
+		t.Error("the page's script or style does not match the policy's hash")
 	}
 }
 
-func TestHTMLIsTheSameTwice(t *testing.T) {
-	if pageOf(t, hostilePage()) != pageOf(t, hostilePage()) {
+func TestHTML_Deterministic(t *testing.T) {
+	if renderHTML(t, hostilePage()) != renderHTML(t, hostilePage()) {
 		t.Error("two runs differ")
 	}
 }
 
-func TestHTMLSaysWhatItLeavesOut(t *testing.T) {
-	p := Page{Result: hostile()}
-	for len(p.Result.Unrecognised) <= mostUnknown {
+func TestHTML_ReportsTruncatedLists(t *testing.T) {
+	p := Page{Result: hostileResult()}
+	for len(p.Result.Unrecognised) <= maxPageUnrecognized {
 		p.Result.Unrecognised = append(p.Result.Unrecognised, p.Result.Unrecognised[0])
 	}
 	d := &p.Result.Diagnoses[0]
 	for len(d.Evidence) < 40 {
 		d.Evidence = append(d.Evidence, d.Evidence[0])
 	}
-	out := pageOf(t, p)
+	out := renderHTML(t, p)
 	for _, want := range []string{"Showing 60 of 61 message types", "Showing 25 of 40 lines of evidence", "Showing 16 of 20 nodes"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("the page does not say %q", want)
@@ -85,8 +85,8 @@ func TestHTMLSaysWhatItLeavesOut(t *testing.T) {
 
 // TestHTML_AccessibleMarkup checks what screen readers and keyboards need: a language, one h1, no skipped heading
 // levels, named controls and regions, table scopes, valid references and unique IDs.
-func TestHTMLCanBeUsedWithoutSight(t *testing.T) {
-	out := pageOf(t, hostilePage())
+func TestHTML_AccessibleMarkup(t *testing.T) {
+	out := renderHTML(t, hostilePage())
 	body := strings.ReplaceAll(strings.ReplaceAll(out, pageJS, ""), pageCSS, "")
 	if !strings.Contains(out, `<html lang="en">`) || strings.Count(body, "<h1") != 1 || strings.Count(body, "<main>") != 1 {
 		t.Error("language, h1 or main is missing")
@@ -120,7 +120,7 @@ func TestHTMLCanBeUsedWithoutSight(t *testing.T) {
 	}
 	for _, m := range regexp.MustCompile(`<th[ >][^>]*>`).FindAllString(body, -1) {
 		if !strings.Contains(m, "scope=") {
-			t.Errorf("a head without scope: %s", m)
+			t.Errorf("table header without scope: %s", m)
 		}
 	}
 	for _, m := range regexp.MustCompile(`<(?:select|input)[^>]*>`).FindAllString(body, -1) {
@@ -131,16 +131,16 @@ func TestHTMLCanBeUsedWithoutSight(t *testing.T) {
 	}
 	for _, m := range regexp.MustCompile(`<[^>]*role="region"[^>]*>`).FindAllString(body, -1) {
 		if !strings.Contains(m, "aria-label") || !strings.Contains(m, `tabindex="0"`) {
-			t.Errorf("a region without name or key: %s", m)
+			t.Errorf("region without a label or tabindex: %s", m)
 		}
 	}
 }
 
-func TestAMomentThatNoLineTellsCitesNone(t *testing.T) {
-	r := hostile()
+func TestHTML_EventWithoutLineHasNoLocation(t *testing.T) {
+	r := hostileResult()
 	r.Story = []diagnosis.Moment{{Node: "ctrl1", What: "its log ends", Count: 1}, {Node: "ctrl1", What: "started", Source: "ctrl1.log", Line: 2, Count: 1}}
-	out := pageOf(t, Page{Result: r})
+	out := renderHTML(t, Page{Result: r})
 	if strings.Contains(out, ">:0<") || !strings.Contains(out, ">ctrl1.log:2<") {
-		t.Error("a moment cites line 0 of nothing, or one that has a line cites none")
+		t.Error("want a location only for the event that has a line")
 	}
 }

@@ -20,7 +20,7 @@ func JSON(w io.Writer, r *diagnosis.Result) error { return Encode(w, r, "  ") }
 // U+0020, but EncodeJSON also escapes the other control and invisible characters, because the output may contain log
 // text and be shown in a terminal.
 func Encode(w io.Writer, v any, indent string) error {
-	enc := json.NewEncoder(escaper{w})
+	enc := json.NewEncoder(jsonEscaper{w})
 	enc.SetEscapeHTML(false)
 	enc.SetIndent("", indent)
 	return enc.Encode(v)
@@ -28,9 +28,9 @@ func Encode(w io.Writer, v any, indent string) error {
 
 // jsonEscaper replaces control and invisible characters in encoded JSON with escapes such as \u009b. Each Write must
 // contain whole runes.
-type escaper struct{ w io.Writer }
+type jsonEscaper struct{ w io.Writer }
 
-func (e escaper) Write(p []byte) (int, error) {
+func (e jsonEscaper) Write(p []byte) (int, error) {
 	var out []byte
 	done := 0
 	for i := 0; i < len(p); {

@@ -46,21 +46,21 @@ type junitSuite struct {
 func JUnit(w io.Writer, r *diagnosis.Result) error {
 	s := &junitSuite{Name: "zlog", Cases: []junitCase{}}
 	if end := (diagnosis.Time{Time: logEnd(r)}); summary.Dated(end) {
-		s.Time = timeText(end, "2006-01-02T15:04:05")
+		s.Time = formatTime(end, "2006-01-02T15:04:05")
 	}
 	for i := range r.Sources {
 		src := &r.Sources[i]
 		c := junitCase{Class: "zlog.sources", Name: textutil.Escape(src.Name)}
 		if src.Name == "-" {
-			c.Name = stdin
+			c.Name = stdinLabel
 		}
 		if src.Error != "" {
-			c.Error = junitSays(src.Error, "unreadable", "")
+			c.Error = newJUnitNote(src.Error, "unreadable", "")
 		}
 		s.Cases = append(s.Cases, c)
 	}
 	if r.Verdict == diagnosis.NotAssessable {
-		s.Cases = append(s.Cases, junitUnclear(summary.Of(r)))
+		s.Cases = append(s.Cases, junitInconclusive(summary.Of(r)))
 	}
 	for i := range r.Diagnoses {
 		s.Cases = append(s.Cases, junitDiagnosis(&r.Diagnoses[i]))
@@ -96,25 +96,26 @@ func (s *junitSuite) count() {
 	}
 }
 
-// junitSays returns a note with message in both the attribute and the text, and more in the text only.
-func junitSays(message, kind, more string) *junitNote {
-	message = firstText(message)
+// newJUnitNote returns a note with message in both the attribute and the text, and more in the text only.
+func newJUnitNote(message, kind, more string) *junitNote {
+	message = firstNonEmpty(message)
 	return &junitNote{Message: message, Type: kind, Text: strings.TrimSpace(message + "\n" + more)}
 }
 
-// junitUnclear returns the test case for a result without a verdict. Its name must not change, because CI systems track
-// tests by name.
-func junitUnclear(a *summary.Answer) junitCase {
+// junitInconclusive returns the test case for a result without a verdict. Its name must not change, because CI systems
+// track tests by name.
+func junitInconclusive(a *summary.Answer) junitCase {
 	c := junitCase{Class: "zlog.verdict", Name: "the logs can be judged"}
 	var more strings.Builder
-	more.WriteString(show(a.Why))
-	for _, u := range a.Unknown {
-		fmt.Fprintf(&more, "\n%d × %s:%d %s", u.Count, textutil.Escape(u.Source), u.Line, textutil.Escape(clipText(u.Text)))
+	more.WriteString(sanitize(a.Explanation))
+	for _, u := range a.Unrecognized {
+		fmt.Fprintf(&more, "\n%d × %s:%d %s", u.Count, textutil.Escape(u.Source), u.Line,
+			textutil.Escape(clipText(u.Text)))
 	}
-	if len(a.Unknown) > 0 {
-		c.Skipped = junitSays(a.Head, "", more.String())
+	if len(a.Unrecognized) > 0 {
+		c.Skipped = newJUnitNote(a.Headline, "", more.String())
 	} else {
-		c.Error = junitSays(a.Head, "not-assessable", more.String())
+		c.Error = newJUnitNote(a.Headline, "not-assessable", more.String())
 	}
 	return c
 }
@@ -127,23 +128,25 @@ func junitUnassessed(all []diagnosis.Unassessed) []junitCase {
 		if reasons[n.ID] == nil {
 			ids = append(ids, n.ID)
 		}
-		reasons[n.ID] = append(reasons[n.ID], show(n.Reason))
+		reasons[n.ID] = append(reasons[n.ID], sanitize(n.Reason))
 	}
 	cases := make([]junitCase, len(ids))
 	for i, id := range ids {
-		cases[i] = junitCase{Class: "zlog." + id, Name: id, Skipped: junitSays(strings.Join(reasons[id], "; "), "", "")}
+		cases[i] = junitCase{
+			Class: "zlog." + id, Name: id, Skipped: newJUnitNote(strings.Join(reasons[id], "; "), "", ""),
+		}
 	}
 	return cases
 }
 
 // junitHidden returns a skipped test for a finding that was ignored or downgraded, so that it does not count as passed.
 func junitHidden(h *diagnosis.HiddenFinding) junitCase {
-	says := "hidden by " + h.File
+	message := "hidden by " + h.File
 	if h.ShownAs != "" {
-		says = fmt.Sprintf("%s changes the severity from %s to %s", h.File, h.Severity, h.ShownAs)
+		message = fmt.Sprintf("%s changes the severity from %s to %s", h.File, h.Severity, h.ShownAs)
 	}
 	c := junitCase{Class: "zlog.hidden." + h.ID, Name: textutil.Escape(h.Title)}
-	c.Skipped = junitSays(says, "", "Run with --no-ignore to show it.")
+	c.Skipped = newJUnitNote(message, "", "Run with --no-ignore to show it.")
 	if len(h.Nodes) > 0 {
 		c.Name += " (" + textutil.Escape(strings.Join(h.Nodes, ", ")) + ")"
 	}
@@ -156,9 +159,9 @@ func junitDiagnosis(d *diagnosis.Diagnosis) junitCase {
 		c.Name += " (" + textutil.Escape(strings.Join(d.Nodes, ", ")) + ")"
 	}
 	if d.Severity.Rank() >= diagnosis.Warning.Rank() {
-		c.Failure = junitSays(firstText(d.Summary, d.Title), string(d.Severity), junitDetails(d))
+		c.Failure = newJUnitNote(firstNonEmpty(d.Summary, d.Title), string(d.Severity), junitDetails(d))
 	} else {
-		c.Out = junitSays(firstText(d.Summary, d.Title), "", junitDetails(d)).Text
+		c.Out = newJUnitNote(firstNonEmpty(d.Summary, d.Title), "", junitDetails(d)).Text
 	}
 	return c
 }
@@ -166,11 +169,11 @@ func junitDiagnosis(d *diagnosis.Diagnosis) junitCase {
 // junitDetails returns the cause, steps and evidence of d as plain text.
 func junitDetails(d *diagnosis.Diagnosis) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s\n\n", show(d.Cause))
-	if steps := remedy(*d); steps != "" {
+	fmt.Fprintf(&b, "%s\n\n", sanitize(d.Cause))
+	if steps := formatSteps(*d); steps != "" {
 		fmt.Fprintf(&b, "Next steps:\n%s\n\n", steps)
 	}
-	for _, e := range d.Evidence[:min(len(d.Evidence), mostEvidence)] {
+	for _, e := range d.Evidence[:min(len(d.Evidence), maxPageEvidence)] {
 		fmt.Fprintf(&b, "%s:%d %s\n", textutil.Escape(e.Source), e.Line, textutil.Escape(clipText(e.Text)))
 	}
 	fmt.Fprintf(&b, "\n%s, %s, %s", d.Severity, roleName(d.Role), d.Confidence)

@@ -10,7 +10,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-func junitOf(t *testing.T, r *diagnosis.Result) junitSuite {
+func renderJUnit(t *testing.T, r *diagnosis.Result) junitSuite {
 	t.Helper()
 	var b bytes.Buffer
 	if err := JUnit(&b, r); err != nil {
@@ -23,23 +23,23 @@ func junitOf(t *testing.T, r *diagnosis.Result) junitSuite {
 	return s
 }
 
-func TestWhatCannotBeJudgedIsNotGreen(t *testing.T) {
+func TestJUnit_InconclusiveDoesNotPass(t *testing.T) {
 	nothing := &diagnosis.Result{Verdict: diagnosis.NotAssessable, Sources: []diagnosis.Source{{Name: "a.txt", Lines: 1, Unparsed: 1}}}
-	if s := junitOf(t, nothing); s.Errors != 1 || !strings.Contains(s.Cases[1].Error.Text, "No log records recognized") {
+	if s := renderJUnit(t, nothing); s.Errors != 1 || !strings.Contains(s.Cases[1].Error.Text, "No log records recognized") {
 		t.Errorf("%+v", s)
 	}
 	unknown := &diagnosis.Result{Verdict: diagnosis.NotAssessable, Sources: []diagnosis.Source{{Name: "a.log", Lines: 9, Events: 9, Format: "pfxlog-json"}},
 		Unrecognised: []diagnosis.Unknown{{Level: "error", Count: 3, Source: "a.log", Line: 7, Text: "flux table closed"}}}
-	if s := junitOf(t, unknown); s.Skipped != 1 || s.Errors != 0 || !strings.Contains(s.Cases[1].Skipped.Text, "flux table closed") {
-		t.Errorf("errors that nobody knows are a skipped test: %+v", s)
+	if s := renderJUnit(t, unknown); s.Skipped != 1 || s.Errors != 0 || !strings.Contains(s.Cases[1].Skipped.Text, "flux table closed") {
+		t.Errorf("want a skipped test for unrecognized errors: %+v", s)
 	}
 }
 
 // GitLab shows only an element's text, not its message attribute.
-func TestEveryNoteSaysTheSameWhereGitLabLooks(t *testing.T) {
+func TestJUnit_MessageRepeatedInText(t *testing.T) {
 	n := 0
 	for _, name := range []string{"quorum-loss", "unreadable", "multi-root", "healthy"} {
-		for _, c := range junitOf(t, result(t, name)).Cases {
+		for _, c := range renderJUnit(t, loadResult(t, name)).Cases {
 			for _, note := range []*junitNote{c.Failure, c.Error, c.Skipped} {
 				if note != nil {
 					n++
@@ -51,19 +51,19 @@ func TestEveryNoteSaysTheSameWhereGitLabLooks(t *testing.T) {
 		}
 	}
 	if n < 5 {
-		t.Errorf("only %d notes were looked at", n)
+		t.Errorf("only %d notes were checked", n)
 	}
 }
 
 // The Jenkins xUnit plugin rejects a whole report if it has an attribute that is not in the plugin's schema.
-func TestJenkinsKnowsEveryAttribute(t *testing.T) {
+func TestJUnit_OnlyJenkinsAttributes(t *testing.T) {
 	known := map[string]string{
 		"testsuite": " name tests failures errors skipped timestamp ", "testcase": " classname name time group ",
 		"failure": " message type ", "error": " message type ", "skipped": " message type ", "system-out": "",
 	}
 	for _, name := range []string{"quorum-loss", "unreadable", "multi-root", "healthy"} {
 		var b bytes.Buffer
-		if err := JUnit(&b, result(t, name)); err != nil {
+		if err := JUnit(&b, loadResult(t, name)); err != nil {
 			t.Fatal(err)
 		}
 		elements := 0

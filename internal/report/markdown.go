@@ -13,59 +13,59 @@ import (
 
 // Limits of a Markdown report. GitHub accepts 65,536 characters in a comment.
 const (
-	mdDiagnoses = 12
-	mdEvidence  = 8
-	mdMoments   = 25
-	mdUnknown   = 10
-	mdLine      = 1200
-	mdMost      = 60_000
+	mdMaxDiagnoses    = 12
+	mdMaxEvidence     = 8
+	mdMaxEvents       = 25
+	mdMaxUnrecognized = 10
+	mdMaxLineBytes    = 1200
+	mdMaxBytes        = 60_000
 )
 
 // Markdown writes the report for an issue or a forum post. Log text can never become markup, or end a code block, a
 // table or a collapsed section.
 func Markdown(w io.Writer, p Page) error {
-	r, err := clean(p.Result)
+	r, err := sanitizeResult(p.Result)
 	if err != nil {
 		return err
 	}
 	a := summary.Of(r)
-	m := &markdown{pl: newPlaces(r)}
-	m.answer(r, a)
-	m.end("the summary")
+	m := &markdownBuilder{cite: newCitationFormatter(r)}
+	m.writeSummary(r, a)
+	m.endSection("the summary")
 	all := allDiagnoses(r)
 	if i := slices.Index(all, a.Finding); i > 0 { // its details continue the summary
 		all = slices.Insert(slices.Delete(all, i, i+1), 0, a.Finding)
 	}
-	for _, d := range all[:min(len(all), mdDiagnoses)] {
+	for _, d := range all[:min(len(all), mdMaxDiagnoses)] {
 		if d != a.Finding {
-			m.introduce(d)
+			m.writeIntro(d)
 		}
-		m.details(d)
+		m.writeDetails(d)
 	}
-	m.paragraph(capped(len(all), mdDiagnoses, "findings"))
-	m.nodes(r.Nodes)
-	m.story(r.Story, r.Untold)
-	m.rest(r)
-	_, err = io.WriteString(w, m.cut())
+	m.writeParagraphs(truncationNote(len(all), mdMaxDiagnoses, "findings"))
+	m.writeNodes(r.Nodes)
+	m.writeEvents(r.Story, r.Untold)
+	m.writeAppendices(r)
+	_, err = io.WriteString(w, m.truncated())
 	return err
 }
 
-// madeFrom returns a line with the time range, the zlog version and the redaction level.
-func madeFrom(r *diagnosis.Result) string {
+// provenanceLine returns a line with the time range, the zlog version and the redaction level.
+func provenanceLine(r *diagnosis.Result) string {
 	var out []string
-	if s := logSpan(r); s != "" {
+	if s := formatLogRange(r); s != "" {
 		out = append(out, "Logs: "+s)
 	}
-	out = append(out, "zlog "+inline(r.Zlog.Version))
+	out = append(out, "zlog "+escapeMarkdown(r.Zlog.Version))
 	if r.Redaction != nil {
 		out = append(out, "redaction: "+r.Redaction.Mode)
 	}
 	return strings.Join(out, " · ")
 }
 
-type markdown struct {
+type markdownBuilder struct {
 	b        strings.Builder
-	pl       *places
+	cite     *citationFormatter
 	sections []mdSection
 }
 
@@ -75,20 +75,23 @@ type mdSection struct {
 	end  int
 }
 
-func (m *markdown) f(s string, args ...any) { fmt.Fprintf(&m.b, s, args...) }
+func (m *markdownBuilder) printf(s string, args ...any) { fmt.Fprintf(&m.b, s, args...) }
 
-func (m *markdown) end(name string) { m.sections = append(m.sections, mdSection{name, m.b.Len()}) }
+func (m *markdownBuilder) endSection(name string) {
+	m.sections = append(m.sections, mdSection{name, m.b.Len()})
+}
 
-// cut returns the report. If it is too long for a comment, its last sections are replaced by a list of their names.
-func (m *markdown) cut() string {
+// truncated returns the report. If it is too long for a comment, its last sections are replaced by a list of their
+// names.
+func (m *markdownBuilder) truncated() string {
 	out := m.b.String()
-	if len(out) <= mdMost {
+	if len(out) <= mdMaxBytes {
 		return out
 	}
 	at := 0
 	var missing []string
 	for _, s := range m.sections {
-		if s.end < mdMost && len(missing) == 0 {
+		if s.end < mdMaxBytes && len(missing) == 0 {
 			at = s.end
 		} else {
 			missing = append(missing, s.name)
@@ -97,254 +100,259 @@ func (m *markdown) cut() string {
 	if n := len(missing); n > 6 {
 		missing = append(missing[:5], fmt.Sprintf("%d more", n-5))
 	}
-	return out[:at] + "\nThis report was shortened to fit into a comment. Omitted: " + list(missing) +
+	return out[:at] + "\nThis report was shortened to fit into a comment. Omitted: " + textutil.And(missing) +
 		". The HTML and JSON reports are complete.\n"
 }
 
-// marksInText differ in shape as well as color.
-var marksInText = map[summary.Mark]string{
-	summary.Wrong: "❌", summary.Over: "🟡", summary.Unclear: "❔", summary.Well: "✅",
+// statusEmoji differ in shape as well as color.
+var statusEmoji = map[summary.Status]string{
+	summary.StatusProblem: "❌", summary.StatusResolved: "🟡", summary.StatusInconclusive: "❔",
+	summary.StatusHealthy: "✅",
 }
 
-// paragraph writes each non-empty text as a paragraph of prose.
-func (m *markdown) paragraph(texts ...string) {
+// writeParagraphs writes each non-empty text as a paragraph of prose.
+func (m *markdownBuilder) writeParagraphs(texts ...string) {
 	for _, s := range texts {
 		if s != "" {
-			m.f("%s\n\n", prose(s))
+			m.printf("%s\n\n", escapeProse(s))
 		}
 	}
 }
 
-// answer writes the headline, the cause and the main evidence.
-func (m *markdown) answer(r *diagnosis.Result, a *summary.Answer) {
-	m.f("## %s %s\n\n", marksInText[a.Mark], inline(a.Head))
+// writeSummary writes the headline, the cause and the main evidence.
+func (m *markdownBuilder) writeSummary(r *diagnosis.Result, a *summary.Answer) {
+	m.printf("## %s %s\n\n", statusEmoji[a.Status], escapeMarkdown(a.Headline))
 	if warning := unredactedWarning(r); warning != "" {
-		m.f("> **Not redacted.** %s\n\n", prose(warning))
+		m.printf("> **Not redacted.** %s\n\n", escapeProse(warning))
 	}
-	if a.Aside != "" {
-		m.f("**%s**", inline(a.Aside+utc(a.Aside)))
+	if a.Subtitle != "" {
+		m.printf("**%s**", escapeMarkdown(a.Subtitle+utcSuffix(a.Subtitle)))
 		if a.Finding != nil {
-			m.f(" · `%s`", a.Finding.ID)
+			m.printf(" · `%s`", a.Finding.ID)
 		}
-		m.f("\n\n")
+		m.printf("\n\n")
 	}
-	m.paragraph(slices.Concat(a.Alerts, a.Hidden)...)
-	for _, row := range a.List {
-		m.f("- %s %s: %s\n", marksInText[row.Mark], inline(row.When), inline(row.Says))
+	m.writeParagraphs(slices.Concat(a.Alerts, a.Suppressed)...)
+	for _, row := range a.Rows {
+		m.printf("- %s %s: %s\n", statusEmoji[row.Status], escapeMarkdown(row.When), escapeMarkdown(row.Title))
 	}
-	if len(a.List) > 0 {
-		m.f("\n")
+	if len(a.Rows) > 0 {
+		m.printf("\n")
 	}
-	m.paragraph(a.Why)
-	m.proof(a)
-	m.paragraph(slices.Concat(a.Notes, a.Doubts)...)
-	m.f("%s\n\n", madeFrom(r))
-	m.paragraph(aliasNote(r))
+	m.writeParagraphs(a.Explanation)
+	m.writeKeyEvidence(a)
+	m.writeParagraphs(slices.Concat(a.Notes, a.Limitations)...)
+	m.printf("%s\n\n", provenanceLine(r))
+	m.writeParagraphs(aliasNote(r))
 	if a.Finding == nil {
-		m.steps(a.Steps)
+		m.writeSteps(a.Steps)
 	}
 }
 
-// proof writes the main evidence and the unrecognized errors as a table.
-func (m *markdown) proof(a *summary.Answer) {
-	if len(a.Proof)+len(a.Unknown) == 0 {
+// writeKeyEvidence writes the main evidence and the unrecognized errors as a table.
+func (m *markdownBuilder) writeKeyEvidence(a *summary.Answer) {
+	if len(a.Evidence)+len(a.Unrecognized) == 0 {
 		return
 	}
-	m.f("| Line | Time (UTC) | Message |\n| --- | --- | --- |\n")
-	for _, l := range a.Proof {
+	m.printf("| Line | Time (UTC) | Message |\n| --- | --- | --- |\n")
+	for _, l := range a.Evidence {
 		at := ""
 		if l.Source != "" {
-			at = m.pl.at(l.Source, l.Line)
+			at = m.cite.location(l.Source, l.Line)
 		}
-		m.f("| %s | %s | %s |\n", cell(at), cell(a.Clock.At(l.Time)), cell(m.pl.proof(&l)))
+		m.printf("| %s | %s | %s |\n", escapeCell(at), escapeCell(a.Clock.At(l.Time)), escapeCell(m.cite.quote(&l)))
 	}
-	for _, u := range a.Unknown[:min(len(a.Unknown), mdUnknown)] {
-		m.f("| %s | %s | %s ×%s |\n",
-			cell(m.pl.at(u.Source, u.Line)), cell(a.Clock.At(u.First)), cell(Message(u.Text)), textutil.Thousands(u.Count))
+	for _, u := range a.Unrecognized[:min(len(a.Unrecognized), mdMaxUnrecognized)] {
+		m.printf("| %s | %s | %s ×%s |\n",
+			escapeCell(m.cite.location(u.Source, u.Line)), escapeCell(a.Clock.At(u.First)), escapeCell(Message(u.Text)),
+			textutil.Thousands(u.Count))
 	}
-	m.f("\n")
+	m.printf("\n")
 }
 
-// utc returns a time zone suffix if text contains a time.
-func utc(text string) string {
+// utcSuffix returns a time zone suffix if text contains a time.
+func utcSuffix(text string) string {
 	if strings.Contains(text, ":") {
 		return " · UTC"
 	}
 	return ""
 }
 
-func (m *markdown) nodes(nodes []diagnosis.Node) {
+func (m *markdownBuilder) writeNodes(nodes []diagnosis.Node) {
 	if len(nodes) == 0 {
 		return
 	}
-	m.f("| Node | Last state | Address | Version | Starts | Clock offset |\n")
-	m.f("| --- | --- | --- | --- | ---: | ---: |\n")
+	m.printf("| Node | Last state | Address | Version | Starts | Clock offset |\n")
+	m.printf("| --- | --- | --- | --- | ---: | ---: |\n")
 	for _, n := range nodes {
-		m.f("| %s | %s | %s | %s | %d | %d ms |\n",
-			cell(n.Name), cell(n.LastState), cell(n.Address), cell(n.Version), n.Starts, n.ClockOffsetMS)
+		m.printf("| %s | %s | %s | %s | %d | %d ms |\n",
+			escapeCell(n.Name), escapeCell(n.LastState), escapeCell(n.Address), escapeCell(n.Version), n.Starts,
+			n.ClockOffsetMS)
 	}
-	m.f("\n")
-	m.end("the nodes")
+	m.printf("\n")
+	m.endSection("the nodes")
 }
 
-func (m *markdown) story(story []diagnosis.Moment, untold int) {
+func (m *markdownBuilder) writeEvents(story []diagnosis.Moment, omitted int) {
 	if len(story) == 0 {
 		return
 	}
-	m.fold("Events", func() {
-		m.f("| Time (UTC) | Node | Event |\n| --- | --- | --- |\n")
-		left := len(story) - mdMoments
+	m.writeCollapsed("Events", func() {
+		m.printf("| Time (UTC) | Node | Event |\n| --- | --- | --- |\n")
+		left := len(story) - mdMaxEvents
 		for i, s := range story {
-			if left > 0 && i >= mdMoments/2 && i < mdMoments/2+left { // keep the first and last events
-				if i == mdMoments/2 {
-					m.f("| … | | %d more in the JSON report |\n", left)
+			if left > 0 && i >= mdMaxEvents/2 && i < mdMaxEvents/2+left { // keep the first and last events
+				if i == mdMaxEvents/2 {
+					m.printf("| … | | %d more in the JSON report |\n", left)
 				}
 				continue
 			}
-			m.f("| %s | %s | %s |\n", cell(m.pl.clock.At(s.Time)), cell(s.Node), cell(s.What))
+			m.printf("| %s | %s | %s |\n", escapeCell(m.cite.clock.At(s.Time)), escapeCell(s.Node), escapeCell(s.What))
 		}
-		m.f("\n")
-		if untold > 0 {
-			m.paragraph(omittedEvents(untold))
+		m.printf("\n")
+		if omitted > 0 {
+			m.writeParagraphs(omittedEvents(omitted))
 		}
 	})
 }
 
-// introduce writes the heading, status and cause of a diagnosis.
-func (m *markdown) introduce(d *diagnosis.Diagnosis) {
-	m.f("### %s\n\n", inline(summary.Title(d)))
+// writeIntro writes the heading, status and cause of a diagnosis.
+func (m *markdownBuilder) writeIntro(d *diagnosis.Diagnosis) {
+	m.printf("### %s\n\n", escapeMarkdown(summary.Title(d)))
 	facts := []string{string(d.Severity), roleName(d.Role), string(d.Confidence)}
 	if len(d.Nodes) > 0 {
-		facts = append(facts, inline(strings.Join(d.Nodes, ", ")))
+		facts = append(facts, escapeMarkdown(strings.Join(d.Nodes, ", ")))
 	}
-	if when := m.pl.clock.When(d); when != "" {
-		facts = append(facts, inline(when+utc(when)))
+	if when := m.cite.clock.When(d); when != "" {
+		facts = append(facts, escapeMarkdown(when+utcSuffix(when)))
 	}
-	m.f("%s · `%s`\n\n", strings.Join(facts, " · "), d.ID)
-	m.paragraph(slices.Compact([]string{sentence(d.Summary), sentence(d.Cause), d.Caveat})...)
+	m.printf("%s · `%s`\n\n", strings.Join(facts, " · "), d.ID)
+	m.writeParagraphs(slices.Compact([]string{summary.Sentence(d.Summary), summary.Sentence(d.Cause), d.Caveat})...)
 }
 
-// details writes the steps, alternatives and evidence of a diagnosis.
-func (m *markdown) details(d *diagnosis.Diagnosis) {
-	m.steps(d.Remediation)
+// writeDetails writes the steps, alternatives and evidence of a diagnosis.
+func (m *markdownBuilder) writeDetails(d *diagnosis.Diagnosis) {
+	m.writeSteps(d.Remediation)
 	if len(d.Confirm) > 0 {
-		m.f("**How to confirm** (these commands make no changes)\n\n")
+		m.printf("**How to confirm** (these commands make no changes)\n\n")
 	}
 	for _, c := range d.Confirm {
-		m.fence(c.Command, "", "sh")
+		m.writeCodeBlock(c.Command, "", "sh")
 		if c.Expect != "" {
-			m.f("Expected: %s\n\n", prose(c.Expect))
+			m.printf("Expected: %s\n\n", escapeProse(c.Expect))
 		}
 	}
 	if len(d.Rivals) > 0 {
-		m.f("**Other possible causes**\n\n")
+		m.printf("**Other possible causes**\n\n")
 		for i, r := range d.Rivals {
-			m.f("%d. %s", i+1, prose(sentence(r.Cause)))
+			m.printf("%d. %s", i+1, escapeProse(summary.Sentence(r.Cause)))
 			if r.Tell != "" {
-				m.f(" Check: %s", prose(sentence(r.Tell)))
+				m.printf(" Check: %s", escapeProse(summary.Sentence(r.Tell)))
 			}
-			m.f("\n")
+			m.printf("\n")
 		}
-		m.f("\n")
+		m.printf("\n")
 	}
 	if d.Prevention != "" {
-		m.f("**Prevention:** %s\n\n", prose(d.Prevention))
+		m.printf("**Prevention:** %s\n\n", escapeProse(d.Prevention))
 	}
 	if len(d.References) > 0 {
-		m.f("**References:** %s\n\n", links(d.References))
+		m.printf("**References:** %s\n\n", formatLinks(d.References))
 	}
-	m.evidence(d)
-	m.end(inline(d.Title))
+	m.writeEvidence(d)
+	m.endSection(escapeMarkdown(d.Title))
 }
 
-func (m *markdown) steps(steps []diagnosis.Step) {
+func (m *markdownBuilder) writeSteps(steps []diagnosis.Step) {
 	if len(steps) == 0 {
 		return
 	}
-	m.f("**Next steps**\n\n")
+	m.printf("**Next steps**\n\n")
 	for i, s := range steps {
 		marker := fmt.Sprintf("%d. ", i+1)
 		indent := strings.Repeat(" ", len(marker)) // anything less would end the list item
-		m.f("%s%s\n\n", marker, prose(s.Says()))
+		m.printf("%s%s\n\n", marker, escapeProse(s.Says()))
 		if s.Danger != "" {
-			m.f("%s**Warning:** %s\n\n", indent, prose(sentence(s.Danger)))
+			m.printf("%s**Warning:** %s\n\n", indent, escapeProse(summary.Sentence(s.Danger)))
 		}
 		if s.Command != "" {
-			m.fence(s.Command, indent, "sh")
+			m.writeCodeBlock(s.Command, indent, "sh")
 		}
 	}
 }
 
-func (m *markdown) evidence(d *diagnosis.Diagnosis) {
+func (m *markdownBuilder) writeEvidence(d *diagnosis.Diagnosis) {
 	if len(d.Evidence) > 0 {
-		m.fold("Evidence ("+textutil.Count(len(d.Evidence), "line", "lines")+")", func() {
-			for _, e := range d.Evidence[:min(len(d.Evidence), mdEvidence)] {
-				m.f("%s %s, %s", inline(m.pl.time(e.Time)), inline(e.Node), inline(m.pl.at(e.Source, e.Line)))
+		m.writeCollapsed("Evidence ("+textutil.Count(len(d.Evidence), "line", "lines")+")", func() {
+			for _, e := range d.Evidence[:min(len(d.Evidence), mdMaxEvidence)] {
+				m.printf("%s %s, %s", escapeMarkdown(m.cite.time(e.Time)), escapeMarkdown(e.Node),
+					escapeMarkdown(m.cite.location(e.Source, e.Line)))
 				if e.Count > 1 {
-					m.f(" ×%s", textutil.Thousands(e.Count))
+					m.printf(" ×%s", textutil.Thousands(e.Count))
 				}
-				m.f("\n\n")
-				m.fence(clipText(e.Text), "", "text")
+				m.printf("\n\n")
+				m.writeCodeBlock(clipText(e.Text), "", "text")
 			}
-			if s := capped(len(d.Evidence), mdEvidence, "lines of evidence"); s != "" {
-				m.f("%s\n\n", s)
+			if s := truncationNote(len(d.Evidence), mdMaxEvidence, "lines of evidence"); s != "" {
+				m.printf("%s\n\n", s)
 			}
 		})
 	}
 }
 
-// rest writes the unrecognized messages, the missing data and the sources.
-func (m *markdown) rest(r *diagnosis.Result) {
+// writeAppendices writes the unrecognized messages, the missing data and the sources.
+func (m *markdownBuilder) writeAppendices(r *diagnosis.Result) {
 	if n := len(r.Unrecognised); n > 0 {
-		m.fold(fmt.Sprintf("Unrecognized warnings and errors (%d)", n), func() {
-			for _, u := range r.Unrecognised[:min(n, mdUnknown)] {
-				m.f("%d × %s, %s\n\n", u.Count, u.Level, inline(m.pl.at(u.Source, u.Line)))
-				m.fence(clipText(u.Text), "", "text")
+		m.writeCollapsed(fmt.Sprintf("Unrecognized warnings and errors (%d)", n), func() {
+			for _, u := range r.Unrecognised[:min(n, mdMaxUnrecognized)] {
+				m.printf("%d × %s, %s\n\n", u.Count, u.Level, escapeMarkdown(m.cite.location(u.Source, u.Line)))
+				m.writeCodeBlock(clipText(u.Text), "", "text")
 			}
-			if s := capped(n, mdUnknown, "message types"); s != "" {
-				m.f("%s\n\n", s)
+			if s := truncationNote(n, mdMaxUnrecognized, "message types"); s != "" {
+				m.printf("%s\n\n", s)
 			}
 		})
 	}
 	if len(r.Wanted)+len(r.NotAssessable) > 0 {
-		m.fold("Missing data", func() {
+		m.writeCollapsed("Missing data", func() {
 			for _, w := range r.Wanted {
-				m.f("- %s: %s\n", prose(w.What), prose(w.Why))
+				m.printf("- %s: %s\n", escapeProse(w.What), escapeProse(w.Why))
 			}
-			for _, n := range unclear(r) {
-				m.f("- `%s` could not be confirmed or ruled out: %s\n", n.ID, prose(n.Reason))
+			for _, n := range undecidedDiagnoses(r) {
+				m.printf("- `%s` could not be confirmed or ruled out: %s\n", n.ID, escapeProse(n.Reason))
 			}
-			m.f("\n")
+			m.printf("\n")
 		})
 	}
-	m.fold("Sources", func() {
-		m.f("| Source | Node | Format | Lines | Unparsed | From | To |\n")
-		m.f("| --- | --- | --- | ---: | ---: | --- | --- |\n")
-		for _, s := range r.Sources[:min(len(r.Sources), mostSources)] {
+	m.writeCollapsed("Sources", func() {
+		m.printf("| Source | Node | Format | Lines | Unparsed | From | To |\n")
+		m.printf("| --- | --- | --- | ---: | ---: | --- | --- |\n")
+		for _, s := range r.Sources[:min(len(r.Sources), maxPageSources)] {
 			form := s.Format
 			if s.Error != "" {
 				form = "read error: " + s.Error
 			}
-			m.f("| %s | %s | %s | %d | %d | %s | %s |\n", cell(s.Name), cell(s.Node), cell(form), s.Lines, s.Unparsed,
-				cell(dateTime(s.First)), cell(dateTime(s.Last)))
+			m.printf("| %s | %s | %s | %d | %d | %s | %s |\n", escapeCell(s.Name), escapeCell(s.Node), escapeCell(form),
+				s.Lines, s.Unparsed,
+				escapeCell(dateTime(s.First)), escapeCell(dateTime(s.Last)))
 		}
-		m.f("\n")
-		if s := zones(r); s != "" {
-			m.f("%s\n\n", inline(s))
+		m.printf("\n")
+		if s := timeZoneNote(r); s != "" {
+			m.printf("%s\n\n", escapeMarkdown(s))
 		}
-		if all, by := takenOut(r.Redaction); all != "" {
-			m.f("%s\n\n", inline(all))
+		if all, by := redactionSummary(r.Redaction); all != "" {
+			m.printf("%s\n\n", escapeMarkdown(all))
 			for _, s := range by {
-				m.f("- %s\n", inline(s))
+				m.printf("- %s\n", escapeMarkdown(s))
 			}
-			m.f("\n")
+			m.printf("\n")
 		}
 	})
 }
 
-func (m *markdown) fold(title string, body func()) {
-	m.f("<details><summary>%s</summary>\n\n", title)
+func (m *markdownBuilder) writeCollapsed(title string, body func()) {
+	m.printf("<details><summary>%s</summary>\n\n", title)
 	body()
-	m.f("</details>\n\n")
-	m.end(strings.ToLower(title[:1]) + title[1:])
+	m.printf("</details>\n\n")
+	m.endSection(strings.ToLower(title[:1]) + title[1:])
 }

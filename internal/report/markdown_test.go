@@ -21,7 +21,7 @@ import (
 )
 
 // markdownStructure parses src and returns the number of nodes of each kind, and all raw HTML in it.
-func shapeOf(t *testing.T, src []byte) (map[string]int, []string) {
+func markdownStructure(t *testing.T, src []byte) (map[string]int, []string) {
 	t.Helper()
 	md := goldmark.New(goldmark.WithExtensions(extension.GFM))
 	doc := md.Parser().Parse(source.NewReader(src))
@@ -54,11 +54,11 @@ func shapeOf(t *testing.T, src []byte) (map[string]int, []string) {
 
 // A report with hostile strings must have the same blocks as one with plain strings, and no HTML except zlog's own
 // collapsed sections.
-func TestMarkdownKeepsItsStructure(t *testing.T) {
-	hostileOut := markdownOf(t, hostile())
-	plain := hostile()
+func TestMarkdown_HostileTextKeepsStructure(t *testing.T) {
+	hostileOut := renderMarkdown(t, hostileResult())
+	plain := hostileResult()
 	data, _ := json.Marshal(plain)
-	for _, p := range probes {
+	for _, p := range hostileStrings {
 		q, _ := json.Marshal(p)
 		data = bytes.ReplaceAll(data, q, []byte(`"plain text"`))
 	}
@@ -66,8 +66,8 @@ func TestMarkdownKeepsItsStructure(t *testing.T) {
 	if err := json.Unmarshal(data, plain); err != nil {
 		t.Fatal(err)
 	}
-	want, _ := shapeOf(t, markdownOf(t, plain))
-	got, html := shapeOf(t, hostileOut)
+	want, _ := markdownStructure(t, renderMarkdown(t, plain))
+	got, html := markdownStructure(t, hostileOut)
 	for k, n := range got {
 		if k != "Text" && k != "String" && k != "TextBlock" && k != "CodeSpan" && n != want[k] {
 			t.Errorf("%d × %s, a report of plain texts has %d", n, k, want[k])
@@ -83,11 +83,11 @@ func TestMarkdownKeepsItsStructure(t *testing.T) {
 		t.Errorf("links from a log: %v", got)
 	}
 	if open, shut := bytes.Count(hostileOut, []byte("\n<details>")), bytes.Count(hostileOut, []byte("\n</details>\n")); open > shut {
-		t.Errorf("%d folds are opened and %d closed", open, shut)
+		t.Errorf("%d details elements are opened and %d closed", open, shut)
 	}
 }
 
-func markdownOf(t *testing.T, r *diagnosis.Result) []byte {
+func renderMarkdown(t *testing.T, r *diagnosis.Result) []byte {
 	t.Helper()
 	var b bytes.Buffer
 	if err := Markdown(&b, Page{Result: r}); err != nil {
@@ -96,8 +96,8 @@ func markdownOf(t *testing.T, r *diagnosis.Result) []byte {
 	return b.Bytes()
 }
 
-func TestMarkdownFitsIntoAComment(t *testing.T) {
-	r := hostile()
+func TestMarkdown_FitsInComment(t *testing.T) {
+	r := hostileResult()
 	for i := range r.Diagnoses {
 		for range 10 {
 			e := r.Diagnoses[i].Evidence[0]
@@ -105,23 +105,23 @@ func TestMarkdownFitsIntoAComment(t *testing.T) {
 			r.Diagnoses[i].Evidence = append(r.Diagnoses[i].Evidence, e)
 		}
 	}
-	out := markdownOf(t, r)
+	out := renderMarkdown(t, r)
 	if len(out) > 65_000 || !bytes.Contains(out, []byte("shortened to fit into a comment")) {
 		t.Errorf("%d bytes", len(out))
 	}
-	for _, l := range summary.Of(r).Proof {
-		if !bytes.Contains(out, []byte(cell(fmt.Sprintf("%s:%d", l.Source, l.Line)))) {
-			t.Errorf("the proof at line %d was cut", l.Line)
+	for _, l := range summary.Of(r).Evidence {
+		if !bytes.Contains(out, []byte(escapeCell(fmt.Sprintf("%s:%d", l.Source, l.Line)))) {
+			t.Errorf("the evidence at line %d was cut", l.Line)
 		}
 	}
 	if open, shut := bytes.Count(out, []byte("<details>")), bytes.Count(out, []byte("</details>")); open != shut {
-		t.Errorf("%d folds are opened and %d closed", open, shut)
+		t.Errorf("%d details elements are opened and %d closed", open, shut)
 	}
 }
 
 func TestJUnit(t *testing.T) {
 	var b bytes.Buffer
-	if err := JUnit(&b, hostile()); err != nil {
+	if err := JUnit(&b, hostileResult()); err != nil {
 		t.Fatal(err)
 	}
 	cases, failures := 0, 0
@@ -146,15 +146,15 @@ func TestJUnit(t *testing.T) {
 			}
 		}
 	}
-	if cases != 2*len(probes)+1 || failures != 15 { // undecided diagnoses with the same ID share one test case
+	if cases != 2*len(hostileStrings)+1 || failures != 15 { // undecided diagnoses with the same ID share one test case
 		t.Errorf("%d cases, %d failures", cases, failures)
 	}
 }
 
 // GitHub notifies the users that a comment mentions, and adds a backlink to the issues that it mentions.
-func TestMarkdownTellsNobody(t *testing.T) {
+func TestMarkdown_NoMentions(t *testing.T) {
 	var b bytes.Buffer
-	if err := goldmark.New(goldmark.WithExtensions(extension.GFM)).Convert(markdownOf(t, hostile()), &b); err != nil {
+	if err := goldmark.New(goldmark.WithExtensions(extension.GFM)).Convert(renderMarkdown(t, hostileResult()), &b); err != nil {
 		t.Fatal(err)
 	}
 	text := regexp.MustCompile(`(?s)<(code|pre)\b.*?</(code|pre)>`).ReplaceAllString(b.String(), "")
@@ -167,14 +167,14 @@ func TestMarkdownTellsNobody(t *testing.T) {
 }
 
 func TestMarkdown_StepsStayInOneList(t *testing.T) {
-	d := finding("x", diagnosis.Ongoing, 1)
+	d := newFinding("x", diagnosis.Ongoing, 1)
 	d.Remediation = nil
 	for range 12 {
 		d.Remediation = append(d.Remediation, diagnosis.Step{Do: "Check `a_b`.", Danger: "Data loss.", Command: "true"})
 	}
 	var b bytes.Buffer
 	r := &diagnosis.Result{Verdict: diagnosis.Problem, Diagnoses: []diagnosis.Diagnosis{d}}
-	if err := goldmark.Convert(markdownOf(t, r), &b); err != nil {
+	if err := goldmark.Convert(renderMarkdown(t, r), &b); err != nil {
 		t.Fatal(err)
 	}
 	const item = "<li>\n<p>Check <code>a_b</code>.</p>\n<p><strong>Warning:</strong> Data loss.</p>\n" +

@@ -7,39 +7,41 @@ import (
 	"github.com/tidwall/gjson"
 
 	"zlog/internal/event"
+	"zlog/internal/textutil"
 	"zlog/parser/format"
 )
 
 // maxRecordBytes limits how much of a record is parsed for its message.
-const longest = 16 << 10
+const maxRecordBytes = 16 << 10
 
 // boilerplateFields are the fields that add nothing to a quoted message, such as the time, level and code location.
-var dull = map[string]bool{
-	"time": true, "level": true, "file": true, "func": true, "msg": true, "error": true, "source": true, "ts": true, "timestamp": true,
-	"_context": true, "_channels": true, "channel": true, "@timestamp": true, "@level": true, "@message": true,
-	"severity": true, "message": true, "arch": true, "os": true, "build-date": true, "go-version": true, "revision": true,
+var boilerplateFields = map[string]bool{
+	"time": true, "level": true, "file": true, "func": true, "msg": true, "error": true, "source": true, "ts": true,
+	"timestamp": true,
+	"_context":  true, "_channels": true, "channel": true, "@timestamp": true, "@level": true, "@message": true,
+	"severity": true, "message": true, "arch": true, "os": true, "build-date": true, "go-version": true,
+	"revision": true,
 }
 
 // Message returns the readable part of a log record: its message, its error and its fields, short ones first. If the
 // format is not recognized, it returns the first line unchanged.
-func Message(text string) string { return read(text).within(1 << 20) }
+func Message(text string) string { return parseMessage(text).format(1 << 20) }
 
 // message is the readable part of a log record.
 type message struct {
-	main  string   // message and error
-	more  []string // key=value, short ones first
-	short int
+	text   string   // message and error
+	fields []string // key=value, short ones first
 }
 
 // format returns the message with as many of its fields as fit in width cells.
-func (m message) within(width int) string {
-	out := m.main
-	for i, f := range m.more {
+func (m message) format(width int) string {
+	out := m.text
+	for i, f := range m.fields {
 		sep := ", "
 		if i == 0 {
 			sep = " ("
 		}
-		if Width(out)+Width(sep+f)+3 > width {
+		if textutil.Width(out)+textutil.Width(sep+f)+3 > width {
 			if i == 0 {
 				return out
 			}
@@ -47,7 +49,7 @@ func (m message) within(width int) string {
 		}
 		out += sep + f
 	}
-	if len(m.more) > 0 {
+	if len(m.fields) > 0 {
 		out += ")"
 	}
 	return out
@@ -60,45 +62,45 @@ func (m message) withDecisiveFields(context string) string {
 		words[i] = strings.TrimRight(words[i], ".:")
 	}
 	var fields []string
-	for _, f := range m.more {
+	for _, f := range m.fields {
 		_, value, _ := strings.Cut(f, "=")
-		if len(fields) < 2 && len(value) > 1 && slices.Contains(words, value) && !strings.Contains(m.main, value) {
+		if len(fields) < 2 && len(value) > 1 && slices.Contains(words, value) && !strings.Contains(m.text, value) {
 			fields = append(fields, f)
 		}
 	}
 	if len(fields) == 0 {
-		return m.main
+		return m.text
 	}
-	return m.main + " (" + strings.Join(fields, ", ") + ")"
+	return m.text + " (" + strings.Join(fields, ", ") + ")"
 }
 
 // parseMessage extracts the message, error and fields from a log record in any supported format.
-func read(text string) message {
-	if len(text) > longest {
-		text = strings.ToValidUTF8(text[:longest], "")
+func parseMessage(text string) message {
+	if len(text) > maxRecordBytes {
+		text = strings.ToValidUTF8(text[:maxRecordBytes], "")
 	}
-	text = uncoloured(strings.TrimSpace(text))
+	text = stripColor(strings.TrimSpace(text))
 	if f, _ := format.Of(text); f != nil {
 		var ev event.Event
 		f.Parse(&ev, text)
 		line, _, _ := strings.Cut(strings.TrimSpace(ev.Msg), "\n")
-		pairs := []pair{{"msg", line}}
+		pairs := []keyValue{{"msg", line}}
 		for _, field := range ev.Fields {
 			if field.Key != "@module" {
-				pairs = append(pairs, pair{field.Key, field.Value})
+				pairs = append(pairs, keyValue{field.Key, field.Value})
 			}
 		}
-		return compose(pairs, text)
+		return composeMessage(pairs, text)
 	}
 	if strings.HasPrefix(text, "{") && gjson.Valid(text) {
-		return compose(objectPairs(text), text)
+		return composeMessage(objectPairs(text), text)
 	}
 	line, _, _ := strings.Cut(text, "\n")
-	return message{main: strings.TrimSpace(line)}
+	return message{text: strings.TrimSpace(line)}
 }
 
 // stripColor removes SGR escape sequences, with which pfxlog colors its level on a terminal.
-func uncoloured(s string) string {
+func stripColor(s string) string {
 	for {
 		at := strings.Index(s, "\x1b[")
 		if at < 0 {
@@ -115,19 +117,19 @@ func uncoloured(s string) string {
 	}
 }
 
-type pair struct{ key, value string }
+type keyValue struct{ key, value string }
 
-func objectPairs(text string) []pair {
-	var out []pair
+func objectPairs(text string) []keyValue {
+	var out []keyValue
 	gjson.Parse(text).ForEach(func(k, v gjson.Result) bool {
-		out = append(out, pair{k.String(), v.String()})
+		out = append(out, keyValue{k.String(), v.String()})
 		return true
 	})
 	return out
 }
 
 // composeMessage builds a message from a record's fields. If they contain no message, it uses the raw text.
-func compose(pairs []pair, text string) message {
+func composeMessage(pairs []keyValue, text string) message {
 	msg, err, cause := "", "", ""
 	var more, long []string
 	for _, p := range pairs {
@@ -138,17 +140,17 @@ func compose(pairs []pair, text string) message {
 			err = p.value
 		case p.key == "cause":
 			cause = p.value
-		case dull[p.key] || p.value == "" || p.value == "{}":
+		case boilerplateFields[p.key] || p.value == "" || p.value == "{}":
 		case len(p.value) <= 24:
-			more = append(more, Safe(p.key+"="+p.value))
+			more = append(more, textutil.Escape(p.key+"="+p.value))
 		case len(p.value) <= 80:
-			long = append(long, Safe(p.key+"="+p.value))
+			long = append(long, textutil.Escape(p.key+"="+p.value))
 		}
 	}
 	switch {
 	case msg == "" && err == "":
 		if msg = describeEvent(pairs); msg == "" {
-			return message{main: text}
+			return message{text: text}
 		}
 	case msg == "":
 		msg = err
@@ -158,12 +160,12 @@ func compose(pairs []pair, text string) message {
 	if !strings.Contains(msg, cause) && cause != "{}" && cause != "<nil>" {
 		msg += ": " + cause
 	}
-	return message{strings.TrimSpace(Safe(msg)), append(more, long...), len(more)}
+	return message{strings.TrimSpace(textutil.Escape(msg)), append(more, long...)}
 }
 
 // describeEvent summarizes a circuit event, which has no message: "circuit failed: NO_PATH". It returns "" for any
 // other record.
-func describeEvent(pairs []pair) string {
+func describeEvent(pairs []keyValue) string {
 	fields := map[string]string{}
 	for _, p := range pairs {
 		fields[p.key] = p.value
@@ -173,3 +175,7 @@ func describeEvent(pairs []pair) string {
 	}
 	return strings.TrimSuffix("circuit "+fields["event_type"]+": "+fields["failure_cause"], ": ")
 }
+
+// Quote returns a log record as the text report quotes it: the message, its error, and the fields whose values appear
+// in context.
+func Quote(record, context string) string { return parseMessage(record).withDecisiveFields(context) }

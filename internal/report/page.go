@@ -23,18 +23,18 @@ type Page struct {
 
 // Limits of a page. A page states what it omits, and the JSON report has everything.
 const (
-	mostDiagnoses  = 60
-	mostEvidence   = 25 // of one diagnosis
-	mostMoments    = 80
-	mostUnknown    = 60
-	mostSignatures = 200
-	mostSources    = 200
-	mostLanes      = 16
-	mostText       = 4 << 10 // bytes of one line
+	maxPageDiagnoses    = 60
+	maxPageEvidence     = 25 // of one diagnosis
+	maxPageEvents       = 80
+	maxPageUnrecognized = 60
+	maxPageSignatures   = 200
+	maxPageSources      = 200
+	maxChartLanes       = 16
+	maxTextBytes        = 4 << 10 // bytes of one line
 )
 
 // sanitizeResult returns a deep copy of r in which every string has been sanitized.
-func clean(r *diagnosis.Result) (*diagnosis.Result, error) {
+func sanitizeResult(r *diagnosis.Result) (*diagnosis.Result, error) {
 	data, err := json.Marshal(r)
 	if err != nil {
 		return nil, err
@@ -43,14 +43,14 @@ func clean(r *diagnosis.Result) (*diagnosis.Result, error) {
 	if err := json.Unmarshal(data, out); err != nil {
 		return nil, err
 	}
-	cleanValue(reflect.ValueOf(out).Elem())
+	sanitizeValue(reflect.ValueOf(out).Elem())
 	return out, nil
 }
 
-func cleanValue(v reflect.Value) {
+func sanitizeValue(v reflect.Value) {
 	switch v.Kind() {
 	case reflect.String:
-		if s := show(v.String()); s != v.String() {
+		if s := sanitize(v.String()); s != v.String() {
 			v.SetString(s)
 		}
 	case reflect.Struct:
@@ -58,25 +58,25 @@ func cleanValue(v reflect.Value) {
 			return
 		}
 		for i := range v.NumField() {
-			cleanValue(v.Field(i))
+			sanitizeValue(v.Field(i))
 		}
 	case reflect.Slice:
 		for i := range v.Len() {
-			cleanValue(v.Index(i))
+			sanitizeValue(v.Index(i))
 		}
 	case reflect.Pointer:
 		if !v.IsNil() {
-			cleanValue(v.Elem())
+			sanitizeValue(v.Elem())
 		}
 	}
 }
 
-// show prepares untrusted text for a page: it keeps newlines, expands tabs, escapes other control characters and
+// sanitize prepares untrusted text for a page: it keeps newlines, expands tabs, escapes other control characters and
 // truncates very long text.
-func show(s string) string {
+func sanitize(s string) string {
 	cut := 0
-	if len(s) > mostText {
-		end := mostText
+	if len(s) > maxTextBytes {
+		end := maxTextBytes
 		for end > 0 && !utf8.RuneStart(s[end]) {
 			end--
 		}
@@ -97,21 +97,21 @@ func show(s string) string {
 	return s
 }
 
-// saying returns a short label for a line of evidence: its signature's title, or else the start of its text.
-func saying(e diagnosis.Evidence) string {
+// evidenceLabel returns a short label for a line of evidence: its signature's title, or else the start of its text.
+func evidenceLabel(e diagnosis.Evidence) string {
 	if e.Says == "" && e.Text != "" {
 		return textutil.Clip(e.Text, 120)
 	}
-	return firstText(e.Says, e.Signature)
+	return firstNonEmpty(e.Says, e.Signature)
 }
 
 // logEnd returns the last time in the logs, preferring times that have a date.
-func logEnd(r *diagnosis.Result) time.Time { _, end := logEnds(r); return end }
+func logEnd(r *diagnosis.Result) time.Time { _, end := logTimeRange(r); return end }
 
 // logBegin returns the first time in the logs, preferring times that have a date.
-func logBegin(r *diagnosis.Result) time.Time { begin, _ := logEnds(r); return begin }
+func logBegin(r *diagnosis.Result) time.Time { begin, _ := logTimeRange(r); return begin }
 
-func logEnds(r *diagnosis.Result) (begin, end time.Time) {
+func logTimeRange(r *diagnosis.Result) (begin, end time.Time) {
 	dated := false
 	for i := range r.Sources {
 		dated = dated || summary.Dated(r.Sources[i].Last)
@@ -132,9 +132,9 @@ func logEnds(r *diagnosis.Result) (begin, end time.Time) {
 	return begin, end
 }
 
-// logSpan formats the time range of the logs, or returns "" if they have no timestamps.
-func logSpan(r *diagnosis.Result) string {
-	begin, end := logEnds(r)
+// formatLogRange formats the time range of the logs, or returns "" if they have no timestamps.
+func formatLogRange(r *diagnosis.Result) string {
+	begin, end := logTimeRange(r)
 	if begin.IsZero() {
 		return ""
 	}
@@ -145,8 +145,8 @@ func logSpan(r *diagnosis.Result) string {
 	return from + " to " + to + " UTC"
 }
 
-// capped returns a note that a list is incomplete, or "" if everything is shown.
-func capped(all, shown int, what string) string {
+// truncationNote returns a note that a list is incomplete, or "" if everything is shown.
+func truncationNote(all, shown int, what string) string {
 	if all <= shown {
 		return ""
 	}

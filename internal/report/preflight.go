@@ -13,21 +13,22 @@ import (
 
 // Preflight writes the result of the preflight checks for a terminal.
 func Preflight(w io.Writer, r *diagnosis.Preflight, o TextOptions) error {
-	p := newPage(o)
+	p := newTermWriter(o)
 	problems, unknown := r.Count(diagnosis.CheckProblem), r.Count(diagnosis.CheckUnknown)
 	counts := fmt.Sprintf("%d passed · %d failed · %d unknown", r.Count(diagnosis.CheckOK), problems, unknown)
 	switch {
 	case r.Joiner == "" && problems > 0:
-		p.headline(summary.Wrong, "Do not join these controllers: more than one is bootstrapped", "")
+		p.headline(summary.StatusProblem, "Do not join these controllers: more than one is bootstrapped", "")
 	case r.Joiner == "":
-		p.headline(summary.Unclear, "Cannot tell which controller is to join", "")
+		p.headline(summary.StatusInconclusive, "Cannot tell which controller is to join", "")
 	case problems > 0:
-		p.headline(summary.Wrong, r.Joiner+" cannot join the cluster safely", counts)
+		p.headline(summary.StatusProblem, r.Joiner+" cannot join the cluster safely", counts)
 	case unknown > 0:
 		incomplete := textutil.Count(unknown, "check needs", "checks need")
-		p.headline(summary.Unclear, "No problems found for "+r.Joiner+", but "+incomplete+" more input", counts)
+		p.headline(summary.StatusInconclusive, "No problems found for "+r.Joiner+", but "+incomplete+" more input",
+			counts)
 	default:
-		p.headline(summary.Well, r.Joiner+" can join the cluster", counts)
+		p.headline(summary.StatusHealthy, r.Joiner+" can join the cluster", counts)
 	}
 
 	p.line()
@@ -41,7 +42,7 @@ func Preflight(w io.Writer, r *diagnosis.Preflight, o TextOptions) error {
 		if c.Source != "" {
 			text += fmt.Sprintf(" (%s:%d)", strings.TrimPrefix(c.Source, sharedDir(r.Checks)), c.Line)
 		}
-		p.para(marks[c.State], text, plain)
+		p.wrapped(marks[c.State], text, plain)
 		for _, step := range c.Steps {
 			repeated := slices.ContainsFunc(steps, func(s diagnosis.Step) bool { return s.Says() == step.Says() })
 			if !repeated && (problems == 0 || c.State == diagnosis.CheckProblem) {
@@ -60,7 +61,7 @@ func Preflight(w io.Writer, r *diagnosis.Preflight, o TextOptions) error {
 		p.line()
 	}
 	for _, note := range notes {
-		p.para(in(0), note, plain)
+		p.wrapped(indentBy(0), note, plain)
 	}
 	return p.flush(w, o)
 }

@@ -9,17 +9,18 @@ import (
 )
 
 // maxRedactedSources limits the number of sources that redactionSummary lists.
-const mostTaken = 12
+const maxRedactedSources = 12
 
-// takenOut summarizes what was redacted, in total and by source. It returns zero values for an unredacted report.
-func takenOut(x *diagnosis.Redaction) (all string, by []string) {
+// redactionSummary summarizes what was redacted, in total and by source. It returns zero values for an unredacted
+// report.
+func redactionSummary(x *diagnosis.Redaction) (all string, by []string) {
 	if x == nil || x.Mode == "off" {
 		return "", nil
 	}
-	all = fmt.Sprintf("Redacted (%s): %s", x.Mode, classes(x.Classes))
+	all = fmt.Sprintf("Redacted (%s): %s", x.Mode, formatClassCounts(x.Classes))
 	if len(x.Sources) > 1 {
-		for _, s := range x.Sources[:min(len(x.Sources), mostTaken)] {
-			by = append(by, fmt.Sprintf("%s: %s", show(s.Name), classes(s.Classes)))
+		for _, s := range x.Sources[:min(len(x.Sources), maxRedactedSources)] {
+			by = append(by, fmt.Sprintf("%s: %s", sanitize(s.Name), formatClassCounts(s.Classes)))
 		}
 		if n := len(x.Sources) - len(by); n > 0 {
 			by = append(by, fmt.Sprintf("%d more sources", n))
@@ -28,7 +29,7 @@ func takenOut(x *diagnosis.Redaction) (all string, by []string) {
 	return all, by
 }
 
-func classes(all []diagnosis.ClassCount) string {
+func formatClassCounts(all []diagnosis.ClassCount) string {
 	var parts []string
 	for _, c := range all {
 		parts = append(parts, fmt.Sprintf("%d %s", c.Count, c.Class))

@@ -8,8 +8,8 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-func TestReportsSayWhatWasTakenOut(t *testing.T) {
-	r := hostile()
+func TestReports_ListRedactionCounts(t *testing.T) {
+	r := hostileResult()
 	count := func(class string, n int) []diagnosis.ClassCount {
 		return []diagnosis.ClassCount{{Class: class, Count: n}}
 	}
@@ -19,31 +19,31 @@ func TestReportsSayWhatWasTakenOut(t *testing.T) {
 	if err := Text(&text, r, TextOptions{Width: 100, Verbose: true}); err != nil {
 		t.Fatal(err)
 	}
-	for kind, out := range map[string]string{"text": text.String(), "markdown": string(markdownOf(t, r))} {
+	for kind, out := range map[string]string{"text": text.String(), "markdown": string(renderMarkdown(t, r))} {
 		for _, want := range []string{"standard", "41 secret, 7 ip", "one.log: 41 secret", "two.log: 7 ip", "three.log: nothing"} {
 			if !strings.Contains(strings.ReplaceAll(out, "\\", ""), want) {
 				t.Errorf("the %s does not say %q", kind, want)
 			}
 		}
 	}
-	page := pageOf(t, Page{Result: r})
+	page := renderHTML(t, Page{Result: r})
 	for _, want := range []string{`<li>one.log: 41 secret</li>`, `<li>two.log: 7 ip</li>`, `<li>three.log: nothing</li>`} {
 		if !strings.Contains(page, want) {
 			t.Errorf("the page does not say %q", want)
 		}
 	}
 	r.Redaction.Mode = "off"
-	if all, by := takenOut(r.Redaction); all != "" || by != nil {
-		t.Errorf("nothing is redacted, and yet %q %q", all, by)
+	if all, by := redactionSummary(r.Redaction); all != "" || by != nil {
+		t.Errorf("got %q, %q for an unredacted report, want nothing", all, by)
 	}
 }
 
 func TestReports_WarnWhenNotRedacted(t *testing.T) {
 	for redaction, want := range map[*diagnosis.Redaction]bool{nil: true, {Mode: "off"}: true, {Mode: "standard"}: false} {
-		r := result(t, "quorum-loss")
+		r := loadResult(t, "quorum-loss")
 		r.Redaction = redaction
-		_, page, _ := strings.Cut(pageOf(t, Page{Result: r}), "</h1>")
-		for format, out := range map[string]string{"HTML": page, "Markdown": string(markdownOf(t, r))} {
+		_, page, _ := strings.Cut(renderHTML(t, Page{Result: r}), "</h1>")
+		for format, out := range map[string]string{"HTML": page, "Markdown": string(renderMarkdown(t, r))} {
 			if got := strings.Contains(out[:400], "Not redacted."); got != want {
 				t.Errorf("%s with redaction %v: warning at the top = %t, want %t", format, redaction, got, want)
 			}

@@ -7,19 +7,20 @@ import (
 	"strings"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
 	"zlog/internal/textutil"
 	"zlog/rules"
 )
 
 // Procedure writes a recipe: what it achieves, its prerequisites and its steps.
 func Procedure(w io.Writer, proc *rules.Procedure, o TextOptions) error {
-	p := newPage(o)
+	p := newTermWriter(o)
 	p.ruleTitle(proc.Title, proc.ID, textutil.Count(len(proc.Steps), "step", "steps"))
 	p.ruleText(proc.Summary)
 	if len(proc.Requires)+len(proc.Setup) > 0 {
-		p.head("Before you start", "")
+		p.heading("Before you start", "")
 		for _, text := range proc.Requires {
-			p.para(span{"  - ", bold}, sentence(text), plain)
+			p.wrapped(span{"  - ", bold}, summary.Sentence(text), plain)
 		}
 		for _, s := range proc.Setup {
 			p.step("  - ", s, map[string]bool{})
@@ -28,14 +29,14 @@ func Procedure(w io.Writer, proc *rules.Procedure, o TextOptions) error {
 	p.stepList("Steps", proc.Steps)
 	if slices.ContainsFunc(proc.Steps, func(s diagnosis.Step) bool { return s.Versions != "" }) {
 		p.blank()
-		p.para(in(0), "Add --ziti-version VERSION to show only the steps for your version.", dim)
+		p.wrapped(indentBy(0), "Add --ziti-version VERSION to show only the steps for your version.", dim)
 	}
 	return p.flush(w, o)
 }
 
 // Rule writes the definitions of the diagnosis and the signature with the given ID; either may be absent.
 func Rule(w io.Writer, set *rules.Set, id string, o TextOptions) error {
-	p := newPage(o)
+	p := newTermWriter(o)
 	if d := set.Diagnosis(id); d != nil {
 		p.diagnosisRule(set, d)
 	}
@@ -45,7 +46,7 @@ func Rule(w io.Writer, set *rules.Set, id string, o TextOptions) error {
 	return p.flush(w, o)
 }
 
-func (p *page) signatureRule(set *rules.Set, s *rules.Signature) {
+func (p *termWriter) signatureRule(set *rules.Set, s *rules.Signature) {
 	p.ruleTitle(s.Title, s.ID, "signature", string(s.Severity), s.Category, disabledLabel(s.Enabled))
 	p.ruleText(s.Meaning.Get(), s.Normal, s.Remedy.Get())
 	if s.Defect != nil {
@@ -62,7 +63,7 @@ func (p *page) signatureRule(set *rules.Set, s *rules.Signature) {
 	p.ruleSection("See also", s.Beside.Get())
 	p.verbatim("References", s.References)
 
-	p.head("Definition", "")
+	p.heading("Definition", "")
 	p.property("Program", s.Program)
 	p.property("Versions", s.Versions.String())
 	p.property("Operation", s.Attempt)
@@ -87,7 +88,7 @@ func (p *page) signatureRule(set *rules.Set, s *rules.Signature) {
 	p.verbatim("Lines that must not match", s.Lines.Get().Other)
 }
 
-func (p *page) diagnosisRule(set *rules.Set, d *rules.Diagnosis) {
+func (p *termWriter) diagnosisRule(set *rules.Set, d *rules.Diagnosis) {
 	p.ruleTitle(d.Title, d.ID, "diagnosis", string(d.Severity), d.Kind, disabledLabel(d.Enabled))
 	p.ruleText(d.Summary, d.Cause)
 	p.stepList("Steps", set.Todos(d.Remedy.Get()))
@@ -100,7 +101,7 @@ func (p *page) diagnosisRule(set *rules.Set, d *rules.Diagnosis) {
 	p.ruleSection("Prevention", d.Prevention)
 	p.verbatim("References", d.References)
 
-	p.head("Definition", "")
+	p.heading("Definition", "")
 	p.property("Explains", d.Explains...)
 	p.property("Suppresses", d.Hides...)
 	p.property("Evidence", d.Shows...)
@@ -111,65 +112,66 @@ func (p *page) diagnosisRule(set *rules.Set, d *rules.Diagnosis) {
 	for i := range d.When {
 		p.variantTitle(&d.When[i], i+1, "")
 		for j := range d.When[i].Steps {
-			p.para(span{"  - ", plain}, d.When[i].Steps[j].String(), plain)
+			p.wrapped(span{"  - ", plain}, d.When[i].Steps[j].String(), plain)
 		}
 	}
 }
 
 // ruleTitle writes a title, and below it the attributes that are not empty.
-func (p *page) ruleTitle(title string, attributes ...string) {
+func (p *termWriter) ruleTitle(title string, attributes ...string) {
 	p.blank()
-	p.para(in(0), title, bold)
-	p.para(in(2), strings.Join(slices.DeleteFunc(attributes, func(a string) bool { return a == "" }), " · "), dim)
+	p.wrapped(indentBy(0), title, bold)
+	p.wrapped(indentBy(2), strings.Join(slices.DeleteFunc(attributes, func(a string) bool { return a == "" }), " · "),
+		dim)
 }
 
 // ruleText writes texts as one paragraph, unless they are all empty.
-func (p *page) ruleText(texts ...string) {
+func (p *termWriter) ruleText(texts ...string) {
 	if words := strings.Fields(strings.Join(texts, " ")); len(words) > 0 {
 		p.blank()
-		p.para(in(2), strings.Join(words, " "), plain)
+		p.wrapped(indentBy(2), strings.Join(words, " "), plain)
 	}
 }
 
 // ruleSection writes a titled paragraph, unless it is empty.
-func (p *page) ruleSection(title, text string) {
+func (p *termWriter) ruleSection(title, text string) {
 	if text != "" {
-		p.head(title, "")
-		p.para(in(2), strings.Join(strings.Fields(text), " "), plain)
+		p.heading(title, "")
+		p.wrapped(indentBy(2), strings.Join(strings.Fields(text), " "), plain)
 	}
 }
 
 // verbatim writes titled lines without wrapping them, so that they can be copied.
-func (p *page) verbatim(title string, texts []string) {
+func (p *termWriter) verbatim(title string, texts []string) {
 	if len(texts) > 0 {
-		p.head(title, "")
+		p.heading(title, "")
 	}
 	for _, text := range texts {
 		for line := range strings.Lines(text) {
-			p.line(in(2), span{strings.TrimSuffix(line, "\n"), plain})
+			p.line(indentBy(2), span{strings.TrimSuffix(line, "\n"), plain})
 		}
 	}
 }
 
 // property writes a label and its values, unless there are none.
-func (p *page) property(label string, values ...string) {
+func (p *termWriter) property(label string, values ...string) {
 	if text := strings.Join(values, ", "); text != "" {
-		p.para(span{fmt.Sprintf("  %-13s", label), dim}, text, plain)
+		p.wrapped(span{fmt.Sprintf("  %-13s", label), dim}, text, plain)
 	}
 }
 
 // definedIn writes where a rule is defined. position is in the last of the files.
-func (p *page) definedIn(files []string, position string) {
+func (p *termWriter) definedIn(files []string, position string) {
 	p.property("Defined in", append(slices.Clone(files[:len(files)-1]), position)...)
 }
 
-func (p *page) variantTitle(v *rules.Way, number int, result string) {
+func (p *termWriter) variantTitle(v *rules.Way, number int, result string) {
 	title := fmt.Sprintf("Variant %d (%s)", number, v.Confidence) + result
 	if v.Name != "" {
 		title += ": " + v.Name
 	}
 	p.blank()
-	p.para(in(0), title, bold)
+	p.wrapped(indentBy(0), title, bold)
 }
 
 func disabledLabel(enabled *bool) string {

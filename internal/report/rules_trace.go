@@ -14,7 +14,7 @@ import (
 
 // DiagnosisTrace writes why a diagnosis is or is not in r, and how each step of its variants was evaluated.
 func DiagnosisTrace(w io.Writer, set *rules.Set, x *rules.Explanation, r *diagnosis.Result, o TextOptions) error {
-	p := newPage(o)
+	p := newTermWriter(o)
 	p.ruleTitle(x.Diagnosis.Title, x.Diagnosis.ID, "diagnosis")
 	p.ruleText(traceOutcome(set, x, r))
 	for _, v := range x.Ways {
@@ -65,7 +65,7 @@ var (
 	markFailed = span{"  ✘ ", red}
 )
 
-func (p *page) tracedStep(s *rules.StepReport) {
+func (p *termWriter) tracedStep(s *rules.StepReport) {
 	mark, text := markPassed, s.Step.String()
 	switch s.State {
 	case rules.Missing:
@@ -75,9 +75,9 @@ func (p *page) tracedStep(s *rules.StepReport) {
 	case rules.Unassessed:
 		mark, text = span{"  ? ", yellow}, text+" (not enough data)"
 	}
-	p.para(mark, text, plain)
+	p.wrapped(mark, text, plain)
 	if s.Why != "" {
-		p.para(in(6), s.Why, plain)
+		p.wrapped(indentBy(6), s.Why, plain)
 	}
 	for _, m := range s.By {
 		p.tracedMatch(m)
@@ -85,13 +85,13 @@ func (p *page) tracedStep(s *rules.StepReport) {
 	for _, miss := range s.Misses {
 		p.tracedMatch(miss.Match)
 		for _, why := range miss.Why {
-			p.para(span{"        Rejected: ", plain}, why, plain)
+			p.wrapped(span{"        Rejected: ", plain}, why, plain)
 		}
 	}
 }
 
 // tracedMatch writes the location of a match and its message. For a fact, it writes the captured values.
-func (p *page) tracedMatch(m *event.Match) {
+func (p *termWriter) tracedMatch(m *event.Match) {
 	where := m.Node
 	if !m.At.IsZero() {
 		where += " " + m.At.UTC().Format("2006-01-02T15:04:05.000Z")
@@ -113,27 +113,27 @@ func (p *page) tracedMatch(m *event.Match) {
 }
 
 // locatedLine writes a location and, below it, a message that is clipped to the page.
-func (p *page) locatedLine(indent int, where, text string) {
-	p.line(in(indent), span{where, dim})
-	p.line(in(indent+2), span{textutil.Clip(textutil.Escape(text), max(p.width-indent-2, 40)), plain})
+func (p *termWriter) locatedLine(indent int, where, text string) {
+	p.line(indentBy(indent), span{where, dim})
+	p.line(indentBy(indent+2), span{textutil.Clip(textutil.Escape(text), max(p.width-indent-2, 40)), plain})
 }
 
 // SignatureTrace writes the lines that matched a signature, and the conditions that similar lines failed.
 func SignatureTrace(w io.Writer, result *rules.Inspection, o TextOptions) error {
-	p := newPage(o)
+	p := newTermWriter(o)
 	sig := result.Signature
 	p.ruleTitle(sig.Title, sig.ID, "signature")
 	if result.Hits == 0 {
 		p.ruleText("No line matched.")
 	} else {
 		p.ruleText(sig.Meaning.Get(), sig.Normal)
-		p.head(textutil.Count(result.Hits, "line", "lines")+" matched", "")
+		p.heading(textutil.Count(result.Hits, "line", "lines")+" matched", "")
 	}
 	for _, s := range result.First {
 		p.locatedLine(2, fmt.Sprintf("%s:%d", s.Source, s.Line), Message(s.Text))
 	}
 	if len(result.Near) > 0 {
-		p.head("Near misses", "")
+		p.heading("Near misses", "")
 	}
 	for _, s := range result.Near {
 		where := fmt.Sprintf("%s:%d", s.Source, s.Line)
@@ -142,13 +142,13 @@ func SignatureTrace(w io.Writer, result *rules.Inspection, o TextOptions) error 
 		}
 		p.locatedLine(2, where, Message(s.Text))
 		for _, condition := range s.Held {
-			p.para(markPassed, condition, plain)
+			p.wrapped(markPassed, condition, plain)
 		}
 		for _, condition := range s.Failed {
-			p.para(markFailed, condition, plain)
+			p.wrapped(markFailed, condition, plain)
 		}
 		if s.Unless != "" {
-			p.para(markFailed, "excluded by unless: "+s.Unless, plain)
+			p.wrapped(markFailed, "excluded by unless: "+s.Unless, plain)
 		}
 	}
 	return p.flush(w, o)

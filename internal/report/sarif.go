@@ -22,8 +22,8 @@ type object = map[string]any
 func SARIF(w io.Writer, p Page) error {
 	r := p.Result
 	rules, results := []object{}, []object{}
-	index, prints := map[string]int{}, map[string]int{}
-	s := sarif{folder: p.Folder, sources: map[string]*diagnosis.Source{}}
+	index, hashCounts := map[string]int{}, map[string]int{}
+	s := sarifBuilder{folder: p.Folder, sources: map[string]*diagnosis.Source{}}
 	for i := range r.Sources {
 		s.sources[r.Sources[i].Name] = &r.Sources[i]
 	}
@@ -34,14 +34,14 @@ func SARIF(w io.Writer, p Page) error {
 			rules = append(rules, sarifRule(d))
 		}
 		result := s.result(d)
-		print := fingerprint(d)
-		prints[print]++
+		hash := fingerprint(d)
+		hashCounts[hash]++
 		result["ruleIndex"] = index[d.ID]
-		result["partialFingerprints"] = object{"primaryLocationLineHash": fmt.Sprintf("%s:%d", print, prints[print])}
+		result["partialFingerprints"] = object{"primaryLocationLineHash": fmt.Sprintf("%s:%d", hash, hashCounts[hash])}
 		results = append(results, result)
 	}
 	notes, ok := sarifNotes(r)
-	driver := object{"name": "zlog", "version": firstText(r.Zlog.Version, "devel"), "rules": rules}
+	driver := object{"name": "zlog", "version": firstNonEmpty(r.Zlog.Version, "devel"), "rules": rules}
 	run := object{
 		"tool":        object{"driver": driver},
 		"invocations": []object{{"executionSuccessful": ok, "toolExecutionNotifications": notes}},
@@ -53,15 +53,16 @@ func SARIF(w io.Writer, p Page) error {
 }
 
 func sarifRule(d *diagnosis.Diagnosis) object {
-	help := []string{firstText(d.Cause, d.Title)}
+	help := []string{firstNonEmpty(d.Cause, d.Title)}
 	for _, v := range d.Rivals {
-		help = append(help, "Another possible cause: "+show(sentence(v.Cause))+" Check: "+show(sentence(v.Tell)))
+		cause, check := sanitize(summary.Sentence(v.Cause)), sanitize(summary.Sentence(v.Tell))
+		help = append(help, "Another possible cause: "+cause+" Check: "+check)
 	}
 	if d.Prevention != "" {
-		help = append(help, "Prevention: "+show(d.Prevention))
+		help = append(help, "Prevention: "+sanitize(d.Prevention))
 	}
-	rule := object{"id": d.ID, "shortDescription": object{"text": firstText(d.Title)},
-		"fullDescription":      object{"text": firstText(d.Cause, d.Title)},
+	rule := object{"id": d.ID, "shortDescription": object{"text": firstNonEmpty(d.Title)},
+		"fullDescription":      object{"text": firstNonEmpty(d.Cause, d.Title)},
 		"help":                 object{"text": strings.Join(help, "\n\n")},
 		"defaultConfiguration": object{"level": sarifLevel(d.Severity)},
 		"properties":           object{"tags": []string{string(d.Severity), "openziti"}}}
@@ -76,7 +77,7 @@ func sarifRule(d *diagnosis.Diagnosis) object {
 func sarifNotes(r *diagnosis.Result) (notes []object, ok bool) {
 	notes, ok = []object{}, true
 	note := func(level, text string) {
-		notes = append(notes, object{"level": level, "message": plainText(show(text))})
+		notes = append(notes, object{"level": level, "message": sarifMessage(sanitize(text))})
 	}
 	for i := range r.Sources {
 		if s := &r.Sources[i]; s.Error != "" {
@@ -85,14 +86,14 @@ func sarifNotes(r *diagnosis.Result) (notes []object, ok bool) {
 		}
 	}
 	a := summary.Of(r)
-	for _, hidden := range a.Hidden {
+	for _, hidden := range a.Suppressed {
 		note("note", hidden)
 	}
 	if r.Verdict == diagnosis.NotAssessable {
-		if len(a.Unknown) == 0 {
+		if len(a.Unrecognized) == 0 {
 			ok = false
 		}
-		note("warning", strings.TrimSpace(a.Head+". "+a.Why))
+		note("warning", strings.TrimSpace(a.Headline+". "+a.Explanation))
 	}
 	for _, u := range r.NotAssessable {
 		if u.ID == diagnosis.NewerRelease && r.Verdict != diagnosis.NotAssessable {
@@ -102,18 +103,18 @@ func sarifNotes(r *diagnosis.Result) (notes []object, ok bool) {
 	return notes, ok
 }
 
-// sarif holds the sources that locations refer to.
-type sarif struct {
+// sarifBuilder holds the sources that locations refer to.
+type sarifBuilder struct {
 	folder  string
 	sources map[string]*diagnosis.Source
 }
 
-func (s *sarif) result(d *diagnosis.Diagnosis) object {
+func (s *sarifBuilder) result(d *diagnosis.Diagnosis) object {
 	locations, related := []object{}, []object{}
-	for i := range d.Evidence[:min(len(d.Evidence), mostEvidence)] {
+	for i := range d.Evidence[:min(len(d.Evidence), maxPageEvidence)] {
 		e := &d.Evidence[i]
-		physical := object{"artifactLocation": object{"uri": uri(s.folder, e.Source)}, "region": s.region(e)}
-		l := object{"physicalLocation": physical, "message": plainText(saying(*e))}
+		physical := object{"artifactLocation": object{"uri": sourceURI(s.folder, e.Source)}, "region": s.region(e)}
+		l := object{"physicalLocation": physical, "message": sarifMessage(evidenceLabel(*e))}
 		if e.Node != "" {
 			l["logicalLocations"] = []object{{"name": textutil.Escape(e.Node), "kind": "resource"}}
 		}
@@ -124,25 +125,25 @@ func (s *sarif) result(d *diagnosis.Diagnosis) object {
 			related = append(related, l)
 		}
 	}
-	text := firstText(d.Summary, d.Title)
-	if steps := remedy(*d); steps != "" {
-		text = sentence(text) + "\n\nNext steps:\n" + steps
+	text := firstNonEmpty(d.Summary, d.Title)
+	if steps := formatSteps(*d); steps != "" {
+		text = summary.Sentence(text) + "\n\nNext steps:\n" + steps
 	}
-	return object{"ruleId": d.ID, "level": sarifLevel(d.Severity), "kind": "fail", "message": plainText(text),
+	return object{"ruleId": d.ID, "level": sarifLevel(d.Severity), "kind": "fail", "message": sarifMessage(text),
 		"locations": locations, "relatedLocations": related, "occurrenceCount": max(d.Count, 1),
 		"properties": object{"role": d.Role, "confidence": d.Confidence, "nodes": d.Nodes, "severity": d.Severity}}
 }
 
-// plainText returns a SARIF message in which log text such as [click](http://…) does not become a link.
-func plainText(text string) object { return object{"text": strings.ReplaceAll(text, "](", "] (")} }
+// sarifMessage returns a SARIF message in which log text such as [click](http://…) does not become a link.
+func sarifMessage(text string) object { return object{"text": strings.ReplaceAll(text, "](", "] (")} }
 
 // region returns the region of e's whole line. If the line's length is unknown, it ends at the start of the next line.
-func (s *sarif) region(e *diagnosis.Evidence) object {
+func (s *sarifBuilder) region(e *diagnosis.Evidence) object {
 	line := max(e.Line, 1)
 	src := s.sources[e.Source]
 	raw := src != nil && src.Wrapper == "" && !strings.Contains(e.Text, "\n") &&
 		strings.HasPrefix(e.Text, "{") == strings.Contains(src.Format, "json")
-	if !raw || e.Text == "" || len(e.Text) > mostText {
+	if !raw || e.Text == "" || len(e.Text) > maxTextBytes {
 		return object{"startLine": line, "startColumn": 1, "endLine": line + 1, "endColumn": 1}
 	}
 	end := len(utf16.Encode([]rune(e.Text))) + 1
@@ -171,34 +172,35 @@ func sarifLevel(s diagnosis.Severity) string {
 }
 
 // firstNonEmpty returns the first non-empty text, sanitized, or "-" if there is none.
-func firstText(all ...string) string {
+func firstNonEmpty(all ...string) string {
 	for _, s := range all {
 		if s != "" {
-			return show(s)
+			return sanitize(s)
 		}
 	}
 	return "-"
 }
 
-// remedy formats the steps of d as plain text.
-func remedy(d diagnosis.Diagnosis) string {
+// formatSteps formats the steps of d as plain text.
+func formatSteps(d diagnosis.Diagnosis) string {
 	var b strings.Builder
 	for i, s := range d.Remediation {
-		fmt.Fprintf(&b, "%d. %s\n", i+1, show(s.Says()))
+		fmt.Fprintf(&b, "%d. %s\n", i+1, sanitize(s.Says()))
 		if s.Danger != "" {
-			fmt.Fprintf(&b, "   Warning: %s\n", show(sentence(s.Danger)))
+			fmt.Fprintf(&b, "   Warning: %s\n", sanitize(summary.Sentence(s.Danger)))
 		}
 		if s.Command != "" {
-			fmt.Fprintf(&b, "   %s\n", strings.ReplaceAll(show(s.Command), "\n", "\n   "))
+			fmt.Fprintf(&b, "   %s\n", strings.ReplaceAll(sanitize(s.Command), "\n", "\n   "))
 		}
 	}
 	return strings.TrimSpace(b.String())
 }
 
-// uri returns the URI of a source: relative to the repository root if its path is relative, and a file URI otherwise.
-func uri(folder, name string) string {
+// sourceURI returns the URI of a source: relative to the repository root if its path is relative, and a file URI
+// otherwise.
+func sourceURI(folder, name string) string {
 	if name == "-" {
-		return stdin
+		return stdinLabel
 	}
 	name = strings.ReplaceAll(folder+name, `\`, "/")
 	if len(name) > 2 && name[1] == ':' && name[2] == '/' { // C:/logs

@@ -16,7 +16,7 @@ import (
 
 func TestSARIF(t *testing.T) {
 	var b bytes.Buffer
-	if err := SARIF(&b, Page{Result: hostile()}); err != nil {
+	if err := SARIF(&b, Page{Result: hostileResult()}); err != nil {
 		t.Fatal(err)
 	}
 	var doc struct {
@@ -46,7 +46,7 @@ func TestSARIF(t *testing.T) {
 		t.Fatal(err)
 	}
 	run := doc.Runs[0]
-	if doc.Version != "2.1.0" || run.Tool.Driver.Name != "zlog" || len(run.Results) != len(probes) || len(run.Tool.Driver.Rules) != 1 {
+	if doc.Version != "2.1.0" || run.Tool.Driver.Name != "zlog" || len(run.Results) != len(hostileStrings) || len(run.Tool.Driver.Rules) != 1 {
 		t.Errorf("version %s, %d results, %d rules", doc.Version, len(run.Results), len(run.Tool.Driver.Rules))
 	}
 	for _, x := range run.Results {
@@ -80,7 +80,7 @@ var sarifKeys = map[string]string{
 	"message shortDescription fullDescription help snippet": "text",
 }
 
-func TestSARIFHasNoPropertyOfItsOwn(t *testing.T) {
+func TestSARIF_OnlyStandardProperties(t *testing.T) {
 	known := map[string][]string{}
 	for names, keys := range sarifKeys {
 		for name := range strings.SplitSeq(names, " ") {
@@ -114,15 +114,15 @@ func TestSARIFHasNoPropertyOfItsOwn(t *testing.T) {
 			}
 		}
 	}
-	look(sarifOf(t, hostile()), "")
+	look(renderSARIF(t, hostileResult()), "")
 	if len(seen) < 15 {
-		t.Errorf("only %d kinds of objects were looked at", len(seen))
+		t.Errorf("only %d kinds of objects were checked", len(seen))
 	}
 }
 
 // TestSARIF_MatchesSchema validates against the OASIS schema, whose license does not allow including it here.
 // ZLOG_SARIF_SCHEMA is the path of sarif-schema-2.1.0.json.
-func TestSARIFIsValid(t *testing.T) {
+func TestSARIF_MatchesSchema(t *testing.T) {
 	path := os.Getenv("ZLOG_SARIF_SCHEMA")
 	if path == "" {
 		t.Skip("NOT RUN: ZLOG_SARIF_SCHEMA does not name sarif-schema-2.1.0.json; the SARIF report was not validated")
@@ -134,20 +134,20 @@ func TestSARIFIsValid(t *testing.T) {
 		t.Fatal(err)
 	}
 	empty := &diagnosis.Result{}
-	full(reflect.ValueOf(empty).Elem())
-	for name, r := range map[string]*diagnosis.Result{"hostile": hostile(), "empty": empty} {
-		if err := schema.Validate(sarifOf(t, r)); err != nil {
+	replaceNilSlices(reflect.ValueOf(empty).Elem())
+	for name, r := range map[string]*diagnosis.Result{"hostile": hostileResult(), "empty": empty} {
+		if err := schema.Validate(renderSARIF(t, r)); err != nil {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	bad := sarifOf(t, hostile()).(map[string]any)
+	bad := renderSARIF(t, hostileResult()).(map[string]any)
 	bad["version"] = "2.0"
 	if schema.Validate(bad) == nil {
-		t.Error("the schema takes another version")
+		t.Error("the schema accepts a wrong version")
 	}
 }
 
-func sarifOf(t *testing.T, r *diagnosis.Result) any {
+func renderSARIF(t *testing.T, r *diagnosis.Result) any {
 	t.Helper()
 	var b bytes.Buffer
 	if err := SARIF(&b, Page{Result: r}); err != nil {
@@ -161,7 +161,7 @@ func sarifOf(t *testing.T, r *diagnosis.Result) any {
 }
 
 // The rules may not know the messages of a newer OpenZiti version, so a result without findings needs a warning.
-func TestSARIFTellsOfANewerRelease(t *testing.T) {
+func TestSARIF_WarnsAboutNewerRelease(t *testing.T) {
 	r := &diagnosis.Result{Verdict: diagnosis.Healthy, NotAssessable: []diagnosis.Unassessed{{ID: diagnosis.NewerRelease, Reason: "these logs are from OpenZiti 9.3"}}}
 	var b bytes.Buffer
 	if err := SARIF(&b, Page{Result: r}); err != nil {

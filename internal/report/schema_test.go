@@ -77,13 +77,13 @@ func schemaOf(t reflect.Type, defs map[string]any) map[string]any {
 	return map[string]any{"$ref": "#/$defs/" + name}
 }
 
-func TestSchemaIsThatOfTheReport(t *testing.T) {
+func TestSchema_UpToDate(t *testing.T) {
 	defs := map[string]any{}
 	root := schemaOf(reflect.TypeFor[diagnosis.Result](), defs)
 	root["$schema"] = "https://json-schema.org/draft/2020-12/schema"
 	root["$id"] = "zlog.report.v1.schema.json"
 	root["title"] = "The report of zlog diagnose -o json, " + diagnosis.Schema
-	root["description"] = "Fields are added, never renamed or taken away, so readers ignore what they do not know. Arrays are never null and are in a defined order."
+	root["description"] = "Fields may be added but are never renamed or removed, so readers should ignore unknown fields. Arrays are never null and have a defined order."
 	root["$defs"] = defs
 	var b bytes.Buffer
 	enc := json.NewEncoder(&b)
@@ -109,7 +109,7 @@ func TestSchemaIsThatOfTheReport(t *testing.T) {
 	}
 }
 
-func TestReportsAreValid(t *testing.T) {
+func TestJSON_MatchesSchema(t *testing.T) {
 	schema, err := jsonschema.NewCompiler().Compile(schemaFile)
 	if err != nil {
 		t.Fatal(err)
@@ -125,15 +125,15 @@ func TestReportsAreValid(t *testing.T) {
 		}
 		return schema.Validate(v)
 	}
-	if err := valid(hostile()); err != nil {
+	if err := valid(hostileResult()); err != nil {
 		t.Errorf("a report is not valid: %v", err)
 	}
-	r := hostile()
+	r := hostileResult()
 	r.Diagnoses[0].Severity = "bad"
 	if valid(r) == nil {
 		t.Error("an unknown severity is valid")
 	}
-	r = hostile()
+	r = hostileResult()
 	r.Wanted = nil
 	if valid(r) == nil {
 		t.Error("null instead of an array is valid")

@@ -10,6 +10,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
 )
 
 // States writes a table of the nodes at a time, followed by the basis and the connections of each. begin and end are
@@ -32,17 +33,17 @@ func States(w io.Writer, states []diagnosis.State, at, begin, end time.Time, wid
 		fmt.Fprintf(w, "The logs start later, at %s.\n", format(begin))
 	}
 	fmt.Fprintln(w)
-	columns(w, stateTable(states), width)
+	writeTable(w, stateTable(states), width)
 	fmt.Fprintln(w)
 	for _, s := range states {
 		basis := s.Node + ": " + s.Why
 		if s.Source != "" {
 			basis += fmt.Sprintf(" (%s:%d)", s.Source, s.Line)
 		}
-		hang(w, "", Safe(basis), width)
+		writeHanging(w, "", textutil.Escape(basis), width)
 		for _, l := range s.Links {
 			if l.Up != "unknown" && s.Role != "stopped" && s.Role != "gone" {
-				hang(w, "  ", Safe(l.Describe()+" "+l.Why), width)
+				writeHanging(w, "  ", textutil.Escape(l.Describe()+" "+l.Why), width)
 			}
 		}
 	}
@@ -68,7 +69,8 @@ func stateTable(states []diagnosis.State) [][]string {
 		if s.Index > 0 {
 			index = strconv.FormatUint(s.Index, 10)
 		}
-		rows = append(rows, []string{Safe(s.Node), kind, role, voter, Safe(s.Term), index, Safe(s.Version), Safe(s.Address)})
+		rows = append(rows, []string{textutil.Escape(s.Node), kind, role, voter, textutil.Escape(s.Term), index,
+			textutil.Escape(s.Version), textutil.Escape(s.Address)})
 	}
 	for c := len(rows[0]) - 1; c > 0; c-- {
 		if !slices.ContainsFunc(rows[1:], func(row []string) bool { return row[c] != "" }) {
@@ -80,12 +82,12 @@ func stateTable(states []diagnosis.State) [][]string {
 	return rows
 }
 
-// columns writes a table, dropping the trailing columns that do not fit in width.
-func columns(w io.Writer, rows [][]string, width int) {
+// writeTable writes a table, dropping the trailing columns that do not fit in width.
+func writeTable(w io.Writer, rows [][]string, width int) {
 	widths, total, fit := make([]int, len(rows[0])), 0, 0
 	for c := range widths {
 		for _, r := range rows {
-			widths[c] = max(widths[c], Width(r[c]))
+			widths[c] = max(widths[c], textutil.Width(r[c]))
 		}
 		if total += widths[c] + 2; total-2 <= width || c < 1 {
 			fit = c + 1
@@ -94,7 +96,7 @@ func columns(w io.Writer, rows [][]string, width int) {
 	for _, r := range rows {
 		var b strings.Builder
 		for i, c := range r[:fit] {
-			b.WriteString(pad(c, widths[i]) + "  ")
+			b.WriteString(textutil.Pad(c, widths[i]) + "  ")
 		}
 		fmt.Fprintln(w, strings.TrimRight(b.String(), " "))
 	}

@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-func TestTheStateOfLogsWithoutDatesHasNone(t *testing.T) {
+func TestStates_UndatedLogs(t *testing.T) {
 	var b strings.Builder
 	end := time.Date(1970, 1, 1, 19, 54, 35, 0, time.UTC)
 	if err := States(&b, nil, end, end, end, 80); err != nil {

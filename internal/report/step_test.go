@@ -11,12 +11,12 @@ import (
 )
 
 // Every format must show each step's host, versions and warning.
-func TestEveryFormatShowsEachStepWhole(t *testing.T) {
+func TestReports_ShowCompleteSteps(t *testing.T) {
 	steps := []diagnosis.Step{
 		{Do: "Stop the second one.", Command: "systemctl stop ziti-controller", Machine: "the host of ctrl2", Danger: "what is connected through it breaks off", Versions: ">=1.2 <2.1"},
 		{Do: "Take it out.", Command: "ziti agent cluster remove ctrl2", Machine: "where you are logged in", Danger: "on the wrong node this takes out the wrong member", Versions: "<1.2"},
 	}
-	r := result(t, "two-bootstrapped-join")
+	r := loadResult(t, "two-bootstrapped-join")
 	r.Diagnoses = r.Diagnoses[:1]
 	r.Diagnoses[0].Remediation = steps
 	also := *r // the same steps on a secondary finding
@@ -42,14 +42,14 @@ func TestEveryFormatShowsEachStepWhole(t *testing.T) {
 				if err := c.write(&b, r); err != nil {
 					t.Fatal(err)
 				}
-				got := flat(b.String())
+				got := normalizeText(b.String())
 				for _, s := range steps {
 					versions := s.Releases()
 					if c.name == "json" {
 						versions = s.Versions
 					}
 					for _, want := range []string{strings.TrimSuffix(s.Do, "."), s.Command, s.Machine, s.Danger, versions} {
-						if !strings.Contains(got, flat(want)) {
+						if !strings.Contains(got, normalizeText(want)) {
 							t.Errorf("%q is missing", want)
 						}
 					}
@@ -60,7 +60,7 @@ func TestEveryFormatShowsEachStepWhole(t *testing.T) {
 }
 
 // normalizeText removes the differences between formats: escapes, line breaks and letter case.
-func flat(s string) string {
+func normalizeText(s string) string {
 	s = strings.NewReplacer(`\u003c`, "<", `\u003e`, ">", `\u0026`, "&", `\n`, " ").Replace(s)
 	s = strings.ReplaceAll(html.UnescapeString(s), `\`, "")
 	return strings.ToLower(strings.Join(strings.Fields(s), " "))

@@ -10,7 +10,7 @@ import (
 
 // svgTemplate renders the chart as a standalone file with a title and a legend. It has inline styles and no script, so
 // that any viewer can show it.
-var picture = template.Must(template.New("svg").Parse(`<svg xmlns="http://www.w3.org/2000/svg" width="{{.W}}" height="{{.Whole}}" viewBox="0 -44 {{.W}} {{.Whole}}" role="img" aria-label="{{.Title}}">
+var svgTemplate = template.Must(template.New("svg").Parse(`<svg xmlns="http://www.w3.org/2000/svg" width="{{.W}}" height="{{.Whole}}" viewBox="0 -44 {{.W}} {{.Whole}}" role="img" aria-label="{{.Title}}">
 <style>svg{background:#fff;font:12px system-ui,sans-serif}text{fill:#57606d}.title{fill:#1a1f28;font-size:16px;font-weight:600}.lane{fill:#1a1f28;font-weight:600;font-size:13.5px}.in-leader,.in-seeking{fill:#fff}.in-down{fill:#b3261e}.foldline{stroke:#d9dde3;stroke-dasharray:2 5}.s-up{fill:#b9c7d6}.s-leader{fill:#1f6fa8}.s-seeking{fill:#b45f06}.s-down{fill:none;stroke:#b3261e;stroke-dasharray:4 3}.s-unseen{fill:#c9ced6}.s-event{fill:#1a1f28}.s-link{fill:#8e44ad}.i-critical,.i-error{fill:#a3122b;fill-opacity:.13}.i-warning,.i-info{fill:#8a5300;fill-opacity:.15}</style>
 <rect x="0" y="-44" width="{{.W}}" height="{{.Whole}}" fill="#fff"/><text class="title" x="2" y="-24">{{.Title}}</text>
 {{$c := .}}{{range .Ticks}}<text x="{{.X}}" y="{{.Y}}" text-anchor="{{.Anchor}}">{{.Text}}</text>
@@ -24,35 +24,37 @@ var picture = template.Must(template.New("svg").Parse(`<svg xmlns="http://www.w3
 `))
 
 // stateNames lists the legend's labels in order.
-var stateNames = []struct{ state, says string }{
+var stateNames = []struct{ state, label string }{
 	{"up", "running"}, {"leader", "leader"}, {"seeking", "no leader"}, {"down", "down"}, {"unseen", "no log data"},
 	{"link", "connection down"}, {"event", "event before an incident"},
 }
 
 // SVG writes the timeline chart of r as a standalone image, 1,040 pixels wide on a white background.
 func SVG(w io.Writer, r *diagnosis.Result) error {
-	r, err := clean(r)
+	r, err := sanitizeResult(r)
 	if err != nil {
 		return err
 	}
 	a := summary.Of(r)
-	c := draw(r, a, wideChart)
+	c := layoutChart(r, a, wideChartWidth)
 	type legend struct {
 		chart
 		Whole, LegendY int
 		Legend         []chartBar
 	}
-	c.Title = a.Head
-	if s := logSpan(r); s != "" {
+	c.Title = a.Headline
+	if s := formatLogRange(r); s != "" {
 		c.Title += " · " + s
 	}
 	l := legend{chart: c, Whole: c.H + 44 + 30, LegendY: c.H + 20}
 	at := 2.0
 	for _, s := range stateNames {
 		if c.States[s.state] {
-			l.Legend = append(l.Legend, chartBar{Class: s.state, Text: s.says, X: at, Width: at + 24, Y: c.H + 10, Height: 11})
-			at += 24 + float64(len(s.says))*letter + 24
+			l.Legend = append(l.Legend, chartBar{
+				Class: s.state, Text: s.label, X: at, Width: at + 24, Y: c.H + 10, Height: 11,
+			})
+			at += 24 + float64(len(s.label))*charWidth + 24
 		}
 	}
-	return picture.Execute(w, l)
+	return svgTemplate.Execute(w, l)
 }

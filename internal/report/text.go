@@ -20,11 +20,11 @@ type TextOptions struct {
 // Text writes the result for a terminal. Commands are never wrapped, so that they can be copied; everything else fits
 // the width.
 func Text(w io.Writer, r *diagnosis.Result, o TextOptions) error {
-	t := &text{page: newPage(o), r: r, o: o, pl: newPlaces(r)}
+	t := &textReport{termWriter: newTermWriter(o), r: r, o: o, cite: newCitationFormatter(r)}
 	a := summary.Of(r)
 	switch {
 	case o.Quiet:
-		t.prose = t.width
+		t.proseWidth = t.width
 		t.headlineOnly(a)
 	case o.Verbose:
 		t.details(a)
@@ -34,32 +34,32 @@ func Text(w io.Writer, r *diagnosis.Result, o TextOptions) error {
 	return t.flush(w, o)
 }
 
-// text is a text report under construction.
-type text struct {
-	page
-	r  *diagnosis.Result
-	o  TextOptions
-	pl *places
+// textReport is a text report under construction.
+type textReport struct {
+	termWriter
+	r    *diagnosis.Result
+	o    TextOptions
+	cite *citationFormatter
 }
 
 // newTermWriter returns an empty termWriter. Paragraphs are limited to 100 columns, beyond which they are hard to read.
-func newPage(o TextOptions) page {
+func newTermWriter(o TextOptions) termWriter {
 	if o.Width <= 0 {
 		o.Width = 80
 	}
-	return page{width: max(o.Width, 40), prose: 100, color: o.Color}
+	return termWriter{width: max(o.Width, 40), proseWidth: 100, color: o.Color}
 }
 
 // flush writes the buffered text to w.
-func (p *page) flush(w io.Writer, o TextOptions) error {
+func (p *termWriter) flush(w io.Writer, o TextOptions) error {
 	if o.ASCII {
-		_, err := inASCII.WriteString(w, p.buf.String())
+		_, err := asciiReplacer.WriteString(w, p.buf.String())
 		return err
 	}
 	_, err := w.Write(p.buf.Bytes())
 	return err
 }
 
-// inASCII replaces zlog's symbols with ASCII characters of the same width.
-var inASCII = strings.NewReplacer("✔", "+", "✘", "x", "●", "o", "·", "-", "×", "x", "…", "~", "→", ">", "–", "-",
+// asciiReplacer replaces zlog's symbols with ASCII characters of the same width.
+var asciiReplacer = strings.NewReplacer("✔", "+", "✘", "x", "●", "o", "·", "-", "×", "x", "…", "~", "→", ">", "–", "-",
 	"’", "'", "“", `"`, "”", `"`, "│", "|")

@@ -20,15 +20,16 @@ const (
 	maxNotes       = 5
 )
 
-var marks = map[summary.Mark]span{
-	summary.Wrong: {"✘ ", red}, summary.Over: {"● ", yellow}, summary.Unclear: {"? ", yellow}, summary.Well: {"✔ ", green},
+var statusSymbols = map[summary.Status]span{
+	summary.StatusProblem: {"✘ ", red}, summary.StatusResolved: {"● ", yellow},
+	summary.StatusInconclusive: {"? ", yellow}, summary.StatusHealthy: {"✔ ", green},
 }
 
 // answer writes the default output: the leading finding in brief, a line for each other one, and what limits the
 // answer.
-func (t *text) answer(a *summary.Answer) {
+func (t *textReport) answer(a *summary.Answer) {
 	t.opening(a)
-	notes := slices.Concat(a.Hidden, a.Notes, a.Doubts)
+	notes := slices.Concat(a.Suppressed, a.Notes, a.Limitations)
 	var omitted string
 	if a.Finding != nil {
 		// Alerts, other findings and long lists of notes do not count against the leading finding.
@@ -36,57 +37,57 @@ func (t *text) answer(a *summary.Answer) {
 		reserved := min(t.screenLines(), maxHeadlineLines) + min(len(notes), maxNoteLines) + footerLines
 		omitted = t.briefFinding(a, maxAnswerLines-reserved)
 	} else {
-		t.paragraph(a.Why)
+		t.paragraph(a.Explanation)
 	}
-	if a.Mark != summary.Over {
-		t.findingRows("Other findings", a.List, 1)
+	if a.Status != summary.StatusResolved {
+		t.findingRows("Other findings", a.Rows, 1)
 	}
-	t.unknownRows(a.Unknown)
+	t.unknownRows(a.Unrecognized)
 
 	if len(notes) > maxNotes+1 {
 		notes = append(notes[:maxNotes], fmt.Sprintf("%d more notes are not shown.", len(notes)-maxNotes))
 	}
-	footer, indent := t.footer(a, omitted), in(0)
+	footer, indent := t.footer(a, omitted), indentBy(0)
 	if a.Finding == nil {
-		indent = in(2)
+		indent = indentBy(2)
 	}
 	if len(notes) > 0 || footer != "" {
 		t.blank()
 	}
 	for _, n := range notes {
-		t.para(indent, n, plain)
+		t.wrapped(indent, n, plain)
 	}
 	if footer != "" {
-		t.para(indent, footer, dim)
+		t.wrapped(indent, footer, dim)
 	}
 }
 
 // opening writes everything above the leading finding's paragraph.
-func (t *text) opening(a *summary.Answer) {
+func (t *textReport) opening(a *summary.Answer) {
 	for _, alert := range a.Alerts {
-		t.para(span{"! ", yellow}, alert, yellow)
+		t.wrapped(span{"! ", yellow}, alert, yellow)
 	}
 	t.blank()
-	if a.Mark == summary.Over && len(a.List) > 0 {
-		t.headline(a.Mark, a.Head, a.Aside)
-		t.findingRows("", a.List, 0)
+	if a.Status == summary.StatusResolved && len(a.Rows) > 0 {
+		t.headline(a.Status, a.Headline, a.Subtitle)
+		t.findingRows("", a.Rows, 0)
 		t.blank()
 		a = summary.About(t.r, a.Finding)
 	}
-	if a.Mark == summary.Wrong || a.Mark == summary.Over {
-		t.headline(a.Mark, a.Head, a.Aside+" · "+a.Finding.ID)
+	if a.Status == summary.StatusProblem || a.Status == summary.StatusResolved {
+		t.headline(a.Status, a.Headline, a.Subtitle+" · "+a.Finding.ID)
 		return
 	}
-	t.headline(a.Mark, a.Head, a.Aside)
+	t.headline(a.Status, a.Headline, a.Subtitle)
 }
 
 // headline writes a headline and its status line, which wraps only between its parts.
-func (p *page) headline(m summary.Mark, head, status string) {
-	p.para(marks[m], head, marks[m].style)
+func (p *termWriter) headline(m summary.Status, head, status string) {
+	p.wrapped(statusSymbols[m], head, statusSymbols[m].style)
 	line := ""
 	for part := range strings.SplitSeq(textutil.Escape(status), " · ") {
-		if line != "" && 2+textutil.Width(line+" · "+part) > min(p.width, p.prose) {
-			p.para(in(2), line, dim)
+		if line != "" && 2+textutil.Width(line+" · "+part) > min(p.width, p.proseWidth) {
+			p.wrapped(indentBy(2), line, dim)
 			line = ""
 		}
 		if line != "" {
@@ -95,53 +96,53 @@ func (p *page) headline(m summary.Mark, head, status string) {
 		line += part
 	}
 	if line != "" {
-		p.para(in(2), line, dim)
+		p.wrapped(indentBy(2), line, dim)
 	}
 }
 
 // headlineOnly writes the answer for --quiet.
-func (t *text) headlineOnly(a *summary.Answer) {
-	head := a.Head
-	if a.Aside != "" {
-		head += " (" + a.Aside + ")"
+func (t *textReport) headlineOnly(a *summary.Answer) {
+	head := a.Headline
+	if a.Subtitle != "" {
+		head += " (" + a.Subtitle + ")"
 	}
-	if a.Mark == summary.Wrong && len(a.List) > 1 {
-		head += ", and " + textutil.Count(len(a.List)-1, "other finding", "other findings")
+	if a.Status == summary.StatusProblem && len(a.Rows) > 1 {
+		head += ", and " + textutil.Count(len(a.Rows)-1, "other finding", "other findings")
 	}
-	t.para(marks[a.Mark], head, marks[a.Mark].style)
-	notes := slices.Concat(a.Alerts, a.Hidden)
-	if a.Mark == summary.Well {
-		notes = append(notes, a.Doubts...)
+	t.wrapped(statusSymbols[a.Status], head, statusSymbols[a.Status].style)
+	notes := slices.Concat(a.Alerts, a.Suppressed)
+	if a.Status == summary.StatusHealthy {
+		notes = append(notes, a.Limitations...)
 	}
 	for _, n := range notes {
-		t.para(in(2), n, plain)
+		t.wrapped(indentBy(2), n, plain)
 	}
 }
 
-func (p *page) paragraph(s string) {
+func (p *termWriter) paragraph(s string) {
 	if s != "" {
 		p.blank()
-		p.para(in(2), s, plain)
+		p.wrapped(indentBy(2), s, plain)
 	}
 }
 
 // briefFinding writes the leading finding below its headline. It drops optional parts until the finding fits in
 // maxLines, and returns what --verbose would add.
-func (t *text) briefFinding(a *summary.Answer, maxLines int) (omitted string) {
+func (t *textReport) briefFinding(a *summary.Answer, maxLines int) (omitted string) {
 	causes := openCauses(a.Finding)
 	layouts := []struct{ causes, evidence, steps int }{
 		{maxCauses, 5, maxNextSteps}, {maxCauses, 3, maxNextSteps}, {maxCauses, 2, 2},
 		{0, 5, maxNextSteps}, {0, 4, maxNextSteps}, {0, 3, maxNextSteps}, {0, 3, 2}, {0, 2, 2}, {0, 1, 2}, {0, 2, 1},
 	}
 	stepsTitle := "Next steps"
-	if a.Mark == summary.Over && !a.Finding.AfterRecovery {
+	if a.Status == summary.StatusResolved && !a.Finding.AfterRecovery {
 		stepsTitle = "Next steps, if it recurs"
 	}
-	var body *text
+	var body *textReport
 	for _, l := range layouts {
-		body = &text{page: newPage(t.o), r: t.r, o: t.o, pl: t.pl}
-		body.filled = true
-		body.paragraph(a.Why)
+		body = &textReport{termWriter: newTermWriter(t.o), r: t.r, o: t.o, cite: t.cite}
+		body.started = true
+		body.paragraph(a.Explanation)
 		if dial := a.Finding.Dial; dial != nil {
 			body.dialPath(dial.Path)
 		}
@@ -166,7 +167,7 @@ func (t *text) briefFinding(a *summary.Answer, maxLines int) (omitted string) {
 }
 
 // screenLines returns the number of rows that the page fills on a terminal, which wraps long commands.
-func (p *page) screenLines() (n int) {
+func (p *termWriter) screenLines() (n int) {
 	for line := range strings.Lines(ansi.Strip(p.buf.String())) {
 		n += max(1, (textutil.Width(strings.TrimSuffix(line, "\n"))+p.width-1)/p.width)
 	}
@@ -182,22 +183,22 @@ func openCauses(d *diagnosis.Diagnosis) []diagnosis.Rival {
 }
 
 // footer returns the line that says how to get more detail.
-func (t *text) footer(a *summary.Answer, omitted string) string {
+func (t *textReport) footer(a *summary.Answer, omitted string) string {
 	switch {
-	case len(a.List) > 1:
+	case len(a.Rows) > 1:
 		return "Run with --finding N for another finding, or --verbose for everything."
-	case a.Mark == summary.Well && a.Finding != nil:
+	case a.Status == summary.StatusHealthy && a.Finding != nil:
 		return "To merge them safely, run with --verbose and follow the steps."
 	case a.Finding != nil:
 		return "Run with --verbose for " + omitted + "."
-	case len(a.Notes)+len(a.Unknown) > 0:
+	case len(a.Notes)+len(a.Unrecognized) > 0:
 		return "Run with --verbose for details."
 	}
 	return ""
 }
 
 // findingRows writes a line for each finding from index first on, numbered as for --finding.
-func (t *text) findingRows(title string, rows []summary.Row, first int) {
+func (t *textReport) findingRows(title string, rows []summary.FindingRow, first int) {
 	if len(rows) <= first {
 		return
 	}
@@ -214,22 +215,23 @@ func (t *text) findingRows(title string, rows []summary.Row, first int) {
 	}
 	for i := first; i < last; i++ {
 		r := rows[i]
-		lead := fmt.Sprintf("  %*d. %s", len(fmt.Sprint(last)), i+1, marks[r.Mark].text)
+		lead := fmt.Sprintf("  %*d. %s", len(fmt.Sprint(last)), i+1, statusSymbols[r.Status].text)
 		if whenWidth > 0 {
 			lead += textutil.Pad(r.When, whenWidth) + "  "
 		}
-		t.para(span{lead, marks[r.Mark].style}, r.Says, plain)
+		t.wrapped(span{lead, statusSymbols[r.Status].style}, r.Title, plain)
 	}
 	t.omittedRows(len(rows) - last)
 }
 
 // unknownRows quotes the errors that match no rule.
-func (t *text) unknownRows(all []diagnosis.Unknown) {
+func (t *textReport) unknownRows(all []diagnosis.Unknown) {
 	var rows []evidenceRow
 	for _, u := range all {
 		if u.Level != "warning" {
 			rows = append(rows, evidenceRow{
-				place: t.pl.at(u.Source, u.Line), time: t.pl.clock.At(u.First), message: read(u.Text), count: u.Count,
+				place: t.cite.location(u.Source, u.Line), time: t.cite.clock.At(u.First), message: parseMessage(u.Text),
+				count: u.Count,
 			})
 		}
 	}
@@ -237,13 +239,13 @@ func (t *text) unknownRows(all []diagnosis.Unknown) {
 		return
 	}
 	shown := min(len(rows), maxRows)
-	t.head("Unrecognized errors", "")
+	t.heading("Unrecognized errors", "")
 	t.evidenceRows(rows[:shown], 3, "")
 	t.omittedRows(len(rows) - shown)
 }
 
-func (p *page) omittedRows(n int) {
+func (p *termWriter) omittedRows(n int) {
 	if n > 0 {
-		p.line(in(2), span{fmt.Sprintf("… and %d more", n), dim})
+		p.line(indentBy(2), span{fmt.Sprintf("… and %d more", n), dim})
 	}
 }

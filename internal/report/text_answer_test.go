@@ -9,7 +9,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-func finding(id string, status diagnosis.Status, minute int) diagnosis.Diagnosis {
+func newFinding(id string, status diagnosis.Status, minute int) diagnosis.Diagnosis {
 	at := diagnosis.Time{Time: time.Date(2026, 3, 4, 9, minute, 0, 0, time.UTC)}
 	return diagnosis.Diagnosis{
 		ID: id, Title: "Title of " + id, Role: diagnosis.RootCause, Severity: diagnosis.Error, Status: status,
@@ -19,28 +19,28 @@ func finding(id string, status diagnosis.Status, minute int) diagnosis.Diagnosis
 
 func TestText_CurrentFindingLeads(t *testing.T) {
 	r := &diagnosis.Result{Verdict: diagnosis.Problem, Diagnoses: []diagnosis.Diagnosis{
-		finding("earlier", diagnosis.Over, 1), finding("current", diagnosis.Ongoing, 2),
+		newFinding("earlier", diagnosis.Over, 1), newFinding("current", diagnosis.Ongoing, 2),
 	}}
-	got := render(t, r, TextOptions{})
+	got := renderText(t, r, TextOptions{})
 	if !strings.HasPrefix(got, "✘ Title of current\n") || !strings.Contains(got, "2. ● 09:01:00  Title of earlier") {
 		t.Errorf("got:\n%s", got)
 	}
 	r.Diagnoses[1].Status = diagnosis.Over
-	if got := render(t, r, TextOptions{}); !strings.HasPrefix(got, "● No current problems; 2 earlier incidents\n") {
+	if got := renderText(t, r, TextOptions{}); !strings.HasPrefix(got, "● No current problems; 2 earlier incidents\n") {
 		t.Errorf("got:\n%s", got)
 	}
 }
 
 func TestText_LongRecipeIsReferencedWithItsWarning(t *testing.T) {
 	recipe := &diagnosis.Recipe{ID: "recipe-reset", Title: "Reset the member"}
-	d := finding("diverged", diagnosis.Ongoing, 0)
+	d := newFinding("diverged", diagnosis.Ongoing, 0)
 	d.Remediation = []diagnosis.Step{
 		{Do: "Stop it.", Command: "stop-it", Danger: "it goes offline", Takes: diagnosis.TakesProcess, Recipe: recipe},
 		{Do: "Wipe it.", Command: "wipe-it", Danger: "its data is lost", Takes: diagnosis.TakesData, Recipe: recipe},
 		{Do: "Start it.", Command: "start-it", Recipe: recipe},
 	}
 	r := &diagnosis.Result{Verdict: diagnosis.Problem, Diagnoses: []diagnosis.Diagnosis{d}}
-	short, long := render(t, r, TextOptions{}), render(t, r, TextOptions{Verbose: true})
+	short, long := renderText(t, r, TextOptions{}), renderText(t, r, TextOptions{Verbose: true})
 	if !strings.Contains(short, "zlog rules show recipe-reset\n     Warning: this procedure replaces") ||
 		strings.Contains(short, "stop-it") {
 		t.Errorf("default answer:\n%s", short)

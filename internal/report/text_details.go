@@ -11,26 +11,26 @@ import (
 )
 
 // details writes the output for --verbose: every finding in full, then the timeline and the input.
-func (t *text) details(a *summary.Answer) {
+func (t *textReport) details(a *summary.Answer) {
 	t.opening(a)
 	shown := map[*diagnosis.Diagnosis]bool{}
 	if a.Finding != nil {
-		t.fullFinding(a.Finding, a.Why, shown)
+		t.fullFinding(a.Finding, a.Explanation, shown)
 	} else {
-		t.paragraph(a.Why)
+		t.paragraph(a.Explanation)
 	}
 	for _, d := range summary.Findings(t.r) {
 		if !shown[d] {
 			other := summary.About(t.r, d)
 			t.blank()
-			t.headline(other.Mark, other.Head, other.Aside+" · "+d.ID)
-			t.fullFinding(d, other.Why, shown)
+			t.headline(other.Status, other.Headline, other.Subtitle+" · "+d.ID)
+			t.fullFinding(d, other.Explanation, shown)
 		}
 	}
-	if notes := slices.Concat(a.Hidden, a.Notes, a.Doubts); len(notes) > 0 {
-		t.head("Notes", "")
+	if notes := slices.Concat(a.Suppressed, a.Notes, a.Limitations); len(notes) > 0 {
+		t.heading("Notes", "")
 		for _, n := range notes {
-			t.para(in(2), n, plain)
+			t.wrapped(indentBy(2), n, plain)
 		}
 	}
 	t.otherEvents(shown)
@@ -43,14 +43,14 @@ func (t *text) details(a *summary.Answer) {
 }
 
 // fullFinding writes everything about d below its headline, and records in shown the diagnoses that it covered.
-func (t *text) fullFinding(d *diagnosis.Diagnosis, why string, shown map[*diagnosis.Diagnosis]bool) {
+func (t *textReport) fullFinding(d *diagnosis.Diagnosis, why string, shown map[*diagnosis.Diagnosis]bool) {
 	shown[d] = true
 	t.paragraph(why)
 	if d.Dial != nil {
 		t.dialPath(d.Dial.Path)
 	}
 	if len(d.Evidence) > 0 {
-		t.head("Evidence", "")
+		t.heading("Evidence", "")
 		t.allEvidence(d.Evidence)
 	}
 	if causes := openCauses(d); len(causes) > 0 {
@@ -60,26 +60,26 @@ func (t *text) fullFinding(d *diagnosis.Diagnosis, why string, shown map[*diagno
 	}
 	t.stepList("Next steps", d.Remediation)
 	if len(d.Confirm) > 0 {
-		t.head("To confirm (read-only)", "")
+		t.heading("To confirm (read-only)", "")
 	}
 	for _, c := range d.Confirm {
 		t.commandAt(2, c.Command)
 		if c.Expect != "" {
-			t.para(in(4), "Expected: "+sentence(c.Expect), plain)
+			t.wrapped(indentBy(4), "Expected: "+summary.Sentence(c.Expect), plain)
 		}
 	}
 	if d.Prevention != "" {
-		t.head("Prevention", "")
-		t.para(in(2), d.Prevention, plain)
+		t.heading("Prevention", "")
+		t.wrapped(indentBy(2), d.Prevention, plain)
 	}
 	if len(d.References) > 0 {
-		t.head("References", "")
+		t.heading("References", "")
 	}
 	for _, r := range d.References {
-		t.line(in(2), span{r, plain})
+		t.line(indentBy(2), span{r, plain})
 	}
 	if consequences := t.consequences(d, shown); len(consequences) > 0 {
-		t.head("Consequences", "")
+		t.heading("Consequences", "")
 		for _, c := range consequences {
 			t.minorFinding(c)
 		}
@@ -87,7 +87,7 @@ func (t *text) fullFinding(d *diagnosis.Diagnosis, why string, shown map[*diagno
 }
 
 // consequences returns what d explains, directly or indirectly, and adds it to shown.
-func (t *text) consequences(d *diagnosis.Diagnosis, shown map[*diagnosis.Diagnosis]bool) []*diagnosis.Diagnosis {
+func (t *textReport) consequences(d *diagnosis.Diagnosis, shown map[*diagnosis.Diagnosis]bool) []*diagnosis.Diagnosis {
 	var out []*diagnosis.Diagnosis
 	for i := range t.r.Diagnoses {
 		if c := &t.r.Diagnoses[i]; c.ExplainedBy == d.ID && c.Cluster == d.Cluster && !shown[c] {
@@ -99,15 +99,15 @@ func (t *text) consequences(d *diagnosis.Diagnosis, shown map[*diagnosis.Diagnos
 }
 
 // minorFinding writes a consequence or an informational event with its evidence.
-func (t *text) minorFinding(d *diagnosis.Diagnosis) {
-	mark, st := look(d.Severity)
-	t.para(span{"  " + mark + " ", st}, fmt.Sprintf("%s (%s)", d.Title, d.ID), plain)
-	t.para(in(4), sentence(d.Summary), plain)
+func (t *textReport) minorFinding(d *diagnosis.Diagnosis) {
+	mark, st := severitySymbol(d.Severity)
+	t.wrapped(span{"  " + mark + " ", st}, fmt.Sprintf("%s (%s)", d.Title, d.ID), plain)
+	t.wrapped(indentBy(4), summary.Sentence(d.Summary), plain)
 	t.allEvidence(d.Evidence)
 }
 
 // otherEvents lists the diagnoses that belong to no finding.
-func (t *text) otherEvents(shown map[*diagnosis.Diagnosis]bool) {
+func (t *textReport) otherEvents(shown map[*diagnosis.Diagnosis]bool) {
 	var informational, recovered []*diagnosis.Diagnosis
 	for i := range t.r.Diagnoses {
 		switch d := &t.r.Diagnoses[i]; {
@@ -119,7 +119,7 @@ func (t *text) otherEvents(shown map[*diagnosis.Diagnosis]bool) {
 		}
 	}
 	if len(informational) > 0 {
-		t.head("Also noticed", "")
+		t.heading("Also noticed", "")
 	}
 	for _, d := range informational {
 		t.minorFinding(d)
@@ -128,23 +128,23 @@ func (t *text) otherEvents(shown map[*diagnosis.Diagnosis]bool) {
 		}
 	}
 	if len(recovered) > 0 {
-		t.head("Routine events and brief interruptions", "")
+		t.heading("Routine events and brief interruptions", "")
 	}
 	for _, d := range recovered {
 		cite := d.ID
 		if len(d.Evidence) > 0 {
-			cite += ", " + t.pl.at(d.Evidence[0].Source, d.Evidence[0].Line)
+			cite += ", " + t.cite.location(d.Evidence[0].Source, d.Evidence[0].Line)
 		}
-		t.para(span{"  " + t.pl.time(d.First) + "  ", dim}, sentence(d.Summary)+" ("+cite+")", plain)
+		t.wrapped(span{"  " + t.cite.time(d.First) + "  ", dim}, summary.Sentence(d.Summary)+" ("+cite+")", plain)
 	}
 }
 
 // timeline writes the most important events in time order.
-func (t *text) timeline() {
+func (t *textReport) timeline() {
 	if len(t.r.Story) == 0 {
 		return
 	}
-	t.head("Timeline", t.pl.date)
+	t.heading("Timeline", t.cite.date)
 	nodeWidth := 0
 	for _, m := range t.r.Story {
 		nodeWidth = min(max(nodeWidth, textutil.Width(textutil.Escape(m.Node))), 20)
@@ -155,9 +155,9 @@ func (t *text) timeline() {
 			what += fmt.Sprintf(" ×%d", m.Count)
 		}
 		if m.Source != "" {
-			what += " (" + t.pl.at(m.Source, m.Line) + ")"
+			what += " (" + t.cite.location(m.Source, m.Line) + ")"
 		}
-		lead := "  " + textutil.Pad(t.pl.time(m.Time), t.pl.layout) + "  "
+		lead := "  " + textutil.Pad(t.cite.time(m.Time), t.cite.timeWidth) + "  "
 		if nodeWidth > 0 {
 			lead += textutil.Pad(textutil.Clip(textutil.Escape(m.Node), nodeWidth), nodeWidth) + "  "
 		}
@@ -165,15 +165,16 @@ func (t *text) timeline() {
 			t.line(span{textutil.Clip(lead, t.width), dim})
 			lead = "    "
 		}
-		t.para(span{lead, dim}, what, plain)
+		t.wrapped(span{lead, dim}, what, plain)
 	}
 	if t.r.Untold > 0 {
-		t.para(in(2), "Run zlog timeline for "+textutil.Count(t.r.Untold, "more event", "more events")+".", dim)
+		t.wrapped(indentBy(2), "Run zlog timeline for "+textutil.Count(t.r.Untold, "more event", "more events")+".",
+			dim)
 	}
 }
 
 // messagesWithoutFinding lists the known warnings and errors that no diagnosis accounts for.
-func (t *text) messagesWithoutFinding() {
+func (t *textReport) messagesWithoutFinding() {
 	cited := map[string]bool{}
 	for i := range t.r.Diagnoses {
 		cited[t.r.Diagnoses[i].ID] = true
@@ -192,81 +193,82 @@ func (t *text) messagesWithoutFinding() {
 		}
 	}
 	if len(unexplained) > 0 {
-		t.head("Known messages without a finding", "")
+		t.heading("Known messages without a finding", "")
 	}
 	for _, s := range unexplained {
-		mark, st := look(s.Severity)
-		t.para(span{"  " + mark + " ", st}, t.signatureLine(s), plain)
+		mark, st := severitySymbol(s.Severity)
+		t.wrapped(span{"  " + mark + " ", st}, t.signatureLine(s), plain)
 	}
 	if len(harmless) > 0 {
-		t.head("Messages that are harmless on their own", "")
+		t.heading("Messages that are harmless on their own", "")
 	}
 	for _, s := range harmless {
-		t.para(span{"  - ", plain}, t.signatureLine(s), plain)
-		t.para(in(4), s.Normal, dim)
+		t.wrapped(span{"  - ", plain}, t.signatureLine(s), plain)
+		t.wrapped(indentBy(4), s.Normal, dim)
 	}
 }
 
-func (t *text) signatureLine(s *diagnosis.Signature) string {
+func (t *textReport) signatureLine(s *diagnosis.Signature) string {
 	out := fmt.Sprintf("%s ×%s (%s)", s.Title, textutil.Thousands(s.Count), s.ID)
 	if len(s.Nodes) > 0 {
-		out += " on " + list(s.Nodes)
+		out += " on " + textutil.And(s.Nodes)
 	}
 	if !s.First.IsZero() {
-		out += ", " + t.pl.time(s.First)
+		out += ", " + t.cite.time(s.First)
 	}
 	if s.Last.After(s.First.Time) {
-		out += " to " + t.pl.time(s.Last)
+		out += " to " + t.cite.time(s.Last)
 	}
 	return out
 }
 
 // undecided lists the diagnoses that the logs can neither confirm nor rule out.
-func (t *text) undecided() {
-	all := unclear(t.r)
+func (t *textReport) undecided() {
+	all := undecidedDiagnoses(t.r)
 	if len(all) > 0 {
-		t.head("Not enough data to rule out", "")
+		t.heading("Not enough data to rule out", "")
 	}
 	for _, u := range all {
-		t.para(span{"  - ", plain}, u.ID+": "+sentence(u.Reason), plain)
+		t.wrapped(span{"  - ", plain}, u.ID+": "+summary.Sentence(u.Reason), plain)
 	}
 }
 
-// unclear returns the diagnoses that the logs can neither confirm nor rule out, without the limits of the input.
-func unclear(r *diagnosis.Result) []diagnosis.Unassessed {
+// undecidedDiagnoses returns the diagnoses that the logs can neither confirm nor rule out, without the limits of the
+// input.
+func undecidedDiagnoses(r *diagnosis.Result) []diagnosis.Unassessed {
 	return slices.DeleteFunc(slices.Clone(r.NotAssessable), diagnosis.Unassessed.Limit)
 }
 
 // unrecognized lists the warnings and errors that match no rule, with an example of each.
-func (t *text) unrecognized() {
+func (t *textReport) unrecognized() {
 	if len(t.r.Unrecognised) > 0 {
-		t.head("Unrecognized warnings and errors", "")
+		t.heading("Unrecognized warnings and errors", "")
 	}
 	for _, u := range t.r.Unrecognised {
 		var where []string
 		if u.Source != "" {
-			where = append(where, t.pl.at(u.Source, u.Line))
+			where = append(where, t.cite.location(u.Source, u.Line))
 		}
 		if !u.First.IsZero() {
-			where = append(where, t.pl.time(u.First))
+			where = append(where, t.cite.time(u.First))
 		}
 		where = append(where, strings.Join(u.Nodes, ", "))
-		t.line(in(2), span{fmt.Sprintf("%s ×%s  ", u.Level, textutil.Thousands(u.Count)), yellow},
+		t.line(indentBy(2), span{fmt.Sprintf("%s ×%s  ", u.Level, textutil.Thousands(u.Count)), yellow},
 			span{textutil.Clip(textutil.Escape(strings.Join(where, "  ")), t.width-24), dim})
 		quote := strings.ReplaceAll(u.Template, " | ", ": ")
 		if u.Text != "" {
 			quote = textutil.Clip(textutil.Escape(Message(u.Text)), 1000)
 		}
-		t.para(in(4), quote, plain)
+		t.wrapped(indentBy(4), quote, plain)
 	}
 }
 
 // wanted lists the input that would improve the answer.
-func (t *text) wanted() {
+func (t *textReport) wanted() {
 	if len(t.r.Wanted) > 0 {
-		t.head("Input that would help", "")
+		t.heading("Input that would help", "")
 	}
 	for _, w := range t.r.Wanted {
-		t.para(span{"  - ", plain}, w.What+": "+sentence(w.Why), plain)
+		t.wrapped(span{"  - ", plain}, w.What+": "+summary.Sentence(w.Why), plain)
 	}
 }

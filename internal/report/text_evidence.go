@@ -22,27 +22,28 @@ type evidenceRow struct {
 }
 
 // briefEvidence quotes the n most informative lines of the leading finding.
-func (t *text) briefEvidence(a *summary.Answer, n int) {
-	if len(a.Proof) == 0 {
+func (t *textReport) briefEvidence(a *summary.Answer, n int) {
+	if len(a.Evidence) == 0 {
 		return
 	}
-	lines := slices.Clone(a.Proof)
+	lines := slices.Clone(a.Evidence)
 	for len(lines) > n {
 		lightest := 0
 		for i := range lines {
-			if lines[i].Tells <= lines[lightest].Tells {
+			if lines[i].Weight <= lines[lightest].Weight {
 				lightest = i
 			}
 		}
 		lines = slices.Delete(lines, lightest, lightest+1)
 	}
-	clock := t.pl.clock
-	if clock.Date(lines[0].Time) == clock.Date(lines[len(lines)-1].Time) && strings.Contains(a.Aside, clock.Date(lines[0].Time)) {
+	clock := t.cite.clock
+	if clock.Date(lines[0].Time) == clock.Date(lines[len(lines)-1].Time) &&
+		strings.Contains(a.Subtitle, clock.Date(lines[0].Time)) {
 		clock.Days = false // the status line already shows the day
 	}
 	rows := make([]evidenceRow, len(lines))
 	for i, l := range lines {
-		rows[i] = evidenceRow{time: clock.At(l.Time), message: message{main: l.Says}}
+		rows[i] = evidenceRow{time: clock.At(l.Time), message: message{text: l.Description}}
 		if l.Source != "" {
 			rows[i] = t.evidenceRow(&l.Evidence, clock.At(l.Time))
 		}
@@ -51,19 +52,19 @@ func (t *text) briefEvidence(a *summary.Answer, n int) {
 	if len(rows) <= 3 {
 		maxLines = 6 - len(rows)
 	}
-	context := a.Head + " " + a.Why + " " + strings.Join(a.Finding.Nodes, " ")
-	t.head("Evidence", "")
+	context := a.Headline + " " + a.Explanation + " " + strings.Join(a.Finding.Nodes, " ")
+	t.heading("Evidence", "")
 	t.evidenceRows(rows, maxLines, context)
 }
 
 // allEvidence quotes every line of evidence, in time order after correcting for clock offsets.
-func (t *text) allEvidence(all []diagnosis.Evidence) {
+func (t *textReport) allEvidence(all []diagnosis.Evidence) {
 	all = slices.Clone(all)
 	slices.SortStableFunc(all, func(a, b diagnosis.Evidence) int {
 		if a.Time.IsZero() || b.Time.IsZero() {
 			return 0
 		}
-		byTime := t.pl.common(a.Node, a.Time).Compare(t.pl.common(b.Node, b.Time))
+		byTime := t.cite.correctedTime(a.Node, a.Time).Compare(t.cite.correctedTime(b.Node, b.Time))
 		if byTime == 0 && a.Source == b.Source {
 			return cmp.Compare(a.Line, b.Line)
 		}
@@ -71,14 +72,16 @@ func (t *text) allEvidence(all []diagnosis.Evidence) {
 	})
 	rows := make([]evidenceRow, len(all))
 	for i := range all {
-		rows[i] = t.evidenceRow(&all[i], t.pl.time(all[i].Time))
-		rows[i].message = message{main: rows[i].message.within(1000)}
+		rows[i] = t.evidenceRow(&all[i], t.cite.time(all[i].Time))
+		rows[i].message = message{text: rows[i].message.format(1000)}
 	}
 	t.evidenceRows(rows, 30, "")
 }
 
-func (t *text) evidenceRow(e *diagnosis.Evidence, at string) evidenceRow {
-	row := evidenceRow{place: t.pl.at(e.Source, e.Line), time: at, message: read(e.Text), count: e.Count}
+func (t *textReport) evidenceRow(e *diagnosis.Evidence, at string) evidenceRow {
+	row := evidenceRow{
+		place: t.cite.location(e.Source, e.Line), time: at, message: parseMessage(e.Text), count: e.Count,
+	}
 	sharesSource := func(n diagnosis.Node) bool { return n.Name != e.Node && slices.Contains(n.Sources, e.Source) }
 	if slices.ContainsFunc(t.r.Nodes, sharesSource) {
 		row.node = e.Node
@@ -86,12 +89,12 @@ func (t *text) evidenceRow(e *diagnosis.Evidence, at string) evidenceRow {
 	return row
 }
 
-// timestamp matches the times in a message, which do not make it a different message.
-var timestamp = regexp.MustCompile(`\d{4}-\d\d-\d\dT[\d:.]+`)
+// timestampPattern matches the times in a message, which do not make it a different message.
+var timestampPattern = regexp.MustCompile(`\d{4}-\d\d-\d\dT[\d:.]+`)
 
 // evidenceRows writes rows in aligned columns, each in at most maxLines lines. Fields whose value appears in context
 // are quoted with the message.
-func (p *page) evidenceRows(rows []evidenceRow, maxLines int, context string) {
+func (p *termWriter) evidenceRows(rows []evidenceRow, maxLines int, context string) {
 	placeWidth, timeWidth := 0, 0
 	for _, r := range rows {
 		placeWidth = max(placeWidth, textutil.Width(textutil.Escape(r.place)))
@@ -110,7 +113,7 @@ func (p *page) evidenceRows(rows []evidenceRow, maxLines int, context string) {
 		}
 		room := p.width - textutil.Width(lead)
 		quote := textutil.Escape(r.message.withDecisiveFields(context))
-		if shape := timestamp.ReplaceAllString(quote, ""); shape == previous && textutil.Width(quote) > room {
+		if shape := timestampPattern.ReplaceAllString(quote, ""); shape == previous && textutil.Width(quote) > room {
 			quote = "(same message)"
 		} else {
 			previous = shape

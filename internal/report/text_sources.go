@@ -12,22 +12,23 @@ import (
 )
 
 // sources accounts for every input.
-func (t *text) sources() {
-	t.head("Sources", strings.TrimSpace(t.pl.folder+"  "+t.pl.date))
+func (t *textReport) sources() {
+	t.heading("Sources", strings.TrimSpace(t.cite.commonDir+"  "+t.cite.date))
 	t.sourceTable()
 	for i := range t.r.Sources {
 		t.sourceNotes(&t.r.Sources[i])
 	}
 	t.clockNotes()
-	if total, byKind := takenOut(t.r.Redaction); total != "" {
-		t.para(in(2), total, dim)
+	if total, byKind := redactionSummary(t.r.Redaction); total != "" {
+		t.wrapped(indentBy(2), total, dim)
 		for _, s := range byKind {
-			t.para(in(4), s, dim)
+			t.wrapped(indentBy(4), s, dim)
 		}
 	}
 	z := t.r.Zlog
-	t.para(in(2), fmt.Sprintf("zlog %s, %s, %s", z.Version, count(z.Rules.Signatures, "signature", "signatures"),
-		count(z.Rules.Diagnoses, "diagnosis", "diagnoses")), dim)
+	t.wrapped(indentBy(2), fmt.Sprintf("zlog %s, %s, %s", z.Version,
+		textutil.Count(z.Rules.Signatures, "signature", "signatures"),
+		textutil.Count(z.Rules.Diagnoses, "diagnosis", "diagnoses")), dim)
 }
 
 // The columns of the source table.
@@ -43,7 +44,7 @@ const (
 )
 
 // sourceTable lists the sources that have lines. It drops the least important columns to fit the width.
-func (t *text) sourceTable() {
+func (t *textReport) sourceTable() {
 	rows := [][]string{{"source", "node", "version", "format", "lines", "unparsed", "from", "to"}}
 	for _, s := range t.r.Sources {
 		if s.Error == "" || s.Lines > 0 {
@@ -95,13 +96,13 @@ func (t *text) sourceTable() {
 			} else if c == colUnparsed && strings.TrimSpace(cell) != "0" {
 				st = yellow
 			}
-			line = append(line, in(2), span{cell, st})
+			line = append(line, indentBy(2), span{cell, st})
 		}
 		t.line(line...)
 	}
 }
 
-func (t *text) sourceRow(s *diagnosis.Source) []string {
+func (t *textReport) sourceRow(s *diagnosis.Source) []string {
 	version := "-"
 	for _, n := range t.r.Nodes {
 		if n.Name == s.Node && n.Version != "" {
@@ -112,8 +113,8 @@ func (t *text) sourceRow(s *diagnosis.Source) []string {
 	if s.Wrapper != "" {
 		format += " in " + s.Wrapper
 	}
-	cells := []string{t.pl.source(s.Name), s.Node, version, format,
-		textutil.Thousands(s.Lines), textutil.Thousands(s.Unparsed), t.pl.clock.At(s.First), t.pl.clock.At(s.Last)}
+	cells := []string{t.cite.source(s.Name), s.Node, version, format,
+		textutil.Thousands(s.Lines), textutil.Thousands(s.Unparsed), t.cite.clock.At(s.First), t.cite.clock.At(s.Last)}
 	for i := range cells {
 		if cells[i] = textutil.Escape(cells[i]); cells[i] == "" {
 			cells[i] = "-"
@@ -123,33 +124,33 @@ func (t *text) sourceRow(s *diagnosis.Source) []string {
 }
 
 // sourceNotes reports a source's read error, duplicates, gaps and line counts.
-func (t *text) sourceNotes(s *diagnosis.Source) {
-	name := t.pl.source(s.Name)
-	warn := func(format string, args ...any) { t.para(span{"  ! ", yellow}, fmt.Sprintf(format, args...), plain) }
+func (t *textReport) sourceNotes(s *diagnosis.Source) {
+	name := t.cite.source(s.Name)
+	warn := func(format string, args ...any) { t.wrapped(span{"  ! ", yellow}, fmt.Sprintf(format, args...), plain) }
 	if s.Error != "" {
-		warn("%s", summary.Reason(s, t.pl.folder))
+		warn("%s", summary.Reason(s, t.cite.commonDir))
 	}
 	if s.Repeats != "" {
-		t.para(span{"  - ", plain}, fmt.Sprintf("%s overlaps %s; duplicate lines were counted once.",
-			name, t.pl.source(s.Repeats)), plain)
+		t.wrapped(span{"  - ", plain}, fmt.Sprintf("%s overlaps %s; duplicate lines were counted once.",
+			name, t.cite.source(s.Repeats)), plain)
 	}
 	if s.CutBytes > 0 {
 		warn("%s: skipped %s of overlong lines", name, Bytes(s.CutBytes))
 	}
 	for _, g := range s.Gaps {
-		warn("%s: gap from %s to %s: %s", name, t.pl.time(g.From), t.pl.time(g.To), g.Reason)
+		warn("%s: gap from %s to %s: %s", name, t.cite.time(g.From), t.cite.time(g.To), g.Reason)
 	}
 	if s.Lines > 0 {
-		t.para(span{"  - ", plain}, fmt.Sprintf("%s: %s, %s = %s + %s continued + %s blank + %s unparsed",
-			name, Bytes(s.Bytes), count(s.Lines, "line", "lines"), count(s.Events, "event", "events"),
+		t.wrapped(span{"  - ", plain}, fmt.Sprintf("%s: %s, %s = %s + %s continued + %s blank + %s unparsed",
+			name, Bytes(s.Bytes), textutil.Count(s.Lines, "line", "lines"), textutil.Count(s.Events, "event", "events"),
 			textutil.Thousands(s.Continuation), textutil.Thousands(s.Blank), textutil.Thousands(s.Unparsed)), dim)
 	}
 }
 
 // clockNotes says how far the timestamps can be trusted.
-func (t *text) clockNotes() {
-	if note := zones(t.r); note != "" {
-		t.para(in(2), note, dim)
+func (t *textReport) clockNotes() {
+	if note := timeZoneNote(t.r); note != "" {
+		t.wrapped(indentBy(2), note, dim)
 	}
 	for _, n := range t.r.Nodes {
 		offset := time.Duration(n.ClockOffsetMS) * time.Millisecond
@@ -160,7 +161,7 @@ func (t *text) clockNotes() {
 		if offset < 0 {
 			direction = "behind"
 		}
-		t.para(span{"  ! ", yellow}, fmt.Sprintf("The clock of %s is %s %s the others. Times are shown as logged.",
+		t.wrapped(span{"  ! ", yellow}, fmt.Sprintf("The clock of %s is %s %s the others. Times are shown as logged.",
 			n.Name, offset.Abs().Round(10*time.Millisecond), direction), plain)
 	}
 }

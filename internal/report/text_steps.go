@@ -7,14 +7,16 @@ import (
 	"strings"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
 )
 
 // stepList writes numbered steps under a title.
-func (p *page) stepList(title string, steps []diagnosis.Step) {
+func (p *termWriter) stepList(title string, steps []diagnosis.Step) {
 	if len(steps) == 0 {
 		return
 	}
-	p.head(title, "")
+	p.heading(title, "")
 	defined := map[string]bool{}
 	for i, s := range steps {
 		p.step(fmt.Sprintf("  %*d. ", len(fmt.Sprint(len(steps))), i+1), s, defined)
@@ -22,19 +24,19 @@ func (p *page) stepList(title string, steps []diagnosis.Step) {
 }
 
 // step writes a step with its command and warning. defined records the shell variables that earlier steps explained.
-func (p *page) step(lead string, s diagnosis.Step, defined map[string]bool) {
+func (p *termWriter) step(lead string, s diagnosis.Step, defined map[string]bool) {
 	command, definitions := shortenVariables(s.Command, defined)
-	instruction := sentence(s.Says())
+	instruction := summary.Sentence(s.Says())
 	if len(definitions) > 0 {
-		instruction += " Set " + list(definitions) + "."
+		instruction += " Set " + textutil.And(definitions) + "."
 	}
 	if command != "" {
 		instruction = strings.TrimRight(instruction, ".:") + ":"
 	}
-	p.para(span{lead, bold}, instruction, plain)
+	p.wrapped(span{lead, bold}, instruction, plain)
 	p.commandAt(len(lead)+2, command)
 	if s.Danger != "" {
-		p.para(in(len(lead)), "Warning: "+sentence(s.Danger), yellow)
+		p.wrapped(indentBy(len(lead)), "Warning: "+summary.Sentence(s.Danger), yellow)
 	}
 }
 
@@ -54,26 +56,26 @@ func shortenVariables(command string, defined map[string]bool) (short string, de
 }
 
 // commandAt writes a command of one or more lines without wrapping it.
-func (p *page) commandAt(indent int, command string) {
+func (p *termWriter) commandAt(indent int, command string) {
 	for line := range strings.Lines(command) {
 		if line = strings.TrimSpace(line); line != "" {
-			p.line(in(indent), span{line, cyan})
+			p.line(indentBy(indent), span{line, cyan})
 		}
 	}
 }
 
 // causeList writes numbered causes under a title, optionally with the way to check each.
-func (p *page) causeList(title string, causes []diagnosis.Rival, withChecks bool) {
+func (p *termWriter) causeList(title string, causes []diagnosis.Rival, withChecks bool) {
 	causes = slices.DeleteFunc(slices.Clone(causes), func(c diagnosis.Rival) bool { return c.Cause == "" })
 	if len(causes) == 0 {
 		return
 	}
-	p.head(title, "")
+	p.heading(title, "")
 	for i, c := range causes {
 		lead := fmt.Sprintf("  %d. ", i+1)
-		p.para(span{lead, plain}, sentence(c.Cause), plain)
+		p.wrapped(span{lead, plain}, summary.Sentence(c.Cause), plain)
 		if withChecks && c.Tell != "" {
-			p.para(in(len(lead)), "Check: "+sentence(c.Tell), plain)
+			p.wrapped(indentBy(len(lead)), "Check: "+summary.Sentence(c.Tell), plain)
 		}
 	}
 }

@@ -19,7 +19,7 @@ import (
 var update = flag.Bool("update", false, "rewrite the golden files")
 
 // loadResult reads testdata/name.json.
-func result(t *testing.T, name string) *diagnosis.Result {
+func loadResult(t *testing.T, name string) *diagnosis.Result {
 	t.Helper()
 	data, err := os.ReadFile(filepath.Join("testdata", name+".json"))
 	if err != nil {
@@ -32,7 +32,7 @@ func result(t *testing.T, name string) *diagnosis.Result {
 	return r
 }
 
-func render(t *testing.T, r *diagnosis.Result, o TextOptions) string {
+func renderText(t *testing.T, r *diagnosis.Result, o TextOptions) string {
 	t.Helper()
 	var b bytes.Buffer
 	if err := Text(&b, r, o); err != nil {
@@ -42,7 +42,7 @@ func render(t *testing.T, r *diagnosis.Result, o TextOptions) string {
 }
 
 // checkGolden compares got with testdata/name.golden, or rewrites that file if -update is set.
-func golden(t *testing.T, name, got string) {
+func checkGolden(t *testing.T, name, got string) {
 	t.Helper()
 	file := filepath.Join("testdata", name+".golden")
 	if *update {
@@ -60,28 +60,28 @@ func golden(t *testing.T, name, got string) {
 	}
 }
 
-var kept = []string{"two-bootstrapped-join", "quorum-loss", "healthy", "unreadable", "hostile", "multi-root"}
+var fixtureNames = []string{"two-bootstrapped-join", "quorum-loss", "healthy", "unreadable", "hostile", "multi-root"}
 
-func TestTextGolden(t *testing.T) {
-	for _, name := range kept {
-		r := result(t, name)
+func TestText_Golden(t *testing.T) {
+	for _, name := range fixtureNames {
+		r := loadResult(t, name)
 		for _, width := range []int{80, 120} {
 			t.Run(fmt.Sprintf("%s at %d columns", name, width), func(t *testing.T) {
-				golden(t, fmt.Sprintf("%s-%d", name, width), render(t, r, TextOptions{Width: width}))
+				checkGolden(t, fmt.Sprintf("%s-%d", name, width), renderText(t, r, TextOptions{Width: width}))
 			})
 		}
 		t.Run(name+" verbose", func(t *testing.T) {
-			golden(t, name+"-verbose", render(t, r, TextOptions{Verbose: true}))
+			checkGolden(t, name+"-verbose", renderText(t, r, TextOptions{Verbose: true}))
 		})
 		t.Run(name+" quiet", func(t *testing.T) {
-			golden(t, name+"-quiet", render(t, r, TextOptions{Quiet: true}))
+			checkGolden(t, name+"-quiet", renderText(t, r, TextOptions{Quiet: true}))
 		})
 	}
 }
 
-func TestTextFitsTheWidth(t *testing.T) {
-	for _, name := range kept {
-		r := result(t, name)
+func TestText_FitsWidth(t *testing.T) {
+	for _, name := range fixtureNames {
+		r := loadResult(t, name)
 		whole := map[string]bool{} // commands and references are never wrapped
 		for _, d := range r.Diagnoses {
 			for _, s := range d.Remediation {
@@ -97,7 +97,7 @@ func TestTextFitsTheWidth(t *testing.T) {
 		}
 		for _, width := range []int{40, 63, 80, 120, 200} {
 			for _, verbose := range []bool{false, true} {
-				for i, line := range strings.Split(render(t, r, TextOptions{Width: width, Verbose: verbose}), "\n") {
+				for i, line := range strings.Split(renderText(t, r, TextOptions{Width: width, Verbose: verbose}), "\n") {
 					if textutil.Width(line) > width && !whole[strings.TrimSpace(line)] {
 						t.Errorf("%s at %d columns: line %d is %d wide: %s", name, width, i+1, textutil.Width(line), line)
 					}
@@ -107,12 +107,12 @@ func TestTextFitsTheWidth(t *testing.T) {
 	}
 }
 
-func TestTextLetsNoControlThrough(t *testing.T) {
+func TestText_EscapesControlCharacters(t *testing.T) {
 	for _, o := range []TextOptions{{}, {Verbose: true}, {Quiet: true}, {Width: 40}, {Color: true}, {Color: true, Verbose: true}} {
-		got := render(t, result(t, "hostile"), o)
+		got := renderText(t, loadResult(t, "hostile"), o)
 		for _, line := range strings.Split(got, "\n") {
 			if o.Color {
-				line = uncoloured(line)
+				line = stripColor(line)
 			}
 			for _, c := range line {
 				if unicode.IsControl(c) || unicode.Is(unicode.Cf, c) {
@@ -126,16 +126,16 @@ func TestTextLetsNoControlThrough(t *testing.T) {
 	}
 }
 
-func TestColourChangesNoWord(t *testing.T) {
-	for _, name := range kept {
-		r := result(t, name)
-		if got, want := uncoloured(render(t, r, TextOptions{Color: true})), render(t, r, TextOptions{}); got != want {
-			t.Errorf("%s reads otherwise in colour:\n%s", name, got)
+func TestText_ColorKeepsText(t *testing.T) {
+	for _, name := range fixtureNames {
+		r := loadResult(t, name)
+		if got, want := stripColor(renderText(t, r, TextOptions{Color: true})), renderText(t, r, TextOptions{}); got != want {
+			t.Errorf("%s differs in color:\n%s", name, got)
 		}
 	}
 }
 
-func TestTimesHaveTheirDateWhereAClockWasSetInTheMidst(t *testing.T) {
+func TestText_DatesAfterClockIsSet(t *testing.T) {
 	day := func(s string) diagnosis.Time {
 		at, err := time.Parse(time.DateTime, s)
 		if err != nil {
@@ -145,12 +145,12 @@ func TestTimesHaveTheirDateWhereAClockWasSetInTheMidst(t *testing.T) {
 	}
 	r := &diagnosis.Result{Verdict: diagnosis.Problem, Sources: []diagnosis.Source{{Name: "a.log", First: day("1970-01-01 00:00:07"), Last: day("2026-11-23 08:00:00")}},
 		Story: []diagnosis.Moment{{Time: day("2026-11-22 19:32:10"), What: "leads term 2"}, {Time: day("2026-11-23 07:00:00"), What: "leads term 3"}}}
-	if got := render(t, r, TextOptions{Verbose: true}); !strings.Contains(got, "22 Nov 19:32:10.000  leads term 2") || !strings.Contains(got, "23 Nov 07:00:00.000  leads term 3") {
-		t.Errorf("two days are told as one:\n%s", got)
+	if got := renderText(t, r, TextOptions{Verbose: true}); !strings.Contains(got, "22 Nov 19:32:10.000  leads term 2") || !strings.Contains(got, "23 Nov 07:00:00.000  leads term 3") {
+		t.Errorf("the events have no dates:\n%s", got)
 	}
 }
 
-func TestTextSaysWhyItCannotSay(t *testing.T) {
+func TestText_InconclusiveHeadlines(t *testing.T) {
 	at := func(s ...diagnosis.Source) *diagnosis.Result {
 		return &diagnosis.Result{Verdict: diagnosis.NotAssessable, Sources: s}
 	}
@@ -162,21 +162,21 @@ func TestTextSaysWhyItCannotSay(t *testing.T) {
 		{"an empty file", "? The input is empty\n", at(diagnosis.Source{Name: "a.log"})},
 		{"a missing file", "? The input could not be read\n", at(diagnosis.Source{Name: "a.log", Error: "open a.log: no such file or directory"})},
 		{"no log", "? No log records recognized in 2 lines\n", at(diagnosis.Source{Name: "a.log", Lines: 2, Unparsed: 2})},
-		{"a cut object", "? No log records recognized in 1 line\n", at(diagnosis.Source{Name: "a.log", Lines: 1, Events: 1})},
+		{"a truncated object", "? No log records recognized in 1 line\n", at(diagnosis.Source{Name: "a.log", Lines: 1, Events: 1})},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			if got := render(t, c.r, TextOptions{Quiet: true}); got != c.want {
+			if got := renderText(t, c.r, TextOptions{Quiet: true}); got != c.want {
 				t.Errorf("got %q, want %q", got, c.want)
 			}
 		})
 	}
 }
 
-func TestALocaleWithoutUTF8GetsPlainSigns(t *testing.T) {
+func TestText_ASCIIOnly(t *testing.T) {
 	for _, name := range []string{"quorum-loss", "healthy", "unreadable", "multi-root"} {
-		plain, usual := render(t, result(t, name), TextOptions{ASCII: true, Verbose: true}), render(t, result(t, name), TextOptions{Verbose: true})
+		plain, usual := renderText(t, loadResult(t, name), TextOptions{ASCII: true, Verbose: true}), renderText(t, loadResult(t, name), TextOptions{Verbose: true})
 		if i := strings.IndexFunc(plain, func(r rune) bool { return r > unicode.MaxASCII }); i >= 0 || strings.Count(plain, "\n") != strings.Count(usual, "\n") {
-			t.Errorf("%s: %q is no ASCII", name, plain[max(i, 0):min(len(plain), max(i, 0)+20)])
+			t.Errorf("%s: %q is not ASCII", name, plain[max(i, 0):min(len(plain), max(i, 0)+20)])
 		}
 	}
 }

@@ -14,7 +14,7 @@ import (
 const stampWidth = len("15:04:05.000")
 
 // minColumnWidth is the narrowest node column that is still readable.
-const leastColumn = 14
+const minColumnWidth = 14
 
 // Timeline writes events as a table with one column per node, at most width cells wide. An idle node shows │ and one
 // that is down a blank. Incidents span all columns. If the columns would be too narrow, it writes a list instead.
@@ -23,7 +23,7 @@ func Timeline(w io.Writer, all []diagnosis.Node, moments []diagnosis.Moment, wid
 		_, err := fmt.Fprintln(w, "No events found.")
 		return err
 	}
-	t := &table{w: w, width: width}
+	t := &timelineWriter{w: w, width: width}
 	var uncompared []string
 	for _, n := range all {
 		t.nodes = append(t.nodes, n.Name)
@@ -31,57 +31,58 @@ func Timeline(w io.Writer, all []diagnosis.Node, moments []diagnosis.Moment, wid
 			uncompared = append(uncompared, textutil.Escape(n.Name))
 		}
 	}
-	t.column = min((width-stampWidth-2*len(all))/max(len(all), 1), 46)
-	if t.column < leastColumn || len(all) == 0 {
-		t.rows(moments)
+	t.columnWidth = min((width-stampWidth-2*len(all))/max(len(all), 1), 46)
+	if t.columnWidth < minColumnWidth || len(all) == 0 {
+		t.writeList(moments)
 	} else {
-		t.columns(moments)
+		t.writeColumns(moments)
 	}
 	for _, n := range all {
 		if offset := time.Duration(n.ClockOffsetMS) * time.Millisecond; offset != 0 {
-			hang(w, "", fmt.Sprintf("Times from %s are corrected for a clock offset of %s.", textutil.Escape(n.Name), offset), width)
+			writeHanging(w, "", fmt.Sprintf("Times from %s are corrected for a clock offset of %s.",
+				textutil.Escape(n.Name), offset), width)
 		}
 	}
 	if len(uncompared) > 0 && len(all) > 1 {
-		hang(w, "", "Times are not corrected for clock skew on "+strings.Join(uncompared, ", ")+".", width)
+		writeHanging(w, "", "Times are not corrected for clock skew on "+strings.Join(uncompared, ", ")+".", width)
 	}
 	return nil
 }
 
 // timelineWriter holds the state of Timeline while it writes.
-type table struct {
-	w      io.Writer
-	nodes  []string
-	width  int
-	column int // of each node column, in cells
-	day    string
+type timelineWriter struct {
+	w           io.Writer
+	nodes       []string
+	width       int
+	columnWidth int // of each node column, in cells
+	day         string
 }
 
 // writeDate writes the date of m if it differs from that of the previous event.
-func (t *table) date(m *diagnosis.Moment) {
+func (t *timelineWriter) writeDate(m *diagnosis.Moment) {
 	if d := m.Time.UTC().Format(time.DateOnly); d != t.day && !m.Time.IsZero() && m.Time.UTC().Year() > 1970 {
 		t.day = d
 		fmt.Fprintln(t.w, d)
 	}
 }
 
-func momentSays(m *diagnosis.Moment) string {
+func eventText(m *diagnosis.Moment) string {
 	if m.Count > 1 {
 		return fmt.Sprintf("%s (×%d)", m.What, m.Count)
 	}
 	return m.What
 }
 
-func (t *table) rows(moments []diagnosis.Moment) {
+func (t *timelineWriter) writeList(moments []diagnosis.Moment) {
 	for i := range moments {
-		t.date(&moments[i])
-		t.row(&moments[i])
+		t.writeDate(&moments[i])
+		t.writeRow(&moments[i])
 	}
 }
 
 // writeRow writes an event across the full width.
-func (t *table) row(m *diagnosis.Moment) {
-	lead, text := textutil.Pad(timeText(m.Time, "15:04:05.000"), stampWidth)+"  ", momentSays(m)
+func (t *timelineWriter) writeRow(m *diagnosis.Moment) {
+	lead, text := textutil.Pad(formatTime(m.Time, "15:04:05.000"), stampWidth)+"  ", eventText(m)
 	switch m.Kind {
 	case diagnosis.IncidentStarted:
 		lead += "✘ "
@@ -93,31 +94,31 @@ func (t *table) row(m *diagnosis.Moment) {
 	} else if m.Node != "" {
 		text = m.Node + ": " + text
 	}
-	hang(t.w, lead, textutil.Escape(text), t.width)
+	writeHanging(t.w, lead, textutil.Escape(text), t.width)
 }
 
-func (t *table) columns(moments []diagnosis.Moment) {
+func (t *timelineWriter) writeColumns(moments []diagnosis.Moment) {
 	head := textutil.Pad("TIME", stampWidth)
-	for _, n := range distinct(t.nodes, t.column) {
-		head += "  " + textutil.Pad(n, t.column)
+	for _, n := range shortenDistinct(t.nodes, t.columnWidth) {
+		head += "  " + textutil.Pad(n, t.columnWidth)
 	}
 	fmt.Fprintln(t.w, strings.TrimRight(head, " "))
 	down := map[string]bool{}
 	for i := range moments {
 		m := &moments[i]
-		t.date(m)
+		t.writeDate(m)
 		at := map[string]bool{}
 		for _, n := range strings.Split(m.Node, ", ") {
 			at[n] = true
 		}
 		if m.IsIncident() || !slices.ContainsFunc(t.nodes, func(n string) bool { return at[n] }) {
-			t.row(m)
+			t.writeRow(m)
 			continue
 		}
-		for i, text := range textutil.Wrap(textutil.Escape(momentSays(m)), t.column) {
+		for i, text := range textutil.Wrap(textutil.Escape(eventText(m)), t.columnWidth) {
 			line := textutil.Pad("", stampWidth)
 			if i == 0 {
-				line = textutil.Pad(timeText(m.Time, "15:04:05.000"), stampWidth)
+				line = textutil.Pad(formatTime(m.Time, "15:04:05.000"), stampWidth)
 			}
 			for _, n := range t.nodes {
 				cell := "│"
@@ -127,7 +128,7 @@ func (t *table) columns(moments []diagnosis.Moment) {
 				case down[n]:
 					cell = ""
 				}
-				line += "  " + textutil.Pad(cell, t.column)
+				line += "  " + textutil.Pad(cell, t.columnWidth)
 			}
 			fmt.Fprintln(t.w, strings.TrimRight(line, " "))
 		}
@@ -143,8 +144,8 @@ func (t *table) columns(moments []diagnosis.Moment) {
 }
 
 // shortenDistinct shortens names to width cells. It cuts the end, the start or the middle, whichever keeps the names
-// distinct.
-func distinct(names []string, width int) []string {
+// shortenDistinct.
+func shortenDistinct(names []string, width int) []string {
 	cuts := []func(string) string{
 		func(s string) string { return textutil.Clip(s, width) },
 		func(s string) string { return textutil.ClipLeft(s, width) },
@@ -171,7 +172,7 @@ func distinct(names []string, width int) []string {
 }
 
 // writeHanging writes text after lead, wrapped to width with a hanging indent.
-func hang(w io.Writer, lead, text string, width int) {
+func writeHanging(w io.Writer, lead, text string, width int) {
 	for i, line := range textutil.Wrap(text, max(width-textutil.Width(lead), 24)) {
 		if i == 1 {
 			lead = textutil.Pad("", textutil.Width(lead))

@@ -10,13 +10,13 @@ import (
 	"zlog/internal/textutil"
 )
 
-func TestATimelineFitsWhateverTheWidth(t *testing.T) {
+func TestTimeline_FitsWidth(t *testing.T) {
 	var nodes []diagnosis.Node
 	var moments []diagnosis.Moment
 	for i := range 7 {
 		name := fmt.Sprintf("controller-%d", i)
 		nodes = append(nodes, diagnosis.Node{Name: name})
-		moments = append(moments, diagnosis.Moment{Time: diagnosis.Time{Time: moment(i)}, Node: name, What: "lost contact to controller-1 for 5s (connection refused)"})
+		moments = append(moments, diagnosis.Moment{Time: diagnosis.Time{Time: secondsAfterMidnight(i)}, Node: name, What: "lost contact to controller-1 for 5s (connection refused)"})
 	}
 	for _, n := range []int{1, 2, 4, 7} {
 		for _, width := range []int{40, 80, 200} {
@@ -36,10 +36,10 @@ func TestATimelineFitsWhateverTheWidth(t *testing.T) {
 	}
 }
 
-func TestCutNamesDiffer(t *testing.T) {
+func TestShortenDistinct(t *testing.T) {
 	for _, names := range [][]string{{"prod3-ctrl (prod3-ctrl-second.log)", "prod3-ctrl (prod3-ctrl.log)"}, {"a-long-name-1-of-east", "a-long-name-2-of-east"},
 		{"controller-1.example", "controller-2.example", "controller-1.example.org"}, {"short", "names"}} {
-		got := distinct(names, 14)
+		got := shortenDistinct(names, 14)
 		if slices.Sort(got); len(slices.Compact(got)) != len(names) {
 			t.Errorf("%q are all %q", names, got)
 		}

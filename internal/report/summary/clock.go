@@ -89,7 +89,8 @@ var timestampOrQuote = regexp.MustCompile("`[^`]*`|\"[^\"]*\"|" +
 // rewriteTimestamps reformats the RFC 3339 timestamps in a sentence like all other times.
 func (c Clock) rewriteTimestamps(text string) string {
 	return timestampOrQuote.ReplaceAllStringFunc(text, func(s string) string {
-		for _, layout := range []string{time.RFC3339, "2006-01-02 15:04:05Z07:00", "2006-01-02T15:04:05", time.DateTime} {
+		for _, layout := range []string{time.RFC3339, "2006-01-02 15:04:05Z07:00", "2006-01-02T15:04:05",
+			time.DateTime} {
 			if t, err := time.Parse(layout, s); err == nil {
 				clock := c
 				clock.Years = c.Years || c.year != t.Year()

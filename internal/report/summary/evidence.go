@@ -11,11 +11,10 @@ import (
 
 // EvidenceLine is one row of evidence. It represents all lines of one node that match the same signature. Source is
 // empty for an event that has no line of its own, such as an exit without a shutdown message.
-type Line struct {
+type EvidenceLine struct {
 	diagnosis.Evidence
-	Says  string // of the event; empty if the message is self-explanatory
-	Names bool   // Says starts with a node's name
-	Tells int    // when space is short, the lightest row is dropped first
+	Description string // of the event; empty if the message is self-explanatory
+	Weight      int    // when space is short, the lightest row is dropped first
 }
 
 const (
@@ -28,22 +27,23 @@ const (
 )
 
 // selectEvidence returns the most informative lines of d in time order.
-func selectEvidence(r *diagnosis.Result, d *diagnosis.Diagnosis) []Line {
+func selectEvidence(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine {
 	rows := mergeRepeats(r, d)
-	if heavy := slices.DeleteFunc(slices.Clone(rows), func(l Line) bool { return l.Tells < minWeight }); len(heavy) > 1 {
+	if heavy := slices.DeleteFunc(slices.Clone(rows),
+		func(l EvidenceLine) bool { return l.Weight < minWeight }); len(heavy) > 1 {
 		rows = heavy
 	}
 	for i := range rows[:min(len(rows), 2)] { // the first lines show how it started
-		rows[i].Tells++
+		rows[i].Weight++
 	}
-	slices.SortStableFunc(rows, func(a, b Line) int { return cmp.Compare(b.Tells, a.Tells) })
+	slices.SortStableFunc(rows, func(a, b EvidenceLine) int { return cmp.Compare(b.Weight, a.Weight) })
 	rows = rows[:min(len(rows), maxEvidence)]
-	slices.SortStableFunc(rows, func(a, b Line) int { return a.Time.Compare(b.Time.Time) })
+	slices.SortStableFunc(rows, func(a, b EvidenceLine) int { return a.Time.Compare(b.Time.Time) })
 	return rows
 }
 
 // mergeRepeats returns one row for each signature and node in the occurrence that d reports.
-func mergeRepeats(r *diagnosis.Result, d *diagnosis.Diagnosis) []Line {
+func mergeRepeats(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine {
 	w := newWeigher(r, d)
 	type key struct{ signature, node, source string }
 	rowOf := map[key]int{}
@@ -54,7 +54,7 @@ func mergeRepeats(r *diagnosis.Result, d *diagnosis.Diagnosis) []Line {
 			continue
 		}
 		if strings.HasPrefix(e.Signature, "evidence:") { // a setting, certificate or row, which decides the finding
-			rows = append(rows, Line{Evidence: *e, Tells: fileWeight})
+			rows = append(rows, EvidenceLine{Evidence: *e, Weight: fileWeight})
 			continue
 		}
 		k := key{signature: e.Signature, node: e.Node}
@@ -64,7 +64,7 @@ func mergeRepeats(r *diagnosis.Result, d *diagnosis.Diagnosis) []Line {
 		n, ok := rowOf[k]
 		if ok {
 			rows[n].Count += max(e.Count, 1)
-			rows[n].Tells = max(rows[n].Tells, w.row(e).Tells)
+			rows[n].Weight = max(rows[n].Weight, w.row(e).Weight)
 		} else {
 			n, rowOf[k] = len(rows), len(rows)
 			rows = append(rows, w.row(e))
@@ -108,16 +108,16 @@ func newWeigher(r *diagnosis.Result, d *diagnosis.Diagnosis) *weigher {
 	return w
 }
 
-func (w *weigher) row(e *diagnosis.Evidence) Line {
-	l := Line{Evidence: *e, Tells: w.severity[e.Signature]}
+func (w *weigher) row(e *diagnosis.Evidence) EvidenceLine {
+	l := EvidenceLine{Evidence: *e, Weight: w.severity[e.Signature]}
 	l.Count = max(e.Count, 1)
 	if e.Key {
-		l.Tells += keyWeight
+		l.Weight += keyWeight
 	} else if w.severity[e.Signature] >= diagnosis.Error.Rank() { // the error that the reader is likely to search for
-		l.Tells += keyWeight - 1
+		l.Weight += keyWeight - 1
 	}
 	if slices.Contains(w.d.Nodes, e.Node) {
-		l.Tells++
+		l.Weight++
 	}
 	covers := func(m *diagnosis.Moment) bool { return slices.Contains(strings.Split(m.Node, ", "), e.Node) }
 	m := w.byPosition[position{e.Source, e.Line}]
@@ -126,7 +126,7 @@ func (w *weigher) row(e *diagnosis.Evidence) Line {
 	}
 	if m == nil {
 		if e.Signature != w.d.ID {
-			l.Says = e.Says
+			l.Description = e.Says
 		}
 		return l
 	}
@@ -134,11 +134,11 @@ func (w *weigher) row(e *diagnosis.Evidence) Line {
 	if !covers(m) { // one node's line can show what happened to another
 		subject = m.Node
 	}
-	l.Says, l.Names = join(" ", subject, m.What), true
-	l.Tells++
+	l.Description = join(" ", subject, m.What)
+	l.Weight++
 	namesPeer := func(n diagnosis.Node) bool { return n.Name != e.Node && strings.Contains(m.What, n.Name) }
 	if slices.ContainsFunc(w.r.Nodes, namesPeer) {
-		l.Tells++
+		l.Weight++
 	}
 	return l
 }
@@ -154,18 +154,21 @@ func inOccurrence(d *diagnosis.Diagnosis, at diagnosis.Time) bool {
 	if d.Until.After(end.Time) {
 		end = d.Until
 	}
-	return at.IsZero() || end.IsZero() || !at.Before(startOf(d).Add(-incidentSlack)) && !at.After(end.Add(incidentSlack))
+	return at.IsZero() || end.IsZero() ||
+		!at.Before(startOf(d).Add(-incidentSlack)) && !at.After(end.Add(incidentSlack))
 }
 
 // silentExits returns a row for each timeline entry during d that no line shows. The start and end of a log are
 // not evidence.
-func silentExits(r *diagnosis.Result, d *diagnosis.Diagnosis) []Line {
-	var out []Line
+func silentExits(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine {
+	var out []EvidenceLine
 	for _, m := range r.Story {
 		during := !m.Time.Before(d.First.Add(-time.Minute)) && !m.Time.After(d.Last.Time)
 		if m.Source == "" && during && m.Kind != diagnosis.LogBoundary {
 			evidence := diagnosis.Evidence{Time: m.Time, Node: m.Node, Count: 1}
-			out = append(out, Line{Evidence: evidence, Says: join(" ", m.Node, m.What), Names: true, Tells: silentWeight})
+			out = append(out, EvidenceLine{
+				Evidence: evidence, Description: join(" ", m.Node, m.What), Weight: silentWeight,
+			})
 		}
 	}
 	return out

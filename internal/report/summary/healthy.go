@@ -12,22 +12,22 @@ import (
 
 // describeHealthy fills in the answer for a result without problems.
 func (a *Answer) describeHealthy(r *diagnosis.Result) {
-	a.Mark, a.Head, a.Aside = Well, "No problems found", a.scope(r)
+	a.Status, a.Headline, a.Subtitle = StatusHealthy, "No problems found", a.scope(r)
 	if _, _, clipped := requestedSpan(r); clipped {
-		a.Head += " in the requested time range"
+		a.Headline += " in the requested time range"
 	}
 	if slices.ContainsFunc(r.NotAssessable, diagnosis.Unassessed.Limit) {
-		a.Head += ", but the logs are incomplete"
+		a.Headline += ", but the logs are incomplete"
 	}
 	if countErrors(r.Unrecognised) > 0 {
-		a.Unknown = r.Unrecognised
+		a.Unrecognized = r.Unrecognised
 	}
 	if d := unjoinedClusters(r); d != nil {
 		about := About(r, d)
-		a.Head = "No problems found, but these controllers form separate clusters"
-		a.Finding, a.Why, a.Proof = d, about.Why, about.Proof
+		a.Headline = "No problems found, but these controllers form separate clusters"
+		a.Finding, a.Explanation, a.Evidence = d, about.Explanation, about.Evidence
 	}
-	a.Notes = append(a.eventNotes(r), harmlessNotes(r, a.Unknown == nil)...)
+	a.Notes = append(a.eventNotes(r), harmlessNotes(r, a.Unrecognized == nil)...)
 }
 
 // unjoinedClusters returns the diagnosis that concerns several clusters at once, or nil. Each of them is healthy, but
@@ -106,7 +106,8 @@ func harmlessNotes(r *diagnosis.Result, includeUnknown bool) []string {
 		out = append(out, "Ignored "+textutil.Count(harmless, "type", "types")+" of harmless message.")
 	}
 	if other > 0 {
-		out = append(out, textutil.Count(other, "type of warning points", "types of warning point")+" to no known problem.")
+		out = append(out, textutil.Count(other, "type of warning points",
+			"types of warning point")+" to no known problem.")
 	}
 	return out
 }
@@ -131,7 +132,8 @@ func clusterNotes(r *diagnosis.Result) []string {
 	for _, v := range []struct {
 		verdict diagnosis.Verdict
 		label   string
-	}{{diagnosis.Problem, "With problems"}, {diagnosis.NotAssessable, "Not enough data"}, {diagnosis.Healthy, "Healthy"}} {
+	}{{diagnosis.Problem, "With problems"}, {diagnosis.NotAssessable, "Not enough data"},
+		{diagnosis.Healthy, "Healthy"}} {
 		switch n := len(names[v.verdict]); {
 		case n > maxNamedClusters:
 			note += fmt.Sprintf(" %s: %d clusters.", v.label, n)

@@ -11,35 +11,36 @@ import (
 
 // describeInconclusive fills in the answer for a result that supports no verdict.
 func (a *Answer) describeInconclusive(r *diagnosis.Result) {
-	a.Mark = Unclear
+	a.Status = StatusInconclusive
 	if head, why := inputProblem(r); head != "" {
-		a.Head, a.Why = head, why
+		a.Headline, a.Explanation = head, why
 		return
 	}
-	a.Aside = a.scope(r)
+	a.Subtitle = a.scope(r)
 	switch {
 	case len(r.Inconclusive) > 0:
 		about := About(r, &r.Inconclusive[0])
-		a.Head, a.Aside = excerptHeadline(r), join(" · ", describeNodes(r), a.Clock.logSpan(r))
+		a.Headline, a.Subtitle = excerptHeadline(r), join(" · ", describeNodes(r), a.Clock.logSpan(r))
 		if about.Finding.Unmatched {
-			a.Head, a.Aside = about.Head, join(" · ", "unrecognized error", unnamedNodes(about.Finding), a.Clock.When(about.Finding))
+			a.Headline, a.Subtitle = about.Headline,
+				join(" · ", "unrecognized error", unnamedNodes(about.Finding), a.Clock.When(about.Finding))
 		}
-		a.Finding, a.Why, a.Proof = about.Finding, about.Why, about.Proof
-		a.Steps, a.First, a.More = about.Steps, about.First, about.More
+		a.Finding, a.Explanation, a.Evidence = about.Finding, about.Explanation, about.Evidence
+		a.Steps, a.FirstStep, a.RemainingSteps = about.Steps, about.FirstStep, about.RemainingSteps
 	case OutOfReach(r) != "":
-		a.Head = "Not enough data: a cluster member is unreachable and its log is missing"
-		a.Why = capitalize(Sentence(OutOfReach(r)))
+		a.Headline = "Not enough data: a cluster member is unreachable and its log is missing"
+		a.Explanation = capitalize(Sentence(OutOfReach(r)))
 	case countErrors(r.Unrecognised) > 0:
 		a.describeUnknownErrors(r)
 	case hasLimit(r, diagnosis.EventsAlone):
-		a.Head = "Not enough data: the controller's log is missing"
+		a.Headline = "Not enough data: the controller's log is missing"
 	case r.Excerpt != nil || hasLimit(r, diagnosis.WarningsAlone):
-		a.Head = excerptHeadline(r)
+		a.Headline = excerptHeadline(r)
 	default:
-		a.Head = "Not enough data to rule out a problem"
+		a.Headline = "Not enough data to rule out a problem"
 	}
 	if a.Finding != nil {
-		a.Unknown = slices.DeleteFunc(slices.Clone(r.Unrecognised), func(u diagnosis.Unknown) bool {
+		a.Unrecognized = slices.DeleteFunc(slices.Clone(r.Unrecognised), func(u diagnosis.Unknown) bool {
 			isCited := func(e diagnosis.Evidence) bool { return e.Source == u.Source && e.Line == u.Line }
 			return u.Level == "warning" || slices.ContainsFunc(a.Finding.Evidence, isCited)
 		})
@@ -64,7 +65,8 @@ func inputProblem(r *diagnosis.Result) (head, why string) {
 	case failed == len(r.Sources) && lines == 0:
 		return "The input could not be read", ""
 	case failed > 0:
-		return fmt.Sprintf("%d of %s could not be read completely", failed, textutil.Count(len(r.Sources), "log", "logs")),
+		return fmt.Sprintf("%d of %s could not be read completely", failed,
+				textutil.Count(len(r.Sources), "log", "logs")),
 			"No problems were found in the part that was read."
 	case lines == 0:
 		return "The input is empty", ""
@@ -90,18 +92,19 @@ func excerptHeadline(r *diagnosis.Result) string {
 	case x.To.Sub(x.From.Time) < time.Second:
 		return "Not enough data: " + textutil.Count(x.Lines, "line", "lines") + " covering less than a second"
 	}
-	return "Not enough data: " + textutil.Count(x.Lines, "line", "lines") + " covering " + textutil.Duration(x.To.Sub(x.From.Time))
+	return "Not enough data: " + textutil.Count(x.Lines, "line", "lines") + " covering " +
+		textutil.Duration(x.To.Sub(x.From.Time))
 }
 
 // describeUnknownErrors is the answer when errors that match no rule are all that prevents a healthy verdict.
 func (a *Answer) describeUnknownErrors(r *diagnosis.Result) {
-	a.Unknown = r.Unrecognised
-	a.Head = "Unrecognized errors in the logs"
-	a.Why = "No rule explains the errors below, so a problem cannot be ruled out."
+	a.Unrecognized = r.Unrecognised
+	a.Headline = "Unrecognized errors in the logs"
+	a.Explanation = "No rule explains the errors below, so a problem cannot be ruled out."
 	for _, u := range r.Unrecognised {
 		if u.Because != "" && u.Level != "warning" {
-			a.Head = "Unrecognized error: " + u.Because
-			a.Why += " Pass a line to `zlog explain` for advice on its underlying error."
+			a.Headline = "Unrecognized error: " + u.Because
+			a.Explanation += " Pass a line to `zlog explain` for advice on its underlying error."
 			return
 		}
 	}

@@ -13,7 +13,7 @@ func TestOf_UnknownErrorNamesItsReason(t *testing.T) {
 		{Level: "warning", Count: 1, Source: "a.log", Line: 3, Text: "no route to host", Because: "no route to host"},
 	}}
 	a := Of(r)
-	if !strings.Contains(a.Head, "connection refused") {
-		t.Errorf("%q: %q", a.Head, a.Why)
+	if !strings.Contains(a.Headline, "connection refused") {
+		t.Errorf("%q: %q", a.Headline, a.Explanation)
 	}
 }

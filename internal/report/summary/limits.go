@@ -9,11 +9,11 @@ import (
 	"zlog/internal/textutil"
 )
 
-// MostUnread is how many unreadable logs are named individually.
-const MostUnread = 3
+// maxNamedUnreadable is how many unreadable logs are named individually.
+const maxNamedUnreadable = 3
 
-// limits returns a sentence for each thing that limits how far the answer can be trusted.
-func (a *Answer) limits(r *diagnosis.Result) []string {
+// listLimitations returns a sentence for each thing that limits how far the answer can be trusted.
+func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 	out := append(missingLogs(r), unreadLogs(r)...)
 	if d := a.Finding; d != nil && d.Dial != nil {
 		for _, log := range d.Dial.Missing {
@@ -37,7 +37,8 @@ func (a *Answer) limits(r *diagnosis.Result) []string {
 		case diagnosis.LogNotGiven, diagnosis.MemberUnreachable, diagnosis.WarningsAlone, diagnosis.ShortExcerpt,
 			diagnosis.MostlyUnparsed: // reported in other words
 		default:
-			if u.Limit() && (r.Verdict != diagnosis.Problem || u.ID == diagnosis.NewerRelease || u.ID == diagnosis.NotCollected) {
+			if u.Limit() && (r.Verdict != diagnosis.Problem || u.ID == diagnosis.NewerRelease ||
+				u.ID == diagnosis.NotCollected) {
 				out = append(out, Sentence(a.Clock.rewriteTimestamps(u.Reason)))
 			}
 		}
@@ -73,7 +74,7 @@ func unreadLogs(r *diagnosis.Result) []string {
 	for i := range r.Sources {
 		switch s := &r.Sources[i]; {
 		case s.Error != "":
-			if unread++; unread <= MostUnread {
+			if unread++; unread <= maxNamedUnreadable {
 				out = append(out, "Cannot read "+Reason(s, dir))
 			}
 		case s.Events > 0 && s.Unparsed > 0 && s.Unparsed*10 >= s.Lines && !hasLimit(r, diagnosis.MostlyUnparsed):
@@ -81,8 +82,9 @@ func unreadLogs(r *diagnosis.Result) []string {
 				s.Unparsed, textutil.Count(s.Lines, "line", "lines"), sourceName(s, dir)))
 		}
 	}
-	if unread > MostUnread {
-		out = append(out, textutil.Count(unread-MostUnread, "more log", "more logs")+" could not be read completely.")
+	if unread > maxNamedUnreadable {
+		out = append(out, textutil.Count(unread-maxNamedUnreadable, "more log",
+			"more logs")+" could not be read completely.")
 	}
 	return out
 }
@@ -135,7 +137,8 @@ func filteredNotes(r *diagnosis.Result) []string {
 	if q.Ongoing {
 		flags = append(flags, "--ongoing")
 	}
-	return []string{textutil.Count(q.LeftOut, "finding was", "findings were") + " excluded by " + textutil.And(flags) + "."}
+	return []string{textutil.Count(q.LeftOut, "finding was", "findings were") + " excluded by " + textutil.And(flags) +
+		"."}
 }
 
 // maxNamedIgnored is how many ignored findings are named individually.

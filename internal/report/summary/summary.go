@@ -13,45 +13,45 @@ import (
 )
 
 // Status is the overall state that an answer or finding reports.
-type Mark int
+type Status int
 
 // The possible statuses.
 const (
-	Wrong   Mark = iota // a problem is, or may still be, present
-	Over                // every problem has been resolved
-	Unclear             // the input does not support a verdict
-	Well                // no problems were found
+	StatusProblem      Status = iota // a problem is, or may still be, present
+	StatusResolved                   // every problem has been resolved
+	StatusInconclusive               // the input does not support a verdict
+	StatusHealthy                    // no problems were found
 )
 
 // Answer is the opening of a report.
 type Answer struct {
-	Mark  Mark
-	Head  string
-	Aside string // severity, nodes, status and time of Finding; otherwise what was analyzed
-	List  []Row  // every finding, if there is more than one
+	Status   Status
+	Headline string
+	Subtitle string       // severity, nodes, status and time of Finding; otherwise what was analyzed
+	Rows     []FindingRow // every finding, if there is more than one
 
-	Finding *diagnosis.Diagnosis // the subject of Explanation, Evidence and the steps; nil if there is none
-	Why     string               // cause and impact, as one paragraph
-	Proof   []Line
-	Steps   []diagnosis.Step // the next steps, with each long procedure collapsed into a reference
-	First   *diagnosis.Step  // the first step of the full procedure; nil if there is none
-	More    int              // number of steps after FirstStep
-	Prevent string           // how to prevent a resolved incident from recurring
+	Finding        *diagnosis.Diagnosis // the subject of Explanation, Evidence and the steps; nil if there is none
+	Explanation    string               // cause and impact, as one paragraph
+	Evidence       []EvidenceLine
+	Steps          []diagnosis.Step // the next steps, with each long procedure collapsed into a reference
+	FirstStep      *diagnosis.Step  // the first step of the full procedure; nil if there is none
+	RemainingSteps int              // number of steps after FirstStep
+	Prevention     string           // how to prevent a resolved incident from recurring
 
-	Unknown []diagnosis.Unknown // errors that match no rule
-	Alerts  []string            // must be read before the answer, such as that most input was not parsed
-	Hidden  []string            // what ignore files and flags removed from the answer
-	Notes   []string            // events worth mentioning that are not problems
-	Doubts  []string            // missing, unreadable or unparsed input
-	Clock   Clock
+	Unrecognized []diagnosis.Unknown // errors that match no rule
+	Alerts       []string            // must be read before the answer, such as that most input was not parsed
+	Suppressed   []string            // what ignore files and flags removed from the answer
+	Notes        []string            // events worth mentioning that are not problems
+	Limitations  []string            // missing, unreadable or unparsed input
+	Clock        Clock
 }
 
-// Row describes one of several findings in a single line.
-type Row struct {
+// FindingRow describes one of several findings in a single line.
+type FindingRow struct {
 	Finding *diagnosis.Diagnosis
-	Mark    Mark
+	Status  Status
 	When    string // "now", or the day or time at which it started
-	Says    string
+	Title   string
 }
 
 // ForResult returns the answer for r. With several findings it leads with the first current one.
@@ -73,8 +73,8 @@ func Of(r *diagnosis.Result) *Answer {
 		a.describeInconclusive(r)
 	}
 	a.Notes = append(clusterNotes(r), a.Notes...)
-	a.Hidden = append(filteredNotes(r), ignoredNotes(r)...)
-	a.Doubts = a.limits(r)
+	a.Suppressed = append(filteredNotes(r), ignoredNotes(r)...)
+	a.Limitations = a.listLimitations(r)
 	for _, u := range r.NotAssessable {
 		if u.ID == diagnosis.MostlyUnparsed {
 			a.Alerts = append(a.Alerts, capitalize(Sentence(u.Reason)))
@@ -93,27 +93,29 @@ func Findings(r *diagnosis.Result) []*diagnosis.Diagnosis {
 	return found
 }
 
-func markOf(r *diagnosis.Result, d *diagnosis.Diagnosis) Mark {
+func statusOf(r *diagnosis.Result, d *diagnosis.Diagnosis) Status {
 	if d.Current(r.Diagnoses) {
-		return Wrong
+		return StatusProblem
 	}
-	return Over
+	return StatusResolved
 }
 
 // ForFinding returns the answer for d as if it were the only finding in r.
 func About(r *diagnosis.Result, d *diagnosis.Diagnosis) *Answer {
-	a := &Answer{Clock: ClockOf(r), Finding: d, Mark: markOf(r, d), Head: Title(d), Proof: selectEvidence(r, d)}
+	a := &Answer{
+		Clock: ClockOf(r), Finding: d, Status: statusOf(r, d), Headline: Title(d), Evidence: selectEvidence(r, d),
+	}
 	severity := string(d.Severity)
 	if d.Confidence == diagnosis.Possible {
 		severity += ", unconfirmed"
 	}
-	a.Aside = join(" · ", severity, unnamedNodes(d), a.Clock.When(d))
-	a.Why = a.Clock.rewriteTimestamps(paragraph(d.Summary, d.EstablishedCause(), d.Caveat))
-	if a.Mark == Over {
-		a.Prevent = d.Prevention
+	a.Subtitle = join(" · ", severity, unnamedNodes(d), a.Clock.When(d))
+	a.Explanation = a.Clock.rewriteTimestamps(paragraph(d.Summary, d.EstablishedCause(), d.Caveat))
+	if a.Status == StatusResolved {
+		a.Prevention = d.Prevention
 	}
 	if len(d.Remediation) > 0 {
-		a.First, a.More = &d.Remediation[0], len(d.Remediation)-1
+		a.FirstStep, a.RemainingSteps = &d.Remediation[0], len(d.Remediation)-1
 	}
 	a.Steps = collapseProcedures(d.Remediation)
 	return a
@@ -133,7 +135,8 @@ func Title(d *diagnosis.Diagnosis) string {
 // consequenceNote names a consequence of d that has outlasted it.
 func consequenceNote(r *diagnosis.Result, d *diagnosis.Diagnosis) []string {
 	for _, c := range r.Diagnoses {
-		if d.Past() && c.ExplainedBy == d.ID && c.Cluster == d.Cluster && c.Alarming() && c.Status == diagnosis.Ongoing {
+		if d.Past() && c.ExplainedBy == d.ID && c.Cluster == d.Cluster && c.Alarming() &&
+			c.Status == diagnosis.Ongoing {
 			return []string{"Still ongoing as a consequence: " + Sentence(Title(&c))}
 		}
 	}
@@ -167,18 +170,18 @@ func unnamedNodes(d *diagnosis.Diagnosis) string {
 }
 
 // FirstStepLabel returns the label for FirstStep, including the host on which to run it.
-func (a *Answer) Lead() string {
+func (a *Answer) FirstStepLabel() string {
 	lead := "First step"
-	if a.Mark == Over {
+	if a.Status == StatusResolved {
 		lead = "To investigate"
 	}
-	return join(", ", lead, a.First.On())
+	return join(", ", lead, a.FirstStep.On())
 }
 
 // listFindings adds a row for each finding. If all of them are resolved, the headline says so.
 func (a *Answer) listFindings(r *diagnosis.Result, found []*diagnosis.Diagnosis) {
 	for _, d := range found {
-		row := Row{Finding: d, Mark: markOf(r, d), Says: cmp.Or(d.Headline, d.Title), When: "now"}
+		row := FindingRow{Finding: d, Status: statusOf(r, d), Title: cmp.Or(d.Headline, d.Title), When: "now"}
 		if d.Status != diagnosis.Ongoing || d.SeenOnce() {
 			row.When = a.Clock.dayOrTime(startOf(d))
 		}
@@ -192,13 +195,13 @@ func (a *Answer) listFindings(r *diagnosis.Result, found []*diagnosis.Diagnosis)
 			details = append(details, "lasted "+textutil.Duration(d.Until.Sub(startOf(d).Time)))
 		}
 		if s := join(", ", details...); s != "" {
-			row.Says += " (" + s + ")"
+			row.Title += " (" + s + ")"
 		}
-		a.List = append(a.List, row)
+		a.Rows = append(a.Rows, row)
 	}
-	if a.Mark == Over {
-		a.Head = fmt.Sprintf("No current problems; %d earlier incidents", len(found))
-		a.Aside = a.scope(r)
+	if a.Status == StatusResolved {
+		a.Headline = fmt.Sprintf("No current problems; %d earlier incidents", len(found))
+		a.Subtitle = a.scope(r)
 	}
 }
 
@@ -236,7 +239,8 @@ func describeNodes(r *diagnosis.Result) string {
 	}
 	var out []string
 	others := len(r.Nodes)
-	for _, kind := range []diagnosis.Kind{diagnosis.Controller, diagnosis.Router, diagnosis.Tunneler, diagnosis.Client} {
+	for _, kind := range []diagnosis.Kind{diagnosis.Controller, diagnosis.Router, diagnosis.Tunneler,
+		diagnosis.Client} {
 		if n := counts[kind]; n > 0 {
 			out = append(out, textutil.Count(n, string(kind), string(kind)+"s"))
 			others -= n

@@ -6,7 +6,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-func TestFolderIsWhatAllNamesBeginWith(t *testing.T) {
+func TestCommonDir(t *testing.T) {
 	for _, c := range []struct {
 		names []string
 		want  string
@@ -32,14 +32,14 @@ func TestFolderIsWhatAllNamesBeginWith(t *testing.T) {
 }
 
 // The evidence that ctrl3 exited is in the log of ctrl1, but must be attributed to ctrl3.
-func TestALineThatShowsWhatBecameOfAnotherNamesThatOne(t *testing.T) {
+func TestEvidence_NamesAffectedPeer(t *testing.T) {
 	r := &diagnosis.Result{
 		Story: []diagnosis.Moment{{Node: "ctrl3", What: "stopped, no trace; its peers find the port closed", Source: "ctrl1.log", Line: 143}},
 		Diagnoses: []diagnosis.Diagnosis{{ID: "killed-without-trace", Nodes: []string{"ctrl3"},
 			Evidence: []diagnosis.Evidence{{Node: "ctrl1", Source: "ctrl1.log", Line: 143, Says: "Nothing listens on the peer's control port", Count: 12}}}},
 	}
-	proof := About(r, &r.Diagnoses[0]).Proof
-	if len(proof) != 1 || proof[0].Says != "ctrl3 stopped, no trace; its peers find the port closed" {
+	proof := About(r, &r.Diagnoses[0]).Evidence
+	if len(proof) != 1 || proof[0].Description != "ctrl3 stopped, no trace; its peers find the port closed" {
 		t.Errorf("%+v", proof)
 	}
 }

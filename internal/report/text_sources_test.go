@@ -17,7 +17,7 @@ func TestText_CountsManySources(t *testing.T) {
 		}
 		r.Sources = append(r.Sources, s)
 	}
-	short, long := render(t, r, TextOptions{}), render(t, r, TextOptions{Verbose: true})
+	short, long := renderText(t, r, TextOptions{}), renderText(t, r, TextOptions{Verbose: true})
 	if n := strings.Count(short, "\n"); n > 30 || !strings.Contains(short, "1,497 more logs could not be read") {
 		t.Errorf("%d lines\n%s", n, short)
 	}

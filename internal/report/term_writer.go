@@ -30,16 +30,16 @@ type span struct {
 
 // termWriter buffers styled text for a terminal. Its line method escapes everything, so that log text cannot inject
 // control sequences.
-type page struct {
-	buf    bytes.Buffer
-	width  int  // in cells
-	prose  int  // maximum width of a paragraph
-	color  bool // emit SGR codes
-	filled bool // at least one line has been written
+type termWriter struct {
+	buf        bytes.Buffer
+	width      int  // in cells
+	proseWidth int  // maximum width of a paragraph
+	color      bool // emit SGR codes
+	started    bool // at least one line has been written
 }
 
 // line writes one line of spans. It does not wrap.
-func (p *page) line(spans ...span) {
+func (p *termWriter) line(spans ...span) {
 	for len(spans) > 0 && strings.TrimSpace(spans[len(spans)-1].text) == "" {
 		spans = spans[:len(spans)-1]
 	}
@@ -55,18 +55,18 @@ func (p *page) line(spans ...span) {
 		}
 	}
 	p.buf.WriteByte('\n')
-	p.filled = true
+	p.started = true
 }
 
 // blank writes an empty line, unless nothing has been written yet.
-func (p *page) blank() {
-	if p.filled {
+func (p *termWriter) blank() {
+	if p.started {
 		p.buf.WriteByte('\n')
 	}
 }
 
 // heading starts a section with an empty line, its name and an optional note.
-func (p *page) head(name string, note string) {
+func (p *termWriter) heading(name string, note string) {
 	p.blank()
 	if note == "" {
 		p.line(span{name, bold})
@@ -74,29 +74,29 @@ func (p *page) head(name string, note string) {
 	}
 	if note = textutil.Escape(note); textutil.Width(name)+2+textutil.Width(note) > p.width {
 		p.line(span{name, bold})
-		p.para(in(2), note, dim)
+		p.wrapped(indentBy(2), note, dim)
 		return
 	}
 	p.line(span{name, bold}, span{"  " + note, dim})
 }
 
 // wrapped writes text after lead, wrapped with a hanging indent as wide as lead.
-func (p *page) para(lead span, text string, st style) {
+func (p *termWriter) wrapped(lead span, text string, st style) {
 	lead.text = textutil.Escape(lead.text)
-	in := textutil.Width(lead.text)
-	for i, l := range textutil.Wrap(textutil.Escape(text), min(p.prose, p.width)-in) {
+	indent := textutil.Width(lead.text)
+	for i, l := range textutil.Wrap(textutil.Escape(text), min(p.proseWidth, p.width)-indent) {
 		if i > 0 {
-			lead = span{strings.Repeat(" ", in), plain}
+			lead = span{strings.Repeat(" ", indent), plain}
 		}
 		p.line(lead, span{l, st})
 	}
 }
 
 // indentBy returns a span of n spaces.
-func in(n int) span { return span{strings.Repeat(" ", n), plain} }
+func indentBy(n int) span { return span{strings.Repeat(" ", n), plain} }
 
 // severitySymbol returns the symbol and style for a severity.
-func look(s diagnosis.Severity) (string, style) {
+func severitySymbol(s diagnosis.Severity) (string, style) {
 	switch s {
 	case diagnosis.Critical, diagnosis.Error:
 		return "✘", red

@@ -6,21 +6,21 @@ import (
 	"strings"
 )
 
-// links formats references. Only https URLs become links.
-func links(all []string) string {
+// formatLinks formats references. Only https URLs become links.
+func formatLinks(all []string) string {
 	var out []string
 	for _, r := range all {
 		if u, err := url.Parse(r); err == nil && u.Scheme == "https" && !strings.ContainsAny(r, "<> \n") {
 			out = append(out, "<"+r+">")
 		} else {
-			out = append(out, inline(r))
+			out = append(out, escapeMarkdown(r))
 		}
 	}
 	return strings.Join(out, " · ")
 }
 
-// fence writes a code block whose fences are longer than any run of backticks in text.
-func (m *markdown) fence(text, indent, lang string) {
+// writeCodeBlock writes a code block whose fences are longer than any run of backticks in text.
+func (m *markdownBuilder) writeCodeBlock(text, indent, lang string) {
 	longest, run := 2, 0
 	for _, c := range text {
 		if c == '`' {
@@ -31,16 +31,16 @@ func (m *markdown) fence(text, indent, lang string) {
 		}
 	}
 	mark := strings.Repeat("`", longest+1)
-	m.f("%s%s%s\n", indent, mark, lang)
+	m.printf("%s%s%s\n", indent, mark, lang)
 	for line := range strings.SplitSeq(strings.TrimRight(text, "\n"), "\n") {
-		m.f("%s%s\n", indent, line)
+		m.printf("%s%s\n", indent, line)
 	}
-	m.f("%s%s\n\n", indent, mark)
+	m.printf("%s%s\n\n", indent, mark)
 }
 
-// inline escapes s so that it renders as plain text. GitHub finds mentions (@user, #7) after unescaping and notifies
-// their targets, so those are broken with a zero-width space.
-func inline(s string) string {
+// escapeMarkdown escapes s so that it renders as plain text. GitHub finds mentions (@user, #7) after unescaping and
+// notifies their targets, so those are broken with a zero-width space.
+func escapeMarkdown(s string) string {
 	var b strings.Builder
 	for i, c := range s {
 		switch c {
@@ -75,15 +75,15 @@ func inline(s string) string {
 	return b.String()
 }
 
-// prose is like inline, but keeps the `code spans` of text written by a rule.
-func prose(s string) string {
+// escapeProse is like escapeMarkdown, but keeps the `code spans` of text written by a rule.
+func escapeProse(s string) string {
 	if strings.Contains(s, "``") {
-		return inline(s)
+		return escapeMarkdown(s)
 	}
 	parts := codeParts(s)
 	for i, part := range parts {
 		if i%2 == 0 {
-			parts[i] = inline(part)
+			parts[i] = escapeMarkdown(part)
 		} else {
 			parts[i] = "`" + strings.NewReplacer("\n", " ", "\r", " ").Replace(part) + "`"
 		}
@@ -91,17 +91,17 @@ func prose(s string) string {
 	return strings.Join(parts, "")
 }
 
-// cell is inline for a table cell.
-func cell(s string) string {
+// escapeCell is escapeMarkdown for a table cell.
+func escapeCell(s string) string {
 	if strings.TrimSpace(s) == "" {
 		return "–"
 	}
-	return inline(s)
+	return escapeMarkdown(s)
 }
 
 func clipText(s string) string {
-	if len(s) <= mdLine {
+	if len(s) <= mdMaxLineBytes {
 		return s
 	}
-	return strings.ToValidUTF8(s[:mdLine], "") + fmt.Sprintf(" … (%d more bytes)", len(s)-mdLine)
+	return strings.ToValidUTF8(s[:mdMaxLineBytes], "") + fmt.Sprintf(" … (%d more bytes)", len(s)-mdMaxLineBytes)
 }

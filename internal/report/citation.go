@@ -11,37 +11,39 @@ import (
 )
 
 // citationFormatter formats source names and times as briefly as is unambiguous within one report.
-type places struct {
-	folder string            // shared by all source names, with its trailing slash
-	label  map[string]string // by source name
-	clock  summary.Clock
-	layout int    // in cells
-	date   string // shared by all times; empty if there are several dates or none
-	offset map[string]time.Duration
-	parts  map[string]bool // sources fetched in part from a log store, whose line numbers are meaningless
+type citationFormatter struct {
+	commonDir    string            // shared by all source names, with its trailing slash
+	labels       map[string]string // by source name
+	clock        summary.Clock
+	timeWidth    int    // in cells
+	date         string // shared by all times; empty if there are several dates or none
+	clockOffsets map[string]time.Duration
+	fromStore    map[string]bool // sources fetched in part from a log store, whose line numbers are meaningless
 }
 
 // stdinLabel is the display name of standard input.
-const stdin = "stdin"
+const stdinLabel = "stdin"
 
-func newPlaces(r *diagnosis.Result) *places {
-	pl := &places{label: map[string]string{}, offset: map[string]time.Duration{}, parts: map[string]bool{}}
-	pl.folder = summary.Folder(r)
+func newCitationFormatter(r *diagnosis.Result) *citationFormatter {
+	pl := &citationFormatter{
+		labels: map[string]string{}, clockOffsets: map[string]time.Duration{}, fromStore: map[string]bool{},
+	}
+	pl.commonDir = summary.Folder(r)
 	for _, s := range r.Sources {
-		pl.label[s.Name], pl.parts[s.Name] = strings.TrimPrefix(s.Name, pl.folder), s.Stored > 0
+		pl.labels[s.Name], pl.fromStore[s.Name] = strings.TrimPrefix(s.Name, pl.commonDir), s.Stored > 0
 		if s.Name == "-" {
-			pl.label[s.Name] = stdin
+			pl.labels[s.Name] = stdinLabel
 		}
 	}
 	for _, n := range r.Nodes {
-		pl.offset[n.Name] = time.Duration(n.ClockOffsetMS) * time.Millisecond
+		pl.clockOffsets[n.Name] = time.Duration(n.ClockOffsetMS) * time.Millisecond
 	}
 	pl.clock = summary.ClockOf(r)
-	pl.layout = len("15:04:05.000")
+	pl.timeWidth = len("15:04:05.000")
 	if pl.clock.Years {
-		pl.layout = len("02 Jan 2006 15:04:05.000")
+		pl.timeWidth = len("02 Jan 2006 15:04:05.000")
 	} else if pl.clock.Days {
-		pl.layout = len("02 Jan 15:04:05.000")
+		pl.timeWidth = len("02 Jan 15:04:05.000")
 	} else if t := logEnd(r); t.Year() > 1970 {
 		pl.date = t.UTC().Format(time.DateOnly)
 	}
@@ -49,7 +51,7 @@ func newPlaces(r *diagnosis.Result) *places {
 }
 
 // time formats t to the millisecond, with its day if the logs span several. It returns "-" for the zero time.
-func (pl *places) time(t diagnosis.Time) string {
+func (pl *citationFormatter) time(t diagnosis.Time) string {
 	if t.IsZero() {
 		return "-"
 	}
@@ -57,28 +59,28 @@ func (pl *places) time(t diagnosis.Time) string {
 }
 
 // source returns the short display name of a source.
-func (pl *places) source(name string) string {
-	if l, ok := pl.label[name]; ok {
+func (pl *citationFormatter) source(name string) string {
+	if l, ok := pl.labels[name]; ok {
 		return l
 	}
-	return strings.TrimPrefix(name, pl.folder)
+	return strings.TrimPrefix(name, pl.commonDir)
 }
 
 // location returns SOURCE:LINE, or only the source if its lines came from a log store.
-func (pl *places) at(source string, line int) string {
-	if pl.parts[source] {
+func (pl *citationFormatter) location(source string, line int) string {
+	if pl.fromStore[source] {
 		return pl.source(source)
 	}
 	return fmt.Sprintf("%s:%d", pl.source(source), line)
 }
 
 // correctedTime returns t corrected for node's clock offset, for ordering times across nodes.
-func (pl *places) common(node string, t diagnosis.Time) time.Time { return t.Add(-pl.offset[node]) }
-
-var count, thousands, list, sentence = textutil.Count, textutil.Thousands[int64], textutil.And, summary.Sentence
+func (pl *citationFormatter) correctedTime(node string, t diagnosis.Time) time.Time {
+	return t.Add(-pl.clockOffsets[node])
+}
 
 // timeZoneNote explains how ambiguous timestamps were interpreted. It returns "" if there are none.
-func zones(r *diagnosis.Result) string {
+func timeZoneNote(r *diagnosis.Result) string {
 	local, undated := false, false
 	for i := range r.Sources {
 		s := &r.Sources[i]
@@ -117,16 +119,16 @@ func dateTime(t diagnosis.Time) string {
 }
 
 // quote returns a line of evidence with its count. It names the node unless the source's name already does.
-func (pl *places) proof(l *summary.Line) string {
+func (pl *citationFormatter) quote(l *summary.EvidenceLine) string {
 	if l.Source == "" {
-		return l.Says
+		return l.Description
 	}
-	says := Message(l.Text)
+	text := Message(l.Text)
 	if l.Node != "" && l.Node != diagnosis.ThisNode && !strings.Contains(pl.source(l.Source), l.Node) {
-		says = l.Node + ": " + says
+		text = l.Node + ": " + text
 	}
 	if l.Count > 1 {
-		says += " ×" + textutil.Thousands(l.Count)
+		text += " ×" + textutil.Thousands(l.Count)
 	}
-	return says
+	return text
 }
