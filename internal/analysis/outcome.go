@@ -36,6 +36,8 @@ func (x *Reading) buildOutcome(all []diagnosis.Source) *Outcome {
 	x.addUnmatched(r)
 	if r.Excerpt = x.detectExcerpt(all); r.Excerpt != nil {
 		qualifyFindings(a.Rules, r.Diagnoses)
+	} else {
+		x.qualifyShortClusters(history, r.Diagnoses)
 	}
 	out.Evidence = x.applyEvidence(r, history)
 	missing = append(missing, x.collectionFailures()...)
@@ -80,6 +82,23 @@ func (x *Reading) buildOutcome(all []diagnosis.Source) *Outcome {
 	r.TurnLines()
 	replaceNilSlices(r)
 	return out
+}
+
+// qualifyShortClusters treats the logs of each cluster as an excerpt if they are short, so that the logs of an
+// unrelated cluster do not make its findings more certain.
+func (x *Reading) qualifyShortClusters(history *cluster.Story, findings []diagnosis.Diagnosis) {
+	// Warnings are not counted per cluster. A session without any detects excerpts by length alone.
+	var byLength Reading
+	for _, p := range history.Parts() {
+		if p.Name == "" || byLength.detectExcerpt(p.Sources) == nil {
+			continue
+		}
+		for i := range findings {
+			if findings[i].Cluster == p.Name {
+				qualifyFindings(x.analyzer.Rules, findings[i:i+1])
+			}
+		}
+	}
 }
 
 // maxTimelineEvents is the number of timeline events that a report includes.
