@@ -9,6 +9,7 @@ import (
 )
 
 func TestConfigFiles_SizeIsLimited(t *testing.T) {
+	skipIfShort(t)
 	big := filepath.Join(t.TempDir(), "a.log")
 	must(t, os.WriteFile(big, nil, 0o600))
 	must(t, os.Truncate(big, 1<<40)) // a sparse file uses no disk space

@@ -98,14 +98,8 @@ func TestFollow_RotatedLogsUseCurrentNames(t *testing.T) {
 // portInUseLine is what a controller logs when its port is already in use.
 const portInUseLine = `{"error":"listen tcp 0.0.0.0:1280: bind: address already in use","file":"x.go:1","func":"x","level":"fatal","msg":"unable to start","time":"2026-11-22T19:35:12.401Z"}` + "\n"
 
-func must(t testing.TB, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
-
 func TestFollow_PicksUpNewFiles(t *testing.T) {
+	skipIfShort(t)
 	for what, c := range map[string]struct{ arg, file string }{
 		"a named file":               {"named.txt", "named.txt"},
 		"a pattern":                  {"c*.log", "ctrl9.log"},

@@ -84,6 +84,7 @@ func TestReport_EveryInputRendersInEveryFormat(t *testing.T) {
 
 // The fixtures are covered by TestBundle_PreservesDiagnoses.
 func TestBundle_UnusualInputsVerify(t *testing.T) {
+	skipIfShort(t)
 	for _, dir := range unusualInputs(t) {
 		for _, level := range []string{"off", "standard", "strict"} {
 			t.Run(filepath.Base(dir)+"/"+level, func(t *testing.T) {

@@ -80,7 +80,9 @@ func normalizedJSON(t *testing.T, o *analysis.Outcome, name string) string {
 	if err := report.JSON(&out, o.Result); err != nil {
 		t.Fatal(err)
 	}
-	s := strings.ReplaceAll(strings.ReplaceAll(out.String(), name, "-"), "standard input", "-") // its name in sentences
+	// Sentences use the base name of a file, and other words for standard input.
+	s := strings.NewReplacer(name, "-", "standard input", "-", " in "+filepath.Base(name), " in the input").
+		Replace(out.String())
 	for _, src := range o.Result.Sources {
 		if src.Lines != src.Events+src.Continuation+src.Blank+src.Unparsed {
 			t.Errorf("lines that are not accounted for: %+v", src)

@@ -174,6 +174,7 @@ var clusterFixtures = []string{"quorum-loss", "failover", "leadership-transfer",
 	"certificate-expired", "healthy-join"}
 
 func TestHistory_ClockShiftIsEstimatedAndKeepsFindings(t *testing.T) {
+	skipIfShort(t)
 	for _, name := range clusterFixtures {
 		files := fixtureLogs(t, name)
 		want := analyzeFiles(t, files)

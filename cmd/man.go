@@ -143,7 +143,8 @@ func writeManOptions(b *bytes.Buffer, title string, flags *pflag.FlagSet) {
 			short = "-" + f.Shorthand + ", "
 		}
 		value, usage := splitFlagUsage(f)
-		if !slices.Contains([]string{"", "false", "0", "0s", "[]"}, f.DefValue) {
+		isZero := slices.Contains([]string{"", "false", "0", "0s", "[]"}, f.DefValue)
+		if !isZero && !strings.Contains(usage, "(default") {
 			usage += " (default " + f.DefValue + ")"
 		}
 		fmt.Fprintf(b, ".TP\n\\fB%s\\fR", escapeTroff(short+"--"+f.Name))

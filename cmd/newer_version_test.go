@@ -20,7 +20,7 @@ func TestDiagnose_ReportsNewerOpenZitiVersion(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		const want = "These logs are from OpenZiti 2.3; this version of zlog supports up to 2.1."
+		const want = "OpenZiti 2.3 is newer than this version of zlog, which supports up to 2.1."
 		if out, _, _ := zlog(t, "", "diagnose", dir); !strings.Contains(strings.Join(strings.Fields(out), " "), want) {
 			t.Errorf("%s: the notice is missing:\n%.600s", name, out)
 		}

@@ -21,16 +21,6 @@ import (
 	"zlog/internal/redact"
 )
 
-// zlog runs a command line in process and returns its output and exit code.
-func zlog(t testing.TB, stdin string, args ...string) (out, errOut string, code int) {
-	t.Helper()
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
-	var o, e bytes.Buffer
-	var in io.Reader = strings.NewReader(stdin)
-	code = Main(args, in, &o, &e, os.DirFS(".."))
-	return o.String(), e.String(), code
-}
-
 // fixtureDirs returns the fixture directories, and those in the directory that ZLOG_CORPUS names.
 func fixtureDirs(t *testing.T) []string {
 	t.Helper()
@@ -80,6 +70,7 @@ func diagnosisOutline(t *testing.T, path string) []string {
 
 // The verdict, findings, roles and cited lines must match, and so must node and file names once the map is applied.
 func TestRedact_PreservesDiagnoses(t *testing.T) {
+	skipIfShort(t)
 	field, _ := filepath.Glob("../testdata/logs/quorum-*")
 	for _, dir := range append(fixtureDirs(t), field...) {
 		for _, mode := range []string{"standard", "strict"} {
@@ -146,6 +137,7 @@ func sortOutline(lines []string) []string {
 }
 
 func TestBundle_PreservesDiagnoses(t *testing.T) {
+	skipIfShort(t)
 	for _, dir := range fixtureDirs(t) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			file := filepath.Join(t.TempDir(), "ticket.tar.gz")

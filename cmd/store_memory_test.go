@@ -173,6 +173,7 @@ func TestStore_RetriesOnlyEmptyDefaultLabel(t *testing.T) {
 // A log that starts late, ends early, has a gap or is missing must produce the same limitations from a store as from a
 // file.
 func TestStore_LimitationsMatchFiles(t *testing.T) {
+	skipIfShort(t)
 	limited := 0
 	for _, name := range []string{"quorum-loss", "failover"} {
 		files := fixtureLogs(t, name)
@@ -251,6 +252,7 @@ func TestStore_RelativeTimestampsCreateNoPause(t *testing.T) {
 // Two shippers, or a resent batch, must not look like a restart or change the findings. The duplicates are reported as
 // a limitation, unless the process itself logged a line twice.
 func TestStore_DuplicateLinesKeepFindings(t *testing.T) {
+	skipIfShort(t)
 	for _, name := range []string{"healthy-join", "quorum-loss", "failover", "two-bootstrapped-join", "disk-full", "removed-member-runs"} {
 		files := fixtureLogs(t, name)
 		want, _ := analyzeStore(t, newMemoryStore(t, files))

@@ -23,6 +23,7 @@ func (s *tuiDriver) text() string { return ansi.Strip(s.m.View()) }
 // For every fixture with a problem, an 80x24 screen must show the headline, the lanes, the selected key evidence and
 // the first step. Enter must show that line with up to four lines of context above it.
 func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
+	skipIfShort(t)
 	dirs, err := filepath.Glob(filepath.Join("..", "testdata", "logs", "*"))
 	if err != nil {
 		t.Fatal(err)

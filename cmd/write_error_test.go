@@ -10,6 +10,7 @@ import (
 
 // Every command must report a full disk in one line. A broken pipe is not an error.
 func TestOutput_WriteErrorSetsExitCode(t *testing.T) {
+	skipIfShort(t)
 	const logs = "../testdata/logs/failover"
 	for _, args := range []string{"", "--help", "help diagnose", "--version", "version", "completion bash", "__complete d", "rules", "rules list", "rules show failover",
 		"rules show raft-peer-added", "rules search raft", "rules coverage", "rules export --to logql raft-append-rejected", "rules explain failover " + logs,

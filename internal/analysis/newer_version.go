@@ -26,6 +26,6 @@ func newerVersionLimit(nodes []diagnosis.Node) []diagnosis.Unassessed {
 		return nil
 	}
 	return []diagnosis.Unassessed{{ID: diagnosis.NewerRelease, Need: "a newer version of zlog",
-		Reason: fmt.Sprintf("these logs are from OpenZiti %d.%d; this version of zlog supports up to %d.%d",
+		Reason: fmt.Sprintf("OpenZiti %d.%d is newer than this version of zlog, which supports up to %d.%d",
 			major, minor, knownMajor, knownMinor)}}
 }
