@@ -47,8 +47,7 @@ func (r *Reading) detectExcerpt(sources []diagnosis.Source) *diagnosis.Excerpt {
 	return x
 }
 
-const restartCaveat = "Healthy systems log this too, for example during a restart. " +
-	"The excerpt is too short to rule that out."
+const restartCaveat = "The excerpt is too short to rule out a brief disruption, such as a restart."
 
 // qualifyFindings lowers the confidence of findings that rest only on messages that healthy systems log too. Neither
 // such a finding nor a single line shows that a problem is ongoing.
