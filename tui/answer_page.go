@@ -104,7 +104,8 @@ func (m *Model) incidents() (found, others []incidentEntry) {
 			if !o.Until.IsZero() {
 				row.Title += ", lasted " + textutil.Duration(o.Until.Sub(o.From.Time))
 			}
-			found = append(found, incidentEntry{incidentKey{findingKey(r.Finding), o.From.String()}, &d, row, row.Status})
+			found = append(found, incidentEntry{incidentKey{findingKey(r.Finding), o.From.String()}, &d, row,
+				row.Status})
 		}
 	}
 	slices.SortStableFunc(found, func(x, y incidentEntry) int { // resolved incidents go last, newest first
@@ -122,7 +123,9 @@ func (m *Model) incidents() (found, others []incidentEntry) {
 		d := &m.result.Diagnoses[i]
 		if !slices.ContainsFunc(rows, func(r summary.FindingRow) bool { return r.Finding == d }) {
 			others = append(others, incidentEntry{
-				key: incidentKey{findingKey(d), ""}, finding: d, row: summary.FindingRow{Finding: d, Title: summary.Title(d)},
+				key: incidentKey{findingKey(d), ""}, finding: d, row: summary.FindingRow{
+					Finding: d, Title: summary.Title(d),
+				},
 			})
 		}
 	}

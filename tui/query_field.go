@@ -121,10 +121,8 @@ func (q *query) warningText(m *Model) string {
 		}
 		if p := strings.TrimPrefix(t.text, "!"); hasKey(p, "source") && len(known.sources) > 0 {
 			_, p = splitOperator(p[len("source"):])
-			if !slices.ContainsFunc(
-				known.sources,
-				func(s string) bool { return matchGlob(p, s) || matchGlob(p, path.Base(s)) },
-			) {
+			matches := func(s string) bool { return matchGlob(p, s) || matchGlob(p, path.Base(s)) }
+			if !slices.ContainsFunc(known.sources, matches) {
 				out = append(out, "unknown source “"+p+"”; press 4 for the list")
 			}
 		}

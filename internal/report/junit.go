@@ -20,7 +20,7 @@ type junitNote struct {
 }
 
 // junitCase has no file attribute: GitLab would link it to the repository, and the schema of Jenkins' xUnit plugin
-// rejects it. The text names the log and the line instead.
+// rejects it. The failure details name the log and the line instead.
 type junitCase struct {
 	Class   string     `xml:"classname,attr"`
 	Name    string     `xml:"name,attr"`
@@ -96,7 +96,7 @@ func (s *junitSuite) count() {
 	}
 }
 
-// newJUnitNote returns a note with message in both the attribute and the text, and more in the text only.
+// newJUnitNote returns a note with message in both its attribute and its body. more is appended to the body.
 func newJUnitNote(message, kind, more string) *junitNote {
 	message = firstNonEmpty(message)
 	return &junitNote{Message: message, Type: kind, Text: strings.TrimSpace(message + "\n" + more)}
