@@ -7,6 +7,7 @@ import (
 	"sort"
 	"strings"
 	"testing"
+
 	"zlog/internal/fuzzseed"
 )
 

@@ -3,6 +3,7 @@ package rules
 import (
 	"sort"
 	"strings"
+
 	"zlog/internal/event/effect"
 )
 

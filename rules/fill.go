@@ -1,8 +1,6 @@
 package rules
 
-import (
-	"strings"
-)
+import "strings"
 
 // placeholder matches {name} and {name,other|fallback}, which stand for the first known name or else the fallback text.
 // A leading dot marks a recipe's parameter that the caller did not supply.
@@ -23,6 +21,12 @@ func replacePlaceholders(text string, with func(p, name, words string) string) s
 		name, words, _ := strings.Cut(p[1:len(p)-1], "|")
 		return with(p, name, words)
 	})
+}
+
+// Substitute replaces each placeholder in text with the result of value, which receives the placeholder's names as
+// written. Unlike Fill, it ignores fallback text.
+func Substitute(text string, value Value) string {
+	return replacePlaceholders(text, func(_, name, _ string) string { return value(name) })
 }
 
 // A ValueFunc returns the value of a placeholder name, or "" if it is unknown.

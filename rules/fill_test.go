@@ -3,8 +3,6 @@ package rules
 import (
 	"slices"
 	"testing"
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
 )
 
 // testValues returns ordinary and hostile values from a log.
@@ -111,22 +109,5 @@ func TestSteps_ExpandsRecipes(t *testing.T) {
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("%q", got)
-	}
-}
-
-func TestRun_FillsPlaceholdersInCause(t *testing.T) {
-	set, err := Load([]File{{Name: "a.yaml", Text: `
-signatures:
-  - {id: full, title: Full, category: site, severity: error, when: [{msg: disk full}], capture: {disk: disk}}
-diagnoses:
-  - {id: is-full, title: Full, kind: fault, severity: error, summary: Full, cause: "{it.disk} is full, and {it.other|another} is not", when: [{confidence: likely, steps: [{see: full, as: it}]}]}
-`}}, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	m := &event.Match{Signature: "full", Node: "ctrl1", Count: 1, Captures: []event.Field{{Key: "disk", Value: "sda"}}}
-	f := set.Diagnose(&Case{Matches: []*event.Match{m}, Nodes: []diagnosis.Node{{Name: "ctrl1"}}})
-	if len(f.Diagnoses) != 1 || f.Diagnoses[0].Cause != "sda is full, and another is not" {
-		t.Errorf("%+v", f.Diagnoses)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"slices"
 	"testing"
+
 	"zlog/internal/fuzzseed"
 )
 

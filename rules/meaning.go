@@ -2,6 +2,7 @@ package rules
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -163,4 +164,32 @@ func capitalize(text string) string {
 		return text
 	}
 	return strings.ToUpper(text[:1]) + text[1:]
+}
+
+// SplitCauses returns the cause that the line confirms and the causes that remain possible. If none is confirmed, cause
+// enumerates the most common ones, for outputs that have no room for a list.
+func SplitCauses(m *Meaning) (cause string, rivals []diagnosis.Rival) {
+	rivals = []diagnosis.Rival{}
+	confirmed := slices.IndexFunc(m.Causes, func(c Cause) bool { return c.Confirmed })
+	for i, c := range m.Causes {
+		if i == confirmed {
+			cause = asSentence(c.Cause)
+		} else {
+			rivals = append(rivals, diagnosis.Rival{Cause: capitalize(c.Cause), Tell: c.Check})
+		}
+	}
+	if confirmed >= 0 || len(rivals) == 0 {
+		return cause, rivals
+	}
+	const maxListed = 3
+	cause = diagnosis.PossibleCauses
+	for i, r := range rivals[:min(len(rivals), maxListed)] {
+		cause += fmt.Sprintf(" (%d) %s", i+1, asSentence(r.Cause))
+	}
+	return cause, rivals
+}
+
+// asSentence capitalizes text and ends it with a period.
+func asSentence(text string) string {
+	return capitalize(strings.TrimSuffix(strings.TrimSpace(text), ".")) + "."
 }

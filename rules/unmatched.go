@@ -28,6 +28,13 @@ const (
 	relatedWithin  = 2 * time.Minute  // time around a known finding in which an unknown error is taken to be part of it
 )
 
+const (
+	// precedesWithinLines is how many lines may separate an error from the symptom that it directly precedes.
+	precedesWithinLines = 5
+	// simultaneousWithin is how far apart lines in different logs may be and still count as simultaneous.
+	simultaneousWithin = 2 * time.Second
+)
+
 // Unmatched turns errors that no rule matches into findings in the log's own words.
 type Unmatched struct {
 	Rules    *Set
@@ -77,7 +84,7 @@ func (u Unmatched) AddLeadUp(r *diagnosis.Result, d *diagnosis.Diagnosis) {
 	}
 	first := &d.Evidence[0]
 	for _, g := range u.byRelevance(r.Unrecognised) {
-		elsewhere := g.Source != first.Source && !g.First.IsZero() && g.First.Sub(first.Time.Time).Abs() <= burstWindow
+		elsewhere := g.Source != first.Source && !g.First.IsZero() && g.First.Sub(first.Time.Time).Abs() <= simultaneousWithin
 		if !elsewhere && !precedes(g.Source, g.Line, g.First, first) || apiError(first.Text) != "" {
 			continue
 		}
@@ -188,7 +195,7 @@ func (u Unmatched) isSymptom(d *diagnosis.Diagnosis) bool {
 
 func precedes(source string, line int, at diagnosis.Time, next *diagnosis.Evidence) bool {
 	untimed := at.IsZero() || next.Time.IsZero()
-	return source == next.Source && line < next.Line && next.Line-line <= burstLines &&
+	return source == next.Source && line < next.Line && next.Line-line <= precedesWithinLines &&
 		(untimed || next.Time.Sub(at.Time) <= precedesWithin)
 }
 
@@ -207,7 +214,7 @@ func (u Unmatched) accompaniesFinding(g *unknownGroup, all []diagnosis.Diagnosis
 		}
 		if g.First.IsZero() || d.First.IsZero() {
 			return slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool {
-				return e.Source == g.Source && max(e.Line-g.Line, g.Line-e.Line) <= burstLines
+				return e.Source == g.Source && max(e.Line-g.Line, g.Line-e.Line) <= precedesWithinLines
 			})
 		}
 		return !g.First.Before(d.First.Add(-relatedWithin)) && !g.First.After(d.Last.Add(relatedWithin))

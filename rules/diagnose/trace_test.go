@@ -1,4 +1,4 @@
-package rules
+package diagnose
 
 import (
 	"fmt"
@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/rules"
 )
 
 var noon = time.Date(2026, 11, 22, 12, 0, 0, 0, time.UTC)
@@ -69,7 +70,7 @@ func formatTrace(x *Explanation) string {
 }
 
 func TestExplain(t *testing.T) {
-	set := loadWithBase(t, explainRules)
+	set := mustLoad(t, explainRules)
 	for _, c := range []struct {
 		name    string
 		matches []*event.Match
@@ -115,12 +116,12 @@ often holds false
 		t.Run(c.name, func(t *testing.T) {
 			cs := &Case{Matches: c.matches, Nodes: []diagnosis.Node{{Name: "n1"}, {Name: "n2"}}}
 			cs.Missing = func(string, time.Time, time.Time) string { return c.missing }
-			if got := formatTrace(set.Explain(cs, "gone")); got != c.want {
+			if got := formatTrace(Explain(set, cs, "gone")); got != c.want {
 				t.Errorf("got:\n%swant:\n%s", got, c.want)
 			}
 		})
 	}
-	if set.Explain(&Case{}, "none") != nil {
+	if Explain(set, &Case{}, "none") != nil {
 		t.Error("an unknown id is explained")
 	}
 }
@@ -128,11 +129,11 @@ often holds false
 func TestFailedConditions_AgreesWithSatisfies(t *testing.T) {
 	s := newSolver(&Case{Nodes: []diagnosis.Node{{Name: "n1", ID: "id1"}}}, 1)
 	a := &solution{nodes: bindings[string]{{"node", "n1"}}, vars: bindings[string]{{"v", "p"}}, named: bindings[*event.Match]{{"first", matchAt("lost", "n1", 0, "peer", "p")}}}
-	for _, st := range []Step{
-		{On: "node"}, {On: "other"}, {NotOn: []string{"node"}}, {Bind: Terms{{"peer", "v"}}}, {Bind: Terms{{"peer", "w"}}},
-		{Where: Terms{{"peer", "p"}}}, {Where: Terms{{"peer", "!"}}}, {Where: Terms{{"peer", "!p"}}},
-		{Where: Terms{{"peer", "$first.peer"}}}, {Where: Terms{{"peer", "$v"}}}, {Where: Terms{{"peer", "~p|q"}}},
-		{Where: Terms{{"peer", ">=3s"}}}, {Where: Terms{{"gone", "x"}}},
+	for _, st := range []rules.Step{
+		{On: "node"}, {On: "other"}, {NotOn: []string{"node"}}, {Bind: rules.Terms{{Name: "peer", Of: "v"}}}, {Bind: rules.Terms{{Name: "peer", Of: "w"}}},
+		{Where: rules.Terms{{Name: "peer", Of: "p"}}}, {Where: rules.Terms{{Name: "peer", Of: "!"}}}, {Where: rules.Terms{{Name: "peer", Of: "!p"}}},
+		{Where: rules.Terms{{Name: "peer", Of: "$first.peer"}}}, {Where: rules.Terms{{Name: "peer", Of: "$v"}}}, {Where: rules.Terms{{Name: "peer", Of: "~p|q"}}},
+		{Where: rules.Terms{{Name: "peer", Of: ">=3s"}}}, {Where: rules.Terms{{Name: "gone", Of: "x"}}},
 	} {
 		for _, m := range []*event.Match{matchAt("lost", "n1", 0, "peer", "p"), matchAt("lost", "n2", 0, "peer", "q"), matchAt("lost", "n1", 0), matchAt("lost", "n1", 0, "peer", "5s")} {
 			if why, fits := s.failedConditions(&st, m, a), s.satisfies(&st, m, a, new([]comparison)); (len(why) == 0) != fits {
@@ -142,25 +143,11 @@ func TestFailedConditions_AgreesWithSatisfies(t *testing.T) {
 	}
 }
 
-func TestInspect_GroupsNearMisses(t *testing.T) {
-	set := loadWithBase(t, `signatures: [{id: one, title: One, category: x, severity: info, when: [{msg: failed to get log, error: not found}], unless: [{func: quiet}]}]`)
-	in := set.Inspect("one")
-	add := func(line int, msg string, fields ...event.Field) {
-		in.Add(&event.Event{Source: "x.log", Line: line, Msg: msg, Text: msg, Fields: fields, Func: ""})
+func mustLoad(t *testing.T, text string) *rules.Set {
+	t.Helper()
+	set, err := rules.Load([]rules.File{{Name: "a.yaml", Text: text}}, nil)
+	if err != nil {
+		t.Fatal(err)
 	}
-	add(1, "failed to get log", event.Field{Key: "error", Value: "log not found"})
-	add(2, "failed to get log", event.Field{Key: "error", Value: "closed"})
-	add(3, "failed to get log", event.Field{Key: "error", Value: "closed"})
-	add(4, "all is well")
-	in.Add(&event.Event{Source: "x.log", Line: 5, Msg: "failed to get log", Func: "quiet", Fields: []event.Field{{Key: "error", Value: "not found"}}})
-	if in.Hits != 1 || len(in.First) != 1 || len(in.Near) != 2 {
-		t.Fatalf("%+v", in)
-	}
-	excepted, near := in.Near[0], in.Near[1]
-	if excepted.Line != 5 || excepted.Unless == "" {
-		t.Errorf("%+v", excepted)
-	}
-	if near.Line != 2 || near.Alike != 2 || len(near.Failed) != 1 || near.Failed[0] != `error contains "not found", but it is "closed"` {
-		t.Errorf("%+v", near)
-	}
+	return set
 }

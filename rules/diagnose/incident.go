@@ -1,4 +1,4 @@
-package rules
+package diagnose
 
 import (
 	"slices"
@@ -26,7 +26,7 @@ type incidentMember struct {
 var subjectCaptures = []string{"address", "peer", "routerId", "linkId", "service", "serviceId"}
 
 // linkIncidents makes each finding that belongs to another's incident a consequence of it. ds must be ranked.
-func (s *Set) linkIncidents(ds []diagnosis.Diagnosis, findings map[string]*findingBuilder) {
+func (s engine) linkIncidents(ds []diagnosis.Diagnosis, findings map[string]*findingBuilder) {
 	var all []*incidentMember
 	for i := range ds {
 		if d := &ds[i]; d.Alarming() && len(d.Occurrences) > 0 {
@@ -49,13 +49,13 @@ func (s *Set) linkIncidents(ds []diagnosis.Diagnosis, findings map[string]*findi
 	}
 }
 
-func (s *Set) newIncidentMember(d *diagnosis.Diagnosis, t *findingBuilder) *incidentMember {
+func (s engine) newIncidentMember(d *diagnosis.Diagnosis, t *findingBuilder) *incidentMember {
 	m := &incidentMember{Diagnosis: d, finding: t}
 	if t == nil {
-		m.needs = s.diagByID[d.ID].Needs
+		m.needs = s.Diagnosis(d.ID).Needs
 		return m
 	}
-	if a := s.operations[t.Attempt]; a != nil {
+	if a := s.Attempt(t.Attempt); a != nil {
 		m.needs = a.Needs
 	}
 	for _, line := range sampleMatches(t.matches) {

@@ -1,4 +1,4 @@
-package rules
+package diagnose
 
 import (
 	"fmt"
@@ -10,6 +10,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/rules"
 )
 
 var episodeRules = strings.NewReplacer(
@@ -77,13 +78,13 @@ func logLines(t *testing.T, specs ...string) []*event.Match {
 	return out
 }
 
-func diagnoseLines(t *testing.T, matches, facts []*event.Match, more ...File) Finding {
+func diagnoseLines(t *testing.T, matches, facts []*event.Match, more ...rules.File) Finding {
 	t.Helper()
-	set, err := Load(append([]File{{Name: "a.yaml", Text: episodeRules}}, more...), nil)
+	set, err := rules.Load(append([]rules.File{{Name: "a.yaml", Text: episodeRules}}, more...), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return set.Diagnose(&Case{Matches: matches, Facts: facts, Nodes: []diagnosis.Node{{Name: "r1"}},
+	return Run(set, &Case{Matches: matches, Facts: facts, Nodes: []diagnosis.Node{{Name: "r1"}},
 		Whose: func(name string) string { return name }})
 }
 
@@ -213,7 +214,7 @@ func TestEpisodes_LegacyConditions(t *testing.T) {
 }
 
 func TestEpisodes_OverridingHarmlessReplacesRetried(t *testing.T) {
-	override := File{Name: "b.yaml", Text: "signatures: [{id: refused, harmless: []}]"}
+	override := rules.File{Name: "b.yaml", Text: "signatures: [{id: refused, harmless: []}]"}
 	f := diagnoseLines(t, logLines(t, "refused 1h", "connected 1h1s", "other 10h"), nil, override)
 	if got, want := describeFindings(f), "refused over 1h-1h0m1s"; got != want {
 		t.Errorf("got %q, want %q", got, want)

@@ -1,15 +1,13 @@
-package rules
+package diagnose
 
 import (
 	"cmp"
-	"fmt"
-	"slices"
-	"strings"
 
 	"zlog/internal/diagnosis"
+	"zlog/rules"
 )
 
-// findReason sets the reason that the finding's lines report. t.all must not be empty.
+// findReason sets the reason that the finding's lines report. t.matches must not be empty.
 func (t *findingBuilder) findReason() {
 	last := t.matches[len(t.matches)-1]
 	t.reason = t.set.ReasonFor(t.Signature, cmp.Or(last.Capture("error"), last.Text))
@@ -23,14 +21,14 @@ func (t *findingBuilder) describe(sv *solver) diagnosis.Diagnosis {
 		value = func(name string) string { return cmp.Or(last.Capture(name), t.stack.Capture(name)) }
 	}
 	node := sv.nodes[last.Node]
-	at := LineContext{Text: last.Text, Kind: node.Kind, Version: node.Version}
+	at := rules.LineContext{Text: last.Text, Kind: node.Kind, Version: node.Version}
 	m := t.set.Describe(t.Signature, t.reason, at, value)
 	d := diagnosis.Diagnosis{
 		ID: t.ID, Title: m.Title, Role: diagnosis.Contributing, Severity: t.Severity, Confidence: diagnosis.Likely,
 		Summary: m.What, Remediation: append([]diagnosis.Step{}, m.Steps...), Confirm: []diagnosis.Confirm{},
 		Explains: []string{}, References: append([]string{}, m.References...), Defect: t.Defect.Known(),
 	}
-	d.Cause, d.Rivals = SplitCauses(m)
+	d.Cause, d.Rivals = rules.SplitCauses(m)
 	if len(m.Steps) == 0 && m.Remedy != "" {
 		d.Remediation = append(d.Remediation, diagnosis.Step{Do: m.Remedy})
 	}
@@ -45,32 +43,4 @@ func (t *findingBuilder) describe(sv *solver) diagnosis.Diagnosis {
 		t.listPossibleBugs(&d)
 	}
 	return d
-}
-
-// SplitCauses returns the cause that the line confirms and the causes that remain possible. If none is confirmed, cause
-// enumerates the most common ones, for outputs that have no room for a list.
-func SplitCauses(m *Meaning) (cause string, rivals []diagnosis.Rival) {
-	rivals = []diagnosis.Rival{}
-	confirmed := slices.IndexFunc(m.Causes, func(c Cause) bool { return c.Confirmed })
-	for i, c := range m.Causes {
-		if i == confirmed {
-			cause = asSentence(c.Cause)
-		} else {
-			rivals = append(rivals, diagnosis.Rival{Cause: capitalize(c.Cause), Tell: c.Check})
-		}
-	}
-	if confirmed >= 0 || len(rivals) == 0 {
-		return cause, rivals
-	}
-	const maxListed = 3
-	cause = diagnosis.PossibleCauses
-	for i, r := range rivals[:min(len(rivals), maxListed)] {
-		cause += fmt.Sprintf(" (%d) %s", i+1, asSentence(r.Cause))
-	}
-	return cause, rivals
-}
-
-// asSentence capitalizes text and ends it with a period.
-func asSentence(text string) string {
-	return capitalize(strings.TrimSuffix(strings.TrimSpace(text), ".")) + "."
 }

@@ -1,4 +1,4 @@
-package rules
+package diagnose
 
 import (
 	"cmp"
@@ -9,6 +9,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/rules"
 )
 
 // A findingBuilder turns the lines of one signature into a finding. Any line that no diagnosis explains is a finding of
@@ -16,11 +17,11 @@ import (
 //
 //	matches ─► most specific signature per line ─► unexplained ─► not harmless ─► occurrences and status ─► finding
 type findingBuilder struct {
-	*Signature
-	set            *Set
+	*rules.Signature
+	set            engine
 	byNode         map[string][]*event.Match
 	matches        []*event.Match // the lines that are problems, in order
-	reason         *Reason
+	reason         *rules.Reason
 	occurrences    [][]diagnosis.Occurrence
 	brief          []episode    // episodes that recovered, and are not part of the finding
 	latest         *problem     // the last problem that consists of several episodes
@@ -30,14 +31,14 @@ type findingBuilder struct {
 	stack          *event.Match // the stack trace that follows the last line, if any
 	controllerSide bool         // a controller's line that explains another program's failure
 
-	cause        *findingBuilder // the finding that causes this symptom
-	confirmedBug *Signature      // a known bug with the same lines that the version has
-	possibleBugs []*Signature    // known bugs with the same lines, if the version is unknown
+	cause        *findingBuilder    // the finding that causes this symptom
+	confirmedBug *rules.Signature   // a known bug with the same lines that the version has
+	possibleBugs []*rules.Signature // known bugs with the same lines, if the version is unknown
 }
 
 // signatureFindings returns the findings that rest on a single signature, most important first, together with their
 // builders by ID. It also returns the brief episodes that are not findings.
-func (s *Set) signatureFindings(sv *solver, found map[string]*diagnosis.Diagnosis) ([]diagnosis.Diagnosis, map[string]*findingBuilder, []episode) {
+func (s engine) signatureFindings(sv *solver, found map[string]*diagnosis.Diagnosis) ([]diagnosis.Diagnosis, map[string]*findingBuilder, []episode) {
 	s.dropNonController(sv, found)
 	says := s.bestSignatures(sv)
 	heads := stackHeaders(sv, says)
@@ -46,12 +47,12 @@ func (s *Set) signatureFindings(sv *solver, found map[string]*diagnosis.Diagnosi
 	var brief []episode
 	var all []*findingBuilder
 	for _, id := range sortedKeys(sv.byID) {
-		sig := s.byID[id]
+		sig := s.Signature(id)
 		if sig == nil || !sig.IsFinding() || found[id] != nil {
 			continue
 		}
 		t := &findingBuilder{Signature: sig, set: s, byNode: map[string][]*event.Match{}}
-		overrides := sig.isConclusiveBug() || s.revealsCause(sig, sv.byID[id], found)
+		overrides := t.isConclusiveBug() || s.revealsCause(sig, sv.byID[id], found)
 		for _, m := range sv.byID[id] {
 			if says[lineOf(m)] == sig && (overrides || !known.explains(m)) {
 				head := heads[lineOf(m)]
@@ -81,7 +82,7 @@ func (s *Set) signatureFindings(sv *solver, found map[string]*diagnosis.Diagnosi
 			d.Role, d.ExplainedBy = diagnosis.Consequence, t.cause.ID
 			i := slices.IndexFunc(out, func(by diagnosis.Diagnosis) bool { return by.ID == t.cause.ID })
 			out[i].Explains = append(out[i].Explains, d.ID)
-			if t.cause.explainsClientFailure(t.Signature) {
+			if explainsClientFailure(t.cause.Signature, t.Signature) {
 				mergeEvidence(&out[i], &d)
 			}
 		}
@@ -96,9 +97,9 @@ func (s *Set) signatureFindings(sv *solver, found map[string]*diagnosis.Diagnosi
 
 // revealsCause reports whether ms, the lines of sig, name the root cause of a diagnosis that only describes its effect,
 // as an expired certificate does for a link that is down.
-func (s *Set) revealsCause(sig *Signature, ms []*event.Match, found map[string]*diagnosis.Diagnosis) bool {
+func (s engine) revealsCause(sig *rules.Signature, ms []*event.Match, found map[string]*diagnosis.Diagnosis) bool {
 	for id := range found {
-		if slices.Contains(s.diagByID[id].Needs, sig.Attempt) {
+		if slices.Contains(s.Diagnosis(id).Needs, sig.Attempt) {
 			t := &findingBuilder{Signature: sig, set: s, matches: ms}
 			t.findReason()
 			return t.isDecisive()
@@ -109,8 +110,7 @@ func (s *Set) revealsCause(sig *Signature, ms []*event.Match, found map[string]*
 
 // isDecisive reports whether the finding's error identifies a root cause, unlike a timeout or a refused connection.
 func (t *findingBuilder) isDecisive() bool {
-	list := t.set.retryDefaults.Decisive
-	return t.reason != nil && !t.Vague && (slices.Contains(list, t.reason.ID) || slices.Contains(list, t.reason.Whose))
+	return t.reason != nil && !t.Vague && t.set.IsDecisive(t.reason)
 }
 
 // coveredByDiagnosis reports whether t is a symptom that a diagnosis of the same nodes already reports, even if that
@@ -120,7 +120,7 @@ func (t *findingBuilder) coveredByDiagnosis(found map[string]*diagnosis.Diagnosi
 		return false
 	}
 	for _, id := range sortedKeys(found) {
-		if t.set.listsAsEvidence(t.set.diagByID[id], t.ID) && !slices.ContainsFunc(t.matches, func(m *event.Match) bool { return !slices.Contains(found[id].Nodes, m.Node) }) {
+		if t.set.listsAsEvidence(t.set.Diagnosis(id), t.ID) && !slices.ContainsFunc(t.matches, func(m *event.Match) bool { return !slices.Contains(found[id].Nodes, m.Node) }) {
 			return true
 		}
 	}
@@ -128,17 +128,17 @@ func (t *findingBuilder) coveredByDiagnosis(found map[string]*diagnosis.Diagnosi
 }
 
 // listsAsEvidence reports whether d, or a diagnosis that it suppresses, lists the signature as evidence.
-func (s *Set) listsAsEvidence(d *Diagnosis, signature string) bool {
+func (s engine) listsAsEvidence(d *rules.Diagnosis, signature string) bool {
 	return slices.Contains(d.Shows, signature) || slices.ContainsFunc(d.Hides, func(hidden string) bool {
-		h := s.diagByID[hidden]
+		h := s.Diagnosis(hidden)
 		return h != nil && slices.Contains(h.Shows, signature)
 	})
 }
 
 // dropNonController removes the diagnoses for controllers that affect only routers or clients.
-func (s *Set) dropNonController(sv *solver, found map[string]*diagnosis.Diagnosis) {
+func (s engine) dropNonController(sv *solver, found map[string]*diagnosis.Diagnosis) {
 	for _, id := range sortedKeys(found) {
-		if s.diagByID[id].Program == "any" || len(found[id].Nodes) == 0 {
+		if s.Diagnosis(id).Program == "any" || len(found[id].Nodes) == 0 {
 			continue
 		}
 		if !slices.ContainsFunc(found[id].Nodes, func(n string) bool {
@@ -155,8 +155,8 @@ func isRootCause(d *diagnosis.Diagnosis) bool {
 	return d.Role == diagnosis.RootCause && d.Severity.Rank() >= diagnosis.Warning.Rank()
 }
 
-// isConclusiveBug reports whether sig is a known bug whose lines have no other cause, whatever else is found.
-func (sig *Signature) isConclusiveBug() bool { return sig.Defect != nil && sig.Defect.IsConclusive() }
+// isConclusiveBug reports whether t is a known bug whose lines have no other cause, whatever else is found.
+func (t *findingBuilder) isConclusiveBug() bool { return t.Defect != nil && t.Defect.IsConclusive() }
 
 // supersede removes the diagnoses that report the finding's lines without naming their cause. "The controller crashed"
 // adds nothing once the cause of the crash is known.
@@ -166,22 +166,13 @@ func (t *findingBuilder) supersede(found map[string]*diagnosis.Diagnosis) {
 		lines[lineOf(m)] = true
 	}
 	for _, id := range sortedKeys(found) {
-		if !t.isConclusiveBug() && !t.set.diagByID[id].Vague {
+		if !t.isConclusiveBug() && !t.set.Diagnosis(id).Vague {
 			continue
 		}
 		if slices.ContainsFunc(found[id].Evidence, func(e diagnosis.Evidence) bool { return lines[lineKey{e.Source, e.Line}] }) {
 			delete(found, id)
 		}
 	}
-}
-
-// IsFinding reports whether a match is reported on its own. Unless the rule says otherwise, that requires at least
-// warning severity, and either texts, frames, or a built-in signature without a harmless-note.
-func (sig *Signature) IsFinding() bool {
-	if sig.Finding != "" {
-		return sig.Finding == Yes
-	}
-	return sig.Severity.Rank() >= diagnosis.Warning.Rank() && (len(sig.Texts)+len(sig.Frames) > 0 || sig.Normal == "" && sig.builtin)
 }
 
 type lineKey struct {
@@ -192,10 +183,10 @@ type lineKey struct {
 func lineOf(m *event.Match) lineKey { return lineKey{m.Source, m.Line} }
 
 // bestSignatures returns the most specific signature of each line.
-func (s *Set) bestSignatures(sv *solver) map[lineKey]*Signature {
-	out := make(map[lineKey]*Signature, len(sv.input.Matches))
+func (s engine) bestSignatures(sv *solver) map[lineKey]*rules.Signature {
+	out := make(map[lineKey]*rules.Signature, len(sv.input.Matches))
 	for _, m := range sv.input.Matches {
-		sig := s.byID[m.Signature]
+		sig := s.Signature(m.Signature)
 		if sig == nil {
 			continue
 		}
@@ -209,8 +200,8 @@ func (s *Set) bestSignatures(sv *solver) map[lineKey]*Signature {
 // stackHeaders returns the line that precedes each recognized stack trace, keyed by the trace's line, and assigns it
 // the trace's signature in says. A recovered panic is logged on a line of its own, which is better evidence than
 // "goroutine 7 [running]:".
-func stackHeaders(sv *solver, says map[lineKey]*Signature) map[lineKey]*event.Match {
-	by := map[lineKey]*Signature{}
+func stackHeaders(sv *solver, says map[lineKey]*rules.Signature) map[lineKey]*event.Match {
+	by := map[lineKey]*rules.Signature{}
 	for _, m := range sv.input.Matches {
 		if at := lineOf(m); strings.HasPrefix(m.Text, "goroutine ") && says[at] != nil && len(says[at].Frames) > 0 {
 			by[lineKey{at.source, at.number - 1}] = says[at]
@@ -241,7 +232,7 @@ func (t *findingBuilder) judge(sv *solver) {
 		}
 		if len(fatal) > 0 {
 			var successes []time.Time
-			if a := t.set.operations[t.Attempt]; a != nil {
+			if a := t.set.Attempt(t.Attempt); a != nil {
 				successes = sv.matchTimes(a.Works, nil)[node]
 			}
 			_, end := sv.logSpan(node)

@@ -1,4 +1,4 @@
-package rules
+package diagnose
 
 import (
 	"cmp"
@@ -54,7 +54,7 @@ func (t *findingBuilder) findCause(all []*findingBuilder) *findingBuilder {
 	if !t.Vague {
 		return nil
 	}
-	if a := t.set.operations[t.Attempt]; a != nil {
+	if a := t.set.Attempt(t.Attempt); a != nil {
 		for _, o := range all {
 			if !o.Vague && slices.Contains(a.Needs, o.Attempt) && !slices.ContainsFunc(t.matches, func(m *event.Match) bool { return !o.activeDuring(m) }) {
 				return o
@@ -64,7 +64,7 @@ func (t *findingBuilder) findCause(all []*findingBuilder) *findingBuilder {
 	for _, o := range all {
 		if !o.Vague && !slices.ContainsFunc(t.matches, func(m *event.Match) bool {
 			return !slices.ContainsFunc(o.matches, func(c *event.Match) bool {
-				return coincideOnNode(m, c) || o.explainsClientFailure(t.Signature) && coincide(m, c)
+				return coincideOnNode(m, c) || explainsClientFailure(o.Signature, t.Signature) && coincide(m, c)
 			})
 		}) {
 			return o

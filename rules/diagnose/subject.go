@@ -1,4 +1,4 @@
-package rules
+package diagnose
 
 import (
 	"slices"
@@ -7,6 +7,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/rules"
 )
 
 // A subject is the node, or pair of nodes, that a diagnosis is about. It groups the solutions for which the same lines
@@ -19,7 +20,7 @@ type subject struct {
 }
 
 // groupBySubject groups the solutions of a diagnosis by subject.
-func (s *solver) groupBySubject(dg *Diagnosis, sols []*solution) []*subject {
+func (s *solver) groupBySubject(dg *rules.Diagnosis, sols []*solution) []*subject {
 	s.resetBudget()
 	known, out := map[string]*subject{}, []*subject(nil)
 	for _, a := range sols {
@@ -44,20 +45,20 @@ func (s *solver) groupBySubject(dg *Diagnosis, sols []*solution) []*subject {
 
 // recoveryStepsFor returns the resolved-by steps that apply to a solution, and a key that is equal for solutions for
 // which those steps select the same lines.
-func (s *solver) recoveryStepsFor(dg *Diagnosis, a *solution) ([]*Step, string) {
-	var steps []*Step
+func (s *solver) recoveryStepsFor(dg *rules.Diagnosis, a *solution) ([]*rules.Step, string) {
+	var steps []*rules.Step
 	var key strings.Builder
 	for i := range dg.Over {
 		st := &dg.Over[i]
 		node, bound := a.nodes.get(st.On)
-		if st.On != "" && !bound || slices.ContainsFunc(st.Where, func(t Term) bool { return !s.resolvesAll(t.Of, a) }) {
+		if st.On != "" && !bound || slices.ContainsFunc(st.Where, func(t rules.Term) bool { return !s.resolvesAll(t.Of, a) }) {
 			key.WriteString("\x00-")
 			continue // the step refers to a node or value that this variant does not bind
 		}
 		steps = append(steps, st)
 		key.WriteString("\x00" + node)
 		for _, t := range st.Where {
-			for _, ref := range References(t.Of) {
+			for _, ref := range rules.References(t.Of) {
 				key.WriteString("\x01" + s.resolve(ref, nil, a))
 			}
 		}
@@ -70,7 +71,7 @@ func (s *solver) recoveryStepsFor(dg *Diagnosis, a *solution) ([]*Step, string) 
 
 // resolvesAll reports whether a solution binds every name in a where condition.
 func (s *solver) resolvesAll(want string, a *solution) bool {
-	for _, ref := range References(want) {
+	for _, ref := range rules.References(want) {
 		if head, _, _ := strings.Cut(ref, "."); head != "self" && s.resolve(ref, nil, a) == "" {
 			return false
 		}
@@ -80,7 +81,7 @@ func (s *solver) resolvesAll(want string, a *solution) bool {
 
 // setObservable determines whether the logs would show the subject's recovery: they contain such lines at other times,
 // and have no gaps after the failure.
-func (s *solver) setObservable(dg *Diagnosis, p *subject) {
+func (s *solver) setObservable(dg *rules.Diagnosis, p *subject) {
 	var last time.Time
 	for _, a := range p.sols {
 		if _, to := a.span(); to.After(last) {
@@ -95,7 +96,7 @@ func (s *solver) setObservable(dg *Diagnosis, p *subject) {
 	if s.input.End != nil {
 		p.end = s.input.End(node)
 	}
-	wrote := slices.ContainsFunc(steps, func(st *Step) bool {
+	wrote := slices.ContainsFunc(steps, func(st *rules.Step) bool {
 		return slices.ContainsFunc(st.See, func(id string) bool {
 			return slices.ContainsFunc(s.byID[id], func(m *event.Match) bool { return node == "" || m.Node == node })
 		})
@@ -124,7 +125,7 @@ func (a *solution) span() (from, to time.Time) {
 func (a *solution) overlaps(o diagnosis.Occurrence) bool { return o.Meets(a.span()) }
 
 // occurrences returns the occurrences of dg for this subject.
-func (p *subject) occurrences(dg *Diagnosis) []diagnosis.Occurrence {
+func (p *subject) occurrences(dg *rules.Diagnosis) []diagnosis.Occurrence {
 	var failures []episode
 	for _, a := range p.sols {
 		from, last := a.span()

@@ -1,4 +1,4 @@
-package rules
+package diagnose
 
 import (
 	"cmp"
@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/event"
+	"zlog/rules"
 )
 
 // A PriorFinding is a finding from an earlier report, to be checked against later logs.
@@ -23,12 +24,13 @@ var recoveredFacts = map[string]string{"fact:came-up": "it starts and goes on ru
 // Recovered returns the lines that show that an earlier finding is resolved, in order, and descriptions of the lines
 // that would show it. A condition that refers to the earlier log, such as the same peer, holds if the earlier report
 // mentions the value.
-func (s *Set) Recovered(c *Case, e Earlier) (lines []*event.Match, words []string) {
+func Recovered(set *rules.Set, c *Case, e Earlier) (lines []*event.Match, words []string) {
+	s := engine{set}
 	sv := newSolver(c, 1)
 	steps := s.recoverySteps(e.ID)
 	for i := range steps {
-		st, of := steps[i], Terms{}
-		st.Where = slices.DeleteFunc(slices.Clone(st.Where), func(t Term) bool {
+		st, of := steps[i], rules.Terms{}
+		st.Where = slices.DeleteFunc(slices.Clone(st.Where), func(t rules.Term) bool {
 			hasReference := strings.ContainsAny(t.Of, "${")
 			if hasReference {
 				of = append(of, t)
@@ -37,13 +39,13 @@ func (s *Set) Recovered(c *Case, e Earlier) (lines []*event.Match, words []strin
 		})
 		for _, m := range sv.candidates(&st, st.See, &solution{}) {
 			if m.At.After(e.Since) && (st.On == "" || slices.Contains(e.Nodes, m.Node)) &&
-				!slices.ContainsFunc(of, func(t Term) bool { return !e.Named(m.Capture(t.Name)) }) {
+				!slices.ContainsFunc(of, func(t rules.Term) bool { return !e.Named(m.Capture(t.Name)) }) {
 				lines = append(lines, m)
 			}
 		}
 		for _, id := range st.See {
 			says := recoveredFacts[id]
-			if sig := s.byID[id]; sig != nil {
+			if sig := s.Signature(id); sig != nil {
 				says = sig.Title
 			}
 			if says != "" && !slices.Contains(words, says) {
@@ -57,12 +59,12 @@ func (s *Set) Recovered(c *Case, e Earlier) (lines []*event.Match, words []strin
 
 // recoverySteps returns the steps that show that a finding is resolved: the resolved-by steps of a diagnosis, or the
 // success signatures of a signature's operation.
-func (s *Set) recoverySteps(id string) []Step {
-	if dg := s.diagByID[id]; dg != nil {
+func (s engine) recoverySteps(id string) []rules.Step {
+	if dg := s.Diagnosis(id); dg != nil {
 		return dg.Over
 	}
-	if sig := s.byID[id]; sig != nil && s.operations[sig.Attempt] != nil && len(s.operations[sig.Attempt].Works) > 0 {
-		return []Step{{See: s.operations[sig.Attempt].Works, On: "node"}}
+	if sig := s.Signature(id); sig != nil && s.Attempt(sig.Attempt) != nil && len(s.Attempt(sig.Attempt).Works) > 0 {
+		return []rules.Step{{See: s.Attempt(sig.Attempt).Works, On: "node"}}
 	}
 	return nil
 }

@@ -1,4 +1,4 @@
-package rules
+package diagnose
 
 import (
 	"slices"
@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/rules"
 )
 
 // When a client or a router fails to do something, the controller often logs the reason:
@@ -18,10 +19,10 @@ import (
 
 // controllerFindings returns findings for controller lines that accompany every occurrence of another program's
 // failure.
-func (s *Set) controllerFindings(sv *solver, all []*findingBuilder, says map[lineKey]*Signature) []*findingBuilder {
+func (s engine) controllerFindings(sv *solver, all []*findingBuilder, says map[lineKey]*rules.Signature) []*findingBuilder {
 	var out []*findingBuilder
 	for _, id := range sortedKeys(sv.byID) {
-		sig := s.byID[id]
+		sig := s.Signature(id)
 		if sig == nil || sig.Vague || sig.Program != string(diagnosis.Controller) || sig.Severity.Rank() < diagnosis.Warning.Rank() ||
 			slices.ContainsFunc(all, func(t *findingBuilder) bool { return t.Signature == sig }) {
 			continue
@@ -29,7 +30,7 @@ func (s *Set) controllerFindings(sv *solver, all []*findingBuilder, says map[lin
 		candidate := &findingBuilder{Signature: sig, set: s, byNode: map[string][]*event.Match{}, controllerSide: true}
 		for _, m := range sv.byID[id] {
 			if says[lineOf(m)] == sig && slices.ContainsFunc(all, func(t *findingBuilder) bool {
-				return t.Vague && sig.explainsClientFailure(t.Signature) && slices.ContainsFunc(t.matches, func(x *event.Match) bool { return coincide(x, m) })
+				return t.Vague && explainsClientFailure(sig, t.Signature) && slices.ContainsFunc(t.matches, func(x *event.Match) bool { return coincide(x, m) })
 			}) {
 				candidate.byNode[m.Node] = append(candidate.byNode[m.Node], m)
 			}
@@ -43,7 +44,7 @@ func (s *Set) controllerFindings(sv *solver, all []*findingBuilder, says map[lin
 
 // explainsClientFailure reports whether sig is a controller's message about the operation that failed in another
 // program's message, or about a more or less specific form of that operation.
-func (sig *Signature) explainsClientFailure(of *Signature) bool {
+func explainsClientFailure(sig, of *rules.Signature) bool {
 	return sig.Program == string(diagnosis.Controller) && of.Program != sig.Program && of.Attempt != "" && sig.Attempt != "" &&
 		(strings.HasPrefix(sig.Attempt, of.Attempt) || strings.HasPrefix(of.Attempt, sig.Attempt))
 }

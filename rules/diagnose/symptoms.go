@@ -1,4 +1,4 @@
-package rules
+package diagnose
 
 import (
 	"cmp"
@@ -7,29 +7,24 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/rules"
 )
-
-// CanBeHarmless reports whether healthy systems log a signature's lines too, for example during a restart.
-func (s *Set) CanBeHarmless(id string) bool {
-	sig := s.byID[id]
-	return sig != nil && (sig.Severity == diagnosis.Info || !sig.IsFinding() || len(s.HarmlessConditions(sig)) > 0 ||
-		s.RetrySettings(sig) != nil)
-}
 
 // Symptoms returns, for each signature, a description of the matches that may be symptoms of a fault although they
 // are no finding by themselves. Of several matches on one line, the most specific describes it.
 //
 // A match is left out if its signature is always harmless, or can only have been dismissed on positive evidence such
 // as a success line.
-func (s *Set) Symptoms(matches []*event.Match) []diagnosis.Diagnosis {
+func Symptoms(set *rules.Set, matches []*event.Match) []diagnosis.Diagnosis {
+	s := engine{set}
 	premises := s.faultPremises()
 	best := map[lineKey]*event.Match{}
 	for _, m := range matches {
-		sig := s.byID[m.Signature]
+		sig := s.Signature(m.Signature)
 		if sig == nil || sig.Defect != nil || !s.isSymptom(sig, m, premises) {
 			continue
 		}
-		if other := best[lineOf(m)]; other == nil || sig.Specificity() > s.byID[other.Signature].Specificity() {
+		if other := best[lineOf(m)]; other == nil || sig.Specificity() > s.Signature(other.Signature).Specificity() {
 			best[lineOf(m)] = m
 		}
 	}
@@ -41,7 +36,7 @@ func (s *Set) Symptoms(matches []*event.Match) []diagnosis.Diagnosis {
 	}
 	var symptoms []diagnosis.Diagnosis
 	for _, id := range sortedKeys(bySignature) {
-		d := s.describeSymptom(s.byID[id], bySignature[id])
+		d := s.describeSymptom(s.Signature(id), bySignature[id])
 		if p := premises[id]; p.required {
 			d.Cause = strings.TrimSpace(d.Cause + " It is also a symptom of " + p.fault.ID + ".")
 		}
@@ -56,7 +51,7 @@ func (s *Set) Symptoms(matches []*event.Match) []diagnosis.Diagnosis {
 	return symptoms
 }
 
-func (s *Set) isSymptom(sig *Signature, m *event.Match, premises map[string]premise) bool {
+func (s engine) isSymptom(sig *rules.Signature, m *event.Match, premises map[string]premise) bool {
 	_, isPremise := premises[sig.ID]
 	switch {
 	case m.Level != event.LevelUnknown && m.Level < event.LevelWarning:
@@ -64,7 +59,7 @@ func (s *Set) isSymptom(sig *Signature, m *event.Match, premises map[string]prem
 	case sig.Severity == diagnosis.Info:
 		return isPremise && m.Level != event.LevelUnknown
 	case sig.IsFinding() && !isPremise:
-		return slices.ContainsFunc(s.HarmlessConditions(sig), func(c Circumstance) bool {
+		return slices.ContainsFunc(s.HarmlessConditions(sig), func(c rules.Circumstance) bool {
 			return c.Times > 0 && c.In.Duration == 0 || len(c.Without) > 0
 		})
 	}
@@ -73,7 +68,7 @@ func (s *Set) isSymptom(sig *Signature, m *event.Match, premises map[string]prem
 
 // premise is the role of a signature in the diagnosis of a fault.
 type premise struct {
-	fault    *Diagnosis
+	fault    *rules.Diagnosis
 	required bool // the diagnosis depends on the signature, rather than only accounting for it
 }
 
@@ -86,7 +81,7 @@ func (p premise) weight() int {
 }
 
 // faultPremises returns the most significant role of each signature that the diagnosis of some fault uses.
-func (s *Set) faultPremises() map[string]premise {
+func (s engine) faultPremises() map[string]premise {
 	premises := map[string]premise{}
 	add := func(ids []string, p premise) {
 		for _, id := range ids {
@@ -110,9 +105,9 @@ func (s *Set) faultPremises() map[string]premise {
 }
 
 // describeSymptom returns what the matches of one signature mean. Cause says when they are harmless.
-func (s *Set) describeSymptom(sig *Signature, matches []*event.Match) diagnosis.Diagnosis {
+func (s engine) describeSymptom(sig *rules.Signature, matches []*event.Match) diagnosis.Diagnosis {
 	first, last := matches[0], matches[len(matches)-1]
-	meaning := s.Describe(sig, nil, LineContext{set: s, Text: last.Text}, last.Capture)
+	meaning := s.Describe(sig, nil, rules.LineContext{Text: last.Text}, last.Capture)
 	d := diagnosis.Diagnosis{
 		ID: sig.ID, Title: meaning.Title, Summary: meaning.What, Cause: sig.Normal,
 		Role: diagnosis.Contributing, Severity: sig.Severity, Confidence: diagnosis.Possible,

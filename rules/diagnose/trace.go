@@ -1,4 +1,4 @@
-package rules
+package diagnose
 
 import (
 	"fmt"
@@ -8,17 +8,18 @@ import (
 
 	"zlog/internal/event"
 	"zlog/internal/textutil"
+	"zlog/rules"
 )
 
 // A Trace shows, step by step, why each variant of a diagnosis does or does not hold.
 type Explanation struct {
-	Diagnosis *Diagnosis
+	Diagnosis *rules.Diagnosis
 	Ways      []SeenWay
 }
 
 // A VariantTrace is the result of evaluating one variant.
 type SeenWay struct {
-	Way    *Way
+	Way    *rules.Way
 	Number int
 	Holds  bool
 	Steps  []StepReport
@@ -26,7 +27,7 @@ type SeenWay struct {
 
 // A StepTrace is the result of evaluating one step of a variant.
 type StepReport struct {
-	Step   *Step
+	Step   *rules.Step
 	State  State
 	By     []*event.Match // the matches that satisfy the step or, for an absent step, violate it
 	Why    string         // why the step failed, if Misses is empty
@@ -58,8 +59,9 @@ const (
 )
 
 // Explain traces the evaluation of the diagnosis with the given ID. It returns nil if there is no such diagnosis.
-func (s *Set) Explain(c *Case, id string) *Explanation {
-	dg := s.diagByID[id]
+func Explain(set *rules.Set, c *Case, id string) *Explanation {
+	s := engine{set}
+	dg := s.Diagnosis(id)
 	if dg == nil {
 		return nil
 	}
@@ -72,7 +74,7 @@ func (s *Set) Explain(c *Case, id string) *Explanation {
 	return out
 }
 
-func (s *solver) traceVariant(v *Way, number int) SeenWay {
+func (s *solver) traceVariant(v *rules.Way, number int) SeenWay {
 	s.deepest, s.deepestStep = nil, -1
 	sols, _ := s.solve(v)
 	gaveUp := len(sols) == 0 && s.exhausted()
@@ -115,7 +117,7 @@ func (s *solver) recordProgress(i int, a *solution) {
 }
 
 // closestPartial returns, of the partial solutions that came furthest, the one that comes closest to satisfying st.
-func (s *solver) closestPartial(st *Step) *solution {
+func (s *solver) closestPartial(st *rules.Step) *solution {
 	best, fewest := s.deepest[0], -1
 	for _, a := range s.deepest {
 		if ms := s.nearMisses(st, a); len(ms) > 0 && (fewest < 0 || len(ms[0].Why) < fewest) {
@@ -181,7 +183,7 @@ func allFacts(ids []string) bool {
 
 // nearMisses returns the matches of the step's signatures that fail its conditions: those with the fewest failures
 // first, then the closest in time.
-func (s *solver) nearMisses(st *Step, a *solution) []Miss {
+func (s *solver) nearMisses(st *rules.Step, a *solution) []Miss {
 	type far struct {
 		Miss
 		off time.Duration
@@ -225,7 +227,7 @@ func (s *solver) nearMisses(st *Step, a *solution) []Miss {
 }
 
 // failedConditions describes each condition of st, other than time, that m fails. It must agree with satisfies.
-func (s *solver) failedConditions(st *Step, m *event.Match, a *solution) []string {
+func (s *solver) failedConditions(st *rules.Step, m *event.Match, a *solution) []string {
 	var why []string
 	if n, bound := a.nodes.get(st.On); st.On != "" && bound && n != m.Node {
 		why = append(why, fmt.Sprintf("on %s, but %s is %s", m.Node, st.On, n))
@@ -249,8 +251,8 @@ func (s *solver) failedConditions(st *Step, m *event.Match, a *solution) []strin
 		if x := s.parseComparison(want, m, a); x.holds(got) {
 			continue
 		}
-		text := Asks(want)
-		for _, ref := range References(want) {
+		text := rules.Asks(want)
+		for _, ref := range rules.References(want) {
 			text += fmt.Sprintf(" (%s is %q)", ref, s.resolve(ref, m, a))
 		}
 		if got == "" {
@@ -265,7 +267,7 @@ func (s *solver) failedConditions(st *Step, m *event.Match, a *solution) []strin
 // formatOffset formats a duration, rounded for display.
 func formatOffset(d time.Duration) string {
 	if d > time.Second {
-		return Span{d.Round(100 * time.Millisecond)}.String()
+		return rules.Span{Duration: d.Round(100 * time.Millisecond)}.String()
 	}
 	return d.Round(time.Millisecond).String()
 }

@@ -1,4 +1,4 @@
-package rules
+package diagnose
 
 import (
 	"testing"
@@ -6,11 +6,12 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/rules"
 )
 
 // A diagnosis suppresses others on the nodes that log or are named in its lines, including their other processes.
 func TestSuppress_OnlyOnInvolvedNodes(t *testing.T) {
-	set, err := Load([]File{{Name: "a.yaml", Text: `
+	set, err := rules.Load([]rules.File{{Name: "a.yaml", Text: `
 signatures:
   - {id: full, title: Full, category: site, severity: error, when: [{msg: disk full}], capture: {peer: peer}}
   - {id: slow, title: Slow, category: site, severity: error, when: [{msg: too slow}]}
@@ -37,7 +38,7 @@ diagnoses:
 		{"on a node that it speaks of", "ctrl2", line("full", "ctrl1", event.Field{Key: "peer", Value: "b"}), 1},
 		{"on another", "ctrl2", line("full", "ctrl1"), 2},
 	} {
-		f := set.Diagnose(&Case{Matches: []*event.Match{x.full, line("slow", x.slow)}, Nodes: nodes, Whose: whose})
+		f := Run(set, &Case{Matches: []*event.Match{x.full, line("slow", x.slow)}, Nodes: nodes, Whose: whose})
 		if len(f.Diagnoses) != x.want {
 			t.Errorf("%s: %d diagnoses, want %d", x.name, len(f.Diagnoses), x.want)
 		}

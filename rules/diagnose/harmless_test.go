@@ -1,4 +1,4 @@
-package rules
+package diagnose
 
 import (
 	"testing"
@@ -6,11 +6,12 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/rules"
 )
 
 // A pasted line without a timestamp is as serious next to a long log from the same node as it is alone.
 func TestHarmless_UntimedLineIsNotBrief(t *testing.T) {
-	set, err := Load([]File{{Name: "a.yaml", Text: `
+	set, err := rules.Load([]rules.File{{Name: "a.yaml", Text: `
 signatures:
   - {id: refused, title: Refused, category: site, severity: error, finding: true, when: [{msg: refused}], harmless: [{lasts: 1m}]}
   - {id: beat, title: Beat, category: site, severity: info, when: [{msg: beat}]}
@@ -29,7 +30,7 @@ signatures:
 			at := noon.Add(time.Duration(hour) * time.Hour)
 			matches = append(matches, &event.Match{Signature: "beat", Source: "a.log", Line: 10 + hour, Node: "ctrl1", At: at, LastAt: at, Count: 1})
 		}
-		f := set.Diagnose(&Case{Matches: matches, Nodes: []diagnosis.Node{{Name: "ctrl1"}}, Whose: func(string) string { return "" }})
+		f := Run(set, &Case{Matches: matches, Nodes: []diagnosis.Node{{Name: "ctrl1"}}, Whose: func(string) string { return "" }})
 		if len(f.Diagnoses) != x.want {
 			t.Errorf("%s: %d findings, want %d", x.name, len(f.Diagnoses), x.want)
 		}
@@ -38,7 +39,7 @@ signatures:
 
 // A log that was reduced to warnings and errors has no success lines, so a long silence has to show recovery.
 func TestHarmless_SilenceEndsEpisodeInWarningsOnlyLog(t *testing.T) {
-	set, err := Load([]File{{Name: "a.yaml", Text: `
+	set, err := rules.Load([]rules.File{{Name: "a.yaml", Text: `
 attempts:
   - {attempt: connect, cannot: cannot connect, works: [connected]}
 signatures:
@@ -70,7 +71,7 @@ signatures:
 		for _, m := range x.minutes {
 			matches = append(matches, line("refused", m))
 		}
-		f := set.Diagnose(&Case{Matches: matches, Nodes: []diagnosis.Node{{Name: "r1"}}, Whose: func(string) string { return "" }, Loud: x.loud})
+		f := Run(set, &Case{Matches: matches, Nodes: []diagnosis.Node{{Name: "r1"}}, Whose: func(string) string { return "" }, Loud: x.loud})
 		if len(f.Diagnoses) != x.want {
 			t.Errorf("%s: %d findings, want %d", x.name, len(f.Diagnoses), x.want)
 		}

@@ -1,4 +1,4 @@
-package rules
+package diagnose
 
 import (
 	"slices"
@@ -7,6 +7,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/rules"
 )
 
 // Input is what diagnoses are derived from: the matches and facts of one cluster, in order on a common clock, its
@@ -50,7 +51,7 @@ type solver struct {
 	expected   *expectations
 	nodes      map[string]diagnosis.Node
 	variants   int // total of all diagnoses
-	variant    *Way
+	variant    *rules.Way
 	found      []*solution
 	shareLimit int                              // len(found) at which the current start is exhausted
 	tries      int                              // remaining budget
@@ -106,7 +107,7 @@ func groupBySignature(lists ...[]*event.Match) map[string][]*event.Match {
 }
 
 // solve returns the solutions of a variant, and the reasons why any part of the search was inconclusive.
-func (s *solver) solve(v *Way) ([]*solution, []string) {
+func (s *solver) solve(v *rules.Way) ([]*solution, []string) {
 	s.variant, s.found, s.missing, s.shareLimit = v, nil, nil, maxSolutions
 	s.resetBudget()
 	s.search(0, &solution{variant: v})
@@ -144,7 +145,7 @@ func (s *solver) search(i int, a *solution) {
 	saved := a.checkpoint()
 	var alike []*event.Match // interchangeable matches, which form a single solution
 	last := i > 0 && i == len(s.variant.Steps)-1
-	together := last && !st.bindsNewName(a)
+	together := last && !bindsNewName(st, a)
 	try := func(m *event.Match) bool {
 		// Once the share of solutions is nearly used up, the remaining matches of one node form a single solution.
 		overflow := last && len(s.found) >= s.shareLimit-1 && len(st.Bind) == 0
@@ -171,7 +172,7 @@ func (s *solver) search(i int, a *solution) {
 		s.searchAbsent(i, st, a)
 	case len(st.Maybe) > 0:
 		ms := s.candidates(st, st.Maybe, a)
-		s.search(i+1, a.extend(&Step{As: st.As}, sampleMatches(ms)...))
+		s.search(i+1, a.extend(&rules.Step{As: st.As}, sampleMatches(ms)...))
 		a.restore(saved)
 	case st.Times > 1 || st.Nodes > 1:
 		groups := s.frequentGroups(st, a)
@@ -201,7 +202,7 @@ func (s *solver) search(i int, a *solution) {
 }
 
 // bindsNewName reports whether st binds a name that would distinguish its matches in the solution a.
-func (st *Step) bindsNewName(a *solution) bool {
+func bindsNewName(st *rules.Step, a *solution) bool {
 	_, bound := a.nodes.get(st.On)
 	return st.As != "" || len(st.Bind) > 0 || st.On != "" && !bound
 }
@@ -213,7 +214,7 @@ func (s *solver) limitShare(n int) {
 }
 
 // countMatches returns the number of matches of the step's signatures.
-func (s *solver) countMatches(st *Step) int {
+func (s *solver) countMatches(st *rules.Step) int {
 	n := 0
 	for _, id := range st.See {
 		n += len(s.byID[id])
@@ -231,7 +232,7 @@ func sampleMatches(ms []*event.Match) []*event.Match {
 
 // searchAbsent continues the search if no match violates the absent step st and the logs are complete enough to show
 // that.
-func (s *solver) searchAbsent(i int, st *Step, a *solution) {
+func (s *solver) searchAbsent(i int, st *rules.Step, a *solution) {
 	some := false
 	s.eachCandidate(st, st.No, a, func(*event.Match) bool {
 		some = true
@@ -255,7 +256,7 @@ func (s *solver) searchAbsent(i int, st *Step, a *solution) {
 const timeSlack = time.Minute
 
 // window returns the period that a step applies to. A zero time means no bound.
-func (s *solver) window(st *Step, a *solution) (from, to time.Time) {
+func (s *solver) window(st *rules.Step, a *solution) (from, to time.Time) {
 	if of, has := a.named.get(st.Within.Of); has {
 		from, to = of.At.Add(st.Within.From.Duration), of.At.Add(st.Within.To.Duration)
 	}
@@ -272,7 +273,7 @@ func (s *solver) window(st *Step, a *solution) (from, to time.Time) {
 }
 
 // candidates returns the matches of the given signatures that satisfy a step, in time order.
-func (s *solver) candidates(st *Step, ids []string, a *solution) []*event.Match {
+func (s *solver) candidates(st *rules.Step, ids []string, a *solution) []*event.Match {
 	var out []*event.Match
 	s.eachCandidate(st, ids, a, func(m *event.Match) bool {
 		out = append(out, m)
@@ -285,7 +286,7 @@ func (s *solver) candidates(st *Step, ids []string, a *solution) []*event.Match 
 }
 
 // eachCandidate calls yield for each candidate, one signature after another, until yield returns false.
-func (s *solver) eachCandidate(st *Step, ids []string, a *solution, yield func(*event.Match) bool) {
+func (s *solver) eachCandidate(st *rules.Step, ids []string, a *solution, yield func(*event.Match) bool) {
 	from, to := s.window(st, a)
 	before, _ := a.named.get(st.Within.Of)
 	if st.Within.From.Duration <= 0 {
@@ -336,7 +337,7 @@ func (s *solver) firstEndingAfter(id string, list []*event.Match, until time.Tim
 
 // satisfies reports whether m meets the conditions of st other than time. where caches the parsed comparisons between
 // calls.
-func (s *solver) satisfies(st *Step, m *event.Match, a *solution, where *[]comparison) bool {
+func (s *solver) satisfies(st *rules.Step, m *event.Match, a *solution, where *[]comparison) bool {
 	if st.On != "" {
 		if n, bound := a.nodes.get(st.On); bound && n != m.Node {
 			return false
@@ -370,7 +371,7 @@ func (s *solver) satisfies(st *Step, m *event.Match, a *solution, where *[]compa
 
 // frequentGroups returns the runs of matches that satisfy Times, In and Nodes. Matches are counted separately for each
 // node, if the step has At, and for each value that it binds.
-func (s *solver) frequentGroups(st *Step, a *solution) [][]*event.Match {
+func (s *solver) frequentGroups(st *rules.Step, a *solution) [][]*event.Match {
 	all := s.candidates(st, st.See, a)
 	groups := map[string][]*event.Match{}
 	var order []string
@@ -396,7 +397,7 @@ func (s *solver) frequentGroups(st *Step, a *solution) [][]*event.Match {
 
 // denseRuns returns the maximal runs in which every match lies in a window of length st.In with enough matches and
 // nodes. If st.In is zero, it uses splitAtPauses. The matches must be in time order.
-func denseRuns(ms []*event.Match, st *Step) [][]*event.Match {
+func denseRuns(ms []*event.Match, st *rules.Step) [][]*event.Match {
 	if st.In.Duration == 0 {
 		return splitAtPauses(ms, st)
 	}
@@ -430,7 +431,7 @@ func denseRuns(ms []*event.Match, st *Step) [][]*event.Match {
 }
 
 // splitAtPauses splits the matches at long pauses. It returns nil unless they have enough lines and nodes in total.
-func splitAtPauses(ms []*event.Match, st *Step) [][]*event.Match {
+func splitAtPauses(ms []*event.Match, st *rules.Step) [][]*event.Match {
 	count, nodes := 0, map[string]bool{}
 	var out [][]*event.Match
 	begin, last := 0, time.Time{}
@@ -449,13 +450,4 @@ func splitAtPauses(ms []*event.Match, st *Step) [][]*event.Match {
 		return nil
 	}
 	return append(out, ms[begin:])
-}
-
-func sortedKeys[V any](m map[string]V) []string {
-	keys := make([]string, 0, len(m))
-	for k := range m {
-		keys = append(keys, k)
-	}
-	sort.Strings(keys)
-	return keys
 }

@@ -1,4 +1,4 @@
-package rules
+package diagnose
 
 import (
 	"strconv"
@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"zlog/internal/event"
+	"zlog/rules"
 )
 
 // A comparison is a parsed where condition: an optional operator and the operand, with references resolved.
@@ -25,7 +26,7 @@ func (s *solver) parseComparison(want string, m *event.Match, a *solution) compa
 	if ref, ok := strings.CutPrefix(x.want, "$"); ok {
 		x.want = s.resolve(ref, m, a)
 	} else if strings.Contains(x.want, "{") {
-		x.want = replacePlaceholders(x.want, func(_, name, _ string) string { return s.resolve(name, m, a) })
+		x.want = rules.Substitute(x.want, func(name string) string { return s.resolve(name, m, a) })
 	} else {
 		x.list = true
 		return x

@@ -1,4 +1,4 @@
-package rules
+package diagnose
 
 import (
 	"cmp"
@@ -6,17 +6,18 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/textutil"
+	"zlog/rules"
 )
 
 // fillHeadline fills in the headline that suits the variant and status of d. It returns "" if the rule has none or a
 // value is unknown, so that the title is shown instead. {duration} is how long a resolved problem lasted.
-func (dg *Diagnosis) fillHeadline(variant *Way, d *diagnosis.Diagnosis, value Value) string {
+func fillHeadline(dg *rules.Diagnosis, variant *rules.Way, d *diagnosis.Diagnosis, value rules.Value) string {
 	template := dg.Headline
 	if d.Status == diagnosis.Over {
 		template = dg.Resolved
 	}
 	complete := true
-	headline := replacePlaceholders(cmp.Or(variant.Headline, template), func(_, name, _ string) string {
+	headline := rules.Substitute(cmp.Or(variant.Headline, template), func(name string) string {
 		v := value.First(name)
 		if name == "duration" && d.Until.After(d.From.Time) {
 			v = textutil.Duration(d.Until.Sub(d.From.Time))

@@ -1,7 +1,20 @@
-package rules
+// Package diagnose correlates the matches of signatures into diagnoses.
+//
+// Run works in four stages:
+//
+//  1. The solver finds the matches and facts that satisfy each diagnosis rule (solve.go), and assembles them into
+//     diagnoses (assemble.go).
+//  2. Lines that no diagnosis explains become findings of their own (finding.go), unless they are harmless
+//     (harmless.go).
+//  3. Episodes determine when each problem started and whether it is over (episode.go, retry.go).
+//  4. Findings are ranked and linked into incidents, with the cause first (ordering.go, incident.go).
+//
+// The package does not read files, parse logs or consult the clock.
+package diagnose
 
 import (
 	"cmp"
+	"maps"
 	"runtime"
 	"slices"
 	"strings"
@@ -11,7 +24,11 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/rules"
 )
+
+// An engine evaluates the rules of a set. It has no state of its own; that of one run is in a solver.
+type engine struct{ *rules.Set }
 
 // Result is the outcome of Run.
 type Finding struct {
@@ -22,7 +39,8 @@ type Finding struct {
 }
 
 // Run returns every diagnosis that the input supports, with its role assigned, in report order.
-func (s *Set) Diagnose(c *Case) Finding {
+func Run(set *rules.Set, c *Case) Finding {
+	s := engine{set}
 	sv := newSolver(c, s.variantCount())
 	var f Finding
 	evals := s.evaluateAll(sv)
@@ -57,7 +75,7 @@ func (s *Set) Diagnose(c *Case) Finding {
 
 // An evaluation is the result of evaluating one diagnosis rule.
 type evaluation struct {
-	dg       *Diagnosis
+	dg       *rules.Diagnosis
 	subjects []*subject // empty if no variant holds
 	missing  []string   // why the rule could not be assessed, if no variant holds
 }
@@ -68,7 +86,7 @@ func (a *evaluation) solutions() []*solution {
 	for _, p := range a.subjects {
 		out = append(out, p.sols...)
 	}
-	order := map[*Way]int{}
+	order := map[*rules.Way]int{}
 	for i := range a.dg.When {
 		order[&a.dg.When[i]] = i
 	}
@@ -181,7 +199,7 @@ func (a *evaluation) removeSolutions(times []diagnosis.Occurrence, nodes map[str
 }
 
 // linkConsequences makes a diagnosis the consequence of another that explains it and covers all of its occurrences.
-func (s *Set) linkConsequences(found map[string]*diagnosis.Diagnosis) {
+func (s engine) linkConsequences(found map[string]*diagnosis.Diagnosis) {
 	for _, dg := range s.Diagnoses {
 		d := found[dg.ID]
 		if d == nil || d.Role == diagnosis.Transient && dg.Retried != nil {
@@ -211,7 +229,7 @@ func coversOccurrences(d, e *diagnosis.Diagnosis) bool {
 }
 
 // variantCount returns the total number of variants of all diagnoses.
-func (s *Set) variantCount() int {
+func (s engine) variantCount() int {
 	n := 0
 	for _, dg := range s.Diagnoses {
 		n += len(dg.When)
@@ -220,7 +238,7 @@ func (s *Set) variantCount() int {
 }
 
 // evaluateAll evaluates every diagnosis rule. The rules are independent, so it does so in parallel.
-func (s *Set) evaluateAll(sv *solver) []*evaluation {
+func (s engine) evaluateAll(sv *solver) []*evaluation {
 	out := make([]*evaluation, len(s.Diagnoses))
 	var taken atomic.Int64
 	work := func(sv *solver) {
@@ -240,7 +258,7 @@ func (s *Set) evaluateAll(sv *solver) []*evaluation {
 // maxSolvers limits the goroutines of evaluateAll. A few rules take most of the time, so more would not help.
 const maxSolvers = 4
 
-func (s *Set) evaluate(sv *solver, dg *Diagnosis) *evaluation {
+func (s engine) evaluate(sv *solver, dg *rules.Diagnosis) *evaluation {
 	out := &evaluation{dg: dg}
 	var sols []*solution
 	missing := map[string]bool{}
@@ -259,4 +277,11 @@ func (s *Set) evaluate(sv *solver, dg *Diagnosis) *evaluation {
 	}
 	out.subjects = sv.groupBySubject(dg, sols)
 	return out
+}
+
+// sortedKeys returns the keys of m in order. The result is never nil, so that it encodes as a JSON array.
+func sortedKeys[V any](m map[string]V) []string {
+	keys := slices.AppendSeq(make([]string, 0, len(m)), maps.Keys(m))
+	slices.Sort(keys)
+	return keys
 }

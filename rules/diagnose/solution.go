@@ -1,14 +1,15 @@
-package rules
+package diagnose
 
 import (
 	"slices"
 
 	"zlog/internal/event"
+	"zlog/rules"
 )
 
 // A solution is one choice of nodes and matches for which all steps of a variant hold.
 type solution struct {
-	variant  *Way
+	variant  *rules.Way
 	nodes    bindings[string] // node names by variable
 	vars     bindings[string]
 	named    bindings[*event.Match]
@@ -52,7 +53,7 @@ func (a *solution) node(variable string) string {
 
 // extend binds matches to a step. Most choices fail at the next step, so the search extends a single solution,
 // backtracks with restore, and clones only complete solutions.
-func (a *solution) extend(st *Step, ms ...*event.Match) *solution {
+func (a *solution) extend(st *rules.Step, ms ...*event.Match) *solution {
 	if len(ms) > 0 {
 		a.evidence = append(a.evidence, ms...)
 		if len(st.See) > 0 {

@@ -1,4 +1,4 @@
-package rules
+package diagnose
 
 import (
 	"slices"
@@ -8,10 +8,11 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/rules"
 )
 
 // assemble combines the solutions of all variants of a rule into one diagnosis.
-func (s *Set) assemble(sv *solver, a *evaluation) *diagnosis.Diagnosis {
+func (s engine) assemble(sv *solver, a *evaluation) *diagnosis.Diagnosis {
 	dg := a.dg
 	d := &diagnosis.Diagnosis{ID: dg.ID, Title: dg.Title, Cause: strings.TrimSpace(dg.Cause), Prevention: strings.TrimSpace(dg.Prevention),
 		Nodes: []string{}, Remediation: []diagnosis.Step{}, Confirm: []diagnosis.Confirm{}, Rivals: append([]diagnosis.Rival{}, dg.Rivals.Get()...),
@@ -119,7 +120,7 @@ func (s *solver) blamedNodes(sols []*solution) []string {
 
 // addEvidence sets the evidence of d: the lines that satisfied its steps, the lines that show recovery, and the
 // supporting lines that its rule lists.
-func (s *Set) addEvidence(sv *solver, d *diagnosis.Diagnosis, a *evaluation, sols []*solution) {
+func (s engine) addEvidence(sv *solver, d *diagnosis.Diagnosis, a *evaluation, sols []*solution) {
 	var required, recoveries, supporting []*event.Match
 	for _, x := range sols {
 		for _, m := range x.evidence {
@@ -177,14 +178,14 @@ func (s *solver) mayConcern(m *event.Match, nodes []string) bool {
 }
 
 // fillText fills in the headline, summary, cause and steps of d.
-func (s *Set) fillText(sv *solver, d *diagnosis.Diagnosis, dg *Diagnosis, best *solution) {
+func (s engine) fillText(sv *solver, d *diagnosis.Diagnosis, dg *rules.Diagnosis, best *solution) {
 	summary := dg.Summary
 	if best.variant.Summary != "" {
 		summary = best.variant.Summary
 	}
 	value := sv.placeholderValues(best, d)
-	d.Summary, d.Cause = Fill(summary, value), Fill(d.Cause, value)
-	d.Headline = dg.fillHeadline(best.variant, d, value)
+	d.Summary, d.Cause = rules.Fill(summary, value), rules.Fill(d.Cause, value)
+	d.Headline = fillHeadline(dg, best.variant, d, value)
 	steps := dg.Remedy.Get()
 	if after := dg.AfterRecovery.Get(); len(after) > 0 && d.Status == diagnosis.Over {
 		steps, d.AfterRecovery = after, true
@@ -196,15 +197,15 @@ func (s *Set) fillText(sv *solver, d *diagnosis.Diagnosis, dg *Diagnosis, best *
 	}
 	for _, c := range dg.Confirm.Get() {
 		var ok bool
-		if c.Command, ok = FillCommand(c.Command, value); ok {
-			c.Expect = Fill(c.Expect, value)
+		if c.Command, ok = rules.FillCommand(c.Command, value); ok {
+			c.Expect = rules.Fill(c.Expect, value)
 			d.Confirm = append(d.Confirm, c)
 		}
 	}
 }
 
 // placeholderValues returns the values that the text of d may refer to.
-func (s *solver) placeholderValues(a *solution, d *diagnosis.Diagnosis) Value {
+func (s *solver) placeholderValues(a *solution, d *diagnosis.Diagnosis) rules.Value {
 	return func(name string) string {
 		switch name {
 		case "nodes":
@@ -258,7 +259,7 @@ func (s *solver) peerProperty(name string, a *solution) string {
 
 // appliesToNodes reports whether one of the nodes runs a version in the given range.
 func appliesToNodes(versions string, nodes []string, sv *solver) bool {
-	r, ok := ParseRange(versions)
+	r, ok := rules.ParseRange(versions)
 	if versions == "" || !ok || len(nodes) == 0 {
 		return true
 	}

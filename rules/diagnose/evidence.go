@@ -1,4 +1,4 @@
-package rules
+package diagnose
 
 import (
 	"cmp"
@@ -59,7 +59,7 @@ const (
 )
 
 // buildEvidence converts lists of matches to evidence. Earlier lists take precedence if there is too much.
-func (s *Set) buildEvidence(lists ...[]*event.Match) []diagnosis.Evidence {
+func (s engine) buildEvidence(lists ...[]*event.Match) []diagnosis.Evidence {
 	out := []diagnosis.Evidence{}
 	seen := lineSet{}
 	type kind struct{ signature, node string }
@@ -84,7 +84,7 @@ func (s *Set) buildEvidence(lists ...[]*event.Match) []diagnosis.Evidence {
 			}
 			e := diagnosis.Evidence{Source: m.Source, Line: m.Line, Time: diagnosis.Time{Time: m.Time}, Node: m.Node, Signature: m.Signature,
 				Text: m.Text, Count: m.Count, Last: diagnosis.Time{Time: m.Last}}
-			if sig := s.byID[m.Signature]; sig != nil {
+			if sig := s.Signature(m.Signature); sig != nil {
 				e.Says = sig.Title
 			}
 			if n > maxSimilarLines && m == g[2] { // the third line stands for those omitted
@@ -100,10 +100,10 @@ func (s *Set) buildEvidence(lists ...[]*event.Match) []diagnosis.Evidence {
 }
 
 // summarizeSignatures counts the matches of each signature and records which diagnosis explains them.
-func (s *Set) summarizeSignatures(sv *solver, found map[string]*diagnosis.Diagnosis) []diagnosis.Signature {
+func (s engine) summarizeSignatures(sv *solver, found map[string]*diagnosis.Diagnosis) []diagnosis.Signature {
 	by := map[string]*diagnosis.Signature{}
 	for id, ms := range sv.byID {
-		sig := s.byID[id]
+		sig := s.Signature(id)
 		if sig == nil {
 			continue // a fact
 		}
@@ -126,7 +126,7 @@ func (s *Set) summarizeSignatures(sv *solver, found map[string]*diagnosis.Diagno
 				t.ExplainedBy = id
 			}
 		}
-		for _, sig := range s.diagByID[id].Shows {
+		for _, sig := range s.Diagnosis(id).Shows {
 			if t := by[sig]; t != nil && t.ExplainedBy == "" {
 				t.ExplainedBy = id
 			}

@@ -1,4 +1,4 @@
-package rules
+package diagnose
 
 import (
 	"slices"
@@ -46,11 +46,11 @@ func (a attribution) add(k similarityKey, d *diagnosis.Diagnosis) {
 }
 
 // buildAttribution returns the lines that the diagnoses in found explain.
-func (s *solver) buildAttribution(set *Set, found map[string]*diagnosis.Diagnosis) attribution {
+func (s *solver) buildAttribution(set engine, found map[string]*diagnosis.Diagnosis) attribution {
 	a := attribution{map[lineKey]*diagnosis.Diagnosis{}, map[similarityKey][]*diagnosis.Diagnosis{}}
 	counts := map[*diagnosis.Diagnosis]bool{} // a symptom leaves its lines to findings that name a cause
 	for id, d := range found {
-		counts[d] = !set.diagByID[id].Vague
+		counts[d] = !set.Diagnosis(id).Vague
 	}
 	for at, d := range s.attributed {
 		if counts[d] {
@@ -64,7 +64,7 @@ func (s *solver) buildAttribution(set *Set, found map[string]*diagnosis.Diagnosi
 		for _, e := range d.Evidence {
 			a.add(similarityKey{e.Signature, e.Node, anyAddress}, d)
 		}
-		for _, sig := range set.diagByID[id].Shows {
+		for _, sig := range set.Diagnosis(id).Shows {
 			a.add(similarityKey{sig, anyNode, anyAddress}, d)
 		}
 	}

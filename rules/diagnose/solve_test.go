@@ -1,4 +1,4 @@
-package rules
+package diagnose
 
 import (
 	"math/rand/v2"
@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"zlog/internal/event"
+	"zlog/rules"
 )
 
 // Of two folded runs, the one that starts first may end last.
@@ -19,7 +20,7 @@ func TestCandidates_IncludesLongRunThatStartedEarlier(t *testing.T) {
 	begin := &event.Match{Signature: "begin", At: at(5), LastAt: at(5), Line: 4}
 	s := newSolver(&Case{Matches: []*event.Match{long, short, begin, late}}, 1)
 	a := &solution{named: bindings[*event.Match]{{"begin", begin}}}
-	got := s.candidates(&Step{After: "begin"}, []string{"s"}, a)
+	got := s.candidates(&rules.Step{After: "begin"}, []string{"s"}, a)
 	if len(got) != 2 || got[0] != long || got[1] != late {
 		t.Errorf("%d candidates", len(got))
 	}
@@ -32,15 +33,15 @@ func TestSolve_StopsAtSearchLimit(t *testing.T) {
 	for i := range 8 {
 		ms = append(ms, &event.Match{Signature: "s", Node: string(rune('a' + i%2)), At: minute(i), LastAt: minute(i), Line: i, Count: 1})
 	}
-	late := Step{See: []string{"s"}, Within: Window{Of: "first", From: Span{time.Hour}, To: Span{2 * time.Hour}}}
-	for name, st := range map[string]Step{
+	late := rules.Step{See: []string{"s"}, Within: rules.Window{Of: "first", From: rules.Span{Duration: time.Hour}, To: rules.Span{Duration: 2 * time.Hour}}}
+	for name, st := range map[string]rules.Step{
 		"matches":            {See: []string{"s"}, As: "first"},
 		"groups of matches":  {See: []string{"s"}, As: "first", Times: 2},
 		"groups on nodes":    {See: []string{"s"}, As: "first", Times: 2},
 		"matches, with more": {See: []string{"s"}, As: "first", NotOn: []string{"nobody"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			v := &Way{}
+			v := &rules.Way{}
 			for i := range 40 {
 				if st.Times > 1 && name == "groups on nodes" {
 					st.On = "n" + strings.Repeat("x", i) // a new variable for each step
@@ -72,7 +73,7 @@ func TestSolver_VariantsShareBudget(t *testing.T) {
 
 // The sliding window must agree with testing a window from every match and merging those that overlap.
 func TestDenseRuns_AgreesWithNaiveSearch(t *testing.T) {
-	slow := func(ms []*event.Match, st *Step) [][]*event.Match {
+	slow := func(ms []*event.Match, st *rules.Step) [][]*event.Match {
 		var out [][]*event.Match
 		begin, until := 0, 0
 		for i := range ms {
@@ -100,7 +101,7 @@ func TestDenseRuns_AgreesWithNaiveSearch(t *testing.T) {
 			at = at.Add(time.Duration(r.IntN(4)) * time.Second)
 			ms = append(ms, &event.Match{At: at, Node: string(rune('a' + r.IntN(4))), Count: 1 + r.IntN(3)})
 		}
-		st := &Step{Times: 1 + r.IntN(8), Nodes: r.IntN(4), In: Span{time.Duration(1+r.IntN(6)) * time.Second}}
+		st := &rules.Step{Times: 1 + r.IntN(8), Nodes: r.IntN(4), In: rules.Span{Duration: time.Duration(1+r.IntN(6)) * time.Second}}
 		got, want := denseRuns(ms, st), slow(ms, st)
 		if !slices.EqualFunc(got, want, slices.Equal) {
 			t.Fatalf("of %d matches %d stretches, want %d: %+v", len(ms), len(got), len(want), st)
@@ -124,7 +125,7 @@ func TestCandidates_FoldedRunIsNotItsOwnRecurrence(t *testing.T) {
 	}
 	folded := &event.Match{Signature: "s", At: at(0), LastAt: at(300), Line: 1}
 	next := &event.Match{Signature: "s", At: at(5), LastAt: at(5), Line: 2}
-	st := &Step{See: []string{"s"}, Within: Window{Of: "one", From: Span{2 * time.Minute}, To: Span{20 * time.Minute}}}
+	st := &rules.Step{See: []string{"s"}, Within: rules.Window{Of: "one", From: rules.Span{Duration: 2 * time.Minute}, To: rules.Span{Duration: 20 * time.Minute}}}
 	s := newSolver(&Case{Matches: []*event.Match{folded, next}}, 1)
 	a := &solution{named: bindings[*event.Match]{{"one", folded}}}
 	if got := s.candidates(st, st.See, a); len(got) != 1 || got[0] != next {
