@@ -9,6 +9,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"zlog/internal/event"
+	"zlog/internal/multimatch"
 )
 
 // Draft returns a rule file with a signature for the record e. Its constant text becomes the condition and its fields
@@ -19,15 +20,15 @@ func Draft(e *event.Event, line, other string) ([]byte, error) {
 	if v, ok := e.Field("error"); ok {
 		err = longestConstant(firstLine(v))
 	}
-	if len(msg) < minLiteral && len(err) < minLiteral {
+	if len(msg) < multimatch.MinLiteral && len(err) < multimatch.MinLiteral {
 		return nil, fmt.Errorf("%q has no constant text to match", firstLine(e.Msg))
 	}
 	id := draftID(msg + " " + err)
 	when := mappingNode()
-	if len(msg) >= minLiteral {
+	if len(msg) >= multimatch.MinLiteral {
 		addPair(when, "msg", stringNode(msg, false))
 	}
-	if len(err) >= minLiteral {
+	if len(err) >= multimatch.MinLiteral {
 		addPair(when, "error", stringNode(err, false))
 	}
 	when.Style = yaml.FlowStyle

@@ -7,6 +7,8 @@ import (
 	"sort"
 	"strconv"
 	"strings"
+
+	"zlog/internal/multimatch"
 )
 
 // Drift searches Go source for the literals of signatures, to find messages that upstream has changed or removed.
@@ -15,7 +17,7 @@ import (
 // of a format string such as "dialing peer %s: %w".
 type Drift struct {
 	found   []Traced
-	finder  *recordFinder // of the literals in found
+	finder  *multimatch.RecordFinder // of the literals in found
 	modules map[string]bool
 }
 
@@ -54,13 +56,13 @@ func (s *Set) NewDrift() *Drift {
 	for _, l := range s.Literals() {
 		d.found = append(d.found, Traced{Literal: l, State: TraceGone, Places: []Place{}})
 	}
-	var ls []literal
+	var ls []multimatch.Literal
 	for i := range d.found {
-		if text := d.found[i].Text; len(text) >= minLiteral {
-			ls = append(ls, literal{text, i})
+		if text := d.found[i].Text; len(text) >= multimatch.MinLiteral {
+			ls = append(ls, multimatch.Literal{Text: text, Owner: i})
 		}
 	}
-	d.finder = newRecordFinder(ls)
+	d.finder = multimatch.NewRecordFinder(ls)
 	return d
 }
 
@@ -81,7 +83,7 @@ func (d *Drift) Add(name string, src []byte) error {
 			return true
 		}
 		text, ok := stringConstant(e, inside)
-		if ok && len(text) >= minLiteral {
+		if ok && len(text) >= multimatch.MinLiteral {
 			d.searchString(text, Place{name, fset.Position(e.Pos()).Line})
 		}
 		return true
@@ -117,8 +119,8 @@ func stringConstant(e ast.Expr, inside map[ast.Node]bool) (string, bool) {
 var formatVerb = lazyRegexp(`%[-+# 0]*(?:\d+|\*)?(?:\.(?:\d+|\*)?)?(?:\[\d+\])?[a-zA-Z]`)
 
 func (d *Drift) searchString(text string, at Place) {
-	for _, h := range d.finder.find(text, nil) {
-		t := &d.found[h.owner]
+	for _, h := range d.finder.Find(text, nil) {
+		t := &d.found[h.Owner]
 		if t.State == TraceForm {
 			t.Places = t.Places[:0]
 		}

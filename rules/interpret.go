@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"zlog/internal/event"
+	"zlog/internal/multimatch"
 )
 
 // Interpretation is what can be said about a pasted line, a fragment of one, a phrase or an error code.
@@ -140,7 +141,7 @@ func (s *Set) startingWith(prefix string) (found *Signature) {
 // candidates returns the rules whose messages contain a phrase as whole words. An error code is also sought in the
 // rules' explanations, since many codes appear only in events and API responses. Ordinary causes precede known bugs.
 func (s *Set) candidates(phrase string) []Candidate {
-	if len(phrase) < minLiteral {
+	if len(phrase) < multimatch.MinLiteral {
 		return nil
 	}
 	words, isCode := []string{strings.ToLower(phrase)}, errorCode().MatchString(phrase)

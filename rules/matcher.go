@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"zlog/internal/event"
+	"zlog/internal/multimatch"
 )
 
 // Match returns a match for every signature that e matches, in rule order. The caller may keep the matches, but they
@@ -20,7 +21,7 @@ func (s *Set) Match(e *event.Event) []*event.Match {
 // A Matcher matches a stream of events, reusing its memory. It is not safe for concurrent use.
 type Matcher struct {
 	set        *Set
-	found      []hit
+	found      []multimatch.Hit
 	candidates []int
 	bugs       []textMatch
 	matches    []event.Match
@@ -195,17 +196,17 @@ type alternative struct {
 func (m *Matcher) findCandidates(e *event.Event) []int {
 	m.candidates, m.found = m.candidates[:0], m.found[:0]
 	if mayAlarm(e) {
-		m.found = m.set.short.find(e.Text, m.found)
+		m.found = m.set.short.Find(e.Text, m.found)
 	}
 	if e.Marked {
 		for _, i := range e.Marks {
 			m.addCandidate(i)
 		}
 	} else {
-		m.found = m.set.finder().find(e.Text, m.found)
+		m.found = m.set.finder().Find(e.Text, m.found)
 	}
 	for _, h := range m.found {
-		m.addCandidate(h.owner)
+		m.addCandidate(h.Owner)
 	}
 	return m.candidates
 }
@@ -328,7 +329,7 @@ func (t *Test) mark() event.Mark {
 		return m
 	}
 	m.Begins = (of.Op == OpIs || of.Op == OpPrefix) && run == of.Text && isWord(run[0]) && byteClasses[run[0]]&classDigit == 0
-	if besides, by := t.longestLiteral(of); by != nil && by.Field != "program" && len(besides) >= minLiteral {
+	if besides, by := t.longestLiteral(of); by != nil && by.Field != "program" && len(besides) >= multimatch.MinLiteral {
 		m.Besides = besides
 	}
 	return m

@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/multimatch"
 )
 
 // A signature's texts are the format strings of the messages that it explains. Of all that fit a record, the most
@@ -18,8 +19,8 @@ import (
 
 // messageIndex finds the texts and stack frames of all signatures.
 type messageIndex struct {
-	texts  *recordFinder
-	frames *recordFinder
+	texts  *multimatch.RecordFinder
+	frames *multimatch.RecordFinder
 	all    []messageRef
 }
 
@@ -49,10 +50,10 @@ const minEmbeddedText = 14
 // newMessageIndex indexes the texts and frames of the signatures.
 func newMessageIndex(sigs []*Signature) *messageIndex {
 	s := &messageIndex{}
-	var texts, frames []literal
-	add := func(to *[]literal, by messageRef, text string) {
-		if len(text) >= minLiteral {
-			*to = append(*to, literal{text, len(s.all)})
+	var texts, frames []multimatch.Literal
+	add := func(to *[]multimatch.Literal, by messageRef, text string) {
+		if len(text) >= multimatch.MinLiteral {
+			*to = append(*to, multimatch.Literal{Text: text, Owner: len(s.all)})
 			s.all = append(s.all, by)
 		}
 	}
@@ -70,7 +71,7 @@ func newMessageIndex(sigs []*Signature) *messageIndex {
 			}
 		}
 	}
-	s.texts, s.frames = newRecordFinder(texts), newRecordFinder(frames)
+	s.texts, s.frames = multimatch.NewRecordFinder(texts), multimatch.NewRecordFinder(frames)
 	return s
 }
 
@@ -87,11 +88,8 @@ func longestUnescapedOf(texts []string) (longest string) {
 // storeAnchors stores each text's anchor in the text, so that loading the compiled pack need not choose it again.
 func (s *Set) storeAnchors() {
 	all := s.messages()
-	for _, b := range all.texts.all {
-		all.all[b.owner].text.anchor = b.text[b.at : b.at+anchorSize]
-	}
-	for _, l := range all.texts.short.texts {
-		all.all[l.owner].text.anchor = l.text
+	for _, a := range all.texts.Anchors() {
+		all.all[a.Owner].text.anchor = a.Text
 	}
 }
 
@@ -178,9 +176,9 @@ func (m *Matcher) selectText(e *event.Event) textSelector {
 		}
 	}
 	if hasStack(e.Text) {
-		m.found = m.set.messages().frames.find(e.Text, m.found[:0])
+		m.found = m.set.messages().frames.Find(e.Text, m.found[:0])
 		for _, h := range m.found {
-			x.consider(m.pattern(h.owner), "", -1)
+			x.consider(m.pattern(h.Owner), "", -1)
 		}
 	}
 	m.bugs = x.bugs
@@ -190,9 +188,9 @@ func (m *Matcher) selectText(e *event.Event) textSelector {
 // messagesIn returns the patterns that occur in value. The result is valid until the next call.
 func (m *Matcher) messagesIn(value string) []*messagePattern {
 	m.present = m.present[:0]
-	m.found = m.set.messages().texts.find(value, m.found[:0])
+	m.found = m.set.messages().texts.Find(value, m.found[:0])
 	for _, h := range m.found {
-		if st := m.pattern(h.owner); containsParts(value, st.parts, st.short) {
+		if st := m.pattern(h.Owner); containsParts(value, st.parts, st.short) {
 			m.present = append(m.present, st)
 		}
 	}
@@ -304,11 +302,13 @@ func hasCrashHeader(text string) bool {
 }
 
 // stackMarkers finds the strings of which every Go stack trace contains at least one.
-var stackMarkers = newSmallFinder([]literal{{text: "panic: "}, {text: "fatal error: "}, {text: "goroutine "}})
+var stackMarkers = multimatch.NewSmallFinder([]multimatch.Literal{
+	{Text: "panic: "}, {Text: "fatal error: "}, {Text: "goroutine "},
+})
 
 func hasStack(text string) bool {
-	var room [8]hit
-	return strings.HasPrefix(text, "#") || len(stackMarkers.find(text, room[:0])) > 0 // "#" starts a C backtrace
+	var room [8]multimatch.Hit
+	return strings.HasPrefix(text, "#") || len(stackMarkers.Find(text, room[:0])) > 0 // "#" starts a C backtrace
 }
 
 // matchesStack reports whether text is a stack trace with the frames and panic value of a known crash. It ignores major

@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/internal/multimatch"
 )
 
 // Filter returns the parser's prefilter, which is safe for concurrent use. For each signature literal in a block of raw
@@ -17,25 +18,25 @@ import (
 // The alarms texts are marked with event.AlarmMark. Once enough returns true for a source, signatures with one of the
 // effects get weak marks too, because the cluster history keeps no more of their lines.
 func (s *Set) Filter(alarms []string, enough func(source string) bool, effects ...effect.Effect) func(source string, block []byte, marks []event.Mark) []event.Mark {
-	var finder *blockFinder
+	var finder *multimatch.BlockFinder
 	var all []event.Mark
 	var once sync.Once // builds finder and all on first use
-	scratch := sync.Pool{New: func() any { return new([]hit) }}
+	scratch := sync.Pool{New: func() any { return new([]multimatch.Hit) }}
 	limited := make([]bool, len(s.alternatives)) // by alternative: it has one of the effects
 	for i, w := range s.alternatives {
 		limited[i] = slices.Contains(effects, s.Signatures[w.signature].Effect)
 	}
-	const parts = scanParts // bucketed by part, marks come out nearly in block order
+	const parts = multimatch.ScanParts // bucketed by part, marks come out nearly in block order
 	return func(source string, block []byte, marks []event.Mark) []event.Mark {
 		once.Do(func() { finder, all = s.newPrefilter(alarms) })
 		saturated := enough != nil && enough(source)
-		hits := scratch.Get().(*[]hit)
+		hits := scratch.Get().(*[]multimatch.Hit)
 		defer scratch.Put(hits)
-		found := finder.find(block, (*hits)[:0])
+		found := finder.Find(block, (*hits)[:0])
 		*hits = found
 		var at [parts + 1]int // where each part's marks start
 		for _, h := range found {
-			at[h.at*parts/len(block)+1]++
+			at[h.At*parts/len(block)+1]++
 		}
 		at[0] = len(marks)
 		for i := range parts {
@@ -43,10 +44,10 @@ func (s *Set) Filter(alarms []string, enough func(source string) bool, effects .
 		}
 		marks = slices.Grow(marks, len(found))[:at[parts]]
 		for _, h := range found {
-			m := all[h.owner]
-			m.At = h.at
+			m := all[h.Owner]
+			m.At = h.At
 			m.Weak = m.Weak || saturated && m.Of != event.AlarmMark && limited[m.Of]
-			part := h.at * parts / len(block)
+			part := h.At * parts / len(block)
 			marks[at[part]] = m
 			at[part]++
 		}
@@ -55,20 +56,20 @@ func (s *Set) Filter(alarms []string, enough func(source string) bool, effects .
 }
 
 // newPrefilter returns a finder for the signatures' literals and for alarms, and the mark for each of them.
-func (s *Set) newPrefilter(alarms []string) (*blockFinder, []event.Mark) {
+func (s *Set) newPrefilter(alarms []string) (*multimatch.BlockFinder, []event.Mark) {
 	ls, all := slices.Clone(s.literals), slices.Clone(s.marks)
 	for _, text := range alarms {
-		ls = append(ls, literal{text, len(all)})
+		ls = append(ls, multimatch.Literal{Text: text, Owner: len(all)})
 		all = append(all, event.Mark{Of: event.AlarmMark})
 	}
-	return newBlockFinder(ls, s.sampleGrams()), all
+	return multimatch.NewBlockFinder(ls, s.sampleGrams()), all
 }
 
 // sampleGrams counts the four-byte sequences in the signatures' samples, which resemble ordinary log lines.
-func (s *Set) sampleGrams() *gramCounts {
-	c := new(gramCounts)
+func (s *Set) sampleGrams() *multimatch.GramCounts {
+	c := new(multimatch.GramCounts)
 	for _, sig := range s.Signatures {
-		countGrams(c, sig.Lines.data) // the JSON encoding is close enough
+		multimatch.CountGrams(c, sig.Lines.data) // the JSON encoding is close enough
 	}
 	return c
 }

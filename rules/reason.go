@@ -3,6 +3,8 @@ package rules
 import (
 	"strings"
 	"sync"
+
+	"zlog/internal/multimatch"
 )
 
 // Reason is an underlying error that can make any operation fail. It is matched in a record's error or message.
@@ -50,7 +52,7 @@ func (c Cause) String() string {
 
 // reasonIndex finds the reasons that occur in a text.
 type reasonIndex struct {
-	finder *recordFinder
+	finder *multimatch.RecordFinder
 	all    []reasonText
 	tiny   []int // texts such as EOF, which are too short for the finder
 }
@@ -64,7 +66,7 @@ type reasonText struct {
 
 func newReasonIndex(list []*Reason) *reasonIndex {
 	r := &reasonIndex{}
-	var ls []literal
+	var ls []multimatch.Literal
 	for _, one := range list {
 		for _, t := range one.Texts {
 			low := Text{Text: strings.ToLower(t.Text)}
@@ -75,15 +77,15 @@ func newReasonIndex(list []*Reason) *reasonIndex {
 					longest = p
 				}
 			}
-			if len(longest) >= minLiteral {
-				ls = append(ls, literal{longest, len(r.all)})
+			if len(longest) >= multimatch.MinLiteral {
+				ls = append(ls, multimatch.Literal{Text: longest, Owner: len(r.all)})
 			} else {
 				r.tiny = append(r.tiny, len(r.all))
 			}
 			r.all = append(r.all, x)
 		}
 	}
-	r.finder = newRecordFinder(ls)
+	r.finder = multimatch.NewRecordFinder(ls)
 	return r
 }
 
@@ -99,8 +101,8 @@ func (s *Set) findReason(text string) (reason *Reason, from, to int) {
 	low := strings.ToLower(text)
 	r := s.reasons()
 	owners := r.tiny
-	for _, h := range r.finder.find(low, nil) {
-		owners = append(owners[:len(owners):len(owners)], h.owner)
+	for _, h := range r.finder.Find(low, nil) {
+		owners = append(owners[:len(owners):len(owners)], h.Owner)
 	}
 	var best *reasonText
 	for _, i := range owners {

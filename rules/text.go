@@ -6,6 +6,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"zlog/internal/event"
+	"zlog/internal/multimatch"
 )
 
 // Text is a message as it appears in a program's source: a format string with verbs such as %s for the variable parts.
@@ -29,11 +30,11 @@ func (t *Text) readNode(d *decoder, n *yaml.Node) {
 		type plain Text
 		d.read(n, (*plain)(t))
 	}
-	if t.literalLen() < minLiteral && !t.End {
-		d.fail(n, "text %q has fewer than %d literal characters", t.Text, minLiteral)
+	if t.literalLen() < multimatch.MinLiteral && !t.End {
+		d.fail(n, "text %q has fewer than %d literal characters", t.Text, multimatch.MinLiteral)
 	}
-	if l := len(t.condition().literal()); t.belowWarning() && l < minLongLiteral {
-		d.fail(n, "text %q: at level %s, a text needs %d consecutive literal characters", t.Text, t.Level, minLongLiteral)
+	if l := len(t.condition().literal()); t.belowWarning() && l < multimatch.MinLongLiteral {
+		d.fail(n, "text %q: at level %s, a text needs %d consecutive literal characters", t.Text, t.Level, multimatch.MinLongLiteral)
 	}
 	if t.Level != "" && event.ParseLevel(t.Level).String() != t.Level {
 		d.fail(n, "text %q: invalid level %q", t.Text, t.Level)
@@ -50,7 +51,7 @@ func (t *Text) belowWarning() bool {
 func (t *Text) condition() *Test {
 	out := &Test{}
 	for _, p := range t.parts() {
-		if p = strings.TrimSpace(p); len(p) >= minLiteral {
+		if p = strings.TrimSpace(p); len(p) >= multimatch.MinLiteral {
 			f := FieldTest{Field: "msg", Text: p}
 			f.prepare()
 			out.Fields = append(out.Fields, f)

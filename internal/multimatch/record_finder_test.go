@@ -1,4 +1,4 @@
-package rules
+package multimatch
 
 import (
 	"math/rand/v2"
@@ -18,23 +18,23 @@ func TestRecordFinder_AgreesWithContains(t *testing.T) {
 		return b.String()
 	}
 	for range 300 {
-		var ls []literal
+		var ls []Literal
 		for i := range 1 + r.IntN(40) {
-			ls = append(ls, literal{letters(4 + r.IntN(12)), i})
+			ls = append(ls, Literal{letters(4 + r.IntN(12)), i})
 		}
-		text := letters(r.IntN(80)) + ls[0].text + letters(r.IntN(5))
+		text := letters(r.IntN(80)) + ls[0].Text + letters(r.IntN(5))
 		var want []int
 		for _, l := range ls {
-			if strings.Contains(text, l.text) {
-				want = append(want, l.owner)
+			if strings.Contains(text, l.Text) {
+				want = append(want, l.Owner)
 			}
 		}
 		var got []int
-		for _, h := range newRecordFinder(ls).find(text, nil) {
-			if !strings.HasPrefix(text[h.at:], ls[h.owner].text) {
-				t.Fatalf("%q is not at %d of %q", ls[h.owner].text, h.at, text)
+		for _, h := range NewRecordFinder(ls).Find(text, nil) {
+			if !strings.HasPrefix(text[h.At:], ls[h.Owner].Text) {
+				t.Fatalf("%q is not at %d of %q", ls[h.Owner].Text, h.At, text)
 			}
-			got = append(got, h.owner)
+			got = append(got, h.Owner)
 		}
 		slices.Sort(got)
 		if got = slices.Compact(got); !slices.Equal(got, want) {

@@ -1,4 +1,4 @@
-package rules
+package multimatch
 
 import (
 	"cmp"
@@ -7,29 +7,29 @@ import (
 	"slices"
 )
 
-// A blockFinder finds many literals in a large block of bytes, using Wu and Manber's algorithm (TR-94-17, 1994) on
+// A BlockFinder finds many literals in a large block of bytes, using Wu and Manber's algorithm (TR-94-17, 1994) on
 // four-byte sequences. Long and short literals have separate tables, so that a few short ones do not slow down the
 // rest.
 //
-// A blockFinder is immutable and safe for concurrent use.
-type blockFinder struct {
+// A BlockFinder is immutable and safe for concurrent use.
+type BlockFinder struct {
 	long, short *wuManber
 }
 
-// A literal is a string to search for, with the index of whatever it belongs to.
-type literal struct {
-	text  string
-	owner int
+// A Literal is a string to search for, with the index of whatever it belongs to.
+type Literal struct {
+	Text  string
+	Owner int
 }
 
-// A hit is the offset at which a literal starts, with the literal's owner.
-type hit struct{ at, owner int }
+// A Hit is the offset at which a literal starts, with the literal's owner.
+type Hit struct{ At, Owner int }
 
-// gramCounts counts how often each four-byte sequence occurs in ordinary log lines, indexed by its hash.
-type gramCounts [1 << hashBits]uint16
+// GramCounts counts how often each four-byte sequence occurs in ordinary log lines, indexed by its hash.
+type GramCounts [1 << hashBits]uint16
 
-// countGrams adds the four-byte sequences of lines to c.
-func countGrams[T string | []byte](c *gramCounts, lines T) {
+// CountGrams adds the four-byte sequences of lines to c.
+func CountGrams[T string | []byte](c *GramCounts, lines T) {
 	for end := 4; end <= len(lines); end++ {
 		if n := &c[hash4(load4(lines, end))]; *n < math.MaxUint16 {
 			*n++
@@ -37,27 +37,27 @@ func countGrams[T string | []byte](c *gramCounts, lines T) {
 	}
 }
 
-// minLongLiteral is the length from which a literal goes into the long table.
-const minLongLiteral = 12
+// MinLongLiteral is the length from which a literal goes into the long table.
+const MinLongLiteral = 12
 
-// minLiteral is the length of the shortest literal that can be searched for.
-const minLiteral = 4
+// MinLiteral is the length of the shortest literal that can be searched for.
+const MinLiteral = 4
 
-// newBlockFinder returns a finder for ls. It uses lines, which may be nil, to choose the rarest part of each literal.
-func newBlockFinder(ls []literal, lines *gramCounts) *blockFinder {
-	var long, short []literal
+// NewBlockFinder returns a finder for ls. It uses lines, which may be nil, to choose the rarest part of each literal.
+func NewBlockFinder(ls []Literal, lines *GramCounts) *BlockFinder {
+	var long, short []Literal
 	for _, l := range ls {
-		if len(l.text) >= minLongLiteral {
+		if len(l.Text) >= MinLongLiteral {
 			long = append(long, l)
 		} else {
 			short = append(short, l)
 		}
 	}
-	return &blockFinder{newWuManber(long, lines), newWuManber(short, lines)}
+	return &BlockFinder{newWuManber(long, lines), newWuManber(short, lines)}
 }
 
-// find appends every occurrence of every literal to out, in no particular order.
-func (f *blockFinder) find(block []byte, out []hit) []hit {
+// Find appends every occurrence of every literal to out, in no particular order.
+func (f *BlockFinder) Find(block []byte, out []Hit) []Hit {
 	return f.short.find(block, f.long.find(block, out))
 }
 
@@ -74,7 +74,7 @@ type wuManber struct {
 	slots int                        // number of tag bits that select a slot
 	start []int32                    // slot i is all[start[i]:start[i+1]]
 	all   []window                   // ordered by slot
-	texts []literal                  // parallel to all
+	texts []Literal                  // parallel to all
 }
 
 // A window is the offset and hash of the part of a literal that the search looks for. It is kept small so that all
@@ -101,32 +101,32 @@ const (
 
 func hash4(v uint32) uint32 { return v * 0x9E3779B1 >> (32 - hashBits) }
 
-func newWuManber(ls []literal, lines *gramCounts) *wuManber {
+func newWuManber(ls []Literal, lines *GramCounts) *wuManber {
 	if len(ls) == 0 {
 		return nil
 	}
 	w := &wuManber{m: math.MaxUint8, shift: new([1 << hashBits]uint8), tags: new([1 << tagBits / 64]uint64)}
 	for _, l := range ls {
-		w.m = min(w.m, len(l.text))
+		w.m = min(w.m, len(l.Text))
 	}
 	for i := range w.shift {
 		w.shift[i] = uint8(w.m - 3)
 	}
-	order := make([]*literal, len(ls))
+	order := make([]*Literal, len(ls))
 	for i := range ls {
 		order[i] = &ls[i]
 	}
-	slices.SortStableFunc(order, func(a, b *literal) int { return cmp.Compare(len(a.text), len(b.text)) })
+	slices.SortStableFunc(order, func(a, b *Literal) int { return cmp.Compare(len(a.Text), len(b.Text)) })
 	w.slots = bits.Len(uint(len(ls)))
 	w.start = make([]int32, 1<<w.slots+2)
 	windows := make([]window, len(ls))
 	for i, l := range order {
-		at := w.cheapestWindow(l.text, lines)
+		at := w.cheapestWindow(l.Text, lines)
 		for end := 4; end <= w.m; end++ {
-			h := hash4(load4(l.text, at+end))
+			h := hash4(load4(l.Text, at+end))
 			w.shift[h] = min(w.shift[h], uint8(w.m-end))
 		}
-		tag := windowTag(l.text, at+w.m, w.m)
+		tag := windowTag(l.Text, at+w.m, w.m)
 		windows[i] = window{tag, int32(at)}
 		bit := tag >> (64 - tagBits)
 		w.tags[bit/64] |= 1 << (bit % 64)
@@ -135,7 +135,7 @@ func newWuManber(ls []literal, lines *gramCounts) *wuManber {
 	for i := range w.start[1:] {
 		w.start[i+1] += w.start[i]
 	}
-	w.all, w.texts = make([]window, len(ls)), make([]literal, len(ls))
+	w.all, w.texts = make([]window, len(ls)), make([]Literal, len(ls))
 	for i, l := range order { // start[slot+1] is the slot's insertion point, and finally its end
 		next := &w.start[w.slot(windows[i].tag)+1]
 		w.all[*next], w.texts[*next] = windows[i], *l
@@ -152,7 +152,7 @@ func (w *wuManber) slot(tag uint64) int {
 // cheapestWindow returns the offset of the window in text that slows the search of ordinary lines the least. Each
 // four-byte sequence costs its frequency times the shift that it takes away. The last one costs most, since it causes a
 // stop.
-func (w *wuManber) cheapestWindow(text string, lines *gramCounts) int {
+func (w *wuManber) cheapestWindow(text string, lines *GramCounts) int {
 	best, minCost := 0, -1
 	for at := 0; lines != nil && at+w.m <= len(text); at++ {
 		cost := 0
@@ -185,23 +185,24 @@ func load8[T string | []byte](b T, end int) uint64 {
 	return uint64(load4(b, end-4)) | uint64(load4(b, end))<<32
 }
 
-// A block is scanned in scanParts interleaved parts. Up to maxStops stops are buffered before they are compared.
 const (
-	scanParts = 6
-	maxStops  = 1 << 10
+	// ScanParts is the number of equal parts of a block that a BlockFinder scans in an interleaved way.
+	ScanParts = 6
+	// maxStops is the number of stops that are buffered before they are compared.
+	maxStops = 1 << 10
 )
 
 // find appends every occurrence of a literal in b to out. It alternates between collecting stops and comparing them.
-func (w *wuManber) find(b []byte, out []hit) []hit {
+func (w *wuManber) find(b []byte, out []Hit) []Hit {
 	const minInterleaved = 4 << 10 // smaller blocks are not worth interleaving
 	if w == nil || len(b) < minInterleaved || len(b) > math.MaxInt32 {
 		return scanRange(w, b, 0, len(b), out)
 	}
-	var ends, last [scanParts]int
+	var ends, last [ScanParts]int
 	for i := range ends {
-		ends[i], last[i] = i*len(b)/scanParts, (i+1)*len(b)/scanParts-1
+		ends[i], last[i] = i*len(b)/ScanParts, (i+1)*len(b)/ScanParts-1
 	}
-	ends[0], last[scanParts-1] = w.m, len(b)
+	ends[0], last[ScanParts-1] = w.m, len(b)
 	var stops [maxStops]int32
 	for {
 		n := w.scan(b, &ends, &last, &stops)
@@ -221,10 +222,10 @@ func (w *wuManber) find(b []byte, out []hit) []hit {
 // scan advances one window in each part of b and records where they stop, until a part is nearly done or stops is full.
 // Each table lookup depends on the previous one, so interleaving the parts lets the CPU overlap their latencies. The
 // parts are disjoint ranges of window ends, so no stop is missed or recorded twice.
-func (w *wuManber) scan(b []byte, ends, last *[scanParts]int, stops *[maxStops]int32) (n int) {
+func (w *wuManber) scan(b []byte, ends, last *[ScanParts]int, stops *[maxStops]int32) (n int) {
 	shift := w.shift
 	for {
-		rounds := (maxStops - n) / scanParts
+		rounds := (maxStops - n) / ScanParts
 		for i := range ends {
 			rounds = min(rounds, (last[i]-ends[i])/(w.m-3))
 		}
@@ -240,7 +241,7 @@ func (w *wuManber) scan(b []byte, ends, last *[scanParts]int, stops *[maxStops]i
 			e4, n = advanceWindow(e4, shift[hash4(load4(b, e4))], stops, n)
 			e5, n = advanceWindow(e5, shift[hash4(load4(b, e5))], stops, n)
 		}
-		*ends = [scanParts]int{e0, e1, e2, e3, e4, e5}
+		*ends = [ScanParts]int{e0, e1, e2, e3, e4, e5}
 	}
 }
 
@@ -265,7 +266,7 @@ func (w *wuManber) filterStops(b []byte, stops []int32) []int32 {
 }
 
 // scanRange searches the windows that end between end and last, without interleaving.
-func scanRange(w *wuManber, b []byte, end, last int, out []hit) []hit {
+func scanRange(w *wuManber, b []byte, end, last int, out []Hit) []Hit {
 	if w == nil {
 		return out
 	}
@@ -281,7 +282,7 @@ func scanRange(w *wuManber, b []byte, end, last int, out []hit) []hit {
 }
 
 // compareWindow appends a hit for each literal whose window ends at end.
-func compareWindow(w *wuManber, b []byte, end int, out []hit) []hit {
+func compareWindow(w *wuManber, b []byte, end int, out []Hit) []Hit {
 	tag := windowTag(b, end, w.m)
 	slot := w.slot(tag)
 	for i := w.start[slot]; i < w.start[slot+1]; i++ {
@@ -289,8 +290,8 @@ func compareWindow(w *wuManber, b []byte, end int, out []hit) []hit {
 			continue
 		}
 		t := &w.texts[i]
-		if at := end - w.m - int(w.all[i].at); at >= 0 && len(b)-at >= len(t.text) && string(b[at:at+len(t.text)]) == t.text {
-			out = append(out, hit{at, t.owner})
+		if at := end - w.m - int(w.all[i].at); at >= 0 && len(b)-at >= len(t.Text) && string(b[at:at+len(t.Text)]) == t.Text {
+			out = append(out, Hit{at, t.Owner})
 		}
 	}
 	return out

@@ -1,4 +1,4 @@
-package rules
+package multimatch
 
 import (
 	"bytes"
@@ -11,13 +11,13 @@ import (
 	"zlog/internal/fuzzseed"
 )
 
-// naiveFind is the reference for blockFinder.find. It returns every occurrence of every literal, sorted.
-func naiveFind(ls []literal, block []byte) []string {
+// naiveFind is the reference for BlockFinder.Find. It returns every occurrence of every literal, sorted.
+func naiveFind(ls []Literal, block []byte) []string {
 	var out []string
 	for _, l := range ls {
-		for at := 0; at+len(l.text) <= len(block); at++ {
-			if bytes.HasPrefix(block[at:], []byte(l.text)) {
-				out = append(out, fmt.Sprint(at, " ", l.owner))
+		for at := 0; at+len(l.Text) <= len(block); at++ {
+			if bytes.HasPrefix(block[at:], []byte(l.Text)) {
+				out = append(out, fmt.Sprint(at, " ", l.Owner))
 			}
 		}
 	}
@@ -25,33 +25,33 @@ func naiveFind(ls []literal, block []byte) []string {
 	return out
 }
 
-func fastFind(ls []literal, block []byte) []string {
+func fastFind(ls []Literal, block []byte) []string {
 	var out []string
-	for _, p := range newBlockFinder(append([]literal(nil), ls...), gramsOrNil(block)).find(block, nil) {
-		out = append(out, fmt.Sprint(p.at, " ", p.owner))
+	for _, p := range NewBlockFinder(append([]Literal(nil), ls...), gramsOrNil(block)).Find(block, nil) {
+		out = append(out, fmt.Sprint(p.At, " ", p.Owner))
 	}
 	sort.Strings(out)
 	return out
 }
 
 // gramsOrNil returns the gram counts of a block of even length, and nil otherwise, so that both cases are tested.
-func gramsOrNil(block []byte) *gramCounts {
+func gramsOrNil(block []byte) *GramCounts {
 	if len(block)%2 == 1 {
 		return nil
 	}
-	c := new(gramCounts)
-	countGrams(c, block)
+	c := new(GramCounts)
+	CountGrams(c, block)
 	return c
 }
 
 // splitLiterals splits fuzzed text into literals, padding those that are too short.
-func splitLiterals(words string) []literal {
-	var ls []literal
+func splitLiterals(words string) []Literal {
+	var ls []Literal
 	for i, w := range strings.Split(words, "\n") {
-		for len(w) < minLiteral {
+		for len(w) < MinLiteral {
 			w += "a"
 		}
-		ls = append(ls, literal{w, i})
+		ls = append(ls, Literal{w, i})
 	}
 	return ls
 }
@@ -87,30 +87,13 @@ func TestBlockFinder_AgreesWithNaiveSearch(t *testing.T) {
 		return string(b)
 	}
 	for round := range 300 {
-		var ls []literal
+		var ls []Literal
 		for i := range 1 + r.IntN(20) {
-			ls = append(ls, literal{random(minLiteral + r.IntN(12)), i})
+			ls = append(ls, Literal{random(MinLiteral + r.IntN(12)), i})
 		}
 		block := []byte(random(r.IntN(400) * (1 + 19*(round%2)))) // with and without the interleaved scan
 		if quick, slow := fastFind(ls, block), naiveFind(ls, block); strings.Join(quick, ",") != strings.Join(slow, ",") {
 			t.Fatalf("round %d: finder %q, contains %q", round, quick, slow)
 		}
-	}
-}
-
-// A single literal shorter than minLongLiteral would make the prefilter scan every block twice. Such a condition must
-// also require a level of warning or above.
-func TestPack_HasNoShortPrefilterLiterals(t *testing.T) {
-	ids := map[string]bool{}
-	for _, sig := range loadPack(t).Signatures {
-		for i := range sig.When {
-			ids[sig.ID] = true
-			if l := sig.When[i].literal(); len(l) < minLongLiteral && !sig.When[i].alarmsOnly() {
-				t.Errorf("%s: the prefilter must look for %q", sig.ID, l)
-			}
-		}
-	}
-	if len(ids) < 300 {
-		t.Errorf("%d signatures", len(ids))
 	}
 }

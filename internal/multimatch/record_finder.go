@@ -1,0 +1,139 @@
+package multimatch
+
+import (
+	"encoding/binary"
+	"slices"
+	"strings"
+)
+
+// A RecordFinder finds thousands of literals in one record. With that many, a BlockFinder's window could hardly ever
+// shift. Instead, each literal has an eight-byte anchor, and a bit set tells whether the record may have an anchor at
+// each offset.
+//
+//	literal   …invalid edge router for session…
+//	anchor            [ge route]                 the eight bytes that the fewest literals share
+//
+// A RecordFinder is immutable and safe for concurrent use.
+type RecordFinder struct {
+	seen  [1 << seenBits / 64]uint64 // bit set of the anchors' hashes
+	start [1<<slotBits + 1]int32     // slot i is all[start[i]:start[i+1]]
+	all   []anchor
+	short SmallFinder // literals that are shorter than an anchor
+}
+
+// A SmallFinder finds a few literals of at least MinLiteral bytes.
+type SmallFinder struct {
+	texts  []Literal
+	filter *Sieve // nil if there are no literals
+}
+
+// NewSmallFinder returns a finder for ls.
+func NewSmallFinder(ls []Literal) SmallFinder {
+	texts := make([]string, len(ls))
+	for i, l := range ls {
+		texts[i] = l.Text
+	}
+	return SmallFinder{ls, New(texts)}
+}
+
+// Find appends every occurrence of a literal in text to out.
+func (f SmallFinder) Find(text string, out []Hit) []Hit {
+	if f.filter == nil {
+		return out
+	}
+	for i, at := range Through(f.filter, text) {
+		if l := &f.texts[i]; strings.HasPrefix(text[at:], l.Text) {
+			out = append(out, Hit{at, l.Owner})
+		}
+	}
+	return out
+}
+
+// An anchor is the part of a literal by which a RecordFinder recognizes it.
+type anchor struct {
+	bytes uint64
+	at    int // offset in the literal
+	Literal
+}
+
+const (
+	anchorSize = 8
+	seenBits   = 18 // 32 KB, with a few thousand bits set
+	slotBits   = 12
+)
+
+// NewRecordFinder returns a finder for ls, which must be at least MinLiteral bytes long.
+func NewRecordFinder(ls []Literal) *RecordFinder {
+	l := &RecordFinder{}
+	counts := make([]uint8, 1<<16) // by hash, how often an eight-byte sequence occurs
+	for _, x := range ls {
+		for end := anchorSize; end <= len(x.Text); end++ {
+			if n := &counts[anchorHash(load8(x.Text, end))>>(seenBits-16)]; *n < 255 {
+				*n++
+			}
+		}
+	}
+	blocks, short := make([]anchor, 0, len(ls)), []Literal(nil)
+	for _, x := range ls {
+		if len(x.Text) < anchorSize {
+			short = append(short, x)
+			continue
+		}
+		rarest, minCount := 0, uint8(255)
+		for end := anchorSize; end <= len(x.Text); end++ {
+			if n := counts[anchorHash(load8(x.Text, end))>>(seenBits-16)]; n < minCount {
+				rarest, minCount = end-anchorSize, n
+			}
+		}
+		letters := load8(x.Text, rarest+anchorSize)
+		blocks = append(blocks, anchor{letters, rarest, x})
+		h := anchorHash(letters)
+		l.seen[h/64] |= 1 << (h % 64)
+		l.start[anchorSlot(h)+1]++
+	}
+	for i := range l.start[1:] {
+		l.start[i+1] += l.start[i]
+	}
+	l.short, l.all = NewSmallFinder(short), make([]anchor, len(blocks))
+	next := l.start
+	for _, x := range blocks {
+		at := &next[anchorSlot(anchorHash(x.bytes))]
+		l.all[*at] = x
+		*at++
+	}
+	return l
+}
+
+// Anchors returns the substring by which l recognizes each literal, with the literal's owner. A finder that is built
+// from the anchors finds a superset of the hits, and is faster to build.
+func (l *RecordFinder) Anchors() []Literal {
+	anchors := slices.Clone(l.short.texts)
+	for _, a := range l.all {
+		anchors = append(anchors, Literal{a.Text[a.at : a.at+anchorSize], a.Owner})
+	}
+	return anchors
+}
+
+func anchorHash(letters uint64) uint64 { return letters * 0x9E3779B97F4A7C15 >> (64 - seenBits) }
+
+func anchorSlot(hash uint64) uint64 { return hash >> (seenBits - slotBits) }
+
+// Find appends every occurrence of a literal in text to out, in no particular order.
+func (l *RecordFinder) Find(text string, out []Hit) []Hit {
+	out = l.short.Find(text, out)
+	letters := []byte(text) // the compiler avoids the copy, since it is never written
+	for end := anchorSize; end <= len(letters); end++ {
+		block := binary.LittleEndian.Uint64(letters[end-anchorSize : end])
+		h := anchorHash(block)
+		if l.seen[h/64]>>(h%64)&1 == 0 {
+			continue
+		}
+		for i := l.start[anchorSlot(h)]; i < l.start[anchorSlot(h)+1]; i++ {
+			x := &l.all[i]
+			if at := end - anchorSize - x.at; x.bytes == block && at >= 0 && strings.HasPrefix(text[at:], x.Text) {
+				out = append(out, Hit{at, x.Owner})
+			}
+		}
+	}
+	return out
+}
