@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -48,14 +47,10 @@ func (d *Defect) nearestFix(version string) string {
 			best, at = f, fixed
 		}
 	}
-	return cmp.Or(best, lastOrEmpty(d.Fixed))
-}
-
-func lastOrEmpty(list []string) string {
-	if len(list) == 0 {
-		return ""
+	if best == "" && len(d.Fixed) > 0 {
+		return d.Fixed[len(d.Fixed)-1]
 	}
-	return list[len(list)-1]
+	return best
 }
 
 // Sentence says that a line is, or may be, caused by the bug, and which versions fix it. version may be unknown.
@@ -102,4 +97,20 @@ func (d *Defect) Disclaim(f *diagnosis.Diagnosis, version string) {
 	f.Remediation = []diagnosis.Step{
 		{Do: "Read the lines before the first occurrence, and the other components' logs from the same time."},
 	}
+}
+
+// ForReport returns the bug as it appears in reports, or nil if d is nil.
+func (d *Defect) Known() *diagnosis.Defect {
+	if d == nil {
+		return nil
+	}
+	return &diagnosis.Defect{Issue: d.Issue, FixedIn: append([]string{}, d.Fixed...)}
+}
+
+// URL returns the address of the bug's issue.
+func (d *Defect) Link() string {
+	if repo, number, ok := strings.Cut(d.Issue, "#"); ok {
+		return "https://github.com/" + repo + "/issues/" + number
+	}
+	return d.Issue
 }

@@ -11,11 +11,11 @@ func TestBug_RuledOutInFixedVersion(t *testing.T) {
 	d := &Defect{Issue: "openziti/ziti#1", Fixed: []string{"1.6.0"}, Sure: No}
 	for version, want := range map[string]bool{"1.5.9": false, "1.6.0": true, "v1.18.8": true, "": false, "v0.0.0": false} {
 		if d.RuledOut(version) != want {
-			t.Errorf("%q: %v", version, !want)
+			t.Errorf("RuledOut(%q) = %v, want %v", version, !want, want)
 		}
 	}
 	if (&Defect{Fixed: d.Fixed}).RuledOut("1.6.0") {
-		t.Error("a sure defect is what it is")
+		t.Error("a conclusive bug was ruled out")
 	}
 	f := diagnosis.Diagnosis{Title: "Terminators are gone", Severity: diagnosis.Critical, Defect: d.Known()}
 	d.Disclaim(&f, "1.6.0")

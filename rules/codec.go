@@ -117,7 +117,7 @@ func (c *codecSet) codecFor(t reflect.Type) *codec {
 	case t.Kind() == reflect.Struct:
 		c.buildStruct(made, t)
 	default:
-		panic(fmt.Sprintf("a rule has a %s, which the compiled pack has no form for", t))
+		panic(fmt.Sprintf("the compiled pack cannot encode a rule field of type %s", t))
 	}
 	return made
 }

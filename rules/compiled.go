@@ -39,7 +39,7 @@ type positioned[T any] struct {
 }
 
 // ErrStale means that a compiled pack was built from different rule files or by a different version of this package.
-var ErrStale = errors.New("the compiled pack is not of these rule files")
+var ErrStale = errors.New("the compiled pack does not match the rule files")
 
 // Compile serializes s for LoadCompiled. sum is a checksum of the files that s was loaded from.
 func (s *Set) Compile(sum string) []byte {
@@ -154,7 +154,7 @@ func (l *Later[T]) Get() (out T) {
 		return out
 	}
 	if err := json.Unmarshal([]byte(l.data), &out); err != nil {
-		panic(fmt.Sprintf("the compiled pack is damaged: %v", err)) // unreachable: set wrote the data
+		panic(fmt.Sprintf("the compiled pack is corrupt: %v", err)) // unreachable: set wrote the data
 	}
 	return out
 }

@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -214,12 +215,7 @@ func (f *FieldTest) holdsFor(e *event.Event, v string, has bool) bool {
 	case OpRegex:
 		return f.re.matches(v)
 	case OpIn:
-		for _, t := range f.Texts {
-			if v == t {
-				return true
-			}
-		}
-		return false
+		return slices.Contains(f.Texts, v)
 	}
 	other := f.Text
 	if name, ok := strings.CutPrefix(other, "$"); ok {

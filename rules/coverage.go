@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"slices"
 	"sort"
 	"strings"
 
@@ -58,9 +59,9 @@ func (s *Set) Cover(cases []Expected) Coverage {
 		c := DiagnosisCover{ID: dg.ID, Ways: len(dg.When), Cases: []string{}, Confirm: len(dg.Confirm.Get()), References: len(dg.References)}
 		for _, x := range cases {
 			switch {
-			case has(x.Want, dg.ID):
+			case slices.Contains(x.Want, dg.ID):
 				c.Cases = append(c.Cases, x.Name)
-			case !has(x.Allowed, dg.ID) && !has(x.Allowed, "*"):
+			case !slices.Contains(x.Allowed, dg.ID) && !slices.Contains(x.Allowed, "*"):
 				c.Forbidden++
 			}
 		}
@@ -97,15 +98,6 @@ func (s *Set) usersBySignature() map[string]map[string]bool {
 
 // UsedBy returns the diagnoses that use a signature, or a fact such as "fact:killed".
 func (s *Set) UsedBy(id string) []string { return sortedKeys(s.usersBySignature()[id]) }
-
-func has(list []string, s string) bool {
-	for _, x := range list {
-		if x == s {
-			return true
-		}
-	}
-	return false
-}
 
 // SearchText returns the text by which a search finds the signature.
 func (sig *Signature) Searchable() string {

@@ -15,11 +15,11 @@ func TestDraft_LoadsAndMatchesItsLine(t *testing.T) {
 		e    event.Event
 		want []string // substrings of the draft
 	}{
-		{"ids and addresses are left out of the test", event.Event{Level: event.LevelError, Msg: "link to tls:10.0.0.7:6262 was dropped by router r-17", Fields: []event.Field{{Key: "routerId", Value: "r-17"}, {Key: "_context", Value: "ch"}}},
+		{"ids and addresses are left out of the condition", event.Event{Level: event.LevelError, Msg: "link to tls:10.0.0.7:6262 was dropped by router r-17", Fields: []event.Field{{Key: "routerId", Value: "r-17"}, {Key: "_context", Value: "ch"}}},
 			[]string{"msg: was dropped by router", "router-id: routerId", "severity: error", "id: site-was-dropped-by-router"}},
-		{"an error is a test of its own", event.Event{Level: event.LevelWarning, Msg: "could not store", Fields: []event.Field{{Key: "error", Value: "disk quota of 500 MB exceeded"}}},
+		{"the error gets its own condition", event.Event{Level: event.LevelWarning, Msg: "could not store", Fields: []event.Field{{Key: "error", Value: "disk quota of 500 MB exceeded"}}},
 			[]string{"msg: could not store", "error: disk quota of", "severity: warning"}},
-		{"what YAML would misread is quoted", event.Event{Level: event.LevelInfo, Msg: "state: yes, #1 of {all}"}, []string{"severity: info"}},
+		{"YAML syntax is quoted", event.Event{Level: event.LevelInfo, Msg: "state: yes, #1 of {all}"}, []string{"severity: info"}},
 		{"keys that differ in case make one capture", event.Event{Msg: "something happened", Fields: []event.Field{{Key: "peerId", Value: "1"}, {Key: "peer-id", Value: "2"}}}, []string{"peer-id: peer"}},
 		{"a panic", event.Event{Level: event.LevelPanic, Msg: "panic: assignment to entry in nil map"}, []string{"severity: critical", "msg: 'panic: assignment to entry in nil map'"}},
 	} {

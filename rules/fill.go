@@ -53,11 +53,10 @@ func (value Value) First(names string) string {
 		if !isHost && !isPort || of == "" { // {.host} is a parameter, not part of an address
 			continue
 		}
-		if parts := hostAndPort().FindStringSubmatch(value(of)); parts == nil {
-			continue
-		} else if isPort {
-			return parts[2]
-		} else {
+		if parts := hostAndPort().FindStringSubmatch(value(of)); parts != nil {
+			if isPort {
+				return parts[2]
+			}
 			return strings.Trim(parts[1], "[]")
 		}
 	}

@@ -128,11 +128,6 @@ func (at *LineContext) check(g *Guard, confirmedBy []string, stage Stage) applic
 	return a
 }
 
-func knownVersion(version string) bool {
-	v, ok := parseVersion(version)
-	return ok && v != [3]int{}
-}
-
 // containsAny reports whether the line contains one of the phrases as whole words, ignoring case.
 func (at *LineContext) containsAny(phrases []string) bool {
 	if len(phrases) == 0 || at.Text == "" {

@@ -130,7 +130,7 @@ func (hs *Homes) ByWrapper(wrapper, label string) Home {
 	return Home{}
 }
 
-// ByText detects an installation from the text of a line.
+// ByText detects an installation from a log line.
 func (hs *Homes) ByText(text string) Home {
 	for i := range hs.config.In {
 		if in := &hs.config.In[i]; in.Texts != "" && hs.texts[i].matches(text) {

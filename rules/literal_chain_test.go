@@ -25,12 +25,12 @@ var notChains = []string{`^a.*b`, `a.*b$`, `a.+b`, `a(b|c)`, `(?i)a.*b`, `(?s)a.
 func TestNewExpr_UsesChainForSimplePatterns(t *testing.T) {
 	for _, p := range chainPatterns {
 		if x, err := newExpr(p); err != nil || x.chain == nil {
-			t.Errorf("%s is left to regexp: %v", p, err)
+			t.Errorf("%s: got no chain (error %v)", p, err)
 		}
 	}
 	for _, p := range notChains {
 		if x, err := newExpr(p); err != nil || x.chain != nil {
-			t.Errorf("%s is not left to regexp: %v", p, err)
+			t.Errorf("%s: got a chain or an error (%v), want neither", p, err)
 		}
 	}
 }
@@ -62,7 +62,7 @@ func FuzzExpr_AgreesWithRegexp(f *testing.F) {
 				continue
 			}
 			if x.re().MatchString(text) && !x.mayMatch(text) {
-				t.Fatalf("%q matches %q, which lacks what it needs: %+v", p, text, x.required)
+				t.Fatalf("%q matches %q, which lacks the required literals: %+v", p, text, x.required)
 			}
 			if x.chain == nil {
 				continue

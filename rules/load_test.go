@@ -32,7 +32,7 @@ func TestLoad_ErrorMessages(t *testing.T) {
 			base := File{Name: "base.yaml", Text: basePack, Builtin: true}
 			_, err = Load([]File{base, {Name: name, Text: string(data), Builtin: strings.HasPrefix(name, "builtin-")}}, facts)
 			if err == nil {
-				t.Fatal("loads")
+				t.Fatal("Load succeeded, want an error")
 			}
 			got := err.Error() + "\n"
 			golden := strings.TrimSuffix(file, ".bad.yaml") + ".golden"
@@ -50,11 +50,11 @@ func TestLoad_ErrorMessages(t *testing.T) {
 				t.Errorf("got:\n%swant:\n%s", got, want)
 			}
 			if n := strings.Count(got, "\n"); n != 1 && !strings.HasPrefix(name, "several-") {
-				t.Errorf("one mistake, %d messages:\n%s", n, got)
+				t.Errorf("got %d messages, want 1:\n%s", n, got)
 			}
 			for line := range strings.Lines(got) {
 				if !strings.HasPrefix(line, name+":") {
-					t.Errorf("no file: %s", line)
+					t.Errorf("message has no file name: %s", line)
 				}
 			}
 		})
@@ -122,7 +122,7 @@ func TestLoad_RejectsDeepNesting(t *testing.T) {
 		strings.Repeat("[", 200_000),
 	} {
 		if _, err := Load([]File{{Name: "x.yaml", Text: text}}, nil); err == nil {
-			t.Errorf("%.40s… loads", text)
+			t.Errorf("%.40s…: Load succeeded, want an error", text)
 		}
 	}
 }
@@ -155,7 +155,7 @@ func FuzzLoad(f *testing.F) {
 			t.Fatalf("set %v, error %v", s, err)
 		}
 		if err != nil && strings.TrimSpace(err.Error()) == "" {
-			t.Fatal("an error without words")
+			t.Fatal("the error message is empty")
 		}
 	})
 }
@@ -167,7 +167,7 @@ func TestLoad_TruncatesLongErrorList(t *testing.T) {
 	}
 	var wrong Mistakes
 	if !errors.As(err, &wrong) || len(wrong) != 5000 {
-		t.Errorf("%d mistakes", len(wrong))
+		t.Errorf("%d errors", len(wrong))
 	}
 }
 
@@ -182,7 +182,7 @@ func TestLoad_LimitsHints(t *testing.T) {
 			_, err := Load([]File{{Name: "base.yaml", Text: basePack, Builtin: true}, {Name: "x.yaml", Text: text}}, facts)
 			var wrong Mistakes
 			if !errors.As(err, &wrong) || len(wrong) != many {
-				t.Fatalf("%d mistakes, want %d", len(wrong), many)
+				t.Fatalf("%d errors, want %d", len(wrong), many)
 			}
 			if hints := strings.Count(fmt.Sprint([]Mistake(wrong)), "did you mean"); hints != maxHints {
 				t.Errorf("%d hints, want %d", hints, maxHints)

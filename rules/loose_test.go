@@ -28,7 +28,7 @@ func TestMatch_LooseText(t *testing.T) {
 			}
 		}
 		if got != want {
-			t.Errorf("%q is %q, want %q", text, got, want)
+			t.Errorf("%q matched %q, want %q", text, got, want)
 		}
 	}
 }

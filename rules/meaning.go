@@ -139,22 +139,6 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value Value) *
 	return m
 }
 
-// ForReport returns the bug as it appears in reports, or nil if d is nil.
-func (d *Defect) Known() *diagnosis.Defect {
-	if d == nil {
-		return nil
-	}
-	return &diagnosis.Defect{Issue: d.Issue, FixedIn: append([]string{}, d.Fixed...)}
-}
-
-// URL returns the address of the bug's issue.
-func (d *Defect) Link() string {
-	if repo, number, ok := strings.Cut(d.Issue, "#"); ok {
-		return "https://github.com/" + repo + "/issues/" + number
-	}
-	return d.Issue
-}
-
 // lowercaseName matches a first word whose spelling must not change: an identifier, a path or the name of a program.
 var lowercaseName = lazyRegexp(`^(?:ziti|zrok|systemd|iptables|kubectl|curl|polkit)|^[a-z]*[\d_./A-Z]\w`)
 

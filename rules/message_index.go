@@ -85,7 +85,7 @@ func longestUnescapedOf(texts []string) (longest string) {
 	return longest
 }
 
-// storeAnchors stores each text's anchor in the text, so that loading the compiled pack need not choose it again.
+// storeAnchors stores the anchor of each Text, so that loading the compiled pack need not choose it again.
 func (s *Set) storeAnchors() {
 	all := s.messages()
 	for _, a := range all.texts.Anchors() {

@@ -37,7 +37,7 @@ func TestPack_EveryTextMatches(t *testing.T) {
 			m := set.Meaning(eventFor(sig, &sig.Texts[i]))
 			if m == nil || m.Signature == nil {
 				lost++
-				t.Errorf("%s: nothing explains %q", sig.ID, sig.Texts[i].Text)
+				t.Errorf("%s: no signature matches %q", sig.ID, sig.Texts[i].Text)
 			}
 		}
 	}
@@ -55,7 +55,7 @@ func TestMatch_PartialStackTrace(t *testing.T) {
 		text := strings.Replace(stack, "%s", head, 1)
 		e := &event.Event{Level: event.LevelPanic, Msg: "panic: runtime error", Text: text, Program: program}
 		if !slices.ContainsFunc(set.Match(e), func(m *event.Match) bool { return m.Signature == "defect-zrok-174" }) {
-			t.Errorf("with %q in a log of %s it is not known", head, program)
+			t.Errorf("header %q, program %s: the crash did not match", head, program)
 		}
 	}
 }
@@ -69,7 +69,7 @@ func TestMeaning_LineTruncatedByPager(t *testing.T) {
 	} {
 		e := &event.Event{Level: event.LevelError, Msg: msg, Text: msg, Program: "edge-tunnel"}
 		if m := set.Meaning(e); (m != nil && m.Signature != nil) != known {
-			t.Errorf("%q is known: %v, want %v", msg, !known, known)
+			t.Errorf("%q: matched = %v, want %v", msg, !known, known)
 		}
 	}
 }

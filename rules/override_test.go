@@ -66,7 +66,7 @@ func TestLoad_DisabledSignatureMatchesNothing(t *testing.T) {
 		}
 	}
 	if n := len(loadWithBase(t, "disable: [peer-lost]", "signatures: [{id: peer-lost, enabled: true}]").Match(e)); n != 1 {
-		t.Errorf("switched on again: %d matches", n)
+		t.Errorf("re-enabled: %d matches", n)
 	}
 }
 
@@ -80,10 +80,10 @@ func TestLoad_OnlyBuiltinSignaturesNeedSamples(t *testing.T) {
 	files := []File{{Name: "base.yaml", Text: basePack, Builtin: true}}
 	bare := "signatures: [{id: site-one, title: One, category: site, severity: info, when: [{msg: some text}]}]"
 	if _, err := Load(append(files, File{Name: "own.yaml", Text: bare}), facts); err != nil {
-		t.Errorf("a file of a user's own: %v", err)
+		t.Errorf("user file: %v", err)
 	}
 	_, err := Load(append(files, File{Name: "more.yaml", Text: bare, Builtin: true}), facts)
 	if err == nil || !strings.Contains(err.Error(), "missing samples.match") || !strings.Contains(err.Error(), "missing samples.no-match") {
-		t.Errorf("a file of the pack: %v", err)
+		t.Errorf("built-in file: %v", err)
 	}
 }

@@ -251,6 +251,9 @@ func compiledSchema(t *testing.T) *jsonschema.Schema {
 }
 
 func TestSchema_AcceptsPack(t *testing.T) {
+	if testing.Short() {
+		t.Skip("validates every built-in rule file")
+	}
 	files, err := filepath.Glob("../pack/*/*.yaml")
 	if err != nil || len(files) == 0 {
 		t.Fatal("no pack", err)

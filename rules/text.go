@@ -14,7 +14,7 @@ import (
 //	service %s has no terminators
 type Text struct {
 	Text  string `yaml:"text"`
-	File  string `yaml:"file"`         // the source file that logs it, if the text is short or ambiguous
+	File  string `yaml:"file"`         // the source file that logs it, if the message is short or ambiguous
 	Level string `yaml:"level"`        // its level; needed to match lines below warning
 	End   bool   `yaml:"at-end,end"`   // for a reason: match only at the end of the error
 	Weak  bool   `yaml:"generic,weak"` // match only if no other text does
@@ -41,7 +41,7 @@ func (t *Text) readNode(d *decoder, n *yaml.Node) {
 	}
 }
 
-// belowWarning reports whether the text is logged below warning level, so that the prefilter must look for it.
+// belowWarning reports whether the message is logged below warning level, so that the prefilter must look for it.
 func (t *Text) belowWarning() bool {
 	l := event.ParseLevel(t.Level)
 	return l != event.LevelUnknown && l < event.LevelWarning
@@ -60,7 +60,7 @@ func (t *Text) condition() *Test {
 	return out
 }
 
-// literalLen returns the number of literal characters in the text.
+// literalLen returns the number of literal characters in t.
 func (t *Text) literalLen() int { return totalLiteralLen(t.parts()) }
 
 func totalLiteralLen(parts []string) int {

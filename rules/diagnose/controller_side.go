@@ -19,7 +19,7 @@ import (
 
 // controllerFindings returns findings for controller lines that accompany every occurrence of another program's
 // failure.
-func (s engine) controllerFindings(sv *solver, all []*findingBuilder, says map[lineKey]*rules.Signature) []*findingBuilder {
+func (s engine) controllerFindings(sv *solver, all []*findingBuilder, best map[lineKey]*rules.Signature) []*findingBuilder {
 	var out []*findingBuilder
 	for _, id := range sortedKeys(sv.byID) {
 		sig := s.Signature(id)
@@ -29,7 +29,7 @@ func (s engine) controllerFindings(sv *solver, all []*findingBuilder, says map[l
 		}
 		candidate := &findingBuilder{Signature: sig, set: s, byNode: map[string][]*event.Match{}, controllerSide: true}
 		for _, m := range sv.byID[id] {
-			if says[lineOf(m)] == sig && slices.ContainsFunc(all, func(t *findingBuilder) bool {
+			if best[lineOf(m)] == sig && slices.ContainsFunc(all, func(t *findingBuilder) bool {
 				return t.Vague && explainsClientFailure(sig, t.Signature) && slices.ContainsFunc(t.matches, func(x *event.Match) bool { return coincide(x, m) })
 			}) {
 				candidate.byNode[m.Node] = append(candidate.byNode[m.Node], m)

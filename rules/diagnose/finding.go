@@ -40,8 +40,8 @@ type findingBuilder struct {
 // builders by ID. It also returns the brief episodes that are not findings.
 func (s engine) signatureFindings(sv *solver, found map[string]*diagnosis.Diagnosis) ([]diagnosis.Diagnosis, map[string]*findingBuilder, []episode) {
 	s.dropNonController(sv, found)
-	says := s.bestSignatures(sv)
-	heads := stackHeaders(sv, says)
+	best := s.bestSignatures(sv)
+	heads := stackHeaders(sv, best)
 	known := sv.buildAttribution(s, found)
 	sv.expected = newExpectations(sv, found)
 	var brief []episode
@@ -54,7 +54,7 @@ func (s engine) signatureFindings(sv *solver, found map[string]*diagnosis.Diagno
 		t := &findingBuilder{Signature: sig, set: s, byNode: map[string][]*event.Match{}}
 		overrides := t.isConclusiveBug() || s.revealsCause(sig, sv.byID[id], found)
 		for _, m := range sv.byID[id] {
-			if says[lineOf(m)] == sig && (overrides || !known.explains(m)) {
+			if best[lineOf(m)] == sig && (overrides || !known.explains(m)) {
 				head := heads[lineOf(m)]
 				if head != nil {
 					t.stack = m
@@ -69,7 +69,7 @@ func (s engine) signatureFindings(sv *solver, found map[string]*diagnosis.Diagno
 			all = append(all, t)
 		}
 	}
-	all = append(all, s.controllerFindings(sv, all, says)...)
+	all = append(all, s.controllerFindings(sv, all, best)...)
 	var out []diagnosis.Diagnosis
 	byID := map[string]*findingBuilder{}
 	for _, t := range orderCausesFirst(all) {
@@ -175,6 +175,7 @@ func (t *findingBuilder) supersede(found map[string]*diagnosis.Diagnosis) {
 	}
 }
 
+// lineKey identifies a log line.
 type lineKey struct {
 	source string
 	number int
@@ -198,19 +199,19 @@ func (s engine) bestSignatures(sv *solver) map[lineKey]*rules.Signature {
 }
 
 // stackHeaders returns the line that precedes each recognized stack trace, keyed by the trace's line, and assigns it
-// the trace's signature in says. A recovered panic is logged on a line of its own, which is better evidence than
+// the trace's signature in best. A recovered panic is logged on a line of its own, which is better evidence than
 // "goroutine 7 [running]:".
-func stackHeaders(sv *solver, says map[lineKey]*rules.Signature) map[lineKey]*event.Match {
+func stackHeaders(sv *solver, best map[lineKey]*rules.Signature) map[lineKey]*event.Match {
 	by := map[lineKey]*rules.Signature{}
 	for _, m := range sv.input.Matches {
-		if at := lineOf(m); strings.HasPrefix(m.Text, "goroutine ") && says[at] != nil && len(says[at].Frames) > 0 {
-			by[lineKey{at.source, at.number - 1}] = says[at]
+		if at := lineOf(m); strings.HasPrefix(m.Text, "goroutine ") && best[at] != nil && len(best[at].Frames) > 0 {
+			by[lineKey{at.source, at.number - 1}] = best[at]
 		}
 	}
 	heads := map[lineKey]*event.Match{}
 	for _, m := range sv.input.Matches {
 		if at := lineOf(m); by[at] != nil {
-			says[at] = by[at]
+			best[at] = by[at]
 			heads[lineKey{at.source, at.number + 1}] = m
 		}
 	}

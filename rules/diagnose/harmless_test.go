@@ -60,7 +60,7 @@ signatures:
 		{"two minutes, then none for hours", []int{0, 1, 2}, true, 0},
 		{"an hour long", []int{0, 10, 20, 30, 40, 50, 60}, true, 1},
 		{"until the log ends", []int{230, 232}, true, 1},
-		{"until the log ends, as it came and went before", []int{0, 60, 120, 180, 230, 232}, true, 0},
+		{"until the log ends, after earlier recoveries", []int{0, 60, 120, 180, 230, 232}, true, 0},
 		{"a whole log without a success", []int{0, 1, 2}, false, 1},
 	} {
 		line := func(id string, minute int) *event.Match {

@@ -19,7 +19,7 @@ type Earlier struct {
 }
 
 // recoveredFacts describes the facts that show recovery.
-var recoveredFacts = map[string]string{"fact:came-up": "it starts and goes on running", "fact:link-up": "the connection is back"}
+var recoveredFacts = map[string]string{"fact:came-up": "the process starts and keeps running", "fact:link-up": "the connection is restored"}
 
 // Recovered returns the lines that show that an earlier finding is resolved, in order, and descriptions of the lines
 // that would show it. A condition that refers to the earlier log, such as the same peer, holds if the earlier report

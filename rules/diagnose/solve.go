@@ -65,7 +65,11 @@ type solver struct {
 }
 
 func newSolver(c *Case, variants int) *solver {
-	s := &solver{input: c, variants: variants, byID: groupBySignature(c.Matches, c.Facts), latestEnds: map[string][]time.Time{}, times: map[string]map[string][]time.Time{}, nodes: map[string]diagnosis.Node{}, attributed: make(map[lineKey]*diagnosis.Diagnosis, len(c.Matches))}
+	s := &solver{
+		input: c, variants: variants, byID: groupBySignature(c.Matches, c.Facts),
+		latestEnds: map[string][]time.Time{}, times: map[string]map[string][]time.Time{},
+		nodes: map[string]diagnosis.Node{}, attributed: make(map[lineKey]*diagnosis.Diagnosis, len(c.Matches)),
+	}
 	for _, n := range c.Nodes {
 		s.nodes[n.Name] = n
 	}
@@ -76,34 +80,6 @@ func newSolver(c *Case, variants int) *solver {
 // fork returns a solver for the same input, for use in another goroutine.
 func (s *solver) fork() *solver {
 	return &solver{input: s.input, variants: s.variants, byID: s.byID, latestEnds: map[string][]time.Time{}, nodes: s.nodes}
-}
-
-// groupBySignature groups matches by signature, preserving their order.
-func groupBySignature(lists ...[]*event.Match) map[string][]*event.Match {
-	all := slices.Concat(lists...)
-	numbers, counts := map[string]int{}, []int(nil)
-	of := make([]int, len(all)) // the group of each match
-	for i, m := range all {
-		n, known := numbers[m.Signature]
-		if !known {
-			n, counts = len(counts), append(counts, 0)
-			numbers[m.Signature] = n
-		}
-		of[i] = n
-		counts[n]++
-	}
-	groups, room := make([][]*event.Match, len(counts)), make([]*event.Match, len(all))
-	for n, count := range counts {
-		groups[n], room = room[:0:count], room[count:]
-	}
-	for i, m := range all {
-		groups[of[i]] = append(groups[of[i]], m)
-	}
-	out := make(map[string][]*event.Match, len(numbers))
-	for id, n := range numbers {
-		out[id] = groups[n]
-	}
-	return out
 }
 
 // solve returns the solutions of a variant, and the reasons why any part of the search was inconclusive.
@@ -117,6 +93,7 @@ func (s *solver) solve(v *rules.Way) ([]*solution, []string) {
 	return s.found, s.missing
 }
 
+// searchLimitReason is why a diagnosis is not assessable once its budget is exhausted.
 const searchLimitReason = "the search hit its limit because too many lines match the first steps"
 
 // resetBudget restores the budget for a new search.
@@ -130,6 +107,8 @@ func (s *solver) resetBudget() {
 // exhausted reports whether the search has used up its budget.
 func (s *solver) exhausted() bool { return s.tries < 0 || s.checks < 0 }
 
+// search extends a, which satisfies the steps before step i, in every possible way, and adds the complete solutions
+// to s.found.
 func (s *solver) search(i int, a *solution) {
 	if s.tracing {
 		s.recordProgress(i, a)
@@ -450,4 +429,15 @@ func splitAtPauses(ms []*event.Match, st *rules.Step) [][]*event.Match {
 		return nil
 	}
 	return append(out, ms[begin:])
+}
+
+// groupBySignature groups matches by signature, preserving their order.
+func groupBySignature(lists ...[]*event.Match) map[string][]*event.Match {
+	groups := map[string][]*event.Match{}
+	for _, list := range lists {
+		for _, m := range list {
+			groups[m.Signature] = append(groups[m.Signature], m)
+		}
+	}
+	return groups
 }

@@ -54,8 +54,8 @@ func TestSolve_StopsAtSearchLimit(t *testing.T) {
 				t.Errorf("%d found", len(found))
 			}
 			// one group allows only one choice
-			if tells := slices.Contains(missing, searchLimitReason); tells != (name != "groups of matches") {
-				t.Errorf("says %q", missing)
+			if stopped := slices.Contains(missing, searchLimitReason); stopped != (name != "groups of matches") {
+				t.Errorf("reasons = %q", missing)
 			}
 		})
 	}
@@ -64,10 +64,10 @@ func TestSolve_StopsAtSearchLimit(t *testing.T) {
 func TestSolver_VariantsShareBudget(t *testing.T) {
 	one, many := newSolver(&Case{}, 1), newSolver(&Case{}, 100*maxFullSearches)
 	if one.tries != maxTries || one.checks != maxChecks {
-		t.Errorf("one has %d tries and %d looks", one.tries, one.checks)
+		t.Errorf("one has %d tries and %d checks", one.tries, one.checks)
 	}
 	if many.tries != maxTries/100 || many.checks != maxChecks/100 {
-		t.Errorf("each of many has %d tries and %d looks", many.tries, many.checks)
+		t.Errorf("each of many has %d tries and %d checks", many.tries, many.checks)
 	}
 }
 
@@ -104,7 +104,7 @@ func TestDenseRuns_AgreesWithNaiveSearch(t *testing.T) {
 		st := &rules.Step{Times: 1 + r.IntN(8), Nodes: r.IntN(4), In: rules.Span{Duration: time.Duration(1+r.IntN(6)) * time.Second}}
 		got, want := denseRuns(ms, st), slow(ms, st)
 		if !slices.EqualFunc(got, want, slices.Equal) {
-			t.Fatalf("of %d matches %d stretches, want %d: %+v", len(ms), len(got), len(want), st)
+			t.Fatalf("%d matches: got %d runs, want %d: %+v", len(ms), len(got), len(want), st)
 		}
 		if len(got) > 0 {
 			found++
@@ -114,7 +114,7 @@ func TestDenseRuns_AgreesWithNaiveSearch(t *testing.T) {
 		}
 	}
 	if found < 500 || several < 100 {
-		t.Errorf("only %d were often enough, %d more than once", found, several)
+		t.Errorf("too few useful cases: %d with a run, %d with several", found, several)
 	}
 }
 

@@ -34,9 +34,9 @@ diagnoses:
 		want       int
 	}{
 		{"on the same node", "ctrl1", line("full", "ctrl1"), 1},
-		{"a second process of it", "ctrl1 (second.log)", line("full", "ctrl1"), 1},
-		{"on a node that it speaks of", "ctrl2", line("full", "ctrl1", event.Field{Key: "peer", Value: "b"}), 1},
-		{"on another", "ctrl2", line("full", "ctrl1"), 2},
+		{"on a second process of the node", "ctrl1 (second.log)", line("full", "ctrl1"), 1},
+		{"on a node that the line names", "ctrl2", line("full", "ctrl1", event.Field{Key: "peer", Value: "b"}), 1},
+		{"on another node", "ctrl2", line("full", "ctrl1"), 2},
 	} {
 		f := Run(set, &Case{Matches: []*event.Match{x.full, line("slow", x.slow)}, Nodes: nodes, Whose: whose})
 		if len(f.Diagnoses) != x.want {

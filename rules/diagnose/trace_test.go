@@ -84,14 +84,14 @@ func TestExplain(t *testing.T) {
 often holds false
   failed: see lost at node, 3 times in 1m [too few matches: 1 line on 1 node; the window is 1m] by n1.log:1
 `},
-		{"what must not be there is shown", []*event.Match{matchAt("lost", "n1", 0, "peer", "p"), matchAt("back", "n1", 5, "peer", "p")}, "", `for good holds false
+		{"a violated absent step shows the line", []*event.Match{matchAt("lost", "n1", 0, "peer", "p"), matchAt("back", "n1", 5, "peer", "p")}, "", `for good holds false
   met: see lost at node as first by n1.log:1
   failed: absent back at node, where peer is $first.peer, within 0s to 10s of first [this must be absent, but was found] by n1.log:6
   not reached: see late at node, within 0s to 30s of first
 often holds false
   failed: see lost at node, 3 times in 1m [too few matches: 1 line on 1 node; the window is 1m] by n1.log:1
 `},
-		{"the nearest miss says how far off it is", []*event.Match{matchAt("lost", "n1", 0, "peer", "p"), matchAt("late", "n2", 10), matchAt("late", "n1", 42)}, "", `for good holds false
+		{"near misses show how far off they are", []*event.Match{matchAt("lost", "n1", 0, "peer", "p"), matchAt("late", "n2", 10), matchAt("late", "n1", 42)}, "", `for good holds false
   met: see lost at node as first by n1.log:1
   met: absent back at node, where peer is $first.peer, within 0s to 10s of first
   failed: see late at node, within 0s to 30s of first near n2.log:11 (on n2, but node is n1) near n1.log:43 (12s too late)
@@ -122,7 +122,7 @@ often holds false
 		})
 	}
 	if Explain(set, &Case{}, "none") != nil {
-		t.Error("an unknown id is explained")
+		t.Error("got a trace for an unknown ID")
 	}
 }
 
