@@ -2,6 +2,7 @@ package rules
 
 import (
 	"maps"
+	"slices"
 	"strings"
 
 	"zlog/internal/diagnosis"
@@ -59,8 +60,9 @@ func (c *checker) checkReferences(dg *Diagnosis, st *Step, n *scope) {
 			switch {
 			case n.vars[ref], head == "self":
 			case n.nodes[head], head == "node":
-				if dotted && part != "id" && part != "address" && part != "version" && part != "cluster" && part != "name" {
-					c.fail(st.pos, dg.ID, "where: unknown node property %q; use id, address, version, cluster or name", part)
+				if dotted && !slices.Contains([]string{"id", "address", "version", "cluster", "name"}, part) {
+					c.fail(st.pos, dg.ID,
+						"where: unknown node property %q; use id, address, version, cluster or name", part)
 				}
 			case n.matches[head]:
 				if !dotted {

@@ -64,7 +64,9 @@ const (
 
 // splitWords returns the words of text in lowercase. A variable part becomes "".
 func splitWords(text string) []string {
-	words := strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return strings.ContainsRune(" \t\"'`:,;()[]{}=", r) })
+	words := strings.FieldsFunc(strings.ToLower(text), func(r rune) bool {
+		return strings.ContainsRune(" \t\"'`:,;()[]{}=", r)
+	})
 	for i, w := range words {
 		if strings.Contains(w, "%") || w == "…" || w == "..." {
 			words[i] = ""

@@ -50,11 +50,13 @@ func (s *Set) Compile(sum string) []byte {
 	}
 	for _, id := range sortedKeys(s.byID) {
 		sig := s.byID[id]
-		c.Signatures = append(c.Signatures, positioned[Signature]{*sig, strings.Join(sig.files, " "), sig.pos.line, sig.pos.col})
+		files := strings.Join(sig.files, " ")
+		c.Signatures = append(c.Signatures, positioned[Signature]{*sig, files, sig.pos.line, sig.pos.col})
 	}
 	for _, id := range sortedKeys(s.diagByID) {
 		dg := s.diagByID[id]
-		c.Diagnoses = append(c.Diagnoses, positioned[Diagnosis]{*dg, strings.Join(dg.files, " "), dg.pos.line, dg.pos.col})
+		files := strings.Join(dg.files, " ")
+		c.Diagnoses = append(c.Diagnoses, positioned[Diagnosis]{*dg, files, dg.pos.line, dg.pos.col})
 	}
 	for _, id := range sortedKeys(s.recipes) {
 		r := s.recipes[id]

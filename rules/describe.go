@@ -9,8 +9,14 @@ import (
 
 // opNames maps each operator to its name in messages.
 var opNames = map[Op]string{
-	OpContains: "contains", OpIs: "is", OpPrefix: "starts with", OpSuffix: "ends with", OpRegex: "matches", OpIn: "is one of",
-	OpGreater: ">", OpLess: "<",
+	OpContains: "contains",
+	OpIs:       "is",
+	OpPrefix:   "starts with",
+	OpSuffix:   "ends with",
+	OpRegex:    "matches",
+	OpIn:       "is one of",
+	OpGreater:  ">",
+	OpLess:     "<",
 }
 
 // String describes the condition, as in: msg contains "peer connected".

@@ -144,8 +144,19 @@ func draftSeverity(l event.Level) string {
 }
 
 // metadataFields describe where a line was logged rather than what it is about. Drafts do not capture them.
-var metadataFields = map[string]bool{"error": true, "time": true, "level": true, "msg": true, "file": true, "func": true, "channel": true,
-	"_channels": true, "_context": true, "frames": true, "version": true}
+var metadataFields = map[string]bool{
+	"error":     true,
+	"time":      true,
+	"level":     true,
+	"msg":       true,
+	"file":      true,
+	"func":      true,
+	"channel":   true,
+	"_channels": true,
+	"_context":  true,
+	"frames":    true,
+	"version":   true,
+}
 
 var captureName = lazyRegexp(`^[A-Za-z][A-Za-z0-9_.-]*$`)
 
@@ -153,7 +164,8 @@ var captureName = lazyRegexp(`^[A-Za-z][A-Za-z0-9_.-]*$`)
 func draftCaptures(e *event.Event) *yaml.Node {
 	var keys []string
 	for _, f := range e.Fields {
-		if !metadataFields[f.Key] && captureName().MatchString(f.Key) && f.Value != "" && !strings.HasPrefix(f.Value, "{") && !strings.HasPrefix(f.Value, "[") {
+		if !metadataFields[f.Key] && captureName().MatchString(f.Key) && f.Value != "" &&
+			!strings.HasPrefix(f.Value, "{") && !strings.HasPrefix(f.Value, "[") {
 			keys = append(keys, f.Key)
 		}
 	}

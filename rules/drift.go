@@ -157,7 +157,8 @@ func (d *Drift) Texts() []Traced {
 	out := append([]Traced{}, d.found...)
 	for i := range out {
 		t := &out[i]
-		if t.State == TraceGone && (t.Field != "msg" || t.Module == "" || !d.modules[t.Module] || strings.HasPrefix(t.Text, "panic: ")) {
+		if t.State == TraceGone &&
+			(t.Field != "msg" || t.Module == "" || !d.modules[t.Module] || strings.HasPrefix(t.Text, "panic: ")) {
 			t.State = TraceOutside
 		}
 		sort.SliceStable(t.Places, func(a, b int) bool { return t.Places[a].File < t.Places[b].File })

@@ -29,12 +29,16 @@ const (
 
 var (
 	// wrapperLink matches a link that only says that something failed, so that the cause follows it.
-	wrapperLink = lazyRegexp(`(?i)\b(?:fail(?:ed|ure|s)?|errors?|unable|could ?n[o']t|cannot|can't|panic|exception)\b|` +
-		`[a-z](?:Error|Exception)$|see cause$|^(?:get|post|put|patch|delete|head) "`)
+	wrapperLink = lazyRegexp(
+		`(?i)\b(?:fail(?:ed|ure|s)?|errors?|unable|could ?n[o']t|cannot|can't|panic|exception)\b|` +
+			`[a-z](?:Error|Exception)$|see cause$|^(?:get|post|put|patch|delete|head) "`,
+	)
 	// crashPrefix matches the start of a Go crash.
 	crashPrefix = lazyRegexp(`^(?:panic|fatal error): (?:runtime error: )?`)
 	// errorPrefix matches the label with which commands, scripts and interpreters print an error.
-	errorPrefix = lazyRegexp(`^(?:\[(?:ERROR|FATAL)\]:?|(?:error|Error|ERROR|FATAL|fatal|[A-Z]\w+(?:Error|Exception)):) +`)
+	errorPrefix = lazyRegexp(
+		`^(?:\[(?:ERROR|FATAL)\]:?|(?:error|Error|ERROR|FATAL|fatal|[A-Z]\w+(?:Error|Exception)):) +`,
+	)
 	// opaqueValue matches tokens and keys, which do not belong in a headline.
 	opaqueValue = lazyRegexp(`eyJ[\w.-]{16,}|[\w+=-]{48,}`)
 	retrySuffix = lazyRegexp(`(?:, Attempt \d+| \[recovered[^\]]*\])$`)

@@ -83,7 +83,8 @@ func (sig *Signature) IsFinding() bool {
 	if sig.Finding != "" {
 		return sig.Finding == Yes
 	}
-	return sig.Severity.Rank() >= diagnosis.Warning.Rank() && (len(sig.Texts)+len(sig.Frames) > 0 || sig.Normal == "" && sig.builtin)
+	return sig.Severity.Rank() >= diagnosis.Warning.Rank() &&
+		(len(sig.Texts)+len(sig.Frames) > 0 || sig.Normal == "" && sig.builtin)
 }
 
 // CanBeHarmless reports whether healthy systems log a signature's lines too, for example during a restart.

@@ -105,7 +105,7 @@ func truncatedValues(text string) []string {
 }
 
 // nearestMessage is ClosestSignature for a line and for the values of a truncated record. A generic error at the end of
-// the text is left out of the comparison: many unrelated messages end in "No such file or directory".
+// the phrase is left out of the comparison: many unrelated messages end in "No such file or directory".
 func (s *Set) nearestMessage(phrase string) *Signature {
 	for _, text := range append([]string{phrase}, truncatedValues(phrase)...) {
 		if _, from, to := s.findReason(text); to > from {
@@ -149,7 +149,8 @@ func (s *Set) candidates(phrase string) []Candidate {
 	for _, sig := range s.Signatures {
 		c := Candidate{Signature: sig}
 		for _, msg := range sig.messages() {
-			if share := float64(len(phrase)) / float64(len(msg)); share > c.share && hasWords(strings.ToLower(msg), words) {
+			share := float64(len(phrase)) / float64(len(msg))
+			if share > c.share && hasWords(strings.ToLower(msg), words) {
 				c.Message, c.share = msg, share
 			}
 		}

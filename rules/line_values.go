@@ -36,7 +36,9 @@ func (t *lineValues) extract(name, text string) string {
 	if plain != name || !strings.Contains(text, name) { // the line has no field of that name
 		return ""
 	}
-	field := cachedRegexp(`\b` + regexp.QuoteMeta(name) + `"?(?:=\[([^\]]+)\]|(?:: ?|=)(?:"([^"]+)"|'([^']+)'|([^\s\[\]"',)}]+)))`)
+	field := cachedRegexp(
+		`\b` + regexp.QuoteMeta(name) + `"?(?:=\[([^\]]+)\]|(?:: ?|=)(?:"([^"]+)"|'([^']+)'|([^\s\[\]"',)}]+)))`,
+	)
 	if m := field.FindStringSubmatch(text); m != nil {
 		return strings.Join(m[1:], "") // exactly one group matched
 	}

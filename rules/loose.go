@@ -52,5 +52,6 @@ func (st *messagePattern) standsAlone(text string) bool {
 		return false
 	}
 	before, after := strings.TrimRight(text[:from], " "), strings.TrimLeft(text[to:], " ")
-	return (before == "" || strings.IndexByte(standalonePrefixes, before[len(before)-1]) >= 0) && (after == "" || strings.IndexByte(standaloneSuffixes, after[0]) >= 0)
+	return (before == "" || strings.IndexByte(standalonePrefixes, before[len(before)-1]) >= 0) &&
+		(after == "" || strings.IndexByte(standaloneSuffixes, after[0]) >= 0)
 }

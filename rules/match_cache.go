@@ -90,7 +90,8 @@ func usesRawText(tests ...Test) bool {
 
 // capturesRawText reports whether the captures or harmless conditions of sig depend on a record's raw text.
 func (sig *Signature) capturesRawText() bool {
-	return slices.ContainsFunc(sig.Harmless, func(c Circumstance) bool { return c.When != nil && usesRawText(*c.When) }) ||
+	testsRaw := func(c Circumstance) bool { return c.When != nil && usesRawText(*c.When) }
+	return slices.ContainsFunc(sig.Harmless, testsRaw) ||
 		slices.ContainsFunc(sig.Capture, func(c Capture) bool {
 			return slices.ContainsFunc(c.From, func(x Extract) bool { return x.Field == "text" })
 		})

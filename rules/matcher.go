@@ -98,7 +98,8 @@ func (m *Matcher) replayCached(e *event.Event, known []cachedMatch) int {
 			known[n].fillMatch(e, to)
 			continue
 		}
-		to.Signature, to.Effect, to.Captures = known[n].ID, known[n].Effect, append(to.Captures[:0], known[n].captures...)
+		to.Signature, to.Effect = known[n].ID, known[n].Effect
+		to.Captures = append(to.Captures[:0], known[n].captures...)
 		setLocation(to, e)
 	}
 	return len(known)
@@ -297,7 +298,9 @@ func (t *Test) requiresWarning() bool {
 }
 
 // DumpStart matches the start of a crash dump.
-var DumpHead = regexp.MustCompile(`^(panic: |fatal error: |unexpected fault address|SIG[A-Z]+: |runtime: out of memory)`)
+var DumpHead = regexp.MustCompile(
+	`^(panic: |fatal error: |unexpected fault address|SIG[A-Z]+: |runtime: out of memory)`,
+)
 
 // literal returns the longest string that occurs in every raw line that satisfies the condition, whatever its format
 // and wrapper, or "" if there is none.
@@ -328,8 +331,10 @@ func (t *Test) mark() event.Mark {
 	if t.hint != "" || of == nil { // the fields may not appear verbatim in the line
 		return m
 	}
-	m.Begins = (of.Op == OpIs || of.Op == OpPrefix) && run == of.Text && isWord(run[0]) && byteClasses[run[0]]&classDigit == 0
-	if besides, by := t.longestLiteral(of); by != nil && by.Field != "program" && len(besides) >= multimatch.MinLiteral {
+	m.Begins = (of.Op == OpIs || of.Op == OpPrefix) && run == of.Text && isWord(run[0]) &&
+		byteClasses[run[0]]&classDigit == 0
+	besides, by := t.longestLiteral(of)
+	if by != nil && by.Field != "program" && len(besides) >= multimatch.MinLiteral {
 		m.Besides = besides
 	}
 	return m

@@ -92,7 +92,8 @@ func (s *Set) ReasonFor(sig *Signature, failure string) *Reason {
 	}
 	r := s.Reason(failure)
 	for i := range sig.Texts {
-		if r == nil || s.Reason(sig.Texts[i].Text) == r && containsParts(strings.ToLower(failure), (&Text{Text: strings.ToLower(sig.Texts[i].Text)}).parts(), false) {
+		own := Text{Text: strings.ToLower(sig.Texts[i].Text)}
+		if r == nil || s.Reason(sig.Texts[i].Text) == r && containsParts(strings.ToLower(failure), own.parts(), false) {
 			return nil
 		}
 	}

@@ -11,10 +11,13 @@ import (
 // quoteOpening and aboutStep match openings that are removed once they hold. aboutMore matches an opening that is kept.
 var (
 	quoteOpening = lazyRegexp("^(?:[Ww]ith |[Ff]or )?((?:`[^`]+`(?: \\([^)]*\\))?(?:, or |, | or )?)+)(: |, )")
-	ifOpening    = lazyRegexp("^If (?:the text|the line|the reason|it|`error`) (?:says|has|is|speaks of|ends in) (`[^`]+`(?:(?:, or |, | or )`[^`]+`)*)(, )")
-	keptOpening  = lazyRegexp("^with (`[^`]+`)[^:]*(: )")
-	backquoted   = lazyRegexp("`([^`]+)`")
-	wildcard     = lazyRegexp(`…|%s|\b[NXY]\b`)
+	ifOpening    = lazyRegexp(
+		"^If (?:the text|the line|the reason|it|`error`) (?:says|has|is|speaks of|ends in) " +
+			"(`[^`]+`(?:(?:, or |, | or )`[^`]+`)*)(, )",
+	)
+	keptOpening = lazyRegexp("^with (`[^`]+`)[^:]*(: )")
+	backquoted  = lazyRegexp("`([^`]+)`")
+	wildcard    = lazyRegexp(`…|%s|\b[NXY]\b`)
 )
 
 // openingCondition reports whether a sentence opens with a condition and whether the lowercase text meets it. If it

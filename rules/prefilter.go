@@ -17,7 +17,11 @@ import (
 //
 // The alarms texts are marked with event.AlarmMark. Once enough returns true for a source, signatures with one of the
 // effects get weak marks too, because the cluster history keeps no more of their lines.
-func (s *Set) Filter(alarms []string, enough func(source string) bool, effects ...effect.Effect) func(source string, block []byte, marks []event.Mark) []event.Mark {
+func (s *Set) Filter(
+	alarms []string,
+	enough func(source string) bool,
+	effects ...effect.Effect,
+) func(source string, block []byte, marks []event.Mark) []event.Mark {
 	var finder *multimatch.BlockFinder
 	var all []event.Mark
 	var once sync.Once // builds finder and all on first use

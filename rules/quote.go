@@ -37,7 +37,8 @@ func (s *Set) Quote(d *diagnosis.Diagnosis, nodes []diagnosis.Node, read Reader)
 	case s.diagByID[d.ID] != nil:
 		return
 	case isStackDump(ev.Text):
-		if stack := ownFrame().FindStringSubmatch(ev.Text); stack != nil && !strings.Contains(d.Summary, bareName(stack[1])) {
+		if stack := ownFrame().FindStringSubmatch(ev.Text); stack != nil &&
+			!strings.Contains(d.Summary, bareName(stack[1])) {
 			d.Summary = fmt.Sprintf("%s has a goroutine in %s. %s", who.sentence(), qualifiedName(stack[1]), d.Summary)
 		}
 		return
@@ -146,7 +147,12 @@ func (s *Set) component(nodes []diagnosis.Node, node, program, text string) comp
 	if kind != diagnosis.Client { // the program is more specific than this kind
 		who.noun = componentNouns[string(kind)]
 	}
-	who.noun = cmp.Or(who.noun, componentNouns[s.programIn(text)], componentNouns[program], componentNouns[string(kind)])
+	who.noun = cmp.Or(
+		who.noun,
+		componentNouns[s.programIn(text)],
+		componentNouns[program],
+		componentNouns[string(kind)],
+	)
 	if who.node == who.noun {
 		who.node = ""
 	}

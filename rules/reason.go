@@ -11,7 +11,7 @@ import (
 type Reason struct {
 	ID      string         `yaml:"id"`
 	Because string         `yaml:"summary,because"` // the second half of a headline: "connection refused"
-	Whose   string         `yaml:"owner,whose"`     // where the fault lies: self, target, network, clock, pki or operator
+	Whose   string         `yaml:"owner,whose"`     // at fault: self, target, network, clock, pki or operator
 	Texts   []Text         `yaml:"texts"`
 	Meaning Later[string]  `yaml:"meaning"`
 	Beside  Later[string]  `yaml:"see-also,beside"` // similar errors and how they differ

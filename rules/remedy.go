@@ -130,7 +130,8 @@ func (ts Terms) substitute(text string) string {
 			if t.Name != name {
 				continue
 			}
-			if inner := placeholder().FindStringSubmatch(t.Of); inner != nil && inner[0] == t.Of && inner[2] == "" && words != "" {
+			inner := placeholder().FindStringSubmatch(t.Of)
+			if inner != nil && inner[0] == t.Of && inner[2] == "" && words != "" {
 				return "{" + inner[1] + "|" + words + "}"
 			}
 			return t.Of
@@ -169,7 +170,12 @@ func (at *LineContext) fill(list []Todo, value Value) []diagnosis.Step {
 		st.Do, st.Machine, st.Danger = Fill(st.Do, value), Fill(st.Machine, value), Fill(st.Danger, value)
 		st.Command, _ = FillCommand(st.Command, value)
 		if st.Member != "" {
-			st.Member = fillWith(st.Member, value, func(v string) string { return v }, func(string, string) string { return "" })
+			st.Member = fillWith(
+				st.Member,
+				value,
+				func(v string) string { return v },
+				func(string, string) string { return "" },
+			)
 			if st.Member == "" { // the member is unknown, and may not be an affected node
 				st.Takes = ""
 			}

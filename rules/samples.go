@@ -28,10 +28,12 @@ func (s *Set) Prove(read, unfiltered Reader, files map[string]bool) []Proof {
 			continue
 		}
 		for _, text := range sig.Lines.Get().Match {
-			out = append(out, Proof{sig.ID, sig.pos.String(), "match", text, s.checkSample(sig, text, read, unfiltered, true)})
+			failure := s.checkSample(sig, text, read, unfiltered, true)
+			out = append(out, Proof{sig.ID, sig.pos.String(), "match", text, failure})
 		}
 		for _, text := range sig.Lines.Get().Other {
-			out = append(out, Proof{sig.ID, sig.pos.String(), "not match", text, s.checkSample(sig, text, read, unfiltered, false)})
+			failure := s.checkSample(sig, text, read, unfiltered, false)
+			out = append(out, Proof{sig.ID, sig.pos.String(), "not match", text, failure})
 		}
 	}
 	return out

@@ -34,7 +34,8 @@ func (t *Text) readNode(d *decoder, n *yaml.Node) {
 		d.fail(n, "text %q has fewer than %d literal characters", t.Text, multimatch.MinLiteral)
 	}
 	if l := len(t.condition().literal()); t.belowWarning() && l < multimatch.MinLongLiteral {
-		d.fail(n, "text %q: at level %s, a text needs %d consecutive literal characters", t.Text, t.Level, multimatch.MinLongLiteral)
+		d.fail(n, "text %q: at level %s, a text needs %d consecutive literal characters",
+			t.Text, t.Level, multimatch.MinLongLiteral)
 	}
 	if t.Level != "" && event.ParseLevel(t.Level).String() != t.Level {
 		d.fail(n, "text %q: invalid level %q", t.Text, t.Level)
@@ -105,7 +106,9 @@ func findParts(text string, parts []string) (from, to int, ok bool) {
 			p = strings.TrimRight(p, " ")
 		}
 		at := strings.Index(text[to:], p)
-		if bare := strings.TrimRight(p, " "); at < 0 && !last && bare != "" && parts[i+1] == "" && i+2 == len(parts) && strings.HasSuffix(text[to:], bare) {
+		bare := strings.TrimRight(p, " ")
+		beforeFinalVerb := i+2 == len(parts) && parts[i+1] == ""
+		if at < 0 && beforeFinalVerb && bare != "" && strings.HasSuffix(text[to:], bare) {
 			if from < 0 {
 				from = len(text) - len(bare)
 			}

@@ -84,7 +84,8 @@ func (u Unmatched) AddLeadUp(r *diagnosis.Result, d *diagnosis.Diagnosis) {
 	}
 	first := &d.Evidence[0]
 	for _, g := range u.byRelevance(r.Unrecognised) {
-		elsewhere := g.Source != first.Source && !g.First.IsZero() && g.First.Sub(first.Time.Time).Abs() <= simultaneousWithin
+		elsewhere := g.Source != first.Source && !g.First.IsZero() &&
+			g.First.Sub(first.Time.Time).Abs() <= simultaneousWithin
 		if !elsewhere && !precedes(g.Source, g.Line, g.First, first) || apiError(first.Text) != "" {
 			continue
 		}
@@ -228,7 +229,9 @@ func insertCause(all []diagnosis.Diagnosis, d diagnosis.Diagnosis, symptoms []in
 		all[i].Role, all[i].ExplainedBy = diagnosis.Consequence, d.ID
 		d.Explains = append(d.Explains, all[i].ID)
 	}
-	at := slices.IndexFunc(all, func(o diagnosis.Diagnosis) bool { return !isPrimaryProblem(&o) || o.Status == diagnosis.Over })
+	at := slices.IndexFunc(all, func(o diagnosis.Diagnosis) bool {
+		return !isPrimaryProblem(&o) || o.Status == diagnosis.Over
+	})
 	if at < 0 {
 		at = len(all)
 	}

@@ -290,7 +290,8 @@ func compareWindow(w *wuManber, b []byte, end int, out []Hit) []Hit {
 			continue
 		}
 		t := &w.texts[i]
-		if at := end - w.m - int(w.all[i].at); at >= 0 && len(b)-at >= len(t.Text) && string(b[at:at+len(t.Text)]) == t.Text {
+		at := end - w.m - int(w.all[i].at)
+		if at >= 0 && len(b)-at >= len(t.Text) && string(b[at:at+len(t.Text)]) == t.Text {
 			out = append(out, Hit{at, t.Owner})
 		}
 	}

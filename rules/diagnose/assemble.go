@@ -14,9 +14,18 @@ import (
 // assemble combines the solutions of all variants of a rule into one diagnosis.
 func (s engine) assemble(sv *solver, a *evaluation) *diagnosis.Diagnosis {
 	dg := a.dg
-	d := &diagnosis.Diagnosis{ID: dg.ID, Title: dg.Title, Cause: strings.TrimSpace(dg.Cause), Prevention: strings.TrimSpace(dg.Prevention),
-		Nodes: []string{}, Remediation: []diagnosis.Step{}, Confirm: []diagnosis.Confirm{}, Rivals: append([]diagnosis.Rival{}, dg.Rivals.Get()...),
-		Explains: []string{}, References: append([]string{}, dg.References...)}
+	d := &diagnosis.Diagnosis{
+		ID:          dg.ID,
+		Title:       dg.Title,
+		Cause:       strings.TrimSpace(dg.Cause),
+		Prevention:  strings.TrimSpace(dg.Prevention),
+		Nodes:       []string{},
+		Remediation: []diagnosis.Step{},
+		Confirm:     []diagnosis.Confirm{},
+		Rivals:      append([]diagnosis.Rival{}, dg.Rivals.Get()...),
+		Explains:    []string{},
+		References:  append([]string{}, dg.References...),
+	}
 	d.SetOccurrences(a.occurrences()...)
 	if d.Status == "" {
 		d.Status = diagnosis.UnknownStatus // no line has a time
@@ -45,7 +54,8 @@ const maxBriefPerDay = 4
 // briefAndRare reports whether every occurrence of d recovered within limit, there were few of them, and the logs
 // continue long enough to show that.
 func (s *solver) briefAndRare(d *diagnosis.Diagnosis, limit time.Duration) bool {
-	if limit == 0 || d.Status != diagnosis.Over || s.input.End == nil || s.input.End("").Sub(d.Until.Time) < settleTime {
+	if limit == 0 || d.Status != diagnosis.Over || s.input.End == nil ||
+		s.input.End("").Sub(d.Until.Time) < settleTime {
 		return false
 	}
 	for i, o := range d.Occurrences {
@@ -61,7 +71,9 @@ func (s *solver) briefAndRare(d *diagnosis.Diagnosis, limit time.Duration) bool 
 func bestSolution(sols []*solution, d *diagnosis.Diagnosis) *solution {
 	best, now := sols[0], false
 	for _, a := range sols {
-		here := slices.ContainsFunc(d.Occurrences, func(o diagnosis.Occurrence) bool { return o.From == d.From && a.overlaps(o) })
+		here := slices.ContainsFunc(d.Occurrences, func(o diagnosis.Occurrence) bool {
+			return o.From == d.From && a.overlaps(o)
+		})
 		if here && !now || here == now && a.variant.Confidence.Rank() > best.variant.Confidence.Rank() {
 			best, now = a, here
 		}
@@ -74,7 +86,9 @@ func (s *solver) assignNodes(d *diagnosis.Diagnosis, sols []*solution) {
 	all := map[string]bool{}
 	for i := range d.Occurrences {
 		o := &d.Occurrences[i]
-		o.Nodes = s.blamedNodes(slices.DeleteFunc(slices.Clone(sols), func(a *solution) bool { return !a.overlaps(*o) }))
+		o.Nodes = s.blamedNodes(
+			slices.DeleteFunc(slices.Clone(sols), func(a *solution) bool { return !a.overlaps(*o) }),
+		)
 		for _, n := range o.Nodes {
 			all[n] = true
 		}

@@ -24,7 +24,11 @@ func (a attribution) explains(m *event.Match) bool {
 	if a.lines[lineOf(m)] != nil {
 		return true
 	}
-	for _, k := range []similarityKey{{m.Signature, m.Node, anyAddress}, {m.Signature, anyNode, anyAddress}, {m.Signature, m.Node, m.Capture("address")}} {
+	for _, k := range []similarityKey{
+		{m.Signature, m.Node, anyAddress},
+		{m.Signature, anyNode, anyAddress},
+		{m.Signature, m.Node, m.Capture("address")},
+	} {
 		if slices.ContainsFunc(a.similar[k], func(d *diagnosis.Diagnosis) bool { return overlapsOccurrence(d, m) }) {
 			return true
 		}

@@ -73,7 +73,8 @@ func (t *findingBuilder) listPossibleBugs(d *diagnosis.Diagnosis) {
 		if fixed := sig.Defect.Fixed; len(fixed) > 0 {
 			check = "Check the version. The bug is fixed in " + textutil.And(fixed) + "."
 		}
-		d.Rivals = append(d.Rivals, diagnosis.Rival{Cause: "Known bug " + sig.Defect.Issue + ": " + sig.Title, Tell: check})
+		d.Rivals = append(d.Rivals,
+			diagnosis.Rival{Cause: "Known bug " + sig.Defect.Issue + ": " + sig.Title, Tell: check})
 		d.References = append(d.References, sig.Defect.Link())
 	}
 }

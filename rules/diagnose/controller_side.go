@@ -19,23 +19,31 @@ import (
 
 // controllerFindings returns findings for controller lines that accompany every occurrence of another program's
 // failure.
-func (s engine) controllerFindings(sv *solver, all []*findingBuilder, best map[lineKey]*rules.Signature) []*findingBuilder {
+func (s engine) controllerFindings(
+	sv *solver,
+	all []*findingBuilder,
+	best map[lineKey]*rules.Signature,
+) []*findingBuilder {
 	var out []*findingBuilder
 	for _, id := range sortedKeys(sv.byID) {
 		sig := s.Signature(id)
-		if sig == nil || sig.Vague || sig.Program != string(diagnosis.Controller) || sig.Severity.Rank() < diagnosis.Warning.Rank() ||
+		if sig == nil || sig.Vague || sig.Program != string(diagnosis.Controller) ||
+			sig.Severity.Rank() < diagnosis.Warning.Rank() ||
 			slices.ContainsFunc(all, func(t *findingBuilder) bool { return t.Signature == sig }) {
 			continue
 		}
 		candidate := &findingBuilder{Signature: sig, set: s, byNode: map[string][]*event.Match{}, controllerSide: true}
 		for _, m := range sv.byID[id] {
 			if best[lineOf(m)] == sig && slices.ContainsFunc(all, func(t *findingBuilder) bool {
-				return t.Vague && explainsClientFailure(sig, t.Signature) && slices.ContainsFunc(t.matches, func(x *event.Match) bool { return coincide(x, m) })
+				return t.Vague && explainsClientFailure(sig, t.Signature) &&
+					slices.ContainsFunc(t.matches, func(x *event.Match) bool { return coincide(x, m) })
 			}) {
 				candidate.byNode[m.Node] = append(candidate.byNode[m.Node], m)
 			}
 		}
-		if candidate.judge(sv); slices.ContainsFunc(all, func(t *findingBuilder) bool { return t.findCause([]*findingBuilder{candidate}) != nil }) {
+		candidate.judge(sv)
+		causes := func(t *findingBuilder) bool { return t.findCause([]*findingBuilder{candidate}) != nil }
+		if slices.ContainsFunc(all, causes) {
 			out = append(out, candidate)
 		}
 	}
@@ -45,7 +53,8 @@ func (s engine) controllerFindings(sv *solver, all []*findingBuilder, best map[l
 // explainsClientFailure reports whether sig is a controller's message about the operation that failed in another
 // program's message, or about a more or less specific form of that operation.
 func explainsClientFailure(sig, of *rules.Signature) bool {
-	return sig.Program == string(diagnosis.Controller) && of.Program != sig.Program && of.Attempt != "" && sig.Attempt != "" &&
+	return sig.Program == string(diagnosis.Controller) && of.Program != sig.Program &&
+		of.Attempt != "" && sig.Attempt != "" &&
 		(strings.HasPrefix(sig.Attempt, of.Attempt) || strings.HasPrefix(of.Attempt, sig.Attempt))
 }
 

@@ -65,7 +65,8 @@ func Run(set *rules.Set, c *Case) Finding {
 	}
 	for _, a := range evals {
 		if len(a.missing) > 0 {
-			f.NotAssessable = append(f.NotAssessable, diagnosis.Unassessed{ID: a.dg.ID, Reason: strings.Join(a.missing, "; ")})
+			f.NotAssessable = append(f.NotAssessable,
+				diagnosis.Unassessed{ID: a.dg.ID, Reason: strings.Join(a.missing, "; ")})
 		}
 	}
 	slices.SortFunc(f.NotAssessable, func(a, b diagnosis.Unassessed) int { return cmp.Compare(a.ID, b.ID) })
@@ -183,9 +184,10 @@ func (a *evaluation) removeSolutions(times []diagnosis.Occurrence, nodes map[str
 	for _, p := range a.subjects {
 		p.sols = slices.DeleteFunc(p.sols, func(a *solution) bool {
 			from, to := a.span()
-			hidden := a.onAny(nodes) && (len(times) == 0 || from.IsZero() || slices.ContainsFunc(times, func(o diagnosis.Occurrence) bool {
-				return o.Meets(from.Add(-relatedGap), to.Add(relatedGap))
-			}))
+			hidden := a.onAny(nodes) &&
+				(len(times) == 0 || from.IsZero() || slices.ContainsFunc(times, func(o diagnosis.Occurrence) bool {
+					return o.Meets(from.Add(-relatedGap), to.Add(relatedGap))
+				}))
 			for _, m := range a.evidence {
 				if hidden {
 					gone = append(gone, loggedMatches(m)...)
@@ -224,7 +226,9 @@ func (s engine) linkConsequences(found map[string]*diagnosis.Diagnosis) {
 // coversOccurrences reports whether every occurrence of e is within relatedGap of an occurrence of d.
 func coversOccurrences(d, e *diagnosis.Diagnosis) bool {
 	return len(d.Occurrences) == 0 || !slices.ContainsFunc(e.Occurrences, func(o diagnosis.Occurrence) bool {
-		return !slices.ContainsFunc(d.Occurrences, func(by diagnosis.Occurrence) bool { return by.Meets(o.From.Add(-relatedGap), o.End().Add(relatedGap)) })
+		return !slices.ContainsFunc(d.Occurrences, func(by diagnosis.Occurrence) bool {
+			return by.Meets(o.From.Add(-relatedGap), o.End().Add(relatedGap))
+		})
 	})
 }
 

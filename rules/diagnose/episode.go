@@ -137,7 +137,12 @@ func (e *episode) occurrence(open diagnosis.Status) diagnosis.Occurrence {
 
 // persistentOccurrences returns the occurrences of a failure that is not retried, which only a success line can end.
 // observable reports whether the log would contain that line; if not, the status of an old failure is unknown.
-func persistentOccurrences(failures []episode, successes []time.Time, observable bool, end time.Time) []diagnosis.Occurrence {
+func persistentOccurrences(
+	failures []episode,
+	successes []time.Time,
+	observable bool,
+	end time.Time,
+) []diagnosis.Occurrence {
 	tl := timeline{successes: successes, end: end}
 	if !observable {
 		tl.gap = unrelatedGap

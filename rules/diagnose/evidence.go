@@ -79,11 +79,20 @@ func (s engine) buildEvidence(lists ...[]*event.Match) []diagnosis.Evidence {
 			if len(out) >= maxEvidence {
 				break
 			}
-			if n > maxSimilarLines && m != g[0] && m != g[1] && m != g[2] && m != g[n-1] || !seen.add(m.Source, m.Line) {
+			if n > maxSimilarLines && m != g[0] && m != g[1] && m != g[2] && m != g[n-1] ||
+				!seen.add(m.Source, m.Line) {
 				continue
 			}
-			e := diagnosis.Evidence{Source: m.Source, Line: m.Line, Time: diagnosis.Time{Time: m.Time}, Node: m.Node, Signature: m.Signature,
-				Text: m.Text, Count: m.Count, Last: diagnosis.Time{Time: m.Last}}
+			e := diagnosis.Evidence{
+				Source:    m.Source,
+				Line:      m.Line,
+				Time:      diagnosis.Time{Time: m.Time},
+				Node:      m.Node,
+				Signature: m.Signature,
+				Text:      m.Text,
+				Count:     m.Count,
+				Last:      diagnosis.Time{Time: m.Last},
+			}
 			if sig := s.Signature(m.Signature); sig != nil {
 				e.Says = sig.Title
 			}
@@ -136,6 +145,8 @@ func (s engine) summarizeSignatures(sv *solver, found map[string]*diagnosis.Diag
 	for _, id := range sortedKeys(by) {
 		out = append(out, *by[id])
 	}
-	slices.SortStableFunc(out, func(a, b diagnosis.Signature) int { return cmp.Compare(b.Severity.Rank(), a.Severity.Rank()) })
+	slices.SortStableFunc(out, func(a, b diagnosis.Signature) int {
+		return cmp.Compare(b.Severity.Rank(), a.Severity.Rank())
+	})
 	return out
 }

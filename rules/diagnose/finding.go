@@ -38,7 +38,10 @@ type findingBuilder struct {
 
 // signatureFindings returns the findings that rest on a single signature, most important first, together with their
 // builders by ID. It also returns the brief episodes that are not findings.
-func (s engine) signatureFindings(sv *solver, found map[string]*diagnosis.Diagnosis) ([]diagnosis.Diagnosis, map[string]*findingBuilder, []episode) {
+func (s engine) signatureFindings(
+	sv *solver,
+	found map[string]*diagnosis.Diagnosis,
+) ([]diagnosis.Diagnosis, map[string]*findingBuilder, []episode) {
 	s.dropNonController(sv, found)
 	best := s.bestSignatures(sv)
 	heads := stackHeaders(sv, best)
@@ -120,7 +123,8 @@ func (t *findingBuilder) coveredByDiagnosis(found map[string]*diagnosis.Diagnosi
 		return false
 	}
 	for _, id := range sortedKeys(found) {
-		if t.set.listsAsEvidence(t.set.Diagnosis(id), t.ID) && !slices.ContainsFunc(t.matches, func(m *event.Match) bool { return !slices.Contains(found[id].Nodes, m.Node) }) {
+		elsewhere := func(m *event.Match) bool { return !slices.Contains(found[id].Nodes, m.Node) }
+		if t.set.listsAsEvidence(t.set.Diagnosis(id), t.ID) && !slices.ContainsFunc(t.matches, elsewhere) {
 			return true
 		}
 	}
@@ -169,7 +173,9 @@ func (t *findingBuilder) supersede(found map[string]*diagnosis.Diagnosis) {
 		if !t.isConclusiveBug() && !t.set.Diagnosis(id).Vague {
 			continue
 		}
-		if slices.ContainsFunc(found[id].Evidence, func(e diagnosis.Evidence) bool { return lines[lineKey{e.Source, e.Line}] }) {
+		if slices.ContainsFunc(found[id].Evidence, func(e diagnosis.Evidence) bool {
+			return lines[lineKey{e.Source, e.Line}]
+		}) {
 			delete(found, id)
 		}
 	}
@@ -238,7 +244,8 @@ func (t *findingBuilder) judge(sv *solver) {
 			}
 			_, end := sv.logSpan(node)
 			t.matches = append(t.matches, fatal...)
-			t.occurrences = append(t.occurrences, persistentOccurrences(failuresOf(fatal), successes, len(successes) > 0, end))
+			t.occurrences = append(t.occurrences,
+				persistentOccurrences(failuresOf(fatal), successes, len(successes) > 0, end))
 		}
 	}
 	slices.SortStableFunc(t.matches, byTime)
@@ -304,8 +311,9 @@ func (t *findingBuilder) setStatus(d *diagnosis.Diagnosis, sv *solver) {
 	d.SetOccurrences(t.occurrences...)
 	// Damage that is logged once does not go away with time. A crash does, since the log continues.
 	lasting := t.Severity == diagnosis.Critical && t.Effect != effect.Panicked && len(t.Frames) == 0
-	d.Stale = d.Status == diagnosis.UnknownStatus && !lasting && !slices.ContainsFunc(t.matches, func(m *event.Match) bool {
-		_, end := sv.logSpan(m.Node)
-		return m.At.IsZero() || end.Sub(m.LastAt) < staleAfter
-	})
+	d.Stale = d.Status == diagnosis.UnknownStatus && !lasting &&
+		!slices.ContainsFunc(t.matches, func(m *event.Match) bool {
+			_, end := sv.logSpan(m.Node)
+			return m.At.IsZero() || end.Sub(m.LastAt) < staleAfter
+		})
 }

@@ -19,7 +19,8 @@ func (s *solver) classify(set engine, sig *rules.Signature, ms []*event.Match) (
 	for i := range all {
 		holds[i] = s.harmlessPredicate(&all[i], i)
 	}
-	allRetried := set.RetrySettings(sig) != nil && !slices.ContainsFunc(all, func(c rules.Circumstance) bool { return c.DependsOnEpisode() })
+	allRetried := set.RetrySettings(sig) != nil &&
+		!slices.ContainsFunc(all, func(c rules.Circumstance) bool { return c.DependsOnEpisode() })
 	for _, m := range ms {
 		harmless, timed := false, allRetried
 		for i := range all {
@@ -56,7 +57,9 @@ func (s *solver) harmlessPredicate(c *rules.Circumstance, n int) func(*event.Mat
 	}
 	within := cmp.Or(c.Within.Duration, 1<<62)
 	if mark := " " + strconv.Itoa(n) + " "; c.When != nil {
-		all = append(all, func(m *event.Match) bool { return strings.Contains(" "+m.Capture(rules.HarmlessCapture), mark) })
+		all = append(all, func(m *event.Match) bool {
+			return strings.Contains(" "+m.Capture(rules.HarmlessCapture), mark)
+		})
 	}
 	if len(c.Then) > 0 {
 		near(true, c.Then, c.Same, 0, within)
@@ -74,7 +77,9 @@ func (s *solver) harmlessPredicate(c *rules.Circumstance, n int) func(*event.Mat
 		near(true, stopEffects, nil, -c.Stop.Duration, c.Stop.Duration)
 	}
 	if d := c.Restart.Duration; d > 0 {
-		all = append(all, func(m *event.Match) bool { return anyBetween(s.restartTimes(), m.At.Add(-d), m.LastAt.Add(d)) })
+		all = append(all, func(m *event.Match) bool {
+			return anyBetween(s.restartTimes(), m.At.Add(-d), m.LastAt.Add(d))
+		})
 	}
 	return func(m *event.Match) bool {
 		return !slices.ContainsFunc(all, func(holds func(*event.Match) bool) bool { return !holds(m) })

@@ -56,7 +56,8 @@ func (t *findingBuilder) findCause(all []*findingBuilder) *findingBuilder {
 	}
 	if a := t.set.Attempt(t.Attempt); a != nil {
 		for _, o := range all {
-			if !o.Vague && slices.Contains(a.Needs, o.Attempt) && !slices.ContainsFunc(t.matches, func(m *event.Match) bool { return !o.activeDuring(m) }) {
+			if !o.Vague && slices.Contains(a.Needs, o.Attempt) &&
+				!slices.ContainsFunc(t.matches, func(m *event.Match) bool { return !o.activeDuring(m) }) {
 				return o
 			}
 		}
@@ -79,9 +80,10 @@ func (t *findingBuilder) findIndirectCause(all []*findingBuilder) *findingBuilde
 		return nil
 	}
 	for _, o := range all {
-		if o != t && o.Vague && o.cause != nil && o.cause != t && !slices.ContainsFunc(t.matches, func(m *event.Match) bool {
-			return !slices.ContainsFunc(o.matches, func(c *event.Match) bool { return coincideOnNode(m, c) })
-		}) {
+		if o != t && o.Vague && o.cause != nil && o.cause != t &&
+			!slices.ContainsFunc(t.matches, func(m *event.Match) bool {
+				return !slices.ContainsFunc(o.matches, func(c *event.Match) bool { return coincideOnNode(m, c) })
+			}) {
 			return o.cause
 		}
 	}
@@ -91,7 +93,8 @@ func (t *findingBuilder) findIndirectCause(all []*findingBuilder) *findingBuilde
 // activeDuring reports whether m lies between the first and the last line of t on the same node.
 func (t *findingBuilder) activeDuring(m *event.Match) bool {
 	on := t.byNode[m.Node]
-	return len(on) > 0 && !m.At.IsZero() && !on[0].At.IsZero() && !m.At.Before(on[0].At) && !m.LastAt.After(on[len(on)-1].LastAt.Add(timeSlack))
+	return len(on) > 0 && !m.At.IsZero() && !on[0].At.IsZero() && !m.At.Before(on[0].At) &&
+		!m.LastAt.After(on[len(on)-1].LastAt.Add(timeSlack))
 }
 
 // coincideOnNode reports whether one node logged both lines at about the same time or, without timestamps, close
@@ -108,7 +111,8 @@ func coincideOnNode(a, b *event.Match) bool {
 
 // coincide reports whether two lines were logged at about the same time, after clock correction.
 func coincide(a, b *event.Match) bool {
-	return !a.At.IsZero() && !b.At.IsZero() && !a.At.After(b.LastAt.Add(burstWindow)) && !a.LastAt.Before(b.At.Add(-burstWindow))
+	return !a.At.IsZero() && !b.At.IsZero() && !a.At.After(b.LastAt.Add(burstWindow)) &&
+		!a.LastAt.Before(b.At.Add(-burstWindow))
 }
 
 // orderBursts groups independent findings into bursts and returns them in order of urgency.

@@ -1,7 +1,6 @@
 package diagnose
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -19,7 +18,10 @@ type Earlier struct {
 }
 
 // recoveredFacts describes the facts that show recovery.
-var recoveredFacts = map[string]string{"fact:came-up": "the process starts and keeps running", "fact:link-up": "the connection is restored"}
+var recoveredFacts = map[string]string{
+	"fact:came-up": "the process starts and keeps running",
+	"fact:link-up": "the connection is restored",
+}
 
 // Recovered returns the lines that show that an earlier finding is resolved, in order, and descriptions of the lines
 // that would show it. A condition that refers to the earlier log, such as the same peer, holds if the earlier report
@@ -53,7 +55,7 @@ func Recovered(set *rules.Set, c *Case, e Earlier) (lines []*event.Match, words 
 			}
 		}
 	}
-	slices.SortStableFunc(lines, func(a, b *event.Match) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.Seq, b.Seq)) })
+	slices.SortStableFunc(lines, byTime)
 	return lines, words
 }
 

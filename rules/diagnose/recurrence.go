@@ -136,7 +136,9 @@ func (j *retryJudge) findLongTerm(episodes []episode) ([]problem, []episode) {
 			_, found := slices.BinarySearchFunc(chain, e, byStart)
 			return found
 		})
-		return []problem{{episode: mergeEpisodes(chain), pattern: diagnosis.Periodic, count: len(chain), period: period}}, rest
+		return []problem{
+			{episode: mergeEpisodes(chain), pattern: diagnosis.Periodic, count: len(chain), period: period},
+		}, rest
 	}
 	if i := j.findRise(episodes); i >= 0 {
 		rise := problem{episode: mergeEpisodes(episodes[i:]), pattern: diagnosis.Rising, count: len(episodes) - i}

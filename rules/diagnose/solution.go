@@ -74,7 +74,7 @@ func (a *solution) extend(st *rules.Step, ms ...*event.Match) *solution {
 }
 
 // A checkpoint records the size of a solution, for restore.
-type checkpoint struct{ nodes, vars, named, evidence, seen int }
+type checkpoint struct{ nodes, vars, named, evidence, required int }
 
 func (a *solution) checkpoint() checkpoint {
 	return checkpoint{len(a.nodes), len(a.vars), len(a.named), len(a.evidence), len(a.required)}
@@ -82,11 +82,19 @@ func (a *solution) checkpoint() checkpoint {
 
 // restore undoes everything that was bound since the checkpoint.
 func (a *solution) restore(to checkpoint) {
-	a.nodes, a.vars, a.named, a.evidence, a.required = a.nodes[:to.nodes], a.vars[:to.vars], a.named[:to.named], a.evidence[:to.evidence], a.required[:to.seen]
+	a.nodes, a.vars, a.named = a.nodes[:to.nodes], a.vars[:to.vars], a.named[:to.named]
+	a.evidence, a.required = a.evidence[:to.evidence], a.required[:to.required]
 }
 
 // clone returns a copy that later calls to extend and restore do not affect.
 func (a *solution) clone() *solution {
-	return &solution{a.variant, slices.Clone(a.nodes), slices.Clone(a.vars), slices.Clone(a.named), slices.Clone(a.evidence), slices.Clone(a.required),
-		slices.Clone(a.marks)}
+	return &solution{
+		a.variant,
+		slices.Clone(a.nodes),
+		slices.Clone(a.vars),
+		slices.Clone(a.named),
+		slices.Clone(a.evidence),
+		slices.Clone(a.required),
+		slices.Clone(a.marks),
+	}
 }

@@ -79,7 +79,13 @@ func newSolver(c *Case, variants int) *solver {
 
 // fork returns a solver for the same input, for use in another goroutine.
 func (s *solver) fork() *solver {
-	return &solver{input: s.input, variants: s.variants, byID: s.byID, latestEnds: map[string][]time.Time{}, nodes: s.nodes}
+	return &solver{
+		input:      s.input,
+		variants:   s.variants,
+		byID:       s.byID,
+		latestEnds: map[string][]time.Time{},
+		nodes:      s.nodes,
+	}
 }
 
 // solve returns the solutions of a variant, and the reasons why any part of the search was inconclusive.

@@ -51,7 +51,8 @@ func (s *solver) recoveryStepsFor(dg *rules.Diagnosis, a *solution) ([]*rules.St
 	for i := range dg.Over {
 		st := &dg.Over[i]
 		node, bound := a.nodes.get(st.On)
-		if st.On != "" && !bound || slices.ContainsFunc(st.Where, func(t rules.Term) bool { return !s.resolvesAll(t.Of, a) }) {
+		if st.On != "" && !bound ||
+			slices.ContainsFunc(st.Where, func(t rules.Term) bool { return !s.resolvesAll(t.Of, a) }) {
 			key.WriteString("\x00-")
 			continue // the step refers to a node or value that this variant does not bind
 		}

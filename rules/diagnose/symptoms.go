@@ -109,11 +109,22 @@ func (s engine) describeSymptom(sig *rules.Signature, matches []*event.Match) di
 	first, last := matches[0], matches[len(matches)-1]
 	meaning := s.Describe(sig, nil, rules.LineContext{Text: last.Text}, last.Capture)
 	d := diagnosis.Diagnosis{
-		ID: sig.ID, Title: meaning.Title, Summary: meaning.What, Cause: sig.Normal,
-		Role: diagnosis.Contributing, Severity: sig.Severity, Confidence: diagnosis.Possible,
-		Status: diagnosis.UnknownStatus, First: diagnosis.Time{Time: first.At}, Last: diagnosis.Time{Time: last.LastAt},
-		Evidence: s.buildEvidence(matches), References: append([]string{}, sig.References...),
-		Remediation: []diagnosis.Step{}, Confirm: []diagnosis.Confirm{}, Rivals: []diagnosis.Rival{}, Explains: []string{},
+		ID:          sig.ID,
+		Title:       meaning.Title,
+		Summary:     meaning.What,
+		Cause:       sig.Normal,
+		Role:        diagnosis.Contributing,
+		Severity:    sig.Severity,
+		Confidence:  diagnosis.Possible,
+		Status:      diagnosis.UnknownStatus,
+		First:       diagnosis.Time{Time: first.At},
+		Last:        diagnosis.Time{Time: last.LastAt},
+		Evidence:    s.buildEvidence(matches),
+		References:  append([]string{}, sig.References...),
+		Remediation: []diagnosis.Step{},
+		Confirm:     []diagnosis.Confirm{},
+		Rivals:      []diagnosis.Rival{},
+		Explains:    []string{},
 	}
 	nodes := map[string]bool{}
 	for _, m := range matches {
