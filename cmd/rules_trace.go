@@ -10,7 +10,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/report"
 	"zlog/parser"
-	"zlog/rules"
+	"zlog/rules/diagnose"
 )
 
 func rulesTraceCommand(e *env) *cobra.Command {
@@ -66,7 +66,8 @@ func (e *env) traceDiagnosis(
 		e.exitCode = exitError
 	}
 	v := o.Story.Case()
-	x := a.Rules.Explain(&rules.Case{Matches: v.Matches, Facts: v.Facts, Nodes: v.Nodes, Missing: o.Story.Missing}, id)
+	input := &diagnose.Case{Matches: v.Matches, Facts: v.Facts, Nodes: v.Nodes, Missing: o.Story.Missing}
+	x := diagnose.Explain(a.Rules, input, id)
 	return report.DiagnosisTrace(e.out, a.Rules, x, o.Result, e.textOptions())
 }
 

@@ -3,16 +3,16 @@ package analysis
 import (
 	"zlog/internal/cluster"
 	"zlog/internal/diagnosis"
-	"zlog/rules"
+	"zlog/rules/diagnose"
 )
 
 // diagnoseClusters diagnoses each cluster separately, as if its logs were the only input.
-func (x *Reading) diagnoseClusters(story *cluster.Story) rules.Finding {
-	var all []rules.Finding
+func (x *Reading) diagnoseClusters(story *cluster.Story) diagnose.Finding {
+	var all []diagnose.Finding
 	a, dials := x.analyzer, x.dialFacts(story)
 	for _, p := range story.Parts() {
 		c := p.Case()
-		f := a.Rules.Diagnose(&rules.Case{
+		f := diagnose.Run(a.Rules, &diagnose.Case{
 			Matches: c.Matches, Facts: append(c.Facts, dials...), Nodes: c.Nodes,
 			Missing: p.Missing, End: p.EndOf, Whose: p.Called, Loud: x.onlyWarnings,
 		})
@@ -28,11 +28,11 @@ func (x *Reading) diagnoseClusters(story *cluster.Story) rules.Finding {
 		all = append(all, f)
 	}
 	if facts := story.Beside(); len(facts) > 0 {
-		all = append(all, a.Rules.Diagnose(&rules.Case{
+		all = append(all, diagnose.Run(a.Rules, &diagnose.Case{
 			Facts: facts, Nodes: story.Case().Nodes, Missing: story.Missing, End: story.EndOf, Whose: story.Called,
 		}))
 	}
-	return rules.Join(all)
+	return diagnose.Join(all)
 }
 
 // clusterVerdicts returns a verdict for each cluster, or nil if there is only one cluster. If the input is partial, no

@@ -16,6 +16,7 @@ import (
 	"zlog/internal/evidence"
 	"zlog/parser"
 	"zlog/rules"
+	"zlog/rules/diagnose"
 )
 
 // Limits on the detail in a finding that comes from evidence files.
@@ -169,7 +170,7 @@ func logsForEvidence(result *diagnosis.Result, story *cluster.Story) evidence.Lo
 
 // DescribeOutcome returns the pack's diagnosis for a failed check, or nil if that rule is disabled.
 func DescribeOutcome(set *rules.Set, o *evidence.Outcome) *diagnosis.Diagnosis {
-	finding := set.Diagnose(&rules.Case{
+	finding := diagnose.Run(set, &diagnose.Case{
 		Facts: []*event.Match{o.Fact()},
 		Nodes: []diagnosis.Node{{Name: o.Nodes[0], Version: o.Version}},
 	})

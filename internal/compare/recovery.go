@@ -10,6 +10,7 @@ import (
 	"zlog/internal/event"
 	"zlog/internal/textutil"
 	"zlog/rules"
+	"zlog/rules/diagnose"
 )
 
 // recovery returns the line after since that shows that d is resolved on all of its nodes, or nil. It also returns
@@ -24,9 +25,10 @@ func (c *comparison) recovery(
 	for _, part := range c.current.Story.Parts() {
 		v := part.Case()
 		var matches []*event.Match
-		matches, expected = c.rules.Recovered(
-			&rules.Case{Matches: v.Matches, Facts: v.Facts, Nodes: v.Nodes, Whose: part.Called},
-			rules.Earlier{ID: d.ID, Nodes: nodes, Since: since, Named: c.mentionedBy(d)},
+		matches, expected = diagnose.Recovered(
+			c.rules,
+			&diagnose.Case{Matches: v.Matches, Facts: v.Facts, Nodes: v.Nodes, Whose: part.Called},
+			diagnose.Earlier{ID: d.ID, Nodes: nodes, Since: since, Named: c.mentionedBy(d)},
 		)
 		successes = append(successes, matches...)
 	}

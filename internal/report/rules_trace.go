@@ -10,10 +10,11 @@ import (
 	"zlog/internal/event"
 	"zlog/internal/textutil"
 	"zlog/rules"
+	"zlog/rules/diagnose"
 )
 
 // DiagnosisTrace writes why a diagnosis is or is not in r, and how each step of its variants was evaluated.
-func DiagnosisTrace(w io.Writer, set *rules.Set, x *rules.Explanation, r *diagnosis.Result, o TextOptions) error {
+func DiagnosisTrace(w io.Writer, set *rules.Set, x *diagnose.Explanation, r *diagnosis.Result, o TextOptions) error {
 	p := newTermWriter(o)
 	p.ruleTitle(x.Diagnosis.Title, x.Diagnosis.ID, "diagnosis")
 	p.ruleText(traceOutcome(set, x, r))
@@ -31,7 +32,7 @@ func DiagnosisTrace(w io.Writer, set *rules.Set, x *rules.Explanation, r *diagno
 }
 
 // traceOutcome returns a sentence that says whether the traced diagnosis was reported, and if not, why.
-func traceOutcome(set *rules.Set, x *rules.Explanation, r *diagnosis.Result) string {
+func traceOutcome(set *rules.Set, x *diagnose.Explanation, r *diagnosis.Result) string {
 	id := x.Diagnosis.ID
 	for _, d := range r.Diagnoses {
 		if d.ID != id {
@@ -46,7 +47,7 @@ func traceOutcome(set *rules.Set, x *rules.Explanation, r *diagnosis.Result) str
 		}
 		return text
 	}
-	if !slices.ContainsFunc(x.Ways, func(v rules.SeenWay) bool { return v.Holds }) {
+	if !slices.ContainsFunc(x.Ways, func(v diagnose.SeenWay) bool { return v.Holds }) {
 		return "Not reported: no variant matched."
 	}
 	for _, d := range r.Diagnoses {
@@ -65,14 +66,14 @@ var (
 	markFailed = span{"  ✘ ", red}
 )
 
-func (p *termWriter) tracedStep(s *rules.StepReport) {
+func (p *termWriter) tracedStep(s *diagnose.StepReport) {
 	mark, text := markPassed, s.Step.String()
 	switch s.State {
-	case rules.Missing:
+	case diagnose.Missing:
 		mark = markFailed
-	case rules.Unreached:
+	case diagnose.Unreached:
 		mark, text = span{"  · ", dim}, text+" (not evaluated)"
-	case rules.Unassessed:
+	case diagnose.Unassessed:
 		mark, text = span{"  ? ", yellow}, text+" (not enough data)"
 	}
 	p.wrapped(mark, text, plain)
