@@ -99,7 +99,7 @@ func (in *installations) validate() (err error) {
 	return err
 }
 
-// An Installation describes how one program is installed. The zero value means unknown.
+// A DetectedInstallation describes how one program is installed. The zero value means unknown.
 type Home struct {
 	detector *Homes
 	typ      *Installation
