@@ -9,6 +9,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/rules"
+	"zlog/rules/diagnose"
 )
 
 const (
@@ -80,7 +81,7 @@ func (r *Reading) inconclusiveSymptoms(story *cluster.Story, result *diagnosis.R
 		stopped := !m.At.IsZero() && story.EndOf(m.Node).Sub(m.LastAt) >= settleTime
 		return stopped || isResolved(result.Diagnoses, m) || !matchesNodeFilter([]string{m.Node}, r.analyzer.Node)
 	})
-	symptoms := slices.DeleteFunc(r.analyzer.Rules.Symptoms(open), func(d diagnosis.Diagnosis) bool {
+	symptoms := slices.DeleteFunc(diagnose.Symptoms(r.analyzer.Rules, open), func(d diagnosis.Diagnosis) bool {
 		// Signatures that the user has accepted were already removed from result.Signatures.
 		listed := slices.ContainsFunc(result.Signatures, func(s diagnosis.Signature) bool { return s.ID == d.ID })
 		return !listed || !isSelected(d.ID, r.analyzer.Only, r.analyzer.Skip)
