@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// joinAround gives what systemd, Docker or Kubernetes say in a file of their own to the node whose program they ran: to that whose name stands in
-// theirs, as ctrl1 in ziti-ctrl1-1, or to the only one that there is.
+// attachSupervisorLogs merges the output of systemd, Docker or Kubernetes into the node that it describes. That is the
+// node whose name appears in the supervisor's stream name (ctrl1 in ziti-ctrl1-1), or the only other node.
 func joinAround(ns []*Node) []*Node {
 	around := func(n *Node) bool {
 		return !slices.ContainsFunc(n.streams, func(st *stream) bool { return !st.around })
@@ -28,7 +28,7 @@ func joinAround(ns []*Node) []*Node {
 		var of []*Node
 		for _, p := range programs {
 			if n.streams[0].first.Year() == 1970 && p.streams[0].first.Year() > 1970 {
-				continue // it lacks the year
+				continue // the supervisor's timestamps have no year
 			}
 			if alone || hasWord(n.streams[0].key.name, p.ID) || hasWord(n.streams[0].key.name, fileName(p)) {
 				of = append(of, p)
@@ -45,7 +45,7 @@ func joinAround(ns []*Node) []*Node {
 
 var dashes = strings.NewReplacer("_", "-", ".", "-")
 
-// hasWord says whether a word stands in a name by itself.
+// hasWord reports whether name contains word, delimited by dashes, underscores or dots.
 func hasWord(name, word string) bool {
 	return word != "" && strings.Contains("-"+dashes.Replace(name)+"-", "-"+dashes.Replace(word)+"-")
 }

@@ -10,7 +10,8 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// TestWhatRunsAProgramSpeaksOfItsNode: systemd names the host, Docker the container. With several programs only a name tells whose it is.
+// systemd names a stream after the host, and Docker after the container. With several nodes, only that name links the
+// stream to one of them.
 func TestWhatRunsAProgramSpeaksOfItsNode(t *testing.T) {
 	for _, c := range []struct{ logs, stream, want string }{
 		{"ctrl1", "host7", "ctrl1"},

@@ -1,10 +1,11 @@
-// Package cluster turns matches into the cluster's story: which node wrote what, when each process ran, who led,
-// who could reach whom, and what that adds up to.
+// Package cluster reconstructs the history of a cluster from matched log lines: which node wrote each line, when each
+// process ran, who was leader, and which nodes could reach each other.
 //
-//	matches ─► Builder.Add ─► Builder.Tell ─► Story: nodes, matches in one order, facts
+//	matches ─► Builder.Add ─► Builder.Build ─► History: nodes, ordered matches, facts
 //
-// It knows no text of OpenZiti's: a match says what it means by its effect (effect.Started, effect.BecameLeader), and facts
-// are handed back as matches of their own, so that rules combine both alike.
+// The package does not interpret log messages. Each match carries an effect, such as effect.Started or
+// effect.BecameLeader. Conclusions, called facts, are returned as synthetic matches so that rules can treat log lines
+// and facts alike.
 package cluster
 
 import (
@@ -19,25 +20,25 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// Builder collects the matches of one run. The zero value is not usable; see NewBuilder.
+// Builder collects the matches of one analysis. The zero value is not usable; see NewBuilder.
 type Builder struct {
 	streams map[streamKey]*stream
 	order   []*stream
-	last    *stream // the one that was added to last
+	last    *stream // cache of the most recently used stream
 	sources []diagnosis.Source
-	growing bool             // the sources grow: an end is only the end so far
-	kinds   map[string]int32 // the number of each command's type, as written and without its packages
-	names   []string         // the type of each number, without its packages; 0 is none that is known
+	growing bool             // the sources are being followed, so more lines may arrive
+	kinds   map[string]int32 // command type ID by type name, with and without package qualifiers
+	names   []string         // unqualified command type name by ID; ID 0 is unknown
 	applied *appliedCounts   // shared with forks
 	key     []byte
 	keeper  *event.Keeper
 	kept    int
 	seq     int
 
-	from, to time.Time // see Within
+	from, to time.Time // set by SetTimeRange
 }
 
-// appliedCounts is the number of applied entries that are kept, by source.
+// appliedCounts holds the number of applied Raft entries kept for each source.
 type appliedCounts struct {
 	mu       sync.Mutex
 	bySource map[string]int
@@ -45,52 +46,53 @@ type appliedCounts struct {
 
 type streamKey struct{ source, name string }
 
-// Enough says whether no more applied entries of a source are kept, so that they need not be looked for. It may be asked
-// while Add runs, for reading runs ahead; asked too early, it says no, and Add leaves out what comes.
+// HasMaxApplied reports whether source has reached MaxApplied, so that readers can stop looking for applied entries. It
+// is safe to call concurrently with Add. A stale false result is harmless, because Add drops the excess.
 func (b *Builder) Enough(source string) bool {
 	b.applied.mu.Lock()
 	defer b.applied.mu.Unlock()
 	return b.applied.bySource[source] >= MostApplied
 }
 
-// count counts applied entries that are kept of a source, or forgotten.
+// addAppliedCount adds n, which may be negative, to the number of applied entries kept for source.
 func (b *Builder) count(source string, n int) {
 	b.applied.mu.Lock()
 	defer b.applied.mu.Unlock()
 	b.applied.bySource[source] += n
 }
 
-// stream is what one writer wrote into one source, in the order written.
+// stream holds the matches that one process wrote to one source, in log order.
 type stream struct {
 	key          streamKey
-	called       string // the source that root is of; see stem
+	called       string // the source name for which cachedStem was computed
 	root         string
 	matches      []*event.Match
 	applied      []apply
-	failed       map[uint64]bool  // indexes whose application failed
+	failed       map[uint64]bool  // Raft indexes that failed to apply
 	runs         map[string]*fold // by signature and captures
 	perSignature map[string]int   // the number of kept matches
-	life         int              // how many lines of a start were kept: a run of matches alike ends with the process that wrote it
-	around       bool             // its source holds no record: what runs the program speaks
-	counted      bool             // the last start was not kept but only counted, so what follows belongs to no process that is known
-	first        time.Time
-	last         time.Time
+	life         int              // number of startup lines kept; repeats are never folded across a restart
+	around       bool             // the source has no OpenZiti records, only supervisor output such as systemd's
+	// the last startup line was folded, so the lines that follow belong to no known process
+	counted bool
+	first   time.Time
+	last    time.Time
 }
 
-// apply is one applied raft entry, kept small and without pointers, of which the collector would have to look at every one:
-// there is one for every write to the model.
+// appliedEntry records that a node applied a Raft log entry. There is one for every write to the data model, so it is
+// small and has no pointers for the garbage collector to scan.
 type apply struct {
 	index uint64
 	line  int
-	sec   int64 // its time, as of time.Unix
+	sec   int64 // Unix time
 	nsec  int32
-	kind  int32 // the command's type, see Builder.intern
+	kind  int32 // command type ID; see Builder.internCommand
 }
 
-// at gives when it was applied by the node's clock, the zero Time if that is not known.
+// at returns when the entry was applied by the node's own clock, or the zero time if that is unknown.
 func (a apply) at() time.Time { return time.Unix(a.sec, int64(a.nsec)).UTC() }
 
-// keep adds an applied entry. The list doubles until it is as long as it may become.
+// addApplied appends an applied entry, doubling the slice's capacity up to MaxApplied.
 func (s *stream) keep(index uint64, line int, at time.Time, kind int32) {
 	if n := len(s.applied); n == cap(s.applied) && n < MostApplied {
 		s.applied = slices.Grow(s.applied, max(16, min(n, MostApplied-n)))
@@ -98,7 +100,7 @@ func (s *stream) keep(index uint64, line int, at time.Time, kind int32) {
 	s.applied = append(s.applied, apply{index, line, at.Unix(), int32(at.Nanosecond()), kind})
 }
 
-// fold counts how many matches alike were kept within the last foldSpan.
+// foldState tracks a series of repeated matches: how many were kept in the current foldSpan, and the last of them.
 type fold struct {
 	since time.Time
 	kept  int
@@ -108,20 +110,20 @@ type fold struct {
 
 const (
 	foldSpan    = time.Minute
-	foldKeep    = 12              // matches alike that are kept within foldSpan; more only raise the count of the last
-	mostKept    = 10_000          // matches of a log, after which fewer of each kind are kept
-	allKept     = 100_000         // matches of all logs, after which a log keeps few of its own
-	ownKept     = 1_000           // which are these
+	foldKeep    = 12              // repeats kept per foldSpan; further ones only increment the last one's count
+	mostKept    = 10_000          // matches per stream after which folding becomes more aggressive
+	allKept     = 100_000         // matches in all streams after which each stream is held to minStreamQuota
+	ownKept     = 1_000           // matches that a stream may keep regardless of totalKeptLimit
 	rareKept    = 500             // a signature with fewer kept matches in a stream is rare
-	reserveKept = 50_000          // matches of a log, after which even rare signatures and new episodes only count
+	reserveKept = 50_000          // matches per stream after which even rare signatures and new episodes are folded
 	foldPause   = 2 * time.Minute // the shortest pause that separates episodes
-	mostRuns    = 4_000           // runs of matches alike that are remembered of a stream
+	mostRuns    = 4_000           // fold states per stream
 )
 
-// MostApplied is how many applied entries of a source are kept: the first ones.
+// MaxApplied is the number of applied Raft entries kept per source. Later entries are dropped.
 const MostApplied = 20_000
 
-// NewBuilder gives an empty Builder.
+// NewBuilder returns an empty Builder.
 func NewBuilder() *Builder {
 	return &Builder{
 		streams: map[streamKey]*stream{}, kinds: map[string]int32{"": 0}, names: []string{""},
@@ -129,12 +131,12 @@ func NewBuilder() *Builder {
 	}
 }
 
-// Add takes a match; what it keeps of it, it copies. Matches of one source and stream come in the
-// order written. Runs of matches alike are folded, so that memory is bounded whatever the log's size.
+// Add records a copy of m. Matches of one stream must be added in log order. Repeated matches are folded into a count,
+// so that memory use is bounded regardless of the size of the log.
 func (b *Builder) Add(m *event.Match) {
 	s := b.stream(m.Source, m.Stream)
 	if m.Effect == effect.Applied && b.Enough(m.Source) {
-		return // as if the prefilter had left it out
+		return // as if the prefilter had skipped the line
 	}
 	b.seq++
 	m.Seq = b.seq
@@ -165,7 +167,7 @@ func (b *Builder) Add(m *event.Match) {
 		keep /= 2
 	}
 	if kept > 2*mostKept {
-		span = math.MaxInt64 // whatever comes now only counts
+		span = math.MaxInt64 // from here on, repeats are only counted
 	}
 	// A line that follows a pause begins a new episode, which must not be folded into an earlier one.
 	resumes := f.last != nil && m.Time.Sub(f.last.Last) > foldPause && b.hasReserve(s)
@@ -208,8 +210,8 @@ func (b *Builder) hasReserve(s *stream) bool {
 	return len(s.matches) < reserveKept && b.kept <= allKept
 }
 
-// fold gives the run of matches alike that a match belongs to: of one signature and, unless too much is kept already,
-// with the same captures. The runs that are remembered are bounded; a forgotten one begins anew.
+// foldStateFor returns the fold state for m's signature and, unless coarse is set, its captures. When a stream has too
+// many states, all of them are discarded.
 func (b *Builder) fold(s *stream, m *event.Match, coarse bool) *fold {
 	key := append(b.key[:0], m.Signature...)
 	if !coarse {
@@ -231,12 +233,12 @@ func (b *Builder) fold(s *stream, m *event.Match, coarse bool) *fold {
 	return f
 }
 
-// starts says whether an effect is that of one of the first lines of a process.
+// isStartup reports whether an effect belongs to one of the first lines that a process logs.
 func starts(what effect.Effect) bool {
 	return what == effect.Starting || what == effect.Started || what == effect.StartFailed || what == effect.RouterStarting
 }
 
-// volatile says whether a capture differs on every repeat, so that it does not keep matches from being folded.
+// isVolatile reports whether a capture changes with every repeat and must therefore be ignored when folding.
 func volatile(capture string) bool {
 	switch capture {
 	case "index", "elapsed", "error", "previous", "next":
@@ -245,10 +247,10 @@ func volatile(capture string) bool {
 	return false
 }
 
-// AddSource takes the account of a source that was read to its end.
+// AddSource records the summary of a source that has been read completely.
 func (b *Builder) AddSource(src diagnosis.Source) {
 	if n := len(b.sources); n == cap(b.sources) {
-		b.sources = slices.Grow(b.sources, n+1) // accounts are big: the list doubles
+		b.sources = slices.Grow(b.sources, n+1) // double the capacity, since Source values are expensive to copy
 	}
 	b.sources = append(b.sources, src)
 }
@@ -279,8 +281,7 @@ func number(s string) uint64 {
 	return n
 }
 
-// Span gives the times of the first and the last line that were read, as far as sources were added, or of the first and
-// last match.
+// Span returns the times of the earliest and latest lines among the matches and sources added so far.
 func (b *Builder) Span() (begin, end time.Time) {
 	widen := func(first, last time.Time) {
 		if begin.IsZero() || !first.IsZero() && first.Before(begin) {
@@ -297,8 +298,8 @@ func (b *Builder) Span() (begin, end time.Time) {
 	return begin, end
 }
 
-// reach lets each stream begin and end with its source, if it is the only one there: the last line that a rule knows is not the last
-// of the log.
+// extendStreamsToSources marks supervisor streams, and widens the time range of each stream that is alone in its source
+// to that of the source. A log usually extends beyond its first and last matches.
 func (b *Builder) reach() {
 	around := map[string]bool{}
 	for _, src := range b.sources {
@@ -327,7 +328,7 @@ func (b *Builder) reach() {
 	}
 }
 
-// Within drops what is older than from or younger than to, node by node on its own clock; the zero times stand for none.
+// SetTimeRange drops the matches before from or after to, by each node's own clock. A zero time means no bound.
 func (b *Builder) Within(from, to time.Time) {
 	b.from, b.to = from, to
 	out := func(first, last time.Time) bool { return last.Before(from) || !to.IsZero() && first.After(to) }
@@ -349,10 +350,10 @@ func (b *Builder) Within(from, to time.Time) {
 	}
 }
 
-// intern gives the number of a command's type, the same for types that differ in their packages only.
+// internCommand returns the ID of a Raft command type. Types that differ only in their packages share an ID.
 func (b *Builder) intern(kind string) int32 {
 	if k, ok := b.kinds[kind]; ok || len(b.kinds) > 20_000 {
-		return k // beyond that bound, unknown
+		return k // 0, meaning unknown, if the table is full
 	}
 	bare := unpackaged(kind)
 	k, ok := b.kinds[bare]
@@ -365,8 +366,8 @@ func (b *Builder) intern(kind string) int32 {
 	return k
 }
 
-// unpackaged gives a Go type without the paths and names of the packages that it comes from, "Update[Controller]" for
-// "*command.Update[*host/module/v2/model.Controller]": the same command comes from other packages in another release.
+// stripPackages removes package qualifiers from a Go type name, because packages move between OpenZiti versions. For
+// example, "*command.Update[*host/module/v2/model.Controller]" becomes "Update[Controller]".
 func unpackaged(kind string) string {
 	var b strings.Builder
 	from := 0

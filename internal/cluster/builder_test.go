@@ -24,8 +24,8 @@ func TestACommandIsTheSameFromAnyPackage(t *testing.T) {
 	}
 }
 
-// TestALineOfAStartThatOnlyCountsIsNoOthers: of starts alike in a minute only the first are kept. What the later processes
-// write then only counts, too; it was taken for the doing of the process before them in the log.
+// Only the first few identical startups in a minute are kept. Lines from the later processes must be folded too, or
+// they would be attributed to the previous process in the log.
 func TestALineOfAStartThatOnlyCountsIsNoOthers(t *testing.T) {
 	b := NewBuilder()
 	at, line := time.Date(2026, 11, 22, 19, 45, 0, 0, time.UTC), 0

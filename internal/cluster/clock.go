@@ -7,16 +7,16 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// align estimates each node's clock against the others from events that two nodes wrote at the same moment: the two
-// ends of a mesh connection, a vote asked for and refused, and raft entries applied under the same index. The common
-// clock is the one on which most nodes agree, else the one of the node with the most pairs.
+// alignClocks estimates each node's clock offset from events that two nodes logged at the same moment: both ends of a
+// mesh connection, a vote request and its rejection, and Raft entries applied at the same index. The common clock is
+// the one that most nodes agree on or, failing that, the clock of the node with the most paired events.
 func align(ns []*Node) {
 	if len(ns) < 2 {
 		return
 	}
 	type link struct {
 		to    int
-		delta time.Duration // clock of to less clock of from
+		delta time.Duration // the target node's clock minus the source node's
 		votes int
 	}
 	witnesses(ns)
@@ -69,7 +69,7 @@ func align(ns []*Node) {
 	lend(ns)
 }
 
-// outvote makes the clock on which most of the nodes agree the common one, so that the odd one out is the one that is off.
+// rebaseOnMajorityClock shifts all offsets so that the clock shared by the most nodes has offset zero.
 func outvote(ns []*Node) {
 	all := make([]time.Duration, len(ns))
 	for i, n := range ns {
@@ -89,8 +89,8 @@ func outvote(ns []*Node) {
 	}
 }
 
-// lend gives a node that no pair tells of the offset of the node with its id: two processes of one id mostly run on one
-// host, and have one clock.
+// inheritOffsetsByID assigns each node without paired events the offset of another node with the same ID. Two processes
+// with one ID usually run on the same host.
 func lend(ns []*Node) {
 	by := map[string]*Node{}
 	for _, o := range ns {
@@ -105,16 +105,18 @@ func lend(ns []*Node) {
 	}
 }
 
-// leastPairs is how many pairs must agree before a clock is moved.
+// minPairs is the number of paired events that must agree before a clock is corrected.
 const leastPairs = 3
 
-// pair is one event that both nodes wrote: when by a's clock, and how much later by b's.
+// eventPair is an event that two nodes logged: its time on the first node's clock, and how far ahead the second node's
+// timestamp is.
 type pair struct {
 	at   time.Time
 	diff time.Duration
 }
 
-// offset estimates b's clock less a's, and gives how many pairs agree on it within a second; 0 votes if too few do.
+// estimateOffset returns b's clock minus a's, and the number of paired events that agree with it within a second. The
+// number is 0 if there is too little evidence.
 func offset(a, b *Node) (time.Duration, int) {
 	var pairs, met []pair
 	for _, kind := range []effect.Effect{effect.PeerConnected, effect.PeerDisconnected} {
@@ -146,7 +148,7 @@ func offset(a, b *Node) (time.Duration, int) {
 		}
 		w.add(pairs[i], -1)
 	}
-	if zero*2 >= best || around(met, 0) > around(met, delta) { // no clock is moved unless the pairs insist
+	if zero*2 >= best || around(met, 0) > around(met, delta) { // prefer no correction
 		return 0, zero
 	}
 	if best < leastPairs || around(met, delta) == 0 && caughtUp(pairs, delta) {
@@ -155,11 +157,11 @@ func offset(a, b *Node) (time.Duration, int) {
 	return delta, best
 }
 
-// burst is how long a member that is new, or was away, takes at most to catch up with what the others wrote before.
+// maxCatchUp is the longest that a new or returning member takes to replay the entries that it missed.
 const burst = 5 * time.Second
 
-// caughtUp says whether the pairs within a second of an offset lie so close together on either clock that they may be
-// entries written in a row and caught up with in a row, which differ by a constant whatever the clocks are.
+// looksLikeCatchUp reports whether the pairs within a second of offset all fall in one short burst. Entries that were
+// written in a burst and replayed in a burst differ by a constant even if the clocks agree.
 //
 //	a  e3 e4 e5 e6
 //	b  · · · · · · · · · joined  e3 e4 e5 e6 e7
@@ -176,8 +178,8 @@ func caughtUp(pairs []pair, offset time.Duration) bool {
 	return last.Sub(first) < burst
 }
 
-// around counts the ends of connections that pair within a second of an offset. A node may have caught up with entries long
-// after the other wrote them; a connection has its two ends at once.
+// countPairsNear counts the pairs within a second of offset. It is used for connection events, which both ends log at
+// once, whereas Raft entries may be applied much later.
 func around(met []pair, offset time.Duration) int {
 	count := 0
 	for _, p := range met {
@@ -188,13 +190,14 @@ func around(met []pair, offset time.Duration) int {
 	return count
 }
 
-// window counts pairs by the quarter of a second on either clock.
+// pairWindow counts event pairs per time bucket on each of the two clocks.
 type window struct{ a, b map[int64]int }
 
-// quarter is the length of a moment: entries written one by one are further apart, those caught up with are not.
+// bucketMillis is the width of a pairWindow bucket. Individual writes are further apart than this; replayed entries are
+// not.
 const quarter = 250
 
-// add takes n pairs like p in, or out if n is negative.
+// add adds p to the window n times, or removes it if n is negative.
 func (w window) add(p pair, n int) {
 	count(w.a, p.at.UnixMilli()/quarter, n)
 	count(w.b, p.at.Add(p.diff).UnixMilli()/quarter, n)
@@ -206,11 +209,11 @@ func count(m map[int64]int, moment int64, n int) {
 	}
 }
 
-// votes counts the pairs of different moments on either clock: a node that catches up applies many entries at once,
-// which is one moment, not many.
+// votes returns the number of distinct buckets in use, so that a burst of replayed entries counts only once.
 func (w window) votes() int { return min(len(w.a), len(w.b)) }
 
-// applies pairs the raft entries that both nodes applied under one index. A few hundred, spread over the log, do.
+// appliedPairs pairs the Raft entries that both nodes applied at the same index. It samples a few hundred entries
+// across the log.
 func applies(a, b *Node) []pair {
 	few := func(st *stream, yield func(apply)) {
 		for i := 0; i < len(st.applied); i += 1 + len(st.applied)/400 {
@@ -243,12 +246,12 @@ func applies(a, b *Node) []pair {
 	return out
 }
 
-// ballotFit is how far apart a node asks for a vote and another refuses it, at most, with the drift of their clocks.
+// maxVoteDelay is the longest time between a vote request and its rejection, including clock drift.
 const ballotFit = 200 * time.Millisecond
 
-// ballots pairs the votes that one node asks for with the other's refusals. A node asks again and again, every second or
-// two, so that one asking lies near another's refusal whatever the clocks are: they count only where they fit closely, and
-// nowhere else half as well.
+// votePairs pairs one node's vote requests with the other's rejections. Candidates retry every second or two, so some
+// request is near a rejection at any offset. The pairs therefore count only if they match closely, and no other offset
+// matches more than half as many.
 func ballots(a, b *Node) []pair {
 	var all []pair
 	for _, way := range [][2]effect.Effect{{effect.BecameCandidate, effect.VoteRefused}, {effect.VoteRefused, effect.BecameCandidate}} {
@@ -276,7 +279,7 @@ func ballots(a, b *Node) []pair {
 	return best
 }
 
-// votes are the times at which a asks for votes, or refuses b its vote.
+// voteTimes returns the times at which a requested votes or rejected b's request, depending on the effect.
 func votes(a, b *Node, what effect.Effect) []time.Time {
 	var out []time.Time
 	for _, st := range a.streams {
@@ -289,7 +292,7 @@ func votes(a, b *Node, what effect.Effect) []time.Time {
 	return out
 }
 
-// calls gives the id under which a node knows an address, by the lines of its mesh connections.
+// peerIDAt returns the ID of the peer that n connected to at address, or "".
 func calls(n *Node, address string) string {
 	for _, st := range n.streams {
 		for _, m := range st.matches {
@@ -301,7 +304,7 @@ func calls(n *Node, address string) string {
 	return ""
 }
 
-// meetings are the times at which a says that something happened to its connection with b.
+// connectionTimes returns the times at which a logged the given effect for its connection to b.
 func meetings(a, b *Node, what effect.Effect) []time.Time {
 	var out []time.Time
 	for _, st := range a.streams {

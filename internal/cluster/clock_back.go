@@ -10,16 +10,17 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// leastBack is how far a log's times must go back to be told: lines stand out of order by half a second after a stall.
+// minClockJump is the smallest clock change that is reported. After a stall, lines can be out of order by half a
+// second.
 const leastBack = 5 * time.Second
 
-// startLines is within how many lines that are known a process names itself.
+// maxStartupMatches is the number of matches within which a new process logs its startup.
 const startLines = 8
 
-// setBack names where the times of a log go back in the midst of a process's life: its clock was set, or lines of another
-// log stand there. Neither the order of events nor the length of a silence can be trusted around it.
+// backwardJumpLimits reports logs whose timestamps go backward without a restart. Either the clock was set back or two
+// logs were concatenated, and neither the order of events nor the length of a silence is reliable there.
 //
-//	19:02:11  19:02:40  19:01:12  19:01:30     no start between
+//	19:02:11  19:02:40  19:01:12  19:01:30     no restart in between
 func (s *Story) setBack() []diagnosis.Unassessed {
 	var out []diagnosis.Unassessed
 	for _, n := range s.Nodes {
@@ -33,7 +34,7 @@ func (s *Story) setBack() []diagnosis.Unassessed {
 	return out
 }
 
-// goesBack gives the matches before and after the first place where a node's times go back, nil if there is none.
+// findBackwardJump returns the matches before and after the node's first backward jump in time, or nil.
 func (n *Node) goesBack() (was, is *event.Match) {
 	for _, st := range n.streams {
 		if is := st.goesBack(0, math.MaxInt); is != nil {
@@ -43,7 +44,7 @@ func (n *Node) goesBack() (was, is *event.Match) {
 	return nil, nil
 }
 
-// goesBack gives the match after the first place between two lines where a stream's times go back, nil if there is none.
+// findBackwardJump returns the match after the first backward jump in time between two line numbers, or nil.
 func (st *stream) goesBack(from, to int) *event.Match {
 	for i := 1; i < len(st.matches); i++ {
 		a, b := st.matches[i-1], st.matches[i]

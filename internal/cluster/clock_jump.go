@@ -9,21 +9,21 @@ import (
 	"zlog/internal/event"
 )
 
-// Of a clock that is set ahead its own log shows no more than a silence. What tells the two apart is the raft entries that
-// another node applied, too: after a silence they come as soon as before, or all at once; after a jump they come late for good.
-// Of one that is set back they come early for good, which lines of another log among the node's own do not.
+// In a node's own log, a forward clock jump looks like a silence. Raft entries that another node also applied
+// distinguish the two. After a silence, the entries are on time again or arrive in a burst; after a jump, they stay
+// late. Likewise, they stay early after a backward jump, but not when two logs were concatenated.
 //
 //	ctrl1   5    6    7         8    9    10
 //	ctrl2   5    6    7    ┊         ┊         8    9    10
 const (
-	aheadEach = 4               // entries on either side of the jump
-	aheadFrom = 2 * time.Second // that those before spread over, on either clock: what is caught up with after a join comes at once
-	aheadLong = 5 * time.Second // and those after, so that it is for good
-	aheadFit  = time.Second     // how well they agree
-	aheadLook = 800             // entries of a stream that are looked at
+	aheadEach = 4               // entries needed on each side of a jump
+	aheadFrom = 2 * time.Second // time that the entries before a jump must span, to rule out a catch-up burst
+	aheadLong = 5 * time.Second // time that the entries after a jump must span, to show that it persists
+	aheadFit  = time.Second     // how closely the entries' offsets must agree
+	aheadLook = 800             // entries sampled per stream
 )
 
-// setAhead names the nodes whose times jump ahead in the midst of a process's life.
+// forwardJumpLimits reports the nodes whose timestamps jump forward without a restart.
 func (s *Story) setAhead() []diagnosis.Unassessed {
 	var out []diagnosis.Unassessed
 	for _, n := range s.Nodes {
@@ -37,10 +37,10 @@ func (s *Story) setAhead() []diagnosis.Unassessed {
 	return out
 }
 
-// jumps finds them.
+// detectClockJumps records, for each node, whether its clock jumped relative to the other nodes.
 func (s *Story) jumps() {
 	if len(s.Nodes) < 2 {
-		return // with no other to compare with, the entries need not be put in order
+		return // nothing to compare with, so avoid sorting the entries
 	}
 	theirs := map[*Node][]apply{}
 	for _, n := range s.Nodes {
@@ -56,8 +56,8 @@ func (s *Story) jumps() {
 	}
 }
 
-// jump gives by how much a node's times jump ahead of those of the others, or back if it is below 0, at which line, and the last
-// match before; 0 if they do not, or if one of the others says otherwise.
+// findClockJump returns how far n's clock jumped (negative for backward), the line number of the jump, and the last
+// match before it. It returns 0 if there is no jump or if another node's entries contradict it.
 func (s *Story) jump(n *Node, theirs map[*Node][]apply) (by time.Duration, line int, before *event.Match) {
 	for _, st := range n.streams {
 		var all []shared
@@ -81,7 +81,7 @@ func (s *Story) jump(n *Node, theirs map[*Node][]apply) (by time.Duration, line 
 	return 0, 0, nil
 }
 
-// before gives the last match of a stream before a line, nil for none.
+// matchBeforeLine returns the stream's last match before a line number, or nil.
 func (st *stream) before(line int) (last *event.Match) {
 	for _, m := range st.matches {
 		if m.Line < line {
@@ -91,7 +91,8 @@ func (st *stream) before(line int) (last *event.Match) {
 	return last
 }
 
-// shared are the entries that a stream and another node applied: when, and how much later than there.
+// sharedEntries holds the Raft entries that both a stream and another node applied, with their line numbers in the
+// stream.
 type shared struct {
 	pairs []pair
 	lines []int
@@ -114,7 +115,7 @@ func (st *stream) with(theirs []apply) shared {
 	return sh
 }
 
-// jump gives the first jump, ahead or back.
+// firstJump returns the size and line number of the first clock jump in either direction, or 0.
 func (sh shared) jump(st *stream) (time.Duration, int) {
 	ps := sh.pairs
 	for i := 1; i < len(ps); i++ {
@@ -129,12 +130,12 @@ func (sh shared) jump(st *stream) (time.Duration, int) {
 	return 0, 0
 }
 
-// summer says whether a jump may be one to summer time or from it, of a host whose log has local time: by an hour, on the hour.
+// isDSTChange reports whether a jump may be a daylight saving change in a log with local time: one hour, on the hour.
 func summer(before, after time.Time, by time.Duration) bool {
 	return (by.Abs()-time.Hour).Abs() <= 2*aheadFit && !after.Add(-by).Truncate(time.Hour).Equal(before.Truncate(time.Hour))
 }
 
-// steady says whether the entries around a line tell of no jump there.
+// steadyAt reports whether the entries around a line show that the clock did not jump there.
 func (sh shared) steady(line int) bool {
 	i := sort.SearchInts(sh.lines, line)
 	if i == 0 || i == len(sh.pairs) {
@@ -144,7 +145,8 @@ func (sh shared) steady(line int) bool {
 	return by.Abs() < leastBack && agree(sh.pairs, i-1, -1, aheadFrom) && agree(sh.pairs, i, 1, aheadLong)
 }
 
-// agree says whether the pairs from one on, forward or back, tell of the same difference between the clocks for so long.
+// offsetHolds reports whether the pairs starting at index from, in the direction of step, keep the same offset for at
+// least spread.
 func agree(ps []pair, from, step int, spread time.Duration) bool {
 	far := 0
 	for i := from; i >= 0 && i < len(ps) && (ps[i].diff-ps[from].diff).Abs() <= aheadFit; i += step {
@@ -156,7 +158,7 @@ func agree(ps []pair, from, step int, spread time.Duration) bool {
 	return false
 }
 
-// silent says whether a stream says nothing for so long within a span of its clock, and no process starts in it.
+// silentFor reports whether the stream has a silence of at least the given length between from and to, and no restart.
 func (st *stream) silent(from, to time.Time, long time.Duration) bool {
 	last, found := from, false
 	for _, m := range st.matches {

@@ -6,7 +6,7 @@ import (
 )
 
 func TestAClockThatIsSetAheadIsNoSilence(t *testing.T) {
-	paced := func(node string, at, step, from, to int) []string { // entries, one every so many seconds
+	paced := func(node string, at, step, from, to int) []string { // one entry every step seconds
 		var out []string
 		for i := from; i <= to; i++ {
 			out = append(out, fmt.Sprintf("%s %d applied index=%d type=Update", node, at+step*(i-from), i))
@@ -37,7 +37,7 @@ func TestAClockThatIsSetAheadIsNoSilence(t *testing.T) {
 
 func TestAClockThatIsSetWhileItsNodeRunsIsAClockThatIsOff(t *testing.T) {
 	const hour = 3600
-	paced := func(node string, at, step, from, to int) []string { // entries, one every so many seconds, with a line of another kind each
+	paced := func(node string, at, step, from, to int) []string { // one entry and one other line every step seconds
 		var out []string
 		for i := from; i <= to; i++ {
 			out = append(out, fmt.Sprintf("%s %d applied index=%d type=Update", node, at+step*(i-from), i), fmt.Sprintf("%s %d sees-leader leader=ctrl1", node, at+step*(i-from)))

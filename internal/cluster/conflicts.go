@@ -8,7 +8,7 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// conflicts makes the fact history-conflict: two nodes applied different commands under one raft index.
+// addHistoryConflictFacts adds the fact history-conflict: two nodes applied different commands at the same Raft index.
 func (s *Story) conflicts() {
 	type first struct {
 		a apply
@@ -32,7 +32,7 @@ func (s *Story) conflicts() {
 					continue
 				}
 				told[o.n.Name+"\x00"+n.Name] = true
-				here, there := first{a, n, st}, o // told of who applied its entry last, when it did
+				here, there := first{a, n, st}, o // attribute the fact to the node that applied its entry last
 				if o.a.at().Add(-o.n.Offset).After(a.at().Add(-n.Offset)) {
 					here, there = there, here
 				}
@@ -47,8 +47,8 @@ func (s *Story) conflicts() {
 	}
 }
 
-// strangers says whether two nodes are known to belong to clusters of their own: each founded one or is in some
-// configuration, and no configuration has both.
+// inDifferentClusters reports whether two nodes are known to be in separate clusters: each has a cluster ID or appears
+// in a Raft configuration, and no configuration contains both.
 func (s *Story) strangers(a, b *Node) bool {
 	if (a.ClusterID != "" || len(a.seats) > 0) && (b.ClusterID != "" || len(b.seats) > 0) {
 		for i, k := 0, 0; i < len(a.seats) && k < len(b.seats); {
@@ -66,8 +66,8 @@ func (s *Story) strangers(a, b *Node) bool {
 	return false
 }
 
-// sit gives each node the numbers of the configurations that have it, or that it tells of; those that a node tells of again and again have
-// one number.
+// indexMemberships sets each node's configIDs to the configurations that it logged or appears in. A configuration that
+// one node logs repeatedly has a single ID.
 func (s *Story) sit() {
 	type list struct{ node, servers string }
 	known := map[list]bool{}
@@ -95,8 +95,8 @@ func (s *Story) sit() {
 	}
 }
 
-// hadToDo says whether two nodes are known to have had to do with each other: one of them is in the other's configuration or
-// follows it, or they were connected, or have one cluster id. Else they may be of two clusters, whose entries never were the same.
+// haveInteracted reports whether two nodes share a cluster ID, or one logged the other as a peer, member or leader.
+// Otherwise they may belong to unrelated clusters, whose entries are expected to differ.
 func (s *Story) hadToDo(a, b *Node) bool {
 	if a.ClusterID != "" && a.ClusterID == b.ClusterID {
 		return true
@@ -122,12 +122,12 @@ func (s *Story) hadToDo(a, b *Node) bool {
 	return names(a, b) || names(b, a)
 }
 
-// outcome is how much longer a log must go on, or come to the next entry, before that an entry failed is not believed to stand
-// in the lines that are missing: entries are applied one after the other, in milliseconds.
+// applyResultDelay is how long a log must continue after its last entry to show that the entry did not fail. Entries
+// are applied in sequence, within milliseconds.
 const outcome = time.Second
 
-// disagreements makes the fact apply-disagreement: an entry failed on one node and was applied without an error on
-// another whose log shows it and goes on: the line that tells an entry is there before it is known how that ends.
+// addApplyDisagreementFacts adds the fact apply-disagreement: an entry failed on one node and succeeded on another. An
+// entry is logged before its result is known, so success requires that the log continues.
 func (s *Story) disagreements() {
 	type failure struct {
 		node *Node
@@ -151,7 +151,7 @@ func (s *Story) disagreements() {
 					continue
 				}
 				if n.failedAt(a.index) || n.holed(n.First, n.Last) {
-					continue // or the line that says so is missing, as others are
+					continue // it failed here too, or the error may be in a gap
 				}
 				told[n.Name] = true
 				s.fact("apply-disagreement", fs[0].node.Name, later(fs[0].m.At, a.at().Add(-n.Offset)), []event.Field{{Key: "index", Value: itoa(int(a.index))},

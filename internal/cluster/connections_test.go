@@ -13,8 +13,8 @@ import (
 
 var connectionsStart = time.Date(2026, 4, 2, 8, 0, 0, 0, time.UTC)
 
-// routerStory returns the story of one router's log. Each line is "SECOND start", "SECOND stop" or
-// "SECOND KIND STATE [REMOTE [INSTANCE]]". The log starts at second 0 and ends at second 100.
+// routerHistory returns the history of one router's log. Each line is "SECOND start", "SECOND stop" or "SECOND KIND
+// STATE [REMOTE [INSTANCE]]". The log starts at second 0 and ends at second 100.
 func routerStory(lines ...string) *Story {
 	b, c := NewBuilder(), &Connections{}
 	for i, line := range append(append([]string{"0 start"}, lines...), "100 end") {

@@ -9,19 +9,21 @@ import (
 	"zlog/internal/event"
 )
 
-// directory finds nodes by what others call them. A story is gone through again and again, and there may be thousands of nodes.
+// nodeIndex provides constant-time lookups of nodes and sources. The analysis makes many passes, and there may be
+// thousands of nodes.
 type directory struct {
-	names, ids, addresses map[string]*Node   // the first of them all
-	all                   map[string][]*Node // by id
+	names, ids, addresses map[string]*Node   // the first node with each name, ID or address
+	all                   map[string][]*Node // every node with each ID
 	rank                  map[*Node]int
-	wrote                 map[streamKey]*Node // by stream, and by source alone the first of its writers
-	sources               map[string]*diagnosis.Source
-	begin, end            time.Time
-	spoken                map[*Node][]*event.Match // see about
-	speakers              map[*Node][]*Node
+	// the writer of each stream; with an empty stream name, the source's first writer
+	wrote      map[streamKey]*Node
+	sources    map[string]*diagnosis.Source
+	begin, end time.Time
+	spoken     map[*Node][]*event.Match // see History.mentionsOf
+	speakers   map[*Node][]*Node
 }
 
-// enter makes the directory anew, once names, ids and times are known.
+// indexNodes builds the node index. Names, IDs and times must already be set.
 func (s *Story) enter() {
 	d := &directory{names: map[string]*Node{}, ids: map[string]*Node{}, addresses: map[string]*Node{}, rank: map[*Node]int{}, all: map[string][]*Node{},
 		wrote: map[streamKey]*Node{}, sources: make(map[string]*diagnosis.Source, len(s.Sources))}
@@ -54,10 +56,10 @@ func (s *Story) enter() {
 	}
 }
 
-// dated says whether a time is of a day: some logs only count seconds, from midnight or from the start of the process.
+// hasDate reports whether t has a real date. Some logs only count seconds since midnight or since startup.
 func dated(t time.Time) bool { return t.Year() > 1970 }
 
-// called notes a node's id.
+// addID indexes n by its ID, if it has one.
 func (d *directory) called(n *Node) {
 	if n.ID == "" {
 		return
@@ -68,10 +70,10 @@ func (d *directory) called(n *Node) {
 	d.all[n.ID] = append(d.all[n.ID], n)
 }
 
-// source gives the account of a stream's source, nil if there is none.
+// source returns the summary of a stream's source, or nil.
 func (s *Story) source(st *stream) *diagnosis.Source { return s.by.sources[st.key.source] }
 
-// NodeOf names the node that wrote a source's stream; for "" the source's first.
+// NodeOf returns the name of the node that wrote a stream. If name is "", it returns the source's first writer.
 func (s *Story) NodeOf(source, name string) string {
 	if n := s.by.wrote[streamKey{source, name}]; n != nil {
 		return n.Name
@@ -79,14 +81,14 @@ func (s *Story) NodeOf(source, name string) string {
 	return ""
 }
 
-// lives notes an address. Of several that have it the first node stands for it.
+// addAddress indexes n by address. If several nodes share the address, the first in History.Nodes wins.
 func (d *directory) lives(n *Node, address string) {
 	if o := d.addresses[address]; o == nil || d.rank[n] < d.rank[o] {
 		d.addresses[address] = n
 	}
 }
 
-// learn notes an address under which a node was seen.
+// addNodeAddress records an address at which n was seen.
 func (s *Story) learn(n *Node, address string) {
 	if address != "" && !slices.Contains(n.Addresses, address) {
 		n.Addresses = append(n.Addresses, address)
@@ -94,10 +96,10 @@ func (s *Story) learn(n *Node, address string) {
 	}
 }
 
-// End is the last moment of the story.
+// End returns the time of the last line in any log.
 func (s *Story) End() time.Time { return s.by.end }
 
-// EndOf gives when the log of a node ends, that of the whole story for "".
+// EndOf returns when a node's log ends, or End if there is no such node.
 func (s *Story) EndOf(node string) time.Time {
 	if n := s.node(node); n != nil {
 		return n.Last
@@ -105,12 +107,13 @@ func (s *Story) EndOf(node string) time.Time {
 	return s.End()
 }
 
-// Begin is its first.
+// Begin returns the time of the first line in any log.
 func (s *Story) Begin() time.Time { return s.by.begin }
 
 func (s *Story) node(name string) *Node { return s.by.names[name] }
 
-// whose gives the node that another node calls id or address, nil if its log is not here.
+// findNode returns the node with the given ID or, failing that, address. It returns nil if that node's log was not
+// provided.
 func (s *Story) whose(id, address string) *Node {
 	if n := s.by.ids[id]; n != nil {
 		return n
@@ -118,7 +121,8 @@ func (s *Story) whose(id, address string) *Node {
 	return s.by.addresses[address]
 }
 
-// Called names the node that others call by an id or an address: a member whose log is not here by its id, "" if nobody knows it.
+// ResolveName returns the name of the node with the given ID or address. For a member whose log was not provided it
+// returns the member's ID, and for an unknown node "".
 func (s *Story) Called(by string) string {
 	if n := s.whose(by, by); n != nil {
 		return n.Name
@@ -133,10 +137,11 @@ func (s *Story) Called(by string) string {
 	return ""
 }
 
-// about gives the matches of others that speak of a node as their peer or leader, in order.
+// mentionsOf returns, in order, the matches in which other nodes name n as their peer or leader.
 func (s *Story) about(n *Node) []*event.Match { return s.by.spoken[n] }
 
-// listen finds them, once it is known who is who.
+// indexPeerMentions builds the index behind mentionsOf and nodesMentioning. Node IDs and addresses must already be
+// resolved.
 func (s *Story) listen() {
 	s.by.spoken, s.by.speakers = map[*Node][]*event.Match{}, map[*Node][]*Node{}
 	for _, m := range s.telling {
@@ -160,5 +165,5 @@ func (s *Story) listen() {
 	}
 }
 
-// speakers gives the nodes that do, in their order.
+// nodesMentioning returns the nodes whose logs name n as their peer or leader, in the order of History.Nodes.
 func (s *Story) speakers(n *Node) []*Node { return s.by.speakers[n] }

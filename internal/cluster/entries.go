@@ -1,14 +1,14 @@
 package cluster
 
-// Entry is a line that tells that a raft entry was applied.
+// Entry locates a log line that records an applied Raft entry.
 type Entry struct {
 	Source string
 	Line   int
 	Index  uint64
 }
 
-// Entries calls yield for each line that tells of an applied raft entry. An excerpt must have an entry's lines of all nodes or of
-// none: what one node has and another lacks is a hole in the other's log.
+// Entries calls yield for each line that records an applied Raft entry. An excerpt must include an entry's lines from
+// all nodes or from none, because an entry that only one node lacks looks like a gap in that node's log.
 func (s *Story) Entries(yield func(Entry) bool) {
 	for _, n := range s.Nodes {
 		for _, st := range n.streams {

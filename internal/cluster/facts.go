@@ -7,7 +7,7 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// Facts names every fact that a story may hold, for checking rules.
+// Facts lists the names of all facts that a History may contain. It is used to validate rules.
 var Facts = []string{"restart", "killed", "restart-loop", "leader", "leader-changed", "leader-moved", "leader-handed-over",
 	"failover", "flapping", "no-leader", "shut-out", "quorum-lost", "quorum-unreachable", "link-down", "frozen", "same-id",
 	"member-replaced", "history-conflict", "blank-again", "rolled-back", "versions-differ", "clock-skew", "address-changed", "address-left", "start-stuck", "took-part", "apply-disagreement",
@@ -36,7 +36,8 @@ func (s *Story) facts() {
 	s.clocks()
 }
 
-// tookPart makes the fact took-part: the node was in a cluster at some time, however little of its log is left.
+// addParticipationFacts adds the fact took-part: the node was active in a cluster at some point, even if little of its
+// log remains.
 func (s *Story) tookPart(n *Node) {
 	tell := func(how string, m *event.Match) {
 		at := n.First
@@ -65,7 +66,8 @@ func (s *Story) tookPart(n *Node) {
 	}
 	for _, m := range s.about(n) {
 		switch {
-		case m.Effect == effect.Replicating && s.whose(m.Capture("peer"), m.Capture("address")) == n: // a leader builds on what it has
+		// a leader replicates to it
+		case m.Effect == effect.Replicating && s.whose(m.Capture("peer"), m.Capture("address")) == n:
 			tell("replicated", m)
 			return
 		case m.Effect == effect.BecameFollower && n.ID != "" && m.Capture("leader") == n.ID:
@@ -75,7 +77,7 @@ func (s *Story) tookPart(n *Node) {
 	}
 }
 
-// A node that founds a raft applies its own first entries: so many of them, and up to that index.
+// A node that bootstraps a cluster applies a few entries by itself. These are the limits on their number and index.
 const (
 	ownEntries = 2
 	ownIndex   = 10
@@ -97,8 +99,8 @@ func later(a, b time.Time) time.Time {
 	return b
 }
 
-// clocks makes the fact clock-skew: a clock that is off by more than two seconds, but not by a whole quarter of an
-// hour, which is a time zone; or one that was set while its node ran.
+// addClockSkewFacts adds the fact clock-skew: a node's clock jumped while it ran, or is off by more than two seconds. A
+// multiple of 15 minutes is a time zone and does not count.
 func (s *Story) clocks() {
 	for _, n := range s.Nodes {
 		if n.ahead != 0 {
@@ -118,7 +120,7 @@ func (s *Story) clocks() {
 	}
 }
 
-// stateOf tells what a node was at the end of its log.
+// finalState returns a node's state at the end of its log.
 func (s *Story) stateOf(n *Node) string {
 	state := "unknown"
 	for _, m := range n.telling {

@@ -12,14 +12,14 @@ import (
 	"zlog/internal/textutil"
 )
 
-// View is the story as rules look at it.
+// View is the part of a History that rules are evaluated against.
 type View struct {
 	Matches []*event.Match
 	Facts   []*event.Match
 	Nodes   []diagnosis.Node
 }
 
-// Case gives the story as rules look at it.
+// View returns the matches, facts and nodes for rule evaluation.
 func (s *Story) Case() View {
 	v := View{Matches: s.Matches, Facts: s.Facts, Nodes: make([]diagnosis.Node, 0, len(s.Nodes))}
 	if len(s.parts) > 0 {
@@ -45,7 +45,7 @@ func (s *Story) Case() View {
 	return v
 }
 
-// kind says which program wrote a node's log: the first of its streams that tells, or else what it did.
+// kind returns the type of process that wrote a node's log, from the log format or, failing that, from its events.
 func (s *Story) kind(n *Node) diagnosis.Kind {
 	for _, st := range n.streams {
 		if src := s.source(st); src != nil && src.Kinds[st.key.name] != "" {
@@ -58,7 +58,7 @@ func (s *Story) kind(n *Node) diagnosis.Kind {
 	return diagnosis.UnknownKind
 }
 
-// version gives the last that a node's own lines tell, of a program that is no controller.
+// version returns the last version that a node logged outside a controller's startup line, or "".
 func (s *Story) version(n *Node) string {
 	for _, m := range slices.Backward(n.matches) {
 		if v := m.Capture("release"); v != "" {
@@ -73,7 +73,7 @@ func (s *Story) version(n *Node) string {
 	return ""
 }
 
-// clockNote says how a node's clock compares with the others'.
+// clockNote describes how a node's clock compares with those of the other nodes.
 func (s *Story) clockNote(n *Node) string {
 	off := n.Offset.Abs()
 	rest := off % (15 * time.Minute)
@@ -96,8 +96,8 @@ func (s *Story) clockNote(n *Node) string {
 	return fmt.Sprintf("off by %s, based on %s", offset, shared)
 }
 
-// Missing says why lines of a node (of any node for "") may be missing in a span, "" if none are. Zero times stand for
-// no bound.
+// MissingReason explains why a node's log may lack lines between from and to, or returns "" if it is complete. An empty
+// node name means any node, and a zero time means no bound.
 func (s *Story) Missing(node string, from, to time.Time) string {
 	for _, p := range s.parts {
 		if why := p.Missing(node, from, to); why != "" {
@@ -149,12 +149,12 @@ func (s *Story) Missing(node string, from, to time.Time) string {
 	return ""
 }
 
-// beginsLate says whether a node's log begins in the midst of a process's life.
+// startsMidProcess reports whether the process was already running when the node's log starts.
 func (n *Node) beginsLate() bool {
 	return len(n.Runs) > 0 && n.Runs[0].Start == nil && n.Runs[0].Blank == nil && !n.Runs[0].Failed
 }
 
-// raftless says whether a controller opened its storage, as one in a cluster does, but no line of raft is in its log.
+// lacksRaftLog reports whether a controller opened its Raft storage but its log has no Raft messages.
 func (n *Node) raftless() bool {
 	opened := false
 	for _, m := range n.telling {
@@ -168,8 +168,8 @@ func (n *Node) raftless() bool {
 	return opened && n.Last.Sub(n.First) > stuckAfter
 }
 
-// quiet says whether a node's log holds nothing below warning, so that what is only informed about cannot be missed in it. A
-// process that starts and runs on informs of that.
+// hasOnlyWarnings reports whether a node's log appears to be filtered to warnings and errors, in which case a missing
+// info line proves nothing. A process that starts and keeps running always logs at info level.
 func (n *Node) quiet() bool {
 	starts := false
 	for _, m := range n.matches {

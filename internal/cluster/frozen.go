@@ -8,32 +8,34 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// unmissed is how long before a follower's time-out its leader may miss it when a link breaks between the two: both wait.
-// Who stood still is missed for longer.
+// linkFailureLead is how long a leader may report lost contact before its follower times out, if only the link between
+// them failed. A stalled node is reported for longer.
 const unmissed = 5 * time.Second
 
-// leastMissed is how long before a node goes on its peers miss it at least, if it stood still. A quiet node whose connection
-// breaks is missed in the moment in which it writes of that itself. Those that stood still together miss each other afterwards.
+// minStallNotice is how long peers must report a node as unresponsive before it resumes, for it to count as stalled. An
+// idle node logs a broken connection at the same moment as its peer. Nodes that stalled together report each other only
+// afterward.
 const leastMissed = 2 * time.Second
 
 // maxUnnoticed is the longest that a node can stall before a peer reports it.
 const maxUnnoticed = 20 * time.Second
 
-// frozen makes the fact frozen: a node is silent for seconds while its peers miss it, and wakes to find time passed.
+// addFrozenFacts adds the fact frozen: a node logs nothing for several seconds while its peers lose contact with it,
+// then resumes and hits its own timeouts.
 //
-//	peers   ··✗ missed it ✗✗✗✗✗·······
-//	node    ──┤     silence     ├─ "I lost contact" ─ goes on, no restart
+//	peers   ··✗ lost contact ✗✗✗✗✗·······
+//	node    ──┤       silence     ├─ "lost contact" ─ continues, no restart
 func (s *Story) frozen(n *Node) {
-	var first *event.Match // the first line after a silence; many threads wake at once, and which writes first is chance
+	var first *event.Match // the first line after a silence; goroutines resume in arbitrary order
 	for _, m := range n.matches {
 		if m.Silence >= 6*time.Second {
 			first = m
 		}
 		if m.Effect == effect.Started || m.Effect == effect.Starting {
-			first = nil // no one process was silent
+			first = nil // the silence spans a restart
 		}
 		if m.Effect == effect.ContactMissed && m.Capture("elapsed") != "" {
-			first = nil // it heard of the other a moment before: it was silent because it was quiet
+			first = nil // it had contact a moment ago, so it was only idle
 		}
 		if first == nil || m.Stream != first.Stream || m.Source != first.Source || m.At.Sub(first.At) > time.Second || m.Effect != effect.SteppedDown &&
 			m.Effect != effect.LostLeader && m.Effect != effect.ContactMissed && m.Effect != effect.ConnectionBroke {
@@ -41,10 +43,10 @@ func (s *Story) frozen(n *Node) {
 		}
 		silence, from := first.Silence, first.At.Add(-first.Silence)
 		if n.holed(from, first.At) {
-			continue // it wrote, and the lines are not here
+			continue // the silence is a gap in the log
 		}
 		if m.Effect == effect.LostLeader && silence < 10*time.Second {
-			continue // a quiet follower whose leader went away waits about as long
+			continue // an idle follower takes about this long to notice that its leader is down
 		}
 		missed := s.missed(n, from, m)
 		if missed == nil || m.Effect == effect.LostLeader && first.At.Sub(missed.At) < unmissed {
@@ -69,7 +71,7 @@ func (s *Story) frozen(n *Node) {
 	}
 }
 
-// wokeAt says whether a node was silent itself until shortly before a time.
+// resumedJustBefore reports whether the node ended a silence of its own within a second before at.
 func (n *Node) wokeAt(at time.Time) bool {
 	for _, m := range n.matches {
 		if m.Silence >= 6*time.Second && !m.At.After(at) && at.Sub(m.At) <= time.Second {
@@ -79,11 +81,12 @@ func (n *Node) wokeAt(at time.Time) bool {
 	return false
 }
 
-// awake is how soon nodes that stood still together are in touch again. If a link between quiet nodes is cut, both write of it at
-// once, too, and it takes until the link is there again.
+// jointStallRecovery is how soon nodes that stalled together reconnect. Idle nodes whose link fails also log it
+// simultaneously, but stay disconnected until the link is restored.
 const awake = 5 * time.Second
 
-// missed gives the first line in which a peer misses a node from a time until woke, the line with which it goes on; nil if none does.
+// firstLostContact returns the first line in which a peer lost contact with n, between from and the line with which n
+// resumed, or nil.
 func (s *Story) missed(n *Node, from time.Time, woke *event.Match) *event.Match {
 	for _, o := range s.about(n) {
 		if o.At.Before(from) || o.At.After(woke.At.Add(500*time.Millisecond)) {
@@ -95,7 +98,7 @@ func (s *Story) missed(n *Node, from time.Time, woke *event.Match) *event.Match 
 				continue
 			}
 			if woke.Effect == effect.LostLeader && s.ledBy(o.Node, woke.At) == nil {
-				continue // who missed it was in trouble itself
+				continue // the peer was not the leader, so the fault may be its own
 			}
 			return o
 		case effect.LostLeader:
@@ -107,7 +110,8 @@ func (s *Story) missed(n *Node, from time.Time, woke *event.Match) *event.Match 
 	return nil
 }
 
-// cutOff says whether the link of a node was cut, from a time until shortly after another: dials time out, on either side.
+// dialsTimedOut reports whether a dial to or from n timed out between from and shortly after to, which indicates a
+// network failure.
 func (s *Story) cutOff(n *Node, from, to time.Time) bool {
 	timeout := func(o *event.Match) bool {
 		return o.Effect == effect.Unreachable && o.Capture("why") == "timeout" && o.At.After(from) && o.At.Before(to.Add(20*time.Second))
@@ -115,8 +119,8 @@ func (s *Story) cutOff(n *Node, from, to time.Time) bool {
 	return slices.ContainsFunc(n.telling, timeout) || slices.ContainsFunc(s.about(n), timeout)
 }
 
-// heardAgain says whether a node is in touch with the others soon after a line of its own, perhaps in the same second: text logs tell
-// no more.
+// reconnectedWithin reports whether n was in contact with a peer within a time limit after one of its lines. The same
+// timestamp counts, because text logs have a resolution of one second.
 func (s *Story) heardAgain(n *Node, woke *event.Match, soon time.Duration) bool {
 	in := func(o *event.Match) bool {
 		return !o.At.Before(woke.At) && o.Seq != woke.Seq && o.At.Before(woke.At.Add(soon))

@@ -11,20 +11,20 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// A gap is a span in which lines of a node are missing, or may be.
+// A gap is a period in which a node's log is, or may be, missing lines.
 //
-//	late   · · · · · ├──────────────────────┤  its log begins in the midst of a process's life
-//	hole   ├──────────┤ · · · ├─────────────┤  the others saw what its log does not have
-//	early  ├────────────────────┤ · · · · · ·  its log stops without an end while the others' go on
-//	start  ├──────────────────┤s · · · · · ·   its log stops before it shows what came of a start
+//	late   · · · · · ├──────────────────────┤  the log starts after the process did
+//	hole   ├──────────┤ · · · ├─────────────┤  peers saw events that the log lacks
+//	early  ├────────────────────┤ · · · · · ·  the log ends without a shutdown, while others continue
+//	start  ├──────────────────┤s · · · · · ·   the log ends during startup
 type gap struct {
 	kind     gapKind
 	node     *Node
 	from, to time.Time    // on the common clock
-	lost     int          // raft entries that its log must have and does not; 0 if none tell
-	more     int          // holes besides the first that it stands for
-	why      string       // what in its own log shows that lines are missing, "" for nothing
-	sign     *event.Match // a line of another node's about it that its log does not bear out, nil for none
+	lost     int          // number of Raft entries that the log lacks; 0 if unknown
+	more     int          // number of further holes merged into this one
+	why      string       // evidence from the node's own log, or ""
+	sign     *event.Match // a peer's line about the node that its log does not reflect, or nil
 }
 
 type gapKind string
@@ -37,13 +37,13 @@ const (
 )
 
 const (
-	longSilence = 30 * time.Second // a log that is silent for so long at an end, while others write, may be cut
-	leastLost   = 3                // entries that must be missing: one or two may be on their way when a process ends
-	leastStrewn = 5                // entries that must be missing one by one
-	mostGaps    = 100              // that are looked for of a kind on a node
+	longSilence = 30 * time.Second // a log that starts or ends this far from the others may be truncated
+	leastLost   = 3                // entries that must be missing; one or two may be in flight when a process exits
+	leastStrewn = 5                // entries that must be missing if they are not consecutive
+	mostGaps    = 100              // per node and detection method
 )
 
-// completeness finds the gaps of all nodes, node by node in time order.
+// findGaps sets each node's gaps, in time order.
 func (s *Story) completeness() {
 	begin, end := s.Begin(), s.End()
 	for _, n := range s.Nodes {
@@ -73,13 +73,13 @@ func (s *Story) completeness() {
 	}
 }
 
-// startShows says whether a node's log would show a start: that of a router or a client has no line of it that the story is told by.
+// logsStartup reports whether a node's startup would be recognized in its log. That is not so for routers and clients.
 func (s *Story) startShows(n *Node) bool {
 	kind := s.kind(n)
 	return kind == diagnosis.Controller || kind == diagnosis.UnknownKind
 }
 
-// holed says whether lines of a node are missing within a span.
+// hasHole reports whether the node's log has a hole between from and to.
 func (n *Node) holed(from, to time.Time) bool {
 	for _, g := range n.gaps {
 		if g.kind == gapHole && g.from.Before(to) && g.to.After(from) {
@@ -89,7 +89,8 @@ func (n *Node) holed(from, to time.Time) bool {
 	return false
 }
 
-// unseenEnds finds the runs that look killed and were not: the lines between their last one and the next start are missing.
+// gapsFromUnloggedExits finds processes that only appear to have been killed because the lines before the next startup
+// are missing. It changes their exit kind to ExitInGap.
 func (s *Story) unseenEnds(n *Node) []gap {
 	var out []gap
 	looked := 0
@@ -109,7 +110,7 @@ func (s *Story) unseenEnds(n *Node) []gap {
 	return out
 }
 
-// joined makes one gap of holes that touch, in time order.
+// mergeGaps sorts holes by time and merges those that touch or overlap.
 func joined(gs []gap) []gap {
 	slices.SortStableFunc(gs, func(a, b gap) int { return a.from.Compare(b.from) })
 	var out []gap
@@ -129,8 +130,8 @@ func joined(gs []gap) []gap {
 	return out
 }
 
-// skips finds where a node's log lacks raft entries in the midst of a run: it applied one before and one after, and
-// another node those between. Not so if it took over a snapshot in their place.
+// gapsFromSkippedEntries finds places where one process skips Raft entries that another node applied, unless it
+// installed a snapshot instead.
 func (s *Story) skips(n *Node) []gap {
 	if len(s.Nodes) < 2 {
 		return nil
@@ -148,7 +149,7 @@ func (s *Story) skips(n *Node) []gap {
 		}
 		theirs := o.entries()
 		for _, st := range n.streams {
-			var strewn gap // what is missing here and there, too little each time
+			var strewn gap // accumulates losses that are too small to count individually
 			for i := 1; i < len(st.applied); i++ {
 				a, b := st.applied[i-1], st.applied[i]
 				from, to := a.at().Add(-n.Offset), b.at().Add(-n.Offset)
@@ -175,7 +176,7 @@ func (s *Story) skips(n *Node) []gap {
 				g.narrow(lost[0].at().Add(-o.Offset), lost[len(lost)-1].at().Add(-o.Offset))
 				out = append(out, g)
 			}
-			if strewn.lost >= leastStrewn { // a logger that drops lines drops others, too
+			if strewn.lost >= leastStrewn { // a logger that drops these lines drops others too
 				out = append(out, strewn)
 			}
 		}
@@ -183,7 +184,8 @@ func (s *Story) skips(n *Node) []gap {
 	return out
 }
 
-// narrow takes from a gap what its node's log does have lines of, around what is known to be missing.
+// narrow shrinks the gap to the node's nearest lines around the period from first to last, which is known to be
+// missing.
 func (g *gap) narrow(first, last time.Time) {
 	for _, m := range g.node.matches {
 		if m.At.After(g.from) && m.At.Before(first) {
@@ -195,8 +197,8 @@ func (g *gap) narrow(first, last time.Time) {
 	}
 }
 
-// unseenRestarts finds where a node's log goes on as if nothing was while another finds its port closed, and open again
-// later: the end and the start of a process are missing. Lines between would show that it ran: then the address is wrong.
+// gapsFromUnloggedRestarts finds periods in which a peer got connection refused and later reconnected, while n's log
+// shows no restart. If n logged anything in that period, it was running and the peer's address is wrong.
 func (s *Story) unseenRestarts(n *Node) []gap {
 	var out []gap
 	for _, o := range s.speakers(n) {
@@ -216,8 +218,8 @@ func (s *Story) unseenRestarts(n *Node) []gap {
 	return out
 }
 
-// unseenMeetings finds where another node says that a connection with this one came to be, of which both write, while its
-// log is silent.
+// gapsFromUnloggedConnections finds connections to n that a peer logged while n's log is silent. Normally both ends log
+// them.
 func (s *Story) unseenMeetings(n *Node) []gap {
 	if !n.informs() {
 		return nil
@@ -235,8 +237,8 @@ func (s *Story) unseenMeetings(n *Node) []gap {
 	return out
 }
 
-// unseenTurns finds where a node leaves a state that its log never has it enter, or has become another release: somewhere
-// since the start lines are missing.
+// gapsFromUnloggedTransitions finds lines that imply an earlier line that is missing: the node leaves read-only mode
+// without having entered it, or has changed version without a restart.
 func (n *Node) unseenTurns() []gap {
 	var turns []*event.Match
 	for _, m := range n.telling {
@@ -246,7 +248,7 @@ func (n *Node) unseenTurns() []gap {
 	}
 	var out []gap
 	for _, r := range n.Runs {
-		readOnly := r.Start == nil // what was before its log is not known
+		readOnly := r.Start == nil // the state before the log starts is unknown
 		from := r.From
 		for _, m := range turns {
 			if m.At.Before(r.From) || m.At.After(r.To) {
@@ -269,7 +271,7 @@ func (n *Node) unseenTurns() []gap {
 	return out
 }
 
-// informs says whether a node's log has lines of level info, at which connections are told of.
+// hasInfoLines reports whether the node's log has lines at info level, at which connections are logged.
 func (n *Node) informs() bool {
 	for _, m := range n.matches {
 		if m.Level == event.LevelInfo {
@@ -279,7 +281,7 @@ func (n *Node) informs() bool {
 	return false
 }
 
-// cutShort says whether a node's log ends before its process did, so that it does not tell how that ended.
+// isTruncated reports whether the node's log ends before its process did, so that the exit is unknown.
 func (n *Node) cutShort() bool {
 	for _, g := range n.gaps {
 		if g.kind == gapStart || g.kind == gapEarly && g.lost >= leastLost {
@@ -289,12 +291,14 @@ func (n *Node) cutShort() bool {
 	return false
 }
 
-// compared says whether it is known how the clocks of two nodes compare, so that the times of one tell of the other.
+// clocksComparable reports whether the clocks of two distinct nodes are aligned well enough to compare their
+// timestamps.
 func compared(a, b *Node) bool {
 	return a != b && a.Pairs > 0 && b.Pairs > 0 && a.ahead == 0 && b.ahead == 0
 }
 
-// around gives the times of a node's last line before a span and the first after it, zero if it has lines in it.
+// linesAround returns the times of the node's last line before from and its first line after to. Both are zero if it
+// has lines in between.
 func (n *Node) around(from, to time.Time) (before, after time.Time) {
 	see := func(at time.Time) bool {
 		switch {
@@ -322,7 +326,7 @@ func (n *Node) around(from, to time.Time) (before, after time.Time) {
 	return before, after
 }
 
-// entries gives what a node applied, each index once, rising.
+// sortedEntries returns the entries that the node applied, sorted by index and without duplicates.
 func (n *Node) entries() []apply {
 	if n.risen != nil {
 		return n.risen
@@ -332,7 +336,7 @@ func (n *Node) entries() []apply {
 		all = append(all, st.applied...)
 	}
 	byIndex := func(a, b apply) int { return cmp.Compare(a.index, b.index) }
-	if !slices.IsSortedFunc(all, byIndex) { // mostly because some are told of twice; what is left is in order
+	if !slices.IsSortedFunc(all, byIndex) { // usually due to duplicates, so removing them avoids the sort
 		seen, once := make(map[uint64]bool, len(all)), all[:0]
 		for _, a := range all {
 			if !seen[a.index] {
@@ -348,7 +352,7 @@ func (n *Node) entries() []apply {
 	return n.risen
 }
 
-// has says whether a node has a match of some effect within a span.
+// hasEffect reports whether the node logged any of the effects between from and to.
 func (n *Node) has(from, to time.Time, effects ...effect.Effect) bool {
 	for _, m := range n.telling {
 		if !m.At.Before(from) && !m.At.After(to) && slices.Contains(effects, m.Effect) {

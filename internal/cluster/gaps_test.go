@@ -11,13 +11,13 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// pairOf gives the first lines of two nodes that know each other, and of which the first replicates to the second.
+// connectedPair returns the startup lines of two connected controllers, followed by more.
 func pairOf(more ...string) []string {
 	return append([]string{"ctrl1 0 started id=ctrl1", "ctrl2 0 started id=ctrl2", "ctrl1 1 storage-opened", "ctrl2 1 storage-opened", "ctrl1 1 became-follower", "ctrl2 1 became-follower",
 		"ctrl1 2 peer-connected peer=ctrl2 address=tls:b:1", "ctrl2 2 peer-connected peer=ctrl1 address=tls:a:1"}, more...)
 }
 
-// entries gives the lines with which a node applies the raft entries from one index to another, one a second from a time on.
+// appliedLines returns the lines in which a node applies the Raft entries from one index to another, one per second.
 func entries(node string, at, from, to int) []string {
 	var out []string
 	for i := from; i <= to; i++ {
@@ -34,7 +34,7 @@ func lines(all ...[]string) []string {
 	return out
 }
 
-// limitsOf gives the ids of the limits of a story.
+// limitIDs returns the IDs of the limits, separated by spaces.
 func limitsOf(us []diagnosis.Unassessed) string {
 	var ids []string
 	for _, u := range us {
@@ -188,7 +188,7 @@ func TestALogWhoseTimesGoBackIsToldUnlessAProcessStarts(t *testing.T) {
 func TestALogThatLacksLinesHereAndThereHasAHole(t *testing.T) {
 	for _, x := range []struct {
 		name, limits string
-		every        int // of the entries that ctrl2 applied, each so manieth is not in its log; 0 for none
+		every        int // every n-th entry is missing from ctrl2's log; 0 for none
 	}{
 		{"none is missing", "", 0},
 		{"one in six is", "log-has-a-hole", 6},

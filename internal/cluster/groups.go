@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// sets joins things by their numbers; each set is known by its lowest.
+// unionFind is a disjoint-set forest over indexes. The root of each set is its lowest index.
 type sets []int
 
 func newSets(n int) sets {
@@ -29,7 +29,7 @@ func (s sets) join(a, b int) {
 	s[max(a, b)] = min(a, b)
 }
 
-// joinByName joins the logs that have a name in common.
+// unionByKey merges the sets of logs that have a key in common.
 func (s sets) joinByName(logs []*log, names func(*log) []string) {
 	first := map[string]int{}
 	for i, l := range logs {
@@ -43,12 +43,12 @@ func (s sets) joinByName(logs []*log, names func(*log) []string) {
 	}
 }
 
-// group is a number of logs that belong together, as far as is known.
+// logGroup is a set of logs that appear to belong to the same cluster.
 type group struct {
 	logs     []*log
 	clusters []string
-	founded  map[string]bool // the times of its bootstraps
-	lists    bool            // it tells of members
+	founded  map[string]bool // the set of bootstrap times
+	lists    bool            // a log shows cluster membership
 }
 
 func groupsOf(logs []*log, s sets) []*group {
@@ -80,7 +80,7 @@ func (g *group) take(l *log) {
 	g.lists = g.lists || l.tookPart()
 }
 
-// shows gives how many clusters a group's logs may be of: 0 if they tell of none.
+// clusterCount returns the number of clusters that the group's logs suggest, or 0 if they show none.
 func (g *group) shows() int {
 	n := max(len(g.clusters), len(g.founded))
 	if n == 0 && g.lists {
@@ -92,7 +92,7 @@ func (g *group) shows() int {
 	return n
 }
 
-// twins says whether two logs of one id were written at one time.
+// hasConcurrentID reports whether two logs with the same controller ID were written at the same time.
 func (g *group) twins() bool {
 	by := map[string][]*log{}
 	for _, l := range g.logs {
@@ -115,7 +115,7 @@ func (g *group) twins() bool {
 	return false
 }
 
-// doubled says whether two of its logs cannot be of the one controller whose id both writers have.
+// hasReusedID reports whether two logs have the same controller ID but must be from different controllers.
 func (g *group) doubled() bool {
 	by := map[string]*log{}
 	for _, l := range g.logs {
@@ -130,7 +130,8 @@ func (g *group) doubled() bool {
 	return false
 }
 
-// disagree says whether logs from several folders have different raft entries under one index.
+// hasConflictingEntries reports whether the group spans several directories and has different Raft entries at one
+// index.
 func (g *group) disagree() bool {
 	if !slices.ContainsFunc(g.logs, func(l *log) bool { return l.dir != g.logs[0].dir }) {
 		return false
@@ -165,7 +166,7 @@ func (g *group) own() []string { return g.gather(func(l *log) []string { return 
 
 func (g *group) named() []string { return g.gather(func(l *log) []string { return l.names }) }
 
-// distance is how far apart in time two groups' logs were written.
+// distance returns the time between the two groups' logs, or 0 if they overlap.
 func (g *group) distance(o *group) time.Duration {
 	from, to := g.span()
 	first, last := o.span()
@@ -182,8 +183,9 @@ func (g *group) span() (first, last time.Time) {
 	return first, last
 }
 
-// apartFrom says whether two groups are known to be of two clusters: their ids differ, each was founded, or two controllers of one id
-// that never met are at different addresses, ran at one time, or have raft logs that cannot follow each other; or their entries differ.
+// isDistinctFrom reports whether two groups are known to be different clusters. They are if their cluster IDs differ,
+// both were bootstrapped, or their Raft entries conflict. They also are if two controllers with one ID have different
+// addresses, ran concurrently, or have Raft logs that cannot follow each other.
 func (g *group) apartFrom(o *group) bool {
 	if len(g.clusters) > 0 && len(o.clusters) > 0 && !inBoth(g.clusters, o.clusters) || len(g.founded) > 0 && len(o.founded) > 0 {
 		return true

@@ -10,11 +10,11 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// Kept gives how many matches are kept.
+// Kept returns the number of matches that the Builder holds.
 func (b *Builder) Kept() int { return b.kept }
 
-// SetSources replaces the accounts of all sources, for sources that grow; growing says whether they still do. Their order is from then on that of the logs, as if
-// they had been read one after the other: which node's line came first is chance.
+// SetSources replaces all source summaries; growing reports whether more lines may arrive. Streams are reordered to
+// match srcs, as if the sources had been read in sequence, because the order of arrival is arbitrary.
 func (b *Builder) SetSources(srcs []diagnosis.Source, growing bool) {
 	b.sources, b.growing = srcs, growing
 	rank := make(map[string]int, len(srcs))
@@ -24,8 +24,7 @@ func (b *Builder) SetSources(srcs []diagnosis.Source, growing bool) {
 	slices.SortStableFunc(b.order, func(x, y *stream) int { return rank[x.key.source] - rank[y.key.source] })
 }
 
-// Rename gives a source another name: its log was rotated away. It says whether it could: no other source may have
-// that name.
+// Rename renames a source after log rotation. It returns false if the new name is already in use.
 func (b *Builder) Rename(from, to string) bool {
 	for k := range b.streams {
 		if k.source == to {
@@ -48,13 +47,13 @@ func (b *Builder) Rename(from, to string) bool {
 	return true
 }
 
-// lasting are the effects whose last match of a stream is never forgotten: they say who a node is and how it stands.
+// stateEffects are the effects that define a node's identity and state. Evict keeps each stream's latest match of each.
 var lasting = map[effect.Effect]bool{effect.Started: true, effect.Named: true, effect.ClusterID: true, effect.Blank: true, effect.Founded: true,
 	effect.BecameLeader: true, effect.BecameFollower: true, effect.BecameCandidate: true, effect.SteppedDown: true, effect.ElectionWon: true,
 	effect.MembersChanged: true, effect.Stopping: true, effect.Stopped: true, effect.Waiting: true, effect.ReadOnly: true, effect.ReadWrite: true}
 
-// Forget drops the oldest matches until at most some are kept: other than those that say who a node is and how it
-// stands, and those that hold says are still needed. A log that is followed for weeks takes no more than that.
+// Evict drops the oldest matches until at most limit remain, which bounds memory when logs are followed for weeks. It
+// keeps the matches that define a node's identity and state, and those for which hold returns true.
 func (b *Builder) Forget(most int, hold func(source string, line int) bool) {
 	const mostApplied = 4_000
 	needed := map[*event.Match]bool{}
@@ -100,24 +99,24 @@ func (b *Builder) Forget(most int, hold func(source string, line int) bool) {
 	}
 }
 
-// Saved is a Builder in a form that can be written down.
+// Saved is the serializable form of a Builder.
 type Saved struct {
 	Streams []SavedStream `json:"streams"`
 	Seq     int           `json:"seq"`
 }
 
-// SavedStream is one writer's part of it.
+// SavedStream is the serializable form of one stream.
 type SavedStream struct {
 	Source  string         `json:"source"`
 	Name    string         `json:"name"`
 	Matches []*event.Match `json:"matches"`
 	Applied []SavedApply   `json:"applied"`
-	Failed  []uint64       `json:"failed"` // indexes whose application failed, rising
+	Failed  []uint64       `json:"failed"` // Raft indexes that failed to apply, in ascending order
 	First   time.Time      `json:"first"`
 	Last    time.Time      `json:"last"`
 }
 
-// SavedApply is one applied raft entry.
+// SavedApply is the serializable form of an applied Raft entry.
 type SavedApply struct {
 	Index uint64    `json:"i"`
 	Kind  string    `json:"k"`
@@ -125,7 +124,7 @@ type SavedApply struct {
 	Line  int       `json:"l"`
 }
 
-// Save gives what was added, less what was forgotten. Of applied entries only the last few hundred are needed.
+// Save returns the Builder's current contents. It includes only the last few hundred applied entries of each stream.
 func (b *Builder) Save() Saved {
 	out := Saved{Seq: b.seq, Streams: []SavedStream{}}
 	for _, s := range b.order {
@@ -139,7 +138,7 @@ func (b *Builder) Save() Saved {
 	return out
 }
 
-// Restore adds what was saved to an empty Builder.
+// Restore loads saved contents into an empty Builder.
 func (b *Builder) Restore(v Saved) {
 	b.seq = v.Seq
 	for _, sv := range v.Streams {

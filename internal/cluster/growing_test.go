@@ -10,7 +10,7 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// trouble is a node that loses its leader, and gets one again, as lines of a log.
+// leaderLossMatches returns the matches of a leader that steps down and is re-elected.
 func trouble() []*event.Match {
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	var ms []*event.Match

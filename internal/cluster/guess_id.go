@@ -8,33 +8,35 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// Most logs of a cluster that has run for long do not say who wrote them: rotation took the line of the start away, and on each host the
-// file has the same name. What tells is whom a log speaks of, for a controller never speaks of itself as a peer.
+// In a long-running cluster, most logs do not identify their writer: the startup line has been rotated away, and the
+// file has the same name on every host. The ID can be inferred from the peers that a log mentions, because a controller
+// never lists itself as a peer.
 //
 //	host1/ziti.log    lost ctrl2, lost ctrl3          so it is ctrl1's
 //	host2/ziti.log    connected to ctrl1, to ctrl3    so it is ctrl2's
 //	host3/ziti.log    started as ctrl3
 
-// ofPeers are the effects of lines whose peer is another controller.
+// peerEffects are the effects whose peer capture names another controller.
 var ofPeers = map[effect.Effect]bool{effect.PeerConnected: true, effect.PeerDisconnected: true, effect.ContactMissed: true, effect.Unreachable: true,
 	effect.Replicating: true, effect.AppendRejected: true}
 
-// ofLeaders are those that only a leader writes.
+// leaderEffects are the effects that only a leader logs.
 var ofLeaders = map[effect.Effect]bool{effect.BecameLeader: true, effect.MembersChanged: true, effect.Replicating: true, effect.ContactMissed: true}
 
-// heard are the controllers that a node's log names.
+// idClues holds the evidence in one node's log from which its ID is inferred.
 type heard struct {
-	peers   map[string]bool // those that are not its writer
-	members map[string]bool // those in lists of members
-	led     bool            // its writer did what leaders do
-	leads   []*event.Match  // when it began to lead
-	follows []*event.Match  // whom
-	met     []*event.Match  // of its connections: that they begin, that they end
+	peers   map[string]bool // IDs that cannot be the node's own
+	members map[string]bool // IDs in member lists
+	led     bool            // the node logged something that only a leader does
+	leads   []*event.Match  // lines in which it became leader
+	follows []*event.Match  // lines in which it followed a named leader
+	met     []*event.Match  // peer connects and disconnects
 }
 
-// supposeIDs gives a node whose log does not say who wrote it an id that is spoken of, that no log's writer has, and that its own log
-// does not have for a peer: the one that others follow as soon as it leads; else the only one there is, if another log that it is in
-// touch with vouches for it, or if it leads and lists it. What two may be neither is.
+// inferIDs assigns IDs to nodes whose logs do not state one. A candidate is an ID that some log mentions, that no node
+// has, and that the node does not log as a peer. inferIDs picks the candidate that others follow as soon as the node
+// becomes leader. Otherwise it picks the only candidate, if a peer's log confirms it or the node is a leader that lists
+// it. An ID that fits two nodes is assigned to neither.
 func supposeIDs(ns []*Node) {
 	if len(ns) > mostWriters || !slices.ContainsFunc(ns, func(n *Node) bool { return n.ID == "" }) {
 		return
@@ -54,7 +56,8 @@ func supposeIDs(ns []*Node) {
 	}
 	supposed, claims := make([]string, len(ns)), map[string]int{}
 	for i, n := range ns {
-		if n.ID != "" || all[fileName(n)] || all[n.streams[0].key.name] { // its file or its wrapper calls it so; see believeNames
+		// named after its file or container; see adoptNamesAsIDs
+		if n.ID != "" || all[fileName(n)] || all[n.streams[0].key.name] {
 			continue
 		}
 		var free []string
@@ -66,7 +69,8 @@ func supposeIDs(ns []*Node) {
 		id := followedAtOnce(by, i)
 		switch {
 		case id != "" && slices.Contains(free, id):
-		case len(free) == 1 && (by[i].lists(free[0]) || len(all) >= len(ns) && vouched(ns, by, i, free[0])): // of more logs than ids, one's writer is spoken of by none
+		// with more logs than IDs, some writer is never mentioned
+		case len(free) == 1 && (by[i].lists(free[0]) || len(all) >= len(ns) && vouched(ns, by, i, free[0])):
 			id = free[0]
 		default:
 			continue
@@ -81,7 +85,8 @@ func supposeIDs(ns []*Node) {
 	}
 }
 
-// lists says whether a log of a node that leads others has an id in its list of members, and all others there for peers.
+// isOnlyNonPeerMember reports whether the node is a leader and id is the only one of its members that it does not log
+// as a peer.
 func (h *heard) lists(id string) bool {
 	for x := range h.members {
 		if x != id && !h.peers[x] {
@@ -91,7 +96,8 @@ func (h *heard) lists(id string) bool {
 	return h.led && h.members[id] && len(h.peers) > 0
 }
 
-// followedAtOnce gives the one that the others' logs follow when the i-th leads, "" if there is none or not one alone.
+// leaderIDFollowed returns the ID that the other nodes follow when node i becomes leader, or "" if there is none or
+// they disagree.
 func followedAtOnce(by []heard, i int) string {
 	id := ""
 	for _, lead := range by[i].leads {
@@ -110,8 +116,8 @@ func followedAtOnce(by []heard, i int) string {
 	return id
 }
 
-// vouched says whether another log tells of its connection with id all that the i-th tells of its own with the writer of that log, at
-// the same moments, and no more.
+// confirmedByPeer reports whether another node's connects and disconnects with id exactly mirror those of node i with
+// that node.
 func vouched(ns []*Node, by []heard, i int, id string) bool {
 	n := ns[i]
 	for k, o := range ns {
@@ -132,7 +138,7 @@ func vouched(ns []*Node, by []heard, i int, id string) bool {
 	return false
 }
 
-// answered says whether each end has one of the same kind among the others at the same moment.
+// allMirrored reports whether each of events has a simultaneous counterpart with the same effect in others.
 func answered(ends, others []*event.Match) bool {
 	for _, a := range ends {
 		if !slices.ContainsFunc(others, func(b *event.Match) bool {
@@ -144,7 +150,7 @@ func answered(ends, others []*event.Match) bool {
 	return true
 }
 
-// ends gives what a log tells of its connection with a peer while another log was written.
+// connectionsDuring returns the connects and disconnects with peer that fall within the time range of o's logs.
 func (h *heard) ends(peer string, o *Node) []*event.Match {
 	var out []*event.Match
 	for _, m := range h.met {
@@ -158,13 +164,14 @@ func (h *heard) ends(peer string, o *Node) []*event.Match {
 	return out
 }
 
-// atOnce is how far apart the two ends of a connection write of it, with clocks as good as most.
+// simultaneousWithin is how far apart both ends of a connection log it, given typical clocks.
 const atOnce = time.Second
 
-// mostWriters is of how many nodes it is asked who they are; clusters have a handful.
+// maxNodesToIdentify limits the number of nodes that are compared pairwise to identify them. Real clusters have only a
+// few.
 const mostWriters = 40
 
-// mostMet is how many ends of connections, elections and leaders are looked at, of each log.
+// maxClues limits the connection, election and leader events examined per log.
 const mostMet = 60
 
 func (n *Node) hears() heard {
@@ -197,7 +204,7 @@ func (n *Node) hears() heard {
 	return h
 }
 
-// peer notes another controller that a line names, if it does.
+// addPeer records the ID in the given capture as a peer, and reports whether there was one.
 func (h *heard) peer(m *event.Match, capture string) bool {
 	id := m.Capture(capture)
 	if id != "" {

@@ -10,14 +10,14 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// nodes groups streams into nodes. Streams of one name but for a rotation suffix are one node's, and so are streams of one
-// id that do not overlap in time.
+// groupIntoNodes groups streams into nodes. Streams belong to one node if their names differ only in a rotation suffix,
+// or if they have the same ID and do not overlap in time.
 //
-// stubs are the streams that end with the start of a process: see joinByID.
+// stubs holds the streams that end at a startup line; see mergeNodesByID.
 func nodes(parts []*stream, stubs map[*stream]bool) []*Node {
 	groups := map[string][]*stream{}
 	ids := owners(parts)
-	named := map[string]string{} // id: the group of the log whose writer calls itself so
+	named := map[string]string{} // group key of the log that states each ID
 	for _, st := range parts {
 		if id := ids[st]; id != "" && st.key.name == "" && named[id] == "" {
 			named[id] = "\x00" + st.stem() + "\x00" + id
@@ -27,7 +27,7 @@ func nodes(parts []*stream, stubs map[*stream]bool) []*Node {
 	common := commonNames(parts, ids)
 	for _, st := range parts {
 		k := st.key.name
-		if k != "" && ids[st] == "" && named[k] != "" { // an event stream: its name is the id of the controller that wrote it
+		if k != "" && ids[st] == "" && named[k] != "" { // an event stream, named after the controller that wrote it
 			ids[st], k = k, named[k]
 		}
 		if d := st.deployment(); d != "" {
@@ -63,7 +63,8 @@ func nodes(parts []*stream, stubs map[*stream]bool) []*Node {
 	return out
 }
 
-// commonNames gives the names that collectors gave to the writers of several logs: a log that does not say who wrote it is of neither.
+// ambiguousStreamNames returns the stream names that different nodes use in different logs. Such a name does not
+// identify a log's writer.
 func commonNames(parts []*stream, ids map[*stream]string) map[string]bool {
 	first, out := map[string]*stream{}, map[string]bool{}
 	for _, st := range parts {
@@ -80,9 +81,8 @@ func commonNames(parts []*stream, ids map[*stream]string) map[string]bool {
 	return out
 }
 
-// ownGroup gives the group of a stream that its collector names. Machines and containers of several hosts may have one name, "localhost" or
-// that of a compose project: two logs of one name are of two nodes if their writers call themselves differently, or both have lines of one
-// time.
+// groupKeyFor returns the group key for a stream that a log collector named. Hosts and containers can share a name,
+// such as "localhost", so two streams go into different groups if their IDs differ or they overlap in time.
 func ownGroup(groups map[string][]*stream, name string, st *stream, ids map[*stream]string) string {
 	fits := func(o *stream) bool {
 		if o.key.source == st.key.source && o.key.name == st.key.name {
@@ -98,9 +98,9 @@ func ownGroup(groups map[string][]*stream, name string, st *stream, ids map[*str
 	}
 }
 
-// owners gives the id of each stream's writer: what it calls itself; else, of the pieces of a rotated log, the id of the
-// piece before it, or of the first that has one; else, of a file that only raft writes (raft.logFile), the member whose
-// address raft calls its own.
+// writerIDs returns the ID of each stream's writer. It prefers the ID that the stream states. A rotated file inherits
+// the ID of the previous file, or of the first that has one. A separate Raft log (raft.logFile) gets the ID of the
+// member at Raft's local address.
 func owners(parts []*stream) map[*stream]string {
 	ids, named := map[*stream]string{}, map[string]bool{}
 	stems, members := map[string][]*stream{}, map[string]string{}
@@ -144,7 +144,7 @@ func owners(parts []*stream) map[*stream]string {
 
 func before(a, b time.Time) bool { return !a.IsZero() && (b.IsZero() || a.Before(b)) }
 
-// split cuts a stream where a process of another id starts. The stream itself stays whole: more may be added to it.
+// splitByID splits a stream wherever a process with a different ID starts. It does not modify st, which may still grow.
 func split(st *stream) []*stream {
 	out := []*stream{st}
 	id, from, all := "", 0, st.matches
@@ -157,8 +157,8 @@ func split(st *stream) []*stream {
 			continue
 		}
 		if id != "" {
-			// the first lines of a process come before the one that names it: they are younger than what follows them
-			// in the log before, so cut at the jump back in time, if there is one close by
+			// A process logs a few lines before the one with its ID. If time jumps backward shortly before that line,
+			// the new log starts at the jump.
 			cut := i
 			for j := i; j > from && i-j < 8; j-- {
 				if all[j].Time.Before(all[j-1].Time.Add(-2 * time.Second)) {
@@ -205,7 +205,7 @@ func span(ms []*event.Match) (first, last time.Time) {
 	return first, last
 }
 
-// ownID is the id that a stream's writer gives itself.
+// statedID returns the ID that a stream's writer logs for itself, or "".
 func ownID(st *stream) string {
 	for _, m := range st.matches {
 		if m.Effect == effect.Started || m.Effect == effect.Named {
@@ -217,9 +217,10 @@ func ownID(st *stream) string {
 	return ""
 }
 
-// joinByID makes one node of those that give themselves one id and do not overlap in time: one node's log in pieces. A
-// log that ends with the very start of a process is no such piece, whatever the clocks say, if the other shows a process
-// that got further: that start may wait for what the other holds. It is one if it comes soon after the other broke off.
+// mergeNodesByID merges nodes that have the same ID and do not overlap in time, since they are parts of one log. The
+// exception is a log that ends at its startup line while the other shows a process that got further. Regardless of the
+// clocks, that may be a second process waiting for the first one's database lock, unless it started soon after the
+// other log broke off.
 func joinByID(in []*Node, stubs map[*stream]bool) []*Node {
 	var out []*Node
 	by := map[string][]*Node{}
@@ -240,7 +241,7 @@ next:
 	return out
 }
 
-// elsewhere says whether two logs give their writers different addresses: two machines with one id.
+// haveDifferentAddresses reports whether both nodes log addresses of their own and have none in common.
 func elsewhere(a, b *Node) bool {
 	x, y := ownAddresses(a), ownAddresses(b)
 	for _, at := range x {
@@ -251,7 +252,7 @@ func elsewhere(a, b *Node) bool {
 	return len(x) > 0 && len(y) > 0
 }
 
-// ownAddresses are those that a node's own lines give it.
+// ownAddresses returns the addresses that a node logs for itself.
 func ownAddresses(n *Node) []string {
 	var out []string
 	for _, st := range n.streams {
@@ -264,10 +265,10 @@ func ownAddresses(n *Node) []string {
 	return out
 }
 
-// soon is within what time a supervisor starts a process again.
+// maxRestartDelay is the longest that a supervisor takes to restart a process.
 const soon = 5 * time.Minute
 
-// waits says whether a's log is a stub, beside a process of b that opened its storage and was not being started again.
+// mayBeBlockedBy reports whether a's log is a stub that is not a restart of b, and b had opened its storage.
 func waits(a, b *Node, stubs map[*stream]bool) bool {
 	if len(a.streams) != 1 || !stubs[a.streams[0]] {
 		return false
@@ -285,8 +286,8 @@ func waits(a, b *Node, stubs map[*stream]bool) bool {
 	return opened && (ended || gap < 0 || gap > soon)
 }
 
-// started: one of the node's streams holds the start of a process. A stream that runs beside it and has none is a
-// second log of that process.
+// statesID reports whether one of the node's streams states its ID. A concurrent stream that does not is a second log
+// of the same process.
 func started(n *Node) bool {
 	for _, st := range n.streams {
 		if ownID(st) != "" {
@@ -307,8 +308,8 @@ func apart(a, b *Node) bool {
 	return true
 }
 
-// identify learns each node's addresses, version and cluster id from its own lines and from what others say of it.
-// What is learned at any line holds for earlier lines too.
+// resolveIdentities sets each node's addresses, version and cluster ID from its own log and those of its peers. The
+// values apply to the whole log, including earlier lines.
 func (s *Story) identify() {
 	s.believeNames()
 	for _, n := range s.Nodes {

@@ -7,7 +7,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// mostSpans bounds the spans and links of a lane; a node that restarts or loses a link for days has no end of them.
+// maxLaneSpans limits the spans and links in a lane, since a node may restart or lose a link for days on end.
 const mostSpans = 500
 
 // Lanes returns the timeline as one lane of spans per node.
@@ -60,7 +60,7 @@ func (s *Story) Lanes() diagnosis.Timeline {
 	return t
 }
 
-// endings describes how a process exited.
+// exitDescriptions describes how a process exited.
 var endings = map[Ending]string{
 	Clean:    "stopped cleanly",
 	Panic:    "exited with a panic or fatal error",
@@ -73,7 +73,7 @@ var endings = map[Ending]string{
 // exitSeenByPeers describes an exit that only the other nodes' logs show.
 const exitSeenByPeers = "exited without logging a shutdown; peers got connection refused"
 
-// reignEndings describes how a term as leader ended.
+// tenureEndDescriptions describes how a term as leader ended.
 var reignEndings = map[string]string{
 	"stepped-down": "stepped down",
 	"stopped":      "stopped",
@@ -83,7 +83,7 @@ var reignEndings = map[string]string{
 	"unseen":       "according to a follower's log",
 }
 
-// dead returns the nodes whose logs end and whose peers get connection refused from then on.
+// deadNodes returns the nodes whose logs end and whose peers get connection refused from then on.
 func (s *Story) dead() map[string]bool {
 	out := map[string]bool{}
 	for _, f := range s.Facts {

@@ -8,15 +8,16 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// leaderless makes the facts no-leader and quorum-lost: spans in which no node that is seen led, though there were
-// voters, and in which so many voters were gone that none could be elected.
+// addLeaderlessFacts adds a fact for each period in which a voter had no leader: shut-out if another node was leader,
+// and no-leader otherwise. If too few voters were reachable to elect one, it also adds quorum-lost or
+// quorum-unreachable.
 func (s *Story) leaderless() {
 	for _, n := range s.Nodes {
 		for _, c := range s.campaigns(n) {
-			others := 0 // leaders elsewhere during the campaign
+			others := 0 // other nodes that were leader during the period
 			for _, r := range s.reigns {
 				if o := s.node(r.node); o != nil && s.strangers(o, n) {
-					continue // it leads another cluster
+					continue // leader of another cluster
 				}
 				if r.node != n.Name && r.from.Before(c.to) && r.to.After(c.from.Add(time.Second)) {
 					others++
@@ -27,7 +28,7 @@ func (s *Story) leaderless() {
 			if guessed {
 				voters = s.asked(c)
 			}
-			if len(voters) < 2 || guessed && len(voters) < 3 { // of two that speak of each other one may hear a third
+			if len(voters) < 2 || guessed && len(voters) < 3 { // if only two are known, a third may be reachable
 				continue
 			}
 			caps := []event.Field{{Key: "for", Value: spell(length)}, {Key: "voters", Value: itoa(len(voters))}}
@@ -54,8 +55,8 @@ func (s *Story) leaderless() {
 	}
 }
 
-// asked gives the voters by whom nodes speak of in a campaign, where no line tells of the members: those that they cannot reach,
-// and themselves. Of one that answers there may be no line, so that there may be more.
+// inferVoters guesses the voters when no member list was logged: the nodes that failed to reach a peer during the
+// period, and those peers. Reachable voters may leave no trace, so there may be more.
 func (s *Story) asked(c campaign) []server {
 	found, idOf := map[string]server{}, map[string]string{}
 	for _, m := range s.between(c.from, c.to) {
@@ -82,11 +83,11 @@ func (s *Story) asked(c campaign) []server {
 	return out
 }
 
-// seeksOn says whether a node that is without a leader goes on seeking one, as it does every few seconds: a voter that is content
-// hears a leader, of which releases up to 1.3 write no line.
+// keepsSeekingLeader reports whether the node kept looking for a leader during the period, as it does every few seconds
+// without one. A voter that stops has found a leader, which 1.3 and earlier do not log.
 func (n *Node) seeksOn(c campaign) bool {
 	if n.Last.Sub(c.from) < 15*time.Second {
-		return true // it had no time to
+		return true // the log ends too soon to know
 	}
 	for _, m := range n.telling {
 		if (seeking[m.Effect] || cut[m.Effect]) && !m.At.After(c.to) && m.LastAt.After(c.from.Add(3*time.Second)) {
@@ -96,14 +97,14 @@ func (n *Node) seeksOn(c campaign) bool {
 	return false
 }
 
-// campaign is a span in which a node sought a leader in vain.
+// leaderlessPeriod is a period in which a node had no leader.
 type campaign struct {
 	from, to time.Time
-	calm     time.Time // since when a candidate seeks no more: it follows, and no line says whom
+	calm     time.Time // when the candidate reverted to follower without naming a leader
 	why      []*event.Match
 }
 
-// end closes the campaign at a time, or when it became calm.
+// end closes the period at t, or at settledAt if the node did not seek a leader after that.
 func (c *campaign) end(t time.Time) campaign {
 	if c.calm.Before(c.to) {
 		c.to = t
@@ -124,7 +125,7 @@ func (s *Story) campaigns(n *Node) []campaign {
 	var out []campaign
 	var c *campaign
 	started, seeks := false, effect.Effect("")
-	raftless := n.raftless() // no line tells that there is a leader again
+	raftless := n.raftless() // if so, no line shows that a leader was found
 	for _, m := range n.telling {
 		switch m.Effect {
 		case effect.SteppedDown, effect.LostLeader, effect.BecameCandidate, effect.Leaderless:
@@ -155,7 +156,7 @@ func (s *Story) campaigns(n *Node) []campaign {
 		case effect.BecameLeader, effect.BecameFollower, effect.Leads, effect.Started, effect.Stopping, effect.Panicked, effect.Aborted:
 			if m.Effect == effect.BecameFollower && m.Capture("leader") == "" {
 				if c != nil && seeks == "became-candidate" {
-					c.calm = m.At // it will seek again if that was not a leader's doing
+					c.calm = m.At // it will start another election unless it found a leader
 				}
 				continue
 			}
@@ -178,17 +179,18 @@ func (s *Story) campaigns(n *Node) []campaign {
 	return out
 }
 
-// listens is within what time a process that runs listens for its peers, or never does where they look for it.
+// maxListenDelay is the longest that a running process takes to listen for peers, if it is going to at that address.
 const listens = 20 * time.Second
 
-// unreachable counts the voters that a node could not reach in a span, and those of them whose port was closed.
+// countUnreachableVoters counts the voters that n could not reach between from and to, and how many of those refused
+// the connection.
 func (s *Story) unreachable(n *Node, voters []server, from, to time.Time) (gone, refused int, because []*event.Match) {
 	for _, v := range voters {
 		if v.id == n.ID {
 			continue
 		}
 		var first, shut *event.Match
-		var still time.Time // its port was closed
+		var still time.Time // the last connection refused
 		met := false
 		for _, m := range n.telling {
 			if m.At.Before(from) || m.At.After(to) {
@@ -209,7 +211,7 @@ func (s *Story) unreachable(n *Node, voters []server, from, to time.Time) (gone,
 						shut = m
 					}
 				}
-			case effect.PeerConnected: // again, and not shortly before it was gone
+			case effect.PeerConnected: // counts only as a reconnect after a failure
 				met = first != nil && to.Sub(m.At) > 10*time.Second
 			}
 		}
@@ -217,7 +219,7 @@ func (s *Story) unreachable(n *Node, voters []server, from, to time.Time) (gone,
 			continue
 		}
 		if o := s.whose(v.id, v.address); shut != nil && o != nil && o != n && still.Sub(shut.At) < listens && o.up(shut.At.Add(-time.Second), shut.At.Add(time.Second)) {
-			continue // its own log shows that it runs: it does not listen yet
+			continue // its own log shows it running, so it is not listening yet
 		}
 		gone++
 		because = append(because, first)

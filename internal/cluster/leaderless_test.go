@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// Two of three were killed, the leader among them; one survivor's log and the old leader's are here.
+// The leader and one other of three voters are killed. The logs are from the survivor and the old leader.
 func TestAQuorumWasLostThoughTheKilledLeaderCameBack(t *testing.T) {
 	old := []string{"ctrl1 0 started id=ctrl1", "ctrl1 1 configured servers=[" + three + "]", "ctrl1 2 became-leader", "ctrl1 10 waiting"}
 	survivor := []string{"ctrl2 0 started id=ctrl2", "ctrl2 1 configured servers=[" + three + "]", "ctrl2 3 became-follower leader=ctrl1", "ctrl2 15 lost-leader",
@@ -29,7 +29,6 @@ func TestAQuorumWasLostThoughTheKilledLeaderCameBack(t *testing.T) {
 	}
 }
 
-// A controller that leads a cluster of its own meanwhile is no leader of the survivors.
 func TestAStrangersReignEndsNoLossOfQuorum(t *testing.T) {
 	lines := []string{"ctrl1 0 started id=ctrl1", "ctrl1 1 configured servers=[" + three + "]", "ctrl1 20 stepped-down", "ctrl1 23 became-candidate",
 		"ctrl1 24 unreachable peer=ctrl2 why=refused", "ctrl1 24 unreachable peer=ctrl3 why=refused", "ctrl1 60 became-candidate", "ctrl4 0 started id=ctrl4"}
@@ -58,7 +57,7 @@ func TestAFrozenNodeMayBeHeardInTheSecondInWhichItWakes(t *testing.T) {
 	}
 }
 
-// Who was connected a moment before it was gone did not come back.
+// A connection just before the failure is not a reconnect.
 func TestAQuorumThatFallsRightAfterItFormedIsLost(t *testing.T) {
 	lines := []string{"ctrl1 0 started id=ctrl1", "ctrl1 1 configured servers=[" + three + "]", "ctrl1 2 became-leader"}
 	fall := []string{"ctrl1 24 stepped-down", "ctrl1 24 unreachable peer=ctrl2 why=refused", "ctrl1 24 unreachable peer=ctrl3 why=refused"}
@@ -89,7 +88,7 @@ func TestALeaderWhoseLogIsNotHereLedOnceHoweverManyTellOfIt(t *testing.T) {
 	if got := facts(s, "flapping"); got != "" {
 		t.Errorf("flapping on %q", got)
 	}
-	// a log that begins in the midst of a life does not say whose it is, but it is named, and says that its node led
+	// A log without a startup line is identified by its file name.
 	s = story("ctrl1 5 became-leader", "ctrl2 0 started id=ctrl2", "ctrl2 6 became-follower leader=ctrl1", "ctrl1 20 stepped-down", "ctrl2 21 lost-leader leader=ctrl1")
 	if got := facts(s, "leader"); got != "ctrl1" {
 		t.Errorf("leaders %q, want ctrl1 once", got)

@@ -11,7 +11,7 @@ import (
 	"zlog/internal/textutil"
 )
 
-// membership is a raft configuration as some node's log shows it, from a time on.
+// membership is a Raft configuration that a node logged at some time.
 type membership struct {
 	at      time.Time
 	node    string
@@ -19,8 +19,8 @@ type membership struct {
 	match   *event.Match
 }
 
-// membership takes every configuration that raft logs; if its lines are in no log, the lists that the controllers keep of it
-// (from 2.0 on).
+// collectMemberships collects every configuration that Raft logged. If there is none, it uses the member lists that
+// controllers log in 2.0 and later.
 func (s *Story) membership() {
 	for _, kept := range []string{"servers", "list"} {
 		for _, m := range s.telling {
@@ -35,7 +35,7 @@ func (s *Story) membership() {
 	}
 }
 
-// configuration gives the members that a match tells of.
+// configuration returns the members listed in m.
 func (s *Story) configuration(m *event.Match) []server {
 	if s.kept {
 		return servers(m.Capture("list"))
@@ -43,8 +43,8 @@ func (s *Story) configuration(m *event.Match) []server {
 	return servers(m.Capture("servers"))
 }
 
-// voters gives the ids of the voters that a node knew of at a time: from its own log, else from any log. What only
-// later lines show serves earlier times.
+// votersAt returns the voters at a time, from the node's own latest configuration unless another node's is larger. If
+// none had been logged by then, it uses the first later one.
 func (s *Story) voters(node string, at time.Time) []server {
 	var own, any, later []server
 	for _, m := range s.members {
@@ -75,25 +75,25 @@ func (s *Story) voters(node string, at time.Time) []server {
 	return v
 }
 
-// reign is a span in which a node led.
+// leaderTenure is a period in which a node was leader.
 type reign struct {
 	node     string
 	term     string
 	from, to time.Time
 	start    *event.Match
-	end      *event.Match // nil if it ended with the log
-	how      string       // stepped-down, stopped, gone, newer, log-end
-	moved    bool         // leadership was handed over on purpose
+	end      *event.Match // nil if it lasted until the end of the log
+	how      string       // a key of tenureEndDescriptions
+	moved    bool         // it began with a leadership transfer
 }
 
-// leadership finds who led when.
+// findTenures determines which node was leader when.
 func (s *Story) leadership() {
 	open := map[string]*reign{}
 	terms := map[string]string{}
-	follows := map[string]*event.Match{} // since when a node follows somebody
-	sought := map[string]bool{}          // nodes that stand for election because they lost their leader
-	alone := map[string]time.Time{}      // since when a node says that there is no leader
-	raftless := map[string]bool{}        // nodes of whose rise only a line above raft tells
+	follows := map[string]*event.Match{} // each node's latest change to follower
+	sought := map[string]bool{}          // nodes that lost their leader and have not found another
+	alone := map[string]time.Time{}      // when each node first reported having no leader
+	raftless := map[string]bool{}        // nodes whose logs have no Raft messages
 	for _, n := range s.Nodes {
 		raftless[n.Name] = n.raftless()
 	}
@@ -119,8 +119,8 @@ func (s *Story) leadership() {
 				closeAt(r, m, "gone")
 			}
 			n := &reign{node: m.Node, term: terms[m.Node], from: m.At, start: m}
-			// A node that stands for election without having missed its leader was told to by that leader: hashicorp/raft
-			// sends TimeoutNow to hand leadership over (raft.go of 1.7, leadershipTransfer).
+			// A node that wins an election without having lost its leader was asked to by that leader: hashicorp/raft
+			// sends TimeoutNow to transfer leadership (leadershipTransfer in raft.go, v1.7).
 			n.moved = len(s.reigns) > 0 && !sought[m.Node] && (alone[m.Node].IsZero() || m.At.Sub(alone[m.Node]) < time.Second)
 			sought[m.Node] = false
 			delete(alone, m.Node)
@@ -136,7 +136,7 @@ func (s *Story) leadership() {
 			if !raftless[m.Node] {
 				continue
 			}
-			for _, name := range keys(open) { // no line tells that they lead no more
+			for _, name := range keys(open) { // their loss of leadership is not logged
 				if o := open[name]; name != m.Node && raftless[name] && !s.strangers(s.node(name), s.node(m.Node)) {
 					closeAt(o, m, "newer")
 				}
@@ -163,7 +163,7 @@ func (s *Story) leadership() {
 			if r != nil {
 				closeAt(r, m, "gone")
 				if run := s.node(m.Node).runAt(r.from); run != nil && run.To.Before(r.to) {
-					r.to = run.To // a killed leader led until its last line, not until it was started again
+					r.to = run.To // a killed leader's tenure ends at its last line, not at its restart
 				}
 			}
 		}
@@ -177,15 +177,15 @@ func (s *Story) leadership() {
 	}
 }
 
-// implied adds the reign of a node whose log is not here, from a follower that lost it: it led from when the follower
-// began to follow.
+// addInferredTenure adds a tenure for a leader whose log was not provided. It lasts from when a follower began to
+// follow that leader until the follower lost it.
 func (s *Story) implied(lost *event.Match, follows map[string]*event.Match) {
 	id, since := lost.Capture("leader"), follows[lost.Node]
 	if id == "" || since == nil || s.whose(id, "") != nil {
 		return
 	}
-	for _, r := range s.reigns { // one reign, however many followers tell of it
-		open := r.how == "" // its own log tells of it
+	for _, r := range s.reigns { // merge the reports of several followers
+		open := r.how == "" // still open, so it comes from the leader's own log
 		if r.node != id || r.from.After(lost.At) || !open && since.At.After(r.to) {
 			continue
 		}
@@ -203,7 +203,7 @@ func (s *Story) implied(lost *event.Match, follows map[string]*event.Match) {
 	s.reigns = append(s.reigns, &reign{node: id, from: since.At, to: lost.At, start: since, end: lost, how: "unseen"})
 }
 
-// ledBy gives the reign of a node at a time, nil for none.
+// tenureAt returns the node's tenure as leader at a time, or nil.
 func (s *Story) ledBy(node string, at time.Time) *reign {
 	for _, r := range s.reigns {
 		if r.node == node && !r.from.After(at) && r.to.After(at) {
@@ -213,8 +213,8 @@ func (s *Story) ledBy(node string, at time.Time) *reign {
 	return nil
 }
 
-// closed says whether a member's port refused connections about a time, or its connections ended before anybody missed it:
-// then its process ended.
+// appearsToHaveExited reports whether a member's process seems to have exited at about the given time: it refused
+// connections, or its connections closed before any follower timed out.
 func (s *Story) closed(id string, at time.Time) bool {
 	lost := at
 	for _, m := range s.between(at.Add(-unheard), at.Add(unheard)) {
@@ -233,7 +233,7 @@ func (s *Story) closed(id string, at time.Time) bool {
 	return false
 }
 
-// idAt gives the id that a configuration has at an address, "" for none.
+// memberIDAt returns the ID of the member with the given address in any configuration, or "".
 func (s *Story) idAt(address string) string {
 	for _, m := range s.members {
 		for _, sv := range m.servers {
@@ -245,7 +245,7 @@ func (s *Story) idAt(address string) string {
 	return ""
 }
 
-// changes makes the facts about leadership: leader, leader-changed, failover, transfer-done, flapping.
+// addLeadershipFacts adds the facts leader, leader-changed, leader-moved, leader-handed-over, failover and flapping.
 func (s *Story) changes() {
 	slices.SortStableFunc(s.reigns, func(a, b *reign) int { return a.from.Compare(b.from) })
 	var unwanted []*event.Match
@@ -269,13 +269,13 @@ func (s *Story) changes() {
 		case restarted || before.how == "stopped":
 			s.fact("leader-handed-over", r.node, r.from, caps, r.start, before.end)
 		case r.node == before.node && len(s.voters(r.node, r.from)) < 2:
-			// the only voter elects itself again
+			// the only voter re-elected itself
 		default:
 			if r.node != before.node {
 				s.fact("failover", r.node, r.from, caps, r.start, before.end)
 			}
 			if s.node(before.node) == nil && s.closed(before.node, r.from) {
-				continue // its process ended, and whether that was on purpose only its own log tells
+				continue // only its own log could show whether the exit was planned
 			}
 			unwanted = append(unwanted, f)
 			if k := len(unwanted) - 1; k >= 2 && unwanted[k].At.Sub(unwanted[k-2].At) <= 10*time.Minute {
@@ -298,7 +298,7 @@ const (
 	slowFlapWindow = 24 * time.Hour
 )
 
-// slowFlapping adds one flapping fact for each period in which leadership changed too often over hours or days.
+// addSlowFlappingFacts adds one flapping fact for each period in which leadership changed too often over hours or days.
 // changes are the unplanned leader changes, in order.
 func (s *Story) slowFlapping(changes []*event.Match) {
 	// A burst of elections is one event here. Bursts are reported as flapping on their own.
@@ -354,7 +354,7 @@ func withoutStragglers(changes []*event.Match) []*event.Match {
 	return changes
 }
 
-// reignBefore gives the reign before one in the same cluster, nil for the first.
+// previousTenure returns the tenure before the i-th in the same cluster, or nil.
 func (s *Story) reignBefore(i int) *reign {
 	n := s.node(s.reigns[i].node)
 	for i--; i >= 0; i-- {
@@ -367,7 +367,8 @@ func (s *Story) reignBefore(i int) *reign {
 
 func itoa(n int) string { return strconv.Itoa(n) }
 
-// spell writes a duration for people: whole seconds from ten seconds on, a tenth below; days from two on.
+// formatDuration rounds d to tenths of a second below 10s and to seconds above. Unlike textutil.Duration, its result
+// can be read back by time.ParseDuration, up to 48 hours.
 func spell(d time.Duration) string {
 	if d < 0 {
 		d = 0

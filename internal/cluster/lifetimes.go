@@ -6,8 +6,8 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// lifetime is a Run as the timeline, the lanes and the state show it. If the process exited without logging a shutdown,
-// To is the best estimate of the exit rather than its last line.
+// estimatedLifetime is a ProcessLifetime as the timeline, the lanes and the state show it. If the process exited
+// without logging a shutdown, To is the best estimate of the exit rather than its last line.
 type lifetime struct {
 	Run
 	exitUnknown bool // the process exited at some time between To and the next start
@@ -19,8 +19,8 @@ const maxStartup = time.Minute
 // detectionDelay is how long peers may take to notice an exit. Within it, the last line is the better estimate.
 const detectionDelay = 5 * time.Second
 
-// lifetimes returns the processes of n in order. Unlike n.Runs, it includes a process that was already running when the
-// log started and then exited silently.
+// estimateLifetimes returns the processes of n in order. Unlike n.Lifetimes, it includes a process that was already
+// running when the log started and then exited silently.
 func (s *Story) lifetimes(n *Node) []lifetime {
 	var all []lifetime
 	for i, r := range n.Runs {

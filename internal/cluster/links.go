@@ -10,22 +10,22 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// outage is a span in which one node could not reach another.
+// outage is a period in which one node could not reach another.
 type outage struct {
 	node     *Node
-	peer     *Node // nil if its log is not here
+	peer     *Node // nil if its log was not provided
 	id, addr string
 	from, to time.Time
 	timeouts int
 	refused  int
 	missed   int
 	why      []*event.Match
-	shut     *event.Match // what ended it, nil if the logs end before
-	late     bool         // its last line is of a dial that got no answer
+	shut     *event.Match // the line that shows recovery, or nil
+	late     bool         // the last failure was a dial timeout
 }
 
-// links makes the fact link-down, one for each outage of five seconds or more between two members, with what the
-// rest of the story says of it: whether the peer ran, and whether others could reach either end; and link-up, when it ended.
+// addLinkFacts adds the fact link-down for each outage of at least five seconds between two members, and link-up when
+// it ends. The captures record whether the peer was running and whether a path through other voters remained.
 func (s *Story) links() {
 	var all []*outage
 	for _, n := range s.Nodes {
@@ -35,14 +35,14 @@ func (s *Story) links() {
 		if o.to.Sub(o.from) < 5*time.Second {
 			continue
 		}
-		peer := "unseen" // its log is not here
+		peer := "unseen" // its log was not provided
 		if o.peer != nil {
 			peer = "down"
 			if o.peer.up(o.from, o.to) {
 				peer = "up"
 			}
 		}
-		scope := "one" // this one link, or is a side cut off from the other?
+		scope := "one" // "one" for a single link, "all" for a partition
 		voters := s.voters(o.node.Name, o.from)
 		if len(voters) < 3 || !detour(all, o, voters) {
 			scope = "all"
@@ -68,11 +68,11 @@ func (s *Story) links() {
 	}
 }
 
-// dialing is how long a dial takes at least that gets no answer.
+// minDialTimeout is the shortest time that a dial takes to time out.
 const dialing = 5 * time.Second
 
-// seen gives until when an outage is known to have lasted: that a dial got no answer is written when it is given up, and tells of
-// the time when it began.
+// confirmedUntil returns the latest time at which the outage is known to have lasted. A dial timeout is logged when the
+// dial is abandoned, but only shows that the peer was unreachable when it began.
 func (o *outage) seen() time.Time {
 	if o.shut == nil && o.late {
 		return later(o.from, o.to.Add(-dialing))
@@ -80,8 +80,8 @@ func (o *outage) seen() time.Time {
 	return o.to
 }
 
-// elsewhere makes the fact address-left: a member's port was closed for good where others had connected to it before, and its own
-// log shows that it ran all the while. It listens elsewhere: it started with another address.
+// addAddressLeftFacts adds the fact address-left: a member keeps refusing connections at an address where n had reached
+// it before, although its own log shows it running. It must have restarted with a different address.
 func (s *Story) elsewhere(n *Node) {
 	type closed struct {
 		from, to time.Time
@@ -115,8 +115,8 @@ func (s *Story) elsewhere(n *Node) {
 	}
 }
 
-// detour says whether the two ends of an outage could reach each other by way of other voters at its time: then it is one
-// link that is lost, and else the cluster is split into sides, of one node or more.
+// hasAlternatePath reports whether the two ends of an outage were still connected through other voters. If so, a single
+// link failed; otherwise the cluster was partitioned.
 func detour(all []*outage, o *outage, voters []server) bool {
 	reached, queue := map[string]bool{o.node.ID: true}, []string{o.node.ID}
 	for len(queue) > 0 {
@@ -133,7 +133,7 @@ func detour(all []*outage, o *outage, voters []server) bool {
 	return reached[o.id]
 }
 
-// overlaps says whether there is an outage between two nodes, in either direction, at the time of o.
+// hasConcurrentOutage reports whether there was an outage between nodes a and b, in either direction, during o.
 func overlaps(all []*outage, a, b string, o *outage) bool {
 	for _, x := range all {
 		if (x.node.ID == a && x.id == b || x.node.ID == b && x.id == a) && x.from.Before(o.to) && x.to.After(o.from) {
@@ -143,7 +143,7 @@ func overlaps(all []*outage, a, b string, o *outage) bool {
 	return false
 }
 
-// outages gives when a node could not reach which peer, by its own log. They are looked for once, when all nodes are known.
+// outages returns the outages in n's log. The result is cached, so all nodes must be identified first.
 func (s *Story) outages(n *Node) []*outage {
 	if n.outages == nil {
 		n.outages = s.findOutages(n)
@@ -185,7 +185,7 @@ func (s *Story) findOutages(n *Node) []*outage {
 		}
 		switch m.Effect {
 		case effect.ContactMissed, effect.Unreachable:
-			if id == "" || id == n.ID { // itself, at the address that it had before
+			if id == "" || id == n.ID { // the node dialed its own former address
 				continue
 			}
 			if o := open[id]; o != nil && m.At.Sub(o.to) > maxRedialPause {
@@ -234,5 +234,5 @@ func minTime(a, b time.Time) time.Time {
 	return b
 }
 
-// keys gives a map's keys in order.
+// sortedKeys returns the keys of m in ascending order.
 func keys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }

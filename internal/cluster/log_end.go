@@ -7,32 +7,32 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// parting is how the end of a run of which its log says nothing looks to the others. A process that is killed takes its
-// connections with it at once, so that its log ends with what it last did; a log that was cut ends while the others still
-// deal with its process:
+// peerView describes how peers saw the end of a process that logged no exit. A killed process drops its connections
+// immediately, whereas a truncated log ends while peers still interact with the process:
 //
-//	killed  node ─a─a─a─┤            cut  node ─a─a─┤ · · · ·
-//	        peer ─a─a─a─✗ lost it         peer ─a─a─a─a─a─a─✗ lost it, or never
+//	killed  node ─a─a─a─┤            truncated  node ─a─a─┤ · · · ·
+//	        peer ─a─a─a─✗ lost it               peer ─a─a─a─a─a─a─✗ lost it, or never
 type parting struct {
-	linked bool         // another node was in contact with it then
-	lost   *event.Match // the first line in which such a node says that it lost it, nil for none
-	missed int          // entries that such a node applied after the end of the log, and before that
+	linked bool         // a peer was connected when the log ends
+	lost   *event.Match // the first line in which such a peer lost contact, or nil
+	missed int          // entries that such a peer applied between the end of the log and that line
 }
 
-// cut says whether the log ends before its process did. It may also have stood still for a while before it ended.
+// showsTruncation reports whether the log ends before its process did. The process may also have stalled before it
+// exited.
 func (p parting) cut() bool { return p.lost != nil && p.missed >= leastLost }
 
-// unbroken says whether the others never lost contact, so that the process went on.
+// neverLostContact reports whether peers stayed connected, which means that the process kept running.
 func (p parting) unbroken() bool { return p.linked && p.lost == nil }
 
-// Entries that a node applied just before it lost another may have been on their way to that one. A connection breaks at
-// once when a process ends; that a machine is gone shows only by its silence.
+// Entries applied within inFlightWindow of a disconnect may not have reached the peer. A process exit closes
+// connections immediately, but a host failure takes up to maxDetectionTime to detect.
 const (
 	underWay = quarter * time.Millisecond
 	unheard  = 10 * time.Second
 )
 
-// parting tells of the end of a node's i-th run.
+// peerViewOfExit returns how peers saw the end of n's i-th process.
 func (s *Story) parting(n *Node, i int) parting {
 	var p parting
 	r, until := n.Runs[i], s.End()
@@ -70,8 +70,8 @@ func (s *Story) parting(n *Node, i int) parting {
 	return p
 }
 
-// fellWith says whether a node ended without a word itself, too soon after a time to notice who else did: power that fails
-// takes all hosts at once.
+// diedAround reports whether the node also exited silently at about the given time, too soon to notice other exits. A
+// power failure stops all hosts at once.
 func (n *Node) fellWith(at time.Time) bool {
 	for _, r := range n.Runs {
 		if r.How == NoTrace && !r.From.After(at) && r.To.After(at.Add(-unheard)) && r.To.Before(at.Add(time.Second)) {
@@ -81,7 +81,8 @@ func (n *Node) fellWith(at time.Time) bool {
 	return false
 }
 
-// lastIndex gives the last raft entry that a node applied up to a time, and whether later ones would be known.
+// lastIndex returns the highest Raft index that the node had applied by a time, and whether its log is complete enough
+// to rely on that.
 func (n *Node) lastIndex(at time.Time) (last uint64, known bool) {
 	for _, st := range n.streams {
 		known = known || len(st.applied) > 0
@@ -97,7 +98,7 @@ func (n *Node) lastIndex(at time.Time) (last uint64, known bool) {
 	return last, known && last > 0
 }
 
-// linked says whether one node was in contact with another at a time, by its own lines.
+// wasConnected reports whether o's log shows it connected to n at a time.
 func (s *Story) linked(o, n *Node, at time.Time) bool {
 	up := false
 	for _, m := range o.matches {
@@ -112,14 +113,15 @@ func (s *Story) linked(o, n *Node, at time.Time) bool {
 		case s.whose(m.Capture("peer"), m.Capture("address")) != n:
 		case m.Effect == effect.PeerConnected || m.Effect == effect.Replicating:
 			up = true
-		case cut[m.Effect] && !m.At.After(at): // what breaks off right after it stood at that time
+		case cut[m.Effect] && !m.At.After(at): // a disconnect just after at means it was still connected
 			up = false
 		}
 	}
 	return up
 }
 
-// lossOf gives the first line after a time in which one node says that it lost another, unless it had it back at once.
+// firstLossOf returns the first line between two times in which o lost contact with n and did not reconnect
+// immediately, or nil.
 func (s *Story) lossOf(o, n *Node, after, until time.Time) *event.Match {
 	for _, m := range o.telling {
 		if m.At.Before(after.Add(-time.Second)) || m.At.After(until) {
@@ -137,7 +139,7 @@ func (s *Story) lossOf(o, n *Node, after, until time.Time) *event.Match {
 	return nil
 }
 
-// took says whether a run opened its storage, so that no other process held it.
+// openedStorage reports whether the process opened its storage, which shows that no other process held the lock.
 func (r *Run) took(n *Node) bool {
 	for _, m := range n.telling {
 		if !m.At.Before(r.From) && !m.At.After(r.To) && (opens(m.Effect) || m.Effect == effect.ModelOpened) {
@@ -147,8 +149,8 @@ func (r *Run) took(n *Node) bool {
 	return false
 }
 
-// startsOnly says whether the log of a run, the last one, ends so soon that it does not show what came of the start. Who is
-// in no cluster says little once its model is open.
+// endsDuringStartup reports whether the log of r, the node's last process, ends before the outcome of the startup is
+// known. A standalone controller logs little after opening its database, so that counts as success.
 func (r *Run) startsOnly(n *Node) bool {
 	if n.Last.Sub(r.From) >= stuckAfter || r.Start == nil && len(n.Runs) < 2 && !r.begins {
 		return false
@@ -167,11 +169,11 @@ func (r *Run) startsOnly(n *Node) bool {
 	return clustered || !open
 }
 
-// atWork says whether only a process that came through its start has such a line.
+// showsStartupComplete reports whether only a fully started process logs m.
 func atWork(m *event.Match) bool {
 	return works[m.Effect] || m.Effect == effect.BecameFollower && m.Capture("leader") != ""
 }
 
-// works are the effects that only a process has that came through its start.
+// postStartupEffects are the effects that only a fully started process logs.
 var works = map[effect.Effect]bool{effect.Waiting: true, effect.BecameLeader: true, effect.PeerConnected: true, effect.Replicating: true, effect.LogShort: true,
 	effect.MembersChanged: true, effect.ClusterID: true, effect.ReadOnly: true, effect.ReadWrite: true, effect.Applied: true}

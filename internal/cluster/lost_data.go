@@ -7,10 +7,10 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// lost makes the fact blank-again: a member that had raft state starts without any. Who was taken out before may start
-// without, and a second process of the same id has not lost what the first one holds.
+// addDataLossFacts adds the fact blank-again: a member that had Raft state starts without it. This is expected after
+// the member was removed, and does not apply to a second process with the same ID.
 func (s *Story) lost(n *Node) {
-	var had, before *event.Match // what shows its state, and the blank start before
+	var had, before *event.Match // evidence of Raft state, and the previous uninitialized startup
 	for _, m := range n.telling {
 		switch {
 		case m.Effect == effect.Blank:
@@ -31,8 +31,8 @@ func (s *Story) lost(n *Node) {
 	}
 }
 
-// unseenEnd says whether the run before the one of a time did not end where its log does: whoever starts then without any
-// state may be another process.
+// previousExitInGap reports whether the exit before the process that ran at the given time is missing from the log. If
+// so, the two may be unrelated processes.
 func (n *Node) unseenEnd(at time.Time) bool {
 	now := n.runAt(at)
 	for i, r := range n.Runs {
@@ -43,11 +43,11 @@ func (n *Node) unseenEnd(at time.Time) bool {
 	return false
 }
 
-// rolledBack makes the fact rolled-back: a node applied an entry, and later says that its raft log ends before that one. An
-// older copy of its directory was put back.
+// addRollbackFact adds the fact rolled-back: a node's Raft log ends before an entry that it had already applied, so its
+// data directory was restored from an older copy.
 func (s *Story) rolledBack(n *Node) {
 	for _, m := range n.telling {
-		if m.Effect != effect.LogShort || number(m.Capture("last")) == 0 { // nothing at all is blank-again
+		if m.Effect != effect.LogShort || number(m.Capture("last")) == 0 { // an empty log is reported as blank-again
 			continue
 		}
 		had, known := n.lastIndex(m.At.Add(-time.Second))
@@ -58,7 +58,7 @@ func (s *Story) rolledBack(n *Node) {
 	}
 }
 
-// startBefore gives the line of the last start before a time, if another run came before that one.
+// lastRestartBefore returns the startup line of the last restart before a time, or nil.
 func (n *Node) startBefore(at time.Time) *event.Match {
 	var start *event.Match
 	for i, r := range n.Runs {
@@ -69,9 +69,9 @@ func (n *Node) startBefore(at time.Time) *event.Match {
 	return start
 }
 
-// counted gives the line with which another node counts this one, at its own address, among the members before it starts
-// blank, and after the blank start before that. It must be known how their clocks compare. Who is added has no state yet: if
-// its log goes back to that blank start, it must have applied something since.
+// listedAsMember returns a line in which another node lists n as a member, at n's address, between two uninitialized
+// startups of n. before may be nil. The clocks must be aligned. A newly added member has no state yet, so if before is
+// set, n must have applied an entry since.
 func (s *Story) counted(n *Node, before, blank *event.Match) *event.Match {
 	if n.Pairs < leastPairs || n.ID == "" || s.twin(n) || before != nil && !n.appliedBetween(before.At, blank.At) {
 		return nil
@@ -90,7 +90,7 @@ func (s *Story) counted(n *Node, before, blank *event.Match) *event.Match {
 	return found
 }
 
-// appliedBetween says whether a node applied a raft entry or took over a snapshot between two times.
+// appliedBetween reports whether the node applied a Raft entry or installed a snapshot between two times.
 func (n *Node) appliedBetween(from, to time.Time) bool {
 	for _, st := range n.streams {
 		for _, a := range st.applied {
@@ -107,7 +107,8 @@ func (n *Node) appliedBetween(from, to time.Time) bool {
 	return false
 }
 
-// ledThrough says whether a node that led between two times left a whole log of them, so that it would show a removal.
+// leaderLogCovers reports whether another node was leader between two times and has no gap there, so that its log would
+// show a removal.
 func (s *Story) ledThrough(n *Node, from, to time.Time) bool {
 	for _, r := range s.reigns {
 		o := s.node(r.node)
@@ -125,7 +126,7 @@ func (s *Story) ledThrough(n *Node, from, to time.Time) bool {
 	return false
 }
 
-// takenOut says whether some node's configuration lost a member between two times.
+// removedBetween reports whether n was removed from the cluster between two times.
 func (s *Story) takenOut(n *Node, from, to time.Time) bool {
 	for _, m := range s.telling {
 		if removes(m) && n.ID != "" && m.Capture("member") == n.ID && m.At.After(from) && m.At.Before(to) {
@@ -135,7 +136,7 @@ func (s *Story) takenOut(n *Node, from, to time.Time) bool {
 	return false
 }
 
-// removes says whether a match is a configuration without a member that the one before had.
+// isRemoval reports whether m records the removal of a member.
 func removes(m *event.Match) bool {
 	return m.Effect == effect.MembersChanged && (m.Capture("command") == "3" || m.Capture("command") == "RemoveServer")
 }

@@ -9,7 +9,7 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// parted takes a group apart that shows several clusters.
+// splitByCluster splits a group that contains logs from several clusters.
 func (g *group) parted() []*group {
 	s := newSets(len(g.logs))
 	s.joinByName(g.logs, (*log).proofs)
@@ -22,7 +22,7 @@ func (g *group) parted() []*group {
 	return merged(parts, func(p *group) []string { return p.named() })
 }
 
-// joinByRefusal joins a controller with those of the cluster that it refused: they did meet.
+// joinByRejection joins a controller with the cluster whose member it rejected, since the two did interact.
 func (g *group) joinByRefusal(s sets) {
 	for i, l := range g.logs {
 		if len(l.refused) == 0 {
@@ -36,8 +36,8 @@ func (g *group) joinByRefusal(s sets) {
 	}
 }
 
-// joinByPairs joins two controllers that write of the same events, however far their clocks are apart. It is asked only of those whose id
-// no other log has: the logs of many clusters with controllers of the same names would be held against each other.
+// joinBySharedEvents joins controllers that logged the same events, even if their clocks differ. It considers only IDs
+// that occur in one log, to avoid comparing many clusters that reuse the same controller names.
 func (g *group) joinByPairs(s sets) {
 	by := map[string][]int{}
 	for i, l := range g.logs {
@@ -76,14 +76,14 @@ func connected(a, b *Node) bool {
 	})
 }
 
-// likely says whether two clocks may be so far apart: some minutes, or a time zone.
+// isPlausibleOffset reports whether two clocks could differ by offset: a few minutes of drift, or a time zone.
 func likely(offset time.Duration) bool {
 	rest := offset.Abs() % (15 * time.Minute)
 	return offset.Abs() <= 5*time.Minute || offset.Abs() <= 26*time.Hour && min(rest, 15*time.Minute-rest) <= 2*time.Second
 }
 
-// proofs are names that only logs of one cluster share, whatever its controllers are called: its founding, and for a log
-// that was saved twice its lines.
+// fingerprints returns keys that only logs of the same cluster share, regardless of controller names: its bootstrap
+// and, to detect duplicate files, its first and last lines.
 func (l *log) proofs() []string {
 	var out []string
 	for _, n := range l.names {
@@ -101,8 +101,8 @@ func (l *log) proofs() []string {
 	return out
 }
 
-// joinByMeetings joins the two ends of connections. Controllers of one name meet in many clusters, so who met whom must agree in the address,
-// if the other end's log tells it, and in the time: the two write of it a moment apart.
+// joinByConnections joins the logs from both ends of a connection. Different clusters reuse controller names, so the
+// time must match, and so must the address if the other end logs its own.
 func (g *group) joinByMeetings(s sets) {
 	type meeting struct {
 		from, to, at string
@@ -139,7 +139,7 @@ func (g *group) joinByMeetings(s sets) {
 	}
 }
 
-// met gives the first connections of which a log tells.
+// firstConnections returns up to maxClues peer connections from the start of the log.
 func (l *log) met() []*event.Match {
 	var out []*event.Match
 	for _, st := range l.streams {
@@ -155,7 +155,7 @@ func (l *log) met() []*event.Match {
 // maxCandidates limits how many earlier groups with the same key a group is compared with, which keeps time linear.
 const maxCandidates = 256
 
-// merged joins groups that share a key and that nothing distinguishes, preferring the nearest in time.
+// mergeCompatible joins groups that share a key and that nothing distinguishes, preferring the nearest in time.
 func merged(parts []*group, keys func(*group) []string) []*group {
 	by := map[string][]*group{}
 	var out []*group

@@ -12,26 +12,26 @@ import (
 	"zlog/internal/textutil"
 )
 
-// The limits of a story. They stand beside the ids of diagnoses in Result.NotAssessable.
+// IDs of the limits of the input. They appear in Result.NotAssessable along with diagnosis IDs.
 const (
-	limitAbsent = diagnosis.LogNotGiven       // a member is spoken of, and none of its log is here
-	limitLate   = "log-begins-late"           // a log begins after the others', in the midst of a process's life
-	limitMid    = "log-begins-midway"         // all logs begin there
-	limitHole   = "log-has-a-hole"            // lines in a log's midst are missing
-	limitEarly  = "log-ends-early"            // a log stops without an end while the others' go on
-	limitStart  = "log-ends-at-start"         // a log stops before it shows what came of a start
-	limitRaft   = "log-without-raft"          // a controller's log has no line of raft
-	limitEmpty  = "log-is-empty"              // a log that was given has no line
-	limitBack   = "log-goes-back-in-time"     // a log's times go back without a start
-	limitAhead  = "log-jumps-ahead-in-time"   // a log's times jump ahead, and by the other logs no such time passed
-	limitLost   = diagnosis.MemberUnreachable // a member cannot be reached until the logs end, and its own log does not tell why
+	limitAbsent = diagnosis.LogNotGiven       // a member's log was not provided
+	limitLate   = "log-begins-late"           // a log starts after the others, with the process already running
+	limitMid    = "log-begins-midway"         // no log includes a startup
+	limitHole   = "log-has-a-hole"            // lines are missing from the middle of a log
+	limitEarly  = "log-ends-early"            // a log ends before the others, without a shutdown
+	limitStart  = "log-ends-at-start"         // a log ends during startup
+	limitRaft   = "log-without-raft"          // a controller's log has no Raft messages
+	limitEmpty  = "log-is-empty"              // a log has no lines
+	limitBack   = "log-goes-back-in-time"     // timestamps go backward without a restart
+	limitAhead  = "log-jumps-ahead-in-time"   // timestamps jump forward relative to other logs
+	limitLost   = diagnosis.MemberUnreachable // a member stays unreachable, and its own log does not show why
 )
 
-// mostAbsent is how many members without a log are named.
+// maxListed limits the missing members, nodes or empty sources that a message lists.
 const mostAbsent = 16
 
-// Wanted names what would let zlog say more: the logs of members that are spoken of but not here, the rest of logs that
-// stop while the others go on, what is missing in their midst, and raft's own lines where they went to another file.
+// Wanted returns the input that would improve the diagnosis: the logs of missing members, the missing parts of
+// incomplete logs, and separate Raft log files.
 func (s *Story) Wanted() []diagnosis.Wanted {
 	out := []diagnosis.Wanted{}
 	for _, p := range s.parts {
@@ -60,8 +60,8 @@ func (s *Story) Wanted() []diagnosis.Wanted {
 	return out
 }
 
-// Limits names what the story cannot judge, because lines are missing: one entry for all logs that were not given, and
-// one for each log that has a gap.
+// Limits returns what cannot be assessed because lines are missing: one entry for all logs that were not provided, and
+// one for each gap.
 func (s *Story) Limits() []diagnosis.Unassessed {
 	var out []diagnosis.Unassessed
 	for _, p := range s.parts {
@@ -101,7 +101,7 @@ func (s *Story) Limits() []diagnosis.Unassessed {
 	return out
 }
 
-// withoutRaft names the controllers in whose logs no line of raft is.
+// controllersWithoutRaftLog returns the names of the controllers whose logs have no Raft messages.
 func (s *Story) withoutRaft() []string {
 	var names []string
 	for _, n := range s.Nodes {
@@ -112,15 +112,15 @@ func (s *Story) withoutRaft() []string {
 	return names
 }
 
-// raftFiles says what is wanted of them.
+// raftLogRequest describes the separate Raft log files of the named controllers.
 func raftFiles(names []string) string {
 	return "the file with the Raft messages from " + listed(names) + " (raft.logFile or cluster.logFile in the configuration)"
 }
 
-// listed gives the first of some names, for a sentence.
+// listNames joins up to maxListed names for use in a sentence.
 func listed(names []string) string { return textutil.And(names[:min(len(names), mostAbsent)]) }
 
-// sinceStart says what is wanted of logs that begin in the midst of a process's life.
+// startupLogRequest describes the logs of the named controllers since their last startup.
 func sinceStart(names []string) string {
 	if len(names) == 1 {
 		return "the log from " + names[0] + " since its last startup"
@@ -128,7 +128,7 @@ func sinceStart(names []string) string {
 	return "the logs from " + listed(names) + " since their last startup"
 }
 
-// works says whether a node's log shows a controller that came through its start.
+// isActiveController reports whether the node's log shows a controller that completed its startup.
 func (n *Node) works() bool {
 	return slices.ContainsFunc(n.streams, func(st *stream) bool { return len(st.applied) > 0 }) ||
 		slices.ContainsFunc(n.telling, func(m *event.Match) bool {
@@ -136,8 +136,8 @@ func (n *Node) works() bool {
 		})
 }
 
-// midway names the controllers at work if no log shows a start: nobody tells how things came to be as they are. Of other logs, such
-// as a router's, it is not known how a start looks.
+// controllersWithoutStartup returns the names of the active controllers if no log includes a startup, and nil
+// otherwise. Other nodes, such as routers, are not listed because their startup may not be recognized.
 func (s *Story) midway() []string {
 	var names []string
 	for _, n := range s.Nodes {
@@ -151,8 +151,8 @@ func (s *Story) midway() []string {
 	return names
 }
 
-// Unreached names the members that another could not reach from some time on until the logs end, if their own logs do
-// not tell why: a log may be missing, or end before that.
+// UnreachableMembers reports the members that stay unreachable until the end of the logs, and whose own logs are
+// missing or end too early to show why.
 func (s *Story) Unreached() []diagnosis.Unassessed {
 	var out []diagnosis.Unassessed
 	if len(s.parts) > 0 {
@@ -189,10 +189,11 @@ func (s *Story) Unreached() []diagnosis.Unassessed {
 	return out
 }
 
-// heardOf says whether a member that one node cannot reach was taken out, or is in touch with some node afterwards.
+// outageResolved reports whether the unreachable peer was removed from the cluster or was later in contact with any
+// node.
 func (s *Story) heardOf(o *outage) bool {
 	heard, known := s.heard[o]
-	if !known { // each diagnosis asks anew
+	if !known { // cached, because every diagnosis needs it
 		if s.heard == nil {
 			s.heard = map[*outage]bool{}
 		}
@@ -217,7 +218,7 @@ func (s *Story) heardLater(o *outage) bool {
 	return false
 }
 
-// absentee is a member that is spoken of and none of whose log is here.
+// missingMember is a controller that other logs mention but whose own log was not provided.
 type absentee struct{ id, address, why string }
 
 func (a absentee) need(begin time.Time) string {
@@ -228,8 +229,8 @@ func (a absentee) need(begin time.Time) string {
 	return "the log from " + a.id + at + " since " + clock(begin)
 }
 
-// absent gives the members, and the controllers that a node was connected with or followed, whose logs are not here. Of several
-// clusters each knows its own.
+// missingMembers returns the members, peers and leaders whose logs were not provided. With several clusters it returns
+// nil, and each part has its own list.
 func (s *Story) absent() []absentee {
 	var out []absentee
 	if len(s.parts) > 0 {
@@ -260,7 +261,7 @@ func (s *Story) absent() []absentee {
 	return out
 }
 
-// empty names the sources without a line, at most mostAbsent.
+// emptySources returns the names of up to maxListed sources that have no lines.
 func (s *Story) empty() []string {
 	var out []string
 	for _, src := range s.Sources {
@@ -275,11 +276,11 @@ func (s *Story) empty() []string {
 	return out
 }
 
-// gapsOf gives a node's gaps, several holes as one that has them all.
+// reportableGaps returns a node's gaps, with consecutive holes merged into one.
 func (s *Story) gapsOf(n *Node) []gap {
 	var out []gap
 	for _, g := range n.gaps {
-		if g.kind == gapStart && s.stuckNode(n) { // what came of that start is known
+		if g.kind == gapStart && s.stuckNode(n) { // the outcome of that startup is known
 			continue
 		}
 		if k := len(out) - 1; k >= 0 && g.kind == gapHole && out[k].kind == gapHole {
@@ -300,7 +301,7 @@ func (s *Story) stuckNode(n *Node) bool {
 	return false
 }
 
-// says returns a sentence about the gap. subject names the log, such as "the log from ctrl1".
+// describe returns a sentence about the gap. subject names the log, such as "the log from ctrl1".
 func (g gap) says(subject string) string {
 	length, from, to := spell(g.to.Sub(g.from)), clock(g.from), clock(g.to)
 	switch {
@@ -333,7 +334,7 @@ func (g gap) evidence() string {
 	return ": the other nodes never lost contact, so the process was still running"
 }
 
-// need names what would close a gap.
+// request describes the part of the log that would fill the gap.
 func (g gap) need() string {
 	switch g.kind {
 	case gapLate:
@@ -344,7 +345,7 @@ func (g gap) need() string {
 	return "the log from " + g.node.Name + " after " + clock(g.from)
 }
 
-// clock writes a time. Some logs only count seconds and know no date.
+// formatTime formats t in UTC, or as a number of seconds if it comes from a log without dates.
 func clock(t time.Time) string {
 	if t.Unix() < int64(365*24*time.Hour/time.Second) {
 		return fmt.Sprintf("second %d (relative time)", t.Unix())

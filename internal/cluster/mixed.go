@@ -10,14 +10,16 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// oneMoment is within what time controllers start at one moment: no process lives so short and leaves no word.
+// concurrentStartWindow is how close two startups must be to count as concurrent. No process exits that quickly without
+// logging it.
 const oneMoment = 10 * time.Second
 
-// mixed gives the ids of the nodes whose lines a stream holds, if they are mixed and no line says whose it is; else nil. Logs that were put
-// one behind the other are not mixed: a new id comes with a jump back in time, or after the end of the process before.
+// interleavedIDs returns the IDs of the nodes in a stream if their lines are interleaved without attribution, and nil
+// otherwise. Concatenated logs are not interleaved: each new ID follows a backward jump in time or the previous
+// process's exit.
 func (s *stream) mixed() []string {
 	var ids []string
-	var last *event.Match // the start of the process before
+	var last *event.Match // the previous startup
 	over, mixed := false, false
 	for i, m := range s.matches {
 		switch m.Effect {
@@ -44,7 +46,8 @@ func (s *stream) mixed() []string {
 	return ids
 }
 
-// withoutStory gives a stream whose lines say what they say alone: who did what cannot be told.
+// withoutEffects returns a copy of the stream whose matches have no effects, for lines that cannot be attributed to a
+// node.
 func (s *stream) withoutStory() *stream {
 	out := &stream{key: s.key, first: s.first, last: s.last, failed: map[uint64]bool{}}
 	for _, m := range s.matches {
@@ -55,7 +58,7 @@ func (s *stream) withoutStory() *stream {
 	return out
 }
 
-// Mixed names the sources in which the lines of several nodes are mixed.
+// MixedSources reports the sources in which lines from several nodes are interleaved.
 func (s *Story) Mixed() []diagnosis.Unassessed {
 	var out []diagnosis.Unassessed
 	for _, source := range slices.Sorted(maps.Keys(s.mixed)) {

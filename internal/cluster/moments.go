@@ -35,8 +35,9 @@ func (s *Story) Moments() []diagnosis.Moment {
 // keptLast is how many of the latest moments a short timeline always keeps, because they show the current state.
 const keptLast = 3
 
-// Brief returns at most n moments in time order, and the number omitted. It keeps the latest and the weightiest ones.
-// Moments from a minute before an occurrence in wrong to 30 seconds after it weigh more, most of all for the first.
+// Brief returns at most n moments in time order, and the number omitted. It keeps the latest and the most important
+// ones. Moments from a minute before one of the problems to 30 seconds after it weigh more, most of all for the first
+// problem.
 func (s *Story) Brief(n int, wrong []diagnosis.Occurrence) (told []diagnosis.Moment, left int) {
 	all := s.foldedMoments()
 	order := make([]int, 0, len(all))

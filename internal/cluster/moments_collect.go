@@ -44,7 +44,7 @@ func (s *Story) collectMoments() []*moment {
 	return l
 }
 
-// addStart adds the start of the node's i-th run, if the log shows it.
+// addStart adds the start of the node's i-th process, if the log shows it.
 func (l *momentList) addStart(n *Node, runs []lifetime, i int) {
 	r, version := runs[i], ""
 	if r.Version != "" && r.Version != "v0.0.0" {
@@ -75,7 +75,7 @@ func (l *momentList) addStart(n *Node, runs []lifetime, i int) {
 	}
 }
 
-// addExit adds the end of the node's i-th run, if the process exited.
+// addExit adds the exit of the node's i-th process, if it exited.
 func (l *momentList) addExit(n *Node, runs []lifetime, i int) {
 	r, weight := runs[i], alarming
 	switch {
@@ -213,7 +213,7 @@ func describeClockSkew(f *event.Match) string {
 
 // addRaftEvents adds the events that a single log line shows.
 func (s *Story) addRaftEvents(l *momentList) {
-	next, ledUntil := 0, map[string]time.Time{} // the next reign to begin, and the end of each node's latest one
+	next, ledUntil := 0, map[string]time.Time{} // the next tenure, and the end of each node's latest one
 	for _, m := range s.telling {
 		if m.Effect != effect.BecameFollower {
 			if weight, what := describeRaftEvent(m); what != "" {

@@ -17,7 +17,7 @@ func TestMomentsAlikeAreToldAsOneUnlessThatTurnsTheirOrderRound(t *testing.T) {
 		for i, x := range list {
 			node, what, _ := strings.Cut(x, " ")
 			rest, quick := strings.CutPrefix(node, "+")
-			if quick { // at once after the one before
+			if quick { // immediately after the previous moment
 				node, after = rest, after+time.Millisecond
 			} else {
 				after = time.Duration(i) * time.Second
@@ -38,9 +38,9 @@ func TestMomentsAlikeAreToldAsOneUnlessThatTurnsTheirOrderRound(t *testing.T) {
 		{"a started; b started", "a, b started"},
 		{"a fails; a fails; a fails", "a fails ×3"},
 		{"a started; b started; a founded; b founded", "a, b started; a, b founded"},
-		{"a founded; b started; b founded", "a founded; b started; b founded"}, // not b founded before it started
+		{"a founded; b started; b founded", "a founded; b started; b founded"}, // b cannot bootstrap before it starts
 		{"a leads; a stops; a leads", "a leads; a stops; a leads"},
-		{"a fails; +b follows; +b fails", "a, b fails; b follows"}, // order within a second is not known
+		{"a fails; +b follows; +b fails", "a, b fails; b follows"}, // the order within a second is unknown
 		{"a started; b founded; c started", "a, c started; b founded"},
 	} {
 		if got := tell(strings.Split(x.in, "; ")...); got != x.want {

@@ -10,10 +10,10 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// noNames are names of files that name nobody: "the log of log" helps no one.
+// genericFileNames are too generic to serve as node names.
 var noNames = []string{"log", "logs", "output", "stdout", "journal", "console", "paste"}
 
-// name gives every node a short name of its own: its id, else its stream's name, else its file's.
+// assignNames gives each node a short, unique name, based on its ID, its stream name or its file name, in that order.
 func name(ns []*Node) {
 	base := func(n *Node) string {
 		st := n.streams[0]
@@ -45,7 +45,7 @@ func name(ns []*Node) {
 		for _, n := range alike {
 			switch key := n.streams[0].key; {
 			case key.name != "" && key.name != n.Name:
-				n.Name += " (" + key.name + ")" // as the wrapper calls it
+				n.Name += " (" + key.name + ")" // the container or host name
 			case n.ID == "" && key.name == "" && key.source != "-":
 				n.Name = withoutEnding(apartFrom(n, alike))
 			default:
@@ -81,19 +81,20 @@ func (nameOf StreamNamer) rename(ns []*Node) []*Node {
 	return ns
 }
 
-// fileName gives the name of a node's first source without folders, what rotation adds, and extension.
+// fileName returns the base name of a node's first source, without its rotation suffix and extension.
 func fileName(n *Node) string {
 	file := path.Base(strings.ReplaceAll(n.streams[0].stem(), `\`, "/"))
 	return strings.TrimSuffix(file, path.Ext(file))
 }
 
-// withoutEnding gives a file's name without what rotation adds and without its extension.
+// trimFileSuffixes removes the rotation suffix and the extension from a file name.
 func withoutEnding(file string) string {
 	file = rotationStem(file)
 	return strings.TrimSuffix(file, path.Ext(file))
 }
 
-// apartFrom gives as much of the end of a node's source as none of the others' sources ends with, in whole parts: "host2/ziti.log".
+// uniquePathSuffix returns the fewest trailing path elements that distinguish n's source from the others, such as
+// "host2/ziti.log".
 func apartFrom(n *Node, others []*Node) string {
 	parts := func(o *Node) []string {
 		return strings.Split(strings.ReplaceAll(o.streams[0].stem(), `\`, "/"), "/")
@@ -111,8 +112,8 @@ func apartFrom(n *Node, others []*Node) string {
 	return strings.Join(own[len(own)-need:], "/")
 }
 
-// believeNames gives a node whose log does not say who wrote it, for it begins in the midst of a life, the id that it is named by, if
-// the others speak of a controller of that id and no other log is that one's.
+// adoptNamesAsIDs uses a node's name as its ID if its log states none, other logs mention a controller with that ID,
+// and no other node has it.
 func (s *Story) believeNames() {
 	if !slices.ContainsFunc(s.Nodes, func(n *Node) bool { return n.ID == "" && n.Name != "" }) {
 		return
@@ -143,26 +144,28 @@ func (s *Story) believeNames() {
 	}
 }
 
-// rotation is what log rotation puts behind a name: ctrl.log.1, ctrl.log.2.gz, ctrl.log.old, ctrl.log-20261122.zst, ctrl-2026-11-22.log,
-// ctrl/2026-11-22.log.
+// rotationSuffix matches what log rotation appends to a name: ctrl.log.1, ctrl.log.2.gz, ctrl.log.old,
+// ctrl.log-20261122.zst, ctrl-2026-11-22.log.
 var rotation = regexp.MustCompile(`(?:\.(?:gz|zst|bz2|xz|old|bak)|\.\d{1,4}|[-._]\d{4}-?\d{2}-?\d{2}(?:[-_T]?\d{2}[\d.:-]*)?)$`)
 
-// onlyDate is the name of a day's log in a folder of its own.
+// dateOnlyName matches the name of a daily log in a per-node directory, as in ctrl/2026-11-22.log.
 var onlyDate = regexp.MustCompile(`^\d{4}-?\d{2}-?\d{2}$`)
 
-// rotationStem gives a source's name without what rotation adds.
+// rotationStem returns a source name without its rotation suffixes.
 func rotationStem(source string) string {
 	at := strings.LastIndexAny(source, `/\`) + 1
 	dir, file := source[:at], source[at:]
-	if ext := path.Ext(file); len(dir) > 1 && onlyDate.MatchString(strings.TrimSuffix(file, ext)) { // its folder has the name
+	// named after its directory
+	if ext := path.Ext(file); len(dir) > 1 && onlyDate.MatchString(strings.TrimSuffix(file, ext)) {
 		return dir[:len(dir)-1] + ext
 	}
-	if whole, part, ok := strings.Cut(file, ".log."); ok && len(part) == 2 { // split cuts a log into ctrl.log.aa, ctrl.log.ab, …
+	// split(1) writes ctrl.log.aa, ctrl.log.ab, …
+	if whole, part, ok := strings.Cut(file, ".log."); ok && len(part) == 2 {
 		file = whole + ".log"
 	}
 	for {
 		if !strings.ContainsAny(file, "0123456789") && !slices.Contains([]string{".gz", ".zst", ".xz", ".bz2", ".old", ".bak"}, path.Ext(file)) {
-			return dir + file // as most are
+			return dir + file // fast path
 		}
 		cut := rotation.ReplaceAllString(file, "")
 		ext := path.Ext(cut)
@@ -176,7 +179,7 @@ func rotationStem(source string) string {
 	}
 }
 
-// stem gives the name of a stream's source without what rotation adds. It is asked for again and again.
+// stem returns the cached rotationStem of the stream's source.
 func (s *stream) stem() string {
 	if s.called != s.key.source {
 		s.called, s.root = s.key.source, rotationStem(s.key.source)

@@ -9,12 +9,12 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// mostVoters is how many members a cluster has at the most: more clusters in one call are no parts of one.
+// maxClusterSize is the largest realistic number of members. More clusters than this were not meant to be one.
 const mostVoters = 7
 
-// neverMet makes the fact never-met for each controller that founded a cluster and stayed alone in it, while the logs beside its own are of
-// another cluster. Whoever initialises every controller, and not only the first, gets that: clusters do not find each other. They may be
-// two on purpose, so that this is no fault of either, and stands beside both stories.
+// neverMetFacts returns the fact never-met for each controller that bootstrapped a cluster and stayed its only member,
+// while neighboring logs are from another cluster. This happens when every controller is initialized instead of only
+// the first. Separate clusters may be intended, so the facts belong to neither cluster's history.
 func (s *Story) neverMet() []*event.Match {
 	var named []Part
 	for _, p := range s.parts {
@@ -57,7 +57,8 @@ func (s *Story) neverMet() []*event.Match {
 	return beside.Facts
 }
 
-// alone gives the only controller of a cluster, and the line in which it founded it; nil if others take part, or none was founded.
+// soleBootstrapper returns the cluster's only controller and its bootstrap line. It returns nil if there are other
+// members or no bootstrap was logged.
 func (p Part) alone() (only *Node, founded *event.Match) {
 	for _, n := range p.Nodes {
 		if !isController(n) {
@@ -79,15 +80,15 @@ func (p Part) alone() (only *Node, founded *event.Match) {
 	return nil, nil
 }
 
-// mayJoin says whether a controller could be a member of another cluster: nobody there has its id or its address, and the logs were brought
-// together, in one folder or in one for each host.
+// couldJoin reports whether n could be meant as a member of o: no node there has its ID or address, and the logs were
+// collected together, in one directory or in one per host.
 func (p Part) mayJoin(n *Node, o Part) bool {
 	return !slices.ContainsFunc(o.Nodes, func(on *Node) bool {
 		return on.ID == n.ID || inBoth(on.Addresses, n.Addresses) || placeOf(on) != placeOf(n)
 	})
 }
 
-// placeOf gives the folder in which a node's logs lie, or the one around that if the folder is for this node alone.
+// collectionDir returns the directory of a node's logs, or its parent if the directory is named after the node.
 func placeOf(n *Node) string {
 	if len(n.Sources) == 0 {
 		return ""

@@ -6,19 +6,21 @@ import (
 	"time"
 )
 
-// The logs of several clusters may be given together: two customers' tickets, a test cluster beside the real one, two that were meant to
-// be one and never met. Each is judged by itself, so it must be found out first which logs belong together. Three steps do that:
+// The input may contain logs from several clusters: two support tickets, a test cluster next to production, or two
+// clusters that were meant to be one. Each cluster is diagnosed separately, so the logs are first grouped in three
+// steps:
 //
-//  1. Logs are joined that name one controller or one address. Mostly all are joined then, and nothing speaks of two clusters. A cluster's id
-//     proves little: a copy of it, for tests, has the same.
-//  2. Ids and addresses repeat from cluster to cluster: ctrl1 at 10.0.0.1. Where what is joined shows several clusters (two ids, two that
-//     were founded, two processes of one id at a time), only those stay together that met, and those that nothing tells apart from them.
-//     Two founded clusters that were then joined did meet, and stay one story.
-//  3. Logs that tell of no cluster, such as a router's, go with those of their folder or archive, or with the only cluster there is. Beside
-//     several, a controller with a folder of its own stands for another, as does whatever has an archive of its own: a ticket often is about
-//     one that does not start.
+//	1. Join the logs that mention the same controller or address. Usually this yields one group. A cluster ID is weak
+//	   evidence, because a copy of a cluster has the same one.
+//	2. Split each group that shows several clusters (two cluster IDs, two bootstraps, or concurrent processes with one
+//	   ID), since clusters reuse IDs and addresses. Logs stay together if their controllers interacted or nothing
+//	   distinguishes them. Two bootstrapped clusters that were later joined therefore remain one group.
+//	3. Assign the logs that show no cluster, such as a router's, to the cluster in the same directory or archive, or to
+//	   the only cluster. Among several clusters, a controller with its own directory and any log with its own archive
+//	   count as another cluster, because tickets are often about a controller that fails to start.
 
-// partition groups the streams by cluster, in the order of their first streams. Those that belong to none of several come last.
+// partition groups streams by cluster, in order of first appearance. It also returns the streams that belong to no
+// cluster.
 func partition(parts []*stream) (clusters [][]*stream, loose []*stream) {
 	if len(parts) < 2 {
 		return [][]*stream{parts}, nil
@@ -37,7 +39,7 @@ func partition(parts []*stream) (clusters [][]*stream, loose []*stream) {
 	return settled(apart, parts)
 }
 
-// settled gives each cluster's streams in the order given, with those of logs that tell of none put where they belong.
+// assignStreams returns each cluster's streams in input order, after placing the groups that show no cluster.
 func settled(groups []*group, parts []*stream) (clusters [][]*stream, loose []*stream) {
 	p := &places{of: map[*stream]int{}, within: map[string]int{}, logs: []*group{nil}, own: map[string]int{}}
 	for _, g := range groups {
@@ -64,15 +66,16 @@ func settled(groups []*group, parts []*stream) (clusters [][]*stream, loose []*s
 	return clusters, loose
 }
 
-// sameTicket is how far apart in time logs from different folders may be that are given for one reason, though no line ties them.
+// maxTicketGap is how far apart in time unrelated logs from different directories may be and still count as one
+// incident.
 const sameTicket = 10 * time.Minute
 
-// places knows where the logs of each cluster lie. Clusters have numbers from 1 on.
+// placement tracks which directories hold the logs of each cluster. Clusters are numbered from 1.
 type places struct {
 	of     map[*stream]int
-	within map[string]int // the cluster of each folder and of those around it, -1 for several
-	logs   []*group       // of each cluster
-	own    map[string]int // the cluster of an archive or a folder whose logs tell of none
+	within map[string]int // the cluster in each directory and its ancestors; -1 for several
+	logs   []*group       // by cluster number
+	own    map[string]int // clusters created for archives or directories whose logs show none
 }
 
 func (p *places) next() int {
@@ -80,7 +83,7 @@ func (p *places) next() int {
 	return len(p.logs) - 1
 }
 
-// settle gives a group's logs to a cluster, 0 for none.
+// assign assigns a group's logs to cluster c, or to none if c is 0.
 func (p *places) settle(g *group, c int) {
 	for _, l := range g.logs {
 		for _, st := range l.streams {
@@ -100,7 +103,7 @@ func (p *places) settle(g *group, c int) {
 	}
 }
 
-// belongs gives the cluster of logs that tell of none, 0 if that is not known.
+// clusterFor returns the cluster for a group whose logs show none, or 0 if it is unknown.
 func (p *places) belongs(g *group) int {
 	c, near := p.home(g)
 	if near {
@@ -123,8 +126,8 @@ func (p *places) belongs(g *group) int {
 	return 0
 }
 
-// home gives the only cluster whose logs lie in or around a group's nearest folder that has any, 0 for none and -1 for several, and whether
-// they lie in the very same.
+// nearestCluster returns the cluster in the closest directory around g that has any: 0 for none, -1 for several. It
+// also reports whether that is g's own directory.
 func (p *places) home(g *group) (c int, near bool) {
 	for dir := range outwards(g.logs[0].dir) {
 		if c = p.within[dir]; c != 0 {
@@ -134,7 +137,7 @@ func (p *places) home(g *group) (c int, near bool) {
 	return 0, false
 }
 
-// outwards gives a folder, those around it, and "" for the place that holds all, however they are written.
+// ancestors yields dir, each of its parents, and finally "", the common root of absolute and relative paths.
 func outwards(dir string) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		for yield(dir) && dir != "" {
@@ -145,7 +148,7 @@ func outwards(dir string) iter.Seq[string] {
 	}
 }
 
-// archiveOf gives the path of the archive that a folder lies in, "" for none.
+// archiveOf returns the path of the archive that contains dir, or "".
 func archiveOf(dir string) string {
 	for dir := range outwards(dir) {
 		if archive.MatchString(dir) {

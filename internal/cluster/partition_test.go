@@ -5,8 +5,7 @@ import (
 	"testing"
 )
 
-// TestWhichLogsAreOfOneCluster gives lines as "folder/log second effect capture=value", and wants the clusters with the nodes of each; what
-// is in brackets belongs to none.
+// Each case expects the clusters with their nodes. Nodes in parentheses belong to no cluster.
 func TestWhichLogsAreOfOneCluster(t *testing.T) {
 	founder := func(dir, id, cluster string, at string) []string {
 		log := dir + "/" + id

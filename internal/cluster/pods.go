@@ -7,20 +7,20 @@ import (
 	"time"
 )
 
-// pod is how Kubernetes names the pods of a deployment: its name, a sum of the settings, and what tells pods apart. It uses letters that make
-// no words. A pod that takes the place of another has another name, and is the same node.
+// podName matches the name of a pod in a Kubernetes deployment: the deployment name, a template hash and a random
+// suffix, the last two without vowels. A replacement pod has a new name but is the same node.
 //
 //	ziti-router-6c9f7d5b8-4xk2p
 var pod = regexp.MustCompile(`^(.+)-[b-df-hj-np-tv-xz24-9]{6,10}-[b-df-hj-np-tv-xz24-9]{5}$`)
 
-// deployment gives the name of the deployment that a stream's pod belongs to, "" for none. A file may be called as the pod.
+// deployment returns the deployment of the pod that the stream or its file is named after, or "".
 func (s *stream) deployment() string {
 	name := s.key.name
 	if name == "" {
 		name = path.Base(strings.ReplaceAll(s.stem(), `\`, "/"))
 		name = strings.TrimSuffix(name, path.Ext(name))
 	}
-	if n := len(name) - 6; n < 0 || name[n] != '-' { // as most are
+	if n := len(name) - 6; n < 0 || name[n] != '-' { // fast path
 		return ""
 	}
 	if found := pod.FindStringSubmatch(name); found != nil {
@@ -29,10 +29,10 @@ func (s *stream) deployment() string {
 	return ""
 }
 
-// mostHandover is how long a new pod may run beside the one that it takes the place of.
+// maxPodOverlap is how long a new pod may run alongside the one that it replaces.
 const mostHandover = 5 * time.Minute
 
-// succeeds says whether one of two pods took the other's place: it began as that one ended.
+// isPodReplacement reports whether one of two pods replaced the other: it started at about the time the other stopped.
 func (s *stream) succeeds(o *stream) bool {
 	if s.first.After(o.first) {
 		s, o = o, s

@@ -11,7 +11,7 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// TestAPodThatTookAnothersPlaceIsTheSameNode: replicas run beside each other, and each is a node of its own.
+// Replicas run concurrently and remain separate nodes.
 func TestAPodThatTookAnothersPlaceIsTheSameNode(t *testing.T) {
 	for _, x := range []struct{ name, lines, want string }{
 		{"one after the other", "r-6c9f7d5b8-4xk2p 0 connected|r-6c9f7d5b8-4xk2p 100 stopped|r-6c9f7d5b8-t7wqz 120 connected|r-6c9f7d5b8-t7wqz 900 connected", "r"},
@@ -29,8 +29,8 @@ func TestAPodThatTookAnothersPlaceIsTheSameNode(t *testing.T) {
 	}
 }
 
-// TestOneNameInSeveralLogsIsNobodys: a compose project has a container of one name on each host. A log that does not say who wrote it is then of
-// neither of the others.
+// A Compose project uses the same container name on every host, so a log without an ID must not be merged with either
+// of the others.
 func TestOneNameInSeveralLogsIsNobodys(t *testing.T) {
 	b := NewBuilder()
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)

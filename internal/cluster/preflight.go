@@ -72,7 +72,7 @@ func isController(n *Node) bool {
 	return false
 }
 
-// joiner returns the named node, or for "" the first uninitialized controller that is waiting to be added.
+// joiningNode returns the named node, or for "" the first uninitialized controller that is waiting to be added.
 func (s *Story) joiner(name string) *Node {
 	if name != "" {
 		return s.node(name)
@@ -85,7 +85,8 @@ func (s *Story) joiner(name string) *Node {
 	return nil
 }
 
-// waited reports whether the node's last process was still waiting to be added when it exited or its log ended.
+// isWaitingToJoin reports whether the node's last process was still waiting to be added when it exited or its log
+// ended.
 func (n *Node) waited() bool {
 	waits, member := false, false
 	for _, m := range n.telling {
@@ -112,7 +113,7 @@ func (n *Node) waited() bool {
 	return waits
 }
 
-// holding records where a node's data came from since it was last uninitialized. A field is nil if no line shows it.
+// dataOrigin records where a node's data came from since it was last uninitialized. A field is nil if no line shows it.
 type holding struct {
 	blank  *event.Match // it started without data
 	own    *event.Match // it bootstrapped or led a cluster, or started with a member list
@@ -142,7 +143,8 @@ func (n *Node) holding() holding {
 	return h
 }
 
-// copied reports whether another controller leads the node's cluster and has every entry that the node applied.
+// leaderHasDataOf reports whether another controller leads the node's cluster and has every entry that the node
+// applied.
 func (s *Story) copied(n *Node, members []*Node) bool {
 	own := n.holding().own
 	had, known := n.lastIndex(n.Last)
@@ -270,7 +272,7 @@ func (s *Story) checkAddress(j *Node, members []*Node) diagnosis.Check {
 	return c.Unknown("preflight-test-port", "No member has connected to %s yet.", j.Name)
 }
 
-// meets returns a later connection to j from the node whose dial failed.
+// laterConnection returns a later connection to j from the node whose dial failed.
 func (s *Story) meets(failed *event.Match, j *Node) *event.Match {
 	for _, m := range s.Matches {
 		if m.Effect == effect.PeerConnected && m.Node == failed.Node && m.At.After(failed.At) &&

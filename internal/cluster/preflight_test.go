@@ -4,7 +4,7 @@ import "testing"
 
 func TestPreflight_PicksOnlyAWaitingController(t *testing.T) {
 	founder := []string{"a 0 started id=ctrl1", "a 1 founded", "a 2 became-leader",
-		"a 3 waiting"} // it says so until it has an administrator
+		"a 3 waiting"} // logged until it has an administrator
 	for _, x := range []struct {
 		name, want string
 		lines      []string

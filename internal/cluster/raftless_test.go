@@ -2,7 +2,7 @@ package cluster
 
 import "testing"
 
-// The lists that controllers keep of the members, as JSON and as text; ~ stands for a blank in story's lines.
+// The member lists that controllers log, as JSON and as text. buildHistory replaces ~ with a space.
 const (
 	keptJSON = `list={"Servers":[{"Suffrage":0,"ID":"ctrl1","Address":"tls:10.0.0.1:6262"},{"Suffrage":0,"ID":"ctrl2","Address":"tls:10.0.0.2:6262"},{"Suffrage":0,"ID":"ctrl3","Address":"tls:10.0.0.3:6262"}],"Index":8}`
 	keptText = "list=ServersWithIndex[Index:~8,~Servers:~ctrl1->tls:10.0.0.1:6262,~ctrl2->tls:10.0.0.2:6262,~ctrl3->tls:10.0.0.3:6262]"
@@ -21,7 +21,7 @@ func TestMembersAreReadFromAnyList(t *testing.T) {
 	}
 }
 
-// Where raft's own lines are in no log, others tell who leads, who is a member, and who cannot be reached.
+// Without Raft messages, other lines still show the leader, the members and unreachable peers.
 func TestWithoutRaftsLinesTheOthersTell(t *testing.T) {
 	calm := []string{"ctrl1 0 started id=ctrl1", "ctrl1 0.1 storage-opened", "ctrl2 0 started id=ctrl2", "ctrl2 0.1 storage-opened", "ctrl1 3 leads",
 		"ctrl1 4 members-updated " + keptJSON, "ctrl2 5 peer-connected peer=ctrl1 address=tls:10.0.0.1:6262"}
@@ -74,7 +74,7 @@ func TestNobodyLosesContactToHimself(t *testing.T) {
 	}
 }
 
-// The line comes after a minute, and once; it says for how long there has been no leader.
+// The warning is logged once, after a minute, and states how long there has been no leader.
 func TestAWarningOfNoLeaderTellsSinceWhen(t *testing.T) {
 	lines := []string{"ctrl1 0 started id=ctrl1", "ctrl1 0.1 storage-opened", "ctrl1 3 members-updated " + keptJSON,
 		"ctrl1 22 unreachable address=tls:10.0.0.2:6262 why=refused", "ctrl1 22 unreachable address=tls:10.0.0.3:6262 why=refused",

@@ -9,8 +9,8 @@ import (
 	"zlog/internal/event"
 )
 
-// TestWhichOfTheSameIsShownRestsOnNoOrder: lines of one node, time and meaning are told alike in whatever order they come, as stores that
-// lose it give them; lines of other meanings stay where they were, and telling again changes nothing.
+// Log stores reorder simultaneous lines. Those with the same signature must end up in one order, the others must stay
+// in place, and building again must change nothing.
 func TestWhichOfTheSameIsShownRestsOnNoOrder(t *testing.T) {
 	at := time.Date(2026, 11, 22, 19, 0, 0, 42e6, time.UTC)
 	told := func(texts ...string) string {

@@ -7,15 +7,14 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// The effects of trouble that goes on: a node without a leader, until it leads or follows somebody; and a connection that is cut, until it is
-// there again.
+// Effects that show an ongoing problem: a node has no leader, or has lost contact with a peer.
 var (
 	seeking = map[effect.Effect]bool{effect.SteppedDown: true, effect.LostLeader: true, effect.BecameCandidate: true, effect.Leaderless: true,
 		effect.VoteRefused: true, effect.WriteFailed: true, effect.Waiting: true}
 	cut = map[effect.Effect]bool{effect.Unreachable: true, effect.ContactMissed: true, effect.PeerDisconnected: true, effect.ConnectionBroke: true}
 )
 
-// first gives a node's first match after a time that is as wanted.
+// firstMatchAfter returns the node's first match after a time that satisfies wanted, or nil.
 func (s *Story) first(node string, after time.Time, wanted func(*event.Match) bool) *event.Match {
 	n := s.node(node)
 	if n == nil {
@@ -29,7 +28,7 @@ func (s *Story) first(node string, after time.Time, wanted func(*event.Match) bo
 	return nil
 }
 
-// met gives the first line after a lost connection that says that it is there again.
+// reconnectAfter returns the first line that shows a lost connection restored, or nil.
 func (s *Story) met(lost *event.Match) *event.Match {
 	return s.first(lost.Node, lost.LastAt, func(m *event.Match) bool {
 		if m.Effect != effect.PeerConnected && m.Effect != effect.Replicating {

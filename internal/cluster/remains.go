@@ -11,8 +11,9 @@ import (
 	"zlog/internal/textutil"
 )
 
-// Weigh adds to the danger of each step that stops, removes or empties a member what would remain of the cluster, by the last that the
-// logs tell. Steps are taken in their order: who was taken out before has no vote to lose.
+// AnnotateQuorumRisk adds a warning to each step that stops, removes or resets a member, describing the effect on
+// quorum as of the end of the logs. Steps are simulated in order, so a member that an earlier step removed no longer
+// votes.
 func (s *Story) Weigh(ds []diagnosis.Diagnosis) {
 	for i := range ds {
 		d := &ds[i]
@@ -32,7 +33,7 @@ func (s *Story) Weigh(ds []diagnosis.Diagnosis) {
 	}
 }
 
-// membersOf gives those from whom a step takes something.
+// stepTargets returns the members that a step acts on.
 func membersOf(d *diagnosis.Diagnosis, st *diagnosis.Step) []string {
 	if st.Member == "" {
 		return d.Nodes
@@ -40,7 +41,7 @@ func membersOf(d *diagnosis.Diagnosis, st *diagnosis.Step) []string {
 	return []string{st.Member}
 }
 
-// taken gives all from whom a remedy takes something.
+// disruptedMembers returns the members that any step of d stops, removes or resets.
 func taken(d *diagnosis.Diagnosis) []string {
 	var out []string
 	for i := range d.Remediation {
@@ -51,7 +52,7 @@ func taken(d *diagnosis.Diagnosis) []string {
 	return out
 }
 
-// sentences puts a sentence behind a danger, which may be a part of one.
+// appendSentence appends a sentence to a warning, adding a period to the warning if needed.
 func sentences(danger, more string) string {
 	danger = strings.TrimSpace(danger)
 	if danger != "" && !strings.ContainsAny(danger[len(danger)-1:], ".!?") {
@@ -60,15 +61,16 @@ func sentences(danger, more string) string {
 	return strings.TrimSpace(danger + " " + more)
 }
 
-// standing is how a cluster's voters were when its logs ended, or were shut down all together.
+// quorumState is the state of a cluster's voters at the end of the logs, or just before the whole cluster was shut
+// down.
 type standing struct {
 	story  *Story
 	at     time.Time
 	voters []voter
-	gone   []string // ids and names of those that a step took out
+	gone   []string // IDs and names of the members that earlier steps removed
 }
 
-// voter is a member with a vote.
+// voter is a voting member of the cluster.
 type voter struct {
 	id, name, address string
 	state             voting
@@ -77,12 +79,12 @@ type voter struct {
 type voting int
 
 const (
-	unseen voting = iota // no line tells
+	unseen voting = iota // the logs do not show it
 	runs
 	down
 )
 
-// standing tells how the cluster stands for those who stay when some members are taken from it.
+// quorumState returns the state of the voters, as seen by the members that are not among the targets.
 func (s *Story) standing(taken []string) *standing {
 	st := &standing{story: s, at: s.lastStanding()}
 	for _, sv := range s.lastVoters(st.at, taken) {
@@ -95,8 +97,8 @@ func (s *Story) standing(taken []string) *standing {
 	return st
 }
 
-// lastStanding gives the last moment of the logs, or the one before those that still ran were all stopped, as people do who then take the
-// logs.
+// lastOperatingTime returns the end of the logs or, if all controllers were stopped at the end, the moment before that.
+// Operators often stop a cluster before collecting its logs.
 func (s *Story) lastStanding() time.Time {
 	end, first := s.End(), time.Time{}
 	for _, n := range s.Nodes {
@@ -122,8 +124,9 @@ func (s *Story) lastStanding() time.Time {
 	return first.Add(-time.Millisecond)
 }
 
-// lastVoters gives the voters of the last configuration that one of those knows who stay, of the last leader among them if its log has
-// one: who was taken out knows only what was before, and who founded a cluster of its own has another.
+// lastVoters returns the voters in the latest configuration, preferring the last leader's and avoiding those of the
+// targets. A removed member has an outdated configuration, and one that bootstrapped its own cluster has a different
+// one.
 func (s *Story) lastVoters(at time.Time, taken []string) []server {
 	leader := ""
 	for _, r := range s.reigns {
@@ -150,7 +153,7 @@ func (s *Story) lastVoters(at time.Time, taken []string) []server {
 	return slices.DeleteFunc(slices.Clone(found), func(sv server) bool { return !sv.voter })
 }
 
-// votes tells whether a member took part at a time, by its own log and by those that were in touch with it.
+// voterStateAt returns whether a member was up at a time, according to its own log and those of its peers.
 func (s *Story) votes(sv server, at time.Time) voting {
 	for _, n := range s.Nodes {
 		for _, o := range s.outages(n) {
@@ -177,14 +180,14 @@ func (s *Story) votes(sv server, at time.Time) voting {
 	return unseen
 }
 
-// take takes something from members, and says what remains.
+// simulate applies a step's disruption to the state and returns a warning about its effect on quorum, or "".
 func (st *standing) take(what diagnosis.Taking, members []string) string {
 	if what == diagnosis.TakesData {
 		return st.takeData(members)
 	}
 	if len(st.voters) == 0 {
 		if what == diagnosis.TakesProcess && len(st.story.absent()) == 0 && len(st.story.Nodes) < 2 {
-			return "" // a controller that stands alone
+			return "" // a standalone controller
 		}
 		return "The logs do not show the voters, so check the member list first."
 	}
@@ -199,14 +202,14 @@ func (st *standing) take(what diagnosis.Taking, members []string) string {
 		return "This member is not a voter."
 	}
 	if what == diagnosis.TakesProcess && (all == 1 || st.voters[at].state == down) {
-		return "" // nothing is taken that was there, or that anybody else needs
+		return "" // it is the only voter, or is already down
 	}
 	stay, away, dark := st.without(at)
 	need, before := all/2+1, len(stay)+len(dark)
 	if st.voters[at].state != down {
 		before++
 	}
-	if what == diagnosis.TakesProcess && before < need { // who waits for a majority would wait for ever
+	if what == diagnosis.TakesProcess && before < need { // advising to wait for quorum would block recovery
 		return "The logs show that quorum is already lost."
 	}
 	if what == diagnosis.TakesVote {
@@ -242,7 +245,7 @@ func (st *standing) take(what diagnosis.Taking, members []string) string {
 	return fmt.Sprintf("This leaves %s, so writes fail until the member is back.", left)
 }
 
-// known says whether all of these are controllers whose logs are here, or who had a vote.
+// allKnown reports whether every member is a controller whose log was provided, or was removed by an earlier step.
 func (st *standing) known(members []string) bool {
 	return !slices.ContainsFunc(members, func(m string) bool {
 		n := st.story.node(m)
@@ -253,7 +256,7 @@ func (st *standing) known(members []string) bool {
 	})
 }
 
-// without gives the voters but one: those that took part, those that did not, and those of which no line tells.
+// otherVoters returns the names of all voters except the one at the given index, grouped by state.
 func (st *standing) without(at int) (stay, away, dark []string) {
 	for i, o := range st.voters {
 		switch {
@@ -269,7 +272,7 @@ func (st *standing) without(at int) (stay, away, dark []string) {
 	return stay, away, dark
 }
 
-// takeData says who else has what members hold.
+// describeDataCopies returns a sentence on which other members have a copy of a member's data.
 func (st *standing) takeData(members []string) string {
 	for _, m := range members {
 		n := st.story.node(m)
@@ -293,7 +296,7 @@ func (st *standing) takeData(members []string) string {
 	return ""
 }
 
-// subject gives names with the verb for one or for several.
+// withVerb joins names and appends the singular or plural verb.
 func subject(names []string, one, several string) string {
 	if len(names) > 1 {
 		return textutil.And(names) + " " + several
@@ -301,7 +304,6 @@ func subject(names []string, one, several string) string {
 	return textutil.And(names) + " " + one
 }
 
-// both gives "a", "a and b", "a, b and c".
 func both(names []string) string {
 	if n := len(names) - 1; n > 0 {
 		return strings.Join(names[:n], ", ") + " and " + names[n]
@@ -309,7 +311,7 @@ func both(names []string) string {
 	return strings.Join(names, "")
 }
 
-// hasAllOf says whether a node applied the same entries as another, and as many.
+// hasAllEntriesOf reports whether n applied at least as many entries as o, and none that conflict with o's.
 func (n *Node) hasAllOf(o *Node) bool {
 	last, known := n.lastIndex(n.Last)
 	want, wanted := o.lastIndex(o.Last)

@@ -8,7 +8,6 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// TestWhatWouldRemain: three voters, of whom some are away, and what a step takes from them.
 func TestWhatWouldRemain(t *testing.T) {
 	const list = "servers={Suffrage:Voter~ID:ctrl1~Address:a:1}{Suffrage:Voter~ID:ctrl2~Address:b:1}{Suffrage:Voter~ID:ctrl3~Address:c:1}"
 	const two = "servers={Suffrage:Voter~ID:ctrl1~Address:a:1}{Suffrage:Voter~ID:ctrl2~Address:b:1}"
@@ -22,7 +21,7 @@ func TestWhatWouldRemain(t *testing.T) {
 		name  string
 		lines []string
 		steps []diagnosis.Step
-		want  []string // what the danger of each says, "" for nothing
+		want  []string // a substring of each step's warning; "" for no warning
 	}{
 		{"all run", three, []diagnosis.Step{{Takes: stop, Member: "ctrl2"}}, []string{"Quorum holds with 2 of 3 voters if the others are still up."}},
 		{"one is away", append(away, three...), []diagnosis.Step{{Takes: stop, Member: "ctrl2"}}, []string{"Wait: the logs show that ctrl3 is down, so this leaves 1 of 3 voters and loses quorum."}},

@@ -7,25 +7,25 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// A member that was taken out may go on for removedGrace before anybody minds, and counts as stopped if the others went
-// on for endTogether or more without it.
+// A removed member may keep running for removedGrace before it is reported. A log that ends more than logEndTolerance
+// before the others counts as stopped.
 const (
 	removedGrace = 30 * time.Second
 	endTogether  = 10 * time.Second
 )
 
-// removed makes the fact removed-running: a member was taken out and not put in again, and its process went on until
-// the logs end.
+// addRemovedRunningFacts adds the fact removed-running: a member was removed and not added back, but its process ran
+// until the end of the logs.
 //
-//	leader   ── takes out c ────────────────┤
+//	leader   ── removes c ──────────────────┤
 //	c        ──────────── > 30s ────────────┤
 //
-// It says so itself only if its raft warned of nothing before, so the fact rests on the length of its log. A node that
-// starts blank after it was taken out does as it is told.
+// The member logs this itself only if Raft has not warned about anything before, so the fact relies on the length of
+// its log. A node that restarts uninitialized after its removal was reset correctly.
 func (s *Story) removed() {
 	end := s.End()
-	last := map[string]*event.Match{} // the last change of each member
-	had := map[string]bool{}          // a removal of who was no member changes nothing
+	last := map[string]*event.Match{} // the last membership change for each ID
+	had := map[string]bool{}          // removing a non-member changes nothing
 	for _, m := range s.telling {
 		if id := m.Capture("member"); m.Effect == effect.MembersChanged && (had[id] || !removes(m)) {
 			last[id] = m
@@ -50,7 +50,8 @@ func (s *Story) removed() {
 	}
 }
 
-// left gives, of every member that the lists of a node had and have no more, the list from which on it is not in them.
+// removalsFromMemberLists returns, for each member that disappeared from a node's member lists, the first list without
+// it.
 func (s *Story) left() map[string]*event.Match {
 	out := map[string]*event.Match{}
 	for _, n := range s.Nodes {

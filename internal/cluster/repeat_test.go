@@ -10,7 +10,7 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// told writes what a story holds, without pointers.
+// dumpHistory formats a history for comparison.
 func told(s *Story) string {
 	var out string
 	for _, n := range s.Nodes {
@@ -25,7 +25,7 @@ func told(s *Story) string {
 	return out
 }
 
-// twoInOne is a log into which two controllers wrote, one after the other, and then a little more of the second.
+// concatenatedLogMatches returns the matches of a log that two controllers wrote, one after the other.
 func twoInOne() []*event.Match {
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	var ms []*event.Match

@@ -8,16 +8,17 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// snapshotEnd is how soon after taking over a snapshot, or applying one that was restored, a process may end because of it: 1.1 ends
-// at once and says nothing, later releases say so and wait five seconds, and 2.1.0-pre2 ends before its last lines are written.
+// maxSnapshotExitDelay is how soon after installing or restoring a snapshot an exit is attributed to it. Version 1.1
+// exits immediately and silently, later versions log it and wait five seconds, and 2.1.0-pre2 exits before flushing its
+// last lines.
 const snapshotEnd = 15 * time.Second
 
-// runs cuts a node's log into the lives of its processes.
+// findLifetimes divides the node's log into process lifetimes.
 func (n *Node) runs() {
 	var run *Run
-	var hint Ending // what the run has said of its end so far
+	var hint Ending // the exit that the process has logged so far
 	var said *event.Match
-	var filled *event.Match // the last snapshot that the run took over
+	var filled *event.Match // the last snapshot that the process installed
 	end := func() {
 		if run == nil {
 			return
@@ -31,7 +32,7 @@ func (n *Node) runs() {
 		}
 	}
 	begin := func(m *event.Match) {
-		if run != nil && m.Silence > 0 { // the line before the silence was the last of the run before, matched or not
+		if run != nil && m.Silence > 0 { // the line before the silence, matched or not, ended the previous process
 			run.To = later(run.To, m.At.Add(-m.Silence))
 		}
 		run = &Run{From: m.At, To: m.LastAt, begins: m.Effect == effect.Starting || m.Effect == effect.RouterStarting && !n.controls}
@@ -40,8 +41,8 @@ func (n *Node) runs() {
 	}
 	n.controls = slices.ContainsFunc(n.matches, func(m *event.Match) bool { return m.Effect == effect.Started || m.Effect == effect.Blank })
 	for _, m := range n.matches {
-		// A run that gave up, or was ended, writes no more: what follows belongs to the next start. The first lines of
-		// a process come before the one that names it.
+		// A startup line after a failure or exit begins a new process. A process logs several startup lines before the
+		// one with its ID.
 		fresh := starts(m.Effect) && (m.Effect != effect.RouterStarting || !n.controls)
 		switch {
 		case run == nil:
@@ -96,14 +97,15 @@ func (n *Node) runs() {
 	}
 }
 
-// told says whether a line that a start has is one that the run had just now, in the same millisecond and letter by letter: what carries
-// logs may bring a line twice, and no process starts twice in a millisecond. Clocks of whole seconds do not tell.
+// isDuplicateStartup reports whether m repeats the process's last startup line with the same text and millisecond, as
+// happens when a log shipper delivers a line twice. Timestamps in whole seconds are too coarse for this.
 func (r *Run) told(m *event.Match) bool {
 	f := r.fresh
 	return f != nil && f.Signature == m.Signature && f.At.Equal(m.At) && f.Text == m.Text && m.Time.Nanosecond() != 0
 }
 
-// stretch lets the applied entries, which are not among the matches, count as lines of their run.
+// extendLifetimesToEntries extends each lifetime to cover its applied entries, which are stored separately from the
+// matches.
 func (n *Node) stretch() {
 	for _, st := range n.streams {
 		i := 0
@@ -119,7 +121,7 @@ func (n *Node) stretch() {
 	}
 }
 
-// runAt gives the run that was on at a time, nil for none.
+// lifetimeAt returns the last process that started at or before t, or nil.
 func (n *Node) runAt(t time.Time) *Run {
 	var at *Run
 	for _, r := range n.Runs {
@@ -130,7 +132,7 @@ func (n *Node) runAt(t time.Time) *Run {
 	return at
 }
 
-// up says whether the node's process is known to have run throughout a span.
+// ranThroughout reports whether one process of the node is known to have run for the whole period.
 func (n *Node) up(from, to time.Time) bool {
 	for _, r := range n.Runs {
 		if !r.From.After(from) && !r.To.Before(to) {
@@ -140,7 +142,7 @@ func (n *Node) up(from, to time.Time) bool {
 	return false
 }
 
-// restarts makes the facts about runs: restart, killed, panicked, restart-loop.
+// addRestartFacts adds the facts restart, killed and restart-loop.
 func (s *Story) restarts(n *Node) {
 	var bad []*event.Match
 	for i := 1; i < len(n.Runs); i++ {
@@ -168,7 +170,7 @@ func (s *Story) restarts(n *Node) {
 			}
 		}
 	}
-	// A log that stops while its peers find the port closed: the process is gone, and said nothing.
+	// If the log ends and peers then get connection refused, the process exited without logging a shutdown.
 	last := lastRun(n)
 	if last == nil || last.How != LogEnd || n.cutShort() || last.filled != nil && last.To.Sub(last.filled.At) < snapshotEnd {
 		return
@@ -177,7 +179,7 @@ func (s *Story) restarts(n *Node) {
 	for _, m := range s.about(n) {
 		if (m.Effect == effect.PeerConnected || m.Effect == effect.Replicating) && m.At.After(last.To.Add(time.Second)) &&
 			s.whose(m.Capture("peer"), m.Capture("address")) == n {
-			return // it came back: its log is not whole
+			return // it came back, so its log is incomplete
 		}
 		if m.Effect == effect.Unreachable && m.At.After(last.To.Add(-time.Second)) &&
 			m.Capture("why") == "refused" && s.whose(m.Capture("peer"), m.Capture("address")) == n {
@@ -190,7 +192,8 @@ func (s *Story) restarts(n *Node) {
 	}
 }
 
-// returns makes the fact returned: a router stopped in good order, and started again. Its lines tell no more of its runs for certain.
+// addRouterReturnFacts adds the fact returned: a router stopped cleanly and restarted. Router logs are not reliable
+// enough for the other restart facts.
 func (s *Story) returns(n *Node) {
 	if isController(n) {
 		return
@@ -203,8 +206,9 @@ func (s *Story) returns(n *Node) {
 	}
 }
 
-// ended gives when a run that another follows ended. The last line of a process that was killed may be days older than its end, so
-// that is when another node lost it, if one did; else the next start, unless that came within a minute.
+// exitTime estimates when the node's i-th process, which must not be the last, exited. A killed process may have been
+// idle for days, so the estimate is when a peer lost contact. Failing that, it is the next startup, or the last line if
+// that is within a minute of the startup.
 func (s *Story) ended(n *Node, i int) time.Time {
 	was, next := n.Runs[i], n.Runs[i+1].From
 	if was.How != NoTrace && was.How != Unseen {
@@ -221,10 +225,10 @@ func (s *Story) ended(n *Node, i int) time.Time {
 	return was.To
 }
 
-// firstMinute is what a process outlives that came through its start, if no line shows it.
+// assumeStartedAfter is how long a process must run to count as fully started if no line shows it.
 const firstMinute = time.Minute
 
-// arrivals makes the fact came-up, one for each process that came through its start.
+// addStartupFacts adds the fact came-up for each process that completed its startup.
 func (s *Story) arrivals(n *Node) {
 	rest := n.telling
 	for _, r := range n.Runs {
@@ -246,8 +250,9 @@ func (s *Story) arrivals(n *Node) {
 	}
 }
 
-// waits says whether it is too early to say that the process before a start is gone: the log grows, and no process
-// since has shown yet that it has the storage, as those before did. It may be a second one, which waits for the first.
+// exitUnconfirmed reports whether it is too early to conclude that the process before the i-th has exited. That is so
+// while the log is being followed and no later process has opened the storage, since the new one may be waiting for the
+// lock.
 func (s *Story) waits(n *Node, i int) bool {
 	if !s.growing {
 		return false
@@ -270,7 +275,7 @@ func lastRun(n *Node) *Run {
 	return n.Runs[len(n.Runs)-1]
 }
 
-// lastBefore gives the last match before a time, nil for none.
+// lastBefore returns the node's last match before t, or nil.
 func (n *Node) lastBefore(t time.Time) *event.Match {
 	var last *event.Match
 	for _, m := range n.matches {

@@ -23,7 +23,8 @@ func TestAStartThatIsToldTwiceIsOne(t *testing.T) {
 	}
 }
 
-// Of what clients do wrong there are hundreds of lines a minute, of which most are only counted; none counts for the process before.
+// Client errors can repeat hundreds of times a minute and are mostly folded. They must not be folded into a line from
+// the previous process.
 func TestARunOfLinesAlikeEndsWithItsProcess(t *testing.T) {
 	lines := []string{"ctrl1 0 started id=ctrl1", "ctrl2 0 started id=ctrl2", "ctrl2 2 became-leader", "ctrl2 3 peer-connected peer=ctrl1"}
 	for i := range 20 {
@@ -55,7 +56,8 @@ func TestAProcessThatEndsOnARestoredSnapshotWasNotKilled(t *testing.T) {
 	}
 }
 
-// The others lose a process within some milliseconds of its last line; who ended with it loses nobody.
+// Peers lose contact within milliseconds of a killed process's last line. A peer that died at the same time logs
+// nothing.
 func TestAProcessThatIsLostRightAfterItsLastLineWasKilled(t *testing.T) {
 	for lost, want := range map[string]string{"22.09": "ctrl1", "22.3": "ctrl1", "": ""} {
 		var lines []string

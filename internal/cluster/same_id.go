@@ -8,7 +8,7 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// twin says whether another node of the same id ran while this one did.
+// hasConcurrentDuplicate reports whether another node with the same ID ran at the same time as n.
 func (s *Story) twin(n *Node) bool {
 	if n.ID == "" {
 		return false
@@ -21,15 +21,14 @@ func (s *Story) twin(n *Node) bool {
 	return false
 }
 
-// twins makes the facts same-id (two processes of one id at one time) and member-replaced (a member is taken out and
-// one of the same id at another address is put in its place).
+// addSameIDFacts adds the fact same-id: two processes ran with the same ID at the same time.
 func (s *Story) twins() {
 	for _, a := range s.Nodes {
 		for _, b := range s.by.all[a.ID] {
 			if a.ID == "" || s.by.rank[b] <= s.by.rank[a] || !a.First.Before(b.Last) || !b.First.Before(a.Last) {
 				continue
 			}
-			x, y := s.seat(a), s.seat(b) // up to 1.3 a process tells of its name, which two members may share
+			x, y := s.seat(a), s.seat(b) // 1.3 and earlier log a name, which two members may share
 			if x == y && x != "" || a.Address == b.Address {
 				old, young := a, b
 				if b.First.Before(a.First) {
@@ -55,7 +54,7 @@ func (s *Story) twins() {
 					gone[m.Node+"\x00"+id] = removal{m, known[id]}
 				}
 			} else if r, ok := gone[m.Node+"\x00"+id]; ok && m.At.Sub(r.m.At) <= 2*time.Second && m.Capture("address") != r.address {
-				// the old one still runs: it did not start anew shortly before
+				// the member moved if it restarted just before; otherwise the old process is still running
 				old := s.whose("", r.address)
 				moved := old != nil && old.ID == id && recentStart(old, m.At)
 				if !moved {
@@ -71,7 +70,6 @@ func (s *Story) twins() {
 			known[v.id] = v.address
 		}
 	}
-	// a peer connects under another address than the configuration has
 	known = map[string]string{}
 	told := map[string]bool{}
 	for _, m := range s.telling {
@@ -90,7 +88,7 @@ func (s *Story) twins() {
 	}
 }
 
-// seat gives the id under which a configuration has a node's own address, "" for none.
+// configuredID returns the ID that a Raft configuration lists for one of the node's own addresses, or "".
 func (s *Story) seat(n *Node) string {
 	own := ownAddresses(n)
 	for _, m := range s.members {

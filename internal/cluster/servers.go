@@ -5,21 +5,25 @@ import (
 	"strings"
 )
 
-// server is one entry of a raft configuration.
+// server is one entry of a Raft configuration.
 type server struct {
 	id, address string
 	voter       bool
 }
 
-// serverShape is how hashicorp/raft's Server is printed: {Suffrage:Voter ID:ctrl1 Address:tls:127.0.2.1:6262}.
-// The list that a controller keeps has it as JSON, with 0 for a voter, or as ctrl1->tls:127.0.2.1:6262, which does not say who votes.
+// The formats of a logged member. The last one does not show whether the member is a voter.
+//
+//	{Suffrage:Voter ID:ctrl1 Address:tls:127.0.2.1:6262}
+//	{"Suffrage":0,"ID":"ctrl1","Address":"tls:127.0.2.1:6262"}
+//	ctrl1->tls:127.0.2.1:6262
 var (
 	serverShape = regexp.MustCompile(`\{Suffrage:(\w+) ID:(\S*) Address:([^}\s]*)\}`)
 	serverJSON  = regexp.MustCompile(`\{"Suffrage":(\d+),"ID":"([^"]*)","Address":"([^"]*)"\}`)
 	serverArrow = regexp.MustCompile(`[ ,]([^\s,>]+)->([^\s,\]]+)`)
 )
 
-// servers reads all three. Of most matches text is empty, or of one kind, so it is looked at for what each kind must have first.
+// parseServers parses a member list in any of the three formats. It is called for most matches, so substring checks
+// guard the regular expressions.
 func servers(text string) []server {
 	if text == "" {
 		return nil

@@ -12,15 +12,15 @@ import (
 	"zlog/internal/event"
 )
 
-// Part is the story of one of several clusters, told as if its logs had been given alone. The logs that belong to none of them are a part
-// without a name.
+// Part is the history of one of several clusters, built as if only its logs had been provided. Logs that belong to no
+// cluster form a part without a name.
 type Part struct {
 	Name string
-	ID   string // of the cluster, "" if no line tells it
+	ID   string // the cluster ID, or "" if it was not logged
 	*Story
 }
 
-// Parts gives the stories of all clusters whose logs were given; a single one has no name.
+// Parts returns the history of each cluster in the input. A single cluster has no name.
 func (s *Story) Parts() []Part {
 	if len(s.parts) == 0 {
 		return []Part{{Story: s}}
@@ -28,9 +28,9 @@ func (s *Story) Parts() []Part {
 	return s.parts
 }
 
-// tellSeveral tells each cluster's story, and makes one of them for those who look at all nodes at once.
+// buildMultiCluster builds a history for each cluster and returns a combined history that contains them as parts.
 func (b *Builder) tellSeveral(clusters [][]*stream, loose []*stream, stubs map[*stream]bool, nameOf StreamNamer) *Story {
-	names := []string{""} // of one cluster there is nothing to tell apart
+	names := []string{""} // a single cluster needs no name
 	if len(clusters) > 1 {
 		names = nameClusters(clusters)
 	}
@@ -85,10 +85,10 @@ func (b *Builder) tellSeveral(clusters [][]*stream, loose []*stream, stubs map[*
 	return all
 }
 
-// Beside gives the facts about several clusters, which belong to none of their stories.
+// CrossClusterFacts returns the facts that concern several clusters and belong to no single part.
 func (s *Story) Beside() []*event.Match { return s.beside }
 
-// sourcesOf gives the accounts of the sources of each part.
+// sourcesOf returns the source summaries for each part.
 func (b *Builder) sourcesOf(parts [][]*stream) [][]diagnosis.Source {
 	holds, many := map[string][]int{}, make([]int, len(parts))
 	for i, streams := range parts {
@@ -111,7 +111,8 @@ func (b *Builder) sourcesOf(parts [][]*stream) [][]diagnosis.Source {
 	return out
 }
 
-// nameClusters calls each cluster by the folder or archive that only its controllers' logs are in; else by its controllers.
+// nameClusters names each cluster after the directory or archive that holds only its controllers' logs or, failing
+// that, after its controllers.
 func nameClusters(all [][]*stream) []string {
 	clusters := make([][]*stream, len(all))
 	for i, streams := range all {
@@ -139,11 +140,12 @@ func nameClusters(all [][]*stream) []string {
 	return names
 }
 
-// archive is what the names of archives end in.
+// archiveExtension matches the file extension of an archive.
 var archive = regexp.MustCompile(`(?i)\.(?:tar(?:\.[a-z0-9]{1,4})?|tgz|tzst|tbz2?|txz|zip)$`)
 
-// nameByFolder names each cluster by the parts of its path that tell it from the others, "" if its folder holds another's:
-// "kappa" of tickets/kappa.tar.gz/logs, beside tickets/lambda.tar.gz/logs.
+// nameByDirectory names each cluster after the path elements that distinguish it from the others, or "" if its
+// directory contains another cluster. For tickets/kappa.tar.gz/logs and tickets/lambda.tar.gz/logs, the names are
+// "kappa" and "lambda".
 func nameByFolder(clusters [][]*stream) []string {
 	dirs, order := make([][]string, len(clusters)), make([]int, len(clusters))
 	for i, streams := range clusters {
@@ -154,7 +156,7 @@ func nameByFolder(clusters [][]*stream) []string {
 	names := make([]string, len(clusters))
 	for k, i := range order {
 		to := from
-		for _, o := range []int{k - 1, k + 1} { // of all others those share the most with it
+		for _, o := range []int{k - 1, k + 1} { // its neighbors in sorted order share the longest prefix
 			if o >= 0 && o < len(order) {
 				to = max(to, common(dirs[i], dirs[order[o]]))
 			}
@@ -176,7 +178,7 @@ func nameByFolder(clusters [][]*stream) []string {
 	return names
 }
 
-// common gives how many parts two paths begin with alike.
+// commonPrefixLen returns the number of leading elements that a and b share.
 func common(a, b []string) int {
 	n := 0
 	for n < min(len(a), len(b)) && a[n] == b[n] {
@@ -185,7 +187,7 @@ func common(a, b []string) int {
 	return n
 }
 
-// folderOf gives the parts of the path that all of some streams' sources lie in.
+// commonDir returns the path elements of the deepest directory that contains the sources of all streams.
 func folderOf(streams []*stream) []string {
 	var all []string
 	for i, st := range streams {
@@ -198,7 +200,7 @@ func folderOf(streams []*stream) []string {
 	return all
 }
 
-// controllersOf names a cluster by the controllers whose logs are here.
+// nameByControllers names a cluster after the controllers whose logs were provided.
 func controllersOf(streams []*stream) string {
 	var ids []string
 	for _, st := range streams {

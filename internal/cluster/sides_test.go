@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// five gives five members, of which the first leads, and the links that are lost from the 20th second to the 60th.
+// fiveMemberLines returns the logs of five members, with ctrl1 as leader and the given links down from second 20 to 60.
 func five(lost ...[2]int) []string {
 	servers := ""
 	for i := 1; i <= 5; i++ {

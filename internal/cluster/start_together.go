@@ -5,12 +5,12 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// startTogether is how long a cluster whose members were all stopped may seek a leader until enough of them are up.
+// maxColdStart is how long a fully stopped cluster may take to elect a leader after a member starts.
 const startTogether = time.Minute
 
-// startsTogether says whether a node sought a leader only because it was up before the others: it had stopped cleanly, it
-// has had no leader since, and applied entries or found a leader within startTogether of its start. An operator who stops
-// and starts a whole cluster sees that on each node, and nothing is wrong.
+// isColdStart reports whether the node had no leader only because it started before the other members: it had stopped
+// cleanly, had no leader since, and found one or applied entries within maxColdStart. This is normal when a whole
+// cluster is restarted.
 func (n *Node) startsTogether(c campaign) bool {
 	run := n.runAt(c.from)
 	if run == nil || run.Start == nil {

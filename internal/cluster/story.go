@@ -11,83 +11,83 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// Story is the cluster's history. It is not changed once told.
+// History is the reconstructed history of a cluster. It does not change after it is built.
 type Story struct {
 	Nodes   []*Node
-	Matches []*event.Match // of all nodes, by At, then arrival
-	Facts   []*event.Match // by At
+	Matches []*event.Match // from all nodes, sorted by At and then by arrival
+	Facts   []*event.Match // sorted by At
 	Sources []diagnosis.Source
 
 	by      *directory
-	growing bool           // its logs do
-	telling []*event.Match // of Matches, see telling
-	kinds   []string       // the type of each apply.kind
+	growing bool           // the logs are being followed
+	telling []*event.Match // the Matches that affect the history; see filterSignificant
+	kinds   []string       // command type names, indexed by appliedEntry.kind
 	members []membership
-	mixed   map[string][]string // see stream.mixed; by source
-	kept    bool                // the members are of lists that controllers keep, for raft's own lines are in no log
+	mixed   map[string][]string // IDs of the interleaved nodes, by source
+	kept    bool                // memberships come from controllers' member lists, not from Raft
 	reigns  []*reign
-	parts   []Part // where the logs are of several clusters
+	parts   []Part // set if the logs are from several clusters
 	beside  []*event.Match
-	heard   map[*outage]bool // see heardOf
+	heard   map[*outage]bool // cache for outageResolved
 }
 
-// Node is one controller or router that wrote events.
+// Node is a controller, router or client whose log was provided.
 type Node struct {
 	Name      string
 	Alias     string // the name of its file or host, if Name is its router or identity name instead
 	ID        string
 	Address   string
-	Addresses []string // every address it was seen under, in order of appearance
+	Addresses []string // every address at which it was seen, in order of appearance
 	Version   string
 	ClusterID string
 	Sources   []string
-	First     time.Time // of its lines, on the common clock
+	First     time.Time // time of its first line, on the common clock
 	Last      time.Time
-	Offset    time.Duration // its clock less the common clock
-	Pairs     int           // paired events that Offset rests on
+	Offset    time.Duration // its clock minus the common clock
+	Pairs     int           // number of paired events that support Offset
 	Runs      []*Run
 	State     string // at the end of its log: leader, follower, candidate, stopped, waiting, running, unknown
 
-	controls bool   // a controller writes here, and perhaps a router of the same process, whose start and stop are no others
-	called   string // Name without what tells it from one of another cluster
+	controls bool   // if set, router startups and shutdowns are those of an embedded router
+	called   string // Name without the suffix that distinguishes clusters
 	streams  []*stream
 	matches  []*event.Match
-	telling  []*event.Match // of matches, see telling
-	dropped  []*event.Match // those of matches that say that the logger dropped lines
-	risen    []apply        // see entries
-	outages  []*outage      // see Story.outages
-	gaps     []gap          // of its log, in time order
-	beside   []*Node        // see witnesses
-	seats    []int          // see Story.strangers
-	stub     bool           // its log ends with the very start of a process
-	ahead    time.Duration  // by which its times jump ahead against those of the others, or back if below 0; 0 for not
-	jumped   int            // the line at which they do
-	leapt    *event.Match   // the last match before
+	telling  []*event.Match // the matches that affect the history
+	dropped  []*event.Match // the matches that report dropped log lines
+	risen    []apply        // cache for sortedEntries
+	outages  []*outage      // cache for History.outages
+	gaps     []gap          // in time order
+	beside   []*Node        // the nodes that its log is compared with
+	seats    []int          // the Raft configurations that it appears in, sorted
+	stub     bool           // its log ends at a startup line
+	ahead    time.Duration  // how far its clock jumped; negative for backward, 0 for no jump
+	jumped   int            // line number of the jump
+	leapt    *event.Match   // the last match before the jump
 
 	connections []connectionChange // in time order; see Connections.Attach
 }
 
-// Run is one life of a process.
+// ProcessLifetime is the period from one start of a node's process to its exit.
 type Run struct {
-	Start   *event.Match // nil if the log begins in its midst
+	Start   *event.Match // the startup line with its ID; nil if the log does not include it
 	From    time.Time
-	To      time.Time // of its last line
+	To      time.Time // time of its last line
 	How     Ending
-	End     *event.Match // the line that says how it ended, nil for none
+	End     *event.Match // the line that shows how it exited, or nil
 	Version string
-	Blank   *event.Match // it found no raft state
-	Failed  bool         // it gave up before it named itself
+	Blank   *event.Match // the line that shows it started without Raft state, or nil
+	Failed  bool         // it failed during startup
 
-	begins bool         // its first line is the first that a process writes
-	fresh  *event.Match // the last of its lines that only a start has
-	filled *event.Match // the last snapshot that it took over or applied
+	begins bool         // the log includes its very first line
+	fresh  *event.Match // its last startup line
+	filled *event.Match // the last snapshot that it installed or restored
 }
 
-// Ending is how a run ended.
+// ExitKind describes how a process ended.
 type Ending string
 
-// The endings. LogEnd means that the log stops while the process, as far as is known, went on; Unseen, that the lines
-// that would tell are missing from the log's midst.
+// Exit kinds. ExitLogEnd means that the log ends while the process may still be running. ExitInGap means that the lines
+// about the exit are missing from the middle of the log.
 const (
 	Clean    Ending = "clean"
 	Panic    Ending = "panic"
@@ -98,10 +98,10 @@ const (
 	Unseen   Ending = "unseen"
 )
 
-// Tell builds the story from everything that was added.
+// Build returns the history of everything added so far.
 func (b *Builder) Tell() *Story { return b.TellNamed(nil) }
 
-// TellNamed is like Tell, but names routers and tunnelers as nameOf does. nameOf may be nil.
+// BuildNamed is like Build, but names routers and tunnelers as nameOf does. nameOf may be nil.
 func (b *Builder) TellNamed(nameOf StreamNamer) *Story {
 	b.reach()
 	stubs := b.stubs()
@@ -124,7 +124,7 @@ func (b *Builder) TellNamed(nameOf StreamNamer) *Story {
 	return s
 }
 
-// tell makes the story of one cluster.
+// buildCluster builds the history of one cluster.
 func (b *Builder) tell(ns []*Node, sources []diagnosis.Source, stubs map[*stream]bool) *Story {
 	s := &Story{Nodes: ns, Sources: sources, kinds: b.names, growing: b.growing}
 	align(s.Nodes)
@@ -168,9 +168,9 @@ func sortMatches(ms []*event.Match) {
 	})
 }
 
-// rank puts the last of a node's matches among those of its signature and time by what its line says. Log stores lose the order of lines of
-// one time; for lines that mean the same it says nothing, and which of them is shown must not rest on it. Lines that mean different
-// things stay as they were written, and so do those of clocks that count whole seconds, in which much can happen.
+// orderLastByText moves the last match into text order among those with the same signature, source and time. Log stores
+// do not preserve the order of simultaneous lines, and the choice of evidence must not depend on it. Lines with
+// different signatures keep their order, as do lines with whole-second timestamps.
 func rank(ms []*event.Match) {
 	at := len(ms) - 1
 	if ms[at].Time.Nanosecond() == 0 {
@@ -184,17 +184,17 @@ func rank(ms []*event.Match) {
 		if a.Text <= b.Text {
 			return
 		}
-		if a.Seq < b.Seq { // not when told again
+		if a.Seq < b.Seq { // already swapped if Build ran before
 			a.Seq, b.Seq = b.Seq, a.Seq
-			a.Silence, b.Silence = b.Silence, a.Silence // which goes before the first
+			a.Silence, b.Silence = b.Silence, a.Silence // the silence precedes the first of them
 		}
 		ms[i], ms[at] = b, a
 		at = i
 	}
 }
 
-// settle puts a node's matches on the common clock and in order: lines stand out of order by some 100 ms within a
-// node, so that a match moves ahead of those written before it if it is older by at most two seconds.
+// collectMatches gathers the node's matches from its streams, converts them to the common clock and orders them. Lines
+// can be logged about 100ms out of order, so a match moves ahead of earlier lines that are up to two seconds newer.
 func (n *Node) settle() {
 	n.matches, n.dropped = nil, nil
 	var latest time.Time
@@ -203,7 +203,7 @@ func (n *Node) settle() {
 		all += len(st.matches)
 	}
 	n.matches = make([]*event.Match, 0, all)
-	beside := false // two logs of one process: raft's own and the other
+	beside := false // the process writes two logs, such as a separate Raft log
 	for _, st := range n.streams {
 		beside = beside || st.first.Before(latest)
 		latest = later(latest, st.last)
@@ -237,8 +237,8 @@ func (n *Node) settle() {
 	n.telling = telling(n.matches)
 }
 
-// telling gives the matches that mean something for the story: they have an effect, or a list of members. Most have not, and the
-// story is gone through again and again.
+// filterSignificant returns the matches that have an effect or a member list. Most have neither, and skipping them
+// speeds up every later pass.
 func telling(all []*event.Match) []*event.Match {
 	out := make([]*event.Match, 0, len(all)/2)
 	for _, m := range all {
@@ -249,7 +249,7 @@ func telling(all []*event.Match) []*event.Match {
 	return out
 }
 
-// fact makes a fact of the story. because are the matches that it rests on, the telling one first.
+// addFact adds and returns a fact. because lists the supporting matches, most important first; nil entries are ignored.
 func (s *Story) fact(name, node string, at time.Time, captures []event.Field, because ...*event.Match) *event.Match {
 	f := &event.Match{Signature: "fact:" + name, Node: node, Time: at, At: at, Last: at, LastAt: at, Count: 1,
 		Captures: captures}
@@ -265,14 +265,14 @@ func (s *Story) fact(name, node string, at time.Time, captures []event.Field, be
 	return f
 }
 
-// lasts lets a fact last until a time.
+// extendFact extends a fact's duration to until.
 func lasts(f *event.Match, until time.Time) {
 	if until.After(f.LastAt) {
 		f.Last, f.LastAt = f.Last.Add(until.Sub(f.LastAt)), until
 	}
 }
 
-// between gives the telling matches from one time to another.
+// between returns the significant matches from one time to another, inclusive.
 func (s *Story) between(from, to time.Time) []*event.Match {
 	i := sort.Search(len(s.telling), func(i int) bool { return !s.telling[i].At.Before(from) })
 	n := sort.Search(len(s.telling)-i, func(n int) bool { return s.telling[i+n].At.After(to) })

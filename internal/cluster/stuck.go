@@ -7,14 +7,14 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// stuckAfter is how long a start may take to open its storage before it counts as stuck. A start that is not held up
-// takes well under a second.
+// stuckAfter is how long a process may take to open its storage before it counts as stuck. It normally takes well under
+// a second.
 const stuckAfter = 8 * time.Second
 
-// stuck makes the fact start-stuck: a process that named itself, neither opened its storage nor ended, while its own
-// log goes on with another process's lines, which must have been there before it, or another process of its id runs. A
-// log that just ends there may be cut; one that ends with that very line, beside another log of its id that shows an open
-// storage, is taken for a process that waits, whatever the two clocks say.
+// addStuckStartFacts adds the fact start-stuck: a process logged its ID but neither opened its storage nor exited,
+// while another process with that ID was running, in the same log or a different one. A log that simply ends may be
+// truncated. But if it ends exactly at the startup line and another log with that ID shows open storage, the process is
+// assumed to be waiting for the lock, regardless of the clocks.
 func (s *Story) stuck(n *Node) {
 	end := s.End()
 	for i, m := range n.matches {
@@ -36,7 +36,7 @@ func (s *Story) stuck(n *Node) {
 			case effect.Started:
 				ended = ended || soon
 				break after
-			default: // however late: a slow start is not a stuck one
+			default: // at any later time, since a slow startup is not stuck
 				opened = opened || o.Effect == effect.ModelOpened || opens(o.Effect)
 			}
 		}
@@ -46,8 +46,9 @@ func (s *Story) stuck(n *Node) {
 	}
 }
 
-// goesOn says whether a log goes on after a start, the i-th match, with the lines of a process that had not ended, and
-// that was clustered: others open no storage that a line tells of.
+// previousProcessContinues reports whether the log continues after the startup at match i, although the previous
+// process had not logged an exit. That process must be clustered, because a standalone controller does not log opening
+// its storage.
 func (n *Node) goesOn(i int) bool {
 	m := n.matches[i]
 	for k, r := range n.Runs {
@@ -62,8 +63,8 @@ func (n *Node) goesOn(i int) bool {
 	return clustered && n.matches[len(n.matches)-1].At.Sub(m.At) > stuckAfter
 }
 
-// heldOn says whether the process before a start was never missed by the others that were in contact with it, though
-// its log broke off: it still ran.
+// previousProcessSurvived reports whether the process before a startup was still running: it logged no exit, and its
+// peers never lost contact with it.
 func (s *Story) heldOn(n *Node, start *event.Match) bool {
 	for k, r := range n.Runs {
 		if k > 0 && r.Start == start {
@@ -73,12 +74,12 @@ func (s *Story) heldOn(n *Node, start *event.Match) bool {
 	return false
 }
 
-// opens says whether an effect shows that a clustered process has its storage.
+// opensStorage reports whether an effect shows that a clustered controller has opened its storage.
 func opens(what effect.Effect) bool {
 	return what == effect.StorageOpened || what == effect.Configured || what == effect.Blank
 }
 
-// opened says whether a clustered process of the node's showed that it has its storage.
+// everOpenedStorage reports whether any process of the node opened its Raft storage.
 func (n *Node) opened() bool {
 	for _, m := range n.telling {
 		if opens(m.Effect) {
@@ -88,11 +89,11 @@ func (n *Node) opened() bool {
 	return false
 }
 
-// stubs gives the streams of whole sources whose last line is the one with which a process names itself.
+// stubStreams returns the streams whose source ends exactly at the startup line with the process's ID.
 func (b *Builder) stubs() map[*stream]bool {
 	out := map[*stream]bool{}
 	if b.growing {
-		return out // the next line is on its way
+		return out // more lines may follow
 	}
 	last := map[string]time.Time{}
 	for _, src := range b.sources {

@@ -10,8 +10,8 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// story tells what lines mean: "ctrl1 12 started id=ctrl1", a node's log, the second, the effect and its captures, in which
-// a space is written "~".
+// buildHistory builds a history from lines of the form "LOG SECOND EFFECT [KEY=VALUE...]", such as "ctrl1 12 started
+// id=ctrl1". In a value, "~" represents a space.
 func story(lines ...string) *Story {
 	b := NewBuilder()
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
@@ -35,7 +35,7 @@ func story(lines ...string) *Story {
 	return b.Tell()
 }
 
-// facts gives the nodes that a fact was made about.
+// factNodes returns the node of each fact with the given name, separated by spaces.
 func facts(s *Story, name string) string {
 	var out []string
 	for _, f := range s.Facts {
@@ -71,7 +71,7 @@ func TestANodeThatOthersFollowOrReplicateToTookPart(t *testing.T) {
 	} {
 		got := facts(story("ctrl1 0 started id=ctrl1", "ctrl2 0 started id=ctrl2", "ctrl2 5 waiting", x.line), "took-part")
 		if x.want == "ctrl2" {
-			got = strings.TrimPrefix(got, "ctrl1 ") // who replicates took part as well
+			got = strings.TrimPrefix(got, "ctrl1 ") // the leader took part too
 		}
 		if got != x.want {
 			t.Errorf("%s: took-part on %q, want %q", x.name, got, x.want)
@@ -91,7 +91,8 @@ func TestALinkIsDownSinceItWentDown(t *testing.T) {
 	}
 }
 
-// twoLogs tells what two logs of one id mean, the second of which ends with a start, some seconds after the first begins.
+// historyWithStubLog builds a history from two logs with one ID. The second has only a startup line, at the given
+// offset from the first.
 func twoLogs(after time.Duration, growing bool, ending string) *Story {
 	b := NewBuilder()
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)

@@ -2,10 +2,11 @@ package cluster
 
 import "zlog/internal/event"
 
-// versions makes the fact versions-differ: nodes ran different releases at one time. It is over if both end on one release; unknown if a hole may hide that.
+// addVersionFacts adds the fact versions-differ: two nodes ran different versions at the same time. Its capture "over"
+// is "yes" if both end on the same version, and "unknown" if a gap may hide an upgrade.
 func (s *Story) versions() {
 	told := map[string]bool{}
-	var known []*Node // few of ten thousand fragments say it
+	var known []*Node // usually few, even among thousands of log fragments
 	for _, n := range s.Nodes {
 		if lastVersion(n) != "" {
 			known = append(known, n)
@@ -35,13 +36,13 @@ func (s *Story) versions() {
 	}
 }
 
-// mayHaveRestarted says whether a node's log has a hole after the last start that it shows.
+// mayHaveRestarted reports whether a node's log has a hole after its last startup.
 func (s *Story) mayHaveRestarted(n *Node) bool {
 	last := lastRun(n)
 	return last != nil && n.holed(last.From, s.End())
 }
 
-// lastVersion gives the release that a node ran last, "" if it never said.
+// lastVersion returns the last version that a node logged at startup, or "".
 func lastVersion(n *Node) string {
 	v := ""
 	for _, r := range n.Runs {

@@ -10,12 +10,12 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// TestAProcessIsGoneWhenTheNextOneHasItsStorage: while a log grows, a start alone may be that of a second process.
+// While a log is being followed, a startup line alone may come from a second process.
 func TestAProcessIsGoneWhenTheNextOneHasItsStorage(t *testing.T) {
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	for _, x := range []struct {
 		name, lines    string
-		growing, whole string // killed on, while the log grows and when it does not
+		growing, whole string // the node reported as killed, for a growing and a complete log
 	}{
 		{"a start alone", "started storage-opened became-follower started", "", "ctrl3"},
 		{"a start that opens its storage", "started storage-opened became-follower started storage-opened", "ctrl3", "ctrl3"},
@@ -37,7 +37,7 @@ func TestAProcessIsGoneWhenTheNextOneHasItsStorage(t *testing.T) {
 			if growing {
 				want = x.growing
 			}
-			if got, _, _ := strings.Cut(facts(b.Tell(), "killed"), " "); got != want { // how often is not the question
+			if got, _, _ := strings.Cut(facts(b.Tell(), "killed"), " "); got != want { // only the first fact matters
 				t.Errorf("%s, growing %v: killed on %q, want %q", x.name, growing, got, want)
 			}
 		}

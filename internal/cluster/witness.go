@@ -6,14 +6,14 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// A node's log is held against those of others: what they applied when, what they saw of it. Clusters have a handful of controllers, and
-// each can be held against each. Of very many the ones that tell the most do, or a thousand logs would take a thousand times as long each.
+// Each node's log is compared with those of other nodes. A real cluster is small enough to compare all pairs. With many
+// nodes, only the most informative ones are compared, to avoid quadratic time.
 const (
-	mostWitnesses = 24 // up to so many all are held against all
-	leastHeard    = 4  // of more, so many that have the longest raft logs, and so many that it was in touch with
+	mostWitnesses = 24 // up to this many nodes, all pairs are compared
+	leastHeard    = 4  // beyond that, this many with the most entries and this many peers
 )
 
-// witnesses gives each node those that it is held against, itself left out, and keeps them in the order of all.
+// selectWitnesses sets each node's witnesses, the other nodes that its log is compared with, in the order of ns.
 func witnesses(ns []*Node) {
 	if len(ns) <= mostWitnesses {
 		for _, n := range ns {
@@ -58,7 +58,7 @@ func witnesses(ns []*Node) {
 	}
 }
 
-// inTouch gives the first few nodes with which a node's log tells of a connection.
+// connectedPeers returns the first few nodes that n logged a connect or disconnect with.
 func (n *Node) inTouch(ids map[string]*Node) []*Node {
 	var out []*Node
 	for _, st := range n.streams {

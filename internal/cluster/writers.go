@@ -8,30 +8,30 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// log is what one writer wrote into one place: a file with what rotation made of it.
+// logSummary summarizes one writer's log, including its rotated files, for grouping logs by cluster.
 type log struct {
 	streams  []*stream
 	dir      string
 	first    time.Time
 	last     time.Time
-	ids      []string        // the writer's own
-	at       []string        // its own addresses
-	clusters []string        // whose ids it has for its own
-	refused  []string        // clusters whose members it met
-	founded  []string        // when it founded one
-	names    []string        // what it names: controllers, addresses, clusters, each with what it is before it
-	named    map[string]bool // the set of names
+	ids      []string        // the writer's own IDs
+	at       []string        // the writer's own addresses
+	clusters []string        // the writer's own cluster IDs
+	refused  []string        // IDs of the clusters whose members it rejected
+	founded  []string        // times at which it bootstrapped a cluster
+	names    []string        // the controllers, addresses and clusters that it mentions, prefixed by type
+	named    map[string]bool // the set of keys
 	members  []string        // "id at address" of other controllers
-	lists    bool            // it has a list of members
-	starts   bool            // it shows the start of a controller
-	whole    bool            // it has a controller's own lines, not those of raft alone
-	blank    bool            // whose storage was empty when it was first opened
-	waits    bool            // it waited to be told of its cluster
-	follows  bool            // it had a leader
-	index    uint64          // the last raft entry that it applied
+	lists    bool            // it has a member list
+	starts   bool            // it shows a controller starting
+	whole    bool            // it is a controller's main log, not a separate Raft log
+	blank    bool            // its storage was empty when first opened
+	waits    bool            // it waited to be added to a cluster
+	follows  bool            // it followed a leader
+	index    uint64          // the last Raft index that it applied
 }
 
-// readLogs gathers what each log tells of who belongs to whom.
+// summarizeLogs groups streams by writer and location, and summarizes each group.
 func readLogs(parts []*stream) []*log {
 	type place struct{ stem, name, id string }
 	by, known, ids := map[place]*log{}, map[string][]server{}, owners(parts)
@@ -56,7 +56,7 @@ func readLogs(parts []*stream) []*log {
 	return out
 }
 
-// read takes what a stream tells. known keeps the lists of members that were read already: each controller has them again and again.
+// addStream adds a stream to the summary. known caches parsed member lists, which controllers log repeatedly.
 func (l *log) read(st *stream, known map[string][]server) {
 	l.streams = append(l.streams, st)
 	if !st.first.IsZero() && (l.first.IsZero() || st.first.Before(l.first)) {
@@ -95,7 +95,7 @@ func (l *log) read(st *stream, known map[string][]server) {
 				add(&l.members, id+" at "+at)
 			}
 		}
-		l.name("address ", m.Capture("endpoint")) // a router's line about a controller
+		l.name("address ", m.Capture("endpoint")) // the controller that a router dials
 		for _, k := range []string{"servers", "list"} {
 			text := m.Capture(k)
 			if text == "" {
@@ -128,7 +128,7 @@ func (l *log) read(st *stream, known map[string][]server) {
 	}
 }
 
-// own notes what the writer calls itself.
+// addSelf records the writer's own ID and address, either of which may be empty.
 func (l *log) own(id, address string) {
 	add(&l.ids, id)
 	add(&l.at, address)
@@ -149,7 +149,7 @@ func add(list *[]string, s string) {
 	}
 }
 
-// disagrees says whether a log has another entry under the index of one of these.
+// conflictsWith reports whether the log has a different command than entries at any index.
 func (l *log) disagrees(entries map[uint64]int32) bool {
 	for _, st := range l.streams {
 		for _, a := range st.applied {
@@ -169,8 +169,9 @@ func (l *log) enter(entries map[uint64]int32) {
 	}
 }
 
-// isAnother says whether the writers of two logs from different folders have one id and yet are two controllers: they have other
-// addresses, and know nobody in common, or else one of them may have moved; or the later one began without data, and nobody came to it.
+// isDifferentController reports whether two logs from different directories have the same ID but different writers.
+// That is so if they share neither an address nor a peer (with a common peer, the controller may have moved), or if the
+// later one started empty and was never contacted.
 func (l *log) isAnother(o *log) bool {
 	if l.dir == o.dir || !inBoth(l.ids, o.ids) {
 		return false
@@ -178,7 +179,8 @@ func (l *log) isAnother(o *log) bool {
 	return len(l.at) > 0 && len(o.at) > 0 && !inBoth(l.at, o.at) && !inBoth(l.members, o.members) || l.comesAfter(o) || o.comesAfter(l)
 }
 
-// tookPart says whether its writer shows itself to be in a cluster. Who only waits for one may have been dialed by a member.
+// showsMembership reports whether the writer was in a cluster. A connection alone is not enough for a controller that
+// is waiting to join, since a member may have dialed it.
 func (l *log) tookPart() bool {
 	return l.lists || len(l.members) > 0 && (!l.waits || l.follows || l.index > 0)
 }
@@ -187,16 +189,17 @@ func (l *log) comesAfter(o *log) bool {
 	return l.blank && len(l.members) == 0 && o.lists && o.last.Before(l.first)
 }
 
-// together is how long two logs must have been written at one time before that means something: clocks differ, and what follows a
-// rotation may begin before the other ends.
+// minOverlap is how long two logs must overlap to count as concurrent. Clocks differ, and rotated files may overlap
+// slightly.
 const together = 10 * time.Second
 
-// beside says whether two processes wrote two logs at one time. One may write two: raft's lines go to a file of their own if that is set.
+// isConcurrentWith reports whether two processes wrote the logs at the same time. A separate Raft log does not count as
+// another process.
 func (l *log) beside(o *log) bool {
 	return l.whole && o.whole && minTime(l.last, o.last).Sub(later(l.first, o.first)) > together
 }
 
-// before says whether a log ends before another begins, whose raft log nevertheless is shorter.
+// indexRegressesIn reports whether o starts after l ends but has a shorter Raft log.
 func (l *log) before(o *log) bool { return l.last.Before(o.first) && l.index > o.index && o.index > 0 }
 
 func inBoth(a, b []string) bool {
