@@ -22,18 +22,18 @@ import (
 
 // Builder collects the matches of one analysis. The zero value is not usable; see NewBuilder.
 type Builder struct {
-	streams map[streamKey]*stream
-	order   []*stream
-	last    *stream // cache of the most recently used stream
-	sources []diagnosis.Source
-	growing bool             // the sources are being followed, so more lines may arrive
-	kinds   map[string]int32 // command type ID by type name, with and without package qualifiers
-	names   []string         // unqualified command type name by ID; ID 0 is unknown
-	applied *appliedCounts   // shared with forks
-	key     []byte
-	keeper  *event.Keeper
-	kept    int
-	seq     int
+	streams      map[streamKey]*stream
+	order        []*stream
+	last         *stream // cache of the most recently used stream
+	sources      []diagnosis.Source
+	growing      bool             // the sources are being followed, so more lines may arrive
+	commandIDs   map[string]int32 // command type ID by type name, with and without package qualifiers
+	commandNames []string         // unqualified command type name by ID; ID 0 is unknown
+	applied      *appliedCounts   // shared with forks
+	keyBuf       []byte
+	keeper       *event.Keeper
+	kept         int
+	seq          int
 
 	from, to time.Time // set by SetTimeRange
 }
@@ -55,7 +55,7 @@ func (b *Builder) Enough(source string) bool {
 }
 
 // addAppliedCount adds n, which may be negative, to the number of applied entries kept for source.
-func (b *Builder) count(source string, n int) {
+func (b *Builder) addAppliedCount(source string, n int) {
 	b.applied.mu.Lock()
 	defer b.applied.mu.Unlock()
 	b.applied.bySource[source] += n
@@ -64,24 +64,24 @@ func (b *Builder) count(source string, n int) {
 // stream holds the matches that one process wrote to one source, in log order.
 type stream struct {
 	key          streamKey
-	called       string // the source name for which cachedStem was computed
-	root         string
+	cachedSource string // the source name for which cachedStem was computed
+	cachedStem   string
 	matches      []*event.Match
-	applied      []apply
-	failed       map[uint64]bool  // Raft indexes that failed to apply
-	runs         map[string]*fold // by signature and captures
-	perSignature map[string]int   // the number of kept matches
-	life         int              // number of startup lines kept; repeats are never folded across a restart
-	around       bool             // the source has no OpenZiti records, only supervisor output such as systemd's
+	applied      []appliedEntry
+	failed       map[uint64]bool       // Raft indexes that failed to apply
+	folds        map[string]*foldState // by signature and captures
+	perSignature map[string]int        // the number of kept matches
+	startups     int                   // number of startup lines kept; repeats are never folded across a restart
+	supervisor   bool                  // the source has no OpenZiti records, only supervisor output such as systemd's
 	// the last startup line was folded, so the lines that follow belong to no known process
-	counted bool
-	first   time.Time
-	last    time.Time
+	startupFolded bool
+	first         time.Time
+	last          time.Time
 }
 
 // appliedEntry records that a node applied a Raft log entry. There is one for every write to the data model, so it is
 // small and has no pointers for the garbage collector to scan.
-type apply struct {
+type appliedEntry struct {
 	index uint64
 	line  int
 	sec   int64 // Unix time
@@ -90,34 +90,34 @@ type apply struct {
 }
 
 // at returns when the entry was applied by the node's own clock, or the zero time if that is unknown.
-func (a apply) at() time.Time { return time.Unix(a.sec, int64(a.nsec)).UTC() }
+func (a appliedEntry) at() time.Time { return time.Unix(a.sec, int64(a.nsec)).UTC() }
 
 // addApplied appends an applied entry, doubling the slice's capacity up to MaxApplied.
-func (s *stream) keep(index uint64, line int, at time.Time, kind int32) {
+func (s *stream) addApplied(index uint64, line int, at time.Time, kind int32) {
 	if n := len(s.applied); n == cap(s.applied) && n < MostApplied {
 		s.applied = slices.Grow(s.applied, max(16, min(n, MostApplied-n)))
 	}
-	s.applied = append(s.applied, apply{index, line, at.Unix(), int32(at.Nanosecond()), kind})
+	s.applied = append(s.applied, appliedEntry{index, line, at.Unix(), int32(at.Nanosecond()), kind})
 }
 
 // foldState tracks a series of repeated matches: how many were kept in the current foldSpan, and the last of them.
-type fold struct {
-	since time.Time
-	kept  int
-	life  int
-	last  *event.Match
+type foldState struct {
+	since    time.Time
+	kept     int
+	startups int
+	last     *event.Match
 }
 
 const (
-	foldSpan    = time.Minute
-	foldKeep    = 12              // repeats kept per foldSpan; further ones only increment the last one's count
-	mostKept    = 10_000          // matches per stream after which folding becomes more aggressive
-	allKept     = 100_000         // matches in all streams after which each stream is held to minStreamQuota
-	ownKept     = 1_000           // matches that a stream may keep regardless of totalKeptLimit
-	rareKept    = 500             // a signature with fewer kept matches in a stream is rare
-	reserveKept = 50_000          // matches per stream after which even rare signatures and new episodes are folded
-	foldPause   = 2 * time.Minute // the shortest pause that separates episodes
-	mostRuns    = 4_000           // fold states per stream
+	foldSpan           = time.Minute
+	foldKeep           = 12              // repeats kept per foldSpan; further ones only increment the last one's count
+	streamKeptLimit    = 10_000          // matches per stream after which folding becomes more aggressive
+	totalKeptLimit     = 100_000         // matches in all streams after which each stream is held to minStreamQuota
+	minStreamQuota     = 1_000           // matches that a stream may keep regardless of totalKeptLimit
+	rareSignatureLimit = 500             // a signature with fewer kept matches in a stream is rare
+	streamReserveLimit = 50_000          // matches per stream after which even rare signatures and new episodes are folded
+	foldPause          = 2 * time.Minute // the shortest pause that separates episodes
+	maxFoldStates      = 4_000           // fold states per stream
 )
 
 // MaxApplied is the number of applied Raft entries kept per source. Later entries are dropped.
@@ -126,7 +126,7 @@ const MostApplied = 20_000
 // NewBuilder returns an empty Builder.
 func NewBuilder() *Builder {
 	return &Builder{
-		streams: map[streamKey]*stream{}, kinds: map[string]int32{"": 0}, names: []string{""},
+		streams: map[streamKey]*stream{}, commandIDs: map[string]int32{"": 0}, commandNames: []string{""},
 		applied: &appliedCounts{bySource: map[string]int{}}, keeper: &event.Keeper{},
 	}
 }
@@ -147,26 +147,26 @@ func (b *Builder) Add(m *event.Match) {
 		s.last = m.Time
 	}
 	if m.Effect == effect.Applied {
-		b.count(m.Source, 1)
-		s.keep(number(m.Capture("index")), m.Line, m.Time, b.intern(m.Capture("type")))
+		b.addAppliedCount(m.Source, 1)
+		s.addApplied(parseUint(m.Capture("index")), m.Line, m.Time, b.internCommand(m.Capture("type")))
 		if m.Silence == 0 {
 			return
 		}
 	}
 	if m.Effect == effect.ApplyFailed && len(s.failed) < MostApplied {
-		s.failed[number(m.Capture("index"))] = true
+		s.failed[parseUint(m.Capture("index"))] = true
 	}
 	kept := b.pressure(s, m.Signature)
-	f := b.fold(s, m, kept > mostKept)
-	if f.life != s.life && !starts(m.Effect) && !s.counted && kept <= mostKept {
+	f := b.foldStateFor(s, m, kept > streamKeptLimit)
+	if f.startups != s.startups && !isStartup(m.Effect) && !s.startupFolded && kept <= streamKeptLimit {
 		f.since, f.kept = m.Time, 0
 	}
-	f.life = s.life
+	f.startups = s.startups
 	keep, span := foldKeep, foldSpan
-	for over := kept; over > mostKept && keep > 1; over /= 2 {
+	for over := kept; over > streamKeptLimit && keep > 1; over /= 2 {
 		keep /= 2
 	}
-	if kept > 2*mostKept {
+	if kept > 2*streamKeptLimit {
 		span = math.MaxInt64 // from here on, repeats are only counted
 	}
 	// A line that follows a pause begins a new episode, which must not be folded into an earlier one.
@@ -174,15 +174,15 @@ func (b *Builder) Add(m *event.Match) {
 	if since := m.Time.Sub(f.since).Abs(); since > span || resumes {
 		f.since, f.kept = m.Time, 0
 	}
-	if f.last != nil && (f.kept >= keep || s.counted && !starts(m.Effect)) {
+	if f.last != nil && (f.kept >= keep || s.startupFolded && !isStartup(m.Effect)) {
 		f.last.Count++
 		f.last.Last = m.Time
-		s.counted = s.counted || starts(m.Effect)
+		s.startupFolded = s.startupFolded || isStartup(m.Effect)
 		return
 	}
-	if starts(m.Effect) {
-		s.life++
-		s.counted = false
+	if isStartup(m.Effect) {
+		s.startups++
+		s.startupFolded = false
 	}
 	m = b.keeper.Keep(m)
 	f.kept++
@@ -197,49 +197,49 @@ func (b *Builder) Add(m *event.Match) {
 func (b *Builder) pressure(s *stream, signature string) int {
 	kept := len(s.matches)
 	switch {
-	case b.kept > allKept && kept > ownKept:
-		return 2*mostKept + 1
-	case kept > mostKept && s.perSignature[signature] < rareKept && b.hasReserve(s):
-		return mostKept
+	case b.kept > totalKeptLimit && kept > minStreamQuota:
+		return 2*streamKeptLimit + 1
+	case kept > streamKeptLimit && s.perSignature[signature] < rareSignatureLimit && b.hasReserve(s):
+		return streamKeptLimit
 	}
 	return kept
 }
 
 // hasReserve reports whether s may keep matches beyond its usual share.
 func (b *Builder) hasReserve(s *stream) bool {
-	return len(s.matches) < reserveKept && b.kept <= allKept
+	return len(s.matches) < streamReserveLimit && b.kept <= totalKeptLimit
 }
 
 // foldStateFor returns the fold state for m's signature and, unless coarse is set, its captures. When a stream has too
 // many states, all of them are discarded.
-func (b *Builder) fold(s *stream, m *event.Match, coarse bool) *fold {
-	key := append(b.key[:0], m.Signature...)
+func (b *Builder) foldStateFor(s *stream, m *event.Match, coarse bool) *foldState {
+	key := append(b.keyBuf[:0], m.Signature...)
 	if !coarse {
 		for _, c := range m.Captures {
-			if !volatile(c.Key) {
+			if !isVolatile(c.Key) {
 				key = append(append(append(append(key, 0), c.Key...), '='), c.Value...)
 			}
 		}
 	}
-	b.key = key
-	f := s.runs[string(key)]
+	b.keyBuf = key
+	f := s.folds[string(key)]
 	if f == nil {
-		if len(s.runs) >= mostRuns {
-			clear(s.runs)
+		if len(s.folds) >= maxFoldStates {
+			clear(s.folds)
 		}
-		f = &fold{}
-		s.runs[string(key)] = f
+		f = &foldState{}
+		s.folds[string(key)] = f
 	}
 	return f
 }
 
 // isStartup reports whether an effect belongs to one of the first lines that a process logs.
-func starts(what effect.Effect) bool {
+func isStartup(what effect.Effect) bool {
 	return what == effect.Starting || what == effect.Started || what == effect.StartFailed || what == effect.RouterStarting
 }
 
 // isVolatile reports whether a capture changes with every repeat and must therefore be ignored when folding.
-func volatile(capture string) bool {
+func isVolatile(capture string) bool {
 	switch capture {
 	case "index", "elapsed", "error", "previous", "next":
 		return true
@@ -262,7 +262,7 @@ func (b *Builder) stream(source, name string) *stream {
 	}
 	s := b.streams[k]
 	if s == nil {
-		s = &stream{key: k, runs: map[string]*fold{}, failed: map[uint64]bool{}, perSignature: map[string]int{}}
+		s = &stream{key: k, folds: map[string]*foldState{}, failed: map[uint64]bool{}, perSignature: map[string]int{}}
 		b.streams[k] = s
 		b.order = append(b.order, s)
 	}
@@ -270,7 +270,7 @@ func (b *Builder) stream(source, name string) *stream {
 	return s
 }
 
-func number(s string) uint64 {
+func parseUint(s string) uint64 {
 	var n uint64
 	for i := 0; i < len(s); i++ {
 		if s[i] < '0' || s[i] > '9' {
@@ -287,7 +287,7 @@ func (b *Builder) Span() (begin, end time.Time) {
 		if begin.IsZero() || !first.IsZero() && first.Before(begin) {
 			begin = first
 		}
-		end = later(end, last)
+		end = maxTime(end, last)
 	}
 	for _, s := range b.order {
 		widen(s.first, s.last)
@@ -300,14 +300,14 @@ func (b *Builder) Span() (begin, end time.Time) {
 
 // extendStreamsToSources marks supervisor streams, and widens the time range of each stream that is alone in its source
 // to that of the source. A log usually extends beyond its first and last matches.
-func (b *Builder) reach() {
-	around := map[string]bool{}
+func (b *Builder) extendStreamsToSources() {
+	supervisor := map[string]bool{}
 	for _, src := range b.sources {
-		around[src.Name] = src.Events == 0
+		supervisor[src.Name] = src.Events == 0
 	}
 	only := map[string]*stream{}
 	for _, s := range b.order {
-		s.around = around[s.key.source]
+		s.supervisor = supervisor[s.key.source]
 		if _, more := only[s.key.source]; more {
 			only[s.key.source] = nil
 			continue
@@ -319,11 +319,11 @@ func (b *Builder) reach() {
 		if s == nil || s.first.IsZero() {
 			continue
 		}
-		if first := later(src.First.Time, b.from); !src.First.IsZero() && first.Before(s.first) {
+		if first := maxTime(src.First.Time, b.from); !src.First.IsZero() && first.Before(s.first) {
 			s.first = first
 		}
 		if last := src.Last.Time; b.to.IsZero() || last.Before(b.to) {
-			s.last = later(s.last, last)
+			s.last = maxTime(s.last, last)
 		}
 	}
 }
@@ -351,24 +351,24 @@ func (b *Builder) Within(from, to time.Time) {
 }
 
 // internCommand returns the ID of a Raft command type. Types that differ only in their packages share an ID.
-func (b *Builder) intern(kind string) int32 {
-	if k, ok := b.kinds[kind]; ok || len(b.kinds) > 20_000 {
+func (b *Builder) internCommand(kind string) int32 {
+	if k, ok := b.commandIDs[kind]; ok || len(b.commandIDs) > 20_000 {
 		return k // 0, meaning unknown, if the table is full
 	}
-	bare := unpackaged(kind)
-	k, ok := b.kinds[bare]
+	bare := stripPackages(kind)
+	k, ok := b.commandIDs[bare]
 	if !ok {
-		k = int32(len(b.names))
-		b.names = append(b.names, bare)
-		b.kinds[bare] = k
+		k = int32(len(b.commandNames))
+		b.commandNames = append(b.commandNames, bare)
+		b.commandIDs[bare] = k
 	}
-	b.kinds[strings.Clone(kind)] = k
+	b.commandIDs[strings.Clone(kind)] = k
 	return k
 }
 
 // stripPackages removes package qualifiers from a Go type name, because packages move between OpenZiti versions. For
 // example, "*command.Update[*host/module/v2/model.Controller]" becomes "Update[Controller]".
-func unpackaged(kind string) string {
+func stripPackages(kind string) string {
 	var b strings.Builder
 	from := 0
 	for i := 0; i < len(kind); i++ {

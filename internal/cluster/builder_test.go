@@ -9,7 +9,7 @@ import (
 	"zlog/internal/event/effect"
 )
 
-func TestACommandIsTheSameFromAnyPackage(t *testing.T) {
+func TestStripPackages(t *testing.T) {
 	for kind, want := range map[string]string{
 		"*command.UpdateEntityCommand[*example.com/ziti/controller/model.Controller]":    "UpdateEntityCommand[Controller]",
 		"*command.UpdateEntityCommand[*example.com/ziti/v2/controller/model.Controller]": "UpdateEntityCommand[Controller]",
@@ -18,7 +18,7 @@ func TestACommandIsTheSameFromAnyPackage(t *testing.T) {
 		"plain":                        "plain",
 		"":                             "",
 	} {
-		if got := unpackaged(kind); got != want {
+		if got := stripPackages(kind); got != want {
 			t.Errorf("unpackaged(%q) = %q, want %q", kind, got, want)
 		}
 	}
@@ -26,7 +26,7 @@ func TestACommandIsTheSameFromAnyPackage(t *testing.T) {
 
 // Only the first few identical startups in a minute are kept. Lines from the later processes must be folded too, or
 // they would be attributed to the previous process in the log.
-func TestALineOfAStartThatOnlyCountsIsNoOthers(t *testing.T) {
+func TestBuilder_FoldedStartupKeepsAttribution(t *testing.T) {
 	b := NewBuilder()
 	at, line := time.Date(2026, 11, 22, 19, 45, 0, 0, time.UTC), 0
 	add := func(signature, what, id string) {
@@ -52,7 +52,7 @@ func TestALineOfAStartThatOnlyCountsIsNoOthers(t *testing.T) {
 	for _, m := range s.Matches {
 		switch {
 		case m.Signature == "founded" && m.Node != "ctrl1", m.Signature == "joined" && m.Node != "ctrl2":
-			t.Errorf("line %d, %s, is told of %q", m.Line, m.Signature, m.Node)
+			t.Errorf("line %d (%s) is attributed to %q", m.Line, m.Signature, m.Node)
 		case m.Signature == "founded":
 			founded += m.Count
 		}

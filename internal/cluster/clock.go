@@ -10,7 +10,7 @@ import (
 // alignClocks estimates each node's clock offset from events that two nodes logged at the same moment: both ends of a
 // mesh connection, a vote request and its rejection, and Raft entries applied at the same index. The common clock is
 // the one that most nodes agree on or, failing that, the clock of the node with the most paired events.
-func align(ns []*Node) {
+func alignClocks(ns []*Node) {
 	if len(ns) < 2 {
 		return
 	}
@@ -19,18 +19,18 @@ func align(ns []*Node) {
 		delta time.Duration // the target node's clock minus the source node's
 		votes int
 	}
-	witnesses(ns)
+	selectWitnesses(ns)
 	links, rank := make([][]link, len(ns)), make(map[*Node]int, len(ns))
 	for i, n := range ns {
 		rank[n] = i
 	}
 	for i, n := range ns {
-		for _, o := range n.beside {
+		for _, o := range n.witnesses {
 			j := rank[o]
 			if j <= i {
 				continue
 			}
-			if d, votes := offset(n, o); votes > 0 {
+			if d, votes := estimateOffset(n, o); votes > 0 {
 				links[i] = append(links[i], link{j, d, votes})
 				links[j] = append(links[j], link{i, -d, votes})
 				n.Pairs += votes
@@ -59,18 +59,18 @@ func align(ns []*Node) {
 				}
 			}
 		}
-		outvote(met)
+		rebaseOnMajorityClock(met)
 		for _, n := range met {
 			if n.Offset > -time.Second && n.Offset < time.Second {
 				n.Offset = 0
 			}
 		}
 	}
-	lend(ns)
+	inheritOffsetsByID(ns)
 }
 
 // rebaseOnMajorityClock shifts all offsets so that the clock shared by the most nodes has offset zero.
-func outvote(ns []*Node) {
+func rebaseOnMajorityClock(ns []*Node) {
 	all := make([]time.Duration, len(ns))
 	for i, n := range ns {
 		all[i] = n.Offset
@@ -91,7 +91,7 @@ func outvote(ns []*Node) {
 
 // inheritOffsetsByID assigns each node without paired events the offset of another node with the same ID. Two processes
 // with one ID usually run on the same host.
-func lend(ns []*Node) {
+func inheritOffsetsByID(ns []*Node) {
 	by := map[string]*Node{}
 	for _, o := range ns {
 		if o.Pairs > 0 && o.ID != "" && by[o.ID] == nil {
@@ -106,35 +106,35 @@ func lend(ns []*Node) {
 }
 
 // minPairs is the number of paired events that must agree before a clock is corrected.
-const leastPairs = 3
+const minPairs = 3
 
 // eventPair is an event that two nodes logged: its time on the first node's clock, and how far ahead the second node's
 // timestamp is.
-type pair struct {
+type eventPair struct {
 	at   time.Time
 	diff time.Duration
 }
 
 // estimateOffset returns b's clock minus a's, and the number of paired events that agree with it within a second. The
 // number is 0 if there is too little evidence.
-func offset(a, b *Node) (time.Duration, int) {
-	var pairs, met []pair
+func estimateOffset(a, b *Node) (time.Duration, int) {
+	var pairs, connections []eventPair
 	for _, kind := range []effect.Effect{effect.PeerConnected, effect.PeerDisconnected} {
-		for _, t := range meetings(a, b, kind) {
-			for _, u := range meetings(b, a, kind) {
-				met = append(met, pair{t, u.Sub(t)})
+		for _, t := range connectionTimes(a, b, kind) {
+			for _, u := range connectionTimes(b, a, kind) {
+				connections = append(connections, eventPair{t, u.Sub(t)})
 			}
 		}
 	}
-	pairs = append(append(pairs, met...), ballots(a, b)...)
-	pairs = append(pairs, applies(a, b)...)
+	pairs = append(append(pairs, connections...), votePairs(a, b)...)
+	pairs = append(pairs, appliedPairs(a, b)...)
 	if len(pairs) == 0 {
 		return 0, 0
 	}
-	slices.SortFunc(pairs, func(a, b pair) int { return cmp.Compare(a.diff, b.diff) })
+	slices.SortFunc(pairs, func(a, b eventPair) int { return cmp.Compare(a.diff, b.diff) })
 	best, zero := 0, 0
 	var delta time.Duration
-	w := window{map[int64]int{}, map[int64]int{}}
+	w := pairWindow{map[int64]int{}, map[int64]int{}}
 	for i, j := 0, 0; i < len(pairs); i++ {
 		for ; j < len(pairs) && pairs[j].diff-pairs[i].diff <= time.Second; j++ {
 			w.add(pairs[j], 1)
@@ -148,41 +148,41 @@ func offset(a, b *Node) (time.Duration, int) {
 		}
 		w.add(pairs[i], -1)
 	}
-	if zero*2 >= best || around(met, 0) > around(met, delta) { // prefer no correction
+	if zero*2 >= best || countPairsNear(connections, 0) > countPairsNear(connections, delta) { // prefer no correction
 		return 0, zero
 	}
-	if best < leastPairs || around(met, delta) == 0 && caughtUp(pairs, delta) {
+	if best < minPairs || countPairsNear(connections, delta) == 0 && looksLikeCatchUp(pairs, delta) {
 		return 0, 0
 	}
 	return delta, best
 }
 
 // maxCatchUp is the longest that a new or returning member takes to replay the entries that it missed.
-const burst = 5 * time.Second
+const maxCatchUp = 5 * time.Second
 
 // looksLikeCatchUp reports whether the pairs within a second of offset all fall in one short burst. Entries that were
 // written in a burst and replayed in a burst differ by a constant even if the clocks agree.
 //
 //	a  e3 e4 e5 e6
 //	b  · · · · · · · · · joined  e3 e4 e5 e6 e7
-func caughtUp(pairs []pair, offset time.Duration) bool {
+func looksLikeCatchUp(pairs []eventPair, offset time.Duration) bool {
 	var first, last time.Time
 	for _, p := range pairs {
 		if (p.diff - offset).Abs() <= time.Second {
 			if first.IsZero() || p.at.Before(first) {
 				first = p.at
 			}
-			last = later(last, p.at)
+			last = maxTime(last, p.at)
 		}
 	}
-	return last.Sub(first) < burst
+	return last.Sub(first) < maxCatchUp
 }
 
 // countPairsNear counts the pairs within a second of offset. It is used for connection events, which both ends log at
 // once, whereas Raft entries may be applied much later.
-func around(met []pair, offset time.Duration) int {
+func countPairsNear(pairs []eventPair, offset time.Duration) int {
 	count := 0
-	for _, p := range met {
+	for _, p := range pairs {
 		if (p.diff - offset).Abs() <= time.Second {
 			count++
 		}
@@ -191,42 +191,42 @@ func around(met []pair, offset time.Duration) int {
 }
 
 // pairWindow counts event pairs per time bucket on each of the two clocks.
-type window struct{ a, b map[int64]int }
+type pairWindow struct{ a, b map[int64]int }
 
 // bucketMillis is the width of a pairWindow bucket. Individual writes are further apart than this; replayed entries are
 // not.
-const quarter = 250
+const bucketMillis = 250
 
 // add adds p to the window n times, or removes it if n is negative.
-func (w window) add(p pair, n int) {
-	count(w.a, p.at.UnixMilli()/quarter, n)
-	count(w.b, p.at.Add(p.diff).UnixMilli()/quarter, n)
+func (w pairWindow) add(p eventPair, n int) {
+	addToBucket(w.a, p.at.UnixMilli()/bucketMillis, n)
+	addToBucket(w.b, p.at.Add(p.diff).UnixMilli()/bucketMillis, n)
 }
 
-func count(m map[int64]int, moment int64, n int) {
+func addToBucket(m map[int64]int, moment int64, n int) {
 	if m[moment] += n; m[moment] == 0 {
 		delete(m, moment)
 	}
 }
 
 // votes returns the number of distinct buckets in use, so that a burst of replayed entries counts only once.
-func (w window) votes() int { return min(len(w.a), len(w.b)) }
+func (w pairWindow) votes() int { return min(len(w.a), len(w.b)) }
 
 // appliedPairs pairs the Raft entries that both nodes applied at the same index. It samples a few hundred entries
 // across the log.
-func applies(a, b *Node) []pair {
-	few := func(st *stream, yield func(apply)) {
+func appliedPairs(a, b *Node) []eventPair {
+	sample := func(st *stream, yield func(appliedEntry)) {
 		for i := 0; i < len(st.applied); i += 1 + len(st.applied)/400 {
 			yield(st.applied[i])
 		}
 	}
-	most := 0
+	size := 0
 	for _, st := range b.streams {
-		most += min(len(st.applied), 400)
+		size += min(len(st.applied), 400)
 	}
-	theirs := make(map[uint64]*apply, most)
+	theirs := make(map[uint64]*appliedEntry, size)
 	for _, st := range b.streams {
-		few(st, func(e apply) { theirs[e.index] = nil })
+		sample(st, func(e appliedEntry) { theirs[e.index] = nil })
 	}
 	for _, st := range a.streams {
 		for i := range st.applied {
@@ -235,11 +235,11 @@ func applies(a, b *Node) []pair {
 			}
 		}
 	}
-	var out []pair
+	var out []eventPair
 	for _, st := range b.streams {
-		few(st, func(e apply) {
+		sample(st, func(e appliedEntry) {
 			if o := theirs[e.index]; o != nil && o.kind == e.kind {
-				out = append(out, pair{o.at(), e.at().Sub(o.at())})
+				out = append(out, eventPair{o.at(), e.at().Sub(o.at())})
 			}
 		})
 	}
@@ -247,32 +247,32 @@ func applies(a, b *Node) []pair {
 }
 
 // maxVoteDelay is the longest time between a vote request and its rejection, including clock drift.
-const ballotFit = 200 * time.Millisecond
+const maxVoteDelay = 200 * time.Millisecond
 
 // votePairs pairs one node's vote requests with the other's rejections. Candidates retry every second or two, so some
 // request is near a rejection at any offset. The pairs therefore count only if they match closely, and no other offset
 // matches more than half as many.
-func ballots(a, b *Node) []pair {
-	var all []pair
+func votePairs(a, b *Node) []eventPair {
+	var all []eventPair
 	for _, way := range [][2]effect.Effect{{effect.BecameCandidate, effect.VoteRefused}, {effect.VoteRefused, effect.BecameCandidate}} {
-		for _, t := range votes(a, b, way[0]) {
-			for _, u := range votes(b, a, way[1]) {
-				all = append(all, pair{t, u.Sub(t)})
+		for _, t := range voteTimes(a, b, way[0]) {
+			for _, u := range voteTimes(b, a, way[1]) {
+				all = append(all, eventPair{t, u.Sub(t)})
 			}
 		}
 	}
-	slices.SortFunc(all, func(a, b pair) int { return cmp.Compare(a.diff, b.diff) })
-	fit := func(not pair) (best []pair) {
+	slices.SortFunc(all, func(a, b eventPair) int { return cmp.Compare(a.diff, b.diff) })
+	fit := func(not eventPair) (best []eventPair) {
 		for i, j := 0, 0; i < len(all); i++ {
-			for ; j < len(all) && all[j].diff-all[i].diff <= ballotFit; j++ {
+			for ; j < len(all) && all[j].diff-all[i].diff <= maxVoteDelay; j++ {
 			}
-			if near := all[i].diff < not.diff+2*ballotFit && all[i].diff > not.diff-2*ballotFit; j-i > len(best) && (not.at.IsZero() || !near) {
+			if near := all[i].diff < not.diff+2*maxVoteDelay && all[i].diff > not.diff-2*maxVoteDelay; j-i > len(best) && (not.at.IsZero() || !near) {
 				best = all[i:j]
 			}
 		}
 		return best
 	}
-	best := fit(pair{})
+	best := fit(eventPair{})
 	if len(best) == 0 || 2*len(fit(best[len(best)/2])) > len(best) {
 		return nil
 	}
@@ -280,11 +280,11 @@ func ballots(a, b *Node) []pair {
 }
 
 // voteTimes returns the times at which a requested votes or rejected b's request, depending on the effect.
-func votes(a, b *Node, what effect.Effect) []time.Time {
+func voteTimes(a, b *Node, what effect.Effect) []time.Time {
 	var out []time.Time
 	for _, st := range a.streams {
 		for _, m := range st.matches {
-			if m.Effect == what && len(out) < 60 && (what != effect.VoteRefused || b.ID != "" && calls(a, m.Capture("address")) == b.ID) {
+			if m.Effect == what && len(out) < 60 && (what != effect.VoteRefused || b.ID != "" && peerIDAt(a, m.Capture("address")) == b.ID) {
 				out = append(out, m.Time)
 			}
 		}
@@ -293,7 +293,7 @@ func votes(a, b *Node, what effect.Effect) []time.Time {
 }
 
 // peerIDAt returns the ID of the peer that n connected to at address, or "".
-func calls(n *Node, address string) string {
+func peerIDAt(n *Node, address string) string {
 	for _, st := range n.streams {
 		for _, m := range st.matches {
 			if m.Effect == effect.PeerConnected && address != "" && m.Capture("address") == address {
@@ -305,7 +305,7 @@ func calls(n *Node, address string) string {
 }
 
 // connectionTimes returns the times at which a logged the given effect for its connection to b.
-func meetings(a, b *Node, what effect.Effect) []time.Time {
+func connectionTimes(a, b *Node, what effect.Effect) []time.Time {
 	var out []time.Time
 	for _, st := range a.streams {
 		for _, m := range st.matches {

@@ -12,47 +12,47 @@ import (
 
 // minClockJump is the smallest clock change that is reported. After a stall, lines can be out of order by half a
 // second.
-const leastBack = 5 * time.Second
+const minClockJump = 5 * time.Second
 
 // maxStartupMatches is the number of matches within which a new process logs its startup.
-const startLines = 8
+const maxStartupMatches = 8
 
 // backwardJumpLimits reports logs whose timestamps go backward without a restart. Either the clock was set back or two
 // logs were concatenated, and neither the order of events nor the length of a silence is reliable there.
 //
 //	19:02:11  19:02:40  19:01:12  19:01:30     no restart in between
-func (s *Story) setBack() []diagnosis.Unassessed {
+func (s *Story) backwardJumpLimits() []diagnosis.Unassessed {
 	var out []diagnosis.Unassessed
 	for _, n := range s.Nodes {
-		if was, is := n.goesBack(); is != nil {
+		if was, is := n.findBackwardJump(); is != nil {
 			reason := fmt.Sprintf("timestamps in the log from %s go back from %s to %s at line %d without a restart, "+
 				"so the order of nearby events is uncertain. The clock may have been set back, or two logs may have "+
 				"been concatenated", n.Name, timeOfDay(was.Last), timeOfDay(is.Time), is.Line)
-			out = append(out, diagnosis.Unassessed{ID: limitBack, Reason: reason, Need: clockHistoryRequest(n)})
+			out = append(out, diagnosis.Unassessed{ID: limitBackwardJump, Reason: reason, Need: clockHistoryRequest(n)})
 		}
 	}
 	return out
 }
 
 // findBackwardJump returns the matches before and after the node's first backward jump in time, or nil.
-func (n *Node) goesBack() (was, is *event.Match) {
+func (n *Node) findBackwardJump() (was, is *event.Match) {
 	for _, st := range n.streams {
-		if is := st.goesBack(0, math.MaxInt); is != nil {
-			return st.before(is.Line), is
+		if is := st.findBackwardJump(0, math.MaxInt); is != nil {
+			return st.matchBeforeLine(is.Line), is
 		}
 	}
 	return nil, nil
 }
 
 // findBackwardJump returns the match after the first backward jump in time between two line numbers, or nil.
-func (st *stream) goesBack(from, to int) *event.Match {
+func (st *stream) findBackwardJump(from, to int) *event.Match {
 	for i := 1; i < len(st.matches); i++ {
 		a, b := st.matches[i-1], st.matches[i]
-		if a.Time.IsZero() || b.Time.IsZero() || a.Time.Sub(b.Time) < leastBack || b.Line <= from || a.Line >= to {
+		if a.Time.IsZero() || b.Time.IsZero() || a.Time.Sub(b.Time) < minClockJump || b.Line <= from || a.Line >= to {
 			continue
 		}
 		starts := false
-		for _, m := range st.matches[i:min(len(st.matches), i+startLines)] {
+		for _, m := range st.matches[i:min(len(st.matches), i+maxStartupMatches)] {
 			starts = starts || m.Effect == effect.Starting || m.Effect == effect.Started || m.Effect == effect.StartFailed
 		}
 		if !starts {

@@ -41,9 +41,9 @@ func (s *Story) isRemoved(member string) bool {
 	if n := s.node(member); n != nil && n.ID != "" {
 		member = n.ID
 	}
-	for _, m := range slices.Backward(s.telling) {
+	for _, m := range slices.Backward(s.significant) {
 		if m.Effect == effect.MembersChanged && m.Capture("member") == member {
-			return removes(m)
+			return isRemoval(m)
 		}
 	}
 	return false

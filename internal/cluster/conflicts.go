@@ -9,9 +9,9 @@ import (
 )
 
 // addHistoryConflictFacts adds the fact history-conflict: two nodes applied different commands at the same Raft index.
-func (s *Story) conflicts() {
+func (s *Story) addHistoryConflictFacts() {
 	type first struct {
-		a apply
+		a appliedEntry
 		n *Node
 		s *stream
 	}
@@ -19,7 +19,7 @@ func (s *Story) conflicts() {
 		return
 	}
 	seen := map[uint64]first{}
-	told := map[string]bool{}
+	reported := map[string]bool{}
 	for _, n := range s.Nodes {
 		for _, st := range n.streams {
 			for _, a := range st.applied {
@@ -28,19 +28,19 @@ func (s *Story) conflicts() {
 					seen[a.index] = first{a, n, st}
 					continue
 				}
-				if o.n == n || o.a.kind == a.kind || a.kind == 0 || told[o.n.Name+"\x00"+n.Name] || s.strangers(o.n, n) || !s.hadToDo(o.n, n) {
+				if o.n == n || o.a.kind == a.kind || a.kind == 0 || reported[o.n.Name+"\x00"+n.Name] || s.inDifferentClusters(o.n, n) || !s.haveInteracted(o.n, n) {
 					continue
 				}
-				told[o.n.Name+"\x00"+n.Name] = true
+				reported[o.n.Name+"\x00"+n.Name] = true
 				here, there := first{a, n, st}, o // attribute the fact to the node that applied its entry last
 				if o.a.at().Add(-o.n.Offset).After(a.at().Add(-n.Offset)) {
 					here, there = there, here
 				}
-				line := func(n *Node, st *stream, a apply) *event.Match {
+				line := func(n *Node, st *stream, a appliedEntry) *event.Match {
 					return &event.Match{Signature: "applied-entry", Node: n.Name, Source: st.key.source, Stream: st.key.name, Line: a.line, Time: a.at(),
-						At: a.at().Add(-n.Offset), Last: a.at(), LastAt: a.at().Add(-n.Offset), Count: 1, Text: "index " + itoa(int(a.index)) + ": " + s.kinds[a.kind]}
+						At: a.at().Add(-n.Offset), Last: a.at(), LastAt: a.at().Add(-n.Offset), Count: 1, Text: "index " + itoa(int(a.index)) + ": " + s.commandNames[a.kind]}
 				}
-				s.fact("history-conflict", here.n.Name, here.a.at().Add(-here.n.Offset),
+				s.addFact("history-conflict", here.n.Name, here.a.at().Add(-here.n.Offset),
 					[]event.Field{{Key: "index", Value: itoa(int(a.index))}, {Key: "other", Value: there.n.Name}}, line(here.n, here.s, here.a), line(there.n, there.s, there.a))
 			}
 		}
@@ -49,13 +49,13 @@ func (s *Story) conflicts() {
 
 // inDifferentClusters reports whether two nodes are known to be in separate clusters: each has a cluster ID or appears
 // in a Raft configuration, and no configuration contains both.
-func (s *Story) strangers(a, b *Node) bool {
-	if (a.ClusterID != "" || len(a.seats) > 0) && (b.ClusterID != "" || len(b.seats) > 0) {
-		for i, k := 0, 0; i < len(a.seats) && k < len(b.seats); {
+func (s *Story) inDifferentClusters(a, b *Node) bool {
+	if (a.ClusterID != "" || len(a.configIDs) > 0) && (b.ClusterID != "" || len(b.configIDs) > 0) {
+		for i, k := 0, 0; i < len(a.configIDs) && k < len(b.configIDs); {
 			switch {
-			case a.seats[i] == b.seats[k]:
+			case a.configIDs[i] == b.configIDs[k]:
 				return false
-			case a.seats[i] < b.seats[k]:
+			case a.configIDs[i] < b.configIDs[k]:
 				i++
 			default:
 				k++
@@ -68,36 +68,36 @@ func (s *Story) strangers(a, b *Node) bool {
 
 // indexMemberships sets each node's configIDs to the configurations that it logged or appears in. A configuration that
 // one node logs repeatedly has a single ID.
-func (s *Story) sit() {
+func (s *Story) indexMemberships() {
 	type list struct{ node, servers string }
 	known := map[list]bool{}
-	for _, m := range s.members {
+	for _, m := range s.memberships {
 		l := list{m.node, m.match.Capture("servers") + m.match.Capture("list")}
 		if known[l] {
 			continue
 		}
 		known[l] = true
 		number := m.match.Seq
-		sits := func(n *Node) {
-			if n != nil && (len(n.seats) == 0 || n.seats[len(n.seats)-1] != number) {
-				n.seats = append(n.seats, number)
+		addTo := func(n *Node) {
+			if n != nil && (len(n.configIDs) == 0 || n.configIDs[len(n.configIDs)-1] != number) {
+				n.configIDs = append(n.configIDs, number)
 			}
 		}
-		sits(s.node(m.node))
+		addTo(s.node(m.node))
 		for _, sv := range m.servers {
-			for _, n := range s.by.all[sv.id] {
-				sits(n)
+			for _, n := range s.index.allByID[sv.id] {
+				addTo(n)
 			}
 		}
 	}
 	for _, n := range s.Nodes {
-		slices.Sort(n.seats)
+		slices.Sort(n.configIDs)
 	}
 }
 
 // haveInteracted reports whether two nodes share a cluster ID, or one logged the other as a peer, member or leader.
 // Otherwise they may belong to unrelated clusters, whose entries are expected to differ.
-func (s *Story) hadToDo(a, b *Node) bool {
+func (s *Story) haveInteracted(a, b *Node) bool {
 	if a.ClusterID != "" && a.ClusterID == b.ClusterID {
 		return true
 	}
@@ -111,7 +111,7 @@ func (s *Story) hadToDo(a, b *Node) bool {
 			if v := m.Capture("address"); v != "" && v == o.Address {
 				return true
 			}
-			for _, sv := range servers(m.Capture("servers")) {
+			for _, sv := range parseServers(m.Capture("servers")) {
 				if sv.id == o.ID || sv.address != "" && sv.address == o.Address {
 					return true
 				}
@@ -124,37 +124,37 @@ func (s *Story) hadToDo(a, b *Node) bool {
 
 // applyResultDelay is how long a log must continue after its last entry to show that the entry did not fail. Entries
 // are applied in sequence, within milliseconds.
-const outcome = time.Second
+const applyResultDelay = time.Second
 
 // addApplyDisagreementFacts adds the fact apply-disagreement: an entry failed on one node and succeeded on another. An
 // entry is logged before its result is known, so success requires that the log continues.
-func (s *Story) disagreements() {
+func (s *Story) addApplyDisagreementFacts() {
 	type failure struct {
 		node *Node
 		m    *event.Match
 	}
 	failed := map[uint64][]failure{}
-	for _, m := range s.telling {
-		if i := number(m.Capture("index")); m.Effect == effect.ApplyFailed && i > 0 {
+	for _, m := range s.significant {
+		if i := parseUint(m.Capture("index")); m.Effect == effect.ApplyFailed && i > 0 {
 			failed[i] = append(failed[i], failure{s.node(m.Node), m})
 		}
 	}
-	told := map[string]bool{}
+	reported := map[string]bool{}
 	for _, n := range s.Nodes {
 		for _, st := range n.streams {
 			for k, a := range st.applied {
 				fs := failed[a.index]
-				if len(fs) == 0 || told[n.Name] {
+				if len(fs) == 0 || reported[n.Name] {
 					continue
 				}
-				if k == len(st.applied)-1 && n.Last.Sub(a.at().Add(-n.Offset)) < outcome {
+				if k == len(st.applied)-1 && n.Last.Sub(a.at().Add(-n.Offset)) < applyResultDelay {
 					continue
 				}
-				if n.failedAt(a.index) || n.holed(n.First, n.Last) {
+				if n.failedAt(a.index) || n.hasHole(n.First, n.Last) {
 					continue // it failed here too, or the error may be in a gap
 				}
-				told[n.Name] = true
-				s.fact("apply-disagreement", fs[0].node.Name, later(fs[0].m.At, a.at().Add(-n.Offset)), []event.Field{{Key: "index", Value: itoa(int(a.index))},
+				reported[n.Name] = true
+				s.addFact("apply-disagreement", fs[0].node.Name, maxTime(fs[0].m.At, a.at().Add(-n.Offset)), []event.Field{{Key: "index", Value: itoa(int(a.index))},
 					{Key: "other", Value: n.Name}, {Key: "error", Value: fs[0].m.Capture("error")}}, fs[0].m)
 			}
 		}

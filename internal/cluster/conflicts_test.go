@@ -2,38 +2,38 @@ package cluster
 
 import "testing"
 
-func TestHistoriesOfNodesThatNeverMetDoNotConflict(t *testing.T) {
+func TestHistoryConflict_RequiresInteraction(t *testing.T) {
 	lines := []string{"ctrl1 0 started id=ctrl1", "ctrl1 5 applied index=3 type=create", "ctrl2 0 started id=ctrl2", "ctrl2 5 applied index=3 type=update"}
 	for _, x := range []struct{ name, line, want string }{
-		{"nothing is known of the two", "ctrl1 6 waiting", ""},
+		{"no interaction", "ctrl1 6 waiting", ""},
 		{"they were connected", "ctrl1 6 peer-connected peer=ctrl2", "ctrl2"},
 		{"one added the other", "ctrl1 6 members-changed command=0 member=ctrl2 servers=[{Suffrage:Voter~ID:ctrl2~Address:tls:10.0.0.2:6262}]", "ctrl2"},
 	} {
-		if got := facts(story(append(append([]string{}, lines...), x.line)...), "history-conflict"); got != x.want {
+		if got := factNodes(buildHistory(append(append([]string{}, lines...), x.line)...), "history-conflict"); got != x.want {
 			t.Errorf("%s: conflict on %q, want %q", x.name, got, x.want)
 		}
 	}
 }
 
-func TestAnEntryIsAppliedWithoutAnErrorOnlyWhereTheLogGoesOn(t *testing.T) {
+func TestApplyDisagreement_RequiresLogToContinue(t *testing.T) {
 	lines := []string{"ctrl1 0 started id=ctrl1", "ctrl1 5 applied index=3 type=create", "ctrl1 5 apply-failed index=3 error=no", "ctrl1 9 applied index=5 type=create",
 		"ctrl2 0 started id=ctrl2", "ctrl2 4 applied index=2 type=create", "ctrl2 5 applied index=3 type=create"}
 	for _, x := range []struct {
 		name, want string
 		more       []string
 	}{
-		{"its last line tells the entry", "", nil},
+		{"log ends at the entry", "", nil},
 		{"it failed there, too", "", []string{"ctrl2 5 apply-failed index=3 error=no"}},
 		{"the next entry is there", "ctrl1", []string{"ctrl2 5 applied index=4 type=create"}},
-		{"the log goes on for a second", "ctrl1", []string{"ctrl2 6 peer-connected peer=ctrl1"}},
+		{"log continues for a second", "ctrl1", []string{"ctrl2 6 peer-connected peer=ctrl1"}},
 	} {
-		if got := facts(story(append(append([]string{}, lines...), x.more...)...), "apply-disagreement"); got != x.want {
+		if got := factNodes(buildHistory(append(append([]string{}, lines...), x.more...)...), "apply-disagreement"); got != x.want {
 			t.Errorf("%s: disagreement on %q, want %q", x.name, got, x.want)
 		}
 	}
 }
 
-func TestNodesOfOneNameAreToldApartByTheirFiles(t *testing.T) {
+func TestAssignNames_DisambiguatesByPath(t *testing.T) {
 	for _, x := range []struct {
 		id                   string
 		sources, names, want []string
@@ -55,7 +55,7 @@ func TestNodesOfOneNameAreToldApartByTheirFiles(t *testing.T) {
 			}
 			ns = append(ns, &Node{ID: x.id, streams: []*stream{{key: key}}})
 		}
-		name(ns)
+		assignNames(ns)
 		for i, n := range ns {
 			if n.Name != x.want[i] {
 				t.Errorf("%q: %s, want %s", x.sources[i], n.Name, x.want[i])

@@ -15,7 +15,7 @@ var connectionsStart = time.Date(2026, 4, 2, 8, 0, 0, 0, time.UTC)
 
 // routerHistory returns the history of one router's log. Each line is "SECOND start", "SECOND stop" or "SECOND KIND
 // STATE [REMOTE [INSTANCE]]". The log starts at second 0 and ends at second 100.
-func routerStory(lines ...string) *Story {
+func routerHistory(lines ...string) *Story {
 	b, c := NewBuilder(), &Connections{}
 	for i, line := range append(append([]string{"0 start"}, lines...), "100 end") {
 		f := append(strings.Fields(line), "", "", "")
@@ -63,7 +63,7 @@ func TestConnections_State(t *testing.T) {
 		{"ambiguous controller", "1 control-channel up c1; 2 control-channel up c2; 9 control-channel down", "running"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			s := routerStory(strings.FieldsFunc(test.log, func(r rune) bool { return r == ';' })...)
+			s := routerHistory(strings.FieldsFunc(test.log, func(r rune) bool { return r == ';' })...)
 			if got := describeState(s, 50); got != test.want {
 				t.Errorf("got %q, want %q", got, test.want)
 			}
@@ -72,7 +72,7 @@ func TestConnections_State(t *testing.T) {
 }
 
 func TestConnections_OutageIsOnLaneAndTimeline(t *testing.T) {
-	s := routerStory("1 link up b l1", "20 link down b l1", "30 link up b l2", "80 stop", "81 link down b l2")
+	s := routerHistory("1 link up b l1", "20 link down b l1", "30 link up b l2", "80 stop", "81 link down b l2")
 	links := s.Lanes().Lanes[0].Links
 	if len(links) != 1 || links[0].Peer != "b" || links[0].To.Sub(links[0].From.Time) != 10*time.Second {
 		t.Errorf("lane has %+v, want one outage of 10s", links)
@@ -91,7 +91,7 @@ func TestConnections_FlappingDoesNotEvictStableConnection(t *testing.T) {
 	for i := range 2 * maxConnectionEvents {
 		lines = append(lines, fmt.Sprint("2 link up flapping ", i), fmt.Sprint("2 link down flapping ", i))
 	}
-	s := routerStory(lines...)
+	s := routerHistory(lines...)
 	if got, want := describeState(s, 50), "running, link to flapping down, link to stable up"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
@@ -101,7 +101,7 @@ func TestConnections_FlappingDoesNotEvictStableConnection(t *testing.T) {
 }
 
 func TestState_StandaloneControllerHasNoRaftRole(t *testing.T) {
-	s := story("ctrl1 0 started id=ctrl1")
+	s := buildHistory("ctrl1 0 started id=ctrl1")
 	if st := s.At(s.End())[0]; st.Role != "running" || st.Raft || len(st.Links) > 0 {
 		t.Errorf("got %+v, want a running controller without Raft", st)
 	}

@@ -13,65 +13,65 @@ var Facts = []string{"restart", "killed", "restart-loop", "leader", "leader-chan
 	"member-replaced", "history-conflict", "blank-again", "rolled-back", "versions-differ", "clock-skew", "address-changed", "address-left", "start-stuck", "took-part", "apply-disagreement",
 	"removed-running", "link-up", "came-up", "never-met", "returned"}
 
-func (s *Story) facts() {
+func (s *Story) deriveFacts() {
 	for _, n := range s.Nodes {
-		s.restarts(n)
-		s.returns(n)
-		s.arrivals(n)
-		s.lost(n)
-		s.rolledBack(n)
-		s.frozen(n)
-		s.stuck(n)
-		s.tookPart(n)
-		s.elsewhere(n)
+		s.addRestartFacts(n)
+		s.addRouterReturnFacts(n)
+		s.addStartupFacts(n)
+		s.addDataLossFacts(n)
+		s.addRollbackFact(n)
+		s.addFrozenFacts(n)
+		s.addStuckStartFacts(n)
+		s.addParticipationFacts(n)
+		s.addAddressLeftFacts(n)
 	}
-	s.changes()
-	s.leaderless()
-	s.links()
-	s.twins()
-	s.removed()
-	s.conflicts()
-	s.disagreements()
-	s.versions()
-	s.clocks()
+	s.addLeadershipFacts()
+	s.addLeaderlessFacts()
+	s.addLinkFacts()
+	s.addSameIDFacts()
+	s.addRemovedRunningFacts()
+	s.addHistoryConflictFacts()
+	s.addApplyDisagreementFacts()
+	s.addVersionFacts()
+	s.addClockSkewFacts()
 }
 
 // addParticipationFacts adds the fact took-part: the node was active in a cluster at some point, even if little of its
 // log remains.
-func (s *Story) tookPart(n *Node) {
-	tell := func(how string, m *event.Match) {
+func (s *Story) addParticipationFacts(n *Node) {
+	report := func(how string, m *event.Match) {
 		at := n.First
 		if m != nil {
 			at = m.At
 		}
-		s.fact("took-part", n.Name, at, []event.Field{{Key: "how", Value: how}}, m)
+		s.addFact("took-part", n.Name, at, []event.Field{{Key: "how", Value: how}}, m)
 	}
-	for _, m := range n.telling {
+	for _, m := range n.significant {
 		switch m.Effect {
 		case effect.BecameLeader:
-			tell("led", m)
+			report("led", m)
 		case effect.BecameFollower, effect.LostLeader:
 			if m.Capture("leader") != "" {
-				tell("followed", m)
+				report("followed", m)
 			}
 		case effect.LogShort, effect.Replicating, effect.MemberAdded, effect.AppendRejected, effect.VoteRefused, effect.ContactMissed, effect.WriteFailed, effect.SnapshotReceived:
-			tell("replicated", m)
+			report("replicated", m)
 		}
 	}
 	for _, st := range n.streams {
-		if l := len(st.applied); l > ownEntries || l > 0 && st.applied[l-1].index > ownIndex {
-			tell("applied", nil)
+		if l := len(st.applied); l > maxBootstrapEntries || l > 0 && st.applied[l-1].index > maxBootstrapIndex {
+			report("applied", nil)
 			break
 		}
 	}
-	for _, m := range s.about(n) {
+	for _, m := range s.mentionsOf(n) {
 		switch {
 		// a leader replicates to it
-		case m.Effect == effect.Replicating && s.whose(m.Capture("peer"), m.Capture("address")) == n:
-			tell("replicated", m)
+		case m.Effect == effect.Replicating && s.findNode(m.Capture("peer"), m.Capture("address")) == n:
+			report("replicated", m)
 			return
 		case m.Effect == effect.BecameFollower && n.ID != "" && m.Capture("leader") == n.ID:
-			tell("led", m)
+			report("led", m)
 			return
 		}
 	}
@@ -79,11 +79,11 @@ func (s *Story) tookPart(n *Node) {
 
 // A node that bootstraps a cluster applies a few entries by itself. These are the limits on their number and index.
 const (
-	ownEntries = 2
-	ownIndex   = 10
+	maxBootstrapEntries = 2
+	maxBootstrapIndex   = 10
 )
 
-func startOf(n *Node) *event.Match {
+func firstStartup(n *Node) *event.Match {
 	for _, r := range n.Runs {
 		if r.Start != nil {
 			return r.Start
@@ -92,7 +92,7 @@ func startOf(n *Node) *event.Match {
 	return nil
 }
 
-func later(a, b time.Time) time.Time {
+func maxTime(a, b time.Time) time.Time {
 	if a.After(b) {
 		return a
 	}
@@ -101,11 +101,11 @@ func later(a, b time.Time) time.Time {
 
 // addClockSkewFacts adds the fact clock-skew: a node's clock jumped while it ran, or is off by more than two seconds. A
 // multiple of 15 minutes is a time zone and does not count.
-func (s *Story) clocks() {
+func (s *Story) addClockSkewFacts() {
 	for _, n := range s.Nodes {
-		if n.ahead != 0 {
-			s.fact("clock-skew", n.Name, n.First, []event.Field{{Key: "offset", Value: n.ahead.Round(100 * time.Millisecond).String()},
-				{Key: "pairs", Value: itoa(n.Pairs)}, {Key: "line", Value: itoa(n.jumped)}}, n.leapt)
+		if n.clockJump != 0 {
+			s.addFact("clock-skew", n.Name, n.First, []event.Field{{Key: "offset", Value: n.clockJump.Round(100 * time.Millisecond).String()},
+				{Key: "pairs", Value: itoa(n.Pairs)}, {Key: "line", Value: itoa(n.jumpLine)}}, n.beforeJump)
 			continue
 		}
 		off := n.Offset.Abs()
@@ -114,16 +114,16 @@ func (s *Story) clocks() {
 			rest = 15*time.Minute - rest
 		}
 		if off > 2*time.Second && rest > 2*time.Second {
-			s.fact("clock-skew", n.Name, n.First, []event.Field{{Key: "offset", Value: n.Offset.Round(100 * time.Millisecond).String()},
-				{Key: "pairs", Value: itoa(n.Pairs)}}, startOf(n))
+			s.addFact("clock-skew", n.Name, n.First, []event.Field{{Key: "offset", Value: n.Offset.Round(100 * time.Millisecond).String()},
+				{Key: "pairs", Value: itoa(n.Pairs)}}, firstStartup(n))
 		}
 	}
 }
 
 // finalState returns a node's state at the end of its log.
-func (s *Story) stateOf(n *Node) string {
+func (s *Story) finalState(n *Node) string {
 	state := "unknown"
-	for _, m := range n.telling {
+	for _, m := range n.significant {
 		switch m.Effect {
 		case effect.Started:
 			state = "running"

@@ -15,9 +15,9 @@ func (b *Builder) Fork(kept int, keeper *event.Keeper) *Builder {
 
 // Merge adds the matches of a fork as if they had been passed to b.Add. The fork must not be used afterwards.
 func (b *Builder) Merge(fork *Builder) {
-	kinds := make([]int32, len(fork.names))
-	for i, name := range fork.names {
-		kinds[i] = b.intern(name)
+	kinds := make([]int32, len(fork.commandNames))
+	for i, name := range fork.commandNames {
+		kinds[i] = b.internCommand(name)
 	}
 	for _, s := range fork.order {
 		for _, m := range s.matches {

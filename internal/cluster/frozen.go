@@ -10,12 +10,12 @@ import (
 
 // linkFailureLead is how long a leader may report lost contact before its follower times out, if only the link between
 // them failed. A stalled node is reported for longer.
-const unmissed = 5 * time.Second
+const linkFailureLead = 5 * time.Second
 
 // minStallNotice is how long peers must report a node as unresponsive before it resumes, for it to count as stalled. An
 // idle node logs a broken connection at the same moment as its peer. Nodes that stalled together report each other only
 // afterward.
-const leastMissed = 2 * time.Second
+const minStallNotice = 2 * time.Second
 
 // maxUnnoticed is the longest that a node can stall before a peer reports it.
 const maxUnnoticed = 20 * time.Second
@@ -25,7 +25,7 @@ const maxUnnoticed = 20 * time.Second
 //
 //	peers   ··✗ lost contact ✗✗✗✗✗·······
 //	node    ──┤       silence     ├─ "lost contact" ─ continues, no restart
-func (s *Story) frozen(n *Node) {
+func (s *Story) addFrozenFacts(n *Node) {
 	var first *event.Match // the first line after a silence; goroutines resume in arbitrary order
 	for _, m := range n.matches {
 		if m.Silence >= 6*time.Second {
@@ -42,37 +42,37 @@ func (s *Story) frozen(n *Node) {
 			continue
 		}
 		silence, from := first.Silence, first.At.Add(-first.Silence)
-		if n.holed(from, first.At) {
+		if n.hasHole(from, first.At) {
 			continue // the silence is a gap in the log
 		}
 		if m.Effect == effect.LostLeader && silence < 10*time.Second {
 			continue // an idle follower takes about this long to notice that its leader is down
 		}
-		missed := s.missed(n, from, m)
-		if missed == nil || m.Effect == effect.LostLeader && first.At.Sub(missed.At) < unmissed {
+		missed := s.firstLostContact(n, from, m)
+		if missed == nil || m.Effect == effect.LostLeader && first.At.Sub(missed.At) < linkFailureLead {
 			continue
 		}
 		soon := 15 * time.Second
-		if first.At.Sub(missed.At) < leastMissed {
-			if m.Effect == effect.ConnectionBroke || !s.node(missed.Node).wokeAt(missed.At) {
+		if first.At.Sub(missed.At) < minStallNotice {
+			if m.Effect == effect.ConnectionBroke || !s.node(missed.Node).resumedJustBefore(missed.At) {
 				continue
 			}
-			soon = awake
+			soon = jointStallRecovery
 		}
-		if !s.cutOff(n, from, m.At) && s.heardAgain(n, m, soon) {
+		if !s.dialsTimedOut(n, from, m.At) && s.reconnectedWithin(n, m, soon) {
 			// An idle node may have logged nothing for minutes before it stalled.
 			if missed.At.Sub(from) > maxUnnoticed {
-				from = missed.At.Add(-unmissed)
+				from = missed.At.Add(-linkFailureLead)
 			}
-			captures := []event.Field{{Key: "for", Value: spell(first.At.Sub(from))}}
-			lasts(s.fact("frozen", n.Name, from, captures, m, missed), first.At)
+			captures := []event.Field{{Key: "for", Value: formatDuration(first.At.Sub(from))}}
+			extendFact(s.addFact("frozen", n.Name, from, captures, m, missed), first.At)
 			first = nil
 		}
 	}
 }
 
 // resumedJustBefore reports whether the node ended a silence of its own within a second before at.
-func (n *Node) wokeAt(at time.Time) bool {
+func (n *Node) resumedJustBefore(at time.Time) bool {
 	for _, m := range n.matches {
 		if m.Silence >= 6*time.Second && !m.At.After(at) && at.Sub(m.At) <= time.Second {
 			return true
@@ -83,21 +83,21 @@ func (n *Node) wokeAt(at time.Time) bool {
 
 // jointStallRecovery is how soon nodes that stalled together reconnect. Idle nodes whose link fails also log it
 // simultaneously, but stay disconnected until the link is restored.
-const awake = 5 * time.Second
+const jointStallRecovery = 5 * time.Second
 
 // firstLostContact returns the first line in which a peer lost contact with n, between from and the line with which n
 // resumed, or nil.
-func (s *Story) missed(n *Node, from time.Time, woke *event.Match) *event.Match {
-	for _, o := range s.about(n) {
-		if o.At.Before(from) || o.At.After(woke.At.Add(500*time.Millisecond)) {
+func (s *Story) firstLostContact(n *Node, from time.Time, resumed *event.Match) *event.Match {
+	for _, o := range s.mentionsOf(n) {
+		if o.At.Before(from) || o.At.After(resumed.At.Add(500*time.Millisecond)) {
 			continue
 		}
 		switch o.Effect {
 		case effect.ContactMissed, effect.PeerDisconnected, effect.Unreachable:
-			if s.whose(o.Capture("peer"), o.Capture("address")) != n || o.Capture("why") == "timeout" || o.Capture("why") == "refused" {
+			if s.findNode(o.Capture("peer"), o.Capture("address")) != n || o.Capture("why") == "timeout" || o.Capture("why") == "refused" {
 				continue
 			}
-			if woke.Effect == effect.LostLeader && s.ledBy(o.Node, woke.At) == nil {
+			if resumed.Effect == effect.LostLeader && s.tenureAt(o.Node, resumed.At) == nil {
 				continue // the peer was not the leader, so the fault may be its own
 			}
 			return o
@@ -112,22 +112,22 @@ func (s *Story) missed(n *Node, from time.Time, woke *event.Match) *event.Match 
 
 // dialsTimedOut reports whether a dial to or from n timed out between from and shortly after to, which indicates a
 // network failure.
-func (s *Story) cutOff(n *Node, from, to time.Time) bool {
+func (s *Story) dialsTimedOut(n *Node, from, to time.Time) bool {
 	timeout := func(o *event.Match) bool {
 		return o.Effect == effect.Unreachable && o.Capture("why") == "timeout" && o.At.After(from) && o.At.Before(to.Add(20*time.Second))
 	}
-	return slices.ContainsFunc(n.telling, timeout) || slices.ContainsFunc(s.about(n), timeout)
+	return slices.ContainsFunc(n.significant, timeout) || slices.ContainsFunc(s.mentionsOf(n), timeout)
 }
 
 // reconnectedWithin reports whether n was in contact with a peer within a time limit after one of its lines. The same
 // timestamp counts, because text logs have a resolution of one second.
-func (s *Story) heardAgain(n *Node, woke *event.Match, soon time.Duration) bool {
+func (s *Story) reconnectedWithin(n *Node, resumed *event.Match, limit time.Duration) bool {
 	in := func(o *event.Match) bool {
-		return !o.At.Before(woke.At) && o.Seq != woke.Seq && o.At.Before(woke.At.Add(soon))
+		return !o.At.Before(resumed.At) && o.Seq != resumed.Seq && o.At.Before(resumed.At.Add(limit))
 	}
-	return slices.ContainsFunc(n.telling, func(o *event.Match) bool {
+	return slices.ContainsFunc(n.significant, func(o *event.Match) bool {
 		return in(o) && (o.Effect == effect.BecameFollower && o.Capture("leader") != "" || o.Effect == effect.BecameLeader || o.Effect == effect.PeerConnected)
-	}) || slices.ContainsFunc(s.about(n), func(o *event.Match) bool {
-		return in(o) && o.Effect == effect.Replicating && s.whose(o.Capture("peer"), "") == n
+	}) || slices.ContainsFunc(s.mentionsOf(n), func(o *event.Match) bool {
+		return in(o) && o.Effect == effect.Replicating && s.findNode(o.Capture("peer"), "") == n
 	})
 }

@@ -18,13 +18,13 @@ import (
 //	early  ├────────────────────┤ · · · · · ·  the log ends without a shutdown, while others continue
 //	start  ├──────────────────┤s · · · · · ·   the log ends during startup
 type gap struct {
-	kind     gapKind
-	node     *Node
-	from, to time.Time    // on the common clock
-	lost     int          // number of Raft entries that the log lacks; 0 if unknown
-	more     int          // number of further holes merged into this one
-	why      string       // evidence from the node's own log, or ""
-	sign     *event.Match // a peer's line about the node that its log does not reflect, or nil
+	kind           gapKind
+	node           *Node
+	from, to       time.Time    // on the common clock
+	missingEntries int          // number of Raft entries that the log lacks; 0 if unknown
+	extraHoles     int          // number of further holes merged into this one
+	ownEvidence    string       // evidence from the node's own log, or ""
+	peerEvidence   *event.Match // a peer's line about the node that its log does not reflect, or nil
 }
 
 type gapKind string
@@ -37,50 +37,50 @@ const (
 )
 
 const (
-	longSilence = 30 * time.Second // a log that starts or ends this far from the others may be truncated
-	leastLost   = 3                // entries that must be missing; one or two may be in flight when a process exits
-	leastStrewn = 5                // entries that must be missing if they are not consecutive
-	mostGaps    = 100              // per node and detection method
+	longSilence         = 30 * time.Second // a log that starts or ends this far from the others may be truncated
+	minMissingEntries   = 3                // entries that must be missing; one or two may be in flight when a process exits
+	minScatteredEntries = 5                // entries that must be missing if they are not consecutive
+	maxGaps             = 100              // per node and detection method
 )
 
 // findGaps sets each node's gaps, in time order.
-func (s *Story) completeness() {
+func (s *Story) findGaps() {
 	begin, end := s.Begin(), s.End()
 	for _, n := range s.Nodes {
 		if len(n.Runs) == 0 {
 			continue
 		}
-		compares := !n.Last.IsZero() && dated(n.First) == dated(begin) && dated(n.Last) == dated(end)
-		if compares && n.beginsLate() && s.startShows(n) && !n.Runs[0].begins && n.First.Sub(begin) > longSilence {
+		compares := !n.Last.IsZero() && hasDate(n.First) == hasDate(begin) && hasDate(n.Last) == hasDate(end)
+		if compares && n.startsMidProcess() && s.logsStartup(n) && !n.Runs[0].hasFirstLine && n.First.Sub(begin) > longSilence {
 			n.gaps = append(n.gaps, gap{kind: gapLate, node: n, from: begin, to: n.First})
 		}
-		gs := append(s.skips(n), s.unseenRestarts(n)...)
-		gs = append(append(append(gs, s.unseenMeetings(n)...), n.unseenTurns()...), s.unseenEnds(n)...)
-		n.gaps = append(n.gaps, joined(gs)...)
-		last := lastRun(n)
+		gs := append(s.gapsFromSkippedEntries(n), s.gapsFromUnloggedRestarts(n)...)
+		gs = append(append(append(gs, s.gapsFromUnloggedConnections(n)...), n.gapsFromUnloggedTransitions()...), s.gapsFromUnloggedExits(n)...)
+		n.gaps = append(n.gaps, mergeGaps(gs)...)
+		last := lastLifetime(n)
 		if last.How != LogEnd {
 			continue
 		}
-		p := s.parting(n, len(n.Runs)-1)
-		g := gap{kind: gapEarly, node: n, from: n.Last, to: end, lost: p.missed, sign: p.lost}
+		p := s.peerViewOfExit(n, len(n.Runs)-1)
+		g := gap{kind: gapEarly, node: n, from: n.Last, to: end, missingEntries: p.missedEntries, peerEvidence: p.lostContact}
 		switch {
-		case p.missed < leastLost && last.startsOnly(n):
-			g.kind, g.lost = gapStart, 0
+		case p.missedEntries < minMissingEntries && last.endsDuringStartup(n):
+			g.kind, g.missingEntries = gapStart, 0
 			n.gaps = append(n.gaps, g)
-		case p.cut() || p.unbroken() && p.missed >= leastLost || compares && end.Sub(n.Last) > longSilence:
+		case p.showsTruncation() || p.neverLostContact() && p.missedEntries >= minMissingEntries || compares && end.Sub(n.Last) > longSilence:
 			n.gaps = append(n.gaps, g)
 		}
 	}
 }
 
 // logsStartup reports whether a node's startup would be recognized in its log. That is not so for routers and clients.
-func (s *Story) startShows(n *Node) bool {
+func (s *Story) logsStartup(n *Node) bool {
 	kind := s.kind(n)
 	return kind == diagnosis.Controller || kind == diagnosis.UnknownKind
 }
 
 // hasHole reports whether the node's log has a hole between from and to.
-func (n *Node) holed(from, to time.Time) bool {
+func (n *Node) hasHole(from, to time.Time) bool {
 	for _, g := range n.gaps {
 		if g.kind == gapHole && g.from.Before(to) && g.to.After(from) {
 			return true
@@ -91,37 +91,37 @@ func (n *Node) holed(from, to time.Time) bool {
 
 // gapsFromUnloggedExits finds processes that only appear to have been killed because the lines before the next startup
 // are missing. It changes their exit kind to ExitInGap.
-func (s *Story) unseenEnds(n *Node) []gap {
+func (s *Story) gapsFromUnloggedExits(n *Node) []gap {
 	var out []gap
 	looked := 0
 	for i := range n.Runs[1:] {
-		was, is := n.Runs[i], n.Runs[i+1]
-		if was.How != NoTrace || was.Start == nil {
+		prev, next := n.Runs[i], n.Runs[i+1]
+		if prev.How != NoTrace || prev.Start == nil {
 			continue
 		}
-		if looked++; looked > mostGaps {
+		if looked++; looked > maxGaps {
 			break
 		}
-		if p := s.parting(n, i); p.cut() || p.unbroken() && is.took(n) {
-			was.How = Unseen
-			out = append(out, gap{kind: gapHole, node: n, from: was.To, to: is.From, lost: p.missed, sign: p.lost})
+		if p := s.peerViewOfExit(n, i); p.showsTruncation() || p.neverLostContact() && next.openedStorage(n) {
+			prev.How = Unseen
+			out = append(out, gap{kind: gapHole, node: n, from: prev.To, to: next.From, missingEntries: p.missedEntries, peerEvidence: p.lostContact})
 		}
 	}
 	return out
 }
 
 // mergeGaps sorts holes by time and merges those that touch or overlap.
-func joined(gs []gap) []gap {
+func mergeGaps(gs []gap) []gap {
 	slices.SortStableFunc(gs, func(a, b gap) int { return a.from.Compare(b.from) })
 	var out []gap
 	for _, g := range gs {
 		if k := len(out) - 1; k >= 0 && !g.from.After(out[k].to) {
-			out[k].to, out[k].lost = later(out[k].to, g.to), max(out[k].lost, g.lost)
-			if out[k].sign == nil {
-				out[k].sign = g.sign
+			out[k].to, out[k].missingEntries = maxTime(out[k].to, g.to), max(out[k].missingEntries, g.missingEntries)
+			if out[k].peerEvidence == nil {
+				out[k].peerEvidence = g.peerEvidence
 			}
-			if out[k].why == "" {
-				out[k].why = g.why
+			if out[k].ownEvidence == "" {
+				out[k].ownEvidence = g.ownEvidence
 			}
 			continue
 		}
@@ -132,7 +132,7 @@ func joined(gs []gap) []gap {
 
 // gapsFromSkippedEntries finds places where one process skips Raft entries that another node applied, unless it
 // installed a snapshot instead.
-func (s *Story) skips(n *Node) []gap {
+func (s *Story) gapsFromSkippedEntries(n *Node) []gap {
 	if len(s.Nodes) < 2 {
 		return nil
 	}
@@ -143,41 +143,41 @@ func (s *Story) skips(n *Node) []gap {
 		}
 	}
 	var out []gap
-	for _, o := range n.beside {
-		if len(own) == 0 || s.strangers(o, n) {
+	for _, o := range n.witnesses {
+		if len(own) == 0 || s.inDifferentClusters(o, n) {
 			continue
 		}
-		theirs := o.entries()
+		theirs := o.sortedEntries()
 		for _, st := range n.streams {
-			var strewn gap // accumulates losses that are too small to count individually
+			var scattered gap // accumulates losses that are too small to count individually
 			for i := 1; i < len(st.applied); i++ {
 				a, b := st.applied[i-1], st.applied[i]
 				from, to := a.at().Add(-n.Offset), b.at().Add(-n.Offset)
-				if b.index <= a.index+1 || len(out) >= mostGaps {
+				if b.index <= a.index+1 || len(out) >= maxGaps {
 					continue
 				}
-				var lost []apply
+				var lost []appliedEntry
 				for k := sort.Search(len(theirs), func(k int) bool { return theirs[k].index > a.index }); k < len(theirs) && theirs[k].index < b.index; k++ {
 					if !own[theirs[k].index] {
 						lost = append(lost, theirs[k])
 					}
 				}
-				if len(lost) == 0 || n.runAt(from) != n.runAt(to) || n.has(from, to, effect.SnapshotReceived, effect.Blank, effect.Started) {
+				if len(lost) == 0 || n.lifetimeAt(from) != n.lifetimeAt(to) || n.hasEffect(from, to, effect.SnapshotReceived, effect.Blank, effect.Started) {
 					continue
 				}
-				if len(lost) < leastLost {
-					if strewn.lost == 0 {
-						strewn = gap{kind: gapHole, node: n, from: n.First, to: n.Last}
+				if len(lost) < minMissingEntries {
+					if scattered.missingEntries == 0 {
+						scattered = gap{kind: gapHole, node: n, from: n.First, to: n.Last}
 					}
-					strewn.lost += len(lost)
+					scattered.missingEntries += len(lost)
 					continue
 				}
-				g := gap{kind: gapHole, node: n, from: from, to: to, lost: len(lost)}
+				g := gap{kind: gapHole, node: n, from: from, to: to, missingEntries: len(lost)}
 				g.narrow(lost[0].at().Add(-o.Offset), lost[len(lost)-1].at().Add(-o.Offset))
 				out = append(out, g)
 			}
-			if strewn.lost >= leastStrewn { // a logger that drops these lines drops others too
-				out = append(out, strewn)
+			if scattered.missingEntries >= minScatteredEntries { // a logger that drops these lines drops others too
+				out = append(out, scattered)
 			}
 		}
 	}
@@ -199,19 +199,19 @@ func (g *gap) narrow(first, last time.Time) {
 
 // gapsFromUnloggedRestarts finds periods in which a peer got connection refused and later reconnected, while n's log
 // shows no restart. If n logged anything in that period, it was running and the peer's address is wrong.
-func (s *Story) unseenRestarts(n *Node) []gap {
+func (s *Story) gapsFromUnloggedRestarts(n *Node) []gap {
 	var out []gap
-	for _, o := range s.speakers(n) {
-		if o.ID == n.ID || !compared(o, n) {
+	for _, o := range s.nodesMentioning(n) {
+		if o.ID == n.ID || !clocksComparable(o, n) {
 			continue
 		}
 		for _, d := range s.outages(o) {
-			if d.peer != n || d.refused == 0 || !n.up(d.from.Add(-2*time.Second), d.to.Add(2*time.Second)) || d.shut == nil {
+			if d.peer != n || d.refused == 0 || !n.ranThroughout(d.from.Add(-2*time.Second), d.to.Add(2*time.Second)) || d.recovery == nil {
 				continue
 			}
-			before, after := n.around(d.from, d.to)
+			before, after := n.linesAround(d.from, d.to)
 			if !before.IsZero() && !after.IsZero() {
-				out = append(out, gap{kind: gapHole, node: n, from: before, to: after, sign: d.why[0]})
+				out = append(out, gap{kind: gapHole, node: n, from: before, to: after, peerEvidence: d.evidence[0]})
 			}
 		}
 	}
@@ -220,18 +220,18 @@ func (s *Story) unseenRestarts(n *Node) []gap {
 
 // gapsFromUnloggedConnections finds connections to n that a peer logged while n's log is silent. Normally both ends log
 // them.
-func (s *Story) unseenMeetings(n *Node) []gap {
-	if !n.informs() {
+func (s *Story) gapsFromUnloggedConnections(n *Node) []gap {
+	if !n.hasInfoLines() {
 		return nil
 	}
 	var out []gap
-	for _, m := range s.about(n) {
-		if m.Effect != effect.PeerConnected || len(out) >= mostGaps || s.whose(m.Capture("peer"), "") != n || !compared(s.node(m.Node), n) || m.Capture("address") != n.Address || s.twin(n) {
+	for _, m := range s.mentionsOf(n) {
+		if m.Effect != effect.PeerConnected || len(out) >= maxGaps || s.findNode(m.Capture("peer"), "") != n || !clocksComparable(s.node(m.Node), n) || m.Capture("address") != n.Address || s.hasConcurrentDuplicate(n) {
 			continue
 		}
 		from, to := m.At.Add(-2*time.Second), m.At.Add(2*time.Second)
-		if before, after := n.around(from, to); n.up(from, to) && !before.IsZero() && !after.IsZero() {
-			out = append(out, gap{kind: gapHole, node: n, from: before, to: after, sign: m})
+		if before, after := n.linesAround(from, to); n.ranThroughout(from, to) && !before.IsZero() && !after.IsZero() {
+			out = append(out, gap{kind: gapHole, node: n, from: before, to: after, peerEvidence: m})
 		}
 	}
 	return out
@@ -239,29 +239,29 @@ func (s *Story) unseenMeetings(n *Node) []gap {
 
 // gapsFromUnloggedTransitions finds lines that imply an earlier line that is missing: the node leaves read-only mode
 // without having entered it, or has changed version without a restart.
-func (n *Node) unseenTurns() []gap {
-	var turns []*event.Match
-	for _, m := range n.telling {
+func (n *Node) gapsFromUnloggedTransitions() []gap {
+	var transitions []*event.Match
+	for _, m := range n.significant {
 		if m.Effect == effect.ReadOnly || m.Effect == effect.ReadWrite {
-			turns = append(turns, m)
+			transitions = append(transitions, m)
 		}
 	}
 	var out []gap
 	for _, r := range n.Runs {
 		readOnly := r.Start == nil // the state before the log starts is unknown
 		from := r.From
-		for _, m := range turns {
+		for _, m := range transitions {
 			if m.At.Before(r.From) || m.At.After(r.To) {
 				continue
 			}
 			switch {
 			case m.Effect == effect.ReadOnly:
-				if v := m.Capture("version"); v != "" && v == r.Version && len(out) < mostGaps {
-					out = append(out, gap{kind: gapHole, node: n, from: from, to: m.At, why: "the node reported a version mismatch with " + v + ", the version it last logged for itself"})
+				if v := m.Capture("version"); v != "" && v == r.Version && len(out) < maxGaps {
+					out = append(out, gap{kind: gapHole, node: n, from: from, to: m.At, ownEvidence: "the node reported a version mismatch with " + v + ", the version it last logged for itself"})
 				}
 				readOnly, from = true, m.At
-			case m.Effect == effect.ReadWrite && !readOnly && len(out) < mostGaps:
-				out = append(out, gap{kind: gapHole, node: n, from: from, to: m.At, why: "the node left read-only mode, but no line shows it entering that mode"})
+			case m.Effect == effect.ReadWrite && !readOnly && len(out) < maxGaps:
+				out = append(out, gap{kind: gapHole, node: n, from: from, to: m.At, ownEvidence: "the node left read-only mode, but no line shows it entering that mode"})
 				readOnly, from = false, m.At
 			case m.Effect == effect.ReadWrite:
 				readOnly, from = false, m.At
@@ -272,7 +272,7 @@ func (n *Node) unseenTurns() []gap {
 }
 
 // hasInfoLines reports whether the node's log has lines at info level, at which connections are logged.
-func (n *Node) informs() bool {
+func (n *Node) hasInfoLines() bool {
 	for _, m := range n.matches {
 		if m.Level == event.LevelInfo {
 			return true
@@ -282,9 +282,9 @@ func (n *Node) informs() bool {
 }
 
 // isTruncated reports whether the node's log ends before its process did, so that the exit is unknown.
-func (n *Node) cutShort() bool {
+func (n *Node) isTruncated() bool {
 	for _, g := range n.gaps {
-		if g.kind == gapStart || g.kind == gapEarly && g.lost >= leastLost {
+		if g.kind == gapStart || g.kind == gapEarly && g.missingEntries >= minMissingEntries {
 			return true
 		}
 	}
@@ -293,17 +293,17 @@ func (n *Node) cutShort() bool {
 
 // clocksComparable reports whether the clocks of two distinct nodes are aligned well enough to compare their
 // timestamps.
-func compared(a, b *Node) bool {
-	return a != b && a.Pairs > 0 && b.Pairs > 0 && a.ahead == 0 && b.ahead == 0
+func clocksComparable(a, b *Node) bool {
+	return a != b && a.Pairs > 0 && b.Pairs > 0 && a.clockJump == 0 && b.clockJump == 0
 }
 
 // linesAround returns the times of the node's last line before from and its first line after to. Both are zero if it
 // has lines in between.
-func (n *Node) around(from, to time.Time) (before, after time.Time) {
+func (n *Node) linesAround(from, to time.Time) (before, after time.Time) {
 	see := func(at time.Time) bool {
 		switch {
 		case !at.After(from):
-			before = later(before, at)
+			before = maxTime(before, at)
 		case at.Before(to):
 			return false
 		case after.IsZero() || at.Before(after):
@@ -327,15 +327,15 @@ func (n *Node) around(from, to time.Time) (before, after time.Time) {
 }
 
 // sortedEntries returns the entries that the node applied, sorted by index and without duplicates.
-func (n *Node) entries() []apply {
-	if n.risen != nil {
-		return n.risen
+func (n *Node) sortedEntries() []appliedEntry {
+	if n.entries != nil {
+		return n.entries
 	}
-	all := []apply{}
+	all := []appliedEntry{}
 	for _, st := range n.streams {
 		all = append(all, st.applied...)
 	}
-	byIndex := func(a, b apply) int { return cmp.Compare(a.index, b.index) }
+	byIndex := func(a, b appliedEntry) int { return cmp.Compare(a.index, b.index) }
 	if !slices.IsSortedFunc(all, byIndex) { // usually due to duplicates, so removing them avoids the sort
 		seen, once := make(map[uint64]bool, len(all)), all[:0]
 		for _, a := range all {
@@ -348,13 +348,13 @@ func (n *Node) entries() []apply {
 			slices.SortFunc(all, byIndex)
 		}
 	}
-	n.risen = slices.CompactFunc(all, func(a, b apply) bool { return a.index == b.index })
-	return n.risen
+	n.entries = slices.CompactFunc(all, func(a, b appliedEntry) bool { return a.index == b.index })
+	return n.entries
 }
 
 // hasEffect reports whether the node logged any of the effects between from and to.
-func (n *Node) has(from, to time.Time, effects ...effect.Effect) bool {
-	for _, m := range n.telling {
+func (n *Node) hasEffect(from, to time.Time, effects ...effect.Effect) bool {
+	for _, m := range n.significant {
 		if !m.At.Before(from) && !m.At.After(to) && slices.Contains(effects, m.Effect) {
 			return true
 		}

@@ -12,13 +12,13 @@ import (
 )
 
 // connectedPair returns the startup lines of two connected controllers, followed by more.
-func pairOf(more ...string) []string {
+func connectedPair(more ...string) []string {
 	return append([]string{"ctrl1 0 started id=ctrl1", "ctrl2 0 started id=ctrl2", "ctrl1 1 storage-opened", "ctrl2 1 storage-opened", "ctrl1 1 became-follower", "ctrl2 1 became-follower",
 		"ctrl1 2 peer-connected peer=ctrl2 address=tls:b:1", "ctrl2 2 peer-connected peer=ctrl1 address=tls:a:1"}, more...)
 }
 
 // appliedLines returns the lines in which a node applies the Raft entries from one index to another, one per second.
-func entries(node string, at, from, to int) []string {
+func appliedLines(node string, at, from, to int) []string {
 	var out []string
 	for i := from; i <= to; i++ {
 		out = append(out, fmt.Sprintf("%s %d applied index=%d type=Update", node, at+i-from, i))
@@ -35,7 +35,7 @@ func lines(all ...[]string) []string {
 }
 
 // limitIDs returns the IDs of the limits, separated by spaces.
-func limitsOf(us []diagnosis.Unassessed) string {
+func limitIDs(us []diagnosis.Unassessed) string {
 	var ids []string
 	for _, u := range us {
 		ids = append(ids, u.ID)
@@ -43,63 +43,63 @@ func limitsOf(us []diagnosis.Unassessed) string {
 	return strings.Join(ids, " ")
 }
 
-func TestACutLogIsNoKilledProcess(t *testing.T) {
+func TestKilled_NotReportedForTruncatedLog(t *testing.T) {
 	const lost, again = "ctrl1 %d peer-disconnected peer=ctrl2 address=tls:b:1", "ctrl2 60 started id=ctrl2"
 	for _, x := range []struct {
 		name, killed, limits string
 		lines                []string
 	}{
-		{"its log ends when it is lost", "ctrl2", "",
-			lines(pairOf(), entries("ctrl1", 10, 5, 14), entries("ctrl2", 10, 5, 14), []string{fmt.Sprintf(lost, 20), again, "ctrl2 61 storage-opened", "ctrl2 90 stopping", "ctrl1 90 stopping"})},
-		{"one entry was on its way", "ctrl2", "",
-			lines(pairOf(), entries("ctrl1", 10, 5, 14), entries("ctrl2", 10, 5, 13), []string{fmt.Sprintf(lost, 20), again, "ctrl2 61 storage-opened", "ctrl2 90 stopping", "ctrl1 90 stopping"})},
-		{"others apply what its log lacks, and lose it later", "", "log-has-a-hole",
-			lines(pairOf(), entries("ctrl1", 10, 5, 24), entries("ctrl2", 10, 5, 9), []string{fmt.Sprintf(lost, 40), again, "ctrl2 61 storage-opened", "ctrl2 90 stopping", "ctrl1 90 stopping"})},
-		{"others never lose it", "", "log-has-a-hole",
-			lines(pairOf(), entries("ctrl1", 10, 5, 9), entries("ctrl2", 10, 5, 9), []string{again, "ctrl2 61 storage-opened", "ctrl1 90 stopping", "ctrl2 90 stopping"})},
-		{"it is alone", "ctrl2", "", []string{"ctrl2 0 started id=ctrl2", "ctrl2 1 storage-opened", "ctrl2 1 became-follower", again, "ctrl2 61 storage-opened", "ctrl2 90 stopping"}},
-		{"it is not known how the clocks compare", "ctrl2", "", []string{"ctrl1 0 started id=ctrl1", "ctrl1 1 follows", "ctrl2 0 started id=ctrl2",
+		{"log ends when the peer loses contact", "ctrl2", "",
+			lines(connectedPair(), appliedLines("ctrl1", 10, 5, 14), appliedLines("ctrl2", 10, 5, 14), []string{fmt.Sprintf(lost, 20), again, "ctrl2 61 storage-opened", "ctrl2 90 stopping", "ctrl1 90 stopping"})},
+		{"one entry in flight", "ctrl2", "",
+			lines(connectedPair(), appliedLines("ctrl1", 10, 5, 14), appliedLines("ctrl2", 10, 5, 13), []string{fmt.Sprintf(lost, 20), again, "ctrl2 61 storage-opened", "ctrl2 90 stopping", "ctrl1 90 stopping"})},
+		{"peer applies more entries before losing contact", "", "log-has-a-hole",
+			lines(connectedPair(), appliedLines("ctrl1", 10, 5, 24), appliedLines("ctrl2", 10, 5, 9), []string{fmt.Sprintf(lost, 40), again, "ctrl2 61 storage-opened", "ctrl2 90 stopping", "ctrl1 90 stopping"})},
+		{"peer never loses contact", "", "log-has-a-hole",
+			lines(connectedPair(), appliedLines("ctrl1", 10, 5, 9), appliedLines("ctrl2", 10, 5, 9), []string{again, "ctrl2 61 storage-opened", "ctrl1 90 stopping", "ctrl2 90 stopping"})},
+		{"no peers", "ctrl2", "", []string{"ctrl2 0 started id=ctrl2", "ctrl2 1 storage-opened", "ctrl2 1 became-follower", again, "ctrl2 61 storage-opened", "ctrl2 90 stopping"}},
+		{"clocks not aligned", "ctrl2", "", []string{"ctrl1 0 started id=ctrl1", "ctrl1 1 follows", "ctrl2 0 started id=ctrl2",
 			"ctrl1 2 peer-connected peer=ctrl2 address=tls:b:1", again, "ctrl2 61 waiting", "ctrl2 90 stopping", "ctrl1 90 stopping"}},
-		{"its log stops and its port is closed", "ctrl2", "log-ends-early", lines(pairOf(), entries("ctrl1", 10, 5, 9), entries("ctrl2", 10, 5, 9),
+		{"log ends, then connection refused", "ctrl2", "log-ends-early", lines(connectedPair(), appliedLines("ctrl1", 10, 5, 9), appliedLines("ctrl2", 10, 5, 9),
 			[]string{fmt.Sprintf(lost, 15), "ctrl1 16 unreachable peer=ctrl2 why=refused", "ctrl1 60 unreachable peer=ctrl2 why=refused", "ctrl1 70 stopping"})},
-		{"its log stops long before its port is closed", "", "log-ends-early", lines(pairOf(), entries("ctrl1", 10, 5, 24), entries("ctrl2", 10, 5, 9),
+		{"log ends long before connection refused", "", "log-ends-early", lines(connectedPair(), appliedLines("ctrl1", 10, 5, 24), appliedLines("ctrl2", 10, 5, 9),
 			[]string{fmt.Sprintf(lost, 35), "ctrl1 36 unreachable peer=ctrl2 why=refused", "ctrl1 60 unreachable peer=ctrl2 why=refused", "ctrl1 70 stopping"})},
-		{"its log stops in a start", "", "log-ends-at-start", lines(pairOf(), []string{"ctrl2 20 stopping", fmt.Sprintf(lost, 20), "ctrl2 21 starting",
+		{"log ends during startup", "", "log-ends-at-start", lines(connectedPair(), []string{"ctrl2 20 stopping", fmt.Sprintf(lost, 20), "ctrl2 21 starting",
 			"ctrl1 22 unreachable peer=ctrl2 why=refused", "ctrl1 60 unreachable peer=ctrl2 why=refused", "ctrl1 70 stopping"})},
 	} {
-		s := story(x.lines...)
-		if got := facts(s, "killed"); got != x.killed {
+		s := buildHistory(x.lines...)
+		if got := factNodes(s, "killed"); got != x.killed {
 			t.Errorf("%s: killed %q, want %q", x.name, got, x.killed)
 		}
-		if got := limitsOf(s.Limits()); got != x.limits {
+		if got := limitIDs(s.Limits()); got != x.limits {
 			t.Errorf("%s: limits %q, want %q", x.name, got, x.limits)
 		}
 	}
 }
 
-func TestHolesAreFoundByWhatOthersSaw(t *testing.T) {
+func TestGaps_FoundFromPeerLogs(t *testing.T) {
 	for _, x := range []struct {
 		name, says string
 		lines      []string
 	}{
-		{"entries that another applied", "the log has a gap of 6s starting at 2026-11-22 19:00:14: 5 Raft entries that other nodes applied are missing",
-			lines(pairOf(), entries("ctrl1", 10, 5, 24), entries("ctrl2", 10, 5, 9), entries("ctrl2", 20, 15, 24))},
-		{"a snapshot in their place", "", lines(pairOf(), entries("ctrl1", 10, 5, 24), entries("ctrl2", 10, 5, 9), []string{"ctrl2 18 snapshot-received"}, entries("ctrl2", 20, 15, 24))},
-		{"two entries that it may have got as no command", "", lines(pairOf(), entries("ctrl1", 10, 5, 24), entries("ctrl2", 10, 5, 9), entries("ctrl2", 17, 12, 24))},
-		{"a port that was closed while it seems to run", "the log has a gap of 39s starting at 2026-11-22 19:00:02: ctrl1 got connection refused during that time",
-			pairOf("ctrl1 10 unreachable peer=ctrl2 address=tls:b:1 why=refused", "ctrl1 30 unreachable peer=ctrl2 address=tls:b:1 why=refused",
+		{"entries that a peer applied", "the log has a gap of 6s starting at 2026-11-22 19:00:14: 5 Raft entries that other nodes applied are missing",
+			lines(connectedPair(), appliedLines("ctrl1", 10, 5, 24), appliedLines("ctrl2", 10, 5, 9), appliedLines("ctrl2", 20, 15, 24))},
+		{"snapshot installed instead", "", lines(connectedPair(), appliedLines("ctrl1", 10, 5, 24), appliedLines("ctrl2", 10, 5, 9), []string{"ctrl2 18 snapshot-received"}, appliedLines("ctrl2", 20, 15, 24))},
+		{"only two entries missing", "", lines(connectedPair(), appliedLines("ctrl1", 10, 5, 24), appliedLines("ctrl2", 10, 5, 9), appliedLines("ctrl2", 17, 12, 24))},
+		{"connection refused while the log is silent", "the log has a gap of 39s starting at 2026-11-22 19:00:02: ctrl1 got connection refused during that time",
+			connectedPair("ctrl1 10 unreachable peer=ctrl2 address=tls:b:1 why=refused", "ctrl1 30 unreachable peer=ctrl2 address=tls:b:1 why=refused",
 				"ctrl1 39 peer-connected peer=ctrl2 address=tls:b:1", "ctrl2 41 members-changed", "ctrl2 60 stopping")},
-		{"a port that is closed while it does write", "",
-			pairOf("ctrl1 10 unreachable peer=ctrl2 address=tls:b:1 why=refused", "ctrl2 20 members-changed", "ctrl1 30 unreachable peer=ctrl2 address=tls:b:1 why=refused",
+		{"connection refused while the node is logging", "",
+			connectedPair("ctrl1 10 unreachable peer=ctrl2 address=tls:b:1 why=refused", "ctrl2 20 members-changed", "ctrl1 30 unreachable peer=ctrl2 address=tls:b:1 why=refused",
 				"ctrl1 39 peer-connected peer=ctrl2 address=tls:b:1", "ctrl2 41 members-changed", "ctrl2 60 stopping")},
 		{"writable again, and never read-only", "the log has a gap of 30s starting at 2026-11-22 19:00:00: the node left read-only mode, but no line shows it entering that mode",
-			pairOf("ctrl2 30 read-write", "ctrl2 60 stopping")},
-		{"writable again", "", pairOf("ctrl2 20 read-only", "ctrl2 30 read-write", "ctrl2 60 stopping")},
+			connectedPair("ctrl2 30 read-write", "ctrl2 60 stopping")},
+		{"writable again", "", connectedPair("ctrl2 20 read-only", "ctrl2 30 read-write", "ctrl2 60 stopping")},
 	} {
 		got := ""
-		for _, g := range story(x.lines...).node("ctrl2").gaps {
+		for _, g := range buildHistory(x.lines...).node("ctrl2").gaps {
 			if g.kind == gapHole {
-				got += g.says("the log")
+				got += g.describe("the log")
 			}
 		}
 		if got != x.says {
@@ -108,10 +108,10 @@ func TestHolesAreFoundByWhatOthersSaw(t *testing.T) {
 	}
 }
 
-func TestAConnectionThatOnlyOneEndTellsOfIsAHole(t *testing.T) {
+func TestGaps_ConnectionLoggedByOneEnd(t *testing.T) {
 	b := NewBuilder()
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
-	for i, l := range pairOf("ctrl1 30 peer-connected peer=ctrl2 address=tls:b:1", "ctrl2 60 named address=tls:b:1", "ctrl2 61 stopping", "ctrl1 61 stopping") {
+	for i, l := range connectedPair("ctrl1 30 peer-connected peer=ctrl2 address=tls:b:1", "ctrl2 60 named address=tls:b:1", "ctrl2 61 stopping", "ctrl1 61 stopping") {
 		f := strings.Fields(l)
 		after, _ := time.ParseDuration(f[1] + "s")
 		m := &event.Match{Signature: f[2], Effect: effect.Effect(f[2]), Source: f[0] + ".log", Line: i + 1, Time: at.Add(after), Last: at.Add(after), Count: 1, Level: event.LevelInfo}
@@ -121,12 +121,12 @@ func TestAConnectionThatOnlyOneEndTellsOfIsAHole(t *testing.T) {
 		}
 		b.Add(m)
 	}
-	if got := limitsOf(b.Tell().Limits()); got != "log-has-a-hole" {
+	if got := limitIDs(b.Tell().Limits()); got != "log-has-a-hole" {
 		t.Errorf("limits %q, want log-has-a-hole", got)
 	}
 }
 
-func TestLimitsNameTheLogThatIsNeeded(t *testing.T) {
+func TestLimits_NameMissingLogs(t *testing.T) {
 	b := NewBuilder()
 	b.AddSource(diagnosis.Source{Name: "ctrl9.log"})
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
@@ -150,74 +150,74 @@ func TestLimitsNameTheLogThatIsNeeded(t *testing.T) {
 	}
 }
 
-func TestAMemberOutOfReachIsToldIfOnlyItsOwnLogTellsWhy(t *testing.T) {
+func TestUnreachableMembers_ReportedOnlyIfUnexplained(t *testing.T) {
 	const refused = "ctrl1 %d unreachable peer=ctrl2 address=tls:b:1 why=refused"
 	out := []string{fmt.Sprintf(refused, 20), fmt.Sprintf(refused, 50)}
 	for _, x := range []struct {
 		name, want string
 		lines      []string
 	}{
-		{"its log is not here", "member-unreachable", append([]string{"ctrl1 0 started id=ctrl1", "ctrl1 2 peer-connected peer=ctrl2 address=tls:b:1"}, out...)},
-		{"its log ends before", "member-unreachable", pairOf(out...)},
-		{"its log tells", "", pairOf(append(out, "ctrl2 19 stopping")...)},
-		{"it was back", "", pairOf(append(out, "ctrl1 55 peer-connected peer=ctrl2 address=tls:b:1")...)},
-		{"it was taken out", "", pairOf(append(out, "ctrl1 19 members-changed command=3 member=ctrl2")...)},
-		{"only for a moment", "", pairOf(out[0], fmt.Sprintf(refused, 25))},
+		{"log not provided", "member-unreachable", append([]string{"ctrl1 0 started id=ctrl1", "ctrl1 2 peer-connected peer=ctrl2 address=tls:b:1"}, out...)},
+		{"log ends too early", "member-unreachable", connectedPair(out...)},
+		{"log shows a shutdown", "", connectedPair(append(out, "ctrl2 19 stopping")...)},
+		{"reconnected", "", connectedPair(append(out, "ctrl1 55 peer-connected peer=ctrl2 address=tls:b:1")...)},
+		{"removed", "", connectedPair(append(out, "ctrl1 19 members-changed command=3 member=ctrl2")...)},
+		{"brief outage", "", connectedPair(out[0], fmt.Sprintf(refused, 25))},
 	} {
-		if got := limitsOf(story(x.lines...).Unreached()); got != x.want {
+		if got := limitIDs(buildHistory(x.lines...).Unreached()); got != x.want {
 			t.Errorf("%s: %q, want %q", x.name, got, x.want)
 		}
 	}
 }
 
-func TestALogWhoseTimesGoBackIsToldUnlessAProcessStarts(t *testing.T) {
+func TestLimits_BackwardJumpWithoutRestart(t *testing.T) {
 	for _, x := range []struct {
 		name, limits string
 		lines        []string
 	}{
 		{"the clock is set back", "log-goes-back-in-time", []string{"ctrl1 0 started id=ctrl1", "ctrl1 90 waiting", "ctrl1 20 waiting", "ctrl1 40 stopping"}},
-		{"a process starts", "", []string{"ctrl1 0 started id=ctrl1", "ctrl1 90 waiting", "ctrl1 20 starting", "ctrl1 21 started id=ctrl1", "ctrl1 40 stopping"}},
-		{"lines stand out of order", "", []string{"ctrl1 0 started id=ctrl1", "ctrl1 24 waiting", "ctrl1 20 waiting", "ctrl1 40 stopping"}},
+		{"restart", "", []string{"ctrl1 0 started id=ctrl1", "ctrl1 90 waiting", "ctrl1 20 starting", "ctrl1 21 started id=ctrl1", "ctrl1 40 stopping"}},
+		{"lines slightly out of order", "", []string{"ctrl1 0 started id=ctrl1", "ctrl1 24 waiting", "ctrl1 20 waiting", "ctrl1 40 stopping"}},
 	} {
-		if got := limitsOf(story(x.lines...).Limits()); got != x.limits {
+		if got := limitIDs(buildHistory(x.lines...).Limits()); got != x.limits {
 			t.Errorf("%s: limits %q, want %q", x.name, got, x.limits)
 		}
 	}
 }
 
-func TestALogThatLacksLinesHereAndThereHasAHole(t *testing.T) {
+func TestGaps_ScatteredMissingEntries(t *testing.T) {
 	for _, x := range []struct {
 		name, limits string
 		every        int // every n-th entry is missing from ctrl2's log; 0 for none
 	}{
 		{"none is missing", "", 0},
-		{"one in six is", "log-has-a-hole", 6},
-		{"two are, which may be chance", "", 16},
+		{"one in six missing", "log-has-a-hole", 6},
+		{"only two missing", "", 16},
 	} {
-		use := lines(pairOf(), entries("ctrl1", 10, 5, 50))
-		for i, l := range entries("ctrl2", 10, 5, 50) {
+		use := lines(connectedPair(), appliedLines("ctrl1", 10, 5, 50))
+		for i, l := range appliedLines("ctrl2", 10, 5, 50) {
 			if x.every == 0 || i%x.every != x.every-1 {
 				use = append(use, l)
 			}
 		}
 		use = append(use, "ctrl1 90 stopping", "ctrl2 90 stopping")
-		if got := limitsOf(story(use...).Limits()); got != x.limits {
+		if got := limitIDs(buildHistory(use...).Limits()); got != x.limits {
 			t.Errorf("%s: limits %q, want %q", x.name, got, x.limits)
 		}
 	}
 }
 
-func TestWhatWasBeforeALogBeginsIsNotDenied(t *testing.T) {
+func TestMissingReason_BeforeLogStarts(t *testing.T) {
 	at := func(s *Story, sec int) time.Time { return s.node("ctrl1").First.Add(time.Duration(sec) * time.Second) }
 	for _, x := range []struct {
 		name    string
 		missing bool
 		lines   []string
 	}{
-		{"it begins in the midst of a life", true, []string{"ctrl1 10 waiting", "ctrl1 60 stopping"}},
-		{"it begins with a start", false, []string{"ctrl1 10 started id=ctrl1", "ctrl1 60 stopping"}},
+		{"log starts after the process", true, []string{"ctrl1 10 waiting", "ctrl1 60 stopping"}},
+		{"log includes the startup", false, []string{"ctrl1 10 started id=ctrl1", "ctrl1 60 stopping"}},
 	} {
-		s := story(x.lines...)
+		s := buildHistory(x.lines...)
 		if got := s.Missing("ctrl1", at(s, -5), at(s, 5)) != ""; got != x.missing {
 			t.Errorf("%s: lines may be missing before: %v, want %v", x.name, got, x.missing)
 		}
@@ -227,20 +227,20 @@ func TestWhatWasBeforeALogBeginsIsNotDenied(t *testing.T) {
 	}
 }
 
-func TestLogsOfWhichNoneShowsAStartAreALimit(t *testing.T) {
+func TestLimits_NoStartupInAnyLog(t *testing.T) {
 	running := []string{"ctrl1 10 applied index=5 type=Update", "ctrl2 10 applied index=5 type=Update", "ctrl1 20 stopping", "ctrl2 20 stopping"}
 	for _, x := range []struct {
 		name, limits, wanted string
 		lines                []string
 	}{
-		{"none", limitMid, "the logs from ctrl1 and ctrl2 since their last startup", running},
-		{"one of them", limitMid, "the log from ctrl1 since its last startup", []string{running[0], running[2]}},
+		{"none", limitNoStartup, "the logs from ctrl1 and ctrl2 since their last startup", running},
+		{"one of them", limitNoStartup, "the log from ctrl1 since its last startup", []string{running[0], running[2]}},
 		{"a start is shown later", "", "", lines(running, []string{"ctrl1 25 started id=ctrl1", "ctrl1 26 storage-opened", "ctrl1 26 became-follower", "ctrl1 30 stopping", "ctrl2 30 stopping"})},
-		{"all start", "", "", lines(pairOf(), running)},
-		{"of another process", "", "", []string{"router1 10 connection-broke", "router1 20 stopping"}},
+		{"all start", "", "", lines(connectedPair(), running)},
+		{"not a controller", "", "", []string{"router1 10 connection-broke", "router1 20 stopping"}},
 	} {
-		s := story(x.lines...)
-		if got := limitsOf(s.Limits()); got != x.limits {
+		s := buildHistory(x.lines...)
+		if got := limitIDs(s.Limits()); got != x.limits {
 			t.Errorf("%s: limits %q, want %q", x.name, got, x.limits)
 		}
 		var wanted []string

@@ -6,17 +6,17 @@ import (
 )
 
 // unionFind is a disjoint-set forest over indexes. The root of each set is its lowest index.
-type sets []int
+type unionFind []int
 
-func newSets(n int) sets {
-	s := make(sets, n)
+func newUnionFind(n int) unionFind {
+	s := make(unionFind, n)
 	for i := range s {
 		s[i] = i
 	}
 	return s
 }
 
-func (s sets) of(i int) int {
+func (s unionFind) find(i int) int {
 	for s[i] != i {
 		s[i] = s[s[i]]
 		i = s[i]
@@ -24,18 +24,18 @@ func (s sets) of(i int) int {
 	return i
 }
 
-func (s sets) join(a, b int) {
-	a, b = s.of(a), s.of(b)
+func (s unionFind) union(a, b int) {
+	a, b = s.find(a), s.find(b)
 	s[max(a, b)] = min(a, b)
 }
 
 // unionByKey merges the sets of logs that have a key in common.
-func (s sets) joinByName(logs []*log, names func(*log) []string) {
+func (s unionFind) unionByKey(logs []*logSummary, names func(*logSummary) []string) {
 	first := map[string]int{}
 	for i, l := range logs {
 		for _, n := range names(l) {
 			if o, ok := first[n]; ok {
-				s.join(o, i)
+				s.union(o, i)
 			} else {
 				first[n] = i
 			}
@@ -44,70 +44,70 @@ func (s sets) joinByName(logs []*log, names func(*log) []string) {
 }
 
 // logGroup is a set of logs that appear to belong to the same cluster.
-type group struct {
-	logs     []*log
-	clusters []string
-	founded  map[string]bool // the set of bootstrap times
-	lists    bool            // a log shows cluster membership
+type logGroup struct {
+	logs       []*logSummary
+	clusters   []string
+	bootstraps map[string]bool // the set of bootstrap times
+	hasMembers bool            // a log shows cluster membership
 }
 
-func groupsOf(logs []*log, s sets) []*group {
-	by := map[int]*group{}
-	var out []*group
+func groupsOf(logs []*logSummary, s unionFind) []*logGroup {
+	by := map[int]*logGroup{}
+	var out []*logGroup
 	for i, l := range logs {
-		g := by[s.of(i)]
+		g := by[s.find(i)]
 		if g == nil {
-			g = &group{}
-			by[s.of(i)] = g
+			g = &logGroup{}
+			by[s.find(i)] = g
 			out = append(out, g)
 		}
-		g.take(l)
+		g.addLog(l)
 	}
 	return out
 }
 
-func (g *group) take(l *log) {
+func (g *logGroup) addLog(l *logSummary) {
 	g.logs = append(g.logs, l)
 	for _, c := range l.clusters {
-		add(&g.clusters, c)
+		appendUnique(&g.clusters, c)
 	}
-	for _, f := range l.founded {
-		if g.founded == nil {
-			g.founded = map[string]bool{}
+	for _, f := range l.bootstraps {
+		if g.bootstraps == nil {
+			g.bootstraps = map[string]bool{}
 		}
-		g.founded[f] = true
+		g.bootstraps[f] = true
 	}
-	g.lists = g.lists || l.tookPart()
+	g.hasMembers = g.hasMembers || l.showsMembership()
 }
 
 // clusterCount returns the number of clusters that the group's logs suggest, or 0 if they show none.
-func (g *group) shows() int {
-	n := max(len(g.clusters), len(g.founded))
-	if n == 0 && g.lists {
+func (g *logGroup) clusterCount() int {
+	n := max(len(g.clusters), len(g.bootstraps))
+	if n == 0 && g.hasMembers {
 		n = 1
 	}
-	if n < 2 && (g.twins() || g.doubled() || g.disagree()) {
+	if n < 2 && (g.hasConcurrentID() || g.hasReusedID() || g.hasConflictingEntries()) {
 		n = 2
 	}
 	return n
 }
 
 // hasConcurrentID reports whether two logs with the same controller ID were written at the same time.
-func (g *group) twins() bool {
-	by := map[string][]*log{}
+func (g *logGroup) hasConcurrentID() bool {
+	by := map[string][]*logSummary{}
 	for _, l := range g.logs {
 		for _, id := range l.ids {
 			by[id] = append(by[id], l)
 		}
 	}
 	for _, same := range by {
-		slices.SortStableFunc(same, func(a, b *log) int { return a.first.Compare(b.first) })
-		var longest *log
+		slices.SortStableFunc(same, func(a, b *logSummary) int { return a.first.Compare(b.first) })
+		var longest *logSummary
 		for _, l := range same {
-			if longest != nil && l.beside(longest) {
+			if longest != nil && l.isConcurrentWith(longest) {
 				return true
 			}
-			if l.whole && (longest == nil || l.last.After(longest.last)) {
+			if l.isMainLog && (longest == nil || l.last.After(longest.last)) {
 				longest = l
 			}
 		}
@@ -116,13 +116,13 @@ func (g *group) twins() bool {
 }
 
 // hasReusedID reports whether two logs have the same controller ID but must be from different controllers.
-func (g *group) doubled() bool {
-	by := map[string]*log{}
+func (g *logGroup) hasReusedID() bool {
+	by := map[string]*logSummary{}
 	for _, l := range g.logs {
 		for _, id := range l.ids {
 			if o := by[id]; o == nil {
 				by[id] = l
-			} else if o.isAnother(l) {
+			} else if o.isDifferentController(l) {
 				return true
 			}
 		}
@@ -132,21 +132,21 @@ func (g *group) doubled() bool {
 
 // hasConflictingEntries reports whether the group spans several directories and has different Raft entries at one
 // index.
-func (g *group) disagree() bool {
-	if !slices.ContainsFunc(g.logs, func(l *log) bool { return l.dir != g.logs[0].dir }) {
+func (g *logGroup) hasConflictingEntries() bool {
+	if !slices.ContainsFunc(g.logs, func(l *logSummary) bool { return l.dir != g.logs[0].dir }) {
 		return false
 	}
 	entries := map[uint64]int32{}
 	for _, l := range g.logs {
-		if l.disagrees(entries) {
+		if l.conflictsWith(entries) {
 			return true
 		}
-		l.enter(entries)
+		l.copyEntriesTo(entries)
 	}
 	return false
 }
 
-func (g *group) gather(of func(*log) []string) []string {
+func (g *logGroup) collect(of func(*logSummary) []string) []string {
 	var out []string
 	seen := map[string]bool{"": true}
 	for _, l := range g.logs {
@@ -160,25 +160,27 @@ func (g *group) gather(of func(*log) []string) []string {
 	return out
 }
 
-func (g *group) dirs() []string { return g.gather(func(l *log) []string { return []string{l.dir} }) }
+func (g *logGroup) dirs() []string {
+	return g.collect(func(l *logSummary) []string { return []string{l.dir} })
+}
 
-func (g *group) own() []string { return g.gather(func(l *log) []string { return l.ids }) }
+func (g *logGroup) ids() []string { return g.collect(func(l *logSummary) []string { return l.ids }) }
 
-func (g *group) named() []string { return g.gather(func(l *log) []string { return l.names }) }
+func (g *logGroup) keys() []string { return g.collect(func(l *logSummary) []string { return l.keys }) }
 
 // distance returns the time between the two groups' logs, or 0 if they overlap.
-func (g *group) distance(o *group) time.Duration {
+func (g *logGroup) distance(o *logGroup) time.Duration {
 	from, to := g.span()
 	first, last := o.span()
 	return max(0, first.Sub(to), from.Sub(last))
 }
 
-func (g *group) span() (first, last time.Time) {
+func (g *logGroup) span() (first, last time.Time) {
 	for _, l := range g.logs {
 		if first.IsZero() || !l.first.IsZero() && l.first.Before(first) {
 			first = l.first
 		}
-		last = later(last, l.last)
+		last = maxTime(last, l.last)
 	}
 	return first, last
 }
@@ -186,14 +188,14 @@ func (g *group) span() (first, last time.Time) {
 // isDistinctFrom reports whether two groups are known to be different clusters. They are if their cluster IDs differ,
 // both were bootstrapped, or their Raft entries conflict. They also are if two controllers with one ID have different
 // addresses, ran concurrently, or have Raft logs that cannot follow each other.
-func (g *group) apartFrom(o *group) bool {
-	if len(g.clusters) > 0 && len(o.clusters) > 0 && !inBoth(g.clusters, o.clusters) || len(g.founded) > 0 && len(o.founded) > 0 {
+func (g *logGroup) isDistinctFrom(o *logGroup) bool {
+	if len(g.clusters) > 0 && len(o.clusters) > 0 && !intersects(g.clusters, o.clusters) || len(g.bootstraps) > 0 && len(o.bootstraps) > 0 {
 		return true
 	}
-	show := g.shows() > 0 && o.shows() > 0
+	show := g.clusterCount() > 0 && o.clusterCount() > 0
 	for _, a := range g.logs {
 		for _, b := range o.logs {
-			if a.isAnother(b) || show && inBoth(a.ids, b.ids) && (a.beside(b) || a.before(b) || b.before(a)) {
+			if a.isDifferentController(b) || show && intersects(a.ids, b.ids) && (a.isConcurrentWith(b) || a.indexRegressesIn(b) || b.indexRegressesIn(a)) {
 				return true
 			}
 		}
@@ -203,11 +205,11 @@ func (g *group) apartFrom(o *group) bool {
 	}
 	entries := map[uint64]int32{}
 	for _, l := range g.logs {
-		l.enter(entries)
+		l.copyEntriesTo(entries)
 	}
-	return slices.ContainsFunc(o.logs, func(l *log) bool { return l.disagrees(entries) })
+	return slices.ContainsFunc(o.logs, func(l *logSummary) bool { return l.conflictsWith(entries) })
 }
 
-func (g *group) starts() bool {
-	return slices.ContainsFunc(g.logs, func(l *log) bool { return l.starts })
+func (g *logGroup) hasControllerStartup() bool {
+	return slices.ContainsFunc(g.logs, func(l *logSummary) bool { return l.hasStartup })
 }

@@ -14,9 +14,9 @@ import (
 // or if they have the same ID and do not overlap in time.
 //
 // stubs holds the streams that end at a startup line; see mergeNodesByID.
-func nodes(parts []*stream, stubs map[*stream]bool) []*Node {
+func groupIntoNodes(parts []*stream, stubs map[*stream]bool) []*Node {
 	groups := map[string][]*stream{}
-	ids := owners(parts)
+	ids := writerIDs(parts)
 	named := map[string]string{} // group key of the log that states each ID
 	for _, st := range parts {
 		if id := ids[st]; id != "" && st.key.name == "" && named[id] == "" {
@@ -24,20 +24,20 @@ func nodes(parts []*stream, stubs map[*stream]bool) []*Node {
 		}
 	}
 	var names []string
-	common := commonNames(parts, ids)
+	common := ambiguousStreamNames(parts, ids)
 	for _, st := range parts {
 		k := st.key.name
 		if k != "" && ids[st] == "" && named[k] != "" { // an event stream, named after the controller that wrote it
 			ids[st], k = k, named[k]
 		}
 		if d := st.deployment(); d != "" {
-			k = ownGroup(groups, "pods\x00"+d, st, ids)
+			k = groupKeyFor(groups, "pods\x00"+d, st, ids)
 		} else if k == "" {
 			k = "\x00" + st.stem() + "\x00" + ids[st]
 		} else if common[k] {
-			k = ownGroup(groups, k+"\x00"+st.stem(), st, ids)
+			k = groupKeyFor(groups, k+"\x00"+st.stem(), st, ids)
 		} else if k == st.key.name {
-			k = ownGroup(groups, k, st, ids)
+			k = groupKeyFor(groups, k, st, ids)
 		}
 		if groups[k] == nil {
 			names = append(names, k)
@@ -47,7 +47,7 @@ func nodes(parts []*stream, stubs map[*stream]bool) []*Node {
 	var out []*Node
 	for _, k := range names {
 		sts := groups[k]
-		sort.SliceStable(sts, func(i, j int) bool { return before(sts[i].first, sts[j].first) })
+		sort.SliceStable(sts, func(i, j int) bool { return beforeZeroLast(sts[i].first, sts[j].first) })
 		n := &Node{streams: sts}
 		for _, st := range sts {
 			if id := ids[st]; id != "" && n.ID == "" {
@@ -57,15 +57,15 @@ func nodes(parts []*stream, stubs map[*stream]bool) []*Node {
 		}
 		out = append(out, n)
 	}
-	out = joinAround(joinByID(out, stubs))
-	supposeIDs(out)
-	name(out)
+	out = attachSupervisorLogs(mergeNodesByID(out, stubs))
+	inferIDs(out)
+	assignNames(out)
 	return out
 }
 
 // ambiguousStreamNames returns the stream names that different nodes use in different logs. Such a name does not
 // identify a log's writer.
-func commonNames(parts []*stream, ids map[*stream]string) map[string]bool {
+func ambiguousStreamNames(parts []*stream, ids map[*stream]string) map[string]bool {
 	first, out := map[string]*stream{}, map[string]bool{}
 	for _, st := range parts {
 		name := st.key.name
@@ -83,12 +83,12 @@ func commonNames(parts []*stream, ids map[*stream]string) map[string]bool {
 
 // groupKeyFor returns the group key for a stream that a log collector named. Hosts and containers can share a name,
 // such as "localhost", so two streams go into different groups if their IDs differ or they overlap in time.
-func ownGroup(groups map[string][]*stream, name string, st *stream, ids map[*stream]string) string {
+func groupKeyFor(groups map[string][]*stream, name string, st *stream, ids map[*stream]string) string {
 	fits := func(o *stream) bool {
 		if o.key.source == st.key.source && o.key.name == st.key.name {
 			return true
 		}
-		return (ids[o] == ids[st] || ids[o] == "" || ids[st] == "") && (!o.last.After(st.first) || !st.last.After(o.first) || st.deployment() != "" && st.succeeds(o))
+		return (ids[o] == ids[st] || ids[o] == "" || ids[st] == "") && (!o.last.After(st.first) || !st.last.After(o.first) || st.deployment() != "" && st.isPodReplacement(o))
 	}
 	for n, k := 0, name; ; k = name + "\x00" + strconv.Itoa(n) {
 		n++
@@ -101,14 +101,14 @@ func ownGroup(groups map[string][]*stream, name string, st *stream, ids map[*str
 // writerIDs returns the ID of each stream's writer. It prefers the ID that the stream states. A rotated file inherits
 // the ID of the previous file, or of the first that has one. A separate Raft log (raft.logFile) gets the ID of the
 // member at Raft's local address.
-func owners(parts []*stream) map[*stream]string {
+func writerIDs(parts []*stream) map[*stream]string {
 	ids, named := map[*stream]string{}, map[string]bool{}
 	stems, members := map[string][]*stream{}, map[string]string{}
 	for _, st := range parts {
-		ids[st] = ownID(st)
+		ids[st] = statedID(st)
 		named[ids[st]] = true
 		for _, m := range st.matches {
-			for _, sv := range servers(m.Capture("servers")) {
+			for _, sv := range parseServers(m.Capture("servers")) {
 				members[sv.address] = sv.id
 			}
 		}
@@ -118,7 +118,7 @@ func owners(parts []*stream) map[*stream]string {
 		}
 	}
 	for _, sts := range stems {
-		sort.SliceStable(sts, func(i, j int) bool { return before(sts[i].first, sts[j].first) })
+		sort.SliceStable(sts, func(i, j int) bool { return beforeZeroLast(sts[i].first, sts[j].first) })
 		id := ""
 		for i := len(sts) - 1; i >= 0; i-- {
 			if ids[sts[i]] != "" {
@@ -142,10 +142,10 @@ func owners(parts []*stream) map[*stream]string {
 	return ids
 }
 
-func before(a, b time.Time) bool { return !a.IsZero() && (b.IsZero() || a.Before(b)) }
+func beforeZeroLast(a, b time.Time) bool { return !a.IsZero() && (b.IsZero() || a.Before(b)) }
 
 // splitByID splits a stream wherever a process with a different ID starts. It does not modify st, which may still grow.
-func split(st *stream) []*stream {
+func splitByID(st *stream) []*stream {
 	out := []*stream{st}
 	id, from, all := "", 0, st.matches
 	for i, m := range all {
@@ -182,8 +182,8 @@ func split(st *stream) []*stream {
 					break
 				}
 			}
-			last.first, last.last = span(last.matches)
-			next.first, next.last = span(next.matches)
+			last.first, last.last = timeRange(last.matches)
+			next.first, next.last = timeRange(next.matches)
 			out = append(out, next)
 			from = cut
 		}
@@ -192,7 +192,7 @@ func split(st *stream) []*stream {
 	return out
 }
 
-func span(ms []*event.Match) (first, last time.Time) {
+func timeRange(ms []*event.Match) (first, last time.Time) {
 	for _, m := range ms {
 		if m.Time.IsZero() {
 			continue
@@ -206,7 +206,7 @@ func span(ms []*event.Match) (first, last time.Time) {
 }
 
 // statedID returns the ID that a stream's writer logs for itself, or "".
-func ownID(st *stream) string {
+func statedID(st *stream) string {
 	for _, m := range st.matches {
 		if m.Effect == effect.Started || m.Effect == effect.Named {
 			if id := m.Capture("id"); id != "" {
@@ -221,15 +221,15 @@ func ownID(st *stream) string {
 // exception is a log that ends at its startup line while the other shows a process that got further. Regardless of the
 // clocks, that may be a second process waiting for the first one's database lock, unless it started soon after the
 // other log broke off.
-func joinByID(in []*Node, stubs map[*stream]bool) []*Node {
+func mergeNodesByID(in []*Node, stubs map[*stream]bool) []*Node {
 	var out []*Node
 	by := map[string][]*Node{}
 next:
 	for _, n := range in {
 		for _, o := range by[n.ID] {
-			if n.streams[0].key.name == o.streams[0].key.name && !elsewhere(n, o) && (apart(n, o) && !waits(n, o, stubs) && !waits(o, n, stubs) || !started(n) || !started(o)) {
+			if n.streams[0].key.name == o.streams[0].key.name && !haveDifferentAddresses(n, o) && (disjointInTime(n, o) && !mayBeBlockedBy(n, o, stubs) && !mayBeBlockedBy(o, n, stubs) || !statesID(n) || !statesID(o)) {
 				o.streams = append(o.streams, n.streams...)
-				sort.SliceStable(o.streams, func(i, j int) bool { return before(o.streams[i].first, o.streams[j].first) })
+				sort.SliceStable(o.streams, func(i, j int) bool { return beforeZeroLast(o.streams[i].first, o.streams[j].first) })
 				o.Sources = append(o.Sources, n.Sources...)
 				continue next
 			}
@@ -242,7 +242,7 @@ next:
 }
 
 // haveDifferentAddresses reports whether both nodes log addresses of their own and have none in common.
-func elsewhere(a, b *Node) bool {
+func haveDifferentAddresses(a, b *Node) bool {
 	x, y := ownAddresses(a), ownAddresses(b)
 	for _, at := range x {
 		if has(y, at) {
@@ -266,38 +266,38 @@ func ownAddresses(n *Node) []string {
 }
 
 // maxRestartDelay is the longest that a supervisor takes to restart a process.
-const soon = 5 * time.Minute
+const maxRestartDelay = 5 * time.Minute
 
 // mayBeBlockedBy reports whether a's log is a stub that is not a restart of b, and b had opened its storage.
-func waits(a, b *Node, stubs map[*stream]bool) bool {
+func mayBeBlockedBy(a, b *Node, stubs map[*stream]bool) bool {
 	if len(a.streams) != 1 || !stubs[a.streams[0]] {
 		return false
 	}
 	opened, ended := false, false
 	var last time.Time
 	for _, st := range b.streams {
-		last = later(last, st.last)
+		last = maxTime(last, st.last)
 		for _, m := range st.matches {
-			opened = opened || opens(m.Effect)
+			opened = opened || opensStorage(m.Effect)
 			ended = m.Effect == effect.Stopping || m.Effect == effect.Stopped || ended && m.Effect != effect.Started
 		}
 	}
 	gap := a.streams[0].first.Sub(last)
-	return opened && (ended || gap < 0 || gap > soon)
+	return opened && (ended || gap < 0 || gap > maxRestartDelay)
 }
 
 // statesID reports whether one of the node's streams states its ID. A concurrent stream that does not is a second log
 // of the same process.
-func started(n *Node) bool {
+func statesID(n *Node) bool {
 	for _, st := range n.streams {
-		if ownID(st) != "" {
+		if statedID(st) != "" {
 			return true
 		}
 	}
 	return false
 }
 
-func apart(a, b *Node) bool {
+func disjointInTime(a, b *Node) bool {
 	for _, x := range a.streams {
 		for _, y := range b.streams {
 			if !x.last.Before(y.first) && !y.last.Before(x.first) {
@@ -310,32 +310,32 @@ func apart(a, b *Node) bool {
 
 // resolveIdentities sets each node's addresses, version and cluster ID from its own log and those of its peers. The
 // values apply to the whole log, including earlier lines.
-func (s *Story) identify() {
-	s.believeNames()
+func (s *Story) resolveIdentities() {
+	s.adoptNamesAsIDs()
 	for _, n := range s.Nodes {
-		for _, m := range n.telling {
+		for _, m := range n.significant {
 			switch m.Effect {
 			case effect.Started:
 				if v := m.Capture("version"); v != "" {
 					n.Version = v
 				}
-				s.learn(n, m.Capture("address"))
+				s.addNodeAddress(n, m.Capture("address"))
 			case effect.Named, effect.Waiting:
-				s.learn(n, m.Capture("address"))
+				s.addNodeAddress(n, m.Capture("address"))
 			case effect.ClusterID:
 				n.ClusterID = m.Capture("cluster")
 			}
 		}
 	}
-	for _, m := range s.telling {
+	for _, m := range s.significant {
 		if m.Effect == effect.PeerConnected && m.Capture("peer") != "" {
-			if n := s.whose(m.Capture("peer"), ""); n != nil && n.Name != m.Node {
-				s.learn(n, m.Capture("address"))
+			if n := s.findNode(m.Capture("peer"), ""); n != nil && n.Name != m.Node {
+				s.addNodeAddress(n, m.Capture("address"))
 			}
 		}
-		for _, sv := range servers(m.Capture("servers")) {
-			if n := s.whose(sv.id, ""); n != nil {
-				s.learn(n, sv.address)
+		for _, sv := range parseServers(m.Capture("servers")) {
+			if n := s.findNode(sv.id, ""); n != nil {
+				s.addNodeAddress(n, sv.address)
 			}
 		}
 	}

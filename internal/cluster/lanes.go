@@ -8,7 +8,7 @@ import (
 )
 
 // maxLaneSpans limits the spans and links in a lane, since a node may restart or lose a link for days on end.
-const mostSpans = 500
+const maxLaneSpans = 500
 
 // Lanes returns the timeline as one lane of spans per node.
 func (s *Story) Lanes() diagnosis.Timeline {
@@ -28,12 +28,12 @@ func (s *Story) Lanes() diagnosis.Timeline {
 		t.Lanes = append(t.Lanes, diagnosis.Lane{Node: node, Spans: []diagnosis.Span{}, Links: []diagnosis.DownLink{}})
 		return &t.Lanes[lane[node]]
 	}
-	dead, end := s.dead(), s.End()
+	dead, end := s.deadNodes(), s.End()
 	for _, n := range s.Nodes {
 		l := add(n.Name)
-		l.Spans = append(l.Spans, n.processSpans(s.lifetimes(n), end, dead[n.Name])...)
-		for _, c := range s.campaigns(n) {
-			l.Spans = append(l.Spans, stretch(c.from, c.to, "seeking", "", "no leader"))
+		l.Spans = append(l.Spans, n.processSpans(s.estimateLifetimes(n), end, dead[n.Name])...)
+		for _, c := range s.leaderlessPeriods(n) {
+			l.Spans = append(l.Spans, newSpan(c.from, c.to, "seeking", "", "no leader"))
 		}
 		if s.kind(n) != diagnosis.Controller { // a router that is down is not the controller's failure
 			l.Links = append(l.Links, n.downLinks()...)
@@ -46,22 +46,22 @@ func (s *Story) Lanes() diagnosis.Timeline {
 			}
 		}
 	}
-	for _, r := range s.reigns {
+	for _, r := range s.tenures {
 		l := add(r.node)
-		l.Spans = append(l.Spans, stretch(r.from, r.to, "leader", r.term, reignEndings[r.how]))
+		l.Spans = append(l.Spans, newSpan(r.from, r.to, "leader", r.term, tenureEndDescriptions[r.endReason]))
 	}
 	for i := range t.Lanes {
 		l := &t.Lanes[i]
 		sort.SliceStable(l.Spans, func(a, b int) bool { return l.Spans[a].From.Before(l.Spans[b].From.Time) })
 		sort.SliceStable(l.Links, func(a, b int) bool { return l.Links[a].From.Before(l.Links[b].From.Time) })
-		l.Spans = l.Spans[:min(len(l.Spans), mostSpans)]
-		l.Links = l.Links[:min(len(l.Links), mostSpans)]
+		l.Spans = l.Spans[:min(len(l.Spans), maxLaneSpans)]
+		l.Links = l.Links[:min(len(l.Links), maxLaneSpans)]
 	}
 	return t
 }
 
 // exitDescriptions describes how a process exited.
-var endings = map[Ending]string{
+var exitDescriptions = map[Ending]string{
 	Clean:    "stopped cleanly",
 	Panic:    "exited with a panic or fatal error",
 	Aborted:  "exited on SIGQUIT",
@@ -74,7 +74,7 @@ var endings = map[Ending]string{
 const exitSeenByPeers = "exited without logging a shutdown; peers got connection refused"
 
 // tenureEndDescriptions describes how a term as leader ended.
-var reignEndings = map[string]string{
+var tenureEndDescriptions = map[string]string{
 	"stepped-down": "stepped down",
 	"stopped":      "stopped",
 	"gone":         "exited",
@@ -84,7 +84,7 @@ var reignEndings = map[string]string{
 }
 
 // deadNodes returns the nodes whose logs end and whose peers get connection refused from then on.
-func (s *Story) dead() map[string]bool {
+func (s *Story) deadNodes() map[string]bool {
 	out := map[string]bool{}
 	for _, f := range s.Facts {
 		if f.Signature == "fact:killed" && f.Capture("away") == "to the end" {
@@ -96,21 +96,21 @@ func (s *Story) dead() map[string]bool {
 
 // processSpans returns the spans in which the node's process ran, and those between them. The state after the end of the
 // log is unknown, unless peers found the node dead.
-func (n *Node) processSpans(runs []lifetime, end time.Time, dead bool) []diagnosis.Span {
+func (n *Node) processSpans(runs []estimatedLifetime, end time.Time, dead bool) []diagnosis.Span {
 	var out []diagnosis.Span
 	for i, r := range runs {
 		from := r.From
 		if i == 0 && n.First.Before(from) && !n.First.IsZero() {
 			from = n.First
 		}
-		out = append(out, stretch(from, r.To, "up", "", endings[r.How]))
+		out = append(out, newSpan(from, r.To, "up", "", exitDescriptions[r.How]))
 		next, state := end, "down"
 		if i+1 < len(runs) {
 			next = runs[i+1].From
 		} else if r.How == LogEnd && !dead {
 			state = "unseen"
 		}
-		why := endings[r.How]
+		why := exitDescriptions[r.How]
 		if r.How == LogEnd && dead {
 			why = exitSeenByPeers
 		}
@@ -121,13 +121,13 @@ func (n *Node) processSpans(runs []lifetime, end time.Time, dead bool) []diagnos
 			state, why = "unseen", "exited at some point without logging a shutdown"
 		}
 		if next.Sub(r.To) > 100*time.Millisecond {
-			out = append(out, stretch(r.To, next, state, "", why))
+			out = append(out, newSpan(r.To, next, state, "", why))
 		}
 	}
 	return out
 }
 
-func stretch(from, to time.Time, state, term, why string) diagnosis.Span {
+func newSpan(from, to time.Time, state, term, why string) diagnosis.Span {
 	if to.Before(from) {
 		to = from
 	}

@@ -16,7 +16,7 @@ func TestLifetimes_SilentExit(t *testing.T) {
 		{"not seen by a peer", []string{"ctrl1 0 started id=ctrl1"}, "unknown unknown"},
 	} {
 		lines := append([]string{"ctrl2 0 started id=ctrl2"}, test.lines...)
-		s := story(append(lines, "ctrl1 900 started id=ctrl1")...)
+		s := buildHistory(append(lines, "ctrl1 900 started id=ctrl1")...)
 		role := func(second time.Duration) string { return s.At(s.Begin().Add(second * time.Second))[0].Role }
 		if got := role(200) + " " + role(400); got != test.want {
 			t.Errorf("%s: got %q, want %q", test.name, got, test.want)
@@ -25,7 +25,7 @@ func TestLifetimes_SilentExit(t *testing.T) {
 }
 
 func TestLanes_BriefElectionsStayBrief(t *testing.T) {
-	s := story("ctrl1 0 started id=ctrl1",
+	s := buildHistory("ctrl1 0 started id=ctrl1",
 		"ctrl1 100 became-candidate", "ctrl1 101 became-follower",
 		"ctrl1 5000 became-candidate", "ctrl1 5001 became-follower", "ctrl1 9000 cluster-id cluster=a")
 	elections := 0
@@ -40,7 +40,7 @@ func TestLanes_BriefElectionsStayBrief(t *testing.T) {
 }
 
 func TestLanes_EarlierCrashDoesNotMarkEndOfLogAsDown(t *testing.T) {
-	s := story("ctrl1 0 started id=ctrl1", "ctrl2 0 started id=ctrl2", "ctrl1 30 started id=ctrl1",
+	s := buildHistory("ctrl1 0 started id=ctrl1", "ctrl2 0 started id=ctrl2", "ctrl1 30 started id=ctrl1",
 		"ctrl1 40 cluster-id cluster=a", "ctrl2 900 cluster-id cluster=a")
 	spans := s.Lanes().Lanes[0].Spans
 	if last := spans[len(spans)-1]; last.State != "unseen" {

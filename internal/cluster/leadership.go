@@ -21,15 +21,15 @@ type membership struct {
 
 // collectMemberships collects every configuration that Raft logged. If there is none, it uses the member lists that
 // controllers log in 2.0 and later.
-func (s *Story) membership() {
+func (s *Story) collectMemberships() {
 	for _, kept := range []string{"servers", "list"} {
-		for _, m := range s.telling {
-			if sv := servers(m.Capture(kept)); len(sv) > 0 {
-				s.members = append(s.members, membership{m.At, m.Node, sv, m})
+		for _, m := range s.significant {
+			if sv := parseServers(m.Capture(kept)); len(sv) > 0 {
+				s.memberships = append(s.memberships, membership{m.At, m.Node, sv, m})
 			}
 		}
-		if len(s.members) > 0 {
-			s.kept = kept == "list"
+		if len(s.memberships) > 0 {
+			s.usesMemberLists = kept == "list"
 			return
 		}
 	}
@@ -37,17 +37,17 @@ func (s *Story) membership() {
 
 // configuration returns the members listed in m.
 func (s *Story) configuration(m *event.Match) []server {
-	if s.kept {
-		return servers(m.Capture("list"))
+	if s.usesMemberLists {
+		return parseServers(m.Capture("list"))
 	}
-	return servers(m.Capture("servers"))
+	return parseServers(m.Capture("servers"))
 }
 
 // votersAt returns the voters at a time, from the node's own latest configuration unless another node's is larger. If
 // none had been logged by then, it uses the first later one.
-func (s *Story) voters(node string, at time.Time) []server {
-	var own, any, later []server
-	for _, m := range s.members {
+func (s *Story) votersAt(node string, at time.Time) []server {
+	var own, others, later []server
+	for _, m := range s.memberships {
 		switch {
 		case m.at.After(at.Add(time.Second)):
 			if later == nil {
@@ -56,12 +56,12 @@ func (s *Story) voters(node string, at time.Time) []server {
 		case m.node == node:
 			own = m.servers
 		default:
-			any = m.servers
+			others = m.servers
 		}
 	}
 	out := own
-	if len(any) > len(out) {
-		out = any
+	if len(others) > len(out) {
+		out = others
 	}
 	if out == nil {
 		out = later
@@ -76,32 +76,32 @@ func (s *Story) voters(node string, at time.Time) []server {
 }
 
 // leaderTenure is a period in which a node was leader.
-type reign struct {
-	node     string
-	term     string
-	from, to time.Time
-	start    *event.Match
-	end      *event.Match // nil if it lasted until the end of the log
-	how      string       // a key of tenureEndDescriptions
-	moved    bool         // it began with a leadership transfer
+type leaderTenure struct {
+	node        string
+	term        string
+	from, to    time.Time
+	start       *event.Match
+	end         *event.Match // nil if it lasted until the end of the log
+	endReason   string       // a key of tenureEndDescriptions
+	transferred bool         // it began with a leadership transfer
 }
 
 // findTenures determines which node was leader when.
-func (s *Story) leadership() {
-	open := map[string]*reign{}
+func (s *Story) findTenures() {
+	open := map[string]*leaderTenure{}
 	terms := map[string]string{}
 	follows := map[string]*event.Match{} // each node's latest change to follower
 	sought := map[string]bool{}          // nodes that lost their leader and have not found another
 	alone := map[string]time.Time{}      // when each node first reported having no leader
 	raftless := map[string]bool{}        // nodes whose logs have no Raft messages
 	for _, n := range s.Nodes {
-		raftless[n.Name] = n.raftless()
+		raftless[n.Name] = n.lacksRaftLog()
 	}
-	closeAt := func(r *reign, m *event.Match, how string) {
-		r.to, r.end, r.how = m.At, m, how
+	closeAt := func(r *leaderTenure, m *event.Match, how string) {
+		r.to, r.end, r.endReason = m.At, m, how
 		delete(open, r.node)
 	}
-	for _, m := range s.telling {
+	for _, m := range s.significant {
 		r := open[m.Node]
 		switch m.Effect {
 		case effect.ElectionWon, effect.BecameCandidate:
@@ -113,19 +113,19 @@ func (s *Story) leadership() {
 			}
 		case effect.LostLeader:
 			sought[m.Node] = true
-			s.implied(m, follows)
+			s.addInferredTenure(m, follows)
 		case effect.BecameLeader:
 			if r != nil {
 				closeAt(r, m, "gone")
 			}
-			n := &reign{node: m.Node, term: terms[m.Node], from: m.At, start: m}
+			n := &leaderTenure{node: m.Node, term: terms[m.Node], from: m.At, start: m}
 			// A node that wins an election without having lost its leader was asked to by that leader: hashicorp/raft
 			// sends TimeoutNow to transfer leadership (leadershipTransfer in raft.go, v1.7).
-			n.moved = len(s.reigns) > 0 && !sought[m.Node] && (alone[m.Node].IsZero() || m.At.Sub(alone[m.Node]) < time.Second)
+			n.transferred = len(s.tenures) > 0 && !sought[m.Node] && (alone[m.Node].IsZero() || m.At.Sub(alone[m.Node]) < time.Second)
 			sought[m.Node] = false
 			delete(alone, m.Node)
 			open[m.Node] = n
-			s.reigns = append(s.reigns, n)
+			s.tenures = append(s.tenures, n)
 		case effect.Leaderless:
 			if alone[m.Node].IsZero() {
 				alone[m.Node] = m.At
@@ -136,14 +136,14 @@ func (s *Story) leadership() {
 			if !raftless[m.Node] {
 				continue
 			}
-			for _, name := range keys(open) { // their loss of leadership is not logged
-				if o := open[name]; name != m.Node && raftless[name] && !s.strangers(s.node(name), s.node(m.Node)) {
+			for _, name := range sortedKeys(open) { // their loss of leadership is not logged
+				if o := open[name]; name != m.Node && raftless[name] && !s.inDifferentClusters(s.node(name), s.node(m.Node)) {
 					closeAt(o, m, "newer")
 				}
 			}
 			if r == nil {
-				open[m.Node] = &reign{node: m.Node, from: m.At, start: m}
-				s.reigns = append(s.reigns, open[m.Node])
+				open[m.Node] = &leaderTenure{node: m.Node, from: m.At, start: m}
+				s.tenures = append(s.tenures, open[m.Node])
 			}
 		case effect.BecameFollower, effect.SteppedDown:
 			if m.Capture("leader") != "" {
@@ -162,15 +162,15 @@ func (s *Story) leadership() {
 		case effect.Started, effect.Panicked, effect.Aborted:
 			if r != nil {
 				closeAt(r, m, "gone")
-				if run := s.node(m.Node).runAt(r.from); run != nil && run.To.Before(r.to) {
+				if run := s.node(m.Node).lifetimeAt(r.from); run != nil && run.To.Before(r.to) {
 					r.to = run.To // a killed leader's tenure ends at its last line, not at its restart
 				}
 			}
 		}
 	}
-	for _, name := range keys(open) {
+	for _, name := range sortedKeys(open) {
 		r := open[name]
-		r.how = "log-end"
+		r.endReason = "log-end"
 		if n := s.node(r.node); n != nil {
 			r.to = n.Last
 		}
@@ -179,17 +179,17 @@ func (s *Story) leadership() {
 
 // addInferredTenure adds a tenure for a leader whose log was not provided. It lasts from when a follower began to
 // follow that leader until the follower lost it.
-func (s *Story) implied(lost *event.Match, follows map[string]*event.Match) {
+func (s *Story) addInferredTenure(lost *event.Match, follows map[string]*event.Match) {
 	id, since := lost.Capture("leader"), follows[lost.Node]
-	if id == "" || since == nil || s.whose(id, "") != nil {
+	if id == "" || since == nil || s.findNode(id, "") != nil {
 		return
 	}
-	for _, r := range s.reigns { // merge the reports of several followers
-		open := r.how == "" // still open, so it comes from the leader's own log
+	for _, r := range s.tenures { // merge the reports of several followers
+		open := r.endReason == "" // still open, so it comes from the leader's own log
 		if r.node != id || r.from.After(lost.At) || !open && since.At.After(r.to) {
 			continue
 		}
-		if r.how != "unseen" {
+		if r.endReason != "unseen" {
 			return
 		}
 		if since.At.Before(r.from) {
@@ -200,12 +200,12 @@ func (s *Story) implied(lost *event.Match, follows map[string]*event.Match) {
 		}
 		return
 	}
-	s.reigns = append(s.reigns, &reign{node: id, from: since.At, to: lost.At, start: since, end: lost, how: "unseen"})
+	s.tenures = append(s.tenures, &leaderTenure{node: id, from: since.At, to: lost.At, start: since, end: lost, endReason: "unseen"})
 }
 
 // tenureAt returns the node's tenure as leader at a time, or nil.
-func (s *Story) ledBy(node string, at time.Time) *reign {
-	for _, r := range s.reigns {
+func (s *Story) tenureAt(node string, at time.Time) *leaderTenure {
+	for _, r := range s.tenures {
 		if r.node == node && !r.from.After(at) && r.to.After(at) {
 			return r
 		}
@@ -215,18 +215,18 @@ func (s *Story) ledBy(node string, at time.Time) *reign {
 
 // appearsToHaveExited reports whether a member's process seems to have exited at about the given time: it refused
 // connections, or its connections closed before any follower timed out.
-func (s *Story) closed(id string, at time.Time) bool {
+func (s *Story) appearsToHaveExited(id string, at time.Time) bool {
 	lost := at
-	for _, m := range s.between(at.Add(-unheard), at.Add(unheard)) {
+	for _, m := range s.between(at.Add(-maxDetectionTime), at.Add(maxDetectionTime)) {
 		switch {
 		case m.Effect == effect.LostLeader && m.Capture("leader") == id && m.At.Before(lost):
 			lost = m.At
-		case m.Effect == effect.Unreachable && m.Capture("why") == "refused" && (m.Capture("peer") == id || s.idAt(m.Capture("address")) == id):
+		case m.Effect == effect.Unreachable && m.Capture("why") == "refused" && (m.Capture("peer") == id || s.memberIDAt(m.Capture("address")) == id):
 			return true
 		}
 	}
-	for _, m := range s.between(lost.Add(-unheard), lost.Add(-time.Second)) {
-		if m.Effect == effect.PeerDisconnected && m.Capture("peer") == id && m.At.Before(lost.Add(-time.Second)) && lost.Sub(m.At) < unheard {
+	for _, m := range s.between(lost.Add(-maxDetectionTime), lost.Add(-time.Second)) {
+		if m.Effect == effect.PeerDisconnected && m.Capture("peer") == id && m.At.Before(lost.Add(-time.Second)) && lost.Sub(m.At) < maxDetectionTime {
 			return true
 		}
 	}
@@ -234,8 +234,8 @@ func (s *Story) closed(id string, at time.Time) bool {
 }
 
 // memberIDAt returns the ID of the member with the given address in any configuration, or "".
-func (s *Story) idAt(address string) string {
-	for _, m := range s.members {
+func (s *Story) memberIDAt(address string) string {
+	for _, m := range s.memberships {
 		for _, sv := range m.servers {
 			if address != "" && sv.address == address {
 				return sv.id
@@ -246,49 +246,49 @@ func (s *Story) idAt(address string) string {
 }
 
 // addLeadershipFacts adds the facts leader, leader-changed, leader-moved, leader-handed-over, failover and flapping.
-func (s *Story) changes() {
-	slices.SortStableFunc(s.reigns, func(a, b *reign) int { return a.from.Compare(b.from) })
-	var unwanted []*event.Match
-	for i, r := range s.reigns {
-		before := s.reignBefore(i)
+func (s *Story) addLeadershipFacts() {
+	slices.SortStableFunc(s.tenures, func(a, b *leaderTenure) int { return a.from.Compare(b.from) })
+	var unplanned []*event.Match
+	for i, r := range s.tenures {
+		before := s.previousTenure(i)
 		caps := []event.Field{{Key: "term", Value: r.term}, {Key: "leader", Value: r.node}}
-		s.fact("leader", r.node, r.from, caps, r.start)
+		s.addFact("leader", r.node, r.from, caps, r.start)
 		if before == nil {
 			continue
 		}
-		caps = append(caps, event.Field{Key: "from", Value: before.node}, event.Field{Key: "how", Value: before.how})
-		f := s.fact("leader-changed", r.node, r.from, caps, r.start, before.end)
+		caps = append(caps, event.Field{Key: "from", Value: before.node}, event.Field{Key: "how", Value: before.endReason})
+		f := s.addFact("leader-changed", r.node, r.from, caps, r.start, before.end)
 		var run *Run
 		if n := s.node(before.node); n != nil {
-			run = n.runAt(before.to)
+			run = n.lifetimeAt(before.to)
 		}
 		restarted := run != nil && run.How != LogEnd && run.To.Before(r.from.Add(time.Second)) && run.How == Clean
 		switch {
-		case r.moved:
-			s.fact("leader-moved", r.node, r.from, caps, r.start, before.end)
-		case restarted || before.how == "stopped":
-			s.fact("leader-handed-over", r.node, r.from, caps, r.start, before.end)
-		case r.node == before.node && len(s.voters(r.node, r.from)) < 2:
+		case r.transferred:
+			s.addFact("leader-moved", r.node, r.from, caps, r.start, before.end)
+		case restarted || before.endReason == "stopped":
+			s.addFact("leader-handed-over", r.node, r.from, caps, r.start, before.end)
+		case r.node == before.node && len(s.votersAt(r.node, r.from)) < 2:
 			// the only voter re-elected itself
 		default:
 			if r.node != before.node {
-				s.fact("failover", r.node, r.from, caps, r.start, before.end)
+				s.addFact("failover", r.node, r.from, caps, r.start, before.end)
 			}
-			if s.node(before.node) == nil && s.closed(before.node, r.from) {
+			if s.node(before.node) == nil && s.appearsToHaveExited(before.node, r.from) {
 				continue // only its own log could show whether the exit was planned
 			}
-			unwanted = append(unwanted, f)
-			if k := len(unwanted) - 1; k >= 2 && unwanted[k].At.Sub(unwanted[k-2].At) <= 10*time.Minute {
-				gap := unwanted[k].At.Sub(unwanted[k-2].At) / 2
+			unplanned = append(unplanned, f)
+			if k := len(unplanned) - 1; k >= 2 && unplanned[k].At.Sub(unplanned[k-2].At) <= 10*time.Minute {
+				gap := unplanned[k].At.Sub(unplanned[k-2].At) / 2
 				ev := []*event.Match{r.start, before.end}
-				for _, u := range unwanted[max(0, k-6):k] {
+				for _, u := range unplanned[max(0, k-6):k] {
 					ev = append(ev, u.Because...)
 				}
-				lasts(s.fact("flapping", r.node, unwanted[k-2].At, []event.Field{{Key: "times", Value: itoa(k + 1)}, {Key: "every", Value: spell(gap)}}, ev...), r.from)
+				extendFact(s.addFact("flapping", r.node, unplanned[k-2].At, []event.Field{{Key: "times", Value: itoa(k + 1)}, {Key: "every", Value: formatDuration(gap)}}, ev...), r.from)
 			}
 		}
 	}
-	s.slowFlapping(unwanted)
+	s.addSlowFlappingFacts(unplanned)
 }
 
 // Leadership flaps slowly if it changes unplanned at least slowFlaps times within slowFlapWindow. A nightly backup
@@ -300,7 +300,7 @@ const (
 
 // addSlowFlappingFacts adds one flapping fact for each period in which leadership changed too often over hours or days.
 // changes are the unplanned leader changes, in order.
-func (s *Story) slowFlapping(changes []*event.Match) {
+func (s *Story) addSlowFlappingFacts(changes []*event.Match) {
 	// A burst of elections is one event here. Bursts are reported as flapping on their own.
 	var events []*event.Match
 	for i, c := range changes {
@@ -327,13 +327,13 @@ func (s *Story) slowFlapping(changes []*event.Match) {
 		}
 		begin, end := period[0], period[len(period)-1]
 		every := end.At.Sub(begin.At) / time.Duration(len(period)-1)
-		captures := []event.Field{{Key: "times", Value: itoa(len(period))}, {Key: "every", Value: spell(every.Round(time.Minute))}}
+		captures := []event.Field{{Key: "times", Value: itoa(len(period))}, {Key: "every", Value: formatDuration(every.Round(time.Minute))}}
 		var leaders []string
 		for _, c := range period {
-			add(&leaders, c.Node)
+			appendUnique(&leaders, c.Node)
 		}
 		for _, node := range leaders {
-			lasts(s.fact("flapping", node, begin.At, captures, because...), end.At)
+			extendFact(s.addFact("flapping", node, begin.At, captures, because...), end.At)
 		}
 	}
 }
@@ -355,11 +355,11 @@ func withoutStragglers(changes []*event.Match) []*event.Match {
 }
 
 // previousTenure returns the tenure before the i-th in the same cluster, or nil.
-func (s *Story) reignBefore(i int) *reign {
-	n := s.node(s.reigns[i].node)
+func (s *Story) previousTenure(i int) *leaderTenure {
+	n := s.node(s.tenures[i].node)
 	for i--; i >= 0; i-- {
-		if o := s.node(s.reigns[i].node); n == nil || o == nil || o == n || !s.strangers(o, n) {
-			return s.reigns[i]
+		if o := s.node(s.tenures[i].node); n == nil || o == nil || o == n || !s.inDifferentClusters(o, n) {
+			return s.tenures[i]
 		}
 	}
 	return nil
@@ -369,7 +369,7 @@ func itoa(n int) string { return strconv.Itoa(n) }
 
 // formatDuration rounds d to tenths of a second below 10s and to seconds above. Unlike textutil.Duration, its result
 // can be read back by time.ParseDuration, up to 48 hours.
-func spell(d time.Duration) string {
+func formatDuration(d time.Duration) string {
 	if d < 0 {
 		d = 0
 	}

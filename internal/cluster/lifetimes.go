@@ -1,73 +1,295 @@
 package cluster
 
 import (
+	"slices"
 	"time"
 
+	"zlog/internal/event"
 	"zlog/internal/event/effect"
 )
 
-// estimatedLifetime is a ProcessLifetime as the timeline, the lanes and the state show it. If the process exited
-// without logging a shutdown, To is the best estimate of the exit rather than its last line.
-type lifetime struct {
-	Run
-	exitUnknown bool // the process exited at some time between To and the next start
-}
+// maxSnapshotExitDelay is how soon after installing or restoring a snapshot an exit is attributed to it. Version 1.1
+// exits immediately and silently, later versions log it and wait five seconds, and 2.1.0-pre2 exits before flushing its
+// last lines.
+const maxSnapshotExitDelay = 15 * time.Second
 
-// maxStartup is the longest time between the first line of a process and the line that identifies it.
-const maxStartup = time.Minute
-
-// detectionDelay is how long peers may take to notice an exit. Within it, the last line is the better estimate.
-const detectionDelay = 5 * time.Second
-
-// estimateLifetimes returns the processes of n in order. Unlike n.Lifetimes, it includes a process that was already
-// running when the log started and then exited silently.
-func (s *Story) lifetimes(n *Node) []lifetime {
-	var all []lifetime
-	for i, r := range n.Runs {
-		if i == 0 && r.Start != nil && !n.First.IsZero() && n.lastBefore(r.From.Add(-maxStartup)) != nil {
-			if last := n.lastLineBefore(r.From); r.From.Sub(last) > maxStartup {
-				all = append(all, lifetime{Run: Run{From: n.First, To: last, How: NoTrace}})
+// findLifetimes divides the node's log into process lifetimes.
+func (n *Node) findLifetimes() {
+	var run *Run
+	var hint Ending // the exit that the process has logged so far
+	var said *event.Match
+	var filled *event.Match // the last snapshot that the process installed
+	end := func() {
+		if run == nil {
+			return
+		}
+		run.How, run.End = hint, said
+		if hint == "" {
+			run.How = NoTrace
+			if filled != nil && run.To.Sub(filled.At) < maxSnapshotExitDelay {
+				run.How, run.End = Snapshot, filled
 			}
 		}
-		all = append(all, lifetime{Run: *r})
 	}
-	for i := 0; i+1 < len(all); i++ {
-		l, next := &all[i], all[i+1].From
-		if l.How != NoTrace {
-			continue
+	begin := func(m *event.Match) {
+		if run != nil && m.Silence > 0 { // the line before the silence, matched or not, ended the previous process
+			run.To = maxTime(run.To, m.At.Add(-m.Silence))
 		}
-		if lost := s.lostByPeer(n, l.To, next); lost.IsZero() {
-			l.exitUnknown = next.Sub(l.To) > time.Minute
-		} else if lost.Sub(l.To) > detectionDelay {
-			l.To = lost
+		run = &Run{From: m.At, To: m.LastAt, hasFirstLine: m.Effect == effect.Starting || m.Effect == effect.RouterStarting && !n.hasController}
+		n.Runs = append(n.Runs, run)
+		hint, said, filled = "", nil, nil
+	}
+	n.hasController = slices.ContainsFunc(n.matches, func(m *event.Match) bool { return m.Effect == effect.Started || m.Effect == effect.Blank })
+	for _, m := range n.matches {
+		// A startup line after a failure or exit begins a new process. A process logs several startup lines before the
+		// one with its ID.
+		fresh := isStartup(m.Effect) && (m.Effect != effect.RouterStarting || !n.hasController)
+		switch {
+		case run == nil:
+			begin(m)
+		case fresh && run.isDuplicateStartup(m):
+		case fresh && (run.Start != nil || run.Failed || hint != "") && !(m.Effect == effect.Started && hint == "" && run.Start == nil):
+			end()
+			begin(m)
+		}
+		run.To = m.LastAt
+		if fresh {
+			run.lastStartupLine = m
+		}
+		switch m.Effect {
+		case effect.Started:
+			run.Start, run.Version = m, m.Capture("version")
+			if run.Blank == nil {
+				run.From = m.At
+			}
+		case effect.StartFailed:
+			run.Failed, hint, said = true, Panic, m
+		case effect.Blank:
+			run.Blank = m
+		case effect.Stopping, effect.Stopped:
+			if hint == "" || hint == Snapshot {
+				hint, said = Clean, m
+			}
+		case effect.RouterStopping:
+			if hint == "" && !n.hasController {
+				hint, said = Clean, m
+			}
+		case effect.Panicked:
+			hint, said = Panic, m
+		case effect.Aborted:
+			hint, said = Aborted, m
+		case effect.SnapshotReceived, effect.SnapshotApplied:
+			filled = m
+			run.lastSnapshot = m
+		case effect.RestartDue:
+			hint, said = Snapshot, m
 		}
 	}
-	return all
+	n.extendLifetimesToEntries()
+	if run != nil {
+		run.How, run.End = LogEnd, said
+		if hint != "" {
+			run.How = hint
+		}
+		if n.Last.After(run.To) {
+			run.To = n.Last
+		}
+	}
 }
 
-// lastLineBefore returns the time of the last known line before the startup that ended at start.
-func (n *Node) lastLineBefore(start time.Time) time.Time {
-	last := n.First
-	for _, m := range n.matches {
-		switch {
-		case m.At.After(start):
-			return last
-		case start.Sub(m.At) > maxStartup:
-			last = later(last, m.At)
-		case m.Silence > maxStartup:
-			return later(last, m.At.Add(-m.Silence))
+// isDuplicateStartup reports whether m repeats the process's last startup line with the same text and millisecond, as
+// happens when a log shipper delivers a line twice. Timestamps in whole seconds are too coarse for this.
+func (r *Run) isDuplicateStartup(m *event.Match) bool {
+	f := r.lastStartupLine
+	return f != nil && f.Signature == m.Signature && f.At.Equal(m.At) && f.Text == m.Text && m.Time.Nanosecond() != 0
+}
+
+// extendLifetimesToEntries extends each lifetime to cover its applied entries, which are stored separately from the
+// matches.
+func (n *Node) extendLifetimesToEntries() {
+	for _, st := range n.streams {
+		i := 0
+		for _, a := range st.applied {
+			at := a.at().Add(-n.Offset)
+			for i+1 < len(n.Runs) && !n.Runs[i+1].From.After(at) {
+				i++
+			}
+			if i < len(n.Runs) && !n.Runs[i].From.After(at) {
+				n.Runs[i].To = maxTime(n.Runs[i].To, at)
+			}
 		}
+	}
+}
+
+// lifetimeAt returns the last process that started at or before t, or nil.
+func (n *Node) lifetimeAt(t time.Time) *Run {
+	var at *Run
+	for _, r := range n.Runs {
+		if !r.From.After(t) {
+			at = r
+		}
+	}
+	return at
+}
+
+// ranThroughout reports whether one process of the node is known to have run for the whole period.
+func (n *Node) ranThroughout(from, to time.Time) bool {
+	for _, r := range n.Runs {
+		if !r.From.After(from) && !r.To.Before(to) {
+			return true
+		}
+	}
+	return false
+}
+
+// addRestartFacts adds the facts restart, killed and restart-loop.
+func (s *Story) addRestartFacts(n *Node) {
+	var crashes []*event.Match
+	for i := 1; i < len(n.Runs); i++ {
+		prev, next := n.Runs[i-1], n.Runs[i]
+		at := next.Start
+		if at == nil && next.Failed {
+			at = next.End
+		}
+		if at == nil {
+			continue
+		}
+		ended := s.exitTime(n, i-1)
+		away := next.From.Sub(ended)
+		caps := []event.Field{{Key: "how", Value: string(prev.How)}, {Key: "away", Value: formatDuration(away)}, {Key: "id", Value: n.ID}}
+		f := s.addFact("restart", n.Name, ended, caps, at, prev.End)
+		extendFact(f, next.From)
+		if prev.How == NoTrace && prev.Start != nil && !s.previousProcessSurvived(n, next.Start) && !s.exitUnconfirmed(n, i) {
+			extendFact(s.addFact("killed", n.Name, ended, caps, n.lastBefore(next.From), at), next.From)
+		}
+		if prev.How != Clean && prev.How != Snapshot && prev.How != Aborted && prev.How != Unseen {
+			crashes = append(crashes, f)
+			if k := len(crashes) - 1; k >= 2 && crashes[k].At.Sub(crashes[k-2].At) <= 10*time.Minute {
+				extendFact(s.addFact("restart-loop", n.Name, crashes[k-2].At, append([]event.Field{{Key: "times", Value: itoa(k + 1)}}, caps...),
+					at, crashes[k-1].Because[0], crashes[k-2].Because[0]), next.From)
+			}
+		}
+	}
+	// If the log ends and peers then get connection refused, the process exited without logging a shutdown.
+	last := lastLifetime(n)
+	if last == nil || last.How != LogEnd || n.isTruncated() || last.lastSnapshot != nil && last.To.Sub(last.lastSnapshot.At) < maxSnapshotExitDelay {
+		return
+	}
+	var closed []*event.Match
+	for _, m := range s.mentionsOf(n) {
+		if (m.Effect == effect.PeerConnected || m.Effect == effect.Replicating) && m.At.After(last.To.Add(time.Second)) &&
+			s.findNode(m.Capture("peer"), m.Capture("address")) == n {
+			return // it came back, so its log is incomplete
+		}
+		if m.Effect == effect.Unreachable && m.At.After(last.To.Add(-time.Second)) &&
+			m.Capture("why") == "refused" && s.findNode(m.Capture("peer"), m.Capture("address")) == n {
+			closed = append(closed, m)
+		}
+	}
+	if len(closed) > 0 && closed[len(closed)-1].LastAt.Sub(last.To) > 3*time.Second {
+		s.addFact("killed", n.Name, last.To, []event.Field{{Key: "how", Value: "none"}, {Key: "away", Value: "to the end"}, {Key: "id", Value: n.ID}},
+			closed[0], lastMatch(n))
+	}
+}
+
+// addRouterReturnFacts adds the fact returned: a router stopped cleanly and restarted. Router logs are not reliable
+// enough for the other restart facts.
+func (s *Story) addRouterReturnFacts(n *Node) {
+	if isController(n) {
+		return
+	}
+	for i, is := range n.Runs[min(1, len(n.Runs)):] {
+		if was := n.Runs[i]; was.How == Clean && is.hasFirstLine {
+			away := []event.Field{{Key: "away", Value: formatDuration(is.From.Sub(was.End.At))}}
+			extendFact(s.addFact("returned", n.Name, was.End.At, away, is.lastStartupLine, was.End), is.From)
+		}
+	}
+}
+
+// exitTime estimates when the node's i-th process, which must not be the last, exited. A killed process may have been
+// idle for days, so the estimate is when a peer lost contact. Failing that, it is the next startup, or the last line if
+// that is within a minute of the startup.
+func (s *Story) exitTime(n *Node, i int) time.Time {
+	was, next := n.Runs[i], n.Runs[i+1].From
+	if was.How != NoTrace && was.How != Unseen {
+		return was.To
+	}
+	for _, m := range s.between(was.To.Add(-time.Second), next) {
+		if lostContactEffects[m.Effect] && m.Node != n.Name && s.findNode(m.Capture("peer"), m.Capture("address")) == n || m.Effect == effect.LostLeader && n.ID != "" && m.Capture("leader") == n.ID {
+			return maxTime(was.To, m.At)
+		}
+	}
+	if next.Sub(was.To) > time.Minute {
+		return next
+	}
+	return was.To
+}
+
+// assumeStartedAfter is how long a process must run to count as fully started if no line shows it.
+const assumeStartedAfter = time.Minute
+
+// addStartupFacts adds the fact came-up for each process that completed its startup.
+func (s *Story) addStartupFacts(n *Node) {
+	rest := n.significant
+	for _, r := range n.Runs {
+		for len(rest) > 0 && rest[0].At.Before(r.From) {
+			rest = rest[1:]
+		}
+		if r.Start == nil || r.Failed {
+			continue
+		}
+		var works *event.Match
+		for ; len(rest) > 0 && !rest[0].At.After(r.To) && works == nil; rest = rest[1:] {
+			if showsStartupComplete(rest[0]) {
+				works = rest[0]
+			}
+		}
+		if lived := r.To.Sub(r.From); works != nil || lived >= assumeStartedAfter {
+			s.addFact("came-up", n.Name, r.From, []event.Field{{Key: "id", Value: n.ID}, {Key: "for", Value: formatDuration(lived)}}, r.Start, works)
+		}
+	}
+}
+
+// exitUnconfirmed reports whether it is too early to conclude that the process before the i-th has exited. That is so
+// while the log is being followed and no later process has opened the storage, since the new one may be waiting for the
+// lock.
+func (s *Story) exitUnconfirmed(n *Node, i int) bool {
+	if !s.growing {
+		return false
+	}
+	before := false
+	for _, m := range n.significant {
+		if m.At.Before(n.Runs[i].From) {
+			before = before || opensStorage(m.Effect)
+		} else if opensStorage(m.Effect) {
+			return false
+		}
+	}
+	return before
+}
+
+func lastLifetime(n *Node) *Run {
+	if len(n.Runs) == 0 {
+		return nil
+	}
+	return n.Runs[len(n.Runs)-1]
+}
+
+// lastBefore returns the node's last match before t, or nil.
+func (n *Node) lastBefore(t time.Time) *event.Match {
+	var last *event.Match
+	for _, m := range n.matches {
+		if !m.At.Before(t) {
+			break
+		}
+		last = m
 	}
 	return last
 }
 
-// lostByPeer returns when another node first lost contact with n between from and to, or the zero time.
-func (s *Story) lostByPeer(n *Node, from, to time.Time) time.Time {
-	for _, m := range s.between(from.Add(-time.Second), to) {
-		lostPeer := cut[m.Effect] && m.Node != n.Name && s.whose(m.Capture("peer"), m.Capture("address")) == n
-		if lostPeer || m.Effect == effect.LostLeader && n.ID != "" && m.Capture("leader") == n.ID {
-			return m.At
-		}
+func lastMatch(n *Node) *event.Match {
+	if len(n.matches) == 0 {
+		return nil
 	}
-	return time.Time{}
+	return n.matches[len(n.matches)-1]
 }

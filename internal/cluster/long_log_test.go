@@ -76,7 +76,7 @@ func TestOutages_StallEndsWithoutRecoveryLine(t *testing.T) {
 
 func TestBuilder_NoiseDoesNotFoldRareLines(t *testing.T) {
 	b := NewBuilder()
-	const minutes = 3 * mostKept
+	const minutes = 3 * streamKeptLimit
 	for i := range minutes {
 		at := time.Duration(i) * 61 * time.Second
 		addLine(b, "ctrl1", at, "")
@@ -96,7 +96,7 @@ func TestBuilder_NoiseDoesNotFoldRareLines(t *testing.T) {
 	}
 }
 
-func BenchmarkTell_ManyBootstrapFiles(b *testing.B) {
+func BenchmarkBuild_ManyBootstrapFiles(b *testing.B) {
 	for _, files := range []int{1000, 4000} {
 		b.Run(fmt.Sprint(files), func(b *testing.B) {
 			for b.Loop() {

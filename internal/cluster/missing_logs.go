@@ -14,21 +14,21 @@ import (
 
 // IDs of the limits of the input. They appear in Result.NotAssessable along with diagnosis IDs.
 const (
-	limitAbsent = diagnosis.LogNotGiven       // a member's log was not provided
-	limitLate   = "log-begins-late"           // a log starts after the others, with the process already running
-	limitMid    = "log-begins-midway"         // no log includes a startup
-	limitHole   = "log-has-a-hole"            // lines are missing from the middle of a log
-	limitEarly  = "log-ends-early"            // a log ends before the others, without a shutdown
-	limitStart  = "log-ends-at-start"         // a log ends during startup
-	limitRaft   = "log-without-raft"          // a controller's log has no Raft messages
-	limitEmpty  = "log-is-empty"              // a log has no lines
-	limitBack   = "log-goes-back-in-time"     // timestamps go backward without a restart
-	limitAhead  = "log-jumps-ahead-in-time"   // timestamps jump forward relative to other logs
-	limitLost   = diagnosis.MemberUnreachable // a member stays unreachable, and its own log does not show why
+	limitLogMissing    = diagnosis.LogNotGiven       // a member's log was not provided
+	limitStartsLate    = "log-begins-late"           // a log starts after the others, with the process already running
+	limitNoStartup     = "log-begins-midway"         // no log includes a startup
+	limitHole          = "log-has-a-hole"            // lines are missing from the middle of a log
+	limitEndsEarly     = "log-ends-early"            // a log ends before the others, without a shutdown
+	limitEndsInStartup = "log-ends-at-start"         // a log ends during startup
+	limitNoRaftLog     = "log-without-raft"          // a controller's log has no Raft messages
+	limitEmpty         = "log-is-empty"              // a log has no lines
+	limitBackwardJump  = "log-goes-back-in-time"     // timestamps go backward without a restart
+	limitForwardJump   = "log-jumps-ahead-in-time"   // timestamps jump forward relative to other logs
+	limitUnreachable   = diagnosis.MemberUnreachable // a member stays unreachable, and its own log does not show why
 )
 
 // maxListed limits the missing members, nodes or empty sources that a message lists.
-const mostAbsent = 16
+const maxListed = 16
 
 // Wanted returns the input that would improve the diagnosis: the logs of missing members, the missing parts of
 // incomplete logs, and separate Raft log files.
@@ -37,25 +37,25 @@ func (s *Story) Wanted() []diagnosis.Wanted {
 	for _, p := range s.parts {
 		out = append(out, p.Wanted()...)
 	}
-	for _, a := range s.absent() {
-		out = append(out, diagnosis.Wanted{Node: a.id, What: a.need(s.Begin()), Why: a.why})
+	for _, a := range s.missingMembers() {
+		out = append(out, diagnosis.Wanted{Node: a.id, What: a.request(s.Begin()), Why: a.why})
 	}
-	for _, src := range s.empty() {
+	for _, src := range s.emptySources() {
 		out = append(out, diagnosis.Wanted{What: "the contents of " + src, Why: "it is empty"})
 	}
 	if len(s.parts) > 0 {
 		return out
 	}
 	for _, n := range s.Nodes {
-		for _, g := range s.gapsOf(n) {
-			out = append(out, diagnosis.Wanted{What: g.need(), Why: g.says("the log")})
+		for _, g := range s.reportableGaps(n) {
+			out = append(out, diagnosis.Wanted{What: g.request(), Why: g.describe("the log")})
 		}
 	}
-	if names := s.withoutRaft(); len(names) > 0 {
-		out = append(out, diagnosis.Wanted{What: raftFiles(names), Why: "Raft messages are missing. They go to a separate file if one is configured; otherwise 2.1.0-pre2 discards them"})
+	if names := s.controllersWithoutRaftLog(); len(names) > 0 {
+		out = append(out, diagnosis.Wanted{What: raftLogRequest(names), Why: "Raft messages are missing. They go to a separate file if one is configured; otherwise 2.1.0-pre2 discards them"})
 	}
-	if names := s.midway(); len(names) > 0 {
-		out = append(out, diagnosis.Wanted{What: sinceStart(names), Why: "no log includes a startup"})
+	if names := s.controllersWithoutStartup(); len(names) > 0 {
+		out = append(out, diagnosis.Wanted{What: startupLogRequest(names), Why: "no log includes a startup"})
 	}
 	return out
 }
@@ -68,44 +68,44 @@ func (s *Story) Limits() []diagnosis.Unassessed {
 		out = append(out, p.Limits()...)
 	}
 	var names, needs []string
-	for _, a := range s.absent() {
-		names, needs = append(names, a.id), append(needs, a.need(s.Begin()))
+	for _, a := range s.missingMembers() {
+		names, needs = append(names, a.id), append(needs, a.request(s.Begin()))
 	}
 	switch {
 	case len(names) == 1:
-		out = append(out, diagnosis.Unassessed{ID: limitAbsent, Reason: "the log from " + names[0] + " was not provided, so problems on that controller may be missed", Need: needs[0]})
+		out = append(out, diagnosis.Unassessed{ID: limitLogMissing, Reason: "the log from " + names[0] + " was not provided, so problems on that controller may be missed", Need: needs[0]})
 	case len(names) > 1:
-		out = append(out, diagnosis.Unassessed{ID: limitAbsent, Reason: "the logs from " + textutil.And(names) + " were not provided, so problems on those controllers may be missed",
+		out = append(out, diagnosis.Unassessed{ID: limitLogMissing, Reason: "the logs from " + textutil.And(names) + " were not provided, so problems on those controllers may be missed",
 			Need: strings.Join(needs, "; ")})
 	}
-	for _, src := range s.empty() {
+	for _, src := range s.emptySources() {
 		out = append(out, diagnosis.Unassessed{ID: limitEmpty, Reason: src + " is empty", Need: "the contents of " + src})
 	}
 	if len(s.parts) > 0 {
 		return out
 	}
-	out = append(append(out, s.setBack()...), s.setAhead()...)
-	ids := map[gapKind]string{gapLate: limitLate, gapHole: limitHole, gapEarly: limitEarly, gapStart: limitStart}
+	out = append(append(out, s.backwardJumpLimits()...), s.forwardJumpLimits()...)
+	ids := map[gapKind]string{gapLate: limitStartsLate, gapHole: limitHole, gapEarly: limitEndsEarly, gapStart: limitEndsInStartup}
 	for _, n := range s.Nodes {
-		for _, g := range s.gapsOf(n) {
-			out = append(out, diagnosis.Unassessed{ID: ids[g.kind], Reason: g.says("the log from " + n.Name), Need: g.need()})
+		for _, g := range s.reportableGaps(n) {
+			out = append(out, diagnosis.Unassessed{ID: ids[g.kind], Reason: g.describe("the log from " + n.Name), Need: g.request()})
 		}
 	}
-	if names := s.withoutRaft(); len(names) > 0 {
-		out = append(out, diagnosis.Unassessed{ID: limitRaft, Reason: "there are no Raft messages from " + listed(names) +
-			", so elections and membership changes may be missed", Need: raftFiles(names)})
+	if names := s.controllersWithoutRaftLog(); len(names) > 0 {
+		out = append(out, diagnosis.Unassessed{ID: limitNoRaftLog, Reason: "there are no Raft messages from " + listNames(names) +
+			", so elections and membership changes may be missed", Need: raftLogRequest(names)})
 	}
-	if names := s.midway(); len(names) > 0 {
-		out = append(out, diagnosis.Unassessed{ID: limitMid, Reason: "no log includes a startup, so earlier problems may be missed", Need: sinceStart(names)})
+	if names := s.controllersWithoutStartup(); len(names) > 0 {
+		out = append(out, diagnosis.Unassessed{ID: limitNoStartup, Reason: "no log includes a startup, so earlier problems may be missed", Need: startupLogRequest(names)})
 	}
 	return out
 }
 
 // controllersWithoutRaftLog returns the names of the controllers whose logs have no Raft messages.
-func (s *Story) withoutRaft() []string {
+func (s *Story) controllersWithoutRaftLog() []string {
 	var names []string
 	for _, n := range s.Nodes {
-		if isController(n) && n.raftless() {
+		if isController(n) && n.lacksRaftLog() {
 			names = append(names, n.Name)
 		}
 	}
@@ -113,38 +113,38 @@ func (s *Story) withoutRaft() []string {
 }
 
 // raftLogRequest describes the separate Raft log files of the named controllers.
-func raftFiles(names []string) string {
-	return "the file with the Raft messages from " + listed(names) + " (raft.logFile or cluster.logFile in the configuration)"
+func raftLogRequest(names []string) string {
+	return "the file with the Raft messages from " + listNames(names) + " (raft.logFile or cluster.logFile in the configuration)"
 }
 
 // listNames joins up to maxListed names for use in a sentence.
-func listed(names []string) string { return textutil.And(names[:min(len(names), mostAbsent)]) }
+func listNames(names []string) string { return textutil.And(names[:min(len(names), maxListed)]) }
 
 // startupLogRequest describes the logs of the named controllers since their last startup.
-func sinceStart(names []string) string {
+func startupLogRequest(names []string) string {
 	if len(names) == 1 {
 		return "the log from " + names[0] + " since its last startup"
 	}
-	return "the logs from " + listed(names) + " since their last startup"
+	return "the logs from " + listNames(names) + " since their last startup"
 }
 
 // isActiveController reports whether the node's log shows a controller that completed its startup.
-func (n *Node) works() bool {
+func (n *Node) isActiveController() bool {
 	return slices.ContainsFunc(n.streams, func(st *stream) bool { return len(st.applied) > 0 }) ||
-		slices.ContainsFunc(n.telling, func(m *event.Match) bool {
-			return works[m.Effect] || seeking[m.Effect] || m.Effect == effect.BecameFollower
+		slices.ContainsFunc(n.significant, func(m *event.Match) bool {
+			return postStartupEffects[m.Effect] || noLeaderEffects[m.Effect] || m.Effect == effect.BecameFollower
 		})
 }
 
 // controllersWithoutStartup returns the names of the active controllers if no log includes a startup, and nil
 // otherwise. Other nodes, such as routers, are not listed because their startup may not be recognized.
-func (s *Story) midway() []string {
+func (s *Story) controllersWithoutStartup() []string {
 	var names []string
 	for _, n := range s.Nodes {
-		if isController(n) || len(n.Runs) > 0 && !n.beginsLate() {
+		if isController(n) || len(n.Runs) > 0 && !n.startsMidProcess() {
 			return nil
 		}
-		if n.works() {
+		if n.isActiveController() {
 			names = append(names, n.Name)
 		}
 	}
@@ -161,28 +161,28 @@ func (s *Story) Unreached() []diagnosis.Unassessed {
 		}
 		return out
 	}
-	told := map[string]bool{}
+	reported := map[string]bool{}
 	for _, n := range s.Nodes {
 		for _, o := range s.outages(n) {
-			if o.shut != nil || o.id == "" || told[o.id] || o.to.Sub(o.from) < endTogether || s.heardOf(o) {
+			if o.recovery != nil || o.id == "" || reported[o.id] || o.to.Sub(o.from) < logEndTolerance || s.outageResolved(o) {
 				continue
 			}
 			if o.peer != nil {
-				if last := lastRun(o.peer); last == nil || last.How != LogEnd || o.peer.Last.After(o.to) {
+				if last := lastLifetime(o.peer); last == nil || last.How != LogEnd || o.peer.Last.After(o.to) {
 					continue
 				}
 			}
-			told[o.id] = true
+			reported[o.id] = true
 			cause := map[string]string{"refused": " (connection refused)", "timeout": " (timeout)"}[o.cause()]
 			at := ""
 			if o.addr != "" {
 				at = " (" + o.addr + ")"
 			}
 			out = append(out, diagnosis.Unassessed{
-				ID: limitLost,
+				ID: limitUnreachable,
 				Reason: fmt.Sprintf("%s could not reach %s%s from %s until the end of the logs",
-					n.Name, o.id, cause, clock(o.from)),
-				Need: "the log from " + o.id + at + ", starting shortly before " + clock(o.from),
+					n.Name, o.id, cause, formatTime(o.from)),
+				Need: "the log from " + o.id + at + ", starting shortly before " + formatTime(o.from),
 			})
 		}
 	}
@@ -191,22 +191,22 @@ func (s *Story) Unreached() []diagnosis.Unassessed {
 
 // outageResolved reports whether the unreachable peer was removed from the cluster or was later in contact with any
 // node.
-func (s *Story) heardOf(o *outage) bool {
-	heard, known := s.heard[o]
+func (s *Story) outageResolved(o *outage) bool {
+	resolved, known := s.resolvedOutages[o]
 	if !known { // cached, because every diagnosis needs it
-		if s.heard == nil {
-			s.heard = map[*outage]bool{}
+		if s.resolvedOutages == nil {
+			s.resolvedOutages = map[*outage]bool{}
 		}
-		heard = s.heardLater(o)
-		s.heard[o] = heard
+		resolved = s.peerRemovedOrSeenLater(o)
+		s.resolvedOutages[o] = resolved
 	}
-	return heard
+	return resolved
 }
 
-func (s *Story) heardLater(o *outage) bool {
-	for _, m := range s.telling {
+func (s *Story) peerRemovedOrSeenLater(o *outage) bool {
+	for _, m := range s.significant {
 		switch {
-		case removes(m) && m.Capture("member") == o.id:
+		case isRemoval(m) && m.Capture("member") == o.id:
 			return true
 		case m.At.Before(o.to):
 		case (m.Effect == effect.PeerConnected || m.Effect == effect.Replicating) && (m.Capture("peer") == o.id || o.addr != "" && m.Capture("address") == o.addr):
@@ -219,20 +219,20 @@ func (s *Story) heardLater(o *outage) bool {
 }
 
 // missingMember is a controller that other logs mention but whose own log was not provided.
-type absentee struct{ id, address, why string }
+type missingMember struct{ id, address, why string }
 
-func (a absentee) need(begin time.Time) string {
+func (a missingMember) request(begin time.Time) string {
 	at := ""
 	if a.address != "" {
 		at = " (" + a.address + ")"
 	}
-	return "the log from " + a.id + at + " since " + clock(begin)
+	return "the log from " + a.id + at + " since " + formatTime(begin)
 }
 
 // missingMembers returns the members, peers and leaders whose logs were not provided. With several clusters it returns
 // nil, and each part has its own list.
-func (s *Story) absent() []absentee {
-	var out []absentee
+func (s *Story) missingMembers() []missingMember {
+	var out []missingMember
 	if len(s.parts) > 0 {
 		return nil
 	}
@@ -240,17 +240,17 @@ func (s *Story) absent() []absentee {
 	add := func(id, address, why string) {
 		if id != "" && !seen[id] && len(seen) < 1000 {
 			seen[id] = true
-			if s.whose(id, address) == nil && len(out) < mostAbsent {
-				out = append(out, absentee{id, address, why})
+			if s.findNode(id, address) == nil && len(out) < maxListed {
+				out = append(out, missingMember{id, address, why})
 			}
 		}
 	}
-	for _, m := range s.members {
+	for _, m := range s.memberships {
 		for _, sv := range m.servers {
 			add(sv.id, sv.address, "this controller is a cluster member")
 		}
 	}
-	for _, m := range s.telling {
+	for _, m := range s.significant {
 		switch m.Effect {
 		case effect.PeerConnected:
 			add(m.Capture("peer"), m.Capture("address"), m.Node+" was connected to this controller")
@@ -262,10 +262,10 @@ func (s *Story) absent() []absentee {
 }
 
 // emptySources returns the names of up to maxListed sources that have no lines.
-func (s *Story) empty() []string {
+func (s *Story) emptySources() []string {
 	var out []string
 	for _, src := range s.Sources {
-		if src.Lines == 0 && src.Stored == 0 && src.Error == "" && len(out) < mostAbsent {
+		if src.Lines == 0 && src.Stored == 0 && src.Error == "" && len(out) < maxListed {
 			name := src.Name
 			if name == "-" {
 				name = "standard input"
@@ -277,14 +277,14 @@ func (s *Story) empty() []string {
 }
 
 // reportableGaps returns a node's gaps, with consecutive holes merged into one.
-func (s *Story) gapsOf(n *Node) []gap {
+func (s *Story) reportableGaps(n *Node) []gap {
 	var out []gap
 	for _, g := range n.gaps {
-		if g.kind == gapStart && s.stuckNode(n) { // the outcome of that startup is known
+		if g.kind == gapStart && s.hasStuckStart(n) { // the outcome of that startup is known
 			continue
 		}
 		if k := len(out) - 1; k >= 0 && g.kind == gapHole && out[k].kind == gapHole {
-			out[k].to, out[k].lost, out[k].more = g.to, out[k].lost+g.lost, out[k].more+1
+			out[k].to, out[k].missingEntries, out[k].extraHoles = g.to, out[k].missingEntries+g.missingEntries, out[k].extraHoles+1
 			continue
 		}
 		out = append(out, g)
@@ -292,7 +292,7 @@ func (s *Story) gapsOf(n *Node) []gap {
 	return out
 }
 
-func (s *Story) stuckNode(n *Node) bool {
+func (s *Story) hasStuckStart(n *Node) bool {
 	for _, f := range s.Facts {
 		if f.Signature == "fact:start-stuck" && f.Node == n.Name {
 			return true
@@ -302,8 +302,8 @@ func (s *Story) stuckNode(n *Node) bool {
 }
 
 // describe returns a sentence about the gap. subject names the log, such as "the log from ctrl1".
-func (g gap) says(subject string) string {
-	length, from, to := spell(g.to.Sub(g.from)), clock(g.from), clock(g.to)
+func (g gap) describe(subject string) string {
+	length, from, to := formatDuration(g.to.Sub(g.from)), formatTime(g.from), formatTime(g.to)
 	switch {
 	case g.kind == gapLate:
 		return fmt.Sprintf("%s starts %s after the other logs, when the process was already running", subject, length)
@@ -311,8 +311,8 @@ func (g gap) says(subject string) string {
 		return fmt.Sprintf("%s ends during startup, at %s", subject, from)
 	case g.kind == gapEarly:
 		return fmt.Sprintf("%s ends %s before the other logs, without a shutdown%s", subject, length, g.evidence())
-	case g.more > 0:
-		return fmt.Sprintf("%s has %d gaps between %s and %s%s", subject, g.more+1, from, to, g.evidence())
+	case g.extraHoles > 0:
+		return fmt.Sprintf("%s has %d gaps between %s and %s%s", subject, g.extraHoles+1, from, to, g.evidence())
 	}
 	return fmt.Sprintf("%s has a gap of %s starting at %s%s", subject, length, from, g.evidence())
 }
@@ -320,33 +320,33 @@ func (g gap) says(subject string) string {
 // evidence returns a colon and a clause that explains how the gap was detected, or "".
 func (g gap) evidence() string {
 	switch {
-	case g.lost >= leastLost:
-		return fmt.Sprintf(": %d Raft entries that other nodes applied are missing", g.lost)
-	case g.kind != gapHole || g.more > 0:
+	case g.missingEntries >= minMissingEntries:
+		return fmt.Sprintf(": %d Raft entries that other nodes applied are missing", g.missingEntries)
+	case g.kind != gapHole || g.extraHoles > 0:
 		return ""
-	case g.sign != nil && g.sign.Effect == effect.PeerConnected:
-		return ": " + g.sign.Node + " connected to the node during that time"
-	case g.sign != nil:
-		return ": " + g.sign.Node + " got connection refused during that time"
-	case g.why != "":
-		return ": " + g.why
+	case g.peerEvidence != nil && g.peerEvidence.Effect == effect.PeerConnected:
+		return ": " + g.peerEvidence.Node + " connected to the node during that time"
+	case g.peerEvidence != nil:
+		return ": " + g.peerEvidence.Node + " got connection refused during that time"
+	case g.ownEvidence != "":
+		return ": " + g.ownEvidence
 	}
 	return ": the other nodes never lost contact, so the process was still running"
 }
 
 // request describes the part of the log that would fill the gap.
-func (g gap) need() string {
+func (g gap) request() string {
 	switch g.kind {
 	case gapLate:
-		return "the log from " + g.node.Name + " before " + clock(g.to)
+		return "the log from " + g.node.Name + " before " + formatTime(g.to)
 	case gapHole:
-		return "the log from " + g.node.Name + " between " + clock(g.from) + " and " + clock(g.to)
+		return "the log from " + g.node.Name + " between " + formatTime(g.from) + " and " + formatTime(g.to)
 	}
-	return "the log from " + g.node.Name + " after " + clock(g.from)
+	return "the log from " + g.node.Name + " after " + formatTime(g.from)
 }
 
 // formatTime formats t in UTC, or as a number of seconds if it comes from a log without dates.
-func clock(t time.Time) string {
+func formatTime(t time.Time) string {
 	if t.Unix() < int64(365*24*time.Hour/time.Second) {
 		return fmt.Sprintf("second %d (relative time)", t.Unix())
 	}

@@ -38,15 +38,15 @@ const keptLast = 3
 // Brief returns at most n moments in time order, and the number omitted. It keeps the latest and the most important
 // ones. Moments from a minute before one of the problems to 30 seconds after it weigh more, most of all for the first
 // problem.
-func (s *Story) Brief(n int, wrong []diagnosis.Occurrence) (told []diagnosis.Moment, left int) {
+func (s *Story) Brief(n int, problems []diagnosis.Occurrence) (moments []diagnosis.Moment, omitted int) {
 	all := s.foldedMoments()
 	order := make([]int, 0, len(all))
 	for i, m := range all {
 		if m.weight == detail {
 			continue
 		}
-		for k := range wrong {
-			if wrong[k].Meets(m.Time.Add(-30*time.Second), m.Time.Add(time.Minute)) {
+		for k := range problems {
+			if problems[k].Meets(m.Time.Add(-30*time.Second), m.Time.Add(time.Minute)) {
 				m.weight += 1 + max(0, 1-k)
 				break
 			}
@@ -58,11 +58,11 @@ func (s *Story) Brief(n int, wrong []diagnosis.Occurrence) (told []diagnosis.Mom
 	slices.SortStableFunc(first, func(a, b int) int { return cmp.Compare(all[b].weight, all[a].weight) })
 	keep := slices.Concat(first[:min(len(first), n-len(last))], last)
 	slices.Sort(keep)
-	told = []diagnosis.Moment{}
+	moments = []diagnosis.Moment{}
 	for _, i := range keep {
-		told = append(told, all[i].Moment)
+		moments = append(moments, all[i].Moment)
 	}
-	return told, len(order) - len(keep)
+	return moments, len(order) - len(keep)
 }
 
 // foldedMoments returns all moments in time order. Events of different clusters are never folded together.

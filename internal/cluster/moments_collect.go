@@ -27,7 +27,7 @@ func (l *momentList) add(weight int, at time.Time, node, what string, line *even
 func (s *Story) collectMoments() []*moment {
 	var l momentList
 	for _, n := range s.Nodes {
-		runs := s.lifetimes(n)
+		runs := s.estimateLifetimes(n)
 		for i := range runs {
 			l.addStart(n, runs, i)
 			l.addExit(n, runs, i)
@@ -45,7 +45,7 @@ func (s *Story) collectMoments() []*moment {
 }
 
 // addStart adds the start of the node's i-th process, if the log shows it.
-func (l *momentList) addStart(n *Node, runs []lifetime, i int) {
+func (l *momentList) addStart(n *Node, runs []estimatedLifetime, i int) {
 	r, version := runs[i], ""
 	if r.Version != "" && r.Version != "v0.0.0" {
 		version = " (" + r.Version + ")"
@@ -59,24 +59,24 @@ func (l *momentList) addStart(n *Node, runs []lifetime, i int) {
 			weight = routine
 		}
 		if downtime := r.From.Sub(runs[i-1].To); downtime > 0 && !runs[i-1].exitUnknown && runs[i-1].How != Unseen {
-			what += " after " + spell(downtime)
+			what += " after " + formatDuration(downtime)
 		}
 		l.add(weight, r.Start.At, n.Name, what+version, r.Start).Kind = diagnosis.ProcessStarted
-	case r.begins && i > 0 && !isController(n):
+	case r.hasFirstLine && i > 0 && !isController(n):
 		what := "restarted"
 		if previous := runs[i-1]; previous.How != NoTrace { // otherwise the time of the exit is unknown
-			what += " after " + spell(r.From.Sub(previous.To))
+			what += " after " + formatDuration(r.From.Sub(previous.To))
 		}
-		l.add(routine, r.From, n.Name, what, r.fresh).Kind = diagnosis.ProcessStarted
+		l.add(routine, r.From, n.Name, what, r.lastStartupLine).Kind = diagnosis.ProcessStarted
 	case r.Failed:
 		l.add(alarming, r.From, n.Name, "failed to start", r.End).Kind = diagnosis.ProcessExited
-	case r.begins && !isController(n):
-		l.add(detail, r.From, n.Name, "started", r.fresh).Kind = diagnosis.ProcessStarted
+	case r.hasFirstLine && !isController(n):
+		l.add(detail, r.From, n.Name, "started", r.lastStartupLine).Kind = diagnosis.ProcessStarted
 	}
 }
 
 // addExit adds the exit of the node's i-th process, if it exited.
-func (l *momentList) addExit(n *Node, runs []lifetime, i int) {
+func (l *momentList) addExit(n *Node, runs []estimatedLifetime, i int) {
 	r, weight := runs[i], alarming
 	switch {
 	case r.How == LogEnd, r.How == Unseen, r.How == Panic && r.Failed, r.How == NoTrace && i == len(runs)-1:
@@ -86,7 +86,7 @@ func (l *momentList) addExit(n *Node, runs []lifetime, i int) {
 	case r.How == Snapshot:
 		weight = notable
 	}
-	what := endings[r.How]
+	what := exitDescriptions[r.How]
 	if r.exitUnknown {
 		what = "stopped logging, and later exited without logging a shutdown"
 	}
@@ -94,15 +94,15 @@ func (l *momentList) addExit(n *Node, runs []lifetime, i int) {
 }
 
 func (s *Story) addElections(l *momentList) {
-	for _, r := range s.reigns {
+	for _, r := range s.tenures {
 		what := "was elected leader"
 		switch {
-		case r.how == "unseen":
+		case r.endReason == "unseen":
 			what = "was leader, according to " + r.start.Node
-		case r.moved && len(s.reigns) > 1:
+		case r.transferred && len(s.tenures) > 1:
 			what = "became leader by transfer"
 		}
-		if r.term != "" && r.how != "unseen" {
+		if r.term != "" && r.endReason != "unseen" {
 			what += " (term " + r.term + ")"
 		}
 		l.add(notable, r.from, r.node, what, r.start)
@@ -202,19 +202,19 @@ func describeClockSkew(f *event.Match) string {
 	case err != nil:
 		return "clock differs from the other nodes"
 	case jumped && offset < 0:
-		return "clock jumped back by " + spell(-offset)
+		return "clock jumped back by " + formatDuration(-offset)
 	case jumped:
-		return "clock jumped forward by " + spell(offset)
+		return "clock jumped forward by " + formatDuration(offset)
 	case offset < 0:
-		return "clock is " + spell(-offset) + " behind"
+		return "clock is " + formatDuration(-offset) + " behind"
 	}
-	return "clock is " + spell(offset) + " ahead"
+	return "clock is " + formatDuration(offset) + " ahead"
 }
 
 // addRaftEvents adds the events that a single log line shows.
 func (s *Story) addRaftEvents(l *momentList) {
 	next, ledUntil := 0, map[string]time.Time{} // the next tenure, and the end of each node's latest one
-	for _, m := range s.telling {
+	for _, m := range s.significant {
 		if m.Effect != effect.BecameFollower {
 			if weight, what := describeRaftEvent(m); what != "" {
 				l.add(weight, m.At, m.Node, what, m)
@@ -222,9 +222,9 @@ func (s *Story) addRaftEvents(l *momentList) {
 			continue
 		}
 		before := m.At.Add(-time.Millisecond)
-		for ; next < len(s.reigns) && !s.reigns[next].from.After(before); next++ {
-			r := s.reigns[next]
-			ledUntil[r.node] = later(ledUntil[r.node], r.to)
+		for ; next < len(s.tenures) && !s.tenures[next].from.After(before); next++ {
+			r := s.tenures[next]
+			ledUntil[r.node] = maxTime(ledUntil[r.node], r.to)
 		}
 		if leader := m.Capture("leader"); leader != "" && ledUntil[m.Node].After(before) {
 			l.add(alarming, m.At, m.Node, "stepped down and followed "+leader, m)
@@ -263,7 +263,7 @@ func describeRaftEvent(m *event.Match) (weight int, what string) {
 		return notable, "installed a snapshot"
 	case effect.Leaderless:
 		if d, err := time.ParseDuration(get("elapsed")); err == nil {
-			return notable, "reported no leader for " + spell(d)
+			return notable, "reported no leader for " + formatDuration(d)
 		}
 		return notable, "reported no leader"
 	case effect.VoteRefused:

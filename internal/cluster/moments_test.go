@@ -9,7 +9,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-func TestMomentsAlikeAreToldAsOneUnlessThatTurnsTheirOrderRound(t *testing.T) {
+func TestFoldMoments_PreservesOrder(t *testing.T) {
 	at := time.Date(2026, 11, 22, 19, 32, 0, 0, time.UTC)
 	tell := func(list ...string) string {
 		var in []*moment

@@ -11,10 +11,10 @@ import (
 )
 
 // genericFileNames are too generic to serve as node names.
-var noNames = []string{"log", "logs", "output", "stdout", "journal", "console", "paste"}
+var genericFileNames = []string{"log", "logs", "output", "stdout", "journal", "console", "paste"}
 
 // assignNames gives each node a short, unique name, based on its ID, its stream name or its file name, in that order.
-func name(ns []*Node) {
+func assignNames(ns []*Node) {
 	base := func(n *Node) string {
 		st := n.streams[0]
 		switch {
@@ -28,7 +28,7 @@ func name(ns []*Node) {
 			return diagnosis.ThisNode
 		case st.key.source == "-":
 			return "stdin"
-		case len(ns) == 1 && slices.Contains(noNames, strings.ToLower(fileName(n))):
+		case len(ns) == 1 && slices.Contains(genericFileNames, strings.ToLower(fileName(n))):
 			return diagnosis.ThisNode
 		}
 		return fileName(n)
@@ -47,9 +47,9 @@ func name(ns []*Node) {
 			case key.name != "" && key.name != n.Name:
 				n.Name += " (" + key.name + ")" // the container or host name
 			case n.ID == "" && key.name == "" && key.source != "-":
-				n.Name = withoutEnding(apartFrom(n, alike))
+				n.Name = trimFileSuffixes(uniquePathSuffix(n, alike))
 			default:
-				n.Name += " (" + apartFrom(n, alike) + ")"
+				n.Name += " (" + uniquePathSuffix(n, alike) + ")"
 			}
 		}
 	}
@@ -88,14 +88,14 @@ func fileName(n *Node) string {
 }
 
 // trimFileSuffixes removes the rotation suffix and the extension from a file name.
-func withoutEnding(file string) string {
+func trimFileSuffixes(file string) string {
 	file = rotationStem(file)
 	return strings.TrimSuffix(file, path.Ext(file))
 }
 
 // uniquePathSuffix returns the fewest trailing path elements that distinguish n's source from the others, such as
 // "host2/ziti.log".
-func apartFrom(n *Node, others []*Node) string {
+func uniquePathSuffix(n *Node, others []*Node) string {
 	parts := func(o *Node) []string {
 		return strings.Split(strings.ReplaceAll(o.streams[0].stem(), `\`, "/"), "/")
 	}
@@ -114,49 +114,49 @@ func apartFrom(n *Node, others []*Node) string {
 
 // adoptNamesAsIDs uses a node's name as its ID if its log states none, other logs mention a controller with that ID,
 // and no other node has it.
-func (s *Story) believeNames() {
+func (s *Story) adoptNamesAsIDs() {
 	if !slices.ContainsFunc(s.Nodes, func(n *Node) bool { return n.ID == "" && n.Name != "" }) {
 		return
 	}
-	spoken := map[string]bool{"": true}
+	mentioned := map[string]bool{"": true}
 	for _, m := range s.Matches {
 		for _, c := range m.Captures {
 			switch c.Key {
 			case "peer", "leader", "member":
-				if !spoken[c.Value] {
-					spoken[c.Value] = true
+				if !mentioned[c.Value] {
+					mentioned[c.Value] = true
 				}
 			case "servers":
-				for _, sv := range servers(c.Value) {
-					spoken[sv.id] = true
+				for _, sv := range parseServers(c.Value) {
+					mentioned[sv.id] = true
 				}
 			}
 		}
 	}
 	for _, n := range s.Nodes {
-		if n.called == "" {
-			n.called = n.Name
+		if n.baseName == "" {
+			n.baseName = n.Name
 		}
-		if n.ID == "" && n.called != "" && spoken[n.called] && s.whose(n.called, "") == nil {
-			n.ID = n.called
-			s.by.called(n)
+		if n.ID == "" && n.baseName != "" && mentioned[n.baseName] && s.findNode(n.baseName, "") == nil {
+			n.ID = n.baseName
+			s.index.addID(n)
 		}
 	}
 }
 
 // rotationSuffix matches what log rotation appends to a name: ctrl.log.1, ctrl.log.2.gz, ctrl.log.old,
 // ctrl.log-20261122.zst, ctrl-2026-11-22.log.
-var rotation = regexp.MustCompile(`(?:\.(?:gz|zst|bz2|xz|old|bak)|\.\d{1,4}|[-._]\d{4}-?\d{2}-?\d{2}(?:[-_T]?\d{2}[\d.:-]*)?)$`)
+var rotationSuffix = regexp.MustCompile(`(?:\.(?:gz|zst|bz2|xz|old|bak)|\.\d{1,4}|[-._]\d{4}-?\d{2}-?\d{2}(?:[-_T]?\d{2}[\d.:-]*)?)$`)
 
 // dateOnlyName matches the name of a daily log in a per-node directory, as in ctrl/2026-11-22.log.
-var onlyDate = regexp.MustCompile(`^\d{4}-?\d{2}-?\d{2}$`)
+var dateOnlyName = regexp.MustCompile(`^\d{4}-?\d{2}-?\d{2}$`)
 
 // rotationStem returns a source name without its rotation suffixes.
 func rotationStem(source string) string {
 	at := strings.LastIndexAny(source, `/\`) + 1
 	dir, file := source[:at], source[at:]
 	// named after its directory
-	if ext := path.Ext(file); len(dir) > 1 && onlyDate.MatchString(strings.TrimSuffix(file, ext)) {
+	if ext := path.Ext(file); len(dir) > 1 && dateOnlyName.MatchString(strings.TrimSuffix(file, ext)) {
 		return dir[:len(dir)-1] + ext
 	}
 	// split(1) writes ctrl.log.aa, ctrl.log.ab, …
@@ -167,9 +167,9 @@ func rotationStem(source string) string {
 		if !strings.ContainsAny(file, "0123456789") && !slices.Contains([]string{".gz", ".zst", ".xz", ".bz2", ".old", ".bak"}, path.Ext(file)) {
 			return dir + file // fast path
 		}
-		cut := rotation.ReplaceAllString(file, "")
+		cut := rotationSuffix.ReplaceAllString(file, "")
 		ext := path.Ext(cut)
-		if s := rotation.ReplaceAllString(strings.TrimSuffix(cut, ext), ""); ext == ".log" && s != "" {
+		if s := rotationSuffix.ReplaceAllString(strings.TrimSuffix(cut, ext), ""); ext == ".log" && s != "" {
 			cut = strings.TrimSuffix(s, ext) + ext
 		}
 		if cut == file || cut == "" {
@@ -181,10 +181,10 @@ func rotationStem(source string) string {
 
 // stem returns the cached rotationStem of the stream's source.
 func (s *stream) stem() string {
-	if s.called != s.key.source {
-		s.called, s.root = s.key.source, rotationStem(s.key.source)
+	if s.cachedSource != s.key.source {
+		s.cachedSource, s.cachedStem = s.key.source, rotationStem(s.key.source)
 	}
-	return s.root
+	return s.cachedStem
 }
 
 // Aliases maps the file or host name of each node that was renamed to its router or identity name.

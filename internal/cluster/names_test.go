@@ -2,7 +2,7 @@ package cluster
 
 import "testing"
 
-func TestRotatedLogsHaveOneStem(t *testing.T) {
+func TestRotationStem(t *testing.T) {
 	for source, want := range map[string]string{
 		"ctrl1.log": "ctrl1.log", "ctrl1.log.1": "ctrl1.log", "ctrl1.log.2.gz": "ctrl1.log", "ctrl1.log.old": "ctrl1.log", "ctrl1.log.ab": "ctrl1.log", "ctrl1.log-20261122.zst": "ctrl1.log",
 		"ctrl1-2026-11-22.log": "ctrl1.log", "ctrl1.log.2026-11-22": "ctrl1.log", "ctrl1/2026-11-22.log": "ctrl1.log", "tunneler.log.202608310000.log": "tunneler.log",

@@ -10,24 +10,24 @@ import (
 )
 
 // maxClusterSize is the largest realistic number of members. More clusters than this were not meant to be one.
-const mostVoters = 7
+const maxClusterSize = 7
 
 // neverMetFacts returns the fact never-met for each controller that bootstrapped a cluster and stayed its only member,
 // while neighboring logs are from another cluster. This happens when every controller is initialized instead of only
 // the first. Separate clusters may be intended, so the facts belong to neither cluster's history.
-func (s *Story) neverMet() []*event.Match {
+func (s *Story) neverMetFacts() []*event.Match {
 	var named []Part
 	for _, p := range s.parts {
 		if p.Name != "" {
 			named = append(named, p)
 		}
 	}
-	if len(named) < 2 || len(named) > mostVoters {
+	if len(named) < 2 || len(named) > maxClusterSize {
 		return nil
 	}
-	beside := &Story{}
+	crossCluster := &Story{}
 	for i, p := range named {
-		n, founded := p.alone()
+		n, founded := p.soleBootstrapper()
 		if n == nil {
 			continue
 		}
@@ -37,29 +37,29 @@ func (s *Story) neverMet() []*event.Match {
 			if i == k {
 				continue
 			}
-			if !p.mayJoin(n, o) {
+			if !p.couldJoin(n, o) {
 				others = nil
 				break
 			}
-			if _, f := o.alone(); f != nil {
+			if _, f := o.soleBootstrapper(); f != nil {
 				because = append(because, f)
 			}
 			for _, on := range o.Nodes {
 				if isController(on) {
-					add(&others, on.Name)
+					appendUnique(&others, on.Name)
 				}
 			}
 		}
 		if len(others) > 0 {
-			beside.fact("never-met", n.Name, founded.At, []event.Field{{Key: "others", Value: both(others)}}, because...)
+			crossCluster.addFact("never-met", n.Name, founded.At, []event.Field{{Key: "others", Value: both(others)}}, because...)
 		}
 	}
-	return beside.Facts
+	return crossCluster.Facts
 }
 
 // soleBootstrapper returns the cluster's only controller and its bootstrap line. It returns nil if there are other
 // members or no bootstrap was logged.
-func (p Part) alone() (only *Node, founded *event.Match) {
+func (p Part) soleBootstrapper() (only *Node, founded *event.Match) {
 	for _, n := range p.Nodes {
 		if !isController(n) {
 			continue
@@ -69,10 +69,10 @@ func (p Part) alone() (only *Node, founded *event.Match) {
 		}
 		only = n
 	}
-	if only == nil || only.ID == "" || len(p.absent()) > 0 {
+	if only == nil || only.ID == "" || len(p.missingMembers()) > 0 {
 		return nil, nil
 	}
-	for _, m := range only.telling {
+	for _, m := range only.significant {
 		if m.Effect == effect.Founded {
 			return only, m
 		}
@@ -82,14 +82,14 @@ func (p Part) alone() (only *Node, founded *event.Match) {
 
 // couldJoin reports whether n could be meant as a member of o: no node there has its ID or address, and the logs were
 // collected together, in one directory or in one per host.
-func (p Part) mayJoin(n *Node, o Part) bool {
+func (p Part) couldJoin(n *Node, o Part) bool {
 	return !slices.ContainsFunc(o.Nodes, func(on *Node) bool {
-		return on.ID == n.ID || inBoth(on.Addresses, n.Addresses) || placeOf(on) != placeOf(n)
+		return on.ID == n.ID || intersects(on.Addresses, n.Addresses) || collectionDir(on) != collectionDir(n)
 	})
 }
 
 // collectionDir returns the directory of a node's logs, or its parent if the directory is named after the node.
-func placeOf(n *Node) string {
+func collectionDir(n *Node) string {
 	if len(n.Sources) == 0 {
 		return ""
 	}

@@ -25,36 +25,36 @@ func partition(parts []*stream) (clusters [][]*stream, loose []*stream) {
 	if len(parts) < 2 {
 		return [][]*stream{parts}, nil
 	}
-	logs := readLogs(parts)
-	sets := newSets(len(logs))
-	sets.joinByName(logs, func(l *log) []string { return l.names })
-	var apart []*group
+	logs := summarizeLogs(parts)
+	sets := newUnionFind(len(logs))
+	sets.unionByKey(logs, func(l *logSummary) []string { return l.keys })
+	var apart []*logGroup
 	for _, g := range groupsOf(logs, sets) {
-		if g.shows() > 1 {
-			apart = append(apart, g.parted()...)
+		if g.clusterCount() > 1 {
+			apart = append(apart, g.splitByCluster()...)
 		} else {
 			apart = append(apart, g)
 		}
 	}
-	return settled(apart, parts)
+	return assignStreams(apart, parts)
 }
 
 // assignStreams returns each cluster's streams in input order, after placing the groups that show no cluster.
-func settled(groups []*group, parts []*stream) (clusters [][]*stream, loose []*stream) {
-	p := &places{of: map[*stream]int{}, within: map[string]int{}, logs: []*group{nil}, own: map[string]int{}}
+func assignStreams(groups []*logGroup, parts []*stream) (clusters [][]*stream, loose []*stream) {
+	p := &placement{byStream: map[*stream]int{}, byDir: map[string]int{}, logs: []*logGroup{nil}, created: map[string]int{}}
 	for _, g := range groups {
-		if g.shows() > 0 {
-			p.settle(g, p.next())
+		if g.clusterCount() > 0 {
+			p.assign(g, p.newCluster())
 		}
 	}
 	for _, g := range groups {
-		if g.shows() == 0 {
-			p.settle(g, p.belongs(g))
+		if g.clusterCount() == 0 {
+			p.assign(g, p.clusterFor(g))
 		}
 	}
 	clusters = make([][]*stream, len(p.logs)-1)
 	for _, st := range parts {
-		if c := p.of[st]; c > 0 {
+		if c := p.byStream[st]; c > 0 {
 			clusters[c-1] = append(clusters[c-1], st)
 		} else {
 			loose = append(loose, st)
@@ -68,59 +68,59 @@ func settled(groups []*group, parts []*stream) (clusters [][]*stream, loose []*s
 
 // maxTicketGap is how far apart in time unrelated logs from different directories may be and still count as one
 // incident.
-const sameTicket = 10 * time.Minute
+const maxTicketGap = 10 * time.Minute
 
 // placement tracks which directories hold the logs of each cluster. Clusters are numbered from 1.
-type places struct {
-	of     map[*stream]int
-	within map[string]int // the cluster in each directory and its ancestors; -1 for several
-	logs   []*group       // by cluster number
-	own    map[string]int // clusters created for archives or directories whose logs show none
+type placement struct {
+	byStream map[*stream]int
+	byDir    map[string]int // the cluster in each directory and its ancestors; -1 for several
+	logs     []*logGroup    // by cluster number
+	created  map[string]int // clusters created for archives or directories whose logs show none
 }
 
-func (p *places) next() int {
-	p.logs = append(p.logs, &group{})
+func (p *placement) newCluster() int {
+	p.logs = append(p.logs, &logGroup{})
 	return len(p.logs) - 1
 }
 
 // assign assigns a group's logs to cluster c, or to none if c is 0.
-func (p *places) settle(g *group, c int) {
+func (p *placement) assign(g *logGroup, c int) {
 	for _, l := range g.logs {
 		for _, st := range l.streams {
-			p.of[st] = c
+			p.byStream[st] = c
 		}
 		if c == 0 {
 			continue
 		}
-		p.logs[c].take(l)
-		for dir := range outwards(l.dir) {
-			if o := p.within[dir]; o == 0 {
-				p.within[dir] = c
+		p.logs[c].addLog(l)
+		for dir := range ancestors(l.dir) {
+			if o := p.byDir[dir]; o == 0 {
+				p.byDir[dir] = c
 			} else if o != c {
-				p.within[dir] = -1
+				p.byDir[dir] = -1
 			}
 		}
 	}
 }
 
 // clusterFor returns the cluster for a group whose logs show none, or 0 if it is unknown.
-func (p *places) belongs(g *group) int {
-	c, near := p.home(g)
+func (p *placement) clusterFor(g *logGroup) int {
+	c, near := p.nearestCluster(g)
 	if near {
 		return max(c, 0)
 	}
-	ticket, controller := archiveOf(g.logs[0].dir), g.starts()
-	apart := c > 0 && p.logs[c].apartFrom(g)
+	ticket, controller := archiveOf(g.logs[0].dir), g.hasControllerStartup()
+	apart := c > 0 && p.logs[c].isDistinctFrom(g)
 	switch {
 	case ticket != "" && (controller || c < 0), controller && (c < 0 || apart):
 		if ticket == "" {
 			ticket = g.logs[0].dir
 		}
-		if p.own[ticket] == 0 {
-			p.own[ticket] = p.next()
+		if p.created[ticket] == 0 {
+			p.created[ticket] = p.newCluster()
 		}
-		return p.own[ticket]
-	case c > 0 && !apart && g.distance(p.logs[c]) <= sameTicket:
+		return p.created[ticket]
+	case c > 0 && !apart && g.distance(p.logs[c]) <= maxTicketGap:
 		return c
 	}
 	return 0
@@ -128,9 +128,9 @@ func (p *places) belongs(g *group) int {
 
 // nearestCluster returns the cluster in the closest directory around g that has any: 0 for none, -1 for several. It
 // also reports whether that is g's own directory.
-func (p *places) home(g *group) (c int, near bool) {
-	for dir := range outwards(g.logs[0].dir) {
-		if c = p.within[dir]; c != 0 {
+func (p *placement) nearestCluster(g *logGroup) (c int, near bool) {
+	for dir := range ancestors(g.logs[0].dir) {
+		if c = p.byDir[dir]; c != 0 {
 			return c, dir == g.logs[0].dir
 		}
 	}
@@ -138,7 +138,7 @@ func (p *places) home(g *group) (c int, near bool) {
 }
 
 // ancestors yields dir, each of its parents, and finally "", the common root of absolute and relative paths.
-func outwards(dir string) iter.Seq[string] {
+func ancestors(dir string) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		for yield(dir) && dir != "" {
 			if dir = path.Dir(dir); dir == path.Dir(dir) {
@@ -150,8 +150,8 @@ func outwards(dir string) iter.Seq[string] {
 
 // archiveOf returns the path of the archive that contains dir, or "".
 func archiveOf(dir string) string {
-	for dir := range outwards(dir) {
-		if archive.MatchString(dir) {
+	for dir := range ancestors(dir) {
+		if archiveExtension.MatchString(dir) {
 			return dir
 		}
 	}

@@ -11,7 +11,7 @@ import (
 // suffix, the last two without vowels. A replacement pod has a new name but is the same node.
 //
 //	ziti-router-6c9f7d5b8-4xk2p
-var pod = regexp.MustCompile(`^(.+)-[b-df-hj-np-tv-xz24-9]{6,10}-[b-df-hj-np-tv-xz24-9]{5}$`)
+var podName = regexp.MustCompile(`^(.+)-[b-df-hj-np-tv-xz24-9]{6,10}-[b-df-hj-np-tv-xz24-9]{5}$`)
 
 // deployment returns the deployment of the pod that the stream or its file is named after, or "".
 func (s *stream) deployment() string {
@@ -23,20 +23,20 @@ func (s *stream) deployment() string {
 	if n := len(name) - 6; n < 0 || name[n] != '-' { // fast path
 		return ""
 	}
-	if found := pod.FindStringSubmatch(name); found != nil {
+	if found := podName.FindStringSubmatch(name); found != nil {
 		return found[1]
 	}
 	return ""
 }
 
 // maxPodOverlap is how long a new pod may run alongside the one that it replaces.
-const mostHandover = 5 * time.Minute
+const maxPodOverlap = 5 * time.Minute
 
 // isPodReplacement reports whether one of two pods replaced the other: it started at about the time the other stopped.
-func (s *stream) succeeds(o *stream) bool {
+func (s *stream) isPodReplacement(o *stream) bool {
 	if s.first.After(o.first) {
 		s, o = o, s
 	}
 	both := s.last.Sub(o.first)
-	return both <= mostHandover && 10*both <= min(s.last.Sub(s.first), o.last.Sub(o.first))
+	return both <= maxPodOverlap && 10*both <= min(s.last.Sub(s.first), o.last.Sub(o.first))
 }

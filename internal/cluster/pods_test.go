@@ -12,15 +12,15 @@ import (
 )
 
 // Replicas run concurrently and remain separate nodes.
-func TestAPodThatTookAnothersPlaceIsTheSameNode(t *testing.T) {
+func TestPods_ReplacementIsSameNode(t *testing.T) {
 	for _, x := range []struct{ name, lines, want string }{
 		{"one after the other", "r-6c9f7d5b8-4xk2p 0 connected|r-6c9f7d5b8-4xk2p 100 stopped|r-6c9f7d5b8-t7wqz 120 connected|r-6c9f7d5b8-t7wqz 900 connected", "r"},
-		{"with other settings, which both ran for a moment", "r-6c9f7d5b8-4xk2p 0 connected|r-6c9f7d5b8-4xk2p 1000 stopped|r-7d8b9c6f4-t7wqz 990 connected|r-7d8b9c6f4-t7wqz 2900 connected", "r"},
+		{"new template, with a brief overlap", "r-6c9f7d5b8-4xk2p 0 connected|r-6c9f7d5b8-4xk2p 1000 stopped|r-7d8b9c6f4-t7wqz 990 connected|r-7d8b9c6f4-t7wqz 2900 connected", "r"},
 		{"replicas", "r-6c9f7d5b8-4xk2p 0 connected|r-6c9f7d5b8-4xk2p 100 stopped|r-6c9f7d5b8-t7wqz 20 connected|r-6c9f7d5b8-t7wqz 90 connected", "r-6c9f7d5b8-4xk2p r-6c9f7d5b8-t7wqz"},
-		{"words are no sums", "r-customer-alpha 0 connected|r-customer-omega 120 connected", "r-customer-alpha r-customer-omega"},
+		{"words are not hashes", "r-customer-alpha 0 connected|r-customer-omega 120 connected", "r-customer-alpha r-customer-omega"},
 	} {
 		var names []string
-		for _, n := range story(strings.Split(x.lines, "|")...).Nodes {
+		for _, n := range buildHistory(strings.Split(x.lines, "|")...).Nodes {
 			names = append(names, n.Name)
 		}
 		if slices.Sort(names); strings.Join(names, " ") != x.want {
@@ -31,7 +31,7 @@ func TestAPodThatTookAnothersPlaceIsTheSameNode(t *testing.T) {
 
 // A Compose project uses the same container name on every host, so a log without an ID must not be merged with either
 // of the others.
-func TestOneNameInSeveralLogsIsNobodys(t *testing.T) {
+func TestNodes_SharedContainerNameDoesNotMerge(t *testing.T) {
 	b := NewBuilder()
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	for i, id := range []string{"", "ctrl1", "ctrl2"} {

@@ -14,13 +14,13 @@ import (
 // it picks a controller that is uninitialized and waiting. It never guesses at a member, because the advice could
 // cost that member its data: if there is no such controller, it returns "" and no checks.
 func (s *Story) Preflight(candidate string) (joiner string, checks []diagnosis.Check) {
-	j := s.joiner(candidate)
+	j := s.joiningNode(candidate)
 	if j == nil {
 		return "", nil
 	}
 	members := slices.DeleteFunc(slices.Clone(s.Nodes), func(n *Node) bool { return n == j || !isController(n) })
 	return j.Name, []diagnosis.Check{
-		s.checkBlank(j, members), checkIDs(j, members), s.checkClusterIDs(j, members), checkVersions(j, members),
+		s.checkUninitialized(j, members), checkIDs(j, members), s.checkClusterIDs(j, members), checkVersions(j, members),
 		s.checkAddress(j, members), s.checkCertificates(j), s.checkHealth(members), s.checkLogs(j, members),
 	}
 }
@@ -50,7 +50,7 @@ func (s *Story) Bootstraps() []*event.Match {
 				shown = m
 			case effect.Configured:
 				// After a restart, the member list of a controller that has stayed alone is the only trace.
-				if members := servers(m.Capture("servers")); shown == nil && len(members) == 1 &&
+				if members := parseServers(m.Capture("servers")); shown == nil && len(members) == 1 &&
 					members[0].id == n.ID {
 					shown = m
 				}
@@ -73,12 +73,12 @@ func isController(n *Node) bool {
 }
 
 // joiningNode returns the named node, or for "" the first uninitialized controller that is waiting to be added.
-func (s *Story) joiner(name string) *Node {
+func (s *Story) joiningNode(name string) *Node {
 	if name != "" {
 		return s.node(name)
 	}
 	for _, n := range s.Nodes {
-		if n.waited() && n.holding().own == nil {
+		if n.isWaitingToJoin() && n.dataOrigin().own == nil {
 			return n
 		}
 	}
@@ -87,9 +87,9 @@ func (s *Story) joiner(name string) *Node {
 
 // isWaitingToJoin reports whether the node's last process was still waiting to be added when it exited or its log
 // ended.
-func (n *Node) waited() bool {
+func (n *Node) isWaitingToJoin() bool {
 	waits, member := false, false
-	for _, m := range n.telling {
+	for _, m := range n.significant {
 		switch {
 		case m.Effect == effect.Started:
 			waits, member = false, false
@@ -102,9 +102,9 @@ func (n *Node) waited() bool {
 			waits, member = false, true
 		}
 	}
-	if last := lastRun(n); waits && last != nil {
+	if last := lastLifetime(n); waits && last != nil {
 		for _, st := range n.streams {
-			if l := len(st.applied); l > 0 && st.applied[l-1].index > ownIndex &&
+			if l := len(st.applied); l > 0 && st.applied[l-1].index > maxBootstrapIndex &&
 				!st.applied[l-1].at().Add(-n.Offset).Before(last.From) {
 				return false
 			}
@@ -114,14 +114,14 @@ func (n *Node) waited() bool {
 }
 
 // dataOrigin records where a node's data came from since it was last uninitialized. A field is nil if no line shows it.
-type holding struct {
+type dataOrigin struct {
 	blank  *event.Match // it started without data
 	own    *event.Match // it bootstrapped or led a cluster, or started with a member list
 	joined *event.Match // it received its data from a leader
 }
 
-func (n *Node) holding() holding {
-	var h holding
+func (n *Node) dataOrigin() dataOrigin {
+	var h dataOrigin
 	for _, m := range n.matches {
 		switch m.Effect {
 		case effect.Founded, effect.BecameLeader, effect.ClusterID:
@@ -129,9 +129,9 @@ func (n *Node) holding() holding {
 				h.own = m
 			}
 		case effect.Blank:
-			h = holding{blank: m}
+			h = dataOrigin{blank: m}
 		case effect.Configured:
-			if len(servers(m.Capture("servers"))) > 0 && h.joined == nil && h.own == nil {
+			if len(parseServers(m.Capture("servers"))) > 0 && h.joined == nil && h.own == nil {
 				h.own = m
 			}
 		case effect.LogShort, effect.BecameFollower:
@@ -145,15 +145,15 @@ func (n *Node) holding() holding {
 
 // leaderHasDataOf reports whether another controller leads the node's cluster and has every entry that the node
 // applied.
-func (s *Story) copied(n *Node, members []*Node) bool {
-	own := n.holding().own
+func (s *Story) leaderHasDataOf(n *Node, members []*Node) bool {
+	own := n.dataOrigin().own
 	had, known := n.lastIndex(n.Last)
 	if !known || n.State == "leader" || own != nil && own.Effect != effect.Configured {
 		return false
 	}
 	for _, o := range members {
-		if has, known := o.lastIndex(o.Last); o.State == "leader" && known && has >= had && s.hadToDo(o, n) &&
-			!s.strangers(o, n) {
+		if has, known := o.lastIndex(o.Last); o.State == "leader" && known && has >= had && s.haveInteracted(o, n) &&
+			!s.inDifferentClusters(o, n) {
 			return true
 		}
 	}
@@ -162,7 +162,7 @@ func (s *Story) copied(n *Node, members []*Node) bool {
 
 // dataAdvice returns the recipe for a controller that has data and is to join without any.
 func (s *Story) dataAdvice(j *Node, members []*Node) string {
-	if s.copied(j, members) {
+	if s.leaderHasDataOf(j, members) {
 		return "preflight-reset-member"
 	}
 	return "preflight-keep-data"
@@ -176,9 +176,9 @@ func cite(c diagnosis.Check, m *event.Match) diagnosis.Check {
 	return c
 }
 
-func (s *Story) checkBlank(j *Node, members []*Node) diagnosis.Check {
+func (s *Story) checkUninitialized(j *Node, members []*Node) diagnosis.Check {
 	c := diagnosis.CheckUninitialized
-	switch h := j.holding(); {
+	switch h := j.dataOrigin(); {
 	case h.own != nil:
 		return cite(c.Problem(s.dataAdvice(j, members),
 			"%s is already initialized: it bootstrapped a cluster or was a member of one.", j.Name), h.own)
@@ -198,10 +198,10 @@ func checkIDs(j *Node, members []*Node) diagnosis.Check {
 	for _, m := range members {
 		if m.ID == j.ID {
 			return cite(c.Problem("preflight-new-id", "%s and %s both have the ID %s.", j.Name, m.Name, j.ID),
-				startOf(j))
+				firstStartup(j))
 		}
 	}
-	return cite(c.OK("No other controller in the logs has the ID %s.", j.ID), startOf(j))
+	return cite(c.OK("No other controller in the logs has the ID %s.", j.ID), firstStartup(j))
 }
 
 func (s *Story) checkClusterIDs(j *Node, members []*Node) diagnosis.Check {
@@ -218,14 +218,14 @@ func (s *Story) checkClusterIDs(j *Node, members []*Node) diagnosis.Check {
 	for _, m := range members {
 		if m.ClusterID != "" && m.ClusterID != j.ClusterID {
 			return cite(c.Problem(s.dataAdvice(j, members), "%s has the cluster ID %s, but %s has %s.",
-				j.Name, j.ClusterID, m.Name, m.ClusterID), startOf(j))
+				j.Name, j.ClusterID, m.Name, m.ClusterID), firstStartup(j))
 		}
 	}
 	if slices.ContainsFunc(members, func(m *Node) bool { return m.ClusterID == j.ClusterID }) {
-		return cite(c.OK("%s has the same cluster ID as the members.", j.Name), startOf(j))
+		return cite(c.OK("%s has the same cluster ID as the members.", j.Name), firstStartup(j))
 	}
 	return cite(c.Unknown("", "%s has the cluster ID %s, and the members' logs do not show theirs.",
-		j.Name, j.ClusterID), startOf(j))
+		j.Name, j.ClusterID), firstStartup(j))
 }
 
 func checkVersions(j *Node, members []*Node) diagnosis.Check {
@@ -239,21 +239,21 @@ func checkVersions(j *Node, members []*Node) diagnosis.Check {
 		if m.Version != j.Version {
 			return cite(c.Problem("preflight-same-version",
 				"%s runs %s, but %s runs %s. The cluster would become read-only.",
-				j.Name, j.Version, m.Name, m.Version), startOf(j))
+				j.Name, j.Version, m.Name, m.Version), firstStartup(j))
 		}
 	}
 	if j.Version == "v0.0.0" {
 		return cite(c.Unknown("preflight-compare-versions", "All controllers are local builds that report v0.0.0."),
-			startOf(j))
+			firstStartup(j))
 	}
-	return cite(c.OK("All controllers run %s.", j.Version), startOf(j))
+	return cite(c.OK("All controllers run %s.", j.Version), firstStartup(j))
 }
 
 func (s *Story) checkAddress(j *Node, members []*Node) diagnosis.Check {
 	c := diagnosis.CheckReachable
 	for _, m := range s.Matches {
 		dialed := j.Address != "" && m.Node != j.Name && m.Capture("address") == j.Address
-		if m.Effect == effect.Unreachable && dialed && s.meets(m, j) == nil {
+		if m.Effect == effect.Unreachable && dialed && s.laterConnection(m, j) == nil {
 			return cite(c.Problem("preflight-test-port", "%s cannot reach %s at %s (%s).",
 				m.Node, j.Name, j.Address, m.Capture("why")), m)
 		}
@@ -261,7 +261,7 @@ func (s *Story) checkAddress(j *Node, members []*Node) diagnosis.Check {
 	for _, m := range members {
 		if j.Address != "" && slices.Contains(m.Addresses, j.Address) {
 			return cite(c.Problem("preflight-new-address", "%s and %s both advertise %s.", j.Name, m.Name, j.Address),
-				startOf(j))
+				firstStartup(j))
 		}
 	}
 	for _, m := range s.Matches {
@@ -273,7 +273,7 @@ func (s *Story) checkAddress(j *Node, members []*Node) diagnosis.Check {
 }
 
 // laterConnection returns a later connection to j from the node whose dial failed.
-func (s *Story) meets(failed *event.Match, j *Node) *event.Match {
+func (s *Story) laterConnection(failed *event.Match, j *Node) *event.Match {
 	for _, m := range s.Matches {
 		if m.Effect == effect.PeerConnected && m.Node == failed.Node && m.At.After(failed.At) &&
 			m.Capture("peer") == j.ID {
@@ -327,9 +327,9 @@ func (s *Story) checkHealth(members []*Node) diagnosis.Check {
 		return c.Problem("preflight-diagnose", "The cluster is not healthy: %s.", textutil.And(problems))
 	case leader != "":
 		return c.OK("The cluster has a leader, %s.", leader)
-	case !slices.ContainsFunc(members, func(m *Node) bool { return !m.waited() }):
+	case !slices.ContainsFunc(members, func(m *Node) bool { return !m.isWaitingToJoin() }):
 		return c.Problem("preflight-initialize-one", "There is no cluster to join: every controller is uninitialized.")
-	case !slices.ContainsFunc(members, func(m *Node) bool { return m.waited() || m.State != "stopped" }):
+	case !slices.ContainsFunc(members, func(m *Node) bool { return m.isWaitingToJoin() || m.State != "stopped" }):
 		return c.Unknown("preflight-list-members", "Every member's log ends with its shutdown.")
 	}
 	return c.Unknown("preflight-list-members", "The logs do not show a leader at their end.")
@@ -341,16 +341,16 @@ func (s *Story) checkLogs(j *Node, members []*Node) diagnosis.Check {
 		return c.Unknown("", "Only the log from %s was provided.", j.Name)
 	}
 	var missing []string
-	for _, a := range s.absent() {
-		missing = append(missing, a.need(s.Begin()))
+	for _, a := range s.missingMembers() {
+		missing = append(missing, a.request(s.Begin()))
 	}
 	for _, n := range append([]*Node{j}, members...) {
-		for _, g := range s.gapsOf(n) {
-			missing = append(missing, g.need())
+		for _, g := range s.reportableGaps(n) {
+			missing = append(missing, g.request())
 		}
 	}
 	if len(missing) > 0 {
 		return c.Unknown("", "Missing: %s.", textutil.And(missing))
 	}
-	return cite(c.OK("The logs from all controllers were provided."), startOf(j))
+	return cite(c.OK("The logs from all controllers were provided."), firstStartup(j))
 }

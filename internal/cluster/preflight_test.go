@@ -9,21 +9,21 @@ func TestPreflight_PicksOnlyAWaitingController(t *testing.T) {
 		name, want string
 		lines      []string
 	}{
-		{"a founder", "", founder},
-		{"a founder of its own cluster beside it", "",
+		{"a bootstrapped controller", "", founder},
+		{"two bootstrapped controllers", "",
 			append([]string{"c 0 started id=ctrl3", "c 1 founded", "c 2 became-leader"}, founder...)},
 		{"a member", "", append([]string{"b 0 started id=ctrl2", "b 1 blank", "b 2 waiting",
 			"b 3 became-follower leader=ctrl1"}, founder...)},
 		{"one that waits", "ctrl2", append([]string{"b 0 started id=ctrl2", "b 1 blank", "b 2 waiting"}, founder...)},
 		{"one that waited and was stopped", "ctrl2",
 			append([]string{"b 0 started id=ctrl2", "b 1 blank", "b 2 waiting", "b 9 stopping"}, founder...)},
-		{"a member that was emptied and waits", "ctrl2", append([]string{"b 0 started id=ctrl2",
+		{"a member that was reset and waits", "ctrl2", append([]string{"b 0 started id=ctrl2",
 			"b 1 configured servers={Suffrage:Voter~ID:ctrl2~Address:x}", "b 5 stopped",
 			"b 6 started id=ctrl2", "b 7 blank", "b 8 waiting"}, founder...)},
 	} {
-		joiner, checks := story(x.lines...).Preflight("")
+		joiner, checks := buildHistory(x.lines...).Preflight("")
 		if joiner != x.want {
-			t.Errorf("%s: %q is to join, want %q", x.name, joiner, x.want)
+			t.Errorf("%s: joining controller is %q, want %q", x.name, joiner, x.want)
 		}
 		if x.want == "" && len(checks) > 0 {
 			t.Errorf("%s: got checks without a joining controller: %+v", x.name, checks)
@@ -45,11 +45,11 @@ func TestPreflight_AdvisesResetOnlyIfTheLeaderHasTheData(t *testing.T) {
 		{"the leader has all", "preflight-reset-member", append(append([]string{}, old...), leader...)},
 		{"the leader lacks the last change", "preflight-keep-data", append(append([]string{}, old...),
 			"a 0 started id=ctrl1", "a 1 configured "+both, "a 2 applied index=40 type=Create", "a 4 became-leader")},
-		{"nobody leads", "preflight-keep-data", append(append([]string{}, old...), leader[:4]...)},
-		{"no other log is here", "preflight-keep-data", old},
-		{"it founded a cluster", "preflight-keep-data", append([]string{"b 1 founded"}, append(old, leader...)...)},
+		{"no leader", "preflight-keep-data", append(append([]string{}, old...), leader[:4]...)},
+		{"no other log", "preflight-keep-data", old},
+		{"it bootstrapped a cluster", "preflight-keep-data", append([]string{"b 1 founded"}, append(old, leader...)...)},
 	} {
-		_, checks := story(x.lines...).Preflight("ctrl2")
+		_, checks := buildHistory(x.lines...).Preflight("ctrl2")
 		if checks[0].Recipe != x.want {
 			t.Errorf("%s: %q, want %q", x.name, checks[0].Recipe, x.want)
 		}
@@ -70,7 +70,7 @@ func TestBootstraps(t *testing.T) {
 		{"elected later", []string{"b 0 started id=ctrl2", "b 1 blank", "b 4 became-follower leader=ctrl1",
 			"b 9 became-leader"}, 1},
 	} {
-		if got := story(append(test.lines, first...)...).Bootstraps(); len(got) != test.want {
+		if got := buildHistory(append(test.lines, first...)...).Bootstraps(); len(got) != test.want {
 			t.Errorf("%s: got %d bootstrapped controllers, want %d", test.name, len(got), test.want)
 		}
 	}

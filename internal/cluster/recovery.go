@@ -9,13 +9,13 @@ import (
 
 // Effects that show an ongoing problem: a node has no leader, or has lost contact with a peer.
 var (
-	seeking = map[effect.Effect]bool{effect.SteppedDown: true, effect.LostLeader: true, effect.BecameCandidate: true, effect.Leaderless: true,
+	noLeaderEffects = map[effect.Effect]bool{effect.SteppedDown: true, effect.LostLeader: true, effect.BecameCandidate: true, effect.Leaderless: true,
 		effect.VoteRefused: true, effect.WriteFailed: true, effect.Waiting: true}
-	cut = map[effect.Effect]bool{effect.Unreachable: true, effect.ContactMissed: true, effect.PeerDisconnected: true, effect.ConnectionBroke: true}
+	lostContactEffects = map[effect.Effect]bool{effect.Unreachable: true, effect.ContactMissed: true, effect.PeerDisconnected: true, effect.ConnectionBroke: true}
 )
 
 // firstMatchAfter returns the node's first match after a time that satisfies wanted, or nil.
-func (s *Story) first(node string, after time.Time, wanted func(*event.Match) bool) *event.Match {
+func (s *Story) firstMatchAfter(node string, after time.Time, wanted func(*event.Match) bool) *event.Match {
 	n := s.node(node)
 	if n == nil {
 		return nil
@@ -29,8 +29,8 @@ func (s *Story) first(node string, after time.Time, wanted func(*event.Match) bo
 }
 
 // reconnectAfter returns the first line that shows a lost connection restored, or nil.
-func (s *Story) met(lost *event.Match) *event.Match {
-	return s.first(lost.Node, lost.LastAt, func(m *event.Match) bool {
+func (s *Story) reconnectAfter(lost *event.Match) *event.Match {
+	return s.firstMatchAfter(lost.Node, lost.LastAt, func(m *event.Match) bool {
 		if m.Effect != effect.PeerConnected && m.Effect != effect.Replicating {
 			return false
 		}

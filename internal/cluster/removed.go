@@ -10,8 +10,8 @@ import (
 // A removed member may keep running for removedGrace before it is reported. A log that ends more than logEndTolerance
 // before the others counts as stopped.
 const (
-	removedGrace = 30 * time.Second
-	endTogether  = 10 * time.Second
+	removedGrace    = 30 * time.Second
+	logEndTolerance = 10 * time.Second
 )
 
 // addRemovedRunningFacts adds the fact removed-running: a member was removed and not added back, but its process ran
@@ -22,41 +22,41 @@ const (
 //
 // The member logs this itself only if Raft has not warned about anything before, so the fact relies on the length of
 // its log. A node that restarts uninitialized after its removal was reset correctly.
-func (s *Story) removed() {
+func (s *Story) addRemovedRunningFacts() {
 	end := s.End()
 	last := map[string]*event.Match{} // the last membership change for each ID
 	had := map[string]bool{}          // removing a non-member changes nothing
-	for _, m := range s.telling {
-		if id := m.Capture("member"); m.Effect == effect.MembersChanged && (had[id] || !removes(m)) {
+	for _, m := range s.significant {
+		if id := m.Capture("member"); m.Effect == effect.MembersChanged && (had[id] || !isRemoval(m)) {
 			last[id] = m
 		}
-		for _, sv := range servers(m.Capture("servers")) {
+		for _, sv := range parseServers(m.Capture("servers")) {
 			had[sv.id] = true
 		}
 	}
-	if s.kept {
-		last = s.left()
+	if s.usesMemberLists {
+		last = s.removalsFromMemberLists()
 	}
 	for _, n := range s.Nodes {
-		m, r := last[n.ID], lastRun(n)
-		if m == nil || n.ID == "" || r == nil || !removes(m) && !s.kept || s.twin(n) {
+		m, r := last[n.ID], lastLifetime(n)
+		if m == nil || n.ID == "" || r == nil || !isRemoval(m) && !s.usesMemberLists || s.hasConcurrentDuplicate(n) {
 			continue
 		}
-		if r.From.After(m.At) && r.Blank != nil || r.To.Sub(later(m.At, r.From)) < removedGrace || end.Sub(r.To) > endTogether {
+		if r.From.After(m.At) && r.Blank != nil || r.To.Sub(maxTime(m.At, r.From)) < removedGrace || end.Sub(r.To) > logEndTolerance {
 			continue
 		}
-		s.fact("removed-running", n.Name, m.At, []event.Field{{Key: "id", Value: n.ID}, {Key: "address", Value: n.Address},
-			{Key: "for", Value: spell(r.To.Sub(later(m.At, r.From)))}}, m, r.Start)
+		s.addFact("removed-running", n.Name, m.At, []event.Field{{Key: "id", Value: n.ID}, {Key: "address", Value: n.Address},
+			{Key: "for", Value: formatDuration(r.To.Sub(maxTime(m.At, r.From)))}}, m, r.Start)
 	}
 }
 
 // removalsFromMemberLists returns, for each member that disappeared from a node's member lists, the first list without
 // it.
-func (s *Story) left() map[string]*event.Match {
+func (s *Story) removalsFromMemberLists() map[string]*event.Match {
 	out := map[string]*event.Match{}
 	for _, n := range s.Nodes {
 		had, gone := map[string]bool{}, map[string]*event.Match{}
-		for _, l := range s.members {
+		for _, l := range s.memberships {
 			if l.node != n.Name {
 				continue
 			}

@@ -9,11 +9,11 @@ import (
 )
 
 // hasConcurrentDuplicate reports whether another node with the same ID ran at the same time as n.
-func (s *Story) twin(n *Node) bool {
+func (s *Story) hasConcurrentDuplicate(n *Node) bool {
 	if n.ID == "" {
 		return false
 	}
-	for _, o := range s.by.all[n.ID] {
+	for _, o := range s.index.allByID[n.ID] {
 		if o != n && o.First.Before(n.Last) && n.First.Before(o.Last) {
 			return true
 		}
@@ -22,20 +22,20 @@ func (s *Story) twin(n *Node) bool {
 }
 
 // addSameIDFacts adds the fact same-id: two processes ran with the same ID at the same time.
-func (s *Story) twins() {
+func (s *Story) addSameIDFacts() {
 	for _, a := range s.Nodes {
-		for _, b := range s.by.all[a.ID] {
-			if a.ID == "" || s.by.rank[b] <= s.by.rank[a] || !a.First.Before(b.Last) || !b.First.Before(a.Last) {
+		for _, b := range s.index.allByID[a.ID] {
+			if a.ID == "" || s.index.rank[b] <= s.index.rank[a] || !a.First.Before(b.Last) || !b.First.Before(a.Last) {
 				continue
 			}
-			x, y := s.seat(a), s.seat(b) // 1.3 and earlier log a name, which two members may share
+			x, y := s.configuredID(a), s.configuredID(b) // 1.3 and earlier log a name, which two members may share
 			if x == y && x != "" || a.Address == b.Address {
 				old, young := a, b
 				if b.First.Before(a.First) {
 					old, young = b, a
 				}
-				s.fact("same-id", b.Name, young.First, []event.Field{{Key: "id", Value: a.ID}, {Key: "other", Value: a.Name},
-					{Key: "old", Value: old.Address}, {Key: "new", Value: young.Address}}, startOf(b), startOf(a))
+				s.addFact("same-id", b.Name, young.First, []event.Field{{Key: "id", Value: a.ID}, {Key: "other", Value: a.Name},
+					{Key: "old", Value: old.Address}, {Key: "new", Value: young.Address}}, firstStartup(b), firstStartup(a))
 			}
 		}
 	}
@@ -45,23 +45,23 @@ func (s *Story) twins() {
 	}
 	gone := map[string]removal{}
 	known := map[string]string{}
-	for _, m := range s.telling {
-		sv := servers(m.Capture("servers"))
+	for _, m := range s.significant {
+		sv := parseServers(m.Capture("servers"))
 		if m.Effect == effect.MembersChanged {
 			id := m.Capture("member")
-			if removes(m) {
+			if isRemoval(m) {
 				if known[id] != "" {
 					gone[m.Node+"\x00"+id] = removal{m, known[id]}
 				}
 			} else if r, ok := gone[m.Node+"\x00"+id]; ok && m.At.Sub(r.m.At) <= 2*time.Second && m.Capture("address") != r.address {
 				// the member moved if it restarted just before; otherwise the old process is still running
-				old := s.whose("", r.address)
-				moved := old != nil && old.ID == id && recentStart(old, m.At)
+				old := s.findNode("", r.address)
+				moved := old != nil && old.ID == id && restartedRecently(old, m.At)
 				if !moved {
-					s.fact("member-replaced", m.Node, m.At, []event.Field{{Key: "member", Value: id}, {Key: "old", Value: r.address},
+					s.addFact("member-replaced", m.Node, m.At, []event.Field{{Key: "member", Value: id}, {Key: "old", Value: r.address},
 						{Key: "new", Value: m.Capture("address")}}, m, r.m)
 				} else {
-					s.fact("address-changed", m.Node, m.At, []event.Field{{Key: "member", Value: id}, {Key: "old", Value: r.address},
+					s.addFact("address-changed", m.Node, m.At, []event.Field{{Key: "member", Value: id}, {Key: "old", Value: r.address},
 						{Key: "new", Value: m.Capture("address")}}, m, r.m)
 				}
 			}
@@ -71,17 +71,17 @@ func (s *Story) twins() {
 		}
 	}
 	known = map[string]string{}
-	told := map[string]bool{}
-	for _, m := range s.telling {
+	reported := map[string]bool{}
+	for _, m := range s.significant {
 		for _, v := range s.configuration(m) {
 			known[v.id] = v.address
 		}
 		id, addr := m.Capture("peer"), m.Capture("address")
-		if m.Effect == effect.PeerConnected && addr != "" && strings.Contains(addr, ":") && known[id] != "" && known[id] != addr && !told[id+addr] {
-			told[id+addr] = true
-			n := s.whose(id, "")
-			if n == nil || recentStart(n, m.At) {
-				s.fact("address-changed", m.Node, m.At, []event.Field{{Key: "member", Value: id}, {Key: "old", Value: known[id]},
+		if m.Effect == effect.PeerConnected && addr != "" && strings.Contains(addr, ":") && known[id] != "" && known[id] != addr && !reported[id+addr] {
+			reported[id+addr] = true
+			n := s.findNode(id, "")
+			if n == nil || restartedRecently(n, m.At) {
+				s.addFact("address-changed", m.Node, m.At, []event.Field{{Key: "member", Value: id}, {Key: "old", Value: known[id]},
 					{Key: "new", Value: addr}}, m)
 			}
 		}
@@ -89,9 +89,9 @@ func (s *Story) twins() {
 }
 
 // configuredID returns the ID that a Raft configuration lists for one of the node's own addresses, or "".
-func (s *Story) seat(n *Node) string {
+func (s *Story) configuredID(n *Node) string {
 	own := ownAddresses(n)
-	for _, m := range s.members {
+	for _, m := range s.memberships {
 		for _, sv := range m.servers {
 			if has(own, sv.address) {
 				return sv.id
@@ -101,7 +101,7 @@ func (s *Story) seat(n *Node) string {
 	return ""
 }
 
-func recentStart(n *Node, at time.Time) bool {
+func restartedRecently(n *Node, at time.Time) bool {
 	for _, r := range n.Runs[min(1, len(n.Runs)):] {
 		if r.From.Before(at) && at.Sub(r.From) < 2*time.Minute {
 			return true

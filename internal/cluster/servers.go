@@ -17,20 +17,20 @@ type server struct {
 //	{"Suffrage":0,"ID":"ctrl1","Address":"tls:127.0.2.1:6262"}
 //	ctrl1->tls:127.0.2.1:6262
 var (
-	serverShape = regexp.MustCompile(`\{Suffrage:(\w+) ID:(\S*) Address:([^}\s]*)\}`)
-	serverJSON  = regexp.MustCompile(`\{"Suffrage":(\d+),"ID":"([^"]*)","Address":"([^"]*)"\}`)
-	serverArrow = regexp.MustCompile(`[ ,]([^\s,>]+)->([^\s,\]]+)`)
+	serverStruct = regexp.MustCompile(`\{Suffrage:(\w+) ID:(\S*) Address:([^}\s]*)\}`)
+	serverJSON   = regexp.MustCompile(`\{"Suffrage":(\d+),"ID":"([^"]*)","Address":"([^"]*)"\}`)
+	serverArrow  = regexp.MustCompile(`[ ,]([^\s,>]+)->([^\s,\]]+)`)
 )
 
 // parseServers parses a member list in any of the three formats. It is called for most matches, so substring checks
 // guard the regular expressions.
-func servers(text string) []server {
+func parseServers(text string) []server {
 	if text == "" {
 		return nil
 	}
 	var out []server
 	if strings.Contains(text, "{Suffrage:") {
-		for _, m := range serverShape.FindAllStringSubmatch(text, 64) {
+		for _, m := range serverStruct.FindAllStringSubmatch(text, 64) {
 			out = append(out, server{m[2], m[3], m[1] == "Voter"})
 		}
 	}

@@ -24,12 +24,12 @@ func (s *Story) At(at time.Time) []diagnosis.State {
 		out = append(out, s.nodeAt(n, at))
 	}
 	seen := map[string]bool{}
-	for _, mb := range s.members {
+	for _, mb := range s.memberships {
 		if mb.at.After(at) {
 			break
 		}
 		for _, sv := range mb.servers {
-			if !seen[sv.id] && s.whose(sv.id, sv.address) == nil {
+			if !seen[sv.id] && s.findNode(sv.id, sv.address) == nil {
 				seen[sv.id] = true
 				out = append(out, s.missingMemberAt(sv, at))
 			}
@@ -54,10 +54,10 @@ func isDown(st *diagnosis.State) bool { return st.Role == "gone" || st.Role == "
 
 // runsRaft reports whether the logs show that n is a clustered controller.
 func (s *Story) runsRaft(n *Node) bool {
-	if n.works() || slices.ContainsFunc(n.Runs, func(r *Run) bool { return r.Blank != nil }) {
+	if n.isActiveController() || slices.ContainsFunc(n.Runs, func(r *Run) bool { return r.Blank != nil }) {
 		return true
 	}
-	return n.ID != "" && slices.ContainsFunc(s.members, func(mb membership) bool {
+	return n.ID != "" && slices.ContainsFunc(s.memberships, func(mb membership) bool {
 		return slices.ContainsFunc(mb.servers, func(sv server) bool { return sv.id == n.ID })
 	})
 }
@@ -78,10 +78,10 @@ func (s *Story) nodeAt(n *Node, at time.Time) diagnosis.State {
 	switch booting := st.Role == "starting"; {
 	case (booting || st.Role == "waiting") && st.Index > 2:
 		st.Role, st.Why, st.Sure = "follower", "applying Raft log entries", "inferred"
-	case booting && (!st.Raft || at.Sub(confirmed) > firstMinute && n.Last.Sub(confirmed) > firstMinute):
+	case booting && (!st.Raft || at.Sub(confirmed) > assumeStartedAfter && n.Last.Sub(confirmed) > assumeStartedAfter):
 		st.Role = "running"
 	}
-	applyExits(&st, s.lifetimes(n), at)
+	applyExits(&st, s.estimateLifetimes(n), at)
 	for _, g := range n.gaps {
 		if g.kind == gapHole && !g.from.Before(confirmed) && !g.from.After(at) {
 			st.Why += "; may be stale, the log has a gap from " + timeOfDay(g.from) + " to " + timeOfDay(g.to)
@@ -106,7 +106,7 @@ func (s *Story) nodeAt(n *Node, at time.Time) diagnosis.State {
 // replayRoles sets the role, term and version in st from the node's own lines up to a time. It returns the time of the
 // last line that set the role.
 func (n *Node) replayRoles(st *diagnosis.State, at time.Time) (confirmed time.Time) {
-	for _, m := range n.telling {
+	for _, m := range n.significant {
 		if m.At.After(at) {
 			break
 		}
@@ -134,12 +134,12 @@ func (n *Node) roleAfter(m *event.Match, current string) (role, why string) {
 	case effect.Started:
 		return "starting", "started at " + timeOfDay(m.At)
 	case effect.RouterStarting:
-		if !n.controls {
+		if !n.hasController {
 			return "running", "started at " + timeOfDay(m.At)
 		}
 	case effect.RouterStopping:
-		if !n.controls {
-			return "stopped", endings[Clean]
+		if !n.hasController {
+			return "stopped", exitDescriptions[Clean]
 		}
 	case effect.Waiting:
 		if current == "starting" || current == "running" {
@@ -158,11 +158,11 @@ func (n *Node) roleAfter(m *event.Match, current string) (role, why string) {
 	case effect.SteppedDown:
 		return "follower", "stepped down"
 	case effect.Stopping, effect.Stopped:
-		return "stopped", endings[Clean]
+		return "stopped", exitDescriptions[Clean]
 	case effect.Panicked, effect.StartFailed:
-		return "stopped", endings[Panic]
+		return "stopped", exitDescriptions[Panic]
 	case effect.Aborted:
-		return "stopped", endings[Aborted]
+		return "stopped", exitDescriptions[Aborted]
 	}
 	return "", ""
 }
@@ -180,14 +180,14 @@ func (n *Node) appliedIndexAt(at time.Time) (index uint64) {
 }
 
 // applyExits marks st as gone if at falls between an unclean exit and the next start.
-func applyExits(st *diagnosis.State, runs []lifetime, at time.Time) {
+func applyExits(st *diagnosis.State, runs []estimatedLifetime, at time.Time) {
 	for i := 1; i < len(runs); i++ {
 		r, next := runs[i-1], runs[i]
 		if r.How == Clean || !r.To.Before(at) || !next.From.After(at) {
 			continue
 		}
 		st.Role, st.Sure, st.Since = "gone", "known", diagnosis.Time{Time: r.To}
-		st.Why = endings[r.How] + "; restarted at " + timeOfDay(next.From)
+		st.Why = exitDescriptions[r.How] + "; restarted at " + timeOfDay(next.From)
 		if r.exitUnknown {
 			st.Role, st.Sure = "unknown", "unknown"
 			st.Why = "logged nothing from " + timeOfDay(r.To) + " until it restarted at " + timeOfDay(next.From)
@@ -201,12 +201,12 @@ func applyExits(st *diagnosis.State, runs []lifetime, at time.Time) {
 // refusedAfterLogEnd returns the first line up to a time in which another node's connection to n was refused after n's
 // log had ended, or nil.
 func (s *Story) refusedAfterLogEnd(n *Node, at time.Time) *event.Match {
-	for _, m := range s.about(n) {
+	for _, m := range s.mentionsOf(n) {
 		if m.At.After(at) {
 			return nil
 		}
 		if m.Effect == effect.Unreachable && m.Capture("why") == "refused" && m.At.After(n.Last) &&
-			s.whose(m.Capture("peer"), m.Capture("address")) == n {
+			s.findNode(m.Capture("peer"), m.Capture("address")) == n {
 			return m
 		}
 	}
@@ -245,7 +245,7 @@ func (s *Story) missingMemberAt(sv server, at time.Time) diagnosis.State {
 
 func (s *Story) voterAt(id string, at time.Time) string {
 	voter := "unknown"
-	for _, mb := range s.members {
+	for _, mb := range s.memberships {
 		if mb.at.After(at) {
 			break
 		}
@@ -282,7 +282,7 @@ func (s *Story) raftLinksAt(st *diagnosis.State, at time.Time, all []diagnosis.S
 // replayRaftLink sets the state of link from the node's lines about peer up to a time.
 func (n *Node) replayRaftLink(link *diagnosis.Link, peer *diagnosis.State, at time.Time) {
 	is := func(logged, want string) bool { return want != "" && logged == want }
-	for _, m := range n.telling {
+	for _, m := range n.significant {
 		if m.At.After(at) {
 			break
 		}

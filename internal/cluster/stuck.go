@@ -15,16 +15,16 @@ const stuckAfter = 8 * time.Second
 // while another process with that ID was running, in the same log or a different one. A log that simply ends may be
 // truncated. But if it ends exactly at the startup line and another log with that ID shows open storage, the process is
 // assumed to be waiting for the lock, regardless of the clocks.
-func (s *Story) stuck(n *Node) {
+func (s *Story) addStuckStartFacts(n *Node) {
 	end := s.End()
 	for i, m := range n.matches {
 		if m.Effect != effect.Started || end.Sub(m.At) < stuckAfter && !n.stub {
 			continue
 		}
-		other := n.goesOn(i) || i == len(n.matches)-1 && s.heldOn(n, m)
-		for _, o := range s.by.all[n.ID] {
+		other := n.previousProcessContinues(i) || i == len(n.matches)-1 && s.previousProcessSurvived(n, m)
+		for _, o := range s.index.allByID[n.ID] {
 			twin := o != n && n.ID != ""
-			other = other || twin && (o.up(m.At, m.At.Add(stuckAfter)) || n.stub && o.opened())
+			other = other || twin && (o.ranThroughout(m.At, m.At.Add(stuckAfter)) || n.stub && o.everOpenedStorage())
 		}
 		opened, ended := !other, false
 	after:
@@ -37,11 +37,11 @@ func (s *Story) stuck(n *Node) {
 				ended = ended || soon
 				break after
 			default: // at any later time, since a slow startup is not stuck
-				opened = opened || o.Effect == effect.ModelOpened || opens(o.Effect)
+				opened = opened || o.Effect == effect.ModelOpened || opensStorage(o.Effect)
 			}
 		}
-		if !opened && !ended && !n.holed(m.At, m.At.Add(stuckAfter)) {
-			s.fact("start-stuck", n.Name, m.At, []event.Field{{Key: "id", Value: n.ID}}, m)
+		if !opened && !ended && !n.hasHole(m.At, m.At.Add(stuckAfter)) {
+			s.addFact("start-stuck", n.Name, m.At, []event.Field{{Key: "id", Value: n.ID}}, m)
 		}
 	}
 }
@@ -49,7 +49,7 @@ func (s *Story) stuck(n *Node) {
 // previousProcessContinues reports whether the log continues after the startup at match i, although the previous
 // process had not logged an exit. That process must be clustered, because a standalone controller does not log opening
 // its storage.
-func (n *Node) goesOn(i int) bool {
+func (n *Node) previousProcessContinues(i int) bool {
 	m := n.matches[i]
 	for k, r := range n.Runs {
 		if r.Start == m && (k == 0 || n.Runs[k-1].How != NoTrace) {
@@ -58,31 +58,31 @@ func (n *Node) goesOn(i int) bool {
 	}
 	clustered := false
 	for _, o := range n.matches[:i] {
-		clustered = clustered || opens(o.Effect)
+		clustered = clustered || opensStorage(o.Effect)
 	}
 	return clustered && n.matches[len(n.matches)-1].At.Sub(m.At) > stuckAfter
 }
 
 // previousProcessSurvived reports whether the process before a startup was still running: it logged no exit, and its
 // peers never lost contact with it.
-func (s *Story) heldOn(n *Node, start *event.Match) bool {
+func (s *Story) previousProcessSurvived(n *Node, start *event.Match) bool {
 	for k, r := range n.Runs {
 		if k > 0 && r.Start == start {
-			return n.Runs[k-1].How == NoTrace && s.parting(n, k-1).unbroken()
+			return n.Runs[k-1].How == NoTrace && s.peerViewOfExit(n, k-1).neverLostContact()
 		}
 	}
 	return false
 }
 
 // opensStorage reports whether an effect shows that a clustered controller has opened its storage.
-func opens(what effect.Effect) bool {
+func opensStorage(what effect.Effect) bool {
 	return what == effect.StorageOpened || what == effect.Configured || what == effect.Blank
 }
 
 // everOpenedStorage reports whether any process of the node opened its Raft storage.
-func (n *Node) opened() bool {
-	for _, m := range n.telling {
-		if opens(m.Effect) {
+func (n *Node) everOpenedStorage() bool {
+	for _, m := range n.significant {
+		if opensStorage(m.Effect) {
 			return true
 		}
 	}
@@ -90,7 +90,7 @@ func (n *Node) opened() bool {
 }
 
 // stubStreams returns the streams whose source ends exactly at the startup line with the process's ID.
-func (b *Builder) stubs() map[*stream]bool {
+func (b *Builder) stubStreams() map[*stream]bool {
 	out := map[*stream]bool{}
 	if b.growing {
 		return out // more lines may follow

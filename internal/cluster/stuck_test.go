@@ -12,7 +12,7 @@ import (
 
 // buildHistory builds a history from lines of the form "LOG SECOND EFFECT [KEY=VALUE...]", such as "ctrl1 12 started
 // id=ctrl1". In a value, "~" represents a space.
-func story(lines ...string) *Story {
+func buildHistory(lines ...string) *Story {
 	b := NewBuilder()
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	for i, l := range lines {
@@ -36,7 +36,7 @@ func story(lines ...string) *Story {
 }
 
 // factNodes returns the node of each fact with the given name, separated by spaces.
-func facts(s *Story, name string) string {
+func factNodes(s *Story, name string) string {
 	var out []string
 	for _, f := range s.Facts {
 		if f.Signature == "fact:"+name {
@@ -46,30 +46,30 @@ func facts(s *Story, name string) string {
 	return strings.Join(out, " ")
 }
 
-func TestAStartIsStuckOnlyBesideAClusteredProcessThatGoesOn(t *testing.T) {
+func TestStuckStart_RequiresRunningClusteredProcess(t *testing.T) {
 	for _, x := range []struct {
 		name, want string
 		lines      []string
 	}{
-		{"the one before goes on", "ctrl1", []string{"ctrl1 0 started id=ctrl1", "ctrl1 1 storage-opened", "ctrl1 30 started id=ctrl1", "ctrl1 60 stopped"}},
-		{"the one before had ended", "", []string{"ctrl1 0 started id=ctrl1", "ctrl1 1 storage-opened", "ctrl1 20 stopped", "ctrl1 30 started id=ctrl1", "ctrl1 60 became-follower"}},
-		{"only its own first lines stand before it", "", []string{"ctrl1 0 starting", "ctrl1 0 started id=ctrl1", "ctrl1 60 storage-opened"}},
+		{"previous process continues", "ctrl1", []string{"ctrl1 0 started id=ctrl1", "ctrl1 1 storage-opened", "ctrl1 30 started id=ctrl1", "ctrl1 60 stopped"}},
+		{"previous process exited", "", []string{"ctrl1 0 started id=ctrl1", "ctrl1 1 storage-opened", "ctrl1 20 stopped", "ctrl1 30 started id=ctrl1", "ctrl1 60 became-follower"}},
+		{"preceded only by its own startup lines", "", []string{"ctrl1 0 starting", "ctrl1 0 started id=ctrl1", "ctrl1 60 storage-opened"}},
 		{"neither is clustered", "", []string{"ctrl1 0 started id=ctrl1", "ctrl1 30 started id=ctrl1", "ctrl1 60 stopped"}},
 		{"it opens its storage", "", []string{"ctrl1 0 started id=ctrl1", "ctrl1 1 storage-opened", "ctrl1 30 started id=ctrl1", "ctrl1 31 storage-opened", "ctrl1 60 stopped"}},
 	} {
-		if got := facts(story(x.lines...), "start-stuck"); got != x.want {
+		if got := factNodes(buildHistory(x.lines...), "start-stuck"); got != x.want {
 			t.Errorf("%s: start-stuck on %q, want %q", x.name, got, x.want)
 		}
 	}
 }
 
-func TestANodeThatOthersFollowOrReplicateToTookPart(t *testing.T) {
+func TestTookPart_FromPeerLogs(t *testing.T) {
 	for _, x := range []struct{ name, line, want string }{
 		{"a leader replicates to it", "ctrl1 20 replicating peer=ctrl2", "ctrl2"},
 		{"another follows it", "ctrl1 20 became-follower leader=ctrl2", "ctrl1 ctrl2"},
 		{"it is only dialed", "ctrl1 20 unreachable peer=ctrl2", ""},
 	} {
-		got := facts(story("ctrl1 0 started id=ctrl1", "ctrl2 0 started id=ctrl2", "ctrl2 5 waiting", x.line), "took-part")
+		got := factNodes(buildHistory("ctrl1 0 started id=ctrl1", "ctrl2 0 started id=ctrl2", "ctrl2 5 waiting", x.line), "took-part")
 		if x.want == "ctrl2" {
 			got = strings.TrimPrefix(got, "ctrl1 ") // the leader took part too
 		}
@@ -79,8 +79,8 @@ func TestANodeThatOthersFollowOrReplicateToTookPart(t *testing.T) {
 	}
 }
 
-func TestALinkIsDownSinceItWentDown(t *testing.T) {
-	s := story("ctrl1 0 started id=ctrl1", "ctrl2 0 started id=ctrl2", "ctrl1 5 peer-connected peer=ctrl2", "ctrl1 20 unreachable peer=ctrl2",
+func TestState_LinkShowsTimeOfLastChange(t *testing.T) {
+	s := buildHistory("ctrl1 0 started id=ctrl1", "ctrl2 0 started id=ctrl2", "ctrl1 5 peer-connected peer=ctrl2", "ctrl1 20 unreachable peer=ctrl2",
 		"ctrl1 25 unreachable peer=ctrl2", "ctrl1 50 peer-connected peer=ctrl2", "ctrl1 55 replicating peer=ctrl2", "ctrl2 60 waiting")
 	for after, want := range map[int]string{3: "unknown not logged", 10: "yes since 19:00:05", 40: "no since 19:00:20", 58: "yes since 19:00:50"} {
 		for _, st := range s.At(s.Begin().Add(time.Duration(after) * time.Second)) {
@@ -93,7 +93,7 @@ func TestALinkIsDownSinceItWentDown(t *testing.T) {
 
 // historyWithStubLog builds a history from two logs with one ID. The second has only a startup line, at the given
 // offset from the first.
-func twoLogs(after time.Duration, growing bool, ending string) *Story {
+func historyWithStubLog(after time.Duration, growing bool, ending string) *Story {
 	b := NewBuilder()
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	add := func(source string, line int, t time.Time, what string, caps ...event.Field) {
@@ -115,7 +115,7 @@ func twoLogs(after time.Duration, growing bool, ending string) *Story {
 	return b.Tell()
 }
 
-func TestAStartThatALogEndsWithIsStuckWhateverItsClock(t *testing.T) {
+func TestStuckStart_StubLogIgnoresClock(t *testing.T) {
 	const stuck = "ctrl3 (two.log)"
 	for _, x := range []struct {
 		name    string
@@ -131,22 +131,22 @@ func TestAStartThatALogEndsWithIsStuckWhateverItsClock(t *testing.T) {
 		{"soon after the other broke off", 70 * time.Second, false, "became-follower", ""},
 		{"in a log that still grows", 3 * time.Hour, true, "stopped", ""},
 	} {
-		if got := facts(twoLogs(x.after, x.growing, x.ending), "start-stuck"); got != x.want {
+		if got := factNodes(historyWithStubLog(x.after, x.growing, x.ending), "start-stuck"); got != x.want {
 			t.Errorf("%s: start-stuck on %q, want %q", x.name, got, x.want)
 		}
 	}
 }
 
-func TestANodeWithoutPairsHasTheClockOfTheOtherWithItsID(t *testing.T) {
+func TestInheritOffsetsByID(t *testing.T) {
 	ns := []*Node{{ID: "ctrl3", Pairs: 4, Offset: time.Hour}, {ID: "ctrl3"}, {ID: "ctrl4"}}
-	lend(ns)
+	inheritOffsetsByID(ns)
 	if ns[1].Offset != time.Hour || ns[2].Offset != 0 {
 		t.Errorf("offsets %v and %v, want 1h and 0", ns[1].Offset, ns[2].Offset)
 	}
 }
 
-func TestVotesAskedAndRefusedPairClocks(t *testing.T) {
-	s := story("ctrl1 0 started id=ctrl1", "ctrl2 3637 started id=ctrl2", "ctrl2 3640 peer-connected peer=ctrl1 address=tls:a:1",
+func TestAlignClocks_PairsVotesWithRejections(t *testing.T) {
+	s := buildHistory("ctrl1 0 started id=ctrl1", "ctrl2 3637 started id=ctrl2", "ctrl2 3640 peer-connected peer=ctrl1 address=tls:a:1",
 		"ctrl1 10 became-candidate", "ctrl2 3610 vote-refused address=tls:a:1", "ctrl1 12 became-candidate", "ctrl2 3612 vote-refused address=tls:a:1",
 		"ctrl1 15 became-candidate", "ctrl2 3615 vote-refused address=tls:a:1", "ctrl2 3617 vote-refused address=tls:other:1")
 	if d := s.Nodes[1].Offset - s.Nodes[0].Offset; d != time.Hour || s.Nodes[0].Pairs != 3 {

@@ -4,8 +4,8 @@ import "zlog/internal/event"
 
 // addVersionFacts adds the fact versions-differ: two nodes ran different versions at the same time. Its capture "over"
 // is "yes" if both end on the same version, and "unknown" if a gap may hide an upgrade.
-func (s *Story) versions() {
-	told := map[string]bool{}
+func (s *Story) addVersionFacts() {
+	reported := map[string]bool{}
 	var known []*Node // usually few, even among thousands of log fragments
 	for _, n := range s.Nodes {
 		if lastVersion(n) != "" {
@@ -16,11 +16,11 @@ func (s *Story) versions() {
 		for _, b := range known[i+1:] {
 			for _, x := range a.Runs {
 				for _, y := range b.Runs {
-					if x.Version == "" || y.Version == "" || x.Version == y.Version || told[a.Name+b.Name] ||
+					if x.Version == "" || y.Version == "" || x.Version == y.Version || reported[a.Name+b.Name] ||
 						x.To.Before(y.From) || y.To.Before(x.From) {
 						continue
 					}
-					told[a.Name+b.Name] = true
+					reported[a.Name+b.Name] = true
 					over := "no"
 					switch {
 					case lastVersion(a) == lastVersion(b):
@@ -28,7 +28,7 @@ func (s *Story) versions() {
 					case s.mayHaveRestarted(a) || s.mayHaveRestarted(b):
 						over = "unknown"
 					}
-					s.fact("versions-differ", b.Name, later(x.From, y.From), []event.Field{{Key: "version", Value: y.Version},
+					s.addFact("versions-differ", b.Name, maxTime(x.From, y.From), []event.Field{{Key: "version", Value: y.Version},
 						{Key: "other", Value: a.Name}, {Key: "other-version", Value: x.Version}, {Key: "over", Value: over}}, y.Start, x.Start)
 				}
 			}
@@ -38,8 +38,8 @@ func (s *Story) versions() {
 
 // mayHaveRestarted reports whether a node's log has a hole after its last startup.
 func (s *Story) mayHaveRestarted(n *Node) bool {
-	last := lastRun(n)
-	return last != nil && n.holed(last.From, s.End())
+	last := lastLifetime(n)
+	return last != nil && n.hasHole(last.From, s.End())
 }
 
 // lastVersion returns the last version that a node logged at startup, or "".

@@ -6,7 +6,7 @@ import (
 )
 
 // fiveMemberLines returns the logs of five members, with ctrl1 as leader and the given links down from second 20 to 60.
-func five(lost ...[2]int) []string {
+func fiveMemberLines(lost ...[2]int) []string {
 	servers := ""
 	for i := 1; i <= 5; i++ {
 		servers += fmt.Sprintf("{Suffrage:Voter~ID:ctrl%d~Address:tls:10.0.0.%d:6262}~", i, i)
@@ -30,7 +30,7 @@ func five(lost ...[2]int) []string {
 	return out
 }
 
-func TestASplitIsToldFromOneLostLink(t *testing.T) {
+func TestLinkDown_PartitionOrSingleLink(t *testing.T) {
 	for _, x := range []struct {
 		name, scope string
 		lost        [][2]int
@@ -40,12 +40,12 @@ func TestASplitIsToldFromOneLostLink(t *testing.T) {
 		{"one link", "one", [][2]int{{1, 3}}},
 		{"two links of one node, which reaches the rest", "one", [][2]int{{1, 3}, {1, 4}}},
 	} {
-		for _, f := range story(five(x.lost...)...).Facts {
+		for _, f := range buildHistory(fiveMemberLines(x.lost...)...).Facts {
 			if f.Signature == "fact:link-down" && f.Capture("scope") != x.scope {
 				t.Errorf("%s: %s to %s has scope %s, want %s", x.name, f.Node, f.Capture("peer"), f.Capture("scope"), x.scope)
 			}
 		}
-		if facts(story(five(x.lost...)...), "link-down") == "" {
+		if factNodes(buildHistory(fiveMemberLines(x.lost...)...), "link-down") == "" {
 			t.Errorf("%s: no link is down", x.name)
 		}
 	}

@@ -52,7 +52,7 @@ func (s *Story) kind(n *Node) diagnosis.Kind {
 			return src.Kinds[st.key.name]
 		}
 	}
-	if isController(n) || n.works() {
+	if isController(n) || n.isActiveController() {
 		return diagnosis.Controller
 	}
 	return diagnosis.UnknownKind
@@ -112,7 +112,7 @@ func (s *Story) Missing(node string, from, to time.Time) string {
 		if n == nil {
 			return ""
 		}
-		if node != "" && n.quiet() {
+		if node != "" && n.hasOnlyWarnings() {
 			return "the log from " + n.Name + " has only warnings and errors"
 		}
 		for _, m := range n.dropped {
@@ -120,13 +120,13 @@ func (s *Story) Missing(node string, from, to time.Time) string {
 				return n.Name + " dropped log lines at about " + timeOfDay(m.At)
 			}
 		}
-		if node != "" && !from.IsZero() && from.Before(n.First) && n.beginsLate() {
+		if node != "" && !from.IsZero() && from.Before(n.First) && n.startsMidProcess() {
 			return "the log from " + n.Name + " starts at " + timeOfDay(n.First) + ", after the process started"
 		}
 		if !to.IsZero() && to.After(n.Last) && node != "" {
-			last := lastRun(n)
+			last := lastLifetime(n)
 			if last != nil && (last.How == LogEnd || last.How == NoTrace) {
-				return fmt.Sprintf("the log from %s ends at %s, %s too early", n.Name, timeOfDay(n.Last), spell(to.Sub(n.Last)))
+				return fmt.Sprintf("the log from %s ends at %s, %s too early", n.Name, timeOfDay(n.Last), formatDuration(to.Sub(n.Last)))
 			}
 		}
 		for _, g := range n.gaps {
@@ -150,14 +150,14 @@ func (s *Story) Missing(node string, from, to time.Time) string {
 }
 
 // startsMidProcess reports whether the process was already running when the node's log starts.
-func (n *Node) beginsLate() bool {
+func (n *Node) startsMidProcess() bool {
 	return len(n.Runs) > 0 && n.Runs[0].Start == nil && n.Runs[0].Blank == nil && !n.Runs[0].Failed
 }
 
 // lacksRaftLog reports whether a controller opened its Raft storage but its log has no Raft messages.
-func (n *Node) raftless() bool {
+func (n *Node) lacksRaftLog() bool {
 	opened := false
-	for _, m := range n.telling {
+	for _, m := range n.significant {
 		switch m.Effect {
 		case effect.StorageOpened:
 			opened = true
@@ -170,7 +170,7 @@ func (n *Node) raftless() bool {
 
 // hasOnlyWarnings reports whether a node's log appears to be filtered to warnings and errors, in which case a missing
 // info line proves nothing. A process that starts and keeps running always logs at info level.
-func (n *Node) quiet() bool {
+func (n *Node) hasOnlyWarnings() bool {
 	starts := false
 	for _, m := range n.matches {
 		if m.Level != event.LevelUnknown && m.Level < event.LevelWarning {

@@ -10,27 +10,27 @@ import (
 )
 
 // splitByCluster splits a group that contains logs from several clusters.
-func (g *group) parted() []*group {
-	s := newSets(len(g.logs))
-	s.joinByName(g.logs, (*log).proofs)
-	g.joinByMeetings(s)
-	g.joinByRefusal(s)
-	g.joinByPairs(s)
+func (g *logGroup) splitByCluster() []*logGroup {
+	s := newUnionFind(len(g.logs))
+	s.unionByKey(g.logs, (*logSummary).fingerprints)
+	g.joinByConnections(s)
+	g.joinByRejection(s)
+	g.joinBySharedEvents(s)
 	parts := groupsOf(g.logs, s)
-	parts = merged(parts, func(p *group) []string { return p.dirs() })
-	parts = merged(parts, func(p *group) []string { return p.own() })
-	return merged(parts, func(p *group) []string { return p.named() })
+	parts = mergeCompatible(parts, func(p *logGroup) []string { return p.dirs() })
+	parts = mergeCompatible(parts, func(p *logGroup) []string { return p.ids() })
+	return mergeCompatible(parts, func(p *logGroup) []string { return p.keys() })
 }
 
 // joinByRejection joins a controller with the cluster whose member it rejected, since the two did interact.
-func (g *group) joinByRefusal(s sets) {
+func (g *logGroup) joinByRejection(s unionFind) {
 	for i, l := range g.logs {
-		if len(l.refused) == 0 {
+		if len(l.rejected) == 0 {
 			continue
 		}
 		for k, o := range g.logs {
-			if inBoth(l.refused, o.clusters) {
-				s.join(i, k)
+			if intersects(l.rejected, o.clusters) {
+				s.union(i, k)
 			}
 		}
 	}
@@ -38,7 +38,7 @@ func (g *group) joinByRefusal(s sets) {
 
 // joinBySharedEvents joins controllers that logged the same events, even if their clocks differ. It considers only IDs
 // that occur in one log, to avoid comparing many clusters that reuse the same controller names.
-func (g *group) joinByPairs(s sets) {
+func (g *logGroup) joinBySharedEvents(s unionFind) {
 	by := map[string][]int{}
 	for i, l := range g.logs {
 		for _, id := range l.ids {
@@ -47,17 +47,17 @@ func (g *group) joinByPairs(s sets) {
 	}
 	var single []*Node
 	var at []int
-	for _, id := range keys(by) {
-		if len(by[id]) == 1 && len(single) < mostWriters {
+	for _, id := range sortedKeys(by) {
+		if len(by[id]) == 1 && len(single) < maxNodesToIdentify {
 			single, at = append(single, &Node{ID: id, streams: g.logs[by[id][0]].streams}), append(at, by[id][0])
 		}
 	}
 	for i, a := range single {
 		for k, b := range single[:i] {
-			if s.of(at[i]) != s.of(at[k]) {
-				off, votes := offset(a, b)
-				if votes >= leastPairs && (likely(off) || g.logs[at[i]].dir == g.logs[at[k]].dir) || connected(a, b) {
-					s.join(at[i], at[k])
+			if s.find(at[i]) != s.find(at[k]) {
+				off, votes := estimateOffset(a, b)
+				if votes >= minPairs && (isPlausibleOffset(off) || g.logs[at[i]].dir == g.logs[at[k]].dir) || connected(a, b) {
+					s.union(at[i], at[k])
 				}
 			}
 		}
@@ -70,23 +70,23 @@ const maxDrift = 10 * time.Minute
 // connected reports whether two controllers each logged a connection to the other at about the same time. One
 // connection is too little to correct a clock by, but enough to show that they are in the same cluster.
 func connected(a, b *Node) bool {
-	theirs := meetings(b, a, effect.PeerConnected)
-	return slices.ContainsFunc(meetings(a, b, effect.PeerConnected), func(t time.Time) bool {
+	theirs := connectionTimes(b, a, effect.PeerConnected)
+	return slices.ContainsFunc(connectionTimes(a, b, effect.PeerConnected), func(t time.Time) bool {
 		return slices.ContainsFunc(theirs, func(u time.Time) bool { return t.Sub(u).Abs() <= maxDrift })
 	})
 }
 
 // isPlausibleOffset reports whether two clocks could differ by offset: a few minutes of drift, or a time zone.
-func likely(offset time.Duration) bool {
+func isPlausibleOffset(offset time.Duration) bool {
 	rest := offset.Abs() % (15 * time.Minute)
 	return offset.Abs() <= 5*time.Minute || offset.Abs() <= 26*time.Hour && min(rest, 15*time.Minute-rest) <= 2*time.Second
 }
 
 // fingerprints returns keys that only logs of the same cluster share, regardless of controller names: its bootstrap
 // and, to detect duplicate files, its first and last lines.
-func (l *log) proofs() []string {
+func (l *logSummary) fingerprints() []string {
 	var out []string
-	for _, n := range l.names {
+	for _, n := range l.keys {
 		if strings.HasPrefix(n, "founded ") {
 			out = append(out, n)
 		}
@@ -103,21 +103,21 @@ func (l *log) proofs() []string {
 
 // joinByConnections joins the logs from both ends of a connection. Different clusters reuse controller names, so the
 // time must match, and so must the address if the other end logs its own.
-func (g *group) joinByMeetings(s sets) {
+func (g *logGroup) joinByConnections(s unionFind) {
 	type meeting struct {
 		from, to, at string
 		step         int64
 	}
 	said, heard := map[meeting][]int{}, map[meeting][]int{}
 	for i, l := range g.logs {
-		for _, m := range l.met() {
-			peer, step := m.Capture("peer"), m.Time.UnixNano()/int64(atOnce)
+		for _, m := range l.firstConnections() {
+			peer, step := m.Capture("peer"), m.Time.UnixNano()/int64(simultaneousWithin)
 			for _, id := range l.ids {
 				for _, at := range []string{m.Capture("address"), ""} {
 					k := meeting{id, peer, at, step}
 					said[k] = append(said[k], i)
 				}
-				own := l.at
+				own := l.addresses
 				if len(own) == 0 {
 					own = []string{""}
 				}
@@ -133,18 +133,18 @@ func (g *group) joinByMeetings(s sets) {
 	for k, ends := range heard {
 		for _, i := range said[k] {
 			for _, o := range ends {
-				s.join(i, o)
+				s.union(i, o)
 			}
 		}
 	}
 }
 
 // firstConnections returns up to maxClues peer connections from the start of the log.
-func (l *log) met() []*event.Match {
+func (l *logSummary) firstConnections() []*event.Match {
 	var out []*event.Match
 	for _, st := range l.streams {
 		for _, m := range st.matches {
-			if m.Effect == effect.PeerConnected && m.Capture("peer") != "" && len(out) < mostMet {
+			if m.Effect == effect.PeerConnected && m.Capture("peer") != "" && len(out) < maxClues {
 				out = append(out, m)
 			}
 		}
@@ -156,24 +156,24 @@ func (l *log) met() []*event.Match {
 const maxCandidates = 256
 
 // mergeCompatible joins groups that share a key and that nothing distinguishes, preferring the nearest in time.
-func merged(parts []*group, keys func(*group) []string) []*group {
-	by := map[string][]*group{}
-	var out []*group
+func mergeCompatible(parts []*logGroup, keys func(*logGroup) []string) []*logGroup {
+	by := map[string][]*logGroup{}
+	var out []*logGroup
 	for _, p := range parts {
-		var best *group
+		var best *logGroup
 		for _, k := range keys(p) {
 			for _, o := range by[k] {
-				if o != best && !o.apartFrom(p) && (best == nil || o.distance(p) < best.distance(p)) {
+				if o != best && !o.isDistinctFrom(p) && (best == nil || o.distance(p) < best.distance(p)) {
 					best = o
 				}
 			}
 		}
 		if best == nil {
-			best = &group{}
+			best = &logGroup{}
 			out = append(out, best)
 		}
 		for _, l := range p.logs {
-			best.take(l)
+			best.addLog(l)
 		}
 		for _, k := range keys(p) {
 			if !slices.Contains(by[k], best) {

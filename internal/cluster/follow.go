@@ -36,8 +36,8 @@ func (b *Builder) Rename(from, to string) bool {
 			continue
 		}
 		delete(b.streams, s.key)
-		b.count(to, b.applied.bySource[from])
-		b.count(from, -b.applied.bySource[from])
+		b.addAppliedCount(to, b.applied.bySource[from])
+		b.addAppliedCount(from, -b.applied.bySource[from])
 		s.key.source = to
 		b.streams[s.key] = s
 		for _, m := range s.matches {
@@ -48,14 +48,14 @@ func (b *Builder) Rename(from, to string) bool {
 }
 
 // stateEffects are the effects that define a node's identity and state. Evict keeps each stream's latest match of each.
-var lasting = map[effect.Effect]bool{effect.Started: true, effect.Named: true, effect.ClusterID: true, effect.Blank: true, effect.Founded: true,
+var stateEffects = map[effect.Effect]bool{effect.Started: true, effect.Named: true, effect.ClusterID: true, effect.Blank: true, effect.Founded: true,
 	effect.BecameLeader: true, effect.BecameFollower: true, effect.BecameCandidate: true, effect.SteppedDown: true, effect.ElectionWon: true,
 	effect.MembersChanged: true, effect.Stopping: true, effect.Stopped: true, effect.Waiting: true, effect.ReadOnly: true, effect.ReadWrite: true}
 
 // Evict drops the oldest matches until at most limit remain, which bounds memory when logs are followed for weeks. It
 // keeps the matches that define a node's identity and state, and those for which hold returns true.
-func (b *Builder) Forget(most int, hold func(source string, line int) bool) {
-	const mostApplied = 4_000
+func (b *Builder) Forget(limit int, hold func(source string, line int) bool) {
+	const maxApplied = 4_000
 	needed := map[*event.Match]bool{}
 	var all []*event.Match
 	for _, s := range b.order {
@@ -63,7 +63,7 @@ func (b *Builder) Forget(most int, hold func(source string, line int) bool) {
 		for i := len(s.matches) - 1; i >= 0; i-- {
 			m := s.matches[i]
 			who := string(m.Effect) + m.Capture("peer") + m.Capture("address")
-			if (lasting[m.Effect] || m.Effect == effect.PeerConnected || len(servers(m.Capture("servers"))) > 0) && !last[who] && len(last) < 64 {
+			if (stateEffects[m.Effect] || m.Effect == effect.PeerConnected || len(parseServers(m.Capture("servers"))) > 0) && !last[who] && len(last) < 64 {
 				last[who] = true
 				needed[m] = true
 			}
@@ -72,15 +72,15 @@ func (b *Builder) Forget(most int, hold func(source string, line int) bool) {
 			}
 		}
 		all = append(all, s.matches...)
-		if n := len(s.applied); n > mostApplied {
-			s.applied = slices.Clone(s.applied[n-mostApplied:])
-			b.count(s.key.source, mostApplied-n)
+		if n := len(s.applied); n > maxApplied {
+			s.applied = slices.Clone(s.applied[n-maxApplied:])
+			b.addAppliedCount(s.key.source, maxApplied-n)
 		}
 	}
 	slices.SortStableFunc(all, func(x, y *event.Match) int { return x.Last.Compare(y.Last) })
 	gone := map[*event.Match]bool{}
 	for _, m := range all {
-		if len(all)-len(gone) <= most {
+		if len(all)-len(gone) <= limit {
 			break
 		}
 		if !needed[m] {
@@ -94,7 +94,7 @@ func (b *Builder) Forget(most int, hold func(source string, line int) bool) {
 		for _, m := range s.matches {
 			s.perSignature[m.Signature]++
 		}
-		clear(s.runs)
+		clear(s.folds)
 		b.kept += len(s.matches)
 	}
 }
@@ -130,7 +130,7 @@ func (b *Builder) Save() Saved {
 	for _, s := range b.order {
 		v := SavedStream{Source: s.key.source, Name: s.key.name, Matches: s.matches, First: s.first, Last: s.last}
 		for _, a := range s.applied[max(0, len(s.applied)-400):] {
-			v.Applied = append(v.Applied, SavedApply{a.index, b.names[a.kind], a.at(), a.line})
+			v.Applied = append(v.Applied, SavedApply{a.index, b.commandNames[a.kind], a.at(), a.line})
 		}
 		v.Failed = slices.Sorted(maps.Keys(s.failed))
 		out.Streams = append(out.Streams, v)
@@ -150,9 +150,9 @@ func (b *Builder) Restore(v Saved) {
 			}
 		}
 		for _, a := range sv.Applied {
-			s.keep(a.Index, a.Line, a.At, b.intern(a.Kind))
+			s.addApplied(a.Index, a.Line, a.At, b.internCommand(a.Kind))
 		}
-		b.count(sv.Source, len(sv.Applied))
+		b.addAppliedCount(sv.Source, len(sv.Applied))
 		for _, i := range sv.Failed {
 			s.failed[i] = true
 		}

@@ -6,13 +6,13 @@ import (
 )
 
 // maxColdStart is how long a fully stopped cluster may take to elect a leader after a member starts.
-const startTogether = time.Minute
+const maxColdStart = time.Minute
 
 // isColdStart reports whether the node had no leader only because it started before the other members: it had stopped
 // cleanly, had no leader since, and found one or applied entries within maxColdStart. This is normal when a whole
 // cluster is restarted.
-func (n *Node) startsTogether(c campaign) bool {
-	run := n.runAt(c.from)
+func (n *Node) isColdStart(c leaderlessPeriod) bool {
+	run := n.lifetimeAt(c.from)
 	if run == nil || run.Start == nil {
 		return false
 	}
@@ -21,19 +21,19 @@ func (n *Node) startsTogether(c campaign) bool {
 			return false
 		}
 	}
-	for _, m := range n.telling {
+	for _, m := range n.significant {
 		switch led := m.Effect == effect.BecameLeader || m.Effect == effect.BecameFollower && m.Capture("leader") != ""; {
 		case !led || m.At.Before(run.From):
 		case m.At.Before(c.from):
 			return false
 		default:
-			return m.At.Sub(run.From) <= startTogether
+			return m.At.Sub(run.From) <= maxColdStart
 		}
 	}
 	for _, st := range n.streams {
 		for _, a := range st.applied {
 			if at := a.at().Add(-n.Offset); at.After(run.From) {
-				return at.After(c.from) && at.Sub(run.From) <= startTogether
+				return at.After(c.from) && at.Sub(run.From) <= maxColdStart
 			}
 		}
 	}

@@ -18,17 +18,17 @@ type Story struct {
 	Facts   []*event.Match // sorted by At
 	Sources []diagnosis.Source
 
-	by      *directory
-	growing bool           // the logs are being followed
-	telling []*event.Match // the Matches that affect the history; see filterSignificant
-	kinds   []string       // command type names, indexed by appliedEntry.kind
-	members []membership
-	mixed   map[string][]string // IDs of the interleaved nodes, by source
-	kept    bool                // memberships come from controllers' member lists, not from Raft
-	reigns  []*reign
-	parts   []Part // set if the logs are from several clusters
-	beside  []*event.Match
-	heard   map[*outage]bool // cache for outageResolved
+	index             *nodeIndex
+	growing           bool           // the logs are being followed
+	significant       []*event.Match // the Matches that affect the history; see filterSignificant
+	commandNames      []string       // command type names, indexed by appliedEntry.kind
+	memberships       []membership
+	mixed             map[string][]string // IDs of the interleaved nodes, by source
+	usesMemberLists   bool                // memberships come from controllers' member lists, not from Raft
+	tenures           []*leaderTenure
+	parts             []Part // set if the logs are from several clusters
+	crossClusterFacts []*event.Match
+	resolvedOutages   map[*outage]bool // cache for outageResolved
 }
 
 // Node is a controller, router or client whose log was provided.
@@ -48,21 +48,21 @@ type Node struct {
 	Runs      []*Run
 	State     string // at the end of its log: leader, follower, candidate, stopped, waiting, running, unknown
 
-	controls bool   // if set, router startups and shutdowns are those of an embedded router
-	called   string // Name without the suffix that distinguishes clusters
-	streams  []*stream
-	matches  []*event.Match
-	telling  []*event.Match // the matches that affect the history
-	dropped  []*event.Match // the matches that report dropped log lines
-	risen    []apply        // cache for sortedEntries
-	outages  []*outage      // cache for History.outages
-	gaps     []gap          // in time order
-	beside   []*Node        // the nodes that its log is compared with
-	seats    []int          // the Raft configurations that it appears in, sorted
-	stub     bool           // its log ends at a startup line
-	ahead    time.Duration  // how far its clock jumped; negative for backward, 0 for no jump
-	jumped   int            // line number of the jump
-	leapt    *event.Match   // the last match before the jump
+	hasController bool   // if set, router startups and shutdowns are those of an embedded router
+	baseName      string // Name without the suffix that distinguishes clusters
+	streams       []*stream
+	matches       []*event.Match
+	significant   []*event.Match // the matches that affect the history
+	dropped       []*event.Match // the matches that report dropped log lines
+	entries       []appliedEntry // cache for sortedEntries
+	outages       []*outage      // cache for History.outages
+	gaps          []gap          // in time order
+	witnesses     []*Node        // the nodes that its log is compared with
+	configIDs     []int          // the Raft configurations that it appears in, sorted
+	stub          bool           // its log ends at a startup line
+	clockJump     time.Duration  // how far its clock jumped; negative for backward, 0 for no jump
+	jumpLine      int            // line number of the jump
+	beforeJump    *event.Match   // the last match before the jump
 
 	connections []connectionChange // in time order; see Connections.Attach
 }
@@ -78,9 +78,9 @@ type Run struct {
 	Blank   *event.Match // the line that shows it started without Raft state, or nil
 	Failed  bool         // it failed during startup
 
-	begins bool         // the log includes its very first line
-	fresh  *event.Match // its last startup line
-	filled *event.Match // the last snapshot that it installed or restored
+	hasFirstLine    bool         // the log includes its very first line
+	lastStartupLine *event.Match // its last startup line
+	lastSnapshot    *event.Match // the last snapshot that it installed or restored
 }
 
 // ExitKind describes how a process ended.
@@ -103,35 +103,35 @@ func (b *Builder) Tell() *Story { return b.TellNamed(nil) }
 
 // BuildNamed is like Build, but names routers and tunnelers as nameOf does. nameOf may be nil.
 func (b *Builder) TellNamed(nameOf StreamNamer) *Story {
-	b.reach()
-	stubs := b.stubs()
+	b.extendStreamsToSources()
+	stubs := b.stubStreams()
 	var parts []*stream
 	mixed := map[string][]string{}
 	for _, st := range b.order {
-		if ids := st.mixed(); ids != nil {
+		if ids := st.interleavedIDs(); ids != nil {
 			mixed[st.key.source] = ids
-			st = st.withoutStory()
+			st = st.withoutEffects()
 		}
-		parts = append(parts, split(st)...)
+		parts = append(parts, splitByID(st)...)
 	}
 	var s *Story
 	if clusters, loose := partition(parts); len(clusters) > 1 || len(loose) > 0 {
-		s = b.tellSeveral(clusters, loose, stubs, nameOf)
+		s = b.buildMultiCluster(clusters, loose, stubs, nameOf)
 	} else {
-		s = b.tell(nameOf.rename(nodes(parts, stubs)), b.sources, stubs)
+		s = b.buildCluster(nameOf.rename(groupIntoNodes(parts, stubs)), b.sources, stubs)
 	}
 	s.mixed = mixed
 	return s
 }
 
 // buildCluster builds the history of one cluster.
-func (b *Builder) tell(ns []*Node, sources []diagnosis.Source, stubs map[*stream]bool) *Story {
-	s := &Story{Nodes: ns, Sources: sources, kinds: b.names, growing: b.growing}
-	align(s.Nodes)
+func (b *Builder) buildCluster(ns []*Node, sources []diagnosis.Source, stubs map[*stream]bool) *Story {
+	s := &Story{Nodes: ns, Sources: sources, commandNames: b.commandNames, growing: b.growing}
+	alignClocks(s.Nodes)
 	all := 0
 	for _, n := range s.Nodes {
 		n.stub = len(n.streams) == 1 && stubs[n.streams[0]]
-		n.settle()
+		n.collectMatches()
 		all += len(n.matches)
 	}
 	s.Matches = make([]*event.Match, 0, all)
@@ -139,22 +139,22 @@ func (b *Builder) tell(ns []*Node, sources []diagnosis.Source, stubs map[*stream
 		s.Matches = append(s.Matches, n.matches...)
 	}
 	sortMatches(s.Matches)
-	s.telling = telling(s.Matches)
-	s.enter()
-	s.identify()
-	s.listen()
+	s.significant = filterSignificant(s.Matches)
+	s.indexNodes()
+	s.resolveIdentities()
+	s.indexPeerMentions()
 	for _, n := range s.Nodes {
-		n.runs()
+		n.findLifetimes()
 	}
-	s.membership()
-	s.sit()
-	s.leadership()
-	s.jumps()
-	s.completeness()
-	s.facts()
+	s.collectMemberships()
+	s.indexMemberships()
+	s.findTenures()
+	s.detectClockJumps()
+	s.findGaps()
+	s.deriveFacts()
 	sortMatches(s.Facts)
 	for _, n := range s.Nodes {
-		n.State = s.stateOf(n)
+		n.State = s.finalState(n)
 	}
 	return s
 }
@@ -171,7 +171,7 @@ func sortMatches(ms []*event.Match) {
 // orderLastByText moves the last match into text order among those with the same signature, source and time. Log stores
 // do not preserve the order of simultaneous lines, and the choice of evidence must not depend on it. Lines with
 // different signatures keep their order, as do lines with whole-second timestamps.
-func rank(ms []*event.Match) {
+func orderLastByText(ms []*event.Match) {
 	at := len(ms) - 1
 	if ms[at].Time.Nanosecond() == 0 {
 		return
@@ -195,7 +195,7 @@ func rank(ms []*event.Match) {
 
 // collectMatches gathers the node's matches from its streams, converts them to the common clock and orders them. Lines
 // can be logged about 100ms out of order, so a match moves ahead of earlier lines that are up to two seconds newer.
-func (n *Node) settle() {
+func (n *Node) collectMatches() {
 	n.matches, n.dropped = nil, nil
 	var latest time.Time
 	all := 0
@@ -203,10 +203,10 @@ func (n *Node) settle() {
 		all += len(st.matches)
 	}
 	n.matches = make([]*event.Match, 0, all)
-	beside := false // the process writes two logs, such as a separate Raft log
+	overlapping := false // the process writes two logs, such as a separate Raft log
 	for _, st := range n.streams {
-		beside = beside || st.first.Before(latest)
-		latest = later(latest, st.last)
+		overlapping = overlapping || st.first.Before(latest)
+		latest = maxTime(latest, st.last)
 		for _, m := range st.matches {
 			m.Node = n.Name
 			m.At = m.Time.Add(-n.Offset)
@@ -222,7 +222,7 @@ func (n *Node) settle() {
 				}
 				n.matches[i-1], n.matches[i] = n.matches[i], n.matches[i-1]
 			}
-			rank(n.matches)
+			orderLastByText(n.matches)
 		}
 		if f := st.first.Add(-n.Offset); !st.first.IsZero() && (n.First.IsZero() || f.Before(n.First)) {
 			n.First = f
@@ -231,15 +231,15 @@ func (n *Node) settle() {
 			n.Last = l
 		}
 	}
-	if beside {
+	if overlapping {
 		sortMatches(n.matches)
 	}
-	n.telling = telling(n.matches)
+	n.significant = filterSignificant(n.matches)
 }
 
 // filterSignificant returns the matches that have an effect or a member list. Most have neither, and skipping them
 // speeds up every later pass.
-func telling(all []*event.Match) []*event.Match {
+func filterSignificant(all []*event.Match) []*event.Match {
 	out := make([]*event.Match, 0, len(all)/2)
 	for _, m := range all {
 		if m.Effect != "" || m.Capture("servers") != "" || m.Capture("list") != "" {
@@ -250,7 +250,7 @@ func telling(all []*event.Match) []*event.Match {
 }
 
 // addFact adds and returns a fact. because lists the supporting matches, most important first; nil entries are ignored.
-func (s *Story) fact(name, node string, at time.Time, captures []event.Field, because ...*event.Match) *event.Match {
+func (s *Story) addFact(name, node string, at time.Time, captures []event.Field, because ...*event.Match) *event.Match {
 	f := &event.Match{Signature: "fact:" + name, Node: node, Time: at, At: at, Last: at, LastAt: at, Count: 1,
 		Captures: captures}
 	for _, m := range because {
@@ -266,7 +266,7 @@ func (s *Story) fact(name, node string, at time.Time, captures []event.Field, be
 }
 
 // extendFact extends a fact's duration to until.
-func lasts(f *event.Match, until time.Time) {
+func extendFact(f *event.Match, until time.Time) {
 	if until.After(f.LastAt) {
 		f.Last, f.LastAt = f.Last.Add(until.Sub(f.LastAt)), until
 	}
@@ -274,7 +274,7 @@ func lasts(f *event.Match, until time.Time) {
 
 // between returns the significant matches from one time to another, inclusive.
 func (s *Story) between(from, to time.Time) []*event.Match {
-	i := sort.Search(len(s.telling), func(i int) bool { return !s.telling[i].At.Before(from) })
-	n := sort.Search(len(s.telling)-i, func(n int) bool { return s.telling[i+n].At.After(to) })
-	return s.telling[i : i+n]
+	i := sort.Search(len(s.significant), func(i int) bool { return !s.significant[i].At.Before(from) })
+	n := sort.Search(len(s.significant)-i, func(n int) bool { return s.significant[i+n].At.After(to) })
+	return s.significant[i : i+n]
 }

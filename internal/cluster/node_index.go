@@ -11,23 +11,23 @@ import (
 
 // nodeIndex provides constant-time lookups of nodes and sources. The analysis makes many passes, and there may be
 // thousands of nodes.
-type directory struct {
+type nodeIndex struct {
 	names, ids, addresses map[string]*Node   // the first node with each name, ID or address
-	all                   map[string][]*Node // every node with each ID
+	allByID               map[string][]*Node // every node with each ID
 	rank                  map[*Node]int
 	// the writer of each stream; with an empty stream name, the source's first writer
-	wrote      map[streamKey]*Node
+	writers    map[streamKey]*Node
 	sources    map[string]*diagnosis.Source
 	begin, end time.Time
-	spoken     map[*Node][]*event.Match // see History.mentionsOf
-	speakers   map[*Node][]*Node
+	mentions   map[*Node][]*event.Match // see History.mentionsOf
+	mentioners map[*Node][]*Node
 }
 
 // indexNodes builds the node index. Names, IDs and times must already be set.
-func (s *Story) enter() {
-	d := &directory{names: map[string]*Node{}, ids: map[string]*Node{}, addresses: map[string]*Node{}, rank: map[*Node]int{}, all: map[string][]*Node{},
-		wrote: map[streamKey]*Node{}, sources: make(map[string]*diagnosis.Source, len(s.Sources))}
-	s.by = d
+func (s *Story) indexNodes() {
+	d := &nodeIndex{names: map[string]*Node{}, ids: map[string]*Node{}, addresses: map[string]*Node{}, rank: map[*Node]int{}, allByID: map[string][]*Node{},
+		writers: map[streamKey]*Node{}, sources: make(map[string]*diagnosis.Source, len(s.Sources))}
+	s.index = d
 	for i := range s.Sources {
 		if src := &s.Sources[i]; d.sources[src.Name] == nil {
 			d.sources[src.Name] = src
@@ -38,66 +38,66 @@ func (s *Story) enter() {
 		if d.names[n.Name] == nil {
 			d.names[n.Name] = n
 		}
-		d.called(n)
+		d.addID(n)
 		for _, st := range n.streams {
 			for _, k := range []streamKey{st.key, {source: st.key.source}} {
-				if d.wrote[k] == nil {
-					d.wrote[k] = n
+				if d.writers[k] == nil {
+					d.writers[k] = n
 				}
 			}
 		}
 		for _, a := range n.Addresses {
-			d.lives(n, a)
+			d.addAddress(n, a)
 		}
-		d.end = later(d.end, n.Last)
-		if t := n.First; !t.IsZero() && (d.begin.IsZero() || dated(t) && !dated(d.begin) || dated(t) == dated(d.begin) && t.Before(d.begin)) {
+		d.end = maxTime(d.end, n.Last)
+		if t := n.First; !t.IsZero() && (d.begin.IsZero() || hasDate(t) && !hasDate(d.begin) || hasDate(t) == hasDate(d.begin) && t.Before(d.begin)) {
 			d.begin = n.First
 		}
 	}
 }
 
 // hasDate reports whether t has a real date. Some logs only count seconds since midnight or since startup.
-func dated(t time.Time) bool { return t.Year() > 1970 }
+func hasDate(t time.Time) bool { return t.Year() > 1970 }
 
 // addID indexes n by its ID, if it has one.
-func (d *directory) called(n *Node) {
+func (d *nodeIndex) addID(n *Node) {
 	if n.ID == "" {
 		return
 	}
 	if d.ids[n.ID] == nil {
 		d.ids[n.ID] = n
 	}
-	d.all[n.ID] = append(d.all[n.ID], n)
+	d.allByID[n.ID] = append(d.allByID[n.ID], n)
 }
 
 // source returns the summary of a stream's source, or nil.
-func (s *Story) source(st *stream) *diagnosis.Source { return s.by.sources[st.key.source] }
+func (s *Story) source(st *stream) *diagnosis.Source { return s.index.sources[st.key.source] }
 
 // NodeOf returns the name of the node that wrote a stream. If name is "", it returns the source's first writer.
 func (s *Story) NodeOf(source, name string) string {
-	if n := s.by.wrote[streamKey{source, name}]; n != nil {
+	if n := s.index.writers[streamKey{source, name}]; n != nil {
 		return n.Name
 	}
 	return ""
 }
 
 // addAddress indexes n by address. If several nodes share the address, the first in History.Nodes wins.
-func (d *directory) lives(n *Node, address string) {
+func (d *nodeIndex) addAddress(n *Node, address string) {
 	if o := d.addresses[address]; o == nil || d.rank[n] < d.rank[o] {
 		d.addresses[address] = n
 	}
 }
 
 // addNodeAddress records an address at which n was seen.
-func (s *Story) learn(n *Node, address string) {
+func (s *Story) addNodeAddress(n *Node, address string) {
 	if address != "" && !slices.Contains(n.Addresses, address) {
 		n.Addresses = append(n.Addresses, address)
-		s.by.lives(n, address)
+		s.index.addAddress(n, address)
 	}
 }
 
 // End returns the time of the last line in any log.
-func (s *Story) End() time.Time { return s.by.end }
+func (s *Story) End() time.Time { return s.index.end }
 
 // EndOf returns when a node's log ends, or End if there is no such node.
 func (s *Story) EndOf(node string) time.Time {
@@ -108,28 +108,28 @@ func (s *Story) EndOf(node string) time.Time {
 }
 
 // Begin returns the time of the first line in any log.
-func (s *Story) Begin() time.Time { return s.by.begin }
+func (s *Story) Begin() time.Time { return s.index.begin }
 
-func (s *Story) node(name string) *Node { return s.by.names[name] }
+func (s *Story) node(name string) *Node { return s.index.names[name] }
 
 // findNode returns the node with the given ID or, failing that, address. It returns nil if that node's log was not
 // provided.
-func (s *Story) whose(id, address string) *Node {
-	if n := s.by.ids[id]; n != nil {
+func (s *Story) findNode(id, address string) *Node {
+	if n := s.index.ids[id]; n != nil {
 		return n
 	}
-	return s.by.addresses[address]
+	return s.index.addresses[address]
 }
 
 // ResolveName returns the name of the node with the given ID or address. For a member whose log was not provided it
 // returns the member's ID, and for an unknown node "".
-func (s *Story) Called(by string) string {
-	if n := s.whose(by, by); n != nil {
+func (s *Story) Called(idOrAddress string) string {
+	if n := s.findNode(idOrAddress, idOrAddress); n != nil {
 		return n.Name
 	}
-	for _, m := range s.members {
+	for _, m := range s.memberships {
 		for _, sv := range m.servers {
-			if by != "" && (sv.id == by || sv.address == by) {
+			if idOrAddress != "" && (sv.id == idOrAddress || sv.address == idOrAddress) {
 				return sv.id
 			}
 		}
@@ -138,21 +138,21 @@ func (s *Story) Called(by string) string {
 }
 
 // mentionsOf returns, in order, the matches in which other nodes name n as their peer or leader.
-func (s *Story) about(n *Node) []*event.Match { return s.by.spoken[n] }
+func (s *Story) mentionsOf(n *Node) []*event.Match { return s.index.mentions[n] }
 
 // indexPeerMentions builds the index behind mentionsOf and nodesMentioning. Node IDs and addresses must already be
 // resolved.
-func (s *Story) listen() {
-	s.by.spoken, s.by.speakers = map[*Node][]*event.Match{}, map[*Node][]*Node{}
-	for _, m := range s.telling {
-		peer := s.whose(m.Capture("peer"), m.Capture("address"))
-		for i, n := range []*Node{peer, s.whose(m.Capture("leader"), "")} {
+func (s *Story) indexPeerMentions() {
+	s.index.mentions, s.index.mentioners = map[*Node][]*event.Match{}, map[*Node][]*Node{}
+	for _, m := range s.significant {
+		peer := s.findNode(m.Capture("peer"), m.Capture("address"))
+		for i, n := range []*Node{peer, s.findNode(m.Capture("leader"), "")} {
 			if n != nil && n.Name != m.Node && (i == 0 || n != peer) {
-				s.by.spoken[n] = append(s.by.spoken[n], m)
+				s.index.mentions[n] = append(s.index.mentions[n], m)
 			}
 		}
 	}
-	for n, about := range s.by.spoken {
+	for n, about := range s.index.mentions {
 		seen, list := map[*Node]bool{}, []*Node(nil)
 		for _, m := range about {
 			if o := s.node(m.Node); !seen[o] {
@@ -160,10 +160,10 @@ func (s *Story) listen() {
 				list = append(list, o)
 			}
 		}
-		slices.SortFunc(list, func(a, b *Node) int { return cmp.Compare(s.by.rank[a], s.by.rank[b]) })
-		s.by.speakers[n] = list
+		slices.SortFunc(list, func(a, b *Node) int { return cmp.Compare(s.index.rank[a], s.index.rank[b]) })
+		s.index.mentioners[n] = list
 	}
 }
 
 // nodesMentioning returns the nodes whose logs name n as their peer or leader, in the order of History.Nodes.
-func (s *Story) speakers(n *Node) []*Node { return s.by.speakers[n] }
+func (s *Story) nodesMentioning(n *Node) []*Node { return s.index.mentioners[n] }

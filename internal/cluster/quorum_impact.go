@@ -17,24 +17,24 @@ import (
 func (s *Story) Weigh(ds []diagnosis.Diagnosis) {
 	for i := range ds {
 		d := &ds[i]
-		var now *standing
+		var now *quorumState
 		steps := d.Remediation
 		for k := range steps {
 			if steps[k].Takes == "" {
 				continue
 			}
 			if now == nil {
-				now = s.standing(taken(d))
+				now = s.quorumState(disruptedMembers(d))
 			}
-			if says := now.take(steps[k].Takes, membersOf(d, &steps[k])); says != "" {
-				steps[k].Danger = sentences(steps[k].Danger, says)
+			if warning := now.simulate(steps[k].Takes, stepTargets(d, &steps[k])); warning != "" {
+				steps[k].Danger = appendSentence(steps[k].Danger, warning)
 			}
 		}
 	}
 }
 
 // stepTargets returns the members that a step acts on.
-func membersOf(d *diagnosis.Diagnosis, st *diagnosis.Step) []string {
+func stepTargets(d *diagnosis.Diagnosis, st *diagnosis.Step) []string {
 	if st.Member == "" {
 		return d.Nodes
 	}
@@ -42,18 +42,18 @@ func membersOf(d *diagnosis.Diagnosis, st *diagnosis.Step) []string {
 }
 
 // disruptedMembers returns the members that any step of d stops, removes or resets.
-func taken(d *diagnosis.Diagnosis) []string {
+func disruptedMembers(d *diagnosis.Diagnosis) []string {
 	var out []string
 	for i := range d.Remediation {
 		if d.Remediation[i].Takes != "" {
-			out = append(out, membersOf(d, &d.Remediation[i])...)
+			out = append(out, stepTargets(d, &d.Remediation[i])...)
 		}
 	}
 	return out
 }
 
 // appendSentence appends a sentence to a warning, adding a period to the warning if needed.
-func sentences(danger, more string) string {
+func appendSentence(danger, more string) string {
 	danger = strings.TrimSpace(danger)
 	if danger != "" && !strings.ContainsAny(danger[len(danger)-1:], ".!?") {
 		danger += "."
@@ -63,33 +63,33 @@ func sentences(danger, more string) string {
 
 // quorumState is the state of a cluster's voters at the end of the logs, or just before the whole cluster was shut
 // down.
-type standing struct {
-	story  *Story
-	at     time.Time
-	voters []voter
-	gone   []string // IDs and names of the members that earlier steps removed
+type quorumState struct {
+	history *Story
+	at      time.Time
+	voters  []voter
+	removed []string // IDs and names of the members that earlier steps removed
 }
 
 // voter is a voting member of the cluster.
 type voter struct {
 	id, name, address string
-	state             voting
+	state             voterState
 }
 
-type voting int
+type voterState int
 
 const (
-	unseen voting = iota // the logs do not show it
-	runs
-	down
+	voterUnknown voterState = iota // the logs do not show it
+	voterUp
+	voterDown
 )
 
 // quorumState returns the state of the voters, as seen by the members that are not among the targets.
-func (s *Story) standing(taken []string) *standing {
-	st := &standing{story: s, at: s.lastStanding()}
-	for _, sv := range s.lastVoters(st.at, taken) {
-		v := voter{id: sv.id, name: sv.id, address: sv.address, state: s.votes(sv, st.at)}
-		if n := s.whose(sv.id, sv.address); n != nil {
+func (s *Story) quorumState(targets []string) *quorumState {
+	st := &quorumState{history: s, at: s.lastOperatingTime()}
+	for _, sv := range s.lastVoters(st.at, targets) {
+		v := voter{id: sv.id, name: sv.id, address: sv.address, state: s.voterStateAt(sv, st.at)}
+		if n := s.findNode(sv.id, sv.address); n != nil {
 			v.name = n.Name
 		}
 		st.voters = append(st.voters, v)
@@ -99,17 +99,17 @@ func (s *Story) standing(taken []string) *standing {
 
 // lastOperatingTime returns the end of the logs or, if all controllers were stopped at the end, the moment before that.
 // Operators often stop a cluster before collecting its logs.
-func (s *Story) lastStanding() time.Time {
+func (s *Story) lastOperatingTime() time.Time {
 	end, first := s.End(), time.Time{}
 	for _, n := range s.Nodes {
-		last := lastRun(n)
+		last := lastLifetime(n)
 		if !isController(n) || last == nil || last.To.Before(end.Add(-time.Minute)) {
 			continue
 		}
 		if last.How == LogEnd {
 			return end
 		}
-		for _, m := range n.telling {
+		for _, m := range n.significant {
 			if (m.Effect == effect.Stopping || m.Effect == effect.Stopped) && !m.At.Before(last.From) {
 				if first.IsZero() || m.At.Before(first) {
 					first = m.At
@@ -127,23 +127,23 @@ func (s *Story) lastStanding() time.Time {
 // lastVoters returns the voters in the latest configuration, preferring the last leader's and avoiding those of the
 // targets. A removed member has an outdated configuration, and one that bootstrapped its own cluster has a different
 // one.
-func (s *Story) lastVoters(at time.Time, taken []string) []server {
+func (s *Story) lastVoters(at time.Time, targets []string) []server {
 	leader := ""
-	for _, r := range s.reigns {
-		if !r.from.After(at) && !slices.Contains(taken, r.node) {
+	for _, r := range s.tenures {
+		if !r.from.After(at) && !slices.Contains(targets, r.node) {
 			leader = r.node
 		}
 	}
 	var found []server
 	best := -1
-	for _, m := range s.members {
+	for _, m := range s.memberships {
 		rank := 1
 		switch {
 		case m.at.After(at):
 			continue
 		case m.node == leader:
 			rank = 2
-		case slices.Contains(taken, m.node):
+		case slices.Contains(targets, m.node):
 			rank = 0
 		}
 		if rank >= best {
@@ -154,39 +154,39 @@ func (s *Story) lastVoters(at time.Time, taken []string) []server {
 }
 
 // voterStateAt returns whether a member was up at a time, according to its own log and those of its peers.
-func (s *Story) votes(sv server, at time.Time) voting {
+func (s *Story) voterStateAt(sv server, at time.Time) voterState {
 	for _, n := range s.Nodes {
 		for _, o := range s.outages(n) {
-			if o.id == sv.id && !o.from.After(at) && (o.shut == nil || o.to.After(at)) && !s.heardOf(o) {
-				return down
+			if o.id == sv.id && !o.from.After(at) && (o.recovery == nil || o.to.After(at)) && !s.outageResolved(o) {
+				return voterDown
 			}
 		}
 	}
-	if n := s.whose(sv.id, sv.address); n != nil {
-		run := n.runAt(at)
+	if n := s.findNode(sv.id, sv.address); n != nil {
+		run := n.lifetimeAt(at)
 		switch {
 		case run == nil:
-			return unseen
-		case run.To.Before(at) && (run != lastRun(n) || run.How != LogEnd) || s.dead()[n.Name]:
-			return down
+			return voterUnknown
+		case run.To.Before(at) && (run != lastLifetime(n) || run.How != LogEnd) || s.deadNodes()[n.Name]:
+			return voterDown
 		}
-		return runs
+		return voterUp
 	}
-	for _, m := range s.telling {
+	for _, m := range s.significant {
 		if !m.At.After(at) && (m.Effect == effect.PeerConnected && m.Capture("peer") == sv.id || m.Effect == effect.BecameFollower && m.Capture("leader") == sv.id) {
-			return runs
+			return voterUp
 		}
 	}
-	return unseen
+	return voterUnknown
 }
 
 // simulate applies a step's disruption to the state and returns a warning about its effect on quorum, or "".
-func (st *standing) take(what diagnosis.Taking, members []string) string {
+func (st *quorumState) simulate(what diagnosis.Taking, members []string) string {
 	if what == diagnosis.TakesData {
-		return st.takeData(members)
+		return st.describeDataCopies(members)
 	}
 	if len(st.voters) == 0 {
-		if what == diagnosis.TakesProcess && len(st.story.absent()) == 0 && len(st.story.Nodes) < 2 {
+		if what == diagnosis.TakesProcess && len(st.history.missingMembers()) == 0 && len(st.history.Nodes) < 2 {
 			return "" // a standalone controller
 		}
 		return "The logs do not show the voters, so check the member list first."
@@ -195,18 +195,18 @@ func (st *standing) take(what diagnosis.Taking, members []string) string {
 		return slices.Contains(members, v.name) || slices.Contains(members, v.id) || slices.Contains(members, v.address)
 	})
 	all := len(st.voters)
-	if at < 0 && !st.known(members) {
+	if at < 0 && !st.allKnown(members) {
 		return "The logs do not show whether this member is a voter, so check the member list first."
 	}
 	if at < 0 {
 		return "This member is not a voter."
 	}
-	if what == diagnosis.TakesProcess && (all == 1 || st.voters[at].state == down) {
+	if what == diagnosis.TakesProcess && (all == 1 || st.voters[at].state == voterDown) {
 		return "" // it is the only voter, or is already down
 	}
-	stay, away, dark := st.without(at)
-	need, before := all/2+1, len(stay)+len(dark)
-	if st.voters[at].state != down {
+	up, down, unknown := st.otherVoters(at)
+	need, before := all/2+1, len(up)+len(unknown)
+	if st.voters[at].state != voterDown {
 		before++
 	}
 	if what == diagnosis.TakesProcess && before < need { // advising to wait for quorum would block recovery
@@ -217,53 +217,53 @@ func (st *standing) take(what diagnosis.Taking, members []string) string {
 			return "The only voter cannot be removed."
 		}
 		if before < need {
-			if st.voters[at].state == down {
-				away = append(away, st.voters[at].name)
+			if st.voters[at].state == voterDown {
+				down = append(down, st.voters[at].name)
 			}
 			return fmt.Sprintf("Wait: the logs show that %s down, and no member can be removed without quorum.",
-				subject(away, "is", "are"))
+				withVerb(down, "is", "are"))
 		}
 		need = (all-1)/2 + 1
-		st.gone = append(st.gone, st.voters[at].id, st.voters[at].name)
+		st.removed = append(st.removed, st.voters[at].id, st.voters[at].name)
 		st.voters = slices.Delete(st.voters, at, at+1)
 	} else {
-		st.voters[at].state = down
+		st.voters[at].state = voterDown
 	}
-	left := fmt.Sprintf("%d of %d voters", len(stay), all)
+	left := fmt.Sprintf("%d of %d voters", len(up), all)
 	switch {
-	case len(stay) >= need && len(members) > 1:
+	case len(up) >= need && len(members) > 1:
 		return fmt.Sprintf("Quorum holds with %s if you do one member at a time and the others are still up.", left)
-	case len(stay) >= need:
+	case len(up) >= need:
 		return fmt.Sprintf("Quorum holds with %s if the others are still up.", left)
-	case len(stay)+len(dark) >= need:
+	case len(up)+len(unknown) >= need:
 		return fmt.Sprintf("Confirm first that %s up; otherwise this leaves %s and loses quorum.",
-			subject(dark, "is", "are"), left)
-	case len(away) > 0:
+			withVerb(unknown, "is", "are"), left)
+	case len(down) > 0:
 		return fmt.Sprintf("Wait: the logs show that %s down, so this leaves %s and loses quorum.",
-			subject(away, "is", "are"), left)
+			withVerb(down, "is", "are"), left)
 	}
 	return fmt.Sprintf("This leaves %s, so writes fail until the member is back.", left)
 }
 
 // allKnown reports whether every member is a controller whose log was provided, or was removed by an earlier step.
-func (st *standing) known(members []string) bool {
+func (st *quorumState) allKnown(members []string) bool {
 	return !slices.ContainsFunc(members, func(m string) bool {
-		n := st.story.node(m)
+		n := st.history.node(m)
 		if n == nil {
-			n = st.story.whose(m, m)
+			n = st.history.findNode(m, m)
 		}
-		return !slices.Contains(st.gone, m) && (n == nil || !isController(n))
+		return !slices.Contains(st.removed, m) && (n == nil || !isController(n))
 	})
 }
 
 // otherVoters returns the names of all voters except the one at the given index, grouped by state.
-func (st *standing) without(at int) (stay, away, dark []string) {
+func (st *quorumState) otherVoters(at int) (stay, away, dark []string) {
 	for i, o := range st.voters {
 		switch {
 		case i == at:
-		case o.state == runs:
+		case o.state == voterUp:
 			stay = append(stay, o.name)
-		case o.state == down:
+		case o.state == voterDown:
 			away = append(away, o.name)
 		default:
 			dark = append(dark, o.name)
@@ -273,31 +273,31 @@ func (st *standing) without(at int) (stay, away, dark []string) {
 }
 
 // describeDataCopies returns a sentence on which other members have a copy of a member's data.
-func (st *standing) takeData(members []string) string {
+func (st *quorumState) describeDataCopies(members []string) string {
 	for _, m := range members {
-		n := st.story.node(m)
+		n := st.history.node(m)
 		if n == nil {
-			n = st.story.whose(m, "")
+			n = st.history.findNode(m, "")
 		}
 		if n == nil {
 			continue
 		}
 		var have []string
 		for _, v := range st.voters {
-			if o := st.story.node(v.name); o != nil && o != n && v.state == runs && o.hasAllOf(n) {
+			if o := st.history.node(v.name); o != nil && o != n && v.state == voterUp && o.hasAllEntriesOf(n) {
 				have = append(have, v.name)
 			}
 		}
 		if len(have) == 0 {
 			return "No log shows another member with all of its changes, so this may be the only copy."
 		}
-		return fmt.Sprintf("The logs show that %s all of its changes.", subject(have, "has", "have"))
+		return fmt.Sprintf("The logs show that %s all of its changes.", withVerb(have, "has", "have"))
 	}
 	return ""
 }
 
 // withVerb joins names and appends the singular or plural verb.
-func subject(names []string, one, several string) string {
+func withVerb(names []string, one, several string) string {
 	if len(names) > 1 {
 		return textutil.And(names) + " " + several
 	}
@@ -312,7 +312,7 @@ func both(names []string) string {
 }
 
 // hasAllEntriesOf reports whether n applied at least as many entries as o, and none that conflict with o's.
-func (n *Node) hasAllOf(o *Node) bool {
+func (n *Node) hasAllEntriesOf(o *Node) bool {
 	last, known := n.lastIndex(n.Last)
 	want, wanted := o.lastIndex(o.Last)
 	if !known || !wanted || last < want {
@@ -324,5 +324,5 @@ func (n *Node) hasAllOf(o *Node) bool {
 			entries[a.index] = a.kind
 		}
 	}
-	return !(&log{streams: o.streams}).disagrees(entries)
+	return !(&logSummary{streams: o.streams}).conflictsWith(entries)
 }

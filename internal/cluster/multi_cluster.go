@@ -29,7 +29,7 @@ func (s *Story) Parts() []Part {
 }
 
 // buildMultiCluster builds a history for each cluster and returns a combined history that contains them as parts.
-func (b *Builder) tellSeveral(clusters [][]*stream, loose []*stream, stubs map[*stream]bool, nameOf StreamNamer) *Story {
+func (b *Builder) buildMultiCluster(clusters [][]*stream, loose []*stream, stubs map[*stream]bool, nameOf StreamNamer) *Story {
 	names := []string{""} // a single cluster needs no name
 	if len(clusters) > 1 {
 		names = nameClusters(clusters)
@@ -37,11 +37,11 @@ func (b *Builder) tellSeveral(clusters [][]*stream, loose []*stream, stubs map[*
 	if len(loose) > 0 {
 		clusters, names = append(clusters, loose), append(names, "")
 	}
-	all := &Story{Sources: b.sources, kinds: b.names, growing: b.growing}
+	all := &Story{Sources: b.sources, commandNames: b.commandNames, growing: b.growing}
 	ns := make([][]*Node, len(clusters))
 	called := map[string][]*Node{}
 	for i, streams := range clusters {
-		ns[i] = nameOf.rename(nodes(streams, stubs))
+		ns[i] = nameOf.rename(groupIntoNodes(streams, stubs))
 		for _, n := range ns[i] {
 			called[n.Name] = append(called[n.Name], n)
 		}
@@ -49,16 +49,16 @@ func (b *Builder) tellSeveral(clusters [][]*stream, loose []*stream, stubs map[*
 	of, spoken, speakers := b.sourcesOf(clusters), map[*Node][]*event.Match{}, map[*Node][]*Node{}
 	for i, name := range names {
 		for _, n := range ns[i] {
-			n.called = n.Name
-			switch alike := called[n.called]; {
+			n.baseName = n.Name
+			switch alike := called[n.baseName]; {
 			case len(alike) < 2:
 			case name != "":
 				n.Name += " (" + name + ")"
 			default:
-				n.Name += " (" + apartFrom(n, alike) + ")"
+				n.Name += " (" + uniquePathSuffix(n, alike) + ")"
 			}
 		}
-		p := Part{Name: name, Story: b.tell(ns[i], of[i], stubs)}
+		p := Part{Name: name, Story: b.buildCluster(ns[i], of[i], stubs)}
 		for _, n := range p.Nodes {
 			if p.ID == "" {
 				p.ID = n.ClusterID
@@ -68,25 +68,25 @@ func (b *Builder) tellSeveral(clusters [][]*stream, loose []*stream, stubs map[*
 		all.Nodes = append(all.Nodes, p.Nodes...)
 		all.Matches = append(all.Matches, p.Matches...)
 		all.Facts = append(all.Facts, p.Facts...)
-		all.members = append(all.members, p.members...)
-		all.reigns = append(all.reigns, p.reigns...)
-		all.kept = all.kept || p.kept
-		maps.Copy(spoken, p.by.spoken)
-		maps.Copy(speakers, p.by.speakers)
+		all.memberships = append(all.memberships, p.memberships...)
+		all.tenures = append(all.tenures, p.tenures...)
+		all.usesMemberLists = all.usesMemberLists || p.usesMemberLists
+		maps.Copy(spoken, p.index.mentions)
+		maps.Copy(speakers, p.index.mentioners)
 	}
-	all.enter()
-	all.by.spoken, all.by.speakers = spoken, speakers
+	all.indexNodes()
+	all.index.mentions, all.index.mentioners = spoken, speakers
 	sortMatches(all.Matches)
 	sortMatches(all.Facts)
-	all.telling = telling(all.Matches)
-	slices.SortStableFunc(all.members, func(a, b membership) int { return a.at.Compare(b.at) })
-	slices.SortStableFunc(all.reigns, func(a, b *reign) int { return a.from.Compare(b.from) })
-	all.beside = all.neverMet()
+	all.significant = filterSignificant(all.Matches)
+	slices.SortStableFunc(all.memberships, func(a, b membership) int { return a.at.Compare(b.at) })
+	slices.SortStableFunc(all.tenures, func(a, b *leaderTenure) int { return a.from.Compare(b.from) })
+	all.crossClusterFacts = all.neverMetFacts()
 	return all
 }
 
 // CrossClusterFacts returns the facts that concern several clusters and belong to no single part.
-func (s *Story) Beside() []*event.Match { return s.beside }
+func (s *Story) Beside() []*event.Match { return s.crossClusterFacts }
 
 // sourcesOf returns the source summaries for each part.
 func (b *Builder) sourcesOf(parts [][]*stream) [][]diagnosis.Source {
@@ -117,7 +117,7 @@ func nameClusters(all [][]*stream) []string {
 	clusters := make([][]*stream, len(all))
 	for i, streams := range all {
 		for _, st := range streams {
-			if ownID(st) != "" {
+			if statedID(st) != "" {
 				clusters[i] = append(clusters[i], st)
 			}
 		}
@@ -125,10 +125,10 @@ func nameClusters(all [][]*stream) []string {
 			clusters[i] = streams
 		}
 	}
-	names := nameByFolder(clusters)
+	names := nameByDirectory(clusters)
 	for i, streams := range clusters {
 		if names[i] == "" {
-			names[i] = controllersOf(streams)
+			names[i] = nameByControllers(streams)
 		}
 	}
 	seen := map[string]int{}
@@ -141,24 +141,24 @@ func nameClusters(all [][]*stream) []string {
 }
 
 // archiveExtension matches the file extension of an archive.
-var archive = regexp.MustCompile(`(?i)\.(?:tar(?:\.[a-z0-9]{1,4})?|tgz|tzst|tbz2?|txz|zip)$`)
+var archiveExtension = regexp.MustCompile(`(?i)\.(?:tar(?:\.[a-z0-9]{1,4})?|tgz|tzst|tbz2?|txz|zip)$`)
 
 // nameByDirectory names each cluster after the path elements that distinguish it from the others, or "" if its
 // directory contains another cluster. For tickets/kappa.tar.gz/logs and tickets/lambda.tar.gz/logs, the names are
 // "kappa" and "lambda".
-func nameByFolder(clusters [][]*stream) []string {
+func nameByDirectory(clusters [][]*stream) []string {
 	dirs, order := make([][]string, len(clusters)), make([]int, len(clusters))
 	for i, streams := range clusters {
-		dirs[i], order[i] = folderOf(streams), i
+		dirs[i], order[i] = commonDir(streams), i
 	}
 	slices.SortFunc(order, func(a, b int) int { return slices.Compare(dirs[a], dirs[b]) })
-	from := common(dirs[order[0]], dirs[order[len(order)-1]])
+	from := commonPrefixLen(dirs[order[0]], dirs[order[len(order)-1]])
 	names := make([]string, len(clusters))
 	for k, i := range order {
 		to := from
 		for _, o := range []int{k - 1, k + 1} { // its neighbors in sorted order share the longest prefix
 			if o >= 0 && o < len(order) {
-				to = max(to, common(dirs[i], dirs[order[o]]))
+				to = max(to, commonPrefixLen(dirs[i], dirs[order[o]]))
 			}
 		}
 		if to >= len(dirs[i]) {
@@ -166,7 +166,7 @@ func nameByFolder(clusters [][]*stream) []string {
 		}
 		parts := slices.Clone(dirs[i][from : to+1])
 		for n := range parts {
-			parts[n] = archive.ReplaceAllString(parts[n], "")
+			parts[n] = archiveExtension.ReplaceAllString(parts[n], "")
 		}
 		switch names[i] = strings.Join(parts, "/"); names[i] {
 		case ".":
@@ -179,7 +179,7 @@ func nameByFolder(clusters [][]*stream) []string {
 }
 
 // commonPrefixLen returns the number of leading elements that a and b share.
-func common(a, b []string) int {
+func commonPrefixLen(a, b []string) int {
 	n := 0
 	for n < min(len(a), len(b)) && a[n] == b[n] {
 		n++
@@ -188,27 +188,27 @@ func common(a, b []string) int {
 }
 
 // commonDir returns the path elements of the deepest directory that contains the sources of all streams.
-func folderOf(streams []*stream) []string {
+func commonDir(streams []*stream) []string {
 	var all []string
 	for i, st := range streams {
 		dir := strings.Split(path.Dir(strings.ReplaceAll(st.key.source, `\`, "/")), "/")
 		if i == 0 {
 			all = dir
 		}
-		all = all[:common(all, dir)]
+		all = all[:commonPrefixLen(all, dir)]
 	}
 	return all
 }
 
 // nameByControllers names a cluster after the controllers whose logs were provided.
-func controllersOf(streams []*stream) string {
+func nameByControllers(streams []*stream) string {
 	var ids []string
 	for _, st := range streams {
-		id := ownID(st)
+		id := statedID(st)
 		if id == "" {
-			id = withoutEnding(path.Base(strings.ReplaceAll(st.key.source, `\`, "/")))
+			id = trimFileSuffixes(path.Base(strings.ReplaceAll(st.key.source, `\`, "/")))
 		}
-		add(&ids, id)
+		appendUnique(&ids, id)
 	}
 	slices.Sort(ids)
 	if most := 3; len(ids) > most {

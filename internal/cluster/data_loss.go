@@ -9,23 +9,23 @@ import (
 
 // addDataLossFacts adds the fact blank-again: a member that had Raft state starts without it. This is expected after
 // the member was removed, and does not apply to a second process with the same ID.
-func (s *Story) lost(n *Node) {
+func (s *Story) addDataLossFacts(n *Node) {
 	var had, before *event.Match // evidence of Raft state, and the previous uninitialized startup
-	for _, m := range n.telling {
+	for _, m := range n.significant {
 		switch {
 		case m.Effect == effect.Blank:
 			if had == nil {
-				had = s.counted(n, before, m)
+				had = s.listedAsMember(n, before, m)
 			}
-			if had != nil && !s.takenOut(n, had.At, m.At) && !n.unseenEnd(m.At) {
+			if had != nil && !s.removedBetween(n, had.At, m.At) && !n.previousExitInGap(m.At) {
 				removal := "none"
-				if !s.ledThrough(n, had.At, m.At) {
+				if !s.leaderLogCovers(n, had.At, m.At) {
 					removal = "unseen"
 				}
-				s.fact("blank-again", n.Name, m.At, []event.Field{{Key: "id", Value: n.ID}, {Key: "removal", Value: removal}}, m, had)
+				s.addFact("blank-again", n.Name, m.At, []event.Field{{Key: "id", Value: n.ID}, {Key: "removal", Value: removal}}, m, had)
 			}
 			had, before = nil, m
-		case len(servers(m.Capture("servers"))) > 0, m.Effect == effect.BecameLeader, m.Effect == effect.LogShort:
+		case len(parseServers(m.Capture("servers"))) > 0, m.Effect == effect.BecameLeader, m.Effect == effect.LogShort:
 			had = m
 		}
 	}
@@ -33,8 +33,8 @@ func (s *Story) lost(n *Node) {
 
 // previousExitInGap reports whether the exit before the process that ran at the given time is missing from the log. If
 // so, the two may be unrelated processes.
-func (n *Node) unseenEnd(at time.Time) bool {
-	now := n.runAt(at)
+func (n *Node) previousExitInGap(at time.Time) bool {
+	now := n.lifetimeAt(at)
 	for i, r := range n.Runs {
 		if i > 0 && r == now {
 			return n.Runs[i-1].How == Unseen
@@ -45,21 +45,21 @@ func (n *Node) unseenEnd(at time.Time) bool {
 
 // addRollbackFact adds the fact rolled-back: a node's Raft log ends before an entry that it had already applied, so its
 // data directory was restored from an older copy.
-func (s *Story) rolledBack(n *Node) {
-	for _, m := range n.telling {
-		if m.Effect != effect.LogShort || number(m.Capture("last")) == 0 { // an empty log is reported as blank-again
+func (s *Story) addRollbackFact(n *Node) {
+	for _, m := range n.significant {
+		if m.Effect != effect.LogShort || parseUint(m.Capture("last")) == 0 { // an empty log is reported as blank-again
 			continue
 		}
 		had, known := n.lastIndex(m.At.Add(-time.Second))
-		if started := n.startBefore(m.At); known && started != nil && had > number(m.Capture("last"))+leastLost {
-			s.fact("rolled-back", n.Name, m.At, []event.Field{{Key: "last", Value: m.Capture("last")}, {Key: "had", Value: itoa(int(had))}}, m, started)
+		if started := n.lastRestartBefore(m.At); known && started != nil && had > parseUint(m.Capture("last"))+minMissingEntries {
+			s.addFact("rolled-back", n.Name, m.At, []event.Field{{Key: "last", Value: m.Capture("last")}, {Key: "had", Value: itoa(int(had))}}, m, started)
 			return
 		}
 	}
 }
 
 // lastRestartBefore returns the startup line of the last restart before a time, or nil.
-func (n *Node) startBefore(at time.Time) *event.Match {
+func (n *Node) lastRestartBefore(at time.Time) *event.Match {
 	var start *event.Match
 	for i, r := range n.Runs {
 		if i > 0 && r.Start != nil && r.Start.At.Before(at) {
@@ -72,12 +72,12 @@ func (n *Node) startBefore(at time.Time) *event.Match {
 // listedAsMember returns a line in which another node lists n as a member, at n's address, between two uninitialized
 // startups of n. before may be nil. The clocks must be aligned. A newly added member has no state yet, so if before is
 // set, n must have applied an entry since.
-func (s *Story) counted(n *Node, before, blank *event.Match) *event.Match {
-	if n.Pairs < leastPairs || n.ID == "" || s.twin(n) || before != nil && !n.appliedBetween(before.At, blank.At) {
+func (s *Story) listedAsMember(n *Node, before, blank *event.Match) *event.Match {
+	if n.Pairs < minPairs || n.ID == "" || s.hasConcurrentDuplicate(n) || before != nil && !n.appliedBetween(before.At, blank.At) {
 		return nil
 	}
 	var found *event.Match
-	for _, mb := range s.members {
+	for _, mb := range s.memberships {
 		if mb.node == n.Name || mb.at.After(blank.At.Add(-2*time.Second)) || before != nil && mb.at.Before(before.At) {
 			continue
 		}
@@ -99,7 +99,7 @@ func (n *Node) appliedBetween(from, to time.Time) bool {
 			}
 		}
 	}
-	for _, m := range n.telling {
+	for _, m := range n.significant {
 		if (m.Effect == effect.SnapshotReceived || m.Effect == effect.SnapshotApplied) && m.At.After(from) && m.At.Before(to) {
 			return true
 		}
@@ -109,8 +109,8 @@ func (n *Node) appliedBetween(from, to time.Time) bool {
 
 // leaderLogCovers reports whether another node was leader between two times and has no gap there, so that its log would
 // show a removal.
-func (s *Story) ledThrough(n *Node, from, to time.Time) bool {
-	for _, r := range s.reigns {
+func (s *Story) leaderLogCovers(n *Node, from, to time.Time) bool {
+	for _, r := range s.tenures {
 		o := s.node(r.node)
 		if o == nil || o == n || r.from.After(to) || r.to.Before(from) {
 			continue
@@ -127,9 +127,9 @@ func (s *Story) ledThrough(n *Node, from, to time.Time) bool {
 }
 
 // removedBetween reports whether n was removed from the cluster between two times.
-func (s *Story) takenOut(n *Node, from, to time.Time) bool {
-	for _, m := range s.telling {
-		if removes(m) && n.ID != "" && m.Capture("member") == n.ID && m.At.After(from) && m.At.Before(to) {
+func (s *Story) removedBetween(n *Node, from, to time.Time) bool {
+	for _, m := range s.significant {
+		if isRemoval(m) && n.ID != "" && m.Capture("member") == n.ID && m.At.After(from) && m.At.Before(to) {
 			return true
 		}
 	}
@@ -137,6 +137,6 @@ func (s *Story) takenOut(n *Node, from, to time.Time) bool {
 }
 
 // isRemoval reports whether m records the removal of a member.
-func removes(m *event.Match) bool {
+func isRemoval(m *event.Match) bool {
 	return m.Effect == effect.MembersChanged && (m.Capture("command") == "3" || m.Capture("command") == "RemoveServer")
 }

@@ -11,7 +11,7 @@ import (
 
 // Log stores reorder simultaneous lines. Those with the same signature must end up in one order, the others must stay
 // in place, and building again must change nothing.
-func TestWhichOfTheSameIsShownRestsOnNoOrder(t *testing.T) {
+func TestMatches_SimultaneousLinesHaveStableOrder(t *testing.T) {
 	at := time.Date(2026, 11, 22, 19, 0, 0, 42e6, time.UTC)
 	told := func(texts ...string) string {
 		b := NewBuilder()
@@ -36,7 +36,7 @@ func TestWhichOfTheSameIsShownRestsOnNoOrder(t *testing.T) {
 	want := "stop a, won x, stop b, stop c"
 	for _, order := range [][]string{{"stop a", "won x", "stop b", "stop c"}, {"stop c", "won x", "stop b", "stop a"}, {"stop b", "won x", "stop a", "stop c"}} {
 		if got := told(order...); got != want {
-			t.Errorf("%v told as %s, want %s", order, got, want)
+			t.Errorf("%v ordered as %s, want %s", order, got, want)
 		}
 	}
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // dumpHistory formats a history for comparison.
-func told(s *Story) string {
+func dumpHistory(s *Story) string {
 	var out string
 	for _, n := range s.Nodes {
 		out += fmt.Sprintf("node %s %s %v %s-%s %d lines %d applied\n", n.Name, n.ID, n.Sources, n.First, n.Last, len(n.matches), len(n.streams[0].applied))
@@ -26,7 +26,7 @@ func told(s *Story) string {
 }
 
 // concatenatedLogMatches returns the matches of a log that two controllers wrote, one after the other.
-func twoInOne() []*event.Match {
+func concatenatedLogMatches() []*event.Match {
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	var ms []*event.Match
 	add := func(what string, after time.Duration, captures ...event.Field) {
@@ -48,23 +48,23 @@ func twoInOne() []*event.Match {
 	return ms
 }
 
-func TestTellingNowAndThenTellsTheSameInTheEnd(t *testing.T) {
+func TestBuild_IncrementalMatchesBatch(t *testing.T) {
 	once := NewBuilder()
-	for _, m := range twoInOne() {
+	for _, m := range concatenatedLogMatches() {
 		once.Add(m)
 	}
-	want := told(once.Tell())
-	if again := told(once.Tell()); again != want {
-		t.Errorf("told twice:\n%s\nonce:\n%s", again, want)
+	want := dumpHistory(once.Tell())
+	if again := dumpHistory(once.Tell()); again != want {
+		t.Errorf("built twice:\n%s\nonce:\n%s", again, want)
 	}
 	often := NewBuilder()
 	var last *Story
-	for _, m := range twoInOne() {
+	for _, m := range concatenatedLogMatches() {
 		often.Add(m)
 		last = often.Tell()
 	}
-	if got := told(last); got != want {
-		t.Errorf("told after each match:\n%s\nat the end:\n%s", got, want)
+	if got := dumpHistory(last); got != want {
+		t.Errorf("built after each match:\n%s\nat the end:\n%s", got, want)
 	}
 	if len(last.Nodes) != 2 {
 		t.Errorf("%d nodes, want 2", len(last.Nodes))

@@ -11,7 +11,7 @@ import (
 )
 
 // leaderLossMatches returns the matches of a leader that steps down and is re-elected.
-func trouble() []*event.Match {
+func leaderLossMatches() []*event.Match {
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	var ms []*event.Match
 	add := func(what string, after time.Duration, captures ...event.Field) {
@@ -27,9 +27,9 @@ func trouble() []*event.Match {
 	return ms
 }
 
-func TestForgettingKeepsWhoANodeIsAndWhatIsHeld(t *testing.T) {
+func TestEvict_KeepsIdentityAndHeldMatches(t *testing.T) {
 	b := NewBuilder()
-	for _, m := range trouble() {
+	for _, m := range leaderLossMatches() {
 		b.Add(m)
 	}
 	at := time.Date(2026, 11, 22, 20, 0, 0, 0, time.UTC)
@@ -48,7 +48,7 @@ func TestForgettingKeepsWhoANodeIsAndWhatIsHeld(t *testing.T) {
 	}
 	for _, line := range []int{1, 3, 5, 6, 101, 5099} {
 		if !kept[line] {
-			t.Errorf("line %d is forgotten", line)
+			t.Errorf("line %d was evicted", line)
 		}
 	}
 	if kept[102] || s.Nodes[0].Name != "ctrl1" || s.Nodes[0].State != "leader" {
@@ -56,9 +56,9 @@ func TestForgettingKeepsWhoANodeIsAndWhatIsHeld(t *testing.T) {
 	}
 }
 
-func TestWhatWasSavedTellsTheSame(t *testing.T) {
+func TestSave_JSONRoundTrip(t *testing.T) {
 	b := NewBuilder()
-	for _, m := range twoInOne() {
+	for _, m := range concatenatedLogMatches() {
 		b.Add(m)
 	}
 	data, err := json.Marshal(b.Save())
@@ -71,18 +71,18 @@ func TestWhatWasSavedTellsTheSame(t *testing.T) {
 	}
 	c := NewBuilder()
 	c.Restore(saved)
-	if got, want := told(c.Tell()), told(b.Tell()); got != want {
+	if got, want := dumpHistory(c.Tell()), dumpHistory(b.Tell()); got != want {
 		t.Errorf("restored:\n%s\nsaved:\n%s", got, want)
 	}
 }
 
-func TestARenamedSourceStaysItsNode(t *testing.T) {
+func TestRename_KeepsNode(t *testing.T) {
 	b := NewBuilder()
-	for _, m := range trouble() {
+	for _, m := range leaderLossMatches() {
 		b.Add(m)
 	}
 	if !b.Rename("a.log", "a.log.1") || !b.Rename("none", "other") || b.Rename("b.log", "a.log.1") {
-		t.Error("not renamed, or onto another")
+		t.Error("Rename must succeed unless the new name is in use")
 	}
 	b.Add(&event.Match{Signature: "x", Source: "a.log", Line: 1, Time: time.Date(2026, 11, 22, 19, 1, 0, 0, time.UTC), Count: 1})
 	if s := b.Tell(); len(s.Nodes) != 1 || s.Matches[0].Source != "a.log.1" {
@@ -90,7 +90,7 @@ func TestARenamedSourceStaysItsNode(t *testing.T) {
 	}
 }
 
-func TestWhatIsSavedTellsTheSameStory(t *testing.T) {
+func TestSave_KeepsFailedEntries(t *testing.T) {
 	b := NewBuilder()
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	add := func(source, what string, after time.Duration, captures ...event.Field) {
@@ -105,11 +105,11 @@ func TestWhatIsSavedTellsTheSameStory(t *testing.T) {
 	}
 	restored := NewBuilder()
 	restored.Restore(b.Save())
-	want := told(b.Tell())
-	if got := told(restored.Tell()); got != want {
+	want := dumpHistory(b.Tell())
+	if got := dumpHistory(restored.Tell()); got != want {
 		t.Errorf("got\n%swant\n%s", got, want)
 	}
 	if strings.Contains(want, "apply-disagreement") {
-		t.Errorf("an entry that failed on both is told as a disagreement:\n%s", want)
+		t.Errorf("an entry that failed on both nodes is reported as a disagreement:\n%s", want)
 	}
 }

@@ -12,12 +12,12 @@ import (
 
 // concurrentStartWindow is how close two startups must be to count as concurrent. No process exits that quickly without
 // logging it.
-const oneMoment = 10 * time.Second
+const concurrentStartWindow = 10 * time.Second
 
 // interleavedIDs returns the IDs of the nodes in a stream if their lines are interleaved without attribution, and nil
 // otherwise. Concatenated logs are not interleaved: each new ID follows a backward jump in time or the previous
 // process's exit.
-func (s *stream) mixed() []string {
+func (s *stream) interleavedIDs() []string {
 	var ids []string
 	var last *event.Match // the previous startup
 	over, mixed := false, false
@@ -31,7 +31,7 @@ func (s *stream) mixed() []string {
 		if m.Effect != effect.Started || id == "" {
 			continue
 		}
-		if last != nil && !over && last.Capture("id") != id && (m.Time.Sub(last.Time) < oneMoment || slices.Contains(ids, id)) {
+		if last != nil && !over && last.Capture("id") != id && (m.Time.Sub(last.Time) < concurrentStartWindow || slices.Contains(ids, id)) {
 			mixed = true
 		}
 		if !slices.Contains(ids, id) {
@@ -48,7 +48,7 @@ func (s *stream) mixed() []string {
 
 // withoutEffects returns a copy of the stream whose matches have no effects, for lines that cannot be attributed to a
 // node.
-func (s *stream) withoutStory() *stream {
+func (s *stream) withoutEffects() *stream {
 	out := &stream{key: s.key, first: s.first, last: s.last, failed: map[uint64]bool{}}
 	for _, m := range s.matches {
 		alone := *m
@@ -63,7 +63,7 @@ func (s *Story) Mixed() []diagnosis.Unassessed {
 	var out []diagnosis.Unassessed
 	for _, source := range slices.Sorted(maps.Keys(s.mixed)) {
 		out = append(out, diagnosis.Unassessed{ID: diagnosis.LinesMixed,
-			Reason: source + " mixes lines from " + listed(s.mixed[source]) + " and does not show which node wrote each line",
+			Reason: source + " mixes lines from " + listNames(s.mixed[source]) + " and does not show which node wrote each line",
 			Need:   "a separate log from each node, or a node name prefix on every line"})
 	}
 	return out

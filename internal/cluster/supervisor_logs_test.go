@@ -12,7 +12,7 @@ import (
 
 // systemd names a stream after the host, and Docker after the container. With several nodes, only that name links the
 // stream to one of them.
-func TestWhatRunsAProgramSpeaksOfItsNode(t *testing.T) {
+func TestSupervisorLogs_AttachToTheirNode(t *testing.T) {
 	for _, c := range []struct{ logs, stream, want string }{
 		{"ctrl1", "host7", "ctrl1"},
 		{"ctrl1 ctrl2", "ziti-ctrl2-1", "ctrl1 ctrl2"},
@@ -34,7 +34,7 @@ func TestWhatRunsAProgramSpeaksOfItsNode(t *testing.T) {
 			names = append(names, n.Name)
 		}
 		if got := strings.Join(names, " "); got != c.want {
-			t.Errorf("%s beside %s: nodes %q, want %q", c.stream, c.logs, got, c.want)
+			t.Errorf("%s with %s: nodes %q, want %q", c.stream, c.logs, got, c.want)
 		}
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestAStartThatIsToldTwiceIsOne(t *testing.T) {
+func TestLifetimes_DuplicateStartupLine(t *testing.T) {
 	for name, c := range map[string]struct {
 		lines []string
 		want  int
@@ -17,7 +17,7 @@ func TestAStartThatIsToldTwiceIsOne(t *testing.T) {
 		"on a clock that counts seconds":  {[]string{"ctrl1 1 started id=ctrl1", "ctrl1 1 started id=ctrl1"}, 2},
 		"another start, after it stopped": {[]string{"ctrl1 0.017 started id=ctrl1", "ctrl1 0.017 stopped", "ctrl1 0.9 started id=ctrl1"}, 2},
 	} {
-		if got := len(story(c.lines...).Nodes[0].Runs); got != c.want {
+		if got := len(buildHistory(c.lines...).Nodes[0].Runs); got != c.want {
 			t.Errorf("%s: %d runs, want %d", name, got, c.want)
 		}
 	}
@@ -25,7 +25,7 @@ func TestAStartThatIsToldTwiceIsOne(t *testing.T) {
 
 // Client errors can repeat hundreds of times a minute and are mostly folded. They must not be folded into a line from
 // the previous process.
-func TestARunOfLinesAlikeEndsWithItsProcess(t *testing.T) {
+func TestBuilder_DoesNotFoldAcrossRestart(t *testing.T) {
 	lines := []string{"ctrl1 0 started id=ctrl1", "ctrl2 0 started id=ctrl2", "ctrl2 2 became-leader", "ctrl2 3 peer-connected peer=ctrl1"}
 	for i := range 20 {
 		lines = append(lines, fmt.Sprintf("ctrl1 %d.5 noise", 1+i))
@@ -34,23 +34,23 @@ func TestARunOfLinesAlikeEndsWithItsProcess(t *testing.T) {
 	for i := range 20 {
 		lines = append(lines, fmt.Sprintf("ctrl1 %d.5 noise", 31+i))
 	}
-	s := story(lines...)
+	s := buildHistory(lines...)
 	if r := s.node("ctrl1").Runs; len(r) != 2 || r[0].To.After(r[1].From) {
 		t.Errorf("the first of %d runs ends at %s, after the next began", len(r), r[0].To)
 	}
-	if got := facts(s, "killed"); got != "ctrl1" {
+	if got := factNodes(s, "killed"); got != "ctrl1" {
 		t.Errorf("killed: %q, want ctrl1", got)
 	}
 }
 
-func TestAProcessThatEndsOnARestoredSnapshotWasNotKilled(t *testing.T) {
+func TestKilled_NotReportedAfterSnapshotRestore(t *testing.T) {
 	for applied, want := range map[string]string{"ctrl1 5 snapshot-applied": "ctrl1", "ctrl1 18 snapshot-applied": ""} {
 		lines := []string{"ctrl1 0 started id=ctrl1", "ctrl2 0 started id=ctrl2", applied, "ctrl1 22 noise", "ctrl2 2 peer-connected peer=ctrl1",
 			"ctrl2 22.1 peer-disconnected peer=ctrl1", "ctrl2 27 unreachable peer=ctrl1 why=refused", "ctrl2 40 noise"}
-		if got := facts(story(lines...), "killed"); got != want {
+		if got := factNodes(buildHistory(lines...), "killed"); got != want {
 			t.Errorf("%s, and it does not come back: killed %q, want %q", applied, got, want)
 		}
-		if got := facts(story(append(lines, "ctrl1 30 started id=ctrl1")...), "killed"); got != want {
+		if got := factNodes(buildHistory(append(lines, "ctrl1 30 started id=ctrl1")...), "killed"); got != want {
 			t.Errorf("%s, and it comes back: killed %q, want %q", applied, got, want)
 		}
 	}
@@ -58,7 +58,7 @@ func TestAProcessThatEndsOnARestoredSnapshotWasNotKilled(t *testing.T) {
 
 // Peers lose contact within milliseconds of a killed process's last line. A peer that died at the same time logs
 // nothing.
-func TestAProcessThatIsLostRightAfterItsLastLineWasKilled(t *testing.T) {
+func TestKilled_PeerLosesContactAfterLastLine(t *testing.T) {
 	for lost, want := range map[string]string{"22.09": "ctrl1", "22.3": "ctrl1", "": ""} {
 		var lines []string
 		for i := range 5 { // entries that align the clocks
@@ -69,31 +69,31 @@ func TestAProcessThatIsLostRightAfterItsLastLineWasKilled(t *testing.T) {
 		if lost != "" {
 			lines = append(lines, "ctrl2 "+lost+" peer-disconnected peer=ctrl1", "ctrl2 41 peer-connected peer=ctrl1")
 		}
-		if got := facts(story(append(lines, "ctrl1 40 started id=ctrl1", "ctrl1 40.1 storage-opened", "ctrl1 50 noise", "ctrl2 50 noise")...), "killed"); got != want {
+		if got := factNodes(buildHistory(append(lines, "ctrl1 40 started id=ctrl1", "ctrl1 40.1 storage-opened", "ctrl1 50 noise", "ctrl2 50 noise")...), "killed"); got != want {
 			t.Errorf("lost at %q: killed %q, want %q", lost, got, want)
 		}
 	}
 }
 
-func TestARouterThatStoppedInGoodOrderCameBack(t *testing.T) {
+func TestReturned_RouterRestartsCleanly(t *testing.T) {
 	for name, c := range map[string]struct {
 		lines []string
 		want  string
 	}{
 		"stopped and started":       {[]string{"er 0 router-starting", "er 9 router-stopping", "er 12 router-starting", "er 12.1 router-starting", "er 20 noise"}, "er"},
 		"did not start again":       {[]string{"er 0 router-starting", "er 9 router-stopping", "er 9.1 noise"}, ""},
-		"ended without a word":      {[]string{"er 0 router-starting", "er 9 noise", "er 12 router-starting"}, ""},
+		"exited without a shutdown": {[]string{"er 0 router-starting", "er 9 noise", "er 12 router-starting"}, ""},
 		"in a controller's process": {[]string{"er 0 started id=er", "er 1 router-starting", "er 9 router-stopping", "er 9.1 stopped", "er 12 started id=er", "er 13 router-starting"}, ""},
 		"starts after a controller": {[]string{"er 0 started id=er", "er 1 router-starting", "er 90 noise"}, ""},
 	} {
-		s := story(c.lines...)
-		if got := facts(s, "returned"); got != c.want {
+		s := buildHistory(c.lines...)
+		if got := factNodes(s, "returned"); got != c.want {
 			t.Errorf("%s: returned on %q, want %q", name, got, c.want)
 		}
-		if got := facts(s, "killed"); got != "" {
+		if got := factNodes(s, "killed"); got != "" {
 			t.Errorf("%s: killed on %q", name, got)
 		}
-		if n := s.Nodes[0]; n.controls && n.Runs[0].Start == nil || name == "starts after a controller" && len(n.Runs) != 1 {
+		if n := s.Nodes[0]; n.hasController && n.Runs[0].Start == nil || name == "starts after a controller" && len(n.Runs) != 1 {
 			t.Errorf("%s: %d runs", name, len(n.Runs))
 		}
 	}

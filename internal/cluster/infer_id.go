@@ -17,44 +17,44 @@ import (
 //	host3/ziti.log    started as ctrl3
 
 // peerEffects are the effects whose peer capture names another controller.
-var ofPeers = map[effect.Effect]bool{effect.PeerConnected: true, effect.PeerDisconnected: true, effect.ContactMissed: true, effect.Unreachable: true,
+var peerEffects = map[effect.Effect]bool{effect.PeerConnected: true, effect.PeerDisconnected: true, effect.ContactMissed: true, effect.Unreachable: true,
 	effect.Replicating: true, effect.AppendRejected: true}
 
 // leaderEffects are the effects that only a leader logs.
-var ofLeaders = map[effect.Effect]bool{effect.BecameLeader: true, effect.MembersChanged: true, effect.Replicating: true, effect.ContactMissed: true}
+var leaderEffects = map[effect.Effect]bool{effect.BecameLeader: true, effect.MembersChanged: true, effect.Replicating: true, effect.ContactMissed: true}
 
 // idClues holds the evidence in one node's log from which its ID is inferred.
-type heard struct {
-	peers   map[string]bool // IDs that cannot be the node's own
-	members map[string]bool // IDs in member lists
-	led     bool            // the node logged something that only a leader does
-	leads   []*event.Match  // lines in which it became leader
-	follows []*event.Match  // lines in which it followed a named leader
-	met     []*event.Match  // peer connects and disconnects
+type idClues struct {
+	peers       map[string]bool // IDs that cannot be the node's own
+	members     map[string]bool // IDs in member lists
+	wasLeader   bool            // the node logged something that only a leader does
+	elections   []*event.Match  // lines in which it became leader
+	follows     []*event.Match  // lines in which it followed a named leader
+	connections []*event.Match  // peer connects and disconnects
 }
 
 // inferIDs assigns IDs to nodes whose logs do not state one. A candidate is an ID that some log mentions, that no node
 // has, and that the node does not log as a peer. inferIDs picks the candidate that others follow as soon as the node
 // becomes leader. Otherwise it picks the only candidate, if a peer's log confirms it or the node is a leader that lists
 // it. An ID that fits two nodes is assigned to neither.
-func supposeIDs(ns []*Node) {
-	if len(ns) > mostWriters || !slices.ContainsFunc(ns, func(n *Node) bool { return n.ID == "" }) {
+func inferIDs(ns []*Node) {
+	if len(ns) > maxNodesToIdentify || !slices.ContainsFunc(ns, func(n *Node) bool { return n.ID == "" }) {
 		return
 	}
 	all, taken := map[string]bool{}, map[string]bool{}
-	by := make([]heard, len(ns))
+	clues := make([]idClues, len(ns))
 	for i, n := range ns {
 		if n.ID != "" {
 			all[n.ID], taken[n.ID] = true, true
 		}
-		by[i] = n.hears()
-		for _, ids := range []map[string]bool{by[i].peers, by[i].members} {
+		clues[i] = n.collectIDClues()
+		for _, ids := range []map[string]bool{clues[i].peers, clues[i].members} {
 			for id := range ids {
 				all[id] = true
 			}
 		}
 	}
-	supposed, claims := make([]string, len(ns)), map[string]int{}
+	inferred, claims := make([]string, len(ns)), map[string]int{}
 	for i, n := range ns {
 		// named after its file or container; see adoptNamesAsIDs
 		if n.ID != "" || all[fileName(n)] || all[n.streams[0].key.name] {
@@ -62,23 +62,23 @@ func supposeIDs(ns []*Node) {
 		}
 		var free []string
 		for id := range all {
-			if !taken[id] && !by[i].peers[id] {
+			if !taken[id] && !clues[i].peers[id] {
 				free = append(free, id)
 			}
 		}
-		id := followedAtOnce(by, i)
+		id := leaderIDFollowed(clues, i)
 		switch {
 		case id != "" && slices.Contains(free, id):
 		// with more logs than IDs, some writer is never mentioned
-		case len(free) == 1 && (by[i].lists(free[0]) || len(all) >= len(ns) && vouched(ns, by, i, free[0])):
+		case len(free) == 1 && (clues[i].isOnlyNonPeerMember(free[0]) || len(all) >= len(ns) && confirmedByPeer(ns, clues, i, free[0])):
 			id = free[0]
 		default:
 			continue
 		}
-		supposed[i] = id
+		inferred[i] = id
 		claims[id]++
 	}
-	for i, id := range supposed {
+	for i, id := range inferred {
 		if claims[id] == 1 {
 			ns[i].ID = id
 		}
@@ -87,23 +87,23 @@ func supposeIDs(ns []*Node) {
 
 // isOnlyNonPeerMember reports whether the node is a leader and id is the only one of its members that it does not log
 // as a peer.
-func (h *heard) lists(id string) bool {
+func (h *idClues) isOnlyNonPeerMember(id string) bool {
 	for x := range h.members {
 		if x != id && !h.peers[x] {
 			return false
 		}
 	}
-	return h.led && h.members[id] && len(h.peers) > 0
+	return h.wasLeader && h.members[id] && len(h.peers) > 0
 }
 
 // leaderIDFollowed returns the ID that the other nodes follow when node i becomes leader, or "" if there is none or
 // they disagree.
-func followedAtOnce(by []heard, i int) string {
+func leaderIDFollowed(clues []idClues, i int) string {
 	id := ""
-	for _, lead := range by[i].leads {
-		for k := range by {
-			for _, m := range by[k].follows {
-				if d := m.Time.Sub(lead.Time); k == i || d < -atOnce/2 || d > 2*atOnce {
+	for _, lead := range clues[i].elections {
+		for k := range clues {
+			for _, m := range clues[k].follows {
+				if d := m.Time.Sub(lead.Time); k == i || d < -simultaneousWithin/2 || d > 2*simultaneousWithin {
 					continue
 				}
 				if id != "" && m.Capture("leader") != id {
@@ -118,19 +118,19 @@ func followedAtOnce(by []heard, i int) string {
 
 // confirmedByPeer reports whether another node's connects and disconnects with id exactly mirror those of node i with
 // that node.
-func vouched(ns []*Node, by []heard, i int, id string) bool {
+func confirmedByPeer(ns []*Node, clues []idClues, i int, id string) bool {
 	n := ns[i]
 	for k, o := range ns {
-		if k == i || !by[k].peers[id] {
+		if k == i || !clues[k].peers[id] {
 			continue
 		}
-		theirs := by[k].ends(id, n)
-		for _, m := range by[i].met {
+		theirs := clues[k].connectionsDuring(id, n)
+		for _, m := range clues[i].connections {
 			p := m.Capture("peer")
 			if o.ID != "" && p != o.ID || len(theirs) == 0 {
 				continue
 			}
-			if own := by[i].ends(p, o); len(own) > 1 && answered(own, theirs) && answered(theirs, own) {
+			if own := clues[i].connectionsDuring(p, o); len(own) > 1 && allMirrored(own, theirs) && allMirrored(theirs, own) {
 				return true
 			}
 		}
@@ -139,10 +139,10 @@ func vouched(ns []*Node, by []heard, i int, id string) bool {
 }
 
 // allMirrored reports whether each of events has a simultaneous counterpart with the same effect in others.
-func answered(ends, others []*event.Match) bool {
-	for _, a := range ends {
+func allMirrored(events, others []*event.Match) bool {
+	for _, a := range events {
 		if !slices.ContainsFunc(others, func(b *event.Match) bool {
-			return a.Effect == b.Effect && a.Time.Sub(b.Time).Abs() <= atOnce
+			return a.Effect == b.Effect && a.Time.Sub(b.Time).Abs() <= simultaneousWithin
 		}) {
 			return false
 		}
@@ -151,11 +151,11 @@ func answered(ends, others []*event.Match) bool {
 }
 
 // connectionsDuring returns the connects and disconnects with peer that fall within the time range of o's logs.
-func (h *heard) ends(peer string, o *Node) []*event.Match {
+func (h *idClues) connectionsDuring(peer string, o *Node) []*event.Match {
 	var out []*event.Match
-	for _, m := range h.met {
+	for _, m := range h.connections {
 		for _, st := range o.streams {
-			if m.Capture("peer") == peer && m.Time.After(st.first.Add(-atOnce)) && m.Time.Before(st.last.Add(atOnce)) {
+			if m.Capture("peer") == peer && m.Time.After(st.first.Add(-simultaneousWithin)) && m.Time.Before(st.last.Add(simultaneousWithin)) {
 				out = append(out, m)
 				break
 			}
@@ -165,37 +165,37 @@ func (h *heard) ends(peer string, o *Node) []*event.Match {
 }
 
 // simultaneousWithin is how far apart both ends of a connection log it, given typical clocks.
-const atOnce = time.Second
+const simultaneousWithin = time.Second
 
 // maxNodesToIdentify limits the number of nodes that are compared pairwise to identify them. Real clusters have only a
 // few.
-const mostWriters = 40
+const maxNodesToIdentify = 40
 
 // maxClues limits the connection, election and leader events examined per log.
-const mostMet = 60
+const maxClues = 60
 
-func (n *Node) hears() heard {
-	h := heard{peers: map[string]bool{}, members: map[string]bool{}}
+func (n *Node) collectIDClues() idClues {
+	h := idClues{peers: map[string]bool{}, members: map[string]bool{}}
 	lists := map[string]bool{}
 	for _, st := range n.streams {
 		for _, m := range st.matches {
-			h.led = h.led || ofLeaders[m.Effect]
+			h.wasLeader = h.wasLeader || leaderEffects[m.Effect]
 			switch {
-			case ofPeers[m.Effect]:
-				h.peer(m, "peer")
-				if (m.Effect == effect.PeerConnected || m.Effect == effect.PeerDisconnected) && len(h.met) < mostMet {
-					h.met = append(h.met, m)
+			case peerEffects[m.Effect]:
+				h.addPeer(m, "peer")
+				if (m.Effect == effect.PeerConnected || m.Effect == effect.PeerDisconnected) && len(h.connections) < maxClues {
+					h.connections = append(h.connections, m)
 				}
 			case m.Effect == effect.BecameFollower:
-				if h.peer(m, "leader") && len(h.follows) < mostMet {
+				if h.addPeer(m, "leader") && len(h.follows) < maxClues {
 					h.follows = append(h.follows, m)
 				}
-			case m.Effect == effect.BecameLeader && len(h.leads) < mostMet:
-				h.leads = append(h.leads, m)
+			case m.Effect == effect.BecameLeader && len(h.elections) < maxClues:
+				h.elections = append(h.elections, m)
 			}
 			if list := m.Capture("servers"); list != "" && !lists[list] {
 				lists[list] = true
-				for _, sv := range servers(list) {
+				for _, sv := range parseServers(list) {
 					h.members[sv.id] = true
 				}
 			}
@@ -205,7 +205,7 @@ func (n *Node) hears() heard {
 }
 
 // addPeer records the ID in the given capture as a peer, and reports whether there was one.
-func (h *heard) peer(m *event.Match, capture string) bool {
+func (h *idClues) addPeer(m *event.Match, capture string) bool {
 	id := m.Capture(capture)
 	if id != "" {
 		h.peers[id] = true

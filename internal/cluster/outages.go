@@ -12,21 +12,21 @@ import (
 
 // outage is a period in which one node could not reach another.
 type outage struct {
-	node     *Node
-	peer     *Node // nil if its log was not provided
-	id, addr string
-	from, to time.Time
-	timeouts int
-	refused  int
-	missed   int
-	why      []*event.Match
-	shut     *event.Match // the line that shows recovery, or nil
-	late     bool         // the last failure was a dial timeout
+	node          *Node
+	peer          *Node // nil if its log was not provided
+	id, addr      string
+	from, to      time.Time
+	timeouts      int
+	refused       int
+	missed        int
+	evidence      []*event.Match
+	recovery      *event.Match // the line that shows recovery, or nil
+	endsInTimeout bool         // the last failure was a dial timeout
 }
 
 // addLinkFacts adds the fact link-down for each outage of at least five seconds between two members, and link-up when
 // it ends. The captures record whether the peer was running and whether a path through other voters remained.
-func (s *Story) links() {
+func (s *Story) addLinkFacts() {
 	var all []*outage
 	for _, n := range s.Nodes {
 		all = append(all, s.outages(n)...)
@@ -38,13 +38,13 @@ func (s *Story) links() {
 		peer := "unseen" // its log was not provided
 		if o.peer != nil {
 			peer = "down"
-			if o.peer.up(o.from, o.to) {
+			if o.peer.ranThroughout(o.from, o.to) {
 				peer = "up"
 			}
 		}
 		scope := "one" // "one" for a single link, "all" for a partition
-		voters := s.voters(o.node.Name, o.from)
-		if len(voters) < 3 || !detour(all, o, voters) {
+		voters := s.votersAt(o.node.Name, o.from)
+		if len(voters) < 3 || !hasAlternatePath(all, o, voters) {
 			scope = "all"
 		}
 		addr := o.addr
@@ -60,70 +60,70 @@ func (s *Story) links() {
 		case o.timeouts > 0:
 			why = "timeout"
 		}
-		lasts(s.fact("link-down", o.node.Name, o.from, []event.Field{{Key: "peer", Value: o.id}, {Key: "address", Value: addr},
-			{Key: "for", Value: spell(o.to.Sub(o.from))}, {Key: "why", Value: why}, {Key: "peer-state", Value: peer}, {Key: "scope", Value: scope}}, o.why...), o.seen())
-		if o.shut != nil {
-			s.fact("link-up", o.node.Name, o.to, []event.Field{{Key: "peer", Value: o.id}, {Key: "address", Value: addr}}, o.shut)
+		extendFact(s.addFact("link-down", o.node.Name, o.from, []event.Field{{Key: "peer", Value: o.id}, {Key: "address", Value: addr},
+			{Key: "for", Value: formatDuration(o.to.Sub(o.from))}, {Key: "why", Value: why}, {Key: "peer-state", Value: peer}, {Key: "scope", Value: scope}}, o.evidence...), o.confirmedUntil())
+		if o.recovery != nil {
+			s.addFact("link-up", o.node.Name, o.to, []event.Field{{Key: "peer", Value: o.id}, {Key: "address", Value: addr}}, o.recovery)
 		}
 	}
 }
 
 // minDialTimeout is the shortest time that a dial takes to time out.
-const dialing = 5 * time.Second
+const minDialTimeout = 5 * time.Second
 
 // confirmedUntil returns the latest time at which the outage is known to have lasted. A dial timeout is logged when the
 // dial is abandoned, but only shows that the peer was unreachable when it began.
-func (o *outage) seen() time.Time {
-	if o.shut == nil && o.late {
-		return later(o.from, o.to.Add(-dialing))
+func (o *outage) confirmedUntil() time.Time {
+	if o.recovery == nil && o.endsInTimeout {
+		return maxTime(o.from, o.to.Add(-minDialTimeout))
 	}
 	return o.to
 }
 
 // addAddressLeftFacts adds the fact address-left: a member keeps refusing connections at an address where n had reached
 // it before, although its own log shows it running. It must have restarted with a different address.
-func (s *Story) elsewhere(n *Node) {
+func (s *Story) addAddressLeftFacts(n *Node) {
 	type closed struct {
 		from, to time.Time
 		why      []*event.Match
 	}
-	met, shut := map[string]bool{}, map[string]*closed{}
-	for _, m := range n.telling {
+	reached, refusing := map[string]bool{}, map[string]*closed{}
+	for _, m := range n.significant {
 		at := m.Capture("address")
 		switch {
 		case at == "":
 		case m.Effect == effect.PeerConnected:
-			met[at] = true
-			delete(shut, at)
+			reached[at] = true
+			delete(refusing, at)
 		case m.Effect == effect.Unreachable && m.Capture("why") != "refused":
-			delete(shut, at)
-		case m.Effect == effect.Unreachable && met[at]:
-			c := shut[at]
+			delete(refusing, at)
+		case m.Effect == effect.Unreachable && reached[at]:
+			c := refusing[at]
 			if c == nil {
 				c = &closed{from: m.At}
-				shut[at] = c
+				refusing[at] = c
 			}
-			c.to = later(c.to, m.LastAt)
+			c.to = maxTime(c.to, m.LastAt)
 			c.why = append(c.why[:min(len(c.why), 3)], m)
 		}
 	}
-	for _, at := range keys(shut) {
-		c, o := shut[at], s.whose("", at)
-		if o != nil && o != n && o.ID != n.ID && c.to.Sub(c.from) >= listens && o.up(c.from.Add(-time.Second), c.to) {
-			lasts(s.fact("address-left", n.Name, c.from, []event.Field{{Key: "member", Value: o.ID}, {Key: "old", Value: at}, {Key: "for", Value: spell(c.to.Sub(c.from))}}, c.why...), c.to)
+	for _, at := range sortedKeys(refusing) {
+		c, o := refusing[at], s.findNode("", at)
+		if o != nil && o != n && o.ID != n.ID && c.to.Sub(c.from) >= maxListenDelay && o.ranThroughout(c.from.Add(-time.Second), c.to) {
+			extendFact(s.addFact("address-left", n.Name, c.from, []event.Field{{Key: "member", Value: o.ID}, {Key: "old", Value: at}, {Key: "for", Value: formatDuration(c.to.Sub(c.from))}}, c.why...), c.to)
 		}
 	}
 }
 
 // hasAlternatePath reports whether the two ends of an outage were still connected through other voters. If so, a single
 // link failed; otherwise the cluster was partitioned.
-func detour(all []*outage, o *outage, voters []server) bool {
+func hasAlternatePath(all []*outage, o *outage, voters []server) bool {
 	reached, queue := map[string]bool{o.node.ID: true}, []string{o.node.ID}
 	for len(queue) > 0 {
 		at := queue[0]
 		queue = queue[1:]
 		for _, v := range voters {
-			if reached[v.id] || at == o.node.ID && v.id == o.id || overlaps(all, at, v.id, o) {
+			if reached[v.id] || at == o.node.ID && v.id == o.id || hasConcurrentOutage(all, at, v.id, o) {
 				continue
 			}
 			reached[v.id] = true
@@ -134,7 +134,7 @@ func detour(all []*outage, o *outage, voters []server) bool {
 }
 
 // hasConcurrentOutage reports whether there was an outage between nodes a and b, in either direction, during o.
-func overlaps(all []*outage, a, b string, o *outage) bool {
+func hasConcurrentOutage(all []*outage, a, b string, o *outage) bool {
 	for _, x := range all {
 		if (x.node.ID == a && x.id == b || x.node.ID == b && x.id == a) && x.from.Before(o.to) && x.to.After(o.from) {
 			return true
@@ -159,27 +159,27 @@ func (s *Story) findOutages(n *Node) []*outage {
 	open := map[string]*outage{}
 	out := []*outage{}
 	idOf := map[string]string{}
-	for _, m := range s.members {
+	for _, m := range s.memberships {
 		for _, sv := range m.servers {
 			idOf[sv.address] = sv.id
 		}
 	}
-	shut := func(id string, at time.Time, by *event.Match) {
+	endOutage := func(id string, at time.Time, by *event.Match) {
 		if o := open[id]; o != nil {
 			// Raft logs no recovery after a stall, so a much later connection does not date the end.
 			if by == nil || o.refused+o.timeouts > 0 || at.Sub(o.to) <= maxRedialPause {
-				o.to, o.shut = at, by
+				o.to, o.recovery = at, by
 			}
 			out = append(out, o)
 			delete(open, id)
 		}
 	}
-	for _, m := range n.telling {
+	for _, m := range n.significant {
 		id := m.Capture("peer")
 		if id == "" || strings.Contains(id, ":") {
 			if v := idOf[m.Capture("address")]; v != "" {
 				id = v
-			} else if o := s.whose("", m.Capture("address")); o != nil && o != n && o.ID != "" {
+			} else if o := s.findNode("", m.Capture("address")); o != nil && o != n && o.ID != "" {
 				id = o.ID
 			}
 		}
@@ -189,16 +189,16 @@ func (s *Story) findOutages(n *Node) []*outage {
 				continue
 			}
 			if o := open[id]; o != nil && m.At.Sub(o.to) > maxRedialPause {
-				shut(id, o.to, nil)
+				endOutage(id, o.to, nil)
 			}
 			o := open[id]
 			if o == nil {
-				o = &outage{node: n, id: id, addr: m.Capture("address"), from: m.At, peer: s.whose(id, m.Capture("address"))}
+				o = &outage{node: n, id: id, addr: m.Capture("address"), from: m.At, peer: s.findNode(id, m.Capture("address"))}
 				open[id] = o
 			}
-			o.to, o.late = m.LastAt, m.Capture("why") == "timeout"
-			if len(o.why) < 8 {
-				o.why = append(o.why, m)
+			o.to, o.endsInTimeout = m.LastAt, m.Capture("why") == "timeout"
+			if len(o.evidence) < 8 {
+				o.evidence = append(o.evidence, m)
 			}
 			switch m.Capture("why") {
 			case "timeout":
@@ -209,20 +209,20 @@ func (s *Story) findOutages(n *Node) []*outage {
 				o.missed += m.Count
 			}
 		case effect.PeerConnected, effect.Replicating:
-			shut(id, m.At, m)
+			endOutage(id, m.At, m)
 		case effect.BecameFollower:
 			if l := m.Capture("leader"); l != "" {
-				shut(l, m.At, m)
+				endOutage(l, m.At, m)
 			}
 		case effect.Started, effect.Stopping, effect.Panicked, effect.Aborted:
-			for _, k := range keys(open) {
+			for _, k := range sortedKeys(open) {
 				open[k].to = minTime(open[k].to, m.At)
-				shut(k, open[k].to, nil)
+				endOutage(k, open[k].to, nil)
 			}
 		}
 	}
-	for _, k := range keys(open) {
-		shut(k, open[k].to, nil)
+	for _, k := range sortedKeys(open) {
+		endOutage(k, open[k].to, nil)
 	}
 	return out
 }
@@ -235,4 +235,4 @@ func minTime(a, b time.Time) time.Time {
 }
 
 // sortedKeys returns the keys of m in ascending order.
-func keys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
+func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }

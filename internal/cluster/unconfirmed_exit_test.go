@@ -11,7 +11,7 @@ import (
 )
 
 // While a log is being followed, a startup line alone may come from a second process.
-func TestAProcessIsGoneWhenTheNextOneHasItsStorage(t *testing.T) {
+func TestKilled_ConfirmedWhenNextProcessOpensStorage(t *testing.T) {
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	for _, x := range []struct {
 		name, lines    string
@@ -22,7 +22,7 @@ func TestAProcessIsGoneWhenTheNextOneHasItsStorage(t *testing.T) {
 		{"a start that has its configuration", "started configured became-follower started configured", "ctrl3", "ctrl3"},
 		{"a start that fails, then one that does not", "started storage-opened became-follower started start-failed started storage-opened", "ctrl3", "ctrl3"},
 		{"starts that fail", "started storage-opened became-follower started start-failed started start-failed", "", "ctrl3"},
-		{"a controller whose storage no line tells of", "started became-follower started", "ctrl3", "ctrl3"},
+		{"a controller that never logs its storage", "started became-follower started", "ctrl3", "ctrl3"},
 	} {
 		for _, growing := range []bool{true, false} {
 			b := NewBuilder()
@@ -37,7 +37,7 @@ func TestAProcessIsGoneWhenTheNextOneHasItsStorage(t *testing.T) {
 			if growing {
 				want = x.growing
 			}
-			if got, _, _ := strings.Cut(facts(b.Tell(), "killed"), " "); got != want { // only the first fact matters
+			if got, _, _ := strings.Cut(factNodes(b.Tell(), "killed"), " "); got != want { // only the first fact matters
 				t.Errorf("%s, growing %v: killed on %q, want %q", x.name, growing, got, want)
 			}
 		}

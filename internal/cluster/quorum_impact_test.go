@@ -8,7 +8,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-func TestWhatWouldRemain(t *testing.T) {
+func TestAnnotateQuorumRisk(t *testing.T) {
 	const list = "servers={Suffrage:Voter~ID:ctrl1~Address:a:1}{Suffrage:Voter~ID:ctrl2~Address:b:1}{Suffrage:Voter~ID:ctrl3~Address:c:1}"
 	const two = "servers={Suffrage:Voter~ID:ctrl1~Address:a:1}{Suffrage:Voter~ID:ctrl2~Address:b:1}"
 	three := []string{"a 0 started id=ctrl1", "b 0 started id=ctrl2", "c 0 started id=ctrl3", "a 2 became-leader", "a 3 configured " + list,
@@ -23,28 +23,28 @@ func TestWhatWouldRemain(t *testing.T) {
 		steps []diagnosis.Step
 		want  []string // a substring of each step's warning; "" for no warning
 	}{
-		{"all run", three, []diagnosis.Step{{Takes: stop, Member: "ctrl2"}}, []string{"Quorum holds with 2 of 3 voters if the others are still up."}},
-		{"one is away", append(away, three...), []diagnosis.Step{{Takes: stop, Member: "ctrl2"}}, []string{"Wait: the logs show that ctrl3 is down, so this leaves 1 of 3 voters and loses quorum."}},
-		{"the one that is away is taken out", append(away, three...), []diagnosis.Step{{Takes: remove, Member: "ctrl3"}}, []string{"Quorum holds with 2 of 3 voters if the others are still up."}},
-		{"the one that is away is stopped", append(away, three...), []diagnosis.Step{{Takes: stop, Member: "ctrl3"}}, []string{""}},
-		{"two are away", append(append(away, "a 50 unreachable peer=ctrl2 address=b:1 why=refused", "a 89 unreachable peer=ctrl2 address=b:1 why=refused"), three...),
+		{"all up", three, []diagnosis.Step{{Takes: stop, Member: "ctrl2"}}, []string{"Quorum holds with 2 of 3 voters if the others are still up."}},
+		{"one is down", append(away, three...), []diagnosis.Step{{Takes: stop, Member: "ctrl2"}}, []string{"Wait: the logs show that ctrl3 is down, so this leaves 1 of 3 voters and loses quorum."}},
+		{"remove the one that is down", append(away, three...), []diagnosis.Step{{Takes: remove, Member: "ctrl3"}}, []string{"Quorum holds with 2 of 3 voters if the others are still up."}},
+		{"stop the one that is down", append(away, three...), []diagnosis.Step{{Takes: stop, Member: "ctrl3"}}, []string{""}},
+		{"two are down", append(append(away, "a 50 unreachable peer=ctrl2 address=b:1 why=refused", "a 89 unreachable peer=ctrl2 address=b:1 why=refused"), three...),
 			[]diagnosis.Step{{Takes: remove, Member: "ctrl3"}}, []string{"Wait: the logs show that ctrl2 and ctrl3 are down, and no member can be removed without quorum."}},
 		{"one after the other", three, []diagnosis.Step{{Takes: remove, Member: "ctrl2"}, {Takes: stop, Member: "ctrl2"}, {Takes: empty, Member: "ctrl2"}, {Takes: stop, Member: "ctrl3"}},
 			[]string{"Quorum holds with 2 of 3 voters", "This member is not a voter.", "ctrl1 and ctrl3 have all of its changes", "This leaves 1 of 2 voters, so writes fail until the member is back."}},
 		{"a pair", pair, []diagnosis.Step{{Takes: stop, Member: "ctrl2"}}, []string{"This leaves 1 of 2 voters, so writes fail"}},
-		{"one of a pair is taken out", pair, []diagnosis.Step{{Takes: remove, Member: "ctrl2"}}, []string{"Quorum holds with 1 of 2 voters"}},
+		{"remove one of a pair", pair, []diagnosis.Step{{Takes: remove, Member: "ctrl2"}}, []string{"Quorum holds with 1 of 2 voters"}},
 		{"the other of a pair is down", append([]string{"a 50 unreachable peer=ctrl2 address=b:1 why=refused", "a 89 unreachable peer=ctrl2 address=b:1 why=refused"}, pair[:5]...),
 			[]diagnosis.Step{{Takes: remove, Member: "ctrl2"}, {Takes: stop, Member: "ctrl1"}}, []string{"ctrl2 is down, and no member can be removed without quorum", "quorum is already lost"}},
 		{"the only one", one, []diagnosis.Step{{Takes: stop, Member: "ctrl1"}, {Takes: remove, Member: "ctrl1"}, {Takes: empty, Member: "ctrl1"}}, []string{"", "The only voter cannot be removed.", "this may be the only copy"}},
-		{"one that no log knows", three, []diagnosis.Step{{Takes: stop, Member: "ctrl9"}, {Takes: stop, Member: "x:1"}}, []string{"do not show whether this member is a voter", "do not show whether this member is a voter"}},
+		{"unknown member", three, []diagnosis.Step{{Takes: stop, Member: "ctrl9"}, {Takes: stop, Member: "x:1"}}, []string{"do not show whether this member is a voter", "do not show whether this member is a voter"}},
 		{"one that is known by its address", three, []diagnosis.Step{{Takes: stop, Member: "b:1"}}, []string{"Quorum holds with 2 of 3 voters"}},
 		{"the only copy", append([]string{"b 5 applied index=21 type=Update"}, three...), []diagnosis.Step{{Takes: empty, Member: "ctrl2"}}, []string{"this may be the only copy"}},
 		{"a member without a log", append([]string{"a 5 peer-connected peer=ctrl3 address=c:1"}, three[:2]...), []diagnosis.Step{{Takes: stop, Member: "ctrl2"}}, []string{"do not show the voters"}},
 		{"all were stopped before the logs were taken", slices.Concat(three, []string{"a 95 stopping", "b 96 stopping", "c 97 stopping"}), []diagnosis.Step{{Takes: stop, Member: "ctrl2"}}, []string{"Quorum holds with 2 of 3 voters"}},
-		{"each that it is about", three, []diagnosis.Step{{Takes: stop}}, []string{"Quorum holds with 2 of 3 voters if you do one member at a time"}},
+		{"all affected nodes", three, []diagnosis.Step{{Takes: stop}}, []string{"Quorum holds with 2 of 3 voters if you do one member at a time"}},
 	} {
 		ds := []diagnosis.Diagnosis{{Nodes: []string{"ctrl1", "ctrl2"}, Remediation: x.steps}}
-		story(x.lines...).Weigh(ds)
+		buildHistory(x.lines...).Weigh(ds)
 		for i, want := range x.want {
 			if got := ds[0].Remediation[i].Danger; !strings.Contains(got, want) || want == "" && got != "" {
 				t.Errorf("%s, step %d: %q, want %q", x.name, i+1, got, want)

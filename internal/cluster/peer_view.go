@@ -12,48 +12,50 @@ import (
 //
 //	killed  node ─a─a─a─┤            truncated  node ─a─a─┤ · · · ·
 //	        peer ─a─a─a─✗ lost it               peer ─a─a─a─a─a─a─✗ lost it, or never
-type parting struct {
-	linked bool         // a peer was connected when the log ends
-	lost   *event.Match // the first line in which such a peer lost contact, or nil
-	missed int          // entries that such a peer applied between the end of the log and that line
+type peerView struct {
+	connected     bool         // a peer was connected when the log ends
+	lostContact   *event.Match // the first line in which such a peer lost contact, or nil
+	missedEntries int          // entries that such a peer applied between the end of the log and that line
 }
 
 // showsTruncation reports whether the log ends before its process did. The process may also have stalled before it
 // exited.
-func (p parting) cut() bool { return p.lost != nil && p.missed >= leastLost }
+func (p peerView) showsTruncation() bool {
+	return p.lostContact != nil && p.missedEntries >= minMissingEntries
+}
 
 // neverLostContact reports whether peers stayed connected, which means that the process kept running.
-func (p parting) unbroken() bool { return p.linked && p.lost == nil }
+func (p peerView) neverLostContact() bool { return p.connected && p.lostContact == nil }
 
 // Entries applied within inFlightWindow of a disconnect may not have reached the peer. A process exit closes
 // connections immediately, but a host failure takes up to maxDetectionTime to detect.
 const (
-	underWay = quarter * time.Millisecond
-	unheard  = 10 * time.Second
+	inFlightWindow   = bucketMillis * time.Millisecond
+	maxDetectionTime = 10 * time.Second
 )
 
 // peerViewOfExit returns how peers saw the end of n's i-th process.
-func (s *Story) parting(n *Node, i int) parting {
-	var p parting
+func (s *Story) peerViewOfExit(n *Node, i int) peerView {
+	var p peerView
 	r, until := n.Runs[i], s.End()
 	if i+1 < len(n.Runs) {
 		until = n.Runs[i+1].From.Add(5 * time.Second)
 	}
 	last, whole := n.lastIndex(r.To)
-	for _, o := range s.speakers(n) {
-		if n.ID == "" || o.ID == n.ID || !compared(o, n) || !s.linked(o, n, r.To) || o.fellWith(r.To) {
+	for _, o := range s.nodesMentioning(n) {
+		if n.ID == "" || o.ID == n.ID || !clocksComparable(o, n) || !s.wasConnected(o, n, r.To) || o.diedAround(r.To) {
 			continue
 		}
-		p.linked = true
-		lost := s.lossOf(o, n, r.To, until)
+		p.connected = true
+		lost := s.firstLossOf(o, n, r.To, until)
 		by := o.Last
 		if lost != nil {
-			by = lost.At.Add(-underWay)
+			by = lost.At.Add(-inFlightWindow)
 			if lost.Effect == effect.ContactMissed {
-				by = lost.At.Add(-unheard)
+				by = lost.At.Add(-maxDetectionTime)
 			}
-			if p.lost == nil || lost.At.Before(p.lost.At) {
-				p.lost = lost
+			if p.lostContact == nil || lost.At.Before(p.lostContact.At) {
+				p.lostContact = lost
 			}
 		}
 		missed := 0
@@ -65,16 +67,16 @@ func (s *Story) parting(n *Node, i int) parting {
 				}
 			}
 		}
-		p.missed = max(p.missed, missed)
+		p.missedEntries = max(p.missedEntries, missed)
 	}
 	return p
 }
 
 // diedAround reports whether the node also exited silently at about the given time, too soon to notice other exits. A
 // power failure stops all hosts at once.
-func (n *Node) fellWith(at time.Time) bool {
+func (n *Node) diedAround(at time.Time) bool {
 	for _, r := range n.Runs {
-		if r.How == NoTrace && !r.From.After(at) && r.To.After(at.Add(-unheard)) && r.To.Before(at.Add(time.Second)) {
+		if r.How == NoTrace && !r.From.After(at) && r.To.After(at.Add(-maxDetectionTime)) && r.To.Before(at.Add(time.Second)) {
 			return true
 		}
 	}
@@ -99,7 +101,7 @@ func (n *Node) lastIndex(at time.Time) (last uint64, known bool) {
 }
 
 // wasConnected reports whether o's log shows it connected to n at a time.
-func (s *Story) linked(o, n *Node, at time.Time) bool {
+func (s *Story) wasConnected(o, n *Node, at time.Time) bool {
 	up := false
 	for _, m := range o.matches {
 		if m.At.After(at.Add(100 * time.Millisecond)) {
@@ -110,10 +112,10 @@ func (s *Story) linked(o, n *Node, at time.Time) bool {
 			up = false
 		case m.Effect == effect.BecameFollower && m.Capture("leader") != "":
 			up = up || m.Capture("leader") == n.ID
-		case s.whose(m.Capture("peer"), m.Capture("address")) != n:
+		case s.findNode(m.Capture("peer"), m.Capture("address")) != n:
 		case m.Effect == effect.PeerConnected || m.Effect == effect.Replicating:
 			up = true
-		case cut[m.Effect] && !m.At.After(at): // a disconnect just after at means it was still connected
+		case lostContactEffects[m.Effect] && !m.At.After(at): // a disconnect just after at means it was still connected
 			up = false
 		}
 	}
@@ -122,16 +124,16 @@ func (s *Story) linked(o, n *Node, at time.Time) bool {
 
 // firstLossOf returns the first line between two times in which o lost contact with n and did not reconnect
 // immediately, or nil.
-func (s *Story) lossOf(o, n *Node, after, until time.Time) *event.Match {
-	for _, m := range o.telling {
+func (s *Story) firstLossOf(o, n *Node, after, until time.Time) *event.Match {
+	for _, m := range o.significant {
 		if m.At.Before(after.Add(-time.Second)) || m.At.After(until) {
 			continue
 		}
 		if m.Effect == effect.LostLeader && m.Capture("leader") == n.ID {
 			return m
 		}
-		if cut[m.Effect] && s.whose(m.Capture("peer"), m.Capture("address")) == n {
-			if back := s.met(m); back == nil || back.At.Sub(m.At) > time.Second {
+		if lostContactEffects[m.Effect] && s.findNode(m.Capture("peer"), m.Capture("address")) == n {
+			if back := s.reconnectAfter(m); back == nil || back.At.Sub(m.At) > time.Second {
 				return m
 			}
 		}
@@ -140,9 +142,9 @@ func (s *Story) lossOf(o, n *Node, after, until time.Time) *event.Match {
 }
 
 // openedStorage reports whether the process opened its storage, which shows that no other process held the lock.
-func (r *Run) took(n *Node) bool {
-	for _, m := range n.telling {
-		if !m.At.Before(r.From) && !m.At.After(r.To) && (opens(m.Effect) || m.Effect == effect.ModelOpened) {
+func (r *Run) openedStorage(n *Node) bool {
+	for _, m := range n.significant {
+		if !m.At.Before(r.From) && !m.At.After(r.To) && (opensStorage(m.Effect) || m.Effect == effect.ModelOpened) {
 			return true
 		}
 	}
@@ -151,29 +153,29 @@ func (r *Run) took(n *Node) bool {
 
 // endsDuringStartup reports whether the log of r, the node's last process, ends before the outcome of the startup is
 // known. A standalone controller logs little after opening its database, so that counts as success.
-func (r *Run) startsOnly(n *Node) bool {
-	if n.Last.Sub(r.From) >= stuckAfter || r.Start == nil && len(n.Runs) < 2 && !r.begins {
+func (r *Run) endsDuringStartup(n *Node) bool {
+	if n.Last.Sub(r.From) >= stuckAfter || r.Start == nil && len(n.Runs) < 2 && !r.hasFirstLine {
 		return false
 	}
 	clustered, open := false, false
-	for _, m := range n.telling {
+	for _, m := range n.significant {
 		if m.At.Before(r.From) {
 			continue
 		}
-		if atWork(m) {
+		if showsStartupComplete(m) {
 			return false
 		}
-		clustered = clustered || opens(m.Effect)
+		clustered = clustered || opensStorage(m.Effect)
 		open = open || m.Effect == effect.ModelOpened
 	}
 	return clustered || !open
 }
 
 // showsStartupComplete reports whether only a fully started process logs m.
-func atWork(m *event.Match) bool {
-	return works[m.Effect] || m.Effect == effect.BecameFollower && m.Capture("leader") != ""
+func showsStartupComplete(m *event.Match) bool {
+	return postStartupEffects[m.Effect] || m.Effect == effect.BecameFollower && m.Capture("leader") != ""
 }
 
 // postStartupEffects are the effects that only a fully started process logs.
-var works = map[effect.Effect]bool{effect.Waiting: true, effect.BecameLeader: true, effect.PeerConnected: true, effect.Replicating: true, effect.LogShort: true,
+var postStartupEffects = map[effect.Effect]bool{effect.Waiting: true, effect.BecameLeader: true, effect.PeerConnected: true, effect.Replicating: true, effect.LogShort: true,
 	effect.MembersChanged: true, effect.ClusterID: true, effect.ReadOnly: true, effect.ReadWrite: true, effect.Applied: true}
