@@ -115,7 +115,7 @@ const (
 	totalKeptLimit     = 100_000         // matches in all streams after which each stream is held to minStreamQuota
 	minStreamQuota     = 1_000           // matches that a stream may keep regardless of totalKeptLimit
 	rareSignatureLimit = 500             // a signature with fewer kept matches in a stream is rare
-	streamReserveLimit = 50_000          // matches per stream after which even rare signatures and new episodes are folded
+	streamReserveLimit = 50_000          // matches per stream after which even rare lines are folded
 	foldPause          = 2 * time.Minute // the shortest pause that separates episodes
 	maxFoldStates      = 4_000           // fold states per stream
 )
@@ -235,7 +235,8 @@ func (b *Builder) foldStateFor(s *stream, m *event.Match, coarse bool) *foldStat
 
 // isStartup reports whether an effect belongs to one of the first lines that a process logs.
 func isStartup(what effect.Effect) bool {
-	return what == effect.Starting || what == effect.Started || what == effect.StartFailed || what == effect.RouterStarting
+	return what == effect.Starting || what == effect.Started || what == effect.StartFailed ||
+		what == effect.RouterStarting
 }
 
 // isVolatile reports whether a capture changes with every repeat and must therefore be ignored when folding.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"time"
+
 	"zlog/internal/event/effect"
 )
 
@@ -254,7 +255,8 @@ const maxVoteDelay = 200 * time.Millisecond
 // matches more than half as many.
 func votePairs(a, b *Node) []eventPair {
 	var all []eventPair
-	for _, way := range [][2]effect.Effect{{effect.BecameCandidate, effect.VoteRefused}, {effect.VoteRefused, effect.BecameCandidate}} {
+	const request, rejection = effect.BecameCandidate, effect.VoteRefused
+	for _, way := range [][2]effect.Effect{{request, rejection}, {rejection, request}} {
 		for _, t := range voteTimes(a, b, way[0]) {
 			for _, u := range voteTimes(b, a, way[1]) {
 				all = append(all, eventPair{t, u.Sub(t)})
@@ -266,7 +268,8 @@ func votePairs(a, b *Node) []eventPair {
 		for i, j := 0, 0; i < len(all); i++ {
 			for ; j < len(all) && all[j].diff-all[i].diff <= maxVoteDelay; j++ {
 			}
-			if near := all[i].diff < not.diff+2*maxVoteDelay && all[i].diff > not.diff-2*maxVoteDelay; j-i > len(best) && (not.at.IsZero() || !near) {
+			near := all[i].diff < not.diff+2*maxVoteDelay && all[i].diff > not.diff-2*maxVoteDelay
+			if j-i > len(best) && (not.at.IsZero() || !near) {
 				best = all[i:j]
 			}
 		}
@@ -284,7 +287,8 @@ func voteTimes(a, b *Node, what effect.Effect) []time.Time {
 	var out []time.Time
 	for _, st := range a.streams {
 		for _, m := range st.matches {
-			if m.Effect == what && len(out) < 60 && (what != effect.VoteRefused || b.ID != "" && peerIDAt(a, m.Capture("address")) == b.ID) {
+			if m.Effect == what && len(out) < maxClues &&
+				(what != effect.VoteRefused || b.ID != "" && peerIDAt(a, m.Capture("address")) == b.ID) {
 				out = append(out, m.Time)
 			}
 		}
@@ -309,10 +313,15 @@ func connectionTimes(a, b *Node, what effect.Effect) []time.Time {
 	var out []time.Time
 	for _, st := range a.streams {
 		for _, m := range st.matches {
-			if m.Effect == what && b.ID != "" && m.Capture("peer") == b.ID && len(out) < 60 {
+			if m.Effect == what && b.ID != "" && m.Capture("peer") == b.ID && len(out) < maxClues {
 				out = append(out, m.Time)
 			}
 		}
 	}
 	return out
+}
+
+// distanceFromTimeZone returns how far offset is from the nearest multiple of 15 minutes.
+func distanceFromTimeZone(offset time.Duration) time.Duration {
+	return (offset - offset.Round(15*time.Minute)).Abs()
 }

@@ -53,7 +53,8 @@ func (st *stream) findBackwardJump(from, to int) *event.Match {
 		}
 		starts := false
 		for _, m := range st.matches[i:min(len(st.matches), i+maxStartupMatches)] {
-			starts = starts || m.Effect == effect.Starting || m.Effect == effect.Started || m.Effect == effect.StartFailed
+			starts = starts || m.Effect == effect.Starting || m.Effect == effect.Started ||
+				m.Effect == effect.StartFailed
 		}
 		if !starts {
 			return b

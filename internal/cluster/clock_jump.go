@@ -58,7 +58,9 @@ func (s *Story) detectClockJumps() {
 
 // findClockJump returns how far n's clock jumped (negative for backward), the line number of the jump, and the last
 // match before it. It returns 0 if there is no jump or if another node's entries contradict it.
-func (s *Story) findClockJump(n *Node, theirs map[*Node][]appliedEntry) (by time.Duration, line int, before *event.Match) {
+func (s *Story) findClockJump(
+	n *Node, theirs map[*Node][]appliedEntry,
+) (by time.Duration, line int, before *event.Match) {
 	for _, st := range n.streams {
 		var all []sharedEntries
 		for _, o := range n.witnesses {
@@ -108,8 +110,10 @@ func (st *stream) pairEntries(theirs []appliedEntry) sharedEntries {
 	for i := 0; i < len(st.applied); i += step {
 		e := st.applied[i]
 		k := sort.Search(len(theirs), func(k int) bool { return theirs[k].index >= e.index })
-		if k < len(theirs) && theirs[k].index == e.index && theirs[k].kind == e.kind && !e.at().IsZero() && !theirs[k].at().IsZero() {
-			sh.pairs, sh.lines = append(sh.pairs, eventPair{e.at(), e.at().Sub(theirs[k].at())}), append(sh.lines, e.line)
+		if k < len(theirs) && theirs[k].index == e.index && theirs[k].kind == e.kind && !e.at().IsZero() &&
+			!theirs[k].at().IsZero() {
+			sh.pairs = append(sh.pairs, eventPair{e.at(), e.at().Sub(theirs[k].at())})
+			sh.lines = append(sh.lines, e.line)
 		}
 	}
 	return sh
@@ -120,10 +124,12 @@ func (sh sharedEntries) firstJump(st *stream) (time.Duration, int) {
 	ps := sh.pairs
 	for i := 1; i < len(ps); i++ {
 		by := ps[i].diff - ps[i-1].diff
-		if by.Abs() < minClockJump || !offsetHolds(ps, i-1, -1, jumpMinSpanBefore) || !offsetHolds(ps, i, 1, jumpMinSpanAfter) || isDSTChange(ps[i-1].at, ps[i].at, by) {
+		if by.Abs() < minClockJump || !offsetHolds(ps, i-1, -1, jumpMinSpanBefore) ||
+			!offsetHolds(ps, i, 1, jumpMinSpanAfter) || isDSTChange(ps[i-1].at, ps[i].at, by) {
 			continue
 		}
-		if by > 0 && st.silentFor(ps[i-1].at, ps[i].at, by-jumpTolerance) || by < 0 && st.findBackwardJump(sh.lines[i-1], sh.lines[i]) != nil {
+		if by > 0 && st.silentFor(ps[i-1].at, ps[i].at, by-jumpTolerance) ||
+			by < 0 && st.findBackwardJump(sh.lines[i-1], sh.lines[i]) != nil {
 			return by, sh.lines[i]
 		}
 	}
@@ -132,7 +138,8 @@ func (sh sharedEntries) firstJump(st *stream) (time.Duration, int) {
 
 // isDSTChange reports whether a jump may be a daylight saving change in a log with local time: one hour, on the hour.
 func isDSTChange(before, after time.Time, by time.Duration) bool {
-	return (by.Abs()-time.Hour).Abs() <= 2*jumpTolerance && !after.Add(-by).Truncate(time.Hour).Equal(before.Truncate(time.Hour))
+	return (by.Abs()-time.Hour).Abs() <= 2*jumpTolerance &&
+		!after.Add(-by).Truncate(time.Hour).Equal(before.Truncate(time.Hour))
 }
 
 // steadyAt reports whether the entries around a line show that the clock did not jump there.
@@ -142,7 +149,8 @@ func (sh sharedEntries) steadyAt(line int) bool {
 		return false
 	}
 	by := sh.pairs[i].diff - sh.pairs[i-1].diff
-	return by.Abs() < minClockJump && offsetHolds(sh.pairs, i-1, -1, jumpMinSpanBefore) && offsetHolds(sh.pairs, i, 1, jumpMinSpanAfter)
+	return by.Abs() < minClockJump && offsetHolds(sh.pairs, i-1, -1, jumpMinSpanBefore) &&
+		offsetHolds(sh.pairs, i, 1, jumpMinSpanAfter)
 }
 
 // offsetHolds reports whether the pairs starting at index from, in the direction of step, keep the same offset for at

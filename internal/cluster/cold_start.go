@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"time"
+
 	"zlog/internal/event/effect"
 )
 
@@ -22,7 +23,8 @@ func (n *Node) isColdStart(c leaderlessPeriod) bool {
 		}
 	}
 	for _, m := range n.significant {
-		switch led := m.Effect == effect.BecameLeader || m.Effect == effect.BecameFollower && m.Capture("leader") != ""; {
+		led := m.Effect == effect.BecameLeader || m.Effect == effect.BecameFollower && m.Capture("leader") != ""
+		switch {
 		case !led || m.At.Before(run.From):
 		case m.At.Before(c.from):
 			return false

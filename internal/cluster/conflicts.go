@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"slices"
+	"strconv"
 	"time"
 
 	"zlog/internal/event"
@@ -28,7 +29,8 @@ func (s *Story) addHistoryConflictFacts() {
 					seen[a.index] = first{a, n, st}
 					continue
 				}
-				if o.n == n || o.a.kind == a.kind || a.kind == 0 || reported[o.n.Name+"\x00"+n.Name] || s.inDifferentClusters(o.n, n) || !s.haveInteracted(o.n, n) {
+				if o.n == n || o.a.kind == a.kind || a.kind == 0 || reported[o.n.Name+"\x00"+n.Name] ||
+					s.inDifferentClusters(o.n, n) || !s.haveInteracted(o.n, n) {
 					continue
 				}
 				reported[o.n.Name+"\x00"+n.Name] = true
@@ -37,11 +39,23 @@ func (s *Story) addHistoryConflictFacts() {
 					here, there = there, here
 				}
 				line := func(n *Node, st *stream, a appliedEntry) *event.Match {
-					return &event.Match{Signature: "applied-entry", Node: n.Name, Source: st.key.source, Stream: st.key.name, Line: a.line, Time: a.at(),
-						At: a.at().Add(-n.Offset), Last: a.at(), LastAt: a.at().Add(-n.Offset), Count: 1, Text: "index " + itoa(int(a.index)) + ": " + s.commandNames[a.kind]}
+					return &event.Match{
+						Signature: "applied-entry",
+						Node:      n.Name,
+						Source:    st.key.source,
+						Stream:    st.key.name,
+						Line:      a.line,
+						Time:      a.at(),
+						At:        a.at().Add(-n.Offset),
+						Last:      a.at(),
+						LastAt:    a.at().Add(-n.Offset),
+						Count:     1,
+						Text:      "index " + strconv.Itoa(int(a.index)) + ": " + s.commandNames[a.kind],
+					}
 				}
 				s.addFact("history-conflict", here.n.Name, here.a.at().Add(-here.n.Offset),
-					[]event.Field{{Key: "index", Value: itoa(int(a.index))}, {Key: "other", Value: there.n.Name}}, line(here.n, here.s, here.a), line(there.n, there.s, there.a))
+					fields("index", strconv.Itoa(int(a.index)), "other", there.n.Name),
+					line(here.n, here.s, here.a), line(there.n, there.s, there.a))
 			}
 		}
 	}
@@ -154,8 +168,10 @@ func (s *Story) addApplyDisagreementFacts() {
 					continue // it failed here too, or the error may be in a gap
 				}
 				reported[n.Name] = true
-				s.addFact("apply-disagreement", fs[0].node.Name, maxTime(fs[0].m.At, a.at().Add(-n.Offset)), []event.Field{{Key: "index", Value: itoa(int(a.index))},
-					{Key: "other", Value: n.Name}, {Key: "error", Value: fs[0].m.Capture("error")}}, fs[0].m)
+				captures := fields("index", strconv.Itoa(int(a.index)), "other", n.Name,
+					"error", fs[0].m.Capture("error"))
+				s.addFact("apply-disagreement", fs[0].node.Name, maxTime(fs[0].m.At, a.at().Add(-n.Offset)), captures,
+					fs[0].m)
 			}
 		}
 	}

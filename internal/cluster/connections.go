@@ -11,8 +11,8 @@ import (
 )
 
 // Connections collects the lines in which a node reports that a control channel, link, API session or hosted service
-// went up or down. pack/shared/connection-state.yaml defines them. They are shown by state and timeline views and play no part
-// in diagnosis. The zero value is ready to use.
+// went up or down. pack/shared/connection-state.yaml defines them. They are shown by state and timeline views and
+// play no part in diagnosis. The zero value is ready to use.
 type Connections struct {
 	events      map[streamKey][]connectionEvent
 	routerIDs   map[streamKey]string // of the router that wrote each stream

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"strconv"
 	"time"
 
 	"zlog/internal/event"
@@ -22,7 +23,7 @@ func (s *Story) addDataLossFacts(n *Node) {
 				if !s.leaderLogCovers(n, had.At, m.At) {
 					removal = "unseen"
 				}
-				s.addFact("blank-again", n.Name, m.At, []event.Field{{Key: "id", Value: n.ID}, {Key: "removal", Value: removal}}, m, had)
+				s.addFact("blank-again", n.Name, m.At, fields("id", n.ID, "removal", removal), m, had)
 			}
 			had, before = nil, m
 		case len(parseServers(m.Capture("servers"))) > 0, m.Effect == effect.BecameLeader, m.Effect == effect.LogShort:
@@ -51,8 +52,10 @@ func (s *Story) addRollbackFact(n *Node) {
 			continue
 		}
 		had, known := n.lastIndex(m.At.Add(-time.Second))
-		if started := n.lastRestartBefore(m.At); known && started != nil && had > parseUint(m.Capture("last"))+minMissingEntries {
-			s.addFact("rolled-back", n.Name, m.At, []event.Field{{Key: "last", Value: m.Capture("last")}, {Key: "had", Value: itoa(int(had))}}, m, started)
+		if started := n.lastRestartBefore(m.At); known && started != nil &&
+			had > parseUint(m.Capture("last"))+minMissingEntries {
+			captures := fields("last", m.Capture("last"), "had", strconv.Itoa(int(had)))
+			s.addFact("rolled-back", n.Name, m.At, captures, m, started)
 			return
 		}
 	}
@@ -73,7 +76,8 @@ func (n *Node) lastRestartBefore(at time.Time) *event.Match {
 // startups of n. before may be nil. The clocks must be aligned. A newly added member has no state yet, so if before is
 // set, n must have applied an entry since.
 func (s *Story) listedAsMember(n *Node, before, blank *event.Match) *event.Match {
-	if n.Pairs < minPairs || n.ID == "" || s.hasConcurrentDuplicate(n) || before != nil && !n.appliedBetween(before.At, blank.At) {
+	if n.Pairs < minPairs || n.ID == "" || s.hasConcurrentDuplicate(n) ||
+		before != nil && !n.appliedBetween(before.At, blank.At) {
 		return nil
 	}
 	var found *event.Match
@@ -100,7 +104,8 @@ func (n *Node) appliedBetween(from, to time.Time) bool {
 		}
 	}
 	for _, m := range n.significant {
-		if (m.Effect == effect.SnapshotReceived || m.Effect == effect.SnapshotApplied) && m.At.After(from) && m.At.Before(to) {
+		if (m.Effect == effect.SnapshotReceived || m.Effect == effect.SnapshotApplied) && m.At.After(from) &&
+			m.At.Before(to) {
 			return true
 		}
 	}

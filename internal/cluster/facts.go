@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"strconv"
 	"time"
 
 	"zlog/internal/event"
@@ -8,14 +9,18 @@ import (
 )
 
 // Facts lists the names of all facts that a History may contain. It is used to validate rules.
-var Facts = []string{"restart", "killed", "restart-loop", "leader", "leader-changed", "leader-moved", "leader-handed-over",
-	"failover", "flapping", "no-leader", "shut-out", "quorum-lost", "quorum-unreachable", "link-down", "frozen", "same-id",
-	"member-replaced", "history-conflict", "blank-again", "rolled-back", "versions-differ", "clock-skew", "address-changed", "address-left", "start-stuck", "took-part", "apply-disagreement",
-	"removed-running", "link-up", "came-up", "never-met", "returned"}
+var Facts = []string{
+	"restart", "killed", "restart-loop", "leader", "leader-changed", "leader-moved", "leader-handed-over",
+	"failover", "flapping", "no-leader", "shut-out", "quorum-lost", "quorum-unreachable", "link-down", "frozen",
+	"same-id", "member-replaced", "history-conflict", "blank-again", "rolled-back", "versions-differ",
+	"clock-skew", "address-changed", "address-left", "start-stuck", "took-part", "apply-disagreement",
+	"removed-running", "link-up", "came-up", "never-met", "returned",
+}
 
 func (s *Story) deriveFacts() {
 	for _, n := range s.Nodes {
 		s.addRestartFacts(n)
+		s.addKilledAtEndFact(n)
 		s.addRouterReturnFacts(n)
 		s.addStartupFacts(n)
 		s.addDataLossFacts(n)
@@ -29,6 +34,8 @@ func (s *Story) deriveFacts() {
 	s.addLeaderlessFacts()
 	s.addLinkFacts()
 	s.addSameIDFacts()
+	s.addReplacementFacts()
+	s.addAddressChangeFacts()
 	s.addRemovedRunningFacts()
 	s.addHistoryConflictFacts()
 	s.addApplyDisagreementFacts()
@@ -44,7 +51,7 @@ func (s *Story) addParticipationFacts(n *Node) {
 		if m != nil {
 			at = m.At
 		}
-		s.addFact("took-part", n.Name, at, []event.Field{{Key: "how", Value: how}}, m)
+		s.addFact("took-part", n.Name, at, fields("how", how), m)
 	}
 	for _, m := range n.significant {
 		switch m.Effect {
@@ -54,7 +61,8 @@ func (s *Story) addParticipationFacts(n *Node) {
 			if m.Capture("leader") != "" {
 				report("followed", m)
 			}
-		case effect.LogShort, effect.Replicating, effect.MemberAdded, effect.AppendRejected, effect.VoteRefused, effect.ContactMissed, effect.WriteFailed, effect.SnapshotReceived:
+		case effect.LogShort, effect.Replicating, effect.MemberAdded, effect.AppendRejected, effect.VoteRefused,
+			effect.ContactMissed, effect.WriteFailed, effect.SnapshotReceived:
 			report("replicated", m)
 		}
 	}
@@ -104,18 +112,14 @@ func maxTime(a, b time.Time) time.Time {
 func (s *Story) addClockSkewFacts() {
 	for _, n := range s.Nodes {
 		if n.clockJump != 0 {
-			s.addFact("clock-skew", n.Name, n.First, []event.Field{{Key: "offset", Value: n.clockJump.Round(100 * time.Millisecond).String()},
-				{Key: "pairs", Value: itoa(n.Pairs)}, {Key: "line", Value: itoa(n.jumpLine)}}, n.beforeJump)
+			captures := fields("offset", n.clockJump.Round(100*time.Millisecond).String(),
+				"pairs", strconv.Itoa(n.Pairs), "line", strconv.Itoa(n.jumpLine))
+			s.addFact("clock-skew", n.Name, n.First, captures, n.beforeJump)
 			continue
 		}
-		off := n.Offset.Abs()
-		rest := off % (15 * time.Minute)
-		if rest > 15*time.Minute/2 {
-			rest = 15*time.Minute - rest
-		}
-		if off > 2*time.Second && rest > 2*time.Second {
-			s.addFact("clock-skew", n.Name, n.First, []event.Field{{Key: "offset", Value: n.Offset.Round(100 * time.Millisecond).String()},
-				{Key: "pairs", Value: itoa(n.Pairs)}}, firstStartup(n))
+		if distanceFromTimeZone(n.Offset) > 2*time.Second {
+			captures := fields("offset", n.Offset.Round(100*time.Millisecond).String(), "pairs", strconv.Itoa(n.Pairs))
+			s.addFact("clock-skew", n.Name, n.First, captures, firstStartup(n))
 		}
 	}
 }

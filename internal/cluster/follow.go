@@ -48,9 +48,11 @@ func (b *Builder) Rename(from, to string) bool {
 }
 
 // stateEffects are the effects that define a node's identity and state. Evict keeps each stream's latest match of each.
-var stateEffects = map[effect.Effect]bool{effect.Started: true, effect.Named: true, effect.ClusterID: true, effect.Blank: true, effect.Founded: true,
-	effect.BecameLeader: true, effect.BecameFollower: true, effect.BecameCandidate: true, effect.SteppedDown: true, effect.ElectionWon: true,
-	effect.MembersChanged: true, effect.Stopping: true, effect.Stopped: true, effect.Waiting: true, effect.ReadOnly: true, effect.ReadWrite: true}
+var stateEffects = effectSet(
+	effect.Started, effect.Named, effect.ClusterID, effect.Blank, effect.Founded, effect.BecameLeader,
+	effect.BecameFollower, effect.BecameCandidate, effect.SteppedDown, effect.ElectionWon,
+	effect.MembersChanged, effect.Stopping, effect.Stopped, effect.Waiting, effect.ReadOnly, effect.ReadWrite,
+)
 
 // Evict drops the oldest matches until at most limit remain, which bounds memory when logs are followed for weeks. It
 // keeps the matches that define a node's identity and state, and those for which hold returns true.
@@ -63,7 +65,8 @@ func (b *Builder) Forget(limit int, hold func(source string, line int) bool) {
 		for i := len(s.matches) - 1; i >= 0; i-- {
 			m := s.matches[i]
 			who := string(m.Effect) + m.Capture("peer") + m.Capture("address")
-			if (stateEffects[m.Effect] || m.Effect == effect.PeerConnected || len(parseServers(m.Capture("servers"))) > 0) && !last[who] && len(last) < 64 {
+			if (stateEffects[m.Effect] || m.Effect == effect.PeerConnected ||
+				len(parseServers(m.Capture("servers"))) > 0) && !last[who] && len(last) < 64 {
 				last[who] = true
 				needed[m] = true
 			}

@@ -20,6 +20,9 @@ const minStallNotice = 2 * time.Second
 // maxUnnoticed is the longest that a node can stall before a peer reports it.
 const maxUnnoticed = 20 * time.Second
 
+// resumeEffects are what a node logs when it resumes after a stall and finds that its timeouts have expired.
+var resumeEffects = effectSet(effect.SteppedDown, effect.LostLeader, effect.ContactMissed, effect.ConnectionBroke)
+
 // addFrozenFacts adds the fact frozen: a node logs nothing for several seconds while its peers lose contact with it,
 // then resumes and hits its own timeouts.
 //
@@ -37,8 +40,8 @@ func (s *Story) addFrozenFacts(n *Node) {
 		if m.Effect == effect.ContactMissed && m.Capture("elapsed") != "" {
 			first = nil // it had contact a moment ago, so it was only idle
 		}
-		if first == nil || m.Stream != first.Stream || m.Source != first.Source || m.At.Sub(first.At) > time.Second || m.Effect != effect.SteppedDown &&
-			m.Effect != effect.LostLeader && m.Effect != effect.ContactMissed && m.Effect != effect.ConnectionBroke {
+		if first == nil || !resumeEffects[m.Effect] ||
+			m.Stream != first.Stream || m.Source != first.Source || m.At.Sub(first.At) > time.Second {
 			continue
 		}
 		silence, from := first.Silence, first.At.Add(-first.Silence)
@@ -64,7 +67,7 @@ func (s *Story) addFrozenFacts(n *Node) {
 			if missed.At.Sub(from) > maxUnnoticed {
 				from = missed.At.Add(-linkFailureLead)
 			}
-			captures := []event.Field{{Key: "for", Value: formatDuration(first.At.Sub(from))}}
+			captures := fields("for", formatDuration(first.At.Sub(from)))
 			extendFact(s.addFact("frozen", n.Name, from, captures, m, missed), first.At)
 			first = nil
 		}
@@ -94,7 +97,8 @@ func (s *Story) firstLostContact(n *Node, from time.Time, resumed *event.Match) 
 		}
 		switch o.Effect {
 		case effect.ContactMissed, effect.PeerDisconnected, effect.Unreachable:
-			if s.findNode(o.Capture("peer"), o.Capture("address")) != n || o.Capture("why") == "timeout" || o.Capture("why") == "refused" {
+			if s.findNode(o.Capture("peer"), o.Capture("address")) != n || o.Capture("why") == "timeout" ||
+				o.Capture("why") == "refused" {
 				continue
 			}
 			if resumed.Effect == effect.LostLeader && s.tenureAt(o.Node, resumed.At) == nil {
@@ -114,7 +118,8 @@ func (s *Story) firstLostContact(n *Node, from time.Time, resumed *event.Match) 
 // network failure.
 func (s *Story) dialsTimedOut(n *Node, from, to time.Time) bool {
 	timeout := func(o *event.Match) bool {
-		return o.Effect == effect.Unreachable && o.Capture("why") == "timeout" && o.At.After(from) && o.At.Before(to.Add(20*time.Second))
+		return o.Effect == effect.Unreachable && o.Capture("why") == "timeout" && o.At.After(from) &&
+			o.At.Before(to.Add(20*time.Second))
 	}
 	return slices.ContainsFunc(n.significant, timeout) || slices.ContainsFunc(s.mentionsOf(n), timeout)
 }
@@ -126,7 +131,8 @@ func (s *Story) reconnectedWithin(n *Node, resumed *event.Match, limit time.Dura
 		return !o.At.Before(resumed.At) && o.Seq != resumed.Seq && o.At.Before(resumed.At.Add(limit))
 	}
 	return slices.ContainsFunc(n.significant, func(o *event.Match) bool {
-		return in(o) && (o.Effect == effect.BecameFollower && o.Capture("leader") != "" || o.Effect == effect.BecameLeader || o.Effect == effect.PeerConnected)
+		return in(o) && (o.Effect == effect.BecameFollower && o.Capture("leader") != "" ||
+			o.Effect == effect.BecameLeader || o.Effect == effect.PeerConnected)
 	}) || slices.ContainsFunc(s.mentionsOf(n), func(o *event.Match) bool {
 		return in(o) && o.Effect == effect.Replicating && s.findNode(o.Capture("peer"), "") == n
 	})

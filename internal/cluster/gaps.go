@@ -38,7 +38,7 @@ const (
 
 const (
 	longSilence         = 30 * time.Second // a log that starts or ends this far from the others may be truncated
-	minMissingEntries   = 3                // entries that must be missing; one or two may be in flight when a process exits
+	minMissingEntries   = 3                // one or two entries may be in flight when a process exits
 	minScatteredEntries = 5                // entries that must be missing if they are not consecutive
 	maxGaps             = 100              // per node and detection method
 )
@@ -51,23 +51,32 @@ func (s *Story) findGaps() {
 			continue
 		}
 		compares := !n.Last.IsZero() && hasDate(n.First) == hasDate(begin) && hasDate(n.Last) == hasDate(end)
-		if compares && n.startsMidProcess() && s.logsStartup(n) && !n.Runs[0].hasFirstLine && n.First.Sub(begin) > longSilence {
+		if compares && n.startsMidProcess() && s.logsStartup(n) && !n.Runs[0].hasFirstLine &&
+			n.First.Sub(begin) > longSilence {
 			n.gaps = append(n.gaps, gap{kind: gapLate, node: n, from: begin, to: n.First})
 		}
-		gs := append(s.gapsFromSkippedEntries(n), s.gapsFromUnloggedRestarts(n)...)
-		gs = append(append(append(gs, s.gapsFromUnloggedConnections(n)...), n.gapsFromUnloggedTransitions()...), s.gapsFromUnloggedExits(n)...)
+		gs := slices.Concat(s.gapsFromSkippedEntries(n), s.gapsFromUnloggedRestarts(n),
+			s.gapsFromUnloggedConnections(n), n.gapsFromUnloggedTransitions(), s.gapsFromUnloggedExits(n))
 		n.gaps = append(n.gaps, mergeGaps(gs)...)
 		last := lastLifetime(n)
 		if last.How != LogEnd {
 			continue
 		}
 		p := s.peerViewOfExit(n, len(n.Runs)-1)
-		g := gap{kind: gapEarly, node: n, from: n.Last, to: end, missingEntries: p.missedEntries, peerEvidence: p.lostContact}
+		g := gap{
+			kind:           gapEarly,
+			node:           n,
+			from:           n.Last,
+			to:             end,
+			missingEntries: p.missedEntries,
+			peerEvidence:   p.lostContact,
+		}
 		switch {
 		case p.missedEntries < minMissingEntries && last.endsDuringStartup(n):
 			g.kind, g.missingEntries = gapStart, 0
 			n.gaps = append(n.gaps, g)
-		case p.showsTruncation() || p.neverLostContact() && p.missedEntries >= minMissingEntries || compares && end.Sub(n.Last) > longSilence:
+		case p.showsTruncation() || p.neverLostContact() && p.missedEntries >= minMissingEntries ||
+			compares && end.Sub(n.Last) > longSilence:
 			n.gaps = append(n.gaps, g)
 		}
 	}
@@ -104,7 +113,14 @@ func (s *Story) gapsFromUnloggedExits(n *Node) []gap {
 		}
 		if p := s.peerViewOfExit(n, i); p.showsTruncation() || p.neverLostContact() && next.openedStorage(n) {
 			prev.How = Unseen
-			out = append(out, gap{kind: gapHole, node: n, from: prev.To, to: next.From, missingEntries: p.missedEntries, peerEvidence: p.lostContact})
+			out = append(out, gap{
+				kind:           gapHole,
+				node:           n,
+				from:           prev.To,
+				to:             next.From,
+				missingEntries: p.missedEntries,
+				peerEvidence:   p.lostContact,
+			})
 		}
 	}
 	return out
@@ -157,12 +173,14 @@ func (s *Story) gapsFromSkippedEntries(n *Node) []gap {
 					continue
 				}
 				var lost []appliedEntry
-				for k := sort.Search(len(theirs), func(k int) bool { return theirs[k].index > a.index }); k < len(theirs) && theirs[k].index < b.index; k++ {
+				first := sort.Search(len(theirs), func(k int) bool { return theirs[k].index > a.index })
+				for k := first; k < len(theirs) && theirs[k].index < b.index; k++ {
 					if !own[theirs[k].index] {
 						lost = append(lost, theirs[k])
 					}
 				}
-				if len(lost) == 0 || n.lifetimeAt(from) != n.lifetimeAt(to) || n.hasEffect(from, to, effect.SnapshotReceived, effect.Blank, effect.Started) {
+				if len(lost) == 0 || n.lifetimeAt(from) != n.lifetimeAt(to) ||
+					n.hasEffect(from, to, effect.SnapshotReceived, effect.Blank, effect.Started) {
 					continue
 				}
 				if len(lost) < minMissingEntries {
@@ -206,7 +224,8 @@ func (s *Story) gapsFromUnloggedRestarts(n *Node) []gap {
 			continue
 		}
 		for _, d := range s.outages(o) {
-			if d.peer != n || d.refused == 0 || !n.ranThroughout(d.from.Add(-2*time.Second), d.to.Add(2*time.Second)) || d.recovery == nil {
+			if d.peer != n || d.refused == 0 ||
+				!n.ranThroughout(d.from.Add(-2*time.Second), d.to.Add(2*time.Second)) || d.recovery == nil {
 				continue
 			}
 			before, after := n.linesAround(d.from, d.to)
@@ -226,7 +245,8 @@ func (s *Story) gapsFromUnloggedConnections(n *Node) []gap {
 	}
 	var out []gap
 	for _, m := range s.mentionsOf(n) {
-		if m.Effect != effect.PeerConnected || len(out) >= maxGaps || s.findNode(m.Capture("peer"), "") != n || !clocksComparable(s.node(m.Node), n) || m.Capture("address") != n.Address || s.hasConcurrentDuplicate(n) {
+		if m.Effect != effect.PeerConnected || len(out) >= maxGaps || s.findNode(m.Capture("peer"), "") != n ||
+			!clocksComparable(s.node(m.Node), n) || m.Capture("address") != n.Address || s.hasConcurrentDuplicate(n) {
 			continue
 		}
 		from, to := m.At.Add(-2*time.Second), m.At.Add(2*time.Second)
@@ -257,11 +277,13 @@ func (n *Node) gapsFromUnloggedTransitions() []gap {
 			switch {
 			case m.Effect == effect.ReadOnly:
 				if v := m.Capture("version"); v != "" && v == r.Version && len(out) < maxGaps {
-					out = append(out, gap{kind: gapHole, node: n, from: from, to: m.At, ownEvidence: "the node reported a version mismatch with " + v + ", the version it last logged for itself"})
+					why := "the node reported a version mismatch with " + v + ", the version it last logged for itself"
+					out = append(out, gap{kind: gapHole, node: n, from: from, to: m.At, ownEvidence: why})
 				}
 				readOnly, from = true, m.At
 			case m.Effect == effect.ReadWrite && !readOnly && len(out) < maxGaps:
-				out = append(out, gap{kind: gapHole, node: n, from: from, to: m.At, ownEvidence: "the node left read-only mode, but no line shows it entering that mode"})
+				const why = "the node left read-only mode, but no line shows it entering that mode"
+				out = append(out, gap{kind: gapHole, node: n, from: from, to: m.At, ownEvidence: why})
 				readOnly, from = false, m.At
 			case m.Effect == effect.ReadWrite:
 				readOnly, from = false, m.At

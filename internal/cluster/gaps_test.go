@@ -11,38 +11,6 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// connectedPair returns the startup lines of two connected controllers, followed by more.
-func connectedPair(more ...string) []string {
-	return append([]string{"ctrl1 0 started id=ctrl1", "ctrl2 0 started id=ctrl2", "ctrl1 1 storage-opened", "ctrl2 1 storage-opened", "ctrl1 1 became-follower", "ctrl2 1 became-follower",
-		"ctrl1 2 peer-connected peer=ctrl2 address=tls:b:1", "ctrl2 2 peer-connected peer=ctrl1 address=tls:a:1"}, more...)
-}
-
-// appliedLines returns the lines in which a node applies the Raft entries from one index to another, one per second.
-func appliedLines(node string, at, from, to int) []string {
-	var out []string
-	for i := from; i <= to; i++ {
-		out = append(out, fmt.Sprintf("%s %d applied index=%d type=Update", node, at+i-from, i))
-	}
-	return out
-}
-
-func lines(all ...[]string) []string {
-	var out []string
-	for _, l := range all {
-		out = append(out, l...)
-	}
-	return out
-}
-
-// limitIDs returns the IDs of the limits, separated by spaces.
-func limitIDs(us []diagnosis.Unassessed) string {
-	var ids []string
-	for _, u := range us {
-		ids = append(ids, u.ID)
-	}
-	return strings.Join(ids, " ")
-}
-
 func TestKilled_NotReportedForTruncatedLog(t *testing.T) {
 	const lost, again = "ctrl1 %d peer-disconnected peer=ctrl2 address=tls:b:1", "ctrl2 60 started id=ctrl2"
 	for _, x := range []struct {

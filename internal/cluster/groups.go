@@ -189,13 +189,16 @@ func (g *logGroup) span() (first, last time.Time) {
 // both were bootstrapped, or their Raft entries conflict. They also are if two controllers with one ID have different
 // addresses, ran concurrently, or have Raft logs that cannot follow each other.
 func (g *logGroup) isDistinctFrom(o *logGroup) bool {
-	if len(g.clusters) > 0 && len(o.clusters) > 0 && !intersects(g.clusters, o.clusters) || len(g.bootstraps) > 0 && len(o.bootstraps) > 0 {
+	if len(g.clusters) > 0 && len(o.clusters) > 0 && !intersects(g.clusters, o.clusters) ||
+		len(g.bootstraps) > 0 && len(o.bootstraps) > 0 {
 		return true
 	}
 	show := g.clusterCount() > 0 && o.clusterCount() > 0
 	for _, a := range g.logs {
 		for _, b := range o.logs {
-			if a.isDifferentController(b) || show && intersects(a.ids, b.ids) && (a.isConcurrentWith(b) || a.indexRegressesIn(b) || b.indexRegressesIn(a)) {
+			if a.isDifferentController(b) ||
+				show && intersects(a.ids, b.ids) &&
+					(a.isConcurrentWith(b) || a.indexRegressesIn(b) || b.indexRegressesIn(a)) {
 				return true
 			}
 		}

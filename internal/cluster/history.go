@@ -265,6 +265,15 @@ func (s *Story) addFact(name, node string, at time.Time, captures []event.Field,
 	return f
 }
 
+// fields returns the captures for a fact, given alternating keys and values.
+func fields(keysAndValues ...string) []event.Field {
+	out := make([]event.Field, 0, len(keysAndValues)/2)
+	for pair := range slices.Chunk(keysAndValues, 2) {
+		out = append(out, event.Field{Key: pair[0], Value: pair[1]})
+	}
+	return out
+}
+
 // extendFact extends a fact's duration to until.
 func extendFact(f *event.Match, until time.Time) {
 	if until.After(f.LastAt) {

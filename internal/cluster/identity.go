@@ -47,7 +47,7 @@ func groupIntoNodes(parts []*stream, stubs map[*stream]bool) []*Node {
 	var out []*Node
 	for _, k := range names {
 		sts := groups[k]
-		sort.SliceStable(sts, func(i, j int) bool { return beforeZeroLast(sts[i].first, sts[j].first) })
+		sortStreams(sts)
 		n := &Node{streams: sts}
 		for _, st := range sts {
 			if id := ids[st]; id != "" && n.ID == "" {
@@ -88,7 +88,8 @@ func groupKeyFor(groups map[string][]*stream, name string, st *stream, ids map[*
 		if o.key.source == st.key.source && o.key.name == st.key.name {
 			return true
 		}
-		return (ids[o] == ids[st] || ids[o] == "" || ids[st] == "") && (!o.last.After(st.first) || !st.last.After(o.first) || st.deployment() != "" && st.isPodReplacement(o))
+		return (ids[o] == ids[st] || ids[o] == "" || ids[st] == "") &&
+			(!o.last.After(st.first) || !st.last.After(o.first) || st.deployment() != "" && st.isPodReplacement(o))
 	}
 	for n, k := 0, name; ; k = name + "\x00" + strconv.Itoa(n) {
 		n++
@@ -118,7 +119,7 @@ func writerIDs(parts []*stream) map[*stream]string {
 		}
 	}
 	for _, sts := range stems {
-		sort.SliceStable(sts, func(i, j int) bool { return beforeZeroLast(sts[i].first, sts[j].first) })
+		sortStreams(sts)
 		id := ""
 		for i := len(sts) - 1; i >= 0; i-- {
 			if ids[sts[i]] != "" {
@@ -142,7 +143,13 @@ func writerIDs(parts []*stream) map[*stream]string {
 	return ids
 }
 
-func beforeZeroLast(a, b time.Time) bool { return !a.IsZero() && (b.IsZero() || a.Before(b)) }
+// sortStreams sorts streams by their first timestamp. Streams without one come last.
+func sortStreams(streams []*stream) {
+	sort.SliceStable(streams, func(i, j int) bool {
+		a, b := streams[i].first, streams[j].first
+		return !a.IsZero() && (b.IsZero() || a.Before(b))
+	})
+}
 
 // splitByID splits a stream wherever a process with a different ID starts. It does not modify st, which may still grow.
 func splitByID(st *stream) []*stream {
@@ -227,9 +234,13 @@ func mergeNodesByID(in []*Node, stubs map[*stream]bool) []*Node {
 next:
 	for _, n := range in {
 		for _, o := range by[n.ID] {
-			if n.streams[0].key.name == o.streams[0].key.name && !haveDifferentAddresses(n, o) && (disjointInTime(n, o) && !mayBeBlockedBy(n, o, stubs) && !mayBeBlockedBy(o, n, stubs) || !statesID(n) || !statesID(o)) {
+			if n.streams[0].key.name != o.streams[0].key.name || haveDifferentAddresses(n, o) {
+				continue
+			}
+			consecutive := disjointInTime(n, o) && !mayBeBlockedBy(n, o, stubs) && !mayBeBlockedBy(o, n, stubs)
+			if consecutive || !statesID(n) || !statesID(o) {
 				o.streams = append(o.streams, n.streams...)
-				sort.SliceStable(o.streams, func(i, j int) bool { return beforeZeroLast(o.streams[i].first, o.streams[j].first) })
+				sortStreams(o.streams)
 				o.Sources = append(o.Sources, n.Sources...)
 				continue next
 			}
@@ -245,7 +256,7 @@ next:
 func haveDifferentAddresses(a, b *Node) bool {
 	x, y := ownAddresses(a), ownAddresses(b)
 	for _, at := range x {
-		if has(y, at) {
+		if slices.Contains(y, at) {
 			return false
 		}
 	}
@@ -257,7 +268,9 @@ func ownAddresses(n *Node) []string {
 	var out []string
 	for _, st := range n.streams {
 		for _, m := range st.matches {
-			if at := m.Capture("address"); at != "" && (m.Effect == effect.Started || m.Effect == effect.Named || m.Effect == effect.Waiting) && !has(out, at) {
+			if at := m.Capture("address"); at != "" &&
+				(m.Effect == effect.Started || m.Effect == effect.Named || m.Effect == effect.Waiting) &&
+				!slices.Contains(out, at) {
 				out = append(out, at)
 			}
 		}

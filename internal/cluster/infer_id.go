@@ -17,11 +17,15 @@ import (
 //	host3/ziti.log    started as ctrl3
 
 // peerEffects are the effects whose peer capture names another controller.
-var peerEffects = map[effect.Effect]bool{effect.PeerConnected: true, effect.PeerDisconnected: true, effect.ContactMissed: true, effect.Unreachable: true,
-	effect.Replicating: true, effect.AppendRejected: true}
+var peerEffects = effectSet(
+	effect.PeerConnected, effect.PeerDisconnected, effect.ContactMissed, effect.Unreachable, effect.Replicating,
+	effect.AppendRejected,
+)
 
 // leaderEffects are the effects that only a leader logs.
-var leaderEffects = map[effect.Effect]bool{effect.BecameLeader: true, effect.MembersChanged: true, effect.Replicating: true, effect.ContactMissed: true}
+var leaderEffects = effectSet(
+	effect.BecameLeader, effect.MembersChanged, effect.Replicating, effect.ContactMissed,
+)
 
 // idClues holds the evidence in one node's log from which its ID is inferred.
 type idClues struct {
@@ -70,7 +74,8 @@ func inferIDs(ns []*Node) {
 		switch {
 		case id != "" && slices.Contains(free, id):
 		// with more logs than IDs, some writer is never mentioned
-		case len(free) == 1 && (clues[i].isOnlyNonPeerMember(free[0]) || len(all) >= len(ns) && confirmedByPeer(ns, clues, i, free[0])):
+		case len(free) == 1 &&
+			(clues[i].isOnlyNonPeerMember(free[0]) || len(all) >= len(ns) && confirmedByPeer(ns, clues, i, free[0])):
 			id = free[0]
 		default:
 			continue
@@ -130,7 +135,8 @@ func confirmedByPeer(ns []*Node, clues []idClues, i int, id string) bool {
 			if o.ID != "" && p != o.ID || len(theirs) == 0 {
 				continue
 			}
-			if own := clues[i].connectionsDuring(p, o); len(own) > 1 && allMirrored(own, theirs) && allMirrored(theirs, own) {
+			if own := clues[i].connectionsDuring(p, o); len(own) > 1 && allMirrored(own, theirs) &&
+				allMirrored(theirs, own) {
 				return true
 			}
 		}
@@ -155,7 +161,8 @@ func (h *idClues) connectionsDuring(peer string, o *Node) []*event.Match {
 	var out []*event.Match
 	for _, m := range h.connections {
 		for _, st := range o.streams {
-			if m.Capture("peer") == peer && m.Time.After(st.first.Add(-simultaneousWithin)) && m.Time.Before(st.last.Add(simultaneousWithin)) {
+			if m.Capture("peer") == peer && m.Time.After(st.first.Add(-simultaneousWithin)) &&
+				m.Time.Before(st.last.Add(simultaneousWithin)) {
 				out = append(out, m)
 				break
 			}
@@ -183,7 +190,8 @@ func (n *Node) collectIDClues() idClues {
 			switch {
 			case peerEffects[m.Effect]:
 				h.addPeer(m, "peer")
-				if (m.Effect == effect.PeerConnected || m.Effect == effect.PeerDisconnected) && len(h.connections) < maxClues {
+				if (m.Effect == effect.PeerConnected || m.Effect == effect.PeerDisconnected) &&
+					len(h.connections) < maxClues {
 					h.connections = append(h.connections, m)
 				}
 			case m.Effect == effect.BecameFollower:

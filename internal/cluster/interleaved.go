@@ -31,7 +31,8 @@ func (s *stream) interleavedIDs() []string {
 		if m.Effect != effect.Started || id == "" {
 			continue
 		}
-		if last != nil && !over && last.Capture("id") != id && (m.Time.Sub(last.Time) < concurrentStartWindow || slices.Contains(ids, id)) {
+		if last != nil && !over && last.Capture("id") != id &&
+			(m.Time.Sub(last.Time) < concurrentStartWindow || slices.Contains(ids, id)) {
 			mixed = true
 		}
 		if !slices.Contains(ids, id) {
@@ -63,8 +64,9 @@ func (s *Story) Mixed() []diagnosis.Unassessed {
 	var out []diagnosis.Unassessed
 	for _, source := range slices.Sorted(maps.Keys(s.mixed)) {
 		out = append(out, diagnosis.Unassessed{ID: diagnosis.LinesMixed,
-			Reason: source + " mixes lines from " + listNames(s.mixed[source]) + " and does not show which node wrote each line",
-			Need:   "a separate log from each node, or a node name prefix on every line"})
+			Reason: source + " mixes lines from " + listNames(s.mixed[source]) +
+				" and does not show which node wrote each line",
+			Need: "a separate log from each node, or a node name prefix on every line"})
 	}
 	return out
 }

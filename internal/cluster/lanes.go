@@ -12,7 +12,11 @@ const maxLaneSpans = 500
 
 // Lanes returns the timeline as one lane of spans per node.
 func (s *Story) Lanes() diagnosis.Timeline {
-	t := diagnosis.Timeline{From: diagnosis.Time{Time: s.Begin()}, To: diagnosis.Time{Time: s.End()}, Lanes: []diagnosis.Lane{}}
+	t := diagnosis.Timeline{
+		From:  diagnosis.Time{Time: s.Begin()},
+		To:    diagnosis.Time{Time: s.End()},
+		Lanes: []diagnosis.Lane{},
+	}
 	if len(s.parts) > 0 {
 		for _, p := range s.parts {
 			t.Lanes = append(t.Lanes, p.Lanes().Lanes...)
@@ -41,7 +45,10 @@ func (s *Story) Lanes() diagnosis.Timeline {
 		for _, o := range s.outages(n) {
 			if o.to.After(o.from) {
 				l.Links = append(l.Links, diagnosis.DownLink{
-					From: diagnosis.Time{Time: o.from}, To: diagnosis.Time{Time: o.to}, Peer: s.peerName(o), Why: o.cause(),
+					From: diagnosis.Time{Time: o.from},
+					To:   diagnosis.Time{Time: o.to},
+					Peer: s.peerName(o),
+					Why:  o.cause(),
 				})
 			}
 		}
@@ -94,8 +101,8 @@ func (s *Story) deadNodes() map[string]bool {
 	return out
 }
 
-// processSpans returns the spans in which the node's process ran, and those between them. The state after the end of the
-// log is unknown, unless peers found the node dead.
+// processSpans returns the spans in which the node's process ran, and those between them. The state after the end of
+// the log is unknown, unless peers found the node dead.
 func (n *Node) processSpans(runs []estimatedLifetime, end time.Time, dead bool) []diagnosis.Span {
 	var out []diagnosis.Span
 	for i, r := range runs {
@@ -131,7 +138,13 @@ func newSpan(from, to time.Time, state, term, why string) diagnosis.Span {
 	if to.Before(from) {
 		to = from
 	}
-	return diagnosis.Span{From: diagnosis.Time{Time: from}, To: diagnosis.Time{Time: to}, State: state, Term: term, Why: why}
+	return diagnosis.Span{
+		From:  diagnosis.Time{Time: from},
+		To:    diagnosis.Time{Time: to},
+		State: state,
+		Term:  term,
+		Why:   why,
+	}
 }
 
 func (s *Story) peerName(o *outage) string {

@@ -2,6 +2,8 @@ package cluster
 
 import (
 	"cmp"
+	"slices"
+	"strconv"
 	"time"
 
 	"zlog/internal/event"
@@ -31,7 +33,7 @@ func (s *Story) addLeaderlessFacts() {
 			if len(voters) < 2 || guessed && len(voters) < 3 { // if only two are known, a third may be reachable
 				continue
 			}
-			caps := []event.Field{{Key: "for", Value: formatDuration(length)}, {Key: "voters", Value: itoa(len(voters))}}
+			caps := fields("for", formatDuration(length), "voters", strconv.Itoa(len(voters)))
 			if others > 0 {
 				extendFact(s.addFact("shut-out", n.Name, c.from, caps, c.evidence...), c.to)
 				continue
@@ -43,13 +45,13 @@ func (s *Story) addLeaderlessFacts() {
 			gone, refused, because := s.countUnreachableVoters(n, voters, c.from.Add(-5*time.Second), c.to)
 			need := len(voters)/2 + 1
 			if len(voters)-gone < need && (refused > 0 || n.keepsSeekingLeader(c)) {
-				caps = append(caps, event.Field{Key: "gone", Value: itoa(gone)}, event.Field{Key: "need", Value: itoa(need)},
-					event.Field{Key: "refused", Value: itoa(refused)})
+				caps = append(caps,
+					fields("gone", strconv.Itoa(gone), "need", strconv.Itoa(need), "refused", strconv.Itoa(refused))...)
 				name := "quorum-lost"
 				if refused == 0 || guessed {
 					name = "quorum-unreachable"
 				}
-				extendFact(s.addFact(name, n.Name, c.from, caps, append(append([]*event.Match{}, c.evidence...), because...)...), c.to)
+				extendFact(s.addFact(name, n.Name, c.from, caps, slices.Concat(c.evidence, because)...), c.to)
 			}
 		}
 	}
@@ -90,7 +92,8 @@ func (n *Node) keepsSeekingLeader(c leaderlessPeriod) bool {
 		return true // the log ends too soon to know
 	}
 	for _, m := range n.significant {
-		if (noLeaderEffects[m.Effect] || lostContactEffects[m.Effect]) && !m.At.After(c.to) && m.LastAt.After(c.from.Add(3*time.Second)) {
+		if (noLeaderEffects[m.Effect] || lostContactEffects[m.Effect]) && !m.At.After(c.to) &&
+			m.LastAt.After(c.from.Add(3*time.Second)) {
 			return true
 		}
 	}
@@ -153,9 +156,10 @@ func (s *Story) leaderlessPeriods(n *Node) []leaderlessPeriod {
 			if c != nil {
 				c.evidence, c.to = append(c.evidence, m), maxTime(c.to, m.LastAt)
 			}
-		case effect.BecameLeader, effect.BecameFollower, effect.Leads, effect.Started, effect.Stopping, effect.Panicked, effect.Aborted:
+		case effect.BecameLeader, effect.BecameFollower, effect.Leads, effect.Started, effect.Stopping,
+			effect.Panicked, effect.Aborted:
 			if m.Effect == effect.BecameFollower && m.Capture("leader") == "" {
-				if c != nil && seeks == "became-candidate" {
+				if c != nil && seeks == effect.BecameCandidate {
 					c.settledAt = m.At // it will start another election unless it found a leader
 				}
 				continue
@@ -184,7 +188,9 @@ const maxListenDelay = 20 * time.Second
 
 // countUnreachableVoters counts the voters that n could not reach between from and to, and how many of those refused
 // the connection.
-func (s *Story) countUnreachableVoters(n *Node, voters []server, from, to time.Time) (gone, refused int, because []*event.Match) {
+func (s *Story) countUnreachableVoters(
+	n *Node, voters []server, from, to time.Time,
+) (gone, refused int, because []*event.Match) {
 	for _, v := range voters {
 		if v.id == n.ID {
 			continue
@@ -218,7 +224,9 @@ func (s *Story) countUnreachableVoters(n *Node, voters []server, from, to time.T
 		if first == nil || reconnected {
 			continue
 		}
-		if o := s.findNode(v.id, v.address); firstRefused != nil && o != nil && o != n && lastRefused.Sub(firstRefused.At) < maxListenDelay && o.ranThroughout(firstRefused.At.Add(-time.Second), firstRefused.At.Add(time.Second)) {
+		if o := s.findNode(v.id, v.address); firstRefused != nil && o != nil && o != n &&
+			lastRefused.Sub(firstRefused.At) < maxListenDelay &&
+			o.ranThroughout(firstRefused.At.Add(-time.Second), firstRefused.At.Add(time.Second)) {
 			continue // its own log shows it running, so it is not listening yet
 		}
 		gone++

@@ -91,15 +91,17 @@ func (s *Story) findTenures() {
 	open := map[string]*leaderTenure{}
 	terms := map[string]string{}
 	follows := map[string]*event.Match{} // each node's latest change to follower
-	sought := map[string]bool{}          // nodes that lost their leader and have not found another
-	alone := map[string]time.Time{}      // when each node first reported having no leader
+	lostLeader := map[string]bool{}      // nodes that lost their leader and have not found another
+	leaderless := map[string]time.Time{} // when each node first reported having no leader
 	raftless := map[string]bool{}        // nodes whose logs have no Raft messages
 	for _, n := range s.Nodes {
 		raftless[n.Name] = n.lacksRaftLog()
 	}
-	closeAt := func(r *leaderTenure, m *event.Match, how string) {
-		r.to, r.end, r.endReason = m.At, m, how
-		delete(open, r.node)
+	closeAt := func(r *leaderTenure, m *event.Match, reason string) {
+		if r != nil {
+			r.to, r.end, r.endReason = m.At, m, reason
+			delete(open, r.node)
+		}
 	}
 	for _, m := range s.significant {
 		r := open[m.Node]
@@ -108,37 +110,37 @@ func (s *Story) findTenures() {
 			if t := m.Capture("term"); t != "" {
 				terms[m.Node] = t
 			}
-			if m.Effect == effect.BecameCandidate && r != nil {
+			if m.Effect == effect.BecameCandidate {
 				closeAt(r, m, "stepped-down")
 			}
 		case effect.LostLeader:
-			sought[m.Node] = true
+			lostLeader[m.Node] = true
 			s.addInferredTenure(m, follows)
 		case effect.BecameLeader:
-			if r != nil {
-				closeAt(r, m, "gone")
-			}
+			closeAt(r, m, "gone")
 			n := &leaderTenure{node: m.Node, term: terms[m.Node], from: m.At, start: m}
 			// A node that wins an election without having lost its leader was asked to by that leader: hashicorp/raft
 			// sends TimeoutNow to transfer leadership (leadershipTransfer in raft.go, v1.7).
-			n.transferred = len(s.tenures) > 0 && !sought[m.Node] && (alone[m.Node].IsZero() || m.At.Sub(alone[m.Node]) < time.Second)
-			sought[m.Node] = false
-			delete(alone, m.Node)
+			hadLeader := !lostLeader[m.Node] &&
+				(leaderless[m.Node].IsZero() || m.At.Sub(leaderless[m.Node]) < time.Second)
+			n.transferred = len(s.tenures) > 0 && hadLeader
+			lostLeader[m.Node] = false
+			delete(leaderless, m.Node)
 			open[m.Node] = n
 			s.tenures = append(s.tenures, n)
 		case effect.Leaderless:
-			if alone[m.Node].IsZero() {
-				alone[m.Node] = m.At
+			if leaderless[m.Node].IsZero() {
+				leaderless[m.Node] = m.At
 			}
 		case effect.SeesLeader:
-			delete(alone, m.Node)
+			delete(leaderless, m.Node)
 		case effect.Leads:
 			if !raftless[m.Node] {
 				continue
 			}
 			for _, name := range sortedKeys(open) { // their loss of leadership is not logged
-				if o := open[name]; name != m.Node && raftless[name] && !s.inDifferentClusters(s.node(name), s.node(m.Node)) {
-					closeAt(o, m, "newer")
+				if name != m.Node && raftless[name] && !s.inDifferentClusters(s.node(name), s.node(m.Node)) {
+					closeAt(open[name], m, "newer")
 				}
 			}
 			if r == nil {
@@ -147,18 +149,14 @@ func (s *Story) findTenures() {
 			}
 		case effect.BecameFollower, effect.SteppedDown:
 			if m.Capture("leader") != "" {
-				sought[m.Node] = false
+				lostLeader[m.Node] = false
 			}
 			if m.Effect == effect.BecameFollower {
 				follows[m.Node] = m
 			}
-			if r != nil {
-				closeAt(r, m, "stepped-down")
-			}
+			closeAt(r, m, "stepped-down")
 		case effect.Stopping, effect.Stopped:
-			if r != nil {
-				closeAt(r, m, "stopped")
-			}
+			closeAt(r, m, "stopped")
 		case effect.Started, effect.Panicked, effect.Aborted:
 			if r != nil {
 				closeAt(r, m, "gone")
@@ -168,8 +166,12 @@ func (s *Story) findTenures() {
 			}
 		}
 	}
-	for _, name := range sortedKeys(open) {
-		r := open[name]
+	s.endTenuresAtLogEnd(open)
+}
+
+// endTenuresAtLogEnd ends the tenures that are still open at the end of each leader's log.
+func (s *Story) endTenuresAtLogEnd(open map[string]*leaderTenure) {
+	for _, r := range open {
 		r.endReason = "log-end"
 		if n := s.node(r.node); n != nil {
 			r.to = n.Last
@@ -200,7 +202,9 @@ func (s *Story) addInferredTenure(lost *event.Match, follows map[string]*event.M
 		}
 		return
 	}
-	s.tenures = append(s.tenures, &leaderTenure{node: id, from: since.At, to: lost.At, start: since, end: lost, endReason: "unseen"})
+	s.tenures = append(s.tenures, &leaderTenure{
+		node: id, from: since.At, to: lost.At, start: since, end: lost, endReason: "unseen",
+	})
 }
 
 // tenureAt returns the node's tenure as leader at a time, or nil.
@@ -221,12 +225,14 @@ func (s *Story) appearsToHaveExited(id string, at time.Time) bool {
 		switch {
 		case m.Effect == effect.LostLeader && m.Capture("leader") == id && m.At.Before(lost):
 			lost = m.At
-		case m.Effect == effect.Unreachable && m.Capture("why") == "refused" && (m.Capture("peer") == id || s.memberIDAt(m.Capture("address")) == id):
+		case m.Effect == effect.Unreachable && m.Capture("why") == "refused" &&
+			(m.Capture("peer") == id || s.memberIDAt(m.Capture("address")) == id):
 			return true
 		}
 	}
 	for _, m := range s.between(lost.Add(-maxDetectionTime), lost.Add(-time.Second)) {
-		if m.Effect == effect.PeerDisconnected && m.Capture("peer") == id && m.At.Before(lost.Add(-time.Second)) && lost.Sub(m.At) < maxDetectionTime {
+		if m.Effect == effect.PeerDisconnected && m.Capture("peer") == id && m.At.Before(lost.Add(-time.Second)) &&
+			lost.Sub(m.At) < maxDetectionTime {
 			return true
 		}
 	}
@@ -251,18 +257,18 @@ func (s *Story) addLeadershipFacts() {
 	var unplanned []*event.Match
 	for i, r := range s.tenures {
 		before := s.previousTenure(i)
-		caps := []event.Field{{Key: "term", Value: r.term}, {Key: "leader", Value: r.node}}
+		caps := fields("term", r.term, "leader", r.node)
 		s.addFact("leader", r.node, r.from, caps, r.start)
 		if before == nil {
 			continue
 		}
-		caps = append(caps, event.Field{Key: "from", Value: before.node}, event.Field{Key: "how", Value: before.endReason})
+		caps = append(caps, fields("from", before.node, "how", before.endReason)...)
 		f := s.addFact("leader-changed", r.node, r.from, caps, r.start, before.end)
 		var run *Run
 		if n := s.node(before.node); n != nil {
 			run = n.lifetimeAt(before.to)
 		}
-		restarted := run != nil && run.How != LogEnd && run.To.Before(r.from.Add(time.Second)) && run.How == Clean
+		restarted := run != nil && run.How == Clean && run.To.Before(r.from.Add(time.Second))
 		switch {
 		case r.transferred:
 			s.addFact("leader-moved", r.node, r.from, caps, r.start, before.end)
@@ -284,7 +290,8 @@ func (s *Story) addLeadershipFacts() {
 				for _, u := range unplanned[max(0, k-6):k] {
 					ev = append(ev, u.Because...)
 				}
-				extendFact(s.addFact("flapping", r.node, unplanned[k-2].At, []event.Field{{Key: "times", Value: itoa(k + 1)}, {Key: "every", Value: formatDuration(gap)}}, ev...), r.from)
+				captures := fields("times", strconv.Itoa(k+1), "every", formatDuration(gap))
+				extendFact(s.addFact("flapping", r.node, unplanned[k-2].At, captures, ev...), r.from)
 			}
 		}
 	}
@@ -327,7 +334,7 @@ func (s *Story) addSlowFlappingFacts(changes []*event.Match) {
 		}
 		begin, end := period[0], period[len(period)-1]
 		every := end.At.Sub(begin.At) / time.Duration(len(period)-1)
-		captures := []event.Field{{Key: "times", Value: itoa(len(period))}, {Key: "every", Value: formatDuration(every.Round(time.Minute))}}
+		captures := fields("times", strconv.Itoa(len(period)), "every", formatDuration(every.Round(time.Minute)))
 		var leaders []string
 		for _, c := range period {
 			appendUnique(&leaders, c.Node)
@@ -364,8 +371,6 @@ func (s *Story) previousTenure(i int) *leaderTenure {
 	}
 	return nil
 }
-
-func itoa(n int) string { return strconv.Itoa(n) }
 
 // formatDuration rounds d to tenths of a second below 10s and to seconds above. Unlike textutil.Duration, its result
 // can be read back by time.ParseDuration, up to 48 hours.

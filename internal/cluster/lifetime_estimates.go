@@ -64,7 +64,8 @@ func (n *Node) lastLineBefore(start time.Time) time.Time {
 // lostByPeer returns when another node first lost contact with n between from and to, or the zero time.
 func (s *Story) lostByPeer(n *Node, from, to time.Time) time.Time {
 	for _, m := range s.between(from.Add(-time.Second), to) {
-		lostPeer := lostContactEffects[m.Effect] && m.Node != n.Name && s.findNode(m.Capture("peer"), m.Capture("address")) == n
+		lostPeer := lostContactEffects[m.Effect] && m.Node != n.Name &&
+			s.findNode(m.Capture("peer"), m.Capture("address")) == n
 		if lostPeer || m.Effect == effect.LostLeader && n.ID != "" && m.Capture("leader") == n.ID {
 			return m.At
 		}

@@ -1,7 +1,9 @@
 package cluster
 
 import (
+	"cmp"
 	"slices"
+	"strconv"
 	"time"
 
 	"zlog/internal/event"
@@ -15,85 +17,85 @@ const maxSnapshotExitDelay = 15 * time.Second
 
 // findLifetimes divides the node's log into process lifetimes.
 func (n *Node) findLifetimes() {
+	n.hasController = slices.ContainsFunc(n.matches, func(m *event.Match) bool {
+		return m.Effect == effect.Started || m.Effect == effect.Blank
+	})
 	var run *Run
-	var hint Ending // the exit that the process has logged so far
-	var said *event.Match
-	var filled *event.Match // the last snapshot that the process installed
-	end := func() {
-		if run == nil {
-			return
-		}
-		run.How, run.End = hint, said
-		if hint == "" {
-			run.How = NoTrace
-			if filled != nil && run.To.Sub(filled.At) < maxSnapshotExitDelay {
-				run.How, run.End = Snapshot, filled
-			}
-		}
-	}
-	begin := func(m *event.Match) {
-		if run != nil && m.Silence > 0 { // the line before the silence, matched or not, ended the previous process
-			run.To = maxTime(run.To, m.At.Add(-m.Silence))
-		}
-		run = &Run{From: m.At, To: m.LastAt, hasFirstLine: m.Effect == effect.Starting || m.Effect == effect.RouterStarting && !n.hasController}
-		n.Runs = append(n.Runs, run)
-		hint, said, filled = "", nil, nil
-	}
-	n.hasController = slices.ContainsFunc(n.matches, func(m *event.Match) bool { return m.Effect == effect.Started || m.Effect == effect.Blank })
 	for _, m := range n.matches {
-		// A startup line after a failure or exit begins a new process. A process logs several startup lines before the
-		// one with its ID.
-		fresh := isStartup(m.Effect) && (m.Effect != effect.RouterStarting || !n.hasController)
-		switch {
-		case run == nil:
-			begin(m)
-		case fresh && run.isDuplicateStartup(m):
-		case fresh && (run.Start != nil || run.Failed || hint != "") && !(m.Effect == effect.Started && hint == "" && run.Start == nil):
-			end()
-			begin(m)
+		startup := isStartup(m.Effect) && (m.Effect != effect.RouterStarting || !n.hasController)
+		if run == nil || startup && run.isSupersededBy(m) {
+			if run != nil {
+				run.endBefore(m)
+			}
+			firstLine := m.Effect == effect.Starting || startup && m.Effect == effect.RouterStarting
+			run = &Run{From: m.At, hasFirstLine: firstLine}
+			n.Runs = append(n.Runs, run)
 		}
 		run.To = m.LastAt
-		if fresh {
+		if startup {
 			run.lastStartupLine = m
 		}
-		switch m.Effect {
-		case effect.Started:
-			run.Start, run.Version = m, m.Capture("version")
-			if run.Blank == nil {
-				run.From = m.At
-			}
-		case effect.StartFailed:
-			run.Failed, hint, said = true, Panic, m
-		case effect.Blank:
-			run.Blank = m
-		case effect.Stopping, effect.Stopped:
-			if hint == "" || hint == Snapshot {
-				hint, said = Clean, m
-			}
-		case effect.RouterStopping:
-			if hint == "" && !n.hasController {
-				hint, said = Clean, m
-			}
-		case effect.Panicked:
-			hint, said = Panic, m
-		case effect.Aborted:
-			hint, said = Aborted, m
-		case effect.SnapshotReceived, effect.SnapshotApplied:
-			filled = m
-			run.lastSnapshot = m
-		case effect.RestartDue:
-			hint, said = Snapshot, m
+		if m.Effect != effect.RouterStopping || !n.hasController {
+			run.record(m)
 		}
 	}
 	n.extendLifetimesToEntries()
 	if run != nil {
-		run.How, run.End = LogEnd, said
-		if hint != "" {
-			run.How = hint
+		run.How, run.To = cmp.Or(run.How, LogEnd), maxTime(n.Last, run.To)
+	}
+}
+
+// isSupersededBy reports whether the startup line m belongs to a new process. One process logs several startup lines,
+// ending with the one that has its ID.
+func (r *Run) isSupersededBy(m *event.Match) bool {
+	return (r.Start != nil || r.How != "") && !r.isDuplicateStartup(m)
+}
+
+// endBefore completes the lifetime, given the first line of the next process.
+func (r *Run) endBefore(next *event.Match) {
+	if r.How == "" {
+		r.How = NoTrace
+		if r.endsAfterSnapshot() {
+			r.How, r.End = Snapshot, r.lastSnapshot
 		}
-		if n.Last.After(run.To) {
-			run.To = n.Last
+	}
+	if next.Silence > 0 { // the line before the silence, matched or not, was this process's last
+		r.To = maxTime(r.To, next.At.Add(-next.Silence))
+	}
+}
+
+func (r *Run) endsAfterSnapshot() bool {
+	return r.lastSnapshot != nil && r.To.Sub(r.lastSnapshot.At) < maxSnapshotExitDelay
+}
+
+// record updates the lifetime with what one of its lines shows about its startup or exit.
+func (r *Run) record(m *event.Match) {
+	switch m.Effect {
+	case effect.Started:
+		r.Start, r.Version = m, m.Capture("version")
+		if r.Blank == nil {
+			r.From = m.At
 		}
+	case effect.StartFailed:
+		r.Failed, r.How, r.End = true, Panic, m
+	case effect.Blank:
+		r.Blank = m
+	case effect.Stopping, effect.Stopped:
+		if r.How == "" || r.How == Snapshot {
+			r.How, r.End = Clean, m
+		}
+	case effect.RouterStopping:
+		if r.How == "" {
+			r.How, r.End = Clean, m
+		}
+	case effect.Panicked:
+		r.How, r.End = Panic, m
+	case effect.Aborted:
+		r.How, r.End = Aborted, m
+	case effect.SnapshotReceived, effect.SnapshotApplied:
+		r.lastSnapshot = m
+	case effect.RestartDue:
+		r.How, r.End = Snapshot, m
 	}
 }
 
@@ -156,28 +158,36 @@ func (s *Story) addRestartFacts(n *Node) {
 		}
 		ended := s.exitTime(n, i-1)
 		away := next.From.Sub(ended)
-		caps := []event.Field{{Key: "how", Value: string(prev.How)}, {Key: "away", Value: formatDuration(away)}, {Key: "id", Value: n.ID}}
+		caps := fields("how", string(prev.How), "away", formatDuration(away), "id", n.ID)
 		f := s.addFact("restart", n.Name, ended, caps, at, prev.End)
 		extendFact(f, next.From)
-		if prev.How == NoTrace && prev.Start != nil && !s.previousProcessSurvived(n, next.Start) && !s.exitUnconfirmed(n, i) {
+		if prev.How == NoTrace && prev.Start != nil &&
+			!s.previousProcessSurvived(n, next.Start) && !s.exitUnconfirmed(n, i) {
 			extendFact(s.addFact("killed", n.Name, ended, caps, n.lastBefore(next.From), at), next.From)
 		}
 		if prev.How != Clean && prev.How != Snapshot && prev.How != Aborted && prev.How != Unseen {
 			crashes = append(crashes, f)
 			if k := len(crashes) - 1; k >= 2 && crashes[k].At.Sub(crashes[k-2].At) <= 10*time.Minute {
-				extendFact(s.addFact("restart-loop", n.Name, crashes[k-2].At, append([]event.Field{{Key: "times", Value: itoa(k + 1)}}, caps...),
-					at, crashes[k-1].Because[0], crashes[k-2].Because[0]), next.From)
+				captures := append(fields("times", strconv.Itoa(k+1)), caps...)
+				loop := s.addFact("restart-loop", n.Name, crashes[k-2].At, captures,
+					at, crashes[k-1].Because[0], crashes[k-2].Because[0])
+				extendFact(loop, next.From)
 			}
 		}
 	}
-	// If the log ends and peers then get connection refused, the process exited without logging a shutdown.
+}
+
+// addKilledAtEndFact adds the fact killed if the node's log ends without a shutdown and peers then get connection
+// refused.
+func (s *Story) addKilledAtEndFact(n *Node) {
 	last := lastLifetime(n)
-	if last == nil || last.How != LogEnd || n.isTruncated() || last.lastSnapshot != nil && last.To.Sub(last.lastSnapshot.At) < maxSnapshotExitDelay {
+	if last == nil || last.How != LogEnd || n.isTruncated() || last.endsAfterSnapshot() {
 		return
 	}
 	var closed []*event.Match
 	for _, m := range s.mentionsOf(n) {
-		if (m.Effect == effect.PeerConnected || m.Effect == effect.Replicating) && m.At.After(last.To.Add(time.Second)) &&
+		if (m.Effect == effect.PeerConnected || m.Effect == effect.Replicating) &&
+			m.At.After(last.To.Add(time.Second)) &&
 			s.findNode(m.Capture("peer"), m.Capture("address")) == n {
 			return // it came back, so its log is incomplete
 		}
@@ -187,7 +197,7 @@ func (s *Story) addRestartFacts(n *Node) {
 		}
 	}
 	if len(closed) > 0 && closed[len(closed)-1].LastAt.Sub(last.To) > 3*time.Second {
-		s.addFact("killed", n.Name, last.To, []event.Field{{Key: "how", Value: "none"}, {Key: "away", Value: "to the end"}, {Key: "id", Value: n.ID}},
+		s.addFact("killed", n.Name, last.To, fields("how", "none", "away", "to the end", "id", n.ID),
 			closed[0], lastMatch(n))
 	}
 }
@@ -200,7 +210,7 @@ func (s *Story) addRouterReturnFacts(n *Node) {
 	}
 	for i, is := range n.Runs[min(1, len(n.Runs)):] {
 		if was := n.Runs[i]; was.How == Clean && is.hasFirstLine {
-			away := []event.Field{{Key: "away", Value: formatDuration(is.From.Sub(was.End.At))}}
+			away := fields("away", formatDuration(is.From.Sub(was.End.At)))
 			extendFact(s.addFact("returned", n.Name, was.End.At, away, is.lastStartupLine, was.End), is.From)
 		}
 	}
@@ -214,10 +224,8 @@ func (s *Story) exitTime(n *Node, i int) time.Time {
 	if was.How != NoTrace && was.How != Unseen {
 		return was.To
 	}
-	for _, m := range s.between(was.To.Add(-time.Second), next) {
-		if lostContactEffects[m.Effect] && m.Node != n.Name && s.findNode(m.Capture("peer"), m.Capture("address")) == n || m.Effect == effect.LostLeader && n.ID != "" && m.Capture("leader") == n.ID {
-			return maxTime(was.To, m.At)
-		}
+	if lost := s.lostByPeer(n, was.To, next); !lost.IsZero() {
+		return maxTime(was.To, lost)
 	}
 	if next.Sub(was.To) > time.Minute {
 		return next
@@ -245,7 +253,7 @@ func (s *Story) addStartupFacts(n *Node) {
 			}
 		}
 		if lived := r.To.Sub(r.From); works != nil || lived >= assumeStartedAfter {
-			s.addFact("came-up", n.Name, r.From, []event.Field{{Key: "id", Value: n.ID}, {Key: "for", Value: formatDuration(lived)}}, r.Start, works)
+			s.addFact("came-up", n.Name, r.From, fields("id", n.ID, "for", formatDuration(lived)), r.Start, works)
 		}
 	}
 }

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"zlog/internal/event"
 	"zlog/internal/event/effect"
 )
 
@@ -84,35 +86,9 @@ func (l *logSummary) addStream(st *stream, known map[string][]server) {
 		}
 		l.hadLeader = l.hadLeader || m.Effect == effect.BecameFollower && m.Capture("leader") != ""
 		l.addSelf("", m.Capture("self"))
-		if peerEffects[m.Effect] || m.Effect == effect.RefusedCluster || m.Effect == effect.LostLeader || m.Effect == effect.BecameFollower || m.Effect == effect.MembersChanged {
-			for _, k := range []string{"peer", "leader", "member"} {
-				if id := m.Capture(k); !strings.Contains(id, ":") {
-					l.addKey("controller ", id)
-				}
-			}
-			if id, at := m.Capture("peer")+m.Capture("member"), m.Capture("address"); id != "" && at != "" {
-				l.addKey("address ", at)
-				appendUnique(&l.members, id+" at "+at)
-			}
-		}
+		l.addPeers(m)
 		l.addKey("address ", m.Capture("endpoint")) // the controller that a router dials
-		for _, k := range []string{"servers", "list"} {
-			text := m.Capture(k)
-			if text == "" {
-				continue
-			}
-			sv, ok := known[text]
-			if !ok {
-				sv = parseServers(text)
-				known[text] = sv
-			}
-			for _, s := range sv {
-				l.hasMemberList = true
-				l.addKey("controller ", s.id)
-				l.addKey("address ", s.address)
-				appendUnique(&l.members, s.id+" at "+s.address)
-			}
-		}
+		l.addMemberLists(m, known)
 	}
 	if n := len(st.applied); n > 0 {
 		l.isMainLog = true
@@ -124,6 +100,43 @@ func (l *logSummary) addStream(st *stream, known map[string][]server) {
 	if len(l.members) == 0 {
 		for _, c := range l.clusters {
 			l.addKey("cluster ", c)
+		}
+	}
+}
+
+// addPeers records the other controllers that m names.
+func (l *logSummary) addPeers(m *event.Match) {
+	if peerEffects[m.Effect] || m.Effect == effect.RefusedCluster || m.Effect == effect.LostLeader ||
+		m.Effect == effect.BecameFollower || m.Effect == effect.MembersChanged {
+		for _, k := range []string{"peer", "leader", "member"} {
+			if id := m.Capture(k); !strings.Contains(id, ":") {
+				l.addKey("controller ", id)
+			}
+		}
+		if id, at := m.Capture("peer")+m.Capture("member"), m.Capture("address"); id != "" && at != "" {
+			l.addKey("address ", at)
+			appendUnique(&l.members, id+" at "+at)
+		}
+	}
+}
+
+// addMemberLists records the members that m lists. known caches parsed lists.
+func (l *logSummary) addMemberLists(m *event.Match, known map[string][]server) {
+	for _, k := range []string{"servers", "list"} {
+		text := m.Capture(k)
+		if text == "" {
+			continue
+		}
+		sv, ok := known[text]
+		if !ok {
+			sv = parseServers(text)
+			known[text] = sv
+		}
+		for _, s := range sv {
+			l.hasMemberList = true
+			l.addKey("controller ", s.id)
+			l.addKey("address ", s.address)
+			appendUnique(&l.members, s.id+" at "+s.address)
 		}
 	}
 }
@@ -176,7 +189,8 @@ func (l *logSummary) isDifferentController(o *logSummary) bool {
 	if l.dir == o.dir || !intersects(l.ids, o.ids) {
 		return false
 	}
-	return len(l.addresses) > 0 && len(o.addresses) > 0 && !intersects(l.addresses, o.addresses) && !intersects(l.members, o.members) || l.startsEmptyAfter(o) || o.startsEmptyAfter(l)
+	otherAddress := len(l.addresses) > 0 && len(o.addresses) > 0 && !intersects(l.addresses, o.addresses)
+	return otherAddress && !intersects(l.members, o.members) || l.startsEmptyAfter(o) || o.startsEmptyAfter(l)
 }
 
 // showsMembership reports whether the writer was in a cluster. A connection alone is not enough for a controller that

@@ -52,7 +52,11 @@ func (s *Story) Wanted() []diagnosis.Wanted {
 		}
 	}
 	if names := s.controllersWithoutRaftLog(); len(names) > 0 {
-		out = append(out, diagnosis.Wanted{What: raftLogRequest(names), Why: "Raft messages are missing. They go to a separate file if one is configured; otherwise 2.1.0-pre2 discards them"})
+		out = append(out, diagnosis.Wanted{
+			What: raftLogRequest(names),
+			Why: "Raft messages are missing. They go to a separate file if one is configured; " +
+				"otherwise 2.1.0-pre2 discards them",
+		})
 	}
 	if names := s.controllersWithoutStartup(); len(names) > 0 {
 		out = append(out, diagnosis.Wanted{What: startupLogRequest(names), Why: "no log includes a startup"})
@@ -73,30 +77,55 @@ func (s *Story) Limits() []diagnosis.Unassessed {
 	}
 	switch {
 	case len(names) == 1:
-		out = append(out, diagnosis.Unassessed{ID: limitLogMissing, Reason: "the log from " + names[0] + " was not provided, so problems on that controller may be missed", Need: needs[0]})
+		out = append(out, diagnosis.Unassessed{
+			ID:     limitLogMissing,
+			Reason: "the log from " + names[0] + " was not provided, so problems on that controller may be missed",
+			Need:   needs[0],
+		})
 	case len(names) > 1:
-		out = append(out, diagnosis.Unassessed{ID: limitLogMissing, Reason: "the logs from " + textutil.And(names) + " were not provided, so problems on those controllers may be missed",
-			Need: strings.Join(needs, "; ")})
+		out = append(out, diagnosis.Unassessed{
+			ID: limitLogMissing,
+			Reason: "the logs from " + textutil.And(names) + " were not provided, " +
+				"so problems on those controllers may be missed",
+			Need: strings.Join(needs, "; "),
+		})
 	}
 	for _, src := range s.emptySources() {
-		out = append(out, diagnosis.Unassessed{ID: limitEmpty, Reason: src + " is empty", Need: "the contents of " + src})
+		out = append(out, diagnosis.Unassessed{
+			ID: limitEmpty, Reason: src + " is empty", Need: "the contents of " + src,
+		})
 	}
 	if len(s.parts) > 0 {
 		return out
 	}
 	out = append(append(out, s.backwardJumpLimits()...), s.forwardJumpLimits()...)
-	ids := map[gapKind]string{gapLate: limitStartsLate, gapHole: limitHole, gapEarly: limitEndsEarly, gapStart: limitEndsInStartup}
+	ids := map[gapKind]string{
+		gapLate:  limitStartsLate,
+		gapHole:  limitHole,
+		gapEarly: limitEndsEarly,
+		gapStart: limitEndsInStartup,
+	}
 	for _, n := range s.Nodes {
 		for _, g := range s.reportableGaps(n) {
-			out = append(out, diagnosis.Unassessed{ID: ids[g.kind], Reason: g.describe("the log from " + n.Name), Need: g.request()})
+			out = append(out, diagnosis.Unassessed{
+				ID: ids[g.kind], Reason: g.describe("the log from " + n.Name), Need: g.request(),
+			})
 		}
 	}
 	if names := s.controllersWithoutRaftLog(); len(names) > 0 {
-		out = append(out, diagnosis.Unassessed{ID: limitNoRaftLog, Reason: "there are no Raft messages from " + listNames(names) +
-			", so elections and membership changes may be missed", Need: raftLogRequest(names)})
+		out = append(out, diagnosis.Unassessed{
+			ID: limitNoRaftLog,
+			Reason: "there are no Raft messages from " + listNames(names) +
+				", so elections and membership changes may be missed",
+			Need: raftLogRequest(names),
+		})
 	}
 	if names := s.controllersWithoutStartup(); len(names) > 0 {
-		out = append(out, diagnosis.Unassessed{ID: limitNoStartup, Reason: "no log includes a startup, so earlier problems may be missed", Need: startupLogRequest(names)})
+		out = append(out, diagnosis.Unassessed{
+			ID:     limitNoStartup,
+			Reason: "no log includes a startup, so earlier problems may be missed",
+			Need:   startupLogRequest(names),
+		})
 	}
 	return out
 }
@@ -114,7 +143,8 @@ func (s *Story) controllersWithoutRaftLog() []string {
 
 // raftLogRequest describes the separate Raft log files of the named controllers.
 func raftLogRequest(names []string) string {
-	return "the file with the Raft messages from " + listNames(names) + " (raft.logFile or cluster.logFile in the configuration)"
+	return "the file with the Raft messages from " + listNames(names) +
+		" (raft.logFile or cluster.logFile in the configuration)"
 }
 
 // listNames joins up to maxListed names for use in a sentence.
@@ -164,7 +194,8 @@ func (s *Story) Unreached() []diagnosis.Unassessed {
 	reported := map[string]bool{}
 	for _, n := range s.Nodes {
 		for _, o := range s.outages(n) {
-			if o.recovery != nil || o.id == "" || reported[o.id] || o.to.Sub(o.from) < logEndTolerance || s.outageResolved(o) {
+			if o.recovery != nil || o.id == "" || reported[o.id] || o.to.Sub(o.from) < logEndTolerance ||
+				s.outageResolved(o) {
 				continue
 			}
 			if o.peer != nil {
@@ -209,7 +240,8 @@ func (s *Story) peerRemovedOrSeenLater(o *outage) bool {
 		case isRemoval(m) && m.Capture("member") == o.id:
 			return true
 		case m.At.Before(o.to):
-		case (m.Effect == effect.PeerConnected || m.Effect == effect.Replicating) && (m.Capture("peer") == o.id || o.addr != "" && m.Capture("address") == o.addr):
+		case (m.Effect == effect.PeerConnected || m.Effect == effect.Replicating) &&
+			(m.Capture("peer") == o.id || o.addr != "" && m.Capture("address") == o.addr):
 			return true
 		case m.Effect == effect.BecameFollower && m.Capture("leader") == o.id:
 			return true
@@ -284,7 +316,9 @@ func (s *Story) reportableGaps(n *Node) []gap {
 			continue
 		}
 		if k := len(out) - 1; k >= 0 && g.kind == gapHole && out[k].kind == gapHole {
-			out[k].to, out[k].missingEntries, out[k].extraHoles = g.to, out[k].missingEntries+g.missingEntries, out[k].extraHoles+1
+			out[k].to = g.to
+			out[k].missingEntries += g.missingEntries
+			out[k].extraHoles++
 			continue
 		}
 		out = append(out, g)

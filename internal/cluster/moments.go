@@ -89,7 +89,7 @@ func foldMoments(in []*moment) []*moment {
 		joined, since := false, foldWindow
 		for i := len(out) - 1; i >= 0 && m.Time.Sub(out[i].Time.Time) < since; i-- {
 			o := out[i]
-			own := o.Node == m.Node || has(strings.Split(o.Node, ", "), m.Node)
+			own := o.Node == m.Node || slices.Contains(strings.Split(o.Node, ", "), m.Node)
 			if o.What != m.What {
 				if own {
 					since = time.Second
@@ -109,13 +109,4 @@ func foldMoments(in []*moment) []*moment {
 		}
 	}
 	return out
-}
-
-func has(list []string, s string) bool {
-	for _, x := range list {
-		if x == s {
-			return true
-		}
-	}
-	return false
 }

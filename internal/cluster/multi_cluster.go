@@ -29,7 +29,9 @@ func (s *Story) Parts() []Part {
 }
 
 // buildMultiCluster builds a history for each cluster and returns a combined history that contains them as parts.
-func (b *Builder) buildMultiCluster(clusters [][]*stream, loose []*stream, stubs map[*stream]bool, nameOf StreamNamer) *Story {
+func (b *Builder) buildMultiCluster(
+	clusters [][]*stream, loose []*stream, stubs map[*stream]bool, nameOf StreamNamer,
+) *Story {
 	names := []string{""} // a single cluster needs no name
 	if len(clusters) > 1 {
 		names = nameClusters(clusters)

@@ -123,9 +123,7 @@ func (s *Story) adoptNamesAsIDs() {
 		for _, c := range m.Captures {
 			switch c.Key {
 			case "peer", "leader", "member":
-				if !mentioned[c.Value] {
-					mentioned[c.Value] = true
-				}
+				mentioned[c.Value] = true
 			case "servers":
 				for _, sv := range parseServers(c.Value) {
 					mentioned[sv.id] = true
@@ -146,7 +144,8 @@ func (s *Story) adoptNamesAsIDs() {
 
 // rotationSuffix matches what log rotation appends to a name: ctrl.log.1, ctrl.log.2.gz, ctrl.log.old,
 // ctrl.log-20261122.zst, ctrl-2026-11-22.log.
-var rotationSuffix = regexp.MustCompile(`(?:\.(?:gz|zst|bz2|xz|old|bak)|\.\d{1,4}|[-._]\d{4}-?\d{2}-?\d{2}(?:[-_T]?\d{2}[\d.:-]*)?)$`)
+var rotationSuffix = regexp.MustCompile(`(?:\.(?:gz|zst|bz2|xz|old|bak)|\.\d{1,4}|` +
+	`[-._]\d{4}-?\d{2}-?\d{2}(?:[-_T]?\d{2}[\d.:-]*)?)$`)
 
 // dateOnlyName matches the name of a daily log in a per-node directory, as in ctrl/2026-11-22.log.
 var dateOnlyName = regexp.MustCompile(`^\d{4}-?\d{2}-?\d{2}$`)
@@ -164,7 +163,8 @@ func rotationStem(source string) string {
 		file = whole + ".log"
 	}
 	for {
-		if !strings.ContainsAny(file, "0123456789") && !slices.Contains([]string{".gz", ".zst", ".xz", ".bz2", ".old", ".bak"}, path.Ext(file)) {
+		if !strings.ContainsAny(file, "0123456789") &&
+			!slices.Contains([]string{".gz", ".zst", ".xz", ".bz2", ".old", ".bak"}, path.Ext(file)) {
 			return dir + file // fast path
 		}
 		cut := rotationSuffix.ReplaceAllString(file, "")

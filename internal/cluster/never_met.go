@@ -7,6 +7,7 @@ import (
 
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/internal/textutil"
 )
 
 // maxClusterSize is the largest realistic number of members. More clusters than this were not meant to be one.
@@ -51,7 +52,7 @@ func (s *Story) neverMetFacts() []*event.Match {
 			}
 		}
 		if len(others) > 0 {
-			crossCluster.addFact("never-met", n.Name, founded.At, []event.Field{{Key: "others", Value: both(others)}}, because...)
+			crossCluster.addFact("never-met", n.Name, founded.At, fields("others", textutil.And(others)), because...)
 		}
 	}
 	return crossCluster.Facts

@@ -25,8 +25,15 @@ type nodeIndex struct {
 
 // indexNodes builds the node index. Names, IDs and times must already be set.
 func (s *Story) indexNodes() {
-	d := &nodeIndex{names: map[string]*Node{}, ids: map[string]*Node{}, addresses: map[string]*Node{}, rank: map[*Node]int{}, allByID: map[string][]*Node{},
-		writers: map[streamKey]*Node{}, sources: make(map[string]*diagnosis.Source, len(s.Sources))}
+	d := &nodeIndex{
+		names:     map[string]*Node{},
+		ids:       map[string]*Node{},
+		addresses: map[string]*Node{},
+		rank:      map[*Node]int{},
+		allByID:   map[string][]*Node{},
+		writers:   map[streamKey]*Node{},
+		sources:   make(map[string]*diagnosis.Source, len(s.Sources)),
+	}
 	s.index = d
 	for i := range s.Sources {
 		if src := &s.Sources[i]; d.sources[src.Name] == nil {
@@ -50,7 +57,9 @@ func (s *Story) indexNodes() {
 			d.addAddress(n, a)
 		}
 		d.end = maxTime(d.end, n.Last)
-		if t := n.First; !t.IsZero() && (d.begin.IsZero() || hasDate(t) && !hasDate(d.begin) || hasDate(t) == hasDate(d.begin) && t.Before(d.begin)) {
+		t := n.First
+		if !t.IsZero() && (d.begin.IsZero() || hasDate(t) && !hasDate(d.begin) ||
+			hasDate(t) == hasDate(d.begin) && t.Before(d.begin)) {
 			d.begin = n.First
 		}
 	}

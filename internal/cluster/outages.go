@@ -60,10 +60,11 @@ func (s *Story) addLinkFacts() {
 		case o.timeouts > 0:
 			why = "timeout"
 		}
-		extendFact(s.addFact("link-down", o.node.Name, o.from, []event.Field{{Key: "peer", Value: o.id}, {Key: "address", Value: addr},
-			{Key: "for", Value: formatDuration(o.to.Sub(o.from))}, {Key: "why", Value: why}, {Key: "peer-state", Value: peer}, {Key: "scope", Value: scope}}, o.evidence...), o.confirmedUntil())
+		captures := fields("peer", o.id, "address", addr, "for", formatDuration(o.to.Sub(o.from)), "why", why,
+			"peer-state", peer, "scope", scope)
+		extendFact(s.addFact("link-down", o.node.Name, o.from, captures, o.evidence...), o.confirmedUntil())
 		if o.recovery != nil {
-			s.addFact("link-up", o.node.Name, o.to, []event.Field{{Key: "peer", Value: o.id}, {Key: "address", Value: addr}}, o.recovery)
+			s.addFact("link-up", o.node.Name, o.to, fields("peer", o.id, "address", addr), o.recovery)
 		}
 	}
 }
@@ -109,8 +110,10 @@ func (s *Story) addAddressLeftFacts(n *Node) {
 	}
 	for _, at := range sortedKeys(refusing) {
 		c, o := refusing[at], s.findNode("", at)
-		if o != nil && o != n && o.ID != n.ID && c.to.Sub(c.from) >= maxListenDelay && o.ranThroughout(c.from.Add(-time.Second), c.to) {
-			extendFact(s.addFact("address-left", n.Name, c.from, []event.Field{{Key: "member", Value: o.ID}, {Key: "old", Value: at}, {Key: "for", Value: formatDuration(c.to.Sub(c.from))}}, c.why...), c.to)
+		if o != nil && o != n && o.ID != n.ID && c.to.Sub(c.from) >= maxListenDelay &&
+			o.ranThroughout(c.from.Add(-time.Second), c.to) {
+			captures := fields("member", o.ID, "old", at, "for", formatDuration(c.to.Sub(c.from)))
+			extendFact(s.addFact("address-left", n.Name, c.from, captures, c.why...), c.to)
 		}
 	}
 }
@@ -193,7 +196,13 @@ func (s *Story) findOutages(n *Node) []*outage {
 			}
 			o := open[id]
 			if o == nil {
-				o = &outage{node: n, id: id, addr: m.Capture("address"), from: m.At, peer: s.findNode(id, m.Capture("address"))}
+				o = &outage{
+					node: n,
+					id:   id,
+					addr: m.Capture("address"),
+					from: m.At,
+					peer: s.findNode(id, m.Capture("address")),
+				}
 				open[id] = o
 			}
 			o.to, o.endsInTimeout = m.LastAt, m.Capture("why") == "timeout"

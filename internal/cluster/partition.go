@@ -41,7 +41,12 @@ func partition(parts []*stream) (clusters [][]*stream, loose []*stream) {
 
 // assignStreams returns each cluster's streams in input order, after placing the groups that show no cluster.
 func assignStreams(groups []*logGroup, parts []*stream) (clusters [][]*stream, loose []*stream) {
-	p := &placement{byStream: map[*stream]int{}, byDir: map[string]int{}, logs: []*logGroup{nil}, created: map[string]int{}}
+	p := &placement{
+		byStream: map[*stream]int{},
+		byDir:    map[string]int{},
+		logs:     []*logGroup{nil},
+		created:  map[string]int{},
+	}
 	for _, g := range groups {
 		if g.clusterCount() > 0 {
 			p.assign(g, p.newCluster())

@@ -76,7 +76,8 @@ func (s *Story) peerViewOfExit(n *Node, i int) peerView {
 // power failure stops all hosts at once.
 func (n *Node) diedAround(at time.Time) bool {
 	for _, r := range n.Runs {
-		if r.How == NoTrace && !r.From.After(at) && r.To.After(at.Add(-maxDetectionTime)) && r.To.Before(at.Add(time.Second)) {
+		if r.How == NoTrace && !r.From.After(at) && r.To.After(at.Add(-maxDetectionTime)) &&
+			r.To.Before(at.Add(time.Second)) {
 			return true
 		}
 	}
@@ -177,5 +178,7 @@ func showsStartupComplete(m *event.Match) bool {
 }
 
 // postStartupEffects are the effects that only a fully started process logs.
-var postStartupEffects = map[effect.Effect]bool{effect.Waiting: true, effect.BecameLeader: true, effect.PeerConnected: true, effect.Replicating: true, effect.LogShort: true,
-	effect.MembersChanged: true, effect.ClusterID: true, effect.ReadOnly: true, effect.ReadWrite: true, effect.Applied: true}
+var postStartupEffects = effectSet(
+	effect.Waiting, effect.BecameLeader, effect.PeerConnected, effect.Replicating, effect.LogShort,
+	effect.MembersChanged, effect.ClusterID, effect.ReadOnly, effect.ReadWrite, effect.Applied,
+)

@@ -20,7 +20,8 @@ func (s *Story) Preflight(candidate string) (joiner string, checks []diagnosis.C
 	}
 	members := slices.DeleteFunc(slices.Clone(s.Nodes), func(n *Node) bool { return n == j || !isController(n) })
 	return j.Name, []diagnosis.Check{
-		s.checkUninitialized(j, members), checkIDs(j, members), s.checkClusterIDs(j, members), checkVersions(j, members),
+		s.checkUninitialized(j, members), checkIDs(j, members), s.checkClusterIDs(j, members),
+		checkVersions(j, members),
 		s.checkAddress(j, members), s.checkCertificates(j), s.checkHealth(members), s.checkLogs(j, members),
 	}
 }

@@ -173,7 +173,8 @@ func (s *Story) voterStateAt(sv server, at time.Time) voterState {
 		return voterUp
 	}
 	for _, m := range s.significant {
-		if !m.At.After(at) && (m.Effect == effect.PeerConnected && m.Capture("peer") == sv.id || m.Effect == effect.BecameFollower && m.Capture("leader") == sv.id) {
+		if !m.At.After(at) && (m.Effect == effect.PeerConnected && m.Capture("peer") == sv.id ||
+			m.Effect == effect.BecameFollower && m.Capture("leader") == sv.id) {
 			return voterUp
 		}
 	}
@@ -302,13 +303,6 @@ func withVerb(names []string, one, several string) string {
 		return textutil.And(names) + " " + several
 	}
 	return textutil.And(names) + " " + one
-}
-
-func both(names []string) string {
-	if n := len(names) - 1; n > 0 {
-		return strings.Join(names[:n], ", ") + " and " + names[n]
-	}
-	return strings.Join(names, "")
 }
 
 // hasAllEntriesOf reports whether n applied at least as many entries as o, and none that conflict with o's.

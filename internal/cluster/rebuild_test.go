@@ -3,6 +3,7 @@ package cluster
 import (
 	"fmt"
 	"reflect"
+	"strconv"
 	"testing"
 	"time"
 
@@ -37,9 +38,9 @@ func concatenatedLogMatches() []*event.Match {
 		d := time.Duration(i) * time.Minute
 		add("started", d, event.Field{Key: "id", Value: id})
 		for n := range 4 {
-			add("applied", d+time.Second, event.Field{Key: "index", Value: itoa(n)}, event.Field{Key: "type", Value: "1"})
+			add("applied", d+time.Second, event.Field{Key: "index", Value: strconv.Itoa(n)}, event.Field{Key: "type", Value: "1"})
 		}
-		add("election-won", d+2*time.Second, event.Field{Key: "term", Value: itoa(i + 2)})
+		add("election-won", d+2*time.Second, event.Field{Key: "term", Value: strconv.Itoa(i + 2)})
 		add("became-leader", d+2*time.Second)
 	}
 	add("stepped-down", 2*time.Minute)

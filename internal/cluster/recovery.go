@@ -9,10 +9,22 @@ import (
 
 // Effects that show an ongoing problem: a node has no leader, or has lost contact with a peer.
 var (
-	noLeaderEffects = map[effect.Effect]bool{effect.SteppedDown: true, effect.LostLeader: true, effect.BecameCandidate: true, effect.Leaderless: true,
-		effect.VoteRefused: true, effect.WriteFailed: true, effect.Waiting: true}
-	lostContactEffects = map[effect.Effect]bool{effect.Unreachable: true, effect.ContactMissed: true, effect.PeerDisconnected: true, effect.ConnectionBroke: true}
+	noLeaderEffects = effectSet(
+		effect.SteppedDown, effect.LostLeader, effect.BecameCandidate, effect.Leaderless, effect.VoteRefused,
+		effect.WriteFailed, effect.Waiting,
+	)
+	lostContactEffects = effectSet(
+		effect.Unreachable, effect.ContactMissed, effect.PeerDisconnected, effect.ConnectionBroke,
+	)
 )
+
+func effectSet(effects ...effect.Effect) map[effect.Effect]bool {
+	set := make(map[effect.Effect]bool, len(effects))
+	for _, e := range effects {
+		set[e] = true
+	}
+	return set
+}
 
 // firstMatchAfter returns the node's first match after a time that satisfies wanted, or nil.
 func (s *Story) firstMatchAfter(node string, after time.Time, wanted func(*event.Match) bool) *event.Match {

@@ -42,11 +42,12 @@ func (s *Story) addRemovedRunningFacts() {
 		if m == nil || n.ID == "" || r == nil || !isRemoval(m) && !s.usesMemberLists || s.hasConcurrentDuplicate(n) {
 			continue
 		}
-		if r.From.After(m.At) && r.Blank != nil || r.To.Sub(maxTime(m.At, r.From)) < removedGrace || end.Sub(r.To) > logEndTolerance {
+		if r.From.After(m.At) && r.Blank != nil || r.To.Sub(maxTime(m.At, r.From)) < removedGrace ||
+			end.Sub(r.To) > logEndTolerance {
 			continue
 		}
-		s.addFact("removed-running", n.Name, m.At, []event.Field{{Key: "id", Value: n.ID}, {Key: "address", Value: n.Address},
-			{Key: "for", Value: formatDuration(r.To.Sub(maxTime(m.At, r.From)))}}, m, r.Start)
+		captures := fields("id", n.ID, "address", n.Address, "for", formatDuration(r.To.Sub(maxTime(m.At, r.From))))
+		s.addFact("removed-running", n.Name, m.At, captures, m, r.Start)
 	}
 }
 

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -34,55 +35,63 @@ func (s *Story) addSameIDFacts() {
 				if b.First.Before(a.First) {
 					old, young = b, a
 				}
-				s.addFact("same-id", b.Name, young.First, []event.Field{{Key: "id", Value: a.ID}, {Key: "other", Value: a.Name},
-					{Key: "old", Value: old.Address}, {Key: "new", Value: young.Address}}, firstStartup(b), firstStartup(a))
+				captures := fields("id", a.ID, "other", a.Name, "old", old.Address, "new", young.Address)
+				s.addFact("same-id", b.Name, young.First, captures, firstStartup(b), firstStartup(a))
 			}
 		}
 	}
+}
+
+// addReplacementFacts looks for members that are removed and immediately added again at another address. It adds the
+// fact address-changed if the member had just restarted, and otherwise member-replaced: a second process took its ID.
+func (s *Story) addReplacementFacts() {
 	type removal struct {
 		m       *event.Match
 		address string
 	}
-	gone := map[string]removal{}
-	known := map[string]string{}
+	removals := map[string]removal{} // by logging node and member ID
+	addresses := map[string]string{} // by member ID
 	for _, m := range s.significant {
-		sv := parseServers(m.Capture("servers"))
-		if m.Effect == effect.MembersChanged {
-			id := m.Capture("member")
-			if isRemoval(m) {
-				if known[id] != "" {
-					gone[m.Node+"\x00"+id] = removal{m, known[id]}
-				}
-			} else if r, ok := gone[m.Node+"\x00"+id]; ok && m.At.Sub(r.m.At) <= 2*time.Second && m.Capture("address") != r.address {
-				// the member moved if it restarted just before; otherwise the old process is still running
-				old := s.findNode("", r.address)
-				moved := old != nil && old.ID == id && restartedRecently(old, m.At)
-				if !moved {
-					s.addFact("member-replaced", m.Node, m.At, []event.Field{{Key: "member", Value: id}, {Key: "old", Value: r.address},
-						{Key: "new", Value: m.Capture("address")}}, m, r.m)
-				} else {
-					s.addFact("address-changed", m.Node, m.At, []event.Field{{Key: "member", Value: id}, {Key: "old", Value: r.address},
-						{Key: "new", Value: m.Capture("address")}}, m, r.m)
-				}
+		id := m.Capture("member")
+		switch key := m.Node + "\x00" + id; {
+		case m.Effect != effect.MembersChanged:
+		case isRemoval(m):
+			if addresses[id] != "" {
+				removals[key] = removal{m, addresses[id]}
 			}
+		default:
+			r, removed := removals[key]
+			if !removed || m.At.Sub(r.m.At) > 2*time.Second || m.Capture("address") == r.address {
+				break
+			}
+			name := "member-replaced"
+			if old := s.findNode("", r.address); old != nil && old.ID == id && restartedRecently(old, m.At) {
+				name = "address-changed"
+			}
+			s.addFact(name, m.Node, m.At, fields("member", id, "old", r.address, "new", m.Capture("address")), m, r.m)
 		}
-		for _, v := range sv {
-			known[v.id] = v.address
+		for _, sv := range parseServers(m.Capture("servers")) {
+			addresses[sv.id] = sv.address
 		}
 	}
-	known = map[string]string{}
+}
+
+// addAddressChangeFacts adds the fact address-changed when a peer connects from an address that differs from the one in
+// the Raft configuration.
+func (s *Story) addAddressChangeFacts() {
+	known := map[string]string{}
 	reported := map[string]bool{}
 	for _, m := range s.significant {
 		for _, v := range s.configuration(m) {
 			known[v.id] = v.address
 		}
 		id, addr := m.Capture("peer"), m.Capture("address")
-		if m.Effect == effect.PeerConnected && addr != "" && strings.Contains(addr, ":") && known[id] != "" && known[id] != addr && !reported[id+addr] {
+		if m.Effect == effect.PeerConnected && strings.Contains(addr, ":") &&
+			known[id] != "" && known[id] != addr && !reported[id+addr] {
 			reported[id+addr] = true
 			n := s.findNode(id, "")
 			if n == nil || restartedRecently(n, m.At) {
-				s.addFact("address-changed", m.Node, m.At, []event.Field{{Key: "member", Value: id}, {Key: "old", Value: known[id]},
-					{Key: "new", Value: addr}}, m)
+				s.addFact("address-changed", m.Node, m.At, fields("member", id, "old", known[id], "new", addr), m)
 			}
 		}
 	}
@@ -93,7 +102,7 @@ func (s *Story) configuredID(n *Node) string {
 	own := ownAddresses(n)
 	for _, m := range s.memberships {
 		for _, sv := range m.servers {
-			if has(own, sv.address) {
+			if slices.Contains(own, sv.address) {
 				return sv.id
 			}
 		}

@@ -56,7 +56,8 @@ func (g *logGroup) joinBySharedEvents(s unionFind) {
 		for k, b := range single[:i] {
 			if s.find(at[i]) != s.find(at[k]) {
 				off, votes := estimateOffset(a, b)
-				if votes >= minPairs && (isPlausibleOffset(off) || g.logs[at[i]].dir == g.logs[at[k]].dir) || connected(a, b) {
+				if votes >= minPairs && (isPlausibleOffset(off) || g.logs[at[i]].dir == g.logs[at[k]].dir) ||
+					connected(a, b) {
 					s.union(at[i], at[k])
 				}
 			}
@@ -78,8 +79,8 @@ func connected(a, b *Node) bool {
 
 // isPlausibleOffset reports whether two clocks could differ by offset: a few minutes of drift, or a time zone.
 func isPlausibleOffset(offset time.Duration) bool {
-	rest := offset.Abs() % (15 * time.Minute)
-	return offset.Abs() <= 5*time.Minute || offset.Abs() <= 26*time.Hour && min(rest, 15*time.Minute-rest) <= 2*time.Second
+	return offset.Abs() <= 5*time.Minute ||
+		offset.Abs() <= 26*time.Hour && distanceFromTimeZone(offset) <= 2*time.Second
 }
 
 // fingerprints returns keys that only logs of the same cluster share, regardless of controller names: its bootstrap

@@ -41,7 +41,7 @@ func (s *Story) addStuckStartFacts(n *Node) {
 			}
 		}
 		if !opened && !ended && !n.hasHole(m.At, m.At.Add(stuckAfter)) {
-			s.addFact("start-stuck", n.Name, m.At, []event.Field{{Key: "id", Value: n.ID}}, m)
+			s.addFact("start-stuck", n.Name, m.At, fields("id", n.ID), m)
 		}
 	}
 }
@@ -100,7 +100,8 @@ func (b *Builder) stubStreams() map[*stream]bool {
 		last[src.Name] = src.Last.Time
 	}
 	for _, st := range b.order {
-		if n := len(st.matches); n > 0 && st.matches[n-1].Effect == effect.Started && st.matches[n-1].Last.Equal(last[st.key.source]) {
+		if n := len(st.matches); n > 0 && st.matches[n-1].Effect == effect.Started &&
+			st.matches[n-1].Last.Equal(last[st.key.source]) {
 			out[st] = len(st.applied) == 0
 		}
 	}

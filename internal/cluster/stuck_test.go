@@ -10,42 +10,6 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// buildHistory builds a history from lines of the form "LOG SECOND EFFECT [KEY=VALUE...]", such as "ctrl1 12 started
-// id=ctrl1". In a value, "~" represents a space.
-func buildHistory(lines ...string) *Story {
-	b := NewBuilder()
-	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
-	for i, l := range lines {
-		f := strings.Fields(l)
-		after, err := time.ParseDuration(f[1] + "s")
-		if err != nil {
-			panic(err)
-		}
-		m := &event.Match{Signature: f[2], Effect: effect.Effect(f[2]), Source: f[0] + ".log", Line: i + 1, Time: at.Add(after), Last: at.Add(after), Count: 1}
-		for _, c := range f[3:] {
-			k, v, _ := strings.Cut(c, "=")
-			if k == "silence" {
-				m.Silence, _ = time.ParseDuration(v)
-				continue
-			}
-			m.Captures = append(m.Captures, event.Field{Key: k, Value: strings.ReplaceAll(v, "~", " ")})
-		}
-		b.Add(m)
-	}
-	return b.Tell()
-}
-
-// factNodes returns the node of each fact with the given name, separated by spaces.
-func factNodes(s *Story, name string) string {
-	var out []string
-	for _, f := range s.Facts {
-		if f.Signature == "fact:"+name {
-			out = append(out, f.Node)
-		}
-	}
-	return strings.Join(out, " ")
-}
-
 func TestStuckStart_RequiresRunningClusteredProcess(t *testing.T) {
 	for _, x := range []struct {
 		name, want string

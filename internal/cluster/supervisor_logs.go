@@ -47,5 +47,6 @@ var separatorsToDashes = strings.NewReplacer("_", "-", ".", "-")
 
 // hasWord reports whether name contains word, delimited by dashes, underscores or dots.
 func hasWord(name, word string) bool {
-	return word != "" && strings.Contains("-"+separatorsToDashes.Replace(name)+"-", "-"+separatorsToDashes.Replace(word)+"-")
+	name, word = separatorsToDashes.Replace(name), separatorsToDashes.Replace(word)
+	return word != "" && strings.Contains("-"+name+"-", "-"+word+"-")
 }

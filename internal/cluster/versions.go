@@ -1,7 +1,5 @@
 package cluster
 
-import "zlog/internal/event"
-
 // addVersionFacts adds the fact versions-differ: two nodes ran different versions at the same time. Its capture "over"
 // is "yes" if both end on the same version, and "unknown" if a gap may hide an upgrade.
 func (s *Story) addVersionFacts() {
@@ -28,8 +26,8 @@ func (s *Story) addVersionFacts() {
 					case s.mayHaveRestarted(a) || s.mayHaveRestarted(b):
 						over = "unknown"
 					}
-					s.addFact("versions-differ", b.Name, maxTime(x.From, y.From), []event.Field{{Key: "version", Value: y.Version},
-						{Key: "other", Value: a.Name}, {Key: "other-version", Value: x.Version}, {Key: "over", Value: over}}, y.Start, x.Start)
+					captures := fields("version", y.Version, "other", a.Name, "other-version", x.Version, "over", over)
+					s.addFact("versions-differ", b.Name, maxTime(x.From, y.From), captures, y.Start, x.Start)
 				}
 			}
 		}

@@ -38,9 +38,19 @@ func (s *Story) Case() View {
 				starts++
 			}
 		}
-		v.Nodes = append(v.Nodes, diagnosis.Node{Name: n.Name, ID: n.ID, Address: n.Address, Version: cmp.Or(n.Version, s.version(n)), ClusterID: n.ClusterID,
-			Starts: starts, LastState: n.State, ClockOffsetMS: n.Offset.Milliseconds(),
-			Kind: s.kind(n), Clock: s.clockNote(n), Sources: n.Sources})
+		v.Nodes = append(v.Nodes, diagnosis.Node{
+			Name:          n.Name,
+			ID:            n.ID,
+			Address:       n.Address,
+			Version:       cmp.Or(n.Version, s.version(n)),
+			ClusterID:     n.ClusterID,
+			Starts:        starts,
+			LastState:     n.State,
+			ClockOffsetMS: n.Offset.Milliseconds(),
+			Kind:          s.kind(n),
+			Clock:         s.clockNote(n),
+			Sources:       n.Sources,
+		})
 	}
 	return v
 }
@@ -76,10 +86,6 @@ func (s *Story) version(n *Node) string {
 // clockNote describes how a node's clock compares with those of the other nodes.
 func (s *Story) clockNote(n *Node) string {
 	off := n.Offset.Abs()
-	rest := off % (15 * time.Minute)
-	if rest > 15*time.Minute/2 {
-		rest = 15*time.Minute - rest
-	}
 	offset, shared := n.Offset.Round(100*time.Millisecond), textutil.Count(n.Pairs, "shared event", "shared events")
 	switch {
 	case len(s.Nodes) < 2:
@@ -90,8 +96,9 @@ func (s *Story) clockNote(n *Node) string {
 		return "not compared: no events shared with another node, so timestamps are used as logged"
 	case off == 0:
 		return "in sync within 1s, based on " + shared
-	case rest <= 2*time.Second && off > 10*time.Minute:
-		return fmt.Sprintf("off by %s, probably a different time zone, based on %s", n.Offset.Round(time.Second), shared)
+	case distanceFromTimeZone(off) <= 2*time.Second && off > 10*time.Minute:
+		return fmt.Sprintf("off by %s, probably a different time zone, based on %s",
+			n.Offset.Round(time.Second), shared)
 	}
 	return fmt.Sprintf("off by %s, based on %s", offset, shared)
 }
@@ -104,45 +111,62 @@ func (s *Story) Missing(node string, from, to time.Time) string {
 			return why
 		}
 	}
-	nodes := s.Nodes
-	if node != "" {
-		nodes = []*Node{s.node(node)}
+	if node == "" {
+		for _, n := range s.Nodes {
+			if why := cmp.Or(n.droppedLinesReason(from, to), s.sourceGapReason(n, from, to)); why != "" {
+				return why
+			}
+		}
+		return ""
 	}
-	for _, n := range nodes {
-		if n == nil {
-			return ""
+	n := s.node(node)
+	if n == nil {
+		return ""
+	}
+	if n.hasOnlyWarnings() {
+		return "the log from " + n.Name + " has only warnings and errors"
+	}
+	return cmp.Or(n.droppedLinesReason(from, to), n.coverageReason(from, to), s.sourceGapReason(n, from, to))
+}
+
+// droppedLinesReason describes the lines that the node's logger dropped between from and to, or returns "".
+func (n *Node) droppedLinesReason(from, to time.Time) string {
+	for _, m := range n.dropped {
+		if (from.IsZero() || m.LastAt.After(from)) && (to.IsZero() || m.At.Before(to.Add(time.Minute))) {
+			return n.Name + " dropped log lines at about " + timeOfDay(m.At)
 		}
-		if node != "" && n.hasOnlyWarnings() {
-			return "the log from " + n.Name + " has only warnings and errors"
+	}
+	return ""
+}
+
+// coverageReason describes how the node's log fails to cover the period between from and to, or returns "".
+func (n *Node) coverageReason(from, to time.Time) string {
+	if !from.IsZero() && from.Before(n.First) && n.startsMidProcess() {
+		return "the log from " + n.Name + " starts at " + timeOfDay(n.First) + ", after the process started"
+	}
+	last := lastLifetime(n)
+	if !to.IsZero() && to.After(n.Last) && last != nil && (last.How == LogEnd || last.How == NoTrace) {
+		return fmt.Sprintf("the log from %s ends at %s, %s too early",
+			n.Name, timeOfDay(n.Last), formatDuration(to.Sub(n.Last)))
+	}
+	for _, g := range n.gaps {
+		if g.kind == gapHole && (to.IsZero() || g.from.Before(to)) && (from.IsZero() || g.to.After(from)) {
+			return "the log from " + n.Name + " has a gap from " + timeOfDay(g.from) + " to " + timeOfDay(g.to)
 		}
-		for _, m := range n.dropped {
-			if (from.IsZero() || m.LastAt.After(from)) && (to.IsZero() || m.At.Before(to.Add(time.Minute))) {
-				return n.Name + " dropped log lines at about " + timeOfDay(m.At)
-			}
+	}
+	return ""
+}
+
+// sourceGapReason describes a gap that was found while reading one of the node's sources, or returns "".
+func (s *Story) sourceGapReason(n *Node, from, to time.Time) string {
+	for _, st := range n.streams {
+		src := s.source(st)
+		if src == nil {
+			continue
 		}
-		if node != "" && !from.IsZero() && from.Before(n.First) && n.startsMidProcess() {
-			return "the log from " + n.Name + " starts at " + timeOfDay(n.First) + ", after the process started"
-		}
-		if !to.IsZero() && to.After(n.Last) && node != "" {
-			last := lastLifetime(n)
-			if last != nil && (last.How == LogEnd || last.How == NoTrace) {
-				return fmt.Sprintf("the log from %s ends at %s, %s too early", n.Name, timeOfDay(n.Last), formatDuration(to.Sub(n.Last)))
-			}
-		}
-		for _, g := range n.gaps {
-			if node != "" && g.kind == gapHole && (to.IsZero() || g.from.Before(to)) && (from.IsZero() || g.to.After(from)) {
-				return "the log from " + n.Name + " has a gap from " + timeOfDay(g.from) + " to " + timeOfDay(g.to)
-			}
-		}
-		for _, st := range n.streams {
-			src := s.source(st)
-			if src == nil {
-				continue
-			}
-			for _, g := range src.Gaps {
-				if (to.IsZero() || g.From.Add(-n.Offset).Before(to)) && (from.IsZero() || g.To.Add(-n.Offset).After(from)) {
-					return fmt.Sprintf("%s has a gap starting at %s: %s", src.Name, timeOfDay(g.From.Time), g.Reason)
-				}
+		for _, g := range src.Gaps {
+			if (to.IsZero() || g.From.Add(-n.Offset).Before(to)) && (from.IsZero() || g.To.Add(-n.Offset).After(from)) {
+				return fmt.Sprintf("%s has a gap starting at %s: %s", src.Name, timeOfDay(g.From.Time), g.Reason)
 			}
 		}
 	}
@@ -161,7 +185,8 @@ func (n *Node) lacksRaftLog() bool {
 		switch m.Effect {
 		case effect.StorageOpened:
 			opened = true
-		case effect.Configured, effect.Blank, effect.BecameFollower, effect.BecameLeader, effect.BecameCandidate, effect.LostLeader, effect.StartFailed, effect.Panicked:
+		case effect.Configured, effect.Blank, effect.BecameFollower, effect.BecameLeader, effect.BecameCandidate,
+			effect.LostLeader, effect.StartFailed, effect.Panicked:
 			return false
 		}
 	}

@@ -3,6 +3,7 @@ package cluster
 import (
 	"cmp"
 	"slices"
+
 	"zlog/internal/event/effect"
 )
 
