@@ -47,7 +47,7 @@ func alignClocks(ns []*Node) {
 			continue
 		}
 		done[rank[root]] = true
-		queue, met := []int{rank[root]}, []*Node{root}
+		queue, component := []int{rank[root]}, []*Node{root}
 		for len(queue) > 0 {
 			at := queue[0]
 			queue = queue[1:]
@@ -56,12 +56,12 @@ func alignClocks(ns []*Node) {
 				if !done[l.to] {
 					done[l.to] = true
 					ns[l.to].Offset = ns[at].Offset + l.delta
-					queue, met = append(queue, l.to), append(met, ns[l.to])
+					queue, component = append(queue, l.to), append(component, ns[l.to])
 				}
 			}
 		}
-		rebaseOnMajorityClock(met)
-		for _, n := range met {
+		rebaseOnMajorityClock(component)
+		for _, n := range component {
 			if n.Offset > -time.Second && n.Offset < time.Second {
 				n.Offset = 0
 			}
@@ -77,12 +77,12 @@ func rebaseOnMajorityClock(ns []*Node) {
 		all[i] = n.Offset
 	}
 	slices.Sort(all)
-	best, most := ns[0], 0
+	best, bestCount := ns[0], 0
 	for _, n := range ns {
 		from, _ := slices.BinarySearch(all, n.Offset-time.Second)
 		to, _ := slices.BinarySearch(all, n.Offset+time.Second+1)
-		if to-from > most {
-			best, most = n, to-from
+		if to-from > bestCount {
+			best, bestCount = n, to-from
 		}
 	}
 	for base, i := best.Offset, 0; i < len(ns); i++ {
@@ -191,7 +191,7 @@ func countPairsNear(pairs []eventPair, offset time.Duration) int {
 	return count
 }
 
-// pairWindow counts event pairs per time bucket on each of the two clocks.
+// pairWindow counts event pairs per time bucket on both clocks.
 type pairWindow struct{ a, b map[int64]int }
 
 // bucketMillis is the width of a pairWindow bucket. Individual writes are further apart than this; replayed entries are
@@ -256,27 +256,27 @@ const maxVoteDelay = 200 * time.Millisecond
 func votePairs(a, b *Node) []eventPair {
 	var all []eventPair
 	const request, rejection = effect.BecameCandidate, effect.VoteRefused
-	for _, way := range [][2]effect.Effect{{request, rejection}, {rejection, request}} {
-		for _, t := range voteTimes(a, b, way[0]) {
-			for _, u := range voteTimes(b, a, way[1]) {
+	for _, direction := range [][2]effect.Effect{{request, rejection}, {rejection, request}} {
+		for _, t := range voteTimes(a, b, direction[0]) {
+			for _, u := range voteTimes(b, a, direction[1]) {
 				all = append(all, eventPair{t, u.Sub(t)})
 			}
 		}
 	}
 	slices.SortFunc(all, func(a, b eventPair) int { return cmp.Compare(a.diff, b.diff) })
-	fit := func(not eventPair) (best []eventPair) {
+	bestFit := func(exclude eventPair) (best []eventPair) {
 		for i, j := 0, 0; i < len(all); i++ {
 			for ; j < len(all) && all[j].diff-all[i].diff <= maxVoteDelay; j++ {
 			}
-			near := all[i].diff < not.diff+2*maxVoteDelay && all[i].diff > not.diff-2*maxVoteDelay
-			if j-i > len(best) && (not.at.IsZero() || !near) {
+			near := all[i].diff < exclude.diff+2*maxVoteDelay && all[i].diff > exclude.diff-2*maxVoteDelay
+			if j-i > len(best) && (exclude.at.IsZero() || !near) {
 				best = all[i:j]
 			}
 		}
 		return best
 	}
-	best := fit(eventPair{})
-	if len(best) == 0 || 2*len(fit(best[len(best)/2])) > len(best) {
+	best := bestFit(eventPair{})
+	if len(best) == 0 || 2*len(bestFit(best[len(best)/2])) > len(best) {
 		return nil
 	}
 	return best

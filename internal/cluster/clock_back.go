@@ -24,10 +24,10 @@ const maxStartupMatches = 8
 func (s *Story) backwardJumpLimits() []diagnosis.Unassessed {
 	var out []diagnosis.Unassessed
 	for _, n := range s.Nodes {
-		if was, is := n.findBackwardJump(); is != nil {
+		if before, after := n.findBackwardJump(); after != nil {
 			reason := fmt.Sprintf("timestamps in the log from %s go back from %s to %s at line %d without a restart, "+
 				"so the order of nearby events is uncertain. The clock may have been set back, or two logs may have "+
-				"been concatenated", n.Name, timeOfDay(was.Last), timeOfDay(is.Time), is.Line)
+				"been concatenated", n.Name, timeOfDay(before.Last), timeOfDay(after.Time), after.Line)
 			out = append(out, diagnosis.Unassessed{ID: limitBackwardJump, Reason: reason, Need: clockHistoryRequest(n)})
 		}
 	}
@@ -35,10 +35,10 @@ func (s *Story) backwardJumpLimits() []diagnosis.Unassessed {
 }
 
 // findBackwardJump returns the matches before and after the node's first backward jump in time, or nil.
-func (n *Node) findBackwardJump() (was, is *event.Match) {
+func (n *Node) findBackwardJump() (before, after *event.Match) {
 	for _, st := range n.streams {
-		if is := st.findBackwardJump(0, math.MaxInt); is != nil {
-			return st.matchBeforeLine(is.Line), is
+		if after := st.findBackwardJump(0, math.MaxInt); after != nil {
+			return st.matchBeforeLine(after.Line), after
 		}
 	}
 	return nil, nil
@@ -51,12 +51,12 @@ func (st *stream) findBackwardJump(from, to int) *event.Match {
 		if a.Time.IsZero() || b.Time.IsZero() || a.Time.Sub(b.Time) < minClockJump || b.Line <= from || a.Line >= to {
 			continue
 		}
-		starts := false
+		restarted := false
 		for _, m := range st.matches[i:min(len(st.matches), i+maxStartupMatches)] {
-			starts = starts || m.Effect == effect.Starting || m.Effect == effect.Started ||
+			restarted = restarted || m.Effect == effect.Starting || m.Effect == effect.Started ||
 				m.Effect == effect.StartFailed
 		}
-		if !starts {
+		if !restarted {
 			return b
 		}
 	}

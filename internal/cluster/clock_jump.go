@@ -102,11 +102,11 @@ type sharedEntries struct {
 
 func (st *stream) pairEntries(theirs []appliedEntry) sharedEntries {
 	step := 1 + len(st.applied)/jumpSampleSize
-	most := (len(st.applied) + step - 1) / step
-	if len(theirs) == 0 || most == 0 {
+	size := (len(st.applied) + step - 1) / step
+	if len(theirs) == 0 || size == 0 {
 		return sharedEntries{}
 	}
-	sh := sharedEntries{make([]eventPair, 0, most), make([]int, 0, most)}
+	sh := sharedEntries{make([]eventPair, 0, size), make([]int, 0, size)}
 	for i := 0; i < len(st.applied); i += step {
 		e := st.applied[i]
 		k := sort.Search(len(theirs), func(k int) bool { return theirs[k].index >= e.index })
@@ -156,10 +156,10 @@ func (sh sharedEntries) steadyAt(line int) bool {
 // offsetHolds reports whether the pairs starting at index from, in the direction of step, keep the same offset for at
 // least spread.
 func offsetHolds(ps []eventPair, from, step int, spread time.Duration) bool {
-	far := 0
+	count := 0
 	for i := from; i >= 0 && i < len(ps) && (ps[i].diff-ps[from].diff).Abs() <= jumpTolerance; i += step {
-		far++
-		if long := ps[i].at.Sub(ps[from].at).Abs(); far >= jumpMinEntries && long >= spread+jumpTolerance {
+		count++
+		if elapsed := ps[i].at.Sub(ps[from].at).Abs(); count >= jumpMinEntries && elapsed >= spread+jumpTolerance {
 			return true
 		}
 	}
@@ -167,7 +167,7 @@ func offsetHolds(ps []eventPair, from, step int, spread time.Duration) bool {
 }
 
 // silentFor reports whether the stream has a silence of at least the given length between from and to, and no restart.
-func (st *stream) silentFor(from, to time.Time, long time.Duration) bool {
+func (st *stream) silentFor(from, to time.Time, length time.Duration) bool {
 	last, found := from, false
 	for _, m := range st.matches {
 		if !m.Time.After(from) || !m.Time.Before(to) {
@@ -176,7 +176,7 @@ func (st *stream) silentFor(from, to time.Time, long time.Duration) bool {
 		if isStartup(m.Effect) {
 			return false
 		}
-		found, last = found || m.Time.Sub(last) >= long, m.Time
+		found, last = found || m.Time.Sub(last) >= length, m.Time
 	}
-	return found || to.Sub(last) >= long
+	return found || to.Sub(last) >= length
 }

@@ -11,23 +11,23 @@ import (
 // addDataLossFacts adds the fact blank-again: a member that had Raft state starts without it. This is expected after
 // the member was removed, and does not apply to a second process with the same ID.
 func (s *Story) addDataLossFacts(n *Node) {
-	var had, before *event.Match // evidence of Raft state, and the previous uninitialized startup
+	var state, before *event.Match // evidence of Raft state, and the previous uninitialized startup
 	for _, m := range n.significant {
 		switch {
 		case m.Effect == effect.Blank:
-			if had == nil {
-				had = s.listedAsMember(n, before, m)
+			if state == nil {
+				state = s.listedAsMember(n, before, m)
 			}
-			if had != nil && !s.removedBetween(n, had.At, m.At) && !n.previousExitInGap(m.At) {
+			if state != nil && !s.removedBetween(n, state.At, m.At) && !n.previousExitInGap(m.At) {
 				removal := "none"
-				if !s.leaderLogCovers(n, had.At, m.At) {
+				if !s.leaderLogCovers(n, state.At, m.At) {
 					removal = "unseen"
 				}
-				s.addFact("blank-again", n.Name, m.At, fields("id", n.ID, "removal", removal), m, had)
+				s.addFact("blank-again", n.Name, m.At, fields("id", n.ID, "removal", removal), m, state)
 			}
-			had, before = nil, m
+			state, before = nil, m
 		case len(parseServers(m.Capture("servers"))) > 0, m.Effect == effect.BecameLeader, m.Effect == effect.LogShort:
-			had = m
+			state = m
 		}
 	}
 }
@@ -120,11 +120,11 @@ func (s *Story) leaderLogCovers(n *Node, from, to time.Time) bool {
 		if o == nil || o == n || r.from.After(to) || r.to.Before(from) {
 			continue
 		}
-		whole := true
+		complete := true
 		for _, g := range o.gaps {
-			whole = whole && (g.to.Before(from) || g.from.After(to))
+			complete = complete && (g.to.Before(from) || g.from.After(to))
 		}
-		if whole {
+		if complete {
 			return true
 		}
 	}

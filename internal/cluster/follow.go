@@ -81,18 +81,18 @@ func (b *Builder) Forget(limit int, hold func(source string, line int) bool) {
 		}
 	}
 	slices.SortStableFunc(all, func(x, y *event.Match) int { return x.Last.Compare(y.Last) })
-	gone := map[*event.Match]bool{}
+	evicted := map[*event.Match]bool{}
 	for _, m := range all {
-		if len(all)-len(gone) <= limit {
+		if len(all)-len(evicted) <= limit {
 			break
 		}
 		if !needed[m] {
-			gone[m] = true
+			evicted[m] = true
 		}
 	}
 	b.kept = 0
 	for _, s := range b.order {
-		s.matches = slices.DeleteFunc(s.matches, func(m *event.Match) bool { return gone[m] })
+		s.matches = slices.DeleteFunc(s.matches, func(m *event.Match) bool { return evicted[m] })
 		clear(s.perSignature)
 		for _, m := range s.matches {
 			s.perSignature[m.Signature]++

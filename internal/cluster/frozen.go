@@ -55,14 +55,14 @@ func (s *Story) addFrozenFacts(n *Node) {
 		if missed == nil || m.Effect == effect.LostLeader && first.At.Sub(missed.At) < linkFailureLead {
 			continue
 		}
-		soon := 15 * time.Second
+		limit := 15 * time.Second
 		if first.At.Sub(missed.At) < minStallNotice {
 			if m.Effect == effect.ConnectionBroke || !s.node(missed.Node).resumedJustBefore(missed.At) {
 				continue
 			}
-			soon = jointStallRecovery
+			limit = jointStallRecovery
 		}
-		if !s.dialsTimedOut(n, from, m.At) && s.reconnectedWithin(n, m, soon) {
+		if !s.dialsTimedOut(n, from, m.At) && s.reconnectedWithin(n, m, limit) {
 			// An idle node may have logged nothing for minutes before it stalled.
 			if missed.At.Sub(from) > maxUnnoticed {
 				from = missed.At.Add(-linkFailureLead)

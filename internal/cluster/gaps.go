@@ -50,8 +50,8 @@ func (s *Story) findGaps() {
 		if len(n.Runs) == 0 {
 			continue
 		}
-		compares := !n.Last.IsZero() && hasDate(n.First) == hasDate(begin) && hasDate(n.Last) == hasDate(end)
-		if compares && n.startsMidProcess() && s.logsStartup(n) && !n.Runs[0].hasFirstLine &&
+		comparableTimes := !n.Last.IsZero() && hasDate(n.First) == hasDate(begin) && hasDate(n.Last) == hasDate(end)
+		if comparableTimes && n.startsMidProcess() && s.logsStartup(n) && !n.Runs[0].hasFirstLine &&
 			n.First.Sub(begin) > longSilence {
 			n.gaps = append(n.gaps, gap{kind: gapLate, node: n, from: begin, to: n.First})
 		}
@@ -76,7 +76,7 @@ func (s *Story) findGaps() {
 			g.kind, g.missingEntries = gapStart, 0
 			n.gaps = append(n.gaps, g)
 		case p.showsTruncation() || p.neverLostContact() && p.missedEntries >= minMissingEntries ||
-			compares && end.Sub(n.Last) > longSilence:
+			comparableTimes && end.Sub(n.Last) > longSilence:
 			n.gaps = append(n.gaps, g)
 		}
 	}
@@ -102,13 +102,13 @@ func (n *Node) hasHole(from, to time.Time) bool {
 // are missing. It changes their exit kind to ExitInGap.
 func (s *Story) gapsFromUnloggedExits(n *Node) []gap {
 	var out []gap
-	looked := 0
+	examined := 0
 	for i := range n.Runs[1:] {
 		prev, next := n.Runs[i], n.Runs[i+1]
 		if prev.How != NoTrace || prev.Start == nil {
 			continue
 		}
-		if looked++; looked > maxGaps {
+		if examined++; examined > maxGaps {
 			break
 		}
 		if p := s.peerViewOfExit(n, i); p.showsTruncation() || p.neverLostContact() && next.openedStorage(n) {

@@ -193,17 +193,17 @@ func (g *logGroup) isDistinctFrom(o *logGroup) bool {
 		len(g.bootstraps) > 0 && len(o.bootstraps) > 0 {
 		return true
 	}
-	show := g.clusterCount() > 0 && o.clusterCount() > 0
+	bothClustered := g.clusterCount() > 0 && o.clusterCount() > 0
 	for _, a := range g.logs {
 		for _, b := range o.logs {
 			if a.isDifferentController(b) ||
-				show && intersects(a.ids, b.ids) &&
+				bothClustered && intersects(a.ids, b.ids) &&
 					(a.isConcurrentWith(b) || a.indexRegressesIn(b) || b.indexRegressesIn(a)) {
 				return true
 			}
 		}
 	}
-	if !show {
+	if !bothClustered {
 		return false
 	}
 	entries := map[uint64]int32{}

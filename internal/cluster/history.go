@@ -23,7 +23,7 @@ type Story struct {
 	significant       []*event.Match // the Matches that affect the history; see filterSignificant
 	commandNames      []string       // command type names, indexed by appliedEntry.kind
 	memberships       []membership
-	mixed             map[string][]string // IDs of the interleaved nodes, by source
+	interleaved       map[string][]string // IDs of the interleaved nodes, by source
 	usesMemberLists   bool                // memberships come from controllers' member lists, not from Raft
 	tenures           []*leaderTenure
 	parts             []Part // set if the logs are from several clusters
@@ -83,7 +83,7 @@ type Run struct {
 	lastSnapshot    *event.Match // the last snapshot that it installed or restored
 }
 
-// ExitKind describes how a process ended.
+// ExitKind describes how a process exited.
 type Ending string
 
 // Exit kinds. ExitLogEnd means that the log ends while the process may still be running. ExitInGap means that the lines
@@ -120,7 +120,7 @@ func (b *Builder) TellNamed(nameOf StreamNamer) *Story {
 	} else {
 		s = b.buildCluster(nameOf.rename(groupIntoNodes(parts, stubs)), b.sources, stubs)
 	}
-	s.mixed = mixed
+	s.interleaved = mixed
 	return s
 }
 

@@ -286,17 +286,17 @@ func mayBeBlockedBy(a, b *Node, stubs map[*stream]bool) bool {
 	if len(a.streams) != 1 || !stubs[a.streams[0]] {
 		return false
 	}
-	opened, ended := false, false
+	opened, stopped := false, false
 	var last time.Time
 	for _, st := range b.streams {
 		last = maxTime(last, st.last)
 		for _, m := range st.matches {
 			opened = opened || opensStorage(m.Effect)
-			ended = m.Effect == effect.Stopping || m.Effect == effect.Stopped || ended && m.Effect != effect.Started
+			stopped = m.Effect == effect.Stopping || m.Effect == effect.Stopped || stopped && m.Effect != effect.Started
 		}
 	}
 	gap := a.streams[0].first.Sub(last)
-	return opened && (ended || gap < 0 || gap > maxRestartDelay)
+	return opened && (stopped || gap < 0 || gap > maxRestartDelay)
 }
 
 // statesID reports whether one of the node's streams states its ID. A concurrent stream that does not is a second log

@@ -20,25 +20,25 @@ const concurrentStartWindow = 10 * time.Second
 func (s *stream) interleavedIDs() []string {
 	var ids []string
 	var last *event.Match // the previous startup
-	over, mixed := false, false
+	ended, mixed := false, false
 	for i, m := range s.matches {
 		switch m.Effect {
 		case effect.Stopping, effect.Stopped, effect.Panicked, effect.Aborted, effect.StartFailed:
-			over = true
+			ended = true
 		}
-		over = over || i > 0 && m.Time.Before(s.matches[i-1].Time.Add(-2*time.Second))
+		ended = ended || i > 0 && m.Time.Before(s.matches[i-1].Time.Add(-2*time.Second))
 		id := m.Capture("id")
 		if m.Effect != effect.Started || id == "" {
 			continue
 		}
-		if last != nil && !over && last.Capture("id") != id &&
+		if last != nil && !ended && last.Capture("id") != id &&
 			(m.Time.Sub(last.Time) < concurrentStartWindow || slices.Contains(ids, id)) {
 			mixed = true
 		}
 		if !slices.Contains(ids, id) {
 			ids = append(ids, id)
 		}
-		last, over = m, false
+		last, ended = m, false
 	}
 	if !mixed {
 		return nil
@@ -52,9 +52,9 @@ func (s *stream) interleavedIDs() []string {
 func (s *stream) withoutEffects() *stream {
 	out := &stream{key: s.key, first: s.first, last: s.last, failed: map[uint64]bool{}}
 	for _, m := range s.matches {
-		alone := *m
-		alone.Effect = ""
-		out.matches = append(out.matches, &alone)
+		plain := *m
+		plain.Effect = ""
+		out.matches = append(out.matches, &plain)
 	}
 	return out
 }
@@ -62,9 +62,9 @@ func (s *stream) withoutEffects() *stream {
 // MixedSources reports the sources in which lines from several nodes are interleaved.
 func (s *Story) Mixed() []diagnosis.Unassessed {
 	var out []diagnosis.Unassessed
-	for _, source := range slices.Sorted(maps.Keys(s.mixed)) {
+	for _, source := range slices.Sorted(maps.Keys(s.interleaved)) {
 		out = append(out, diagnosis.Unassessed{ID: diagnosis.LinesMixed,
-			Reason: source + " mixes lines from " + listNames(s.mixed[source]) +
+			Reason: source + " mixes lines from " + listNames(s.interleaved[source]) +
 				" and does not show which node wrote each line",
 			Need: "a separate log from each node, or a node name prefix on every line"})
 	}

@@ -127,7 +127,7 @@ func (c *leaderlessPeriod) settledBy(t time.Time) bool {
 func (s *Story) leaderlessPeriods(n *Node) []leaderlessPeriod {
 	var out []leaderlessPeriod
 	var c *leaderlessPeriod
-	started, seeks := false, effect.Effect("")
+	started, lastEffect := false, effect.Effect("")
 	raftless := n.lacksRaftLog() // if so, no line shows that a leader was found
 	for _, m := range n.significant {
 		switch m.Effect {
@@ -143,7 +143,7 @@ func (s *Story) leaderlessPeriods(n *Node) []leaderlessPeriod {
 				started = false
 			}
 			if m.Effect != effect.Leaderless {
-				seeks = m.Effect
+				lastEffect = m.Effect
 			}
 			if m.Effect != effect.LostLeader {
 				started = true
@@ -159,7 +159,7 @@ func (s *Story) leaderlessPeriods(n *Node) []leaderlessPeriod {
 		case effect.BecameLeader, effect.BecameFollower, effect.Leads, effect.Started, effect.Stopping,
 			effect.Panicked, effect.Aborted:
 			if m.Effect == effect.BecameFollower && m.Capture("leader") == "" {
-				if c != nil && seeks == effect.BecameCandidate {
+				if c != nil && lastEffect == effect.BecameCandidate {
 					c.settledAt = m.At // it will start another election unless it found a leader
 				}
 				continue

@@ -22,14 +22,14 @@ type membership struct {
 // collectMemberships collects every configuration that Raft logged. If there is none, it uses the member lists that
 // controllers log in 2.0 and later.
 func (s *Story) collectMemberships() {
-	for _, kept := range []string{"servers", "list"} {
+	for _, capture := range []string{"servers", "list"} {
 		for _, m := range s.significant {
-			if sv := parseServers(m.Capture(kept)); len(sv) > 0 {
+			if sv := parseServers(m.Capture(capture)); len(sv) > 0 {
 				s.memberships = append(s.memberships, membership{m.At, m.Node, sv, m})
 			}
 		}
 		if len(s.memberships) > 0 {
-			s.usesMemberLists = kept == "list"
+			s.usesMemberLists = capture == "list"
 			return
 		}
 	}

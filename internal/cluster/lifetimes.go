@@ -184,7 +184,7 @@ func (s *Story) addKilledAtEndFact(n *Node) {
 	if last == nil || last.How != LogEnd || n.isTruncated() || last.endsAfterSnapshot() {
 		return
 	}
-	var closed []*event.Match
+	var refused []*event.Match
 	for _, m := range s.mentionsOf(n) {
 		if (m.Effect == effect.PeerConnected || m.Effect == effect.Replicating) &&
 			m.At.After(last.To.Add(time.Second)) &&
@@ -193,12 +193,12 @@ func (s *Story) addKilledAtEndFact(n *Node) {
 		}
 		if m.Effect == effect.Unreachable && m.At.After(last.To.Add(-time.Second)) &&
 			m.Capture("why") == "refused" && s.findNode(m.Capture("peer"), m.Capture("address")) == n {
-			closed = append(closed, m)
+			refused = append(refused, m)
 		}
 	}
-	if len(closed) > 0 && closed[len(closed)-1].LastAt.Sub(last.To) > 3*time.Second {
+	if len(refused) > 0 && refused[len(refused)-1].LastAt.Sub(last.To) > 3*time.Second {
 		s.addFact("killed", n.Name, last.To, fields("how", "none", "away", "to the end", "id", n.ID),
-			closed[0], lastMatch(n))
+			refused[0], lastMatch(n))
 	}
 }
 
@@ -208,10 +208,10 @@ func (s *Story) addRouterReturnFacts(n *Node) {
 	if isController(n) {
 		return
 	}
-	for i, is := range n.Runs[min(1, len(n.Runs)):] {
-		if was := n.Runs[i]; was.How == Clean && is.hasFirstLine {
-			away := fields("away", formatDuration(is.From.Sub(was.End.At)))
-			extendFact(s.addFact("returned", n.Name, was.End.At, away, is.lastStartupLine, was.End), is.From)
+	for i, next := range n.Runs[min(1, len(n.Runs)):] {
+		if prev := n.Runs[i]; prev.How == Clean && next.hasFirstLine {
+			away := fields("away", formatDuration(next.From.Sub(prev.End.At)))
+			extendFact(s.addFact("returned", n.Name, prev.End.At, away, next.lastStartupLine, prev.End), next.From)
 		}
 	}
 }
@@ -220,17 +220,17 @@ func (s *Story) addRouterReturnFacts(n *Node) {
 // idle for days, so the estimate is when a peer lost contact. Failing that, it is the next startup, or the last line if
 // that is within a minute of the startup.
 func (s *Story) exitTime(n *Node, i int) time.Time {
-	was, next := n.Runs[i], n.Runs[i+1].From
-	if was.How != NoTrace && was.How != Unseen {
-		return was.To
+	prev, next := n.Runs[i], n.Runs[i+1].From
+	if prev.How != NoTrace && prev.How != Unseen {
+		return prev.To
 	}
-	if lost := s.lostByPeer(n, was.To, next); !lost.IsZero() {
-		return maxTime(was.To, lost)
+	if lost := s.lostByPeer(n, prev.To, next); !lost.IsZero() {
+		return maxTime(prev.To, lost)
 	}
-	if next.Sub(was.To) > time.Minute {
+	if next.Sub(prev.To) > time.Minute {
 		return next
 	}
-	return was.To
+	return prev.To
 }
 
 // assumeStartedAfter is how long a process must run to count as fully started if no line shows it.
@@ -246,14 +246,14 @@ func (s *Story) addStartupFacts(n *Node) {
 		if r.Start == nil || r.Failed {
 			continue
 		}
-		var works *event.Match
-		for ; len(rest) > 0 && !rest[0].At.After(r.To) && works == nil; rest = rest[1:] {
+		var started *event.Match
+		for ; len(rest) > 0 && !rest[0].At.After(r.To) && started == nil; rest = rest[1:] {
 			if showsStartupComplete(rest[0]) {
-				works = rest[0]
+				started = rest[0]
 			}
 		}
-		if lived := r.To.Sub(r.From); works != nil || lived >= assumeStartedAfter {
-			s.addFact("came-up", n.Name, r.From, fields("id", n.ID, "for", formatDuration(lived)), r.Start, works)
+		if uptime := r.To.Sub(r.From); started != nil || uptime >= assumeStartedAfter {
+			s.addFact("came-up", n.Name, r.From, fields("id", n.ID, "for", formatDuration(uptime)), r.Start, started)
 		}
 	}
 }

@@ -52,7 +52,7 @@ func summarizeLogs(parts []*stream) []*logSummary {
 	}
 	for _, l := range out {
 		for _, at := range l.bootstraps {
-			l.addKey("founded ", strings.Join(l.ids, " ")+" "+at)
+			l.addKey("bootstrap ", strings.Join(l.ids, " ")+" "+at)
 		}
 	}
 	return out

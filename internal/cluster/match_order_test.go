@@ -13,7 +13,7 @@ import (
 // in place, and building again must change nothing.
 func TestMatches_SimultaneousLinesHaveStableOrder(t *testing.T) {
 	at := time.Date(2026, 11, 22, 19, 0, 0, 42e6, time.UTC)
-	told := func(texts ...string) string {
+	ordered := func(texts ...string) string {
 		b := NewBuilder()
 		for i, text := range texts {
 			sig, _, _ := strings.Cut(text, " ")
@@ -35,7 +35,7 @@ func TestMatches_SimultaneousLinesHaveStableOrder(t *testing.T) {
 	}
 	want := "stop a, won x, stop b, stop c"
 	for _, order := range [][]string{{"stop a", "won x", "stop b", "stop c"}, {"stop c", "won x", "stop b", "stop a"}, {"stop b", "won x", "stop a", "stop c"}} {
-		if got := told(order...); got != want {
+		if got := ordered(order...); got != want {
 			t.Errorf("%v ordered as %s, want %s", order, got, want)
 		}
 	}

@@ -11,7 +11,7 @@ import (
 
 func TestFoldMoments_PreservesOrder(t *testing.T) {
 	at := time.Date(2026, 11, 22, 19, 32, 0, 0, time.UTC)
-	tell := func(list ...string) string {
+	fold := func(list ...string) string {
 		var in []*moment
 		var after time.Duration
 		for i, x := range list {
@@ -43,7 +43,7 @@ func TestFoldMoments_PreservesOrder(t *testing.T) {
 		{"a fails; +b follows; +b fails", "a, b fails; b follows"}, // the order within a second is unknown
 		{"a started; b founded; c started", "a, c started; b founded"},
 	} {
-		if got := tell(strings.Split(x.in, "; ")...); got != x.want {
+		if got := fold(strings.Split(x.in, "; ")...); got != x.want {
 			t.Errorf("%s\n got %s\nwant %s", x.in, got, x.want)
 		}
 	}

@@ -30,29 +30,29 @@ func (s *Story) Parts() []Part {
 
 // buildMultiCluster builds a history for each cluster and returns a combined history that contains them as parts.
 func (b *Builder) buildMultiCluster(
-	clusters [][]*stream, loose []*stream, stubs map[*stream]bool, nameOf StreamNamer,
+	clusters [][]*stream, unassigned []*stream, stubs map[*stream]bool, nameOf StreamNamer,
 ) *Story {
 	names := []string{""} // a single cluster needs no name
 	if len(clusters) > 1 {
 		names = nameClusters(clusters)
 	}
-	if len(loose) > 0 {
-		clusters, names = append(clusters, loose), append(names, "")
+	if len(unassigned) > 0 {
+		clusters, names = append(clusters, unassigned), append(names, "")
 	}
 	all := &Story{Sources: b.sources, commandNames: b.commandNames, growing: b.growing}
 	ns := make([][]*Node, len(clusters))
-	called := map[string][]*Node{}
+	byName := map[string][]*Node{}
 	for i, streams := range clusters {
 		ns[i] = nameOf.rename(groupIntoNodes(streams, stubs))
 		for _, n := range ns[i] {
-			called[n.Name] = append(called[n.Name], n)
+			byName[n.Name] = append(byName[n.Name], n)
 		}
 	}
-	of, spoken, speakers := b.sourcesOf(clusters), map[*Node][]*event.Match{}, map[*Node][]*Node{}
+	sources, mentions, mentioners := b.sourcesOf(clusters), map[*Node][]*event.Match{}, map[*Node][]*Node{}
 	for i, name := range names {
 		for _, n := range ns[i] {
 			n.baseName = n.Name
-			switch alike := called[n.baseName]; {
+			switch alike := byName[n.baseName]; {
 			case len(alike) < 2:
 			case name != "":
 				n.Name += " (" + name + ")"
@@ -60,7 +60,7 @@ func (b *Builder) buildMultiCluster(
 				n.Name += " (" + uniquePathSuffix(n, alike) + ")"
 			}
 		}
-		p := Part{Name: name, Story: b.buildCluster(ns[i], of[i], stubs)}
+		p := Part{Name: name, Story: b.buildCluster(ns[i], sources[i], stubs)}
 		for _, n := range p.Nodes {
 			if p.ID == "" {
 				p.ID = n.ClusterID
@@ -73,11 +73,11 @@ func (b *Builder) buildMultiCluster(
 		all.memberships = append(all.memberships, p.memberships...)
 		all.tenures = append(all.tenures, p.tenures...)
 		all.usesMemberLists = all.usesMemberLists || p.usesMemberLists
-		maps.Copy(spoken, p.index.mentions)
-		maps.Copy(speakers, p.index.mentioners)
+		maps.Copy(mentions, p.index.mentions)
+		maps.Copy(mentioners, p.index.mentioners)
 	}
 	all.indexNodes()
-	all.index.mentions, all.index.mentioners = spoken, speakers
+	all.index.mentions, all.index.mentioners = mentions, mentioners
 	sortMatches(all.Matches)
 	sortMatches(all.Facts)
 	all.significant = filterSignificant(all.Matches)
@@ -92,21 +92,21 @@ func (s *Story) Beside() []*event.Match { return s.crossClusterFacts }
 
 // sourcesOf returns the source summaries for each part.
 func (b *Builder) sourcesOf(parts [][]*stream) [][]diagnosis.Source {
-	holds, many := map[string][]int{}, make([]int, len(parts))
+	partsBySource, counts := map[string][]int{}, make([]int, len(parts))
 	for i, streams := range parts {
 		for _, st := range streams {
-			if h := holds[st.key.source]; !slices.Contains(h, i) {
-				holds[st.key.source] = append(h, i)
-				many[i]++
+			if h := partsBySource[st.key.source]; !slices.Contains(h, i) {
+				partsBySource[st.key.source] = append(h, i)
+				counts[i]++
 			}
 		}
 	}
 	out := make([][]diagnosis.Source, len(parts))
-	for i, n := range many {
+	for i, n := range counts {
 		out[i] = make([]diagnosis.Source, 0, n)
 	}
 	for _, src := range b.sources {
-		for _, i := range holds[src.Name] {
+		for _, i := range partsBySource[src.Name] {
 			out[i] = append(out[i], src)
 		}
 	}
@@ -213,8 +213,8 @@ func nameByControllers(streams []*stream) string {
 		appendUnique(&ids, id)
 	}
 	slices.Sort(ids)
-	if most := 3; len(ids) > most {
-		return fmt.Sprintf("%s and %d more", strings.Join(ids[:most-1], ", "), len(ids)-most+1)
+	if limit := 3; len(ids) > limit {
+		return fmt.Sprintf("%s and %d more", strings.Join(ids[:limit-1], ", "), len(ids)-limit+1)
 	}
 	return strings.Join(ids, ", ")
 }

@@ -38,18 +38,18 @@ func assignNames(ns []*Node) {
 		n.Name = base(n)
 		same[n.Name] = append(same[n.Name], n)
 	}
-	for _, alike := range same {
-		if len(alike) == 1 {
+	for _, namesakes := range same {
+		if len(namesakes) == 1 {
 			continue
 		}
-		for _, n := range alike {
+		for _, n := range namesakes {
 			switch key := n.streams[0].key; {
 			case key.name != "" && key.name != n.Name:
 				n.Name += " (" + key.name + ")" // the container or host name
 			case n.ID == "" && key.name == "" && key.source != "-":
-				n.Name = trimFileSuffixes(uniquePathSuffix(n, alike))
+				n.Name = trimFileSuffixes(uniquePathSuffix(n, namesakes))
 			default:
-				n.Name += " (" + uniquePathSuffix(n, alike) + ")"
+				n.Name += " (" + uniquePathSuffix(n, namesakes) + ")"
 			}
 		}
 	}

@@ -28,12 +28,12 @@ func (s *Story) neverMetFacts() []*event.Match {
 	}
 	crossCluster := &Story{}
 	for i, p := range named {
-		n, founded := p.soleBootstrapper()
+		n, bootstrap := p.soleBootstrapper()
 		if n == nil {
 			continue
 		}
 		var others []string
-		because := []*event.Match{founded}
+		because := []*event.Match{bootstrap}
 		for k, o := range named {
 			if i == k {
 				continue
@@ -52,7 +52,7 @@ func (s *Story) neverMetFacts() []*event.Match {
 			}
 		}
 		if len(others) > 0 {
-			crossCluster.addFact("never-met", n.Name, founded.At, fields("others", textutil.And(others)), because...)
+			crossCluster.addFact("never-met", n.Name, bootstrap.At, fields("others", textutil.And(others)), because...)
 		}
 	}
 	return crossCluster.Facts
@@ -60,7 +60,7 @@ func (s *Story) neverMetFacts() []*event.Match {
 
 // soleBootstrapper returns the cluster's only controller and its bootstrap line. It returns nil if there are other
 // members or no bootstrap was logged.
-func (p Part) soleBootstrapper() (only *Node, founded *event.Match) {
+func (p Part) soleBootstrapper() (only *Node, bootstrap *event.Match) {
 	for _, n := range p.Nodes {
 		if !isController(n) {
 			continue

@@ -3,7 +3,7 @@ package cluster
 import "testing"
 
 func TestNeverMet_SeparatelyBootstrappedControllers(t *testing.T) {
-	founder := func(log, id, at string) []string {
+	bootstrapped := func(log, id, at string) []string {
 		return []string{log + " 0 started id=" + id + " address=tls:" + at + ":6262", log + " 1 founded", log + " 2 became-leader"}
 	}
 	meets := func(a, b, peer, at string) []string {
@@ -13,12 +13,12 @@ func TestNeverMet_SeparatelyBootstrappedControllers(t *testing.T) {
 		name, want string
 		lines      []string
 	}{
-		{"two bootstraps in one directory", "ctrl1 ctrl2", lines(founder("a/ctrl1", "ctrl1", "10.0.0.1"), founder("a/ctrl2", "ctrl2", "10.0.0.2"))},
-		{"one directory per host", "ctrl1 ctrl2", lines(founder("a/ctrl1/ziti", "ctrl1", "10.0.0.1"), founder("a/ctrl2/ziti", "ctrl2", "10.0.0.2"))},
-		{"one next to a cluster", "ctrl3", lines(founder("a/ctrl1", "ctrl1", "10.0.0.1"), []string{"a/ctrl2 0 started id=ctrl2 address=tls:10.0.0.2:6262"}, meets("a/ctrl1", "a/ctrl2", "ctrl2", "10.0.0.2"), founder("a/ctrl3", "ctrl3", "10.0.0.3"))},
-		{"two customers", "", lines(founder("kappa/ctrl1", "ctrl1", "10.0.0.1"), founder("lambda/ctrl2", "ctrl2", "10.0.0.2"))},
-		{"two with the same ID", "", lines(founder("a/old/ziti", "ctrl1", "10.0.0.1"), founder("a/new/ziti", "ctrl1", "10.0.0.2"))},
-		{"one alone", "", founder("a/ctrl1", "ctrl1", "10.0.0.1")},
+		{"two bootstraps in one directory", "ctrl1 ctrl2", lines(bootstrapped("a/ctrl1", "ctrl1", "10.0.0.1"), bootstrapped("a/ctrl2", "ctrl2", "10.0.0.2"))},
+		{"one directory per host", "ctrl1 ctrl2", lines(bootstrapped("a/ctrl1/ziti", "ctrl1", "10.0.0.1"), bootstrapped("a/ctrl2/ziti", "ctrl2", "10.0.0.2"))},
+		{"one next to a cluster", "ctrl3", lines(bootstrapped("a/ctrl1", "ctrl1", "10.0.0.1"), []string{"a/ctrl2 0 started id=ctrl2 address=tls:10.0.0.2:6262"}, meets("a/ctrl1", "a/ctrl2", "ctrl2", "10.0.0.2"), bootstrapped("a/ctrl3", "ctrl3", "10.0.0.3"))},
+		{"two customers", "", lines(bootstrapped("kappa/ctrl1", "ctrl1", "10.0.0.1"), bootstrapped("lambda/ctrl2", "ctrl2", "10.0.0.2"))},
+		{"two with the same ID", "", lines(bootstrapped("a/old/ziti", "ctrl1", "10.0.0.1"), bootstrapped("a/new/ziti", "ctrl1", "10.0.0.2"))},
+		{"one alone", "", bootstrapped("a/ctrl1", "ctrl1", "10.0.0.1")},
 	} {
 		got := ""
 		for _, f := range buildHistory(x.lines...).Beside() {

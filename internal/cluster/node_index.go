@@ -161,9 +161,9 @@ func (s *Story) indexPeerMentions() {
 			}
 		}
 	}
-	for n, about := range s.index.mentions {
+	for n, mentions := range s.index.mentions {
 		seen, list := map[*Node]bool{}, []*Node(nil)
-		for _, m := range about {
+		for _, m := range mentions {
 			if o := s.node(m.Node); !seen[o] {
 				seen[o] = true
 				list = append(list, o)

@@ -18,7 +18,7 @@ type outage struct {
 	from, to      time.Time
 	timeouts      int
 	refused       int
-	missed        int
+	otherFailures int
 	evidence      []*event.Match
 	recovery      *event.Match // the line that shows recovery, or nil
 	endsInTimeout bool         // the last failure was a dial timeout
@@ -84,11 +84,11 @@ func (o *outage) confirmedUntil() time.Time {
 // addAddressLeftFacts adds the fact address-left: a member keeps refusing connections at an address where n had reached
 // it before, although its own log shows it running. It must have restarted with a different address.
 func (s *Story) addAddressLeftFacts(n *Node) {
-	type closed struct {
+	type refusal struct {
 		from, to time.Time
 		why      []*event.Match
 	}
-	reached, refusing := map[string]bool{}, map[string]*closed{}
+	reached, refusing := map[string]bool{}, map[string]*refusal{}
 	for _, m := range n.significant {
 		at := m.Capture("address")
 		switch {
@@ -101,7 +101,7 @@ func (s *Story) addAddressLeftFacts(n *Node) {
 		case m.Effect == effect.Unreachable && reached[at]:
 			c := refusing[at]
 			if c == nil {
-				c = &closed{from: m.At}
+				c = &refusal{from: m.At}
 				refusing[at] = c
 			}
 			c.to = maxTime(c.to, m.LastAt)
@@ -215,7 +215,7 @@ func (s *Story) findOutages(n *Node) []*outage {
 			case "refused":
 				o.refused += m.Count
 			default:
-				o.missed += m.Count
+				o.otherFailures += m.Count
 			}
 		case effect.PeerConnected, effect.Replicating:
 			endOutage(id, m.At, m)

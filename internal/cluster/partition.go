@@ -21,26 +21,26 @@ import (
 
 // partition groups streams by cluster, in order of first appearance. It also returns the streams that belong to no
 // cluster.
-func partition(parts []*stream) (clusters [][]*stream, loose []*stream) {
+func partition(parts []*stream) (clusters [][]*stream, unassigned []*stream) {
 	if len(parts) < 2 {
 		return [][]*stream{parts}, nil
 	}
 	logs := summarizeLogs(parts)
 	sets := newUnionFind(len(logs))
 	sets.unionByKey(logs, func(l *logSummary) []string { return l.keys })
-	var apart []*logGroup
+	var groups []*logGroup
 	for _, g := range groupsOf(logs, sets) {
 		if g.clusterCount() > 1 {
-			apart = append(apart, g.splitByCluster()...)
+			groups = append(groups, g.splitByCluster()...)
 		} else {
-			apart = append(apart, g)
+			groups = append(groups, g)
 		}
 	}
-	return assignStreams(apart, parts)
+	return assignStreams(groups, parts)
 }
 
 // assignStreams returns each cluster's streams in input order, after placing the groups that show no cluster.
-func assignStreams(groups []*logGroup, parts []*stream) (clusters [][]*stream, loose []*stream) {
+func assignStreams(groups []*logGroup, parts []*stream) (clusters [][]*stream, unassigned []*stream) {
 	p := &placement{
 		byStream: map[*stream]int{},
 		byDir:    map[string]int{},
@@ -62,13 +62,13 @@ func assignStreams(groups []*logGroup, parts []*stream) (clusters [][]*stream, l
 		if c := p.byStream[st]; c > 0 {
 			clusters[c-1] = append(clusters[c-1], st)
 		} else {
-			loose = append(loose, st)
+			unassigned = append(unassigned, st)
 		}
 	}
 	if len(clusters) == 0 {
 		return [][]*stream{parts}, nil
 	}
-	return clusters, loose
+	return clusters, unassigned
 }
 
 // maxTicketGap is how far apart in time unrelated logs from different directories may be and still count as one
@@ -115,9 +115,9 @@ func (p *placement) clusterFor(g *logGroup) int {
 		return max(c, 0)
 	}
 	ticket, controller := archiveOf(g.logs[0].dir), g.hasControllerStartup()
-	apart := c > 0 && p.logs[c].isDistinctFrom(g)
+	distinct := c > 0 && p.logs[c].isDistinctFrom(g)
 	switch {
-	case ticket != "" && (controller || c < 0), controller && (c < 0 || apart):
+	case ticket != "" && (controller || c < 0), controller && (c < 0 || distinct):
 		if ticket == "" {
 			ticket = g.logs[0].dir
 		}
@@ -125,7 +125,7 @@ func (p *placement) clusterFor(g *logGroup) int {
 			p.created[ticket] = p.newCluster()
 		}
 		return p.created[ticket]
-	case c > 0 && !apart && g.distance(p.logs[c]) <= maxTicketGap:
+	case c > 0 && !distinct && g.distance(p.logs[c]) <= maxTicketGap:
 		return c
 	}
 	return 0

@@ -41,7 +41,7 @@ func (s *Story) peerViewOfExit(n *Node, i int) peerView {
 	if i+1 < len(n.Runs) {
 		until = n.Runs[i+1].From.Add(5 * time.Second)
 	}
-	last, whole := n.lastIndex(r.To)
+	last, known := n.lastIndex(r.To)
 	for _, o := range s.nodesMentioning(n) {
 		if n.ID == "" || o.ID == n.ID || !clocksComparable(o, n) || !s.wasConnected(o, n, r.To) || o.diedAround(r.To) {
 			continue
@@ -62,7 +62,7 @@ func (s *Story) peerViewOfExit(n *Node, i int) peerView {
 		for _, st := range o.streams {
 			for _, a := range st.applied {
 				at := a.at().Add(-o.Offset)
-				if whole && a.index > last && !at.After(by) && !at.After(until) {
+				if known && a.index > last && !at.After(by) && !at.After(until) {
 					missed++
 				}
 			}

@@ -37,6 +37,6 @@ func (s *stream) isPodReplacement(o *stream) bool {
 	if s.first.After(o.first) {
 		s, o = o, s
 	}
-	both := s.last.Sub(o.first)
-	return both <= maxPodOverlap && 10*both <= min(s.last.Sub(s.first), o.last.Sub(o.first))
+	overlap := s.last.Sub(o.first)
+	return overlap <= maxPodOverlap && 10*overlap <= min(s.last.Sub(s.first), o.last.Sub(o.first))
 }

@@ -3,23 +3,23 @@ package cluster
 import "testing"
 
 func TestPreflight_PicksOnlyAWaitingController(t *testing.T) {
-	founder := []string{"a 0 started id=ctrl1", "a 1 founded", "a 2 became-leader",
+	bootstrapped := []string{"a 0 started id=ctrl1", "a 1 founded", "a 2 became-leader",
 		"a 3 waiting"} // logged until it has an administrator
 	for _, x := range []struct {
 		name, want string
 		lines      []string
 	}{
-		{"a bootstrapped controller", "", founder},
+		{"a bootstrapped controller", "", bootstrapped},
 		{"two bootstrapped controllers", "",
-			append([]string{"c 0 started id=ctrl3", "c 1 founded", "c 2 became-leader"}, founder...)},
+			append([]string{"c 0 started id=ctrl3", "c 1 founded", "c 2 became-leader"}, bootstrapped...)},
 		{"a member", "", append([]string{"b 0 started id=ctrl2", "b 1 blank", "b 2 waiting",
-			"b 3 became-follower leader=ctrl1"}, founder...)},
-		{"one that waits", "ctrl2", append([]string{"b 0 started id=ctrl2", "b 1 blank", "b 2 waiting"}, founder...)},
+			"b 3 became-follower leader=ctrl1"}, bootstrapped...)},
+		{"one that waits", "ctrl2", append([]string{"b 0 started id=ctrl2", "b 1 blank", "b 2 waiting"}, bootstrapped...)},
 		{"one that waited and was stopped", "ctrl2",
-			append([]string{"b 0 started id=ctrl2", "b 1 blank", "b 2 waiting", "b 9 stopping"}, founder...)},
+			append([]string{"b 0 started id=ctrl2", "b 1 blank", "b 2 waiting", "b 9 stopping"}, bootstrapped...)},
 		{"a member that was reset and waits", "ctrl2", append([]string{"b 0 started id=ctrl2",
 			"b 1 configured servers={Suffrage:Voter~ID:ctrl2~Address:x}", "b 5 stopped",
-			"b 6 started id=ctrl2", "b 7 blank", "b 8 waiting"}, founder...)},
+			"b 6 started id=ctrl2", "b 7 blank", "b 8 waiting"}, bootstrapped...)},
 	} {
 		joiner, checks := buildHistory(x.lines...).Preflight("")
 		if joiner != x.want {

@@ -258,19 +258,19 @@ func (st *quorumState) allKnown(members []string) bool {
 }
 
 // otherVoters returns the names of all voters except the one at the given index, grouped by state.
-func (st *quorumState) otherVoters(at int) (stay, away, dark []string) {
+func (st *quorumState) otherVoters(at int) (up, down, unknown []string) {
 	for i, o := range st.voters {
 		switch {
 		case i == at:
 		case o.state == voterUp:
-			stay = append(stay, o.name)
+			up = append(up, o.name)
 		case o.state == voterDown:
-			away = append(away, o.name)
+			down = append(down, o.name)
 		default:
-			dark = append(dark, o.name)
+			unknown = append(unknown, o.name)
 		}
 	}
-	return stay, away, dark
+	return up, down, unknown
 }
 
 // describeDataCopies returns a sentence on which other members have a copy of a member's data.

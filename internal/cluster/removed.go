@@ -25,13 +25,13 @@ const (
 func (s *Story) addRemovedRunningFacts() {
 	end := s.End()
 	last := map[string]*event.Match{} // the last membership change for each ID
-	had := map[string]bool{}          // removing a non-member changes nothing
+	wasMember := map[string]bool{}    // removing a non-member changes nothing
 	for _, m := range s.significant {
-		if id := m.Capture("member"); m.Effect == effect.MembersChanged && (had[id] || !isRemoval(m)) {
+		if id := m.Capture("member"); m.Effect == effect.MembersChanged && (wasMember[id] || !isRemoval(m)) {
 			last[id] = m
 		}
 		for _, sv := range parseServers(m.Capture("servers")) {
-			had[sv.id] = true
+			wasMember[sv.id] = true
 		}
 	}
 	if s.usesMemberLists {
@@ -56,18 +56,18 @@ func (s *Story) addRemovedRunningFacts() {
 func (s *Story) removalsFromMemberLists() map[string]*event.Match {
 	out := map[string]*event.Match{}
 	for _, n := range s.Nodes {
-		had, gone := map[string]bool{}, map[string]*event.Match{}
+		seen, gone := map[string]bool{}, map[string]*event.Match{}
 		for _, l := range s.memberships {
 			if l.node != n.Name {
 				continue
 			}
-			is := map[string]bool{}
+			current := map[string]bool{}
 			for _, sv := range l.servers {
-				is[sv.id], had[sv.id] = true, true
+				current[sv.id], seen[sv.id] = true, true
 				delete(gone, sv.id)
 			}
-			for id := range had {
-				if !is[id] && gone[id] == nil {
+			for id := range seen {
+				if !current[id] && gone[id] == nil {
 					gone[id] = l.match
 				}
 			}

@@ -31,12 +31,12 @@ func (s *Story) addSameIDFacts() {
 			}
 			x, y := s.configuredID(a), s.configuredID(b) // 1.3 and earlier log a name, which two members may share
 			if x == y && x != "" || a.Address == b.Address {
-				old, young := a, b
+				older, newer := a, b
 				if b.First.Before(a.First) {
-					old, young = b, a
+					older, newer = b, a
 				}
-				captures := fields("id", a.ID, "other", a.Name, "old", old.Address, "new", young.Address)
-				s.addFact("same-id", b.Name, young.First, captures, firstStartup(b), firstStartup(a))
+				captures := fields("id", a.ID, "other", a.Name, "old", older.Address, "new", newer.Address)
+				s.addFact("same-id", b.Name, newer.First, captures, firstStartup(b), firstStartup(a))
 			}
 		}
 	}

@@ -88,7 +88,7 @@ func isPlausibleOffset(offset time.Duration) bool {
 func (l *logSummary) fingerprints() []string {
 	var out []string
 	for _, n := range l.keys {
-		if strings.HasPrefix(n, "founded ") {
+		if strings.HasPrefix(n, "bootstrap ") {
 			out = append(out, n)
 		}
 	}
@@ -105,34 +105,34 @@ func (l *logSummary) fingerprints() []string {
 // joinByConnections joins the logs from both ends of a connection. Different clusters reuse controller names, so the
 // time must match, and so must the address if the other end logs its own.
 func (g *logGroup) joinByConnections(s unionFind) {
-	type meeting struct {
+	type connectionKey struct {
 		from, to, at string
 		step         int64
 	}
-	said, heard := map[meeting][]int{}, map[meeting][]int{}
+	outgoing, incoming := map[connectionKey][]int{}, map[connectionKey][]int{}
 	for i, l := range g.logs {
 		for _, m := range l.firstConnections() {
 			peer, step := m.Capture("peer"), m.Time.UnixNano()/int64(simultaneousWithin)
 			for _, id := range l.ids {
 				for _, at := range []string{m.Capture("address"), ""} {
-					k := meeting{id, peer, at, step}
-					said[k] = append(said[k], i)
+					k := connectionKey{id, peer, at, step}
+					outgoing[k] = append(outgoing[k], i)
 				}
 				own := l.addresses
 				if len(own) == 0 {
 					own = []string{""}
 				}
 				for _, at := range own {
-					for around := int64(-1); around <= 1; around++ {
-						k := meeting{peer, id, at, step + around}
-						heard[k] = append(heard[k], i)
+					for delta := int64(-1); delta <= 1; delta++ {
+						k := connectionKey{peer, id, at, step + delta}
+						incoming[k] = append(incoming[k], i)
 					}
 				}
 			}
 		}
 	}
-	for k, ends := range heard {
-		for _, i := range said[k] {
+	for k, ends := range incoming {
+		for _, i := range outgoing[k] {
 			for _, o := range ends {
 				s.union(i, o)
 			}

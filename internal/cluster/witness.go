@@ -36,13 +36,13 @@ func selectWitnesses(ns []*Node) {
 	slices.SortStableFunc(best, func(a, b *Node) int { return cmp.Compare(applied[b], applied[a]) })
 	best = slices.DeleteFunc(best[:witnessSampleSize], func(n *Node) bool { return applied[n] == 0 })
 	for _, n := range ns {
-		met := n.connectedPeers(ids)
+		candidates := n.connectedPeers(ids)
 		for _, o := range best {
-			if applied[n] > 0 && !slices.Contains(met, o) {
-				met = append(met, o)
+			if applied[n] > 0 && !slices.Contains(candidates, o) {
+				candidates = append(candidates, o)
 			}
 		}
-		for _, o := range met {
+		for _, o := range candidates {
 			if o == n {
 				continue
 			}
