@@ -145,9 +145,9 @@ type workerState struct {
 // worker has a read-only view of r's.
 func (r *Redactor) newWorker(learn bool) *Redactor {
 	w := *r
-	w.fieldCache, w.prefixCache, w.keyClasses = map[string]*fieldInfo{}, map[string]string{}, map[keyAtLevel]Class{}
+	w.fieldCache, w.prefixCache, w.keyCache = map[string]*fieldInfo{}, map[string]string{}, keyCache{}
 	w.textCache, w.secretsCache, w.keptWords = resultCache{}, resultCache{}, map[string]int{}
-	w.offsets, w.members, w.out, w.pendingCounts = nil, nil, nil, nil
+	w.offsets, w.members, w.out, w.jsonBuf, w.pendingCounts = nil, nil, nil, nil, nil
 	w.pending, w.running, w.workers, w.learned = nil, nil, nil, nil
 	w.cacheBudget = maxCacheBytes / numWorkers
 	w.knownIndex.lowerBuf = nil

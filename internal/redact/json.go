@@ -10,9 +10,10 @@ import (
 // jsonMember holds the key of a JSON object member and the member's offsets in the source text.
 type jsonMember struct {
 	key            string
-	keyFrom, keyTo int  // including the quotes
-	from, to       int  // offsets of the value
-	unescaped      bool // the value is a string without escapes
+	keyFrom, keyTo int      // including the quotes
+	from, to       int      // offsets of the value
+	unescaped      bool     // the value is a string without escapes
+	info           *keyInfo // set by appendObject
 }
 
 // maxDepth limits recursion on hostile input. Text that is nested more deeply is searched for patterns but not parsed.
@@ -170,6 +171,9 @@ func (r *Redactor) appendObject(dst []byte, s string, ctx objectContext, depth i
 		return r.appendJSONRecord(dst, s, begin, end, depth)
 	}
 	ms := r.members[begin:end:end]
+	for i := range ms {
+		ms[i].info = r.lookupKey(ms[i].key)
+	}
 	kinds := classesFromSiblings(s, ms)
 	ofPod := ctx.entityClass == Pod || r.describesPod(ms)
 	inner := ctx.entityClass
@@ -177,28 +181,31 @@ func (r *Redactor) appendObject(dst []byte, s string, ctx objectContext, depth i
 		inner = describedClass(s, ms, ctx.entityClass)
 	}
 	last := 0
-	for i, m := range ms {
-		dst = append(dst, s[last:m.keyFrom]...)
-		dst = append(dst, r.redactMemberName(s[m.keyFrom:m.keyTo], m.key, depth)...)
-		dst = append(dst, s[m.keyTo:m.from]...)
-		last = m.to
-		class := r.classOf(m.key)
+	for i := range ms {
+		m := &ms[i]
+		if name := r.redactMemberName(s[m.keyFrom:m.keyTo], m.key, depth); name != s[m.keyFrom:m.keyTo] {
+			dst, last = append(append(dst, s[last:m.keyFrom]...), name...), m.keyTo
+		}
+		class, key := m.info.class, m.info.normalized
 		if kinds != nil && kinds[i] != "" {
 			class = kinds[i]
 		}
-		if class == "" && ofPod && normalizeKey(m.key) == "namespace" {
+		switch {
+		case class != "":
+		case ofPod && key == "namespace":
 			class = Namespace
+		case inner != "" && key == "name":
+			class = inner
+		case inner != "" && s[m.from] == '{' && wrapperKeys[key]:
+			dst, last = append(dst, s[last:m.from]...), m.to
+			dst = r.appendObject(dst, s[m.from:m.to], objectContext{entityClass: inner}, depth+1)
+			continue
+		case m.info.harmless && s[m.from] == '"':
+			continue
 		}
-		if class == "" && inner != "" {
-			switch f := normalizeKey(m.key); {
-			case f == "name":
-				class = inner
-			case s[m.from] == '{' && wrapperKeys[f]:
-				dst = r.appendObject(dst, s[m.from:m.to], objectContext{entityClass: inner}, depth+1)
-				continue
-			}
+		if value := r.redactJSONValue(s[m.from:m.to], m.key, class, depth); value != s[m.from:m.to] {
+			dst, last = append(append(dst, s[last:m.from]...), value...), m.to
 		}
-		dst = append(dst, r.redactJSONValue(s[m.from:m.to], m.key, class, depth)...)
 	}
 	return append(dst, s[last:]...)
 }

@@ -8,7 +8,7 @@ var wrapperKeys = newStringSet(`initialstate finalstate entity data attributes s
 // describedClass returns the class of the entity named by the object's entityType or entity member, or fallback.
 func describedClass(s string, ms []jsonMember, fallback Class) Class {
 	for _, m := range ms {
-		if f := normalizeKey(m.key); f == "entitytype" || f == "entity" && s[m.from] == '"' {
+		if f := m.info.normalized; f == "entitytype" || f == "entity" && s[m.from] == '"' {
 			if c := entityClass(unquoteJSON(s[m.from:m.to])); c != "" {
 				return c
 			}
@@ -40,7 +40,7 @@ func entityClass(kind string) Class {
 func classesFromSiblings(s string, ms []jsonMember) []Class {
 	name, kind, value := -1, -1, -1
 	for i, m := range ms {
-		switch normalizeKey(m.key) {
+		switch m.info.normalized {
 		case "name", "key", "k", "header", "field", "option", "param":
 			if name < 0 {
 				name = i
@@ -58,7 +58,7 @@ func classesFromSiblings(s string, ms []jsonMember) []Class {
 	if value >= 0 {
 		out[value] = secretClass(normalizeKey(unquoteJSON(s[ms[name].from:ms[name].to])))
 	}
-	if kind >= 0 && normalizeKey(ms[name].key) == "name" {
+	if kind >= 0 && ms[name].info.normalized == "name" {
 		out[name] = entityClass(unquoteJSON(s[ms[kind].from:ms[kind].to]))
 	}
 	return out

@@ -76,23 +76,37 @@ func secretClass(f string) Class {
 	return Secret
 }
 
-// keyAtLevel identifies a cached result of classOf.
-type keyAtLevel struct {
-	key  string
-	mode Mode
+// keyInfo is what the name of a field implies at one redaction level.
+type keyInfo struct {
+	normalized string
+	class      Class // of the field's values; empty if the name implies none
+	harmless   bool  // the name is in harmlessKeys
 }
 
-// classOf returns the class of a data key's values, or "" if the key does not imply one.
-func (r *Redactor) classOf(key string) Class {
-	c, ok := r.keyClasses[keyAtLevel{key, r.mode}]
-	if !ok {
-		if c = r.classifyKey(key); len(r.keyClasses) < maxCachedKeys {
-			r.keyClasses[keyAtLevel{strings.Clone(key), r.mode}] = c
-		}
+// keyCache holds the results of lookupKey for each mode.
+type keyCache [Strict + 1]map[string]*keyInfo
+
+// lookupKey returns the keyInfo for a field name at the current level.
+func (r *Redactor) lookupKey(key string) *keyInfo {
+	if info, ok := r.keyCache[r.mode][key]; ok {
+		return info
 	}
-	return c
+	key = strings.Clone(key)
+	f := normalizeKey(key)
+	info := &keyInfo{normalized: f, class: r.classifyKey(key), harmless: harmlessKeys[f]}
+	if r.keyCache[r.mode] == nil {
+		r.keyCache[r.mode] = map[string]*keyInfo{}
+	}
+	if len(r.keyCache[r.mode]) < maxCachedKeys {
+		r.keyCache[r.mode][key] = info
+	}
+	return info
 }
 
+// classOf returns the class of a field's values, or "" if the field's name does not imply one.
+func (r *Redactor) classOf(key string) Class { return r.lookupKey(key).class }
+
+// classifyKey is like classOf but bypasses the cache.
 func (r *Redactor) classifyKey(key string) Class {
 	f := normalizeKey(key)
 	if c, ok := r.configuredKeys[f]; ok {
@@ -138,12 +152,12 @@ func (r *Redactor) redactField(key string, class Class, s string, depth int) str
 	if s == "" {
 		return s
 	}
-	if class == "" && harmlessKeys[normalizeKey(key)] {
+	if class == "" && r.lookupKey(key).harmless {
 		return s
 	}
 	switch class {
 	case "":
-		if out := r.redactOnce(s, depth+1); out != s || !isAddressKey(key) {
+		if out := r.redactOnce(s, depth+1); out != s || r.mode < Standard || !isAddressKey(key) {
 			return out
 		}
 		return r.redactHostPort(s)
@@ -250,7 +264,7 @@ func isAddressKey(key string) bool {
 // redactHostPort replaces the host if s has the form host:port.
 func (r *Redactor) redactHostPort(s string) string {
 	host, port, ok := strings.Cut(s, ":")
-	if r.mode < Standard || !ok || !isDigits(port) || len(port) > 5 || !looksLikeHost(host) {
+	if !ok || !isDigits(port) || len(port) > 5 || !looksLikeHost(host) {
 		return s
 	}
 	return r.redactHost(host) + ":" + port

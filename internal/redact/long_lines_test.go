@@ -115,6 +115,9 @@ func TestAliasTable_AbbreviatesLongValues(t *testing.T) {
 
 // The indexed search for known values must agree with trying each value at each position, longest first.
 func TestValueIndex_MatchesLinearSearch(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	rnd := rand.New(rand.NewPCG(7, 1))
 	text := func(most int) string {
 		b := make([]byte, rnd.IntN(most))

@@ -73,7 +73,7 @@ func (r *Redactor) describesPod(ms []jsonMember) bool {
 		return false
 	}
 	for _, m := range ms {
-		if r.classOf(m.key) == Pod {
+		if m.info.class == Pod {
 			return true
 		}
 	}

@@ -45,9 +45,10 @@ type Redactor struct {
 	workers         []*Redactor
 	workerState
 
-	secretsPass  bool                 // withoutSecrets has lowered mode temporarily
-	secretsCache resultCache          // the counterpart of textCache for withoutSecrets
-	keyClasses   map[keyAtLevel]Class // cache of classOf
+	secretsPass  bool        // withoutSecrets has lowered mode temporarily
+	secretsCache resultCache // the counterpart of textCache for withoutSecrets
+	keyCache     keyCache    // cache of lookupKey
+	jsonBuf      []byte      // reused by redactEmbeddedJSON
 }
 
 // New returns a Redactor that uses the built-in configuration, extended by configs.
@@ -59,7 +60,6 @@ func New(mode Mode, configs ...*Config) (*Redactor, error) {
 		aliases:        newAliasTable(),
 		cacheBudget:    maxCacheBytes,
 		configuredKeys: map[string]Class{},
-		keyClasses:     map[keyAtLevel]Class{},
 		classes:        map[Class]bool{},
 		allowedHosts:   map[string]bool{},
 		allowedValues:  map[string]bool{},

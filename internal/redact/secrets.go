@@ -1,6 +1,9 @@
 package redact
 
-import "strings"
+import (
+	"strings"
+	"sync"
+)
 
 var awsKeyPattern = newLazyRegexp(`\b(?:AKIA|ASIA|ABIA|AROA|AIDA)[A-Z0-9]{16}\b`)
 
@@ -14,13 +17,16 @@ const (
 	ifAlphanumeric                        // like ifNotProse, and the match has both letters and digits
 )
 
-// secretPatterns match secrets that are recognizable by their form or by the surrounding words. A pattern is tried only
-// if the lowercase text contains its keyword.
-var secretPatterns = []struct {
+// secretPattern describes one form of secret.
+type secretPattern struct {
 	keyword   string
 	condition secretCondition
 	re        *lazyRegexp
-}{
+}
+
+// secretPatterns match secrets that are recognizable by their form or by the surrounding words. A pattern is tried only
+// if the lowercase text contains its keyword.
+var secretPatterns = []secretPattern{
 	// a whole or partial JWT: eyJhbGciOiJSUzI1NiIsImtpZCI6…
 	{"eyj", alwaysSecret, newLazyRegexp(`eyJ[A-Za-z0-9_\-]{8,}(?:\.[A-Za-z0-9_\-]*){0,4}={0,2}`)},
 	{"bearer", ifNotProse, newLazyRegexp(`(?i)\bbearer[ :=]+"?([A-Za-z0-9._~+/\-]{6,}=*)`)},
@@ -99,15 +105,18 @@ var secretPatterns = []struct {
 			`([A-Za-z0-9]{6,12})\b`)},
 }
 
+// secretKeywords returns the filter for the keywords of secretPatterns.
+var secretKeywords = sync.OnceValue(func() *keywordFilter {
+	return newKeywordFilter(secretPatterns, func(p secretPattern) string { return p.keyword })
+})
+
 // redactSecrets replaces the matches of secretPatterns in s.
 func (r *Redactor) redactSecrets(s string) string {
-	low := ""
-	for i := range secretPatterns {
+	low := strings.ToLower(s)
+	candidates := secretKeywords().candidates(low)
+	for i := 0; i < len(secretPatterns) && candidates>>i != 0; i++ {
 		p := &secretPatterns[i]
-		if low == "" {
-			low = strings.ToLower(s)
-		}
-		if !strings.Contains(low, p.keyword) {
+		if candidates&(1<<i) == 0 || !strings.Contains(low, p.keyword) {
 			continue
 		}
 		out := r.replaceMatches(s, p.re, func(v string) string {
@@ -122,7 +131,8 @@ func (r *Redactor) redactSecrets(s string) string {
 			return r.replaceValue(Secret, v)
 		})
 		if out != s {
-			s, low = out, ""
+			s, low = out, strings.ToLower(out)
+			candidates = secretKeywords().candidates(low)
 		}
 	}
 	return s
@@ -136,7 +146,7 @@ var oneTimeCodePattern = newLazyRegexp(`(?i)(?:mfa|totp).*?\bcode\\*"\s*:\s*\\*"
 
 // redactOneTimeCodes replaces MFA codes.
 func (r *Redactor) redactOneTimeCodes(s string) string {
-	if !strings.Contains(s, `ode"`) && !strings.Contains(s, `ode\`) {
+	if !mayHaveCodeKey(s) {
 		return s
 	}
 	return r.replaceMatches(s, oneTimeCodePattern, func(v string) string {
@@ -145,6 +155,19 @@ func (r *Redactor) redactOneTimeCodes(s string) string {
 		}
 		return r.replaceValue(Secret, v)
 	})
+}
+
+// mayHaveCodeKey reports whether s contains the end of a quoted "code" or "Code", with or without an escaped quote.
+func mayHaveCodeKey(s string) bool {
+	for {
+		var found bool
+		if _, s, found = strings.Cut(s, "ode"); !found || s == "" {
+			return false
+		}
+		if s[0] == '"' || s[0] == '\\' {
+			return true
+		}
+	}
 }
 
 // isRedactedUserinfo reports whether v, the user or user:password part of a URL, already consists of aliases.

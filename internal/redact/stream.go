@@ -215,7 +215,8 @@ func parseFragment(line string) fragment {
 	if strings.HasPrefix(line, dockerPrefix) {
 		return parseDockerFragment(line)
 	}
-	if strings.HasPrefix(line, `{"`) && strings.Contains(line, journalMessageKey) {
+	// Searching for the key without its opening quote first is much faster, because JSON is full of quotes.
+	if strings.HasPrefix(line, `{"`) && strings.Contains(line, "MESSAGE") && strings.Contains(line, journalMessageKey) {
 		return parseJournaldFragment(line)
 	}
 	at := strings.IndexByte(line, ' ')

@@ -27,7 +27,7 @@ func (r *Redactor) redactOnce(s string, depth int) string {
 // redactUncached is like redactOnce but bypasses the cache.
 func (r *Redactor) redactUncached(s string, depth int) string {
 	s = r.redactOneTimeCodes(s) // before JSON is split into members, because the context is in another member
-	if at := strings.Index(s, `{"`); at >= 0 || len(s) > 1 && (s[0] == '{' || s[0] == '[') {
+	if len(s) > 1 && (s[0] == '{' || s[0] == '[') || strings.Contains(s, `{"`) {
 		if out, ok := r.redactEmbeddedJSON(s, depth); ok {
 			return out
 		}
@@ -64,8 +64,10 @@ func (r *Redactor) redactByPattern(s string) string {
 // redactEmbeddedJSON redacts the JSON objects and arrays in s, and the text around them. It returns false if s has
 // none.
 func (r *Redactor) redactEmbeddedJSON(s string, depth int) (string, bool) {
-	var b strings.Builder
-	last, found := 0, false
+	out := r.jsonBuf[:0]
+	r.jsonBuf = nil // nested calls must not share the buffer
+	defer func() { r.jsonBuf = out }()
+	last := 0
 	for i := 0; i < len(s); i++ {
 		if s[i] != '{' && s[i] != '[' {
 			continue
@@ -83,9 +85,8 @@ func (r *Redactor) redactEmbeddedJSON(s string, depth int) (string, bool) {
 		if s[i] == '[' && end-i < 8 {
 			continue
 		}
-		found = true
 		if i > last {
-			b.WriteString(r.redactOnce(s[last:i], depth+1))
+			out = append(out, r.redactOnce(s[last:i], depth+1)...)
 		}
 		key, class := "", Class("")
 		if i > 0 && (s[i-1] == ':' || s[i-1] == '=' || s[i-1] == ' ') {
@@ -94,21 +95,24 @@ func (r *Redactor) redactEmbeddedJSON(s string, depth int) (string, bool) {
 			}
 		}
 		if class != "" {
-			b.WriteString(r.redactJSONValue(s[i:end], key, class, depth+1))
+			out = append(out, r.redactJSONValue(s[i:end], key, class, depth+1)...)
 		} else if s[i] == '{' {
-			b.Write(r.appendObject(nil, s[i:end], objectContext{}, depth+1))
+			out = r.appendObject(out, s[i:end], objectContext{}, depth+1)
 		} else {
-			b.WriteString(r.redactArray(s[i:end], "", "", depth+1))
+			out = append(out, r.redactArray(s[i:end], "", "", depth+1)...)
 		}
 		last, i = end, end-1
 	}
-	if !found {
+	if last == 0 {
 		return "", false
 	}
 	if last < len(s) {
-		b.WriteString(r.redactOnce(s[last:], depth+1))
+		out = append(out, r.redactOnce(s[last:], depth+1)...)
 	}
-	return b.String(), true
+	if string(out) == s {
+		return s, true // the common case needs no copy
+	}
+	return string(out), true
 }
 
 // keyForValueAt returns the key of the value that starts at s[i], or "" if it has none.
@@ -149,7 +153,7 @@ func (r *Redactor) redactConfigPatterns(s string) string {
 // group is replaced.
 func (r *Redactor) replaceMatches(s string, re *lazyRegexp, f func(string) string) string {
 	sp := splicer{src: s}
-	for _, m := range re.get().FindAllStringSubmatchIndex(s, -1) {
+	for _, m := range re.findAll(s) {
 		from, to := m[0], m[1]
 		for g := 2; g+1 < len(m); g += 2 {
 			if m[g] >= 0 {
