@@ -52,7 +52,8 @@ func (s *snapshot) load(ctx context.Context, opts Options) (err error) {
 		return err
 	})
 	if err != nil || len(files) == 0 {
-		return cmp.Or(err, errors.New(strings.Join(append([]string{"no log lines could be read"}, s.problems...), "; ")))
+		problems := append([]string{"no log lines could be read"}, s.problems...)
+		return cmp.Or(err, errors.New(strings.Join(problems, "; ")))
 	}
 	s.analyzer = opts.Analyzer
 	s.sources, _ = parser.Expand(files, nil, s.analyzer.Limits)

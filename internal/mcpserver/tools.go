@@ -85,7 +85,8 @@ func (s *server) diagnose(_ context.Context, args diagnoseArgs) (out diagnoseRes
 	a, all := summary.Of(r), slices.Concat(r.Diagnoses, r.Inconclusive)
 	out = diagnoseResult{
 		Verdict: string(r.Verdict), Headline: a.Headline, TotalFindings: len(all), TotalNodes: len(r.Nodes),
-		TotalUnexplained: len(r.Unrecognised), Limits: first(slices.Concat(s.logs.problems, a.Alerts, a.Suppressed, a.Limitations)),
+		TotalUnexplained: len(r.Unrecognised),
+		Limits:           limitList(slices.Concat(s.logs.problems, a.Alerts, a.Suppressed, a.Limitations)),
 	}
 	if len(s.logs.problems) > 0 && r.Verdict == diagnosis.Healthy {
 		out.Verdict, out.Headline = string(diagnosis.NotAssessable), "Some logs could not be read"
@@ -101,12 +102,13 @@ func (s *server) diagnose(_ context.Context, args diagnoseArgs) (out diagnoseRes
 	if args.Offset > 0 {
 		return out, nil
 	}
-	for _, n := range first(r.Nodes) {
-		out.Nodes = append(out.Nodes, node{n.Name, string(n.Kind), n.Version, first(n.Sources)})
+	for _, n := range limitList(r.Nodes) {
+		out.Nodes = append(out.Nodes, node{n.Name, string(n.Kind), n.Version, limitList(n.Sources)})
 	}
-	for _, u := range first(r.Unrecognised) {
-		out.Unexplained = append(out.Unexplained,
-			record{Source: u.Source, Line: u.Line, Time: timestamp(u.First.Time), Count: u.Count, Text: clip(u.Text, 500)})
+	for _, u := range limitList(r.Unrecognised) {
+		out.Unexplained = append(out.Unexplained, record{
+			Source: u.Source, Line: u.Line, Time: timestamp(u.First.Time), Count: u.Count, Text: clip(u.Text, 500),
+		})
 	}
 	return out, nil
 }
@@ -114,8 +116,9 @@ func (s *server) diagnose(_ context.Context, args diagnoseArgs) (out diagnoseRes
 func (s *server) finding(d *diagnosis.Diagnosis) finding {
 	a := summary.About(s.logs.result, d)
 	f := finding{
-		ID: d.ID, Title: a.Headline, Role: string(d.Role), Severity: string(d.Severity), Confidence: string(d.Confidence),
-		Status: a.Clock.When(d), Nodes: first(d.Nodes), Cause: a.Explanation, Steps: steps(a.Steps),
+		ID: d.ID, Title: a.Headline, Role: string(d.Role), Severity: string(d.Severity),
+		Confidence: string(d.Confidence),
+		Status:     a.Clock.When(d), Nodes: limitList(d.Nodes), Cause: a.Explanation, Steps: steps(a.Steps),
 	}
 	for _, l := range a.Evidence {
 		l.Text = cmp.Or(l.Text, l.Description)
@@ -125,7 +128,8 @@ func (s *server) finding(d *diagnosis.Diagnosis) finding {
 }
 
 func (s *server) evidence(e diagnosis.Evidence) record {
-	return record{s.logs.relative(e.Source), e.Line, timestamp(e.Time.Time), e.Node, e.Count, clip(e.Text, maxRecordBytes)}
+	text := clip(e.Text, maxRecordBytes)
+	return record{s.logs.relative(e.Source), e.Line, timestamp(e.Time.Time), e.Node, e.Count, text}
 }
 
 type searchArgs struct {
@@ -212,7 +216,7 @@ func (s *server) dial(ctx context.Context, args dialArgs) (out dialResult, err e
 	}
 	if args.Service == "" {
 		slices.SortStableFunc(d.Services, func(a, b diagnosis.Dialled) int { return b.Failed - a.Failed })
-		return dialResult{Services: first(d.Services)}, nil
+		return dialResult{Services: limitList(d.Services)}, nil
 	}
 	if d.Unknown {
 		return out, errors.New("unknown service; call trace_dial without a service to list them")
@@ -220,7 +224,7 @@ func (s *server) dial(ctx context.Context, args dialArgs) (out dialResult, err e
 	out.Services = []diagnosis.Dialled{
 		{Service: d.Service, Dials: d.Dials, Failed: d.Failed, Trouble: d.Trouble, Step: d.Step},
 	}
-	out.Missing = first(d.Missing)
+	out.Missing = limitList(d.Missing)
 	for _, st := range d.Steps {
 		hop := dialHop{Step: st.Step, Node: st.Node, State: string(st.State)}
 		for _, e := range st.Evidence[:min(len(st.Evidence), 3)] {
@@ -294,7 +298,8 @@ func steps(all []diagnosis.Step) []step {
 	return out
 }
 
-func first[T any](list []T) []T { return list[:min(len(list), maxListed)] }
+// limitList returns at most the first maxListed elements of list.
+func limitList[T any](list []T) []T { return list[:min(len(list), maxListed)] }
 
 func clip(s string, n int) string {
 	if len(s) <= n {
