@@ -180,10 +180,10 @@ func (r *Redactor) appendField(dst []byte, k *fieldInfo, v string, depth int) []
 	if out, ok := r.lookupCache(k.cache, v); ok {
 		return append(dst, out...)
 	}
-	begun, from := r.newCheckpoint(), len(dst)
+	start, from := r.newCheckpoint(), len(dst)
 	dst = r.appendFieldUncached(dst, k, v, depth)
 	if k.generation == r.cacheGeneration {
-		r.storeCache(k.cache, v, string(dst[from:]), begun)
+		r.storeCache(k.cache, v, string(dst[from:]), start)
 	}
 	return dst
 }

@@ -172,11 +172,11 @@ func (s *Stream) joinFragments(line string) (string, bool) {
 	if c.stream == "" {
 		return line, true
 	}
-	p, begun := s.partials[c.stream]
+	p, inProgress := s.partials[c.stream]
 	switch {
-	case !c.partial && !begun || c.partial && s.isUnterminated(c.stream, s.lineNumber):
+	case !c.partial && !inProgress || c.partial && s.isUnterminated(c.stream, s.lineNumber):
 		return line, true
-	case !begun:
+	case !inProgress:
 		p.firstLine = s.lineNumber
 	}
 	if p.omitted > 0 || len(p.text)+len(c.text) > maxJoinedBytes {
@@ -204,7 +204,7 @@ func (s *Stream) isUnterminated(to string, number int) bool {
 // fragment is a line in a container runtime's log format, split into its envelope and its text.
 type fragment struct {
 	head, text, tail string
-	minimalTail      string // minimal tail, for use when the text is omitted
+	minimalTail      string // minimal tail, used for an omitted message
 	stream           string // output stream, such as stdout; empty if the line is not a fragment
 	partial          bool   // the text continues in the next line
 	hasFields        bool   // head and end contain fields that need redaction

@@ -18,9 +18,9 @@ func (r *Redactor) redactOnce(s string, depth int) string {
 	if out, ok := r.lookupCache(r.textCache, s); ok {
 		return out
 	}
-	begun := r.newCheckpoint()
+	start := r.newCheckpoint()
 	out := r.redactUncached(s, depth)
-	r.storeCache(r.textCache, s, out, begun)
+	r.storeCache(r.textCache, s, out, start)
 	return out
 }
 

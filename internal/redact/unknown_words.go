@@ -51,7 +51,7 @@ func (r *Redactor) looksLikeName(word string) bool {
 // function names and source locations.
 func (r *Redactor) unknownWords(s string) iter.Seq2[int, int] {
 	return func(yield func(from, to int) bool) {
-		checked := 0 // end of the text already checked for source locations
+		checked := 0 // s[:checked] has been checked for source locations
 		for i := 0; i < len(s); i++ {
 			if i >= checked && (i == 0 || s[i-1] <= ' ') {
 				end := i
