@@ -227,7 +227,6 @@ signatures:
       - failed hashing path[%s] op[ # ziti-sdk-c/library/posture.c
       - 'failed to get cert[%s] sig: %s' # ziti-sdk-c/library/posture.c, older releases
       - 'failed to get process list: %s' # ziti-sdk-c/library/posture.c, older releases
-      - 'failed to update posture: %s[%s]' # ziti-sdk-c/library/channel.c, older releases
       - 'failed hashing path[%s] op[%s' # ziti-sdk-c/library/posture.c
       - 'failed to update posture: %s' # ziti-sdk-c/library/channel.c, until 1.9
       - 'error during individual posture response submission (%s) %s' # ziti-sdk-c/library/posture.c, until 1.3
