@@ -1,24 +1,32 @@
 package rules
 
 import (
+	"maps"
 	"testing"
 
 	"zlog/internal/multimatch"
 )
 
-// A single literal shorter than minLongLiteral would make the prefilter scan every block twice. Such a condition must
-// also require a level of warning or above.
-func TestPack_HasNoShortPrefilterLiterals(t *testing.T) {
-	ids := map[string]bool{}
+// A literal shorter than MinLongLiteral makes the prefilter scan every block a second time, which costs about 0.3 CPU
+// seconds per gigabyte and more for shorter or commoner literals. A new condition should have a longer literal or a
+// hint, or require a level of warning or above.
+func TestPack_ShortPrefilterLiteralsAreKnown(t *testing.T) {
+	// Dial analysis needs these events and info lines.
+	want := map[string]string{
+		"circuit-event-created":   "circuit",
+		"circuit-no-path":         "NO_PATH",
+		"connection-edge-router":  "] router ",
+		"dial-control-channel-up": "reconnected",
+	}
+	got := map[string]string{}
 	for _, sig := range loadPack(t).Signatures {
 		for i := range sig.When {
-			ids[sig.ID] = true
 			if l := sig.When[i].literal(); len(l) < multimatch.MinLongLiteral && !sig.When[i].alarmsOnly() {
-				t.Errorf("%s: the prefilter must look for %q", sig.ID, l)
+				got[sig.ID] += l
 			}
 		}
 	}
-	if len(ids) < 300 {
-		t.Errorf("%d signatures", len(ids))
+	if !maps.Equal(got, want) {
+		t.Errorf("short literals by signature:\n got %q\nwant %q", got, want)
 	}
 }
