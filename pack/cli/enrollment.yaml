@@ -27,9 +27,9 @@ signatures:
       - do: Check for an identity file (`.json`). If one exists, the device is already enrolled.
         run-on: the device
       - do: >-
-          If there is none, create a one-day token for the same identity. On `ENROLLMENT_EXISTS`, find the unused
-          enrollment with `ziti edge list enrollments 'identity="IDENTITYID"'` and remove it with `ziti edge delete
-          enrollment ID`.
+          If there is none, create a one-day token for the same identity. If that fails with `ENROLLMENT_EXISTS`, find
+          the unused enrollment with `ziti edge list enrollments 'identity="IDENTITYID"'` and remove it with `ziti
+          edge delete enrollment ID`.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
       - do: Enroll the device with the new token.
         command: ziti edge enroll {.file|the token file without .jwt}.jwt

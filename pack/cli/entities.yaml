@@ -90,9 +90,7 @@ signatures:
       - The content type supplied is not acceptable # controller/apierror/messages.go
       - The properties supplied did not match the authenticator method # controller/apierror/messages.go
       - The pagination properties provided are invalid # foundation/errorz/messages.go
-    meaning: >-
-      A field is missing, has the wrong type or violates the config type's schema. The response's cause identifies the
-      field. Nothing was changed.
+    meaning: A field is missing, has the wrong type or violates the config type's schema. Nothing was changed.
     causes:
       - cause: The data violates the schema, for example with a string instead of a number for `port` in `intercept.v1`.
         check: look at `schema` in `ziti edge list config-types -j 'name="TYPE"'`.

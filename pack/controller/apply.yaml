@@ -118,7 +118,7 @@ signatures:
         command: df -h {.datadir|the cluster.dataDir path}
         run-on: this controller's host
       - do: If this is the only controller, repeat the change. No further action is needed.
-      - do: If other members applied the change, reset this controller's data directory and rejoin it.
+      - do: "If other members applied the change, reset this controller's data directory and rejoin it:"
       - recipe: recipe-rejoin-node
     see-also: >-
       If `unable to update raft index in database` follows immediately, the entry was not marked as applied. Freeing
@@ -306,7 +306,7 @@ signatures:
         run-on: any member, as root
       - do: Upgrade every controller to the newest version in the cluster.
         warning: upgrade one at a time to preserve quorum. The cluster is read-only until all versions match.
-      - do: Reset this member's data directory and rejoin it.
+      - do: "Reset this member's data directory and rejoin it:"
       - recipe: recipe-rejoin-node
     see-also: >-
       `ziti ops cluster recover` prints the same message because it cannot decode data model commands. See

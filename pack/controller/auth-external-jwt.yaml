@@ -360,7 +360,7 @@ signatures:
           Compare the token's `aud` claim with the signer's audience, and check that `targetToken` (1.4 and later)
           selects the right token.
         command: ziti edge list ext-jwt-signers -j
-      - do: If the token's audience is wrong, fix it in the provider's settings.
+      - do: If the token's audience is wrong, fix it.
         run-on: at the identity provider
       - do: If the signer's audience is wrong, correct it.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} -a {.audience}

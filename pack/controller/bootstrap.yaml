@@ -20,7 +20,7 @@ diagnoses:
         with: {node: a controller of the other cluster}
       - do: >-
           If the other cluster has nothing you need, reset its controllers and add them to the surviving cluster one
-          at a time, as follows.
+          at a time:
         warning: this destroys the other cluster and all of its data.
       - recipe: recipe-fresh-data
         with: {node: the joining controller}
@@ -64,7 +64,7 @@ diagnoses:
         with: {node: a controller of the other cluster}
       - do: >-
           If the other cluster has nothing you need, reset its controllers and add them to the surviving cluster one
-          at a time, as follows.
+          at a time:
         warning: this destroys the other cluster and all of its data.
       - recipe: recipe-fresh-data
         with: {node: the joining controller}

@@ -20,9 +20,7 @@ signatures:
     harmless:
       - {after: [dial-router-disconnected], within: 2m} # the hosting application moves to another router
     retried: {subject: [serviceId], success: [terminator-created]}
-    meaning: >-
-      No router, tunneler or application is currently hosting the service, so dials fail. The message identifies the
-      service by ID.
+    meaning: No router, tunneler or application is currently hosting the service, so dials fail.
     causes:
       - cause: The hosting tunneler or application is stopped or not connected to an edge router.
         check: run `ziti edge list service terminators NAME`.
@@ -33,10 +31,9 @@ signatures:
       - cause: The service has no `host.v1` or `host.v2` config, which a tunneler needs to host it.
         check: run `ziti edge list service configs NAME`.
     steps:
-      - do: Start the hosting tunneler or application.
-        run-on: the hosting tunneler's host
-      - do: Confirm that the service has a terminator. You can use the service ID from the error.
-        command: ziti edge list service terminators {.service}
+      - do: Start the tunneler or application that hosts the service.
+      - do: Confirm that the service has a terminator.
+        command: ziti edge list service terminators {serviceId|the service name or ID}
       - do: >-
           If there is still no terminator, check that the host has Bind access and a router in common with the
           service.

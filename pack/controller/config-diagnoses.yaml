@@ -48,15 +48,8 @@ diagnoses:
         command: sudo grep -nE '^(db|raft|cluster):' "${CONFIG:?the configuration file}"
         run-on: '{node}'
       - do: >-
-          Add a `raft` section with the original `dataDir`. For a standalone controller, add `db` with the original
-          database file instead.
-        versions: <1.4
-        run-on: '{node}'
-        warning: do not use a different path, or the controller will start without its data.
-      - do: >-
-          Add a `cluster` section with the original `dataDir`. For a standalone controller, add `db` with the original
-          database file instead.
-        versions: '>=1.4'
+          Add a `cluster` section (`raft` before 1.4) with the original `dataDir`. For a standalone controller, add
+          `db` with the original database file instead.
         run-on: '{node}'
         warning: do not use a different path, or the controller will start without its data.
       - recipe: recipe-start
@@ -150,12 +143,12 @@ diagnoses:
     resolved-headline: '{node} could not listen on {taken.address}: address already in use'
     kind: fault
     severity: critical
-    summary: '{node} cannot listen on {taken.address} because another process has the port.'
+    summary: Another process on {node} is already listening on {taken.address|the port}.
     cause: >-
       A controller exits if it cannot bind its control port, but may keep running without its API if only the web port
       fails.
     remedy:
-      - do: Find the process that is using the port {taken.address.port|shown in the error}.
+      - do: Find the process that is using {taken.address|the port}.
         command: sudo ss -ltnp
         run-on: '{node}'
       - do: If it is another controller, determine which has the correct configuration and data before stopping either.

@@ -14,9 +14,7 @@ diagnoses:
       - do: Find out what removed or replaced `raft.db`, and confirm that the data directory is on persistent storage.
         command: sudo ls -lR "${DATADIR:?the cluster.dataDir path}"; findmnt -T "$DATADIR"
         run-on: '{node}'
-      - do: >-
-          Reset the member's data directory and rejoin it as follows, because it may be missing changes or vote
-          inconsistently.
+      - do: "Reset the member's data directory and rejoin it, because it may be missing changes or vote inconsistently:"
       - recipe: recipe-rejoin-node
         with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
       - do: If this is the only member, restore its `ctrl-ha.db` as you would a backup, using this procedure.

@@ -208,8 +208,8 @@ diagnoses:
         run-on: '{node}'
         warning: do not modify or delete the corrupt files. The most recent data may be stored with them.
       - do: >-
-          If the cluster has other members, reset this one and rejoin it as follows. With only two voters, skip the
-          removal step: there is no leader without this member, and the other has every change.
+          If the cluster has other members, reset this one and rejoin it. With only two voters, skip the removal step:
+          there is no leader without this member, and the other has every change:
       - recipe: recipe-rejoin-node
         with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
       - do: If this is the cluster's only member, restore the latest backup with this procedure.

@@ -164,7 +164,7 @@ signatures:
           the upgrade will be lost, and revoked access will return.
       - do: >-
           If you are downgrading a cluster, stop all members and rebuild it on the older version from the pre-upgrade
-          backup, as follows.
+          backup:
         warning: >-
           all changes since the upgrade will be lost. Never replace only `ctrl-ha.db`, which makes the members
           silently diverge.

@@ -114,10 +114,10 @@ diagnoses:
     cause: Repeated elections point to network problems, a stalling host or timeouts that are too short.
     remedy:
       - do: >-
-          Check each former leader's host and log. A gap in the log indicates a stalled host, while lost contact with
-          one peer indicates the network.
+          Check the kernel log and the controller's log. A gap in the log indicates a stalled host, while lost contact
+          with one peer indicates the network.
         command: sudo journalctl -k | grep -iE 'hung|stall|oom|i/o error' | tail
-        run-on: each leader's host
+        run-on: each former leader's host
       - do: Transfer leadership to the most stable connected voter as a stopgap.
         command: ziti agent cluster transfer-leadership "${NODE_ID:?the ID shown by ziti agent cluster list}"
         run-on: any member, as root
@@ -159,6 +159,7 @@ diagnoses:
         warning: >-
           the controller will not start if `electionTimeout` is below `heartbeatTimeout` or `leaderLeaseTimeout` is
           above it.
+      - do: 'Restart the controllers one at a time to apply the change:'
       - recipe: recipe-restart-each
     confirm:
       - command: ziti agent cluster list

@@ -209,6 +209,7 @@ diagnoses:
       - do: If the load is legitimate, raise `cluster.rateLimiter.maxSize` and `cluster.commandHandler.maxQueueSize`.
         versions: '>=2.0'
         run-on: each controller's host
+      - do: 'Restart the controllers one at a time to apply the change:'
       - recipe: recipe-restart-each
     confirm:
       - command: ziti agent cluster list

@@ -167,7 +167,7 @@ diagnoses:
         warning: routers and clients configured with only this controller will be unable to authenticate.
         impact: stop
         member: '{removed,refusal.address.name,refusal.address}'
-      - do: If the controller should rejoin, reset its data directory and add it as follows.
+      - do: 'If the controller should rejoin, reset its data directory and add it:'
         warning: never restart it with its old data, which conflicts with the cluster's.
       - recipe: recipe-start-fresh
         with: {node: '{removed,refusal.address.name,refusal.address|the removed controller}', address: '{refusal.address,removed.address}'}

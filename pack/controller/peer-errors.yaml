@@ -77,7 +77,7 @@ signatures:
         command: ziti agent controller snapshot-db
         run-on: the controller whose data can be discarded, as root
         warning: anything that exists only on this controller will be lost in the next steps.
-      - do: If you need none of its data, reset that controller and add it to the surviving cluster.
+      - do: 'If you need none of its data, reset that controller and add it to the surviving cluster:'
       - recipe: recipe-rejoin-node
     see-also: >-
       Only a controller that just acquired a cluster ID, usually the one initialized or joined by mistake, logs

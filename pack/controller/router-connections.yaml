@@ -149,9 +149,9 @@ signatures:
           time.
     steps:
       - do: Check whether an enrollment is in progress and its JWT is still valid (`enrollmentExpiresAt`).
-        command: ziti edge list edge-routers 'id="{routerId}"' -j
+        command: ziti edge list edge-routers 'id="{router,routerId|the router ID}"' -j
       - do: If the JWT is lost or expired, create a new one. The router keeps its ID and policies.
-        command: ziti edge re-enroll edge-router {routerId} -o {.file|a name for the token file}.jwt
+        command: ziti edge re-enroll edge-router {router,routerId|the router ID} -o {.file|a name for the token file}.jwt
         warning: this invalidates the previous JWT, so any enrollment using it will fail.
       - do: Stop the router and back up its certificate directory (/var/lib/ziti-router with the Linux packages).
         command: sudo systemctl stop ziti-router && sudo cp -an {.dir|the directory}/. {.dir|the directory}.old

@@ -142,7 +142,7 @@ diagnoses:
       - do: Upgrade to 1.2 or later, which skips a snapshot that the database already contains.
         versions: <1.2
         warning: upgrade one controller at a time. The cluster is read-only while versions differ.
-      - do: If the loop continues, reset the controller and rejoin it.
+      - do: 'If the loop continues, reset the controller and rejoin it:'
       - recipe: recipe-rejoin-node
         with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
     confirm:

@@ -239,7 +239,7 @@ diagnoses:
         warning: >-
           back up the current certificate first. The restored one must match the private key, or the controller will
           not start.
-      - do: If there is none, reissue the certificate with the controller's existing cluster ID.
+      - do: "If there is none, reissue the certificate with the controller's existing cluster ID:"
       - recipe: recipe-controller-certificate
         with: {node: '{node|the rejected controller}', id: '{node.id}'}
     confirm:

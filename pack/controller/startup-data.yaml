@@ -43,7 +43,7 @@ signatures:
           if the other members have no leader, this controller may hold the newest data. Follow
           `recipe-recover-without-quorum` instead of resetting it.
         impact: stop
-      - do: If the other members have a leader without this controller, reset it and rejoin it.
+      - do: 'If the other members have a leader without this controller, reset it and rejoin it:'
       - recipe: recipe-rejoin-node
     see-also: If another controller process holds the files open, startup hangs without a message.
 
@@ -118,7 +118,7 @@ signatures:
       - do: Wait for `restored snapshot to initialized system`, which confirms success.
         command: journalctl -u ziti-controller -f -o cat | grep 'restored snapshot'
         run-on: this controller's host
-      - do: If that message does not appear or the controller has restarted, reset it and rejoin it.
+      - do: 'If that message does not appear or the controller has restarted, reset it and rejoin it:'
         warning: do not restore `ctrl-ha.db.backup`; it is missing the later changes.
       - recipe: recipe-rejoin-node
       - do: Stop the service and back up the old database, because the failed restore made the controller exit.
@@ -167,7 +167,7 @@ signatures:
         run-on: this controller's host
       - do: >-
           If the other members have a leader, reset this controller and rejoin it. In a two-member cluster, run it
-          again until it has been removed.
+          again until it has been removed:
       - recipe: recipe-rejoin-node
       - do: If this is the only member, move the empty database aside and extract the newest snapshot in its place.
         command: sudo sh -c 'cd {.datadir|the cluster.dataDir path} && mv ctrl-ha.db ctrl-ha.db.empty && gzip -dc snapshots/{.name}/state.bin > ctrl-ha.db && chown --reference=. ctrl-ha.db'

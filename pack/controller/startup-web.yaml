@@ -144,7 +144,7 @@ signatures:
     operation: listen on a port
     texts:
       - 'listen tcp %s: bind: permission denied' # controller/controller.go
-    meaning: The service user is not allowed to listen on ports below 1024, such as 443, so the controller panics.
+    meaning: The service user is not allowed to listen on ports below 1024, such as 443.
     causes:
       - cause: The service lacks `CAP_NET_BIND_SERVICE`.
         check: run `systemctl show ziti-controller -p User -p AmbientCapabilities`.
@@ -337,7 +337,7 @@ signatures:
         check: the error states the limit.
     steps:
       - do: Correct the value, or remove the setting to use its default, then start the service.
-        command: sudo systemctl start {.service}
+        command: sudo systemctl start {.service|the name of its systemd unit}
         run-on: '{.at|the affected host}'
     see-also: This appears in the `error` field of `error starting ziti-controller` or `error loading ziti router config`.
 

@@ -122,12 +122,13 @@ diagnoses:
     summary: '{node} entered read-only mode after connecting to a peer with a different version.'
     cause: Writes are blocked while versions differ, so that no controller receives a command it does not support.
     remedy:
-      - do: Find the controllers that run an older version.
+      - do: >-
+          Find the controllers that run an older version. If the agent finds no process, see `zlog rules show
+          recipe-agent`.
         command: ziti agent cluster list
         run-on: any member, as root
-      - recipe: recipe-agent
-      - do: Upgrade them one at a time to the newest version in the cluster. Writes resume automatically.
-        run-on: the controllers with the older version
+      - do: Upgrade one at a time to the newest version in the cluster. Writes resume automatically.
+        run-on: those controllers
         warning: >-
           back up first with `ziti agent controller snapshot-db`. Do not downgrade; an older version may not read the
           newer data.
@@ -210,11 +211,12 @@ diagnoses:
       The mismatched controller is accepted as a voter but receives no log entries, so it waits as if it had never
       joined.
     remedy:
-      - do: Find the controller whose version differs most from the rest.
+      - do: >-
+          Find the controller whose version differs most from the rest. If the agent finds no process, see `zlog rules
+          show recipe-agent`.
         command: ziti agent cluster list
         run-on: any member, as root
-      - recipe: recipe-agent
-      - do: Install the cluster's version on that controller and restart it. It catches up automatically.
+      - do: Install the cluster's version and restart it. It catches up automatically.
         command: sudo systemctl restart ziti-controller
         run-on: the controller with the different version
         warning: do not move the other controllers to the mismatched version; they hold the cluster's data.

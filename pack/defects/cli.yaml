@@ -14,7 +14,7 @@ signatures:
     bug: {issue: shoenig/go-m1cpu#25, fixed: [1.5.13, 1.6.15, 2.0.0], conclusive: false}
     meaning: Every `ziti` command crashes at startup, before doing any work.
     steps:
-      - do: Upgrade the `ziti` CLI on the affected Mac.
+      - do: Upgrade the `ziti` CLI on the affected Mac to 1.5.13, 1.6.15, 2.0.0 or a later patch release.
 
   - id: defect-ziti-4185
     title: ziti login fails with 404 when OIDC is on a separate listener

@@ -288,4 +288,4 @@ signatures:
     bug: {issue: openziti/edge#1253, fixed: [0.27.0]}
     meaning: The edge router's hello message lists ports without a protocol.
     steps:
-      - do: Upgrade the older component so that the router and controller versions match.
+      - do: Upgrade the router and the controller to the same version, 0.27.0 or later.

@@ -190,7 +190,7 @@ signatures:
     bug: {issue: openziti/ziti#1983, fixed: [1.1.2]}
     meaning: The API handler panics instead of reporting that the entity was not found.
     steps:
-      - do: Ignore the error, since there was nothing to delete, or upgrade to fix it.
+      - do: Ignore the error, since there was nothing to delete, or upgrade to 1.1.2 or later.
 
   - id: defect-ziti-1973
     title: Wrong db path leaves a migrated cluster empty

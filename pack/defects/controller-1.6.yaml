@@ -28,7 +28,7 @@ signatures:
       Routers on 1.6.3 to 1.6.7 report network interfaces without checking for controller support; 1.6.8 checks first.
       Nothing is lost, and other version mismatches log the same message.
     steps:
-      - do: Ignore the message, or upgrade the controller and then the routers.
+      - do: Ignore the message, or upgrade the controller and then the routers to 1.6.8 or later.
 
   - id: defect-ziti-4206
     title: Controller deadlocks in the identity connection tracker
@@ -104,7 +104,12 @@ signatures:
       An existing member rejected the joining controller's hello headers for exceeding 4,096 bytes. Long hostnames or
       a long certificate chain can cause this.
     steps:
-      - do: Upgrade all controllers to the same fixed version. The cluster is read-only while their versions differ.
+      - do: >-
+          Upgrade all controllers to the same version: 1.6.16 or a later 1.6 release, or 2.0.0 or later. The cluster
+          is read-only while their versions differ.
+      - do: >-
+          If you cannot upgrade yet, shorten the hostnames that the joining controller advertises. Its certificate must
+          include the new names.
 
   - id: defect-ziti-3241
     title: Controller panics when a router disconnects right after connecting

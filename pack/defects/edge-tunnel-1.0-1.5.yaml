@@ -147,7 +147,9 @@ signatures:
       Address and CA bundle updates are not written to the identity file, so the tunneler may fail to connect after a
       restart. Versions 1.1.4.1 and 1.1.4.2 also include the fix.
     steps:
-      - do: Upgrade the tunneler before its next restart, and keep the old controller address reachable until then.
+      - do: >-
+          Upgrade the tunneler to 1.3.3 or later before its next restart, and keep the old controller address
+          reachable until then.
 
   - id: defect-ziti-sdk-c-762
     title: Tunneler crashes when disabling an identity that is offline

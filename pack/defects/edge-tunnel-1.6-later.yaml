@@ -86,7 +86,7 @@ signatures:
       Controllers before 1.4.0 advertise OIDC without an API address, so the client switches methods indefinitely at
       100% CPU. A single message is harmless.
     steps:
-      - do: Upgrade the controller to 1.4.0 or later.
+      - do: Upgrade the tunneler to 1.18.5 or later, or the controller to 1.4.0 or later.
 
   - id: defect-ziti-tunnel-android-484
     title: Android app crashes with BUS_ADRALN on 32-bit ARM
@@ -163,7 +163,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#972, fixed: [1.10.1], since: '1.9.7', conclusive: false}
     meaning: With OIDC enabled on a controller before 1.4.0, authentication succeeds but all later requests fail.
     steps:
-      - do: Upgrade the tunneler, or upgrade the controller to 1.4.0 or later.
+      - do: Upgrade the tunneler to 1.10.1 or later, or the controller to 1.4.0 or later.
 
   - id: defect-ziti-tunnel-sdk-c-1253
     title: Hosting tunneler's allowedAddresses check is case-sensitive
@@ -309,7 +309,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#1065, fixed: [1.17.1]}
     meaning: The crash occurs while reading an incoming message.
     steps:
-      - do: Upgrade the tunneler, or move to a 64-bit OS.
+      - do: Upgrade the tunneler to 1.17.1 or later, or move to a 64-bit OS.
 
   - id: defect-ziti-sdk-c-1025
     title: Tunneler crashes connecting to a router before its identity loads

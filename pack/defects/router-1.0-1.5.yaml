@@ -30,8 +30,8 @@ signatures:
       message is legitimate if a controller really was removed.
     steps:
       - do: >-
-          Upgrade the controller. Then stop the router, delete the `endpoints` file in its `ctrl.dataDir`, and start
-          it to reload the addresses from its config.
+          Upgrade the controller to 1.3.2 or later. Then stop the router, delete the `endpoints` file in its
+          `ctrl.dataDir`, and start it to reload the addresses from its config.
 
   - id: defect-ziti-2947
     title: Router with no edge or tunnel binding panics at startup
@@ -59,7 +59,7 @@ signatures:
       In an HA network, clients that authenticate with a password or external JWT cannot connect; certificate-enrolled
       clients are unaffected. A certificate from a different API session causes the same error.
     steps:
-      - do: Upgrade the routers.
+      - do: Upgrade the routers to 1.5.1 or later.
 
   - id: defect-ziti-2860
     title: Router health checks are disabled by a SAN mismatch
@@ -102,7 +102,7 @@ signatures:
       In an HA network, clients that authenticate with a password or external JWT cannot connect; certificate-enrolled
       clients are unaffected. A certificate from a different API session causes the same error.
     steps:
-      - do: Upgrade the routers.
+      - do: Upgrade the routers to 1.4.0 or later.
 
   - id: defect-ziti-2482
     title: Router tries to start a DNS resolver in host or proxy mode

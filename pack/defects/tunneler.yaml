@@ -134,7 +134,7 @@ signatures:
       Key exchange fails on every dial when a service without end-to-end encryption has an `edge_transport`
       terminator.
     steps:
-      - do: Upgrade the routers.
+      - do: Upgrade the routers to 0.17.0 or later.
 
   - id: defect-sdk-golang-84
     title: Tunneler leaks a goroutine on every session refresh

@@ -73,7 +73,7 @@ signatures:
       - cause: systemd is older than 243 and cannot grant this permission.
         check: run `systemctl --version`.
     steps:
-      - do: Check for the package's polkit rule, `ziti-edge-tunnel.rules` or `.pkla`.
+      - do: Check for the polkit rule, `ziti-edge-tunnel.rules` or `.pkla`.
         command: sudo ls /usr/share/polkit-1/rules.d /var/lib/polkit-1/localauthority/10-vendor.d
         run-on: the client (Linux package)
       - do: Check the systemd version. The rule needs 243 or later.

@@ -82,9 +82,9 @@ diagnoses:
       Peers reject it until then. If the certificate was issued after the logs were written, they do not show its
       effect.
     remedy:
-      - do: "Check the clock on {f.node} and on the host that issued the certificate."
+      - do: Check the clock.
         command: timedatectl
-        run-on: both hosts
+        run-on: '{f.node} and the host that issued the certificate'
       - do: "If the issuing host's clock was ahead, correct it and reissue the certificate."
         command: zlog rules show recipe-controller-certificate
         warning: Keep the same root CA, SANs and SPIFFE ID, or peers will reject the new certificate.

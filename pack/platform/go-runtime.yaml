@@ -203,7 +203,7 @@ signatures:
         - '{"file":"github.com/openziti/ziti/ziti/run/run_controller.go:117","func":"github.com/openziti/ziti/ziti/run.(*ControllerAction).waitForShutdown","level":"info","msg":"shutting down ziti-controller","time":"2026-11-22T20:08:22.782Z"}'
 
   - id: goroutine-stuck
-    title: Goroutine is blocked, indicating a possible deadlock
+    title: 'Process may be deadlocked: a goroutine is blocked'
     category: process
     severity: error
     when: # other goroutines normally idle for hours

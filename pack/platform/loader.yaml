@@ -3,7 +3,7 @@ version: 1
 
 signatures:
   - id: shared-library-missing
-    title: The program cannot start because a shared library is missing
+    title: 'Process cannot start: a shared library is missing'
     category: process
     severity: critical
     program: common
@@ -19,7 +19,7 @@ signatures:
       - do: Install the system package that provides the missing library.
 
   - id: shared-library-too-old
-    title: The program was built for a newer C library than the system has
+    title: 'Process cannot start: the C library (glibc) is too old'
     category: process
     severity: critical
     program: common

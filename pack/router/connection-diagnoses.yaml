@@ -36,10 +36,10 @@ diagnoses:
         command: sudo systemctl disable --now ziti-router
         run-on: the router's host
         warning: this drops all connections through the router.
-      - do: If the router was deleted, recreate it, then continue from the backup step below.
+      - do: If the router was deleted, recreate it, then enroll it with the new JWT.
         command: ziti edge create edge-router "${ROUTER_NAME:?the name}" -o router.jwt
         warning: the router gets a new ID, so everything that references the old one must be updated.
-      - do: If the router exists and belongs here, re-enroll it, which also refreshes its CA bundle.
+      - do: 'If the router exists and belongs here, re-enroll it, which also refreshes its CA bundle:'
       - recipe: recipe-enrol-router
         with: {router: '{unknown.router}'}
     confirm:
@@ -65,14 +65,14 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: '{node} is rejecting a router with an expired certificate.'
+    summary: A router with an expired certificate is being rejected by {node}.
     cause: The router was down or could not reach a controller when its automatic renewal was due.
     remedy:
       - do: Check the clock, and correct it if it is wrong; the certificate may still be valid.
         command: timedatectl
         run-on: the router's host
         warning: do not restart the router until you have a new JWT; it could not reconnect.
-      - do: Re-enroll the router.
+      - do: 'Re-enroll the router:'
       - recipe: recipe-enrol-router
     confirm:
       - command: sudo openssl x509 -noout -enddate -in "${CERT:?the identity.cert path}"

@@ -186,7 +186,7 @@ signatures:
     retried: {subject: [destination]}
     meaning: >-
       The router hosts this service through its built-in tunneler or a static terminator, and its connection to the
-      backend failed. The address and the system error follow `dial` in the message.
+      backend failed.
     causes:
       - cause: The backend server is down or listens on a different address or port.
         check: run `nc -vz HOST PORT` from the router's host or container.
@@ -210,10 +210,13 @@ signatures:
         command: nc -vz {.host} {.port}
         run-on: "{.at|the router's host}"
         stage: connect
+        if: {not-text: too many open files}
       - do: Start the backend server, or open its port in the firewall.
         stage: connect
+        if: {not-text: too many open files}
       - do: If the address is wrong, correct it in host.v1, where 127.0.0.1 refers to the router itself.
         command: ziti edge list service configs {.service}
+        if: {not-text: too many open files}
     see-also: >-
       In 1.7 and earlier, circuit events report `ROUTER_ERR_CONN_REFUSED` for a refused connection and
       `ROUTER_ERR_DIAL_TIMED_OUT` for any other network error, even `no such host`. 2.0.0 fixes this by adding
@@ -233,7 +236,7 @@ signatures:
     capture: [circuitId, binding, destination, serviceId, error]
     meaning: >-
       The service forwards the client's requested destination, but that address, port or protocol is not allowed or
-      was not provided. The dial fails.
+      was not provided, so the dial fails.
     causes:
       - cause: The intercept.v1 config covers more addresses, ports or protocols than host.v1 allows.
         check: >-

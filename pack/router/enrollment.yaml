@@ -42,6 +42,7 @@ signatures:
       - do: Check the system clock.
         command: timedatectl
         run-on: the router's host
+        if: {not-text: [signature is invalid, token is expired]}
       - do: Fix the problem, then retry enrollment with the same token, which is still unused.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host

@@ -46,8 +46,8 @@ signatures:
       succeed over a longer path.
     retried: {limit: 10m, once: true}
     meaning: >-
-      The link dial to a peer router failed; `key` identifies the peer as DIALER->tls:ROUTERID->LISTENER. Retries,
-      counted in `iteration`, back off from 5 seconds to 5 minutes, or to 1 hour while the peer is offline.
+      Circuits cannot use this link until a dial to the peer router succeeds. Retries back off from 5 seconds to 5
+      minutes, or to 1 hour while the peer is offline.
     causes:
       - cause: The peer router is down or restarting.
         check: review the Online column of `ziti fabric list routers`.
@@ -71,6 +71,7 @@ signatures:
     steps:
       - do: Check that the peer router is online, and find its advertised address in the Listeners column.
         command: ziti fabric list routers
+        if: {not-text: has expired}
       - do: Check that the advertised address is reachable.
         command: nc -vz {.host} {.port}
         run-on: the router's host
@@ -78,16 +79,19 @@ signatures:
       - do: If it is unreachable, open or forward the link listener's port.
         run-on: the other router's host
         stage: connect
-      - do: If the address is wrong, correct `link.listeners.advertise` on the peer and restart the peer.
+      - do: If the address is wrong, correct `link.listeners.advertise` and restart the router.
         command: sudo systemctl restart ziti-router
         run-on: the other router's host
         warning: >-
           restarting drops all connections through that router. In 1.6.6 and earlier, routers that dial it keep the
           old address until they are restarted too.
+        if: {not-text: has expired}
       - do: If the routers should not link, assign them different `groups` under `link.dialers` and `link.listeners`.
         run-on: both routers' hosts
         warning: a router that shares no group with another router loses all of its links.
+        if: {not-text: has expired}
     see-also: >-
+      `key` identifies the peer as DIALER->tls:ROUTERID->LISTENER, and `iteration` counts the retries.
       `link registered` with the same router ID in `dest` marks recovery, and `ziti fabric inspect links` shows each
       router's view. Dials that need this link fail with `can't route from A -> B`. In 1.6.6 and earlier, routers dial
       an old address until restarted (openziti/ziti#3199).
@@ -167,8 +171,8 @@ signatures:
     harmless-note: This is expected for a few minutes after addresses are reassigned.
     retried: {limit: 10m}
     meaning: >-
-      A peer dialed the router in `dialedRouterId` but reached this one (`routerId`). The dial was rejected, so the
-      intended link is not established.
+      A peer dialed router {dialedRouterId|`dialedRouterId`} but reached {routerId|this one} instead. The dial was
+      rejected, so the intended link is not established.
     causes:
       - cause: Two routers advertise the same address, for example one public IP with a single forwarded port.
         check: compare `link.listeners.advertise` on both routers.
@@ -179,12 +183,12 @@ signatures:
     steps:
       - do: Look for duplicate addresses in the Listeners column.
         command: ziti fabric list routers
-      - do: Set a unique address or port in `link.listeners.advertise`, then restart the router that you changed.
+      - do: Set a unique address or port in `link.listeners.advertise`, then restart the router.
         command: sudo systemctl restart ziti-router
-        run-on: the changed router's host
+        run-on: one of the two routers
         warning: restarting drops all connections through that router.
       - do: If the old router has been decommissioned, delete it.
-        command: ziti edge delete edge-router {.old-router-id}
+        command: ziti edge delete edge-router {.old-router-id|the ID of the old router}
         warning: >-
           this cannot be undone. A router that is still running will be locked out, and the services that it hosts
           will go down.

@@ -418,9 +418,7 @@ signatures:
       - 'one or more advertise addresses are invalid: %s error: identity is not valid for provided host: [%s]. is valid for: [%s]' # router/env/config.go, from 1.4.0
       - 'invalid link.listeners.advertise: %s, error: %s' # router/env/config.go, from 1.4.0
       - 'invalid listeners.binding.advertise: %s, error: %s' # router/env/config.go, from 1.4.0
-    meaning: >-
-      The router exited because clients and other routers would fail hostname verification. The message lists the
-      names that the certificate is valid for.
+    meaning: The router exited because clients and other routers would fail hostname verification.
     causes:
       - cause: The `advertise` address was changed after enrollment.
         check: compare `grep -n advertise CONFIG` with `openssl x509 -noout -ext subjectAltName -in SERVER_CERT`.
@@ -429,7 +427,7 @@ signatures:
       - cause: The router was upgraded from a version before 1.4, which did not validate the address.
         check: the configuration has not changed.
     steps:
-      - do: Set `advertise` to a name listed in the message, then start the router.
+      - do: Change `advertise` to a name that the certificate is valid for, then start the router.
         command: sudo grep -n advertise {.config|the configuration file}
         run-on: the router's host
         warning: that name must still resolve to this router, or the router will be unreachable.

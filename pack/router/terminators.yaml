@@ -179,7 +179,7 @@ signatures:
       - do: Check that the controller is running.
         command: systemctl status ziti-controller
         run-on: the controller's host
-      - do: In an HA cluster, check that there is a leader.
+      - do: Check that the HA cluster has a leader, if you run one.
         command: ziti agent cluster list
         run-on: any controller's host
       - do: Start the controller or restore quorum; the router retries automatically.

@@ -181,7 +181,7 @@ signatures:
         run-on: the client (Linux package)
       - do: Check whether the service requires encryption.
         command: ziti edge list services 'name="{.service}"'
-      - do: Use the same version and encryption mode on the client and the hosting application.
+      - do: Use the same version and encryption mode.
         run-on: the client and the hosting tunneler
         warning: upgrading restarts the application and drops its connections.
 

@@ -92,6 +92,7 @@ signatures:
         command: curl -k https://{.host}:{.port}/edge/client/v1/version
         run-on: the client
       - do: Look for a preceding `tlsuv` message, which gives the reason.
+        if: {not-text: unknown node or service}
       - do: Test the controller's hostname and port, and review any firewalls and proxies.
         command: nc -vz {.host} {.port}
         run-on: the client

@@ -181,7 +181,7 @@ signatures:
       - do: Check that the controller is running.
         command: systemctl status ziti-controller
         run-on: the controller
-      - do: In an HA cluster, check that there is a leader.
+      - do: Check that the HA cluster has a leader, if you run one.
         command: ziti agent cluster list
         run-on: one of the controllers
       - do: Check that the router is online.

@@ -34,7 +34,7 @@ signatures:
           this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
       - do: Issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-      - do: In an HA cluster, upgrade any client whose C SDK is older than 1.3.5.
+      - do: If the controllers form an HA cluster, upgrade to C SDK 1.3.5 or later.
         run-on: the client
         warning: upgrading restarts the tunneler and drops its connections.
     see-also: '`failed to fetch CA bundle` and error -103 or -4079 follow from the same cause.'

@@ -185,9 +185,7 @@ signatures:
     texts:
       - 'posture check %s failed due to error(s): %s' # router/posture/errors.go, from 2.0
     capture: [identityId, serviceId]
-    meaning: >-
-      A policy grants the identity access, but the device's reported posture does not satisfy it. The message ends
-      with the failed requirement.
+    meaning: A policy grants the identity access, but the device's reported posture does not satisfy it.
     causes:
       - cause: The user has not entered an MFA code or must enter a new one.
         if: {text: [MFA]}
@@ -202,11 +200,12 @@ signatures:
     steps:
       - do: Look up the requirements of the posture check named in the message.
         command: ziti edge list posture-checks
-      - do: Enter an MFA code in the client.
+      - do: Enter a new MFA code.
         run-on: the client
         if: {text: [MFA]}
       - do: If the device should be allowed, add its reported value (`given`) to the posture check.
         warning: this admits every device that reports the same value.
+        if: {not-text: MFA has never been passed}
 
   - id: client-second-factor-not-asked
     title: MFA code was submitted with no authentication in progress

@@ -74,7 +74,7 @@ signatures:
         warning: anyone who copies the identity file can then authenticate without a code.
 
   - id: client-mfa-code-refused
-    title: MFA code verification failed
+    title: MFA code verification or enrollment failed
     category: clients
     severity: warning
     program: sdk-c
@@ -111,12 +111,20 @@ signatures:
     meaning: The client could not verify a TOTP code or complete MFA enrollment.
     causes:
       - cause: The code was mistyped or has expired, or the authenticator device's clock is wrong.
+        if: {not-text: [enroll, create MFA call]}
       - cause: The identity's MFA enrollment was removed or reset on the controller.
       - cause: If the error code is negative, the controller did not respond.
     steps:
       - do: Try the next code, then a recovery code.
         command: ziti-edge-tunnel submit_mfa -i {.file|the full path of the identity file} -c {.code}
         run-on: the client (with sudo on Linux)
+        if: {not-text: [enroll, create MFA call]}
       - do: If codes keep failing, correct the authenticator device's clock.
+        if: {not-text: [enroll, create MFA call]}
       - do: If both the app and the recovery codes are lost, ask an administrator to use `Reset MFA` in the console.
         warning: verify who is asking first. Until the user enrolls again, the device alone is enough to authenticate.
+        if: {not-text: [enroll, create MFA call]}
+      - do: Check that the identity is authenticated, then retry the MFA enrollment.
+        command: ziti-edge-tunnel tunnel_status
+        run-on: the client (with sudo on Linux)
+        if: {text: [enroll, create MFA call]}

@@ -247,9 +247,7 @@ reasons:
     texts:
       - the value '%s' for '%s' is invalid
       - INVALID_FIELD
-    meaning: >-
-      The controller rejected the request and changed nothing. The end of the message explains what is wrong with the
-      value.
+    meaning: The controller does not accept the value given for a field.
     causes:
       - cause: A user or script sent an invalid value.
       - cause: If the error came from a dial or bind, the identity no longer has that permission.

@@ -32,7 +32,7 @@ reasons:
         run-on: the target host
         stage: connect
       - do: If the process is not running, start it.
-        command: sudo systemctl start {.service}
+        command: sudo systemctl start {.service|the name of its systemd unit}
         run-on: the target host
         warning: >-
           do not start a process that was stopped on purpose, such as a controller that was removed from its cluster.
@@ -115,7 +115,7 @@ reasons:
         run-on: '{.at|the affected host}'
         stage: connect
       - do: Check the peer's load and its log at that time.
-        command: uptime; sudo journalctl -u {.service} --since "{.time}"
+        command: uptime; sudo journalctl -u {.service|the name of its systemd unit} --since "{.time}"
         run-on: the peer's host
       - do: If the peer responds but is slow, raise the timeout. This can mask an overload and let requests pile up.
 
@@ -184,7 +184,7 @@ reasons:
         check: run `openssl s_client -connect HOST:PORT` from another network.
     steps:
       - do: Check whether the peer process exited or restarted at that time.
-        command: systemctl status {.service}; sudo journalctl -u {.service} --since "{.time}"
+        command: systemctl status {.service|the name of its systemd unit}; sudo journalctl -u {.service|the name of its systemd unit} --since "{.time}"
         run-on: the peer's host
       - do: If it kept running, check the idle timeouts of load balancers, firewalls and NAT devices on the path.
 
@@ -227,7 +227,7 @@ reasons:
         if: {text: [write /dev/stdout]}
     steps:
       - do: Read the peer's log to find out why it closed the connection.
-        command: sudo journalctl -u {.service} --since "{.time}"
+        command: sudo journalctl -u {.service|the name of its systemd unit} --since "{.time}"
         run-on: the peer's host
 
   - id: closed-by-peer
@@ -252,7 +252,7 @@ reasons:
         check: run `ls -l FILE`.
     steps:
       - do: Read the peer's log, which is the only one that records the reason.
-        command: sudo journalctl -u {.service} --since "{.time}"
+        command: sudo journalctl -u {.service|the name of its systemd unit} --since "{.time}"
         run-on: the peer's host
 
   - id: closed-here
@@ -368,7 +368,7 @@ reasons:
       - do: >-
           If this happens only at boot, add `After=network-online.target` and `Wants=network-online.target` under
           `[Unit]`.
-        command: sudo systemctl edit {.service}
+        command: sudo systemctl edit {.service|the name of its systemd unit}
         run-on: '{.at|the affected host}'
         stage: dns
 

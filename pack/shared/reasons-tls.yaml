@@ -50,7 +50,7 @@ reasons:
         check: look at the remote address.
     steps:
       - do: On a server, check the remote address; an unknown one is probably a scanner and can be ignored.
-      - do: On a client, check whether the target port serves TLS.
+      - do: If this is a client, check whether the target port serves TLS.
         command: openssl s_client -connect {.host}:{.port} </dev/null
         run-on: '{.at|the affected host}'
       - do: Correct the scheme or port in the client's configuration.
@@ -117,7 +117,7 @@ reasons:
         stage: tls
     steps:
       - do: Find the reason in the peer's log at that time.
-        command: sudo journalctl -u {.service} --since "{.time}"
+        command: sudo journalctl -u {.service|the name of its systemd unit} --since "{.time}"
         run-on: the peer's host
       - do: If the peer logged nothing, check whether a proxy or another server is responding at that address.
         command: openssl s_client -connect {.host}:{.port} -servername {.host} </dev/null
@@ -231,7 +231,7 @@ reasons:
         check: the errors stop when the transfer ends.
     steps:
       - do: Check the peer's load and its log at that time.
-        command: uptime; sudo journalctl -u {.service} --since "{.time}"
+        command: uptime; sudo journalctl -u {.service|the name of its systemd unit} --since "{.time}"
         run-on: the peer's host
       - do: If the load is low, test for packet loss.
         command: ping -c 50 -i 0.2 {.host}

@@ -12,9 +12,7 @@ signatures:
       - {text: tunnel failed, file: tunnel/tunnel.go, generic: true}
     capture: [service, src, error]
     retried: {subject: [service]}
-    meaning: >-
-      An intercepted connection could not reach its service. The message identifies the service and the source
-      address, and `error` gives the reason.
+    meaning: An intercepted connection could not reach {service|its service}.
     causes:
       - cause: >-
           The dial exceeded `dialOptions.connectTimeoutSeconds` in the service's intercept.v1 config. A value of 0

@@ -100,7 +100,7 @@ signatures:
       - do: Start the router.
         command: sudo systemctl start ziti-router
         run-on: the tunneler's host (paths are for a packaged router)
-      - do: 'In a container, set `user: root` and `cap_add: [NET_ADMIN]`, then recreate it.'
+      - do: 'If the tunneler runs in a container, set `user: root` and `cap_add: [NET_ADMIN]`, then recreate it.'
         command: docker compose up -d
         run-on: the container host
         warning: recreating the container destroys any router files that are not in a volume.
@@ -160,7 +160,7 @@ signatures:
         warning: >-
           legacy rules from Docker, Kubernetes or a firewall stay active but become invisible and cannot be removed.
           Switch only if nothing else uses iptables, or reboot afterward.
-      - do: Load the mangle table module on the host, not in the container.
+      - do: Load the mangle table module outside the container.
         command: sudo modprobe iptable_mangle
         run-on: the host itself
         if: {text: [Table does not exist]}
