@@ -124,9 +124,9 @@ func requiredVariable(name, words string) (variable, ask string) {
 	name, _, _ = strings.Cut(strings.TrimPrefix(name, "."), ",")
 	if words == "" {
 		head, part, dotted := strings.Cut(name, ".")
-		words = "the " + head
+		words = "the " + describeValue(head)
 		if dotted {
-			words = "the " + part + " of the " + head
+			words = "the " + describeValue(part) + " of the " + head
 		}
 	}
 	words = strings.Map(func(r rune) rune {
@@ -137,4 +137,19 @@ func requiredVariable(name, words string) (variable, ask string) {
 	}, words)
 	name = "MY_" + strings.ToUpper(strings.NewReplacer(".", "_", "-", "_").Replace(name))
 	return "${" + name + "}", "${" + name + ":?" + words + "}"
+}
+
+var wordBoundary = lazyRegexp(`([a-z])-?([A-Z])|([a-z])-([a-z])`)
+
+// describeValue turns a placeholder's name into words, such as "router ID" for routerId and "service name" for service.
+func describeValue(name string) string {
+	switch name {
+	case "service", "identity", "router", "policy", "namespace", "container", "pod", "volume", "share", "type":
+		return name + " name"
+	}
+	words := strings.ToLower(wordBoundary().ReplaceAllString(name, "$1$3 $2$4"))
+	if subject, ok := strings.CutSuffix(words, " id"); ok {
+		return subject + " ID"
+	}
+	return words
 }

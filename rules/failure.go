@@ -129,6 +129,9 @@ func innermost(text string) string {
 	return text
 }
 
+// valueList matches text that starts in the middle of a list such as "proto: tcp, cidr: 10.0.0.0/8".
+var valueList = lazyRegexp(`^\w+, \w+: `)
+
 // lastLinks returns the links after the last wrapper. A bare error such as "permission denied" is extended to the left
 // to include the path, address or name that it refers to.
 func lastLinks(text string) string {
@@ -140,6 +143,9 @@ func lastLinks(text string) string {
 		}
 	}
 	tail := text[starts[first]:]
+	if valueList().MatchString(tail) {
+		return text
+	}
 	const maxBareWords = 5
 	words := len(strings.Fields(tail))
 	if first == 0 || words > maxBareWords || words > 1 && namesValue(tail) {

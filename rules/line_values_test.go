@@ -10,7 +10,7 @@ func TestFillFromLine_OnlyReadOnlyCommands(t *testing.T) {
 	for command, want := range map[string]string{
 		"nc -vz {.host} {.port}":                              "nc -vz 2001:db8::7 6262",
 		`ziti edge list edge-routers 'id="{routerId}"'`:       `ziti edge list edge-routers 'id="uQ7d.Kx2p"'`,
-		"nc -vz {.host} {.port}; ziti edge delete {routerId}": `: "${MY_HOST:?the host}" "${MY_PORT:?the port}" "${MY_ROUTERID:?the routerId}" && nc -vz "${MY_HOST}" "${MY_PORT}"; ziti edge delete "${MY_ROUTERID}"`,
+		"nc -vz {.host} {.port}; ziti edge delete {routerId}": `: "${MY_HOST:?the host}" "${MY_PORT:?the port}" "${MY_ROUTERID:?the router ID}" && nc -vz "${MY_HOST}" "${MY_PORT}"; ziti edge delete "${MY_ROUTERID}"`,
 	} {
 		got := (&LineContext{set: s, Text: text}).fillFromLine([]Todo{{Do: "Look", Command: command}}, noValues)
 		if got[0].Command != want {

@@ -92,6 +92,10 @@ func (t *textReport) evidenceRow(e *diagnosis.Evidence, at string) evidenceRow {
 // timestampPattern matches the times in a message, which do not make it a different message.
 var timestampPattern = regexp.MustCompile(`\d{4}-\d\d-\d\dT[\d:.]+`)
 
+// incidentalText matches what differs between reports of one error: times, a client's ephemeral port, the count, and
+// the parentheses that each hop adds when it wraps the error.
+var incidentalText = regexp.MustCompile(timestampPattern.String() + `|:\d{5}\]|\)*( ×[\d,]+)?$`)
+
 // evidenceRows writes rows in aligned columns, each in at most maxLines lines. Fields whose value appears in context
 // are quoted with the message.
 func (p *termWriter) evidenceRows(rows []evidenceRow, maxLines int, context string) {
@@ -102,6 +106,7 @@ func (p *termWriter) evidenceRows(rows []evidenceRow, maxLines int, context stri
 	}
 	placeWidth = min(placeWidth, p.width/3)
 	previous := ""
+	firstShown := map[string]string{} // the place of the first row with each shortened quote
 	for _, r := range rows {
 		lead := "  " + textutil.Pad(textutil.ClipLeft(textutil.Escape(r.place), placeWidth), placeWidth) + "  "
 		if timeWidth > 0 {
@@ -112,7 +117,7 @@ func (p *termWriter) evidenceRows(rows []evidenceRow, maxLines int, context stri
 			lead = "    "
 		}
 		room := p.width - textutil.Width(lead)
-		quote := textutil.Escape(r.message.withDecisiveFields(context))
+		quote := textutil.Escape(strings.ReplaceAll(r.message.withDecisiveFields(context), "\n", " "))
 		if shape := timestampPattern.ReplaceAllString(quote, ""); shape == previous && textutil.Width(quote) > room {
 			quote = "(same message)"
 		} else {
@@ -126,7 +131,15 @@ func (p *termWriter) evidenceRows(rows []evidenceRow, maxLines int, context stri
 			suffix = " ×" + textutil.Thousands(r.count)
 		}
 		quote = dropMiddleCauses(quote, room*maxLines-len(suffix)-room/4)
-		for _, l := range abridge(quote, suffix, room, maxLines) {
+		lines := abridge(quote, suffix, room, maxLines)
+		if shown := incidentalText.ReplaceAllString(strings.Join(lines, " "), ""); len(lines) > 1 {
+			if place := firstShown[shown]; place != "" {
+				lines = textutil.Wrap("(same error as "+textutil.Escape(place)+")"+suffix, room)
+			} else {
+				firstShown[shown] = r.place
+			}
+		}
+		for _, l := range lines {
 			p.line(span{lead, dim}, span{l, plain})
 			lead = strings.Repeat(" ", textutil.Width(lead))
 		}

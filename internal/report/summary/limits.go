@@ -30,7 +30,7 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 	}
 	filtered := r.Excerpt != nil && r.Excerpt.Filtered || hasLimit(r, diagnosis.WarningsAlone)
 	if filtered && len(r.Inconclusive) == 0 {
-		out = append(out, "The input has only warnings and errors. Complete logs give a more reliable answer.")
+		out = append(out, "The input has only warnings and errors; full logs give a more reliable answer.")
 	}
 	for _, u := range r.NotAssessable {
 		switch u.ID {

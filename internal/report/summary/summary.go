@@ -110,7 +110,7 @@ func About(r *diagnosis.Result, d *diagnosis.Diagnosis) *Answer {
 		severity += ", unconfirmed"
 	}
 	a.Subtitle = join(" · ", severity, unnamedNodes(d), a.Clock.When(d))
-	a.Explanation = a.Clock.rewriteTimestamps(paragraph(d.Summary, d.EstablishedCause(), d.Caveat))
+	a.Explanation = a.Clock.rewriteTimestamps(paragraph(shortenLists(d.Summary), d.EstablishedCause(), d.Caveat))
 	if a.Status == StatusResolved {
 		a.Prevention = d.Prevention
 	}

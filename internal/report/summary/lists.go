@@ -1,0 +1,19 @@
+package summary
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+)
+
+// longList matches a comma-separated list of more than ten names or addresses.
+var longList = regexp.MustCompile(`(?:[\w.:*-]+, ){10,}[\w.:*-]*\w`)
+
+// shortenLists cuts each long list in text, such as a certificate's SANs, to its first items and a count of the rest.
+func shortenLists(text string) string {
+	const kept = 5
+	return longList.ReplaceAllStringFunc(text, func(list string) string {
+		items := strings.Split(list, ", ")
+		return fmt.Sprintf("%s and %d more", strings.Join(items[:kept], ", "), len(items)-kept)
+	})
+}
