@@ -98,10 +98,7 @@ func (e *env) runFollow(
 
 // followConfig validates the flags and returns the input side of a session's configuration.
 func (e *env) followConfig(
-	ctx context.Context,
-	in *inputFlags,
-	ff *followFlags,
-	paths []string,
+	ctx context.Context, in *inputFlags, ff *followFlags, paths []string,
 ) (*follow.Config, error) {
 	switch {
 	case in.store.from != "" && in.until != "":

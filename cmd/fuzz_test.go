@@ -10,6 +10,7 @@ import (
 
 	"zlog/internal/analysis"
 	"zlog/internal/builtin"
+	"zlog/internal/diagnosis"
 	"zlog/internal/fuzzseed"
 	"zlog/internal/report"
 	"zlog/internal/textutil"
@@ -80,9 +81,10 @@ func normalizedJSON(t *testing.T, o *analysis.Outcome, name string) string {
 	if err := report.JSON(&out, o.Result); err != nil {
 		t.Fatal(err)
 	}
-	// Sentences use the base name of a file, and other words for standard input.
-	s := strings.NewReplacer(name, "-", "standard input", "-", " in "+filepath.Base(name), " in the input").
-		Replace(out.String())
+	// Sentences and node names use the base name of a file, and other words for standard input.
+	s := strings.NewReplacer(
+		name, "-", "standard input", "-", " in "+filepath.Base(name), " in the input", "stdin", diagnosis.ThisNode,
+	).Replace(out.String())
 	for _, src := range o.Result.Sources {
 		if src.Lines != src.Events+src.Continuation+src.Blank+src.Unparsed {
 			t.Errorf("lines that are not accounted for: %+v", src)

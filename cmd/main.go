@@ -152,26 +152,10 @@ func rootCommand(e *env) *cobra.Command {
 	hideFlags(f, "no-color", "colour")
 	groupFlags(f, outputGroup, "color", "no-pager")
 	completeValues(c, "color", colorModes)
-	c.AddCommand(
-		diagnoseCommand(e),
-		tuiCommand(e),
-		timelineCommand(e),
-		stateCommand(e),
-		explainCommand(e),
-		dialCommand(e),
-		preflightCommand(e),
-		collectCommand(e),
-		redactCommand(e),
-		reportCommand(e),
-		bundleCommand(e),
-		mcpCommand(e),
-		fleetCommand(e),
-		rulesCommand(e),
-		versionCommand(e),
-		storesTopic(),
-		demoCommand(e),
-		manCommand(e),
-	)
+	c.AddCommand(diagnoseCommand(e), tuiCommand(e), timelineCommand(e), stateCommand(e), explainCommand(e),
+		dialCommand(e), preflightCommand(e), collectCommand(e), redactCommand(e), reportCommand(e), bundleCommand(e),
+		mcpCommand(e), fleetCommand(e), rulesCommand(e), versionCommand(e), storesTopic(), demoCommand(e),
+		manCommand(e))
 	c.SetOut(e.out) // before the next line, because the completion command captures the writer
 	c.InitDefaultCompletionCmd()
 	findCommand(c, "completion").Short = "Generate a shell completion script"
@@ -189,10 +173,8 @@ func completeValues(c *cobra.Command, flag string, values []string) {
 func completePaths(prefix, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	found, _ := filepath.Glob(typed + "*")
 	dir, name := filepath.Split(typed)
-	found = slices.DeleteFunc(
-		found,
-		func(f string) bool { return name == "" && strings.HasPrefix(filepath.Base(f), ".") },
-	)
+	found = slices.DeleteFunc(found,
+		func(f string) bool { return name == "" && strings.HasPrefix(filepath.Base(f), ".") })
 	if len(found) == 0 {
 		return nil, cobra.ShellCompDirectiveDefault
 	}

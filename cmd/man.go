@@ -60,13 +60,8 @@ func manPageName(c *cobra.Command) string { return strings.ReplaceAll(c.CommandP
 // manPage returns the man page for c as troff source.
 func manPage(c *cobra.Command) []byte {
 	var b bytes.Buffer
-	fmt.Fprintf(
-		&b,
-		".TH %s 1 \"%s\" \"zlog %s\"\n",
-		escapeTroff(strings.ToUpper(manPageName(c))),
-		manDate(),
-		escapeTroff(version()),
-	)
+	fmt.Fprintf(&b, ".TH %s 1 \"%s\" \"zlog %s\"\n",
+		escapeTroff(strings.ToUpper(manPageName(c))), manDate(), escapeTroff(version()))
 	fmt.Fprintf(&b, ".SH NAME\n%s \\- %s\n", escapeTroff(manPageName(c)), escapeTroff(c.Short))
 	b.WriteString(".SH SYNOPSIS\n.nf\n")
 	switch {

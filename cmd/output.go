@@ -57,12 +57,8 @@ type outputFlags struct {
 func addOutputFlags(c *cobra.Command, defaultFormat string, formats ...string) *outputFlags {
 	o := &outputFlags{formats: formats, defaultFormat: defaultFormat}
 	f := c.Flags()
-	f.VarP(
-		outputValue{o, ""},
-		"output",
-		"o",
-		"`FORMAT` "+textutil.Or(formats)+", or a file such as "+exampleFile(formats),
-	)
+	f.VarP(outputValue{o, ""}, "output", "o",
+		"`FORMAT` "+textutil.Or(formats)+", or a file such as "+exampleFile(formats))
 	f.Var(outputValue{o, ""}, "format", "alias for --output")
 	f.Var(outputValue{o, "json"}, "json", "alias for -o json")
 	f.Lookup("json").NoOptDefVal = "true"
@@ -104,9 +100,7 @@ func (v outputValue) Set(s string) error {
 
 // complete suggests formats, and file names after FORMAT=.
 func (o *outputFlags) complete(
-	_ *cobra.Command,
-	_ []string,
-	typed string,
+	_ *cobra.Command, _ []string, typed string,
 ) ([]cobra.Completion, cobra.ShellCompDirective) {
 	kind, file, named := strings.Cut(typed, "=")
 	if !named {

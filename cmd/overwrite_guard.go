@@ -69,11 +69,8 @@ func (e *env) guardLogs(sources []*parser.Source) ([]*parser.Source, error) {
 		}
 		if i := slices.IndexFunc(streams, func(t outputFile) bool { return os.SameFile(t.info, info) }); i >= 0 {
 			if info.Size() > 0 && !isOwnReport(s) {
-				return nil, fmt.Errorf(
-					"%s is redirected to the input file %s; write to another file",
-					streams[i].file,
-					name,
-				)
+				return nil, fmt.Errorf("%s is redirected to the input file %s; write to another file",
+					streams[i].file, name)
 			}
 			skipErr = noLogsError(name + " is empty because " + streams[i].file +
 				" is redirected to it; write to another file")
@@ -85,23 +82,16 @@ func (e *env) guardLogs(sources []*parser.Source) ([]*parser.Source, error) {
 		}
 		for _, t := range e.outputFiles {
 			if os.SameFile(t.info, info) {
-				return nil, fmt.Errorf(
-					"%s %s would overwrite the log %s; write to another file",
-					t.flag,
-					textutil.Escape(t.file),
-					name,
-				)
+				return nil, fmt.Errorf("%s %s would overwrite the log %s; write to another file",
+					t.flag, textutil.Escape(t.file), name)
 			}
 		}
 		kept = append(kept, s)
 	}
 	for _, t := range e.outputFiles {
 		if t.isLog {
-			return nil, fmt.Errorf(
-				"%s %s would overwrite a log; write to another file",
-				t.flag,
-				textutil.Escape(t.file),
-			)
+			return nil, fmt.Errorf("%s %s would overwrite a log; write to another file",
+				t.flag, textutil.Escape(t.file))
 		}
 	}
 	if len(kept) == 0 && skipErr != nil {

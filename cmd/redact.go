@@ -99,11 +99,7 @@ func (e *env) printCopySummary(s redact.Summary, dir string) {
 		for _, c := range redact.Classes(src.Classes) {
 			counts = append(counts, fmt.Sprintf("%d %s", src.Classes[c], c))
 		}
-		fmt.Fprintf(
-			e.err,
-			"  %-24s %s\n",
-			textutil.Escape(src.Name),
-			cmp.Or(strings.Join(counts, ", "), "nothing to redact"),
-		)
+		fmt.Fprintf(e.err, "  %-24s %s\n",
+			textutil.Escape(src.Name), cmp.Or(strings.Join(counts, ", "), "nothing to redact"))
 	}
 }

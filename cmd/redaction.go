@@ -50,10 +50,7 @@ func (x *redactionFlags) newRedactor(pack fs.FS, sources []*parser.Source) (*red
 
 // redactedReport diagnoses the input and redacts the result.
 func (e *env) redactedReport(
-	c *cobra.Command,
-	x *redactionFlags,
-	rep *replayableInput,
-	scope bundle.Scope,
+	c *cobra.Command, x *redactionFlags, rep *replayableInput, scope bundle.Scope,
 ) (*bundle.Report, error) {
 	o, r, err := e.analyzeForSharing(c, x, rep)
 	if err != nil {

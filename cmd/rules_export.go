@@ -158,12 +158,8 @@ func (f *ruleFilter) entries(set *rules.Set) ([]catalog.Entry, error) {
 	if err := validateFilterValue("--kind", f.kind, all, func(r catalog.Entry) string { return r.Kind }); err != nil {
 		return nil, err
 	}
-	if err := validateFilterValue(
-		"--category",
-		f.category,
-		all,
-		func(r catalog.Entry) string { return r.Category },
-	); err != nil {
+	if err := validateFilterValue("--category", f.category, all,
+		func(r catalog.Entry) string { return r.Category }); err != nil {
 		return nil, err
 	}
 	rows := []catalog.Entry{}

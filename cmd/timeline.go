@@ -41,9 +41,7 @@ func timelineCommand(e *env) *cobra.Command {
 
 // filterTimeline returns only the named node and its events.
 func filterTimeline(
-	nodes []diagnosis.Node,
-	moments []diagnosis.Moment,
-	name string,
+	nodes []diagnosis.Node, moments []diagnosis.Moment, name string,
 ) ([]diagnosis.Node, []diagnosis.Moment) {
 	kept := []diagnosis.Moment{}
 	for _, m := range moments {
@@ -80,10 +78,7 @@ func stateCommand(e *env) *cobra.Command {
 // withAnalysis makes c analyze its input and pass the outcome to run. Findings do not affect the exit code unless run
 // sets it.
 func (e *env) withAnalysis(
-	c *cobra.Command,
-	in *inputFlags,
-	formats []string,
-	run func(*analysis.Outcome, []output) error,
+	c *cobra.Command, in *inputFlags, formats []string, run func(*analysis.Outcome, []output) error,
 ) *cobra.Command {
 	outputs := addOutputFlags(c, "text", formats...)
 	hideFlags(c.Flags(), "only", "skip", "baseline")

@@ -42,10 +42,8 @@ func incidentEvents(d *diagnosis.Diagnosis) []diagnosis.Moment {
 		e := diagnosis.Moment{
 			Time: oc.From, Node: strings.Join(nodes, ", "), What: d.Title, Count: 1, Kind: diagnosis.IncidentStarted,
 		}
-		if i := slices.IndexFunc(
-			d.Evidence,
-			func(v diagnosis.Evidence) bool { return v.Time.Equal(oc.From.Time) },
-		); i >= 0 {
+		if i := slices.IndexFunc(d.Evidence,
+			func(v diagnosis.Evidence) bool { return v.Time.Equal(oc.From.Time) }); i >= 0 {
 			e.Source, e.Line = d.Evidence[i].Source, d.Evidence[i].Line
 		}
 		events = append(events, e)

@@ -41,10 +41,7 @@ func ParseWhen(s string) (When, error) {
 	}
 	for _, layout := range timeLayouts {
 		// zone abbreviations other than UTC are ambiguous
-		if t, err := time.Parse(
-			layout,
-			s,
-		); err == nil &&
+		if t, err := time.Parse(layout, s); err == nil &&
 			(t.Location() == time.UTC || !strings.HasSuffix(layout, "MST")) {
 			return When{at: t}, nil
 		}

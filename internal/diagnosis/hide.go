@@ -39,10 +39,8 @@ func (h *Hidden) hide(d *Diagnosis, file string) {
 
 // addFinding lists a diagnosis that file hides or downgrades.
 func (h *Hidden) addFinding(d *Diagnosis, shown Severity, file string) {
-	h.Findings = append(
-		h.Findings,
-		HiddenFinding{d.ID, d.Title, d.Severity, shown, append([]string{}, d.Nodes...), file},
-	)
+	h.Findings = append(h.Findings,
+		HiddenFinding{d.ID, d.Title, d.Severity, shown, append([]string{}, d.Nodes...), file})
 	slices.SortStableFunc(h.Findings, func(a, b HiddenFinding) int { return b.Severity.Rank() - a.Severity.Rank() })
 	h.addFile(file)
 }
@@ -123,10 +121,8 @@ func (l *acceptedList) addPattern(line string) error {
 	pattern, _, _ := strings.Cut(line, " #")
 	pattern = strings.TrimSpace(pattern)
 	if strings.ContainsAny(pattern, " \t:/") {
-		return fmt.Errorf(
-			`%q is not a rule ID; to ignore an unrecognized message, write "unrecognized:TEMPLATE"`,
-			pattern,
-		)
+		return fmt.Errorf(`%q is not a rule ID; to ignore an unrecognized message, write "unrecognized:TEMPLATE"`,
+			pattern)
 	}
 	if _, err := path.Match(pattern, ""); err != nil {
 		return fmt.Errorf("%q is not a valid pattern", pattern)
@@ -255,10 +251,8 @@ func (a *Accepted) acceptingFiles(all []Diagnosis) []string {
 	for i := range all {
 		d := &all[i]
 		file := a.acceptingFile(func(l *acceptedList) bool {
-			return slices.ContainsFunc(
-				a.allIDs(d.ID),
-				func(id string) bool { return l.matchesID(id) || l.inBaseline(id, d) },
-			)
+			return slices.ContainsFunc(a.allIDs(d.ID),
+				func(id string) bool { return l.matchesID(id) || l.inBaseline(id, d) })
 		})
 		if file != "" {
 			accept(i, file, d.Severity)
@@ -299,10 +293,8 @@ func (l *acceptedList) inBaseline(id string, d *Diagnosis) bool {
 		return true
 	}
 	return !d.Last.IsZero() && d.Last.UnixMilli() <= l.end.UnixMilli() &&
-		slices.ContainsFunc(
-			d.Evidence,
-			func(e Evidence) bool { return l.lines[citedLine{id, e.Text, e.Time.UnixMilli()}] },
-		)
+		slices.ContainsFunc(d.Evidence,
+			func(e Evidence) bool { return l.lines[citedLine{id, e.Text, e.Time.UnixMilli()}] })
 }
 
 func (l *acceptedList) matchesUnknown(u Unknown) bool {
