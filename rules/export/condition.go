@@ -311,10 +311,13 @@ func (l *leaf) testsPresenceOnly() bool {
 	return l.op == rules.OpExists || l.op == rules.OpRegex && l.text == anyText
 }
 
-// stackTraceReason explains why no log store can evaluate l if l tests a stack trace. Otherwise it returns "".
-func (l *leaf) stackTraceReason() string {
+// notStoredReason returns why no log store has the field that l tests, or "" if stores have it.
+func (l *leaf) notStoredReason() string {
 	if l.field == "frames" || l.field == "stack" {
 		return "a stack trace spans many lines, which a log store keeps separately"
+	}
+	if l.op == rules.OpIs && l.text == "{}" || l.op == rules.OpIn && slices.Contains(l.texts, "{}") {
+		return "a log store flattens objects, so an empty one leaves no field"
 	}
 	return ""
 }

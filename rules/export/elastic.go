@@ -22,7 +22,7 @@ func unsupportedInElastic(_ *Options, l *leaf) string {
 			return err.Error()
 		}
 	}
-	return l.stackTraceReason()
+	return l.notStoredReason()
 }
 
 // jsonObject is a JSON object, which is encoded with sorted keys.

@@ -15,7 +15,7 @@ func unsupportedInLogQL(_ *Options, l *leaf) string {
 	if l.comparedField() != "" {
 		return "LogQL cannot compare two fields"
 	}
-	return l.stackTraceReason()
+	return l.notStoredReason()
 }
 
 // logQL returns a query for the lines that match t: a coarse line filter, followed by label filters on the extracted

@@ -17,7 +17,7 @@ func unsupportedInLogsQL(_ *Options, l *leaf) string {
 	if l.indexesArray() {
 		return "VictoriaLogs stores an array as a single string"
 	}
-	return l.stackTraceReason()
+	return l.notStoredReason()
 }
 
 // queryWriter returns a writer for queries separated by blank lines. Each query is preceded by # comments with its name

@@ -28,7 +28,7 @@ func unsupportedInSigma(_ *Options, l *leaf) string {
 			return err.Error()
 		}
 	}
-	return l.stackTraceReason()
+	return l.notStoredReason()
 }
 
 // sigmaIDPrefix is prepended to a rule's name to derive its UUID.
