@@ -68,18 +68,9 @@ func (v *verbTable) validate(command, versions string, prose bool) string {
 	if best == nil || n == 1 && len(words) > 1 && !strings.HasPrefix(words[1], "-") {
 		return "no version has this command"
 	}
-	args, flags := 0, words[n:]
-	for i := 0; i < len(flags); i++ {
-		flag, _, whole := strings.Cut(flags[i], "=")
-		switch {
-		case flags[i] == "...":
-		case !strings.HasPrefix(flags[i], "-"):
-			args++
-		case !strings.Contains(" "+strings.Join(best.Flags, " ")+" ", " "+flag+" "):
-			return "unknown flag " + flag
-		case !whole && i+1 < len(flags) && !strings.HasPrefix(flags[i+1], "-"):
-			i++ // the flag's value
-		}
+	args, unknownFlag := best.countArguments(words[n:])
+	if unknownFlag != "" {
+		return "unknown flag " + unknownFlag
 	}
 	if !(prose && args == 0) && (args < best.Min || best.Max >= 0 && args > best.Max) {
 		return fmt.Sprintf("%d arguments, want %d to %d", args, best.Min, best.Max)
@@ -95,6 +86,23 @@ func (v *verbTable) validate(command, versions string, prose bool) string {
 		}
 	}
 	return ""
+}
+
+// countArguments returns the number of positional arguments in words, or the first flag that v does not have.
+func (v *verb) countArguments(words []string) (n int, unknownFlag string) {
+	for i := 0; i < len(words); i++ {
+		flag, _, hasValue := strings.Cut(words[i], "=")
+		switch {
+		case words[i] == "...":
+		case !strings.HasPrefix(flag, "-"):
+			n++
+		case !slices.Contains(v.Flags, flag):
+			return 0, flag
+		case !hasValue && i+1 < len(words) && !strings.HasPrefix(words[i+1], "-"):
+			i++ // the flag's value
+		}
+	}
+	return n, ""
 }
 
 func TestPackCommands_ExistInTheirVersions(t *testing.T) {

@@ -102,7 +102,7 @@ func (s *terminalSession) read() {
 	}
 }
 
-// waitFor blocks until the text is on the screen.
+// waitFor blocks until want is on the screen.
 func (s *terminalSession) waitFor(want string) {
 	s.t.Helper()
 	late := time.After(30 * time.Second)
