@@ -39,7 +39,7 @@ func TestDocs_CommandsExist(t *testing.T) {
 }
 
 func TestDocs_RedactionExample(t *testing.T) {
-	_, rest, _ := strings.Cut(readText(t, "docs/handing-over.md"), "```yaml\n")
+	_, rest, _ := strings.Cut(readText(t, "docs/tickets.md"), "```yaml\n")
 	config, _, ok := strings.Cut(rest, "```")
 	if !ok {
 		t.Fatal("the page has no example")

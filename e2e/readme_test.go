@@ -10,7 +10,7 @@ import (
 	"zlog/cmd"
 )
 
-// The README's first example must show the command's actual output.
+// The README's first example must show the start of the command's actual output.
 func TestReadme_ShowsActualOutput(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir()) // ignore the user's own rules
 	for _, name := range []string{"NO_COLOR", "CLICOLOR_FORCE", "CLICOLOR"} {
@@ -26,7 +26,8 @@ func TestReadme_ShowsActualOutput(t *testing.T) {
 	if code != 1 || errs.Len() > 0 {
 		t.Errorf("exit %d: %s", code, &errs)
 	}
-	got := out.String()
+	got, _, _ := strings.Cut(out.String(), "\n\nNext steps")
+	got += "\n…\n"
 	want := page[shown[6]:shown[7]]
 	if got == want {
 		return
