@@ -80,7 +80,7 @@ func BenchmarkDial(b *testing.B) {
 		if err := json.Unmarshal(out, &d); err != nil || d.Trouble != dials {
 			b.Fatalf("%d failed dials, want %d (error: %v)", d.Trouble, dials, err)
 		}
-		peakKiB = max(peakKiB, int64(c.ProcessState.SysUsage().(*syscall.Rusage).Maxrss))
+		peakKiB = max(peakKiB, int64(c.ProcessState.SysUsage().(*syscall.Rusage).Maxrss)) //nolint:unconvert // int32 on 32-bit systems
 	}
 	b.ReportMetric(float64(peakKiB)*1024/1e6, "peak-MB")
 }

@@ -46,7 +46,7 @@ func dialCommand(e *env) *cobra.Command {
 		}
 		missing := func(path string) bool { return !pathExists(path) && !strings.ContainsAny(path, "*?[") }
 		if i := slices.IndexFunc(args, missing); i >= 0 {
-			return fmt.Errorf("%s: no such file or directory; usage: zlog dial [SERVICE] PATH...", args[i])
+			return fmt.Errorf("%s: no such file or directory; usage: zlog dial [SERVICE] PATH... [flags]", args[i])
 		}
 		a, sources, bad, err := e.openSources(cc, in, args)
 		if err != nil {

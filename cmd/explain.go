@@ -58,7 +58,7 @@ standard input.`,
 		if outs[0].file == "" && len(args) == 0 { // explain each line as it arrives
 			return e.explainLines(cc.Context(), set, in, outs[0].format)
 		}
-		return e.writeOutputs(outs, func(kind string) error { return e.explainLines(cc.Context(), set, in, kind) })
+		return e.writeOutputs(outs, func(format string) error { return e.explainLines(cc.Context(), set, in, format) })
 	})
 }
 

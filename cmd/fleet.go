@@ -82,11 +82,11 @@ func (e *env) runFleet(ctx context.Context, ff *fleetFlags) error {
 		shown = clusters
 	}
 	e.exitCode = fleetExitCode(shown, limit)
-	err = e.writeOutputs(outs, func(kind string) error {
+	err = e.writeOutputs(outs, func(format string) error {
 		switch {
-		case kind == "json":
+		case format == "json":
 			return e.writeJSON(map[string]any{"schema": fleet.Schema, "clusters": clusters})
-		case kind == "prometheus":
+		case format == "prometheus":
 			return fleet.WritePrometheus(e.out, clusters)
 		case ff.resume != "" && len(shown) == 0:
 			return nil // cron sends mail for any output

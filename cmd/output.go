@@ -102,11 +102,11 @@ func (v outputValue) Set(s string) error {
 func (o *outputFlags) complete(
 	_ *cobra.Command, _ []string, typed string,
 ) ([]cobra.Completion, cobra.ShellCompDirective) {
-	kind, file, named := strings.Cut(typed, "=")
+	format, file, named := strings.Cut(typed, "=")
 	if !named {
 		return o.formats, cobra.ShellCompDirectiveDefault
 	}
-	return completePaths(kind+"=", file)
+	return completePaths(format+"=", file)
 }
 
 // parse returns the outputs that -o selects. No two may share a destination.
@@ -139,21 +139,21 @@ func (o *outputFlags) parse() ([]output, error) {
 }
 
 func (o *outputFlags) parseValue(v string) (output, error) {
-	kind, file, named := strings.Cut(v, "=")
-	if kind == "md" {
-		kind = "markdown"
+	format, file, named := strings.Cut(v, "=")
+	if format == "md" {
+		format = "markdown"
 	}
-	if slices.Contains(o.formats, kind) {
+	if slices.Contains(o.formats, format) {
 		if named && file == "" {
 			return output{}, fmt.Errorf("-o %s: missing file name after =", v)
 		}
 		if file == "-" {
 			file = ""
 		}
-		return output{kind, file}, nil
+		return output{format, file}, nil
 	}
-	if kind := formatByExtension[strings.ToLower(filepath.Ext(v))]; slices.Contains(o.formats, kind) {
-		return output{kind, v}, nil
+	if format := formatByExtension[strings.ToLower(filepath.Ext(v))]; slices.Contains(o.formats, format) {
+		return output{format, v}, nil
 	}
 	if len(o.formats) < 4 {
 		return output{}, fmt.Errorf("-o %s: want %s", v, textutil.Or(o.formats))
@@ -162,7 +162,7 @@ func (o *outputFlags) parseValue(v string) (output, error) {
 		return output{}, fmt.Errorf("-o %s: unknown file extension %s; use a name such as %s, or FORMAT=FILE",
 			v, end, exampleFile(o.formats))
 	}
-	return output{}, fmt.Errorf("-o %s: unknown format %q; want %s, or FORMAT=FILE", v, kind, textutil.Or(o.formats))
+	return output{}, fmt.Errorf("-o %s: unknown format %q; want %s, or FORMAT=FILE", v, format, textutil.Or(o.formats))
 }
 
 // parseOutputs parses -o and registers its files with the overwrite check. Call it before reading input.
@@ -194,7 +194,7 @@ func (c *outputBuffer) escaped() []byte {
 
 // writeOutputs calls render for each output with e.out redirected to a buffer, then writes the buffer to its
 // destination. Files are written atomically.
-func (e *env) writeOutputs(outs []output, render func(kind string) error) error {
+func (e *env) writeOutputs(outs []output, render func(format string) error) error {
 	var failed []error
 	for _, o := range outs {
 		failed = append(failed, e.writeOutput(o, render))
@@ -202,7 +202,7 @@ func (e *env) writeOutputs(outs []output, render func(kind string) error) error 
 	return errors.Join(failed...)
 }
 
-func (e *env) writeOutput(o output, render func(kind string) error) error {
+func (e *env) writeOutput(o output, render func(format string) error) error {
 	out := e.out
 	c := &outputBuffer{dest: out}
 	if o.file != "" {
@@ -238,8 +238,8 @@ func (e *env) writeAsSelected(o *outputFlags, v any, renderText func() error) er
 
 // writeJSONOrText writes v to the JSON outputs, and calls renderText for the others.
 func (e *env) writeJSONOrText(outs []output, v any, renderText func() error) error {
-	return e.writeOutputs(outs, func(kind string) error {
-		if kind == "json" {
+	return e.writeOutputs(outs, func(format string) error {
+		if format == "json" {
 			return e.writeJSON(v)
 		}
 		return renderText()
@@ -272,13 +272,13 @@ func (e *env) writeReports(outs []output, r *diagnosis.Result, t report.TextOpti
 	if err := e.printHeadline(outs, r); err != nil {
 		return err
 	}
-	err := e.writeOutputs(outs, func(kind string) error {
+	err := e.writeOutputs(outs, func(format string) error {
 		t.Width, t.Color, t.ASCII = terminalWidth(e.out), e.enableColor(e.out), asciiLocale()
 		if t.Quiet && !isTTY(e.out) {
 			t.Width = unlimitedWidth
 		}
-		if err := reportWriters[kind](e.out, report.Page{Result: r}, t); err != nil {
-			return fmt.Errorf("-o %s: %w", kind, err)
+		if err := reportWriters[format](e.out, report.Page{Result: r}, t); err != nil {
+			return fmt.Errorf("-o %s: %w", format, err)
 		}
 		return nil
 	})

@@ -27,8 +27,8 @@ func timelineCommand(e *env) *cobra.Command {
 		if in.node != "" {
 			nodes, moments = filterTimeline(nodes, moments, in.node)
 		}
-		return e.writeOutputs(outs, func(kind string) error {
-			switch kind {
+		return e.writeOutputs(outs, func(format string) error {
+			switch format {
 			case "json":
 				return e.writeJSON(moments)
 			case "svg":

@@ -105,8 +105,8 @@ func (e *env) runTUI(c *cobra.Command, in *inputFlags, sf *tuiFlags, paths []str
 	opt := tui.Options{
 		Updates: l.Updates(), Log: l.Log(), Meaning: l.Meaning, RuleLines: l.RuleLines,
 		Report: e.writeUnredacted, Kinds: formatsByReadability(),
-		Redacted: func(kind string, w io.Writer, r *diagnosis.Result) error {
-			return e.writeRedacted(ctx, bundle.Input{Limits: in.limits, Open: l.Sources}, kind, w, r)
+		Redacted: func(format string, w io.Writer, r *diagnosis.Result) error {
+			return e.writeRedacted(ctx, bundle.Input{Limits: in.limits, Open: l.Sources}, format, w, r)
 		},
 		Load: func(path string) (*tui.Update, error) { return quiet.loadComparison(ctx, c, *in, path) },
 		Args: reopenArgs(e.args), At: sf.at, Filter: sf.filter, Env: os.Getenv, Dir: ".",
@@ -200,10 +200,10 @@ func (e *env) openKeyboard() (io.Reader, func(), error) {
 }
 
 // writeUnredacted writes r as an unredacted report in the given format.
-func (e *env) writeUnredacted(kind string, w io.Writer, r *diagnosis.Result) error {
-	write := reportWriters[kind]
+func (e *env) writeUnredacted(format string, w io.Writer, r *diagnosis.Result) error {
+	write := reportWriters[format]
 	if write == nil {
-		return fmt.Errorf("unknown report format %q; want %s", kind, textutil.Or(formatNames()))
+		return fmt.Errorf("unknown report format %q; want %s", format, textutil.Or(formatNames()))
 	}
 	return write(w, report.Page{Result: r}, sharedTextOptions)
 }

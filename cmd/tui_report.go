@@ -15,11 +15,11 @@ import (
 // writeRedacted writes the TUI's current result as zlog report would, at the default redaction level. It reads the
 // logs again to learn which values are private.
 func (e *env) writeRedacted(
-	ctx context.Context, in bundle.Input, kind string, w io.Writer, res *diagnosis.Result,
+	ctx context.Context, in bundle.Input, format string, w io.Writer, res *diagnosis.Result,
 ) error {
-	write := reportWriters[kind]
+	write := reportWriters[format]
 	if write == nil {
-		return fmt.Errorf("unknown report format %q; want %s", kind, textutil.Or(formatNames()))
+		return fmt.Errorf("unknown report format %q; want %s", format, textutil.Or(formatNames()))
 	}
 	r, err := bundle.NewRedactor(e.pack, in.Open(), bundle.RedactOptions{Level: redact.Standard})
 	if err != nil {

@@ -18,14 +18,14 @@ type stepAdapter struct {
 }
 
 // adaptSteps rewrites the steps and confirmation commands of every diagnosis for the installations found in the logs.
-func (a *Run) adaptSteps(r *diagnosis.Result, story *cluster.Story) {
+func (a *Run) adaptSteps(r *diagnosis.Result, history *cluster.Story) {
 	if !slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return len(d.Remediation) > 0 }) {
 		return
 	}
 	f := &stepAdapter{a.Rules.Homes(), map[string]rules.Home{}, r.Nodes}
-	f.detectFromWrappers(r, story)
-	f.detectFromMessages(r, story)
-	f.markClustered(a.Rules, story)
+	f.detectFromWrappers(r, history)
+	f.detectFromMessages(r, history)
+	f.markClustered(a.Rules, history)
 	for i := range r.Nodes {
 		r.Nodes[i].Installation = f.installations[r.Nodes[i].Name].ID()
 	}
@@ -57,8 +57,8 @@ func (f *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnos
 }
 
 // markClustered records which nodes have logged Raft messages.
-func (f *stepAdapter) markClustered(set *rules.Set, story *cluster.Story) {
-	for _, m := range story.Case().Matches {
+func (f *stepAdapter) markClustered(set *rules.Set, history *cluster.Story) {
+	for _, m := range history.Case().Matches {
 		if home := f.installations[m.Node]; home.ID() != "" && !home.Clustered {
 			sig := set.Signature(m.Signature)
 			home.Clustered = sig != nil && (sig.Category == "raft" || sig.Category == "mesh")
@@ -67,11 +67,11 @@ func (f *stepAdapter) markClustered(set *rules.Set, story *cluster.Story) {
 	}
 }
 
-func (f *stepAdapter) detectFromWrappers(r *diagnosis.Result, story *cluster.Story) {
+func (f *stepAdapter) detectFromWrappers(r *diagnosis.Result, history *cluster.Story) {
 	for i := range r.Sources {
 		s := &r.Sources[i]
 		for stream := range s.Kinds {
-			f.installations[story.NodeOf(s.Name, stream)] = f.detector.ByWrapper(s.Wrapper, stream)
+			f.installations[history.NodeOf(s.Name, stream)] = f.detector.ByWrapper(s.Wrapper, stream)
 		}
 	}
 }
@@ -80,7 +80,7 @@ func (f *stepAdapter) detectFromWrappers(r *diagnosis.Result, story *cluster.Sto
 // it best, come first.
 const maxDetectionLines = 200
 
-func (f *stepAdapter) detectFromMessages(r *diagnosis.Result, story *cluster.Story) {
+func (f *stepAdapter) detectFromMessages(r *diagnosis.Result, history *cluster.Story) {
 	read := map[string]int{}
 	look := func(node, text string) {
 		if read[node]++; read[node] <= maxDetectionLines && f.installations[node].ID() == "" {
@@ -92,7 +92,7 @@ func (f *stepAdapter) detectFromMessages(r *diagnosis.Result, story *cluster.Sto
 			look(e.Node, e.Text)
 		}
 	}
-	for _, m := range story.Case().Matches {
+	for _, m := range history.Case().Matches {
 		look(m.Node, m.Text)
 	}
 }

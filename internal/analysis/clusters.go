@@ -7,17 +7,17 @@ import (
 )
 
 // diagnoseClusters diagnoses each cluster separately, as if its logs were the only input.
-func (x *Reading) diagnoseClusters(story *cluster.Story) diagnose.Finding {
+func (r *Reading) diagnoseClusters(history *cluster.Story) diagnose.Finding {
 	var all []diagnose.Finding
-	a, dials := x.analyzer, x.dialFacts(story)
-	for _, p := range story.Parts() {
+	a, dials := r.analyzer, r.dialFacts(history)
+	for _, p := range history.Parts() {
 		c := p.Case()
 		f := diagnose.Run(a.Rules, &diagnose.Case{
 			Matches: c.Matches, Facts: append(c.Facts, dials...), Nodes: c.Nodes,
-			Missing: p.Missing, End: p.EndOf, Whose: p.Called, Loud: x.onlyWarnings,
+			Missing: p.Missing, End: p.EndOf, Whose: p.Called, Loud: r.onlyWarnings,
 		})
 		if len(dials) > 0 {
-			x.addDialIncidents(f.Diagnoses)
+			r.addDialIncidents(f.Diagnoses)
 		}
 		dials = nil // dial facts apply to the first cluster only
 		p.DropCompletedSteps(f.Diagnoses)
@@ -27,9 +27,10 @@ func (x *Reading) diagnoseClusters(story *cluster.Story) diagnose.Finding {
 		}
 		all = append(all, f)
 	}
-	if facts := story.Beside(); len(facts) > 0 {
+	if facts := history.Beside(); len(facts) > 0 {
 		all = append(all, diagnose.Run(a.Rules, &diagnose.Case{
-			Facts: facts, Nodes: story.Case().Nodes, Missing: story.Missing, End: story.EndOf, Whose: story.Called,
+			Facts: facts, Nodes: history.Case().Nodes,
+			Missing: history.Missing, End: history.EndOf, Whose: history.Called,
 		}))
 	}
 	return diagnose.Join(all)
@@ -37,8 +38,8 @@ func (x *Reading) diagnoseClusters(story *cluster.Story) diagnose.Finding {
 
 // clusterVerdicts returns a verdict for each cluster, or nil if there is only one cluster. If the input is partial, no
 // cluster is reported as healthy.
-func clusterVerdicts(story *cluster.Story, r *diagnosis.Result, partial bool) []diagnosis.Cluster {
-	parts := story.Parts()
+func clusterVerdicts(history *cluster.Story, r *diagnosis.Result, partial bool) []diagnosis.Cluster {
+	parts := history.Parts()
 	found := map[string][]diagnosis.Diagnosis{}
 	for _, d := range r.Diagnoses {
 		found[d.Cluster] = append(found[d.Cluster], d)

@@ -23,9 +23,9 @@ func (r *Reading) buildHistory() *cluster.Story {
 
 // dialFacts returns the facts about the requested service or, if there is none, about every service whose dials keep
 // failing.
-func (r *Reading) dialFacts(story *cluster.Story) []*event.Match {
-	r.network.SetNodes(story.NodeOf)
-	logs := dial.Logs{Node: story.NodeOf, End: story.EndOf}
+func (r *Reading) dialFacts(history *cluster.Story) []*event.Match {
+	r.network.SetNodes(history.NodeOf)
+	logs := dial.Logs{Node: history.NodeOf, End: history.EndOf}
 	if r.analyzer.Service == "" {
 		return r.network.Facts(logs)
 	}

@@ -54,11 +54,11 @@ func (r *Reading) addEvidence(file parser.EvidenceFile) {
 
 // applyEvidence runs the evidence checks. A failed check becomes a finding, and the root cause of the log findings
 // that it explains. A passed check is recorded on the log findings that it would have explained.
-func (r *Reading) applyEvidence(result *diagnosis.Result, story *cluster.Story) *evidence.Report {
+func (r *Reading) applyEvidence(result *diagnosis.Result, history *cluster.Story) *evidence.Report {
 	if len(r.evidenceSources) == 0 {
 		return r.evidence.Check(evidence.Logs{}, time.Now)
 	}
-	report := r.evidence.Check(logsForEvidence(result, story), time.Now)
+	report := r.evidence.Check(logsForEvidence(result, history), time.Now)
 	var found []diagnosis.Diagnosis
 	for _, name := range evidence.Facts {
 		rule := r.analyzer.Rules.Diagnosis(name)
@@ -74,7 +74,7 @@ func (r *Reading) applyEvidence(result *diagnosis.Result, story *cluster.Story) 
 		}
 		if d := describeFailures(r.analyzer.Rules, failed); d != nil {
 			explainFindings(d, rule, failed, result.Diagnoses)
-			quoteLogLines(d, rule, failed, result, story)
+			quoteLogLines(d, rule, failed, result, history)
 			found = append(found, *d)
 		} else if len(passed) > 0 {
 			ruleOut(rule, passed, result.Diagnoses)
@@ -118,7 +118,7 @@ func (r *Reading) collectionFailures() []diagnosis.Unassessed {
 	return limits
 }
 
-func logsForEvidence(result *diagnosis.Result, story *cluster.Story) evidence.Logs {
+func logsForEvidence(result *diagnosis.Result, history *cluster.Story) evidence.Logs {
 	logs := evidence.Logs{Nodes: result.Nodes}
 	if end := result.End(); end.Year() > 1970 { // relative timestamps count from the epoch
 		logs.End = end
@@ -130,7 +130,7 @@ func logsForEvidence(result *diagnosis.Result, story *cluster.Story) evidence.Lo
 	}
 	refused, merged := unresolved("cluster-id-mismatch"), unresolved("two-bootstrapped-clusters-joined")
 	var dialed, refusing, added []string
-	for _, m := range story.Matches {
+	for _, m := range history.Matches {
 		switch m.Effect {
 		case effect.RefusedCluster:
 			if address := m.Capture("address"); refused && address != "" {
@@ -159,7 +159,7 @@ func logsForEvidence(result *diagnosis.Result, story *cluster.Story) evidence.Lo
 	}
 	logs.Joining = slices.Concat(dialed, added)
 	if len(logs.Joining) == 0 && unresolved("clusters-never-joined") {
-		bootstraps := story.Bootstraps()
+		bootstraps := history.Bootstraps()
 		slices.SortStableFunc(bootstraps, func(a, b *event.Match) int { return a.At.Compare(b.At) })
 		for _, m := range bootstraps[min(1, len(bootstraps)):] { // all but the first controller
 			logs.Joining = append(logs.Joining, m.Node)
@@ -261,11 +261,11 @@ func explainFindings(cause *diagnosis.Diagnosis, rule *rules.Diagnosis, failed [
 
 // quoteLogLines adds the latest log lines that a rule explains to d's evidence, unless d already quotes log lines.
 func quoteLogLines(d *diagnosis.Diagnosis, rule *rules.Diagnosis, failed []evidence.Outcome, result *diagnosis.Result,
-	story *cluster.Story) {
+	history *cluster.Story) {
 	var quoted []diagnosis.Evidence
 	var previous *event.Match
 	count := 0
-	for _, m := range slices.Backward(story.Matches) {
+	for _, m := range slices.Backward(history.Matches) {
 		if !slices.Contains(rule.Shows, m.Signature) || !slices.ContainsFunc(failed, func(o evidence.Outcome) bool {
 			return slices.Contains(o.Nodes, m.Node) || mentionsSubject(m.Text, &o)
 		}) {

@@ -76,9 +76,9 @@ func qualifyFindings(set *rules.Set, findings []diagnosis.Diagnosis) {
 }
 
 // inconclusiveSymptoms returns the warnings and errors that an excerpt does not show to be harmless.
-func (r *Reading) inconclusiveSymptoms(story *cluster.Story, result *diagnosis.Result) []diagnosis.Diagnosis {
-	open := slices.DeleteFunc(slices.Clone(story.Matches), func(m *event.Match) bool {
-		stopped := !m.At.IsZero() && story.EndOf(m.Node).Sub(m.LastAt) >= settleTime
+func (r *Reading) inconclusiveSymptoms(history *cluster.Story, result *diagnosis.Result) []diagnosis.Diagnosis {
+	open := slices.DeleteFunc(slices.Clone(history.Matches), func(m *event.Match) bool {
+		stopped := !m.At.IsZero() && history.EndOf(m.Node).Sub(m.LastAt) >= settleTime
 		return stopped || isResolved(result.Diagnoses, m) || !matchesNodeFilter([]string{m.Node}, r.analyzer.Node)
 	})
 	symptoms := slices.DeleteFunc(diagnose.Symptoms(r.analyzer.Rules, open), func(d diagnosis.Diagnosis) bool {

@@ -10,83 +10,83 @@ import (
 )
 
 // buildOutcome diagnoses the events added so far. all holds the statistics of the sources that were read.
-func (x *Reading) buildOutcome(all []diagnosis.Source) *Outcome {
-	a, history := x.analyzer, x.buildHistory()
-	x.connections.Attach(history)
-	out := &Outcome{Story: history, Network: x.network, Rules: a.Rules}
+func (r *Reading) buildOutcome(all []diagnosis.Source) *Outcome {
+	a, history := r.analyzer, r.buildHistory()
+	r.connections.Attach(history)
+	out := &Outcome{Story: history, Network: r.network, Rules: a.Rules}
 	c := history.Case()
-	r := &diagnosis.Result{Schema: diagnosis.Schema, Sources: all, Nodes: c.Nodes}
-	out.Result = r
+	res := &diagnosis.Result{Schema: diagnosis.Schema, Sources: all, Nodes: c.Nodes}
+	out.Result = res
 	var limits []diagnosis.Unassessed
 	var wg sync.WaitGroup // the sections that need only the history are built concurrently with the diagnoses
 	wg.Go(func() {
-		r.Unrecognised = x.unknown.Groups(history.NodeOf)
-		r.Wanted, r.Timeline, limits = history.Wanted(), history.Lanes(), history.Limits()
+		res.Unrecognised = r.unknown.Groups(history.NodeOf)
+		res.Wanted, res.Timeline, limits = history.Wanted(), history.Lanes(), history.Limits()
 	})
-	missing := x.missingLines(all)
-	f := x.diagnoseClusters(history)
+	missing := r.missingLines(all)
+	f := r.diagnoseClusters(history)
 	wg.Wait()
-	for i := range r.Unrecognised {
-		if why := a.Rules.Reason(r.Unrecognised[i].Text); why != nil {
-			r.Unrecognised[i].Because = why.Because
+	for i := range res.Unrecognised {
+		if why := a.Rules.Reason(res.Unrecognised[i].Text); why != nil {
+			res.Unrecognised[i].Because = why.Because
 		}
 	}
-	r.Diagnoses, r.Signatures, r.NotAssessable = f.Diagnoses, f.Signatures, f.NotAssessable
-	r.Interruptions = f.Interruptions
-	x.addUnmatched(r)
-	if r.Excerpt = x.detectExcerpt(all); r.Excerpt != nil {
-		qualifyFindings(a.Rules, r.Diagnoses)
+	res.Diagnoses, res.Signatures, res.NotAssessable = f.Diagnoses, f.Signatures, f.NotAssessable
+	res.Interruptions = f.Interruptions
+	r.addUnmatched(res)
+	if res.Excerpt = r.detectExcerpt(all); res.Excerpt != nil {
+		qualifyFindings(a.Rules, res.Diagnoses)
 	} else {
-		x.qualifyShortClusters(history, r.Diagnoses)
+		r.qualifyShortClusters(history, res.Diagnoses)
 	}
-	out.Evidence = x.applyEvidence(r, history)
-	missing = append(missing, x.collectionFailures()...)
-	a.adaptSteps(r, history)
-	r.Story, r.Untold = briefTimeline(history, f.Diagnoses)
-	r.Zlog = diagnosis.Tool{Version: a.Version, Rules: diagnosis.Rules{
+	out.Evidence = r.applyEvidence(res, history)
+	missing = append(missing, r.collectionFailures()...)
+	a.adaptSteps(res, history)
+	res.Story, res.Untold = briefTimeline(history, f.Diagnoses)
+	res.Zlog = diagnosis.Tool{Version: a.Version, Rules: diagnosis.Rules{
 		Files: a.Rules.Files, Signatures: len(a.Rules.Signatures), Diagnoses: len(a.Rules.Diagnoses),
 	}}
-	a.applyFilters(r, history.Aliases())
-	x.appendEvidenceSources(r, out.Evidence)
+	a.applyFilters(res, history.Aliases())
+	r.appendEvidenceSources(res, out.Evidence)
 	events := 0
-	for i := range r.Sources {
-		events += r.Sources[i].Known()
-		if r.Sources[i].Error != "" {
+	for i := range res.Sources {
+		events += res.Sources[i].Known()
+		if res.Sources[i].Error != "" {
 			out.Failed = true
 		}
-		if r.Sources[i].Node == "" && !r.Sources[i].Evidence {
-			r.Sources[i].Node = history.NodeOf(r.Sources[i].Name, "")
+		if res.Sources[i].Node == "" && !res.Sources[i].Evidence {
+			res.Sources[i].Node = history.NodeOf(res.Sources[i].Name, "")
 		}
 	}
-	r.Asked.Since.Time, r.Asked.Until.Time = x.from, x.to
-	r.Asked.Empty = x.windowIsEmpty(r.Sources)
-	if r.Asked.Empty {
+	res.Asked.Since.Time, res.Asked.Until.Time = r.from, r.to
+	res.Asked.Empty = r.windowIsEmpty(res.Sources)
+	if res.Asked.Empty {
 		events = 0
 	}
-	r.Verdict = Verdict(r.Diagnoses, events, out.Failed || slices.ContainsFunc(r.Sources, isUnreliable))
-	r.Clusters = clusterVerdicts(history, r, len(missing) > 0)
-	r.NotAssessable = append(mostlyUnparsed(r.Sources), r.NotAssessable...)
-	x.downgradeHealthyVerdict(out, history)
+	res.Verdict = Verdict(res.Diagnoses, events, out.Failed || slices.ContainsFunc(res.Sources, isUnreliable))
+	res.Clusters = clusterVerdicts(history, res, len(missing) > 0)
+	res.NotAssessable = append(mostlyUnparsed(res.Sources), res.NotAssessable...)
+	r.downgradeHealthyVerdict(out, history)
 	var stored []diagnosis.Unassessed
 	if a.Stored != nil {
-		stored = a.Stored.Limits(r.Sources)
+		stored = a.Stored.Limits(res.Sources)
 	}
-	r.NotAssessable = slices.Concat(r.NotAssessable, limits, missing, stored,
-		a.overlaps.limits(), lostLines(r.Sources), newerVersionLimit(r.Nodes))
+	res.NotAssessable = slices.Concat(res.NotAssessable, limits, missing, stored,
+		a.overlaps.limits(), lostLines(res.Sources), newerVersionLimit(res.Nodes))
 	lost := append(history.Mixed(), history.Unreached()...)
-	if r.Verdict != diagnosis.Problem && len(lost)+len(missing) > 0 {
-		r.Verdict, r.NotAssessable = diagnosis.NotAssessable, append(r.NotAssessable, lost...)
-		out.Undecided = out.Undecided && r.Excerpt != nil && len(r.Inconclusive) > 0
+	if res.Verdict != diagnosis.Problem && len(lost)+len(missing) > 0 {
+		res.Verdict, res.NotAssessable = diagnosis.NotAssessable, append(res.NotAssessable, lost...)
+		out.Undecided = out.Undecided && res.Excerpt != nil && len(res.Inconclusive) > 0
 	}
-	x.addQuotes(r)
-	r.TurnLines()
-	replaceNilSlices(r)
+	r.addQuotes(res)
+	res.TurnLines()
+	replaceNilSlices(res)
 	return out
 }
 
 // qualifyShortClusters treats the logs of each cluster as an excerpt if they are short, so that the logs of an
 // unrelated cluster do not make its findings more certain.
-func (x *Reading) qualifyShortClusters(history *cluster.Story, findings []diagnosis.Diagnosis) {
+func (r *Reading) qualifyShortClusters(history *cluster.Story, findings []diagnosis.Diagnosis) {
 	// Warnings are not counted per cluster. A session without any detects excerpts by length alone.
 	var byLength Reading
 	for _, p := range history.Parts() {
@@ -95,7 +95,7 @@ func (x *Reading) qualifyShortClusters(history *cluster.Story, findings []diagno
 		}
 		for i := range findings {
 			if findings[i].Cluster == p.Name {
-				qualifyFindings(x.analyzer.Rules, findings[i:i+1])
+				qualifyFindings(r.analyzer.Rules, findings[i:i+1])
 			}
 		}
 	}
@@ -117,7 +117,7 @@ func briefTimeline(s *cluster.Story, ds []diagnosis.Diagnosis) ([]diagnosis.Mome
 }
 
 // windowIsEmpty reports whether --since and --until exclude every line that was read.
-func (x *Reading) windowIsEmpty(sources []diagnosis.Source) bool {
+func (r *Reading) windowIsEmpty(sources []diagnosis.Source) bool {
 	var first, last time.Time
 	for _, s := range sources {
 		if first.IsZero() || !s.First.IsZero() && s.First.Before(first) {
@@ -127,7 +127,7 @@ func (x *Reading) windowIsEmpty(sources []diagnosis.Source) bool {
 			last = s.Last.Time
 		}
 	}
-	return !first.IsZero() && (last.Before(x.from) || !x.to.IsZero() && x.to.Before(first))
+	return !first.IsZero() && (last.Before(r.from) || !r.to.IsZero() && r.to.Before(first))
 }
 
 // replaceNilSlices replaces nil slices in r with empty ones, so that no JSON list is null.

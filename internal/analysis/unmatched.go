@@ -11,41 +11,41 @@ import (
 	"zlog/rules"
 )
 
-func (x *Reading) unmatchedErrors() rules.Unmatched {
-	return rules.Unmatched{Rules: x.analyzer.Rules, Unknowns: x.unknown, Read: parseRecord}
+func (r *Reading) unmatchedErrors() rules.Unmatched {
+	return rules.Unmatched{Rules: r.analyzer.Rules, Unknowns: r.unknown, Read: parseRecord}
 }
 
 // addUnmatched adds findings for significant errors that no rule matches, unless a baseline or .zlogignore accepts
 // them.
-func (x *Reading) addUnmatched(r *diagnosis.Result) {
-	visible := diagnosis.Result{Diagnoses: r.Diagnoses, Unrecognised: r.Unrecognised}
-	if x.analyzer.Accepted != nil {
-		x.analyzer.Accepted.Hide(&visible)
+func (r *Reading) addUnmatched(res *diagnosis.Result) {
+	visible := diagnosis.Result{Diagnoses: res.Diagnoses, Unrecognised: res.Unrecognised}
+	if r.analyzer.Accepted != nil {
+		r.analyzer.Accepted.Hide(&visible)
 	}
-	x.unmatchedErrors().Promote(r, visible.Unrecognised, visible.Hidden.Findings)
+	r.unmatchedErrors().Promote(res, visible.Unrecognised, visible.Hidden.Findings)
 }
 
 // addQuotes adds the logged error text to the findings. If the verdict is not-assessable, it also adds the most
-// informative unrecognized message to r.Inconclusive: first if it is an error, last if it is a warning.
-func (x *Reading) addQuotes(r *diagnosis.Result) {
-	for _, list := range [][]diagnosis.Diagnosis{r.Diagnoses, r.Inconclusive} {
+// informative unrecognized message to res.Inconclusive: first if it is an error, last if it is a warning.
+func (r *Reading) addQuotes(res *diagnosis.Result) {
+	for _, list := range [][]diagnosis.Diagnosis{res.Diagnoses, res.Inconclusive} {
 		for i := range list {
-			x.analyzer.Rules.Quote(&list[i], r.Nodes, parseRecord)
+			r.analyzer.Rules.Quote(&list[i], res.Nodes, parseRecord)
 		}
 	}
-	if len(r.Diagnoses) > 0 {
-		x.unmatchedErrors().AddLeadUp(r, &r.Diagnoses[0])
+	if len(res.Diagnoses) > 0 {
+		r.unmatchedErrors().AddLeadUp(res, &res.Diagnoses[0])
 	}
-	if r.Verdict != diagnosis.NotAssessable {
+	if res.Verdict != diagnosis.NotAssessable {
 		return
 	}
-	d, ok := x.unmatchedErrors().MostTelling(r)
+	d, ok := r.unmatchedErrors().MostTelling(res)
 	switch {
-	case !ok || !isSelected(d.ID, x.analyzer.Only, x.analyzer.Skip) || !matchesNodeFilter(d.Nodes, x.analyzer.Node):
+	case !ok || !isSelected(d.ID, r.analyzer.Only, r.analyzer.Skip) || !matchesNodeFilter(d.Nodes, r.analyzer.Node):
 	case d.Severity == diagnosis.Warning:
-		r.Inconclusive = append(r.Inconclusive, d)
+		res.Inconclusive = append(res.Inconclusive, d)
 	default:
-		r.Inconclusive = slices.Insert(r.Inconclusive, 0, d)
+		res.Inconclusive = slices.Insert(res.Inconclusive, 0, d)
 	}
 }
 

@@ -27,7 +27,7 @@ func Verdict(findings []diagnosis.Diagnosis, records int, failed bool) diagnosis
 
 // downgradeHealthyVerdict turns a healthy verdict into not-assessable unless every warning and error was shown to be
 // harmless. The input itself is usable in these cases, so it sets out.Undecided.
-func (r *Reading) downgradeHealthyVerdict(out *Outcome, story *cluster.Story) {
+func (r *Reading) downgradeHealthyVerdict(out *Outcome, history *cluster.Story) {
 	result := out.Result
 	if result.Verdict == diagnosis.Problem || out.Failed || result.Asked.Empty {
 		return
@@ -36,7 +36,7 @@ func (r *Reading) downgradeHealthyVerdict(out *Outcome, story *cluster.Story) {
 	suppressed := result.Asked.LeftOut+result.Hidden.Diagnoses > 0
 	x := result.Excerpt
 	if x != nil && !suppressed {
-		result.Inconclusive = r.inconclusiveSymptoms(story, result)
+		result.Inconclusive = r.inconclusiveSymptoms(history, result)
 	}
 	tooShort := len(result.Inconclusive) > 0 || x != nil && !suppressed && (x.Filtered || len(result.Unrecognised) > 0)
 	if tooShort {
