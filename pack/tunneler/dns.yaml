@@ -146,9 +146,10 @@ signatures:
           container.
         run-on: the tunneler's host
         warning: a wrong entry breaks DNS for the whole host. Back up the file, and test before you log out.
-      - do: If you use systemd-resolved, restart it, which briefly interrupts DNS.
+      - do: If you use systemd-resolved, restart it.
         command: sudo systemctl restart systemd-resolved
         run-on: the tunneler's host
+        warning: DNS is briefly unavailable on the whole host.
       - do: Confirm that the test name resolves to 19.65.28.94; the tunneler does not need a restart.
         command: getent hosts ziti-tunnel.resolver.test
         run-on: the tunneler's host
