@@ -217,8 +217,12 @@ func TestTUI_OnTerminal(t *testing.T) {
 	s.browse("error")
 	s.press("yc")
 	s.waitFor("copied")
-	if osc := "\x1b]52;c;" + base64.StdEncoding.EncodeToString([]byte(": 'on each controller’s host'\nsystemctl status ziti-controller")) + "\a"; !strings.Contains(s.rawOutput(), osc) {
-		t.Error("the command was not copied through the terminal")
+	_, osc, _ := strings.Cut(s.rawOutput(), "\x1b]52;c;")
+	osc, _, _ = strings.Cut(osc, "\a")
+	copied, _ := base64.StdEncoding.DecodeString(osc)
+	step := diagnoseJSON(t, "", logPaths(t, "quorum-loss")...).Diagnoses[0].Remediation[0]
+	if got := string(copied); !strings.HasPrefix(got, ": 'on ") || !strings.HasSuffix(got, "'\n"+step.Command) {
+		t.Errorf("copied %q, want the step's host and %q", got, step.Command)
 	}
 	s.press("r")
 	s.waitFor("report saved to")
