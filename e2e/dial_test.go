@@ -246,7 +246,7 @@ func TestDial_NodeHasOneName(t *testing.T) {
 
 // circuitEvent returns a circuit event for the service sv1. An empty cause means that the circuit was created.
 func circuitEvent(second int, circuit, cause string) string {
-	outcome := `"event_type":"created"`
+	outcome := `"event_type":"created","terminator_id":"t1"`
 	if cause != "" {
 		outcome = `"event_type":"failed","failure_cause":"` + cause + `"`
 	}

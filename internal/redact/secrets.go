@@ -54,7 +54,7 @@ var secretPatterns = []secretPattern{
 	{"aiza", alwaysSecret, newLazyRegexp(`\bAIza[A-Za-z0-9_\-]{30,}`)},
 	{"k_live_", alwaysSecret, newLazyRegexp(`\b[spr]k_live_[A-Za-z0-9]{10,}`)},
 	{"npm_", alwaysSecret, newLazyRegexp(`\bnpm_[A-Za-z0-9]{30,}`)},
-	{"hvs.", alwaysSecret, newLazyRegexp(`\bhv[sbr]\.[A-Za-z0-9_\-]{16,}`)},
+	{"hv", alwaysSecret, newLazyRegexp(`\bhv[sbr]\.[A-Za-z0-9_\-]{16,}`)},
 	{"sk-", alwaysSecret, newLazyRegexp(`\bsk-[A-Za-z0-9_\-]{20,}`)},
 	{"$2", alwaysSecret, newLazyRegexp(`\$2[aby]?\$\d\d\$[./A-Za-z0-9]{53}`)},
 	{"$argon2", alwaysSecret, newLazyRegexp(`\$argon2[a-z]*\$[^\s"']{20,}`)},

@@ -13,14 +13,14 @@ signatures:
     category: dial
     severity: info
     effect: dial
-    when: [{namespace: circuit, event_type: {is: created}, circuit_id: {exists: true}}]
+    when: [{namespace: circuit, event_type: {is: created}, circuit_id: {exists: true}, hint: terminator_id}]
     capture: {at: {text: controller}, event: {text: "yes"}, went: {text: ok}, circuit: circuit_id, service-id: service_id}
     harmless-note: Always.
     meaning: The controller established a circuit from the client's router to a terminator.
     samples:
       match:
-        - '{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}'
-        - '{"namespace":"fabric.circuits","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}'
+        - '{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}'
+        - '{"namespace":"fabric.circuits","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}'
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"deleted","circuit_id":"c1","service_id":"sv1"}']
 
   - id: circuit-invalid-service
@@ -118,7 +118,7 @@ signatures:
     severity: error
     program: controller
     effect: dial
-    when: [{failure_cause: {is: NO_PATH}}]
+    when: [{failure_cause: {is: NO_PATH}, hint: failure_cause}]
     texts: [NO_PATH]
     capture: {at: {text: controller}, event: {text: "yes"}, why: {text: path no-path}, cause: failure_cause,
       circuit: circuit_id, service-id: service_id, router: {shared: circuit-ingress}, egress: {shared: circuit-egress}}

@@ -72,7 +72,7 @@ signatures:
     when:
       - {msg: {is: successfully connected to controller}}
       - {msg: {prefix: control channel reconnected}}
-      - {msg: {is: reconnected}}
+      - {msg: {is: reconnected}, func: '.(*reconnectingImpl).'}
     capture: {connection: {text: controller}, state: {text: up}}
     harmless-note: Always.
     meaning: The router can create circuits.
@@ -80,7 +80,7 @@ signatures:
       match:
         - '{"endpoint":"tls:ctrl1:6262","level":"info","msg":"successfully connected to controller","time":"2026-04-02T08:00:00.000Z"}'
         - '{"level":"info","msg":"control channel reconnected, re-establishing hosted services","time":"2026-04-02T08:00:00.000Z"}'
-        - '{"level":"info","msg":"reconnected","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"func":"github.com/openziti/channel/v4.(*reconnectingImpl).Rx","level":"info","msg":"reconnected","time":"2026-04-02T08:00:00.000Z"}'
       no-match: ['{"error":"EOF","level":"error","msg":"unable to connect controller","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-router-online

@@ -135,7 +135,7 @@ signatures:
     severity: info
     effect: dial-name
     when:
-      - {msg: {regex: '^ztx\[.*\] router .+ (connected|disconnected|removed)$'}, hint: "] router "}
+      - {msg: {regex: '^ztx\[.*\] router .+ (connected|disconnected|removed)$'}, hint: on_ziti_event}
     capture:
       connection-type: {text: edge-router}
       state: [{field: msg, regex: ' connected$', text: up}, {field: msg, regex: ' removed$', text: removed}, {text: down}]
