@@ -265,7 +265,7 @@ func (at *LineContext) causes(list []Cause) (confirmed, possible []Cause) {
 		} else if conditional && at.Text != "" && !at.partial {
 			continue
 		}
-		c = Cause{Cause: a.open.qualify(c.Cause), Check: c.Check, Confirmed: a.confirmed}
+		c = Cause{Cause: a.open.qualify(c.Cause), Check: c.Check, Stage: c.Stage, Confirmed: a.confirmed}
 		switch {
 		case a.ruledOut:
 		case a.confirmed:

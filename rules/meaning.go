@@ -130,7 +130,8 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value Value) *
 	m.What = strings.TrimSpace(Fill(sig.Meaning.Get(), value) + " " + m.What)
 	m.Causes = slices.Concat(confirmed, m.Causes, possible)
 	steps, promoted := at.steps(sig.Steps.Get())
-	if len(confirmed) > 0 {
+	// For a TLS failure, the reason knows what is wrong with the certificate and the signature does not.
+	if slices.ContainsFunc(confirmed, func(c Cause) bool { return c.Stage != "tls" }) {
 		promoted = len(steps)
 	}
 	m.Steps = slices.Concat(at.fillFromLine(steps[:promoted], value), m.Steps, at.fillFromLine(steps[promoted:], value))

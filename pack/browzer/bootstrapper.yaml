@@ -83,7 +83,7 @@ signatures:
       - do: >-
           If the network's private CA issued it, add a publicly trusted certificate under the web listener's
           `alt_server_certs` and restart the controller.
-        run-on: the controller
+        run-on: the controller's host
         warning: do not replace the controller's other certificates. Routers and clients need them to connect.
 
   - id: browzer-login-to-controller-failed
@@ -103,7 +103,7 @@ signatures:
     steps:
       - do: Find the rejection reason in the controller's log at the same timestamp.
         command: journalctl -u ziti-controller --since '10 minutes ago'
-        run-on: the controller
+        run-on: the controller's host
       - do: Correct the signer, the identity's external ID or its auth policy, as the reason indicates.
 
   - id: browzer-identity-provider-unreachable

@@ -346,10 +346,10 @@ signatures:
       - could not retrieve audience values from token # controller/model/token_provider_cache.go, from 2.0.0
       - {text: "audience is missing", file: controller/model/authenticator_mod_ext_jwt.go} # older releases
       - {text: "invalid audience", file: controller/model/authenticator_mod_ext_jwt.go} # older releases
-    capture: [issuer, kid, tokenIssuerName, expectedAudience, tokenAudiences]
+    capture: [issuer, kid, tokenIssuerName, expectedAudience, tokenAudiences, audience, extJwtSignerId]
     meaning: >-
-      The token's `aud` claim does not include the audience that the external JWT signer expects, so the controller
-      rejected it.
+      The external JWT signer expects the audience {expectedAudience,audience|in its configuration}, but the token's
+      `aud` claim does not list it.
     causes:
       - cause: The signer's audience does not match the provider's client ID or API name.
         check: compare the token's `aud` claim with the signer's audience.
@@ -363,12 +363,12 @@ signatures:
       - do: If the token's audience is wrong, fix it.
         run-on: at the identity provider
       - do: If the signer's audience is wrong, correct it.
-        command: ziti edge update ext-jwt-signer {.signer|the signer name} -a {.audience}
+        command: ziti edge update ext-jwt-signer {extJwtSignerId|the signer name} -a {.audience}
         warning: >-
           this affects every user of the signer. Never use another application's audience, because its tokens would
           then be accepted too.
       - do: If clients send the wrong token, set the target token to ACCESS or ID.
-        command: ziti edge update ext-jwt-signer {.signer|the signer name} --target-token {.access|ACCESS or ID}
+        command: ziti edge update ext-jwt-signer {extJwtSignerId|the signer name} --target-token {.access|ACCESS or ID}
         warning: a wrong value locks out every user of the signer once their clients refresh it.
         versions: '>=1.4'
     see-also: In 2.0 and later, only enrollment logs this message. Failed authentication gives no reason.

@@ -278,8 +278,8 @@ diagnoses:
     retried: {limit: 20s, once: true}
     summary: '{node} and {link.peer} were both running but could not reach each other.'
     cause: >-
-      Dials timed out or found no route instead of being refused, which indicates packet loss. The majority side keeps
-      a leader, while the minority side cannot write and serves stale data.
+      Dials timed out or had no route, which indicates packet loss rather than a stopped process. The majority side
+      keeps a leader, while the minority side cannot write and serves stale data.
     remedy:
       - do: >-
           Test the connection to {link.peer,peer|the peer}. If it succeeds, the network has recovered and no action is

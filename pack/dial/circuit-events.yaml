@@ -62,7 +62,7 @@ signatures:
     steps:
       - do: Read the controller's log for the underlying error.
         command: sudo journalctl -u ziti-controller | grep 'responded with error'
-        run-on: the controller
+        run-on: the controller's host
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ID_GENERATION_ERR"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
@@ -186,7 +186,7 @@ signatures:
     steps:
       - do: Read the controller's log for the underlying error.
         command: sudo journalctl -u ziti-controller | grep 'responded with error'
-        run-on: the controller
+        run-on: the controller's host
       - do: Check the service's terminator strategy.
         command: ziti edge list services 'id="{service-id|the service ID}"'
     samples:

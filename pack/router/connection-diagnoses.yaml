@@ -37,7 +37,7 @@ diagnoses:
         run-on: the router's host
         warning: this drops all connections through the router.
       - do: If the router was deleted, recreate it, then enroll it with the new JWT.
-        command: ziti edge create edge-router "${ROUTER_NAME:?the name}" -o router.jwt
+        command: ziti edge create edge-router "${ROUTER_NAME:?the router name}" -o router.jwt
         warning: the router gets a new ID, so everything that references the old one must be updated.
       - do: 'If the router exists and belongs here, re-enroll it, which also refreshes its CA bundle:'
       - recipe: recipe-enrol-router

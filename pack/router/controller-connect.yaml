@@ -48,7 +48,7 @@ signatures:
         command: nc -vz {.host} {.port}
         run-on: the router's host
         stage: connect
-      - do: If the port is reachable, find out why the controller rejected the connection.
+      - do: Find out why the controller rejected the connection, if the port is reachable.
         command: journalctl -u ziti-controller | grep -E 'connection handler error|fingerprint mismatch|router disabled|enrollment incomplete|unenrolled router' | tail
         run-on: the controller's host
         if: {not-text: x509}
@@ -56,26 +56,22 @@ signatures:
         command: ziti agent inspect router-controllers
         run-on: the router's host
         versions: '>=2.0'
-        if: {not-text: x509}
       - do: If the controller rejects the router's certificate as expired or mismatched, issue a new enrollment token.
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
         warning: >-
           this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
           out until you enroll it with the new token, valid for 3 hours. Do not re-enroll for a refused connection or
           a timeout.
-        if: {not-text: x509}
       - do: Copy the token to the router and enroll it.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
-        if: {not-text: x509}
       - do: Restore ownership of the files to the service account and restart the router.
         command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
         run-on: the router's host
         warning: restarting drops all connections through this router.
-        if: {not-text: x509}
     see-also: >-
       `successfully connected to controller` marks recovery. For the current state, run `ziti agent inspect
       router-controllers` on the router (2.0 and later) or `ziti fabric inspect router-controllers` (1.1.6 and later).

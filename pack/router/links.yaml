@@ -71,7 +71,6 @@ signatures:
     steps:
       - do: Check that the peer router is online, and find its advertised address in the Listeners column.
         command: ziti fabric list routers
-        if: {not-text: has expired}
       - do: Check that the advertised address is reachable.
         command: nc -vz {.host} {.port}
         run-on: the router's host
@@ -85,11 +84,9 @@ signatures:
         warning: >-
           restarting drops all connections through that router. In 1.6.6 and earlier, routers that dial it keep the
           old address until they are restarted too.
-        if: {not-text: has expired}
       - do: If the routers should not link, assign them different `groups` under `link.dialers` and `link.listeners`.
         run-on: both routers' hosts
         warning: a router that shares no group with another router loses all of its links.
-        if: {not-text: has expired}
     see-also: >-
       `key` identifies the peer as DIALER->tls:ROUTERID->LISTENER, and `iteration` counts the retries.
       `link registered` with the same router ID in `dest` marks recovery, and `ziti fabric inspect links` shows each
@@ -171,7 +168,7 @@ signatures:
     harmless-note: This is expected for a few minutes after addresses are reassigned.
     retried: {limit: 10m}
     meaning: >-
-      A peer dialed router {dialedRouterId|`dialedRouterId`} but reached {routerId|this one} instead. The dial was
+      A peer dialed {dialedRouterId|a different router} but reached {routerId|this one} instead. The dial was
       rejected, so the intended link is not established.
     causes:
       - cause: Two routers advertise the same address, for example one public IP with a single forwarded port.

@@ -28,7 +28,7 @@ signatures:
     steps:
       - do: Find the reason in the controller's log at the time of the failure.
         command: journalctl -u ziti-controller --since '10 minutes ago'
-        run-on: the controller
+        run-on: the controller's host
       - do: Check that the identity exists and is enabled.
         command: ziti edge list identities 'name="{.identity}"' -j
       - do: If it was disabled by mistake, enable it; the client re-authenticates automatically.
@@ -108,7 +108,7 @@ signatures:
         stage: connect
       - do: Find the reason in the controller's log at the time of the failure.
         command: journalctl -u ziti-controller --since '10 minutes ago'
-        run-on: the controller
+        run-on: the controller's host
       - do: Check that the identity exists and is enabled.
         command: ziti edge list identities 'name="{.identity}"' -j
       - do: >-
@@ -319,7 +319,7 @@ signatures:
         versions: '>=1.2'
       - do: If the identity provider accepts the login, find out why the controller rejects the token.
         command: journalctl -u ziti-controller --since '10 minutes ago'
-        run-on: the controller
+        run-on: the controller's host
       - do: Compare the signer's issuer, audience and claims property with the token.
         command: ziti edge list ext-jwt-signers -j
       - do: Compare the identity's external ID with the token's user claim.
@@ -404,5 +404,5 @@ signatures:
       - do: >-
           Allow `/oidc` through the proxy and firewall. If the `address` of the `edge-oidc` listener under `web` is
           wrong, correct it and restart the controllers one at a time.
-        run-on: the controller
+        run-on: the controller's host
     see-also: '`using OIDC authentication method` precedes this error.'

@@ -24,7 +24,7 @@ signatures:
     steps:
       - do: If the error persists, find the reason in the controller's log.
         command: journalctl -u ziti-controller --since '10 minutes ago'
-        run-on: the controller
+        run-on: the controller's host
       - do: Check that the identity exists, is enabled and has the right auth policy.
         command: ziti edge list identities 'name="{.identity}"' -j
       - do: >-

@@ -99,7 +99,7 @@ signatures:
         stage: connect
       - do: Check that the controller is running.
         command: systemctl status ziti-controller
-        run-on: the controller
+        run-on: the controller's host
         stage: connect
     see-also: The controller logs either nothing or a TLS handshake error at the same time.
 
@@ -131,7 +131,7 @@ signatures:
         run-on: the client
       - do: Restore the network or start the controller; the client retries automatically.
         command: sudo systemctl start ziti-controller
-        run-on: the controller
+        run-on: the controller's host
       - do: If the controller has moved, point its old DNS name at the new address.
       - do: If you cannot keep the old name, stop the tunneler to edit the identity file.
         command: sudo systemctl stop ziti-edge-tunnel
@@ -264,7 +264,7 @@ signatures:
         if: {text: [CLUSTER_NO_LEADER]}
       - do: Read the controller's log for details.
         command: journalctl -u ziti-controller --since '10 minutes ago'
-        run-on: the controller
+        run-on: the controller's host
 
   - id: client-strange-controller-answer
     title: Client received an unexpected response from the controller's address

@@ -180,7 +180,7 @@ signatures:
     steps:
       - do: Check that the controller is running.
         command: systemctl status ziti-controller
-        run-on: the controller
+        run-on: the controller's host
       - do: Check that the HA cluster has a leader, if you run one.
         command: ziti agent cluster list
         run-on: one of the controllers
@@ -326,7 +326,7 @@ signatures:
         run-on: the hosting tunneler's host (ziti-edge-tunnel)
       - do: If the dial never arrived there, check the controller.
         command: systemctl status ziti-controller
-        run-on: the controller
+        run-on: the controller's host
       - do: If replies arrive but are late, raise `connectTimeoutSeconds` in the intercept config.
     see-also: >-
       `ch[N] (ROUTER) new channel` maps the channel number to a router. The router's `connId` is the N in

@@ -200,9 +200,6 @@ signatures:
     steps:
       - do: Look up the requirements of the posture check named in the message.
         command: ziti edge list posture-checks
-      - do: Enter a new MFA code.
-        run-on: the client
-        if: {text: [MFA]}
       - do: If the device should be allowed, add its reported value (`given`) to the posture check.
         warning: this admits every device that reports the same value.
         if: {not-text: MFA has never been passed}

@@ -86,7 +86,7 @@ signatures:
     steps:
       - do: Find the reason in the controller's log at the time of the failure.
         command: journalctl -u ziti-controller --since '10 minutes ago'
-        run-on: the controller
+        run-on: the controller's host
       - do: >-
           Check whether the identity's auth policy allows expired certificates (`Allowed Expired`), as the default
           policy does.
@@ -177,7 +177,7 @@ signatures:
     steps:
       - do: Find the reason in the controller's log at the time of the failure.
         command: journalctl -u ziti-controller --since '10 minutes ago'
-        run-on: the controller
+        run-on: the controller's host
       - do: Turn the identity off and on to request a new certificate.
         command: ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o f && ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o t
         run-on: the client (with sudo on Linux)

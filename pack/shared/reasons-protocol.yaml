@@ -163,6 +163,7 @@ reasons:
         command: timedatectl
         run-on: both hosts
       - do: If the error came from the ziti CLI, log in again.
+        if: {not-text: [enroll, enrollment]}
         command: ziti edge login {.host}:{.port} -u {.user|the username}
 
   - id: token-from-the-future
