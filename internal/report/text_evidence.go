@@ -132,7 +132,8 @@ func (p *termWriter) evidenceRows(rows []evidenceRow, maxLines int, context stri
 		}
 		quote = dropMiddleCauses(quote, room*maxLines-len(suffix)-room/4)
 		lines := abridge(quote, suffix, room, maxLines)
-		if shown := incidentalText.ReplaceAllString(strings.Join(lines, " "), ""); len(lines) > 1 {
+		if brief := context != ""; brief && len(lines) > 1 { // --verbose quotes every error in full
+			shown := incidentalText.ReplaceAllString(strings.Join(lines, " "), "")
 			if place := firstShown[shown]; place != "" {
 				lines = textutil.Wrap("(same error as "+textutil.Escape(place)+")"+suffix, room)
 			} else {
