@@ -11,6 +11,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime/debug"
 	"strings"
 	"syscall"
 	"testing"
@@ -242,6 +243,10 @@ func (e *repeatReader) Read(p []byte) (int, error) {
 func TestInput_MemoryIsBounded(t *testing.T) {
 	skipIfShort(t)
 	const maxRSS = 160 << 20 // an empty log takes about 40 MB
+
+	// On Linux, a child's peak RSS starts at its parent's peak, which earlier tests have raised. Reset it.
+	debug.FreeOSMemory()
+	_ = os.WriteFile("/proc/self/clear_refs", []byte("5"), 0)
 	for name, text := range map[string]string{
 		"a line of 128 MB":      strings.Repeat("x", 1<<20),
 		"128 MB of NUL":         strings.Repeat("\x00", 1<<16),
