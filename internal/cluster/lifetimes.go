@@ -184,6 +184,9 @@ func (s *Story) addKilledAtEndFact(n *Node) {
 	if last == nil || last.How != LogEnd || n.isTruncated() || last.endsAfterSnapshot() {
 		return
 	}
+	if last.Start != nil && !s.wasReachable(n) {
+		return // its address may be wrong, in which case connections are refused while it runs
+	}
 	var refused []*event.Match
 	for _, m := range s.mentionsOf(n) {
 		if (m.Effect == effect.PeerConnected || m.Effect == effect.Replicating) &&
@@ -200,6 +203,12 @@ func (s *Story) addKilledAtEndFact(n *Node) {
 		s.addFact("killed", n.Name, last.To, fields("how", "none", "away", "to the end", "id", n.ID),
 			refused[0], lastMatch(n))
 	}
+}
+
+// wasReachable reports whether any log shows a working connection between n and a peer.
+func (s *Story) wasReachable(n *Node) bool {
+	connected := func(m *event.Match) bool { return m.Effect == effect.PeerConnected || m.Effect == effect.Replicating }
+	return slices.ContainsFunc(n.matches, connected) || slices.ContainsFunc(s.mentionsOf(n), connected)
 }
 
 // addRouterReturnFacts adds the fact returned: a router stopped cleanly and restarted. Router logs are not reliable

@@ -56,6 +56,17 @@ func TestKilled_NotReportedAfterSnapshotRestore(t *testing.T) {
 	}
 }
 
+// A controller that was added with a wrong address refuses connections there while it runs.
+func TestKilled_NotReportedIfNeverReachable(t *testing.T) {
+	for contact, want := range map[string]string{"ctrl2 2 peer-connected peer=ctrl1": "ctrl1", "ctrl2 2 noise": ""} {
+		s := buildHistory("ctrl1 0 started id=ctrl1", "ctrl2 0 started id=ctrl2", contact, "ctrl1 22 noise",
+			"ctrl2 27 unreachable peer=ctrl1 why=refused", "ctrl2 40 noise")
+		if got := factNodes(s, "killed"); got != want {
+			t.Errorf("%s: killed %q, want %q", contact, got, want)
+		}
+	}
+}
+
 // Peers lose contact within milliseconds of a killed process's last line. A peer that died at the same time logs
 // nothing.
 func TestKilled_PeerLosesContactAfterLastLine(t *testing.T) {
