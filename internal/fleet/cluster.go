@@ -67,6 +67,9 @@ func (c *Cluster) summarize(r *diagnosis.Result) {
 	for _, d := range findings {
 		c.findings = append(c.findings, d.ID)
 	}
+	if d := s.Finding; d != nil {
+		c.RootCause, c.Title, c.Severity, c.Since = d.ID, d.Title, d.Severity, d.First
+	}
 	if len(findings) > 1 {
 		s = summary.About(r, findings[0])
 		c.Headline, c.Status = s.Headline, s.Subtitle+" · "+textutil.Count(len(findings)-1, "more finding", "more findings")
@@ -88,9 +91,6 @@ func (c *Cluster) summarize(r *diagnosis.Result) {
 	c.Limits = slices.Compact(c.Limits)
 	for i := range r.Diagnoses {
 		d := &r.Diagnoses[i]
-		if i == 0 && d.Role == diagnosis.RootCause {
-			c.RootCause, c.Title, c.Severity, c.Since = d.ID, d.Title, d.Severity, d.First
-		}
 		if c.Worst == "" || d.Severity.Rank() > c.Worst.Rank() {
 			c.Worst = d.Severity
 		}
