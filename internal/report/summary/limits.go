@@ -39,7 +39,7 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 		default:
 			if u.Limit() && (r.Verdict != diagnosis.Problem || u.ID == diagnosis.NewerRelease ||
 				u.ID == diagnosis.NotCollected) {
-				out = append(out, Sentence(a.Clock.rewriteTimestamps(u.Reason)))
+				out = append(out, capitalizeUnlessName(r, Sentence(a.Clock.rewriteTimestamps(u.Reason))))
 			}
 		}
 	}

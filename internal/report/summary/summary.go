@@ -64,6 +64,7 @@ func Of(r *diagnosis.Result) *Answer {
 		if len(found) > 1 {
 			a.listFindings(r, found)
 		}
+		a.Notes = append(a.Notes, fileNameNote(r, a.Finding)...)
 		a.Notes = append(a.Notes, consequenceNote(r, a.Finding)...)
 		a.Notes = append(a.Notes, ruledOutNote(a.Finding)...)
 		a.Notes = append(a.Notes, interruptionNote(r)...)
