@@ -265,6 +265,9 @@ type Diagnosis struct {
 	AfterRecovery bool `json:"after_recovery,omitempty"`
 	// Caveat explains why an excerpt supports the finding only as a possibility.
 	Caveat string `json:"caveat,omitempty"`
+	// ProvisionalAt is set if the finding is a retried failure that is still within its limit, so that more lines may
+	// show it to be harmless. It is the time at which the log ends.
+	ProvisionalAt time.Time `json:"-"`
 	// Dial is set if the finding explains why the dials of a service fail.
 	Dial *DialIncident `json:"dial,omitempty"`
 }

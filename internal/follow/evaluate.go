@@ -18,6 +18,9 @@ func (s *Session) evaluate() {
 	start := time.Now()
 	s.newMatches, s.evaluatedLogTime = 0, s.logTime
 	result := s.diagnose().Result
+	if s.finished {
+		confirmAll(result.Diagnoses)
+	}
 	events, recheckAfter := s.ledger.Observe(result.Diagnoses, s.resolution, start)
 	s.recheckAfter = recheckAfter
 	if s.cfg.Observe != nil {

@@ -35,6 +35,8 @@ const retractionDelay = 250 * time.Millisecond
 //	events       O     U     R          O      R
 type Ledger struct {
 	Incidents map[string]*Incident `json:"incidents"` // by diagnosis ID
+
+	waiting map[string]silence // provisional diagnoses that have not been reported, by ID
 }
 
 // Incident tracks one diagnosis across evaluations.
@@ -58,6 +60,7 @@ func (l *Ledger) Observe(
 	resolution func(*diagnosis.Diagnosis) string,
 	now time.Time,
 ) (events []Event, recheckAfter time.Duration) {
+	ds, recheckAfter = l.withholdProvisional(ds, now)
 	present := map[string]bool{}
 	for i := range ds {
 		present[ds[i].ID] = true
@@ -104,7 +107,7 @@ func (l *Ledger) Observe(
 			x.missingSince = now
 		}
 		if wait := x.missingSince.Add(retractionDelay).Sub(now); wait > 0 {
-			recheckAfter = max(recheckAfter, wait)
+			recheckAfter = sooner(recheckAfter, wait)
 			continue
 		}
 		x.Open = false

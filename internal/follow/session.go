@@ -245,7 +245,7 @@ func (s *Session) waitForRelatedLines(ctx context.Context) {
 func (s *Session) evaluationDue() bool {
 	return s.newMatches > 0 || s.evaluatedAt.IsZero() || s.refreshDue() ||
 		s.recheckAfter > 0 && time.Since(s.evaluatedAt) >= s.recheckAfter ||
-		s.ledger.AnyOpen() && s.logTime.Sub(s.evaluatedLogTime) >= time.Second
+		(s.ledger.AnyOpen() || s.ledger.anyWaiting()) && s.logTime.Sub(s.evaluatedLogTime) >= time.Second
 }
 
 func (s *Session) refreshDue() bool {

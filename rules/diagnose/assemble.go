@@ -38,9 +38,8 @@ func (s engine) assemble(sv *solver, a *evaluation) *diagnosis.Diagnosis {
 	}
 	if best.variant.Kind == "transient" || best.variant.Kind == "" && dg.Kind == "transient" {
 		d.MarkTransient()
-	} else if dg.Retried != nil && sv.briefAndRare(d, dg.Retried.Limit.Duration) {
-		d.MarkTransient()
-		d.Severity = diagnosis.Info
+	} else if dg.Retried != nil {
+		sv.applyLimit(d, dg.Retried.Limit.Duration)
 	}
 	sv.assignNodes(d, sols)
 	s.addEvidence(sv, d, a, sols)
@@ -51,20 +50,29 @@ func (s engine) assemble(sv *solver, a *evaluation) *diagnosis.Diagnosis {
 // maxBriefPerDay is how many brief occurrences of a diagnosis in a day are not yet a problem.
 const maxBriefPerDay = 4
 
-// briefAndRare reports whether every occurrence of d recovered within limit, there were few of them, and the logs
-// continue long enough to show that.
-func (s *solver) briefAndRare(d *diagnosis.Diagnosis, limit time.Duration) bool {
-	if limit == 0 || d.Status != diagnosis.Over || s.input.End == nil ||
-		s.input.End("").Sub(d.Until.Time) < settleTime {
-		return false
+// applyLimit makes d transient if every occurrence recovered within limit, there were few of them, and the logs
+// continue long enough to show that. If only more lines could show it, d is provisional.
+func (s *solver) applyLimit(d *diagnosis.Diagnosis, limit time.Duration) {
+	if limit == 0 || len(d.Occurrences) == 0 || s.input.End == nil {
+		return
 	}
+	end := s.input.End("")
 	for i, o := range d.Occurrences {
-		if o.Status != diagnosis.Over || o.End().Sub(o.From.Time) > limit ||
+		until := o.End()
+		if o.Status != diagnosis.Over {
+			until = end
+		}
+		if until.Sub(o.From.Time) > limit ||
 			i >= maxBriefPerDay && o.From.Sub(d.Occurrences[i-maxBriefPerDay].From.Time) < day {
-			return false
+			return
 		}
 	}
-	return true
+	if d.Status != diagnosis.Over || end.Sub(d.Until.Time) < settleTime {
+		d.ProvisionalAt = end
+		return
+	}
+	d.MarkTransient()
+	d.Severity = diagnosis.Info
 }
 
 // bestSolution returns the most confident solution, preferring those in the occurrence that d reports.

@@ -28,6 +28,8 @@ type findingBuilder struct {
 	past           bool         // it has recovered or is stale
 	quiet          bool         // it has not been logged recently
 	retried        bool         // its lines were judged by episode
+	confirmed      bool         // it has a failure that is not retried, or a current problem that is not provisional
+	provisionalAt  time.Time    // the latest end of a log that has a provisional problem
 	stack          *event.Match // the stack trace that follows the last line, if any
 	controllerSide bool         // a controller's line that explains another program's failure
 
@@ -243,7 +245,7 @@ func (t *findingBuilder) judge(sv *solver) {
 				successes = sv.matchTimes(a.Works, nil)[node]
 			}
 			_, end := sv.logSpan(node)
-			t.matches = append(t.matches, fatal...)
+			t.matches, t.confirmed = append(t.matches, fatal...), true
 			t.occurrences = append(t.occurrences,
 				persistentOccurrences(failuresOf(fatal), successes, len(successes) > 0, end))
 		}
@@ -263,7 +265,7 @@ func (t *findingBuilder) judge(sv *solver) {
 func (t *findingBuilder) addRetried(sv *solver, policy *retryPolicy, ms []*event.Match) {
 	for n := len(ms); len(ms) > 0 && ms[0].At.IsZero(); ms = ms[1:] {
 		if !policy.harmlessUntimed(sv, ms[0], n) {
-			t.matches = append(t.matches, ms[0])
+			t.matches, t.confirmed = append(t.matches, ms[0]), true
 		}
 	}
 	if len(ms) == 0 {
@@ -277,6 +279,12 @@ func (t *findingBuilder) addRetried(sv *solver, policy *retryPolicy, ms []*event
 			p := &problems[i]
 			t.matches = append(t.matches, p.lines...)
 			place = append(place, p.occurrence(p.status))
+			if p.provisional {
+				_, end := sv.logSpan(ms[0].Node)
+				t.provisionalAt = maxTime(t.provisionalAt, end)
+			} else if p.end == stillOpen {
+				t.confirmed = true
+			}
 			if p.pattern != "" && (t.latest == nil || p.last.After(t.latest.last)) {
 				t.latest = p
 			}
@@ -300,6 +308,9 @@ func (t *findingBuilder) build(sv *solver) diagnosis.Diagnosis {
 	d.Evidence = t.set.buildEvidence(t.matches, nil)
 	d.First, d.Last = diagnosis.Time{Time: t.matches[0].At}, diagnosis.Time{Time: t.matches[len(t.matches)-1].LastAt}
 	t.setStatus(&d, sv)
+	if !t.confirmed {
+		d.ProvisionalAt = t.provisionalAt
+	}
 	if p := t.latest; p != nil && !p.last.Before(d.From.Time) {
 		d.Pattern, d.Summary = p.pattern, p.sentence(t.set.retryPolicy(t.Signature).subject)+" "+d.Summary
 	}

@@ -102,6 +102,8 @@ type problem struct {
 	period  time.Duration // of a periodic problem
 	subject string
 	status  diagnosis.Status // used if the problem is still open
+	// provisional means that it alarms only because the log ends too soon to show that it is brief or rare.
+	provisional bool
 }
 
 // A retryJudge decides which failures of one signature on one node are problems.
@@ -111,7 +113,8 @@ type retryJudge struct {
 	node       string
 	begin, end time.Time // of the node's log
 	expected   func(*episode) bool
-	excess     map[*event.Match]bool // lines above the noise rate
+	excess     map[*event.Match]bool // lines above the noise rate, or in too short a log to tell
+	proven     map[*event.Match]bool // lines above the noise rate
 	familiar   bool                  // the failure has recovered several times before
 	minSilence time.Duration         // the silence after which a brief final episode has ended
 }
@@ -127,7 +130,7 @@ func (p retryPolicy) judge(sv *solver, ms []*event.Match, expected func(*episode
 		p.once, j.minSilence = false, settleTime
 	}
 	j.familiar = len(splitAtGaps(failuresOf(ms), seriesGap)) > familiarAfter
-	j.excess = j.aboveNoise(ms)
+	j.excess, j.proven = j.aboveNoise(ms, j.familiar), j.aboveNoise(ms, true)
 
 	var problems [][]problem
 	var brief []episode
@@ -192,7 +195,9 @@ func (j *retryJudge) judgeSeries(series []episode, total int) (problems []proble
 			n++
 		}
 		if slices.ContainsFunc(series[:n], j.alarming) {
-			problems = append(problems, problem{episode: mergeEpisodes(series[:n]), count: n})
+			problems = append(problems, problem{
+				episode: mergeEpisodes(series[:n]), count: n, provisional: !slices.ContainsFunc(series[:n], j.confirmed),
+			})
 		} else {
 			brief = append(brief, series[:n]...)
 		}
@@ -213,6 +218,12 @@ func (j *retryJudge) alarming(e episode) bool {
 		return false
 	}
 	return j.once || j.end.Sub(e.last) < min(settleTime, max(j.minSilence, 3*e.last.Sub(e.from)))
+}
+
+// confirmed reports whether e is a problem regardless of how the log continues.
+func (j *retryJudge) confirmed(e episode) bool {
+	proven := j.noise == nil || slices.ContainsFunc(e.lines, func(m *event.Match) bool { return j.proven[m] })
+	return proven && (j.rateOnly || j.runningTime(&e) > j.limit)
 }
 
 // significant reports whether e exceeds the signature's background noise.
@@ -257,8 +268,8 @@ func (j *retryJudge) settle(p *problem) {
 }
 
 // aboveNoise returns the matches that are too frequent to be background noise. If the log is too short to show that
-// lines are rare, they all are.
-func (j *retryJudge) aboveNoise(ms []*event.Match) map[*event.Match]bool {
+// lines are rare, they all are, unless assumeRare is set.
+func (j *retryJudge) aboveNoise(ms []*event.Match, assumeRare bool) map[*event.Match]bool {
 	if j.noise == nil {
 		return nil
 	}
@@ -266,7 +277,7 @@ func (j *retryJudge) aboveNoise(ms []*event.Match) map[*event.Match]bool {
 	window := j.noise.In.Duration
 	for _, group := range groupBy(ms, j.noise.Same) {
 		quiet := j.end.Sub(group[len(group)-1].LastAt)
-		tooShort := !j.familiar && (j.end.Sub(j.begin) < window || quiet < window/10)
+		tooShort := !assumeRare && (j.end.Sub(j.begin) < window || quiet < window/10)
 		first, marked, count := 0, 0, 0
 		for i, m := range group {
 			count += countWithin(m, window)
