@@ -23,7 +23,7 @@ func loadAccepted(baselines []string, noIgnore bool) (*diagnosis.Accepted, error
 		case err != nil:
 			return nil, err
 		default:
-			if err := a.Ignore(ignoreFile, string(text)); err != nil {
+			if err := a.AddIgnoreFile(ignoreFile, string(text)); err != nil {
 				return nil, err
 			}
 		}
@@ -41,7 +41,7 @@ func loadAccepted(baselines []string, noIgnore bool) (*diagnosis.Accepted, error
 			return nil, fmt.Errorf("--baseline %s: not a zlog JSON report: schema %q, want %q; create one with -o json",
 				name, r.Schema, diagnosis.Schema)
 		}
-		a.Baseline(name, &r)
+		a.AddBaseline(name, &r)
 	}
 	return a, nil
 }

@@ -37,7 +37,7 @@ func (e *env) runFollowUp(c *cobra.Command, in *inputFlags, earlier string, path
 		return err
 	}
 	f := compare.FollowUp(set, old, o)
-	if e.exitCode = followUpExitCode(f); o.Failed {
+	if e.exitCode = followUpExitCode(f); o.ReadFailed {
 		e.exitCode = exitError
 	}
 	return e.writeJSONOrText(outs, f, func() error { return report.FollowUp(e.out, f, e.textOptions()) })
@@ -47,8 +47,8 @@ func (e *env) runFollowUp(c *cobra.Command, in *inputFlags, earlier string, path
 func followUpExitCode(f *diagnosis.FollowUp) int {
 	code := exitOK
 	for _, o := range slices.Concat(f.Findings, f.New) {
-		switch o.Fate {
-		case diagnosis.StillThere, diagnosis.IsNew:
+		switch o.Status {
+		case diagnosis.StillPresent, diagnosis.NewFinding:
 			return exitFound
 		case diagnosis.TooEarly:
 			code = exitError

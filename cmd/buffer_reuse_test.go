@@ -24,17 +24,17 @@ func TestAnalysis_RetainsNoParserBuffers(t *testing.T) {
 	set := loadBuiltinRules(t)
 	for _, dir := range cases {
 		for _, slow := range []bool{false, true} {
-			a := &analysis.Run{Rules: set, Limits: parser.DefaultLimits(), Slow: slow}
+			a := &analysis.Analyzer{Rules: set, Limits: parser.DefaultLimits(), NoPrefilter: slow}
 			want := normalizedJSON(t, analyzeWith(t, a, []string{dir}, nil), dir)
-			r, poisoned := a.Begin(), 0
+			r, poisoned := a.NewSession(), 0
 			sources, errs := parser.Expand([]string{dir}, os.Stdin, a.Limits)
-			if !r.Options.Lend || len(errs) > 0 {
+			if !r.Options.ReuseBuffers || len(errs) > 0 {
 				t.Fatal("buffers are not reused, or no source was opened: ", errs)
 			}
 			var all []diagnosis.Source
 			for _, src := range sources {
 				got := src.Read(context.Background(), r.Options, func(e *event.Event) {
-					r.Take(e)
+					r.AddEvent(e)
 					text := unsafe.Slice(unsafe.StringData(e.Text), len(e.Text))
 					for j := range text {
 						text[j] = '#'
@@ -42,14 +42,14 @@ func TestAnalysis_RetainsNoParserBuffers(t *testing.T) {
 					poisoned++
 				})
 				for _, s := range got {
-					r.Story.AddSource(s)
+					r.History.AddSource(s)
 				}
 				all = append(all, got...)
 			}
 			if poisoned == 0 {
 				t.Errorf("%s: nothing was poisoned", dir)
 			}
-			if got := normalizedJSON(t, r.Answer(all, false), dir); got != want {
+			if got := normalizedJSON(t, r.Diagnose(all, false), dir); got != want {
 				t.Errorf("%s, slow %t, poisoned:\n%s\nwant:\n%s", dir, slow, got, want)
 			}
 		}

@@ -87,7 +87,7 @@ func (e *env) writeBundle(c *cobra.Command, in *inputFlags, x *redactionFlags, b
 	if err != nil {
 		return err
 	}
-	shared.Page.Made = opts.Time
+	shared.Page.CreatedAt = opts.Time
 	archive, err := bundle.Build(c.Context(), shared, opts)
 	if err != nil {
 		return err
@@ -135,7 +135,7 @@ func (e *env) bundleOptions(in *inputFlags, bf *bundleFlags) (opts bundle.Option
 		return opts, err
 	}
 	opts.RuleFiles = append(files, custom...)
-	opts.Analyzer = &analysis.Run{Version: version(), Limits: in.limits, Node: in.node, Only: in.only, Skip: in.skip}
+	opts.Analyzer = &analysis.Analyzer{Version: version(), Limits: in.limits, Node: in.node, Only: in.only, Skip: in.skip}
 	opts.Analyzer.Rules, err = builtin.Load(e.pack, custom)
 	return opts, err
 }
@@ -156,7 +156,7 @@ func (e *env) printBundleSummary(file string, a *bundle.Archive) {
 		fmt.Fprintf(e.err, "  It contains %s because %s.\n", logs, textutil.Escape(m.Why))
 	}
 	heading := "Support may also ask for:\n"
-	for _, item := range m.Asked {
+	for _, item := range m.Checklist {
 		if item.State != "present" {
 			fmt.Fprintf(e.err, "%s  %s\n      %s\n", heading, item.What, item.Command)
 			heading = ""
@@ -170,7 +170,7 @@ func (e *env) writeIssueText(file string, shared *bundle.Report, a *bundle.Archi
 	if err := report.Markdown(&b, shared.Page); err != nil {
 		return err
 	}
-	if err := report.Attached(&b, filepath.Base(file), a.Data.Size(), &a.Manifest); err != nil {
+	if err := report.AttachmentNote(&b, filepath.Base(file), a.Data.Size(), &a.Manifest); err != nil {
 		return err
 	}
 	name := bundle.IssueFile(file)

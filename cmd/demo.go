@@ -52,10 +52,10 @@ Use --save to write the logs to a directory and try other commands on them.`,
 			if err != nil {
 				return err
 			}
-			source := parser.Fetched(path.Base(name), bytes.NewReader(text), int64(len(text)), in.limits)
+			source := parser.NewSpooledSource(path.Base(name), bytes.NewReader(text), int64(len(text)), in.limits)
 			sources = append(sources, source)
 		}
-		o, err := a.Read(cc.Context(), sources, nil)
+		o, err := a.Analyze(cc.Context(), sources, nil)
 		if err != nil {
 			return err
 		}

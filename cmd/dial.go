@@ -74,9 +74,9 @@ func pathExists(path string) bool {
 func (e *env) listDials(outs []output, o *analysis.Outcome) error {
 	services := o.Network.List()
 	switch {
-	case o.Failed || len(services) == 0:
+	case o.ReadFailed || len(services) == 0:
 		e.exitCode = exitError
-	case slices.ContainsFunc(services, func(s diagnosis.Dialled) bool { return s.Trouble > 0 }):
+	case slices.ContainsFunc(services, func(s diagnosis.DialSummary) bool { return s.IncidentFailures > 0 }):
 		e.exitCode = exitFound
 	}
 	doc := map[string]any{"schema": diagnosis.DialSchema, "services": services}
@@ -84,7 +84,7 @@ func (e *env) listDials(outs []output, o *analysis.Outcome) error {
 }
 
 // reportDial reports on the dials of one service.
-func (e *env) reportDial(outs []output, a *analysis.Run, o *analysis.Outcome) error {
+func (e *env) reportDial(outs []output, a *analysis.Analyzer, o *analysis.Outcome) error {
 	d := o.Network.Answer(a.Service)
 	i := slices.IndexFunc(o.Result.Diagnoses, func(f diagnosis.Diagnosis) bool { return f.Dial != nil })
 	if i >= 0 && d.Suggestion == "" {
@@ -96,7 +96,7 @@ func (e *env) reportDial(outs []output, a *analysis.Run, o *analysis.Outcome) er
 		}
 	}
 	switch {
-	case o.Failed || d.Unknown || d.Step == "" && d.Diagnosis == nil:
+	case o.ReadFailed || d.Unknown || d.Step == "" && d.Diagnosis == nil:
 		e.exitCode = exitError
 	case d.Step != diagnosis.StepNone:
 		e.exitCode = exitFound

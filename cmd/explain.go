@@ -102,7 +102,7 @@ func (e *env) explainLines(ctx context.Context, set *rules.Set, in io.Reader, fo
 
 func (e *env) writeExplanation(x *report.Explanation, format string, separate bool) error {
 	if format == "json" {
-		return report.Encode(e.out, x, "")
+		return report.EncodeJSON(e.out, x, "")
 	}
 	if separate {
 		fmt.Fprintln(e.out)
@@ -120,9 +120,9 @@ func diagnoseTogether(ctx context.Context, set *rules.Set, lines, explained []st
 	if !strings.Contains(text, "\n") {
 		return nil
 	}
-	run := analysis.Run{Rules: set, Limits: parser.DefaultLimits()}
+	run := analysis.Analyzer{Rules: set, Limits: parser.DefaultLimits()}
 	sources, _ := parser.Expand([]string{"-"}, strings.NewReader(text+"\n"), run.Limits)
-	o, err := run.Read(ctx, sources, nil)
+	o, err := run.Analyze(ctx, sources, nil)
 	if err != nil || o.Result.Verdict != diagnosis.Problem {
 		return nil
 	}
@@ -152,7 +152,7 @@ func newExplanation(line int, in rules.Interpretation) *report.Explanation {
 	if m == nil {
 		return x
 	}
-	x.Known, x.Title, x.Severity, x.Harmless, x.Meaning = true, m.Title, m.Severity, m.Harmless, m.What
+	x.Known, x.Title, x.Severity, x.Harmless, x.Meaning = true, m.Title, m.Severity, m.HarmlessNote, m.Summary
 	for _, c := range m.Causes {
 		x.Causes = append(x.Causes, report.Cause{Cause: c.Cause, Check: c.Check, Confirmed: c.Confirmed})
 	}
@@ -164,8 +164,8 @@ func newExplanation(line int, in rules.Interpretation) *report.Explanation {
 		x.ID = m.Reason.ID
 		return x
 	}
-	x.ID, x.IsRule, x.Defect = m.Signature.ID, true, m.Signature.Defect.Known()
-	if bug := m.Signature.Defect; bug != nil {
+	x.ID, x.IsRule, x.Defect = m.Signature.ID, true, m.Signature.Bug.ForReport()
+	if bug := m.Signature.Bug; bug != nil {
 		x.Meaning += " " + bug.Sentence("")
 	}
 	return x

@@ -7,7 +7,7 @@ import (
 
 // Size limits for files that are read into memory.
 const (
-	maxRuleFileBytes   = rules.MaxFile
+	maxRuleFileBytes   = rules.MaxFileBytes
 	maxIgnoreFileBytes = 8 << 20
 	maxReportBytes     = 256 << 20
 )

@@ -77,7 +77,7 @@ func (e *env) runFleet(ctx context.Context, ff *fleetFlags) error {
 	if err != nil {
 		return err
 	}
-	shown := state.MarkNew(clusters, opt.Analysis.Rules.Was)
+	shown := state.MarkNew(clusters, opt.Analysis.Rules.AllIDs)
 	if ff.resume == "" {
 		shown = clusters
 	}

@@ -88,7 +88,7 @@ func (e *env) runFollow(
 		switch {
 		case out.file == "" && printErr != nil:
 		case out == output{format: "json"}:
-			errs = append(errs, report.Encode(e.out, map[string]any{"event": "end", "report": outcome.Result}, ""))
+			errs = append(errs, report.EncodeJSON(e.out, map[string]any{"event": "end", "report": outcome.Result}, ""))
 		default:
 			errs = append(errs, e.writeReports([]output{out}, outcome.Result, text))
 		}
@@ -117,7 +117,7 @@ func (e *env) followConfig(
 	if err != nil {
 		return nil, err
 	}
-	if !a.Until.Known() {
+	if !a.Until.IsAbsolute() {
 		return nil, errors.New("--until must include a date when used with --follow")
 	}
 	cfg := &follow.Config{
@@ -148,7 +148,7 @@ func (e *env) followConfig(
 func (e *env) setFollowOutputs(cfg *follow.Config, outs []output) {
 	cfg.Print = func(ev follow.Event) error {
 		if slices.Contains(outs, output{format: "json"}) {
-			return report.Encode(e.out, ev, "")
+			return report.EncodeJSON(e.out, ev, "")
 		}
 		return report.Event(e.out, ev.Event, ev.Why, &ev.Diagnosis, e.enableColor(e.out))
 	}

@@ -34,7 +34,7 @@ func FuzzDiagnose(f *testing.F) {
 		if len(text) > 1<<16 {
 			return
 		}
-		a := &analysis.Run{Rules: set, Limits: parser.DefaultLimits()}
+		a := &analysis.Analyzer{Rules: set, Limits: parser.DefaultLimits()}
 		name := filepath.Join(t.TempDir(), "this node.log")
 		if err := os.WriteFile(name, text, 0o600); err != nil {
 			t.Fatal(err)
@@ -45,7 +45,7 @@ func FuzzDiagnose(f *testing.F) {
 		if got := normalizedJSON(t, piped, name); got != want {
 			t.Errorf("piped:\n%s\nread:\n%s", got, want)
 		}
-		a.Slow = true
+		a.NoPrefilter = true
 		if got := normalizedJSON(t, analyzeWith(t, a, []string{name}, nil), name); got != want {
 			t.Errorf("without the prefilter:\n%s\nwith it:\n%s", got, want)
 		}
@@ -62,12 +62,12 @@ func FuzzDiagnose(f *testing.F) {
 	})
 }
 
-func analyzeWith(t *testing.T, a *analysis.Run, paths []string, stdin []byte) *analysis.Outcome {
+func analyzeWith(t *testing.T, a *analysis.Analyzer, paths []string, stdin []byte) *analysis.Outcome {
 	sources, errs := parser.Expand(paths, bytes.NewReader(stdin), a.Limits)
 	if len(errs) > 0 {
 		t.Fatal(errs)
 	}
-	o, err := a.Read(context.Background(), sources, nil)
+	o, err := a.Analyze(context.Background(), sources, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

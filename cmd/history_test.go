@@ -35,12 +35,12 @@ func analyzeFiles(t *testing.T, files []string) *analysis.Outcome {
 	if err != nil {
 		t.Fatal(err)
 	}
-	a := &analysis.Run{Version: version(), Rules: set, Limits: parser.DefaultLimits()}
+	a := &analysis.Analyzer{Version: version(), Rules: set, Limits: parser.DefaultLimits()}
 	sources, errs := parser.Expand(files, nil, a.Limits)
 	if len(errs) > 0 {
 		t.Fatal(errs)
 	}
-	o, err := a.Read(context.Background(), sources, nil)
+	o, err := a.Analyze(context.Background(), sources, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -48,11 +48,11 @@ func analyzeFiles(t *testing.T, files []string) *analysis.Outcome {
 }
 
 // formatHistory lists the process lifetimes, the leaders and the final voter status of each node, one per line.
-func formatHistory(s *cluster.Story) string {
+func formatHistory(s *cluster.History) string {
 	var b strings.Builder
 	for _, n := range s.Nodes {
-		for _, r := range n.Runs {
-			fmt.Fprintf(&b, "run %s %s-%s %s\n", n.Name, r.From.Format("15:04:05"), r.To.Format("15:04:05"), r.How)
+		for _, r := range n.Lifetimes {
+			fmt.Fprintf(&b, "run %s %s-%s %s\n", n.Name, r.From.Format("15:04:05"), r.To.Format("15:04:05"), r.Exit)
 		}
 	}
 	for _, f := range s.Facts {
@@ -127,7 +127,7 @@ end ctrl1 voter=unknown
 `,
 	} {
 		t.Run(name, func(t *testing.T) {
-			if got := formatHistory(analyzeFiles(t, fixtureLogs(t, name)).Story); got != want {
+			if got := formatHistory(analyzeFiles(t, fixtureLogs(t, name)).History); got != want {
 				t.Errorf("got\n%swant\n%s", got, want)
 			}
 		})
@@ -192,7 +192,7 @@ func TestHistory_ClockShiftIsEstimatedAndKeepsFindings(t *testing.T) {
 					if faultIDs(got.Result) != faultIDs(want.Result) {
 						t.Errorf("got %q, want %q", faultIDs(got.Result), faultIDs(want.Result))
 					}
-					checkClockOffsets(t, got.Story, i, by)
+					checkClockOffsets(t, got.History, i, by)
 				})
 			}
 		}
@@ -201,7 +201,7 @@ func TestHistory_ClockShiftIsEstimatedAndKeepsFindings(t *testing.T) {
 
 // checkClockOffsets checks that the shift of one node's clock was estimated to within a second, for nodes that have at
 // least three pairs of matching events.
-func checkClockOffsets(t *testing.T, s *cluster.Story, moved int, by time.Duration) {
+func checkClockOffsets(t *testing.T, s *cluster.History, moved int, by time.Duration) {
 	t.Helper()
 	for i, n := range s.Nodes {
 		if i == moved || n.Pairs < 3 || s.Nodes[moved].Pairs < 3 {
@@ -221,7 +221,7 @@ func TestHistory_MatchCountIsBounded(t *testing.T) {
 		b.Add(&event.Match{Signature: fmt.Sprintf("s%d", i%40), Source: "x.log", Line: i + 1, Time: when, Last: when, Count: 1,
 			Captures: []event.Field{{Key: "peer", Value: fmt.Sprint("p", i)}}})
 	}
-	s := b.Tell()
+	s := b.Build()
 	total := 0
 	for _, m := range s.Matches {
 		total += m.Count
@@ -247,7 +247,7 @@ func TestHistory_BusyLogDoesNotEvictQuietLog(t *testing.T) {
 	add("busy.log", 50_000)
 	add("quiet.log", 900)
 	kept := 0
-	for _, m := range b.Tell().Matches {
+	for _, m := range b.Build().Matches {
 		if m.Source == "quiet.log" && m.Count == 1 {
 			kept++
 		}

@@ -12,11 +12,11 @@ import (
 
 // loadTrustedRules returns the rules without ./zlog.rules.yaml if that file could hide findings, and nil otherwise.
 func (e *env) loadTrustedRules(set *rules.Set, extra []string) (*rules.Set, error) {
-	if !slices.Contains(set.Files, analysis.FolderRules) || slices.Contains(extra, analysis.FolderRules) {
+	if !slices.Contains(set.Files, analysis.LocalRulesFile) || slices.Contains(extra, analysis.LocalRulesFile) {
 		return nil, nil
 	}
 	without, err := e.loadRuleSet(extra, false)
-	var invalid rules.Mistakes
+	var invalid rules.ValidationErrors
 	if errors.As(err, &invalid) { // files in --rules may depend on the local rule file
 		without, err = e.loadRuleSet(nil, false)
 	}
@@ -30,7 +30,7 @@ func (e *env) loadTrustedRules(set *rules.Set, extra []string) (*rules.Set, erro
 // rules, affects the cluster history, or hides or explains other diagnoses.
 func mayHideFindings(set, without *rules.Set) bool {
 	changed := func(files []string, enabled *bool) bool {
-		return slices.Contains(files, analysis.FolderRules) || enabled != nil && !*enabled
+		return slices.Contains(files, analysis.LocalRulesFile) || enabled != nil && !*enabled
 	}
 	for _, s := range without.Signatures {
 		if now := set.Signature(s.ID); now == nil || changed(now.Files(), now.Enabled) {
@@ -43,10 +43,10 @@ func mayHideFindings(set, without *rules.Set) bool {
 		}
 	}
 	return slices.ContainsFunc(set.Signatures, func(s *rules.Signature) bool {
-		return s.Effect != "" && slices.Contains(s.Files(), analysis.FolderRules)
+		return s.Effect != "" && slices.Contains(s.Files(), analysis.LocalRulesFile)
 	}) ||
 		slices.ContainsFunc(set.Diagnoses, func(d *rules.Diagnosis) bool {
-			return len(d.Hides)+len(d.Explains) > 0 && slices.Contains(d.Files(), analysis.FolderRules)
+			return len(d.Suppresses)+len(d.Explains) > 0 && slices.Contains(d.Files(), analysis.LocalRulesFile)
 		})
 }
 
@@ -54,7 +54,7 @@ func mayHideFindings(set, without *rules.Set) bool {
 // the IDs that were already listed, and is updated.
 func (e *env) warnHiddenFindings(r *diagnosis.Result, warned map[string]bool) {
 	for _, f := range r.Hidden.Findings {
-		if f.File != analysis.FolderRules && f.File != ignoreFile || warned[f.ID] {
+		if f.File != analysis.LocalRulesFile && f.File != ignoreFile || warned[f.ID] {
 			continue
 		}
 		warned[f.ID] = true

@@ -48,7 +48,7 @@ service, but the assistant may send the results to its provider.`,
 		if err != nil {
 			return err
 		}
-		analyzer.Copy = nil // the snapshot replaces the originals, so it is not a duplicate
+		analyzer.IsCopy = nil // the snapshot replaces the originals, so it is not a duplicate
 		e.state.slowShutdown.Store(true)
 		return mcpserver.Serve(cc.Context(), e.in, unescaped(e.out), mcpserver.Options{
 			Version:  version(),

@@ -34,19 +34,19 @@ func separateBundles(paths []string) []string {
 
 // diagnoseBundles diagnoses each bundle separately and prints one row for each.
 func (e *env) diagnoseBundles(c *cobra.Command, in *inputFlags, paths []string, limit diagnosis.Severity) error {
-	var rows []report.Row
+	var rows []report.Ticket
 	for _, p := range paths {
 		one := *in
 		o, err := e.diagnose(c, &one, []string{p})
 		if err != nil {
 			return fmt.Errorf("%s: %w", p, err)
 		}
-		rows = append(rows, report.Row{Name: filepath.Base(filepath.Clean(p)), Result: o.Result})
+		rows = append(rows, report.Ticket{Name: filepath.Base(filepath.Clean(p)), Result: o.Result})
 		if code := exitCode(o, limit); e.exitCode == exitOK || code == exitFound {
 			e.exitCode = code
 		}
 	}
 	return e.writeText(func() error {
-		return report.Rows(e.out, rows, e.textOptions())
+		return report.Tickets(e.out, rows, e.textOptions())
 	})
 }

@@ -44,7 +44,7 @@ func TestOverlap_DuplicateLogCountsOnce(t *testing.T) {
 			}
 			r := analyzeFiles(t, []string{dir}).Result
 			count, repeats, unsure := 0, "", false
-			for _, u := range r.Unrecognised {
+			for _, u := range r.Unrecognized {
 				count += u.Count
 			}
 			for _, s := range r.Sources {
@@ -53,7 +53,7 @@ func TestOverlap_DuplicateLogCountsOnce(t *testing.T) {
 				}
 			}
 			for _, u := range r.NotAssessable {
-				unsure = unsure || u.ID == diagnosis.LinesTwice
+				unsure = unsure || u.ID == diagnosis.LinesDuplicated
 			}
 			if count != c.count || repeats != c.repeats || unsure != c.unsure {
 				t.Errorf("%d warnings, want %d; repeats %q, unsure %v; %+v", count, c.count, repeats, unsure, r.Sources)

@@ -36,7 +36,7 @@ func writeOverlongLine(t *testing.T) (dir string, size int) {
 
 func TestSharing_OverlongLineIsOmitted(t *testing.T) {
 	dir, size := writeOverlongLine(t)
-	note := redact.Notice(size)
+	note := redact.LongLineNotice(size)
 	t.Run("redact", func(t *testing.T) {
 		to := t.TempDir()
 		_, errOut, code := zlog(t, "", "redact", dir, "-o", to)

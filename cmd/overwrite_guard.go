@@ -35,7 +35,7 @@ func (e *env) registerOutput(flag, file string) {
 		return
 	}
 	if info, err := os.Stat(file); err == nil && info.Mode().IsRegular() { // new files and devices are safe
-		e.outputFiles = append(e.outputFiles, outputFile{flag, file, info, parser.HoldsRecords(fileio.Head(file))})
+		e.outputFiles = append(e.outputFiles, outputFile{flag, file, info, parser.IsLog(fileio.Head(file))})
 	}
 }
 
@@ -114,5 +114,5 @@ func (e *env) sourceInfo(s *parser.Source) (string, fs.FileInfo) {
 
 // isOwnReport reports whether a source is a report that zlog wrote. Redacted copies of logs are not reports.
 func isOwnReport(s *parser.Source) bool {
-	return s.Name != "-" && !s.Found() && parser.Ours(fileio.Head(s.Name))
+	return s.Name != "-" && !s.FoundInDirectory() && parser.IsOwnOutput(fileio.Head(s.Name))
 }

@@ -25,19 +25,19 @@ func TestOutput_IsNotMistakenForALog(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if parser.Ours(log) {
+		if parser.IsOwnOutput(log) {
 			t.Errorf("%s: a log is mistaken for a report", name)
 		}
 		for _, w := range words {
 			var out, errOut bytes.Buffer
 			Main(strings.Fields(w), bytes.NewReader(log), &out, &errOut, os.DirFS(".."))
-			if out.Len() == 0 || !parser.Ours(out.Bytes()) {
+			if out.Len() == 0 || !parser.IsOwnOutput(out.Bytes()) {
 				t.Errorf("%s: %s is mistaken for a log: %.200q %s", name, w, out.String(), errOut.String())
 			}
 		}
 	}
 	for _, log := range []string{"! \n", "[    0.012]    INFO ziti/controller: {version=[v1.6.8]} starting\n", `{"level":"info","msg":"x","time":"2026-11-22T03:00:04.000Z"}`} {
-		if parser.Ours([]byte(log)) {
+		if parser.IsOwnOutput([]byte(log)) {
 			t.Errorf("mistaken for a report: %q", log)
 		}
 	}

@@ -95,7 +95,7 @@ func (m *progressMeter) show(now time.Time, text string) {
 func (m *progressMeter) updateDownload(done, all, wire int64) {
 	if took := time.Since(m.start); took >= meterDelay {
 		m.show(time.Now(), fmt.Sprintf("downloading %d of %d lines  %s, %s/s",
-			done, all, report.Bytes(wire), report.Bytes(int64(float64(wire)/took.Seconds()))))
+			done, all, report.FormatBytes(wire), report.FormatBytes(int64(float64(wire)/took.Seconds()))))
 	}
 }
 
@@ -103,13 +103,13 @@ func (m *progressMeter) updateDownload(done, all, wire int64) {
 func (m *progressMeter) statusLine(took time.Duration) string {
 	done := m.total
 	if m.pipeTimer != nil && m.name == "-" && took >= openPipeDelay {
-		return fmt.Sprintf("still reading, %s so far; press Ctrl-C to stop and diagnose", report.Bytes(done))
+		return fmt.Sprintf("still reading, %s so far; press Ctrl-C to stop and diagnose", report.FormatBytes(done))
 	}
-	s := "reading " + report.Bytes(done)
+	s := "reading " + report.FormatBytes(done)
 	if m.size >= done && m.size > 0 {
-		s += " of " + report.Bytes(m.size)
+		s += " of " + report.FormatBytes(m.size)
 	}
-	s += fmt.Sprintf("  %s/s  ", report.Bytes(int64(float64(done)/took.Seconds())))
+	s += fmt.Sprintf("  %s/s  ", report.FormatBytes(int64(float64(done)/took.Seconds())))
 	name := m.name
 	if name == "-" {
 		name = "standard input"

@@ -96,7 +96,7 @@ func (e *env) printCopySummary(s redact.Summary, dir string) {
 	fmt.Fprintf(e.err, "redacted (%s) into %s\n", s.Mode, textutil.Escape(dir))
 	for _, src := range s.Sources {
 		var counts []string
-		for _, c := range redact.Classes(src.Classes) {
+		for _, c := range redact.SortedClasses(src.Classes) {
 			counts = append(counts, fmt.Sprintf("%d %s", src.Classes[c], c))
 		}
 		fmt.Fprintf(e.err, "  %-24s %s\n",

@@ -85,7 +85,7 @@ func (e *env) analyzeForSharing(
 	if err != nil {
 		return nil, nil, err
 	}
-	if o.Failed {
+	if o.ReadFailed {
 		e.exitCode = exitError
 	}
 	r, err := x.newRedactor(e.pack, rep.bundleInput().Open())
@@ -97,7 +97,7 @@ func (e *env) printRedactionSummary(r *redact.Redactor) {
 	if r.Mode() == redact.Off {
 		return
 	}
-	c := r.Check()
+	c := r.Review()
 	fmt.Fprintf(e.err, "Replaced %s, %s and %s.\n", textutil.Count(c.Names, "name", "names"),
 		textutil.Count(c.Addresses, "address", "addresses"), textutil.Count(c.Secrets, "secret", "secrets"))
 	if len(c.Left) == 0 {

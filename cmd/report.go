@@ -73,7 +73,7 @@ names are redacted by default; see --level. The same logs always produce the sam
 			if err != nil {
 				return err
 			}
-			shared.Page.Made, result = at, shared.Page.Result
+			shared.Page.CreatedAt, result = at, shared.Page.Result
 			for name, write := range reportWriters {
 				render[name] = func(w io.Writer) error { return write(w, shared.Page, sharedTextOptions) }
 			}

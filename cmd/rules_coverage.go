@@ -28,7 +28,7 @@ diagnosis. A case is a directory with logs and an expect.json file.`,
 		if err != nil {
 			return err
 		}
-		coverage := set.Cover(cases)
+		coverage := set.Coverage(cases)
 		return e.writeAsSelected(formats, coverage, func() error { return e.printCoverage(coverage, *dir, len(cases)) })
 	})
 }
@@ -39,7 +39,7 @@ func (e *env) printCoverage(c rules.Coverage, dir string, cases int) error {
 	var sampled, used, tested int
 	for _, s := range c.Signatures {
 		rows = append(rows, []string{
-			s.ID, itoa(s.Match), itoa(s.Other), strings.Join(s.UsedBy, ","), itoa(s.References), string(s.Effect),
+			s.ID, itoa(s.Match), itoa(s.NoMatch), strings.Join(s.UsedBy, ","), itoa(s.References), string(s.Effect),
 		})
 		incrementIf(&sampled, s.Match > 0)
 		incrementIf(&used, len(s.UsedBy) > 0)
@@ -47,7 +47,7 @@ func (e *env) printCoverage(c rules.Coverage, dir string, cases int) error {
 	rows = append(rows, []string{""}, []string{"DIAGNOSIS", "VARIANTS", "CASES", "FORBIDDEN IN", "REFERENCES", "NAMES"})
 	for _, d := range c.Diagnoses {
 		rows = append(rows, []string{
-			d.ID, itoa(d.Ways), itoa(len(d.Cases)), itoa(d.Forbidden), itoa(d.References), strings.Join(d.Cases, ","),
+			d.ID, itoa(d.Variants), itoa(len(d.Cases)), itoa(d.Forbidden), itoa(d.References), strings.Join(d.Cases, ","),
 		})
 		incrementIf(&tested, len(d.Cases) > 0)
 	}

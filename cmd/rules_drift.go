@@ -36,19 +36,19 @@ func rulesDriftCommand(e *env) *cobra.Command {
 }
 
 func (e *env) printDrift(r *ruletest.DriftReport, all bool) error {
-	totals := map[rules.Trace]int{}
+	totals := map[rules.DriftState]int{}
 	for _, t := range r.Texts {
 		totals[t.State]++
-		if t.State == rules.TraceGone || all {
+		if t.State == rules.DriftGone || all {
 			where := ""
-			if len(t.Places) > 0 {
-				where = fmt.Sprintf("  %s:%d", t.Places[0].File, t.Places[0].Line)
+			if len(t.Locations) > 0 {
+				where = fmt.Sprintf("  %s:%d", t.Locations[0].File, t.Locations[0].Line)
 			}
 			fmt.Fprintf(e.out, "%-8s%s: %s %q%s\n", t.State, t.Signature, t.Field, t.Text, where)
 		}
 	}
 	_, err := fmt.Fprintf(e.out, "Searched for %s in %s: %d found, %d form, %d outside, %d gone.\n",
 		countNoun(len(r.Texts), "text"), countNoun(r.Files, "file"),
-		totals[rules.TraceFound], totals[rules.TraceForm], totals[rules.TraceOutside], totals[rules.TraceGone])
+		totals[rules.DriftFound], totals[rules.DriftFormat], totals[rules.DriftOutside], totals[rules.DriftGone])
 	return err
 }

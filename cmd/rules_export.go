@@ -52,7 +52,7 @@ matches, or --skip to omit such rules.`,
 	filter.register(c)
 	completeValues(c, "to", export.Languages)
 	return e.withRules(c, func(_ *cobra.Command, set *rules.Set, ids []string) error {
-		filter.alertsOnly = export.Wakes(x.To) && len(ids) == 0 && filter.severity == ""
+		filter.alertsOnly = export.IsAlertFormat(x.To) && len(ids) == 0 && filter.severity == ""
 		choose, err := filter.predicate(set, ids)
 		if err != nil {
 			return err
@@ -78,7 +78,7 @@ matches, or --skip to omit such rules.`,
 		}
 		e.warnLosses(losses)
 		for _, id := range ids {
-			if current := set.Now(id); current[0] != id && set.Diagnosis(id) == nil {
+			if current := set.CurrentIDs(id); current[0] != id && set.Diagnosis(id) == nil {
 				e.warn(
 					id + " has been replaced by " + textutil.And(current) + "; update any references to the old name",
 				)
@@ -179,7 +179,7 @@ func (f *ruleFilter) entries(set *rules.Set) ([]catalog.Entry, error) {
 // error that healthy clusters never log. Warnings need context, since a successful join logs a dozen kinds of them.
 func justifiesAlert(set *rules.Set, r catalog.Entry) bool {
 	if sig := set.Signature(r.ID); r.Kind == "signature" {
-		return r.Severity.Rank() >= diagnosis.Error.Rank() && sig.Normal == "" && len(sig.When) > 0
+		return r.Severity.Rank() >= diagnosis.Error.Rank() && sig.HarmlessNote == "" && len(sig.When) > 0
 	}
 	return r.Severity != diagnosis.Info
 }
@@ -194,7 +194,7 @@ func (f *ruleFilter) predicate(set *rules.Set, ids []string) (func(kind, id stri
 	picked := map[string]bool{}
 	for _, r := range rows {
 		if len(ids) == 0 ||
-			slices.ContainsFunc(set.Was(r.ID), func(id string) bool { return slices.Contains(ids, id) }) {
+			slices.ContainsFunc(set.AllIDs(r.ID), func(id string) bool { return slices.Contains(ids, id) }) {
 			picked[r.Kind+" "+r.ID] = true
 		}
 	}
@@ -202,7 +202,7 @@ func (f *ruleFilter) predicate(set *rules.Set, ids []string) (func(kind, id stri
 		switch {
 		case set.Signature(id) == nil && set.Diagnosis(id) == nil:
 			return nil, unknownRuleError(set, id)
-		case !picked["signature "+set.Now(id)[0]] && !picked["diagnosis "+id]:
+		case !picked["signature "+set.CurrentIDs(id)[0]] && !picked["diagnosis "+id]:
 			return nil, fmt.Errorf("%s is disabled, or excluded by --kind, --category or --severity", id)
 		}
 	}

@@ -43,7 +43,7 @@ status is 1 if any of them fails, and 2 if a rule file is invalid.`,
 
 func (e *env) printTests(r *ruletest.Report) error {
 	for _, p := range r.Failed {
-		fmt.Fprintf(e.out, "%s: rule %q: sample must %s: %s\n", p.At, p.Signature, p.Must, p.Wrong)
+		fmt.Fprintf(e.out, "%s: rule %q: sample must %s: %s\n", p.Position, p.Signature, p.Must, p.Failure)
 		fmt.Fprintf(e.out, "  %s\n", textutil.Escape(p.Sample))
 	}
 	for _, t := range r.Tests {

@@ -56,22 +56,22 @@ and why it was rejected. For a signature, show the matching lines and the condit
 }
 
 func (e *env) traceDiagnosis(
-	ctx context.Context, a *analysis.Run, id string, sources []*parser.Source, unreadable []diagnosis.Source,
+	ctx context.Context, a *analysis.Analyzer, id string, sources []*parser.Source, unreadable []diagnosis.Source,
 ) error {
-	o, err := a.Read(ctx, sources, unreadable)
+	o, err := a.Analyze(ctx, sources, unreadable)
 	if err != nil {
 		return err
 	}
-	if o.Failed {
+	if o.ReadFailed {
 		e.exitCode = exitError
 	}
-	v := o.Story.Case()
-	input := &diagnose.Case{Matches: v.Matches, Facts: v.Facts, Nodes: v.Nodes, Missing: o.Story.Missing}
+	v := o.History.View()
+	input := &diagnose.Input{Matches: v.Matches, Facts: v.Facts, Nodes: v.Nodes, Missing: o.History.MissingReason}
 	x := diagnose.Explain(a.Rules, input, id)
 	return report.DiagnosisTrace(e.out, a.Rules, x, o.Result, e.textOptions())
 }
 
-func (e *env) traceSignature(ctx context.Context, a *analysis.Run, id string, sources []*parser.Source) error {
+func (e *env) traceSignature(ctx context.Context, a *analysis.Analyzer, id string, sources []*parser.Source) error {
 	inspection := a.Rules.Inspect(id)
 	for _, s := range sources {
 		for _, result := range s.Read(ctx, parser.Options{Limits: a.Limits}, inspection.Add) {

@@ -89,7 +89,7 @@ func (e *env) applyStoreEnv(sf *storeFlags, paths []string) {
 // storeQuery returns the query that the flags describe. If onRead is not nil, it is called with the size of each part
 // of a response.
 func (e *env) storeQuery(
-	ctx context.Context, sf *storeFlags, a *analysis.Run, onRead func(int64),
+	ctx context.Context, sf *storeFlags, a *analysis.Analyzer, onRead func(int64),
 ) (*logstore.Query, error) {
 	u, _, err := logstore.ParseURL(sf.from)
 	if err != nil {
@@ -99,12 +99,12 @@ func (e *env) storeQuery(
 	if err != nil {
 		return nil, err
 	}
-	if credential.Given() && u.Scheme == "http" && !isLoopback(u.Hostname()) {
+	if credential.IsSet() && u.Scheme == "http" && !isLoopback(u.Hostname()) {
 		e.warn("sending credentials to " + u.Host + " without TLS")
 	}
 	store, err := logstore.Open(sf.from, logstore.Options{
-		Agent: "zlog/" + version(), Credential: credential, Tenant: sf.tenant, Index: sf.index,
-		CA: sf.ca, Cert: sf.cert, Key: sf.key, Rate: sf.rate, Patience: sf.retryTimeout, Read: onRead,
+		UserAgent: "zlog/" + version(), Credential: credential, Tenant: sf.tenant, Index: sf.index,
+		CA: sf.ca, Cert: sf.cert, Key: sf.key, Rate: sf.rate, RetryBudget: sf.retryTimeout, OnRead: onRead,
 	})
 	if err != nil {
 		return nil, fmt.Errorf("--from: %w", err)
@@ -121,7 +121,7 @@ func (in *inputFlags) loadOptions() logstore.LoadOptions {
 }
 
 // fetchLogs downloads the logs that the store flags select, at most once per command.
-func (e *env) fetchLogs(ctx context.Context, in *inputFlags, a *analysis.Run) (*logstore.Logs, error) {
+func (e *env) fetchLogs(ctx context.Context, in *inputFlags, a *analysis.Analyzer) (*logstore.Logs, error) {
 	if in.fetched != nil {
 		return in.fetched, nil
 	}
@@ -134,7 +134,7 @@ func (e *env) fetchLogs(ctx context.Context, in *inputFlags, a *analysis.Run) (*
 		return nil, e.explainQuery(q)
 	}
 	opt := in.loadOptions()
-	opt.Temp, opt.UpToNow = &e.temp, a.Until == analysis.When{}
+	opt.Temp, opt.UpToNow = &e.temp, a.Until == analysis.TimeSpec{}
 	if m := newProgressMeter(e.err, nil, nil); m != nil {
 		opt.Progress = func(done, total int64) { m.updateDownload(done, total, received.Load()) }
 		opt.Finished = m.stop

@@ -32,7 +32,7 @@ func TestStore_TimeoutIsNeverHealthy(t *testing.T) {
 	first, last := time.Unix(0, h.lines[0].Time), time.Unix(0, h.lines[len(h.lines)-1].Time)
 	for from, some := range map[time.Time]bool{first: false, first.Add(last.Sub(first) * 3 / 4): true} {
 		a, f := loadStore(t, &timeoutStore{h, from})
-		o, err := a.Read(t.Context(), f.Sources, nil)
+		o, err := a.Analyze(t.Context(), f.Sources, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -55,12 +55,12 @@ func TestStore_TimeoutIsNeverHealthy(t *testing.T) {
 // Possibly rejected lines add a gap to each source and a limitation to the result, but do not change the findings.
 func TestStore_ReportsPossiblyRejectedLines(t *testing.T) {
 	a, f := loadStore(t, newMemoryStore(t, fixtureLogs(t, "quorum-loss")))
-	want, err := a.Read(t.Context(), f.Sources, nil)
+	want, err := a.Analyze(t.Context(), f.Sources, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	f.MayHaveRejected = true
-	got, err := a.Read(t.Context(), f.Sources, nil)
+	got, err := a.Analyze(t.Context(), f.Sources, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -72,7 +72,7 @@ func TestStore_ReportsPossiblyRejectedLines(t *testing.T) {
 			t.Errorf("%s: gaps %v", s.Name, s.Gaps)
 		}
 	}
-	if !slices.ContainsFunc(got.Result.NotAssessable, func(u diagnosis.Unassessed) bool { return u.ID == diagnosis.LinesRefused }) {
+	if !slices.ContainsFunc(got.Result.NotAssessable, func(u diagnosis.Unassessed) bool { return u.ID == diagnosis.LinesRejected }) {
 		t.Errorf("limits %v", got.Result.NotAssessable)
 	}
 }

@@ -116,7 +116,7 @@ func storeQueryOf(s logstore.Store, label string) *logstore.Query {
 }
 
 // loadStore downloads all logs from a store and returns an analysis that is ready to read them.
-func loadStore(t *testing.T, s logstore.Store) (*analysis.Run, *logstore.Logs) {
+func loadStore(t *testing.T, s logstore.Store) (*analysis.Analyzer, *logstore.Logs) {
 	t.Helper()
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	e := &env{pack: os.DirFS(".."), out: io.Discard, err: io.Discard}
@@ -194,7 +194,7 @@ func TestStore_LimitationsMatchFiles(t *testing.T) {
 				}
 				want := analyzeFiles(t, use).Result
 				a, got := loadStore(t, newMemoryStore(t, use))
-				o, err := a.Read(t.Context(), got.Sources, nil)
+				o, err := a.Analyze(t.Context(), got.Sources, nil)
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -239,7 +239,7 @@ func TestStore_RelativeTimestampsCreateNoPause(t *testing.T) {
 	}
 	want := analyzeFiles(t, []string{file}).Result
 	a, got := loadStore(t, newMemoryStore(t, []string{file}))
-	o, err := a.Read(t.Context(), got.Sources, nil)
+	o, err := a.Analyze(t.Context(), got.Sources, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -281,15 +281,15 @@ func TestStore_DuplicateLinesKeepFindings(t *testing.T) {
 			}
 			copies := int64(0)
 			for _, node := range f.Nodes {
-				copies += node.Copies
+				copies += node.Duplicates
 			}
-			limit := slices.ContainsFunc(got.NotAssessable, func(u diagnosis.Unassessed) bool { return u.ID == diagnosis.LinesTwice })
+			limit := slices.ContainsFunc(got.NotAssessable, func(u diagnosis.Unassessed) bool { return u.ID == diagnosis.LinesDuplicated })
 			if limit != (copies > 0) || what == "every line" && !limit {
 				t.Errorf("%s, %s twice: %d copies were seen, the limits are %+v", name, what, copies, got.NotAssessable)
 			}
 		}
 		for _, u := range want.NotAssessable {
-			if u.ID == diagnosis.LinesTwice {
+			if u.ID == diagnosis.LinesDuplicated {
 				t.Errorf("%s: %+v", name, u)
 			}
 		}
@@ -300,7 +300,7 @@ func TestStore_DuplicateLinesKeepFindings(t *testing.T) {
 func analyzeStore(t *testing.T, h *memoryStore) (*diagnosis.Result, *logstore.Logs) {
 	t.Helper()
 	a, f := loadStore(t, h)
-	o, err := a.Read(t.Context(), f.Sources, nil)
+	o, err := a.Analyze(t.Context(), f.Sources, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

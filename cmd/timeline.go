@@ -68,9 +68,9 @@ func stateCommand(e *env) *cobra.Command {
 			return err
 		}
 		otherNode := func(s diagnosis.State) bool { return in.node != "" && s.Node != in.node }
-		states := slices.DeleteFunc(append([]diagnosis.State{}, o.Story.At(when)...), otherNode)
+		states := slices.DeleteFunc(append([]diagnosis.State{}, o.History.At(when)...), otherNode)
 		return e.writeJSONOrText(outs, map[string]any{"at": diagnosis.Time{Time: when}, "nodes": states}, func() error {
-			return report.States(e.out, states, when, o.Story.Begin(), o.Story.End(), terminalWidth(e.out))
+			return report.States(e.out, states, when, o.History.Begin(), o.History.End(), terminalWidth(e.out))
 		})
 	})
 }
@@ -100,22 +100,22 @@ func (e *env) withAnalysis(
 
 // readExitCode returns 2 if a source could not be read, and otherwise 0, regardless of findings.
 func readExitCode(o *analysis.Outcome) int {
-	if o.Failed {
+	if o.ReadFailed {
 		return exitError
 	}
 	return exitOK
 }
 
-func (e *env) writeJSON(v any) error { return report.Encode(e.out, v, "  ") }
+func (e *env) writeJSON(v any) error { return report.EncodeJSON(e.out, v, "  ") }
 
 // parseAtFlag resolves the value of --at: "end", or any time that --since accepts.
 func parseAtFlag(o *analysis.Outcome, s string) (time.Time, error) {
 	if s == "end" {
-		return o.Story.End(), nil
+		return o.History.End(), nil
 	}
-	w, err := analysis.ParseWhen(s)
+	w, err := analysis.ParseTimeSpec(s)
 	if err != nil {
 		return time.Time{}, fmt.Errorf("--at %w", err)
 	}
-	return w.On(o.Story.Begin(), o.Story.End()), nil
+	return w.Resolve(o.History.Begin(), o.History.End()), nil
 }

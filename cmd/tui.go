@@ -148,7 +148,7 @@ func (e *env) runTUI(c *cobra.Command, in *inputFlags, sf *tuiFlags, paths []str
 func (e *env) loaderOptions(c *cobra.Command, in *inputFlags, follow bool, paths []string) loader.Options {
 	return loader.Options{
 		Paths: paths, Stdin: e.in, Follow: follow, IgnoreFile: ignoreFile,
-		Open: func() (*analysis.Run, []*parser.Source, []diagnosis.Source, error) {
+		Open: func() (*analysis.Analyzer, []*parser.Source, []diagnosis.Source, error) {
 			return e.openSources(c, in, paths)
 		},
 	}
@@ -163,7 +163,7 @@ func (e *env) loadComparison(ctx context.Context, c *cobra.Command, in inputFlag
 	if err != nil {
 		return nil, err
 	}
-	o, err := a.Read(ctx, sources, bad)
+	o, err := a.Analyze(ctx, sources, bad)
 	if err != nil {
 		return nil, err
 	}

@@ -282,7 +282,7 @@ func TestTUI_IndexHoldsEveryEvent(t *testing.T) {
 				}
 			}
 			for row := 1; row < l.Log().Len(); row++ {
-				a, b := l.Log().Moment(l.Log().At(row-1)), l.Log().Moment(l.Log().At(row))
+				a, b := l.Log().CorrectedTime(l.Log().At(row-1)), l.Log().CorrectedTime(l.Log().At(row))
 				if b.Before(a.Add(-5 * time.Second)) {
 					t.Errorf("row %d is %s before the row above it", row, a.Sub(b))
 				}

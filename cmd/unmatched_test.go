@@ -105,7 +105,7 @@ func TestUnmatched_BaselineAcceptsOnlyTheSameError(t *testing.T) {
 func TestUnmatched_AcceptedSymptomStaysAccepted(t *testing.T) {
 	log := routerRecord(0, "error", "the kettle is empty") + logrusPanic
 	_, r := diagnoseStdin(t, log)
-	r.Diagnoses, r.Unrecognised = r.Diagnoses[1:], nil
+	r.Diagnoses, r.Unrecognized = r.Diagnoses[1:], nil
 	data, err := json.Marshal(r)
 	baseline := filepath.Join(t.TempDir(), "baseline.json")
 	if err != nil || os.WriteFile(baseline, data, 0o600) != nil {

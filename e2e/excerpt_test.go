@@ -159,7 +159,7 @@ func linesContaining(t *testing.T, fixture, name, text string) string {
 	return b.String()
 }
 
-func removesMember(step diagnosis.Step) bool { return step.Takes == diagnosis.TakesVote }
+func removesMember(step diagnosis.Step) bool { return step.Impact == diagnosis.ImpactRemove }
 
 func TestTwoBootstraps_SkipsACompletedRemoval(t *testing.T) {
 	r, _ := diagnoseDir(t, filepath.Join("testdata", "logs", "two-bootstrapped-join"))
@@ -196,7 +196,7 @@ func TestTwoBootstraps_ResolvedByResetAndJoin(t *testing.T) {
 		t.Fatalf("findings = %q", ids)
 	}
 	for _, d := range r.Diagnoses {
-		if !isInfo(d) && (d.Status != diagnosis.Over || len(d.Remediation) > 0) {
+		if !isInfo(d) && (d.Status != diagnosis.Resolved || len(d.Remediation) > 0) {
 			t.Errorf("%s: status %s with %d steps, want it resolved", d.ID, d.Status, len(d.Remediation))
 		}
 	}

@@ -129,7 +129,7 @@ func TestMonitoringGuide_BenignEventsRaiseNoAlarm(t *testing.T) {
 func TestPack_DiagnosesAreComplete(t *testing.T) {
 	set := builtInPack(t)
 	for _, d := range set.Diagnoses {
-		if d.Cause == "" || d.Summary == "" || len(d.Remedy.Get()) == 0 || len(d.Confirm.Get()) == 0 || len(d.Rivals.Get()) == 0 || len(d.References) == 0 {
+		if d.Cause == "" || d.Summary == "" || len(d.Remedy.Get()) == 0 || len(d.Confirm.Get()) == 0 || len(d.Alternatives.Get()) == 0 || len(d.References) == 0 {
 			t.Errorf("%s lacks a cause, summary, remedy, verification step, alternative or reference", d.ID)
 		}
 	}

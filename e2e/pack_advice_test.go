@@ -8,7 +8,7 @@ import (
 )
 
 func TestKubernetes_AgentAddressDependsOnModeAndVersion(t *testing.T) {
-	home := builtInPack(t).Homes().ByWrapper("kubectl", "ctrl1")
+	home := builtInPack(t).InstallationDetector().ByWrapper("kubectl", "ctrl1")
 	for _, c := range []struct {
 		command, version string
 		clustered        bool
@@ -22,7 +22,7 @@ func TestKubernetes_AgentAddressDependsOnModeAndVersion(t *testing.T) {
 		{"ziti agent stack", "v1.6.8", false, "-- ziti agent stack"},
 	} {
 		home.Clustered = c.clustered
-		if got, _ := home.Fit(c.command, c.version); !strings.HasSuffix(got, c.want) {
+		if got, _ := home.Rewrite(c.command, c.version); !strings.HasSuffix(got, c.want) {
 			t.Errorf("%+v: got %s", c, got)
 		}
 	}

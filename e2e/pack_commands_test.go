@@ -75,13 +75,13 @@ func (v *verbTable) validate(command, versions string, prose bool) string {
 	if !(prose && args == 0) && (args < best.Min || best.Max >= 0 && args > best.Max) {
 		return fmt.Sprintf("%d arguments, want %d to %d", args, best.Min, best.Max)
 	}
-	in, ok1 := rules.ParseRange(versions)
-	has, ok2 := rules.ParseRange(best.Versions)
+	in, ok1 := rules.ParseVersionRange(versions)
+	has, ok2 := rules.ParseVersionRange(best.Versions)
 	if !ok1 || !ok2 {
 		return "invalid version range"
 	}
 	for _, r := range v.Releases {
-		if in.Holds(r) && !has.Holds(r) && !prose {
+		if in.Contains(r) && !has.Contains(r) && !prose {
 			return r + " lacks this command, which exists in " + best.Versions + "; set versions"
 		}
 	}
@@ -126,7 +126,7 @@ func TestPackCommands_ExistInTheirVersions(t *testing.T) {
 		if len(s.When) == 0 {
 			continue
 		}
-		prose(s.ID, s.Title, s.Meaning.Get(), s.Normal, s.Remedy.Get())
+		prose(s.ID, s.Title, s.Meaning.Get(), s.HarmlessNote, s.Remedy.Get())
 		for _, c := range s.Causes.Get() {
 			prose(s.ID, c.Cause, c.Check)
 		}

@@ -10,18 +10,18 @@ import (
 
 // posixInstallations returns each type of installation that has a POSIX shell, for a unit or container with the given
 // name.
-func posixInstallations(pack *rules.Set, name string) map[string]rules.Home {
-	all := pack.Homes()
-	return map[string]rules.Home{"package": all.ByWrapper("journald-short", name), "compose": all.ByWrapper("compose", name),
+func posixInstallations(pack *rules.Set, name string) map[string]rules.DetectedInstallation {
+	all := pack.InstallationDetector()
+	return map[string]rules.DetectedInstallation{"package": all.ByWrapper("journald-short", name), "compose": all.ByWrapper("compose", name),
 		"docker": all.ByWrapper("docker-json", name), "kubernetes": all.ByWrapper("kubectl", name)}
 }
 
 func TestPackCommands_AdaptToInstallation(t *testing.T) {
 	pack := builtInPack(t)
 	at := posixInstallations(pack, "ziti-router-7d9c6bb5f4-x2x9k")
-	at["compose"] = pack.Homes().ByWrapper("compose", "ziti-router-1")
-	at["windows"] = pack.Homes().ByText(`ztx[C:\Windows\system32\config\systemprofile\AppData\Roaming\NetFoundry\anna.json] loaded`)
-	at["macos"] = pack.Homes().ByText(`loading identity: "/Users/anna/billing.json"`)
+	at["compose"] = pack.InstallationDetector().ByWrapper("compose", "ziti-router-1")
+	at["windows"] = pack.InstallationDetector().ByText(`ztx[C:\Windows\system32\config\systemprofile\AppData\Roaming\NetFoundry\anna.json] loaded`)
+	at["macos"] = pack.InstallationDetector().ByText(`loading identity: "/Users/anna/billing.json"`)
 	for _, c := range []struct{ in, command, want string }{
 		{"package", "sudo systemctl restart ziti-router", "sudo systemctl restart ziti-router"},
 		{"package", "ziti agent cluster list", `sudo nsenter --target "$(systemctl show -p MainPID --value ziti-controller)" --mount -- ziti agent cluster list`},
@@ -40,7 +40,7 @@ func TestPackCommands_AdaptToInstallation(t *testing.T) {
 		if at[c.in].ID() == "" {
 			t.Fatalf("%s is not known", c.in)
 		}
-		if got, _ := at[c.in].Fit(c.command, "v1.6.8"); got != c.want {
+		if got, _ := at[c.in].Rewrite(c.command, "v1.6.8"); got != c.want {
 			t.Errorf("%s: %s\nbecomes %s\nwant    %s", c.in, c.command, got, c.want)
 		}
 	}
@@ -54,8 +54,8 @@ func TestPackCommands_QuoteContainerNames(t *testing.T) {
 	changed := 0
 	for _, c := range packCommands(t, pack, plainValues) {
 		for in, home := range plain {
-			want, _ := home.Fit(c.command, "v1.6.8")
-			got, _ := wild[in].Fit(c.command, "v1.6.8")
+			want, _ := home.Rewrite(c.command, "v1.6.8")
+			got, _ := wild[in].Rewrite(c.command, "v1.6.8")
 			if want == c.command {
 				continue
 			}

@@ -15,10 +15,10 @@ var stopsController = regexp.MustCompile(`systemctl (stop|restart|disable --now|
 // zlog can warn about the loss of quorum only if a step declares that it stops a controller.
 func TestPackCommands_DeclareControllerStop(t *testing.T) {
 	pack, seen := builtInPack(t), 0
-	check := func(at string, list []rules.Todo) {
+	check := func(at string, list []rules.RemediationStep) {
 		for _, st := range list {
 			if stopsController.MatchString(st.Command) {
-				if seen++; st.Takes == "" {
+				if seen++; st.Impact == "" {
 					t.Errorf("%s: %q: write takes: stop, and member: of whom, if not of those that the finding is about", at, st.Command)
 				}
 			}

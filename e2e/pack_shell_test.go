@@ -80,10 +80,10 @@ type packCommand struct {
 }
 
 // packCommands returns every command in the pack, with placeholders filled in by value.
-func packCommands(t *testing.T, pack *rules.Set, value rules.Value) []packCommand {
+func packCommands(t *testing.T, pack *rules.Set, value rules.ValueFunc) []packCommand {
 	t.Helper()
 	var out []packCommand
-	add := func(at string, list []rules.Todo, ofLine bool) {
+	add := func(at string, list []rules.RemediationStep, ofLine bool) {
 		for _, st := range pack.Steps(list, value) {
 			out = append(out, packCommand{ruleID: at, command: st.Command, step: st, fromSignature: ofLine})
 		}
@@ -105,7 +105,7 @@ func packCommands(t *testing.T, pack *rules.Set, value rules.Value) []packComman
 		add(r.ID, r.Steps.Get(), true)
 	}
 	for _, r := range pack.Recipes() {
-		add(r.ID, []rules.Todo{{Recipe: r.ID}}, false)
+		add(r.ID, []rules.RemediationStep{{Recipe: r.ID}}, false)
 	}
 	if len(out) < 200 {
 		t.Fatalf("only %d steps", len(out))

@@ -52,9 +52,9 @@ func forEachRecord(text string, emit func(*event.Event)) {
 }
 
 // anyMatches reports whether an event satisfies every field condition of at least one alternative.
-func anyMatches(alternatives []rules.Test, e *event.Event) bool {
-	return slices.ContainsFunc(alternatives, func(alt rules.Test) bool {
-		return !slices.ContainsFunc(alt.Fields, func(f rules.FieldTest) bool { return !f.Holds(e) })
+func anyMatches(alternatives []rules.Condition, e *event.Event) bool {
+	return slices.ContainsFunc(alternatives, func(alt rules.Condition) bool {
+		return !slices.ContainsFunc(alt.Fields, func(f rules.FieldCondition) bool { return !f.Holds(e) })
 	})
 }
 
@@ -72,13 +72,13 @@ func TestPack_SamplesPass(t *testing.T) {
 		t.Errorf("exit %d\n%s%s", code, out, errOut)
 	}
 	set := builtInPack(t)
-	for _, p := range set.Prove(forEachRecord, nil, nil) {
-		if p.Wrong != "" {
-			t.Errorf("without prefilter: %s: %s: must %s: %s\n%s", p.At, p.Signature, p.Must, p.Wrong, p.Sample)
+	for _, p := range set.RunSamples(forEachRecord, nil, nil) {
+		if p.Failure != "" {
+			t.Errorf("without prefilter: %s: %s: must %s: %s\n%s", p.Position, p.Signature, p.Must, p.Failure, p.Sample)
 		}
 	}
 	for _, s := range set.Signatures {
-		for _, text := range append(append([]string{}, s.Lines.Get().Match...), s.Lines.Get().Other...) {
+		for _, text := range append(append([]string{}, s.Samples.Get().Match...), s.Samples.Get().NoMatch...) {
 			n := 0
 			forEachRecord(text, func(*event.Event) { n++ })
 			if n == 0 {
@@ -92,7 +92,7 @@ func TestPack_SamplesPass(t *testing.T) {
 func TestPack_EveryAlternativeHasASample(t *testing.T) {
 	for _, sig := range builtInPack(t).Signatures {
 		met := make([]bool, len(sig.When))
-		for _, text := range sig.Lines.Get().Match {
+		for _, text := range sig.Samples.Get().Match {
 			forEachRecord(text, func(e *event.Event) {
 				for i := range sig.When {
 					met[i] = met[i] || anyMatches(sig.When[i:i+1], e)
@@ -111,7 +111,7 @@ func TestPack_IndexedMatchEqualsFullScan(t *testing.T) {
 	set := builtInPack(t)
 	n := 0
 	for _, of := range set.Signatures {
-		for _, text := range of.Lines.Get().Match {
+		for _, text := range of.Samples.Get().Match {
 			forEachRecord(text, func(e *event.Event) {
 				var got, want []string
 				for _, m := range set.Match(e) {

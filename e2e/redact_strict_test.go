@@ -16,7 +16,7 @@ func TestRedact_StrictKeepsPackTexts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	known, err := redact.Statements("statements.txt", data)
+	known, err := redact.LoadStatements("statements.txt", data)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -51,7 +51,7 @@ func TestRedact_StrictKeepsPackTexts(t *testing.T) {
 				}
 				texts++
 				line := `{"file":"a/b.go:1","level":"error","msg":"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`).Replace(text) + `","time":"x"}`
-				if got := r.Text(line); got != line {
+				if got := r.RedactText(line); got != line {
 					t.Errorf("%s: %s\nbecomes %s", sig.ID, line, got)
 				}
 			}

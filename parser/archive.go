@@ -69,7 +69,7 @@ func detectContainer(head []byte) containerKind {
 }
 
 // IsCompressedOrArchive reports whether an input that starts with head is compressed or an archive.
-func Packed(head []byte) bool { return detectContainer(head) != containerNone }
+func IsCompressedOrArchive(head []byte) bool { return detectContainer(head) != containerNone }
 
 // isTar reports whether head starts with a tar header. It verifies the checksum, because old tar formats have no magic
 // number.
@@ -276,7 +276,7 @@ func (w *sourceReader) readMember(archive, name string, entry int, r io.Reader, 
 		w.fail(archive+"/"+name, fmt.Errorf("read %s/%s: %w", archive, name, err))
 		return
 	}
-	if path.Base(name) == "manifest.json" && Ours(head) {
+	if path.Base(name) == "manifest.json" && IsOwnOutput(head) {
 		w.isBundle = true // the members that follow are copies of logs
 	}
 	if looksLikeLog(name, head) {

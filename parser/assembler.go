@@ -73,9 +73,9 @@ func newRecordAssembler(name string, opt Options, emit func(*event.Event)) *reco
 		inspectUntil:     inspectFirstLines,
 		maxLineBytes:     opt.Limits.Line,
 		filter:           opt.Filter,
-		includeWarnings:  opt.Alarms,
-		emitUnstructured: opt.Loose,
-		reuseBuffers:     opt.Lend,
+		includeWarnings:  opt.IncludeWarnings,
+		emitUnstructured: opt.IncludeUnstructured,
+		reuseBuffers:     opt.ReuseBuffers,
 		hasFilter:        opt.Filter != nil,
 		minSilence:       opt.Silence,
 		formatCounts:     map[string]int{},
@@ -89,7 +89,7 @@ func newRecordAssembler(name string, opt Options, emit func(*event.Event)) *reco
 	a.zone, a.classifier.dateOrder, a.unwrapper.classifier.dateOrder = dates.Zone, dates.Order, dates.Order
 	a.near = opt.Near
 	a.json = a.unwrapper.scannerAt(len(scannerSet{}) - 1)
-	a.json.reuseBuffers = opt.Lend
+	a.json.reuseBuffers = opt.ReuseBuffers
 	a.root = a.streamFor(nil)
 	return a
 }
@@ -272,7 +272,7 @@ func (a *recordAssembler) addPayload(st *stream, p, ident []byte, s lineShape, w
 		a.appendEmbeddedLines(st, rest, m)
 	case s.kind == kindBlank || s.kind == kindUnknown && isSeparatorLine(head):
 		a.source.Blank++
-	case s.kind == kindUnknown && format.IsFrame(unsafeString(head)):
+	case s.kind == kindUnknown && format.IsStackFrame(unsafeString(head)):
 		a.source.Continuation++ // the stack trace of an error that was not logged as a record
 	case s.kind == kindUnknown:
 		st.ended = st.ended || bytes.Equal(ident, st.ident)
@@ -350,10 +350,10 @@ func (a *recordAssembler) finish() diagnosis.Source {
 	}
 	a.source.Format, a.source.Wrapper = a.dominantFormat()
 	a.source.Kinds, a.source.Versions = a.streamKinds(), a.versions
-	a.source.Beats = diagnosis.Beats{
-		At:     a.fingerprint.samples,
-		Stride: a.fingerprint.stride,
-		Coarse: 2*a.fingerprint.wholeSeconds > len(a.fingerprint.samples),
+	a.source.Fingerprint = diagnosis.Fingerprint{
+		Samples: a.fingerprint.samples,
+		Stride:  a.fingerprint.stride,
+		Coarse:  2*a.fingerprint.wholeSeconds > len(a.fingerprint.samples),
 	}
 	a.source.Zoned = a.zone != nil
 	a.gaps.writeTo(&a.source)

@@ -99,7 +99,7 @@ func benchmarkNoMatches(b *testing.B, text string) {
 	b.ReportAllocs()
 	for b.Loop() {
 		s := &Source{Name: "-", stdin: strings.NewReader(text), limit: DefaultLimits()}
-		if got := s.Read(context.Background(), Options{Filter: nothing, Alarms: true, Lend: true}, func(*event.Event) {}); got[0].Lines < 2_000 {
+		if got := s.Read(context.Background(), Options{Filter: nothing, IncludeWarnings: true, ReuseBuffers: true}, func(*event.Event) {}); got[0].Lines < 2_000 {
 			b.Fatalf("%d lines", got[0].Lines)
 		}
 	}

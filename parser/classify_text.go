@@ -11,12 +11,12 @@ import (
 // classifyText returns the shape of a line that is in a text format.
 func (c *classifier) classifyText(p []byte) (lineShape, bool) {
 	line := unsafeString(p)
-	for _, f := range format.First(p[0]) {
-		h, ok := f.Cut(line)
+	for _, f := range format.StartingWith(p[0]) {
+		h, ok := f.CutHeader(line)
 		if !ok {
 			continue
 		}
-		s := lineShape{kind: kindText, format: f.Name, textFormat: f, unambiguous: f.Sure(&h)}
+		s := lineShape{kind: kindText, format: f.Name, textFormat: f, unambiguous: f.IsUnambiguous(&h)}
 		if h.Time != "" && !c.parseTextTime(&s, []byte(strings.TrimLeft(h.Time, " "))) {
 			continue
 		}
@@ -50,7 +50,7 @@ func (c *classifier) parseTextTime(s *lineShape, p []byte) bool {
 	}
 	if n == 0 {
 		s.at, yearless = parseRelativeSeconds(p)
-		if !s.textFormat.Midnight {
+		if !s.textFormat.SinceMidnight {
 			s.at.clock = event.ClockStart
 		}
 		return yearless
@@ -117,15 +117,15 @@ func (c *classifier) parseWallClock(p []byte) timestamp {
 
 // isZitiProcess reports whether a line in a device-wide log, such as logcat, comes from a process that contains
 // OpenZiti or mentions it.
-func (c *classifier) isZitiProcess(h *format.Head, text string) bool {
+func (c *classifier) isZitiProcess(h *format.Header, text string) bool {
 	place, _, _ := strings.Cut(h.Tag, " ")
-	if format.IsPlace(place) || programNumberOf(place) > 0 {
+	if format.IsLocation(place) || programNumberOf(place) > 0 {
 		if c.zitiProcess != h.Process {
 			c.zitiProcess = strings.Clone(h.Process)
 		}
 		return true
 	}
-	inner, _ := format.Of(text)
+	inner, _ := format.Detect(text)
 	return h.Process == c.zitiProcess || inner == &format.Client || mentionsZiti([]byte(strings.ToLower(h.Tag))) ||
 		mentionsZiti([]byte(text))
 }

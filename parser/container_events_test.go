@@ -21,7 +21,7 @@ func TestContainerEvents_NameAndMessage(t *testing.T) {
 	} {
 		var got []string
 		sources, _ := Expand([]string{"-"}, strings.NewReader(x.text), Limits{})
-		sources[0].Read(t.Context(), Options{Loose: true}, func(e *event.Event) {
+		sources[0].Read(t.Context(), Options{IncludeUnstructured: true}, func(e *event.Event) {
 			if e.Stream != "" {
 				got = append(got, e.Stream+" "+e.Time.Format("15:04:05")+" "+e.Text)
 			}
@@ -36,7 +36,7 @@ func TestContainerEvents_NameAndMessage(t *testing.T) {
 func TestContainerEvents_WithoutPodHeader(t *testing.T) {
 	var got []string
 	sources, _ := Expand([]string{"-"}, strings.NewReader("  Warning  BackOff  1m (x4 over 5m)  kubelet  Back-off restarting failed container\n"), Limits{})
-	sources[0].Read(t.Context(), Options{Loose: true}, func(e *event.Event) { got = append(got, e.Text) })
+	sources[0].Read(t.Context(), Options{IncludeUnstructured: true}, func(e *event.Event) { got = append(got, e.Text) })
 	if s := strings.Join(got, "|"); s != "Back-off restarting failed container" {
 		t.Error(s)
 	}

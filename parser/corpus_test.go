@@ -52,7 +52,7 @@ func TestCorpus_EveryWarningPassesFilter(t *testing.T) {
 			}
 		})
 		others := 0
-		quick := s.Read(context.Background(), Options{Filter: literalFilter(nil), Alarms: true}, func(e *event.Event) {
+		quick := s.Read(context.Background(), Options{Filter: literalFilter(nil), IncludeWarnings: true}, func(e *event.Event) {
 			switch {
 			case e.Level >= event.LevelWarning:
 				some = append(some, cloneEvent(e))

@@ -10,13 +10,13 @@ import (
 )
 
 // DateOptions specifies how to interpret ambiguous timestamps.
-type Dates struct {
+type DateOptions struct {
 	Zone  *time.Location // for times without a zone; nil means UTC
 	Order string         // how to read 03/11/2026: DayFirst, MonthFirst, or "" to infer it from the dates
 }
 
 // Configure validates d.Order and sets d.Zone from a zone name or a UTC offset.
-func (d *Dates) Read(zone string) error {
+func (d *DateOptions) Configure(zone string) error {
 	if d.Order != "" && d.Order != DayFirst && d.Order != MonthFirst {
 		return fmt.Errorf("--date-order %s: want %s or %s", d.Order, DayFirst, MonthFirst)
 	}

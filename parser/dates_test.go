@@ -44,7 +44,7 @@ func TestDates_AmbiguousDateSuggestsFlag(t *testing.T) {
 	} {
 		text := "@timestamp,message\n" + strings.Repeat(fmt.Sprintf("%q,%q\n", "03/11/2026 19:32:09.475", "MESSAGE"), 3)
 		text = strings.ReplaceAll(text, "MESSAGE", c.message)
-		events, src := readText(t, text, Options{Limits: Limits{Dates: Dates{Order: c.order}}})
+		events, src := readText(t, text, Options{Limits: Limits{Dates: DateOptions{Order: c.order}}})
 		said := ""
 		for _, g := range src.Gaps {
 			said += g.Reason
@@ -57,8 +57,8 @@ func TestDates_AmbiguousDateSuggestsFlag(t *testing.T) {
 
 // Times that already have a zone must not change.
 func TestDates_ZoneAppliesToLocalTimes(t *testing.T) {
-	var d Dates
-	if err := d.Read("+01:00"); err != nil {
+	var d DateOptions
+	if err := d.Configure("+01:00"); err != nil {
 		t.Fatal(err)
 	}
 	events, src := readText(t, `{"file":"a","level":"info","msg":"local","time":"2026-11-22T19:32:09.475Z"}
@@ -73,7 +73,7 @@ time="2026-11-22T18:32:10Z" level=info msg="with a zone"
 		t.Errorf("the log begins at %s", got)
 	}
 	for _, zone := range []string{"Nowhere/City", "2h"} {
-		if d.Read(zone) == nil {
+		if d.Configure(zone) == nil {
 			t.Errorf("zone %s was accepted", zone)
 		}
 	}

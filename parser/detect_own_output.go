@@ -44,7 +44,7 @@ const ownJSONPrefixBytes = 256
 
 // IsOwnOutput reports whether a file that starts with head was written by zlog, such as a report, a state file or a
 // redaction map. Such files are often stored next to logs and must not be read as logs.
-func Ours(head []byte) bool {
+func IsOwnOutput(head []byte) bool {
 	head = head[:min(len(head), 2<<10)]
 	if bytes.HasPrefix(head, []byte("{")) || bytes.HasPrefix(head, []byte("[")) {
 		flat := make([]byte, 0, ownJSONPrefixBytes)
@@ -61,6 +61,6 @@ func Ours(head []byte) bool {
 
 // IsLog reports whether a file that starts with head is an uncompressed log in a supported format, and not zlog's own
 // output.
-func HoldsRecords(head []byte) bool {
-	return detectContainer(head) == containerNone && hasRecord(head[:min(len(head), headBytes)]) && !Ours(head)
+func IsLog(head []byte) bool {
+	return detectContainer(head) == containerNone && hasRecord(head[:min(len(head), headBytes)]) && !IsOwnOutput(head)
 }

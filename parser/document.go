@@ -60,15 +60,15 @@ func (u *unwrapper) unwrapDocument(line []byte, w *unwrappedLine) bool {
 	}); u.sawRecord {
 		return false
 	}
-	d := document{u: u, textRank: len(event.ShipperLine), nameRank: len(event.ShipperNode)}
+	d := document{u: u, textRank: len(event.ShipperLineFields), nameRank: len(event.ShipperNodeFields)}
 	hasCaller := hasKey(keys, "func")
 	d.visitObject(keys, "", 0)
-	if d.record == "" && hasCaller && d.textRank < len(event.ShipperLine) { // a record whose keys were renamed
+	if d.record == "" && hasCaller && d.textRank < len(event.ShipperLineFields) { // a record whose keys were renamed
 		u.sawRecord = true
 		return false
 	}
 	payload := d.record
-	if payload == "" && d.details != "" && d.textRank < len(event.ShipperLine) {
+	if payload == "" && d.details != "" && d.textRank < len(event.ShipperLineFields) {
 		payload = d.reassemble()
 		d.record = payload
 	} else if payload == "" {
@@ -82,13 +82,13 @@ func (u *unwrapper) unwrapDocument(line []byte, w *unwrappedLine) bool {
 		u.sawRecordList = true
 		return false
 	case d.record == "" && u.lastKind == wrapDocument: // accept any text, even an empty one
-		if d.textRank == len(event.ShipperLine) {
+		if d.textRank == len(event.ShipperLineFields) {
 			return false
 		}
 	case !u.classifier.isRecognized(u.scratch):
 		return false
 	}
-	if d.nameRank >= event.ShipperPods {
+	if d.nameRank >= event.ShipperPodFields {
 		d.name = u.streamName(d.name, d.container)
 	}
 	u.names = append(append(u.names[:0], d.name...), d.container...)
@@ -266,7 +266,7 @@ func (u *unwrapper) roleOf(key string) fieldRole {
 	if k, ok := u.roles[key]; ok {
 		return k
 	}
-	k := fieldRole{line: shipperRank(event.ShipperLine, key), node: shipperRank(event.ShipperNode, key)}
+	k := fieldRole{line: shipperRank(event.ShipperLineFields, key), node: shipperRank(event.ShipperNodeFields, key)}
 	switch strings.ToLower(strings.TrimLeft(key[strings.LastIndexByte(key, '.')+1:], "_@")) {
 	case "container_name", "containername", "container", "tag":
 		k.container = true
@@ -312,8 +312,8 @@ func isRecord(keys []jsonField, raw string) bool {
 			return true
 		}
 	}
-	f, h := format.Of(raw)
-	return f.Sure(&h)
+	f, h := format.Detect(raw)
+	return f.IsUnambiguous(&h)
 }
 
 // Bit flags for the keys that identify a record.

@@ -104,7 +104,7 @@ func TestDocument_WarningPassesFilter(t *testing.T) {
 		text := strings.Repeat(quiet+"\n", 400) + line + "\n" + strings.Repeat(quiet+"\n", 10)
 		nothing := func(string, []byte, []event.Mark) []event.Mark { return nil }
 		all, summary := readText(t, text, Options{})
-		some, summary2 := readText(t, text, Options{Filter: nothing, Alarms: true, Silence: 1 << 60})
+		some, summary2 := readText(t, text, Options{Filter: nothing, IncludeWarnings: true, Silence: 1 << 60})
 		if len(all) != 411 || all[400].Msg != "loud" || summary.Events != 411 || summary2.Events != 411 {
 			t.Fatalf("%s: without a filter %d records, summaries %+v, %+v", name, len(all), summary, summary2)
 		}

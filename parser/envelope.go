@@ -79,7 +79,7 @@ func (u *unwrapper) findQuoted(line []byte) int {
 			continue
 		}
 		relayed := string(f.key) == "msg" && e.level() < event.LevelWarning
-		if isRecord && !relayed && shipperRank(event.ShipperLine, string(f.key)) == len(event.ShipperLine) {
+		if isRecord && !relayed && shipperRank(event.ShipperLineFields, string(f.key)) == len(event.ShipperLineFields) {
 			continue
 		}
 		e.text = f.unquote(e.text[:0])
@@ -90,7 +90,7 @@ func (u *unwrapper) findQuoted(line []byte) int {
 		if hasMessage && e.index("level") >= 0 && u.isSentence(e.text) {
 			continue // a message may repeat what a remote client sent, which must not pass for a record
 		}
-		at, _ := format.In(unsafeString(line[:f.start]))
+		at, _ := format.FindRecord(unsafeString(line[:f.start]))
 		if at > 0 || at == 0 && !bytes.HasSuffix(line[:f.start], []byte("=")) {
 			return -1 // the quotation is part of a record that begins earlier
 		}
@@ -133,7 +133,7 @@ func isErrorKey(key []byte) bool {
 // readEnvelope fills in the time and the node name from the fields other than the payload.
 func (u *unwrapper) readEnvelope(line []byte, payload int, w *unwrappedLine) {
 	e := &u.envelope
-	best := len(event.ShipperNode)
+	best := len(event.ShipperNodeFields)
 	for i := range e.fields {
 		f := &e.fields[i]
 		if i == payload || len(f.value) == 0 {
@@ -290,7 +290,7 @@ func (u *unwrapper) unwrapRelayed(line []byte, s *lineShape, w *unwrappedLine) b
 	if s.textFormat != &format.Golog && s.textFormat != &format.Hclog {
 		return false
 	}
-	h, _ := s.textFormat.Cut(unsafeString(line))
+	h, _ := s.textFormat.CutHeader(unsafeString(line))
 	if h.Level >= event.LevelWarning {
 		return false
 	}

@@ -86,7 +86,7 @@ func TestLayers_OtherProgramsLinesAreNotCut(t *testing.T) {
 	const input = `Nov 22 20:19:36 host1 start.sh[7]: ctrl: {"level":"info","msg":"up","time":"2026-11-22T20:19:36.178Z"}
 Nov 22 20:19:37 host1 systemd[1]: ziti-controller.service: Failed with result 'exit-code'.
 `
-	events, _ := readText(t, input, Options{Loose: true})
+	events, _ := readText(t, input, Options{IncludeUnstructured: true})
 	if len(events) != 2 || events[0].Msg != "up" || !strings.HasPrefix(events[1].Msg, "ziti-controller.service: ") {
 		t.Errorf("got %+v", events)
 	}

@@ -19,7 +19,7 @@ type EvidenceFile struct {
 
 // evidenceKind returns the kind of evidence that a file holds, or "" for a log.
 func evidenceKind(name string, head []byte) evidence.Kind {
-	head = UTF8(head)
+	head = ToUTF8(head)
 	kind := evidence.Detect(name, head)
 	if (kind == evidence.KindMembers || kind == evidence.KindConfig) && head[0] != '{' && hasRecord(head) {
 		return "" // a terminal session that also has log lines
@@ -31,7 +31,7 @@ func evidenceKind(name string, head []byte) evidence.Kind {
 // is not a log, parsing it as evidence explains what is wrong with it.
 func (w *sourceReader) kindToRead(name string, head []byte) evidence.Kind {
 	kind := evidenceKind(name, head)
-	if byName := evidence.KindByName(name); kind == "" && byName != "" && w.tap == nil && !hasRecord(UTF8(head)) {
+	if byName := evidence.KindByName(name); kind == "" && byName != "" && w.tap == nil && !hasRecord(ToUTF8(head)) {
 		return byName
 	}
 	return kind
@@ -53,7 +53,7 @@ func (w *sourceReader) readEvidence(name string, kind evidence.Kind, r io.Reader
 				"%s: larger than %d MiB, the limit for this type of file (%s); provide a smaller file",
 				name, kind.MaxBytes()>>20, kind)
 		default:
-			file.Data = UTF8(data)
+			file.Data = ToUTF8(data)
 		}
 	}
 	if w.opt.Evidence != nil {

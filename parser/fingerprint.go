@@ -9,7 +9,7 @@ import (
 // fingerprinter samples the time and text hash of the first record in each second of a log. Two copies of a log have
 // the same samples, however they were wrapped or compressed. Redacted copies still have the same times.
 type fingerprinter struct {
-	samples      []diagnosis.Beat
+	samples      []diagnosis.FingerprintSample
 	last         int64 // the last second seen
 	stride       int64 // only seconds that are a multiple of stride are kept
 	wholeSeconds int   // number of samples without a fractional second
@@ -40,7 +40,7 @@ func (b *fingerprinter) add(at timestamp, text []byte) {
 	for _, c := range bytes.TrimRight(text, " \t\r") {
 		hash = (hash ^ uint32(c)) * 16777619
 	}
-	b.samples = append(b.samples, diagnosis.Beat{Time: at.sec*1000 + int64(at.nsec/1e6), Text: hash})
+	b.samples = append(b.samples, diagnosis.FingerprintSample{Time: at.sec*1000 + int64(at.nsec/1e6), Checksum: hash})
 	if len(b.samples) < maxFingerprintSamples {
 		return
 	}

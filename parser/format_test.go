@@ -266,16 +266,16 @@ func TestRead_EachFormat(t *testing.T) {
 // Package format must detect each record, also behind a collector's prefix, as redaction requires. Warnings must be
 // recognized by mayBeWarning.
 func TestFormat_DetectsEachCase(t *testing.T) {
-	known := map[*format.Format]bool{&format.Answer: true} // covered by TestRead_APIErrorResponse
+	known := map[*format.Format]bool{&format.APIError: true} // covered by TestRead_APIErrorResponse
 	for _, c := range formatCases {
 		line, _, _ := strings.Cut(c.text, "\n")
-		f, h := format.Of(line)
+		f, h := format.Detect(line)
 		if f == nil {
 			continue // JSON or a crash dump, which package format does not handle
 		}
 		known[f] = true
 		const front = "Nov 22 19:32:09 box ziti[71]: "
-		if at, in := format.In(front + line); f.Sure(&h) && (at != len(front) || in != h) {
+		if at, in := format.FindRecord(front + line); f.IsUnambiguous(&h) && (at != len(front) || in != h) {
 			t.Errorf("%s: found at %d of a collector's line, with the head %+v", c.name, at, in)
 		}
 		if f.Name != c.format || h.Level >= event.LevelWarning && !mayBeWarning([]byte(front+line)) {
@@ -365,7 +365,7 @@ func TestRead_LeadingNULs(t *testing.T) {
 				t.Errorf("%d NULs, limit %d: %d events, summary %+v", hole, limit, len(events), summary)
 			}
 			n := 0
-			l := NewLive("a.log", Options{Limits: Limits{Line: limit}}, func(*event.Event) { n++ })
+			l := NewLiveReader("a.log", Options{Limits: Limits{Line: limit}}, func(*event.Event) { n++ })
 			for p := text; p != ""; p = p[min(len(p), 77):] {
 				if _, err := l.Write([]byte(p[:min(len(p), 77)])); err != nil {
 					t.Fatal(err)

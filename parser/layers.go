@@ -85,7 +85,7 @@ func (u *unwrapper) innermostKind(p []byte) lineKind {
 	p, _, _ = bytes.Cut(bytes.TrimSpace(stripColors(p)), []byte("\n"))
 	switch s := u.classifier.classify(p); {
 	case s.kind == kindJSON && event.IsJSONBytes(p),
-		s.kind == kindText && s.unambiguous && s.textFormat != &format.Answer:
+		s.kind == kindText && s.unambiguous && s.textFormat != &format.APIError:
 		return s.kind
 	case s.kind == kindDump && (p[0] == 'p' || p[0] == 'f' || p[0] == 'g'): // panic, fatal error, goroutine
 		return kindDump

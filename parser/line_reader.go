@@ -257,7 +257,7 @@ func (b *block) split(l *lineReader, stamps *classifier, marks []event.Mark) {
 		likely := wanted
 		for len(marks) > 0 && marks[0].At < next {
 			if m := &marks[0]; !m.Weak {
-				wanted, likely = true, likely || m.Fits(raw, m.At-pos)
+				wanted, likely = true, likely || m.Confirms(raw, m.At-pos)
 			}
 			marks = marks[1:]
 		}
@@ -343,7 +343,7 @@ func (l *lineReader) deliverSpans(b *block, marks []event.Mark, pos int) ([]even
 func (l *lineReader) deliverLine(b *block, x *lineSpan, pos int, marks []event.Mark) []event.Mark {
 	l.lineMarks = l.lineMarks[:0]
 	for len(marks) > 0 && marks[0].At < x.next {
-		if id := marks[0].Of; id != event.AlarmMark && marks[0].At >= pos {
+		if id := marks[0].ID; id != event.AlarmMark && marks[0].At >= pos {
 			l.lineMarks = append(l.lineMarks, id)
 		}
 		marks = marks[1:]

@@ -51,20 +51,20 @@ func TestSkipRecords_SameResult(t *testing.T) {
 	weak := func(source string, block []byte, marks []event.Mark) []event.Mark {
 		marks = literalFilter([]string{`level":"warning`, "handling 3", "weak words"})(source, block, marks)
 		for i := range marks {
-			marks[i].Weak = marks[i].Of == 2
+			marks[i].Weak = marks[i].ID == 2
 		}
 		return marks
 	}
 	for seed := range uint64(8) {
 		text := irregularLog(seed, 4000)
-		base := Options{Filter: weak, Alarms: true, Told: true, Limits: Limits{Line: 1000}}
+		base := Options{Filter: weak, IncludeWarnings: true, FilterMarksWarnings: true, Limits: Limits{Line: 1000}}
 		events, summary := readAll(t, iotest.OneByteReader(strings.NewReader(text)), base)
 		if len(events) < 500 || len(events) > 3900 || summary[0].Unparsed+summary[0].Blank == 0 || len(summary[0].Gaps) == 0 {
 			t.Fatalf("%d events: %+v", len(events), summary[0])
 		}
 		for _, mode := range []struct{ lend, ahead bool }{{}, {lend: true}, {ahead: true}, {lend: true, ahead: true}} {
 			opt := base
-			opt.Lend, opt.Ahead = mode.lend, mode.ahead
+			opt.ReuseBuffers, opt.ReadAhead = mode.lend, mode.ahead
 			for name, in := range map[string]io.Reader{"at once": strings.NewReader(text), "in halves": iotest.HalfReader(strings.NewReader(text))} {
 				got, account := readAll(t, in, opt)
 				if !reflect.DeepEqual(events, got) || !reflect.DeepEqual(summary, account) {

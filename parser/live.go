@@ -16,7 +16,7 @@ import (
 // middle of a multi-line record.
 //
 // A LiveReader is not safe for concurrent use. It calls emit on the caller's goroutine.
-type Live struct {
+type LiveReader struct {
 	assembler   *recordAssembler
 	lines       lineReader
 	partial     []byte // the unterminated last line, up to one byte over the limit
@@ -26,23 +26,23 @@ type Live struct {
 }
 
 // NewLiveReader returns a LiveReader positioned at the start of a source.
-func NewLive(name string, opt Options, emit func(*event.Event)) *Live {
+func NewLiveReader(name string, opt Options, emit func(*event.Event)) *LiveReader {
 	opt = opt.withDefaults(Limits{})
 	a := newRecordAssembler(name, opt, emit)
-	return &Live{
+	return &LiveReader{
 		assembler: a,
 		lines: lineReader{
 			maxLineBytes:        opt.Limits.Line,
 			filter:              opt.Filter,
-			includeWarnings:     opt.Alarms,
-			filterMarksWarnings: opt.Told,
+			includeWarnings:     opt.IncludeWarnings,
+			filterMarksWarnings: opt.FilterMarksWarnings,
 			assembler:           a,
 		},
 	}
 }
 
 // Resume restores the state in which Summary returned src, so that reading can continue from there.
-func (l *Live) Resume(src diagnosis.Source) {
+func (l *LiveReader) Resume(src diagnosis.Source) {
 	l.started = src.Bytes > 0
 	l.assembler.source = src
 	l.assembler.source.Gaps = slices.Clone(src.Gaps)
@@ -68,7 +68,7 @@ func (l *Live) Resume(src diagnosis.Source) {
 }
 
 // Write parses the next bytes. It returns an error, without consuming anything, if the source is not plain text.
-func (l *Live) Write(p []byte) (int, error) {
+func (l *LiveReader) Write(p []byte) (int, error) {
 	n := len(p)
 	if !l.started && n > 0 {
 		if detectContainer(p) != containerNone {
@@ -111,7 +111,7 @@ func (l *Live) Write(p []byte) (int, error) {
 
 // appendPartial buffers part of an unterminated line. It keeps one byte over the limit, so that the line is seen to be
 // too long. In such a line, leading NULs are dropped.
-func (l *Live) appendPartial(p []byte) {
+func (l *LiveReader) appendPartial(p []byte) {
 	for len(p) > 0 {
 		if room := l.lines.maxLineBytes + 1 - len(l.partial); room >= len(p) {
 			l.partial = append(l.partial, p...)
@@ -132,7 +132,7 @@ func (l *Live) appendPartial(p []byte) {
 }
 
 // processPartial processes the buffered line as complete.
-func (l *Live) processPartial(last bool) {
+func (l *LiveReader) processPartial(last bool) {
 	if l.overflow > 0 {
 		l.lines.process(l.partial[:l.lines.maxLineBytes], l.overflow+len(l.partial)-l.lines.maxLineBytes, last)
 	} else {
@@ -147,7 +147,7 @@ func (l *Live) processPartial(last bool) {
 // Flush emits the records that are waiting for continuation lines. Call it when the source has been idle. Crash dumps,
 // which a dying process writes in many small pieces, are emitted only if dumps is set. Lines that arrive later still
 // count as continuations.
-func (l *Live) Settle(dumps bool) {
+func (l *LiveReader) Flush(dumps bool) {
 	for _, st := range l.assembler.sortedStreams() {
 		if st.held && !st.emitted && (dumps || st.kind != kindDump) {
 			st.emitted = true
@@ -157,7 +157,7 @@ func (l *Live) Settle(dumps bool) {
 }
 
 // HasPendingRecord reports whether a record is waiting for Flush.
-func (l *Live) Holds() bool {
+func (l *LiveReader) HasPendingRecord() bool {
 	for _, st := range l.assembler.streams {
 		if st.held && !st.emitted {
 			return true
@@ -167,10 +167,10 @@ func (l *Live) Holds() bool {
 }
 
 // Rename changes the source name in subsequent events.
-func (l *Live) Rename(name string) { l.assembler.source.Name = name }
+func (l *LiveReader) Rename(name string) { l.assembler.source.Name = name }
 
 // Summary returns the statistics of the lines read so far, excluding an unterminated last line.
-func (l *Live) Account() diagnosis.Source {
+func (l *LiveReader) Summary() diagnosis.Source {
 	src := l.assembler.source
 	src.Gaps = append([]diagnosis.Gap{}, src.Gaps...)
 	src.Format, src.Wrapper = l.assembler.dominantFormat()
@@ -181,13 +181,13 @@ func (l *Live) Account() diagnosis.Source {
 }
 
 // LastTime returns the time of the latest record, or the zero time if no record had one.
-func (l *Live) Last() time.Time { return l.assembler.gaps.last.time() }
+func (l *LiveReader) LastTime() time.Time { return l.assembler.gaps.last.time() }
 
 // PendingBytes returns the length of the unterminated last line.
-func (l *Live) Pending() int64 { return int64(len(l.partial) + l.overflow + l.droppedNULs) }
+func (l *LiveReader) PendingBytes() int64 { return int64(len(l.partial) + l.overflow + l.droppedNULs) }
 
 // End processes any remaining input and returns the final summary of the source.
-func (l *Live) End() diagnosis.Source {
+func (l *LiveReader) End() diagnosis.Source {
 	if len(l.partial) > 0 {
 		l.processPartial(true)
 	}

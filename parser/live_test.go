@@ -16,7 +16,7 @@ const lastRecord = "\n" + `{"level":"info","msg":"the end","time":"2026-11-22T19
 // readLive writes text to a LiveReader in chunks, whose sizes are the bytes of cuts.
 func readLive(text string, cuts []byte, opt Options) ([]event.Event, diagnosis.Source) {
 	var events []event.Event
-	l := NewLive("-", opt, func(e *event.Event) { events = append(events, cloneEvent(e)) })
+	l := NewLiveReader("-", opt, func(e *event.Event) { events = append(events, cloneEvent(e)) })
 	for i := 0; len(text) > 0; i++ {
 		n := len(text)
 		if i < len(cuts) {
@@ -72,7 +72,7 @@ func FuzzLive(f *testing.F) {
 func TestLiveReader_EmitsAtNewline(t *testing.T) {
 	const record = `{"level":"info","msg":"a","time":"2026-11-22T19:22:42.391Z"}`
 	var got []string
-	l := NewLive("a.log", Options{}, func(e *event.Event) { got = append(got, e.Msg) })
+	l := NewLiveReader("a.log", Options{}, func(e *event.Event) { got = append(got, e.Msg) })
 	for _, step := range []struct {
 		write, want string
 	}{
@@ -85,33 +85,33 @@ func TestLiveReader_EmitsAtNewline(t *testing.T) {
 			t.Errorf("after %q: %q, want %q", step.write, s, step.want)
 		}
 	}
-	if l.Pending() != 1 {
-		t.Errorf("%d bytes pending, want 1", l.Pending())
+	if l.PendingBytes() != 1 {
+		t.Errorf("%d bytes pending, want 1", l.PendingBytes())
 	}
 }
 
 func TestLiveReader_FlushEmitsOnce(t *testing.T) {
 	var got []string
-	l := NewLive("a.log", Options{}, func(e *event.Event) { got = append(got, e.Msg) })
+	l := NewLiveReader("a.log", Options{}, func(e *event.Event) { got = append(got, e.Msg) })
 	write := func(s string) {
 		if _, err := l.Write([]byte(s)); err != nil {
 			t.Fatal(err)
 		}
 	}
 	write("time=\"2026-11-22T19:22:42Z\" level=error msg=first\n")
-	if len(got) != 0 || !l.Holds() {
+	if len(got) != 0 || !l.HasPendingRecord() {
 		t.Fatalf("%q was emitted although more lines may follow", got)
 	}
-	l.Settle(false)
-	l.Settle(false)
+	l.Flush(false)
+	l.Flush(false)
 	write("  more of the first\ntime=\"2026-11-22T19:22:43Z\" level=error msg=second\n")
-	l.Settle(false)
+	l.Flush(false)
 	write("panic: third\n")
-	l.Settle(false)
+	l.Flush(false)
 	if s := strings.Join(got, ","); s != "first,second" {
 		t.Errorf("%q, want first,second", s)
 	}
-	l.Settle(true)
+	l.Flush(true)
 	src := l.End()
 	if len(got) != 3 {
 		t.Errorf("%q: the dump was not emitted exactly once", got)
@@ -123,7 +123,7 @@ func TestLiveReader_FlushEmitsOnce(t *testing.T) {
 }
 
 func TestLiveReader_LongLineMemoryIsBounded(t *testing.T) {
-	l := NewLive("a.log", Options{Limits: Limits{Line: 1 << 10}}, func(*event.Event) {})
+	l := NewLiveReader("a.log", Options{Limits: Limits{Line: 1 << 10}}, func(*event.Event) {})
 	piece := []byte(strings.Repeat("x", 64<<10))
 	for range 1600 {
 		if _, err := l.Write(piece); err != nil {
@@ -141,11 +141,11 @@ func TestLiveReader_LongLineMemoryIsBounded(t *testing.T) {
 
 func TestLiveReader_ResumeContinuesCounts(t *testing.T) {
 	const record = `{"level":"info","msg":"a","time":"2026-11-22T19:22:42.391Z"}` + "\n"
-	a := NewLive("a.log", Options{}, func(*event.Event) {})
+	a := NewLiveReader("a.log", Options{}, func(*event.Event) {})
 	_, _ = a.Write([]byte(strings.Repeat(record, 5)))
 	var line int
-	b := NewLive("a.log", Options{}, func(e *event.Event) { line = e.Line })
-	b.Resume(a.Account())
+	b := NewLiveReader("a.log", Options{}, func(e *event.Event) { line = e.Line })
+	b.Resume(a.Summary())
 	_, _ = b.Write([]byte(record))
 	src := b.End()
 	if line != 6 || src.Lines != 6 || src.Events != 6 || src.Bytes != int64(6*len(record)) || src.Format != formatPfxlogJSON {
@@ -157,17 +157,17 @@ func TestLiveReader_ResumeContinuesCounts(t *testing.T) {
 func TestLiveReader_ResumeKeepsFormat(t *testing.T) {
 	for format, head := range map[string]string{formatSlogJSON: `{"channel":"raft",`, formatPfxlogJSON: `{`} {
 		lines := []byte(strings.Repeat(head+`"level":"info","msg":"a line","time":"2026-11-22T19:22:42.391Z"}`+"\n", 2*jsonFormatSample))
-		a, b := NewLive("x", Options{}, func(*event.Event) {}), NewLive("x", Options{}, func(*event.Event) {})
+		a, b := NewLiveReader("x", Options{}, func(*event.Event) {}), NewLiveReader("x", Options{}, func(*event.Event) {})
 		if _, err := a.Write(lines); err != nil {
 			t.Fatal(err)
 		}
-		b.Resume(a.Account())
+		b.Resume(a.Summary())
 		for range 3 {
 			if _, err := b.Write(lines); err != nil {
 				t.Fatal(err)
 			}
 		}
-		if got := b.Account(); got.Format != format || got.Events != 8*jsonFormatSample {
+		if got := b.Summary(); got.Format != format || got.Events != 8*jsonFormatSample {
 			t.Errorf("%d events were detected as %s, want %s", got.Events, got.Format, format)
 		}
 	}
@@ -175,7 +175,7 @@ func TestLiveReader_ResumeKeepsFormat(t *testing.T) {
 
 // The JSON records that determine the format need not be the first records.
 func TestLiveReader_DetectsJSONFormatAfterText(t *testing.T) {
-	l := NewLive("x", Options{}, func(*event.Event) {})
+	l := NewLiveReader("x", Options{}, func(*event.Event) {})
 	for _, line := range []string{"[   0.001]    INFO some/part.go: a text\n", `{"channel":"raft","level":"info","msg":"a line","time":"2026-11-22T19:22:42.391Z"}` + "\n"} {
 		if _, err := l.Write([]byte(strings.Repeat(line, 2*jsonFormatSample))); err != nil {
 			t.Fatal(err)
@@ -198,14 +198,14 @@ func TestLiveReader_LeadingNULsInChunks(t *testing.T) {
 		want, summary := readAll(t, strings.NewReader(text), opt)
 		for size := 1; size < 300; size += 7 {
 			var got []event.Event
-			l := NewLive("-", opt, func(e *event.Event) { got = append(got, cloneEvent(e)) })
+			l := NewLiveReader("-", opt, func(e *event.Event) { got = append(got, cloneEvent(e)) })
 			for rest := text; len(rest) > 0; rest = rest[min(size, len(rest)):] {
 				if _, err := l.Write([]byte(rest[:min(size, len(rest))])); err != nil {
 					t.Fatal(err)
 				}
 				given := len(text) - len(rest) + min(size, len(rest))
-				if begun := given - strings.LastIndexByte(text[:given], '\n') - 1; l.Pending() != int64(begun) {
-					t.Fatalf("%d bytes pending, want %d", l.Pending(), begun)
+				if begun := given - strings.LastIndexByte(text[:given], '\n') - 1; l.PendingBytes() != int64(begun) {
+					t.Fatalf("%d bytes pending, want %d", l.PendingBytes(), begun)
 				}
 			}
 			if src := l.End(); !reflect.DeepEqual(src, summary[0]) || !reflect.DeepEqual(got, want) {

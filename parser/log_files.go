@@ -16,7 +16,7 @@ func looksLikeLog(name string, head []byte) bool {
 		return true
 	}
 	ext := strings.ToLower(path.Ext(name))
-	if ext == ".yaml" || ext == ".yml" || ext == ".pem" || ext == ".crt" || Ours(head) {
+	if ext == ".yaml" || ext == ".yml" || ext == ".pem" || ext == ".crt" || IsOwnOutput(head) {
 		return false
 	}
 	switch m := detectContainer(head); {

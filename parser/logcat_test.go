@@ -41,7 +41,7 @@ func TestLogcat_RejectsSimilarLines(t *testing.T) {
 			t.Errorf("%q is detected as %+v", line, s)
 		}
 	}
-	if f, _ := format.Of(""); f != nil {
+	if f, _ := format.Detect(""); f != nil {
 		t.Error("an empty line was detected as a record")
 	}
 }

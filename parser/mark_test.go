@@ -45,7 +45,7 @@ func TestMarks_MatchRecordText(t *testing.T) {
 func TestMarks_WeakMarkDoesNotSelect(t *testing.T) {
 	weak := func(_ string, block []byte, marks []event.Mark) []event.Mark {
 		for _, m := range literalFilter([]string{"weak", "strong"})("", block, nil) {
-			marks = append(marks, event.Mark{At: m.At, Of: m.Of, Weak: m.Of == 0})
+			marks = append(marks, event.Mark{At: m.At, ID: m.ID, Weak: m.ID == 0})
 		}
 		return marks
 	}

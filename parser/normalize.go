@@ -29,8 +29,8 @@ func (a *recordAssembler) normalize(p []byte, m *lineInfo) []byte {
 		m.marks = nil
 		for _, mark := range a.filter(a.source.Name, a.normalized, nil) {
 			m.wanted = m.wanted || !mark.Weak
-			if mark.Of != event.AlarmMark {
-				m.marks = append(m.marks, mark.Of)
+			if mark.ID != event.AlarmMark {
+				m.marks = append(m.marks, mark.ID)
 			}
 		}
 		m.wanted = m.wanted || a.includeWarnings && mayBeWarning(a.normalized)

@@ -80,7 +80,7 @@ func (x *prefixLearner) findRecord(c *classifier, line []byte) (int, []byte) {
 	for i := 1; i < min(len(line), maxPrefixBytes) && tries < maxPrefixTries; i++ {
 		switch b := line[i]; {
 		case b == '{' || b == '[' || b == '(':
-		case b != ' ' && len(format.First(b)) > 0:
+		case b != ' ' && len(format.StartingWith(b)) > 0:
 			if isNameByte(line[i-1]) {
 				continue
 			}
@@ -261,7 +261,7 @@ func (x *prefixLearner) fill(u *unwrapper, line []byte, n int, payload []byte, w
 // else the second-to-last word that can be a name; the last is the process.
 func (x *prefixLearner) parse(u *unwrapper, line []byte, w *unwrappedLine) {
 	x.names = x.names[:0]
-	labeled, rank := []byte(nil), len(event.ShipperNode)
+	labeled, rank := []byte(nil), len(event.ShipperNodeFields)
 	prefix := line
 	for len(prefix) > 0 {
 		if at, size, _, _ := u.classifier.parseTimestamp(prefix); size > 0 {
@@ -334,7 +334,7 @@ func (x *prefixLearner) labelRank(key string) int {
 	if strings.HasSuffix(key, ".service") {
 		return 0
 	}
-	return shipperRank(event.ShipperNode, key)
+	return shipperRank(event.ShipperNodeFields, key)
 }
 
 // isTimeOfDay reports whether word starts with a time such as 19:32:09.
@@ -361,7 +361,7 @@ func mayNameWriter(word []byte) bool {
 	case "f", "notice", "crit", "alert", "emerg", "stdout", "stderr", "utc", "gmt", "am", "pm", "data", "description":
 		return false
 	}
-	if slices.ContainsFunc(event.ShipperLine, func(key string) bool { return strings.EqualFold(key, string(word)) }) {
+	if slices.ContainsFunc(event.ShipperLineFields, func(key string) bool { return strings.EqualFold(key, string(word)) }) {
 		return false
 	}
 	return event.ParseLevel(string(level)) == event.LevelUnknown

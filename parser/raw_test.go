@@ -24,7 +24,7 @@ func TestReadRaw_ReportsTruncatedBytes(t *testing.T) {
 				lim.Line = limit
 				var got []string
 				var back strings.Builder
-				sources[0].Raw(context.Background(), lim, func(l RawLine) {
+				sources[0].ReadRaw(context.Background(), lim, func(l RawLine) {
 					got = append(got, fmt.Sprintf("%d: %d+%d %v", l.Number, len(l.Text), l.Cut, l.Ended))
 					back.Write(l.Text)
 					back.WriteString(strings.Repeat("x", l.Cut))
@@ -54,7 +54,7 @@ func TestLineReader_LineFillsBuffer(t *testing.T) {
 					sources, _ := Expand([]string{"-"}, strings.NewReader(long+"\n"+long+end), DefaultLimits())
 					lim := DefaultLimits()
 					lim.Line = limit
-					got := sources[0].Read(context.Background(), Options{Limits: lim, Ahead: ahead}, func(*event.Event) {})
+					got := sources[0].Read(context.Background(), Options{Limits: lim, ReadAhead: ahead}, func(*event.Event) {})
 					lines, events := int64(2), 0
 					if len(end) > 1 {
 						lines, events = 3, 1

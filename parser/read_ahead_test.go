@@ -37,7 +37,7 @@ func TestReadAhead_SameResult(t *testing.T) {
 	for name, open := range readers {
 		for _, filter := range []Filter{nil, literalFilter([]string{"level\":\"warning", "handling"})} {
 			read := func(ahead bool) (events []event.Event, summary any) {
-				opt := Options{Ahead: ahead, Filter: filter, Alarms: true}
+				opt := Options{ReadAhead: ahead, Filter: filter, IncludeWarnings: true}
 				return readAll(t, open(), opt)
 			}
 			events, summary := read(false)
@@ -54,7 +54,7 @@ func TestReadAhead_StopsOnCancel(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	n := 0
 	s := &Source{Name: "-", stdin: bytes.NewReader(generateLog(20_000)), limit: DefaultLimits()}
-	summary := s.Read(ctx, Options{Ahead: true}, func(*event.Event) {
+	summary := s.Read(ctx, Options{ReadAhead: true}, func(*event.Event) {
 		if n++; n == 100 {
 			cancel()
 		}

@@ -64,7 +64,7 @@ func literalFilter(words []string) Filter {
 				if i < 0 {
 					break
 				}
-				marks = append(marks, event.Mark{At: pos + i, Of: of})
+				marks = append(marks, event.Mark{At: pos + i, ID: of})
 				pos += i + 1
 			}
 		}

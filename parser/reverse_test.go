@@ -24,7 +24,7 @@ func TestReverse_EachWrapper(t *testing.T) {
 		want, _ := readText(t, strings.Join(lines, ""), Options{})
 		slices.Reverse(lines)
 		got, src := readText(t, strings.Join(lines, ""), Options{})
-		if what := diffEvents(want, got); what != "" || src.Turned != 44 {
+		if what := diffEvents(want, got); what != "" || src.ReversedLines != 44 {
 			t.Errorf("%s: %s; summary %+v", w.name, what, src)
 		}
 	}
@@ -42,7 +42,7 @@ func TestReverse_ToleratesReorderedLines(t *testing.T) {
 	}
 	slices.Reverse(lines)
 	events, src := readText(t, strings.Join(lines, ""), Options{})
-	if src.Turned != 40 || events[0].Msg != "0" || events[10].Msg != "10" {
+	if src.ReversedLines != 40 || events[0].Msg != "0" || events[10].Msg != "10" {
 		t.Errorf("%+v", src)
 	}
 }
@@ -60,7 +60,7 @@ func TestReverse_IgnoresOccasionalBackwardJumps(t *testing.T) {
 			fmt.Fprintf(&b, "%s    INFO a.b: %d\n", s, i)
 		}
 		events, src := readText(t, b.String(), Options{})
-		if src.Turned > 0 || events[0].Msg != "0" {
+		if src.ReversedLines > 0 || events[0].Msg != "0" {
 			t.Errorf("%s: %+v", name, src)
 		}
 	}

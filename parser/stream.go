@@ -111,7 +111,7 @@ func (st *stream) isContinuation(s *lineShape, p, ident []byte) bool {
 // looksLikeContinuation reports whether a line is indented, starts with a closing bracket, is a stack frame, or is a
 // single setting such as txQueueSize=1.
 func looksLikeContinuation(p []byte) bool {
-	if len(p) > 0 && bytes.IndexByte([]byte(" \t)]}>|"), p[0]) >= 0 || format.IsFrame(unsafeString(p)) {
+	if len(p) > 0 && bytes.IndexByte([]byte(" \t)]}>|"), p[0]) >= 0 || format.IsStackFrame(unsafeString(p)) {
 		return true
 	}
 	key, value, ok := bytes.Cut(p, []byte("="))
@@ -120,8 +120,8 @@ func looksLikeContinuation(p []byte) bool {
 
 // isUnterminated reports whether the held record is visibly incomplete according to its format.
 func (st *stream) isUnterminated() bool {
-	return st.format != nil && st.format.Open != nil && st.lines <= maxUnterminatedLines &&
-		st.format.Open(unsafeString(st.text))
+	return st.format != nil && st.format.IsIncomplete != nil && st.lines <= maxUnterminatedLines &&
+		st.format.IsIncomplete(unsafeString(st.text))
 }
 
 // maxUnterminatedLines is the number of lines that an unterminated record may span.

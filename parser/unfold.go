@@ -183,7 +183,7 @@ func (st *stream) isWordWrapped(p, ident []byte, m *lineInfo) bool {
 		return false
 	}
 	return m.boxed ||
-		st.lastLineLen >= minWordWrapLength && p[0] >= 'a' && p[0] <= 'z' && !format.IsFrame(unsafeString(p))
+		st.lastLineLen >= minWordWrapLength && p[0] >= 'a' && p[0] <= 'z' && !format.IsStackFrame(unsafeString(p))
 }
 
 // appendWordWrapped appends the rest of a word-wrapped line to the held record, separated by a space.

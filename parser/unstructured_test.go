@@ -15,7 +15,7 @@ func TestUnstructured_EmitsRelevantLines(t *testing.T) {
 		"container gw-east exited with code 137\n" +
 		"Nov 22 19:32:12 gw-east ziti[702]: cp: cannot stat '/etc/x'\n" +
 		"Nov 22 19:32:12 gw-east ziti[701]: " + strings.TrimSpace(oneRecord) + "\n"
-	events, src := readText(t, text, Options{Loose: true})
+	events, src := readText(t, text, Options{IncludeUnstructured: true})
 	var said []string
 	for _, e := range events {
 		said = append(said, fmt.Sprint(e.Stream, " ", e.Msg[:strings.IndexByte(e.Msg+" ", ' ')], " ", e.Loose))
@@ -31,7 +31,7 @@ func TestUnstructured_EmitsRelevantLines(t *testing.T) {
 
 // Lines that mention an OpenZiti program are emitted even past the limit.
 func TestUnstructured_CountIsBounded(t *testing.T) {
-	events, _ := readText(t, strings.Repeat("GET /\n", maxUnstructuredLines+50)+"ziti: not found\n", Options{Loose: true})
+	events, _ := readText(t, strings.Repeat("GET /\n", maxUnstructuredLines+50)+"ziti: not found\n", Options{IncludeUnstructured: true})
 	if n := len(events); n != maxUnstructuredLines+1 || events[n-1].Msg != "ziti: not found" {
 		t.Errorf("%d events", n)
 	}
@@ -39,7 +39,7 @@ func TestUnstructured_CountIsBounded(t *testing.T) {
 
 // The timestamp that docker logs -t adds is not part of the message.
 func TestUnstructured_StripsLeadingTimestamp(t *testing.T) {
-	events, _ := readText(t, "2026-11-22T19:32:08.417266262Z waiting for https://\n", Options{Loose: true})
+	events, _ := readText(t, "2026-11-22T19:32:08.417266262Z waiting for https://\n", Options{IncludeUnstructured: true})
 	if len(events) != 1 || events[0].Text != "waiting for https://" || events[0].Time.Second() != 8 {
 		t.Errorf("%+v", events)
 	}

@@ -157,7 +157,7 @@ func (u *unwrapper) unwrapTimestamp(line []byte, w *unwrappedLine) bool {
 	if n == 0 || z == zoneNone || n < len(line) && line[n] != ' ' {
 		return false
 	}
-	if f, _ := format.Of(unsafeString(line)); f != nil { // the timestamp is part of the record
+	if f, _ := format.Detect(unsafeString(line)); f != nil { // the timestamp is part of the record
 		return false
 	}
 	w.at, w.ident, w.payload = at, anonymousIdent, line[min(n+1, len(line)):]

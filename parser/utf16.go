@@ -18,7 +18,7 @@ func newUTF16Reader(r io.Reader) io.Reader {
 }
 
 // ToUTF8 returns text as UTF-8 without a byte order mark, converting it from UTF-16 if necessary.
-func UTF8(text []byte) []byte {
+func ToUTF8(text []byte) []byte {
 	if isUTF16(text) {
 		text, _ = io.ReadAll(newUTF16Reader(bytes.NewReader(text)))
 	}

@@ -76,7 +76,7 @@ func TestToUTF8(t *testing.T) {
 		"plain": []byte("id\r\n"), "with a BOM": []byte("\xef\xbb\xbfid\r\n"),
 		"little": encodeUTF16(binary.LittleEndian, "id\r\n"), "big": encodeUTF16(binary.BigEndian, "id\r\n"),
 	} {
-		if got := string(UTF8(text)); got != "id\r\n" {
+		if got := string(ToUTF8(text)); got != "id\r\n" {
 			t.Errorf("%s: %q", name, got)
 		}
 	}

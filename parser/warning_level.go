@@ -14,7 +14,7 @@ import (
 // format and any wrapper that does not encode the text. They are rare in other lines.
 func warningTexts() (all []string) {
 	for _, f := range format.All {
-		for _, text := range f.Loud {
+		for _, text := range f.WarningMarkers {
 			if last := text[len(text)-1]; text[0] != ' ' || last < 'A' || last > 'Z' {
 				all = append(all, text)
 				continue
@@ -35,7 +35,7 @@ func warningTexts() (all []string) {
 
 // JSONWarningLiterals returns strings of at least 12 bytes, one of which occurs in every unwrapped logrus JSON record
 // of level warning or above.
-func PlainAlarms() []string {
+func JSONWarningLiterals() []string {
 	var all []string
 	for _, word := range []string{
 		"warn", "WARN", "Warn", "error", "ERROR", "Error", "fatal", "FATAL", "Fatal", "panic", "PANIC", "Panic",
@@ -53,7 +53,7 @@ func PlainAlarms() []string {
 // value of a "level" key, or warningLiterals. False positives are allowed; false negatives are not. Crash dumps and
 // messages that a wrapper encodes or splits bypass the filter anyway.
 func mayBeWarning(raw []byte) bool {
-	if f, h := format.Of(unsafeString(raw)); f != nil && h.Level != event.LevelUnknown {
+	if f, h := format.Detect(unsafeString(raw)); f != nil && h.Level != event.LevelUnknown {
 		return h.Level >= event.LevelWarning
 	}
 	hasLevel := false
@@ -82,7 +82,7 @@ func mayBeWarning(raw []byte) bool {
 	if hasWarningLetter(raw) {
 		return true
 	}
-	for i, at := range multimatch.Through(warningMatcher, raw) {
+	for i, at := range multimatch.Candidates(warningMatcher, raw) {
 		if l := &warningLiterals[i]; at >= l.prefixLen && bytes.HasPrefix(raw[at-l.prefixLen:], l.text) {
 			return true
 		}
@@ -129,7 +129,7 @@ var warningLetters []byte
 // matcher omits leading spaces and brackets, which are common in all lines.
 var warningLiterals, shortWarningTexts, warningMatcher = compileWarningTexts()
 
-func compileWarningTexts() (all []warningLiteral, letters [][]byte, s *multimatch.Sieve) {
+func compileWarningTexts() (all []warningLiteral, letters [][]byte, s *multimatch.Filter) {
 	var words []string
 	for _, text := range warningTexts() {
 		if len(text) < minWarningLiteral {

@@ -33,7 +33,7 @@ func FuzzMayBeWarning(f *testing.F) {
 				t.Errorf("%q has the level %s and was rejected by mayBeWarning", line, e.Level)
 			}
 		}
-		if f, h := format.Of(line); f != nil && h.Level != event.LevelUnknown || strings.Contains(line, "level") {
+		if f, h := format.Detect(line); f != nil && h.Level != event.LevelUnknown || strings.Contains(line, "level") {
 			return
 		}
 		want := hasWarningLetter([]byte(line))

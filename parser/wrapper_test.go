@@ -265,7 +265,7 @@ func TestUnwrap_EveryWarningPassesFilter(t *testing.T) {
 				b.WriteString(w.wrap(r))
 			}
 			full, summary := readText(t, b.String(), Options{})
-			some, summary2 := readText(t, b.String(), Options{Filter: literalFilter(nil), Alarms: true, Silence: 1 << 60})
+			some, summary2 := readText(t, b.String(), Options{Filter: literalFilter(nil), IncludeWarnings: true, Silence: 1 << 60})
 			var want, got []event.Event
 			for _, e := range full {
 				if e.Level >= event.LevelWarning {
@@ -293,7 +293,7 @@ func TestUnwrap_EveryWarningPassesFilter(t *testing.T) {
 			if !reflect.DeepEqual(summary, summary2) {
 				t.Errorf("summaries differ:\n%+v\n%+v", summary, summary2)
 			}
-			told, summary3 := readText(t, b.String(), Options{Filter: warningFilter, Alarms: true, Told: true, Silence: 1 << 60})
+			told, summary3 := readText(t, b.String(), Options{Filter: warningFilter, IncludeWarnings: true, FilterMarksWarnings: true, Silence: 1 << 60})
 			got = got[:0]
 			for _, e := range told {
 				if e.Level >= event.LevelWarning {
@@ -313,9 +313,9 @@ func TestUnwrap_EveryWarningPassesFilter(t *testing.T) {
 
 // warningFilter marks JSONWarningLiterals, as Options.FilterMarksWarnings requires.
 func warningFilter(source string, block []byte, marks []event.Mark) []event.Mark {
-	marks = literalFilter(PlainAlarms())(source, block, marks)
+	marks = literalFilter(JSONWarningLiterals())(source, block, marks)
 	for i := range marks {
-		marks[i].Of = event.AlarmMark
+		marks[i].ID = event.AlarmMark
 	}
 	return marks
 }

@@ -9,13 +9,13 @@ import (
 
 // CurrentIDs returns the current IDs for a signature ID that may come from an earlier version. A signature that was
 // split has several. Any other ID is returned unchanged.
-func (s *Set) Now(id string) []string {
+func (s *Set) CurrentIDs(id string) []string {
 	if s.byID[id] != nil || strings.HasPrefix(id, "fact:") {
 		return []string{id}
 	}
 	var out []string
 	for now, sig := range s.byID {
-		if slices.Contains(sig.Was, id) {
+		if slices.Contains(sig.Aliases, id) {
 			out = append(out, now)
 		}
 	}
@@ -27,9 +27,9 @@ func (s *Set) Now(id string) []string {
 }
 
 // AllIDs returns a rule's ID followed by the IDs that it had in earlier versions.
-func (s *Set) Was(id string) []string {
+func (s *Set) AllIDs(id string) []string {
 	if sig := s.byID[id]; sig != nil {
-		return append([]string{id}, sig.Was...)
+		return append([]string{id}, sig.Aliases...)
 	}
 	return []string{id}
 }
@@ -40,7 +40,7 @@ func (s *Set) WithAliases(rows []diagnosis.Signature) []diagnosis.Signature {
 	all := slices.Clip(rows)
 	for _, row := range rows {
 		row.AliasOf = row.ID
-		for _, row.ID = range s.Was(row.AliasOf)[1:] {
+		for _, row.ID = range s.AllIDs(row.AliasOf)[1:] {
 			row.Nodes = slices.Clone(row.Nodes)
 			all = append(all, row)
 		}
@@ -51,10 +51,10 @@ func (s *Set) WithAliases(rows []diagnosis.Signature) []diagnosis.Signature {
 // resolveAliases replaces former IDs in references between rules with the current ones.
 func (s *Set) resolveAliases() {
 	now := func(ids *[]string) {
-		if slices.ContainsFunc(*ids, func(id string) bool { return s.Now(id)[0] != id }) {
+		if slices.ContainsFunc(*ids, func(id string) bool { return s.CurrentIDs(id)[0] != id }) {
 			var out []string
 			for _, id := range *ids {
-				out = append(out, s.Now(id)...)
+				out = append(out, s.CurrentIDs(id)...)
 			}
 			*ids = slices.Compact(out)
 		}
@@ -63,12 +63,12 @@ func (s *Set) resolveAliases() {
 		for i := range list {
 			now(&list[i].See)
 			now(&list[i].Maybe)
-			now(&list[i].No)
+			now(&list[i].Absent)
 		}
 	}
 	for _, dg := range s.diagByID {
-		now(&dg.Shows)
-		steps(dg.Over)
+		now(&dg.Evidence)
+		steps(dg.ResolvedBy)
 		for i := range dg.When {
 			steps(dg.When[i].Steps)
 		}
@@ -85,7 +85,7 @@ func (s *Set) resolveAliases() {
 		}
 	}
 	for _, a := range s.operations {
-		now(&a.Works)
+		now(&a.Success)
 	}
 	for i := range s.Tests {
 		t := &s.Tests[i]

@@ -27,7 +27,7 @@ diagnoses:
 		if sig := s.Signature(id); sig.Severity != "error" || sig.Title == "" || sig.ID != id {
 			t.Errorf("%s: %+v", id, sig)
 		}
-		if got := s.Was(id); strings.Join(got, " ") != id+" door" {
+		if got := s.AllIDs(id); strings.Join(got, " ") != id+" door" {
 			t.Errorf("%s was %v", id, got)
 		}
 	}

@@ -10,10 +10,10 @@ import (
 )
 
 // IsConclusive reports whether only this bug can cause the signature's lines.
-func (d *Defect) IsConclusive() bool { return d.Sure != No }
+func (d *Bug) IsConclusive() bool { return d.Conclusive != False }
 
 // Affects reports whether a version has the bug. known is false if the version is unknown.
-func (d *Defect) Affects(version string) (has, known bool) {
+func (d *Bug) Affects(version string) (has, known bool) {
 	v, ok := parseVersion(version)
 	if !ok || v == [3]int{} {
 		return false, false
@@ -38,7 +38,7 @@ func (d *Defect) Affects(version string) (has, known bool) {
 }
 
 // nearestFix returns the earliest fixed version after the given one or, if there is none, the last one listed.
-func (d *Defect) nearestFix(version string) string {
+func (d *Bug) nearestFix(version string) string {
 	v, _ := parseVersion(version)
 	best, at := "", [3]int{}
 	for _, f := range d.Fixed {
@@ -54,7 +54,7 @@ func (d *Defect) nearestFix(version string) string {
 }
 
 // Sentence says that a line is, or may be, caused by the bug, and which versions fix it. version may be unknown.
-func (d *Defect) Sentence(version string) string {
+func (d *Bug) Sentence(version string) string {
 	verb := "is"
 	if has, known := d.Affects(version); !d.IsConclusive() && !(has && known) {
 		verb = "may be"
@@ -70,7 +70,7 @@ func (d *Defect) Sentence(version string) string {
 }
 
 // Annotate adds the bug and its fix to a finding.
-func (d *Defect) Annotate(f *diagnosis.Diagnosis, version string) {
+func (d *Bug) Annotate(f *diagnosis.Diagnosis, version string) {
 	f.Summary += " " + d.Sentence(version)
 	if has, known := d.Affects(version); !d.IsConclusive() && !(has && known) {
 		f.Confidence = diagnosis.Possible
@@ -83,16 +83,16 @@ func (d *Defect) Annotate(f *diagnosis.Diagnosis, version string) {
 }
 
 // RuledOut reports whether the version is known not to have the bug, and the line can have other causes.
-func (d *Defect) RuledOut(version string) bool {
+func (d *Bug) RuledOut(version string) bool {
 	has, known := d.Affects(version)
 	return known && !has && !d.IsConclusive()
 }
 
 // Disclaim rewrites a finding for a line that only the bug's rule matches, in a version that does not have the bug.
-func (d *Defect) Disclaim(f *diagnosis.Diagnosis, version string) {
+func (d *Bug) Disclaim(f *diagnosis.Diagnosis, version string) {
 	f.Title = "An error resembles a bug that " + version + " does not have"
 	f.Summary = fmt.Sprintf("Other versions log this message because of %s. Here the cause is unknown.", d.Issue)
-	f.Cause, f.Rivals, f.Defect = "", []diagnosis.Rival{}, nil
+	f.Cause, f.Rivals, f.Defect = "", []diagnosis.AlternativeCause{}, nil
 	f.Confidence, f.Severity = diagnosis.Possible, diagnosis.Warning
 	f.Remediation = []diagnosis.Step{
 		{Do: "Read the lines before the first occurrence, and the other components' logs from the same time."},
@@ -100,7 +100,7 @@ func (d *Defect) Disclaim(f *diagnosis.Diagnosis, version string) {
 }
 
 // ForReport returns the bug as it appears in reports, or nil if d is nil.
-func (d *Defect) Known() *diagnosis.Defect {
+func (d *Bug) ForReport() *diagnosis.Defect {
 	if d == nil {
 		return nil
 	}
@@ -108,7 +108,7 @@ func (d *Defect) Known() *diagnosis.Defect {
 }
 
 // URL returns the address of the bug's issue.
-func (d *Defect) Link() string {
+func (d *Bug) URL() string {
 	if repo, number, ok := strings.Cut(d.Issue, "#"); ok {
 		return "https://github.com/" + repo + "/issues/" + number
 	}

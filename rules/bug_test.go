@@ -8,16 +8,16 @@ import (
 )
 
 func TestBug_RuledOutInFixedVersion(t *testing.T) {
-	d := &Defect{Issue: "openziti/ziti#1", Fixed: []string{"1.6.0"}, Sure: No}
+	d := &Bug{Issue: "openziti/ziti#1", Fixed: []string{"1.6.0"}, Conclusive: False}
 	for version, want := range map[string]bool{"1.5.9": false, "1.6.0": true, "v1.18.8": true, "": false, "v0.0.0": false} {
 		if d.RuledOut(version) != want {
 			t.Errorf("RuledOut(%q) = %v, want %v", version, !want, want)
 		}
 	}
-	if (&Defect{Fixed: d.Fixed}).RuledOut("1.6.0") {
+	if (&Bug{Fixed: d.Fixed}).RuledOut("1.6.0") {
 		t.Error("a conclusive bug was ruled out")
 	}
-	f := diagnosis.Diagnosis{Title: "Terminators are gone", Severity: diagnosis.Critical, Defect: d.Known()}
+	f := diagnosis.Diagnosis{Title: "Terminators are gone", Severity: diagnosis.Critical, Defect: d.ForReport()}
 	d.Disclaim(&f, "1.6.0")
 	if f.Defect != nil || strings.Contains(f.Title, "Terminators") || !strings.Contains(f.Title, "1.6.0 does not have") {
 		t.Errorf("%+v", f)

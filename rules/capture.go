@@ -10,14 +10,14 @@ import (
 )
 
 // An Extractor is one source for the value of a capture.
-type Extract struct {
+type Extractor struct {
 	Field string
 	re    *expr  // its first group is the value; nil for the whole field
 	Text  string // a constant value, used if the field matches re or re is nil
 }
 
 // Pattern returns the pattern whose first group is the value, or "" if there is none.
-func (x *Extract) Pattern() string {
+func (x *Extractor) Pattern() string {
 	if x.re == nil {
 		return ""
 	}
@@ -32,7 +32,7 @@ func (cs *Captures) readNode(d *decoder, n *yaml.Node) {
 		slices.Sort(names)
 		*cs = nil
 		for _, name := range slices.Compact(names) {
-			*cs = append(*cs, Capture{name, []Extract{{Field: name}}})
+			*cs = append(*cs, Capture{name, []Extractor{{Field: name}}})
 		}
 		return
 	}
@@ -66,7 +66,7 @@ func (cs *Captures) readNode(d *decoder, n *yaml.Node) {
 }
 
 // sharedCapture returns the extractors that a file defines for name under the top-level key "captures".
-func (d *decoder) sharedCapture(name *yaml.Node) []Extract {
+func (d *decoder) sharedCapture(name *yaml.Node) []Extractor {
 	from, known := d.shared[name.Value]
 	if !known {
 		d.fail(name, "unknown shared capture %q%s", name.Value, didYouMean(name.Value, d.shared))
@@ -74,9 +74,9 @@ func (d *decoder) sharedCapture(name *yaml.Node) []Extract {
 	return from
 }
 
-func readExtractor(d *decoder, n *yaml.Node) (Extract, bool) {
+func readExtractor(d *decoder, n *yaml.Node) (Extractor, bool) {
 	if n.Kind == yaml.ScalarNode {
-		return Extract{Field: n.Value}, true
+		return Extractor{Field: n.Value}, true
 	}
 	var spec struct {
 		Field string `yaml:"field"`
@@ -84,7 +84,7 @@ func readExtractor(d *decoder, n *yaml.Node) (Extract, bool) {
 		Text  string `yaml:"text"`
 	}
 	d.read(n, &spec)
-	e := Extract{Field: spec.Field, Text: spec.Text}
+	e := Extractor{Field: spec.Field, Text: spec.Text}
 	if len(spec.Regex) > maxRegex {
 		d.fail(n, "capture: regex is longer than %d bytes", maxRegex)
 		return e, false

@@ -15,7 +15,7 @@ func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
 	}
 	c.Programs = append(c.Programs, more.Programs...)
 	for _, t := range patterns {
-		if _, err := regexp.Compile(t.Of); err != nil {
+		if _, err := regexp.Compile(t.Value); err != nil {
 			d.fail(mappingValue(root, "clues"), "%s: %v", t.Name, err)
 		}
 	}
@@ -23,7 +23,7 @@ func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
 }
 
 // checkAdvice checks the conditions of the causes and steps of a signature or a reason.
-func (c *checker) checkAdvice(p position, id string, causes []Cause, steps []Todo) {
+func (c *checker) checkAdvice(p position, id string, causes []Cause, steps []RemediationStep) {
 	for _, cause := range causes {
 		c.checkGuard(p, id, cause.If, cause.Stage)
 	}
@@ -55,7 +55,7 @@ func (c *checker) checkGuard(p position, id string, g *Guard, stage Stage) {
 			c.fail(p, id, "if: invalid platform %q; use linux, windows, macos, docker or kubernetes", name)
 		}
 	}
-	if _, ok := ParseRange(g.Versions); !ok {
+	if _, ok := ParseVersionRange(g.Versions); !ok {
 		c.fail(p, id, "if: invalid versions %q; use comparisons such as \">=1.2 <2.1\"", g.Versions)
 	}
 	if slices.Contains(g.Text, "") || slices.Contains(g.NotText, "") || slices.Contains(g.Field, "") {

@@ -23,11 +23,11 @@ func (n *scope) add(st *Step) {
 	if st.As != "" {
 		n.matches[st.As] = true
 	}
-	if st.On != "" {
-		n.nodes[st.On] = true
+	if st.At != "" {
+		n.nodes[st.At] = true
 	}
 	for _, t := range st.Bind {
-		n.vars[t.Of] = true
+		n.vars[t.Value] = true
 	}
 }
 
@@ -52,10 +52,10 @@ func (n *scope) all() map[string]bool {
 // checkReferences checks that the names in a step's conditions are defined. An undefined name would be compared as "",
 // and the step would silently never hold.
 func (c *checker) checkReferences(dg *Diagnosis, st *Step, n *scope) {
-	ids := append(append(append([]string{}, st.See...), st.Maybe...), st.No...)
+	ids := append(append(append([]string{}, st.See...), st.Maybe...), st.Absent...)
 	for _, t := range st.Where {
 		c.checkCaptured(dg, st, ids, "where", t.Name)
-		for _, ref := range References(t.Of) {
+		for _, ref := range References(t.Value) {
 			head, part, dotted := strings.Cut(ref, ".")
 			switch {
 			case n.vars[ref], head == "self":
@@ -76,7 +76,7 @@ func (c *checker) checkReferences(dg *Diagnosis, st *Step, n *scope) {
 	for _, t := range st.Bind {
 		c.checkCaptured(dg, st, ids, "bind", t.Name)
 	}
-	for _, v := range st.NotOn {
+	for _, v := range st.NotAt {
 		if !n.nodes[v] {
 			c.fail(st.pos, dg.ID, "not-at: no earlier step has \"at: %s\"%s", v, didYouMean(v, n.nodes))
 		}
@@ -85,7 +85,7 @@ func (c *checker) checkReferences(dg *Diagnosis, st *Step, n *scope) {
 
 // checkSummary checks that a variant defines every placeholder in its summary, since the reader could not guess a
 // missing value. Remedies are different: there the reader fills in unknown values.
-func (c *checker) checkSummary(dg *Diagnosis, v *Way, n *scope) {
+func (c *checker) checkSummary(dg *Diagnosis, v *Variant, n *scope) {
 	text := v.Summary
 	if text == "" {
 		text = dg.Summary
@@ -141,11 +141,11 @@ func (c *checker) checkSamples(sig *Signature) {
 		if len(sig.When) == 0 {
 			return
 		}
-		samples := sig.Lines.Get()
+		samples := sig.Samples.Get()
 		if len(samples.Match) == 0 {
 			c.fail(sig.pos, sig.ID, "missing samples.match; add a real log line that the signature must match")
 		}
-		if len(samples.Other) == 0 {
+		if len(samples.NoMatch) == 0 {
 			c.fail(sig.pos, sig.ID, "missing samples.no-match; add a similar line that the signature must not match")
 		}
 		return
@@ -176,6 +176,6 @@ func (c *checker) checkPresentation(dg *Diagnosis) {
 	}
 }
 
-var validImpacts = []diagnosis.Taking{diagnosis.TakesProcess, diagnosis.TakesVote, diagnosis.TakesData}
+var validImpacts = []diagnosis.Impact{diagnosis.ImpactStop, diagnosis.ImpactRemove, diagnosis.ImpactReset}
 
 var validKinds = map[string]bool{"fault": true, "transient": true, "client": true}

@@ -20,16 +20,16 @@ func (c *checker) checkRecipes() {
 }
 
 // checkRemedy validates the steps listed under key.
-func (c *checker) checkRemedy(p position, id, key string, list []Todo) {
+func (c *checker) checkRemedy(p position, id, key string, list []RemediationStep) {
 	for _, t := range list {
 		c.checkGuard(p, id, t.If, t.Stage)
-		if _, ok := ParseRange(t.Versions); !ok {
+		if _, ok := ParseVersionRange(t.Versions); !ok {
 			c.fail(p, id, "%s: invalid versions %q; use comparisons such as \">=1.2 <2.1\"", key, t.Versions)
 		}
 		switch {
-		case t.Takes != "" && !slices.Contains(validImpacts, t.Takes):
-			c.fail(p, id, "%s: invalid impact %q; use stop, remove or reset", key, t.Takes)
-		case t.Takes == "" && t.Member != "":
+		case t.Impact != "" && !slices.Contains(validImpacts, t.Impact):
+			c.fail(p, id, "%s: invalid impact %q; use stop, remove or reset", key, t.Impact)
+		case t.Impact == "" && t.Member != "":
 			c.fail(p, id, "%s: member %q needs an impact: stop, remove or reset", key, t.Member)
 		}
 		r := c.set.recipes[t.Recipe]
@@ -39,7 +39,7 @@ func (c *checker) checkRemedy(p position, id, key string, list []Todo) {
 		case t.Recipe == "" && len(t.With) > 0:
 			c.fail(p, id, "%s: with is allowed only together with recipe", key)
 		case t.Recipe == "":
-		case t.Do+t.Command+t.Machine+t.Danger+t.Member+string(t.Takes) != "":
+		case t.Do+t.Command+t.RunOn+t.Warning+t.Member+string(t.Impact) != "":
 			c.fail(p, id, "%s: a step with recipe may only add with, versions and conditions", key)
 		case r == nil:
 			c.fail(p, id, "%s: unknown recipe %q%s", key, t.Recipe, didYouMean(t.Recipe, c.set.recipes))
@@ -53,7 +53,7 @@ func (c *checker) checkRemedy(p position, id, key string, list []Todo) {
 }
 
 // countExpanded adds the number of expanded steps in list to n. It stops above maxRemedySteps, so it ends on cycles.
-func (c *checker) countExpanded(list []Todo, n int) int {
+func (c *checker) countExpanded(list []RemediationStep, n int) int {
 	for _, t := range list {
 		if n++; n > maxRemedySteps {
 			break
@@ -69,7 +69,7 @@ func (c *checker) countExpanded(list []Todo, n int) int {
 func (c *checker) checkRecipeArgs(p position, id string, r *Recipe, with Terms) {
 	names := map[string]bool{}
 	for _, t := range r.Steps.Get() {
-		for _, text := range append([]string{t.Do, t.Command, t.Machine, t.Danger, t.Member}, t.With.values()...) {
+		for _, text := range append([]string{t.Do, t.Command, t.RunOn, t.Warning, t.Member}, t.With.values()...) {
 			for _, name := range placeholderNames(text) {
 				names[name] = true
 			}
@@ -85,7 +85,7 @@ func (c *checker) checkRecipeArgs(p position, id string, r *Recipe, with Terms) 
 func (ts Terms) values() []string {
 	var out []string
 	for _, t := range ts {
-		out = append(out, t.Of)
+		out = append(out, t.Value)
 	}
 	return out
 }

@@ -4,7 +4,7 @@ import "strings"
 
 // ClosestSignature returns the signature whose message best fits a fragment, which may be truncated at either end or
 // typed from memory. It returns nil if no message is close enough, or if several signatures are equally close.
-func (s *Set) Near(piece string) *Signature {
+func (s *Set) ClosestSignature(piece string) *Signature {
 	words := splitWords(piece)
 	if len(words) < minCommonWords {
 		return nil

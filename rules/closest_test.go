@@ -13,7 +13,7 @@ func TestClosestSignature_Fragments(t *testing.T) {
 		"how do I find out what is here": "",
 	} {
 		got := ""
-		if sig := set.Near(piece); sig != nil {
+		if sig := set.ClosestSignature(piece); sig != nil {
 			got = sig.ID
 		}
 		if got != want {

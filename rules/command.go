@@ -14,7 +14,7 @@ import (
 //	stop; cp {dir|the directory} /x      : "${MY_DIR:?the directory}" && stop; cp "${MY_DIR}" /x
 //
 // It returns "" and false if a value cannot be inserted safely.
-func FillCommand(command string, value Value) (filled string, ok bool) {
+func FillCommand(command string, value ValueFunc) (filled string, ok bool) {
 	var b strings.Builder
 	var required []string // variables to check before the first command
 	compound := isCompound(placeholder().ReplaceAllLiteralString(command, "x"))

@@ -17,19 +17,19 @@ import (
 
 // compiledPack is the serialized form of a Set. It holds the exported fields of each rule, and the rule's position.
 type compiledPack struct {
-	Files      []string
-	Effects    []string
-	Shared     Captures
-	Signatures []positioned[Signature]
-	Diagnoses  []positioned[Diagnosis]
-	Recipes    []positioned[Recipe]
-	Programs   Terms
-	Repeated   retryDefaults
-	Told       lineValues
-	Installed  installations
-	Clues      clues
-	Attempts   []*Attempt
-	Reasons    []*Reason
+	Files         []string
+	Effects       []string
+	Shared        Captures
+	Signatures    []positioned[Signature]
+	Diagnoses     []positioned[Diagnosis]
+	Recipes       []positioned[Recipe]
+	Programs      Terms
+	RetryDefaults retryDefaults
+	LineValues    lineValues
+	Installations installations
+	Clues         clues
+	Operations    []*Operation
+	Reasons       []*Reason
 }
 
 type positioned[T any] struct {
@@ -62,12 +62,12 @@ func (s *Set) Compile(sum string) []byte {
 		r := s.recipes[id]
 		c.Recipes = append(c.Recipes, positioned[Recipe]{*r, r.pos.file, r.pos.line, r.pos.col})
 	}
-	c.Repeated, c.Told, c.Installed, c.Clues = s.retryDefaults, s.lineValues, s.installations, s.clues
+	c.RetryDefaults, c.LineValues, c.Installations, c.Clues = s.retryDefaults, s.lineValues, s.installations, s.clues
 	for _, name := range sortedKeys(s.programs) {
 		c.Programs = append(c.Programs, Term{name, strings.Join(s.programs[name], " ")})
 	}
 	for _, id := range sortedKeys(s.operations) {
-		c.Attempts = append(c.Attempts, s.operations[id])
+		c.Operations = append(c.Operations, s.operations[id])
 	}
 	for _, id := range sortedKeys(s.reasonByID) {
 		c.Reasons = append(c.Reasons, s.reasonByID[id])
@@ -82,7 +82,7 @@ func (s *Set) Compile(sum string) []byte {
 
 // LoadCompiled loads a compiled pack and then, like Load, any further files. It returns ErrStale if data was not
 // compiled with the same sum.
-func LoadOnto(data, sum string, files []File, facts []string) (*Set, error) {
+func LoadCompiled(data, sum string, files []File, facts []string) (*Set, error) {
 	types, u := newCodecSet(reflect.TypeFor[compiledPack]()), unpacker{data}
 	if u.s == "" || u.number() != types.checksum() || u.text() != sum {
 		return nil, ErrStale
@@ -131,11 +131,11 @@ func LoadOnto(data, sum string, files []File, facts []string) (*Set, error) {
 		s.recipes[p.Rule.ID] = &p.Rule
 	}
 	for _, p := range c.Programs {
-		s.programs[p.Name] = strings.Fields(p.Of)
+		s.programs[p.Name] = strings.Fields(p.Value)
 	}
-	s.retryDefaults, s.lineValues, s.installations, s.clues = c.Repeated, c.Told, c.Installed, c.Clues
-	for _, a := range c.Attempts {
-		s.operations[a.Attempt] = a
+	s.retryDefaults, s.lineValues, s.installations, s.clues = c.RetryDefaults, c.LineValues, c.Installations, c.Clues
+	for _, a := range c.Operations {
+		s.operations[a.Name] = a
 	}
 	for _, r := range c.Reasons {
 		s.reasonByID[r.ID] = r
@@ -145,13 +145,13 @@ func LoadOnto(data, sum string, files []File, facts []string) (*Set, error) {
 
 // Lazy holds a JSON-encoded field that Get decodes on demand, which keeps startup fast. Samples, explanations and steps
 // make up three quarters of the pack, but a run needs them only for the rules that it reports.
-type Later[T any] struct {
+type Lazy[T any] struct {
 	_    [0]T
 	data string // "" if unset
 }
 
 // Get decodes and returns the value.
-func (l *Later[T]) Get() (out T) {
+func (l *Lazy[T]) Get() (out T) {
 	if l.data == "" {
 		return out
 	}
@@ -161,7 +161,7 @@ func (l *Later[T]) Get() (out T) {
 	return out
 }
 
-func (l *Later[T]) set(value T) {
+func (l *Lazy[T]) set(value T) {
 	data, err := json.Marshal(value)
 	if err != nil {
 		panic(err) // unreachable: the value was decoded from YAML
@@ -169,26 +169,26 @@ func (l *Later[T]) set(value T) {
 	l.data = string(data)
 }
 
-func (l *Later[T]) pack(p *packer) { p.texts(l.data) }
+func (l *Lazy[T]) pack(p *packer) { p.texts(l.data) }
 
-func (l *Later[T]) unpack(u *unpacker) { l.data = u.text() }
+func (l *Lazy[T]) unpack(u *unpacker) { l.data = u.text() }
 
 func (t *Text) pack(p *packer) {
 	p.texts(t.Text, t.File, t.Level)
 	p.number(strings.Index(t.Text, t.anchor))
 	p.number(len(t.anchor))
-	p.flag(t.End)
-	p.flag(t.Weak)
+	p.flag(t.AtEnd)
+	p.flag(t.Generic)
 }
 
 func (t *Text) unpack(u *unpacker) {
 	t.Text, t.File, t.Level = u.text(), u.text(), u.text()
 	at := u.number()
 	t.anchor = t.Text[at : at+u.number()]
-	t.End, t.Weak = u.flag(), u.flag()
+	t.AtEnd, t.Generic = u.flag(), u.flag()
 }
 
-func (t *Test) pack(p *packer) {
+func (t *Condition) pack(p *packer) {
 	p.texts(t.hint)
 	p.number(len(t.Fields))
 	for i := range t.Fields {
@@ -196,16 +196,16 @@ func (t *Test) pack(p *packer) {
 	}
 }
 
-func (t *Test) unpack(u *unpacker) {
+func (t *Condition) unpack(u *unpacker) {
 	t.hint = u.text()
-	t.Fields = make([]FieldTest, u.number())
+	t.Fields = make([]FieldCondition, u.number())
 	for i := range t.Fields {
 		t.Fields[i].unpack(u)
 		t.Fields[i].prepare()
 	}
 }
 
-func (f *FieldTest) pack(p *packer) {
+func (f *FieldCondition) pack(p *packer) {
 	p.texts(f.Field, f.Text)
 	p.number(int(f.Op))
 	p.number(len(f.Texts))
@@ -215,7 +215,7 @@ func (f *FieldTest) pack(p *packer) {
 	}
 }
 
-func (f *FieldTest) unpack(u *unpacker) {
+func (f *FieldCondition) unpack(u *unpacker) {
 	f.Field, f.Text, f.Op = u.text(), u.text(), Op(u.number())
 	for range u.number() {
 		f.Texts = append(f.Texts, u.text())
@@ -224,7 +224,7 @@ func (f *FieldTest) unpack(u *unpacker) {
 	case OpRegex:
 		f.re = &expr{text: f.Text}
 	case OpNot:
-		f.Not = new(FieldTest)
+		f.Not = new(FieldCondition)
 		f.Not.unpack(u)
 	}
 }
@@ -248,7 +248,7 @@ func (cs *Captures) unpack(u *unpacker) {
 	*cs = make(Captures, u.number())
 	for i := range *cs {
 		c := &(*cs)[i]
-		c.Name, c.From = u.text(), make([]Extract, u.number())
+		c.Name, c.From = u.text(), make([]Extractor, u.number())
 		for j := range c.From {
 			x := &c.From[j]
 			x.Field = u.text()
@@ -260,6 +260,6 @@ func (cs *Captures) unpack(u *unpacker) {
 	}
 }
 
-func (r *Range) pack(p *packer) { p.texts(r.String()) }
+func (r *VersionRange) pack(p *packer) { p.texts(r.String()) }
 
-func (r *Range) unpack(u *unpacker) { *r, _ = ParseRange(u.text()) }
+func (r *VersionRange) unpack(u *unpacker) { *r, _ = ParseVersionRange(u.text()) }

@@ -21,11 +21,11 @@ signatures:
 	if err != nil {
 		t.Fatal(err)
 	}
-	again, err := LoadOnto(string(s.Compile("sum")), "sum", nil, nil)
+	again, err := LoadCompiled(string(s.Compile("sum")), "sum", nil, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if d := again.Signature("known").Defect; d == nil || d.IsConclusive() || d.Issue != "openziti/ziti#1" {
+	if d := again.Signature("known").Bug; d == nil || d.IsConclusive() || d.Issue != "openziti/ziti#1" {
 		t.Errorf("%+v", d)
 	}
 	if off := again.Signature("off"); off != nil && (off.Enabled == nil || *off.Enabled) {

@@ -13,19 +13,19 @@ import (
 // A Condition tests a log record. It holds if all of its field conditions do.
 //
 //	{msg: failed to get previous log, error: log not found, last-index: {gt: 0}}
-type Test struct {
-	Fields []FieldTest
+type Condition struct {
+	Fields []FieldCondition
 	hint   string // a literal in every matching raw line, if Fields implies none
 }
 
 // A FieldCondition tests one field of a log record.
-type FieldTest struct {
+type FieldCondition struct {
 	Field string
 	Op    Op
 	Text  string
 	Texts []string
 	re    *expr
-	Not   *FieldTest
+	Not   *FieldCondition
 
 	levels uint16 // bit set of the accepted levels; 0 unless Field is "level"
 }
@@ -48,7 +48,7 @@ const (
 )
 
 // readNode implements nodeReader.
-func (t *Test) readNode(d *decoder, n *yaml.Node) {
+func (t *Condition) readNode(d *decoder, n *yaml.Node) {
 	if n.Kind != yaml.MappingNode || len(n.Content) == 0 {
 		d.fail(n, "expected field conditions, such as {msg: some text}")
 		return
@@ -72,7 +72,7 @@ func (t *Test) readNode(d *decoder, n *yaml.Node) {
 }
 
 // prepare precomputes the level bit set that Holds uses.
-func (f *FieldTest) prepare() {
+func (f *FieldCondition) prepare() {
 	switch f.Field {
 	case "level":
 		switch f.Op {
@@ -90,7 +90,7 @@ func (f *FieldTest) prepare() {
 }
 
 // checkLevels reports whether a condition on the level names only valid levels. If not, it records an error.
-func (f *FieldTest) checkLevels(d *decoder, n *yaml.Node) bool {
+func (f *FieldCondition) checkLevels(d *decoder, n *yaml.Node) bool {
 	if f.Field != "level" || f.Op != OpContains && f.Op != OpIs && f.Op != OpIn {
 		return true
 	}
@@ -108,8 +108,8 @@ var opsByKey = map[string]Op{
 	"gt": OpGreater, "lt": OpLess, "exists": OpExists, "not": OpNot,
 }
 
-func readFieldCondition(d *decoder, field string, n *yaml.Node) *FieldTest {
-	f := &FieldTest{Field: field}
+func readFieldCondition(d *decoder, field string, n *yaml.Node) *FieldCondition {
+	f := &FieldCondition{Field: field}
 	if n.Kind == yaml.ScalarNode {
 		if n.Value == "" {
 			d.fail(n, "field %q: an empty string would match every line", field)
@@ -174,7 +174,7 @@ func readFieldCondition(d *decoder, field string, n *yaml.Node) *FieldTest {
 const maxRegex = 1000
 
 // holds reports whether e satisfies every field condition.
-func (t *Test) holds(e *event.Event) bool {
+func (t *Condition) holds(e *event.Event) bool {
 	for i := range t.Fields {
 		if !t.Fields[i].Holds(e) {
 			return false
@@ -184,7 +184,7 @@ func (t *Test) holds(e *event.Event) bool {
 }
 
 // Holds reports whether e satisfies the condition.
-func (f *FieldTest) Holds(e *event.Event) bool {
+func (f *FieldCondition) Holds(e *event.Event) bool {
 	if f.levels != 0 {
 		return f.levels>>e.Level&1 == 1
 	}
@@ -193,7 +193,7 @@ func (f *FieldTest) Holds(e *event.Event) bool {
 }
 
 // holdsFor reports whether v, the value of the field in e, satisfies the condition. has is false if e lacks the field.
-func (f *FieldTest) holdsFor(e *event.Event, v string, has bool) bool {
+func (f *FieldCondition) holdsFor(e *event.Event, v string, has bool) bool {
 	switch f.Op {
 	case OpNot:
 		return !f.Not.Holds(e)

@@ -10,26 +10,26 @@ import (
 
 // Coverage describes how well each rule is tested and where it is used.
 type Coverage struct {
-	Signatures []SignatureCover `json:"signatures"`
-	Diagnoses  []DiagnosisCover `json:"diagnoses"`
+	Signatures []SignatureCoverage `json:"signatures"`
+	Diagnoses  []DiagnosisCoverage `json:"diagnoses"`
 }
 
 // SignatureCoverage counts the samples of a signature and lists the diagnoses that use it.
-type SignatureCover struct {
-	ID         string        `json:"id"`
-	Match      int           `json:"match"` // samples that must match
-	Other      int           `json:"other"` // samples that must not match
-	UsedBy     []string      `json:"used_by"`
-	References int           `json:"references"`
-	Effect     effect.Effect `json:"effect"`
-	Normal     bool          `json:"normal"`
-	Remedy     bool          `json:"remedy"`
+type SignatureCoverage struct {
+	ID              string        `json:"id"`
+	Match           int           `json:"match"` // samples that must match
+	NoMatch         int           `json:"other"` // samples that must not match
+	UsedBy          []string      `json:"used_by"`
+	References      int           `json:"references"`
+	Effect          effect.Effect `json:"effect"`
+	HasHarmlessNote bool          `json:"normal"`
+	Remedy          bool          `json:"remedy"`
 }
 
 // DiagnosisCoverage lists the labeled cases that test a diagnosis.
-type DiagnosisCover struct {
+type DiagnosisCoverage struct {
 	ID         string   `json:"id"`
-	Ways       int      `json:"ways"`
+	Variants   int      `json:"ways"`
 	Cases      []string `json:"cases"`     // cases that expect it
 	Forbidden  int      `json:"forbidden"` // cases that must not report it
 	Confirm    int      `json:"confirm"`
@@ -37,31 +37,31 @@ type DiagnosisCover struct {
 }
 
 // A LabeledCase lists the diagnoses expected from a set of logs. Any that is neither wanted nor allowed is forbidden.
-type Expected struct {
+type LabeledCase struct {
 	Name    string
 	Want    []string
 	Allowed []string
 }
 
 // Coverage measures s against the labeled cases and its own tests.
-func (s *Set) Cover(cases []Expected) Coverage {
+func (s *Set) Coverage(cases []LabeledCase) Coverage {
 	for _, t := range s.Tests {
-		cases = append(cases, Expected{Name: t.File + ": " + t.Name, Want: t.Want, Allowed: []string{"*"}})
+		cases = append(cases, LabeledCase{Name: t.File + ": " + t.Name, Want: t.Want, Allowed: []string{"*"}})
 	}
 	used := s.usersBySignature()
-	out := Coverage{Signatures: []SignatureCover{}, Diagnoses: []DiagnosisCover{}}
+	out := Coverage{Signatures: []SignatureCoverage{}, Diagnoses: []DiagnosisCoverage{}}
 	for _, sig := range s.Signatures {
-		samples := sig.Lines.Get()
-		out.Signatures = append(out.Signatures, SignatureCover{
-			ID: sig.ID, Match: len(samples.Match), Other: len(samples.Other),
+		samples := sig.Samples.Get()
+		out.Signatures = append(out.Signatures, SignatureCoverage{
+			ID: sig.ID, Match: len(samples.Match), NoMatch: len(samples.NoMatch),
 			UsedBy: sortedKeys(used[sig.ID]), References: len(sig.References), Effect: sig.Effect,
-			Normal: sig.Normal != "", Remedy: sig.Remedy.Get() != "",
+			HasHarmlessNote: sig.HarmlessNote != "", Remedy: sig.Remedy.Get() != "",
 		})
 	}
 	for _, dg := range s.Diagnoses {
-		c := DiagnosisCover{
+		c := DiagnosisCoverage{
 			ID:         dg.ID,
-			Ways:       len(dg.When),
+			Variants:   len(dg.When),
 			Cases:      []string{},
 			Confirm:    len(dg.Confirm.Get()),
 			References: len(dg.References),
@@ -92,13 +92,13 @@ func (s *Set) usersBySignature() map[string]map[string]bool {
 		}
 	}
 	for _, dg := range s.Diagnoses {
-		use(dg.Shows, dg.ID)
+		use(dg.Evidence, dg.ID)
 		for i := range dg.When {
 			for j := range dg.When[i].Steps {
 				st := &dg.When[i].Steps[j]
 				use(st.See, dg.ID)
 				use(st.Maybe, dg.ID)
-				use(st.No, dg.ID)
+				use(st.Absent, dg.ID)
 			}
 		}
 	}
@@ -109,7 +109,7 @@ func (s *Set) usersBySignature() map[string]map[string]bool {
 func (s *Set) UsedBy(id string) []string { return sortedKeys(s.usersBySignature()[id]) }
 
 // SearchText returns the text by which a search finds the signature.
-func (sig *Signature) Searchable() string {
+func (sig *Signature) SearchText() string {
 	all := []string{sig.ID, sig.Title}
 	for i := range sig.When {
 		for _, l := range sig.When[i].literals() {
@@ -123,6 +123,6 @@ func (sig *Signature) Searchable() string {
 }
 
 // SearchText returns the text by which a search finds the diagnosis.
-func (dg *Diagnosis) Searchable() string {
+func (dg *Diagnosis) SearchText() string {
 	return strings.Join([]string{dg.ID, dg.Title, dg.Summary, strings.Join(strings.Fields(dg.Cause), " ")}, " ")
 }

@@ -20,7 +20,7 @@ var opNames = map[Op]string{
 }
 
 // String describes the condition, as in: msg contains "peer connected".
-func (f *FieldTest) String() string {
+func (f *FieldCondition) String() string {
 	switch f.Op {
 	case OpNot:
 		return "not (" + f.Not.String() + ")"
@@ -44,7 +44,7 @@ func (f *FieldTest) String() string {
 }
 
 // String describes the field conditions, joined by "and".
-func (t *Test) String() string {
+func (t *Condition) String() string {
 	all := make([]string, len(t.Fields))
 	for i := range t.Fields {
 		all[i] = t.Fields[i].String()
@@ -53,7 +53,7 @@ func (t *Test) String() string {
 }
 
 // String returns the range in rule syntax, or "" if it contains every version.
-func (r Range) String() string {
+func (r VersionRange) String() string {
 	all := make([]string, len(r.parts))
 	for i, b := range r.parts {
 		all[i] = fmt.Sprintf("%s%d.%d.%d", b.op, b.version[0], b.version[1], b.version[2])
@@ -66,26 +66,26 @@ func (st *Step) String() string {
 	var b strings.Builder
 	verb, ids := "see ", st.See
 	switch {
-	case len(st.No) > 0:
-		verb, ids = "absent ", st.No
+	case len(st.Absent) > 0:
+		verb, ids = "absent ", st.Absent
 	case len(st.Maybe) > 0:
 		verb, ids = "maybe ", st.Maybe
 	}
 	b.WriteString(verb + strings.Join(ids, " or "))
-	if st.On != "" {
-		b.WriteString(" at " + st.On)
+	if st.At != "" {
+		b.WriteString(" at " + st.At)
 	}
-	if len(st.NotOn) > 0 {
-		b.WriteString(" not at " + strings.Join(st.NotOn, ", "))
+	if len(st.NotAt) > 0 {
+		b.WriteString(" not at " + strings.Join(st.NotAt, ", "))
 	}
 	if st.As != "" {
 		b.WriteString(" as " + st.As)
 	}
 	for _, t := range st.Where {
-		b.WriteString(", where " + t.Name + " " + Asks(t.Of))
+		b.WriteString(", where " + t.Name + " " + DescribeWhere(t.Value))
 	}
 	for _, t := range st.Bind {
-		b.WriteString(", " + t.Name + " is $" + t.Of)
+		b.WriteString(", " + t.Name + " is $" + t.Value)
 	}
 	if st.Within.Of != "" {
 		fmt.Fprintf(&b, ", within %s to %s of %s", st.Within.From, st.Within.To, st.Within.Of)
@@ -109,7 +109,7 @@ func (st *Step) String() string {
 }
 
 // DescribeWhere describes a where condition, such as "is not 0" for "!0".
-func Asks(want string) string {
+func DescribeWhere(want string) string {
 	for _, w := range []struct{ op, word string }{{"!~", "does not contain "}, {"~", "contains "}, {"!", "is not "}} {
 		if rest, ok := strings.CutPrefix(want, w.op); ok {
 			if rest == "" {

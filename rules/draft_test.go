@@ -46,7 +46,7 @@ func TestDraft_LoadsAndMatchesItsLine(t *testing.T) {
 					t.Errorf("no %q in\n%s", w, draft)
 				}
 			}
-			if got := s.Signatures[0].Lines.Get(); len(got.Match) != 1 || got.Match[0] != c.e.Msg || len(got.Other) != 1 {
+			if got := s.Signatures[0].Samples.Get(); len(got.Match) != 1 || got.Match[0] != c.e.Msg || len(got.NoMatch) != 1 {
 				t.Errorf("samples %+v", got)
 			}
 		})
@@ -81,7 +81,7 @@ func TestLoad_WarnsAboutUnfinishedDraft(t *testing.T) {
 		fmt.Sprintf(rule, "One", ""):                              "a.yaml:1:14: rule \"site-one\": only \"zlog explain\" shows these steps; add \"finding: true\" to report matches, or \"finding: false\"",
 		fmt.Sprintf(rule, "One", ", finding: false"):              "",
 	} {
-		if got := loadWithBase(t, text).Unfinished.Error(); got != want {
+		if got := loadWithBase(t, text).Warnings.Error(); got != want {
 			t.Errorf("%s\n%s", got, want)
 		}
 	}

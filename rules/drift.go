@@ -16,33 +16,33 @@ import (
 // A literal is found if a string constant contains it. It is found as a format if it contains the longest constant part
 // of a format string such as "dialing peer %s: %w".
 type Drift struct {
-	found   []Traced
+	found   []DriftResult
 	finder  *multimatch.RecordFinder // of the literals in found
 	modules map[string]bool
 }
 
 // A DriftResult is a literal and where it was found.
-type Traced struct {
+type DriftResult struct {
 	Literal
-	State  Trace   `json:"state"`
-	Places []Place `json:"places"`
+	State     DriftState       `json:"state"`
+	Locations []SourceLocation `json:"places"`
 }
 
 // A SourceLocation is a line of a Go source file.
-type Place struct {
+type SourceLocation struct {
 	File string `json:"file"`
 	Line int    `json:"line"`
 }
 
 // DriftState says whether and how a literal occurs in the source.
-type Trace string
+type DriftState string
 
 // Values of DriftState.
 const (
-	TraceFound   Trace = "found"
-	TraceForm    Trace = "form"    // a format string can produce it
-	TraceOutside Trace = "outside" // not found, but it may come from a dependency or from Go itself
-	TraceGone    Trace = "gone"
+	DriftFound   DriftState = "found"
+	DriftFormat  DriftState = "form"    // a format string can produce it
+	DriftOutside DriftState = "outside" // not found, but it may come from a dependency or from Go itself
+	DriftGone    DriftState = "gone"
 )
 
 const (
@@ -54,7 +54,7 @@ const (
 func (s *Set) NewDrift() *Drift {
 	d := &Drift{modules: map[string]bool{}}
 	for _, l := range s.Literals() {
-		d.found = append(d.found, Traced{Literal: l, State: TraceGone, Places: []Place{}})
+		d.found = append(d.found, DriftResult{Literal: l, State: DriftGone, Locations: []SourceLocation{}})
 	}
 	var ls []multimatch.Literal
 	for i := range d.found {
@@ -67,7 +67,7 @@ func (s *Set) NewDrift() *Drift {
 }
 
 // AddModule records that the searched source includes the Go module with the given path.
-func (d *Drift) Module(path string) { d.modules[path] = true }
+func (d *Drift) AddModule(path string) { d.modules[path] = true }
 
 // Add searches one Go file, as far as it can be parsed, and returns any syntax error.
 func (d *Drift) Add(name string, src []byte) error {
@@ -84,7 +84,7 @@ func (d *Drift) Add(name string, src []byte) error {
 		}
 		text, ok := stringConstant(e, inside)
 		if ok && len(text) >= multimatch.MinLiteral {
-			d.searchString(text, Place{name, fset.Position(e.Pos()).Line})
+			d.searchString(text, SourceLocation{name, fset.Position(e.Pos()).Line})
 		}
 		return true
 	})
@@ -118,15 +118,15 @@ func stringConstant(e ast.Expr, inside map[ast.Node]bool) (string, bool) {
 // formatVerb matches a verb of package fmt.
 var formatVerb = lazyRegexp(`%[-+# 0]*(?:\d+|\*)?(?:\.(?:\d+|\*)?)?(?:\[\d+\])?[a-zA-Z]`)
 
-func (d *Drift) searchString(text string, at Place) {
+func (d *Drift) searchString(text string, at SourceLocation) {
 	for _, h := range d.finder.Find(text, nil) {
 		t := &d.found[h.Owner]
-		if t.State == TraceForm {
-			t.Places = t.Places[:0]
+		if t.State == DriftFormat {
+			t.Locations = t.Locations[:0]
 		}
-		t.State = TraceFound
-		if n := len(t.Places); n < maxLocations && (n == 0 || t.Places[n-1] != at) {
-			t.Places = append(t.Places, at)
+		t.State = DriftFound
+		if n := len(t.Locations); n < maxLocations && (n == 0 || t.Locations[n-1] != at) {
+			t.Locations = append(t.Locations, at)
 		}
 	}
 	parts := formatVerb().Split(text, -1)
@@ -144,24 +144,24 @@ func (d *Drift) searchString(text string, at Place) {
 	}
 	for i := range d.found {
 		t := &d.found[i]
-		if t.State != TraceFound && len(t.Places) < maxLocations && strings.Contains(t.Text, long) {
-			t.State = TraceForm
-			t.Places = append(t.Places, at)
+		if t.State != DriftFound && len(t.Locations) < maxLocations && strings.Contains(t.Text, long) {
+			t.State = DriftFormat
+			t.Locations = append(t.Locations, at)
 		}
 	}
 }
 
 // Results returns the result for each literal, in signature order. A missing literal counts as gone only if it is a
 // message of a searched module. An error may come from any dependency or from Go itself.
-func (d *Drift) Texts() []Traced {
-	out := append([]Traced{}, d.found...)
+func (d *Drift) Results() []DriftResult {
+	out := append([]DriftResult{}, d.found...)
 	for i := range out {
 		t := &out[i]
-		if t.State == TraceGone &&
+		if t.State == DriftGone &&
 			(t.Field != "msg" || t.Module == "" || !d.modules[t.Module] || strings.HasPrefix(t.Text, "panic: ")) {
-			t.State = TraceOutside
+			t.State = DriftOutside
 		}
-		sort.SliceStable(t.Places, func(a, b int) bool { return t.Places[a].File < t.Places[b].File })
+		sort.SliceStable(t.Locations, func(a, b int) bool { return t.Locations[a].File < t.Locations[b].File })
 	}
 	return out
 }

@@ -17,7 +17,7 @@ signatures:
   - {id: f-pattern, title: F, category: x, severity: info, when: [{msg: {regex: 'index \d+ is behind the leader'}, hint: is behind the leader}]}
 `, "disable: [peer-lost, mesh-lost]")
 	d := set.NewDrift()
-	d.Module("github.com/openziti/ziti")
+	d.AddModule("github.com/openziti/ziti")
 	if err := d.Add("x/a.go", []byte(`package x
 import "fmt"
 const a = "the peer has gone away"
@@ -33,9 +33,9 @@ func f(id string) { fmt.Errorf("unable to reach peer %s at %v", id, 1); log("ind
 		t.Error("no error for a file that is not Go")
 	}
 	var got []string
-	for _, x := range d.Texts() {
+	for _, x := range d.Results() {
 		line := fmt.Sprintf("%s %s", x.Signature, x.State)
-		for _, p := range x.Places {
+		for _, p := range x.Locations {
 			line += fmt.Sprintf(" %s:%d", p.File, p.Line)
 		}
 		got = append(got, line)

@@ -26,12 +26,12 @@ func TestMatch_SpecificErrorBeatsEnvelope(t *testing.T) {
 			text := &sig.Texts[i]
 			e := eventFor(sig, text)
 			m := set.Meaning(e)
-			if sig.Defect != nil || sig.Severity == diagnosis.Info || text.Level != "" || !m.hasSignature() || m.Signature != sig {
+			if sig.Bug != nil || sig.Severity == diagnosis.Info || text.Level != "" || !m.hasSignature() || m.Signature != sig {
 				continue
 			}
 			if strings.HasSuffix(text.Text, ": %s") || strings.HasSuffix(text.Text, ": %v") {
 				envelopes[sig.Program] = append(envelopes[sig.Program], message{sig, text, e})
-			} else if !sig.Vague && !text.Weak && len(sig.When) == 0 && text.literalLen() >= minEmbeddedText {
+			} else if !sig.Symptom && !text.Generic && len(sig.When) == 0 && text.literalLen() >= minEmbeddedText {
 				specifics = append(specifics, message{sig, text, e})
 			}
 		}
@@ -49,7 +49,7 @@ func TestMatch_SpecificErrorBeatsEnvelope(t *testing.T) {
 			for _, e := range []*event.Event{&inMessage, &inField} {
 				pairs++
 				e.Text = outer.Msg + " " + inner.Msg
-				if got := set.Meaning(e).Signature; got != inner.sig && got.Defect == nil {
+				if got := set.Meaning(e).Signature; got != inner.sig && got.Bug == nil {
 					t.Errorf("%q in %q (fields: %d): got %s, want %s", inner.Msg, outer.Msg, len(e.Fields), got.ID, inner.sig.ID)
 				}
 			}

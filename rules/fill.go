@@ -25,17 +25,17 @@ func replacePlaceholders(text string, with func(p, name, words string) string) s
 
 // Substitute replaces each placeholder in text with the result of value, which receives the placeholder's names as
 // written. Unlike Fill, it ignores fallback text.
-func Substitute(text string, value Value) string {
+func Substitute(text string, value ValueFunc) string {
 	return replacePlaceholders(text, func(_, name, _ string) string { return value(name) })
 }
 
 // A ValueFunc returns the value of a placeholder name, or "" if it is unknown.
-type Value func(name string) string
+type ValueFunc func(name string) string
 
 // First returns the value of the first known name in a comma-separated list. NAME.host and NAME.port are the parts of
 // an address. NAME.function (formerly NAME.words) and NAME.called are the qualified and the bare name of the first
 // function of a stack.
-func (value Value) First(names string) string {
+func (value ValueFunc) First(names string) string {
 	for name := range strings.SplitSeq(names, ",") {
 		if v := value(name); v != "" {
 			return v
@@ -66,12 +66,12 @@ func (value Value) First(names string) string {
 var hostAndPort = lazyRegexp(`^(?:[a-z]+:)??(\[.*\]|[^:]+):(\d+)$`) // tls:host:6262, host:6262, [::1]:6262
 
 // Fill replaces the placeholders in prose. An unknown value becomes its fallback text or else <name>.
-func Fill(text string, value Value) string {
+func Fill(text string, value ValueFunc) string {
 	return strings.TrimSpace(fillWith(text, value, func(v string) string { return v }, fallbackText))
 }
 
 // fillWith replaces each placeholder with the result of known or unknown, depending on whether it has a value.
-func fillWith(text string, value Value, known func(string) string, unknown func(name, words string) string) string {
+func fillWith(text string, value ValueFunc, known func(string) string, unknown func(name, words string) string) string {
 	return replacePlaceholders(text, func(_, name, words string) string {
 		if v := value.First(name); v != "" {
 			return known(v)

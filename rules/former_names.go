@@ -10,26 +10,26 @@ import (
 // internally. The decoder calls it after reading a struct. Former names of keys are listed in the yaml tags instead.
 type upgrader interface{ upgrade() }
 
-func (sig *Signature) upgrade() { sig.Attempt = currentOperation(sig.Attempt) }
-func (dg *Diagnosis) upgrade()  { renameOperations(dg.Needs) }
+func (sig *Signature) upgrade() { sig.Operation = currentOperation(sig.Operation) }
+func (dg *Diagnosis) upgrade()  { renameOperations(dg.DependsOn) }
 func (g *Guard) upgrade()       { renameOperations(g.Operation) }
 
-func (a *Attempt) upgrade() {
-	a.Attempt = currentOperation(a.Attempt)
-	renameOperations(a.Needs)
+func (a *Operation) upgrade() {
+	a.Name = currentOperation(a.Name)
+	renameOperations(a.DependsOn)
 }
 
 func (r *retryDefaults) upgrade() {
-	renameOperations(r.Attempts)
+	renameOperations(r.Operations)
 	renameOperations(r.OnDemand)
 }
 
 // impactReset is how rule files spell diagnosis.TakesData, whose value is fixed by the JSON report.
 const impactReset = "reset"
 
-func (t *Todo) upgrade() {
-	if t.Takes == impactReset {
-		t.Takes = diagnosis.TakesData
+func (t *RemediationStep) upgrade() {
+	if t.Impact == impactReset {
+		t.Impact = diagnosis.ImpactReset
 	}
 }
 

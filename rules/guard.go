@@ -119,7 +119,7 @@ func (at *LineContext) check(g *Guard, confirmedBy []string, stage Stage) applic
 			slices.ContainsFunc(g.Platform, func(p string) bool { return slices.Contains(on, p) }),
 			!slices.ContainsFunc(g.Platform, func(p string) bool { return compatiblePlatform(on, p) }))
 	}
-	if r, _ := ParseRange(g.Versions); !r.Holds(at.Version) {
+	if r, _ := ParseVersionRange(g.Versions); !r.Contains(at.Version) {
 		a.ruledOut = true
 	} else if !knownVersion(at.Version) {
 		a.open.Versions = g.Versions
@@ -156,7 +156,7 @@ func (at *LineContext) hasField(name string) bool {
 func (at *LineContext) passedStage(stage Stage) bool {
 	from := slices.Index(stages, stage)
 	return from >= 0 && slices.ContainsFunc(at.set.clues.Stages, func(t Term) bool {
-		return slices.Contains(stages[from:], Stage(t.Name)) && cachedRegexp(t.Of).MatchString(at.Text)
+		return slices.Contains(stages[from:], Stage(t.Name)) && cachedRegexp(t.Value).MatchString(at.Text)
 	})
 }
 
@@ -187,7 +187,7 @@ func (at *LineContext) knownKind() bool { return at.Kind != "" && at.Kind != dia
 func (at *LineContext) platforms() []string {
 	var on []string
 	for _, t := range at.set.clues.Platforms {
-		if cachedRegexp(t.Of).MatchString(at.Text) {
+		if cachedRegexp(t.Value).MatchString(at.Text) {
 			on = append(on, t.Name)
 		}
 	}
@@ -243,7 +243,7 @@ func (g *Guard) qualify(sentence string) string {
 	if slices.ContainsFunc(g.Program, func(p string) bool { return mentions(strings.TrimSuffix(p, "-c")) }) {
 		unstated.Program = nil
 	}
-	if r, _ := ParseRange(g.Versions); slices.ContainsFunc(r.parts, func(b bound) bool {
+	if r, _ := ParseVersionRange(g.Versions); slices.ContainsFunc(r.parts, func(b bound) bool {
 		return mentions(fmt.Sprintf("%d.%d", b.version[0], b.version[1]))
 	}) {
 		unstated.Versions = ""
@@ -284,7 +284,7 @@ func (at *LineContext) causes(list []Cause) (confirmed, possible []Cause) {
 
 // steps returns the steps that the log does not rule out, with their conditions resolved, and how many at the front
 // were promoted because the log confirms them. No step moves ahead of a risky step or a recipe, which it may depend on.
-func (at *LineContext) steps(list []Todo) (steps []Todo, promoted int) {
+func (at *LineContext) steps(list []RemediationStep) (steps []RemediationStep, promoted int) {
 	lower := strings.ToLower(at.Text)
 	movable := true
 	for _, t := range list {
@@ -294,14 +294,14 @@ func (at *LineContext) steps(list []Todo) (steps []Todo, promoted int) {
 		} else if conditional && at.Text != "" && !at.partial {
 			continue
 		}
-		if r, _ := ParseRange(t.Versions); a.ruledOut || !r.Holds(at.Version) {
+		if r, _ := ParseVersionRange(t.Versions); a.ruledOut || !r.Contains(at.Version) {
 			continue
 		}
-		if at.readOnly && (t.Danger != "" || t.Command == "" || !at.set.lineValues.isReadOnly(t.Command)) {
+		if at.readOnly && (t.Warning != "" || t.Command == "" || !at.set.lineValues.isReadOnly(t.Command)) {
 			continue
 		}
 		t.If, t.ConfirmedBy, t.Stage = &a.open, nil, ""
-		risky := t.Danger != "" || t.Takes != "" || t.Recipe != ""
+		risky := t.Warning != "" || t.Impact != "" || t.Recipe != ""
 		if a.confirmed && (movable && !risky || promoted == len(steps)) {
 			steps = slices.Insert(steps, promoted, t)
 			promoted++

@@ -104,12 +104,12 @@ func TestGuard_OpeningWords(t *testing.T) {
 func TestGuard_Steps(t *testing.T) {
 	denied := &Guard{Text: []string{"permission denied"}}
 	at := LineContext{set: newSet(), Text: "open /srv/x: Permission denied"}
-	steps, _ := at.steps([]Todo{
+	steps, _ := at.steps([]RemediationStep{
 		{Do: "Look."},
 		{Do: "If the text says `disk full`, make room."},
 		{Do: "Check the owner.", If: denied},
 		{Do: "With `permission denied`, correct the owner."},
-		{Do: "Stop it.", Danger: "It is an outage."},
+		{Do: "Stop it.", Warning: "It is an outage."},
 		{Do: "Move the file.", If: denied},
 	})
 	var got []string

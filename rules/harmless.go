@@ -10,29 +10,29 @@ import (
 
 // A HarmlessCondition is a condition under which a line is harmless. All of its fields must hold. Times, Lasts and
 // Recovers are the older way to write a Retry.
-type Circumstance struct {
-	Times   int      `yaml:"times"`          // logged at most this many times on the node
-	In      Span     `yaml:"in"`             // within this time; by default, in the whole log
-	Lasts   Span     `yaml:"lasts"`          // the episode lasts at most this long
-	Start   Span     `yaml:"start"`          // within this time after the program started
-	Stop    Span     `yaml:"stop"`           // within this time of the program's shutdown
-	Restart Span     `yaml:"restart"`        // within this time of the start or shutdown of any program in the input
-	Then    []string `yaml:"then"`           // one of these signatures follows on the same node
-	After   []string `yaml:"after"`          // one of these signatures precedes it
-	Without []string `yaml:"without"`        // none of these signatures follows
-	Within  Span     `yaml:"within"`         // the time limit for then, after and without
-	Works   Span     `yaml:"recovers,works"` // the operation succeeds within this time
-	Same    []string `yaml:"same"`           // captures that must have the same values in the lines that count
-	When    *Test    `yaml:"when"`           // a condition on the record
+type HarmlessCondition struct {
+	Times    int        `yaml:"times"`          // logged at most this many times on the node
+	In       Span       `yaml:"in"`             // within this time; by default, in the whole log
+	Lasts    Span       `yaml:"lasts"`          // the episode lasts at most this long
+	Start    Span       `yaml:"start"`          // within this time after the program started
+	Stop     Span       `yaml:"stop"`           // within this time of the program's shutdown
+	Restart  Span       `yaml:"restart"`        // within this time of the start or shutdown of any program in the input
+	Then     []string   `yaml:"then"`           // one of these signatures follows on the same node
+	After    []string   `yaml:"after"`          // one of these signatures precedes it
+	Without  []string   `yaml:"without"`        // none of these signatures follows
+	Within   Span       `yaml:"within"`         // the time limit for then, after and without
+	Recovers Span       `yaml:"recovers,works"` // the operation succeeds within this time
+	Same     []string   `yaml:"same"`           // captures that must have the same values in the lines that count
+	When     *Condition `yaml:"when"`           // a condition on the record
 }
 
 // DependsOnEpisode reports whether c depends on the episode that a line belongs to.
-func (c *Circumstance) DependsOnEpisode() bool {
-	return c.Times > 0 || c.Lasts.Duration > 0 || c.Works.Duration > 0
+func (c *HarmlessCondition) DependsOnEpisode() bool {
+	return c.Times > 0 || c.Lasts.Duration > 0 || c.Recovers.Duration > 0
 }
 
 // HarmlessConditions returns the conditions under which the lines of sig are harmless.
-func (s *Set) HarmlessConditions(sig *Signature) []Circumstance {
+func (s *Set) HarmlessConditions(sig *Signature) []HarmlessCondition {
 	if s.usesDefaults(sig) {
 		return s.retryDefaults.Harmless
 	}
@@ -56,8 +56,8 @@ func (c *checker) checkHarmless(sig *Signature) {
 				c.fail(sig.pos, sig.ID, "harmless: same: the signature does not capture %q", name)
 			}
 		}
-		if a := c.set.operations[sig.Attempt]; x.Works.Duration > 0 && (a == nil || len(a.Works) == 0) {
-			c.fail(sig.pos, sig.ID, "harmless: recovers: operation %q has no success signatures", sig.Attempt)
+		if a := c.set.operations[sig.Operation]; x.Recovers.Duration > 0 && (a == nil || len(a.Success) == 0) {
+			c.fail(sig.pos, sig.ID, "harmless: recovers: operation %q has no success signatures", sig.Operation)
 		}
 	}
 }
@@ -81,10 +81,10 @@ func (sig *Signature) harmlessIndexes(e *event.Event) string {
 // warning severity, and either texts, frames, or a built-in signature without a harmless-note.
 func (sig *Signature) IsFinding() bool {
 	if sig.Finding != "" {
-		return sig.Finding == Yes
+		return sig.Finding == True
 	}
 	return sig.Severity.Rank() >= diagnosis.Warning.Rank() &&
-		(len(sig.Texts)+len(sig.Frames) > 0 || sig.Normal == "" && sig.builtin)
+		(len(sig.Texts)+len(sig.Frames) > 0 || sig.HarmlessNote == "" && sig.builtin)
 }
 
 // CanBeHarmless reports whether healthy systems log a signature's lines too, for example during a restart.

@@ -24,7 +24,7 @@ func TestInspect_GroupsNearMisses(t *testing.T) {
 	if excepted.Line != 5 || excepted.Unless == "" {
 		t.Errorf("%+v", excepted)
 	}
-	if near.Line != 2 || near.Alike != 2 || len(near.Failed) != 1 || near.Failed[0] != `error contains "not found", but it is "closed"` {
+	if near.Line != 2 || near.Similar != 2 || len(near.Failed) != 1 || near.Failed[0] != `error contains "not found", but it is "closed"` {
 		t.Errorf("%+v", near)
 	}
 }

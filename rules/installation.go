@@ -10,57 +10,57 @@ import (
 // installations describes how to detect each installation type and how to rewrite commands for it. Steps are written
 // for the Debian and RPM packages.
 type installations struct {
-	Whose []Whose        `yaml:"targets,whose"`
-	In    []Installation `yaml:"types,in"`
+	Targets []StepTarget       `yaml:"targets,whose"`
+	Types   []InstallationType `yaml:"types,in"`
 }
 
 // A StepTarget identifies the component that a step acts on.
-type Whose struct {
-	Kind     diagnosis.Kind `yaml:"component,of"`   // empty for whichever component the diagnosis is about
-	Machine  string         `yaml:"run-on,machine"` // a pattern for a run-on that refers to the affected node
-	Commands string         `yaml:"commands"`       // a pattern for commands that apply to any such component
+type StepTarget struct {
+	Component diagnosis.Kind `yaml:"component,of"`   // empty for whichever component the diagnosis is about
+	RunOn     string         `yaml:"run-on,machine"` // a pattern for a run-on that refers to the affected node
+	Commands  string         `yaml:"commands"`       // a pattern for commands that apply to any such component
 }
 
 // An InstallationType is a way to install OpenZiti, such as Docker or Kubernetes.
-type Installation struct {
-	ID       string `yaml:"id"`
-	Wrappers Terms  `yaml:"wrappers"`          // log wrappers that imply this type, each with its value of {tool}
-	Texts    string `yaml:"pattern,texts"`     // matches text that occurs only in logs of this type
-	Tool     string `yaml:"tool"`              // the value of {tool} when pattern matched
-	Names    Terms  `yaml:"names"`             // per placeholder, a pattern that extracts it from the wrapper's label
-	Machine  string `yaml:"run-on,machine"`    // appended to the run-on of a rewritten step
-	Others   string `yaml:"excludes,others"`   // steps whose run-on matches this pattern are dropped
-	Lacks    string `yaml:"unsupported,lacks"` // commands that still match this pattern are dropped
-	Calls    []Call `yaml:"rewrites,calls"`    // the first that matches applies
+type InstallationType struct {
+	ID          string    `yaml:"id"`
+	Wrappers    Terms     `yaml:"wrappers"`          // log wrappers that imply this type, each with its value of {tool}
+	Pattern     string    `yaml:"pattern,texts"`     // matches text that occurs only in logs of this type
+	Tool        string    `yaml:"tool"`              // the value of {tool} when pattern matched
+	Names       Terms     `yaml:"names"`             // per placeholder, a pattern that extracts it from the wrapper's label
+	RunOn       string    `yaml:"run-on,machine"`    // appended to the run-on of a rewritten step
+	Excludes    string    `yaml:"excludes,others"`   // steps whose run-on matches this pattern are dropped
+	Unsupported string    `yaml:"unsupported,lacks"` // commands that still match this pattern are dropped
+	Rewrites    []Rewrite `yaml:"rewrites,calls"`    // the first that matches applies
 }
 
 // A Rewrite replaces one simple command.
-type Call struct {
-	Call     string `yaml:"match,call"` // a pattern for the whole command
-	Is       string `yaml:"replace,is"` // may use ${group} and {name}; ":" drops the command, empty drops the step
+type Rewrite struct {
+	Match    string `yaml:"match,call"` // a pattern for the whole command
+	Replace  string `yaml:"replace,is"` // may use ${group} and {name}; ":" drops the command, empty drops the step
 	Versions string `yaml:"versions"`   // the OpenZiti versions that it applies to
 
 	Clustered bool `yaml:"clustered"` // it applies only to a controller that runs Raft
 }
 
 // An InstallationDetector determines from a log how a program is installed.
-type Homes struct {
+type InstallationDetector struct {
 	config   *installations
 	texts    []*expr // the pattern of each installation type
 	patterns map[string]*regexp.Regexp
 }
 
 // InstallationDetector returns a detector for the installation types that the rules define.
-func (s *Set) Homes() *Homes {
-	hs := &Homes{config: &s.installations, patterns: map[string]*regexp.Regexp{}}
-	for _, in := range s.installations.In {
-		hs.texts = append(hs.texts, &expr{text: in.Texts})
+func (s *Set) InstallationDetector() *InstallationDetector {
+	hs := &InstallationDetector{config: &s.installations, patterns: map[string]*regexp.Regexp{}}
+	for _, in := range s.installations.Types {
+		hs.texts = append(hs.texts, &expr{text: in.Pattern})
 	}
 	return hs
 }
 
 // compile returns a compiled pattern from the cache. Compiling takes about a thousand times as long as matching.
-func (hs *Homes) compile(pattern string) *regexp.Regexp {
+func (hs *InstallationDetector) compile(pattern string) *regexp.Regexp {
 	if hs.patterns[pattern] == nil {
 		hs.patterns[pattern] = regexp.MustCompile(pattern)
 	}
@@ -68,7 +68,7 @@ func (hs *Homes) compile(pattern string) *regexp.Regexp {
 }
 
 // matches reports whether text matches pattern. An empty pattern matches nothing.
-func (hs *Homes) matches(pattern, text string) bool {
+func (hs *InstallationDetector) matches(pattern, text string) bool {
 	return pattern != "" && hs.compile(pattern).MatchString(text)
 }
 
@@ -81,28 +81,28 @@ func (in *installations) validate() (err error) {
 			err = compileErr
 		}
 	}
-	for _, w := range in.Whose {
-		check(w.Machine)
+	for _, w := range in.Targets {
+		check(w.RunOn)
 		check(w.Commands)
 	}
-	for _, at := range in.In {
-		check(at.Texts)
-		check(at.Others)
-		check(at.Lacks)
+	for _, at := range in.Types {
+		check(at.Pattern)
+		check(at.Excludes)
+		check(at.Unsupported)
 		for _, t := range at.Names {
-			check(t.Of)
+			check(t.Value)
 		}
-		for _, c := range at.Calls {
-			check(c.Call)
+		for _, c := range at.Rewrites {
+			check(c.Match)
 		}
 	}
 	return err
 }
 
 // A DetectedInstallation describes how one program is installed. The zero value means unknown.
-type Home struct {
-	detector *Homes
-	typ      *Installation
+type DetectedInstallation struct {
+	detector *InstallationDetector
+	typ      *InstallationType
 	tool     string
 	label    string // the program's name in the log wrapper; "" if unknown
 
@@ -110,7 +110,7 @@ type Home struct {
 }
 
 // ID returns the ID of the installation type, or "" if it is unknown.
-func (h Home) ID() string {
+func (h DetectedInstallation) ID() string {
 	if h.typ == nil {
 		return ""
 	}
@@ -118,64 +118,66 @@ func (h Home) ID() string {
 }
 
 // ByWrapper detects an installation from a log's wrapper and the name that the wrapper uses for the program.
-func (hs *Homes) ByWrapper(wrapper, label string) Home {
-	for i := range hs.config.In {
-		in := &hs.config.In[i]
+func (hs *InstallationDetector) ByWrapper(wrapper, label string) DetectedInstallation {
+	for i := range hs.config.Types {
+		in := &hs.config.Types[i]
 		for _, w := range in.Wrappers {
 			if w.Name == wrapper {
-				return Home{detector: hs, typ: in, tool: w.Of, label: label}
+				return DetectedInstallation{detector: hs, typ: in, tool: w.Value, label: label}
 			}
 		}
 	}
-	return Home{}
+	return DetectedInstallation{}
 }
 
 // ByText detects an installation from a log line.
-func (hs *Homes) ByText(text string) Home {
-	for i := range hs.config.In {
-		if in := &hs.config.In[i]; in.Texts != "" && hs.texts[i].matches(text) {
-			return Home{detector: hs, typ: in, tool: in.Tool}
+func (hs *InstallationDetector) ByText(text string) DetectedInstallation {
+	for i := range hs.config.Types {
+		if in := &hs.config.Types[i]; in.Pattern != "" && hs.texts[i].matches(text) {
+			return DetectedInstallation{detector: hs, typ: in, tool: in.Tool}
 		}
 	}
-	return Home{}
+	return DetectedInstallation{}
 }
 
 // Target returns the kind of component that a step acts on. If one is true, it is the component that the diagnosis is
 // about, and kind may be "" for any.
-func (hs *Homes) For(command, machine string) (kind diagnosis.Kind, one bool) {
-	for _, w := range hs.config.Whose {
-		if w.Machine != "" && hs.matches(anchorPattern("(?:on )?(?:"+w.Machine+")"), machine) {
-			return w.Kind, true
+func (hs *InstallationDetector) Target(command, machine string) (kind diagnosis.Kind, one bool) {
+	for _, w := range hs.config.Targets {
+		if w.RunOn != "" && hs.matches(anchorPattern("(?:on )?(?:"+w.RunOn+")"), machine) {
+			return w.Component, true
 		}
 	}
-	for _, w := range hs.config.Whose {
+	for _, w := range hs.config.Targets {
 		if hs.matches(w.Commands, command) {
-			return w.Kind, false
+			return w.Component, false
 		}
 	}
 	return "", false
 }
 
 // Unnamed returns the installation of another program that is installed in the same way.
-func (h Home) Unnamed() Home {
+func (h DetectedInstallation) Unnamed() DetectedInstallation {
 	h.label = ""
 	return h
 }
 
 // RunOn adapts the run-on text of a step whose command was rewritten. It drops any text in parentheses, which described
 // the original command.
-func (h Home) Machine(on string) string {
+func (h DetectedInstallation) RunOn(on string) string {
 	on = inParentheses().ReplaceAllString(on, "")
-	if h.typ.Machine == "" || on == "" {
+	if h.typ.RunOn == "" || on == "" {
 		return on
 	}
-	return on + ", " + h.typ.Machine
+	return on + ", " + h.typ.RunOn
 }
 
 var inParentheses = lazyRegexp(` *\([^)]*\)`)
 
 // Excludes reports whether a step's run-on text restricts it to other installation types.
-func (h Home) Excludes(machine string) bool { return h.detector.matches(h.typ.Others, machine) }
+func (h DetectedInstallation) Excludes(machine string) bool {
+	return h.detector.matches(h.typ.Excludes, machine)
+}
 
 const (
 	hiddenBrace = "\x00" // hides the command's own braces while placeholders are filled
@@ -184,7 +186,7 @@ const (
 
 // Rewrite returns command as it must be run in this installation, or "" if it cannot be run there. If needed is false,
 // the whole step does not apply.
-func (h Home) Fit(command, version string) (fitted string, needed bool) {
+func (h DetectedInstallation) Rewrite(command, version string) (fitted string, needed bool) {
 	var b strings.Builder
 	changed := false
 	for call, after := range simpleCommands(strings.ReplaceAll(command, "{", hiddenBrace)) {
@@ -197,7 +199,7 @@ func (h Home) Fit(command, version string) (fitted string, needed bool) {
 		}
 	}
 	fitted = b.String()
-	if h.detector.matches(h.typ.Lacks, strings.ReplaceAll(fitted, hiddenBrace, "{")) {
+	if h.detector.matches(h.typ.Unsupported, strings.ReplaceAll(fitted, hiddenBrace, "{")) {
 		return "", true
 	}
 	if !changed {
@@ -208,12 +210,12 @@ func (h Home) Fit(command, version string) (fitted string, needed bool) {
 }
 
 // placeholderValue extracts the value of a placeholder from the program's name in the log wrapper.
-func (h Home) placeholderValue(name string) string {
+func (h DetectedInstallation) placeholderValue(name string) string {
 	for _, t := range h.typ.Names {
 		if t.Name != name {
 			continue
 		}
-		if m := h.detector.compile(t.Of).FindStringSubmatch(h.label); m != nil {
+		if m := h.detector.compile(t.Value).FindStringSubmatch(h.label); m != nil {
 			return m[1]
 		}
 	}
@@ -221,15 +223,15 @@ func (h Home) placeholderValue(name string) string {
 }
 
 // rewriteSimple returns the replacement for a simple command in this installation, and whether there is one.
-func (h Home) rewriteSimple(call, version string) (replacement string, found bool) {
-	for _, c := range h.typ.Calls {
+func (h DetectedInstallation) rewriteSimple(call, version string) (replacement string, found bool) {
+	for _, c := range h.typ.Rewrites {
 		if c.Clustered && !h.Clustered {
 			continue
 		}
-		re := h.detector.compile(anchorPattern(c.Call))
+		re := h.detector.compile(anchorPattern(c.Match))
 		at := re.FindStringSubmatchIndex(call)
-		if r, _ := ParseRange(c.Versions); at != nil && (c.Versions == "" || version != "" && r.Holds(version)) {
-			return string(re.ExpandString(nil, c.Is, call, at)), true
+		if r, _ := ParseVersionRange(c.Versions); at != nil && (c.Versions == "" || version != "" && r.Contains(version)) {
+			return string(re.ExpandString(nil, c.Replace, call, at)), true
 		}
 	}
 	return call, false

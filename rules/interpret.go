@@ -37,7 +37,7 @@ var (
 
 // Interpret explains text. It tries, in order: the text as a log record, as a bare or truncated message, as a phrase
 // from a known message, and as an approximation of one.
-func (s *Set) Interpret(text string, read Reader) Interpretation {
+func (s *Set) Interpret(text string, read ParseFunc) Interpretation {
 	if n := len(text); n > 2 && text[0] == text[n-1] && strings.IndexByte("\"'`", text[0]) >= 0 {
 		text = text[1 : n-1]
 	}
@@ -49,7 +49,7 @@ func (s *Set) Interpret(text string, read Reader) Interpretation {
 		}
 		phrase = rest
 	}
-	if m.hasSignature() && !(m.Signature.Defect != nil && errorCode().MatchString(phrase)) {
+	if m.hasSignature() && !(m.Signature.Bug != nil && errorCode().MatchString(phrase)) {
 		return Interpretation{Meaning: m}
 	}
 	x := Interpretation{Meaning: m, Candidates: s.candidates(phrase)}
@@ -76,7 +76,7 @@ func (s *Set) Interpret(text string, read Reader) Interpretation {
 func (m *Meaning) hasSignature() bool { return m != nil && m.Signature != nil }
 
 // matchText matches text as a record, and then phrase as a bare message. It also returns the parsed text.
-func (s *Set) matchText(text, phrase string, read Reader) (*Meaning, *event.Event) {
+func (s *Set) matchText(text, phrase string, read ParseFunc) (*Meaning, *event.Event) {
 	e := parseLine(text, read)
 	isRecord := e.Level != event.LevelUnknown
 	best := s.meaningOfEvent(e, !isRecord)
@@ -112,7 +112,7 @@ func (s *Set) nearestMessage(phrase string) *Signature {
 			text = strings.ToLower(text)
 			text = text[:from] + text[to:]
 		}
-		if sig := s.Near(text); sig != nil {
+		if sig := s.ClosestSignature(text); sig != nil {
 			return sig
 		}
 	}
@@ -126,7 +126,7 @@ func (s *Set) startingWith(prefix string) (found *Signature) {
 		return nil
 	}
 	for _, sig := range s.Signatures {
-		if sig.Defect == nil && slices.ContainsFunc(sig.messages(), func(msg string) bool {
+		if sig.Bug == nil && slices.ContainsFunc(sig.messages(), func(msg string) bool {
 			return strings.HasPrefix(msg, prefix) || strings.Contains(msg, ": "+prefix)
 		}) {
 			if found != nil {
@@ -154,12 +154,12 @@ func (s *Set) candidates(phrase string) []Candidate {
 				c.Message, c.share = msg, share
 			}
 		}
-		if c.Message != "" || isCode && strings.Contains(sig.Meaning.data+sig.Beside.data+sig.Causes.data, phrase) {
+		if c.Message != "" || isCode && strings.Contains(sig.Meaning.data+sig.SeeAlso.data+sig.Causes.data, phrase) {
 			out = append(out, c)
 		}
 	}
 	demerits := func(c Candidate) (n int) {
-		if c.Defect != nil {
+		if c.Bug != nil {
 			n += 2
 		}
 		if c.Severity.Rank() == 0 {

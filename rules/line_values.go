@@ -12,9 +12,9 @@ import (
 // lineValues extracts values such as {.host} from a line's text when no signature captures them. These values are
 // guesses, so they are used only in read-only commands.
 type lineValues struct {
-	Looks  []string `yaml:"read-only-commands,looks"` // prefixes of commands that change nothing
-	Texts  []string `yaml:"patterns,texts"`           // the first match with a group of that name wins
-	Ignore []string `yaml:"ignore"`                   // text to skip, such as the client's own address
+	ReadOnlyCommands []string `yaml:"read-only-commands,looks"` // prefixes of commands that change nothing
+	Patterns         []string `yaml:"patterns,texts"`           // the first match with a group of that name wins
+	Ignore           []string `yaml:"ignore"`                   // text to skip, such as the client's own address
 }
 
 // extract returns the named value from a line's text, or "" if the line does not contain it.
@@ -23,7 +23,7 @@ func (t *lineValues) extract(name, text string) string {
 	for _, pattern := range t.Ignore {
 		text = cachedRegexp(pattern).ReplaceAllString(text, "")
 	}
-	for _, pattern := range t.Texts {
+	for _, pattern := range t.Patterns {
 		re := cachedRegexp(pattern)
 		i := re.SubexpIndex(plain)
 		if i < 0 {
@@ -58,7 +58,7 @@ func cachedRegexp(pattern string) *regexp.Regexp {
 }
 
 // fillFromLine is like fill, but read-only commands also receive values that are parsed from the line's text.
-func (at *LineContext) fillFromLine(list []Todo, value Value) []diagnosis.Step {
+func (at *LineContext) fillFromLine(list []RemediationStep, value ValueFunc) []diagnosis.Step {
 	s, text := at.set, at.Text
 	out := at.fill(list, value)
 	valueOrGuess := func(name string) string {
@@ -69,7 +69,7 @@ func (at *LineContext) fillFromLine(list []Todo, value Value) []diagnosis.Step {
 	}
 	for i, st := range at.expand(list, map[string]bool{}) {
 		out[i].Machine = Fill(st.Machine, valueOrGuess)
-		if st.Danger != "" || st.Takes != "" || !s.lineValues.isReadOnly(st.Command) {
+		if st.Danger != "" || st.Impact != "" || !s.lineValues.isReadOnly(st.Command) {
 			continue
 		}
 		if filled, ok := FillCommand(st.Command, valueOrGuess); ok {
@@ -83,7 +83,7 @@ func (at *LineContext) fillFromLine(list []Todo, value Value) []diagnosis.Step {
 func (t *lineValues) isReadOnly(command string) bool {
 	for _, call := range commandSeparator().Split(command, -1) {
 		call = strings.TrimPrefix(strings.TrimSpace(call), "sudo ") + " "
-		if !slices.ContainsFunc(t.Looks, func(p string) bool { return strings.HasPrefix(call, p+" ") }) {
+		if !slices.ContainsFunc(t.ReadOnlyCommands, func(p string) bool { return strings.HasPrefix(call, p+" ") }) {
 			return false
 		}
 	}

@@ -37,7 +37,7 @@ func (s *Set) Literals() []Literal {
 }
 
 // literals returns the literals of one condition. Levels, negations and numbers have none.
-func (t *Test) literals() []Literal {
+func (t *Condition) literals() []Literal {
 	var out []Literal
 	for i := range t.Fields {
 		f := &t.Fields[i]
@@ -52,7 +52,7 @@ func (t *Test) literals() []Literal {
 				out = append(out, Literal{Field: f.Field, Text: x})
 			}
 		case OpRegex:
-			for _, x := range RequiredTexts(f.Text) {
+			for _, x := range RequiredLiterals(f.Text) {
 				out = append(out, Literal{Field: f.Field, Text: x})
 			}
 		}
@@ -61,7 +61,7 @@ func (t *Test) literals() []Literal {
 }
 
 // RequiredLiterals returns the literals of at least eight characters that every match of pattern contains.
-func RequiredTexts(pattern string) []string {
+func RequiredLiterals(pattern string) []string {
 	re, err := syntax.Parse(pattern, syntax.Perl)
 	if err != nil {
 		return nil
@@ -87,7 +87,7 @@ func RequiredTexts(pattern string) []string {
 // sourceModule returns the Go module that logs the message, from a file name in the samples such as
 // "github.com/openziti/ziti/controller/…" or "github.com/hashicorp/raft@v1.7.1/raft.go".
 func (sig *Signature) sourceModule() string {
-	for _, sample := range sig.Lines.Get().Match {
+	for _, sample := range sig.Samples.Get().Match {
 		file := gjson.Get(sample, "file").String()
 		if file == "" {
 			if _, rest, ok := strings.Cut(sample, "file="); ok {

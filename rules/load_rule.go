@@ -59,7 +59,7 @@ func (l *fileLoader) addReason(r *Reason) {
 }
 
 func (l *fileLoader) addSignature(id string, n *yaml.Node) {
-	for _, current := range l.set.Now(id) {
+	for _, current := range l.set.CurrentIDs(id) {
 		sig := copyOf(l.set.byID[current])
 		inherited := sig.Capture
 		if mappingValue(n, "harmless") != nil || mappingValue(n, "retried") != nil {

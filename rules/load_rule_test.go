@@ -33,7 +33,7 @@ func TestLoad_OverrideKeepsOtherCaptures(t *testing.T) {
 	for _, c := range sig.Capture {
 		got = append(got, c.Name+"="+c.From[0].Field)
 	}
-	if want := "device=dev path=name size=bytes"; strings.Join(got, " ") != want || sig.Finding != Yes {
+	if want := "device=dev path=name size=bytes"; strings.Join(got, " ") != want || sig.Finding != True {
 		t.Errorf("captures %q, want %q; finding %q", got, want, sig.Finding)
 	}
 }

@@ -95,7 +95,7 @@ func TestLoad_AcceptsEmptyFile(t *testing.T) {
 }
 
 func TestLoad_RejectsHugeFile(t *testing.T) {
-	_, err := Load([]File{{Name: "x.yaml", Text: strings.Repeat("\x00", MaxFile+1)}}, nil)
+	_, err := Load([]File{{Name: "x.yaml", Text: strings.Repeat("\x00", MaxFileBytes+1)}}, nil)
 	if err == nil || !strings.Contains(err.Error(), "x.yaml: 8388609 bytes") {
 		t.Error(err)
 	}
@@ -165,7 +165,7 @@ func TestLoad_TruncatesLongErrorList(t *testing.T) {
 	if lines := strings.Split(err.Error(), "\n"); len(lines) != maxErrorsShown+1 || lines[maxErrorsShown] != `4900 more not shown; run "zlog rules check" to list all errors` {
 		t.Errorf("%d lines, the last %s", len(lines), lines[len(lines)-1])
 	}
-	var wrong Mistakes
+	var wrong ValidationErrors
 	if !errors.As(err, &wrong) || len(wrong) != 5000 {
 		t.Errorf("%d errors", len(wrong))
 	}
@@ -180,11 +180,11 @@ func TestLoad_LimitsHints(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := Load([]File{{Name: "base.yaml", Text: basePack, Builtin: true}, {Name: "x.yaml", Text: text}}, facts)
-			var wrong Mistakes
+			var wrong ValidationErrors
 			if !errors.As(err, &wrong) || len(wrong) != many {
 				t.Fatalf("%d errors, want %d", len(wrong), many)
 			}
-			if hints := strings.Count(fmt.Sprint([]Mistake(wrong)), "did you mean"); hints != maxHints {
+			if hints := strings.Count(fmt.Sprint([]ValidationError(wrong)), "did you mean"); hints != maxHints {
 				t.Errorf("%d hints, want %d", hints, maxHints)
 			}
 		})

@@ -23,7 +23,7 @@ func TestMatch_LooseText(t *testing.T) {
 	} {
 		got := ""
 		for _, m := range set.Match(&event.Event{Text: text, Msg: text, Loose: true}) {
-			if set.Signature(m.Signature).Defect == nil {
+			if set.Signature(m.Signature).Bug == nil {
 				got = m.Signature
 			}
 		}

@@ -82,17 +82,17 @@ func (r *matchCache) store(x *cacheEntry, matches []event.Match, set *Set) {
 }
 
 // usesRawText reports whether one of the conditions tests a record's raw text.
-func usesRawText(tests ...Test) bool {
-	return slices.ContainsFunc(tests, func(t Test) bool {
-		return slices.ContainsFunc(t.Fields, func(f FieldTest) bool { return f.Field == "text" })
+func usesRawText(tests ...Condition) bool {
+	return slices.ContainsFunc(tests, func(t Condition) bool {
+		return slices.ContainsFunc(t.Fields, func(f FieldCondition) bool { return f.Field == "text" })
 	})
 }
 
 // capturesRawText reports whether the captures or harmless conditions of sig depend on a record's raw text.
 func (sig *Signature) capturesRawText() bool {
-	testsRaw := func(c Circumstance) bool { return c.When != nil && usesRawText(*c.When) }
+	testsRaw := func(c HarmlessCondition) bool { return c.When != nil && usesRawText(*c.When) }
 	return slices.ContainsFunc(sig.Harmless, testsRaw) ||
 		slices.ContainsFunc(sig.Capture, func(c Capture) bool {
-			return slices.ContainsFunc(c.From, func(x Extract) bool { return x.Field == "text" })
+			return slices.ContainsFunc(c.From, func(x Extractor) bool { return x.Field == "text" })
 		})
 }

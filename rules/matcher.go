@@ -153,8 +153,8 @@ func (m *Matcher) matchTexts(e *event.Event, n int) int {
 
 // prefilterConditions returns the alternatives of sig, and a condition for each of its texts that is logged below
 // warning level.
-func (sig *Signature) prefilterConditions() []*Test {
-	var out []*Test
+func (sig *Signature) prefilterConditions() []*Condition {
+	var out []*Condition
 	for i := range sig.When {
 		out = append(out, &sig.When[i])
 	}
@@ -168,7 +168,7 @@ func (sig *Signature) prefilterConditions() []*Test {
 
 // Conditions expresses sig as alternative conditions alone, for export to other tools. Each text becomes one condition
 // on the message and one on the error.
-func (sig *Signature) Tests() []*Test {
+func (sig *Signature) Conditions() []*Condition {
 	out := sig.prefilterConditions()[:len(sig.When)]
 	for i := range sig.Texts {
 		for _, field := range []string{"msg", "error"} {
@@ -177,7 +177,7 @@ func (sig *Signature) Tests() []*Test {
 				t.Fields[j].Field = field
 			}
 			if file := sig.Texts[i].File; file != "" {
-				t.Fields = append(t.Fields, FieldTest{Field: "file", Text: file})
+				t.Fields = append(t.Fields, FieldCondition{Field: "file", Text: file})
 			}
 			out = append(out, t)
 		}
@@ -188,7 +188,7 @@ func (sig *Signature) Tests() []*Test {
 // An alternative is one condition of a signature, which is identified by its index.
 type alternative struct {
 	signature int
-	condition *Test
+	condition *Condition
 }
 
 // findCandidates returns the sorted indexes of the alternatives whose literal occurs in e, using the prefilter's marks
@@ -222,7 +222,7 @@ func (sig *Signature) holds(e *event.Event) bool {
 	return anyHolds(sig.When, e) && !anyHolds(sig.Unless, e)
 }
 
-func anyHolds(tests []Test, e *event.Event) bool {
+func anyHolds(tests []Condition, e *event.Event) bool {
 	for i := range tests {
 		if tests[i].holds(e) {
 			return true
@@ -274,20 +274,20 @@ func clipRecord(text string) string {
 }
 
 // alarmsOnly reports whether the condition can hold only for warnings, errors and crash dumps.
-func (t *Test) alarmsOnly() bool {
+func (t *Condition) alarmsOnly() bool {
 	begins := false
 	for i := range t.Fields {
 		f := &t.Fields[i]
 		if f.levels != 0 {
 			return t.requiresWarning()
 		}
-		begins = begins || f.Field == "msg" && f.Op == OpPrefix && DumpHead.MatchString(f.Text)
+		begins = begins || f.Field == "msg" && f.Op == OpPrefix && DumpStart.MatchString(f.Text)
 	}
 	return begins
 }
 
 // requiresWarning reports whether the condition restricts the level to warning or above.
-func (t *Test) requiresWarning() bool {
+func (t *Condition) requiresWarning() bool {
 	const alarmLevels = 1<<event.LevelWarning | 1<<event.LevelError | 1<<event.LevelFatal | 1<<event.LevelPanic
 	for i := range t.Fields {
 		if l := t.Fields[i].levels; l != 0 && l&^alarmLevels == 0 {
@@ -298,25 +298,25 @@ func (t *Test) requiresWarning() bool {
 }
 
 // DumpStart matches the start of a crash dump.
-var DumpHead = regexp.MustCompile(
+var DumpStart = regexp.MustCompile(
 	`^(panic: |fatal error: |unexpected fault address|SIG[A-Z]+: |runtime: out of memory)`,
 )
 
 // literal returns the longest string that occurs in every raw line that satisfies the condition, whatever its format
 // and wrapper, or "" if there is none.
-func (t *Test) literal() string {
+func (t *Condition) literal() string {
 	best, _ := t.longestLiteral(nil)
 	return best
 }
 
 // longestLiteral is like literal, but ignores the field condition without. It also returns the field condition that the
 // literal comes from, or nil for the hint.
-func (t *Test) longestLiteral(without *FieldTest) (best string, of *FieldTest) {
+func (t *Condition) longestLiteral(without *FieldCondition) (best string, of *FieldCondition) {
 	best = t.hint
 	for i := range t.Fields {
 		f := &t.Fields[i]
 		if f != without && (f.Op == OpContains || f.Op == OpIs || f.Op == OpPrefix || f.Op == OpSuffix) {
-			if run := PlainRun(f.Text); len(run) > len(best) && f.Field != "level" {
+			if run := LongestUnescaped(f.Text); len(run) > len(best) && f.Field != "level" {
 				best, of = run, f
 			}
 		}
@@ -325,23 +325,23 @@ func (t *Test) longestLiteral(without *FieldTest) (best string, of *FieldTest) {
 }
 
 // mark returns the prefilter mark for an occurrence of the condition's literal.
-func (t *Test) mark() event.Mark {
+func (t *Condition) mark() event.Mark {
 	m := event.Mark{Weak: t.alarmsOnly()}
 	run, of := t.longestLiteral(nil)
 	if t.hint != "" || of == nil { // the fields may not appear verbatim in the line
 		return m
 	}
-	m.Begins = (of.Op == OpIs || of.Op == OpPrefix) && run == of.Text && isWord(run[0]) &&
+	m.StartsValue = (of.Op == OpIs || of.Op == OpPrefix) && run == of.Text && isWord(run[0]) &&
 		byteClasses[run[0]]&classDigit == 0
 	besides, by := t.longestLiteral(of)
 	if by != nil && by.Field != "program" && len(besides) >= multimatch.MinLiteral {
-		m.Besides = besides
+		m.AlsoContains = besides
 	}
 	return m
 }
 
 // LongestUnescaped returns the longest substring of s that JSON, HTML-safe JSON and Go's %q all leave unchanged.
-func PlainRun(s string) string {
+func LongestUnescaped(s string) string {
 	best, from := "", 0
 	for i := 0; i <= len(s); i++ {
 		if i < len(s) && s[i] >= ' ' && s[i] <= '~' && !escapedBytes[s[i]] {

@@ -15,17 +15,17 @@ import (
 //	signature   The router cannot reach its controller     what happened, possible causes, next steps
 //	reason      … connection refused                       why, and what to do first
 type Meaning struct {
-	Signature  *Signature // nil if only the reason is known
-	Reason     *Reason    // nil if there is none, or the signature already states it
-	Title      string
-	Severity   diagnosis.Severity
-	What       string
-	Harmless   string // when the line is harmless, in words
-	Causes     []Cause
-	Steps      []diagnosis.Step
-	Remedy     string // advice in prose, for a signature without steps
-	Beside     string
-	References []string
+	Signature    *Signature // nil if only the reason is known
+	Reason       *Reason    // nil if there is none, or the signature already states it
+	Title        string
+	Severity     diagnosis.Severity
+	Summary      string
+	HarmlessNote string // when the line is harmless, in words
+	Causes       []Cause
+	Steps        []diagnosis.Step
+	Remedy       string // advice in prose, for a signature without steps
+	SeeAlso      string
+	References   []string
 }
 
 // Meaning explains a record. It returns nil if neither the message nor its error is known.
@@ -63,7 +63,7 @@ func (s *Set) meaningOfEvent(e *event.Event, fragment bool) *Meaning {
 // frames, one with only conditions, and a bug whose lines also have ordinary causes.
 func (sig *Signature) Specificity() int {
 	n := sig.Severity.Rank()
-	if sig.Vague {
+	if sig.Symptom {
 		n--
 	}
 	switch {
@@ -73,9 +73,9 @@ func (sig *Signature) Specificity() int {
 	default: // it may have matched by "when", while another signature's text fits better
 		n += 5
 	}
-	if sig.Defect != nil && sig.Defect.IsConclusive() {
+	if sig.Bug != nil && sig.Bug.IsConclusive() {
 		n += 10
-	} else if sig.Defect != nil {
+	} else if sig.Bug != nil {
 		n -= 15
 	}
 	return n
@@ -87,7 +87,7 @@ func errorText(e *event.Event) string { return cmp.Or(errorField(e), e.Msg) }
 // ReasonFor returns the reason in failure, the error text of a line of sig. It returns nil if sig names no operation,
 // or if its own text is that reason.
 func (s *Set) ReasonFor(sig *Signature, failure string) *Reason {
-	if sig.Attempt == "" {
+	if sig.Operation == "" {
 		return nil
 	}
 	r := s.Reason(failure)
@@ -102,14 +102,14 @@ func (s *Set) ReasonFor(sig *Signature, failure string) *Reason {
 
 // Describe combines a signature and a reason, either of which may be nil. What the line confirms comes first. After
 // that the reason precedes the signature: an expired certificate says more than a failure to connect.
-func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value Value) *Meaning {
+func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFunc) *Meaning {
 	m := &Meaning{Signature: sig, Reason: r, Severity: diagnosis.Info}
 	at.set = s
 	if sig != nil {
-		at.operation, at.program = sig.Attempt, cmp.Or(at.program, sig.Program)
+		at.operation, at.program = sig.Operation, cmp.Or(at.program, sig.Program)
 	}
 	if r != nil {
-		m.Title, m.What, m.Beside = capitalize(r.Because), r.Meaning.Get(), r.Beside.Get()
+		m.Title, m.Summary, m.SeeAlso = capitalize(r.Summary), r.Meaning.Get(), r.SeeAlso.Get()
 		confirmed, possible := at.causes(r.Causes.Get())
 		steps, _ := at.steps(r.Steps.Get())
 		m.Causes, m.Steps = append(confirmed, possible...), at.fillFromLine(steps, value)
@@ -117,17 +117,17 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value Value) *
 	if sig == nil {
 		return m
 	}
-	m.Severity, m.Harmless, m.References = sig.Severity, sig.Normal, sig.References
+	m.Severity, m.HarmlessNote, m.References = sig.Severity, sig.HarmlessNote, sig.References
 	m.Title, m.Remedy = sig.Title, sig.Remedy.Get()
 	if r != nil {
-		m.Title += ": " + r.Because
+		m.Title += ": " + r.Summary
 	}
-	m.Beside = sig.Beside.Get()
+	m.SeeAlso = sig.SeeAlso.Get()
 	confirmed, possible := at.causes(sig.Causes.Get())
 	if len(confirmed) > 0 { // the signature explains this error better than its generic description does
-		m.What = ""
+		m.Summary = ""
 	}
-	m.What = strings.TrimSpace(Fill(sig.Meaning.Get(), value) + " " + m.What)
+	m.Summary = strings.TrimSpace(Fill(sig.Meaning.Get(), value) + " " + m.Summary)
 	m.Causes = slices.Concat(confirmed, m.Causes, possible)
 	steps, promoted := at.steps(sig.Steps.Get())
 	// For a TLS failure, the reason knows what is wrong with the certificate and the signature does not.
@@ -135,8 +135,8 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value Value) *
 		promoted = len(steps)
 	}
 	m.Steps = slices.Concat(at.fillFromLine(steps[:promoted], value), m.Steps, at.fillFromLine(steps[promoted:], value))
-	if sig.Defect != nil {
-		m.References = append([]string{sig.Defect.Link()}, m.References...)
+	if sig.Bug != nil {
+		m.References = append([]string{sig.Bug.URL()}, m.References...)
 	}
 	return m
 }
@@ -154,14 +154,14 @@ func capitalize(text string) string {
 
 // SplitCauses returns the cause that the line confirms and the causes that remain possible. If none is confirmed, cause
 // enumerates the most common ones, for outputs that have no room for a list.
-func SplitCauses(m *Meaning) (cause string, rivals []diagnosis.Rival) {
-	rivals = []diagnosis.Rival{}
+func SplitCauses(m *Meaning) (cause string, rivals []diagnosis.AlternativeCause) {
+	rivals = []diagnosis.AlternativeCause{}
 	confirmed := slices.IndexFunc(m.Causes, func(c Cause) bool { return c.Confirmed })
 	for i, c := range m.Causes {
 		if i == confirmed {
 			cause = asSentence(c.Cause)
 		} else {
-			rivals = append(rivals, diagnosis.Rival{Cause: capitalize(c.Cause), Tell: c.Check})
+			rivals = append(rivals, diagnosis.AlternativeCause{Cause: capitalize(c.Cause), Tell: c.Check})
 		}
 	}
 	if confirmed >= 0 || len(rivals) == 0 {

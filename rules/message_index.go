@@ -78,7 +78,7 @@ func newMessageIndex(sigs []*Signature) *messageIndex {
 // longestUnescapedOf returns the longest substring of the texts that every log format leaves unchanged.
 func longestUnescapedOf(texts []string) (longest string) {
 	for _, t := range texts {
-		if run := PlainRun(t); len(strings.TrimSpace(run)) > len(strings.TrimSpace(longest)) {
+		if run := LongestUnescaped(t); len(strings.TrimSpace(run)) > len(strings.TrimSpace(longest)) {
 			longest = run
 		}
 	}
@@ -110,7 +110,7 @@ func (by messageRef) compile(set *Set) *messagePattern {
 	sig := set.Signatures[by.signature]
 	st := &messagePattern{signature: by.signature, program: sig.Program, panic: sig.Panic}
 	if t := by.text; t != nil {
-		st.parts, st.file, st.level, st.generic = t.parts(), t.File, event.ParseLevel(t.Level), t.Weak
+		st.parts, st.file, st.level, st.generic = t.parts(), t.File, event.ParseLevel(t.Level), t.Generic
 		st.size = totalLiteralLen(st.parts)
 		st.short = st.size < minEmbeddedText
 	} else {
@@ -223,7 +223,7 @@ func (x *textSelector) consider(st *messagePattern, value string, depth int) {
 		return
 	}
 	switch {
-	case x.set.Signatures[st.signature].Defect != nil:
+	case x.set.Signatures[st.signature].Bug != nil:
 		x.bugs = append(x.bugs, c)
 	case x.best.messagePattern == nil || x.beats(&c, &x.best):
 		x.best = c
@@ -250,7 +250,7 @@ func (x *textSelector) wraps(outer, inner *textMatch) bool {
 func (x *textSelector) isSpecific(c *textMatch) bool {
 	sig := x.set.Signatures[c.signature]
 	quotable := x.set.canAppearIn(c.program, x.Program) || c.program == "controller" || c.program == "router"
-	return quotable && !c.generic && !c.short && !sig.Vague && sig.Severity != diagnosis.Info
+	return quotable && !c.generic && !c.short && !sig.Symptom && sig.Severity != diagnosis.Info
 }
 
 // fitScore returns how well a pattern that occurs in e explains it, or 0 if it does not apply.

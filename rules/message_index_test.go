@@ -29,7 +29,7 @@ func TestPack_EveryTextMatches(t *testing.T) {
 	set := loadPack(t)
 	texts, lost := 0, 0
 	for _, sig := range set.Signatures {
-		if sig.Defect != nil && (len(sig.Frames) > 0 || sig.Panic != "") {
+		if sig.Bug != nil && (len(sig.Frames) > 0 || sig.Panic != "") {
 			continue // it also needs the stack trace
 		}
 		for i := range sig.Texts {

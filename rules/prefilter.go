@@ -50,7 +50,7 @@ func (s *Set) Filter(
 		for _, h := range found {
 			m := all[h.Owner]
 			m.At = h.At
-			m.Weak = m.Weak || saturated && m.Of != event.AlarmMark && limited[m.Of]
+			m.Weak = m.Weak || saturated && m.ID != event.AlarmMark && limited[m.ID]
 			part := h.At * parts / len(block)
 			marks[at[part]] = m
 			at[part]++
@@ -64,7 +64,7 @@ func (s *Set) newPrefilter(alarms []string) (*multimatch.BlockFinder, []event.Ma
 	ls, all := slices.Clone(s.literals), slices.Clone(s.marks)
 	for _, text := range alarms {
 		ls = append(ls, multimatch.Literal{Text: text, Owner: len(all)})
-		all = append(all, event.Mark{Of: event.AlarmMark})
+		all = append(all, event.Mark{ID: event.AlarmMark})
 	}
 	return multimatch.NewBlockFinder(ls, s.sampleGrams()), all
 }
@@ -73,7 +73,7 @@ func (s *Set) newPrefilter(alarms []string) (*multimatch.BlockFinder, []event.Ma
 func (s *Set) sampleGrams() *multimatch.GramCounts {
 	c := new(multimatch.GramCounts)
 	for _, sig := range s.Signatures {
-		multimatch.CountGrams(c, sig.Lines.data) // the JSON encoding is close enough
+		multimatch.CountGrams(c, sig.Samples.data) // the JSON encoding is close enough
 	}
 	return c
 }

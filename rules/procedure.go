@@ -16,11 +16,11 @@ type Procedure struct {
 // Procedure expands a recipe. If version is not empty, it omits the steps for other OpenZiti versions.
 func (s *Set) Procedure(r *Recipe, version string) *Procedure {
 	applies := func(versions string) bool {
-		parsed, _ := ParseRange(versions)
-		return parsed.Holds(version)
+		parsed, _ := ParseVersionRange(versions)
+		return parsed.Contains(version)
 	}
 	expand := func(id string, skip map[string]bool) []diagnosis.Step {
-		steps := (&LineContext{set: s}).expand([]Todo{{Recipe: id}}, skip)
+		steps := (&LineContext{set: s}).expand([]RemediationStep{{Recipe: id}}, skip)
 		return slices.DeleteFunc(withPlaceholders(steps), func(st diagnosis.Step) bool { return !applies(st.Versions) })
 	}
 	included, setup := map[string]bool{}, map[string]bool{}

@@ -16,7 +16,7 @@ const maxHeadlineError = 100
 // Quote puts the log's own words into a finding: the innermost error opens the summary, or becomes the headline if
 // all that the rule knows is that the process crashed. Diagnoses that correlate several messages are left alone, since
 // no single error decides them. read parses a line of evidence.
-func (s *Set) Quote(d *diagnosis.Diagnosis, nodes []diagnosis.Node, read Reader) {
+func (s *Set) Quote(d *diagnosis.Diagnosis, nodes []diagnosis.Node, read ParseFunc) {
 	ev, e := s.decisiveEvidence(d, read)
 	if ev == nil {
 		return
@@ -79,14 +79,14 @@ func isLogrusPanic(f Failure) bool { return f.Crash && strings.HasPrefix(f.Error
 // isVague reports whether a rule says only that something failed.
 func (s *Set) isVague(id string) bool {
 	if dg := s.diagByID[id]; dg != nil {
-		return dg.Vague
+		return dg.Symptom
 	}
-	return s.byID[id] != nil && s.byID[id].Vague
+	return s.byID[id] != nil && s.byID[id].Symptom
 }
 
 // decisiveEvidence returns the line to quote for a finding, as evidence and parsed: the last of the most severe lines
 // that its rule matched. It returns nil if no single line decides the finding.
-func (s *Set) decisiveEvidence(d *diagnosis.Diagnosis, read Reader) (best *diagnosis.Evidence, parsed *event.Event) {
+func (s *Set) decisiveEvidence(d *diagnosis.Diagnosis, read ParseFunc) (best *diagnosis.Evidence, parsed *event.Event) {
 	if len(d.Evidence) == 0 || d.Unmatched || s.diagByID[d.ID] != nil && !s.isVague(d.ID) {
 		return nil, nil
 	}
@@ -107,7 +107,7 @@ func (s *Set) decisiveEvidence(d *diagnosis.Diagnosis, read Reader) (best *diagn
 }
 
 // parseLine parses a record that has already been unwrapped. Text in no known format is its own message.
-func parseLine(text string, read Reader) *event.Event {
+func parseLine(text string, read ParseFunc) *event.Event {
 	var parsed *event.Event
 	if !crashPrefix().MatchString(text) {
 		read(text+"\n", func(e *event.Event) {

@@ -9,24 +9,24 @@ import (
 
 // Reason is an underlying error that can make any operation fail. It is matched in a record's error or message.
 type Reason struct {
-	ID      string         `yaml:"id"`
-	Because string         `yaml:"summary,because"` // the second half of a headline: "connection refused"
-	Whose   string         `yaml:"owner,whose"`     // at fault: self, target, network, clock, pki or operator
-	Texts   []Text         `yaml:"texts"`
-	Meaning Later[string]  `yaml:"meaning"`
-	Beside  Later[string]  `yaml:"see-also,beside"` // similar errors and how they differ
-	Causes  Later[[]Cause] `yaml:"causes"`
-	Steps   Later[[]Todo]  `yaml:"steps"`
+	ID      string                  `yaml:"id"`
+	Summary string                  `yaml:"summary,because"` // the second half of a headline: "connection refused"
+	Owner   string                  `yaml:"owner,whose"`     // at fault: self, target, network, clock, pki or operator
+	Texts   []Text                  `yaml:"texts"`
+	Meaning Lazy[string]            `yaml:"meaning"`
+	SeeAlso Lazy[string]            `yaml:"see-also,beside"` // similar errors and how they differ
+	Causes  Lazy[[]Cause]           `yaml:"causes"`
+	Steps   Lazy[[]RemediationStep] `yaml:"steps"`
 
 	pos position
 }
 
 // An Operation is something that can fail, such as "connect to a controller".
-type Attempt struct {
-	Attempt string   `yaml:"name,attempt"`
-	Cannot  string   `yaml:"failure,cannot"`   // the first half of a headline: "cannot connect to its controller"
-	Needs   []string `yaml:"depends-on,needs"` // operations whose failure explains a symptom of this one
-	Works   []string `yaml:"success,works"`    // signatures that show that it succeeded
+type Operation struct {
+	Name      string   `yaml:"name,attempt"`
+	Failure   string   `yaml:"failure,cannot"`   // the first half of a headline: "cannot connect to its controller"
+	DependsOn []string `yaml:"depends-on,needs"` // operations whose failure explains a symptom of this one
+	Success   []string `yaml:"success,works"`    // signatures that show that it succeeded
 }
 
 // Cause is a possible cause of a line, and how to check for it.
@@ -108,7 +108,7 @@ func (s *Set) findReason(text string) (reason *Reason, from, to int) {
 	for _, i := range owners {
 		x := &r.all[i]
 		start, end, ok := findParts(low, x.parts)
-		if !ok || x.text.End && strings.Trim(low[end:], " \"'`)]}.\\\n") != "" {
+		if !ok || x.text.AtEnd && strings.Trim(low[end:], " \"'`)]}.\\\n") != "" {
 			continue
 		}
 		if best == nil || x.beats(end, best, to) {
@@ -125,8 +125,8 @@ func (s *Set) findReason(text string) (reason *Reason, from, to int) {
 // then the later in the error chain wins, and then the longer.
 func (x *reasonText) beats(end int, than *reasonText, thanEnd int) bool {
 	switch {
-	case x.text.Weak != than.text.Weak:
-		return than.text.Weak
+	case x.text.Generic != than.text.Generic:
+		return than.text.Generic
 	case end != thanEnd:
 		return end > thanEnd
 	}
@@ -134,7 +134,7 @@ func (x *reasonText) beats(end int, than *reasonText, thanEnd int) bool {
 }
 
 // Operation returns the operation with the given name, or nil if there is none.
-func (s *Set) Attempt(phrase string) *Attempt { return s.operations[phrase] }
+func (s *Set) Operation(phrase string) *Operation { return s.operations[phrase] }
 
 // initLazyIndexes arranges for the message and reason indexes to be built on first use. Many commands need neither.
 func (s *Set) initLazyIndexes() {

@@ -7,13 +7,13 @@ import (
 )
 
 // A RemediationStep is one step of a procedure, or a reference to a recipe.
-type Todo struct {
+type RemediationStep struct {
 	Do       string           `yaml:"do"`
 	Command  string           `yaml:"command"`
-	Machine  string           `yaml:"run-on,machine"` // the host on which to perform the step
-	Danger   string           `yaml:"warning,danger"` // a risk of data loss, lockout, outage or weakened security
+	RunOn    string           `yaml:"run-on,machine"` // the host on which to perform the step
+	Warning  string           `yaml:"warning,danger"` // a risk of data loss, lockout, outage or weakened security
 	Versions string           `yaml:"versions"`       // the OpenZiti versions that it applies to
-	Takes    diagnosis.Taking `yaml:"impact,takes"`   // what it does to a cluster member: stop, remove or reset
+	Impact   diagnosis.Impact `yaml:"impact,takes"`   // what it does to a cluster member: stop, remove or reset
 	Member   string           `yaml:"member"`         // that member; by default, each affected node
 	Recipe   string           `yaml:"recipe"`         // the ID of a recipe to insert
 	With     Terms            `yaml:"with"`           // values for the recipe's placeholders
@@ -25,12 +25,12 @@ type Todo struct {
 
 // Recipe is a list of steps that several remedies share.
 type Recipe struct {
-	ID       string        `yaml:"id"`
-	Title    string        `yaml:"title"`
-	Summary  string        `yaml:"summary"`  // when to use the procedure, and what it does
-	Requires []string      `yaml:"requires"` // what must be true before the first step
-	Once     bool          `yaml:"once"`     // setup: inserted once per remedy, and listed first by "rules show"
-	Steps    Later[[]Todo] `yaml:"steps"`
+	ID       string                  `yaml:"id"`
+	Title    string                  `yaml:"title"`
+	Summary  string                  `yaml:"summary"`  // when to use the procedure, and what it does
+	Requires []string                `yaml:"requires"` // what must be true before the first step
+	Once     bool                    `yaml:"once"`     // setup: inserted once per remedy, and listed first by "rules show"
+	Steps    Lazy[[]RemediationStep] `yaml:"steps"`
 
 	pos position
 }
@@ -57,7 +57,7 @@ func (s *Set) Reasons() []*Reason {
 }
 
 // ExpandSteps expands steps without a log to take values from.
-func (s *Set) Todos(list []Todo) []diagnosis.Step {
+func (s *Set) ExpandSteps(list []RemediationStep) []diagnosis.Step {
 	return withPlaceholders((&LineContext{set: s}).expand(list, map[string]bool{}))
 }
 
@@ -85,7 +85,7 @@ func stripFallbacks(text string) string {
 
 // expand expands recipes, drops their steps that the context rules out, and states the conditions that remain open. The
 // caller has already resolved the conditions of list itself. used records the recipes that were expanded.
-func (at *LineContext) expand(list []Todo, used map[string]bool) []diagnosis.Step {
+func (at *LineContext) expand(list []RemediationStep, used map[string]bool) []diagnosis.Step {
 	var out []diagnosis.Step
 	for _, t := range list {
 		var open Guard
@@ -96,8 +96,8 @@ func (at *LineContext) expand(list []Todo, used map[string]bool) []diagnosis.Ste
 		r := at.set.recipes[t.Recipe]
 		if r == nil {
 			out = append(out, diagnosis.Step{
-				Do: open.qualify(t.Do), Command: t.Command, Machine: t.Machine, Danger: t.Danger, Versions: t.Versions,
-				Takes: t.Takes, Member: t.Member,
+				Do: open.qualify(t.Do), Command: t.Command, Machine: t.RunOn, Danger: t.Warning, Versions: t.Versions,
+				Impact: t.Impact, Member: t.Member,
 			})
 			continue
 		}
@@ -114,7 +114,7 @@ func (at *LineContext) expand(list []Todo, used map[string]bool) []diagnosis.Ste
 			st.Versions = intersectRanges(t.Versions, st.Versions)
 			// a phrase such as "each of the others" names no member
 			if strings.Contains(st.Member, " ") && !placeholder().MatchString(st.Member) {
-				st.Takes, st.Member = "", ""
+				st.Impact, st.Member = "", ""
 			}
 			out = append(out, st)
 		}
@@ -130,18 +130,18 @@ func (ts Terms) substitute(text string) string {
 			if t.Name != name {
 				continue
 			}
-			inner := placeholder().FindStringSubmatch(t.Of)
-			if inner != nil && inner[0] == t.Of && inner[2] == "" && words != "" {
+			inner := placeholder().FindStringSubmatch(t.Value)
+			if inner != nil && inner[0] == t.Value && inner[2] == "" && words != "" {
 				return "{" + inner[1] + "|" + words + "}"
 			}
-			return t.Of
+			return t.Value
 		}
 		return "{." + strings.TrimPrefix(name, ".") + p[1+len(name):]
 	})
 }
 
 // Steps returns the steps of a procedure with values filled in, without those that the evidence rules out.
-func (s *Set) Steps(list []Todo, value Value, evidence ...diagnosis.Evidence) []diagnosis.Step {
+func (s *Set) Steps(list []RemediationStep, value ValueFunc, evidence ...diagnosis.Evidence) []diagnosis.Step {
 	var text strings.Builder
 	for i := range evidence {
 		text.WriteString(evidence[i].Text + "\n")
@@ -151,8 +151,8 @@ func (s *Set) Steps(list []Todo, value Value, evidence ...diagnosis.Evidence) []
 }
 
 // applicableSteps drops the steps that the context rules out and keeps the others in order.
-func (at *LineContext) applicableSteps(list []Todo) []Todo {
-	var out []Todo
+func (at *LineContext) applicableSteps(list []RemediationStep) []RemediationStep {
+	var out []RemediationStep
 	for _, t := range list {
 		if a := at.check(t.If, nil, t.Stage); !a.ruledOut {
 			t.If = &a.open
@@ -163,7 +163,7 @@ func (at *LineContext) applicableSteps(list []Todo) []Todo {
 }
 
 // fill expands steps and fills in values. If a value would make a command unsafe, the step stays without its command.
-func (at *LineContext) fill(list []Todo, value Value) []diagnosis.Step {
+func (at *LineContext) fill(list []RemediationStep, value ValueFunc) []diagnosis.Step {
 	out := at.expand(list, map[string]bool{})
 	for i := range out {
 		st := &out[i]
@@ -177,7 +177,7 @@ func (at *LineContext) fill(list []Todo, value Value) []diagnosis.Step {
 				func(string, string) string { return "" },
 			)
 			if st.Member == "" { // the member is unknown, and may not be an affected node
-				st.Takes = ""
+				st.Impact = ""
 			}
 		}
 	}

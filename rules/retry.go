@@ -13,16 +13,16 @@ type Retry struct {
 
 // retryDefaults holds the defaults for failures that programs or people retry.
 type retryDefaults struct {
-	Attempts []string       `yaml:"operations,attempts"` // the operations whose signatures get these defaults
-	Harmless []Circumstance `yaml:"harmless"`            // the default for harmless
-	Retried  *Retry         `yaml:"retried"`             // the default for retried
-	OnDemand []string       `yaml:"on-demand"`           // operations that run only at a client's or user's request
-	Decisive []string       `yaml:"decisive"`            // reasons, by ID or owner, that identify a root cause
+	Operations []string            `yaml:"operations,attempts"` // the operations whose signatures get these defaults
+	Harmless   []HarmlessCondition `yaml:"harmless"`            // the default for harmless
+	Retried    *Retry              `yaml:"retried"`             // the default for retried
+	OnDemand   []string            `yaml:"on-demand"`           // operations that run only at a client's or user's request
+	Decisive   []string            `yaml:"decisive"`            // reasons, by ID or owner, that identify a root cause
 }
 
 // usesDefaults reports whether the retry defaults apply to sig.
 func (s *Set) usesDefaults(sig *Signature) bool {
-	return len(sig.Harmless) == 0 && sig.Retried == nil && slices.Contains(s.retryDefaults.Attempts, sig.Attempt)
+	return len(sig.Harmless) == 0 && sig.Retried == nil && slices.Contains(s.retryDefaults.Operations, sig.Operation)
 }
 
 // RetrySettings returns the retried settings of sig or of its operation, or nil if there are none.
@@ -40,7 +40,7 @@ func (s *Set) IsOnDemand(operation string) bool {
 
 // IsDecisive reports whether a reason identifies a root cause, unlike a timeout or a refused connection.
 func (s *Set) IsDecisive(r *Reason) bool {
-	return slices.Contains(s.retryDefaults.Decisive, r.ID) || slices.Contains(s.retryDefaults.Decisive, r.Whose)
+	return slices.Contains(s.retryDefaults.Decisive, r.ID) || slices.Contains(s.retryDefaults.Decisive, r.Owner)
 }
 
 func (c *checker) checkRetry(sig *Signature, r *Retry) {
@@ -55,7 +55,7 @@ func (c *checker) checkRetry(sig *Signature, r *Retry) {
 			c.fail(sig.pos, sig.ID, "retried: subject: the signature does not capture %q", name)
 		}
 	}
-	if a := c.set.operations[sig.Attempt]; r.Once && len(r.Success) == 0 && (a == nil || len(a.Works) == 0) {
+	if a := c.set.operations[sig.Operation]; r.Once && len(r.Success) == 0 && (a == nil || len(a.Success) == 0) {
 		c.fail(sig.pos, sig.ID, "retried: once: nothing can end an episode; list the signatures that do in success")
 	}
 }

@@ -8,32 +8,32 @@ import (
 )
 
 // A ParseFunc parses raw log text into events in the same way as real input, including wrappers and any prefilter.
-type Reader func(text string, emit func(*event.Event))
+type ParseFunc func(text string, emit func(*event.Event))
 
 // A SampleResult is the outcome of running one sample.
-type Proof struct {
+type SampleResult struct {
 	Signature string `json:"signature"`
-	At        string `json:"at"`     // the signature's file:line:col
+	Position  string `json:"at"`     // the signature's file:line:col
 	Must      string `json:"must"`   // "match" or "not match"
 	Sample    string `json:"sample"` // the line
-	Wrong     string `json:"wrong"`  // why the sample failed; "" if it passed
+	Failure   string `json:"wrong"`  // why the sample failed; "" if it passed
 }
 
 // RunSamples parses and matches the samples of the signatures that files define, or of all signatures if files is nil.
 // unfiltered, which may be nil, parses without the prefilter, to explain why a line was skipped.
-func (s *Set) Prove(read, unfiltered Reader, files map[string]bool) []Proof {
-	var out []Proof
+func (s *Set) RunSamples(read, unfiltered ParseFunc, files map[string]bool) []SampleResult {
+	var out []SampleResult
 	for _, sig := range s.Signatures {
 		if files != nil && !sig.definedIn(files) {
 			continue
 		}
-		for _, text := range sig.Lines.Get().Match {
+		for _, text := range sig.Samples.Get().Match {
 			failure := s.checkSample(sig, text, read, unfiltered, true)
-			out = append(out, Proof{sig.ID, sig.pos.String(), "match", text, failure})
+			out = append(out, SampleResult{sig.ID, sig.pos.String(), "match", text, failure})
 		}
-		for _, text := range sig.Lines.Get().Other {
+		for _, text := range sig.Samples.Get().NoMatch {
 			failure := s.checkSample(sig, text, read, unfiltered, false)
-			out = append(out, Proof{sig.ID, sig.pos.String(), "not match", text, failure})
+			out = append(out, SampleResult{sig.ID, sig.pos.String(), "not match", text, failure})
 		}
 	}
 	return out
@@ -49,7 +49,7 @@ func (sig *Signature) definedIn(files map[string]bool) bool {
 	return false
 }
 
-func (s *Set) checkSample(sig *Signature, text string, read, unfiltered Reader, must bool) string {
+func (s *Set) checkSample(sig *Signature, text string, read, unfiltered ParseFunc, must bool) string {
 	var events, hits int
 	near, lost := "", ""
 	read(text, func(e *event.Event) {
@@ -145,7 +145,7 @@ func describeField(field, v string, has bool) string {
 }
 
 // similarity returns roughly the fraction of the condition's words that occur in v. It is always less than 1.
-func (f *FieldTest) similarity(v string) float64 {
+func (f *FieldCondition) similarity(v string) float64 {
 	text := f.Text
 	if f.Op == OpRegex || f.Op == OpNot || f.Op == OpExists || f.Op == OpGreater || f.Op == OpLess || v == "" {
 		return 0

@@ -44,19 +44,19 @@ signatures:
 		"the signature matched it",
 		"",
 	}
-	proofs := set.Prove(plainLines, nil, map[string]bool{"a.yaml": true})
+	proofs := set.RunSamples(plainLines, nil, map[string]bool{"a.yaml": true})
 	if len(proofs) != len(want) {
 		t.Fatalf("got %d results, want %d", len(proofs), len(want))
 	}
 	for i, p := range proofs {
 		if i == 4 { // the line lacks the hint, so the prefilter misses it
-			if p.Wrong == "" {
+			if p.Failure == "" {
 				t.Errorf("%q passed, want a failure", p.Sample)
 			}
 			continue
 		}
-		if p.Wrong != want[i] {
-			t.Errorf("%q must %s: %q, want %q", p.Sample, p.Must, p.Wrong, want[i])
+		if p.Failure != want[i] {
+			t.Errorf("%q must %s: %q, want %q", p.Sample, p.Must, p.Failure, want[i])
 		}
 	}
 }
@@ -64,15 +64,15 @@ signatures:
 func TestTestCase_Failures(t *testing.T) {
 	r := &diagnosis.Result{Verdict: diagnosis.Problem, Diagnoses: []diagnosis.Diagnosis{{ID: "a-one"}, {ID: "b-two"}}, Signatures: []diagnosis.Signature{{ID: "s"}}}
 	for _, c := range []struct {
-		trial Trial
+		trial TestCase
 		want  string
 	}{
-		{Trial{Want: []string{"a-one"}, Matches: []string{"s"}, Verdict: "problem"}, ""},
-		{Trial{Want: []string{"c"}}, "expected c, but it was not reported"},
-		{Trial{Want: []string{"a-one"}, Not: []string{"*"}}, "b-two was reported, but the test forbids it (not: *)"},
-		{Trial{Not: []string{"a-*", "b-*"}}, "a-one was reported, but the test forbids it (not: a-*)|b-two was reported, but the test forbids it (not: b-*)"},
-		{Trial{Matches: []string{"x"}}, "expected a match of x, but no line matched"},
-		{Trial{Verdict: "healthy"}, "the verdict is problem; expected healthy"},
+		{TestCase{Want: []string{"a-one"}, Matches: []string{"s"}, Verdict: "problem"}, ""},
+		{TestCase{Want: []string{"c"}}, "expected c, but it was not reported"},
+		{TestCase{Want: []string{"a-one"}, Not: []string{"*"}}, "b-two was reported, but the test forbids it (not: *)"},
+		{TestCase{Not: []string{"a-*", "b-*"}}, "a-one was reported, but the test forbids it (not: a-*)|b-two was reported, but the test forbids it (not: b-*)"},
+		{TestCase{Matches: []string{"x"}}, "expected a match of x, but no line matched"},
+		{TestCase{Verdict: "healthy"}, "the verdict is problem; expected healthy"},
 	} {
 		if got := strings.Join(c.trial.Failures(r), "|"); got != c.want {
 			t.Errorf("%+v: %q, want %q", c.trial, got, c.want)
@@ -82,8 +82,8 @@ func TestTestCase_Failures(t *testing.T) {
 
 func TestCoverage_CountsSamplesUsersAndCases(t *testing.T) {
 	set := loadWithBase(t, `tests: [{name: one, logs: [a.log], want: [mesh-lost]}]`)
-	c := set.Cover([]Expected{{Name: "case", Want: []string{"mesh-lost"}}, {Name: "calm"}, {Name: "noisy", Allowed: []string{"mesh-lost"}}})
-	if s := c.Signatures[0]; s.Match != 1 || s.Other != 1 || strings.Join(s.UsedBy, " ") != "mesh-lost" || s.Effect != effect.PeerDisconnected {
+	c := set.Coverage([]LabeledCase{{Name: "case", Want: []string{"mesh-lost"}}, {Name: "calm"}, {Name: "noisy", Allowed: []string{"mesh-lost"}}})
+	if s := c.Signatures[0]; s.Match != 1 || s.NoMatch != 1 || strings.Join(s.UsedBy, " ") != "mesh-lost" || s.Effect != effect.PeerDisconnected {
 		t.Errorf("%+v", s)
 	}
 	if d := c.Diagnoses[0]; strings.Join(d.Cases, ", ") != "a.yaml: one, case" || d.Forbidden != 1 {

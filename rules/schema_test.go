@@ -37,7 +37,7 @@ type schemaBuilder struct {
 // special returns the schema of an enumeration or a type that decodes itself, and nil for other types.
 func (d *schemaBuilder) special(t reflect.Type) any {
 	switch t {
-	case reflect.TypeFor[Range]():
+	case reflect.TypeFor[VersionRange]():
 		return object{"type": "string", "pattern": `^\s*((>=|<=|>|<|=)v?\d+(\.\d+){0,2}\s*)*$`, "examples": []string{">=1.2 <2.1"}}
 	case reflect.TypeFor[Span]():
 		return object{"type": "string", "pattern": `^-?(\d+(\.\d+)?(ns|us|µs|ms|s|m|h))+$`, "examples": []string{"10s", "-2s", "5m"}}
@@ -45,16 +45,16 @@ func (d *schemaBuilder) special(t reflect.Type) any {
 		return object{"enum": []string{"info", "warning", "error", "critical"}}
 	case reflect.TypeFor[diagnosis.Confidence]():
 		return object{"enum": []string{"certain", "likely", "possible"}}
-	case reflect.TypeFor[diagnosis.Taking]():
+	case reflect.TypeFor[diagnosis.Impact]():
 		return object{"enum": []string{"stop", "remove", impactReset, "empty"}}
 	case reflect.TypeFor[diagnosis.Verdict]():
 		return object{"enum": []string{"problem", "healthy", "not-assessable"}}
-	case reflect.TypeFor[Test]():
+	case reflect.TypeFor[Condition]():
 		return object{"type": "object", "minProperties": 1, "properties": object{"hint": object{"type": "string"}},
 			"additionalProperties": d.define("condition", d.condition)}
 	case reflect.TypeFor[Stage]():
 		return object{"enum": stages}
-	case reflect.TypeFor[Truth]():
+	case reflect.TypeFor[OptionalBool]():
 		return object{"type": "boolean"}
 	case reflect.TypeFor[Text]():
 		return anyOf(object{"type": "string"}, d.structure(t))
@@ -69,7 +69,7 @@ func (d *schemaBuilder) special(t reflect.Type) any {
 		})
 		return anyOf(object{"type": "object", "additionalProperties": anyOf(extract, object{"type": "array", "items": extract})},
 			object{"type": "array", "items": object{"type": "string"}})
-	case reflect.TypeFor[Log]():
+	case reflect.TypeFor[TestLog]():
 		return anyOf(object{"type": "string"}, d.structure(t))
 	}
 	if t.Kind() == reflect.Struct && t.NumField() > 0 && t.Field(0).Name == "_" { // Lazy[T] records T in this field

@@ -15,9 +15,9 @@ import (
 //	    logs: [ctrl1.log, {name: ctrl2.log, lines: '{"level":"info","msg":"peer disconnected"}'}]
 //	    want: []
 //	    not: ["*"]
-type Trial struct {
+type TestCase struct {
 	Name    string            `yaml:"name"`
-	Logs    []Log             `yaml:"logs"`
+	Logs    []TestLog         `yaml:"logs"`
 	Want    []string          `yaml:"want"`    // findings that must be reported
 	Not     []string          `yaml:"not"`     // findings that must not be reported; * is a wildcard
 	Matches []string          `yaml:"matches"` // signatures that must match a line
@@ -28,31 +28,31 @@ type Trial struct {
 }
 
 // A TestLog is one input of a test: a path relative to the rule file, or inline lines.
-type Log struct {
+type TestLog struct {
 	Name  string `yaml:"name"` // the path, or the display name of inline lines
 	Lines string `yaml:"lines"`
 }
 
 // readNode implements nodeReader. A plain string is a file name.
-func (l *Log) readNode(d *decoder, n *yaml.Node) {
+func (l *TestLog) readNode(d *decoder, n *yaml.Node) {
 	if n.Kind == yaml.ScalarNode {
 		l.Name = n.Value
 		return
 	}
-	type plain Log
+	type plain TestLog
 	d.read(n, (*plain)(l))
 	if l.Name == "" {
 		d.fail(n, "log has no name")
 	}
 }
 
-func (t *Trial) setPosition(p position) { t.pos = p }
+func (t *TestCase) setPosition(p position) { t.pos = p }
 
 // Position returns the file:line:col of the test.
-func (t *Trial) Position() string { return t.pos.String() }
+func (t *TestCase) Position() string { return t.pos.String() }
 
 // Failures describes each expectation of the test that r does not meet.
-func (t *Trial) Failures(r *diagnosis.Result) []string {
+func (t *TestCase) Failures(r *diagnosis.Result) []string {
 	var out []string
 	made, matched := map[string]bool{}, map[string]bool{}
 	for _, d := range r.Diagnoses {
@@ -90,7 +90,7 @@ func (t *Trial) Failures(r *diagnosis.Result) []string {
 }
 
 // checkTestCase checks that a test is complete and that the rules that it names exist.
-func (c *checker) checkTestCase(t *Trial) {
+func (c *checker) checkTestCase(t *TestCase) {
 	fail := func(format string, args ...any) { c.fail(t.pos, t.Name, format, args...) }
 	if t.Name == "" {
 		fail("test has no name")

@@ -13,11 +13,11 @@ import (
 //
 //	service %s has no terminators
 type Text struct {
-	Text  string `yaml:"text"`
-	File  string `yaml:"file"`         // the source file that logs it, if the message is short or ambiguous
-	Level string `yaml:"level"`        // its level; needed to match lines below warning
-	End   bool   `yaml:"at-end,end"`   // for a reason: match only at the end of the error
-	Weak  bool   `yaml:"generic,weak"` // match only if no other text does
+	Text    string `yaml:"text"`
+	File    string `yaml:"file"`         // the source file that logs it, if the message is short or ambiguous
+	Level   string `yaml:"level"`        // its level; needed to match lines below warning
+	AtEnd   bool   `yaml:"at-end,end"`   // for a reason: match only at the end of the error
+	Generic bool   `yaml:"generic,weak"` // match only if no other text does
 
 	anchor string // the substring by which the messageIndex finds it; "" if not yet chosen
 }
@@ -30,7 +30,7 @@ func (t *Text) readNode(d *decoder, n *yaml.Node) {
 		type plain Text
 		d.read(n, (*plain)(t))
 	}
-	if t.literalLen() < multimatch.MinLiteral && !t.End {
+	if t.literalLen() < multimatch.MinLiteral && !t.AtEnd {
 		d.fail(n, "text %q has fewer than %d literal characters", t.Text, multimatch.MinLiteral)
 	}
 	if l := len(t.condition().literal()); t.belowWarning() && l < multimatch.MinLongLiteral {
@@ -49,11 +49,11 @@ func (t *Text) belowWarning() bool {
 }
 
 // condition returns a condition that requires the text's literal parts in the message.
-func (t *Text) condition() *Test {
-	out := &Test{}
+func (t *Text) condition() *Condition {
+	out := &Condition{}
 	for _, p := range t.parts() {
 		if p = strings.TrimSpace(p); len(p) >= multimatch.MinLiteral {
-			f := FieldTest{Field: "msg", Text: p}
+			f := FieldCondition{Field: "msg", Text: p}
 			f.prepare()
 			out.Fields = append(out.Fields, f)
 		}

@@ -28,7 +28,7 @@ func (m *Matcher) matchTruncated(e *event.Event) int {
 	best, longest, same := -1, minTruncatedMatch-1, true
 	for i := range m.set.messages().all {
 		st := m.pattern(i)
-		if st.frames != nil || st.generic || m.set.Signatures[st.signature].Defect != nil ||
+		if st.frames != nil || st.generic || m.set.Signatures[st.signature].Bug != nil ||
 			!m.set.canAppearIn(st.program, e.Program) {
 			continue
 		}

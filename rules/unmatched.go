@@ -39,7 +39,7 @@ const (
 type Unmatched struct {
 	Rules    *Set
 	Unknowns *Unknowns
-	Read     Reader
+	Read     ParseFunc
 }
 
 // Promote adds a finding for each of the groups that ends the process, begins during the log and recurs to its end, or
@@ -83,7 +83,7 @@ func (u Unmatched) AddLeadUp(r *diagnosis.Result, d *diagnosis.Diagnosis) {
 		return
 	}
 	first := &d.Evidence[0]
-	for _, g := range u.byRelevance(r.Unrecognised) {
+	for _, g := range u.byRelevance(r.Unrecognized) {
 		elsewhere := g.Source != first.Source && !g.First.IsZero() &&
 			g.First.Sub(first.Time.Time).Abs() <= simultaneousWithin
 		if !elsewhere && !precedes(g.Source, g.Line, g.First, first) || apiError(first.Text) != "" {
@@ -99,8 +99,8 @@ func (u Unmatched) AddLeadUp(r *diagnosis.Result, d *diagnosis.Diagnosis) {
 }
 
 // MostRelevant describes the unknown warning or error that a reader should see first. ok is false if there is none.
-func (u Unmatched) MostTelling(r *diagnosis.Result) (d diagnosis.Diagnosis, ok bool) {
-	groups := u.byRelevance(r.Unrecognised)
+func (u Unmatched) MostRelevant(r *diagnosis.Result) (d diagnosis.Diagnosis, ok bool) {
+	groups := u.byRelevance(r.Unrecognized)
 	if len(groups) == 0 {
 		return d, false
 	}
@@ -149,7 +149,7 @@ func (u Unmatched) endsProcess(g *unknownGroup, last *diagnosis.Source) bool {
 	if g.level >= event.LevelFatal {
 		return true
 	}
-	ours := g.program != "" || g.loose && (last.Known() > 0 || u.Rules.programIn(g.Text) != "")
+	ours := g.program != "" || g.loose && (last.UsableEvents() > 0 || u.Rules.programIn(g.Text) != "")
 	return ours && hasErrorPrefix(g.Text) && g.lastLine >= last.Lines-last.Blank
 }
 
@@ -230,7 +230,7 @@ func insertCause(all []diagnosis.Diagnosis, d diagnosis.Diagnosis, symptoms []in
 		d.Explains = append(d.Explains, all[i].ID)
 	}
 	at := slices.IndexFunc(all, func(o diagnosis.Diagnosis) bool {
-		return !isPrimaryProblem(&o) || o.Status == diagnosis.Over
+		return !isPrimaryProblem(&o) || o.Status == diagnosis.Resolved
 	})
 	if at < 0 {
 		at = len(all)
@@ -273,7 +273,7 @@ func (u Unmatched) finding(g *unknownGroup, nodes []diagnosis.Node, verb string)
 		Evidence: []diagnosis.Evidence{{
 			Source: g.Source, Line: g.Line, Time: g.First, Node: node, Text: g.Text, Count: g.Count, Last: g.Last,
 		}},
-		Confirm: []diagnosis.Confirm{}, Rivals: []diagnosis.Rival{}, Explains: []string{}, References: []string{},
+		Confirm: []diagnosis.Confirm{}, Rivals: []diagnosis.AlternativeCause{}, Explains: []string{}, References: []string{},
 	}
 	if g.First.IsZero() {
 		d.Occurrences = nil
@@ -291,7 +291,7 @@ func (u Unmatched) finding(g *unknownGroup, nodes []diagnosis.Node, verb string)
 	at := LineContext{set: u.Rules, Text: g.Text, program: cmp.Or(g.program, e.Program), readOnly: true}
 	if reason := u.Rules.Reason(errorText(e)); reason != nil {
 		m := u.Rules.Describe(nil, reason, at, noValues)
-		sentences = append(sentences, m.What)
+		sentences = append(sentences, m.Summary)
 		for i := range m.Causes { // without a rule for the operation, an error's usual causes are only guesses
 			m.Causes[i].Confirmed = false
 		}
@@ -307,7 +307,7 @@ func (s *Set) unmatchedSteps() []diagnosis.Step {
 	if s.recipes[unmatchedRecipe] == nil {
 		return nil
 	}
-	return s.Todos([]Todo{{Recipe: unmatchedRecipe}})
+	return s.ExpandSteps([]RemediationStep{{Recipe: unmatchedRecipe}})
 }
 
 func noValues(string) string { return "" }

@@ -20,30 +20,30 @@ func (p position) String() string {
 }
 
 // A ValidationError is one problem in a rule file.
-type Mistake struct {
-	File string `json:"file"`
-	Line int    `json:"line"` // 1-based; 0 for the whole file
-	Col  int    `json:"col"`
-	Rule string `json:"rule"` // the rule's ID; "" outside a rule
-	What string `json:"what"` // the message, including any hint
+type ValidationError struct {
+	File    string `json:"file"`
+	Line    int    `json:"line"` // 1-based; 0 for the whole file
+	Col     int    `json:"col"`
+	Rule    string `json:"rule"` // the rule's ID; "" outside a rule
+	Message string `json:"what"` // the message, including any hint
 }
 
-func (m Mistake) String() string {
+func (m ValidationError) String() string {
 	at := position{m.File, m.Line, m.Col}
 	if m.Rule == "" {
-		return fmt.Sprintf("%s: %s", at, m.What)
+		return fmt.Sprintf("%s: %s", at, m.Message)
 	}
-	return fmt.Sprintf("%s: rule %q: %s", at, m.Rule, m.What)
+	return fmt.Sprintf("%s: rule %q: %s", at, m.Rule, m.Message)
 }
 
 // ValidationErrors lists the problems in a set of rule files, sorted by load order and position, without duplicates.
-type Mistakes []Mistake
+type ValidationErrors []ValidationError
 
 // maxHints limits how many errors in one list get a hint, since computing a hint searches all known names.
 const maxHints = 500
 
 // add appends an error. After maxHints errors, it omits hints.
-func (m *Mistakes) add(p position, rule, format string, args ...any) {
+func (m *ValidationErrors) add(p position, rule, format string, args ...any) {
 	if len(*m) >= maxHints {
 		for i, a := range args {
 			if _, is := a.(hint); is {
@@ -51,14 +51,14 @@ func (m *Mistakes) add(p position, rule, format string, args ...any) {
 			}
 		}
 	}
-	*m = append(*m, Mistake{p.file, p.line, p.col, rule, fmt.Sprintf(format, args...)})
+	*m = append(*m, ValidationError{p.file, p.line, p.col, rule, fmt.Sprintf(format, args...)})
 }
 
 // maxErrorsShown limits the errors in one message. More than that usually means that one mistake is repeated.
 const maxErrorsShown = 100
 
 // Error returns up to maxErrorsShown errors, one per line. "zlog rules check" prints them all.
-func (m Mistakes) Error() string {
+func (m ValidationErrors) Error() string {
 	var lines []string
 	for i := range m[:min(len(m), maxErrorsShown)] {
 		lines = append(lines, m[i].String())
@@ -70,7 +70,7 @@ func (m Mistakes) Error() string {
 }
 
 // sorted sorts the errors by position, with files in the given order, and removes duplicates.
-func (m Mistakes) sorted(files []string) Mistakes {
+func (m ValidationErrors) sorted(files []string) ValidationErrors {
 	rank := map[string]int{}
 	for i, f := range files {
 		rank[f] = i
@@ -85,9 +85,9 @@ func (m Mistakes) sorted(files []string) Mistakes {
 		case a.Col != b.Col:
 			return a.Col < b.Col
 		}
-		return a.What < b.What
+		return a.Message < b.Message
 	})
-	var out Mistakes
+	var out ValidationErrors
 	for i := range m {
 		if i == 0 || m[i] != m[i-1] {
 			out = append(out, m[i])

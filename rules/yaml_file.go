@@ -10,7 +10,7 @@ import (
 )
 
 // MaxFileBytes is the size limit for a rule file. Built-in files are far smaller.
-const MaxFile = 8 << 20
+const MaxFileBytes = 8 << 20
 
 // maxDepth limits the nesting of YAML nodes. The built-in pack reaches depth 9.
 const maxDepth = 40
@@ -19,11 +19,11 @@ const maxDepth = 40
 // without aliases, which could expand enormously (a "YAML bomb") and make rules harder to read.
 func (d *decoder) parseFile(data string) *yaml.Node {
 	failFile := func(what string) *yaml.Node {
-		d.errs = append(d.errs, Mistake{File: d.file, What: what})
+		d.errs = append(d.errs, ValidationError{File: d.file, Message: what})
 		return nil
 	}
-	if len(data) > MaxFile {
-		return failFile(strconv.Itoa(len(data)) + " bytes; the limit for a rule file is " + strconv.Itoa(MaxFile))
+	if len(data) > MaxFileBytes {
+		return failFile(strconv.Itoa(len(data)) + " bytes; the limit for a rule file is " + strconv.Itoa(MaxFileBytes))
 	}
 	dec := yaml.NewDecoder(strings.NewReader(data))
 	var root, second yaml.Node
@@ -73,10 +73,10 @@ var yamlLine = lazyRegexp(`^yaml: (?:line (\d+): )?(.*)$`)
 
 // syntaxError converts an error of the YAML library, such as "yaml: line 3: did not find expected key", keeping its
 // line.
-func syntaxError(file string, err error) Mistake {
-	m := Mistake{File: file, What: "invalid YAML: " + strings.TrimPrefix(err.Error(), "yaml: ")}
+func syntaxError(file string, err error) ValidationError {
+	m := ValidationError{File: file, Message: "invalid YAML: " + strings.TrimPrefix(err.Error(), "yaml: ")}
 	if p := yamlLine().FindStringSubmatch(err.Error()); p != nil {
-		m.What = "invalid YAML: " + p[2]
+		m.Message = "invalid YAML: " + p[2]
 		if m.Line, _ = strconv.Atoi(p[1]); m.Line > 0 {
 			m.Col = 1
 		}

@@ -442,7 +442,7 @@ func (m *Model) withLogCursor(do func() tea.Cmd) tea.Cmd {
 func (m *Model) zoom(d int) tea.Cmd {
 	if l := m.log; d > 0 && m.view == viewLog && l.selecting {
 		from, to := l.selection(m)
-		a, b := m.opt.Log.Moment(l.idAt(m, from)), m.opt.Log.Moment(l.idAt(m, to))
+		a, b := m.opt.Log.CorrectedTime(l.idAt(m, from)), m.opt.Log.CorrectedTime(l.idAt(m, to))
 		l.selecting = false
 		return m.strip.zoomToRange(m, a, b)
 	}

@@ -126,7 +126,7 @@ func incidentStart(d *diagnosis.Diagnosis) diagnosis.Time {
 
 // addFinding adds the cause, evidence, next steps and details of d.
 func (b *answerBuilder) addFinding(d *diagnosis.Diagnosis) {
-	a := summary.About(b.m.result, d)
+	a := summary.ForFinding(b.m.result, d)
 	if width(b.m.headline()) > b.m.w && len(b.page.items) == 0 { // the headline is truncated and no list repeats it
 		b.addText(b.m.styles.bold.Render, a.Headline)
 	}
@@ -342,7 +342,7 @@ func (b *answerBuilder) addNoFindings(a *summary.Answer) {
 	}
 	b.addCaveats()
 	for i := range b.m.result.Sources {
-		if s := &b.m.result.Sources[i]; s.Error != "" || s.Lines > 0 && s.Known() == 0 || s.Lines == 0 {
+		if s := &b.m.result.Sources[i]; s.Error != "" || s.Lines > 0 && s.UsableEvents() == 0 || s.Lines == 0 {
 			b.addText(b.m.styles.warning.Render, b.m.describeSource(s))
 		}
 	}
@@ -396,7 +396,7 @@ func (b *answerBuilder) addOtherFindings(a *summary.Answer, others []incidentEnt
 
 // addUnrecognized lists the warning and error templates that match no rule.
 func (b *answerBuilder) addUnrecognized() {
-	all := b.m.result.Unrecognised
+	all := b.m.result.Unrecognized
 	if len(all) == 0 {
 		if b.m.hasParsedLines() {
 			b.addText(b.m.styles.dim.Render, b.m.symbols.info+" No unrecognized warnings or errors.")

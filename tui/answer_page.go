@@ -92,7 +92,7 @@ func (m *Model) incidents() (found, others []incidentEntry) {
 				d.Nodes = o.Nodes
 			}
 			row := summary.FindingRow{Finding: &d, Status: summary.StatusProblem, Title: summary.Title(&d), When: "now"}
-			if o.Status == diagnosis.Over {
+			if o.Status == diagnosis.Resolved {
 				row.Status = summary.StatusResolved
 			}
 			if o.Status != diagnosis.Ongoing {
@@ -135,7 +135,7 @@ func (m *Model) incidents() (found, others []incidentEntry) {
 // overallSummary returns the summary of the whole result. It is cached until the result changes.
 func (m *Model) overallSummary() *summary.Answer {
 	if m.cachedSummary == nil {
-		m.cachedSummary = summary.Of(m.result)
+		m.cachedSummary = summary.ForResult(m.result)
 	}
 	return m.cachedSummary
 }
@@ -185,8 +185,8 @@ func (p *answerPage) publishSelection(m *Model) {
 		return
 	}
 	at := u.time.Time
-	if id, ok := m.locate(u.source, u.line); ok && !m.opt.Log.Moment(id).IsZero() {
-		at = m.opt.Log.Moment(id)
+	if id, ok := m.locate(u.source, u.line); ok && !m.opt.Log.CorrectedTime(id).IsZero() {
+		at = m.opt.Log.CorrectedTime(id)
 	}
 	m.selectLine(u.source, u.line, at)
 }
@@ -364,7 +364,7 @@ func (m *Model) findFirstMatch(u *answerItem) (uint32, bool) {
 	if !ok || m.opt.Meaning == nil || m.opt.Log.Len() == 0 {
 		return 0, false
 	}
-	from := max(0, m.opt.Log.Near(u.time.Time)-20)
+	from := max(0, m.opt.Log.RowAtTime(u.time.Time)-20)
 	for row := from; row < min(from+500, m.opt.Log.Len()); row++ {
 		id := m.opt.Log.At(row)
 		if e := m.opt.Log.Events([]uint32{id})[0]; !e.Time.Before(u.time.Time) {

@@ -143,8 +143,8 @@ func (m *Model) cachedMeaning(id uint32, e *event.Event) *Meaning {
 			k.Count, k.Normal = s.Count, s.Normal
 		}
 	}
-	for i := range m.result.Unrecognised {
-		if u := &m.result.Unrecognised[i]; k.ID == "" && k.Template != "" && u.Template == k.Template {
+	for i := range m.result.Unrecognized {
+		if u := &m.result.Unrecognized[i]; k.ID == "" && k.Template != "" && u.Template == k.Template {
 			k.Count, k.Because = u.Count, u.Because
 		}
 	}

@@ -93,7 +93,7 @@ func (m *Model) headline() string {
 	head, aside := a.Headline, a.Subtitle
 	mark := a.Status
 	if d := m.unseenFinding(); d != nil {
-		about := summary.About(m.result, d)
+		about := summary.ForFinding(m.result, d)
 		head, aside, mark = "NEW: "+about.Headline, about.Subtitle+" "+m.symbols.dot+" press 1 to open", about.Status
 	} else if a.Status == summary.StatusHealthy && (m.latest.Live || m.latest.Share < 1) {
 		head += " so far"

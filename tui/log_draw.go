@@ -85,7 +85,7 @@ func (l *logPage) drawRows(m *Model, w, h, y int) []string {
 	l.resize(n, h)
 	if !l.hasID {
 		l.id, l.hasID = l.idAt(m, l.cur), true
-		l.cursorTime = m.opt.Log.Moment(l.id)
+		l.cursorTime = m.opt.Log.CorrectedTime(l.id)
 	}
 	ids := make([]uint32, 0, h)
 	for r := l.top; r < min(l.top+h, n); r++ {
@@ -97,7 +97,7 @@ func (l *logPage) drawRows(m *Model, w, h, y int) []string {
 	cursor := 0
 	before := time.Time{}
 	if l.top > 0 {
-		before = m.opt.Log.Moment(l.idAt(m, l.top-1))
+		before = m.opt.Log.CorrectedTime(l.idAt(m, l.top-1))
 	}
 	addSeparators := func(a, b time.Time) {
 		for _, s := range l.separators(m, a, b) {
@@ -125,7 +125,7 @@ func (l *logPage) drawRows(m *Model, w, h, y int) []string {
 // cachedTime returns the time of record id. The last lookup is cached because the log may block while it is written.
 func (l *logPage) cachedTime(m *Model, id uint32) time.Time {
 	if l.timeCacheID != id || l.timeCache.IsZero() {
-		l.timeCacheID, l.timeCache = id, m.opt.Log.Moment(id)
+		l.timeCacheID, l.timeCache = id, m.opt.Log.CorrectedTime(id)
 	}
 	return l.timeCache
 }

@@ -34,7 +34,7 @@ func (l *logPage) jumpToGap(m *Model, step int) tea.Cmd {
 	}
 	log := m.opt.Log
 	here := log.Row(l.currentID(m))
-	last := log.Moment(log.At(here))
+	last := log.CorrectedTime(log.At(here))
 	best := log.Next(here, step, func(e *event.Event) bool {
 		quiet := !e.Time.IsZero() && !last.IsZero() && e.Time.Sub(last).Abs() >= minGap
 		if !e.Time.IsZero() {
@@ -46,7 +46,7 @@ func (l *logPage) jumpToGap(m *Model, step int) tea.Cmd {
 		best++
 	}
 	for _, s := range m.outages() {
-		if row := log.Near(s.from); (row-here)*step > 0 && (best < 0 || best == here || (best-row)*step > 0) {
+		if row := log.RowAtTime(s.from); (row-here)*step > 0 && (best < 0 || best == here || (best-row)*step > 0) {
 			best = row
 		}
 	}
@@ -102,7 +102,7 @@ func (l *logPage) evidenceIDs(m *Model) []uint32 {
 				}
 			}
 		}
-		l.evidenceCache = m.opt.Log.Arrange(l.evidenceCache)
+		l.evidenceCache = m.opt.Log.SortByRow(l.evidenceCache)
 	}
 	return l.evidenceCache
 }
@@ -149,5 +149,5 @@ func (l *logPage) markedIDs(m *Model) []uint32 {
 	for id := range l.marks {
 		ids = append(ids, id)
 	}
-	return m.opt.Log.Arrange(ids)
+	return m.opt.Log.SortByRow(ids)
 }

@@ -90,7 +90,7 @@ func (l *logPage) goTo(m *Model, row int, centered bool) {
 	}
 	l.id, l.hasID = l.idAt(m, l.cur), true
 	l.detailScroll.top = 0
-	t, e := m.opt.Log.Moment(l.id), m.opt.Log.Head(l.id)
+	t, e := m.opt.Log.CorrectedTime(l.id), m.opt.Log.Head(l.id)
 	if !t.IsZero() {
 		l.cursorTime = t
 	}
@@ -111,7 +111,7 @@ func (l *logPage) enter(m *Model) {
 	case m.cursorTime.IsZero() || m.cursorTime.Equal(l.cursorTime):
 		return
 	default:
-		id = m.opt.Log.At(m.opt.Log.Near(m.cursorTime))
+		id = m.opt.Log.At(m.opt.Log.RowAtTime(m.cursorTime))
 	}
 	l.stopFollowing(m)
 	l.showDetails = false
@@ -158,7 +158,7 @@ func (l *logPage) restoreCursor(m *Model) {
 		l.cur, l.top = row, row-off
 		l.resize(l.n, l.h)
 	}
-	if t := m.opt.Log.Moment(l.currentID(m)); m.view == viewLog && !t.IsZero() { // a filter may hide l.id
+	if t := m.opt.Log.CorrectedTime(l.currentID(m)); m.view == viewLog && !t.IsZero() { // a filter may hide l.id
 		l.cursorTime, m.cursorTime = t, t
 	}
 }

@@ -21,13 +21,13 @@ import (
 // memoryLog is an in-memory Log. Record IDs equal row numbers.
 type memoryLog struct{ events []event.Event }
 
-func (l *memoryLog) Version() uint64            { return uint64(len(l.events)) }
-func (l *memoryLog) Len() int                   { return len(l.events) }
-func (l *memoryLog) At(row int) uint32          { return uint32(max(0, min(row, len(l.events)-1))) }
-func (l *memoryLog) Row(id uint32) int          { return int(id) }
-func (l *memoryLog) Head(id uint32) event.Event { return l.events[id] }
-func (l *memoryLog) Moment(id uint32) time.Time { return l.events[id].Time }
-func (l *memoryLog) Arrange(ids []uint32) []uint32 {
+func (l *memoryLog) Version() uint64                   { return uint64(len(l.events)) }
+func (l *memoryLog) Len() int                          { return len(l.events) }
+func (l *memoryLog) At(row int) uint32                 { return uint32(max(0, min(row, len(l.events)-1))) }
+func (l *memoryLog) Row(id uint32) int                 { return int(id) }
+func (l *memoryLog) Head(id uint32) event.Event        { return l.events[id] }
+func (l *memoryLog) CorrectedTime(id uint32) time.Time { return l.events[id].Time }
+func (l *memoryLog) SortByRow(ids []uint32) []uint32 {
 	out := slices.Clone(ids)
 	slices.Sort(out)
 	return slices.Compact(out)
@@ -50,7 +50,7 @@ func (l *memoryLog) Find(source string, line int) (uint32, bool) {
 	return 0, false
 }
 
-func (l *memoryLog) Near(at time.Time) int {
+func (l *memoryLog) RowAtTime(at time.Time) int {
 	for i, e := range l.events {
 		if !e.Time.Before(at) {
 			return i
@@ -118,13 +118,13 @@ func sampleResult() (*diagnosis.Result, *memoryLog) {
 			{ID: "quorum-lost", Title: "Quorum is lost", Role: diagnosis.RootCause, Severity: diagnosis.Critical, Confidence: diagnosis.Certain, Nodes: []string{"ctrl1"}, First: sampleTime(9), Last: sampleTime(29), Count: 3,
 				Summary: "two of three are gone", Cause: "they stopped", Explains: []string{"write-failed"}, Evidence: evidence(10, 20, 30),
 				Remediation: []diagnosis.Step{{Do: "rebuild", Command: "ziti rebuild", Danger: "data may be lost"}, {Do: "look", Command: "ziti agent cluster list"}},
-				Confirm:     []diagnosis.Confirm{{Command: "ziti agent stats", Expect: "no leader"}}, Rivals: []diagnosis.Rival{{Cause: "cut off", Tell: "another leads"}}, References: []string{"https://example.org/quorum"}},
+				Confirm:     []diagnosis.Confirm{{Command: "ziti agent stats", Expect: "no leader"}}, Rivals: []diagnosis.AlternativeCause{{Cause: "cut off", Tell: "another leads"}}, References: []string{"https://example.org/quorum"}},
 			{ID: "write-failed", Title: "Writes failed", Role: diagnosis.Consequence, Severity: diagnosis.Error, Confidence: diagnosis.Likely, Nodes: []string{"ctrl1"}, First: sampleTime(19), Last: sampleTime(19), Count: 1, ExplainedBy: "quorum-lost", Evidence: evidence(20)},
 			{ID: "slow-disk", Title: "The disk is slow", Role: diagnosis.RootCause, Severity: diagnosis.Warning, Confidence: diagnosis.Possible, Nodes: []string{"ctrl1"}, First: sampleTime(40), Last: sampleTime(50), Count: 9, Evidence: evidence(40)},
 		},
 		NotAssessable: []diagnosis.Unassessed{{ID: "skew", Reason: "one log only"}},
 		Wanted:        []diagnosis.Wanted{{What: "the log of ctrl2", Why: "it was there"}},
-		Unrecognised: []diagnosis.Unknown{{Template: "strange <n>", Level: "error", Count: 4, First: sampleTime(9), Last: sampleTime(49), Nodes: []string{"ctrl1"}, Source: "logs/ctrl1.log", Line: 10, Text: "strange 4"},
+		Unrecognized: []diagnosis.Unknown{{Template: "strange <n>", Level: "error", Count: 4, First: sampleTime(9), Last: sampleTime(49), Nodes: []string{"ctrl1"}, Source: "logs/ctrl1.log", Line: 10, Text: "strange 4"},
 			{Template: "odd thing", Level: "warning", Count: 1, First: sampleTime(6), Last: sampleTime(6), Nodes: []string{"ctrl1"}, Source: "logs/ctrl1.log", Line: 7, Text: "odd thing"}},
 	}, log
 }

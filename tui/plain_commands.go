@@ -243,11 +243,11 @@ func (p *plainSession) printNodes() {
 func (p *plainSession) printUnrecognized() {
 	if !p.m.hasParsedLines() {
 		p.printWrapped("No lines could be parsed.")
-	} else if len(p.m.result.Unrecognised) == 0 {
+	} else if len(p.m.result.Unrecognized) == 0 {
 		p.printWrapped("There are no unrecognized warnings or errors.")
 	}
-	for i := range p.m.result.Unrecognised {
-		u := &p.m.result.Unrecognised[i]
+	for i := range p.m.result.Unrecognized {
+		u := &p.m.result.Unrecognized[i]
 		p.printWrapped("%s, %s: %s. First at %s.", plural(u.Count, "line"), u.Level, sanitize(u.Template),
 			p.m.formatLocation(u.Source, u.Line))
 	}

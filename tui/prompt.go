@@ -82,7 +82,7 @@ func (m *Model) filterText() string {
 	}
 	if m.view == viewLog && l.selecting && l.rowCount(m) > 0 {
 		from, to := l.selection(m)
-		a, b := m.opt.Log.Moment(l.idAt(m, from)), m.opt.Log.Moment(l.idAt(m, to))
+		a, b := m.opt.Log.CorrectedTime(l.idAt(m, from)), m.opt.Log.CorrectedTime(l.idAt(m, to))
 		text = strings.TrimSpace(text + " " + formatSeconds(a) + "-" + formatSeconds(b.Add(time.Second-1)) + " ")
 	}
 	return text

@@ -326,7 +326,7 @@ func (q *query) metaFilter(m *Model) func(*event.Event) bool {
 	}
 	var end time.Time
 	if n := m.opt.Log.Len(); n > 0 {
-		end = m.opt.Log.Moment(m.opt.Log.At(n - 1))
+		end = m.opt.Log.CorrectedTime(m.opt.Log.At(n - 1))
 	}
 	if q.day.IsZero() { // use the cursor's date, or else the last date in the log
 		if q.day = end.Truncate(24 * time.Hour); !m.cursorTime.IsZero() {

@@ -113,7 +113,7 @@ func (m *Model) scan(ctx context.Context, head jobMsg, q *query, keep func(*even
 		if last || len(all) > 2*sent && len(all) < 1<<20 {
 			msg := head
 			msg.done, msg.total, msg.last = done, total, last
-			msg.ids = log.Arrange(all)
+			msg.ids = log.SortByRow(all)
 			if last {
 				select {
 				case ch <- msg:

@@ -213,7 +213,7 @@ func TestHeadline_KeepsNewFindingUntilOpened(t *testing.T) {
 			t.Fatalf("the new finding is gone after %s:\n%s", k, got)
 		}
 	}
-	tell(diagnosis.Over)
+	tell(diagnosis.Resolved)
 	if got := s.text(); !strings.HasPrefix(got, "● NEW: Resolved: A disk is full") {
 		t.Errorf("the finding is not marked as resolved:\n%s", got)
 	}

@@ -117,7 +117,7 @@ func formatClock(t time.Time) string {
 
 // formatDay formats the date of t. It returns "" for times from logs that have no dates.
 func formatDay(t time.Time) string {
-	if !summary.Dated(diagnosis.Time{Time: t}) {
+	if !summary.HasDate(diagnosis.Time{Time: t}) {
 		return ""
 	}
 	return t.UTC().Format("2 Jan")

@@ -311,7 +311,7 @@ func (s *timeStrip) drawAxis(m *Model, nw, w int) string {
 	if s.to.Sub(s.from) > 36*time.Hour {
 		layout = "2 Jan 15:04"
 	}
-	if !summary.Dated(diagnosis.Time{Time: s.from}) {
+	if !summary.HasDate(diagnosis.Time{Time: s.from}) {
 		layout = "15:04:05"
 	}
 	at := ""
@@ -351,7 +351,7 @@ func (s *timeStrip) requestHistogram(m *Model) tea.Cmd {
 	return func() tea.Msg {
 		counts := make([]int, key.cols)
 		seen := 0 // return from Next regularly to release the log's lock
-		for row := log.Near(frame.from) - 1; ; {
+		for row := log.RowAtTime(frame.from) - 1; ; {
 			bad := false
 			row = log.Next(row, 1, func(e *event.Event) bool {
 				seen++
@@ -361,7 +361,7 @@ func (s *timeStrip) requestHistogram(m *Model) tea.Cmd {
 			if row < 0 {
 				break
 			}
-			t := log.Moment(log.At(row))
+			t := log.CorrectedTime(log.At(row))
 			if t.After(frame.to) {
 				break
 			}

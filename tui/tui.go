@@ -30,12 +30,12 @@ type Log interface {
 	At(row int) uint32                 // ID of the record at row
 	Row(id uint32) int                 // inverse of At
 	Head(id uint32) event.Event        // source, line, stream, time and level, without reading from disk
-	Moment(id uint32) time.Time        // time corrected for clock skew
+	CorrectedTime(id uint32) time.Time // time corrected for clock skew
 	Events(ids []uint32) []event.Event // complete records
 	Find(source string, line int) (uint32, bool)
-	Near(at time.Time) int // first row at or after the given time
+	RowAtTime(at time.Time) int // first row at or after the given time
 	Next(row, step int, keep func(*event.Event) bool) int
-	Arrange(ids []uint32) []uint32 // sorts ids by row and removes duplicates
+	SortByRow(ids []uint32) []uint32 // sorts ids by row and removes duplicates
 	// Scan calls found with batches of the records that match q, and with the progress so far.
 	Scan(ctx context.Context, q Scan, found func(ids []uint32, done, total int64)) error
 }

@@ -12,17 +12,17 @@ import (
 // stepAdapter rewrites the commands in remediation steps for the way each node is installed (package, Docker,
 // Kubernetes), as far as the logs reveal it.
 type stepAdapter struct {
-	detector      *rules.Homes
-	installations map[string]rules.Home // by node name
+	detector      *rules.InstallationDetector
+	installations map[string]rules.DetectedInstallation // by node name
 	nodes         []diagnosis.Node
 }
 
 // adaptSteps rewrites the steps and confirmation commands of every diagnosis for the installations found in the logs.
-func (a *Run) adaptSteps(r *diagnosis.Result, history *cluster.Story) {
+func (a *Analyzer) adaptSteps(r *diagnosis.Result, history *cluster.History) {
 	if !slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return len(d.Remediation) > 0 }) {
 		return
 	}
-	f := &stepAdapter{a.Rules.Homes(), map[string]rules.Home{}, r.Nodes}
+	f := &stepAdapter{a.Rules.InstallationDetector(), map[string]rules.DetectedInstallation{}, r.Nodes}
 	f.detectFromWrappers(r, history)
 	f.detectFromMessages(r, history)
 	f.markClustered(a.Rules, history)
@@ -57,8 +57,8 @@ func (f *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnos
 }
 
 // markClustered records which nodes have logged Raft messages.
-func (f *stepAdapter) markClustered(set *rules.Set, history *cluster.Story) {
-	for _, m := range history.Case().Matches {
+func (f *stepAdapter) markClustered(set *rules.Set, history *cluster.History) {
+	for _, m := range history.View().Matches {
 		if home := f.installations[m.Node]; home.ID() != "" && !home.Clustered {
 			sig := set.Signature(m.Signature)
 			home.Clustered = sig != nil && (sig.Category == "raft" || sig.Category == "mesh")
@@ -67,7 +67,7 @@ func (f *stepAdapter) markClustered(set *rules.Set, history *cluster.Story) {
 	}
 }
 
-func (f *stepAdapter) detectFromWrappers(r *diagnosis.Result, history *cluster.Story) {
+func (f *stepAdapter) detectFromWrappers(r *diagnosis.Result, history *cluster.History) {
 	for i := range r.Sources {
 		s := &r.Sources[i]
 		for stream := range s.Kinds {
@@ -80,7 +80,7 @@ func (f *stepAdapter) detectFromWrappers(r *diagnosis.Result, history *cluster.S
 // it best, come first.
 const maxDetectionLines = 200
 
-func (f *stepAdapter) detectFromMessages(r *diagnosis.Result, history *cluster.Story) {
+func (f *stepAdapter) detectFromMessages(r *diagnosis.Result, history *cluster.History) {
 	read := map[string]int{}
 	look := func(node, text string) {
 		if read[node]++; read[node] <= maxDetectionLines && f.installations[node].ID() == "" {
@@ -92,7 +92,7 @@ func (f *stepAdapter) detectFromMessages(r *diagnosis.Result, history *cluster.S
 			look(e.Node, e.Text)
 		}
 	}
-	for _, m := range history.Case().Matches {
+	for _, m := range history.View().Matches {
 		look(m.Node, m.Text)
 	}
 }
@@ -107,9 +107,9 @@ func (f *stepAdapter) adaptCommand(command, machine string, about []string) (fit
 	if home.Excludes(machine) {
 		return "", "", false
 	}
-	fitted, needed = home.Fit(command, version)
+	fitted, needed = home.Rewrite(command, version)
 	if fitted != command && fitted != "" {
-		machine = home.Machine(machine)
+		machine = home.RunOn(machine)
 	}
 	return fitted, machine, needed
 }
@@ -117,8 +117,8 @@ func (f *stepAdapter) adaptCommand(command, machine string, about []string) (fit
 // targetInstallation returns the installation and OpenZiti version that a command targets: those of the node that the
 // host description names or implies, or else those shared by all nodes of the same kind. Nodes without a log are
 // assumed to be installed like the others, provided that the others all agree.
-func (f *stepAdapter) targetInstallation(command, machine string, about []string) (rules.Home, string) {
-	kind, one := f.detector.For(command, machine)
+func (f *stepAdapter) targetInstallation(command, machine string, about []string) (rules.DetectedInstallation, string) {
+	kind, one := f.detector.Target(command, machine)
 	var same, meant []diagnosis.Node
 	for _, n := range f.nodes {
 		if namesNode(machine, n.Name) {
@@ -137,7 +137,7 @@ func (f *stepAdapter) targetInstallation(command, machine string, about []string
 	case kind != "" && len(same) > 0 && len(same) == f.countNodes(kind):
 		return f.installations[same[0].Name].Unnamed(), same[0].Version
 	}
-	return rules.Home{}, ""
+	return rules.DetectedInstallation{}, ""
 }
 
 func (f *stepAdapter) countNodes(kind diagnosis.Kind) (n int) {

@@ -21,14 +21,14 @@ import (
 )
 
 // Analyzer holds the rules, filters and options of an analysis.
-type Run struct {
-	Rules   *rules.Set
-	Trusted *rules.Set // Rules without LocalRulesFile, if that file could hide findings; otherwise nil
-	Version string     // zlog's version, recorded in the result
-	Limits  parser.Limits
-	Slow    bool // parse every record instead of using the prefilter; for tests
+type Analyzer struct {
+	Rules        *rules.Set
+	TrustedRules *rules.Set // Rules without LocalRulesFile, if that file could hide findings; otherwise nil
+	Version      string     // zlog's version, recorded in the result
+	Limits       parser.Limits
+	NoPrefilter  bool // parse every record instead of using the prefilter; for tests
 
-	Since, Until When
+	Since, Until TimeSpec
 	Node         string
 	Only, Skip   []string            // diagnosis IDs or glob patterns
 	Ongoing      bool                // omit resolved findings
@@ -37,15 +37,15 @@ type Run struct {
 	Service      string              // restricts dial analysis to one service; "" means all
 
 	Progress func(name string, bytes int64) // may be called concurrently
-	Copy     func(name string) bool         // reports whether zlog wrote the file; may be nil
-	Stored   *Stored                        // set if the sources come from a log store
+	IsCopy   func(name string) bool         // reports whether zlog wrote the file; may be nil
+	Store    *StoreHooks                    // set if the sources come from a log store
 
 	overlaps *overlappingSources // sources that share lines; set during the second pass
 }
 
 // StoreHooks let a log store add what it knows about the sources that it supplied.
-type Stored struct {
-	Amend func(*diagnosis.Source) // adds the store's line counts and fetch errors to a source's statistics
+type StoreHooks struct {
+	AnnotateSource func(*diagnosis.Source) // adds the store's line counts and fetch errors to a source's statistics
 	// Limits returns the store's problems that make the result less certain, and adds the resulting gaps to the
 	// sources.
 	Limits func([]diagnosis.Source) []diagnosis.Unassessed
@@ -53,10 +53,10 @@ type Stored struct {
 
 // Outcome is the result of an analysis, together with the intermediate data that other views need.
 type Outcome struct {
-	Result  *diagnosis.Result
-	Story   *cluster.Story
-	Network *dial.Network // the dials found in the logs
-	Failed  bool          // a source could not be read completely
+	Result     *diagnosis.Result
+	History    *cluster.History
+	Network    *dial.Network // the dials found in the logs
+	ReadFailed bool          // a source could not be read completely
 	// Undecided means that the input was usable and nothing was found, but it has unrecognized errors or is too short
 	// to show that its warnings are harmless.
 	Undecided bool
@@ -67,22 +67,22 @@ type Outcome struct {
 
 // Analyze reads the sources and diagnoses them together. unusable lists the sources that could not be opened. If some
 // sources turn out to share lines, all are read a second time so that those lines count only once.
-func (a *Run) Read(ctx context.Context, sources []*parser.Source, unusable []diagnosis.Source) (*Outcome, error) {
-	r := a.Begin()
+func (a *Analyzer) Analyze(ctx context.Context, sources []*parser.Source, unusable []diagnosis.Source) (*Outcome, error) {
+	r := a.NewSession()
 	r.Options.Near = sync.OnceValue(func() time.Time { return firstDate(ctx, sources, a.Limits) })
 	var rec recorder
 	all := slices.Concat(unusable, r.readAll(ctx, sources, &rec))
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	if a.overlaps == nil && a.Stored == nil {
+	if a.overlaps == nil && a.Store == nil {
 		if a.overlaps = a.findOverlaps(all); a.overlaps != nil {
 			defer func() { a.overlaps = nil }()
 			if len(a.overlaps.bySource) > 0 && rewindAll(sources) {
-				return a.Read(ctx, sources, unusable)
+				return a.Analyze(ctx, sources, unusable)
 			}
 		}
 	}
-	r.Window()
-	return r.retryAsPastedText(&rec, all, r.Answer(slices.Clone(all), false)), nil
+	r.ApplyTimeWindow()
+	return r.retryAsPastedText(&rec, all, r.Diagnose(slices.Clone(all), false)), nil
 }

@@ -7,38 +7,38 @@ import (
 )
 
 // diagnoseClusters diagnoses each cluster separately, as if its logs were the only input.
-func (r *Reading) diagnoseClusters(history *cluster.Story) diagnose.Finding {
-	var all []diagnose.Finding
+func (r *Session) diagnoseClusters(history *cluster.History) diagnose.Result {
+	var all []diagnose.Result
 	a, dials := r.analyzer, r.dialFacts(history)
 	for _, p := range history.Parts() {
-		c := p.Case()
-		f := diagnose.Run(a.Rules, &diagnose.Case{
+		c := p.View()
+		f := diagnose.Run(a.Rules, &diagnose.Input{
 			Matches: c.Matches, Facts: append(c.Facts, dials...), Nodes: c.Nodes,
-			Missing: p.Missing, End: p.EndOf, Whose: p.Called, Loud: r.onlyWarnings,
+			Missing: p.MissingReason, End: p.EndOf, NodeName: p.ResolveName, WarningsOnly: r.onlyWarnings,
 		})
 		if len(dials) > 0 {
 			r.addDialIncidents(f.Diagnoses)
 		}
 		dials = nil // dial facts apply to the first cluster only
 		p.DropCompletedSteps(f.Diagnoses)
-		p.Weigh(f.Diagnoses)
+		p.AnnotateQuorumRisk(f.Diagnoses)
 		for i := range f.Diagnoses {
 			f.Diagnoses[i].Cluster = p.Name
 		}
 		all = append(all, f)
 	}
-	if facts := history.Beside(); len(facts) > 0 {
-		all = append(all, diagnose.Run(a.Rules, &diagnose.Case{
-			Facts: facts, Nodes: history.Case().Nodes,
-			Missing: history.Missing, End: history.EndOf, Whose: history.Called,
+	if facts := history.CrossClusterFacts(); len(facts) > 0 {
+		all = append(all, diagnose.Run(a.Rules, &diagnose.Input{
+			Facts: facts, Nodes: history.View().Nodes,
+			Missing: history.MissingReason, End: history.EndOf, NodeName: history.ResolveName,
 		}))
 	}
-	return diagnose.Join(all)
+	return diagnose.Merge(all)
 }
 
 // clusterVerdicts returns a verdict for each cluster, or nil if there is only one cluster. If the input is partial, no
 // cluster is reported as healthy.
-func clusterVerdicts(history *cluster.Story, r *diagnosis.Result, partial bool) []diagnosis.Cluster {
+func clusterVerdicts(history *cluster.History, r *diagnosis.Result, partial bool) []diagnosis.Cluster {
 	parts := history.Parts()
 	found := map[string][]diagnosis.Diagnosis{}
 	for _, d := range r.Diagnoses {
@@ -55,11 +55,11 @@ func clusterVerdicts(history *cluster.Story, r *diagnosis.Result, partial bool) 
 		}
 		events, failed := 0, false
 		for _, s := range p.Sources {
-			events += s.Known()
+			events += s.UsableEvents()
 			failed = failed || s.Error != ""
 		}
 		c.Verdict = Verdict(found[p.Name], events, failed)
-		if c.Verdict == diagnosis.Healthy && (partial || len(p.Unreached()) > 0) {
+		if c.Verdict == diagnosis.Healthy && (partial || len(p.UnreachableMembers()) > 0) {
 			c.Verdict = diagnosis.NotAssessable
 		}
 		out = append(out, c)

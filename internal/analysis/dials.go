@@ -11,19 +11,19 @@ import (
 
 // buildHistory builds the cluster history. It passes the names in terminator and edge router lists to the dial
 // collector, and router and identity names from there to the history, so that a node has one name throughout a report.
-func (r *Reading) buildHistory() *cluster.Story {
+func (r *Session) buildHistory() *cluster.History {
 	for _, t := range r.evidence.Terminators() {
 		r.network.AddTerminator(t.ServiceID, t.ServiceName, t.RouterID, t.RouterName)
 	}
 	for _, router := range r.evidence.Routers() {
 		r.network.AddRouter(router.ID, router.Name)
 	}
-	return r.Story.TellNamed(r.network.LogName)
+	return r.History.BuildNamed(r.network.LogName)
 }
 
 // dialFacts returns the facts about the requested service or, if there is none, about every service whose dials keep
 // failing.
-func (r *Reading) dialFacts(history *cluster.Story) []*event.Match {
+func (r *Session) dialFacts(history *cluster.History) []*event.Match {
 	r.network.SetNodes(history.NodeOf)
 	logs := dial.Logs{Node: history.NodeOf, End: history.EndOf}
 	if r.analyzer.Service == "" {
@@ -36,7 +36,7 @@ func (r *Reading) dialFacts(history *cluster.Story) []*event.Match {
 }
 
 // addDialIncidents attaches the path of the failing dials to the findings that are based on those dials.
-func (r *Reading) addDialIncidents(findings []diagnosis.Diagnosis) {
+func (r *Session) addDialIncidents(findings []diagnosis.Diagnosis) {
 	aboutDials := r.analyzer.Rules.UsedBy("fact:dial-fails")
 	for i := range findings {
 		if slices.Contains(aboutDials, findings[i].ID) {

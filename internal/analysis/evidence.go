@@ -27,7 +27,7 @@ const (
 )
 
 // addEvidence parses an evidence file and records it as a source.
-func (r *Reading) addEvidence(file parser.EvidenceFile) {
+func (r *Session) addEvidence(file parser.EvidenceFile) {
 	source := diagnosis.Source{Name: file.Name, Format: string(file.Kind), Evidence: true, Bytes: int64(len(file.Data))}
 	if file.Err == nil {
 		file.Err = r.evidence.Add(file.Name, file.Kind, file.Data)
@@ -54,7 +54,7 @@ func (r *Reading) addEvidence(file parser.EvidenceFile) {
 
 // applyEvidence runs the evidence checks. A failed check becomes a finding, and the root cause of the log findings
 // that it explains. A passed check is recorded on the log findings that it would have explained.
-func (r *Reading) applyEvidence(result *diagnosis.Result, history *cluster.Story) *evidence.Report {
+func (r *Session) applyEvidence(result *diagnosis.Result, history *cluster.History) *evidence.Report {
 	if len(r.evidenceSources) == 0 {
 		return r.evidence.Check(evidence.Logs{}, time.Now)
 	}
@@ -88,7 +88,7 @@ func (r *Reading) applyEvidence(result *diagnosis.Result, history *cluster.Story
 }
 
 // appendEvidenceSources adds the evidence files to a result's sources.
-func (r *Reading) appendEvidenceSources(result *diagnosis.Result, report *evidence.Report) {
+func (r *Session) appendEvidenceSources(result *diagnosis.Result, report *evidence.Report) {
 	for _, source := range r.evidenceSources {
 		if source.Format == string(evidence.KindCertificates) && report.TimeSource == "clock" {
 			result.CheckedAt.Time = report.Time
@@ -103,7 +103,7 @@ func (r *Reading) appendEvidenceSources(result *diagnosis.Result, report *eviden
 }
 
 // collectionFailures returns the hosts and logs that "zlog collect" could not read.
-func (r *Reading) collectionFailures() []diagnosis.Unassessed {
+func (r *Session) collectionFailures() []diagnosis.Unassessed {
 	var limits []diagnosis.Unassessed
 	for _, collection := range r.evidence.Collections() {
 		for _, m := range collection.Missed {
@@ -118,14 +118,14 @@ func (r *Reading) collectionFailures() []diagnosis.Unassessed {
 	return limits
 }
 
-func logsForEvidence(result *diagnosis.Result, history *cluster.Story) evidence.Logs {
+func logsForEvidence(result *diagnosis.Result, history *cluster.History) evidence.Logs {
 	logs := evidence.Logs{Nodes: result.Nodes}
 	if end := result.End(); end.Year() > 1970 { // relative timestamps count from the epoch
 		logs.End = end
 	}
 	unresolved := func(id string) bool {
 		return slices.ContainsFunc(result.Diagnoses, func(d diagnosis.Diagnosis) bool {
-			return d.ID == id && d.Status != diagnosis.Over
+			return d.ID == id && d.Status != diagnosis.Resolved
 		})
 	}
 	refused, merged := unresolved("cluster-id-mismatch"), unresolved("two-bootstrapped-clusters-joined")
@@ -170,7 +170,7 @@ func logsForEvidence(result *diagnosis.Result, history *cluster.Story) evidence.
 
 // DescribeOutcome returns the pack's diagnosis for a failed check, or nil if that rule is disabled.
 func DescribeOutcome(set *rules.Set, o *evidence.Outcome) *diagnosis.Diagnosis {
-	finding := diagnose.Run(set, &diagnose.Case{
+	finding := diagnose.Run(set, &diagnose.Input{
 		Facts: []*event.Match{o.Fact()},
 		Nodes: []diagnosis.Node{{Name: o.Nodes[0], Version: o.Version}},
 	})
@@ -233,7 +233,7 @@ func mentionsSubject(text string, o *evidence.Outcome) bool {
 
 // mayExplain reports whether a rule lists a finding among its consequences, and the finding is not resolved.
 func mayExplain(rule *rules.Diagnosis, d *diagnosis.Diagnosis) bool {
-	return (slices.Contains(rule.Explains, d.ID) || slices.Contains(rule.Shows, d.ID)) && d.Status != diagnosis.Over
+	return (slices.Contains(rule.Explains, d.ID) || slices.Contains(rule.Evidence, d.ID)) && d.Status != diagnosis.Resolved
 }
 
 // explainFindings makes cause the root cause of the findings that its rule explains, and gives it their timing.
@@ -261,12 +261,12 @@ func explainFindings(cause *diagnosis.Diagnosis, rule *rules.Diagnosis, failed [
 
 // quoteLogLines adds the latest log lines that a rule explains to d's evidence, unless d already quotes log lines.
 func quoteLogLines(d *diagnosis.Diagnosis, rule *rules.Diagnosis, failed []evidence.Outcome, result *diagnosis.Result,
-	history *cluster.Story) {
+	history *cluster.History) {
 	var quoted []diagnosis.Evidence
 	var previous *event.Match
 	count := 0
 	for _, m := range slices.Backward(history.Matches) {
-		if !slices.Contains(rule.Shows, m.Signature) || !slices.ContainsFunc(failed, func(o evidence.Outcome) bool {
+		if !slices.Contains(rule.Evidence, m.Signature) || !slices.ContainsFunc(failed, func(o evidence.Outcome) bool {
 			return slices.Contains(o.Nodes, m.Node) || mentionsSubject(m.Text, &o)
 		}) {
 			continue
@@ -329,7 +329,7 @@ func mergeFindings(logged, found []diagnosis.Diagnosis) []diagnosis.Diagnosis {
 	var merged []diagnosis.Diagnosis
 	for _, d := range found {
 		for len(logged) > 0 && logged[0].Severity.Rank() > d.Severity.Rank() &&
-			(logged[0].Status != diagnosis.Over || d.Severity == diagnosis.Info) {
+			(logged[0].Status != diagnosis.Resolved || d.Severity == diagnosis.Info) {
 			merged, logged = append(merged, logged[0]), logged[1:]
 		}
 		merged = append(merged, d)

@@ -23,7 +23,7 @@ const (
 )
 
 // detectExcerpt describes the input if it is only a fragment of a log, and returns nil otherwise.
-func (r *Reading) detectExcerpt(sources []diagnosis.Source) *diagnosis.Excerpt {
+func (r *Session) detectExcerpt(sources []diagnosis.Source) *diagnosis.Excerpt {
 	x := &diagnosis.Excerpt{}
 	records, span := 0, time.Duration(0)
 	for i := range sources {
@@ -76,7 +76,7 @@ func qualifyFindings(set *rules.Set, findings []diagnosis.Diagnosis) {
 }
 
 // inconclusiveSymptoms returns the warnings and errors that an excerpt does not show to be harmless.
-func (r *Reading) inconclusiveSymptoms(history *cluster.Story, result *diagnosis.Result) []diagnosis.Diagnosis {
+func (r *Session) inconclusiveSymptoms(history *cluster.History, result *diagnosis.Result) []diagnosis.Diagnosis {
 	open := slices.DeleteFunc(slices.Clone(history.Matches), func(m *event.Match) bool {
 		stopped := !m.At.IsZero() && history.EndOf(m.Node).Sub(m.LastAt) >= settleTime
 		return stopped || isResolved(result.Diagnoses, m) || !matchesNodeFilter([]string{m.Node}, r.analyzer.Node)
@@ -97,7 +97,7 @@ func (r *Reading) inconclusiveSymptoms(history *cluster.Story, result *diagnosis
 // isResolved reports whether m is evidence of a resolved finding, such as a completed restart.
 func isResolved(findings []diagnosis.Diagnosis, m *event.Match) bool {
 	return slices.ContainsFunc(findings, func(d diagnosis.Diagnosis) bool {
-		return d.Status == diagnosis.Over && !m.LastAt.After(d.Until.Time) &&
+		return d.Status == diagnosis.Resolved && !m.LastAt.After(d.Until.Time) &&
 			slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool {
 				return e.Signature == m.Signature && e.Node == m.Node
 			})

@@ -12,7 +12,7 @@ import (
 
 // applyFilters applies --only, --skip, --node, --ongoing and the accepted findings to r. aliases maps alternative node
 // names to the names used in r.
-func (a *Run) applyFilters(r *diagnosis.Result, aliases map[string]string) {
+func (a *Analyzer) applyFilters(r *diagnosis.Result, aliases map[string]string) {
 	node := cmp.Or(aliases[a.Node], a.Node)
 	kept := []diagnosis.Diagnosis{}
 	for _, d := range r.Diagnoses {
@@ -21,7 +21,7 @@ func (a *Run) applyFilters(r *diagnosis.Result, aliases map[string]string) {
 			kept = append(kept, d)
 		}
 	}
-	r.Asked = diagnosis.Question{
+	r.Filters = diagnosis.Filters{
 		Node: a.Node, Only: slices.Clone(a.Only), Skip: slices.Clone(a.Skip), Ongoing: a.Ongoing,
 		LeftOut: len(r.Diagnoses) - len(kept),
 	}
@@ -34,7 +34,7 @@ func (a *Run) applyFilters(r *diagnosis.Result, aliases map[string]string) {
 }
 
 // MatchesDiagnosis reports whether an ID or pattern given to --only or --skip matches any diagnosis.
-func (a *Run) Knows(pattern string) bool {
+func (a *Analyzer) MatchesDiagnosis(pattern string) bool {
 	for _, d := range a.Rules.Diagnoses {
 		if isSelected(d.ID, []string{pattern}, nil) {
 			return true

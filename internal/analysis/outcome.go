@@ -10,25 +10,25 @@ import (
 )
 
 // buildOutcome diagnoses the events added so far. all holds the statistics of the sources that were read.
-func (r *Reading) buildOutcome(all []diagnosis.Source) *Outcome {
+func (r *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	a, history := r.analyzer, r.buildHistory()
 	r.connections.Attach(history)
-	out := &Outcome{Story: history, Network: r.network, Rules: a.Rules}
-	c := history.Case()
+	out := &Outcome{History: history, Network: r.network, Rules: a.Rules}
+	c := history.View()
 	res := &diagnosis.Result{Schema: diagnosis.Schema, Sources: all, Nodes: c.Nodes}
 	out.Result = res
 	var limits []diagnosis.Unassessed
 	var wg sync.WaitGroup // the sections that need only the history are built concurrently with the diagnoses
 	wg.Go(func() {
-		res.Unrecognised = r.unknown.Groups(history.NodeOf)
+		res.Unrecognized = r.unknown.Groups(history.NodeOf)
 		res.Wanted, res.Timeline, limits = history.Wanted(), history.Lanes(), history.Limits()
 	})
 	missing := r.missingLines(all)
 	f := r.diagnoseClusters(history)
 	wg.Wait()
-	for i := range res.Unrecognised {
-		if why := a.Rules.Reason(res.Unrecognised[i].Text); why != nil {
-			res.Unrecognised[i].Because = why.Because
+	for i := range res.Unrecognized {
+		if why := a.Rules.Reason(res.Unrecognized[i].Text); why != nil {
+			res.Unrecognized[i].Because = why.Summary
 		}
 	}
 	res.Diagnoses, res.Signatures, res.NotAssessable = f.Diagnoses, f.Signatures, f.NotAssessable
@@ -42,7 +42,7 @@ func (r *Reading) buildOutcome(all []diagnosis.Source) *Outcome {
 	out.Evidence = r.applyEvidence(res, history)
 	missing = append(missing, r.collectionFailures()...)
 	a.adaptSteps(res, history)
-	res.Story, res.Untold = briefTimeline(history, f.Diagnoses)
+	res.Story, res.OmittedEvents = briefTimeline(history, f.Diagnoses)
 	res.Zlog = diagnosis.Tool{Version: a.Version, Rules: diagnosis.Rules{
 		Files: a.Rules.Files, Signatures: len(a.Rules.Signatures), Diagnoses: len(a.Rules.Diagnoses),
 	}}
@@ -50,45 +50,45 @@ func (r *Reading) buildOutcome(all []diagnosis.Source) *Outcome {
 	r.appendEvidenceSources(res, out.Evidence)
 	events := 0
 	for i := range res.Sources {
-		events += res.Sources[i].Known()
+		events += res.Sources[i].UsableEvents()
 		if res.Sources[i].Error != "" {
-			out.Failed = true
+			out.ReadFailed = true
 		}
 		if res.Sources[i].Node == "" && !res.Sources[i].Evidence {
 			res.Sources[i].Node = history.NodeOf(res.Sources[i].Name, "")
 		}
 	}
-	res.Asked.Since.Time, res.Asked.Until.Time = r.from, r.to
-	res.Asked.Empty = r.windowIsEmpty(res.Sources)
-	if res.Asked.Empty {
+	res.Filters.Since.Time, res.Filters.Until.Time = r.from, r.to
+	res.Filters.Empty = r.windowIsEmpty(res.Sources)
+	if res.Filters.Empty {
 		events = 0
 	}
-	res.Verdict = Verdict(res.Diagnoses, events, out.Failed || slices.ContainsFunc(res.Sources, isUnreliable))
+	res.Verdict = Verdict(res.Diagnoses, events, out.ReadFailed || slices.ContainsFunc(res.Sources, isUnreliable))
 	res.Clusters = clusterVerdicts(history, res, len(missing) > 0)
 	res.NotAssessable = append(mostlyUnparsed(res.Sources), res.NotAssessable...)
 	r.downgradeHealthyVerdict(out, history)
 	var stored []diagnosis.Unassessed
-	if a.Stored != nil {
-		stored = a.Stored.Limits(res.Sources)
+	if a.Store != nil {
+		stored = a.Store.Limits(res.Sources)
 	}
 	res.NotAssessable = slices.Concat(res.NotAssessable, limits, missing, stored,
 		a.overlaps.limits(), lostLines(res.Sources), newerVersionLimit(res.Nodes))
-	lost := append(history.Mixed(), history.Unreached()...)
+	lost := append(history.MixedSources(), history.UnreachableMembers()...)
 	if res.Verdict != diagnosis.Problem && len(lost)+len(missing) > 0 {
 		res.Verdict, res.NotAssessable = diagnosis.NotAssessable, append(res.NotAssessable, lost...)
 		out.Undecided = out.Undecided && res.Excerpt != nil && len(res.Inconclusive) > 0
 	}
 	r.addQuotes(res)
-	res.TurnLines()
+	res.RestoreLineNumbers()
 	replaceNilSlices(res)
 	return out
 }
 
 // qualifyShortClusters treats the logs of each cluster as an excerpt if they are short, so that the logs of an
 // unrelated cluster do not make its findings more certain.
-func (r *Reading) qualifyShortClusters(history *cluster.Story, findings []diagnosis.Diagnosis) {
+func (r *Session) qualifyShortClusters(history *cluster.History, findings []diagnosis.Diagnosis) {
 	// Warnings are not counted per cluster. A session without any detects excerpts by length alone.
-	var byLength Reading
+	var byLength Session
 	for _, p := range history.Parts() {
 		if p.Name == "" || byLength.detectExcerpt(p.Sources) == nil {
 			continue
@@ -106,7 +106,7 @@ const maxTimelineEvents = 12
 
 // briefTimeline returns up to maxTimelineEvents events, preferring those during incidents, and the number of events
 // omitted.
-func briefTimeline(s *cluster.Story, ds []diagnosis.Diagnosis) ([]diagnosis.Moment, int) {
+func briefTimeline(s *cluster.History, ds []diagnosis.Diagnosis) ([]diagnosis.Moment, int) {
 	var incidents []diagnosis.Occurrence
 	for i := range ds {
 		if ds[i].Role == diagnosis.RootCause || i == 0 {
@@ -117,7 +117,7 @@ func briefTimeline(s *cluster.Story, ds []diagnosis.Diagnosis) ([]diagnosis.Mome
 }
 
 // windowIsEmpty reports whether --since and --until exclude every line that was read.
-func (r *Reading) windowIsEmpty(sources []diagnosis.Source) bool {
+func (r *Session) windowIsEmpty(sources []diagnosis.Source) bool {
 	var first, last time.Time
 	for _, s := range sources {
 		if first.IsZero() || !s.First.IsZero() && s.First.Before(first) {
@@ -146,11 +146,11 @@ func replaceNilSlices(r *diagnosis.Result) {
 	if r.Diagnoses == nil {
 		r.Diagnoses = []diagnosis.Diagnosis{}
 	}
-	if r.Asked.Only == nil {
-		r.Asked.Only = []string{}
+	if r.Filters.Only == nil {
+		r.Filters.Only = []string{}
 	}
-	if r.Asked.Skip == nil {
-		r.Asked.Skip = []string{}
+	if r.Filters.Skip == nil {
+		r.Filters.Skip = []string{}
 	}
 	if r.NotAssessable == nil {
 		r.NotAssessable = []diagnosis.Unassessed{}

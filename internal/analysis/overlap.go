@@ -46,11 +46,11 @@ func boolToInt(b bool) int {
 // findOverlaps compares the sources' fingerprints and returns nil if no two share lines. Timestamps alone are not
 // enough, since two nodes can be busy at the same moments, so the texts must match too, except in zlog's redacted
 // copies.
-func (a *Run) findOverlaps(sources []diagnosis.Source) *overlappingSources {
+func (a *Analyzer) findOverlaps(sources []diagnosis.Source) *overlappingSources {
 	r := &overlappingSources{bySource: map[string][]overlap{}, duplicates: map[string]diagnosis.Source{}}
 	order := slices.Clone(sources)
 	for i := range order {
-		order[i].Copy = order[i].Copy || a.Copy != nil && a.Copy(order[i].Name)
+		order[i].Copy = order[i].Copy || a.IsCopy != nil && a.IsCopy(order[i].Name)
 	}
 	slices.SortStableFunc(order, func(a, b diagnosis.Source) int { // the preferred copy sorts first
 		return cmp.Or(
@@ -69,10 +69,10 @@ func (a *Run) findOverlaps(sources []diagnosis.Source) *overlappingSources {
 	for i := range order {
 		s := &order[i]
 		matching, differentText := map[int]int{}, map[int]int{}
-		for _, b := range s.Beats.At {
+		for _, b := range s.Fingerprint.Samples {
 			if f, ok := seen[b.Time]; ok {
 				matching[f.source]++
-				if f.text != b.Text {
+				if f.text != b.Checksum {
 					differentText[f.source]++
 				}
 			}
@@ -91,9 +91,9 @@ func (a *Run) findOverlaps(sources []diagnosis.Source) *overlappingSources {
 		if r.isDuplicate(s.Name) {
 			continue
 		}
-		for _, b := range s.Beats.At {
+		for _, b := range s.Fingerprint.Samples {
 			if _, ok := seen[b.Time]; !ok && b.Time/1000%stride == 0 {
-				seen[b.Time] = first{i, b.Text}
+				seen[b.Time] = first{i, b.Checksum}
 			}
 		}
 	}
@@ -110,7 +110,7 @@ const maxComparedSeconds = 1 << 18
 func samplingStride(sources []diagnosis.Source) int64 {
 	all := 0
 	for i := range sources {
-		all += len(sources[i].Beats.At)
+		all += len(sources[i].Fingerprint.Samples)
 	}
 	stride := int64(1)
 	for ; all > maxComparedSeconds; all /= 2 {
@@ -121,11 +121,11 @@ func samplingStride(sources []diagnosis.Source) int64 {
 
 // sameLog reports whether the number of matching samples covers most of the seconds that a and b have in common.
 func sameLog(a, b *diagnosis.Source, matching int, stride int64) bool {
-	from := max(a.Beats.At[0].Time, b.Beats.At[0].Time)
-	to := min(a.Beats.At[len(a.Beats.At)-1].Time, b.Beats.At[len(b.Beats.At)-1].Time)
-	stride = max(stride, a.Beats.Stride, b.Beats.Stride)
+	from := max(a.Fingerprint.Samples[0].Time, b.Fingerprint.Samples[0].Time)
+	to := min(a.Fingerprint.Samples[len(a.Fingerprint.Samples)-1].Time, b.Fingerprint.Samples[len(b.Fingerprint.Samples)-1].Time)
+	stride = max(stride, a.Fingerprint.Stride, b.Fingerprint.Stride)
 	within := func(s *diagnosis.Source) (n int) {
-		for _, b := range s.Beats.At {
+		for _, b := range s.Fingerprint.Samples {
 			if b.Time >= from && b.Time <= to && b.Time/1000%stride == 0 {
 				n++
 			}
@@ -134,16 +134,16 @@ func sameLog(a, b *diagnosis.Source, matching int, stride int64) bool {
 	}
 	required := minMatchingSeconds
 	if a.Copy { // the copy may hold all of a very short log
-		required = min(required, len(a.Beats.At))
+		required = min(required, len(a.Fingerprint.Samples))
 	}
 	return matching >= required && matching*100 >= minMatchingPercent*min(within(a), within(b))
 }
 
 // add records that s shares lines with kept, or only a warning if whole-second timestamps leave that uncertain.
 func (r *overlappingSources) add(s, kept *diagnosis.Source, matching int) {
-	if s.Beats.Coarse && matching < minMatchingSecondsCoarse {
+	if s.Fingerprint.Coarse && matching < minMatchingSecondsCoarse {
 		r.uncertain = append(r.uncertain, diagnosis.Unassessed{
-			ID:   diagnosis.LinesTwice,
+			ID:   diagnosis.LinesDuplicated,
 			Need: "only one of the two files, if they are the same log",
 			Reason: fmt.Sprintf("%s and %s match where they overlap, but have only whole-second timestamps, "+
 				"so they may be copies of one log", s.Name, kept.Name),

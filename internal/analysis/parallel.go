@@ -37,21 +37,21 @@ type readJob struct {
 
 // sessionFork collects the matches of one source until they are merged into the parent Session.
 type sessionFork struct {
-	Reading
-	parent *Reading
+	Session
+	parent *Session
 	turn   <-chan struct{}
 	dials  []*event.Match
-	keeper event.Keeper // copies the buffered dial matches
+	keeper event.MatchCloner // copies the buffered dial matches
 }
 
 // worker holds the memory that the jobs of one goroutine reuse.
 type worker struct {
 	matchers map[*rules.Set]*rules.Matcher
-	keeper   event.Keeper
+	keeper   event.MatchCloner
 }
 
 // readAll reads the sources into r and returns their statistics, in order. It stops early if ctx is canceled.
-func (r *Reading) readAll(ctx context.Context, sources []*parser.Source, rec *recorder) []diagnosis.Source {
+func (r *Session) readAll(ctx context.Context, sources []*parser.Source, rec *recorder) []diagnosis.Source {
 	queue := make(chan *readJob, readWindow)
 	var workers sync.WaitGroup
 	for range min(runtime.GOMAXPROCS(0), readWindow, len(sources)) {
@@ -71,7 +71,7 @@ func (r *Reading) readAll(ctx context.Context, sources []*parser.Source, rec *re
 		for ; len(pending) < readWindow && len(sources) > 0 && ctx.Err() == nil; sources = sources[1:] {
 			j := &readJob{
 				source:     sources[0],
-				matchCount: r.Story.Kept(),
+				matchCount: r.History.Kept(),
 				turn:       make(chan struct{}),
 				done:       make(chan struct{}),
 			}
@@ -92,7 +92,7 @@ func (r *Reading) readAll(ctx context.Context, sources []*parser.Source, rec *re
 }
 
 // read parses and matches the source of j, then closes j.done.
-func (w *worker) read(ctx context.Context, r *Reading, j *readJob) {
+func (w *worker) read(ctx context.Context, r *Session, j *readJob) {
 	defer close(j.done)
 	if known, ok := r.analyzer.overlaps.duplicateStats(j.source.Name); ok {
 		j.stats = []diagnosis.Source{known}
@@ -109,21 +109,21 @@ func (w *worker) read(ctx context.Context, r *Reading, j *readJob) {
 	j.stats = j.source.Read(ctx, options, func(e *event.Event) {
 		j.recorder.add(e)
 		for _, f := range j.forks {
-			f.Take(e)
+			f.AddEvent(e)
 		}
 	})
 }
 
-func (w *worker) fork(parent *Reading, j *readJob) *sessionFork {
+func (w *worker) fork(parent *Session, j *readJob) *sessionFork {
 	set := parent.analyzer.Rules
 	if w.matchers[set] == nil {
 		w.matchers[set] = set.Matcher()
 	}
-	f := &sessionFork{parent: parent, turn: j.turn, Reading: Reading{
+	f := &sessionFork{parent: parent, turn: j.turn, Session: Session{
 		analyzer: parent.analyzer, from: parent.from, to: parent.to,
-		Story: parent.Story.Fork(j.matchCount, &w.keeper), unknown: rules.NewUnknowns(),
+		History: parent.History.Fork(j.matchCount, &w.keeper), unknown: rules.NewUnknowns(),
 	}}
-	f.Take = f.newEventHandler(w.matchers[set], f.addDial)
+	f.AddEvent = f.newEventHandler(w.matchers[set], f.addDial)
 	return f
 }
 
@@ -137,7 +137,7 @@ func (f *sessionFork) addDial(m *event.Match) {
 		f.flushDials()
 		f.parent.addDial(m)
 	default:
-		f.dials = append(f.dials, f.keeper.Keep(m))
+		f.dials = append(f.dials, f.keeper.Clone(m))
 	}
 }
 
@@ -149,13 +149,13 @@ func (f *sessionFork) flushDials() {
 }
 
 // merge adds the results of a finished job to r.
-func (r *Reading) merge(j *readJob) {
+func (r *Session) merge(j *readJob) {
 	if j.forks == nil { // a copy of another source, which was not read again
 		return
 	}
 	for _, f := range j.forks {
 		f.flushDials()
-		f.parent.Story.Merge(f.Story)
+		f.parent.History.Merge(f.History)
 		f.parent.unknown.Merge(f.unknown)
 		f.parent.warnings += f.warnings
 	}
@@ -164,12 +164,12 @@ func (r *Reading) merge(j *readJob) {
 	}
 	for i := range j.stats {
 		stats := &j.stats[i]
-		if r.analyzer.Stored != nil {
-			r.analyzer.Stored.Amend(stats)
+		if r.analyzer.Store != nil {
+			r.analyzer.Store.AnnotateSource(stats)
 		}
 		r.analyzer.overlaps.annotate(stats)
 		if !r.analyzer.overlaps.isDuplicate(stats.Name) {
-			r.Story.AddSource(*stats)
+			r.History.AddSource(*stats)
 		}
 	}
 }

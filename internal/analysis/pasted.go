@@ -46,7 +46,7 @@ func (rec *recorder) merge(later *recorder) {
 
 // retryAsPastedText analyzes a small input again, treating unparsed lines that a rule recognizes as records. It returns
 // the strict outcome if that is already based on log records, or if nothing more is recognized.
-func (r *Reading) retryAsPastedText(rec *recorder, sources []diagnosis.Source, strict *Outcome) *Outcome {
+func (r *Session) retryAsPastedText(rec *recorder, sources []diagnosis.Source, strict *Outcome) *Outcome {
 	lines, records, unparsed := 0, 0, 0
 	for i := range sources {
 		s := &sources[i]
@@ -56,7 +56,7 @@ func (r *Reading) retryAsPastedText(rec *recorder, sources []diagnosis.Source, s
 	if rec.overflow || lines > maxExcerptRecords || unparsed == 0 || found && records > 0 {
 		return strict
 	}
-	again, matcher := r.analyzer.Begin(), r.analyzer.Rules.Matcher()
+	again, matcher := r.analyzer.NewSession(), r.analyzer.Rules.Matcher()
 	for to := again; to != nil; to = to.trusted {
 		to.evidence, to.evidenceSources = r.evidence, r.evidenceSources
 	}
@@ -73,7 +73,7 @@ func (r *Reading) retryAsPastedText(rec *recorder, sources []diagnosis.Source, s
 		case records == 0: // without records, the strict match is the only evidence
 			recognized[e.Source]++
 		}
-		again.Take(e)
+		again.AddEvent(e)
 	}
 	if len(recognized) == 0 {
 		return strict
@@ -86,11 +86,11 @@ func (r *Reading) retryAsPastedText(rec *recorder, sources []diagnosis.Source, s
 			s.Format = formatPlainText
 		}
 		if s.Error == "" || s.Lines > 0 {
-			again.Story.AddSource(*s)
+			again.History.AddSource(*s)
 		}
 	}
-	again.Window()
-	pasted := again.Answer(sources, false)
+	again.ApplyTimeWindow()
+	pasted := again.Diagnose(sources, false)
 	for i := range pasted.Result.Diagnoses {
 		d := &pasted.Result.Diagnoses[i]
 		if !slices.ContainsFunc(strict.Result.Diagnoses, func(s diagnosis.Diagnosis) bool { return s.ID == d.ID }) {

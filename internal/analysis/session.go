@@ -18,40 +18,40 @@ import (
 // LocalRulesFile is the rule file that is loaded from the working directory. It may have arrived together with the
 // logs, so it is not trusted: it can add and override rules, but the analysis also runs without it, and the report
 // lists any finding that it hides.
-const FolderRules = "zlog.rules.yaml"
+const LocalRulesFile = "zlog.rules.yaml"
 
 // Session is an analysis in progress. It accepts events one at a time and can produce a diagnosis at any point.
-type Reading struct {
-	Story   *cluster.Builder
-	Options parser.Options     // the options to read sources with
-	Take    func(*event.Event) // matches an event against the rules and records the matches
+type Session struct {
+	History  *cluster.Builder
+	Options  parser.Options     // the options to read sources with
+	AddEvent func(*event.Event) // matches an event against the rules and records the matches
 
-	analyzer     *Run
+	analyzer     *Analyzer
 	from, to     time.Time // Since and Until, once resolved; zero means unbounded
 	unknown      *rules.Unknowns
 	network      *dial.Network
 	connections  cluster.Connections
 	warnings     int      // number of warning, error and crash records so far
 	onlyWarnings bool     // every record is a warning or worse
-	trusted      *Reading // receives the same events, but uses TrustedRules; nil if those are not set
+	trusted      *Session // receives the same events, but uses TrustedRules; nil if those are not set
 
 	evidence        *evidence.Set
 	evidenceSources []diagnosis.Source
 }
 
 // NewSession starts an analysis that the caller feeds with events.
-func (a *Run) Begin() *Reading {
+func (a *Analyzer) NewSession() *Session {
 	r := a.newSingleSession()
-	if a.Trusted == nil {
+	if a.TrustedRules == nil {
 		return r
 	}
 	other := *a
-	other.Rules, other.Trusted = a.Trusted, nil
+	other.Rules, other.TrustedRules = a.TrustedRules, nil
 	r.trusted = other.newSingleSession()
 	// prefilter marks are valid for only one rule set
-	r.Options.Filter, r.Options.Alarms, r.Options.Told = nil, false, false
-	first, second := r.Take, r.trusted.Take
-	r.Take = func(e *event.Event) {
+	r.Options.Filter, r.Options.IncludeWarnings, r.Options.FilterMarksWarnings = nil, false, false
+	first, second := r.AddEvent, r.trusted.AddEvent
+	r.AddEvent = func(e *event.Event) {
 		first(e)
 		second(e)
 	}
@@ -62,39 +62,39 @@ func (a *Run) Begin() *Reading {
 	return r
 }
 
-func (a *Run) newSingleSession() *Reading {
-	r := &Reading{
+func (a *Analyzer) newSingleSession() *Session {
+	r := &Session{
 		analyzer: a,
-		Story:    cluster.NewBuilder(),
+		History:  cluster.NewBuilder(),
 		unknown:  rules.NewUnknowns(),
 		network:  dial.New(),
 		evidence: &evidence.Set{},
 	}
-	r.Options = parser.Options{Limits: a.Limits, Loose: true, Lend: true, Ahead: runtime.GOMAXPROCS(0) > 1}
+	r.Options = parser.Options{Limits: a.Limits, IncludeUnstructured: true, ReuseBuffers: true, ReadAhead: runtime.GOMAXPROCS(0) > 1}
 	r.Options.Evidence = r.addEvidence
-	if !a.Slow {
-		r.Options.Filter = a.Rules.Filter(parser.PlainAlarms(), r.Story.Enough, effect.Applied)
-		r.Options.Alarms, r.Options.Told = true, true
+	if !a.NoPrefilter {
+		r.Options.Filter = a.Rules.Filter(parser.JSONWarningLiterals(), r.History.HasMaxApplied, effect.Applied)
+		r.Options.IncludeWarnings, r.Options.FilterMarksWarnings = true, true
 	}
-	if a.Since.Known() {
+	if a.Since.IsAbsolute() {
 		r.from = a.Since.at
 	}
-	if a.Until.Known() {
+	if a.Until.IsAbsolute() {
 		r.to = a.Until.at
 	}
-	r.Story.Within(r.from, r.to)
-	r.Take = r.newEventHandler(a.Rules.Matcher(), r.addDial)
+	r.History.SetTimeRange(r.from, r.to)
+	r.AddEvent = r.newEventHandler(a.Rules.Matcher(), r.addDial)
 	return r
 }
 
 // addDial records a match that is about dials or connections.
-func (r *Reading) addDial(m *event.Match) {
+func (r *Session) addDial(m *event.Match) {
 	r.network.Add(m)
 	r.connections.Add(m)
 }
 
 // newEventHandler returns a function that adds an event's matches to the history, or counts the event as unrecognized.
-func (r *Reading) newEventHandler(matcher *rules.Matcher, addDial func(*event.Match)) func(*event.Event) {
+func (r *Session) newEventHandler(matcher *rules.Matcher, addDial func(*event.Match)) func(*event.Event) {
 	set, from, to, repeats := r.analyzer.Rules, r.from, r.to, r.analyzer.overlaps
 	return func(e *event.Event) {
 		if !e.Loose && (e.Level >= event.LevelWarning || e.Level == event.LevelUnknown) {
@@ -106,13 +106,13 @@ func (r *Reading) newEventHandler(matcher *rules.Matcher, addDial func(*event.Ma
 		}
 		explained := false
 		for _, m := range matcher.Match(e) {
-			if dial.Speaks(m) {
+			if dial.IsDialMatch(m) {
 				addDial(m)
 				continue
 			}
 			// The process exits after a fatal line, whatever a rule says about the same text at another level.
 			explained = explained || e.Level < event.LevelFatal || set.Signature(m.Signature).Severity != diagnosis.Info
-			r.Story.Add(m)
+			r.History.Add(m)
 		}
 		if !explained {
 			r.unknown.Add(e)
@@ -122,13 +122,13 @@ func (r *Reading) newEventHandler(matcher *rules.Matcher, addDial func(*event.Ma
 
 // ApplyTimeWindow drops the matches outside Since and Until. Relative times are resolved here, because they depend on
 // where the logs end.
-func (r *Reading) Window() {
-	if a := r.analyzer; !a.Since.Known() || !a.Until.Known() {
-		begin, end := r.Story.Span()
-		r.from, r.to = a.Since.On(begin, end), a.Until.On(begin, end)
+func (r *Session) ApplyTimeWindow() {
+	if a := r.analyzer; !a.Since.IsAbsolute() || !a.Until.IsAbsolute() {
+		begin, end := r.History.Span()
+		r.from, r.to = a.Since.Resolve(begin, end), a.Until.Resolve(begin, end)
 	}
-	r.Story.Within(r.from, r.to)
-	r.unknown.Within(r.from, r.to)
+	r.History.SetTimeRange(r.from, r.to)
+	r.unknown.KeepBetween(r.from, r.to)
 }
 
 // In follow mode, the history is trimmed to minLiveMatches once it exceeds maxLiveMatches. Diagnosing that many matches
@@ -139,10 +139,10 @@ const (
 )
 
 // TrimMatches bounds memory in follow mode by dropping the oldest matches, except those for which hold returns true.
-func (r *Reading) Forget(hold func(source string, line int) bool) {
+func (r *Session) TrimMatches(hold func(source string, line int) bool) {
 	for ; r != nil; r = r.trusted {
-		if r.Story.Kept() > maxLiveMatches {
-			r.Story.Forget(minLiveMatches, hold)
+		if r.History.Kept() > maxLiveMatches {
+			r.History.Evict(minLiveMatches, hold)
 		}
 	}
 }
@@ -150,16 +150,16 @@ func (r *Reading) Forget(hold func(source string, line int) bool) {
 // Diagnose returns the outcome for the events added so far, and lists in it the findings that LocalRulesFile hides. If
 // there are any and NoIgnore is set, it returns the outcome without that file instead. all holds the statistics of the
 // sources; growing means that they are still being written.
-func (r *Reading) Answer(all []diagnosis.Source, growing bool) *Outcome {
+func (r *Session) Diagnose(all []diagnosis.Source, growing bool) *Outcome {
 	o := r.buildOutcome(slices.Clone(all))
 	if r.trusted == nil {
 		return o
 	}
-	r.trusted.Story.SetSources(all, growing)
-	r.trusted.Window()
+	r.trusted.History.SetSources(all, growing)
+	r.trusted.ApplyTimeWindow()
 	without := r.trusted.buildOutcome(all)
 	before := len(o.Result.Hidden.Findings)
-	o.Result.SwitchedOff(FolderRules, without.Result)
+	o.Result.RecordSuppressed(LocalRulesFile, without.Result)
 	if r.analyzer.NoIgnore && len(o.Result.Hidden.Findings) > before {
 		return without
 	}

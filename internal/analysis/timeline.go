@@ -11,7 +11,7 @@ import (
 // Timeline returns all events in time order: those of the nodes, the start and resolution of each problem, and the
 // changes that preceded failing dials.
 func (o *Outcome) Timeline() []diagnosis.Moment {
-	events := append([]diagnosis.Moment{}, o.Story.Moments()...)
+	events := append([]diagnosis.Moment{}, o.History.Moments()...)
 	for i := range o.Result.Diagnoses {
 		d := &o.Result.Diagnoses[i]
 		isCause := d.Role == diagnosis.RootCause || d.Role == diagnosis.Contributing
@@ -47,7 +47,7 @@ func incidentEvents(d *diagnosis.Diagnosis) []diagnosis.Moment {
 			e.Source, e.Line = d.Evidence[i].Source, d.Evidence[i].Line
 		}
 		events = append(events, e)
-		if oc.Status == diagnosis.Over && !oc.Until.IsZero() {
+		if oc.Status == diagnosis.Resolved && !oc.Until.IsZero() {
 			events = append(events, diagnosis.Moment{
 				Time: oc.Until, Node: e.Node, What: "Resolved: " + d.Title, Count: 1, Kind: diagnosis.IncidentResolved,
 			})

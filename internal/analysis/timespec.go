@@ -10,7 +10,7 @@ import (
 // TimeSpec is the value of a flag such as --since: an absolute time, a time of day, a named day, or a duration before
 // the end of the logs. Only an absolute time can be resolved before the logs are read. The zero value means that no
 // time was given.
-type When struct {
+type TimeSpec struct {
 	at          time.Time     // an absolute time, or a time of day on the zero date
 	before      time.Duration // duration before the end of the logs
 	isTimeOfDay bool          // at is a time of day
@@ -19,7 +19,7 @@ type When struct {
 
 // namedTimes are the keywords that journalctl accepts. They are relative to the end of the logs rather than the current
 // time, so they also work for old logs.
-var namedTimes = map[string]When{"now": {before: time.Nanosecond}, "today": {day: 1}, "yesterday": {day: 2}}
+var namedTimes = map[string]TimeSpec{"now": {before: time.Nanosecond}, "today": {day: 1}, "yesterday": {day: 2}}
 
 var timeLayouts = []string{
 	time.RFC3339Nano, "2006-01-02T15:04:05", "2006-01-02 15:04:05", "2006-01-02 15:04:05Z07:00",
@@ -29,32 +29,32 @@ var timeLayouts = []string{
 // ParseTimeSpec parses an RFC 3339 time, a date with an optional time (UTC unless it has an offset), a time of day, or
 // a duration before the end of the logs. It also accepts journalctl's forms: "yesterday", "2 hours ago", "-2h" and
 // "@1763840000".
-func ParseWhen(s string) (When, error) {
+func ParseTimeSpec(s string) (TimeSpec, error) {
 	if s == "" {
-		return When{}, nil
+		return TimeSpec{}, nil
 	}
 	if w, ok := namedTimes[s]; ok {
 		return w, nil
 	}
 	if d, err := parseAgo(s); err == nil && d > 0 {
-		return When{before: d}, nil
+		return TimeSpec{before: d}, nil
 	}
 	for _, layout := range timeLayouts {
 		// zone abbreviations other than UTC are ambiguous
 		if t, err := time.Parse(layout, s); err == nil &&
 			(t.Location() == time.UTC || !strings.HasSuffix(layout, "MST")) {
-			return When{at: t}, nil
+			return TimeSpec{at: t}, nil
 		}
 	}
 	for _, layout := range []string{"15:04:05", "15:04"} {
 		if t, err := time.Parse(layout, s); err == nil {
-			return When{at: t, isTimeOfDay: true}, nil
+			return TimeSpec{at: t, isTimeOfDay: true}, nil
 		}
 	}
 	if n, err := strconv.ParseInt(strings.TrimPrefix(s, "@"), 10, 64); err == nil && s[0] == '@' {
-		return When{at: time.Unix(n, 0).UTC()}, nil
+		return TimeSpec{at: time.Unix(n, 0).UTC()}, nil
 	}
-	return When{}, fmt.Errorf("%q: want a time such as 2026-11-22T19:32:20Z, a time of day such as 19:32:20, "+
+	return TimeSpec{}, fmt.Errorf("%q: want a time such as 2026-11-22T19:32:20Z, a time of day such as 19:32:20, "+
 		"or a duration before the end of the logs such as 10m", s)
 }
 
@@ -100,19 +100,19 @@ func parseDuration(s string) (time.Duration, error) {
 
 // ParseTime is like ParseTimeSpec, but accepts only absolute times. It returns the zero time for "".
 func ParseTime(s string) (time.Time, error) {
-	w, err := ParseWhen(s)
-	if err == nil && !w.Known() {
+	w, err := ParseTimeSpec(s)
+	if err == nil && !w.IsAbsolute() {
 		err = fmt.Errorf("%q: want a date and a time", s)
 	}
 	return w.at, err
 }
 
 // IsAbsolute reports whether the time can be resolved without reading the logs.
-func (w When) Known() bool { return w.before == 0 && !w.isTimeOfDay && w.day == 0 }
+func (w TimeSpec) IsAbsolute() bool { return w.before == 0 && !w.isTimeOfDay && w.day == 0 }
 
 // Resolve returns the absolute time for logs that cover begin to end. A time of day resolves to its last occurrence
 // within the logs or, if there is none, to the day on which they end.
-func (w When) On(begin, end time.Time) time.Time {
+func (w TimeSpec) Resolve(begin, end time.Time) time.Time {
 	switch {
 	case w.before > 0:
 		return end.Add(-w.before)
@@ -131,4 +131,4 @@ func (w When) On(begin, end time.Time) time.Time {
 }
 
 // At returns a TimeSpec for the absolute time t.
-func At(t time.Time) When { return When{at: t} }
+func At(t time.Time) TimeSpec { return TimeSpec{at: t} }

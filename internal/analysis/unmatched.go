@@ -11,23 +11,23 @@ import (
 	"zlog/rules"
 )
 
-func (r *Reading) unmatchedErrors() rules.Unmatched {
+func (r *Session) unmatchedErrors() rules.Unmatched {
 	return rules.Unmatched{Rules: r.analyzer.Rules, Unknowns: r.unknown, Read: parseRecord}
 }
 
 // addUnmatched adds findings for significant errors that no rule matches, unless a baseline or .zlogignore accepts
 // them.
-func (r *Reading) addUnmatched(res *diagnosis.Result) {
-	visible := diagnosis.Result{Diagnoses: res.Diagnoses, Unrecognised: res.Unrecognised}
+func (r *Session) addUnmatched(res *diagnosis.Result) {
+	visible := diagnosis.Result{Diagnoses: res.Diagnoses, Unrecognized: res.Unrecognized}
 	if r.analyzer.Accepted != nil {
 		r.analyzer.Accepted.Hide(&visible)
 	}
-	r.unmatchedErrors().Promote(res, visible.Unrecognised, visible.Hidden.Findings)
+	r.unmatchedErrors().Promote(res, visible.Unrecognized, visible.Hidden.Findings)
 }
 
 // addQuotes adds the logged error text to the findings. If the verdict is not-assessable, it also adds the most
 // informative unrecognized message to res.Inconclusive: first if it is an error, last if it is a warning.
-func (r *Reading) addQuotes(res *diagnosis.Result) {
+func (r *Session) addQuotes(res *diagnosis.Result) {
 	for _, list := range [][]diagnosis.Diagnosis{res.Diagnoses, res.Inconclusive} {
 		for i := range list {
 			r.analyzer.Rules.Quote(&list[i], res.Nodes, parseRecord)
@@ -39,7 +39,7 @@ func (r *Reading) addQuotes(res *diagnosis.Result) {
 	if res.Verdict != diagnosis.NotAssessable {
 		return
 	}
-	d, ok := r.unmatchedErrors().MostTelling(res)
+	d, ok := r.unmatchedErrors().MostRelevant(res)
 	switch {
 	case !ok || !isSelected(d.ID, r.analyzer.Only, r.analyzer.Skip) || !matchesNodeFilter(d.Nodes, r.analyzer.Node):
 	case d.Severity == diagnosis.Warning:

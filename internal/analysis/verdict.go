@@ -27,18 +27,18 @@ func Verdict(findings []diagnosis.Diagnosis, records int, failed bool) diagnosis
 
 // downgradeHealthyVerdict turns a healthy verdict into not-assessable unless every warning and error was shown to be
 // harmless. The input itself is usable in these cases, so it sets out.Undecided.
-func (r *Reading) downgradeHealthyVerdict(out *Outcome, history *cluster.Story) {
+func (r *Session) downgradeHealthyVerdict(out *Outcome, history *cluster.History) {
 	result := out.Result
-	if result.Verdict == diagnosis.Problem || out.Failed || result.Asked.Empty {
+	if result.Verdict == diagnosis.Problem || out.ReadFailed || result.Filters.Empty {
 		return
 	}
 	// Findings that the user has accepted or excluded still account for their lines.
-	suppressed := result.Asked.LeftOut+result.Hidden.Diagnoses > 0
+	suppressed := result.Filters.LeftOut+result.Hidden.Diagnoses > 0
 	x := result.Excerpt
 	if x != nil && !suppressed {
 		result.Inconclusive = r.inconclusiveSymptoms(history, result)
 	}
-	tooShort := len(result.Inconclusive) > 0 || x != nil && !suppressed && (x.Filtered || len(result.Unrecognised) > 0)
+	tooShort := len(result.Inconclusive) > 0 || x != nil && !suppressed && (x.Filtered || len(result.Unrecognized) > 0)
 	if tooShort {
 		result.NotAssessable = append(result.NotAssessable, diagnosis.Unassessed{
 			ID:     diagnosis.ShortExcerpt,
@@ -46,7 +46,7 @@ func (r *Reading) downgradeHealthyVerdict(out *Outcome, history *cluster.Story) 
 			Need:   "the full logs",
 		})
 	}
-	if result.Verdict == diagnosis.Healthy && (tooShort || result.Unexplained() > 0) {
+	if result.Verdict == diagnosis.Healthy && (tooShort || result.CountUnexplained() > 0) {
 		result.Verdict, out.Undecided = diagnosis.NotAssessable, true
 	}
 	if result.Verdict == diagnosis.Healthy {
@@ -64,7 +64,7 @@ const maxUnfilteredWarnings = 10
 
 // missingLines reports input that is missing a whole class of lines and therefore cannot support a healthy verdict.
 // Every OpenZiti process logs many lines below the warning level, unless they were filtered out.
-func (r *Reading) missingLines(sources []diagnosis.Source) []diagnosis.Unassessed {
+func (r *Session) missingLines(sources []diagnosis.Source) []diagnosis.Unassessed {
 	records := 0
 	for i := range sources {
 		records += sources[i].Events
@@ -74,13 +74,13 @@ func (r *Reading) missingLines(sources []diagnosis.Source) []diagnosis.Unassesse
 	switch {
 	case r.onlyWarnings && records > maxUnfilteredWarnings:
 		return []diagnosis.Unassessed{{
-			ID:     diagnosis.WarningsAlone,
+			ID:     diagnosis.WarningsOnly,
 			Reason: "the logs contain only warnings and errors, and most causes appear in other lines",
 			Need:   "the full logs",
 		}}
-	case records > 0 && r.Story.Kept() == 0 && !slices.ContainsFunc(sources, isLog):
+	case records > 0 && r.History.Kept() == 0 && !slices.ContainsFunc(sources, isLog):
 		return []diagnosis.Unassessed{{
-			ID:     diagnosis.EventsAlone,
+			ID:     diagnosis.EventsOnly,
 			Reason: "the input is a controller's event stream, which records changes rather than errors",
 			Need:   "the controller's log",
 		}}

@@ -19,12 +19,12 @@ const (
 // as syslog and journalctl do, since the logs of one incident cover about the same time.
 func firstDate(ctx context.Context, sources []*parser.Source, limits parser.Limits) (at time.Time) {
 	for _, src := range sources[:min(len(sources), maxSourcesSearched)] {
-		if !src.Lasting() { // a pipe can be read only once
+		if !src.Rereadable() { // a pipe can be read only once
 			continue
 		}
 		head, stop := context.WithCancel(ctx)
 		records := 0
-		src.Read(head, parser.Options{Limits: limits, Lend: true}, func(e *event.Event) {
+		src.Read(head, parser.Options{Limits: limits, ReuseBuffers: true}, func(e *event.Event) {
 			if records++; at.IsZero() && e.Clock >= event.ClockLocal {
 				at = e.Time
 			}

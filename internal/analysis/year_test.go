@@ -36,7 +36,7 @@ Jan  1 00:00:01 laptop ziti-edge-tunnel[71]: (71)[        2.000]    INFO ziti-sd
 		near := func() time.Time { return firstDate(context.Background(), sources, parser.DefaultLimits()) }
 		var got []string
 		for _, src := range sources {
-			src.Read(context.Background(), parser.Options{Near: near, Loose: true}, func(e *event.Event) {
+			src.Read(context.Background(), parser.Options{Near: near, IncludeUnstructured: true}, func(e *event.Event) {
 				got = append(got, e.Time.Format(time.DateTime))
 			})
 		}

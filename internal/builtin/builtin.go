@@ -32,7 +32,7 @@ func Load(fsys fs.FS, user []rules.File) (*rules.Set, error) {
 		if err != nil {
 			return nil, err
 		}
-		if set, err := rules.LoadOnto(data, sum, user, Facts); !errors.Is(err, rules.ErrStale) {
+		if set, err := rules.LoadCompiled(data, sum, user, Facts); !errors.Is(err, rules.ErrStale) {
 			return set, err
 		}
 	}

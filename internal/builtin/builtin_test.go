@@ -19,7 +19,7 @@ func TestCompile_RoundTrip(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	set, err := rules.LoadOnto(string(data), sum, nil, Facts)
+	set, err := rules.LoadCompiled(string(data), sum, nil, Facts)
 	if err != nil {
 		t.Fatal(err)
 	}

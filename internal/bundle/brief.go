@@ -38,25 +38,25 @@ func Brief(
 		s.incident = cmp.Or(found[0].From, found[0].First).Time
 	}
 	for _, src := range in.Open() {
-		src.Read(ctx, parser.Options{Limits: in.Limits, Loose: true, Lend: true, Ahead: true}, s.add)
+		src.Read(ctx, parser.Options{Limits: in.Limits, IncludeUnstructured: true, ReuseBuffers: true, ReadAhead: true}, s.add)
 	}
 	b := &report.Brief{}
 	sections := s.rank(b)
 
 	// The groups are redacted as unrecognized messages of the result, which also collects their context.
 	res := *o.Result
-	res.Unrecognised = slices.Concat(res.Unrecognised, sections[0], sections[1], sections[2])
+	res.Unrecognized = slices.Concat(res.Unrecognized, sections[0], sections[1], sections[2])
 	shared, err := Redact(ctx, in, &analysis.Outcome{Result: &res}, r, CitedLines)
 	if err != nil {
 		return nil, err
 	}
 	b.Page = shared.Page
-	all := b.Result.Unrecognised
+	all := b.Result.Unrecognized
 	take := func(n int) (head []diagnosis.Unknown) {
 		head, all = all[:n:n], all[n:]
 		return head
 	}
-	b.Result.Unrecognised = take(len(o.Result.Unrecognised))
+	b.Result.Unrecognized = take(len(o.Result.Unrecognized))
 	b.Unexplained, b.Changes, b.Recognized = take(len(sections[0])), take(len(sections[1])), take(len(sections[2]))
 	return b, nil
 }
@@ -87,9 +87,9 @@ func (s *survey) add(e *event.Event) {
 		s.source, s.now = strings.Clone(e.Source), time.Time{}
 	}
 	s.now = cmp.Or(e.Time, s.now)
-	asked, at := &s.outcome.Result.Asked, s.now
+	asked, at := &s.outcome.Result.Filters, s.now
 	if !at.IsZero() && (at.Before(asked.Since.Time) || !asked.Until.IsZero() && at.After(asked.Until.Time)) ||
-		asked.Node != "" && s.outcome.Story.NodeOf(e.Source, e.Stream) != asked.Node {
+		asked.Node != "" && s.outcome.History.NodeOf(e.Source, e.Stream) != asked.Node {
 		return
 	}
 	if s.groups[e.Level] == nil {
@@ -108,7 +108,7 @@ func (s *survey) add(e *event.Event) {
 		s.setExample(g, e)
 	}
 	g.Count++
-	if summary.Dated(diagnosis.Time{Time: at}) {
+	if summary.HasDate(diagnosis.Time{Time: at}) {
 		widen(&g.First.Time, &g.Last.Time, at)
 		widen(&s.begin, &s.end, at)
 	}
@@ -147,7 +147,7 @@ func (s *survey) rank(b *report.Brief) (sections [3][]diagnosis.Unknown) {
 	}
 	turned := map[string]int{}
 	for _, src := range s.outcome.Result.Sources {
-		turned[src.Name] = src.Turned
+		turned[src.Name] = src.ReversedLines
 	}
 	for _, g := range all {
 		var section int // an index into sectionLimits

@@ -34,7 +34,7 @@ func citedLines(r *diagnosis.Result) map[string][]int {
 	for e := range evidence(r) {
 		lines[e.Source] = append(lines[e.Source], e.Line)
 	}
-	for _, u := range r.Unrecognised {
+	for _, u := range r.Unrecognized {
 		lines[u.Source] = append(lines[u.Source], u.Line)
 	}
 	for name := range lines {
@@ -47,12 +47,12 @@ func citedLines(r *diagnosis.Result) map[string][]int {
 // heldLine is a line of context that has not been redacted yet.
 type heldLine struct {
 	number int
-	line   *redact.Held
+	line   *redact.HeldLine
 }
 
 // holdContext reads the lines around the cited ones and returns them by member key. Every line that will be shared is
 // also added to expected, unless that is nil.
-func (rep *Report) holdContext(ctx context.Context, expected *redact.Expected) map[string][]heldLine {
+func (rep *Report) holdContext(ctx context.Context, expected *redact.LearnFilter) map[string][]heldLine {
 	held := map[string][]heldLine{}
 	for _, src := range rep.input.Open() {
 		cited, excerpt := rep.citedIn(src.Name), rep.excerpt.inSource(src.Name)
@@ -61,9 +61,9 @@ func (rep *Report) holdContext(ctx context.Context, expected *redact.Expected) m
 		}
 		member, key := -1, ""
 		var stream *redact.Stream
-		src.Raw(ctx, rep.input.Limits, func(l parser.RawLine) {
+		src.ReadRaw(ctx, rep.input.Limits, func(l parser.RawLine) {
 			if l.Member != member {
-				member, key, stream = l.Member, memberKey(src.Name, l.Member), rep.Redactor.Reader()
+				member, key, stream = l.Member, memberKey(src.Name, l.Member), rep.Redactor.NewStream()
 			}
 			i := sort.SearchInts(cited, l.Number-reportContext)
 			isContext := i < len(cited) && cited[i] <= l.Number+reportContext
@@ -76,7 +76,7 @@ func (rep *Report) holdContext(ctx context.Context, expected *redact.Expected) m
 				held[key] = append(held[key], heldLine{l.Number, line})
 			}
 			if expected != nil {
-				expected.Line(line)
+				expected.AddLine(line)
 			}
 		})
 	}
@@ -92,9 +92,9 @@ func (rep *Report) redactContext(sources []*parser.Source, held map[string][]hel
 				continue
 			}
 			var lines []diagnosis.ContextLine
-			stream := rep.Redactor.SourceAt(src.Name, i)
+			stream := rep.Redactor.MemberSource(src.Name, i)
 			for _, l := range held[memberKey(src.Name, i)] {
-				lines = append(lines, diagnosis.ContextLine{Number: l.number, Text: stream.Redact(l.line)})
+				lines = append(lines, diagnosis.ContextLine{Number: l.number, Text: stream.RedactHeld(l.line)})
 			}
 			for _, at := range rep.cited[name] {
 				from := sort.Search(len(lines), func(k int) bool { return lines[k].Number >= at-reportContext })
@@ -113,10 +113,10 @@ func (rep *Report) redactContext(sources []*parser.Source, held map[string][]hel
 // numberAsInFile renumbers c if the named log was read from its end.
 func (rep *Report) numberAsInFile(name string, c *diagnosis.Context) {
 	for _, s := range rep.original.Sources {
-		if s.Name == name && s.Turned > 0 {
-			c.Line = s.Turned + 1 - c.Line
+		if s.Name == name && s.ReversedLines > 0 {
+			c.Line = s.ReversedLines + 1 - c.Line
 			for i := range c.Lines {
-				c.Lines[i].Number = s.Turned + 1 - c.Lines[i].Number
+				c.Lines[i].Number = s.ReversedLines + 1 - c.Lines[i].Number
 			}
 		}
 	}

@@ -40,7 +40,7 @@ type Copies struct {
 func CopyLogs(ctx context.Context, in Input, r *redact.Redactor, opts CopyOptions) (*Copies, error) {
 	sources := in.Open()
 	dir := commonDir(sources)
-	logName := func(name string) string { return r.Name(strings.TrimPrefix(name, dir)) }
+	logName := func(name string) string { return r.RedactFileName(strings.TrimPrefix(name, dir)) }
 	names := copyNames(sources, learn(ctx, in, r, dir).members, logName)
 	if opts.Stream == nil {
 		if err := checkOverwrite(sources, names, opts.Dir); err != nil {
@@ -59,13 +59,13 @@ func CopyLogs(ctx context.Context, in Input, r *redact.Redactor, opts CopyOption
 	result := &Copies{}
 	for _, src := range in.Open() {
 		c := &copier{opts: opts, redactor: r, source: src.Name, names: names[src.Name], member: -1}
-		logs := src.Raw(ctx, in.Limits, c.line)
+		logs := src.ReadRaw(ctx, in.Limits, c.line)
 		pending = append(pending, c.files...)
 		if err := cmp.Or(c.err, c.endMember(), ctx.Err()); err != nil {
 			if opts.Stream == nil {
 				err = fmt.Errorf("write to %s: %w", opts.Dir, fileio.Cause(err))
 			}
-			return nil, fmt.Errorf("%s: %w", r.Name(src.Name), err)
+			return nil, fmt.Errorf("%s: %w", r.RedactFileName(src.Name), err)
 		}
 		if c.longLines > 0 {
 			result.Warnings = append(result.Warnings, fmt.Sprintf(
@@ -77,7 +77,7 @@ func CopyLogs(ctx context.Context, in Input, r *redact.Redactor, opts CopyOption
 				result.Warnings = append(result.Warnings, logName(log.Name)+": "+log.Notice)
 			}
 			if log.Error != "" {
-				result.Errors = append(result.Errors, r.Text(log.Error))
+				result.Errors = append(result.Errors, r.RedactText(log.Error))
 			}
 		}
 	}
@@ -140,7 +140,7 @@ func (c *copier) startMember(member int) error {
 	if err := c.endMember(); err != nil {
 		return err
 	}
-	c.member, c.stream = member, c.redactor.SourceAt(c.source, member)
+	c.member, c.stream = member, c.redactor.MemberSource(c.source, member)
 	if c.opts.Stream != nil {
 		c.out = bufio.NewWriter(c.opts.Stream)
 		return nil

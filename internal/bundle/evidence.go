@@ -19,7 +19,7 @@ func (rep *Report) evidenceSummary() []byte {
 		return func(value string) string { return rep.Redactor.Alias(c, value) }
 	}
 	return rep.outcome.Evidence.Summary(ev.Aliases{
-		File: rep.logName, Text: rep.Redactor.Text,
+		File: rep.logName, Text: rep.Redactor.RedactText,
 		Node: as(redact.Node), Host: as(redact.Host), Service: as(redact.Service), Router: as(redact.Router),
 		Name: as(redact.Name), ID: as(redact.ID), Fingerprint: as(redact.Fingerprint),
 	})

@@ -51,7 +51,7 @@ func (rep *Report) selectExcerpt(ctx context.Context) lineSet {
 	o, original := rep.outcome, rep.original
 	keep := lineSet{}
 	ends := map[string]map[int64]bool{} // when runs of repeated matches end; the story has only their first lines
-	for _, m := range o.Story.Matches {
+	for _, m := range o.History.Matches {
 		keep.add(m.Source, m.Line, m.Line)
 		if m.Last.After(m.Time) {
 			if ends[m.Source] == nil {
@@ -60,7 +60,7 @@ func (rep *Report) selectExcerpt(ctx context.Context) lineSet {
 			ends[m.Source][m.Last.UnixNano()] = true
 		}
 	}
-	for _, f := range o.Story.Facts {
+	for _, f := range o.History.Facts {
 		for _, m := range f.Because {
 			keep.add(m.Source, m.Line, m.Line)
 		}
@@ -78,13 +78,13 @@ func (rep *Report) selectExcerpt(ctx context.Context) lineSet {
 			times = append(times, e.Time.Add(-offset[e.Source]))
 		}
 	}
-	for _, u := range original.Unrecognised {
+	for _, u := range original.Unrecognized {
 		keep.add(u.Source, u.Line, u.Line)
 	}
 	sort.Slice(times, func(i, j int) bool { return times[i].Before(times[j]) })
 	for _, src := range rep.input.Open() {
 		selectors := map[string]*selector{}
-		got := src.Read(ctx, parser.Options{Limits: rep.input.Limits, Lend: true, Ahead: true}, func(e *event.Event) {
+		got := src.Read(ctx, parser.Options{Limits: rep.input.Limits, ReuseBuffers: true, ReadAhead: true}, func(e *event.Event) {
 			s := selectors[e.Source]
 			if s == nil {
 				name := strings.Clone(e.Source)
@@ -109,12 +109,12 @@ func (rep *Report) selectExcerpt(ctx context.Context) lineSet {
 // would suggest that the other nodes never applied it.
 func (k lineSet) addRaftEntries(o *analysis.Outcome) {
 	kept := map[uint64]bool{}
-	for e := range o.Story.Entries {
+	for e := range o.History.Entries {
 		if k[e.Source][e.Line] {
 			kept[e.Index] = true
 		}
 	}
-	for e := range o.Story.Entries {
+	for e := range o.History.Entries {
 		if kept[e.Index] {
 			k.add(e.Source, e.Line, e.Line)
 		}

@@ -106,18 +106,18 @@ func Is(name string) bool {
 
 func isManifest(r io.Reader) bool {
 	head, _ := io.ReadAll(io.LimitReader(r, 256))
-	return bytes.Contains(head, []byte(diagnosis.TicketSchema))
+	return bytes.Contains(head, []byte(diagnosis.BundleSchema))
 }
 
 // contents holds a bundle's metadata, and the size and checksum of every file.
 type contents struct {
-	files            map[string]diagnosis.TicketFile
+	files            map[string]diagnosis.BundleFile
 	manifest, report []byte
 }
 
 // scan reads the whole bundle.
 func (b Reader) scan() (*contents, error) {
-	c := &contents{files: map[string]diagnosis.TicketFile{}}
+	c := &contents{files: map[string]diagnosis.BundleFile{}}
 	metadata := map[string]*[]byte{manifestFile: &c.manifest, reportFile: &c.report}
 	return c, b.walk(func(name string, r io.Reader) (err error) {
 		if _, ok := c.files[name]; ok {
@@ -137,7 +137,7 @@ func (b Reader) scan() (*contents, error) {
 		}
 		h := sha256.New()
 		size, err := io.Copy(h, r)
-		c.files[name] = diagnosis.TicketFile{Name: name, Size: size, SHA256: hex.EncodeToString(h.Sum(nil))}
+		c.files[name] = diagnosis.BundleFile{Name: name, Size: size, SHA256: hex.EncodeToString(h.Sum(nil))}
 		return err
 	})
 }

@@ -37,7 +37,7 @@ func NewRedactor(pack fs.FS, sources []*parser.Source, opts RedactOptions) (*red
 	if err != nil {
 		return nil, err
 	}
-	known, err := redact.Statements(statementsFile, data)
+	known, err := redact.LoadStatements(statementsFile, data)
 	if err != nil {
 		return nil, err
 	}
@@ -66,7 +66,7 @@ func NewRedactor(pack fs.FS, sources []*parser.Source, opts RedactOptions) (*red
 			opts.MapFile, err)
 	}
 	for _, s := range sources {
-		r.Keep(redact.Stem(s.Name))
+		r.Keep(redact.FileStem(s.Name))
 	}
 	return r, nil
 }
@@ -87,7 +87,7 @@ func loadMap(r *redact.Redactor, name string) error {
 	if err := json.Unmarshal(data, &entries); err != nil {
 		return err
 	}
-	return r.Continue(entries)
+	return r.LoadMap(entries)
 }
 
 // WriteMap writes r's aliases and their real values to a private file. It does nothing if name is empty.
@@ -107,7 +107,7 @@ func AssignRoles(ctx context.Context, in Input, set *rules.Set, r *redact.Redact
 	if r.Mode() < redact.Standard {
 		return nil
 	}
-	o, err := (&analysis.Run{Rules: set, Limits: in.Limits}).Read(ctx, in.Open(), nil)
+	o, err := (&analysis.Analyzer{Rules: set, Limits: in.Limits}).Analyze(ctx, in.Open(), nil)
 	if err == nil {
 		r.AssignRoles(o.Result.Nodes)
 	}
@@ -127,7 +127,7 @@ func learn(ctx context.Context, in Input, r *redact.Redactor, dir string) logInd
 		member := -1
 		var stream *redact.Stream
 		long := map[int]map[int]int{}
-		logs := src.Raw(ctx, in.Limits, func(l parser.RawLine) {
+		logs := src.ReadRaw(ctx, in.Limits, func(l parser.RawLine) {
 			if l.Member != member {
 				member, stream = l.Member, r.Source(memberKey(src.Name, l.Member))
 			}
@@ -135,15 +135,15 @@ func learn(ctx context.Context, in Input, r *redact.Redactor, dir string) logInd
 				stream.Learn(l.Text)
 				return
 			}
-			stream.TooLong(l.Text, len(l.Text)+l.Cut)
+			stream.OmitLongLine(l.Text, len(l.Text)+l.Cut)
 			if long[member] == nil {
 				long[member] = map[int]int{}
 			}
 			long[member][l.Number] = len(l.Text) + l.Cut
 		})
 		for i, log := range logs {
-			r.Rename(memberKey(src.Name, i), strings.TrimPrefix(log.Name, dir))
-			r.Keep(redact.Stem(log.Name))
+			r.RenameSource(memberKey(src.Name, i), strings.TrimPrefix(log.Name, dir))
+			r.Keep(redact.FileStem(log.Name))
 			index.members[src.Name] = append(index.members[src.Name], log.Name)
 			index.longLines[log.Name] = long[i]
 		}
@@ -159,7 +159,7 @@ func (x logIndex) omitLongLines(r *diagnosis.Result) {
 	omit := func(source string, line int, text *string) {
 		for n := line; n <= line+strings.Count(*text, "\n"); n++ {
 			if size := x.longLines[source][n]; size > 0 {
-				*text = redact.Notice(size)
+				*text = redact.LongLineNotice(size)
 				return
 			}
 		}
@@ -167,16 +167,16 @@ func (x logIndex) omitLongLines(r *diagnosis.Result) {
 	for e := range evidence(r) {
 		omit(e.Source, e.Line, &e.Text)
 	}
-	for i := range r.Unrecognised {
-		u := &r.Unrecognised[i]
+	for i := range r.Unrecognized {
+		u := &r.Unrecognized[i]
 		omit(u.Source, u.Line, &u.Text)
 	}
 }
 
 // holdLine saves a line for redaction after learning.
-func holdLine(s *redact.Stream, l parser.RawLine) *redact.Held {
+func holdLine(s *redact.Stream, l parser.RawLine) *redact.HeldLine {
 	if l.Cut > 0 {
-		return s.HoldNote(l.Text, len(l.Text)+l.Cut)
+		return s.HoldTooLong(l.Text, len(l.Text)+l.Cut)
 	}
 	return s.Hold(l.Text)
 }
@@ -184,7 +184,7 @@ func holdLine(s *redact.Stream, l parser.RawLine) *redact.Held {
 // copyLine queues a line for redaction. The result is passed to write, at the latest when the redactor is flushed.
 func copyLine(s *redact.Stream, l parser.RawLine, write func([]byte)) {
 	if l.Cut > 0 {
-		s.Put(s.TooLong(l.Text, len(l.Text)+l.Cut), l.Ended, write)
+		s.CopyVerbatim(s.OmitLongLine(l.Text, len(l.Text)+l.Cut), l.Ended, write)
 		return
 	}
 	s.Copy(l.Text, l.Ended, write)
@@ -193,7 +193,7 @@ func copyLine(s *redact.Stream, l parser.RawLine, write func([]byte)) {
 // skipLine advances s past a line that is not shared. The line may still open or close a PEM block.
 func skipLine(s *redact.Stream, l parser.RawLine) {
 	if l.Cut > 0 {
-		s.TooLong(l.Text, len(l.Text)+l.Cut)
+		s.OmitLongLine(l.Text, len(l.Text)+l.Cut)
 		return
 	}
 	s.Skip(l.Text)

@@ -55,7 +55,7 @@ type Report struct {
 // Redact returns a redacted copy of o's result, with the lines around its evidence. Only scope Excerpts needs o.Story.
 func Redact(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redactor, scope Scope) (*Report, error) {
 	res := cloneResult(o.Result)
-	res.TurnLines() // a log with its newest line first is read, and copied, from its end
+	res.RestoreLineNumbers() // a log with its newest line first is read, and copied, from its end
 	sources := in.Open()
 	rep := &Report{
 		Redactor: r, input: in, scope: scope, outcome: o,
@@ -71,12 +71,12 @@ func Redact(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redact
 	if scope == Excerpts {
 		rep.excerpt = rep.selectExcerpt(ctx)
 	}
-	var expected *redact.Expected
+	var expected *redact.LearnFilter
 	if scope != WholeLogs && r.Mode() != redact.Off {
-		expected = r.Expected(cloneResult(res))
+		expected = r.NewLearnFilter(cloneResult(res))
 	}
 	held := rep.holdContext(ctx, expected)
-	r.Expect(expected)
+	r.SetLearnFilter(expected)
 	rep.logs = learn(ctx, in, r, rep.dir)
 	if r.Mode() != redact.Off {
 		rep.logs.omitLongLines(res)
@@ -84,18 +84,18 @@ func Redact(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redact
 	rep.evidenceSummary() // teaches r the names that only certificates and lists contain
 	contexts := rep.redactContext(sources, held)
 	if scope == CitedLines { // there is no copy, so cite the original files
-		res.TurnLines()
+		res.RestoreLineNumbers()
 	}
 	res.RenameSources(func(name string) string { return strings.TrimPrefix(name, rep.dir) })
-	r.Result(res)
+	r.RedactResult(res)
 	res.Redaction = summarize(r)
-	rep.Page = report.Page{Result: res, Contexts: contexts, Folder: r.Name(rep.dir)}
+	rep.Page = report.Page{Result: res, Contexts: contexts, SourceDir: r.RedactFileName(rep.dir)}
 	return rep, ctx.Err()
 }
 
 // logName returns the name under which the report shows a log.
 func (rep *Report) logName(name string) string {
-	return rep.Redactor.Name(strings.TrimPrefix(name, rep.dir))
+	return rep.Redactor.RedactFileName(strings.TrimPrefix(name, rep.dir))
 }
 
 // commonDir returns the directory that contains all sources, with a trailing slash, or "".
@@ -104,7 +104,7 @@ func commonDir(sources []*parser.Source) string {
 	for _, s := range sources {
 		r.Sources = append(r.Sources, diagnosis.Source{Name: s.Name})
 	}
-	return summary.Folder(&r)
+	return summary.CommonDir(&r)
 }
 
 // cloneResult returns a deep copy of r's serialized fields and of what is known about its sources.
@@ -119,7 +119,7 @@ func cloneResult(r *diagnosis.Result) *diagnosis.Result {
 	}
 	for i, s := range r.Sources {
 		c := &clone.Sources[i]
-		c.Turned, c.Zoned, c.Copy, c.Lost = s.Turned, s.Zoned, s.Copy, slices.Clone(s.Lost)
+		c.ReversedLines, c.Zoned, c.Copy, c.Lost = s.ReversedLines, s.Zoned, s.Copy, slices.Clone(s.Lost)
 	}
 	return clone
 }
@@ -136,7 +136,7 @@ func summarize(r *redact.Redactor) *diagnosis.Redaction {
 
 func classCounts(m map[redact.Class]int) []diagnosis.ClassCount {
 	out := []diagnosis.ClassCount{}
-	for _, c := range redact.Classes(m) {
+	for _, c := range redact.SortedClasses(m) {
 		out = append(out, diagnosis.ClassCount{Class: string(c), Count: m[c]})
 	}
 	return out

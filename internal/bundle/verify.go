@@ -42,7 +42,7 @@ func Verify(ctx context.Context, b Reader) (*Verification, error) {
 		return nil, err
 	}
 	var m diagnosis.Manifest
-	if err := json.Unmarshal(c.manifest, &m); err != nil || m.Schema != diagnosis.TicketSchema {
+	if err := json.Unmarshal(c.manifest, &m); err != nil || m.Schema != diagnosis.BundleSchema {
 		return nil, errors.New("not a zlog bundle: manifest.json is missing or invalid")
 	}
 	v := &Verification{Files: len(m.Files)}
@@ -62,7 +62,7 @@ func (v *Verification) problem(format string, args ...any) {
 	v.Problems = append(v.Problems, fmt.Sprintf(format, args...))
 }
 
-func (v *Verification) checkFiles(m *diagnosis.Manifest, actual map[string]diagnosis.TicketFile) {
+func (v *Verification) checkFiles(m *diagnosis.Manifest, actual map[string]diagnosis.BundleFile) {
 	listed := map[string]bool{manifestFile: true}
 	for _, want := range m.Files {
 		listed[want.Name] = true
@@ -153,7 +153,7 @@ func confirmLines(ctx context.Context, log io.Reader, cited map[int][]*citation)
 func confirmRecords(ctx context.Context, log io.Reader, cited map[int][]*citation) error {
 	sources, _ := parser.Expand([]string{"-"}, log, parser.DefaultLimits())
 	for _, s := range sources {
-		s.Read(ctx, parser.Options{Loose: true}, func(e *event.Event) {
+		s.Read(ctx, parser.Options{IncludeUnstructured: true}, func(e *event.Event) {
 			for _, c := range cited[e.Line] {
 				c.confirmed, c.record = c.confirmed || c.matches(e.Text), e.Text
 			}

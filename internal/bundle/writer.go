@@ -39,12 +39,12 @@ const (
 
 // Options configures Build.
 type Options struct {
-	Time      time.Time         // the bundle's timestamp; zero means the last time in the logs
-	MaxSize   int64             // if positive, log lines are dropped until the archive fits
-	Zip       bool              // write a zip file instead of a gzipped tar file
-	RuleFiles []rules.File      // the rules that were used, for the manifest
-	Analyzer  *analysis.Run     // checks that excerpts reproduce the diagnosis
-	Temp      *fileio.TempFiles // holds the archive, which is valid until Temp is removed
+	Time      time.Time          // the bundle's timestamp; zero means the last time in the logs
+	MaxSize   int64              // if positive, log lines are dropped until the archive fits
+	Zip       bool               // write a zip file instead of a gzipped tar file
+	RuleFiles []rules.File       // the rules that were used, for the manifest
+	Analyzer  *analysis.Analyzer // checks that excerpts reproduce the diagnosis
+	Temp      *fileio.TempFiles  // holds the archive, which is valid until Temp is removed
 }
 
 // Archive is a finished bundle.
@@ -71,14 +71,14 @@ type writer struct {
 
 // file is one file of an archive.
 type file struct {
-	diagnosis.TicketFile
+	diagnosis.BundleFile
 	data *io.SectionReader
 }
 
 func textFile(name string, text []byte) file {
 	size := int64(len(text))
 	return file{
-		diagnosis.TicketFile{Name: name, Size: size, SHA256: checksum(text)},
+		diagnosis.BundleFile{Name: name, Size: size, SHA256: checksum(text)},
 		io.NewSectionReader(bytes.NewReader(text), 0, size),
 	}
 }
@@ -100,7 +100,7 @@ func (w *writer) reproducing(ctx context.Context) (*Archive, error) {
 		return nil, err
 	}
 	sources, _ := parser.Expand([]string{"-"}, fileio.Rewind(a.Data), rep.input.Limits)
-	got, err := w.opts.Analyzer.Read(ctx, sources, nil)
+	got, err := w.opts.Analyzer.Analyze(ctx, sources, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -108,7 +108,7 @@ func (w *writer) reproducing(ctx context.Context) (*Archive, error) {
 	if diff == "" {
 		return a, nil
 	}
-	rep.Redactor.Expect(nil)
+	rep.Redactor.SetLearnFilter(nil)
 	learn(ctx, rep.input, rep.Redactor, rep.dir)
 	return w.archive(ctx, nil, "excerpts would change the diagnosis: "+diff)
 }
@@ -137,14 +137,14 @@ func (w *writer) archive(ctx context.Context, keep lineSet, reason string) (*Arc
 	}
 	files = append(files, logs...)
 	for _, f := range files {
-		m.Files = append(m.Files, f.TicketFile)
+		m.Files = append(m.Files, f.BundleFile)
 	}
 	var b bytes.Buffer
 	if err := report.ChecklistMarkdown(&b, &m); err != nil {
 		return nil, err
 	}
 	checklist := textFile(checklistFile, b.Bytes())
-	m.Files = append(m.Files, checklist.TicketFile)
+	m.Files = append(m.Files, checklist.BundleFile)
 	manifest, err := json.MarshalIndent(m, "", "  ")
 	if err != nil {
 		return nil, err
@@ -169,14 +169,14 @@ func (w *writer) archive(ctx context.Context, keep lineSet, reason string) (*Arc
 func (w *writer) manifest() diagnosis.Manifest {
 	r := w.rep.Page.Result
 	m := diagnosis.Manifest{
-		Schema: diagnosis.TicketSchema, Zlog: r.Zlog, Made: diagnosis.Time{Time: w.opts.Time}, Verdict: r.Verdict,
-		Diagnoses: diagnosisIDs(r), Redaction: r.Redaction, Logs: "excerpts", Asked: report.Checklist(r),
+		Schema: diagnosis.BundleSchema, Zlog: r.Zlog, Made: diagnosis.Time{Time: w.opts.Time}, Verdict: r.Verdict,
+		Diagnoses: diagnosisIDs(r), Redaction: r.Redaction, Logs: "excerpts", Checklist: report.Checklist(r),
 	}
 	if m.Made.IsZero() {
 		m.Made.Time = r.End()
 	}
 	for _, f := range w.opts.RuleFiles {
-		m.Rules = append(m.Rules, textFile(w.rep.Redactor.Text(filepath.Base(f.Name)), []byte(f.Text)).TicketFile)
+		m.Rules = append(m.Rules, textFile(w.rep.Redactor.RedactText(filepath.Base(f.Name)), []byte(f.Text)).BundleFile)
 	}
 	return m
 }
@@ -222,20 +222,20 @@ func (w *writer) copyLogs(ctx context.Context, keep lineSet) ([]file, error) {
 		return nil, err
 	}
 	rep, r := w.rep, w.rep.Redactor
-	r.Recount()
+	r.ResetCounts()
 	sources := rep.input.Open()
 	fileNames := copyNames(sources, rep.logs.members, rep.logName)
 	var files []file
 	for _, src := range sources {
 		copies, names := map[int]*spooledLog{}, rep.logs.members[src.Name]
 		var stream *redact.Stream
-		logs := src.Raw(ctx, rep.input.Limits, func(l parser.RawLine) {
+		logs := src.ReadRaw(ctx, rep.input.Limits, func(l parser.RawLine) {
 			if l.Evidence {
 				return
 			}
 			c := copies[l.Member]
 			if c == nil {
-				stream = r.SourceAt(src.Name, l.Member) // flushes the previous member, so it precedes spool.Size
+				stream = r.MemberSource(src.Name, l.Member) // flushes the previous member, so it precedes spool.Size
 				c = &spooledLog{spool: spool, offset: spool.Size(), hash: sha256.New()}
 				copies[l.Member] = c
 			}
@@ -244,7 +244,7 @@ func (w *writer) copyLogs(ctx context.Context, keep lineSet) ([]file, error) {
 				c.kept++
 			} else {
 				skipLine(stream, l)
-				stream.Put(nil, l.Ended, c.write)
+				stream.CopyVerbatim(nil, l.Ended, c.write)
 			}
 		})
 		r.Flush()
@@ -254,7 +254,7 @@ func (w *writer) copyLogs(ctx context.Context, keep lineSet) ([]file, error) {
 				continue
 			}
 			name := rep.logName(log.Name)
-			files = append(files, file{diagnosis.TicketFile{
+			files = append(files, file{diagnosis.BundleFile{
 				Name: "logs/" + fileNames[src.Name][i], Size: c.size, SHA256: hex.EncodeToString(c.hash.Sum(nil)),
 				Source: name, Node: nodeOf(rep.Page.Result, name), Lines: log.Lines, Kept: c.kept,
 			}, io.NewSectionReader(spool.File, c.offset, c.size)})

@@ -31,7 +31,7 @@ type Builder struct {
 	commandNames []string         // unqualified command type name by ID; ID 0 is unknown
 	applied      *appliedCounts   // shared with forks
 	keyBuf       []byte
-	keeper       *event.Keeper
+	keeper       *event.MatchCloner
 	kept         int
 	seq          int
 
@@ -48,10 +48,10 @@ type streamKey struct{ source, name string }
 
 // HasMaxApplied reports whether source has reached MaxApplied, so that readers can stop looking for applied entries. It
 // is safe to call concurrently with Add. A stale false result is harmless, because Add drops the excess.
-func (b *Builder) Enough(source string) bool {
+func (b *Builder) HasMaxApplied(source string) bool {
 	b.applied.mu.Lock()
 	defer b.applied.mu.Unlock()
-	return b.applied.bySource[source] >= MostApplied
+	return b.applied.bySource[source] >= MaxApplied
 }
 
 // addAppliedCount adds n, which may be negative, to the number of applied entries kept for source.
@@ -94,8 +94,8 @@ func (a appliedEntry) at() time.Time { return time.Unix(a.sec, int64(a.nsec)).UT
 
 // addApplied appends an applied entry, doubling the slice's capacity up to MaxApplied.
 func (s *stream) addApplied(index uint64, line int, at time.Time, kind int32) {
-	if n := len(s.applied); n == cap(s.applied) && n < MostApplied {
-		s.applied = slices.Grow(s.applied, max(16, min(n, MostApplied-n)))
+	if n := len(s.applied); n == cap(s.applied) && n < MaxApplied {
+		s.applied = slices.Grow(s.applied, max(16, min(n, MaxApplied-n)))
 	}
 	s.applied = append(s.applied, appliedEntry{index, line, at.Unix(), int32(at.Nanosecond()), kind})
 }
@@ -121,13 +121,13 @@ const (
 )
 
 // MaxApplied is the number of applied Raft entries kept per source. Later entries are dropped.
-const MostApplied = 20_000
+const MaxApplied = 20_000
 
 // NewBuilder returns an empty Builder.
 func NewBuilder() *Builder {
 	return &Builder{
 		streams: map[streamKey]*stream{}, commandIDs: map[string]int32{"": 0}, commandNames: []string{""},
-		applied: &appliedCounts{bySource: map[string]int{}}, keeper: &event.Keeper{},
+		applied: &appliedCounts{bySource: map[string]int{}}, keeper: &event.MatchCloner{},
 	}
 }
 
@@ -135,7 +135,7 @@ func NewBuilder() *Builder {
 // so that memory use is bounded regardless of the size of the log.
 func (b *Builder) Add(m *event.Match) {
 	s := b.stream(m.Source, m.Stream)
-	if m.Effect == effect.Applied && b.Enough(m.Source) {
+	if m.Effect == effect.Applied && b.HasMaxApplied(m.Source) {
 		return // as if the prefilter had skipped the line
 	}
 	b.seq++
@@ -153,7 +153,7 @@ func (b *Builder) Add(m *event.Match) {
 			return
 		}
 	}
-	if m.Effect == effect.ApplyFailed && len(s.failed) < MostApplied {
+	if m.Effect == effect.ApplyFailed && len(s.failed) < MaxApplied {
 		s.failed[parseUint(m.Capture("index"))] = true
 	}
 	kept := b.pressure(s, m.Signature)
@@ -184,7 +184,7 @@ func (b *Builder) Add(m *event.Match) {
 		s.startups++
 		s.startupFolded = false
 	}
-	m = b.keeper.Keep(m)
+	m = b.keeper.Clone(m)
 	f.kept++
 	f.last = m
 	b.kept++
@@ -330,7 +330,7 @@ func (b *Builder) extendStreamsToSources() {
 }
 
 // SetTimeRange drops the matches before from or after to, by each node's own clock. A zero time means no bound.
-func (b *Builder) Within(from, to time.Time) {
+func (b *Builder) SetTimeRange(from, to time.Time) {
 	b.from, b.to = from, to
 	out := func(first, last time.Time) bool { return last.Before(from) || !to.IsZero() && first.After(to) }
 	for _, s := range b.order {

@@ -47,7 +47,7 @@ func TestBuilder_FoldedStartupKeepsAttribution(t *testing.T) {
 		add("end", "stopped", "")
 	}
 	b.AddSource(diagnosis.Source{Name: "all.log", Lines: line, Events: line, First: diagnosis.Time{Time: at.Add(-time.Hour)}, Last: diagnosis.Time{Time: at}})
-	s := b.Tell()
+	s := b.Build()
 	founded := 0
 	for _, m := range s.Matches {
 		switch {

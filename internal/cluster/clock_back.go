@@ -21,7 +21,7 @@ const maxStartupMatches = 8
 // logs were concatenated, and neither the order of events nor the length of a silence is reliable there.
 //
 //	19:02:11  19:02:40  19:01:12  19:01:30     no restart in between
-func (s *Story) backwardJumpLimits() []diagnosis.Unassessed {
+func (s *History) backwardJumpLimits() []diagnosis.Unassessed {
 	var out []diagnosis.Unassessed
 	for _, n := range s.Nodes {
 		if before, after := n.findBackwardJump(); after != nil {

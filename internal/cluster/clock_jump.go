@@ -24,7 +24,7 @@ const (
 )
 
 // forwardJumpLimits reports the nodes whose timestamps jump forward without a restart.
-func (s *Story) forwardJumpLimits() []diagnosis.Unassessed {
+func (s *History) forwardJumpLimits() []diagnosis.Unassessed {
 	var out []diagnosis.Unassessed
 	for _, n := range s.Nodes {
 		if n.clockJump > 0 {
@@ -38,7 +38,7 @@ func (s *Story) forwardJumpLimits() []diagnosis.Unassessed {
 }
 
 // detectClockJumps records, for each node, whether its clock jumped relative to the other nodes.
-func (s *Story) detectClockJumps() {
+func (s *History) detectClockJumps() {
 	if len(s.Nodes) < 2 {
 		return // nothing to compare with, so avoid sorting the entries
 	}
@@ -58,7 +58,7 @@ func (s *Story) detectClockJumps() {
 
 // findClockJump returns how far n's clock jumped (negative for backward), the line number of the jump, and the last
 // match before it. It returns 0 if there is no jump or if another node's entries contradict it.
-func (s *Story) findClockJump(
+func (s *History) findClockJump(
 	n *Node, theirs map[*Node][]appliedEntry,
 ) (by time.Duration, line int, before *event.Match) {
 	for _, st := range n.streams {

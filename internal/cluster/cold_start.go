@@ -17,8 +17,8 @@ func (n *Node) isColdStart(c leaderlessPeriod) bool {
 	if run == nil || run.Start == nil {
 		return false
 	}
-	for i, r := range n.Runs {
-		if r == run && (i == 0 || n.Runs[i-1].How != Clean) {
+	for i, r := range n.Lifetimes {
+		if r == run && (i == 0 || n.Lifetimes[i-1].Exit != ExitClean) {
 			return false
 		}
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 // addHistoryConflictFacts adds the fact history-conflict: two nodes applied different commands at the same Raft index.
-func (s *Story) addHistoryConflictFacts() {
+func (s *History) addHistoryConflictFacts() {
 	type first struct {
 		a appliedEntry
 		n *Node
@@ -63,7 +63,7 @@ func (s *Story) addHistoryConflictFacts() {
 
 // inDifferentClusters reports whether two nodes are known to be in separate clusters: each has a cluster ID or appears
 // in a Raft configuration, and no configuration contains both.
-func (s *Story) inDifferentClusters(a, b *Node) bool {
+func (s *History) inDifferentClusters(a, b *Node) bool {
 	if (a.ClusterID != "" || len(a.configIDs) > 0) && (b.ClusterID != "" || len(b.configIDs) > 0) {
 		for i, k := 0, 0; i < len(a.configIDs) && k < len(b.configIDs); {
 			switch {
@@ -82,7 +82,7 @@ func (s *Story) inDifferentClusters(a, b *Node) bool {
 
 // indexMemberships sets each node's configIDs to the configurations that it logged or appears in. A configuration that
 // one node logs repeatedly has a single ID.
-func (s *Story) indexMemberships() {
+func (s *History) indexMemberships() {
 	type list struct{ node, servers string }
 	known := map[list]bool{}
 	for _, m := range s.memberships {
@@ -111,7 +111,7 @@ func (s *Story) indexMemberships() {
 
 // haveInteracted reports whether two nodes share a cluster ID, or one logged the other as a peer, member or leader.
 // Otherwise they may belong to unrelated clusters, whose entries are expected to differ.
-func (s *Story) haveInteracted(a, b *Node) bool {
+func (s *History) haveInteracted(a, b *Node) bool {
 	if a.ClusterID != "" && a.ClusterID == b.ClusterID {
 		return true
 	}
@@ -142,7 +142,7 @@ const applyResultDelay = time.Second
 
 // addApplyDisagreementFacts adds the fact apply-disagreement: an entry failed on one node and succeeded on another. An
 // entry is logged before its result is known, so success requires that the log continues.
-func (s *Story) addApplyDisagreementFacts() {
+func (s *History) addApplyDisagreementFacts() {
 	type failure struct {
 		node *Node
 		m    *event.Match

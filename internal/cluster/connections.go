@@ -103,7 +103,7 @@ func compactConnectionEvents(events []connectionEvent) []connectionEvent {
 }
 
 // Attach adds the connections to the nodes of s. It must be called before s is used.
-func (c *Connections) Attach(s *Story) {
+func (c *Connections) Attach(s *History) {
 	names := map[string]string{} // of routers, by ID and by OpenZiti name
 	for id, name := range c.routerNames {
 		names[id] = name
@@ -165,9 +165,9 @@ func (n *Node) replayConnections(events []connectionEvent) []connectionChange {
 	open := map[connection]map[string]bool{}
 	run := 0
 	advance := func(to time.Time) {
-		for ; run+1 < len(n.Runs) && !n.Runs[run+1].From.After(to); run++ {
+		for ; run+1 < len(n.Lifetimes) && !n.Lifetimes[run+1].From.After(to); run++ {
 			for _, i := range latest {
-				changes[i].until = maxTime(n.Runs[run].To, changes[i].at)
+				changes[i].until = maxTime(n.Lifetimes[run].To, changes[i].at)
 			}
 			clear(latest)
 			clear(open)
@@ -175,7 +175,7 @@ func (n *Node) replayConnections(events []connectionEvent) []connectionChange {
 	}
 	for _, e := range events {
 		advance(e.at)
-		if run < len(n.Runs) && n.Runs[run].End != nil && e.state != connectionUp && !e.at.Before(n.Runs[run].End.At) {
+		if run < len(n.Lifetimes) && n.Lifetimes[run].End != nil && e.state != connectionUp && !e.at.Before(n.Lifetimes[run].End.At) {
 			continue
 		}
 		if open[e.connection] == nil {

@@ -15,7 +15,7 @@ var connectionsStart = time.Date(2026, 4, 2, 8, 0, 0, 0, time.UTC)
 
 // routerHistory returns the history of one router's log. Each line is "SECOND start", "SECOND stop" or "SECOND KIND
 // STATE [REMOTE [INSTANCE]]". The log starts at second 0 and ends at second 100.
-func routerHistory(lines ...string) *Story {
+func routerHistory(lines ...string) *History {
 	b, c := NewBuilder(), &Connections{}
 	for i, line := range append(append([]string{"0 start"}, lines...), "100 end") {
 		f := append(strings.Fields(line), "", "", "")
@@ -32,12 +32,12 @@ func routerHistory(lines ...string) *Story {
 		}
 		c.Add(m)
 	}
-	s := b.Tell()
+	s := b.Build()
 	c.Attach(s)
 	return s
 }
 
-func describeState(s *Story, second int) string {
+func describeState(s *History, second int) string {
 	st := s.At(connectionsStart.Add(time.Duration(second) * time.Second))[0]
 	parts := []string{st.Role}
 	for _, l := range st.Links {

@@ -10,7 +10,7 @@ import (
 
 // addDataLossFacts adds the fact blank-again: a member that had Raft state starts without it. This is expected after
 // the member was removed, and does not apply to a second process with the same ID.
-func (s *Story) addDataLossFacts(n *Node) {
+func (s *History) addDataLossFacts(n *Node) {
 	var state, before *event.Match // evidence of Raft state, and the previous uninitialized startup
 	for _, m := range n.significant {
 		switch {
@@ -36,9 +36,9 @@ func (s *Story) addDataLossFacts(n *Node) {
 // so, the two may be unrelated processes.
 func (n *Node) previousExitInGap(at time.Time) bool {
 	now := n.lifetimeAt(at)
-	for i, r := range n.Runs {
+	for i, r := range n.Lifetimes {
 		if i > 0 && r == now {
-			return n.Runs[i-1].How == Unseen
+			return n.Lifetimes[i-1].Exit == ExitInGap
 		}
 	}
 	return false
@@ -46,7 +46,7 @@ func (n *Node) previousExitInGap(at time.Time) bool {
 
 // addRollbackFact adds the fact rolled-back: a node's Raft log ends before an entry that it had already applied, so its
 // data directory was restored from an older copy.
-func (s *Story) addRollbackFact(n *Node) {
+func (s *History) addRollbackFact(n *Node) {
 	for _, m := range n.significant {
 		if m.Effect != effect.LogShort || parseUint(m.Capture("last")) == 0 { // an empty log is reported as blank-again
 			continue
@@ -64,7 +64,7 @@ func (s *Story) addRollbackFact(n *Node) {
 // lastRestartBefore returns the startup line of the last restart before a time, or nil.
 func (n *Node) lastRestartBefore(at time.Time) *event.Match {
 	var start *event.Match
-	for i, r := range n.Runs {
+	for i, r := range n.Lifetimes {
 		if i > 0 && r.Start != nil && r.Start.At.Before(at) {
 			start = r.Start
 		}
@@ -75,7 +75,7 @@ func (n *Node) lastRestartBefore(at time.Time) *event.Match {
 // listedAsMember returns a line in which another node lists n as a member, at n's address, between two uninitialized
 // startups of n. before may be nil. The clocks must be aligned. A newly added member has no state yet, so if before is
 // set, n must have applied an entry since.
-func (s *Story) listedAsMember(n *Node, before, blank *event.Match) *event.Match {
+func (s *History) listedAsMember(n *Node, before, blank *event.Match) *event.Match {
 	if n.Pairs < minPairs || n.ID == "" || s.hasConcurrentDuplicate(n) ||
 		before != nil && !n.appliedBetween(before.At, blank.At) {
 		return nil
@@ -114,7 +114,7 @@ func (n *Node) appliedBetween(from, to time.Time) bool {
 
 // leaderLogCovers reports whether another node was leader between two times and has no gap there, so that its log would
 // show a removal.
-func (s *Story) leaderLogCovers(n *Node, from, to time.Time) bool {
+func (s *History) leaderLogCovers(n *Node, from, to time.Time) bool {
 	for _, r := range s.tenures {
 		o := s.node(r.node)
 		if o == nil || o == n || r.from.After(to) || r.to.Before(from) {
@@ -132,7 +132,7 @@ func (s *Story) leaderLogCovers(n *Node, from, to time.Time) bool {
 }
 
 // removedBetween reports whether n was removed from the cluster between two times.
-func (s *Story) removedBetween(n *Node, from, to time.Time) bool {
+func (s *History) removedBetween(n *Node, from, to time.Time) bool {
 	for _, m := range s.significant {
 		if isRemoval(m) && n.ID != "" && m.Capture("member") == n.ID && m.At.After(from) && m.At.Before(to) {
 			return true

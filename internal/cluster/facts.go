@@ -17,7 +17,7 @@ var Facts = []string{
 	"removed-running", "link-up", "came-up", "never-met", "returned",
 }
 
-func (s *Story) deriveFacts() {
+func (s *History) deriveFacts() {
 	for _, n := range s.Nodes {
 		s.addRestartFacts(n)
 		s.addKilledAtEndFact(n)
@@ -45,7 +45,7 @@ func (s *Story) deriveFacts() {
 
 // addParticipationFacts adds the fact took-part: the node was active in a cluster at some point, even if little of its
 // log remains.
-func (s *Story) addParticipationFacts(n *Node) {
+func (s *History) addParticipationFacts(n *Node) {
 	report := func(how string, m *event.Match) {
 		at := n.First
 		if m != nil {
@@ -92,7 +92,7 @@ const (
 )
 
 func firstStartup(n *Node) *event.Match {
-	for _, r := range n.Runs {
+	for _, r := range n.Lifetimes {
 		if r.Start != nil {
 			return r.Start
 		}
@@ -109,7 +109,7 @@ func maxTime(a, b time.Time) time.Time {
 
 // addClockSkewFacts adds the fact clock-skew: a node's clock jumped while it ran, or is off by more than two seconds. A
 // multiple of 15 minutes is a time zone and does not count.
-func (s *Story) addClockSkewFacts() {
+func (s *History) addClockSkewFacts() {
 	for _, n := range s.Nodes {
 		if n.clockJump != 0 {
 			captures := fields("offset", n.clockJump.Round(100*time.Millisecond).String(),
@@ -125,7 +125,7 @@ func (s *Story) addClockSkewFacts() {
 }
 
 // finalState returns a node's state at the end of its log.
-func (s *Story) finalState(n *Node) string {
+func (s *History) finalState(n *Node) string {
 	state := "unknown"
 	for _, m := range n.significant {
 		switch m.Effect {

@@ -56,7 +56,7 @@ var stateEffects = effectSet(
 
 // Evict drops the oldest matches until at most limit remain, which bounds memory when logs are followed for weeks. It
 // keeps the matches that define a node's identity and state, and those for which hold returns true.
-func (b *Builder) Forget(limit int, hold func(source string, line int) bool) {
+func (b *Builder) Evict(limit int, hold func(source string, line int) bool) {
 	const maxApplied = 4_000
 	needed := map[*event.Match]bool{}
 	var all []*event.Match

@@ -37,12 +37,12 @@ func TestEvict_KeepsIdentityAndHeldMatches(t *testing.T) {
 		when := at.Add(time.Duration(i) * time.Minute)
 		b.Add(&event.Match{Signature: "noise", Source: "a.log", Line: 100 + i, Time: when, Last: when, Count: 1})
 	}
-	b.Forget(1000, func(_ string, line int) bool { return line == 101 })
+	b.Evict(1000, func(_ string, line int) bool { return line == 101 })
 	if b.Kept() != 1000 {
 		t.Errorf("%d are kept, want 1000", b.Kept())
 	}
 	kept := map[int]bool{}
-	s := b.Tell()
+	s := b.Build()
 	for _, m := range s.Matches {
 		kept[m.Line] = true
 	}
@@ -71,7 +71,7 @@ func TestSave_JSONRoundTrip(t *testing.T) {
 	}
 	c := NewBuilder()
 	c.Restore(saved)
-	if got, want := dumpHistory(c.Tell()), dumpHistory(b.Tell()); got != want {
+	if got, want := dumpHistory(c.Build()), dumpHistory(b.Build()); got != want {
 		t.Errorf("restored:\n%s\nsaved:\n%s", got, want)
 	}
 }
@@ -85,7 +85,7 @@ func TestRename_KeepsNode(t *testing.T) {
 		t.Error("Rename must succeed unless the new name is in use")
 	}
 	b.Add(&event.Match{Signature: "x", Source: "a.log", Line: 1, Time: time.Date(2026, 11, 22, 19, 1, 0, 0, time.UTC), Count: 1})
-	if s := b.Tell(); len(s.Nodes) != 1 || s.Matches[0].Source != "a.log.1" {
+	if s := b.Build(); len(s.Nodes) != 1 || s.Matches[0].Source != "a.log.1" {
 		t.Errorf("%d nodes", len(s.Nodes))
 	}
 }
@@ -105,8 +105,8 @@ func TestSave_KeepsFailedEntries(t *testing.T) {
 	}
 	restored := NewBuilder()
 	restored.Restore(b.Save())
-	want := dumpHistory(b.Tell())
-	if got := dumpHistory(restored.Tell()); got != want {
+	want := dumpHistory(b.Build())
+	if got := dumpHistory(restored.Build()); got != want {
 		t.Errorf("got\n%swant\n%s", got, want)
 	}
 	if strings.Contains(want, "apply-disagreement") {

@@ -7,7 +7,7 @@ import "zlog/internal/event"
 //
 // kept is how many matches count as kept already when the fork applies the limit for all logs. The fork copies matches
 // with keeper, which must not be in use by another goroutine.
-func (b *Builder) Fork(kept int, keeper *event.Keeper) *Builder {
+func (b *Builder) Fork(kept int, keeper *event.MatchCloner) *Builder {
 	fork := NewBuilder()
 	fork.applied, fork.keeper, fork.kept = b.applied, keeper, kept
 	return fork

@@ -28,7 +28,7 @@ var resumeEffects = effectSet(effect.SteppedDown, effect.LostLeader, effect.Cont
 //
 //	peers   ··✗ lost contact ✗✗✗✗✗·······
 //	node    ──┤       silence     ├─ "lost contact" ─ continues, no restart
-func (s *Story) addFrozenFacts(n *Node) {
+func (s *History) addFrozenFacts(n *Node) {
 	var first *event.Match // the first line after a silence; goroutines resume in arbitrary order
 	for _, m := range n.matches {
 		if m.Silence >= 6*time.Second {
@@ -90,7 +90,7 @@ const jointStallRecovery = 5 * time.Second
 
 // firstLostContact returns the first line in which a peer lost contact with n, between from and the line with which n
 // resumed, or nil.
-func (s *Story) firstLostContact(n *Node, from time.Time, resumed *event.Match) *event.Match {
+func (s *History) firstLostContact(n *Node, from time.Time, resumed *event.Match) *event.Match {
 	for _, o := range s.mentionsOf(n) {
 		if o.At.Before(from) || o.At.After(resumed.At.Add(500*time.Millisecond)) {
 			continue
@@ -116,7 +116,7 @@ func (s *Story) firstLostContact(n *Node, from time.Time, resumed *event.Match) 
 
 // dialsTimedOut reports whether a dial to or from n timed out between from and shortly after to, which indicates a
 // network failure.
-func (s *Story) dialsTimedOut(n *Node, from, to time.Time) bool {
+func (s *History) dialsTimedOut(n *Node, from, to time.Time) bool {
 	timeout := func(o *event.Match) bool {
 		return o.Effect == effect.Unreachable && o.Capture("why") == "timeout" && o.At.After(from) &&
 			o.At.Before(to.Add(20*time.Second))
@@ -126,7 +126,7 @@ func (s *Story) dialsTimedOut(n *Node, from, to time.Time) bool {
 
 // reconnectedWithin reports whether n was in contact with a peer within a time limit after one of its lines. The same
 // timestamp counts, because text logs have a resolution of one second.
-func (s *Story) reconnectedWithin(n *Node, resumed *event.Match, limit time.Duration) bool {
+func (s *History) reconnectedWithin(n *Node, resumed *event.Match, limit time.Duration) bool {
 	in := func(o *event.Match) bool {
 		return !o.At.Before(resumed.At) && o.Seq != resumed.Seq && o.At.Before(resumed.At.Add(limit))
 	}

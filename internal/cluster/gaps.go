@@ -44,14 +44,14 @@ const (
 )
 
 // findGaps sets each node's gaps, in time order.
-func (s *Story) findGaps() {
+func (s *History) findGaps() {
 	begin, end := s.Begin(), s.End()
 	for _, n := range s.Nodes {
-		if len(n.Runs) == 0 {
+		if len(n.Lifetimes) == 0 {
 			continue
 		}
 		comparableTimes := !n.Last.IsZero() && hasDate(n.First) == hasDate(begin) && hasDate(n.Last) == hasDate(end)
-		if comparableTimes && n.startsMidProcess() && s.logsStartup(n) && !n.Runs[0].hasFirstLine &&
+		if comparableTimes && n.startsMidProcess() && s.logsStartup(n) && !n.Lifetimes[0].hasFirstLine &&
 			n.First.Sub(begin) > longSilence {
 			n.gaps = append(n.gaps, gap{kind: gapLate, node: n, from: begin, to: n.First})
 		}
@@ -59,10 +59,10 @@ func (s *Story) findGaps() {
 			s.gapsFromUnloggedConnections(n), n.gapsFromUnloggedTransitions(), s.gapsFromUnloggedExits(n))
 		n.gaps = append(n.gaps, mergeGaps(gs)...)
 		last := lastLifetime(n)
-		if last.How != LogEnd {
+		if last.Exit != ExitLogEnd {
 			continue
 		}
-		p := s.peerViewOfExit(n, len(n.Runs)-1)
+		p := s.peerViewOfExit(n, len(n.Lifetimes)-1)
 		g := gap{
 			kind:           gapEarly,
 			node:           n,
@@ -83,7 +83,7 @@ func (s *Story) findGaps() {
 }
 
 // logsStartup reports whether a node's startup would be recognized in its log. That is not so for routers and clients.
-func (s *Story) logsStartup(n *Node) bool {
+func (s *History) logsStartup(n *Node) bool {
 	kind := s.kind(n)
 	return kind == diagnosis.Controller || kind == diagnosis.UnknownKind
 }
@@ -100,19 +100,19 @@ func (n *Node) hasHole(from, to time.Time) bool {
 
 // gapsFromUnloggedExits finds processes that only appear to have been killed because the lines before the next startup
 // are missing. It changes their exit kind to ExitInGap.
-func (s *Story) gapsFromUnloggedExits(n *Node) []gap {
+func (s *History) gapsFromUnloggedExits(n *Node) []gap {
 	var out []gap
 	examined := 0
-	for i := range n.Runs[1:] {
-		prev, next := n.Runs[i], n.Runs[i+1]
-		if prev.How != NoTrace || prev.Start == nil {
+	for i := range n.Lifetimes[1:] {
+		prev, next := n.Lifetimes[i], n.Lifetimes[i+1]
+		if prev.Exit != ExitSilent || prev.Start == nil {
 			continue
 		}
 		if examined++; examined > maxGaps {
 			break
 		}
 		if p := s.peerViewOfExit(n, i); p.showsTruncation() || p.neverLostContact() && next.openedStorage(n) {
-			prev.How = Unseen
+			prev.Exit = ExitInGap
 			out = append(out, gap{
 				kind:           gapHole,
 				node:           n,
@@ -148,7 +148,7 @@ func mergeGaps(gs []gap) []gap {
 
 // gapsFromSkippedEntries finds places where one process skips Raft entries that another node applied, unless it
 // installed a snapshot instead.
-func (s *Story) gapsFromSkippedEntries(n *Node) []gap {
+func (s *History) gapsFromSkippedEntries(n *Node) []gap {
 	if len(s.Nodes) < 2 {
 		return nil
 	}
@@ -217,7 +217,7 @@ func (g *gap) narrow(first, last time.Time) {
 
 // gapsFromUnloggedRestarts finds periods in which a peer got connection refused and later reconnected, while n's log
 // shows no restart. If n logged anything in that period, it was running and the peer's address is wrong.
-func (s *Story) gapsFromUnloggedRestarts(n *Node) []gap {
+func (s *History) gapsFromUnloggedRestarts(n *Node) []gap {
 	var out []gap
 	for _, o := range s.nodesMentioning(n) {
 		if o.ID == n.ID || !clocksComparable(o, n) {
@@ -239,7 +239,7 @@ func (s *Story) gapsFromUnloggedRestarts(n *Node) []gap {
 
 // gapsFromUnloggedConnections finds connections to n that a peer logged while n's log is silent. Normally both ends log
 // them.
-func (s *Story) gapsFromUnloggedConnections(n *Node) []gap {
+func (s *History) gapsFromUnloggedConnections(n *Node) []gap {
 	if !n.hasInfoLines() {
 		return nil
 	}
@@ -267,7 +267,7 @@ func (n *Node) gapsFromUnloggedTransitions() []gap {
 		}
 	}
 	var out []gap
-	for _, r := range n.Runs {
+	for _, r := range n.Lifetimes {
 		readOnly := r.Start == nil // the state before the log starts is unknown
 		from := r.From
 		for _, m := range transitions {

@@ -89,7 +89,7 @@ func TestGaps_ConnectionLoggedByOneEnd(t *testing.T) {
 		}
 		b.Add(m)
 	}
-	if got := limitIDs(b.Tell().Limits()); got != "log-has-a-hole" {
+	if got := limitIDs(b.Build().Limits()); got != "log-has-a-hole" {
 		t.Errorf("limits %q, want log-has-a-hole", got)
 	}
 }
@@ -110,7 +110,7 @@ func TestLimits_NameMissingLogs(t *testing.T) {
 		"  the log from ctrl2 (tls:b:1) since 2026-11-22 19:00:00; the log from ctrl3 since 2026-11-22 19:00:00\n" +
 		"log-is-empty: ctrl9.log is empty\n  the contents of ctrl9.log\n"
 	got := ""
-	for _, u := range b.Tell().Limits() {
+	for _, u := range b.Build().Limits() {
 		got += u.ID + ": " + u.Reason + "\n  " + u.Need + "\n"
 	}
 	if got != want {
@@ -132,7 +132,7 @@ func TestUnreachableMembers_ReportedOnlyIfUnexplained(t *testing.T) {
 		{"removed", "", connectedPair(append(out, "ctrl1 19 members-changed command=3 member=ctrl2")...)},
 		{"brief outage", "", connectedPair(out[0], fmt.Sprintf(refused, 25))},
 	} {
-		if got := limitIDs(buildHistory(x.lines...).Unreached()); got != x.want {
+		if got := limitIDs(buildHistory(x.lines...).UnreachableMembers()); got != x.want {
 			t.Errorf("%s: %q, want %q", x.name, got, x.want)
 		}
 	}
@@ -176,7 +176,9 @@ func TestGaps_ScatteredMissingEntries(t *testing.T) {
 }
 
 func TestMissingReason_BeforeLogStarts(t *testing.T) {
-	at := func(s *Story, sec int) time.Time { return s.node("ctrl1").First.Add(time.Duration(sec) * time.Second) }
+	at := func(s *History, sec int) time.Time {
+		return s.node("ctrl1").First.Add(time.Duration(sec) * time.Second)
+	}
 	for _, x := range []struct {
 		name    string
 		missing bool
@@ -186,10 +188,10 @@ func TestMissingReason_BeforeLogStarts(t *testing.T) {
 		{"log includes the startup", false, []string{"ctrl1 10 started id=ctrl1", "ctrl1 60 stopping"}},
 	} {
 		s := buildHistory(x.lines...)
-		if got := s.Missing("ctrl1", at(s, -5), at(s, 5)) != ""; got != x.missing {
+		if got := s.MissingReason("ctrl1", at(s, -5), at(s, 5)) != ""; got != x.missing {
 			t.Errorf("%s: lines may be missing before: %v, want %v", x.name, got, x.missing)
 		}
-		if why := s.Missing("ctrl1", at(s, 1), at(s, 5)); why != "" {
+		if why := s.MissingReason("ctrl1", at(s, 1), at(s, 5)); why != "" {
 			t.Errorf("%s: lines are missing after its beginning: %s", x.name, why)
 		}
 	}

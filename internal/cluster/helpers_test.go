@@ -12,7 +12,7 @@ import (
 
 // buildHistory builds a history from lines of the form "LOG SECOND EFFECT [KEY=VALUE...]", such as "ctrl1 12 started
 // id=ctrl1". In a value, "~" represents a space.
-func buildHistory(lines ...string) *Story {
+func buildHistory(lines ...string) *History {
 	b := NewBuilder()
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	for i, l := range lines {
@@ -32,11 +32,11 @@ func buildHistory(lines ...string) *Story {
 		}
 		b.Add(m)
 	}
-	return b.Tell()
+	return b.Build()
 }
 
 // factNodes returns the node of each fact with the given name, separated by spaces.
-func factNodes(s *Story, name string) string {
+func factNodes(s *History, name string) string {
 	var out []string
 	for _, f := range s.Facts {
 		if f.Signature == "fact:"+name {

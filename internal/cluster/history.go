@@ -12,7 +12,7 @@ import (
 )
 
 // History is the reconstructed history of a cluster. It does not change after it is built.
-type Story struct {
+type History struct {
 	Nodes   []*Node
 	Matches []*event.Match // from all nodes, sorted by At and then by arrival
 	Facts   []*event.Match // sorted by At
@@ -45,7 +45,7 @@ type Node struct {
 	Last      time.Time
 	Offset    time.Duration // its clock minus the common clock
 	Pairs     int           // number of paired events that support Offset
-	Runs      []*Run
+	Lifetimes []*ProcessLifetime
 	State     string // at the end of its log: leader, follower, candidate, stopped, waiting, running, unknown
 
 	hasController bool   // if set, router startups and shutdowns are those of an embedded router
@@ -68,11 +68,11 @@ type Node struct {
 }
 
 // ProcessLifetime is the period from one start of a node's process to its exit.
-type Run struct {
+type ProcessLifetime struct {
 	Start   *event.Match // the startup line with its ID; nil if the log does not include it
 	From    time.Time
 	To      time.Time // time of its last line
-	How     Ending
+	Exit    ExitKind
 	End     *event.Match // the line that shows how it exited, or nil
 	Version string
 	Blank   *event.Match // the line that shows it started without Raft state, or nil
@@ -84,25 +84,25 @@ type Run struct {
 }
 
 // ExitKind describes how a process exited.
-type Ending string
+type ExitKind string
 
 // Exit kinds. ExitLogEnd means that the log ends while the process may still be running. ExitInGap means that the lines
 // about the exit are missing from the middle of the log.
 const (
-	Clean    Ending = "clean"
-	Panic    Ending = "panic"
-	Aborted  Ending = "aborted"
-	Snapshot Ending = "snapshot"
-	NoTrace  Ending = "none"
-	LogEnd   Ending = "log-end"
-	Unseen   Ending = "unseen"
+	ExitClean    ExitKind = "clean"
+	ExitPanic    ExitKind = "panic"
+	ExitAborted  ExitKind = "aborted"
+	ExitSnapshot ExitKind = "snapshot"
+	ExitSilent   ExitKind = "none"
+	ExitLogEnd   ExitKind = "log-end"
+	ExitInGap    ExitKind = "unseen"
 )
 
 // Build returns the history of everything added so far.
-func (b *Builder) Tell() *Story { return b.TellNamed(nil) }
+func (b *Builder) Build() *History { return b.BuildNamed(nil) }
 
 // BuildNamed is like Build, but names routers and tunnelers as nameOf does. nameOf may be nil.
-func (b *Builder) TellNamed(nameOf StreamNamer) *Story {
+func (b *Builder) BuildNamed(nameOf StreamNamer) *History {
 	b.extendStreamsToSources()
 	stubs := b.stubStreams()
 	var parts []*stream
@@ -114,7 +114,7 @@ func (b *Builder) TellNamed(nameOf StreamNamer) *Story {
 		}
 		parts = append(parts, splitByID(st)...)
 	}
-	var s *Story
+	var s *History
 	if clusters, loose := partition(parts); len(clusters) > 1 || len(loose) > 0 {
 		s = b.buildMultiCluster(clusters, loose, stubs, nameOf)
 	} else {
@@ -125,8 +125,8 @@ func (b *Builder) TellNamed(nameOf StreamNamer) *Story {
 }
 
 // buildCluster builds the history of one cluster.
-func (b *Builder) buildCluster(ns []*Node, sources []diagnosis.Source, stubs map[*stream]bool) *Story {
-	s := &Story{Nodes: ns, Sources: sources, commandNames: b.commandNames, growing: b.growing}
+func (b *Builder) buildCluster(ns []*Node, sources []diagnosis.Source, stubs map[*stream]bool) *History {
+	s := &History{Nodes: ns, Sources: sources, commandNames: b.commandNames, growing: b.growing}
 	alignClocks(s.Nodes)
 	all := 0
 	for _, n := range s.Nodes {
@@ -250,7 +250,7 @@ func filterSignificant(all []*event.Match) []*event.Match {
 }
 
 // addFact adds and returns a fact. because lists the supporting matches, most important first; nil entries are ignored.
-func (s *Story) addFact(name, node string, at time.Time, captures []event.Field, because ...*event.Match) *event.Match {
+func (s *History) addFact(name, node string, at time.Time, captures []event.Field, because ...*event.Match) *event.Match {
 	f := &event.Match{Signature: "fact:" + name, Node: node, Time: at, At: at, Last: at, LastAt: at, Count: 1,
 		Captures: captures}
 	for _, m := range because {
@@ -282,7 +282,7 @@ func extendFact(f *event.Match, until time.Time) {
 }
 
 // between returns the significant matches from one time to another, inclusive.
-func (s *Story) between(from, to time.Time) []*event.Match {
+func (s *History) between(from, to time.Time) []*event.Match {
 	i := sort.Search(len(s.significant), func(i int) bool { return !s.significant[i].At.Before(from) })
 	n := sort.Search(len(s.significant)-i, func(n int) bool { return s.significant[i+n].At.After(to) })
 	return s.significant[i : i+n]

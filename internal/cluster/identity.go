@@ -323,7 +323,7 @@ func disjointInTime(a, b *Node) bool {
 
 // resolveIdentities sets each node's addresses, version and cluster ID from its own log and those of its peers. The
 // values apply to the whole log, including earlier lines.
-func (s *Story) resolveIdentities() {
+func (s *History) resolveIdentities() {
 	s.adoptNamesAsIDs()
 	for _, n := range s.Nodes {
 		for _, m := range n.significant {

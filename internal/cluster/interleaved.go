@@ -60,7 +60,7 @@ func (s *stream) withoutEffects() *stream {
 }
 
 // MixedSources reports the sources in which lines from several nodes are interleaved.
-func (s *Story) Mixed() []diagnosis.Unassessed {
+func (s *History) MixedSources() []diagnosis.Unassessed {
 	var out []diagnosis.Unassessed
 	for _, source := range slices.Sorted(maps.Keys(s.interleaved)) {
 		out = append(out, diagnosis.Unassessed{ID: diagnosis.LinesMixed,

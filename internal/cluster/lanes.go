@@ -11,7 +11,7 @@ import (
 const maxLaneSpans = 500
 
 // Lanes returns the timeline as one lane of spans per node.
-func (s *Story) Lanes() diagnosis.Timeline {
+func (s *History) Lanes() diagnosis.Timeline {
 	t := diagnosis.Timeline{
 		From:  diagnosis.Time{Time: s.Begin()},
 		To:    diagnosis.Time{Time: s.End()},
@@ -68,13 +68,13 @@ func (s *Story) Lanes() diagnosis.Timeline {
 }
 
 // exitDescriptions describes how a process exited.
-var exitDescriptions = map[Ending]string{
-	Clean:    "stopped cleanly",
-	Panic:    "exited with a panic or fatal error",
-	Aborted:  "exited on SIGQUIT",
-	Snapshot: "exited to load a snapshot",
-	NoTrace:  "exited without logging a shutdown",
-	Unseen:   "exited during a gap in the log",
+var exitDescriptions = map[ExitKind]string{
+	ExitClean:    "stopped cleanly",
+	ExitPanic:    "exited with a panic or fatal error",
+	ExitAborted:  "exited on SIGQUIT",
+	ExitSnapshot: "exited to load a snapshot",
+	ExitSilent:   "exited without logging a shutdown",
+	ExitInGap:    "exited during a gap in the log",
 }
 
 // exitSeenByPeers describes an exit that only the other nodes' logs show.
@@ -91,7 +91,7 @@ var tenureEndDescriptions = map[string]string{
 }
 
 // deadNodes returns the nodes whose logs end and whose peers get connection refused from then on.
-func (s *Story) deadNodes() map[string]bool {
+func (s *History) deadNodes() map[string]bool {
 	out := map[string]bool{}
 	for _, f := range s.Facts {
 		if f.Signature == "fact:killed" && f.Capture("away") == "to the end" {
@@ -110,15 +110,15 @@ func (n *Node) processSpans(runs []estimatedLifetime, end time.Time, dead bool) 
 		if i == 0 && n.First.Before(from) && !n.First.IsZero() {
 			from = n.First
 		}
-		out = append(out, newSpan(from, r.To, "up", "", exitDescriptions[r.How]))
+		out = append(out, newSpan(from, r.To, "up", "", exitDescriptions[r.Exit]))
 		next, state := end, "down"
 		if i+1 < len(runs) {
 			next = runs[i+1].From
-		} else if r.How == LogEnd && !dead {
+		} else if r.Exit == ExitLogEnd && !dead {
 			state = "unseen"
 		}
-		why := exitDescriptions[r.How]
-		if r.How == LogEnd && dead {
+		why := exitDescriptions[r.Exit]
+		if r.Exit == ExitLogEnd && dead {
 			why = exitSeenByPeers
 		}
 		if state == "unseen" {
@@ -147,7 +147,7 @@ func newSpan(from, to time.Time, state, term, why string) diagnosis.Span {
 	}
 }
 
-func (s *Story) peerName(o *outage) string {
+func (s *History) peerName(o *outage) string {
 	if o.peer != nil {
 		return o.peer.Name
 	}

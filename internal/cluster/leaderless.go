@@ -13,7 +13,7 @@ import (
 // addLeaderlessFacts adds a fact for each period in which a voter had no leader: shut-out if another node was leader,
 // and no-leader otherwise. If too few voters were reachable to elect one, it also adds quorum-lost or
 // quorum-unreachable.
-func (s *Story) addLeaderlessFacts() {
+func (s *History) addLeaderlessFacts() {
 	for _, n := range s.Nodes {
 		for _, c := range s.leaderlessPeriods(n) {
 			others := 0 // other nodes that were leader during the period
@@ -59,7 +59,7 @@ func (s *Story) addLeaderlessFacts() {
 
 // inferVoters guesses the voters when no member list was logged: the nodes that failed to reach a peer during the
 // period, and those peers. Reachable voters may leave no trace, so there may be more.
-func (s *Story) inferVoters(c leaderlessPeriod) []server {
+func (s *History) inferVoters(c leaderlessPeriod) []server {
 	found, idOf := map[string]server{}, map[string]string{}
 	for _, m := range s.between(c.from, c.to) {
 		if id, at := m.Capture("peer"), m.Capture("address"); m.Effect == effect.Unreachable && id != "" && at != "" {
@@ -124,7 +124,7 @@ func (c *leaderlessPeriod) settledBy(t time.Time) bool {
 	return !c.settledAt.Before(c.to) && t.Sub(c.settledAt) > maxElectionTimeout
 }
 
-func (s *Story) leaderlessPeriods(n *Node) []leaderlessPeriod {
+func (s *History) leaderlessPeriods(n *Node) []leaderlessPeriod {
 	var out []leaderlessPeriod
 	var c *leaderlessPeriod
 	started, lastEffect := false, effect.Effect("")
@@ -188,7 +188,7 @@ const maxListenDelay = 20 * time.Second
 
 // countUnreachableVoters counts the voters that n could not reach between from and to, and how many of those refused
 // the connection.
-func (s *Story) countUnreachableVoters(
+func (s *History) countUnreachableVoters(
 	n *Node, voters []server, from, to time.Time,
 ) (gone, refused int, because []*event.Match) {
 	for _, v := range voters {

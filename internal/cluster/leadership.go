@@ -21,7 +21,7 @@ type membership struct {
 
 // collectMemberships collects every configuration that Raft logged. If there is none, it uses the member lists that
 // controllers log in 2.0 and later.
-func (s *Story) collectMemberships() {
+func (s *History) collectMemberships() {
 	for _, capture := range []string{"servers", "list"} {
 		for _, m := range s.significant {
 			if sv := parseServers(m.Capture(capture)); len(sv) > 0 {
@@ -36,7 +36,7 @@ func (s *Story) collectMemberships() {
 }
 
 // configuration returns the members listed in m.
-func (s *Story) configuration(m *event.Match) []server {
+func (s *History) configuration(m *event.Match) []server {
 	if s.usesMemberLists {
 		return parseServers(m.Capture("list"))
 	}
@@ -45,7 +45,7 @@ func (s *Story) configuration(m *event.Match) []server {
 
 // votersAt returns the voters at a time, from the node's own latest configuration unless another node's is larger. If
 // none had been logged by then, it uses the first later one.
-func (s *Story) votersAt(node string, at time.Time) []server {
+func (s *History) votersAt(node string, at time.Time) []server {
 	var own, others, later []server
 	for _, m := range s.memberships {
 		switch {
@@ -87,7 +87,7 @@ type leaderTenure struct {
 }
 
 // findTenures determines which node was leader when.
-func (s *Story) findTenures() {
+func (s *History) findTenures() {
 	open := map[string]*leaderTenure{}
 	terms := map[string]string{}
 	follows := map[string]*event.Match{} // each node's latest change to follower
@@ -170,7 +170,7 @@ func (s *Story) findTenures() {
 }
 
 // endTenuresAtLogEnd ends the tenures that are still open at the end of each leader's log.
-func (s *Story) endTenuresAtLogEnd(open map[string]*leaderTenure) {
+func (s *History) endTenuresAtLogEnd(open map[string]*leaderTenure) {
 	for _, r := range open {
 		r.endReason = "log-end"
 		if n := s.node(r.node); n != nil {
@@ -181,7 +181,7 @@ func (s *Story) endTenuresAtLogEnd(open map[string]*leaderTenure) {
 
 // addInferredTenure adds a tenure for a leader whose log was not provided. It lasts from when a follower began to
 // follow that leader until the follower lost it.
-func (s *Story) addInferredTenure(lost *event.Match, follows map[string]*event.Match) {
+func (s *History) addInferredTenure(lost *event.Match, follows map[string]*event.Match) {
 	id, since := lost.Capture("leader"), follows[lost.Node]
 	if id == "" || since == nil || s.findNode(id, "") != nil {
 		return
@@ -208,7 +208,7 @@ func (s *Story) addInferredTenure(lost *event.Match, follows map[string]*event.M
 }
 
 // tenureAt returns the node's tenure as leader at a time, or nil.
-func (s *Story) tenureAt(node string, at time.Time) *leaderTenure {
+func (s *History) tenureAt(node string, at time.Time) *leaderTenure {
 	for _, r := range s.tenures {
 		if r.node == node && !r.from.After(at) && r.to.After(at) {
 			return r
@@ -219,7 +219,7 @@ func (s *Story) tenureAt(node string, at time.Time) *leaderTenure {
 
 // appearsToHaveExited reports whether a member's process seems to have exited at about the given time: it refused
 // connections, or its connections closed before any follower timed out.
-func (s *Story) appearsToHaveExited(id string, at time.Time) bool {
+func (s *History) appearsToHaveExited(id string, at time.Time) bool {
 	lost := at
 	for _, m := range s.between(at.Add(-maxDetectionTime), at.Add(maxDetectionTime)) {
 		switch {
@@ -240,7 +240,7 @@ func (s *Story) appearsToHaveExited(id string, at time.Time) bool {
 }
 
 // memberIDAt returns the ID of the member with the given address in any configuration, or "".
-func (s *Story) memberIDAt(address string) string {
+func (s *History) memberIDAt(address string) string {
 	for _, m := range s.memberships {
 		for _, sv := range m.servers {
 			if address != "" && sv.address == address {
@@ -252,7 +252,7 @@ func (s *Story) memberIDAt(address string) string {
 }
 
 // addLeadershipFacts adds the facts leader, leader-changed, leader-moved, leader-handed-over, failover and flapping.
-func (s *Story) addLeadershipFacts() {
+func (s *History) addLeadershipFacts() {
 	slices.SortStableFunc(s.tenures, func(a, b *leaderTenure) int { return a.from.Compare(b.from) })
 	var unplanned []*event.Match
 	for i, r := range s.tenures {
@@ -264,11 +264,11 @@ func (s *Story) addLeadershipFacts() {
 		}
 		caps = append(caps, fields("from", before.node, "how", before.endReason)...)
 		f := s.addFact("leader-changed", r.node, r.from, caps, r.start, before.end)
-		var run *Run
+		var run *ProcessLifetime
 		if n := s.node(before.node); n != nil {
 			run = n.lifetimeAt(before.to)
 		}
-		restarted := run != nil && run.How == Clean && run.To.Before(r.from.Add(time.Second))
+		restarted := run != nil && run.Exit == ExitClean && run.To.Before(r.from.Add(time.Second))
 		switch {
 		case r.transferred:
 			s.addFact("leader-moved", r.node, r.from, caps, r.start, before.end)
@@ -307,7 +307,7 @@ const (
 
 // addSlowFlappingFacts adds one flapping fact for each period in which leadership changed too often over hours or days.
 // changes are the unplanned leader changes, in order.
-func (s *Story) addSlowFlappingFacts(changes []*event.Match) {
+func (s *History) addSlowFlappingFacts(changes []*event.Match) {
 	// A burst of elections is one event here. Bursts are reported as flapping on their own.
 	var events []*event.Match
 	for i, c := range changes {
@@ -362,7 +362,7 @@ func withoutStragglers(changes []*event.Match) []*event.Match {
 }
 
 // previousTenure returns the tenure before the i-th in the same cluster, or nil.
-func (s *Story) previousTenure(i int) *leaderTenure {
+func (s *History) previousTenure(i int) *leaderTenure {
 	n := s.node(s.tenures[i].node)
 	for i--; i >= 0; i-- {
 		if o := s.node(s.tenures[i].node); n == nil || o == nil || o == n || !s.inDifferentClusters(o, n) {

@@ -9,7 +9,7 @@ import (
 // estimatedLifetime is a ProcessLifetime as the timeline, the lanes and the state show it. If the process exited
 // without logging a shutdown, To is the best estimate of the exit rather than its last line.
 type estimatedLifetime struct {
-	Run
+	ProcessLifetime
 	exitUnknown bool // the process exited at some time between To and the next start
 }
 
@@ -21,19 +21,19 @@ const detectionDelay = 5 * time.Second
 
 // estimateLifetimes returns the processes of n in order. Unlike n.Lifetimes, it includes a process that was already
 // running when the log started and then exited silently.
-func (s *Story) estimateLifetimes(n *Node) []estimatedLifetime {
+func (s *History) estimateLifetimes(n *Node) []estimatedLifetime {
 	var all []estimatedLifetime
-	for i, r := range n.Runs {
+	for i, r := range n.Lifetimes {
 		if i == 0 && r.Start != nil && !n.First.IsZero() && n.lastBefore(r.From.Add(-maxStartup)) != nil {
 			if last := n.lastLineBefore(r.From); r.From.Sub(last) > maxStartup {
-				all = append(all, estimatedLifetime{Run: Run{From: n.First, To: last, How: NoTrace}})
+				all = append(all, estimatedLifetime{ProcessLifetime: ProcessLifetime{From: n.First, To: last, Exit: ExitSilent}})
 			}
 		}
-		all = append(all, estimatedLifetime{Run: *r})
+		all = append(all, estimatedLifetime{ProcessLifetime: *r})
 	}
 	for i := 0; i+1 < len(all); i++ {
 		l, next := &all[i], all[i+1].From
-		if l.How != NoTrace {
+		if l.Exit != ExitSilent {
 			continue
 		}
 		if lost := s.lostByPeer(n, l.To, next); lost.IsZero() {
@@ -62,7 +62,7 @@ func (n *Node) lastLineBefore(start time.Time) time.Time {
 }
 
 // lostByPeer returns when another node first lost contact with n between from and to, or the zero time.
-func (s *Story) lostByPeer(n *Node, from, to time.Time) time.Time {
+func (s *History) lostByPeer(n *Node, from, to time.Time) time.Time {
 	for _, m := range s.between(from.Add(-time.Second), to) {
 		lostPeer := lostContactEffects[m.Effect] && m.Node != n.Name &&
 			s.findNode(m.Capture("peer"), m.Capture("address")) == n

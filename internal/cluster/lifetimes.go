@@ -20,7 +20,7 @@ func (n *Node) findLifetimes() {
 	n.hasController = slices.ContainsFunc(n.matches, func(m *event.Match) bool {
 		return m.Effect == effect.Started || m.Effect == effect.Blank
 	})
-	var run *Run
+	var run *ProcessLifetime
 	for _, m := range n.matches {
 		startup := isStartup(m.Effect) && (m.Effect != effect.RouterStarting || !n.hasController)
 		if run == nil || startup && run.isSupersededBy(m) {
@@ -28,8 +28,8 @@ func (n *Node) findLifetimes() {
 				run.endBefore(m)
 			}
 			firstLine := m.Effect == effect.Starting || startup && m.Effect == effect.RouterStarting
-			run = &Run{From: m.At, hasFirstLine: firstLine}
-			n.Runs = append(n.Runs, run)
+			run = &ProcessLifetime{From: m.At, hasFirstLine: firstLine}
+			n.Lifetimes = append(n.Lifetimes, run)
 		}
 		run.To = m.LastAt
 		if startup {
@@ -41,22 +41,22 @@ func (n *Node) findLifetimes() {
 	}
 	n.extendLifetimesToEntries()
 	if run != nil {
-		run.How, run.To = cmp.Or(run.How, LogEnd), maxTime(n.Last, run.To)
+		run.Exit, run.To = cmp.Or(run.Exit, ExitLogEnd), maxTime(n.Last, run.To)
 	}
 }
 
 // isSupersededBy reports whether the startup line m belongs to a new process. One process logs several startup lines,
 // ending with the one that has its ID.
-func (r *Run) isSupersededBy(m *event.Match) bool {
-	return (r.Start != nil || r.How != "") && !r.isDuplicateStartup(m)
+func (r *ProcessLifetime) isSupersededBy(m *event.Match) bool {
+	return (r.Start != nil || r.Exit != "") && !r.isDuplicateStartup(m)
 }
 
 // endBefore completes the lifetime, given the first line of the next process.
-func (r *Run) endBefore(next *event.Match) {
-	if r.How == "" {
-		r.How = NoTrace
+func (r *ProcessLifetime) endBefore(next *event.Match) {
+	if r.Exit == "" {
+		r.Exit = ExitSilent
 		if r.endsAfterSnapshot() {
-			r.How, r.End = Snapshot, r.lastSnapshot
+			r.Exit, r.End = ExitSnapshot, r.lastSnapshot
 		}
 	}
 	if next.Silence > 0 { // the line before the silence, matched or not, was this process's last
@@ -64,12 +64,12 @@ func (r *Run) endBefore(next *event.Match) {
 	}
 }
 
-func (r *Run) endsAfterSnapshot() bool {
+func (r *ProcessLifetime) endsAfterSnapshot() bool {
 	return r.lastSnapshot != nil && r.To.Sub(r.lastSnapshot.At) < maxSnapshotExitDelay
 }
 
 // record updates the lifetime with what one of its lines shows about its startup or exit.
-func (r *Run) record(m *event.Match) {
+func (r *ProcessLifetime) record(m *event.Match) {
 	switch m.Effect {
 	case effect.Started:
 		r.Start, r.Version = m, m.Capture("version")
@@ -77,31 +77,31 @@ func (r *Run) record(m *event.Match) {
 			r.From = m.At
 		}
 	case effect.StartFailed:
-		r.Failed, r.How, r.End = true, Panic, m
+		r.Failed, r.Exit, r.End = true, ExitPanic, m
 	case effect.Blank:
 		r.Blank = m
 	case effect.Stopping, effect.Stopped:
-		if r.How == "" || r.How == Snapshot {
-			r.How, r.End = Clean, m
+		if r.Exit == "" || r.Exit == ExitSnapshot {
+			r.Exit, r.End = ExitClean, m
 		}
 	case effect.RouterStopping:
-		if r.How == "" {
-			r.How, r.End = Clean, m
+		if r.Exit == "" {
+			r.Exit, r.End = ExitClean, m
 		}
 	case effect.Panicked:
-		r.How, r.End = Panic, m
+		r.Exit, r.End = ExitPanic, m
 	case effect.Aborted:
-		r.How, r.End = Aborted, m
+		r.Exit, r.End = ExitAborted, m
 	case effect.SnapshotReceived, effect.SnapshotApplied:
 		r.lastSnapshot = m
 	case effect.RestartDue:
-		r.How, r.End = Snapshot, m
+		r.Exit, r.End = ExitSnapshot, m
 	}
 }
 
 // isDuplicateStartup reports whether m repeats the process's last startup line with the same text and millisecond, as
 // happens when a log shipper delivers a line twice. Timestamps in whole seconds are too coarse for this.
-func (r *Run) isDuplicateStartup(m *event.Match) bool {
+func (r *ProcessLifetime) isDuplicateStartup(m *event.Match) bool {
 	f := r.lastStartupLine
 	return f != nil && f.Signature == m.Signature && f.At.Equal(m.At) && f.Text == m.Text && m.Time.Nanosecond() != 0
 }
@@ -113,20 +113,20 @@ func (n *Node) extendLifetimesToEntries() {
 		i := 0
 		for _, a := range st.applied {
 			at := a.at().Add(-n.Offset)
-			for i+1 < len(n.Runs) && !n.Runs[i+1].From.After(at) {
+			for i+1 < len(n.Lifetimes) && !n.Lifetimes[i+1].From.After(at) {
 				i++
 			}
-			if i < len(n.Runs) && !n.Runs[i].From.After(at) {
-				n.Runs[i].To = maxTime(n.Runs[i].To, at)
+			if i < len(n.Lifetimes) && !n.Lifetimes[i].From.After(at) {
+				n.Lifetimes[i].To = maxTime(n.Lifetimes[i].To, at)
 			}
 		}
 	}
 }
 
 // lifetimeAt returns the last process that started at or before t, or nil.
-func (n *Node) lifetimeAt(t time.Time) *Run {
-	var at *Run
-	for _, r := range n.Runs {
+func (n *Node) lifetimeAt(t time.Time) *ProcessLifetime {
+	var at *ProcessLifetime
+	for _, r := range n.Lifetimes {
 		if !r.From.After(t) {
 			at = r
 		}
@@ -136,7 +136,7 @@ func (n *Node) lifetimeAt(t time.Time) *Run {
 
 // ranThroughout reports whether one process of the node is known to have run for the whole period.
 func (n *Node) ranThroughout(from, to time.Time) bool {
-	for _, r := range n.Runs {
+	for _, r := range n.Lifetimes {
 		if !r.From.After(from) && !r.To.Before(to) {
 			return true
 		}
@@ -145,10 +145,10 @@ func (n *Node) ranThroughout(from, to time.Time) bool {
 }
 
 // addRestartFacts adds the facts restart, killed and restart-loop.
-func (s *Story) addRestartFacts(n *Node) {
+func (s *History) addRestartFacts(n *Node) {
 	var crashes []*event.Match
-	for i := 1; i < len(n.Runs); i++ {
-		prev, next := n.Runs[i-1], n.Runs[i]
+	for i := 1; i < len(n.Lifetimes); i++ {
+		prev, next := n.Lifetimes[i-1], n.Lifetimes[i]
 		at := next.Start
 		if at == nil && next.Failed {
 			at = next.End
@@ -158,14 +158,14 @@ func (s *Story) addRestartFacts(n *Node) {
 		}
 		ended := s.exitTime(n, i-1)
 		away := next.From.Sub(ended)
-		caps := fields("how", string(prev.How), "away", formatDuration(away), "id", n.ID)
+		caps := fields("how", string(prev.Exit), "away", formatDuration(away), "id", n.ID)
 		f := s.addFact("restart", n.Name, ended, caps, at, prev.End)
 		extendFact(f, next.From)
-		if prev.How == NoTrace && prev.Start != nil &&
+		if prev.Exit == ExitSilent && prev.Start != nil &&
 			!s.previousProcessSurvived(n, next.Start) && !s.exitUnconfirmed(n, i) {
 			extendFact(s.addFact("killed", n.Name, ended, caps, n.lastBefore(next.From), at), next.From)
 		}
-		if prev.How != Clean && prev.How != Snapshot && prev.How != Aborted && prev.How != Unseen {
+		if prev.Exit != ExitClean && prev.Exit != ExitSnapshot && prev.Exit != ExitAborted && prev.Exit != ExitInGap {
 			crashes = append(crashes, f)
 			if k := len(crashes) - 1; k >= 2 && crashes[k].At.Sub(crashes[k-2].At) <= 10*time.Minute {
 				captures := append(fields("times", strconv.Itoa(k+1)), caps...)
@@ -179,9 +179,9 @@ func (s *Story) addRestartFacts(n *Node) {
 
 // addKilledAtEndFact adds the fact killed if the node's log ends without a shutdown and peers then get connection
 // refused.
-func (s *Story) addKilledAtEndFact(n *Node) {
+func (s *History) addKilledAtEndFact(n *Node) {
 	last := lastLifetime(n)
-	if last == nil || last.How != LogEnd || n.isTruncated() || last.endsAfterSnapshot() {
+	if last == nil || last.Exit != ExitLogEnd || n.isTruncated() || last.endsAfterSnapshot() {
 		return
 	}
 	if last.Start != nil && !s.wasReachable(n) {
@@ -206,19 +206,19 @@ func (s *Story) addKilledAtEndFact(n *Node) {
 }
 
 // wasReachable reports whether any log shows a working connection between n and a peer.
-func (s *Story) wasReachable(n *Node) bool {
+func (s *History) wasReachable(n *Node) bool {
 	connected := func(m *event.Match) bool { return m.Effect == effect.PeerConnected || m.Effect == effect.Replicating }
 	return slices.ContainsFunc(n.matches, connected) || slices.ContainsFunc(s.mentionsOf(n), connected)
 }
 
 // addRouterReturnFacts adds the fact returned: a router stopped cleanly and restarted. Router logs are not reliable
 // enough for the other restart facts.
-func (s *Story) addRouterReturnFacts(n *Node) {
+func (s *History) addRouterReturnFacts(n *Node) {
 	if isController(n) {
 		return
 	}
-	for i, next := range n.Runs[min(1, len(n.Runs)):] {
-		if prev := n.Runs[i]; prev.How == Clean && next.hasFirstLine {
+	for i, next := range n.Lifetimes[min(1, len(n.Lifetimes)):] {
+		if prev := n.Lifetimes[i]; prev.Exit == ExitClean && next.hasFirstLine {
 			away := fields("away", formatDuration(next.From.Sub(prev.End.At)))
 			extendFact(s.addFact("returned", n.Name, prev.End.At, away, next.lastStartupLine, prev.End), next.From)
 		}
@@ -228,9 +228,9 @@ func (s *Story) addRouterReturnFacts(n *Node) {
 // exitTime estimates when the node's i-th process, which must not be the last, exited. A killed process may have been
 // idle for days, so the estimate is when a peer lost contact. Failing that, it is the next startup, or the last line if
 // that is within a minute of the startup.
-func (s *Story) exitTime(n *Node, i int) time.Time {
-	prev, next := n.Runs[i], n.Runs[i+1].From
-	if prev.How != NoTrace && prev.How != Unseen {
+func (s *History) exitTime(n *Node, i int) time.Time {
+	prev, next := n.Lifetimes[i], n.Lifetimes[i+1].From
+	if prev.Exit != ExitSilent && prev.Exit != ExitInGap {
 		return prev.To
 	}
 	if lost := s.lostByPeer(n, prev.To, next); !lost.IsZero() {
@@ -246,9 +246,9 @@ func (s *Story) exitTime(n *Node, i int) time.Time {
 const assumeStartedAfter = time.Minute
 
 // addStartupFacts adds the fact came-up for each process that completed its startup.
-func (s *Story) addStartupFacts(n *Node) {
+func (s *History) addStartupFacts(n *Node) {
 	rest := n.significant
-	for _, r := range n.Runs {
+	for _, r := range n.Lifetimes {
 		for len(rest) > 0 && rest[0].At.Before(r.From) {
 			rest = rest[1:]
 		}
@@ -270,13 +270,13 @@ func (s *Story) addStartupFacts(n *Node) {
 // exitUnconfirmed reports whether it is too early to conclude that the process before the i-th has exited. That is so
 // while the log is being followed and no later process has opened the storage, since the new one may be waiting for the
 // lock.
-func (s *Story) exitUnconfirmed(n *Node, i int) bool {
+func (s *History) exitUnconfirmed(n *Node, i int) bool {
 	if !s.growing {
 		return false
 	}
 	before := false
 	for _, m := range n.significant {
-		if m.At.Before(n.Runs[i].From) {
+		if m.At.Before(n.Lifetimes[i].From) {
 			before = before || opensStorage(m.Effect)
 		} else if opensStorage(m.Effect) {
 			return false
@@ -285,11 +285,11 @@ func (s *Story) exitUnconfirmed(n *Node, i int) bool {
 	return before
 }
 
-func lastLifetime(n *Node) *Run {
-	if len(n.Runs) == 0 {
+func lastLifetime(n *Node) *ProcessLifetime {
+	if len(n.Lifetimes) == 0 {
 		return nil
 	}
-	return n.Runs[len(n.Runs)-1]
+	return n.Lifetimes[len(n.Lifetimes)-1]
 }
 
 // lastBefore returns the node's last match before t, or nil.

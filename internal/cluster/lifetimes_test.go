@@ -17,7 +17,7 @@ func TestLifetimes_DuplicateStartupLine(t *testing.T) {
 		"on a clock that counts seconds":  {[]string{"ctrl1 1 started id=ctrl1", "ctrl1 1 started id=ctrl1"}, 2},
 		"another start, after it stopped": {[]string{"ctrl1 0.017 started id=ctrl1", "ctrl1 0.017 stopped", "ctrl1 0.9 started id=ctrl1"}, 2},
 	} {
-		if got := len(buildHistory(c.lines...).Nodes[0].Runs); got != c.want {
+		if got := len(buildHistory(c.lines...).Nodes[0].Lifetimes); got != c.want {
 			t.Errorf("%s: %d runs, want %d", name, got, c.want)
 		}
 	}
@@ -35,7 +35,7 @@ func TestBuilder_DoesNotFoldAcrossRestart(t *testing.T) {
 		lines = append(lines, fmt.Sprintf("ctrl1 %d.5 noise", 31+i))
 	}
 	s := buildHistory(lines...)
-	if r := s.node("ctrl1").Runs; len(r) != 2 || r[0].To.After(r[1].From) {
+	if r := s.node("ctrl1").Lifetimes; len(r) != 2 || r[0].To.After(r[1].From) {
 		t.Errorf("the first of %d runs ends at %s, after the next began", len(r), r[0].To)
 	}
 	if got := factNodes(s, "killed"); got != "ctrl1" {
@@ -104,8 +104,8 @@ func TestReturned_RouterRestartsCleanly(t *testing.T) {
 		if got := factNodes(s, "killed"); got != "" {
 			t.Errorf("%s: killed on %q", name, got)
 		}
-		if n := s.Nodes[0]; n.hasController && n.Runs[0].Start == nil || name == "starts after a controller" && len(n.Runs) != 1 {
-			t.Errorf("%s: %d runs", name, len(n.Runs))
+		if n := s.Nodes[0]; n.hasController && n.Lifetimes[0].Start == nil || name == "starts after a controller" && len(n.Lifetimes) != 1 {
+			t.Errorf("%s: %d runs", name, len(n.Lifetimes))
 		}
 	}
 }

@@ -22,7 +22,7 @@ func addLine(b *Builder, node string, at time.Duration, what effect.Effect, capt
 	b.Add(m)
 }
 
-func factsNamed(s *Story, name string) (facts []*event.Match) {
+func factsNamed(s *History, name string) (facts []*event.Match) {
 	for _, f := range s.Facts {
 		if f.Signature == "fact:"+name {
 			facts = append(facts, f)
@@ -44,7 +44,7 @@ func TestSlowFlapping(t *testing.T) {
 			addLine(b, winner, at+time.Second, effect.BecameLeader)
 			addLine(b, loser, at+2*time.Second, effect.SteppedDown)
 		}
-		facts := factsNamed(b.Tell(), "flapping")
+		facts := factsNamed(b.Build(), "flapping")
 		if got := len(facts) > 0; got != want {
 			t.Fatalf("an election every %v: flapping = %v, want %v", every, got, want)
 		}
@@ -63,7 +63,7 @@ func TestOutages_StallEndsWithoutRecoveryLine(t *testing.T) {
 		addLine(b, "ctrl1", stall+9*time.Second, effect.ContactMissed, "peer", "ctrl2")
 	}
 	addLine(b, "ctrl1", 14*day, effect.PeerConnected, "peer", "ctrl2")
-	facts := factsNamed(b.Tell(), "link-down")
+	facts := factsNamed(b.Build(), "link-down")
 	if len(facts) != 2 {
 		t.Fatalf("%d outages, want 2", len(facts))
 	}
@@ -86,7 +86,7 @@ func TestBuilder_NoiseDoesNotFoldRareLines(t *testing.T) {
 		}
 	}
 	rare := 0
-	for _, m := range b.Tell().Matches {
+	for _, m := range b.Build().Matches {
 		if m.Effect == effect.PeerDisconnected {
 			rare++
 		}
@@ -106,7 +106,7 @@ func BenchmarkBuild_ManyBootstrapFiles(b *testing.B) {
 					builder.Add(&event.Match{Signature: "bootstrap", Effect: effect.Founded,
 						Source: fmt.Sprint("ctrl1.log.", i), Line: 1, Time: at, Last: at, Count: 1})
 				}
-				builder.Tell()
+				builder.Build()
 			}
 		})
 	}

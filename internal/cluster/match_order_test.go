@@ -24,9 +24,9 @@ func TestMatches_SimultaneousLinesHaveStableOrder(t *testing.T) {
 			b.Add(m)
 		}
 		b.AddSource(diagnosis.Source{Name: "ctrl1.log", First: diagnosis.Time{Time: at}, Last: diagnosis.Time{Time: at}})
-		b.Tell()
+		b.Build()
 		var out []string
-		for _, m := range b.Tell().Matches {
+		for _, m := range b.Build().Matches {
 			if out = append(out, m.Text); (m.Silence > 0) != (len(out) == 1) {
 				t.Errorf("%v: %s after a silence of %s", texts, m.Text, m.Silence)
 			}

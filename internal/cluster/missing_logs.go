@@ -14,7 +14,7 @@ import (
 
 // IDs of the limits of the input. They appear in Result.NotAssessable along with diagnosis IDs.
 const (
-	limitLogMissing    = diagnosis.LogNotGiven       // a member's log was not provided
+	limitLogMissing    = diagnosis.LogMissing        // a member's log was not provided
 	limitStartsLate    = "log-begins-late"           // a log starts after the others, with the process already running
 	limitNoStartup     = "log-begins-midway"         // no log includes a startup
 	limitHole          = "log-has-a-hole"            // lines are missing from the middle of a log
@@ -32,7 +32,7 @@ const maxListed = 16
 
 // Wanted returns the input that would improve the diagnosis: the logs of missing members, the missing parts of
 // incomplete logs, and separate Raft log files.
-func (s *Story) Wanted() []diagnosis.Wanted {
+func (s *History) Wanted() []diagnosis.Wanted {
 	out := []diagnosis.Wanted{}
 	for _, p := range s.parts {
 		out = append(out, p.Wanted()...)
@@ -66,7 +66,7 @@ func (s *Story) Wanted() []diagnosis.Wanted {
 
 // Limits returns what cannot be assessed because lines are missing: one entry for all logs that were not provided, and
 // one for each gap.
-func (s *Story) Limits() []diagnosis.Unassessed {
+func (s *History) Limits() []diagnosis.Unassessed {
 	var out []diagnosis.Unassessed
 	for _, p := range s.parts {
 		out = append(out, p.Limits()...)
@@ -131,7 +131,7 @@ func (s *Story) Limits() []diagnosis.Unassessed {
 }
 
 // controllersWithoutRaftLog returns the names of the controllers whose logs have no Raft messages.
-func (s *Story) controllersWithoutRaftLog() []string {
+func (s *History) controllersWithoutRaftLog() []string {
 	var names []string
 	for _, n := range s.Nodes {
 		if isController(n) && n.lacksRaftLog() {
@@ -168,10 +168,10 @@ func (n *Node) isActiveController() bool {
 
 // controllersWithoutStartup returns the names of the active controllers if no log includes a startup, and nil
 // otherwise. Other nodes, such as routers, are not listed because their startup may not be recognized.
-func (s *Story) controllersWithoutStartup() []string {
+func (s *History) controllersWithoutStartup() []string {
 	var names []string
 	for _, n := range s.Nodes {
-		if isController(n) || len(n.Runs) > 0 && !n.startsMidProcess() {
+		if isController(n) || len(n.Lifetimes) > 0 && !n.startsMidProcess() {
 			return nil
 		}
 		if n.isActiveController() {
@@ -183,11 +183,11 @@ func (s *Story) controllersWithoutStartup() []string {
 
 // UnreachableMembers reports the members that stay unreachable until the end of the logs, and whose own logs are
 // missing or end too early to show why.
-func (s *Story) Unreached() []diagnosis.Unassessed {
+func (s *History) UnreachableMembers() []diagnosis.Unassessed {
 	var out []diagnosis.Unassessed
 	if len(s.parts) > 0 {
 		for _, p := range s.parts {
-			out = append(out, p.Unreached()...)
+			out = append(out, p.UnreachableMembers()...)
 		}
 		return out
 	}
@@ -199,7 +199,7 @@ func (s *Story) Unreached() []diagnosis.Unassessed {
 				continue
 			}
 			if o.peer != nil {
-				if last := lastLifetime(o.peer); last == nil || last.How != LogEnd || o.peer.Last.After(o.to) {
+				if last := lastLifetime(o.peer); last == nil || last.Exit != ExitLogEnd || o.peer.Last.After(o.to) {
 					continue
 				}
 			}
@@ -222,7 +222,7 @@ func (s *Story) Unreached() []diagnosis.Unassessed {
 
 // outageResolved reports whether the unreachable peer was removed from the cluster or was later in contact with any
 // node.
-func (s *Story) outageResolved(o *outage) bool {
+func (s *History) outageResolved(o *outage) bool {
 	resolved, known := s.resolvedOutages[o]
 	if !known { // cached, because every diagnosis needs it
 		if s.resolvedOutages == nil {
@@ -234,7 +234,7 @@ func (s *Story) outageResolved(o *outage) bool {
 	return resolved
 }
 
-func (s *Story) peerRemovedOrSeenLater(o *outage) bool {
+func (s *History) peerRemovedOrSeenLater(o *outage) bool {
 	for _, m := range s.significant {
 		switch {
 		case isRemoval(m) && m.Capture("member") == o.id:
@@ -263,7 +263,7 @@ func (a missingMember) request(begin time.Time) string {
 
 // missingMembers returns the members, peers and leaders whose logs were not provided. With several clusters it returns
 // nil, and each part has its own list.
-func (s *Story) missingMembers() []missingMember {
+func (s *History) missingMembers() []missingMember {
 	var out []missingMember
 	if len(s.parts) > 0 {
 		return nil
@@ -294,7 +294,7 @@ func (s *Story) missingMembers() []missingMember {
 }
 
 // emptySources returns the names of up to maxListed sources that have no lines.
-func (s *Story) emptySources() []string {
+func (s *History) emptySources() []string {
 	var out []string
 	for _, src := range s.Sources {
 		if src.Lines == 0 && src.Stored == 0 && src.Error == "" && len(out) < maxListed {
@@ -309,7 +309,7 @@ func (s *Story) emptySources() []string {
 }
 
 // reportableGaps returns a node's gaps, with consecutive holes merged into one.
-func (s *Story) reportableGaps(n *Node) []gap {
+func (s *History) reportableGaps(n *Node) []gap {
 	var out []gap
 	for _, g := range n.gaps {
 		if g.kind == gapStart && s.hasStuckStart(n) { // the outcome of that startup is known
@@ -326,7 +326,7 @@ func (s *Story) reportableGaps(n *Node) []gap {
 	return out
 }
 
-func (s *Story) hasStuckStart(n *Node) bool {
+func (s *History) hasStuckStart(n *Node) bool {
 	for _, f := range s.Facts {
 		if f.Signature == "fact:start-stuck" && f.Node == n.Name {
 			return true

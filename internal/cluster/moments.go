@@ -24,7 +24,7 @@ const (
 )
 
 // Moments returns the full timeline in estimated order, with repeated events folded.
-func (s *Story) Moments() []diagnosis.Moment {
+func (s *History) Moments() []diagnosis.Moment {
 	var out []diagnosis.Moment
 	for _, m := range s.foldedMoments() {
 		out = append(out, m.Moment)
@@ -38,7 +38,7 @@ const keptLast = 3
 // Brief returns at most n moments in time order, and the number omitted. It keeps the latest and the most important
 // ones. Moments from a minute before one of the problems to 30 seconds after it weigh more, most of all for the first
 // problem.
-func (s *Story) Brief(n int, problems []diagnosis.Occurrence) (moments []diagnosis.Moment, omitted int) {
+func (s *History) Brief(n int, problems []diagnosis.Occurrence) (moments []diagnosis.Moment, omitted int) {
 	all := s.foldedMoments()
 	order := make([]int, 0, len(all))
 	for i, m := range all {
@@ -46,7 +46,7 @@ func (s *Story) Brief(n int, problems []diagnosis.Occurrence) (moments []diagnos
 			continue
 		}
 		for k := range problems {
-			if problems[k].Meets(m.Time.Add(-30*time.Second), m.Time.Add(time.Minute)) {
+			if problems[k].Overlaps(m.Time.Add(-30*time.Second), m.Time.Add(time.Minute)) {
 				m.weight += 1 + max(0, 1-k)
 				break
 			}
@@ -66,7 +66,7 @@ func (s *Story) Brief(n int, problems []diagnosis.Occurrence) (moments []diagnos
 }
 
 // foldedMoments returns all moments in time order. Events of different clusters are never folded together.
-func (s *Story) foldedMoments() []*moment {
+func (s *History) foldedMoments() []*moment {
 	if len(s.parts) == 0 {
 		return foldMoments(s.collectMoments())
 	}

@@ -24,7 +24,7 @@ func (l *momentList) add(weight int, at time.Time, node, what string, line *even
 }
 
 // collectMoments returns the events of one cluster in time order.
-func (s *Story) collectMoments() []*moment {
+func (s *History) collectMoments() []*moment {
 	var l momentList
 	for _, n := range s.Nodes {
 		runs := s.estimateLifetimes(n)
@@ -55,16 +55,16 @@ func (l *momentList) addStart(n *Node, runs []estimatedLifetime, i int) {
 		l.add(routine, r.Start.At, n.Name, "started"+version, r.Start).Kind = diagnosis.ProcessStarted
 	case r.Start != nil:
 		weight, what := notable, "restarted"
-		if runs[i-1].How == Clean {
+		if runs[i-1].Exit == ExitClean {
 			weight = routine
 		}
-		if downtime := r.From.Sub(runs[i-1].To); downtime > 0 && !runs[i-1].exitUnknown && runs[i-1].How != Unseen {
+		if downtime := r.From.Sub(runs[i-1].To); downtime > 0 && !runs[i-1].exitUnknown && runs[i-1].Exit != ExitInGap {
 			what += " after " + formatDuration(downtime)
 		}
 		l.add(weight, r.Start.At, n.Name, what+version, r.Start).Kind = diagnosis.ProcessStarted
 	case r.hasFirstLine && i > 0 && !isController(n):
 		what := "restarted"
-		if previous := runs[i-1]; previous.How != NoTrace { // otherwise the time of the exit is unknown
+		if previous := runs[i-1]; previous.Exit != ExitSilent { // otherwise the time of the exit is unknown
 			what += " after " + formatDuration(r.From.Sub(previous.To))
 		}
 		l.add(routine, r.From, n.Name, what, r.lastStartupLine).Kind = diagnosis.ProcessStarted
@@ -79,21 +79,21 @@ func (l *momentList) addStart(n *Node, runs []estimatedLifetime, i int) {
 func (l *momentList) addExit(n *Node, runs []estimatedLifetime, i int) {
 	r, weight := runs[i], alarming
 	switch {
-	case r.How == LogEnd, r.How == Unseen, r.How == Panic && r.Failed, r.How == NoTrace && i == len(runs)-1:
+	case r.Exit == ExitLogEnd, r.Exit == ExitInGap, r.Exit == ExitPanic && r.Failed, r.Exit == ExitSilent && i == len(runs)-1:
 		return
-	case r.How == Clean:
+	case r.Exit == ExitClean:
 		weight = routine
-	case r.How == Snapshot:
+	case r.Exit == ExitSnapshot:
 		weight = notable
 	}
-	what := exitDescriptions[r.How]
+	what := exitDescriptions[r.Exit]
 	if r.exitUnknown {
 		what = "stopped logging, and later exited without logging a shutdown"
 	}
 	l.add(weight, r.To, n.Name, what, r.End).Kind = diagnosis.ProcessExited
 }
 
-func (s *Story) addElections(l *momentList) {
+func (s *History) addElections(l *momentList) {
 	for _, r := range s.tenures {
 		what := "was elected leader"
 		switch {
@@ -127,7 +127,7 @@ func (l *momentList) addGaps(n *Node) {
 // normalElection is how long a cluster may be without a leader or a peer before the timeline mentions it.
 const normalElection = 2 * time.Second
 
-func (s *Story) addFacts(l *momentList) {
+func (s *History) addFacts(l *momentList) {
 	quorumLost := map[time.Time]bool{}
 	for _, f := range s.Facts {
 		if f.Signature == "fact:quorum-lost" || f.Signature == "fact:quorum-unreachable" {
@@ -212,7 +212,7 @@ func describeClockSkew(f *event.Match) string {
 }
 
 // addRaftEvents adds the events that a single log line shows.
-func (s *Story) addRaftEvents(l *momentList) {
+func (s *History) addRaftEvents(l *momentList) {
 	next, ledUntil := 0, map[string]time.Time{} // the next tenure, and the end of each node's latest one
 	for _, m := range s.significant {
 		if m.Effect != effect.BecameFollower {

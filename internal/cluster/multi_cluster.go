@@ -17,13 +17,13 @@ import (
 type Part struct {
 	Name string
 	ID   string // the cluster ID, or "" if it was not logged
-	*Story
+	*History
 }
 
 // Parts returns the history of each cluster in the input. A single cluster has no name.
-func (s *Story) Parts() []Part {
+func (s *History) Parts() []Part {
 	if len(s.parts) == 0 {
-		return []Part{{Story: s}}
+		return []Part{{History: s}}
 	}
 	return s.parts
 }
@@ -31,7 +31,7 @@ func (s *Story) Parts() []Part {
 // buildMultiCluster builds a history for each cluster and returns a combined history that contains them as parts.
 func (b *Builder) buildMultiCluster(
 	clusters [][]*stream, unassigned []*stream, stubs map[*stream]bool, nameOf StreamNamer,
-) *Story {
+) *History {
 	names := []string{""} // a single cluster needs no name
 	if len(clusters) > 1 {
 		names = nameClusters(clusters)
@@ -39,7 +39,7 @@ func (b *Builder) buildMultiCluster(
 	if len(unassigned) > 0 {
 		clusters, names = append(clusters, unassigned), append(names, "")
 	}
-	all := &Story{Sources: b.sources, commandNames: b.commandNames, growing: b.growing}
+	all := &History{Sources: b.sources, commandNames: b.commandNames, growing: b.growing}
 	ns := make([][]*Node, len(clusters))
 	byName := map[string][]*Node{}
 	for i, streams := range clusters {
@@ -60,7 +60,7 @@ func (b *Builder) buildMultiCluster(
 				n.Name += " (" + uniquePathSuffix(n, alike) + ")"
 			}
 		}
-		p := Part{Name: name, Story: b.buildCluster(ns[i], sources[i], stubs)}
+		p := Part{Name: name, History: b.buildCluster(ns[i], sources[i], stubs)}
 		for _, n := range p.Nodes {
 			if p.ID == "" {
 				p.ID = n.ClusterID
@@ -88,7 +88,7 @@ func (b *Builder) buildMultiCluster(
 }
 
 // CrossClusterFacts returns the facts that concern several clusters and belong to no single part.
-func (s *Story) Beside() []*event.Match { return s.crossClusterFacts }
+func (s *History) CrossClusterFacts() []*event.Match { return s.crossClusterFacts }
 
 // sourcesOf returns the source summaries for each part.
 func (b *Builder) sourcesOf(parts [][]*stream) [][]diagnosis.Source {

@@ -114,7 +114,7 @@ func uniquePathSuffix(n *Node, others []*Node) string {
 
 // adoptNamesAsIDs uses a node's name as its ID if its log states none, other logs mention a controller with that ID,
 // and no other node has it.
-func (s *Story) adoptNamesAsIDs() {
+func (s *History) adoptNamesAsIDs() {
 	if !slices.ContainsFunc(s.Nodes, func(n *Node) bool { return n.ID == "" && n.Name != "" }) {
 		return
 	}
@@ -188,7 +188,7 @@ func (s *stream) stem() string {
 }
 
 // Aliases maps the file or host name of each node that was renamed to its router or identity name.
-func (s *Story) Aliases() map[string]string {
+func (s *History) Aliases() map[string]string {
 	aliases := map[string]string{}
 	for _, n := range s.Nodes {
 		if n.Alias != "" {

@@ -16,7 +16,7 @@ const maxClusterSize = 7
 // neverMetFacts returns the fact never-met for each controller that bootstrapped a cluster and stayed its only member,
 // while neighboring logs are from another cluster. This happens when every controller is initialized instead of only
 // the first. Separate clusters may be intended, so the facts belong to neither cluster's history.
-func (s *Story) neverMetFacts() []*event.Match {
+func (s *History) neverMetFacts() []*event.Match {
 	var named []Part
 	for _, p := range s.parts {
 		if p.Name != "" {
@@ -26,7 +26,7 @@ func (s *Story) neverMetFacts() []*event.Match {
 	if len(named) < 2 || len(named) > maxClusterSize {
 		return nil
 	}
-	crossCluster := &Story{}
+	crossCluster := &History{}
 	for i, p := range named {
 		n, bootstrap := p.soleBootstrapper()
 		if n == nil {

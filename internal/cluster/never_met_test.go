@@ -21,7 +21,7 @@ func TestNeverMet_SeparatelyBootstrappedControllers(t *testing.T) {
 		{"one alone", "", bootstrapped("a/ctrl1", "ctrl1", "10.0.0.1")},
 	} {
 		got := ""
-		for _, f := range buildHistory(x.lines...).Beside() {
+		for _, f := range buildHistory(x.lines...).CrossClusterFacts() {
 			got += " " + f.Node
 		}
 		if want := x.want; got != want && got != " "+want {

@@ -24,7 +24,7 @@ type nodeIndex struct {
 }
 
 // indexNodes builds the node index. Names, IDs and times must already be set.
-func (s *Story) indexNodes() {
+func (s *History) indexNodes() {
 	d := &nodeIndex{
 		names:     map[string]*Node{},
 		ids:       map[string]*Node{},
@@ -80,10 +80,10 @@ func (d *nodeIndex) addID(n *Node) {
 }
 
 // source returns the summary of a stream's source, or nil.
-func (s *Story) source(st *stream) *diagnosis.Source { return s.index.sources[st.key.source] }
+func (s *History) source(st *stream) *diagnosis.Source { return s.index.sources[st.key.source] }
 
 // NodeOf returns the name of the node that wrote a stream. If name is "", it returns the source's first writer.
-func (s *Story) NodeOf(source, name string) string {
+func (s *History) NodeOf(source, name string) string {
 	if n := s.index.writers[streamKey{source, name}]; n != nil {
 		return n.Name
 	}
@@ -98,7 +98,7 @@ func (d *nodeIndex) addAddress(n *Node, address string) {
 }
 
 // addNodeAddress records an address at which n was seen.
-func (s *Story) addNodeAddress(n *Node, address string) {
+func (s *History) addNodeAddress(n *Node, address string) {
 	if address != "" && !slices.Contains(n.Addresses, address) {
 		n.Addresses = append(n.Addresses, address)
 		s.index.addAddress(n, address)
@@ -106,10 +106,10 @@ func (s *Story) addNodeAddress(n *Node, address string) {
 }
 
 // End returns the time of the last line in any log.
-func (s *Story) End() time.Time { return s.index.end }
+func (s *History) End() time.Time { return s.index.end }
 
 // EndOf returns when a node's log ends, or End if there is no such node.
-func (s *Story) EndOf(node string) time.Time {
+func (s *History) EndOf(node string) time.Time {
 	if n := s.node(node); n != nil {
 		return n.Last
 	}
@@ -117,13 +117,13 @@ func (s *Story) EndOf(node string) time.Time {
 }
 
 // Begin returns the time of the first line in any log.
-func (s *Story) Begin() time.Time { return s.index.begin }
+func (s *History) Begin() time.Time { return s.index.begin }
 
-func (s *Story) node(name string) *Node { return s.index.names[name] }
+func (s *History) node(name string) *Node { return s.index.names[name] }
 
 // findNode returns the node with the given ID or, failing that, address. It returns nil if that node's log was not
 // provided.
-func (s *Story) findNode(id, address string) *Node {
+func (s *History) findNode(id, address string) *Node {
 	if n := s.index.ids[id]; n != nil {
 		return n
 	}
@@ -132,7 +132,7 @@ func (s *Story) findNode(id, address string) *Node {
 
 // ResolveName returns the name of the node with the given ID or address. For a member whose log was not provided it
 // returns the member's ID, and for an unknown node "".
-func (s *Story) Called(idOrAddress string) string {
+func (s *History) ResolveName(idOrAddress string) string {
 	if n := s.findNode(idOrAddress, idOrAddress); n != nil {
 		return n.Name
 	}
@@ -147,11 +147,11 @@ func (s *Story) Called(idOrAddress string) string {
 }
 
 // mentionsOf returns, in order, the matches in which other nodes name n as their peer or leader.
-func (s *Story) mentionsOf(n *Node) []*event.Match { return s.index.mentions[n] }
+func (s *History) mentionsOf(n *Node) []*event.Match { return s.index.mentions[n] }
 
 // indexPeerMentions builds the index behind mentionsOf and nodesMentioning. Node IDs and addresses must already be
 // resolved.
-func (s *Story) indexPeerMentions() {
+func (s *History) indexPeerMentions() {
 	s.index.mentions, s.index.mentioners = map[*Node][]*event.Match{}, map[*Node][]*Node{}
 	for _, m := range s.significant {
 		peer := s.findNode(m.Capture("peer"), m.Capture("address"))
@@ -175,4 +175,4 @@ func (s *Story) indexPeerMentions() {
 }
 
 // nodesMentioning returns the nodes whose logs name n as their peer or leader, in the order of History.Nodes.
-func (s *Story) nodesMentioning(n *Node) []*Node { return s.index.mentioners[n] }
+func (s *History) nodesMentioning(n *Node) []*Node { return s.index.mentioners[n] }

@@ -26,7 +26,7 @@ type outage struct {
 
 // addLinkFacts adds the fact link-down for each outage of at least five seconds between two members, and link-up when
 // it ends. The captures record whether the peer was running and whether a path through other voters remained.
-func (s *Story) addLinkFacts() {
+func (s *History) addLinkFacts() {
 	var all []*outage
 	for _, n := range s.Nodes {
 		all = append(all, s.outages(n)...)
@@ -83,7 +83,7 @@ func (o *outage) confirmedUntil() time.Time {
 
 // addAddressLeftFacts adds the fact address-left: a member keeps refusing connections at an address where n had reached
 // it before, although its own log shows it running. It must have restarted with a different address.
-func (s *Story) addAddressLeftFacts(n *Node) {
+func (s *History) addAddressLeftFacts(n *Node) {
 	type refusal struct {
 		from, to time.Time
 		why      []*event.Match
@@ -147,7 +147,7 @@ func hasConcurrentOutage(all []*outage, a, b string, o *outage) bool {
 }
 
 // outages returns the outages in n's log. The result is cached, so all nodes must be identified first.
-func (s *Story) outages(n *Node) []*outage {
+func (s *History) outages(n *Node) []*outage {
 	if n.outages == nil {
 		n.outages = s.findOutages(n)
 	}
@@ -158,7 +158,7 @@ func (s *Story) outages(n *Node) []*outage {
 // outage.
 const maxRedialPause = 15 * time.Minute
 
-func (s *Story) findOutages(n *Node) []*outage {
+func (s *History) findOutages(n *Node) []*outage {
 	open := map[string]*outage{}
 	out := []*outage{}
 	idOf := map[string]string{}

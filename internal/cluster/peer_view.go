@@ -35,11 +35,11 @@ const (
 )
 
 // peerViewOfExit returns how peers saw the end of n's i-th process.
-func (s *Story) peerViewOfExit(n *Node, i int) peerView {
+func (s *History) peerViewOfExit(n *Node, i int) peerView {
 	var p peerView
-	r, until := n.Runs[i], s.End()
-	if i+1 < len(n.Runs) {
-		until = n.Runs[i+1].From.Add(5 * time.Second)
+	r, until := n.Lifetimes[i], s.End()
+	if i+1 < len(n.Lifetimes) {
+		until = n.Lifetimes[i+1].From.Add(5 * time.Second)
 	}
 	last, known := n.lastIndex(r.To)
 	for _, o := range s.nodesMentioning(n) {
@@ -75,8 +75,8 @@ func (s *Story) peerViewOfExit(n *Node, i int) peerView {
 // diedAround reports whether the node also exited silently at about the given time, too soon to notice other exits. A
 // power failure stops all hosts at once.
 func (n *Node) diedAround(at time.Time) bool {
-	for _, r := range n.Runs {
-		if r.How == NoTrace && !r.From.After(at) && r.To.After(at.Add(-maxDetectionTime)) &&
+	for _, r := range n.Lifetimes {
+		if r.Exit == ExitSilent && !r.From.After(at) && r.To.After(at.Add(-maxDetectionTime)) &&
 			r.To.Before(at.Add(time.Second)) {
 			return true
 		}
@@ -89,7 +89,7 @@ func (n *Node) diedAround(at time.Time) bool {
 func (n *Node) lastIndex(at time.Time) (last uint64, known bool) {
 	for _, st := range n.streams {
 		known = known || len(st.applied) > 0
-		if len(st.applied) >= MostApplied {
+		if len(st.applied) >= MaxApplied {
 			return 0, false
 		}
 		for _, a := range st.applied {
@@ -102,7 +102,7 @@ func (n *Node) lastIndex(at time.Time) (last uint64, known bool) {
 }
 
 // wasConnected reports whether o's log shows it connected to n at a time.
-func (s *Story) wasConnected(o, n *Node, at time.Time) bool {
+func (s *History) wasConnected(o, n *Node, at time.Time) bool {
 	up := false
 	for _, m := range o.matches {
 		if m.At.After(at.Add(100 * time.Millisecond)) {
@@ -125,7 +125,7 @@ func (s *Story) wasConnected(o, n *Node, at time.Time) bool {
 
 // firstLossOf returns the first line between two times in which o lost contact with n and did not reconnect
 // immediately, or nil.
-func (s *Story) firstLossOf(o, n *Node, after, until time.Time) *event.Match {
+func (s *History) firstLossOf(o, n *Node, after, until time.Time) *event.Match {
 	for _, m := range o.significant {
 		if m.At.Before(after.Add(-time.Second)) || m.At.After(until) {
 			continue
@@ -143,7 +143,7 @@ func (s *Story) firstLossOf(o, n *Node, after, until time.Time) *event.Match {
 }
 
 // openedStorage reports whether the process opened its storage, which shows that no other process held the lock.
-func (r *Run) openedStorage(n *Node) bool {
+func (r *ProcessLifetime) openedStorage(n *Node) bool {
 	for _, m := range n.significant {
 		if !m.At.Before(r.From) && !m.At.After(r.To) && (opensStorage(m.Effect) || m.Effect == effect.ModelOpened) {
 			return true
@@ -154,8 +154,8 @@ func (r *Run) openedStorage(n *Node) bool {
 
 // endsDuringStartup reports whether the log of r, the node's last process, ends before the outcome of the startup is
 // known. A standalone controller logs little after opening its database, so that counts as success.
-func (r *Run) endsDuringStartup(n *Node) bool {
-	if n.Last.Sub(r.From) >= stuckAfter || r.Start == nil && len(n.Runs) < 2 && !r.hasFirstLine {
+func (r *ProcessLifetime) endsDuringStartup(n *Node) bool {
+	if n.Last.Sub(r.From) >= stuckAfter || r.Start == nil && len(n.Lifetimes) < 2 && !r.hasFirstLine {
 		return false
 	}
 	clustered, open := false, false

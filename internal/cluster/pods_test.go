@@ -42,7 +42,7 @@ func TestNodes_SharedContainerNameDoesNotMerge(t *testing.T) {
 		}
 		b.Add(m)
 	}
-	if n := len(b.Tell().Nodes); n != 3 {
+	if n := len(b.Build().Nodes); n != 3 {
 		t.Errorf("%d nodes", n)
 	}
 }

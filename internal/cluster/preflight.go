@@ -13,7 +13,7 @@ import (
 // Preflight checks, from the logs alone, whether a controller can join the cluster of the others. If candidate is "",
 // it picks a controller that is uninitialized and waiting. It never guesses at a member, because the advice could
 // cost that member its data: if there is no such controller, it returns "" and no checks.
-func (s *Story) Preflight(candidate string) (joiner string, checks []diagnosis.Check) {
+func (s *History) Preflight(candidate string) (joiner string, checks []diagnosis.Check) {
 	j := s.joiningNode(candidate)
 	if j == nil {
 		return "", nil
@@ -27,7 +27,7 @@ func (s *Story) Preflight(candidate string) (joiner string, checks []diagnosis.C
 }
 
 // Controllers returns the names of the controllers whose logs show a start.
-func (s *Story) Controllers() []string {
+func (s *History) Controllers() []string {
 	var names []string
 	for _, n := range s.Nodes {
 		if isController(n) {
@@ -39,7 +39,7 @@ func (s *Story) Controllers() []string {
 
 // Bootstraps returns, for each controller whose current data comes from a cluster that it bootstrapped, the line that
 // shows it.
-func (s *Story) Bootstraps() []*event.Match {
+func (s *History) Bootstraps() []*event.Match {
 	var lines []*event.Match
 	for _, n := range s.Nodes {
 		var shown *event.Match
@@ -65,7 +65,7 @@ func (s *Story) Bootstraps() []*event.Match {
 }
 
 func isController(n *Node) bool {
-	for _, r := range n.Runs {
+	for _, r := range n.Lifetimes {
 		if r.Start != nil || r.Blank != nil {
 			return true
 		}
@@ -74,7 +74,7 @@ func isController(n *Node) bool {
 }
 
 // joiningNode returns the named node, or for "" the first uninitialized controller that is waiting to be added.
-func (s *Story) joiningNode(name string) *Node {
+func (s *History) joiningNode(name string) *Node {
 	if name != "" {
 		return s.node(name)
 	}
@@ -146,7 +146,7 @@ func (n *Node) dataOrigin() dataOrigin {
 
 // leaderHasDataOf reports whether another controller leads the node's cluster and has every entry that the node
 // applied.
-func (s *Story) leaderHasDataOf(n *Node, members []*Node) bool {
+func (s *History) leaderHasDataOf(n *Node, members []*Node) bool {
 	own := n.dataOrigin().own
 	had, known := n.lastIndex(n.Last)
 	if !known || n.State == "leader" || own != nil && own.Effect != effect.Configured {
@@ -162,7 +162,7 @@ func (s *Story) leaderHasDataOf(n *Node, members []*Node) bool {
 }
 
 // dataAdvice returns the recipe for a controller that has data and is to join without any.
-func (s *Story) dataAdvice(j *Node, members []*Node) string {
+func (s *History) dataAdvice(j *Node, members []*Node) string {
 	if s.leaderHasDataOf(j, members) {
 		return "preflight-reset-member"
 	}
@@ -177,7 +177,7 @@ func cite(c diagnosis.Check, m *event.Match) diagnosis.Check {
 	return c
 }
 
-func (s *Story) checkUninitialized(j *Node, members []*Node) diagnosis.Check {
+func (s *History) checkUninitialized(j *Node, members []*Node) diagnosis.Check {
 	c := diagnosis.CheckUninitialized
 	switch h := j.dataOrigin(); {
 	case h.own != nil:
@@ -205,7 +205,7 @@ func checkIDs(j *Node, members []*Node) diagnosis.Check {
 	return cite(c.OK("No other controller in the logs has the ID %s.", j.ID), firstStartup(j))
 }
 
-func (s *Story) checkClusterIDs(j *Node, members []*Node) diagnosis.Check {
+func (s *History) checkClusterIDs(j *Node, members []*Node) diagnosis.Check {
 	c := diagnosis.CheckClusterID
 	for _, m := range s.Matches {
 		if m.Effect == effect.RefusedCluster {
@@ -250,7 +250,7 @@ func checkVersions(j *Node, members []*Node) diagnosis.Check {
 	return cite(c.OK("All controllers run %s.", j.Version), firstStartup(j))
 }
 
-func (s *Story) checkAddress(j *Node, members []*Node) diagnosis.Check {
+func (s *History) checkAddress(j *Node, members []*Node) diagnosis.Check {
 	c := diagnosis.CheckReachable
 	for _, m := range s.Matches {
 		dialed := j.Address != "" && m.Node != j.Name && m.Capture("address") == j.Address
@@ -274,7 +274,7 @@ func (s *Story) checkAddress(j *Node, members []*Node) diagnosis.Check {
 }
 
 // laterConnection returns a later connection to j from the node whose dial failed.
-func (s *Story) laterConnection(failed *event.Match, j *Node) *event.Match {
+func (s *History) laterConnection(failed *event.Match, j *Node) *event.Match {
 	for _, m := range s.Matches {
 		if m.Effect == effect.PeerConnected && m.Node == failed.Node && m.At.After(failed.At) &&
 			m.Capture("peer") == j.ID {
@@ -284,7 +284,7 @@ func (s *Story) laterConnection(failed *event.Match, j *Node) *event.Match {
 	return nil
 }
 
-func (s *Story) checkCertificates(j *Node) diagnosis.Check {
+func (s *History) checkCertificates(j *Node) diagnosis.Check {
 	c := diagnosis.CheckCertificates
 	for _, m := range s.Matches {
 		if m.Effect == effect.Unreachable && m.Capture("why") == "certificate" {
@@ -301,7 +301,7 @@ func (s *Story) checkCertificates(j *Node) diagnosis.Check {
 		j.Name)
 }
 
-func (s *Story) checkHealth(members []*Node) diagnosis.Check {
+func (s *History) checkHealth(members []*Node) diagnosis.Check {
 	c := diagnosis.CheckClusterHealth
 	var leader string
 	var problems []string
@@ -318,7 +318,7 @@ func (s *Story) checkHealth(members []*Node) diagnosis.Check {
 			problems = append(problems, state.Node+" is down")
 		}
 	}
-	for _, u := range s.Unreached() {
+	for _, u := range s.UnreachableMembers() {
 		problems = append(problems, u.Reason)
 	}
 	switch {
@@ -336,7 +336,7 @@ func (s *Story) checkHealth(members []*Node) diagnosis.Check {
 	return c.Unknown("preflight-list-members", "The logs do not show a leader at their end.")
 }
 
-func (s *Story) checkLogs(j *Node, members []*Node) diagnosis.Check {
+func (s *History) checkLogs(j *Node, members []*Node) diagnosis.Check {
 	c := diagnosis.CheckLogs
 	if len(members) == 0 {
 		return c.Unknown("", "Only the log from %s was provided.", j.Name)

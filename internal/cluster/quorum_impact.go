@@ -14,19 +14,19 @@ import (
 // AnnotateQuorumRisk adds a warning to each step that stops, removes or resets a member, describing the effect on
 // quorum as of the end of the logs. Steps are simulated in order, so a member that an earlier step removed no longer
 // votes.
-func (s *Story) Weigh(ds []diagnosis.Diagnosis) {
+func (s *History) AnnotateQuorumRisk(ds []diagnosis.Diagnosis) {
 	for i := range ds {
 		d := &ds[i]
 		var now *quorumState
 		steps := d.Remediation
 		for k := range steps {
-			if steps[k].Takes == "" {
+			if steps[k].Impact == "" {
 				continue
 			}
 			if now == nil {
 				now = s.quorumState(disruptedMembers(d))
 			}
-			if warning := now.simulate(steps[k].Takes, stepTargets(d, &steps[k])); warning != "" {
+			if warning := now.simulate(steps[k].Impact, stepTargets(d, &steps[k])); warning != "" {
 				steps[k].Danger = appendSentence(steps[k].Danger, warning)
 			}
 		}
@@ -45,7 +45,7 @@ func stepTargets(d *diagnosis.Diagnosis, st *diagnosis.Step) []string {
 func disruptedMembers(d *diagnosis.Diagnosis) []string {
 	var out []string
 	for i := range d.Remediation {
-		if d.Remediation[i].Takes != "" {
+		if d.Remediation[i].Impact != "" {
 			out = append(out, stepTargets(d, &d.Remediation[i])...)
 		}
 	}
@@ -64,7 +64,7 @@ func appendSentence(danger, more string) string {
 // quorumState is the state of a cluster's voters at the end of the logs, or just before the whole cluster was shut
 // down.
 type quorumState struct {
-	history *Story
+	history *History
 	at      time.Time
 	voters  []voter
 	removed []string // IDs and names of the members that earlier steps removed
@@ -85,7 +85,7 @@ const (
 )
 
 // quorumState returns the state of the voters, as seen by the members that are not among the targets.
-func (s *Story) quorumState(targets []string) *quorumState {
+func (s *History) quorumState(targets []string) *quorumState {
 	st := &quorumState{history: s, at: s.lastOperatingTime()}
 	for _, sv := range s.lastVoters(st.at, targets) {
 		v := voter{id: sv.id, name: sv.id, address: sv.address, state: s.voterStateAt(sv, st.at)}
@@ -99,14 +99,14 @@ func (s *Story) quorumState(targets []string) *quorumState {
 
 // lastOperatingTime returns the end of the logs or, if all controllers were stopped at the end, the moment before that.
 // Operators often stop a cluster before collecting its logs.
-func (s *Story) lastOperatingTime() time.Time {
+func (s *History) lastOperatingTime() time.Time {
 	end, first := s.End(), time.Time{}
 	for _, n := range s.Nodes {
 		last := lastLifetime(n)
 		if !isController(n) || last == nil || last.To.Before(end.Add(-time.Minute)) {
 			continue
 		}
-		if last.How == LogEnd {
+		if last.Exit == ExitLogEnd {
 			return end
 		}
 		for _, m := range n.significant {
@@ -127,7 +127,7 @@ func (s *Story) lastOperatingTime() time.Time {
 // lastVoters returns the voters in the latest configuration, preferring the last leader's and avoiding those of the
 // targets. A removed member has an outdated configuration, and one that bootstrapped its own cluster has a different
 // one.
-func (s *Story) lastVoters(at time.Time, targets []string) []server {
+func (s *History) lastVoters(at time.Time, targets []string) []server {
 	leader := ""
 	for _, r := range s.tenures {
 		if !r.from.After(at) && !slices.Contains(targets, r.node) {
@@ -154,7 +154,7 @@ func (s *Story) lastVoters(at time.Time, targets []string) []server {
 }
 
 // voterStateAt returns whether a member was up at a time, according to its own log and those of its peers.
-func (s *Story) voterStateAt(sv server, at time.Time) voterState {
+func (s *History) voterStateAt(sv server, at time.Time) voterState {
 	for _, n := range s.Nodes {
 		for _, o := range s.outages(n) {
 			if o.id == sv.id && !o.from.After(at) && (o.recovery == nil || o.to.After(at)) && !s.outageResolved(o) {
@@ -167,7 +167,7 @@ func (s *Story) voterStateAt(sv server, at time.Time) voterState {
 		switch {
 		case run == nil:
 			return voterUnknown
-		case run.To.Before(at) && (run != lastLifetime(n) || run.How != LogEnd) || s.deadNodes()[n.Name]:
+		case run.To.Before(at) && (run != lastLifetime(n) || run.Exit != ExitLogEnd) || s.deadNodes()[n.Name]:
 			return voterDown
 		}
 		return voterUp
@@ -182,12 +182,12 @@ func (s *Story) voterStateAt(sv server, at time.Time) voterState {
 }
 
 // simulate applies a step's disruption to the state and returns a warning about its effect on quorum, or "".
-func (st *quorumState) simulate(what diagnosis.Taking, members []string) string {
-	if what == diagnosis.TakesData {
+func (st *quorumState) simulate(what diagnosis.Impact, members []string) string {
+	if what == diagnosis.ImpactReset {
 		return st.describeDataCopies(members)
 	}
 	if len(st.voters) == 0 {
-		if what == diagnosis.TakesProcess && len(st.history.missingMembers()) == 0 && len(st.history.Nodes) < 2 {
+		if what == diagnosis.ImpactStop && len(st.history.missingMembers()) == 0 && len(st.history.Nodes) < 2 {
 			return "" // a standalone controller
 		}
 		return "The logs do not show the voters, so check the member list first."
@@ -202,7 +202,7 @@ func (st *quorumState) simulate(what diagnosis.Taking, members []string) string 
 	if at < 0 {
 		return "This member is not a voter."
 	}
-	if what == diagnosis.TakesProcess && (all == 1 || st.voters[at].state == voterDown) {
+	if what == diagnosis.ImpactStop && (all == 1 || st.voters[at].state == voterDown) {
 		return "" // it is the only voter, or is already down
 	}
 	up, down, unknown := st.otherVoters(at)
@@ -210,10 +210,10 @@ func (st *quorumState) simulate(what diagnosis.Taking, members []string) string 
 	if st.voters[at].state != voterDown {
 		before++
 	}
-	if what == diagnosis.TakesProcess && before < need { // advising to wait for quorum would block recovery
+	if what == diagnosis.ImpactStop && before < need { // advising to wait for quorum would block recovery
 		return "The logs show that quorum is already lost."
 	}
-	if what == diagnosis.TakesVote {
+	if what == diagnosis.ImpactRemove {
 		if all == 1 {
 			return "The only voter cannot be removed."
 		}

@@ -12,12 +12,12 @@ import (
 )
 
 // dumpHistory formats a history for comparison.
-func dumpHistory(s *Story) string {
+func dumpHistory(s *History) string {
 	var out string
 	for _, n := range s.Nodes {
 		out += fmt.Sprintf("node %s %s %v %s-%s %d lines %d applied\n", n.Name, n.ID, n.Sources, n.First, n.Last, len(n.matches), len(n.streams[0].applied))
-		for _, r := range n.Runs {
-			out += fmt.Sprintf("run %s-%s %s\n", r.From, r.To, r.How)
+		for _, r := range n.Lifetimes {
+			out += fmt.Sprintf("run %s-%s %s\n", r.From, r.To, r.Exit)
 		}
 	}
 	for _, f := range s.Facts {
@@ -54,15 +54,15 @@ func TestBuild_IncrementalMatchesBatch(t *testing.T) {
 	for _, m := range concatenatedLogMatches() {
 		once.Add(m)
 	}
-	want := dumpHistory(once.Tell())
-	if again := dumpHistory(once.Tell()); again != want {
+	want := dumpHistory(once.Build())
+	if again := dumpHistory(once.Build()); again != want {
 		t.Errorf("built twice:\n%s\nonce:\n%s", again, want)
 	}
 	often := NewBuilder()
-	var last *Story
+	var last *History
 	for _, m := range concatenatedLogMatches() {
 		often.Add(m)
-		last = often.Tell()
+		last = often.Build()
 	}
 	if got := dumpHistory(last); got != want {
 		t.Errorf("built after each match:\n%s\nat the end:\n%s", got, want)
@@ -70,7 +70,7 @@ func TestBuild_IncrementalMatchesBatch(t *testing.T) {
 	if len(last.Nodes) != 2 {
 		t.Errorf("%d nodes, want 2", len(last.Nodes))
 	}
-	if !reflect.DeepEqual(last.Case().Nodes, once.Tell().Case().Nodes) {
+	if !reflect.DeepEqual(last.View().Nodes, once.Build().View().Nodes) {
 		t.Error("the nodes differ")
 	}
 }

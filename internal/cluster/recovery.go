@@ -27,7 +27,7 @@ func effectSet(effects ...effect.Effect) map[effect.Effect]bool {
 }
 
 // firstMatchAfter returns the node's first match after a time that satisfies wanted, or nil.
-func (s *Story) firstMatchAfter(node string, after time.Time, wanted func(*event.Match) bool) *event.Match {
+func (s *History) firstMatchAfter(node string, after time.Time, wanted func(*event.Match) bool) *event.Match {
 	n := s.node(node)
 	if n == nil {
 		return nil
@@ -41,7 +41,7 @@ func (s *Story) firstMatchAfter(node string, after time.Time, wanted func(*event
 }
 
 // reconnectAfter returns the first line that shows a lost connection restored, or nil.
-func (s *Story) reconnectAfter(lost *event.Match) *event.Match {
+func (s *History) reconnectAfter(lost *event.Match) *event.Match {
 	return s.firstMatchAfter(lost.Node, lost.LastAt, func(m *event.Match) bool {
 		if m.Effect != effect.PeerConnected && m.Effect != effect.Replicating {
 			return false

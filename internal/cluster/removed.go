@@ -22,7 +22,7 @@ const (
 //
 // The member logs this itself only if Raft has not warned about anything before, so the fact relies on the length of
 // its log. A node that restarts uninitialized after its removal was reset correctly.
-func (s *Story) addRemovedRunningFacts() {
+func (s *History) addRemovedRunningFacts() {
 	end := s.End()
 	last := map[string]*event.Match{} // the last membership change for each ID
 	wasMember := map[string]bool{}    // removing a non-member changes nothing
@@ -53,7 +53,7 @@ func (s *Story) addRemovedRunningFacts() {
 
 // removalsFromMemberLists returns, for each member that disappeared from a node's member lists, the first list without
 // it.
-func (s *Story) removalsFromMemberLists() map[string]*event.Match {
+func (s *History) removalsFromMemberLists() map[string]*event.Match {
 	out := map[string]*event.Match{}
 	for _, n := range s.Nodes {
 		seen, gone := map[string]bool{}, map[string]*event.Match{}

@@ -10,7 +10,7 @@ import (
 )
 
 // hasConcurrentDuplicate reports whether another node with the same ID ran at the same time as n.
-func (s *Story) hasConcurrentDuplicate(n *Node) bool {
+func (s *History) hasConcurrentDuplicate(n *Node) bool {
 	if n.ID == "" {
 		return false
 	}
@@ -23,7 +23,7 @@ func (s *Story) hasConcurrentDuplicate(n *Node) bool {
 }
 
 // addSameIDFacts adds the fact same-id: two processes ran with the same ID at the same time.
-func (s *Story) addSameIDFacts() {
+func (s *History) addSameIDFacts() {
 	for _, a := range s.Nodes {
 		for _, b := range s.index.allByID[a.ID] {
 			if a.ID == "" || s.index.rank[b] <= s.index.rank[a] || !a.First.Before(b.Last) || !b.First.Before(a.Last) {
@@ -44,7 +44,7 @@ func (s *Story) addSameIDFacts() {
 
 // addReplacementFacts looks for members that are removed and immediately added again at another address. It adds the
 // fact address-changed if the member had just restarted, and otherwise member-replaced: a second process took its ID.
-func (s *Story) addReplacementFacts() {
+func (s *History) addReplacementFacts() {
 	type removal struct {
 		m       *event.Match
 		address string
@@ -78,7 +78,7 @@ func (s *Story) addReplacementFacts() {
 
 // addAddressChangeFacts adds the fact address-changed when a peer connects from an address that differs from the one in
 // the Raft configuration.
-func (s *Story) addAddressChangeFacts() {
+func (s *History) addAddressChangeFacts() {
 	known := map[string]string{}
 	reported := map[string]bool{}
 	for _, m := range s.significant {
@@ -98,7 +98,7 @@ func (s *Story) addAddressChangeFacts() {
 }
 
 // configuredID returns the ID that a Raft configuration lists for one of the node's own addresses, or "".
-func (s *Story) configuredID(n *Node) string {
+func (s *History) configuredID(n *Node) string {
 	own := ownAddresses(n)
 	for _, m := range s.memberships {
 		for _, sv := range m.servers {
@@ -111,7 +111,7 @@ func (s *Story) configuredID(n *Node) string {
 }
 
 func restartedRecently(n *Node, at time.Time) bool {
-	for _, r := range n.Runs[min(1, len(n.Runs)):] {
+	for _, r := range n.Lifetimes[min(1, len(n.Lifetimes)):] {
 		if r.From.Before(at) && at.Sub(r.From) < 2*time.Minute {
 			return true
 		}

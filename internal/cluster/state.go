@@ -12,7 +12,7 @@ import (
 )
 
 // At returns the state of every node at a time on the common clock. It includes cluster members whose logs are missing.
-func (s *Story) At(at time.Time) []diagnosis.State {
+func (s *History) At(at time.Time) []diagnosis.State {
 	var out []diagnosis.State
 	for _, p := range s.parts {
 		out = append(out, p.At(at)...)
@@ -53,8 +53,8 @@ func (s *Story) At(at time.Time) []diagnosis.State {
 func isDown(st *diagnosis.State) bool { return st.Role == "gone" || st.Role == "stopped" }
 
 // runsRaft reports whether the logs show that n is a clustered controller.
-func (s *Story) runsRaft(n *Node) bool {
-	if n.isActiveController() || slices.ContainsFunc(n.Runs, func(r *Run) bool { return r.Blank != nil }) {
+func (s *History) runsRaft(n *Node) bool {
+	if n.isActiveController() || slices.ContainsFunc(n.Lifetimes, func(r *ProcessLifetime) bool { return r.Blank != nil }) {
 		return true
 	}
 	return n.ID != "" && slices.ContainsFunc(s.memberships, func(mb membership) bool {
@@ -63,7 +63,7 @@ func (s *Story) runsRaft(n *Node) bool {
 }
 
 // nodeAt returns the state of a node whose log is present, without its connections.
-func (s *Story) nodeAt(n *Node, at time.Time) diagnosis.State {
+func (s *History) nodeAt(n *Node, at time.Time) diagnosis.State {
 	st := diagnosis.State{
 		Node: n.Name, Kind: s.kind(n), Raft: s.runsRaft(n), ID: n.ID, Address: n.Address,
 		Version: cmp.Or(n.Version, s.version(n)), ClusterID: n.ClusterID,
@@ -139,7 +139,7 @@ func (n *Node) roleAfter(m *event.Match, current string) (role, why string) {
 		}
 	case effect.RouterStopping:
 		if !n.hasController {
-			return "stopped", exitDescriptions[Clean]
+			return "stopped", exitDescriptions[ExitClean]
 		}
 	case effect.Waiting:
 		if current == "starting" || current == "running" {
@@ -158,11 +158,11 @@ func (n *Node) roleAfter(m *event.Match, current string) (role, why string) {
 	case effect.SteppedDown:
 		return "follower", "stepped down"
 	case effect.Stopping, effect.Stopped:
-		return "stopped", exitDescriptions[Clean]
+		return "stopped", exitDescriptions[ExitClean]
 	case effect.Panicked, effect.StartFailed:
-		return "stopped", exitDescriptions[Panic]
+		return "stopped", exitDescriptions[ExitPanic]
 	case effect.Aborted:
-		return "stopped", exitDescriptions[Aborted]
+		return "stopped", exitDescriptions[ExitAborted]
 	}
 	return "", ""
 }
@@ -183,11 +183,11 @@ func (n *Node) appliedIndexAt(at time.Time) (index uint64) {
 func applyExits(st *diagnosis.State, runs []estimatedLifetime, at time.Time) {
 	for i := 1; i < len(runs); i++ {
 		r, next := runs[i-1], runs[i]
-		if r.How == Clean || !r.To.Before(at) || !next.From.After(at) {
+		if r.Exit == ExitClean || !r.To.Before(at) || !next.From.After(at) {
 			continue
 		}
 		st.Role, st.Sure, st.Since = "gone", "known", diagnosis.Time{Time: r.To}
-		st.Why = exitDescriptions[r.How] + "; restarted at " + timeOfDay(next.From)
+		st.Why = exitDescriptions[r.Exit] + "; restarted at " + timeOfDay(next.From)
 		if r.exitUnknown {
 			st.Role, st.Sure = "unknown", "unknown"
 			st.Why = "logged nothing from " + timeOfDay(r.To) + " until it restarted at " + timeOfDay(next.From)
@@ -200,7 +200,7 @@ func applyExits(st *diagnosis.State, runs []estimatedLifetime, at time.Time) {
 
 // refusedAfterLogEnd returns the first line up to a time in which another node's connection to n was refused after n's
 // log had ended, or nil.
-func (s *Story) refusedAfterLogEnd(n *Node, at time.Time) *event.Match {
+func (s *History) refusedAfterLogEnd(n *Node, at time.Time) *event.Match {
 	for _, m := range s.mentionsOf(n) {
 		if m.At.After(at) {
 			return nil
@@ -214,7 +214,7 @@ func (s *Story) refusedAfterLogEnd(n *Node, at time.Time) *event.Match {
 }
 
 // missingMemberAt infers the state of a member whose log is missing from the other members' logs.
-func (s *Story) missingMemberAt(sv server, at time.Time) diagnosis.State {
+func (s *History) missingMemberAt(sv server, at time.Time) diagnosis.State {
 	st := diagnosis.State{
 		Node: sv.id, Kind: diagnosis.Controller, Raft: true, ID: sv.id, Address: sv.address,
 		Role: "unknown", Sure: "unknown", Why: "log not provided",
@@ -243,7 +243,7 @@ func (s *Story) missingMemberAt(sv server, at time.Time) diagnosis.State {
 	return st
 }
 
-func (s *Story) voterAt(id string, at time.Time) string {
+func (s *History) voterAt(id string, at time.Time) string {
 	voter := "unknown"
 	for _, mb := range s.memberships {
 		if mb.at.After(at) {
@@ -260,7 +260,7 @@ func (s *Story) voterAt(id string, at time.Time) string {
 }
 
 // raftLinksAt returns a controller's view of its connections to the other clustered controllers in all.
-func (s *Story) raftLinksAt(st *diagnosis.State, at time.Time, all []diagnosis.State) []diagnosis.Link {
+func (s *History) raftLinksAt(st *diagnosis.State, at time.Time, all []diagnosis.State) []diagnosis.Link {
 	var links []diagnosis.Link
 	n := s.node(st.Node)
 	for i := range all {

@@ -15,7 +15,7 @@ const stuckAfter = 8 * time.Second
 // while another process with that ID was running, in the same log or a different one. A log that simply ends may be
 // truncated. But if it ends exactly at the startup line and another log with that ID shows open storage, the process is
 // assumed to be waiting for the lock, regardless of the clocks.
-func (s *Story) addStuckStartFacts(n *Node) {
+func (s *History) addStuckStartFacts(n *Node) {
 	end := s.End()
 	for i, m := range n.matches {
 		if m.Effect != effect.Started || end.Sub(m.At) < stuckAfter && !n.stub {
@@ -51,8 +51,8 @@ func (s *Story) addStuckStartFacts(n *Node) {
 // its storage.
 func (n *Node) previousProcessContinues(i int) bool {
 	m := n.matches[i]
-	for k, r := range n.Runs {
-		if r.Start == m && (k == 0 || n.Runs[k-1].How != NoTrace) {
+	for k, r := range n.Lifetimes {
+		if r.Start == m && (k == 0 || n.Lifetimes[k-1].Exit != ExitSilent) {
 			return false
 		}
 	}
@@ -65,10 +65,10 @@ func (n *Node) previousProcessContinues(i int) bool {
 
 // previousProcessSurvived reports whether the process before a startup was still running: it logged no exit, and its
 // peers never lost contact with it.
-func (s *Story) previousProcessSurvived(n *Node, start *event.Match) bool {
-	for k, r := range n.Runs {
+func (s *History) previousProcessSurvived(n *Node, start *event.Match) bool {
+	for k, r := range n.Lifetimes {
 		if k > 0 && r.Start == start {
-			return n.Runs[k-1].How == NoTrace && s.peerViewOfExit(n, k-1).neverLostContact()
+			return n.Lifetimes[k-1].Exit == ExitSilent && s.peerViewOfExit(n, k-1).neverLostContact()
 		}
 	}
 	return false

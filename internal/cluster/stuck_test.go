@@ -57,7 +57,7 @@ func TestState_LinkShowsTimeOfLastChange(t *testing.T) {
 
 // historyWithStubLog builds a history from two logs with one ID. The second has only a startup line, at the given
 // offset from the first.
-func historyWithStubLog(after time.Duration, growing bool, ending string) *Story {
+func historyWithStubLog(after time.Duration, growing bool, ending string) *History {
 	b := NewBuilder()
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	add := func(source string, line int, t time.Time, what string, caps ...event.Field) {
@@ -76,7 +76,7 @@ func historyWithStubLog(after time.Duration, growing bool, ending string) *Story
 		b.AddSource(srcs[0])
 		b.AddSource(srcs[1])
 	}
-	return b.Tell()
+	return b.Build()
 }
 
 func TestStuckStart_StubLogIgnoresClock(t *testing.T) {

@@ -30,7 +30,7 @@ func TestSupervisorLogs_AttachToTheirNode(t *testing.T) {
 		}
 		add("status.txt", c.stream, 0, "", "")
 		var names []string
-		for _, n := range b.Tell().Nodes {
+		for _, n := range b.Build().Nodes {
 			names = append(names, n.Name)
 		}
 		if got := strings.Join(names, " "); got != c.want {

@@ -37,7 +37,7 @@ func TestKilled_ConfirmedWhenNextProcessOpensStorage(t *testing.T) {
 			if growing {
 				want = x.growing
 			}
-			if got, _, _ := strings.Cut(factNodes(b.Tell(), "killed"), " "); got != want { // only the first fact matters
+			if got, _, _ := strings.Cut(factNodes(b.Build(), "killed"), " "); got != want { // only the first fact matters
 				t.Errorf("%s, growing %v: killed on %q, want %q", x.name, growing, got, want)
 			}
 		}

@@ -2,7 +2,7 @@ package cluster
 
 // addVersionFacts adds the fact versions-differ: two nodes ran different versions at the same time. Its capture "over"
 // is "yes" if both end on the same version, and "unknown" if a gap may hide an upgrade.
-func (s *Story) addVersionFacts() {
+func (s *History) addVersionFacts() {
 	reported := map[string]bool{}
 	var known []*Node // usually few, even among thousands of log fragments
 	for _, n := range s.Nodes {
@@ -12,8 +12,8 @@ func (s *Story) addVersionFacts() {
 	}
 	for i, a := range known {
 		for _, b := range known[i+1:] {
-			for _, x := range a.Runs {
-				for _, y := range b.Runs {
+			for _, x := range a.Lifetimes {
+				for _, y := range b.Lifetimes {
 					if x.Version == "" || y.Version == "" || x.Version == y.Version || reported[a.Name+b.Name] ||
 						x.To.Before(y.From) || y.To.Before(x.From) {
 						continue
@@ -35,7 +35,7 @@ func (s *Story) addVersionFacts() {
 }
 
 // mayHaveRestarted reports whether a node's log has a hole after its last startup.
-func (s *Story) mayHaveRestarted(n *Node) bool {
+func (s *History) mayHaveRestarted(n *Node) bool {
 	last := lastLifetime(n)
 	return last != nil && n.hasHole(last.From, s.End())
 }
@@ -43,7 +43,7 @@ func (s *Story) mayHaveRestarted(n *Node) bool {
 // lastVersion returns the last version that a node logged at startup, or "".
 func lastVersion(n *Node) string {
 	v := ""
-	for _, r := range n.Runs {
+	for _, r := range n.Lifetimes {
 		if r.Version != "" {
 			v = r.Version
 		}

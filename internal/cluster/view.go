@@ -20,11 +20,11 @@ type View struct {
 }
 
 // View returns the matches, facts and nodes for rule evaluation.
-func (s *Story) Case() View {
+func (s *History) View() View {
 	v := View{Matches: s.Matches, Facts: s.Facts, Nodes: make([]diagnosis.Node, 0, len(s.Nodes))}
 	if len(s.parts) > 0 {
 		for _, p := range s.parts {
-			for _, n := range p.Case().Nodes {
+			for _, n := range p.View().Nodes {
 				n.Cluster = p.Name
 				v.Nodes = append(v.Nodes, n)
 			}
@@ -33,7 +33,7 @@ func (s *Story) Case() View {
 	}
 	for _, n := range s.Nodes {
 		starts := 0
-		for _, r := range n.Runs {
+		for _, r := range n.Lifetimes {
 			if r.Start != nil || r.Failed {
 				starts++
 			}
@@ -56,7 +56,7 @@ func (s *Story) Case() View {
 }
 
 // kind returns the type of process that wrote a node's log, from the log format or, failing that, from its events.
-func (s *Story) kind(n *Node) diagnosis.Kind {
+func (s *History) kind(n *Node) diagnosis.Kind {
 	for _, st := range n.streams {
 		if src := s.source(st); src != nil && src.Kinds[st.key.name] != "" {
 			return src.Kinds[st.key.name]
@@ -69,7 +69,7 @@ func (s *Story) kind(n *Node) diagnosis.Kind {
 }
 
 // version returns the last version that a node logged outside a controller's startup line, or "".
-func (s *Story) version(n *Node) string {
+func (s *History) version(n *Node) string {
 	for _, m := range slices.Backward(n.matches) {
 		if v := m.Capture("release"); v != "" {
 			return v
@@ -84,7 +84,7 @@ func (s *Story) version(n *Node) string {
 }
 
 // clockNote describes how a node's clock compares with those of the other nodes.
-func (s *Story) clockNote(n *Node) string {
+func (s *History) clockNote(n *Node) string {
 	off := n.Offset.Abs()
 	offset, shared := n.Offset.Round(100*time.Millisecond), textutil.Count(n.Pairs, "shared event", "shared events")
 	switch {
@@ -105,9 +105,9 @@ func (s *Story) clockNote(n *Node) string {
 
 // MissingReason explains why a node's log may lack lines between from and to, or returns "" if it is complete. An empty
 // node name means any node, and a zero time means no bound.
-func (s *Story) Missing(node string, from, to time.Time) string {
+func (s *History) MissingReason(node string, from, to time.Time) string {
 	for _, p := range s.parts {
-		if why := p.Missing(node, from, to); why != "" {
+		if why := p.MissingReason(node, from, to); why != "" {
 			return why
 		}
 	}
@@ -145,7 +145,7 @@ func (n *Node) coverageReason(from, to time.Time) string {
 		return "the log from " + n.Name + " starts at " + timeOfDay(n.First) + ", after the process started"
 	}
 	last := lastLifetime(n)
-	if !to.IsZero() && to.After(n.Last) && last != nil && (last.How == LogEnd || last.How == NoTrace) {
+	if !to.IsZero() && to.After(n.Last) && last != nil && (last.Exit == ExitLogEnd || last.Exit == ExitSilent) {
 		return fmt.Sprintf("the log from %s ends at %s, %s too early",
 			n.Name, timeOfDay(n.Last), formatDuration(to.Sub(n.Last)))
 	}
@@ -158,7 +158,7 @@ func (n *Node) coverageReason(from, to time.Time) string {
 }
 
 // sourceGapReason describes a gap that was found while reading one of the node's sources, or returns "".
-func (s *Story) sourceGapReason(n *Node, from, to time.Time) string {
+func (s *History) sourceGapReason(n *Node, from, to time.Time) string {
 	for _, st := range n.streams {
 		src := s.source(st)
 		if src == nil {
@@ -175,7 +175,7 @@ func (s *Story) sourceGapReason(n *Node, from, to time.Time) string {
 
 // startsMidProcess reports whether the process was already running when the node's log starts.
 func (n *Node) startsMidProcess() bool {
-	return len(n.Runs) > 0 && n.Runs[0].Start == nil && n.Runs[0].Blank == nil && !n.Runs[0].Failed
+	return len(n.Lifetimes) > 0 && n.Lifetimes[0].Start == nil && n.Lifetimes[0].Blank == nil && !n.Lifetimes[0].Failed
 }
 
 // lacksRaftLog reports whether a controller opened its Raft storage but its log has no Raft messages.

@@ -303,8 +303,8 @@ func (c *collected) diagnose(t *testing.T) *diagnosis.Result {
 		t.Fatal(err)
 	}
 	sources, _ := parser.Expand([]string{"-"}, bytes.NewReader(c.archive), parser.DefaultLimits())
-	outcome, err := (&analysis.Run{Rules: set}).Read(t.Context(), sources, nil)
-	if err != nil || outcome.Failed {
+	outcome, err := (&analysis.Analyzer{Rules: set}).Analyze(t.Context(), sources, nil)
+	if err != nil || outcome.ReadFailed {
 		t.Fatalf("%v: %+v", err, outcome)
 	}
 	if got, want := len(outcome.Result.Sources), len(c.members); got != want {

@@ -37,8 +37,8 @@ func FollowUp(set *rules.Set, earlier *diagnosis.Result, current *analysis.Outco
 		Schema:   diagnosis.FollowUpSchema,
 		Earlier:  diagnosis.Time{Time: c.earlierEnd},
 		Until:    diagnosis.Time{Time: c.currentEnd},
-		Findings: []diagnosis.Outcome{},
-		New:      []diagnosis.Outcome{},
+		Findings: []diagnosis.FollowUpFinding{},
+		New:      []diagnosis.FollowUpFinding{},
 	}
 	for _, d := range summary.Findings(earlier) {
 		f.Findings = append(f.Findings, c.outcome(d))
@@ -46,9 +46,9 @@ func FollowUp(set *rules.Set, earlier *diagnosis.Result, current *analysis.Outco
 	for _, d := range summary.Findings(current.Result) {
 		same := func(e diagnosis.Diagnosis) bool { return c.sameProblem(&e, d) }
 		known := slices.ContainsFunc(earlier.Diagnoses, same)
-		if !known && d.Last.After(c.earlierEnd) && d.Status != diagnosis.Over {
-			f.New = append(f.New, diagnosis.Outcome{
-				ID: d.ID, Title: summary.Title(d), Nodes: d.Nodes, Fate: diagnosis.IsNew, Line: latestEvidence(d),
+		if !known && d.Last.After(c.earlierEnd) && d.Status != diagnosis.Resolved {
+			f.New = append(f.New, diagnosis.FollowUpFinding{
+				ID: d.ID, Title: summary.Title(d), Nodes: d.Nodes, Status: diagnosis.NewFinding, Line: latestEvidence(d),
 			})
 		}
 	}
@@ -76,7 +76,7 @@ func (c *comparison) currentName(earlier *diagnosis.Node) string {
 }
 
 // outcome determines the fate of an earlier finding.
-func (c *comparison) outcome(d *diagnosis.Diagnosis) diagnosis.Outcome {
+func (c *comparison) outcome(d *diagnosis.Diagnosis) diagnosis.FollowUpFinding {
 	var nodes []string
 	for _, n := range d.Nodes {
 		if name := c.nodeNames[n]; name != "" {
@@ -86,23 +86,23 @@ func (c *comparison) outcome(d *diagnosis.Diagnosis) diagnosis.Outcome {
 	since, recurrence := lastSeen(d), c.latestRecurrence(d, nodes)
 	if recurrence != nil {
 		since = lastSeen(recurrence)
-		if recurrence.Status == diagnosis.Over {
+		if recurrence.Status == diagnosis.Resolved {
 			since = recurrence.Until.Add(-time.Nanosecond) // include the line that ended it
 		}
 	}
-	out := diagnosis.Outcome{ID: d.ID, Title: summary.Title(d), Nodes: d.Nodes}
+	out := diagnosis.FollowUpFinding{ID: d.ID, Title: summary.Title(d), Nodes: d.Nodes}
 	line, expected := c.recovery(d, nodes, since)
 	switch {
 	case line != nil:
-		out.Fate, out.Line = diagnosis.Mended, line
-	case recurrence != nil && recurrence.Status != diagnosis.Over:
-		out.Fate, out.Line = diagnosis.StillThere, latestEvidence(recurrence)
+		out.Status, out.Line = diagnosis.Fixed, line
+	case recurrence != nil && recurrence.Status != diagnosis.Resolved:
+		out.Status, out.Line = diagnosis.StillPresent, latestEvidence(recurrence)
 	case recurrence != nil && recurrence.Until.After(c.earlierEnd):
-		out.Fate, out.Line = diagnosis.Mended, c.endingLine(recurrence)
-	case d.Status == diagnosis.Over || recurrence != nil:
-		out.Fate = diagnosis.WasOver
+		out.Status, out.Line = diagnosis.Fixed, c.endingLine(recurrence)
+	case d.Status == diagnosis.Resolved || recurrence != nil:
+		out.Status = diagnosis.AlreadyResolved
 	default:
-		out.Fate, out.Wait = diagnosis.TooEarly, c.nextStep(d, nodes, expected)
+		out.Status, out.Wait = diagnosis.TooEarly, c.nextStep(d, nodes, expected)
 	}
 	return out
 }
@@ -124,7 +124,7 @@ func (c *comparison) latestRecurrence(d *diagnosis.Diagnosis, nodes []string) *d
 // sameProblem reports whether two findings have the same rule or share a symptom. Shorter logs may show the symptom
 // without its cause.
 func (c *comparison) sameProblem(earlier, current *diagnosis.Diagnosis) bool {
-	if slices.Contains(c.rules.Was(current.ID), earlier.ID) {
+	if slices.Contains(c.rules.AllIDs(current.ID), earlier.ID) {
 		return true
 	}
 	isSymptom := func(e diagnosis.Evidence) bool {
@@ -134,7 +134,7 @@ func (c *comparison) sameProblem(earlier, current *diagnosis.Diagnosis) bool {
 	return slices.ContainsFunc(earlier.Evidence, func(old diagnosis.Evidence) bool {
 		return isSymptom(old) && slices.ContainsFunc(current.Evidence, func(e diagnosis.Evidence) bool {
 			sameText := len(old.Text) > sameMessagePrefix && strings.HasPrefix(e.Text, old.Text[:sameMessagePrefix])
-			return slices.Contains(c.rules.Was(e.Signature), old.Signature) || sameText && isSymptom(e)
+			return slices.Contains(c.rules.AllIDs(e.Signature), old.Signature) || sameText && isSymptom(e)
 		})
 	})
 }

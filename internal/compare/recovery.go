@@ -18,17 +18,17 @@ import (
 func (c *comparison) recovery(
 	d *diagnosis.Diagnosis, nodes []string, since time.Time,
 ) (line *diagnosis.Evidence, expected []string) {
-	if d.Status == diagnosis.Over && !d.Until.Before(since) {
+	if d.Status == diagnosis.Resolved && !d.Until.Before(since) {
 		return nil, nil
 	}
 	var successes []*event.Match
-	for _, part := range c.current.Story.Parts() {
-		v := part.Case()
+	for _, part := range c.current.History.Parts() {
+		v := part.View()
 		var matches []*event.Match
 		matches, expected = diagnose.Recovered(
 			c.rules,
-			&diagnose.Case{Matches: v.Matches, Facts: v.Facts, Nodes: v.Nodes, Whose: part.Called},
-			diagnose.Earlier{ID: d.ID, Nodes: nodes, Since: since, Named: c.mentionedBy(d)},
+			&diagnose.Input{Matches: v.Matches, Facts: v.Facts, Nodes: v.Nodes, NodeName: part.ResolveName},
+			diagnose.PriorFinding{ID: d.ID, Nodes: nodes, Since: since, Mentions: c.mentionedBy(d)},
 		)
 		successes = append(successes, matches...)
 	}
@@ -56,7 +56,7 @@ func (c *comparison) recovery(
 // anyNodeShowsRecovery reports whether one line from any node is enough to resolve the diagnosis.
 func (c *comparison) anyNodeShowsRecovery(id string) bool {
 	dg := c.rules.Diagnosis(id)
-	return dg != nil && slices.ContainsFunc(dg.Over, func(s rules.Step) bool { return s.On == "" })
+	return dg != nil && slices.ContainsFunc(dg.ResolvedBy, func(s rules.Step) bool { return s.At == "" })
 }
 
 // mentionedBy returns a function that reports whether a value identifies a node of d or appears in its evidence.
@@ -73,7 +73,7 @@ func (c *comparison) mentionedBy(d *diagnosis.Diagnosis) func(string) bool {
 // endingLine returns the first line that one of d's nodes logged once d was resolved.
 func (c *comparison) endingLine(d *diagnosis.Diagnosis) *diagnosis.Evidence {
 	var first *event.Match
-	for _, m := range c.current.Story.Matches {
+	for _, m := range c.current.History.Matches {
 		if slices.Contains(d.Nodes, m.Node) && !m.Time.Before(d.Until.Time) &&
 			(first == nil || m.Time.Before(first.Time)) {
 			first = m
@@ -101,7 +101,7 @@ func (c *comparison) evidence(m *event.Match) *diagnosis.Evidence {
 		Sources:   c.current.Result.Sources,
 		Diagnoses: []diagnosis.Diagnosis{{Evidence: []diagnosis.Evidence{e}}},
 	}
-	r.TurnLines() // renumbers lines of logs that were read in reverse
+	r.RestoreLineNumbers() // renumbers lines of logs that were read in reverse
 	return &r.Diagnoses[0].Evidence[0]
 }
 

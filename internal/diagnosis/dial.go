@@ -12,16 +12,16 @@ type Dial struct {
 	Unknown    bool   `json:"unknown,omitempty"`
 	Suggestion string `json:"suggestion,omitempty"`
 
-	Dials   int  `json:"dials"`
-	Failed  int  `json:"failed"`
-	Trouble int  `json:"trouble"` // failures in the current incident
-	Among   int  `json:"among"`   // dials since the current incident began
-	First   Time `json:"first"`   // of the current incident, or of all dials if there is none
-	Last    Time `json:"last"`
+	Dials            int  `json:"dials"`
+	Failed           int  `json:"failed"`
+	IncidentFailures int  `json:"trouble"` // failures in the current incident
+	IncidentDials    int  `json:"among"`   // dials since the current incident began
+	First            Time `json:"first"`   // of the current incident, or of all dials if there is none
+	Last             Time `json:"last"`
 
 	Step      string     `json:"step"`           // the failing step: StepNone if dials succeed, "" if undetermined
 	Why       string     `json:"why,omitempty"`  // the ID of the reason
-	Whom      string     `json:"whom,omitempty"` // a sentence on who is affected, if not everyone is
+	Affected  string     `json:"whom,omitempty"` // a sentence on who is affected, if not everyone is
 	Steps     []DialStep `json:"steps"`
 	Path      []Hop      `json:"path"`
 	Evidence  []Evidence `json:"evidence"`
@@ -68,10 +68,10 @@ type DialIncident struct {
 }
 
 // DialSummary is a row in the list of dialed services. Its fields mean the same as in Dial.
-type Dialled struct {
-	Service string `json:"service"`
-	Dials   int    `json:"dials"`
-	Failed  int    `json:"failed"`
-	Trouble int    `json:"trouble"`
-	Step    string `json:"step"`
+type DialSummary struct {
+	Service          string `json:"service"`
+	Dials            int    `json:"dials"`
+	Failed           int    `json:"failed"`
+	IncidentFailures int    `json:"trouble"`
+	Step             string `json:"step"`
 }

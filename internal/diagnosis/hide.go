@@ -15,7 +15,7 @@ import (
 type Hidden struct {
 	Diagnoses    int             `json:"diagnoses"`
 	Signatures   int             `json:"signatures"`
-	Unrecognised int             `json:"unrecognised"`       // groups of messages
+	Unrecognized int             `json:"unrecognised"`       // groups of messages
 	Files        []string        `json:"files"`              // the files that hid something
 	Findings     []HiddenFinding `json:"findings,omitempty"` // the most severe first
 }
@@ -56,7 +56,7 @@ func (h *Hidden) addFile(file string) {
 // Accepted holds the findings that an operator has accepted through .zlogignore files and baselines.
 type Accepted struct {
 	// AllIDs returns a rule's ID followed by the IDs that it had in earlier versions. It may be nil.
-	Was func(id string) []string
+	AllIDs func(id string) []string
 
 	lists []acceptedList
 }
@@ -94,7 +94,7 @@ const templatePrefix = "unrecognised:"
 //	# our load balancer probes the port
 //	tls-not-tls
 //	unrecognized:probe from <addr> refused*
-func (a *Accepted) Ignore(file, text string) error {
+func (a *Accepted) AddIgnoreFile(file, text string) error {
 	l := acceptedList{file: file}
 	var errs []error
 	for i, line := range strings.Split(text, "\n") {
@@ -133,7 +133,7 @@ func (l *acceptedList) addPattern(line string) error {
 
 // AddBaseline accepts the diagnoses and unrecognized messages of an earlier report. A diagnosis that has since spread
 // to another node counts as new.
-func (a *Accepted) Baseline(file string, r *Result) {
+func (a *Accepted) AddBaseline(file string, r *Result) {
 	l := acceptedList{
 		file: file, end: r.End(),
 		nodes: map[string]map[string]bool{}, lines: map[citedLine]bool{}, groups: map[unknownGroup]bool{},
@@ -150,7 +150,7 @@ func (a *Accepted) Baseline(file string, r *Result) {
 			l.lines[citedLine{d.ID, e.Text, e.Time.UnixMilli()}] = true
 		}
 	}
-	for _, u := range r.Unrecognised {
+	for _, u := range r.Unrecognized {
 		l.groups[unknownGroup{u.Level, u.Template}] = true
 	}
 	a.lists = append(a.lists, l)
@@ -199,8 +199,8 @@ func (a *Accepted) Hide(r *Result) {
 		}
 		return count(&h.Signatures, file)
 	})
-	r.Unrecognised = slices.DeleteFunc(slices.Clone(r.Unrecognised), func(u Unknown) bool {
-		return count(&h.Unrecognised, a.acceptingFile(func(l *acceptedList) bool { return l.matchesUnknown(u) }))
+	r.Unrecognized = slices.DeleteFunc(slices.Clone(r.Unrecognized), func(u Unknown) bool {
+		return count(&h.Unrecognized, a.acceptingFile(func(l *acceptedList) bool { return l.matchesUnknown(u) }))
 	})
 	r.Hidden = h
 }
@@ -272,10 +272,10 @@ func (a *Accepted) acceptingFile(accepts func(*acceptedList) bool) string {
 }
 
 func (a *Accepted) allIDs(id string) []string {
-	if a.Was == nil {
+	if a.AllIDs == nil {
 		return []string{id}
 	}
-	return a.Was(id)
+	return a.AllIDs(id)
 }
 
 func (l *acceptedList) matchesID(id string) bool {

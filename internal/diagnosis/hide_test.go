@@ -11,7 +11,7 @@ func sampleResult() *Result {
 		Diagnoses: []Diagnosis{{ID: "quorum-loss", Role: RootCause, Nodes: []string{"ctrl1"}, Explains: []string{"killed", "noise"}},
 			{ID: "killed", Severity: Critical, Role: Consequence, ExplainedBy: "quorum-loss", Nodes: []string{"ctrl2"}}, {ID: "noise", Role: Consequence, ExplainedBy: "quorum-loss"}},
 		Signatures:   []Signature{{ID: "peer-lost"}, {ID: "disk-full"}},
-		Unrecognised: []Unknown{{Level: "error", Template: "probe from <addr> refused [x]"}, {Level: "error", Template: "other"}},
+		Unrecognized: []Unknown{{Level: "error", Template: "probe from <addr> refused [x]"}, {Level: "error", Template: "other"}},
 	}
 }
 
@@ -23,7 +23,7 @@ func remainingIDs(r *Result) string {
 	for _, s := range r.Signatures {
 		out = append(out, s.ID)
 	}
-	for _, u := range r.Unrecognised {
+	for _, u := range r.Unrecognized {
 		out = append(out, u.Template)
 	}
 	return strings.Join(out, ",")
@@ -31,7 +31,7 @@ func remainingIDs(r *Result) string {
 
 func TestIgnore_HidesAndCountsMatches(t *testing.T) {
 	a := &Accepted{}
-	if err := a.Ignore(".zlogignore", "# known\n\nquorum-* # since May\npeer-lost\nunrecognised:probe from <addr> * [x]\r\n"); err != nil {
+	if err := a.AddIgnoreFile(".zlogignore", "# known\n\nquorum-* # since May\npeer-lost\nunrecognised:probe from <addr> * [x]\r\n"); err != nil {
 		t.Fatal(err)
 	}
 	r := sampleResult()
@@ -39,7 +39,7 @@ func TestIgnore_HidesAndCountsMatches(t *testing.T) {
 	if got := remainingIDs(r); got != "killed,disk-full,other" {
 		t.Errorf("left: %s", got)
 	}
-	if h := r.Hidden; h.Diagnoses != 2 || h.Signatures != 1 || h.Unrecognised != 1 || strings.Join(h.Files, " ") != ".zlogignore" {
+	if h := r.Hidden; h.Diagnoses != 2 || h.Signatures != 1 || h.Unrecognized != 1 || strings.Join(h.Files, " ") != ".zlogignore" {
 		t.Errorf("%+v", h)
 	}
 	if d := r.Diagnoses[0]; d.ExplainedBy != "" || d.Role != RootCause {
@@ -49,7 +49,7 @@ func TestIgnore_HidesAndCountsMatches(t *testing.T) {
 
 func TestHide_RemovesConsequenceFromItsCause(t *testing.T) {
 	a := &Accepted{}
-	if err := a.Ignore("x", "noise"); err != nil {
+	if err := a.AddIgnoreFile("x", "noise"); err != nil {
 		t.Fatal(err)
 	}
 	r := sampleResult()
@@ -61,15 +61,15 @@ func TestHide_RemovesConsequenceFromItsCause(t *testing.T) {
 
 func TestBaseline_HidesOnlyOnSameNodes(t *testing.T) {
 	a := &Accepted{}
-	a.Baseline("base.json", sampleResult())
+	a.AddBaseline("base.json", sampleResult())
 	r := sampleResult()
 	r.Diagnoses[1].Nodes = []string{"ctrl2", "ctrl3"}
-	r.Unrecognised = append(r.Unrecognised, Unknown{Level: "warning", Template: "other"})
+	r.Unrecognized = append(r.Unrecognized, Unknown{Level: "warning", Template: "other"})
 	a.Hide(r)
 	if got := remainingIDs(r); got != "killed,peer-lost,disk-full,other" {
 		t.Errorf("left: %s", got)
 	}
-	if h := r.Hidden; h.Diagnoses != 2 || h.Unrecognised != 2 || strings.Join(h.Files, " ") != "base.json" {
+	if h := r.Hidden; h.Diagnoses != 2 || h.Unrecognized != 2 || strings.Join(h.Files, " ") != "base.json" {
 		t.Errorf("%+v", h)
 	}
 }
@@ -83,7 +83,7 @@ func TestHide_NothingAccepted(t *testing.T) {
 }
 
 func TestIgnore_ReportsEveryInvalidLine(t *testing.T) {
-	err := (&Accepted{}).Ignore("f", "two words\nok\n[bad\nunknown:x\n")
+	err := (&Accepted{}).AddIgnoreFile("f", "two words\nok\n[bad\nunknown:x\n")
 	want := `f:1: "two words" is not a rule ID; to ignore an unrecognized message, write "unrecognized:TEMPLATE"
 f:3: "[bad" is not a valid pattern
 f:4: "unknown:x" is not a rule ID; to ignore an unrecognized message, write "unrecognized:TEMPLATE"`
@@ -99,11 +99,11 @@ func TestIgnore_TemplateWildcards(t *testing.T) {
 	}{
 		{"a", "a", true}, {"a", "ab", false}, {"a*", "a/b]", true}, {"*b", "a/b", true}, {"a*c*e", "abcde", true}, {"a*e*c", "abcde", false}, {"*", "", true}, {"a*a", "a", false},
 	} {
-		a, r := &Accepted{}, &Result{Unrecognised: []Unknown{{Template: c.text}}}
-		if err := a.Ignore("f", templatePrefix+c.pattern); err != nil {
+		a, r := &Accepted{}, &Result{Unrecognized: []Unknown{{Template: c.text}}}
+		if err := a.AddIgnoreFile("f", templatePrefix+c.pattern); err != nil {
 			t.Fatal(err)
 		}
-		if a.Hide(r); (len(r.Unrecognised) == 0) != c.want {
+		if a.Hide(r); (len(r.Unrecognized) == 0) != c.want {
 			t.Errorf("%q hides %q: %v", c.pattern, c.text, !c.want)
 		}
 	}
@@ -113,11 +113,11 @@ func TestHide_AcceptsFormerIDs(t *testing.T) {
 	was := func(id string) []string {
 		return append([]string{id}, map[string][]string{"killed": {"old-killed"}}[id]...)
 	}
-	ignored, known := &Accepted{Was: was}, &Accepted{Was: was}
-	if err := ignored.Ignore("x", "old-*"); err != nil {
+	ignored, known := &Accepted{AllIDs: was}, &Accepted{AllIDs: was}
+	if err := ignored.AddIgnoreFile("x", "old-*"); err != nil {
 		t.Fatal(err)
 	}
-	known.Baseline("y", &Result{Diagnoses: []Diagnosis{{ID: "old-killed", Nodes: []string{"ctrl2"}}}})
+	known.AddBaseline("y", &Result{Diagnoses: []Diagnosis{{ID: "old-killed", Nodes: []string{"ctrl2"}}}})
 	for _, a := range []*Accepted{ignored, known} {
 		r := sampleResult()
 		a.Hide(r)
@@ -134,7 +134,7 @@ func TestBaseline_AcceptsReattributedIncidentUnlessItContinues(t *testing.T) {
 		return &Result{Sources: []Source{{Last: last}}, Diagnoses: []Diagnosis{d}}
 	}
 	a := &Accepted{}
-	a.Baseline("base.json", report("ctrl1", "x509", at))
+	a.AddBaseline("base.json", report("ctrl1", "x509", at))
 	for name, c := range map[string]struct {
 		r    *Result
 		want string

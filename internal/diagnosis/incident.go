@@ -51,7 +51,7 @@ func (i *Interruptions) Merge(o *Interruptions) *Interruptions {
 }
 
 // Past reports whether d has recovered or is stale.
-func (d *Diagnosis) Past() bool { return d.Status == Over || d.Stale }
+func (d *Diagnosis) Past() bool { return d.Status == Resolved || d.Stale }
 
 // Alarming reports whether d is a problem, as opposed to information or a transient event.
 func (d *Diagnosis) Alarming() bool {

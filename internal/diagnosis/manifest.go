@@ -1,26 +1,26 @@
 package diagnosis
 
 // BundleSchema identifies the JSON format of a bundle's Manifest.
-const TicketSchema = "zlog.bundle/v1"
+const BundleSchema = "zlog.bundle/v1"
 
 // Manifest lists the contents of a bundle, so that the recipient can verify it.
 type Manifest struct {
-	Schema    string       `json:"schema"`
-	Zlog      Tool         `json:"zlog"`
-	Made      Time         `json:"made"` // the end of the logs, unless the user gave another time
-	Verdict   Verdict      `json:"verdict"`
-	Diagnoses []string     `json:"diagnoses"`
-	Redaction *Redaction   `json:"redaction,omitempty"`
-	Logs      string       `json:"logs"` // "excerpts" or "whole"
-	Why       string       `json:"why"`  // why whole logs are included although they were not requested
-	Rules     []TicketFile `json:"rules"`
-	Files     []TicketFile `json:"files"`
-	Asked     []Asked      `json:"asked"`
+	Schema    string          `json:"schema"`
+	Zlog      Tool            `json:"zlog"`
+	Made      Time            `json:"made"` // the end of the logs, unless the user gave another time
+	Verdict   Verdict         `json:"verdict"`
+	Diagnoses []string        `json:"diagnoses"`
+	Redaction *Redaction      `json:"redaction,omitempty"`
+	Logs      string          `json:"logs"` // "excerpts" or "whole"
+	Why       string          `json:"why"`  // why whole logs are included although they were not requested
+	Rules     []BundleFile    `json:"rules"`
+	Files     []BundleFile    `json:"files"`
+	Checklist []ChecklistItem `json:"asked"`
 }
 
 // BundleFile is a file in a bundle, or a rule file that was used to create it. An excerpt keeps the log's line numbers:
 // omitted lines are blank.
-type TicketFile struct {
+type BundleFile struct {
 	Name   string `json:"name"`
 	Size   int64  `json:"size"`
 	SHA256 string `json:"sha256"`
@@ -31,7 +31,7 @@ type TicketFile struct {
 }
 
 // ChecklistItem is information that the recipient of a bundle is likely to request.
-type Asked struct {
+type ChecklistItem struct {
 	What    string `json:"what"`
 	State   string `json:"state"` // present, partly, missing
 	Says    string `json:"says"`

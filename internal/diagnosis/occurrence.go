@@ -20,13 +20,13 @@ func (d *Diagnosis) SetOccurrences(places ...[]Occurrence) {
 	}
 	slices.SortStableFunc(all, func(a, b Occurrence) int { return a.From.Compare(b.From.Time) })
 	for _, o := range all {
-		if n := len(d.Occurrences); n > 0 && d.Occurrences[n-1].Meets(o.From.Add(-relapseWindow), o.From.Time) {
+		if n := len(d.Occurrences); n > 0 && d.Occurrences[n-1].Overlaps(o.From.Add(-relapseWindow), o.From.Time) {
 			d.Occurrences[n-1].merge(o)
 			continue
 		}
 		d.Occurrences = append(d.Occurrences, o)
 	}
-	status := Over
+	status := Resolved
 	for _, place := range places {
 		if n := len(place); n > 0 {
 			status = worseStatus(status, place[n-1].Status)
@@ -49,9 +49,9 @@ func (d *Diagnosis) MarkTransient() {
 		if o.Until.IsZero() {
 			o.Until = o.Last
 		}
-		o.Status, d.From, d.Until = Over, o.From, o.Until
+		o.Status, d.From, d.Until = Resolved, o.From, o.Until
 	}
-	d.Role, d.Status = Transient, Over
+	d.Role, d.Status = Transient, Resolved
 }
 
 // End returns the time of the recovery or, if there is none, of the last line.
@@ -63,7 +63,7 @@ func (o *Occurrence) End() time.Time {
 }
 
 // Overlaps reports whether o overlaps the closed interval [from, to]. An ongoing occurrence has no end.
-func (o *Occurrence) Meets(from, to time.Time) bool {
+func (o *Occurrence) Overlaps(from, to time.Time) bool {
 	return !to.Before(o.From.Time) && (o.Status == Ongoing || !from.After(o.End()))
 }
 
@@ -72,7 +72,7 @@ func (o *Occurrence) merge(p Occurrence) {
 	if p.Last.After(o.Last.Time) {
 		o.Last = p.Last
 	}
-	if o.Status = worseStatus(o.Status, p.Status); o.Status != Over {
+	if o.Status = worseStatus(o.Status, p.Status); o.Status != Resolved {
 		o.Until = Time{}
 	} else if p.Until.After(o.Until.Time) {
 		o.Until = p.Until
@@ -86,5 +86,5 @@ func worseStatus(a, b Status) Status {
 			return s
 		}
 	}
-	return Over
+	return Resolved
 }

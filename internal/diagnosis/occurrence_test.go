@@ -9,7 +9,7 @@ import (
 func minute(m int) Time { return Time{time.Date(2026, 11, 22, 0, m, 0, 0, time.UTC)} }
 
 func resolvedOccurrence(from, last, until int) Occurrence {
-	return Occurrence{From: minute(from), Last: minute(last), Until: minute(until), Status: Over}
+	return Occurrence{From: minute(from), Last: minute(last), Until: minute(until), Status: Resolved}
 }
 
 func TestSetOccurrences_MergesPlaces(t *testing.T) {
@@ -40,12 +40,12 @@ func TestSetOccurrences_MergesPlaces(t *testing.T) {
 func TestIncidents_SplitsCurrentFromEarlier(t *testing.T) {
 	r := Result{Diagnoses: []Diagnosis{
 		{ID: "ongoing", Role: RootCause, Severity: Error, Status: Ongoing},
-		{ID: "over-with-ongoing-effect", Role: RootCause, Severity: Error, Status: Over},
-		{ID: "over", Role: Contributing, Severity: Error, Status: Over},
+		{ID: "over-with-ongoing-effect", Role: RootCause, Severity: Error, Status: Resolved},
+		{ID: "over", Role: Contributing, Severity: Error, Status: Resolved},
 		{ID: "stale", Role: Contributing, Severity: Warning, Status: UnknownStatus, Stale: true},
 		{ID: "effect", Role: Consequence, Severity: Error, Status: Ongoing, ExplainedBy: "over-with-ongoing-effect"},
 		{ID: "orphan", Role: Consequence, Severity: Error, Status: Ongoing, ExplainedBy: "filtered-out"},
-		{ID: "restart", Role: Transient, Severity: Info, Status: Over},
+		{ID: "restart", Role: Transient, Severity: Info, Status: Resolved},
 	}}
 	ids := func(ds []*Diagnosis) (out []string) {
 		for _, d := range ds {

@@ -5,7 +5,7 @@ import "strings"
 // RenameSources replaces every source name in r.
 func (r *Result) RenameSources(to func(string) string) {
 	rename := func(s *string) { *s = to(*s) }
-	r.Cites(func(source *string, _ *int) { rename(source) })
+	r.VisitCitations(func(source *string, _ *int) { rename(source) })
 	for i := range r.Sources {
 		s := &r.Sources[i]
 		s.Error = strings.ReplaceAll(s.Error, s.Name, to(s.Name))

@@ -31,17 +31,17 @@ type Result struct {
 	Zlog          Tool           `json:"zlog"`
 	Verdict       Verdict        `json:"verdict"`
 	Story         []Moment       `json:"story"`
-	Untold        int            `json:"untold,omitempty"` // number of events omitted from Story
+	OmittedEvents int            `json:"untold,omitempty"` // number of events omitted from Story
 	Sources       []Source       `json:"sources"`
 	Nodes         []Node         `json:"nodes"`
 	Clusters      []Cluster      `json:"clusters,omitempty"` // set if the logs cover several clusters
 	Diagnoses     []Diagnosis    `json:"diagnoses"`
 	Signatures    []Signature    `json:"signatures"`
 	NotAssessable []Unassessed   `json:"not_assessable"`
-	Unrecognised  []Unknown      `json:"unrecognised"`
+	Unrecognized  []Unknown      `json:"unrecognised"`
 	Wanted        []Wanted       `json:"wanted"`
 	Hidden        Hidden         `json:"hidden"`
-	Asked         Question       `json:"asked"`
+	Filters       Filters        `json:"asked"`
 	Timeline      Timeline       `json:"timeline"`
 	Interruptions *Interruptions `json:"interruptions,omitempty"` // nil if there were none
 	Redaction     *Redaction     `json:"redaction,omitempty"`     // nil if the report is not redacted
@@ -71,7 +71,7 @@ type Rules struct {
 }
 
 // Filters records the filters that were applied to a report, and their effect.
-type Question struct {
+type Filters struct {
 	Since   Time     `json:"since"` // zero for the start of the logs
 	Until   Time     `json:"until"` // zero for the end of the logs
 	Node    string   `json:"node"`  // "" for all nodes
@@ -119,32 +119,32 @@ type Source struct {
 	Evidence bool   `json:"evidence,omitempty"` // not a log, but a configuration, certificate or list; see Format
 	Notice   string `json:"notice,omitempty"`   // what was deliberately left unread, such as a private key
 
-	Kinds    map[string]Kind   `json:"-"` // by stream, the kind of process that wrote it, if known
-	Turned   int               `json:"-"` // the line count, if the source is newest-first; see RestoreLineNumbers
-	Beats    Beats             `json:"-"`
-	Zoned    bool              `json:"-"` // timestamps without a zone were read in a zone that the user gave
-	Copy     bool              `json:"-"` // written by zlog, as a redacted copy or as part of a bundle
-	Lost     []string          `json:"-"` // the log collector's notices about dropped lines
-	Versions map[string]string `json:"-"` // by stream, the version of the process that wrote it
+	Kinds         map[string]Kind   `json:"-"` // by stream, the kind of process that wrote it, if known
+	ReversedLines int               `json:"-"` // the line count, if the source is newest-first; see RestoreLineNumbers
+	Fingerprint   Fingerprint       `json:"-"`
+	Zoned         bool              `json:"-"` // timestamps without a zone were read in a zone that the user gave
+	Copy          bool              `json:"-"` // written by zlog, as a redacted copy or as part of a bundle
+	Lost          []string          `json:"-"` // the log collector's notices about dropped lines
+	Versions      map[string]string `json:"-"` // by stream, the version of the process that wrote it
 }
 
 // Fingerprint samples the first record of each second in a source. It is used to detect copies of the same log.
-type Beats struct {
-	At     []Beat
-	Stride int64 // only seconds divisible by Stride are sampled
-	Coarse bool  // the log's timestamps have whole-second precision
+type Fingerprint struct {
+	Samples []FingerprintSample
+	Stride  int64 // only seconds divisible by Stride are sampled
+	Coarse  bool  // the log's timestamps have whole-second precision
 }
 
 // FingerprintSample identifies the first record of a second by its time in Unix milliseconds and a checksum of its
 // text.
-type Beat struct {
-	Time int64
-	Text uint32
+type FingerprintSample struct {
+	Time     int64
+	Checksum uint32
 }
 
 // UsableEvents returns the number of events, or 0 if none had a known format or a timestamp, as happens with a JSON
 // object that is truncated before those fields.
-func (s *Source) Known() int {
+func (s *Source) UsableEvents() int {
 	if s.Format == "" && s.First.IsZero() {
 		return 0
 	}
@@ -226,25 +226,25 @@ func (c Confidence) Rank() int {
 
 // Diagnosis is one finding: a problem, its evidence and the steps to fix it.
 type Diagnosis struct {
-	ID          string     `json:"id"`
-	Title       string     `json:"title"`
-	Role        Role       `json:"role"`
-	Severity    Severity   `json:"severity"`
-	Confidence  Confidence `json:"confidence"`
-	Nodes       []string   `json:"nodes"`
-	First       Time       `json:"first"`
-	Last        Time       `json:"last"`
-	Count       int        `json:"count"`
-	Summary     string     `json:"summary"`
-	Cause       string     `json:"cause"`
-	Remediation []Step     `json:"remediation"`
-	Prevention  string     `json:"prevention"`
-	Confirm     []Confirm  `json:"confirm"`
-	Rivals      []Rival    `json:"rivals"`
-	Evidence    []Evidence `json:"evidence"`
-	Explains    []string   `json:"explains"`
-	ExplainedBy string     `json:"explained_by"`
-	References  []string   `json:"references"`
+	ID          string             `json:"id"`
+	Title       string             `json:"title"`
+	Role        Role               `json:"role"`
+	Severity    Severity           `json:"severity"`
+	Confidence  Confidence         `json:"confidence"`
+	Nodes       []string           `json:"nodes"`
+	First       Time               `json:"first"`
+	Last        Time               `json:"last"`
+	Count       int                `json:"count"`
+	Summary     string             `json:"summary"`
+	Cause       string             `json:"cause"`
+	Remediation []Step             `json:"remediation"`
+	Prevention  string             `json:"prevention"`
+	Confirm     []Confirm          `json:"confirm"`
+	Rivals      []AlternativeCause `json:"rivals"`
+	Evidence    []Evidence         `json:"evidence"`
+	Explains    []string           `json:"explains"`
+	ExplainedBy string             `json:"explained_by"`
+	References  []string           `json:"references"`
 
 	Status      Status       `json:"status,omitempty"`
 	From        Time         `json:"from,omitzero"`  // start of the incident; First dates the evidence
@@ -288,7 +288,7 @@ type Status string
 // failures that are logged continuously while they last.
 const (
 	Ongoing       Status = "ongoing"
-	Over          Status = "over"
+	Resolved      Status = "over"
 	UnknownStatus Status = "unknown"
 )
 
@@ -314,7 +314,7 @@ type Confirm struct {
 }
 
 // AlternativeCause is another explanation for the same log lines, with a way to check it.
-type Rival struct {
+type AlternativeCause struct {
 	Cause string `json:"cause"`
 	Tell  string `json:"tell" yaml:"check,tell"`
 }
@@ -358,21 +358,21 @@ type Unassessed struct {
 
 // IDs of input limitations that reports treat specially.
 const (
-	LogNotGiven       = "log-not-given"      // a cluster member is mentioned, but its log is missing
+	LogMissing        = "log-not-given"      // a cluster member is mentioned, but its log is missing
 	MemberUnreachable = "member-unreachable" // a member stays unreachable, and its log does not show why
 	LinesLost         = "lines-lost"         // a log collector reports that it dropped lines
 	LinesMixed        = "lines-mixed"        // a log mixes lines from several nodes without labels
-	LinesRefused      = "lines-refused"      // a log store rejected lines because a field changed type
-	LinesTwice        = "lines-twice"        // lines are duplicated in a log store or across files
-	EventsAlone       = "events-alone"       // the input has the controller's events, but not its log
-	WarningsAlone     = "warnings-alone"     // the logs were filtered down to warnings and errors
+	LinesRejected     = "lines-refused"      // a log store rejected lines because a field changed type
+	LinesDuplicated   = "lines-twice"        // lines are duplicated in a log store or across files
+	EventsOnly        = "events-alone"       // the input has the controller's events, but not its log
+	WarningsOnly      = "warnings-alone"     // the logs were filtered down to warnings and errors
 	NotCollected      = "not-collected"      // "zlog collect" could not read a host or a log
 	NewerRelease      = "newer-release"      // the logs are from a newer OpenZiti than the rules cover
 )
 
 // IsLimitation reports whether u is a limitation of the input rather than a diagnosis. The input that it needs is also
 // listed in Result.Wanted.
-func (u Unassessed) Limit() bool { return u.Need != "" }
+func (u Unassessed) IsLimitation() bool { return u.Need != "" }
 
 // Wanted is additional input that would allow a more complete diagnosis.
 type Wanted struct {
@@ -397,9 +397,9 @@ type Unknown struct {
 
 // CountUnexplained returns the number of unrecognized error groups that prevent a healthy verdict. A group does not
 // count if its underlying reason is recognized and it did not recur in the last quietPeriod of the logs.
-func (r *Result) Unexplained() int {
+func (r *Result) CountUnexplained() int {
 	end, n := r.End(), 0
-	for _, u := range r.Unrecognised {
+	for _, u := range r.Unrecognized {
 		switch u.Level {
 		case "error", "fatal", "panic":
 			if u.Because == "" || end.Sub(u.Last.Time) < quietPeriod {
@@ -452,17 +452,17 @@ func (t *Time) UnmarshalJSON(b []byte) error {
 
 // RestoreLineNumbers converts the line numbers of sources that were read in reverse, because their newest line comes
 // first, to the line numbers in the file.
-func (r *Result) TurnLines() {
+func (r *Result) RestoreLineNumbers() {
 	total := map[string]int{}
 	for i := range r.Sources {
-		if n := r.Sources[i].Turned; n > 0 {
+		if n := r.Sources[i].ReversedLines; n > 0 {
 			total[r.Sources[i].Name] = n
 		}
 	}
 	if len(total) == 0 {
 		return
 	}
-	r.Cites(func(source *string, line *int) {
+	r.VisitCitations(func(source *string, line *int) {
 		if n := total[*source]; n > 0 && *line > 0 {
 			*line = n + 1 - *line
 		}
@@ -470,7 +470,7 @@ func (r *Result) TurnLines() {
 }
 
 // VisitCitations calls visit for each log line that r cites. visit may modify the source name and line number.
-func (r *Result) Cites(visit func(source *string, line *int)) {
+func (r *Result) VisitCitations(visit func(source *string, line *int)) {
 	for _, list := range [][]Diagnosis{r.Diagnoses, r.Inconclusive} {
 		for i := range list {
 			for j := range list[i].Evidence {
@@ -481,7 +481,7 @@ func (r *Result) Cites(visit func(source *string, line *int)) {
 	for i := range r.Story {
 		visit(&r.Story[i].Source, &r.Story[i].Line)
 	}
-	for i := range r.Unrecognised {
-		visit(&r.Unrecognised[i].Source, &r.Unrecognised[i].Line)
+	for i := range r.Unrecognized {
+		visit(&r.Unrecognized[i].Source, &r.Unrecognized[i].Line)
 	}
 }

@@ -16,7 +16,7 @@ type Step struct {
 	Machine  string `json:"machine,omitempty"` // where to run it, such as "the leader's host"; may be empty
 	Danger   string `json:"danger"`            // a warning about what could be lost; may be empty
 	Versions string `json:"versions"`          // the OpenZiti versions it applies to, such as ">=1.2"
-	Takes    Taking `json:"takes,omitempty"`   // its impact on a cluster member, if any
+	Impact   Impact `json:"takes,omitempty"`   // its impact on a cluster member, if any
 	Member   string `json:"member,omitempty"`  // the affected node or member ID; "" for the finding's nodes
 
 	Recipe *Recipe `json:"recipe,omitempty"` // the shared procedure that the step belongs to, if any
@@ -29,13 +29,13 @@ type Recipe struct {
 }
 
 // Impact is the effect that a step has on a cluster member. It is used to warn about losing quorum.
-type Taking string
+type Impact string
 
 // The impacts.
 const (
-	TakesProcess Taking = "stop"   // stops the member's process and keeps its data
-	TakesVote    Taking = "remove" // removes the member from the cluster
-	TakesData    Taking = "empty"  // resets the member's data directory
+	ImpactStop   Impact = "stop"   // stops the member's process and keeps its data
+	ImpactRemove Impact = "remove" // removes the member from the cluster
+	ImpactReset  Impact = "empty"  // resets the member's data directory
 )
 
 // prepositions are the words that mark a Step.Machine as a complete phrase, such as "in the console", which needs no
@@ -43,7 +43,7 @@ const (
 var prepositions = []string{"on", "at", "in", "where", "wherever", "from", "outside", "beside"}
 
 // Location returns where to perform the step as a phrase, such as "on the leader's host", or "" if it does not matter.
-func (s Step) On() string {
+func (s Step) Location() string {
 	m := strings.TrimSpace(s.Machine)
 	if m == "" {
 		return ""
@@ -77,7 +77,7 @@ func (s Step) Releases() string {
 // Says returns the instruction together with its host and versions: "On ctrl1, stop the service (OpenZiti before 2.0)."
 func (s Step) Says() string {
 	out := strings.TrimSpace(s.Do)
-	if on := s.On(); on != "" {
+	if on := s.Location(); on != "" {
 		r, n := utf8.DecodeRuneInString(on)
 		out = string(unicode.ToUpper(r)) + on[n:] + ", " + lowerFirstWord(out)
 	}
@@ -101,7 +101,7 @@ func lowerFirstWord(s string) string {
 // and warning. A # comment would be unsafe: interactive zsh executes the text after it, and that text can contain names
 // taken from logs.
 func (s Step) Paste() string {
-	notes := []string{s.On(), s.Releases()}
+	notes := []string{s.Location(), s.Releases()}
 	if s.Danger != "" {
 		notes = append(notes, "Warning: "+s.Danger)
 	}

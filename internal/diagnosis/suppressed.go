@@ -4,7 +4,7 @@ import "slices"
 
 // RecordSuppressed adds to r.Hidden the findings of severity warning or higher that a rule file removes or downgrades.
 // without is the result for the same logs without that file.
-func (r *Result) SwitchedOff(file string, without *Result) {
+func (r *Result) RecordSuppressed(file string, without *Result) {
 	for i := range without.Diagnoses {
 		d := &without.Diagnoses[i]
 		if d.Severity.Rank() < Warning.Rank() {

@@ -22,8 +22,8 @@ func (n *Network) Answer(service string) *diagnosis.Dial {
 	out := &diagnosis.Dial{
 		Schema: diagnosis.DialSchema, Service: d.Service, ServiceID: n.names.services.idOf[d.Service],
 		Unknown: !known, Suggestion: suggestion,
-		Dials: d.Dials, Failed: d.Failed, Trouble: countDials(d.failing), Among: d.incidentDials,
-		Step: d.Step, Why: d.Why, Whom: d.scope, Path: n.path(d),
+		Dials: d.Dials, Failed: d.Failed, IncidentFailures: countDials(d.failing), IncidentDials: d.incidentDials,
+		Step: d.Step, Why: d.Why, Affected: d.scope, Path: n.path(d),
 		Missing: append([]string{}, d.Missing...), Evidence: []diagnosis.Evidence{}, Changed: []diagnosis.Evidence{},
 	}
 	for _, m := range d.evidence() {
@@ -79,11 +79,11 @@ func (n *Network) checkName(d *Dial) (suggestion string, known bool) {
 }
 
 // List returns a row for each service that was dialed.
-func (n *Network) List() []diagnosis.Dialled {
-	out := []diagnosis.Dialled{}
+func (n *Network) List() []diagnosis.DialSummary {
+	out := []diagnosis.DialSummary{}
 	for _, d := range n.Services() {
-		out = append(out, diagnosis.Dialled{
-			Service: d.Service, Dials: d.Dials, Failed: d.Failed, Trouble: countDials(d.failing), Step: d.Step,
+		out = append(out, diagnosis.DialSummary{
+			Service: d.Service, Dials: d.Dials, Failed: d.Failed, IncidentFailures: countDials(d.failing), Step: d.Step,
 		})
 	}
 	return out

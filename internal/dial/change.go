@@ -34,7 +34,7 @@ func (n *Network) addChange(l *processLog, m *event.Match) {
 	if len(n.changes) >= 2*maxChanges {
 		n.changes = slices.Clone(n.changes[maxChanges:])
 	}
-	kept := n.keeper.Keep(m)
+	kept := n.keeper.Clone(m)
 	c := &change{
 		log: l, match: kept, affects: kept.Capture("touches"), router: kept.Capture("router"),
 		service: kept.Capture("service"), refinement: kept.Capture("makes"),

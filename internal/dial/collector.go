@@ -23,8 +23,8 @@ const (
 	EffectName   = "dial-name"   // names and IDs, and the services that a tunneler intercepts or hosts
 )
 
-// Speaks reports whether m belongs in a Network.
-func Speaks(m *event.Match) bool {
+// IsDialMatch reports whether m belongs in a Network.
+func IsDialMatch(m *event.Match) bool {
 	return m.Effect == EffectDial || m.Effect == EffectName || m.Effect == EffectChange
 }
 
@@ -35,7 +35,7 @@ type Network struct {
 	last             *processLog // the log that received the previous match
 	names            *names
 	interned         map[string]string // see intern
-	keeper           event.Keeper
+	keeper           event.MatchCloner
 	observationCount int // number of observations in all logs
 	compactAt        int // number of observations that triggers compact
 	correlated       bool
@@ -288,7 +288,7 @@ func (n *Network) addName(l *processLog, m *event.Match) {
 	}
 	switch {
 	case get("ends") != "":
-		l.exit = n.keeper.Keep(m)
+		l.exit = n.keeper.Clone(m)
 		return
 	case get("starts") != "":
 		l.exit, l.started = nil, true
@@ -298,12 +298,12 @@ func (n *Network) addName(l *processLog, m *event.Match) {
 	}
 	switch {
 	case get("login") != "":
-		l.authFailure = n.keeper.Keep(m)
+		l.authFailure = n.keeper.Clone(m)
 		l.client = cmp.Or(l.client, get("client"))
 	case get("barred") != "":
-		l.bindRejected[service] = n.keeper.Keep(m)
+		l.bindRejected[service] = n.keeper.Clone(m)
 	case get("role") == "client":
-		l.intercepts, l.intercepted[service] = true, n.keeper.Keep(m)
+		l.intercepts, l.intercepted[service] = true, n.keeper.Clone(m)
 	case get("hosts") != "" && get("egress") != "": // a controller names the terminating router
 		n.addTerminator(service, get("egress"))
 	case get("hosts") != "":
@@ -312,7 +312,7 @@ func (n *Network) addName(l *processLog, m *event.Match) {
 	}
 	if sees := get("sees"); sees != "" {
 		if l.hasAccess[service] = sees == "yes"; !l.hasAccess[service] {
-			l.removed[service] = n.keeper.Keep(m)
+			l.removed[service] = n.keeper.Clone(m)
 		}
 	}
 }

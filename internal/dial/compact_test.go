@@ -35,9 +35,9 @@ func TestCompact_KeepsTotalsAndStartTime(t *testing.T) {
 		t.Errorf("%d marks were kept, want at most %d", peak, maxObservations)
 	}
 	d := n.Answer("billing")
-	if d.Dials != successes+failures || d.Failed != failures || d.Trouble != failures {
+	if d.Dials != successes+failures || d.Failed != failures || d.IncidentFailures != failures {
 		t.Errorf("dials, failed, trouble = %d, %d, %d; want %d, %d, %[5]d",
-			d.Dials, d.Failed, d.Trouble, successes+failures, failures)
+			d.Dials, d.Failed, d.IncidentFailures, successes+failures, failures)
 	}
 	if first, last := timeOf(successes), timeOf(successes+failures-1); !d.First.Equal(first) || !d.Last.Equal(last) {
 		t.Errorf("failures from %s to %s, want %s to %s", d.First, d.Last, first, last)

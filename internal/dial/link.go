@@ -64,7 +64,7 @@ func (n *Network) addLink(l *processLog, m *event.Match) {
 		}
 	case last != nil && m.Time.Sub(last.at) <= sameOutageWindow:
 	default:
-		k.outages = append(k.outages, &linkOutage{at: m.Time, match: n.keeper.Keep(m)})
+		k.outages = append(k.outages, &linkOutage{at: m.Time, match: n.keeper.Clone(m)})
 		if len(k.outages) > 2*maxOutagesPerLink {
 			k.outages = slices.Clone(k.outages[maxOutagesPerLink:])
 		}

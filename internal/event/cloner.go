@@ -4,7 +4,7 @@ import "strings"
 
 // MatchCloner copies matches so that they share no memory with the parser's buffers. It allocates in batches. A batch
 // is freed only when all of its matches are unreachable, so batches are small.
-type Keeper struct {
+type MatchCloner struct {
 	matches  []Match
 	captures []Field
 	text     strings.Builder
@@ -18,7 +18,7 @@ const (
 )
 
 // Clone returns a deep copy of m's text and captures in a new Match.
-func (k *Keeper) Keep(m *Match) *Match {
+func (k *MatchCloner) Clone(m *Match) *Match {
 	if len(k.matches) == 0 {
 		k.matches = make([]Match, matchBatchSize)
 	}

@@ -8,7 +8,7 @@ import (
 
 // The matches vary in size and span several batches. Each original is overwritten after it is copied.
 func TestMatchCloner_CopiesAreIndependent(t *testing.T) {
-	var k Keeper
+	var k MatchCloner
 	var kept, want []*Match
 	for i := range 200 {
 		original := &Match{Signature: "s", Line: i, Text: fmt.Sprint(i, strings.Repeat("x", i*i%9000)), Count: 1}
@@ -18,7 +18,7 @@ func TestMatchCloner_CopiesAreIndependent(t *testing.T) {
 		same := *original
 		same.Captures = append([]Field{}, original.Captures...)
 		want = append(want, &same)
-		kept = append(kept, k.Keep(original))
+		kept = append(kept, k.Clone(original))
 		if c := kept[i].Captures; c == nil || cap(c) != len(c) {
 			t.Fatalf("match %d: captures have capacity %d and length %d, so an append would overwrite the next match", i, cap(c), len(c))
 		}

@@ -63,19 +63,19 @@ type Event struct {
 // Mark is an occurrence of a literal that the prefilter found in a block of raw lines.
 type Mark struct {
 	At   int  // offset in the block of any byte of the literal
-	Of   int  // assigned by the prefilter; reported in Event.Marks
+	ID   int  // assigned by the prefilter; reported in Event.Marks
 	Weak bool // this mark alone is no reason to parse the record
 
 	// The remaining fields are cheap checks that reject false positives without parsing. They apply only to lines that
 	// are unwrapped JSON records.
-	Begins  bool   // a JSON string must start at At
-	Besides string // the line must also contain this text
+	StartsValue  bool   // a JSON string must start at At
+	AlsoContains string // the line must also contain this text
 }
 
 // Confirms reports whether an unwrapped JSON line, in which the mark is at offset at, passes the mark's additional
 // checks.
-func (m *Mark) Fits(line []byte, at int) bool {
-	return (!m.Begins || at > 0 && line[at-1] == '"') && (m.Besides == "" || bytes.Contains(line, []byte(m.Besides)))
+func (m *Mark) Confirms(line []byte, at int) bool {
+	return (!m.StartsValue || at > 0 && line[at-1] == '"') && (m.AlsoContains == "" || bytes.Contains(line, []byte(m.AlsoContains)))
 }
 
 // AlarmMark is the ID of a Mark that indicates only that the record's level may be warning or higher.

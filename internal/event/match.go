@@ -44,7 +44,7 @@ func (m *Match) Capture(name string) string {
 func (m *Match) Fact() (string, bool) { return strings.CutPrefix(m.Signature, "fact:") }
 
 // CaptureMap returns the captured values in a new map, for use in templates.
-func (m *Match) Known() map[string]string {
+func (m *Match) CaptureMap() map[string]string {
 	k := make(map[string]string, len(m.Captures))
 	for _, c := range m.Captures {
 		k[c.Key] = c.Value

@@ -2,14 +2,14 @@ package event
 
 // ShipperPodFields is the number of leading entries in ShipperNodeFields that name a pod. The rest name a host, on
 // which several programs may be logging.
-const ShipperPods = 7
+const ShipperPodFields = 7
 
 // Field names used by log shippers, log stores and their tools, in order of preference. A dotted name is a path into
 // nested objects. Each field may itself be nested in other objects.
 var (
 	// ShipperNodeFields lists the fields and labels that name a pod or host. Pods come first, because a host may run
 	// several.
-	ShipperNode = []string{
+	ShipperNodeFields = []string{
 		"kubernetes.pod.name", // Filebeat
 		"kubernetes.pod_name", // VictoriaLogs' collector, Fluent Bit, Vector
 		"pod_name",            // Google Cloud
@@ -29,7 +29,7 @@ var (
 		"instance",
 	}
 	// ShipperLineFields lists the fields that hold the original, unparsed log line.
-	ShipperLine = []string{
+	ShipperLineFields = []string{
 		"_msg",           // VictoriaLogs
 		"message",        // Filebeat, Logstash, Vector, Elastic Agent, stern, CloudWatch
 		"log",            // Fluent Bit, Docker

@@ -65,12 +65,12 @@ func (f files) write(t *testing.T) string {
 
 var pack = sync.OnceValues(func() (*rules.Set, error) { return builtin.Load(os.DirFS("../.."), nil) })
 
-func newRun(t *testing.T) *analysis.Run {
+func newRun(t *testing.T) *analysis.Analyzer {
 	set, err := pack()
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &analysis.Run{Rules: set}
+	return &analysis.Analyzer{Rules: set}
 }
 
 func analyze(t *testing.T, paths ...string) *analysis.Outcome {
@@ -79,7 +79,7 @@ func analyze(t *testing.T, paths ...string) *analysis.Outcome {
 	if len(errs) > 0 {
 		t.Fatal(errs)
 	}
-	outcome, err := newRun(t).Read(t.Context(), sources, nil)
+	outcome, err := newRun(t).Analyze(t.Context(), sources, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -82,7 +82,7 @@ func TestInput_BadFileIsNamedAndTheRestIsDiagnosed(t *testing.T) {
 	} {
 		outcome := analyze(t, faulty().with(files{test.name: test.content}).write(t))
 		i := slices.IndexFunc(outcome.Result.Sources, func(s diagnosis.Source) bool { return s.Error != "" })
-		if i < 0 || !outcome.Failed {
+		if i < 0 || !outcome.ReadFailed {
 			t.Errorf("no error, want %q", test.want)
 		} else if got := outcome.Result.Sources[i].Error; !strings.Contains(got, test.want) {
 			t.Errorf("error = %q, want %q", got, test.want)

@@ -40,7 +40,7 @@ func (p *Pipe) Read(b []byte) (int, error) {
 	}
 	n, err := p.reader.Read(b)
 	n = max(n, 0)
-	if p.headLen == 0 && parser.Packed(b[:n]) {
+	if p.headLen == 0 && parser.IsCompressedOrArchive(b[:n]) {
 		p.saved, _ = CreateTemp() // without a temporary file, the input is read only once
 	}
 	p.save(b[:n])

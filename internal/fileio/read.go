@@ -20,7 +20,7 @@ func ReadText(name string, limit int64) ([]byte, error) {
 	if err == nil && int64(len(data)) > limit {
 		err = fmt.Errorf("%s: file exceeds the limit of %d bytes", name, limit)
 	}
-	return parser.UTF8(data), err
+	return parser.ToUTF8(data), err
 }
 
 // Head returns up to the first 8 KB of a file, or nil if the file cannot be opened.

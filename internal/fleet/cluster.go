@@ -61,7 +61,7 @@ func (c *Cluster) setError(message string) {
 // summarize fills in c from its result, which is too large to keep for every cluster.
 func (c *Cluster) summarize(r *diagnosis.Result) {
 	c.Verdict, c.metrics = r.Verdict, report.MetricsOf(r)
-	s := summary.Of(r)
+	s := summary.ForResult(r)
 	c.mark, c.Headline, c.Status = s.Status, s.Headline, s.Subtitle
 	findings := summary.Findings(r)
 	for _, d := range findings {
@@ -71,7 +71,7 @@ func (c *Cluster) summarize(r *diagnosis.Result) {
 		c.RootCause, c.Title, c.Severity, c.Since = d.ID, d.Title, d.Severity, d.First
 	}
 	if len(findings) > 1 {
-		s = summary.About(r, findings[0])
+		s = summary.ForFinding(r, findings[0])
 		c.Headline, c.Status = s.Headline, s.Subtitle+" · "+textutil.Count(len(findings)-1, "more finding", "more findings")
 	}
 	for i := range r.Nodes {
@@ -83,7 +83,7 @@ func (c *Cluster) summarize(r *diagnosis.Result) {
 		c.setError(r.Sources[i].Error)
 	}
 	for _, u := range r.NotAssessable {
-		if u.Limit() {
+		if u.IsLimitation() {
 			c.Limits = append(c.Limits, u.ID)
 		}
 	}

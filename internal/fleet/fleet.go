@@ -27,7 +27,7 @@ const (
 
 // Options configures Diagnose.
 type Options struct {
-	Analysis     *analysis.Run // copied for each cluster
+	Analysis     *analysis.Analyzer // copied for each cluster
 	Query        logstore.Query
 	Load         logstore.LoadOptions // Temp is set for each cluster
 	ClusterLabel string
@@ -106,7 +106,7 @@ func (opt *Options) analyze(ctx context.Context, c *Cluster) error {
 		return err
 	}
 	logs.Attach(&a)
-	outcome, err := a.Read(ctx, logs.Sources, nil)
+	outcome, err := a.Analyze(ctx, logs.Sources, nil)
 	if err != nil {
 		return err
 	}

@@ -31,7 +31,7 @@ func (s *Session) evaluate() {
 		s.warnOnChange("refresh metrics", s.cfg.Refresh(result))
 	}
 	s.deliver(events)
-	s.reading.Forget(s.ledger.Holds())
+	s.reading.TrimMatches(s.ledger.CitedLines())
 	s.evaluatedAt = time.Now()
 	if len(events) > 0 {
 		s.save()
@@ -41,8 +41,8 @@ func (s *Session) evaluate() {
 
 func (s *Session) diagnose() *analysis.Outcome {
 	sources := s.sources.summaries()
-	s.reading.Story.SetSources(sources, !s.finished)
-	return s.reading.Answer(append(sources, s.sources.unreadable()...), !s.finished)
+	s.reading.History.SetSources(sources, !s.finished)
+	return s.reading.Diagnose(append(sources, s.sources.unreadable()...), !s.finished)
 }
 
 // resolution describes how a finding was resolved. It returns "" if the finding is still open.
@@ -52,7 +52,7 @@ func (s *Session) resolution(d *diagnosis.Diagnosis) string {
 		return "recovered automatically"
 	case d.Stale:
 		return "not seen for a day"
-	case d.Status != diagnosis.Over || s.logTime.Sub(d.Until.Time) < minRecovery:
+	case d.Status != diagnosis.Resolved || s.logTime.Sub(d.Until.Time) < minRecovery:
 		return ""
 	}
 	recovered := "recovered at " + d.Until.UTC().Format(time.TimeOnly)

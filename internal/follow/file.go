@@ -18,11 +18,11 @@ const HeadSize = 1 << 10
 // File is a followed file or pipe. It keeps its identity when it is renamed. After a rotation, the new file with the
 // old name is a different File.
 type File struct {
-	Name string
-	Pipe bool
-	Info os.FileInfo // as of when the file was opened; nil for a pipe
-	At   int64       // number of bytes read
-	Head []byte      // the first bytes read, at most HeadSize
+	Name   string
+	Pipe   bool
+	Info   os.FileInfo // as of when the file was opened; nil for a pipe
+	Offset int64       // number of bytes read
+	Head   []byte      // the first bytes read, at most HeadSize
 
 	f          *os.File
 	cleanPath  string // the name as it appears in notifications
@@ -102,9 +102,9 @@ func (f *Follower) start(name string, fresh bool) {
 	delete(f.lastError, name)
 	f.files[name] = x
 	f.watcher.add(filepath.Dir(x.realPath))
-	x.At = max(0, min(f.sink.Open(x), x.Info.Size()))
-	if x.At > 0 {
-		x.Head = x.Peek(int(min(x.At, HeadSize)))
+	x.Offset = max(0, min(f.sink.Open(x), x.Info.Size()))
+	if x.Offset > 0 {
+		x.Head = x.Peek(int(min(x.Offset, HeadSize)))
 	}
 	f.dirty[name] = true
 }
@@ -128,13 +128,13 @@ func (f *Follower) isKnown(x *File) bool {
 		if !sharePrefix(o.file.Head, head) {
 			continue
 		}
-		if o.awaitsCopy && x.Info.Size() > o.file.At && o.file.f == nil { // the copy has unread lines
+		if o.awaitsCopy && x.Info.Size() > o.file.Offset && o.file.f == nil { // the copy has unread lines
 			o.file.f, x.f = x.f, nil
 			o.file.Info, o.file.drainUntil = x.Info, f.now().Add(drainPeriod)
 			f.rotated[i].awaitsCopy = false
 			f.draining = append(f.draining, o.file)
 			f.move(o.file, x.Name)
-		} else if o.awaitsCopy && x.Info.Size() == o.file.At {
+		} else if o.awaitsCopy && x.Info.Size() == o.file.Offset {
 			f.rotated[i].awaitsCopy = false
 			f.move(o.file, x.Name)
 		}
@@ -156,7 +156,7 @@ func (f *Follower) poll(name string) (more bool) {
 	if x.f == nil || x.rejected {
 		return false
 	}
-	if info, err := x.f.Stat(); err == nil && (info.Size() < x.At || !x.headUnchanged()) {
+	if info, err := x.f.Stat(); err == nil && (info.Size() < x.Offset || !x.headUnchanged()) {
 		f.handleTruncation(x)
 		return true
 	}
@@ -180,12 +180,12 @@ func (x *File) headUnchanged() bool {
 // read passes new data in x to the sink, up to maxBytesPerPass, and reports whether more remains.
 func (f *Follower) read(x *File) (more bool) {
 	for done := int64(0); done < maxBytesPerPass; {
-		n, err := x.f.ReadAt(f.buf, x.At)
+		n, err := x.f.ReadAt(f.buf, x.Offset)
 		if n > 0 {
-			if room := HeadSize - len(x.Head); room > 0 && x.At == int64(len(x.Head)) {
+			if room := HeadSize - len(x.Head); room > 0 && x.Offset == int64(len(x.Head)) {
 				x.Head = append(x.Head, f.buf[:min(n, room)]...)
 			}
-			x.At += int64(n)
+			x.Offset += int64(n)
 			done += int64(n)
 			if e := f.sink.Data(x, f.buf[:n]); e != nil {
 				x.rejected = true
@@ -211,7 +211,7 @@ func (f *Follower) handleTruncation(x *File) {
 	f.rememberRotated(rotatedFile{x.Name, x, true})
 	f.files[x.Name] = g
 	f.move(x, x.Name+".1")
-	g.At = max(0, f.sink.Open(g))
+	g.Offset = max(0, f.sink.Open(g))
 	f.relist = true
 }
 

@@ -28,7 +28,7 @@ type Options struct {
 	// Names returns the files to follow. It is called at startup and whenever a watched directory changes.
 	Names func() []string
 	// Dirs returns the directories in which new files may appear.
-	Folders func() []string
+	Dirs func() []string
 	// Wants reports whether a new file with the given path should be followed. If Wants is nil, every file is.
 	Wants func(path string) bool
 	// Pipes are read in addition to the files. A Pipe without a Reader is opened by name.
@@ -55,7 +55,7 @@ type Sink struct {
 	Ended func(f *File)
 	// Error is called when a file cannot be read. The same error is not repeated until the file has been readable
 	// again.
-	Trouble func(name string, err error)
+	Error func(name string, err error)
 }
 
 // Follower reads files and pipes as they grow. Wait and Read must be called from a single goroutine.
@@ -100,7 +100,7 @@ func New(ctx context.Context, opt Options, sink Sink) *Follower {
 }
 
 // PollingReason returns the reason that f polls for changes, or "" if it receives file system notifications.
-func (f *Follower) Blind() string { return f.watcher.failure }
+func (f *Follower) PollingReason() string { return f.watcher.failure }
 
 // Close closes all files and stops watching directories.
 func (f *Follower) Close() {
@@ -167,7 +167,7 @@ func (f *Follower) Wait(ctx context.Context, timeout time.Duration) {
 }
 
 // Rescan makes the next Read list and check all files, regardless of notifications.
-func (f *Follower) All() { f.checkAll, f.relist = true, true }
+func (f *Follower) Rescan() { f.checkAll, f.relist = true, true }
 
 // drainNotifications processes all pending notifications, so that many writes result in a single read.
 func (f *Follower) drainNotifications() {
@@ -217,6 +217,6 @@ func (f *Follower) Read() (more bool) {
 func (f *Follower) reportError(name string, err error) {
 	if f.lastError[name] != err.Error() {
 		f.lastError[name] = err.Error()
-		f.sink.Trouble(name, err)
+		f.sink.Error(name, err)
 	}
 }

@@ -27,11 +27,11 @@ func newRecorder(t *testing.T, opt Options) *recorder {
 		opt.Names = func() []string { return w.names }
 	}
 	w.f = New(t.Context(), opt, Sink{
-		Open:    func(f *File) int64 { w.text[f] = &strings.Builder{}; return 0 },
-		Data:    func(f *File, p []byte) error { w.text[f].Write(p); return nil },
-		Moved:   func(*File, string) {},
-		Ended:   func(*File) {},
-		Trouble: func(name string, err error) { w.errors = append(w.errors, name+": "+err.Error()) },
+		Open:  func(f *File) int64 { w.text[f] = &strings.Builder{}; return 0 },
+		Data:  func(f *File, p []byte) error { w.text[f].Write(p); return nil },
+		Moved: func(*File, string) {},
+		Ended: func(*File) {},
+		Error: func(name string, err error) { w.errors = append(w.errors, name+": "+err.Error()) },
 	})
 	t.Cleanup(w.f.Close)
 	return w
@@ -39,7 +39,7 @@ func newRecorder(t *testing.T, opt Options) *recorder {
 
 // read rescans and reads all files to their end.
 func (w *recorder) read() {
-	for w.f.All(); w.f.Read(); {
+	for w.f.Rescan(); w.f.Read(); {
 	}
 }
 
@@ -91,8 +91,8 @@ func TestFollower_WriteEndsWait(t *testing.T) {
 			before := len(w.all())
 			appendToFile(t, log, "two\n")
 			w.readUntil(t, "the second line", func() bool { return len(w.all()) == before+4 })
-			if (w.f.Blind() != "") != (failure != "") {
-				t.Errorf("polling reason = %q", w.f.Blind())
+			if (w.f.PollingReason() != "") != (failure != "") {
+				t.Errorf("polling reason = %q", w.f.PollingReason())
 			}
 		})
 	}

@@ -41,10 +41,10 @@ type Ledger struct {
 
 // Incident tracks one diagnosis across evaluations.
 type Incident struct {
-	Last    diagnosis.Diagnosis `json:"last"`
-	Open    bool                `json:"open"`
-	Newest  diagnosis.Time      `json:"newest"` // time of the latest evidence, by the node's clock
-	Tenfold int                 `json:"tenfold"`
+	Last        diagnosis.Diagnosis `json:"last"`
+	Open        bool                `json:"open"`
+	Newest      diagnosis.Time      `json:"newest"` // time of the latest evidence, by the node's clock
+	CountDigits int                 `json:"tenfold"`
 
 	missingSince time.Time
 }
@@ -146,7 +146,7 @@ func (l *Ledger) openIDs() []string {
 }
 
 // CitedLines returns a function that reports whether a line is evidence for an open incident.
-func (l *Ledger) Holds() func(source string, line int) bool {
+func (l *Ledger) CitedLines() func(source string, line int) bool {
 	type place struct {
 		source string
 		line   int
@@ -186,7 +186,7 @@ func (x *Incident) hasRecurred(d *diagnosis.Diagnosis) bool {
 }
 
 func (x *Incident) update(d *diagnosis.Diagnosis) {
-	x.Last, x.Tenfold = *d, countDigits(d.Count)
+	x.Last, x.CountDigits = *d, countDigits(d.Count)
 }
 
 // changed describes the changes to a finding that an operator may act on. It returns "" if there are none.
@@ -210,7 +210,7 @@ func (x *Incident) changed(d *diagnosis.Diagnosis) string {
 			why = append(why, "no longer attributed to "+was.ExplainedBy)
 		}
 	}
-	if countDigits(d.Count) > x.Tenfold {
+	if countDigits(d.Count) > x.CountDigits {
 		why = append(why, "ongoing, seen "+textutil.Thousands(d.Count)+" times")
 	}
 	return strings.Join(why, "; ")

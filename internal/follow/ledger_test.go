@@ -84,11 +84,11 @@ func TestLedger_CitedLines(t *testing.T) {
 	l := NewLedger()
 	none := func(*diagnosis.Diagnosis) string { return "" }
 	l.Observe(one(diagnosisAt("a", 7)), none, at(0))
-	if !l.Holds()("a.log", 7) || l.Holds()("a.log", 8) || l.Holds()("b.log", 7) {
+	if !l.CitedLines()("a.log", 7) || l.CitedLines()("a.log", 8) || l.CitedLines()("b.log", 7) {
 		t.Error("cited lines differ from the evidence of the open incident")
 	}
 	l.Observe(one(diagnosisAt("a", 7)), func(*diagnosis.Diagnosis) string { return "over" }, at(1))
-	if l.Holds()("a.log", 7) {
+	if l.CitedLines()("a.log", 7) {
 		t.Error("the evidence of a resolved incident is still cited")
 	}
 }

@@ -59,7 +59,7 @@ func (f *Follower) deliverChunk(p pipeChunk) {
 		f.sink.Open(p.file)
 	}
 	if len(p.data) > 0 && !p.file.rejected {
-		p.file.At += int64(len(p.data))
+		p.file.Offset += int64(len(p.data))
 		if err := f.sink.Data(p.file, p.data); err != nil {
 			p.file.rejected = true
 			f.reportError(p.file.Name, err)

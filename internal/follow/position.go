@@ -40,8 +40,8 @@ func (set *sourceSet) positions() []*position {
 }
 
 func (src *source) position() *position {
-	unparsed := src.parser.Pending()
-	p := &position{Path: src.name, Pipe: src.file.Pipe, Offset: src.file.At - unparsed, Summary: src.parser.Account()}
+	unparsed := src.parser.PendingBytes()
+	p := &position{Path: src.name, Pipe: src.file.Pipe, Offset: src.file.Offset - unparsed, Summary: src.parser.Summary()}
 	p.Summary.Bytes -= unparsed
 	if !p.Pipe {
 		p.Path = absPath(src.name)
@@ -76,7 +76,7 @@ func (set *sourceSet) resume(src *source) int64 {
 	set.restored = slices.Delete(set.restored, i, i+1)
 	set.freeName(src.name)
 	if p.Summary.Name != src.name {
-		set.reading.Story.Rename(p.Summary.Name, src.name)
+		set.reading.History.Rename(p.Summary.Name, src.name)
 		p.Summary.Name = src.name
 	}
 	src.parser.Resume(p.Summary)
@@ -112,7 +112,7 @@ func (set *sourceSet) renameRotated(name string) {
 			to = filepath.Join(filepath.Dir(name), filepath.Base(found))
 		}
 		set.freeName(to)
-		if set.reading.Story.Rename(name, to) {
+		if set.reading.History.Rename(name, to) {
 			p.Summary.Name = to
 		}
 		return
@@ -122,7 +122,7 @@ func (set *sourceSet) renameRotated(name string) {
 // finishRestored reads the rest of each restored file that is no longer followed, if it can still be found.
 func (set *sourceSet) finishRestored() {
 	for _, p := range set.restored {
-		live := parser.NewLive(p.Summary.Name, set.reading.Options, set.emit)
+		live := parser.NewLiveReader(p.Summary.Name, set.reading.Options, set.emit)
 		live.Resume(p.Summary)
 		if f := p.open(p.locate()); f != nil {
 			_, _ = io.Copy(live, f)

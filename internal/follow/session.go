@@ -25,7 +25,7 @@ const (
 
 // Config configures a Session.
 type Config struct {
-	Analysis *analysis.Run
+	Analysis *analysis.Analyzer
 	Paths    []string // files, directories, patterns and named pipes; "-" is Stdin
 	Stdin    io.Reader
 	Store    *logstore.Query // read instead of Paths if not nil
@@ -57,7 +57,7 @@ type Config struct {
 // yet accepted, so after a restart each event is either still pending or derived again from the logs.
 type Session struct {
 	cfg      Config
-	reading  *analysis.Reading
+	reading  *analysis.Session
 	follower *Follower
 	stream   *logstore.Stream // nil unless a store is read
 	sources  *sourceSet
@@ -89,9 +89,9 @@ type Session struct {
 func NewSession(ctx context.Context, cfg Config) (*Session, error) {
 	s := &Session{cfg: cfg, ledger: NewLedger(), lastError: map[string]string{}}
 	if cfg.Store != nil {
-		cfg.Analysis.Since, cfg.Analysis.Until = analysis.When{}, analysis.When{} // the store applies the time range
+		cfg.Analysis.Since, cfg.Analysis.Until = analysis.TimeSpec{}, analysis.TimeSpec{} // the store applies the time range
 	}
-	s.reading = cfg.Analysis.Begin()
+	s.reading = cfg.Analysis.NewSession()
 	s.sources = newSourceSet(cfg, s.reading, s.addEvent, s.warn)
 	if cfg.StateFile != "" {
 		if err := s.restore(); err != nil {
@@ -104,7 +104,7 @@ func NewSession(ctx context.Context, cfg Config) (*Session, error) {
 		}
 	}
 	s.follower = s.sources.follow(ctx)
-	if reason := s.follower.Blind(); reason != "" {
+	if reason := s.follower.PollingReason(); reason != "" {
 		s.warn("file notifications are unavailable, so zlog will poll four times a second: " + reason)
 	}
 	if cfg.Hook != nil {
@@ -122,11 +122,11 @@ func NewSession(ctx context.Context, cfg Config) (*Session, error) {
 func (s *Session) Run(ctx context.Context) (*analysis.Outcome, error) {
 	s.flush()
 	s.loop(ctx)
-	for s.follower.All(); s.printErr == nil && s.follower.Read(); { // include lines written before the signal
+	for s.follower.Rescan(); s.printErr == nil && s.follower.Read(); { // include lines written before the signal
 	}
 	for _, src := range s.sources.active {
 		if ctx.Err() == nil || !src.file.Pipe {
-			src.parser.Settle(true)
+			src.parser.Flush(true)
 		}
 	}
 	s.sources.finishRestored()
@@ -137,7 +137,7 @@ func (s *Session) Run(ctx context.Context) (*analysis.Outcome, error) {
 	s.save()
 	s.sources.endAll()
 	outcome := s.diagnose()
-	outcome.Failed = outcome.Failed || s.stream != nil && s.stream.LostLines()
+	outcome.ReadFailed = outcome.ReadFailed || s.stream != nil && s.stream.LostLines()
 	return outcome, s.printErr
 }
 
@@ -174,7 +174,7 @@ func (s *Session) openStore(ctx context.Context) (err error) {
 
 func (s *Session) addEvent(ev *event.Event) {
 	s.newMatches++
-	s.reading.Take(ev)
+	s.reading.AddEvent(ev)
 }
 
 // loop alternates between reading and evaluating. It does not evaluate until it has read the existing lines, so that
@@ -197,7 +197,7 @@ func (s *Session) loop(ctx context.Context) {
 		if !s.caughtUp {
 			s.caughtUp = true
 			s.sources.finishRestored()
-			s.reading.Window() // a relative --since counts back from the end of the existing lines
+			s.reading.ApplyTimeWindow() // a relative --since counts back from the end of the existing lines
 		}
 		if s.evaluationDue() {
 			if wait = time.Until(s.throttledUntil); wait > 0 {
@@ -219,9 +219,9 @@ func (s *Session) read() bool {
 	quiet := !s.sources.lastData.IsZero() && time.Since(s.sources.lastData) >= stackTraceWait
 	for _, src := range s.sources.active {
 		if !more {
-			src.parser.Settle(quiet)
+			src.parser.Flush(quiet)
 		}
-		s.logTime = later(s.logTime, src.parser.Last())
+		s.logTime = later(s.logTime, src.parser.LastTime())
 	}
 	return more
 }
@@ -275,7 +275,7 @@ func (s *Session) idleTimeout() time.Duration {
 		wakeIn(saveInterval) // to record deliveries
 	}
 	for _, src := range s.sources.active {
-		if src.parser.Holds() {
+		if src.parser.HasPendingRecord() {
 			wakeIn(stackTraceWait)
 		}
 	}

@@ -25,7 +25,7 @@ type sourceSet struct {
 	paths    Paths // args without pipes
 	pipes    []Pipe
 	limits   parser.Limits
-	reading  *analysis.Reading
+	reading  *analysis.Session
 	emit     func(*event.Event)
 	warn     func(string)
 	isOutput func(name string) bool
@@ -43,11 +43,11 @@ type sourceSet struct {
 // source is a file or pipe that is being read.
 type source struct {
 	file   *File
-	parser *parser.Live
+	parser *parser.LiveReader
 	name   string // changes on rotation
 }
 
-func newSourceSet(cfg Config, reading *analysis.Reading, emit func(*event.Event), warn func(string)) *sourceSet {
+func newSourceSet(cfg Config, reading *analysis.Session, emit func(*event.Event), warn func(string)) *sourceSet {
 	set := &sourceSet{
 		args: cfg.Paths, limits: cfg.Analysis.Limits, reading: reading, emit: emit, warn: warn,
 		byFile: map[*File]*source{}, errors: map[string]string{},
@@ -74,10 +74,10 @@ func (set *sourceSet) follow(ctx context.Context) *Follower {
 	opt := Options{Pipes: set.pipes}
 	if len(set.paths) > 0 {
 		opt.Names = func() []string { return set.listFiles(ctx) }
-		opt.Folders = set.paths.Dirs
+		opt.Dirs = set.paths.Dirs
 		opt.Wants = func(name string) bool { return set.paths.MayMatch(name) && !set.isOutput(name) }
 	}
-	return New(ctx, opt, Sink{Open: set.open, Data: set.write, Moved: set.move, Ended: set.end, Trouble: set.fail})
+	return New(ctx, opt, Sink{Open: set.open, Data: set.write, Moved: set.move, Ended: set.end, Error: set.fail})
 }
 
 // listFiles returns the files to follow. It reads archives and compressed files only on the first call: those that
@@ -96,7 +96,7 @@ func (set *sourceSet) listFiles(ctx context.Context) []string {
 		for _, s := range sources {
 			switch {
 			case fileio.IsPipe(s.Name), set.isOutput(s.Name):
-			case s.Plain():
+			case s.IsPlainText():
 				names = append(names, s.Name)
 			case !set.listed && !archives[s.Name] && !set.isFinished(s.Name):
 				archives[s.Name] = true
@@ -127,7 +127,7 @@ func (set *sourceSet) reportUnavailable(path string, err error) {
 
 // open implements Sink.Open.
 func (set *sourceSet) open(f *File) int64 {
-	src := &source{file: f, name: f.Name, parser: parser.NewLive(f.Name, set.reading.Options, set.emit)}
+	src := &source{file: f, name: f.Name, parser: parser.NewLiveReader(f.Name, set.reading.Options, set.emit)}
 	offset := set.resume(src)
 	set.active = append(set.active, src)
 	set.byFile[f] = src
@@ -149,7 +149,7 @@ func (set *sourceSet) move(f *File, to string) {
 		return
 	}
 	set.freeName(to)
-	if set.reading.Story.Rename(src.name, to) {
+	if set.reading.History.Rename(src.name, to) {
 		src.name = to
 		src.parser.Rename(to)
 	}
@@ -201,7 +201,7 @@ func (set *sourceSet) freeName(name string) {
 	}
 	to := rotatedName(name)
 	set.freeName(to)
-	if set.reading.Story.Rename(name, to) {
+	if set.reading.History.Rename(name, to) {
 		rename(to)
 	}
 }
@@ -218,7 +218,7 @@ func (set *sourceSet) endAll() {
 func (set *sourceSet) summaries() []diagnosis.Source {
 	all := append([]diagnosis.Source{}, set.finished...)
 	for _, src := range set.active {
-		all = append(all, src.parser.Account())
+		all = append(all, src.parser.Summary())
 	}
 	for _, p := range set.restored {
 		all = append(all, p.Summary)

@@ -74,7 +74,7 @@ func (s *Session) restore() error {
 		s.ledger.Clean()
 		set := s.cfg.Analysis.Rules
 		for _, sig := range set.Signatures {
-			for _, formerID := range sig.Was {
+			for _, formerID := range sig.Aliases {
 				if set.Diagnosis(formerID) == nil {
 					s.ledger.Rename(formerID, sig.ID)
 				}
@@ -88,7 +88,7 @@ func (s *Session) restore() error {
 	if err := json.Unmarshal(st.Story, &story); err != nil && st.Story != nil {
 		return fmt.Errorf("%s is not a zlog state file: %w", s.cfg.StateFile, err)
 	}
-	s.reading.Story.Restore(story)
+	s.reading.History.Restore(story)
 	s.sources.restore(st.Sources)
 	return nil
 }
@@ -107,7 +107,7 @@ func (s *Session) save() {
 	st := state{Schema: stateSchema, Ledger: s.ledger, Sources: []*position{}}
 	story := cluster.Saved{Streams: []cluster.SavedStream{}}
 	if s.cfg.Store == nil {
-		story, st.Sources = s.reading.Story.Save(), s.sources.positions()
+		story, st.Sources = s.reading.History.Save(), s.sources.positions()
 	}
 	var err error
 	if st.Story, err = json.Marshal(story); err != nil {

@@ -112,8 +112,8 @@ func (f *Follower) markDirty(path string) bool {
 
 // refreshFiles lists the files again, starts following new ones and retires those that were deleted.
 func (f *Follower) refreshFiles() {
-	if f.opt.Folders != nil {
-		for _, dir := range f.opt.Folders() {
+	if f.opt.Dirs != nil {
+		for _, dir := range f.opt.Dirs() {
 			f.watcher.add(dir)
 		}
 	}

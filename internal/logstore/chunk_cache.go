@@ -21,19 +21,19 @@ import (
 //
 // The files contain log lines and are readable only by their owner. Leftover files are deleted after a week, or sooner
 // if they take too much space.
-type Keep struct {
-	Dir string
-	Of  string // identifies the server and tenant
+type ChunkCache struct {
+	Dir      string
+	StoreKey string // identifies the server and tenant
 
 	mu        sync.Mutex
 	queryHash string   // hash of the query and its histogram
 	files     []string // written or reused by this run
 
-	Failed error // the first error from saving a chunk; valid after Run
+	Err error // the first error from saving a chunk; valid after Run
 }
 
 // begin prepares the cache for a run with the given selection and histogram.
-func (k *Keep) begin(sel Selection, all []Bucket) error {
+func (k *ChunkCache) begin(sel Selection, all []Bucket) error {
 	if k == nil {
 		return nil
 	}
@@ -43,7 +43,7 @@ func (k *Keep) begin(sel Selection, all []Bucket) error {
 	k.prune(time.Now().Add(-maxCacheAge), maxCacheBytes)
 	h := sha256.New()
 	fmt.Fprintf(h, "%q %q %q %q %d %d\n",
-		k.Of, sel.Query, sel.Label, sel.Node, sel.Span.From.UnixNano(), sel.Span.To.UnixNano())
+		k.StoreKey, sel.Query, sel.Label, sel.Node, sel.Span.From.UnixNano(), sel.Span.To.UnixNano())
 	for _, b := range all {
 		fmt.Fprintf(h, "%q %d %d %d %d\n", b.Node, b.Count, b.Bytes, b.First.UnixNano(), b.Last.UnixNano())
 	}
@@ -61,7 +61,7 @@ var cacheFileName = regexp.MustCompile(`^(?:[0-9a-f]{24}-\d+-\d+\.chunk|new-\d+)
 
 // prune deletes the cache files that are older than before, and then the oldest ones until at most maxBytes remain. It
 // leaves other files alone. A concurrent run fetches a deleted chunk again.
-func (k *Keep) prune(before time.Time, maxBytes int64) {
+func (k *ChunkCache) prune(before time.Time, maxBytes int64) {
 	entries, err := os.ReadDir(k.Dir)
 	if err != nil {
 		return
@@ -83,12 +83,12 @@ func (k *Keep) prune(before time.Time, maxBytes int64) {
 	}
 }
 
-func (k *Keep) chunkPath(s Span) string {
+func (k *ChunkCache) chunkPath(s Span) string {
 	return filepath.Join(k.Dir, fmt.Sprintf("%s-%d-%d.chunk", k.queryHash, s.From.UnixNano(), s.To.UnixNano()))
 }
 
 // load returns the cached lines for s, and reports whether they were found intact.
-func (k *Keep) load(s Span) ([]Line, bool) {
+func (k *ChunkCache) load(s Span) ([]Line, bool) {
 	if k == nil {
 		return nil, false
 	}
@@ -108,7 +108,7 @@ func (k *Keep) load(s Span) ([]Line, bool) {
 }
 
 // save atomically writes the lines for s to the cache.
-func (k *Keep) save(s Span, ls []Line) {
+func (k *ChunkCache) save(s Span, ls []Line) {
 	if k == nil {
 		return
 	}
@@ -123,12 +123,12 @@ func (k *Keep) save(s Span, ls []Line) {
 	}
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	k.Failed = cmp.Or(k.Failed, err)
+	k.Err = cmp.Or(k.Err, err)
 	k.files = append(k.files, k.chunkPath(s))
 }
 
 // removeAll deletes the files of the current run, once it has completed.
-func (k *Keep) removeAll() {
+func (k *ChunkCache) removeAll() {
 	if k == nil {
 		return
 	}

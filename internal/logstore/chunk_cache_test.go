@@ -19,12 +19,12 @@ func TestChunkCache_ResumesInterruptedFetch(t *testing.T) {
 	}
 	dir := filepath.Join(t.TempDir(), "kept")
 	read := func(query string) ([]string, int, int) {
-		before, keep := m.requests, &Keep{Dir: dir, Of: "here"}
+		before, keep := m.requests, &ChunkCache{Dir: dir, StoreKey: "here"}
 		sel := firstHour()
 		sel.Query = query
-		got, _, missing := runFetch(t, &Fetch{Store: m, Sel: sel, Chunk: 10, Keep: keep})
-		if keep.Failed != nil {
-			t.Error(keep.Failed)
+		got, _, missing := runFetch(t, &Fetch{Store: m, Sel: sel, ChunkLines: 10, Cache: keep})
+		if keep.Err != nil {
+			t.Error(keep.Err)
 		}
 		return got, len(missing), m.requests - before
 	}
@@ -105,7 +105,7 @@ func TestChunkCache_PrunesOldFiles(t *testing.T) {
 		}
 		return strings.Join(names, " ")
 	}
-	k := &Keep{Dir: dir}
+	k := &ChunkCache{Dir: dir}
 	if err := k.begin(firstHour(), nil); err != nil {
 		t.Fatal(err)
 	}

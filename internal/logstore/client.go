@@ -27,21 +27,21 @@ import (
 
 // Options configures the connection to a store. The zero value sends no credentials and has no rate limit.
 type Options struct {
-	Agent      string // User-Agent
-	Credential Credential
-	Tenant     string // X-Scope-OrgID for Loki; AccountID:ProjectID for VictoriaLogs
-	Index      string // index pattern, for Elasticsearch and OpenSearch only
-	CA         string // PEM file of CAs to trust in addition to the system's
-	Cert, Key  string // PEM files of the client certificate and its key
-	Rate       float64
-	Patience   time.Duration // for one request including retries; defaults to 2 minutes
-	Timeout    time.Duration // for one attempt; defaults to 60 seconds
-	Answer     int64         // defaults to 256 MiB
+	UserAgent        string // User-Agent
+	Credential       Credential
+	Tenant           string // X-Scope-OrgID for Loki; AccountID:ProjectID for VictoriaLogs
+	Index            string // index pattern, for Elasticsearch and OpenSearch only
+	CA               string // PEM file of CAs to trust in addition to the system's
+	Cert, Key        string // PEM files of the client certificate and its key
+	Rate             float64
+	RetryBudget      time.Duration // for one request including retries; defaults to 2 minutes
+	Timeout          time.Duration // for one attempt; defaults to 60 seconds
+	MaxResponseBytes int64         // defaults to 256 MiB
 
 	Now    func() time.Time                           // defaults to time.Now
 	Sleep  func(context.Context, time.Duration) error // defaults to Sleep
 	Jitter func() float64                             // in [0, 1); defaults to rand.Float64
-	Read   func(bytes int64)                          // receives decompressed byte counts; may be nil
+	OnRead func(bytes int64)                          // receives decompressed byte counts; may be nil
 
 	kind string // one of Kinds
 }
@@ -65,9 +65,9 @@ type client struct {
 func newClient(base *url.URL, opt Options) (*client, error) {
 	c := &client{base: base, opt: opt}
 	o := &c.opt
-	o.Patience = cmp.Or(o.Patience, 2*time.Minute)
+	o.RetryBudget = cmp.Or(o.RetryBudget, 2*time.Minute)
 	o.Timeout = cmp.Or(o.Timeout, time.Minute)
-	o.Answer = cmp.Or(o.Answer, 256<<20)
+	o.MaxResponseBytes = cmp.Or(o.MaxResponseBytes, 256<<20)
 	if o.Now == nil {
 		o.Now = time.Now
 	}
@@ -224,7 +224,7 @@ type request struct {
 // do sends q and passes the response body to read, retrying until it succeeds or the retry budget is spent. read is
 // called for each attempt and must discard the data from earlier ones.
 func (c *client) do(ctx context.Context, q request, read func(io.Reader) error) error {
-	end := c.opt.Now().Add(c.opt.Patience)
+	end := c.opt.Now().Add(c.opt.RetryBudget)
 	for try := 0; ; try++ {
 		if err := c.waitForRateLimit(ctx); err != nil {
 			return err
@@ -315,7 +315,7 @@ func (c *client) newHTTPRequest(ctx context.Context, q request) (*http.Request, 
 	if kind != "" {
 		r.Header.Set("Content-Type", kind)
 	}
-	r.Header.Set("User-Agent", c.opt.Agent)
+	r.Header.Set("User-Agent", c.opt.UserAgent)
 	// A nil value is not sent, but lets net/http retry if an idle connection was closed.
 	r.Header["Idempotency-Key"] = nil
 	c.opt.Credential.apply(r)
@@ -338,7 +338,7 @@ func (c *client) attempt(ctx context.Context, q request, read func(io.Reader) er
 	if resp.StatusCode/100 != 2 {
 		return newStatusError(resp)
 	}
-	return read(&limitedBody{r: resp.Body, left: c.opt.Answer, onRead: c.opt.Read})
+	return read(&limitedBody{r: resp.Body, left: c.opt.MaxResponseBytes, onRead: c.opt.OnRead})
 }
 
 // echoedQuery matches the copy of the query that VictoriaLogs and Loki put before or after an error message.

@@ -25,7 +25,7 @@ type fakeClock struct {
 
 func (c *fakeClock) options() Options {
 	c.now = time.Unix(1_700_000_000, 0)
-	return Options{Agent: "zlog/test", Patience: 20 * time.Second,
+	return Options{UserAgent: "zlog/test", RetryBudget: 20 * time.Second,
 		Now: func() time.Time { c.mu.Lock(); defer c.mu.Unlock(); return c.now },
 		Sleep: func(_ context.Context, d time.Duration) error {
 			c.mu.Lock()
@@ -150,7 +150,7 @@ func TestClient_GivesUpAfterTimeouts(t *testing.T) {
 
 func TestClient_RejectsLargeResponse(t *testing.T) {
 	opt := (&fakeClock{}).options()
-	opt.Answer = 1000
+	opt.MaxResponseBytes = 1000
 	_, err := requestFromHandler(t, opt, func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, strings.Repeat("x", 2000)) })
 	if !errors.Is(err, errResponseTooLarge) || !shouldSplit(err) {
 		t.Errorf("%v", err)

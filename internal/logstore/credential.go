@@ -37,7 +37,7 @@ func (c Credential) String() string { return "(credential)" }
 func (c Credential) GoString() string { return c.String() }
 
 // IsSet reports whether c is not the zero Credential.
-func (c Credential) Given() bool { return c != Credential{} }
+func (c Credential) IsSet() bool { return c != Credential{} }
 
 func (c Credential) apply(r *http.Request) {
 	switch {
@@ -103,7 +103,7 @@ func Netrc(name, host string) (Credential, error) {
 	if key := entry["apikey"]; key != "" {
 		got = APIKey(key)
 	}
-	if !got.Given() {
+	if !got.IsSet() {
 		return got, fmt.Errorf("%s has no entry for machine %s", name, host)
 	}
 	return got, nil

@@ -24,7 +24,7 @@ import (
 //
 // lineFields lists the fields that may hold the whole line, in order of preference. In a parsed record, the first of
 // them that is present is the message.
-var lineFields = append(slices.Clone(event.ShipperLine), "msg")
+var lineFields = append(slices.Clone(event.ShipperLineFields), "msg")
 
 // originalFieldNames maps the names that shippers give to fields back to the names in the log record.
 var originalFieldNames = map[string]string{

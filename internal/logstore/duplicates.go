@@ -101,7 +101,7 @@ func (r *fetchRun) dedupe(ls []Line) []Line {
 		own, n := removeDuplicates(own, found)
 		if of := r.nodes[node]; of != nil && n > 0 {
 			r.duplicates[node] = append(r.duplicates[node], found...)
-			of.Copies += n
+			of.Duplicates += n
 		}
 		return own
 	})

@@ -41,8 +41,8 @@ func TestFetch_RemovesDuplicates(t *testing.T) {
 			f := &Fetch{Store: m, Sel: firstHour()}
 			got, nodes, _ := runFetch(t, f)
 			own := slices.DeleteFunc(slices.Clone(got), func(s string) bool { return s[0] != 'a' })
-			if len(own) != c.want || nodes[0].Copies != int64(c.copies) || len(got)-len(own) != 100 || nodes[1].Copies != 0 {
-				t.Errorf("%d lines and %d copies, want %d and %d; the other node has %d", len(own), nodes[0].Copies, c.want, c.copies, len(got)-len(own))
+			if len(own) != c.want || nodes[0].Duplicates != int64(c.copies) || len(got)-len(own) != 100 || nodes[1].Duplicates != 0 {
+				t.Errorf("%d lines and %d copies, want %d and %d; the other node has %d", len(own), nodes[0].Duplicates, c.want, c.copies, len(got)-len(own))
 			}
 		})
 	}
@@ -63,9 +63,9 @@ func TestTail_RemovesDuplicates(t *testing.T) {
 		put(time.Duration(i)*100*time.Millisecond, fmt.Sprint("line ", i), 2)
 	}
 	step := 0
-	tail := &Tail{Store: m, Sel: firstHour(), Every: time.Second, Late: 5 * time.Second, Ahead: time.Second, Now: func() time.Time { return now }, Past: func() {},
-		Emit:  func(l Line) error { got = append(got, l.Text); return nil },
-		Twice: func(node string) { reported = append(reported, node) },
+	tail := &Tail{Store: m, Sel: firstHour(), Interval: time.Second, MaxDelay: 5 * time.Second, MaxClockLead: time.Second, Now: func() time.Time { return now }, OnCaughtUp: func() {},
+		Emit:         func(l Line) error { got = append(got, l.Text); return nil },
+		OnDuplicates: func(node string) { reported = append(reported, node) },
 		Sleep: func(context.Context, time.Duration) error {
 			now = now.Add(time.Second)
 			switch step++; step {

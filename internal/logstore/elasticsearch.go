@@ -135,7 +135,7 @@ func boolQuery(filter []any) dict { return dict{"bool": dict{"filter": filter}} 
 // loadFieldTypes returns the types of the fields that may identify the nodes of sel. It requests the fields of all
 // common shippers together and caches the result.
 func (k *elastic) loadFieldTypes(ctx context.Context, sel Selection) (fieldTypes, error) {
-	names := event.ShipperNode
+	names := event.ShipperNodeFields
 	if !slices.Contains(names, sel.Label) {
 		names = []string{sel.Label}
 	}
@@ -202,7 +202,7 @@ func aggregatableName(label string, types fieldTypes) (string, error) {
 		return label, nil
 	case len(types[label]) > 1:
 		return "", fmt.Errorf("field %q has type text in %s but another type in other indices; narrow --index",
-			label, Some(text, 3))
+			label, JoinFirst(text, 3))
 	case len(types[label+".keyword"]) == 0:
 		return "", fmt.Errorf(
 			"field %q has type text and no keyword subfield, so it cannot be aggregated; %w",
@@ -214,7 +214,7 @@ func aggregatableName(label string, types fieldTypes) (string, error) {
 }
 
 // JoinFirst joins up to limit names with commas, and summarizes the rest as "and N more".
-func Some(names []string, limit int) string {
+func JoinFirst(names []string, limit int) string {
 	if len(names) > limit {
 		return fmt.Sprintf("%s and %d more", strings.Join(names[:limit], ", "), len(names)-limit)
 	}

@@ -186,7 +186,7 @@ func newElasticFixture(t *testing.T, kind string, n int) (*elasticServer, Store,
 	s.docs = append(s.docs, elasticDoc{at.UnixNano(), map[string]any{"@timestamp": at.Format(time.RFC3339Nano), "node": "ctrl1", "message": "panic: at the disco"}})
 	server := httptest.NewServer(s)
 	t.Cleanup(server.Close)
-	got, err := Open(kind+"+"+server.URL, Options{Index: "logs-*", Patience: time.Minute, Jitter: func() float64 { return 0 },
+	got, err := Open(kind+"+"+server.URL, Options{Index: "logs-*", RetryBudget: time.Minute, Jitter: func() float64 { return 0 },
 		Sleep: func(context.Context, time.Duration) error { return nil }})
 	if err != nil {
 		t.Fatal(err)

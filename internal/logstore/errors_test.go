@@ -38,7 +38,7 @@ func TestStoreErrors(t *testing.T) {
 			}))
 			defer server.Close()
 			noSleep := func(context.Context, time.Duration) error { return nil }
-			store, err := Open(c.kind+"+"+server.URL, Options{Patience: time.Nanosecond, Sleep: noSleep})
+			store, err := Open(c.kind+"+"+server.URL, Options{RetryBudget: time.Nanosecond, Sleep: noSleep})
 			if err != nil {
 				t.Fatal(err)
 			}

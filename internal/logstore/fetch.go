@@ -23,24 +23,24 @@ type Fetch struct {
 	Store Store
 	Sel   Selection
 
-	Chunk int64 // lines per request; defaults to 10,000
-	Keep  *Keep // lets an interrupted run resume; may be nil
+	ChunkLines int64       // lines per request; defaults to 10,000
+	Cache      *ChunkCache // lets an interrupted run resume; may be nil
 
 	// Emit receives the lines in time order. Lines with the same node and time keep the store's order.
 	Emit func(Line) error
 	// Progress receives the number of lines done and the total. It may be nil.
 	Progress func(done, all int64)
 
-	Written    []Bucket                    // the histogram of the selection, in time order; set by Run
+	Buckets    []Bucket                    // the histogram of the selection, in time order; set by Run
 	duplicates map[string][]duplicateRange // by node, in time order; set by Run
 }
 
 // Node holds the statistics of one node after a Fetch.
 type Node struct {
-	Name   string
-	Stored int64 // number of lines that the store has in the span
-	Bytes  int64 // their total size; 0 if the store does not report it
-	Copies int64 // number of duplicate lines dropped; see duplicateRange
+	Name       string
+	Stored     int64 // number of lines that the store has in the span
+	Bytes      int64 // their total size; 0 if the store does not report it
+	Duplicates int64 // number of duplicate lines dropped; see duplicateRange
 }
 
 // Missing is a time range that could not be fetched, with the reason.
@@ -69,7 +69,7 @@ type fetchRun struct {
 // Run downloads the lines and passes them to Emit. It returns statistics for each node and the time ranges that could
 // not be fetched. It fails if the lines cannot be counted, Emit fails or ctx is done.
 func (f *Fetch) Run(ctx context.Context) ([]Node, []Missing, error) {
-	f.Chunk = cmp.Or(f.Chunk, defaultChunkLines)
+	f.ChunkLines = cmp.Or(f.ChunkLines, defaultChunkLines)
 	f.duplicates = map[string][]duplicateRange{}
 	r := &fetchRun{Fetch: f, nodes: map[string]*Node{}}
 	first := max(2*time.Second, (f.Sel.Span.To.Sub(f.Sel.Span.From) / 600).Truncate(time.Second))
@@ -93,7 +93,7 @@ func (f *Fetch) Run(ctx context.Context) ([]Node, []Missing, error) {
 		}
 		f.Sel = narrow
 	}
-	f.Written = all
+	f.Buckets = all
 	var stored int64
 	for _, b := range all {
 		n := r.nodes[b.Node]
@@ -104,12 +104,12 @@ func (f *Fetch) Run(ctx context.Context) ([]Node, []Missing, error) {
 		n.Stored, n.Bytes = n.Stored+b.Count, n.Bytes+b.Bytes
 		stored += b.Count
 	}
-	if err := f.Keep.begin(f.Sel, all); err != nil {
+	if err := f.Cache.begin(f.Sel, all); err != nil {
 		return nil, nil, err
 	}
-	err = r.fetchAll(ctx, splitIntoChunks(f.Sel.Span, all, f.Chunk), stored)
+	err = r.fetchAll(ctx, splitIntoChunks(f.Sel.Span, all, f.ChunkLines), stored)
 	if err == nil && len(r.missing) == 0 {
-		f.Keep.removeAll()
+		f.Cache.removeAll()
 	}
 	var nodes []Node
 	for _, n := range r.nodes {
@@ -240,12 +240,12 @@ func (r *fetchRun) addMissing(s Span, why error) {
 // fetchCached returns a chunk from the cache if possible. Otherwise it fetches the chunk, and caches it if it is
 // complete.
 func (r *fetchRun) fetchCached(ctx context.Context, c chunk) chunkResult {
-	if ls, ok := r.Keep.load(c.span); ok {
+	if ls, ok := r.Cache.load(c.span); ok {
 		return chunkResult{chunk: c, lines: ls}
 	}
 	g := r.fetchChunk(ctx, c)
 	if g.err == nil {
-		r.Keep.save(c.span, g.lines)
+		r.Cache.save(c.span, g.lines)
 	}
 	return g
 }

@@ -90,7 +90,7 @@ func TestFetch_EmitsInOrderAndReportsMissingRanges(t *testing.T) {
 	for i := range 100 {
 		m.lines = append(m.lines, lineAt("a", time.Duration(i)*time.Second, jsonRecord(fmt.Sprint(i))), lineAt("b", time.Duration(i)*time.Second, jsonRecord(fmt.Sprint(i))))
 	}
-	got, _, missing := runFetch(t, &Fetch{Store: m, Sel: firstHour(), Chunk: 20})
+	got, _, missing := runFetch(t, &Fetch{Store: m, Sel: firstHour(), ChunkLines: 20})
 	if len(got) != 200 || len(missing) > 0 || m.requests < 10 {
 		t.Fatalf("%d lines, %v, %d requests", len(got), missing, m.requests)
 	}
@@ -105,7 +105,7 @@ func TestFetch_EmitsInOrderAndReportsMissingRanges(t *testing.T) {
 		}
 		return nil
 	}
-	got, _, missing = runFetch(t, &Fetch{Store: m, Sel: firstHour(), Chunk: 20})
+	got, _, missing = runFetch(t, &Fetch{Store: m, Sel: firstHour(), ChunkLines: 20})
 	if len(missing) != 1 || len(got) >= 200 || len(got) < 170 || missing[0].Span.From.After(testStart.Add(55*time.Second)) || missing[0].Span.To.Before(testStart.Add(55*time.Second)) {
 		t.Errorf("%d lines, missing %v", len(got), missing)
 	}
@@ -158,7 +158,7 @@ func TestFetch_GivesUpAfterConsecutiveTimeouts(t *testing.T) {
 		t.Errorf("%v after %d requests", err, f.Store.(*timeoutStore).requests.Load())
 	}
 	s := &timeoutStore{memoryStore: m, counts: true}
-	lines, _, missing := runFetch(t, &Fetch{Store: s, Sel: firstHour(), Chunk: 10})
+	lines, _, missing := runFetch(t, &Fetch{Store: s, Sel: firstHour(), ChunkLines: 10})
 	if len(lines) > 0 || len(missing) == 0 || len(missing) > 12 || s.requests.Load() > 20 {
 		t.Errorf("%d lines, %d gaps after %d requests", len(lines), len(missing), s.requests.Load())
 	}

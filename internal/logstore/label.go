@@ -15,7 +15,7 @@ const DefaultLabel = "node"
 // returns "" if they have none. It skips sel.Label, which has already been tried, and ignores sel.Node.
 func NodeLabel(ctx context.Context, s Store, sel Selection) (string, []string, error) {
 	tried := sel.Label
-	for _, label := range event.ShipperNode {
+	for _, label := range event.ShipperNodeFields {
 		if label == tried {
 			continue
 		}

@@ -48,17 +48,17 @@ func Load(ctx context.Context, q *Query, opt LoadOptions) (*Logs, error) {
 	err := q.Try(ctx, func(sel Selection) (n int, err error) {
 		fetch := &Fetch{Store: q.Store, Sel: sel, Emit: byNode.add, Progress: opt.Progress}
 		if opt.CacheDir != "" {
-			fetch.Keep = &Keep{Dir: opt.CacheDir, Of: opt.CacheKey}
+			fetch.Cache = &ChunkCache{Dir: opt.CacheDir, StoreKey: opt.CacheKey}
 		}
 		logs.Nodes, logs.missing, err = fetch.Run(ctx)
 		if opt.Finished != nil {
 			opt.Finished()
 		}
-		if fetch.Keep != nil && fetch.Keep.Failed != nil {
-			q.warnf("--store-keep: %v", fetch.Keep.Failed)
+		if fetch.Cache != nil && fetch.Cache.Err != nil {
+			q.warnf("--store-keep: %v", fetch.Cache.Err)
 		}
 		if opt.UpToNow {
-			logs.silentSince = silentSince(fetch.Written, sel.Span.To)
+			logs.silentSince = silentSince(fetch.Buckets, sel.Span.To)
 		}
 		return len(logs.Nodes), err
 	})
@@ -73,7 +73,7 @@ func Load(ctx context.Context, q *Query, opt LoadOptions) (*Logs, error) {
 		if err != nil {
 			return nil, err
 		}
-		logs.Sources = append(logs.Sources, parser.Fetched(node.Name, log.File, log.Size(), opt.Limits))
+		logs.Sources = append(logs.Sources, parser.NewSpooledSource(node.Name, log.File, log.Size(), opt.Limits))
 	}
 	for i, m := range logs.missing {
 		if i == maxGapWarnings {
@@ -82,15 +82,15 @@ func Load(ctx context.Context, q *Query, opt LoadOptions) (*Logs, error) {
 		}
 		q.warnf("could not fetch %s: %v", m.Span, m.Why)
 	}
-	logs.MayHaveRejected = Refuses(q.Store)
+	logs.MayHaveRejected = MayRejectLines(q.Store)
 	return logs, nil
 }
 
 // Attach prepares a to analyze l.Sources. It clears the time window, which the store has already applied using its own
 // timestamps.
-func (l *Logs) Attach(a *analysis.Run) {
-	a.Stored = &analysis.Stored{Amend: l.annotate, Limits: l.limits}
-	a.Since, a.Until = analysis.When{}, analysis.When{}
+func (l *Logs) Attach(a *analysis.Analyzer) {
+	a.Store = &analysis.StoreHooks{AnnotateSource: l.annotate, Limits: l.limits}
+	a.Since, a.Until = analysis.TimeSpec{}, analysis.TimeSpec{}
 }
 
 // annotate adds the store's line counts and the gaps in the download to a source.
@@ -128,19 +128,19 @@ func (l *Logs) limits(sources []diagnosis.Source) []diagnosis.Unassessed {
 			s.Gaps = append(s.Gaps, diagnosis.Gap{From: s.First, To: s.Last, Reason: reason})
 		}
 		limits = append(limits, diagnosis.Unassessed{
-			ID:     diagnosis.LinesRefused,
+			ID:     diagnosis.LinesRejected,
 			Reason: reason + "; see docs/stores.md for a mapping that accepts every line",
 			Need:   "an index that accepts every line",
 		})
 	}
 	for _, node := range l.Nodes {
-		if node.Copies == 0 {
+		if node.Duplicates == 0 {
 			continue
 		}
 		limits = append(limits, diagnosis.Unassessed{
-			ID: diagnosis.LinesTwice,
+			ID: diagnosis.LinesDuplicated,
 			Reason: fmt.Sprintf("%s: ignored %s in the store, so message counts may be inexact",
-				node.Name, textutil.Count(int(node.Copies), "duplicate line", "duplicate lines")),
+				node.Name, textutil.Count(int(node.Duplicates), "duplicate line", "duplicate lines")),
 			Need: "the log from " + node.Name + " without duplicates",
 		})
 	}

@@ -25,12 +25,12 @@ type Query struct {
 
 // SpanOf returns the time range to request for an analysis. Until defaults to now, and a relative Since counts back
 // from Until.
-func SpanOf(a *analysis.Run, now time.Time) Span {
-	s := Span{To: a.Until.On(time.Time{}, now)}
+func SpanOf(a *analysis.Analyzer, now time.Time) Span {
+	s := Span{To: a.Until.Resolve(time.Time{}, now)}
 	if s.To.IsZero() {
 		s.To = now
 	}
-	if s.From = a.Since.On(time.Time{}, s.To); s.From.IsZero() {
+	if s.From = a.Since.Resolve(time.Time{}, s.To); s.From.IsZero() {
 		s.From = s.To.Add(-defaultSpan)
 	}
 	return s
@@ -51,7 +51,7 @@ func (q *Query) Try(ctx context.Context, request func(Selection) (int, error)) e
 	if err != nil || label == "" {
 		return err
 	}
-	q.warnf("no logs have the label %q; identifying nodes by %s instead (%s)", q.Label, label, Some(values, 5))
+	q.warnf("no logs have the label %q; identifying nodes by %s instead (%s)", q.Label, label, JoinFirst(values, 5))
 	q.Label = label
 	_, err = request(q.Selection)
 	return err

@@ -36,7 +36,7 @@ func TestChunkCache_ReadsCacheOfEarlierRelease(t *testing.T) {
 	fetch := &Fetch{
 		Store: halfAvailable{first: start.Add(time.Second), second: start.Add(10401 * time.Millisecond)},
 		Sel:   Selection{Label: DefaultLabel, Span: Span{start, start.Add(time.Minute)}},
-		Keep:  &Keep{Dir: dir, Of: "victorialogs+http://127.0.0.1:19428/flaky  "},
+		Cache: &ChunkCache{Dir: dir, StoreKey: "victorialogs+http://127.0.0.1:19428/flaky  "},
 		Emit:  func(l Line) error { lines = append(lines, l.Text); return nil },
 	}
 	_, missing, err := fetch.Run(t.Context())

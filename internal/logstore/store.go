@@ -86,7 +86,7 @@ func Open(raw string, opt Options) (Store, error) {
 
 // MayRejectLines reports whether s may have rejected lines at ingestion, because its mapping gives each field a fixed
 // type. Call it after reading from s.
-func Refuses(s Store) bool {
+func MayRejectLines(s Store) bool {
 	k, ok := s.(*elastic)
 	if !ok {
 		return false

@@ -57,17 +57,17 @@ func OpenStream(ctx context.Context, q *Query) (*Stream, error) {
 // Run polls the store until ctx is done, and then closes the pipes.
 func (s *Stream) Run(ctx context.Context) {
 	tail := &Tail{
-		Store:   s.query.Store,
-		Sel:     s.query.Selection,
-		Every:   pollInterval,
-		Late:    maxLateness,
-		Ahead:   maxClockLead,
-		Now:     time.Now,
-		Sleep:   Sleep,
-		Emit:    s.write,
-		Trouble: s.reportError,
-		Past:    func() { s.caughtUp.Store(true) },
-		Twice:   func(node string) { s.query.warnf("%s: ignoring duplicate lines in the store", node) },
+		Store:        s.query.Store,
+		Sel:          s.query.Selection,
+		Interval:     pollInterval,
+		MaxDelay:     maxLateness,
+		MaxClockLead: maxClockLead,
+		Now:          time.Now,
+		Sleep:        Sleep,
+		Emit:         s.write,
+		OnError:      s.reportError,
+		OnCaughtUp:   func() { s.caughtUp.Store(true) },
+		OnDuplicates: func(node string) { s.query.warnf("%s: ignoring duplicate lines in the store", node) },
 	}
 	err := tail.Run(ctx)
 	for _, w := range s.writers {

@@ -17,18 +17,18 @@ import (
 // It polls rather than using the store's streaming API. A stream silently loses lines if it is interrupted or the
 // client is slow, whereas a failed request can be repeated.
 type Tail struct {
-	Store Store
-	Sel   Selection // Span.To is ignored
-	Every time.Duration
-	Late  time.Duration // how long a line may take to reach the store
-	Ahead time.Duration // how far a node's clock may be ahead of the local one
+	Store        Store
+	Sel          Selection // Span.To is ignored
+	Interval     time.Duration
+	MaxDelay     time.Duration // how long a line may take to reach the store
+	MaxClockLead time.Duration // how far a node's clock may be ahead of the local one
 
-	Now     func() time.Time
-	Sleep   func(context.Context, time.Duration) error
-	Emit    func(Line) error
-	Trouble func(err error, lost bool) // a request failed; it is retried unless lost is set
-	Twice   func(node string)          // called once for a node whose lines are stored repeatedly
-	Past    func()                     // called once the existing lines have been emitted
+	Now          func() time.Time
+	Sleep        func(context.Context, time.Duration) error
+	Emit         func(Line) error
+	OnError      func(err error, lost bool) // a request failed; it is retried unless lost is set
+	OnDuplicates func(node string)          // called once for a node whose lines are stored repeatedly
+	OnCaughtUp   func()                     // called once the existing lines have been emitted
 
 	copies map[string]int // by node, how many times each line is stored
 }
@@ -40,12 +40,12 @@ func (t *Tail) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	t.Past()
-	for t.Sleep(ctx, t.Every) == nil {
-		ls, err := t.poll(ctx, Span{from, t.Now().Add(t.Ahead)})
+	t.OnCaughtUp()
+	for t.Sleep(ctx, t.Interval) == nil {
+		ls, err := t.poll(ctx, Span{from, t.Now().Add(t.MaxClockLead)})
 		if err != nil {
 			if ctx.Err() == nil {
-				t.Trouble(err, false)
+				t.OnError(err, false)
 			}
 			continue
 		}
@@ -61,7 +61,7 @@ func (t *Tail) Run(ctx context.Context) error {
 			}
 		}
 		if n := len(ls); n > 0 {
-			from = later(from, earlier(time.Unix(0, ls[n-1].Time), t.Now()).Add(-t.Late))
+			from = later(from, earlier(time.Unix(0, ls[n-1].Time), t.Now()).Add(-t.MaxDelay))
 		}
 		maps.DeleteFunc(emitted, func(l Line, _ int) bool { return l.Time < from.UnixNano() })
 	}
@@ -72,20 +72,20 @@ func (t *Tail) Run(ctx context.Context) error {
 // lines since then that were emitted.
 func (t *Tail) readBacklog(ctx context.Context) (time.Time, map[Line]int, error) {
 	now := t.Now()
-	from, emitted := later(t.Sel.Span.From, now.Add(-t.Late)), map[Line]int{}
+	from, emitted := later(t.Sel.Span.From, now.Add(-t.MaxDelay)), map[Line]int{}
 	f := &Fetch{Store: t.Store, Sel: t.Sel, Emit: func(l Line) error {
 		if l.Time >= from.UnixNano() {
 			emitted[l]++
 		}
 		return t.Emit(l)
 	}}
-	f.Sel.Span.To = now.Add(t.Ahead)
+	f.Sel.Span.To = now.Add(t.MaxClockLead)
 	_, missing, err := f.Run(ctx)
 	for _, node := range slices.Sorted(maps.Keys(f.duplicates)) {
 		t.recordDuplicates(node, f.duplicates[node])
 	}
 	for _, m := range missing {
-		t.Trouble(fmt.Errorf("%s: %w", m.Span, m.Why), true)
+		t.OnError(fmt.Errorf("%s: %w", m.Span, m.Why), true)
 	}
 	return from, emitted, err
 }
@@ -111,7 +111,7 @@ func (t *Tail) recordDuplicates(node string, found []duplicateRange) {
 		return
 	}
 	t.copies[node] = found[0].copies
-	t.Twice(node)
+	t.OnDuplicates(node)
 }
 
 // poll returns the lines in s in time order. A partial response is an error.

@@ -28,7 +28,7 @@ func TestTail_EmitsEachLineOnce(t *testing.T) {
 		func() {},
 	}
 	var got, reported []string
-	tail := &Tail{Store: m, Sel: Selection{Label: "node", Span: Span{From: testStart}}, Every: 10 * time.Second, Late: 30 * time.Second, Ahead: time.Minute, Past: func() {},
+	tail := &Tail{Store: m, Sel: Selection{Label: "node", Span: Span{From: testStart}}, Interval: 10 * time.Second, MaxDelay: 30 * time.Second, MaxClockLead: time.Minute, OnCaughtUp: func() {},
 		Now: func() time.Time { return now },
 		Sleep: func(_ context.Context, d time.Duration) error {
 			if len(steps) == 0 {
@@ -40,7 +40,7 @@ func TestTail_EmitsEachLineOnce(t *testing.T) {
 			return nil
 		},
 		Emit:    func(l Line) error { got = append(got, l.Text[8:len(l.Text)-2]); return nil },
-		Trouble: func(err error, lost bool) { reported = append(reported, fmt.Sprint(err, " ", lost)) }}
+		OnError: func(err error, lost bool) { reported = append(reported, fmt.Sprint(err, " ", lost)) }}
 	if err := tail.Run(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -56,8 +56,8 @@ func TestTail_EmitsEachLineOnce(t *testing.T) {
 func TestTail_ReportsLostBacklog(t *testing.T) {
 	m := &memoryStore{lines: []Line{lineAt("a", time.Second, jsonRecord("old"))}, fail: func(Selection) error { return errors.New("no") }}
 	lost := 0
-	tail := &Tail{Store: m, Sel: firstHour(), Past: func() {}, Now: func() time.Time { return testStart.Add(time.Minute) }, Sleep: func(context.Context, time.Duration) error { return context.Canceled },
-		Trouble: func(_ error, l bool) {
+	tail := &Tail{Store: m, Sel: firstHour(), OnCaughtUp: func() {}, Now: func() time.Time { return testStart.Add(time.Minute) }, Sleep: func(context.Context, time.Duration) error { return context.Canceled },
+		OnError: func(_ error, l bool) {
 			if l {
 				lost++
 			}

@@ -17,7 +17,7 @@ import (
 // Options configures Serve.
 type Options struct {
 	Version  string
-	Analyzer *analysis.Run
+	Analyzer *analysis.Analyzer
 	// Snapshot writes redacted copies of the logs to dir. It returns a message for each log that it could not read.
 	Snapshot func(ctx context.Context, dir string) (problems []string, err error)
 	// Query returns the output of zlog's explain, dial or rules command, which it calls within this process.

@@ -68,7 +68,7 @@ func TestDiagnose_LogThatDisappearedIsNotHealthy(t *testing.T) {
 	}
 	const problem = "open ctrl4.log: no such file or directory"
 	session := serve(t, Options{
-		Analyzer: &analysis.Run{Rules: set, Limits: parser.DefaultLimits()},
+		Analyzer: &analysis.Analyzer{Rules: set, Limits: parser.DefaultLimits()},
 		Snapshot: func(_ context.Context, dir string) ([]string, error) {
 			if err := os.CopyFS(dir, os.DirFS("../../testdata/logs/healthy-join")); err != nil {
 				return nil, err

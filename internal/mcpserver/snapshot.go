@@ -29,7 +29,7 @@ import (
 type snapshot struct {
 	dir      string
 	problems []string
-	analyzer *analysis.Run
+	analyzer *analysis.Analyzer
 	sources  []*parser.Source
 	result   *diagnosis.Result
 	nodeOf   func(source, stream string) string
@@ -57,7 +57,7 @@ func (s *snapshot) load(ctx context.Context, opts Options) (err error) {
 	}
 	s.analyzer = opts.Analyzer
 	s.sources, _ = parser.Expand(files, nil, s.analyzer.Limits)
-	o, err := s.analyzer.Read(ctx, s.sources, nil)
+	o, err := s.analyzer.Analyze(ctx, s.sources, nil)
 	if err != nil {
 		return err
 	}
@@ -74,7 +74,7 @@ func (s *snapshot) relative(name string) string {
 }
 
 func (s *snapshot) buildIndex(ctx context.Context, o *analysis.Outcome) error {
-	options := parser.Options{Limits: s.analyzer.Limits, Loose: true}
+	options := parser.Options{Limits: s.analyzer.Limits, IncludeUnstructured: true}
 	parse := func(ctx context.Context, r io.Reader, emit func(*event.Event)) {
 		sources, _ := parser.Expand([]string{"-"}, r, options.Limits)
 		sources[0].Read(ctx, options, emit)
@@ -85,11 +85,11 @@ func (s *snapshot) buildIndex(ctx context.Context, o *analysis.Outcome) error {
 		name := s.relative(src.Name)
 		noteNode := func(e *event.Event) {
 			if _, ok := nodes[[2]string{name, e.Stream}]; !ok {
-				nodes[[2]string{name, strings.Clone(e.Stream)}] = o.Story.NodeOf(src.Name, e.Stream)
+				nodes[[2]string{name, strings.Clone(e.Stream)}] = o.History.NodeOf(src.Name, e.Stream)
 			}
 			e.Source = name
 		}
-		if src.Plain() {
+		if src.IsPlainText() {
 			f, err := s.index.Open(name, src.Name)
 			if err != nil {
 				return err
@@ -101,8 +101,8 @@ func (s *snapshot) buildIndex(ctx context.Context, o *analysis.Outcome) error {
 		if err != nil {
 			return err
 		}
-		f := s.index.Spooled(name, spool.File, 0)
-		src.Read(ctx, options, func(e *event.Event) { noteNode(e); err = cmp.Or(err, f.Keep(e)) })
+		f := s.index.AddSpooled(name, spool.File, 0)
+		src.Read(ctx, options, func(e *event.Event) { noteNode(e); err = cmp.Or(err, f.Spool(e)) })
 		if err != nil {
 			return err
 		}
@@ -116,7 +116,7 @@ func (s *snapshot) buildIndex(ctx context.Context, o *analysis.Outcome) error {
 		}
 		return 0
 	})
-	s.index.Order()
+	s.index.Merge()
 	return nil
 }
 
@@ -174,7 +174,7 @@ func (s *snapshot) matchRules(ctx context.Context, patterns []string) (map[uint3
 	}
 	ids, matcher := map[uint32]bool{}, set.Matcher()
 	options := parser.Options{
-		Limits: s.analyzer.Limits, Filter: set.Filter(parser.PlainAlarms(), nil), Alarms: true, Told: true, Loose: true,
+		Limits: s.analyzer.Limits, Filter: set.Filter(parser.JSONWarningLiterals(), nil), IncludeWarnings: true, FilterMarksWarnings: true, IncludeUnstructured: true,
 	}
 	for _, src := range s.sources {
 		src.Read(ctx, options, func(e *event.Event) {

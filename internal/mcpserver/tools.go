@@ -82,10 +82,10 @@ func (s *server) diagnose(_ context.Context, args diagnoseArgs) (out diagnoseRes
 		return out, errors.New("offset must not be negative")
 	}
 	r := s.logs.result
-	a, all := summary.Of(r), slices.Concat(r.Diagnoses, r.Inconclusive)
+	a, all := summary.ForResult(r), slices.Concat(r.Diagnoses, r.Inconclusive)
 	out = diagnoseResult{
 		Verdict: string(r.Verdict), Headline: a.Headline, TotalFindings: len(all), TotalNodes: len(r.Nodes),
-		TotalUnexplained: len(r.Unrecognised),
+		TotalUnexplained: len(r.Unrecognized),
 		Limits:           limitList(slices.Concat(s.logs.problems, a.Alerts, a.Suppressed, a.Limitations)),
 	}
 	if len(s.logs.problems) > 0 && r.Verdict == diagnosis.Healthy {
@@ -105,7 +105,7 @@ func (s *server) diagnose(_ context.Context, args diagnoseArgs) (out diagnoseRes
 	for _, n := range limitList(r.Nodes) {
 		out.Nodes = append(out.Nodes, node{n.Name, string(n.Kind), n.Version, limitList(n.Sources)})
 	}
-	for _, u := range limitList(r.Unrecognised) {
+	for _, u := range limitList(r.Unrecognized) {
 		out.Unexplained = append(out.Unexplained, record{
 			Source: u.Source, Line: u.Line, Time: timestamp(u.First.Time), Count: u.Count, Text: clip(u.Text, 500),
 		})
@@ -114,7 +114,7 @@ func (s *server) diagnose(_ context.Context, args diagnoseArgs) (out diagnoseRes
 }
 
 func (s *server) finding(d *diagnosis.Diagnosis) finding {
-	a := summary.About(s.logs.result, d)
+	a := summary.ForFinding(s.logs.result, d)
 	f := finding{
 		ID: d.ID, Title: a.Headline, Role: string(d.Role), Severity: string(d.Severity),
 		Confidence: string(d.Confidence),
@@ -200,29 +200,29 @@ type dialHop struct {
 }
 
 type dialResult struct {
-	Services []diagnosis.Dialled `json:"services,omitempty" jsonschema:"the requested one, or all by failures"`
-	Path     []dialHop           `json:"path,omitempty"`
-	Finding  *finding            `json:"finding,omitempty"`
-	Missing  []string            `json:"missing,omitempty" jsonschema:"logs that would show more"`
+	Services []diagnosis.DialSummary `json:"services,omitempty" jsonschema:"the requested one, or all by failures"`
+	Path     []dialHop               `json:"path,omitempty"`
+	Finding  *finding                `json:"finding,omitempty"`
+	Missing  []string                `json:"missing,omitempty" jsonschema:"logs that would show more"`
 }
 
 func (s *server) dial(ctx context.Context, args dialArgs) (out dialResult, err error) {
 	var d struct {
 		diagnosis.Dial
-		Services []diagnosis.Dialled
+		Services []diagnosis.DialSummary
 	}
 	if err := s.queryJSON(ctx, &d, "dial", "--json", "--service="+args.Service, s.logs.dir); err != nil {
 		return out, err
 	}
 	if args.Service == "" {
-		slices.SortStableFunc(d.Services, func(a, b diagnosis.Dialled) int { return b.Failed - a.Failed })
+		slices.SortStableFunc(d.Services, func(a, b diagnosis.DialSummary) int { return b.Failed - a.Failed })
 		return dialResult{Services: limitList(d.Services)}, nil
 	}
 	if d.Unknown {
 		return out, errors.New("unknown service; call trace_dial without a service to list them")
 	}
-	out.Services = []diagnosis.Dialled{
-		{Service: d.Service, Dials: d.Dials, Failed: d.Failed, Trouble: d.Trouble, Step: d.Step},
+	out.Services = []diagnosis.DialSummary{
+		{Service: d.Service, Dials: d.Dials, Failed: d.Failed, IncidentFailures: d.IncidentFailures, Step: d.Step},
 	}
 	out.Missing = limitList(d.Missing)
 	for _, st := range d.Steps {
@@ -309,7 +309,7 @@ func clip(s string, n int) string {
 }
 
 func timestamp(t time.Time) string {
-	if !summary.Dated(diagnosis.Time{Time: t}) {
+	if !summary.HasDate(diagnosis.Time{Time: t}) {
 		return ""
 	}
 	return t.UTC().Format("2006-01-02T15:04:05.000Z")

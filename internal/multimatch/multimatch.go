@@ -14,7 +14,7 @@ import (
 //	text     dial tcp 10.0.0.1: i/o timeout      sampled every stride bytes
 //	         ····  ····  ····  ····  ····
 //	literal  broken pipe                         indexed: each 4-gram that starts in its first stride bytes
-type Sieve struct {
+type Filter struct {
 	stride int
 	shift  int
 	bitmap []uint64                  // one bit per hash of a 4-gram; rejects most samples without a map lookup
@@ -29,8 +29,8 @@ const bitsPerGram = 32
 
 // New returns a Filter for literals. It returns nil if there are none or if one is shorter than four bytes, in which
 // case the caller must search without a filter.
-func New(literals []string) *Sieve {
-	s := &Sieve{stride: math.MaxInt, grams: map[uint32][]gramPosition{}}
+func New(literals []string) *Filter {
+	s := &Filter{stride: math.MaxInt, grams: map[uint32][]gramPosition{}}
 	for _, t := range literals {
 		s.stride = min(s.stride, len(t)-3)
 	}
@@ -60,7 +60,7 @@ func gramBefore[T string | []byte](text T, end int) uint32 {
 
 // Candidates yields the index and start offset of each literal that may occur in text. There are false positives but no
 // false negatives. s must not be nil.
-func Through[T string | []byte](s *Sieve, text T) iter.Seq2[int, int] {
+func Candidates[T string | []byte](s *Filter, text T) iter.Seq2[int, int] {
 	return func(yield func(int, int) bool) {
 		bitmap, shift, stride := s.bitmap, s.shift, s.stride
 		for end := 4; end <= len(text); end += stride {

@@ -26,8 +26,8 @@ func FuzzCandidates_NoFalseNegatives(f *testing.F) {
 }
 
 // isCandidate reports whether s yields literal i at offset at of text.
-func isCandidate(s *Sieve, i, at int, text string) bool {
-	for k, from := range Through(s, text) {
+func isCandidate(s *Filter, i, at int, text string) bool {
+	for k, from := range Candidates(s, text) {
 		if k == i && from == at {
 			return true
 		}
@@ -39,7 +39,7 @@ func isCandidate(s *Sieve, i, at int, text string) bool {
 func TestCandidates_RejectsUnrelatedText(t *testing.T) {
 	s := New([]string{"broken pipe", " with id ", " with name "})
 	for _, text := range []string{"", "dial tcp 10.0.0.1:6262: i/o timeout", "channel closed", "timeout waiting for message reply", "log not found"} {
-		for i := range Through(s, text) {
+		for i := range Candidates(s, text) {
 			t.Errorf("%q is a candidate for literal %d", text, i)
 		}
 	}

@@ -24,7 +24,7 @@ type RecordFinder struct {
 // A SmallFinder finds a few literals of at least MinLiteral bytes.
 type SmallFinder struct {
 	texts  []Literal
-	filter *Sieve // nil if there are no literals
+	filter *Filter // nil if there are no literals
 }
 
 // NewSmallFinder returns a finder for ls.
@@ -41,7 +41,7 @@ func (f SmallFinder) Find(text string, out []Hit) []Hit {
 	if f.filter == nil {
 		return out
 	}
-	for i, at := range Through(f.filter, text) {
+	for i, at := range Candidates(f.filter, text) {
 		if l := &f.texts[i]; strings.HasPrefix(text[at:], l.Text) {
 			out = append(out, Hit{at, l.Owner})
 		}

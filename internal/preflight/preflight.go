@@ -52,7 +52,7 @@ func Run(o *analysis.Outcome, name string) (*diagnosis.Preflight, error) {
 
 func findJoiner(o *analysis.Outcome, name string) *evidence.Node {
 	if name == "" {
-		if name, _ = o.Story.Preflight(""); name == "" {
+		if name, _ = o.History.Preflight(""); name == "" {
 			return o.Evidence.Joiner()
 		}
 	}
@@ -72,7 +72,7 @@ func findJoiner(o *analysis.Outcome, name string) *evidence.Node {
 }
 
 func controllers(o *analysis.Outcome) []string {
-	names := o.Story.Controllers()
+	names := o.History.Controllers()
 	for _, n := range o.Evidence.Controllers() {
 		names = append(names, n.Name)
 	}
@@ -83,7 +83,7 @@ func controllers(o *analysis.Outcome) []string {
 // checkJoiner returns the results of each check. Of the logs and the other files, the one that found a problem
 // decides, and otherwise the one that had enough input.
 func checkJoiner(o *analysis.Outcome, joiner *evidence.Node) []diagnosis.Check {
-	_, fromLogs := o.Story.Preflight(joiner.Name)
+	_, fromLogs := o.History.Preflight(joiner.Name)
 	var fromFiles []diagnosis.Check
 	for _, c := range o.Evidence.CheckJoin(joiner) {
 		if c.Failure != nil {
@@ -125,7 +125,7 @@ func checkWithoutJoiner(o *analysis.Outcome) diagnosis.Check {
 	bootstrapped := o.Evidence.Bootstrapped()
 	if len(bootstrapped) < 2 {
 		bootstrapped = nil
-		for _, m := range o.Story.Bootstraps() {
+		for _, m := range o.History.Bootstraps() {
 			at := evidence.Position{Source: m.Source, Line: m.Line}
 			bootstrapped = append(bootstrapped, evidence.Citation{Position: at, Node: m.Node})
 		}

@@ -14,7 +14,7 @@ func (r *Redactor) Alias(c Class, value string) string {
 	case c == Node:
 		return r.redactNodeName(value)
 	case c == Host && err == nil, c.minMode() > r.mode:
-		return r.Text(value)
+		return r.RedactText(value)
 	case c == Host:
 		return r.redactHost(value)
 	}

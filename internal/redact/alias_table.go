@@ -199,7 +199,7 @@ func aliasNumber(token string) int {
 }
 
 // LoadMap loads the redaction map of an earlier run, so that its values keep their aliases.
-func (r *Redactor) Continue(entries []Entry) error {
+func (r *Redactor) LoadMap(entries []Entry) error {
 	for i, e := range entries {
 		dash := strings.LastIndexByte(e.Token, '-')
 		if dash < 0 || !isDigits(e.Token[dash+1:]) || e.Value == "" ||

@@ -21,7 +21,7 @@ func TestBatch_ParallelMatchesSequential(t *testing.T) {
 			"2026-11-22T19:32:09.475123456Z stdout P {\"level\":\"info\",\"msg\":\"client Olga Fer",
 			"2026-11-22T19:32:09.475123457Z stdout F nandez requesting configTypes: []\",\"time\":\"x\"}")
 	}
-	redacted := func(alone, learn bool) (string, []Entry, Check) {
+	redacted := func(alone, learn bool) (string, []Entry, Review) {
 		r, err := New(Standard, mustLoadStatements(t))
 		if err != nil {
 			t.Fatal(err)
@@ -42,7 +42,7 @@ func TestBatch_ParallelMatchesSequential(t *testing.T) {
 			}
 		}
 		r.Flush()
-		return out.String(), r.Map(), r.Check()
+		return out.String(), r.Map(), r.Review()
 	}
 	for _, learn := range []bool{true, false} {
 		want, entries, check := redacted(true, learn)
@@ -62,7 +62,7 @@ func TestBatch_WorkerFindsUnlearnedValue(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := r.Text("client 'Olga Fernandez' is gone"); !strings.Contains(got, "-1") {
+	if got := r.RedactText("client 'Olga Fernandez' is gone"); !strings.Contains(got, "-1") {
 		t.Fatal(got)
 	}
 	var out strings.Builder

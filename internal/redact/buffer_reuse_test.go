@@ -36,7 +36,7 @@ func TestStream_DoesNotRetainLineBuffers(t *testing.T) {
 				}
 			}
 		}
-		return out.String() + fmt.Sprint(r.Map(), r.Summary(), r.Check())
+		return out.String() + fmt.Sprint(r.Map(), r.Summary(), r.Review())
 	}
 	if got, want := redacted(true), redacted(false); got != want {
 		t.Errorf("with overwritten buffers, got\n%s\nwant\n%s", got, want)

@@ -26,7 +26,7 @@ func TestConfig_PatternsKeysAndAllowList(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	got := r.Text(`{"msg":"cust-123456 at 10.9.8.7 via docs.acme.org","vaultPhrase":"open","siteName":"plant9"} cust-123456`)
+	got := r.RedactText(`{"msg":"cust-123456 at 10.9.8.7 via docs.acme.org","vaultPhrase":"open","siteName":"plant9"} cust-123456`)
 	want := `{"msg":"cust-customer-1 at 10.9.8.7 via docs.acme.org","vaultPhrase":"secret-1","siteName":"host-1"} cust-customer-1`
 	if got != want {
 		t.Errorf("got  %s\nwant %s", got, want)

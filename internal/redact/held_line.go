@@ -3,7 +3,7 @@ package redact
 import "strings"
 
 // HeldLine is a line that is saved for redaction after learning, with the state it inherits from the preceding lines.
-type Held struct {
+type HeldLine struct {
 	batchLine
 	lineNumber int
 	text       string
@@ -11,13 +11,13 @@ type Held struct {
 }
 
 // NewStream returns an unnamed stream for use with Hold and Skip. It does not appear in the Summary.
-func (r *Redactor) Reader() *Stream {
+func (r *Redactor) NewStream() *Stream {
 	return &Stream{r: r, partials: map[string]partialRecord{}}
 }
 
 // Hold saves the next line of the stream for a later call to RedactHeld.
-func (s *Stream) Hold(line []byte) *Held {
-	h := &Held{}
+func (s *Stream) Hold(line []byte) *HeldLine {
+	h := &HeldLine{}
 	if s.r.mode == Off {
 		h.verbatim, h.text = true, string(line)
 		return h
@@ -30,12 +30,12 @@ func (s *Stream) Hold(line []byte) *Held {
 }
 
 // HoldTooLong is like Hold for a line of n bytes that is too long to redact. It saves a notice instead.
-func (s *Stream) HoldNote(head []byte, n int) *Held {
-	return &Held{batchLine: batchLine{verbatim: true}, text: string(s.TooLong(head, n))}
+func (s *Stream) HoldTooLong(head []byte, n int) *HeldLine {
+	return &HeldLine{batchLine: batchLine{verbatim: true}, text: string(s.OmitLongLine(head, n))}
 }
 
 // RedactHeld returns the redacted text of a line that was saved by Hold.
-func (s *Stream) Redact(h *Held) string {
+func (s *Stream) RedactHeld(h *HeldLine) string {
 	r := s.r
 	r.finishLearning()
 	r.Flush()

@@ -9,18 +9,18 @@ import (
 
 // LearnFilter collects the words of everything that will be shared, before learning starts. The Redactor then learns
 // only values made of those words, so that memory use grows with the report rather than with the logs.
-type Expected struct{ collector *Redactor }
+type LearnFilter struct{ collector *Redactor }
 
 // NewLearnFilter returns a filter that holds the words of res. It modifies res, so pass a copy.
-func (r *Redactor) Expected(res *diagnosis.Result) *Expected {
+func (r *Redactor) NewLearnFilter(res *diagnosis.Result) *LearnFilter {
 	x := r.newWorker(true)
 	x.learning, x.wordCollector = false, &wordFilter{}
-	x.Result(res)
-	return &Expected{x}
+	x.RedactResult(res)
+	return &LearnFilter{x}
 }
 
 // AddLine adds the words of a line that will be shared.
-func (x *Expected) Line(h *Held) {
+func (x *LearnFilter) AddLine(h *HeldLine) {
 	x.collector.current = &Stream{}
 	x.collector.out = x.collector.appendBatchLine(x.collector.out[:0], &h.batchLine, h.text)
 	x.collector.current = nil
@@ -28,7 +28,7 @@ func (x *Expected) Line(h *Held) {
 }
 
 // SetLearnFilter restricts learning to the values that x allows. If x is nil, all values are learned.
-func (r *Redactor) Expect(x *Expected) {
+func (r *Redactor) SetLearnFilter(x *LearnFilter) {
 	if r.learnFilter = nil; x != nil {
 		r.learnFilter = x.collector.wordCollector
 	}

@@ -40,21 +40,21 @@ func TestLearnFilter_SameOutputWithFewerValues(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		var held *Held
-		for i, s := 0, r.Reader(); i <= at; i++ {
+		var held *HeldLine
+		for i, s := 0, r.NewStream(); i <= at; i++ {
 			held = s.Hold([]byte(lines[i]))
 		}
 		title := "see kappa on 10.0.7.1"
 		if expect {
-			x := r.Expected(&diagnosis.Result{Diagnoses: []diagnosis.Diagnosis{{Title: title}}})
-			x.Line(held)
-			r.Expect(x)
+			x := r.NewLearnFilter(&diagnosis.Result{Diagnoses: []diagnosis.Diagnosis{{Title: title}}})
+			x.AddLine(held)
+			r.SetLearnFilter(x)
 		}
 		s := r.Source("a")
 		for _, l := range lines {
 			s.Learn([]byte(l))
 		}
-		return r.Source("a").Redact(held) + "\n" + r.Known(title), len(r.aliases.entries)
+		return r.Source("a").RedactHeld(held) + "\n" + r.RedactKnown(title), len(r.aliases.entries)
 	}
 	for at := 0; at < len(lines); at += 1 + at/10*at/8 {
 		want, all := shown(at, false)

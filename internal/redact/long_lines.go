@@ -8,20 +8,20 @@ import (
 )
 
 // LongLineNotice returns the text that replaces a line of n bytes that is too long to redact.
-func Notice(n int) string {
+func LongLineNotice(n int) string {
 	return fmt.Sprintf("[zlog: omitted a line of %d bytes: too long to redact]", n)
 }
 
 // OmitLongLine returns the notice that replaces a line of n bytes, of which only head was read. Call it instead of
 // Learn or Copy. The head is dropped, because the context that identifies a secret may be in the missing part, and the
 // line is assumed to open a PEM block. In mode Off, the head is kept.
-func (s *Stream) TooLong(head []byte, n int) []byte {
+func (s *Stream) OmitLongLine(head []byte, n int) []byte {
 	if s.r.mode == Off {
 		return fmt.Appendf(head[:len(head):len(head)], " [zlog: omitted %d more bytes]", n-len(head))
 	}
 	s.lineNumber++
 	s.inPEM, s.inPEMHeader, s.pendingKey = true, false, ""
-	return []byte(Notice(n))
+	return []byte(LongLineNotice(n))
 }
 
 // clipMarker is the suffix that package rules adds to a truncated record.
@@ -32,12 +32,12 @@ const clipMarker = " …"
 func (r *Redactor) redactClipped(s string) string {
 	s, cut := strings.CutSuffix(s, clipMarker)
 	if !cut {
-		return r.Text(s)
+		return r.RedactText(s)
 	}
 	s = s[:r.unterminatedSecretStart(s)]
 	s = s[:strings.LastIndexAny(s, " \t\n\"',;")+1]
 	s = s[:r.partialValueStart(s)]
-	return strings.TrimRight(r.Text(s), " ") + clipMarker
+	return strings.TrimRight(r.RedactText(s), " ") + clipMarker
 }
 
 // unterminatedSecretStart returns the offset in s of a secret's value that is an unterminated object or array, or

@@ -46,7 +46,7 @@ func TestRedactClipped_LeavesNoPartialSecret(t *testing.T) {
 		r.Source("x").Learn([]byte(p.line))
 		for at := range p.line {
 			res := &diagnosis.Result{Diagnoses: []diagnosis.Diagnosis{{Evidence: []diagnosis.Evidence{{Text: p.line[:at] + clipMarker}}}}}
-			r.Result(res)
+			r.RedactResult(res)
 			got := res.Diagnoses[0].Evidence[0].Text
 			for _, f := range p.find {
 				if head := f[:min(len(f), 5)]; strings.Contains(got, head) {
@@ -76,7 +76,7 @@ func TestOmitLongLine_LeaksNothing(t *testing.T) {
 				var got []byte
 				switch {
 				case i == 1:
-					got = s.TooLong([]byte(`{"password":["hunter2`), 12345)
+					got = s.OmitLongLine([]byte(`{"password":["hunter2`), 12345)
 				case learn:
 					s.Learn([]byte(l))
 				default:
@@ -93,7 +93,7 @@ func TestOmitLongLine_LeaksNothing(t *testing.T) {
 				t.Errorf("%v: %q leaked:\n%s", mode, v, all)
 			}
 		}
-		if out[1] != Notice(12345) || out[5] != lines[5] || !strings.HasSuffix(out[4], " done") {
+		if out[1] != LongLineNotice(12345) || out[5] != lines[5] || !strings.HasSuffix(out[4], " done") {
 			t.Errorf("%v:\n%s", mode, all)
 		}
 	}

@@ -187,7 +187,7 @@ func (r *Redactor) redactUntilStable(s string, depth int) string {
 }
 
 // RedactText redacts text that does not belong to a stream, such as a summary or a name.
-func (r *Redactor) Text(s string) string {
+func (r *Redactor) RedactText(s string) string {
 	if r.mode == Off {
 		return s
 	}
@@ -197,7 +197,7 @@ func (r *Redactor) Text(s string) string {
 
 // RedactKnown replaces only the values that were learned from the logs. Use it for text written by rules, whose
 // commands contain arguments that look like secrets, such as "-p User".
-func (r *Redactor) Known(s string) string {
+func (r *Redactor) RedactKnown(s string) string {
 	if r.mode == Off {
 		return s
 	}
@@ -261,7 +261,7 @@ func (r *Redactor) Summary() Summary {
 		for k, n := range s.counts {
 			c[k] = max(c[k], n)
 		}
-		out.Sources = append(out.Sources, SourceCounts{Name: r.Name(s.Name), Classes: c})
+		out.Sources = append(out.Sources, SourceCounts{Name: r.RedactFileName(s.Name), Classes: c})
 		for k, n := range c {
 			out.Classes[k] += n
 		}
@@ -270,7 +270,7 @@ func (r *Redactor) Summary() Summary {
 }
 
 // ResetCounts clears the replacement counts of all sources. Call it before redacting the same lines again.
-func (r *Redactor) Recount() {
+func (r *Redactor) ResetCounts() {
 	for _, s := range r.sources {
 		clear(s.counts)
 		clear(s.learnedCounts)
@@ -279,20 +279,20 @@ func (r *Redactor) Recount() {
 
 // Review summarizes the output for the person who will share it: the number of distinct values that were replaced, and
 // the unknown words that were kept.
-type Check struct {
+type Review struct {
 	Names, Addresses, Secrets int
-	Left                      []Left
+	Left                      []KeptWord
 }
 
 // KeptWord is an unknown word that was not replaced although it may be a name.
-type Left struct {
+type KeptWord struct {
 	Word  string
 	Count int
 }
 
 // Review summarizes the output so far. The most frequent kept words come first.
-func (r *Redactor) Check() Check {
-	var c Check
+func (r *Redactor) Review() Review {
+	var c Review
 	for i := range r.aliases.entries {
 		switch v := &r.aliases.entries[i]; {
 		case !v.written:
@@ -305,14 +305,14 @@ func (r *Redactor) Check() Check {
 		}
 	}
 	for _, w := range slices.Sorted(maps.Keys(r.keptWords)) {
-		c.Left = append(c.Left, Left{w, r.keptWords[w]})
+		c.Left = append(c.Left, KeptWord{w, r.keptWords[w]})
 	}
-	slices.SortStableFunc(c.Left, func(a, b Left) int { return b.Count - a.Count })
+	slices.SortStableFunc(c.Left, func(a, b KeptWord) int { return b.Count - a.Count })
 	return c
 }
 
 // SortedClasses returns the keys of m, with Secret first and the rest in alphabetical order.
-func Classes(m map[Class]int) []Class {
+func SortedClasses(m map[Class]int) []Class {
 	out := slices.Sorted(maps.Keys(m))
 	sort.SliceStable(out, func(i, j int) bool { return out[i] == Secret && out[j] != Secret })
 	return out

@@ -20,25 +20,25 @@ var logExtensionPattern = newLazyRegexp(
 
 // RedactFileName redacts the name of a source or file. Below mode Strict, a stem without dots is kept unless it is a
 // known private value.
-func (r *Redactor) Name(name string) string {
+func (r *Redactor) RedactFileName(name string) string {
 	if r.mode < Standard || name == "" {
 		return name
 	}
 	dir, base := path.Split(name)
 	parts := logExtensionPattern.get().FindStringSubmatch(base)
 	stem, ext := parts[1], parts[2]
-	out := r.Text(stem)
+	out := r.RedactText(stem)
 	if r.mode >= Strict {
 		dir = ""
 		if out == stem && isShortName(stem) && stem != "-" {
 			out = r.replaceValue(Node, stem)
 		}
 	}
-	return r.Text(dir) + out + ext
+	return r.RedactText(dir) + out + ext
 }
 
 // FileStem returns the base name up to its first dot, which is often a node's name: "ctrl1" for "logs/ctrl1.log.2.gz".
-func Stem(name string) string {
+func FileStem(name string) string {
 	base := path.Base(name)
 	stem, _, _ := strings.Cut(base, ".")
 	return stem
@@ -91,12 +91,12 @@ var treatments = func() map[string]treatment {
 			Evidence.Signature Signature.ID Signature.ExplainedBy Signature.AliasOf Unassessed.ID Unknown.Level
 			HiddenFinding.ID Span.State DownLink.Why Step.Versions Recipe.ID Hop.Role Hop.State
 			RuledOut.ID Interruptions.Signatures Source.Notice`,
-		asNode: `Question.Node Moment.Node Source.Node Node.Name Node.ID Node.Cluster Cluster.Name Cluster.Nodes
+		asNode: `Filters.Node Moment.Node Source.Node Node.Name Node.ID Node.Cluster Cluster.Name Cluster.Nodes
 			Diagnosis.Nodes Diagnosis.Cluster Occurrence.Nodes Step.Member Evidence.Node Signature.Nodes Unknown.Nodes
 			Wanted.Node HiddenFinding.Nodes Lane.Node DownLink.Peer RuledOut.Nodes`,
 		asSource: `Moment.Source Source.Name Source.Repeats Node.Sources Evidence.Source Unknown.Source
 			RuledOut.Source`,
-		asRuleText: `Diagnosis.Prevention Step.Do Step.Machine Step.Danger Confirm.Expect Rival.Cause Rival.Tell
+		asRuleText: `Diagnosis.Prevention Step.Do Step.Machine Step.Danger Confirm.Expect AlternativeCause.Cause AlternativeCause.Tell
 			Signature.Normal Unknown.Because Diagnosis.Caveat Wanted.Why Recipe.Title RuledOut.Title`,
 		asQuoting: `Diagnosis.Title Diagnosis.Headline Diagnosis.Cause Signature.Title HiddenFinding.Title`,
 		asProse: `Diagnosis.Summary Evidence.Says Moment.What Node.Clock Gap.Reason Span.Why Unassessed.Reason
@@ -114,7 +114,7 @@ var treatments = func() map[string]treatment {
 }()
 
 // RedactResult redacts every string in res, in place.
-func (r *Redactor) Result(res *diagnosis.Result) {
+func (r *Redactor) RedactResult(res *diagnosis.Result) {
 	if r.mode == Off {
 		return
 	}
@@ -122,12 +122,12 @@ func (r *Redactor) Result(res *diagnosis.Result) {
 	for _, n := range res.Nodes { // first, so that texts which mention a node find its alias
 		r.redactNodeName(n.Name)
 	}
-	r.Struct(res)
+	r.RedactStruct(res)
 }
 
 // RedactStruct redacts every string in the value that p points to, in place. Strings of named types are enumerations
 // and are left alone.
-func (r *Redactor) Struct(p any) {
+func (r *Redactor) RedactStruct(p any) {
 	if r.mode != Off {
 		r.finishLearning()
 		r.redactReflected(reflect.ValueOf(p), asText)
@@ -167,7 +167,7 @@ func (r *Redactor) redactStructFields(v reflect.Value) {
 	case *diagnosis.Redaction: // built from redacted values
 		return
 	case *diagnosis.Source:
-		x.Error = strings.ReplaceAll(x.Error, x.Name, r.Name(x.Name))
+		x.Error = strings.ReplaceAll(x.Error, x.Name, r.RedactFileName(x.Name))
 	}
 	for i := range v.NumField() {
 		if f := v.Type().Field(i); f.IsExported() {
@@ -194,11 +194,11 @@ func (r *Redactor) applyTreatment(s string, t treatment) string {
 	case asNode:
 		return r.redactNodeName(s)
 	case asSource:
-		return r.Name(s)
+		return r.RedactFileName(s)
 	case asRuleText:
-		return r.Known(s)
+		return r.RedactKnown(s)
 	case asQuoting:
-		return r.redactLearnedWords(r.Known(r.withoutSecrets(s)))
+		return r.redactLearnedWords(r.RedactKnown(r.withoutSecrets(s)))
 	case asProse:
 		return r.redactLearnedWords(r.redactUntilStable(r.redactPEM(s), 0))
 	case asCommand:
@@ -210,7 +210,7 @@ func (r *Redactor) applyTreatment(s string, t treatment) string {
 	case asNumber:
 		return r.redactScalar(s)
 	}
-	return r.Text(s)
+	return r.RedactText(s)
 }
 
 // redactLearnedWords replaces the words of s that were replaced in the logs, and those that were cut short and so
@@ -238,7 +238,7 @@ func (r *Redactor) redactNodeName(n string) string {
 	if r.mode >= Strict {
 		return r.replaceValue(Node, n)
 	}
-	return r.Text(n)
+	return r.RedactText(n)
 }
 
 // noteAliases appends to the text beside a command which of its arguments are aliases. Run as is, the command would
@@ -284,10 +284,10 @@ func (r *Redactor) redactCommand(s string) string {
 	if strings.Contains(s, apostrophe) {
 		s = shellQuotedPattern.get().ReplaceAllStringFunc(s, func(word string) string {
 			plain := strings.ReplaceAll(word[1:len(word)-1], apostrophe, "'")
-			return "'" + strings.ReplaceAll(r.Known(plain), "'", apostrophe) + "'"
+			return "'" + strings.ReplaceAll(r.RedactKnown(plain), "'", apostrophe) + "'"
 		})
 	}
-	return r.Known(s)
+	return r.RedactKnown(s)
 }
 
 var shellQuotedPattern = newLazyRegexp(`'(?:[^']|'\\'')*'`)

@@ -43,7 +43,7 @@ func TestResult_RedactsEveryString(t *testing.T) {
 		t.Fatal(err)
 	}
 	r.Source("a").Learn([]byte(planted))
-	r.Result(res)
+	r.RedactResult(res)
 	var look func(v any, path string)
 	look = func(v any, path string) {
 		switch v := v.(type) {
@@ -83,7 +83,7 @@ func TestRedactFileName(t *testing.T) {
 		{"/home/carolm/b.tgz/zc1.acme.com.log", "/home/user-1/b.tgz/host-1.log"},
 		{"-", "-"},
 	} {
-		if got := r.Name(c.name); got != c.want {
+		if got := r.RedactFileName(c.name); got != c.want {
 			t.Errorf("%s became %s, want %s", c.name, got, c.want)
 		}
 	}
@@ -100,7 +100,7 @@ func TestResult_StrictRedactsDirectoryNodeNames(t *testing.T) {
 		Nodes:     []diagnosis.Node{{Name: "acme-paris/ziti"}, {Name: "ctrl2 (acme-berlin/ziti.log)", ID: "ctrl2"}, {Name: diagnosis.ThisNode}},
 		Diagnoses: []diagnosis.Diagnosis{{Nodes: []string{"acme-paris/ziti"}, Summary: "acme-paris/ziti stood still; this node did not"}},
 	}
-	r.Result(res)
+	r.RedactResult(res)
 	text, err := json.Marshal(res)
 	if err != nil {
 		t.Fatal(err)
@@ -126,11 +126,11 @@ func TestRedactKnown_PreservesRuleCommands(t *testing.T) {
 		`ziti edge update identity 3waMmq7w7 -P "${POLICY:?the name of the policy}"`,
 		`sudo journalctl -u "${THE_SERVICE:?the service}" -n 50`,
 	} {
-		if got := r.Known(c); got != c {
+		if got := r.RedactKnown(c); got != c {
 			t.Errorf("%s is now %s", c, got)
 		}
 	}
-	if got := r.Known("ziti edge list identities 'name=\"okonkwo\"'"); strings.Contains(got, "okonkwo") {
+	if got := r.RedactKnown("ziti edge list identities 'name=\"okonkwo\"'"); strings.Contains(got, "okonkwo") {
 		t.Errorf("a name leaked: %s", got)
 	}
 }
@@ -161,7 +161,7 @@ func TestResult_TitleAndCauseMayQuoteLogText(t *testing.T) {
 	r.Source("a").Learn([]byte(`{"level":"error","msg":"cannot reach the quokkaworks tenant"}`))
 	const quote = `Grafana shows "cannot reach the quokkaworks tenant: token=9d1c44e07ab2 for zephyrco…".`
 	res := &diagnosis.Result{Diagnoses: []diagnosis.Diagnosis{{Title: quote, Cause: quote, Summary: quote}}}
-	r.Result(res)
+	r.RedactResult(res)
 	const want = `Grafana shows "cannot reach the word-1 tenant: token=secret-1 for word-2…".`
 	if d := res.Diagnoses[0]; d.Title != want || d.Cause != want || d.Summary != want {
 		t.Errorf("got title %q, cause %q and summary %q, want %q", d.Title, d.Cause, d.Summary, want)
@@ -173,7 +173,7 @@ func TestAssignRoles(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := r.Continue([]Entry{{Token: "host-4", Class: Host, Value: "nb-old"}}); err != nil {
+	if err := r.LoadMap([]Entry{{Token: "host-4", Class: Host, Value: "nb-old"}}); err != nil {
 		t.Fatal(err)
 	}
 	res := &diagnosis.Result{Nodes: []diagnosis.Node{
@@ -183,7 +183,7 @@ func TestAssignRoles(t *testing.T) {
 	}}
 	r.AssignRoles(res.Nodes)
 	r.Source("a").Learn([]byte(`{"level":"info","msg":"connected","hostname":"nb-ines"}`))
-	r.Result(res)
+	r.RedactResult(res)
 	for i, want := range []string{"router-2", "router-1", "client-1", "host-4", "controller-1", "tunneler-1"} {
 		if got := res.Nodes[i].Name; got != want {
 			t.Errorf("node %d is %s, want %s", i, got, want)

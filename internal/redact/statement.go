@@ -54,7 +54,7 @@ const minUnindexedLetters = 8
 
 // LoadStatements parses a file of log statements, one per line, and returns them as a configuration for New. The format
 // is described at the top of pack/redaction/statements.txt.
-func Statements(name string, data []byte) (*Config, error) {
+func LoadStatements(name string, data []byte) (*Config, error) {
 	c := &Config{
 		statements: &statementIndex{
 			literal:       map[string]bool{},

@@ -17,7 +17,7 @@ var packStatements = sync.OnceValues(func() (*Config, error) {
 	if err != nil {
 		return nil, err
 	}
-	return Statements(name, data)
+	return LoadStatements(name, data)
 })
 
 // mustLoadStatements returns the log statements of the built-in rule pack.

@@ -70,7 +70,7 @@ func (s *Stream) Learn(line []byte) {
 // by a newline if newline is set. Call Flush to receive the remaining output.
 func (s *Stream) Copy(line []byte, newline bool, emit func([]byte)) {
 	if s.r.mode == Off {
-		s.Put(line, newline, emit)
+		s.CopyVerbatim(line, newline, emit)
 		return
 	}
 	s.r.finishLearning()
@@ -78,7 +78,7 @@ func (s *Stream) Copy(line []byte, newline bool, emit func([]byte)) {
 }
 
 // CopyVerbatim is like Copy but does not redact text.
-func (s *Stream) Put(text []byte, newline bool, emit func([]byte)) {
+func (s *Stream) CopyVerbatim(text []byte, newline bool, emit func([]byte)) {
 	s.enqueue(text, batchLine{verbatim: true, newline: newline}, emit)
 }
 
@@ -190,7 +190,7 @@ func (s *Stream) joinFragments(line string) (string, bool) {
 	}
 	delete(s.partials, c.stream)
 	if p.omitted > 0 {
-		return c.head + Notice(p.omitted) + c.minimalTail, c.hasFields
+		return c.head + LongLineNotice(p.omitted) + c.minimalTail, c.hasFields
 	}
 	return c.head + p.text + c.tail, true
 }
@@ -280,7 +280,7 @@ func parseJournaldFragment(line string) fragment {
 }
 
 // RenameSource renames a stream. Source still finds it under its previous name.
-func (r *Redactor) Rename(from, to string) {
+func (r *Redactor) RenameSource(from, to string) {
 	for _, s := range r.sources {
 		if s.Name == from {
 			s.previousName, s.Name = from, to
@@ -290,7 +290,7 @@ func (r *Redactor) Rename(from, to string) {
 
 // MemberSource returns the stream of an archive member that was learned under its source's name and its index. If there
 // is none, it returns Source(source).
-func (r *Redactor) SourceAt(source string, member int) *Stream {
+func (r *Redactor) MemberSource(source string, member int) *Stream {
 	alias := source + "\x00" + strconv.Itoa(member)
 	for _, s := range r.sources {
 		if s.previousName == alias {

@@ -57,10 +57,10 @@ func TestLoadMap_KeepsEarlierAliases(t *testing.T) {
 		t.Fatal(err)
 	}
 	old := []Entry{{"host-4", Host, "hq.aurora.example"}, {"net-3.ip-7", IP, "10.7.3.9"}, {"identity-2", Identity, "Olga Fernandez"}, {"customer-1", "customer", "cust-9"}}
-	if err := r.Continue(old); err != nil {
+	if err := r.LoadMap(old); err != nil {
 		t.Fatal(err)
 	}
-	got := r.Text("Olga Fernandez at 10.7.3.9, 10.7.3.10 and 10.8.0.1 by hq.aurora.example and hq.other.example")
+	got := r.RedactText("Olga Fernandez at 10.7.3.9, 10.7.3.10 and 10.8.0.1 by hq.aurora.example and hq.other.example")
 	if want := "identity-2 at net-3.ip-7, net-3.ip-8 and net-4.ip-9 by host-4 and host-5"; got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}
@@ -68,7 +68,7 @@ func TestLoadMap_KeepsEarlierAliases(t *testing.T) {
 		t.Errorf("%d entries: %v", len(m), m)
 	}
 	for _, wrong := range []Entry{{"", Host, "x"}, {"host", Host, "x"}, {"host-1", Host, ""}, {"host-x", Host, "x"}, {"what is it", "", "x"}} {
-		if r.Continue([]Entry{wrong}) == nil {
+		if r.LoadMap([]Entry{wrong}) == nil {
 			t.Errorf("invalid entry %v was accepted", wrong)
 		}
 	}

@@ -13,19 +13,19 @@ const maxPrefixBytes = 256
 
 // findRecord returns the offset of the OpenZiti record in line s, after any collector prefix, or -1. For a text format,
 // it also returns the record's header.
-func findRecord(s string) (int, format.Head) {
+func findRecord(s string) (int, format.Header) {
 	near := s[:min(len(s), maxPrefixBytes)]
 	object := strings.Index(near, `{"`)
 	if object >= 0 {
 		near = near[:object]
 	}
-	if at, h := format.In(near); at >= 0 { // a later object is part of the message: cmd <{"Command":…
+	if at, h := format.FindRecord(near); at >= 0 { // a later object is part of the message: cmd <{"Command":…
 		return at, h
 	}
 	if object >= 0 {
-		return object, format.Head{}
+		return object, format.Header{}
 	}
-	return strings.Index(near, "level="), format.Head{}
+	return strings.Index(near, "level="), format.Header{}
 }
 
 // appendRecord appends the redacted record s to dst and reports whether s was recognized. For text formats, at is the
@@ -39,7 +39,7 @@ func (r *Redactor) appendRecord(dst []byte, s string, at int) ([]byte, bool) {
 			return dst, false
 		}
 		if !isRecord(r.members[begin:]) {
-			if f, _ := format.Of(s); f == nil {
+			if f, _ := format.Detect(s); f == nil {
 				return dst, false
 			}
 		}

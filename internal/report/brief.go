@@ -51,7 +51,7 @@ func (b *Brief) Write(w io.Writer, size int) error {
 	if err != nil {
 		return err
 	}
-	a := summary.Of(r)
+	a := summary.ForResult(r)
 	q := &quoter{cite: newCitationFormatter(r), contexts: b.Contexts, quoted: map[string]bool{}}
 	findings := q.findings(r, a)
 	sections := []*briefSection{
@@ -178,7 +178,7 @@ func (q *quoter) findings(r *diagnosis.Result, a *summary.Answer) []string {
 		}
 	}
 	for i, d := range all {
-		about, m := summary.About(r, d), &markdownBuilder{}
+		about, m := summary.ForFinding(r, d), &markdownBuilder{}
 		m.printf("**%s**\n%s · %s · confidence: %s · `%s`\n\n",
 			escapeMarkdown(clipBytes(about.Headline, 200)), escapeMarkdown(about.Subtitle), roleName(d.Role),
 			d.Confidence, d.ID)

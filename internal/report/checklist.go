@@ -14,14 +14,14 @@ import (
 var nonControllerKinds = []diagnosis.Kind{diagnosis.Router, diagnosis.Tunneler, diagnosis.Client}
 
 // Checklist lists what support may ask for, and whether the logs already provide it.
-func Checklist(r *diagnosis.Result) []diagnosis.Asked {
+func Checklist(r *diagnosis.Result) []diagnosis.ChecklistItem {
 	from, to := logBegin(r), logEnd(r)
 	window := ""
 	if from.Year() > 1970 {
 		window = fmt.Sprintf(` --since "%s UTC" --until "%s UTC"`,
 			from.UTC().Format(time.DateTime), to.UTC().Format(time.DateTime))
 	}
-	logs := diagnosis.Asked{What: "logs from every node, covering the whole incident", State: "present",
+	logs := diagnosis.ChecklistItem{What: "logs from every node, covering the whole incident", State: "present",
 		Command: "journalctl -u ziti-controller -o cat" + window + " > NODE.log"}
 	var missing []string
 	for _, w := range r.Wanted {
@@ -43,7 +43,7 @@ func Checklist(r *diagnosis.Result) []diagnosis.Asked {
 	default:
 		logs.Says = textutil.Count(len(r.Nodes), "node", "nodes") + "; the logs mention no others"
 	}
-	versions := diagnosis.Asked{What: "OpenZiti versions", State: "present",
+	versions := diagnosis.ChecklistItem{What: "OpenZiti versions", State: "present",
 		Command: "ziti version; ziti agent controller version"}
 	var known, unknown []string
 	for _, n := range r.Nodes {
@@ -61,10 +61,10 @@ func Checklist(r *diagnosis.Result) []diagnosis.Asked {
 		versions.State = "partly"
 		versions.Says += "; unknown: " + strings.Join(unknown, ", ")
 	}
-	raftLog := diagnosis.Asked{What: "the Raft log file, if raft.logFile is configured", State: "missing",
+	raftLog := diagnosis.ChecklistItem{What: "the Raft log file, if raft.logFile is configured", State: "missing",
 		Says:    "no separate Raft log was provided",
 		Command: "grep -n -A3 'raft:\\|logFile' CONTROLLER.yml   # copy that file before a restart truncates it"}
-	dump := diagnosis.Asked{What: "a stack dump, if a controller hangs", State: "missing",
+	dump := diagnosis.ChecklistItem{What: "a stack dump, if a controller hangs", State: "missing",
 		Says: "the logs contain none", Command: "ziti agent stack > stack-NODE.txt"}
 	for _, s := range r.Sources {
 		if strings.Contains(s.Format, "hclog") {
@@ -76,7 +76,7 @@ func Checklist(r *diagnosis.Result) []diagnosis.Asked {
 			dump.State, dump.Says = "present", s.Title
 		}
 	}
-	asked := []diagnosis.Asked{
+	asked := []diagnosis.ChecklistItem{
 		logs,
 		{What: "the cluster member list", State: "missing", Says: "logs do not contain it",
 			Command: "ziti agent cluster list   # on the leader"},
@@ -94,7 +94,7 @@ func Checklist(r *diagnosis.Result) []diagnosis.Asked {
 	}
 	mayBeController := func(n diagnosis.Node) bool { return !slices.Contains(nonControllerKinds, n.Kind) }
 	if len(r.Nodes) > 0 && !slices.ContainsFunc(r.Nodes, mayBeController) { // the rest applies only to controllers
-		return []diagnosis.Asked{logs, versions}
+		return []diagnosis.ChecklistItem{logs, versions}
 	}
 	return asked
 }
@@ -119,7 +119,7 @@ func ChecklistMarkdown(w io.Writer, m *diagnosis.Manifest) error {
 	}
 	md.printf("\nCheck the bundle with `zlog bundle verify`, and analyze it with `zlog diagnose`.\n\n")
 	md.printf("# What support may ask for\n\n")
-	for _, a := range m.Asked {
+	for _, a := range m.Checklist {
 		box := " "
 		if a.State == "present" {
 			box = "x"
@@ -136,7 +136,7 @@ func ChecklistMarkdown(w io.Writer, m *diagnosis.Manifest) error {
 
 // AttachmentNote writes the note that follows the Markdown report in an issue: which archive is attached, and what is
 // missing from it.
-func Attached(w io.Writer, name string, size int64, m *diagnosis.Manifest) error {
+func AttachmentNote(w io.Writer, name string, size int64, m *diagnosis.Manifest) error {
 	var b strings.Builder
 	lines, kept := 0, 0
 	for _, f := range m.Files {
@@ -154,7 +154,7 @@ func Attached(w io.Writer, name string, size int64, m *diagnosis.Manifest) error
 		}
 	}
 	b.WriteString("\n")
-	for _, a := range m.Asked {
+	for _, a := range m.Checklist {
 		if a.State != "present" {
 			fmt.Fprintf(&b, "- Not included: %s\n", escapeMarkdown(a.What))
 		}

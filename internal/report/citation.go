@@ -28,7 +28,7 @@ func newCitationFormatter(r *diagnosis.Result) *citationFormatter {
 	pl := &citationFormatter{
 		labels: map[string]string{}, clockOffsets: map[string]time.Duration{}, fromStore: map[string]bool{},
 	}
-	pl.commonDir = summary.Folder(r)
+	pl.commonDir = summary.CommonDir(r)
 	for _, s := range r.Sources {
 		pl.labels[s.Name], pl.fromStore[s.Name] = strings.TrimPrefix(s.Name, pl.commonDir), s.Stored > 0
 		if s.Name == "-" {
@@ -87,7 +87,7 @@ func timeZoneNote(r *diagnosis.Result) string {
 		if s.First.IsZero() {
 			continue
 		}
-		undated = undated || !summary.Dated(s.First)
+		undated = undated || !summary.HasDate(s.First)
 		if s.Zoned {
 			continue
 		}
@@ -112,7 +112,7 @@ func dateTime(t diagnosis.Time) string {
 	switch {
 	case t.IsZero():
 		return ""
-	case !summary.Dated(t):
+	case !summary.HasDate(t):
 		return t.UTC().Format(time.TimeOnly)
 	}
 	return t.UTC().Format(time.DateTime)

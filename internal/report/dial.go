@@ -32,10 +32,10 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 	status := t.dialStatus(d)
 	t.headline(mark, head, status)
 
-	why := d.Whom
+	why := d.Affected
 	var steps []diagnosis.Step
 	if d.Diagnosis != nil {
-		a := summary.About(r, d.Diagnosis)
+		a := summary.ForFinding(r, d.Diagnosis)
 		steps = a.Steps
 		switch {
 		case d.Unknown:
@@ -79,7 +79,7 @@ func dialHeadline(d *diagnosis.Dial) (summary.Status, string) {
 	case d.Step != "":
 		return summary.StatusProblem,
 			fmt.Sprintf("Dials to service %s fail %s", d.Service, dialFailureLocations[d.Step])
-	case d.Trouble > 0:
+	case d.IncidentFailures > 0:
 		return summary.StatusInconclusive,
 			fmt.Sprintf("Dials to service %s fail, but these logs do not show why", d.Service)
 	}
@@ -93,9 +93,9 @@ func (t *textReport) dialStatus(d *diagnosis.Dial) string {
 	}
 	var parts []string
 	switch {
-	case d.Trouble > 0:
-		failed := textutil.Thousands(d.Trouble) + " of " + textutil.Count(d.Among, "dial", "dials") + " failed"
-		if summary.Dated(d.First) {
+	case d.IncidentFailures > 0:
+		failed := textutil.Thousands(d.IncidentFailures) + " of " + textutil.Count(d.IncidentDials, "dial", "dials") + " failed"
+		if summary.HasDate(d.First) {
 			failed += " since " + t.cite.clock.Date(d.First) + d.First.UTC().Format(" 15:04")
 		}
 		parts = append(parts, failed)
@@ -142,13 +142,13 @@ func changesNotIn(changes, evidence []diagnosis.Evidence) []diagnosis.Evidence {
 }
 
 // DialedServices writes a line for each service that was dialed.
-func DialedServices(w io.Writer, services []diagnosis.Dialled, o TextOptions) error {
+func DialedServices(w io.Writer, services []diagnosis.DialSummary, o TextOptions) error {
 	p := newTermWriter(o)
 	const maxNameWidth = 40
 	width, failing := 0, false
 	for _, s := range services {
 		width = min(max(width, textutil.Width(textutil.Escape(s.Service))), maxNameWidth)
-		failing = failing || s.Trouble > 0
+		failing = failing || s.IncidentFailures > 0
 	}
 	for _, s := range services {
 		mark, dials := statusSymbols[summary.StatusHealthy], textutil.Count(s.Dials, "dial", "dials")
@@ -156,7 +156,7 @@ func DialedServices(w io.Writer, services []diagnosis.Dialled, o TextOptions) er
 		switch {
 		case s.Failed == 0:
 			outcome = dials + ", no failures"
-		case s.Trouble == 0:
+		case s.IncidentFailures == 0:
 			outcome += " earlier; recovered"
 		default:
 			mark, outcome = statusSymbols[summary.StatusProblem],

@@ -94,9 +94,9 @@ func (p *termWriter) explanation(x *Explanation) {
 		stepsTitle = "Next steps, if the message keeps appearing"
 	}
 
-	var rivals []diagnosis.Rival
+	var rivals []diagnosis.AlternativeCause
 	for _, c := range causes[:min(len(causes), maxExplainedCauses)] {
-		rivals = append(rivals, diagnosis.Rival{Cause: c.Cause, Tell: c.Check})
+		rivals = append(rivals, diagnosis.AlternativeCause{Cause: c.Cause, Tell: c.Check})
 	}
 	if len(rivals) == 1 {
 		p.causeList("Likely cause", rivals, true)

@@ -13,34 +13,34 @@ import (
 
 // followUpLabels holds the symbol and label of each follow-up status, in output order.
 var followUpLabels = []struct {
-	fate  diagnosis.Fate
+	fate  diagnosis.FollowUpStatus
 	mark  span
 	label string
 }{
-	{diagnosis.StillThere, span{"✘ ", red}, "still present"},
-	{diagnosis.IsNew, span{"✘ ", red}, "new"},
+	{diagnosis.StillPresent, span{"✘ ", red}, "still present"},
+	{diagnosis.NewFinding, span{"✘ ", red}, "new"},
 	{diagnosis.TooEarly, span{"? ", yellow}, "not enough data"},
-	{diagnosis.Mended, span{"✔ ", green}, "resolved"},
-	{diagnosis.WasOver, span{"● ", yellow}, "already resolved"},
+	{diagnosis.Fixed, span{"✔ ", green}, "resolved"},
+	{diagnosis.AlreadyResolved, span{"● ", yellow}, "already resolved"},
 }
 
 // FollowUp writes the current status of an earlier report's findings, for a terminal.
 func FollowUp(w io.Writer, f *diagnosis.FollowUp, o TextOptions) error {
 	p := newTermWriter(o)
 	clock := summary.Clock{Days: f.Earlier.UTC().Format(time.DateOnly) != f.Until.UTC().Format(time.DateOnly)}
-	all := append(append([]diagnosis.Outcome{}, f.Findings...), f.New...)
+	all := append(append([]diagnosis.FollowUpFinding{}, f.Findings...), f.New...)
 	var counts []string
 	mark := span{"✔ ", green}
 	for i := len(followUpLabels) - 1; i >= 0; i-- {
 		n := 0
 		for _, x := range all {
-			if x.Fate == followUpLabels[i].fate {
+			if x.Status == followUpLabels[i].fate {
 				n++
 			}
 		}
 		if n > 0 {
 			counts = append([]string{fmt.Sprintf("%d %s", n, followUpLabels[i].label)}, counts...)
-			if followUpLabels[i].fate != diagnosis.WasOver {
+			if followUpLabels[i].fate != diagnosis.AlreadyResolved {
 				mark = followUpLabels[i].mark
 			}
 		}
@@ -53,7 +53,7 @@ func FollowUp(w io.Writer, f *diagnosis.FollowUp, o TextOptions) error {
 		clock.At(f.Until)), dim)
 	for _, kind := range followUpLabels {
 		for _, x := range all {
-			if x.Fate == kind.fate {
+			if x.Status == kind.fate {
 				p.blank()
 				p.followUpFinding(clock, kind.mark, kind.label, &x)
 			}
@@ -63,7 +63,7 @@ func FollowUp(w io.Writer, f *diagnosis.FollowUp, o TextOptions) error {
 }
 
 // followUpFinding writes one finding and the log line that shows its current status.
-func (p *termWriter) followUpFinding(clock summary.Clock, mark span, label string, x *diagnosis.Outcome) {
+func (p *termWriter) followUpFinding(clock summary.Clock, mark span, label string, x *diagnosis.FollowUpFinding) {
 	title := strings.ToUpper(label[:1]) + label[1:] + ": " + x.Title
 	if len(x.Nodes) > 0 {
 		title += " (" + strings.Join(x.Nodes, ", ") + ")"
@@ -71,7 +71,7 @@ func (p *termWriter) followUpFinding(clock summary.Clock, mark span, label strin
 	p.wrapped(mark, title, mark.style)
 	if l := x.Line; l != nil {
 		at := l.Time
-		if x.Fate == diagnosis.StillThere && !l.Last.IsZero() {
+		if x.Status == diagnosis.StillPresent && !l.Last.IsZero() {
 			at = l.Last
 		}
 		lead := span{fmt.Sprintf("    %s:%d  %s  ", textutil.Escape(l.Source), l.Line, clock.At(at)), dim}

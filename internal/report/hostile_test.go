@@ -38,7 +38,7 @@ func hostileResult() *diagnosis.Result {
 	}
 	r := &diagnosis.Result{Schema: diagnosis.Schema, Verdict: diagnosis.Problem, Story: []diagnosis.Moment{}, Sources: []diagnosis.Source{},
 		Nodes: []diagnosis.Node{}, Diagnoses: []diagnosis.Diagnosis{}, Signatures: []diagnosis.Signature{}, NotAssessable: []diagnosis.Unassessed{},
-		Unrecognised: []diagnosis.Unknown{}, Wanted: []diagnosis.Wanted{}}
+		Unrecognized: []diagnosis.Unknown{}, Wanted: []diagnosis.Wanted{}}
 	r.Zlog = diagnosis.Tool{Version: "1.0", Rules: diagnosis.Rules{Files: []string{"(built in)"}, Signatures: 2, Diagnoses: 1}}
 	r.Timeline = diagnosis.Timeline{From: at(0), To: at(59), Lanes: []diagnosis.Lane{}}
 	severities := []diagnosis.Severity{diagnosis.Critical, diagnosis.Error, diagnosis.Warning, diagnosis.Info}
@@ -51,13 +51,13 @@ func hostileResult() *diagnosis.Result {
 		d := diagnosis.Diagnosis{ID: "probe", Title: p, Role: diagnosis.RootCause, Severity: severities[i%4], Confidence: diagnosis.Certain, Nodes: []string{node},
 			First: at(i), Last: at(i + 1), Count: 1, Summary: p, Cause: p, Prevention: p, Explains: []string{"other"}, References: []string{"https://openziti.io/docs"},
 			Remediation: []diagnosis.Step{{Do: p, Command: p, Danger: p, Versions: ">=1.2"}}, Confirm: []diagnosis.Confirm{{Command: p, Expect: p}},
-			Rivals:   []diagnosis.Rival{{Cause: p, Tell: p}},
+			Rivals:   []diagnosis.AlternativeCause{{Cause: p, Tell: p}},
 			Evidence: []diagnosis.Evidence{{Source: p, Line: i + 1, Time: at(i), Node: node, Signature: "s", Says: p, Text: p, Count: 3, Last: at(i + 1)}}}
 		r.Diagnoses = append(r.Diagnoses, d)
 		r.Signatures = append(r.Signatures, diagnosis.Signature{ID: "s", Title: p, Severity: diagnosis.Warning, Count: 3, First: at(0), Last: at(9), Nodes: []string{node}, Normal: p})
 		r.NotAssessable = append(r.NotAssessable, diagnosis.Unassessed{ID: "x", Reason: p})
 		r.Wanted = append(r.Wanted, diagnosis.Wanted{What: p, Why: p})
-		r.Unrecognised = append(r.Unrecognised, diagnosis.Unknown{Template: p, Level: "error", Count: 2, First: at(0), Last: at(1), Nodes: []string{node}, Source: p, Line: 1, Text: p})
+		r.Unrecognized = append(r.Unrecognized, diagnosis.Unknown{Template: p, Level: "error", Count: 2, First: at(0), Last: at(1), Nodes: []string{node}, Source: p, Line: 1, Text: p})
 		r.Timeline.Lanes = append(r.Timeline.Lanes, diagnosis.Lane{Node: node,
 			Spans: []diagnosis.Span{{From: at(0), To: at(20), State: "up", Why: p}, {From: at(5), To: at(15), State: "leader", Term: p, Why: p}, {From: at(20), To: at(30), State: "down", Why: p}},
 			Links: []diagnosis.DownLink{{From: at(3), To: at(9), Peer: p, Why: "refused"}}})

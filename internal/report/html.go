@@ -32,7 +32,7 @@ var pageTemplate = sync.OnceValue(func() *template.Template {
 	return template.Must(template.New("page").Funcs(template.FuncMap{
 		"iso":      func(t diagnosis.Time) string { return formatTime(t, "2006-01-02T15:04:05.000Z") },
 		"stamp":    dateTime,
-		"dated":    func(t diagnosis.Time) bool { return !t.IsZero() && summary.Dated(t) },
+		"dated":    func(t diagnosis.Time) bool { return !t.IsZero() && summary.HasDate(t) },
 		"num":      textutil.Thousands[int],
 		"plural":   textutil.Plural,
 		"sentence": summary.Sentence,
@@ -132,7 +132,7 @@ func HTML(w io.Writer, p Page) error {
 	if err != nil {
 		return err
 	}
-	a, pl := summary.Of(r), newCitationFormatter(r)
+	a, pl := summary.ForResult(r), newCitationFormatter(r)
 	v := htmlPage{
 		R: r, A: a, TimeRange: formatLogRange(r), TimeZoneNote: timeZoneNote(r), Undecided: undecidedDiagnoses(r),
 		FindingRef: anchorOf(r, a.Finding),
@@ -142,7 +142,7 @@ func HTML(w io.Writer, p Page) error {
 	v.CSP = fmt.Sprintf("default-src 'none'; style-src '%s'; script-src '%s'; base-uri 'none'; form-action 'none'",
 		cspHash(pageCSS), cspHash(pageJS))
 	v.Class, v.Symbol = statusClassAndSymbol(a.Status)
-	if made := p.Made; made.IsZero() {
+	if made := p.CreatedAt; made.IsZero() {
 		v.CreatedAt = dateTime(diagnosis.Time{Time: logEnd(r)})
 	} else {
 		v.CreatedAt = made.UTC().Format(time.DateTime)
@@ -254,7 +254,7 @@ func (v *htmlPage) addAppendices(r *diagnosis.Result, pl *citationFormatter) {
 		}
 		v.Events = append(v.Events, pageEvent{pl.time(m.Time), m.Node, m.What, at})
 	}
-	for _, u := range r.Unrecognised[:min(len(r.Unrecognised), maxPageUnrecognized)] {
+	for _, u := range r.Unrecognized[:min(len(r.Unrecognized), maxPageUnrecognized)] {
 		v.Unknown = append(v.Unknown, pageUnknown{u, pl.location(u.Source, u.Line), Message(u.Text)})
 	}
 	v.Sources = r.Sources[:min(len(r.Sources), maxPageSources)]
@@ -262,11 +262,11 @@ func (v *htmlPage) addAppendices(r *diagnosis.Result, pl *citationFormatter) {
 		func(s diagnosis.Signature) bool { return s.AliasOf != "" })
 	v.Signatures = signatures[:min(len(signatures), maxPageSignatures)]
 	v.EventsNote = truncationNote(len(r.Story), len(v.Events), "events")
-	if r.Untold > 0 {
-		v.EventsNote = strings.TrimSpace(v.EventsNote + " " + omittedEvents(r.Untold))
+	if r.OmittedEvents > 0 {
+		v.EventsNote = strings.TrimSpace(v.EventsNote + " " + omittedEvents(r.OmittedEvents))
 	}
 	v.SourcesNote = truncationNote(len(r.Sources), len(v.Sources), "sources")
-	v.UnknownNote = truncationNote(len(r.Unrecognised), len(v.Unknown), "message types")
+	v.UnknownNote = truncationNote(len(r.Unrecognized), len(v.Unknown), "message types")
 	v.SignaturesNote = truncationNote(len(signatures), len(v.Signatures), "message types")
 }
 

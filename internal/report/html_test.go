@@ -68,8 +68,8 @@ func TestHTML_Deterministic(t *testing.T) {
 
 func TestHTML_ReportsTruncatedLists(t *testing.T) {
 	p := Page{Result: hostileResult()}
-	for len(p.Result.Unrecognised) <= maxPageUnrecognized {
-		p.Result.Unrecognised = append(p.Result.Unrecognised, p.Result.Unrecognised[0])
+	for len(p.Result.Unrecognized) <= maxPageUnrecognized {
+		p.Result.Unrecognized = append(p.Result.Unrecognized, p.Result.Unrecognized[0])
 	}
 	d := &p.Result.Diagnoses[0]
 	for len(d.Evidence) < 40 {

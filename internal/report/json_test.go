@@ -13,7 +13,7 @@ func TestJSON_EscapesHiddenCharacters(t *testing.T) {
 	const text = "a\x1b[2J\x7f\u009b31m\u202eb\u200b\U000e0041ü日😀<&>\"\\"
 	for _, indent := range []string{"", "  "} {
 		var b bytes.Buffer
-		if err := Encode(&b, map[string]any{text: []string{text, "plain"}}, indent); err != nil {
+		if err := EncodeJSON(&b, map[string]any{text: []string{text, "plain"}}, indent); err != nil {
 			t.Fatal(err)
 		}
 		got := b.String()

@@ -45,7 +45,7 @@ type junitSuite struct {
 // input is an error. Unrecognized errors, undecided diagnoses and ignored findings are skipped tests.
 func JUnit(w io.Writer, r *diagnosis.Result) error {
 	s := &junitSuite{Name: "zlog", Cases: []junitCase{}}
-	if end := (diagnosis.Time{Time: logEnd(r)}); summary.Dated(end) {
+	if end := (diagnosis.Time{Time: logEnd(r)}); summary.HasDate(end) {
 		s.Time = formatTime(end, "2006-01-02T15:04:05")
 	}
 	for i := range r.Sources {
@@ -60,7 +60,7 @@ func JUnit(w io.Writer, r *diagnosis.Result) error {
 		s.Cases = append(s.Cases, c)
 	}
 	if r.Verdict == diagnosis.NotAssessable {
-		s.Cases = append(s.Cases, junitInconclusive(summary.Of(r)))
+		s.Cases = append(s.Cases, junitInconclusive(summary.ForResult(r)))
 	}
 	for i := range r.Diagnoses {
 		s.Cases = append(s.Cases, junitDiagnosis(&r.Diagnoses[i]))

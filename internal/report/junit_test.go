@@ -29,7 +29,7 @@ func TestJUnit_InconclusiveDoesNotPass(t *testing.T) {
 		t.Errorf("%+v", s)
 	}
 	unknown := &diagnosis.Result{Verdict: diagnosis.NotAssessable, Sources: []diagnosis.Source{{Name: "a.log", Lines: 9, Events: 9, Format: "pfxlog-json"}},
-		Unrecognised: []diagnosis.Unknown{{Level: "error", Count: 3, Source: "a.log", Line: 7, Text: "flux table closed"}}}
+		Unrecognized: []diagnosis.Unknown{{Level: "error", Count: 3, Source: "a.log", Line: 7, Text: "flux table closed"}}}
 	if s := renderJUnit(t, unknown); s.Skipped != 1 || s.Errors != 0 || !strings.Contains(s.Cases[1].Skipped.Text, "flux table closed") {
 		t.Errorf("want a skipped test for unrecognized errors: %+v", s)
 	}

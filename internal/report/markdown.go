@@ -28,7 +28,7 @@ func Markdown(w io.Writer, p Page) error {
 	if err != nil {
 		return err
 	}
-	a := summary.Of(r)
+	a := summary.ForResult(r)
 	m := &markdownBuilder{cite: newCitationFormatter(r)}
 	m.writeSummary(r, a)
 	m.endSection("the summary")
@@ -44,7 +44,7 @@ func Markdown(w io.Writer, p Page) error {
 	}
 	m.writeParagraphs(truncationNote(len(all), mdMaxDiagnoses, "findings"))
 	m.writeNodes(r.Nodes)
-	m.writeEvents(r.Story, r.Untold)
+	m.writeEvents(r.Story, r.OmittedEvents)
 	m.writeAppendices(r)
 	_, err = io.WriteString(w, m.truncated())
 	return err
@@ -302,9 +302,9 @@ func (m *markdownBuilder) writeEvidence(d *diagnosis.Diagnosis) {
 
 // writeAppendices writes the unrecognized messages, the missing data and the sources.
 func (m *markdownBuilder) writeAppendices(r *diagnosis.Result) {
-	if n := len(r.Unrecognised); n > 0 {
+	if n := len(r.Unrecognized); n > 0 {
 		m.writeCollapsed(fmt.Sprintf("Unrecognized warnings and errors (%d)", n), func() {
-			for _, u := range r.Unrecognised[:min(n, mdMaxUnrecognized)] {
+			for _, u := range r.Unrecognized[:min(n, mdMaxUnrecognized)] {
 				m.printf("%d × %s, %s\n\n", u.Count, u.Level, escapeMarkdown(m.cite.location(u.Source, u.Line)))
 				m.writeCodeBlock(clipText(u.Text), "", "text")
 			}

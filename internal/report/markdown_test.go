@@ -109,7 +109,7 @@ func TestMarkdown_FitsInComment(t *testing.T) {
 	if len(out) > 65_000 || !bytes.Contains(out, []byte("shortened to fit into a comment")) {
 		t.Errorf("%d bytes", len(out))
 	}
-	for _, l := range summary.Of(r).Evidence {
+	for _, l := range summary.ForResult(r).Evidence {
 		if !bytes.Contains(out, []byte(escapeCell(fmt.Sprintf("%s:%d", l.Source, l.Line)))) {
 			t.Errorf("the evidence at line %d was cut", l.Line)
 		}

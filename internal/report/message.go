@@ -80,7 +80,7 @@ func parseMessage(text string) message {
 		text = strings.ToValidUTF8(text[:maxRecordBytes], "")
 	}
 	text = stripColor(strings.TrimSpace(text))
-	if f, _ := format.Of(text); f != nil {
+	if f, _ := format.Detect(text); f != nil {
 		var ev event.Event
 		f.Parse(&ev, text)
 		line, _, _ := strings.Cut(strings.TrimSpace(ev.Msg), "\n")

@@ -15,10 +15,10 @@ import (
 
 // Page is the input of a report. A zero CreatedAt means the last time in the logs, which keeps reports reproducible.
 type Page struct {
-	Result   *diagnosis.Result
-	Contexts []diagnosis.Context
-	Made     time.Time
-	Folder   string // the common directory that was removed from source names
+	Result    *diagnosis.Result
+	Contexts  []diagnosis.Context
+	CreatedAt time.Time
+	SourceDir string // the common directory that was removed from source names
 }
 
 // Limits of a page. A page states what it omits, and the JSON report has everything.
@@ -114,11 +114,11 @@ func logBegin(r *diagnosis.Result) time.Time { begin, _ := logTimeRange(r); retu
 func logTimeRange(r *diagnosis.Result) (begin, end time.Time) {
 	dated := false
 	for i := range r.Sources {
-		dated = dated || summary.Dated(r.Sources[i].Last)
+		dated = dated || summary.HasDate(r.Sources[i].Last)
 	}
 	for i := range r.Sources {
 		for _, t := range []diagnosis.Time{r.Sources[i].First, r.Sources[i].Last} {
-			if t.IsZero() || dated && !summary.Dated(t) {
+			if t.IsZero() || dated && !summary.HasDate(t) {
 				continue
 			}
 			if begin.IsZero() || t.Before(begin) {

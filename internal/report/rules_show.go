@@ -48,25 +48,25 @@ func Rule(w io.Writer, set *rules.Set, id string, o TextOptions) error {
 
 func (p *termWriter) signatureRule(set *rules.Set, s *rules.Signature) {
 	p.ruleTitle(s.Title, s.ID, "signature", string(s.Severity), s.Category, disabledLabel(s.Enabled))
-	p.ruleText(s.Meaning.Get(), s.Normal, s.Remedy.Get())
-	if s.Defect != nil {
-		p.ruleText(s.Defect.Sentence(""))
+	p.ruleText(s.Meaning.Get(), s.HarmlessNote, s.Remedy.Get())
+	if s.Bug != nil {
+		p.ruleText(s.Bug.Sentence(""))
 	}
-	var causes []diagnosis.Rival
+	var causes []diagnosis.AlternativeCause
 	for _, c := range s.Causes.Get() {
 		check := c.Check
 		c.Check = ""
-		causes = append(causes, diagnosis.Rival{Cause: c.String(), Tell: check})
+		causes = append(causes, diagnosis.AlternativeCause{Cause: c.String(), Tell: check})
 	}
 	p.causeList("Possible causes", causes, true)
-	p.stepList("Steps", set.Todos(s.Steps.Get()))
-	p.ruleSection("See also", s.Beside.Get())
+	p.stepList("Steps", set.ExpandSteps(s.Steps.Get()))
+	p.ruleSection("See also", s.SeeAlso.Get())
 	p.verbatim("References", s.References)
 
 	p.heading("Definition", "")
 	p.property("Program", s.Program)
 	p.property("Versions", s.Versions.String())
-	p.property("Operation", s.Attempt)
+	p.property("Operation", s.Operation)
 	for i := range s.When {
 		p.property("When", s.When[i].String())
 	}
@@ -84,29 +84,29 @@ func (p *termWriter) signatureRule(set *rules.Set, s *rules.Signature) {
 	p.property("Effect", string(s.Effect))
 	p.property("Used by", set.UsedBy(s.ID)...)
 	p.definedIn(s.Files(), s.Position())
-	p.verbatim("Lines that must match", s.Lines.Get().Match)
-	p.verbatim("Lines that must not match", s.Lines.Get().Other)
+	p.verbatim("Lines that must match", s.Samples.Get().Match)
+	p.verbatim("Lines that must not match", s.Samples.Get().NoMatch)
 }
 
 func (p *termWriter) diagnosisRule(set *rules.Set, d *rules.Diagnosis) {
 	p.ruleTitle(d.Title, d.ID, "diagnosis", string(d.Severity), d.Kind, disabledLabel(d.Enabled))
 	p.ruleText(d.Summary, d.Cause)
-	p.stepList("Steps", set.Todos(d.Remedy.Get()))
+	p.stepList("Steps", set.ExpandSteps(d.Remedy.Get()))
 	var checks []diagnosis.Step
 	for _, c := range d.Confirm.Get() {
-		checks = append(checks, set.Todos([]rules.Todo{{Do: "Look for " + c.Expect, Command: c.Command}})...)
+		checks = append(checks, set.ExpandSteps([]rules.RemediationStep{{Do: "Look for " + c.Expect, Command: c.Command}})...)
 	}
 	p.stepList("To confirm", checks)
-	p.causeList("Alternative explanations", d.Rivals.Get(), true)
+	p.causeList("Alternative explanations", d.Alternatives.Get(), true)
 	p.ruleSection("Prevention", d.Prevention)
 	p.verbatim("References", d.References)
 
 	p.heading("Definition", "")
 	p.property("Explains", d.Explains...)
-	p.property("Suppresses", d.Hides...)
-	p.property("Evidence", d.Shows...)
-	for i := range d.Over {
-		p.property("Resolved by", d.Over[i].String())
+	p.property("Suppresses", d.Suppresses...)
+	p.property("Evidence", d.Evidence...)
+	for i := range d.ResolvedBy {
+		p.property("Resolved by", d.ResolvedBy[i].String())
 	}
 	p.definedIn(d.Files(), d.Position())
 	for i := range d.When {
@@ -165,7 +165,7 @@ func (p *termWriter) definedIn(files []string, position string) {
 	p.property("Defined in", append(slices.Clone(files[:len(files)-1]), position)...)
 }
 
-func (p *termWriter) variantTitle(v *rules.Way, number int, result string) {
+func (p *termWriter) variantTitle(v *rules.Variant, number int, result string) {
 	title := fmt.Sprintf("Variant %d (%s)", number, v.Confidence) + result
 	if v.Name != "" {
 		title += ": " + v.Name

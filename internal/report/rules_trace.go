@@ -14,16 +14,16 @@ import (
 )
 
 // DiagnosisTrace writes why a diagnosis is or is not in r, and how each step of its variants was evaluated.
-func DiagnosisTrace(w io.Writer, set *rules.Set, x *diagnose.Explanation, r *diagnosis.Result, o TextOptions) error {
+func DiagnosisTrace(w io.Writer, set *rules.Set, x *diagnose.Trace, r *diagnosis.Result, o TextOptions) error {
 	p := newTermWriter(o)
 	p.ruleTitle(x.Diagnosis.Title, x.Diagnosis.ID, "diagnosis")
 	p.ruleText(traceOutcome(set, x, r))
-	for _, v := range x.Ways {
+	for _, v := range x.Variants {
 		result := " did not match"
 		if v.Holds {
 			result = " matched"
 		}
-		p.variantTitle(v.Way, v.Number, result)
+		p.variantTitle(v.Variant, v.Number, result)
 		for i := range v.Steps {
 			p.tracedStep(&v.Steps[i])
 		}
@@ -32,7 +32,7 @@ func DiagnosisTrace(w io.Writer, set *rules.Set, x *diagnose.Explanation, r *dia
 }
 
 // traceOutcome returns a sentence that says whether the traced diagnosis was reported, and if not, why.
-func traceOutcome(set *rules.Set, x *diagnose.Explanation, r *diagnosis.Result) string {
+func traceOutcome(set *rules.Set, x *diagnose.Trace, r *diagnosis.Result) string {
 	id := x.Diagnosis.ID
 	for _, d := range r.Diagnoses {
 		if d.ID != id {
@@ -47,15 +47,15 @@ func traceOutcome(set *rules.Set, x *diagnose.Explanation, r *diagnosis.Result) 
 		}
 		return text
 	}
-	if !slices.ContainsFunc(x.Ways, func(v diagnose.SeenWay) bool { return v.Holds }) {
+	if !slices.ContainsFunc(x.Variants, func(v diagnose.VariantTrace) bool { return v.Holds }) {
 		return "Not reported: no variant matched."
 	}
 	for _, d := range r.Diagnoses {
-		if other := set.Diagnosis(d.ID); other != nil && slices.Contains(other.Hides, id) {
+		if other := set.Diagnosis(d.ID); other != nil && slices.Contains(other.Suppresses, id) {
 			return "Not reported: it is suppressed by " + d.ID + "."
 		}
 	}
-	if x.Diagnosis.Vague {
+	if x.Diagnosis.Symptom {
 		return "Not reported: it is a symptom, and another finding names the cause."
 	}
 	return "Not reported: it is disabled, or suppressed by a diagnosis that was not reported either."
@@ -66,21 +66,21 @@ var (
 	markFailed = span{"  ✘ ", red}
 )
 
-func (p *termWriter) tracedStep(s *diagnose.StepReport) {
+func (p *termWriter) tracedStep(s *diagnose.StepTrace) {
 	mark, text := markPassed, s.Step.String()
 	switch s.State {
-	case diagnose.Missing:
+	case diagnose.StepFailed:
 		mark = markFailed
-	case diagnose.Unreached:
+	case diagnose.StepNotReached:
 		mark, text = span{"  · ", dim}, text+" (not evaluated)"
-	case diagnose.Unassessed:
+	case diagnose.StepNotAssessable:
 		mark, text = span{"  ? ", yellow}, text+" (not enough data)"
 	}
 	p.wrapped(mark, text, plain)
 	if s.Why != "" {
 		p.wrapped(indentBy(6), s.Why, plain)
 	}
-	for _, m := range s.By {
+	for _, m := range s.Matches {
 		p.tracedMatch(m)
 	}
 	for _, miss := range s.Misses {
@@ -127,7 +127,7 @@ func SignatureTrace(w io.Writer, result *rules.Inspection, o TextOptions) error 
 	if result.Hits == 0 {
 		p.ruleText("No line matched.")
 	} else {
-		p.ruleText(sig.Meaning.Get(), sig.Normal)
+		p.ruleText(sig.Meaning.Get(), sig.HarmlessNote)
 		p.heading(textutil.Count(result.Hits, "line", "lines")+" matched", "")
 	}
 	for _, s := range result.First {
@@ -138,8 +138,8 @@ func SignatureTrace(w io.Writer, result *rules.Inspection, o TextOptions) error 
 	}
 	for _, s := range result.Near {
 		where := fmt.Sprintf("%s:%d", s.Source, s.Line)
-		if s.Alike > 1 {
-			where += fmt.Sprintf(" and %d similar", s.Alike-1)
+		if s.Similar > 1 {
+			where += fmt.Sprintf(" and %d similar", s.Similar-1)
 		}
 		p.locatedLine(2, where, Message(s.Text))
 		for _, condition := range s.Held {

@@ -23,7 +23,7 @@ func SARIF(w io.Writer, p Page) error {
 	r := p.Result
 	rules, results := []object{}, []object{}
 	index, hashCounts := map[string]int{}, map[string]int{}
-	s := sarifBuilder{folder: p.Folder, sources: map[string]*diagnosis.Source{}}
+	s := sarifBuilder{folder: p.SourceDir, sources: map[string]*diagnosis.Source{}}
 	for i := range r.Sources {
 		s.sources[r.Sources[i].Name] = &r.Sources[i]
 	}
@@ -49,7 +49,7 @@ func SARIF(w io.Writer, p Page) error {
 		"properties": object{"verdict": r.Verdict},
 	}
 	const schema = "https://json.schemastore.org/sarif-2.1.0.json"
-	return Encode(w, object{"$schema": schema, "version": "2.1.0", "runs": []object{run}}, "  ")
+	return EncodeJSON(w, object{"$schema": schema, "version": "2.1.0", "runs": []object{run}}, "  ")
 }
 
 func sarifRule(d *diagnosis.Diagnosis) object {
@@ -85,7 +85,7 @@ func sarifNotes(r *diagnosis.Result) (notes []object, ok bool) {
 			note("error", s.Error)
 		}
 	}
-	a := summary.Of(r)
+	a := summary.ForResult(r)
 	for _, hidden := range a.Suppressed {
 		note("note", hidden)
 	}

@@ -17,7 +17,7 @@ import (
 // the time range of the logs.
 func States(w io.Writer, states []diagnosis.State, at, begin, end time.Time, width int) error {
 	format := func(t time.Time) string {
-		if summary.Dated(diagnosis.Time{Time: t}) {
+		if summary.HasDate(diagnosis.Time{Time: t}) {
 			return t.UTC().Format("2006-01-02 15:04:05.000")
 		}
 		return t.UTC().Format("15:04:05.000")

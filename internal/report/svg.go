@@ -28,7 +28,7 @@ func SVG(w io.Writer, r *diagnosis.Result) error {
 	if err != nil {
 		return err
 	}
-	a := summary.Of(r)
+	a := summary.ForResult(r)
 	c := layoutChart(r, a, wideChartWidth)
 	type legend struct {
 		chart

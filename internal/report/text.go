@@ -21,7 +21,7 @@ type TextOptions struct {
 // the width.
 func Text(w io.Writer, r *diagnosis.Result, o TextOptions) error {
 	t := &textReport{termWriter: newTermWriter(o), r: r, o: o, cite: newCitationFormatter(r)}
-	a := summary.Of(r)
+	a := summary.ForResult(r)
 	switch {
 	case o.Quiet:
 		t.proseWidth = t.width

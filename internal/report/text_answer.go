@@ -72,7 +72,7 @@ func (t *textReport) opening(a *summary.Answer) {
 		t.headline(a.Status, a.Headline, a.Subtitle)
 		t.findingRows("", a.Rows, 0)
 		t.blank()
-		a = summary.About(t.r, a.Finding)
+		a = summary.ForFinding(t.r, a.Finding)
 	}
 	if a.Status == summary.StatusProblem || a.Status == summary.StatusResolved {
 		t.headline(a.Status, a.Headline, a.Subtitle+" · "+a.Finding.ID)
@@ -175,7 +175,7 @@ func (p *termWriter) screenLines() (n int) {
 }
 
 // openCauses returns the possible causes of a finding whose cause the logs do not establish.
-func openCauses(d *diagnosis.Diagnosis) []diagnosis.Rival {
+func openCauses(d *diagnosis.Diagnosis) []diagnosis.AlternativeCause {
 	if d.EstablishedCause() != "" {
 		return nil
 	}

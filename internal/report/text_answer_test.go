@@ -19,13 +19,13 @@ func newFinding(id string, status diagnosis.Status, minute int) diagnosis.Diagno
 
 func TestText_CurrentFindingLeads(t *testing.T) {
 	r := &diagnosis.Result{Verdict: diagnosis.Problem, Diagnoses: []diagnosis.Diagnosis{
-		newFinding("earlier", diagnosis.Over, 1), newFinding("current", diagnosis.Ongoing, 2),
+		newFinding("earlier", diagnosis.Resolved, 1), newFinding("current", diagnosis.Ongoing, 2),
 	}}
 	got := renderText(t, r, TextOptions{})
 	if !strings.HasPrefix(got, "✘ Title of current\n") || !strings.Contains(got, "2. ● 09:01:00  Title of earlier") {
 		t.Errorf("got:\n%s", got)
 	}
-	r.Diagnoses[1].Status = diagnosis.Over
+	r.Diagnoses[1].Status = diagnosis.Resolved
 	if got := renderText(t, r, TextOptions{}); !strings.HasPrefix(got, "● No current problems; 2 earlier incidents\n") {
 		t.Errorf("got:\n%s", got)
 	}
@@ -35,8 +35,8 @@ func TestText_LongRecipeIsReferencedWithItsWarning(t *testing.T) {
 	recipe := &diagnosis.Recipe{ID: "recipe-reset", Title: "Reset the member"}
 	d := newFinding("diverged", diagnosis.Ongoing, 0)
 	d.Remediation = []diagnosis.Step{
-		{Do: "Stop it.", Command: "stop-it", Danger: "it goes offline", Takes: diagnosis.TakesProcess, Recipe: recipe},
-		{Do: "Wipe it.", Command: "wipe-it", Danger: "its data is lost", Takes: diagnosis.TakesData, Recipe: recipe},
+		{Do: "Stop it.", Command: "stop-it", Danger: "it goes offline", Impact: diagnosis.ImpactStop, Recipe: recipe},
+		{Do: "Wipe it.", Command: "wipe-it", Danger: "its data is lost", Impact: diagnosis.ImpactReset, Recipe: recipe},
 		{Do: "Start it.", Command: "start-it", Recipe: recipe},
 	}
 	r := &diagnosis.Result{Verdict: diagnosis.Problem, Diagnoses: []diagnosis.Diagnosis{d}}

@@ -21,7 +21,7 @@ func (t *textReport) details(a *summary.Answer) {
 	}
 	for _, d := range summary.Findings(t.r) {
 		if !shown[d] {
-			other := summary.About(t.r, d)
+			other := summary.ForFinding(t.r, d)
 			t.blank()
 			t.headline(other.Status, other.Headline, other.Subtitle+" · "+d.ID)
 			t.fullFinding(d, other.Explanation, shown)
@@ -167,8 +167,8 @@ func (t *textReport) timeline() {
 		}
 		t.wrapped(span{lead, dim}, what, plain)
 	}
-	if t.r.Untold > 0 {
-		t.wrapped(indentBy(2), "Run zlog timeline for "+textutil.Count(t.r.Untold, "more event", "more events")+".",
+	if t.r.OmittedEvents > 0 {
+		t.wrapped(indentBy(2), "Run zlog timeline for "+textutil.Count(t.r.OmittedEvents, "more event", "more events")+".",
 			dim)
 	}
 }
@@ -236,15 +236,15 @@ func (t *textReport) undecided() {
 // undecidedDiagnoses returns the diagnoses that the logs can neither confirm nor rule out, without the limits of the
 // input.
 func undecidedDiagnoses(r *diagnosis.Result) []diagnosis.Unassessed {
-	return slices.DeleteFunc(slices.Clone(r.NotAssessable), diagnosis.Unassessed.Limit)
+	return slices.DeleteFunc(slices.Clone(r.NotAssessable), diagnosis.Unassessed.IsLimitation)
 }
 
 // unrecognized lists the warnings and errors that match no rule, with an example of each.
 func (t *textReport) unrecognized() {
-	if len(t.r.Unrecognised) > 0 {
+	if len(t.r.Unrecognized) > 0 {
 		t.heading("Unrecognized warnings and errors", "")
 	}
-	for _, u := range t.r.Unrecognised {
+	for _, u := range t.r.Unrecognized {
 		var where []string
 		if u.Source != "" {
 			where = append(where, t.cite.location(u.Source, u.Line))

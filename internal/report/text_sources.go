@@ -128,21 +128,21 @@ func (t *textReport) sourceNotes(s *diagnosis.Source) {
 	name := t.cite.source(s.Name)
 	warn := func(format string, args ...any) { t.wrapped(span{"  ! ", yellow}, fmt.Sprintf(format, args...), plain) }
 	if s.Error != "" {
-		warn("%s", summary.Reason(s, t.cite.commonDir))
+		warn("%s", summary.SourceError(s, t.cite.commonDir))
 	}
 	if s.Repeats != "" {
 		t.wrapped(span{"  - ", plain}, fmt.Sprintf("%s overlaps %s; duplicate lines were counted once.",
 			name, t.cite.source(s.Repeats)), plain)
 	}
 	if s.CutBytes > 0 {
-		warn("%s: skipped %s of overlong lines", name, Bytes(s.CutBytes))
+		warn("%s: skipped %s of overlong lines", name, FormatBytes(s.CutBytes))
 	}
 	for _, g := range s.Gaps {
 		warn("%s: gap from %s to %s: %s", name, t.cite.time(g.From), t.cite.time(g.To), g.Reason)
 	}
 	if s.Lines > 0 {
 		t.wrapped(span{"  - ", plain}, fmt.Sprintf("%s: %s, %s = %s + %s continued + %s blank + %s unparsed",
-			name, Bytes(s.Bytes), textutil.Count(s.Lines, "line", "lines"), textutil.Count(s.Events, "event", "events"),
+			name, FormatBytes(s.Bytes), textutil.Count(s.Lines, "line", "lines"), textutil.Count(s.Events, "event", "events"),
 			textutil.Thousands(s.Continuation), textutil.Thousands(s.Blank), textutil.Thousands(s.Unparsed)), dim)
 	}
 }
@@ -166,8 +166,8 @@ func (t *textReport) clockNotes() {
 	}
 }
 
-// Bytes formats a size, such as "12.3 MB".
-func Bytes(n int64) string {
+// FormatBytes formats a size, such as "12.3 MB".
+func FormatBytes(n int64) string {
 	f, unit := float64(n), "B"
 	for _, u := range []string{"kB", "MB", "GB", "TB"} {
 		if f < 1000 {

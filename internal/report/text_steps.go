@@ -65,8 +65,8 @@ func (p *termWriter) commandAt(indent int, command string) {
 }
 
 // causeList writes numbered causes under a title, optionally with the way to check each.
-func (p *termWriter) causeList(title string, causes []diagnosis.Rival, withChecks bool) {
-	causes = slices.DeleteFunc(slices.Clone(causes), func(c diagnosis.Rival) bool { return c.Cause == "" })
+func (p *termWriter) causeList(title string, causes []diagnosis.AlternativeCause, withChecks bool) {
+	causes = slices.DeleteFunc(slices.Clone(causes), func(c diagnosis.AlternativeCause) bool { return c.Cause == "" })
 	if len(causes) == 0 {
 		return
 	}

@@ -12,7 +12,7 @@ import (
 )
 
 // Ticket is the result for one of several support tickets.
-type Row struct {
+type Ticket struct {
 	Name   string
 	Result *diagnosis.Result
 }
@@ -22,17 +22,17 @@ var statusOrder = map[summary.Status]int{summary.StatusProblem: 0, summary.Statu
 	summary.StatusResolved: 2, summary.StatusHealthy: 3}
 
 // Tickets writes a one-line summary of each ticket, most urgent first.
-func Rows(w io.Writer, rows []Row, o TextOptions) error {
+func Tickets(w io.Writer, rows []Ticket, o TextOptions) error {
 	p := newTermWriter(o)
 	p.proseWidth = p.width
 	type summarized struct {
-		Row
+		Ticket
 		*summary.Answer
 	}
 	var all []summarized
 	nameWidth, problems := 0, 0
 	for _, r := range rows {
-		t := summarized{r, summary.Of(r.Result)}
+		t := summarized{r, summary.ForResult(r.Result)}
 		all = append(all, t)
 		nameWidth = max(nameWidth, textutil.Width(textutil.Escape(r.Name)))
 		if t.Status == summary.StatusProblem {

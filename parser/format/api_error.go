@@ -11,8 +11,8 @@ import (
 // APIError is the error response of the controller's REST API, as curl prints it:
 //
 //	{"error":{"code":"UNAUTHORIZED","message":"The request could not be completed. …","requestId":"ZKbeZ8mnE"},"meta":…}
-var Answer = Format{Name: "api-answer", Begins: "{", Cut: cutAPIError, Loud: []string{`{"error":{`, `{"error": {`},
-	Read: func(ev *event.Event, line, more string) string {
+var APIError = Format{Name: "api-answer", FirstBytes: "{", CutHeader: cutAPIError, WarningMarkers: []string{`{"error":{`, `{"error": {`},
+	ParseLine: func(ev *event.Event, line, more string) string {
 		ev.Level, ev.File = event.LevelError, "cmd" // attribute it to the CLI, so that advice addresses the caller
 		gjson.Get(line, "error").ForEach(func(key, value gjson.Result) bool {
 			cause := value.Get("message")
@@ -31,7 +31,7 @@ var Answer = Format{Name: "api-answer", Begins: "{", Cut: cutAPIError, Loud: []s
 		return more
 	}}
 
-func cutAPIError(line string) (h Head, ok bool) {
+func cutAPIError(line string) (h Header, ok bool) {
 	rest, ok := strings.CutPrefix(line, `{"error":`)
 	return h, ok && strings.HasPrefix(strings.TrimLeft(rest, " "), "{") && // scripts may add spaces
 		strings.Contains(line, `"code":`) && strings.Contains(line, `"message":`) &&

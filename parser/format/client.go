@@ -13,10 +13,10 @@ import (
 //	[2026-11-22T19:32:09:476Z]    INFO tunnel:Provider.swift:12 start() text     macOS, colon before milliseconds
 //	[2026-11-22T19:32:09.476Z]  WARN<TAB>Service.Update<TAB>text<TAB>exception   Windows monitor service and UI
 //	[       10.220] E ziti-sdk:ziti.c:17: text                                   Android
-var Client = Format{Name: "ziti-client", Begins: "[(" + untimedFirstBytes, Cut: cutClient, Read: parseClient,
-	Loud: []string{" WARN", " ERROR", " FATAL", "  WTF", " W", " E"}}
+var Client = Format{Name: "ziti-client", FirstBytes: "[(" + untimedFirstBytes, CutHeader: cutClient, ParseLine: parseClient,
+	WarningMarkers: []string{" WARN", " ERROR", " FATAL", "  WTF", " W", " E"}}
 
-func cutClient(line string) (Head, bool) {
+func cutClient(line string) (Header, bool) {
 	rest := trimPID(line)
 	h, word, ok := cutBracketed(rest)
 	ok = ok && (len(rest) < len(line) || isClientLine(word, h.Time, rest[h.End:]))
@@ -37,7 +37,7 @@ func isClientLine(word, stamp, after string) bool {
 	place, _, _ := strings.Cut(strings.TrimLeft(after, " "), " ")
 	return after != "" && after[0] == '\t' || len(stamp) == len("        0.000") ||
 		len(stamp) > 10 && stamp[10] == 'T' ||
-		IsPlace(place)
+		IsLocation(place)
 }
 
 // trimPID removes a leading process ID such as "(7181)".
@@ -78,7 +78,7 @@ func parseClient(ev *event.Event, s, more string) string {
 	place, rest, _ := strings.Cut(s, " ")
 	rest = strings.TrimLeft(rest, " ")
 	place, short := strings.CutSuffix(place, ":")
-	if !IsPlace(place) {
+	if !IsLocation(place) {
 		ev.Msg = s
 		return more
 	}
@@ -91,7 +91,7 @@ func parseClient(ev *event.Event, s, more string) string {
 }
 
 // IsLocation reports whether s is a source file with a line number, such as ziti-sdk:utils.c:169.
-func IsPlace(s string) bool {
+func IsLocation(s string) bool {
 	i := strings.LastIndexByte(s, ':')
 	return i > 0 && isNumeric(s[i+1:], "")
 }

@@ -11,28 +11,28 @@ import (
 
 // Format describes one text format of log records.
 type Format struct {
-	Name   string // as shown in reports
-	Begins string // the bytes that a line can start with
+	Name       string // as shown in reports
+	FirstBytes string // the bytes that a line can start with
 
 	// CutHeader parses the header of line and reports whether line is in this format. It is called for every candidate
 	// line, so it must be cheap.
-	Cut func(line string) (Head, bool)
+	CutHeader func(line string) (Header, bool)
 
 	// ParseLine fills in ev from a line that CutHeader accepted. more holds the record's continuation lines. It returns
 	// those that belong to the message.
-	Read func(ev *event.Event, line, more string) string
+	ParseLine func(ev *event.Event, line, more string) string
 
 	// WarningMarkers are strings of which one appears in every line of level warning or higher, and in few other lines.
 	// A marker that is a whole level name has a leading space and no trailing space.
-	Loud []string
+	WarningMarkers []string
 
-	Vague    bool                   // a line without a level may be arbitrary text after a timestamp
-	Midnight bool                   // a time in seconds counts from midnight, not from process start
-	Open     func(text string) bool // reports whether the next line must belong to the record
+	Ambiguous     bool                   // a line without a level may be arbitrary text after a timestamp
+	SinceMidnight bool                   // a time in seconds counts from midnight, not from process start
+	IsIncomplete  func(text string) bool // reports whether the next line must belong to the record
 }
 
 // Header is the part of a line that precedes the message.
-type Head struct {
+type Header struct {
 	Time  string // as written: a date and time, a time of day, or seconds
 	Level event.Level
 	End   int // offset after the level, where the source location, fields and message start
@@ -45,16 +45,16 @@ type Head struct {
 // All lists the formats in order of precedence. A line belongs to the first format that accepts it. If a source has
 // equally many lines of two formats, the earlier one is reported.
 var All = []*Format{
-	&SlogText, &Logrus, &Terminal, &Pfxlog, &Client, &Hclog, &Golog, &Logcat, &Winston, &WinstonEnd,
-	&Answer,
+	&SlogText, &Logrus, &Terminal, &Pfxlog, &Client, &Hclog, &Golog, &Logcat, &Winston, &WinstonCrash,
+	&APIError,
 }
 
 // StartingWith returns the formats whose lines can start with b.
-func First(b byte) []*Format { return byFirstByte[b] }
+func StartingWith(b byte) []*Format { return byFirstByte[b] }
 
 var byFirstByte = func() (of [256][]*Format) {
 	for _, f := range All {
-		for _, b := range []byte(f.Begins) {
+		for _, b := range []byte(f.FirstBytes) {
 			of[b] = append(of[b], f)
 		}
 	}
@@ -67,41 +67,43 @@ const (
 )
 
 // Detect returns the format and header of line. The format is nil if line is not recognized.
-func Of(line string) (*Format, Head) {
+func Detect(line string) (*Format, Header) {
 	if line != "" {
 		for _, f := range byFirstByte[line[0]] {
-			if h, ok := f.Cut(line); ok && h.hasValidTime() {
+			if h, ok := f.CutHeader(line); ok && h.hasValidTime() {
 				return f, h
 			}
 		}
 	}
-	return nil, Head{}
+	return nil, Header{}
 }
 
 // FindRecord returns the offset and header of a record that follows a prefix added by a log collector. The offset is -1
 // if line contains no record.
-func In(line string) (int, Head) {
+func FindRecord(line string) (int, Header) {
 	for i := range len(line) {
 		if i > 0 && IsWord(line[i-1:i]) {
 			continue
 		}
-		if f, h := Of(line[i:]); f.Sure(&h) {
+		if f, h := Detect(line[i:]); f.IsUnambiguous(&h) {
 			return i, h
 		}
 	}
-	return -1, Head{}
+	return -1, Header{}
 }
 
 // IsUnambiguous reports whether a line with header h is certainly a record in format f. f may be nil.
-func (f *Format) Sure(h *Head) bool { return f != nil && (!f.Vague || h.Level != event.LevelUnknown) }
+func (f *Format) IsUnambiguous(h *Header) bool {
+	return f != nil && (!f.Ambiguous || h.Level != event.LevelUnknown)
+}
 
 // hasValidTime reports whether h.Time is empty or looks like a timestamp.
-func (h *Head) hasValidTime() bool { return h.Time == "" || isNumeric(h.Time, " -:./,TZ+") }
+func (h *Header) hasValidTime() bool { return h.Time == "" || isNumeric(h.Time, " -:./,TZ+") }
 
 // Parse fills in ev from a raw record, which may span several lines.
 func (f *Format) Parse(ev *event.Event, text string) {
 	line, more, _ := strings.Cut(text, "\n")
-	if more = f.Read(ev, strings.TrimRight(line, "\r"), more); more != "" {
+	if more = f.ParseLine(ev, strings.TrimRight(line, "\r"), more); more != "" {
 		ev.Msg += "\n" + more
 	}
 	if !utf8.ValidString(ev.Msg) {

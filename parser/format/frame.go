@@ -7,7 +7,7 @@ import "strings"
 //
 //	github.com/openziti/ziti/controller/db.(*Migrations).migrate
 //		github.com/openziti/ziti/controller/db/migrations.go:52
-func IsFrame(s string) bool {
+func IsStackFrame(s string) bool {
 	if len(s) > 1 && s[0] == '\t' {
 		file, line, _ := strings.Cut(s[1:], ":")
 		return (strings.HasSuffix(file, ".go") || strings.HasSuffix(file, ".s")) && isNumeric(line, "") &&

@@ -10,10 +10,10 @@ import (
 //
 //	2026/11/22 19:47:19 ERROR text k="v"
 //	RESTY 2026/11/22 19:47:19 ERROR text
-var Golog = Format{Name: "go-log", Begins: digits + capitals, Cut: cutGolog, Read: parseGolog, Vague: true,
-	Loud: []string{" WARN", " ERROR", " ERRO", " FATAL", " FATA", " PANIC"}}
+var Golog = Format{Name: "go-log", FirstBytes: digits + capitals, CutHeader: cutGolog, ParseLine: parseGolog, Ambiguous: true,
+	WarningMarkers: []string{" WARN", " ERROR", " ERRO", " FATAL", " FATA", " PANIC"}}
 
-func cutGolog(line string) (h Head, ok bool) {
+func cutGolog(line string) (h Header, ok bool) {
 	name := loggerPrefixLen(line)
 	s := line[name:]
 	if len(s) < 21 || s[4] != '/' || s[10] != ' ' {
@@ -71,7 +71,7 @@ func parseGolog(ev *event.Event, s, more string) string {
 	ev.Msg = s
 	l, rest, ok := cutSlogLevel(s)
 	if place, after, named := strings.Cut(s, ": "); !ok && named && strings.IndexByte(place, ' ') < 0 {
-		if l, rest, ok = cutSlogLevel(after); ok && IsPlace(place) {
+		if l, rest, ok = cutSlogLevel(after); ok && IsLocation(place) {
 			ev.File = place
 		}
 	}

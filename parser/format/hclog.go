@@ -11,15 +11,15 @@ import (
 //
 //	2026-11-22T19:22:42.208Z [INFO]  raft: election won: term=2 tally=1
 var Hclog = Format{
-	Name:   "hclog",
-	Begins: digits + "[",
-	Cut:    cutHclog,
-	Read:   parseHclog,
-	Loud:   []string{"[WARN] ", "[ERROR] "},
+	Name:           "hclog",
+	FirstBytes:     digits + "[",
+	CutHeader:      cutHclog,
+	ParseLine:      parseHclog,
+	WarningMarkers: []string{"[WARN] ", "[ERROR] "},
 }
 
 // cutHclog reads the timestamp and the level. Without a timestamp, only the lines of Raft's own module are accepted.
-func cutHclog(line string) (h Head, ok bool) {
+func cutHclog(line string) (h Header, ok bool) {
 	tail := line[:min(len(line), 48)]
 	if !strings.HasPrefix(line, "[") {
 		if len(line) < 28 || line[10] != 'T' {

@@ -18,14 +18,14 @@ import (
 //
 //	11-22 19:32:09.476  7181  7205 I stdout  : [       10.220]   ERROR ziti-sdk:ziti.c:17 version_cb() text
 var Logcat = Format{
-	Name:   "logcat",
-	Begins: digits,
-	Cut:    cutLogcat,
-	Read:   parseLogcat,
-	Loud:   []string{" W", " E", " F", " W/", " E/", " F/"},
+	Name:           "logcat",
+	FirstBytes:     digits,
+	CutHeader:      cutLogcat,
+	ParseLine:      parseLogcat,
+	WarningMarkers: []string{" W", " E", " F", " W/", " E/", " F/"},
 }
 
-func cutLogcat(line string) (h Head, ok bool) {
+func cutLogcat(line string) (h Header, ok bool) {
 	if len(line) < len("11-22 19:32:09.476") || line[2] != '-' && line[4] != '-' {
 		return h, false
 	}
@@ -90,7 +90,7 @@ func parseLogcat(ev *event.Event, s, more string) string {
 	if inner, ok := cutClient(ev.Msg); ok && inner.hasValidTime() {
 		return parseClient(ev, ev.Msg, "")
 	}
-	if place, function, _ := strings.Cut(h.Tag, " "); IsPlace(place) {
+	if place, function, _ := strings.Cut(h.Tag, " "); IsLocation(place) {
 		setLocation(ev, place)
 		ev.Func, _, _ = strings.Cut(function, "(")
 	} else if h.Tag != "" {

@@ -10,24 +10,24 @@ import (
 // Logrus is the text format of logrus:
 //
 //	time="2026-11-22T19:54:49Z" level=warning msg="…"
-var Logrus = Format{Name: "logrus-text", Begins: "tl", Read: parseLogfmt, Loud: logfmtWarningMarkers, Cut: cutLogrus}
+var Logrus = Format{Name: "logrus-text", FirstBytes: "tl", ParseLine: parseLogfmt, WarningMarkers: logfmtWarningMarkers, CutHeader: cutLogrus}
 
 // cutLogrus also accepts a line without a timestamp, which logrus writes with DisableTimestamp.
-func cutLogrus(line string) (Head, bool) {
+func cutLogrus(line string) (Header, bool) {
 	rest, untimed := strings.CutPrefix(line, "level=")
 	if !untimed {
 		return cutLogfmt(line, `time="`, `" level=`)
 	}
 	level, rest, _ := strings.Cut(rest, " ")
-	h := Head{Level: event.ParseLevel(level), End: len("level=") + len(level)}
+	h := Header{Level: event.ParseLevel(level), End: len("level=") + len(level)}
 	return h, h.Level != event.LevelUnknown && strings.HasPrefix(rest, "msg=")
 }
 
 // SlogText is the text format of slog, which OpenZiti 2.1 uses with --log-formatter text:
 //
 //	time=2026-11-22T19:54:49.203Z level=warn msg="…"
-var SlogText = Format{Name: "slog-text", Begins: "t", Read: parseLogfmt, Loud: logfmtWarningMarkers,
-	Cut: func(line string) (Head, bool) { return cutLogfmt(line, "time=", " level=") }}
+var SlogText = Format{Name: "slog-text", FirstBytes: "t", ParseLine: parseLogfmt, WarningMarkers: logfmtWarningMarkers,
+	CutHeader: func(line string) (Header, bool) { return cutLogfmt(line, "time=", " level=") }}
 
 var logfmtWarningMarkers = []string{
 	"level=warn", "level=err", "level=fatal", "level=panic",
@@ -36,7 +36,7 @@ var logfmtWarningMarkers = []string{
 }
 
 // cutLogfmt parses the header of a key=value line: a timestamp between before and after, followed by the level.
-func cutLogfmt(line, before, after string) (h Head, ok bool) {
+func cutLogfmt(line, before, after string) (h Header, ok bool) {
 	rest, ok := strings.CutPrefix(line, before)
 	if !ok || rest == "" {
 		return h, false
@@ -93,7 +93,7 @@ func stripErrorStacks(value string) string {
 		return value
 	}
 	lines := strings.Split(value, "\n")
-	parts := slices.DeleteFunc(lines, IsFrame)
+	parts := slices.DeleteFunc(lines, IsStackFrame)
 	if len(parts) == len(lines) {
 		return value
 	}

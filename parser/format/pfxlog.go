@@ -13,13 +13,13 @@ import (
 //	[   0.001]    INFO …            seconds since process start
 //	[2024-07-01 17:58:45.816]   ERROR …
 var Pfxlog = Format{
-	Name:     "pfxlog-text",
-	Begins:   "[" + untimedFirstBytes,
-	Read:     parsePfxlog,
-	Midnight: true,
-	Open:     hasUnclosedFields,
-	Loud:     pfxlogWarningMarkers,
-	Cut: func(line string) (Head, bool) {
+	Name:           "pfxlog-text",
+	FirstBytes:     "[" + untimedFirstBytes,
+	ParseLine:      parsePfxlog,
+	SinceMidnight:  true,
+	IsIncomplete:   hasUnclosedFields,
+	WarningMarkers: pfxlogWarningMarkers,
+	CutHeader: func(line string) (Header, bool) {
 		h, word, ok := cutBracketed(line)
 		return h, ok && !isClientLine(word, h.Time, line[h.End:])
 	},
@@ -35,17 +35,17 @@ const untimedFirstBytes = " DEFIPTVW"
 //
 //	ERROR ziti/controller/raft.(*BoltDbFsm).Apply: applying log resulted in error
 //	 WARN ziti-sdk:ziti.c:1712 version_cb() failed to get controller version
-func cutUntimed(line string) (h Head, word string, ok bool) {
+func cutUntimed(line string) (h Header, word string, ok bool) {
 	const maxPadding = len("   VERBOSE")
 	rest := strings.TrimLeft(line[:min(len(line), 512)], " ")
 	padding := min(len(line), 512) - len(rest)
 	end := strings.IndexAny(rest[:min(len(rest), len("WARNING "))], " \t")
 	if end < len("INFO") || padding > maxPadding {
-		return Head{}, "", false
+		return Header{}, "", false
 	}
 	word = rest[:end]
 	if h.Level, ok = parseLevelWord(word); !ok {
-		return Head{}, "", false
+		return Header{}, "", false
 	}
 	h.End = padding + end
 	return h, word, beginsWithLocation(strings.TrimLeft(rest[end:], " \t"))
@@ -58,12 +58,12 @@ func beginsWithLocation(s string) bool {
 		return false
 	}
 	name, colon := strings.CutSuffix(s[:end], ":")
-	if IsPlace(name) {
+	if IsLocation(name) {
 		return isSourceFile(name[:strings.LastIndexByte(name, ':')])
 	}
 	rest := s[end:]
 	return isDotNetClass(name) ||
-		IsFrame(name) && (colon || strings.HasPrefix(rest, " [") || strings.HasPrefix(rest, " |"))
+		IsStackFrame(name) && (colon || strings.HasPrefix(rest, " [") || strings.HasPrefix(rest, " |"))
 }
 
 // isSourceFile reports whether name has a source file extension. This distinguishes file.c:12 from host.example:443.
@@ -76,7 +76,7 @@ func isSourceFile(name string) bool {
 }
 
 // cutBracketed reads the timestamp in brackets, if there is one, and the level that follows it.
-func cutBracketed(line string) (h Head, word string, ok bool) {
+func cutBracketed(line string) (h Header, word string, ok bool) {
 	if !strings.HasPrefix(line, "[") {
 		return cutUntimed(line)
 	}
@@ -93,7 +93,7 @@ func cutBracketed(line string) (h Head, word string, ok bool) {
 		h.End++
 	}
 	if h.End == len(line) || line[h.End] != ' ' && line[h.End] != '\t' {
-		return Head{}, "", false
+		return Header{}, "", false
 	}
 	h.Time, word = line[1:end], line[from:h.End]
 	h.Level, ok = parseLevelWord(word)

@@ -10,15 +10,15 @@ import (
 // or a full timestamp.
 //
 //	INFO[0012]raft.go:12 raft.Run() entering leader state                        term=2
-var Terminal = Format{Name: Logrus.Name, Begins: "TDIWEFP", Cut: cutTerminal, Read: parseTerminal,
-	Loud: []string{"WARN[0", "ERRO[0", "FATA[0", "PANI[0", "WARN[2", "ERRO[2", "FATA[2", "PANI[2"}}
+var Terminal = Format{Name: Logrus.Name, FirstBytes: "TDIWEFP", CutHeader: cutTerminal, ParseLine: parseTerminal,
+	WarningMarkers: []string{"WARN[0", "ERRO[0", "FATA[0", "PANI[0", "WARN[2", "ERRO[2", "FATA[2", "PANI[2"}}
 
 var terminalLevels = map[string]event.Level{
 	"TRAC": event.LevelTrace, "DEBU": event.LevelDebug, "INFO": event.LevelInfo, "WARN": event.LevelWarning,
 	"ERRO": event.LevelError, "FATA": event.LevelFatal, "PANI": event.LevelPanic,
 }
 
-func cutTerminal(line string) (h Head, ok bool) {
+func cutTerminal(line string) (h Header, ok bool) {
 	if len(line) < 8 || line[4] != '[' {
 		return h, false
 	}

@@ -12,18 +12,18 @@ import (
 // distinguishes BrowZer from other users of winston.
 //
 //	{"level":"info","message":"attached controller version","timestamp":"2026-11-22T19:32:09.976Z","version":"0.80.0"}
-var Winston = Format{Name: "winston", Begins: "{", Cut: cutWinston, Read: parseWinston}
+var Winston = Format{Name: "winston", FirstBytes: "{", CutHeader: cutWinston, ParseLine: parseWinston}
 
 // WinstonCrash is the format in which winston logs an uncaught exception:
 //
 //	2026-11-22T19:32:13.976Z error: uncaughtException: read ECONNRESET
-var WinstonEnd = Format{Name: Winston.Name, Begins: digits, Cut: cutWinstonCrash, Loud: []string{"Z error: "},
-	Read: func(ev *event.Event, line, more string) string {
+var WinstonCrash = Format{Name: Winston.Name, FirstBytes: digits, CutHeader: cutWinstonCrash, WarningMarkers: []string{"Z error: "},
+	ParseLine: func(ev *event.Event, line, more string) string {
 		h, _ := cutWinstonCrash(line)
 		ev.Level, ev.Msg = h.Level, line[h.End+len(": "):]
 		return more
 	},
-	Open: func(text string) bool { // the next line repeats the exception
+	IsIncomplete: func(text string) bool { // the next line repeats the exception
 		return !strings.Contains(text, "\n")
 	},
 }
@@ -43,7 +43,7 @@ func parseWinstonLevel(s string) (event.Level, bool) {
 }
 
 // cutWinston parses the header of a Winston line. It relies on winston writing the keys in sorted order.
-func cutWinston(line string) (h Head, ok bool) {
+func cutWinston(line string) (h Header, ok bool) {
 	before, rest, _ := strings.Cut(line, `"level":"`)
 	level, _, _ := strings.Cut(rest[:min(len(rest), 16)], `"`)
 	if !strings.HasPrefix(line, `{"`) || !strings.HasPrefix(rest[len(level):], `","message":"`) {
@@ -59,7 +59,7 @@ func cutWinston(line string) (h Head, ok bool) {
 	return h, true
 }
 
-func cutWinstonCrash(line string) (h Head, ok bool) {
+func cutWinstonCrash(line string) (h Header, ok bool) {
 	if len(line) < winstonTimeLen {
 		return h, false
 	}

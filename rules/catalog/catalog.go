@@ -32,10 +32,10 @@ func (e Entry) Contains(s string) bool {
 func Rules(set *rules.Set) []Entry {
 	var entries []Entry
 	for _, d := range set.Diagnoses {
-		entries = append(entries, Entry{"diagnosis", d.ID, d.Severity, d.Kind, d.Title, "", d.Searchable()})
+		entries = append(entries, Entry{"diagnosis", d.ID, d.Severity, d.Kind, d.Title, "", d.SearchText()})
 	}
 	for _, s := range set.Signatures {
-		entries = append(entries, Entry{"signature", s.ID, s.Severity, s.Category, s.Title, "", s.Searchable()})
+		entries = append(entries, Entry{"signature", s.ID, s.Severity, s.Category, s.Title, "", s.SearchText()})
 	}
 	return entries
 }
@@ -55,7 +55,7 @@ func WithAliases(set *rules.Set, entries []Entry) []Entry {
 	for _, e := range entries {
 		if e.Kind == "signature" {
 			e.AliasOf = e.ID
-			for _, e.ID = range set.Was(e.AliasOf)[1:] {
+			for _, e.ID = range set.AllIDs(e.AliasOf)[1:] {
 				entries = append(entries, e)
 			}
 		}
@@ -65,7 +65,7 @@ func WithAliases(set *rules.Set, entries []Entry) []Entry {
 
 // Search returns up to limit rules and recipes that match query, best first. If query is a log line that a signature
 // explains, that signature comes first. read parses such a line.
-func Search(set *rules.Set, query string, read rules.Reader, limit int) []Entry {
+func Search(set *rules.Set, query string, read rules.ParseFunc, limit int) []Entry {
 	entries, words := append(Rules(set), Recipes(set)...), strings.Fields(query)
 	found := matchWords(entries, words)
 	if len(found) == 0 {

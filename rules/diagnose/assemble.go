@@ -22,7 +22,7 @@ func (s engine) assemble(sv *solver, a *evaluation) *diagnosis.Diagnosis {
 		Nodes:       []string{},
 		Remediation: []diagnosis.Step{},
 		Confirm:     []diagnosis.Confirm{},
-		Rivals:      append([]diagnosis.Rival{}, dg.Rivals.Get()...),
+		Rivals:      append([]diagnosis.AlternativeCause{}, dg.Alternatives.Get()...),
 		Explains:    []string{},
 		References:  append([]string{}, dg.References...),
 	}
@@ -59,7 +59,7 @@ func (s *solver) applyLimit(d *diagnosis.Diagnosis, limit time.Duration) {
 	end := s.input.End("")
 	for i, o := range d.Occurrences {
 		until := o.End()
-		if o.Status != diagnosis.Over {
+		if o.Status != diagnosis.Resolved {
 			until = end
 		}
 		if until.Sub(o.From.Time) > limit ||
@@ -67,7 +67,7 @@ func (s *solver) applyLimit(d *diagnosis.Diagnosis, limit time.Duration) {
 			return
 		}
 	}
-	if d.Status != diagnosis.Over || end.Sub(d.Until.Time) < settleTime {
+	if d.Status != diagnosis.Resolved || end.Sub(d.Until.Time) < settleTime {
 		d.ProvisionalAt = end
 		return
 	}
@@ -126,8 +126,8 @@ func (s *solver) blamedNodes(sols []*solution) []string {
 		}
 		for _, v := range a.variant.Blame {
 			n, bound := a.nodes.get(v)
-			if !bound && s.input.Whose != nil {
-				n = s.input.Whose(s.resolve(v, nil, a))
+			if !bound && s.input.NodeName != nil {
+				n = s.input.NodeName(s.resolve(v, nil, a))
 			}
 			if n != "" {
 				blamed[n] = true
@@ -163,9 +163,9 @@ func (s engine) addEvidence(sv *solver, d *diagnosis.Diagnosis, a *evaluation, s
 		if m := a.recovery(o); m != nil {
 			recoveries = append(recoveries, loggedMatches(m)...)
 		}
-		for _, id := range a.dg.Shows {
+		for _, id := range a.dg.Evidence {
 			for _, m := range sv.byID[id] {
-				if o.Meets(m.At.Add(-timeSlack), m.LastAt.Add(timeSlack)) && sv.mayConcern(m, d.Nodes) {
+				if o.Overlaps(m.At.Add(-timeSlack), m.LastAt.Add(timeSlack)) && sv.mayConcern(m, d.Nodes) {
 					supporting = append(supporting, loggedMatches(m)...)
 				}
 			}
@@ -189,12 +189,12 @@ func (s engine) addEvidence(sv *solver, d *diagnosis.Diagnosis, a *evaluation, s
 // mayConcern reports whether m can be about one of the nodes. It cannot if another node logged it about a known peer
 // that is not among them either.
 func (s *solver) mayConcern(m *event.Match, nodes []string) bool {
-	if s.input.Whose == nil || slices.Contains(nodes, m.Node) {
+	if s.input.NodeName == nil || slices.Contains(nodes, m.Node) {
 		return true
 	}
-	other := s.input.Whose(m.Capture("address"))
+	other := s.input.NodeName(m.Capture("address"))
 	if other == "" {
-		other = s.input.Whose(m.Capture("peer"))
+		other = s.input.NodeName(m.Capture("peer"))
 	}
 	return other == "" || slices.Contains(nodes, other)
 }
@@ -209,7 +209,7 @@ func (s engine) fillText(sv *solver, d *diagnosis.Diagnosis, dg *rules.Diagnosis
 	d.Summary, d.Cause = rules.Fill(summary, value), rules.Fill(d.Cause, value)
 	d.Headline = fillHeadline(dg, best.variant, d, value)
 	steps := dg.Remedy.Get()
-	if after := dg.AfterRecovery.Get(); len(after) > 0 && d.Status == diagnosis.Over {
+	if after := dg.AfterRecovery.Get(); len(after) > 0 && d.Status == diagnosis.Resolved {
 		steps, d.AfterRecovery = after, true
 	}
 	for _, st := range s.Steps(steps, value, d.Evidence...) {
@@ -227,7 +227,7 @@ func (s engine) fillText(sv *solver, d *diagnosis.Diagnosis, dg *rules.Diagnosis
 }
 
 // placeholderValues returns the values that the text of d may refer to.
-func (s *solver) placeholderValues(a *solution, d *diagnosis.Diagnosis) rules.Value {
+func (s *solver) placeholderValues(a *solution, d *diagnosis.Diagnosis) rules.ValueFunc {
 	return func(name string) string {
 		switch name {
 		case "nodes":
@@ -281,12 +281,12 @@ func (s *solver) peerProperty(name string, a *solution) string {
 
 // appliesToNodes reports whether one of the nodes runs a version in the given range.
 func appliesToNodes(versions string, nodes []string, sv *solver) bool {
-	r, ok := rules.ParseRange(versions)
+	r, ok := rules.ParseVersionRange(versions)
 	if versions == "" || !ok || len(nodes) == 0 {
 		return true
 	}
 	for _, n := range nodes {
-		if r.Holds(sv.nodes[n].Version) {
+		if r.Contains(sv.nodes[n].Version) {
 			return true
 		}
 	}

@@ -31,13 +31,13 @@ diagnoses:
 		t.Fatal(err)
 	}
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
-	f := Run(set, &Case{Matches: []*event.Match{{Signature: "lost", Node: "ctrl1", At: at, LastAt: at, Count: 1, Captures: []event.Field{{Key: "peer", Value: "ctrl2"}}}}})
+	f := Run(set, &Input{Matches: []*event.Match{{Signature: "lost", Node: "ctrl1", At: at, LastAt: at, Count: 1, Captures: []event.Field{{Key: "peer", Value: "ctrl2"}}}}})
 	if len(f.Diagnoses) != 1 || len(f.Diagnoses[0].Remediation) != 3 {
 		t.Fatalf("%+v", f.Diagnoses)
 	}
-	for i, want := range []diagnosis.Step{{Takes: diagnosis.TakesVote, Member: "ctrl2"}, {Takes: diagnosis.TakesData}, {}} {
-		if got := f.Diagnoses[0].Remediation[i]; got.Takes != want.Takes || got.Member != want.Member {
-			t.Errorf("step %d takes %q from %q, want %q from %q", i, got.Takes, got.Member, want.Takes, want.Member)
+	for i, want := range []diagnosis.Step{{Impact: diagnosis.ImpactRemove, Member: "ctrl2"}, {Impact: diagnosis.ImpactReset}, {}} {
+		if got := f.Diagnoses[0].Remediation[i]; got.Impact != want.Impact || got.Member != want.Member {
+			t.Errorf("step %d takes %q from %q, want %q from %q", i, got.Impact, got.Member, want.Impact, want.Member)
 		}
 	}
 }
@@ -53,7 +53,7 @@ diagnoses:
 		t.Fatal(err)
 	}
 	m := &event.Match{Signature: "full", Node: "ctrl1", Count: 1, Captures: []event.Field{{Key: "disk", Value: "sda"}}}
-	f := Run(set, &Case{Matches: []*event.Match{m}, Nodes: []diagnosis.Node{{Name: "ctrl1"}}})
+	f := Run(set, &Input{Matches: []*event.Match{m}, Nodes: []diagnosis.Node{{Name: "ctrl1"}}})
 	if len(f.Diagnoses) != 1 || f.Diagnoses[0].Cause != "sda is full, and another is not" {
 		t.Errorf("%+v", f.Diagnoses)
 	}

@@ -39,7 +39,7 @@ func (a attribution) explains(m *event.Match) bool {
 // overlapsOccurrence reports whether m was logged during an occurrence of d, or d has no timed occurrences.
 func overlapsOccurrence(d *diagnosis.Diagnosis, m *event.Match) bool {
 	return len(d.Occurrences) == 0 || slices.ContainsFunc(d.Occurrences, func(o diagnosis.Occurrence) bool {
-		return o.Meets(m.At.Add(-timeSlack), m.LastAt.Add(timeSlack))
+		return o.Overlaps(m.At.Add(-timeSlack), m.LastAt.Add(timeSlack))
 	})
 }
 
@@ -54,7 +54,7 @@ func (s *solver) buildAttribution(set engine, found map[string]*diagnosis.Diagno
 	a := attribution{map[lineKey]*diagnosis.Diagnosis{}, map[similarityKey][]*diagnosis.Diagnosis{}}
 	counts := map[*diagnosis.Diagnosis]bool{} // a symptom leaves its lines to findings that name a cause
 	for id, d := range found {
-		counts[d] = !set.Diagnosis(id).Vague
+		counts[d] = !set.Diagnosis(id).Symptom
 	}
 	for at, d := range s.attributed {
 		if counts[d] {
@@ -68,7 +68,7 @@ func (s *solver) buildAttribution(set engine, found map[string]*diagnosis.Diagno
 		for _, e := range d.Evidence {
 			a.add(similarityKey{e.Signature, e.Node, anyAddress}, d)
 		}
-		for _, sig := range set.Diagnosis(id).Shows {
+		for _, sig := range set.Diagnosis(id).Evidence {
 			a.add(similarityKey{sig, anyNode, anyAddress}, d)
 		}
 	}

@@ -25,7 +25,7 @@ func (s *solver) bugMatches(set engine) map[lineKey][]bugMatch {
 	n := 0
 	for _, id := range sortedKeys(s.byID) {
 		sig := set.Signature(id)
-		if sig == nil || sig.Defect == nil {
+		if sig == nil || sig.Bug == nil {
 			continue
 		}
 		for _, m := range s.byID[id] {
@@ -40,7 +40,7 @@ func (s *solver) bugMatches(set engine) map[lineKey][]bugMatch {
 // version has it, or if the version is unknown and the bug's text is the innermost recognized error. Others remain
 // possible.
 func (t *findingBuilder) findBugs(sv *solver) {
-	if t.Defect != nil {
+	if t.Bug != nil {
 		return
 	}
 	var all []bugMatch
@@ -52,7 +52,7 @@ func (t *findingBuilder) findBugs(sv *solver) {
 		if i > 0 && x.sig == all[i-1].sig { // a bug's first line decides
 			continue
 		}
-		has, known := x.sig.Defect.Affects(sv.nodes[x.Node].Version)
+		has, known := x.sig.Bug.Affects(sv.nodes[x.Node].Version)
 		if has && known || !known && t.reason == nil && x.Capture(rules.InnermostCapture) != "" {
 			t.confirmedBug = x.sig
 			return
@@ -70,12 +70,12 @@ const maxPossibleBugs = 3
 func (t *findingBuilder) listPossibleBugs(d *diagnosis.Diagnosis) {
 	for _, sig := range t.possibleBugs {
 		check := "Compare the symptoms with the issue. It has no released fix."
-		if fixed := sig.Defect.Fixed; len(fixed) > 0 {
+		if fixed := sig.Bug.Fixed; len(fixed) > 0 {
 			check = "Check the version. The bug is fixed in " + textutil.And(fixed) + "."
 		}
 		d.Rivals = append(d.Rivals,
-			diagnosis.Rival{Cause: "Known bug " + sig.Defect.Issue + ": " + sig.Title, Tell: check})
-		d.References = append(d.References, sig.Defect.Link())
+			diagnosis.AlternativeCause{Cause: "Known bug " + sig.Bug.Issue + ": " + sig.Title, Tell: check})
+		d.References = append(d.References, sig.Bug.URL())
 	}
 }
 
@@ -83,10 +83,10 @@ func (t *findingBuilder) listPossibleBugs(d *diagnosis.Diagnosis) {
 // becomes an alternative, and its steps follow those for the bug.
 func (t *findingBuilder) attributeToBug(d *diagnosis.Diagnosis, bug *rules.Meaning, version string) {
 	ordinary := *d
-	d.Title, d.Summary, d.Cause, d.Defect = bug.Title, bug.What, "", t.confirmedBug.Defect.Known()
+	d.Title, d.Summary, d.Cause, d.Defect = bug.Title, bug.Summary, "", t.confirmedBug.Bug.ForReport()
 	d.References, d.Remediation = slices.Concat(bug.References, d.References), slices.Clone(bug.Steps)
-	t.confirmedBug.Defect.Annotate(d, version)
+	t.confirmedBug.Bug.Annotate(d, version)
 	d.Remediation = append(d.Remediation, ordinary.Remediation...)
-	d.Rivals = slices.Insert(d.Rivals, 0, diagnosis.Rival{Cause: ordinary.Title, Tell: ordinary.EstablishedCause()})
+	d.Rivals = slices.Insert(d.Rivals, 0, diagnosis.AlternativeCause{Cause: ordinary.Title, Tell: ordinary.EstablishedCause()})
 	d.Cause = "The same message can also have an ordinary cause."
 }

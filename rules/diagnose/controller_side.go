@@ -27,7 +27,7 @@ func (s engine) controllerFindings(
 	var out []*findingBuilder
 	for _, id := range sortedKeys(sv.byID) {
 		sig := s.Signature(id)
-		if sig == nil || sig.Vague || sig.Program != string(diagnosis.Controller) ||
+		if sig == nil || sig.Symptom || sig.Program != string(diagnosis.Controller) ||
 			sig.Severity.Rank() < diagnosis.Warning.Rank() ||
 			slices.ContainsFunc(all, func(t *findingBuilder) bool { return t.Signature == sig }) {
 			continue
@@ -35,7 +35,7 @@ func (s engine) controllerFindings(
 		candidate := &findingBuilder{Signature: sig, set: s, byNode: map[string][]*event.Match{}, controllerSide: true}
 		for _, m := range sv.byID[id] {
 			if best[lineOf(m)] == sig && slices.ContainsFunc(all, func(t *findingBuilder) bool {
-				return t.Vague && explainsClientFailure(sig, t.Signature) &&
+				return t.Symptom && explainsClientFailure(sig, t.Signature) &&
 					slices.ContainsFunc(t.matches, func(x *event.Match) bool { return coincide(x, m) })
 			}) {
 				candidate.byNode[m.Node] = append(candidate.byNode[m.Node], m)
@@ -54,8 +54,8 @@ func (s engine) controllerFindings(
 // program's message, or about a more or less specific form of that operation.
 func explainsClientFailure(sig, of *rules.Signature) bool {
 	return sig.Program == string(diagnosis.Controller) && of.Program != sig.Program &&
-		of.Attempt != "" && sig.Attempt != "" &&
-		(strings.HasPrefix(sig.Attempt, of.Attempt) || strings.HasPrefix(of.Attempt, sig.Attempt))
+		of.Operation != "" && sig.Operation != "" &&
+		(strings.HasPrefix(sig.Operation, of.Operation) || strings.HasPrefix(of.Operation, sig.Operation))
 }
 
 // mergeEvidence adds the evidence and nodes of the other program's finding to the controller's.

@@ -31,7 +31,7 @@ import (
 type engine struct{ *rules.Set }
 
 // Result is the outcome of Run.
-type Finding struct {
+type Result struct {
 	Diagnoses     []diagnosis.Diagnosis
 	Signatures    []diagnosis.Signature
 	NotAssessable []diagnosis.Unassessed
@@ -39,10 +39,10 @@ type Finding struct {
 }
 
 // Run returns every diagnosis that the input supports, with its role assigned, in report order.
-func Run(set *rules.Set, c *Case) Finding {
+func Run(set *rules.Set, c *Input) Result {
 	s := engine{set}
 	sv := newSolver(c, s.variantCount())
-	var f Finding
+	var f Result
 	evals := s.evaluateAll(sv)
 	sv.suppress(evals)
 	found := map[string]*diagnosis.Diagnosis{}
@@ -87,7 +87,7 @@ func (a *evaluation) solutions() []*solution {
 	for _, p := range a.subjects {
 		out = append(out, p.sols...)
 	}
-	order := map[*rules.Way]int{}
+	order := map[*rules.Variant]int{}
 	for i := range a.dg.When {
 		order[&a.dg.When[i]] = i
 	}
@@ -128,7 +128,7 @@ func (s *solver) suppress(evals []*evaluation) {
 	}
 	found := func(id string) bool { return byID[id] != nil && len(byID[id].subjects) > 0 }
 	for _, a := range evals {
-		if found(a.dg.ID) && slices.ContainsFunc(a.dg.Hides, found) {
+		if found(a.dg.ID) && slices.ContainsFunc(a.dg.Suppresses, found) {
 			when[a.dg.ID] = &diagnosis.Diagnosis{}
 			when[a.dg.ID].SetOccurrences(a.occurrences()...)
 		}
@@ -136,7 +136,7 @@ func (s *solver) suppress(evals []*evaluation) {
 	for _, a := range evals {
 		if d := when[a.dg.ID]; d != nil && len(a.subjects) > 0 {
 			nodes := s.involvedNodes(a)
-			for _, id := range slices.DeleteFunc(slices.Clone(a.dg.Hides), func(id string) bool { return !found(id) }) {
+			for _, id := range slices.DeleteFunc(slices.Clone(a.dg.Suppresses), func(id string) bool { return !found(id) }) {
 				s.attribute(d, byID[id].removeSolutions(d.Occurrences, nodes))
 			}
 		}
@@ -154,8 +154,8 @@ func (s *solver) involvedNodes(a *evaluation) map[string]bool {
 		for _, m := range sol.evidence {
 			out[m.Node] = true
 			for _, k := range []string{"peer", "address", "member", "leader"} {
-				if s.input.Whose != nil && m.Capture(k) != "" {
-					out[s.input.Whose(m.Capture(k))] = true
+				if s.input.NodeName != nil && m.Capture(k) != "" {
+					out[s.input.NodeName(m.Capture(k))] = true
 				}
 			}
 		}
@@ -186,7 +186,7 @@ func (a *evaluation) removeSolutions(times []diagnosis.Occurrence, nodes map[str
 			from, to := a.span()
 			hidden := a.onAny(nodes) &&
 				(len(times) == 0 || from.IsZero() || slices.ContainsFunc(times, func(o diagnosis.Occurrence) bool {
-					return o.Meets(from.Add(-relatedGap), to.Add(relatedGap))
+					return o.Overlaps(from.Add(-relatedGap), to.Add(relatedGap))
 				}))
 			for _, m := range a.evidence {
 				if hidden {
@@ -227,7 +227,7 @@ func (s engine) linkConsequences(found map[string]*diagnosis.Diagnosis) {
 func coversOccurrences(d, e *diagnosis.Diagnosis) bool {
 	return len(d.Occurrences) == 0 || !slices.ContainsFunc(e.Occurrences, func(o diagnosis.Occurrence) bool {
 		return !slices.ContainsFunc(d.Occurrences, func(by diagnosis.Occurrence) bool {
-			return by.Meets(o.From.Add(-relatedGap), o.End().Add(relatedGap))
+			return by.Overlaps(o.From.Add(-relatedGap), o.End().Add(relatedGap))
 		})
 	})
 }

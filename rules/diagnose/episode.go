@@ -130,7 +130,7 @@ func (e *episode) requiredSilence(floor time.Duration) time.Duration {
 func (e *episode) occurrence(open diagnosis.Status) diagnosis.Occurrence {
 	o := diagnosis.Occurrence{From: diagnosis.Time{Time: e.from}, Last: diagnosis.Time{Time: e.last}, Status: open}
 	if e.end != stillOpen {
-		o.Until, o.Status = diagnosis.Time{Time: e.until}, diagnosis.Over
+		o.Until, o.Status = diagnosis.Time{Time: e.until}, diagnosis.Resolved
 	}
 	return o
 }

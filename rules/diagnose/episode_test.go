@@ -78,18 +78,18 @@ func logLines(t *testing.T, specs ...string) []*event.Match {
 	return out
 }
 
-func diagnoseLines(t *testing.T, matches, facts []*event.Match, more ...rules.File) Finding {
+func diagnoseLines(t *testing.T, matches, facts []*event.Match, more ...rules.File) Result {
 	t.Helper()
 	set, err := rules.Load(append([]rules.File{{Name: "a.yaml", Text: episodeRules}}, more...), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return Run(set, &Case{Matches: matches, Facts: facts, Nodes: []diagnosis.Node{{Name: "r1"}},
-		Whose: func(name string) string { return name }})
+	return Run(set, &Input{Matches: matches, Facts: facts, Nodes: []diagnosis.Node{{Name: "r1"}},
+		NodeName: func(name string) string { return name }})
 }
 
 // describeFindings returns "ID STATUS FROM[-UNTIL][ PATTERN][ stale][ <CAUSE]" for each finding, in order.
-func describeFindings(f Finding) string {
+func describeFindings(f Result) string {
 	var out []string
 	since := func(t diagnosis.Time) string {
 		return strings.NewReplacer("h0m0s", "h", "m0s", "m").Replace(t.Sub(episodeStart).String())
@@ -247,7 +247,7 @@ func TestEpisodes_BriefFailuresAreSummarized(t *testing.T) {
 
 func TestPersistent_OnlySuccessEndsAnOccurrence(t *testing.T) {
 	at := func(h int) time.Time { return episodeStart.Add(time.Duration(h) * time.Hour) }
-	const over, ongoing, unknown = diagnosis.Over, diagnosis.Ongoing, diagnosis.UnknownStatus
+	const over, ongoing, unknown = diagnosis.Resolved, diagnosis.Ongoing, diagnosis.UnknownStatus
 	failures := failuresOf(logLines(t, "misconfigured 1h", "misconfigured 10h"))
 	for name, tc := range map[string]struct {
 		successes  []time.Time

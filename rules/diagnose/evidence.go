@@ -116,7 +116,7 @@ func (s engine) summarizeSignatures(sv *solver, found map[string]*diagnosis.Diag
 		if sig == nil {
 			continue // a fact
 		}
-		t := &diagnosis.Signature{ID: sig.ID, Title: sig.Title, Severity: sig.Severity, Normal: sig.Normal,
+		t := &diagnosis.Signature{ID: sig.ID, Title: sig.Title, Severity: sig.Severity, Normal: sig.HarmlessNote,
 			First: diagnosis.Time{Time: ms[0].At}, Last: diagnosis.Time{Time: ms[len(ms)-1].LastAt}}
 		nodes, last := map[string]bool{}, ""
 		for i, m := range ms {
@@ -135,7 +135,7 @@ func (s engine) summarizeSignatures(sv *solver, found map[string]*diagnosis.Diag
 				t.ExplainedBy = id
 			}
 		}
-		for _, sig := range s.Diagnosis(id).Shows {
+		for _, sig := range s.Diagnosis(id).Evidence {
 			if t := by[sig]; t != nil && t.ExplainedBy == "" {
 				t.ExplainedBy = id
 			}

@@ -115,12 +115,12 @@ func (x *expectations) explains(e *episode) bool {
 	if slices.ContainsFunc(x.events, contains) {
 		return true
 	}
-	if x.sv.input.Whose == nil || len(x.restarts) == 0 {
+	if x.sv.input.NodeName == nil || len(x.restarts) == 0 {
 		return false
 	}
 	peer := ""
 	for _, m := range sampleMatches(e.lines) {
-		peer = cmp.Or(peer, x.sv.input.Whose(m.Capture("address")), x.sv.input.Whose(m.Capture("peer")))
+		peer = cmp.Or(peer, x.sv.input.NodeName(m.Capture("address")), x.sv.input.NodeName(m.Capture("peer")))
 	}
 	return peer != "" && slices.ContainsFunc(x.restarts[peer], contains)
 }

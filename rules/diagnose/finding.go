@@ -104,7 +104,7 @@ func (s engine) signatureFindings(
 // as an expired certificate does for a link that is down.
 func (s engine) revealsCause(sig *rules.Signature, ms []*event.Match, found map[string]*diagnosis.Diagnosis) bool {
 	for id := range found {
-		if slices.Contains(s.Diagnosis(id).Needs, sig.Attempt) {
+		if slices.Contains(s.Diagnosis(id).DependsOn, sig.Operation) {
 			t := &findingBuilder{Signature: sig, set: s, matches: ms}
 			t.findReason()
 			return t.isDecisive()
@@ -115,13 +115,13 @@ func (s engine) revealsCause(sig *rules.Signature, ms []*event.Match, found map[
 
 // isDecisive reports whether the finding's error identifies a root cause, unlike a timeout or a refused connection.
 func (t *findingBuilder) isDecisive() bool {
-	return t.reason != nil && !t.Vague && t.set.IsDecisive(t.reason)
+	return t.reason != nil && !t.Symptom && t.set.IsDecisive(t.reason)
 }
 
 // coveredByDiagnosis reports whether t is a symptom that a diagnosis of the same nodes already reports, even if that
 // diagnosis is only a symptom too. A crash is then reported once.
 func (t *findingBuilder) coveredByDiagnosis(found map[string]*diagnosis.Diagnosis) bool {
-	if !t.Vague {
+	if !t.Symptom {
 		return false
 	}
 	for _, id := range sortedKeys(found) {
@@ -135,9 +135,9 @@ func (t *findingBuilder) coveredByDiagnosis(found map[string]*diagnosis.Diagnosi
 
 // listsAsEvidence reports whether d, or a diagnosis that it suppresses, lists the signature as evidence.
 func (s engine) listsAsEvidence(d *rules.Diagnosis, signature string) bool {
-	return slices.Contains(d.Shows, signature) || slices.ContainsFunc(d.Hides, func(hidden string) bool {
+	return slices.Contains(d.Evidence, signature) || slices.ContainsFunc(d.Suppresses, func(hidden string) bool {
 		h := s.Diagnosis(hidden)
-		return h != nil && slices.Contains(h.Shows, signature)
+		return h != nil && slices.Contains(h.Evidence, signature)
 	})
 }
 
@@ -162,7 +162,7 @@ func isRootCause(d *diagnosis.Diagnosis) bool {
 }
 
 // isConclusiveBug reports whether t is a known bug whose lines have no other cause, whatever else is found.
-func (t *findingBuilder) isConclusiveBug() bool { return t.Defect != nil && t.Defect.IsConclusive() }
+func (t *findingBuilder) isConclusiveBug() bool { return t.Bug != nil && t.Bug.IsConclusive() }
 
 // supersede removes the diagnoses that report the finding's lines without naming their cause. "The controller crashed"
 // adds nothing once the cause of the crash is known.
@@ -172,7 +172,7 @@ func (t *findingBuilder) supersede(found map[string]*diagnosis.Diagnosis) {
 		lines[lineOf(m)] = true
 	}
 	for _, id := range sortedKeys(found) {
-		if !t.isConclusiveBug() && !t.set.Diagnosis(id).Vague {
+		if !t.isConclusiveBug() && !t.set.Diagnosis(id).Symptom {
 			continue
 		}
 		if slices.ContainsFunc(found[id].Evidence, func(e diagnosis.Evidence) bool {
@@ -241,8 +241,8 @@ func (t *findingBuilder) judge(sv *solver) {
 		}
 		if len(fatal) > 0 {
 			var successes []time.Time
-			if a := t.set.Attempt(t.Attempt); a != nil {
-				successes = sv.matchTimes(a.Works, nil)[node]
+			if a := t.set.Operation(t.Operation); a != nil {
+				successes = sv.matchTimes(a.Success, nil)[node]
 			}
 			_, end := sv.logSpan(node)
 			t.matches, t.confirmed = append(t.matches, fatal...), true

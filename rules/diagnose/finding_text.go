@@ -25,18 +25,18 @@ func (t *findingBuilder) describe(sv *solver) diagnosis.Diagnosis {
 	m := t.set.Describe(t.Signature, t.reason, at, value)
 	d := diagnosis.Diagnosis{
 		ID: t.ID, Title: m.Title, Role: diagnosis.Contributing, Severity: t.Severity, Confidence: diagnosis.Likely,
-		Summary: m.What, Remediation: append([]diagnosis.Step{}, m.Steps...), Confirm: []diagnosis.Confirm{},
-		Explains: []string{}, References: append([]string{}, m.References...), Defect: t.Defect.Known(),
+		Summary: m.Summary, Remediation: append([]diagnosis.Step{}, m.Steps...), Confirm: []diagnosis.Confirm{},
+		Explains: []string{}, References: append([]string{}, m.References...), Defect: t.Bug.ForReport(),
 	}
 	d.Cause, d.Rivals = rules.SplitCauses(m)
 	if len(m.Steps) == 0 && m.Remedy != "" {
 		d.Remediation = append(d.Remediation, diagnosis.Step{Do: m.Remedy})
 	}
 	switch {
-	case t.Defect != nil && t.Defect.RuledOut(node.Version):
-		t.Defect.Disclaim(&d, node.Version)
-	case t.Defect != nil:
-		t.Defect.Annotate(&d, node.Version)
+	case t.Bug != nil && t.Bug.RuledOut(node.Version):
+		t.Bug.Disclaim(&d, node.Version)
+	case t.Bug != nil:
+		t.Bug.Annotate(&d, node.Version)
 	case t.confirmedBug != nil:
 		t.attributeToBug(&d, t.set.Describe(t.confirmedBug, nil, at, value), node.Version)
 	default:

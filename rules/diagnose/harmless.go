@@ -20,7 +20,7 @@ func (s *solver) classify(set engine, sig *rules.Signature, ms []*event.Match) (
 		holds[i] = s.harmlessPredicate(&all[i], i)
 	}
 	allRetried := set.RetrySettings(sig) != nil &&
-		!slices.ContainsFunc(all, func(c rules.Circumstance) bool { return c.DependsOnEpisode() })
+		!slices.ContainsFunc(all, func(c rules.HarmlessCondition) bool { return c.DependsOnEpisode() })
 	for _, m := range ms {
 		harmless, timed := false, allRetried
 		for i := range all {
@@ -47,7 +47,7 @@ var (
 
 // harmlessPredicate returns a function that reports whether c, the nth harmless condition of its signature, holds for a
 // match. It ignores the fields of c that depend on episodes.
-func (s *solver) harmlessPredicate(c *rules.Circumstance, n int) func(*event.Match) bool {
+func (s *solver) harmlessPredicate(c *rules.HarmlessCondition, n int) func(*event.Match) bool {
 	var all []func(*event.Match) bool
 	near := func(want bool, ids, same []string, from, to time.Duration) {
 		when := s.matchTimes(ids, same)

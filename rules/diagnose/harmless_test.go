@@ -30,7 +30,7 @@ signatures:
 			at := noon.Add(time.Duration(hour) * time.Hour)
 			matches = append(matches, &event.Match{Signature: "beat", Source: "a.log", Line: 10 + hour, Node: "ctrl1", At: at, LastAt: at, Count: 1})
 		}
-		f := Run(set, &Case{Matches: matches, Nodes: []diagnosis.Node{{Name: "ctrl1"}}, Whose: func(string) string { return "" }})
+		f := Run(set, &Input{Matches: matches, Nodes: []diagnosis.Node{{Name: "ctrl1"}}, NodeName: func(string) string { return "" }})
 		if len(f.Diagnoses) != x.want {
 			t.Errorf("%s: %d findings, want %d", x.name, len(f.Diagnoses), x.want)
 		}
@@ -71,7 +71,7 @@ signatures:
 		for _, m := range x.minutes {
 			matches = append(matches, line("refused", m))
 		}
-		f := Run(set, &Case{Matches: matches, Nodes: []diagnosis.Node{{Name: "r1"}}, Whose: func(string) string { return "" }, Loud: x.loud})
+		f := Run(set, &Input{Matches: matches, Nodes: []diagnosis.Node{{Name: "r1"}}, NodeName: func(string) string { return "" }, WarningsOnly: x.loud})
 		if len(f.Diagnoses) != x.want {
 			t.Errorf("%s: %d findings, want %d", x.name, len(f.Diagnoses), x.want)
 		}

@@ -11,10 +11,10 @@ import (
 
 // fillHeadline fills in the headline that suits the variant and status of d. It returns "" if the rule has none or a
 // value is unknown, so that the title is shown instead. {duration} is how long a resolved problem lasted.
-func fillHeadline(dg *rules.Diagnosis, variant *rules.Way, d *diagnosis.Diagnosis, value rules.Value) string {
+func fillHeadline(dg *rules.Diagnosis, variant *rules.Variant, d *diagnosis.Diagnosis, value rules.ValueFunc) string {
 	template := dg.Headline
-	if d.Status == diagnosis.Over {
-		template = dg.Resolved
+	if d.Status == diagnosis.Resolved {
+		template = dg.ResolvedHeadline
 	}
 	complete := true
 	headline := rules.Substitute(cmp.Or(variant.Headline, template), func(name string) string {

@@ -52,11 +52,11 @@ func (s engine) linkIncidents(ds []diagnosis.Diagnosis, findings map[string]*fin
 func (s engine) newIncidentMember(d *diagnosis.Diagnosis, t *findingBuilder) *incidentMember {
 	m := &incidentMember{Diagnosis: d, finding: t}
 	if t == nil {
-		m.needs = s.Diagnosis(d.ID).Needs
+		m.needs = s.Diagnosis(d.ID).DependsOn
 		return m
 	}
-	if a := s.Attempt(t.Attempt); a != nil {
-		m.needs = a.Needs
+	if a := s.Operation(t.Operation); a != nil {
+		m.needs = a.DependsOn
 	}
 	for _, line := range sampleMatches(t.matches) {
 		for _, name := range subjectCaptures {
@@ -79,14 +79,14 @@ func (m *incidentMember) causes(effect *incidentMember) bool {
 	if m.finding == nil {
 		return false
 	}
-	needed := slices.Contains(effect.needs, m.finding.Attempt)
+	needed := slices.Contains(effect.needs, m.finding.Operation)
 	if effect.finding == nil { // a diagnosis says more than a line, unless the line names the root cause
 		return needed && m.finding.isDecisive()
 	}
 	if !effect.finding.retried || effect.finding.isDecisive() && !needed {
 		return false
 	}
-	return needed && !m.finding.Vague || m.finding.isDecisive() && m.startsWith(effect)
+	return needed && !m.finding.Symptom || m.finding.isDecisive() && m.startsWith(effect)
 }
 
 // accompanies reports whether effect is about the same subject as m, or started with m on the same node.
@@ -118,7 +118,7 @@ func (m *incidentMember) spans(effect *incidentMember) bool {
 // soon afterward and no line could show its recovery.
 func (m *incidentMember) stoppedWith(cause *incidentMember) bool {
 	t := m.finding
-	return t != nil && t.Attempt == "" && !t.retried && m.Severity != diagnosis.Critical &&
+	return t != nil && t.Operation == "" && !t.retried && m.Severity != diagnosis.Critical &&
 		!m.Last.After(cause.Until.Add(burstWindow))
 }
 

@@ -10,11 +10,11 @@ import (
 )
 
 // Merge combines the results for several clusters into one, in report order.
-func Join(all []Finding) Finding {
+func Merge(all []Result) Result {
 	if len(all) == 1 {
 		return all[0]
 	}
-	out := Finding{Signatures: []diagnosis.Signature{}}
+	out := Result{Signatures: []diagnosis.Signature{}}
 	signatures, unclear := map[string]int{}, map[string][]string{}
 	for _, f := range all {
 		out.Diagnoses = append(out.Diagnoses, f.Diagnoses...)

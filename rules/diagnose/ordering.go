@@ -51,19 +51,19 @@ func orderCausesFirst(all []*findingBuilder) []*findingBuilder {
 // operation that it depends on, coincide with a line of the cause on the same node, or coincide with a controller's
 // line about the same operation.
 func (t *findingBuilder) findCause(all []*findingBuilder) *findingBuilder {
-	if !t.Vague {
+	if !t.Symptom {
 		return nil
 	}
-	if a := t.set.Attempt(t.Attempt); a != nil {
+	if a := t.set.Operation(t.Operation); a != nil {
 		for _, o := range all {
-			if !o.Vague && slices.Contains(a.Needs, o.Attempt) &&
+			if !o.Symptom && slices.Contains(a.DependsOn, o.Operation) &&
 				!slices.ContainsFunc(t.matches, func(m *event.Match) bool { return !o.activeDuring(m) }) {
 				return o
 			}
 		}
 	}
 	for _, o := range all {
-		if !o.Vague && !slices.ContainsFunc(t.matches, func(m *event.Match) bool {
+		if !o.Symptom && !slices.ContainsFunc(t.matches, func(m *event.Match) bool {
 			return !slices.ContainsFunc(o.matches, func(c *event.Match) bool {
 				return coincideOnNode(m, c) || explainsClientFailure(o.Signature, t.Signature) && coincide(m, c)
 			})
@@ -76,11 +76,11 @@ func (t *findingBuilder) findCause(all []*findingBuilder) *findingBuilder {
 
 // findIndirectCause returns the cause of another symptom that always coincides with the symptom t, or nil.
 func (t *findingBuilder) findIndirectCause(all []*findingBuilder) *findingBuilder {
-	if !t.Vague {
+	if !t.Symptom {
 		return nil
 	}
 	for _, o := range all {
-		if o != t && o.Vague && o.cause != nil && o.cause != t &&
+		if o != t && o.Symptom && o.cause != nil && o.cause != t &&
 			!slices.ContainsFunc(t.matches, func(m *event.Match) bool {
 				return !slices.ContainsFunc(o.matches, func(c *event.Match) bool { return coincideOnNode(m, c) })
 			}) {

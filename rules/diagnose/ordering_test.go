@@ -14,7 +14,7 @@ func TestFindCause_ControllerExplainsClientFailure(t *testing.T) {
 	on := func(node string, after time.Duration) []*event.Match {
 		return []*event.Match{{Node: node, At: at.Add(after), LastAt: at.Add(after)}}
 	}
-	client := &findingBuilder{set: engine{&rules.Set{}}, Signature: &rules.Signature{Vague: true, Attempt: "log in", Program: "sdk-c"}, matches: on("laptop", 0)}
+	client := &findingBuilder{set: engine{&rules.Set{}}, Signature: &rules.Signature{Symptom: true, Operation: "log in", Program: "sdk-c"}, matches: on("laptop", 0)}
 	for name, c := range map[string]struct {
 		attempt, program string
 		after            time.Duration
@@ -25,7 +25,7 @@ func TestFindCause_ControllerExplainsClientFailure(t *testing.T) {
 		"about something else":          {"connect", "controller", time.Second, false},
 		"another client":                {"log in", "sdk-c", time.Second, false},
 	} {
-		other := &findingBuilder{Signature: &rules.Signature{Attempt: c.attempt, Program: c.program}, matches: on("ctrl1", c.after)}
+		other := &findingBuilder{Signature: &rules.Signature{Operation: c.attempt, Program: c.program}, matches: on("ctrl1", c.after)}
 		if got := client.findCause([]*findingBuilder{client, other}) == other; got != c.want {
 			t.Errorf("%s: %v, want %v", name, got, c.want)
 		}
@@ -44,7 +44,7 @@ func TestOrderCausesFirst_DependentOperationIsSymptom(t *testing.T) {
 		f.byNode["laptop"] = f.matches
 		return f
 	}
-	connect := finding(rules.Signature{ID: "connect", Attempt: "connect"}, 0, 10*time.Minute)
+	connect := finding(rules.Signature{ID: "connect", Operation: "connect"}, 0, 10*time.Minute)
 	for name, c := range map[string]struct {
 		dial, code time.Duration
 		want       *findingBuilder
@@ -52,8 +52,8 @@ func TestOrderCausesFirst_DependentOperationIsSymptom(t *testing.T) {
 		"while no router is reached": {5 * time.Minute, 5 * time.Minute, connect},
 		"an hour later":              {time.Hour, time.Hour, nil},
 	} {
-		dial := finding(rules.Signature{ID: "dial", Attempt: "dial", Vague: true}, c.dial)
-		code := finding(rules.Signature{ID: "code", Vague: true}, c.code)
+		dial := finding(rules.Signature{ID: "dial", Operation: "dial", Symptom: true}, c.dial)
+		code := finding(rules.Signature{ID: "code", Symptom: true}, c.code)
 		orderCausesFirst([]*findingBuilder{code, connect, dial})
 		if dial.cause != c.want || code.cause != c.want {
 			t.Errorf("%s: %v and %v, want %v", name, dial.cause, code.cause, c.want)

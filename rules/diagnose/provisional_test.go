@@ -34,7 +34,7 @@ signatures:
 			matches = append(matches,
 				&event.Match{Signature: x.id, Source: "a.log", Line: minute + 1, Node: "r1", At: at, LastAt: at, Count: 1})
 		}
-		f := Run(set, &Case{Matches: matches, Nodes: []diagnosis.Node{{Name: "r1"}}, Whose: func(string) string { return "" }})
+		f := Run(set, &Input{Matches: matches, Nodes: []diagnosis.Node{{Name: "r1"}}, NodeName: func(string) string { return "" }})
 		if len(f.Diagnoses) != 1 {
 			t.Fatalf("%s for %d minutes: %d findings, want 1", x.id, x.minutes, len(f.Diagnoses))
 		}

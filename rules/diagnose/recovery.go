@@ -10,11 +10,11 @@ import (
 )
 
 // A PriorFinding is a finding from an earlier report, to be checked against later logs.
-type Earlier struct {
-	ID    string
-	Nodes []string          // the affected nodes
-	Since time.Time         // only later lines can show recovery
-	Named func(string) bool // reports whether the report mentions a node, address or ID
+type PriorFinding struct {
+	ID       string
+	Nodes    []string          // the affected nodes
+	Since    time.Time         // only later lines can show recovery
+	Mentions func(string) bool // reports whether the report mentions a node, address or ID
 }
 
 // recoveredFacts describes the facts that show recovery.
@@ -26,22 +26,22 @@ var recoveredFacts = map[string]string{
 // Recovered returns the lines that show that an earlier finding is resolved, in order, and descriptions of the lines
 // that would show it. A condition that refers to the earlier log, such as the same peer, holds if the earlier report
 // mentions the value.
-func Recovered(set *rules.Set, c *Case, e Earlier) (lines []*event.Match, words []string) {
+func Recovered(set *rules.Set, c *Input, e PriorFinding) (lines []*event.Match, words []string) {
 	s := engine{set}
 	sv := newSolver(c, 1)
 	steps := s.recoverySteps(e.ID)
 	for i := range steps {
 		st, of := steps[i], rules.Terms{}
 		st.Where = slices.DeleteFunc(slices.Clone(st.Where), func(t rules.Term) bool {
-			hasReference := strings.ContainsAny(t.Of, "${")
+			hasReference := strings.ContainsAny(t.Value, "${")
 			if hasReference {
 				of = append(of, t)
 			}
 			return hasReference
 		})
 		for _, m := range sv.candidates(&st, st.See, &solution{}) {
-			if m.At.After(e.Since) && (st.On == "" || slices.Contains(e.Nodes, m.Node)) &&
-				!slices.ContainsFunc(of, func(t rules.Term) bool { return !e.Named(m.Capture(t.Name)) }) {
+			if m.At.After(e.Since) && (st.At == "" || slices.Contains(e.Nodes, m.Node)) &&
+				!slices.ContainsFunc(of, func(t rules.Term) bool { return !e.Mentions(m.Capture(t.Name)) }) {
 				lines = append(lines, m)
 			}
 		}
@@ -63,10 +63,10 @@ func Recovered(set *rules.Set, c *Case, e Earlier) (lines []*event.Match, words 
 // success signatures of a signature's operation.
 func (s engine) recoverySteps(id string) []rules.Step {
 	if dg := s.Diagnosis(id); dg != nil {
-		return dg.Over
+		return dg.ResolvedBy
 	}
-	if sig := s.Signature(id); sig != nil && s.Attempt(sig.Attempt) != nil && len(s.Attempt(sig.Attempt).Works) > 0 {
-		return []rules.Step{{See: s.Attempt(sig.Attempt).Works, On: "node"}}
+	if sig := s.Signature(id); sig != nil && s.Operation(sig.Operation) != nil && len(s.Operation(sig.Operation).Success) > 0 {
+		return []rules.Step{{See: s.Operation(sig.Operation).Success, At: "node"}}
 	}
 	return nil
 }

@@ -28,17 +28,17 @@ type retryPolicy struct {
 	success  []string
 	once     bool
 	onDemand bool
-	provable bool                // every recovery of an on-demand failure logs a success line
-	noise    *rules.Circumstance // its Times, In and Same; nil if no rate is harmless
-	rateOnly bool                // a brief episode is not harmless, only a rare one
+	provable bool                     // every recovery of an on-demand failure logs a success line
+	noise    *rules.HarmlessCondition // its Times, In and Same; nil if no rate is harmless
+	rateOnly bool                     // a brief episode is not harmless, only a rare one
 }
 
 // retryPolicy returns how the failures of sig are retried, or nil if they are not. The lasts, recovers and times
 // conditions of harmless take precedence over retried.
 func (s engine) retryPolicy(sig *rules.Signature) *retryPolicy {
-	p := &retryPolicy{onDemand: s.IsOnDemand(sig.Attempt)}
-	if a := s.Attempt(sig.Attempt); a != nil {
-		p.success = a.Works
+	p := &retryPolicy{onDemand: s.IsOnDemand(sig.Operation)}
+	if a := s.Operation(sig.Operation); a != nil {
+		p.success = a.Success
 	}
 	if p.applyHarmless(s.HarmlessConditions(sig)) {
 		return p
@@ -51,13 +51,13 @@ func (s engine) retryPolicy(sig *rules.Signature) *retryPolicy {
 	p.success = slices.Concat(p.success, r.Success)
 	p.provable = p.onDemand && len(r.Success) > 0
 	if r.Noise > 0 {
-		p.noise = &rules.Circumstance{Times: r.Noise, In: rules.Span{Duration: time.Hour}}
+		p.noise = &rules.HarmlessCondition{Times: r.Noise, In: rules.Span{Duration: time.Hour}}
 	}
 	return p
 }
 
 // applyHarmless configures p from the conditions in cs that depend on episodes, and reports whether there are any.
-func (p *retryPolicy) applyHarmless(cs []rules.Circumstance) bool {
+func (p *retryPolicy) applyHarmless(cs []rules.HarmlessCondition) bool {
 	found := false
 	p.once = true
 	for i := range cs {
@@ -66,12 +66,12 @@ func (p *retryPolicy) applyHarmless(cs []rules.Circumstance) bool {
 			continue
 		}
 		found = true
-		p.limit = max(p.limit, c.Lasts.Duration, c.Works.Duration)
-		p.once = p.once && (c.Works.Duration > 0 || c.Lasts.Duration == 0)
+		p.limit = max(p.limit, c.Lasts.Duration, c.Recovers.Duration)
+		p.once = p.once && (c.Recovers.Duration > 0 || c.Lasts.Duration == 0)
 		if len(c.Same) > 0 {
 			p.subject = c.Same
 		}
-		if c.Times > 0 && c.Works.Duration == 0 {
+		if c.Times > 0 && c.Recovers.Duration == 0 {
 			p.noise = c
 		}
 	}
@@ -126,7 +126,7 @@ func (p retryPolicy) judge(sv *solver, ms []*event.Match, expected func(*episode
 	j.begin, j.end = sv.logSpan(j.node)
 	// A log reduced to warnings and errors has no success lines, so silence has to do.
 	j.minSilence = p.limit
-	if p.once && sv.input.Loud {
+	if p.once && sv.input.WarningsOnly {
 		p.once, j.minSilence = false, settleTime
 	}
 	j.familiar = len(splitAtGaps(failuresOf(ms), seriesGap)) > familiarAfter

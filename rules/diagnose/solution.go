@@ -9,7 +9,7 @@ import (
 
 // A solution is one choice of nodes and matches for which all steps of a variant hold.
 type solution struct {
-	variant  *rules.Way
+	variant  *rules.Variant
 	nodes    bindings[string] // node names by variable
 	vars     bindings[string]
 	named    bindings[*event.Match]
@@ -60,14 +60,14 @@ func (a *solution) extend(st *rules.Step, ms ...*event.Match) *solution {
 			a.required = append(a.required, ms...)
 		}
 		m := ms[0]
-		if st.On != "" {
-			a.nodes = a.nodes.with(st.On, m.Node)
+		if st.At != "" {
+			a.nodes = a.nodes.with(st.At, m.Node)
 		}
 		if st.As != "" {
 			a.named = a.named.with(st.As, m)
 		}
 		for _, t := range st.Bind {
-			a.vars = a.vars.with(t.Of, m.Capture(t.Name))
+			a.vars = a.vars.with(t.Value, m.Capture(t.Name))
 		}
 	}
 	return a

@@ -12,7 +12,7 @@ import (
 
 // Input is what diagnoses are derived from: the matches and facts of one cluster, in order on a common clock, its
 // nodes, and how complete the logs are.
-type Case struct {
+type Input struct {
 	Matches []*event.Match
 	Facts   []*event.Match
 	Nodes   []diagnosis.Node
@@ -22,9 +22,9 @@ type Case struct {
 	// End returns when the log of a node ends, or when the last log ends for "".
 	End func(node string) time.Time
 	// NodeName returns the name of the node with the given ID or address, or "" if it is unknown.
-	Whose func(called string) string
+	NodeName func(called string) string
 	// WarningsOnly means that the logs were reduced to warnings and errors, so they have no success lines.
-	Loud bool
+	WarningsOnly bool
 }
 
 // Limits on the search for one variant. The most demanding built-in variant was seen to need 46,000 tries and 150,000
@@ -39,7 +39,7 @@ const (
 
 // A solver searches for the choices of nodes and matches for which a variant holds.
 type solver struct {
-	input      *Case
+	input      *Input
 	byID       map[string][]*event.Match
 	byEffect   map[string][]*event.Match         // cache for matchesByEffect
 	spans      map[string][2]time.Time           // cache for logSpan
@@ -51,7 +51,7 @@ type solver struct {
 	expected   *expectations
 	nodes      map[string]diagnosis.Node
 	variants   int // total of all diagnoses
-	variant    *rules.Way
+	variant    *rules.Variant
 	found      []*solution
 	shareLimit int                              // len(found) at which the current start is exhausted
 	tries      int                              // remaining budget
@@ -64,7 +64,7 @@ type solver struct {
 	deepest     []*solution // partial solutions that reached it
 }
 
-func newSolver(c *Case, variants int) *solver {
+func newSolver(c *Input, variants int) *solver {
 	s := &solver{
 		input: c, variants: variants, byID: groupBySignature(c.Matches, c.Facts),
 		latestEnds: map[string][]time.Time{}, times: map[string]map[string][]time.Time{},
@@ -89,7 +89,7 @@ func (s *solver) fork() *solver {
 }
 
 // solve returns the solutions of a variant, and the reasons why any part of the search was inconclusive.
-func (s *solver) solve(v *rules.Way) ([]*solution, []string) {
+func (s *solver) solve(v *rules.Variant) ([]*solution, []string) {
 	s.variant, s.found, s.missing, s.shareLimit = v, nil, nil, maxSolutions
 	s.resetBudget()
 	s.search(0, &solution{variant: v})
@@ -153,7 +153,7 @@ func (s *solver) search(i int, a *solution) {
 		return true
 	}
 	switch {
-	case len(st.No) > 0:
+	case len(st.Absent) > 0:
 		s.searchAbsent(i, st, a)
 	case len(st.Maybe) > 0:
 		ms := s.candidates(st, st.Maybe, a)
@@ -188,8 +188,8 @@ func (s *solver) search(i int, a *solution) {
 
 // bindsNewName reports whether st binds a name that would distinguish its matches in the solution a.
 func bindsNewName(st *rules.Step, a *solution) bool {
-	_, bound := a.nodes.get(st.On)
-	return st.As != "" || len(st.Bind) > 0 || st.On != "" && !bound
+	_, bound := a.nodes.get(st.At)
+	return st.As != "" || len(st.Bind) > 0 || st.At != "" && !bound
 }
 
 // limitShare limits the solutions for the next of n matches of the first step, so that last month's incident cannot use
@@ -219,7 +219,7 @@ func sampleMatches(ms []*event.Match) []*event.Match {
 // that.
 func (s *solver) searchAbsent(i int, st *rules.Step, a *solution) {
 	some := false
-	s.eachCandidate(st, st.No, a, func(*event.Match) bool {
+	s.eachCandidate(st, st.Absent, a, func(*event.Match) bool {
 		some = true
 		return false
 	})
@@ -228,7 +228,7 @@ func (s *solver) searchAbsent(i int, st *rules.Step, a *solution) {
 	}
 	from, to := s.window(st, a)
 	if s.input.Missing != nil {
-		if why := s.input.Missing(a.node(st.On), from, to); why != "" {
+		if why := s.input.Missing(a.node(st.At), from, to); why != "" {
 			s.missing = append(s.missing, why)
 			return
 		}
@@ -277,7 +277,7 @@ func (s *solver) eachCandidate(st *rules.Step, ids []string, a *solution, yield 
 	if st.Within.From.Duration <= 0 {
 		before = nil
 	}
-	cost := 1 + len(st.NotOn) + len(st.Bind) + len(st.Where)
+	cost := 1 + len(st.NotAt) + len(st.Bind) + len(st.Where)
 	var room [4]comparison
 	where := room[:0]
 	for _, id := range ids {
@@ -323,29 +323,29 @@ func (s *solver) firstEndingAfter(id string, list []*event.Match, until time.Tim
 // satisfies reports whether m meets the conditions of st other than time. where caches the parsed comparisons between
 // calls.
 func (s *solver) satisfies(st *rules.Step, m *event.Match, a *solution, where *[]comparison) bool {
-	if st.On != "" {
-		if n, bound := a.nodes.get(st.On); bound && n != m.Node {
+	if st.At != "" {
+		if n, bound := a.nodes.get(st.At); bound && n != m.Node {
 			return false
 		}
 	}
-	for _, v := range st.NotOn {
+	for _, v := range st.NotAt {
 		if n, bound := a.nodes.get(v); bound && n == m.Node {
 			return false
 		}
 	}
 	for _, t := range st.Bind {
-		v, bound := a.vars.get(t.Of)
+		v, bound := a.vars.get(t.Value)
 		if got := m.Capture(t.Name); got == "" || bound && v != got {
 			return false
 		}
 	}
 	for i, t := range st.Where {
 		if i == len(*where) {
-			*where = append(*where, s.parseComparison(t.Of, m, a))
+			*where = append(*where, s.parseComparison(t.Value, m, a))
 		}
 		x := &(*where)[i]
 		if x.perMatch {
-			*x = s.parseComparison(t.Of, m, a)
+			*x = s.parseComparison(t.Value, m, a)
 		}
 		if !x.holds(m.Capture(t.Name)) {
 			return false
@@ -362,7 +362,7 @@ func (s *solver) frequentGroups(st *rules.Step, a *solution) [][]*event.Match {
 	var order []string
 	for _, m := range all {
 		k := ""
-		if st.On != "" {
+		if st.At != "" {
 			k = m.Node
 		}
 		for _, t := range st.Bind {

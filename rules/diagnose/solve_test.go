@@ -18,7 +18,7 @@ func TestCandidates_IncludesLongRunThatStartedEarlier(t *testing.T) {
 	short := &event.Match{Signature: "s", At: at(1), LastAt: at(1), Line: 2}
 	late := &event.Match{Signature: "s", At: at(7), LastAt: at(7), Line: 3}
 	begin := &event.Match{Signature: "begin", At: at(5), LastAt: at(5), Line: 4}
-	s := newSolver(&Case{Matches: []*event.Match{long, short, begin, late}}, 1)
+	s := newSolver(&Input{Matches: []*event.Match{long, short, begin, late}}, 1)
 	a := &solution{named: bindings[*event.Match]{{"begin", begin}}}
 	got := s.candidates(&rules.Step{After: "begin"}, []string{"s"}, a)
 	if len(got) != 2 || got[0] != long || got[1] != late {
@@ -38,18 +38,18 @@ func TestSolve_StopsAtSearchLimit(t *testing.T) {
 		"matches":            {See: []string{"s"}, As: "first"},
 		"groups of matches":  {See: []string{"s"}, As: "first", Times: 2},
 		"groups on nodes":    {See: []string{"s"}, As: "first", Times: 2},
-		"matches, with more": {See: []string{"s"}, As: "first", NotOn: []string{"nobody"}},
+		"matches, with more": {See: []string{"s"}, As: "first", NotAt: []string{"nobody"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			v := &rules.Way{}
+			v := &rules.Variant{}
 			for i := range 40 {
 				if st.Times > 1 && name == "groups on nodes" {
-					st.On = "n" + strings.Repeat("x", i) // a new variable for each step
+					st.At = "n" + strings.Repeat("x", i) // a new variable for each step
 				}
 				v.Steps = append(v.Steps, st)
 			}
 			v.Steps = append(v.Steps, late)
-			found, missing := newSolver(&Case{Matches: ms}, 1).solve(v)
+			found, missing := newSolver(&Input{Matches: ms}, 1).solve(v)
 			if len(found) > 0 {
 				t.Errorf("%d found", len(found))
 			}
@@ -62,7 +62,7 @@ func TestSolve_StopsAtSearchLimit(t *testing.T) {
 }
 
 func TestSolver_VariantsShareBudget(t *testing.T) {
-	one, many := newSolver(&Case{}, 1), newSolver(&Case{}, 100*maxFullSearches)
+	one, many := newSolver(&Input{}, 1), newSolver(&Input{}, 100*maxFullSearches)
 	if one.tries != maxTries || one.checks != maxChecks {
 		t.Errorf("one has %d tries and %d checks", one.tries, one.checks)
 	}
@@ -126,7 +126,7 @@ func TestCandidates_FoldedRunIsNotItsOwnRecurrence(t *testing.T) {
 	folded := &event.Match{Signature: "s", At: at(0), LastAt: at(300), Line: 1}
 	next := &event.Match{Signature: "s", At: at(5), LastAt: at(5), Line: 2}
 	st := &rules.Step{See: []string{"s"}, Within: rules.Window{Of: "one", From: rules.Span{Duration: 2 * time.Minute}, To: rules.Span{Duration: 20 * time.Minute}}}
-	s := newSolver(&Case{Matches: []*event.Match{folded, next}}, 1)
+	s := newSolver(&Input{Matches: []*event.Match{folded, next}}, 1)
 	a := &solution{named: bindings[*event.Match]{{"one", folded}}}
 	if got := s.candidates(st, st.See, a); len(got) != 1 || got[0] != next {
 		t.Errorf("%v", got)

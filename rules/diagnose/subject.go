@@ -48,22 +48,22 @@ func (s *solver) groupBySubject(dg *rules.Diagnosis, sols []*solution) []*subjec
 func (s *solver) recoveryStepsFor(dg *rules.Diagnosis, a *solution) ([]*rules.Step, string) {
 	var steps []*rules.Step
 	var key strings.Builder
-	for i := range dg.Over {
-		st := &dg.Over[i]
-		node, bound := a.nodes.get(st.On)
-		if st.On != "" && !bound ||
-			slices.ContainsFunc(st.Where, func(t rules.Term) bool { return !s.resolvesAll(t.Of, a) }) {
+	for i := range dg.ResolvedBy {
+		st := &dg.ResolvedBy[i]
+		node, bound := a.nodes.get(st.At)
+		if st.At != "" && !bound ||
+			slices.ContainsFunc(st.Where, func(t rules.Term) bool { return !s.resolvesAll(t.Value, a) }) {
 			key.WriteString("\x00-")
 			continue // the step refers to a node or value that this variant does not bind
 		}
 		steps = append(steps, st)
 		key.WriteString("\x00" + node)
 		for _, t := range st.Where {
-			for _, ref := range rules.References(t.Of) {
+			for _, ref := range rules.References(t.Value) {
 				key.WriteString("\x01" + s.resolve(ref, nil, a))
 			}
 		}
-		for _, v := range st.NotOn {
+		for _, v := range st.NotAt {
 			key.WriteString("\x01" + a.node(v))
 		}
 	}
@@ -92,7 +92,7 @@ func (s *solver) setObservable(dg *rules.Diagnosis, p *subject) {
 	steps, _ := s.recoveryStepsFor(dg, p.sols[0])
 	node := ""
 	if len(steps) > 0 {
-		node = p.sols[0].node(steps[0].On)
+		node = p.sols[0].node(steps[0].At)
 	}
 	if s.input.End != nil {
 		p.end = s.input.End(node)
@@ -107,7 +107,7 @@ func (s *solver) setObservable(dg *rules.Diagnosis, p *subject) {
 
 // span returns the start and end of a solution's lines, or zero times if none has a timestamp.
 func (a *solution) span() (from, to time.Time) {
-	first, begins := a.named.get(a.variant.Begins)
+	first, begins := a.named.get(a.variant.StartsAt)
 	for _, m := range a.required {
 		if m.At.IsZero() || begins && m.At.Before(first.At) {
 			continue
@@ -123,7 +123,7 @@ func (a *solution) span() (from, to time.Time) {
 }
 
 // overlaps reports whether the solution belongs to the occurrence o.
-func (a *solution) overlaps(o diagnosis.Occurrence) bool { return o.Meets(a.span()) }
+func (a *solution) overlaps(o diagnosis.Occurrence) bool { return o.Overlaps(a.span()) }
 
 // occurrences returns the occurrences of dg for this subject.
 func (p *subject) occurrences(dg *rules.Diagnosis) []diagnosis.Occurrence {

@@ -38,7 +38,7 @@ diagnoses:
 		{"on a node that the line names", "ctrl2", line("full", "ctrl1", event.Field{Key: "peer", Value: "b"}), 1},
 		{"on another node", "ctrl2", line("full", "ctrl1"), 2},
 	} {
-		f := Run(set, &Case{Matches: []*event.Match{x.full, line("slow", x.slow)}, Nodes: nodes, Whose: whose})
+		f := Run(set, &Input{Matches: []*event.Match{x.full, line("slow", x.slow)}, Nodes: nodes, NodeName: whose})
 		if len(f.Diagnoses) != x.want {
 			t.Errorf("%s: %d diagnoses, want %d", x.name, len(f.Diagnoses), x.want)
 		}

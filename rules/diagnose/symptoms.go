@@ -21,7 +21,7 @@ func Symptoms(set *rules.Set, matches []*event.Match) []diagnosis.Diagnosis {
 	best := map[lineKey]*event.Match{}
 	for _, m := range matches {
 		sig := s.Signature(m.Signature)
-		if sig == nil || sig.Defect != nil || !s.isSymptom(sig, m, premises) {
+		if sig == nil || sig.Bug != nil || !s.isSymptom(sig, m, premises) {
 			continue
 		}
 		if other := best[lineOf(m)]; other == nil || sig.Specificity() > s.Signature(other.Signature).Specificity() {
@@ -59,7 +59,7 @@ func (s engine) isSymptom(sig *rules.Signature, m *event.Match, premises map[str
 	case sig.Severity == diagnosis.Info:
 		return isPremise && m.Level != event.LevelUnknown
 	case sig.IsFinding() && !isPremise:
-		return slices.ContainsFunc(s.HarmlessConditions(sig), func(c rules.Circumstance) bool {
+		return slices.ContainsFunc(s.HarmlessConditions(sig), func(c rules.HarmlessCondition) bool {
 			return c.Times > 0 && c.In.Duration == 0 || len(c.Without) > 0
 		})
 	}
@@ -94,7 +94,7 @@ func (s engine) faultPremises() map[string]premise {
 		if dg.Kind == "transient" || dg.Severity == diagnosis.Info {
 			continue
 		}
-		add(dg.Shows, premise{fault: dg})
+		add(dg.Evidence, premise{fault: dg})
 		for i := range dg.When {
 			for j := range dg.When[i].Steps {
 				add(dg.When[i].Steps[j].See, premise{fault: dg, required: true})
@@ -111,8 +111,8 @@ func (s engine) describeSymptom(sig *rules.Signature, matches []*event.Match) di
 	d := diagnosis.Diagnosis{
 		ID:          sig.ID,
 		Title:       meaning.Title,
-		Summary:     meaning.What,
-		Cause:       sig.Normal,
+		Summary:     meaning.Summary,
+		Cause:       sig.HarmlessNote,
 		Role:        diagnosis.Contributing,
 		Severity:    sig.Severity,
 		Confidence:  diagnosis.Possible,
@@ -123,7 +123,7 @@ func (s engine) describeSymptom(sig *rules.Signature, matches []*event.Match) di
 		References:  append([]string{}, sig.References...),
 		Remediation: []diagnosis.Step{},
 		Confirm:     []diagnosis.Confirm{},
-		Rivals:      []diagnosis.Rival{},
+		Rivals:      []diagnosis.AlternativeCause{},
 		Explains:    []string{},
 	}
 	nodes := map[string]bool{}
@@ -134,7 +134,7 @@ func (s engine) describeSymptom(sig *rules.Signature, matches []*event.Match) di
 	d.Nodes = sortedKeys(nodes)
 	for _, c := range meaning.Causes {
 		if c.Check != "" {
-			d.Rivals = append(d.Rivals, diagnosis.Rival{Cause: c.Cause, Tell: c.Check})
+			d.Rivals = append(d.Rivals, diagnosis.AlternativeCause{Cause: c.Cause, Tell: c.Check})
 		}
 	}
 	return d

@@ -12,37 +12,37 @@ import (
 )
 
 // A Trace shows, step by step, why each variant of a diagnosis does or does not hold.
-type Explanation struct {
+type Trace struct {
 	Diagnosis *rules.Diagnosis
-	Ways      []SeenWay
+	Variants  []VariantTrace
 }
 
 // A VariantTrace is the result of evaluating one variant.
-type SeenWay struct {
-	Way    *rules.Way
-	Number int
-	Holds  bool
-	Steps  []StepReport
+type VariantTrace struct {
+	Variant *rules.Variant
+	Number  int
+	Holds   bool
+	Steps   []StepTrace
 }
 
 // A StepTrace is the result of evaluating one step of a variant.
-type StepReport struct {
-	Step   *rules.Step
-	State  State
-	By     []*event.Match // the matches that satisfy the step or, for an absent step, violate it
-	Why    string         // why the step failed, if Misses is empty
-	Misses []Miss         // near misses of a failed step, the closest first
+type StepTrace struct {
+	Step    *rules.Step
+	State   StepState
+	Matches []*event.Match // the matches that satisfy the step or, for an absent step, violate it
+	Why     string         // why the step failed, if Misses is empty
+	Misses  []Miss         // near misses of a failed step, the closest first
 }
 
 // StepState is the outcome of a step.
-type State string
+type StepState string
 
 // Values of StepState.
 const (
-	Met        State = "met"
-	Missing    State = "failed"
-	Unreached  State = "not reached" // an earlier step failed
-	Unassessed State = "not assessable"
+	StepMet           StepState = "met"
+	StepFailed        StepState = "failed"
+	StepNotReached    StepState = "not reached" // an earlier step failed
+	StepNotAssessable StepState = "not assessable"
 )
 
 // A Miss is a match of a step's signature, with the conditions that it fails.
@@ -59,27 +59,27 @@ const (
 )
 
 // Explain traces the evaluation of the diagnosis with the given ID. It returns nil if there is no such diagnosis.
-func Explain(set *rules.Set, c *Case, id string) *Explanation {
+func Explain(set *rules.Set, c *Input, id string) *Trace {
 	s := engine{set}
 	dg := s.Diagnosis(id)
 	if dg == nil {
 		return nil
 	}
-	out := &Explanation{Diagnosis: dg}
+	out := &Trace{Diagnosis: dg}
 	sv := newSolver(c, s.variantCount())
 	sv.tracing = true
 	for i := range dg.When {
-		out.Ways = append(out.Ways, sv.traceVariant(&dg.When[i], i+1))
+		out.Variants = append(out.Variants, sv.traceVariant(&dg.When[i], i+1))
 	}
 	return out
 }
 
-func (s *solver) traceVariant(v *rules.Way, number int) SeenWay {
+func (s *solver) traceVariant(v *rules.Variant, number int) VariantTrace {
 	s.deepest, s.deepestStep = nil, -1
 	sols, _ := s.solve(v)
 	gaveUp := len(sols) == 0 && s.exhausted()
 	s.resetBudget()
-	w := SeenWay{Way: v, Number: number, Holds: len(sols) > 0}
+	w := VariantTrace{Variant: v, Number: number, Holds: len(sols) > 0}
 	var a *solution
 	if w.Holds {
 		a = sols[0]
@@ -89,16 +89,16 @@ func (s *solver) traceVariant(v *rules.Way, number int) SeenWay {
 	}
 	for i := range v.Steps {
 		st := &v.Steps[i]
-		r := StepReport{Step: st, State: Met}
+		r := StepTrace{Step: st, State: StepMet}
 		switch {
 		case w.Holds || i < s.deepestStep:
-			r.By = sampleMatches(a.evidence[a.marks[i]:a.marks[i+1]])
+			r.Matches = sampleMatches(a.evidence[a.marks[i]:a.marks[i+1]])
 		case i == s.deepestStep && gaveUp:
-			r.State, r.Why = Unassessed, searchLimitReason
+			r.State, r.Why = StepNotAssessable, searchLimitReason
 		case i == s.deepestStep:
 			s.explainFailure(&r, a)
 		default:
-			r.State = Unreached
+			r.State = StepNotReached
 		}
 		w.Steps = append(w.Steps, r)
 	}
@@ -128,23 +128,23 @@ func (s *solver) closestPartial(st *rules.Step) *solution {
 }
 
 // explainFailure records in r why its step fails for the partial solution a.
-func (s *solver) explainFailure(r *StepReport, a *solution) {
+func (s *solver) explainFailure(r *StepTrace, a *solution) {
 	st := r.Step
-	r.State = Missing
+	r.State = StepFailed
 	switch {
-	case len(st.No) > 0:
-		if r.By = sampleMatches(s.candidates(st, st.No, a)); len(r.By) > 0 {
+	case len(st.Absent) > 0:
+		if r.Matches = sampleMatches(s.candidates(st, st.Absent, a)); len(r.Matches) > 0 {
 			r.Why = "this must be absent, but was found"
 			return
 		}
 		from, to := s.window(st, a)
-		r.State = Unassessed
+		r.State = StepNotAssessable
 		if s.input.Missing != nil {
-			r.Why = s.input.Missing(a.node(st.On), from, to)
+			r.Why = s.input.Missing(a.node(st.At), from, to)
 		}
 	case st.Times > 1 || st.Nodes > 1:
 		fit := s.candidates(st, st.See, a)
-		r.By = sampleMatches(fit)
+		r.Matches = sampleMatches(fit)
 		count, nodes := 0, map[string]bool{}
 		for _, m := range fit {
 			count += m.Count
@@ -229,29 +229,29 @@ func (s *solver) nearMisses(st *rules.Step, a *solution) []Miss {
 // failedConditions describes each condition of st, other than time, that m fails. It must agree with satisfies.
 func (s *solver) failedConditions(st *rules.Step, m *event.Match, a *solution) []string {
 	var why []string
-	if n, bound := a.nodes.get(st.On); st.On != "" && bound && n != m.Node {
-		why = append(why, fmt.Sprintf("on %s, but %s is %s", m.Node, st.On, n))
+	if n, bound := a.nodes.get(st.At); st.At != "" && bound && n != m.Node {
+		why = append(why, fmt.Sprintf("on %s, but %s is %s", m.Node, st.At, n))
 	}
-	for _, v := range st.NotOn {
+	for _, v := range st.NotAt {
 		if n, bound := a.nodes.get(v); bound && n == m.Node {
 			why = append(why, fmt.Sprintf("on %s, which is %s", n, v))
 		}
 	}
 	for _, t := range st.Bind {
-		v, bound := a.vars.get(t.Of)
+		v, bound := a.vars.get(t.Value)
 		switch got := m.Capture(t.Name); {
 		case got == "":
 			why = append(why, "it has no "+t.Name)
 		case bound && got != v:
-			why = append(why, fmt.Sprintf("%s is %s, but $%s is %s", t.Name, got, t.Of, v))
+			why = append(why, fmt.Sprintf("%s is %s, but $%s is %s", t.Name, got, t.Value, v))
 		}
 	}
 	for _, t := range st.Where {
-		name, want, got := t.Name, t.Of, m.Capture(t.Name)
+		name, want, got := t.Name, t.Value, m.Capture(t.Name)
 		if x := s.parseComparison(want, m, a); x.holds(got) {
 			continue
 		}
-		text := rules.Asks(want)
+		text := rules.DescribeWhere(want)
 		for _, ref := range rules.References(want) {
 			text += fmt.Sprintf(" (%s is %q)", ref, s.resolve(ref, m, a))
 		}

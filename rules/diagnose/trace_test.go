@@ -48,16 +48,16 @@ diagnoses:
 `
 
 // formatTrace returns one line for each variant and step.
-func formatTrace(x *Explanation) string {
+func formatTrace(x *Trace) string {
 	var b strings.Builder
-	for _, w := range x.Ways {
-		fmt.Fprintf(&b, "%s holds %v\n", w.Way.Name, w.Holds)
+	for _, w := range x.Variants {
+		fmt.Fprintf(&b, "%s holds %v\n", w.Variant.Name, w.Holds)
 		for _, s := range w.Steps {
 			fmt.Fprintf(&b, "  %s: %s", s.State, s.Step)
 			if s.Why != "" {
 				fmt.Fprintf(&b, " [%s]", s.Why)
 			}
-			for _, m := range s.By {
+			for _, m := range s.Matches {
 				fmt.Fprintf(&b, " by %s:%d", m.Source, m.Line)
 			}
 			for _, m := range s.Misses {
@@ -114,26 +114,26 @@ often holds false
 `},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			cs := &Case{Matches: c.matches, Nodes: []diagnosis.Node{{Name: "n1"}, {Name: "n2"}}}
+			cs := &Input{Matches: c.matches, Nodes: []diagnosis.Node{{Name: "n1"}, {Name: "n2"}}}
 			cs.Missing = func(string, time.Time, time.Time) string { return c.missing }
 			if got := formatTrace(Explain(set, cs, "gone")); got != c.want {
 				t.Errorf("got:\n%swant:\n%s", got, c.want)
 			}
 		})
 	}
-	if Explain(set, &Case{}, "none") != nil {
+	if Explain(set, &Input{}, "none") != nil {
 		t.Error("got a trace for an unknown ID")
 	}
 }
 
 func TestFailedConditions_AgreesWithSatisfies(t *testing.T) {
-	s := newSolver(&Case{Nodes: []diagnosis.Node{{Name: "n1", ID: "id1"}}}, 1)
+	s := newSolver(&Input{Nodes: []diagnosis.Node{{Name: "n1", ID: "id1"}}}, 1)
 	a := &solution{nodes: bindings[string]{{"node", "n1"}}, vars: bindings[string]{{"v", "p"}}, named: bindings[*event.Match]{{"first", matchAt("lost", "n1", 0, "peer", "p")}}}
 	for _, st := range []rules.Step{
-		{On: "node"}, {On: "other"}, {NotOn: []string{"node"}}, {Bind: rules.Terms{{Name: "peer", Of: "v"}}}, {Bind: rules.Terms{{Name: "peer", Of: "w"}}},
-		{Where: rules.Terms{{Name: "peer", Of: "p"}}}, {Where: rules.Terms{{Name: "peer", Of: "!"}}}, {Where: rules.Terms{{Name: "peer", Of: "!p"}}},
-		{Where: rules.Terms{{Name: "peer", Of: "$first.peer"}}}, {Where: rules.Terms{{Name: "peer", Of: "$v"}}}, {Where: rules.Terms{{Name: "peer", Of: "~p|q"}}},
-		{Where: rules.Terms{{Name: "peer", Of: ">=3s"}}}, {Where: rules.Terms{{Name: "gone", Of: "x"}}},
+		{At: "node"}, {At: "other"}, {NotAt: []string{"node"}}, {Bind: rules.Terms{{Name: "peer", Value: "v"}}}, {Bind: rules.Terms{{Name: "peer", Value: "w"}}},
+		{Where: rules.Terms{{Name: "peer", Value: "p"}}}, {Where: rules.Terms{{Name: "peer", Value: "!"}}}, {Where: rules.Terms{{Name: "peer", Value: "!p"}}},
+		{Where: rules.Terms{{Name: "peer", Value: "$first.peer"}}}, {Where: rules.Terms{{Name: "peer", Value: "$v"}}}, {Where: rules.Terms{{Name: "peer", Value: "~p|q"}}},
+		{Where: rules.Terms{{Name: "peer", Value: ">=3s"}}}, {Where: rules.Terms{{Name: "gone", Value: "x"}}},
 	} {
 		for _, m := range []*event.Match{matchAt("lost", "n1", 0, "peer", "p"), matchAt("lost", "n2", 0, "peer", "q"), matchAt("lost", "n1", 0), matchAt("lost", "n1", 0, "peer", "5s")} {
 			if why, fits := s.failedConditions(&st, m, a), s.satisfies(&st, m, a, new([]comparison)); (len(why) == 0) != fits {

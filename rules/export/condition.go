@@ -79,8 +79,8 @@ func combine(j joinKind, of []*condition) *condition {
 
 // signatureCondition returns the condition that a stored line must meet to match sig.
 func signatureCondition(sig *rules.Signature) *condition {
-	dumps := slices.ContainsFunc(sig.Lines.Get().Match, rules.DumpHead.MatchString)
-	c := anyOf(mapSlice(sig.Tests(), func(t *rules.Test) *condition { return testCondition(t, dumps) })...)
+	dumps := slices.ContainsFunc(sig.Samples.Get().Match, rules.DumpStart.MatchString)
+	c := anyOf(mapSlice(sig.Conditions(), func(t *rules.Condition) *condition { return testCondition(t, dumps) })...)
 	for i := range sig.Unless {
 		c = allOf(c, not(testCondition(&sig.Unless[i], false)))
 	}
@@ -90,7 +90,7 @@ func signatureCondition(sig *rules.Signature) *condition {
 // testCondition translates one alternative of a signature. Crash output is not JSON, so the whole line is its message.
 // If matchesCrash is set or t itself matches crash output, an alternative that tests only the message also applies to
 // lines that are not JSON objects.
-func testCondition(t *rules.Test, matchesCrash bool) *condition {
+func testCondition(t *rules.Condition, matchesCrash bool) *condition {
 	var asObject, asDump []*condition
 	messageOnly := true
 	for i := range t.Fields {
@@ -99,7 +99,7 @@ func testCondition(t *rules.Test, matchesCrash bool) *condition {
 		switch f.Field {
 		case "msg":
 			asDump = append(asDump, fieldCondition(f, wholeLine))
-			matchesCrash = matchesCrash || rules.DumpHead.MatchString(f.Text)
+			matchesCrash = matchesCrash || rules.DumpStart.MatchString(f.Text)
 		case "text":
 			asDump = append(asDump, fieldCondition(f, f.Field))
 		case "frames":
@@ -114,8 +114,8 @@ func testCondition(t *rules.Test, matchesCrash bool) *condition {
 	}
 	object := leaf{field: wholeLine, op: rules.OpPrefix, text: "{", description: "the line is an object"}
 	line := allOf(append([]*condition{not(leafCondition(object))}, asDump...)...)
-	if slices.ContainsFunc(t.Fields, func(f rules.FieldTest) bool {
-		return f.Field == "frames" || f.Op == rules.OpPrefix && rules.DumpHead.MatchString(f.Text)
+	if slices.ContainsFunc(t.Fields, func(f rules.FieldCondition) bool {
+		return f.Field == "frames" || f.Op == rules.OpPrefix && rules.DumpStart.MatchString(f.Text)
 	}) {
 		return line // JSON records have no frames, and their messages never start like a crash
 	}
@@ -123,7 +123,7 @@ func testCondition(t *rules.Test, matchesCrash bool) *condition {
 }
 
 // fieldCondition applies the field test f to field, which is a JSON key or wholeLine.
-func fieldCondition(f *rules.FieldTest, field string) *condition {
+func fieldCondition(f *rules.FieldCondition, field string) *condition {
 	if f.Op == rules.OpNot {
 		return not(fieldCondition(f.Not, field))
 	}
@@ -145,7 +145,7 @@ func fieldCondition(f *rules.FieldTest, field string) *condition {
 }
 
 // levelLeaf returns a leaf that matches every spelling of the levels that satisfy f.
-func levelLeaf(f *rules.FieldTest) leaf {
+func levelLeaf(f *rules.FieldCondition) leaf {
 	l := leaf{field: "level", op: rules.OpIn, fold: true, description: f.String()}
 	for v := event.LevelTrace; v <= event.LevelPanic; v++ {
 		if !f.Holds(&event.Event{Level: v}) {
@@ -253,7 +253,7 @@ func (l *leaf) hints() []string {
 	switch l.op {
 	case rules.OpContains, rules.OpIs, rules.OpPrefix, rules.OpSuffix:
 	case rules.OpRegex:
-		texts = rules.RequiredTexts(l.text)
+		texts = rules.RequiredLiterals(l.text)
 	case rules.OpIn:
 		if texts = l.texts; l.fold {
 			return nil
@@ -264,7 +264,7 @@ func (l *leaf) hints() []string {
 	best := ""
 	var list []string
 	for _, t := range texts {
-		run := rules.PlainRun(t)
+		run := rules.LongestUnescaped(t)
 		if len(run) > len(best) {
 			best = run
 		}

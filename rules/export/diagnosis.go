@@ -30,7 +30,7 @@ func fromDiagnosis(set *rules.Set, dg *rules.Diagnosis) []*exportedRule {
 			confidence: v.Confidence,
 			summary:    cmp.Or(v.Summary, dg.Summary),
 			cause:      oneLine(dg.Cause),
-			remedy:     formatSteps(set.Todos(dg.Remedy.Get())),
+			remedy:     formatSteps(set.ExpandSteps(dg.Remedy.Get())),
 			links:      dg.References,
 		}
 		if len(dg.When) > 1 {
@@ -43,13 +43,13 @@ func fromDiagnosis(set *rules.Set, dg *rules.Diagnosis) []*exportedRule {
 }
 
 // addSteps translates the steps of a variant into t, and records those that cannot be translated as losses.
-func (t *exportedRule) addSteps(set *rules.Set, v *rules.Way) {
+func (t *exportedRule) addSteps(set *rules.Set, v *rules.Variant) {
 	var first *rules.Step
 	for i := range v.Steps {
 		st := &v.Steps[i]
-		switch ids := slices.Concat(st.See, st.No); {
+		switch ids := slices.Concat(st.See, st.Absent); {
 		case len(st.Maybe) > 0: // optional evidence, not a condition
-		case len(st.No) > 0:
+		case len(st.Absent) > 0:
 			t.addLoss(st.String(), "a query cannot distinguish an absent message from missing logs")
 		case slices.ContainsFunc(ids, func(id string) bool { return strings.HasPrefix(id, "fact:") }):
 			t.addLoss(st.String(), "this is derived from the cluster's history, not from a single line")
@@ -81,7 +81,7 @@ func (t *exportedRule) addSteps(set *rules.Set, v *rules.Way) {
 // isSimpleSequence reports whether st requires only a single match on the same node within a time limit after first.
 func isSimpleSequence(first, st *rules.Step) bool {
 	single := func(s *rules.Step) bool { return s.Times <= 1 && s.Nodes <= 1 && len(s.Bind) == 0 }
-	sameNode := first.On != "" && st.On == first.On
+	sameNode := first.At != "" && st.At == first.At
 	follows := first.As != "" && st.Within.Of == first.As && st.Within.From.Duration == 0 && st.Within.To.Duration > 0
 	return single(first) && single(st) && sameNode && follows && st.After == "" && st.Before == ""
 }
@@ -92,7 +92,7 @@ func (t *exportedRule) addLoss(condition, why string) {
 
 // addStep adds the signatures of st to t, along with its required counts and its conditions on captured values.
 func (t *exportedRule) addStep(set *rules.Set, st *rules.Step) {
-	t.minMatches, t.minNodes, t.perNode = max(st.Times, 1), st.Nodes, st.On != ""
+	t.minMatches, t.minNodes, t.perNode = max(st.Times, 1), st.Nodes, st.At != ""
 	if st.Times > 1 || st.Nodes > 1 {
 		t.window = st.In.Duration
 	}
@@ -101,12 +101,12 @@ func (t *exportedRule) addStep(set *rules.Set, st *rules.Step) {
 		var extra []*condition
 		never := false
 		for _, term := range st.Where {
-			c, why := captureCondition(sig, term.Name, term.Of)
+			c, why := captureCondition(sig, term.Name, term.Value)
 			switch {
 			case why == neverHolds:
 				never = true
 			case why != "":
-				t.addLoss(id+": "+term.Name+" "+rules.Asks(term.Of), why)
+				t.addLoss(id+": "+term.Name+" "+rules.DescribeWhere(term.Value), why)
 			}
 			extra = append(extra, c)
 		}
@@ -148,7 +148,7 @@ func (t *exportedRule) groupByBindings(set *rules.Set, st *rules.Step) {
 }
 
 // captureSources returns the extractors for the named capture of sig, or nil if sig has no such capture.
-func captureSources(sig *rules.Signature, name string) []rules.Extract {
+func captureSources(sig *rules.Signature, name string) []rules.Extractor {
 	for _, c := range sig.Capture {
 		if c.Name == name {
 			return c.From
@@ -164,7 +164,7 @@ const neverHolds = "never holds"
 // reason that it cannot. The captured value comes from the first extractor that yields one.
 func captureCondition(sig *rules.Signature, name, want string) (*condition, string) {
 	from := captureSources(sig, name)
-	description := name + " " + rules.Asks(want)
+	description := name + " " + rules.DescribeWhere(want)
 	op := want[:len(want)-len(strings.TrimLeft(want, "!<>=~"))]
 	want = strings.TrimSpace(want[len(op):])
 	switch {
@@ -225,7 +225,7 @@ func nonEmptyLeaf(field, description string) leaf {
 
 // captureExistsCondition returns the condition that at least one of the extractors yields a value, or the reason that
 // this cannot be expressed.
-func captureExistsCondition(from []rules.Extract, description string) (*condition, string) {
+func captureExistsCondition(from []rules.Extractor, description string) (*condition, string) {
 	var ways []*condition
 	for _, x := range from {
 		switch {
@@ -269,7 +269,7 @@ func groupIsNeverEmpty(pattern string) bool {
 func (t *exportedRule) fillSummary(st *rules.Step) {
 	t.summary = rules.Fill(oneLine(t.summary), func(name string) string {
 		switch name {
-		case st.On, "nodes":
+		case st.At, "nodes":
 			return "{node}"
 		case "count":
 			return "{count}"

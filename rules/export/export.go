@@ -163,7 +163,7 @@ var languages = map[string]language{
 var alwaysExported = map[string]bool{"certificate-expired": true, "certificate-wrong-ca": true}
 
 // IsAlertFormat reports whether the named language defines alerts, for which informational rules are unsuitable.
-func Wakes(to string) bool { return languages[to].isAlert }
+func IsAlertFormat(to string) bool { return languages[to].isAlert }
 
 // Write exports the signatures and diagnoses that choose accepts, or all of them if choose is nil, as one document
 // sorted by category and ID.
@@ -237,9 +237,9 @@ func fromSignature(sig *rules.Signature) *exportedRule {
 		severity:     sig.Severity,
 		cause:        oneLine(sig.Meaning.Get()),
 		remedy:       oneLine(sig.Remedy.Get()),
-		harmlessWhen: oneLine(sig.Normal),
+		harmlessWhen: oneLine(sig.HarmlessNote),
 		links:        sig.References,
-		formerIDs:    sig.Was,
+		formerIDs:    sig.Aliases,
 		minMatches:   1,
 		perNode:      true,
 	}

@@ -11,12 +11,12 @@ import (
 )
 
 // ReadCases reads the expect.json file in each subdirectory of dir. A directory that does not exist has no cases.
-func ReadCases(dir string) ([]rules.Expected, error) {
+func ReadCases(dir string) ([]rules.LabeledCase, error) {
 	files, err := filepath.Glob(filepath.Join(dir, "*", "expect.json"))
 	if err != nil {
 		return nil, err
 	}
-	var cases []rules.Expected
+	var cases []rules.LabeledCase
 	for _, file := range files {
 		data, err := os.ReadFile(file)
 		if err != nil {
@@ -26,7 +26,7 @@ func ReadCases(dir string) ([]rules.Expected, error) {
 		if err := json.Unmarshal(data, &label); err != nil {
 			return nil, fmt.Errorf("%s: %w", file, err)
 		}
-		cases = append(cases, rules.Expected{
+		cases = append(cases, rules.LabeledCase{
 			Name:    filepath.Base(filepath.Dir(file)),
 			Want:    slices.Concat(label.All, label.Root),
 			Allowed: slices.Concat(label.Allowed, label.Transient),

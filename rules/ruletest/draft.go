@@ -74,9 +74,9 @@ func verifyDraft(ctx context.Context, draft []byte) error {
 	if err != nil {
 		return err
 	}
-	for _, p := range set.Prove(Reader(ctx, set), Reader(ctx, nil), nil) {
-		if p.Wrong != "" {
-			return fmt.Errorf("sample must %s: %s", p.Must, p.Wrong)
+	for _, p := range set.RunSamples(Reader(ctx, set), Reader(ctx, nil), nil) {
+		if p.Failure != "" {
+			return fmt.Errorf("sample must %s: %s", p.Must, p.Failure)
 		}
 	}
 	return nil

@@ -18,9 +18,9 @@ import (
 
 // Report is the result of Run.
 type Report struct {
-	Samples int           `json:"samples"` // the number of samples that ran
-	Failed  []rules.Proof `json:"failed"`  // the samples that failed
-	Tests   []TestResult  `json:"tests"`
+	Samples int                  `json:"samples"` // the number of samples that ran
+	Failed  []rules.SampleResult `json:"failed"`  // the samples that failed
+	Tests   []TestResult         `json:"tests"`
 }
 
 // TestResult is the result of one entry under "tests".
@@ -51,10 +51,10 @@ func Run(ctx context.Context, set *rules.Set, files []string) (*Report, error) {
 			only[name] = true
 		}
 	}
-	r := &Report{Failed: []rules.Proof{}, Tests: []TestResult{}}
-	for _, p := range set.Prove(Reader(ctx, set), Reader(ctx, nil), only) {
+	r := &Report{Failed: []rules.SampleResult{}, Tests: []TestResult{}}
+	for _, p := range set.RunSamples(Reader(ctx, set), Reader(ctx, nil), only) {
 		r.Samples++
-		if p.Wrong != "" {
+		if p.Failure != "" {
 			r.Failed = append(r.Failed, p)
 		}
 	}
@@ -70,10 +70,10 @@ func Run(ctx context.Context, set *rules.Set, files []string) (*Report, error) {
 }
 
 // Reader returns a rules.Reader that uses the real parser. If set is not nil, it also applies the set's prefilter.
-func Reader(ctx context.Context, set *rules.Set) rules.Reader {
+func Reader(ctx context.Context, set *rules.Set) rules.ParseFunc {
 	opt := parser.Options{}
 	if set != nil {
-		opt.Filter, opt.Alarms, opt.Told = set.Filter(parser.PlainAlarms(), nil), true, true
+		opt.Filter, opt.IncludeWarnings, opt.FilterMarksWarnings = set.Filter(parser.JSONWarningLiterals(), nil), true, true
 	}
 	return func(text string, emit func(*event.Event)) {
 		sources, _ := parser.Expand([]string{"-"}, strings.NewReader(text), parser.DefaultLimits())
@@ -84,7 +84,7 @@ func Reader(ctx context.Context, set *rules.Set) rules.Reader {
 }
 
 // runTest diagnoses a test's logs and returns the expectations that were not met.
-func runTest(ctx context.Context, set *rules.Set, t *rules.Trial) (failures []string, err error) {
+func runTest(ctx context.Context, set *rules.Set, t *rules.TestCase) (failures []string, err error) {
 	dir, err := os.MkdirTemp("", "zlog-test-")
 	if err != nil {
 		return nil, err
@@ -101,8 +101,8 @@ func runTest(ctx context.Context, set *rules.Set, t *rules.Trial) (failures []st
 	if len(failures) > 0 {
 		return failures, nil
 	}
-	a := &analysis.Run{Rules: set, Limits: parser.DefaultLimits()}
-	out, err := a.Read(ctx, sources, []diagnosis.Source{})
+	a := &analysis.Analyzer{Rules: set, Limits: parser.DefaultLimits()}
+	out, err := a.Analyze(ctx, sources, []diagnosis.Source{})
 	if err != nil {
 		return nil, err
 	}
@@ -110,7 +110,7 @@ func runTest(ctx context.Context, set *rules.Set, t *rules.Trial) (failures []st
 }
 
 // logPaths returns the paths of a test's logs. Inline logs are written below dir, so that they are read like any file.
-func logPaths(t *rules.Trial, dir string) ([]string, error) {
+func logPaths(t *rules.TestCase, dir string) ([]string, error) {
 	var paths []string
 	for i, log := range t.Logs {
 		path := log.Name

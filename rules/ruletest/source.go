@@ -12,9 +12,9 @@ import (
 
 // DriftReport is the result of Drift.
 type DriftReport struct {
-	Files   int            `json:"files"`
-	Modules []string       `json:"modules"`
-	Texts   []rules.Traced `json:"texts"`
+	Files   int                 `json:"files"`
+	Modules []string            `json:"modules"`
+	Texts   []rules.DriftResult `json:"texts"`
 }
 
 // Drift searches the Go source below roots for the texts that set matches. It skips tests, and calls warn for each
@@ -29,7 +29,7 @@ func Drift(set *rules.Set, roots []string, warn func(error)) (*DriftReport, erro
 	if r.Files == 0 {
 		return nil, fmt.Errorf("no .go files in %s", strings.Join(roots, ", "))
 	}
-	r.Texts = search.Texts()
+	r.Texts = search.Results()
 	return r, nil
 }
 
@@ -44,7 +44,7 @@ func (r *DriftReport) addTree(search *rules.Drift, root string, warn func(error)
 			return filepath.SkipDir
 		case name == "go.mod":
 			if module := modulePath(path); module != "" {
-				search.Module(module)
+				search.AddModule(module)
 				r.Modules = append(r.Modules, module)
 			}
 			return nil

@@ -41,13 +41,13 @@ func (x *Index) Open(source, path string) (*File, error) {
 }
 
 // AddGrowing adds a log that is being appended to f. The caller must close f after closing the index.
-func (x *Index) Grown(source string, f *os.File) *File {
+func (x *Index) AddGrowing(source string, f *os.File) *File {
 	return x.add(&File{source: source, file: f, checkpoints: []int64{0}})
 }
 
 // AddSpooled adds a source, such as an archive member, whose records are copied to spool starting at offset start. The
 // caller owns spool. Only the returned File may write to it until the next source is added.
-func (x *Index) Spooled(source string, spool *os.File, start int64) *File {
+func (x *Index) AddSpooled(source string, spool *os.File, start int64) *File {
 	return x.add(&File{source: source, file: spool, checkpoints: []int64{start}, end: start, sourceLines: []uint32{}})
 }
 
@@ -125,7 +125,7 @@ func (f *File) trackLines(p []byte) {
 }
 
 // Spool writes the text of e to the spool file and adds e to the index.
-func (f *File) Keep(e *event.Event) error {
+func (f *File) Spool(e *event.Event) error {
 	text := append(bytes.ReplaceAll([]byte(e.Text), []byte("\r"), nil), '\n')
 	if _, err := f.file.WriteAt(text, f.end); err != nil {
 		return err
@@ -209,7 +209,7 @@ func (f *File) findLine(line uint32) int {
 
 // MarkReversed renumbers the lines of a spooled source that was read from its end, so that they match the original
 // file. lines is the file's total number of lines.
-func (x *Index) Turn(source string, lines int) {
+func (x *Index) MarkReversed(source string, lines int) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	for _, f := range x.files {

@@ -141,7 +141,7 @@ func (x *Index) head(id uint32) event.Event {
 }
 
 // CorrectedTime returns a record's time on the common clock, or the zero time if it has none.
-func (x *Index) Moment(id uint32) time.Time {
+func (x *Index) CorrectedTime(id uint32) time.Time {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	_, r := x.record(id)

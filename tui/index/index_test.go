@@ -73,7 +73,7 @@ func newTestIndex(t testing.TB, files, lines int) (*Index, []string) {
 		parse(file.Reader(int64(b.Len())), func(e *event.Event) { file.Add(e, 0) })
 		names = append(names, name)
 	}
-	x.Order()
+	x.Merge()
 	return x, names
 }
 
@@ -86,7 +86,7 @@ func TestMerge_OrdersRowsByTime(t *testing.T) {
 			if x.Row(id) != row {
 				t.Fatalf("%d files: row %d is found as %d", files, row, x.Row(id))
 			}
-			if at := x.Moment(id); at.Before(last) {
+			if at := x.CorrectedTime(id); at.Before(last) {
 				t.Fatalf("%d files: row %d goes back in time", files, row)
 			} else {
 				last = at
@@ -95,8 +95,8 @@ func TestMerge_OrdersRowsByTime(t *testing.T) {
 		if x.Len() != x.Added() {
 			t.Errorf("%d files: %d of %d records are in the order", files, x.Len(), x.Added())
 		}
-		at := x.Moment(x.At(x.Len() / 2))
-		if row := x.Near(at); !x.Moment(x.At(row)).Equal(at) || row > 0 && !x.Moment(x.At(row-1)).Before(at) {
+		at := x.CorrectedTime(x.At(x.Len() / 2))
+		if row := x.RowAtTime(at); !x.CorrectedTime(x.At(row)).Equal(at) || row > 0 && !x.CorrectedTime(x.At(row-1)).Before(at) {
 			t.Errorf("%d files: the row at %s is %d", files, at, row)
 		}
 	}
@@ -110,7 +110,7 @@ func TestMerge_CorrectsClockOffset(t *testing.T) {
 		}
 		return 0
 	})
-	x.Order()
+	x.Merge()
 	if first := x.Head(x.At(0)); first.Source != names[1] {
 		t.Errorf("the file whose clock is an hour ahead is not sorted first")
 	}
@@ -177,10 +177,10 @@ func TestScan_AgreesWithNaiveScan(t *testing.T) {
 				}); err != nil {
 					t.Fatal(err)
 				}
-				if n := len(got); n != len(x.Arrange(got)) {
+				if n := len(got); n != len(x.SortByRow(got)) {
 					t.Errorf("%s, %q %s: a record was found twice", name, word, way)
 				}
-				if !slices.Equal(x.Arrange(got), want) {
+				if !slices.Equal(x.SortByRow(got), want) {
 					t.Errorf("%s, %q %s: %d records, want %d", name, word, way, len(got), len(want))
 				}
 				if done != total || total == 0 {
@@ -205,16 +205,16 @@ func TestSpool_KeepsSourceLineNumbers(t *testing.T) {
 	defer spool.Close()
 	var end int64
 	for _, name := range []string{"a.tgz/1", "a.tgz/2"} {
-		f := x.Spooled(name, spool, end)
+		f := x.AddSpooled(name, spool, end)
 		for i := range 100 {
 			e := event.Event{Source: name, Line: 3*i + 7, Lines: 2, Time: time.UnixMilli(int64(i)).UTC(), Level: event.LevelInfo, Text: fmt.Sprintf("%d info %s-%d\n more", i, name, i)}
-			if err := f.Keep(&e); err != nil {
+			if err := f.Spool(&e); err != nil {
 				t.Fatal(err)
 			}
 		}
 		end = f.End()
 	}
-	x.Order()
+	x.Merge()
 	id, ok := x.Find("a.tgz/2", 3*60+7)
 	if !ok {
 		t.Fatal("not found")
@@ -222,7 +222,7 @@ func TestSpool_KeepsSourceLineNumbers(t *testing.T) {
 	if e := x.Events([]uint32{id})[0]; e.Msg != "a.tgz/2-60" || e.Line != 187 || e.Source != "a.tgz/2" || e.Lines != 2 {
 		t.Errorf("reads back as %s:%d+%d %q", e.Source, e.Line, e.Lines, e.Msg)
 	}
-	x.Turn("a.tgz/1", 400) // as if read in reverse
+	x.MarkReversed("a.tgz/1", 400) // as if read in reverse
 	id, ok = x.Find("a.tgz/1", 401-187)
 	if !ok {
 		t.Fatal("not found after reversal")
@@ -254,13 +254,13 @@ func TestMerge_ConcurrentCallsKeepLatestOrder(t *testing.T) {
 	for round := range 40 {
 		var others sync.WaitGroup
 		for range 3 {
-			others.Go(x.Order)
+			others.Go(x.Merge)
 		}
 		for range 100 * round { // while the other merges are running
 			runtime.Gosched()
 		}
 		x.files[round%3].Add(&event.Event{Line: 20_001 + round, Lines: 1, Time: time.Unix(int64(1e9+round), 0)}, 0)
-		x.Order()
+		x.Merge()
 		others.Wait()
 		if x.Len() != x.Added() {
 			t.Fatalf("round %d: %d records in the order, of %d", round, x.Len(), x.Added())

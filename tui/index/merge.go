@@ -11,7 +11,7 @@ import (
 // Merge orders the records of all files by time on the common clock. The records of each file stay in the order in
 // which they were written, even if their timestamps do not. The order takes 4 bytes per record, or nothing for a single
 // file.
-func (x *Index) Order() {
+func (x *Index) Merge() {
 	x.mergeMu.Lock()
 	defer x.mergeMu.Unlock()
 	x.mu.RLock()
@@ -191,7 +191,7 @@ func (x *Index) Next(row, step int, keep func(*event.Event) bool) int {
 
 // SortByRow returns ids in row order, without duplicates or unmerged records. It takes about 30 ms for an index of five
 // million records.
-func (x *Index) Arrange(ids []uint32) []uint32 {
+func (x *Index) SortByRow(ids []uint32) []uint32 {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	bits := make([][]uint64, len(x.chunks))
@@ -223,7 +223,7 @@ func (x *Index) sortKey(id uint32) int64 {
 }
 
 // RowAtTime returns the first row at or after the given time on the common clock, or the last row if there is none.
-func (x *Index) Near(at time.Time) int {
+func (x *Index) RowAtTime(at time.Time) int {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	ms := at.UnixMilli()

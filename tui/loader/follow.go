@@ -39,7 +39,7 @@ func (l *Loader) followFiles(ctx context.Context) {
 		}
 		return out
 	}
-	f := follow.New(ctx, follow.Options{Names: names, Folders: paths.Dirs, Wants: paths.MayMatch}, follow.Sink{
+	f := follow.New(ctx, follow.Options{Names: names, Dirs: paths.Dirs, Wants: paths.MayMatch}, follow.Sink{
 		Open: func(f *follow.File) int64 {
 			s, err := l.ensureFollowedInput(f.Name)
 			if err != nil {
@@ -62,7 +62,7 @@ func (l *Loader) followFiles(ctx context.Context) {
 				delete(by, f)
 			}
 		},
-		Trouble: l.recordUnreadable,
+		Error: l.recordUnreadable,
 	})
 	defer f.Close()
 	for ctx.Err() == nil {

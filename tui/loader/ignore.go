@@ -33,7 +33,7 @@ func (l *Loader) Accept(r *diagnosis.Result, pattern, reason string) (*diagnosis
 
 // accept appends pattern and reason to the ignore file. It returns r without the matches, and an undo function.
 func (s *ignoreList) accept(r *diagnosis.Result, pattern, reason string) (*diagnosis.Result, func() error, error) {
-	if err := (&diagnosis.Accepted{}).Ignore(s.file, pattern); err != nil {
+	if err := (&diagnosis.Accepted{}).AddIgnoreFile(s.file, pattern); err != nil {
 		return nil, nil, err
 	}
 	entry := pattern + "\n"
@@ -94,7 +94,7 @@ func (s *ignoreList) apply(r *diagnosis.Result) *diagnosis.Result {
 		return r
 	}
 	a := &diagnosis.Accepted{}
-	if a.Ignore(s.file, strings.Join(s.patterns, "\n")) != nil {
+	if a.AddIgnoreFile(s.file, strings.Join(s.patterns, "\n")) != nil {
 		return r // unreachable: accept validated each pattern
 	}
 	left, before := *r, r.Hidden
@@ -102,7 +102,7 @@ func (s *ignoreList) apply(r *diagnosis.Result) *diagnosis.Result {
 	h := &left.Hidden
 	h.Diagnoses += before.Diagnoses
 	h.Signatures += before.Signatures
-	h.Unrecognised += before.Unrecognised
+	h.Unrecognized += before.Unrecognized
 	h.Findings = append(h.Findings, before.Findings...)
 	for _, f := range before.Files {
 		if !slices.Contains(h.Files, f) {
@@ -111,11 +111,11 @@ func (s *ignoreList) apply(r *diagnosis.Result) *diagnosis.Result {
 	}
 	events, failed := 0, false
 	for i := range left.Sources {
-		events += left.Sources[i].Known()
+		events += left.Sources[i].UsableEvents()
 		failed = failed || left.Sources[i].Error != ""
 	}
 	left.Verdict = analysis.Verdict(left.Diagnoses, events, failed)
-	if left.Verdict == diagnosis.Healthy && (left.Unexplained() > 0 || summary.OutOfReach(&left) != "") {
+	if left.Verdict == diagnosis.Healthy && (left.CountUnexplained() > 0 || summary.UnreachableMember(&left) != "") {
 		left.Verdict = diagnosis.NotAssessable
 	}
 	return &left

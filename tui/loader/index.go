@@ -37,7 +37,7 @@ func (l *Loader) indexAll(ctx context.Context) error {
 // indexFile indexes a static file or archive. Read errors are left for the analysis to report.
 func (l *Loader) indexFile(ctx context.Context, s *input, o *sortScheduler) error {
 	name := s.src.Name
-	opt := parser.Options{Limits: l.analysis.Limits, Loose: true, Progress: func(n int64) {
+	opt := parser.Options{Limits: l.analysis.Limits, IncludeUnstructured: true, Progress: func(n int64) {
 		if l.indexedBytes[name] != n {
 			l.mu.Lock()
 			l.indexedBytes[name] = n
@@ -56,8 +56,8 @@ func (l *Loader) indexFile(ctx context.Context, s *input, o *sortScheduler) erro
 	var read []diagnosis.Source
 	err := l.spoolRecords(ctx, func(emit func(*event.Event)) { read = s.src.Read(ctx, opt, emit) })
 	for i := range read {
-		if read[i].Turned > 0 {
-			l.index.Turn(read[i].Name, read[i].Turned)
+		if read[i].ReversedLines > 0 {
+			l.index.MarkReversed(read[i].Name, read[i].ReversedLines)
 		}
 	}
 	return err
@@ -85,10 +85,10 @@ func (l *Loader) spoolRecords(ctx context.Context, read func(emit func(*event.Ev
 			if f != nil {
 				end = f.End()
 			}
-			f, member = l.index.Spooled(e.Source, l.spool, end), e.Source
+			f, member = l.index.AddSpooled(e.Source, l.spool, end), e.Source
 		}
 		if failed == nil && f.End() < fileio.MaxTempBytes {
-			failed = f.Keep(e)
+			failed = f.Spool(e)
 		}
 	})
 	if failed != nil {
@@ -114,7 +114,7 @@ func (o *sortScheduler) sortIfDue(ctx context.Context) {
 }
 
 func (o *sortScheduler) sortNow(ctx context.Context) {
-	o.l.index.Order()
+	o.l.index.Merge()
 	o.nextSortAt = o.l.index.Added() * 3 / 2
 	o.publishProgress(ctx)
 }
@@ -151,7 +151,7 @@ func (l *Loader) indexGrowing(ctx context.Context) error {
 			}
 		}
 		if l.index.Added() != before {
-			l.index.Order()
+			l.index.Merge()
 			l.publish(ctx, func(*tui.Update) {})
 		}
 		if ended {
@@ -181,7 +181,7 @@ func (l *Loader) indexNewLines(ctx context.Context, g *growingSource, ended bool
 		})
 	}
 	if g.file == nil {
-		g.file = l.index.Grown(g.input.src.Name, g.input.spooler.spool)
+		g.file = l.index.AddGrowing(g.input.src.Name, g.input.spooler.spool)
 	}
 	if to <= g.file.End() {
 		return nil

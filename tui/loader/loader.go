@@ -30,7 +30,7 @@ type Options struct {
 	Stdin io.Reader
 
 	// Open loads the rules and resolves Paths. It runs in the background, so that the TUI appears immediately.
-	Open func() (run *analysis.Run, sources []*parser.Source, unreadable []diagnosis.Source, err error)
+	Open func() (run *analysis.Analyzer, sources []*parser.Source, unreadable []diagnosis.Source, err error)
 
 	Follow     bool   // keep reading files as they grow, rotate and appear
 	IgnoreFile string // where Accept records patterns
@@ -44,7 +44,7 @@ type Loader struct {
 	wg      sync.WaitGroup
 	ignored ignoreList
 
-	analysis  *analysis.Run
+	analysis  *analysis.Analyzer
 	ready     chan struct{} // closed once analysis is set
 	following atomic.Bool   // files are being followed, so sources may still appear or grow
 	spool     *os.File      // holds the records of archives
@@ -123,7 +123,7 @@ func (l *Loader) Close() (*diagnosis.Result, error) {
 
 // read parses r as the named source. Text between records is included, because it may be evidence.
 func (l *Loader) read(ctx context.Context, name string, r io.Reader, opt parser.Options, emit func(*event.Event)) {
-	opt.Limits, opt.Loose = l.analysis.Limits, true
+	opt.Limits, opt.IncludeUnstructured = l.analysis.Limits, true
 	l.newSource(name, r).Read(ctx, opt, emit)
 }
 
@@ -168,7 +168,7 @@ func (l *Loader) run(ctx context.Context) error {
 			i.spooler.followed = s.Name != "-" && !fileio.IsPipe(s.Name)
 			live = true
 		} else {
-			i.container = isContainer(s.Name) || !s.Plain()
+			i.container = isContainer(s.Name) || !s.IsPlainText()
 		}
 		l.inputs = append(l.inputs, i)
 	}
@@ -300,15 +300,15 @@ func (l *Loader) analyze(ctx context.Context, limit int64, share float64) error 
 		}
 		sources = append(sources, l.newSource(s.src.Name, r))
 	}
-	o, err := l.analysis.Read(ctx, sources, l.unreadableSources())
+	o, err := l.analysis.Analyze(ctx, sources, l.unreadableSources())
 	if err != nil {
 		return err
 	}
-	st, result := o.Story, l.ignored.apply(o.Result)
+	st, result := o.History, l.ignored.apply(o.Result)
 	nodeOf, moments := cachedNodeNames(st), o.Timeline()
 	l.index.SetClock(clockOffsets(st))
 	if limit == 0 {
-		l.index.Order()
+		l.index.Merge()
 	}
 	l.publish(ctx, func(u *tui.Update) {
 		u.Result, u.Share, u.Story, u.States, u.NodeOf = result, share, moments, st.At, nodeOf

@@ -26,11 +26,11 @@ func (l *Loader) Meaning(e *event.Event) *tui.Meaning {
 	if m == nil || m.Signature == nil {
 		out := &tui.Meaning{Template: rules.Template(e)}
 		if m != nil {
-			out.Because = m.What
+			out.Because = m.Summary
 		}
 		return out
 	}
-	out := &tui.Meaning{ID: m.Signature.ID, Title: m.Title, Means: m.What, Harmless: m.Harmless}
+	out := &tui.Meaning{ID: m.Signature.ID, Title: m.Title, Means: m.Summary, Harmless: m.HarmlessNote}
 	for _, c := range m.Causes {
 		out.Causes = append(out.Causes, c.Cause)
 	}
@@ -60,11 +60,11 @@ func (l *Loader) RuleLines(ctx context.Context, pattern string, found func(sourc
 		}
 	}
 	opt := parser.Options{
-		Filter: l.analysis.Rules.Filter(parser.PlainAlarms(), nil),
-		Alarms: true,
-		Told:   true,
-		Loose:  true,
-		Limits: l.analysis.Limits,
+		Filter:              l.analysis.Rules.Filter(parser.JSONWarningLiterals(), nil),
+		IncludeWarnings:     true,
+		FilterMarksWarnings: true,
+		IncludeUnstructured: true,
+		Limits:              l.analysis.Limits,
 	}
 	for _, s := range l.allInputs() {
 		if s.spooler != nil {
@@ -80,7 +80,7 @@ func (l *Loader) RuleLines(ctx context.Context, pattern string, found func(sourc
 }
 
 // cachedNodeNames returns a memoized st.NodeOf that falls back to the stream name, then to the file's base name.
-func cachedNodeNames(st *cluster.Story) func(source, stream string) string {
+func cachedNodeNames(st *cluster.History) func(source, stream string) string {
 	var mu sync.Mutex
 	known := map[[2]string]string{}
 	return func(source, stream string) string {
@@ -102,7 +102,7 @@ func cachedNodeNames(st *cluster.Story) func(source, stream string) string {
 	}
 }
 
-func clockOffsets(st *cluster.Story) func(source, stream string) time.Duration {
+func clockOffsets(st *cluster.History) func(source, stream string) time.Duration {
 	return func(source, stream string) time.Duration {
 		name := st.NodeOf(source, stream)
 		for _, n := range st.Nodes {

@@ -19,7 +19,7 @@ type Clock struct {
 }
 
 // HasDate reports whether t has a real date. Times that count from midnight or from process start fall in 1970.
-func Dated(t diagnosis.Time) bool { return t.UTC().Year() > 1970 }
+func HasDate(t diagnosis.Time) bool { return t.UTC().Year() > 1970 }
 
 // ClockOf returns the clock for r. It considers more than the ends of each source, because a host that boots in 1970
 // may set its clock in the middle of a log.
@@ -27,7 +27,7 @@ func ClockOf(r *diagnosis.Result) Clock {
 	days, years := map[string]bool{}, map[int]bool{}
 	add := func(ts ...diagnosis.Time) {
 		for _, t := range ts {
-			if Dated(t) {
+			if HasDate(t) {
 				days[t.UTC().Format(time.DateOnly)], years[t.UTC().Year()] = true, true
 			}
 		}
@@ -48,7 +48,7 @@ func ClockOf(r *diagnosis.Result) Clock {
 // Date formats the day of t, or returns "" if t has no date.
 func (c Clock) Date(t diagnosis.Time) string {
 	switch {
-	case !Dated(t):
+	case !HasDate(t):
 		return ""
 	case c.Years:
 		return t.UTC().Format("2 Jan 2006")
@@ -62,7 +62,7 @@ func (c Clock) At(t diagnosis.Time) string {
 		return ""
 	}
 	at := t.UTC().Format(time.TimeOnly)
-	if c.Days && Dated(t) {
+	if c.Days && HasDate(t) {
 		return c.Date(t) + " " + at
 	}
 	return at
@@ -76,7 +76,7 @@ func (c Clock) dateTime(t diagnosis.Time) string {
 
 // dayOrTime formats the day of t, or its time of day if the result covers only one day.
 func (c Clock) dayOrTime(t diagnosis.Time) string {
-	if c.Days && Dated(t) {
+	if c.Days && HasDate(t) {
 		return c.Date(t)
 	}
 	return c.At(t)
@@ -120,9 +120,9 @@ func (c Clock) When(d *diagnosis.Diagnosis) string {
 		return from
 	}
 	switch {
-	case d.Status == diagnosis.Over && len(d.Occurrences) > 1:
+	case d.Status == diagnosis.Resolved && len(d.Occurrences) > 1:
 		return fmt.Sprintf("resolved · %d times, last %s", len(d.Occurrences), until(d.Until))
-	case d.Status == diagnosis.Over:
+	case d.Status == diagnosis.Resolved:
 		return join(" · ", "resolved", until(d.Until))
 	case d.SeenOnce():
 		return join(", ", "seen once", from)
@@ -132,7 +132,7 @@ func (c Clock) When(d *diagnosis.Diagnosis) string {
 		return ""
 	case d.Stale:
 		return "last seen " + c.dateTime(d.Last)
-	case d.Status == diagnosis.Ongoing && !Dated(start) && start.Sub(time.Unix(0, 0)) < time.Minute:
+	case d.Status == diagnosis.Ongoing && !HasDate(start) && start.Sub(time.Unix(0, 0)) < time.Minute:
 		return "ongoing since startup" // this clock counts from the start of the process
 	case d.Status == diagnosis.Ongoing:
 		return "ongoing since " + from
@@ -144,7 +144,7 @@ func (c Clock) When(d *diagnosis.Diagnosis) string {
 func requestedSpan(r *diagnosis.Result) (from, to diagnosis.Time, clipped bool) {
 	for i := range r.Sources {
 		s := &r.Sources[i]
-		if Dated(s.First) && (from.IsZero() || s.First.Before(from.Time)) {
+		if HasDate(s.First) && (from.IsZero() || s.First.Before(from.Time)) {
 			from = s.First
 		}
 		if s.Last.After(to.Time) {
@@ -154,11 +154,11 @@ func requestedSpan(r *diagnosis.Result) (from, to diagnosis.Time, clipped bool) 
 	if from.IsZero() {
 		return from, to, false
 	}
-	if r.Asked.Since.After(from.Time) {
-		from, clipped = r.Asked.Since, true
+	if r.Filters.Since.After(from.Time) {
+		from, clipped = r.Filters.Since, true
 	}
-	if !r.Asked.Until.IsZero() && r.Asked.Until.Before(to.Time) {
-		to, clipped = r.Asked.Until, true
+	if !r.Filters.Until.IsZero() && r.Filters.Until.Before(to.Time) {
+		to, clipped = r.Filters.Until, true
 	}
 	return from, to, clipped
 }

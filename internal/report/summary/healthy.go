@@ -16,14 +16,14 @@ func (a *Answer) describeHealthy(r *diagnosis.Result) {
 	if _, _, clipped := requestedSpan(r); clipped {
 		a.Headline += " in the requested time range"
 	}
-	if slices.ContainsFunc(r.NotAssessable, diagnosis.Unassessed.Limit) {
+	if slices.ContainsFunc(r.NotAssessable, diagnosis.Unassessed.IsLimitation) {
 		a.Headline += ", but the logs are incomplete"
 	}
-	if countErrors(r.Unrecognised) > 0 {
-		a.Unrecognized = r.Unrecognised
+	if countErrors(r.Unrecognized) > 0 {
+		a.Unrecognized = r.Unrecognized
 	}
 	if d := unjoinedClusters(r); d != nil {
-		about := About(r, d)
+		about := ForFinding(r, d)
 		a.Headline = "No problems found, but these controllers form separate clusters"
 		a.Finding, a.Explanation, a.Evidence = d, about.Explanation, about.Evidence
 	}
@@ -99,7 +99,7 @@ func harmlessNotes(r *diagnosis.Result, includeUnknown bool) []string {
 		}
 	}
 	if includeUnknown {
-		other += len(r.Unrecognised)
+		other += len(r.Unrecognized)
 	}
 	var out []string
 	if harmless > 0 {

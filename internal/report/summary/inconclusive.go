@@ -19,7 +19,7 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 	a.Subtitle = a.scope(r)
 	switch {
 	case len(r.Inconclusive) > 0:
-		about := About(r, &r.Inconclusive[0])
+		about := ForFinding(r, &r.Inconclusive[0])
 		a.Headline, a.Subtitle = excerptHeadline(r), join(" · ", describeNodes(r), a.Clock.logSpan(r))
 		if about.Finding.Unmatched {
 			a.Headline, a.Subtitle = about.Headline,
@@ -27,20 +27,20 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 		}
 		a.Finding, a.Explanation, a.Evidence = about.Finding, about.Explanation, about.Evidence
 		a.Steps, a.FirstStep, a.RemainingSteps = about.Steps, about.FirstStep, about.RemainingSteps
-	case OutOfReach(r) != "":
+	case UnreachableMember(r) != "":
 		a.Headline = "Not enough data: a cluster member is unreachable and its log is missing"
-		a.Explanation = capitalize(Sentence(OutOfReach(r)))
-	case countErrors(r.Unrecognised) > 0:
+		a.Explanation = capitalize(Sentence(UnreachableMember(r)))
+	case countErrors(r.Unrecognized) > 0:
 		a.describeUnknownErrors(r)
-	case hasLimit(r, diagnosis.EventsAlone):
+	case hasLimit(r, diagnosis.EventsOnly):
 		a.Headline = "Not enough data: the controller's log is missing"
-	case r.Excerpt != nil || hasLimit(r, diagnosis.WarningsAlone):
+	case r.Excerpt != nil || hasLimit(r, diagnosis.WarningsOnly):
 		a.Headline = excerptHeadline(r)
 	default:
 		a.Headline = "Not enough data to rule out a problem"
 	}
 	if a.Finding != nil {
-		a.Unrecognized = slices.DeleteFunc(slices.Clone(r.Unrecognised), func(u diagnosis.Unknown) bool {
+		a.Unrecognized = slices.DeleteFunc(slices.Clone(r.Unrecognized), func(u diagnosis.Unknown) bool {
 			isCited := func(e diagnosis.Evidence) bool { return e.Source == u.Source && e.Line == u.Line }
 			return u.Level == "warning" || slices.ContainsFunc(a.Finding.Evidence, isCited)
 		})
@@ -52,7 +52,7 @@ func inputProblem(r *diagnosis.Result) (head, why string) {
 	lines, events, failed := 0, 0, 0
 	for i := range r.Sources {
 		s := &r.Sources[i]
-		lines, events = lines+s.Lines, events+s.Known()
+		lines, events = lines+s.Lines, events+s.UsableEvents()
 		if s.Error != "" {
 			failed++
 		}
@@ -70,13 +70,13 @@ func inputProblem(r *diagnosis.Result) (head, why string) {
 			"No problems were found in the part that was read."
 	case lines == 0:
 		return "The input is empty", ""
-	case r.Asked.Empty:
+	case r.Filters.Empty:
 		return "No log lines fall within the requested time range", ""
 	case len(r.Inconclusive) > 0:
 		return "", ""
 	case events == 0:
 		return "No log records recognized in " + textutil.Count(lines, "line", "lines"), notOpenZiti
-	case events*2 < lines && countErrors(r.Unrecognised) == 0:
+	case events*2 < lines && countErrors(r.Unrecognized) == 0:
 		return fmt.Sprintf("Only %d of %s could be parsed", events, textutil.Count(lines, "line", "lines")), notOpenZiti
 	}
 	return "", ""
@@ -98,10 +98,10 @@ func excerptHeadline(r *diagnosis.Result) string {
 
 // describeUnknownErrors is the answer when errors that match no rule are all that prevents a healthy verdict.
 func (a *Answer) describeUnknownErrors(r *diagnosis.Result) {
-	a.Unrecognized = r.Unrecognised
+	a.Unrecognized = r.Unrecognized
 	a.Headline = "Unrecognized errors in the logs"
 	a.Explanation = "No rule explains the errors below, so a problem cannot be ruled out."
-	for _, u := range r.Unrecognised {
+	for _, u := range r.Unrecognized {
 		if u.Because != "" && u.Level != "warning" {
 			a.Headline = "Unrecognized error: " + u.Because
 			a.Explanation += " Pass a line to `zlog explain` for advice on its underlying error."
@@ -127,7 +127,7 @@ func hasLimit(r *diagnosis.Result, id string) bool {
 
 // UnreachableMember describes the first member that is unreachable for a reason that only its missing log could show.
 // It returns "" if there is none.
-func OutOfReach(r *diagnosis.Result) string {
+func UnreachableMember(r *diagnosis.Result) string {
 	for _, u := range r.NotAssessable {
 		if u.ID == diagnosis.MemberUnreachable {
 			return u.Reason

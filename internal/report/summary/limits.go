@@ -22,28 +22,28 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 	}
 	for i := range r.Sources {
 		if s := &r.Sources[i]; s.Notice != "" {
-			out = append(out, sourceName(s, Folder(r))+": "+Sentence(s.Notice))
+			out = append(out, sourceName(s, CommonDir(r))+": "+Sentence(s.Notice))
 		}
 	}
 	if !r.CheckedAt.IsZero() {
 		out = append(out, "The input has no timestamps, so certificate dates were compared with the current time.")
 	}
-	filtered := r.Excerpt != nil && r.Excerpt.Filtered || hasLimit(r, diagnosis.WarningsAlone)
+	filtered := r.Excerpt != nil && r.Excerpt.Filtered || hasLimit(r, diagnosis.WarningsOnly)
 	if filtered && len(r.Inconclusive) == 0 {
 		out = append(out, "The input has only warnings and errors; full logs give a more reliable answer.")
 	}
 	for _, u := range r.NotAssessable {
 		switch u.ID {
-		case diagnosis.LogNotGiven, diagnosis.MemberUnreachable, diagnosis.WarningsAlone, diagnosis.ShortExcerpt,
+		case diagnosis.LogMissing, diagnosis.MemberUnreachable, diagnosis.WarningsOnly, diagnosis.ShortExcerpt,
 			diagnosis.MostlyUnparsed: // reported in other words
 		default:
-			if u.Limit() && (r.Verdict != diagnosis.Problem || u.ID == diagnosis.NewerRelease ||
+			if u.IsLimitation() && (r.Verdict != diagnosis.Problem || u.ID == diagnosis.NewerRelease ||
 				u.ID == diagnosis.NotCollected) {
 				out = append(out, capitalizeUnlessName(r, Sentence(a.Clock.rewriteTimestamps(u.Reason))))
 			}
 		}
 	}
-	if n := r.Unexplained(); n > 0 && r.Verdict == diagnosis.Problem {
+	if n := r.CountUnexplained(); n > 0 && r.Verdict == diagnosis.Problem {
 		out = append(out, textutil.Count(n, "other type of error matches", "other types of error match")+" no rule.")
 	}
 	return out
@@ -70,12 +70,12 @@ func missingLogs(r *diagnosis.Result) []string {
 // unreadLogs names the logs that could not be read, and those of which a tenth or more was not parsed.
 func unreadLogs(r *diagnosis.Result) []string {
 	var out []string
-	dir, unread := Folder(r), 0
+	dir, unread := CommonDir(r), 0
 	for i := range r.Sources {
 		switch s := &r.Sources[i]; {
 		case s.Error != "":
 			if unread++; unread <= maxNamedUnreadable {
-				out = append(out, "Cannot read "+Reason(s, dir))
+				out = append(out, "Cannot read "+SourceError(s, dir))
 			}
 		case s.Events > 0 && s.Unparsed > 0 && s.Unparsed*10 >= s.Lines && !hasLimit(r, diagnosis.MostlyUnparsed):
 			out = append(out, fmt.Sprintf("Not parsed: %d of %s in %s.",
@@ -90,7 +90,7 @@ func unreadLogs(r *diagnosis.Result) []string {
 }
 
 // SourceError returns a source's error, prefixed with the source's name relative to dir.
-func Reason(s *diagnosis.Source, dir string) string {
+func SourceError(s *diagnosis.Source, dir string) string {
 	msg := strings.TrimPrefix(strings.TrimPrefix(s.Error, "open "), "read ")
 	msg = strings.TrimPrefix(strings.TrimPrefix(msg, s.Name), ": ")
 	return sourceName(s, dir) + ": " + Sentence(msg)
@@ -104,7 +104,7 @@ func sourceName(s *diagnosis.Source, dir string) string {
 }
 
 // CommonDir returns the directory prefix that all source names share, including its trailing separator.
-func Folder(r *diagnosis.Result) string {
+func CommonDir(r *diagnosis.Result) string {
 	if len(r.Sources) == 0 {
 		return ""
 	}
@@ -120,7 +120,7 @@ func Folder(r *diagnosis.Result) string {
 
 // filteredNotes reports findings that command-line flags excluded.
 func filteredNotes(r *diagnosis.Result) []string {
-	q := r.Asked
+	q := r.Filters
 	if q.LeftOut == 0 {
 		return nil
 	}
@@ -167,7 +167,7 @@ func ignoredNotes(r *diagnosis.Result) []string {
 	}{
 		{r.Hidden.Diagnoses - removed, "diagnosis", "diagnoses"},
 		{r.Hidden.Signatures, "type of known message", "types of known message"},
-		{r.Hidden.Unrecognised, "unrecognized error", "unrecognized errors"},
+		{r.Hidden.Unrecognized, "unrecognized error", "unrecognized errors"},
 	} {
 		if h.n > 0 {
 			counts = append(counts, textutil.Count(h.n, h.one, h.many))

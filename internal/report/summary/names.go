@@ -18,7 +18,7 @@ func fileNameNote(r *diagnosis.Result, d *diagnosis.Diagnosis) []string {
 		return nil
 	}
 	var pairs []string
-	dir := Folder(r)
+	dir := CommonDir(r)
 	for i := range r.Nodes {
 		n := &r.Nodes[i]
 		if !slices.Contains(d.Nodes, n.Name) && !strings.Contains(Title(d), n.Name) ||

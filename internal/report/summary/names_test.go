@@ -30,7 +30,7 @@ func TestNotes_NameFileOfRenamedNode(t *testing.T) {
 	} {
 		r := threeNodeResult()
 		r.Diagnoses = []diagnosis.Diagnosis{{Severity: diagnosis.Error, Nodes: []string{x.node}, Headline: x.headline}}
-		if got := Of(r).Notes; !slices.Equal(got, x.want) {
+		if got := ForResult(r).Notes; !slices.Equal(got, x.want) {
 			t.Errorf("%s: notes %q, want %q", x.headline, got, x.want)
 		}
 	}

@@ -39,13 +39,13 @@ func collapseProcedures(steps []diagnosis.Step) []diagnosis.Step {
 
 // procedureWarning says what is at stake in a procedure. The steps' own warnings make sense only next to their steps.
 func procedureWarning(steps []diagnosis.Step) string {
-	has := func(impact diagnosis.Taking) bool {
-		return slices.ContainsFunc(steps, func(s diagnosis.Step) bool { return s.Takes == impact })
+	has := func(impact diagnosis.Impact) bool {
+		return slices.ContainsFunc(steps, func(s diagnosis.Step) bool { return s.Impact == impact })
 	}
 	switch {
-	case has(diagnosis.TakesData):
+	case has(diagnosis.ImpactReset):
 		return "this procedure replaces a controller's data. Read all of it before you start."
-	case has(diagnosis.TakesVote) || has(diagnosis.TakesProcess):
+	case has(diagnosis.ImpactRemove) || has(diagnosis.ImpactStop):
 		return "this procedure takes a controller offline. Read all of it before you start."
 	case slices.ContainsFunc(steps, func(s diagnosis.Step) bool { return s.Danger != "" }):
 		return "read the procedure's warnings before you start."

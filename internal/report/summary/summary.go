@@ -55,12 +55,12 @@ type FindingRow struct {
 }
 
 // ForResult returns the answer for r. With several findings it leads with the first current one.
-func Of(r *diagnosis.Result) *Answer {
+func ForResult(r *diagnosis.Result) *Answer {
 	a := &Answer{Clock: ClockOf(r)}
 	found := Findings(r)
 	switch {
 	case len(found) > 0:
-		a = About(r, found[0])
+		a = ForFinding(r, found[0])
 		if len(found) > 1 {
 			a.listFindings(r, found)
 		}
@@ -102,7 +102,7 @@ func statusOf(r *diagnosis.Result, d *diagnosis.Diagnosis) Status {
 }
 
 // ForFinding returns the answer for d as if it were the only finding in r.
-func About(r *diagnosis.Result, d *diagnosis.Diagnosis) *Answer {
+func ForFinding(r *diagnosis.Result, d *diagnosis.Diagnosis) *Answer {
 	a := &Answer{
 		Clock: ClockOf(r), Finding: d, Status: statusOf(r, d), Headline: Title(d), Evidence: selectEvidence(r, d),
 	}
@@ -127,7 +127,7 @@ func Title(d *diagnosis.Diagnosis) string {
 	switch {
 	case d.Headline != "":
 		return d.Headline
-	case d.Status == diagnosis.Over && d.Role != diagnosis.Transient:
+	case d.Status == diagnosis.Resolved && d.Role != diagnosis.Transient:
 		return "Resolved: " + d.Title
 	}
 	return d.Title
@@ -176,7 +176,7 @@ func (a *Answer) FirstStepLabel() string {
 	if a.Status == StatusResolved {
 		lead = "To investigate"
 	}
-	return join(", ", lead, a.FirstStep.On())
+	return join(", ", lead, a.FirstStep.Location())
 }
 
 // listFindings adds a row for each finding. If all of them are resolved, the headline says so.
@@ -192,7 +192,7 @@ func (a *Answer) listFindings(r *diagnosis.Result, found []*diagnosis.Diagnosis)
 		}
 		if n := len(d.Occurrences); n > 1 {
 			details = append(details, fmt.Sprintf("%d times", n))
-		} else if d.Status == diagnosis.Over && d.Headline == "" && d.Until.After(startOf(d).Time) {
+		} else if d.Status == diagnosis.Resolved && d.Headline == "" && d.Until.After(startOf(d).Time) {
 			details = append(details, "lasted "+textutil.Duration(d.Until.Sub(startOf(d).Time)))
 		}
 		if s := join(", ", details...); s != "" {

@@ -25,7 +25,7 @@ func TestCommonDir(t *testing.T) {
 		for _, n := range c.names {
 			r.Sources = append(r.Sources, diagnosis.Source{Name: n})
 		}
-		if got := Folder(r); got != c.want {
+		if got := CommonDir(r); got != c.want {
 			t.Errorf("%q: %q, want %q", c.names, got, c.want)
 		}
 	}
@@ -38,7 +38,7 @@ func TestEvidence_NamesAffectedPeer(t *testing.T) {
 		Diagnoses: []diagnosis.Diagnosis{{ID: "killed-without-trace", Nodes: []string{"ctrl3"},
 			Evidence: []diagnosis.Evidence{{Node: "ctrl1", Source: "ctrl1.log", Line: 143, Says: "Nothing listens on the peer's control port", Count: 12}}}},
 	}
-	proof := About(r, &r.Diagnoses[0]).Evidence
+	proof := ForFinding(r, &r.Diagnoses[0]).Evidence
 	if len(proof) != 1 || proof[0].Description != "ctrl3 stopped, no trace; its peers find the port closed" {
 		t.Errorf("%+v", proof)
 	}
