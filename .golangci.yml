@@ -1,20 +1,21 @@
-# golangci-lint, run by check.sh at the version named there. The standard set (errcheck, govet, ineffassign, staticcheck,
-# unused) and what follows; each check that is turned off has its reason.
+# check.sh pins the version. The standard linters (errcheck, govet, ineffassign, staticcheck, unused) are also enabled.
 version: "2"
 linters:
   enable:
-    - asciicheck      # no letter that looks like another in a name
-    - bidichk         # no text that reads in another direction than it compiles
+    - asciicheck
+    - bidichk
     - bodyclose
     - copyloopvar
     - depguard        # the import rules in DESIGN.md
-    - durationcheck   # a duration times a duration
-    - errorlint       # errors.Is and As, never ==
-    - gosec           # what a hostile log could use
+    - durationcheck
+    - errorlint
+    - gocyclo
+    - gosec
+    - lll
     - misspell
     - nilerr
-    - nolintlint      # an exception names its check and its reason
-    - revive          # exported names have comments
+    - nolintlint
+    - revive
     - unconvert
     - unparam
     - usestdlibvars
@@ -36,14 +37,19 @@ linters:
           deny:
             - {pkg: zlog/internal/report, desc: analysis does not depend on rendering}
             - {pkg: zlog/tui, desc: analysis does not depend on rendering}
+    gocyclo:
+      min-complexity: 30 # parsers legitimately have long switch statements; anything above this can be split
+    lll:
+      line-length: 120
+      tab-width: 4
     gosec:
       excludes:
-        - G104 # errcheck's
-        - G115 # conversions of integers: all sizes here are of lines and counts, far below 2^31, and the parser is fuzzed
-        - G304 # zlog's job is to read the files it is told to
+        - G104 # covered by errcheck
+        - G115 # integer conversions: sizes and counts are far below 2^31, and the parser is fuzzed
+        - G304 # reading the files that the user names is zlog's job
         - G703
-        - G122 # a link that is changed while zlog reads leads nowhere that its user may not read anyway
-        - G306 # a report is as readable as the umask says; what is secret, the map of a redaction, is 0600 by a test
+        - G122 # a symlink race cannot reach anything that the user could not read anyway
+        - G306 # tests check that sensitive files have mode 0600
     nolintlint:
       require-explanation: true
       require-specific: true
@@ -65,20 +71,20 @@ linters:
     staticcheck:
       checks:
         - all
-        - -QF*    # suggestions of another way to write the same
+        - -QF*    # style suggestions
         - -ST1000 # revive's package-comments
-        - -ST1016 # a receiver is named for what it stands for in the file
+        - -ST1016 # consistent receiver names
         - -ST1020 # revive's exported
         - -ST1021
         - -ST1022
   exclusions:
     generated: strict
-    presets: [std-error-handling] # Close of what was only read, and prints to the terminal
+    presets: [std-error-handling] # closing read-only files, and printing
     rules:
       - path: _test\.go
-        linters: [errcheck, errorlint, gosec, unparam] # a test that ignores an error looks at what came of it
+        linters: [errcheck, errorlint, gocyclo, gosec, lll, unparam] # tests quote whole log lines and check results
       - path: _test\.go
-        text: SA4000 # twice the same call, to see that it gives the same
+        text: SA4000 # tests repeat a call to check determinism
 formatters:
   enable: [gofmt]
 issues:

@@ -135,7 +135,13 @@ func (e *env) bundleOptions(in *inputFlags, bf *bundleFlags) (opts bundle.Option
 		return opts, err
 	}
 	opts.RuleFiles = append(files, custom...)
-	opts.Analyzer = &analysis.Analyzer{Version: version(), Limits: in.limits, Node: in.node, Only: in.only, Skip: in.skip}
+	opts.Analyzer = &analysis.Analyzer{
+		Version: version(),
+		Limits:  in.limits,
+		Node:    in.node,
+		Only:    in.only,
+		Skip:    in.skip,
+	}
 	opts.Analyzer.Rules, err = builtin.Load(e.pack, custom)
 	return opts, err
 }

@@ -47,7 +47,12 @@ func (e *env) printCoverage(c rules.Coverage, dir string, cases int) error {
 	rows = append(rows, []string{""}, []string{"DIAGNOSIS", "VARIANTS", "CASES", "FORBIDDEN IN", "REFERENCES", "NAMES"})
 	for _, d := range c.Diagnoses {
 		rows = append(rows, []string{
-			d.ID, itoa(d.Variants), itoa(len(d.Cases)), itoa(d.Forbidden), itoa(d.References), strings.Join(d.Cases, ","),
+			d.ID,
+			itoa(d.Variants),
+			itoa(len(d.Cases)),
+			itoa(d.Forbidden),
+			itoa(d.References),
+			strings.Join(d.Cases, ","),
 		})
 		incrementIf(&tested, len(d.Cases) > 0)
 	}

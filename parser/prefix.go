@@ -361,7 +361,10 @@ func mayNameWriter(word []byte) bool {
 	case "f", "notice", "crit", "alert", "emerg", "stdout", "stderr", "utc", "gmt", "am", "pm", "data", "description":
 		return false
 	}
-	if slices.ContainsFunc(event.ShipperLineFields, func(key string) bool { return strings.EqualFold(key, string(word)) }) {
+	if slices.ContainsFunc(
+		event.ShipperLineFields,
+		func(key string) bool { return strings.EqualFold(key, string(word)) },
+	) {
 		return false
 	}
 	return event.ParseLevel(string(level)) == event.LevelUnknown

@@ -29,7 +29,8 @@ func (x *propertyBlock) add(p []byte) {
 	x.lines++
 	x.awaitsValue = len(value) == 0
 	name := string(key)
-	if (name == "Computer" || shipperRank(event.ShipperNodeFields, name) < len(event.ShipperNodeFields)) && isName(value) {
+	if (name == "Computer" || shipperRank(event.ShipperNodeFields, name) < len(event.ShipperNodeFields)) &&
+		isName(value) {
 		x.host = append(x.host[:0], value...)
 	}
 }

@@ -230,7 +230,10 @@ func (h DetectedInstallation) rewriteSimple(call, version string) (replacement s
 		}
 		re := h.detector.compile(anchorPattern(c.Match))
 		at := re.FindStringSubmatchIndex(call)
-		if r, _ := ParseVersionRange(c.Versions); at != nil && (c.Versions == "" || version != "" && r.Contains(version)) {
+		if r, _ := ParseVersionRange(
+			c.Versions,
+		); at != nil &&
+			(c.Versions == "" || version != "" && r.Contains(version)) {
 			return string(re.ExpandString(nil, c.Replace, call, at)), true
 		}
 	}

@@ -264,16 +264,27 @@ func (u Unmatched) finding(g *unknownGroup, nodes []diagnosis.Node, verb string)
 		who.node = ""
 	}
 	d := diagnosis.Diagnosis{
-		ID:    fmt.Sprintf("%s%08x", UnmatchedPrefix, crc32.ChecksumIEEE([]byte(g.Template))),
-		Title: fmt.Sprintf("%s %s: %s", who.headline(), verb, shorten(f.Error, maxHeadlineError)),
-		Role:  diagnosis.RootCause, Severity: diagnosis.Error, Confidence: diagnosis.Possible,
-		Nodes: g.Nodes, First: g.First, Last: g.Last, Count: g.Count, Error: f.Error, Unmatched: true,
-		Status: diagnosis.UnknownStatus, From: g.First,
+		ID:          fmt.Sprintf("%s%08x", UnmatchedPrefix, crc32.ChecksumIEEE([]byte(g.Template))),
+		Title:       fmt.Sprintf("%s %s: %s", who.headline(), verb, shorten(f.Error, maxHeadlineError)),
+		Role:        diagnosis.RootCause,
+		Severity:    diagnosis.Error,
+		Confidence:  diagnosis.Possible,
+		Nodes:       g.Nodes,
+		First:       g.First,
+		Last:        g.Last,
+		Count:       g.Count,
+		Error:       f.Error,
+		Unmatched:   true,
+		Status:      diagnosis.UnknownStatus,
+		From:        g.First,
 		Occurrences: []diagnosis.Occurrence{{From: g.First, Last: g.Last, Status: diagnosis.UnknownStatus}},
 		Evidence: []diagnosis.Evidence{{
 			Source: g.Source, Line: g.Line, Time: g.First, Node: node, Text: g.Text, Count: g.Count, Last: g.Last,
 		}},
-		Confirm: []diagnosis.Confirm{}, Rivals: []diagnosis.AlternativeCause{}, Explains: []string{}, References: []string{},
+		Confirm:    []diagnosis.Confirm{},
+		Rivals:     []diagnosis.AlternativeCause{},
+		Explains:   []string{},
+		References: []string{},
 	}
 	if g.First.IsZero() {
 		d.Occurrences = nil

@@ -67,7 +67,11 @@ type Outcome struct {
 
 // Analyze reads the sources and diagnoses them together. unusable lists the sources that could not be opened. If some
 // sources turn out to share lines, all are read a second time so that those lines count only once.
-func (a *Analyzer) Analyze(ctx context.Context, sources []*parser.Source, unusable []diagnosis.Source) (*Outcome, error) {
+func (a *Analyzer) Analyze(
+	ctx context.Context,
+	sources []*parser.Source,
+	unusable []diagnosis.Source,
+) (*Outcome, error) {
 	r := a.NewSession()
 	r.Options.Near = sync.OnceValue(func() time.Time { return firstDate(ctx, sources, a.Limits) })
 	var rec recorder

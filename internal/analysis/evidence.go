@@ -233,7 +233,8 @@ func mentionsSubject(text string, o *evidence.Outcome) bool {
 
 // mayExplain reports whether a rule lists a finding among its consequences, and the finding is not resolved.
 func mayExplain(rule *rules.Diagnosis, d *diagnosis.Diagnosis) bool {
-	return (slices.Contains(rule.Explains, d.ID) || slices.Contains(rule.Evidence, d.ID)) && d.Status != diagnosis.Resolved
+	return (slices.Contains(rule.Explains, d.ID) || slices.Contains(rule.Evidence, d.ID)) &&
+		d.Status != diagnosis.Resolved
 }
 
 // explainFindings makes cause the root cause of the findings that its rule explains, and gives it their timing.

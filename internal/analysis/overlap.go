@@ -122,7 +122,10 @@ func samplingStride(sources []diagnosis.Source) int64 {
 // sameLog reports whether the number of matching samples covers most of the seconds that a and b have in common.
 func sameLog(a, b *diagnosis.Source, matching int, stride int64) bool {
 	from := max(a.Fingerprint.Samples[0].Time, b.Fingerprint.Samples[0].Time)
-	to := min(a.Fingerprint.Samples[len(a.Fingerprint.Samples)-1].Time, b.Fingerprint.Samples[len(b.Fingerprint.Samples)-1].Time)
+	to := min(
+		a.Fingerprint.Samples[len(a.Fingerprint.Samples)-1].Time,
+		b.Fingerprint.Samples[len(b.Fingerprint.Samples)-1].Time,
+	)
 	stride = max(stride, a.Fingerprint.Stride, b.Fingerprint.Stride)
 	within := func(s *diagnosis.Source) (n int) {
 		for _, b := range s.Fingerprint.Samples {

@@ -70,7 +70,12 @@ func (a *Analyzer) newSingleSession() *Session {
 		network:  dial.New(),
 		evidence: &evidence.Set{},
 	}
-	r.Options = parser.Options{Limits: a.Limits, IncludeUnstructured: true, ReuseBuffers: true, ReadAhead: runtime.GOMAXPROCS(0) > 1}
+	r.Options = parser.Options{
+		Limits:              a.Limits,
+		IncludeUnstructured: true,
+		ReuseBuffers:        true,
+		ReadAhead:           runtime.GOMAXPROCS(0) > 1,
+	}
 	r.Options.Evidence = r.addEvidence
 	if !a.NoPrefilter {
 		r.Options.Filter = a.Rules.Filter(parser.JSONWarningLiterals(), r.History.HasMaxApplied, effect.Applied)

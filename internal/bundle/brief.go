@@ -38,7 +38,11 @@ func Brief(
 		s.incident = cmp.Or(found[0].From, found[0].First).Time
 	}
 	for _, src := range in.Open() {
-		src.Read(ctx, parser.Options{Limits: in.Limits, IncludeUnstructured: true, ReuseBuffers: true, ReadAhead: true}, s.add)
+		src.Read(
+			ctx,
+			parser.Options{Limits: in.Limits, IncludeUnstructured: true, ReuseBuffers: true, ReadAhead: true},
+			s.add,
+		)
 	}
 	b := &report.Brief{}
 	sections := s.rank(b)

@@ -84,18 +84,22 @@ func (rep *Report) selectExcerpt(ctx context.Context) lineSet {
 	sort.Slice(times, func(i, j int) bool { return times[i].Before(times[j]) })
 	for _, src := range rep.input.Open() {
 		selectors := map[string]*selector{}
-		got := src.Read(ctx, parser.Options{Limits: rep.input.Limits, ReuseBuffers: true, ReadAhead: true}, func(e *event.Event) {
-			s := selectors[e.Source]
-			if s == nil {
-				name := strings.Clone(e.Source)
-				s = &selector{
-					keep: keep, source: name, times: times, ends: ends[name], offset: offset[name],
-					streams: map[string]*streamState{},
+		got := src.Read(
+			ctx,
+			parser.Options{Limits: rep.input.Limits, ReuseBuffers: true, ReadAhead: true},
+			func(e *event.Event) {
+				s := selectors[e.Source]
+				if s == nil {
+					name := strings.Clone(e.Source)
+					s = &selector{
+						keep: keep, source: name, times: times, ends: ends[name], offset: offset[name],
+						streams: map[string]*streamState{},
+					}
+					selectors[name] = s
 				}
-				selectors[name] = s
-			}
-			s.add(e)
-		})
+				s.add(e)
+			},
+		)
 		for _, s := range got {
 			keep.add(s.Name, 1, 5)
 			keep.add(s.Name, s.Lines-4, s.Lines)

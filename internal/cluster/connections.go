@@ -175,7 +175,8 @@ func (n *Node) replayConnections(events []connectionEvent) []connectionChange {
 	}
 	for _, e := range events {
 		advance(e.at)
-		if run < len(n.Lifetimes) && n.Lifetimes[run].End != nil && e.state != connectionUp && !e.at.Before(n.Lifetimes[run].End.At) {
+		if run < len(n.Lifetimes) && n.Lifetimes[run].End != nil && e.state != connectionUp &&
+			!e.at.Before(n.Lifetimes[run].End.At) {
 			continue
 		}
 		if open[e.connection] == nil {

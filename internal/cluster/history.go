@@ -250,7 +250,12 @@ func filterSignificant(all []*event.Match) []*event.Match {
 }
 
 // addFact adds and returns a fact. because lists the supporting matches, most important first; nil entries are ignored.
-func (s *History) addFact(name, node string, at time.Time, captures []event.Field, because ...*event.Match) *event.Match {
+func (s *History) addFact(
+	name, node string,
+	at time.Time,
+	captures []event.Field,
+	because ...*event.Match,
+) *event.Match {
 	f := &event.Match{Signature: "fact:" + name, Node: node, Time: at, At: at, Last: at, LastAt: at, Count: 1,
 		Captures: captures}
 	for _, m := range because {

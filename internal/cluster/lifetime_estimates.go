@@ -26,7 +26,10 @@ func (s *History) estimateLifetimes(n *Node) []estimatedLifetime {
 	for i, r := range n.Lifetimes {
 		if i == 0 && r.Start != nil && !n.First.IsZero() && n.lastBefore(r.From.Add(-maxStartup)) != nil {
 			if last := n.lastLineBefore(r.From); r.From.Sub(last) > maxStartup {
-				all = append(all, estimatedLifetime{ProcessLifetime: ProcessLifetime{From: n.First, To: last, Exit: ExitSilent}})
+				all = append(
+					all,
+					estimatedLifetime{ProcessLifetime: ProcessLifetime{From: n.First, To: last, Exit: ExitSilent}},
+				)
 			}
 		}
 		all = append(all, estimatedLifetime{ProcessLifetime: *r})

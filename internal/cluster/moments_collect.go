@@ -79,7 +79,10 @@ func (l *momentList) addStart(n *Node, runs []estimatedLifetime, i int) {
 func (l *momentList) addExit(n *Node, runs []estimatedLifetime, i int) {
 	r, weight := runs[i], alarming
 	switch {
-	case r.Exit == ExitLogEnd, r.Exit == ExitInGap, r.Exit == ExitPanic && r.Failed, r.Exit == ExitSilent && i == len(runs)-1:
+	case r.Exit == ExitLogEnd,
+		r.Exit == ExitInGap,
+		r.Exit == ExitPanic && r.Failed,
+		r.Exit == ExitSilent && i == len(runs)-1:
 		return
 	case r.Exit == ExitClean:
 		weight = routine

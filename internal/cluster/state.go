@@ -54,7 +54,8 @@ func isDown(st *diagnosis.State) bool { return st.Role == "gone" || st.Role == "
 
 // runsRaft reports whether the logs show that n is a clustered controller.
 func (s *History) runsRaft(n *Node) bool {
-	if n.isActiveController() || slices.ContainsFunc(n.Lifetimes, func(r *ProcessLifetime) bool { return r.Blank != nil }) {
+	if n.isActiveController() ||
+		slices.ContainsFunc(n.Lifetimes, func(r *ProcessLifetime) bool { return r.Blank != nil }) {
 		return true
 	}
 	return n.ID != "" && slices.ContainsFunc(s.memberships, func(mb membership) bool {

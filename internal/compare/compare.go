@@ -48,7 +48,11 @@ func FollowUp(set *rules.Set, earlier *diagnosis.Result, current *analysis.Outco
 		known := slices.ContainsFunc(earlier.Diagnoses, same)
 		if !known && d.Last.After(c.earlierEnd) && d.Status != diagnosis.Resolved {
 			f.New = append(f.New, diagnosis.FollowUpFinding{
-				ID: d.ID, Title: summary.Title(d), Nodes: d.Nodes, Status: diagnosis.NewFinding, Line: latestEvidence(d),
+				ID:     d.ID,
+				Title:  summary.Title(d),
+				Nodes:  d.Nodes,
+				Status: diagnosis.NewFinding,
+				Line:   latestEvidence(d),
 			})
 		}
 	}

@@ -75,7 +75,8 @@ type Mark struct {
 // Confirms reports whether an unwrapped JSON line, in which the mark is at offset at, passes the mark's additional
 // checks.
 func (m *Mark) Confirms(line []byte, at int) bool {
-	return (!m.StartsValue || at > 0 && line[at-1] == '"') && (m.AlsoContains == "" || bytes.Contains(line, []byte(m.AlsoContains)))
+	return (!m.StartsValue || at > 0 && line[at-1] == '"') &&
+		(m.AlsoContains == "" || bytes.Contains(line, []byte(m.AlsoContains)))
 }
 
 // AlarmMark is the ID of a Mark that indicates only that the record's level may be warning or higher.

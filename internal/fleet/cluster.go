@@ -45,7 +45,11 @@ const (
 
 func newCluster(name string) Cluster {
 	return Cluster{
-		Name: name, Verdict: diagnosis.NotAssessable, Nodes: []string{}, Limits: []string{}, mark: summary.StatusInconclusive,
+		Name:    name,
+		Verdict: diagnosis.NotAssessable,
+		Nodes:   []string{},
+		Limits:  []string{},
+		mark:    summary.StatusInconclusive,
 	}
 }
 
@@ -72,7 +76,11 @@ func (c *Cluster) summarize(r *diagnosis.Result) {
 	}
 	if len(findings) > 1 {
 		s = summary.ForFinding(r, findings[0])
-		c.Headline, c.Status = s.Headline, s.Subtitle+" · "+textutil.Count(len(findings)-1, "more finding", "more findings")
+		c.Headline, c.Status = s.Headline, s.Subtitle+" · "+textutil.Count(
+			len(findings)-1,
+			"more finding",
+			"more findings",
+		)
 	}
 	for i := range r.Nodes {
 		c.Nodes = append(c.Nodes, r.Nodes[i].Name)

@@ -14,7 +14,11 @@ import (
 // Schema identifies the JSON output.
 const Schema = "zlog.fleet/v1"
 
-var symbols = map[summary.Status]string{summary.StatusProblem: "✘", summary.StatusResolved: "●", summary.StatusInconclusive: "?"}
+var symbols = map[summary.Status]string{
+	summary.StatusProblem:      "✘",
+	summary.StatusResolved:     "●",
+	summary.StatusInconclusive: "?",
+}
 
 // WriteText writes a headline for each cluster that needs attention, followed by one line for all healthy clusters.
 func WriteText(w io.Writer, clusters []Cluster) error {

@@ -41,7 +41,12 @@ func (set *sourceSet) positions() []*position {
 
 func (src *source) position() *position {
 	unparsed := src.parser.PendingBytes()
-	p := &position{Path: src.name, Pipe: src.file.Pipe, Offset: src.file.Offset - unparsed, Summary: src.parser.Summary()}
+	p := &position{
+		Path:    src.name,
+		Pipe:    src.file.Pipe,
+		Offset:  src.file.Offset - unparsed,
+		Summary: src.parser.Summary(),
+	}
 	p.Summary.Bytes -= unparsed
 	if !p.Pipe {
 		p.Path = absPath(src.name)

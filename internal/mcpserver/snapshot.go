@@ -174,7 +174,11 @@ func (s *snapshot) matchRules(ctx context.Context, patterns []string) (map[uint3
 	}
 	ids, matcher := map[uint32]bool{}, set.Matcher()
 	options := parser.Options{
-		Limits: s.analyzer.Limits, Filter: set.Filter(parser.JSONWarningLiterals(), nil), IncludeWarnings: true, FilterMarksWarnings: true, IncludeUnstructured: true,
+		Limits:              s.analyzer.Limits,
+		Filter:              set.Filter(parser.JSONWarningLiterals(), nil),
+		IncludeWarnings:     true,
+		FilterMarksWarnings: true,
+		IncludeUnstructured: true,
 	}
 	for _, src := range s.sources {
 		src.Read(ctx, options, func(e *event.Event) {

@@ -94,7 +94,13 @@ func (t *textReport) dialStatus(d *diagnosis.Dial) string {
 	var parts []string
 	switch {
 	case d.IncidentFailures > 0:
-		failed := textutil.Thousands(d.IncidentFailures) + " of " + textutil.Count(d.IncidentDials, "dial", "dials") + " failed"
+		failed := textutil.Thousands(
+			d.IncidentFailures,
+		) + " of " + textutil.Count(
+			d.IncidentDials,
+			"dial",
+			"dials",
+		) + " failed"
 		if summary.HasDate(d.First) {
 			failed += " since " + t.cite.clock.Date(d.First) + d.First.UTC().Format(" 15:04")
 		}

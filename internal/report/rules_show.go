@@ -94,7 +94,9 @@ func (p *termWriter) diagnosisRule(set *rules.Set, d *rules.Diagnosis) {
 	p.stepList("Steps", set.ExpandSteps(d.Remedy.Get()))
 	var checks []diagnosis.Step
 	for _, c := range d.Confirm.Get() {
-		checks = append(checks, set.ExpandSteps([]rules.RemediationStep{{Do: "Look for " + c.Expect, Command: c.Command}})...)
+		checks = append(
+			checks,
+			set.ExpandSteps([]rules.RemediationStep{{Do: "Look for " + c.Expect, Command: c.Command}})...)
 	}
 	p.stepList("To confirm", checks)
 	p.causeList("Alternative explanations", d.Alternatives.Get(), true)

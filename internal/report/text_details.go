@@ -168,8 +168,11 @@ func (t *textReport) timeline() {
 		t.wrapped(span{lead, dim}, what, plain)
 	}
 	if t.r.OmittedEvents > 0 {
-		t.wrapped(indentBy(2), "Run zlog timeline for "+textutil.Count(t.r.OmittedEvents, "more event", "more events")+".",
-			dim)
+		t.wrapped(
+			indentBy(2),
+			"Run zlog timeline for "+textutil.Count(t.r.OmittedEvents, "more event", "more events")+".",
+			dim,
+		)
 	}
 }
 

@@ -141,9 +141,16 @@ func (t *textReport) sourceNotes(s *diagnosis.Source) {
 		warn("%s: gap from %s to %s: %s", name, t.cite.time(g.From), t.cite.time(g.To), g.Reason)
 	}
 	if s.Lines > 0 {
-		t.wrapped(span{"  - ", plain}, fmt.Sprintf("%s: %s, %s = %s + %s continued + %s blank + %s unparsed",
-			name, FormatBytes(s.Bytes), textutil.Count(s.Lines, "line", "lines"), textutil.Count(s.Events, "event", "events"),
-			textutil.Thousands(s.Continuation), textutil.Thousands(s.Blank), textutil.Thousands(s.Unparsed)), dim)
+		t.wrapped(span{"  - ", plain}, fmt.Sprintf(
+			"%s: %s, %s = %s + %s continued + %s blank + %s unparsed",
+			name,
+			FormatBytes(s.Bytes),
+			textutil.Count(s.Lines, "line", "lines"),
+			textutil.Count(s.Events, "event", "events"),
+			textutil.Thousands(s.Continuation),
+			textutil.Thousands(s.Blank),
+			textutil.Thousands(s.Unparsed),
+		), dim)
 	}
 }
 

@@ -11,7 +11,11 @@ import (
 // APIError is the error response of the controller's REST API, as curl prints it:
 //
 //	{"error":{"code":"UNAUTHORIZED","message":"The request could not be completed. …","requestId":"ZKbeZ8mnE"},"meta":…}
-var APIError = Format{Name: "api-answer", FirstBytes: "{", CutHeader: cutAPIError, WarningMarkers: []string{`{"error":{`, `{"error": {`},
+var APIError = Format{
+	Name:           "api-answer",
+	FirstBytes:     "{",
+	CutHeader:      cutAPIError,
+	WarningMarkers: []string{`{"error":{`, `{"error": {`},
 	ParseLine: func(ev *event.Event, line, more string) string {
 		ev.Level, ev.File = event.LevelError, "cmd" // attribute it to the CLI, so that advice addresses the caller
 		gjson.Get(line, "error").ForEach(func(key, value gjson.Result) bool {
@@ -29,7 +33,8 @@ var APIError = Format{Name: "api-answer", FirstBytes: "{", CutHeader: cutAPIErro
 			return true
 		})
 		return more
-	}}
+	},
+}
 
 func cutAPIError(line string) (h Header, ok bool) {
 	rest, ok := strings.CutPrefix(line, `{"error":`)

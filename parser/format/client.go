@@ -13,8 +13,13 @@ import (
 //	[2026-11-22T19:32:09:476Z]    INFO tunnel:Provider.swift:12 start() text     macOS, colon before milliseconds
 //	[2026-11-22T19:32:09.476Z]  WARN<TAB>Service.Update<TAB>text<TAB>exception   Windows monitor service and UI
 //	[       10.220] E ziti-sdk:ziti.c:17: text                                   Android
-var Client = Format{Name: "ziti-client", FirstBytes: "[(" + untimedFirstBytes, CutHeader: cutClient, ParseLine: parseClient,
-	WarningMarkers: []string{" WARN", " ERROR", " FATAL", "  WTF", " W", " E"}}
+var Client = Format{
+	Name:           "ziti-client",
+	FirstBytes:     "[(" + untimedFirstBytes,
+	CutHeader:      cutClient,
+	ParseLine:      parseClient,
+	WarningMarkers: []string{" WARN", " ERROR", " FATAL", "  WTF", " W", " E"},
+}
 
 func cutClient(line string) (Header, bool) {
 	rest := trimPID(line)

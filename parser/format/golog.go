@@ -10,8 +10,14 @@ import (
 //
 //	2026/11/22 19:47:19 ERROR text k="v"
 //	RESTY 2026/11/22 19:47:19 ERROR text
-var Golog = Format{Name: "go-log", FirstBytes: digits + capitals, CutHeader: cutGolog, ParseLine: parseGolog, Ambiguous: true,
-	WarningMarkers: []string{" WARN", " ERROR", " ERRO", " FATAL", " FATA", " PANIC"}}
+var Golog = Format{
+	Name:           "go-log",
+	FirstBytes:     digits + capitals,
+	CutHeader:      cutGolog,
+	ParseLine:      parseGolog,
+	Ambiguous:      true,
+	WarningMarkers: []string{" WARN", " ERROR", " ERRO", " FATAL", " FATA", " PANIC"},
+}
 
 func cutGolog(line string) (h Header, ok bool) {
 	name := loggerPrefixLen(line)

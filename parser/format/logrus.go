@@ -10,7 +10,13 @@ import (
 // Logrus is the text format of logrus:
 //
 //	time="2026-11-22T19:54:49Z" level=warning msg="…"
-var Logrus = Format{Name: "logrus-text", FirstBytes: "tl", ParseLine: parseLogfmt, WarningMarkers: logfmtWarningMarkers, CutHeader: cutLogrus}
+var Logrus = Format{
+	Name:           "logrus-text",
+	FirstBytes:     "tl",
+	ParseLine:      parseLogfmt,
+	WarningMarkers: logfmtWarningMarkers,
+	CutHeader:      cutLogrus,
+}
 
 // cutLogrus also accepts a line without a timestamp, which logrus writes with DisableTimestamp.
 func cutLogrus(line string) (Header, bool) {

@@ -17,7 +17,11 @@ var Winston = Format{Name: "winston", FirstBytes: "{", CutHeader: cutWinston, Pa
 // WinstonCrash is the format in which winston logs an uncaught exception:
 //
 //	2026-11-22T19:32:13.976Z error: uncaughtException: read ECONNRESET
-var WinstonCrash = Format{Name: Winston.Name, FirstBytes: digits, CutHeader: cutWinstonCrash, WarningMarkers: []string{"Z error: "},
+var WinstonCrash = Format{
+	Name:           Winston.Name,
+	FirstBytes:     digits,
+	CutHeader:      cutWinstonCrash,
+	WarningMarkers: []string{"Z error: "},
 	ParseLine: func(ev *event.Event, line, more string) string {
 		h, _ := cutWinstonCrash(line)
 		ev.Level, ev.Msg = h.Level, line[h.End+len(": "):]

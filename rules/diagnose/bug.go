@@ -87,6 +87,10 @@ func (t *findingBuilder) attributeToBug(d *diagnosis.Diagnosis, bug *rules.Meani
 	d.References, d.Remediation = slices.Concat(bug.References, d.References), slices.Clone(bug.Steps)
 	t.confirmedBug.Bug.Annotate(d, version)
 	d.Remediation = append(d.Remediation, ordinary.Remediation...)
-	d.Rivals = slices.Insert(d.Rivals, 0, diagnosis.AlternativeCause{Cause: ordinary.Title, Tell: ordinary.EstablishedCause()})
+	d.Rivals = slices.Insert(
+		d.Rivals,
+		0,
+		diagnosis.AlternativeCause{Cause: ordinary.Title, Tell: ordinary.EstablishedCause()},
+	)
 	d.Cause = "The same message can also have an ordinary cause."
 }

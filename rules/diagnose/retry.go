@@ -196,7 +196,11 @@ func (j *retryJudge) judgeSeries(series []episode, total int) (problems []proble
 		}
 		if slices.ContainsFunc(series[:n], j.alarming) {
 			problems = append(problems, problem{
-				episode: mergeEpisodes(series[:n]), count: n, provisional: !slices.ContainsFunc(series[:n], j.confirmed),
+				episode: mergeEpisodes(
+					series[:n],
+				),
+				count:       n,
+				provisional: !slices.ContainsFunc(series[:n], j.confirmed),
 			})
 		} else {
 			brief = append(brief, series[:n]...)

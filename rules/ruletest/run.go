@@ -73,7 +73,10 @@ func Run(ctx context.Context, set *rules.Set, files []string) (*Report, error) {
 func Reader(ctx context.Context, set *rules.Set) rules.ParseFunc {
 	opt := parser.Options{}
 	if set != nil {
-		opt.Filter, opt.IncludeWarnings, opt.FilterMarksWarnings = set.Filter(parser.JSONWarningLiterals(), nil), true, true
+		opt.Filter, opt.IncludeWarnings, opt.FilterMarksWarnings = set.Filter(
+			parser.JSONWarningLiterals(),
+			nil,
+		), true, true
 	}
 	return func(text string, emit func(*event.Event)) {
 		sources, _ := parser.Expand([]string{"-"}, strings.NewReader(text), parser.DefaultLimits())
