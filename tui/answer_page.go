@@ -92,7 +92,7 @@ func (m *Model) incidents() (found, others []incidentEntry) {
 				d.Nodes = o.Nodes
 			}
 			row := summary.FindingRow{Finding: &d, Status: summary.StatusProblem, Title: summary.Title(&d), When: "now"}
-			if o.Status == diagnosis.Resolved {
+			if o.Status == diagnosis.Resolved || r.Status == summary.StatusResolved {
 				row.Status = summary.StatusResolved
 			}
 			if o.Status != diagnosis.Ongoing {
