@@ -15,7 +15,7 @@ func preflightCommand(e *env) *cobra.Command {
 		Short: "Check whether a controller can safely join a cluster",
 		Long: "Check whether a controller can safely join a cluster. Provide the configurations and certificates of " +
 			"the joining controller and a member, the leader's member list, their logs, or an archive from zlog " +
-			"collect. Without --joiner, zlog checks the controller that is uninitialized or not " +
+			"collect. By default, zlog checks the controller that is uninitialized or not " +
 			"in the member list.\n\n" +
 			"Exit status: 0 no problems found, 1 problems found, 2 error or no joining controller.",
 		Example: `  zlog preflight ctrl1.yml ctrl2.yml pki/ ctrl1-members.txt

@@ -146,7 +146,7 @@ func (a *recordAssembler) classifyLine(p []byte, m *lineInfo) {
 	}
 	p = trimAfterObject(p)
 	s := a.classifier.classify(p)
-	if a.mayBeDocument(p, s, m.line) && a.isNotRecord(p, s.kind, &w) {
+	if a.mayBeShipperDocument(p, s, m.line) && a.isNotRecord(p, s.kind, &w) {
 		s, a.inspectUntil = lineShape{}, m.line+inspectFirstLines
 	}
 	if w = (unwrappedLine{}); mayBeEnvelope(p, &s, a.shouldInspect(m.line)) && a.unwrapper.unwrapQuoted(p, &w) {

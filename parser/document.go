@@ -350,9 +350,9 @@ func recordKeyBit(key string) uint {
 	return 0
 }
 
-// mayBeDocument reports whether a JSON line that looks like a record should be checked for being a shipper's document.
+// mayBeShipperDocument reports whether a JSON line that looks like a record should be checked for being a shipper's document.
 // The check costs as much as parsing, so it is limited to lines without a message and those chosen by shouldInspect.
-func (a *recordAssembler) mayBeDocument(p []byte, s lineShape, line int) bool {
+func (a *recordAssembler) mayBeShipperDocument(p []byte, s lineShape, line int) bool {
 	return s.kind == kindText && p[0] == '{' ||
 		s.kind == kindJSON && s.format == formatPfxlogJSON &&
 			(a.shouldInspect(line) || !bytes.Contains(p, []byte(`"msg":`)))

@@ -18,7 +18,7 @@ type fingerprinter struct {
 // maxFingerprintSamples bounds the samples per source. When it is reached, every other second is dropped.
 const maxFingerprintSamples = 4 << 10
 
-// add samples a record if it is the first in its second. Only the first line of text is used.
+// add samples a record if it is the first in a second that the stride selects. Only its first line is used.
 func (b *fingerprinter) add(at timestamp, text []byte) {
 	if at.sec == b.last && len(b.samples) > 0 {
 		return

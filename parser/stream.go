@@ -96,7 +96,7 @@ func (st *stream) isContinuation(s *lineShape, p, ident []byte) bool {
 		if st.kind == kindDump {
 			return !st.inStacks || isStackLine(p)
 		}
-		return !st.ended && (looksLikeContinuation(p) || st.isUnterminated())
+		return !st.ended && (looksLikeContinuation(p) || st.hasIncompleteRecord())
 	case kindBlank:
 		return st.kind == kindDump
 	case kindText: // the header repeats, and the rest looks like a continuation
@@ -118,8 +118,8 @@ func looksLikeContinuation(p []byte) bool {
 	return ok && format.IsWord(unsafeString(key)) && bytes.IndexByte(value, ' ') < 0
 }
 
-// isUnterminated reports whether the held record is visibly incomplete according to its format.
-func (st *stream) isUnterminated() bool {
+// hasIncompleteRecord reports whether the held record is visibly incomplete according to its format.
+func (st *stream) hasIncompleteRecord() bool {
 	return st.format != nil && st.format.IsIncomplete != nil && st.lines <= maxUnterminatedLines &&
 		st.format.IsIncomplete(unsafeString(st.text))
 }

@@ -75,7 +75,7 @@ func TestLoad_FormerNamesMeanTheSame(t *testing.T) {
 
 func TestFormerOperations_MapToBuiltinOperations(t *testing.T) {
 	set := loadPack(t)
-	for former, current := range formerOperations {
+	for former, current := range formerOperations() {
 		if set.Operation(current) == nil {
 			t.Errorf("%q maps to %q, which the pack does not define", former, current)
 		}

@@ -23,11 +23,12 @@ type StepTarget struct {
 
 // An InstallationType is a way to install OpenZiti, such as Docker or Kubernetes.
 type InstallationType struct {
-	ID          string    `yaml:"id"`
-	Wrappers    Terms     `yaml:"wrappers"`          // log wrappers that imply this type, each with its value of {tool}
-	Pattern     string    `yaml:"pattern,texts"`     // matches text that occurs only in logs of this type
-	Tool        string    `yaml:"tool"`              // the value of {tool} when pattern matched
-	Names       Terms     `yaml:"names"`             // per placeholder, a pattern that extracts it from the wrapper's label
+	ID       string `yaml:"id"`
+	Wrappers Terms  `yaml:"wrappers"`      // log wrappers that imply this type, each with its value of {tool}
+	Pattern  string `yaml:"pattern,texts"` // matches text that occurs only in logs of this type
+	Tool     string `yaml:"tool"`          // the value of {tool} when pattern matched
+	// Per placeholder, a pattern that extracts it from the wrapper's label.
+	Names       Terms     `yaml:"names"`
 	RunOn       string    `yaml:"run-on,machine"`    // appended to the run-on of a rewritten step
 	Excludes    string    `yaml:"excludes,others"`   // steps whose run-on matches this pattern are dropped
 	Unsupported string    `yaml:"unsupported,lacks"` // commands that still match this pattern are dropped

@@ -166,8 +166,8 @@ func (sig *Signature) prefilterConditions() []*Condition {
 	return out
 }
 
-// Conditions expresses sig as alternative conditions alone, for export to other tools. Each text becomes one condition
-// on the message and one on the error.
+// Conditions returns conditions of which any one matches sig, for export to other tools. Each of sig.Texts becomes two
+// conditions: one on the msg field and one on the error field.
 func (sig *Signature) Conditions() []*Condition {
 	out := sig.prefilterConditions()[:len(sig.When)]
 	for i := range sig.Texts {

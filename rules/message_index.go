@@ -12,7 +12,7 @@ import (
 // A signature's texts are the format strings of the messages that it explains. Of all that fit a record, the most
 // specific wins:
 //
-//	message, fields ─► texts whose literal parts occur in order ─► the best by nesting, source file, length and program
+//	message, fields ─► texts whose literals occur in order ─► the best by nesting, source file, length and program
 //
 // Texts are sought only in records of warning level and above, or without a level, which are parsed anyway. So there
 // can be thousands without slowing the prefilter.
@@ -301,7 +301,7 @@ func hasCrashHeader(text string) bool {
 	return strings.Contains(text, "panic: ") || strings.Contains(text, "fatal error: ")
 }
 
-// stackMarkers finds the strings of which every Go stack trace contains at least one.
+// stackMarkers finds text that indicates a Go stack trace. Every trace contains at least one marker.
 var stackMarkers = multimatch.NewSmallFinder([]multimatch.Literal{
 	{Text: "panic: "}, {Text: "fatal error: "}, {Text: "goroutine "},
 })

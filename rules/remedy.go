@@ -25,12 +25,13 @@ type RemediationStep struct {
 
 // Recipe is a list of steps that several remedies share.
 type Recipe struct {
-	ID       string                  `yaml:"id"`
-	Title    string                  `yaml:"title"`
-	Summary  string                  `yaml:"summary"`  // when to use the procedure, and what it does
-	Requires []string                `yaml:"requires"` // what must be true before the first step
-	Once     bool                    `yaml:"once"`     // setup: inserted once per remedy, and listed first by "rules show"
-	Steps    Lazy[[]RemediationStep] `yaml:"steps"`
+	ID       string   `yaml:"id"`
+	Title    string   `yaml:"title"`
+	Summary  string   `yaml:"summary"`  // when to use the procedure, and what it does
+	Requires []string `yaml:"requires"` // what must be true before the first step
+	// Setup: inserted once per remedy, and listed first by "rules show".
+	Once  bool                    `yaml:"once"`
+	Steps Lazy[[]RemediationStep] `yaml:"steps"`
 
 	pos position
 }

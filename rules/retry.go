@@ -16,8 +16,9 @@ type retryDefaults struct {
 	Operations []string            `yaml:"operations,attempts"` // the operations whose signatures get these defaults
 	Harmless   []HarmlessCondition `yaml:"harmless"`            // the default for harmless
 	Retried    *Retry              `yaml:"retried"`             // the default for retried
-	OnDemand   []string            `yaml:"on-demand"`           // operations that run only at a client's or user's request
-	Decisive   []string            `yaml:"decisive"`            // reasons, by ID or owner, that identify a root cause
+	// Operations that run only at a client's or user's request.
+	OnDemand []string `yaml:"on-demand"`
+	Decisive []string `yaml:"decisive"` // reasons, by ID or owner, that identify a root cause
 }
 
 // usesDefaults reports whether the retry defaults apply to sig.

@@ -14,7 +14,7 @@ import (
 // second.
 const minClockJump = 5 * time.Second
 
-// maxStartupMatches is the number of matches within which a new process logs its startup.
+// maxStartupMatches is how many matched lines after a backward time jump are searched for a startup message.
 const maxStartupMatches = 8
 
 // backwardJumpLimits reports logs whose timestamps go backward without a restart. Either the clock was set back or two

@@ -16,8 +16,8 @@ import (
 //	host2/ziti.log    connected to ctrl1, to ctrl3    so it is ctrl2's
 //	host3/ziti.log    started as ctrl3
 
-// peerEffects are the effects whose peer capture names another controller.
-var peerEffects = effectSet(
+// effectsNamingPeer are the effects whose peer capture names another controller.
+var effectsNamingPeer = effectSet(
 	effect.PeerConnected, effect.PeerDisconnected, effect.ContactMissed, effect.Unreachable, effect.Replicating,
 	effect.AppendRejected,
 )
@@ -188,7 +188,7 @@ func (n *Node) collectIDClues() idClues {
 		for _, m := range st.matches {
 			h.wasLeader = h.wasLeader || leaderEffects[m.Effect]
 			switch {
-			case peerEffects[m.Effect]:
+			case effectsNamingPeer[m.Effect]:
 				h.addPeer(m, "peer")
 				if (m.Effect == effect.PeerConnected || m.Effect == effect.PeerDisconnected) &&
 					len(h.connections) < maxClues {

@@ -106,7 +106,7 @@ func (l *logSummary) addStream(st *stream, known map[string][]server) {
 
 // addPeers records the other controllers that m names.
 func (l *logSummary) addPeers(m *event.Match) {
-	if peerEffects[m.Effect] || m.Effect == effect.RefusedCluster || m.Effect == effect.LostLeader ||
+	if effectsNamingPeer[m.Effect] || m.Effect == effect.RefusedCluster || m.Effect == effect.LostLeader ||
 		m.Effect == effect.BecameFollower || m.Effect == effect.MembersChanged {
 		for _, k := range []string{"peer", "leader", "member"} {
 			if id := m.Capture(k); !strings.Contains(id, ":") {

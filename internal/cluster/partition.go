@@ -15,7 +15,7 @@ import (
 //	2. Split each group that shows several clusters (two cluster IDs, two bootstraps, or concurrent processes with one
 //	   ID), since clusters reuse IDs and addresses. Logs stay together if their controllers interacted or nothing
 //	   distinguishes them. Two bootstrapped clusters that were later joined therefore remain one group.
-//	3. Assign the logs that show no cluster, such as a router's, to the cluster in the same directory or archive, or to
+//	3. Assign the logs that show no cluster, such as a router's, to the cluster in their directory or archive, or to
 //	   the only cluster. Among several clusters, a controller with its own directory and any log with its own archive
 //	   count as another cluster, because tickets are often about a controller that fails to start.
 

@@ -224,13 +224,14 @@ func (st *quorumState) simulate(what diagnosis.Impact, members []string) string 
 			return fmt.Sprintf("Wait: the logs show that %s down, and no member can be removed without quorum.",
 				withVerb(down, "is", "are"))
 		}
-		need = (all-1)/2 + 1
+		all--
+		need = all/2 + 1
 		st.removed = append(st.removed, st.voters[at].id, st.voters[at].name)
 		st.voters = slices.Delete(st.voters, at, at+1)
 	} else {
 		st.voters[at].state = voterDown
 	}
-	left := fmt.Sprintf("%d of %d voters", len(up), all)
+	left := fmt.Sprintf("%d of %s", len(up), textutil.Count(all, "voter", "voters"))
 	switch {
 	case len(up) >= need && len(members) > 1:
 		return fmt.Sprintf("Quorum holds with %s if you do one member at a time and the others are still up.", left)

@@ -201,8 +201,8 @@ func (k *observation) lastTime() time.Time {
 // minFailedCircuits is how many circuits in a row must fail with one cause for circuit events to show an incident.
 const minFailedCircuits = 3
 
-// failedCircuits returns the last attempts of the latest circuits, newest first, if enough of them have one cause.
-func (d *Dial) failedCircuits() []*observation {
+// latestFailureRun returns the last attempts of the latest circuits, newest first, if enough of them have one cause.
+func (d *Dial) latestFailureRun() []*observation {
 	var run []*observation
 	seen := map[string]bool{}
 	for _, k := range slices.Backward(d.failing) {
@@ -223,7 +223,7 @@ func (d *Dial) failedCircuits() []*observation {
 // classifyFailures determines the failing step and the reason.
 func (n *Network) classifyFailures(d *Dial) {
 	recent := d.failing
-	if run := d.failedCircuits(); run != nil {
+	if run := d.latestFailureRun(); run != nil {
 		d.captures["cause"] = run[0].capture("cause")
 		first := run[len(run)-1]
 		recent = slices.DeleteFunc(slices.Clone(recent), func(k *observation) bool {

@@ -13,9 +13,9 @@ const maxSilence = 5 * time.Minute
 // silence records since when a log has ended at the same timestamp.
 type silence struct{ logEnd, since time.Time }
 
-// withholdProvisional returns ds without the provisional diagnoses, because the next lines may show a recovery. It keeps
-// those that are already open or whose log has been silent for maxSilence. If recheckAfter is not zero, it is the time
-// until the next one is due.
+// withholdProvisional returns ds without the provisional diagnoses, because the next lines may show a recovery. It
+// keeps those that are already open or whose log has been silent for maxSilence. If recheckAfter is not zero, it is the
+// time until the next one is due.
 func (l *Ledger) withholdProvisional(
 	ds []diagnosis.Diagnosis,
 	now time.Time,

@@ -89,7 +89,8 @@ type Session struct {
 func NewSession(ctx context.Context, cfg Config) (*Session, error) {
 	s := &Session{cfg: cfg, ledger: NewLedger(), lastError: map[string]string{}}
 	if cfg.Store != nil {
-		cfg.Analysis.Since, cfg.Analysis.Until = analysis.TimeSpec{}, analysis.TimeSpec{} // the store applies the time range
+		// The store applies the time range.
+		cfg.Analysis.Since, cfg.Analysis.Until = analysis.TimeSpec{}, analysis.TimeSpec{}
 	}
 	s.reading = cfg.Analysis.NewSession()
 	s.sources = newSourceSet(cfg, s.reading, s.addEvent, s.warn)

@@ -18,7 +18,7 @@ import (
 // loki is the Store for Grafana Loki, tested against its main branch of November 2026. Loki deduplicates the lines of a
 // stream that have the same time and text. A response looks like this:
 //
-//	{"status":"success","data":{"resultType":"streams","result":[{"stream":{"node":"ctrl1"},"values":[["17…","{…}"]]}]}}
+//	{"data":{"resultType":"streams","result":[{"stream":{"node":"ctrl1"},"values":[["17…","{…}"]]}]}}
 type loki struct {
 	c *client
 

@@ -39,7 +39,7 @@ func Run(o *analysis.Outcome, name string) (*diagnosis.Preflight, error) {
 	case joiner != nil:
 		result.Joiner, result.Checks = joiner.Name, checkJoiner(o, joiner)
 	case name != "":
-		return nil, fmt.Errorf("--joiner %s: no node is called that; the input has %s", name,
+		return nil, fmt.Errorf("--joiner %s: no such node; the input has %s", name,
 			cmp.Or(textutil.And(controllers(o)), "no controller"))
 	default:
 		result.Checks = []diagnosis.Check{checkWithoutJoiner(o)}

@@ -40,7 +40,7 @@ func (s *Stream) RedactHeld(h *HeldLine) string {
 	r.finishLearning()
 	r.Flush()
 	t, text := h.batchLine, h.text
-	if h.raw != "" && s.isUnterminated(parseFragment(h.raw).stream, h.lineNumber) {
+	if h.raw != "" && s.hasIncompleteRecord(parseFragment(h.raw).stream, h.lineNumber) {
 		t, text = batchLine{}, h.raw
 	}
 	r.current = s

@@ -96,7 +96,8 @@ var treatments = func() map[string]treatment {
 			Wanted.Node HiddenFinding.Nodes Lane.Node DownLink.Peer RuledOut.Nodes`,
 		asSource: `Moment.Source Source.Name Source.Repeats Node.Sources Evidence.Source Unknown.Source
 			RuledOut.Source`,
-		asRuleText: `Diagnosis.Prevention Step.Do Step.Machine Step.Danger Confirm.Expect AlternativeCause.Cause AlternativeCause.Tell
+		asRuleText: `Diagnosis.Prevention Step.Do Step.Machine Step.Danger Confirm.Expect
+			AlternativeCause.Cause AlternativeCause.Tell
 			Signature.Normal Unknown.Because Diagnosis.Caveat Wanted.Why Recipe.Title RuledOut.Title`,
 		asQuoting: `Diagnosis.Title Diagnosis.Headline Diagnosis.Cause Signature.Title HiddenFinding.Title`,
 		asProse: `Diagnosis.Summary Evidence.Says Moment.What Node.Clock Gap.Reason Span.Why Unassessed.Reason

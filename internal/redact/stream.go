@@ -174,7 +174,7 @@ func (s *Stream) joinFragments(line string) (string, bool) {
 	}
 	p, inProgress := s.partials[c.stream]
 	switch {
-	case !c.partial && !inProgress || c.partial && s.isUnterminated(c.stream, s.lineNumber):
+	case !c.partial && !inProgress || c.partial && s.hasIncompleteRecord(c.stream, s.lineNumber):
 		return line, true
 	case !inProgress:
 		p.firstLine = s.lineNumber
@@ -195,9 +195,9 @@ func (s *Stream) joinFragments(line string) (string, bool) {
 	return c.head + p.text + c.tail, true
 }
 
-// isUnterminated reports whether the fragment on the given line belongs to a record whose last fragment was missing in
+// hasIncompleteRecord reports whether the fragment on the given line belongs to a record whose last fragment was missing in
 // the previous pass.
-func (s *Stream) isUnterminated(to string, number int) bool {
+func (s *Stream) hasIncompleteRecord(to string, number int) bool {
 	return s.unterminated[to] > 0 && number >= s.unterminated[to]
 }
 

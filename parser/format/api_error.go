@@ -10,7 +10,7 @@ import (
 
 // APIError is the error response of the controller's REST API, as curl prints it:
 //
-//	{"error":{"code":"UNAUTHORIZED","message":"The request could not be completed. …","requestId":"ZKbeZ8mnE"},"meta":…}
+//	{"error":{"code":"UNAUTHORIZED","message":"The request could not …","requestId":"ZKbeZ8mnE"},"meta":…}
 var APIError = Format{
 	Name:           "api-answer",
 	FirstBytes:     "{",

@@ -136,7 +136,8 @@ func (s *solver) suppress(evals []*evaluation) {
 	for _, a := range evals {
 		if d := when[a.dg.ID]; d != nil && len(a.subjects) > 0 {
 			nodes := s.involvedNodes(a)
-			for _, id := range slices.DeleteFunc(slices.Clone(a.dg.Suppresses), func(id string) bool { return !found(id) }) {
+			isAbsent := func(id string) bool { return !found(id) }
+			for _, id := range slices.DeleteFunc(slices.Clone(a.dg.Suppresses), isAbsent) {
 				s.attribute(d, byID[id].removeSolutions(d.Occurrences, nodes))
 			}
 		}

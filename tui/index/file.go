@@ -140,7 +140,7 @@ func (f *File) Spool(e *event.Event) error {
 	return nil
 }
 
-// Add adds e to the index. before is the number of lines in the file that precede the block in which e.Line is counted.
+// Add adds e to the index. e.Line is relative to its block, and before is the number of lines preceding that block.
 func (f *File) Add(e *event.Event, before int) {
 	x := f.index
 	x.mu.Lock()
