@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"zlog/internal/fileio"
 	"zlog/internal/report"
 	"zlog/parser"
 )
@@ -80,6 +81,9 @@ func (e *env) saveDemo(names []string, dir string) error {
 			return err
 		}
 		file := filepath.Join(dir, path.Base(name))
+		if saved, err := fileio.ReadText(file, int64(len(text))); err == nil && bytes.Equal(saved, text) {
+			continue
+		}
 		f, err := os.OpenFile(file, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o644) //nolint:gosec // the logs are public
 		if err != nil {
 			return fmt.Errorf("demo: %w", err)

@@ -227,7 +227,7 @@ func (e *env) writeText(render func() error) error {
 	return e.writeOutputs([]output{{format: "text"}}, func(string) error { return render() })
 }
 
-// writeAsSelected parses -o and then calls writeJSONOrText.
+// writeAsSelected writes v as JSON or calls renderText, for each output chosen with -o.
 func (e *env) writeAsSelected(o *outputFlags, v any, renderText func() error) error {
 	outs, err := e.parseOutputs(o)
 	if err != nil {

@@ -11,8 +11,8 @@ func TestDocs_GuideCommandsRun(t *testing.T) {
 		page := strings.ReplaceAll(readText(t, name), "\n   ", "\n") // blocks in lists are indented
 		t.Run(name, func(t *testing.T) {
 			t.Chdir(t.TempDir())
-			if !strings.Contains(page, "\nzlog demo --save demo\n") {
-				runZlog(t, "", "demo", "--save", "demo")
+			if !strings.Contains(page, "\nzlog demo --save sample\n") {
+				runZlog(t, "", "demo", "--save", "sample")
 			}
 			ran := 0
 			for _, block := range fence.FindAllStringSubmatch(page, -1) {

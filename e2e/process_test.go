@@ -11,7 +11,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime/debug"
 	"strings"
 	"syscall"
 	"testing"
@@ -244,9 +243,20 @@ func TestInput_MemoryIsBounded(t *testing.T) {
 	skipIfShort(t)
 	const maxRSS = 160 << 20 // an empty log takes about 40 MB
 
-	// On Linux, a child's peak RSS starts at its parent's peak, which earlier tests have raised. Reset it.
-	debug.FreeOSMemory()
-	_ = os.WriteFile("/proc/self/clear_refs", []byte("5"), 0)
+	// On Linux, a child's peak RSS starts at that of its parent, which earlier tests have raised. So the measurement runs
+	// in a fresh test process.
+	if os.Getenv("ZLOG_TEST_FRESH_PROCESS") == "" {
+		self, err := os.Executable()
+		if err != nil {
+			t.Fatal(err)
+		}
+		c := exec.Command(self, "-test.run=^"+t.Name()+"$")
+		c.Dir, c.Env = "e2e", append(os.Environ(), "ZLOG_TEST_FRESH_PROCESS=1")
+		if out, err := c.CombinedOutput(); err != nil {
+			t.Fatalf("%v\n%s", err, out)
+		}
+		return
+	}
 	for name, text := range map[string]string{
 		"a line of 128 MB":      strings.Repeat("x", 1<<20),
 		"128 MB of NUL":         strings.Repeat("\x00", 1<<16),

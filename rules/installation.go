@@ -231,9 +231,8 @@ func (h DetectedInstallation) rewriteSimple(call, version string) (replacement s
 		}
 		re := h.detector.compile(anchorPattern(c.Match))
 		at := re.FindStringSubmatchIndex(call)
-		if r, _ := ParseVersionRange(
-			c.Versions,
-		); at != nil &&
+		r, _ := ParseVersionRange(c.Versions)
+		if at != nil &&
 			(c.Versions == "" || version != "" && r.Contains(version)) {
 			return string(re.ExpandString(nil, c.Replace, call, at)), true
 		}

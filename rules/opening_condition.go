@@ -48,7 +48,9 @@ func openingCondition(sentence, separator, text string) (rest string, conditiona
 
 // hasWords reports whether text contains the parts in order, beginning and ending at word boundaries.
 func hasWords(text string, parts []string) bool {
-	inWord := func(at int) bool { return at > 0 && at < len(text) && isLetter(text[at-1]) && isLetter(text[at]) }
+	inWord := func(at int) bool {
+		return at > 0 && at < len(text) && isLowerASCII(text[at-1]) && isLowerASCII(text[at])
+	}
 	for {
 		from, to, ok := findParts(text, parts)
 		if !ok {
@@ -61,7 +63,7 @@ func hasWords(text string, parts []string) bool {
 	}
 }
 
-func isLetter(b byte) bool { return b >= 'a' && b <= 'z' }
+func isLowerASCII(b byte) bool { return b >= 'a' && b <= 'z' }
 
 // onlyQuotes matches a check that does nothing but quote the line, such as "`unknown authority` in `error`".
 var onlyQuotes = lazyRegexp("^((?:`[^`]+`(?:, or |, | or )?)+)(?: in `\\w+`| in the (?:text|message|error))?\\.?$")

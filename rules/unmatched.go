@@ -222,8 +222,8 @@ func (u Unmatched) accompaniesFinding(g *unknownGroup, all []diagnosis.Diagnosis
 	})
 }
 
-// insertCause adds a finding as the cause of the symptoms at the given indexes. It takes the place of the first
-// symptom, or else follows the known problems that are not over.
+// insertCause marks the findings at the given indexes as consequences of d, and inserts d after the leading problems
+// that are still unresolved.
 func insertCause(all []diagnosis.Diagnosis, d diagnosis.Diagnosis, symptoms []int) []diagnosis.Diagnosis {
 	for _, i := range symptoms {
 		all[i].Role, all[i].ExplainedBy = diagnosis.Consequence, d.ID

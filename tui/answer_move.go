@@ -1,7 +1,7 @@
 package tui
 
-// maxScroll returns how far one key press may scroll without skipping text.
-func (p *answerPage) maxScroll() int { return max(3, p.h-2) }
+// maxScrollStep returns how far one key press may scroll without skipping text.
+func (p *answerPage) maxScrollStep() int { return max(3, p.h-2) }
 
 // move moves the cursor by one item if d is 1 or -1, first scrolling through the rest of a long item. Any other d
 // scrolls by d lines. No line is skipped.
@@ -32,15 +32,15 @@ func (p *answerPage) step(d int) {
 	}
 	if at < 0 || at >= len(p.items) {
 		if d < 0 { // show the text above the first item
-			p.scroll.move(-p.maxScroll())
+			p.scroll.move(-p.maxScrollStep())
 		}
 		return
 	}
 	was := p.cur
 	p.cur = at
-	if first, last := p.cursorLineRange(); p.h > 0 && max(first+1-p.h-p.top, p.top-last+1) > p.maxScroll() {
+	if first, last := p.cursorLineRange(); p.h > 0 && max(first+1-p.h-p.top, p.top-last+1) > p.maxScrollStep() {
 		p.cur = was
-		p.scroll.move(d * p.maxScroll())
+		p.scroll.move(d * p.maxScrollStep())
 		return
 	}
 	p.reveal(d)
@@ -68,9 +68,9 @@ func (p *answerPage) reveal(d int) bool {
 		return false
 	}
 	if d > 0 {
-		by = max(0, min(last-p.h-p.top, p.maxScroll()))
+		by = max(0, min(last-p.h-p.top, p.maxScrollStep()))
 	} else {
-		by = min(0, max(first-p.top, -p.maxScroll()))
+		by = min(0, max(first-p.top, -p.maxScrollStep()))
 	}
 	p.top += by
 	return by != 0

@@ -73,7 +73,7 @@ func (r *Session) applyEvidence(result *diagnosis.Result, history *cluster.Histo
 			}
 		}
 		if d := describeFailures(r.analyzer.Rules, failed); d != nil {
-			explainFindings(d, rule, failed, result.Diagnoses)
+			linkFindingsToCause(d, rule, failed, result.Diagnoses)
 			quoteLogLines(d, rule, failed, result, history)
 			found = append(found, *d)
 		} else if len(passed) > 0 {
@@ -81,7 +81,7 @@ func (r *Session) applyEvidence(result *diagnosis.Result, history *cluster.Histo
 		}
 	}
 	for i := range found {
-		explainFindings(&found[i], r.analyzer.Rules.Diagnosis(found[i].ID), nil, found[i+1:])
+		linkFindingsToCause(&found[i], r.analyzer.Rules.Diagnosis(found[i].ID), nil, found[i+1:])
 	}
 	result.Diagnoses = mergeFindings(result.Diagnoses, found)
 	return report
@@ -237,8 +237,8 @@ func mayExplain(rule *rules.Diagnosis, d *diagnosis.Diagnosis) bool {
 		d.Status != diagnosis.Resolved
 }
 
-// explainFindings makes cause the root cause of the findings that its rule explains, and gives it their timing.
-func explainFindings(cause *diagnosis.Diagnosis, rule *rules.Diagnosis, failed []evidence.Outcome,
+// linkFindingsToCause makes cause the root cause of the findings that its rule explains, and gives it their timing.
+func linkFindingsToCause(cause *diagnosis.Diagnosis, rule *rules.Diagnosis, failed []evidence.Outcome,
 	findings []diagnosis.Diagnosis) {
 	subjects := append(slices.Clone(failed), evidence.Outcome{Nodes: cause.Nodes})
 	for i := range findings {

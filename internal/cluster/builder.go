@@ -205,7 +205,7 @@ func (b *Builder) pressure(s *stream, signature string) int {
 	return kept
 }
 
-// hasReserve reports whether s may keep matches beyond its usual share.
+// hasReserve reports whether s may keep extra matches: neither its own reserve nor the total limit is used up.
 func (b *Builder) hasReserve(s *stream) bool {
 	return len(s.matches) < streamReserveLimit && b.kept <= totalKeptLimit
 }

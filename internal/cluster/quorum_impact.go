@@ -24,7 +24,7 @@ func (s *History) AnnotateQuorumRisk(ds []diagnosis.Diagnosis) {
 				continue
 			}
 			if now == nil {
-				now = s.quorumState(disruptedMembers(d))
+				now = s.quorumState(membersDisruptedByFix(d))
 			}
 			if warning := now.simulate(steps[k].Impact, stepTargets(d, &steps[k])); warning != "" {
 				steps[k].Danger = appendSentence(steps[k].Danger, warning)
@@ -41,8 +41,8 @@ func stepTargets(d *diagnosis.Diagnosis, st *diagnosis.Step) []string {
 	return []string{st.Member}
 }
 
-// disruptedMembers returns the members that any step of d stops, removes or resets.
-func disruptedMembers(d *diagnosis.Diagnosis) []string {
+// membersDisruptedByFix returns the members that any step of d stops, removes or resets.
+func membersDisruptedByFix(d *diagnosis.Diagnosis) []string {
 	var out []string
 	for i := range d.Remediation {
 		if d.Remediation[i].Impact != "" {

@@ -234,7 +234,7 @@ func (a *Accepted) hideDiagnoses(all []Diagnosis, h *Hidden) []Diagnosis {
 	return kept
 }
 
-// acceptingFiles returns, for each diagnosis, the file that accepts it or its cause, or "".
+// acceptingFiles returns, for each diagnosis, the baseline or ignore file that lists it or its cause, or "".
 func (a *Accepted) acceptingFiles(all []Diagnosis) []string {
 	files := make([]string, len(all))
 	var accept func(i int, file string, limit Severity)

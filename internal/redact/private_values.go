@@ -148,10 +148,8 @@ func (r *Redactor) appendAddress(dst []byte, v string, expectHost bool) ([]byte,
 		dst, rest, expectHost = append(dst, v[:n]...), v[n:], true
 	}
 	host, tail := rest, ""
-	if slash := strings.LastIndexByte(
-		rest,
-		'/',
-	); slash > 0 && isDigits(rest[slash+1:]) &&
+	slash := strings.LastIndexByte(rest, '/')
+	if slash > 0 && isDigits(rest[slash+1:]) &&
 		strings.IndexByte(rest[:slash], '/') < 0 { // 10.88.40.2/24
 		if a, err := netip.ParseAddr(rest[:slash]); err == nil {
 			if t := r.aliasForIP(a, rest[:slash], false); t != "" {

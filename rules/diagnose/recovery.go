@@ -65,11 +65,10 @@ func (s engine) recoverySteps(id string) []rules.Step {
 	if dg := s.Diagnosis(id); dg != nil {
 		return dg.ResolvedBy
 	}
-	if sig := s.Signature(
-		id,
-	); sig != nil && s.Operation(sig.Operation) != nil &&
-		len(s.Operation(sig.Operation).Success) > 0 {
-		return []rules.Step{{See: s.Operation(sig.Operation).Success, At: "node"}}
+	if sig := s.Signature(id); sig != nil {
+		if op := s.Operation(sig.Operation); op != nil && len(op.Success) > 0 {
+			return []rules.Step{{See: op.Success, At: "node"}}
+		}
 	}
 	return nil
 }

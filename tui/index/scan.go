@@ -31,7 +31,7 @@ func (x *Index) Scan(ctx context.Context, q Query, found func(ids []uint32, done
 	}
 	x.mu.RUnlock()
 	for _, f := range files {
-		s := fileScanner{x: x, f: f, keep: q.Keep, need: q.Need, match: q.Match, done: done, total: total, found: found}
+		s := fileSearcher{x: x, f: f, keep: q.Keep, need: q.Need, match: q.Match, done: done, total: total, found: found}
 		if err := s.run(ctx); err != nil {
 			return err
 		}
@@ -41,7 +41,7 @@ func (x *Index) Scan(ctx context.Context, q Query, found func(ids []uint32, done
 	return nil
 }
 
-type fileScanner struct {
+type fileSearcher struct {
 	x           *Index
 	f           *File
 	keep        func(*event.Event) bool
@@ -61,7 +61,7 @@ type fileScanner struct {
 
 const scanBlockBytes = 256 << 10
 
-func (s *fileScanner) run(ctx context.Context) error {
+func (s *fileSearcher) run(ctx context.Context) error {
 	s.x.mu.RLock()
 	s.start, s.end = s.f.checkpoints[0], s.f.end
 	for i := range s.f.count {
@@ -113,7 +113,7 @@ func (s *fileScanner) run(ctx context.Context) error {
 
 // searchBlock examines only the lines of b that contain s.need. Counting the newlines between them is much cheaper than
 // visiting every line.
-func (s *fileScanner) searchBlock(b []byte) {
+func (s *fileSearcher) searchBlock(b []byte) {
 	s.lowered = appendLower(s.lowered[:0], b)
 	s.x.mu.RLock()
 	defer s.x.mu.RUnlock()
@@ -143,7 +143,7 @@ func (s *fileScanner) searchBlock(b []byte) {
 }
 
 // addCurrentRecord adds the record that contains the current line to the batch, unless it is already there.
-func (s *fileScanner) addCurrentRecord() {
+func (s *fileSearcher) addCurrentRecord() {
 	n := sort.Search(len(s.ids)-s.next, func(i int) bool {
 		_, r := s.x.record(s.ids[s.next+i])
 		return int(r.line) > s.line
@@ -191,7 +191,7 @@ var lowerTable = func() (t [256]byte) {
 }()
 
 // matchLines calls s.match for each line of b. Records are sorted by line, so one pass pairs lines with records.
-func (s *fileScanner) matchLines(b []byte) {
+func (s *fileSearcher) matchLines(b []byte) {
 	s.x.mu.RLock()
 	defer s.x.mu.RUnlock()
 	for len(b) > 0 {
@@ -229,7 +229,7 @@ func (s *fileScanner) matchLines(b []byte) {
 }
 
 // filterHeads filters the records with s.keep alone, without reading the file.
-func (s *fileScanner) filterHeads(ctx context.Context) error {
+func (s *fileSearcher) filterHeads(ctx context.Context) error {
 	for len(s.ids) > 0 {
 		if err := ctx.Err(); err != nil {
 			return err
