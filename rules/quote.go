@@ -46,7 +46,7 @@ func (s *Set) Quote(d *diagnosis.Diagnosis, nodes []diagnosis.Node, read ParseFu
 	case f.Crash:
 		d.Summary = strings.TrimSpace(fmt.Sprintf(`%s panicked with "%s". %s`, who.sentence(), f.Error, d.Summary))
 	default:
-		quote := strings.TrimRight(s.decisivePart(f.Error), ". ")
+		quote := strings.TrimRight(decisivePart(trimAdvice(f.Error, ev.Text)), ". ")
 		opening := fmt.Sprintf(`%s reported "%s".`, who.sentence(), quote)
 		if who.noun == "" || program == "deployment" { // systemd, Helm and scripts write about a component, not as one
 			opening = fmt.Sprintf(`The log shows "%s".`, quote)
@@ -56,16 +56,34 @@ func (s *Set) Quote(d *diagnosis.Diagnosis, nodes []diagnosis.Node, read ParseFu
 	d.Error = f.Error
 }
 
-// decisivePart shortens a long error of a known kind, which the title already names, to the link with its values.
-func (s *Set) decisivePart(text string) string {
-	const minWords = 5
-	starts := splitChain(text)
-	last := text[starts[len(starts)-1]:]
-	if len(text) <= maxHeadlineError || last == text || len(strings.Fields(last)) < minWords || !namesValue(last) ||
-		s.Reason(text) == nil || s.Reason(last) != nil {
+// decisivePart elides the half of crypto/x509's validity error that the dates rule out. Other errors are unchanged.
+//
+//	x509: certificate has expired or is not yet valid: current time 2026-01-02T00:00:00Z is after 2026-01-01T00:00:00Z
+func decisivePart(text string) string {
+	const both = "has expired or is not yet valid: "
+	switch {
+	case strings.Contains(text, " is before "):
+		return strings.Replace(text, both, "… is not yet valid: ", 1)
+	case strings.Contains(text, " is after "):
+		return strings.Replace(text, both, "has expired … ", 1)
+	}
+	return text
+}
+
+// trimAdvice ends an error that was too long to quote where the first line of its record ends. Such an error is
+// followed by a paragraph of advice, which would otherwise be cut in mid-sentence.
+func trimAdvice(text, record string) string {
+	const minBytes = 20
+	line, _, multiline := strings.Cut(record, "\n")
+	if !multiline || !strings.HasSuffix(text, " …") || strings.HasSuffix(line, ":") {
 		return text
 	}
-	return "… " + last
+	for end := strings.LastIndexByte(text, ' '); end >= minBytes; end = strings.LastIndexByte(text[:end], ' ') {
+		if strings.HasSuffix(line, text[:end]) {
+			return text[:end]
+		}
+	}
+	return text
 }
 
 // ownFrame matches the innermost frame of a stack that is in OpenZiti's code.

@@ -1,6 +1,8 @@
 package report
 
 import (
+	"cmp"
+	"path"
 	"slices"
 	"strings"
 
@@ -30,6 +32,7 @@ func Message(text string) string { return parseMessage(text).format(1 << 20) }
 // message is the readable part of a log record.
 type message struct {
 	text   string   // message and error
+	brief  string   // text without the paragraph that follows a multi-line error; "" if there is none
 	fields []string // key=value, short ones first
 }
 
@@ -57,6 +60,7 @@ func (m message) format(width int) string {
 
 // withDecisiveFields returns the message with up to two fields whose values appear as words in context.
 func (m message) withDecisiveFields(context string) string {
+	m.text = cmp.Or(m.brief, m.text)
 	words := strings.FieldsFunc(context, func(r rune) bool { return strings.ContainsRune(" ,;()`\"'", r) })
 	for i := range words {
 		words[i] = strings.TrimRight(words[i], ".:")
@@ -80,6 +84,9 @@ func parseMessage(text string) message {
 		text = strings.ToValidUTF8(text[:maxRecordBytes], "")
 	}
 	text = stripColor(strings.TrimSpace(text))
+	if short := cmp.Or(stackSummary(text), apiErrorText(text)); short != "" {
+		return message{text: textutil.Escape(short)}
+	}
 	if f, _ := format.Detect(text); f != nil {
 		var ev event.Event
 		f.Parse(&ev, text)
@@ -97,6 +104,21 @@ func parseMessage(text string) message {
 	}
 	line, _, _ := strings.Cut(text, "\n")
 	return message{text: strings.TrimSpace(line)}
+}
+
+// stackSummary returns a goroutine's header with its innermost frame in OpenZiti's code, or "" for any other text.
+func stackSummary(text string) string {
+	if !strings.HasPrefix(text, "goroutine ") {
+		return ""
+	}
+	header, _, _ := strings.Cut(text, "\n")
+	_, frame, _ := strings.Cut(text, "\ngithub.com/openziti/")
+	frame, _, _ = strings.Cut(frame, "\n")
+	args := strings.LastIndexByte(frame, '(')
+	if args <= 0 {
+		return ""
+	}
+	return strings.TrimSpace(header) + " " + path.Base(frame[:args])
 }
 
 // stripColor removes SGR escape sequences, with which pfxlog colors its level on a terminal.
@@ -138,6 +160,8 @@ func composeMessage(pairs []keyValue, text string) message {
 			msg = p.value
 		case p.key == "error":
 			err = p.value
+		case p.key == "err" && err == "" && strings.Contains(p.value, "\n"): // a stack trace follows the first line
+			err, _, _ = strings.Cut(p.value, "\n")
 		case p.key == "cause":
 			cause = p.value
 		case boilerplateFields[p.key] || p.value == "" || p.value == "{}":
@@ -160,7 +184,36 @@ func composeMessage(pairs []keyValue, text string) message {
 	if !strings.Contains(msg, cause) && cause != "{}" && cause != "<nil>" {
 		msg += ": " + cause
 	}
-	return message{strings.TrimSpace(textutil.Escape(msg)), append(more, long...)}
+	return message{text: strings.TrimSpace(textutil.Escape(msg)), brief: briefText(msg), fields: append(more, long...)}
+}
+
+// briefText returns the first line of an error that is followed by a paragraph, or "" for any other text. A line that
+// ends in a colon introduces a list of errors, which must be kept.
+func briefText(msg string) string {
+	const minParagraphLines = 3
+	line, rest, _ := strings.Cut(msg, "\n")
+	if line = strings.TrimSpace(line); strings.Count(rest, "\n") < minParagraphLines || strings.HasSuffix(line, ":") {
+		return ""
+	}
+	return textutil.Escape(line) + " …"
+}
+
+// apiErrorText returns the code and reason of an API validation error, or "" for any other text.
+//
+//	{"error":{"cause":{"field":"name","reason":"is required"},"code":"COULD_NOT_VALIDATE",…}}
+func apiErrorText(text string) string {
+	if !strings.HasPrefix(text, `{"error":{`) {
+		return ""
+	}
+	get := func(key string) string { return gjson.Get(text, "error."+key).Str }
+	code, field, reason := get("code"), get("cause.field"), get("cause.reason")
+	if code == "" || reason == "" {
+		return ""
+	}
+	if !strings.Contains(reason, field) {
+		reason = field + ": " + reason
+	}
+	return code + ": " + reason
 }
 
 // describeEvent summarizes a circuit event, which has no message: "circuit failed: NO_PATH". It returns "" for any

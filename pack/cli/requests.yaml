@@ -16,7 +16,7 @@ signatures:
       - 'Post "%s/edge/client/v1/%s": %s'
       - 'Post "%s/edge/management/v1/%s": %s'
       - 'Get "%s/.well-known/est/cacerts": %s'
-    meaning: A CLI command or router enrollment received no response from the controller.
+    meaning: A CLI command or router enrollment could not complete its request to the controller's API.
     causes:
       - cause: The controller is down, or the address or port is wrong.
         check: run `nc -vz -w 5 HOST PORT`.

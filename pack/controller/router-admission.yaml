@@ -316,8 +316,8 @@ signatures:
     harmless-note: This is expected during a rolling cluster upgrade, provided the router has a 2.x controller.
     retried: {limit: 1h}
     meaning: >-
-      The router was upgraded ahead of the controller in `ctrlId` and cannot work with it. Without at least one 2.x
-      controller, the router serves no clients.
+      A 2.x router cannot work with a 1.x controller. Without at least one 2.x controller, the router serves no
+      clients.
     causes:
       - cause: The router was upgraded before the controllers.
         check: compare `ziti version` on the router's host with `ziti edge version` for the controller.

@@ -12,7 +12,7 @@ signatures:
       - edge/router/xgress_edge_tunnel.(*servicePoller).pollServices
     panic: index out of range
     bug: {issue: openziti/edge#1209, fixed: [0.26.10], since: '0.26.9'}
-    meaning: The first service list request triggers `index out of range`.
+    meaning: The panic occurs on the tunneler's first service list request.
     steps:
       - do: Upgrade to 0.26.10 or later.
 

@@ -297,7 +297,7 @@ signatures:
       - ziti/tunnel.runHost
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/ziti#972, fixed: [0.27.3]}
-    meaning: The nil pointer dereference also affects `ziti tunnel proxy`.
+    meaning: The same panic affects `ziti tunnel proxy`.
     steps:
       - do: Upgrade to 0.27.3 or later.
 

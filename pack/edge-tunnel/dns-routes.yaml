@@ -12,14 +12,14 @@ signatures:
       - 'failed to open network interface: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - 'tun initialization failed: %s' # edge/tunnel/intercept/tun/tun.go, until 0.17
     capture: [reason]
-    meaning: The tunneler exited, so this host is not intercepting or hosting any services.
+    meaning: The process exited, so this host is not intercepting or hosting any services.
     causes:
       - cause: >-
           /dev/net/tun is not passed to the container, its kernel module is not loaded, or the tunneler lacks
           permission to open it.
         check: run `ls -l /dev/net/tun`.
         if: {text: [open /dev/net/tun]}
-      - cause: The tunneler is running without root or `NET_ADMIN`.
+      - cause: The tunneler was started without root or `NET_ADMIN`.
         check: run `id`.
         if: {text: [failed to open tun device, utun device, Operation not permitted]}
       - cause: On Windows, the Wintun installation is incomplete or conflicts with another VPN client.

@@ -45,8 +45,8 @@ reasons:
       - do: If the wrong server responds, correct the address or exempt it from TLS inspection.
         stage: tls
       - do: >-
-          If the server sends only its leaf certificate, append the intermediate to its certificate file and restart
-          it.
+          If only the leaf certificate is sent, append the intermediate to the certificate file and restart the
+          server.
         run-on: the server
         warning: back up the file first. Restarting drops the server's connections.
         stage: tls

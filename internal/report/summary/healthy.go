@@ -79,6 +79,9 @@ func interruptionNote(r *diagnosis.Result) []string {
 		return []string{textutil.Count(i.Count, "brief interruption", "brief interruptions") + " recovered."}
 	case i.Count == 1:
 		return []string{"1 brief interruption recovered after " + textutil.Duration(i.Longest()) + "."}
+	case i.Longest() >= 10*time.Minute: // too long to be called brief
+		return []string{fmt.Sprintf("%s interruptions recovered; the longest lasted %s.",
+			textutil.Thousands(i.Count), textutil.Duration(i.Longest()))}
 	default:
 		return []string{fmt.Sprintf("%s brief interruptions recovered; the longest lasted %s.",
 			textutil.Thousands(i.Count), textutil.Duration(i.Longest()))}

@@ -25,7 +25,8 @@ func fileNameNote(r *diagnosis.Result, d *diagnosis.Diagnosis) []string {
 			n.Name == diagnosis.ThisNode || len(n.Sources) == 0 || n.Sources[0] == "-" {
 			continue
 		}
-		if file := strings.TrimPrefix(n.Sources[0], dir); !strings.Contains(file, n.Name) {
+		file := strings.TrimPrefix(n.Sources[0], dir)
+		if !strings.Contains(file, n.Name) && !strings.Contains(n.Name, "("+file+")") {
 			pairs = append(pairs, n.Name+" is in "+file)
 		}
 	}

@@ -1,0 +1,19 @@
+package report
+
+import "testing"
+
+func TestQuote_ShowsErrorOfMultilineAndNestedRecords(t *testing.T) {
+	for record, want := range map[string]string{
+		"2026/01/02 03:04:05 FATA failed\n  err=\n  │ not found\n  │ main.main": "failed: not found",
+
+		`{"level":"error","msg":"start","error":"no such host\nTo fix\nthis,\nedit\nit"}`: "start: no such host …",
+
+		`{"error":{"cause":{"field":"name","reason":"is required"},"code":"INVALID"}}`: "INVALID: name: is required",
+
+		"goroutine 7 [select]:\ngithub.com/openziti/a/b.(*C).run(0x1)\n\tb.go:3": "goroutine 7 [select]: b.(*C).run",
+	} {
+		if got := Quote(record, ""); got != want {
+			t.Errorf("Quote(%q) = %q, want %q", record, got, want)
+		}
+	}
+}
