@@ -5,6 +5,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"zlog/internal/diagnosis"
 )
 
 // paragraph joins texts into one paragraph, dropping any sentence that has already appeared.
@@ -12,7 +14,10 @@ func paragraph(texts ...string) string {
 	var out []string
 	for _, text := range texts {
 		for _, s := range strings.SplitAfter(Sentence(text)+" ", ". ") {
-			if s = strings.TrimSpace(s); s != "" && !slices.Contains(out, s) {
+			if s = strings.TrimSpace(s); strings.HasPrefix(s, diagnosis.ThisNode) { // a phrase, unlike real node names
+				s = capitalize(s)
+			}
+			if s != "" && !slices.Contains(out, s) {
 				out = append(out, s)
 			}
 		}
