@@ -17,8 +17,10 @@ import (
 	"zlog/internal/report"
 )
 
-// runFollowUp runs diagnose --after, which compares newer logs with an earlier report or bundle.
-func (e *env) runFollowUp(c *cobra.Command, in *inputFlags, earlier string, paths []string, outs []output) error {
+// compareWithEarlierReport runs diagnose --after, which compares newer logs with an earlier report or bundle.
+func (e *env) compareWithEarlierReport(
+	c *cobra.Command, in *inputFlags, earlier string, paths []string, outs []output,
+) error {
 	for _, o := range outs {
 		if o.format != "text" && o.format != "json" {
 			return fmt.Errorf("--after: -o %s: want text or json", o.format)
@@ -32,7 +34,7 @@ func (e *env) runFollowUp(c *cobra.Command, in *inputFlags, earlier string, path
 	if err != nil {
 		return err
 	}
-	o, err := e.diagnose(c, in, paths)
+	o, err := e.analyzeAndWarnUnreadable(c, in, paths)
 	if err != nil {
 		return err
 	}
@@ -43,7 +45,8 @@ func (e *env) runFollowUp(c *cobra.Command, in *inputFlags, earlier string, path
 	return e.writeJSONOrText(outs, f, func() error { return report.FollowUp(e.out, f, e.textOptions()) })
 }
 
-// followUpExitCode returns 1 if a problem persists or is new, 2 if it is too early to tell, and otherwise 0.
+// followUpExitCode returns the exit code of diagnose --after: 1 if a problem persists or is new, 2 if it is too early
+// to tell, and otherwise 0.
 func followUpExitCode(f *diagnosis.FollowUp) int {
 	code := exitOK
 	for _, o := range slices.Concat(f.Findings, f.New) {

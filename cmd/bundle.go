@@ -93,9 +93,9 @@ func (e *env) writeBundle(c *cobra.Command, in *inputFlags, x *redactionFlags, b
 		return err
 	}
 	if bf.file == "-" {
-		_, err = io.Copy(unescaped(e.out), fileio.Rewind(archive.Data))
+		_, err = io.Copy(unwrapEscapingWriter(e.out), fileio.NewReaderFromStart(archive.Data))
 	} else {
-		err = fileio.WritePrivate(bf.file, fileio.Rewind(archive.Data))
+		err = fileio.WritePrivate(bf.file, fileio.NewReaderFromStart(archive.Data))
 	}
 	if err != nil {
 		return err

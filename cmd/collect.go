@@ -69,7 +69,7 @@ func collectCommand(e *env) *cobra.Command {
 		if err := e.writeCollection(c, opt, archive); err != nil {
 			return err
 		}
-		o, err := e.diagnose(c, &inputFlags{limits: parser.DefaultLimits()}, []string{archive})
+		o, err := e.analyzeAndWarnUnreadable(c, &inputFlags{limits: parser.DefaultLimits()}, []string{archive})
 		if err != nil {
 			return err
 		}
@@ -99,7 +99,7 @@ func (e *env) writeCollection(c *cobra.Command, opt collect.Options, name string
 		return errors.New("nothing was collected, so no archive was written")
 	}
 	if err := result.WriteArchive(c.Context(), archive); err != nil {
-		return fmt.Errorf("write %s: %w", name, fileio.Cause(err))
+		return fmt.Errorf("write %s: %w", name, fileio.StripPathError(err))
 	}
 	if err := archive.Commit(); err != nil {
 		return err

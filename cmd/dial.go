@@ -72,7 +72,7 @@ func pathExists(path string) bool {
 
 // listDials lists the services that were dialed.
 func (e *env) listDials(outs []output, o *analysis.Outcome) error {
-	services := o.Network.List()
+	services := o.Network.ServiceSummaries()
 	switch {
 	case o.ReadFailed || len(services) == 0:
 		e.exitCode = exitError
@@ -85,7 +85,7 @@ func (e *env) listDials(outs []output, o *analysis.Outcome) error {
 
 // reportDial reports on the dials of one service.
 func (e *env) reportDial(outs []output, a *analysis.Analyzer, o *analysis.Outcome) error {
-	d := o.Network.Answer(a.Service)
+	d := o.Network.ServiceReport(a.Service)
 	i := slices.IndexFunc(o.Result.Diagnoses, func(f diagnosis.Diagnosis) bool { return f.Dial != nil })
 	if i >= 0 && d.Suggestion == "" {
 		d.Diagnosis = &o.Result.Diagnoses[i]
@@ -105,5 +105,5 @@ func (e *env) reportDial(outs []output, a *analysis.Analyzer, o *analysis.Outcom
 }
 
 func (e *env) textOptions() report.TextOptions {
-	return report.TextOptions{Width: terminalWidth(e.out), Color: e.enableColor(e.out), ASCII: asciiLocale()}
+	return report.TextOptions{Width: terminalWidth(e.out), Color: e.enableColorIfWanted(e.out), ASCII: asciiLocale()}
 }

@@ -43,7 +43,7 @@ standard input.`,
 		}
 		in := io.Reader(strings.NewReader(strings.Join(args, "\n") + "\n"))
 		if len(args) == 0 || len(args) == 1 && args[0] == "-" {
-			if len(args) == 0 && isTerminal(e.in) {
+			if len(args) == 0 && lacksPipedInput(e.in) {
 				return errors.New("explain needs a line in quotes, such as: zlog explain 'log not found'")
 			}
 			in = e.in
@@ -65,7 +65,7 @@ standard input.`,
 // explainLines explains each line of the input, and then what the lines show together. In JSON there is one object per
 // line of input.
 func (e *env) explainLines(ctx context.Context, set *rules.Set, in io.Reader, format string) error {
-	read := ruletest.Reader(ctx, nil)
+	read := ruletest.NewParseFunc(ctx, nil)
 	scanner := bufio.NewScanner(in)
 	scanner.Buffer(nil, maxExplainedBytes)
 	var lines, ids []string
@@ -166,7 +166,7 @@ func newExplanation(line int, in rules.Interpretation) *report.Explanation {
 	}
 	x.ID, x.IsRule, x.Defect = m.Signature.ID, true, m.Signature.Bug.ForReport()
 	if bug := m.Signature.Bug; bug != nil {
-		x.Meaning += " " + bug.Sentence("")
+		x.Meaning += " " + bug.DescribeCauseAndFix("")
 	}
 	return x
 }

@@ -14,7 +14,7 @@ import (
 
 // Pasted lines are often quoted, prefixed with another timestamp, or truncated.
 func TestExplain_MangledLines(t *testing.T) {
-	set, read := loadBuiltinRules(t), ruletest.Reader(t.Context(), nil)
+	set, read := loadBuiltinRules(t), ruletest.NewParseFunc(t.Context(), nil)
 	for text, want := range map[string]string{
 		`"[  12.004]   ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:2228 enroll_cb() enrollment failed: CONTROLLER_UNAVAILABLE(-7)"`: "enroll-controller-unreachable",
 		`2026-11-22 19:00:01 gw3 WARN: failed to chown /srv/ziti to ziti-controller:ziti-controller`:                              "package-data-owner-not-changed",

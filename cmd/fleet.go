@@ -46,8 +46,8 @@ could not be assessed. With --resume, only clusters with new results count.`,
 	f.StringVar(&ff.shard, "shard", "", "`I/N` diagnose only the clusters of worker I of N")
 	f.StringVar(&ff.resume, "resume", "", "`FILE` report only what is new since the run that wrote FILE")
 	ff.output = addOutputFlags(c, "text", "text", "json", "prometheus")
-	f.StringVar(&ff.fail, "fail-on", "warning", "`LEVEL` lowest level that exits with 1: "+textutil.Or(failLevels))
-	completeValues(c, "fail-on", failLevels)
+	f.StringVar(&ff.fail, "fail-on", "warning", "`LEVEL` lowest level that exits with 1: "+textutil.Or(failOnValues))
+	registerFlagCompletions(c, "fail-on", failOnValues)
 	return c
 }
 

@@ -108,7 +108,7 @@ func (e *env) followConfig(
 	}
 	e.registerOutput("--resume", ff.stateFile)
 	sources, _ := parser.Expand(paths, e.in, in.limits)
-	if _, err := e.guardLogs(sources); err != nil {
+	if _, err := e.guardLogsAndDropOwnOutput(sources); err != nil {
 		if logsMayAppear := errors.As(err, new(noLogsError)) && slices.ContainsFunc(paths, isDir); !logsMayAppear {
 			return nil, err
 		}
@@ -150,7 +150,7 @@ func (e *env) setFollowOutputs(cfg *follow.Config, outs []output) {
 		if slices.Contains(outs, output{format: "json"}) {
 			return report.EncodeJSON(e.out, ev, "")
 		}
-		return report.Event(e.out, ev.Event, ev.Why, &ev.Diagnosis, e.enableColor(e.out))
+		return report.WriteIncidentChange(e.out, ev.Event, ev.Why, &ev.Diagnosis, e.enableColorIfWanted(e.out))
 	}
 	announced := map[string]bool{}
 	cfg.Observe = func(r *diagnosis.Result) { e.warnHiddenFindings(r, announced) }

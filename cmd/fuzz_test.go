@@ -54,7 +54,7 @@ func FuzzDiagnose(f *testing.F) {
 			t.Fatal(err)
 		}
 		for i := range file.Result.Diagnoses {
-			_ = report.Event(&out, "update", "why", &file.Result.Diagnoses[i], false)
+			_ = report.WriteIncidentChange(&out, "update", "why", &file.Result.Diagnoses[i], false)
 		}
 		if s := out.String(); textutil.Escape(strings.ReplaceAll(s, "\n", "")) != strings.ReplaceAll(s, "\n", "") {
 			t.Errorf("a report that is not safe to print:\n%q", s)

@@ -261,9 +261,9 @@ func (e *env) printMissingInput(c *cobra.Command) error {
 	return errNoInput
 }
 
-// flagError adds a hint to a flag parsing error: a similar flag name, the expected kind of value, or a pointer to
-// --help.
-func flagError(c *cobra.Command, err error) error {
+// addFlagErrorHint adds a hint to a flag parsing error: a similar flag name, the expected kind of value, or a pointer
+// to --help.
+func addFlagErrorHint(c *cobra.Command, err error) error {
 	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
 		names := &cobra.Command{SuggestionsMinimumDistance: 2} // reuse cobra's command suggestions
 		c.Flags().VisitAll(func(f *pflag.Flag) {

@@ -30,7 +30,7 @@ const (
 func (e *env) handleInterrupt(sig os.Signal, signals <-chan os.Signal, done <-chan int, cancel func()) int {
 	deadline := time.After(shutdownGrace)
 	switch {
-	case e.state.pipe.Load().End():
+	case e.state.pipe.Load().ForceEOF():
 		deadline = nil // wait for the report, or for a second signal
 	case e.state.slowShutdown.Load():
 		deadline = time.After(slowShutdownGrace)

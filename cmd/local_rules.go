@@ -10,15 +10,17 @@ import (
 	"zlog/rules"
 )
 
-// loadTrustedRules returns the rules without ./zlog.rules.yaml if that file could hide findings, and nil otherwise.
+// loadTrustedRules reloads the rules without the untrusted ./zlog.rules.yaml, so that findings hidden by that file can
+// be detected. It returns nil if set does not include the file, the file cannot hide findings, or the user named it in
+// extra, the values of --rules.
 func (e *env) loadTrustedRules(set *rules.Set, extra []string) (*rules.Set, error) {
 	if !slices.Contains(set.Files, analysis.LocalRulesFile) || slices.Contains(extra, analysis.LocalRulesFile) {
 		return nil, nil
 	}
-	without, err := e.loadRuleSet(extra, false)
+	without, err := e.loadRulesOptionalLocal(extra, false)
 	var invalid rules.ValidationErrors
 	if errors.As(err, &invalid) { // files in --rules may depend on the local rule file
-		without, err = e.loadRuleSet(nil, false)
+		without, err = e.loadRulesOptionalLocal(nil, false)
 	}
 	if err != nil || !mayHideFindings(set, without) {
 		return nil, err

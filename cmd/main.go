@@ -92,7 +92,7 @@ func (e *env) run(ctx context.Context, args []string) int {
 	root := rootCommand(e)
 	e.args = args
 	defer e.cleanup()
-	args, err := e.routeArgs(root, args)
+	args, err := e.prependInferredCommand(root, args)
 	if err != nil {
 		fmt.Fprintf(e.err, "zlog: %v\n", err)
 		return exitError
@@ -105,7 +105,7 @@ func (e *env) run(ctx context.Context, args []string) int {
 		return e.finalExitCode(e.exitCode)
 	case ctx.Err() != nil:
 		fmt.Fprintln(e.err, "zlog: interrupted")
-	case errors.Is(err, errExplained):
+	case errors.Is(err, errQueryPrinted):
 		return e.finalExitCode(exitOK)
 	case errors.Is(err, errAlreadyReported):
 	default:
@@ -118,7 +118,7 @@ func (e *env) run(ctx context.Context, args []string) int {
 func (e *env) cleanup() {
 	e.temp.RemoveAll()
 	if e.state != nil {
-		e.state.pipe.Load().Release()
+		e.state.pipe.Load().RemoveSavedCopy()
 	}
 }
 
@@ -141,7 +141,7 @@ func rootCommand(e *env) *cobra.Command {
 		},
 	}
 	c.SetVersionTemplate("zlog {{.Version}}\n")
-	c.SetFlagErrorFunc(flagError)
+	c.SetFlagErrorFunc(addFlagErrorHint)
 	c.SetHelpFunc(e.printHelp)
 	c.SetHelpCommand(e.helpCommand(c))
 	f := c.PersistentFlags()
@@ -151,7 +151,7 @@ func rootCommand(e *env) *cobra.Command {
 	f.StringVar(&e.color, "colour", "auto", "same as --color")
 	hideFlags(f, "no-color", "colour")
 	groupFlags(f, outputGroup, "color", "no-pager")
-	completeValues(c, "color", colorModes)
+	registerFlagCompletions(c, "color", colorModes)
 	c.AddCommand(diagnoseCommand(e), tuiCommand(e), timelineCommand(e), stateCommand(e), explainCommand(e),
 		dialCommand(e), preflightCommand(e), collectCommand(e), redactCommand(e), reportCommand(e), bundleCommand(e),
 		mcpCommand(e), fleetCommand(e), rulesCommand(e), versionCommand(e), storesTopic(), demoCommand(e),
@@ -159,12 +159,12 @@ func rootCommand(e *env) *cobra.Command {
 	c.SetOut(e.out) // before the next line, because the completion command captures the writer
 	c.InitDefaultCompletionCmd()
 	findCommand(c, "completion").Short = "Generate a shell completion script"
-	addUsageErrors(c)
+	addUsageToArgCountErrors(c)
 	return c
 }
 
-// completeValues registers a fixed list of shell completions for a flag.
-func completeValues(c *cobra.Command, flag string, values []string) {
+// registerFlagCompletions registers a fixed list of shell completions for a flag.
+func registerFlagCompletions(c *cobra.Command, flag string, values []string) {
 	_ = c.RegisterFlagCompletionFunc(flag, cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp))
 }
 

@@ -26,15 +26,15 @@ func manCommand(*env) *cobra.Command {
 			if err := os.MkdirAll(args[0], 0o755); err != nil { //nolint:gosec // man pages are world-readable
 				return err
 			}
-			return walkCommands(c.Root(), func(c *cobra.Command) error {
+			return walkManPageCommands(c.Root(), func(c *cobra.Command) error {
 				return os.WriteFile(filepath.Join(args[0], manPageName(c)+".1"), manPage(c), 0o644)
 			})
 		},
 	}
 }
 
-// walkCommands calls visit for c and for every command below it that has a man page.
-func walkCommands(c *cobra.Command, visit func(*cobra.Command) error) error {
+// walkManPageCommands calls visit for c and for every command below it that has a man page.
+func walkManPageCommands(c *cobra.Command, visit func(*cobra.Command) error) error {
 	c.InitDefaultHelpFlag()
 	if err := visit(c); err != nil {
 		return err
@@ -43,7 +43,7 @@ func walkCommands(c *cobra.Command, visit func(*cobra.Command) error) error {
 		if !hasManPage(sub) {
 			continue
 		}
-		if err := walkCommands(sub, visit); err != nil {
+		if err := walkManPageCommands(sub, visit); err != nil {
 			return err
 		}
 	}

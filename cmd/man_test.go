@@ -21,7 +21,7 @@ func TestMan_EveryCommandHasAPage(t *testing.T) {
 		t.Fatalf("exit %d: %s", code, &errs)
 	}
 	pages := 0
-	err := walkCommands(rootCommand(&env{}), func(c *cobra.Command) error {
+	err := walkManPageCommands(rootCommand(&env{}), func(c *cobra.Command) error {
 		pages++
 		name := filepath.Join(dir, manPageName(c)+".1")
 		page, err := os.ReadFile(name)

@@ -50,12 +50,12 @@ service, but the assistant may send the results to its provider.`,
 		}
 		analyzer.IsCopy = nil // the snapshot replaces the originals, so it is not a duplicate
 		e.state.slowShutdown.Store(true)
-		return mcpserver.Serve(cc.Context(), e.in, unescaped(e.out), mcpserver.Options{
+		return mcpserver.Serve(cc.Context(), e.in, unwrapEscapingWriter(e.out), mcpserver.Options{
 			Version:  version(),
 			Analyzer: analyzer,
 			Snapshot: func(ctx context.Context, dir string) ([]string, error) {
 				logs := bundle.Input{Limits: in.limits, Open: func() []*parser.Source { return sources }}
-				if err := bundle.AssignRoles(ctx, logs, analyzer.Rules, r); err != nil {
+				if err := bundle.AssignNodeAliases(ctx, logs, analyzer.Rules, r); err != nil {
 					return nil, err
 				}
 				copies, err := bundle.CopyLogs(ctx, logs, r, bundle.CopyOptions{Dir: dir})

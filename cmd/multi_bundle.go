@@ -12,9 +12,10 @@ import (
 	"zlog/internal/report"
 )
 
-// separateBundles returns the bundles among paths, if there are several and the other paths are only their issue texts.
-// Separate bundles come from separate networks, so they must not be diagnosed together.
-func separateBundles(paths []string) []string {
+// independentBundlePaths returns the bundles among paths if there are several and every other path is the Markdown
+// issue text written next to a bundle. Separate bundles come from separate networks, so they must not be diagnosed
+// together.
+func independentBundlePaths(paths []string) []string {
 	var found, others []string
 	for _, p := range paths {
 		if bundle.Is(p) {
@@ -37,7 +38,7 @@ func (e *env) diagnoseBundles(c *cobra.Command, in *inputFlags, paths []string, 
 	var rows []report.Ticket
 	for _, p := range paths {
 		one := *in
-		o, err := e.diagnose(c, &one, []string{p})
+		o, err := e.analyzeAndWarnUnreadable(c, &one, []string{p})
 		if err != nil {
 			return fmt.Errorf("%s: %w", p, err)
 		}

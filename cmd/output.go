@@ -227,8 +227,8 @@ func (e *env) writeText(render func() error) error {
 	return e.writeOutputs([]output{{format: "text"}}, func(string) error { return render() })
 }
 
-// writeAsSelected writes v as JSON or calls renderText, for each output chosen with -o.
-func (e *env) writeAsSelected(o *outputFlags, v any, renderText func() error) error {
+// writeJSONOrTextPerFlags writes v as JSON or calls renderText, for each output chosen with -o.
+func (e *env) writeJSONOrTextPerFlags(o *outputFlags, v any, renderText func() error) error {
 	outs, err := e.parseOutputs(o)
 	if err != nil {
 		return err
@@ -259,7 +259,7 @@ func (e *env) printHeadline(outs []output, r *diagnosis.Result) error {
 	if !isTTY(e.err) || slices.ContainsFunc(outs, func(o output) bool { return o.file == "" }) {
 		return nil
 	}
-	return report.Text(unescaped(e.err), r, report.TextOptions{
+	return report.Text(unwrapEscapingWriter(e.err), r, report.TextOptions{
 		Quiet: true, Width: terminalWidth(e.err), Color: e.wantsColor(e.err), ASCII: asciiLocale(),
 	})
 }
@@ -273,7 +273,7 @@ func (e *env) writeReports(outs []output, r *diagnosis.Result, t report.TextOpti
 		return err
 	}
 	err := e.writeOutputs(outs, func(format string) error {
-		t.Width, t.Color, t.ASCII = terminalWidth(e.out), e.enableColor(e.out), asciiLocale()
+		t.Width, t.Color, t.ASCII = terminalWidth(e.out), e.enableColorIfWanted(e.out), asciiLocale()
 		if t.Quiet && !isTTY(e.out) {
 			t.Width = unlimitedWidth
 		}

@@ -81,7 +81,7 @@ func TestEnableColor(t *testing.T) {
 			t.Setenv("NO_COLOR", c.noColor)
 			t.Setenv("CLICOLOR_FORCE", c.force)
 			t.Setenv("TERM", c.term)
-			if got := (&env{color: c.flag}).enableColor(io.Discard); got != c.want {
+			if got := (&env{color: c.flag}).enableColorIfWanted(io.Discard); got != c.want {
 				t.Errorf("got %v, want %v", got, c.want)
 			}
 		})

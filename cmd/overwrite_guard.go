@@ -52,12 +52,13 @@ func (e *env) redirectedStreams() []outputFile {
 	return out
 }
 
-// guardLogs keeps a command from overwriting logs and from reading its own output. It returns an error if any output
-// would modify a log, whether or not that log is an input. Files are compared by identity, so links are detected.
+// guardLogsAndDropOwnOutput keeps a command from overwriting logs and from reading its own output. It returns an error
+// if any output would modify a log, whether or not that log is an input. Files are compared by identity, so links are
+// detected.
 //
 // It returns the sources without zlog's own output: earlier reports, and the empty file that the shell creates for
 // "zlog . >report.txt".
-func (e *env) guardLogs(sources []*parser.Source) ([]*parser.Source, error) {
+func (e *env) guardLogsAndDropOwnOutput(sources []*parser.Source) ([]*parser.Source, error) {
 	streams := e.redirectedStreams()
 	var kept []*parser.Source
 	var skipErr error

@@ -63,7 +63,7 @@ func (e *env) runPager(text []byte) bool {
 	c := exec.Command(path, argv[1:]...) //nolint:gosec // the operator's own command, without a shell
 	c.Env = append(os.Environ(), "LESS="+lessOptions(), "LV=-c")
 	screen, _ := fileOf(e.out)
-	c.Stdout, c.Stderr = screen, unescaped(e.err)
+	c.Stdout, c.Stderr = screen, unwrapEscapingWriter(e.err)
 	in, err := c.StdinPipe()
 	if err != nil {
 		return false

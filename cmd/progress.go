@@ -43,7 +43,7 @@ func newProgressMeter(w io.Writer, sources []*parser.Source, pipe *fileio.Pipe) 
 	if !isTTY(w) || os.Getenv("TERM") == "dumb" {
 		return nil
 	}
-	m := &progressMeter{w: unescaped(w), width: terminalWidth(w), start: time.Now()}
+	m := &progressMeter{w: unwrapEscapingWriter(w), width: terminalWidth(w), start: time.Now()}
 	for _, s := range sources {
 		if s.Size() <= 0 {
 			m.size = 0

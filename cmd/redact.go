@@ -59,13 +59,13 @@ func (e *env) redactLogs(ctx context.Context, rep *replayableInput, x *redaction
 	if err != nil {
 		return err
 	}
-	if err := bundle.AssignRoles(ctx, rep.bundleInput(), set, r); err != nil {
+	if err := bundle.AssignNodeAliases(ctx, rep.bundleInput(), set, r); err != nil {
 		return err
 	}
 	opts := bundle.CopyOptions{Dir: dir}
 	if dir == "-" {
 		if opts.Stream = e.out; !isTTY(e.out) {
-			opts.Stream = unescaped(e.out)
+			opts.Stream = unwrapEscapingWriter(e.out)
 		}
 	}
 	copies, err := bundle.CopyLogs(ctx, rep.bundleInput(), r, opts)

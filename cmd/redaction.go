@@ -35,7 +35,7 @@ func (x *redactionFlags) register(c *cobra.Command) {
 	addFlagAlias(f, "level", "redact")
 	groupFlags(f, redactionGroup, "level", "redact-config", "map")
 	for _, name := range []string{"level", "redact"} {
-		completeValues(c, name, []string{"off", "secrets", "standard", "strict"})
+		registerFlagCompletions(c, name, []string{"off", "secrets", "standard", "strict"})
 	}
 }
 
@@ -60,12 +60,12 @@ func (e *env) redactedReport(
 	if err != nil {
 		return nil, err
 	}
-	e.reportUnreadable(shared.Page.Result)
+	e.printReadErrors(shared.Page.Result)
 	return shared, nil
 }
 
-// reportUnreadable prints the read errors in a redacted result.
-func (e *env) reportUnreadable(r *diagnosis.Result) {
+// printReadErrors prints the read errors in a redacted result.
+func (e *env) printReadErrors(r *diagnosis.Result) {
 	for _, s := range r.Sources {
 		if s.Error != "" {
 			fmt.Fprintf(e.err, "zlog: %s\n", textutil.Escape(s.Error))
@@ -131,7 +131,7 @@ func (e *env) newReplayableInput(c *cobra.Command, in *inputFlags, paths []strin
 	}
 	r := &replayableInput{in: in, paths: paths, excluded: map[string]bool{}}
 	sources, _ := parser.Expand(paths, e.in, in.limits)
-	logs, err := e.guardLogs(sources)
+	logs, err := e.guardLogsAndDropOwnOutput(sources)
 	if err != nil {
 		return nil, err
 	}
@@ -158,7 +158,7 @@ func (r *replayableInput) stdinReader() io.Reader {
 	if r.stdin == nil {
 		return strings.NewReader("")
 	}
-	return fileio.Rewind(r.stdin)
+	return fileio.NewReaderFromStart(r.stdin)
 }
 
 // open opens the input again. It returns an error for each path that cannot be opened.

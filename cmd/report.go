@@ -90,7 +90,7 @@ names are redacted by default; see --level. The same logs always produce the sam
 			result = brief.Result
 			render[briefFormat] = func(w io.Writer) error { return brief.Write(w, briefSize) }
 		}
-		e.reportUnreadable(result)
+		e.printReadErrors(result)
 		if err := e.writeSharedReports(outs, result, render); err != nil {
 			return err
 		}

@@ -10,13 +10,13 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// routeArgs returns args with the command name first, inferring the command if it was omitted: "zlog ctrl1.log" runs
-// diagnose, and "zlog 'a line'" runs explain. A command name takes precedence over a file of the same name, which can
-// be given as ./state.
-func (e *env) routeArgs(root *cobra.Command, args []string) ([]string, error) {
+// prependInferredCommand returns args with the command name first, inferring the command if it was omitted: "zlog
+// ctrl1.log" runs diagnose, and "zlog 'a line'" runs explain. A command name takes precedence over a file of the same
+// name, which can be given as ./state.
+func (e *env) prependInferredCommand(root *cobra.Command, args []string) ([]string, error) {
 	if len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd) { // the last word is incomplete
 		stripValueNames(root)
-		return e.routeCompletion(root, args), nil
+		return e.inferCommandForCompletion(root, args), nil
 	}
 	word, at := "", firstPositional(args, func(name string) *pflag.Flag {
 		for _, c := range root.Commands() {
@@ -45,12 +45,13 @@ func (e *env) routeArgs(root *cobra.Command, args []string) ([]string, error) {
 	return nil, unknownCommandError(root, word, ", and no such file", args)
 }
 
-// routeCompletion is like routeArgs for a shell completion request, whose last argument is incomplete.
-func (e *env) routeCompletion(root *cobra.Command, args []string) []string {
+// inferCommandForCompletion inserts the inferred command name into a shell completion request that omits it. The last
+// argument is incomplete, so it plays no part in the inference.
+func (e *env) inferCommandForCompletion(root *cobra.Command, args []string) []string {
 	if len(args) < 3 {
 		return args
 	}
-	typed, err := e.routeArgs(root, args[1:len(args)-1])
+	typed, err := e.prependInferredCommand(root, args[1:len(args)-1])
 	if err != nil || len(typed) != len(args)-1 {
 		return args
 	}
@@ -67,7 +68,7 @@ func stripValueNames(c *cobra.Command) {
 
 // wantsHelp reports whether arguments without a command or path ask for the help or the version.
 func (e *env) wantsHelp(args []string) bool {
-	if isTerminal(e.in) && (len(args) == 0 || slices.Equal(args, []string{"-v"})) {
+	if lacksPipedInput(e.in) && (len(args) == 0 || slices.Equal(args, []string{"-v"})) {
 		return true
 	}
 	return slices.ContainsFunc(args, func(a string) bool { return a == "-h" || a == "--help" || a == "--version" })
@@ -154,10 +155,11 @@ func unknownCommandError(parent *cobra.Command, word, detail string, args []stri
 	return fmt.Errorf("unknown command %q; did you mean %q?", word, suggestion)
 }
 
-// addUsageErrors makes the subcommands of parent print their usage line when given the wrong number of arguments.
-func addUsageErrors(parent *cobra.Command) {
+// addUsageToArgCountErrors makes the subcommands of parent print their usage line when given the wrong number of
+// arguments.
+func addUsageToArgCountErrors(parent *cobra.Command) {
 	for _, c := range parent.Commands() {
-		addUsageErrors(c)
+		addUsageToArgCountErrors(c)
 		check := c.Args
 		if check == nil {
 			continue

@@ -42,9 +42,9 @@ func (e *env) withRules(c *cobra.Command, run func(*cobra.Command, *rules.Set, [
 	return c
 }
 
-// loadNamedRules loads the built-in pack and the given files or directories, but not the user's other rule files.
-// It also returns the names of the files that it read.
-func (e *env) loadNamedRules(paths []string) (*rules.Set, []string, error) {
+// loadPackAndGivenRules loads the built-in pack and the given files or directories, but not the user's other rule
+// files. It also returns the names of the files that it read.
+func (e *env) loadPackAndGivenRules(paths []string) (*rules.Set, []string, error) {
 	names, err := expandRulePaths(paths)
 	if err != nil {
 		return nil, nil, err
@@ -80,7 +80,8 @@ func (e *env) printTable(rows [][]string) error {
 	return nil
 }
 
-// wrapWords wraps text to width without breaking words. The first line has the prefix first, and the others rest.
+// wrapWords wraps text to width without breaking words. first is the prefix of the first line, and rest is the prefix
+// of each later line.
 func wrapWords(first, rest, text string, width int) []string {
 	var out []string
 	line, empty := first, true

@@ -29,7 +29,8 @@ diagnosis. A case is a directory with logs and an expect.json file.`,
 			return err
 		}
 		coverage := set.Coverage(cases)
-		return e.writeAsSelected(formats, coverage, func() error { return e.printCoverage(coverage, *dir, len(cases)) })
+		return e.writeJSONOrTextPerFlags(formats, coverage,
+			func() error { return e.printCoverage(coverage, *dir, len(cases)) })
 	})
 }
 

@@ -27,11 +27,11 @@ func rulesDriftCommand(e *env) *cobra.Command {
 	all := c.Flags().Bool("all", false, "list every text, not only those that are gone")
 	_ = c.MarkFlagRequired("source")
 	return e.withRules(c, func(_ *cobra.Command, set *rules.Set, _ []string) error {
-		r, err := ruletest.Drift(set, *roots, func(err error) { fmt.Fprintf(e.err, "zlog: %v\n", err) })
+		r, err := ruletest.CheckSourceDrift(set, *roots, func(err error) { fmt.Fprintf(e.err, "zlog: %v\n", err) })
 		if err != nil {
 			return err
 		}
-		return e.writeAsSelected(formats, r, func() error { return e.printDrift(r, *all) })
+		return e.writeJSONOrTextPerFlags(formats, r, func() error { return e.printDrift(r, *all) })
 	})
 }
 

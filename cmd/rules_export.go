@@ -50,7 +50,7 @@ matches, or --skip to omit such rules.`,
 	c.Flags().BoolVar(&x.Weaken, "weaken", false, "omit conditions that the language cannot express")
 	c.Flags().BoolVar(&x.Skip, "skip", false, "omit rules that the language cannot express")
 	filter.register(c)
-	completeValues(c, "to", export.Languages)
+	registerFlagCompletions(c, "to", export.Languages)
 	return e.withRules(c, func(_ *cobra.Command, set *rules.Set, ids []string) error {
 		filter.alertsOnly = export.IsAlertFormat(x.To) && len(ids) == 0 && filter.severity == ""
 		choose, err := filter.predicate(set, ids)
@@ -73,10 +73,10 @@ matches, or --skip to omit such rules.`,
 				err,
 			)
 		case err != nil:
-			e.warnLosses(losses)
+			e.warnLossyExport(losses)
 			return fmt.Errorf("--to %s: %w", x.To, err)
 		}
-		e.warnLosses(losses)
+		e.warnLossyExport(losses)
 		for _, id := range ids {
 			if current := set.CurrentIDs(id); current[0] != id && set.Diagnosis(id) == nil {
 				e.warn(
@@ -89,7 +89,7 @@ matches, or --skip to omit such rules.`,
 		}
 		if file != "" {
 			e.registerOutput("-o", file)
-			if _, err := e.guardLogs(nil); err != nil {
+			if _, err := e.guardLogsAndDropOwnOutput(nil); err != nil {
 				return err
 			}
 			return fileio.WriteFile(file, data)
@@ -99,8 +99,8 @@ matches, or --skip to omit such rules.`,
 	})
 }
 
-// warnLosses reports the rules that were weakened or skipped. Rules with the same reason share a line.
-func (e *env) warnLosses(losses export.Losses) {
+// warnLossyExport reports the rules that were weakened or skipped. Rules with the same reason share a line.
+func (e *env) warnLossyExport(losses export.Losses) {
 	var messages []string
 	ruleIDs := map[string][]string{}
 	for i := 0; i < len(losses); {
@@ -143,8 +143,8 @@ func (f *ruleFilter) register(c *cobra.Command) {
 	c.Flags().StringVar(&f.category, "category", "",
 		"`CATEGORY` such as raft or mesh; for diagnoses, fault, transient or client")
 	c.Flags().StringVar(&f.severity, "severity", "", "`LEVEL` info, warning, error or critical")
-	completeValues(c, "kind", []string{"signature", "diagnosis"})
-	completeValues(c, "severity", []string{"info", "warning", "error", "critical"})
+	registerFlagCompletions(c, "kind", []string{"signature", "diagnosis"})
+	registerFlagCompletions(c, "severity", []string{"info", "warning", "error", "critical"})
 }
 
 // entries returns the rules that pass the filter.

@@ -48,7 +48,7 @@ func rulesSearchCommand(e *env) *cobra.Command {
 	limit := c.Flags().Int("most", 20, "`N` the maximum number of results")
 	formats := addOutputFlags(c, "text", "text", "json")
 	return e.withRules(c, func(cc *cobra.Command, set *rules.Set, words []string) error {
-		found := catalog.Search(set, strings.Join(words, " "), ruletest.Reader(cc.Context(), nil), *limit)
+		found := catalog.Search(set, strings.Join(words, " "), ruletest.NewParseFunc(cc.Context(), nil), *limit)
 		return e.printRules(found, formats)
 	})
 }
@@ -66,7 +66,7 @@ func validateFilterValue(flag, value string, entries []catalog.Entry, field func
 }
 
 func (e *env) printRules(entries []catalog.Entry, formats *outputFlags) error {
-	return e.writeAsSelected(formats, entries, func() error {
+	return e.writeJSONOrTextPerFlags(formats, entries, func() error {
 		if len(entries) == 0 {
 			_, err := fmt.Fprintln(e.out, "No rules match.")
 			return err

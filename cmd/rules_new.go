@@ -49,7 +49,7 @@ fields and uses the line as its sample. Replace each TODO in the draft, then run
 }
 
 func (e *env) printDraft(ctx context.Context, file string, line int) error {
-	set, _, err := e.loadNamedRules(nil)
+	set, _, err := e.loadPackAndGivenRules(nil)
 	if err != nil {
 		return err
 	}
@@ -57,10 +57,10 @@ func (e *env) printDraft(ctx context.Context, file string, line int) error {
 	if len(errs) > 0 {
 		return errors.Join(errs...)
 	}
-	if sources, err = e.guardLogs(sources); err != nil {
+	if sources, err = e.guardLogsAndDropOwnOutput(sources); err != nil {
 		return err
 	}
-	draft, known, err := ruletest.Draft(ctx, set, sources, line)
+	draft, known, err := ruletest.DraftSignature(ctx, set, sources, line)
 	if err != nil {
 		return fmt.Errorf("%s:%d: %w", file, line, err)
 	}

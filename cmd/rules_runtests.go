@@ -19,7 +19,7 @@ status is 1 if any of them fails, and 2 if a rule file is invalid.`,
 	}
 	formats := addOutputFlags(c, "text", "text", "json")
 	c.RunE = func(cc *cobra.Command, paths []string) error {
-		set, files, err := e.loadNamedRules(paths)
+		set, files, err := e.loadPackAndGivenRules(paths)
 		if err != nil {
 			return err
 		}
@@ -36,7 +36,7 @@ status is 1 if any of them fails, and 2 if a rule file is invalid.`,
 		if len(r.Failed)+r.FailedTests() > 0 {
 			e.exitCode = exitFound
 		}
-		return e.writeAsSelected(formats, r, func() error { return e.printTests(r) })
+		return e.writeJSONOrTextPerFlags(formats, r, func() error { return e.printTests(r) })
 	}
 	return c
 }

@@ -66,7 +66,7 @@ func (e *env) traceDiagnosis(
 		e.exitCode = exitError
 	}
 	v := o.History.View()
-	input := &diagnose.Input{Matches: v.Matches, Facts: v.Facts, Nodes: v.Nodes, Missing: o.History.MissingReason}
+	input := &diagnose.Input{Matches: v.Matches, Facts: v.Facts, Nodes: v.Nodes, Missing: o.History.IncompleteLogReason}
 	x := diagnose.Explain(a.Rules, input, id)
 	return report.DiagnosisTrace(e.out, a.Rules, x, o.Result, e.textOptions())
 }

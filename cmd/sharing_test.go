@@ -238,7 +238,7 @@ func TestSharing_NoSecretInAnyOutput(t *testing.T) {
 		if err != nil || d.IsDir() {
 			return err
 		}
-		if info, _ := d.Info(); info.Mode().Perm() != 0o600 || strings.HasPrefix(d.Name(), ".") && d.Name() != bundle.CopiesFile {
+		if info, _ := d.Info(); info.Mode().Perm() != 0o600 || strings.HasPrefix(d.Name(), ".") && d.Name() != bundle.CopyIndexFile {
 			t.Errorf("%s has mode %v", d.Name(), info.Mode())
 		}
 		data, err := os.ReadFile(path)

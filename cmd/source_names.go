@@ -9,9 +9,9 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// descriptorPath matches the paths that a shell's process substitution creates, as in zlog <(ssh ctrl1 …) <(ssh ctrl2
-// …).
-var descriptorPath = regexp.MustCompile(`^/(?:dev|proc/self)/fd/\d+$`)
+// processSubstitutionPath matches the paths that a shell's process substitution creates, as in zlog <(ssh ctrl1 …)
+// <(ssh ctrl2 …).
+var processSubstitutionPath = regexp.MustCompile(`^/(?:dev|proc/self)/fd/\d+$`)
 
 // renameDescriptorSources renames sources such as /dev/fd/63 after the nodes that wrote them.
 func renameDescriptorSources(r *diagnosis.Result) {
@@ -19,7 +19,7 @@ func renameDescriptorSources(r *diagnosis.Result) {
 	var taken []string
 	for _, s := range r.Sources {
 		identified := s.Node != "" && !strings.HasSuffix(s.Name, "/"+s.Node)
-		if descriptorPath.MatchString(s.Name) && identified && !slices.Contains(taken, s.Node) {
+		if processSubstitutionPath.MatchString(s.Name) && identified && !slices.Contains(taken, s.Node) {
 			names[s.Name] = s.Node
 			taken = append(taken, s.Node)
 		}

@@ -36,8 +36,8 @@ var rareStoreFlags = []string{
 	"store-ca", "store-cert", "store-key", "store-netrc", "store-command",
 }
 
-// errExplained ends a command successfully after --explain-query has printed the query.
-var errExplained = errors.New("query explained")
+// errQueryPrinted ends a command successfully after --explain-query has printed the query.
+var errQueryPrinted = errors.New("query explained")
 
 const credentialCommandTimeout = 30 * time.Second
 
@@ -79,7 +79,7 @@ func (sf *storeFlags) validate(c *cobra.Command, paths []string) error {
 
 // applyStoreEnv applies ZLOG_FROM and ZLOG_QUERY if there is no other input.
 func (e *env) applyStoreEnv(sf *storeFlags, paths []string) {
-	if sf.from == "" && len(paths) == 0 && isTerminal(e.in) {
+	if sf.from == "" && len(paths) == 0 && lacksPipedInput(e.in) {
 		if sf.from = os.Getenv("ZLOG_FROM"); sf.from != "" && sf.query == "" {
 			sf.query = os.Getenv("ZLOG_QUERY")
 		}
@@ -146,7 +146,7 @@ func (e *env) fetchLogs(ctx context.Context, in *inputFlags, a *analysis.Analyze
 // explainQuery prints q in the store's query language and returns errExplained.
 func (e *env) explainQuery(q *logstore.Query) error {
 	fmt.Fprintln(e.out, q.Store.Explain(q.Selection))
-	return errExplained
+	return errQueryPrinted
 }
 
 // warn prints a one-line message on standard error.

@@ -160,7 +160,7 @@ func TestStore_RetriesOnlyEmptyDefaultLabel(t *testing.T) {
 		var calls []string
 		q := storeQueryOf(h, c.label)
 		q.Warn = func(string) { calls = append(calls, "warning") }
-		err := q.Try(t.Context(), func(sel logstore.Selection) (int, error) {
+		err := q.TryWithLabelFallback(t.Context(), func(sel logstore.Selection) (int, error) {
 			calls = append(calls, sel.Label)
 			return c.found, c.err
 		})

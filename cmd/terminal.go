@@ -29,9 +29,9 @@ func (e *env) validateColor() error {
 	return nil
 }
 
-// enableColor reports whether w gets color, and if so lets color sequences pass through it. A caller that adds color
-// must therefore escape untrusted text itself, as the renderers in package report do.
-func (e *env) enableColor(w io.Writer) bool {
+// enableColorIfWanted reports whether w gets color, and if so lets color sequences pass through it. A caller that adds
+// color must therefore escape untrusted text itself, as the renderers in package report do.
+func (e *env) enableColorIfWanted(w io.Writer) bool {
 	if !e.wantsColor(w) {
 		return false
 	}
@@ -107,7 +107,7 @@ func (p *errorTrackingWriter) Write(b []byte) (int, error) {
 
 // finalExitCode returns code, or exitError if writing to standard output failed for a reason other than a broken pipe.
 func (e *env) finalExitCode(code int) int {
-	p, ok := unescaped(e.out).(*errorTrackingWriter)
+	p, ok := unwrapEscapingWriter(e.out).(*errorTrackingWriter)
 	if !ok || p.firstErr == nil || errors.Is(p.firstErr, syscall.EPIPE) {
 		return code
 	}
@@ -115,9 +115,9 @@ func (e *env) finalExitCode(code int) int {
 	return exitError
 }
 
-// unescaped returns the stream behind w's escaping filter. It is for archives, redacted copies of logs and the progress
-// meter, whose bytes must arrive unchanged.
-func unescaped(w io.Writer) io.Writer {
+// unwrapEscapingWriter returns the stream behind w's escaping filter. It is for archives, redacted copies of logs and
+// the progress meter, whose bytes must arrive unchanged.
+func unwrapEscapingWriter(w io.Writer) io.Writer {
 	if escaping, ok := w.(*textutil.EscapingWriter); ok {
 		return escaping.Unwrap()
 	}
@@ -150,7 +150,7 @@ func fileOf(w io.Writer) (*os.File, bool) {
 	if c, ok := w.(*outputBuffer); ok {
 		w = c.dest
 	}
-	w = unescaped(w)
+	w = unwrapEscapingWriter(w)
 	if p, ok := w.(*errorTrackingWriter); ok {
 		w = p.Writer
 	}

@@ -25,7 +25,7 @@ func timelineCommand(e *env) *cobra.Command {
 	return e.withAnalysis(c, in, []string{"text", "json", "svg"}, func(o *analysis.Outcome, outs []output) error {
 		nodes, moments := o.Result.Nodes, o.Timeline()
 		if in.node != "" {
-			nodes, moments = filterTimeline(nodes, moments, in.node)
+			nodes, moments = filterTimelineByNode(nodes, moments, in.node)
 		}
 		return e.writeOutputs(outs, func(format string) error {
 			switch format {
@@ -39,8 +39,8 @@ func timelineCommand(e *env) *cobra.Command {
 	})
 }
 
-// filterTimeline returns only the named node and its events.
-func filterTimeline(
+// filterTimelineByNode returns only the named node and its events.
+func filterTimelineByNode(
 	nodes []diagnosis.Node, moments []diagnosis.Moment, name string,
 ) ([]diagnosis.Node, []diagnosis.Moment) {
 	kept := []diagnosis.Moment{}
@@ -68,7 +68,7 @@ func stateCommand(e *env) *cobra.Command {
 			return err
 		}
 		otherNode := func(s diagnosis.State) bool { return in.node != "" && s.Node != in.node }
-		states := slices.DeleteFunc(append([]diagnosis.State{}, o.History.At(when)...), otherNode)
+		states := slices.DeleteFunc(append([]diagnosis.State{}, o.History.StatesAt(when)...), otherNode)
 		return e.writeJSONOrText(outs, map[string]any{"at": diagnosis.Time{Time: when}, "nodes": states}, func() error {
 			return report.States(e.out, states, when, o.History.Begin(), o.History.End(), terminalWidth(e.out))
 		})
@@ -92,14 +92,14 @@ func (e *env) withAnalysis(
 			return err
 		}
 		e.warnHiddenFindings(o.Result, map[string]bool{})
-		e.exitCode = readExitCode(o)
+		e.exitCode = exitCodeForReadErrors(o)
 		return run(o, outs)
 	}
 	return c
 }
 
-// readExitCode returns 2 if a source could not be read, and otherwise 0, regardless of findings.
-func readExitCode(o *analysis.Outcome) int {
+// exitCodeForReadErrors returns 2 if a source could not be read, and otherwise 0, regardless of findings.
+func exitCodeForReadErrors(o *analysis.Outcome) int {
 	if o.ReadFailed {
 		return exitError
 	}

@@ -65,7 +65,7 @@ var errNoTerminal = errors.New("no terminal available for zlog tui; printing the
 
 // runTUI runs the TUI or, if there is no terminal, prints the text report.
 func (e *env) runTUI(c *cobra.Command, in *inputFlags, sf *tuiFlags, paths []string, limit diagnosis.Severity) error {
-	if len(paths) == 0 && in.store.from == "" && isTerminal(e.in) {
+	if len(paths) == 0 && in.store.from == "" && lacksPipedInput(e.in) {
 		return e.printMissingInput(c)
 	}
 	if _, _, err := in.timeWindow(); err != nil {
@@ -80,11 +80,11 @@ func (e *env) runTUI(c *cobra.Command, in *inputFlags, sf *tuiFlags, paths []str
 	if err != nil || !isTTY(e.out) {
 		done()
 		fmt.Fprintf(e.err, "zlog: %v\n", errNoTerminal)
-		o, err := e.diagnose(c, in, paths)
+		o, err := e.analyzeAndWarnUnreadable(c, in, paths)
 		if err != nil {
 			return err
 		}
-		if e.exitCode = readExitCode(o); c.Name() == "diagnose" {
+		if e.exitCode = exitCodeForReadErrors(o); c.Name() == "diagnose" {
 			e.exitCode = exitCode(o, limit)
 		}
 		return e.writeReports([]output{{format: "text"}}, o.Result, report.TextOptions{})
@@ -110,7 +110,7 @@ func (e *env) runTUI(c *cobra.Command, in *inputFlags, sf *tuiFlags, paths []str
 		},
 		Load: func(path string) (*tui.Update, error) { return quiet.loadComparison(ctx, c, *in, path) },
 		Args: reopenArgs(e.args), At: sf.at, Filter: sf.filter, Env: os.Getenv, Dir: ".",
-		ASCII: sf.ascii || asciiLocale(), Color: e.enableColor(e.out), Width: terminalWidth(e.out),
+		ASCII: sf.ascii || asciiLocale(), Color: e.enableColorIfWanted(e.out), Width: terminalWidth(e.out),
 	}
 	if !in.noIgnore {
 		opt.Accept = l.Accept
@@ -123,7 +123,7 @@ func (e *env) runTUI(c *cobra.Command, in *inputFlags, sf *tuiFlags, paths []str
 		}
 	}
 	if sf.plain || os.Getenv("TERM") == "dumb" {
-		err = tui.Plain(ctx, opt, keys, e.out)
+		err = tui.RunPlain(ctx, opt, keys, e.out)
 	} else {
 		screen, _ := fileOf(e.out)
 		err = tui.Run(ctx, opt, keys, screen)
@@ -170,7 +170,8 @@ func (e *env) loadComparison(ctx context.Context, c *cobra.Command, in inputFlag
 	return &tui.Update{Result: o.Result, Story: o.Timeline()}, nil
 }
 
-// reopenArgs returns the arguments that open the same logs again, without the command name and the initial view.
+// reopenArgs returns the arguments that open the same logs again: the command line in typed, without the command name
+// and the --tui, --at and --filter flags.
 func reopenArgs(typed []string) []string {
 	var out []string
 	for i := 0; i < len(typed); i++ {

@@ -228,7 +228,7 @@ func TestTUI_ResultMatchesDiagnose(t *testing.T) {
 	e, in, c := testEnv(nil), &inputFlags{}, &cobra.Command{}
 	in.register(e, c)
 	c.SetContext(t.Context())
-	o, err := e.diagnose(c, in, logs)
+	o, err := e.analyzeAndWarnUnreadable(c, in, logs)
 	if err != nil {
 		t.Fatal(err)
 	}

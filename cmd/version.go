@@ -12,8 +12,8 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// release is set by the linker in release builds.
-var release = ""
+// releaseVersion is set by the linker in release builds.
+var releaseVersion = ""
 
 // buildInfo identifies this binary.
 type buildInfo struct {
@@ -33,7 +33,7 @@ var thisBuild = sync.OnceValue(func() buildInfo {
 	if bi, ok := debug.ReadBuildInfo(); ok {
 		settings = bi.Settings
 	}
-	return newBuildInfo(release, settings)
+	return newBuildInfo(releaseVersion, settings)
 })
 
 // newBuildInfo describes a build. Without a release version, the version is made from the commit's date and hash, as
@@ -80,7 +80,7 @@ func versionCommand(e *env) *cobra.Command {
 	}
 	formats := addOutputFlags(c, "text", "text", "json")
 	c.RunE = func(*cobra.Command, []string) error {
-		return e.writeAsSelected(formats, thisBuild(), func() error {
+		return e.writeJSONOrTextPerFlags(formats, thisBuild(), func() error {
 			_, err := fmt.Fprintln(e.out, thisBuild())
 			return err
 		})

@@ -36,8 +36,8 @@ const (
 	containerJournal // a binary systemd journal
 )
 
-// unsupportedAdvice holds the error message for each container format that cannot be read.
-var unsupportedAdvice = map[containerKind]string{
+// unsupportedFormatMessages holds the error message for each container format that cannot be read.
+var unsupportedFormatMessages = map[containerKind]string{
 	containerUnsupported: "unsupported compression (gzip, zstd, tar and zip are supported); unpack it first",
 	containerCpio:        "cpio archives are not supported; unpack it first",
 	containerJournal:     "binary systemd journal; export it with: journalctl -o json --all --file FILE > journal.json",
@@ -91,9 +91,9 @@ func isTar(head []byte) bool {
 	return sum == want
 }
 
-// readLayer detects whether r is compressed, an archive, an evidence file or a log, and reads it accordingly. depth is
-// the number of enclosing layers; a compressed tar counts as one.
-func (w *sourceReader) readLayer(name string, r io.Reader, depth int) {
+// detectAndRead detects whether r is compressed, an archive, an evidence file or a log, and reads it accordingly. depth
+// is the number of enclosing layers; a compressed tar counts as one.
+func (w *sourceReader) detectAndRead(name string, r io.Reader, depth int) {
 	br := getPeekReader(r)
 	defer putPeekReader(br)
 	head, err := br.Peek(headBytes)
@@ -102,7 +102,7 @@ func (w *sourceReader) readLayer(name string, r io.Reader, depth int) {
 		return
 	}
 	kind := detectContainer(head)
-	if kind != containerNone && unsupportedAdvice[kind] == "" && depth >= w.opt.Limits.Depth {
+	if kind != containerNone && unsupportedFormatMessages[kind] == "" && depth >= w.opt.Limits.Depth {
 		w.fail(name, fmt.Errorf("%s: more than %d nested archives or compression layers; raise --max-depth",
 			name, w.opt.Limits.Depth))
 		return
@@ -122,9 +122,9 @@ func (w *sourceReader) readLayer(name string, r io.Reader, depth int) {
 	case containerZip:
 		w.readZip(name, br, depth+1)
 	case containerUnsupported, containerCpio, containerJournal:
-		w.fail(name, fmt.Errorf("%s: %s", name, unsupportedAdvice[kind]))
+		w.fail(name, fmt.Errorf("%s: %s", name, unsupportedFormatMessages[kind]))
 	default:
-		if kind := w.kindToRead(name, head); kind != "" {
+		if kind := w.evidenceKindOfSelected(name, head); kind != "" {
 			w.readEvidence(name, kind, br)
 			return
 		}
@@ -156,7 +156,7 @@ func (w *sourceReader) readDecompressed(name string, r io.Reader, depth int) {
 		w.readTar(name, br, depth+1)
 		return
 	}
-	w.readLayer(name, br, depth+1)
+	w.detectAndRead(name, br, depth+1)
 }
 
 // limitedDecompressor wraps a decompressor and fails when its output exceeds the size or ratio limit.
@@ -266,7 +266,7 @@ func (w *sourceReader) rejectMember(archive, name string, entry int, why string)
 // readMember reads one file of an archive if it looks like a log.
 func (w *sourceReader) readMember(archive, name string, entry int, r io.Reader, depth int) {
 	name = strings.TrimLeft(name, "/") // from tar --absolute-names; harmless, since nothing is extracted
-	if !isLocalPath(name) {
+	if !staysInsideArchive(name) {
 		w.rejectMember(archive, name, entry, "has a path outside the archive")
 		return
 	}
@@ -281,7 +281,7 @@ func (w *sourceReader) readMember(archive, name string, entry int, r io.Reader, 
 	}
 	if looksLikeLog(name, head) {
 		from := len(w.sources)
-		w.readLayer(archive+"/"+name, br, depth)
+		w.detectAndRead(archive+"/"+name, br, depth)
 		for i := from; i < len(w.sources); i++ {
 			w.sources[i].Copy = w.isBundle
 		}

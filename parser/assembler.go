@@ -53,7 +53,7 @@ type recordAssembler struct {
 	fields            []event.Field // backing array for ev.Fields
 	json              *jsonScanner
 	fingerprint       fingerprinter
-	gaps              gapTracker
+	gaps              timeRangeTracker
 	formatCounts      map[string]int
 	wrapperCounts     [wrapCount]int
 	omitted           int                       // lines whose text the collector left out
@@ -95,7 +95,8 @@ func newRecordAssembler(name string, opt Options, emit func(*event.Event)) *reco
 }
 
 // addLine processes the next physical line. raw has no newline, cutBytes is the number of bytes truncated from it, and
-// marks is what the filter found in it.
+// marks holds the IDs of the literals that the filter found in it. x tells whether the line is wanted and is logrus
+// JSON, and last whether it ends the source.
 func (a *recordAssembler) addLine(raw []byte, cutBytes int, marks []int, x *lineSpan, last bool) {
 	a.source.Lines++
 	a.source.CutBytes += int64(cutBytes)
@@ -113,7 +114,8 @@ func (a *recordAssembler) addLine(raw []byte, cutBytes int, marks []int, x *line
 		a.addExportLine(raw, &m)
 		return
 	}
-	if x.logrusJSON && !m.last && !m.first && !a.inEnvelopes() && !a.needsNormalizing && !a.shouldInspect(m.line) {
+	if x.logrusJSON && !m.last && !m.first && !a.expectsShipperEnvelopes() && !a.needsNormalizing &&
+		!a.shouldCheckForEnvelope(m.line) {
 		m.wanted = x.wantedAsRecord
 		a.addLogrusJSON(raw, x.at, &m)
 		return
@@ -122,14 +124,15 @@ func (a *recordAssembler) addLine(raw []byte, cutBytes int, marks []int, x *line
 		raw = bytes.TrimPrefix(raw, []byte("\xef\xbb\xbf"))
 	}
 	raw = bytes.TrimSuffix(trimLeadingNULs(raw), []byte("\r"))
-	a.classifyLine(a.normalize(raw, &m), &m)
+	a.unwrapAndAddLine(a.normalize(raw, &m), &m)
 	if m.line%maxHoldLines == 0 {
 		a.flushStale(m.line)
 	}
 }
 
-// classifyLine is the general path for a line: it removes any wrappers and passes the payload to addPayload.
-func (a *recordAssembler) classifyLine(p []byte, m *lineInfo) {
+// unwrapAndAddLine removes any wrappers from the line p and adds the payload to its stream. It handles every line that
+// the fast path for logrus JSON does not.
+func (a *recordAssembler) unwrapAndAddLine(p []byte, m *lineInfo) {
 	if len(p) > 0 && startsExportEntry(p) {
 		a.export.active, a.export.info = true, *m
 		a.export.add(p, m.cutBytes, a.maxLineBytes)
@@ -137,7 +140,7 @@ func (a *recordAssembler) classifyLine(p []byte, m *lineInfo) {
 	}
 	var w unwrappedLine
 	// avoids classifying the envelope as a record first
-	if k := a.unwrapper.lastKind; a.inEnvelopes() && len(p) > 0 && wrappers[k].unwrap(&a.unwrapper, p, &w) {
+	if k := a.unwrapper.lastKind; a.expectsShipperEnvelopes() && len(p) > 0 && wrappers[k].unwrap(&a.unwrapper, p, &w) {
 		a.addUnwrapped(&w, k, m)
 		return
 	}
@@ -146,22 +149,23 @@ func (a *recordAssembler) classifyLine(p []byte, m *lineInfo) {
 	}
 	p = trimAfterObject(p)
 	s := a.classifier.classify(p)
-	if a.mayBeShipperDocument(p, s, m.line) && a.isNotRecord(p, s.kind, &w) {
+	if a.mayBeShipperDocument(p, s, m.line) && a.isFalseRecordMatch(p, s.kind, &w) {
 		s, a.inspectUntil = lineShape{}, m.line+inspectFirstLines
 	}
-	if w = (unwrappedLine{}); mayBeEnvelope(p, &s, a.shouldInspect(m.line)) && a.unwrapper.unwrapQuoted(p, &w) {
+	if w = (unwrappedLine{}); mayBeEnvelope(p, &s, a.shouldCheckForEnvelope(m.line)) &&
+		a.unwrapper.unwrapQuoted(p, &w) {
 		a.unwrapper.lastKind = wrapQuoted
 		a.addUnwrapped(&w, wrapQuoted, m)
 		return
 	}
-	if a.unwrapper.unwrapRelayed(p, &s, &w) {
+	if a.unwrapper.unwrapSupervisorRecord(p, &s, &w) {
 		a.addUnwrapped(&w, wrapPrefix, m)
 		return
 	}
 	if s.kind != kindUnknown || len(p) == 0 || m.cutBytes > 0 && p[0] == '{' && !bytes.HasPrefix(p, dockerPrefix) {
 		st := a.root
 		if a.properties.lines > 0 && s.kind > kindBlank {
-			st = a.streamFor(a.attachProperties(false))
+			st = a.streamFor(a.claimPropertyLines(false))
 		}
 		a.addPayload(st, p, nil, s, timestamp{}, m)
 		return
@@ -181,9 +185,9 @@ func (a *recordAssembler) classifyLine(p []byte, m *lineInfo) {
 	a.addUnwrapped(&w, k, m)
 }
 
-// isNotRecord reports whether a line that looks like a record of kind k is really a shipper's document or unrelated
-// JSON. It uses w as scratch space.
-func (a *recordAssembler) isNotRecord(p []byte, k lineKind, w *unwrappedLine) bool {
+// isFalseRecordMatch reports whether a line that looks like a record of kind k is really a shipper's document or
+// unrelated JSON. It uses w as scratch space.
+func (a *recordAssembler) isFalseRecordMatch(p []byte, k lineKind, w *unwrappedLine) bool {
 	if a.unwrapper.unwrapDocument(p, w) {
 		return true
 	}
@@ -191,8 +195,9 @@ func (a *recordAssembler) isNotRecord(p []byte, k lineKind, w *unwrappedLine) bo
 		a.classifier.classifyJSONSlow(p).kind != kindJSON
 }
 
-// inEnvelopes reports whether lines are currently read as a shipper's envelopes, even if they look like records.
-func (a *recordAssembler) inEnvelopes() bool {
+// expectsShipperEnvelopes reports whether the most recent wrapper was journald JSON, a shipper's document or a quoted
+// string. If so, a line that looks like a record may be another such wrapper and must be unwrapped first.
+func (a *recordAssembler) expectsShipperEnvelopes() bool {
 	k := a.unwrapper.lastKind
 	return k == wrapJournalJSON || k == wrapDocument || k == wrapQuoted
 }
@@ -218,7 +223,7 @@ func (a *recordAssembler) addUnwrapped(w *unwrappedLine, k wrapperKind, m *lineI
 	} else if s.kind > kindBlank {
 		a.wrapperCounts[a.unwrapper.prefixes.reportAs]++
 		if a.properties.lines > 0 && len(w.stream) == 0 {
-			st = a.streamFor(a.attachProperties(a.unwrapper.prefixes.endsInKey))
+			st = a.streamFor(a.claimPropertyLines(a.unwrapper.prefixes.endsInKey))
 		}
 	}
 	a.addPayload(st, w.payload, w.ident, s, w.at, m)
@@ -320,7 +325,7 @@ func (a *recordAssembler) flush(st *stream) {
 
 // emitHeld parses and emits the record that st is holding, if it is wanted.
 func (a *recordAssembler) emitHeld(st *stream) {
-	emit, learn := st.wanted || st.silence > 0 || st.kind == kindDump, a.shouldSample(st, st.line)
+	emit, learn := st.wanted || st.silence > 0 || st.kind == kindDump, a.shouldSampleForProgram(st, st.line)
 	if !emit && !learn {
 		return
 	}
@@ -349,7 +354,7 @@ func (a *recordAssembler) finish() diagnosis.Source {
 		a.flush(st)
 	}
 	a.source.Format, a.source.Wrapper = a.dominantFormat()
-	a.source.Kinds, a.source.Versions = a.streamKinds(), a.versions
+	a.source.Kinds, a.source.Versions = a.programKindsByStream(), a.versions
 	a.source.Fingerprint = diagnosis.Fingerprint{
 		Samples: a.fingerprint.samples,
 		Stride:  a.fingerprint.stride,

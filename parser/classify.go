@@ -29,8 +29,8 @@ const (
 	FormatEvents     = "ziti-events" // the controller's event stream: entity changes, usage and cluster events
 )
 
-// lineShape is what can be learned about a line without parsing it fully. Line counts, times and silences depend only
-// on this, so they are the same with and without a filter.
+// lineShape is what can be learned about a line without parsing it fully, such as its kind, format and time. Line
+// counts, times and pauses between records depend only on this, so they are the same with and without a filter.
 type lineShape struct {
 	kind        lineKind
 	format      string
@@ -55,7 +55,7 @@ const logrusSuffixLen = len(`"time":"2026-11-22T19:22:42.391Z"}`)
 func (c *classifier) logrusJSONTime(p []byte) (timestamp, bool) {
 	s, ok := c.timeAtEnd(p)
 	if !ok {
-		s, ok = c.timeNearEnd(p)
+		s, ok = c.findLogrusTimeNearEnd(p)
 	}
 	return s, ok && !bytes.HasPrefix(p, dockerPrefix)
 }
@@ -63,14 +63,14 @@ func (c *classifier) logrusJSONTime(p []byte) (timestamp, bool) {
 // timeSearchBytes is how far from the end of a line a logrus timestamp is searched for.
 const timeSearchBytes = 160
 
-// mayBeTimedObject reports whether p looks like a JSON object that is long enough to hold a timestamp.
-func mayBeTimedObject(p []byte) bool {
+// mayBeJSONWithTimestamp reports whether p looks like a JSON object that is long enough to hold a timestamp.
+func mayBeJSONWithTimestamp(p []byte) bool {
 	return len(p) > logrusSuffixLen && p[0] == '{' && p[1] == '"' && p[len(p)-1] == '}'
 }
 
-// timeNearEnd finds a logrus timestamp that is followed by keys that sort after "time".
-func (c *classifier) timeNearEnd(p []byte) (timestamp, bool) {
-	if !mayBeTimedObject(p) || p[2] == 'n' && bytes.HasPrefix(p, zitiEventPrefix) ||
+// findLogrusTimeNearEnd finds a logrus timestamp that is followed by keys that sort after "time".
+func (c *classifier) findLogrusTimeNearEnd(p []byte) (timestamp, bool) {
+	if !mayBeJSONWithTimestamp(p) || p[2] == 'n' && bytes.HasPrefix(p, zitiEventPrefix) ||
 		p[2] == 't' && bytes.HasPrefix(p, slogPrefix) {
 		return timestamp{}, false
 	}
@@ -93,7 +93,8 @@ func (c *classifier) timeNearEnd(p []byte) (timestamp, bool) {
 	return c.parseLogrusTime(last)
 }
 
-// isCachedSecond reports whether text equals c.cachedText. It avoids a function call for the comparison.
+// isCachedSecond reports whether text starts with the date and time, to the second, that c parsed last. It compares
+// eight bytes at a time to avoid a function call.
 func (c *classifier) isCachedSecond(text []byte) bool {
 	return binary.LittleEndian.Uint64(text) == binary.LittleEndian.Uint64(c.cachedText[:]) &&
 		binary.LittleEndian.Uint64(text[8:]) == binary.LittleEndian.Uint64(c.cachedText[8:]) &&
@@ -114,7 +115,7 @@ func (c *classifier) parseLogrusTime(t []byte) (timestamp, bool) {
 
 // timeAtEnd parses the logrus timestamp that is the last field of a JSON object.
 func (c *classifier) timeAtEnd(p []byte) (timestamp, bool) {
-	if !mayBeTimedObject(p) {
+	if !mayBeJSONWithTimestamp(p) {
 		return timestamp{}, false
 	}
 	t := p[len(p)-logrusSuffixLen:]
@@ -207,9 +208,9 @@ func (c *classifier) parseTimeAfterKey(p []byte, i, length int) (timestamp, bool
 	return fixPfxlogZone(s, digits, z), true
 }
 
-// fixPfxlogZone marks a time in pfxlog's layout, 2006-01-02T15:04:05.000Z, as local: its Z is a literal, not a zone.
-// Layouts with a real zone have either no fraction (logrus's default) or up to nine digits without trailing zeros (slog
-// and the event stream).
+// fixPfxlogZone marks s as local time if its number of fractional digits and its zone suffix z match pfxlog's layout,
+// 2006-01-02T15:04:05.000Z, whose Z is a literal, not a zone. Layouts with a real zone have either no fraction
+// (logrus's default) or up to nine digits without trailing zeros (slog and the event stream).
 func fixPfxlogZone(s timestamp, digits int, z zoneKind) timestamp {
 	if z == zoneZ && digits == 3 {
 		s.clock = event.ClockLocal

@@ -11,7 +11,7 @@ import (
 // classifyText returns the shape of a line that is in a text format.
 func (c *classifier) classifyText(p []byte) (lineShape, bool) {
 	line := unsafeString(p)
-	for _, f := range format.StartingWith(p[0]) {
+	for _, f := range format.CandidatesForFirstByte(p[0]) {
 		h, ok := f.CutHeader(line)
 		if !ok {
 			continue
@@ -25,7 +25,7 @@ func (c *classifier) classifyText(p []byte) (lineShape, bool) {
 			s.headerLen, s.foreign = h.End, !c.isZitiProcess(&h, line[h.End:])
 		}
 		if h.Process != "" || s.at.clock == event.ClockStart {
-			s.wall = c.parseWallClock(p)
+			s.wall = c.parseStartingAtTime(p)
 		}
 		return s, true
 	}
@@ -100,9 +100,9 @@ func parseMonthDayTime(p []byte) (timestamp, int) {
 	return timestamp{sec: daysSinceEpoch(1970, m, d)*86400 + sec, nsec: nsec, clock: event.ClockDay}, n
 }
 
-// parseWallClock parses the time at the end of a line like "… starting at (2026-11-22T19:32:09.476)", which anchors
-// timestamps that count from startup.
-func (c *classifier) parseWallClock(p []byte) timestamp {
+// parseStartingAtTime parses the time at the end of a line like "… starting at (2026-11-22T19:32:09.476)", which
+// anchors timestamps that count from startup.
+func (c *classifier) parseStartingAtTime(p []byte) timestamp {
 	const length = len("2026-11-22T19:32:09.476")
 	p = bytes.TrimRight(p, " \r")
 	if len(p) < length+2 || p[len(p)-1] != ')' || p[len(p)-length-2] != '(' {
@@ -119,7 +119,7 @@ func (c *classifier) parseWallClock(p []byte) timestamp {
 // OpenZiti or mentions it.
 func (c *classifier) isZitiProcess(h *format.Header, text string) bool {
 	place, _, _ := strings.Cut(h.Tag, " ")
-	if format.IsLocation(place) || programNumberOf(place) > 0 {
+	if format.IsSourceLocation(place) || programNumberOf(place) > 0 {
 		if c.zitiProcess != h.Process {
 			c.zitiProcess = strings.Clone(h.Process)
 		}

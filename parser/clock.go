@@ -24,7 +24,7 @@ type streamClock struct {
 //	day     [86399.9] [0.1]     back by more than 12h: midnight has passed
 //	start   [812.4]   [0.003]   back by more than 2s: a new process, continuing from the last record's time
 type relativeClock struct {
-	origin   event.Clock
+	origin   event.TimestampKind
 	value    timestamp // the last relative timestamp, as printed
 	base     timestamp // the time that it counts from
 	anchored bool      // base was set after the last dated record
@@ -64,14 +64,15 @@ func (t *streamClock) resolve(own, wrap timestamp) timestamp {
 		t.pfxlog.anchored = false
 	}
 	t.last = s
-	if hasDate(own, wrap) {
+	if hasAbsoluteTime(own, wrap) {
 		t.dated = s
 	}
 	return s
 }
 
-// hasDate reports whether a record's time comes from something other than relative seconds.
-func hasDate(own, wrap timestamp) bool {
+// hasAbsoluteTime reports whether a record can be timed without counting seconds since midnight or startup: its own
+// timestamp is not of that kind, or its wrapper supplies the time wrap.
+func hasAbsoluteTime(own, wrap timestamp) bool {
 	return own.clock != event.ClockDay && own.clock != event.ClockStart || wrap.clock != event.ClockNone
 }
 
@@ -81,7 +82,7 @@ func hasDate(own, wrap timestamp) bool {
 //
 //	10:46:31.431   [1307.650]   10:46:31.451    not a ten-hour silence
 func (t *streamClock) silenceStart(own, wrap timestamp) timestamp {
-	if hasDate(own, wrap) && t.dated.clock == t.last.clock && t.last.before(t.dated) {
+	if hasAbsoluteTime(own, wrap) && t.dated.clock == t.last.clock && t.last.before(t.dated) {
 		return t.dated
 	}
 	return t.last
@@ -176,7 +177,8 @@ func (t *streamClock) syncWallClock(v, wall timestamp) {
 	}
 }
 
-// anchor sets base so that v resolves to just after the last record.
+// anchor sets the clock's origin so that the relative timestamp v resolves to just after last, the previous record's
+// time.
 func (c *relativeClock) anchor(v, last timestamp) {
 	c.anchored = true
 	if last.clock == event.ClockNone {

@@ -36,7 +36,7 @@ func (u *unwrapper) unwrapDockerEvent(line []byte, w *unwrappedLine) bool {
 		name = name[:end]
 	}
 	w.at, w.stream, w.ident, w.payload = at, name, []byte("docker"), line[n+1:]
-	return isName(name)
+	return isValidHostOrServiceName(name)
 }
 
 // dockerEventText converts a line from docker events --format json to the default text form.
@@ -70,7 +70,7 @@ func (u *unwrapper) unwrapKubernetesEvent(line []byte, w *unwrappedLine) bool {
 	if name, ok := bytes.CutPrefix(line, []byte("Name:  ")); ok {
 		u.pod = append(u.pod[:0], bytes.TrimSpace(name)...)
 		w.stream = u.pod
-		return isName(u.pod)
+		return isValidHostOrServiceName(u.pod)
 	}
 	described := len(u.pod) > 0 && len(line) > 0 && line[0] == ' '
 	if w.stream = nil; described {
@@ -92,10 +92,11 @@ func (u *unwrapper) unwrapKubernetesEvent(line []byte, w *unwrappedLine) bool {
 
 var podOrNodeRef = regexp.MustCompile(`^(?:pod|node)/([\w.-]+)$`)
 
-// readStatusYear takes the year from the header of systemctl status, because the journal lines below it have none.
+// learnYearFromSystemctl takes the year from the header of systemctl status, because the journal lines below it have
+// none.
 //
 //	Active: failed (Result: oom-kill) since Sun 2026-11-22 19:40:41 UTC; 3min ago
-func (a *recordAssembler) readStatusYear(p []byte) {
+func (a *recordAssembler) learnYearFromSystemctl(p []byte) {
 	_, since, ok := bytes.Cut(p, []byte(" since "))
 	if !ok || len(since) < 4 || !bytes.Contains(p, []byte("Active: ")) {
 		return

@@ -61,7 +61,7 @@ func (u *unwrapper) unwrapCompose(line []byte, w *unwrappedLine) bool {
 	}
 	name := bytes.TrimRight(line[:bar], " ")
 	rest := line[bar+1:]
-	if !isName(name) || len(rest) > 0 && rest[0] != ' ' {
+	if !isValidHostOrServiceName(name) || len(rest) > 0 && rest[0] != ' ' {
 		return false
 	}
 	w.stream, w.payload = name, rest[min(1, len(rest)):]

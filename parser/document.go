@@ -21,15 +21,15 @@ const (
 	maxFieldPathBytes = 128 // of a dotted field path; longer paths keep their end
 )
 
-// document extracts a log line from the JSON object that a log store or shipper put around it. The line may be a string
-// or a nested object. It is recognized by its own keys, so the name of the field that holds it does not matter.
+// shipperDocument extracts a log line from the JSON object that a log store or shipper put around it. The line may be a
+// string or a nested object. It is recognized by its own keys, so the name of the field that holds it does not matter.
 //
 //	{"_time":"…","_msg":"{\"level\":…}","node":"ctrl1"}                            VictoriaLogs
 //	{"labels":{"pod":"ctrl1"},"line":"{\"level\":…}","timestamp":"…"}              logcli -o jsonl
 //	{"message":"{\"level\":…}","podName":"ctrl1","containerName":"controller"}     stern -o json
 //	{"_source":{"message":"{\"level\":…}","host":{"name":"ctrl1"}}}                Elasticsearch
 //	{"jsonPayload":{"level":…},"resource":{"labels":{"pod_name":"ctrl1"}}}         Google Cloud
-type document struct {
+type shipperDocument struct {
 	u             *unwrapper
 	hasRecordList bool   // the document holds a list of records
 	record        string // the first record found
@@ -60,7 +60,7 @@ func (u *unwrapper) unwrapDocument(line []byte, w *unwrappedLine) bool {
 	}); u.sawRecord {
 		return false
 	}
-	d := document{u: u, textRank: len(event.ShipperLineFields), nameRank: len(event.ShipperNodeFields)}
+	d := shipperDocument{u: u, textRank: len(event.ShipperLineFields), nameRank: len(event.ShipperNodeFields)}
 	hasCaller := hasKey(keys, "func")
 	d.visitObject(keys, "", 0)
 	if d.record == "" && hasCaller && d.textRank < len(event.ShipperLineFields) { // a record whose keys were renamed
@@ -69,7 +69,7 @@ func (u *unwrapper) unwrapDocument(line []byte, w *unwrappedLine) bool {
 	}
 	payload := d.record
 	if payload == "" && d.details != "" && d.textRank < len(event.ShipperLineFields) {
-		payload = d.reassemble()
+		payload = d.rebuildSplitRecord()
 		d.record = payload
 	} else if payload == "" {
 		payload = strings.TrimRight(d.text, "\r\n")
@@ -98,8 +98,8 @@ func (u *unwrapper) unwrapDocument(line []byte, w *unwrappedLine) bool {
 	return true
 }
 
-// reassemble returns the record that a pipeline split into a message, a level and attributes.
-func (d *document) reassemble() string {
+// rebuildSplitRecord returns the record that a pipeline split into a message, a level and attributes.
+func (d *shipperDocument) rebuildSplitRecord() string {
 	head, _ := json.Marshal(map[string]string{"level": strings.ToLower(d.level), "msg": d.text}) // strings cannot fail
 	return string(head[:len(head)-1]) + "," + d.details[1:]
 }
@@ -114,7 +114,7 @@ func (u *unwrapper) scannerAt(depth int) *jsonScanner {
 }
 
 // visitObject inspects the fields of an object. path is the object's dotted path, including the final dot.
-func (d *document) visitObject(keys []jsonField, path string, depth int) {
+func (d *shipperDocument) visitObject(keys []jsonField, path string, depth int) {
 	// an OpenTelemetry attribute
 	if len(keys) == 2 && keys[0].key == "key" && keys[0].raw == "" && keys[1].key == "value" {
 		d.visitValue(path+d.u.scannerAt(depth).stringValue(&keys[0].jsonValue), &keys[1].jsonValue, depth)
@@ -129,7 +129,7 @@ func (d *document) visitObject(keys []jsonField, path string, depth int) {
 }
 
 // visitValue inspects a field of any JSON type.
-func (d *document) visitValue(key string, v *jsonValue, depth int) {
+func (d *shipperDocument) visitValue(key string, v *jsonValue, depth int) {
 	d.fieldCount++
 	switch {
 	case v.raw == "":
@@ -156,7 +156,7 @@ func (d *document) visitValue(key string, v *jsonValue, depth int) {
 
 // visitArray inspects the elements of an array; Kibana wraps every field in one. An array of several records sets
 // hasRecordList.
-func (d *document) visitArray(key, raw string, depth int) {
+func (d *shipperDocument) visitArray(key, raw string, depth int) {
 	before, records := d.record, 0
 	gjson.Parse(raw).ForEach(func(_, r gjson.Result) bool {
 		d.record = ""
@@ -173,7 +173,7 @@ func (d *document) visitArray(key, raw string, depth int) {
 }
 
 // visitString checks whether a string field holds the record, the node name, the level or the time.
-func (d *document) visitString(key, s string, depth int) {
+func (d *shipperDocument) visitString(key, s string, depth int) {
 	if strings.IndexByte(s, 0x1b) >= 0 {
 		s = string(stripColors([]byte(s)))
 	}
@@ -195,13 +195,13 @@ func (d *document) visitString(key, s string, depth int) {
 	if k.line < d.textRank || k.line < 0 { // in Loki's [time, line] pairs, the line comes last
 		d.text, d.textRank = s, k.line
 	}
-	if k.node < d.nameRank && isName([]byte(s)) {
+	if k.node < d.nameRank && isValidHostOrServiceName([]byte(s)) {
 		d.name, d.nameRank = s, k.node
 	}
 	if k.level {
 		d.level = cmp.Or(d.level, s)
 	}
-	if k.container && isName([]byte(s)) {
+	if k.container && isValidHostOrServiceName([]byte(s)) {
 		d.container = cmp.Or(d.container, s)
 	}
 	if k.time && d.at.clock == event.ClockNone {
@@ -254,8 +254,9 @@ func (u *unwrapper) streamName(host, container string) string {
 	return container
 }
 
-// fieldRole is what a field's name implies about its value. line and node are its shipperRank in
-// event.ShipperLineFields and event.ShipperNodeFields.
+// fieldRole is what a field's name implies about its value. line and node rank how likely the field is to hold the log
+// line or the node name. They are indexes into event.ShipperLineFields and event.ShipperNodeFields, and lower is
+// better.
 type fieldRole struct {
 	line, node             int
 	container, time, level bool
@@ -266,7 +267,7 @@ func (u *unwrapper) roleOf(key string) fieldRole {
 	if k, ok := u.roles[key]; ok {
 		return k
 	}
-	k := fieldRole{line: shipperRank(event.ShipperLineFields, key), node: shipperRank(event.ShipperNodeFields, key)}
+	k := fieldRole{line: fieldNameRank(event.ShipperLineFields, key), node: fieldNameRank(event.ShipperNodeFields, key)}
 	switch strings.ToLower(strings.TrimLeft(key[strings.LastIndexByte(key, '.')+1:], "_@")) {
 	case "container_name", "containername", "container", "tag":
 		k.container = true
@@ -284,9 +285,9 @@ func (u *unwrapper) roleOf(key string) fieldRole {
 	return k
 }
 
-// shipperRank returns the index of the first of names that the dotted path key ends in, or len(names) if there is none.
-// Lower is better.
-func shipperRank(names []string, key string) int {
+// fieldNameRank returns the index of the first of names that the dotted path key ends in, or len(names) if there is
+// none. Lower is better.
+func fieldNameRank(names []string, key string) int {
 	i := slices.IndexFunc(names, func(n string) bool {
 		return len(key) >= len(n) && strings.EqualFold(key[len(key)-len(n):], n) &&
 			(len(key) == len(n) || key[len(key)-len(n)-1] == '.')
@@ -350,17 +351,19 @@ func recordKeyBit(key string) uint {
 	return 0
 }
 
-// mayBeShipperDocument reports whether a JSON line that looks like a record should be checked for being a shipper's document.
-// The check costs as much as parsing, so it is limited to lines without a message and those chosen by shouldInspect.
+// mayBeShipperDocument reports whether a JSON line that looks like a record should be checked for being a shipper's
+// document. The check costs as much as parsing, so it is limited to lines without a message and those chosen by
+// shouldInspect.
 func (a *recordAssembler) mayBeShipperDocument(p []byte, s lineShape, line int) bool {
 	return s.kind == kindText && p[0] == '{' ||
 		s.kind == kindJSON && s.format == formatPfxlogJSON &&
-			(a.shouldInspect(line) || !bytes.Contains(p, []byte(`"msg":`)))
+			(a.shouldCheckForEnvelope(line) || !bytes.Contains(p, []byte(`"msg":`)))
 }
 
-// shouldInspect reports whether a line is inspected in full: the first lines of a source, those after a false match,
-// and a sample of the rest.
-func (a *recordAssembler) shouldInspect(line int) bool {
+// shouldCheckForEnvelope reports whether the line with the given number is checked in full for being a shipper's
+// wrapper that resembles a record. That applies to the first lines of a source, those after a line that only looked
+// like a record, and a sample of the rest.
+func (a *recordAssembler) shouldCheckForEnvelope(line int) bool {
 	return line <= a.inspectUntil || line%inspectInterval == 0
 }
 

@@ -141,7 +141,7 @@ func TestDocument_MemoryIsBounded(t *testing.T) {
 	}
 	for i := range u.scanners {
 		r := &u.scanners[i]
-		r.compactFields("{}")
+		r.scanCompactFields("{}")
 		if cap(r.fieldBuf) > 2*maxJSONFields || cap(r.text) > maxRetainedTextBytes {
 			t.Errorf("depth %d retains capacity for %d keys and %d bytes", i, cap(r.fieldBuf), cap(r.text))
 		}

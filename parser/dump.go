@@ -36,7 +36,7 @@ func isDumpLine(p []byte) bool {
 	case 'S':
 		colon := bytes.IndexByte(p[:min(len(p), 12)], ':')
 		return colon > 3 && bytes.HasPrefix(p, []byte("SIG")) && len(p) < 80 &&
-			bytes.Equal(p[:colon], bytes.ToUpper(p[:colon])) && format.IsWord(string(p[:colon]))
+			bytes.Equal(p[:colon], bytes.ToUpper(p[:colon])) && format.IsIdentifierLike(string(p[:colon]))
 	}
 	return false
 }
@@ -86,13 +86,13 @@ func cStackFunctions(text string) string {
 	return strings.Join(names, "\n")
 }
 
-// isStackLine reports whether p is one of the lines within a dump's stack traces that isDumpLine does not cover:
+// isDumpStackLine reports whether p is one of the lines within a dump's stack traces that isDumpLine does not cover:
 //
 //	main.run(0x15f006b64000)
 //	\tmain.go:380 +0xf58
 //	created by main.start in goroutine 1
 //	rax    0x0
-func isStackLine(p []byte) bool {
+func isDumpStackLine(p []byte) bool {
 	call := p[:max(0, bytes.IndexByte(p, '('))]
 	if p[0] == '\t' || p[0] == ' ' || p[len(p)-1] == ')' && len(call) > 0 && bytes.IndexByte(call, ' ') < 0 {
 		return true
@@ -115,8 +115,9 @@ var stackLinePrefixes = [][]byte{
 	[]byte("PC="),
 }
 
-// startsNewDump reports whether the dump line p starts a new crash rather than continuing the current one. Stack traces
-// come last in a dump, so a reason that follows them belongs to the next crash.
+// startsNewDump reports whether the dump line p starts a new crash rather than continuing the current one. stacks tells
+// whether the current dump has reached its stack traces. They come last in a dump, so a panic or fatal error message
+// that follows them belongs to the next crash.
 func startsNewDump(p []byte, stacks bool) bool {
 	return stacks && !isGoroutineHeader(p) && p[0] != '[' && p[0] != 'e' && p[0] != '#'
 }

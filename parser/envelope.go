@@ -49,7 +49,7 @@ func (u *unwrapper) unwrapQuoted(line []byte, w *unwrappedLine) bool {
 		return false
 	}
 	e.split(line, &u.classifier)
-	i := u.findQuoted(line)
+	i := u.findPayloadField(line)
 	if i < 0 {
 		return false
 	}
@@ -61,12 +61,12 @@ func (u *unwrapper) unwrapQuoted(line []byte, w *unwrappedLine) bool {
 	}
 	w.ident = anonymousIdent
 	w.bypassFilter = mayBeWarning(w.payload) // the envelope's own level hides the record's from the filter
-	u.readEnvelope(line, i, w)
+	u.readEnvelopeTimeAndNode(line, i, w)
 	return true
 }
 
-// findQuoted returns the index of the field that holds the log line, or -1.
-func (u *unwrapper) findQuoted(line []byte) int {
+// findPayloadField returns the index of the field that holds the log line, or -1.
+func (u *unwrapper) findPayloadField(line []byte) int {
 	e := &u.envelope
 	hasMessage := e.index("msg") >= 0
 	// A line that names its calling function is usually a record that merely quotes something. It is an envelope only
@@ -75,11 +75,12 @@ func (u *unwrapper) findQuoted(line []byte) int {
 	isRecord := hasMessage && caller != nil
 	for i := range e.fields {
 		f := &e.fields[i]
-		if f.quote == 0 || len(f.value) < len("panic: x") || isErrorKey(f.key) {
+		if f.quote == 0 || len(f.value) < len("panic: x") || isErrorDetailKey(f.key) {
 			continue
 		}
 		relayed := string(f.key) == "msg" && e.level() < event.LevelWarning
-		if isRecord && !relayed && shipperRank(event.ShipperLineFields, string(f.key)) == len(event.ShipperLineFields) {
+		if isRecord && !relayed && fieldNameRank(event.ShipperLineFields,
+			string(f.key)) == len(event.ShipperLineFields) {
 			continue
 		}
 		e.text = f.unquote(e.text[:0])
@@ -87,7 +88,7 @@ func (u *unwrapper) findQuoted(line []byte) int {
 		if kind == kindUnknown || kind == kindDump && (isRecord || hasMessage && e.level() >= event.LevelWarning) {
 			continue
 		}
-		if hasMessage && e.index("level") >= 0 && u.isSentence(e.text) {
+		if hasMessage && e.index("level") >= 0 && u.isRecordAfterFreeText(e.text) {
 			continue // a message may repeat what a remote client sent, which must not pass for a record
 		}
 		at, _ := format.FindRecord(unsafeString(line[:f.start]))
@@ -110,19 +111,21 @@ func (u *unwrapper) findQuoted(line []byte) int {
 	})
 }
 
-// isSentence reports whether the record in text follows free text, rather than nothing or a known wrapper.
-func (u *unwrapper) isSentence(text []byte) bool {
+// isRecordAfterFreeText reports whether the record in text is embedded in free text, as when a message quotes it,
+// rather than standing alone or inside a known wrapper.
+func (u *unwrapper) isRecordAfterFreeText(text []byte) bool {
 	text, _, _ = bytes.Cut(bytes.TrimSpace(stripColors(text)), []byte("\n"))
 	if u.classifier.classify(text).kind != kindUnknown {
 		return false
 	}
-	probe := u.freshProbe()
+	probe := u.newProbeUnwrapper()
 	k := probe.unwrap(text, &probe.classifier, &unwrappedLine{})
 	return k == wrapPrefix || k == wrapQuoted
 }
 
-// isErrorKey reports whether a key holds details of a record, which may quote another program's log line or a stack.
-func isErrorKey(key []byte) bool {
+// isErrorDetailKey reports whether a key holds details of a record, which may quote another program's log line or a
+// stack.
+func isErrorDetailKey(key []byte) bool {
 	switch string(key) {
 	case "error", "err", "cause", "stack", "stacktrace":
 		return true
@@ -130,8 +133,8 @@ func isErrorKey(key []byte) bool {
 	return false
 }
 
-// readEnvelope fills in the time and the node name from the fields other than the payload.
-func (u *unwrapper) readEnvelope(line []byte, payload int, w *unwrappedLine) {
+// readEnvelopeTimeAndNode fills in the time and the node name from the fields other than the payload.
+func (u *unwrapper) readEnvelopeTimeAndNode(line []byte, payload int, w *unwrappedLine) {
 	e := &u.envelope
 	best := len(event.ShipperNodeFields)
 	for i := range e.fields {
@@ -144,7 +147,7 @@ func (u *unwrapper) readEnvelope(line []byte, payload int, w *unwrappedLine) {
 		if len(f.parent) > 0 {
 			rank = min(rank, u.roleOf(string(f.parent)+"."+string(f.key)).node)
 		}
-		if rank < best && isName(f.value) {
+		if rank < best && isValidHostOrServiceName(f.value) {
 			w.stream, best = f.value, rank
 		}
 		if w.at.clock != event.ClockNone {
@@ -158,7 +161,7 @@ func (u *unwrapper) readEnvelope(line []byte, payload int, w *unwrappedLine) {
 	}
 	if prefix := line[:e.fields[payload].start]; w.stream == nil && !bytes.ContainsAny(prefix, `{"'=`) {
 		var named unwrappedLine
-		u.prefixes.parse(u, prefix, &named)
+		u.prefixes.parseTimeAndStream(u, prefix, &named)
 		w.stream = named.stream
 	}
 }
@@ -216,7 +219,7 @@ func (e *envelope) split(line []byte, stamps *classifier) {
 func nextToken(line []byte, i int, stamps *classifier) (envelopeField, int) {
 	end := i
 	if quote := line[i]; quote == '"' ||
-		quote == '\'' && (i == 0 || !isNameByte(line[i-1]) || isBytesPrefix(line[:i])) {
+		quote == '\'' && (i == 0 || !isNameByte(line[i-1]) || endsWithPythonBytesPrefix(line[:i])) {
 		for end++; end < len(line); end++ {
 			switch line[end] {
 			case '\\':
@@ -236,8 +239,8 @@ func nextToken(line []byte, i int, stamps *classifier) (envelopeField, int) {
 	return envelopeField{value: line[i:end], start: i}, end
 }
 
-// isBytesPrefix reports whether text ends with the b of a Python bytes literal.
-func isBytesPrefix(text []byte) bool {
+// endsWithPythonBytesPrefix reports whether text ends with the b of a Python bytes literal.
+func endsWithPythonBytesPrefix(text []byte) bool {
 	rest, ok := bytes.CutSuffix(text, []byte("b"))
 	return ok && (len(rest) == 0 || !isNameByte(rest[len(rest)-1]))
 }
@@ -282,11 +285,11 @@ func mayBeEnvelope(p []byte, s *lineShape, thorough bool) bool {
 	return false
 }
 
-// unwrapRelayed unwraps a line that a supervisor logged as the message of a record of its own:
+// unwrapSupervisorRecord unwraps a line that a supervisor logged as the message of a record of its own:
 //
 //	2026-11-22T19:32:09.476Z [INFO]  task: panic: runtime error: …
 //	2026/11/22 19:32:09 INFO {"level":"error",…}
-func (u *unwrapper) unwrapRelayed(line []byte, s *lineShape, w *unwrappedLine) bool {
+func (u *unwrapper) unwrapSupervisorRecord(line []byte, s *lineShape, w *unwrappedLine) bool {
 	if s.textFormat != &format.Golog && s.textFormat != &format.Hclog {
 		return false
 	}

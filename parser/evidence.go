@@ -27,9 +27,10 @@ func evidenceKind(name string, head []byte) evidence.Kind {
 	return kind
 }
 
-// kindToRead is evidenceKind for a file that has been selected for reading. If such a file is named like evidence and
-// is not a log, parsing it as evidence explains what is wrong with it.
-func (w *sourceReader) kindToRead(name string, head []byte) evidence.Kind {
+// evidenceKindOfSelected returns the kind of evidence in a file that has been selected for reading, or "" for a log.
+// Except in ReadRaw, a file that is named like evidence and is not a log counts as evidence whatever it holds, because
+// parsing it as evidence explains what is wrong with it.
+func (w *sourceReader) evidenceKindOfSelected(name string, head []byte) evidence.Kind {
 	kind := evidenceKind(name, head)
 	if byName := evidence.KindByName(name); kind == "" && byName != "" && w.tap == nil && !hasRecord(ToUTF8(head)) {
 		return byName
@@ -60,12 +61,12 @@ func (w *sourceReader) readEvidence(name string, kind evidence.Kind, r io.Reader
 		w.opt.Evidence(file)
 	}
 	if w.tap != nil {
-		w.tapEvidence(file)
+		w.emitScrubbedEvidence(file)
 	}
 }
 
-// tapEvidence passes the lines of a configuration or a list to ReadRaw's caller, without their secrets.
-func (w *sourceReader) tapEvidence(file EvidenceFile) {
+// emitScrubbedEvidence passes the lines of a configuration or a list to ReadRaw's caller, without their secrets.
+func (w *sourceReader) emitScrubbedEvidence(file EvidenceFile) {
 	skip := func(notice string) {
 		w.sources = append(w.sources,
 			diagnosis.Source{Name: file.Name, Gaps: []diagnosis.Gap{}, Evidence: true, Notice: notice})

@@ -18,7 +18,8 @@ type fingerprinter struct {
 // maxFingerprintSamples bounds the samples per source. When it is reached, every other second is dropped.
 const maxFingerprintSamples = 4 << 10
 
-// add samples a record if it is the first in a second that the stride selects. Only its first line is used.
+// add samples the time and first line of a record if it is the first record in its second. Once the samples have been
+// thinned to stay within maxFingerprintSamples, only some seconds are sampled.
 func (b *fingerprinter) add(at timestamp, text []byte) {
 	if at.sec == b.last && len(b.samples) > 0 {
 		return

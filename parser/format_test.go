@@ -20,7 +20,7 @@ var formatCases = []struct {
 	level              event.Level
 	msg, fn, file      string
 	time               string
-	clock              event.Clock
+	clock              event.TimestampKind
 	fields             map[string]string
 }{
 	{

@@ -17,8 +17,8 @@ const (
 	minBackwardJump = time.Hour
 )
 
-// gapTracker tracks the time range of a source and the points at which its clock jumps back.
-type gapTracker struct {
+// timeRangeTracker tracks the time range of a source and the points at which its clock jumps back.
+type timeRangeTracker struct {
 	first, last   timestamp // the earliest and latest times seen
 	backwardJumps []timeRange
 	started       bool
@@ -26,8 +26,9 @@ type gapTracker struct {
 
 type timeRange struct{ from, to timestamp }
 
-// record tracks a record's time, given the time of the previous record in its stream.
-func (g *gapTracker) record(at, before timestamp) {
+// record adds a record's time, at, to the time range and notes whether the clock jumped back. before is the time of the
+// previous record in the same stream.
+func (g *timeRangeTracker) record(at, before timestamp) {
 	if !g.started || at.clock >= event.ClockLocal && g.last.clock < event.ClockLocal {
 		g.first, g.last, g.started = at, at, true
 		return
@@ -48,14 +49,14 @@ func (g *gapTracker) record(at, before timestamp) {
 }
 
 // extend advances the end of the time range for records that are skipped.
-func (g *gapTracker) extend(at timestamp) {
+func (g *timeRangeTracker) extend(at timestamp) {
 	if at.clock == g.last.clock && g.last.before(at) {
 		g.last = at
 	}
 }
 
 // writeTo stores the time range and the gaps in s.
-func (g *gapTracker) writeTo(s *diagnosis.Source) {
+func (g *timeRangeTracker) writeTo(s *diagnosis.Source) {
 	s.First.Time, s.Last.Time = g.first.time(), g.last.time()
 	for _, x := range g.backwardJumps {
 		s.Gaps = append(s.Gaps, diagnosis.Gap{

@@ -144,7 +144,7 @@ func (u *unwrapper) unwrapJournalISO(line []byte, w *unwrappedLine) bool {
 // as in docker/ctrl1[123].
 func (u *unwrapper) cutHostAndTag(p []byte, w *unwrappedLine) bool {
 	host, rest, ok := cutWord(p)
-	if !ok || !isName(host) {
+	if !ok || !isValidHostOrServiceName(host) {
 		return false
 	}
 	colon := bytes.IndexByte(rest[:min(len(rest), 256)], ':')

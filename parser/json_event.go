@@ -24,7 +24,7 @@ func (r *jsonScanner) parseRecord(ev *event.Event) {
 	if ev.Cut > 0 || ev.Torn || !o.scanRecord(ev.Text) {
 		ev.Msg, ev.Level, ev.Func, ev.File, ev.Fields = "", 0, "", "", ev.Fields[:0]
 		parseRecordSlow(ev)
-	} else if o.finish(); r.ascii {
+	} else if o.deriveMissingMessage(); r.ascii {
 		return
 	}
 	ev.Msg = strings.ToValidUTF8(ev.Msg, "\uFFFD")
@@ -42,7 +42,7 @@ func parseRecordSlow(ev *event.Event) {
 		o.addField(k.String(), &x)
 		return true
 	})
-	o.finish()
+	o.deriveMissingMessage()
 }
 
 // eventBuilder fills in an event from the fields of a JSON record.
@@ -105,7 +105,7 @@ func (o *eventBuilder) setSlogSource(raw string) bool {
 	if o.inner == nil {
 		o.inner = &jsonScanner{}
 	}
-	keys, ok := o.inner.compactFields(raw)
+	keys, ok := o.inner.scanCompactFields(raw)
 	if !ok {
 		return o.setSlogSourceSlow(raw)
 	}
@@ -149,8 +149,8 @@ func (o *eventBuilder) setSlogSourceSlow(raw string) bool {
 	return true
 }
 
-// finish derives a message for a record that has no msg key.
-func (o *eventBuilder) finish() {
+// deriveMissingMessage derives a message for a record that has no msg key.
+func (o *eventBuilder) deriveMissingMessage() {
 	ev := o.ev
 	switch {
 	case !o.hasMessage && !o.hasLevel && o.namespace != "" && (o.eventType != "" || o.timestampText != ""):

@@ -15,9 +15,9 @@ type jsonField struct {
 // isArray reports whether v is a JSON array.
 func (v *jsonValue) isArray() bool { return v.raw != "" && v.raw[0] == '[' }
 
-// compactFields returns the fields of a compact JSON object in order. They are valid until the next call. It returns
-// false for anything that the fast scanner cannot handle, and never accepts invalid JSON.
-func (r *jsonScanner) compactFields(s string) ([]jsonField, bool) {
+// scanCompactFields returns the fields of a compact JSON object in order. They are valid until the next call. It
+// returns false for anything that the fast scanner cannot handle, and never accepts invalid JSON.
+func (r *jsonScanner) scanCompactFields(s string) ([]jsonField, bool) {
 	r.fieldBuf, r.text = r.fieldBuf[:0], r.text[:0]
 	if cap(r.text) > maxRetainedTextBytes {
 		r.text = nil
@@ -51,7 +51,7 @@ const (
 // fields is like compactFields but accepts any valid object, falling back to gjson. It returns at most maxJSONFields
 // fields.
 func (r *jsonScanner) fields(s string) ([]jsonField, bool) {
-	if all, ok := r.compactFields(s); ok {
+	if all, ok := r.scanCompactFields(s); ok {
 		return all, true
 	}
 	if len(s) < 2 || s[0] != '{' || !event.IsJSON(s) {

@@ -69,12 +69,12 @@ type jsonListReader struct {
 
 func newJSONListReader(name string, r io.Reader) *jsonListReader {
 	l := &jsonListReader{name: name, r: bufio.NewReaderSize(r, 64<<10)}
-	l.next = l.nextValue
+	l.next = l.writeNextValue
 	return l
 }
 
-// nextValue outputs the records in the next JSON value, or the next line of text.
-func (l *jsonListReader) nextValue() error {
+// writeNextValue outputs the records in the next JSON value, or the next line of text.
+func (l *jsonListReader) writeNextValue() error {
 	for {
 		c, err := l.r.ReadByte()
 		if err != nil {
@@ -190,7 +190,7 @@ func (l *jsonListReader) writeRecords(line int) {
 // the fields around the list, which may name the node.
 func (l *jsonListReader) writeFlattened(line int, v gjson.Result, context string, depth int) {
 	list, rest := gjson.Result{}, ""
-	if depth < maxDocumentDepth && v.IsObject() && !holdsRecord(v.Raw, true) {
+	if depth < maxDocumentDepth && v.IsObject() && !isRecordOrRecordList(v.Raw, true) {
 		list, rest = findRecordList(v, 0)
 	}
 	if !list.Exists() {
@@ -214,7 +214,7 @@ func (l *jsonListReader) writeFlattened(line int, v gjson.Result, context string
 func findRecordList(v gjson.Result, depth int) (list gjson.Result, rest string) {
 	var others []byte
 	v.ForEach(func(k, field gjson.Result) bool {
-		if !list.Exists() && field.IsArray() && holdsRecord(field.Raw, false) {
+		if !list.Exists() && field.IsArray() && isRecordOrRecordList(field.Raw, false) {
 			list = field
 			return true
 		}
@@ -235,15 +235,16 @@ func findRecordList(v gjson.Result, depth int) (list gjson.Result, rest string) 
 	return list, string(bytes.TrimSuffix(others, []byte(",")))
 }
 
-// holdsRecord reports whether raw is a record, if direct is set, or else whether it is an array that contains records.
-func holdsRecord(raw string, direct bool) bool {
+// isRecordOrRecordList reports whether the JSON value raw contains log records. If direct is set, raw must be a record
+// itself; otherwise it must be an array that contains records.
+func isRecordOrRecordList(raw string, direct bool) bool {
 	var u unwrapper
 	defer u.release()
 	if direct {
 		keys, ok := u.scannerAt(0).fields(raw)
 		return ok && isRecord(keys, raw)
 	}
-	d := document{u: &u, textRank: 1, nameRank: 1}
+	d := shipperDocument{u: &u, textRank: 1, nameRank: 1}
 	d.visitArray("", raw, 0)
 	return d.record != "" || d.hasRecordList
 }

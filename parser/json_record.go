@@ -30,9 +30,9 @@ func (a *recordAssembler) addLogrusJSON(p []byte, at timestamp, m *lineInfo) {
 // record, and text starts with the first. Most lines of most logs take this path.
 func (a *recordAssembler) skipRecords(first, at timestamp, n int, text []byte) bool {
 	last := &a.root.clock.last
-	if a.zone != nil || !first.follows(*last) || last.clock != event.ClockLocal ||
+	if a.zone != nil || !first.isSameOrNextSecondAfter(*last) || last.clock != event.ClockLocal ||
 		a.gaps.last.clock != last.clock || a.minSilence < maxFollowGap ||
-		a.root.held || a.needsNormalizing || a.export.active || a.inEnvelopes() || !a.jsonFormatKnown() ||
+		a.root.held || a.needsNormalizing || a.export.active || a.expectsShipperEnvelopes() || !a.jsonFormatKnown() ||
 		a.source.Lines < a.inspectUntil ||
 		a.source.Lines/inspectInterval != (a.source.Lines+n)/inspectInterval {
 		return false
@@ -62,7 +62,7 @@ func (a *recordAssembler) addJSON(st *stream, p []byte, s lineShape, wrapperTime
 	a.countJSON(s.format, p)
 	at, silence := a.resolveTime(st, s.at, wrapperTime)
 	a.fingerprint.add(at, p)
-	emit, learn := m.wanted || silence > 0 || torn, a.shouldSample(st, m.line)
+	emit, learn := m.wanted || silence > 0 || torn, a.shouldSampleForProgram(st, m.line)
 	if !emit && !learn {
 		return
 	}

@@ -53,7 +53,7 @@ func (r *jsonScanner) indexQuotes(s string) bool {
 			x = scanChunk(s[from : from+chunkBytes])
 		}
 		seen := uint64(1)<<(i-from) - 1
-		if x.special&^seen != 0 && !r.checkNonASCII(s[from:], x.special&^seen) {
+		if x.special&^seen != 0 && !r.acceptNonASCIIBytes(s[from:], x.special&^seen) {
 			return false
 		}
 		i = from + chunkBytes
@@ -102,9 +102,9 @@ func (r *jsonScanner) indexQuotes(s string) bool {
 	return n&1 == 0
 }
 
-// checkNonASCII reports whether the bytes of s selected by mask are all non-ASCII rather than control
+// acceptNonASCIIBytes reports whether the bytes of s selected by mask are all non-ASCII rather than control
 // characters. If so, it clears r.ascii.
-func (r *jsonScanner) checkNonASCII(s string, mask uint64) bool {
+func (r *jsonScanner) acceptNonASCIIBytes(s string, mask uint64) bool {
 	for ; mask != 0; mask &= mask - 1 {
 		if s[bits.TrailingZeros64(mask)] < ' ' {
 			return false
@@ -130,7 +130,7 @@ func scanSimpleChunk(s string) (quotes uint64, plain bool) {
 		if (x|(highBits-(x^lowBits*'\\'))|(lowBits*(0x80+' '-1)-x))&highBits != 0 {
 			return 0, false
 		}
-		quotes |= (highBits - (x ^ lowBits*'"')) & highBits >> 7 * packBits >> 56 << i
+		quotes |= (highBits - (x ^ lowBits*'"')) & highBits >> 7 * byteLowBitsMultiplier >> 56 << i
 	}
 	return quotes, true
 }
@@ -138,21 +138,22 @@ func scanSimpleChunk(s string) (quotes uint64, plain bool) {
 // chunkMasks has one bit per byte of a 64-byte chunk for each of: quotes, backslashes, and control or non-ASCII bytes.
 type chunkMasks struct{ quotes, slashes, special uint64 }
 
-// scanChunk returns the masks for any 64-byte chunk.
+// scanChunk returns the bit masks of the quotes, backslashes and control or non-ASCII bytes in a 64-byte chunk.
 func scanChunk(s string) (x chunkMasks) {
 	for i := 0; i < chunkBytes; i += 8 {
 		b := load8(s, i)
 		beyond := b & highBits
 		b &^= highBits
 		odd := (lowBits*(0x80+' '-1)-b)&highBits | beyond
-		x.special |= odd >> 7 * packBits >> 56 << i
-		x.slashes |= (highBits - (b ^ lowBits*'\\')) & highBits &^ beyond >> 7 * packBits >> 56 << i
-		x.quotes |= (highBits - (b ^ lowBits*'"')) & highBits &^ beyond >> 7 * packBits >> 56 << i
+		x.special |= odd >> 7 * byteLowBitsMultiplier >> 56 << i
+		x.slashes |= (highBits - (b ^ lowBits*'\\')) & highBits &^ beyond >> 7 * byteLowBitsMultiplier >> 56 << i
+		x.quotes |= (highBits - (b ^ lowBits*'"')) & highBits &^ beyond >> 7 * byteLowBitsMultiplier >> 56 << i
 	}
 	return x
 }
 
-// scanShortChunk is scanChunk for fewer than 64 bytes.
+// scanShortChunk returns the bit masks of the quotes, backslashes and control or non-ASCII bytes in a chunk of fewer
+// than 64 bytes.
 func scanShortChunk(s string) chunkMasks {
 	var all [chunkBytes]byte
 	x := scanChunk(string(all[:copy(all[:], s)+chunkBytes-len(s)]))
@@ -160,8 +161,9 @@ func scanShortChunk(s string) chunkMasks {
 	return x
 }
 
-// packBits is the multiplier that moves the lowest bit of each of eight bytes into the top byte of the product.
-const packBits = 1<<56 | 1<<49 | 1<<42 | 1<<35 | 1<<28 | 1<<21 | 1<<14 | 1<<7
+// byteLowBitsMultiplier is the multiplier that moves the lowest bit of each of eight bytes into the top byte of the
+// product.
+const byteLowBitsMultiplier = 1<<56 | 1<<49 | 1<<42 | 1<<35 | 1<<28 | 1<<21 | 1<<14 | 1<<7
 
 // findEscapes takes a bit mask of backslashes and returns the masks of those that start an escape and of the bytes that
 // they escape. In a run of backslashes, every other one starts an escape. Carry propagation finds the end of each run,

@@ -48,10 +48,11 @@ func (u *unwrapper) unwrapNested(w *unwrappedLine, outer wrapperKind) lineShape 
 	return s
 }
 
-// unwrapInner removes one layer from the payload of w, whose shape is s.
+// unwrapInner removes one wrapper from the payload of w, whose shape is s, and stores the result in the argument in. It
+// returns the kind of wrapper removed, or wrapNone.
 func (u *unwrapper) unwrapInner(w *unwrappedLine, s *lineShape, in *unwrappedLine) wrapperKind {
 	if u.inner == nil {
-		u.inner = u.child()
+		u.inner = u.newInnerUnwrapper()
 	}
 	inner, p := u.inner, trimAfterObject(w.payload)
 	switch {
@@ -92,7 +93,7 @@ func (u *unwrapper) innermostKind(p []byte) lineKind {
 	case s.kind != kindUnknown || len(p) <= minRecordBytes || u.depth+1 >= maxLayers:
 		return kindUnknown
 	}
-	probe := u.freshProbe()
+	probe := u.newProbeUnwrapper()
 	var w unwrappedLine
 	if probe.unwrap(p, &probe.classifier, &w) == wrapNone {
 		return kindUnknown
@@ -100,17 +101,17 @@ func (u *unwrapper) innermostKind(p []byte) lineKind {
 	return probe.innermostKind(w.payload)
 }
 
-// freshProbe returns an unwrapper for the next layer that remembers nothing of earlier lines.
-func (u *unwrapper) freshProbe() *unwrapper {
+// newProbeUnwrapper returns an unwrapper for the next layer that remembers nothing of earlier lines.
+func (u *unwrapper) newProbeUnwrapper() *unwrapper {
 	if u.probe == nil {
-		u.probe = u.child()
+		u.probe = u.newInnerUnwrapper()
 	}
 	u.probe.lastKind, u.probe.prefixes.patterns, u.probe.envelope.learned = wrapNone, nil, false
 	return u.probe
 }
 
-// child returns an unwrapper for the next layer.
-func (u *unwrapper) child() *unwrapper {
+// newInnerUnwrapper returns an unwrapper for the next layer.
+func (u *unwrapper) newInnerUnwrapper() *unwrapper {
 	return &unwrapper{depth: u.depth + 1, classifier: classifier{dateOrder: u.classifier.dateOrder}}
 }
 

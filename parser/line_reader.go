@@ -210,17 +210,18 @@ func (l *lineReader) finish(have int, err error) error {
 	return err
 }
 
-// submit passes on text, a part of l.buf, as a block. It may replace l.buf.
+// submit makes text, a part of l.buf, the current block and hands it over to be filtered and parsed. cut is the number
+// of bytes truncated from its line, and final marks the last block of the source. submit may replace l.buf.
 func (l *lineReader) submit(text []byte, cut int, final bool) {
 	l.current.buf = l.buf
 	l.resetBlock(text, cut, final)
 	l.onBlock()
 }
 
-// process filters and delivers text synchronously. text need not be part of l.buf.
-func (l *lineReader) process(text []byte, cut int, final bool) {
+// filterAndDeliver filters and delivers text synchronously. text need not be part of l.buf.
+func (l *lineReader) filterAndDeliver(text []byte, cut int, final bool) {
 	l.resetBlock(text, cut, final)
-	l.current.scan(l, &l.classifier)
+	l.current.filterAndIndex(l, &l.classifier)
 	l.deliverBlock(&l.current)
 }
 
@@ -232,19 +233,19 @@ func (l *lineReader) resetBlock(text []byte, cut int, final bool) {
 	b.scanned, b.splitOffset, b.marks, b.lines = false, 0, b.marks[:0], b.lines[:0]
 }
 
-// scan runs the filter over a block and indexes its first lines.
-func (b *block) scan(l *lineReader, stamps *classifier) {
+// filterAndIndex runs the filter over a block and indexes its first lines.
+func (b *block) filterAndIndex(l *lineReader, stamps *classifier) {
 	if l.filter != nil {
 		b.marks = l.filter(l.assembler.source.Name, b.text, b.marks)
 		sortMarks(b.marks)
 	}
-	b.split(l, stamps, b.marks)
+	b.indexNextLines(l, stamps, b.marks)
 	b.scanned = true
 }
 
-// split indexes the next lines of a block and decides from the remaining marks which are wanted. Consecutive skippable
-// lines within one second, which are most lines of most logs, share one span.
-func (b *block) split(l *lineReader, stamps *classifier, marks []event.Mark) {
+// indexNextLines indexes the next lines of a block and decides from the remaining marks which are wanted. Consecutive
+// skippable lines within one second, which are most lines of most logs, share one span.
+func (b *block) indexNextLines(l *lineReader, stamps *classifier, marks []event.Mark) {
 	var run *lineSpan
 	pos := b.splitOffset
 	for pos < len(b.text) && len(b.lines) < maxSpansPerBatch {
@@ -257,7 +258,7 @@ func (b *block) split(l *lineReader, stamps *classifier, marks []event.Mark) {
 		likely := wanted
 		for len(marks) > 0 && marks[0].At < next {
 			if m := &marks[0]; !m.Weak {
-				wanted, likely = true, likely || m.Confirms(raw, m.At-pos)
+				wanted, likely = true, likely || m.PassesExtraChecks(raw, m.At-pos)
 			}
 			marks = marks[1:]
 		}
@@ -303,7 +304,7 @@ func (l *lineReader) deliverBlock(b *block) {
 	marks, pos := l.deliverSpans(b, b.marks, 0)
 	for b.splitOffset < len(b.text) {
 		b.lines = b.lines[:0]
-		b.split(l, &l.consumerClassifier, marks)
+		b.indexNextLines(l, &l.consumerClassifier, marks)
 		marks, pos = l.deliverSpans(b, marks, pos)
 	}
 }
@@ -343,7 +344,7 @@ func (l *lineReader) deliverSpans(b *block, marks []event.Mark, pos int) ([]even
 func (l *lineReader) deliverLine(b *block, x *lineSpan, pos int, marks []event.Mark) []event.Mark {
 	l.lineMarks = l.lineMarks[:0]
 	for len(marks) > 0 && marks[0].At < x.next {
-		if id := marks[0].ID; id != event.AlarmMark && marks[0].At >= pos {
+		if id := marks[0].ID; id != event.WarningLevelMarkID && marks[0].At >= pos {
 			l.lineMarks = append(l.lineMarks, id)
 		}
 		marks = marks[1:]

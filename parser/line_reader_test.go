@@ -79,7 +79,7 @@ func TestSkipRecords_SameResult(t *testing.T) {
 func TestLineReader_SpanCountIsBounded(t *testing.T) {
 	b := block{text: bytes.Repeat([]byte("\n"), 5*maxSpansPerBatch+7)}
 	l := lineReader{maxLineBytes: 1000, assembler: newRecordAssembler("x", Options{}.withDefaults(Limits{}), func(*event.Event) {})}
-	b.scan(&l, &l.classifier)
+	b.filterAndIndex(&l, &l.classifier)
 	l.deliverBlock(&b)
 	if len(b.lines) > maxSpansPerBatch || l.assembler.source.Blank != len(b.text) {
 		t.Errorf("%d lines at once, and %d of %d in all", len(b.lines), l.assembler.source.Blank, len(b.text))

@@ -100,7 +100,7 @@ func (l *LiveReader) Write(p []byte) (int, error) {
 					end = bytes.IndexByte(block, '\n') + 1
 				}
 			}
-			l.lines.process(block[:end], 0, false)
+			l.lines.filterAndDeliver(block[:end], 0, false)
 			block = block[end:]
 		}
 		p = p[i+1:]
@@ -134,9 +134,9 @@ func (l *LiveReader) appendPartial(p []byte) {
 // processPartial processes the buffered line as complete.
 func (l *LiveReader) processPartial(last bool) {
 	if l.overflow > 0 {
-		l.lines.process(l.partial[:l.lines.maxLineBytes], l.overflow+len(l.partial)-l.lines.maxLineBytes, last)
+		l.lines.filterAndDeliver(l.partial[:l.lines.maxLineBytes], l.overflow+len(l.partial)-l.lines.maxLineBytes, last)
 	} else {
-		l.lines.process(l.partial, 0, last)
+		l.lines.filterAndDeliver(l.partial, 0, last)
 	}
 	l.partial, l.overflow, l.droppedNULs = l.partial[:0], 0, 0
 	if cap(l.partial) > blockSize {
@@ -174,7 +174,7 @@ func (l *LiveReader) Summary() diagnosis.Source {
 	src := l.assembler.source
 	src.Gaps = append([]diagnosis.Gap{}, src.Gaps...)
 	src.Format, src.Wrapper = l.assembler.dominantFormat()
-	src.Kinds = maps.Clone(l.assembler.streamKinds())
+	src.Kinds = maps.Clone(l.assembler.programKindsByStream())
 	src.Versions = maps.Clone(l.assembler.versions)
 	l.assembler.gaps.writeTo(&src)
 	return src

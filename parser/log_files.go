@@ -93,8 +93,8 @@ func hasRecord(head []byte) bool {
 	return false
 }
 
-// isLocalPath reports whether a member's path stays inside its archive.
-func isLocalPath(name string) bool {
+// staysInsideArchive reports whether a member's path stays inside its archive.
+func staysInsideArchive(name string) bool {
 	name = strings.ReplaceAll(name, `\`, "/")
 	if strings.HasPrefix(name, "/") || len(name) > 1 && name[1] == ':' {
 		return false

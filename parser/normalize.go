@@ -29,7 +29,7 @@ func (a *recordAssembler) normalize(p []byte, m *lineInfo) []byte {
 		m.marks = nil
 		for _, mark := range a.filter(a.source.Name, a.normalized, nil) {
 			m.wanted = m.wanted || !mark.Weak
-			if mark.ID != event.AlarmMark {
+			if mark.ID != event.WarningLevelMarkID {
 				m.marks = append(m.marks, mark.ID)
 			}
 		}

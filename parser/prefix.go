@@ -29,7 +29,8 @@ type prefixLearner struct {
 	reportAs   wrapperKind // the wrapper that the previous prefix is reported as
 }
 
-// anonymousIdent is the ident of lines whose prefix names no writer. It distinguishes them from lines without a prefix.
+// anonymousIdent stands in for the process name of lines whose prefix names none. It distinguishes them from lines
+// without a prefix.
 var anonymousIdent = []byte(">")
 
 // Limits on the search for a record behind a prefix.
@@ -50,7 +51,7 @@ func (u *unwrapper) unwrapPrefix(line []byte, w *unwrappedLine) bool {
 		n := matchPrefix(line, shape)
 		if n > 0 && u.classifier.isRecognized(line[n:]) {
 			x.moveToFront(i)
-			return x.fill(u, line, n, line[n:], w)
+			return x.fillUnwrappedLine(u, line, n, line[n:], w)
 		}
 	}
 	if n, payload := x.findRecord(&u.classifier, line); n > 0 {
@@ -59,13 +60,13 @@ func (u *unwrapper) unwrapPrefix(line []byte, w *unwrappedLine) bool {
 		}
 		x.learn(line[:n])
 		w.decoded = len(payload) > 0 && &payload[0] != &line[n]
-		return x.fill(u, line, n, payload, w)
+		return x.fillUnwrappedLine(u, line, n, payload, w)
 	}
 	longest := 0
 	for _, shape := range x.patterns {
 		longest = max(longest, matchPrefix(line, shape))
 	}
-	return longest > 0 && x.fill(u, line, longest, line[longest:], w)
+	return longest > 0 && x.fillUnwrappedLine(u, line, longest, line[longest:], w)
 }
 
 // endsInQuote reports whether a prefix ends with a quotation mark, ignoring spaces.
@@ -80,7 +81,7 @@ func (x *prefixLearner) findRecord(c *classifier, line []byte) (int, []byte) {
 	for i := 1; i < min(len(line), maxPrefixBytes) && tries < maxPrefixTries; i++ {
 		switch b := line[i]; {
 		case b == '{' || b == '[' || b == '(':
-		case b != ' ' && len(format.StartingWith(b)) > 0:
+		case b != ' ' && len(format.CandidatesForFirstByte(b)) > 0:
 			if isNameByte(line[i-1]) {
 				continue
 			}
@@ -244,22 +245,22 @@ func isNameByte(b byte) bool {
 		b == '-' || b == '_' || b == '.' || b == '/' || b == '@' || b == '+'
 }
 
-// fill stores the payload in w, along with the time and names from the prefix line[:n].
-func (x *prefixLearner) fill(u *unwrapper, line []byte, n int, payload []byte, w *unwrappedLine) bool {
+// fillUnwrappedLine stores the payload in w, along with the time and names from the prefix line[:n].
+func (x *prefixLearner) fillUnwrappedLine(u *unwrapper, line []byte, n int, payload []byte, w *unwrappedLine) bool {
 	w.payload = trimClosingSuffix(line[:n], payload)
 	w.decoded = w.decoded || len(w.payload) != len(payload)
 	if !bytes.Equal(x.last, line[:n]) { // consecutive lines often have the same prefix
 		x.last = append(x.last[:0], line[:n]...)
 		x.lastParsed = unwrappedLine{}
-		x.parse(u, x.last, &x.lastParsed)
+		x.parseTimeAndStream(u, x.last, &x.lastParsed)
 	}
 	w.at, w.stream, w.ident = x.lastParsed.at, x.lastParsed.stream, x.lastParsed.ident
 	return true
 }
 
-// parse extracts the time and the stream name from a prefix. The name is the value of a label that shippers use, or
-// else the second-to-last word that can be a name; the last is the process.
-func (x *prefixLearner) parse(u *unwrapper, line []byte, w *unwrappedLine) {
+// parseTimeAndStream extracts the time and the stream name from a prefix. The name is the value of a label that
+// shippers use, or else the second-to-last word that can be a name; the last is the process.
+func (x *prefixLearner) parseTimeAndStream(u *unwrapper, line []byte, w *unwrappedLine) {
 	x.names = x.names[:0]
 	labeled, rank := []byte(nil), len(event.ShipperNodeFields)
 	prefix := line
@@ -301,7 +302,7 @@ func (x *prefixLearner) parse(u *unwrapper, line []byte, w *unwrappedLine) {
 			prefix = value[end:]
 		case isTimeOfDay(word):
 			x.names = x.names[:max(0, len(x.names)-1)] // the previous word was a month
-		case mayNameWriter(word):
+		case mayBeHostOrProcessName(word):
 			x.names = append(x.names, word)
 		}
 	}
@@ -329,12 +330,13 @@ func (x *prefixLearner) parse(u *unwrapper, line []byte, w *unwrappedLine) {
 	}
 }
 
-// labelRank returns how reliably a label names the stream, on the scale of shipperRank.
+// labelRank returns how reliably the label with the given key names the stream. Lower is better, as for the indexes of
+// event.ShipperNodeFields.
 func (x *prefixLearner) labelRank(key string) int {
 	if strings.HasSuffix(key, ".service") {
 		return 0
 	}
-	return shipperRank(event.ShipperNodeFields, key)
+	return fieldNameRank(event.ShipperNodeFields, key)
 }
 
 // isTimeOfDay reports whether word starts with a time such as 19:32:09.
@@ -343,9 +345,9 @@ func isTimeOfDay(word []byte) bool {
 	return ok
 }
 
-// mayNameWriter reports whether a word in a prefix can be a host, container or process name. Numbers, log levels,
-// stdout and stderr, and source file names cannot.
-func mayNameWriter(word []byte) bool {
+// mayBeHostOrProcessName reports whether a word in a prefix can be a host, container or process name. Numbers, log
+// levels, stdout and stderr, and source file names cannot.
+func mayBeHostOrProcessName(word []byte) bool {
 	if !bytes.ContainsFunc(word, func(r rune) bool { return r|0x20 >= 'a' && r|0x20 <= 'z' }) ||
 		bytes.Contains(word, []byte(".go:")) {
 		return false

@@ -32,9 +32,9 @@ func (a *recordAssembler) detectPrefixedCrash(p []byte, m *lineInfo) bool {
 		a.source.Unparsed -= len(lines)
 		x.replaying = true
 		for i := range lines {
-			a.classifyLine(lines[i], &metas[i])
+			a.unwrapAndAddLine(lines[i], &metas[i])
 		}
-		a.classifyLine(p, m)
+		a.unwrapAndAddLine(p, m)
 		x.replaying = false
 		return true
 	}

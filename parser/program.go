@@ -26,7 +26,8 @@ type program struct {
 	version *regexp.Regexp
 }
 
-// loadPrograms returns the entries of programs.yaml, and a map from each place to the index of its entry.
+// loadPrograms returns the entries of programs.yaml, and a map from each source path element that identifies a program,
+// such as "router", to the index of its entry.
 var loadPrograms = sync.OnceValues(func() (list []program, places map[string]int) {
 	if err := yaml.Unmarshal(programsYAML, &list); err != nil {
 		panic(err) // the file is embedded, and every test loads it
@@ -65,9 +66,9 @@ type programInfo struct {
 	version string
 }
 
-// shouldSample reports whether a record is parsed in order to identify the stream's program. The choice does not depend
-// on the filter.
-func (a *recordAssembler) shouldSample(st *stream, line int) bool {
+// shouldSampleForProgram reports whether a record is parsed in order to identify the stream's program. The choice does
+// not depend on the filter.
+func (a *recordAssembler) shouldSampleForProgram(st *stream, line int) bool {
 	if st.program.records < programSampleRecords {
 		st.program.records++
 		return true
@@ -142,8 +143,8 @@ func programNumberOf(place string) int {
 	return 0
 }
 
-// streamKinds returns the kind of program that wrote each stream of the source.
-func (a *recordAssembler) streamKinds() map[string]diagnosis.Kind {
+// programKindsByStream returns the kind of program that wrote each stream of the source.
+func (a *recordAssembler) programKindsByStream() map[string]diagnosis.Kind {
 	for _, st := range a.streams {
 		a.saveProgram(st)
 	}

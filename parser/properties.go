@@ -29,15 +29,16 @@ func (x *propertyBlock) add(p []byte) {
 	x.lines++
 	x.awaitsValue = len(value) == 0
 	name := string(key)
-	if (name == "Computer" || shipperRank(event.ShipperNodeFields, name) < len(event.ShipperNodeFields)) &&
-		isName(value) {
+	if (name == "Computer" || fieldNameRank(event.ShipperNodeFields, name) < len(event.ShipperNodeFields)) &&
+		isValidHostOrServiceName(value) {
 		x.host = append(x.host[:0], value...)
 	}
 }
 
-// attachProperties counts the preceding property lines as part of the current record, if they belong to it, and returns
-// the host that they name.
-func (a *recordAssembler) attachProperties(behindKey bool) []byte {
+// claimPropertyLines counts the preceding "key: value" lines as part of the current record and returns the host that
+// they name, or nil if they do not belong to it. They belong to it if there are at least two and the record is itself a
+// property's value: it follows a key on the same line (behindKey), or the last property awaits a value.
+func (a *recordAssembler) claimPropertyLines(behindKey bool) []byte {
 	x := &a.properties
 	lines := x.lines
 	x.lines = 0

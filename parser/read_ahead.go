@@ -18,7 +18,7 @@ func (l *lineReader) readAll(ctx context.Context, ahead bool) error {
 	defer func() { putBuffer(l.buf) }()
 	if !ahead || l.prefill(ctx) { // an input of one block needs no second goroutine
 		l.onBlock = func() {
-			l.current.scan(l, &l.classifier)
+			l.current.filterAndIndex(l, &l.classifier)
 			l.deliverBlock(&l.current)
 		}
 		return l.run(ctx)
@@ -29,7 +29,7 @@ func (l *lineReader) readAll(ctx context.Context, ahead bool) error {
 	}
 	l.onBlock = func() {
 		if len(full) > 0 { // the caller is behind, so filter the block here
-			l.current.scan(l, &l.classifier)
+			l.current.filterAndIndex(l, &l.classifier)
 		}
 		b := <-empty
 		if b.buf == nil {
@@ -46,7 +46,7 @@ func (l *lineReader) readAll(ctx context.Context, ahead bool) error {
 	var stamps classifier
 	for b := range full {
 		if !b.scanned {
-			b.scan(l, &stamps)
+			b.filterAndIndex(l, &stamps)
 		}
 		l.deliverBlock(&b)
 		empty <- b

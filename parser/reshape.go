@@ -39,12 +39,12 @@ func (r *reshapeReader) writeRecord(line int, record []byte) {
 	r.linesWritten++
 }
 
-// reshape detects the layout of r and returns a reader with one record per line. head and more are prefixes of the
-// input; more is twice as long.
-func reshape(name string, r io.Reader, head, more []byte) io.Reader {
+// toOneRecordPerLine detects the layout of r and returns a reader with one record per line. head and more are prefixes
+// of the input; more is twice as long.
+func toOneRecordPerLine(name string, r io.Reader, head, more []byte) io.Reader {
 	head = bytes.TrimPrefix(head, []byte("\xef\xbb\xbf"))
 	if bytes.IndexByte(head, '\n') < 0 && bytes.Count(head, []byte("\r")) > 1 { // classic Mac OS line endings
-		return crReader{r}
+		return crToNewlineReader{r}
 	}
 	switch {
 	case isJSONList(head):
@@ -64,13 +64,14 @@ func reshape(name string, r io.Reader, head, more []byte) io.Reader {
 // hasPlainLayout reports whether an input that starts with begin has one record per line, in chronological order.
 func hasPlainLayout(begin []byte) bool {
 	none := bytes.NewReader(nil)
-	return reshape("", none, begin[:min(len(begin), headBytes)], begin) == io.Reader(none) && !isNewestFirst(begin)
+	return toOneRecordPerLine("", none, begin[:min(len(begin), headBytes)], begin) == io.Reader(none) &&
+		!isNewestFirst(begin)
 }
 
-// crReader converts carriage returns to newlines.
-type crReader struct{ io.Reader }
+// crToNewlineReader converts carriage returns to newlines.
+type crToNewlineReader struct{ io.Reader }
 
-func (r crReader) Read(p []byte) (int, error) {
+func (r crToNewlineReader) Read(p []byte) (int, error) {
 	n, err := r.Reader.Read(p)
 	for i, c := range p[:n] {
 		if c == '\r' {

@@ -39,12 +39,12 @@ func reverseIfNewestFirst(name string, b *bufio.Reader) (io.Reader, int, error) 
 		return nil, 0, err
 	}
 	t := &reverseReader{text: bytes.TrimSuffix(text, []byte("\n"))}
-	t.next = t.nextLine
+	t.next = t.writeLastRemainingLine
 	return t, bytes.Count(t.text, []byte("\n")) + 1, nil
 }
 
-// nextLine outputs the last remaining line.
-func (t *reverseReader) nextLine() error {
+// writeLastRemainingLine outputs the last remaining line.
+func (t *reverseReader) writeLastRemainingLine() error {
 	i := bytes.LastIndexByte(t.text, '\n')
 	t.out = append(append(t.out, t.text[i+1:]...), '\n')
 	t.text = t.text[:max(i, 0)]

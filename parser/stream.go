@@ -94,7 +94,7 @@ func (st *stream) isContinuation(s *lineShape, p, ident []byte) bool {
 	switch s.kind {
 	case kindUnknown:
 		if st.kind == kindDump {
-			return !st.inStacks || isStackLine(p)
+			return !st.inStacks || isDumpStackLine(p)
 		}
 		return !st.ended && (looksLikeContinuation(p) || st.hasIncompleteRecord())
 	case kindBlank:
@@ -115,7 +115,7 @@ func looksLikeContinuation(p []byte) bool {
 		return true
 	}
 	key, value, ok := bytes.Cut(p, []byte("="))
-	return ok && format.IsWord(unsafeString(key)) && bytes.IndexByte(value, ' ') < 0
+	return ok && format.IsIdentifierLike(unsafeString(key)) && bytes.IndexByte(value, ' ') < 0
 }
 
 // hasIncompleteRecord reports whether the held record is visibly incomplete according to its format.

@@ -10,7 +10,7 @@ import (
 type timestamp struct {
 	sec   int64 // since the Unix epoch
 	nsec  int32
-	clock event.Clock
+	clock event.TimestampKind
 }
 
 func (s timestamp) time() time.Time {
@@ -29,11 +29,11 @@ func (s timestamp) before(o timestamp) bool {
 	return s.sec < o.sec || s.sec == o.sec && s.nsec < o.nsec
 }
 
-// maxFollowGap exceeds the difference between any two timestamps for which follows is true.
+// maxFollowGap exceeds the difference between any two timestamps that are in the same second or in consecutive seconds.
 const maxFollowGap = 2 * time.Second
 
-// follows reports whether s is not before o, and in the same second or the next.
-func (s timestamp) follows(o timestamp) bool {
+// isSameOrNextSecondAfter reports whether s is not before o, and in the same second or the next.
+func (s timestamp) isSameOrNextSecondAfter(o timestamp) bool {
 	return s.sec == o.sec && s.nsec >= o.nsec || s.sec == o.sec+1
 }
 

@@ -58,7 +58,7 @@ func FuzzCompactFields(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, s string) {
 		var r jsonScanner
-		pairs, ok := r.compactFields(s)
+		pairs, ok := r.scanCompactFields(s)
 		if !ok {
 			return
 		}

@@ -61,7 +61,7 @@ func isWrappedAt(lines [][]byte, width int, first []byte) bool {
 			continue
 		}
 		full++
-		if next := lines[i+1]; !beginsAlike(next, first) {
+		if next := lines[i+1]; !haveSimilarRecordStart(next, first) {
 			continued++
 			if l = bytes.TrimRight(l, "\r"); len(next) > 0 && isNameByte(next[0]) && isNameByte(l[len(l)-1]) {
 				cut[string(l)] = true
@@ -78,7 +78,7 @@ func typicalLine(lines [][]byte) (first []byte) {
 	for _, l := range lines {
 		alike := 0
 		for _, other := range lines {
-			if beginsAlike(other, l) {
+			if haveSimilarRecordStart(other, l) {
 				alike++
 			}
 		}
@@ -92,9 +92,9 @@ func typicalLine(lines [][]byte) (first []byte) {
 // countColumns returns the number of characters in a line.
 func countColumns(line []byte) int { return utf8.RuneCount(bytes.TrimRight(line, "\r")) }
 
-// beginsAlike reports whether two lines start like records of the same log: with the same punctuation, and with digits
-// and month or day names in the same positions.
-func beginsAlike(a, b []byte) bool {
+// haveSimilarRecordStart reports whether two lines start like records of the same log: with the same punctuation, and
+// with digits and month or day names in the same positions.
+func haveSimilarRecordStart(a, b []byte) bool {
 	const prefixLen = 6
 	if len(a) < prefixLen || len(b) < prefixLen {
 		return false
@@ -124,19 +124,19 @@ func newUnfoldReader(r io.Reader, width int, first []byte) *unfoldReader {
 		width:       width,
 		recordStart: bytes.Clone(first[:min(len(first), 16)]),
 	}
-	f.next = f.nextLine
+	f.next = f.rejoinNextLine
 	return f
 }
 
-// nextLine reads fragments until a new line starts, and then outputs the rejoined line.
-func (f *unfoldReader) nextLine() error {
+// rejoinNextLine reads fragments until a new line starts, and then outputs the rejoined line.
+func (f *unfoldReader) rejoinNextLine() error {
 	for {
 		line, err := f.r.ReadBytes('\n')
 		if len(line) > 0 {
 			ended := line[len(line)-1] == '\n'
 			line = bytes.TrimRight(line, "\r\n")
 			n := countColumns(line)
-			if f.atEdge && !beginsAlike(line, f.recordStart) && len(f.held) < maxJSONValueBytes {
+			if f.atEdge && !haveSimilarRecordStart(line, f.recordStart) && len(f.held) < maxJSONValueBytes {
 				f.held = append(f.held, line...)
 			} else {
 				f.flush()
@@ -147,7 +147,8 @@ func (f *unfoldReader) nextLine() error {
 			// trailing spaces were not copied
 			if missing := f.width - n; missing > 0 && (missing < 3 || open) && ended {
 				next, _ := f.r.Peek(len(f.recordStart))
-				if f.atEdge = !beginsAlike(next, f.recordStart) && bytes.IndexByte(next, '\n') != 0; f.atEdge {
+				if f.atEdge = !haveSimilarRecordStart(next, f.recordStart) &&
+					bytes.IndexByte(next, '\n') != 0; f.atEdge {
 					f.held = append(f.held, bytes.Repeat([]byte(" "), missing)...)
 				}
 			}

@@ -18,7 +18,7 @@ const maxUnstructuredLines = 10_000
 // come from systemd, package scripts, shells and CLIs, or are partial records. They are rare, so they bypass the
 // filter.
 func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTime timestamp, m *lineInfo) {
-	a.readStatusYear(p)
+	a.learnYearFromSystemctl(p)
 	relevant := a.mentionsKnownProgram(p)
 	if relevant && wrapperTime.clock != event.ClockNone { // for example, from systemd
 		a.source.Continuation++
@@ -26,10 +26,10 @@ func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTi
 		a.source.Unparsed++
 	}
 	if relevant {
-		a.checkSuppressed(st, p, wrapperTime)
+		a.recordJournaldSuppression(st, p, wrapperTime)
 	}
 	if !a.emitUnstructured ||
-		!relevant && (a.unstructuredCount >= maxUnstructuredLines || a.isOtherProgram(st, ident)) {
+		!relevant && (a.unstructuredCount >= maxUnstructuredLines || a.isNonZitiProgram(st, ident)) {
 		return
 	}
 	a.unstructuredCount++
@@ -62,9 +62,9 @@ func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTi
 	a.ev.Loose = false // the JSON fast path does not reset this field
 }
 
-// isOtherProgram reports whether a line comes from a program unrelated to OpenZiti: a process such as sshd[71], or a
+// isNonZitiProgram reports whether a line comes from a program unrelated to OpenZiti: a process such as sshd[71], or a
 // container that has logged no records although others have.
-func (a *recordAssembler) isOtherProgram(st *stream, ident []byte) bool {
+func (a *recordAssembler) isNonZitiProgram(st *stream, ident []byte) bool {
 	if bytes.HasSuffix(ident, []byte("]")) {
 		return !mentionsZiti(ident)
 	}
@@ -94,10 +94,11 @@ func (a *recordAssembler) mentionsKnownProgram(p []byte) bool {
 	return false
 }
 
-// checkSuppressed records a gap if p is journald's notice that it dropped lines (RateLimitBurst in journald.conf):
+// recordJournaldSuppression records a gap if p is journald's notice that it dropped lines (RateLimitBurst in
+// journald.conf):
 //
 //	Suppressed 5321 messages from ziti-controller.service
-func (a *recordAssembler) checkSuppressed(st *stream, p []byte, wrapperTime timestamp) {
+func (a *recordAssembler) recordJournaldSuppression(st *stream, p []byte, wrapperTime timestamp) {
 	rest, ok := bytes.CutPrefix(p, []byte("Suppressed "))
 	number, unit, found := bytes.Cut(rest, []byte(" messages from "))
 	n, err := strconv.Atoi(string(number))

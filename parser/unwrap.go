@@ -41,7 +41,8 @@ type wrapperSpec struct {
 // wrappers describes each wrapperKind. wrapTimestamp is what kubectl logs and docker logs add with --timestamps.
 var wrappers [wrapCount]wrapperSpec
 
-// The table is filled here because nested wrappers refer back to it.
+// init fills in the wrappers table. An initializer would form a cycle, because the functions that remove nested
+// wrappers refer back to the table.
 func init() {
 	wrappers = [wrapCount]wrapperSpec{
 		wrapDocker:          {"docker-json", (*unwrapper).unwrapDocker},
@@ -180,8 +181,8 @@ func cutWord(p []byte) (word, rest []byte, ok bool) {
 	return p[:i], p[i+1:], true
 }
 
-// isName reports whether p is a valid host, container or service name.
-func isName(p []byte) bool {
+// isValidHostOrServiceName reports whether p is a valid host, container or service name.
+func isValidHostOrServiceName(p []byte) bool {
 	for _, c := range p {
 		if !isDigit(c) && (c|0x20 < 'a' || c|0x20 > 'z') &&
 			c != '-' && c != '_' && c != '.' && c != '@' && c != ':' && c != '/' {

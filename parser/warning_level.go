@@ -10,9 +10,9 @@ import (
 	"zlog/parser/format"
 )
 
-// warningTexts returns strings of which at least one occurs in every raw line of level warning or above, in any text
-// format and any wrapper that does not encode the text. They are rare in other lines.
-func warningTexts() (all []string) {
+// warningLevelMarkers returns strings of which at least one occurs in every raw line of level warning or above, in any
+// text format and any wrapper that does not encode the text. They are rare in other lines.
+func warningLevelMarkers() (all []string) {
 	for _, f := range format.All {
 		for _, text := range f.WarningMarkers {
 			if last := text[len(text)-1]; text[0] != ' ' || last < 'A' || last > 'Z' {
@@ -119,7 +119,7 @@ func isWarningLevel(level []byte) bool {
 	return true
 }
 
-// minWarningLiteral is the shortest literal given to the matcher. Shorter ones would slow it down.
+// minWarningLiteral is the minimum length of a literal given to warningMatcher. Shorter ones would slow it down.
 const minWarningLiteral = 6
 
 // warningLetters holds the level letter of each of shortWarningTexts.
@@ -131,7 +131,7 @@ var warningLiterals, shortWarningTexts, warningMatcher = compileWarningTexts()
 
 func compileWarningTexts() (all []warningLiteral, letters [][]byte, s *multimatch.Filter) {
 	var words []string
-	for _, text := range warningTexts() {
+	for _, text := range warningLevelMarkers() {
 		if len(text) < minWarningLiteral {
 			letters, warningLetters = append(letters, []byte(text)), append(warningLetters, text[1])
 			continue

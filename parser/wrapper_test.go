@@ -315,7 +315,7 @@ func TestUnwrap_EveryWarningPassesFilter(t *testing.T) {
 func warningFilter(source string, block []byte, marks []event.Mark) []event.Mark {
 	marks = literalFilter(JSONWarningLiterals())(source, block, marks)
 	for i := range marks {
-		marks[i].ID = event.AlarmMark
+		marks[i].ID = event.WarningLevelMarkID
 	}
 	return marks
 }

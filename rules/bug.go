@@ -53,8 +53,9 @@ func (d *Bug) nearestFix(version string) string {
 	return best
 }
 
-// Sentence says that a line is, or may be, caused by the bug, and which versions fix it. version may be unknown.
-func (d *Bug) Sentence(version string) string {
+// DescribeCauseAndFix says that a line is, or may be, caused by the bug, and which versions fix it. version may be
+// unknown.
+func (d *Bug) DescribeCauseAndFix(version string) string {
 	verb := "is"
 	if has, known := d.Affects(version); !d.IsConclusive() && !(has && known) {
 		verb = "may be"
@@ -62,7 +63,7 @@ func (d *Bug) Sentence(version string) string {
 	switch {
 	case len(d.Fixed) == 0:
 		return fmt.Sprintf("This %s a known bug (%s) that has no released fix.", verb, d.Issue)
-	case !knownVersion(version):
+	case !isKnownVersion(version):
 		return fmt.Sprintf("This %s a known bug (%s), fixed in %s.", verb, d.Issue, textutil.And(d.Fixed))
 	}
 	return fmt.Sprintf("This %s a known bug (%s), fixed in %s; the log is from %s.",
@@ -71,7 +72,7 @@ func (d *Bug) Sentence(version string) string {
 
 // Annotate adds the bug and its fix to a finding.
 func (d *Bug) Annotate(f *diagnosis.Diagnosis, version string) {
-	f.Summary += " " + d.Sentence(version)
+	f.Summary += " " + d.DescribeCauseAndFix(version)
 	if has, known := d.Affects(version); !d.IsConclusive() && !(has && known) {
 		f.Confidence = diagnosis.Possible
 	}
@@ -88,8 +89,9 @@ func (d *Bug) RuledOut(version string) bool {
 	return known && !has && !d.IsConclusive()
 }
 
-// Disclaim rewrites a finding for a line that only the bug's rule matches, in a version that does not have the bug.
-func (d *Bug) Disclaim(f *diagnosis.Diagnosis, version string) {
+// RewriteAsUnaffected rewrites a finding for a line that only the bug's rule matches, in a version that does not have
+// the bug.
+func (d *Bug) RewriteAsUnaffected(f *diagnosis.Diagnosis, version string) {
 	f.Title = "An error resembles a bug that " + version + " does not have"
 	f.Summary = fmt.Sprintf("Other versions log this message because of %s. Here the cause is unknown.", d.Issue)
 	f.Cause, f.Rivals, f.Defect = "", []diagnosis.AlternativeCause{}, nil

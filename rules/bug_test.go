@@ -18,7 +18,7 @@ func TestBug_RuledOutInFixedVersion(t *testing.T) {
 		t.Error("a conclusive bug was ruled out")
 	}
 	f := diagnosis.Diagnosis{Title: "Terminators are gone", Severity: diagnosis.Critical, Defect: d.ForReport()}
-	d.Disclaim(&f, "1.6.0")
+	d.RewriteAsUnaffected(&f, "1.6.0")
 	if f.Defect != nil || strings.Contains(f.Title, "Terminators") || !strings.Contains(f.Title, "1.6.0 does not have") {
 		t.Errorf("%+v", f)
 	}

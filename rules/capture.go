@@ -85,8 +85,8 @@ func readExtractor(d *decoder, n *yaml.Node) (Extractor, bool) {
 	}
 	d.read(n, &spec)
 	e := Extractor{Field: spec.Field, Text: spec.Text}
-	if len(spec.Regex) > maxRegex {
-		d.fail(n, "capture: regex is longer than %d bytes", maxRegex)
+	if len(spec.Regex) > maxPatternLen {
+		d.fail(n, "capture: regex is longer than %d bytes", maxPatternLen)
 		return e, false
 	}
 	if spec.Regex != "" {

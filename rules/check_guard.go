@@ -7,7 +7,8 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// add validates the patterns of a rule file and appends them to c.
+// add appends more, the clue patterns of one rule file, to c. It reports invalid regular expressions to d, at their
+// place under the file's root node.
 func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
 	patterns := slices.Concat(more.Stages, more.Platforms)
 	for _, p := range more.Programs {
@@ -22,8 +23,8 @@ func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
 	c.Stages, c.Platforms = append(c.Stages, more.Stages...), append(c.Platforms, more.Platforms...)
 }
 
-// checkAdvice checks the conditions of the causes and steps of a signature or a reason.
-func (c *checker) checkAdvice(p position, id string, causes []Cause, steps []RemediationStep) {
+// checkCauseAndStepGuards checks the conditions of the causes and steps of a signature or a reason.
+func (c *checker) checkCauseAndStepGuards(p position, id string, causes []Cause, steps []RemediationStep) {
 	for _, cause := range causes {
 		c.checkGuard(p, id, cause.If, cause.Stage)
 	}

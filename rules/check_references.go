@@ -55,7 +55,7 @@ func (c *checker) checkReferences(dg *Diagnosis, st *Step, n *scope) {
 	ids := append(append(append([]string{}, st.See...), st.Maybe...), st.Absent...)
 	for _, t := range st.Where {
 		c.checkCaptured(dg, st, ids, "where", t.Name)
-		for _, ref := range References(t.Value) {
+		for _, ref := range ReferencedNames(t.Value) {
 			head, part, dotted := strings.Cut(ref, ".")
 			switch {
 			case n.vars[ref], head == "self":
@@ -90,7 +90,7 @@ func (c *checker) checkSummary(dg *Diagnosis, v *Variant, n *scope) {
 	if text == "" {
 		text = dg.Summary
 	}
-	for _, ref := range References(text) {
+	for _, ref := range ReferencedNames(text) {
 		head, _, _ := strings.Cut(ref, ".")
 		if head != "nodes" && head != "count" && head != "node" && !n.vars[ref] && !n.nodes[head] && !n.matches[head] {
 			c.fail(v.pos, dg.ID, "summary: this variant does not define %q%s", ref, didYouMean(head, n.all()))
@@ -98,7 +98,8 @@ func (c *checker) checkSummary(dg *Diagnosis, v *Variant, n *scope) {
 	}
 }
 
-// checkCaptured checks that one of the step's signatures captures name. The captures of facts are not checked.
+// checkCaptured checks that one of the signatures in ids captures name, which the step st uses under the YAML key given
+// by key. Nothing is checked if ids includes a fact.
 func (c *checker) checkCaptured(dg *Diagnosis, st *Step, ids []string, key, name string) {
 	has := map[string]bool{}
 	for _, id := range ids {
@@ -115,8 +116,8 @@ func (c *checker) checkCaptured(dg *Diagnosis, st *Step, ids []string, key, name
 	}
 }
 
-// References returns the names that a where condition refers to, as $name or {name}.
-func References(want string) []string {
+// ReferencedNames returns the names that a where condition refers to, as $name or {name}.
+func ReferencedNames(want string) []string {
 	want = strings.TrimSpace(strings.TrimLeft(want, "!<>=~"))
 	if ref, ok := strings.CutPrefix(want, "$"); ok {
 		return []string{ref}
@@ -161,8 +162,8 @@ func (c *checker) checkEffect(sig *Signature) {
 	c.fail(sig.pos, sig.ID, "unknown effect %q%s", sig.Effect, didYouMean(string(sig.Effect), c.set.effects))
 }
 
-// checkPresentation checks the remedies of a diagnosis, and the severities and kinds of its variants.
-func (c *checker) checkPresentation(dg *Diagnosis) {
+// checkRemediesAndVariants checks the remedies of a diagnosis, and the severities and kinds of its variants.
+func (c *checker) checkRemediesAndVariants(dg *Diagnosis) {
 	c.checkRemedy(dg.pos, dg.ID, "remedy", dg.Remedy.Get())
 	c.checkRemedy(dg.pos, dg.ID, "after-recovery", dg.AfterRecovery.Get())
 	for i := range dg.When {

@@ -19,7 +19,8 @@ func (c *checker) checkRecipes() {
 	}
 }
 
-// checkRemedy validates the steps listed under key.
+// checkRemedy validates the remediation steps in list, which the rule with the given ID defines under the YAML key
+// named key.
 func (c *checker) checkRemedy(p position, id, key string, list []RemediationStep) {
 	for _, t := range list {
 		c.checkGuard(p, id, t.If, t.Stage)
@@ -47,25 +48,26 @@ func (c *checker) checkRemedy(p position, id, key string, list []RemediationStep
 			c.checkRecipeArgs(p, id, r, t.With)
 		}
 	}
-	if c.countExpanded(list, 0) > maxRemedySteps {
+	if c.countExpandedSteps(list, 0) > maxRemedySteps {
 		c.fail(p, id, "%s: recipes expand to more than %d steps, or a recipe includes itself", key, maxRemedySteps)
 	}
 }
 
-// countExpanded adds the number of expanded steps in list to n. It stops above maxRemedySteps, so it ends on cycles.
-func (c *checker) countExpanded(list []RemediationStep, n int) int {
+// countExpandedSteps adds the number of expanded steps in list to n. It stops above maxRemedySteps, so it ends on
+// cycles.
+func (c *checker) countExpandedSteps(list []RemediationStep, n int) int {
 	for _, t := range list {
 		if n++; n > maxRemedySteps {
 			break
 		}
 		if r := c.set.recipes[t.Recipe]; r != nil {
-			n = c.countExpanded(r.Steps.Get(), n)
+			n = c.countExpandedSteps(r.Steps.Get(), n)
 		}
 	}
 	return n
 }
 
-// checkRecipeArgs checks that r has a placeholder for each value in with.
+// checkRecipeArgs checks that the recipe r has a placeholder for each argument that a step passes to it in with.
 func (c *checker) checkRecipeArgs(p position, id string, r *Recipe, with Terms) {
 	names := map[string]bool{}
 	for _, t := range r.Steps.Get() {

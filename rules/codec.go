@@ -17,32 +17,32 @@ type (
 	unpacker struct{ s string }
 )
 
-func (p *packer) texts(texts ...string) {
+func (p *packer) writeStrings(texts ...string) {
 	for _, t := range texts {
 		p.b = append(binary.AppendUvarint(p.b, uint64(len(t))), t...)
 	}
 }
 
-func (p *packer) flag(is bool) {
+func (p *packer) writeBool(is bool) {
 	if is {
-		p.number(1)
+		p.writeInt(1)
 	} else {
-		p.number(0)
+		p.writeInt(0)
 	}
 }
 
-func (p *packer) number(n int) { p.b = binary.AppendVarint(p.b, int64(n)) }
+func (p *packer) writeInt(n int) { p.b = binary.AppendVarint(p.b, int64(n)) }
 
-func (u *unpacker) text() string {
+func (u *unpacker) readString() string {
 	n := u.uvarint()
 	t := u.s[:n]
 	u.s = u.s[n:]
 	return t
 }
 
-func (u *unpacker) flag() bool { return u.number() == 1 }
+func (u *unpacker) readBool() bool { return u.readInt() == 1 }
 
-func (u *unpacker) number() int {
+func (u *unpacker) readInt() int {
 	n := u.uvarint()
 	return int(n>>1) ^ -int(n&1)
 }
@@ -85,8 +85,8 @@ func newCodecSet(t reflect.Type) *codecSet {
 	return c
 }
 
-// checksum identifies the layout of the types. Data written for a different layout cannot be decoded.
-func (c *codecSet) checksum() int {
+// layoutChecksum identifies the layout of the types. Data written for a different layout cannot be decoded.
+func (c *codecSet) layoutChecksum() int {
 	return int(crc32.Checksum(c.layout, crc32.MakeTable(crc32.Castagnoli)))
 }
 
@@ -102,14 +102,14 @@ func (c *codecSet) codecFor(t reflect.Type) *codec {
 		made.write = func(p *packer, v reflect.Value) { v.Addr().Interface().(selfPacker).pack(p) }
 		made.read = func(u *unpacker, v reflect.Value) { v.Addr().Interface().(selfPacker).unpack(u) }
 	case t.Kind() == reflect.String:
-		made.write = func(p *packer, v reflect.Value) { p.texts(v.String()) }
-		made.read = func(u *unpacker, v reflect.Value) { v.SetString(u.text()) }
+		made.write = func(p *packer, v reflect.Value) { p.writeStrings(v.String()) }
+		made.read = func(u *unpacker, v reflect.Value) { v.SetString(u.readString()) }
 	case t.Kind() == reflect.Bool:
-		made.write = func(p *packer, v reflect.Value) { p.flag(v.Bool()) }
-		made.read = func(u *unpacker, v reflect.Value) { v.SetBool(u.flag()) }
+		made.write = func(p *packer, v reflect.Value) { p.writeBool(v.Bool()) }
+		made.read = func(u *unpacker, v reflect.Value) { v.SetBool(u.readBool()) }
 	case reflect.Zero(t).CanInt():
-		made.write = func(p *packer, v reflect.Value) { p.number(int(v.Int())) }
-		made.read = func(u *unpacker, v reflect.Value) { v.SetInt(int64(u.number())) }
+		made.write = func(p *packer, v reflect.Value) { p.writeInt(int(v.Int())) }
+		made.read = func(u *unpacker, v reflect.Value) { v.SetInt(int64(u.readInt())) }
 	case t.Kind() == reflect.Slice:
 		c.buildSlice(made, t)
 	case t.Kind() == reflect.Pointer:
@@ -125,13 +125,13 @@ func (c *codecSet) codecFor(t reflect.Type) *codec {
 func (c *codecSet) buildSlice(made *codec, t reflect.Type) {
 	of := c.codecFor(t.Elem())
 	made.write = func(p *packer, v reflect.Value) {
-		p.number(v.Len())
+		p.writeInt(v.Len())
 		for i := range v.Len() {
 			of.write(p, v.Index(i))
 		}
 	}
 	made.read = func(u *unpacker, v reflect.Value) {
-		n := u.number()
+		n := u.readInt()
 		if n == 0 {
 			return
 		}
@@ -147,14 +147,14 @@ func (c *codecSet) buildPointer(made *codec, t reflect.Type) {
 	of := c.codecFor(t.Elem())
 	made.write = func(p *packer, v reflect.Value) {
 		if v.IsNil() {
-			p.number(0)
+			p.writeInt(0)
 			return
 		}
-		p.number(1)
+		p.writeInt(1)
 		of.write(p, v.Elem())
 	}
 	made.read = func(u *unpacker, v reflect.Value) {
-		if u.number() == 1 {
+		if u.readInt() == 1 {
 			v.Set(reflect.New(t.Elem()))
 			of.read(u, v.Elem())
 		}
@@ -173,14 +173,14 @@ func (c *codecSet) buildStruct(made *codec, t reflect.Type) {
 	made.write = func(p *packer, v reflect.Value) {
 		for i, f := range of {
 			if f != nil && !v.Field(i).IsZero() && !(v.Field(i).Kind() == reflect.Slice && v.Field(i).Len() == 0) {
-				p.number(i + 1)
+				p.writeInt(i + 1)
 				f.write(p, v.Field(i))
 			}
 		}
-		p.number(0)
+		p.writeInt(0)
 	}
 	made.read = func(u *unpacker, v reflect.Value) {
-		for i := u.number(); i != 0; i = u.number() {
+		for i := u.readInt(); i != 0; i = u.readInt() {
 			of[i-1].read(u, v.Field(i-1))
 		}
 	}

@@ -21,13 +21,13 @@ func FillCommand(command string, value ValueFunc) (filled string, ok bool) {
 	quote, last := byte(0), 0
 	for _, at := range placeholder().FindAllStringSubmatchIndex(command, -1) {
 		b.WriteString(command[last:at[0]])
-		quote = quoteAfter(quote, command[last:at[0]])
+		quote = openQuoteAfter(quote, command[last:at[0]])
 		last = at[1]
 		m := placeholder().FindStringSubmatch(command[at[0]:at[1]])
 		v := value.First(m[1])
 		switch {
 		case v == "":
-			variable, ask := requiredVariable(m[1], m[2])
+			variable, ask := shellVariableForms(m[1], m[2])
 			if compound {
 				if ask = `"` + ask + `"`; !slices.Contains(required, ask) {
 					required = append(required, ask)
@@ -58,7 +58,7 @@ var emptyQuoteRemover = strings.NewReplacer(`''"${`, `"${`, `}"''`, `}"`)
 func isCompound(command string) bool {
 	quote := byte(0)
 	for i := 0; i < len(command); i++ {
-		quote = quoteAfter(quote, command[i:i+1])
+		quote = openQuoteAfter(quote, command[i:i+1])
 		switch c := command[i]; {
 		case c == '\\' && quote != '\'':
 			i++
@@ -70,8 +70,8 @@ func isCompound(command string) bool {
 	return false
 }
 
-// quoteAfter returns the quote character that is open after text, or 0. quote is the one that is open before it.
-func quoteAfter(quote byte, text string) byte {
+// openQuoteAfter returns the quote character that is open after text, or 0. quote is the one that is open before it.
+func openQuoteAfter(quote byte, text string) byte {
 	for i := 0; i < len(text); i++ {
 		switch c := text[i]; {
 		case c == '\\' && quote != '\'':
@@ -118,15 +118,15 @@ func isPrintable(v string) bool {
 	return utf8.ValidString(v) && strings.IndexFunc(v, func(r rune) bool { return !unicode.IsPrint(r) }) < 0
 }
 
-// requiredVariable returns the plain and the required form of the shell variable for an unknown value, such as
+// shellVariableForms returns the plain and the required form of the shell variable for an unknown value, such as
 // ${MY_PEER_ID} and ${MY_PEER_ID:?the id of the peer}. The MY_ prefix avoids variables that the user has already set.
-func requiredVariable(name, words string) (variable, ask string) {
+func shellVariableForms(name, words string) (variable, ask string) {
 	name, _, _ = strings.Cut(strings.TrimPrefix(name, "."), ",")
 	if words == "" {
 		head, part, dotted := strings.Cut(name, ".")
-		words = "the " + describeValue(head)
+		words = "the " + humanizePlaceholder(head)
 		if dotted {
-			words = "the " + describeValue(part) + " of the " + head
+			words = "the " + humanizePlaceholder(part) + " of the " + head
 		}
 	}
 	words = strings.Map(func(r rune) rune {
@@ -141,8 +141,9 @@ func requiredVariable(name, words string) (variable, ask string) {
 
 var wordBoundary = lazyRegexp(`([a-z])-?([A-Z])|([a-z])-([a-z])`)
 
-// describeValue turns a placeholder's name into words, such as "router ID" for routerId and "service name" for service.
-func describeValue(name string) string {
+// humanizePlaceholder turns a placeholder's name into words, such as "router ID" for routerId and "service name" for
+// service.
+func humanizePlaceholder(name string) string {
 	switch name {
 	case "service", "identity", "router", "policy", "namespace", "container", "pod", "volume", "share", "type":
 		return name + " name"

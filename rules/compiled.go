@@ -74,8 +74,8 @@ func (s *Set) Compile(sum string) []byte {
 	}
 	types := newCodecSet(reflect.TypeFor[compiledPack]())
 	var p packer
-	p.number(types.checksum())
-	p.texts(sum)
+	p.writeInt(types.layoutChecksum())
+	p.writeStrings(sum)
 	types.codecFor(reflect.TypeFor[compiledPack]()).write(&p, reflect.ValueOf(&c).Elem())
 	return p.b
 }
@@ -84,7 +84,7 @@ func (s *Set) Compile(sum string) []byte {
 // compiled with the same sum.
 func LoadCompiled(data, sum string, files []File, facts []string) (*Set, error) {
 	types, u := newCodecSet(reflect.TypeFor[compiledPack]()), unpacker{data}
-	if u.s == "" || u.number() != types.checksum() || u.text() != sum {
+	if u.s == "" || u.readInt() != types.layoutChecksum() || u.readString() != sum {
 		return nil, ErrStale
 	}
 	var c compiledPack
@@ -169,56 +169,56 @@ func (l *Lazy[T]) set(value T) {
 	l.data = string(data)
 }
 
-func (l *Lazy[T]) pack(p *packer) { p.texts(l.data) }
+func (l *Lazy[T]) pack(p *packer) { p.writeStrings(l.data) }
 
-func (l *Lazy[T]) unpack(u *unpacker) { l.data = u.text() }
+func (l *Lazy[T]) unpack(u *unpacker) { l.data = u.readString() }
 
 func (t *Text) pack(p *packer) {
-	p.texts(t.Text, t.File, t.Level)
-	p.number(strings.Index(t.Text, t.anchor))
-	p.number(len(t.anchor))
-	p.flag(t.AtEnd)
-	p.flag(t.Generic)
+	p.writeStrings(t.Text, t.File, t.Level)
+	p.writeInt(strings.Index(t.Text, t.anchor))
+	p.writeInt(len(t.anchor))
+	p.writeBool(t.AtEnd)
+	p.writeBool(t.Generic)
 }
 
 func (t *Text) unpack(u *unpacker) {
-	t.Text, t.File, t.Level = u.text(), u.text(), u.text()
-	at := u.number()
-	t.anchor = t.Text[at : at+u.number()]
-	t.AtEnd, t.Generic = u.flag(), u.flag()
+	t.Text, t.File, t.Level = u.readString(), u.readString(), u.readString()
+	at := u.readInt()
+	t.anchor = t.Text[at : at+u.readInt()]
+	t.AtEnd, t.Generic = u.readBool(), u.readBool()
 }
 
 func (t *Condition) pack(p *packer) {
-	p.texts(t.hint)
-	p.number(len(t.Fields))
+	p.writeStrings(t.hint)
+	p.writeInt(len(t.Fields))
 	for i := range t.Fields {
 		t.Fields[i].pack(p)
 	}
 }
 
 func (t *Condition) unpack(u *unpacker) {
-	t.hint = u.text()
-	t.Fields = make([]FieldCondition, u.number())
+	t.hint = u.readString()
+	t.Fields = make([]FieldCondition, u.readInt())
 	for i := range t.Fields {
 		t.Fields[i].unpack(u)
-		t.Fields[i].prepare()
+		t.Fields[i].precomputeLevelSet()
 	}
 }
 
 func (f *FieldCondition) pack(p *packer) {
-	p.texts(f.Field, f.Text)
-	p.number(int(f.Op))
-	p.number(len(f.Texts))
-	p.texts(f.Texts...)
+	p.writeStrings(f.Field, f.Text)
+	p.writeInt(int(f.Op))
+	p.writeInt(len(f.Texts))
+	p.writeStrings(f.Texts...)
 	if f.Op == OpNot {
 		f.Not.pack(p)
 	}
 }
 
 func (f *FieldCondition) unpack(u *unpacker) {
-	f.Field, f.Text, f.Op = u.text(), u.text(), Op(u.number())
-	for range u.number() {
-		f.Texts = append(f.Texts, u.text())
+	f.Field, f.Text, f.Op = u.readString(), u.readString(), Op(u.readInt())
+	for range u.readInt() {
+		f.Texts = append(f.Texts, u.readString())
 	}
 	switch f.Op {
 	case OpRegex:
@@ -230,36 +230,36 @@ func (f *FieldCondition) unpack(u *unpacker) {
 }
 
 func (cs *Captures) pack(p *packer) {
-	p.number(len(*cs))
+	p.writeInt(len(*cs))
 	for _, c := range *cs {
-		p.texts(c.Name)
-		p.number(len(c.From))
+		p.writeStrings(c.Name)
+		p.writeInt(len(c.From))
 		for _, x := range c.From {
 			pattern := ""
 			if x.re != nil {
 				pattern = x.re.text
 			}
-			p.texts(x.Field, pattern, x.Text)
+			p.writeStrings(x.Field, pattern, x.Text)
 		}
 	}
 }
 
 func (cs *Captures) unpack(u *unpacker) {
-	*cs = make(Captures, u.number())
+	*cs = make(Captures, u.readInt())
 	for i := range *cs {
 		c := &(*cs)[i]
-		c.Name, c.From = u.text(), make([]Extractor, u.number())
+		c.Name, c.From = u.readString(), make([]Extractor, u.readInt())
 		for j := range c.From {
 			x := &c.From[j]
-			x.Field = u.text()
-			if pattern := u.text(); pattern != "" {
+			x.Field = u.readString()
+			if pattern := u.readString(); pattern != "" {
 				x.re = &expr{text: pattern}
 			}
-			x.Text = u.text()
+			x.Text = u.readString()
 		}
 	}
 }
 
-func (r *VersionRange) pack(p *packer) { p.texts(r.String()) }
+func (r *VersionRange) pack(p *packer) { p.writeStrings(r.String()) }
 
-func (r *VersionRange) unpack(u *unpacker) { *r, _ = ParseVersionRange(u.text()) }
+func (r *VersionRange) unpack(u *unpacker) { *r, _ = ParseVersionRange(u.readString()) }

@@ -65,14 +65,14 @@ func (t *Condition) readNode(d *decoder, n *yaml.Node) {
 			continue
 		}
 		if f := readFieldCondition(d, key.Value, val); f != nil && f.checkLevels(d, val) {
-			f.prepare()
+			f.precomputeLevelSet()
 			t.Fields = append(t.Fields, *f)
 		}
 	}
 }
 
-// prepare precomputes the level bit set that Holds uses.
-func (f *FieldCondition) prepare() {
+// precomputeLevelSet precomputes the level bit set that Holds uses.
+func (f *FieldCondition) precomputeLevelSet() {
 	switch f.Field {
 	case "level":
 		switch f.Op {
@@ -85,7 +85,7 @@ func (f *FieldCondition) prepare() {
 		}
 	}
 	if f.Not != nil {
-		f.Not.prepare()
+		f.Not.precomputeLevelSet()
 	}
 }
 
@@ -140,8 +140,8 @@ func readFieldCondition(d *decoder, field string, n *yaml.Node) *FieldCondition 
 	}
 	switch o {
 	case OpRegex:
-		if len(val.Value) > maxRegex {
-			d.fail(val, "field %q: regex is longer than %d bytes", field, maxRegex)
+		if len(val.Value) > maxPatternLen {
+			d.fail(val, "field %q: regex is longer than %d bytes", field, maxPatternLen)
 			return nil
 		}
 		re, err := newExpr(val.Value)
@@ -170,8 +170,8 @@ func readFieldCondition(d *decoder, field string, n *yaml.Node) *FieldCondition 
 	return f
 }
 
-// maxRegex limits the length of a pattern. Go's patterns run in linear time, so no other limit is needed.
-const maxRegex = 1000
+// maxPatternLen limits the length of a pattern. Go's patterns run in linear time, so no other limit is needed.
+const maxPatternLen = 1000
 
 // holds reports whether e satisfies every field condition.
 func (t *Condition) holds(e *event.Event) bool {

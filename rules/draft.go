@@ -16,9 +16,9 @@ import (
 // become captures. line is the sample that must match; other, if not empty, is one that must not. The parts that the
 // author must write are marked TODO.
 func Draft(e *event.Event, line, other string) ([]byte, error) {
-	msg, err := longestConstant(firstLine(e.Msg)), ""
+	msg, err := longestUnmaskedPart(firstLine(e.Msg)), ""
 	if v, ok := e.Field("error"); ok {
-		err = longestConstant(firstLine(v))
+		err = longestUnmaskedPart(firstLine(v))
 	}
 	if len(msg) < multimatch.MinLiteral && len(err) < multimatch.MinLiteral {
 		return nil, fmt.Errorf("%q has no constant text to match", firstLine(e.Msg))
@@ -102,8 +102,8 @@ func firstLine(s string) string {
 
 var maskToken = lazyRegexp(`<(?:addr|time|id|text|span|n)>`)
 
-// longestConstant returns the longest part of s that a template does not mask, without surrounding punctuation.
-func longestConstant(s string) string {
+// longestUnmaskedPart returns the longest part of s that a template does not mask, without surrounding punctuation.
+func longestUnmaskedPart(s string) string {
 	if len(s) > 1000 {
 		s = strings.ToValidUTF8(s[:1000], "")
 	}

@@ -31,7 +31,7 @@ func TestMatch_SpecificErrorBeatsEnvelope(t *testing.T) {
 			}
 			if strings.HasSuffix(text.Text, ": %s") || strings.HasSuffix(text.Text, ": %v") {
 				envelopes[sig.Program] = append(envelopes[sig.Program], message{sig, text, e})
-			} else if !sig.Symptom && !text.Generic && len(sig.When) == 0 && text.literalLen() >= minEmbeddedText {
+			} else if !sig.Symptom && !text.Generic && len(sig.When) == 0 && text.literalLen() >= minEmbeddedTextLen {
 				specifics = append(specifics, message{sig, text, e})
 			}
 		}
@@ -40,7 +40,7 @@ func TestMatch_SpecificErrorBeatsEnvelope(t *testing.T) {
 	for _, inner := range specifics {
 		for _, outer := range envelopes[inner.sig.Program] {
 			// An envelope that spells out the inner text is itself the more specific rule.
-			if testing.Short() && random.IntN(30) > 0 || containsParts(outer.Msg, inner.text.parts(), false) {
+			if testing.Short() && random.IntN(30) > 0 || containsParts(outer.Msg, inner.text.literalParts(), false) {
 				continue
 			}
 			inMessage, inField := *outer.Event, *outer.Event

@@ -53,8 +53,9 @@ func ParseFailure(e *event.Event) Failure {
 	}
 	msg = msg[len(errorPrefix().FindString(msg)):]
 	detail := errorField(e)
-	f.Error = cmp.Or(apiError(detail), apiError(e.Msg), apiError(e.Text), innermost(headLine(detail)), innermost(msg))
-	if links := splitChain(msg); !strings.HasPrefix(strings.TrimSpace(msg), f.Error) {
+	f.Error = cmp.Or(apiError(detail), apiError(e.Msg), apiError(e.Text), innermostError(headLine(detail)),
+		innermostError(msg))
+	if links := errorChainOffsets(msg); !strings.HasPrefix(strings.TrimSpace(msg), f.Error) {
 		end := len(msg)
 		if len(links) > 1 {
 			end = links[1] - len(": ")
@@ -112,14 +113,14 @@ func apiError(text string) string {
 		object.Get("message").Str))
 }
 
-// innermost returns the end of an error chain: what follows the last link that merely reports a failure.
-func innermost(text string) string {
+// innermostError returns the end of an error chain: what follows the last link that merely reports a failure.
+func innermostError(text string) string {
 	// The C SDK quotes a router's error as "failed to connect, reason=…".
 	if _, reason, ok := strings.Cut(text, ", reason="); ok && reason != "" {
 		text = reason
 	}
 	for range maxNesting {
-		text = lastLinks(text)
+		text = errorChainTail(text)
 		before, inside := cutParentheses(text)
 		if !strings.Contains(inside, " ") || before != "" && !isWrapper(before) {
 			break
@@ -132,10 +133,10 @@ func innermost(text string) string {
 // valueList matches text that starts in the middle of a list such as "proto: tcp, cidr: 10.0.0.0/8".
 var valueList = lazyRegexp(`^\w+, \w+: `)
 
-// lastLinks returns the links after the last wrapper. A bare error such as "permission denied" is extended to the left
-// to include the path, address or name that it refers to.
-func lastLinks(text string) string {
-	starts := splitChain(text)
+// errorChainTail returns the links after the last wrapper. A bare error such as "permission denied" is extended to the
+// left to include the path, address or name that it refers to.
+func errorChainTail(text string) string {
+	starts := errorChainOffsets(text)
 	first := 0
 	for i := 1; i < len(starts); i++ {
 		if isWrapper(text[starts[i-1] : starts[i]-len(": ")]) {
@@ -148,11 +149,11 @@ func lastLinks(text string) string {
 	}
 	const maxBareWords = 5
 	words := len(strings.Fields(tail))
-	if first == 0 || words > maxBareWords || words > 1 && namesValue(tail) {
+	if first == 0 || words > maxBareWords || words > 1 && containsConcreteValue(tail) {
 		return tail
 	}
 	for i := first - 1; i >= 0 && len(text)-starts[i] <= maxContext; i-- {
-		if namesValue(text[starts[i]:starts[first]]) {
+		if containsConcreteValue(text[starts[i]:starts[first]]) {
 			return text[starts[i]:]
 		}
 	}
@@ -167,10 +168,11 @@ func isWrapper(link string) bool {
 	return !strings.HasSuffix(link, "remote error") && wrapperLink().MatchString(link)
 }
 
-func namesValue(text string) bool { return strings.ContainsAny(text, `0123456789/\'"[`) }
+func containsConcreteValue(text string) bool { return strings.ContainsAny(text, `0123456789/\'"[`) }
 
-// splitChain returns the offsets at which the links of "a: b: c" start. Colons in brackets or quotes do not count.
-func splitChain(text string) []int {
+// errorChainOffsets returns the offsets at which the links of "a: b: c" start. Colons in brackets or quotes do not
+// count.
+func errorChainOffsets(text string) []int {
 	starts := []int{0}
 	depth, quoted := 0, false
 	for i := 0; i+2 < len(text); i++ {

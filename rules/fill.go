@@ -12,7 +12,8 @@ func placeholderName(p string) string {
 	return name
 }
 
-// replacePlaceholders replaces each placeholder p in text with the result of calling with.
+// replacePlaceholders replaces each placeholder in text with the result of with, which receives the whole placeholder,
+// its names and its fallback text.
 func replacePlaceholders(text string, with func(p, name, words string) string) string {
 	if strings.IndexByte(text, '{') < 0 { // the common case
 		return text
@@ -43,9 +44,9 @@ func (value ValueFunc) First(names string) string {
 		if dot := strings.LastIndexByte(name, '.'); dot > 0 && value(name[:dot]) != "" {
 			switch name[dot+1:] {
 			case "function", "words":
-				return qualifiedName(value(name[:dot]))
+				return qualifiedTopFunction(value(name[:dot]))
 			case "called":
-				return bareName(value(name[:dot]))
+				return bareTopFunction(value(name[:dot]))
 			}
 		}
 		of, isHost := strings.CutSuffix(name, ".host")

@@ -10,9 +10,9 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// An upgrader replaces values that rule files may spell in more than one way with the spelling that zlog uses
+// An spellingNormalizer replaces values that rule files may spell in more than one way with the spelling that zlog uses
 // internally. The decoder calls it after reading a struct. Former names of keys are listed in the yaml tags instead.
-type upgrader interface{ upgrade() }
+type spellingNormalizer interface{ upgrade() }
 
 func (sig *Signature) upgrade() { sig.Operation = currentOperation(sig.Operation) }
 func (dg *Diagnosis) upgrade()  { renameOperations(dg.DependsOn) }

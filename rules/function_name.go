@@ -2,9 +2,9 @@ package rules
 
 import "strings"
 
-// qualifiedName returns the first function of a stack without its import path: "intercept.(*ServiceListener).remove"
-// for "github.com/openziti/ziti/tunnel/intercept.(*ServiceListener).remove".
-func qualifiedName(stack string) string {
+// qualifiedTopFunction returns the first function of a stack without its import path:
+// "intercept.(*ServiceListener).remove" for "github.com/openziti/ziti/tunnel/intercept.(*ServiceListener).remove".
+func qualifiedTopFunction(stack string) string {
 	function, _, _ := strings.Cut(stack, "\n")
 	dir := strings.LastIndexByte(function, '/')
 	if dir >= 0 && majorVersion().MatchString(function[dir:]) { // channel/v4.(*impl).rx
@@ -13,11 +13,11 @@ func qualifiedName(stack string) string {
 	return strings.TrimSpace(function[dir+1:])
 }
 
-// bareName returns the name of the first function of a stack without its package and receiver. For a closure it
+// bareTopFunction returns the name of the first function of a stack without its package and receiver. For a closure it
 // returns the name of the enclosing function.
-func bareName(stack string) string {
+func bareTopFunction(stack string) string {
 	name := ""
-	for part := range strings.SplitSeq(qualifiedName(stack), ".") {
+	for part := range strings.SplitSeq(qualifiedTopFunction(stack), ".") {
 		if !closureName().MatchString(part) {
 			name = part
 		}

@@ -27,7 +27,8 @@ type Stage string
 // stages lists the stages in the order in which a request passes them.
 var stages = []Stage{"dns", "connect", "tls", "response"}
 
-// clues holds the patterns from which a line's program, platform and progress are inferred.
+// clues holds the patterns that reveal which program logged a line, on which platform, and which stages of a network
+// request succeeded.
 type clues struct {
 	Stages    Terms `yaml:"stages"`    // per stage, a pattern that proves that it and all earlier stages succeeded
 	Platforms Terms `yaml:"platforms"` // per platform, a pattern that occurs only in logs from that platform
@@ -87,8 +88,8 @@ type applicability struct {
 	open      Guard // the conditions that the log does not decide
 }
 
-// check evaluates the conditions of a cause or a step.
-func (at *LineContext) check(g *Guard, confirmedBy []string, stage Stage) applicability {
+// checkApplicability evaluates the conditions of a cause or a step.
+func (at *LineContext) checkApplicability(g *Guard, confirmedBy []string, stage Stage) applicability {
 	a := applicability{confirmed: at.containsAny(confirmedBy)}
 	if at.passedStage(stage) {
 		return applicability{ruledOut: true}
@@ -121,7 +122,7 @@ func (at *LineContext) check(g *Guard, confirmedBy []string, stage Stage) applic
 	}
 	if r, _ := ParseVersionRange(g.Versions); !r.Contains(at.Version) {
 		a.ruledOut = true
-	} else if !knownVersion(at.Version) {
+	} else if !isKnownVersion(at.Version) {
 		a.open.Versions = g.Versions
 	}
 	a.confirmed = (a.confirmed || hasText || hasField) && a.open.clause() == ""
@@ -140,7 +141,7 @@ func (at *LineContext) containsAny(phrases []string) bool {
 		for i := range parts {
 			parts[i] = strings.ToLower(parts[i])
 		}
-		return hasWords(text, parts) || hasWords(unescaped, parts)
+		return containsWordsInOrder(text, parts) || containsWordsInOrder(unescaped, parts)
 	})
 }
 
@@ -233,8 +234,8 @@ func (g *Guard) clause() string {
 	return "if " + strings.Join(parts, " and ")
 }
 
-// qualify prefixes a sentence with those of the guard's conditions that it does not already state.
-func (g *Guard) qualify(sentence string) string {
+// prefixWithConditions prefixes a sentence with those of the guard's conditions that it does not already state.
+func (g *Guard) prefixWithConditions(sentence string) string {
 	unstated, lower := *g, strings.ToLower(sentence)
 	mentions := func(word string) bool { return strings.Contains(lower, strings.ToLower(word)) }
 	if slices.ContainsFunc(g.Platform, mentions) {
@@ -243,7 +244,7 @@ func (g *Guard) qualify(sentence string) string {
 	if slices.ContainsFunc(g.Program, func(p string) bool { return mentions(strings.TrimSuffix(p, "-c")) }) {
 		unstated.Program = nil
 	}
-	if r, _ := ParseVersionRange(g.Versions); slices.ContainsFunc(r.parts, func(b bound) bool {
+	if r, _ := ParseVersionRange(g.Versions); slices.ContainsFunc(r.parts, func(b versionBound) bool {
 		return mentions(fmt.Sprintf("%d.%d", b.version[0], b.version[1]))
 	}) {
 		unstated.Versions = ""
@@ -254,18 +255,18 @@ func (g *Guard) qualify(sentence string) string {
 	return sentence
 }
 
-// causes returns the causes that the log points to and those that remain possible. A condition that the log does not
-// decide becomes part of the cause's text.
-func (at *LineContext) causes(list []Cause) (confirmed, possible []Cause) {
+// classifyCauses returns the causes that the log points to and those that remain possible. A condition that the log
+// does not decide becomes part of the cause's text.
+func (at *LineContext) classifyCauses(list []Cause) (confirmed, possible []Cause) {
 	lower := strings.ToLower(at.Text)
 	for _, c := range list {
-		a := at.check(c.If, append(quotedInCheck(c.Check), c.ConfirmedBy...), c.Stage)
-		if rest, conditional, holds := openingCondition(c.Cause, ": ", lower); holds {
+		a := at.checkApplicability(c.If, append(quotedInCheck(c.Check), c.ConfirmedBy...), c.Stage)
+		if rest, conditional, holds := evalOpeningCondition(c.Cause, ": ", lower); holds {
 			c.Cause, a.confirmed = rest, true
 		} else if conditional && at.Text != "" && !at.partial {
 			continue
 		}
-		c = Cause{Cause: a.open.qualify(c.Cause), Check: c.Check, Stage: c.Stage, Confirmed: a.confirmed}
+		c = Cause{Cause: a.open.prefixWithConditions(c.Cause), Check: c.Check, Stage: c.Stage, Confirmed: a.confirmed}
 		switch {
 		case a.ruledOut:
 		case a.confirmed:
@@ -282,14 +283,15 @@ func (at *LineContext) causes(list []Cause) (confirmed, possible []Cause) {
 	return confirmed, possible
 }
 
-// steps returns the steps that the log does not rule out, with their conditions resolved, and how many at the front
-// were promoted because the log confirms them. No step moves ahead of a risky step or a recipe, which it may depend on.
-func (at *LineContext) steps(list []RemediationStep) (steps []RemediationStep, promoted int) {
+// filterAndPromoteSteps returns the steps that the log does not rule out, with their conditions resolved, and how many
+// at the front were promoted because the log confirms them. No step moves ahead of a risky step or a recipe, which it
+// may depend on.
+func (at *LineContext) filterAndPromoteSteps(list []RemediationStep) (steps []RemediationStep, promoted int) {
 	lower := strings.ToLower(at.Text)
 	movable := true
 	for _, t := range list {
-		a := at.check(t.If, t.ConfirmedBy, t.Stage)
-		if rest, conditional, holds := openingCondition(t.Do, ", ", lower); holds {
+		a := at.checkApplicability(t.If, t.ConfirmedBy, t.Stage)
+		if rest, conditional, holds := evalOpeningCondition(t.Do, ", ", lower); holds {
 			t.Do = capitalize(rest)
 		} else if conditional && at.Text != "" && !at.partial {
 			continue

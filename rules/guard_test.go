@@ -38,7 +38,7 @@ func loadGuardRules(t *testing.T, more string) (*Set, error) {
 }
 
 func causeTexts(at LineContext, list []Cause) []string {
-	confirmed, possible := at.causes(list)
+	confirmed, possible := at.classifyCauses(list)
 	var out []string
 	for _, c := range append(confirmed, possible...) {
 		out = append(out, c.Cause)
@@ -104,7 +104,7 @@ func TestGuard_OpeningWords(t *testing.T) {
 func TestGuard_Steps(t *testing.T) {
 	denied := &Guard{Text: []string{"permission denied"}}
 	at := LineContext{set: newSet(), Text: "open /srv/x: Permission denied"}
-	steps, _ := at.steps([]RemediationStep{
+	steps, _ := at.filterAndPromoteSteps([]RemediationStep{
 		{Do: "Look."},
 		{Do: "If the text says `disk full`, make room."},
 		{Do: "Check the owner.", If: denied},

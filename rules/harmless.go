@@ -33,7 +33,7 @@ func (c *HarmlessCondition) DependsOnEpisode() bool {
 
 // HarmlessConditions returns the conditions under which the lines of sig are harmless.
 func (s *Set) HarmlessConditions(sig *Signature) []HarmlessCondition {
-	if s.usesDefaults(sig) {
+	if s.usesRetryDefaults(sig) {
 		return s.retryDefaults.Harmless
 	}
 	return sig.Harmless
@@ -62,11 +62,12 @@ func (c *checker) checkHarmless(sig *Signature) {
 	}
 }
 
-// HarmlessCapture is the capture that lists the harmless conditions whose "when" a record satisfies. Each index is
-// followed by a space.
+// HarmlessCapture names the capture that lists the indexes of the harmless conditions whose "when" key a record
+// satisfies. Each index is followed by a space.
 const HarmlessCapture = "harmless"
 
-// harmlessIndexes returns the value of HarmlessCapture for e.
+// harmlessIndexes returns the indexes of the harmless conditions of sig whose "when" key e satisfies, each followed by
+// a space. The result is the value of HarmlessCapture.
 func (sig *Signature) harmlessIndexes(e *event.Event) string {
 	out := ""
 	for i := range sig.Harmless {

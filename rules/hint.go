@@ -16,7 +16,7 @@ func (h hint) String() string { return h() }
 // didYouMean suggests the known name that is closest to word. The hint is empty if none is close.
 func didYouMean[V any](word string, known map[string]V) hint {
 	return func() string {
-		if near := textutil.Nearest(word, maps.Keys(known)); near != "" {
+		if near := textutil.ClosestSpelling(word, maps.Keys(known)); near != "" {
 			return fmt.Sprintf("; did you mean %q?", near)
 		}
 		return ""

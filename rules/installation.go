@@ -141,9 +141,10 @@ func (hs *InstallationDetector) ByText(text string) DetectedInstallation {
 	return DetectedInstallation{}
 }
 
-// Target returns the kind of component that a step acts on. If one is true, it is the component that the diagnosis is
-// about, and kind may be "" for any.
-func (hs *InstallationDetector) Target(command, machine string) (kind diagnosis.Kind, one bool) {
+// StepTargetKind returns the kind of component that a step acts on, given the step's command and its run-on text,
+// machine. The result one reports whether the step acts only on the component that the diagnosis is about; kind may
+// then be "" for any kind.
+func (hs *InstallationDetector) StepTargetKind(command, machine string) (kind diagnosis.Kind, one bool) {
 	for _, w := range hs.config.Targets {
 		if w.RunOn != "" && hs.matches(anchorPattern("(?:on )?(?:"+w.RunOn+")"), machine) {
 			return w.Component, true
@@ -157,15 +158,16 @@ func (hs *InstallationDetector) Target(command, machine string) (kind diagnosis.
 	return "", false
 }
 
-// Unnamed returns the installation of another program that is installed in the same way.
-func (h DetectedInstallation) Unnamed() DetectedInstallation {
+// WithoutProgramName returns a copy of h without the program's name, to describe another program that is installed in
+// the same way.
+func (h DetectedInstallation) WithoutProgramName() DetectedInstallation {
 	h.label = ""
 	return h
 }
 
-// RunOn adapts the run-on text of a step whose command was rewritten. It drops any text in parentheses, which described
-// the original command.
-func (h DetectedInstallation) RunOn(on string) string {
+// AdaptRunOn adapts the run-on text of a step whose command was rewritten. It drops any text in parentheses, which
+// described the original command.
+func (h DetectedInstallation) AdaptRunOn(on string) string {
 	on = inParentheses().ReplaceAllString(on, "")
 	if h.typ.RunOn == "" || on == "" {
 		return on
@@ -175,8 +177,8 @@ func (h DetectedInstallation) RunOn(on string) string {
 
 var inParentheses = lazyRegexp(` *\([^)]*\)`)
 
-// Excludes reports whether a step's run-on text restricts it to other installation types.
-func (h DetectedInstallation) Excludes(machine string) bool {
+// ExcludedByRunOn reports whether a step's run-on text restricts it to other installation types.
+func (h DetectedInstallation) ExcludedByRunOn(machine string) bool {
 	return h.detector.matches(h.typ.Excludes, machine)
 }
 
@@ -250,7 +252,7 @@ func simpleCommands(command string) func(yield func(call, after string) bool) {
 				i++
 				continue
 			}
-			quote = quoteAfter(quote, command[i:i+1])
+			quote = openQuoteAfter(quote, command[i:i+1])
 			// 2>&1 is not a separator
 			if quote != 0 || strings.IndexByte(";|&\n", command[i]) < 0 || i > 0 && command[i-1] == '>' {
 				continue

@@ -55,7 +55,7 @@ func (s *Set) Interpret(text string, read ParseFunc) Interpretation {
 	x := Interpretation{Meaning: m, Candidates: s.candidates(phrase)}
 	// A generic error is explained as just that, even though the messages of some rules contain it.
 	generic := m != nil && !m.hasSignature()
-	if !generic && standsOut(x.Candidates, phrase) {
+	if !generic && hasClearBestCandidate(x.Candidates, phrase) {
 		x.Meaning = s.Describe(x.Candidates[0].Signature, nil, LineContext{Text: phrase, partial: true}, noValues)
 		x.Approx, x.Candidates = len(x.Candidates) > 1, x.Candidates[1:]
 	} else if len(x.Candidates) == 0 {
@@ -67,7 +67,7 @@ func (s *Set) Interpret(text string, read ParseFunc) Interpretation {
 	}
 	if x.Meaning == nil {
 		x.Failure, x.StackFrame = ParseFailure(e), stackFrame().MatchString(phrase)
-		x.Component = s.component(nil, "", e.Program, text).noun
+		x.Component = s.identifyComponent(nil, "", e.Program, text).noun
 	}
 	return x
 }
@@ -104,8 +104,9 @@ func truncatedValues(text string) []string {
 	return out
 }
 
-// nearestMessage is ClosestSignature for a line and for the values of a truncated record. A generic error at the end of
-// the phrase is left out of the comparison: many unrelated messages end in "No such file or directory".
+// nearestMessage returns the signature whose message best fits phrase or, if phrase is a truncated record, its message
+// or error. It returns nil if none fits. A generic error at the end of the phrase is left out of the comparison: many
+// unrelated messages end in "No such file or directory".
 func (s *Set) nearestMessage(phrase string) *Signature {
 	for _, text := range append([]string{phrase}, truncatedValues(phrase)...) {
 		if _, from, to := s.findReason(text); to > from {
@@ -116,12 +117,13 @@ func (s *Set) nearestMessage(phrase string) *Signature {
 			return sig
 		}
 	}
-	starts := splitChain(phrase)
-	return s.startingWith(phrase[starts[len(starts)-1]:])
+	starts := errorChainOffsets(phrase)
+	return s.uniqueSignatureByPrefix(phrase[starts[len(starts)-1]:])
 }
 
-// startingWith returns the only signature with a message, or a link of one, that starts with a truncated text.
-func (s *Set) startingWith(prefix string) (found *Signature) {
+// uniqueSignatureByPrefix returns the signature with a message that has prefix at its start or after a ": ". It ignores
+// known bugs, and returns nil if prefix is too short or there is not exactly one such signature.
+func (s *Set) uniqueSignatureByPrefix(prefix string) (found *Signature) {
 	if len(prefix) < minTruncatedMatch {
 		return nil
 	}
@@ -150,7 +152,7 @@ func (s *Set) candidates(phrase string) []Candidate {
 		c := Candidate{Signature: sig}
 		for _, msg := range sig.messages() {
 			share := float64(len(phrase)) / float64(len(msg))
-			if share > c.share && hasWords(strings.ToLower(msg), words) {
+			if share > c.share && containsWordsInOrder(strings.ToLower(msg), words) {
 				c.Message, c.share = msg, share
 			}
 		}
@@ -173,8 +175,8 @@ func (s *Set) candidates(phrase string) []Candidate {
 	return out
 }
 
-// standsOut reports whether the first candidate is close enough to be explained in full.
-func standsOut(list []Candidate, phrase string) bool {
+// hasClearBestCandidate reports whether the first candidate is close enough to be explained in full.
+func hasClearBestCandidate(list []Candidate, phrase string) bool {
 	const few, minShare = 3, 0.4
 	return len(list) > 0 && (len(list) <= few || errorCode().MatchString(phrase) ||
 		list[0].share >= minShare && strings.Contains(phrase, " "))

@@ -57,10 +57,11 @@ func cachedRegexp(pattern string) *regexp.Regexp {
 	return re.(*regexp.Regexp)
 }
 
-// fillFromLine is like fill, but read-only commands also receive values that are parsed from the line's text.
+// fillFromLine expands the remediation steps in list and fills in their placeholders from value. Read-only commands
+// also receive values that are guessed from the line's text.
 func (at *LineContext) fillFromLine(list []RemediationStep, value ValueFunc) []diagnosis.Step {
 	s, text := at.set, at.Text
-	out := at.fill(list, value)
+	out := at.expandAndFillSteps(list, value)
 	valueOrGuess := func(name string) string {
 		if v := value(name); v != "" {
 			return v

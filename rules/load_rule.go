@@ -26,7 +26,7 @@ func (l *fileLoader) each(kind string, nodes []ruleNode, add func(id string, n *
 		l.d.rule = id
 		if id == "" {
 			l.d.fail(r.node, "this %s has no id", kind)
-		} else if where := l.claim(ruleKey{kind, id}); where != "" {
+		} else if where := l.recordDefinition(ruleKey{kind, id}); where != "" {
 			l.d.fail(r.node, "this %s is already defined in %s", kind, where)
 		} else {
 			add(id, r.node)
@@ -35,8 +35,8 @@ func (l *fileLoader) each(kind string, nodes []ruleNode, add func(id string, n *
 	l.d.rule = ""
 }
 
-// claim records a definition. If it is a duplicate, claim returns where the first one is.
-func (l *fileLoader) claim(key ruleKey) string {
+// recordDefinition records a definition. If it is a duplicate, claim returns where the first one is.
+func (l *fileLoader) recordDefinition(key ruleKey) string {
 	if l.seen[key] {
 		return "this file"
 	}
@@ -52,7 +52,7 @@ func (l *fileLoader) claim(key ruleKey) string {
 }
 
 func (l *fileLoader) addReason(r *Reason) {
-	if where := l.claim(ruleKey{"reason", r.ID}); where != "" && l.file.Builtin {
+	if where := l.recordDefinition(ruleKey{"reason", r.ID}); where != "" && l.file.Builtin {
 		l.d.errs.add(r.pos, r.ID, "this reason is already defined in %s", where)
 	}
 	l.set.reasonByID[r.ID] = r

@@ -19,14 +19,14 @@ import (
 // an error chain.
 const standalonePrefixes, standaloneSuffixes = ":|]>()=-/\"'`", ":()[,.;\"'`\\"
 
-// minLooseText is the number of literal characters that a message needs to match outside a log record. After a level,
-// as commands print it, fewer are enough:
+// minStandaloneTextLen is the number of literal characters that a message needs to match outside a log record. After a
+// level, as commands print it, fewer are enough:
 //
 //	ERROR   failed to enroll: Post "https://…": EOF
-const minLooseText = 18
+const minStandaloneTextLen = 18
 
-// matchLoose matches text that is not a log record and returns the number of matches.
-func (m *Matcher) matchLoose(e *event.Event) int {
+// matchNonRecordText matches text that is not a log record and returns the number of matches.
+func (m *Matcher) matchNonRecordText(e *event.Event) int {
 	if !strings.Contains(e.Text, "\n") {
 		return m.matchTexts(e, 0)
 	}
@@ -44,7 +44,7 @@ func (st *messagePattern) standsAlone(text string) bool {
 	} else {
 		level = ""
 	}
-	if st.short || level == "" && st.size < minLooseText || st.generic || st.frames != nil {
+	if st.short || level == "" && st.size < minStandaloneTextLen || st.generic || st.frames != nil {
 		return false
 	}
 	from, to, ok := findParts(text, st.parts)

@@ -42,8 +42,8 @@ func (s *Set) Matcher() *Matcher {
 func (m *Matcher) Match(e *event.Event) []*event.Match {
 	n := 0
 	if e.Loose {
-		n = m.matchLoose(e)
-	} else if !mayAlarm(e) { // prefilter marks make this cheaper than the cache
+		n = m.matchNonRecordText(e)
+	} else if !isWarningOrUnleveled(e) { // prefilter marks make this cheaper than the cache
 		n = m.matchRecord(e)
 	} else if known := m.cache.lookup(e); known == nil {
 		n = m.matchRecord(e)
@@ -79,14 +79,14 @@ func (m *Matcher) matchRecord(e *event.Event) int {
 		}
 		n = m.add(sig, e, n)
 	}
-	if mayAlarm(e) {
+	if isWarningOrUnleveled(e) {
 		n = m.matchTexts(e, n)
 	}
 	return n
 }
 
-// mayAlarm reports whether a record is a warning or worse, or has no level.
-func mayAlarm(e *event.Event) bool {
+// isWarningOrUnleveled reports whether a record is a warning or worse, or has no level.
+func isWarningOrUnleveled(e *event.Event) bool {
 	return e.Level == event.LevelUnknown || e.Level >= event.LevelWarning
 }
 
@@ -119,8 +119,8 @@ func (m *Matcher) add(sig *Signature, e *event.Event, n int) int {
 	return n + 1
 }
 
-// InnermostCapture is the capture that marks a known bug's match when its text is inside that of the record's
-// signature.
+// InnermostCapture names the capture that marks a known bug's match when the bug's text is further down the record's
+// error chain than the text that explains the record best.
 const InnermostCapture = "innermost"
 
 // matchTexts adds the known bugs that e matches and the signature whose text explains it best. n is the number of
@@ -196,7 +196,7 @@ type alternative struct {
 // warnings and errors are searched for here.
 func (m *Matcher) findCandidates(e *event.Event) []int {
 	m.candidates, m.found = m.candidates[:0], m.found[:0]
-	if mayAlarm(e) {
+	if isWarningOrUnleveled(e) {
 		m.found = m.set.short.Find(e.Text, m.found)
 	}
 	if e.Marked {
@@ -273,8 +273,8 @@ func clipRecord(text string) string {
 	return strings.ToValidUTF8(text, "") + " …"
 }
 
-// alarmsOnly reports whether the condition can hold only for warnings, errors and crash dumps.
-func (t *Condition) alarmsOnly() bool {
+// requiresWarningOrCrash reports whether the condition can hold only for warnings, errors and crash dumps.
+func (t *Condition) requiresWarningOrCrash() bool {
 	begins := false
 	for i := range t.Fields {
 		f := &t.Fields[i]
@@ -302,15 +302,15 @@ var DumpStart = regexp.MustCompile(
 	`^(panic: |fatal error: |unexpected fault address|SIG[A-Z]+: |runtime: out of memory)`,
 )
 
-// literal returns the longest string that occurs in every raw line that satisfies the condition, whatever its format
-// and wrapper, or "" if there is none.
-func (t *Condition) literal() string {
+// requiredLiteral returns the longest string that occurs in every raw line that satisfies the condition, whatever its
+// format and wrapper, or "" if there is none.
+func (t *Condition) requiredLiteral() string {
 	best, _ := t.longestLiteral(nil)
 	return best
 }
 
-// longestLiteral is like literal, but ignores the field condition without. It also returns the field condition that the
-// literal comes from, or nil for the hint.
+// longestLiteral returns the longest string that occurs in every raw line that satisfies t, ignoring the field
+// condition without. It also returns the field condition that the string comes from, or nil if it comes from t.hint.
 func (t *Condition) longestLiteral(without *FieldCondition) (best string, of *FieldCondition) {
 	best = t.hint
 	for i := range t.Fields {
@@ -324,14 +324,14 @@ func (t *Condition) longestLiteral(without *FieldCondition) (best string, of *Fi
 	return best, of
 }
 
-// mark returns the prefilter mark for an occurrence of the condition's literal.
-func (t *Condition) mark() event.Mark {
-	m := event.Mark{Weak: t.alarmsOnly()}
+// prefilterMark returns the prefilter mark for an occurrence of the condition's literal.
+func (t *Condition) prefilterMark() event.Mark {
+	m := event.Mark{Weak: t.requiresWarningOrCrash()}
 	run, of := t.longestLiteral(nil)
 	if t.hint != "" || of == nil { // the fields may not appear verbatim in the line
 		return m
 	}
-	m.StartsValue = (of.Op == OpIs || of.Op == OpPrefix) && run == of.Text && isWord(run[0]) &&
+	m.StartsValue = (of.Op == OpIs || of.Op == OpPrefix) && run == of.Text && isWordByte(run[0]) &&
 		byteClasses[run[0]]&classDigit == 0
 	besides, by := t.longestLiteral(of)
 	if by != nil && by.Field != "program" && len(besides) >= multimatch.MinLiteral {

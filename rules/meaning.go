@@ -31,7 +31,8 @@ type Meaning struct {
 // Meaning explains a record. It returns nil if neither the message nor its error is known.
 func (s *Set) Meaning(e *event.Event) *Meaning { return s.meaningOfEvent(e, false) }
 
-// meaningOfEvent is Meaning for an event that may be only a fragment of a line.
+// meaningOfEvent explains e, or returns nil if neither its message nor its error is known. If fragment is set, e may be
+// only part of a line.
 func (s *Set) meaningOfEvent(e *event.Event, fragment bool) *Meaning {
 	at := LineContext{Text: e.Text, program: e.Program, partial: fragment}
 	var best *Signature
@@ -45,7 +46,7 @@ func (s *Set) meaningOfEvent(e *event.Event, fragment bool) *Meaning {
 		}
 	}
 	if best == nil {
-		if r := s.Reason(errorText(e)); r != nil {
+		if r := s.InnermostReason(errorText(e)); r != nil {
 			return s.Describe(nil, r, at, noValues)
 		}
 		return nil
@@ -84,16 +85,18 @@ func (sig *Signature) Specificity() int {
 // errorText returns the part of a record that says why something failed.
 func errorText(e *event.Event) string { return cmp.Or(errorField(e), e.Msg) }
 
-// ReasonFor returns the reason in failure, the error text of a line of sig. It returns nil if sig names no operation,
-// or if its own text is that reason.
+// ReasonFor returns the known error, such as "connection refused", that occurs in failure, the error text of a line
+// that matches sig. It returns nil if there is none, if sig names no operation, or if the text of sig itself states
+// that error.
 func (s *Set) ReasonFor(sig *Signature, failure string) *Reason {
 	if sig.Operation == "" {
 		return nil
 	}
-	r := s.Reason(failure)
+	r := s.InnermostReason(failure)
 	for i := range sig.Texts {
 		own := Text{Text: strings.ToLower(sig.Texts[i].Text)}
-		if r == nil || s.Reason(sig.Texts[i].Text) == r && containsParts(strings.ToLower(failure), own.parts(), false) {
+		if r == nil || s.InnermostReason(sig.Texts[i].Text) == r &&
+			containsParts(strings.ToLower(failure), own.literalParts(), false) {
 			return nil
 		}
 	}
@@ -110,8 +113,8 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 	}
 	if r != nil {
 		m.Title, m.Summary, m.SeeAlso = capitalize(r.Summary), r.Meaning.Get(), r.SeeAlso.Get()
-		confirmed, possible := at.causes(r.Causes.Get())
-		steps, _ := at.steps(r.Steps.Get())
+		confirmed, possible := at.classifyCauses(r.Causes.Get())
+		steps, _ := at.filterAndPromoteSteps(r.Steps.Get())
 		m.Causes, m.Steps = append(confirmed, possible...), at.fillFromLine(steps, value)
 	}
 	if sig == nil {
@@ -123,13 +126,13 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 		m.Title += ": " + r.Summary
 	}
 	m.SeeAlso = sig.SeeAlso.Get()
-	confirmed, possible := at.causes(sig.Causes.Get())
+	confirmed, possible := at.classifyCauses(sig.Causes.Get())
 	if len(confirmed) > 0 { // the signature explains this error better than its generic description does
 		m.Summary = ""
 	}
 	m.Summary = strings.TrimSpace(Fill(sig.Meaning.Get(), value) + " " + m.Summary)
 	m.Causes = slices.Concat(confirmed, m.Causes, possible)
-	steps, promoted := at.steps(sig.Steps.Get())
+	steps, promoted := at.filterAndPromoteSteps(sig.Steps.Get())
 	// For a TLS failure, the reason knows what is wrong with the certificate and the signature does not.
 	if slices.ContainsFunc(confirmed, func(c Cause) bool { return c.Stage != "tls" }) {
 		promoted = len(steps)
@@ -168,7 +171,7 @@ func SplitCauses(m *Meaning) (cause string, rivals []diagnosis.AlternativeCause)
 		return cause, rivals
 	}
 	const maxListed = 3
-	cause = diagnosis.PossibleCauses
+	cause = diagnosis.PossibleCausesPrefix
 	for i, r := range rivals[:min(len(rivals), maxListed)] {
 		cause += fmt.Sprintf(" (%d) %s", i+1, asSentence(r.Cause))
 	}

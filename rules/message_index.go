@@ -44,8 +44,8 @@ type messagePattern struct {
 	panic     string
 }
 
-// minEmbeddedText is the number of literal characters that a text needs to match inside a longer message.
-const minEmbeddedText = 14
+// minEmbeddedTextLen is the number of literal characters that a text needs to match inside a longer message.
+const minEmbeddedTextLen = 14
 
 // newMessageIndex indexes the texts and frames of the signatures.
 func newMessageIndex(sigs []*Signature) *messageIndex {
@@ -67,7 +67,7 @@ func newMessageIndex(sigs []*Signature) *messageIndex {
 			if t.anchor != "" {
 				add(&texts, messageRef{i, t}, t.anchor)
 			} else {
-				add(&texts, messageRef{i, t}, strings.TrimSpace(longestUnescapedOf(t.parts())))
+				add(&texts, messageRef{i, t}, strings.TrimSpace(longestUnescapedOf(t.literalParts())))
 			}
 		}
 	}
@@ -85,7 +85,8 @@ func longestUnescapedOf(texts []string) (longest string) {
 	return longest
 }
 
-// storeAnchors stores the anchor of each Text, so that loading the compiled pack need not choose it again.
+// storeAnchors records in each Text the substring by which the message index finds it, so that loading the compiled
+// pack need not choose it again.
 func (s *Set) storeAnchors() {
 	all := s.messages()
 	for _, a := range all.texts.Anchors() {
@@ -110,9 +111,9 @@ func (by messageRef) compile(set *Set) *messagePattern {
 	sig := set.Signatures[by.signature]
 	st := &messagePattern{signature: by.signature, program: sig.Program, panic: sig.Panic}
 	if t := by.text; t != nil {
-		st.parts, st.file, st.level, st.generic = t.parts(), t.File, event.ParseLevel(t.Level), t.Generic
+		st.parts, st.file, st.level, st.generic = t.literalParts(), t.File, event.ParseLevel(t.Level), t.Generic
 		st.size = totalLiteralLen(st.parts)
-		st.short = st.size < minEmbeddedText
+		st.short = st.size < minEmbeddedTextLen
 	} else {
 		st.frames, st.size = sig.Frames, len(strings.Join(sig.Frames, ""))
 	}
@@ -242,12 +243,14 @@ func (x *textSelector) beats(a, b *textMatch) bool {
 // wraps reports whether outer only carries inner, which names the cause. An informational message is not a mere
 // wrapper: its rule says that the program carries on whatever the error is.
 func (x *textSelector) wraps(outer, inner *textMatch) bool {
-	return outer.encloses(inner) && x.isSpecific(inner) && x.set.Signatures[outer.signature].Severity != diagnosis.Info
+	return outer.encloses(inner) && x.identifiesCause(inner) &&
+		x.set.Signatures[outer.signature].Severity != diagnosis.Info
 }
 
-// isSpecific reports whether a text names a cause by itself. That of another program counts only if the program is a
-// server, whose errors reach its clients; otherwise the same words are more likely a coincidence.
-func (x *textSelector) isSpecific(c *textMatch) bool {
+// identifiesCause reports whether the text of c names a cause by itself. A text from a program other than the one that
+// logged the record counts only if that program is a server, whose errors reach its clients; otherwise the same words
+// are more likely a coincidence.
+func (x *textSelector) identifiesCause(c *textMatch) bool {
 	sig := x.set.Signatures[c.signature]
 	quotable := x.set.canAppearIn(c.program, x.Program) || c.program == "controller" || c.program == "router"
 	return quotable && !c.generic && !c.short && !sig.Symptom && sig.Severity != diagnosis.Info

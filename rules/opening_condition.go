@@ -20,9 +20,10 @@ var (
 	wildcard    = lazyRegexp(`…|%s|\b[NXY]\b`)
 )
 
-// openingCondition reports whether a sentence opens with a condition and whether the lowercase text meets it. If it
-// does, rest is the sentence without the condition.
-func openingCondition(sentence, separator, text string) (rest string, conditional, holds bool) {
+// evalOpeningCondition reports whether sentence opens with a condition that quotes log text and ends in separator, and
+// whether the lowercase log text meets it. rest is sentence, without a condition that holds unless keptOpening matches
+// it.
+func evalOpeningCondition(sentence, separator, text string) (rest string, conditional, holds bool) {
 	var m []string
 	keep := false
 	for i, form := range []func() *regexp.Regexp{quoteOpening, ifOpening, keptOpening} {
@@ -36,7 +37,7 @@ func openingCondition(sentence, separator, text string) (rest string, conditiona
 		return sentence, false, false
 	}
 	for _, q := range backquoted().FindAllStringSubmatch(m[1], -1) {
-		if hasWords(text, wildcard().Split(strings.ToLower(q[1]), -1)) {
+		if containsWordsInOrder(text, wildcard().Split(strings.ToLower(q[1]), -1)) {
 			if keep {
 				return sentence, true, true
 			}
@@ -46,8 +47,8 @@ func openingCondition(sentence, separator, text string) (rest string, conditiona
 	return sentence, true, false
 }
 
-// hasWords reports whether text contains the parts in order, beginning and ending at word boundaries.
-func hasWords(text string, parts []string) bool {
+// containsWordsInOrder reports whether text contains the parts in order, beginning and ending at word boundaries.
+func containsWordsInOrder(text string, parts []string) bool {
 	inWord := func(at int) bool {
 		return at > 0 && at < len(text) && isLowerASCII(text[at-1]) && isLowerASCII(text[at])
 	}
@@ -65,12 +66,14 @@ func hasWords(text string, parts []string) bool {
 
 func isLowerASCII(b byte) bool { return b >= 'a' && b <= 'z' }
 
-// onlyQuotes matches a check that does nothing but quote the line, such as "`unknown authority` in `error`".
-var onlyQuotes = lazyRegexp("^((?:`[^`]+`(?:, or |, | or )?)+)(?: in `\\w+`| in the (?:text|message|error))?\\.?$")
+// quoteOnlyCheckPattern matches a check that does nothing but quote the line, such as "`unknown authority` in `error`".
+var quoteOnlyCheckPattern = lazyRegexp(
+	"^((?:`[^`]+`(?:, or |, | or )?)+)(?: in `\\w+`| in the (?:text|message|error))?\\.?$")
 
-// quotedInCheck returns the texts of a check that only asks the reader to look for them in the line.
+// quotedInCheck returns the backquoted strings in a cause's check if the check only tells the reader to look for them
+// in the log line. Otherwise it returns nil.
 func quotedInCheck(check string) []string {
-	m := onlyQuotes().FindStringSubmatch(check)
+	m := quoteOnlyCheckPattern().FindStringSubmatch(check)
 	if m == nil {
 		return nil
 	}

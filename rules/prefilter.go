@@ -9,15 +9,15 @@ import (
 	"zlog/internal/multimatch"
 )
 
-// Filter returns the parser's prefilter, which is safe for concurrent use. For each signature literal in a block of raw
-// lines, it appends a mark with the index of the alternative, which a Matcher of the same Set understands.
+// Prefilter returns the parser's prefilter, which is safe for concurrent use. For each signature literal in a block of
+// raw lines, it appends a mark with the index of the alternative, which a Matcher of the same Set understands.
 //
 // A record below warning level without any mark matches no signature, unless it is a crash dump. An alternative that
 // holds only for warnings, errors or dumps gets a weak mark, since the parser passes those records anyway.
 //
 // The alarms texts are marked with event.AlarmMark. Once enough returns true for a source, signatures with one of the
 // effects get weak marks too, because the cluster history keeps no more of their lines.
-func (s *Set) Filter(
+func (s *Set) Prefilter(
 	alarms []string,
 	enough func(source string) bool,
 	effects ...effect.Effect,
@@ -50,7 +50,7 @@ func (s *Set) Filter(
 		for _, h := range found {
 			m := all[h.Owner]
 			m.At = h.At
-			m.Weak = m.Weak || saturated && m.ID != event.AlarmMark && limited[m.ID]
+			m.Weak = m.Weak || saturated && m.ID != event.WarningLevelMarkID && limited[m.ID]
 			part := h.At * parts / len(block)
 			marks[at[part]] = m
 			at[part]++
@@ -64,13 +64,13 @@ func (s *Set) newPrefilter(alarms []string) (*multimatch.BlockFinder, []event.Ma
 	ls, all := slices.Clone(s.literals), slices.Clone(s.marks)
 	for _, text := range alarms {
 		ls = append(ls, multimatch.Literal{Text: text, Owner: len(all)})
-		all = append(all, event.Mark{ID: event.AlarmMark})
+		all = append(all, event.Mark{ID: event.WarningLevelMarkID})
 	}
-	return multimatch.NewBlockFinder(ls, s.sampleGrams()), all
+	return multimatch.NewBlockFinder(ls, s.countSampleGrams()), all
 }
 
-// sampleGrams counts the four-byte sequences in the signatures' samples, which resemble ordinary log lines.
-func (s *Set) sampleGrams() *multimatch.GramCounts {
+// countSampleGrams counts the four-byte sequences in the signatures' samples, which resemble ordinary log lines.
+func (s *Set) countSampleGrams() *multimatch.GramCounts {
 	c := new(multimatch.GramCounts)
 	for _, sig := range s.Signatures {
 		multimatch.CountGrams(c, sig.Samples.data) // the JSON encoding is close enough

@@ -12,7 +12,7 @@ import (
 func TestPack_NoShortPrefilterLiterals(t *testing.T) {
 	for _, sig := range loadPack(t).Signatures {
 		for i := range sig.When {
-			if l := sig.When[i].literal(); len(l) < multimatch.MinLongLiteral && !sig.When[i].alarmsOnly() {
+			if l := sig.When[i].requiredLiteral(); len(l) < multimatch.MinLongLiteral && !sig.When[i].requiresWarningOrCrash() {
 				t.Errorf("%s: the literal %q is too short", sig.ID, l)
 			}
 		}

@@ -10,13 +10,13 @@ import (
 	"zlog/internal/event"
 )
 
-// maxHeadlineError is the length beyond which an error is shortened in a headline.
-const maxHeadlineError = 100
+// maxHeadlineErrorLen is the length beyond which an error is shortened in a headline.
+const maxHeadlineErrorLen = 100
 
-// Quote puts the log's own words into a finding: the innermost error opens the summary, or becomes the headline if
-// all that the rule knows is that the process crashed. Diagnoses that correlate several messages are left alone, since
-// no single error decides them. read parses a line of evidence.
-func (s *Set) Quote(d *diagnosis.Diagnosis, nodes []diagnosis.Node, read ParseFunc) {
+// QuoteErrorInFinding puts the log's own words into a finding: the innermost error opens the summary, or becomes the
+// headline if all that the rule knows is that the process crashed. Diagnoses that correlate several messages are left
+// alone, since no single error decides them. read parses a line of evidence.
+func (s *Set) QuoteErrorInFinding(d *diagnosis.Diagnosis, nodes []diagnosis.Node, read ParseFunc) {
 	ev, e := s.decisiveEvidence(d, read)
 	if ev == nil {
 		return
@@ -29,25 +29,27 @@ func (s *Set) Quote(d *diagnosis.Diagnosis, nodes []diagnosis.Node, read ParseFu
 	if sig := s.byID[ev.Signature]; sig != nil {
 		program = cmp.Or(program, sig.Program)
 	}
-	who := s.component(nodes, ev.Node, program, ev.Text)
+	who := s.identifyComponent(nodes, ev.Node, program, ev.Text)
 	switch {
 	case f.Crash && s.isVague(d.ID):
 		d.Headline = ""
-		d.Title = fmt.Sprintf("%s panicked: %s", who.headline(), shorten(f.Error, maxHeadlineError))
+		d.Title = fmt.Sprintf("%s panicked: %s", who.headlineSubject(), shorten(f.Error, maxHeadlineErrorLen))
 	case s.diagByID[d.ID] != nil:
 		return
 	case isStackDump(ev.Text):
-		if stack := ownFrame().FindStringSubmatch(ev.Text); stack != nil &&
-			!strings.Contains(d.Summary, bareName(stack[1])) {
-			d.Summary = fmt.Sprintf("%s has a goroutine in %s. %s", who.sentence(), qualifiedName(stack[1]), d.Summary)
+		if stack := zitiFramePattern().FindStringSubmatch(ev.Text); stack != nil &&
+			!strings.Contains(d.Summary, bareTopFunction(stack[1])) {
+			d.Summary = fmt.Sprintf("%s has a goroutine in %s. %s", who.sentenceSubject(),
+				qualifiedTopFunction(stack[1]), d.Summary)
 		}
 		return
 	case d.Role == diagnosis.Consequence || strings.Contains(d.Title+d.Summary, f.Error):
 	case f.Crash:
-		d.Summary = strings.TrimSpace(fmt.Sprintf(`%s panicked with "%s". %s`, who.sentence(), f.Error, d.Summary))
+		d.Summary = strings.TrimSpace(fmt.Sprintf(`%s panicked with "%s". %s`, who.sentenceSubject(), f.Error,
+			d.Summary))
 	default:
 		quote := strings.TrimRight(decisivePart(trimAdvice(f.Error, ev.Text)), ". ")
-		opening := fmt.Sprintf(`%s reported "%s".`, who.sentence(), quote)
+		opening := fmt.Sprintf(`%s reported "%s".`, who.sentenceSubject(), quote)
 		if who.noun == "" || program == "deployment" { // systemd, Helm and scripts write about a component, not as one
 			opening = fmt.Sprintf(`The log shows "%s".`, quote)
 		}
@@ -86,8 +88,8 @@ func trimAdvice(text, record string) string {
 	return text
 }
 
-// ownFrame matches the innermost frame of a stack that is in OpenZiti's code.
-var ownFrame = lazyRegexp(`(?m)^(github\.com/openziti/\S+)\(.*\)$`)
+// zitiFramePattern matches the innermost frame of a stack that is in OpenZiti's code.
+var zitiFramePattern = lazyRegexp(`(?m)^(github\.com/openziti/\S+)\(.*\)$`)
 
 func isStackDump(text string) bool { return strings.HasPrefix(text, "goroutine ") }
 
@@ -139,7 +141,7 @@ func parseLine(text string, read ParseFunc) *event.Event {
 	return cmp.Or(parsed, &event.Event{Msg: text, Text: text})
 }
 
-// component is the component that logged a line.
+// component identifies the controller, router or other program that logged a line, for naming it in a finding.
 type component struct {
 	noun string // such as "controller"; "" if unknown
 	node string // "" unless the logs identify the node
@@ -152,8 +154,8 @@ var componentNouns = map[string]string{
 	"sdk-c": "SDK client", "client": "client", "cli": "ziti command",
 }
 
-// component identifies who logged a line, from the node's kind, the line's program and finally the line's text.
-func (s *Set) component(nodes []diagnosis.Node, node, program, text string) component {
+// identifyComponent identifies who logged a line, from the node's kind, the line's program and finally the line's text.
+func (s *Set) identifyComponent(nodes []diagnosis.Node, node, program, text string) component {
 	var who component
 	var kind diagnosis.Kind
 	if i := slices.IndexFunc(nodes, func(n diagnosis.Node) bool { return n.Name == node }); i >= 0 {
@@ -187,15 +189,15 @@ func (s *Set) programIn(text string) string {
 	return ""
 }
 
-// headline names the component at the start of a headline: "Router er1", "Router".
-func (s component) headline() string {
+// headlineSubject names the component at the start of a headline: "Router er1", "Router".
+func (s component) headlineSubject() string {
 	return strings.TrimSpace(capitalize(cmp.Or(s.noun, "process")) + " " + s.node)
 }
 
-// sentence names the component at the start of a sentence: "Router er1", "The router".
-func (s component) sentence() string {
+// sentenceSubject names the component at the start of a sentence: "Router er1", "The router".
+func (s component) sentenceSubject() string {
 	if s.node != "" {
-		return s.headline()
+		return s.headlineSubject()
 	}
 	return "The " + cmp.Or(s.noun, "process")
 }

@@ -42,7 +42,7 @@ type Cause struct {
 // String returns the cause with its conditions and its check.
 func (c Cause) String() string {
 	if c.If != nil {
-		c.Cause = c.If.qualify(c.Cause)
+		c.Cause = c.If.prefixWithConditions(c.Cause)
 	}
 	if c.Check == "" {
 		return c.Cause
@@ -70,7 +70,7 @@ func newReasonIndex(list []*Reason) *reasonIndex {
 	for _, one := range list {
 		for _, t := range one.Texts {
 			low := Text{Text: strings.ToLower(t.Text)}
-			x := reasonText{Reason: one, text: t, parts: low.parts(), size: t.literalLen()}
+			x := reasonText{Reason: one, text: t, parts: low.literalParts(), size: t.literalLen()}
 			longest := ""
 			for _, p := range x.parts {
 				if p = strings.TrimSpace(p); len(p) > len(longest) {
@@ -89,14 +89,14 @@ func newReasonIndex(list []*Reason) *reasonIndex {
 	return r
 }
 
-// Reason returns the innermost known error in text, or nil if there is none. In a chain such as "dialing peer: dial tcp
-// …: connection refused" the last error wins, and of those that end at the same place, the longest.
-func (s *Set) Reason(text string) *Reason {
+// InnermostReason returns the innermost known error in text, or nil if there is none. In a chain such as "dialing peer:
+// dial tcp …: connection refused" the last error wins, and of those that end at the same place, the longest.
+func (s *Set) InnermostReason(text string) *Reason {
 	reason, _, _ := s.findReason(text)
 	return reason
 }
 
-// findReason is like Reason, and also returns where the error is in the lowercase form of text.
+// findReason returns the innermost known error in text, or nil, and its byte range in the lowercase form of text.
 func (s *Set) findReason(text string) (reason *Reason, from, to int) {
 	low := strings.ToLower(text)
 	r := s.reasons()
@@ -121,8 +121,8 @@ func (s *Set) findReason(text string) (reason *Reason, from, to int) {
 	return best.Reason, from, to
 }
 
-// beats reports whether x, which ends at end, is a better reason than another. A specific text beats a generic one,
-// then the later in the error chain wins, and then the longer.
+// beats reports whether x, whose match ends at offset end, is a better reason than the one whose match ends at thanEnd.
+// A specific text beats a generic one, then the later in the error chain wins, and then the longer.
 func (x *reasonText) beats(end int, than *reasonText, thanEnd int) bool {
 	switch {
 	case x.text.Generic != than.text.Generic:

@@ -57,14 +57,15 @@ func (s *Set) Reasons() []*Reason {
 	return out
 }
 
-// ExpandSteps expands steps without a log to take values from.
+// ExpandSteps replaces the recipe references in list with their steps, for display without a log. Placeholders are left
+// unfilled.
 func (s *Set) ExpandSteps(list []RemediationStep) []diagnosis.Step {
-	return withPlaceholders((&LineContext{set: s}).expand(list, map[string]bool{}))
+	return prepareUnfilledSteps((&LineContext{set: s}).expand(list, map[string]bool{}))
 }
 
-// withPlaceholders prepares unfilled steps for display. Placeholders stay in prose, and become shell variables in
+// prepareUnfilledSteps prepares unfilled steps for display. Placeholders stay in prose, and become shell variables in
 // commands so that these are safe to paste.
-func withPlaceholders(out []diagnosis.Step) []diagnosis.Step {
+func prepareUnfilledSteps(out []diagnosis.Step) []diagnosis.Step {
 	for i := range out {
 		st := &out[i]
 		st.Do, st.Machine, st.Danger = stripFallbacks(st.Do), stripFallbacks(st.Machine), stripFallbacks(st.Danger)
@@ -97,7 +98,8 @@ func (at *LineContext) expand(list []RemediationStep, used map[string]bool) []di
 		r := at.set.recipes[t.Recipe]
 		if r == nil {
 			out = append(out, diagnosis.Step{
-				Do: open.qualify(t.Do), Command: t.Command, Machine: t.RunOn, Danger: t.Warning, Versions: t.Versions,
+				Do: open.prefixWithConditions(t.Do), Command: t.Command, Machine: t.RunOn,
+				Danger: t.Warning, Versions: t.Versions,
 				Impact: t.Impact, Member: t.Member,
 			})
 			continue
@@ -107,7 +109,7 @@ func (at *LineContext) expand(list []RemediationStep, used map[string]bool) []di
 		}
 		used[r.ID] = true
 		for _, st := range at.expand(at.applicableSteps(r.Steps.Get()), used) {
-			st.Do = open.qualify(st.Do)
+			st.Do = open.prefixWithConditions(st.Do)
 			st.Recipe = &diagnosis.Recipe{ID: r.ID, Title: r.Title}
 			for _, text := range []*string{&st.Do, &st.Command, &st.Machine, &st.Danger, &st.Member} {
 				*text = t.With.substitute(*text)
@@ -123,8 +125,9 @@ func (at *LineContext) expand(list []RemediationStep, used map[string]bool) []di
 	return out
 }
 
-// substitute replaces a recipe's placeholders with the arguments in ts. It marks the others with a leading dot so that
-// the diagnosis does not fill them: the same name may refer to a different node there.
+// substitute replaces a recipe's placeholders in text with the arguments in ts. A placeholder without an argument gets
+// a leading dot, as in {.node}, so that the diagnosis does not fill it: the same name may refer to a different node
+// there.
 func (ts Terms) substitute(text string) string {
 	return replacePlaceholders(text, func(p, name, words string) string {
 		for _, t := range ts {
@@ -148,14 +151,14 @@ func (s *Set) Steps(list []RemediationStep, value ValueFunc, evidence ...diagnos
 		text.WriteString(evidence[i].Text + "\n")
 	}
 	at := &LineContext{set: s, Text: text.String()}
-	return at.fill(at.applicableSteps(list), value)
+	return at.expandAndFillSteps(at.applicableSteps(list), value)
 }
 
 // applicableSteps drops the steps that the context rules out and keeps the others in order.
 func (at *LineContext) applicableSteps(list []RemediationStep) []RemediationStep {
 	var out []RemediationStep
 	for _, t := range list {
-		if a := at.check(t.If, nil, t.Stage); !a.ruledOut {
+		if a := at.checkApplicability(t.If, nil, t.Stage); !a.ruledOut {
 			t.If = &a.open
 			out = append(out, t)
 		}
@@ -163,8 +166,9 @@ func (at *LineContext) applicableSteps(list []RemediationStep) []RemediationStep
 	return out
 }
 
-// fill expands steps and fills in values. If a value would make a command unsafe, the step stays without its command.
-func (at *LineContext) fill(list []RemediationStep, value ValueFunc) []diagnosis.Step {
+// expandAndFillSteps expands steps and fills in values. If a value would make a command unsafe, the step stays without
+// its command.
+func (at *LineContext) expandAndFillSteps(list []RemediationStep, value ValueFunc) []diagnosis.Step {
 	out := at.expand(list, map[string]bool{})
 	for i := range out {
 		st := &out[i]

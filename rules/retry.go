@@ -21,14 +21,15 @@ type retryDefaults struct {
 	Decisive []string `yaml:"decisive"` // reasons, by ID or owner, that identify a root cause
 }
 
-// usesDefaults reports whether the retry defaults apply to sig.
-func (s *Set) usesDefaults(sig *Signature) bool {
+// usesRetryDefaults reports whether the retry defaults apply to sig.
+func (s *Set) usesRetryDefaults(sig *Signature) bool {
 	return len(sig.Harmless) == 0 && sig.Retried == nil && slices.Contains(s.retryDefaults.Operations, sig.Operation)
 }
 
-// RetrySettings returns the retried settings of sig or of its operation, or nil if there are none.
+// RetrySettings returns the settings that say when sig's failure counts as a brief, retried episode. They come from sig
+// or its operation, and are nil if neither has any.
 func (s *Set) RetrySettings(sig *Signature) *Retry {
-	if sig.Retried == nil && s.usesDefaults(sig) {
+	if sig.Retried == nil && s.usesRetryDefaults(sig) {
 		return s.retryDefaults.Retried
 	}
 	return sig.Retried
@@ -39,8 +40,8 @@ func (s *Set) IsOnDemand(operation string) bool {
 	return slices.Contains(s.retryDefaults.OnDemand, operation)
 }
 
-// IsDecisive reports whether a reason identifies a root cause, unlike a timeout or a refused connection.
-func (s *Set) IsDecisive(r *Reason) bool {
+// IdentifiesRootCause reports whether a reason identifies a root cause, unlike a timeout or a refused connection.
+func (s *Set) IdentifiesRootCause(r *Reason) bool {
 	return slices.Contains(s.retryDefaults.Decisive, r.ID) || slices.Contains(s.retryDefaults.Decisive, r.Owner)
 }
 

@@ -18,7 +18,7 @@ func TestPack_NewTextsSignaturesHaveSamples(t *testing.T) {
 	exempt := strings.Fields(string(data))
 	for _, sig := range loadPack(t).Signatures {
 		if len(sig.Texts) > 0 && len(sig.Samples.Get().Match) == 0 && !slices.Contains(exempt, sig.ID) {
-			t.Errorf("%s: rule %q: %s", sig.Position(), sig.ID, missingSample)
+			t.Errorf("%s: rule %q: %s", sig.Position(), sig.ID, missingSampleMessage)
 		}
 	}
 }

@@ -103,7 +103,7 @@ func (n Nearness) describe() string {
 	return fmt.Sprintf("alternative %d failed: %s", n.Alternative+1, strings.Join(n.Failed, "; "))
 }
 
-// nearness compares e with the alternative that it comes closest to.
+// nearness reports how close e comes to matching sig, judged by the alternative of sig that fits e best.
 func (sig *Signature) nearness(e *event.Event) Nearness {
 	var best Nearness
 	for i := range sig.When {
@@ -171,7 +171,7 @@ func (f *FieldCondition) similarity(v string) float64 {
 // literal, or "" if there is none.
 func (sig *Signature) missingLiteral(e *event.Event) string {
 	for i := range sig.When {
-		if l := sig.When[i].literal(); sig.When[i].holds(e) && !strings.Contains(e.Text, l) {
+		if l := sig.When[i].requiredLiteral(); sig.When[i].holds(e) && !strings.Contains(e.Text, l) {
 			return l
 		}
 	}

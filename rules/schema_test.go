@@ -84,7 +84,7 @@ func (d *schemaBuilder) condition() any {
 		props[name] = scalar
 	}
 	props["in"] = anyOf(scalar, object{"type": "array", "items": scalar})
-	props["regex"] = object{"type": "string", "maxLength": maxRegex, "format": "regex"}
+	props["regex"] = object{"type": "string", "maxLength": maxPatternLen, "format": "regex"}
 	props["not"] = object{"$ref": "#/$defs/condition"}
 	return anyOf(scalar, object{"type": "array", "items": scalar},
 		object{"type": "object", "properties": props, "additionalProperties": false, "minProperties": 1, "maxProperties": 1})

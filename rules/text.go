@@ -33,7 +33,7 @@ func (t *Text) readNode(d *decoder, n *yaml.Node) {
 	if t.literalLen() < multimatch.MinLiteral && !t.AtEnd {
 		d.fail(n, "text %q has fewer than %d literal characters", t.Text, multimatch.MinLiteral)
 	}
-	if l := len(t.condition().literal()); t.belowWarning() && l < multimatch.MinLongLiteral {
+	if l := len(t.condition().requiredLiteral()); t.belowWarning() && l < multimatch.MinLongLiteral {
 		d.fail(n, "text %q: at level %s, a text needs %d consecutive literal characters",
 			t.Text, t.Level, multimatch.MinLongLiteral)
 	}
@@ -51,10 +51,10 @@ func (t *Text) belowWarning() bool {
 // condition returns a condition that requires the text's literal parts in the message.
 func (t *Text) condition() *Condition {
 	out := &Condition{}
-	for _, p := range t.parts() {
+	for _, p := range t.literalParts() {
 		if p = strings.TrimSpace(p); len(p) >= multimatch.MinLiteral {
 			f := FieldCondition{Field: "msg", Text: p}
-			f.prepare()
+			f.precomputeLevelSet()
 			out.Fields = append(out.Fields, f)
 		}
 	}
@@ -62,7 +62,7 @@ func (t *Text) condition() *Condition {
 }
 
 // literalLen returns the number of literal characters in t.
-func (t *Text) literalLen() int { return totalLiteralLen(t.parts()) }
+func (t *Text) literalLen() int { return totalLiteralLen(t.literalParts()) }
 
 func totalLiteralLen(parts []string) int {
 	n := 0
@@ -72,8 +72,8 @@ func totalLiteralLen(parts []string) int {
 	return n
 }
 
-// parts splits the text at its verbs. The first and the last part may be empty.
-func (t *Text) parts() []string {
+// literalParts splits the text at its verbs. The first and the last part may be empty.
+func (t *Text) literalParts() []string {
 	var out []string
 	rest, from := t.Text, 0
 	for i := 0; i+1 < len(rest); i++ {
@@ -131,8 +131,8 @@ func findParts(text string, parts []string) (from, to int, ok bool) {
 	return max(from, 0), to, true
 }
 
-// containsParts reports whether the parts occur in text. If alone is set, they must form a whole link of an error
-// chain.
+// containsParts reports whether the parts occur in text, in order. If alone is set, they must form a whole element of a
+// colon-separated error chain.
 func containsParts(text string, parts []string, alone bool) bool {
 	from, to, ok := findParts(text, parts)
 	if !ok || !alone {

@@ -42,15 +42,17 @@ type Unmatched struct {
 	Read     ParseFunc
 }
 
-// Promote adds a finding for each of the groups that ends the process, begins during the log and recurs to its end, or
-// directly precedes a vague symptom. The symptom becomes its consequence. If the operator has accepted the symptom, the
-// error is accepted with it.
-func (u Unmatched) Promote(r *diagnosis.Result, groups []diagnosis.Unknown, accepted []diagnosis.HiddenFinding) {
+// PromoteToFindings adds to r a finding for each group of unknown errors that ends the process, begins during the log
+// and recurs to its end, or directly precedes a finding that names no cause. That finding becomes its consequence. If
+// the operator has ignored that finding, so that it is in accepted, the error is ignored with it.
+func (u Unmatched) PromoteToFindings(
+	r *diagnosis.Result, groups []diagnosis.Unknown, accepted []diagnosis.HiddenFinding,
+) {
 	isAccepted := func(i int) bool {
 		return slices.ContainsFunc(accepted, func(h diagnosis.HiddenFinding) bool { return h.ID == r.Diagnoses[i].ID })
 	}
 	added := 0
-	for _, g := range u.byRelevance(groups) {
+	for _, g := range u.groupsByRelevance(groups) {
 		if g.level < event.LevelError || added == maxUnmatched {
 			break
 		}
@@ -76,22 +78,22 @@ func (u Unmatched) Promote(r *diagnosis.Result, groups []diagnosis.Unknown, acce
 	}
 }
 
-// AddLeadUp adds to a finding the unknown warning or error that was first logged just before the finding began, on any
-// node. Such a message often names the cause that the finding's own lines lack.
-func (u Unmatched) AddLeadUp(r *diagnosis.Result, d *diagnosis.Diagnosis) {
+// AddPrecedingUnknown adds to a finding the unknown warning or error that was first logged just before the finding
+// began, on any node. Such a message often names the cause that the finding's own lines lack.
+func (u Unmatched) AddPrecedingUnknown(r *diagnosis.Result, d *diagnosis.Diagnosis) {
 	if !isPrimaryProblem(d) || d.Unmatched || d.Defect != nil || u.Rules.diagByID[d.ID] != nil || len(d.Evidence) == 0 {
 		return
 	}
 	first := &d.Evidence[0]
-	for _, g := range u.byRelevance(r.Unrecognized) {
+	for _, g := range u.groupsByRelevance(r.Unrecognized) {
 		elsewhere := g.Source != first.Source && !g.First.IsZero() &&
 			g.First.Sub(first.Time.Time).Abs() <= simultaneousWithin
-		if !elsewhere && !precedes(g.Source, g.Line, g.First, first) || apiError(first.Text) != "" {
+		if !elsewhere && !directlyPrecedes(g.Source, g.Line, g.First, first) || apiError(first.Text) != "" {
 			continue
 		}
 		lead := u.finding(g, r.Nodes, "")
-		who := u.Rules.component(r.Nodes, lead.Evidence[0].Node, g.program, g.Text)
-		d.Summary += fmt.Sprintf(` %s logged an unrecognized message as this began: "%s".`, who.sentence(),
+		who := u.Rules.identifyComponent(r.Nodes, lead.Evidence[0].Node, g.program, g.Text)
+		d.Summary += fmt.Sprintf(` %s logged an unrecognized message as this began: "%s".`, who.sentenceSubject(),
 			strings.TrimRight(lead.Error, ". "))
 		d.Evidence = append(slices.Clip(d.Evidence), lead.Evidence[0])
 		return
@@ -100,7 +102,7 @@ func (u Unmatched) AddLeadUp(r *diagnosis.Result, d *diagnosis.Diagnosis) {
 
 // MostRelevant describes the unknown warning or error that a reader should see first. ok is false if there is none.
 func (u Unmatched) MostRelevant(r *diagnosis.Result) (d diagnosis.Diagnosis, ok bool) {
-	groups := u.byRelevance(r.Unrecognized)
+	groups := u.groupsByRelevance(r.Unrecognized)
 	if len(groups) == 0 {
 		return d, false
 	}
@@ -110,13 +112,13 @@ func (u Unmatched) MostRelevant(r *diagnosis.Result) (d diagnosis.Diagnosis, ok 
 	return u.finding(groups[0], r.Nodes, "logged an error"), true
 }
 
-// byRelevance looks up the details of groups and sorts them: the most severe first, then those that recur, then in the
-// order of the log, since the first error of a burst usually causes the others.
-func (u Unmatched) byRelevance(groups []diagnosis.Unknown) []*unknownGroup {
+// groupsByRelevance looks up the details of groups and sorts them: the most severe first, then those that recur, then
+// in the order of the log, since the first error of a burst usually causes the others.
+func (u Unmatched) groupsByRelevance(groups []diagnosis.Unknown) []*unknownGroup {
 	var out []*unknownGroup
 	for _, g := range groups {
 		details := u.Unknowns.groups[string(rune(event.ParseLevel(g.Level)))+g.Template]
-		if details != nil && !isStackDump(g.Text) && !introducesResponse(g, groups) {
+		if details != nil && !isStackDump(g.Text) && !precedesAPIError(g, groups) {
 			group := *details
 			group.Unknown = g
 			out = append(out, &group)
@@ -129,8 +131,9 @@ func (u Unmatched) byRelevance(groups []diagnosis.Unknown) []*unknownGroup {
 	return out
 }
 
-// introducesResponse reports whether the line after an error is an API error object, which has the details.
-func introducesResponse(g diagnosis.Unknown, groups []diagnosis.Unknown) bool {
+// precedesAPIError reports whether the line after the unknown error g starts another of the groups and is a JSON API
+// error, which has the details that g lacks.
+func precedesAPIError(g diagnosis.Unknown, groups []diagnosis.Unknown) bool {
 	return slices.ContainsFunc(groups, func(next diagnosis.Unknown) bool {
 		return next.Line == g.Line+1 && next.Source == g.Source && strings.HasPrefix(next.Text, `{"error":`) &&
 			apiError(next.Text) != ""
@@ -166,24 +169,26 @@ func (g *unknownGroup) recursToEnd(first, last *diagnosis.Source) bool {
 		last.Last.Sub(g.Last.Time) <= max(time.Minute, endIntervals*interval)
 }
 
-// symptomsAfter returns the indexes of the vague findings whose first line directly follows the error.
+// symptomsAfter returns the indexes in all of the findings that name no cause and whose first line directly follows the
+// unknown error g.
 func (u Unmatched) symptomsAfter(g *unknownGroup, all []diagnosis.Diagnosis) []int {
 	var out []int
 	for i := range all {
 		d := &all[i]
-		if !isPrimaryProblem(d) || !u.isSymptom(d) {
+		if !isPrimaryProblem(d) || !u.isVagueSymptom(d) {
 			continue
 		}
 		first := &d.Evidence[0]
-		if precedes(g.Source, g.Line, g.First, first) || precedes(g.lastSource, g.lastLine, g.Last, first) {
+		if directlyPrecedes(g.Source, g.Line, g.First, first) ||
+			directlyPrecedes(g.lastSource, g.lastLine, g.Last, first) {
 			out = append(out, i)
 		}
 	}
 	return out
 }
 
-// isSymptom reports whether a finding names no cause: its rule is vague, and its line has no error of its own.
-func (u Unmatched) isSymptom(d *diagnosis.Diagnosis) bool {
+// isVagueSymptom reports whether a finding names no cause: its rule is vague, and its line has no error of its own.
+func (u Unmatched) isVagueSymptom(d *diagnosis.Diagnosis) bool {
 	if !u.Rules.isVague(d.ID) || len(d.Evidence) == 0 {
 		return false
 	}
@@ -191,10 +196,10 @@ func (u Unmatched) isSymptom(d *diagnosis.Diagnosis) bool {
 	if f := ParseFailure(&event.Event{Msg: text}); f.Crash {
 		return isLogrusPanic(f)
 	}
-	return u.Rules.Reason(text) == nil && apiError(text) == ""
+	return u.Rules.InnermostReason(text) == nil && apiError(text) == ""
 }
 
-func precedes(source string, line int, at diagnosis.Time, next *diagnosis.Evidence) bool {
+func directlyPrecedes(source string, line int, at diagnosis.Time, next *diagnosis.Evidence) bool {
 	untimed := at.IsZero() || next.Time.IsZero()
 	return source == next.Source && line < next.Line && next.Line-line <= precedesWithinLines &&
 		(untimed || next.Time.Sub(at.Time) <= precedesWithin)
@@ -210,7 +215,7 @@ func isPrimaryProblem(d *diagnosis.Diagnosis) bool {
 // of its effects.
 func (u Unmatched) accompaniesFinding(g *unknownGroup, all []diagnosis.Diagnosis) bool {
 	return slices.ContainsFunc(all, func(d diagnosis.Diagnosis) bool {
-		if !isPrimaryProblem(&d) || u.isSymptom(&d) {
+		if !isPrimaryProblem(&d) || u.isVagueSymptom(&d) {
 			return false
 		}
 		if g.First.IsZero() || d.First.IsZero() {
@@ -259,13 +264,13 @@ func (u Unmatched) finding(g *unknownGroup, nodes []diagnosis.Node, verb string)
 	if len(g.Nodes) > 0 {
 		node = g.Nodes[0]
 	}
-	who := u.Rules.component(nodes, node, cmp.Or(g.program, e.Program), g.Text)
+	who := u.Rules.identifyComponent(nodes, node, cmp.Or(g.program, e.Program), g.Text)
 	if len(g.Nodes) > 1 {
 		who.node = ""
 	}
 	d := diagnosis.Diagnosis{
 		ID:          fmt.Sprintf("%s%08x", UnmatchedPrefix, crc32.ChecksumIEEE([]byte(g.Template))),
-		Title:       fmt.Sprintf("%s %s: %s", who.headline(), verb, shorten(f.Error, maxHeadlineError)),
+		Title:       fmt.Sprintf("%s %s: %s", who.headlineSubject(), verb, shorten(f.Error, maxHeadlineErrorLen)),
 		Role:        diagnosis.RootCause,
 		Severity:    diagnosis.Error,
 		Confidence:  diagnosis.Possible,
@@ -296,11 +301,11 @@ func (u Unmatched) finding(g *unknownGroup, nodes []diagnosis.Node, verb string)
 	if operation := strings.TrimSuffix(f.Operation, "."); operation != "" && operation != "An error occurred" {
 		sentences = append(sentences, fmt.Sprintf(`The failed operation was logged as "%s".`, operation))
 	}
-	if len(f.Error) > maxHeadlineError {
+	if len(f.Error) > maxHeadlineErrorLen {
 		sentences = append(sentences, fmt.Sprintf(`The full error is "%s".`, strings.TrimSuffix(f.Error, ".")))
 	}
 	at := LineContext{set: u.Rules, Text: g.Text, program: cmp.Or(g.program, e.Program), readOnly: true}
-	if reason := u.Rules.Reason(errorText(e)); reason != nil {
+	if reason := u.Rules.InnermostReason(errorText(e)); reason != nil {
 		m := u.Rules.Describe(nil, reason, at, noValues)
 		sentences = append(sentences, m.Summary)
 		for i := range m.Causes { // without a rule for the operation, an error's usual causes are only guesses

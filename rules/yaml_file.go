@@ -69,13 +69,13 @@ func (d *decoder) checkStructure(n *yaml.Node, depth int) bool {
 	return ok
 }
 
-var yamlLine = lazyRegexp(`^yaml: (?:line (\d+): )?(.*)$`)
+var yamlErrorLinePattern = lazyRegexp(`^yaml: (?:line (\d+): )?(.*)$`)
 
 // syntaxError converts an error of the YAML library, such as "yaml: line 3: did not find expected key", keeping its
 // line.
 func syntaxError(file string, err error) ValidationError {
 	m := ValidationError{File: file, Message: "invalid YAML: " + strings.TrimPrefix(err.Error(), "yaml: ")}
-	if p := yamlLine().FindStringSubmatch(err.Error()); p != nil {
+	if p := yamlErrorLinePattern().FindStringSubmatch(err.Error()); p != nil {
 		m.Message = "invalid YAML: " + p[2]
 		if m.Line, _ = strconv.Atoi(p[1]); m.Line > 0 {
 			m.Col = 1

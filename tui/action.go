@@ -25,7 +25,7 @@ func newBinding(help, desc string, keys ...string) key.Binding {
 	return key.NewBinding(key.WithKeys(keys...), key.WithHelp(help, desc))
 }
 
-func onPage(views ...viewID) func(*Model) bool {
+func onPage(views ...pageID) func(*Model) bool {
 	return func(m *Model) bool { return m.compare == nil && slices.Contains(views, m.view) }
 }
 
@@ -54,7 +54,7 @@ func both(a, b func(*Model) bool) func(*Model) bool {
 // actions returns all key bindings, in order of precedence.
 func actions() []action {
 	return slices.Concat(openActions(), compareActions(), logActions(), exportActions(), timeActions(), pageActions(),
-		moveActions(), programActions())
+		moveActions(), globalActions())
 }
 
 // openActions returns the actions that open the selected row or go back.
@@ -100,14 +100,14 @@ func openActions() []action {
 			run:          into,
 		},
 		{name: "details", key: newBinding("Enter", "show details", "enter"), footerRank: 1,
-			enabled: both(onPage(viewLog), (*Model).hasSelection), disabledHint: hintLogOnly, run: into},
+			enabled: both(onPage(viewLog), (*Model).hasRowUnderCursor), disabledHint: hintLogOnly, run: into},
 		{
 			name:       "open",
 			key:        newBinding("Enter", "open in log", "enter"),
 			footerRank: 1,
 			enabled: func(m *Model) bool {
 				return m.compare != nil ||
-					onPage(viewTime, viewFiles)(m) && m.hasSelection()
+					onPage(viewTime, viewFiles)(m) && m.hasRowUnderCursor()
 			},
 			disabledHint: hintNeedsRow,
 			run:          into,
@@ -130,7 +130,7 @@ func openActions() []action {
 				return len(m.history) > 0 || m.compare != nil || m.log.showDetails || m.log.selecting
 			},
 			disabledHint: "nothing to undo", run: (*Model).escape},
-		{name: "quit", key: newBinding("q", "back, then quit", "q"), run: (*Model).quit},
+		{name: "quit", key: newBinding("q", "back, then quit", "q"), run: (*Model).quitOrGoBack},
 	}
 }
 
@@ -178,7 +178,7 @@ func logActions() []action {
 		return jump(func(m *Model) tea.Cmd { return m.log.jumpToGap(m, step) })
 	}
 	hit := func(step int) func(*Model) tea.Cmd {
-		return func(m *Model) tea.Cmd { _ = m.showPage(viewLog); return m.log.nextHit(m, step, false) }
+		return func(m *Model) tea.Cmd { _ = m.showPage(viewLog); return m.log.jumpToNextHit(m, step, false) }
 	}
 	return []action{
 		{name: "search", key: newBinding("/", "search", "/"), footerRank: 4,
@@ -190,7 +190,7 @@ func logActions() []action {
 		{
 			name:         "same-message",
 			key:          newBinding("*", "next line with this message", "*"),
-			enabled:      both(onPage(viewLog), (*Model).hasSelection),
+			enabled:      both(onPage(viewLog), (*Model).hasRowUnderCursor),
 			disabledHint: hintLogOnly,
 			run:          (*Model).searchSameMessage,
 		},
@@ -227,7 +227,7 @@ func logActions() []action {
 			run:          silence(-1),
 		},
 		{name: "mark", key: newBinding("m", "toggle mark", "m"),
-			enabled:      both(onPage(viewLog), (*Model).hasSelection),
+			enabled:      both(onPage(viewLog), (*Model).hasRowUnderCursor),
 			disabledHint: hintLogOnly, run: func(m *Model) tea.Cmd { return m.log.toggleMark(m) }},
 		{name: "next-mark", key: newBinding("'", "next mark", "'"),
 			enabled:      func(m *Model) bool { return len(m.log.marks) > 0 },
@@ -251,7 +251,7 @@ func logActions() []action {
 			hidden:       true,
 		},
 		{name: "select", key: newBinding("v", "select", "v"), footerRank: 6,
-			enabled:      both(onPage(viewLog), (*Model).hasSelection),
+			enabled:      both(onPage(viewLog), (*Model).hasRowUnderCursor),
 			disabledHint: hintLogOnly, run: func(m *Model) tea.Cmd { return m.log.toggleSelection(m) }},
 		{name: "follow", key: newBinding("F", "follow new lines", "F"), footerRank: 3,
 			enabled:      func(m *Model) bool { return m.latest.Live },
@@ -269,9 +269,9 @@ func exportActions() []action {
 	accepts := func(m *Model) bool { return m.opt.Accept != nil && m.ignorePattern() != "" }
 	answered := func(m *Model) bool { return m.resultVersion > 0 }
 	return []action{
-		{name: "copy", key: newBinding("y", "copy…", "y"), footerRank: 2, run: (*Model).copyMenu},
+		{name: "copy", key: newBinding("y", "copy…", "y"), footerRank: 2, run: (*Model).openCopyMenu},
 		{name: "copy-this", key: newBinding("Y", "copy row", "Y"), footerRank: 8,
-			enabled: (*Model).hasSelection, disabledHint: hintNeedsRow, run: (*Model).copyCurrent},
+			enabled: (*Model).hasRowUnderCursor, disabledHint: hintNeedsRow, run: (*Model).copyCurrent},
 		{name: "ignore", key: newBinding("i", "ignore", "i"), footerRank: 6,
 			enabled: accepts, disabledHint: "needs a finding or an unrecognized message", run: func(m *Model) tea.Cmd {
 				cmd := m.openPrompt(promptIgnore)
@@ -356,19 +356,19 @@ func timeActions() []action {
 
 // pageActions returns the actions that switch pages.
 func pageActions() []action {
-	view := func(v viewID, k string) action {
+	view := func(v pageID, k string) action {
 		return action{
-			name: "page-" + viewNames[v],
-			key:  newBinding(k, viewNames[v], k),
+			name: "page-" + pageNames[v],
+			key:  newBinding(k, pageNames[v], k),
 			run:  func(m *Model) tea.Cmd { return m.showPage(v) },
 		}
 	}
-	legacy := func(k string, v viewID) action { // keys of pages that earlier releases had
+	legacy := func(k string, v pageID) action { // keys of pages that earlier releases had
 		a := view(v, k)
 		a.name, a.hidden = "former-"+k, true
 		return a
 	}
-	turn := func(d viewID) func(*Model) tea.Cmd {
+	turn := func(d pageID) func(*Model) tea.Cmd {
 		return func(m *Model) tea.Cmd { return m.showPage((m.view + d) % viewCount) }
 	}
 	return []action{
@@ -409,7 +409,7 @@ func moveActions() []action {
 	}
 }
 
-func programActions() []action {
+func globalActions() []action {
 	return []action{
 		{name: "commands", key: newBinding(":", "commands", ":"), footerRank: 8,
 			run: func(m *Model) tea.Cmd { return m.openPrompt(promptPalette) }},
@@ -428,7 +428,8 @@ func programActions() []action {
 	}
 }
 
-// withLogCursor moves the log cursor to the selected time and calls do. The Time page then follows the log cursor.
+// withLogCursor moves the Log page's cursor to the selected time and calls do, which may move it further. If the Time
+// page is showing, its cursor is then moved to match.
 func (m *Model) withLogCursor(do func() tea.Cmd) tea.Cmd {
 	m.log.enter(m)
 	cmd := do()

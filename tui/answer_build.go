@@ -120,7 +120,7 @@ func (b *answerBuilder) addIncidentList(found []incidentEntry, chosen int) {
 }
 
 func incidentStart(d *diagnosis.Diagnosis) diagnosis.Time {
-	t, _ := incidentRange(d)
+	t, _ := latestOccurrenceRange(d)
 	return diagnosis.Time{Time: t}
 }
 
@@ -148,7 +148,7 @@ func (b *answerBuilder) addFinding(d *diagnosis.Diagnosis) {
 // addDialPath adds the hops of a failing dial, wrapping only between hops.
 func (b *answerBuilder) addDialPath(hops []diagnosis.Hop) {
 	var lines []string
-	for i, label := range report.DialPath(hops) {
+	for i, label := range report.HopLabels(hops) {
 		style := b.m.styles.dim
 		switch hops[i].State {
 		case diagnosis.StepFailed:
@@ -257,7 +257,7 @@ func (b *answerBuilder) addSteps(d *diagnosis.Diagnosis) {
 		u := answerItem{key: fmt.Sprint("step ", i), ignorePattern: d.ID}
 		b.appendWrapped(&u, fmt.Sprintf("%d  ", i+1), s.Says(), b.m.styles.plain.Render)
 		if s.Danger != "" { // above the command, so that scrolling never shows the command alone
-			b.appendWrapped(&u, "   ", "Warning: "+summary.Sentence(s.Danger), b.m.styles.danger.Render)
+			b.appendWrapped(&u, "   ", "Warning: "+summary.EnsurePeriod(s.Danger), b.m.styles.danger.Render)
 		}
 		if s.Command != "" {
 			b.appendCommand(&u, s.Command)
@@ -308,9 +308,9 @@ func (b *answerBuilder) addDetails(d *diagnosis.Diagnosis, a *summary.Answer) {
 		add("cause", "Cause", cause)
 	}
 	for i, r := range d.Rivals {
-		text := summary.Sentence(r.Cause)
+		text := summary.EnsurePeriod(r.Cause)
 		if r.Tell != "" {
-			text += " Check: " + summary.Sentence(r.Tell)
+			text += " Check: " + summary.EnsurePeriod(r.Tell)
 		}
 		add(fmt.Sprint("rival ", i), "Possibly", text)
 	}
@@ -385,7 +385,7 @@ func (b *answerBuilder) addOtherFindings(a *summary.Answer, others []incidentEnt
 	}
 	for i, n := range b.m.result.Wanted {
 		u := answerItem{key: fmt.Sprint("wanted ", i)}
-		b.appendWrapped(&u, b.m.symbols.missing+" ", "Missing: "+n.What+". "+capitalize(summary.Sentence(n.Why)),
+		b.appendWrapped(&u, b.m.symbols.missing+" ", "Missing: "+n.What+". "+capitalize(summary.EnsurePeriod(n.Why)),
 			b.m.styles.plain.Render)
 		b.add(u)
 	}

@@ -15,17 +15,18 @@ func (p *answerPage) move(m *Model, d int) {
 	case d != 1 && d != -1:
 		p.scroll.move(d)
 		p.cur = p.firstVisibleItem()
-	case p.reveal(d):
+	case p.scrollWithinItem(d):
 		return
 	default:
-		p.step(d)
+		p.moveToNextItem(d)
 	}
 	p.scrolled = true
-	p.publishSelection(m)
+	p.shareCursorWithPages(m)
 }
 
-// step moves the cursor to the next selectable item in direction d. If that item is too far away, step only scrolls.
-func (p *answerPage) step(d int) {
+// moveToNextItem moves the cursor to the next selectable item in direction d. If that item is too far away, step only
+// scrolls.
+func (p *answerPage) moveToNextItem(d int) {
 	at := p.cur + d
 	for at >= 0 && at < len(p.items) && p.items[at].key == "" {
 		at += d
@@ -43,7 +44,7 @@ func (p *answerPage) step(d int) {
 		p.scroll.move(d * p.maxScrollStep())
 		return
 	}
-	p.reveal(d)
+	p.scrollWithinItem(d)
 }
 
 // firstVisibleItem returns the first selectable item that starts in the viewport, or else the last one above it.
@@ -60,8 +61,8 @@ func (p *answerPage) firstVisibleItem() int {
 	return best
 }
 
-// reveal scrolls to show more of the current item in direction d and reports whether it scrolled.
-func (p *answerPage) reveal(d int) bool {
+// scrollWithinItem scrolls to show more of the current item in direction d and reports whether it scrolled.
+func (p *answerPage) scrollWithinItem(d int) bool {
 	first, last := p.cursorLineRange()
 	by := 0
 	if p.h == 0 { // the page has not been drawn yet
@@ -104,5 +105,5 @@ func (p *answerPage) moveToEdge(m *Model, end bool) {
 	if !end {
 		p.top = 0
 	}
-	p.publishSelection(m)
+	p.shareCursorWithPages(m)
 }

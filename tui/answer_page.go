@@ -175,11 +175,11 @@ func (p *answerPage) selectBestEvidence(m *Model) {
 		p.cur = i
 	}
 	p.top = 0
-	p.publishSelection(m)
+	p.shareCursorWithPages(m)
 }
 
-// publishSelection shares the line and time under the cursor with the other pages.
-func (p *answerPage) publishSelection(m *Model) {
+// shareCursorWithPages shares the line and time under the cursor with the other pages.
+func (p *answerPage) shareCursorWithPages(m *Model) {
 	u := p.currentItem()
 	if u == nil || u.source == "" && u.time.IsZero() {
 		return
@@ -284,7 +284,7 @@ func (p *answerPage) drawItems(m *Model, w, h int) []string {
 	first, last := p.cursorLineRange()
 	if at := p.incidentRow(); p.atInitialCursor && last > h && at >= 0 && at < p.cur { // too tall: start in the list
 		p.cur, p.top, p.atInitialCursor = at, 0, false
-		p.publishSelection(m)
+		p.shareCursorWithPages(m)
 		return p.drawItems(m, w, h)
 	}
 	if !p.scrolled {
@@ -312,7 +312,7 @@ func (p *answerPage) click(m *Model, i int) tea.Cmd {
 		if p.cur, p.scrolled = i, true; p.items[i].inIncidentList {
 			p.selectIncident(m, p.items[i].incident)
 		}
-		p.publishSelection(m)
+		p.shareCursorWithPages(m)
 	}
 	return nil
 }

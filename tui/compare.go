@@ -32,7 +32,7 @@ type compareSide struct {
 // eventPair is one row of a comparison. Either event is nil if it occurred on the other side only.
 type eventPair struct{ a, b *diagnosis.Moment }
 
-func (p *eventPair) sign() string {
+func (p *eventPair) diffMarker() string {
 	switch {
 	case p.b == nil:
 		return "<"
@@ -42,8 +42,8 @@ func (p *eventPair) sign() string {
 	return "="
 }
 
-// compareMsg delivers the logs that were loaded for comparison.
-type compareMsg struct {
+// compareLoadedMsg delivers the logs that were loaded for comparison.
+type compareLoadedMsg struct {
 	path   string
 	update *Update
 	err    error
@@ -74,7 +74,7 @@ func (m *Model) compareChoices() []promptItem {
 // incidentEvents returns the events during the incident d, with a margin before and after it.
 func (m *Model) incidentEvents(d *diagnosis.Diagnosis) compareSide {
 	t := compareSide{name: d.Title, local: true}
-	from, to := incidentRange(d)
+	from, to := latestOccurrenceRange(d)
 	if len(d.Occurrences) == 0 && len(m.result.Diagnoses) == 1 {
 		t.events = m.latest.Story
 		return t
@@ -88,8 +88,8 @@ func (m *Model) incidentEvents(d *diagnosis.Diagnosis) compareSide {
 	return t
 }
 
-// compareWith returns a command that loads the logs at path for comparison.
-func (m *Model) compareWith(path string) tea.Cmd {
+// loadComparisonLogs returns a command that loads the logs at path for comparison.
+func (m *Model) loadComparisonLogs(path string) tea.Cmd {
 	if path == "" {
 		return nil
 	}
@@ -97,11 +97,11 @@ func (m *Model) compareWith(path string) tea.Cmd {
 	load := m.opt.Load
 	return func() tea.Msg {
 		u, err := load(path)
-		return compareMsg{path, u, err}
+		return compareLoadedMsg{path, u, err}
 	}
 }
 
-func (m *Model) handleCompareMsg(msg compareMsg) tea.Cmd {
+func (m *Model) handleCompareMsg(msg compareLoadedMsg) tea.Cmd {
 	if msg.err != nil {
 		return m.notifyError(msg.err.Error())
 	}
@@ -243,7 +243,7 @@ func (p *compareView) rowTexts(*Model) []string {
 func (p *compareView) status(*Model) string {
 	same := 0
 	for i := range p.pairs {
-		if p.pairs[i].sign() == "=" {
+		if p.pairs[i].diffMarker() == "=" {
 			same++
 		}
 	}
@@ -264,7 +264,7 @@ func (p *compareView) draw(m *Model, w, h int) []string {
 	p.resize(len(p.pairs), h-1-low)
 	for i := p.top; i < min(p.top+p.h, len(p.pairs)); i++ {
 		text := p.formatRow(i, half)
-		if p.pairs[i].sign() == "=" {
+		if p.pairs[i].diffMarker() == "=" {
 			text = m.styles.dim.Render(text)
 		}
 		m.addRowClickTarget(i, m.bodyTop+len(out), w)
@@ -299,7 +299,7 @@ func (p *compareView) drawSelected(m *Model, w int) []string {
 	return out
 }
 
-// formatRow formats row i as two columns that are each half cells wide.
+// formatRow formats row i as two columns. half is the width of each column in cells.
 func (p *compareView) formatRow(i, half int) string {
 	side := func(t *compareSide, o *diagnosis.Moment) string {
 		if o == nil {
@@ -309,7 +309,7 @@ func (p *compareView) formatRow(i, half int) string {
 		return fitWidth(fmt.Sprintf("%9s  %s %s", offset, sanitize(o.Node), sanitize(o.What)), half)
 	}
 	q := &p.pairs[i]
-	return side(&p.a, q.a) + " " + q.sign() + " " + side(&p.b, q.b)
+	return side(&p.a, q.a) + " " + q.diffMarker() + " " + side(&p.b, q.b)
 }
 
 // formatOffset formats a signed duration.
@@ -327,7 +327,7 @@ func formatOffset(d time.Duration) string {
 // nextDifference moves the cursor to the next differing row in direction d.
 func (p *compareView) nextDifference(m *Model, d int) tea.Cmd {
 	for i := p.cur + d; i >= 0 && i < len(p.pairs); i += d {
-		if p.pairs[i].sign() != "=" {
+		if p.pairs[i].diffMarker() != "=" {
 			p.moveTo(i)
 			return nil
 		}

@@ -114,7 +114,7 @@ func (m *Model) cursorLine() (source string, line int, ok bool) {
 	return "", 0, false
 }
 
-func (m *Model) hasLine() bool {
+func (m *Model) hasCursorLine() bool {
 	_, _, ok := m.cursorLine()
 	return ok
 }
@@ -129,7 +129,7 @@ func (m *Model) copyCurrent() tea.Cmd {
 		return m.copySelected()
 	case m.view == viewFiles:
 		return m.copy("the path", m.result.Sources[m.page().row()].Name)
-	case m.hasLine():
+	case m.hasCursorLine():
 		return m.copyLine()
 	case m.view == viewAnswer && u.commandNumber > 0:
 		return m.copyShellCommand(shellCommands(m.answer.finding)[u.commandNumber-1])
@@ -214,8 +214,8 @@ func (m *Model) copyShellCommand(o shellCommand) tea.Cmd {
 	}
 }
 
-// copyLink copies a zlog command line that reopens the current line and filter.
-func (m *Model) copyLink() tea.Cmd {
+// copyReopenCommand copies a zlog command line that reopens the current line and filter.
+func (m *Model) copyReopenCommand() tea.Cmd {
 	args := []string{"zlog", "tui"}
 	if source, line, ok := m.cursorLine(); ok {
 		args = append(args, "--at", m.formatLocation(source, line))

@@ -55,7 +55,7 @@ type explanationPart struct {
 // explanationParts returns the paragraphs that explain e, most important first.
 func (m *Model) explanationParts(e *event.Event, k *Meaning) []explanationPart {
 	plain := m.styles.plain.Render
-	findings, _ := m.findingsCiting(e)
+	findings, _ := m.citingFindingTitles(e)
 	out := []explanationPart{{"Meaning", k.Means, plain}}
 	switch {
 	case k.ID == "" && e.Level < event.LevelWarning && e.Level != event.LevelUnknown:
@@ -66,7 +66,7 @@ func (m *Model) explanationParts(e *event.Event, k *Meaning) []explanationPart {
 		out[0].text = k.Title + ". " + k.Means
 	}
 	if k.ID != "" {
-		out = append(out, explanationPart{"Harmless?", m.harmlessText(k, e), plain})
+		out = append(out, explanationPart{"Harmless?", m.harmlessVerdictText(k, e), plain})
 	} else {
 		out = append(out, explanationPart{"Error", k.Because, plain})
 	}
@@ -79,8 +79,9 @@ func (m *Model) explanationParts(e *event.Event, k *Meaning) []explanationPart {
 
 const explanationLabelWidth = 12
 
-// fitParts fits parts into h lines. It reserves two lines for the first part and one each for the next two, then
-// distributes the remaining lines in order. Truncated parts end with dots.
+// fitParts fits paragraphs, each given as its lines, into h lines of w cells. It reserves two lines for the first
+// paragraph and one each for the next two, then distributes the remaining lines in order. Truncated paragraphs end with
+// the string dots.
 func fitParts(parts [][]string, h, w int, dots string) []string {
 	shown := make([]int, len(parts))
 	for _, minLines := range [][]int{{2, 1, 1}, nil} {
@@ -107,9 +108,9 @@ func fitParts(parts [][]string, h, w int, dots string) []string {
 	return out
 }
 
-// harmlessText returns the answer to "Harmless?" for e, taking into account whether e is evidence for a finding.
-func (m *Model) harmlessText(k *Meaning, e *event.Event) string {
-	findings, transient := m.findingsCiting(e)
+// harmlessVerdictText returns the answer to "Harmless?" for e, taking into account whether e is evidence for a finding.
+func (m *Model) harmlessVerdictText(k *Meaning, e *event.Event) string {
+	findings, transient := m.citingFindingTitles(e)
 	switch {
 	case findings != "" && transient:
 		return "Yes. The problem resolved automatically."
@@ -152,8 +153,9 @@ func (m *Model) cachedMeaning(id uint32, e *event.Event) *Meaning {
 	return k
 }
 
-// findingsCiting returns the titles of the findings that cite e as evidence, and whether all of them are transient.
-func (m *Model) findingsCiting(e *event.Event) (titles string, transient bool) {
+// citingFindingTitles returns the titles of the findings that cite e as evidence, and whether all of them are
+// transient.
+func (m *Model) citingFindingTitles(e *event.Event) (titles string, transient bool) {
 	var out []string
 	transient = true
 	for i := range m.result.Diagnoses {

@@ -16,5 +16,5 @@ func ParseFilter(text string, log Log, r *diagnosis.Result, nodeOf func(source, 
 	if q == nil {
 		return Filter{}, err
 	}
-	return Filter{Scan{Keep: q.metaFilter(m), Need: q.requiredText(), Match: q.lineFilter()}, q.rules()}, nil
+	return Filter{Scan{Keep: q.metaFilter(m), Need: q.requiredText(), Match: q.lineFilter()}, q.rulePatterns()}, nil
 }

@@ -142,8 +142,8 @@ func (m *Model) tabs() string {
 	if m.w < 40 {
 		short = 3
 	}
-	for i, n := range viewNames {
-		v := viewID(i)
+	for i, n := range pageNames {
+		v := pageID(i)
 		label := fmt.Sprintf(" %d %s ", i+1, n[:min(len(n), short)])
 		m.clickTargets = append(m.clickTargets,
 			clickTarget{1, x, x + len(label), func(m *Model) tea.Cmd { return m.showPage(v) }})
@@ -309,7 +309,7 @@ func (m *Model) footer() string {
 	return b.String() + help
 }
 
-// heading renders a section title in a horizontal rule, with the text right at its end if that fits.
+// heading renders title in a horizontal rule of w cells. The string right is placed at the end of the rule if it fits.
 func (m *Model) heading(title, right string, w int) string {
 	title = truncate(sanitize(title), w-7)
 	if right = sanitize(right); width(title)+width(right)+12 > w {
@@ -322,7 +322,8 @@ func (m *Model) heading(title, right string, w int) string {
 	return out + m.styles.dim.Render(strings.Repeat(m.symbols.rule, max(2, w-width(out)-width(right)))+right)
 }
 
-// joinColumns places the blocks a and b side by side, separated by a vertical line.
+// joinColumns places the blocks a and b, which are aw and bw cells wide, side by side in h lines, separated by a
+// vertical line.
 func (m *Model) joinColumns(a []string, aw int, b []string, bw, h int) []string {
 	out := make([]string, h)
 	for i := range out {

@@ -53,8 +53,8 @@ func (m *Model) addIgnore(pattern, reason string) tea.Cmd {
 	return nil
 }
 
-// reopen quits the TUI so that the caller can restart it with the logs at path added.
-func (m *Model) reopen(path string) tea.Cmd {
+// restartWithLogs quits the TUI so that the caller can restart it with the logs at path added.
+func (m *Model) restartWithLogs(path string) tea.Cmd {
 	if path == "" {
 		return nil
 	}

@@ -102,7 +102,7 @@ var keyTests = map[string]struct {
 	"redraw":        {nil, func(s *testScreen) bool { return slices.Contains(s.sent, "tea.clearScreenMsg") }},
 }
 
-func onView(v viewID) func(*testScreen) bool {
+func onView(v pageID) func(*testScreen) bool {
 	return func(s *testScreen) bool { return s.m.view == v }
 }
 func cursorAtRow(row int) func(*testScreen) bool {
@@ -145,7 +145,7 @@ func TestActions_EveryKey(t *testing.T) {
 				}
 				s.press(k)
 				if !test.want(s) {
-					t.Errorf("page %s, row %d, note %q, files %v\n%s", viewNames[s.m.view], s.m.log.cur, s.m.note, s.files(), s.text())
+					t.Errorf("page %s, row %d, note %q, files %v\n%s", pageNames[s.m.view], s.m.log.cur, s.m.note, s.files(), s.text())
 				}
 			})
 		}
@@ -173,7 +173,7 @@ func TestKeys_TypedDuringStartup(t *testing.T) {
 		log.events = full.events
 		s.send(updateMsg{ok: true, update: Update{Result: r, Share: 1}})
 		if s.m.view != viewLog || s.m.log.cur != want {
-			t.Errorf("then %q: the cursor is in row %d of page %s, want row %d of the log", then, s.m.log.cur, viewNames[s.m.view], want)
+			t.Errorf("then %q: the cursor is in row %d of page %s, want row %d of the log", then, s.m.log.cur, pageNames[s.m.view], want)
 		}
 	}
 }
@@ -225,12 +225,12 @@ func TestKeys_EscAndQGoBack(t *testing.T) {
 		s.press("enter", "enter")
 		_ = s.text()
 		if s.m.view != viewLog || !s.m.log.showDetails {
-			t.Fatalf("two Enters lead to %s", viewNames[s.m.view])
+			t.Fatalf("two Enters lead to %s", pageNames[s.m.view])
 		}
-		for i, want := range []viewID{viewLog, viewAnswer} {
+		for i, want := range []pageID{viewLog, viewAnswer} {
 			s.press(k)
 			if s.m.view != want || s.quit || s.m.log.showDetails {
-				t.Errorf("%s %d times leads to %s (quit %t), want %s", k, i+1, viewNames[s.m.view], s.quit, viewNames[want])
+				t.Errorf("%s %d times leads to %s (quit %t), want %s", k, i+1, pageNames[s.m.view], s.quit, pageNames[want])
 			}
 		}
 	}
@@ -262,7 +262,7 @@ func TestKeys_AllScreenSizes(t *testing.T) {
 		t.Skip("slow")
 	}
 	for _, size := range [][2]int{{30, 8}, {31, 9}, {40, 10}, {59, 12}, {80, 24}, {109, 8}, {110, 8}, {300, 90}} {
-		for v := range viewNames {
+		for v := range pageNames {
 			s := newTestScreen(t, size[0], size[1])
 			empty := &testScreen{t: t, m: New(Options{Log: noLog{}, Dir: t.TempDir()})}
 			empty.send(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
@@ -276,7 +276,7 @@ func TestKeys_AllScreenSizes(t *testing.T) {
 						s.press(k)
 						for i, line := range strings.Split(s.text(), "\n") {
 							if width(line) > size[0] || i >= size[1] {
-								t.Fatalf("%v, page %s, key %s: line %d is %d wide", size, viewNames[v], k, i, width(line))
+								t.Fatalf("%v, page %s, key %s: line %d is %d wide", size, pageNames[v], k, i, width(line))
 							}
 						}
 						s.press("esc", "esc", "esc")
@@ -303,7 +303,7 @@ func TestMouse(t *testing.T) {
 	}
 	click(strings.Index(strings.Split(s.text(), "\n")[1], "Log"), 1)
 	if s.m.view != viewLog {
-		t.Errorf("a click on a tab shows %s", viewNames[s.m.view])
+		t.Errorf("a click on a tab shows %s", pageNames[s.m.view])
 	}
 	s.press("g")
 	s.send(tea.MouseMsg{Button: tea.MouseButtonWheelDown})

@@ -7,8 +7,8 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// state returns the symbol for a lane state or node role.
-func (g *symbols) state(s string) string {
+// stateSymbol returns the symbol for a lane state or node role.
+func (g *symbols) stateSymbol(s string) string {
 	switch s {
 	case "leader":
 		return g.leader
@@ -26,7 +26,7 @@ func (g *symbols) state(s string) string {
 	return g.running
 }
 
-func (s *styles) state(state string) func(...string) string {
+func (s *styles) stateStyle(state string) func(...string) string {
 	switch state {
 	case "leader":
 		return s.good.Render
@@ -86,7 +86,7 @@ func (p *stateWriter) writeState(state, sign string) {
 // writeStyled flushes the pending run and appends s, which is already styled.
 func (p *stateWriter) writeStyled(s string) {
 	if p.pending != "" {
-		p.b.WriteString(p.m.styles.state(p.pendingState)(p.pending))
+		p.b.WriteString(p.m.styles.stateStyle(p.pendingState)(p.pending))
 		p.pending = ""
 	}
 	p.b.WriteString(s)

@@ -187,7 +187,8 @@ func (l *logPage) separators(m *Model, a, b time.Time) []string {
 	return out
 }
 
-// drawRecord renders one log row, including cursor and selection highlighting.
+// drawRecord renders one log row of w cells, including cursor and selection highlighting. nw is the width of the node
+// column.
 func (l *logPage) drawRecord(m *Model, e *event.Event, id uint32, selected bool, w, nw int) string {
 	text := l.formatRecord(m, e, id, w, nw)
 	if selected && l.activeSearch != nil {
@@ -208,10 +209,10 @@ func (l *logPage) formatRecord(m *Model, e *event.Event, id uint32, w, nw int) s
 	case slices.Contains(l.evidenceIDs(m), id):
 		sign = m.styles.critical.Render(m.symbols.evidence)
 	}
-	node := m.node(e.Source, e.Stream)
+	node := m.nodeName(e.Source, e.Stream)
 	when := formatClock(e.Time)
 	if w < 100 { // the message matters more than the milliseconds
-		when = fitWidth(formatSeconds(e.Time), len("15:04:05"))
+		when = fitWidth(formatClockSeconds(e.Time), len("15:04:05"))
 	}
 	left := when + sign
 	level, style := m.levelSymbol(e.Level.String())
@@ -221,12 +222,12 @@ func (l *logPage) formatRecord(m *Model, e *event.Event, id uint32, w, nw int) s
 		left += style(level) + " "
 	}
 	if len(m.result.Nodes) != 1 {
-		left += m.nodeStyle(node, fitWidth(sanitize(node), nw)) + " "
+		left += m.renderInNodeColor(node, fitWidth(sanitize(node), nw)) + " "
 	}
 	room := w - 1 - width(left)
 	text := m.fitMessage(e, room)
 	if l.scrollX > 0 {
-		text = truncate(skipCells(m.message(e), l.scrollX), room)
+		text = truncate(skipCells(m.formatMessage(e), l.scrollX), room)
 	}
 	if l.activeSearch != nil {
 		text = l.activeSearch.highlightRow(m, text, e.Text, room)
@@ -269,7 +270,7 @@ func (l *logPage) drawDetails(m *Model, w, h int) []string {
 		return nil
 	}
 	e := m.opt.Log.Events([]uint32{l.currentID(m)})[0]
-	lines := m.recordLines(&e, w)
+	lines := m.recordDetailLines(&e, w)
 	l.detailScroll.resize(len(lines), h-1)
 	title, right := "Line details", "Enter or Esc: back"
 	if len(lines) > h-1 {

@@ -8,8 +8,8 @@ import (
 	"zlog/internal/event"
 )
 
-// jump moves the cursor to record id. If the filter hides that record, jump turns the filter off and says so.
-func (l *logPage) jump(m *Model, id uint32) {
+// jumpToRecord moves the cursor to record id. If the filter hides that record, jump turns the filter off and says so.
+func (l *logPage) jumpToRecord(m *Model, id uint32) {
 	l.stopFollowing(m)
 	if l.query != nil {
 		row := l.rowOf(m, id)
@@ -66,10 +66,10 @@ func (l *logPage) jumpToLevel(m *Model, step int, minLevel event.Level) tea.Cmd 
 	if minLevel == event.LevelWarning {
 		keep, word = func(e *event.Event) bool { return e.Level == event.LevelWarning }, "warning"
 	}
-	return l.jumpToMatch(m, step, keep, word)
+	return l.jumpToNextWhere(m, step, keep, word)
 }
 
-func (l *logPage) jumpToMatch(m *Model, step int, keep func(*event.Event) bool, word string) tea.Cmd {
+func (l *logPage) jumpToNextWhere(m *Model, step int, keep func(*event.Event) bool, word string) tea.Cmd {
 	row := -1
 	if l.rowCount(m) > 0 {
 		if l.query == nil {
@@ -124,7 +124,7 @@ func (l *logPage) jumpAmong(m *Model, ids []uint32, step int, noun string) tea.C
 		m.notify("no more " + noun + "; wrapped around")
 		i = (i + len(ids)) % len(ids)
 	}
-	l.jump(m, ids[i])
+	l.jumpToRecord(m, ids[i])
 	return nil
 }
 

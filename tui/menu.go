@@ -38,11 +38,11 @@ func (n *menu) line(m *Model) string {
 	return strings.Join(parts, "  ")
 }
 
-// copyMenu opens the menu of things that can be copied.
-func (m *Model) copyMenu() tea.Cmd {
+// openCopyMenu opens the menu of things that can be copied.
+func (m *Model) openCopyMenu() tea.Cmd {
 	n := &menu{title: "copy"}
 	add := func(key, label string, do func(*Model) tea.Cmd) { n.items = append(n.items, menuItem{key, label, do}) }
-	if m.hasLine() {
+	if m.hasCursorLine() {
 		add("y", "line", (*Model).copyLine)
 	}
 	if m.view == viewLog && m.log.selecting {
@@ -52,7 +52,7 @@ func (m *Model) copyMenu() tea.Cmd {
 	if _, ok := m.answer.currentCommand(); ok {
 		add("c", "command", (*Model).copyCommand)
 	}
-	add("p", "link", (*Model).copyLink)
+	add("p", "link", (*Model).copyReopenCommand)
 	if m.answer.finding != nil {
 		add("f", "finding", (*Model).copyFinding)
 	}

@@ -29,7 +29,7 @@ type Model struct {
 	resultVersion int               // incremented for each result; 0 before the first
 	unseenKey     string            // findingKey of a new finding that has not been opened yet
 
-	view       viewID
+	view       pageID
 	pages      [viewCount]page
 	answer     *answerPage
 	log        *logPage
@@ -117,7 +117,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if m.done || m.tooSmall() {
 		return m, cmd
 	}
-	m.strip.measure(m)
+	m.strip.updateWidthAndRange(m)
 	return m, tea.Batch(cmd, m.strip.requestHistogram(m))
 }
 
@@ -133,9 +133,9 @@ func (m *Model) handleMsg(msg tea.Msg) tea.Cmd {
 			return nil
 		}
 		m.applyUpdate(msg.update)
-		return tea.Batch(m.waitForUpdate(), m.log.refresh(m), m.log.widenSearch(m), m.applyInitialView())
-	case jobMsg:
-		return m.log.handleJobMsg(m, msg)
+		return tea.Batch(m.waitForUpdate(), m.log.refresh(m), m.log.retrySearchAsWords(m), m.applyInitialView())
+	case scanProgressMsg:
+		return m.log.handleScanProgress(m, msg)
 	case rerunMsg:
 		j := &m.log.filterJob
 		if msg.kind == jobSearch {
@@ -154,7 +154,7 @@ func (m *Model) handleMsg(msg tea.Msg) tea.Cmd {
 		if msg.seq == m.log.filterJob.seq {
 			m.log.emptyingTerm = msg.term
 		}
-	case compareMsg:
+	case compareLoadedMsg:
 		return m.handleCompareMsg(msg)
 	case noteMsg:
 		m.note, m.noteIsError = msg.text, msg.isError
@@ -246,8 +246,8 @@ func (m *Model) firstNewRootCause(r *diagnosis.Result) *diagnosis.Diagnosis {
 // spansDays reports whether the logs cover more than one day.
 func (m *Model) spansDays() bool { return m.resultVersion > 0 && m.overallSummary().Clock.Days }
 
-// stop cancels all background scans.
-func (m *Model) stop() {
+// cancelScans cancels all background scans.
+func (m *Model) cancelScans() {
 	m.log.searchJob.stop()
 	m.log.filterJob.stop()
 	if m.prompt != nil {
@@ -308,8 +308,8 @@ func (m *Model) page() page {
 	return m.pages[m.view]
 }
 
-// node returns the name of the node that wrote the given source and stream.
-func (m *Model) node(source, stream string) string {
+// nodeName returns the name of the node that wrote the given source and stream.
+func (m *Model) nodeName(source, stream string) string {
 	if m.latest.NodeOf == nil {
 		return ""
 	}
@@ -324,8 +324,8 @@ func (m *Model) nodeWidth() int {
 	return min(n, 14)
 }
 
-// nodeStyle renders text in the color assigned to node.
-func (m *Model) nodeStyle(node, text string) string {
+// renderInNodeColor renders text in the color assigned to node.
+func (m *Model) renderInNodeColor(node, text string) string {
 	for i := range m.result.Nodes {
 		if m.result.Nodes[i].Name == node {
 			return m.styles.node(i).Render(text)

@@ -199,7 +199,7 @@ func (s *testScreen) runCmd(cmd tea.Cmd) {
 		for _, c := range msg {
 			s.runCmd(c)
 		}
-	case noteMsg, jobMsg, updateMsg, rerunMsg, countMsg, histogramMsg, emptyFilterMsg, compareMsg:
+	case noteMsg, scanProgressMsg, updateMsg, rerunMsg, countMsg, histogramMsg, emptyFilterMsg, compareLoadedMsg:
 		s.send(msg)
 	default:
 		s.sent = append(s.sent, fmt.Sprintf("%T", msg))

@@ -8,7 +8,7 @@ import (
 
 // historyEntry is something that Esc can undo: a page change, a filter, a search or an ignored finding.
 type historyEntry struct {
-	page viewID // page to return to; -1 if undo is set
+	page pageID // page to return to; -1 if undo is set
 	undo func(*Model) tea.Cmd
 }
 
@@ -24,7 +24,7 @@ func (m *Model) pushUndo(undo func(*Model) tea.Cmd) {
 }
 
 // showPage switches to page v and records the change for Esc.
-func (m *Model) showPage(v viewID) tea.Cmd {
+func (m *Model) showPage(v pageID) tea.Cmd {
 	m.compare = nil
 	if v == viewAnswer {
 		m.selectUnseenFinding()
@@ -77,7 +77,7 @@ func (m *Model) openLine(source string, line int) tea.Cmd {
 		m.history = append(m.history, historyEntry{page: m.view})
 	}
 	m.view = viewLog
-	m.log.jump(m, id)
+	m.log.jumpToRecord(m, id)
 	return nil
 }
 
@@ -121,8 +121,8 @@ func (m *Model) escape() tea.Cmd {
 	return nil
 }
 
-// quit exits the TUI from the Answer page. Elsewhere it acts like Esc.
-func (m *Model) quit() tea.Cmd {
+// quitOrGoBack exits the TUI from the Answer page. Elsewhere it acts like Esc.
+func (m *Model) quitOrGoBack() tea.Cmd {
 	if m.view != viewAnswer || m.compare != nil {
 		return m.escape()
 	}
@@ -130,8 +130,8 @@ func (m *Model) quit() tea.Cmd {
 	return tea.Quit
 }
 
-// hasSelection reports whether the current page has a row under its cursor.
-func (m *Model) hasSelection() bool {
+// hasRowUnderCursor reports whether the current page has a row under its cursor.
+func (m *Model) hasRowUnderCursor() bool {
 	switch m.view {
 	case viewAnswer:
 		return m.answer.currentItem() != nil

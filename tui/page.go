@@ -2,18 +2,18 @@ package tui
 
 import tea "github.com/charmbracelet/bubbletea"
 
-// viewID identifies a page, in the order of the keys 1 to 4.
-type viewID int
+// pageID identifies a page, in the order of the keys 1 to 4.
+type pageID int
 
 const (
-	viewAnswer viewID = iota
+	viewAnswer pageID = iota
 	viewLog
 	viewTime
 	viewFiles
 	viewCount
 )
 
-var viewNames = [viewCount]string{"Answer", "Log", "Time", "Files"}
+var pageNames = [viewCount]string{"Answer", "Log", "Time", "Files"}
 
 // page is the main area of the screen, below the time strip.
 type page interface {
@@ -43,8 +43,8 @@ func (r *listPage) moveToEdge(_ *Model, end bool) {
 func (r *listPage) height() int { return r.h }
 func (r *listPage) row() int    { return r.cur }
 
-// clipToViewport cuts out to h lines that include the line at index cursor, and makes the rows clickable. rowAt holds
-// the list row of each line, or -1 for a separator.
+// clipToViewport trims the lines in out to h lines that include the one at index cursor, and makes them clickable,
+// starting at screen row y. rowAt holds the list row of each line, or -1 for a separator.
 func (m *Model) clipToViewport(out []string, rowAt []int, cursor, y, w, h int) []string {
 	if over := len(out) - h; over > 0 {
 		from := min(over, max(0, cursor-h+3)) // leave room for separators below the cursor

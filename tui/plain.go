@@ -119,24 +119,24 @@ func plainCommands() []plainCommand {
 			[]string{"save"},
 			"",
 			"save the filtered log, unredacted, to a file",
-			func(p *plainSession, _ string) { p.m.view = viewLog; p.run(p.m.save()) },
+			func(p *plainSession, _ string) { p.m.view = viewLog; p.runTeaCmd(p.m.save()) },
 		},
 		{[]string{"markdown"}, "", "copy the finding as Markdown", func(p *plainSession, _ string) {
-			p.run(p.m.copy("the finding as unredacted Markdown", p.m.markdown(p.currentFinding())))
+			p.runTeaCmd(p.m.copy("the finding as unredacted Markdown", p.m.markdown(p.currentFinding())))
 		}},
 		{
 			[]string{"report", "r"},
 			"[KIND]",
 			"save a redacted report",
-			func(p *plainSession, a string) { p.run(p.m.writeReport(a)) },
+			func(p *plainSession, a string) { p.runTeaCmd(p.m.writeReport(a)) },
 		},
 		{[]string{"help", "h", "?"}, "", "show this list", func(p *plainSession, _ string) { p.printHelp() }},
 		{[]string{"quit", "q"}, "", "exit", func(p *plainSession, _ string) { p.quit = true }},
 	}
 }
 
-// Plain runs the line-oriented alternative to Run. It reads commands from in and writes responses to out.
-func Plain(ctx context.Context, opt Options, in io.Reader, out io.Writer) error {
+// RunPlain runs the line-oriented alternative to Run. It reads commands from in and writes responses to out.
+func RunPlain(ctx context.Context, opt Options, in io.Reader, out io.Writer) error {
 	opt.Color = false
 	m := New(opt)
 	m.w, m.h, m.clipboard.out = 80, 24, out
@@ -144,7 +144,7 @@ func Plain(ctx context.Context, opt Options, in io.Reader, out io.Writer) error 
 		m.w = opt.Width
 	}
 	p := &plainSession{m: m, out: bufio.NewWriter(out), commands: plainCommands()}
-	defer m.stop()
+	defer m.cancelScans()
 	lines := make(chan string)
 	go func() {
 		defer close(lines)
@@ -204,13 +204,13 @@ func (p *plainSession) printNote() {
 	}
 }
 
-// run executes cmd and its follow-up commands synchronously, then prints the resulting note.
-func (p *plainSession) run(cmd tea.Cmd) {
+// runTeaCmd executes cmd and its follow-up commands synchronously, then prints the resulting note.
+func (p *plainSession) runTeaCmd(cmd tea.Cmd) {
 	for cmd != nil {
 		msg := cmd()
 		if batch, ok := msg.(tea.BatchMsg); ok {
 			for _, c := range batch {
-				p.run(c)
+				p.runTeaCmd(c)
 			}
 			break
 		}

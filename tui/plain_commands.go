@@ -103,7 +103,7 @@ func (p *plainSession) copy(n string) {
 			return
 		}
 	}
-	p.run(p.m.copyShellCommand(all[at]))
+	p.runTeaCmd(p.m.copyShellCommand(all[at]))
 }
 
 func (p *plainSession) printEvidence() {
@@ -115,7 +115,7 @@ func (p *plainSession) printEvidence() {
 	for i := range d.Evidence {
 		e := &d.Evidence[i]
 		p.printWrapped("%d: %s %s, %s. %s", i+1, formatTimestamp(e.Time.Time), sanitize(e.Node),
-			sanitize(report.Message(e.Text)), p.m.formatLocation(e.Source, e.Line))
+			sanitize(report.ReadableMessage(e.Text)), p.m.formatLocation(e.Source, e.Line))
 	}
 }
 
@@ -150,8 +150,8 @@ func (p *plainSession) printLogPage() {
 		ids = append(ids, l.idAt(p.m, r))
 	}
 	for _, e := range p.m.opt.Log.Events(ids) {
-		p.printUnwrapped("%s %s %s: %s", formatClock(e.Time), sanitize(p.m.node(e.Source, e.Stream)), e.Level,
-			p.m.message(&e))
+		p.printUnwrapped("%s %s %s: %s", formatClock(e.Time), sanitize(p.m.nodeName(e.Source, e.Stream)), e.Level,
+			p.m.formatMessage(&e))
 	}
 	p.printWrapped("Shown up to line %s of %s.", textutil.Thousands(l.cur+len(ids)), textutil.Thousands(n))
 	l.goTo(p.m, l.cur+plainPageSize, false)
@@ -160,7 +160,7 @@ func (p *plainSession) printLogPage() {
 
 func (p *plainSession) jumpToLevel(minLevel event.Level) {
 	p.m.log.n = p.m.log.rowCount(p.m)
-	p.run(p.m.log.jumpToLevel(p.m, 1, minLevel))
+	p.runTeaCmd(p.m.log.jumpToLevel(p.m, 1, minLevel))
 	p.printCurrentLine()
 }
 
@@ -171,25 +171,25 @@ func (p *plainSession) printCurrentLine() {
 		return
 	}
 	e := p.m.opt.Log.Events([]uint32{l.id})[0]
-	p.printUnwrapped("%s %s %s: %s", formatClock(e.Time), sanitize(p.m.node(e.Source, e.Stream)), e.Level,
-		p.m.message(&e))
+	p.printUnwrapped("%s %s %s: %s", formatClock(e.Time), sanitize(p.m.nodeName(e.Source, e.Stream)), e.Level,
+		p.m.formatMessage(&e))
 	if k := p.m.cachedMeaning(l.id, &e); k.ID != "" {
 		p.printLabeled("Meaning", k.Title+". "+k.Means)
-		p.printLabeled("Harmless?", p.m.harmlessText(k, &e))
+		p.printLabeled("Harmless?", p.m.harmlessVerdictText(k, &e))
 	}
 }
 
 func (p *plainSession) search(text string) {
 	p.m.view = viewLog
 	if text == "" {
-		p.run(p.m.log.nextHit(p.m, 1, false))
+		p.runTeaCmd(p.m.log.jumpToNextHit(p.m, 1, false))
 	} else {
 		q, err := p.m.parseQuery(text)
 		if err != nil {
 			p.printWrapped("%s", err)
 			return
 		}
-		p.run(p.m.searchFor(q))
+		p.runTeaCmd(p.m.searchFor(q))
 	}
 	if len(p.m.log.searchJob.ids) > 0 {
 		p.printWrapped("%s.", p.m.log.searchStatus(p.m))
@@ -205,7 +205,7 @@ func (p *plainSession) filter(text string) {
 		p.printWrapped("%s", err)
 		return
 	}
-	p.run(p.m.filterBy(q))
+	p.runTeaCmd(p.m.filterBy(q))
 	if q != nil {
 		p.printWrapped("%s.", p.m.log.filterStatus(p.m))
 		if doubt := q.warningText(p.m); doubt != "" {

@@ -58,7 +58,7 @@ func (m *Model) openPrompt(kind promptKind) tea.Cmd {
 	m.prompt = p
 	switch kind {
 	case promptFilter:
-		p.input.SetValue(m.filterText())
+		p.input.SetValue(m.initialFilterText())
 		p.input.CursorEnd()
 	case promptPalette, promptHelp:
 		p.allItems, p.cur = m.paletteItems(kind == promptHelp), 0
@@ -68,11 +68,11 @@ func (m *Model) openPrompt(kind promptKind) tea.Cmd {
 		p.filterItems()
 	}
 	p.input.Focus()
-	return p.handleInput(m)
+	return p.refreshSuggestions(m)
 }
 
-// filterText returns the initial text of the filter prompt: the current filter, plus the selected time range.
-func (m *Model) filterText() string {
+// initialFilterText returns the initial text of the filter prompt: the current filter, plus the selected time range.
+func (m *Model) initialFilterText() string {
 	l := m.log
 	text := ""
 	if l.query != nil {
@@ -83,7 +83,8 @@ func (m *Model) filterText() string {
 	if m.view == viewLog && l.selecting && l.rowCount(m) > 0 {
 		from, to := l.selection(m)
 		a, b := m.opt.Log.CorrectedTime(l.idAt(m, from)), m.opt.Log.CorrectedTime(l.idAt(m, to))
-		text = strings.TrimSpace(text + " " + formatSeconds(a) + "-" + formatSeconds(b.Add(time.Second-1)) + " ")
+		text = strings.TrimSpace(text + " " + formatClockSeconds(a) + "-" + formatClockSeconds(b.Add(time.Second-1)) +
+			" ")
 	}
 	return text
 }
@@ -120,7 +121,7 @@ func (p *prompt) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	if p.input, _ = p.input.Update(k); p.input.Value() == was {
 		return nil
 	}
-	return p.handleInput(m)
+	return p.refreshSuggestions(m)
 }
 
 func (p *prompt) step(d int) { p.cur = max(p.minCursor(), min(p.cur+d, len(p.items)-1)) }
@@ -133,8 +134,8 @@ func (p *prompt) minCursor() int {
 	return -1
 }
 
-// handleInput updates the suggestions after the typed text has changed.
-func (p *prompt) handleInput(m *Model) tea.Cmd {
+// refreshSuggestions updates the suggestions after the typed text has changed.
+func (p *prompt) refreshSuggestions(m *Model) tea.Cmd {
 	switch p.kind {
 	case promptPalette, promptHelp, promptCompare:
 		p.filterItems()
@@ -160,10 +161,10 @@ func (p *prompt) submit(m *Model) tea.Cmd {
 		return m.addIgnore(p.ignorePattern, strings.TrimSpace(text))
 	case promptCompare:
 		m.prompt = nil
-		return m.compareWith(strings.TrimSpace(text))
+		return m.loadComparisonLogs(strings.TrimSpace(text))
 	case promptOpen:
 		m.prompt = nil
-		return m.reopen(strings.TrimSpace(text))
+		return m.restartWithLogs(strings.TrimSpace(text))
 	}
 	if p.cur >= 0 && p.cur < len(p.items) {
 		text = p.items[p.cur].name
@@ -221,7 +222,7 @@ func (p *prompt) drawPanel(m *Model, w, h int) []string {
 	case promptCompare:
 		title, right = "Compare with", "or type the path to other logs"
 	case promptHelp:
-		title, right, n = "Keys: "+viewNames[m.view], "Enter: run, Esc: close", h-1
+		title, right, n = "Keys: "+pageNames[m.view], "Enter: run, Esc: close", h-1
 	}
 	out := []string{m.heading(title, right, w)}
 	n = max(1, n)

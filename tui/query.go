@@ -387,8 +387,8 @@ func (q *query) lineFilter() func([]byte) bool {
 	}
 }
 
-// rules returns the patterns of the query's rule: terms.
-func (q *query) rules() []string {
+// rulePatterns returns the patterns of the query's rule: terms.
+func (q *query) rulePatterns() []string {
 	var out []string
 	for _, t := range q.terms {
 		if t.rule != "" {

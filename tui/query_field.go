@@ -66,7 +66,8 @@ var filterKeys = []struct{ name, want string }{
 	{"until", "until:19:40"},
 }
 
-// checkKeyTypo adds a warning if key looks like a misspelling of a built-in filter key.
+// checkKeyTypo adds a warning if key looks like a misspelling of a built-in filter key. sign is the operator typed
+// after key, and taken describes how the term was interpreted instead.
 func (q *query) checkKeyTypo(key, sign, taken string) {
 	for _, k := range filterKeys {
 		if isLikelyTypo(strings.ToLower(key), k.name) {

@@ -64,7 +64,7 @@ func (p *prompt) startCounting(m *Model, queries []*query) tea.Cmd {
 	seq, log := p.counts.seq, m.opt.Log
 	var next tea.Cmd
 	for i, q := range slices.Backward(queries) {
-		if q == nil || len(q.rules()) > 0 { // a rule: term would have to read the logs again
+		if q == nil || len(q.rulePatterns()) > 0 { // a rule: term would have to read the logs again
 			continue
 		}
 		scan, msg := Scan{
@@ -121,7 +121,7 @@ func (p *prompt) addSuggestions(m *Model, q *query) {
 	}
 	e := m.opt.Log.Events([]uint32{m.log.currentID(m)})[0]
 	if !e.Time.IsZero() {
-		add(q.text+" since:"+formatSeconds(e.Time), "from the selected line onward")
+		add(q.text+" since:"+formatClockSeconds(e.Time), "from the selected line onward")
 	}
 	for _, f := range e.Fields {
 		if value := f.Value; f.Key != "" && value != "" && len(value) < 60 && isPrintableASCII(value) &&
@@ -194,7 +194,7 @@ type emptyFilterMsg struct {
 // findEmptyingTerm returns a command that finds the first filter term that excludes all remaining lines.
 func (l *logPage) findEmptyingTerm(m *Model) tea.Cmd {
 	q, seq, log := l.query, l.filterJob.seq, m.opt.Log
-	if q == nil || len(q.terms) < 2 || len(q.rules()) > 0 {
+	if q == nil || len(q.terms) < 2 || len(q.rulePatterns()) > 0 {
 		return nil
 	}
 	var scans []Scan

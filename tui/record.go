@@ -15,8 +15,8 @@ import (
 // errorFields lists the fields that hold the reason for a failure.
 var errorFields = []string{"error", "err", "reason", "cause"}
 
-// message formats a record on one line: the message, its error, then the other fields.
-func (m *Model) message(e *event.Event) string {
+// formatMessage formats a record on one line: the message, its error, then the other fields.
+func (m *Model) formatMessage(e *event.Event) string {
 	var errs, rest strings.Builder
 	for _, f := range e.Fields {
 		field := "  " + sanitize(f.Key) + "=" + sanitize(truncateBytes(f.Value, 400))
@@ -26,12 +26,12 @@ func (m *Model) message(e *event.Event) string {
 			rest.WriteString(field)
 		}
 	}
-	return subjectAndMessage(e) + errs.String() + rest.String()
+	return qualifiedMessage(e) + errs.String() + rest.String()
 }
 
-// subjectAndMessage returns the message of e. A message of one word gets the name of the function that logged it,
+// qualifiedMessage returns the message of e. A message of one word gets the name of the function that logged it,
 // because next to a node's name it would read as a statement about the node.
-func subjectAndMessage(e *event.Event) string {
+func qualifiedMessage(e *event.Event) string {
 	if e.Func == "" || e.Msg == "" || strings.Contains(e.Msg, " ") {
 		return sanitize(e.Msg)
 	}
@@ -41,7 +41,7 @@ func subjectAndMessage(e *event.Event) string {
 // fitMessage formats a record in at most w cells. It gives up the other fields first, then the middle of the message
 // and its error, because the end of an error chain names the cause.
 func (m *Model) fitMessage(e *event.Event, w int) string {
-	msg := subjectAndMessage(e)
+	msg := qualifiedMessage(e)
 	i := slices.IndexFunc(e.Fields, func(f event.Field) bool {
 		return f.Value != "" && slices.Contains(errorFields, f.Key)
 	})
@@ -49,11 +49,11 @@ func (m *Model) fitMessage(e *event.Event, w int) string {
 		if e.Level >= event.LevelWarning && width(msg) > w {
 			return elideMiddle(msg, w)
 		}
-		return truncate(m.message(e), w)
+		return truncate(m.formatMessage(e), w)
 	}
 	reason := sanitize(truncateBytes(e.Fields[i].Value, 8<<10))
 	if width(msg+"  "+e.Fields[i].Key+"="+reason) < w {
-		return truncate(m.message(e), w)
+		return truncate(m.formatMessage(e), w)
 	}
 	return elideMiddle(msg+": "+reason, w)
 }
@@ -82,15 +82,15 @@ func truncateBytes(s string, n int) string {
 	return s[:n] + "…"
 }
 
-// recordLines renders the detail view of e: its message, fields, explanation, origin and raw text.
-func (m *Model) recordLines(e *event.Event, w int) []string {
+// recordDetailLines renders the detail view of e: its message, fields, explanation, origin and raw text.
+func (m *Model) recordDetailLines(e *event.Event, w int) []string {
 	s := &labeledText{m: m, w: w, indent: 11}
 	for _, f := range e.Fields {
 		s.indent = max(s.indent, min(width(sanitize(f.Key))+2, 17))
 	}
 	plain := m.styles.plain.Render
 	level := m.styles.level(e.Level).Render(levelName(e.Level))
-	head := formatTimestamp(e.Time) + "  " + m.node(e.Source, e.Stream) + "  " + level
+	head := formatTimestamp(e.Time) + "  " + m.nodeName(e.Source, e.Stream) + "  " + level
 	s.lines = append(s.lines, " "+head)
 	s.addParagraph("Message", truncateBytes(e.Msg, 16<<10), m.styles.bold.Render)
 	for _, f := range e.Fields {

@@ -32,8 +32,8 @@ type scanJob struct {
 	stale       bool // the log grew during the scan
 }
 
-// jobMsg carries the progress and the matches so far of a scanJob.
-type jobMsg struct {
+// scanProgressMsg carries the progress and the matches so far of a scanJob.
+type scanProgressMsg struct {
 	kind         jobKind
 	seq          int
 	ids          []uint32
@@ -41,7 +41,7 @@ type jobMsg struct {
 	last         bool
 	progressOnly bool // ids is not set
 	err          error
-	next         <-chan jobMsg
+	next         <-chan scanProgressMsg
 }
 
 func (j *scanJob) stop() {
@@ -81,8 +81,8 @@ func (j *scanJob) start(m *Model, kind jobKind, q *query) tea.Cmd {
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	j.cancel, j.running, j.err, j.done, j.query, j.startedAt = cancel, true, nil, 0, q, time.Now()
-	ch := make(chan jobMsg)
-	head, keep := jobMsg{kind: kind, seq: j.seq, next: ch}, q.metaFilter(m)
+	ch := make(chan scanProgressMsg)
+	head, keep := scanProgressMsg{kind: kind, seq: j.seq, next: ch}, q.metaFilter(m)
 	return func() tea.Msg {
 		go m.scan(ctx, head, q, keep, ch)
 		return receive(ch)()
@@ -99,9 +99,12 @@ func receive[M any](ch <-chan M) tea.Cmd {
 	}
 }
 
-// scan sends the records that match q to ch until it finishes or ctx is done. It runs in its own goroutine. Partial
-// results are sent only when their number has doubled, which bounds the cost of sorting them.
-func (m *Model) scan(ctx context.Context, head jobMsg, q *query, keep func(*event.Event) bool, ch chan<- jobMsg) {
+// scan sends the records that match q to ch, in copies of the message head, until it finishes or ctx is done. It runs
+// in its own goroutine and closes ch. Partial results are sent only when their number has doubled, which bounds the
+// cost of sorting them.
+func (m *Model) scan(
+	ctx context.Context, head scanProgressMsg, q *query, keep func(*event.Event) bool, ch chan<- scanProgressMsg,
+) {
 	defer close(ch)
 	log := m.opt.Log
 	var all []uint32
@@ -152,7 +155,7 @@ func (m *Model) scan(ctx context.Context, head jobMsg, q *query, keep func(*even
 
 // findRuleMatches returns the records that match the rule: terms of q, or nil if q has no such terms.
 func (m *Model) findRuleMatches(ctx context.Context, q *query) ([]uint32, error) {
-	rules := q.rules()
+	rules := q.rulePatterns()
 	if len(rules) == 0 {
 		return nil, nil
 	}
@@ -169,7 +172,8 @@ func (m *Model) findRuleMatches(ctx context.Context, q *query) ([]uint32, error)
 	return ids, nil
 }
 
-// scanRecords applies the other terms of q to the records in ids and passes the matches to found.
+// scanRecords tests the records in ids against the terms of q other than its rule: terms, and passes the matches to
+// found.
 func (m *Model) scanRecords(
 	ctx context.Context,
 	q *query,
@@ -199,8 +203,8 @@ func (m *Model) scanRecords(
 	return nil
 }
 
-// handleJobMsg applies a filter or search result and returns a command that waits for the next one.
-func (l *logPage) handleJobMsg(m *Model, msg jobMsg) tea.Cmd {
+// handleScanProgress applies a filter or search result and returns a command that waits for the next one.
+func (l *logPage) handleScanProgress(m *Model, msg scanProgressMsg) tea.Cmd {
 	j := &l.filterJob
 	if msg.kind == jobSearch {
 		j = &l.searchJob
@@ -238,13 +242,13 @@ func (l *logPage) handleJobMsg(m *Model, msg jobMsg) tea.Cmd {
 		if l.emptyingTerm = ""; msg.last && len(j.ids) == 0 {
 			next = tea.Batch(next, l.findEmptyingTerm(m))
 		}
-	} else if wider := l.widenSearch(m); wider != nil {
+	} else if wider := l.retrySearchAsWords(m); wider != nil {
 		next = wider
 	} else if l.activeSearch != nil && l.activeSearch.pendingStep != 0 && (len(j.ids) > 0 || msg.last) {
 		step, reading := l.activeSearch.pendingStep, m.resultVersion == 0 || len(m.latest.Loading) > 0
 		if msg.last && (len(j.ids) > 0 || !reading) || l.hasHitAhead(m, step) {
 			l.activeSearch.pendingStep = 0
-			l.nextHit(m, step, !l.activeSearch.skipCurrent)
+			l.jumpToNextHit(m, step, !l.activeSearch.skipCurrent)
 		}
 	}
 	return tea.Batch(receive(msg.next), next)

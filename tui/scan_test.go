@@ -96,7 +96,7 @@ func TestStop_CancelsScans(t *testing.T) {
 		defer close(done)
 		_ = cmd()
 	}()
-	s.m.stop()
+	s.m.cancelScans()
 	<-log.ended
 	<-done
 	for late := time.Now().Add(10 * time.Second); runtime.NumGoroutine() > before; runtime.Gosched() {

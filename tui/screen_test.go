@@ -117,7 +117,7 @@ func TestSearch_CountsWithinFilter(t *testing.T) {
 }
 
 func TestFooter_ListsOnlyEnabledActions(t *testing.T) {
-	for v := range viewNames {
+	for v := range pageNames {
 		for _, w := range []int{50, 80, 120, 200} {
 			s := newTestScreen(t, w, 24)
 			empty := &testScreen{t: t, m: New(Options{Log: noLog{}, Dir: t.TempDir()})}
@@ -131,15 +131,15 @@ func TestFooter_ListsOnlyEnabledActions(t *testing.T) {
 					a := &s.m.actions[i]
 					shown := a.footerRank > 0 && strings.Contains(foot, a.key.Help().Key+" "+a.key.Help().Desc+" ")
 					if shown && a.enabled != nil && !a.enabled(s.m) {
-						t.Errorf("%s at %d: the footer offers %s: %s", viewNames[v], w, a.name, foot)
+						t.Errorf("%s at %d: the footer offers %s: %s", pageNames[v], w, a.name, foot)
 					}
 				}
 				if !strings.Contains(foot, "? help") {
-					t.Errorf("%s at %d: the footer lacks help: %s", viewNames[v], w, foot)
+					t.Errorf("%s at %d: the footer lacks help: %s", pageNames[v], w, foot)
 				}
 			}
 			if foot := empty.text(); strings.Contains(foot, "show details") || strings.Contains(foot, "open in log") {
-				t.Errorf("%s is empty and offers to open a line:\n%s", viewNames[v], foot)
+				t.Errorf("%s is empty and offers to open a line:\n%s", pageNames[v], foot)
 			}
 		}
 	}
@@ -168,7 +168,7 @@ func TestEmptyPages_ShowReason(t *testing.T) {
 		for v, want := range test.wants {
 			test.s.press(string(rune('1' + v)))
 			if got := strings.Join(strings.Fields(test.s.text()), " "); !strings.Contains(got, want) {
-				t.Errorf("%s, %s: missing %q:\n%s", test.name, viewNames[v], want, test.s.text())
+				t.Errorf("%s, %s: missing %q:\n%s", test.name, pageNames[v], want, test.s.text())
 			}
 		}
 	}
@@ -177,10 +177,10 @@ func TestEmptyPages_ShowReason(t *testing.T) {
 func TestTabs_FitEveryWidth(t *testing.T) {
 	for w := minWidth; w <= 200; w++ {
 		s := newTestScreen(t, w, 12)
-		for v := range viewNames {
+		for v := range pageNames {
 			s.press(string(rune('1' + v)))
 			tabs := strings.Split(s.text(), "\n")[1]
-			for i := range viewNames {
+			for i := range pageNames {
 				if !strings.Contains(tabs, fmt.Sprint(i+1)) {
 					t.Fatalf("at %d the tab %d is missing: %q", w, i+1, tabs)
 				}
@@ -280,15 +280,15 @@ func TestView_ASCIIOnly(t *testing.T) {
 	s.m.opt.ASCII, s.m.symbols = true, newSymbols(true)
 	log := s.m.opt.Log.(*memoryLog)
 	log.events[9].Msg = "日本 ünï → … “x” \x1b[2J\u202e " + strings.Repeat("é…", 80)
-	for v := range viewNames {
+	for v := range pageNames {
 		s.press(string(rune('1' + v)))
 		for i, line := range strings.Split(s.text(), "\n") {
 			if width(line) > 60 {
-				t.Errorf("%s, line %d is %d wide: %q", viewNames[v], i, width(line), line)
+				t.Errorf("%s, line %d is %d wide: %q", pageNames[v], i, width(line), line)
 			}
 			for _, r := range line {
 				if r > 0x7e || r < 0x20 {
-					t.Fatalf("%s, line %d holds %U: %q", viewNames[v], i, r, line)
+					t.Fatalf("%s, line %d holds %U: %q", pageNames[v], i, r, line)
 				}
 			}
 		}
@@ -410,7 +410,7 @@ func TestCopyLink_RestoresLineAndFilter(t *testing.T) {
 	again.m.opt.At, again.m.opt.Filter = "ctrl1.log:20", "error|quorum peer=ctrl2"
 	again.send(updateMsg{again.m.latest, true})
 	if a, b := stripANSI(s.m.page().draw(s.m, 100, 12)[3]), stripANSI(again.m.page().draw(again.m, 100, 12)[3]); a != b || again.m.log.cur != 1 || again.m.view != viewLog {
-		t.Errorf("it opens row %d of %s", again.m.log.cur, viewNames[again.m.view])
+		t.Errorf("it opens row %d of %s", again.m.log.cur, pageNames[again.m.view])
 	}
 }
 

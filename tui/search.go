@@ -130,8 +130,8 @@ func (l *logPage) hasHitAhead(m *Model, step int) bool {
 	return m.opt.Log.Row(l.searchJob.ids[n-1]) >= l.cur && l.query == nil
 }
 
-// nextHit moves to the next match in direction step. If here is true, a match under the cursor counts.
-func (l *logPage) nextHit(m *Model, step int, here bool) tea.Cmd {
+// jumpToNextHit moves to the next match in direction step. If here is true, a match under the cursor counts.
+func (l *logPage) jumpToNextHit(m *Model, step int, here bool) tea.Cmd {
 	if l.activeSearch == nil {
 		return m.notifyError("no active search; press / to search")
 	}
@@ -223,8 +223,8 @@ func (l *logPage) startSearch(m *Model, q *query) tea.Cmd {
 	return l.searchJob.start(m, jobSearch, l.activeSearch.query)
 }
 
-// widenSearch searches for the separate words once it is certain that the phrase does not occur.
-func (l *logPage) widenSearch(m *Model) tea.Cmd {
+// retrySearchAsWords searches for the separate words once it is certain that the phrase does not occur.
+func (l *logPage) retrySearchAsWords(m *Model) tea.Cmd {
 	stillReading := m.resultVersion == 0 || len(m.latest.Loading) > 0
 	if l.activeSearch == nil || l.activeSearch.fallback == nil || l.searchJob.running || stillReading ||
 		len(l.hits()) > 0 {

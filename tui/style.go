@@ -100,7 +100,7 @@ func (g *symbols) verticalState(s string) string {
 	if s == "up" && g.follower == "━" {
 		return g.verticalBar
 	}
-	return g.state(s)
+	return g.stateSymbol(s)
 }
 
 // levelSymbol returns the symbol and style for a log level.

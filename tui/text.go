@@ -123,7 +123,7 @@ func formatDay(t time.Time) string {
 	return t.UTC().Format("2 Jan")
 }
 
-func formatSeconds(t time.Time) string {
+func formatClockSeconds(t time.Time) string {
 	if t.IsZero() {
 		return ""
 	}

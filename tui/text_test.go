@@ -181,7 +181,7 @@ func TestPlain_Commands(t *testing.T) {
 	opt.Updates = updates
 	in, out := newBlockingReader(), &strings.Builder{}
 	done := make(chan error)
-	go func() { done <- Plain(context.Background(), opt, in, out) }()
+	go func() { done <- RunPlain(context.Background(), opt, in, out) }()
 	in.lines <- "help\nevidence\nopen 1\nerror\nfilter level>=error\nlog\n/quorum\ntimeline\nnodes\nunrecognised\nsources\n2\nnonsense\n1\ncopy\ncopy 1\ncopy 9\nfilter nod=x\nsave\nquit\n"
 	select {
 	case err := <-done:

@@ -133,7 +133,7 @@ func (m *Model) legend(w int) string {
 		{"leader", "leader"}, {"up", "running"}, {"cut", "connection down"}, {"seeking", "no leader"}, {"down", "down"},
 		{"unseen", "no log"},
 	} {
-		symbol := m.styles.state(s.state)(m.symbols.state(s.state))
+		symbol := m.styles.stateStyle(s.state)(m.symbols.stateSymbol(s.state))
 		if s.state == "unseen" {
 			symbol = "blank:"
 		}
@@ -168,7 +168,7 @@ func (p *timePage) drawEvents(m *Model, w, h, y int) []string {
 		if i == p.cur {
 			cursor = len(out)
 		}
-		left := formatClock(o.Time.Time) + "  " + m.nodeStyle(o.Node, fitWidth(sanitize(o.Node), nw)) + "  "
+		left := formatClock(o.Time.Time) + "  " + m.renderInNodeColor(o.Node, fitWidth(sanitize(o.Node), nw)) + "  "
 		text := sanitize(o.What)
 		if o.Count > 1 {
 			text += " " + m.symbols.times + textutil.Thousands(o.Count)
@@ -227,7 +227,7 @@ func (p *timePage) openSelected(m *Model) tea.Cmd {
 func (m *Model) nodeStateTable(w, h int) []string {
 	var all []diagnosis.State
 	lanes := m.clusterLanes()
-	for _, s := range m.states() {
+	for _, s := range m.nodeStatesAtCursor() {
 		if slices.ContainsFunc(lanes, func(l diagnosis.Lane) bool { return l.Node == s.Node }) {
 			all = append(all, s)
 		}
@@ -246,8 +246,8 @@ func (m *Model) nodeStateTable(w, h int) []string {
 	}
 	for i := range all {
 		s := &all[i]
-		lead := " " + m.styles.state(s.Role)(m.symbols.state(s.Role)) + " " +
-			m.nodeStyle(s.Node, fitWidth(sanitize(s.Node), nw)) + "  "
+		lead := " " + m.styles.stateStyle(s.Role)(m.symbols.stateSymbol(s.Role)) + " " +
+			m.renderInNodeColor(s.Node, fitWidth(sanitize(s.Node), nw)) + "  "
 		facts := sanitize(strings.Join(stateFacts(s), " "+m.symbols.dot+" "))
 		out = append(out, truncate(lead+fitWidth(roleText(s), roleWidth)+"  "+facts, w))
 	}

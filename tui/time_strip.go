@@ -53,7 +53,7 @@ func (s *timeStrip) chooseRange(m *Model) {
 	if s.zoomLevel < 0 || d == nil || d.First.IsZero() {
 		return
 	}
-	from, to := incidentRange(d)
+	from, to := latestOccurrenceRange(d)
 	pad := max(to.Sub(from)/2, 15*time.Second)
 	from, to = from.Add(-pad), to.Add(pad)
 	if to.Sub(from) < b.Sub(a)/4 && (m.cursorTime.IsZero() || !m.cursorTime.Before(from) && !m.cursorTime.After(to)) {
@@ -75,8 +75,8 @@ func minTime(a, b time.Time) time.Time {
 	return b
 }
 
-// measure sets the strip's width and time range. It must be called before drawing or counting.
-func (s *timeStrip) measure(m *Model) {
+// updateWidthAndRange sets the strip's width and time range. It must be called before drawing or counting.
+func (s *timeStrip) updateWidthAndRange(m *Model) {
 	s.cols = max(m.w-m.laneLabelWidth()-3-m.roleWidth(), 8)
 	s.chooseRange(m)
 }
@@ -95,8 +95,8 @@ func (m *Model) roleWidth() int {
 	return 0
 }
 
-// centerOn shows a window of length span within [a, b]. The window moves only when at leaves it, so that it stays still
-// while the user reads.
+// centerOn shows a window of length span within [a, b], centered on the time at. The window moves only when that time
+// leaves it, so that it stays still while the user reads.
 func (s *timeStrip) centerOn(a, b time.Time, span time.Duration, at time.Time) {
 	if !at.IsZero() && at.Sub(s.center).Abs() > span/2 {
 		s.center = at
@@ -105,8 +105,8 @@ func (s *timeStrip) centerOn(a, b time.Time, span time.Duration, at time.Time) {
 	s.center, s.to = s.from.Add(span/2), minTime(b, s.from.Add(span))
 }
 
-// incidentRange returns the start and end of the most recent occurrence of d.
-func incidentRange(d *diagnosis.Diagnosis) (time.Time, time.Time) {
+// latestOccurrenceRange returns the start and end of the most recent occurrence of d.
+func latestOccurrenceRange(d *diagnosis.Diagnosis) (time.Time, time.Time) {
 	from, to := d.From.Time, d.Until.Time
 	if from.IsZero() {
 		from = d.First.Time
@@ -155,9 +155,9 @@ func (m *Model) clusterLanes() []diagnosis.Lane {
 	return out
 }
 
-// lanes returns at most room lanes, sorted by name. It prefers the nodes of the selected finding, then those that were
-// down or lost a connection.
-func (m *Model) lanes(room int) []*diagnosis.Lane {
+// mostRelevantLanes returns at most room lanes, sorted by name. It prefers the nodes of the selected finding, then
+// those that were down or lost a connection.
+func (m *Model) mostRelevantLanes(room int) []*diagnosis.Lane {
 	all := m.clusterLanes()
 	out := make([]*diagnosis.Lane, len(all))
 	for i := range all {
@@ -195,17 +195,17 @@ func (m *Model) maxLanes() int {
 
 // drawStrip renders at most room lanes, the histogram and the time axis. It returns nil if there is no time range.
 func (m *Model) drawStrip(w, room int) []string {
-	lanes := m.lanes(room)
+	lanes := m.mostRelevantLanes(room)
 	if len(lanes) == 0 || m.result.Timeline.To.Sub(m.result.Timeline.From.Time) < time.Second {
 		return nil
 	}
 	s := &m.strip
 	nw, side := m.laneLabelWidth(), m.roleWidth()
-	s.measure(m)
+	s.updateWidthAndRange(m)
 	here := s.column(maxTime(s.from, minTime(s.to, m.cursorTime)))
 	var states []diagnosis.State
 	if side > 0 {
-		states = m.states()
+		states = m.nodeStatesAtCursor()
 	}
 	y := 2
 	var out []string
@@ -218,7 +218,7 @@ func (m *Model) drawStrip(w, room int) []string {
 				}
 			}
 		}
-		label := m.nodeStyle(l.Node, fitWidth(sanitize(l.Node), nw))
+		label := m.renderInNodeColor(l.Node, fitWidth(sanitize(l.Node), nw))
 		out = append(out, " "+label+" "+s.drawLane(m, l, here)+" "+m.styles.dim.Render(truncate(role, side-1)))
 	}
 	if found := summary.Findings(m.result); len(found) > 0 && (m.h >= 28 || m.view == viewTime) {
@@ -234,8 +234,8 @@ func (m *Model) drawStrip(w, room int) []string {
 	return out
 }
 
-// states returns the state of each node at the cursor time. The last answer is cached.
-func (m *Model) states() []diagnosis.State {
+// nodeStatesAtCursor returns the state of each node at the cursor time. The last answer is cached.
+func (m *Model) nodeStatesAtCursor() []diagnosis.State {
 	if m.latest.States == nil {
 		return nil
 	}
@@ -253,12 +253,13 @@ func (s *timeStrip) drawLane(m *Model, l *diagnosis.Lane, here int) string {
 			continue
 		}
 		state := laneStateBetween(l, s.columnStart(c), s.columnStart(c+1))
-		p.writeState(state, m.symbols.state(state))
+		p.writeState(state, m.symbols.stateSymbol(state))
 	}
 	return p.String()
 }
 
-// drawIncidents marks the columns during which any of the findings was present.
+// drawIncidents renders a row that marks the columns during which any finding in found was present. here is the column
+// of the cursor time.
 func (s *timeStrip) drawIncidents(m *Model, found []*diagnosis.Diagnosis, here int) string {
 	present := make([]bool, s.cols)
 	for _, d := range found {
@@ -283,7 +284,8 @@ func (s *timeStrip) drawIncidents(m *Model, found []*diagnosis.Diagnosis, here i
 	return p.String()
 }
 
-// drawHistogram renders the number of warnings and errors in each column as a bar.
+// drawHistogram renders the number of warnings and errors in each column as a bar. nw is the width of the label, and
+// here is the column of the cursor time.
 func (s *timeStrip) drawHistogram(m *Model, nw, here int) string {
 	var b strings.Builder
 	b.WriteString(" " + m.styles.dim.Render(fitWidth("errors", nw)) + " ")

@@ -110,7 +110,7 @@ func Run(ctx context.Context, opt Options, keys io.Reader, out *os.File) error {
 	m.clipboard.out = out // an os.File serializes writes, so a copy never lands in the middle of a frame
 	po := []tea.ProgramOption{tea.WithContext(ctx), tea.WithInput(keys), tea.WithOutput(out), tea.WithAltScreen()}
 	_, err := tea.NewProgram(m, po...).Run()
-	m.stop()
+	m.cancelScans()
 	if ctx.Err() != nil {
 		return nil //nolint:nilerr // cancellation is a normal exit
 	}

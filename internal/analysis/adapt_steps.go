@@ -97,19 +97,19 @@ func (f *stepAdapter) detectFromMessages(r *diagnosis.Result, history *cluster.H
 	}
 }
 
-// adaptCommand rewrites a command and its host description for the installation that it targets. needed is false if the
-// adaptCommand does not apply to that installation.
+// adaptCommand rewrites a command and its host description, machine (such as "on ctrl1, as root"), for the installation
+// that it targets. needed is false if the command does not apply to that installation.
 func (f *stepAdapter) adaptCommand(command, machine string, about []string) (fitted, on string, needed bool) {
 	home, version := f.targetInstallation(command, machine, about)
 	if command == "" || home.ID() == "" {
 		return command, machine, true
 	}
-	if home.Excludes(machine) {
+	if home.ExcludedByRunOn(machine) {
 		return "", "", false
 	}
 	fitted, needed = home.Rewrite(command, version)
 	if fitted != command && fitted != "" {
-		machine = home.RunOn(machine)
+		machine = home.AdaptRunOn(machine)
 	}
 	return fitted, machine, needed
 }
@@ -118,10 +118,10 @@ func (f *stepAdapter) adaptCommand(command, machine string, about []string) (fit
 // host description names or implies, or else those shared by all nodes of the same kind. Nodes without a log are
 // assumed to be installed like the others, provided that the others all agree.
 func (f *stepAdapter) targetInstallation(command, machine string, about []string) (rules.DetectedInstallation, string) {
-	kind, one := f.detector.Target(command, machine)
+	kind, one := f.detector.StepTargetKind(command, machine)
 	var same, meant []diagnosis.Node
 	for _, n := range f.nodes {
-		if namesNode(machine, n.Name) {
+		if hostStartsWithNode(machine, n.Name) {
 			return f.installations[n.Name], n.Version
 		}
 		if n.Kind == kind && (len(same) == 0 || f.installations[n.Name].ID() == f.installations[same[0].Name].ID()) {
@@ -135,7 +135,7 @@ func (f *stepAdapter) targetInstallation(command, machine string, about []string
 	case len(meant) == 1:
 		return f.installations[meant[0].Name], meant[0].Version
 	case kind != "" && len(same) > 0 && len(same) == f.countNodes(kind):
-		return f.installations[same[0].Name].Unnamed(), same[0].Version
+		return f.installations[same[0].Name].WithoutProgramName(), same[0].Version
 	}
 	return rules.DetectedInstallation{}, ""
 }
@@ -149,8 +149,9 @@ func (f *stepAdapter) countNodes(kind diagnosis.Kind) (n int) {
 	return n
 }
 
-// namesNode reports whether a step's host description, such as "on ctrl1, as root", starts with the node's name.
-func namesNode(machine, node string) bool {
+// hostStartsWithNode reports whether a step's host description, such as "on ctrl1, as root", starts with the node's
+// name.
+func hostStartsWithNode(machine, node string) bool {
 	rest, begins := strings.CutPrefix(strings.TrimPrefix(machine, "on "), node)
 	return begins && (rest == "" || strings.IndexByte(" ,", rest[0]) >= 0)
 }

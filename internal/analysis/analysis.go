@@ -73,8 +73,8 @@ func (a *Analyzer) Analyze(
 	unusable []diagnosis.Source,
 ) (*Outcome, error) {
 	r := a.NewSession()
-	r.Options.Near = sync.OnceValue(func() time.Time { return firstDate(ctx, sources, a.Limits) })
-	var rec recorder
+	r.Options.Near = sync.OnceValue(func() time.Time { return firstTimestampWithYear(ctx, sources, a.Limits) })
+	var rec smallInputRecorder
 	all := slices.Concat(unusable, r.readAll(ctx, sources, &rec))
 	if err := ctx.Err(); err != nil {
 		return nil, err

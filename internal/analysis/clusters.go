@@ -14,7 +14,7 @@ func (r *Session) diagnoseClusters(history *cluster.History) diagnose.Result {
 		c := p.View()
 		f := diagnose.Run(a.Rules, &diagnose.Input{
 			Matches: c.Matches, Facts: append(c.Facts, dials...), Nodes: c.Nodes,
-			Missing: p.MissingReason, End: p.EndOf, NodeName: p.ResolveName, WarningsOnly: r.onlyWarnings,
+			Missing: p.IncompleteLogReason, End: p.EndOf, NodeName: p.ResolveName, WarningsOnly: r.onlyWarnings,
 		})
 		if len(dials) > 0 {
 			r.addDialIncidents(f.Diagnoses)
@@ -30,7 +30,7 @@ func (r *Session) diagnoseClusters(history *cluster.History) diagnose.Result {
 	if facts := history.CrossClusterFacts(); len(facts) > 0 {
 		all = append(all, diagnose.Run(a.Rules, &diagnose.Input{
 			Facts: facts, Nodes: history.View().Nodes,
-			Missing: history.MissingReason, End: history.EndOf, NodeName: history.ResolveName,
+			Missing: history.IncompleteLogReason, End: history.EndOf, NodeName: history.ResolveName,
 		}))
 	}
 	return diagnose.Merge(all)

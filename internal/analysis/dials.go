@@ -21,16 +21,16 @@ func (r *Session) buildHistory() *cluster.History {
 	return r.History.BuildNamed(r.network.LogName)
 }
 
-// dialFacts returns the facts about the requested service or, if there is none, about every service whose dials keep
-// failing.
+// dialFacts returns the facts about dials of Analyzer.Service or, if that is empty, about every service whose dials
+// keep failing.
 func (r *Session) dialFacts(history *cluster.History) []*event.Match {
-	r.network.SetNodes(history.NodeOf)
-	logs := dial.Logs{Node: history.NodeOf, End: history.EndOf}
+	r.network.SetNodeNameLookup(history.NodeOf)
+	logs := dial.NodeLookups{Node: history.NodeOf, End: history.EndOf}
 	if r.analyzer.Service == "" {
 		return r.network.Facts(logs)
 	}
-	if f := r.network.Fact(r.network.Dial(r.analyzer.Service), logs); f != nil {
-		return append(r.network.LostLinks(logs), f)
+	if f := r.network.Fact(r.network.AnalyzeService(r.analyzer.Service), logs); f != nil {
+		return append(r.network.LinkOutageFacts(logs), f)
 	}
 	return nil
 }

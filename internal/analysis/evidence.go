@@ -26,7 +26,8 @@ const (
 	maxCitations      = 60
 )
 
-// addEvidence parses an evidence file and records it as a source.
+// addEvidence parses an evidence file (a configuration, certificate or entity list rather than a log) and records it as
+// a source.
 func (r *Session) addEvidence(file parser.EvidenceFile) {
 	source := diagnosis.Source{Name: file.Name, Format: string(file.Kind), Evidence: true, Bytes: int64(len(file.Data))}
 	if file.Err == nil {
@@ -60,7 +61,7 @@ func (r *Session) applyEvidence(result *diagnosis.Result, history *cluster.Histo
 	}
 	report := r.evidence.Check(logsForEvidence(result, history), time.Now)
 	var found []diagnosis.Diagnosis
-	for _, name := range evidence.Facts {
+	for _, name := range evidence.CheckNames {
 		rule := r.analyzer.Rules.Diagnosis(name)
 		var failed, passed []evidence.Outcome
 		for _, o := range report.Outcomes {
@@ -72,18 +73,18 @@ func (r *Session) applyEvidence(result *diagnosis.Result, history *cluster.Histo
 				passed = append(passed, o)
 			}
 		}
-		if d := describeFailures(r.analyzer.Rules, failed); d != nil {
+		if d := diagnoseCheckFailures(r.analyzer.Rules, failed); d != nil {
 			linkFindingsToCause(d, rule, failed, result.Diagnoses)
 			quoteLogLines(d, rule, failed, result, history)
 			found = append(found, *d)
 		} else if len(passed) > 0 {
-			ruleOut(rule, passed, result.Diagnoses)
+			recordPassedCheck(rule, passed, result.Diagnoses)
 		}
 	}
 	for i := range found {
 		linkFindingsToCause(&found[i], r.analyzer.Rules.Diagnosis(found[i].ID), nil, found[i+1:])
 	}
-	result.Diagnoses = mergeFindings(result.Diagnoses, found)
+	result.Diagnoses = insertEvidenceFindings(result.Diagnoses, found)
 	return report
 }
 
@@ -168,8 +169,8 @@ func logsForEvidence(result *diagnosis.Result, history *cluster.History) evidenc
 	return logs
 }
 
-// DescribeOutcome returns the pack's diagnosis for a failed check, or nil if that rule is disabled.
-func DescribeOutcome(set *rules.Set, o *evidence.Outcome) *diagnosis.Diagnosis {
+// DiagnoseFailedCheck returns the pack's diagnosis for a failed check, or nil if that rule is disabled.
+func DiagnoseFailedCheck(set *rules.Set, o *evidence.Outcome) *diagnosis.Diagnosis {
 	finding := diagnose.Run(set, &diagnose.Input{
 		Facts: []*event.Match{o.Fact()},
 		Nodes: []diagnosis.Node{{Name: o.Nodes[0], Version: o.Version}},
@@ -183,12 +184,12 @@ func DescribeOutcome(set *rules.Set, o *evidence.Outcome) *diagnosis.Diagnosis {
 	return d
 }
 
-// describeFailures merges the failures of one check into one diagnosis, whose steps address the first failure.
-func describeFailures(set *rules.Set, failed []evidence.Outcome) *diagnosis.Diagnosis {
+// diagnoseCheckFailures merges the failures of one check into one diagnosis, whose steps address the first failure.
+func diagnoseCheckFailures(set *rules.Set, failed []evidence.Outcome) *diagnosis.Diagnosis {
 	if len(failed) == 0 {
 		return nil
 	}
-	d := DescribeOutcome(set, &failed[0])
+	d := DiagnoseFailedCheck(set, &failed[0])
 	if d == nil {
 		return nil
 	}
@@ -196,7 +197,7 @@ func describeFailures(set *rules.Set, failed []evidence.Outcome) *diagnosis.Diag
 	for i, o := range failed {
 		d.Nodes = append(d.Nodes, o.Nodes...)
 		if i > 0 && i < maxSubjects {
-			if next := DescribeOutcome(set, &o); next != nil && !strings.Contains(d.Summary, next.Summary) {
+			if next := DiagnoseFailedCheck(set, &o); next != nil && !strings.Contains(d.Summary, next.Summary) {
 				d.Summary += " " + next.Summary
 			}
 		}
@@ -218,8 +219,8 @@ func describeFailures(set *rules.Set, failed []evidence.Outcome) *diagnosis.Diag
 	return d
 }
 
-// isAbout reports whether a finding concerns the node or value that an evidence check examined.
-func isAbout(d *diagnosis.Diagnosis, o *evidence.Outcome) bool {
+// concernsCheckSubject reports whether a finding concerns the node or value that an evidence check examined.
+func concernsCheckSubject(d *diagnosis.Diagnosis, o *evidence.Outcome) bool {
 	if slices.ContainsFunc(d.Nodes, func(node string) bool { return slices.Contains(o.Nodes, node) }) {
 		return true
 	}
@@ -244,7 +245,7 @@ func linkFindingsToCause(cause *diagnosis.Diagnosis, rule *rules.Diagnosis, fail
 	for i := range findings {
 		d := &findings[i]
 		if !mayExplain(rule, d) || !slices.ContainsFunc(subjects,
-			func(o evidence.Outcome) bool { return isAbout(d, &o) }) {
+			func(o evidence.Outcome) bool { return concernsCheckSubject(d, &o) }) {
 			continue
 		}
 		if d.Role == diagnosis.RootCause || d.Role == diagnosis.Contributing {
@@ -295,9 +296,9 @@ func quoteLogLines(d *diagnosis.Diagnosis, rule *rules.Diagnosis, failed []evide
 	}
 }
 
-// ruleOut records a passed check on the findings that it would have explained. It requires the check to have passed
-// for every node of the finding.
-func ruleOut(rule *rules.Diagnosis, passed []evidence.Outcome, findings []diagnosis.Diagnosis) {
+// recordPassedCheck records a passed check on the findings that it would have explained. It requires the check to have
+// passed for every node of the finding.
+func recordPassedCheck(rule *rules.Diagnosis, passed []evidence.Outcome, findings []diagnosis.Diagnosis) {
 	for i := range findings {
 		d := &findings[i]
 		if !mayExplain(rule, d) {
@@ -320,9 +321,9 @@ func ruleOut(rule *rules.Diagnosis, passed []evidence.Outcome, findings []diagno
 	}
 }
 
-// mergeFindings inserts findings from evidence files into the ranked log findings. They describe the present state
-// and are certain, so only a more severe root cause that is not resolved stays ahead of them.
-func mergeFindings(logged, found []diagnosis.Diagnosis) []diagnosis.Diagnosis {
+// insertEvidenceFindings inserts findings from evidence files into the ranked log findings. They describe the present
+// state and are certain, so only a more severe root cause that is not resolved stays ahead of them.
+func insertEvidenceFindings(logged, found []diagnosis.Diagnosis) []diagnosis.Diagnosis {
 	if len(found) == 0 {
 		return logged
 	}

@@ -50,9 +50,9 @@ func (r *Session) detectExcerpt(sources []diagnosis.Source) *diagnosis.Excerpt {
 
 const restartCaveat = "The excerpt is too short to rule out a brief disruption, such as a restart."
 
-// qualifyFindings lowers the confidence of findings that rest only on messages that healthy systems log too. Neither
-// such a finding nor a single line shows that a problem is ongoing.
-func qualifyFindings(set *rules.Set, findings []diagnosis.Diagnosis) {
+// downgradeWeakFindings lowers the confidence of findings that rest only on messages that healthy systems log too.
+// Neither such a finding nor a single line shows that a problem is ongoing.
+func downgradeWeakFindings(set *rules.Set, findings []diagnosis.Diagnosis) {
 	for i := range findings {
 		d := &findings[i]
 		brief := d.Last.Sub(d.First.Time) < settleTime
@@ -79,7 +79,8 @@ func qualifyFindings(set *rules.Set, findings []diagnosis.Diagnosis) {
 func (r *Session) inconclusiveSymptoms(history *cluster.History, result *diagnosis.Result) []diagnosis.Diagnosis {
 	open := slices.DeleteFunc(slices.Clone(history.Matches), func(m *event.Match) bool {
 		stopped := !m.At.IsZero() && history.EndOf(m.Node).Sub(m.LastAt) >= settleTime
-		return stopped || isResolved(result.Diagnoses, m) || !matchesNodeFilter([]string{m.Node}, r.analyzer.Node)
+		return stopped || supportsResolvedFinding(result.Diagnoses, m) ||
+			!matchesNodeFilter([]string{m.Node}, r.analyzer.Node)
 	})
 	symptoms := slices.DeleteFunc(diagnose.Symptoms(r.analyzer.Rules, open), func(d diagnosis.Diagnosis) bool {
 		// Signatures that the user has accepted were already removed from result.Signatures.
@@ -89,13 +90,13 @@ func (r *Session) inconclusiveSymptoms(history *cluster.History, result *diagnos
 	for i := range symptoms {
 		d := &symptoms[i]
 		d.Cause = strings.TrimSpace(d.Cause + " The excerpt does not show whether the problem persisted.")
-		d.Remediation = exportSteps(kindOf(result.Nodes, d.Nodes[0]))
+		d.Remediation = fullLogExportSteps(kindOf(result.Nodes, d.Nodes[0]))
 	}
 	return symptoms
 }
 
-// isResolved reports whether m is evidence of a resolved finding, such as a completed restart.
-func isResolved(findings []diagnosis.Diagnosis, m *event.Match) bool {
+// supportsResolvedFinding reports whether m is evidence of a resolved finding, such as a completed restart.
+func supportsResolvedFinding(findings []diagnosis.Diagnosis, m *event.Match) bool {
 	return slices.ContainsFunc(findings, func(d diagnosis.Diagnosis) bool {
 		return d.Status == diagnosis.Resolved && !m.LastAt.After(d.Until.Time) &&
 			slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool {
@@ -111,8 +112,8 @@ func kindOf(nodes []diagnosis.Node, name string) diagnosis.Kind {
 	return diagnosis.UnknownKind
 }
 
-// exportSteps returns the steps that fetch the complete log of a kind of node.
-func exportSteps(kind diagnosis.Kind) []diagnosis.Step {
+// fullLogExportSteps returns the steps that fetch the complete log of a kind of node.
+func fullLogExportSteps(kind diagnosis.Kind) []diagnosis.Step {
 	export := diagnosis.Step{Do: "Export the full log of the process that logged these lines."}
 	switch kind {
 	case diagnosis.Controller:

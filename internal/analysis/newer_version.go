@@ -9,9 +9,9 @@ import (
 // knownMajor and knownMinor identify the newest OpenZiti version that the built-in rules cover.
 const knownMajor, knownMinor = 2, 1
 
-// newerVersionLimit reports logs from an OpenZiti version newer than the rules cover, whose new messages may go
+// newerVersionCaveats reports logs from an OpenZiti version newer than the rules cover, whose new messages may go
 // undiagnosed. Only controllers and routers count, because clients have their own version numbers.
-func newerVersionLimit(nodes []diagnosis.Node) []diagnosis.Unassessed {
+func newerVersionCaveats(nodes []diagnosis.Node) []diagnosis.Unassessed {
 	major, minor := knownMajor, knownMinor
 	for _, n := range nodes {
 		var a, b int

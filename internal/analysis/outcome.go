@@ -21,23 +21,23 @@ func (r *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	var wg sync.WaitGroup // the sections that need only the history are built concurrently with the diagnoses
 	wg.Go(func() {
 		res.Unrecognized = r.unknown.Groups(history.NodeOf)
-		res.Wanted, res.Timeline, limits = history.Wanted(), history.Lanes(), history.Limits()
+		res.Wanted, res.Timeline, limits = history.WantedInputs(), history.Lanes(), history.MissingLogLimitations()
 	})
-	missing := r.missingLines(all)
+	missing := r.filteredInputCaveats(all)
 	f := r.diagnoseClusters(history)
 	wg.Wait()
 	for i := range res.Unrecognized {
-		if why := a.Rules.Reason(res.Unrecognized[i].Text); why != nil {
+		if why := a.Rules.InnermostReason(res.Unrecognized[i].Text); why != nil {
 			res.Unrecognized[i].Because = why.Summary
 		}
 	}
 	res.Diagnoses, res.Signatures, res.NotAssessable = f.Diagnoses, f.Signatures, f.NotAssessable
 	res.Interruptions = f.Interruptions
-	r.addUnmatched(res)
+	r.addUnmatchedErrorFindings(res)
 	if res.Excerpt = r.detectExcerpt(all); res.Excerpt != nil {
-		qualifyFindings(a.Rules, res.Diagnoses)
+		downgradeWeakFindings(a.Rules, res.Diagnoses)
 	} else {
-		r.qualifyShortClusters(history, res.Diagnoses)
+		r.downgradeShortLogFindings(history, res.Diagnoses)
 	}
 	out.Evidence = r.applyEvidence(res, history)
 	missing = append(missing, r.collectionFailures()...)
@@ -65,28 +65,28 @@ func (r *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	}
 	res.Verdict = Verdict(res.Diagnoses, events, out.ReadFailed || slices.ContainsFunc(res.Sources, isUnreliable))
 	res.Clusters = clusterVerdicts(history, res, len(missing) > 0)
-	res.NotAssessable = append(mostlyUnparsed(res.Sources), res.NotAssessable...)
+	res.NotAssessable = append(mostlyUnparsedCaveats(res.Sources), res.NotAssessable...)
 	r.downgradeHealthyVerdict(out, history)
 	var stored []diagnosis.Unassessed
 	if a.Store != nil {
 		stored = a.Store.Limits(res.Sources)
 	}
 	res.NotAssessable = slices.Concat(res.NotAssessable, limits, missing, stored,
-		a.overlaps.limits(), lostLines(res.Sources), newerVersionLimit(res.Nodes))
+		a.overlaps.possibleOverlapCaveats(), droppedLineCaveats(res.Sources), newerVersionCaveats(res.Nodes))
 	lost := append(history.MixedSources(), history.UnreachableMembers()...)
 	if res.Verdict != diagnosis.Problem && len(lost)+len(missing) > 0 {
 		res.Verdict, res.NotAssessable = diagnosis.NotAssessable, append(res.NotAssessable, lost...)
 		out.Undecided = out.Undecided && res.Excerpt != nil && len(res.Inconclusive) > 0
 	}
-	r.addQuotes(res)
+	r.addQuotedErrorText(res)
 	res.RestoreLineNumbers()
 	replaceNilSlices(res)
 	return out
 }
 
-// qualifyShortClusters treats the logs of each cluster as an excerpt if they are short, so that the logs of an
+// downgradeShortLogFindings treats the logs of each cluster as an excerpt if they are short, so that the logs of an
 // unrelated cluster do not make its findings more certain.
-func (r *Session) qualifyShortClusters(history *cluster.History, findings []diagnosis.Diagnosis) {
+func (r *Session) downgradeShortLogFindings(history *cluster.History, findings []diagnosis.Diagnosis) {
 	// Warnings are not counted per cluster. A session without any detects excerpts by length alone.
 	var byLength Session
 	for _, p := range history.Parts() {
@@ -95,7 +95,7 @@ func (r *Session) qualifyShortClusters(history *cluster.History, findings []diag
 		}
 		for i := range findings {
 			if findings[i].Cluster == p.Name {
-				qualifyFindings(r.analyzer.Rules, findings[i:i+1])
+				downgradeWeakFindings(r.analyzer.Rules, findings[i:i+1])
 			}
 		}
 	}
@@ -113,7 +113,7 @@ func briefTimeline(s *cluster.History, ds []diagnosis.Diagnosis) ([]diagnosis.Mo
 			incidents = append(incidents, ds[i].Occurrences...)
 		}
 	}
-	return s.Brief(maxTimelineEvents, incidents)
+	return s.KeyMoments(maxTimelineEvents, incidents)
 }
 
 // windowIsEmpty reports whether --since and --until exclude every line that was read.

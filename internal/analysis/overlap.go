@@ -177,8 +177,8 @@ func (r *overlappingSources) isDuplicate(source string) bool {
 	return r != nil && len(r.bySource[source]) > 0 && r.bySource[source][0].complete
 }
 
-// covers reports whether e should be skipped because another source also contains it.
-func (r *overlappingSources) covers(e *event.Event) bool {
+// isDuplicateEvent reports whether e should be skipped because another source also contains it.
+func (r *overlappingSources) isDuplicateEvent(e *event.Event) bool {
 	if r == nil {
 		return false
 	}
@@ -197,8 +197,8 @@ func (r *overlappingSources) annotate(s *diagnosis.Source) {
 	}
 }
 
-// limits returns a warning for each pair of sources that may or may not be the same log.
-func (r *overlappingSources) limits() []diagnosis.Unassessed {
+// possibleOverlapCaveats returns a warning for each pair of sources that may or may not be the same log.
+func (r *overlappingSources) possibleOverlapCaveats() []diagnosis.Unassessed {
 	if r == nil {
 		return nil
 	}

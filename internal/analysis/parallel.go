@@ -32,7 +32,7 @@ type readJob struct {
 	forks    []*sessionFork // one for each rule set
 	stats    []diagnosis.Source
 	evidence []parser.EvidenceFile
-	recorder recorder
+	recorder smallInputRecorder
 }
 
 // sessionFork collects the matches of one source until they are merged into the parent Session.
@@ -51,7 +51,7 @@ type worker struct {
 }
 
 // readAll reads the sources into r and returns their statistics, in order. It stops early if ctx is canceled.
-func (r *Session) readAll(ctx context.Context, sources []*parser.Source, rec *recorder) []diagnosis.Source {
+func (r *Session) readAll(ctx context.Context, sources []*parser.Source, rec *smallInputRecorder) []diagnosis.Source {
 	queue := make(chan *readJob, readWindow)
 	var workers sync.WaitGroup
 	for range min(runtime.GOMAXPROCS(0), readWindow, len(sources)) {

@@ -11,17 +11,17 @@ import (
 // formatPlainText is the format of a source that has recognized messages but no log records.
 const formatPlainText = "plain-text"
 
-// recorder keeps the events of a small input so that it can be analyzed again as pasted text.
+// smallInputRecorder keeps the events of a small input so that it can be analyzed again as pasted text.
 //
 // In a full log, text that no format parses may come from anywhere, so it is matched strictly. In a small input it is
 // what the user is asking about, so it is matched like a message, as the explain command does.
-type recorder struct {
+type smallInputRecorder struct {
 	events   []event.Event
 	overflow bool
 }
 
 // add records a copy of e, unless the input has turned out not to be small.
-func (rec *recorder) add(e *event.Event) {
+func (rec *smallInputRecorder) add(e *event.Event) {
 	if rec.overflow = rec.overflow || len(rec.events) == maxExcerptRecords; rec.overflow {
 		return
 	}
@@ -37,7 +37,7 @@ func (rec *recorder) add(e *event.Event) {
 }
 
 // merge appends the events of a later source.
-func (rec *recorder) merge(later *recorder) {
+func (rec *smallInputRecorder) merge(later *smallInputRecorder) {
 	rec.overflow = rec.overflow || later.overflow || len(rec.events)+len(later.events) > maxExcerptRecords
 	if !rec.overflow {
 		rec.events = append(rec.events, later.events...)
@@ -46,7 +46,7 @@ func (rec *recorder) merge(later *recorder) {
 
 // retryAsPastedText analyzes a small input again, treating unparsed lines that a rule recognizes as records. It returns
 // the strict outcome if that is already based on log records, or if nothing more is recognized.
-func (r *Session) retryAsPastedText(rec *recorder, sources []diagnosis.Source, strict *Outcome) *Outcome {
+func (r *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagnosis.Source, strict *Outcome) *Outcome {
 	lines, records, unparsed := 0, 0, 0
 	for i := range sources {
 		s := &sources[i]

@@ -78,7 +78,7 @@ func (a *Analyzer) newSingleSession() *Session {
 	}
 	r.Options.Evidence = r.addEvidence
 	if !a.NoPrefilter {
-		r.Options.Filter = a.Rules.Filter(parser.JSONWarningLiterals(), r.History.HasMaxApplied, effect.Applied)
+		r.Options.Filter = a.Rules.Prefilter(parser.JSONWarningLiterals(), r.History.HasMaxApplied, effect.Applied)
 		r.Options.IncludeWarnings, r.Options.FilterMarksWarnings = true, true
 	}
 	if a.Since.IsAbsolute() {
@@ -106,7 +106,7 @@ func (r *Session) newEventHandler(matcher *rules.Matcher, addDial func(*event.Ma
 			r.warnings++
 		}
 		outside := !from.IsZero() && !e.Time.IsZero() && e.Time.Before(from) || !to.IsZero() && e.Time.After(to)
-		if outside || repeats.covers(e) {
+		if outside || repeats.isDuplicateEvent(e) {
 			return
 		}
 		explained := false
@@ -133,7 +133,7 @@ func (r *Session) ApplyTimeWindow() {
 		r.from, r.to = a.Since.Resolve(begin, end), a.Until.Resolve(begin, end)
 	}
 	r.History.SetTimeRange(r.from, r.to)
-	r.unknown.KeepBetween(r.from, r.to)
+	r.unknown.KeepOverlapping(r.from, r.to)
 }
 
 // In follow mode, the history is trimmed to minLiveMatches once it exceeds maxLiveMatches. Diagnosing that many matches

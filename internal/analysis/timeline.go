@@ -62,7 +62,7 @@ func (o *Outcome) precedingChanges(d *diagnosis.Diagnosis, known []diagnosis.Mom
 		return nil
 	}
 	var events []diagnosis.Moment
-	for _, c := range o.Network.Answer(d.Dial.Service).Changed {
+	for _, c := range o.Network.ServiceReport(d.Dial.Service).Changed {
 		cites := func(m diagnosis.Moment) bool { return m.Source == c.Source && m.Line == c.Line }
 		if c.Says != "" && !slices.ContainsFunc(known, cites) {
 			events = append(events, diagnosis.Moment{

@@ -15,26 +15,26 @@ func (r *Session) unmatchedErrors() rules.Unmatched {
 	return rules.Unmatched{Rules: r.analyzer.Rules, Unknowns: r.unknown, Read: parseRecord}
 }
 
-// addUnmatched adds findings for significant errors that no rule matches, unless a baseline or .zlogignore accepts
-// them.
-func (r *Session) addUnmatched(res *diagnosis.Result) {
+// addUnmatchedErrorFindings adds findings for significant errors that no rule matches, unless a baseline or .zlogignore
+// accepts them.
+func (r *Session) addUnmatchedErrorFindings(res *diagnosis.Result) {
 	visible := diagnosis.Result{Diagnoses: res.Diagnoses, Unrecognized: res.Unrecognized}
 	if r.analyzer.Accepted != nil {
 		r.analyzer.Accepted.Hide(&visible)
 	}
-	r.unmatchedErrors().Promote(res, visible.Unrecognized, visible.Hidden.Findings)
+	r.unmatchedErrors().PromoteToFindings(res, visible.Unrecognized, visible.Hidden.Findings)
 }
 
-// addQuotes adds the logged error text to the findings. If the verdict is not-assessable, it also adds the most
-// informative unrecognized message to res.Inconclusive: first if it is an error, last if it is a warning.
-func (r *Session) addQuotes(res *diagnosis.Result) {
+// addQuotedErrorText adds the logged error text to the findings. If the verdict is not-assessable, it also adds the
+// most informative unrecognized message to res.Inconclusive: first if it is an error, last if it is a warning.
+func (r *Session) addQuotedErrorText(res *diagnosis.Result) {
 	for _, list := range [][]diagnosis.Diagnosis{res.Diagnoses, res.Inconclusive} {
 		for i := range list {
-			r.analyzer.Rules.Quote(&list[i], res.Nodes, parseRecord)
+			r.analyzer.Rules.QuoteErrorInFinding(&list[i], res.Nodes, parseRecord)
 		}
 	}
 	if len(res.Diagnoses) > 0 {
-		r.unmatchedErrors().AddLeadUp(res, &res.Diagnoses[0])
+		r.unmatchedErrors().AddPrecedingUnknown(res, &res.Diagnoses[0])
 	}
 	if res.Verdict != diagnosis.NotAssessable {
 		return

@@ -59,12 +59,13 @@ func (r *Session) downgradeHealthyVerdict(out *Outcome, history *cluster.History
 	}
 }
 
-// maxUnfilteredWarnings is the longest input of only warnings and errors that is not assumed to have been filtered.
+// maxUnfilteredWarnings is the most lines that an input of only warnings and errors may have before it is assumed to
+// have been filtered by level.
 const maxUnfilteredWarnings = 10
 
-// missingLines reports input that is missing a whole class of lines and therefore cannot support a healthy verdict.
-// Every OpenZiti process logs many lines below the warning level, unless they were filtered out.
-func (r *Session) missingLines(sources []diagnosis.Source) []diagnosis.Unassessed {
+// filteredInputCaveats reports input that is missing a whole class of lines and therefore cannot support a healthy
+// verdict. Every OpenZiti process logs many lines below the warning level, unless they were filtered out.
+func (r *Session) filteredInputCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
 	records := 0
 	for i := range sources {
 		records += sources[i].Events
@@ -98,8 +99,8 @@ func isUnreliable(s diagnosis.Source) bool {
 	return isMostlyUnparsed(s) || slices.Contains(s.Lost, parser.IncompleteLine)
 }
 
-// mostlyUnparsed reports input of which most lines were not parsed, naming the source if only one is affected.
-func mostlyUnparsed(sources []diagnosis.Source) []diagnosis.Unassessed {
+// mostlyUnparsedCaveats reports input of which most lines were not parsed, naming the source if only one is affected.
+func mostlyUnparsedCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
 	var names []string
 	unparsed, lines := 0, 0
 	for _, s := range sources {
@@ -124,8 +125,8 @@ func mostlyUnparsed(sources []diagnosis.Source) []diagnosis.Unassessed {
 	}}
 }
 
-// lostLines returns a limitation for each notice in which a log collector says that it dropped lines.
-func lostLines(sources []diagnosis.Source) []diagnosis.Unassessed {
+// droppedLineCaveats returns a limitation for each notice in which a log collector says that it dropped lines.
+func droppedLineCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
 	var limits []diagnosis.Unassessed
 	for i := range sources {
 		for _, what := range sources[i].Lost {

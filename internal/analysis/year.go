@@ -15,9 +15,9 @@ const (
 	maxRecordsSearched = 1000 // per source
 )
 
-// firstDate returns the first timestamp with a year in any of the sources. It supplies the year for logs that omit it,
-// as syslog and journalctl do, since the logs of one incident cover about the same time.
-func firstDate(ctx context.Context, sources []*parser.Source, limits parser.Limits) (at time.Time) {
+// firstTimestampWithYear returns the first timestamp with a year in any of the sources. It supplies the year for logs
+// that omit it, as syslog and journalctl do, since the logs of one incident cover about the same time.
+func firstTimestampWithYear(ctx context.Context, sources []*parser.Source, limits parser.Limits) (at time.Time) {
 	for _, src := range sources[:min(len(sources), maxSourcesSearched)] {
 		if !src.Rereadable() { // a pipe can be read only once
 			continue

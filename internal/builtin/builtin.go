@@ -23,7 +23,7 @@ import (
 const CompiledFile = "pack/compiled"
 
 // Facts lists the derived facts that a diagnosis can refer to.
-var Facts = slices.Concat(cluster.Facts, dial.Facts, evidence.Facts)
+var Facts = slices.Concat(cluster.Facts, dial.Facts, evidence.CheckNames)
 
 // Load returns the built-in rules in fsys, extended and overridden by the user's files.
 func Load(fsys fs.FS, user []rules.File) (*rules.Set, error) {

@@ -28,12 +28,13 @@ const (
 // sectionLimits holds the maximum numbers of unexplained messages, changes and recognized messages in a brief.
 var sectionLimits = [3]int{60, 12, 60}
 
-// Brief selects and redacts the content of a brief. Unlike a diagnosis, it looks at every record, because the line
-// that explains an unknown fault may have any level.
+// Brief returns the redacted content of the brief report format: the diagnosis and the most notable unexplained
+// messages, changes and recognized messages. Unlike a diagnosis, it looks at every record, because the line that
+// explains an unknown fault may have any level.
 func Brief(
 	ctx context.Context, in Input, o *analysis.Outcome, set *rules.Set, r *redact.Redactor,
 ) (*report.Brief, error) {
-	s := &survey{set: set, outcome: o, groups: map[event.Level]map[string]*group{}}
+	s := &messageSurvey{set: set, outcome: o, groups: map[event.Level]map[string]*messageGroup{}}
 	if found := summary.Findings(o.Result); len(found) > 0 {
 		s.incident = cmp.Or(found[0].From, found[0].First).Time
 	}
@@ -65,19 +66,20 @@ func Brief(
 	return b, nil
 }
 
-// survey groups all records by level and template.
-type survey struct {
+// messageSurvey groups all records by level and template.
+type messageSurvey struct {
 	set        *rules.Set
 	outcome    *analysis.Outcome
 	incident   time.Time // start of the main finding; zero if there is none
-	groups     map[event.Level]map[string]*group
+	groups     map[event.Level]map[string]*messageGroup
 	begin, end time.Time
 	source     string    // of the previous record
 	now        time.Time // of the latest record in source that has a time
 }
 
-// group is a type of message. Its example is the first occurrence that does not precede the incident, if there is one.
-type group struct {
+// messageGroup is a type of message. Its example is the first occurrence that does not precede the incident, if there
+// is one.
+type messageGroup struct {
 	diagnosis.Unknown
 	level      event.Level
 	prefix     string    // of the template
@@ -86,7 +88,7 @@ type group struct {
 	score      float64
 }
 
-func (s *survey) add(e *event.Event) {
+func (s *messageSurvey) add(e *event.Event) {
 	if e.Source != s.source {
 		s.source, s.now = strings.Clone(e.Source), time.Time{}
 	}
@@ -97,7 +99,7 @@ func (s *survey) add(e *event.Event) {
 		return
 	}
 	if s.groups[e.Level] == nil {
-		s.groups[e.Level] = map[string]*group{}
+		s.groups[e.Level] = map[string]*messageGroup{}
 	}
 	groups, template := s.groups[e.Level], rules.Template(e)
 	g := groups[template]
@@ -105,7 +107,7 @@ func (s *survey) add(e *event.Event) {
 		if len(groups) == maxGroups {
 			return
 		}
-		g = &group{level: e.Level, prefix: template[:min(len(template), prefixBytes)]}
+		g = &messageGroup{level: e.Level, prefix: template[:min(len(template), prefixBytes)]}
 		groups[template] = g
 	}
 	if lead := s.incident.Add(-time.Minute); g.Count == 0 || g.at.Before(lead) && !at.Before(lead) {
@@ -113,12 +115,12 @@ func (s *survey) add(e *event.Event) {
 	}
 	g.Count++
 	if summary.HasDate(diagnosis.Time{Time: at}) {
-		widen(&g.First.Time, &g.Last.Time, at)
-		widen(&s.begin, &s.end, at)
+		extendTimeRange(&g.First.Time, &g.Last.Time, at)
+		extendTimeRange(&s.begin, &s.end, at)
 	}
 }
 
-func (s *survey) setExample(g *group, e *event.Event) {
+func (s *messageSurvey) setExample(g *messageGroup, e *event.Event) {
 	g.Source, g.Line, g.Level, g.at, g.signatures = s.source, e.Line, e.Level.String(), s.now, nil
 	g.Text = strings.Clone(clipRecord(e.Text))
 	for _, m := range s.set.Match(e) {
@@ -126,8 +128,8 @@ func (s *survey) setExample(g *group, e *event.Event) {
 	}
 }
 
-// widen extends the interval from first to last to include t.
-func widen(first, last *time.Time, t time.Time) {
+// extendTimeRange extends the interval from first to last to include t.
+func extendTimeRange(first, last *time.Time, t time.Time) {
 	if first.IsZero() || t.Before(*first) {
 		*first = t
 	}
@@ -138,8 +140,8 @@ func widen(first, last *time.Time, t time.Time) {
 
 // rank returns the unexplained messages, the changes before the incident and the recognized messages, each with the
 // most notable first. It records the totals in b.
-func (s *survey) rank(b *report.Brief) (sections [3][]diagnosis.Unknown) {
-	var all []*group
+func (s *messageSurvey) rank(b *report.Brief) (sections [3][]diagnosis.Unknown) {
+	var all []*messageGroup
 	for _, groups := range s.groups {
 		for _, g := range groups {
 			all = append(all, g)
@@ -179,8 +181,8 @@ func (s *survey) rank(b *report.Brief) (sections [3][]diagnosis.Unknown) {
 
 // sortByScore puts the most notable groups first. Variants of one message, which often differ only in an ID that the
 // template failed to mask, rank progressively lower.
-func (s *survey) sortByScore(all []*group) {
-	byScore := func(a, b *group) int {
+func (s *messageSurvey) sortByScore(all []*messageGroup) {
+	byScore := func(a, b *messageGroup) int {
 		return cmp.Or(cmp.Compare(b.score, a.score), cmp.Compare(a.Source, b.Source), cmp.Compare(a.Line, b.Line))
 	}
 	for _, g := range all {
@@ -196,7 +198,7 @@ func (s *survey) sortByScore(all []*group) {
 }
 
 // isProblem reports whether g is a warning or worse, or text without a level, such as a crash or output from systemd.
-func (g *group) isProblem() bool {
+func (g *messageGroup) isProblem() bool {
 	return g.level >= event.LevelWarning || g.level == event.LevelUnknown
 }
 
@@ -207,7 +209,7 @@ var levelScores = map[event.Level]float64{
 
 // score rates how likely g is to explain the incident. A severe message scores higher, as does one that is rare,
 // confined to a short time rather than spread over the logs, or first seen close to the incident.
-func (s *survey) score(g *group) float64 {
+func (s *messageSurvey) score(g *messageGroup) float64 {
 	score := levelScores[g.level] + 1.5/(1+math.Log10(float64(g.Count)))
 	if span := s.end.Sub(s.begin); span > 0 {
 		score += 2 * (1 - math.Sqrt(float64(g.Last.Sub(g.First.Time))/float64(span)))

@@ -12,8 +12,8 @@ import (
 	"zlog/parser"
 )
 
-// reportContext is the number of lines that a report shows before and after each cited line.
-const reportContext = 4
+// reportContextLines is the number of lines that a report shows before and after each cited line.
+const reportContextLines = 4
 
 // evidence iterates over the evidence of all findings in r.
 func evidence(r *diagnosis.Result) iter.Seq[*diagnosis.Evidence] {
@@ -44,16 +44,18 @@ func citedLines(r *diagnosis.Result) map[string][]int {
 	return lines
 }
 
-// heldLine is a line of context that has not been redacted yet.
-type heldLine struct {
+// unredactedContextLine is a line of context that has not been redacted yet.
+type unredactedContextLine struct {
 	number int
-	line   *redact.HeldLine
+	line   *redact.SavedLine
 }
 
-// holdContext reads the lines around the cited ones and returns them by member key. Every line that will be shared is
-// also added to expected, unless that is nil.
-func (rep *Report) holdContext(ctx context.Context, expected *redact.LearnFilter) map[string][]heldLine {
-	held := map[string][]heldLine{}
+// readUnredactedContext reads the lines around those that the report cites and returns them, not yet redacted, keyed by
+// the memberKey of their log. Every line that will be shared is also added to expected, unless that is nil.
+func (rep *Report) readUnredactedContext(
+	ctx context.Context, expected *redact.LearnFilter,
+) map[string][]unredactedContextLine {
+	held := map[string][]unredactedContextLine{}
 	for _, src := range rep.input.Open() {
 		cited, excerpt := rep.citedIn(src.Name), rep.excerpt.inSource(src.Name)
 		if len(cited) == 0 && len(excerpt) == 0 {
@@ -65,15 +67,15 @@ func (rep *Report) holdContext(ctx context.Context, expected *redact.LearnFilter
 			if l.Member != member {
 				member, key, stream = l.Member, memberKey(src.Name, l.Member), rep.Redactor.NewStream()
 			}
-			i := sort.SearchInts(cited, l.Number-reportContext)
-			isContext := i < len(cited) && cited[i] <= l.Number+reportContext
+			i := sort.SearchInts(cited, l.Number-reportContextLines)
+			isContext := i < len(cited) && cited[i] <= l.Number+reportContextLines
 			if !isContext && !excerpt[l.Number] {
 				skipLine(stream, l)
 				return
 			}
-			line := holdLine(stream, l)
+			line := saveForLaterRedaction(stream, l)
 			if isContext {
-				held[key] = append(held[key], heldLine{l.Number, line})
+				held[key] = append(held[key], unredactedContextLine{l.Number, line})
 			}
 			if expected != nil {
 				expected.AddLine(line)
@@ -84,7 +86,9 @@ func (rep *Report) holdContext(ctx context.Context, expected *redact.LearnFilter
 }
 
 // redactContext redacts the held lines and groups them around each cited line.
-func (rep *Report) redactContext(sources []*parser.Source, held map[string][]heldLine) []diagnosis.Context {
+func (rep *Report) redactContext(
+	sources []*parser.Source, held map[string][]unredactedContextLine,
+) []diagnosis.Context {
 	contexts := []diagnosis.Context{}
 	for _, src := range sources {
 		for i, name := range rep.logs.members[src.Name] {
@@ -92,16 +96,16 @@ func (rep *Report) redactContext(sources []*parser.Source, held map[string][]hel
 				continue
 			}
 			var lines []diagnosis.ContextLine
-			stream := rep.Redactor.MemberSource(src.Name, i)
+			stream := rep.Redactor.ArchiveMemberStream(src.Name, i)
 			for _, l := range held[memberKey(src.Name, i)] {
-				lines = append(lines, diagnosis.ContextLine{Number: l.number, Text: stream.RedactHeld(l.line)})
+				lines = append(lines, diagnosis.ContextLine{Number: l.number, Text: stream.RedactSaved(l.line)})
 			}
 			for _, at := range rep.cited[name] {
-				from := sort.Search(len(lines), func(k int) bool { return lines[k].Number >= at-reportContext })
-				to := sort.Search(len(lines), func(k int) bool { return lines[k].Number > at+reportContext })
+				from := sort.Search(len(lines), func(k int) bool { return lines[k].Number >= at-reportContextLines })
+				to := sort.Search(len(lines), func(k int) bool { return lines[k].Number > at+reportContextLines })
 				c := diagnosis.Context{Source: rep.logName(name), Line: at, Lines: slices.Clone(lines[from:to])}
 				if rep.scope == CitedLines {
-					rep.numberAsInFile(name, &c)
+					rep.renumberIfReversed(name, &c)
 				}
 				contexts = append(contexts, c)
 			}
@@ -110,8 +114,9 @@ func (rep *Report) redactContext(sources []*parser.Source, held map[string][]hel
 	return contexts
 }
 
-// numberAsInFile renumbers c if the named log was read from its end.
-func (rep *Report) numberAsInFile(name string, c *diagnosis.Context) {
+// renumberIfReversed converts the line numbers in c from reading order to file order if the named log was read in
+// reverse.
+func (rep *Report) renumberIfReversed(name string, c *diagnosis.Context) {
 	for _, s := range rep.original.Sources {
 		if s.Name == name && s.ReversedLines > 0 {
 			c.Line = s.ReversedLines + 1 - c.Line

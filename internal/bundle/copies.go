@@ -20,8 +20,8 @@ import (
 	"zlog/parser"
 )
 
-// CopiesFile lists the redacted copies in a directory. Only files that it lists may be overwritten.
-const CopiesFile = ".zlog-copies"
+// CopyIndexFile lists the redacted copies in a directory. Only files that it lists may be overwritten.
+const CopyIndexFile = ".zlog-copies"
 
 // CopyOptions says where CopyLogs writes.
 type CopyOptions struct {
@@ -41,7 +41,7 @@ func CopyLogs(ctx context.Context, in Input, r *redact.Redactor, opts CopyOption
 	sources := in.Open()
 	dir := commonDir(sources)
 	logName := func(name string) string { return r.RedactFileName(strings.TrimPrefix(name, dir)) }
-	names := copyNames(sources, learn(ctx, in, r, dir).members, logName)
+	names := copyNames(sources, learnPrivateValues(ctx, in, r, dir).members, logName)
 	if opts.Stream == nil {
 		if err := checkOverwrite(sources, names, opts.Dir); err != nil {
 			return nil, err
@@ -63,7 +63,7 @@ func CopyLogs(ctx context.Context, in Input, r *redact.Redactor, opts CopyOption
 		pending = append(pending, c.files...)
 		if err := cmp.Or(c.err, c.endMember(), ctx.Err()); err != nil {
 			if opts.Stream == nil {
-				err = fmt.Errorf("write to %s: %w", opts.Dir, fileio.Cause(err))
+				err = fmt.Errorf("write to %s: %w", opts.Dir, fileio.StripPathError(err))
 			}
 			return nil, fmt.Errorf("%s: %w", r.RedactFileName(src.Name), err)
 		}
@@ -127,7 +127,7 @@ func (c *copier) line(l parser.RawLine) {
 	if l.Cut > 0 {
 		c.longLines++
 	}
-	copyLine(c.stream, l, c.write)
+	queueForRedaction(c.stream, l, c.write)
 }
 
 func (c *copier) write(text []byte) {
@@ -140,7 +140,7 @@ func (c *copier) startMember(member int) error {
 	if err := c.endMember(); err != nil {
 		return err
 	}
-	c.member, c.stream = member, c.redactor.MemberSource(c.source, member)
+	c.member, c.stream = member, c.redactor.ArchiveMemberStream(c.source, member)
 	if c.opts.Stream != nil {
 		c.out = bufio.NewWriter(c.opts.Stream)
 		return nil
@@ -165,7 +165,7 @@ func (c *copier) endMember() error {
 	c.redactor.Flush()
 	err := cmp.Or(c.err, c.out.Flush())
 	if len(c.files) > 0 {
-		err = cmp.Or(err, c.files[len(c.files)-1].Finish())
+		err = cmp.Or(err, c.files[len(c.files)-1].CloseWithoutCommit())
 	}
 	return err
 }
@@ -210,7 +210,7 @@ func checkOverwrite(sources []*parser.Source, names map[string][]string, dir str
 
 // knownCopies returns the names listed in dir's CopiesFile.
 func knownCopies(dir string) []string {
-	data, err := fileio.ReadText(filepath.Join(dir, CopiesFile), maxConfigBytes)
+	data, err := fileio.ReadText(filepath.Join(dir, CopyIndexFile), maxConfigBytes)
 	if err != nil {
 		return nil
 	}
@@ -225,7 +225,7 @@ func recordCopies(dir string, names map[string][]string) error {
 	}
 	slices.Sort(all)
 	all = slices.DeleteFunc(slices.Compact(all), func(name string) bool { return name == "" })
-	return fileio.WritePrivate(filepath.Join(dir, CopiesFile), strings.NewReader(strings.Join(all, "\n")+"\n"))
+	return fileio.WritePrivate(filepath.Join(dir, CopyIndexFile), strings.NewReader(strings.Join(all, "\n")+"\n"))
 }
 
 // copyNames returns a unique file name for the copy of each log, by source and member. Logs with the same base name
@@ -237,7 +237,7 @@ func copyNames(
 	parts := map[string][][]string{}
 	for _, src := range sources { // in order, because aliases are numbered on first use
 		for _, name := range members[src.Name] {
-			p := copyParts(redactName(name))
+			p := safePathElements(redactName(name))
 			base := p[len(p)-1]
 			ambiguous[base] = seen[base]
 			seen[base] = true
@@ -262,8 +262,8 @@ func copyNames(
 	return out
 }
 
-// copyParts splits a log name into path elements that are safe to create.
-func copyParts(name string) []string {
+// safePathElements splits a log name into path elements that are safe to create.
+func safePathElements(name string) []string {
 	if name == "-" {
 		name = "stdin.log"
 	}

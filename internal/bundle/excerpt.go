@@ -12,12 +12,12 @@ import (
 	"zlog/parser"
 )
 
-// excerptContext is the number of lines that an excerpt keeps before and after each line of evidence, and around the
-// same moment in the other logs.
-const excerptContext = 20
+// excerptContextLines is the number of lines that an excerpt keeps before and after each line of evidence, and around
+// the same moment in the other logs.
+const excerptContextLines = 20
 
-// maxExcerptGap is the longest time that an excerpt skips. It is shorter than what the parser treats as a silence, so
-// an excerpt has the same silences as its log.
+// maxExcerptGap is the longest period that an excerpt may omit from a log. It is shorter than the pause that the parser
+// records as a silence, so omitting lines never makes a node appear to have stopped logging.
 const maxExcerptGap = 2 * time.Second
 
 // lineSet holds line numbers by log name.
@@ -73,7 +73,7 @@ func (rep *Report) selectExcerpt(ctx context.Context) lineSet {
 		}
 	}
 	for e := range evidence(original) {
-		keep.add(e.Source, e.Line-excerptContext, e.Line+excerptContext)
+		keep.add(e.Source, e.Line-excerptContextLines, e.Line+excerptContextLines)
 		if !e.Time.IsZero() {
 			times = append(times, e.Time.Add(-offset[e.Source]))
 		}
@@ -83,7 +83,7 @@ func (rep *Report) selectExcerpt(ctx context.Context) lineSet {
 	}
 	sort.Slice(times, func(i, j int) bool { return times[i].Before(times[j]) })
 	for _, src := range rep.input.Open() {
-		selectors := map[string]*selector{}
+		selectors := map[string]*excerptLineSelector{}
 		got := src.Read(
 			ctx,
 			parser.Options{Limits: rep.input.Limits, ReuseBuffers: true, ReadAhead: true},
@@ -91,7 +91,7 @@ func (rep *Report) selectExcerpt(ctx context.Context) lineSet {
 				s := selectors[e.Source]
 				if s == nil {
 					name := strings.Clone(e.Source)
-					s = &selector{
+					s = &excerptLineSelector{
 						keep: keep, source: name, times: times, ends: ends[name], offset: offset[name],
 						streams: map[string]*streamState{},
 					}
@@ -125,8 +125,8 @@ func (k lineSet) addRaftEntries(o *analysis.Outcome) {
 	}
 }
 
-// selector chooses lines from one log as its records are read.
-type selector struct {
+// excerptLineSelector chooses lines from one log as its records are read.
+type excerptLineSelector struct {
 	keep    lineSet
 	source  string
 	times   []time.Time
@@ -143,7 +143,7 @@ type streamState struct {
 	kept        time.Time
 }
 
-func (s *selector) add(e *event.Event) {
+func (s *excerptLineSelector) add(e *event.Event) {
 	end := e.Line + max(e.Lines, 1) - 1
 	if s.keep[s.source][e.Line] {
 		s.keep.add(s.source, e.Line, end)
@@ -157,7 +157,7 @@ func (s *selector) add(e *event.Event) {
 	common := e.Time.Add(-s.offset)
 	for s.next < len(s.times) && !common.Before(s.times[s.next]) {
 		s.next++
-		s.keep.add(s.source, e.Line-excerptContext, end+excerptContext)
+		s.keep.add(s.source, e.Line-excerptContextLines, end+excerptContextLines)
 	}
 	p := s.streams[e.Stream]
 	if p == nil {

@@ -33,7 +33,7 @@ func (w *writer) shrink(ctx context.Context, a *Archive) (*Archive, error) {
 		}
 	}
 	reason += "; only the cited lines and their context are included"
-	for _, n := range []int{excerptContext, reportContext, 0} {
+	for _, n := range []int{excerptContextLines, reportContextLines, 0} {
 		keep := lineSet{}
 		for name, lines := range w.rep.cited {
 			for _, line := range lines {

@@ -66,7 +66,7 @@ func NewRedactor(pack fs.FS, sources []*parser.Source, opts RedactOptions) (*red
 			opts.MapFile, err)
 	}
 	for _, s := range sources {
-		r.Keep(redact.FileStem(s.Name))
+		r.KeepNodeNames(redact.FileStem(s.Name))
 	}
 	return r, nil
 }
@@ -102,26 +102,29 @@ func WriteMap(name string, r *redact.Redactor) error {
 	return fileio.WritePrivate(name, bytes.NewReader(append(data, '\n')))
 }
 
-// AssignRoles identifies the nodes in the logs, so that CopyLogs gives them the same kind of aliases as a report does.
-func AssignRoles(ctx context.Context, in Input, set *rules.Set, r *redact.Redactor) error {
+// AssignNodeAliases identifies the nodes in the logs, so that CopyLogs gives them the same kind of aliases as a report
+// does.
+func AssignNodeAliases(ctx context.Context, in Input, set *rules.Set, r *redact.Redactor) error {
 	if r.Mode() < redact.Standard {
 		return nil
 	}
 	o, err := (&analysis.Analyzer{Rules: set, Limits: in.Limits}).Analyze(ctx, in.Open(), nil)
 	if err == nil {
-		r.AssignRoles(o.Result.Nodes)
+		r.AssignRoleAliases(o.Result.Nodes)
 	}
 	return err
 }
 
-// logIndex describes the logs found during learning. A source is one log, unless it is an archive.
+// logIndex lists the logs in each source and their lines that are too long to redact. A source is one log, unless it is
+// an archive.
 type logIndex struct {
 	members   map[string][]string    // log names by source name
 	longLines map[string]map[int]int // sizes of lines that are too long to redact, by log name and line number
 }
 
-// learn shows every line to r. The logs are registered with r under their names relative to dir.
-func learn(ctx context.Context, in Input, r *redact.Redactor, dir string) logIndex {
+// learnPrivateValues passes every line of the input to r, so that r knows all private values before it redacts
+// anything, and returns an index of the logs. The logs are registered with r under their names relative to dir.
+func learnPrivateValues(ctx context.Context, in Input, r *redact.Redactor, dir string) logIndex {
 	index := logIndex{members: map[string][]string{}, longLines: map[string]map[int]int{}}
 	for _, src := range in.Open() {
 		member := -1
@@ -129,7 +132,7 @@ func learn(ctx context.Context, in Input, r *redact.Redactor, dir string) logInd
 		long := map[int]map[int]int{}
 		logs := src.ReadRaw(ctx, in.Limits, func(l parser.RawLine) {
 			if l.Member != member {
-				member, stream = l.Member, r.Source(memberKey(src.Name, l.Member))
+				member, stream = l.Member, r.RewoundStream(memberKey(src.Name, l.Member))
 			}
 			if l.Cut == 0 {
 				stream.Learn(l.Text)
@@ -143,7 +146,7 @@ func learn(ctx context.Context, in Input, r *redact.Redactor, dir string) logInd
 		})
 		for i, log := range logs {
 			r.RenameSource(memberKey(src.Name, i), strings.TrimPrefix(log.Name, dir))
-			r.Keep(redact.FileStem(log.Name))
+			r.KeepNodeNames(redact.FileStem(log.Name))
 			index.members[src.Name] = append(index.members[src.Name], log.Name)
 			index.longLines[log.Name] = long[i]
 		}
@@ -173,21 +176,23 @@ func (x logIndex) omitLongLines(r *diagnosis.Result) {
 	}
 }
 
-// holdLine saves a line for redaction after learning.
-func holdLine(s *redact.Stream, l parser.RawLine) *redact.HeldLine {
+// saveForLaterRedaction saves a line so that it can be redacted later, once the redactor has seen all private values in
+// the logs.
+func saveForLaterRedaction(s *redact.Stream, l parser.RawLine) *redact.SavedLine {
 	if l.Cut > 0 {
-		return s.HoldTooLong(l.Text, len(l.Text)+l.Cut)
+		return s.SaveLongLineNotice(l.Text, len(l.Text)+l.Cut)
 	}
-	return s.Hold(l.Text)
+	return s.SaveForRedaction(l.Text)
 }
 
-// copyLine queues a line for redaction. The result is passed to write, at the latest when the redactor is flushed.
-func copyLine(s *redact.Stream, l parser.RawLine, write func([]byte)) {
+// queueForRedaction queues a line for redaction. The result is passed to write, at the latest when the redactor is
+// flushed.
+func queueForRedaction(s *redact.Stream, l parser.RawLine, write func([]byte)) {
 	if l.Cut > 0 {
-		s.CopyVerbatim(s.OmitLongLine(l.Text, len(l.Text)+l.Cut), l.Ended, write)
+		s.QueueVerbatim(s.OmitLongLine(l.Text, len(l.Text)+l.Cut), l.Ended, write)
 		return
 	}
-	s.Copy(l.Text, l.Ended, write)
+	s.QueueRedacted(l.Text, l.Ended, write)
 }
 
 // skipLine advances s past a line that is not shared. The line may still open or close a PEM block.

@@ -62,12 +62,12 @@ func Redact(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redact
 		original: cloneResult(res), cited: citedLines(res), dir: commonDir(sources),
 	}
 	for _, node := range res.Nodes {
-		r.Keep(node.ID)
+		r.KeepNodeNames(node.ID)
 	}
 	if o.Evidence != nil {
-		r.Keep(o.Evidence.Names()...)
+		r.KeepNodeNames(o.Evidence.Names()...)
 	}
-	r.AssignRoles(res.Nodes)
+	r.AssignRoleAliases(res.Nodes)
 	if scope == Excerpts {
 		rep.excerpt = rep.selectExcerpt(ctx)
 	}
@@ -75,9 +75,9 @@ func Redact(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redact
 	if scope != WholeLogs && r.Mode() != redact.Off {
 		expected = r.NewLearnFilter(cloneResult(res))
 	}
-	held := rep.holdContext(ctx, expected)
+	held := rep.readUnredactedContext(ctx, expected)
 	r.SetLearnFilter(expected)
-	rep.logs = learn(ctx, in, r, rep.dir)
+	rep.logs = learnPrivateValues(ctx, in, r, rep.dir)
 	if r.Mode() != redact.Off {
 		rep.logs.omitLongLines(res)
 	}
@@ -88,7 +88,7 @@ func Redact(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redact
 	}
 	res.RenameSources(func(name string) string { return strings.TrimPrefix(name, rep.dir) })
 	r.RedactResult(res)
-	res.Redaction = summarize(r)
+	res.Redaction = countRedactions(r)
 	rep.Page = report.Page{Result: res, Contexts: contexts, SourceDir: r.RedactFileName(rep.dir)}
 	return rep, ctx.Err()
 }
@@ -124,8 +124,8 @@ func cloneResult(r *diagnosis.Result) *diagnosis.Result {
 	return clone
 }
 
-// summarize counts the values that r has replaced.
-func summarize(r *redact.Redactor) *diagnosis.Redaction {
+// countRedactions counts the values that r has replaced.
+func countRedactions(r *redact.Redactor) *diagnosis.Redaction {
 	s := r.Summary()
 	out := &diagnosis.Redaction{Mode: s.Mode, Classes: classCounts(s.Classes), Sources: []diagnosis.RedactedSource{}}
 	for _, src := range s.Sources {

@@ -127,14 +127,14 @@ func (v *Verification) checkCitations(ctx context.Context, b Reader, m *diagnosi
 // confirmPasses lists the ways to confirm citations in a log, cheapest first.
 var confirmPasses = []func(context.Context, io.Reader, map[int][]*citation) error{confirmLines, confirmRecords}
 
-// confirmLines confirms the citations whose first line appears verbatim in the cited line. This does not depend on the
-// parser, which may split an excerpt into records differently from the whole log.
+// confirmLines marks a citation as confirmed if the first line of its quoted text appears verbatim at the cited line of
+// log. This does not depend on the parser, which may split an excerpt into records differently from the whole log.
 func confirmLines(ctx context.Context, log io.Reader, cited map[int][]*citation) error {
 	lines := bufio.NewReaderSize(log, 64<<10)
 	for number := 1; ctx.Err() == nil; number++ {
 		line, more, err := lines.ReadLine()
 		for _, c := range cited[number] {
-			quoted, _, _ := strings.Cut(quotedText(c.Text), "\n")
+			quoted, _, _ := strings.Cut(trimClipMark(c.Text), "\n")
 			c.confirmed = quoted != "" && bytes.Contains(line, []byte(quoted))
 		}
 		for more && err == nil { // only the beginning of a long line is compared
@@ -162,8 +162,8 @@ func confirmRecords(ctx context.Context, log io.Reader, cited map[int][]*citatio
 	return ctx.Err()
 }
 
-// quotedText returns evidence text without the mark that says it was clipped.
-func quotedText(s string) string { return strings.TrimRight(strings.TrimSuffix(s, "…"), " \r\n") }
+// trimClipMark returns evidence text without the mark that says it was clipped.
+func trimClipMark(s string) string { return strings.TrimRight(strings.TrimSuffix(s, "…"), " \r\n") }
 
 // matches reports whether record is the one that c quotes.
 func (c *citation) matches(record string) bool {
@@ -180,6 +180,6 @@ func (c *citation) matches(record string) bool {
 	if len(short) > len(long) {
 		short, long = long, short
 	}
-	short = quotedText(short)
+	short = trimClipMark(short)
 	return c.Text == "" || strings.HasPrefix(long, short) && (len(short) >= 32 || len(short)*2 >= len(long))
 }

@@ -56,7 +56,7 @@ type Archive struct {
 // Build writes a bundle for rep, whose scope must be Excerpts or WholeLogs. The same input yields the same bytes.
 func Build(ctx context.Context, rep *Report, opts Options) (*Archive, error) {
 	w := &writer{rep: rep, opts: opts}
-	a, err := w.reproducing(ctx)
+	a, err := w.buildReproducingArchive(ctx)
 	if err == nil && opts.MaxSize > 0 && a.Data.Size() > opts.MaxSize {
 		return w.shrink(ctx, a)
 	}
@@ -88,9 +88,9 @@ func checksum(data []byte) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// reproducing builds an archive that yields the report's diagnosis: with excerpts if they suffice, and otherwise with
-// the whole logs.
-func (w *writer) reproducing(ctx context.Context) (*Archive, error) {
+// buildReproducingArchive builds an archive that yields the report's diagnosis: with excerpts if they suffice, and
+// otherwise with the whole logs.
+func (w *writer) buildReproducingArchive(ctx context.Context) (*Archive, error) {
 	rep := w.rep
 	if rep.scope == WholeLogs {
 		return w.archive(ctx, nil, "")
@@ -99,17 +99,17 @@ func (w *writer) reproducing(ctx context.Context) (*Archive, error) {
 	if err != nil {
 		return nil, err
 	}
-	sources, _ := parser.Expand([]string{"-"}, fileio.Rewind(a.Data), rep.input.Limits)
+	sources, _ := parser.Expand([]string{"-"}, fileio.NewReaderFromStart(a.Data), rep.input.Limits)
 	got, err := w.opts.Analyzer.Analyze(ctx, sources, nil)
 	if err != nil {
 		return nil, err
 	}
-	diff := difference(rep.Page.Result, got.Result)
+	diff := describeResultDifference(rep.Page.Result, got.Result)
 	if diff == "" {
 		return a, nil
 	}
 	rep.Redactor.SetLearnFilter(nil)
-	learn(ctx, rep.input, rep.Redactor, rep.dir)
+	learnPrivateValues(ctx, rep.input, rep.Redactor, rep.dir)
 	return w.archive(ctx, nil, "excerpts would change the diagnosis: "+diff)
 }
 
@@ -120,10 +120,10 @@ func (w *writer) archive(ctx context.Context, keep lineSet, reason string) (*Arc
 	if err != nil {
 		return nil, err
 	}
-	if err := w.requote(ctx, logs); err != nil {
+	if err := w.syncEvidenceWithCopies(ctx, logs); err != nil {
 		return nil, err
 	}
-	w.rep.Page.Result.Redaction = summarize(w.rep.Redactor)
+	w.rep.Page.Result.Redaction = countRedactions(w.rep.Redactor)
 	m := w.manifest()
 	if m.Why = reason; keep == nil {
 		m.Logs = "whole"
@@ -235,16 +235,17 @@ func (w *writer) copyLogs(ctx context.Context, keep lineSet) ([]file, error) {
 			}
 			c := copies[l.Member]
 			if c == nil {
-				stream = r.MemberSource(src.Name, l.Member) // flushes the previous member, so it precedes spool.Size
+				// flushes the previous member, so it precedes spool.Size
+				stream = r.ArchiveMemberStream(src.Name, l.Member)
 				c = &spooledLog{spool: spool, offset: spool.Size(), hash: sha256.New()}
 				copies[l.Member] = c
 			}
 			if keep == nil || l.Member < len(names) && keep[names[l.Member]][l.Number] {
-				copyLine(stream, l, c.write)
+				queueForRedaction(stream, l, c.write)
 				c.kept++
 			} else {
 				skipLine(stream, l)
-				stream.CopyVerbatim(nil, l.Ended, c.write)
+				stream.QueueVerbatim(nil, l.Ended, c.write)
 			}
 		})
 		r.Flush()
@@ -263,9 +264,9 @@ func (w *writer) copyLogs(ctx context.Context, keep lineSet) ([]file, error) {
 	return files, cmp.Or(spool.Flush(), ctx.Err())
 }
 
-// requote makes the report's evidence agree with the copies. The two are redacted separately and can differ, for
-// example when a container runtime split a record across lines.
-func (w *writer) requote(ctx context.Context, logs []file) error {
+// syncEvidenceWithCopies makes the report's evidence agree with the copies. The two are redacted separately and can
+// differ, for example when a container runtime split a record across lines.
+func (w *writer) syncEvidenceWithCopies(ctx context.Context, logs []file) error {
 	if w.rep.Redactor.Mode() == redact.Off {
 		return nil
 	}
@@ -281,7 +282,7 @@ func (w *writer) requote(ctx context.Context, logs []file) error {
 			if len(quotes) == 0 {
 				break
 			}
-			if err := confirm(ctx, fileio.Rewind(log.data), byLine); err != nil {
+			if err := confirm(ctx, fileio.NewReaderFromStart(log.data), byLine); err != nil {
 				return err
 			}
 			maps.DeleteFunc(quotes, func(c *citation, _ *diagnosis.Evidence) bool { return c.confirmed })
@@ -321,7 +322,7 @@ func writeTarball(out io.Writer, files []file, modTime time.Time) error {
 		if err := w.WriteHeader(h); err != nil {
 			return err
 		}
-		if _, err := io.Copy(w, fileio.Rewind(f.data)); err != nil {
+		if _, err := io.Copy(w, fileio.NewReaderFromStart(f.data)); err != nil {
 			return err
 		}
 	}
@@ -335,16 +336,16 @@ func writeZip(out io.Writer, files []file, modTime time.Time) error {
 		if err != nil {
 			return err
 		}
-		if _, err := io.Copy(member, fileio.Rewind(f.data)); err != nil {
+		if _, err := io.Copy(member, fileio.NewReaderFromStart(f.data)); err != nil {
 			return err
 		}
 	}
 	return w.Close()
 }
 
-// difference describes how got differs from want in what a reader would act on: the verdict, and the root causes above
-// severity info, in order. It returns "" if they agree.
-func difference(want, got *diagnosis.Result) string {
+// describeResultDifference describes how got differs from want in what a reader would act on: the verdict, and the root
+// causes above severity info, in order. It returns "" if they agree.
+func describeResultDifference(want, got *diagnosis.Result) string {
 	if want.Verdict != got.Verdict {
 		return fmt.Sprintf("%s instead of %s", got.Verdict, want.Verdict)
 	}

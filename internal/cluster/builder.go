@@ -156,7 +156,7 @@ func (b *Builder) Add(m *event.Match) {
 	if m.Effect == effect.ApplyFailed && len(s.failed) < MaxApplied {
 		s.failed[parseUint(m.Capture("index"))] = true
 	}
-	kept := b.pressure(s, m.Signature)
+	kept := b.effectiveKeptCount(s, m.Signature)
 	f := b.foldStateFor(s, m, kept > streamKeptLimit)
 	if f.startups != s.startups && !isStartup(m.Effect) && !s.startupFolded && kept <= streamKeptLimit {
 		f.since, f.kept = m.Time, 0
@@ -170,7 +170,7 @@ func (b *Builder) Add(m *event.Match) {
 		span = math.MaxInt64 // from here on, repeats are only counted
 	}
 	// A line that follows a pause begins a new episode, which must not be folded into an earlier one.
-	resumes := f.last != nil && m.Time.Sub(f.last.Last) > foldPause && b.hasReserve(s)
+	resumes := f.last != nil && m.Time.Sub(f.last.Last) > foldPause && b.canKeepExtraMatches(s)
 	if since := m.Time.Sub(f.since).Abs(); since > span || resumes {
 		f.since, f.kept = m.Time, 0
 	}
@@ -192,21 +192,23 @@ func (b *Builder) Add(m *event.Match) {
 	s.perSignature[m.Signature]++
 }
 
-// pressure returns the number of kept matches that decides how tightly the next match of a signature is folded. Rare
-// signatures are exempt, so that weeks of one noisy line do not blur the times of the lines that matter.
-func (b *Builder) pressure(s *stream, signature string) int {
+// effectiveKeptCount returns the number of matches that s counts as holding when the next match of signature is added.
+// The higher it is, the more aggressively repeats are folded into a count. It is capped for rare signatures, so that
+// weeks of one noisy line do not blur the times of the lines that matter.
+func (b *Builder) effectiveKeptCount(s *stream, signature string) int {
 	kept := len(s.matches)
 	switch {
 	case b.kept > totalKeptLimit && kept > minStreamQuota:
 		return 2*streamKeptLimit + 1
-	case kept > streamKeptLimit && s.perSignature[signature] < rareSignatureLimit && b.hasReserve(s):
+	case kept > streamKeptLimit && s.perSignature[signature] < rareSignatureLimit && b.canKeepExtraMatches(s):
 		return streamKeptLimit
 	}
 	return kept
 }
 
-// hasReserve reports whether s may keep extra matches: neither its own reserve nor the total limit is used up.
-func (b *Builder) hasReserve(s *stream) bool {
+// canKeepExtraMatches reports whether s may keep extra matches: it holds fewer than streamReserveLimit, and all streams
+// together are within totalKeptLimit.
+func (b *Builder) canKeepExtraMatches(s *stream) bool {
 	return len(s.matches) < streamReserveLimit && b.kept <= totalKeptLimit
 }
 

@@ -140,7 +140,7 @@ func estimateOffset(a, b *Node) (time.Duration, int) {
 		for ; j < len(pairs) && pairs[j].diff-pairs[i].diff <= time.Second; j++ {
 			w.add(pairs[j], 1)
 		}
-		v := w.votes()
+		v := w.distinctBuckets()
 		if v > best {
 			best, delta = v, pairs[i+(j-i)/2].diff
 		}
@@ -210,8 +210,8 @@ func addToBucket(m map[int64]int, moment int64, n int) {
 	}
 }
 
-// votes returns the number of distinct buckets in use, so that a burst of replayed entries counts only once.
-func (w pairWindow) votes() int { return min(len(w.a), len(w.b)) }
+// distinctBuckets returns the number of distinct buckets in use, so that a burst of replayed entries counts only once.
+func (w pairWindow) distinctBuckets() int { return min(len(w.a), len(w.b)) }
 
 // appliedPairs pairs the Raft entries that both nodes applied at the same index. It samples a few hundred entries
 // across the log.
@@ -282,13 +282,14 @@ func votePairs(a, b *Node) []eventPair {
 	return best
 }
 
-// voteTimes returns the times at which a requested votes or rejected b's request, depending on the effect.
+// voteTimes returns the times at which node a logged the effect what, which is a vote request or a vote rejection. Only
+// rejections of node b's requests are included.
 func voteTimes(a, b *Node, what effect.Effect) []time.Time {
 	var out []time.Time
 	for _, st := range a.streams {
 		for _, m := range st.matches {
 			if m.Effect == what && len(out) < maxClues &&
-				(what != effect.VoteRefused || b.ID != "" && peerIDAt(a, m.Capture("address")) == b.ID) {
+				(what != effect.VoteRefused || b.ID != "" && peerIDAtAddress(a, m.Capture("address")) == b.ID) {
 				out = append(out, m.Time)
 			}
 		}
@@ -296,8 +297,8 @@ func voteTimes(a, b *Node, what effect.Effect) []time.Time {
 	return out
 }
 
-// peerIDAt returns the ID of the peer that n connected to at address, or "".
-func peerIDAt(n *Node, address string) string {
+// peerIDAtAddress returns the ID of the peer that n connected to at address, or "".
+func peerIDAtAddress(n *Node, address string) string {
 	for _, st := range n.streams {
 		for _, m := range st.matches {
 			if m.Effect == effect.PeerConnected && address != "" && m.Capture("address") == address {

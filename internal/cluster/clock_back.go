@@ -17,18 +17,19 @@ const minClockJump = 5 * time.Second
 // maxStartupMatches is how many matched lines after a backward time jump are searched for a startup message.
 const maxStartupMatches = 8
 
-// backwardJumpLimits reports logs whose timestamps go backward without a restart. Either the clock was set back or two
-// logs were concatenated, and neither the order of events nor the length of a silence is reliable there.
+// backwardClockJumpCaveats reports logs whose timestamps go backward without a restart. Either the clock was set back
+// or two logs were concatenated, and neither the order of events nor the length of a silence is reliable there.
 //
 //	19:02:11  19:02:40  19:01:12  19:01:30     no restart in between
-func (s *History) backwardJumpLimits() []diagnosis.Unassessed {
+func (s *History) backwardClockJumpCaveats() []diagnosis.Unassessed {
 	var out []diagnosis.Unassessed
 	for _, n := range s.Nodes {
 		if before, after := n.findBackwardJump(); after != nil {
 			reason := fmt.Sprintf("timestamps in the log from %s go back from %s to %s at line %d without a restart, "+
 				"so the order of nearby events is uncertain. The clock may have been set back, or two logs may have "+
 				"been concatenated", n.Name, timeOfDay(before.Last), timeOfDay(after.Time), after.Line)
-			out = append(out, diagnosis.Unassessed{ID: limitBackwardJump, Reason: reason, Need: clockHistoryRequest(n)})
+			out = append(out, diagnosis.Unassessed{ID: limitBackwardJump, Reason: reason,
+				Need: describeNeededClockLogs(n)})
 		}
 	}
 	return out
@@ -63,6 +64,6 @@ func (st *stream) findBackwardJump(from, to int) *event.Match {
 	return nil
 }
 
-func clockHistoryRequest(n *Node) string {
+func describeNeededClockLogs(n *Node) string {
 	return "the clock history of " + n.Name + "'s host (timedatectl and the NTP service log)"
 }

@@ -23,15 +23,16 @@ const (
 	jumpSampleSize    = 800             // entries sampled per stream
 )
 
-// forwardJumpLimits reports the nodes whose timestamps jump forward without a restart.
-func (s *History) forwardJumpLimits() []diagnosis.Unassessed {
+// forwardClockJumpCaveats reports the nodes whose timestamps jump forward without a restart.
+func (s *History) forwardClockJumpCaveats() []diagnosis.Unassessed {
 	var out []diagnosis.Unassessed
 	for _, n := range s.Nodes {
 		if n.clockJump > 0 {
 			reason := fmt.Sprintf("timestamps in the log from %s jump %s ahead of the other nodes at line %d without "+
 				"a restart, so the order of nearby events is uncertain. A clock was probably changed",
-				n.Name, formatDuration(n.clockJump), n.jumpLine)
-			out = append(out, diagnosis.Unassessed{ID: limitForwardJump, Reason: reason, Need: clockHistoryRequest(n)})
+				n.Name, formatParsableDuration(n.clockJump), n.jumpLine)
+			out = append(out, diagnosis.Unassessed{ID: limitForwardJump, Reason: reason,
+				Need: describeNeededClockLogs(n)})
 		}
 	}
 	return out
@@ -153,8 +154,8 @@ func (sh sharedEntries) steadyAt(line int) bool {
 		offsetHolds(sh.pairs, i, 1, jumpMinSpanAfter)
 }
 
-// offsetHolds reports whether the pairs starting at index from, in the direction of step, keep the same offset for at
-// least spread.
+// offsetHolds reports whether the clock offset in ps stays within jumpTolerance of that at index from for at least
+// jumpMinEntries pairs and for longer than spread. step is 1 to scan forward and -1 to scan backward.
 func offsetHolds(ps []eventPair, from, step int, spread time.Duration) bool {
 	count := 0
 	for i := from; i >= 0 && i < len(ps) && (ps[i].diff-ps[from].diff).Abs() <= jumpTolerance; i += step {

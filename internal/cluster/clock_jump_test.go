@@ -29,7 +29,7 @@ func TestClockJump_DiffersFromSilence(t *testing.T) {
 		{"constant offset", "", lines(connectedPair(), paced("ctrl1", 10, 3, 5, 20), paced("ctrl2", 70, 3, 5, 20), end)},
 		{"too few entries", "", lines(connectedPair(), paced("ctrl1", 10, 3, 5, 20), paced("ctrl2", 10, 3, 5, 17), paced("ctrl2", 109, 3, 18, 20), end)},
 	} {
-		if got := limitIDs(buildHistory(x.lines...).Limits()); got != x.limits {
+		if got := limitIDs(buildHistory(x.lines...).MissingLogLimitations()); got != x.limits {
 			t.Errorf("%s: limits %q, want %q", x.name, got, x.limits)
 		}
 	}

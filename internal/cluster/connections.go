@@ -126,14 +126,14 @@ func (c *Connections) Attach(s *History) {
 			}
 		}
 		slices.SortStableFunc(events, func(a, b connectionEvent) int { return a.at.Compare(b.at) })
-		n.connections = n.replayConnections(nameControllers(events))
+		n.connections = n.replayConnections(resolveUnnamedControllers(events))
 	}
 }
 
-// nameControllers resolves control channel events that do not name the controller, as some versions log them. With one
-// controller they refer to that one. With several they are dropped, and if one of them is a disconnect, so are all
-// other control channel events, since any of the channels may be the one that is down.
-func nameControllers(events []connectionEvent) []connectionEvent {
+// resolveUnnamedControllers resolves control channel events that do not name the controller, as some versions log them.
+// With one controller they refer to that one. With several they are dropped, and if one of them is a disconnect, so are
+// all other control channel events, since any of the channels may be the one that is down.
+func resolveUnnamedControllers(events []connectionEvent) []connectionEvent {
 	only, several, unnamedDown := "", false, false
 	for _, e := range events {
 		switch {
@@ -235,7 +235,8 @@ func (n *Node) downLinks() []diagnosis.DownLink {
 	return out
 }
 
-// addConnections adds the node's connection changes to the timeline. A first connect appears only in the full one.
+// addConnections adds the node's connection changes to the timeline. The first time that a connection comes up is shown
+// only in the full timeline.
 func (l *momentList) addConnections(n *Node) {
 	for _, c := range n.connections {
 		weight := routine

@@ -38,7 +38,7 @@ func routerHistory(lines ...string) *History {
 }
 
 func describeState(s *History, second int) string {
-	st := s.At(connectionsStart.Add(time.Duration(second) * time.Second))[0]
+	st := s.StatesAt(connectionsStart.Add(time.Duration(second) * time.Second))[0]
 	parts := []string{st.Role}
 	for _, l := range st.Links {
 		parts = append(parts, l.Describe())
@@ -102,7 +102,7 @@ func TestConnections_FlappingDoesNotEvictStableConnection(t *testing.T) {
 
 func TestState_StandaloneControllerHasNoRaftRole(t *testing.T) {
 	s := buildHistory("ctrl1 0 started id=ctrl1")
-	if st := s.At(s.End())[0]; st.Role != "running" || st.Raft || len(st.Links) > 0 {
+	if st := s.StatesAt(s.End())[0]; st.Role != "running" || st.Raft || len(st.Links) > 0 {
 		t.Errorf("got %+v, want a running controller without Raft", st)
 	}
 }

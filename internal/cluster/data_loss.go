@@ -16,7 +16,7 @@ func (s *History) addDataLossFacts(n *Node) {
 		switch {
 		case m.Effect == effect.Blank:
 			if state == nil {
-				state = s.listedAsMember(n, before, m)
+				state = s.findMemberListing(n, before, m)
 			}
 			if state != nil && !s.removedBetween(n, state.At, m.At) && !n.previousExitInGap(m.At) {
 				removal := "none"
@@ -72,10 +72,10 @@ func (n *Node) lastRestartBefore(at time.Time) *event.Match {
 	return start
 }
 
-// listedAsMember returns a line in which another node lists n as a member, at n's address, between two uninitialized
-// startups of n. before may be nil. The clocks must be aligned. A newly added member has no state yet, so if before is
-// set, n must have applied an entry since.
-func (s *History) listedAsMember(n *Node, before, blank *event.Match) *event.Match {
+// findMemberListing returns a line in which another node lists n as a member, at n's address, or nil. The line must lie
+// between before and blank, two startups at which n had no Raft state; before may be nil. The clocks must be aligned. A
+// newly added member has no state yet, so if before is set, n must have applied an entry since.
+func (s *History) findMemberListing(n *Node, before, blank *event.Match) *event.Match {
 	if n.Pairs < minPairs || n.ID == "" || s.hasConcurrentDuplicate(n) ||
 		before != nil && !n.appliedBetween(before.At, blank.At) {
 		return nil

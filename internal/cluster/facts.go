@@ -21,14 +21,14 @@ func (s *History) deriveFacts() {
 	for _, n := range s.Nodes {
 		s.addRestartFacts(n)
 		s.addKilledAtEndFact(n)
-		s.addRouterReturnFacts(n)
+		s.addRouterRestartFacts(n)
 		s.addStartupFacts(n)
 		s.addDataLossFacts(n)
 		s.addRollbackFact(n)
 		s.addFrozenFacts(n)
 		s.addStuckStartFacts(n)
 		s.addParticipationFacts(n)
-		s.addAddressLeftFacts(n)
+		s.addAbandonedAddressFacts(n)
 	}
 	s.addLeadershipFacts()
 	s.addLeaderlessFacts()

@@ -8,17 +8,17 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// linkFailureLead is how long a leader may report lost contact before its follower times out, if only the link between
-// them failed. A stalled node is reported for longer.
-const linkFailureLead = 5 * time.Second
+// maxLinkFailureLeadTime is how long a leader may report lost contact before its follower times out, if only the link
+// between them failed. A stalled node is reported for longer.
+const maxLinkFailureLeadTime = 5 * time.Second
 
 // minStallNotice is how long peers must report a node as unresponsive before it resumes, for it to count as stalled. An
 // idle node logs a broken connection at the same moment as its peer. Nodes that stalled together report each other only
 // afterward.
 const minStallNotice = 2 * time.Second
 
-// maxUnnoticed is the longest that a node can stall before a peer reports it.
-const maxUnnoticed = 20 * time.Second
+// maxUnnoticedStall is the longest that a node can stall before a peer reports it.
+const maxUnnoticedStall = 20 * time.Second
 
 // resumeEffects are what a node logs when it resumes after a stall and finds that its timeouts have expired.
 var resumeEffects = effectSet(effect.SteppedDown, effect.LostLeader, effect.ContactMissed, effect.ConnectionBroke)
@@ -52,7 +52,7 @@ func (s *History) addFrozenFacts(n *Node) {
 			continue // an idle follower takes about this long to notice that its leader is down
 		}
 		missed := s.firstLostContact(n, from, m)
-		if missed == nil || m.Effect == effect.LostLeader && first.At.Sub(missed.At) < linkFailureLead {
+		if missed == nil || m.Effect == effect.LostLeader && first.At.Sub(missed.At) < maxLinkFailureLeadTime {
 			continue
 		}
 		limit := 15 * time.Second
@@ -64,10 +64,10 @@ func (s *History) addFrozenFacts(n *Node) {
 		}
 		if !s.dialsTimedOut(n, from, m.At) && s.reconnectedWithin(n, m, limit) {
 			// An idle node may have logged nothing for minutes before it stalled.
-			if missed.At.Sub(from) > maxUnnoticed {
-				from = missed.At.Add(-linkFailureLead)
+			if missed.At.Sub(from) > maxUnnoticedStall {
+				from = missed.At.Add(-maxLinkFailureLeadTime)
 			}
-			captures := fields("for", formatDuration(first.At.Sub(from)))
+			captures := fields("for", formatParsableDuration(first.At.Sub(from)))
 			extendFact(s.addFact("frozen", n.Name, from, captures, m, missed), first.At)
 			first = nil
 		}

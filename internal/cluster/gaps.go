@@ -51,7 +51,7 @@ func (s *History) findGaps() {
 			continue
 		}
 		comparableTimes := !n.Last.IsZero() && hasDate(n.First) == hasDate(begin) && hasDate(n.Last) == hasDate(end)
-		if comparableTimes && n.startsMidProcess() && s.logsStartup(n) && !n.Lifetimes[0].hasFirstLine &&
+		if comparableTimes && n.startsMidProcess() && s.canRecognizeStartup(n) && !n.Lifetimes[0].hasFirstLine &&
 			n.First.Sub(begin) > longSilence {
 			n.gaps = append(n.gaps, gap{kind: gapLate, node: n, from: begin, to: n.First})
 		}
@@ -82,8 +82,9 @@ func (s *History) findGaps() {
 	}
 }
 
-// logsStartup reports whether a node's startup would be recognized in its log. That is not so for routers and clients.
-func (s *History) logsStartup(n *Node) bool {
+// canRecognizeStartup reports whether a node's startup would be recognized in its log. That is not so for routers and
+// clients.
+func (s *History) canRecognizeStartup(n *Node) bool {
 	kind := s.kind(n)
 	return kind == diagnosis.Controller || kind == diagnosis.UnknownKind
 }
@@ -180,7 +181,7 @@ func (s *History) gapsFromSkippedEntries(n *Node) []gap {
 					}
 				}
 				if len(lost) == 0 || n.lifetimeAt(from) != n.lifetimeAt(to) ||
-					n.hasEffect(from, to, effect.SnapshotReceived, effect.Blank, effect.Started) {
+					n.loggedEffectBetween(from, to, effect.SnapshotReceived, effect.Blank, effect.Started) {
 					continue
 				}
 				if len(lost) < minMissingEntries {
@@ -228,7 +229,7 @@ func (s *History) gapsFromUnloggedRestarts(n *Node) []gap {
 				!n.ranThroughout(d.from.Add(-2*time.Second), d.to.Add(2*time.Second)) || d.recovery == nil {
 				continue
 			}
-			before, after := n.linesAround(d.from, d.to)
+			before, after := n.silenceBounds(d.from, d.to)
 			if !before.IsZero() && !after.IsZero() {
 				out = append(out, gap{kind: gapHole, node: n, from: before, to: after, peerEvidence: d.evidence[0]})
 			}
@@ -250,7 +251,8 @@ func (s *History) gapsFromUnloggedConnections(n *Node) []gap {
 			continue
 		}
 		from, to := m.At.Add(-2*time.Second), m.At.Add(2*time.Second)
-		if before, after := n.linesAround(from, to); n.ranThroughout(from, to) && !before.IsZero() && !after.IsZero() {
+		if before, after := n.silenceBounds(from, to); n.ranThroughout(from, to) && !before.IsZero() &&
+			!after.IsZero() {
 			out = append(out, gap{kind: gapHole, node: n, from: before, to: after, peerEvidence: m})
 		}
 	}
@@ -319,9 +321,9 @@ func clocksComparable(a, b *Node) bool {
 	return a != b && a.Pairs > 0 && b.Pairs > 0 && a.clockJump == 0 && b.clockJump == 0
 }
 
-// linesAround returns the times of the node's last line before from and its first line after to. Both are zero if it
+// silenceBounds returns the times of the node's last line before from and its first line after to. Both are zero if it
 // has lines in between.
-func (n *Node) linesAround(from, to time.Time) (before, after time.Time) {
+func (n *Node) silenceBounds(from, to time.Time) (before, after time.Time) {
 	see := func(at time.Time) bool {
 		switch {
 		case !at.After(from):
@@ -374,8 +376,8 @@ func (n *Node) sortedEntries() []appliedEntry {
 	return n.entries
 }
 
-// hasEffect reports whether the node logged any of the effects between from and to.
-func (n *Node) hasEffect(from, to time.Time, effects ...effect.Effect) bool {
+// loggedEffectBetween reports whether the node logged any of the effects between from and to.
+func (n *Node) loggedEffectBetween(from, to time.Time, effects ...effect.Effect) bool {
 	for _, m := range n.significant {
 		if !m.At.Before(from) && !m.At.After(to) && slices.Contains(effects, m.Effect) {
 			return true

@@ -39,7 +39,7 @@ func TestKilled_NotReportedForTruncatedLog(t *testing.T) {
 		if got := factNodes(s, "killed"); got != x.killed {
 			t.Errorf("%s: killed %q, want %q", x.name, got, x.killed)
 		}
-		if got := limitIDs(s.Limits()); got != x.limits {
+		if got := limitIDs(s.MissingLogLimitations()); got != x.limits {
 			t.Errorf("%s: limits %q, want %q", x.name, got, x.limits)
 		}
 	}
@@ -89,7 +89,7 @@ func TestGaps_ConnectionLoggedByOneEnd(t *testing.T) {
 		}
 		b.Add(m)
 	}
-	if got := limitIDs(b.Build().Limits()); got != "log-has-a-hole" {
+	if got := limitIDs(b.Build().MissingLogLimitations()); got != "log-has-a-hole" {
 		t.Errorf("limits %q, want log-has-a-hole", got)
 	}
 }
@@ -110,7 +110,7 @@ func TestLimits_NameMissingLogs(t *testing.T) {
 		"  the log from ctrl2 (tls:b:1) since 2026-11-22 19:00:00; the log from ctrl3 since 2026-11-22 19:00:00\n" +
 		"log-is-empty: ctrl9.log is empty\n  the contents of ctrl9.log\n"
 	got := ""
-	for _, u := range b.Build().Limits() {
+	for _, u := range b.Build().MissingLogLimitations() {
 		got += u.ID + ": " + u.Reason + "\n  " + u.Need + "\n"
 	}
 	if got != want {
@@ -147,7 +147,7 @@ func TestLimits_BackwardJumpWithoutRestart(t *testing.T) {
 		{"restart", "", []string{"ctrl1 0 started id=ctrl1", "ctrl1 90 waiting", "ctrl1 20 starting", "ctrl1 21 started id=ctrl1", "ctrl1 40 stopping"}},
 		{"lines slightly out of order", "", []string{"ctrl1 0 started id=ctrl1", "ctrl1 24 waiting", "ctrl1 20 waiting", "ctrl1 40 stopping"}},
 	} {
-		if got := limitIDs(buildHistory(x.lines...).Limits()); got != x.limits {
+		if got := limitIDs(buildHistory(x.lines...).MissingLogLimitations()); got != x.limits {
 			t.Errorf("%s: limits %q, want %q", x.name, got, x.limits)
 		}
 	}
@@ -169,7 +169,7 @@ func TestGaps_ScatteredMissingEntries(t *testing.T) {
 			}
 		}
 		use = append(use, "ctrl1 90 stopping", "ctrl2 90 stopping")
-		if got := limitIDs(buildHistory(use...).Limits()); got != x.limits {
+		if got := limitIDs(buildHistory(use...).MissingLogLimitations()); got != x.limits {
 			t.Errorf("%s: limits %q, want %q", x.name, got, x.limits)
 		}
 	}
@@ -188,10 +188,10 @@ func TestMissingReason_BeforeLogStarts(t *testing.T) {
 		{"log includes the startup", false, []string{"ctrl1 10 started id=ctrl1", "ctrl1 60 stopping"}},
 	} {
 		s := buildHistory(x.lines...)
-		if got := s.MissingReason("ctrl1", at(s, -5), at(s, 5)) != ""; got != x.missing {
+		if got := s.IncompleteLogReason("ctrl1", at(s, -5), at(s, 5)) != ""; got != x.missing {
 			t.Errorf("%s: lines may be missing before: %v, want %v", x.name, got, x.missing)
 		}
-		if why := s.MissingReason("ctrl1", at(s, 1), at(s, 5)); why != "" {
+		if why := s.IncompleteLogReason("ctrl1", at(s, 1), at(s, 5)); why != "" {
 			t.Errorf("%s: lines are missing after its beginning: %s", x.name, why)
 		}
 	}
@@ -210,11 +210,11 @@ func TestLimits_NoStartupInAnyLog(t *testing.T) {
 		{"not a controller", "", "", []string{"router1 10 connection-broke", "router1 20 stopping"}},
 	} {
 		s := buildHistory(x.lines...)
-		if got := limitIDs(s.Limits()); got != x.limits {
+		if got := limitIDs(s.MissingLogLimitations()); got != x.limits {
 			t.Errorf("%s: limits %q, want %q", x.name, got, x.limits)
 		}
 		var wanted []string
-		for _, w := range s.Wanted() {
+		for _, w := range s.WantedInputs() {
 			if strings.Contains(w.What, "last start") {
 				wanted = append(wanted, w.What)
 			}

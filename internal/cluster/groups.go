@@ -138,7 +138,7 @@ func (g *logGroup) hasConflictingEntries() bool {
 	}
 	entries := map[uint64]int32{}
 	for _, l := range g.logs {
-		if l.conflictsWith(entries) {
+		if l.hasConflictingEntry(entries) {
 			return true
 		}
 		l.copyEntriesTo(entries)
@@ -168,8 +168,8 @@ func (g *logGroup) ids() []string { return g.collect(func(l *logSummary) []strin
 
 func (g *logGroup) keys() []string { return g.collect(func(l *logSummary) []string { return l.keys }) }
 
-// distance returns the time between the two groups' logs, or 0 if they overlap.
-func (g *logGroup) distance(o *logGroup) time.Duration {
+// timeGapTo returns the time between the two groups' logs, or 0 if they overlap.
+func (g *logGroup) timeGapTo(o *logGroup) time.Duration {
 	from, to := g.span()
 	first, last := o.span()
 	return max(0, first.Sub(to), from.Sub(last))
@@ -210,7 +210,7 @@ func (g *logGroup) isDistinctFrom(o *logGroup) bool {
 	for _, l := range g.logs {
 		l.copyEntriesTo(entries)
 	}
-	return slices.ContainsFunc(o.logs, func(l *logSummary) bool { return l.conflictsWith(entries) })
+	return slices.ContainsFunc(o.logs, func(l *logSummary) bool { return l.hasConflictingEntry(entries) })
 }
 
 func (g *logGroup) hasControllerStartup() bool {

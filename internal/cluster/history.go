@@ -104,7 +104,7 @@ func (b *Builder) Build() *History { return b.BuildNamed(nil) }
 // BuildNamed is like Build, but names routers and tunnelers as nameOf does. nameOf may be nil.
 func (b *Builder) BuildNamed(nameOf StreamNamer) *History {
 	b.extendStreamsToSources()
-	stubs := b.stubStreams()
+	stubs := b.streamsEndingAtStartup()
 	var parts []*stream
 	mixed := map[string][]string{}
 	for _, st := range b.order {
@@ -115,7 +115,7 @@ func (b *Builder) BuildNamed(nameOf StreamNamer) *History {
 		parts = append(parts, splitByID(st)...)
 	}
 	var s *History
-	if clusters, loose := partition(parts); len(clusters) > 1 || len(loose) > 0 {
+	if clusters, loose := partitionByCluster(parts); len(clusters) > 1 || len(loose) > 0 {
 		s = b.buildMultiCluster(clusters, loose, stubs, nameOf)
 	} else {
 		s = b.buildCluster(nameOf.rename(groupIntoNodes(parts, stubs)), b.sources, stubs)
@@ -168,10 +168,10 @@ func sortMatches(ms []*event.Match) {
 	})
 }
 
-// orderLastByText moves the last match into text order among those with the same signature, source and time. Log stores
-// do not preserve the order of simultaneous lines, and the choice of evidence must not depend on it. Lines with
-// different signatures keep their order, as do lines with whole-second timestamps.
-func orderLastByText(ms []*event.Match) {
+// breakLastMatchTieByText moves the last match into text order among those with the same signature, source and time.
+// Log stores do not preserve the order of simultaneous lines, and the choice of evidence must not depend on it. Lines
+// with different signatures keep their order, as do lines with whole-second timestamps.
+func breakLastMatchTieByText(ms []*event.Match) {
 	at := len(ms) - 1
 	if ms[at].Time.Nanosecond() == 0 {
 		return
@@ -222,7 +222,7 @@ func (n *Node) collectMatches() {
 				}
 				n.matches[i-1], n.matches[i] = n.matches[i], n.matches[i-1]
 			}
-			orderLastByText(n.matches)
+			breakLastMatchTieByText(n.matches)
 		}
 		if f := st.first.Add(-n.Offset); !st.first.IsZero() && (n.First.IsZero() || f.Before(n.First)) {
 			n.First = f
@@ -286,8 +286,8 @@ func extendFact(f *event.Match, until time.Time) {
 	}
 }
 
-// between returns the significant matches from one time to another, inclusive.
-func (s *History) between(from, to time.Time) []*event.Match {
+// significantMatchesBetween returns the significant matches from one time to another, inclusive.
+func (s *History) significantMatchesBetween(from, to time.Time) []*event.Match {
 	i := sort.Search(len(s.significant), func(i int) bool { return !s.significant[i].At.Before(from) })
 	n := sort.Search(len(s.significant)-i, func(n int) bool { return s.significant[i+n].At.After(to) })
 	return s.significant[i : i+n]

@@ -237,8 +237,9 @@ next:
 			if n.streams[0].key.name != o.streams[0].key.name || haveDifferentAddresses(n, o) {
 				continue
 			}
-			consecutive := disjointInTime(n, o) && !mayBeBlockedBy(n, o, stubs) && !mayBeBlockedBy(o, n, stubs)
-			if consecutive || !statesID(n) || !statesID(o) {
+			consecutive := disjointInTime(n, o) && !mayAwaitDBLockHeldBy(n, o, stubs) &&
+				!mayAwaitDBLockHeldBy(o, n, stubs)
+			if consecutive || !logsOwnID(n) || !logsOwnID(o) {
 				o.streams = append(o.streams, n.streams...)
 				sortStreams(o.streams)
 				o.Sources = append(o.Sources, n.Sources...)
@@ -281,8 +282,10 @@ func ownAddresses(n *Node) []string {
 // maxRestartDelay is the longest that a supervisor takes to restart a process.
 const maxRestartDelay = 5 * time.Minute
 
-// mayBeBlockedBy reports whether a's log is a stub that is not a restart of b, and b had opened its storage.
-func mayBeBlockedBy(a, b *Node, stubs map[*stream]bool) bool {
+// mayAwaitDBLockHeldBy reports whether a may be a second process waiting for b's database lock: a's only stream is in
+// stubs, the streams that end at a startup line, b had opened its storage, and a does not look like a supervisor's
+// restart of b.
+func mayAwaitDBLockHeldBy(a, b *Node, stubs map[*stream]bool) bool {
 	if len(a.streams) != 1 || !stubs[a.streams[0]] {
 		return false
 	}
@@ -299,9 +302,9 @@ func mayBeBlockedBy(a, b *Node, stubs map[*stream]bool) bool {
 	return opened && (stopped || gap < 0 || gap > maxRestartDelay)
 }
 
-// statesID reports whether one of the node's streams states its ID. A concurrent stream that does not is a second log
+// logsOwnID reports whether one of the node's streams states its ID. A concurrent stream that does not is a second log
 // of the same process.
-func statesID(n *Node) bool {
+func logsOwnID(n *Node) bool {
 	for _, st := range n.streams {
 		if statedID(st) != "" {
 			return true

@@ -16,14 +16,14 @@ import (
 //	host2/ziti.log    connected to ctrl1, to ctrl3    so it is ctrl2's
 //	host3/ziti.log    started as ctrl3
 
-// effectsNamingPeer are the effects whose peer capture names another controller.
+// effectsNamingPeer are the effects of log lines whose "peer" capture names another controller.
 var effectsNamingPeer = effectSet(
 	effect.PeerConnected, effect.PeerDisconnected, effect.ContactMissed, effect.Unreachable, effect.Replicating,
 	effect.AppendRejected,
 )
 
-// leaderEffects are the effects that only a leader logs.
-var leaderEffects = effectSet(
+// leaderOnlyEffects are the effects that only a leader logs.
+var leaderOnlyEffects = effectSet(
 	effect.BecameLeader, effect.MembersChanged, effect.Replicating, effect.ContactMissed,
 )
 
@@ -121,8 +121,8 @@ func leaderIDFollowed(clues []idClues, i int) string {
 	return id
 }
 
-// confirmedByPeer reports whether another node's connects and disconnects with id exactly mirror those of node i with
-// that node.
+// confirmedByPeer reports whether another node's log confirms that ns[i] has the given ID: that node logs connects and
+// disconnects with id exactly when ns[i] logs them with that node.
 func confirmedByPeer(ns []*Node, clues []idClues, i int, id string) bool {
 	n := ns[i]
 	for k, o := range ns {
@@ -171,7 +171,8 @@ func (h *idClues) connectionsDuring(peer string, o *Node) []*event.Match {
 	return out
 }
 
-// simultaneousWithin is how far apart both ends of a connection log it, given typical clocks.
+// simultaneousWithin is the largest time difference at which two nodes' lines count as the two ends of one connection
+// event. It allows for typical clock differences.
 const simultaneousWithin = time.Second
 
 // maxNodesToIdentify limits the number of nodes that are compared pairwise to identify them. Real clusters have only a
@@ -186,7 +187,7 @@ func (n *Node) collectIDClues() idClues {
 	lists := map[string]bool{}
 	for _, st := range n.streams {
 		for _, m := range st.matches {
-			h.wasLeader = h.wasLeader || leaderEffects[m.Effect]
+			h.wasLeader = h.wasLeader || leaderOnlyEffects[m.Effect]
 			switch {
 			case effectsNamingPeer[m.Effect]:
 				h.addPeer(m, "peer")

@@ -32,7 +32,7 @@ func (s *History) Lanes() diagnosis.Timeline {
 		t.Lanes = append(t.Lanes, diagnosis.Lane{Node: node, Spans: []diagnosis.Span{}, Links: []diagnosis.DownLink{}})
 		return &t.Lanes[lane[node]]
 	}
-	dead, end := s.deadNodes(), s.End()
+	dead, end := s.nodesDownAfterLogEnd(), s.End()
 	for _, n := range s.Nodes {
 		l := add(n.Name)
 		l.Spans = append(l.Spans, n.processSpans(s.estimateLifetimes(n), end, dead[n.Name])...)
@@ -47,7 +47,7 @@ func (s *History) Lanes() diagnosis.Timeline {
 				l.Links = append(l.Links, diagnosis.DownLink{
 					From: diagnosis.Time{Time: o.from},
 					To:   diagnosis.Time{Time: o.to},
-					Peer: s.peerName(o),
+					Peer: s.unreachablePeerName(o),
 					Why:  o.cause(),
 				})
 			}
@@ -90,8 +90,8 @@ var tenureEndDescriptions = map[string]string{
 	"unseen":       "according to a follower's log",
 }
 
-// deadNodes returns the nodes whose logs end and whose peers get connection refused from then on.
-func (s *History) deadNodes() map[string]bool {
+// nodesDownAfterLogEnd returns the nodes whose logs end and whose peers get connection refused from then on.
+func (s *History) nodesDownAfterLogEnd() map[string]bool {
 	out := map[string]bool{}
 	for _, f := range s.Facts {
 		if f.Signature == "fact:killed" && f.Capture("away") == "to the end" {
@@ -147,7 +147,7 @@ func newSpan(from, to time.Time, state, term, why string) diagnosis.Span {
 	}
 }
 
-func (s *History) peerName(o *outage) string {
+func (s *History) unreachablePeerName(o *outage) string {
 	if o.peer != nil {
 		return o.peer.Name
 	}

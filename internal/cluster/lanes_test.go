@@ -17,7 +17,7 @@ func TestLifetimes_SilentExit(t *testing.T) {
 	} {
 		lines := append([]string{"ctrl2 0 started id=ctrl2"}, test.lines...)
 		s := buildHistory(append(lines, "ctrl1 900 started id=ctrl1")...)
-		role := func(after time.Duration) string { return s.At(s.Begin().Add(after))[0].Role }
+		role := func(after time.Duration) string { return s.StatesAt(s.Begin().Add(after))[0].Role }
 		if got := role(200*time.Second) + " " + role(400*time.Second); got != test.want {
 			t.Errorf("%s: got %q, want %q", test.name, got, test.want)
 		}

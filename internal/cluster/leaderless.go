@@ -33,7 +33,7 @@ func (s *History) addLeaderlessFacts() {
 			if len(voters) < 2 || guessed && len(voters) < 3 { // if only two are known, a third may be reachable
 				continue
 			}
-			caps := fields("for", formatDuration(length), "voters", strconv.Itoa(len(voters)))
+			caps := fields("for", formatParsableDuration(length), "voters", strconv.Itoa(len(voters)))
 			if others > 0 {
 				extendFact(s.addFact("shut-out", n.Name, c.from, caps, c.evidence...), c.to)
 				continue
@@ -61,12 +61,12 @@ func (s *History) addLeaderlessFacts() {
 // period, and those peers. Reachable voters may leave no trace, so there may be more.
 func (s *History) inferVoters(c leaderlessPeriod) []server {
 	found, idOf := map[string]server{}, map[string]string{}
-	for _, m := range s.between(c.from, c.to) {
+	for _, m := range s.significantMatchesBetween(c.from, c.to) {
 		if id, at := m.Capture("peer"), m.Capture("address"); m.Effect == effect.Unreachable && id != "" && at != "" {
 			idOf[at] = id
 		}
 	}
-	for _, m := range s.between(c.from, c.to) {
+	for _, m := range s.significantMatchesBetween(c.from, c.to) {
 		if m.Effect != effect.Unreachable {
 			continue
 		}
@@ -107,8 +107,9 @@ type leaderlessPeriod struct {
 	evidence  []*event.Match
 }
 
-// end closes the period at t, or at settledAt if the node did not seek a leader after that.
-func (c *leaderlessPeriod) end(t time.Time) leaderlessPeriod {
+// closePeriodAt closes the period and returns it. The period ends at t, unless the node stopped seeking a leader when
+// it reverted from candidate to follower, in which case it ends at that time (settledAt).
+func (c *leaderlessPeriod) closePeriodAt(t time.Time) leaderlessPeriod {
 	if c.settledAt.Before(c.to) {
 		c.to = t
 	} else {
@@ -117,9 +118,9 @@ func (c *leaderlessPeriod) end(t time.Time) leaderlessPeriod {
 	return *c
 }
 
-// settledBy reports whether the node had found a leader by t. Raft does not name the leader when a candidate reverts to
-// follower, but a follower without one starts another election within seconds.
-func (c *leaderlessPeriod) settledBy(t time.Time) bool {
+// foundLeaderBy reports whether the node had found a leader by t. Raft does not name the leader when a candidate
+// reverts to follower, but a follower without one starts another election within seconds.
+func (c *leaderlessPeriod) foundLeaderBy(t time.Time) bool {
 	const maxElectionTimeout = 30 * time.Second
 	return !c.settledAt.Before(c.to) && t.Sub(c.settledAt) > maxElectionTimeout
 }
@@ -132,8 +133,8 @@ func (s *History) leaderlessPeriods(n *Node) []leaderlessPeriod {
 	for _, m := range n.significant {
 		switch m.Effect {
 		case effect.SteppedDown, effect.LostLeader, effect.BecameCandidate, effect.Leaderless:
-			if c != nil && m.Effect != effect.Leaderless && c.settledBy(m.At) {
-				out, c = append(out, c.end(m.At)), nil
+			if c != nil && m.Effect != effect.Leaderless && c.foundLeaderBy(m.At) {
+				out, c = append(out, c.closePeriodAt(m.At)), nil
 			}
 			if c == nil {
 				c = &leaderlessPeriod{from: m.At}
@@ -168,22 +169,23 @@ func (s *History) leaderlessPeriods(n *Node) []leaderlessPeriod {
 				if raftless {
 					out = append(out, *c)
 				} else {
-					out = append(out, c.end(m.At))
+					out = append(out, c.closePeriodAt(m.At))
 				}
 			}
 			c = nil
 		}
 	}
 	if c != nil && started {
-		if !raftless && !c.settledBy(n.Last) {
+		if !raftless && !c.foundLeaderBy(n.Last) {
 			c.to = maxTime(c.to, n.Last)
 		}
-		out = append(out, c.end(c.to))
+		out = append(out, c.closePeriodAt(c.to))
 	}
 	return out
 }
 
-// maxListenDelay is the longest that a running process takes to listen for peers, if it is going to at that address.
+// maxListenDelay is the longest time that a running process takes to begin listening for peers. If an address refuses
+// connections for longer, the process is not going to listen there.
 const maxListenDelay = 20 * time.Second
 
 // countUnreachableVoters counts the voters that n could not reach between from and to, and how many of those refused

@@ -35,8 +35,8 @@ func (s *History) collectMemberships() {
 	}
 }
 
-// configuration returns the members listed in m.
-func (s *History) configuration(m *event.Match) []server {
+// listedMembers returns the members listed in m.
+func (s *History) listedMembers(m *event.Match) []server {
 	if s.usesMemberLists {
 		return parseServers(m.Capture("list"))
 	}
@@ -221,7 +221,7 @@ func (s *History) tenureAt(node string, at time.Time) *leaderTenure {
 // connections, or its connections closed before any follower timed out.
 func (s *History) appearsToHaveExited(id string, at time.Time) bool {
 	lost := at
-	for _, m := range s.between(at.Add(-maxDetectionTime), at.Add(maxDetectionTime)) {
+	for _, m := range s.significantMatchesBetween(at.Add(-maxDetectionTime), at.Add(maxDetectionTime)) {
 		switch {
 		case m.Effect == effect.LostLeader && m.Capture("leader") == id && m.At.Before(lost):
 			lost = m.At
@@ -230,7 +230,7 @@ func (s *History) appearsToHaveExited(id string, at time.Time) bool {
 			return true
 		}
 	}
-	for _, m := range s.between(lost.Add(-maxDetectionTime), lost.Add(-time.Second)) {
+	for _, m := range s.significantMatchesBetween(lost.Add(-maxDetectionTime), lost.Add(-time.Second)) {
 		if m.Effect == effect.PeerDisconnected && m.Capture("peer") == id && m.At.Before(lost.Add(-time.Second)) &&
 			lost.Sub(m.At) < maxDetectionTime {
 			return true
@@ -290,7 +290,7 @@ func (s *History) addLeadershipFacts() {
 				for _, u := range unplanned[max(0, k-6):k] {
 					ev = append(ev, u.Because...)
 				}
-				captures := fields("times", strconv.Itoa(k+1), "every", formatDuration(gap))
+				captures := fields("times", strconv.Itoa(k+1), "every", formatParsableDuration(gap))
 				extendFact(s.addFact("flapping", r.node, unplanned[k-2].At, captures, ev...), r.from)
 			}
 		}
@@ -327,14 +327,15 @@ func (s *History) addSlowFlappingFacts(changes []*event.Match) {
 			i++
 		}
 		i += slowFlaps - 1
-		period := withoutStragglers(events[first : i+1])
+		period := trimOutlyingChanges(events[first : i+1])
 		var because []*event.Match
 		for _, c := range slices.Backward(period) {
 			because = append(because, c.Because...)
 		}
 		begin, end := period[0], period[len(period)-1]
 		every := end.At.Sub(begin.At) / time.Duration(len(period)-1)
-		captures := fields("times", strconv.Itoa(len(period)), "every", formatDuration(every.Round(time.Minute)))
+		captures := fields("times", strconv.Itoa(len(period)), "every",
+			formatParsableDuration(every.Round(time.Minute)))
 		var leaders []string
 		for _, c := range period {
 			appendUnique(&leaders, c.Node)
@@ -345,8 +346,8 @@ func (s *History) addSlowFlappingFacts(changes []*event.Match) {
 	}
 }
 
-// withoutStragglers removes the changes at either end that are much further from the rest than is typical.
-func withoutStragglers(changes []*event.Match) []*event.Match {
+// trimOutlyingChanges removes the changes at either end that are much further from the rest than is typical.
+func trimOutlyingChanges(changes []*event.Match) []*event.Match {
 	var gaps []time.Duration
 	for i := 1; i < len(changes); i++ {
 		gaps = append(gaps, changes[i].At.Sub(changes[i-1].At))
@@ -372,9 +373,9 @@ func (s *History) previousTenure(i int) *leaderTenure {
 	return nil
 }
 
-// formatDuration rounds d to tenths of a second below 10s and to seconds above. Unlike textutil.Duration, its result
-// can be read back by time.ParseDuration, up to 48 hours.
-func formatDuration(d time.Duration) string {
+// formatParsableDuration rounds d to tenths of a second below 10s and to seconds above. Unlike textutil.Duration, its
+// result can be read back by time.ParseDuration, up to 48 hours.
+func formatParsableDuration(d time.Duration) string {
 	if d < 0 {
 		d = 0
 	}

@@ -13,19 +13,19 @@ type estimatedLifetime struct {
 	exitUnknown bool // the process exited at some time between To and the next start
 }
 
-// maxStartup is the longest time between the first line of a process and the line that identifies it.
-const maxStartup = time.Minute
+// maxStartupIDDelay is the longest time between the first line of a process and the line that identifies it.
+const maxStartupIDDelay = time.Minute
 
-// detectionDelay is how long peers may take to notice an exit. Within it, the last line is the better estimate.
-const detectionDelay = 5 * time.Second
+// maxExitDetectionDelay is how long peers may take to notice an exit. Within it, the last line is the better estimate.
+const maxExitDetectionDelay = 5 * time.Second
 
-// estimateLifetimes returns the processes of n in order. Unlike n.Lifetimes, it includes a process that was already
-// running when the log started and then exited silently.
+// estimateLifetimes returns the lifetimes of n's processes in order. Unlike n.Lifetimes, it includes a process that was
+// already running when the log started and then exited without logging a shutdown.
 func (s *History) estimateLifetimes(n *Node) []estimatedLifetime {
 	var all []estimatedLifetime
 	for i, r := range n.Lifetimes {
-		if i == 0 && r.Start != nil && !n.First.IsZero() && n.lastBefore(r.From.Add(-maxStartup)) != nil {
-			if last := n.lastLineBefore(r.From); r.From.Sub(last) > maxStartup {
+		if i == 0 && r.Start != nil && !n.First.IsZero() && n.lastMatchBefore(r.From.Add(-maxStartupIDDelay)) != nil {
+			if last := n.lastTimeBeforeStartup(r.From); r.From.Sub(last) > maxStartupIDDelay {
 				all = append(
 					all,
 					estimatedLifetime{ProcessLifetime: ProcessLifetime{From: n.First, To: last, Exit: ExitSilent}},
@@ -39,34 +39,35 @@ func (s *History) estimateLifetimes(n *Node) []estimatedLifetime {
 		if l.Exit != ExitSilent {
 			continue
 		}
-		if lost := s.lostByPeer(n, l.To, next); lost.IsZero() {
+		if lost := s.firstContactLossTime(n, l.To, next); lost.IsZero() {
 			l.exitUnknown = next.Sub(l.To) > time.Minute
-		} else if lost.Sub(l.To) > detectionDelay {
+		} else if lost.Sub(l.To) > maxExitDetectionDelay {
 			l.To = lost
 		}
 	}
 	return all
 }
 
-// lastLineBefore returns the time of the last known line before the startup that ended at start.
-func (n *Node) lastLineBefore(start time.Time) time.Time {
+// lastTimeBeforeStartup returns the time of the last known line before a process began to start up. start is the time
+// of that process's final startup line; the startup lines leading up to it are skipped.
+func (n *Node) lastTimeBeforeStartup(start time.Time) time.Time {
 	last := n.First
 	for _, m := range n.matches {
 		switch {
 		case m.At.After(start):
 			return last
-		case start.Sub(m.At) > maxStartup:
+		case start.Sub(m.At) > maxStartupIDDelay:
 			last = maxTime(last, m.At)
-		case m.Silence > maxStartup:
+		case m.Silence > maxStartupIDDelay:
 			return maxTime(last, m.At.Add(-m.Silence))
 		}
 	}
 	return last
 }
 
-// lostByPeer returns when another node first lost contact with n between from and to, or the zero time.
-func (s *History) lostByPeer(n *Node, from, to time.Time) time.Time {
-	for _, m := range s.between(from.Add(-time.Second), to) {
+// firstContactLossTime returns when another node first lost contact with n between from and to, or the zero time.
+func (s *History) firstContactLossTime(n *Node, from, to time.Time) time.Time {
+	for _, m := range s.significantMatchesBetween(from.Add(-time.Second), to) {
 		lostPeer := lostContactEffects[m.Effect] && m.Node != n.Name &&
 			s.findNode(m.Capture("peer"), m.Capture("address")) == n
 		if lostPeer || m.Effect == effect.LostLeader && n.ID != "" && m.Capture("leader") == n.ID {

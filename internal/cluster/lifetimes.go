@@ -36,7 +36,7 @@ func (n *Node) findLifetimes() {
 			run.lastStartupLine = m
 		}
 		if m.Effect != effect.RouterStopping || !n.hasController {
-			run.record(m)
+			run.noteStartupOrExit(m)
 		}
 	}
 	n.extendLifetimesToEntries()
@@ -68,8 +68,8 @@ func (r *ProcessLifetime) endsAfterSnapshot() bool {
 	return r.lastSnapshot != nil && r.To.Sub(r.lastSnapshot.At) < maxSnapshotExitDelay
 }
 
-// record updates the lifetime with what one of its lines shows about its startup or exit.
-func (r *ProcessLifetime) record(m *event.Match) {
+// noteStartupOrExit updates the lifetime with what one of its lines shows about its startup or exit.
+func (r *ProcessLifetime) noteStartupOrExit(m *event.Match) {
 	switch m.Effect {
 	case effect.Started:
 		r.Start, r.Version = m, m.Capture("version")
@@ -106,8 +106,8 @@ func (r *ProcessLifetime) isDuplicateStartup(m *event.Match) bool {
 	return f != nil && f.Signature == m.Signature && f.At.Equal(m.At) && f.Text == m.Text && m.Time.Nanosecond() != 0
 }
 
-// extendLifetimesToEntries extends each lifetime to cover its applied entries, which are stored separately from the
-// matches.
+// extendLifetimesToEntries extends each process lifetime to cover the Raft log entries that the process applied, which
+// are stored separately from the matches.
 func (n *Node) extendLifetimesToEntries() {
 	for _, st := range n.streams {
 		i := 0
@@ -158,12 +158,12 @@ func (s *History) addRestartFacts(n *Node) {
 		}
 		ended := s.exitTime(n, i-1)
 		away := next.From.Sub(ended)
-		caps := fields("how", string(prev.Exit), "away", formatDuration(away), "id", n.ID)
+		caps := fields("how", string(prev.Exit), "away", formatParsableDuration(away), "id", n.ID)
 		f := s.addFact("restart", n.Name, ended, caps, at, prev.End)
 		extendFact(f, next.From)
 		if prev.Exit == ExitSilent && prev.Start != nil &&
 			!s.previousProcessSurvived(n, next.Start) && !s.exitUnconfirmed(n, i) {
-			extendFact(s.addFact("killed", n.Name, ended, caps, n.lastBefore(next.From), at), next.From)
+			extendFact(s.addFact("killed", n.Name, ended, caps, n.lastMatchBefore(next.From), at), next.From)
 		}
 		if prev.Exit != ExitClean && prev.Exit != ExitSnapshot && prev.Exit != ExitAborted && prev.Exit != ExitInGap {
 			crashes = append(crashes, f)
@@ -211,15 +211,15 @@ func (s *History) wasReachable(n *Node) bool {
 	return slices.ContainsFunc(n.matches, connected) || slices.ContainsFunc(s.mentionsOf(n), connected)
 }
 
-// addRouterReturnFacts adds the fact returned: a router stopped cleanly and restarted. Router logs are not reliable
+// addRouterRestartFacts adds the fact returned: a router stopped cleanly and restarted. Router logs are not reliable
 // enough for the other restart facts.
-func (s *History) addRouterReturnFacts(n *Node) {
+func (s *History) addRouterRestartFacts(n *Node) {
 	if isController(n) {
 		return
 	}
 	for i, next := range n.Lifetimes[min(1, len(n.Lifetimes)):] {
 		if prev := n.Lifetimes[i]; prev.Exit == ExitClean && next.hasFirstLine {
-			away := fields("away", formatDuration(next.From.Sub(prev.End.At)))
+			away := fields("away", formatParsableDuration(next.From.Sub(prev.End.At)))
 			extendFact(s.addFact("returned", n.Name, prev.End.At, away, next.lastStartupLine, prev.End), next.From)
 		}
 	}
@@ -233,7 +233,7 @@ func (s *History) exitTime(n *Node, i int) time.Time {
 	if prev.Exit != ExitSilent && prev.Exit != ExitInGap {
 		return prev.To
 	}
-	if lost := s.lostByPeer(n, prev.To, next); !lost.IsZero() {
+	if lost := s.firstContactLossTime(n, prev.To, next); !lost.IsZero() {
 		return maxTime(prev.To, lost)
 	}
 	if next.Sub(prev.To) > time.Minute {
@@ -262,7 +262,8 @@ func (s *History) addStartupFacts(n *Node) {
 			}
 		}
 		if uptime := r.To.Sub(r.From); started != nil || uptime >= assumeStartedAfter {
-			s.addFact("came-up", n.Name, r.From, fields("id", n.ID, "for", formatDuration(uptime)), r.Start, started)
+			s.addFact("came-up", n.Name, r.From, fields("id", n.ID, "for", formatParsableDuration(uptime)), r.Start,
+				started)
 		}
 	}
 }
@@ -292,8 +293,8 @@ func lastLifetime(n *Node) *ProcessLifetime {
 	return n.Lifetimes[len(n.Lifetimes)-1]
 }
 
-// lastBefore returns the node's last match before t, or nil.
-func (n *Node) lastBefore(t time.Time) *event.Match {
+// lastMatchBefore returns the node's last match before t, or nil.
+func (n *Node) lastMatchBefore(t time.Time) *event.Match {
 	var last *event.Match
 	for _, m := range n.matches {
 		if !m.At.Before(t) {

@@ -162,8 +162,9 @@ func appendUnique(list *[]string, s string) {
 	}
 }
 
-// conflictsWith reports whether the log has a different command than entries at any index.
-func (l *logSummary) conflictsWith(entries map[uint64]int32) bool {
+// hasConflictingEntry reports whether the log shows a different Raft command at any index than entries, which maps Raft
+// indexes to commands.
+func (l *logSummary) hasConflictingEntry(entries map[uint64]int32) bool {
 	for _, st := range l.streams {
 		for _, a := range st.applied {
 			if kind := entries[a.index]; kind != a.kind && kind != 0 && a.kind != 0 {
@@ -203,14 +204,14 @@ func (l *logSummary) startsEmptyAfter(o *logSummary) bool {
 	return l.startedEmpty && len(l.members) == 0 && o.hasMemberList && o.last.Before(l.first)
 }
 
-// minOverlap is how long two logs must overlap to count as concurrent. Clocks differ, and rotated files may overlap
-// slightly.
-const minOverlap = 10 * time.Second
+// minConcurrentOverlap is how long two logs must overlap to count as concurrent. Clocks differ, and rotated files may
+// overlap slightly.
+const minConcurrentOverlap = 10 * time.Second
 
 // isConcurrentWith reports whether two processes wrote the logs at the same time. A separate Raft log does not count as
 // another process.
 func (l *logSummary) isConcurrentWith(o *logSummary) bool {
-	return l.isMainLog && o.isMainLog && minTime(l.last, o.last).Sub(maxTime(l.first, o.first)) > minOverlap
+	return l.isMainLog && o.isMainLog && minTime(l.last, o.last).Sub(maxTime(l.first, o.first)) > minConcurrentOverlap
 }
 
 // indexRegressesIn reports whether o starts after l ends but has a shorter Raft log.

@@ -93,13 +93,13 @@ func TestQuorumLost_BackdatedByNoLeaderWarning(t *testing.T) {
 func TestLimits_NoRaftMessages(t *testing.T) {
 	lines := []string{"ctrl1 0 started id=ctrl1", "ctrl1 1 storage-opened", "ctrl2 0 started id=ctrl2", "ctrl2 1 storage-opened", "ctrl1 20 stopping", "ctrl2 20 stopping"}
 	s := buildHistory(lines...)
-	if got := limitIDs(s.Limits()); got != limitNoRaftLog {
+	if got := limitIDs(s.MissingLogLimitations()); got != limitNoRaftLog {
 		t.Errorf("limits %q, want %q", got, limitNoRaftLog)
 	}
-	if w := s.Wanted(); len(w) != 1 || w[0].What != "the file with the Raft messages from ctrl1 and ctrl2 (raft.logFile or cluster.logFile in the configuration)" {
+	if w := s.WantedInputs(); len(w) != 1 || w[0].What != "the file with the Raft messages from ctrl1 and ctrl2 (raft.logFile or cluster.logFile in the configuration)" {
 		t.Errorf("wanted: %v", w)
 	}
-	if got := limitIDs(buildHistory(append([]string{"ctrl1 0.5 blank", "ctrl2 0.5 became-follower"}, lines...)...).Limits()); got != "" {
+	if got := limitIDs(buildHistory(append([]string{"ctrl1 0.5 blank", "ctrl2 0.5 became-follower"}, lines...)...).MissingLogLimitations()); got != "" {
 		t.Errorf("with Raft messages: limits %q", got)
 	}
 }

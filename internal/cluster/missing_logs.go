@@ -30,15 +30,15 @@ const (
 // maxListed limits the missing members, nodes or empty sources that a message lists.
 const maxListed = 16
 
-// Wanted returns the input that would improve the diagnosis: the logs of missing members, the missing parts of
+// WantedInputs returns the input that would improve the diagnosis: the logs of missing members, the missing parts of
 // incomplete logs, and separate Raft log files.
-func (s *History) Wanted() []diagnosis.Wanted {
+func (s *History) WantedInputs() []diagnosis.Wanted {
 	out := []diagnosis.Wanted{}
 	for _, p := range s.parts {
-		out = append(out, p.Wanted()...)
+		out = append(out, p.WantedInputs()...)
 	}
 	for _, a := range s.missingMembers() {
-		out = append(out, diagnosis.Wanted{Node: a.id, What: a.request(s.Begin()), Why: a.why})
+		out = append(out, diagnosis.Wanted{Node: a.id, What: a.describeNeededLog(s.Begin()), Why: a.why})
 	}
 	for _, src := range s.emptySources() {
 		out = append(out, diagnosis.Wanted{What: "the contents of " + src, Why: "it is empty"})
@@ -48,7 +48,7 @@ func (s *History) Wanted() []diagnosis.Wanted {
 	}
 	for _, n := range s.Nodes {
 		for _, g := range s.reportableGaps(n) {
-			out = append(out, diagnosis.Wanted{What: g.request(), Why: g.describe("the log")})
+			out = append(out, diagnosis.Wanted{What: g.describeNeededLog(), Why: g.describe("the log")})
 		}
 	}
 	if names := s.controllersWithoutRaftLog(); len(names) > 0 {
@@ -64,16 +64,16 @@ func (s *History) Wanted() []diagnosis.Wanted {
 	return out
 }
 
-// Limits returns what cannot be assessed because lines are missing: one entry for all logs that were not provided, and
-// one for each gap.
-func (s *History) Limits() []diagnosis.Unassessed {
+// MissingLogLimitations returns what cannot be assessed because lines are missing: one entry for all logs that were not
+// provided, and one for each gap.
+func (s *History) MissingLogLimitations() []diagnosis.Unassessed {
 	var out []diagnosis.Unassessed
 	for _, p := range s.parts {
-		out = append(out, p.Limits()...)
+		out = append(out, p.MissingLogLimitations()...)
 	}
 	var names, needs []string
 	for _, a := range s.missingMembers() {
-		names, needs = append(names, a.id), append(needs, a.request(s.Begin()))
+		names, needs = append(names, a.id), append(needs, a.describeNeededLog(s.Begin()))
 	}
 	switch {
 	case len(names) == 1:
@@ -98,7 +98,7 @@ func (s *History) Limits() []diagnosis.Unassessed {
 	if len(s.parts) > 0 {
 		return out
 	}
-	out = append(append(out, s.backwardJumpLimits()...), s.forwardJumpLimits()...)
+	out = append(append(out, s.backwardClockJumpCaveats()...), s.forwardClockJumpCaveats()...)
 	ids := map[gapKind]string{
 		gapLate:  limitStartsLate,
 		gapHole:  limitHole,
@@ -108,7 +108,7 @@ func (s *History) Limits() []diagnosis.Unassessed {
 	for _, n := range s.Nodes {
 		for _, g := range s.reportableGaps(n) {
 			out = append(out, diagnosis.Unassessed{
-				ID: ids[g.kind], Reason: g.describe("the log from " + n.Name), Need: g.request(),
+				ID: ids[g.kind], Reason: g.describe("the log from " + n.Name), Need: g.describeNeededLog(),
 			})
 		}
 	}
@@ -253,7 +253,7 @@ func (s *History) peerRemovedOrSeenLater(o *outage) bool {
 // missingMember is a controller that other logs mention but whose own log was not provided.
 type missingMember struct{ id, address, why string }
 
-func (a missingMember) request(begin time.Time) string {
+func (a missingMember) describeNeededLog(begin time.Time) string {
 	at := ""
 	if a.address != "" {
 		at = " (" + a.address + ")"
@@ -261,8 +261,8 @@ func (a missingMember) request(begin time.Time) string {
 	return "the log from " + a.id + at + " since " + formatTime(begin)
 }
 
-// missingMembers returns the members, peers and leaders whose logs were not provided. With several clusters it returns
-// nil, and each part has its own list.
+// missingMembers returns the members, peers and leaders whose logs were not provided. It returns nil for a history that
+// combines several clusters, because each cluster's Part has its own list.
 func (s *History) missingMembers() []missingMember {
 	var out []missingMember
 	if len(s.parts) > 0 {
@@ -308,7 +308,8 @@ func (s *History) emptySources() []string {
 	return out
 }
 
-// reportableGaps returns a node's gaps, with consecutive holes merged into one.
+// reportableGaps returns the gaps in a node's log. Consecutive holes (gaps in the middle of the log) are merged into
+// one.
 func (s *History) reportableGaps(n *Node) []gap {
 	var out []gap
 	for _, g := range n.gaps {
@@ -337,22 +338,23 @@ func (s *History) hasStuckStart(n *Node) bool {
 
 // describe returns a sentence about the gap. subject names the log, such as "the log from ctrl1".
 func (g gap) describe(subject string) string {
-	length, from, to := formatDuration(g.to.Sub(g.from)), formatTime(g.from), formatTime(g.to)
+	length, from, to := formatParsableDuration(g.to.Sub(g.from)), formatTime(g.from), formatTime(g.to)
 	switch {
 	case g.kind == gapLate:
 		return fmt.Sprintf("%s starts %s after the other logs, when the process was already running", subject, length)
 	case g.kind == gapStart:
 		return fmt.Sprintf("%s ends during startup, at %s", subject, from)
 	case g.kind == gapEarly:
-		return fmt.Sprintf("%s ends %s before the other logs, without a shutdown%s", subject, length, g.evidence())
+		return fmt.Sprintf("%s ends %s before the other logs, without a shutdown%s", subject, length,
+			g.detectionClause())
 	case g.extraHoles > 0:
-		return fmt.Sprintf("%s has %d gaps between %s and %s%s", subject, g.extraHoles+1, from, to, g.evidence())
+		return fmt.Sprintf("%s has %d gaps between %s and %s%s", subject, g.extraHoles+1, from, to, g.detectionClause())
 	}
-	return fmt.Sprintf("%s has a gap of %s starting at %s%s", subject, length, from, g.evidence())
+	return fmt.Sprintf("%s has a gap of %s starting at %s%s", subject, length, from, g.detectionClause())
 }
 
-// evidence returns a colon and a clause that explains how the gap was detected, or "".
-func (g gap) evidence() string {
+// detectionClause returns a colon and a clause that explains how the gap was detected, or "".
+func (g gap) detectionClause() string {
 	switch {
 	case g.missingEntries >= minMissingEntries:
 		return fmt.Sprintf(": %d Raft entries that other nodes applied are missing", g.missingEntries)
@@ -368,8 +370,8 @@ func (g gap) evidence() string {
 	return ": the other nodes never lost contact, so the process was still running"
 }
 
-// request describes the part of the log that would fill the gap.
-func (g gap) request() string {
+// describeNeededLog describes the part of the log that would fill the gap.
+func (g gap) describeNeededLog() string {
 	switch g.kind {
 	case gapLate:
 		return "the log from " + g.node.Name + " before " + formatTime(g.to)

@@ -32,13 +32,14 @@ func (s *History) Moments() []diagnosis.Moment {
 	return out
 }
 
-// keptLast is how many of the latest moments a short timeline always keeps, because they show the current state.
-const keptLast = 3
+// latestMomentsKept is how many of the latest moments a short timeline always keeps, because they show the current
+// state.
+const latestMomentsKept = 3
 
-// Brief returns at most n moments in time order, and the number omitted. It keeps the latest and the most important
-// ones. Moments from a minute before one of the problems to 30 seconds after it weigh more, most of all for the first
-// problem.
-func (s *History) Brief(n int, problems []diagnosis.Occurrence) (moments []diagnosis.Moment, omitted int) {
+// KeyMoments returns at most n moments in time order, and the number omitted. It keeps the latest and the most
+// important ones. Moments from a minute before one of the problems to 30 seconds after it weigh more, most of all for
+// the first problem.
+func (s *History) KeyMoments(n int, problems []diagnosis.Occurrence) (moments []diagnosis.Moment, omitted int) {
 	all := s.foldedMoments()
 	order := make([]int, 0, len(all))
 	for i, m := range all {
@@ -53,7 +54,7 @@ func (s *History) Brief(n int, problems []diagnosis.Occurrence) (moments []diagn
 		}
 		order = append(order, i)
 	}
-	end := len(order) - min(keptLast, n, len(order))
+	end := len(order) - min(latestMomentsKept, n, len(order))
 	first, last := order[:end], order[end:]
 	slices.SortStableFunc(first, func(a, b int) int { return cmp.Compare(all[b].weight, all[a].weight) })
 	keep := slices.Concat(first[:min(len(first), n-len(last))], last)

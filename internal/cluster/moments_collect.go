@@ -13,7 +13,8 @@ import (
 // momentList accumulates timeline events. Each description is a phrase that follows the node's name.
 type momentList []*moment
 
-// add appends an event. line is the match that shows it, or nil if there is none.
+// add appends an event to the timeline and returns it. weight is its importance when the timeline is shortened, what is
+// its description, and line is the match that shows it, or nil if there is none.
 func (l *momentList) add(weight int, at time.Time, node, what string, line *event.Match) *moment {
 	m := &moment{diagnosis.Moment{Time: diagnosis.Time{Time: at}, Node: node, What: what, Count: 1}, weight}
 	if line != nil {
@@ -33,13 +34,13 @@ func (s *History) collectMoments() []*moment {
 			l.addExit(n, runs, i)
 		}
 	}
-	s.addElections(&l)
+	s.addElectionMoments(&l)
 	for _, n := range s.Nodes {
 		l.addConnections(n)
 		l.addGaps(n)
 	}
-	s.addFacts(&l)
-	s.addRaftEvents(&l)
+	s.addFactMoments(&l)
+	s.addRaftEventMoments(&l)
 	slices.SortStableFunc(l, func(a, b *moment) int { return a.Time.Compare(b.Time.Time) })
 	return l
 }
@@ -59,13 +60,13 @@ func (l *momentList) addStart(n *Node, runs []estimatedLifetime, i int) {
 			weight = routine
 		}
 		if downtime := r.From.Sub(runs[i-1].To); downtime > 0 && !runs[i-1].exitUnknown && runs[i-1].Exit != ExitInGap {
-			what += " after " + formatDuration(downtime)
+			what += " after " + formatParsableDuration(downtime)
 		}
 		l.add(weight, r.Start.At, n.Name, what+version, r.Start).Kind = diagnosis.ProcessStarted
 	case r.hasFirstLine && i > 0 && !isController(n):
 		what := "restarted"
 		if previous := runs[i-1]; previous.Exit != ExitSilent { // otherwise the time of the exit is unknown
-			what += " after " + formatDuration(r.From.Sub(previous.To))
+			what += " after " + formatParsableDuration(r.From.Sub(previous.To))
 		}
 		l.add(routine, r.From, n.Name, what, r.lastStartupLine).Kind = diagnosis.ProcessStarted
 	case r.Failed:
@@ -96,7 +97,7 @@ func (l *momentList) addExit(n *Node, runs []estimatedLifetime, i int) {
 	l.add(weight, r.To, n.Name, what, r.End).Kind = diagnosis.ProcessExited
 }
 
-func (s *History) addElections(l *momentList) {
+func (s *History) addElectionMoments(l *momentList) {
 	for _, r := range s.tenures {
 		what := "was elected leader"
 		switch {
@@ -127,10 +128,10 @@ func (l *momentList) addGaps(n *Node) {
 	}
 }
 
-// normalElection is how long a cluster may be without a leader or a peer before the timeline mentions it.
-const normalElection = 2 * time.Second
+// minTimelineOutage is how long a cluster may be without a leader or a peer before the timeline mentions it.
+const minTimelineOutage = 2 * time.Second
 
-func (s *History) addFacts(l *momentList) {
+func (s *History) addFactMoments(l *momentList) {
 	quorumLost := map[time.Time]bool{}
 	for _, f := range s.Facts {
 		if f.Signature == "fact:quorum-lost" || f.Signature == "fact:quorum-unreachable" {
@@ -138,7 +139,7 @@ func (s *History) addFacts(l *momentList) {
 		}
 	}
 	for _, f := range s.Facts {
-		if d, err := time.ParseDuration(f.Capture("for")); err == nil && d < normalElection {
+		if d, err := time.ParseDuration(f.Capture("for")); err == nil && d < minTimelineOutage {
 			continue
 		}
 		name, _ := f.Fact()
@@ -205,17 +206,17 @@ func describeClockSkew(f *event.Match) string {
 	case err != nil:
 		return "clock differs from the other nodes"
 	case jumped && offset < 0:
-		return "clock jumped back by " + formatDuration(-offset)
+		return "clock jumped back by " + formatParsableDuration(-offset)
 	case jumped:
-		return "clock jumped forward by " + formatDuration(offset)
+		return "clock jumped forward by " + formatParsableDuration(offset)
 	case offset < 0:
-		return "clock is " + formatDuration(-offset) + " behind"
+		return "clock is " + formatParsableDuration(-offset) + " behind"
 	}
-	return "clock is " + formatDuration(offset) + " ahead"
+	return "clock is " + formatParsableDuration(offset) + " ahead"
 }
 
-// addRaftEvents adds the events that a single log line shows.
-func (s *History) addRaftEvents(l *momentList) {
+// addRaftEventMoments adds the events that a single log line shows.
+func (s *History) addRaftEventMoments(l *momentList) {
 	next, ledUntil := 0, map[string]time.Time{} // the next tenure, and the end of each node's latest one
 	for _, m := range s.significant {
 		if m.Effect != effect.BecameFollower {
@@ -266,7 +267,7 @@ func describeRaftEvent(m *event.Match) (weight int, what string) {
 		return notable, "installed a snapshot"
 	case effect.Leaderless:
 		if d, err := time.ParseDuration(get("elapsed")); err == nil {
-			return notable, "reported no leader for " + formatDuration(d)
+			return notable, "reported no leader for " + formatParsableDuration(d)
 		}
 		return notable, "reported no leader"
 	case effect.VoteRefused:

@@ -83,14 +83,15 @@ func (b *Builder) buildMultiCluster(
 	all.significant = filterSignificant(all.Matches)
 	slices.SortStableFunc(all.memberships, func(a, b membership) int { return a.at.Compare(b.at) })
 	slices.SortStableFunc(all.tenures, func(a, b *leaderTenure) int { return a.from.Compare(b.from) })
-	all.crossClusterFacts = all.neverMetFacts()
+	all.crossClusterFacts = all.separateBootstrapFacts()
 	return all
 }
 
 // CrossClusterFacts returns the facts that concern several clusters and belong to no single part.
 func (s *History) CrossClusterFacts() []*event.Match { return s.crossClusterFacts }
 
-// sourcesOf returns the source summaries for each part.
+// sourcesOf returns, for each group of streams in parts, the summaries of the sources that those streams were read
+// from.
 func (b *Builder) sourcesOf(parts [][]*stream) [][]diagnosis.Source {
 	partsBySource, counts := map[string][]int{}, make([]int, len(parts))
 	for i, streams := range parts {

@@ -13,10 +13,10 @@ import (
 // maxClusterSize is the largest realistic number of members. More clusters than this were not meant to be one.
 const maxClusterSize = 7
 
-// neverMetFacts returns the fact never-met for each controller that bootstrapped a cluster and stayed its only member,
-// while neighboring logs are from another cluster. This happens when every controller is initialized instead of only
-// the first. Separate clusters may be intended, so the facts belong to neither cluster's history.
-func (s *History) neverMetFacts() []*event.Match {
+// separateBootstrapFacts returns the fact never-met for each controller that bootstrapped a cluster and stayed its only
+// member, while neighboring logs are from another cluster. This happens when every controller is initialized instead of
+// only the first. Separate clusters may be intended, so the facts belong to neither cluster's history.
+func (s *History) separateBootstrapFacts() []*event.Match {
 	var named []Part
 	for _, p := range s.parts {
 		if p.Name != "" {
@@ -38,7 +38,7 @@ func (s *History) neverMetFacts() []*event.Match {
 			if i == k {
 				continue
 			}
-			if !p.couldJoin(n, o) {
+			if !p.mayBeIntendedMember(n, o) {
 				others = nil
 				break
 			}
@@ -81,9 +81,9 @@ func (p Part) soleBootstrapper() (only *Node, bootstrap *event.Match) {
 	return nil, nil
 }
 
-// couldJoin reports whether n could be meant as a member of o: no node there has its ID or address, and the logs were
-// collected together, in one directory or in one per host.
-func (p Part) couldJoin(n *Node, o Part) bool {
+// mayBeIntendedMember reports whether n could be meant as a member of o: no node there has its ID or address, and the
+// logs were collected together, in one directory or in one per host.
+func (p Part) mayBeIntendedMember(n *Node, o Part) bool {
 	return !slices.ContainsFunc(o.Nodes, func(on *Node) bool {
 		return on.ID == n.ID || intersects(on.Addresses, n.Addresses) || collectionDir(on) != collectionDir(n)
 	})

@@ -60,7 +60,7 @@ func (s *History) addLinkFacts() {
 		case o.timeouts > 0:
 			why = "timeout"
 		}
-		captures := fields("peer", o.id, "address", addr, "for", formatDuration(o.to.Sub(o.from)), "why", why,
+		captures := fields("peer", o.id, "address", addr, "for", formatParsableDuration(o.to.Sub(o.from)), "why", why,
 			"peer-state", peer, "scope", scope)
 		extendFact(s.addFact("link-down", o.node.Name, o.from, captures, o.evidence...), o.confirmedUntil())
 		if o.recovery != nil {
@@ -81,9 +81,9 @@ func (o *outage) confirmedUntil() time.Time {
 	return o.to
 }
 
-// addAddressLeftFacts adds the fact address-left: a member keeps refusing connections at an address where n had reached
-// it before, although its own log shows it running. It must have restarted with a different address.
-func (s *History) addAddressLeftFacts(n *Node) {
+// addAbandonedAddressFacts adds the fact address-left: a member keeps refusing connections at an address where n had
+// reached it before, although its own log shows it running. It must have restarted with a different address.
+func (s *History) addAbandonedAddressFacts(n *Node) {
 	type refusal struct {
 		from, to time.Time
 		why      []*event.Match
@@ -112,7 +112,7 @@ func (s *History) addAddressLeftFacts(n *Node) {
 		c, o := refusing[at], s.findNode("", at)
 		if o != nil && o != n && o.ID != n.ID && c.to.Sub(c.from) >= maxListenDelay &&
 			o.ranThroughout(c.from.Add(-time.Second), c.to) {
-			captures := fields("member", o.ID, "old", at, "for", formatDuration(c.to.Sub(c.from)))
+			captures := fields("member", o.ID, "old", at, "for", formatParsableDuration(c.to.Sub(c.from)))
 			extendFact(s.addFact("address-left", n.Name, c.from, captures, c.why...), c.to)
 		}
 	}

@@ -19,9 +19,9 @@ import (
 //	   the only cluster. Among several clusters, a controller with its own directory and any log with its own archive
 //	   count as another cluster, because tickets are often about a controller that fails to start.
 
-// partition groups streams by cluster, in order of first appearance. It also returns the streams that belong to no
-// cluster.
-func partition(parts []*stream) (clusters [][]*stream, unassigned []*stream) {
+// partitionByCluster groups streams by cluster, in order of first appearance. It also returns the streams that belong
+// to no cluster.
+func partitionByCluster(parts []*stream) (clusters [][]*stream, unassigned []*stream) {
 	if len(parts) < 2 {
 		return [][]*stream{parts}, nil
 	}
@@ -39,9 +39,10 @@ func partition(parts []*stream) (clusters [][]*stream, unassigned []*stream) {
 	return assignStreams(groups, parts)
 }
 
-// assignStreams returns each cluster's streams in input order, after placing the groups that show no cluster.
+// assignStreams returns the streams of each cluster in input order, and the streams that belong to none. A group whose
+// logs do not identify a cluster is placed after those that do.
 func assignStreams(groups []*logGroup, parts []*stream) (clusters [][]*stream, unassigned []*stream) {
-	p := &placement{
+	p := &clusterPlacement{
 		byStream: map[*stream]int{},
 		byDir:    map[string]int{},
 		logs:     []*logGroup{nil},
@@ -71,25 +72,25 @@ func assignStreams(groups []*logGroup, parts []*stream) (clusters [][]*stream, u
 	return clusters, unassigned
 }
 
-// maxTicketGap is how far apart in time unrelated logs from different directories may be and still count as one
+// maxSameIncidentGap is how far apart in time unrelated logs from different directories may be and still count as one
 // incident.
-const maxTicketGap = 10 * time.Minute
+const maxSameIncidentGap = 10 * time.Minute
 
-// placement tracks which directories hold the logs of each cluster. Clusters are numbered from 1.
-type placement struct {
+// clusterPlacement tracks which directories hold the logs of each cluster. Clusters are numbered from 1.
+type clusterPlacement struct {
 	byStream map[*stream]int
 	byDir    map[string]int // the cluster in each directory and its ancestors; -1 for several
 	logs     []*logGroup    // by cluster number
 	created  map[string]int // clusters created for archives or directories whose logs show none
 }
 
-func (p *placement) newCluster() int {
+func (p *clusterPlacement) newCluster() int {
 	p.logs = append(p.logs, &logGroup{})
 	return len(p.logs) - 1
 }
 
 // assign assigns a group's logs to cluster c, or to none if c is 0.
-func (p *placement) assign(g *logGroup, c int) {
+func (p *clusterPlacement) assign(g *logGroup, c int) {
 	for _, l := range g.logs {
 		for _, st := range l.streams {
 			p.byStream[st] = c
@@ -108,8 +109,9 @@ func (p *placement) assign(g *logGroup, c int) {
 	}
 }
 
-// clusterFor returns the cluster for a group whose logs show none, or 0 if it is unknown.
-func (p *placement) clusterFor(g *logGroup) int {
+// clusterFor returns the number of the cluster in which to place g, a group whose logs do not identify one, or 0 if it
+// is unknown.
+func (p *clusterPlacement) clusterFor(g *logGroup) int {
 	c, near := p.nearestCluster(g)
 	if near {
 		return max(c, 0)
@@ -125,7 +127,7 @@ func (p *placement) clusterFor(g *logGroup) int {
 			p.created[ticket] = p.newCluster()
 		}
 		return p.created[ticket]
-	case c > 0 && !distinct && g.distance(p.logs[c]) <= maxTicketGap:
+	case c > 0 && !distinct && g.timeGapTo(p.logs[c]) <= maxSameIncidentGap:
 		return c
 	}
 	return 0
@@ -133,7 +135,7 @@ func (p *placement) clusterFor(g *logGroup) int {
 
 // nearestCluster returns the cluster in the closest directory around g that has any: 0 for none, -1 for several. It
 // also reports whether that is g's own directory.
-func (p *placement) nearestCluster(g *logGroup) (c int, near bool) {
+func (p *clusterPlacement) nearestCluster(g *logGroup) (c int, near bool) {
 	for dir := range ancestors(g.logs[0].dir) {
 		if c = p.byDir[dir]; c != 0 {
 			return c, dir == g.logs[0].dir

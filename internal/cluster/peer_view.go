@@ -43,11 +43,12 @@ func (s *History) peerViewOfExit(n *Node, i int) peerView {
 	}
 	last, known := n.lastIndex(r.To)
 	for _, o := range s.nodesMentioning(n) {
-		if n.ID == "" || o.ID == n.ID || !clocksComparable(o, n) || !s.wasConnected(o, n, r.To) || o.diedAround(r.To) {
+		if n.ID == "" || o.ID == n.ID || !clocksComparable(o, n) || !s.wasConnected(o, n, r.To) ||
+			o.exitedSilentlyAround(r.To) {
 			continue
 		}
 		p.connected = true
-		lost := s.firstLossOf(o, n, r.To, until)
+		lost := s.firstContactLoss(o, n, r.To, until)
 		by := o.Last
 		if lost != nil {
 			by = lost.At.Add(-inFlightWindow)
@@ -72,9 +73,9 @@ func (s *History) peerViewOfExit(n *Node, i int) peerView {
 	return p
 }
 
-// diedAround reports whether the node also exited silently at about the given time, too soon to notice other exits. A
-// power failure stops all hosts at once.
-func (n *Node) diedAround(at time.Time) bool {
+// exitedSilentlyAround reports whether the node also exited silently at about the given time, too soon to notice other
+// exits. A power failure stops all hosts at once.
+func (n *Node) exitedSilentlyAround(at time.Time) bool {
 	for _, r := range n.Lifetimes {
 		if r.Exit == ExitSilent && !r.From.After(at) && r.To.After(at.Add(-maxDetectionTime)) &&
 			r.To.Before(at.Add(time.Second)) {
@@ -123,9 +124,9 @@ func (s *History) wasConnected(o, n *Node, at time.Time) bool {
 	return up
 }
 
-// firstLossOf returns the first line between two times in which o lost contact with n and did not reconnect
+// firstContactLoss returns the first line between two times in which o lost contact with n and did not reconnect
 // immediately, or nil.
-func (s *History) firstLossOf(o, n *Node, after, until time.Time) *event.Match {
+func (s *History) firstContactLoss(o, n *Node, after, until time.Time) *event.Match {
 	for _, m := range o.significant {
 		if m.At.Before(after.Add(-time.Second)) || m.At.After(until) {
 			continue
@@ -155,7 +156,7 @@ func (r *ProcessLifetime) openedStorage(n *Node) bool {
 // endsDuringStartup reports whether the log of r, the node's last process, ends before the outcome of the startup is
 // known. A standalone controller logs little after opening its database, so that counts as success.
 func (r *ProcessLifetime) endsDuringStartup(n *Node) bool {
-	if n.Last.Sub(r.From) >= stuckAfter || r.Start == nil && len(n.Lifetimes) < 2 && !r.hasFirstLine {
+	if n.Last.Sub(r.From) >= maxStorageOpenDelay || r.Start == nil && len(n.Lifetimes) < 2 && !r.hasFirstLine {
 		return false
 	}
 	clustered, open := false, false

@@ -22,7 +22,7 @@ func (s *History) Preflight(candidate string) (joiner string, checks []diagnosis
 	return j.Name, []diagnosis.Check{
 		s.checkUninitialized(j, members), checkIDs(j, members), s.checkClusterIDs(j, members),
 		checkVersions(j, members),
-		s.checkAddress(j, members), s.checkCertificates(j), s.checkHealth(members), s.checkLogs(j, members),
+		s.checkAddress(j, members), s.checkCertificates(j), s.checkHealth(members), s.checkLogsComplete(j, members),
 	}
 }
 
@@ -161,8 +161,9 @@ func (s *History) leaderHasDataOf(n *Node, members []*Node) bool {
 	return false
 }
 
-// dataAdvice returns the recipe for a controller that has data and is to join without any.
-func (s *History) dataAdvice(j *Node, members []*Node) string {
+// recipeForExistingData returns the ID of the recipe for j, a joining controller that already has data: reset j if the
+// leader has all of that data, and otherwise keep the data.
+func (s *History) recipeForExistingData(j *Node, members []*Node) string {
 	if s.leaderHasDataOf(j, members) {
 		return "preflight-reset-member"
 	}
@@ -181,7 +182,7 @@ func (s *History) checkUninitialized(j *Node, members []*Node) diagnosis.Check {
 	c := diagnosis.CheckUninitialized
 	switch h := j.dataOrigin(); {
 	case h.own != nil:
-		return cite(c.Problem(s.dataAdvice(j, members),
+		return cite(c.Problem(s.recipeForExistingData(j, members),
 			"%s is already initialized: it bootstrapped a cluster or was a member of one.", j.Name), h.own)
 	case h.joined != nil:
 		return cite(c.OK("%s started uninitialized and has already joined the cluster.", j.Name), h.joined)
@@ -209,7 +210,8 @@ func (s *History) checkClusterIDs(j *Node, members []*Node) diagnosis.Check {
 	c := diagnosis.CheckClusterID
 	for _, m := range s.Matches {
 		if m.Effect == effect.RefusedCluster {
-			return cite(c.Problem(s.dataAdvice(j, members), "%s (cluster %s) rejected a peer from cluster %s.",
+			return cite(c.Problem(s.recipeForExistingData(j, members),
+				"%s (cluster %s) rejected a peer from cluster %s.",
 				m.Node, m.Capture("ours"), m.Capture("theirs")), m)
 		}
 	}
@@ -218,7 +220,7 @@ func (s *History) checkClusterIDs(j *Node, members []*Node) diagnosis.Check {
 	}
 	for _, m := range members {
 		if m.ClusterID != "" && m.ClusterID != j.ClusterID {
-			return cite(c.Problem(s.dataAdvice(j, members), "%s has the cluster ID %s, but %s has %s.",
+			return cite(c.Problem(s.recipeForExistingData(j, members), "%s has the cluster ID %s, but %s has %s.",
 				j.Name, j.ClusterID, m.Name, m.ClusterID), firstStartup(j))
 		}
 	}
@@ -305,7 +307,7 @@ func (s *History) checkHealth(members []*Node) diagnosis.Check {
 	c := diagnosis.CheckClusterHealth
 	var leader string
 	var problems []string
-	for _, state := range s.At(s.End().Add(-time.Millisecond)) {
+	for _, state := range s.StatesAt(s.End().Add(-time.Millisecond)) {
 		if !slices.ContainsFunc(members, func(m *Node) bool { return m.Name == state.Node }) {
 			continue
 		}
@@ -336,18 +338,18 @@ func (s *History) checkHealth(members []*Node) diagnosis.Check {
 	return c.Unknown("preflight-list-members", "The logs do not show a leader at their end.")
 }
 
-func (s *History) checkLogs(j *Node, members []*Node) diagnosis.Check {
+func (s *History) checkLogsComplete(j *Node, members []*Node) diagnosis.Check {
 	c := diagnosis.CheckLogs
 	if len(members) == 0 {
 		return c.Unknown("", "Only the log from %s was provided.", j.Name)
 	}
 	var missing []string
 	for _, a := range s.missingMembers() {
-		missing = append(missing, a.request(s.Begin()))
+		missing = append(missing, a.describeNeededLog(s.Begin()))
 	}
 	for _, n := range append([]*Node{j}, members...) {
 		for _, g := range s.reportableGaps(n) {
-			missing = append(missing, g.request())
+			missing = append(missing, g.describeNeededLog())
 		}
 	}
 	if len(missing) > 0 {

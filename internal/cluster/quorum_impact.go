@@ -26,7 +26,7 @@ func (s *History) AnnotateQuorumRisk(ds []diagnosis.Diagnosis) {
 			if now == nil {
 				now = s.quorumState(membersDisruptedByFix(d))
 			}
-			if warning := now.simulate(steps[k].Impact, stepTargets(d, &steps[k])); warning != "" {
+			if warning := now.applyDisruption(steps[k].Impact, stepTargets(d, &steps[k])); warning != "" {
 				steps[k].Danger = appendSentence(steps[k].Danger, warning)
 			}
 		}
@@ -86,7 +86,7 @@ const (
 
 // quorumState returns the state of the voters, as seen by the members that are not among the targets.
 func (s *History) quorumState(targets []string) *quorumState {
-	st := &quorumState{history: s, at: s.lastOperatingTime()}
+	st := &quorumState{history: s, at: s.timeBeforeFinalShutdown()}
 	for _, sv := range s.lastVoters(st.at, targets) {
 		v := voter{id: sv.id, name: sv.id, address: sv.address, state: s.voterStateAt(sv, st.at)}
 		if n := s.findNode(sv.id, sv.address); n != nil {
@@ -97,9 +97,9 @@ func (s *History) quorumState(targets []string) *quorumState {
 	return st
 }
 
-// lastOperatingTime returns the end of the logs or, if all controllers were stopped at the end, the moment before that.
-// Operators often stop a cluster before collecting its logs.
-func (s *History) lastOperatingTime() time.Time {
+// timeBeforeFinalShutdown returns the end of the logs or, if all controllers were stopped at the end, the moment before
+// that. Operators often stop a cluster before collecting its logs.
+func (s *History) timeBeforeFinalShutdown() time.Time {
 	end, first := s.End(), time.Time{}
 	for _, n := range s.Nodes {
 		last := lastLifetime(n)
@@ -167,7 +167,8 @@ func (s *History) voterStateAt(sv server, at time.Time) voterState {
 		switch {
 		case run == nil:
 			return voterUnknown
-		case run.To.Before(at) && (run != lastLifetime(n) || run.Exit != ExitLogEnd) || s.deadNodes()[n.Name]:
+		case run.To.Before(at) && (run != lastLifetime(n) || run.Exit != ExitLogEnd) ||
+			s.nodesDownAfterLogEnd()[n.Name]:
 			return voterDown
 		}
 		return voterUp
@@ -181,8 +182,8 @@ func (s *History) voterStateAt(sv server, at time.Time) voterState {
 	return voterUnknown
 }
 
-// simulate applies a step's disruption to the state and returns a warning about its effect on quorum, or "".
-func (st *quorumState) simulate(what diagnosis.Impact, members []string) string {
+// applyDisruption applies a step's disruption to the state and returns a warning about its effect on quorum, or "".
+func (st *quorumState) applyDisruption(what diagnosis.Impact, members []string) string {
 	if what == diagnosis.ImpactReset {
 		return st.describeDataCopies(members)
 	}
@@ -196,7 +197,7 @@ func (st *quorumState) simulate(what diagnosis.Impact, members []string) string 
 		return slices.Contains(members, v.name) || slices.Contains(members, v.id) || slices.Contains(members, v.address)
 	})
 	all := len(st.voters)
-	if at < 0 && !st.allKnown(members) {
+	if at < 0 && !st.allLoggedOrRemoved(members) {
 		return "The logs do not show whether this member is a voter, so check the member list first."
 	}
 	if at < 0 {
@@ -222,7 +223,7 @@ func (st *quorumState) simulate(what diagnosis.Impact, members []string) string 
 				down = append(down, st.voters[at].name)
 			}
 			return fmt.Sprintf("Wait: the logs show that %s down, and no member can be removed without quorum.",
-				withVerb(down, "is", "are"))
+				joinNamesWithVerb(down, "is", "are"))
 		}
 		all--
 		need = all/2 + 1
@@ -239,16 +240,17 @@ func (st *quorumState) simulate(what diagnosis.Impact, members []string) string 
 		return fmt.Sprintf("Quorum holds with %s if the others are still up.", left)
 	case len(up)+len(unknown) >= need:
 		return fmt.Sprintf("Confirm first that %s up; otherwise this leaves %s and loses quorum.",
-			withVerb(unknown, "is", "are"), left)
+			joinNamesWithVerb(unknown, "is", "are"), left)
 	case len(down) > 0:
 		return fmt.Sprintf("Wait: the logs show that %s down, so this leaves %s and loses quorum.",
-			withVerb(down, "is", "are"), left)
+			joinNamesWithVerb(down, "is", "are"), left)
 	}
 	return fmt.Sprintf("This leaves %s, so writes fail until the member is back.", left)
 }
 
-// allKnown reports whether every member is a controller whose log was provided, or was removed by an earlier step.
-func (st *quorumState) allKnown(members []string) bool {
+// allLoggedOrRemoved reports whether every member is a controller whose log was provided, or was removed by an earlier
+// step.
+func (st *quorumState) allLoggedOrRemoved(members []string) bool {
 	return !slices.ContainsFunc(members, func(m string) bool {
 		n := st.history.node(m)
 		if n == nil {
@@ -293,13 +295,13 @@ func (st *quorumState) describeDataCopies(members []string) string {
 		if len(have) == 0 {
 			return "No log shows another member with all of its changes, so this may be the only copy."
 		}
-		return fmt.Sprintf("The logs show that %s all of its changes.", withVerb(have, "has", "have"))
+		return fmt.Sprintf("The logs show that %s all of its changes.", joinNamesWithVerb(have, "has", "have"))
 	}
 	return ""
 }
 
-// withVerb joins names and appends the singular or plural verb.
-func withVerb(names []string, one, several string) string {
+// joinNamesWithVerb joins names and appends the singular or plural verb.
+func joinNamesWithVerb(names []string, one, several string) string {
 	if len(names) > 1 {
 		return textutil.And(names) + " " + several
 	}
@@ -319,5 +321,5 @@ func (n *Node) hasAllEntriesOf(o *Node) bool {
 			entries[a.index] = a.kind
 		}
 	}
-	return !(&logSummary{streams: o.streams}).conflictsWith(entries)
+	return !(&logSummary{streams: o.streams}).hasConflictingEntry(entries)
 }

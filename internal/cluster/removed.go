@@ -46,7 +46,8 @@ func (s *History) addRemovedRunningFacts() {
 			end.Sub(r.To) > logEndTolerance {
 			continue
 		}
-		captures := fields("id", n.ID, "address", n.Address, "for", formatDuration(r.To.Sub(maxTime(m.At, r.From))))
+		captures := fields("id", n.ID, "address", n.Address, "for",
+			formatParsableDuration(r.To.Sub(maxTime(m.At, r.From))))
 		s.addFact("removed-running", n.Name, m.At, captures, m, r.Start)
 	}
 }

@@ -82,7 +82,7 @@ func (s *History) addAddressChangeFacts() {
 	known := map[string]string{}
 	reported := map[string]bool{}
 	for _, m := range s.significant {
-		for _, v := range s.configuration(m) {
+		for _, v := range s.listedMembers(m) {
 			known[v.id] = v.address
 		}
 		id, addr := m.Capture("peer"), m.Capture("address")

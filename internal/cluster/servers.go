@@ -22,8 +22,8 @@ var (
 	serverArrow  = regexp.MustCompile(`[ ,]([^\s,>]+)->([^\s,\]]+)`)
 )
 
-// parseServers parses a member list in any of the three formats. It is called for most matches, so substring checks
-// guard the regular expressions.
+// parseServers parses a cluster member list in any of the three formats in which Raft and the controller log it. It is
+// called for most matches, so substring checks guard the regular expressions.
 func parseServers(text string) []server {
 	if text == "" {
 		return nil

@@ -22,7 +22,8 @@ func (g *logGroup) splitByCluster() []*logGroup {
 	return mergeCompatible(parts, func(p *logGroup) []string { return p.keys() })
 }
 
-// joinByRejection joins a controller with the cluster whose member it rejected, since the two did interact.
+// joinByRejection merges, in s, the log of a controller that rejected a peer from another cluster with the logs of that
+// cluster, since the two did interact.
 func (g *logGroup) joinByRejection(s unionFind) {
 	for i, l := range g.logs {
 		if len(l.rejected) == 0 {
@@ -57,7 +58,7 @@ func (g *logGroup) joinBySharedEvents(s unionFind) {
 			if s.find(at[i]) != s.find(at[k]) {
 				off, votes := estimateOffset(a, b)
 				if votes >= minPairs && (isPlausibleOffset(off) || g.logs[at[i]].dir == g.logs[at[k]].dir) ||
-					connected(a, b) {
+					loggedMutualConnection(a, b) {
 					s.union(at[i], at[k])
 				}
 			}
@@ -65,15 +66,15 @@ func (g *logGroup) joinBySharedEvents(s unionFind) {
 	}
 }
 
-// maxDrift is how far apart the clocks of two controllers in one time zone are assumed to be at most.
-const maxDrift = 10 * time.Minute
+// maxClockDrift is how far apart the clocks of two controllers in one time zone are assumed to be at most.
+const maxClockDrift = 10 * time.Minute
 
-// connected reports whether two controllers each logged a connection to the other at about the same time. One
-// connection is too little to correct a clock by, but enough to show that they are in the same cluster.
-func connected(a, b *Node) bool {
+// loggedMutualConnection reports whether two controllers each logged a connection to the other at about the same time.
+// One connection is too little to correct a clock by, but enough to show that they are in the same cluster.
+func loggedMutualConnection(a, b *Node) bool {
 	theirs := connectionTimes(b, a, effect.PeerConnected)
 	return slices.ContainsFunc(connectionTimes(a, b, effect.PeerConnected), func(t time.Time) bool {
-		return slices.ContainsFunc(theirs, func(u time.Time) bool { return t.Sub(u).Abs() <= maxDrift })
+		return slices.ContainsFunc(theirs, func(u time.Time) bool { return t.Sub(u).Abs() <= maxClockDrift })
 	})
 }
 
@@ -153,8 +154,9 @@ func (l *logSummary) firstConnections() []*event.Match {
 	return out
 }
 
-// maxCandidates limits how many earlier groups with the same key a group is compared with, which keeps time linear.
-const maxCandidates = 256
+// maxMergeCandidates limits how many earlier groups with the same key a group is compared with, which keeps time
+// linear.
+const maxMergeCandidates = 256
 
 // mergeCompatible joins groups that share a key and that nothing distinguishes, preferring the nearest in time.
 func mergeCompatible(parts []*logGroup, keys func(*logGroup) []string) []*logGroup {
@@ -164,7 +166,7 @@ func mergeCompatible(parts []*logGroup, keys func(*logGroup) []string) []*logGro
 		var best *logGroup
 		for _, k := range keys(p) {
 			for _, o := range by[k] {
-				if o != best && !o.isDistinctFrom(p) && (best == nil || o.distance(p) < best.distance(p)) {
+				if o != best && !o.isDistinctFrom(p) && (best == nil || o.timeGapTo(p) < best.timeGapTo(p)) {
 					best = o
 				}
 			}
@@ -178,7 +180,7 @@ func mergeCompatible(parts []*logGroup, keys func(*logGroup) []string) []*logGro
 		}
 		for _, k := range keys(p) {
 			if !slices.Contains(by[k], best) {
-				by[k] = append(by[k][max(0, len(by[k])-maxCandidates):], best)
+				by[k] = append(by[k][max(0, len(by[k])-maxMergeCandidates):], best)
 			}
 		}
 	}

@@ -11,17 +11,18 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// At returns the state of every node at a time on the common clock. It includes cluster members whose logs are missing.
-func (s *History) At(at time.Time) []diagnosis.State {
+// StatesAt returns the state of every node at a time on the common clock. It includes cluster members whose logs are
+// missing.
+func (s *History) StatesAt(at time.Time) []diagnosis.State {
 	var out []diagnosis.State
 	for _, p := range s.parts {
-		out = append(out, p.At(at)...)
+		out = append(out, p.StatesAt(at)...)
 	}
 	if out != nil {
 		return out
 	}
 	for _, n := range s.Nodes {
-		out = append(out, s.nodeAt(n, at))
+		out = append(out, s.nodeStateAt(n, at))
 	}
 	seen := map[string]bool{}
 	for _, mb := range s.memberships {
@@ -31,7 +32,7 @@ func (s *History) At(at time.Time) []diagnosis.State {
 		for _, sv := range mb.servers {
 			if !seen[sv.id] && s.findNode(sv.id, sv.address) == nil {
 				seen[sv.id] = true
-				out = append(out, s.missingMemberAt(sv, at))
+				out = append(out, s.missingMemberStateAt(sv, at))
 			}
 		}
 	}
@@ -39,7 +40,7 @@ func (s *History) At(at time.Time) []diagnosis.State {
 		st := &out[i]
 		st.Voter, st.Links = "no", []diagnosis.Link{}
 		if st.Raft {
-			st.Voter = s.voterAt(st.ID, at)
+			st.Voter = s.voterStatusAt(st.ID, at)
 			st.Links = append(st.Links, s.raftLinksAt(st, at, out)...)
 		}
 		if n := s.node(st.Node); n != nil && !isDown(st) && st.Role != "unknown" {
@@ -63,11 +64,11 @@ func (s *History) runsRaft(n *Node) bool {
 	})
 }
 
-// nodeAt returns the state of a node whose log is present, without its connections.
-func (s *History) nodeAt(n *Node, at time.Time) diagnosis.State {
+// nodeStateAt returns the state of a node whose log is present, without its connections.
+func (s *History) nodeStateAt(n *Node, at time.Time) diagnosis.State {
 	st := diagnosis.State{
 		Node: n.Name, Kind: s.kind(n), Raft: s.runsRaft(n), ID: n.ID, Address: n.Address,
-		Version: cmp.Or(n.Version, s.version(n)), ClusterID: n.ClusterID,
+		Version: cmp.Or(n.Version, s.nonStartupVersion(n)), ClusterID: n.ClusterID,
 		Role: "running", Sure: "known", Why: "writing to its log",
 	}
 	if at.Before(n.First) {
@@ -82,7 +83,7 @@ func (s *History) nodeAt(n *Node, at time.Time) diagnosis.State {
 	case booting && (!st.Raft || at.Sub(confirmed) > assumeStartedAfter && n.Last.Sub(confirmed) > assumeStartedAfter):
 		st.Role = "running"
 	}
-	applyExits(&st, s.estimateLifetimes(n), at)
+	markGoneIfExited(&st, s.estimateLifetimes(n), at)
 	for _, g := range n.gaps {
 		if g.kind == gapHole && !g.from.Before(confirmed) && !g.from.After(at) {
 			st.Why += "; may be stale, the log has a gap from " + timeOfDay(g.from) + " to " + timeOfDay(g.to)
@@ -180,8 +181,8 @@ func (n *Node) appliedIndexAt(at time.Time) (index uint64) {
 	return index
 }
 
-// applyExits marks st as gone if at falls between an unclean exit and the next start.
-func applyExits(st *diagnosis.State, runs []estimatedLifetime, at time.Time) {
+// markGoneIfExited marks st as gone if at falls between an unclean exit and the next start.
+func markGoneIfExited(st *diagnosis.State, runs []estimatedLifetime, at time.Time) {
 	for i := 1; i < len(runs); i++ {
 		r, next := runs[i-1], runs[i]
 		if r.Exit == ExitClean || !r.To.Before(at) || !next.From.After(at) {
@@ -214,8 +215,8 @@ func (s *History) refusedAfterLogEnd(n *Node, at time.Time) *event.Match {
 	return nil
 }
 
-// missingMemberAt infers the state of a member whose log is missing from the other members' logs.
-func (s *History) missingMemberAt(sv server, at time.Time) diagnosis.State {
+// missingMemberStateAt infers the state of a member whose log is missing from the other members' logs.
+func (s *History) missingMemberStateAt(sv server, at time.Time) diagnosis.State {
 	st := diagnosis.State{
 		Node: sv.id, Kind: diagnosis.Controller, Raft: true, ID: sv.id, Address: sv.address,
 		Role: "unknown", Sure: "unknown", Why: "log not provided",
@@ -244,7 +245,7 @@ func (s *History) missingMemberAt(sv server, at time.Time) diagnosis.State {
 	return st
 }
 
-func (s *History) voterAt(id string, at time.Time) string {
+func (s *History) voterStatusAt(id string, at time.Time) string {
 	voter := "unknown"
 	for _, mb := range s.memberships {
 		if mb.at.After(at) {

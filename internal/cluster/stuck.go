@@ -7,9 +7,9 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// stuckAfter is how long a process may take to open its storage before it counts as stuck. It normally takes well under
-// a second.
-const stuckAfter = 8 * time.Second
+// maxStorageOpenDelay is how long a process may take to open its storage before it counts as stuck. It normally takes
+// well under a second.
+const maxStorageOpenDelay = 8 * time.Second
 
 // addStuckStartFacts adds the fact start-stuck: a process logged its ID but neither opened its storage nor exited,
 // while another process with that ID was running, in the same log or a different one. A log that simply ends may be
@@ -18,18 +18,19 @@ const stuckAfter = 8 * time.Second
 func (s *History) addStuckStartFacts(n *Node) {
 	end := s.End()
 	for i, m := range n.matches {
-		if m.Effect != effect.Started || end.Sub(m.At) < stuckAfter && !n.stub {
+		if m.Effect != effect.Started || end.Sub(m.At) < maxStorageOpenDelay && !n.stub {
 			continue
 		}
-		other := n.previousProcessContinues(i) || i == len(n.matches)-1 && s.previousProcessSurvived(n, m)
+		other := n.logContinuesWithoutExit(i) || i == len(n.matches)-1 && s.previousProcessSurvived(n, m)
 		for _, o := range s.index.allByID[n.ID] {
 			twin := o != n && n.ID != ""
-			other = other || twin && (o.ranThroughout(m.At, m.At.Add(stuckAfter)) || n.stub && o.everOpenedStorage())
+			other = other || twin && (o.ranThroughout(m.At, m.At.Add(maxStorageOpenDelay)) || n.stub &&
+				o.everOpenedStorage())
 		}
 		opened, ended := !other, false
 	after:
 		for _, o := range n.matches[i+1:] {
-			soon := o.At.Sub(m.At) <= stuckAfter
+			soon := o.At.Sub(m.At) <= maxStorageOpenDelay
 			switch o.Effect {
 			case effect.Panicked, effect.Aborted, effect.StartFailed, effect.Stopping:
 				ended = ended || soon
@@ -40,16 +41,16 @@ func (s *History) addStuckStartFacts(n *Node) {
 				opened = opened || o.Effect == effect.ModelOpened || opensStorage(o.Effect)
 			}
 		}
-		if !opened && !ended && !n.hasHole(m.At, m.At.Add(stuckAfter)) {
+		if !opened && !ended && !n.hasHole(m.At, m.At.Add(maxStorageOpenDelay)) {
 			s.addFact("start-stuck", n.Name, m.At, fields("id", n.ID), m)
 		}
 	}
 }
 
-// previousProcessContinues reports whether the log continues after the startup at match i, although the previous
-// process had not logged an exit. That process must be clustered, because a standalone controller does not log opening
-// its storage.
-func (n *Node) previousProcessContinues(i int) bool {
+// logContinuesWithoutExit reports whether the log continues for more than stuckAfter past the startup line
+// n.matches[i], although the previous process had not logged an exit. That process must be clustered, because a
+// standalone controller does not log opening its storage.
+func (n *Node) logContinuesWithoutExit(i int) bool {
 	m := n.matches[i]
 	for k, r := range n.Lifetimes {
 		if r.Start == m && (k == 0 || n.Lifetimes[k-1].Exit != ExitSilent) {
@@ -60,7 +61,7 @@ func (n *Node) previousProcessContinues(i int) bool {
 	for _, o := range n.matches[:i] {
 		clustered = clustered || opensStorage(o.Effect)
 	}
-	return clustered && n.matches[len(n.matches)-1].At.Sub(m.At) > stuckAfter
+	return clustered && n.matches[len(n.matches)-1].At.Sub(m.At) > maxStorageOpenDelay
 }
 
 // previousProcessSurvived reports whether the process before a startup was still running: it logged no exit, and its
@@ -89,8 +90,8 @@ func (n *Node) everOpenedStorage() bool {
 	return false
 }
 
-// stubStreams returns the streams whose source ends exactly at the startup line with the process's ID.
-func (b *Builder) stubStreams() map[*stream]bool {
+// streamsEndingAtStartup returns the streams whose source ends exactly at the startup line with the process's ID.
+func (b *Builder) streamsEndingAtStartup() map[*stream]bool {
 	out := map[*stream]bool{}
 	if b.growing {
 		return out // more lines may follow

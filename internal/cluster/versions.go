@@ -6,7 +6,7 @@ func (s *History) addVersionFacts() {
 	reported := map[string]bool{}
 	var known []*Node // usually few, even among thousands of log fragments
 	for _, n := range s.Nodes {
-		if lastVersion(n) != "" {
+		if lastStartupVersion(n) != "" {
 			known = append(known, n)
 		}
 	}
@@ -21,9 +21,9 @@ func (s *History) addVersionFacts() {
 					reported[a.Name+b.Name] = true
 					over := "no"
 					switch {
-					case lastVersion(a) == lastVersion(b):
+					case lastStartupVersion(a) == lastStartupVersion(b):
 						over = "yes"
-					case s.mayHaveRestarted(a) || s.mayHaveRestarted(b):
+					case s.hasHoleAfterLastStartup(a) || s.hasHoleAfterLastStartup(b):
 						over = "unknown"
 					}
 					captures := fields("version", y.Version, "other", a.Name, "other-version", x.Version, "over", over)
@@ -34,14 +34,15 @@ func (s *History) addVersionFacts() {
 	}
 }
 
-// mayHaveRestarted reports whether a node's log has a hole after its last startup.
-func (s *History) mayHaveRestarted(n *Node) bool {
+// hasHoleAfterLastStartup reports whether lines are missing from the middle of a node's log after its last startup,
+// which could hide a restart.
+func (s *History) hasHoleAfterLastStartup(n *Node) bool {
 	last := lastLifetime(n)
 	return last != nil && n.hasHole(last.From, s.End())
 }
 
-// lastVersion returns the last version that a node logged at startup, or "".
-func lastVersion(n *Node) string {
+// lastStartupVersion returns the last version that a node logged at startup, or "".
+func lastStartupVersion(n *Node) string {
 	v := ""
 	for _, r := range n.Lifetimes {
 		if r.Version != "" {

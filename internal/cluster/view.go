@@ -42,7 +42,7 @@ func (s *History) View() View {
 			Name:          n.Name,
 			ID:            n.ID,
 			Address:       n.Address,
-			Version:       cmp.Or(n.Version, s.version(n)),
+			Version:       cmp.Or(n.Version, s.nonStartupVersion(n)),
 			ClusterID:     n.ClusterID,
 			Starts:        starts,
 			LastState:     n.State,
@@ -68,8 +68,9 @@ func (s *History) kind(n *Node) diagnosis.Kind {
 	return diagnosis.UnknownKind
 }
 
-// version returns the last version that a node logged outside a controller's startup line, or "".
-func (s *History) version(n *Node) string {
+// nonStartupVersion returns the last OpenZiti version that a node logged, or "". It does not consider a controller's
+// startup line.
+func (s *History) nonStartupVersion(n *Node) string {
 	for _, m := range slices.Backward(n.matches) {
 		if v := m.Capture("release"); v != "" {
 			return v
@@ -103,11 +104,11 @@ func (s *History) clockNote(n *Node) string {
 	return fmt.Sprintf("off by %s, based on %s", offset, shared)
 }
 
-// MissingReason explains why a node's log may lack lines between from and to, or returns "" if it is complete. An empty
-// node name means any node, and a zero time means no bound.
-func (s *History) MissingReason(node string, from, to time.Time) string {
+// IncompleteLogReason explains why a node's log may lack lines between from and to, or returns "" if it is complete. An
+// empty node name means any node, and a zero time means no bound.
+func (s *History) IncompleteLogReason(node string, from, to time.Time) string {
 	for _, p := range s.parts {
-		if why := p.MissingReason(node, from, to); why != "" {
+		if why := p.IncompleteLogReason(node, from, to); why != "" {
 			return why
 		}
 	}
@@ -147,7 +148,7 @@ func (n *Node) coverageReason(from, to time.Time) string {
 	last := lastLifetime(n)
 	if !to.IsZero() && to.After(n.Last) && last != nil && (last.Exit == ExitLogEnd || last.Exit == ExitSilent) {
 		return fmt.Sprintf("the log from %s ends at %s, %s too early",
-			n.Name, timeOfDay(n.Last), formatDuration(to.Sub(n.Last)))
+			n.Name, timeOfDay(n.Last), formatParsableDuration(to.Sub(n.Last)))
 	}
 	for _, g := range n.gaps {
 		if g.kind == gapHole && (to.IsZero() || g.from.Before(to)) && (from.IsZero() || g.to.After(from)) {
@@ -190,7 +191,7 @@ func (n *Node) lacksRaftLog() bool {
 			return false
 		}
 	}
-	return opened && n.Last.Sub(n.First) > stuckAfter
+	return opened && n.Last.Sub(n.First) > maxStorageOpenDelay
 }
 
 // hasOnlyWarnings reports whether a node's log appears to be filtered to warnings and errors, in which case a missing
@@ -203,5 +204,5 @@ func (n *Node) hasOnlyWarnings() bool {
 		}
 		starts = starts || m.Effect == effect.Starting
 	}
-	return len(n.matches) >= 20 || starts && n.Last.Sub(n.First) > stuckAfter
+	return len(n.matches) >= 20 || starts && n.Last.Sub(n.First) > maxStorageOpenDelay
 }

@@ -125,7 +125,10 @@ func Run(ctx context.Context, opt Options) (*Result, error) {
 		return nil, err
 	}
 	slices.SortFunc(r.files, func(a, b file) int { return cmp.Compare(a.name, b.name) })
-	slices.SortStableFunc(r.Manifest.Missed, func(a, b evidence.Missed) int { return cmp.Compare(a.Target, b.Target) })
+	slices.SortStableFunc(r.Manifest.Missed, func(a,
+		b evidence.CollectionFailure) int {
+		return cmp.Compare(a.Target, b.Target)
+	})
 	for _, f := range r.files {
 		r.Manifest.Files = append(r.Manifest.Files, evidence.CollectedFile{Name: f.name, Command: f.command})
 	}
@@ -195,8 +198,8 @@ func (c *collector) progress(target, format string, args ...any) {
 	}
 }
 
-// miss records something that could not be collected.
-func (c *collector) miss(ctx context.Context, m evidence.Missed) {
+// recordMissed records something that could not be collected.
+func (c *collector) recordMissed(ctx context.Context, m evidence.CollectionFailure) {
 	if ctx.Err() != nil {
 		return
 	}
@@ -206,16 +209,16 @@ func (c *collector) miss(ctx context.Context, m evidence.Missed) {
 	c.result.Manifest.Missed = append(c.result.Manifest.Missed, m)
 }
 
-// missError records a failed command.
-func (c *collector) missError(ctx context.Context, target, what string, err error, required bool) {
-	m := evidence.Missed{Target: target, What: what, Reason: err.Error(), Required: required}
+// recordFailedCommand records a failed command.
+func (c *collector) recordFailedCommand(ctx context.Context, target, what string, err error, required bool) {
+	m := evidence.CollectionFailure{Target: target, What: what, Reason: err.Error(), Required: required}
 	if failure, ok := errors.AsType[*commandError](err); ok {
 		m.Command = failure.command
 	}
 	if isDenied(err) && !c.Sudo && !strings.HasPrefix(m.Command, "kubectl") {
 		m.Reason += " (missing privileges; try --sudo)"
 	}
-	c.miss(ctx, m)
+	c.recordMissed(ctx, m)
 }
 
 // store adds a file to the archive, unless it already has one of that name.
@@ -255,7 +258,7 @@ func (r *Result) WriteArchive(ctx context.Context, w io.Writer) error {
 		if err := archive.WriteHeader(header); err != nil {
 			return err
 		}
-		if _, err := io.Copy(archive, fileio.Rewind(f.data)); err != nil {
+		if _, err := io.Copy(archive, fileio.NewReaderFromStart(f.data)); err != nil {
 			return err
 		}
 	}

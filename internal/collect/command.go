@@ -80,7 +80,7 @@ func (c *collector) run(ctx context.Context, cmd command, w io.Writer, limit int
 	case errors.Is(err, exec.ErrNotFound):
 		failure.status, failure.reason = statusNotFound, cmd.args[0]+" is not installed"
 	default:
-		if failure.reason = lastMessage(string(messages)); failure.reason == "" {
+		if failure.reason = lastStderrLine(string(messages)); failure.reason == "" {
 			failure.reason = err.Error()
 		}
 	}
@@ -122,11 +122,11 @@ func (t *tailBuffer) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// lastMessage returns the last line of standard error, safe to print and to store.
-func lastMessage(stderr string) string {
+// lastStderrLine returns the last line of standard error, safe to print and to store.
+func lastStderrLine(stderr string) string {
 	stderr = strings.TrimSpace(stderr)
 	line := strings.TrimSpace(stderr[strings.LastIndexByte(stderr, '\n')+1:])
-	return textutil.Clip(textutil.Escape(evidence.ScrubText(line)), 200)
+	return textutil.Clip(textutil.Escape(evidence.TruncateAtSecret(line)), 200)
 }
 
 func exitStatus(err error) int {

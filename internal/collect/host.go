@@ -39,8 +39,9 @@ func (c *collector) hosts() []*host {
 	return hosts
 }
 
-// asUser returns the local command that runs a program on the host.
-func (h *host) asUser(args ...string) []string {
+// commandAsUser returns the local command line that runs args on the host without sudo, through SSH if the host is
+// remote.
+func (h *host) commandAsUser(args ...string) []string {
 	if h.destination == "" {
 		return args
 	}
@@ -51,20 +52,21 @@ func (h *host) asUser(args ...string) []string {
 	return append(ssh, "--", h.destination, quote(args))
 }
 
-// exec is like asUser, but uses sudo if that was requested.
-func (h *host) exec(args ...string) []string {
+// commandWithOptionalSudo returns the local command line that runs args on the host, with sudo if that was requested.
+// It does not run the command.
+func (h *host) commandWithOptionalSudo(args ...string) []string {
 	if h.Sudo {
 		args = append([]string{"sudo", "-n", "--"}, args...)
 	}
-	return h.asUser(args...)
+	return h.commandAsUser(args...)
 }
 
 func (h *host) collect(ctx context.Context) {
 	h.progress(h.name, "collecting")
 	// One cheap command tells an unreachable host, or sudo asking for a password, from a missing file.
 	if h.destination != "" || h.Sudo {
-		if _, err := h.output(ctx, h.exec("true"), 64<<10); err != nil {
-			h.missError(ctx, h.name, "anything", err, true)
+		if _, err := h.output(ctx, h.commandWithOptionalSudo("true"), 64<<10); err != nil {
+			h.recordFailedCommand(ctx, h.name, "anything", err, true)
 			return
 		}
 	}
@@ -79,7 +81,7 @@ func (h *host) collect(ctx context.Context) {
 	for _, engine := range []string{"docker", "podman"} {
 		containers, err := h.findContainers(ctx, engine, seen)
 		if err != nil && !isNotInstalled(err) {
-			h.missError(ctx, h.name, "the "+engine+" containers", err, !found)
+			h.recordFailedCommand(ctx, h.name, "the "+engine+" containers", err, !found)
 		}
 		for _, container := range containers {
 			container.collect(ctx)
@@ -87,19 +89,19 @@ func (h *host) collect(ctx context.Context) {
 		}
 	}
 	if !found {
-		h.miss(ctx, evidence.Missed{
+		h.recordMissed(ctx, evidence.CollectionFailure{
 			Target: h.name, What: "any logs", Required: true,
 			Reason: "found no OpenZiti systemd unit or container; try a longer --since",
 		})
 	}
 }
 
-// assignConfigs returns the configuration of each unit. The first controller and the first router configuration in
-// Configs replace those of the packages, and the rest are returned as others.
+// assignConfigs returns the configuration file of each systemd unit. The first controller and the first router
+// configuration in Options.Configs replace the defaults of the Linux packages, and the rest are returned as others.
 func (h *host) assignConfigs(ctx context.Context) (byUnit map[string]string, others []string) {
 	byUnit = map[string]string{}
 	for _, name := range h.Configs {
-		data, _ := h.output(ctx, h.exec("cat", "--", name), evidence.KindConfig.MaxBytes())
+		data, _ := h.output(ctx, h.commandWithOptionalSudo("cat", "--", name), evidence.KindConfig.MaxBytes())
 		if config, err := evidence.ParseConfig(name, data); err == nil && byUnit["ziti-"+string(config.Kind)] == "" {
 			byUnit["ziti-"+string(config.Kind)] = name
 		} else {
@@ -115,22 +117,24 @@ func (h *host) assignConfigs(ctx context.Context) (byUnit map[string]string, oth
 // instance returns an instance that runs directly on the host.
 func (h *host) instance(name, unit, config string) *instance {
 	in := &instance{collector: h.collector, dir: path.Join(h.name, name), program: unit, config: config}
-	in.exec, in.asUser = h.exec, h.asUser
+	in.exec, in.asUser = h.commandWithOptionalSudo, h.commandAsUser
 	in.memberLists = func(ctx context.Context) [][]string {
 		list := []string{"ziti", "agent", "cluster", "list", "--app-type", "controller"}
-		commands := [][]string{h.exec(list...)}
+		commands := [][]string{h.commandWithOptionalSudo(list...)}
 		if unit == "" {
 			return commands
 		}
 		// The 1.x unit has DynamicUser=yes, so its agent socket is in a private /tmp.
-		out, _ := h.output(ctx, h.asUser("systemctl", "show", "--property=MainPID", "--value", unit+".service"), 64)
+		out, _ := h.output(ctx, h.commandAsUser("systemctl", "show", "--property=MainPID", "--value", unit+".service"),
+			64)
 		target := "PID"
 		if pid, _ := strconv.Atoi(strings.TrimSpace(string(out))); pid > 0 {
 			target = strconv.Itoa(pid)
 		} else if h.plan == nil {
 			return commands
 		}
-		return append(commands, h.exec(append([]string{"nsenter", "--target", target, "--mount", "--"}, list...)...))
+		return append(commands, h.commandWithOptionalSudo(append([]string{"nsenter", "--target", target, "--mount",
+			"--"}, list...)...))
 	}
 	return in
 }
@@ -146,7 +150,7 @@ func (h *host) collectUnits(ctx context.Context, configs map[string]string) (fou
 			var err error
 			logged, err = in.collectLog(ctx, h.journal(unit))
 			if err != nil && (logged || errors.Is(err, errTimeout)) {
-				h.missError(ctx, in.dir, "all of the log", err, true)
+				h.recordFailedCommand(ctx, in.dir, "all of the log", err, true)
 			} else if err != nil {
 				journalErr = err
 			}
@@ -161,14 +165,15 @@ func (h *host) collectUnits(ctx context.Context, configs map[string]string) (fou
 		}
 		found = true
 		if err != nil {
-			h.missError(ctx, in.dir, "the configuration", err, false)
+			h.recordFailedCommand(ctx, in.dir, "the configuration", err, false)
 		}
 		if !logged && journalErr == nil {
-			h.miss(ctx, evidence.Missed{Target: in.dir, What: "the log", Reason: "the journal returned no messages"})
+			h.recordMissed(ctx, evidence.CollectionFailure{Target: in.dir, What: "the log",
+				Reason: "the journal returned no messages"})
 		}
 	}
 	if journalErr != nil && (found || !isNotInstalled(journalErr)) {
-		h.missError(ctx, h.name, "the journal", journalErr, true)
+		h.recordFailedCommand(ctx, h.name, "the journal", journalErr, true)
 	}
 	return found
 }
@@ -179,14 +184,15 @@ func (h *host) journal(unit string) logSource {
 		if lines > 0 {
 			window = fmt.Sprintf("--lines=%d", lines)
 		}
-		return command{args: h.exec("journalctl", "--unit="+unit+".service", window,
+		return command{args: h.commandWithOptionalSudo("journalctl", "--unit="+unit+".service", window,
 			"--output=short-iso-precise", "--utc", "--all", "--no-pager")}
 	}}
 }
 
 // findContainers lists the containers, running or not, that use an OpenZiti image.
 func (h *host) findContainers(ctx context.Context, engine string, seen map[string]bool) ([]*instance, error) {
-	out, err := h.output(ctx, h.exec(engine, "ps", "--all", "--format", "{{.Names}} {{.Image}} {{.State}}"), 4<<20)
+	out, err := h.output(ctx, h.commandWithOptionalSudo(engine, "ps", "--all", "--format",
+		"{{.Names}} {{.Image}} {{.State}}"), 4<<20)
 	if h.plan != nil {
 		return []*instance{
 			h.container(engine, "CONTAINER", controller, true), h.container(engine, "CONTAINER", router, true),
@@ -205,7 +211,8 @@ func (h *host) findContainers(ctx context.Context, engine string, seen map[strin
 		name, _, _ := strings.Cut(fields[0], ",") // linked containers have several names
 		switch {
 		case !validName.MatchString(name) || strings.ContainsAny(name, "/:"):
-			h.miss(ctx, evidence.Missed{Target: h.name, What: "a container", Reason: "its name is not valid",
+			h.recordMissed(ctx, evidence.CollectionFailure{Target: h.name, What: "a container",
+				Reason:   "its name is not valid",
 				Required: true})
 		case !seen[name]:
 			seen[name] = true
@@ -232,13 +239,16 @@ func (h *host) container(engine, name, program string, running bool) *instance {
 		in.config = "/" + program + "/config.yml"
 	}
 	in.logs = []logSource{{name + ".log", "the log", func(lines int) command {
-		return command{args: h.exec(engine, "logs", "--timestamps", h.window(lines), name), mergeStderr: true}
+		return command{args: h.commandWithOptionalSudo(engine, "logs", "--timestamps", h.logRangeFlag(lines), name),
+			mergeStderr: true}
 	}}}
 	if !running {
-		in.copyFile = func(file string) []string { return h.exec(engine, "cp", name+":"+file, "-") }
+		in.copyFile = func(file string) []string { return h.commandWithOptionalSudo(engine, "cp", name+":"+file, "-") }
 		return in
 	}
-	in.exec = func(args ...string) []string { return h.exec(append([]string{engine, "exec", name}, args...)...) }
+	in.exec = func(args ...string) []string {
+		return h.commandWithOptionalSudo(append([]string{engine, "exec", name}, args...)...)
+	}
 	in.asUser = in.exec
 	in.memberLists = func(context.Context) [][]string {
 		return [][]string{in.exec("ziti", "agent", "cluster", "list")}
@@ -246,8 +256,8 @@ func (h *host) container(engine, name, program string, running bool) *instance {
 	return in
 }
 
-// window returns the option of docker and kubectl that selects the time window or the latest lines.
-func (c *collector) window(lines int) string {
+// logRangeFlag returns the option of docker and kubectl that selects the time window or the latest lines.
+func (c *collector) logRangeFlag(lines int) string {
 	if lines > 0 {
 		return fmt.Sprintf("--tail=%d", lines)
 	}

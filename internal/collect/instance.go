@@ -53,14 +53,14 @@ type logSource struct {
 func (in *instance) collect(ctx context.Context) {
 	for _, source := range in.logs {
 		if _, err := in.collectLog(ctx, source); err != nil {
-			in.missError(ctx, in.dir, source.what, err, source.name == in.logs[0].name)
+			in.recordFailedCommand(ctx, in.dir, source.what, err, source.name == in.logs[0].name)
 		}
 	}
 	if in.config == "" {
 		return
 	}
 	if err := in.collectEvidence(ctx); err != nil {
-		in.missError(ctx, in.dir, "the configuration", err, false)
+		in.recordFailedCommand(ctx, in.dir, "the configuration", err, false)
 	}
 }
 
@@ -72,7 +72,7 @@ func (in *instance) collectLog(ctx context.Context, source logSource) (found boo
 		// The latest lines matter most, so fetch as many of those as are likely to fit.
 		cmd = source.command(max(lines*9/10, 1))
 		if data, _, err = in.spool(ctx, cmd); err == nil || errors.Is(err, errTooLarge) {
-			in.miss(ctx, evidence.Missed{
+			in.recordMissed(ctx, evidence.CollectionFailure{
 				Target: in.dir, What: "all of " + source.what, Command: cmd.String(), Required: true,
 				Reason: "it exceeds " + formatSize(in.MaxLogBytes) +
 					", so only the latest lines were kept; raise --max-log",
@@ -103,7 +103,8 @@ func (in *instance) spool(ctx context.Context, cmd command) (*io.SectionReader, 
 	counter := &lineCounter{}
 	stderr, err := in.run(ctx, cmd, io.MultiWriter(spool, counter), in.MaxLogBytes)
 	if writeErr := spool.Flush(); writeErr != nil {
-		in.cancel(fmt.Errorf("write a temporary file: %w; free some space or set TMPDIR", fileio.Cause(writeErr)))
+		in.cancel(fmt.Errorf("write a temporary file: %w; free some space or set TMPDIR",
+			fileio.StripPathError(writeErr)))
 		return nil, 0, writeErr
 	}
 	// Without privileges, journalctl succeeds and prints only the user's own messages.
@@ -138,7 +139,7 @@ func isEmptyJournal(data *io.SectionReader) bool {
 	if data.Size() > 1<<10 {
 		return false
 	}
-	text, _ := io.ReadAll(fileio.Rewind(data))
+	text, _ := io.ReadAll(fileio.NewReaderFromStart(data))
 	return emptyJournal.Match(text)
 }
 
@@ -166,7 +167,7 @@ func (in *instance) collectEvidence(ctx context.Context) error {
 	in.progress(in.dir, "collected the configuration")
 	certificates, keys := config.CertificatePaths()
 	for _, name := range keys {
-		in.miss(ctx, evidence.Missed{Target: in.dir, What: name,
+		in.recordMissed(ctx, evidence.CollectionFailure{Target: in.dir, What: name,
 			Reason: "it is a private key file, which is never read"})
 	}
 	for _, name := range certificates {
@@ -176,25 +177,26 @@ func (in *instance) collectEvidence(ctx context.Context) error {
 	return nil
 }
 
-// printCertificates is a sed script that prints only certificate blocks, so that a key in the same file stays on its
+// certOnlySedScript is a sed script that prints only certificate blocks, so that a key in the same file stays on its
 // host.
-const printCertificates = "/-----BEGIN CERTIFICATE-----/,/-----END CERTIFICATE-----/p"
+const certOnlySedScript = "/-----BEGIN CERTIFICATE-----/,/-----END CERTIFICATE-----/p"
 
 func (in *instance) collectCertificate(ctx context.Context, name string) {
 	if strings.Contains(name, "$") {
-		in.miss(ctx, evidence.Missed{Target: in.dir, What: name, Reason: "its path depends on an environment variable"})
+		in.recordMissed(ctx, evidence.CollectionFailure{Target: in.dir, What: name,
+			Reason: "its path depends on an environment variable"})
 		return
 	}
 	full := path.Clean(name)
 	if !path.IsAbs(full) {
 		full = path.Join(path.Dir(in.config), name)
 	}
-	data, cmd, err := in.readFile(ctx, full, "sed", "-n", printCertificates)
+	data, cmd, err := in.readFile(ctx, full, "sed", "-n", certOnlySedScript)
 	if err == nil && in.plan == nil {
 		err = in.storeScrubbed(path.Join("certs", archivePath(full)), cmd, evidence.KindCertificates, data)
 	}
 	if err != nil {
-		in.missError(ctx, in.dir, name, err, false)
+		in.recordFailedCommand(ctx, in.dir, name, err, false)
 	}
 }
 
@@ -227,7 +229,7 @@ func (in *instance) collectStatus(ctx context.Context, isController, clustered b
 	}
 	out, err := in.output(ctx, in.asUser("ziti", "--version"), 1<<10)
 	if err != nil {
-		in.missError(ctx, in.dir, "the version", err, false)
+		in.recordFailedCommand(ctx, in.dir, "the version", err, false)
 	} else if version := versionPattern.Find(out); version != nil {
 		in.mu.Lock()
 		in.result.Manifest.Versions[in.dir] = string(version)
@@ -263,7 +265,7 @@ func (in *instance) collectList(ctx context.Context, name, what string, kind evi
 		}
 	}
 	if err != nil {
-		in.missError(ctx, in.dir, what, err, false)
+		in.recordFailedCommand(ctx, in.dir, what, err, false)
 	}
 	return err == nil
 }

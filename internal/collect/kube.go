@@ -39,7 +39,7 @@ type containerStatus struct {
 	State        struct{ Waiting, Terminated *struct{} }
 }
 
-func (c *collector) kubectl(args ...string) []string {
+func (c *collector) kubectlCommand(args ...string) []string {
 	command := []string{"kubectl"}
 	if c.Context != "" {
 		command = append(command, "--context="+c.Context)
@@ -55,7 +55,7 @@ func (c *collector) findPods(ctx context.Context) []*instance {
 	c.progress(target, "collecting")
 	var instances []*instance
 	for _, selector := range selectors {
-		out, err := c.output(ctx, c.kubectl("get", "pods", "--selector="+selector, "--output=json"), 64<<20)
+		out, err := c.output(ctx, c.kubectlCommand("get", "pods", "--selector="+selector, "--output=json"), 64<<20)
 		if c.plan != nil {
 			continue
 		}
@@ -64,14 +64,15 @@ func (c *collector) findPods(ctx context.Context) []*instance {
 			err = errors.New("kubectl did not print a JSON list of pods")
 		}
 		if err != nil {
-			c.missError(ctx, target, "the list of pods", err, true)
+			c.recordFailedCommand(ctx, target, "the list of pods", err, true)
 			return instances
 		}
 		for _, p := range list.Items {
 			in := c.podInstance(p)
 			switch {
 			case in == nil:
-				c.miss(ctx, evidence.Missed{Target: target, What: "a pod", Reason: "its name is not valid",
+				c.recordMissed(ctx, evidence.CollectionFailure{Target: target, What: "a pod",
+					Reason:   "its name is not valid",
 					Required: true})
 			case !slices.ContainsFunc(instances, func(other *instance) bool { return other.dir == in.dir }):
 				instances = append(instances, in)
@@ -86,7 +87,7 @@ func (c *collector) findPods(ctx context.Context) []*instance {
 		}
 	}
 	if len(instances) == 0 {
-		c.miss(ctx, evidence.Missed{
+		c.recordMissed(ctx, evidence.CollectionFailure{
 			Target: target, What: "any logs", Reason: "found no OpenZiti pods; check --namespace", Required: true,
 		})
 	}
@@ -123,8 +124,9 @@ func (c *collector) podContainer(name, program string, status containerStatus) *
 	in := &instance{collector: c, dir: path.Join("kubernetes", name), program: program, config: helmConfigs[program]}
 	logs := func(extra ...string) func(int) command {
 		return func(lines int) command {
-			args := []string{"logs", name, "--container=" + status.Name, "--timestamps", "--prefix", c.window(lines)}
-			return command{args: c.kubectl(append(args, extra...)...)}
+			args := []string{"logs", name, "--container=" +
+				status.Name, "--timestamps", "--prefix", c.logRangeFlag(lines)}
+			return command{args: c.kubectlCommand(append(args, extra...)...)}
 		}
 	}
 	in.logs = []logSource{{name + ".log", "the log", logs()}}
@@ -135,7 +137,7 @@ func (c *collector) podContainer(name, program string, status containerStatus) *
 		return in
 	}
 	in.exec = func(args ...string) []string {
-		return c.kubectl(append([]string{"exec", name, "--container=" + status.Name, "--"}, args...)...)
+		return c.kubectlCommand(append([]string{"exec", name, "--container=" + status.Name, "--"}, args...)...)
 	}
 	in.asUser = in.exec
 	in.memberLists = func(context.Context) [][]string {

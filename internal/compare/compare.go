@@ -12,8 +12,8 @@ import (
 	"zlog/rules"
 )
 
-// sameMessagePrefix is how many leading bytes two records must share to count as the same message.
-const sameMessagePrefix = 40
+// sameMessagePrefixLen is how many leading bytes two records must share to count as the same message.
+const sameMessagePrefixLen = 40
 
 type comparison struct {
 	rules      *rules.Set
@@ -24,7 +24,8 @@ type comparison struct {
 	nodeNames  map[string]string // from earlier to current; empty if the node's log is missing now
 }
 
-// FollowUp returns the fate of each finding in earlier, and the findings that are new in current.
+// FollowUp compares an earlier report with the analysis of later logs. It returns the current status of each finding in
+// earlier, and the findings that are new in current.
 func FollowUp(set *rules.Set, earlier *diagnosis.Result, current *analysis.Outcome) *diagnosis.FollowUp {
 	c := &comparison{
 		rules: set, earlier: earlier, current: current,
@@ -79,7 +80,7 @@ func (c *comparison) currentName(earlier *diagnosis.Node) string {
 	return ""
 }
 
-// outcome determines the fate of an earlier finding.
+// outcome returns the status in the current logs of d, a finding from the earlier report.
 func (c *comparison) outcome(d *diagnosis.Diagnosis) diagnosis.FollowUpFinding {
 	var nodes []string
 	for _, n := range d.Nodes {
@@ -95,18 +96,18 @@ func (c *comparison) outcome(d *diagnosis.Diagnosis) diagnosis.FollowUpFinding {
 		}
 	}
 	out := diagnosis.FollowUpFinding{ID: d.ID, Title: summary.Title(d), Nodes: d.Nodes}
-	line, expected := c.recovery(d, nodes, since)
+	line, expected := c.findRecoveryLine(d, nodes, since)
 	switch {
 	case line != nil:
 		out.Status, out.Line = diagnosis.Fixed, line
 	case recurrence != nil && recurrence.Status != diagnosis.Resolved:
 		out.Status, out.Line = diagnosis.StillPresent, latestEvidence(recurrence)
 	case recurrence != nil && recurrence.Until.After(c.earlierEnd):
-		out.Status, out.Line = diagnosis.Fixed, c.endingLine(recurrence)
+		out.Status, out.Line = diagnosis.Fixed, c.firstLineAfterResolution(recurrence)
 	case d.Status == diagnosis.Resolved || recurrence != nil:
 		out.Status = diagnosis.AlreadyResolved
 	default:
-		out.Status, out.Wait = diagnosis.TooEarly, c.nextStep(d, nodes, expected)
+		out.Status, out.Wait = diagnosis.TooEarly, c.verificationAdvice(d, nodes, expected)
 	}
 	return out
 }
@@ -137,7 +138,8 @@ func (c *comparison) sameProblem(earlier, current *diagnosis.Diagnosis) bool {
 	}
 	return slices.ContainsFunc(earlier.Evidence, func(old diagnosis.Evidence) bool {
 		return isSymptom(old) && slices.ContainsFunc(current.Evidence, func(e diagnosis.Evidence) bool {
-			sameText := len(old.Text) > sameMessagePrefix && strings.HasPrefix(e.Text, old.Text[:sameMessagePrefix])
+			sameText := len(old.Text) > sameMessagePrefixLen &&
+				strings.HasPrefix(e.Text, old.Text[:sameMessagePrefixLen])
 			return slices.Contains(c.rules.AllIDs(e.Signature), old.Signature) || sameText && isSymptom(e)
 		})
 	})

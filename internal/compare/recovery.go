@@ -13,9 +13,9 @@ import (
 	"zlog/rules/diagnose"
 )
 
-// recovery returns the line after since that shows that d is resolved on all of its nodes, or nil. It also returns
-// descriptions of the lines that would show it.
-func (c *comparison) recovery(
+// findRecoveryLine returns the line after since that shows that d is resolved on all of its nodes, or nil. It also
+// returns descriptions of the lines that would show it.
+func (c *comparison) findRecoveryLine(
 	d *diagnosis.Diagnosis, nodes []string, since time.Time,
 ) (line *diagnosis.Evidence, expected []string) {
 	if d.Status == diagnosis.Resolved && !d.Until.Before(since) {
@@ -25,17 +25,17 @@ func (c *comparison) recovery(
 	for _, part := range c.current.History.Parts() {
 		v := part.View()
 		var matches []*event.Match
-		matches, expected = diagnose.Recovered(
+		matches, expected = diagnose.FindRecoveryEvidence(
 			c.rules,
 			&diagnose.Input{Matches: v.Matches, Facts: v.Facts, Nodes: v.Nodes, NodeName: part.ResolveName},
-			diagnose.PriorFinding{ID: d.ID, Nodes: nodes, Since: since, Mentions: c.mentionedBy(d)},
+			diagnose.PriorFinding{ID: d.ID, Nodes: nodes, Since: since, Mentions: c.mentionPredicate(d)},
 		)
 		successes = append(successes, matches...)
 	}
 	switch {
 	case len(successes) == 0:
 		return nil, expected
-	case c.anyNodeShowsRecovery(d.ID):
+	case c.canResolveFromAnyNode(d.ID):
 		return c.evidence(successes[0]), expected
 	case len(nodes) < len(d.Nodes):
 		return nil, expected
@@ -53,14 +53,15 @@ func (c *comparison) recovery(
 	return c.evidence(last), expected
 }
 
-// anyNodeShowsRecovery reports whether one line from any node is enough to resolve the diagnosis.
-func (c *comparison) anyNodeShowsRecovery(id string) bool {
+// canResolveFromAnyNode reports whether the rule with the given ID lets one line from any node resolve its finding,
+// instead of requiring a line from each affected node.
+func (c *comparison) canResolveFromAnyNode(id string) bool {
 	dg := c.rules.Diagnosis(id)
 	return dg != nil && slices.ContainsFunc(dg.ResolvedBy, func(s rules.Step) bool { return s.At == "" })
 }
 
-// mentionedBy returns a function that reports whether a value identifies a node of d or appears in its evidence.
-func (c *comparison) mentionedBy(d *diagnosis.Diagnosis) func(string) bool {
+// mentionPredicate returns a function that reports whether a value identifies a node of d or appears in its evidence.
+func (c *comparison) mentionPredicate(d *diagnosis.Diagnosis) func(string) bool {
 	return func(value string) bool {
 		isNode := func(n diagnosis.Node) bool {
 			return slices.Contains(d.Nodes, n.Name) && (value == n.Name || value == n.ID || value == n.Address)
@@ -70,8 +71,8 @@ func (c *comparison) mentionedBy(d *diagnosis.Diagnosis) func(string) bool {
 	}
 }
 
-// endingLine returns the first line that one of d's nodes logged once d was resolved.
-func (c *comparison) endingLine(d *diagnosis.Diagnosis) *diagnosis.Evidence {
+// firstLineAfterResolution returns the first line that one of d's nodes logged once d was resolved.
+func (c *comparison) firstLineAfterResolution(d *diagnosis.Diagnosis) *diagnosis.Evidence {
 	var first *event.Match
 	for _, m := range c.current.History.Matches {
 		if slices.Contains(d.Nodes, m.Node) && !m.Time.Before(d.Until.Time) &&
@@ -105,10 +106,10 @@ func (c *comparison) evidence(m *event.Match) *diagnosis.Evidence {
 	return &r.Diagnoses[0].Evidence[0]
 }
 
-// nextStep explains how to find out whether d has been resolved.
-func (c *comparison) nextStep(d *diagnosis.Diagnosis, nodes, expected []string) string {
+// verificationAdvice explains how to find out whether d has been resolved.
+func (c *comparison) verificationAdvice(d *diagnosis.Diagnosis, nodes, expected []string) string {
 	missing := slices.DeleteFunc(slices.Clone(d.Nodes), func(n string) bool { return c.nodeNames[n] != "" })
-	anyNode := c.anyNodeShowsRecovery(d.ID)
+	anyNode := c.canResolveFromAnyNode(d.ID)
 	examples := strings.Join(expected[:min(3, len(expected))], "; ")
 	switch {
 	case !c.currentEnd.After(c.earlierEnd):

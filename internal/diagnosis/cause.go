@@ -2,12 +2,13 @@ package diagnosis
 
 import "strings"
 
-// PossibleCauses is the prefix of a Diagnosis.Cause that only lists the first few alternatives from Diagnosis.Rivals.
-const PossibleCauses = "Possible causes:"
+// PossibleCausesPrefix starts a Diagnosis.Cause when the logs do not establish the cause. The rest of that text lists
+// the first few alternative explanations from Diagnosis.Rivals.
+const PossibleCausesPrefix = "Possible causes:"
 
 // EstablishedCause returns the cause that the logs show, or "" if they leave it open.
 func (d *Diagnosis) EstablishedCause() string {
-	if strings.HasPrefix(d.Cause, PossibleCauses) {
+	if strings.HasPrefix(d.Cause, PossibleCausesPrefix) {
 		return ""
 	}
 	return d.Cause

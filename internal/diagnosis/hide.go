@@ -37,7 +37,7 @@ func (h *Hidden) hide(d *Diagnosis, file string) {
 	h.addFinding(d, "", file)
 }
 
-// addFinding lists a diagnosis that file hides or downgrades.
+// addFinding records in h that file hides d or downgrades it to the severity shown.
 func (h *Hidden) addFinding(d *Diagnosis, shown Severity, file string) {
 	h.Findings = append(h.Findings,
 		HiddenFinding{d.ID, d.Title, d.Severity, shown, append([]string{}, d.Nodes...), file})
@@ -84,8 +84,8 @@ type citedLine struct {
 
 type unknownGroup struct{ level, template string }
 
-// templatePrefix starts a .zlogignore pattern for unrecognized lines. The US spelling is accepted as well.
-const templatePrefix = "unrecognised:"
+// unrecognizedPatternPrefix starts a .zlogignore pattern for unrecognized lines. The US spelling is accepted as well.
+const unrecognizedPatternPrefix = "unrecognised:"
 
 // AddIgnoreFile adds the patterns of a .zlogignore file. Each line is a rule ID, or "unrecognized:" followed by a
 // message template. In both, * matches any text. A # starts a comment at the beginning of a line, or after a rule ID
@@ -112,7 +112,8 @@ func (l *acceptedList) addPattern(line string) error {
 	if line == "" || strings.HasPrefix(line, "#") {
 		return nil
 	}
-	if key, template, _ := strings.Cut(line, ":"); key != line && (key+":" == templatePrefix || key == "unrecognized") {
+	if key, template, _ := strings.Cut(line, ":"); key != line &&
+		(key+":" == unrecognizedPatternPrefix || key == "unrecognized") {
 		quoted := regexp.QuoteMeta(strings.TrimSpace(template))
 		re, err := regexp.Compile("(?s)^" + strings.ReplaceAll(quoted, `\*`, `.*`) + "$")
 		l.templates = append(l.templates, re)

@@ -100,7 +100,7 @@ func TestIgnore_TemplateWildcards(t *testing.T) {
 		{"a", "a", true}, {"a", "ab", false}, {"a*", "a/b]", true}, {"*b", "a/b", true}, {"a*c*e", "abcde", true}, {"a*e*c", "abcde", false}, {"*", "", true}, {"a*a", "a", false},
 	} {
 		a, r := &Accepted{}, &Result{Unrecognized: []Unknown{{Template: c.text}}}
-		if err := a.AddIgnoreFile("f", templatePrefix+c.pattern); err != nil {
+		if err := a.AddIgnoreFile("f", unrecognizedPatternPrefix+c.pattern); err != nil {
 			t.Fatal(err)
 		}
 		if a.Hide(r); (len(r.Unrecognized) == 0) != c.want {

@@ -17,7 +17,7 @@ const (
 	transientSection
 )
 
-func section(d *Diagnosis, all []Diagnosis) int {
+func reportSection(d *Diagnosis, all []Diagnosis) int {
 	switch {
 	case d.Role == Transient:
 		return transientSection
@@ -51,7 +51,7 @@ func Rank(ds []Diagnosis) {
 	type key struct{ id, cluster string }
 	sections := map[key]int{}
 	for i := range ds {
-		sections[key{ds[i].ID, ds[i].Cluster}] = section(&ds[i], ds)
+		sections[key{ds[i].ID, ds[i].Cluster}] = reportSection(&ds[i], ds)
 	}
 	contributes := func(d *Diagnosis) int {
 		if d.Role == RootCause {

@@ -15,10 +15,10 @@ const (
 	maxListedServices = 10
 )
 
-// Answer returns the report for a service, given by name or ID.
-func (n *Network) Answer(service string) *diagnosis.Dial {
-	d := n.Dial(service)
-	suggestion, known := n.checkName(d)
+// ServiceReport returns the report for a service, given by name or ID.
+func (n *Network) ServiceReport(service string) *diagnosis.Dial {
+	d := n.AnalyzeService(service)
+	suggestion, known := n.suggestOrResetIfUnknown(d)
 	out := &diagnosis.Dial{
 		Schema: diagnosis.DialSchema, Service: d.Service, ServiceID: n.names.services.idOf[d.Service],
 		Unknown: !known, Suggestion: suggestion,
@@ -46,7 +46,8 @@ func (n *Network) Answer(service string) *diagnosis.Dial {
 	}
 	nodes := n.nodesByStep(d)
 	for _, step := range Steps {
-		s := diagnosis.DialStep{Step: step, State: d.state(step), Node: nodes[step], Evidence: []diagnosis.Evidence{}}
+		s := diagnosis.DialStep{Step: step, State: d.stateAtStep(step), Node: nodes[step],
+			Evidence: []diagnosis.Evidence{}}
 		if s.State == diagnosis.StepFailed {
 			s.Evidence = out.Evidence
 		}
@@ -55,14 +56,15 @@ func (n *Network) Answer(service string) *diagnosis.Dial {
 	return out
 }
 
-// checkName reports whether the input mentions the service. If it does not but has a similar name, the user probably
-// meant that one, and checkName withdraws whatever d concludes from the absence of the service.
-func (n *Network) checkName(d *Dial) (suggestion string, known bool) {
+// suggestOrResetIfUnknown reports whether the input mentions d's service. If it does not but has a similar name, the
+// user probably meant that one: checkName returns it as suggestion and resets d, discarding conclusions drawn from the
+// absence of the service.
+func (n *Network) suggestOrResetIfUnknown(d *Dial) (suggestion string, known bool) {
 	services := n.knownServices()
 	if slices.Contains(services, d.Service) {
 		return "", true
 	}
-	suggestion = textutil.Nearest(d.Service, slices.Values(services))
+	suggestion = textutil.ClosestSpelling(d.Service, slices.Values(services))
 	if i := slices.IndexFunc(services, func(s string) bool { return strings.EqualFold(s, d.Service) }); i >= 0 {
 		suggestion = services[i]
 	}
@@ -78,10 +80,10 @@ func (n *Network) checkName(d *Dial) (suggestion string, known bool) {
 	return suggestion, false
 }
 
-// List returns a row for each service that was dialed.
-func (n *Network) List() []diagnosis.DialSummary {
+// ServiceSummaries returns a row for each service that was dialed.
+func (n *Network) ServiceSummaries() []diagnosis.DialSummary {
 	out := []diagnosis.DialSummary{}
-	for _, d := range n.Services() {
+	for _, d := range n.AnalyzeAllServices() {
 		out = append(out, diagnosis.DialSummary{
 			Service: d.Service, Dials: d.Dials, Failed: d.Failed, IncidentFailures: countDials(d.failing), Step: d.Step,
 		})
@@ -93,12 +95,14 @@ func (n *Network) evidence(m *event.Match) diagnosis.Evidence {
 	l := n.logOf(m)
 	return diagnosis.Evidence{
 		Source: m.Source, Line: m.Line, Node: n.nameOf(l), Signature: m.Signature, Text: m.Text, Count: m.Count,
-		Time: diagnosis.Time{Time: n.inYear(l, m.Time)}, Last: diagnosis.Time{Time: n.inYear(l, m.Last)},
+		Time: diagnosis.Time{Time: n.withInferredYear(l, m.Time)}, Last: diagnosis.Time{Time: n.withInferredYear(l,
+			m.Last)},
 	}
 }
 
-// evidence returns the lines that show why dials fail: the origin, then the first failure in each log, starting with
-// the log that is closest to the server. A failure that another log only passes on is left out if there is an origin.
+// evidence returns the lines that show why dials fail: those that show the root cause, then the first failure in each
+// log, starting with the log that is closest to the server. If the root cause is known, only one failure is included,
+// since the other logs only pass it on.
 func (d *Dial) evidence() []*event.Match {
 	out := slices.Clone(d.originLines)
 	limit := maxEvidence
@@ -119,8 +123,8 @@ func (d *Dial) evidence() []*event.Match {
 	return out
 }
 
-// state returns the outcome of the dials at a step.
-func (d *Dial) state(step string) diagnosis.StepState {
+// stateAtStep returns the outcome of the dials at a step.
+func (d *Dial) stateAtStep(step string) diagnosis.StepState {
 	passed := stepIndex(d.Step) - 1
 	switch {
 	case step == d.Step:
@@ -190,7 +194,7 @@ func (n *Network) path(d *Dial) []diagnosis.Hop {
 	}
 	nodes := n.nodesByStep(d)
 	for _, step := range Steps {
-		hop := diagnosis.Hop{Role: roles[step], Node: nodes[step], State: d.state(step)}
+		hop := diagnosis.Hop{Role: roles[step], Node: nodes[step], State: d.stateAtStep(step)}
 		if hop.State == diagnosis.StepFailed {
 			if hop.Role == "client" {
 				hops = hops[:0]

@@ -19,7 +19,8 @@ const (
 	maxComparedPairs = 5_000_000 // pairs of lines in total
 )
 
-// alignmentSubject returns a subject that lines in other logs may share, and how reliably it pairs them.
+// alignmentSubject returns a key (a circuit, connection or service) for pairing k with lines in other logs to align
+// their clocks, and a weight that is higher for more reliable keys. It returns "", 0 if there is none.
 func (k *observation) alignmentSubject() (string, int) {
 	switch {
 	case k.circuit != "":
@@ -52,20 +53,20 @@ func (n *Network) fillYears() {
 	}
 	for _, l := range n.orderedLogs {
 		for _, k := range l.observations {
-			k.time = n.inYear(l, k.time)
+			k.time = n.withInferredYear(l, k.time)
 		}
 	}
 }
 
-func (n *Network) inYear(l *processLog, t time.Time) time.Time {
+func (n *Network) withInferredYear(l *processLog, t time.Time) time.Time {
 	if n.year.IsZero() || !l.dated || t.Year() != 1970 {
 		return t
 	}
-	return inYear(t, n.year)
+	return moveToNearestYear(t, n.year)
 }
 
-// inYear moves t to the year in which it is closest to near.
-func inYear(t, near time.Time) time.Time {
+// moveToNearestYear moves t to the year in which it is closest to near.
+func moveToNearestYear(t, near time.Time) time.Time {
 	best := t
 	for year := near.Year() - 1; year <= near.Year()+1; year++ {
 		if at := t.AddDate(year-t.Year(), 0, 0); at.Sub(near).Abs() < best.Sub(near).Abs() {
@@ -246,7 +247,7 @@ func useMajorityClock(group []*processLog) {
 
 // commonTime converts a time in l to the common clock.
 func (n *Network) commonTime(l *processLog, t time.Time) time.Time {
-	return n.inYear(l, t).Add(-l.clockOffset)
+	return n.withInferredYear(l, t).Add(-l.clockOffset)
 }
 
 // firstTime returns the time of an observation on the common clock. It is zero if the log has no dates and could not be

@@ -128,7 +128,8 @@ func New() *Network {
 	}
 }
 
-// Add records a match for which Speaks is true, copying what it retains. The matches of one log must arrive in order.
+// Add records a match for which IsDialMatch is true, copying what it retains. The matches of one log must arrive in
+// order.
 func (n *Network) Add(m *event.Match) {
 	l := n.ensureLog(m)
 	n.correlated = false
@@ -136,7 +137,7 @@ func (n *Network) Add(m *event.Match) {
 	case EffectDial:
 		n.addObservation(l, m)
 	case EffectName:
-		n.addName(l, m)
+		n.recordNamesAndState(l, m)
 	case EffectChange:
 		n.addChange(l, m)
 	}
@@ -169,8 +170,9 @@ func (n *Network) addTerminator(service, router string) {
 	n.terminators[service][router] = true
 }
 
-// secondDay separates timestamps without a date, which count from the epoch, from those that only lack the year.
-var secondDay = time.Unix(0, 0).AddDate(0, 0, 2)
+// datelessTimeCutoff separates timestamps without a date, which count from the epoch, from those that only lack the
+// year.
+var datelessTimeCutoff = time.Unix(0, 0).AddDate(0, 0, 2)
 
 // ensureLog returns the log that m came from, creating it if necessary.
 func (n *Network) ensureLog(m *event.Match) *processLog {
@@ -195,7 +197,7 @@ func (n *Network) ensureLog(m *event.Match) *processLog {
 		n.logs[key] = l
 		n.orderedLogs = append(n.orderedLogs, l)
 	}
-	l.dated = l.dated || m.Clock >= event.ClockLocal || !m.Time.Before(secondDay)
+	l.dated = l.dated || m.Clock >= event.ClockLocal || !m.Time.Before(datelessTimeCutoff)
 	n.last, l.latest = l, m.Time
 	return l
 }
@@ -251,7 +253,8 @@ func cloneMatch(m *event.Match) *event.Match {
 	return &c
 }
 
-// capture returns a capture of a failure's line.
+// capture returns the named value captured from the observation's log line. Only failures keep their line, so it
+// returns "" for a success.
 func (k *observation) capture(name string) string {
 	if k.match == nil {
 		return ""
@@ -272,8 +275,8 @@ func (n *Network) intern(s string) string {
 	return same
 }
 
-// addName records what a line says about names and about the state of its process.
-func (n *Network) addName(l *processLog, m *event.Match) {
+// recordNamesAndState records what a line says about names and about the state of its process.
+func (n *Network) recordNamesAndState(l *processLog, m *event.Match) {
 	get := func(name string) string { return n.intern(m.Capture(name)) }
 	service := get("service")
 	n.names.services.add(service, get("service-id"))

@@ -76,7 +76,7 @@ func (n *Network) compact() {
 	}
 	dropped := map[*observation]bool{}
 	for _, l := range n.orderedLogs {
-		detachCircuits(l, old, dropped)
+		dedupeBeforeFolding(l, old, dropped)
 	}
 	for _, series := range all {
 		foldSeries(slices.DeleteFunc(series, func(k *observation) bool { return dropped[k] }), allowance/2, dropped)
@@ -90,9 +90,9 @@ func (n *Network) compact() {
 	n.compactAt = max(maxObservations, 2*n.observationCount)
 }
 
-// detachCircuits prepares the old observations of a log for folding, which discards their circuit IDs. It drops those
-// that another line overrules, and makes sure that each circuit is counted once.
-func detachCircuits(l *processLog, old, dropped map[*observation]bool) {
+// dedupeBeforeFolding prepares the old observations of a log for folding, which discards their circuit IDs. It drops
+// those that another line overrules, and makes sure that each circuit is counted once.
+func dedupeBeforeFolding(l *processLog, old, dropped map[*observation]bool) {
 	type sighting struct {
 		place, circuit string
 		ok             bool

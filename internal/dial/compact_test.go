@@ -34,7 +34,7 @@ func TestCompact_KeepsTotalsAndStartTime(t *testing.T) {
 	if peak > maxObservations {
 		t.Errorf("%d marks were kept, want at most %d", peak, maxObservations)
 	}
-	d := n.Answer("billing")
+	d := n.ServiceReport("billing")
 	if d.Dials != successes+failures || d.Failed != failures || d.IncidentFailures != failures {
 		t.Errorf("dials, failed, trouble = %d, %d, %d; want %d, %d, %[5]d",
 			d.Dials, d.Failed, d.IncidentFailures, successes+failures, failures)
@@ -42,7 +42,7 @@ func TestCompact_KeepsTotalsAndStartTime(t *testing.T) {
 	if first, last := timeOf(successes), timeOf(successes+failures-1); !d.First.Equal(first) || !d.Last.Equal(last) {
 		t.Errorf("failures from %s to %s, want %s to %s", d.First, d.Last, first, last)
 	}
-	if rare := n.Answer("wiki"); rare.Failed != 1 {
+	if rare := n.ServiceReport("wiki"); rare.Failed != 1 {
 		t.Errorf("an early failure of another service was counted %d times, want 1", rare.Failed)
 	}
 }

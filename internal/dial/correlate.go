@@ -115,7 +115,8 @@ func (k *observation) timeDistance(other *observation) time.Duration {
 	return k.firstTime().Sub(other.firstTime()).Abs()
 }
 
-// clientAlias returns one of the names of the client that dialed, or "" if it is unknown; see names.clients.
+// clientAlias returns a key for the client that dialed, based on its log, name, ID or host, or "" if it is unknown. One
+// client may have several keys, which names.clients merges.
 func (k *observation) clientAlias() string {
 	switch {
 	case k.loggedBy == "client":

@@ -45,8 +45,8 @@ type Dial struct {
 	captures      map[string]string // values for the diagnosis, in addition to the captures of decisive
 }
 
-// Dial analyzes the dials of a service, given by name or ID.
-func (n *Network) Dial(service string) *Dial {
+// AnalyzeService analyzes the dials of a service, given by name or ID.
+func (n *Network) AnalyzeService(service string) *Dial {
 	n.correlate()
 	d := &Dial{Service: n.names.services.name(service), captures: map[string]string{}}
 	d.all = n.byService[d.Service]
@@ -72,12 +72,12 @@ func (n *Network) Dial(service string) *Dial {
 	return d
 }
 
-// Services analyzes every service that was dialed, in order of name.
-func (n *Network) Services() []*Dial {
+// AnalyzeAllServices analyzes every service that was dialed, in order of name.
+func (n *Network) AnalyzeAllServices() []*Dial {
 	n.correlate()
 	var out []*Dial
 	for _, service := range slices.Sorted(maps.Keys(n.byService)) {
-		out = append(out, n.Dial(service))
+		out = append(out, n.AnalyzeService(service))
 	}
 	return out
 }
@@ -96,8 +96,8 @@ func (n *Network) knownServices() []string {
 	return slices.DeleteFunc(slices.Compact(all), func(name string) bool { return name == "" })
 }
 
-// vantagePoint returns where an observation was made. Circuit events repeat the controller's log, so they are a place
-// of their own.
+// vantagePoint returns the kind of log in which an observation was made, such as the client's or the controller's.
+// Circuit events repeat the controller's log, so they count as a separate vantage point.
 func (k *observation) vantagePoint() string {
 	if k.event {
 		return "events"
@@ -105,8 +105,9 @@ func (k *observation) vantagePoint() string {
 	return k.loggedBy
 }
 
-// countDials returns the number of dials behind observations. Each place sees some or all of them, so the highest count
-// is the best. A host sees every retry, and is used only if no other place saw a dial.
+// countDials returns the number of dials that observations represent. Each kind of log (client, router, controller)
+// sees some or all of them, so the highest count is the best. A hosting tunneler sees every retry, and is used only if
+// no other log shows a dial.
 func countDials(observations []*observation) int {
 	counts, seen := map[string]int{}, map[[2]string]bool{}
 	for _, k := range observations {
@@ -201,7 +202,8 @@ func (k *observation) lastTime() time.Time {
 // minFailedCircuits is how many circuits in a row must fail with one cause for circuit events to show an incident.
 const minFailedCircuits = 3
 
-// latestFailureRun returns the last attempts of the latest circuits, newest first, if enough of them have one cause.
+// latestFailureRun returns the final failure event of each of the latest consecutive circuits that failed with the same
+// cause, newest first. It returns nil if there are fewer than minFailedCircuits.
 func (d *Dial) latestFailureRun() []*observation {
 	var run []*observation
 	seen := map[string]bool{}
@@ -243,16 +245,16 @@ func (n *Network) classifyFailures(d *Dial) {
 		}
 	}
 	if best == "" {
-		n.classifyUnsureFailures(d, recent)
+		n.classifyWithoutKnownStep(d, recent)
 	} else {
 		d.Step, d.Why, _ = strings.Cut(best, " ")
 		d.decisive = slices.DeleteFunc(slices.Clone(recent), func(k *observation) bool {
 			return k.step != d.Step || k.reason != d.Why
 		})
 	}
-	n.traceOrigin(d)
+	n.traceRootCause(d)
 	n.findChanges(d)
-	n.describeScope(d)
+	n.recordAffectedScope(d)
 }
 
 // stepIndex returns the position of a step in Steps. The step may be followed by a reason.
@@ -261,8 +263,8 @@ func stepIndex(step string) int {
 	return slices.Index(Steps, step)
 }
 
-// classifyUnsureFailures handles failures of which no line names the step.
-func (n *Network) classifyUnsureFailures(d *Dial, failures []*observation) {
+// classifyWithoutKnownStep handles failures of which no line names the step.
+func (n *Network) classifyWithoutKnownStep(d *Dial, failures []*observation) {
 	vagueness := map[string]int{"unanswered": 3, "unknown": 2, "route-error": 1, "route-timeout": 1}
 	last := failures[0] // the latest of the most specific ones
 	for _, k := range failures {
@@ -284,14 +286,14 @@ func (n *Network) classifyUnsureFailures(d *Dial, failures []*observation) {
 			}
 		}
 	case d.Why == "host-refused", d.Why == "host-silent":
-		d.Missing = append(d.Missing, describeHostLog(d))
+		d.Missing = append(d.Missing, hostLogRequest(d))
 	case d.Why == "route-error", d.Why == "route-timeout":
 		d.Missing = append(
 			d.Missing,
-			describeRouterLog(n.names.routers.name(last.capture("egress")), "the terminating router"),
+			routerLogRequest(n.names.routers.name(last.capture("egress")), "the terminating router"),
 		)
 	default:
-		router := describeRouterLog(last.log.ingress, "the client's edge router")
+		router := routerLogRequest(last.log.ingress, "the client's edge router")
 		d.Missing = append(d.Missing, router+", at the time of the dial")
 		if !slices.ContainsFunc(n.orderedLogs, func(l *processLog) bool { return l.steps["controller"] }) {
 			d.Missing = append(d.Missing, "the log from each controller")
@@ -299,11 +301,11 @@ func (n *Network) classifyUnsureFailures(d *Dial, failures []*observation) {
 	}
 }
 
-func describeHostLog(d *Dial) string {
+func hostLogRequest(d *Dial) string {
 	return "the log from the tunneler or application that hosts " + d.Service
 }
 
-func describeRouterLog(name, role string) string {
+func routerLogRequest(name, role string) string {
 	if name == "" {
 		return "the log from " + role
 	}
@@ -365,7 +367,7 @@ func (n *Network) classifyWithoutFailures(d *Dial) {
 	default:
 		d.Missing = append(
 			d.Missing,
-			describeHostLog(d)+" or from the client's edge router, to show whose dials succeeded",
+			hostLogRequest(d)+" or from the client's edge router, to show whose dials succeeded",
 		)
 	}
 }

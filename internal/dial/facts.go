@@ -30,14 +30,15 @@ const (
 // intentional.
 const maxInaccessibleServices = 3
 
-// Logs provides what a Network does not know about its logs.
-type Logs struct {
+// NodeLookups provides the lookups that a Network cannot do itself: which node wrote a log, and when a node's log ends.
+type NodeLookups struct {
 	Node func(source, stream string) string // the node that wrote a log
 	End  func(node string) time.Time        // when a node's log ends
 }
 
-// persists reports whether the failures of a service are worth reporting unasked.
-func (d *Dial) persists(logs Logs) bool {
+// isWorthReporting reports whether a service's failures are frequent, lasting and recent enough to report even if the
+// user did not ask about that service.
+func (d *Dial) isWorthReporting(logs NodeLookups) bool {
 	if d.captures["cause"] != "" { // circuit events show every dial, so there is no need to wait
 		return true
 	}
@@ -65,14 +66,14 @@ func (d *Dial) twoBriefBursts() bool {
 
 // Facts returns a fact for each service whose dials keep failing, and the facts about access and links. Services that
 // fail for the same reason at the same place share one fact.
-func (n *Network) Facts(logs Logs) []*event.Match {
+func (n *Network) Facts(logs NodeLookups) []*event.Match {
 	n.incidents = nil
 	var out []*event.Match
 	if n.failed { // skip correlating the logs of a healthy network
 		groups := map[string][]*Dial{}
 		var order []string
-		for _, d := range n.Services() {
-			if !d.persists(logs) || !d.explained() {
+		for _, d := range n.AnalyzeAllServices() {
+			if !d.isWorthReporting(logs) || !d.hasKnownReason() {
 				continue
 			}
 			c := n.captures(d)
@@ -90,20 +91,20 @@ func (n *Network) Facts(logs Logs) []*event.Match {
 			out = append(out, n.dialFailsFact(groups[key], logs))
 		}
 	}
-	return slices.Concat(out, n.notOfferedFacts(logs), n.LostLinks(logs))
+	return slices.Concat(out, n.inaccessibleServiceFacts(logs), n.LinkOutageFacts(logs))
 }
 
 // Fact returns the fact for one service, or nil if its dials succeed or the logs do not show why they fail.
-func (n *Network) Fact(d *Dial, logs Logs) *event.Match {
+func (n *Network) Fact(d *Dial, logs NodeLookups) *event.Match {
 	n.incidents = nil
-	if !d.explained() {
+	if !d.hasKnownReason() {
 		return nil
 	}
 	return n.dialFailsFact([]*Dial{d}, logs)
 }
 
-// explained reports whether dials fail for a reason that can be named, even if the step is undetermined.
-func (d *Dial) explained() bool {
+// hasKnownReason reports whether dials fail for a reason that can be named, even if the step is undetermined.
+func (d *Dial) hasKnownReason() bool {
 	if d.Step != "" {
 		return d.Step != stepNone
 	}
@@ -115,7 +116,7 @@ func (d *Dial) explained() bool {
 const maxNamedServices = 5
 
 // dialFailsFact returns the dial-fails fact for services that fail in the same way. Commands use the first of them.
-func (n *Network) dialFailsFact(group []*Dial, logs Logs) *event.Match {
+func (n *Network) dialFailsFact(group []*Dial, logs NodeLookups) *event.Match {
 	f := n.newFact("dial-fails", logs, func(yield func(*event.Match)) {
 		for _, d := range group {
 			for _, m := range d.originLines {
@@ -174,9 +175,9 @@ func (n *Network) Incident(finding *diagnosis.Diagnosis) *diagnosis.DialIncident
 	return found
 }
 
-// notOfferedFacts returns a fact for the services that other identities use and a client has no access to. No line
-// shows that the client wants them, so this applies only if the logs include exactly one client.
-func (n *Network) notOfferedFacts(logs Logs) []*event.Match {
+// inaccessibleServiceFacts returns a fact for the services that other identities use and a client has no access to. No
+// line shows that the client wants them, so this applies only if the logs include exactly one client.
+func (n *Network) inaccessibleServiceFacts(logs NodeLookups) []*event.Match {
 	var client *processLog
 	for _, l := range n.orderedLogs {
 		if l.intercepts && len(l.hosts) == 0 {
@@ -195,7 +196,7 @@ func (n *Network) notOfferedFacts(logs Logs) []*event.Match {
 		if client.hasAccess[service] {
 			continue
 		}
-		if d := n.Dial(service); d.Why == "not-offered" && len(d.successes) > 0 {
+		if d := n.AnalyzeService(service); d.Why == "not-offered" && len(d.successes) > 0 {
 			lacks = append(lacks, service)
 		}
 	}
@@ -217,7 +218,7 @@ func (n *Network) notOfferedFacts(logs Logs) []*event.Match {
 
 // newFact returns a fact whose evidence is the lines that its last argument yields. The fact takes its position from
 // the first line.
-func (n *Network) newFact(name string, logs Logs, evidence func(yield func(*event.Match))) *event.Match {
+func (n *Network) newFact(name string, logs NodeLookups, evidence func(yield func(*event.Match))) *event.Match {
 	f := &event.Match{Signature: "fact:" + name, Count: 1}
 	seen := map[*event.Match]bool{}
 	evidence(func(m *event.Match) {

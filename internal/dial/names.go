@@ -91,8 +91,8 @@ func (n *Network) LogName(source, stream string) string {
 	return n.zitiName(l)
 }
 
-// SetNodes provides the names of nodes, which are used for logs that have no router or identity name.
-func (n *Network) SetNodes(nodeOf func(source, stream string) string) { n.nodeOf = nodeOf }
+// SetNodeNameLookup provides the names of nodes, which are used for logs that have no router or identity name.
+func (n *Network) SetNodeNameLookup(nodeOf func(source, stream string) string) { n.nodeOf = nodeOf }
 
 // identifyRouters finds the IDs of routers whose logs do not include it. It uses the controller's line about the same
 // circuit, or else the log of a client that has only one edge router.

@@ -91,7 +91,7 @@ func TestDial_FailingStep(t *testing.T) {
 		"no client log": {[]*event.Match{successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben")}, "", "the log from the client that cannot dial billing"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			d := newNetwork(c.lines...).Dial("billing")
+			d := newNetwork(c.lines...).AnalyzeService("billing")
 			if d.Step != c.step || strings.Join(d.Missing[:min(len(d.Missing), 1)], "") != c.missing {
 				t.Errorf("%q (%s), missing %q; want %q, %q", d.Step, d.Why, d.Missing, c.step, c.missing)
 			}
@@ -148,7 +148,7 @@ func TestLostLinks_OutagePatterns(t *testing.T) {
 			}
 		}
 		got := ""
-		for _, f := range n.Facts(Logs{Node: func(source, _ string) string { return source }, End: func(string) time.Time { return last.Add(max(c.back, 10*time.Minute)) }}) {
+		for _, f := range n.Facts(NodeLookups{Node: func(source, _ string) string { return source }, End: func(string) time.Time { return last.Add(max(c.back, 10*time.Minute)) }}) {
 			got += f.Signature + " " + f.Capture("from") + "-" + f.Capture("to") + " " + f.Capture("since") + " " + f.Capture("now") + " " + f.Capture("cut")
 		}
 		if got != c.want {

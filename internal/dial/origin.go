@@ -54,13 +54,13 @@ func (n *Network) addConnection(l *processLog, m *event.Match) {
 	}
 }
 
-// traceOrigin follows a symptom back to what caused it. "No terminators", for example, is what the controller reports
-// whether the hosting tunneler stopped, lost its router or lost its Bind policy.
-func (n *Network) traceOrigin(d *Dial) {
+// traceRootCause follows a symptom back to what caused it. "No terminators", for example, is what the controller
+// reports whether the hosting tunneler stopped, lost its router or lost its Bind policy.
+func (n *Network) traceRootCause(d *Dial) {
 	switch d.Why {
 	case "nobody-hosts", "host-left":
 		if !n.blameHostingSide(d) && !n.blameBind(d) && !n.mayHaveHostLog(d) {
-			d.Step, d.Missing = "", append(d.Missing, describeHostLog(d))
+			d.Step, d.Missing = "", append(d.Missing, hostLogRequest(d))
 		}
 	case "host-silent":
 		n.blameHostingSide(d)
@@ -82,7 +82,7 @@ func (n *Network) traceOrigin(d *Dial) {
 	}
 }
 
-// blame replaces the step and the reason, and adds the lines that show them.
+// blame sets d's failing step to step and its reason to why, and adds the lines in proof as evidence of the root cause.
 func (d *Dial) blame(step, why string, proof ...*event.Match) {
 	d.Step, d.Why, d.Missing = step, why, nil
 	d.originLines = append(d.originLines, slices.DeleteFunc(proof, func(m *event.Match) bool { return m == nil })...)
@@ -110,13 +110,14 @@ func (n *Network) downDuring(d *Dial, l *processLog, c *connection) bool {
 	return !last.IsZero() && !n.commonTime(l, c.lost.Time).After(last) && n.commonTime(l, c.restored).After(last)
 }
 
-// blameHostingSide reports whether the hosting tunneler or its routers are down. A host loses its router connection in
-// either case, so that is checked last.
+// blameHostingSide reports whether the hosting tunneler or its routers are down and, if so, records that in d as the
+// root cause. A host loses its router connection in either case, so that is checked last.
 func (n *Network) blameHostingSide(d *Dial) bool {
 	return n.blameHost(d) || n.blameRouters(d, true) || n.blameHostConnection(d)
 }
 
-// blameHost reports whether a hosting tunneler is stopped or not authenticated.
+// blameHost reports whether a hosting tunneler is stopped or not authenticated and, if so, records that in d as the
+// root cause.
 func (n *Network) blameHost(d *Dial) bool {
 	for _, host := range n.hostLogs(d.Service) {
 		switch {
@@ -136,8 +137,9 @@ func (n *Network) blameHost(d *Dial) bool {
 	return false
 }
 
-// lostRouter returns one of a tunneler's edge router connections if all of them are down, and nil otherwise.
-func (n *Network) lostRouter(d *Dial, l *processLog) *connection {
+// connectionIfAllRoutersDown returns one of a tunneler's edge router connections if all of them are down, and nil
+// otherwise.
+func (n *Network) connectionIfAllRoutersDown(d *Dial, l *processLog) *connection {
 	var last *connection
 	for key, c := range l.connections {
 		if key.kind != toEdgeRouter {
@@ -153,24 +155,26 @@ func (n *Network) lostRouter(d *Dial, l *processLog) *connection {
 	return last
 }
 
-// blameHostConnection reports whether a hosting tunneler has lost all its edge routers.
+// blameHostConnection reports whether a hosting tunneler has lost all its edge routers and, if so, records that in d as
+// the root cause.
 func (n *Network) blameHostConnection(d *Dial) bool {
 	for _, host := range n.hostLogs(d.Service) {
-		c := n.lostRouter(d, host)
+		c := n.connectionIfAllRoutersDown(d, host)
 		if c == nil {
 			continue
 		}
 		d.blame("egress-router", "host-lost-router", c.lost, c.retry)
 		d.captures["host"], d.captures["egress"], d.captures["lost"] = n.nameOf(host), c.peer, n.timeOfDay(c.lost)
 		if len(n.logsOfRouter(c.peer)) == 0 {
-			d.Missing = append(d.Missing, describeRouterLog(c.peer, "the terminating router"))
+			d.Missing = append(d.Missing, routerLogRequest(c.peer, "the terminating router"))
 		}
 		return true
 	}
 	return false
 }
 
-// blameBind reports whether a tunneler is not allowed to host the service.
+// blameBind reports whether a tunneler is not allowed to host the service and, if so, records that in d as the root
+// cause.
 func (n *Network) blameBind(d *Dial) bool {
 	hosts := n.hostLogs(d.Service)
 	for _, l := range n.orderedLogs {
@@ -283,7 +287,8 @@ func (n *Network) outageOf(d *Dial, name string, logs []*processLog) routerOutag
 	return o
 }
 
-// blameRouters reports whether a terminating router is offline. With requireAll, every one of them must be.
+// blameRouters reports whether a terminating router is offline and, if so, records that in d as the root cause. With
+// requireAll, every terminating router must be offline.
 func (n *Network) blameRouters(d *Dial, requireAll bool) bool {
 	var outages []routerOutage
 	for _, name := range n.terminatingRouters(d) {
@@ -311,7 +316,7 @@ func (n *Network) blameRouters(d *Dial, requireAll bool) bool {
 	}
 	d.captures["egress"] = o.name
 	if !o.logged {
-		d.Missing = append(d.Missing, describeRouterLog(o.name, "the terminating router"))
+		d.Missing = append(d.Missing, routerLogRequest(o.name, "the terminating router"))
 	}
 	return true
 }

@@ -8,8 +8,8 @@ import (
 	"zlog/internal/textutil"
 )
 
-// describeScope records who is affected if some dials still succeed, because that narrows down the cause.
-func (n *Network) describeScope(d *Dial) {
+// recordAffectedScope records who is affected if some dials still succeed, because that narrows down the cause.
+func (n *Network) recordAffectedScope(d *Dial) {
 	since := d.Since()
 	successes := slices.DeleteFunc(slices.Clone(d.successes), func(k *observation) bool {
 		return k.firstTime().Before(since)

@@ -30,7 +30,7 @@ func TestScope_NamesWhoIsAffected(t *testing.T) {
 			"Only db:1 is affected; the service's other addresses work."},
 		"failing clients unknown": {append(others(1, 9), failedDial("ctrl", 1, at("08:00:00"), "controller", path, "service billing")), ""},
 	} {
-		if got := newNetwork(c.lines...).Dial("billing").scope; got != c.want {
+		if got := newNetwork(c.lines...).AnalyzeService("billing").scope; got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 	}
@@ -42,14 +42,14 @@ func TestChanges_NewVersion(t *testing.T) {
 	}
 	n := newNetwork(start(1, "06:00:00", "v2.0.2"), successfulDial("client", 1, at("07:00:00"), "client", "service billing"), start(2, "07:30:00", "v2.0.3"),
 		failedDial("client", 2, at("07:31:00"), "client", "path no-path", "service billing"))
-	d := n.Dial("billing")
+	d := n.AnalyzeService("billing")
 	if len(d.changes) != 1 || d.changes[0].description != "Version changed from v2.0.2 to v2.0.3" {
 		t.Errorf("%d changes: %+v", len(d.changes), d.changes)
 	}
 }
 
 func TestChanges_OnlyPlausibleCausesAreNamed(t *testing.T) {
-	logs := Logs{Node: func(source, _ string) string { return source }}
+	logs := NodeLookups{Node: func(source, _ string) string { return source }}
 	for name, c := range map[string]struct {
 		captures []string
 		want     string
@@ -61,7 +61,7 @@ func TestChanges_OnlyPlausibleCausesAreNamed(t *testing.T) {
 	} {
 		n := newNetwork(successfulDial("client", 1, at("07:29:00"), "client", "service billing"), changeMatch("ctrl", 1, at("07:30:00"), c.captures...),
 			failedDial("client", 2, at("07:31:00"), "client", "ingress-router no-policy", "service billing"))
-		if got := n.Fact(n.Dial("billing"), logs).Capture("whom"); got != c.want {
+		if got := n.Fact(n.AnalyzeService("billing"), logs).Capture("whom"); got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 	}
@@ -77,7 +77,7 @@ func TestFacts_ClientLacksServiceThatOthersUse(t *testing.T) {
 			newMatch(source, 2, at("07:00:01"), EffectName, "role client", "sees yes", "service wiki", "self client", "client "+source)}
 	}
 	used := successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben")
-	logs := Logs{Node: func(source, _ string) string { return source }, End: func(string) time.Time { return at("09:00:00") }}
+	logs := NodeLookups{Node: func(source, _ string) string { return source }, End: func(string) time.Time { return at("09:00:00") }}
 	got := newNetwork(append(client("anna"), used)...).Facts(logs)
 	if len(got) != 1 || got[0].Capture("service") != "billing" || got[0].Capture("client") != "anna" || got[0].Capture("gets") != "wiki" {
 		t.Errorf("%d facts: %+v", len(got), got)

@@ -11,16 +11,16 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// Clock describes what kind of timestamp an event has, and therefore how reliable it is.
-type Clock uint8
+// TimestampKind describes what kind of timestamp an event has, and therefore how reliable it is.
+type TimestampKind uint8
 
 // The kinds of timestamp, from least to most reliable.
 const (
-	ClockNone  Clock = iota // neither the record nor its wrapper has a timestamp
-	ClockStart              // elapsed since process start (pfxlog on a terminal); Time counts from 1970-01-01
-	ClockDay                // elapsed since local midnight (pfxlog's flag form); Time counts from 1970-01-01
-	ClockLocal              // a date and time without a zone, such as the literal Z in pfxlog's JSON
-	ClockZoned              // a date and time with a zone: logrus text, the event stream, most wrappers
+	ClockNone  TimestampKind = iota // neither the record nor its wrapper has a timestamp
+	ClockStart                      // elapsed since process start (pfxlog on a terminal); Time counts from 1970-01-01
+	ClockDay                        // elapsed since local midnight (pfxlog's flag form); Time counts from 1970-01-01
+	ClockLocal                      // a date and time without a zone, such as the literal Z in pfxlog's JSON
+	ClockZoned                      // a date and time with a zone: logrus text, the event stream, most wrappers
 )
 
 // Event is one parsed record: a log line, or a multi-line panic or goroutine dump.
@@ -33,7 +33,7 @@ type Event struct {
 	Lines  int       // number of lines in the record, at least 1
 	Stream string    // host, container, pod or service named by the wrapper, or event_src_id; may be empty
 	Time   time.Time // zero if the record has no timestamp; see Clock
-	Clock  Clock
+	Clock  TimestampKind
 	Level  Level
 	Msg    string
 	Func   string // the function that logged the record, if printed
@@ -72,15 +72,15 @@ type Mark struct {
 	AlsoContains string // the line must also contain this text
 }
 
-// Confirms reports whether an unwrapped JSON line, in which the mark is at offset at, passes the mark's additional
-// checks.
-func (m *Mark) Confirms(line []byte, at int) bool {
+// PassesExtraChecks reports whether line passes the mark's StartsValue and AlsoContains checks. line must be a JSON
+// record without a log collector's wrapper, and at is the offset of the mark in it.
+func (m *Mark) PassesExtraChecks(line []byte, at int) bool {
 	return (!m.StartsValue || at > 0 && line[at-1] == '"') &&
 		(m.AlsoContains == "" || bytes.Contains(line, []byte(m.AlsoContains)))
 }
 
-// AlarmMark is the ID of a Mark that indicates only that the record's level may be warning or higher.
-const AlarmMark = -1
+// WarningLevelMarkID is the ID of a Mark that indicates only that the record's level may be warning or higher.
+const WarningLevelMarkID = -1
 
 // Field is a key and value of an event. Strings are unquoted; numbers, objects and arrays keep their JSON text.
 type Field struct{ Key, Value string }

@@ -19,7 +19,7 @@ type Match struct {
 	Node      string    // the node's name; empty until the cluster's history is built
 	Time      time.Time // by the node's clock; the first occurrence if Count > 1
 	At        time.Time // Time corrected for the node's estimated clock offset; set with Node
-	Clock     Clock
+	Clock     TimestampKind
 	Level     Level
 	Text      string
 	Silence   time.Duration

@@ -115,8 +115,8 @@ func newCertificate(parsed *x509.Certificate, at Position) *Certificate {
 	return c
 }
 
-// covers reports whether a SAN matches a DNS name or an IP address.
-func (c *Certificate) covers(host string) bool {
+// matchesSAN reports whether a SAN matches a DNS name or an IP address.
+func (c *Certificate) matchesSAN(host string) bool {
 	if ip, err := netip.ParseAddr(host); err == nil {
 		return slices.Contains(c.Hosts, ip.Unmap().String())
 	}
@@ -133,9 +133,9 @@ func (c *Certificate) validAt(t time.Time) bool {
 
 var controllerSPIFFEID = lazyRegexp(`^spiffe://([^/]+)/controller/([^/]+)$`)
 
-// controllerID returns the trust domain and the controller ID. Both are empty unless the certificate has exactly one
-// SPIFFE ID, of the form spiffe://DOMAIN/controller/ID.
-func (c *Certificate) controllerID() (domain, id string) {
+// trustDomainAndID returns the trust domain and the controller ID. Both are empty unless the certificate has exactly
+// one SPIFFE ID, of the form spiffe://DOMAIN/controller/ID.
+func (c *Certificate) trustDomainAndID() (domain, id string) {
 	if c == nil || len(c.SPIFFEIDs) != 1 {
 		return "", ""
 	}
@@ -145,8 +145,9 @@ func (c *Certificate) controllerID() (domain, id string) {
 	return "", ""
 }
 
-// certificates returns the contents of the location. It accepts a nil receiver.
-func (l *Location) certificates() []*Certificate {
+// certificates returns the certificates in the PEM file or inline PEM that l refers to. It returns nil if l is nil or
+// the file was not provided.
+func (l *PEMSetting) certificates() []*Certificate {
 	if l == nil {
 		return nil
 	}
@@ -154,15 +155,15 @@ func (l *Location) certificates() []*Certificate {
 }
 
 // absolutePath returns the location's path if a command can use it from any directory, and otherwise "".
-func (l *Location) absolutePath() string {
-	if !strings.HasPrefix(l.Value, "/") || l.variable() {
+func (l *PEMSetting) absolutePath() string {
+	if !strings.HasPrefix(l.Value, "/") || l.usesEnvVar() {
 		return ""
 	}
 	return l.Value
 }
 
 // leaf returns the end-entity certificate, or nil if the file was not provided.
-func (l *Location) leaf() *Certificate { return leafOf(l.certificates()) }
+func (l *PEMSetting) leaf() *Certificate { return leafOf(l.certificates()) }
 
 // leafOf returns the first certificate that is not a CA. Some older examples use a CA certificate as the leaf, so it
 // falls back to the first.

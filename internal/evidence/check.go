@@ -36,8 +36,8 @@ const (
 	TrustDomains      Check = "trust-domains-differ"
 )
 
-// Facts lists the name of every check.
-var Facts = []string{
+// CheckNames lists the name of every check. A failed check produces a fact of the same name, which diagnoses can match.
+var CheckNames = []string{
 	string(SelfBootstrap), string(SeparateClusters), string(SectionIgnored), string(SettingMissing), string(APIAddress),
 	string(DuplicateID), string(Expired), string(NotYetValid), string(SPIFFEID), string(Untrusted),
 	string(HostNotInSANs), string(Fingerprint), string(NoLeader), string(MixedVersions), string(VoterDisconnected),
@@ -96,11 +96,12 @@ type Node struct {
 	Version string // empty if unknown
 }
 
-// Check runs every check for which there is input. It calls now only if neither the logs nor a collection has a time.
+// Check runs every check for which there is input. It calls now for the reference time only if neither the logs nor a
+// "zlog collect" manifest has a timestamp.
 func (s *Set) Check(logs Logs, now func() time.Time) *Report {
-	s.link()
+	s.resolveFileRelations()
 	r := &Report{set: s, logs: logs, Time: logs.End, TimeSource: "logs"}
-	if collected := s.collected(); !collected.IsZero() && !collected.Before(r.Time) {
+	if collected := s.latestCollectionTime(); !collected.IsZero() && !collected.Before(r.Time) {
 		r.Time, r.TimeSource = collected, "collection"
 	}
 	if r.Time.IsZero() && (len(s.certificates) > 0 || len(s.configs) > 0) {
@@ -113,21 +114,21 @@ func (s *Set) Check(logs Logs, now func() time.Time) *Report {
 		r.checkCertificates(n)
 	}
 	r.checkSelfBootstrap()
-	r.checkUnusedCertificates()
+	r.checkUnreferencedLeafDates()
 	r.checkDuplicateIDs()
 	r.checkTrust()
 	r.checkTrustWithoutConfigs()
 	r.checkTrustDomains()
 	r.checkFingerprints()
-	r.checkTerminators()
+	r.checkOfflineTerminators()
 	slices.SortStableFunc(r.Outcomes, func(a, b Outcome) int {
-		return slices.Index(Facts, string(a.Check)) - slices.Index(Facts, string(b.Check))
+		return slices.Index(CheckNames, string(a.Check)) - slices.Index(CheckNames, string(b.Check))
 	})
 	return r
 }
 
-// Fact returns a failed outcome in the form that diagnoses match. It rests on one line of name=value pairs, which the
-// conditions of steps can test.
+// Fact converts a failed outcome to a fact that diagnoses can match. The fact's only evidence is a synthetic line of
+// the outcome's name=value pairs, so that the conditions of remediation steps can test them.
 func (o *Outcome) Fact() *event.Match {
 	values := &event.Match{Node: o.Nodes[0], Count: 1}
 	for _, v := range o.Values {
@@ -152,11 +153,11 @@ func (r *Report) identifyNodes() {
 		if uses[n.Name] > 1 && n.Config.Node == "" {
 			n.Name = n.Source
 		}
-		if logged := r.logOf(n); logged != nil {
+		if logged := r.findLoggedNode(n); logged != nil {
 			n.Name, n.Version = logged.Name, cmp.Or(n.Version, logged.Version)
 		}
 		for _, list := range r.set.memberLists {
-			if row := list.find(n.is); row != nil {
+			if row := list.find(n.matchesMember); row != nil {
 				n.Version = cmp.Or(n.Version, row.Version)
 			}
 		}
@@ -178,8 +179,8 @@ func defaultName(c *Config) string {
 	return cmp.Or(id, firstLabel(c.host()), name)
 }
 
-// logOf returns the node in the logs that a configuration belongs to, or nil.
-func (r *Report) logOf(n *Node) *diagnosis.Node {
+// findLoggedNode returns the node in the logs that a configuration belongs to, or nil.
+func (r *Report) findLoggedNode(n *Node) *diagnosis.Node {
 	var candidates []*diagnosis.Node
 	for i := range r.logs.Nodes {
 		if logged := &r.logs.Nodes[i]; logged.Kind == n.Kind || logged.Kind == diagnosis.UnknownKind {
@@ -206,34 +207,34 @@ func (r *Report) logOf(n *Node) *diagnosis.Node {
 				})
 		},
 	} {
-		if logged := only(candidates, match); logged != nil {
+		if logged := uniqueMatch(candidates, match); logged != nil {
 			return logged
 		}
 	}
 	return nil
 }
 
-// is reports whether a row of a member list describes the node.
-func (n *Node) is(m Member) bool {
+// matchesMember reports whether a row of a member list describes the node.
+func (n *Node) matchesMember(m Member) bool {
 	if n.Kind != diagnosis.Controller {
 		return false
 	}
-	if n.Advertise.Value != "" && !n.Advertise.variable() {
+	if n.Advertise.Value != "" && !n.Advertise.usesEnvVar() {
 		return m.Address == n.Advertise.Value
 	}
 	return m.ID == cmp.Or(n.ID, n.Name)
 }
 
-// Called reports whether name is the node's name, ID or advertised address.
-func (n *Node) Called(name string) bool {
+// HasNameOrAddress reports whether name is the node's name, ID or advertised address.
+func (n *Node) HasNameOrAddress(name string) bool {
 	return name != "" && (name == n.Name || name == n.ID || name == n.Advertise.Value)
 }
 
-// outcome starts an outcome about the node.
-func (n *Node) outcome(check Check, cited ...Citation) Outcome {
+// newOutcome returns a new Outcome of check for n, with the given citations. It counts as passed until fail is called.
+func (n *Node) newOutcome(check Check, cited ...Citation) Outcome {
 	o := Outcome{Check: check, Nodes: []string{n.Name}, Cited: cited, Version: n.Version}
 	o.Mentions = []string{n.ID, n.host()}
-	o.set("node", n.Name, "kind", string(n.Kind), "config", last(splitPath(n.Source)), "id", n.ID)
+	o.addValues("node", n.Name, "kind", string(n.Kind), "config", last(splitPath(n.Source)), "id", n.ID)
 	return o
 }
 
@@ -241,8 +242,8 @@ func (n *Node) cite(s Setting) Citation {
 	return Citation{Position{n.Source, s.Line}, KindConfig, n.Name, s.Key + ": " + s.Value}
 }
 
-// set adds values, given as alternating names and values.
-func (o *Outcome) set(pairs ...string) {
+// addValues adds values, given as alternating names and values.
+func (o *Outcome) addValues(pairs ...string) {
 	for i := 0; i+1 < len(pairs); i += 2 {
 		o.Values = append(o.Values, event.Field{Key: pairs[i], Value: pairs[i+1]})
 	}
@@ -251,14 +252,14 @@ func (o *Outcome) set(pairs ...string) {
 // fail marks the outcome as failed and adds values.
 func (o *Outcome) fail(pairs ...string) {
 	o.Failed = true
-	o.set(pairs...)
+	o.addValues(pairs...)
 }
 
 func (r *Report) add(o Outcome) { r.Outcomes = append(r.Outcomes, o) }
 
-// release returns the major and minor version as one comparable number, such as 104 for v1.4.2. It returns 0 for an
-// unknown version and for local builds, which report v0.0.0.
-func release(version string) int {
+// majorMinorNumber returns the major and minor version as one comparable number, such as 104 for v1.4.2. It returns 0
+// for an unknown version and for local builds, which report v0.0.0.
+func majorMinorNumber(version string) int {
 	var major, minor int
 	if len(version) > 0 && version[0] == 'v' {
 		version = version[1:]

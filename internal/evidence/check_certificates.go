@@ -12,39 +12,42 @@ import (
 	"zlog/internal/textutil"
 )
 
-// presented is a certificate chain that a node presents to others.
-type presented struct {
-	*Location
+// presentedChain is a certificate chain that a node presents to others.
+type presentedChain struct {
+	*PEMSetting
 	role string // "server" or "client"
 	ca   []*Certificate
 }
 
 // chains returns the provided chains of an identity, server certificates first.
-func (id *Identity) chains() []presented {
-	var chains []presented
-	for _, l := range append([]*Location{id.Server}, id.Alternates...) {
+func (id *Identity) chains() []presentedChain {
+	var chains []presentedChain
+	for _, l := range append([]*PEMSetting{id.Server}, id.Alternates...) {
 		if l.leaf() != nil {
-			chains = append(chains, presented{l, "server", id.CA.certificates()})
+			chains = append(chains, presentedChain{l, "server", id.CA.certificates()})
 		}
 	}
 	if leaf := id.Client.leaf(); leaf != nil &&
 		(id.Server.leaf() == nil || id.Server.leaf().Fingerprint != leaf.Fingerprint) {
-		chains = append(chains, presented{id.Client, "client", id.CA.certificates()})
+		chains = append(chains, presentedChain{id.Client, "client", id.CA.certificates()})
 	}
 	return chains
 }
 
 // meshChains returns the provided chains that a controller presents to its peers.
-func (n *Node) meshChains() []presented {
+func (n *Node) meshChains() []presentedChain {
 	id := n.Identities[0]
-	return slices.DeleteFunc(id.chains(), func(p presented) bool { return slices.Contains(id.Alternates, p.Location) })
+	return slices.DeleteFunc(id.chains(), func(p presentedChain) bool {
+		return slices.Contains(id.Alternates,
+			p.PEMSetting)
+	})
 }
 
 func citeCertificate(c *Certificate, node, detail string) Citation {
 	return Citation{c.Position, KindCertificates, node, "CN=" + c.CommonName + " " + detail}
 }
 
-func (c *Certificate) file() string { return last(splitPath(c.Source)) }
+func (c *Certificate) baseFileName() string { return last(splitPath(c.Source)) }
 
 func (r *Report) checkCertificates(n *Node) {
 	checked := map[string]bool{}
@@ -52,8 +55,8 @@ func (r *Report) checkCertificates(n *Node) {
 		for _, chain := range id.chains() {
 			if leaf := chain.leaf(); !checked[leaf.Fingerprint] {
 				checked[leaf.Fingerprint] = true
-				o := n.outcome(Expired)
-				o.set("path", chain.absolutePath())
+				o := n.newOutcome(Expired)
+				o.addValues("path", chain.absolutePath())
 				r.checkDates(o, chain)
 			}
 		}
@@ -65,7 +68,7 @@ func (r *Report) checkCertificates(n *Node) {
 }
 
 // checkDates checks a leaf and the CA certificates that it needs. Other certificates in a bundle do not matter.
-func (r *Report) checkDates(o Outcome, chain presented) {
+func (r *Report) checkDates(o Outcome, chain presentedChain) {
 	valid := func(c *Certificate) bool { return c.validAt(r.Time) }
 	leaf := chain.leaf()
 	needed := pathToAnchor(leaf, chain.Certificates, chain.ca, valid)
@@ -102,13 +105,14 @@ func (r *Report) checkDates(o Outcome, chain presented) {
 	when := map[string]string{
 		"logs": "the end of the logs", "collection": "the time of collection", "clock": "the current time",
 	}[r.TimeSource]
-	o.fail("role", role, "subject", c.CommonName, "file", c.file(), "date", date.Format(layout),
+	o.fail("role", role, "subject", c.CommonName, "file", c.baseFileName(), "date", date.Format(layout),
 		"when", when, "time", r.Time.UTC().Format(layout))
 	r.add(o)
 }
 
-// checkUnusedCertificates checks the dates of leaves that no configuration names, unless one has been superseded.
-func (r *Report) checkUnusedCertificates() {
+// checkUnreferencedLeafDates checks the validity dates of leaf certificates that no configuration refers to. It skips a
+// leaf if another with the same common name and role (client or server) is in use or valid.
+func (r *Report) checkUnreferencedLeafDates() {
 	type use struct {
 		name   string
 		server bool
@@ -131,11 +135,11 @@ func (r *Report) checkUnusedCertificates() {
 		}
 		o := Outcome{Check: Expired, Nodes: []string{r.subjectName(leaf)}}
 		o.Mentions = append([]string{leaf.CommonName}, leaf.Hosts...)
-		o.set("node", o.Nodes[0])
-		if _, id := leaf.controllerID(); id != "" {
-			o.set("kind", string(diagnosis.Controller))
+		o.addValues("node", o.Nodes[0])
+		if _, id := leaf.trustDomainAndID(); id != "" {
+			o.addValues("kind", string(diagnosis.Controller))
 		}
-		chain := presented{&Location{Certificates: file.Certificates}, "client", authorities}
+		chain := presentedChain{&PEMSetting{Certificates: file.Certificates}, "client", authorities}
 		if useOf(leaf).server {
 			chain.role = "server"
 		}
@@ -148,13 +152,13 @@ func (r *Report) subjectName(c *Certificate) string {
 	if router, ok := r.set.routers.get(c.CommonName); ok {
 		return router.Name
 	}
-	_, id := c.controllerID()
+	_, id := c.trustDomainAndID()
 	return cmp.Or(id, c.CommonName, stem(c.Source))
 }
 
 func (r *Report) checkSANs(n *Node, id *Identity) {
-	servers := append([]*Location{id.Server}, id.Alternates...)
-	if slices.ContainsFunc(servers, func(l *Location) bool { return l.leaf() == nil }) {
+	servers := append([]*PEMSetting{id.Server}, id.Alternates...)
+	if slices.ContainsFunc(servers, func(l *PEMSetting) bool { return l.leaf() == nil }) {
 		return
 	}
 	var leaves []*Certificate
@@ -166,14 +170,14 @@ func (r *Report) checkSANs(n *Node, id *Identity) {
 		}
 	}
 	leaf := id.Server.leaf()
-	o := n.outcome(HostNotInSANs)
+	o := n.newOutcome(HostNotInSANs)
 	var uncovered []string
 	known := false
 	for _, address := range id.Addresses {
 		host := address.host()
 		known = known || host != ""
 		if host != "" && !slices.Contains(uncovered, host) &&
-			!slices.ContainsFunc(leaves, func(c *Certificate) bool { return c.covers(host) }) {
+			!slices.ContainsFunc(leaves, func(c *Certificate) bool { return c.matchesSAN(host) }) {
 			uncovered = append(uncovered, host)
 			o.Cited = append(o.Cited, n.cite(address))
 		}
@@ -184,7 +188,7 @@ func (r *Report) checkSANs(n *Node, id *Identity) {
 	o.Cited = append(o.Cited, citeCertificate(leaf, n.Name, "SANs="+strings.Join(leaf.Hosts, ", ")))
 	if len(uncovered) > 0 {
 		o.Mentions = append(o.Mentions, uncovered...)
-		o.fail("host", textutil.And(uncovered), "file", leaf.file(), "sans", textutil.And(leaf.Hosts), "path",
+		o.fail("host", textutil.And(uncovered), "file", leaf.baseFileName(), "sans", textutil.And(leaf.Hosts), "path",
 			id.Server.absolutePath())
 	}
 	r.add(o)
@@ -196,9 +200,9 @@ func (r *Report) checkSPIFFEID(n *Node) {
 	for _, chain := range n.meshChains() {
 		leaf := chain.leaf()
 		ids := strings.Join(leaf.SPIFFEIDs, ",")
-		o = n.outcome(SPIFFEID, citeCertificate(leaf, n.Name, "URI SANs="+cmp.Or(ids, "none")))
-		o.set("role", chain.role, "file", leaf.file(), "spiffe", ids)
-		switch _, id := leaf.controllerID(); {
+		o = n.newOutcome(SPIFFEID, citeCertificate(leaf, n.Name, "URI SANs="+cmp.Or(ids, "none")))
+		o.addValues("role", chain.role, "file", leaf.baseFileName(), "spiffe", ids)
+		switch _, id := leaf.trustDomainAndID(); {
 		case ids == "":
 			o.fail("problem", "missing")
 		case id == "":
@@ -219,11 +223,11 @@ func (r *Report) checkSPIFFEID(n *Node) {
 func (r *Report) peers(n *Node) []*Node {
 	return slices.DeleteFunc(slices.Clone(r.Nodes), func(p *Node) bool {
 		if p == n || !n.clustered() || !p.clustered() || p.Advertise.Value == n.Advertise.Value &&
-			!n.Advertise.variable() {
+			!n.Advertise.usesEnvVar() {
 			return true
 		}
-		together := func(l *MemberList) bool { return l.find(n.is) != nil && l.find(p.is) != nil }
-		return r.established(n) && r.established(p) && !slices.ContainsFunc(r.set.memberLists, together)
+		together := func(l *MemberList) bool { return l.find(n.matchesMember) != nil && l.find(p.matchesMember) != nil }
+		return r.isEstablishedVoter(n) && r.isEstablishedVoter(p) && !slices.ContainsFunc(r.set.memberLists, together)
 	})
 }
 
@@ -234,18 +238,18 @@ func (n *Node) citeID() Citation {
 
 // meshID returns the ID by which peers know a controller.
 func (n *Node) meshID() string {
-	_, id := cmp.Or(n.Identities[0].Client.leaf(), n.Identities[0].Server.leaf()).controllerID()
+	_, id := cmp.Or(n.Identities[0].Client.leaf(), n.Identities[0].Server.leaf()).trustDomainAndID()
 	return cmp.Or(id, n.ID)
 }
 
 func (r *Report) checkDuplicateIDs() {
-	addressed := func(n *Node) bool { return n.ID != "" && n.Advertise.Value != "" && !n.Advertise.variable() }
+	addressed := func(n *Node) bool { return n.ID != "" && n.Advertise.Value != "" && !n.Advertise.usesEnvVar() }
 	for i, n := range r.Nodes {
 		for _, p := range r.peers(n) {
 			if !addressed(n) || !addressed(p) || n.meshID() != p.meshID() || slices.Index(r.Nodes, p) > i {
 				continue
 			}
-			o := n.outcome(DuplicateID, p.citeID(), p.cite(p.Advertise), n.citeID(), n.cite(n.Advertise))
+			o := n.newOutcome(DuplicateID, p.citeID(), p.cite(p.Advertise), n.citeID(), n.cite(n.Advertise))
 			o.Nodes = append(o.Nodes, p.Name)
 			o.fail("shared", n.meshID(), "other", p.Name, "address", n.Advertise.Value, "other-address",
 				p.Advertise.Value)
@@ -255,8 +259,8 @@ func (r *Report) checkDuplicateIDs() {
 	}
 }
 
-// verifiers returns the nodes that verify a controller's chain and whose CA bundle was provided.
-func (r *Report) verifiers(n *Node) []*Node {
+// chainVerifiers returns the nodes that verify a controller's chain and whose CA bundle was provided.
+func (r *Report) chainVerifiers(n *Node) []*Node {
 	verifiers := r.peers(n)
 	for _, router := range r.Nodes {
 		if n.Kind == diagnosis.Controller && n.Advertise.host() != "" &&
@@ -273,7 +277,7 @@ func (r *Report) checkTrust() {
 	var failures []Outcome
 	var owners []*Node
 	for _, n := range r.Nodes {
-		verifiers := r.verifiers(n)
+		verifiers := r.chainVerifiers(n)
 		if len(verifiers) == 0 && n.clustered() && n.Source != "" && n.Identities[0].CA.certificates() != nil {
 			verifiers = []*Node{n} // peers normally use the same bundle
 		}
@@ -306,14 +310,15 @@ func (r *Report) checkTrust() {
 	}
 }
 
-// checkTrustWithoutConfigs checks trust when only the certificates of several controllers were provided. A bundle
-// belongs to the controller whose ID is in its path. A single bundle that some chain leads to belongs to all.
+// checkTrustWithoutConfigs checks trust between controllers when their certificates were provided without any
+// configuration. A CA bundle is assigned to the controller whose ID is in its path. If there is only one bundle and
+// some chain verifies against it, it is assigned to all controllers.
 func (r *Report) checkTrustWithoutConfigs() {
 	var bundles []*certificateFile
 	chains := map[string][]*certificateFile{} // by controller ID
 	for _, file := range r.set.certificates {
 		leaf := leafOf(file.Certificates)
-		if _, id := leaf.controllerID(); leaf.CA {
+		if _, id := leaf.trustDomainAndID(); leaf.CA {
 			bundles = append(bundles, file)
 		} else if id != "" && len(file.Certificates) > 1 {
 			chains[id] = append(chains[id], file)
@@ -336,14 +341,14 @@ func (r *Report) checkTrustWithoutConfigs() {
 			})
 		})
 		anchored = anchored || trusted >= 0
-		identity, chain := &Identity{}, &Location{Certificates: chains[id][max(trusted, 0)].Certificates}
+		identity, chain := &Identity{}, &PEMSetting{Certificates: chains[id][max(trusted, 0)].Certificates}
 		if identity.Server = chain; len(chain.leaf().Hosts) == 0 {
 			identity.Server, identity.Client = nil, chain
 		}
-		if own := only(bundles, func(file *certificateFile) bool {
+		if own := uniqueMatch(bundles, func(file *certificateFile) bool {
 			return len(bundles) == 1 || ContainsWord(file.Source, id)
 		}); own != nil {
-			identity.CA = &Location{Certificates: own.Certificates}
+			identity.CA = &PEMSetting{Certificates: own.Certificates}
 		}
 		inferred.Nodes = append(inferred.Nodes, &Node{Name: id, ID: id, Config: &Config{
 			Kind: diagnosis.Controller, Cluster: &ClusterSection{}, Advertise: Setting{Value: id},
@@ -359,7 +364,7 @@ func (r *Report) checkTrustWithoutConfigs() {
 func (n *Node) verifyChains(verifiers []*Node) (o Outcome, rejecting []*Node) {
 	for _, chain := range n.meshChains() {
 		leaf := chain.leaf()
-		o = n.outcome(Untrusted, citeCertificate(leaf, n.Name, "(leaf)"))
+		o = n.newOutcome(Untrusted, citeCertificate(leaf, n.Name, "(leaf)"))
 		var names []string
 		for _, v := range verifiers {
 			bundle := v.Identities[0].CA.certificates()
@@ -374,17 +379,17 @@ func (n *Node) verifyChains(verifiers []*Node) (o Outcome, rejecting []*Node) {
 			continue
 		}
 		if other := rejecting[0].trustDomain(); other != "" && n.trustDomain() != "" && other != n.trustDomain() {
-			o.set("domain", n.trustDomain(), "other-domain", other)
+			o.addValues("domain", n.trustDomain(), "other-domain", other)
 		}
-		o.Nodes = append(o.Nodes, slices.DeleteFunc(slices.Clone(names), n.Called)...)
-		o.fail("role", chain.role, "file", leaf.file(), "verifiers", textutil.And(names), "verifier", names[0])
+		o.Nodes = append(o.Nodes, slices.DeleteFunc(slices.Clone(names), n.HasNameOrAddress)...)
+		o.fail("role", chain.role, "file", leaf.baseFileName(), "verifiers", textutil.And(names), "verifier", names[0])
 		break
 	}
 	return o, rejecting
 }
 
 func (n *Node) trustDomain() string {
-	domain, _ := cmp.Or(n.Identities[0].Server.leaf(), n.Identities[0].Client.leaf()).controllerID()
+	domain, _ := cmp.Or(n.Identities[0].Server.leaf(), n.Identities[0].Client.leaf()).trustDomainAndID()
 	return domain
 }
 
@@ -393,7 +398,7 @@ func (r *Report) checkTrustDomains() {
 	for _, n := range r.Nodes {
 		for _, p := range r.peers(n) {
 			if a, b := n.trustDomain(), p.trustDomain(); a != "" && b != "" && a != b {
-				o := n.outcome(TrustDomains, n.citeID(), p.citeID())
+				o := n.newOutcome(TrustDomains, n.citeID(), p.citeID())
 				o.Nodes = append(o.Nodes, p.Name)
 				o.fail("domain", a, "other", p.Name, "other-domain", b)
 				r.add(o)
@@ -406,7 +411,7 @@ func (r *Report) checkTrustDomains() {
 // isVoter reports whether any member list has the node as a voter.
 func (r *Report) isVoter(n *Node) bool {
 	return slices.ContainsFunc(r.set.memberLists, func(list *MemberList) bool {
-		row := list.find(n.is)
+		row := list.find(n.matchesMember)
 		return row != nil && row.Voter
 	})
 }

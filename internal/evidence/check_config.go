@@ -15,9 +15,10 @@ const (
 	clusterSectionSince   = 104 // earlier versions read "raft" instead
 )
 
-// sections returns the cluster section that the node's version reads and the one that it ignores. Either may be nil.
-func (n *Node) sections() (used, ignored *ClusterSection) {
-	switch version := release(n.Version); {
+// clusterSections returns the cluster section that the node's version reads and the one that it ignores. Either may be
+// nil.
+func (n *Node) clusterSections() (used, ignored *ClusterSection) {
+	switch version := majorMinorNumber(n.Version); {
 	case version == 0:
 		return cmp.Or(n.Cluster, n.Raft), nil
 	case version >= clusterSectionSince:
@@ -28,7 +29,7 @@ func (n *Node) sections() (used, ignored *ClusterSection) {
 
 // clustered reports whether the node runs as a member of a cluster.
 func (n *Node) clustered() bool {
-	used, _ := n.sections()
+	used, _ := n.clusterSections()
 	return used != nil
 }
 
@@ -40,15 +41,15 @@ func (r *Report) checkConfig(n *Node) {
 	if n.Kind != diagnosis.Controller {
 		return
 	}
-	used, ignored := n.sections()
+	used, ignored := n.clusterSections()
 	switch {
 	case used != nil:
-		if release(n.Version) > 0 {
-			r.add(n.outcome(SectionIgnored, n.citeSection(used)))
+		if majorMinorNumber(n.Version) > 0 {
+			r.add(n.newOutcome(SectionIgnored, n.citeSection(used)))
 		}
 		r.checkClusterSettings(n, used)
 	case ignored != nil:
-		o := n.outcome(SectionIgnored, n.citeSection(ignored))
+		o := n.newOutcome(SectionIgnored, n.citeSection(ignored))
 		if n.DB.Value != "" {
 			o.Cited = append(o.Cited, n.cite(n.DB))
 		}
@@ -60,7 +61,7 @@ func (r *Report) checkConfig(n *Node) {
 }
 
 func (r *Report) checkClusterSettings(n *Node, section *ClusterSection) {
-	o := n.outcome(SettingMissing, n.citeSection(section))
+	o := n.newOutcome(SettingMissing, n.citeSection(section))
 	var missing []string
 	if section.DataDir.Value == "" {
 		missing = append(missing, section.Name+".dataDir")
@@ -78,10 +79,11 @@ func (r *Report) checkClusterSettings(n *Node, section *ClusterSection) {
 }
 
 func (r *Report) checkAPIAddress(n *Node) {
-	if n.APIAddress.Value == "" || n.APIAddress.variable() || slices.ContainsFunc(n.ClientAddresses, Setting.variable) {
+	if n.APIAddress.Value == "" || n.APIAddress.usesEnvVar() ||
+		slices.ContainsFunc(n.ClientAddresses, Setting.usesEnvVar) {
 		return
 	}
-	o := n.outcome(APIAddress, n.cite(n.APIAddress))
+	o := n.newOutcome(APIAddress, n.cite(n.APIAddress))
 	var bound []string
 	for _, address := range n.ClientAddresses {
 		bound = append(bound, address.Value)
@@ -93,17 +95,18 @@ func (r *Report) checkAPIAddress(n *Node) {
 	r.add(o)
 }
 
-// selfBootstrap checks whether a node would bootstrap a cluster of its own when it starts without data. It returns
-// false if that is unknown. The setting is harmless on the first controller and on an established member.
-func (n *Node) selfBootstrap() (Outcome, bool) {
-	section, _ := n.sections()
+// selfBootstrapOutcome returns an outcome that is failed if the db or minClusterSize setting would make n bootstrap its
+// own cluster when it starts without data. The second result is false if that is unknown. Such a setting is harmless on
+// the first controller and on an established member.
+func (n *Node) selfBootstrapOutcome() (Outcome, bool) {
+	section, _ := n.clusterSections()
 	if section == nil {
 		return Outcome{}, false
 	}
-	o := n.outcome(SelfBootstrap, n.citeSection(section))
-	o.set("section", section.Name, "address", n.Advertise.Value)
+	o := n.newOutcome(SelfBootstrap, n.citeSection(section))
+	o.addValues("section", section.Name, "address", n.Advertise.Value)
 	size, err := strconv.Atoi(section.MinClusterSize.Value)
-	version := release(n.Version)
+	version := majorMinorNumber(n.Version)
 	switch readsSize := section.Name == "raft" && version < noMinClusterSizeSince; {
 	case n.DB.Value != "":
 		o.Cited = append([]Citation{n.cite(n.DB)}, o.Cited...)
@@ -120,20 +123,20 @@ func (n *Node) selfBootstrap() (Outcome, bool) {
 	return o, true
 }
 
-// checkSelfBootstrap explains why a controller that was to join a cluster has its own.
+// checkSelfBootstrap reports the setting that made a joining controller bootstrap a separate cluster.
 func (r *Report) checkSelfBootstrap() {
-	splits := r.splits()
+	splits := r.splitClusterPairs()
 	for _, n := range r.Nodes {
-		o, known := n.selfBootstrap()
-		if !known || r.established(n) {
+		o, known := n.selfBootstrapOutcome()
+		if !known || r.isEstablishedVoter(n) {
 			continue
 		}
-		joining := slices.ContainsFunc(r.logs.Joining, n.Called)
+		joining := slices.ContainsFunc(r.logs.Joining, n.HasNameOrAddress)
 		for _, pair := range splits {
 			for i, list := range pair {
-				if len(r.logs.Joining) == 0 && n.is(*list.leader()) {
+				if len(r.logs.Joining) == 0 && n.matchesMember(*list.leader()) {
 					joining = true
-					o.set("other", r.memberName(*pair[1-i].leader()))
+					o.addValues("other", r.memberName(*pair[1-i].leader()))
 				}
 			}
 		}
@@ -143,11 +146,12 @@ func (r *Report) checkSelfBootstrap() {
 	}
 }
 
-// established reports whether a list shows the node as one of several voters, and none shows it as the only voter.
-func (r *Report) established(n *Node) bool {
+// isEstablishedVoter reports whether a list shows the node as one of several voters, and none shows it as the only
+// voter.
+func (r *Report) isEstablishedVoter(n *Node) bool {
 	member := false
 	for _, list := range r.set.memberLists {
-		if row := list.find(n.is); row != nil && row.Voter {
+		if row := list.find(n.matchesMember); row != nil && row.Voter {
 			if len(list.voters()) == 1 {
 				return false
 			}

@@ -16,9 +16,9 @@ func (r *Report) checkMemberLists() {
 		}
 		r.checkLeader(list)
 		r.checkVersions(list)
-		r.checkVoters(list)
+		r.checkDisconnectedVoters(list)
 	}
-	for _, pair := range r.splits() {
+	for _, pair := range r.splitClusterPairs() {
 		a, b := pair[0], pair[1]
 		o := r.memberOutcome(SeparateClusters, a, *a.leader())
 		other := r.memberOutcome(SeparateClusters, b, *b.leader())
@@ -30,9 +30,9 @@ func (r *Report) checkMemberLists() {
 	}
 }
 
-// splits returns the pairs of lists that have a controller in common but disagree on both the leader and the voters.
-// Lists that differ only in the leader were taken before and after an election.
-func (r *Report) splits() [][2]*MemberList {
+// splitClusterPairs returns the pairs of lists that have a controller in common but disagree on both the leader and the
+// voters. Lists that differ only in the leader were taken before and after an election.
+func (r *Report) splitClusterPairs() [][2]*MemberList {
 	var distinct []*MemberList
 	var pairs [][2]*MemberList
 	for _, b := range r.set.memberLists {
@@ -42,7 +42,7 @@ func (r *Report) splits() [][2]*MemberList {
 			continue
 		}
 		for _, a := range distinct {
-			if a.leader().ID != b.leader().ID && !slices.Equal(a.voters(), b.voters()) && overlap(a, b) {
+			if a.leader().ID != b.leader().ID && !slices.Equal(a.voters(), b.voters()) && shareController(a, b) {
 				pairs = append(pairs, [2]*MemberList{a, b})
 				break
 			}
@@ -52,9 +52,9 @@ func (r *Report) splits() [][2]*MemberList {
 	return pairs
 }
 
-// overlap reports whether two lists have a controller in common. Unrelated clusters often use the same IDs, so the
-// host must match too.
-func overlap(a, b *MemberList) bool {
+// shareController reports whether two lists have a controller in common. Unrelated clusters often use the same IDs, so
+// the host must match too.
+func shareController(a, b *MemberList) bool {
 	hosts := map[string]string{}
 	for _, m := range a.Members {
 		hosts[m.ID] = hostOf(m.Address)
@@ -65,8 +65,8 @@ func overlap(a, b *MemberList) bool {
 	})
 }
 
-// current reports whether a list is known to be newer than the logs.
-func (r *Report) current(list *MemberList) bool {
+// isNewerThanLogs reports whether a list is known to be newer than the logs.
+func (r *Report) isNewerThanLogs(list *MemberList) bool {
 	return r.TimeSource == "collection" && (list.summarized || r.set.inCollection(list.Source))
 }
 
@@ -75,7 +75,7 @@ func (r *Report) checkLeader(list *MemberList) {
 		r.add(r.memberOutcome(NoLeader, list, *leader))
 		return
 	}
-	if r.logs.HasLeader && !r.current(list) {
+	if r.logs.HasLeader && !r.isNewerThanLogs(list) {
 		return
 	}
 	voters := slices.DeleteFunc(slices.Clone(list.Members), func(m Member) bool { return !m.Voter })
@@ -108,7 +108,7 @@ func (r *Report) checkVersions(list *MemberList) {
 		}
 		logged[m.Version] = true
 	}
-	recovered := (r.logs.Writable || len(logged) == 1) && !r.current(list)
+	recovered := (r.logs.Writable || len(logged) == 1) && !r.isNewerThanLogs(list)
 	if len(rows) < 2 || len(listed) > 1 && recovered {
 		return
 	}
@@ -119,9 +119,9 @@ func (r *Report) checkVersions(list *MemberList) {
 	r.add(o)
 }
 
-// checkVoters looks for disconnected voters in the leader's list only. Controllers connect on demand, so followers
-// are often not connected to each other.
-func (r *Report) checkVoters(list *MemberList) {
+// checkDisconnectedVoters looks for disconnected voters in the leader's list only. Controllers connect on demand, so
+// followers are often not connected to each other.
+func (r *Report) checkDisconnectedVoters(list *MemberList) {
 	leader := list.leader()
 	if leader == nil {
 		return
@@ -142,7 +142,7 @@ func (r *Report) checkVoters(list *MemberList) {
 	}
 }
 
-// memberOutcome starts an outcome about some rows of a list.
+// memberOutcome returns a new Outcome of check that cites the given rows of a member list.
 func (r *Report) memberOutcome(check Check, list *MemberList, rows ...Member) Outcome {
 	o := Outcome{Check: check, Version: rows[0].Version}
 	for _, m := range rows {
@@ -150,7 +150,7 @@ func (r *Report) memberOutcome(check Check, list *MemberList, rows ...Member) Ou
 		o.Mentions = append(o.Mentions, m.ID, m.Address)
 		o.Cited = append(o.Cited, r.citeMember(list, m))
 	}
-	o.set("node", o.Nodes[0], "list", last(splitPath(list.Source)))
+	o.addValues("node", o.Nodes[0], "list", last(splitPath(list.Source)))
 	return o
 }
 
@@ -169,7 +169,7 @@ func (r *Report) memberName(m Member) string {
 			return n.Name
 		}
 	}
-	if n := only(r.Nodes, func(n *Node) bool { return n.is(m) }); n != nil {
+	if n := uniqueMatch(r.Nodes, func(n *Node) bool { return n.matchesMember(m) }); n != nil {
 		return n.Name
 	}
 	return m.ID

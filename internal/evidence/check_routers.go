@@ -43,7 +43,7 @@ func (r *Report) checkFingerprints() {
 			}}
 		if !slices.ContainsFunc(leaves,
 			func(c *Certificate) bool { return slices.Contains(router.Fingerprints, c.Fingerprint) }) {
-			o.fail("node", name, "router", router.Name, "id", router.ID, "file", leaves[0].file())
+			o.fail("node", name, "router", router.Name, "id", router.ID, "file", leaves[0].baseFileName())
 		}
 		r.add(o)
 	}
@@ -52,10 +52,10 @@ func (r *Report) checkFingerprints() {
 // maxNamedServices is how many services one outcome names and cites.
 const maxNamedServices = 5
 
-// checkTerminators finds services whose terminators are all on offline routers. Services that depend on the same
+// checkOfflineTerminators finds services whose terminators are all on offline routers. Services that depend on the same
 // routers share an outcome. A router that is not listed may be an online transit router.
-func (r *Report) checkTerminators() {
-	if !r.set.terminators.complete() {
+func (r *Report) checkOfflineTerminators() {
+	if !r.set.terminators.hasAllRows() {
 		return
 	}
 	byService := map[string][]Terminator{}
@@ -78,11 +78,11 @@ func (r *Report) checkTerminators() {
 		}
 	}
 	for _, key := range slices.Sorted(maps.Keys(stranded)) {
-		r.add(r.offlineRouters(strings.Split(key, "\x00"), stranded[key]))
+		r.add(r.offlineRoutersOutcome(strings.Split(key, "\x00"), stranded[key]))
 	}
 }
 
-func (r *Report) offlineRouters(routerIDs []string, terminators []Terminator) Outcome {
+func (r *Report) offlineRoutersOutcome(routerIDs []string, terminators []Terminator) Outcome {
 	o := Outcome{Check: OfflineRouters}
 	for _, id := range routerIDs {
 		router, _ := r.set.routers.get(id)

@@ -221,7 +221,7 @@ func allCases() []checkCase {
 // failures returns the root causes that come from evidence checks.
 func failures(r *diagnosis.Result) []diagnosis.Diagnosis {
 	return slices.DeleteFunc(slices.Clone(r.Diagnoses), func(d diagnosis.Diagnosis) bool {
-		return !slices.Contains(evidence.Facts, d.ID) || d.Role != diagnosis.RootCause || d.Severity == diagnosis.Info
+		return !slices.Contains(evidence.CheckNames, d.ID) || d.Role != diagnosis.RootCause || d.Severity == diagnosis.Info
 	})
 }
 
@@ -270,7 +270,7 @@ func TestChecks(t *testing.T) {
 
 func TestChecks_EveryCheckHasACaseAndADiagnosis(t *testing.T) {
 	cases := allCases()
-	for _, name := range evidence.Facts {
+	for _, name := range evidence.CheckNames {
 		covered := slices.ContainsFunc(cases, func(c checkCase) bool { return string(c.want) == name })
 		if !covered && name != string(evidence.TrustDomains) {
 			t.Errorf("no case fails %s", name)

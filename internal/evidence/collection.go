@@ -16,9 +16,9 @@ type Collection struct {
 	Schema string    `json:"schema"`
 	Time   time.Time `json:"time"`
 	// Versions maps the directory of each instance, relative to the manifest, to its OpenZiti version.
-	Versions map[string]string `json:"versions,omitempty"`
-	Files    []CollectedFile   `json:"files,omitempty"`
-	Missed   []Missed          `json:"missed,omitempty"`
+	Versions map[string]string   `json:"versions,omitempty"`
+	Files    []CollectedFile     `json:"files,omitempty"`
+	Missed   []CollectionFailure `json:"missed,omitempty"`
 
 	dir string
 }
@@ -29,8 +29,8 @@ type CollectedFile struct {
 	Command string `json:"command"`
 }
 
-// Missed records something that could not be collected, or only in part.
-type Missed struct {
+// CollectionFailure records something that could not be collected, or only in part.
+type CollectionFailure struct {
 	Target  string `json:"target"` // a host, a pod, or host/instance
 	What    string `json:"what"`
 	Reason  string `json:"reason"`

@@ -52,15 +52,15 @@ type ClusterSection struct {
 
 // Identity is a set of certificates, with the addresses at which they are presented.
 type Identity struct {
-	Client     *Location   `json:"client,omitempty"`
-	Server     *Location   `json:"server,omitempty"`
-	CA         *Location   `json:"ca,omitempty"`
-	Alternates []*Location `json:"alternates,omitempty"`
-	Addresses  []Setting   `json:"addresses,omitempty"`
+	Client     *PEMSetting   `json:"client,omitempty"`
+	Server     *PEMSetting   `json:"server,omitempty"`
+	CA         *PEMSetting   `json:"ca,omitempty"`
+	Alternates []*PEMSetting `json:"alternates,omitempty"`
+	Addresses  []Setting     `json:"addresses,omitempty"`
 }
 
-// Location is a setting that names a PEM file or holds PEM inline. Value is empty for inline PEM.
-type Location struct {
+// PEMSetting is a setting that names a PEM file or holds PEM inline. Value is empty for inline PEM.
+type PEMSetting struct {
 	Setting
 	Certificates []*Certificate `json:"certificates,omitempty"` // nil if the file was not provided
 }
@@ -76,7 +76,7 @@ func ParseConfig(name string, data []byte) (*Config, error) {
 	if root.get("v").node == nil && root.get("ctrl").node == nil {
 		return nil, ErrUnrelated
 	}
-	if v := root.get("v").setting(); v.Value != "3" && !v.variable() {
+	if v := root.get("v").setting(); v.Value != "3" && !v.usesEnvVar() {
 		return nil, &lineError{max(v.Line, 1), `unsupported configuration version; OpenZiti requires "v: 3"`}
 	}
 	c := &Config{Source: name, Kind: diagnosis.Router, CtrlLine: root.get("ctrl").line}
@@ -97,7 +97,7 @@ func ParseConfig(name string, data []byte) (*Config, error) {
 // CertificatePaths returns the certificate files that the configuration names. A file that it also names as a
 // private key is returned in keys instead.
 func (c *Config) CertificatePaths() (paths, keys []string) {
-	for _, l := range c.locations() {
+	for _, l := range c.pemSettings() {
 		switch {
 		case l.Value == "" || slices.Contains(paths, l.Value) || slices.Contains(keys, l.Value):
 		case slices.Contains(c.keyPaths, l.Value) || strings.HasSuffix(l.Value, ".key"):
@@ -125,7 +125,7 @@ func (c *Config) readController(root yamlNode, identity *Identity) error {
 	c.Cluster, c.Raft = readClusterSection(root.get("cluster")), readClusterSection(root.get("raft"))
 	c.Advertise = root.get("ctrl.options.advertiseAddress").setting()
 	identity.Server = cmp.Or(identity.Server, identity.Client)
-	identity.advertise(c.Advertise)
+	identity.addAdvertisedAddress(c.Advertise)
 	for _, listener := range root.get("web").items() {
 		c.APIAddress = root.get("edge.api.address").setting()
 		served := identity
@@ -138,11 +138,11 @@ func (c *Config) readController(root yamlNode, identity *Identity) error {
 		}
 		clientAPI := slices.ContainsFunc(listener.get("apis").items(), func(api yamlNode) bool {
 			binding := api.get("binding").setting()
-			return binding.Value == "edge-client" || binding.variable()
+			return binding.Value == "edge-client" || binding.usesEnvVar()
 		})
 		for _, point := range listener.get("bindPoints").items() {
 			address := point.get("address").setting()
-			served.advertise(address)
+			served.addAdvertisedAddress(address)
 			if clientAPI && address.Line > 0 {
 				c.ClientAddresses = append(c.ClientAddresses, address)
 			}
@@ -160,10 +160,10 @@ func (c *Config) readRouter(root yamlNode, identity *Identity) {
 		}
 	}
 	for _, listener := range root.get("link.listeners").items() {
-		identity.advertise(listener.get("advertise").setting())
+		identity.addAdvertisedAddress(listener.get("advertise").setting())
 	}
 	for _, listener := range root.get("listeners").items() {
-		identity.advertise(listener.get("options.advertise").setting())
+		identity.addAdvertisedAddress(listener.get("options.advertise").setting())
 	}
 }
 
@@ -183,12 +183,12 @@ const maxLocations = 100
 
 func (c *Config) addIdentity(n yamlNode) (*Identity, error) {
 	alternates := n.get("alt_server_certs").items()
-	if len(c.locations())+len(alternates) > maxLocations || len(c.Identities) > maxLocations {
+	if len(c.pemSettings())+len(alternates) > maxLocations || len(c.Identities) > maxLocations {
 		return nil, &lineError{n.line, fmt.Sprintf("more than %d certificate settings", maxLocations)}
 	}
 	var errs []error
-	locate := func(n yamlNode) *Location {
-		l, err := c.readLocation(n.setting())
+	locate := func(n yamlNode) *PEMSetting {
+		l, err := c.readPEMSetting(n.setting())
 		errs = append(errs, err)
 		return l
 	}
@@ -209,11 +209,11 @@ func (c *Config) addIdentity(n yamlNode) (*Identity, error) {
 	return id, errors.Join(errs...)
 }
 
-func (c *Config) readLocation(s Setting) (*Location, error) {
+func (c *Config) readPEMSetting(s Setting) (*PEMSetting, error) {
 	if s.Value == "" {
 		return nil, nil
 	}
-	l := &Location{Setting: s}
+	l := &PEMSetting{Setting: s}
 	l.Value = ""
 	switch {
 	case isFileName(s.Value):
@@ -231,19 +231,19 @@ func (c *Config) readLocation(s Setting) (*Location, error) {
 	return l, nil
 }
 
-// locations returns every certificate setting once.
-func (c *Config) locations() []*Location {
-	var all []*Location
+// pemSettings returns every certificate setting once.
+func (c *Config) pemSettings() []*PEMSetting {
+	var all []*PEMSetting
 	for _, id := range c.Identities {
 		all = append(append(all, id.Client, id.CA), id.Alternates...)
 		if id.Server != id.Client {
 			all = append(all, id.Server)
 		}
 	}
-	return slices.DeleteFunc(all, func(l *Location) bool { return l == nil })
+	return slices.DeleteFunc(all, func(l *PEMSetting) bool { return l == nil })
 }
 
-func (id *Identity) advertise(address Setting) {
+func (id *Identity) addAdvertisedAddress(address Setting) {
 	if address.Value != "" {
 		id.Addresses = append(id.Addresses, address)
 	}
@@ -260,8 +260,8 @@ func filePath(value string) string {
 	return strings.TrimPrefix(strings.TrimPrefix(value, "file:"), "//")
 }
 
-// variable reports whether the value depends on an environment variable and is therefore unknown.
-func (s Setting) variable() bool { return strings.Contains(s.Value, "$") }
+// usesEnvVar reports whether the value depends on an environment variable and is therefore unknown.
+func (s Setting) usesEnvVar() bool { return strings.Contains(s.Value, "$") }
 
 // host returns the host of an address such as tls:host:6262 or host:3022, or "" if it is unknown or unspecified.
 func (s Setting) host() string {

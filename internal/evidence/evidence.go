@@ -99,8 +99,8 @@ func (s *Set) Routers() []Router { return s.routers.Rows }
 // Collections returns the manifests that "zlog collect" wrote.
 func (s *Set) Collections() []*Collection { return s.collections }
 
-// collected returns the time of the latest collection, or the zero time if there is none.
-func (s *Set) collected() time.Time {
+// latestCollectionTime returns the time of the latest collection, or the zero time if there is none.
+func (s *Set) latestCollectionTime() time.Time {
 	var latest time.Time
 	for _, c := range s.collections {
 		if c.Time.After(latest) {

@@ -18,22 +18,24 @@ func (r *Report) Controllers() []*Node {
 	return slices.DeleteFunc(slices.Clone(r.Nodes), func(n *Node) bool { return n.Kind != diagnosis.Controller })
 }
 
-// Joiner returns the controller that is to join, or nil unless the member lists single one out.
-func (r *Report) Joiner() *Node {
+// JoiningController returns the controller that is about to join the cluster: the only one that the member lists omit,
+// show as a non-voter or show as uninitialized. It returns nil unless there is exactly one.
+func (r *Report) JoiningController() *Node {
 	controllers := r.Controllers()
 	listed := func(n *Node) bool {
-		return slices.ContainsFunc(r.set.memberLists, func(l *MemberList) bool { return l.find(n.is) != nil })
+		return slices.ContainsFunc(r.set.memberLists,
+			func(l *MemberList) bool { return l.find(n.matchesMember) != nil })
 	}
 	if !slices.ContainsFunc(r.set.memberLists, func(l *MemberList) bool { return len(l.voters()) > 0 }) {
-		return only(controllers, func(n *Node) bool { return r.uninitializedList(n) != nil })
+		return uniqueMatch(controllers, func(n *Node) bool { return r.uninitializedList(n) != nil })
 	}
 	return cmp.Or(
-		only(controllers, func(n *Node) bool { return !listed(n) }),
-		only(controllers, func(n *Node) bool { return !r.isVoter(n) }))
+		uniqueMatch(controllers, func(n *Node) bool { return !listed(n) }),
+		uniqueMatch(controllers, func(n *Node) bool { return !r.isVoter(n) }))
 }
 
-// Bootstrapped returns the row of the leader of each separate cluster in the member lists.
-func (r *Report) Bootstrapped() []Citation {
+// ClusterLeaderCitations returns the row of the leader of each separate cluster in the member lists.
+func (r *Report) ClusterLeaderCitations() []Citation {
 	var clusters []*MemberList
 	var leaders []Citation
 	for _, list := range r.set.memberLists {
@@ -57,9 +59,9 @@ func NodeFromLog(logged diagnosis.Node) *Node {
 
 // CheckJoin checks whether a controller can join the cluster that the other files describe.
 func (r *Report) CheckJoin(n *Node) []JoinCheck {
-	j := &join{Report: r, node: n}
+	j := &joinChecker{Report: r, node: n}
 	for _, list := range r.set.memberLists {
-		if slices.ContainsFunc(list.Members, func(m Member) bool { return m.Voter && !n.is(m) }) {
+		if slices.ContainsFunc(list.Members, func(m Member) bool { return m.Voter && !n.matchesMember(m) }) {
 			j.lists = append(j.lists, list)
 		}
 	}
@@ -73,26 +75,26 @@ func (r *Report) CheckJoin(n *Node) []JoinCheck {
 	return j.checks
 }
 
-// join is the state of one CheckJoin call.
-type join struct {
+// joinChecker is the state of one CheckJoin call.
+type joinChecker struct {
 	*Report
 	node   *Node
 	lists  []*MemberList // of the cluster to be joined
 	checks []JoinCheck
 }
 
-func (j *join) record(c diagnosis.Check, at Position) {
+func (j *joinChecker) record(c diagnosis.Check, at Position) {
 	c.Source, c.Line = at.Source, at.Line
 	j.checks = append(j.checks, JoinCheck{Check: c})
 }
 
-func (j *join) recordFailure(name diagnosis.CheckName, o Outcome) {
+func (j *joinChecker) recordFailure(name diagnosis.CheckName, o Outcome) {
 	j.record(name.Problem("", "%s", o.Check), o.Cited[0].Position)
 	j.checks[len(j.checks)-1].Failure = &o
 }
 
 // recordFailures records the failures of some checks that concern the given nodes, and reports whether there were any.
-func (j *join) recordFailures(name diagnosis.CheckName, nodes []*Node, checks ...Check) bool {
+func (j *joinChecker) recordFailures(name diagnosis.CheckName, nodes []*Node, checks ...Check) bool {
 	before := len(j.checks)
 	for _, o := range j.Outcomes {
 		concerned := nodes == nil ||
@@ -104,8 +106,9 @@ func (j *join) recordFailures(name diagnosis.CheckName, nodes []*Node, checks ..
 	return len(j.checks) > before
 }
 
-// passed returns where a check passed for a node, or false if it did not.
-func (j *join) passed(check Check, n *Node) (Position, bool) {
+// findPassedCheck returns the position of the first line cited by a passing outcome of check for n, and reports whether
+// there is such an outcome.
+func (j *joinChecker) findPassedCheck(check Check, n *Node) (Position, bool) {
 	for _, o := range j.Outcomes {
 		if o.Check == check && !o.Failed && o.Nodes[0] == n.Name {
 			return o.Cited[0].Position, true
@@ -116,19 +119,22 @@ func (j *join) passed(check Check, n *Node) (Position, bool) {
 
 // uninitializedList returns the node's own member list if it has no voters.
 func (r *Report) uninitializedList(n *Node) *MemberList {
-	return only(r.set.memberLists, func(l *MemberList) bool { return len(l.voters()) == 0 && n.Called(l.Owner) })
+	return uniqueMatch(r.set.memberLists, func(l *MemberList) bool {
+		return len(l.voters()) == 0 &&
+			n.HasNameOrAddress(l.Owner)
+	})
 }
 
-func (j *join) checkUninitialized() {
+func (j *joinChecker) checkUninitialized() {
 	c, name := diagnosis.CheckUninitialized, j.node.Name
 	var member *Position
 	for _, list := range j.set.memberLists {
-		row := list.find(j.node.is)
+		row := list.find(j.node.matchesMember)
 		if row == nil || !row.Voter {
 			continue
 		}
 		member = &Position{list.Source, row.Line}
-		if len(list.voters()) == 1 || len(j.Bootstrapped()) > 1 {
+		if len(list.voters()) == 1 || len(j.ClusterLeaderCitations()) > 1 {
 			j.record(c.Problem("preflight-keep-data", "%s is already initialized and has its own cluster.", name),
 				*member)
 			return
@@ -145,7 +151,7 @@ func (j *join) checkUninitialized() {
 	}
 }
 
-func (j *join) checkConfig() {
+func (j *joinChecker) checkConfig() {
 	n := j.node
 	if n.Source == "" {
 		j.record(diagnosis.CheckNoBootstrap.Unknown("preflight-provide-files",
@@ -154,11 +160,11 @@ func (j *join) checkConfig() {
 	}
 	// A controller must run the cluster's version, so assume that one if its own is unknown.
 	assumed := *n
-	j.members(func(m Member, _ Position) { assumed.Version = cmp.Or(assumed.Version, m.Version) })
+	j.forEachOtherMember(func(m Member, _ Position) { assumed.Version = cmp.Or(assumed.Version, m.Version) })
 	if !assumed.clustered() {
 		assumed.Version = n.Version
 	}
-	switch o, known := assumed.selfBootstrap(); {
+	switch o, known := assumed.selfBootstrapOutcome(); {
 	case o.Failed:
 		j.recordFailure(diagnosis.CheckNoBootstrap, o)
 	case known:
@@ -169,7 +175,7 @@ func (j *join) checkConfig() {
 			"If %s runs 1.1, it bootstraps its own cluster unless raft.minClusterSize is 2 or more.", n.Name),
 			o.Cited[0].Position)
 	}
-	at, valid := j.passed(SettingMissing, n)
+	at, valid := j.findPassedCheck(SettingMissing, n)
 	switch {
 	case j.recordFailures(diagnosis.CheckConfig, []*Node{n}, SectionIgnored, SettingMissing, APIAddress):
 	case valid:
@@ -181,23 +187,23 @@ func (j *join) checkConfig() {
 	}
 }
 
-// members calls visit for the rows of the other controllers in the cluster's lists.
-func (j *join) members(visit func(Member, Position)) {
+// forEachOtherMember calls visit for the rows of the other controllers in the cluster's lists.
+func (j *joinChecker) forEachOtherMember(visit func(Member, Position)) {
 	for _, list := range j.lists {
 		for _, m := range list.Members {
-			if !j.node.is(m) {
+			if !j.node.matchesMember(m) {
 				visit(m, Position{list.Source, m.Line})
 			}
 		}
 	}
 }
 
-func (j *join) checkID() {
+func (j *joinChecker) checkID() {
 	c, n := diagnosis.CheckUniqueID, j.node
 	peers := slices.DeleteFunc(j.peers(n), func(p *Node) bool { return p.ID == "" })
 	var holder Member
 	var at Position
-	j.members(func(m Member, position Position) {
+	j.forEachOtherMember(func(m Member, position Position) {
 		if m.ID == n.meshID() {
 			holder, at = m, position
 		}
@@ -230,7 +236,7 @@ func (j *join) checkID() {
 	}
 }
 
-func (j *join) checkVersion() {
+func (j *joinChecker) checkVersion() {
 	c, n := diagnosis.CheckVersion, j.node
 	var other Member
 	var at Position
@@ -239,16 +245,16 @@ func (j *join) checkVersion() {
 			other, at = m, position
 		}
 	}
-	j.members(compare)
+	j.forEachOtherMember(compare)
 	for _, p := range j.peers(n) {
 		compare(Member{ID: p.Name, Version: p.Version}, Position{})
 	}
-	version := release(other.Version)
+	version := majorMinorNumber(other.Version)
 	switch {
 	case n.Version != "" && other.Version != "" && n.Version != other.Version:
 		j.record(c.Problem("preflight-same-version", "%s runs %s, but %s runs %s. The cluster would become read-only.",
 			n.Name, n.Version, other.ID, other.Version), at)
-	case release(n.Version) > 0 && version > 0:
+	case majorMinorNumber(n.Version) > 0 && version > 0:
 		j.record(c.OK("All controllers run %s.", n.Version), at)
 	case n.Clustered() && !(&Node{Config: n.Config, Version: other.Version}).clustered():
 		section := cmp.Or(n.Cluster, n.Raft)
@@ -263,7 +269,7 @@ func (j *join) checkVersion() {
 	}
 }
 
-func (j *join) checkAddress() {
+func (j *joinChecker) checkAddress() {
 	c, n := diagnosis.CheckReachable, j.node
 	for _, p := range j.Controllers() {
 		if p != n && p.Name != n.Name && n.Advertise.host() != "" && p.Advertise.Value == n.Advertise.Value {
@@ -274,7 +280,7 @@ func (j *join) checkAddress() {
 		}
 	}
 	for _, list := range j.lists {
-		if row := list.find(n.is); row != nil && row.Connected {
+		if row := list.find(n.matchesMember); row != nil && row.Connected {
 			j.record(c.OK("A member is connected to %s.", n.Name), Position{list.Source, row.Line})
 			return
 		}
@@ -282,13 +288,13 @@ func (j *join) checkAddress() {
 	j.record(c.Unknown("preflight-test-port", "No member has connected to %s yet.", n.Name), Position{})
 }
 
-func (j *join) checkCertificates() {
+func (j *joinChecker) checkCertificates() {
 	c, n := diagnosis.CheckCertificates, j.node
 	all := append(j.peers(n), n)
-	at, _ := j.passed(Untrusted, n)
-	_, identified := j.passed(SPIFFEID, n)
+	at, _ := j.findPassedCheck(Untrusted, n)
+	_, identified := j.findPassedCheck(SPIFFEID, n)
 	trusted := identified && len(all) > 1 && !slices.ContainsFunc(all, func(n *Node) bool {
-		_, ok := j.passed(Untrusted, n)
+		_, ok := j.findPassedCheck(Untrusted, n)
 		return !ok
 	})
 	switch {
@@ -302,7 +308,7 @@ func (j *join) checkCertificates() {
 	}
 
 	c = diagnosis.CheckSANs
-	switch at, covered := j.passed(HostNotInSANs, n); {
+	switch at, covered := j.findPassedCheck(HostNotInSANs, n); {
 	case n.Source == "" || j.recordFailures(c, all, HostNotInSANs):
 	case covered:
 		j.record(c.OK("The server certificate of %s covers its advertised address.", n.Name), at)
@@ -313,14 +319,14 @@ func (j *join) checkCertificates() {
 	}
 }
 
-func (j *join) checkCluster() {
+func (j *joinChecker) checkCluster() {
 	c := diagnosis.CheckClusterHealth
 	if j.recordFailures(c, nil, NoLeader, VoterDisconnected) {
 		return
 	}
 	// The joining controller appears in a list once it is connected. Its version has its own check.
 	versions := map[string]bool{"": true}
-	j.members(func(m Member, _ Position) { versions[m.Version] = true })
+	j.forEachOtherMember(func(m Member, _ Position) { versions[m.Version] = true })
 	if len(versions) > 2 && j.recordFailures(c, nil, MixedVersions) {
 		return
 	}

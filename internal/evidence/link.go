@@ -12,8 +12,9 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// link works out how the files relate to each other. It needs all files, so it runs before the first check.
-func (s *Set) link() {
+// resolveFileRelations matches certificates to their issuers and configurations, collected versions to configurations,
+// and member lists to the controllers that produced them. It needs all files, so it runs once, before the first check.
+func (s *Set) resolveFileRelations() {
 	if s.linked {
 		return
 	}
@@ -33,7 +34,7 @@ func (s *Set) link() {
 	}
 	for _, list := range s.memberLists {
 		if !list.summarized && perFile[list.Source] == 1 {
-			list.Owner = s.ownerOf(list, names)
+			list.Owner = s.listProducerID(list, names)
 		}
 	}
 }
@@ -48,7 +49,7 @@ func (s *Set) verifySignatures() {
 		all = append(all, file.Certificates...)
 	}
 	for _, c := range s.configs {
-		for _, l := range c.locations() {
+		for _, l := range c.pemSettings() {
 			if l.Value == "" {
 				all = append(all, l.Certificates...)
 			}
@@ -78,8 +79,8 @@ func (s *Set) verifySignatures() {
 	}
 }
 
-// claim is a path in a configuration that may refer to a provided file.
-type claim struct {
+// certPathRef is a path in a configuration that may refer to a provided file.
+type certPathRef struct {
 	config *Config
 	path   string
 }
@@ -87,32 +88,35 @@ type claim struct {
 // assignCertificates matches PEM files to the paths in configurations by their longest common suffix, which must
 // include the base name. Ambiguous matches are skipped.
 func (s *Set) assignCertificates() {
-	byBase := map[string][]claim{}
+	byBase := map[string][]certPathRef{}
 	for _, c := range s.configs {
 		paths, keys := c.CertificatePaths()
 		for _, p := range append(paths, keys...) {
 			base := last(splitPath(p))
-			byBase[base] = append(byBase[base], claim{c, p})
+			byBase[base] = append(byBase[base], certPathRef{c, p})
 		}
 	}
-	candidates := map[claim][]*certificateFile{}
+	candidates := map[certPathRef][]*certificateFile{}
 	for _, file := range s.certificates {
 		if file.Certificates[0].parsed == nil { // from a summary, which is already linked
 			continue
 		}
 		file.Used = false
-		for _, c := range s.claimsOn(file, byBase[last(splitPath(file.Source))]) {
+		for _, c := range s.bestRefsForFile(file, byBase[last(splitPath(file.Source))]) {
 			candidates[c] = append(candidates[c], file)
 		}
 	}
 	for _, c := range s.configs {
-		for _, l := range c.locations() {
+		for _, l := range c.pemSettings() {
 			if l.Value == "" {
 				continue
 			}
-			files := best(candidates[claim{c, l.Value}],
-				func(f *certificateFile) int { return commonSuffix(f.Source, l.Value) })
-			files = best(files, func(f *certificateFile) int { return commonDirs(f.Source, c.Source) })
+			files := highestScoring(candidates[certPathRef{c, l.Value}],
+				func(f *certificateFile) int { return countCommonPathSuffix(f.Source, l.Value) })
+			files = highestScoring(files, func(f *certificateFile) int {
+				return countCommonLeadingDirs(f.Source,
+					c.Source)
+			})
 			l.Certificates = nil
 			if len(files) == 1 {
 				l.Certificates, files[0].Used = files[0].Certificates, true
@@ -121,22 +125,23 @@ func (s *Set) assignCertificates() {
 	}
 }
 
-// claimsOn narrows down the claims on a file, all of which have its base name.
-func (s *Set) claimsOn(file *certificateFile, claims []claim) []claim {
+// bestRefsForFile returns the configured paths in claims that most likely refer to file, judged by directory and by
+// longest common path suffix. Every path in claims must have the file's base name.
+func (s *Set) bestRefsForFile(file *certificateFile, claims []certPathRef) []certPathRef {
 	// A file in one node's directory says nothing about another node.
 	nearest := 0
 	for _, c := range s.configs {
-		nearest = max(nearest, commonDirs(file.Source, c.Source))
+		nearest = max(nearest, countCommonLeadingDirs(file.Source, c.Source))
 	}
-	claims = slices.DeleteFunc(slices.Clone(claims), func(c claim) bool {
-		return commonDirs(file.Source, c.config.Source) < nearest
+	claims = slices.DeleteFunc(slices.Clone(claims), func(c certPathRef) bool {
+		return countCommonLeadingDirs(file.Source, c.config.Source) < nearest
 	})
-	claims = best(claims, func(c claim) int { return commonSuffix(file.Source, c.path) })
+	claims = highestScoring(claims, func(c certPathRef) int { return countCommonPathSuffix(file.Source, c.path) })
 	perConfig := map[*Config]int{}
 	for _, c := range claims {
 		perConfig[c.config]++
 	}
-	claims = slices.DeleteFunc(claims, func(c claim) bool { return perConfig[c.config] > 1 })
+	claims = slices.DeleteFunc(claims, func(c certPathRef) bool { return perConfig[c.config] > 1 })
 
 	// Nodes share CA bundles. They share a leaf only if its path names its subject; a generic name such as
 	// server.pem is a different file on each host.
@@ -144,16 +149,16 @@ func (s *Set) claimsOn(file *certificateFile, claims []claim) []claim {
 	if len(claims) < 2 || leaf.CA {
 		return claims
 	}
-	return slices.DeleteFunc(claims, func(c claim) bool {
+	return slices.DeleteFunc(claims, func(c certPathRef) bool {
 		host := c.config.host()
 		named := ContainsWord(c.path, leaf.CommonName) && !genericName().MatchString(leaf.CommonName)
-		return !named && !leaf.covers(host) && firstLabel(host) != leaf.CommonName &&
+		return !named && !leaf.matchesSAN(host) && firstLabel(host) != leaf.CommonName &&
 			stem(c.config.Source) != leaf.CommonName
 	})
 }
 
-// ownerOf returns the ID of the controller that produced a list, or "" if it is unknown.
-func (s *Set) ownerOf(list *MemberList, names map[string][]string) string {
+// listProducerID returns the ID of the controller that produced a list, or "" if it is unknown.
+func (s *Set) listProducerID(list *MemberList, names map[string][]string) string {
 	if c := s.configIn(dirOf(list.Source)); c != nil && s.inCollection(list.Source) {
 		if row := list.find(func(m Member) bool { return m.Address == c.Advertise.Value }); row != nil {
 			return row.ID
@@ -168,7 +173,7 @@ func (s *Set) ownerOf(list *MemberList, names map[string][]string) string {
 			}
 		}
 		// In "ctrl-2.txt", the ID ctrl-2 wins over the ID ctrl.
-		longest := best(matches, func(id string) int { return len(id) })
+		longest := highestScoring(matches, func(id string) int { return len(id) })
 		if len(longest) == 1 && !slices.ContainsFunc(matches,
 			func(id string) bool { return !strings.Contains(longest[0], id) }) {
 			return longest[0]
@@ -204,7 +209,7 @@ func (s *Set) controllerNames() map[string][]string {
 
 // configIn returns the configuration in a directory, or nil unless there is exactly one.
 func (s *Set) configIn(dir string) *Config {
-	return only(s.configs, func(c *Config) bool { return dirOf(c.Source) == dir })
+	return uniqueMatch(s.configs, func(c *Config) bool { return dirOf(c.Source) == dir })
 }
 
 func (s *Set) inCollection(source string) bool {
@@ -218,7 +223,7 @@ func (c *Config) id() string {
 	if leaf := c.Identities[0].Client.leaf(); leaf != nil {
 		return leaf.CommonName
 	}
-	_, id := c.Identities[0].Server.leaf().controllerID()
+	_, id := c.Identities[0].Server.leaf().trustDomainAndID()
 	return id
 }
 
@@ -271,16 +276,16 @@ func splitPath(p string) []string {
 	return strings.Split(path.Clean(strings.ReplaceAll(p, `\`, "/")), "/")
 }
 
-// commonSuffix returns the number of trailing path elements that a and b share.
-func commonSuffix(a, b string) int {
+// countCommonPathSuffix returns the number of trailing path elements that a and b share.
+func countCommonPathSuffix(a, b string) int {
 	x, y := splitPath(a), splitPath(b)
 	slices.Reverse(x)
 	slices.Reverse(y)
 	return commonPrefix(x, y)
 }
 
-// commonDirs returns the number of leading directories that two files share.
-func commonDirs(a, b string) int {
+// countCommonLeadingDirs returns the number of leading directories that two files share.
+func countCommonLeadingDirs(a, b string) int {
 	x, y := splitPath(a), splitPath(b)
 	return commonPrefix(x[:len(x)-1], y[:len(y)-1])
 }
@@ -293,8 +298,8 @@ func commonPrefix(x, y []string) int {
 	return n
 }
 
-// best returns the elements that have the highest score.
-func best[T any](list []T, score func(T) int) []T {
+// highestScoring returns the elements that have the highest score.
+func highestScoring[T any](list []T, score func(T) int) []T {
 	var winners []T
 	highest := 0
 	for _, element := range list {
@@ -308,8 +313,8 @@ func best[T any](list []T, score func(T) int) []T {
 	return winners
 }
 
-// only returns the element that matches, or nil unless there is exactly one.
-func only[T any](list []*T, match func(*T) bool) *T {
+// uniqueMatch returns the element that matches, or nil unless there is exactly one.
+func uniqueMatch[T any](list []*T, match func(*T) bool) *T {
 	var found *T
 	for _, element := range list {
 		if match(element) {

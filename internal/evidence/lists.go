@@ -56,7 +56,7 @@ func (l *entityList[T]) add(id string, row T) {
 	}
 }
 
-func (l *entityList[T]) complete() bool { return len(l.Rows) >= l.Total }
+func (l *entityList[T]) hasAllRows() bool { return len(l.Rows) >= l.Total }
 
 func (s *Set) addTerminators(name string, data []byte) error {
 	var rows []Terminator

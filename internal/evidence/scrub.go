@@ -10,8 +10,8 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// removed replaces a secret.
-const removed = "REMOVED"
+// secretPlaceholder is the placeholder text that replaces a secret in a scrubbed file.
+const secretPlaceholder = "REMOVED"
 
 // Scrub returns a copy of a file without its secrets. Lines of configurations and lists keep their numbers, so a
 // citation of the copy also applies to the original. A file that cannot be parsed cannot be scrubbed.
@@ -102,14 +102,14 @@ func scrubValue(key, value string, secret bool) string {
 	case value == "" || value == "true" || value == "false":
 		return value
 	case secret, keySetting().MatchString(key) && !(isFileName(value) && keyPath().MatchString(value)):
-		return removed
+		return secretPlaceholder
 	case strings.Contains(value, certificateBegin):
 		if certificates, err := parseCertificates("", []byte(value)); err == nil {
 			return "pem:" + string(encodePEM(certificates))
 		}
-		return removed
+		return secretPlaceholder
 	case secretValue().MatchString(value):
-		return removed
+		return secretPlaceholder
 	case !strings.HasPrefix(value, "file:") && !strings.HasPrefix(value, "spiffe:"):
 		// Credentials can be in the user information, the path or the query of a URL.
 		return urlPattern().ReplaceAllString(value, "$1$2")
@@ -127,15 +127,16 @@ func mapLines(copied, original *yaml.Node, lines map[int]int) {
 	}
 }
 
-// listFields are the fields of terminators and edge routers that are known to hold no secret.
-var listFields = []string{
+// nonSecretListFields are the fields of terminators and edge routers that are known to hold no secret.
+var nonSecretListFields = []string{
 	"_links", "id", "name", "createdAt", "updatedAt", "cost",
 	"serviceId", "service", "routerId", "router", "binding", "address", "identity", "precedence", "dynamicCost",
 	"hostname", "isOnline", "isVerified", "isTunnelerEnabled", "disabled", "noTraversal", "syncStatus",
 	"fingerprint", "unverifiedFingerprint", "roleAttributes", "supportedProtocols", "versionInfo",
 }
 
-// scrubList sets every other field to null, including enrollment tokens, tags and application data.
+// scrubList returns a copy of a JSON terminator or edge router list in which every field that is not known to be free
+// of secrets is null. That includes enrollment tokens, tags and application data.
 func scrubList(data []byte) ([]byte, error) {
 	data, err := firstJSONValue(data)
 	if err != nil {
@@ -145,7 +146,7 @@ func scrubList(data []byte) ([]byte, error) {
 	copied := 0
 	gjson.GetBytes(data, "data").ForEach(func(_, row gjson.Result) bool {
 		row.ForEach(func(key, value gjson.Result) bool {
-			if !slices.Contains(listFields, key.Str) {
+			if !slices.Contains(nonSecretListFields, key.Str) {
 				out = append(append(out, data[copied:value.Index]...), "null"...)
 				out = append(out, strings.Repeat("\n", strings.Count(value.Raw, "\n"))...)
 				copied = value.Index + len(value.Raw)
@@ -157,10 +158,11 @@ func scrubList(data []byte) ([]byte, error) {
 	return append(append(out, data[copied:]...), '\n'), nil
 }
 
-// ScrubText returns a line of free text, such as an error message, cut off before anything that looks like a secret.
-func ScrubText(line string) string {
+// TruncateAtSecret returns a line of free text, such as an error message, cut off before anything that looks like a
+// secret.
+func TruncateAtSecret(line string) string {
 	if at := secretValue().FindStringIndex(line); at != nil {
-		return line[:at[0]] + removed
+		return line[:at[0]] + secretPlaceholder
 	}
 	return line
 }

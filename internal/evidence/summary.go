@@ -11,9 +11,9 @@ import (
 // summarySchema identifies the reduced form of a Set that a bundle contains.
 const summarySchema = "zlog.evidence/v1"
 
-// summary is a Set without the files: only the values that the checks use, with the relations between the files
+// reducedSet is a Set without the files: only the values that the checks use, with the relations between the files
 // already resolved. Real certificates cannot be redacted, because changing a name breaks the signature.
-type summary struct {
+type reducedSet struct {
 	Schema       string                 `json:"schema"`
 	Configs      []*Config              `json:"configurations,omitempty"`
 	Certificates []*certificateFile     `json:"certificates,omitempty"`
@@ -23,8 +23,9 @@ type summary struct {
 	Collections  []*Collection          `json:"collections,omitempty"`
 }
 
-// Aliases replaces private values. Each function must return the same alias for the same value.
-type Aliases struct {
+// AliasFuncs holds one function per kind of private value, which returns the alias that replaces it. Each function must
+// return the same alias for the same value.
+type AliasFuncs struct {
 	File, Node, Host, Service, Router, Name, ID, Fingerprint, Text func(string) string
 }
 
@@ -45,21 +46,21 @@ func (r *Report) Names() []string {
 	return names
 }
 
-// Summary returns a JSON file from which the same checks yield the same outcomes, or nil if there is no evidence.
-func (r *Report) Summary(alias Aliases) []byte {
+// RedactedJSON returns a JSON file from which the same checks yield the same outcomes, or nil if there is no evidence.
+func (r *Report) RedactedJSON(alias AliasFuncs) []byte {
 	s := r.set
 	rows := len(s.terminators.Rows) + len(s.routers.Rows)
 	if len(s.configs)+len(s.certificates)+len(s.memberLists)+len(s.collections)+rows == 0 {
 		return nil
 	}
 	// Encoding and decoding makes a deep copy that has none of the unexported fields.
-	var out summary
-	data, _ := json.Marshal(summary{
+	var out reducedSet
+	data, _ := json.Marshal(reducedSet{
 		summarySchema, s.configs, s.certificates, s.memberLists, s.terminators, s.routers.Rows, s.collections,
 	})
 	_ = json.Unmarshal(data, &out)
 
-	a := &aliaser{Aliases: alias, keys: map[string]string{"": ""}}
+	a := &aliaser{AliasFuncs: alias, keys: map[string]string{"": ""}}
 	for _, c := range s.configs {
 		for _, id := range c.Identities {
 			for _, address := range id.Addresses {
@@ -79,7 +80,7 @@ func (r *Report) Summary(alias Aliases) []byte {
 	for _, c := range out.Collections {
 		c.Versions, c.Files = nil, nil
 		for i, m := range c.Missed {
-			c.Missed[i] = Missed{Target: a.Text(m.Target), What: a.Text(m.What), Reason: a.Text(m.Reason),
+			c.Missed[i] = CollectionFailure{Target: a.Text(m.Target), What: a.Text(m.What), Reason: a.Text(m.Reason),
 				Required: m.Required}
 		}
 	}
@@ -89,7 +90,7 @@ func (r *Report) Summary(alias Aliases) []byte {
 
 // aliaser rewrites a copy of the evidence in place.
 type aliaser struct {
-	Aliases
+	AliasFuncs
 	advertised []string          // real hosts, for resolving wildcards
 	keys       map[string]string // short replacements for key IDs
 }
@@ -120,7 +121,7 @@ func (a *aliaser) config(c *Config) {
 			list[i].Value = a.address(list[i].Value)
 		}
 	}
-	for _, l := range c.locations() {
+	for _, l := range c.pemSettings() {
 		l.Value = ""
 		a.certificates(l.Certificates)
 	}
@@ -134,7 +135,7 @@ func (a *aliaser) certificates(list []*Certificate) {
 		}
 		// A wildcard no longer matches once the names are aliases, so list the advertised hosts that it covers.
 		for _, host := range a.advertised {
-			if host != "" && c.covers(host) && !slices.Contains(hosts, a.Host(host)) {
+			if host != "" && c.matchesSAN(host) && !slices.Contains(hosts, a.Host(host)) {
 				hosts = append(hosts, a.Host(host))
 			}
 		}
@@ -158,7 +159,7 @@ func (a *aliaser) certificates(list []*Certificate) {
 	}
 }
 
-func (a *aliaser) lists(s *summary) {
+func (a *aliaser) lists(s *reducedSet) {
 	for _, list := range s.MemberLists {
 		list.Source, list.Owner = a.File(list.Source), a.Node(list.Owner)
 		for i := range list.Members {
@@ -225,7 +226,7 @@ func (s *Set) addSummary(data []byte) error {
 	if err != nil {
 		return err
 	}
-	var in summary
+	var in reducedSet
 	if err := json.Unmarshal(data, &in); err != nil || !in.valid() {
 		return errors.New("invalid evidence summary; create the bundle again")
 	}
@@ -240,7 +241,7 @@ func (s *Set) addSummary(data []byte) error {
 }
 
 // valid reports whether a decoded summary meets the invariants that parsing guarantees for the original files.
-func (s *summary) valid() bool {
+func (s *reducedSet) valid() bool {
 	if slices.Contains(s.MemberLists, nil) || slices.Contains(s.Collections, nil) {
 		return false
 	}
@@ -248,7 +249,7 @@ func (s *summary) valid() bool {
 		if c == nil || len(c.Identities) == 0 || slices.Contains(c.Identities, nil) {
 			return false
 		}
-		for _, l := range c.locations() {
+		for _, l := range c.pemSettings() {
 			if slices.Contains(l.Certificates, nil) || l.Certificates != nil && len(l.Certificates) == 0 {
 				return false
 			}

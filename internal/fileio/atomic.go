@@ -32,14 +32,14 @@ func CreateAtomic(name string, mode os.FileMode) (*AtomicFile, error) {
 	}
 	f, err := os.CreateTemp(filepath.Dir(target), ".zlog-*") // mode 0600
 	if err != nil {
-		return nil, fmt.Errorf("write %s: %w", name, Cause(err))
+		return nil, fmt.Errorf("write %s: %w", name, StripPathError(err))
 	}
 	unfinished.Store(f.Name(), true)
 	return &AtomicFile{File: f, Target: target, mode: mode}, nil
 }
 
-// Finish closes the file without renaming it. It may be called more than once.
-func (f *AtomicFile) Finish() error {
+// CloseWithoutCommit closes the file without renaming it. It may be called more than once.
+func (f *AtomicFile) CloseWithoutCommit() error {
 	if f.closed {
 		return nil
 	}
@@ -50,13 +50,13 @@ func (f *AtomicFile) Finish() error {
 
 // Commit closes the file and renames it to its target.
 func (f *AtomicFile) Commit() error {
-	err := f.Finish()
+	err := f.CloseWithoutCommit()
 	if err == nil {
 		err = os.Rename(f.Name(), f.Target)
 	}
 	if err != nil {
 		f.Discard()
-		return fmt.Errorf("write %s: %w", f.Target, Cause(err))
+		return fmt.Errorf("write %s: %w", f.Target, StripPathError(err))
 	}
 	unfinished.Delete(f.Name())
 	return nil
@@ -64,7 +64,7 @@ func (f *AtomicFile) Commit() error {
 
 // Discard removes an uncommitted file.
 func (f *AtomicFile) Discard() {
-	_ = f.Finish()
+	_ = f.CloseWithoutCommit()
 	_ = os.Remove(f.Name())
 	unfinished.Delete(f.Name())
 }
@@ -90,7 +90,7 @@ func writeAtomic(name string, mode os.FileMode, data io.Reader) error {
 	if info, err := os.Stat(name); err == nil && !info.Mode().IsRegular() {
 		f, err := os.OpenFile(name, os.O_WRONLY, 0)
 		if err != nil {
-			return fmt.Errorf("write %s: %w", name, Cause(err))
+			return fmt.Errorf("write %s: %w", name, StripPathError(err))
 		}
 		_, err = io.Copy(f, data)
 		return errors.Join(err, f.Close())
@@ -101,13 +101,14 @@ func writeAtomic(name string, mode os.FileMode, data io.Reader) error {
 	}
 	if _, err := io.Copy(f, data); err != nil {
 		f.Discard()
-		return fmt.Errorf("write %s: %w", name, Cause(err))
+		return fmt.Errorf("write %s: %w", name, StripPathError(err))
 	}
 	return f.Commit()
 }
 
-// Cause strips the operation and path from a file system error, so that messages do not mention temporary names.
-func Cause(err error) error {
+// StripPathError strips the operation and path from a file system error, so that messages do not mention temporary
+// names.
+func StripPathError(err error) error {
 	if pathErr, ok := errors.AsType[*os.PathError](err); ok {
 		return pathErr.Err
 	}

@@ -63,11 +63,11 @@ func (p *Pipe) Seek(offset int64, whence int) (int64, error) {
 // EmptyJournal reports whether the input starts with journalctl's notice that there are no entries.
 func (p *Pipe) EmptyJournal() bool { return p != nil && string(p.head[:]) == noJournalEntries }
 
-// End makes pending and future reads return io.EOF, and reports whether it succeeded.
-func (p *Pipe) End() bool { return p != nil && p.reader.Cancel() }
+// ForceEOF makes pending and future reads return io.EOF, and reports whether it succeeded.
+func (p *Pipe) ForceEOF() bool { return p != nil && p.reader.Cancel() }
 
-// Release removes the saved copy of the input.
-func (p *Pipe) Release() {
+// RemoveSavedCopy removes the temporary copy of the input that p keeps so that Seek can rewind.
+func (p *Pipe) RemoveSavedCopy() {
 	if p != nil {
 		RemoveTemp(p.saved)
 	}

@@ -97,5 +97,7 @@ func (s *Spool) Size() int64 { return s.size }
 // Contents returns a reader for everything written so far.
 func (s *Spool) Contents() *io.SectionReader { return io.NewSectionReader(s.File, 0, s.size) }
 
-// Rewind returns a new reader for all of r.
-func Rewind(r *io.SectionReader) *io.SectionReader { return io.NewSectionReader(r, 0, r.Size()) }
+// NewReaderFromStart returns a new reader for all of r.
+func NewReaderFromStart(r *io.SectionReader) *io.SectionReader {
+	return io.NewSectionReader(r, 0, r.Size())
+}

@@ -76,7 +76,7 @@ func (opt *Options) discover(ctx context.Context) ([]string, map[string]*logstor
 	q := opt.Query
 	q.Span.From = q.Span.From.Add(-max(q.Span.To.Sub(q.Span.From), minLookback))
 	var names []string
-	err := q.Try(ctx, func(sel logstore.Selection) (n int, err error) {
+	err := q.TryWithLabelFallback(ctx, func(sel logstore.Selection) (n int, err error) {
 		names, err = q.Store.Values(ctx, sel, opt.ClusterLabel)
 		return len(names), err
 	})

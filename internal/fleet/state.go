@@ -51,7 +51,7 @@ func (s *State) MarkNew(clusters []Cluster, allIDs func(id string) []string) []C
 	for i := range clusters {
 		c := &clusters[i]
 		reported := func(id string) bool { return slices.Contains(s.Clusters[c.Name], id) }
-		c.New = slices.ContainsFunc(c.conditions(), func(id string) bool {
+		c.New = slices.ContainsFunc(c.reportableConditionIDs(), func(id string) bool {
 			return !slices.ContainsFunc(allIDs(id), reported)
 		})
 		if c.New {
@@ -67,7 +67,7 @@ func (s *State) Save(name string, clusters []Cluster) error {
 	next := State{stateSchema, map[string][]string{}}
 	for i := range clusters {
 		c := &clusters[i]
-		ids := c.conditions()
+		ids := c.reportableConditionIDs()
 		if c.Error != "" || c.Silent != nil {
 			for _, id := range s.Clusters[c.Name] {
 				if id != conditionSilent && id != conditionNotAssessable && !slices.Contains(ids, id) {
@@ -86,8 +86,8 @@ func (s *State) Save(name string, clusters []Cluster) error {
 	return fileio.WritePrivate(name, bytes.NewReader(append(data, '\n')))
 }
 
-// conditions returns everything about c that is worth reporting.
-func (c *Cluster) conditions() []string {
+// reportableConditionIDs returns everything about c that is worth reporting.
+func (c *Cluster) reportableConditionIDs() []string {
 	var ids []string
 	if c.mark == summary.StatusProblem || c.mark == summary.StatusResolved {
 		ids = append(ids, c.findings...)

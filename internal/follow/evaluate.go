@@ -8,9 +8,9 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// minRecovery is how long, in log time, a recovery must last before it is reported. In a restart loop, every start
-// looks like a recovery.
-const minRecovery = 5 * time.Second
+// minRecoveryDuration is how long, in log time, a recovery must last before it is reported. In a restart loop, every
+// start looks like a recovery.
+const minRecoveryDuration = 5 * time.Second
 
 // evaluate diagnoses the input so far and delivers the changes. The next evaluation is delayed by twice the time that
 // this one took, which limits evaluation to a third of a CPU.
@@ -52,7 +52,7 @@ func (s *Session) resolution(d *diagnosis.Diagnosis) string {
 		return "recovered automatically"
 	case d.Stale:
 		return "not seen for a day"
-	case d.Status != diagnosis.Resolved || s.logTime.Sub(d.Until.Time) < minRecovery:
+	case d.Status != diagnosis.Resolved || s.logTime.Sub(d.Until.Time) < minRecoveryDuration:
 		return ""
 	}
 	recovered := "recovered at " + d.Until.UTC().Format(time.TimeOnly)
@@ -76,11 +76,11 @@ func (s *Session) deliver(events []Event) {
 		}
 	}
 	s.unprinted = append(s.unprinted, events...)
-	s.flush()
+	s.printPendingEvents()
 }
 
-// flush prints pending events until Print fails.
-func (s *Session) flush() {
+// printPendingEvents prints pending events until Print fails.
+func (s *Session) printPendingEvents() {
 	for len(s.unprinted) > 0 && s.printErr == nil {
 		if s.printErr = s.cfg.Print(s.unprinted[0]); s.printErr == nil {
 			s.unprinted = s.unprinted[1:]

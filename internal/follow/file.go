@@ -94,7 +94,7 @@ func (f *Follower) start(name string, fresh bool) {
 		}
 		return
 	}
-	if fresh && f.isKnown(x) {
+	if fresh && f.isFollowedUnderOtherName(x) {
 		x.close()
 		f.waiting[filepath.Clean(name)] = true
 		return
@@ -109,10 +109,11 @@ func (f *Follower) start(name string, fresh bool) {
 	f.dirty[name] = true
 }
 
-// isKnown reports whether a newly appeared file is or was followed under another name, because it was renamed, linked,
-// or copied before a truncation. An empty file counts as known until it grows. A file that reuses the name of a rotated
-// file is not compared with the active files by content, because a new log may begin exactly like another node's.
-func (f *Follower) isKnown(x *File) bool {
+// isFollowedUnderOtherName reports whether a newly appeared file is or was followed under another name, because it was
+// renamed, linked, or copied before a truncation. An empty file counts as known until it grows. A file that reuses the
+// name of a rotated file is not compared with the active files by content, because a new log may begin exactly like
+// another node's.
+func (f *Follower) isFollowedUnderOtherName(x *File) bool {
 	head := x.Peek(HeadSize)
 	if len(head) == 0 {
 		return true // it is checked again when it grows
@@ -167,7 +168,7 @@ func (f *Follower) poll(name string) (more bool) {
 	if err != nil || os.SameFile(info, x.Info) {
 		return false
 	}
-	f.retire(x, cmp.Or(f.currentName(x), name+".1")) // the name now refers to a different file
+	f.startDrainingRotated(x, cmp.Or(f.currentName(x), name+".1")) // the name now refers to a different file
 	f.start(name, false)
 	return true
 }
@@ -215,9 +216,9 @@ func (f *Follower) handleTruncation(x *File) {
 	f.relist = true
 }
 
-// retire stops following x under its old name and renames it to to. It is still read for drainPeriod, because its
-// writer may not have reopened the log yet.
-func (f *Follower) retire(x *File, to string) {
+// startDrainingRotated stops following the rotated file x under its old name and records to as its new name. The file
+// is still read for drainPeriod, because its writer may not have reopened the log yet.
+func (f *Follower) startDrainingRotated(x *File, to string) {
 	delete(f.files, x.Name)
 	f.updateRotatedNames(x.Name)
 	name := x.Name
@@ -227,7 +228,7 @@ func (f *Follower) retire(x *File, to string) {
 	f.rememberRotated(rotatedFile{name, x, false})
 }
 
-// move renames x and notifies the sink.
+// move records to as the new name of x and notifies the sink. It does not rename the file on disk.
 func (f *Follower) move(x *File, to string) {
 	f.sink.Moved(x, to)
 	x.Name = to

@@ -147,14 +147,14 @@ func (f *Follower) Wait(ctx context.Context, timeout time.Duration) {
 			f.ready = append(f.ready, p)
 		case e, ok := <-f.watcher.events():
 			if !ok {
-				f.watcher.fail("the notification channel was closed")
+				f.watcher.fallBackToPolling("the notification channel was closed")
 				f.checkAll = true
 				return
 			}
 			f.handleNotification(e)
 		case err, ok := <-f.watcher.errors():
 			if !ok {
-				f.watcher.fail("the notification channel was closed")
+				f.watcher.fallBackToPolling("the notification channel was closed")
 			} else if err != nil {
 				f.checkAll, f.relist = true, true // notifications were lost
 			}

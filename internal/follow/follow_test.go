@@ -85,7 +85,7 @@ func TestFollower_WriteEndsWait(t *testing.T) {
 			w := newRecorder(t, Options{})
 			w.names = []string{log}
 			if failure != "" {
-				w.f.watcher.fail(failure)
+				w.f.watcher.fallBackToPolling(failure)
 			}
 			w.read()
 			before := len(w.all())

@@ -85,7 +85,7 @@ func (l *Ledger) Observe(
 		case !x.Open:
 			events = append(events, x.markOpen(d))
 		default:
-			if why := x.changed(d); why != "" {
+			if why := x.describeChanges(d); why != "" {
 				events = append(events, Event{Update, why, *d})
 				x.update(d)
 			}
@@ -119,13 +119,13 @@ func (l *Ledger) Observe(
 // AnyOpen reports whether any incident is open.
 func (l *Ledger) AnyOpen() bool { return len(l.openIDs()) > 0 }
 
-// Clean removes nil incidents, which a manually edited state file may contain.
-func (l *Ledger) Clean() {
+// RemoveNilIncidents removes nil incidents, which a manually edited state file may contain.
+func (l *Ledger) RemoveNilIncidents() {
 	maps.DeleteFunc(l.Incidents, func(_ string, x *Incident) bool { return x == nil })
 }
 
-// Rename moves an incident from the ID that its rule had in an earlier version to the current ID.
-func (l *Ledger) Rename(oldID, newID string) {
+// MigrateRuleID moves an incident from the ID that its rule had in an earlier version to the current ID.
+func (l *Ledger) MigrateRuleID(oldID, newID string) {
 	if x := l.Incidents[oldID]; x != nil && l.Incidents[newID] == nil {
 		x.Last.ID = newID
 		l.Incidents[newID] = x
@@ -189,8 +189,8 @@ func (x *Incident) update(d *diagnosis.Diagnosis) {
 	x.Last, x.CountDigits = *d, countDigits(d.Count)
 }
 
-// changed describes the changes to a finding that an operator may act on. It returns "" if there are none.
-func (x *Incident) changed(d *diagnosis.Diagnosis) string {
+// describeChanges describes the changes to a finding that an operator may act on. It returns "" if there are none.
+func (x *Incident) describeChanges(d *diagnosis.Diagnosis) string {
 	was := &x.Last
 	var why []string
 	fresh := slices.DeleteFunc(slices.Clone(d.Nodes), func(n string) bool { return slices.Contains(was.Nodes, n) })

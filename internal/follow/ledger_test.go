@@ -98,7 +98,7 @@ func TestLedger_RenameKeepsIncidentOpen(t *testing.T) {
 	l := NewLedger()
 	unresolved := func(*diagnosis.Diagnosis) string { return "" }
 	l.Observe([]diagnosis.Diagnosis{diagnosisAt("old", 1)}, unresolved, at(1))
-	l.Rename("old", "new")
+	l.MigrateRuleID("old", "new")
 	events, _ := l.Observe([]diagnosis.Diagnosis{diagnosisAt("new", 1)}, unresolved, at(2))
 	if len(events) > 0 || l.Incidents["new"] == nil || l.Incidents["old"] != nil {
 		t.Errorf("unexpected events: %+v", events)

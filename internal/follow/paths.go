@@ -49,8 +49,8 @@ func (ps Paths) MayMatch(name string) bool {
 	})
 }
 
-// sort orders sources as a one-time run would read them: by argument, and by name within a directory.
-func (ps Paths) sort(sources []diagnosis.Source) {
+// sortSourcesByArgument orders sources as a one-time run would read them: by argument, and by name within a directory.
+func (ps Paths) sortSourcesByArgument(sources []diagnosis.Source) {
 	type key struct {
 		arg   int
 		parts []string
@@ -75,8 +75,8 @@ func (ps Paths) sort(sources []diagnosis.Source) {
 	})
 }
 
-// rotatedName returns the name that rotation gives a file next: ctrl.log, ctrl.log.1, ctrl.log.2.
-func rotatedName(name string) string {
+// nextRotatedName returns the name that rotation gives a file next: ctrl.log, ctrl.log.1, ctrl.log.2.
+func nextRotatedName(name string) string {
 	number := strings.TrimPrefix(filepath.Ext(name), ".")
 	if n, err := strconv.Atoi(number); err == nil && len(number) < 5 {
 		return strings.TrimSuffix(name, number) + strconv.Itoa(n+1)

@@ -56,7 +56,7 @@ func (src *source) position() *position {
 	return p
 }
 
-// restore takes over the positions of an earlier run.
+// restore loads the read positions that an earlier run saved, so that reading resumes where that run stopped.
 func (set *sourceSet) restore(positions []*position) {
 	for _, p := range positions {
 		switch {
@@ -69,17 +69,17 @@ func (set *sourceSet) restore(positions []*position) {
 	}
 }
 
-// resume returns the offset at which to start reading src, which is 0 unless it has a restored position.
-func (set *sourceSet) resume(src *source) int64 {
+// resumeOffset returns the offset at which to start reading src, which is 0 unless it has a restored position.
+func (set *sourceSet) resumeOffset(src *source) int64 {
 	i := set.findRestored(src)
 	if i < 0 {
 		set.renameRotated(src.name)
-		set.freeName(src.name)
+		set.rotateSourceNamed(src.name)
 		return 0
 	}
 	p := set.restored[i]
 	set.restored = slices.Delete(set.restored, i, i+1)
-	set.freeName(src.name)
+	set.rotateSourceNamed(src.name)
 	if p.Summary.Name != src.name {
 		set.reading.History.Rename(p.Summary.Name, src.name)
 		p.Summary.Name = src.name
@@ -112,11 +112,11 @@ func (set *sourceSet) renameRotated(name string) {
 		if p.Pipe || p.Summary.Name != name {
 			continue
 		}
-		to := rotatedName(name)
+		to := nextRotatedName(name)
 		if found := p.locate(); found != "" {
 			to = filepath.Join(filepath.Dir(name), filepath.Base(found))
 		}
-		set.freeName(to)
+		set.rotateSourceNamed(to)
 		if set.reading.History.Rename(name, to) {
 			p.Summary.Name = to
 		}
@@ -124,8 +124,8 @@ func (set *sourceSet) renameRotated(name string) {
 	}
 }
 
-// finishRestored reads the rest of each restored file that is no longer followed, if it can still be found.
-func (set *sourceSet) finishRestored() {
+// drainUnfollowedFiles reads the rest of each restored file that is no longer followed, if it can still be found.
+func (set *sourceSet) drainUnfollowedFiles() {
 	for _, p := range set.restored {
 		live := parser.NewLiveReader(p.Summary.Name, set.reading.Options, set.emit)
 		live.Resume(p.Summary)

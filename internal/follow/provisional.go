@@ -10,7 +10,7 @@ import (
 // time, so this is measured with the caller's clock.
 const maxSilence = 5 * time.Minute
 
-// silence records since when a log has ended at the same timestamp.
+// silence records a log's last timestamp, logEnd, and the time on the caller's clock since which it has not changed.
 type silence struct{ logEnd, since time.Time }
 
 // withholdProvisional returns ds without the provisional diagnoses, because the next lines may show a recovery. It
@@ -42,8 +42,9 @@ func (l *Ledger) withholdProvisional(
 	return due, recheckAfter
 }
 
-// anyWaiting reports whether the last evaluation had a provisional diagnosis that was not open.
-func (l *Ledger) anyWaiting() bool { return len(l.waiting) > 0 }
+// hasWithheldDiagnosis reports whether the last evaluation had a provisional diagnosis, which later lines may still
+// disprove, that had no open incident.
+func (l *Ledger) hasWithheldDiagnosis() bool { return len(l.waiting) > 0 }
 
 // confirmAll marks ds as final, once no more lines can arrive.
 func confirmAll(ds []diagnosis.Diagnosis) {
@@ -52,7 +53,8 @@ func confirmAll(ds []diagnosis.Diagnosis) {
 	}
 }
 
-// sooner returns the shorter of two delays. A zero current means that there is none yet.
+// sooner returns the shorter of the delays current and wait. If current is zero, no delay has been set yet, and it
+// returns wait.
 func sooner(current, wait time.Duration) time.Duration {
 	if current == 0 {
 		return wait

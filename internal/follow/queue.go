@@ -52,7 +52,7 @@ func (q *queue) add(ev Event) {
 	q.pending = append(q.pending, &ev)
 	if q.sending[ev.Diagnosis.ID] == nil {
 		q.sending[ev.Diagnosis.ID] = &ev
-		q.workers.Go(func() { q.work(&ev) })
+		q.workers.Go(func() { q.sendIncidentEvents(&ev) })
 	}
 	if len(q.pending) > maxQueuedEvents {
 		q.dropSuperseded()
@@ -101,8 +101,8 @@ func (q *queue) close(ctx context.Context) {
 	q.workers.Wait()
 }
 
-// work sends ev and then the later events of the same incident.
-func (q *queue) work(ev *Event) {
+// sendIncidentEvents sends ev and then the later events of the same incident.
+func (q *queue) sendIncidentEvents(ev *Event) {
 	for ev != nil && q.sendWithRetry(ev) {
 		ev = q.advance(ev)
 	}

@@ -121,7 +121,7 @@ func NewSession(ctx context.Context, cfg Config) (*Session, error) {
 // Run follows the inputs until ctx is done, all pipes have ended or Print fails. It returns the final diagnosis and
 // the error from Print, if any.
 func (s *Session) Run(ctx context.Context) (*analysis.Outcome, error) {
-	s.flush()
+	s.printPendingEvents()
 	s.loop(ctx)
 	for s.follower.Rescan(); s.printErr == nil && s.follower.Read(); { // include lines written before the signal
 	}
@@ -130,7 +130,7 @@ func (s *Session) Run(ctx context.Context) (*analysis.Outcome, error) {
 			src.parser.Flush(true)
 		}
 	}
-	s.sources.finishRestored()
+	s.sources.drainUnfollowedFiles()
 	s.finished = true
 	if s.printErr == nil {
 		s.evaluate()
@@ -148,7 +148,7 @@ func (s *Session) Close(ctx context.Context) {
 	s.follower.Close()
 	if s.hookQueue != nil {
 		s.hookQueue.close(ctx)
-		s.saveDeliveries()
+		s.saveUndeliveredEvents()
 	}
 	n := len(s.undeliveredHookEvents())
 	if n == 0 {
@@ -197,7 +197,7 @@ func (s *Session) loop(ctx context.Context) {
 		}
 		if !s.caughtUp {
 			s.caughtUp = true
-			s.sources.finishRestored()
+			s.sources.drainUnfollowedFiles()
 			s.reading.ApplyTimeWindow() // a relative --since counts back from the end of the existing lines
 		}
 		if s.evaluationDue() {
@@ -246,7 +246,7 @@ func (s *Session) waitForRelatedLines(ctx context.Context) {
 func (s *Session) evaluationDue() bool {
 	return s.newMatches > 0 || s.evaluatedAt.IsZero() || s.refreshDue() ||
 		s.recheckAfter > 0 && time.Since(s.evaluatedAt) >= s.recheckAfter ||
-		(s.ledger.AnyOpen() || s.ledger.anyWaiting()) && s.logTime.Sub(s.evaluatedLogTime) >= time.Second
+		(s.ledger.AnyOpen() || s.ledger.hasWithheldDiagnosis()) && s.logTime.Sub(s.evaluatedLogTime) >= time.Second
 }
 
 func (s *Session) refreshDue() bool {

@@ -77,7 +77,8 @@ func (set *sourceSet) follow(ctx context.Context) *Follower {
 		opt.Dirs = set.paths.Dirs
 		opt.Wants = func(name string) bool { return set.paths.MayMatch(name) && !set.isOutput(name) }
 	}
-	return New(ctx, opt, Sink{Open: set.open, Data: set.write, Moved: set.move, Ended: set.end, Error: set.fail})
+	return New(ctx, opt, Sink{Open: set.open, Data: set.feedParser, Moved: set.move, Ended: set.end,
+		Error: set.handleReadError})
 }
 
 // listFiles returns the files to follow. It reads archives and compressed files only on the first call: those that
@@ -125,37 +126,37 @@ func (set *sourceSet) reportUnavailable(path string, err error) {
 	set.warn(message)
 }
 
-// open implements Sink.Open.
+// open registers f as a source and returns the offset at which to start reading it. It implements Sink.Open.
 func (set *sourceSet) open(f *File) int64 {
 	src := &source{file: f, name: f.Name, parser: parser.NewLiveReader(f.Name, set.reading.Options, set.emit)}
-	offset := set.resume(src)
+	offset := set.resumeOffset(src)
 	set.active = append(set.active, src)
 	set.byFile[f] = src
 	delete(set.errors, f.Name)
 	return offset
 }
 
-// write implements Sink.Data.
-func (set *sourceSet) write(f *File, p []byte) error {
+// feedParser passes p, which was read from f, to the parser for f. It implements Sink.Data.
+func (set *sourceSet) feedParser(f *File, p []byte) error {
 	set.lastData = time.Now()
 	_, err := set.byFile[f].parser.Write(p)
 	return err
 }
 
-// move implements Sink.Moved.
+// move renames the source for f after the file was renamed or rotated to the path to. It implements Sink.Moved.
 func (set *sourceSet) move(f *File, to string) {
 	src := set.byFile[f]
 	if src == nil || src.name == to {
 		return
 	}
-	set.freeName(to)
+	set.rotateSourceNamed(to)
 	if set.reading.History.Rename(src.name, to) {
 		src.name = to
 		src.parser.Rename(to)
 	}
 }
 
-// end implements Sink.Ended.
+// end finishes the source for f, from which no more data will be read. It implements Sink.Ended.
 func (set *sourceSet) end(f *File) {
 	src := set.byFile[f]
 	if src == nil {
@@ -169,14 +170,14 @@ func (set *sourceSet) end(f *File) {
 	}
 }
 
-// fail implements Sink.Error.
-func (set *sourceSet) fail(name string, err error) {
+// handleReadError reports an error from reading the named input. It implements Sink.Error.
+func (set *sourceSet) handleReadError(name string, err error) {
 	set.errors[name] = err.Error()
 	set.warn(err.Error())
 }
 
-// freeName renames the source that has the given name, if any, as log rotation would.
-func (set *sourceSet) freeName(name string) {
+// rotateSourceNamed renames the source that has the given name, if any, as log rotation would.
+func (set *sourceSet) rotateSourceNamed(name string) {
 	var rename func(to string)
 	for _, p := range set.restored {
 		if p.Summary.Name == name {
@@ -199,8 +200,8 @@ func (set *sourceSet) freeName(name string) {
 	if rename == nil {
 		return
 	}
-	to := rotatedName(name)
-	set.freeName(to)
+	to := nextRotatedName(name)
+	set.rotateSourceNamed(to)
 	if set.reading.History.Rename(name, to) {
 		rename(to)
 	}
@@ -223,7 +224,7 @@ func (set *sourceSet) summaries() []diagnosis.Source {
 	for _, p := range set.restored {
 		all = append(all, p.Summary)
 	}
-	set.args.sort(all)
+	set.args.sortSourcesByArgument(all)
 	return all
 }
 

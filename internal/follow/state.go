@@ -71,12 +71,12 @@ func (s *Session) restore() error {
 	s.unprinted, s.heldBack = st.OutputEvents, st.HookEvents
 	if st.Ledger != nil && st.Ledger.Incidents != nil {
 		s.ledger = st.Ledger
-		s.ledger.Clean()
+		s.ledger.RemoveNilIncidents()
 		set := s.cfg.Analysis.Rules
 		for _, sig := range set.Signatures {
 			for _, formerID := range sig.Aliases {
 				if set.Diagnosis(formerID) == nil {
-					s.ledger.Rename(formerID, sig.ID)
+					s.ledger.MigrateRuleID(formerID, sig.ID)
 				}
 			}
 		}
@@ -116,11 +116,11 @@ func (s *Session) save() {
 		return
 	}
 	s.saved = st
-	s.saveDeliveries()
+	s.saveUndeliveredEvents()
 }
 
-// saveDeliveries rewrites the last saved state with the events that are undelivered now.
-func (s *Session) saveDeliveries() {
+// saveUndeliveredEvents rewrites the last saved state with the events that are undelivered now.
+func (s *Session) saveUndeliveredEvents() {
 	if s.saved.Schema == "" {
 		return
 	}

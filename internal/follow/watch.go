@@ -30,12 +30,12 @@ func newDirWatcher(files bool) *dirWatcher {
 	var err error
 	if w.notify, err = fsnotify.NewBufferedWatcher(256); err != nil {
 		w.notify = nil
-		w.fail(err.Error())
+		w.fallBackToPolling(err.Error())
 	}
 	return w
 }
 
-func (w *dirWatcher) fail(why string) {
+func (w *dirWatcher) fallBackToPolling(why string) {
 	if w.failure == "" {
 		w.failure = why
 	}
@@ -74,7 +74,7 @@ func (w *dirWatcher) add(name string) {
 		return
 	}
 	if err := w.notify.Add(name); err != nil {
-		w.fail(fmt.Sprintf("watch %s: %v", name, err))
+		w.fallBackToPolling(fmt.Sprintf("watch %s: %v", name, err))
 		return
 	}
 	w.dirs[name] = true
@@ -128,7 +128,7 @@ func (f *Follower) refreshFiles() {
 	}
 	for name, x := range f.files {
 		if _, err := os.Stat(name); errors.Is(err, fs.ErrNotExist) && x.f != nil && f.currentName(x) == "" {
-			f.retire(x, name+".1") // keeping it open would keep its disk space allocated
+			f.startDrainingRotated(x, name+".1") // keeping it open would keep its disk space allocated
 		}
 	}
 }

@@ -250,7 +250,8 @@ func (c *client) do(ctx context.Context, q request, read func(io.Reader) error) 
 	}
 }
 
-// doJSON is like do for a response that is a single JSON value.
+// doJSON sends q, with retries, and passes the response body to read as a single JSON value. read may be called for
+// each attempt.
 func (c *client) doJSON(ctx context.Context, q request, read func(gjson.Result) error) error {
 	return c.do(ctx, q, func(r io.Reader) error {
 		data, err := io.ReadAll(r)

@@ -268,7 +268,7 @@ func (k *elastic) Lines(ctx context.Context, sel Selection) ([]Line, error) {
 	var out []Line
 	for size := elasticPageSize; ; {
 		query := boolQuery(k.filters(sel, label))
-		response, err := k.search(ctx, dict{"size": size, "query": query, "sort": writeOrder})
+		response, err := k.search(ctx, dict{"size": size, "query": query, "sort": sortByWriteOrder})
 		if err != nil {
 			return out, err
 		}
@@ -301,8 +301,8 @@ func (k *elastic) Lines(ctx context.Context, sel Selection) ([]Line, error) {
 	}
 }
 
-// writeOrder sorts documents by time, and then in the order in which they were written.
-var writeOrder = []any{
+// sortByWriteOrder sorts documents by time, and then in the order in which they were written.
+var sortByWriteOrder = []any{
 	dict{"@timestamp": dict{"order": "asc", "numeric_type": "date_nanos", "unmapped_type": "date"}},
 	dict{"log.offset": dict{"order": "asc", "unmapped_type": "long"}},
 	dict{"_seq_no": dict{"order": "asc", "unmapped_type": "long"}},

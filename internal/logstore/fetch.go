@@ -35,16 +35,16 @@ type Fetch struct {
 	duplicates map[string][]duplicateRange // by node, in time order; set by Run
 }
 
-// Node holds the statistics of one node after a Fetch.
-type Node struct {
+// NodeStats holds the statistics of one node after a Fetch.
+type NodeStats struct {
 	Name       string
 	Stored     int64 // number of lines that the store has in the span
 	Bytes      int64 // their total size; 0 if the store does not report it
 	Duplicates int64 // number of duplicate lines dropped; see duplicateRange
 }
 
-// Missing is a time range that could not be fetched, with the reason.
-type Missing struct {
+// MissingRange is a time range that could not be fetched, with the reason.
+type MissingRange struct {
 	Span Span
 	Why  error
 }
@@ -60,18 +60,18 @@ const (
 // fetchRun is the state of one call to Fetch.Run.
 type fetchRun struct {
 	*Fetch
-	nodes         map[string]*Node
-	missing       []Missing
+	nodes         map[string]*NodeStats
+	missing       []MissingRange
 	stopSplitting atomic.Bool  // even the smallest chunk failed
 	timeouts      atomic.Int32 // consecutive requests that timed out
 }
 
 // Run downloads the lines and passes them to Emit. It returns statistics for each node and the time ranges that could
 // not be fetched. It fails if the lines cannot be counted, Emit fails or ctx is done.
-func (f *Fetch) Run(ctx context.Context) ([]Node, []Missing, error) {
+func (f *Fetch) Run(ctx context.Context) ([]NodeStats, []MissingRange, error) {
 	f.ChunkLines = cmp.Or(f.ChunkLines, defaultChunkLines)
 	f.duplicates = map[string][]duplicateRange{}
-	r := &fetchRun{Fetch: f, nodes: map[string]*Node{}}
+	r := &fetchRun{Fetch: f, nodes: map[string]*NodeStats{}}
 	first := max(2*time.Second, (f.Sel.Span.To.Sub(f.Sel.Span.From) / 600).Truncate(time.Second))
 	all, err := r.histogram(ctx, f.Sel, first)
 	if err != nil {
@@ -98,7 +98,7 @@ func (f *Fetch) Run(ctx context.Context) ([]Node, []Missing, error) {
 	for _, b := range all {
 		n := r.nodes[b.Node]
 		if n == nil {
-			n = &Node{Name: b.Node}
+			n = &NodeStats{Name: b.Node}
 			r.nodes[b.Node] = n
 		}
 		n.Stored, n.Bytes = n.Stored+b.Count, n.Bytes+b.Bytes
@@ -111,11 +111,11 @@ func (f *Fetch) Run(ctx context.Context) ([]Node, []Missing, error) {
 	if err == nil && len(r.missing) == 0 {
 		f.Cache.removeAll()
 	}
-	var nodes []Node
+	var nodes []NodeStats
 	for _, n := range r.nodes {
 		nodes = append(nodes, *n)
 	}
-	slices.SortFunc(nodes, func(a, b Node) int { return cmp.Compare(a.Name, b.Name) })
+	slices.SortFunc(nodes, func(a, b NodeStats) int { return cmp.Compare(a.Name, b.Name) })
 	return nodes, r.missing, err
 }
 
@@ -123,7 +123,7 @@ func (f *Fetch) Run(ctx context.Context) ([]Node, []Missing, error) {
 func (r *fetchRun) histogram(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
 	all, err := r.Store.Histogram(ctx, sel, width)
 	mid := sel.Span.From.Add(sel.Span.To.Sub(sel.Span.From) / 2).Truncate(width)
-	if r.countTimeout(err) > 1 || !shouldSplit(err) || !mid.After(sel.Span.From) {
+	if r.trackConsecutiveTimeouts(err) > 1 || !shouldSplit(err) || !mid.After(sel.Span.From) {
 		return all, err
 	}
 	a, b := sel, sel
@@ -135,9 +135,9 @@ func (r *fetchRun) histogram(ctx context.Context, sel Selection, width time.Dura
 	return append(all, rest...), err
 }
 
-// countTimeout records the outcome of a request and returns the number of consecutive timeouts. Each timeout takes
-// minutes, and splitting the span rarely helps, so callers give up early.
-func (r *fetchRun) countTimeout(err error) int32 {
+// trackConsecutiveTimeouts records the outcome of a request and returns the number of consecutive timeouts. Each
+// timeout takes minutes, and splitting the span rarely helps, so callers give up early.
+func (r *fetchRun) trackConsecutiveTimeouts(err error) int32 {
 	if !errors.Is(err, context.DeadlineExceeded) {
 		r.timeouts.Store(0)
 		return 0
@@ -234,7 +234,7 @@ func (r *fetchRun) addMissing(s Span, why error) {
 		r.missing[n-1].Span.To = s.To
 		return
 	}
-	r.missing = append(r.missing, Missing{s, why})
+	r.missing = append(r.missing, MissingRange{s, why})
 }
 
 // fetchCached returns a chunk from the cache if possible. Otherwise it fetches the chunk, and caches it if it is
@@ -260,7 +260,7 @@ func (r *fetchRun) fetchChunk(ctx context.Context, c chunk) chunkResult {
 		return g
 	}
 	g.lines, g.err = r.Store.Lines(ctx, sel)
-	r.countTimeout(g.err)
+	r.trackConsecutiveTimeouts(g.err)
 	if shouldSplit(g.err) && !r.stopSplitting.Load() {
 		if c.lines > minChunkLines && c.span.To.Sub(c.span.From) > time.Second {
 			return r.fetchHalves(ctx, c)

@@ -71,7 +71,7 @@ func firstHour() Selection {
 func jsonRecord(text string) string { return `{"msg":"` + text + `"}` }
 
 // runFetch runs f and formats each line as "node +seconds text".
-func runFetch(t *testing.T, f *Fetch) ([]string, []Node, []Missing) {
+func runFetch(t *testing.T, f *Fetch) ([]string, []NodeStats, []MissingRange) {
 	t.Helper()
 	var out []string
 	f.Emit = func(l Line) error {

@@ -30,12 +30,12 @@ type LoadOptions struct {
 // Logs holds the logs downloaded from a store, as one source per node.
 type Logs struct {
 	Sources []*parser.Source
-	Nodes   []Node // in the order of Sources
+	Nodes   []NodeStats // in the order of Sources
 
 	// MayHaveRejected reports that the index mapping can reject lines at ingestion.
 	MayHaveRejected bool
 
-	missing     []Missing
+	missing     []MissingRange
 	end         time.Time
 	silentSince time.Time // zero if lines are still arriving
 }
@@ -44,8 +44,8 @@ type Logs struct {
 // sources rather than errors.
 func Load(ctx context.Context, q *Query, opt LoadOptions) (*Logs, error) {
 	logs := &Logs{end: q.Span.To}
-	byNode := &nodeLogs{temp: opt.Temp, logs: map[string]*nodeLog{}}
-	err := q.Try(ctx, func(sel Selection) (n int, err error) {
+	byNode := &nodeLogSplitter{temp: opt.Temp, logs: map[string]*nodeLog{}}
+	err := q.TryWithLabelFallback(ctx, func(sel Selection) (n int, err error) {
 		fetch := &Fetch{Store: q.Store, Sel: sel, Emit: byNode.add, Progress: opt.Progress}
 		if opt.CacheDir != "" {
 			fetch.Cache = &ChunkCache{Dir: opt.CacheDir, StoreKey: opt.CacheKey}
@@ -89,7 +89,7 @@ func Load(ctx context.Context, q *Query, opt LoadOptions) (*Logs, error) {
 // Attach prepares a to analyze l.Sources. It clears the time window, which the store has already applied using its own
 // timestamps.
 func (l *Logs) Attach(a *analysis.Analyzer) {
-	a.Store = &analysis.StoreHooks{AnnotateSource: l.annotate, Limits: l.limits}
+	a.Store = &analysis.StoreHooks{AnnotateSource: l.annotate, Limits: l.unassessedReasons}
 	a.Since, a.Until = analysis.TimeSpec{}, analysis.TimeSpec{}
 }
 
@@ -117,9 +117,10 @@ func (l *Logs) annotate(s *diagnosis.Source) {
 	}
 }
 
-// limits returns the ways in which the store makes the result less certain. It runs after the diagnosis: rejected
-// lines are rare, so the gap that it adds for them must not stop rules from relying on the absence of a message.
-func (l *Logs) limits(sources []diagnosis.Source) []diagnosis.Unassessed {
+// unassessedReasons returns the ways in which the store makes the result less certain. It runs after the diagnosis:
+// rejected lines are rare, so the gap that it adds for them must not stop rules from relying on the absence of a
+// message.
+func (l *Logs) unassessedReasons(sources []diagnosis.Source) []diagnosis.Unassessed {
 	var limits []diagnosis.Unassessed
 	if l.MayHaveRejected {
 		const reason = "lines may be missing because the store rejects those that conflict with the index mapping"

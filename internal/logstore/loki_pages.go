@@ -53,7 +53,7 @@ func (k *loki) fetchPages(ctx context.Context, sel Selection) (out []Line, err e
 				return out, fmt.Errorf("%w: more than %d lines at %s", errTimestampOverflow, limit, formatNanos(from-1))
 			}
 			if next = ls[len(ls)-1].Time; next == from {
-				if ls, err = k.fetchTimestamp(ctx, sel, from, ls); err != nil {
+				if ls, err = k.fetchLinesAtTimestamp(ctx, sel, from, ls); err != nil {
 					return out, err
 				}
 				next = from + 1
@@ -68,14 +68,15 @@ func (k *loki) fetchPages(ctx context.Context, sel Selection) (out []Line, err e
 	return out, nil
 }
 
-// fetchTimestamp returns all lines of a timestamp that fills the page first. It combines that page with one from the
-// end or, if they do not overlap, tries a larger limit. It fails if lines may be missing.
-func (k *loki) fetchTimestamp(ctx context.Context, sel Selection, at int64, first []Line) ([]Line, error) {
+// fetchLinesAtTimestamp returns all lines at the timestamp at, when they fill a whole page. first is that page. It
+// merges first with a page fetched backward or, if the two do not overlap, tries a larger limit. It fails if lines may
+// be missing.
+func (k *loki) fetchLinesAtTimestamp(ctx context.Context, sel Selection, at int64, first []Line) ([]Line, error) {
 	last, _, err := k.fetchPage(ctx, sel, at, at+1, len(first), "backward")
 	if err != nil {
 		return nil, err
 	}
-	if ls, met := union(first, last); met {
+	if ls, met := mergeFirstAndLastPage(first, last); met {
 		return ls, nil
 	}
 	ls, full, err := k.fetchPage(ctx, sel, at, at+1, 20*len(first), "forward")
@@ -91,9 +92,9 @@ func formatNanos(at int64) string { return time.Unix(0, at).UTC().Format(time.RF
 // errTimestampOverflow means that one timestamp has more lines than the store returns for a request.
 var errTimestampOverflow = errors.New("lines with the same timestamp exceed the page size")
 
-// union merges the first and last lines of a timestamp and reports whether they overlap. If they do not, there may be
-// more lines between them.
-func union(first, last []Line) ([]Line, bool) {
+// mergeFirstAndLastPage merges the first and last lines of a timestamp and reports whether they overlap. If they do
+// not, there may be more lines between them.
+func mergeFirstAndLastPage(first, last []Line) ([]Line, bool) {
 	had := map[Line]bool{}
 	for _, l := range first {
 		had[l] = true

@@ -22,13 +22,13 @@ const (
 	maxOutliers   = 10_000           // with more than this, the store's order is kept
 )
 
-// nodeLogs distributes fetched lines to one temporary file per node.
-type nodeLogs struct {
+// nodeLogSplitter distributes fetched lines to one temporary file per node.
+type nodeLogSplitter struct {
 	temp *fileio.TempFiles
 	logs map[string]*nodeLog
 }
 
-func (n *nodeLogs) get(node string) (*nodeLog, error) {
+func (n *nodeLogSplitter) get(node string) (*nodeLog, error) {
 	if log := n.logs[node]; log != nil {
 		return log, nil
 	}
@@ -40,7 +40,7 @@ func (n *nodeLogs) get(node string) (*nodeLog, error) {
 	return n.logs[node], nil
 }
 
-func (n *nodeLogs) add(l Line) error {
+func (n *nodeLogSplitter) add(l Line) error {
 	log, err := n.get(l.Node)
 	if err != nil {
 		return err
@@ -49,7 +49,7 @@ func (n *nodeLogs) add(l Line) error {
 }
 
 // finish returns the complete log of a node, with misplaced lines moved to where their own timestamps belong.
-func (n *nodeLogs) finish(node string) (*nodeLog, error) {
+func (n *nodeLogSplitter) finish(node string) (*nodeLog, error) {
 	log, err := n.get(node)
 	if err != nil {
 		return nil, err
@@ -80,7 +80,8 @@ type nodeLog struct {
 	runs  []offsetRun
 }
 
-// offsetRun starts a run of lines whose own timestamps are ahead of the store's by about the same offset.
+// offsetRun marks the first of a run of consecutive lines whose logged timestamps differ from the store's timestamps by
+// about the same offset.
 type offsetRun struct {
 	firstLine int
 	offset    time.Duration
@@ -119,8 +120,8 @@ func (log *nodeLog) runLength(i int) int {
 	return len(log.times) - log.runs[i].firstLine
 }
 
-// usualOffset returns the offset that covers the most lines.
-func (log *nodeLog) usualOffset() time.Duration {
+// dominantClockOffset returns the difference between logged and store timestamps that applies to the most lines.
+func (log *nodeLog) dominantClockOffset() time.Duration {
 	lines := map[time.Duration]int{}
 	var usual time.Duration
 	for i, r := range log.runs {
@@ -132,9 +133,10 @@ func (log *nodeLog) usualOffset() time.Duration {
 	return usual
 }
 
-// hasOutliers reports whether some lines, but only a minority, are misplaced.
+// hasOutliers reports whether some lines, but at most half and at most maxOutliers, have an unusual difference between
+// their logged and store timestamps, which means that the store has them out of order.
 func (log *nodeLog) hasOutliers() bool {
-	usual, outliers := log.usualOffset(), 0
+	usual, outliers := log.dominantClockOffset(), 0
 	for i, r := range log.runs {
 		if (r.offset - usual).Abs() >= outlierOffset {
 			outliers += log.runLength(i)
@@ -143,11 +145,12 @@ func (log *nodeLog) hasOutliers() bool {
 	return outliers > 0 && outliers <= maxOutliers && 2*outliers <= len(log.times)
 }
 
-// sorted returns all lines in order of their corrected timestamps.
+// sorted returns all lines, labeled with node, in time order. A line that the store has out of order is placed by its
+// logged timestamp rather than the store's.
 func (log *nodeLog) sorted(node string) ([]Line, error) {
 	lines := make([]Line, len(log.times))
 	in := bufio.NewReaderSize(log.Contents(), 64<<10)
-	usual := log.usualOffset()
+	usual := log.dominantClockOffset()
 	offset, runs := usual, log.runs
 	for i, at := range log.times {
 		text, err := in.ReadString('\n')

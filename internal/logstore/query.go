@@ -41,9 +41,9 @@ func (s Span) String() string {
 	return s.From.UTC().Format(time.RFC3339) + " to " + s.To.UTC().Format(time.RFC3339)
 }
 
-// Try calls request, which returns its number of results. If the default node label yields none, Try looks for a
-// label that a common collector uses for the node, stores it in q.Label and calls request once more.
-func (q *Query) Try(ctx context.Context, request func(Selection) (int, error)) error {
+// TryWithLabelFallback calls request, which returns its number of results. If the default node label yields none, Try
+// looks for a label that a common collector uses for the node, stores it in q.Label and calls request once more.
+func (q *Query) TryWithLabelFallback(ctx context.Context, request func(Selection) (int, error)) error {
 	if n, err := request(q.Selection); err != nil || n > 0 || q.Label != DefaultLabel {
 		return err
 	}

@@ -34,7 +34,7 @@ type NodePipe struct {
 // OpenStream lists the nodes that q selects. No lines arrive until Run is called.
 func OpenStream(ctx context.Context, q *Query) (*Stream, error) {
 	var buckets []Bucket
-	err := q.Try(ctx, func(sel Selection) (n int, err error) {
+	err := q.TryWithLabelFallback(ctx, func(sel Selection) (n int, err error) {
 		buckets, err = q.Store.Histogram(ctx, sel, max(2*time.Second, sel.Span.To.Sub(sel.Span.From)))
 		return len(buckets), err
 	})

@@ -90,8 +90,9 @@ func (t *Tail) readBacklog(ctx context.Context) (time.Time, map[Line]int, error)
 	return from, emitted, err
 }
 
-// dedupe removes duplicate lines. Once a node's lines have been found duplicated, every later pair counts as one line.
-// Deciding again for each response would be inconsistent, because the polled range keeps moving.
+// dedupe removes the extra copies of lines that the store holds more than once. Once a node's lines have been found
+// stored n times, every later n identical lines count as one. Deciding again for each response would be inconsistent,
+// because the polled range keeps moving.
 func (t *Tail) dedupe(ls []Line) []Line {
 	return transformPerNode(ls, func(node string, own []Line) []Line {
 		if t.copies[node] == 0 {

@@ -175,7 +175,7 @@ func (s *snapshot) matchRules(ctx context.Context, patterns []string) (map[uint3
 	ids, matcher := map[uint32]bool{}, set.Matcher()
 	options := parser.Options{
 		Limits:              s.analyzer.Limits,
-		Filter:              set.Filter(parser.JSONWarningLiterals(), nil),
+		Filter:              set.Prefilter(parser.JSONWarningLiterals(), nil),
 		IncludeWarnings:     true,
 		FilterMarksWarnings: true,
 		IncludeUnstructured: true,
@@ -192,8 +192,9 @@ func (s *snapshot) matchRules(ctx context.Context, patterns []string) (map[uint3
 	return ids, ctx.Err()
 }
 
-// around returns the record at a line, with up to the given numbers of records before and after it in the same log.
-func (s *snapshot) around(source string, line, before, after int) ([]uint32, error) {
+// recordsAroundLine returns the record at a line, with up to the given numbers of records before and after it in the
+// same log.
+func (s *snapshot) recordsAroundLine(source string, line, before, after int) ([]uint32, error) {
 	i := slices.IndexFunc(s.result.Sources, func(src diagnosis.Source) bool { return src.Name == source })
 	if i < 0 {
 		return nil, errors.New("unknown source; use a name exactly as diagnose or search_logs returns it")

@@ -173,7 +173,7 @@ func (s *server) context(_ context.Context, args contextArgs) (contextResult, er
 	if args.Line < 1 || min(before, after) < 0 || max(before, after) > maxRecords/2 {
 		return contextResult{}, fmt.Errorf("line must be positive, and before and after must be 0 to %d", maxRecords/2)
 	}
-	ids, err := s.logs.around(args.Source, args.Line, before, after)
+	ids, err := s.logs.recordsAroundLine(args.Source, args.Line, before, after)
 	return contextResult{s.records(ids)}, err
 }
 

@@ -22,8 +22,8 @@ var order = []diagnosis.CheckName{
 	diagnosis.CheckCertificates, diagnosis.CheckSANs, diagnosis.CheckClusterHealth, diagnosis.CheckLogs,
 }
 
-// Run checks the controller with the given name, ID or address. If name is "", it checks the one that the input shows
-// to be waiting, if there is one.
+// Run checks whether the controller with the given name, ID or address can safely join the cluster. If name is "", it
+// checks the controller that the input shows to be waiting to join, if there is one.
 func Run(o *analysis.Outcome, name string) (*diagnosis.Preflight, error) {
 	result := &diagnosis.Preflight{CheckedAt: o.Result.CheckedAt}
 	for _, source := range o.Result.Sources {
@@ -53,7 +53,7 @@ func Run(o *analysis.Outcome, name string) (*diagnosis.Preflight, error) {
 func findJoiner(o *analysis.Outcome, name string) *evidence.Node {
 	if name == "" {
 		if name, _ = o.History.Preflight(""); name == "" {
-			return o.Evidence.Joiner()
+			return o.Evidence.JoiningController()
 		}
 	}
 	candidates := o.Evidence.Controllers()
@@ -63,7 +63,7 @@ func findJoiner(o *analysis.Outcome, name string) *evidence.Node {
 	// Two controllers can share an ID, so a name takes precedence.
 	i := slices.IndexFunc(candidates, func(n *evidence.Node) bool { return n.Name == name })
 	if i < 0 {
-		i = slices.IndexFunc(candidates, func(n *evidence.Node) bool { return n.Called(name) })
+		i = slices.IndexFunc(candidates, func(n *evidence.Node) bool { return n.HasNameOrAddress(name) })
 	}
 	if i < 0 {
 		return nil
@@ -80,14 +80,14 @@ func controllers(o *analysis.Outcome) []string {
 	return slices.Compact(names)
 }
 
-// checkJoiner returns the results of each check. Of the logs and the other files, the one that found a problem
-// decides, and otherwise the one that had enough input.
+// checkJoiner returns the results of each preflight check for the joining controller. Each check is run on both the
+// logs and the evidence files; a problem takes precedence over a pass, and a pass over an unknown result.
 func checkJoiner(o *analysis.Outcome, joiner *evidence.Node) []diagnosis.Check {
 	_, fromLogs := o.History.Preflight(joiner.Name)
 	var fromFiles []diagnosis.Check
 	for _, c := range o.Evidence.CheckJoin(joiner) {
 		if c.Failure != nil {
-			if d := analysis.DescribeOutcome(o.Rules, c.Failure); d != nil {
+			if d := analysis.DiagnoseFailedCheck(o.Rules, c.Failure); d != nil {
 				c.Says, c.Steps = d.Summary, d.Remediation
 			}
 		}
@@ -95,8 +95,9 @@ func checkJoiner(o *analysis.Outcome, joiner *evidence.Node) []diagnosis.Check {
 	}
 	var checks []diagnosis.Check
 	for _, name := range order {
-		files, logs := named(fromFiles, name), named(fromLogs, name)
-		if weight(logs) > weight(files) || weight(logs) == weight(files) && joiner.Source == "" {
+		files, logs := filterChecksByName(fromFiles, name), filterChecksByName(fromLogs, name)
+		if statePrecedence(logs) > statePrecedence(files) || statePrecedence(logs) == statePrecedence(files) &&
+			joiner.Source == "" {
 			files = logs
 		}
 		// The steps after the first repair a controller that has already bootstrapped.
@@ -108,11 +109,11 @@ func checkJoiner(o *analysis.Outcome, joiner *evidence.Node) []diagnosis.Check {
 	return checks
 }
 
-func named(checks []diagnosis.Check, name diagnosis.CheckName) []diagnosis.Check {
+func filterChecksByName(checks []diagnosis.Check, name diagnosis.CheckName) []diagnosis.Check {
 	return slices.DeleteFunc(slices.Clone(checks), func(c diagnosis.Check) bool { return c.Name != name })
 }
 
-func weight(checks []diagnosis.Check) int {
+func statePrecedence(checks []diagnosis.Check) int {
 	if len(checks) == 0 {
 		return -1
 	}
@@ -122,7 +123,7 @@ func weight(checks []diagnosis.Check) int {
 // checkWithoutJoiner warns if several controllers are bootstrapped, since none of them can join another. Otherwise it
 // asks which controller is meant.
 func checkWithoutJoiner(o *analysis.Outcome) diagnosis.Check {
-	bootstrapped := o.Evidence.Bootstrapped()
+	bootstrapped := o.Evidence.ClusterLeaderCitations()
 	if len(bootstrapped) < 2 {
 		bootstrapped = nil
 		for _, m := range o.History.Bootstraps() {

@@ -48,7 +48,7 @@ func (r *Redactor) redactAddresses(s string, knownOnly bool) string {
 	if strings.IndexByte(s, '@') >= 0 {
 		s = r.replaceMatches(s, emailPattern, func(v string) string { return r.replaceValue(Email, v) })
 	}
-	s = r.redactNumbers(s)
+	s = r.redactPhoneCardAndMAC(s)
 	s = r.redactIPs(s, false)
 	if mayMatchURLHost(s) {
 		s = r.replaceMatches(s, urlHostPattern, r.redactURLHost)

@@ -107,7 +107,7 @@ func (r *Redactor) startWorkers(b *batch) {
 			to, _ = slices.BinarySearchFunc(b.lines, end, func(t batchLine, at int) int { return t.from - at })
 		}
 		b.shares[i], from = b.lines[from:to], to
-		b.wg.Go(func() { w.processShare(b, b.shares[i]) })
+		b.wg.Go(func() { w.processWorkerLines(b, b.shares[i]) })
 	}
 }
 
@@ -162,8 +162,8 @@ func (r *Redactor) newWorker(learn bool) *Redactor {
 	return &w
 }
 
-// processShare learns from or redacts a worker's share of b. It stops early if a line needs a new alias.
-func (r *Redactor) processShare(b *batch, lines []batchLine) {
+// processWorkerLines learns from or redacts a worker's share of b. It stops early if a line needs a new alias.
+func (r *Redactor) processWorkerLines(b *batch, lines []batchLine) {
 	r.current, r.out = b.stream, r.out[:0]
 	for i := 0; i < len(lines) && !r.aliases.missed; i++ {
 		t := &lines[i]
@@ -186,7 +186,7 @@ func (r *Redactor) mergeWorker(w *Redactor, s *Stream) {
 		v.written = true
 	}
 	w.aliases.newlyWritten = w.aliases.newlyWritten[:0]
-	r.Keep(w.newlyAllowed...)
+	r.KeepNodeNames(w.newlyAllowed...)
 	w.newlyAllowed = w.newlyAllowed[:0]
 	if !w.learning {
 		return
@@ -207,7 +207,7 @@ func (r *Redactor) mergeWorker(w *Redactor, s *Stream) {
 			entry = r.aliases.insert(aliasEntry{text: v.text, class: v.class})
 		}
 		if v.searchable {
-			r.enableSearch(entry)
+			r.indexForFreeTextSearch(entry)
 		}
 		if v.alias != "" {
 			r.aliases.useAlias(entry)

@@ -31,13 +31,13 @@ func TestBatch_ParallelMatchesSequential(t *testing.T) {
 			if !learn {
 				break
 			}
-			if r.Source("x").Learn([]byte(l)); alone {
+			if r.RewoundStream("x").Learn([]byte(l)); alone {
 				r.Flush()
 			}
 		}
-		s := r.Source("x")
+		s := r.RewoundStream("x")
 		for _, l := range lines {
-			if s.Copy([]byte(l), true, func(got []byte) { out.Write(got) }); alone {
+			if s.QueueRedacted([]byte(l), true, func(got []byte) { out.Write(got) }); alone {
 				r.Flush()
 			}
 		}
@@ -66,9 +66,9 @@ func TestBatch_WorkerFindsUnlearnedValue(t *testing.T) {
 		t.Fatal(got)
 	}
 	var out strings.Builder
-	s := r.Source("x")
+	s := r.RewoundStream("x")
 	for i := range 2000 {
-		s.Copy(fmt.Appendf(nil, `{"level":"info","msg":"router already connected id: 3waMmq7w7, name: hall-%d","routerId":"north-%d","time":"2026-11-22T19:32:09.475Z"}`, i/3, i%90), true,
+		s.QueueRedacted(fmt.Appendf(nil, `{"level":"info","msg":"router already connected id: 3waMmq7w7, name: hall-%d","routerId":"north-%d","time":"2026-11-22T19:32:09.475Z"}`, i/3, i%90), true,
 			func(got []byte) { out.Write(got) })
 	}
 	r.Flush()

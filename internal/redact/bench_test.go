@@ -21,11 +21,11 @@ func BenchmarkRedact(b *testing.B) {
 		if err != nil {
 			b.Fatal(err)
 		}
-		s := r.Source("x")
+		s := r.RewoundStream("x")
 		for _, l := range log {
 			s.Learn(l)
 		}
-		s = r.Source("x")
+		s = r.RewoundStream("x")
 		for _, l := range log {
 			s.Line(l)
 		}

@@ -26,7 +26,7 @@ func TestStream_DoesNotRetainLineBuffers(t *testing.T) {
 		var out strings.Builder
 		for range 3 {
 			for _, call := range []func(*Stream, []byte) []byte{func(s *Stream, l []byte) []byte { s.Learn(l); return nil }, (*Stream).Line} {
-				s := r.Source("a")
+				s := r.RewoundStream("a")
 				for _, line := range lines {
 					lent := []byte(line)
 					fmt.Fprintf(&out, "%s\n", call(s, lent))

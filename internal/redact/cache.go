@@ -33,7 +33,8 @@ func (r *Redactor) clearCaches() {
 	r.cacheBudget = maxCacheBytes
 }
 
-// lookupCache returns the cached result for s, if there is one, and counts its replacements again.
+// lookupCache returns the redacted form of s from m, if it is cached. A hit adds the cached replacements to the counts,
+// as if s had been redacted again.
 func (r *Redactor) lookupCache(m resultCache, s string) (string, bool) {
 	x, ok := m[s]
 	if ok {
@@ -52,9 +53,10 @@ func (r *Redactor) newCheckpoint() checkpoint {
 // castagnoli is the CRC-32 table for which CPUs have a hardware instruction.
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-// seenBefore records s in a fixed-size hash table and reports whether it was already there, so that texts which occur
-// only once are not cached. The hash is unseeded because the replacement counts depend slightly on what is cached.
-func (r *Redactor) seenBefore(s string) bool {
+// testAndMarkSeen records s in a fixed-size hash table and reports whether it was already there, so that texts which
+// occur only once are not cached. The hash is unseeded because the replacement counts depend slightly on what is
+// cached.
+func (r *Redactor) testAndMarkSeen(s string) bool {
 	data := unsafe.Slice(unsafe.StringData(s), len(s)) //nolint:gosec // the bytes are only read
 	h := crc32.Checksum(data, castagnoli)
 	at := &r.recentHashes[h%uint32(len(r.recentHashes))]
@@ -63,10 +65,11 @@ func (r *Redactor) seenBefore(s string) bool {
 	return before == h
 }
 
-// storeCache caches out as the result for s, unless redacting s had a side effect: it added a value or reported an
-// unknown word.
+// storeCache caches out in m as the result for s. since is the checkpoint taken before s was redacted. It skips texts
+// that are long or seen for the first time, and those whose redaction had a side effect: it added a value or reported
+// an unknown word.
 func (r *Redactor) storeCache(m resultCache, s, out string, since checkpoint) {
-	if len(s) > maxCachedTextBytes || !r.seenBefore(s) || since.numNoted != r.numNoted ||
+	if len(s) > maxCachedTextBytes || !r.testAndMarkSeen(s) || since.numNoted != r.numNoted ||
 		since.numEntries != len(r.aliases.entries) && out != s {
 		return
 	}

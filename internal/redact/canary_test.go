@@ -229,11 +229,11 @@ func redactLines(t testing.TB, mode Mode, lines []string) []string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := r.Source("canary.log")
+	s := r.RewoundStream("canary.log")
 	for _, l := range lines {
 		s.Learn([]byte(l))
 	}
-	s = r.Source("canary.log")
+	s = r.RewoundStream("canary.log")
 	var out []string
 	for _, l := range lines {
 		out = append(out, string(s.Line([]byte(l))))

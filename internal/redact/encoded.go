@@ -53,7 +53,7 @@ var basicAuthPattern = newLazyRegexp(`^[A-Za-z0-9._@+\-]{1,64}:[!-~]{3,128}$`)
 func (r *Redactor) redactURLEncoded(run string, depth int) string {
 	n := strings.Count(run, "%")
 	// in password=a%26b, the & is part of the value
-	if key, value, ok := strings.Cut(run, "="); ok && r.pairClass(key) == Secret {
+	if key, value, ok := strings.Cut(run, "="); ok && r.classOfFreeTextKey(key) == Secret {
 		if v, err := url.QueryUnescape(value); err == nil && !isBlankSecret(v) && !r.isAlias(v) {
 			return key + "=" + r.replaceValue(Secret, v)
 		}

@@ -2,8 +2,8 @@ package redact
 
 import "strings"
 
-// HeldLine is a line that is saved for redaction after learning, with the state it inherits from the preceding lines.
-type HeldLine struct {
+// SavedLine is a line that is saved for redaction after learning, with the state it inherits from the preceding lines.
+type SavedLine struct {
 	batchLine
 	lineNumber int
 	text       string
@@ -15,9 +15,9 @@ func (r *Redactor) NewStream() *Stream {
 	return &Stream{r: r, partials: map[string]partialRecord{}}
 }
 
-// Hold saves the next line of the stream for a later call to RedactHeld.
-func (s *Stream) Hold(line []byte) *HeldLine {
-	h := &HeldLine{}
+// SaveForRedaction saves the next line of the stream for a later call to RedactHeld.
+func (s *Stream) SaveForRedaction(line []byte) *SavedLine {
+	h := &SavedLine{}
 	if s.r.mode == Off {
 		h.verbatim, h.text = true, string(line)
 		return h
@@ -29,13 +29,13 @@ func (s *Stream) Hold(line []byte) *HeldLine {
 	return h
 }
 
-// HoldTooLong is like Hold for a line of n bytes that is too long to redact. It saves a notice instead.
-func (s *Stream) HoldTooLong(head []byte, n int) *HeldLine {
-	return &HeldLine{batchLine: batchLine{verbatim: true}, text: string(s.OmitLongLine(head, n))}
+// SaveLongLineNotice is like Hold for a line of n bytes that is too long to redact. It saves a notice instead.
+func (s *Stream) SaveLongLineNotice(head []byte, n int) *SavedLine {
+	return &SavedLine{batchLine: batchLine{verbatim: true}, text: string(s.OmitLongLine(head, n))}
 }
 
-// RedactHeld returns the redacted text of a line that was saved by Hold.
-func (s *Stream) RedactHeld(h *HeldLine) string {
+// RedactSaved returns the redacted text of a line that was saved by Hold.
+func (s *Stream) RedactSaved(h *SavedLine) string {
 	r := s.r
 	r.finishLearning()
 	r.Flush()

@@ -4,7 +4,7 @@ package redact
 func (s *Stream) Line(line []byte) []byte {
 	var out []byte
 	s.r.Flush()
-	s.Copy(line, false, func(got []byte) { out = got })
+	s.QueueRedacted(line, false, func(got []byte) { out = got })
 	s.r.Flush()
 	return out
 }

@@ -10,8 +10,8 @@ var escapedRunPattern = newLazyRegexp(`(?:[\w+/=\-.~%:@!]*\\{1,4}(?:x|u00)[0-9a-
 
 var hexEscapePattern = newLazyRegexp(`\\{1,4}(?:x|u00)([0-9a-fA-F]{2})`)
 
-// redactEscaped redacts text that is written with hex escapes. Text with nothing to redact keeps its escapes.
-func (r *Redactor) redactEscaped(s string, depth int) string {
+// redactHexEscaped redacts text that is written with hex escapes. Text with nothing to redact keeps its escapes.
+func (r *Redactor) redactHexEscaped(s string, depth int) string {
 	if depth >= maxDepth || !strings.Contains(s, `\x`) && !strings.Contains(s, `\u00`) {
 		return s
 	}

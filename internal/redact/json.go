@@ -178,7 +178,7 @@ func (r *Redactor) appendObject(dst []byte, s string, ctx objectContext, depth i
 	ofPod := ctx.entityClass == Pod || r.describesPod(ms)
 	inner := ctx.entityClass
 	if kinds != nil || ctx.entityClass == "" {
-		inner = describedClass(s, ms, ctx.entityClass)
+		inner = classFromEntityType(s, ms, ctx.entityClass)
 	}
 	last := 0
 	for i := range ms {
@@ -219,7 +219,7 @@ func (r *Redactor) redactMemberName(raw, key string, depth int) string {
 		out = r.redactKnownValues(key)
 	}
 	if out != key {
-		return quoteLike(out, raw)
+		return quoteJSONLike(out, raw)
 	}
 	return raw
 }
@@ -236,7 +236,7 @@ func (r *Redactor) redactJSONValue(raw, key string, class Class, depth int) stri
 		if out == s {
 			return raw
 		}
-		return quoteLike(out, raw)
+		return quoteJSONLike(out, raw)
 	case '{':
 		if class == Secret {
 			return r.redactSecretObject(raw)
@@ -252,7 +252,7 @@ func (r *Redactor) redactJSONValue(raw, key string, class Class, depth int) stri
 	case '[':
 		if text, ok := decodeByteArray(raw); ok { // journald encodes non-printable text as an array of bytes
 			if out := r.redactField(key, class, text, depth); out != text {
-				return quoteLike(out, raw)
+				return quoteJSONLike(out, raw)
 			}
 			return raw
 		}
@@ -422,8 +422,8 @@ func unescapeASCII(s string) (string, bool) {
 	return string(out), utf8.Valid(out)
 }
 
-// quoteLike returns s as a JSON string. It escapes <, > and & only if like, the string being replaced, does.
-func quoteLike(s, like string) string {
+// quoteJSONLike returns s as a JSON string. It escapes <, > and & only if like, the string being replaced, does.
+func quoteJSONLike(s, like string) string {
 	var b strings.Builder
 	e := json.NewEncoder(&b)
 	e.SetEscapeHTML(strings.Contains(like, `\u003`) || strings.Contains(like, `\u0026`))

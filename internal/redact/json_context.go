@@ -5,8 +5,9 @@ import "strings"
 // wrapperKeys holds the keys whose object describes the same entity as the enclosing object.
 var wrapperKeys = newStringSet(`initialstate finalstate entity data attributes state`)
 
-// describedClass returns the class of the entity named by the object's entityType or entity member, or fallback.
-func describedClass(s string, ms []jsonMember, fallback Class) Class {
+// classFromEntityType returns the class of the entity named by the entityType or entity member of the JSON object s,
+// whose members are ms. If they imply no class, it returns fallback.
+func classFromEntityType(s string, ms []jsonMember, fallback Class) Class {
 	for _, m := range ms {
 		if f := m.info.normalized; f == "entitytype" || f == "entity" && s[m.from] == '"' {
 			if c := entityClass(unquoteJSON(s[m.from:m.to])); c != "" {

@@ -56,7 +56,7 @@ func (r *Redactor) appendRecordValue(dst []byte, k *fieldInfo, raw string, depth
 		if dst = r.appendField(dst, k, text, depth); r.learning || string(dst[from:]) == text {
 			return append(dst[:from], raw...)
 		}
-		out := quoteLike(string(dst[from:]), raw)
+		out := quoteJSONLike(string(dst[from:]), raw)
 		return append(dst[:from], out...)
 	case '{':
 		if k.holds == holdsSecret {
@@ -113,10 +113,11 @@ type fieldInfo struct {
 var messageKeys = newStringSet(`msg message error err cause reason context details panic failure warning result
 	response body output`)
 
-// headerKeys holds the names of the fields that are never redacted: a record's time, level and source location.
-var headerKeys = newStringSet(`file func level time timestamp caller`)
+// recordHeaderKeys holds the names of the fields that are never redacted: a record's time, level and source location.
+var recordHeaderKeys = newStringSet(`file func level time timestamp caller`)
 
-// holdsHeader is the fieldInfo.holds value of the fields in headerKeys.
+// holdsHeader is the fieldInfo.holds value that marks a record's time, level and source location, which are never
+// redacted.
 const holdsHeader = 0
 
 // genericKeys holds the names of the fields that may contain anything, including a password.
@@ -135,7 +136,7 @@ func (r *Redactor) lookupField(name string) *fieldInfo {
 		k.holds, k.class = holdsSecret, Secret
 	case r.configuredKeys[f] != "":
 		k.class = c
-	case headerKeys[f]:
+	case recordHeaderKeys[f]:
 		k.holds = holdsHeader
 	case harmlessKeys[f]:
 		k.holds = holdsHarmless
@@ -188,17 +189,17 @@ func (r *Redactor) appendField(dst []byte, k *fieldInfo, v string, depth int) []
 	return dst
 }
 
-// appendFieldUncached is like appendField but bypasses the cache.
+// appendFieldUncached appends v, the text of field k, to dst in redacted form, without using the field's cache.
 func (r *Redactor) appendFieldUncached(dst []byte, k *fieldInfo, v string, depth int) []byte {
 	switch {
 	case k.isNodeName:
-		r.Keep(v)
+		r.KeepNodeNames(v)
 	case k.holds == holdsHarmless:
-		return r.replaceKnownFrom(r.appendHarmless(dst, v), len(dst))
+		return r.redactKnownInTail(r.appendPresumedHarmless(dst, v), len(dst))
 	case k.holds == holdsMessage:
 		return r.appendFreeText(dst, v, depth)
 	}
-	return r.replaceKnownFrom(r.appendPrivate(dst, k.class, v, depth), len(dst))
+	return r.redactKnownInTail(r.appendPrivate(dst, k.class, v, depth), len(dst))
 }
 
 // redactUnknownMessage redacts an OpenZiti message that matches no known statement. It replaces pattern matches, then

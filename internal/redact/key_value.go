@@ -24,7 +24,7 @@ func (r *Redactor) redactPairs(s string, depth int) string {
 		if len(key) < 1 {
 			continue
 		}
-		class := r.pairClass(key)
+		class := r.classOfFreeTextKey(key)
 		if class == "" {
 			if class = dnAttributeClass(s, key, i); class == "" {
 				continue
@@ -58,8 +58,9 @@ func endsInQueryParam(s string) bool {
 	return ok && start > 0 && start < len(s) && (s[start-1] == '?' || s[start-1] == '&')
 }
 
-// pairClass is like classOf for a key in free text, where o, ou and cn count only in uppercase.
-func (r *Redactor) pairClass(key string) Class {
+// classOfFreeTextKey returns the class of the values of a key in free text, or "" if the key implies none. The
+// distinguished name attributes O, OU and CN count only in uppercase.
+func (r *Redactor) classOfFreeTextKey(key string) Class {
 	c := r.classOf(key)
 	if f := normalizeKey(key); (f == "o" || f == "ou" || f == "cn") && key != strings.ToUpper(key) {
 		return ""

@@ -93,7 +93,7 @@ func (r *Redactor) lookupKey(key string) *keyInfo {
 	}
 	key = strings.Clone(key)
 	f := normalizeKey(key)
-	info := &keyInfo{normalized: f, class: r.classifyKey(key), harmless: harmlessKeys[f]}
+	info := &keyInfo{normalized: f, class: r.classOfUncached(key), harmless: harmlessKeys[f]}
 	if r.keyCache[r.mode] == nil {
 		r.keyCache[r.mode] = map[string]*keyInfo{}
 	}
@@ -106,8 +106,9 @@ func (r *Redactor) lookupKey(key string) *keyInfo {
 // classOf returns the class of a field's values, or "" if the field's name does not imply one.
 func (r *Redactor) classOf(key string) Class { return r.lookupKey(key).class }
 
-// classifyKey is like classOf but bypasses the cache.
-func (r *Redactor) classifyKey(key string) Class {
+// classOfUncached returns the class that a field's name implies for its values, or "" if there is none. It does not use
+// the cache.
+func (r *Redactor) classOfUncached(key string) Class {
 	f := normalizeKey(key)
 	if c, ok := r.configuredKeys[f]; ok {
 		if (c == Pod || c == Namespace) && r.mode < Strict {
@@ -163,7 +164,7 @@ func (r *Redactor) redactField(key string, class Class, s string, depth int) str
 		return r.redactHostPort(s)
 	case Node:
 		if r.nodeNameKeys[normalizeKey(key)] {
-			r.Keep(s)
+			r.KeepNodeNames(s)
 		}
 		return string(r.appendPrivate(nil, Node, s, depth+1))
 	case Secret:

@@ -35,12 +35,13 @@ const (
 // addKnownValue registers a private value, so that it is replaced wherever it appears from now on.
 func (r *Redactor) addKnownValue(c Class, text string) {
 	if !r.filterExcludesValue(text) {
-		r.enableSearch(r.aliases.findOrInsert(c, text))
+		r.indexForFreeTextSearch(r.aliases.findOrInsert(c, text))
 	}
 }
 
-// enableSearch adds v to the index of values that are replaced in free text, unless it is too generic to search for.
-func (r *Redactor) enableSearch(v *aliasEntry) {
+// indexForFreeTextSearch adds v to the index of values that are replaced in free text, unless it is too generic to
+// search for.
+func (r *Redactor) indexForFreeTextSearch(v *aliasEntry) {
 	if v.searchable {
 		return
 	}
@@ -70,9 +71,9 @@ func (r *Redactor) enableSearch(v *aliasEntry) {
 	}
 }
 
-// replaceKnownFrom replaces known values in dst[from:]. A value that is kept for its form, such as a file name or an
-// ID, may still contain a name that is known from another line.
-func (r *Redactor) replaceKnownFrom(dst []byte, from int) []byte {
+// redactKnownInTail replaces the learned private values in dst[from:] and returns the updated slice. Text that was kept
+// because it looks like a file name or an ID may still contain a name that was learned from another line.
+func (r *Redactor) redactKnownInTail(dst []byte, from int) []byte {
 	s := borrowString(dst[from:])
 	if out := r.redactKnownValues(s); out != s {
 		return append(dst[:from], out...)
@@ -128,8 +129,7 @@ func (r *Redactor) redactKnownValues(s string) string {
 	return sp.finish()
 }
 
-// followsEscape reports whether s[i] follows an escape such as
-// or \u003e, and so may start a word.
+// followsEscape reports whether s[i] follows a backslash escape such as \n or \u003e, and so may start a word.
 func followsEscape(s string, i int) bool {
 	return i >= 2 && s[i-2] == '\\' && strings.IndexByte("nrt", s[i-1]) >= 0 ||
 		i >= 6 && s[i-6] == '\\' && s[i-5] == 'u'

@@ -20,7 +20,7 @@ func (r *Redactor) NewLearnFilter(res *diagnosis.Result) *LearnFilter {
 }
 
 // AddLine adds the words of a line that will be shared.
-func (x *LearnFilter) AddLine(h *HeldLine) {
+func (x *LearnFilter) AddLine(h *SavedLine) {
 	x.collector.current = &Stream{}
 	x.collector.out = x.collector.appendBatchLine(x.collector.out[:0], &h.batchLine, h.text)
 	x.collector.current = nil

@@ -40,9 +40,9 @@ func TestLearnFilter_SameOutputWithFewerValues(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		var held *HeldLine
+		var held *SavedLine
 		for i, s := 0, r.NewStream(); i <= at; i++ {
-			held = s.Hold([]byte(lines[i]))
+			held = s.SaveForRedaction([]byte(lines[i]))
 		}
 		title := "see kappa on 10.0.7.1"
 		if expect {
@@ -50,11 +50,11 @@ func TestLearnFilter_SameOutputWithFewerValues(t *testing.T) {
 			x.AddLine(held)
 			r.SetLearnFilter(x)
 		}
-		s := r.Source("a")
+		s := r.RewoundStream("a")
 		for _, l := range lines {
 			s.Learn([]byte(l))
 		}
-		return r.Source("a").RedactHeld(held) + "\n" + r.RedactKnown(title), len(r.aliases.entries)
+		return r.RewoundStream("a").RedactSaved(held) + "\n" + r.RedactKnown(title), len(r.aliases.entries)
 	}
 	for at := 0; at < len(lines); at += 1 + at/10*at/8 {
 		want, all := shown(at, false)

@@ -14,7 +14,7 @@ func (r *Redactor) appendRedacted(dst []byte, s string) []byte {
 	if r.mode < Standard || len(s) < 3 {
 		return append(dst, r.redactUntilStable(s, 0)...)
 	}
-	s = r.withoutSecrets(s)
+	s = r.redactSecretsOnly(s)
 	at, h := findRecord(s)
 	if h.Tag != "" { // a tagged line, which any program may have written
 		dst, s = append(dst, r.redactUntilStable(s[:at+h.End], 0)...), s[at+h.End:]
@@ -36,7 +36,7 @@ func (r *Redactor) appendRedacted(dst []byte, s string) []byte {
 	}
 	word := strings.TrimSpace(s)
 	// a lone word continues a multiline message
-	all := r.mode >= Strict || r.current != nil && isShortName(word) && !isGeneratedID(word)
+	all := r.mode >= Strict || r.current != nil && couldBeNodeName(word) && !isGeneratedID(word)
 	out := r.redactUnknownWords(r.redactUntilStable(s, 0), all)
 	for range 3 { // replacing a word such as "build" can expose an address
 		next := r.redactUnknownWords(r.redactUntilStable(out, 0), all)

@@ -105,12 +105,12 @@ func (x *sortedValueList) hasProperPrefix(s string) bool {
 	return i < len(x.texts) && strings.HasPrefix(x.texts[i], s)
 }
 
-// maxValueBytes is the length above which a value is abbreviated in the redaction map.
-const maxValueBytes = 4 << 10
+// maxMapValueBytes is the length above which a value is abbreviated in the redaction map.
+const maxMapValueBytes = 4 << 10
 
 // abbreviate returns value unchanged if it is at most maxValueBytes long, and otherwise its start, length and hash.
 func abbreviate(value string) string {
-	if len(value) <= maxValueBytes {
+	if len(value) <= maxMapValueBytes {
 		return value
 	}
 	sum := sha256.Sum256([]byte(value))

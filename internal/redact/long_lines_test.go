@@ -43,7 +43,7 @@ func TestRedactClipped_LeavesNoPartialSecret(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		r.Source("x").Learn([]byte(p.line))
+		r.RewoundStream("x").Learn([]byte(p.line))
 		for at := range p.line {
 			res := &diagnosis.Result{Diagnoses: []diagnosis.Diagnosis{{Evidence: []diagnosis.Evidence{{Text: p.line[:at] + clipMarker}}}}}
 			r.RedactResult(res)
@@ -71,7 +71,7 @@ func TestOmitLongLine_LeaksNothing(t *testing.T) {
 		}
 		var out []string
 		for _, learn := range []bool{true, false} {
-			s := r.Source("x")
+			s := r.RewoundStream("x")
 			for i, l := range lines {
 				var got []byte
 				switch {

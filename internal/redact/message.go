@@ -48,7 +48,7 @@ func (r *Redactor) appendStatement(dst []byte, s string, depth int) ([]byte, boo
 	for i := range stmt.placeholders {
 		from, to := r.offsets[begin+2*i], r.offsets[begin+2*i+1]
 		dst = append(dst, text[at:from]...)
-		dst = r.replaceKnownFrom(r.appendPlaceholder(dst, &stmt.placeholders[i], text[from:to], depth+1), len(dst))
+		dst = r.redactKnownInTail(r.appendPlaceholder(dst, &stmt.placeholders[i], text[from:to], depth+1), len(dst))
 		at = to
 	}
 	r.offsets = r.offsets[:begin]
@@ -59,7 +59,7 @@ func (r *Redactor) appendStatement(dst []byte, s string, depth int) ([]byte, boo
 func (r *Redactor) appendPlaceholder(dst []byte, p *placeholder, v string, depth int) []byte {
 	switch p.holds {
 	case holdsHarmless:
-		return r.appendHarmless(dst, v)
+		return r.appendPresumedHarmless(dst, v)
 	case holdsMessage:
 		return r.appendFreeText(dst, v, depth)
 	}
@@ -69,9 +69,9 @@ func (r *Redactor) appendPlaceholder(dst []byte, p *placeholder, v string, depth
 	return r.appendPrivate(dst, p.class, v, depth)
 }
 
-// appendHarmless appends the value of a field or placeholder that should hold nothing private. Addresses and unknown
-// words are still replaced, as a precaution.
-func (r *Redactor) appendHarmless(dst []byte, v string) []byte {
+// appendPresumedHarmless appends the value of a field or placeholder that should hold nothing private. Addresses and
+// unknown words are still replaced, as a precaution.
+func (r *Redactor) appendPresumedHarmless(dst []byte, v string) []byte {
 	if isScalar(v) || r.isCommonText(v) || isGeneratedID(v) {
 		return append(dst, v...)
 	}

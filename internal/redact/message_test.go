@@ -13,8 +13,8 @@ func TestRedact_KeepsCommonWordsInPlaceholders(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		r.Source("x").Learn([]byte(line))
-		if got := string(r.Source("x").Line([]byte(line))); got != want {
+		r.RewoundStream("x").Learn([]byte(line))
+		if got := string(r.RewoundStream("x").Line([]byte(line))); got != want {
 			t.Errorf("%s\nwant %s", got, want)
 		}
 	}

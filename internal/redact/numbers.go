@@ -15,8 +15,8 @@ var (
 			`(?:[^\w:\-]|$)`)
 )
 
-// redactNumbers replaces phone numbers, payment card numbers and MAC addresses.
-func (r *Redactor) redactNumbers(s string) string {
+// redactPhoneCardAndMAC replaces phone numbers, payment card numbers and MAC addresses.
+func (r *Redactor) redactPhoneCardAndMAC(s string) string {
 	if strings.IndexByte(s, '+') >= 0 || strings.IndexByte(s, ' ') >= 0 && hasPhoneKeyword(s) {
 		s = r.replaceMatches(s, phonePattern, func(v string) string { return r.replaceValue(Phone, v) })
 	}

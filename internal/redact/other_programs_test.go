@@ -27,7 +27,7 @@ func TestRedact_NamesOutsideRecords(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := r.Source("ctrl1.log")
+	s := r.RewoundStream("ctrl1.log")
 	for _, c := range []struct{ line, name string }{
 		{`{"namespace":"authentication","event_type":"fail","method":"updb","reason":"invalid password for y.haddad2"}`, "haddad2"},
 		{`{"namespace":"router","event_type":"router-online","router_id":"aaa","router_online":true}`, `"aaa"`},

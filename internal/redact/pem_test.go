@@ -36,7 +36,7 @@ func TestStream_SkipTracksPEMBlocks(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		s := r.Source("x")
+		s := r.RewoundStream("x")
 		var out []string
 		for i, l := range strings.Split(ssh2Key, "\n") {
 			if i < passed {

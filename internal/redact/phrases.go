@@ -62,8 +62,8 @@ var syslogHostPattern = newLazyRegexp(
 	`^(?:<\d{1,3}>(?:1 )?)?(?:[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d(?:\.\d+)?` +
 		`|\d{4}-\d\d-\d\d[T ][\d:.,]+(?:Z|[+-]\d\d:?\d\d)?) ([A-Za-z0-9][\w.\-]*) [\w./\-]+(?:\[\d+\])?:? `)
 
-// redactPhrases replaces the matches of phrasePatterns in s, and the hostname in a syslog prefix.
-func (r *Redactor) redactPhrases(s string) string {
+// redactNamesInProse replaces the matches of phrasePatterns in s, and the hostname in a syslog prefix.
+func (r *Redactor) redactNamesInProse(s string) string {
 	low := strings.ToLower(s)
 	for i := range phrasePatterns {
 		p := &phrasePatterns[i]
@@ -123,9 +123,9 @@ var (
 	goSourceDirPattern = newLazyRegexp(`/(?:src/runtime|go/src|go/pkg/mod)/|^/usr/local/go/`)
 )
 
-// redactStrict replaces the pod names, IDs, fingerprints and paths in s. A file name at the end of a path is kept if it
-// has a known extension and consists of common words.
-func (r *Redactor) redactStrict(s string) string {
+// redactPodsIDsAndPaths replaces the pod names, IDs, fingerprints and paths in s. A file name at the end of a path is
+// kept if it has a known extension and consists of common words.
+func (r *Redactor) redactPodsIDsAndPaths(s string) string {
 	s = r.redactPods(s)
 	if strings.Count(s, "-") >= 4 {
 		s = r.replaceMatches(s, uuidPattern, func(v string) string { return r.replaceValue(ID, v) })

@@ -25,17 +25,17 @@ func (r *Redactor) appendPrivate(dst []byte, c Class, v string, depth int) []byt
 	}
 	if known := r.aliases.find(v); known != nil && known.class.minMode() <= r.mode {
 		r.countReplacement(known.class)
-		r.enableSearch(known)
+		r.indexForFreeTextSearch(known)
 		return append(dst, r.aliases.useAlias(known)...)
 	}
 	if r.isAlias(strings.TrimSuffix(v, ".")) {
 		return append(dst, v...)
 	}
-	return r.appendUnknownValue(dst, c, v, depth)
+	return r.appendUnaliasedValue(dst, c, v, depth)
 }
 
-// appendUnknownValue appends the redacted form of a non-empty private value that has no alias, based on its form.
-func (r *Redactor) appendUnknownValue(dst []byte, c Class, v string, depth int) []byte {
+// appendUnaliasedValue appends the redacted form of a non-empty private value that has no alias, based on its form.
+func (r *Redactor) appendUnaliasedValue(dst []byte, c Class, v string, depth int) []byte {
 	if strings.Contains(v, "->") && !strings.ContainsAny(v, "{ ") && depth <= maxDepth {
 		return r.appendLinkKey(dst, v, depth+1)
 	}
@@ -56,7 +56,7 @@ func (r *Redactor) appendUnknownValue(dst []byte, c Class, v string, depth int) 
 		return r.appendPath(dst, v)
 	}
 	// The C SDK logs a name and an ID together: controller[ctrl1/ctrl1].
-	if name, id, ok := strings.Cut(v, "/"); ok && isShortName(name) && isShortName(id) && depth <= maxDepth {
+	if name, id, ok := strings.Cut(v, "/"); ok && couldBeNodeName(name) && couldBeNodeName(id) && depth <= maxDepth {
 		return r.appendPrivate(append(r.appendPrivate(dst, c, name, depth+1), '/'), c, id, depth+1)
 	}
 	return r.appendName(dst, c, v)
@@ -90,10 +90,11 @@ func (r *Redactor) appendComposite(dst []byte, c Class, v string, depth int) ([]
 	return dst, false
 }
 
-// appendName appends the alias for v. It keeps a state or type, unless class c says that v is the name of an entity.
+// appendName appends the alias for v. If v looks like a state or type, it appends v unchanged, unless class c marks it
+// as the name of a person, device or OpenZiti entity.
 func (r *Redactor) appendName(dst []byte, c Class, v string) []byte {
 	isConstant := strings.Contains(v, "_") && strings.ToUpper(v) == v // CONTROLLER_UNAVAILABLE
-	isEntityName := (c == Node || c == Service || c == Router || c == Name) && isShortName(v) && !isConstant
+	isEntityName := (c == Node || c == Service || c == Router || c == Name) && couldBeNodeName(v) && !isConstant
 	if !c.isPersonal() && !isEntityName && r.isStateOrType(v) {
 		return append(dst, v...)
 	}
@@ -192,7 +193,7 @@ func (r *Redactor) appendAddress(dst []byte, v string, expectHost bool) ([]byte,
 // appendPath appends a redacted path. File extensions, and names that every installation has, are kept.
 func (r *Redactor) appendPath(dst []byte, v string) []byte {
 	if r.mode >= Strict && strings.ContainsAny(v, `/\`) {
-		if out := r.redactStrict(v); out != v {
+		if out := r.redactPodsIDsAndPaths(v); out != v {
 			return append(dst, out...)
 		}
 	}

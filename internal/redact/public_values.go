@@ -33,12 +33,12 @@ func isScalar(v string) bool {
 	if len(v) > 18 && len(v) < 64 && v[i+4] == '-' && v[i+7] == '-' {
 		return strings.Trim(v, "0123456789-:.+TZUCmMSE= ") == ""
 	}
-	return isNumeric(v, i)
+	return isNumberTimeOrVersion(v, i)
 }
 
-// isNumeric reports whether v[i:], which starts with a digit, is a number with an optional unit, a duration, a time of
-// day or a version.
-func isNumeric(v string, i int) bool {
+// isNumberTimeOrVersion reports whether v[i:], which starts with a digit, is a number with an optional unit, a
+// duration, a time of day or a version.
+func isNumberTimeOrVersion(v string, i int) bool {
 	run, letters, dots := 0, 0, 0
 	for ; i < len(v); i++ {
 		switch c := v[i]; {
@@ -207,8 +207,8 @@ func (r *Redactor) isCommonText(v string) bool {
 	return v != ""
 }
 
-// isStateOrType reports whether v is a state or type rather than a name. It must consist of common words, with digits
-// only in a pattern or a config type such as host.v1.
+// isStateOrType reports whether v is a state or type rather than a name. It must consist of common words, and may have
+// digits only if it contains * or / or is a config type such as host.v1.
 func (r *Redactor) isStateOrType(v string) bool {
 	if !r.isCommonText(v) {
 		return false

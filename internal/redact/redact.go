@@ -121,14 +121,14 @@ var builtinConfig = sync.OnceValues(func() (*Config, error) { return Load("built
 // Mode returns the redaction level.
 func (r *Redactor) Mode() Mode { return r.mode }
 
-// Keep exempts short node names from redaction, except in mode Strict. A name is still replaced where it appears as a
-// secret, and DNS names are never exempted.
-func (r *Redactor) Keep(names ...string) {
+// KeepNodeNames exempts short node names from redaction, except in mode Strict. A name is still replaced where it
+// appears as a secret, and DNS names are never exempted.
+func (r *Redactor) KeepNodeNames(names ...string) {
 	if r.mode >= Strict || r.secretsPass {
 		return
 	}
 	for _, n := range names {
-		if isShortName(n) && !r.allowedValues[lowerASCII(n)] {
+		if couldBeNodeName(n) && !r.allowedValues[lowerASCII(n)] {
 			if r.aliases.readOnly {
 				r.aliases.missed = true
 				return
@@ -143,8 +143,8 @@ func (r *Redactor) Keep(names ...string) {
 	}
 }
 
-// isShortName reports whether s could be a node name: one word of at most 40 bytes that is not a DNS name.
-func isShortName(s string) bool {
+// couldBeNodeName reports whether s could be a node name: one word of at most 40 bytes that is not a DNS name.
+func couldBeNodeName(s string) bool {
 	if len(s) == 0 || len(s) > 40 {
 		return false
 	}
@@ -229,7 +229,7 @@ func (r *Redactor) replaceValue(c Class, value string) string {
 		return "name-1"
 	}
 	v := r.aliases.findOrInsert(c, abbreviate(value))
-	r.enableSearch(v)
+	r.indexForFreeTextSearch(v)
 	return r.aliases.useAlias(v)
 }
 

@@ -30,7 +30,7 @@ func (r *Redactor) RedactFileName(name string) string {
 	out := r.RedactText(stem)
 	if r.mode >= Strict {
 		dir = ""
-		if out == stem && isShortName(stem) && stem != "-" {
+		if out == stem && couldBeNodeName(stem) && stem != "-" {
 			out = r.replaceValue(Node, stem)
 		}
 	}
@@ -44,16 +44,16 @@ func FileStem(name string) string {
 	return stem
 }
 
-// AssignRoles makes the aliases of nodes follow their roles, as in router-1 and client-1. Call it before learning. A
-// name that already has an alias from an earlier map keeps it.
-func (r *Redactor) AssignRoles(nodes []diagnosis.Node) {
+// AssignRoleAliases makes the aliases of nodes follow their roles, as in router-1 and client-1. Call it before
+// learning. A name that already has an alias from an earlier map keeps it.
+func (r *Redactor) AssignRoleAliases(nodes []diagnosis.Node) {
 	for _, n := range nodes {
 		class, ok := roleClasses[n.Kind]
 		switch {
 		case r.isAlias(n.Name): // a real name that looks like an alias stays, so no other value may get it
 			c := Class(n.Name[:strings.LastIndexByte(n.Name, '-')])
 			r.aliases.lastNumber[c] = max(r.aliases.lastNumber[c], aliasNumber(n.Name))
-		case ok && isShortName(n.Name) && looksLikeHost(n.Name) && !r.isExempt(class, n.Name) &&
+		case ok && couldBeNodeName(n.Name) && looksLikeHost(n.Name) && !r.isExempt(class, n.Name) &&
 			!r.isCommonWord(n.Name):
 			r.aliases.findOrInsert(class, n.Name)
 		}
@@ -64,28 +64,28 @@ var roleClasses = map[diagnosis.Kind]Class{
 	diagnosis.Controller: Controller, diagnosis.Router: Router, diagnosis.Tunneler: Tunneler, diagnosis.Client: Client,
 }
 
-// treatment says how a string field of a result is redacted.
-type treatment uint8
+// fieldTreatment says how a string field of a result is redacted.
+type fieldTreatment uint8
 
 const (
-	asText     treatment = iota // anything from the logs; the default
-	asIs                        // written by zlog or a rule, never taken from the logs
-	asNode                      // the name of a node or cluster
-	asSource                    // a file name
-	asRuleText                  // written by a rule, with captured values filled in
-	asQuoting                   // written by a rule, and may also quote log text
-	asProse                     // a sentence that zlog builds around values from the logs
-	asCommand                   // a shell command
-	asRecord                    // a log record, possibly clipped
-	asID                        // a generated ID
-	asNumber                    // a number or version
+	asText     fieldTreatment = iota // anything from the logs; the default
+	asIs                             // written by zlog or a rule, never taken from the logs
+	asNode                           // the name of a node or cluster
+	asSource                         // a file name
+	asRuleText                       // written by a rule, with captured values filled in
+	asQuoting                        // written by a rule, and may also quote log text
+	asProse                          // a sentence that zlog builds around values from the logs
+	asCommand                        // a shell command
+	asRecord                         // a log record, possibly clipped
+	asID                             // a generated ID
+	asNumber                         // a number or version
 )
 
 // treatments maps TYPE.FIELD to its treatment. A field that is not listed is treated as log text, so that a new field
 // cannot leak.
-var treatments = func() map[string]treatment {
-	byField := map[string]treatment{}
-	for t, fields := range map[treatment]string{
+var treatments = func() map[string]fieldTreatment {
+	byField := map[string]fieldTreatment{}
+	for t, fields := range map[fieldTreatment]string{
 		asIs: `Result.Schema Tool.Version Source.Format Source.Wrapper Node.LastState Node.Installation Diagnosis.ID
 			Diagnosis.Explains Diagnosis.ExplainedBy Diagnosis.References Defect.Issue Defect.FixedIn
 			Evidence.Signature Signature.ID Signature.ExplainedBy Signature.AliasOf Unassessed.ID Unknown.Level
@@ -135,7 +135,7 @@ func (r *Redactor) RedactStruct(p any) {
 	}
 }
 
-func (r *Redactor) redactReflected(v reflect.Value, t treatment) {
+func (r *Redactor) redactReflected(v reflect.Value, t fieldTreatment) {
 	switch v.Kind() {
 	case reflect.String:
 		if v.Type() == reflect.TypeFor[string]() && v.Len() > 0 {
@@ -177,9 +177,9 @@ func (r *Redactor) redactStructFields(v reflect.Value) {
 	}
 	switch x := v.Addr().Interface().(type) {
 	case *diagnosis.Step:
-		x.Do = r.noteAliases(x.Do, x.Command)
+		x.Do = r.appendAliasWarning(x.Do, x.Command)
 	case *diagnosis.Confirm:
-		x.Expect = r.noteAliases(x.Expect, x.Command)
+		x.Expect = r.appendAliasWarning(x.Expect, x.Command)
 	case *diagnosis.Unknown:
 		if r.mode >= Standard { // a template may contain only part of a name
 			x.Template = r.redactUnknownWords(x.Template, true)
@@ -187,7 +187,7 @@ func (r *Redactor) redactStructFields(v reflect.Value) {
 	}
 }
 
-func (r *Redactor) applyTreatment(s string, t treatment) string {
+func (r *Redactor) applyTreatment(s string, t fieldTreatment) string {
 	r.collectWords(s)
 	switch t {
 	case asIs:
@@ -199,7 +199,7 @@ func (r *Redactor) applyTreatment(s string, t treatment) string {
 	case asRuleText:
 		return r.RedactKnown(s)
 	case asQuoting:
-		return r.redactLearnedWords(r.RedactKnown(r.withoutSecrets(s)))
+		return r.redactLearnedWords(r.RedactKnown(r.redactSecretsOnly(s)))
 	case asProse:
 		return r.redactLearnedWords(r.redactUntilStable(r.redactPEM(s), 0))
 	case asCommand:
@@ -242,9 +242,10 @@ func (r *Redactor) redactNodeName(n string) string {
 	return r.RedactText(n)
 }
 
-// noteAliases appends to the text beside a command which of its arguments are aliases. Run as is, the command would
-// fail or act on the wrong entity.
-func (r *Redactor) noteAliases(text, command string) string {
+// appendAliasWarning returns text, the description of command, followed by a sentence that tells the reader to replace
+// the aliases in command with real values. Run as is, the command would fail or act on the wrong entity. Without
+// aliases, text is returned unchanged.
+func (r *Redactor) appendAliasWarning(text, command string) string {
 	var aliases []string
 	separator := func(c rune) bool { return c >= 0x80 || !isWordByte(byte(c)) && c != '-' && c != '.' }
 	for word := range strings.FieldsFuncSeq(command, separator) {
@@ -275,7 +276,7 @@ func (r *Redactor) redactScalar(s string) string {
 	if r.mode < Standard || s == "" {
 		return s
 	}
-	return string(r.appendHarmless(nil, s))
+	return string(r.appendPresumedHarmless(nil, s))
 }
 
 // redactCommand is like RedactKnown for a shell command. It also finds names with an apostrophe, which shell quoting

@@ -42,7 +42,7 @@ func TestResult_RedactsEveryString(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r.Source("a").Learn([]byte(planted))
+	r.RewoundStream("a").Learn([]byte(planted))
 	r.RedactResult(res)
 	var look func(v any, path string)
 	look = func(v any, path string) {
@@ -119,7 +119,7 @@ func TestRedactKnown_PreservesRuleCommands(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r.Source("a").Learn([]byte(`{"level":"info","identity":"okonkwo","msg":"failed to authenticate"}`))
+	r.RewoundStream("a").Learn([]byte(`{"level":"info","identity":"okonkwo","msg":"failed to authenticate"}`))
 	for _, c := range []string{
 		`systemctl show ziti-controller -p User -p AmbientCapabilities`,
 		`ziti router enroll config.yml --jwt "${TOKEN:?the path of router.jwt}"`,
@@ -141,7 +141,7 @@ func TestRedactCommand_NameWithApostrophe(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r.Source("x").Learn([]byte(`{"level":"info","msg":"x","identityName":"Petra's laptop","time":"2026-11-22T19:32:09.475Z"}`))
+	r.RewoundStream("x").Learn([]byte(`{"level":"info","msg":"x","identityName":"Petra's laptop","time":"2026-11-22T19:32:09.475Z"}`))
 	for command, want := range map[string]string{
 		`ziti edge policy-advisor identities 'Petra'\''s laptop' -q`:    `ziti edge policy-advisor identities 'identity-1' -q`,
 		`ziti edge list identities 'name="Petra'\''s laptop"'`:          `ziti edge list identities 'name="identity-1"'`,
@@ -158,7 +158,7 @@ func TestResult_TitleAndCauseMayQuoteLogText(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r.Source("a").Learn([]byte(`{"level":"error","msg":"cannot reach the quokkaworks tenant"}`))
+	r.RewoundStream("a").Learn([]byte(`{"level":"error","msg":"cannot reach the quokkaworks tenant"}`))
 	const quote = `Grafana shows "cannot reach the quokkaworks tenant: token=9d1c44e07ab2 for zephyrco…".`
 	res := &diagnosis.Result{Diagnoses: []diagnosis.Diagnosis{{Title: quote, Cause: quote, Summary: quote}}}
 	r.RedactResult(res)
@@ -181,8 +181,8 @@ func TestAssignRoles(t *testing.T) {
 		{Name: "nb-ines", Kind: diagnosis.Client}, {Name: "nb-old", Kind: diagnosis.Client},
 		{Name: "zc1", Kind: diagnosis.Controller}, {Name: "srv-erp", Kind: diagnosis.Tunneler},
 	}}
-	r.AssignRoles(res.Nodes)
-	r.Source("a").Learn([]byte(`{"level":"info","msg":"connected","hostname":"nb-ines"}`))
+	r.AssignRoleAliases(res.Nodes)
+	r.RewoundStream("a").Learn([]byte(`{"level":"info","msg":"connected","hostname":"nb-ines"}`))
 	r.RedactResult(res)
 	for i, want := range []string{"router-2", "router-1", "client-1", "host-4", "controller-1", "tunneler-1"} {
 		if got := res.Nodes[i].Name; got != want {

@@ -121,7 +121,7 @@ func (r *Redactor) redactSecrets(s string) string {
 		}
 		out := r.replaceMatches(s, p.re, func(v string) string {
 			if r.isAlias(v) || isBlankSecret(v) || p.condition == ifRandom && !looksRandom(v) ||
-				p.condition == ifAlphanumeric && !hasLetterAndDigit(v) ||
+				p.condition == ifAlphanumeric && !hasDigitAndNonNumeric(v) ||
 				p.condition >= ifNotProse && r.isProse(v) {
 				return v
 			}
@@ -186,8 +186,8 @@ func (r *Redactor) isProse(v string) bool {
 	return true
 }
 
-// hasLetterAndDigit reports whether v contains a digit but is not just a number, time or percentage.
-func hasLetterAndDigit(v string) bool {
+// hasDigitAndNonNumeric reports whether v contains a digit but is not just a number, time or percentage.
+func hasDigitAndNonNumeric(v string) bool {
 	return strings.ContainsAny(v, "0123456789") && strings.Trim(v, "0123456789.:-%") != ""
 }
 

@@ -1,9 +1,9 @@
 package redact
 
-// withoutSecrets returns s as level Secrets would leave it. The higher levels start from this text, so that they
+// redactSecretsOnly returns s as level Secrets would leave it. The higher levels start from this text, so that they
 // remove at least what level Secrets removes, even inside values that they otherwise keep, such as IDs, numbers and
 // URL paths.
-func (r *Redactor) withoutSecrets(s string) string {
+func (r *Redactor) redactSecretsOnly(s string) string {
 	mode := r.mode
 	r.mode, r.secretsPass = Secrets, true
 	r.textCache, r.secretsCache = r.secretsCache, r.textCache // cached results depend on the level

@@ -223,17 +223,19 @@ var keywordClasses = map[string]Class{
 	"peer": Node, "node": Node, "controller": Node,
 }
 
-// placeholderClass returns the class of a placeholder that follows the literal text, in which the previous placeholder
-// is at offset from. If only punctuation or "name" separates the two, the words before the previous one count too.
+// placeholderClass returns the class of a placeholder's value, based on text, the literal text before it. from is the
+// offset in text of the previous placeholder; the words before it count only if just punctuation or "name" separates
+// the two. If holds is holdsSecret, the class is always Secret.
 func placeholderClass(text string, from int, holds byte) Class {
 	if between := strings.Trim(text[from:], " ,:=[]()'\"/"); between == "" || between == "name" {
-		return classBefore(text, holds)
+		return classFromPrecedingWords(text, holds)
 	}
-	return classBefore(text[from:], holds)
+	return classFromPrecedingWords(text[from:], holds)
 }
 
-// classBefore returns the class of a value that follows text, based on the nearest keyword among the last four words.
-func classBefore(text string, holds byte) Class {
+// classFromPrecedingWords returns the class of a value that follows text, based on the nearest keyword among the last
+// four words, or Word if there is none. If holds is holdsSecret, the class is always Secret.
+func classFromPrecedingWords(text string, holds byte) Class {
 	if holds == holdsSecret {
 		return Secret
 	}

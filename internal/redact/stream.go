@@ -21,9 +21,9 @@ type Stream struct {
 	learnedCounts map[Class]int            // values found while learning
 }
 
-// Source returns the named stream, positioned at its first line. Pass all lines to Learn, then call Source again and
-// pass them to Copy.
-func (r *Redactor) Source(name string) *Stream {
+// RewoundStream returns the named stream, positioned at its first line. Pass all lines to Learn, then call Source again
+// and pass them to Copy.
+func (r *Redactor) RewoundStream(name string) *Stream {
 	for _, s := range r.sources {
 		if s.Name == name || s.previousName == name {
 			s.rewind()
@@ -66,19 +66,19 @@ func (s *Stream) Learn(line []byte) {
 	s.enqueue(line, batchLine{}, nil)
 }
 
-// Copy queues a line, which must not contain a newline, for redaction. The output is passed to emit in order, followed
-// by a newline if newline is set. Call Flush to receive the remaining output.
-func (s *Stream) Copy(line []byte, newline bool, emit func([]byte)) {
+// QueueRedacted queues a line, which must not contain a newline, for redaction. The output is passed to emit in order,
+// followed by a newline if newline is set. Call Flush to receive the remaining output.
+func (s *Stream) QueueRedacted(line []byte, newline bool, emit func([]byte)) {
 	if s.r.mode == Off {
-		s.CopyVerbatim(line, newline, emit)
+		s.QueueVerbatim(line, newline, emit)
 		return
 	}
 	s.r.finishLearning()
 	s.enqueue(line, batchLine{newline: newline}, emit)
 }
 
-// CopyVerbatim is like Copy but does not redact text.
-func (s *Stream) CopyVerbatim(text []byte, newline bool, emit func([]byte)) {
+// QueueVerbatim is like Copy but does not redact text.
+func (s *Stream) QueueVerbatim(text []byte, newline bool, emit func([]byte)) {
 	s.enqueue(text, batchLine{verbatim: true, newline: newline}, emit)
 }
 
@@ -100,7 +100,7 @@ func (s *Stream) advance(line string, t *batchLine) string {
 		return text
 	}
 	t.pendingKey = s.pendingKey
-	s.pendingKey = s.r.trailingPrivateKey(text)
+	s.pendingKey = s.r.trailingSensitiveKey(text)
 	if s.inPEM || looksLikePEMBody(text) {
 		rest, end := cutPEMEnd(text)
 		s.headlessPEM = s.headlessPEM || !s.inPEM
@@ -118,15 +118,15 @@ func (s *Stream) advance(line string, t *batchLine) string {
 	return text
 }
 
-// trailingPrivateKey returns the JSON key at the end of line if its value, on the next line, is private. Otherwise it
+// trailingSensitiveKey returns the JSON key at the end of line if its value, on the next line, is private. Otherwise it
 // returns "".
-func (r *Redactor) trailingPrivateKey(line string) string {
+func (r *Redactor) trailingSensitiveKey(line string) string {
 	line = strings.TrimRight(line, " \t\r")
 	if !strings.HasSuffix(line, `":`) {
 		return ""
 	}
 	key, _ := keyBefore(line, len(line)-1)
-	if r.pairClass(key) == "" {
+	if r.classOfFreeTextKey(key) == "" {
 		return ""
 	}
 	return strings.Clone(key)
@@ -195,8 +195,8 @@ func (s *Stream) joinFragments(line string) (string, bool) {
 	return c.head + p.text + c.tail, true
 }
 
-// hasIncompleteRecord reports whether the fragment on the given line belongs to a record whose last fragment was missing in
-// the previous pass.
+// hasIncompleteRecord reports whether the fragment on line number of the output stream named to belongs to a record
+// whose last fragment was missing in the previous pass over the log.
 func (s *Stream) hasIncompleteRecord(to string, number int) bool {
 	return s.unterminated[to] > 0 && number >= s.unterminated[to]
 }
@@ -288,9 +288,9 @@ func (r *Redactor) RenameSource(from, to string) {
 	}
 }
 
-// MemberSource returns the stream of an archive member that was learned under its source's name and its index. If there
-// is none, it returns Source(source).
-func (r *Redactor) MemberSource(source string, member int) *Stream {
+// ArchiveMemberStream returns the rewound stream of the archive member with index member in the archive named source.
+// If that member was not learned separately, it returns the stream named source.
+func (r *Redactor) ArchiveMemberStream(source string, member int) *Stream {
 	alias := source + "\x00" + strconv.Itoa(member)
 	for _, s := range r.sources {
 		if s.previousName == alias {
@@ -298,5 +298,5 @@ func (r *Redactor) MemberSource(source string, member int) *Stream {
 			return s
 		}
 	}
-	return r.Source(source)
+	return r.RewoundStream(source)
 }

@@ -24,7 +24,7 @@ func (r *Redactor) redactOnce(s string, depth int) string {
 	return out
 }
 
-// redactUncached is like redactOnce but bypasses the cache.
+// redactUncached makes one redaction pass over the free text s without using the cache.
 func (r *Redactor) redactUncached(s string, depth int) string {
 	s = r.redactOneTimeCodes(s) // before JSON is split into members, because the context is in another member
 	if len(s) > 1 && (s[0] == '{' || s[0] == '[') || strings.Contains(s, `{"`) {
@@ -32,7 +32,7 @@ func (r *Redactor) redactUncached(s string, depth int) string {
 			return out
 		}
 	}
-	s = r.redactEscaped(r.redactPEM(s), depth)
+	s = r.redactHexEscaped(r.redactPEM(s), depth)
 	s = r.redactEncoded(s, depth)
 	s = r.redactPairs(s, depth)
 	return r.redactByPattern(s)
@@ -52,11 +52,11 @@ func (r *Redactor) redactByPattern(s string) string {
 	if r.mode >= Standard {
 		s = r.redactWindowsAccounts(s)
 		s = r.redactAddresses(s, false)
-		s = r.redactPhrases(s)
+		s = r.redactNamesInProse(s)
 	}
 	s = r.redactConfigPatterns(s)
 	if r.mode >= Strict {
-		s = r.redactStrict(s)
+		s = r.redactPodsIDsAndPaths(s)
 	}
 	return r.redactKnownValues(s)
 }

@@ -18,7 +18,7 @@ func (r *Redactor) redactUnknownWords(s string, all bool) string {
 	sp := splicer{src: s}
 	for from, to := range r.unknownWords(s) {
 		if all && r.mode < Strict && isGeneratedID(s[from:to]) &&
-			(hasHashLength(s[from:to]) || classBefore(s[:from], holdsPrivate) == ID) {
+			(hasHashLength(s[from:to]) || classFromPrecedingWords(s[:from], holdsPrivate) == ID) {
 			continue // circuit=1gW.Bb0aI, or a commit hash
 		}
 		if v := r.aliases.find(s[from:to]); !all && (v == nil || v.alias == "") && !r.looksLikeName(s[from:to]) {
@@ -130,7 +130,7 @@ func (r *Redactor) redactQuotedNames(s string, depth int) string {
 		if end < 0 {
 			break
 		}
-		if c := classBefore(s[:i], holdsPrivate); c != Name && c != ID && endsInClassKeyword(s[:i]) {
+		if c := classFromPrecedingWords(s[:i], holdsPrivate); c != Name && c != ID && endsInClassKeyword(s[:i]) {
 			out = r.appendPrivate(append(out, s[last:i+1]...), c, s[i+1:i+1+end], depth+1)
 			last = i + 1 + end
 		}

@@ -123,7 +123,7 @@ func (pl *citationFormatter) quote(l *summary.EvidenceLine) string {
 	if l.Source == "" {
 		return l.Description
 	}
-	text := Message(l.Text)
+	text := ReadableMessage(l.Text)
 	if l.Node != "" && l.Node != diagnosis.ThisNode && !strings.Contains(pl.source(l.Source), l.Node) {
 		text = l.Node + ": " + text
 	}

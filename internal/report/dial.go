@@ -117,7 +117,8 @@ func (t *textReport) dialStatus(d *diagnosis.Dial) string {
 	return strings.Join(parts, " · ")
 }
 
-// dialEvidence quotes lines under a title. It omits the day of lines from the day in the status line.
+// dialEvidence quotes lines under a title. It omits their dates if all are from the day named in status, the report's
+// status line. Fields whose values appear in context are quoted with the message.
 func (t *textReport) dialEvidence(title string, lines []diagnosis.Evidence, status, context string) {
 	if len(lines) == 0 {
 		return

@@ -11,8 +11,8 @@ var hopSymbols = map[diagnosis.StepState]span{
 	diagnosis.StepOK: {"✔ ", green}, diagnosis.StepFailed: {"✘ ", red}, diagnosis.StepNotSeen: {"? ", yellow},
 }
 
-// DialPath returns a label for each hop, such as "✔ router er-1". The labels are not escaped.
-func DialPath(hops []diagnosis.Hop) []string {
+// HopLabels returns a label for each hop, such as "✔ router er-1". The labels are not escaped.
+func HopLabels(hops []diagnosis.Hop) []string {
 	labels := make([]string, len(hops))
 	for i, h := range hops {
 		name := strings.TrimSpace(h.Role + " " + h.Node)
@@ -31,7 +31,7 @@ func (p *termWriter) dialPath(hops []diagnosis.Hop) {
 	}
 	p.blank()
 	row, width := []span{indentBy(2)}, 2
-	for i, label := range DialPath(hops) {
+	for i, label := range HopLabels(hops) {
 		label = textutil.Clip(textutil.Escape(label), p.width-4)
 		if i > 0 {
 			arrow := " → "

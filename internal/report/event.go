@@ -8,9 +8,9 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// Event writes a change to an incident as exactly one line: time, kind, severity, title, nodes and summary. kind is
-// "open", "update" or "resolved". why describes what changed or what resolved the incident.
-func Event(w io.Writer, kind, why string, d *diagnosis.Diagnosis, color bool) error {
+// WriteIncidentChange writes a change to an incident as exactly one line: time, kind, severity, title, nodes and
+// summary. kind is "open", "update" or "resolved". why describes what changed or what resolved the incident.
+func WriteIncidentChange(w io.Writer, kind, why string, d *diagnosis.Diagnosis, color bool) error {
 	at := d.Last
 	if kind == "open" && at.IsZero() {
 		at = d.First

@@ -61,10 +61,10 @@ func Explain(w io.Writer, x *Explanation, o TextOptions) error {
 	switch {
 	case x.Known:
 		p.explanation(x)
-		p.candidates("Similar known messages", x.Candidates)
+		p.writeCandidateRules("Similar known messages", x.Candidates)
 	case len(x.Candidates) > 0:
 		p.wrapped(span{}, fmt.Sprintf("%d known messages contain this text", len(x.Candidates)), bold)
-		p.candidates("Closest matches", x.Candidates)
+		p.writeCandidateRules("Closest matches", x.Candidates)
 	default:
 		p.unknownLine(x)
 	}
@@ -84,13 +84,13 @@ func (p *termWriter) explanation(x *Explanation) {
 	}
 	text, causes := x.Meaning, x.Causes
 	if len(causes) > 0 && causes[0].Confirmed {
-		text, causes = text+" "+summary.Sentence(causes[0].Cause), nil
+		text, causes = text+" "+summary.EnsurePeriod(causes[0].Cause), nil
 	}
 	p.paragraph(text)
 	stepsTitle := "Next steps"
 	if x.Harmless != "" {
 		p.heading("When it is harmless", "")
-		p.wrapped(indentBy(2), summary.Sentence(x.Harmless), plain)
+		p.wrapped(indentBy(2), summary.EnsurePeriod(x.Harmless), plain)
 		stepsTitle = "Next steps, if the message keeps appearing"
 	}
 
@@ -103,7 +103,7 @@ func (p *termWriter) explanation(x *Explanation) {
 	} else {
 		p.causeList("Possible causes, most likely first", rivals, true)
 	}
-	p.omittedRows(len(causes) - len(rivals))
+	p.writeOmittedCount(len(causes) - len(rivals))
 
 	if len(x.Steps) == 0 && x.Remedy != "" {
 		p.stepList(stepsTitle, []diagnosis.Step{{Do: x.Remedy}})
@@ -117,7 +117,7 @@ func (p *termWriter) explanation(x *Explanation) {
 	}
 }
 
-func (p *termWriter) candidates(title string, list []Candidate) {
+func (p *termWriter) writeCandidateRules(title string, list []Candidate) {
 	if len(list) == 0 {
 		return
 	}
@@ -129,7 +129,7 @@ func (p *termWriter) candidates(title string, list []Candidate) {
 			p.line(indentBy(4), span{textutil.Clip(c.Message, p.width-4), dim})
 		}
 	}
-	p.omittedRows(len(list) - len(shown))
+	p.writeOmittedCount(len(list) - len(shown))
 }
 
 func (p *termWriter) unknownLine(x *Explanation) {

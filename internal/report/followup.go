@@ -81,7 +81,7 @@ func (p *termWriter) followUpFinding(clock summary.Clock, mark span, label strin
 		}
 		p.wrapped(lead, l.Says, plain)
 		if l.Text != "" {
-			p.wrapped(indentBy(6), "> "+textutil.Clip(textutil.Escape(Message(l.Text)), 2*p.width), dim)
+			p.wrapped(indentBy(6), "> "+textutil.Clip(textutil.Escape(ReadableMessage(l.Text)), 2*p.width), dim)
 		}
 	}
 	if x.Wait != "" {

@@ -35,16 +35,16 @@ var pageTemplate = sync.OnceValue(func() *template.Template {
 		"dated":    func(t diagnosis.Time) bool { return !t.IsZero() && summary.HasDate(t) },
 		"num":      textutil.Thousands[int],
 		"plural":   textutil.Plural,
-		"sentence": summary.Sentence,
-		"split":    codeParts,
+		"sentence": summary.EnsurePeriod,
+		"split":    splitAtBackticks,
 		"odd":      func(n int) bool { return n%2 == 1 },
 		"join":     func(s []string) string { return strings.Join(s, ", ") },
 	}).Parse(pageHTML))
 })
 
-// codeParts splits rule text at its backticks, so that every second part is code. Text with an unmatched backtick is
-// returned whole.
-func codeParts(s string) []string {
+// splitAtBackticks splits rule text at its backticks, so that every second part is code. Text with an unmatched
+// backtick is returned whole.
+func splitAtBackticks(s string) []string {
 	parts := strings.Split(s, "`")
 	if len(parts)%2 == 0 {
 		return []string{s}
@@ -122,8 +122,8 @@ type pageEvidence struct {
 	Context        []diagnosis.ContextLine
 }
 
-// expandedEvidence is the number of evidence lines that are visible without a click.
-const expandedEvidence = 8
+// maxVisibleEvidence is the number of evidence lines that are visible without a click.
+const maxVisibleEvidence = 8
 
 // HTML writes the report as a self-contained page that needs no network and is readable without JavaScript. Log text is
 // escaped by html/template, and a content security policy allows only the page's own script and style.
@@ -194,13 +194,13 @@ func (v *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 		})
 		for j, e := range evidence {
 			pe := pageEvidence{
-				Evidence: e, Text: cmp.Or(Message(e.Text), e.Says), Ref: fmt.Sprintf("%se%d", pd.Ref, j+1),
+				Evidence: e, Text: cmp.Or(ReadableMessage(e.Text), e.Says), Ref: fmt.Sprintf("%se%d", pd.Ref, j+1),
 				At: pl.location(e.Source, e.Line), Clock: pl.time(e.Time),
 			}
 			for _, l := range contexts[lineKey(e.Source, e.Line)] {
 				pe.Context = append(pe.Context, diagnosis.ContextLine{Number: l.Number, Text: sanitize(l.Text)})
 			}
-			if j < expandedEvidence {
+			if j < maxVisibleEvidence {
 				pd.Shown = append(pd.Shown, pe)
 			} else {
 				pd.More = append(pd.More, pe)
@@ -255,7 +255,7 @@ func (v *htmlPage) addAppendices(r *diagnosis.Result, pl *citationFormatter) {
 		v.Events = append(v.Events, pageEvent{pl.time(m.Time), m.Node, m.What, at})
 	}
 	for _, u := range r.Unrecognized[:min(len(r.Unrecognized), maxPageUnrecognized)] {
-		v.Unknown = append(v.Unknown, pageUnknown{u, pl.location(u.Source, u.Line), Message(u.Text)})
+		v.Unknown = append(v.Unknown, pageUnknown{u, pl.location(u.Source, u.Line), ReadableMessage(u.Text)})
 	}
 	v.Sources = r.Sources[:min(len(r.Sources), maxPageSources)]
 	signatures := slices.DeleteFunc(slices.Clone(r.Signatures),
@@ -263,7 +263,7 @@ func (v *htmlPage) addAppendices(r *diagnosis.Result, pl *citationFormatter) {
 	v.Signatures = signatures[:min(len(signatures), maxPageSignatures)]
 	v.EventsNote = truncationNote(len(r.Story), len(v.Events), "events")
 	if r.OmittedEvents > 0 {
-		v.EventsNote = strings.TrimSpace(v.EventsNote + " " + omittedEvents(r.OmittedEvents))
+		v.EventsNote = strings.TrimSpace(v.EventsNote + " " + omittedEventsNote(r.OmittedEvents))
 	}
 	v.SourcesNote = truncationNote(len(r.Sources), len(v.Sources), "sources")
 	v.UnknownNote = truncationNote(len(r.Unrecognized), len(v.Unknown), "message types")

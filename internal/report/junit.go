@@ -69,7 +69,7 @@ func JUnit(w io.Writer, r *diagnosis.Result) error {
 	for _, h := range r.Hidden.Findings {
 		s.Cases = append(s.Cases, junitHidden(&h))
 	}
-	s.count()
+	s.tallyResults()
 	if _, err := io.WriteString(w, xml.Header); err != nil {
 		return err
 	}
@@ -82,7 +82,7 @@ func JUnit(w io.Writer, r *diagnosis.Result) error {
 	return err
 }
 
-func (s *junitSuite) count() {
+func (s *junitSuite) tallyResults() {
 	s.Tests = len(s.Cases)
 	for _, c := range s.Cases {
 		switch {

@@ -46,7 +46,7 @@ func Markdown(w io.Writer, p Page) error {
 	m.writeNodes(r.Nodes)
 	m.writeEvents(r.Story, r.OmittedEvents)
 	m.writeAppendices(r)
-	_, err = io.WriteString(w, m.truncated())
+	_, err = io.WriteString(w, m.renderWithinLimit())
 	return err
 }
 
@@ -81,9 +81,9 @@ func (m *markdownBuilder) endSection(name string) {
 	m.sections = append(m.sections, mdSection{name, m.b.Len()})
 }
 
-// truncated returns the report. If it is too long for a comment, its last sections are replaced by a list of their
-// names.
-func (m *markdownBuilder) truncated() string {
+// renderWithinLimit returns the report. If it is too long for a comment, its last sections are replaced by a list of
+// their names.
+func (m *markdownBuilder) renderWithinLimit() string {
 	out := m.b.String()
 	if len(out) <= mdMaxBytes {
 		return out
@@ -164,7 +164,8 @@ func (m *markdownBuilder) writeKeyEvidence(a *summary.Answer) {
 	}
 	for _, u := range a.Unrecognized[:min(len(a.Unrecognized), mdMaxUnrecognized)] {
 		m.printf("| %s | %s | %s ×%s |\n",
-			escapeCell(m.cite.location(u.Source, u.Line)), escapeCell(a.Clock.At(u.First)), escapeCell(Message(u.Text)),
+			escapeCell(m.cite.location(u.Source, u.Line)), escapeCell(a.Clock.At(u.First)),
+			escapeCell(ReadableMessage(u.Text)),
 			textutil.Thousands(u.Count))
 	}
 	m.printf("\n")
@@ -211,7 +212,7 @@ func (m *markdownBuilder) writeEvents(story []diagnosis.Moment, omitted int) {
 		}
 		m.printf("\n")
 		if omitted > 0 {
-			m.writeParagraphs(omittedEvents(omitted))
+			m.writeParagraphs(omittedEventsNote(omitted))
 		}
 	})
 }
@@ -227,7 +228,8 @@ func (m *markdownBuilder) writeIntro(d *diagnosis.Diagnosis) {
 		facts = append(facts, escapeMarkdown(when+utcSuffix(when)))
 	}
 	m.printf("%s · `%s`\n\n", strings.Join(facts, " · "), d.ID)
-	m.writeParagraphs(slices.Compact([]string{summary.Sentence(d.Summary), summary.Sentence(d.Cause), d.Caveat})...)
+	m.writeParagraphs(slices.Compact([]string{summary.EnsurePeriod(d.Summary), summary.EnsurePeriod(d.Cause),
+		d.Caveat})...)
 }
 
 // writeDetails writes the steps, alternatives and evidence of a diagnosis.
@@ -245,9 +247,9 @@ func (m *markdownBuilder) writeDetails(d *diagnosis.Diagnosis) {
 	if len(d.Rivals) > 0 {
 		m.printf("**Other possible causes**\n\n")
 		for i, r := range d.Rivals {
-			m.printf("%d. %s", i+1, escapeProse(summary.Sentence(r.Cause)))
+			m.printf("%d. %s", i+1, escapeProse(summary.EnsurePeriod(r.Cause)))
 			if r.Tell != "" {
-				m.printf(" Check: %s", escapeProse(summary.Sentence(r.Tell)))
+				m.printf(" Check: %s", escapeProse(summary.EnsurePeriod(r.Tell)))
 			}
 			m.printf("\n")
 		}
@@ -273,7 +275,7 @@ func (m *markdownBuilder) writeSteps(steps []diagnosis.Step) {
 		indent := strings.Repeat(" ", len(marker)) // anything less would end the list item
 		m.printf("%s%s\n\n", marker, escapeProse(s.Says()))
 		if s.Danger != "" {
-			m.printf("%s**Warning:** %s\n\n", indent, escapeProse(summary.Sentence(s.Danger)))
+			m.printf("%s**Warning:** %s\n\n", indent, escapeProse(summary.EnsurePeriod(s.Danger)))
 		}
 		if s.Command != "" {
 			m.writeCodeBlock(s.Command, indent, "sh")

@@ -80,7 +80,7 @@ func escapeProse(s string) string {
 	if strings.Contains(s, "``") {
 		return escapeMarkdown(s)
 	}
-	parts := codeParts(s)
+	parts := splitAtBackticks(s)
 	for i, part := range parts {
 		if i%2 == 0 {
 			parts[i] = escapeMarkdown(part)
@@ -91,7 +91,7 @@ func escapeProse(s string) string {
 	return strings.Join(parts, "")
 }
 
-// escapeCell is escapeMarkdown for a table cell.
+// escapeCell escapes s so that it renders as plain text in a Markdown table cell.
 func escapeCell(s string) string {
 	if strings.TrimSpace(s) == "" {
 		return "–"

@@ -25,9 +25,9 @@ var boilerplateFields = map[string]bool{
 	"revision": true,
 }
 
-// Message returns the readable part of a log record: its message, its error and its fields, short ones first. If the
-// format is not recognized, it returns the first line unchanged.
-func Message(text string) string { return parseMessage(text).format(1 << 20) }
+// ReadableMessage returns the readable part of a log record: its message, its error and its fields, short ones first.
+// If the format is not recognized, it returns the first line unchanged.
+func ReadableMessage(text string) string { return parseMessage(text).format(1 << 20) }
 
 // message is the readable part of a log record.
 type message struct {
@@ -58,8 +58,8 @@ func (m message) format(width int) string {
 	return out
 }
 
-// withDecisiveFields returns the message with up to two fields whose values appear as words in context.
-func (m message) withDecisiveFields(context string) string {
+// withFieldsMentionedIn returns the message with up to two fields whose values appear as words in context.
+func (m message) withFieldsMentionedIn(context string) string {
 	m.text = cmp.Or(m.brief, m.text)
 	words := strings.FieldsFunc(context, func(r rune) bool { return strings.ContainsRune(" ,;()`\"'", r) })
 	for i := range words {
@@ -100,7 +100,7 @@ func parseMessage(text string) message {
 		return composeMessage(pairs, text)
 	}
 	if strings.HasPrefix(text, "{") && gjson.Valid(text) {
-		return composeMessage(objectPairs(text), text)
+		return composeMessage(parseJSONPairs(text), text)
 	}
 	line, _, _ := strings.Cut(text, "\n")
 	return message{text: strings.TrimSpace(line)}
@@ -141,7 +141,7 @@ func stripColor(s string) string {
 
 type keyValue struct{ key, value string }
 
-func objectPairs(text string) []keyValue {
+func parseJSONPairs(text string) []keyValue {
 	var out []keyValue
 	gjson.Parse(text).ForEach(func(k, v gjson.Result) bool {
 		out = append(out, keyValue{k.String(), v.String()})
@@ -173,7 +173,7 @@ func composeMessage(pairs []keyValue, text string) message {
 	}
 	switch {
 	case msg == "" && err == "":
-		if msg = describeEvent(pairs); msg == "" {
+		if msg = describeCircuitEvent(pairs); msg == "" {
 			return message{text: text}
 		}
 	case msg == "":
@@ -216,9 +216,9 @@ func apiErrorText(text string) string {
 	return code + ": " + reason
 }
 
-// describeEvent summarizes a circuit event, which has no message: "circuit failed: NO_PATH". It returns "" for any
-// other record.
-func describeEvent(pairs []keyValue) string {
+// describeCircuitEvent summarizes a circuit event, which has no message: "circuit failed: NO_PATH". It returns "" for
+// any other record.
+func describeCircuitEvent(pairs []keyValue) string {
 	fields := map[string]string{}
 	for _, p := range pairs {
 		fields[p.key] = p.value
@@ -231,4 +231,4 @@ func describeEvent(pairs []keyValue) string {
 
 // Quote returns a log record as the text report quotes it: the message, its error, and the fields whose values appear
 // in context.
-func Quote(record, context string) string { return parseMessage(record).withDecisiveFields(context) }
+func Quote(record, context string) string { return parseMessage(record).withFieldsMentionedIn(context) }

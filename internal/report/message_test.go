@@ -12,7 +12,7 @@ func FuzzMessage(f *testing.F) {
 	fuzzseed.Add(f, `time="2026-11-22T19:54:49Z" level=info msg="election \"won\"" tally=1 x`)
 	fuzzseed.Add(f, "[71611.203] WARNING ziti/run: starting")
 	f.Fuzz(func(t *testing.T, s string) {
-		for _, l := range textutil.Wrap(textutil.Escape(Message(s)), 20) {
+		for _, l := range textutil.Wrap(textutil.Escape(ReadableMessage(s)), 20) {
 			if textutil.Width(l) > 20 {
 				t.Errorf("%q is %d wide", l, textutil.Width(l))
 			}
@@ -41,7 +41,7 @@ func TestMessage(t *testing.T) {
 		{"nothing", "", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			if got := Message(c.in); got != c.want {
+			if got := ReadableMessage(c.in); got != c.want {
 				t.Errorf("Message(%q)\n got %q\nwant %q", c.in, got, c.want)
 			}
 		})

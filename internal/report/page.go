@@ -153,8 +153,9 @@ func truncationNote(all, shown int, what string) string {
 	return fmt.Sprintf("Showing %d of %d %s. The JSON report has all of them.", shown, all, what)
 }
 
-// omittedEvents returns a note about n events that the result's story leaves out.
-func omittedEvents(n int) string {
+// omittedEventsNote returns a sentence that tells the reader to run zlog timeline to see the n events that the report
+// leaves out.
+func omittedEventsNote(n int) string {
 	return "Run zlog timeline to see " + textutil.Count(n, "more event", "more events") + "."
 }
 
@@ -171,7 +172,8 @@ func allDiagnoses(r *diagnosis.Result) []*diagnosis.Diagnosis {
 	return all
 }
 
-// mainFindings returns the diagnoses that a report features: the problems, or else the subject of the answer, if any.
+// mainFindings returns the diagnoses that a report features: the leading finding of each incident or, if there are
+// none, a.Finding if it is set.
 func mainFindings(r *diagnosis.Result, a *summary.Answer) []*diagnosis.Diagnosis {
 	found := summary.Findings(r)
 	if len(found) == 0 && a.Finding != nil {

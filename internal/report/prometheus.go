@@ -147,7 +147,7 @@ type sampleSet map[string]map[string]float64
 func (s sampleSet) set(name string, value float64, labels []string) {
 	var pairs []string
 	for pair := range slices.Chunk(labels, 2) {
-		pairs = append(pairs, pair[0]+`="`+labelValue(pair[1])+`"`)
+		pairs = append(pairs, pair[0]+`="`+escapeAndClipLabel(pair[1])+`"`)
 	}
 	key := ""
 	if len(pairs) > 0 {
@@ -161,8 +161,8 @@ func (s sampleSet) set(name string, value float64, labels []string) {
 
 var labelEscaper = strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`)
 
-// labelValue escapes and bounds a label value. A shortened value ends with a hash, so that it stays distinct.
-func labelValue(s string) string {
+// escapeAndClipLabel escapes and bounds a label value. A shortened value ends with a hash, so that it stays distinct.
+func escapeAndClipLabel(s string) string {
 	value := strings.ToValidUTF8(textutil.Escape(s), "?")
 	if len(value) > maxLabelBytes {
 		sum := sha256.Sum256([]byte(s))

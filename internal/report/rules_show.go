@@ -20,7 +20,7 @@ func Procedure(w io.Writer, proc *rules.Procedure, o TextOptions) error {
 	if len(proc.Requires)+len(proc.Setup) > 0 {
 		p.heading("Before you start", "")
 		for _, text := range proc.Requires {
-			p.wrapped(span{"  - ", bold}, summary.Sentence(text), plain)
+			p.wrapped(span{"  - ", bold}, summary.EnsurePeriod(text), plain)
 		}
 		for _, s := range proc.Setup {
 			p.step("  - ", s, map[string]bool{})
@@ -50,7 +50,7 @@ func (p *termWriter) signatureRule(set *rules.Set, s *rules.Signature) {
 	p.ruleTitle(s.Title, s.ID, "signature", string(s.Severity), s.Category, disabledLabel(s.Enabled))
 	p.ruleText(s.Meaning.Get(), s.HarmlessNote, s.Remedy.Get())
 	if s.Bug != nil {
-		p.ruleText(s.Bug.Sentence(""))
+		p.ruleText(s.Bug.DescribeCauseAndFix(""))
 	}
 	var causes []diagnosis.AlternativeCause
 	for _, c := range s.Causes.Get() {
@@ -61,7 +61,7 @@ func (p *termWriter) signatureRule(set *rules.Set, s *rules.Signature) {
 	p.causeList("Possible causes", causes, true)
 	p.stepList("Steps", set.ExpandSteps(s.Steps.Get()))
 	p.ruleSection("See also", s.SeeAlso.Get())
-	p.verbatim("References", s.References)
+	p.writeUnwrappedSection("References", s.References)
 
 	p.heading("Definition", "")
 	p.property("Program", s.Program)
@@ -83,9 +83,9 @@ func (p *termWriter) signatureRule(set *rules.Set, s *rules.Signature) {
 	}
 	p.property("Effect", string(s.Effect))
 	p.property("Used by", set.UsedBy(s.ID)...)
-	p.definedIn(s.Files(), s.Position())
-	p.verbatim("Lines that must match", s.Samples.Get().Match)
-	p.verbatim("Lines that must not match", s.Samples.Get().NoMatch)
+	p.writeRuleLocation(s.Files(), s.Position())
+	p.writeUnwrappedSection("Lines that must match", s.Samples.Get().Match)
+	p.writeUnwrappedSection("Lines that must not match", s.Samples.Get().NoMatch)
 }
 
 func (p *termWriter) diagnosisRule(set *rules.Set, d *rules.Diagnosis) {
@@ -101,7 +101,7 @@ func (p *termWriter) diagnosisRule(set *rules.Set, d *rules.Diagnosis) {
 	p.stepList("To confirm", checks)
 	p.causeList("Alternative explanations", d.Alternatives.Get(), true)
 	p.ruleSection("Prevention", d.Prevention)
-	p.verbatim("References", d.References)
+	p.writeUnwrappedSection("References", d.References)
 
 	p.heading("Definition", "")
 	p.property("Explains", d.Explains...)
@@ -110,7 +110,7 @@ func (p *termWriter) diagnosisRule(set *rules.Set, d *rules.Diagnosis) {
 	for i := range d.ResolvedBy {
 		p.property("Resolved by", d.ResolvedBy[i].String())
 	}
-	p.definedIn(d.Files(), d.Position())
+	p.writeRuleLocation(d.Files(), d.Position())
 	for i := range d.When {
 		p.variantTitle(&d.When[i], i+1, "")
 		for j := range d.When[i].Steps {
@@ -143,8 +143,8 @@ func (p *termWriter) ruleSection(title, text string) {
 	}
 }
 
-// verbatim writes titled lines without wrapping them, so that they can be copied.
-func (p *termWriter) verbatim(title string, texts []string) {
+// writeUnwrappedSection writes titled lines without wrapping them, so that they can be copied.
+func (p *termWriter) writeUnwrappedSection(title string, texts []string) {
 	if len(texts) > 0 {
 		p.heading(title, "")
 	}
@@ -162,8 +162,9 @@ func (p *termWriter) property(label string, values ...string) {
 	}
 }
 
-// definedIn writes where a rule is defined. position is in the last of the files.
-func (p *termWriter) definedIn(files []string, position string) {
+// writeRuleLocation writes the files that define a rule. The last file is replaced by position, the rule's location in
+// that file. files must not be empty.
+func (p *termWriter) writeRuleLocation(files []string, position string) {
 	p.property("Defined in", append(slices.Clone(files[:len(files)-1]), position)...)
 }
 

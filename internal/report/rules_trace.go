@@ -103,18 +103,18 @@ func (p *termWriter) tracedMatch(m *event.Match) {
 	if m.Count > 1 {
 		where += fmt.Sprintf(" ×%d", m.Count)
 	}
-	text := Message(m.Text)
+	text := ReadableMessage(m.Text)
 	if _, isFact := m.Fact(); isFact {
 		text = m.Signature
 		for _, c := range m.Captures {
 			text += " " + c.Key + "=" + c.Value
 		}
 	}
-	p.locatedLine(6, strings.TrimSpace(where), text)
+	p.writeLocationAndMessage(6, strings.TrimSpace(where), text)
 }
 
-// locatedLine writes a location and, below it, a message that is clipped to the page.
-func (p *termWriter) locatedLine(indent int, where, text string) {
+// writeLocationAndMessage writes a location and, below it, a message that is clipped to the page.
+func (p *termWriter) writeLocationAndMessage(indent int, where, text string) {
 	p.line(indentBy(indent), span{where, dim})
 	p.line(indentBy(indent+2), span{textutil.Clip(textutil.Escape(text), max(p.width-indent-2, 40)), plain})
 }
@@ -131,7 +131,7 @@ func SignatureTrace(w io.Writer, result *rules.Inspection, o TextOptions) error 
 		p.heading(textutil.Count(result.Hits, "line", "lines")+" matched", "")
 	}
 	for _, s := range result.First {
-		p.locatedLine(2, fmt.Sprintf("%s:%d", s.Source, s.Line), Message(s.Text))
+		p.writeLocationAndMessage(2, fmt.Sprintf("%s:%d", s.Source, s.Line), ReadableMessage(s.Text))
 	}
 	if len(result.Near) > 0 {
 		p.heading("Near misses", "")
@@ -141,7 +141,7 @@ func SignatureTrace(w io.Writer, result *rules.Inspection, o TextOptions) error 
 		if s.Similar > 1 {
 			where += fmt.Sprintf(" and %d similar", s.Similar-1)
 		}
-		p.locatedLine(2, where, Message(s.Text))
+		p.writeLocationAndMessage(2, where, ReadableMessage(s.Text))
 		for _, condition := range s.Held {
 			p.wrapped(markPassed, condition, plain)
 		}

@@ -55,7 +55,7 @@ func SARIF(w io.Writer, p Page) error {
 func sarifRule(d *diagnosis.Diagnosis) object {
 	help := []string{firstNonEmpty(d.Cause, d.Title)}
 	for _, v := range d.Rivals {
-		cause, check := sanitize(summary.Sentence(v.Cause)), sanitize(summary.Sentence(v.Tell))
+		cause, check := sanitize(summary.EnsurePeriod(v.Cause)), sanitize(summary.EnsurePeriod(v.Tell))
 		help = append(help, "Another possible cause: "+cause+" Check: "+check)
 	}
 	if d.Prevention != "" {
@@ -127,7 +127,7 @@ func (s *sarifBuilder) result(d *diagnosis.Diagnosis) object {
 	}
 	text := firstNonEmpty(d.Summary, d.Title)
 	if steps := formatSteps(*d); steps != "" {
-		text = summary.Sentence(text) + "\n\nNext steps:\n" + steps
+		text = summary.EnsurePeriod(text) + "\n\nNext steps:\n" + steps
 	}
 	return object{"ruleId": d.ID, "level": sarifLevel(d.Severity), "kind": "fail", "message": sarifMessage(text),
 		"locations": locations, "relatedLocations": related, "occurrenceCount": max(d.Count, 1),
@@ -187,7 +187,7 @@ func formatSteps(d diagnosis.Diagnosis) string {
 	for i, s := range d.Remediation {
 		fmt.Fprintf(&b, "%d. %s\n", i+1, sanitize(s.Says()))
 		if s.Danger != "" {
-			fmt.Fprintf(&b, "   Warning: %s\n", sanitize(summary.Sentence(s.Danger)))
+			fmt.Fprintf(&b, "   Warning: %s\n", sanitize(summary.EnsurePeriod(s.Danger)))
 		}
 		if s.Command != "" {
 			fmt.Fprintf(&b, "   %s\n", strings.ReplaceAll(sanitize(s.Command), "\n", "\n   "))

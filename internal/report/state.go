@@ -13,8 +13,8 @@ import (
 	"zlog/internal/textutil"
 )
 
-// States writes a table of the nodes at a time, followed by the basis and the connections of each. begin and end are
-// the time range of the logs.
+// States writes a table of each node's state at time at, followed by the evidence for that state and the node's
+// connections. begin and end are the time range of the logs.
 func States(w io.Writer, states []diagnosis.State, at, begin, end time.Time, width int) error {
 	format := func(t time.Time) string {
 		if summary.HasDate(diagnosis.Time{Time: t}) {

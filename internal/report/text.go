@@ -27,9 +27,9 @@ func Text(w io.Writer, r *diagnosis.Result, o TextOptions) error {
 		t.proseWidth = t.width
 		t.headlineOnly(a)
 	case o.Verbose:
-		t.details(a)
+		t.writeVerboseOutput(a)
 	default:
-		t.answer(a)
+		t.writeDefaultOutput(a)
 	}
 	return t.flush(w, o)
 }

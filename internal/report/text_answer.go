@@ -25,16 +25,16 @@ var statusSymbols = map[summary.Status]span{
 	summary.StatusInconclusive: {"? ", yellow}, summary.StatusHealthy: {"✔ ", green},
 }
 
-// answer writes the default output: the leading finding in brief, a line for each other one, and what limits the
-// answer.
-func (t *textReport) answer(a *summary.Answer) {
-	t.opening(a)
+// writeDefaultOutput writes the default output: the leading finding in brief, a line for each other one, and what
+// limits the answer.
+func (t *textReport) writeDefaultOutput(a *summary.Answer) {
+	t.writeAlertsAndHeadline(a)
 	notes := slices.Concat(a.Suppressed, a.Notes, a.Limitations)
 	var omitted string
 	if a.Finding != nil {
 		// Alerts, other findings and long lists of notes do not count against the leading finding.
 		const maxHeadlineLines, maxNoteLines, footerLines = 3, 3, 2
-		reserved := min(t.screenLines(), maxHeadlineLines) + min(len(notes), maxNoteLines) + footerLines
+		reserved := min(t.countScreenRows(), maxHeadlineLines) + min(len(notes), maxNoteLines) + footerLines
 		omitted = t.briefFinding(a, maxAnswerLines-reserved)
 	} else {
 		t.paragraph(a.Explanation)
@@ -62,8 +62,9 @@ func (t *textReport) answer(a *summary.Answer) {
 	}
 }
 
-// opening writes everything above the leading finding's paragraph.
-func (t *textReport) opening(a *summary.Answer) {
+// writeAlertsAndHeadline writes the alerts and the leading finding's headline. If there are several findings and all
+// are resolved, an overall headline and a list of them come first.
+func (t *textReport) writeAlertsAndHeadline(a *summary.Answer) {
 	for _, alert := range a.Alerts {
 		t.wrapped(span{"! ", yellow}, alert, yellow)
 	}
@@ -126,10 +127,10 @@ func (p *termWriter) paragraph(s string) {
 	}
 }
 
-// briefFinding writes the leading finding below its headline. It drops optional parts until the finding fits in
-// maxLines, and returns what --verbose would add.
+// briefFinding writes the leading finding below its headline, dropping optional parts until it fits in maxLines. It
+// returns a phrase for the footer that names what --verbose would add.
 func (t *textReport) briefFinding(a *summary.Answer, maxLines int) (omitted string) {
-	causes := openCauses(a.Finding)
+	causes := unconfirmedCauses(a.Finding)
 	layouts := []struct{ causes, evidence, steps int }{
 		{maxCauses, 5, maxNextSteps}, {maxCauses, 3, maxNextSteps}, {maxCauses, 2, 2},
 		{0, 5, maxNextSteps}, {0, 4, maxNextSteps}, {0, 3, maxNextSteps}, {0, 3, 2}, {0, 2, 2}, {0, 1, 2}, {0, 2, 1},
@@ -158,7 +159,7 @@ func (t *textReport) briefFinding(a *summary.Answer, maxLines int) (omitted stri
 		case moreCauses:
 			omitted = "the possible causes and how to check them"
 		}
-		if body.screenLines() <= maxLines {
+		if body.countScreenRows() <= maxLines {
 			break
 		}
 	}
@@ -166,16 +167,16 @@ func (t *textReport) briefFinding(a *summary.Answer, maxLines int) (omitted stri
 	return omitted
 }
 
-// screenLines returns the number of rows that the page fills on a terminal, which wraps long commands.
-func (p *termWriter) screenLines() (n int) {
+// countScreenRows returns the number of rows that the page fills on a terminal, which wraps long commands.
+func (p *termWriter) countScreenRows() (n int) {
 	for line := range strings.Lines(ansi.Strip(p.buf.String())) {
 		n += max(1, (textutil.Width(strings.TrimSuffix(line, "\n"))+p.width-1)/p.width)
 	}
 	return n
 }
 
-// openCauses returns the possible causes of a finding whose cause the logs do not establish.
-func openCauses(d *diagnosis.Diagnosis) []diagnosis.AlternativeCause {
+// unconfirmedCauses returns the possible causes of a finding whose cause the logs do not establish.
+func unconfirmedCauses(d *diagnosis.Diagnosis) []diagnosis.AlternativeCause {
 	if d.EstablishedCause() != "" {
 		return nil
 	}
@@ -221,7 +222,7 @@ func (t *textReport) findingRows(title string, rows []summary.FindingRow, first 
 		}
 		t.wrapped(span{lead, statusSymbols[r.Status].style}, r.Title, plain)
 	}
-	t.omittedRows(len(rows) - last)
+	t.writeOmittedCount(len(rows) - last)
 }
 
 // unknownRows quotes the errors that match no rule.
@@ -241,10 +242,10 @@ func (t *textReport) unknownRows(all []diagnosis.Unknown) {
 	shown := min(len(rows), maxRows)
 	t.heading("Unrecognized errors", "")
 	t.evidenceRows(rows[:shown], 3, "")
-	t.omittedRows(len(rows) - shown)
+	t.writeOmittedCount(len(rows) - shown)
 }
 
-func (p *termWriter) omittedRows(n int) {
+func (p *termWriter) writeOmittedCount(n int) {
 	if n > 0 {
 		p.line(indentBy(2), span{fmt.Sprintf("… and %d more", n), dim})
 	}

@@ -10,9 +10,9 @@ import (
 	"zlog/internal/textutil"
 )
 
-// details writes the output for --verbose: every finding in full, then the timeline and the input.
-func (t *textReport) details(a *summary.Answer) {
-	t.opening(a)
+// writeVerboseOutput writes the output for --verbose: every finding in full, then the timeline and the input.
+func (t *textReport) writeVerboseOutput(a *summary.Answer) {
+	t.writeAlertsAndHeadline(a)
 	shown := map[*diagnosis.Diagnosis]bool{}
 	if a.Finding != nil {
 		t.fullFinding(a.Finding, a.Explanation, shown)
@@ -36,13 +36,14 @@ func (t *textReport) details(a *summary.Answer) {
 	t.otherEvents(shown)
 	t.timeline()
 	t.messagesWithoutFinding()
-	t.undecided()
-	t.unrecognized()
-	t.wanted()
-	t.sources()
+	t.writeUndecidedDiagnoses()
+	t.writeUnrecognizedMessages()
+	t.writeHelpfulInput()
+	t.writeSourcesSection()
 }
 
-// fullFinding writes everything about d below its headline, and records in shown the diagnoses that it covered.
+// fullFinding writes the paragraph why, then the evidence, causes, steps and consequences of d. It adds d and its
+// consequences to shown.
 func (t *textReport) fullFinding(d *diagnosis.Diagnosis, why string, shown map[*diagnosis.Diagnosis]bool) {
 	shown[d] = true
 	t.paragraph(why)
@@ -53,7 +54,7 @@ func (t *textReport) fullFinding(d *diagnosis.Diagnosis, why string, shown map[*
 		t.heading("Evidence", "")
 		t.allEvidence(d.Evidence)
 	}
-	if causes := openCauses(d); len(causes) > 0 {
+	if causes := unconfirmedCauses(d); len(causes) > 0 {
 		t.causeList("Possible causes, most likely first", causes, true)
 	} else {
 		t.causeList("Other possible explanations", d.Rivals, true)
@@ -63,9 +64,9 @@ func (t *textReport) fullFinding(d *diagnosis.Diagnosis, why string, shown map[*
 		t.heading("To confirm (read-only)", "")
 	}
 	for _, c := range d.Confirm {
-		t.commandAt(2, c.Command)
+		t.writeIndentedCommand(2, c.Command)
 		if c.Expect != "" {
-			t.wrapped(indentBy(4), "Expected: "+summary.Sentence(c.Expect), plain)
+			t.wrapped(indentBy(4), "Expected: "+summary.EnsurePeriod(c.Expect), plain)
 		}
 	}
 	if d.Prevention != "" {
@@ -78,7 +79,7 @@ func (t *textReport) fullFinding(d *diagnosis.Diagnosis, why string, shown map[*
 	for _, r := range d.References {
 		t.line(indentBy(2), span{r, plain})
 	}
-	if consequences := t.consequences(d, shown); len(consequences) > 0 {
+	if consequences := t.collectConsequences(d, shown); len(consequences) > 0 {
 		t.heading("Consequences", "")
 		for _, c := range consequences {
 			t.minorFinding(c)
@@ -86,13 +87,15 @@ func (t *textReport) fullFinding(d *diagnosis.Diagnosis, why string, shown map[*
 	}
 }
 
-// consequences returns what d explains, directly or indirectly, and adds it to shown.
-func (t *textReport) consequences(d *diagnosis.Diagnosis, shown map[*diagnosis.Diagnosis]bool) []*diagnosis.Diagnosis {
+// collectConsequences returns the diagnoses that d caused, directly or indirectly, and adds them to shown.
+func (t *textReport) collectConsequences(
+	d *diagnosis.Diagnosis, shown map[*diagnosis.Diagnosis]bool,
+) []*diagnosis.Diagnosis {
 	var out []*diagnosis.Diagnosis
 	for i := range t.r.Diagnoses {
 		if c := &t.r.Diagnoses[i]; c.ExplainedBy == d.ID && c.Cluster == d.Cluster && !shown[c] {
 			shown[c] = true
-			out = append(append(out, c), t.consequences(c, shown)...)
+			out = append(append(out, c), t.collectConsequences(c, shown)...)
 		}
 	}
 	return out
@@ -102,7 +105,7 @@ func (t *textReport) consequences(d *diagnosis.Diagnosis, shown map[*diagnosis.D
 func (t *textReport) minorFinding(d *diagnosis.Diagnosis) {
 	mark, st := severitySymbol(d.Severity)
 	t.wrapped(span{"  " + mark + " ", st}, fmt.Sprintf("%s (%s)", d.Title, d.ID), plain)
-	t.wrapped(indentBy(4), summary.Sentence(d.Summary), plain)
+	t.wrapped(indentBy(4), summary.EnsurePeriod(d.Summary), plain)
 	t.allEvidence(d.Evidence)
 }
 
@@ -135,7 +138,7 @@ func (t *textReport) otherEvents(shown map[*diagnosis.Diagnosis]bool) {
 		if len(d.Evidence) > 0 {
 			cite += ", " + t.cite.location(d.Evidence[0].Source, d.Evidence[0].Line)
 		}
-		t.wrapped(span{"  " + t.cite.time(d.First) + "  ", dim}, summary.Sentence(d.Summary)+" ("+cite+")", plain)
+		t.wrapped(span{"  " + t.cite.time(d.First) + "  ", dim}, summary.EnsurePeriod(d.Summary)+" ("+cite+")", plain)
 	}
 }
 
@@ -225,25 +228,25 @@ func (t *textReport) signatureLine(s *diagnosis.Signature) string {
 	return out
 }
 
-// undecided lists the diagnoses that the logs can neither confirm nor rule out.
-func (t *textReport) undecided() {
+// writeUndecidedDiagnoses lists the diagnoses that the logs can neither confirm nor rule out.
+func (t *textReport) writeUndecidedDiagnoses() {
 	all := undecidedDiagnoses(t.r)
 	if len(all) > 0 {
 		t.heading("Not enough data to rule out", "")
 	}
 	for _, u := range all {
-		t.wrapped(span{"  - ", plain}, u.ID+": "+summary.Sentence(u.Reason), plain)
+		t.wrapped(span{"  - ", plain}, u.ID+": "+summary.EnsurePeriod(u.Reason), plain)
 	}
 }
 
-// undecidedDiagnoses returns the diagnoses that the logs can neither confirm nor rule out, without the limits of the
-// input.
+// undecidedDiagnoses returns the diagnoses that the logs can neither confirm nor rule out. It omits the entries of
+// r.NotAssessable that describe a limitation of the input rather than a diagnosis.
 func undecidedDiagnoses(r *diagnosis.Result) []diagnosis.Unassessed {
 	return slices.DeleteFunc(slices.Clone(r.NotAssessable), diagnosis.Unassessed.IsLimitation)
 }
 
-// unrecognized lists the warnings and errors that match no rule, with an example of each.
-func (t *textReport) unrecognized() {
+// writeUnrecognizedMessages lists the warnings and errors that match no rule, with an example of each.
+func (t *textReport) writeUnrecognizedMessages() {
 	if len(t.r.Unrecognized) > 0 {
 		t.heading("Unrecognized warnings and errors", "")
 	}
@@ -260,18 +263,18 @@ func (t *textReport) unrecognized() {
 			span{textutil.Clip(textutil.Escape(strings.Join(where, "  ")), t.width-24), dim})
 		quote := strings.ReplaceAll(u.Template, " | ", ": ")
 		if u.Text != "" {
-			quote = textutil.Clip(textutil.Escape(Message(u.Text)), 1000)
+			quote = textutil.Clip(textutil.Escape(ReadableMessage(u.Text)), 1000)
 		}
 		t.wrapped(indentBy(4), quote, plain)
 	}
 }
 
-// wanted lists the input that would improve the answer.
-func (t *textReport) wanted() {
+// writeHelpfulInput lists the input that would improve the answer.
+func (t *textReport) writeHelpfulInput() {
 	if len(t.r.Wanted) > 0 {
 		t.heading("Input that would help", "")
 	}
 	for _, w := range t.r.Wanted {
-		t.wrapped(span{"  - ", plain}, w.What+": "+summary.Sentence(w.Why), plain)
+		t.wrapped(span{"  - ", plain}, w.What+": "+summary.EnsurePeriod(w.Why), plain)
 	}
 }

@@ -117,7 +117,7 @@ func (p *termWriter) evidenceRows(rows []evidenceRow, maxLines int, context stri
 			lead = "    "
 		}
 		room := p.width - textutil.Width(lead)
-		quote := textutil.Escape(strings.ReplaceAll(r.message.withDecisiveFields(context), "\n", " "))
+		quote := textutil.Escape(strings.ReplaceAll(r.message.withFieldsMentionedIn(context), "\n", " "))
 		if shape := timestampPattern.ReplaceAllString(quote, ""); shape == previous && textutil.Width(quote) > room {
 			quote = "(same message)"
 		} else {
@@ -131,7 +131,7 @@ func (p *termWriter) evidenceRows(rows []evidenceRow, maxLines int, context stri
 			suffix = " ×" + textutil.Thousands(r.count)
 		}
 		quote = dropMiddleCauses(quote, room*maxLines-len(suffix)-room/4)
-		lines := abridge(quote, suffix, room, maxLines)
+		lines := wrapAndElideMiddle(quote, suffix, room, maxLines)
 		if brief := context != ""; brief && len(lines) > 1 { // --verbose quotes every error in full
 			shown := incidentalText.ReplaceAllString(strings.Join(lines, " "), "")
 			if place := firstShown[shown]; place != "" {
@@ -169,9 +169,9 @@ func dropMiddleCauses(chain string, width int) string {
 	return tail()
 }
 
-// abridge wraps quote and suffix into at most maxLines lines. It removes words from the middle, because the start of
-// a message names the operation and its end names the error.
-func abridge(quote, suffix string, width, maxLines int) []string {
+// wrapAndElideMiddle wraps quote and suffix into at most maxLines lines. It removes words from the middle, because the
+// start of a message names the operation and its end names the error.
+func wrapAndElideMiddle(quote, suffix string, width, maxLines int) []string {
 	if lines := textutil.Wrap(quote+suffix, width); len(lines) <= maxLines {
 		return lines
 	}

@@ -11,8 +11,8 @@ import (
 	"zlog/internal/textutil"
 )
 
-// sources accounts for every input.
-func (t *textReport) sources() {
+// writeSourcesSection writes the section that lists every input log, with notes on how it was read.
+func (t *textReport) writeSourcesSection() {
 	t.heading("Sources", strings.TrimSpace(t.cite.commonDir+"  "+t.cite.date))
 	t.sourceTable()
 	for i := range t.r.Sources {

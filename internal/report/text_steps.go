@@ -26,7 +26,7 @@ func (p *termWriter) stepList(title string, steps []diagnosis.Step) {
 // step writes a step with its command and warning. defined records the shell variables that earlier steps explained.
 func (p *termWriter) step(lead string, s diagnosis.Step, defined map[string]bool) {
 	command, definitions := shortenVariables(s.Command, defined)
-	instruction := summary.Sentence(s.Says())
+	instruction := summary.EnsurePeriod(s.Says())
 	if len(definitions) > 0 {
 		instruction += " Set " + textutil.And(definitions) + "."
 	}
@@ -34,9 +34,9 @@ func (p *termWriter) step(lead string, s diagnosis.Step, defined map[string]bool
 		instruction = strings.TrimRight(instruction, ".:") + ":"
 	}
 	p.wrapped(span{lead, bold}, instruction, plain)
-	p.commandAt(len(lead)+2, command)
+	p.writeIndentedCommand(len(lead)+2, command)
 	if s.Danger != "" {
-		p.wrapped(indentBy(len(lead)), "Warning: "+summary.Sentence(s.Danger), yellow)
+		p.wrapped(indentBy(len(lead)), "Warning: "+summary.EnsurePeriod(s.Danger), yellow)
 	}
 }
 
@@ -55,8 +55,8 @@ func shortenVariables(command string, defined map[string]bool) (short string, de
 	return requiredVariable.ReplaceAllString(command, "$${$1:?}"), definitions
 }
 
-// commandAt writes a command of one or more lines without wrapping it.
-func (p *termWriter) commandAt(indent int, command string) {
+// writeIndentedCommand writes a command of one or more lines without wrapping it.
+func (p *termWriter) writeIndentedCommand(indent int, command string) {
 	for line := range strings.Lines(command) {
 		if line = strings.TrimSpace(line); line != "" {
 			p.line(indentBy(indent), span{line, cyan})
@@ -73,9 +73,9 @@ func (p *termWriter) causeList(title string, causes []diagnosis.AlternativeCause
 	p.heading(title, "")
 	for i, c := range causes {
 		lead := fmt.Sprintf("  %d. ", i+1)
-		p.wrapped(span{lead, plain}, summary.Sentence(c.Cause), plain)
+		p.wrapped(span{lead, plain}, summary.EnsurePeriod(c.Cause), plain)
 		if withChecks && c.Tell != "" {
-			p.wrapped(indentBy(len(lead)), "Check: "+summary.Sentence(c.Tell), plain)
+			p.wrapped(indentBy(len(lead)), "Check: "+summary.EnsurePeriod(c.Tell), plain)
 		}
 	}
 }

@@ -76,12 +76,12 @@ func eventText(m *diagnosis.Moment) string {
 func (t *timelineWriter) writeList(moments []diagnosis.Moment) {
 	for i := range moments {
 		t.writeDate(&moments[i])
-		t.writeRow(&moments[i])
+		t.writeFullWidthEvent(&moments[i])
 	}
 }
 
-// writeRow writes an event across the full width.
-func (t *timelineWriter) writeRow(m *diagnosis.Moment) {
+// writeFullWidthEvent writes an event across the full width.
+func (t *timelineWriter) writeFullWidthEvent(m *diagnosis.Moment) {
 	lead, text := textutil.Pad(formatTime(m.Time, "15:04:05.000"), stampWidth)+"  ", eventText(m)
 	switch m.Kind {
 	case diagnosis.IncidentStarted:
@@ -112,7 +112,7 @@ func (t *timelineWriter) writeColumns(moments []diagnosis.Moment) {
 			at[n] = true
 		}
 		if m.IsIncident() || !slices.ContainsFunc(t.nodes, func(n string) bool { return at[n] }) {
-			t.writeRow(m)
+			t.writeFullWidthEvent(m)
 			continue
 		}
 		for i, text := range textutil.Wrap(textutil.Escape(eventText(m)), t.columnWidth) {
@@ -144,7 +144,7 @@ func (t *timelineWriter) writeColumns(moments []diagnosis.Moment) {
 }
 
 // shortenDistinct shortens names to width cells. It cuts the end, the start or the middle, whichever keeps the names
-// shortenDistinct.
+// distinct.
 func shortenDistinct(names []string, width int) []string {
 	cuts := []func(string) string{
 		func(s string) string { return textutil.Clip(s, width) },

@@ -9,8 +9,8 @@ import (
 	"unicode/utf8"
 )
 
-// maxMarks is the number of combining marks allowed on one character. More would spill into neighboring lines.
-const maxMarks = 2
+// maxCombiningMarks is the number of combining marks allowed on one character. More would spill into neighboring lines.
+const maxCombiningMarks = 2
 
 // Escape makes untrusted text safe to print as one line. Anything that would move the cursor, change colors, or
 // reorder or hide text becomes a visible escape such as \x1b, \n or \u202e. Backslashes are left alone, so Escape is
@@ -35,7 +35,7 @@ func escape(s string, multiline bool) string {
 		if invalid := r == utf8.RuneError && size == 1; invalid {
 			fmt.Fprintf(&b, `%s\x%02x`, s[copied:i], s[i])
 			copied = i + size
-		} else if IsHidden(r) || marks > maxMarks {
+		} else if IsHidden(r) || marks > maxCombiningMarks {
 			b.WriteString(s[copied:i])
 			b.WriteString(escapeRune(r))
 			copied = i + size

@@ -9,9 +9,9 @@ import (
 // maxEdits is the largest edit distance at which a word counts as a misspelling of another.
 const maxEdits = 2
 
-// Nearest returns the candidate that word is most likely a misspelling of, or "" if none is close. Of equally close
-// candidates it returns the first in lexical order.
-func Nearest(word string, candidates iter.Seq[string]) string {
+// ClosestSpelling returns the candidate that word is most likely a misspelling of, or "" if none is close. Of equally
+// close candidates it returns the first in lexical order.
+func ClosestSpelling(word string, candidates iter.Seq[string]) string {
 	best, least := "", maxEdits+1
 	for c := range candidates {
 		if max(len(word), len(c))-min(len(word), len(c)) > maxEdits {

@@ -7,34 +7,36 @@ import (
 	"github.com/mattn/go-runewidth"
 )
 
-// cells measures terminal width. It is configured rather than detected, so that a report wraps the same way
+// widthMeasurer measures terminal width. It is configured rather than detected, so that a report wraps the same way
 // everywhere: characters of ambiguous width (… · ✘) count as one cell.
-var cells = func() *runewidth.Condition {
+var widthMeasurer = func() *runewidth.Condition {
 	c := runewidth.NewCondition()
 	c.EastAsianWidth = false
 	c.StrictEmojiNeutral = true
 	return c
 }()
 
-// narrow lists the non-ASCII characters in zlog's own output, each one cell wide. Measuring them without runewidth
-// avoids building its 2 MB table, which takes more than a millisecond.
-const narrow = "·×…–→✓✔✗✘─│┄▂▇◆"
+// singleCellRunes lists the non-ASCII characters in zlog's own output, each one cell wide. Measuring them without
+// runewidth avoids building its 2 MB table, which takes more than a millisecond.
+const singleCellRunes = "·×…–→✓✔✗✘─│┄▂▇◆"
 
-// mayNotBeNarrow reports whether r may occupy zero or two cells.
-func mayNotBeNarrow(r rune) bool { return (r < 0x20 || r > 0x7e) && !strings.ContainsRune(narrow, r) }
+// mayBeWideOrZeroWidth reports whether r may occupy zero or two cells.
+func mayBeWideOrZeroWidth(r rune) bool {
+	return (r < 0x20 || r > 0x7e) && !strings.ContainsRune(singleCellRunes, r)
+}
 
 // Width returns the number of terminal cells that s occupies. s must not contain control characters.
 func Width(s string) int {
-	if strings.ContainsFunc(s, mayNotBeNarrow) {
-		return cells.StringWidth(s)
+	if strings.ContainsFunc(s, mayBeWideOrZeroWidth) {
+		return widthMeasurer.StringWidth(s)
 	}
 	return utf8.RuneCountInString(s)
 }
 
 // Truncate shortens s to at most width cells, including tail, which is appended only if s is shortened.
 func Truncate(s string, width int, tail string) string {
-	if strings.ContainsFunc(s, mayNotBeNarrow) {
-		return cells.Truncate(s, width, tail)
+	if strings.ContainsFunc(s, mayBeWideOrZeroWidth) {
+		return widthMeasurer.Truncate(s, width, tail)
 	}
 	if utf8.RuneCountInString(s) <= width {
 		return s

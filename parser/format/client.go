@@ -23,7 +23,7 @@ var Client = Format{
 
 func cutClient(line string) (Header, bool) {
 	rest := trimPID(line)
-	h, word, ok := cutBracketed(rest)
+	h, word, ok := cutBracketedTimeAndLevel(rest)
 	ok = ok && (len(rest) < len(line) || isClientLine(word, h.Time, rest[h.End:]))
 	h.End += len(line) - len(rest)
 	return h, ok
@@ -42,7 +42,7 @@ func isClientLine(word, stamp, after string) bool {
 	place, _, _ := strings.Cut(strings.TrimLeft(after, " "), " ")
 	return after != "" && after[0] == '\t' || len(stamp) == len("        0.000") ||
 		len(stamp) > 10 && stamp[10] == 'T' ||
-		IsLocation(place)
+		IsSourceLocation(place)
 }
 
 // trimPID removes a leading process ID such as "(7181)".
@@ -83,7 +83,7 @@ func parseClient(ev *event.Event, s, more string) string {
 	place, rest, _ := strings.Cut(s, " ")
 	rest = strings.TrimLeft(rest, " ")
 	place, short := strings.CutSuffix(place, ":")
-	if !IsLocation(place) {
+	if !IsSourceLocation(place) {
 		ev.Msg = s
 		return more
 	}
@@ -95,8 +95,8 @@ func parseClient(ev *event.Event, s, more string) string {
 	return more
 }
 
-// IsLocation reports whether s is a source file with a line number, such as ziti-sdk:utils.c:169.
-func IsLocation(s string) bool {
+// IsSourceLocation reports whether s is a source file with a line number, such as ziti-sdk:utils.c:169.
+func IsSourceLocation(s string) bool {
 	i := strings.LastIndexByte(s, ':')
 	return i > 0 && isNumeric(s[i+1:], "")
 }

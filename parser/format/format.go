@@ -45,12 +45,12 @@ type Header struct {
 // All lists the formats in order of precedence. A line belongs to the first format that accepts it. If a source has
 // equally many lines of two formats, the earlier one is reported.
 var All = []*Format{
-	&SlogText, &Logrus, &Terminal, &Pfxlog, &Client, &Hclog, &Golog, &Logcat, &Winston, &WinstonCrash,
+	&SlogText, &Logrus, &LogrusTerminal, &Pfxlog, &Client, &Hclog, &Golog, &Logcat, &Winston, &WinstonCrash,
 	&APIError,
 }
 
-// StartingWith returns the formats whose lines can start with b.
-func StartingWith(b byte) []*Format { return byFirstByte[b] }
+// CandidatesForFirstByte returns the formats whose lines can start with b.
+func CandidatesForFirstByte(b byte) []*Format { return byFirstByte[b] }
 
 var byFirstByte = func() (of [256][]*Format) {
 	for _, f := range All {
@@ -82,7 +82,7 @@ func Detect(line string) (*Format, Header) {
 // if line contains no record.
 func FindRecord(line string) (int, Header) {
 	for i := range len(line) {
-		if i > 0 && IsWord(line[i-1:i]) {
+		if i > 0 && IsIdentifierLike(line[i-1:i]) {
 			continue
 		}
 		if f, h := Detect(line[i:]); f.IsUnambiguous(&h) {

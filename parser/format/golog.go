@@ -77,7 +77,7 @@ func parseGolog(ev *event.Event, s, more string) string {
 	ev.Msg = s
 	l, rest, ok := cutSlogLevel(s)
 	if place, after, named := strings.Cut(s, ": "); !ok && named && strings.IndexByte(place, ' ') < 0 {
-		if l, rest, ok = cutSlogLevel(after); ok && IsLocation(place) {
+		if l, rest, ok = cutSlogLevel(after); ok && IsSourceLocation(place) {
 			ev.File = place
 		}
 	}
@@ -92,7 +92,7 @@ func parseGolog(ev *event.Event, s, more string) string {
 		}
 		i += space + 1
 		key, _, ok := strings.Cut(rest[i:], "=")
-		if ok && IsWord(key) && parsePairs(ev, rest[i:], true) {
+		if ok && IsIdentifierLike(key) && parsePairs(ev, rest[i:], true) {
 			ev.Msg = strings.TrimRight(rest[:i], " ")
 			break
 		}

@@ -48,7 +48,7 @@ func cutHclog(line string) (h Header, ok bool) {
 func parseHclog(ev *event.Event, s, more string) string {
 	h, _ := cutHclog(s)
 	ev.Level, s = h.Level, strings.TrimLeft(s[h.End:], " ")
-	if module, rest, ok := strings.Cut(s, ": "); ok && IsWord(module) && !parsePairs(ev, rest, false) {
+	if module, rest, ok := strings.Cut(s, ": "); ok && IsIdentifierLike(module) && !parsePairs(ev, rest, false) {
 		ev.Add("@module", module)
 		s = rest
 	}
@@ -93,7 +93,7 @@ func parseMultilineValues(ev *event.Event, s string) (rest string) {
 		switch {
 		case key != "" && (bar == '|' || bar == '│'):
 			value = append(value, strings.TrimPrefix(text[size:], " "))
-		case isKey && IsWord(name):
+		case isKey && IsIdentifierLike(name):
 			end()
 			key = name
 		default:

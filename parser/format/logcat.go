@@ -90,7 +90,7 @@ func parseLogcat(ev *event.Event, s, more string) string {
 	if inner, ok := cutClient(ev.Msg); ok && inner.hasValidTime() {
 		return parseClient(ev, ev.Msg, "")
 	}
-	if place, function, _ := strings.Cut(h.Tag, " "); IsLocation(place) {
+	if place, function, _ := strings.Cut(h.Tag, " "); IsSourceLocation(place) {
 		setLocation(ev, place)
 		ev.Func, _, _ = strings.Cut(function, "(")
 	} else if h.Tag != "" {

@@ -18,7 +18,8 @@ var Logrus = Format{
 	CutHeader:      cutLogrus,
 }
 
-// cutLogrus also accepts a line without a timestamp, which logrus writes with DisableTimestamp.
+// cutLogrus parses the header of a line in logrus's text format. It also accepts a line without a timestamp, which
+// logrus writes with DisableTimestamp.
 func cutLogrus(line string) (Header, bool) {
 	rest, untimed := strings.CutPrefix(line, "level=")
 	if !untimed {

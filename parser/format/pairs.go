@@ -62,15 +62,16 @@ func unquote(q string) string {
 func isKey(s string) bool {
 	words := 0
 	for w := range strings.SplitSeq(s, " ") {
-		if words++; words > 3 || !IsWord(w) {
+		if words++; words > 3 || !IsIdentifierLike(w) {
 			return false
 		}
 	}
 	return true
 }
 
-// IsWord reports whether s is not empty and consists only of ASCII letters, digits and the characters - _ . @ /.
-func IsWord(s string) bool {
+// IsIdentifierLike reports whether s is not empty and consists only of ASCII letters, digits and the characters - _ . @
+// /.
+func IsIdentifierLike(s string) bool {
 	for i := range len(s) {
 		c := s[i]
 		if (c < '0' || c > '9') && (c|0x20 < 'a' || c|0x20 > 'z') && !strings.ContainsRune("-_.@/", rune(c)) {

@@ -20,7 +20,7 @@ var Pfxlog = Format{
 	IsIncomplete:   hasUnclosedFields,
 	WarningMarkers: pfxlogWarningMarkers,
 	CutHeader: func(line string) (Header, bool) {
-		h, word, ok := cutBracketed(line)
+		h, word, ok := cutBracketedTimeAndLevel(line)
 		return h, ok && !isClientLine(word, h.Time, line[h.End:])
 	},
 }
@@ -30,12 +30,12 @@ var pfxlogWarningMarkers = []string{" WARNING", " ERROR", " FATAL", " PANIC"}
 // untimedFirstBytes are the bytes that a line can start with if its timestamp was removed: padding or a level.
 const untimedFirstBytes = " DEFIPTVW"
 
-// cutUntimed reads the level of a line without a timestamp. Any text can begin with a level, so a source location must
-// follow it:
+// cutLevelWithoutTime reads the level of a line without a timestamp. Any text can begin with a level, so a source
+// location must follow it:
 //
 //	ERROR ziti/controller/raft.(*BoltDbFsm).Apply: applying log resulted in error
 //	 WARN ziti-sdk:ziti.c:1712 version_cb() failed to get controller version
-func cutUntimed(line string) (h Header, word string, ok bool) {
+func cutLevelWithoutTime(line string) (h Header, word string, ok bool) {
 	const maxPadding = len("   VERBOSE")
 	rest := strings.TrimLeft(line[:min(len(line), 512)], " ")
 	padding := min(len(line), 512) - len(rest)
@@ -58,7 +58,7 @@ func beginsWithLocation(s string) bool {
 		return false
 	}
 	name, colon := strings.CutSuffix(s[:end], ":")
-	if IsLocation(name) {
+	if IsSourceLocation(name) {
 		return isSourceFile(name[:strings.LastIndexByte(name, ':')])
 	}
 	rest := s[end:]
@@ -75,10 +75,10 @@ func isSourceFile(name string) bool {
 	return false
 }
 
-// cutBracketed reads the timestamp in brackets, if there is one, and the level that follows it.
-func cutBracketed(line string) (h Header, word string, ok bool) {
+// cutBracketedTimeAndLevel reads the timestamp in brackets, if there is one, and the level that follows it.
+func cutBracketedTimeAndLevel(line string) (h Header, word string, ok bool) {
 	if !strings.HasPrefix(line, "[") {
-		return cutUntimed(line)
+		return cutLevelWithoutTime(line)
 	}
 	end := strings.IndexByte(line[:min(len(line), 48)], ']')
 	if end < 2 {
@@ -136,7 +136,7 @@ func parsePfxlog(ev *event.Event, s, more string) string {
 }
 
 func parsePfxlogLine(ev *event.Event, s string) {
-	h, _, _ := cutBracketed(s)
+	h, _, _ := cutBracketedTimeAndLevel(s)
 	ev.Level, s = h.Level, strings.TrimPrefix(s[h.End:], " ")
 	full := s
 	if i := strings.IndexAny(s, " :"); i >= 0 {
@@ -206,7 +206,8 @@ func parseBracketedFields(ev *event.Event, s string) string {
 }
 
 // valueEnd returns the index of the bracket that closes a field value, which precedes "}" or " key=[". It returns -1 if
-// there is none.
+// there is none. If balanced is set, nested pairs of brackets are skipped and only the first unmatched bracket can
+// close the value.
 func valueEnd(s string, balanced bool) int {
 	depth := 0
 	for i := 0; i < len(s); i++ {

@@ -6,11 +6,11 @@ import (
 	"zlog/internal/event"
 )
 
-// Terminal is the text format that logrus uses on a terminal. The brackets hold either the seconds since process start
-// or a full timestamp.
+// LogrusTerminal is the text format that logrus uses on a terminal. The brackets hold either the seconds since process
+// start or a full timestamp.
 //
 //	INFO[0012]raft.go:12 raft.Run() entering leader state                        term=2
-var Terminal = Format{Name: Logrus.Name, FirstBytes: "TDIWEFP", CutHeader: cutTerminal, ParseLine: parseTerminal,
+var LogrusTerminal = Format{Name: Logrus.Name, FirstBytes: "TDIWEFP", CutHeader: cutTerminal, ParseLine: parseTerminal,
 	WarningMarkers: []string{"WARN[0", "ERRO[0", "FATA[0", "PANI[0", "WARN[2", "ERRO[2", "FATA[2", "PANI[2"}}
 
 var terminalLevels = map[string]event.Level{

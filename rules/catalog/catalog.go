@@ -69,7 +69,7 @@ func Search(set *rules.Set, query string, read rules.ParseFunc, limit int) []Ent
 	entries, words := append(Rules(set), Recipes(set)...), strings.Fields(query)
 	found := matchWords(entries, words)
 	if len(found) == 0 {
-		found = matchLetters(entries, strings.Join(words, ""))
+		found = matchSubsequence(entries, strings.Join(words, ""))
 	}
 	found = found[:min(len(found), max(limit, 0))]
 	if m := set.Interpret(query, read).Meaning; m != nil && m.Signature != nil && len(words) > 1 {
@@ -122,8 +122,9 @@ func wordWeight(e Entry, word string) int {
 	return 0
 }
 
-// matchLetters returns the entries whose ID and title contain the letters in order or, failing that, whose text does.
-func matchLetters(entries []Entry, letters string) []Entry {
+// matchSubsequence returns the entries whose ID and title contain the letters in order or, failing that, whose text
+// does.
+func matchSubsequence(entries []Entry, letters string) []Entry {
 	names, texts := make([]string, len(entries)), make([]string, len(entries))
 	for i, e := range entries {
 		names[i], texts[i] = e.ID+" "+e.Title, e.text

@@ -39,7 +39,7 @@ func (s engine) assemble(sv *solver, a *evaluation) *diagnosis.Diagnosis {
 	if best.variant.Kind == "transient" || best.variant.Kind == "" && dg.Kind == "transient" {
 		d.MarkTransient()
 	} else if dg.Retried != nil {
-		sv.applyLimit(d, dg.Retried.Limit.Duration)
+		sv.markTransientIfBrief(d, dg.Retried.Limit.Duration)
 	}
 	sv.assignNodes(d, sols)
 	s.addEvidence(sv, d, a, sols)
@@ -50,9 +50,10 @@ func (s engine) assemble(sv *solver, a *evaluation) *diagnosis.Diagnosis {
 // maxBriefPerDay is how many brief occurrences of a diagnosis in a day are not yet a problem.
 const maxBriefPerDay = 4
 
-// applyLimit makes d transient if every occurrence recovered within limit, there were few of them, and the logs
-// continue long enough to show that. If only more lines could show it, d is provisional.
-func (s *solver) applyLimit(d *diagnosis.Diagnosis, limit time.Duration) {
+// markTransientIfBrief makes d transient if every occurrence recovered within limit, no day had more than
+// maxBriefPerDay of them, and the logs continue long enough to show that. If the logs end too soon to tell, it marks d
+// as provisional.
+func (s *solver) markTransientIfBrief(d *diagnosis.Diagnosis, limit time.Duration) {
 	if limit == 0 || len(d.Occurrences) == 0 || s.input.End == nil {
 		return
 	}
@@ -146,7 +147,7 @@ func (s engine) addEvidence(sv *solver, d *diagnosis.Diagnosis, a *evaluation, s
 	var required, recoveries, supporting []*event.Match
 	for _, x := range sols {
 		for _, m := range x.evidence {
-			required = append(required, loggedMatches(m)...)
+			required = append(required, underlyingLogMatches(m)...)
 		}
 	}
 	required = sortedUnique(required)
@@ -160,24 +161,24 @@ func (s engine) addEvidence(sv *solver, d *diagnosis.Diagnosis, a *evaluation, s
 		d.Count += m.Count
 	}
 	for _, o := range d.Occurrences {
-		if m := a.recovery(o); m != nil {
-			recoveries = append(recoveries, loggedMatches(m)...)
+		if m := a.recoveryMatch(o); m != nil {
+			recoveries = append(recoveries, underlyingLogMatches(m)...)
 		}
 		for _, id := range a.dg.Evidence {
 			for _, m := range sv.byID[id] {
 				if o.Overlaps(m.At.Add(-timeSlack), m.LastAt.Add(timeSlack)) && sv.mayConcern(m, d.Nodes) {
-					supporting = append(supporting, loggedMatches(m)...)
+					supporting = append(supporting, underlyingLogMatches(m)...)
 				}
 			}
 		}
 	}
 	supporting = sortedUnique(supporting)
-	sv.attribute(d, required)
-	sv.attribute(d, supporting)
+	sv.markExplained(d, required)
+	sv.markExplained(d, supporting)
 	d.Evidence = s.buildEvidence(required, sortedUnique(recoveries), supporting)
 	key := map[lineKey]bool{}
 	for _, m := range slices.Concat(bestSolution(sols, d).evidence, recoveries) {
-		for _, logged := range loggedMatches(m) {
+		for _, logged := range underlyingLogMatches(m) {
 			key[lineOf(logged)] = true
 		}
 	}
@@ -213,7 +214,7 @@ func (s engine) fillText(sv *solver, d *diagnosis.Diagnosis, dg *rules.Diagnosis
 		steps, d.AfterRecovery = after, true
 	}
 	for _, st := range s.Steps(steps, value, d.Evidence...) {
-		if appliesToNodes(st.Versions, d.Nodes, sv) {
+		if anyNodeInVersionRange(st.Versions, d.Nodes, sv) {
 			d.Remediation = append(d.Remediation, st)
 		}
 	}
@@ -279,8 +280,9 @@ func (s *solver) peerProperty(name string, a *solution) string {
 	return ""
 }
 
-// appliesToNodes reports whether one of the nodes runs a version in the given range.
-func appliesToNodes(versions string, nodes []string, sv *solver) bool {
+// anyNodeInVersionRange reports whether one of the nodes runs a version in the range versions. It also returns true if
+// the range is empty or invalid, or if there are no nodes.
+func anyNodeInVersionRange(versions string, nodes []string, sv *solver) bool {
 	r, ok := rules.ParseVersionRange(versions)
 	if versions == "" || !ok || len(nodes) == 0 {
 		return true

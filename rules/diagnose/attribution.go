@@ -80,8 +80,8 @@ func (s *solver) buildAttribution(set engine, found map[string]*diagnosis.Diagno
 	return a
 }
 
-// attribute records that d explains the matches, even those that its evidence omits.
-func (s *solver) attribute(d *diagnosis.Diagnosis, ms []*event.Match) {
+// markExplained records that d explains the matches, even those that its evidence omits.
+func (s *solver) markExplained(d *diagnosis.Diagnosis, ms []*event.Match) {
 	for _, m := range ms {
 		s.attributed[lineOf(m)] = d
 	}

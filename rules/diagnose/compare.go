@@ -39,9 +39,9 @@ func (s *solver) parseComparison(want string, m *event.Match, a *solution) compa
 func (x *comparison) holds(got string) bool {
 	switch x.op {
 	case "", "=":
-		return got == x.want || x.list && isAlternative(got, x.want)
+		return got == x.want || x.list && inPipeSeparatedList(got, x.want)
 	case "!":
-		return got != x.want && !(x.list && isAlternative(got, x.want))
+		return got != x.want && !(x.list && inPipeSeparatedList(got, x.want))
 	case "~":
 		return strings.Contains(got, x.want)
 	case "!~":
@@ -61,8 +61,8 @@ func (x *comparison) holds(got string) bool {
 	return false
 }
 
-// isAlternative reports whether text is an element of a list separated by "|".
-func isAlternative(text, list string) bool {
+// inPipeSeparatedList reports whether text is an element of a list separated by "|".
+func inPipeSeparatedList(text, list string) bool {
 	for more := true; more; {
 		var one string
 		if one, list, more = strings.Cut(list, "|"); one == text {

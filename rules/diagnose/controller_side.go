@@ -41,7 +41,7 @@ func (s engine) controllerFindings(
 				candidate.byNode[m.Node] = append(candidate.byNode[m.Node], m)
 			}
 		}
-		candidate.judge(sv)
+		candidate.keepProblemMatches(sv)
 		causes := func(t *findingBuilder) bool { return t.findCause([]*findingBuilder{candidate}) != nil }
 		if slices.ContainsFunc(all, causes) {
 			out = append(out, candidate)
@@ -50,8 +50,8 @@ func (s engine) controllerFindings(
 	return out
 }
 
-// explainsClientFailure reports whether sig is a controller's message about the operation that failed in another
-// program's message, or about a more or less specific form of that operation.
+// explainsClientFailure reports whether sig is a controller's message about the operation that fails in another
+// program's signature, of, or about a more general or more specific form of that operation.
 func explainsClientFailure(sig, of *rules.Signature) bool {
 	return sig.Program == string(diagnosis.Controller) && of.Program != sig.Program &&
 		of.Operation != "" && sig.Operation != "" &&

@@ -104,8 +104,8 @@ func (a *evaluation) occurrences() [][]diagnosis.Occurrence {
 	return out
 }
 
-// recovery returns the line that ended an occurrence, or nil if none did.
-func (a *evaluation) recovery(o diagnosis.Occurrence) *event.Match {
+// recoveryMatch returns the line that ended an occurrence, or nil if none did.
+func (a *evaluation) recoveryMatch(o diagnosis.Occurrence) *event.Match {
 	for _, p := range a.subjects {
 		for _, m := range p.recoveries {
 			if !o.Until.IsZero() && m.At.Equal(o.Until.Time) {
@@ -138,14 +138,14 @@ func (s *solver) suppress(evals []*evaluation) {
 			nodes := s.involvedNodes(a)
 			isAbsent := func(id string) bool { return !found(id) }
 			for _, id := range slices.DeleteFunc(slices.Clone(a.dg.Suppresses), isAbsent) {
-				s.attribute(d, byID[id].removeSolutions(d.Occurrences, nodes))
+				s.markExplained(d, byID[id].removeSolutions(d.Occurrences, nodes))
 			}
 		}
 	}
 }
 
-// involvedNodes returns the nodes that logged, or are named in, the lines of a diagnosis. It suppresses nothing on
-// other nodes.
+// involvedNodes returns the nodes that logged, or are named in, the lines of a diagnosis. A diagnosis can suppress
+// others only on these nodes.
 func (s *solver) involvedNodes(a *evaluation) map[string]bool {
 	out := map[string]bool{}
 	for _, sol := range a.solutions() {
@@ -175,8 +175,8 @@ func (s *solver) involvedNodes(a *evaluation) map[string]bool {
 	return out
 }
 
-// onAny reports whether one of the nodes logged a line of the solution, or the solution has no lines.
-func (a *solution) onAny(nodes map[string]bool) bool {
+// loggedByAnyNode reports whether one of the nodes logged a line of the solution, or the solution has no lines.
+func (a *solution) loggedByAnyNode(nodes map[string]bool) bool {
 	return len(a.evidence) == 0 || slices.ContainsFunc(a.evidence, func(m *event.Match) bool { return nodes[m.Node] })
 }
 
@@ -185,13 +185,13 @@ func (a *evaluation) removeSolutions(times []diagnosis.Occurrence, nodes map[str
 	for _, p := range a.subjects {
 		p.sols = slices.DeleteFunc(p.sols, func(a *solution) bool {
 			from, to := a.span()
-			hidden := a.onAny(nodes) &&
+			hidden := a.loggedByAnyNode(nodes) &&
 				(len(times) == 0 || from.IsZero() || slices.ContainsFunc(times, func(o diagnosis.Occurrence) bool {
 					return o.Overlaps(from.Add(-relatedGap), to.Add(relatedGap))
 				}))
 			for _, m := range a.evidence {
 				if hidden {
-					gone = append(gone, loggedMatches(m)...)
+					gone = append(gone, underlyingLogMatches(m)...)
 				}
 			}
 			return hidden

@@ -13,15 +13,15 @@ import (
 type episode struct {
 	from, last time.Time // of the first and last failure
 	until      time.Time // when it ended; zero if it is open
-	end        ending
+	end        episodeEndReason
 	lines      []*event.Match
 }
 
-// ending is what ended an episode.
-type ending int
+// episodeEndReason is what ended an episode.
+type episodeEndReason int
 
 const (
-	stillOpen ending = iota
+	stillOpen episodeEndReason = iota
 	bySuccess
 	bySilence
 	byRestart
@@ -38,8 +38,8 @@ const (
 	unrelatedGap = 90 * time.Minute
 )
 
-// A timeline holds what can end the episodes of one subject. All times are in order.
-type timeline struct {
+// A episodeBoundaries holds what can end the episodes of one subject. All times are in order.
+type episodeBoundaries struct {
 	successes []time.Time
 	restarts  []time.Time                            // only for a state that is held in memory
 	asleep    func(from, to time.Time) time.Duration // how long the host slept; nil if that does not matter
@@ -48,13 +48,13 @@ type timeline struct {
 	limit     time.Duration                          // how long a retried failure may last; 0 for other failures
 }
 
-// split groups failures, which must be in order of their start, into episodes. The last episode is left open unless a
-// success line or a restart ends it; see retryJudge.settle.
-func (tl *timeline) split(failures []episode) []episode {
+// groupIntoEpisodes groups failures, which must be in order of their start, into episodes. The last episode is left
+// open unless a success line or a restart ends it; see retryJudge.settle.
+func (tl *episodeBoundaries) groupIntoEpisodes(failures []episode) []episode {
 	var out []episode
 	var pause time.Duration // before the previous failure of the current episode
 	for _, f := range failures {
-		if n := len(out); n > 0 && !tl.finish(&out[n-1], f.from, pause) {
+		if n := len(out); n > 0 && !tl.tryEndEpisode(&out[n-1], f.from, pause) {
 			e := &out[n-1]
 			if since := f.from.Sub(e.last); since > time.Second { // one attempt may write several lines
 				pause = since
@@ -66,14 +66,14 @@ func (tl *timeline) split(failures []episode) []episode {
 		out = append(out, f)
 	}
 	if n := len(out); n > 0 {
-		tl.finish(&out[n-1], time.Time{}, pause)
+		tl.tryEndEpisode(&out[n-1], time.Time{}, pause)
 	}
 	return out
 }
 
-// finish ends e if something ended it before the next failure, and reports whether it did. next is zero if no failure
-// follows. pause is the most recent interval between e's failures.
-func (tl *timeline) finish(e *episode, next time.Time, pause time.Duration) bool {
+// tryEndEpisode ends e if something ended it before the next failure, and reports whether it did. next is zero if no
+// failure follows. pause is the most recent interval between e's failures.
+func (tl *episodeBoundaries) tryEndEpisode(e *episode, next time.Time, pause time.Duration) bool {
 	repeats := tl.gap > 0 && tl.limit > 0
 	success, ok := firstBetween(tl.successes, e.last, next)
 	// Long after a repeating line has stopped, a success is about something else.
@@ -126,7 +126,7 @@ func (e *episode) requiredSilence(floor time.Duration) time.Duration {
 	return floor
 }
 
-// occurrence converts e. An episode that nothing ended gets the status open.
+// occurrence converts e to an occurrence for the report. The parameter open is the status to use if nothing ended e.
 func (e *episode) occurrence(open diagnosis.Status) diagnosis.Occurrence {
 	o := diagnosis.Occurrence{From: diagnosis.Time{Time: e.from}, Last: diagnosis.Time{Time: e.last}, Status: open}
 	if e.end != stillOpen {
@@ -143,12 +143,12 @@ func persistentOccurrences(
 	observable bool,
 	end time.Time,
 ) []diagnosis.Occurrence {
-	tl := timeline{successes: successes, end: end}
+	tl := episodeBoundaries{successes: successes, end: end}
 	if !observable {
 		tl.gap = unrelatedGap
 	}
 	var out []diagnosis.Occurrence
-	for _, e := range tl.split(failures) {
+	for _, e := range tl.groupIntoEpisodes(failures) {
 		status := diagnosis.UnknownStatus
 		if e.end == bySilence {
 			e.end = stillOpen
@@ -163,9 +163,9 @@ func persistentOccurrences(
 // recurringOccurrences returns the occurrences of a diagnosis whose lines repeat for as long as the fault lasts, so
 // that silence ends it, too.
 func recurringOccurrences(failures []episode, successes []time.Time, end time.Time) []diagnosis.Occurrence {
-	tl := timeline{successes: successes, end: end, gap: unrelatedGap}
+	tl := episodeBoundaries{successes: successes, end: end, gap: unrelatedGap}
 	var out []diagnosis.Occurrence
-	for _, e := range tl.split(failures) {
+	for _, e := range tl.groupIntoEpisodes(failures) {
 		if e.end == stillOpen && end.Sub(e.last) > e.requiredSilence(unrelatedGap) {
 			e.until, e.end = e.last, bySilence
 		}
@@ -174,8 +174,8 @@ func recurringOccurrences(failures []episode, successes []time.Time, end time.Ti
 	return out
 }
 
-// failuresOf returns one episode for each match that has a time. The matches must be in order.
-func failuresOf(ms []*event.Match) []episode {
+// episodePerMatch returns one episode for each match that has a time. The matches must be in order.
+func episodePerMatch(ms []*event.Match) []episode {
 	out := make([]episode, 0, len(ms))
 	for i, m := range ms {
 		if m.At.IsZero() {

@@ -248,7 +248,7 @@ func TestEpisodes_BriefFailuresAreSummarized(t *testing.T) {
 func TestPersistent_OnlySuccessEndsAnOccurrence(t *testing.T) {
 	at := func(h int) time.Time { return episodeStart.Add(time.Duration(h) * time.Hour) }
 	const over, ongoing, unknown = diagnosis.Resolved, diagnosis.Ongoing, diagnosis.UnknownStatus
-	failures := failuresOf(logLines(t, "misconfigured 1h", "misconfigured 10h"))
+	failures := episodePerMatch(logLines(t, "misconfigured 1h", "misconfigured 10h"))
 	for name, tc := range map[string]struct {
 		successes  []time.Time
 		observable bool

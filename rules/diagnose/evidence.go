@@ -8,8 +8,8 @@ import (
 	"zlog/internal/event"
 )
 
-// loggedMatches returns the matches that a fact was derived from, or m itself if it is not a fact.
-func loggedMatches(m *event.Match) []*event.Match {
+// underlyingLogMatches returns the matches that a fact was derived from, or m itself if it is not a fact.
+func underlyingLogMatches(m *event.Match) []*event.Match {
 	if _, ok := m.Fact(); ok {
 		return m.Because
 	}

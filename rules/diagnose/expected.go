@@ -79,8 +79,8 @@ func (l *lifecycle) idleBetween(from, to time.Time) time.Duration {
 	return total
 }
 
-// expectations are the times at which failures are side effects of an expected event.
-type expectations struct {
+// expectedEventWindows are the times at which failures are side effects of an expected event.
+type expectedEventWindows struct {
 	sv       *solver
 	events   []interval            // short transient events, which explain any retried failure
 	restarts map[string][]interval // by node; they explain failures to reach that node, however long they take
@@ -89,8 +89,8 @@ type expectations struct {
 // maxSideEffect is how long a transient event may last and still explain failures that do not name its node.
 const maxSideEffect = 30 * time.Minute
 
-func newExpectations(sv *solver, found map[string]*diagnosis.Diagnosis) *expectations {
-	x := &expectations{sv: sv, restarts: map[string][]interval{}}
+func newExpectedEventWindows(sv *solver, found map[string]*diagnosis.Diagnosis) *expectedEventWindows {
+	x := &expectedEventWindows{sv: sv, restarts: map[string][]interval{}}
 	around := func(from, to time.Time) interval { return interval{from.Add(-timeSlack), to.Add(timeSlack)} }
 	for _, d := range found {
 		for _, o := range d.Occurrences {
@@ -110,7 +110,7 @@ func newExpectations(sv *solver, found map[string]*diagnosis.Diagnosis) *expecta
 }
 
 // explains reports whether e lies entirely within an expected event.
-func (x *expectations) explains(e *episode) bool {
+func (x *expectedEventWindows) explains(e *episode) bool {
 	contains := func(v interval) bool { return !e.from.Before(v.from) && !maxTime(e.last, e.until).After(v.to) }
 	if slices.ContainsFunc(x.events, contains) {
 		return true
@@ -119,7 +119,7 @@ func (x *expectations) explains(e *episode) bool {
 		return false
 	}
 	peer := ""
-	for _, m := range sampleMatches(e.lines) {
+	for _, m := range firstThreeAndLast(e.lines) {
 		peer = cmp.Or(peer, x.sv.input.NodeName(m.Capture("address")), x.sv.input.NodeName(m.Capture("peer")))
 	}
 	return peer != "" && slices.ContainsFunc(x.restarts[peer], contains)

@@ -44,11 +44,11 @@ func (s engine) signatureFindings(
 	sv *solver,
 	found map[string]*diagnosis.Diagnosis,
 ) ([]diagnosis.Diagnosis, map[string]*findingBuilder, []episode) {
-	s.dropNonController(sv, found)
+	s.dropMisappliedDiagnoses(sv, found)
 	best := s.bestSignatures(sv)
 	heads := stackHeaders(sv, best)
 	known := sv.buildAttribution(s, found)
-	sv.expected = newExpectations(sv, found)
+	sv.expected = newExpectedEventWindows(sv, found)
 	var brief []episode
 	var all []*findingBuilder
 	for _, id := range sortedKeys(sv.byID) {
@@ -67,7 +67,7 @@ func (s engine) signatureFindings(
 				t.byNode[m.Node] = append(t.byNode[m.Node], cmp.Or(head, m))
 			}
 		}
-		t.judge(sv)
+		t.keepProblemMatches(sv)
 		brief = append(brief, t.brief...)
 		if len(t.matches) > 0 && !t.coveredByDiagnosis(found) {
 			t.findBugs(sv)
@@ -91,7 +91,7 @@ func (s engine) signatureFindings(
 				mergeEvidence(&out[i], &d)
 			}
 		}
-		t.supersede(found)
+		t.dropSupersededDiagnoses(found)
 		out = append(out, d)
 	}
 	if !slices.ContainsFunc(sortedKeys(found), func(id string) bool { return isRootCause(found[id]) }) && len(out) > 0 {
@@ -107,15 +107,16 @@ func (s engine) revealsCause(sig *rules.Signature, ms []*event.Match, found map[
 		if slices.Contains(s.Diagnosis(id).DependsOn, sig.Operation) {
 			t := &findingBuilder{Signature: sig, set: s, matches: ms}
 			t.findReason()
-			return t.isDecisive()
+			return t.identifiesRootCause()
 		}
 	}
 	return false
 }
 
-// isDecisive reports whether the finding's error identifies a root cause, unlike a timeout or a refused connection.
-func (t *findingBuilder) isDecisive() bool {
-	return t.reason != nil && !t.Symptom && t.set.IsDecisive(t.reason)
+// identifiesRootCause reports whether the finding's error identifies a root cause, unlike a timeout or a refused
+// connection.
+func (t *findingBuilder) identifiesRootCause() bool {
+	return t.reason != nil && !t.Symptom && t.set.IdentifiesRootCause(t.reason)
 }
 
 // coveredByDiagnosis reports whether t is a symptom that a diagnosis of the same nodes already reports, even if that
@@ -141,8 +142,9 @@ func (s engine) listsAsEvidence(d *rules.Diagnosis, signature string) bool {
 	})
 }
 
-// dropNonController removes the diagnoses for controllers that affect only routers or clients.
-func (s engine) dropNonController(sv *solver, found map[string]*diagnosis.Diagnosis) {
+// dropMisappliedDiagnoses removes from found each diagnosis whose rule is meant for controllers but whose affected
+// nodes are all routers or clients.
+func (s engine) dropMisappliedDiagnoses(sv *solver, found map[string]*diagnosis.Diagnosis) {
 	for _, id := range sortedKeys(found) {
 		if s.Diagnosis(id).Program == "any" || len(found[id].Nodes) == 0 {
 			continue
@@ -164,9 +166,9 @@ func isRootCause(d *diagnosis.Diagnosis) bool {
 // isConclusiveBug reports whether t is a known bug whose lines have no other cause, whatever else is found.
 func (t *findingBuilder) isConclusiveBug() bool { return t.Bug != nil && t.Bug.IsConclusive() }
 
-// supersede removes the diagnoses that report the finding's lines without naming their cause. "The controller crashed"
-// adds nothing once the cause of the crash is known.
-func (t *findingBuilder) supersede(found map[string]*diagnosis.Diagnosis) {
+// dropSupersededDiagnoses removes the diagnoses that report the finding's lines without naming their cause. "The
+// controller crashed" adds nothing once the cause of the crash is known.
+func (t *findingBuilder) dropSupersededDiagnoses(found map[string]*diagnosis.Diagnosis) {
 	lines := map[lineKey]bool{}
 	for _, m := range t.matches {
 		lines[lineOf(m)] = true
@@ -226,18 +228,18 @@ func stackHeaders(sv *solver, best map[lineKey]*rules.Signature) map[lineKey]*ev
 	return heads
 }
 
-// judge keeps the matches that are problems and works out their occurrences.
-func (t *findingBuilder) judge(sv *solver) {
+// keepProblemMatches keeps the matches that are problems and works out their occurrences.
+func (t *findingBuilder) keepProblemMatches(sv *solver) {
 	policy := t.set.retryPolicy(t.Signature)
 	for _, node := range sortedKeys(t.byNode) {
 		fatal := slices.SortedStableFunc(slices.Values(t.byNode[node]), byTime)
 		var retried []*event.Match
 		if !t.controllerSide {
-			retried, fatal = sv.classify(t.set, t.Signature, fatal)
+			retried, fatal = sv.splitRetriedAndFatal(t.set, t.Signature, fatal)
 		}
 		if len(retried) > 0 {
 			t.retried = true
-			t.addRetried(sv, policy, retried)
+			t.addRetryProblems(sv, policy, retried)
 		}
 		if len(fatal) > 0 {
 			var successes []time.Time
@@ -247,7 +249,7 @@ func (t *findingBuilder) judge(sv *solver) {
 			_, end := sv.logSpan(node)
 			t.matches, t.confirmed = append(t.matches, fatal...), true
 			t.occurrences = append(t.occurrences,
-				persistentOccurrences(failuresOf(fatal), successes, len(successes) > 0, end))
+				persistentOccurrences(episodePerMatch(fatal), successes, len(successes) > 0, end))
 		}
 	}
 	slices.SortStableFunc(t.matches, byTime)
@@ -261,8 +263,8 @@ func (t *findingBuilder) judge(sv *solver) {
 	}
 }
 
-// addRetried adds the problems among the retried failures of one node.
-func (t *findingBuilder) addRetried(sv *solver, policy *retryPolicy, ms []*event.Match) {
+// addRetryProblems adds the problems among the retried failures of one node.
+func (t *findingBuilder) addRetryProblems(sv *solver, policy *retryPolicy, ms []*event.Match) {
 	for n := len(ms); len(ms) > 0 && ms[0].At.IsZero(); ms = ms[1:] {
 		if !policy.harmlessUntimed(sv, ms[0], n) {
 			t.matches, t.confirmed = append(t.matches, ms[0]), true
@@ -312,7 +314,7 @@ func (t *findingBuilder) build(sv *solver) diagnosis.Diagnosis {
 		d.ProvisionalAt = t.provisionalAt
 	}
 	if p := t.latest; p != nil && !p.last.Before(d.From.Time) {
-		d.Pattern, d.Summary = p.pattern, p.sentence(t.set.retryPolicy(t.Signature).subject)+" "+d.Summary
+		d.Pattern, d.Summary = p.pattern, p.describeRecurrence(t.set.retryPolicy(t.Signature).subject)+" "+d.Summary
 	}
 	return d
 }

@@ -7,7 +7,8 @@ import (
 	"zlog/rules"
 )
 
-// findReason sets the reason that the finding's lines report. t.matches must not be empty.
+// findReason sets t.reason to the known error, such as "connection refused", that the finding's last line reports.
+// t.matches must not be empty.
 func (t *findingBuilder) findReason() {
 	last := t.matches[len(t.matches)-1]
 	t.reason = t.set.ReasonFor(t.Signature, cmp.Or(last.Capture("error"), last.Text))
@@ -34,7 +35,7 @@ func (t *findingBuilder) describe(sv *solver) diagnosis.Diagnosis {
 	}
 	switch {
 	case t.Bug != nil && t.Bug.RuledOut(node.Version):
-		t.Bug.Disclaim(&d, node.Version)
+		t.Bug.RewriteAsUnaffected(&d, node.Version)
 	case t.Bug != nil:
 		t.Bug.Annotate(&d, node.Version)
 	case t.confirmedBug != nil:

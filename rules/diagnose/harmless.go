@@ -11,9 +11,12 @@ import (
 	"zlog/rules"
 )
 
-// classify drops the matches of one signature on one node that are harmless in their circumstances. It splits the
-// rest into failures that are judged by episode and failures that are a problem on their own. Both are in order.
-func (s *solver) classify(set engine, sig *rules.Signature, ms []*event.Match) (retried, fatal []*event.Match) {
+// splitRetriedAndFatal drops the matches of one signature on one node that are harmless in their circumstances. It
+// splits the rest into failures that are judged by episode and failures that are a problem on their own. Both are in
+// order.
+func (s *solver) splitRetriedAndFatal(
+	set engine, sig *rules.Signature, ms []*event.Match,
+) (retried, fatal []*event.Match) {
 	all := set.HarmlessConditions(sig)
 	holds := make([]func(*event.Match) bool, len(all))
 	for i := range all {

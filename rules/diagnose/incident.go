@@ -42,7 +42,7 @@ func (s engine) linkIncidents(ds []diagnosis.Diagnosis, findings map[string]*fin
 			for c, cause := range all {
 				if c != e && cause.Role != diagnosis.Consequence && effect.Role != diagnosis.Consequence &&
 					related(c, e) && cause.spans(effect) {
-					cause.adopt(effect, ds)
+					cause.addConsequence(effect, ds)
 				}
 			}
 		}
@@ -58,7 +58,7 @@ func (s engine) newIncidentMember(d *diagnosis.Diagnosis, t *findingBuilder) *in
 	if a := s.Operation(t.Operation); a != nil {
 		m.needs = a.DependsOn
 	}
-	for _, line := range sampleMatches(t.matches) {
+	for _, line := range firstThreeAndLast(t.matches) {
 		for _, name := range subjectCaptures {
 			if v := line.Capture(name); v != "" {
 				m.subjects = append(m.subjects, v)
@@ -73,20 +73,20 @@ func (m *incidentMember) causes(effect *incidentMember) bool {
 	if !intersects(m.Nodes, effect.Nodes) {
 		return false
 	}
-	if m.Past() && effect.Status == diagnosis.Ongoing && effect.stoppedWith(m) {
-		return !effect.finding.isConclusiveBug() && !effect.finding.isDecisive() && m.startsWith(effect)
+	if m.Past() && effect.Status == diagnosis.Ongoing && effect.stoppedAtRecoveryOf(m) {
+		return !effect.finding.isConclusiveBug() && !effect.finding.identifiesRootCause() && m.startsWith(effect)
 	}
 	if m.finding == nil {
 		return false
 	}
 	needed := slices.Contains(effect.needs, m.finding.Operation)
 	if effect.finding == nil { // a diagnosis says more than a line, unless the line names the root cause
-		return needed && m.finding.isDecisive()
+		return needed && m.finding.identifiesRootCause()
 	}
-	if !effect.finding.retried || effect.finding.isDecisive() && !needed {
+	if !effect.finding.retried || effect.finding.identifiesRootCause() && !needed {
 		return false
 	}
-	return needed && !m.finding.Symptom || m.finding.isDecisive() && m.startsWith(effect)
+	return needed && !m.finding.Symptom || m.finding.identifiesRootCause() && m.startsWith(effect)
 }
 
 // accompanies reports whether effect is about the same subject as m, or started with m on the same node.
@@ -111,19 +111,19 @@ func (m *incidentMember) startsWith(o *incidentMember) bool {
 // continued after it.
 func (m *incidentMember) spans(effect *incidentMember) bool {
 	return coversOccurrences(m.Diagnosis, effect.Diagnosis) &&
-		(!m.Past() || effect.Status != diagnosis.Ongoing || effect.stoppedWith(m))
+		(!m.Past() || effect.Status != diagnosis.Ongoing || effect.stoppedAtRecoveryOf(m))
 }
 
-// stoppedWith reports whether m was last logged when cause recovered, and counts as ongoing only because the log ends
-// soon afterward and no line could show its recovery.
-func (m *incidentMember) stoppedWith(cause *incidentMember) bool {
+// stoppedAtRecoveryOf reports whether m was last logged when cause recovered, and counts as ongoing only because the
+// log ends soon afterward and no line could show its recovery.
+func (m *incidentMember) stoppedAtRecoveryOf(cause *incidentMember) bool {
 	t := m.finding
 	return t != nil && t.Operation == "" && !t.retried && m.Severity != diagnosis.Critical &&
 		!m.Last.After(cause.Until.Add(burstWindow))
 }
 
-// adopt makes effect and its consequences consequences of m.
-func (m *incidentMember) adopt(effect *incidentMember, all []diagnosis.Diagnosis) {
+// addConsequence makes effect and its consequences consequences of m.
+func (m *incidentMember) addConsequence(effect *incidentMember, all []diagnosis.Diagnosis) {
 	if effect.Role == diagnosis.RootCause {
 		m.Role = diagnosis.RootCause
 	}

@@ -8,8 +8,8 @@ import (
 	"zlog/internal/event"
 )
 
-// matchTimes returns the times, in order, of the lines of some signatures, keyed by subjectKey. An ID that starts with
-// "effect:" stands for all signatures with that effect.
+// matchTimes returns the sorted times of the lines that match the signatures in ids, grouped by the subjectKey of their
+// node and the captures named in same. An ID that starts with "effect:" stands for all signatures with that effect.
 func (s *solver) matchTimes(ids, same []string) map[string][]time.Time {
 	key := strings.Join(ids, " ") + "\x00" + strings.Join(same, " ")
 	if known := s.times[key]; known != nil {
@@ -52,7 +52,7 @@ func (s *solver) restartTimes() []time.Time {
 	return s.restarts
 }
 
-// subjectKey returns a key made of the node of m and the values of some of its captures.
+// subjectKey returns a key made of the node of m and the values of the captures named in same.
 func subjectKey(m *event.Match, same []string) string {
 	out := m.Node
 	for _, name := range same {

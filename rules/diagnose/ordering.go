@@ -19,7 +19,8 @@ type burst []*findingBuilder
 // burstWindow is the longest time between the first lines of the findings in a burst.
 const burstWindow = 2 * time.Second
 
-// burstLines replaces burstWindow in logs without timestamps.
+// burstLines is the greatest distance, in lines, between the first lines of the findings in a burst. It applies to logs
+// without timestamps.
 const burstLines = 5
 
 // orderCausesFirst sorts findings: ongoing before past, then by severity, and within a burst by likely origin. Each

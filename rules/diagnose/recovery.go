@@ -23,10 +23,10 @@ var recoveredFacts = map[string]string{
 	"fact:link-up": "the connection is restored",
 }
 
-// Recovered returns the lines that show that an earlier finding is resolved, in order, and descriptions of the lines
-// that would show it. A condition that refers to the earlier log, such as the same peer, holds if the earlier report
-// mentions the value.
-func Recovered(set *rules.Set, c *Input, e PriorFinding) (lines []*event.Match, words []string) {
+// FindRecoveryEvidence returns the lines that show that an earlier finding is resolved, in order, and descriptions of
+// the lines that would show it. A condition that refers to the earlier log, such as the same peer, holds if the earlier
+// report mentions the value.
+func FindRecoveryEvidence(set *rules.Set, c *Input, e PriorFinding) (lines []*event.Match, words []string) {
 	s := engine{set}
 	sv := newSolver(c, 1)
 	steps := s.recoverySteps(e.ID)

@@ -43,12 +43,12 @@ func (j *retryJudge) isFrequent(series []episode, total int) bool {
 	others := float64(total - len(series))
 	rate := others / max(1, (j.end.Sub(j.begin)-span).Hours())
 	exceeds := func(episodes []episode, limit int, window time.Duration) bool {
-		n := maxWithin(episodes, window)
+		n := maxEpisodesPerWindow(episodes, window)
 		// Any of the other episodes could have been the first of such a cluster by chance.
 		return n >= limit && others*poissonTail(rate*window.Hours(), n-1) < maxChance
 	}
 	switch {
-	case maxWithin(series, time.Hour) >= 2*flapsPerHour: // too many whatever the background
+	case maxEpisodesPerWindow(series, time.Hour) >= 2*flapsPerHour: // too many whatever the background
 		return true
 	case j.onDemand: // only the outages that a request runs into are logged, so each stands for several
 		return exceeds(series, unprovenPerHour, time.Hour) || exceeds(series, requestsPerWindow, requestWindow)
@@ -61,8 +61,8 @@ func withoutSuccess(episodes []episode) []episode {
 	return slices.DeleteFunc(slices.Clone(episodes), func(e episode) bool { return e.end == bySuccess })
 }
 
-// maxWithin returns the largest number of episodes that start within one window.
-func maxWithin(episodes []episode, window time.Duration) int {
+// maxEpisodesPerWindow returns the largest number of episodes that start within one window.
+func maxEpisodesPerWindow(episodes []episode, window time.Duration) int {
 	largest, first := 0, 0
 	for i, e := range episodes {
 		for e.from.Sub(episodes[first].from) > window {
@@ -116,13 +116,13 @@ func (j *retryJudge) findWidespread(episodes []episode) (problems []problem, bri
 		all := mergeEpisodes(run)
 		span := all.last.Sub(all.from)
 		rest := j.end.Sub(j.begin) - span
-		if len(run) < minWidespreadLines || span <= j.limit || rest < span || !j.significant(&all) ||
+		if len(run) < minWidespreadLines || span <= j.limit || rest < span || !j.exceedsBackgroundNoise(&all) ||
 			float64(len(run))/span.Hours() < rateFactor*float64(len(episodes)-len(run))/rest.Hours() {
 			brief = append(brief, run...)
 			continue
 		}
 		p := problem{episode: all, pattern: diagnosis.Widespread, count: len(run)}
-		j.settle(&p)
+		j.setFinalStatus(&p)
 		problems = append(problems, p)
 	}
 	return problems, brief
@@ -140,7 +140,7 @@ func (j *retryJudge) findLongTerm(episodes []episode) ([]problem, []episode) {
 			{episode: mergeEpisodes(chain), pattern: diagnosis.Periodic, count: len(chain), period: period},
 		}, rest
 	}
-	if i := j.findRise(episodes); i >= 0 {
+	if i := j.findRateIncrease(episodes); i >= 0 {
 		rise := problem{episode: mergeEpisodes(episodes[i:]), pattern: diagnosis.Rising, count: len(episodes) - i}
 		return []problem{rise}, episodes[:i]
 	}
@@ -162,7 +162,7 @@ func (j *retryJudge) findPeriodic(episodes []episode) ([]episode, time.Duration)
 	}
 	slices.Sort(intervals)
 	for _, period := range []time.Duration{intervals[len(intervals)/2].Round(time.Minute), day} {
-		chain, among := longestChain(episodes, period)
+		chain, among := longestPeriodicRun(episodes, period)
 		if len(chain) < minPeriodicRuns || 2*len(chain) < among {
 			continue
 		}
@@ -176,9 +176,9 @@ func (j *retryJudge) findPeriodic(episodes []episode) ([]episode, time.Duration)
 	return nil, 0
 }
 
-// longestChain returns the longest sequence of episodes that start one period apart, and the number of all episodes
-// from its first to its last. A daily chain may skip a weekend.
-func longestChain(episodes []episode, period time.Duration) (chain []episode, among int) {
+// longestPeriodicRun returns the longest sequence of episodes that start one period apart, and the number of all
+// episodes from its first to its last. A daily chain may skip a weekend.
+func longestPeriodicRun(episodes []episode, period time.Duration) (chain []episode, among int) {
 	if period < settleTime {
 		return nil, 0
 	}
@@ -212,8 +212,8 @@ func longestChain(episodes []episode, period time.Duration) (chain []episode, am
 	return chain, among
 }
 
-// findRise returns the index of the episode from which the rate stays far above the log's earlier rate, or -1.
-func (j *retryJudge) findRise(episodes []episode) int {
+// findRateIncrease returns the index of the episode from which the rate stays far above the log's earlier rate, or -1.
+func (j *retryJudge) findRateIncrease(episodes []episode) int {
 	minEpisodes, minPerDay := minRisingEpisodes, float64(minRisingPerDay)
 	if j.onDemand { // each episode is a failed request, and there may be few requests
 		minEpisodes, minPerDay = minEpisodes*3/5, minPerDay/2
@@ -238,9 +238,9 @@ func (j *retryJudge) findRise(episodes []episode) int {
 	return best
 }
 
-// sentence describes the recurrence that makes p a problem, or returns "" if there is none. captures are the names of
-// the subject's captures.
-func (p *problem) sentence(captures []string) string {
+// describeRecurrence describes the recurrence that makes p a problem, or returns "" if there is none. captures are the
+// names of the subject's captures.
+func (p *problem) describeRecurrence(captures []string) string {
 	span := textutil.Duration(p.last.Sub(p.from))
 	subject := ""
 	// Tokens and session IDs identify a subject, but mean nothing to a reader and may be secret.

@@ -33,8 +33,8 @@ type retryPolicy struct {
 	rateOnly bool                     // a brief episode is not harmless, only a rare one
 }
 
-// retryPolicy returns how the failures of sig are retried, or nil if they are not. The lasts, recovers and times
-// conditions of harmless take precedence over retried.
+// retryPolicy returns how the failures of sig are retried, or nil if they are not. The "lasts", "recovers" and "times"
+// keys in the rule's "harmless" section take precedence over its "retried" section.
 func (s engine) retryPolicy(sig *rules.Signature) *retryPolicy {
 	p := &retryPolicy{onDemand: s.IsOnDemand(sig.Operation)}
 	if a := s.Operation(sig.Operation); a != nil {
@@ -119,8 +119,8 @@ type retryJudge struct {
 	minSilence time.Duration         // the silence after which a brief final episode has ended
 }
 
-// judge splits the matches of one signature on one node, which must be in order, into episodes. It returns the
-// problems of each subject and the brief episodes that recovered. Episodes that expected accepts are neither.
+// judge splits the matches of one signature on one node, which must be in order, into episodes. It returns the problems
+// of each subject and the brief episodes that recovered. It omits the episodes for which expected returns true.
 func (p retryPolicy) judge(sv *solver, ms []*event.Match, expected func(*episode) bool) ([][]problem, []episode) {
 	j := &retryJudge{retryPolicy: &p, sv: sv, node: ms[0].Node, expected: expected}
 	j.begin, j.end = sv.logSpan(j.node)
@@ -129,7 +129,7 @@ func (p retryPolicy) judge(sv *solver, ms []*event.Match, expected func(*episode
 	if p.once && sv.input.WarningsOnly {
 		p.once, j.minSilence = false, settleTime
 	}
-	j.familiar = len(splitAtGaps(failuresOf(ms), seriesGap)) > familiarAfter
+	j.familiar = len(splitAtGaps(episodePerMatch(ms), seriesGap)) > familiarAfter
 	j.excess, j.proven = j.aboveNoise(ms, j.familiar), j.aboveNoise(ms, true)
 
 	var problems [][]problem
@@ -153,7 +153,7 @@ func (p retryPolicy) judge(sv *solver, ms []*event.Match, expected func(*episode
 
 // judgeSubject returns the problems of one subject, in order, and its remaining episodes.
 func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems []problem, brief []episode) {
-	tl := timeline{successes: j.sv.successes(j.success, j.subject, ms[0]), end: j.end, limit: j.limit}
+	tl := episodeBoundaries{successes: j.sv.successTimes(j.success, j.subject, ms[0]), end: j.end, limit: j.limit}
 	if j.once {
 		tl.restarts = j.sv.lifecycle(j.node).starts
 	} else {
@@ -162,7 +162,8 @@ func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems [
 	if !j.onDemand {
 		tl.asleep = j.sv.lifecycle(j.node).idleBetween
 	}
-	episodes := slices.DeleteFunc(tl.split(failuresOf(ms)), func(e episode) bool { return j.expected(&e) })
+	episodes := slices.DeleteFunc(tl.groupIntoEpisodes(episodePerMatch(ms)),
+		func(e episode) bool { return j.expected(&e) })
 	total := len(episodes)
 	problems, episodes = j.findPersistent(episodes, tl.successes)
 	gap := seriesGap
@@ -178,14 +179,14 @@ func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems [
 	slices.SortStableFunc(problems, func(a, b problem) int { return byStart(a.episode, b.episode) })
 	for i := range problems {
 		problems[i].subject = subject
-		j.settle(&problems[i])
+		j.setFinalStatus(&problems[i])
 	}
 	return problems, brief
 }
 
 // judgeSeries judges episodes that follow each other closely. total is the number of the subject's episodes.
 func (j *retryJudge) judgeSeries(series []episode, total int) (problems []problem, brief []episode) {
-	if all := mergeEpisodes(series); j.significant(&all) && j.isFrequent(series, total) {
+	if all := mergeEpisodes(series); j.exceedsBackgroundNoise(&all) && j.isFrequent(series, total) {
 		return []problem{{episode: all, pattern: diagnosis.Frequent, count: len(series)}}, nil
 	}
 	// Without a success line between them, the neighbors of an alarming episode are part of the same outage.
@@ -200,7 +201,7 @@ func (j *retryJudge) judgeSeries(series []episode, total int) (problems []proble
 					series[:n],
 				),
 				count:       n,
-				provisional: !slices.ContainsFunc(series[:n], j.confirmed),
+				provisional: !slices.ContainsFunc(series[:n], j.isConfirmedProblem),
 			})
 		} else {
 			brief = append(brief, series[:n]...)
@@ -212,7 +213,7 @@ func (j *retryJudge) judgeSeries(series []episode, total int) (problems []proble
 
 // alarming reports whether e is a problem on its own, because it is too long or has not ended.
 func (j *retryJudge) alarming(e episode) bool {
-	if !j.significant(&e) {
+	if !j.exceedsBackgroundNoise(&e) {
 		return false
 	}
 	if j.rateOnly || j.runningTime(&e) > j.limit {
@@ -224,14 +225,14 @@ func (j *retryJudge) alarming(e episode) bool {
 	return j.once || j.end.Sub(e.last) < min(settleTime, max(j.minSilence, 3*e.last.Sub(e.from)))
 }
 
-// confirmed reports whether e is a problem regardless of how the log continues.
-func (j *retryJudge) confirmed(e episode) bool {
+// isConfirmedProblem reports whether e is a problem regardless of how the log continues.
+func (j *retryJudge) isConfirmedProblem(e episode) bool {
 	proven := j.noise == nil || slices.ContainsFunc(e.lines, func(m *event.Match) bool { return j.proven[m] })
 	return proven && (j.rateOnly || j.runningTime(&e) > j.limit)
 }
 
-// significant reports whether e exceeds the signature's background noise.
-func (j *retryJudge) significant(e *episode) bool {
+// exceedsBackgroundNoise reports whether e exceeds the signature's background noise.
+func (j *retryJudge) exceedsBackgroundNoise(e *episode) bool {
 	return j.noise == nil || slices.ContainsFunc(e.lines, func(m *event.Match) bool { return j.excess[m] })
 }
 
@@ -244,9 +245,9 @@ func (j *retryJudge) runningTime(e *episode) time.Duration {
 	return to.Sub(e.from) - j.sv.lifecycle(j.node).idleBetween(e.from, to)
 }
 
-// settle decides whether p is over when the log ends. A problem that consists of several episodes remains open after
-// a success, until the log has been quiet for longer than the episodes were apart.
-func (j *retryJudge) settle(p *problem) {
+// setFinalStatus decides whether p is over when the log ends. A problem that consists of several episodes remains open
+// after a success, until the log has been quiet for longer than the episodes were apart.
+func (j *retryJudge) setFinalStatus(p *problem) {
 	p.status = diagnosis.Ongoing
 	if j.once && j.end.Sub(p.last) > p.requiredSilence(unrelatedGap) {
 		// The outcome is unknown if the log never records a success, or if retries stopped without one.
@@ -271,8 +272,8 @@ func (j *retryJudge) settle(p *problem) {
 	}
 }
 
-// aboveNoise returns the matches that are too frequent to be background noise. If the log is too short to show that
-// lines are rare, they all are, unless assumeRare is set.
+// aboveNoise returns the matches that are too frequent to be background noise. If the log is too short to show that the
+// lines are rare, they all count as too frequent, unless assumeRare is set.
 func (j *retryJudge) aboveNoise(ms []*event.Match, assumeRare bool) map[*event.Match]bool {
 	if j.noise == nil {
 		return nil
@@ -284,9 +285,9 @@ func (j *retryJudge) aboveNoise(ms []*event.Match, assumeRare bool) map[*event.M
 		tooShort := !assumeRare && (j.end.Sub(j.begin) < window || quiet < window/10)
 		first, marked, count := 0, 0, 0
 		for i, m := range group {
-			count += countWithin(m, window)
+			count += averageLinesPerWindow(m, window)
 			for ; window > 0 && first < i && m.LastAt.Sub(group[first].At) > window; first++ {
-				count -= countWithin(group[first], window)
+				count -= averageLinesPerWindow(group[first], window)
 			}
 			if count > j.noise.Times || tooShort {
 				for marked = max(marked, first); marked <= i; marked++ {
@@ -298,8 +299,8 @@ func (j *retryJudge) aboveNoise(ms []*event.Match, assumeRare bool) map[*event.M
 	return out
 }
 
-// countWithin returns how many of the lines folded into m fall into one window, on average.
-func countWithin(m *event.Match, window time.Duration) int {
+// averageLinesPerWindow returns how many of the lines folded into m fall into one window, on average.
+func averageLinesPerWindow(m *event.Match, window time.Duration) int {
 	if span := m.LastAt.Sub(m.At); window > 0 && span > window {
 		return max(1, int(float64(m.Count)*float64(window)/float64(span)))
 	}
@@ -316,9 +317,9 @@ func groupBy(ms []*event.Match, captures []string) map[string][]*event.Match {
 	return out
 }
 
-// successes returns the times, in order, of the lines of the given signatures that are on m's node and about m's
+// successTimes returns the times, in order, of the lines of the given signatures that are on m's node and about m's
 // subject. A line that names no subject is about all of them.
-func (s *solver) successes(ids, subject []string, m *event.Match) []time.Time {
+func (s *solver) successTimes(ids, subject []string, m *event.Match) []time.Time {
 	own, anonymous := subjectKey(m, subject), subjectKey(&event.Match{Node: m.Node}, subject)
 	if own == anonymous {
 		return s.matchTimes(ids, nil)[m.Node]

@@ -48,7 +48,7 @@ type solver struct {
 	times      map[string]map[string][]time.Time // cache for matchTimes
 	restarts   []time.Time                       // cache for restartTimes
 	lifecycles map[string]*lifecycle             // cache for lifecycle
-	expected   *expectations
+	expected   *expectedEventWindows
 	nodes      map[string]diagnosis.Node
 	variants   int // total of all diagnoses
 	variant    *rules.Variant
@@ -143,7 +143,7 @@ func (s *solver) search(i int, a *solution) {
 			return len(alike) < s.shareLimit-len(s.found) || s.checks > maxChecks/2
 		}
 		if i == 0 {
-			s.limitShare(s.countMatches(st))
+			s.limitSolutionsPerMatch(s.countMatches(st))
 		}
 		if s.tries--; s.exhausted() || len(s.found) >= s.shareLimit {
 			return false
@@ -157,13 +157,13 @@ func (s *solver) search(i int, a *solution) {
 		s.searchAbsent(i, st, a)
 	case len(st.Maybe) > 0:
 		ms := s.candidates(st, st.Maybe, a)
-		s.search(i+1, a.extend(&rules.Step{As: st.As}, sampleMatches(ms)...))
+		s.search(i+1, a.extend(&rules.Step{As: st.As}, firstThreeAndLast(ms)...))
 		a.restore(saved)
 	case st.Times > 1 || st.Nodes > 1:
-		groups := s.frequentGroups(st, a)
+		groups := s.runsMeetingThresholds(st, a)
 		for _, ms := range groups {
 			if i == 0 {
-				s.limitShare(len(groups))
+				s.limitSolutionsPerMatch(len(groups))
 			}
 			if s.tries--; s.exhausted() {
 				return
@@ -192,9 +192,9 @@ func bindsNewName(st *rules.Step, a *solution) bool {
 	return st.As != "" || len(st.Bind) > 0 || st.At != "" && !bound
 }
 
-// limitShare limits the solutions for the next of n matches of the first step, so that last month's incident cannot use
-// up the budget for today's.
-func (s *solver) limitShare(n int) {
+// limitSolutionsPerMatch limits how many solutions may start from the next match of a variant's first step, which has n
+// matches in all. This keeps last month's incident from using up the search budget for today's.
+func (s *solver) limitSolutionsPerMatch(n int) {
 	s.shareLimit = min(maxSolutions, len(s.found)+max(1, min(maxSolutionsPerStart, maxSolutions/n)))
 }
 
@@ -207,8 +207,8 @@ func (s *solver) countMatches(st *rules.Step) int {
 	return n
 }
 
-// sampleMatches returns the first three matches and the last.
-func sampleMatches(ms []*event.Match) []*event.Match {
+// firstThreeAndLast returns the first three matches and the last.
+func firstThreeAndLast(ms []*event.Match) []*event.Match {
 	if len(ms) <= 4 {
 		return ms
 	}
@@ -354,9 +354,9 @@ func (s *solver) satisfies(st *rules.Step, m *event.Match, a *solution, where *[
 	return true
 }
 
-// frequentGroups returns the runs of matches that satisfy Times, In and Nodes. Matches are counted separately for each
-// node, if the step has At, and for each value that it binds.
-func (s *solver) frequentGroups(st *rules.Step, a *solution) [][]*event.Match {
+// runsMeetingThresholds returns the runs of matches with at least st.Times lines from at least st.Nodes nodes within
+// the duration st.In. Matches are counted separately for each node, if st.At is set, and for each value that st binds.
+func (s *solver) runsMeetingThresholds(st *rules.Step, a *solution) [][]*event.Match {
 	all := s.candidates(st, st.See, a)
 	groups := map[string][]*event.Match{}
 	var order []string
@@ -415,7 +415,8 @@ func denseRuns(ms []*event.Match, st *rules.Step) [][]*event.Match {
 	return out
 }
 
-// splitAtPauses splits the matches at long pauses. It returns nil unless they have enough lines and nodes in total.
+// splitAtPauses splits the matches at long pauses. It returns nil unless they total at least st.Times lines from at
+// least st.Nodes nodes.
 func splitAtPauses(ms []*event.Match, st *rules.Step) [][]*event.Match {
 	count, nodes := 0, map[string]bool{}
 	var out [][]*event.Match

@@ -38,7 +38,7 @@ func (s *solver) groupBySubject(dg *rules.Diagnosis, sols []*solution) []*subjec
 		p.sols = append(p.sols, a)
 	}
 	for _, p := range out {
-		s.setObservable(dg, p)
+		s.setRecoveryObservable(dg, p)
 	}
 	return out
 }
@@ -52,14 +52,14 @@ func (s *solver) recoveryStepsFor(dg *rules.Diagnosis, a *solution) ([]*rules.St
 		st := &dg.ResolvedBy[i]
 		node, bound := a.nodes.get(st.At)
 		if st.At != "" && !bound ||
-			slices.ContainsFunc(st.Where, func(t rules.Term) bool { return !s.resolvesAll(t.Value, a) }) {
+			slices.ContainsFunc(st.Where, func(t rules.Term) bool { return !s.bindsAllReferences(t.Value, a) }) {
 			key.WriteString("\x00-")
 			continue // the step refers to a node or value that this variant does not bind
 		}
 		steps = append(steps, st)
 		key.WriteString("\x00" + node)
 		for _, t := range st.Where {
-			for _, ref := range rules.References(t.Value) {
+			for _, ref := range rules.ReferencedNames(t.Value) {
 				key.WriteString("\x01" + s.resolve(ref, nil, a))
 			}
 		}
@@ -70,9 +70,9 @@ func (s *solver) recoveryStepsFor(dg *rules.Diagnosis, a *solution) ([]*rules.St
 	return steps, key.String()
 }
 
-// resolvesAll reports whether a solution binds every name in a where condition.
-func (s *solver) resolvesAll(want string, a *solution) bool {
-	for _, ref := range rules.References(want) {
+// bindsAllReferences reports whether a solution binds every name in a where condition.
+func (s *solver) bindsAllReferences(want string, a *solution) bool {
+	for _, ref := range rules.ReferencedNames(want) {
 		if head, _, _ := strings.Cut(ref, "."); head != "self" && s.resolve(ref, nil, a) == "" {
 			return false
 		}
@@ -80,9 +80,9 @@ func (s *solver) resolvesAll(want string, a *solution) bool {
 	return true
 }
 
-// setObservable determines whether the logs would show the subject's recovery: they contain such lines at other times,
-// and have no gaps after the failure.
-func (s *solver) setObservable(dg *rules.Diagnosis, p *subject) {
+// setRecoveryObservable determines whether the logs would show the subject's recovery: they contain such lines at other
+// times, and have no gaps after the failure.
+func (s *solver) setRecoveryObservable(dg *rules.Diagnosis, p *subject) {
 	var last time.Time
 	for _, a := range p.sols {
 		if _, to := a.span(); to.After(last) {
@@ -135,7 +135,7 @@ func (p *subject) occurrences(dg *rules.Diagnosis) []diagnosis.Occurrence {
 		}
 		e := episode{from: from, last: last}
 		for i := 0; dg.Retried != nil && i < len(a.required); i++ {
-			e.lines = append(e.lines, loggedMatches(a.required[i])...)
+			e.lines = append(e.lines, underlyingLogMatches(a.required[i])...)
 		}
 		failures = append(failures, e)
 	}

@@ -17,7 +17,7 @@ import (
 // as a success line.
 func Symptoms(set *rules.Set, matches []*event.Match) []diagnosis.Diagnosis {
 	s := engine{set}
-	premises := s.faultPremises()
+	premises := s.faultRolesBySignature()
 	best := map[lineKey]*event.Match{}
 	for _, m := range matches {
 		sig := s.Signature(m.Signature)
@@ -51,7 +51,7 @@ func Symptoms(set *rules.Set, matches []*event.Match) []diagnosis.Diagnosis {
 	return symptoms
 }
 
-func (s engine) isSymptom(sig *rules.Signature, m *event.Match, premises map[string]premise) bool {
+func (s engine) isSymptom(sig *rules.Signature, m *event.Match, premises map[string]signatureRole) bool {
 	_, isPremise := premises[sig.ID]
 	switch {
 	case m.Level != event.LevelUnknown && m.Level < event.LevelWarning:
@@ -66,24 +66,25 @@ func (s engine) isSymptom(sig *rules.Signature, m *event.Match, premises map[str
 	return true
 }
 
-// premise is the role of a signature in the diagnosis of a fault.
-type premise struct {
+// A signatureRole is the role of a signature in the diagnosis of a fault: the diagnosis either requires the signature's
+// lines or only accounts for them.
+type signatureRole struct {
 	fault    *rules.Diagnosis
 	required bool // the diagnosis depends on the signature, rather than only accounting for it
 }
 
 // weight orders premises by how much their lines suggest a serious fault.
-func (p premise) weight() int {
+func (p signatureRole) weight() int {
 	if !p.required {
 		return -1
 	}
 	return p.fault.Severity.Rank()
 }
 
-// faultPremises returns the most significant role of each signature that the diagnosis of some fault uses.
-func (s engine) faultPremises() map[string]premise {
-	premises := map[string]premise{}
-	add := func(ids []string, p premise) {
+// faultRolesBySignature returns the most significant role of each signature that the diagnosis of some fault uses.
+func (s engine) faultRolesBySignature() map[string]signatureRole {
+	premises := map[string]signatureRole{}
+	add := func(ids []string, p signatureRole) {
 		for _, id := range ids {
 			if old, ok := premises[id]; !ok || p.weight() > old.weight() {
 				premises[id] = p
@@ -94,10 +95,10 @@ func (s engine) faultPremises() map[string]premise {
 		if dg.Kind == "transient" || dg.Severity == diagnosis.Info {
 			continue
 		}
-		add(dg.Evidence, premise{fault: dg})
+		add(dg.Evidence, signatureRole{fault: dg})
 		for i := range dg.When {
 			for j := range dg.When[i].Steps {
-				add(dg.When[i].Steps[j].See, premise{fault: dg, required: true})
+				add(dg.When[i].Steps[j].See, signatureRole{fault: dg, required: true})
 			}
 		}
 	}

@@ -92,7 +92,7 @@ func (s *solver) traceVariant(v *rules.Variant, number int) VariantTrace {
 		r := StepTrace{Step: st, State: StepMet}
 		switch {
 		case w.Holds || i < s.deepestStep:
-			r.Matches = sampleMatches(a.evidence[a.marks[i]:a.marks[i+1]])
+			r.Matches = firstThreeAndLast(a.evidence[a.marks[i]:a.marks[i+1]])
 		case i == s.deepestStep && gaveUp:
 			r.State, r.Why = StepNotAssessable, searchLimitReason
 		case i == s.deepestStep:
@@ -133,7 +133,7 @@ func (s *solver) explainFailure(r *StepTrace, a *solution) {
 	r.State = StepFailed
 	switch {
 	case len(st.Absent) > 0:
-		if r.Matches = sampleMatches(s.candidates(st, st.Absent, a)); len(r.Matches) > 0 {
+		if r.Matches = firstThreeAndLast(s.candidates(st, st.Absent, a)); len(r.Matches) > 0 {
 			r.Why = "this must be absent, but was found"
 			return
 		}
@@ -144,7 +144,7 @@ func (s *solver) explainFailure(r *StepTrace, a *solution) {
 		}
 	case st.Times > 1 || st.Nodes > 1:
 		fit := s.candidates(st, st.See, a)
-		r.Matches = sampleMatches(fit)
+		r.Matches = firstThreeAndLast(fit)
 		count, nodes := 0, map[string]bool{}
 		for _, m := range fit {
 			count += m.Count
@@ -252,7 +252,7 @@ func (s *solver) failedConditions(st *rules.Step, m *event.Match, a *solution) [
 			continue
 		}
 		text := rules.DescribeWhere(want)
-		for _, ref := range rules.References(want) {
+		for _, ref := range rules.ReferencedNames(want) {
 			text += fmt.Sprintf(" (%s is %q)", ref, s.resolve(ref, m, a))
 		}
 		if got == "" {

@@ -80,17 +80,20 @@ func combine(j joinKind, of []*condition) *condition {
 // signatureCondition returns the condition that a stored line must meet to match sig.
 func signatureCondition(sig *rules.Signature) *condition {
 	dumps := slices.ContainsFunc(sig.Samples.Get().Match, rules.DumpStart.MatchString)
-	c := anyOf(mapSlice(sig.Conditions(), func(t *rules.Condition) *condition { return testCondition(t, dumps) })...)
+	c := anyOf(mapSlice(sig.Conditions(), func(t *rules.Condition) *condition {
+		return translateAlternative(t,
+			dumps)
+	})...)
 	for i := range sig.Unless {
-		c = allOf(c, not(testCondition(&sig.Unless[i], false)))
+		c = allOf(c, not(translateAlternative(&sig.Unless[i], false)))
 	}
 	return c
 }
 
-// testCondition translates one alternative of a signature. Crash output is not JSON, so the whole line is its message.
-// If matchesCrash is set or t itself matches crash output, an alternative that tests only the message also applies to
-// lines that are not JSON objects.
-func testCondition(t *rules.Condition, matchesCrash bool) *condition {
+// translateAlternative translates one alternative of a signature. Crash output is not JSON, so the whole line is its
+// message. If matchesCrash is set or t itself matches crash output, an alternative that tests only the message also
+// applies to lines that are not JSON objects.
+func translateAlternative(t *rules.Condition, matchesCrash bool) *condition {
 	var asObject, asDump []*condition
 	messageOnly := true
 	for i := range t.Fields {
@@ -162,9 +165,9 @@ func levelLeaf(f *rules.FieldCondition) leaf {
 	return l
 }
 
-// weaken returns c without the leaves for which unsupported returns a reason, and passes each of those to lost. The
-// result matches at least the same lines: an omitted leaf counts as true, or as false under a negation, when positive
-// is false. It returns nil if nothing remains.
+// weaken returns c without the leaves for which unsupported returns a reason, and passes each of those to lost.
+// positive is false if c is under a negation. An omitted leaf counts as true, or as false under a negation, so the
+// result matches at least the same lines. It returns nil if nothing remains.
 func (c *condition) weaken(unsupported func(*leaf) string, lost func(*leaf, string), positive bool) *condition {
 	if c == nil {
 		return nil
@@ -216,16 +219,16 @@ func (c *condition) appendFields(list []string) []string {
 	return list
 }
 
-// hints returns literals of which one appears in every raw line that satisfies c, or nil if none are known. The
-// literals contain only characters that JSON encoders never escape.
-func (c *condition) hints() []string {
+// lineFilterLiterals returns literals of which one appears in every raw line that satisfies c, or nil if none are
+// known. The literals contain only characters that JSON encoders never escape.
+func (c *condition) lineFilterLiterals() []string {
 	switch c.join {
 	case joinNone:
-		return c.leaf.hints()
+		return c.leaf.lineFilterLiterals()
 	case joinAny:
 		var list []string
 		for _, x := range c.operands {
-			h := x.hints()
+			h := x.lineFilterLiterals()
 			if h == nil {
 				return nil
 			}
@@ -236,7 +239,7 @@ func (c *condition) hints() []string {
 	case joinAll:
 		var best []string
 		for _, x := range c.operands {
-			if h := x.hints(); h != nil && (best == nil || minLen(h) > minLen(best)) {
+			if h := x.lineFilterLiterals(); h != nil && (best == nil || minLen(h) > minLen(best)) {
 				best = h
 			}
 		}
@@ -248,7 +251,7 @@ func (c *condition) hints() []string {
 // minHintLen is the length of the shortest literal that makes a useful line filter.
 const minHintLen = 4
 
-func (l *leaf) hints() []string {
+func (l *leaf) lineFilterLiterals() []string {
 	texts := []string{l.text}
 	switch l.op {
 	case rules.OpContains, rules.OpIs, rules.OpPrefix, rules.OpSuffix:
@@ -308,7 +311,7 @@ func (l *leaf) comparedField() string {
 
 // testsPresenceOnly reports whether l requires only that its field is present and not empty.
 func (l *leaf) testsPresenceOnly() bool {
-	return l.op == rules.OpExists || l.op == rules.OpRegex && l.text == anyText
+	return l.op == rules.OpExists || l.op == rules.OpRegex && l.text == nonEmptyPattern
 }
 
 // notStoredReason returns why no log store has the field that l tests, or "" if stores have it.

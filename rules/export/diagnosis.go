@@ -103,7 +103,7 @@ func (t *exportedRule) addStep(set *rules.Set, st *rules.Step) {
 		for _, term := range st.Where {
 			c, why := captureCondition(sig, term.Name, term.Value)
 			switch {
-			case why == neverHolds:
+			case why == neverHoldsReason:
 				never = true
 			case why != "":
 				t.addLoss(id+": "+term.Name+" "+rules.DescribeWhere(term.Value), why)
@@ -157,8 +157,8 @@ func captureSources(sig *rules.Signature, name string) []rules.Extractor {
 	return nil
 }
 
-// neverHolds is the reason that captureCondition returns when no line of the signature can meet the condition.
-const neverHolds = "never holds"
+// neverHoldsReason is the reason that captureCondition returns when no line of the signature can meet the condition.
+const neverHoldsReason = "never holds"
 
 // captureCondition translates a step's condition on a captured value into a condition on the line, or returns the
 // reason that it cannot. The captured value comes from the first extractor that yields one.
@@ -169,7 +169,7 @@ func captureCondition(sig *rules.Signature, name, want string) (*condition, stri
 	want = strings.TrimSpace(want[len(op):])
 	switch {
 	case len(from) == 0 && op == "!" && want == "":
-		return nil, neverHolds
+		return nil, neverHoldsReason
 	case len(from) == 0:
 		return nil, "the signature does not capture it"
 	case strings.ContainsAny(want, "${"):
@@ -215,12 +215,12 @@ func comparisonCondition(field, op, want, description string) (*condition, strin
 	return leafCondition(l), ""
 }
 
-// anyText is a regular expression that matches any string that is not empty.
-const anyText = "."
+// nonEmptyPattern is a regular expression that matches any string that is not empty.
+const nonEmptyPattern = "."
 
 // nonEmptyLeaf returns a leaf that requires field to be present and not empty.
 func nonEmptyLeaf(field, description string) leaf {
-	return leaf{field: field, op: rules.OpRegex, text: anyText, description: description}
+	return leaf{field: field, op: rules.OpRegex, text: nonEmptyPattern, description: description}
 }
 
 // captureExistsCondition returns the condition that at least one of the extractors yields a value, or the reason that

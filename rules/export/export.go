@@ -158,9 +158,9 @@ var languages = map[string]language{
 	},
 }
 
-// alwaysExported holds diagnoses that the first version of zlog could export exactly, and that have since gained
+// implicitlyWeakened holds diagnoses that the first version of zlog could export exactly, and that have since gained
 // conditions that no query can express. They are weakened without Options.Weaken, so existing commands keep working.
-var alwaysExported = map[string]bool{"certificate-expired": true, "certificate-wrong-ca": true}
+var implicitlyWeakened = map[string]bool{"certificate-expired": true, "certificate-wrong-ca": true}
 
 // IsAlertFormat reports whether the named language defines alerts, for which informational rules are unsuitable.
 func IsAlertFormat(to string) bool { return languages[to].isAlert }
@@ -180,12 +180,12 @@ func Write(set *rules.Set, e Options, choose func(kind, id string) bool) ([]byte
 	var out []*exportedRule
 	var refused, accepted Losses
 	for _, t := range selectRules(set, choose) {
-		lost, left := t.adaptTo(&e, lang)
+		lost, left := t.dropUnsupported(&e, lang)
 		switch {
-		case len(lost) == 0 || left && (e.Weaken || !e.Skip && alwaysExported[t.id]):
+		case len(lost) == 0 || left && (e.Weaken || !e.Skip && implicitlyWeakened[t.id]):
 			t.losses = lost
 			out = append(out, t)
-		case e.Weaken || e.Skip || alwaysExported[t.id]:
+		case e.Weaken || e.Skip || implicitlyWeakened[t.id]:
 			for i := range lost {
 				lost[i].LeftOut = true
 			}
@@ -259,9 +259,9 @@ func anyOfParts(parts []signaturePart) *condition {
 	return anyOf(mapSlice(parts, func(p signaturePart) *condition { return p.when })...)
 }
 
-// adaptTo removes the conditions of t that lang cannot express. It returns them and reports whether a usable rule
-// remains.
-func (t *exportedRule) adaptTo(e *Options, lang language) (lost Losses, left bool) {
+// dropUnsupported removes the conditions of t that lang cannot express. It returns them and reports whether a usable
+// rule remains.
+func (t *exportedRule) dropUnsupported(e *Options, lang language) (lost Losses, left bool) {
 	lost = t.losses
 	if t.followedBy != nil && !lang.hasOrdering {
 		lost = append(lost, t.newLoss(t.followedBy.summary, "a query cannot correlate two lines by order or time"))

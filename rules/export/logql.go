@@ -24,7 +24,7 @@ func unsupportedInLogQL(_ *Options, l *leaf) string {
 //	{app="ziti-controller"} |= "raft heartbeat" | json msg="msg" | drop __error__, __error_details__ | msg=~`…`
 func (e *Options) logQL(t *exportedRule) string {
 	q := cmp.Or(e.Selector, `{app="ziti-controller"}`)
-	if hints := t.when.hints(); hints != nil {
+	if hints := t.when.lineFilterLiterals(); hints != nil {
 		q += " |= " + strings.Join(mapSlice(hints, quoteLiteral), " or ")
 	}
 	if fields := t.fields(); len(fields) > 0 {

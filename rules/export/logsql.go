@@ -20,8 +20,9 @@ func unsupportedInLogsQL(_ *Options, l *leaf) string {
 	return l.notStoredReason()
 }
 
-// queryWriter returns a writer for queries separated by blank lines. Each query is preceded by # comments with its name
-// and its omitted conditions.
+// queryWriter returns a writer for queries separated by blank lines. counted builds the query for a rule that needs a
+// count of matches, and lines builds the others. Each query is preceded by # comments with its name and its omitted
+// conditions.
 func queryWriter(lines, counted func(*Options, *exportedRule) string) writer {
 	return func(e *Options, ts []*exportedRule) ([]byte, error) {
 		var b bytes.Buffer
@@ -74,7 +75,7 @@ func (e *Options) logsQL(t *exportedRule) string { return e.logsQLWithin(t, "") 
 
 func (e *Options) logsQLWithin(t *exportedRule, within string) string {
 	q := cmp.Or(e.Selector, `{app="ziti-controller"}`) + within
-	if hints := t.when.hints(); hints != nil {
+	if hints := t.when.lineFilterLiterals(); hints != nil {
 		q += " _msg:" + logsQLPattern(alternation(hints))
 	}
 	if fields := t.fields(); len(fields) > 0 {

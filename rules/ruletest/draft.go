@@ -18,9 +18,9 @@ const (
 	fallbackCounterexample = `{"level":"info","msg":"another line","time":"2026-01-01T00:00:00.000Z"}`
 )
 
-// Draft returns a rule file with a signature for the record at the given line, and the IDs of the signatures in set
-// that already match that record. The draft passes its own samples.
-func Draft(ctx context.Context, set *rules.Set, sources []*parser.Source, line int) ([]byte, []string, error) {
+// DraftSignature returns a rule file with a signature for the record at the given line, and the IDs of the signatures
+// in set that already match that record. The draft passes its own samples.
+func DraftSignature(ctx context.Context, set *rules.Set, sources []*parser.Source, line int) ([]byte, []string, error) {
 	record, others, err := findRecord(ctx, sources, line)
 	if err != nil {
 		return nil, nil, err
@@ -74,7 +74,7 @@ func verifyDraft(ctx context.Context, draft []byte) error {
 	if err != nil {
 		return err
 	}
-	for _, p := range set.RunSamples(Reader(ctx, set), Reader(ctx, nil), nil) {
+	for _, p := range set.RunSamples(NewParseFunc(ctx, set), NewParseFunc(ctx, nil), nil) {
 		if p.Failure != "" {
 			return fmt.Errorf("sample must %s: %s", p.Must, p.Failure)
 		}

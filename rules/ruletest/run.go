@@ -52,7 +52,7 @@ func Run(ctx context.Context, set *rules.Set, files []string) (*Report, error) {
 		}
 	}
 	r := &Report{Failed: []rules.SampleResult{}, Tests: []TestResult{}}
-	for _, p := range set.RunSamples(Reader(ctx, set), Reader(ctx, nil), only) {
+	for _, p := range set.RunSamples(NewParseFunc(ctx, set), NewParseFunc(ctx, nil), only) {
 		r.Samples++
 		if p.Failure != "" {
 			r.Failed = append(r.Failed, p)
@@ -69,11 +69,12 @@ func Run(ctx context.Context, set *rules.Set, files []string) (*Report, error) {
 	return r, nil
 }
 
-// Reader returns a rules.Reader that uses the real parser. If set is not nil, it also applies the set's prefilter.
-func Reader(ctx context.Context, set *rules.Set) rules.ParseFunc {
+// NewParseFunc returns a rules.ParseFunc that uses the real parser. If set is not nil, it also applies the set's
+// prefilter.
+func NewParseFunc(ctx context.Context, set *rules.Set) rules.ParseFunc {
 	opt := parser.Options{}
 	if set != nil {
-		opt.Filter, opt.IncludeWarnings, opt.FilterMarksWarnings = set.Filter(
+		opt.Filter, opt.IncludeWarnings, opt.FilterMarksWarnings = set.Prefilter(
 			parser.JSONWarningLiterals(),
 			nil,
 		), true, true
@@ -93,7 +94,7 @@ func runTest(ctx context.Context, set *rules.Set, t *rules.TestCase) (failures [
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
-	paths, err := logPaths(t, dir)
+	paths, err := materializeLogs(t, dir)
 	if err != nil {
 		return nil, err
 	}
@@ -112,8 +113,9 @@ func runTest(ctx context.Context, set *rules.Set, t *rules.TestCase) (failures [
 	return t.Failures(out.Result), nil
 }
 
-// logPaths returns the paths of a test's logs. Inline logs are written below dir, so that they are read like any file.
-func logPaths(t *rules.TestCase, dir string) ([]string, error) {
+// materializeLogs returns the paths of a test's logs. Inline logs are written below dir, so that they are read like any
+// file.
+func materializeLogs(t *rules.TestCase, dir string) ([]string, error) {
 	var paths []string
 	for i, log := range t.Logs {
 		path := log.Name

@@ -17,9 +17,9 @@ type DriftReport struct {
 	Texts   []rules.DriftResult `json:"texts"`
 }
 
-// Drift searches the Go source below roots for the texts that set matches. It skips tests, and calls warn for each
-// file that has a syntax error.
-func Drift(set *rules.Set, roots []string, warn func(error)) (*DriftReport, error) {
+// CheckSourceDrift searches the Go source below roots for the log messages that set matches, to detect messages that
+// have changed upstream. It skips tests, and calls warn for each file that has a syntax error.
+func CheckSourceDrift(set *rules.Set, roots []string, warn func(error)) (*DriftReport, error) {
 	search, r := set.NewDrift(), &DriftReport{Modules: []string{}}
 	for _, root := range roots {
 		if err := r.addTree(search, root, warn); err != nil {

@@ -140,7 +140,8 @@ func (f *File) Spool(e *event.Event) error {
 	return nil
 }
 
-// Add adds e to the index. e.Line is relative to its block, and before is the number of lines preceding that block.
+// Add adds e to the index. e.Line counts from the start of the block of text that e was parsed from, and before is the
+// number of lines in the file that precede that block.
 func (f *File) Add(e *event.Event, before int) {
 	x := f.index
 	x.mu.Lock()
@@ -148,7 +149,7 @@ func (f *File) Add(e *event.Event, before int) {
 	r := record{
 		at:     f.lastTime,
 		line:   uint32(before + e.Line - 1),
-		writer: x.writerID(f.source, e.Stream),
+		writer: x.streamID(f.source, e.Stream),
 		level:  e.Level,
 		lines:  uint8(min(max(e.Lines, 1), 255)),
 	}
@@ -175,8 +176,8 @@ func (f *File) Add(e *event.Event, before int) {
 	x.count++
 }
 
-// Extend adds n lines to the last record, for continuation lines that arrived in a later read.
-func (f *File) Extend(n int) {
+// ExtendLastRecord adds n lines to the last record, for continuation lines that arrived in a later read.
+func (f *File) ExtendLastRecord(n int) {
 	f.index.mu.Lock()
 	defer f.index.mu.Unlock()
 	if f.count == 0 {
@@ -186,8 +187,8 @@ func (f *File) Extend(n int) {
 	r.lines = uint8(min(int(r.lines)+n, 255))
 }
 
-// findLine returns the ordinal of the record that contains the given zero-based line of f, or -1 if there is none.
-func (f *File) findLine(line uint32) int {
+// recordAtLine returns the ordinal of the record that contains the given zero-based line of f, or -1 if there is none.
+func (f *File) recordAtLine(line uint32) int {
 	at := func(i int) *record { _, r := f.index.record(f.id(i)); return r }
 	if !f.inLineOrder {
 		for i := range f.count {
@@ -207,9 +208,9 @@ func (f *File) findLine(line uint32) int {
 	return i
 }
 
-// MarkReversed renumbers the lines of a spooled source that was read from its end, so that they match the original
+// RenumberReversed renumbers the lines of a spooled source that was read from its end, so that they match the original
 // file. lines is the file's total number of lines.
-func (x *Index) MarkReversed(source string, lines int) {
+func (x *Index) RenumberReversed(source string, lines int) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	for _, f := range x.files {
@@ -230,20 +231,20 @@ func (x *Index) Find(source string, line int) (uint32, bool) {
 		if f.source != source {
 			continue
 		}
-		if i := f.findSourceLine(line); i >= 0 {
+		if i := f.recordAtSourceLine(line); i >= 0 {
 			return f.id(i), true
 		}
 	}
 	return 0, false
 }
 
-// findSourceLine returns the ordinal of the record that contains the given line of the original source, or -1 if there
-// is none.
-func (f *File) findSourceLine(line int) int {
+// recordAtSourceLine returns the ordinal of the record that contains the given line of the original source, or -1 if
+// there is none.
+func (f *File) recordAtSourceLine(line int) int {
 	var i int
 	switch {
 	case f.sourceLines == nil:
-		return f.findLine(uint32(line - 1))
+		return f.recordAtLine(uint32(line - 1))
 	case f.reversed:
 		i = sort.Search(len(f.sourceLines), func(i int) bool { return f.sourceLines[i] <= uint32(line) })
 	default:

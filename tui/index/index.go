@@ -43,8 +43,8 @@ type chunk struct {
 	latest  int64 // latest corrected time in the file's earlier chunks; see sortKey
 }
 
-// writer identifies one stream of a source, which has its own clock.
-type writer struct {
+// streamClock identifies one stream of a source, which has its own clock.
+type streamClock struct {
 	source, stream string
 	offset         int64 // milliseconds by which its clock is ahead of the common clock
 }
@@ -56,8 +56,8 @@ type Index struct {
 	parse     Parse
 	files     []*File
 	chunks    []*chunk
-	writers   []writer
-	writerIDs map[writerKey]uint16
+	writers   []streamClock
+	writerIDs map[streamKey]uint16
 	count     int
 	order     []uint32 // record IDs by row; nil if there is only one file
 	single    *File
@@ -67,11 +67,11 @@ type Index struct {
 	cache     *eventCache
 }
 
-type writerKey struct{ source, stream string }
+type streamKey struct{ source, stream string }
 
 // New returns an empty index that uses parse to reread records.
 func New(parse Parse) *Index {
-	return &Index{parse: parse, writerIDs: map[writerKey]uint16{}, cache: newEventCache(2048)}
+	return &Index{parse: parse, writerIDs: map[streamKey]uint16{}, cache: newEventCache(2048)}
 }
 
 // Close closes the files that the index opened.
@@ -97,15 +97,15 @@ func (x *Index) SetClock(offset func(source, stream string) time.Duration) {
 	}
 }
 
-func (x *Index) writerID(source, stream string) uint16 {
-	k := writerKey{source, stream}
+func (x *Index) streamID(source, stream string) uint16 {
+	k := streamKey{source, stream}
 	if n, ok := x.writerIDs[k]; ok {
 		return n
 	}
 	if len(x.writers) == 1<<16-1 {
 		return 0
 	}
-	w := writer{source: source, stream: stream}
+	w := streamClock{source: source, stream: stream}
 	if x.clock != nil {
 		w.offset = x.clock(source, stream).Milliseconds()
 	}

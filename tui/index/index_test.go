@@ -222,7 +222,7 @@ func TestSpool_KeepsSourceLineNumbers(t *testing.T) {
 	if e := x.Events([]uint32{id})[0]; e.Msg != "a.tgz/2-60" || e.Line != 187 || e.Source != "a.tgz/2" || e.Lines != 2 {
 		t.Errorf("reads back as %s:%d+%d %q", e.Source, e.Line, e.Lines, e.Msg)
 	}
-	x.MarkReversed("a.tgz/1", 400) // as if read in reverse
+	x.RenumberReversed("a.tgz/1", 400) // as if read in reverse
 	id, ok = x.Find("a.tgz/1", 401-187)
 	if !ok {
 		t.Fatal("not found after reversal")

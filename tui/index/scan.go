@@ -31,7 +31,8 @@ func (x *Index) Scan(ctx context.Context, q Query, found func(ids []uint32, done
 	}
 	x.mu.RUnlock()
 	for _, f := range files {
-		s := fileSearcher{x: x, f: f, keep: q.Keep, need: q.Need, match: q.Match, done: done, total: total, found: found}
+		s := fileSearcher{x: x, f: f, keep: q.Keep, need: q.Need, match: q.Match, done: done, total: total,
+			found: found}
 		if err := s.run(ctx); err != nil {
 			return err
 		}
@@ -228,7 +229,7 @@ func (s *fileSearcher) matchLines(b []byte) {
 	}
 }
 
-// filterHeads filters the records with s.keep alone, without reading the file.
+// filterHeads passes the records whose in-memory metadata satisfies s.keep to s.found, without reading the file.
 func (s *fileSearcher) filterHeads(ctx context.Context) error {
 	for len(s.ids) > 0 {
 		if err := ctx.Err(); err != nil {

@@ -31,7 +31,7 @@ func (l *Loader) followFiles(ctx context.Context) {
 		for _, p := range paths {
 			sources, _ := parser.Expand([]string{p}, nil, l.analysis.Limits)
 			for _, s := range sources {
-				if !fileio.IsPipe(s.Name) && !isContainer(s.Name) &&
+				if !fileio.IsPipe(s.Name) && !isArchiveOrCompressed(s.Name) &&
 					(l.findInput(s.Name) != nil || !isTUIOutput(s.Name)) {
 					out = append(out, s.Name)
 				}

@@ -115,7 +115,8 @@ func (s *ignoreList) apply(r *diagnosis.Result) *diagnosis.Result {
 		failed = failed || left.Sources[i].Error != ""
 	}
 	left.Verdict = analysis.Verdict(left.Diagnoses, events, failed)
-	if left.Verdict == diagnosis.Healthy && (left.CountUnexplained() > 0 || summary.UnreachableMember(&left) != "") {
+	if left.Verdict == diagnosis.Healthy && (left.CountUnexplained() > 0 ||
+		summary.UnreachableMemberNote(&left) != "") {
 		left.Verdict = diagnosis.NotAssessable
 	}
 	return &left

@@ -57,7 +57,7 @@ func (l *Loader) indexFile(ctx context.Context, s *input, o *sortScheduler) erro
 	err := l.spoolRecords(ctx, func(emit func(*event.Event)) { read = s.src.Read(ctx, opt, emit) })
 	for i := range read {
 		if read[i].ReversedLines > 0 {
-			l.index.MarkReversed(read[i].Name, read[i].ReversedLines)
+			l.index.RenumberReversed(read[i].Name, read[i].ReversedLines)
 		}
 	}
 	return err
@@ -167,11 +167,11 @@ func (l *Loader) indexGrowing(ctx context.Context) error {
 
 // indexNewLines indexes the complete lines that g has gained since the last call.
 func (l *Loader) indexNewLines(ctx context.Context, g *growingSource, ended bool) error {
-	to := g.input.spooler.completeBytes()
+	to := g.input.spooler.completeLineBytes()
 	if to == 0 && !ended {
 		return nil
 	}
-	if g.file == nil && g.input.spooler.isContainer() {
+	if g.file == nil && g.input.spooler.isArchiveOrCompressed() {
 		if !ended || g.lastRecordOpen {
 			return nil
 		}
@@ -190,7 +190,7 @@ func (l *Loader) indexNewLines(ctx context.Context, g *growingSource, ended bool
 	base := g.lines
 	l.read(ctx, g.input.src.Name, g.file.Reader(to), parser.Options{}, func(e *event.Event) {
 		if first && g.lastRecordOpen && e.Line > 1 { // leading lines continue the previous record
-			g.file.Extend(e.Line - 1)
+			g.file.ExtendLastRecord(e.Line - 1)
 		}
 		first = false
 		last = e.Line + e.Lines - 1
@@ -198,7 +198,7 @@ func (l *Loader) indexNewLines(ctx context.Context, g *growingSource, ended bool
 	})
 	g.lines = g.file.Lines()
 	if first && g.lastRecordOpen {
-		g.file.Extend(g.lines - base)
+		g.file.ExtendLastRecord(g.lines - base)
 		return nil
 	}
 	g.lastRecordOpen = base+last >= g.lines

@@ -161,14 +161,15 @@ func (l *Loader) run(ctx context.Context) error {
 		i := &input{src: s}
 		if spool, ok := s.Spool().(*os.File); ok { // already fetched in full from a log store
 			i.spooler = &spooler{name: s.Name, spool: spool, n: s.Size(), lineEnd: s.Size(), finished: true}
-		} else if s.Name == "-" || s.Size() == 0 && fileio.IsPipe(s.Name) || l.opt.Follow && !isContainer(s.Name) {
+		} else if s.Name == "-" || s.Size() == 0 && fileio.IsPipe(s.Name) || l.opt.Follow &&
+			!isArchiveOrCompressed(s.Name) {
 			if i.spooler, err = newSpooler(s.Name, l.opt.Stdin); err != nil {
 				return err
 			}
 			i.spooler.followed = s.Name != "-" && !fileio.IsPipe(s.Name)
 			live = true
 		} else {
-			i.container = isContainer(s.Name) || !s.IsPlainText()
+			i.container = isArchiveOrCompressed(s.Name) || !s.IsPlainText()
 		}
 		l.inputs = append(l.inputs, i)
 	}
@@ -186,7 +187,7 @@ func (l *Loader) run(ctx context.Context) error {
 		wg.Go(func() { l.followFiles(ctx) })
 	}
 	l.publish(ctx, func(u *tui.Update) { u.Live = live; u.Loading = l.progress() })
-	wg.Go(func() { errs[0] = l.analyzeAll(ctx, live) })
+	wg.Go(func() { errs[0] = l.runAnalysisLoop(ctx, live) })
 	wg.Go(func() { errs[1] = l.indexAll(ctx) })
 	wg.Wait()
 	l.publish(ctx, func(u *tui.Update) { u.Live, u.Loading = false, nil })
@@ -209,9 +210,9 @@ func (l *Loader) progress() []tui.Progress {
 // previewBytes is how much of each source is analyzed for a first result when the input is large.
 const previewBytes = 16 << 20
 
-// analyzeAll analyzes the input, and again whenever it has grown. Repeated analysis takes at most a third of one
+// runAnalysisLoop analyzes the input, and again whenever it has grown. Repeated analysis takes at most a third of one
 // CPU.
-func (l *Loader) analyzeAll(ctx context.Context, live bool) error {
+func (l *Loader) runAnalysisLoop(ctx context.Context, live bool) error {
 	var total, part int64
 	for _, s := range l.allInputs() {
 		total += s.src.Size()
@@ -275,13 +276,14 @@ func (l *Loader) spooledBytes() int64 {
 }
 
 // analyze publishes a result for the input so far or, if limit is positive, for the first limit bytes of each source.
+// share is the fraction of the input that the result covers.
 func (l *Loader) analyze(ctx context.Context, limit int64, share float64) error {
 	var sources []*parser.Source
 	for _, s := range l.allInputs() {
 		var r io.Reader
 		switch {
 		case s.spooler != nil:
-			if s.spooler.isContainer() && !s.spooler.ended() {
+			if s.spooler.isArchiveOrCompressed() && !s.spooler.ended() {
 				continue // a piped archive cannot be read until it is complete
 			}
 			r = s.spooler.newReader()
@@ -311,7 +313,7 @@ func (l *Loader) analyze(ctx context.Context, limit int64, share float64) error 
 		l.index.Merge()
 	}
 	l.publish(ctx, func(u *tui.Update) {
-		u.Result, u.Share, u.Story, u.States, u.NodeOf = result, share, moments, st.At, nodeOf
+		u.Result, u.Share, u.Story, u.States, u.NodeOf = result, share, moments, st.StatesAt, nodeOf
 	})
 	return nil
 }

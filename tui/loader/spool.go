@@ -52,8 +52,8 @@ func (p *spooler) ended() bool {
 	return p.finished
 }
 
-// completeBytes returns the number of bytes in complete lines, or the full size once the input has ended.
-func (p *spooler) completeBytes() int64 {
+// completeLineBytes returns the number of bytes in complete lines, or the full size once the input has ended.
+func (p *spooler) completeLineBytes() int64 {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.finished {
@@ -63,10 +63,12 @@ func (p *spooler) completeBytes() int64 {
 }
 
 // newReader returns a reader for the complete lines spooled so far.
-func (p *spooler) newReader() io.Reader { return io.NewSectionReader(p.spool, 0, p.completeBytes()) }
+func (p *spooler) newReader() io.Reader {
+	return io.NewSectionReader(p.spool, 0, p.completeLineBytes())
+}
 
-// isContainer reports whether the spooled data is compressed or an archive.
-func (p *spooler) isContainer() bool {
+// isArchiveOrCompressed reports whether the spooled data is compressed or an archive.
+func (p *spooler) isArchiveOrCompressed() bool {
 	head := make([]byte, 512)
 	n, _ := p.spool.ReadAt(head[:min(512, p.size())], 0)
 	return hasContainerMagic(head[:n])
@@ -131,8 +133,8 @@ func lastLineEnd(f *os.File, limit int64) int64 {
 	return limit
 }
 
-// isContainer reports whether the named file is compressed or an archive.
-func isContainer(name string) bool {
+// isArchiveOrCompressed reports whether the named file is compressed or an archive.
+func isArchiveOrCompressed(name string) bool {
 	f, err := os.Open(name)
 	if err != nil {
 		return false

@@ -21,8 +21,8 @@ type Clock struct {
 // HasDate reports whether t has a real date. Times that count from midnight or from process start fall in 1970.
 func HasDate(t diagnosis.Time) bool { return t.UTC().Year() > 1970 }
 
-// ClockOf returns the clock for r. It considers more than the ends of each source, because a host that boots in 1970
-// may set its clock in the middle of a log.
+// ClockOf returns the Clock that formats the times in r. It looks beyond the first and last time of each source,
+// because a host that boots in 1970 may set its clock in the middle of a log.
 func ClockOf(r *diagnosis.Result) Clock {
 	days, years := map[string]bool{}, map[int]bool{}
 	add := func(ts ...diagnosis.Time) {
@@ -163,7 +163,8 @@ func requestedSpan(r *diagnosis.Result) (from, to diagnosis.Time, clipped bool) 
 	return from, to, clipped
 }
 
-// logSpan formats requestedSpan to the minute, or returns "" if the logs have no dates.
+// logSpan formats the time span of the logs within --since and --until to the minute, or returns "" if the logs have no
+// dates.
 func (c Clock) logSpan(r *diagnosis.Result) string {
 	from, to, _ := requestedSpan(r)
 	if from.IsZero() {

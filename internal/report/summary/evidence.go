@@ -44,7 +44,7 @@ func selectEvidence(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine 
 
 // mergeRepeats returns one row for each signature and node in the occurrence that d reports.
 func mergeRepeats(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine {
-	w := newWeigher(r, d)
+	w := newEvidenceRanker(r, d)
 	type key struct{ signature, node, source string }
 	rowOf := map[key]int{}
 	rows := silentExits(r, d)
@@ -64,10 +64,10 @@ func mergeRepeats(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine {
 		n, ok := rowOf[k]
 		if ok {
 			rows[n].Count += max(e.Count, 1)
-			rows[n].Weight = max(rows[n].Weight, w.row(e).Weight)
+			rows[n].Weight = max(rows[n].Weight, w.rankedLine(e).Weight)
 		} else {
 			n, rowOf[k] = len(rows), len(rows)
-			rows = append(rows, w.row(e))
+			rows = append(rows, w.rankedLine(e))
 		}
 		for _, at := range []diagnosis.Time{e.Time, e.Last} {
 			if at.After(rows[n].Last.Time) {
@@ -78,8 +78,8 @@ func mergeRepeats(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine {
 	return rows
 }
 
-// weigher ranks and describes the evidence of one diagnosis. Lines that the timeline also cites rank higher.
-type weigher struct {
+// evidenceRanker ranks and describes the evidence of one diagnosis. Lines that the timeline also cites rank higher.
+type evidenceRanker struct {
 	r           *diagnosis.Result
 	d           *diagnosis.Diagnosis
 	byPosition  map[position]*diagnosis.Moment
@@ -92,8 +92,8 @@ type position struct {
 	line   int
 }
 
-func newWeigher(r *diagnosis.Result, d *diagnosis.Diagnosis) *weigher {
-	w := &weigher{r, d, map[position]*diagnosis.Moment{}, map[string]*diagnosis.Moment{}, map[string]int{}}
+func newEvidenceRanker(r *diagnosis.Result, d *diagnosis.Diagnosis) *evidenceRanker {
+	w := &evidenceRanker{r, d, map[position]*diagnosis.Moment{}, map[string]*diagnosis.Moment{}, map[string]int{}}
 	for i := range r.Story {
 		w.byPosition[position{r.Story[i].Source, r.Story[i].Line}] = &r.Story[i]
 	}
@@ -108,7 +108,7 @@ func newWeigher(r *diagnosis.Result, d *diagnosis.Diagnosis) *weigher {
 	return w
 }
 
-func (w *weigher) row(e *diagnosis.Evidence) EvidenceLine {
+func (w *evidenceRanker) rankedLine(e *diagnosis.Evidence) EvidenceLine {
 	l := EvidenceLine{Evidence: *e, Weight: w.severity[e.Signature]}
 	l.Count = max(e.Count, 1)
 	if e.Key {
@@ -158,8 +158,8 @@ func inOccurrence(d *diagnosis.Diagnosis, at diagnosis.Time) bool {
 		!at.Before(startOf(d).Add(-incidentSlack)) && !at.After(end.Add(incidentSlack))
 }
 
-// silentExits returns a row for each timeline entry during d that no line shows. The start and end of a log are
-// not evidence.
+// silentExits returns a row for each timeline event during d, or up to a minute before it, that has no log line, such
+// as an exit without a shutdown message. The start and end of a log are not evidence.
 func silentExits(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine {
 	var out []EvidenceLine
 	for _, m := range r.Story {

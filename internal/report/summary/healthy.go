@@ -12,7 +12,7 @@ import (
 
 // describeHealthy fills in the answer for a result without problems.
 func (a *Answer) describeHealthy(r *diagnosis.Result) {
-	a.Status, a.Headline, a.Subtitle = StatusHealthy, "No problems found", a.scope(r)
+	a.Status, a.Headline, a.Subtitle = StatusHealthy, "No problems found", a.describeAnalyzedInput(r)
 	if _, _, clipped := requestedSpan(r); clipped {
 		a.Headline += " in the requested time range"
 	}
@@ -145,7 +145,7 @@ func clusterNotes(r *diagnosis.Result) []string {
 		}
 	}
 	if d := unjoinedClusters(r); d != nil && r.Verdict != diagnosis.Healthy && !slices.Contains(Findings(r), d) {
-		note += " " + Sentence(d.Summary)
+		note += " " + EnsurePeriod(d.Summary)
 	}
 	return []string{note}
 }

@@ -16,25 +16,25 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 		a.Headline, a.Explanation = head, why
 		return
 	}
-	a.Subtitle = a.scope(r)
+	a.Subtitle = a.describeAnalyzedInput(r)
 	switch {
 	case len(r.Inconclusive) > 0:
 		about := ForFinding(r, &r.Inconclusive[0])
 		a.Headline, a.Subtitle = excerptHeadline(r), join(" · ", describeNodes(r), a.Clock.logSpan(r))
 		if about.Finding.Unmatched {
 			a.Headline, a.Subtitle = about.Headline,
-				join(" · ", "unrecognized error", unnamedNodes(about.Finding), a.Clock.When(about.Finding))
+				join(" · ", "unrecognized error", nodesUnlessInHeadline(about.Finding), a.Clock.When(about.Finding))
 		}
 		a.Finding, a.Explanation, a.Evidence = about.Finding, about.Explanation, about.Evidence
 		a.Steps, a.FirstStep, a.RemainingSteps = about.Steps, about.FirstStep, about.RemainingSteps
-	case UnreachableMember(r) != "":
+	case UnreachableMemberNote(r) != "":
 		a.Headline = "Not enough data: a cluster member is unreachable and its log is missing"
-		a.Explanation = capitalize(Sentence(UnreachableMember(r)))
+		a.Explanation = capitalize(EnsurePeriod(UnreachableMemberNote(r)))
 	case countErrors(r.Unrecognized) > 0:
 		a.describeUnknownErrors(r)
-	case hasLimit(r, diagnosis.EventsOnly):
+	case hasLimitation(r, diagnosis.EventsOnly):
 		a.Headline = "Not enough data: the controller's log is missing"
-	case r.Excerpt != nil || hasLimit(r, diagnosis.WarningsOnly):
+	case r.Excerpt != nil || hasLimitation(r, diagnosis.WarningsOnly):
 		a.Headline = excerptHeadline(r)
 	default:
 		a.Headline = "Not enough data to rule out a problem"
@@ -121,13 +121,13 @@ func countErrors(all []diagnosis.Unknown) int {
 	return n
 }
 
-func hasLimit(r *diagnosis.Result, id string) bool {
+func hasLimitation(r *diagnosis.Result, id string) bool {
 	return slices.ContainsFunc(r.NotAssessable, func(u diagnosis.Unassessed) bool { return u.ID == id })
 }
 
-// UnreachableMember describes the first member that is unreachable for a reason that only its missing log could show.
-// It returns "" if there is none.
-func UnreachableMember(r *diagnosis.Result) string {
+// UnreachableMemberNote describes the first member that is unreachable for a reason that only its missing log could
+// show. It returns "" if there is none.
+func UnreachableMemberNote(r *diagnosis.Result) string {
 	for _, u := range r.NotAssessable {
 		if u.ID == diagnosis.MemberUnreachable {
 			return u.Reason

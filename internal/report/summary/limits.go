@@ -14,21 +14,21 @@ const maxNamedUnreadable = 3
 
 // listLimitations returns a sentence for each thing that limits how far the answer can be trusted.
 func (a *Answer) listLimitations(r *diagnosis.Result) []string {
-	out := append(missingLogs(r), unreadLogs(r)...)
+	out := append(missingLogNotes(r), unreadableLogNotes(r)...)
 	if d := a.Finding; d != nil && d.Dial != nil {
 		for _, log := range d.Dial.Missing {
-			out = append(out, "Missing: "+Sentence(log))
+			out = append(out, "Missing: "+EnsurePeriod(log))
 		}
 	}
 	for i := range r.Sources {
 		if s := &r.Sources[i]; s.Notice != "" {
-			out = append(out, sourceName(s, CommonDir(r))+": "+Sentence(s.Notice))
+			out = append(out, sourceName(s, CommonDir(r))+": "+EnsurePeriod(s.Notice))
 		}
 	}
 	if !r.CheckedAt.IsZero() {
 		out = append(out, "The input has no timestamps, so certificate dates were compared with the current time.")
 	}
-	filtered := r.Excerpt != nil && r.Excerpt.Filtered || hasLimit(r, diagnosis.WarningsOnly)
+	filtered := r.Excerpt != nil && r.Excerpt.Filtered || hasLimitation(r, diagnosis.WarningsOnly)
 	if filtered && len(r.Inconclusive) == 0 {
 		out = append(out, "The input has only warnings and errors; full logs give a more reliable answer.")
 	}
@@ -39,7 +39,7 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 		default:
 			if u.IsLimitation() && (r.Verdict != diagnosis.Problem || u.ID == diagnosis.NewerRelease ||
 				u.ID == diagnosis.NotCollected) {
-				out = append(out, capitalizeUnlessName(r, Sentence(a.Clock.rewriteTimestamps(u.Reason))))
+				out = append(out, capitalizeUnlessName(r, EnsurePeriod(a.Clock.rewriteTimestamps(u.Reason))))
 			}
 		}
 	}
@@ -49,7 +49,7 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 	return out
 }
 
-func missingLogs(r *diagnosis.Result) []string {
+func missingLogNotes(r *diagnosis.Result) []string {
 	var nodes []string
 	for _, w := range r.Wanted {
 		if w.Node != "" {
@@ -67,8 +67,8 @@ func missingLogs(r *diagnosis.Result) []string {
 	return nil
 }
 
-// unreadLogs names the logs that could not be read, and those of which a tenth or more was not parsed.
-func unreadLogs(r *diagnosis.Result) []string {
+// unreadableLogNotes names the logs that could not be read, and those of which a tenth or more was not parsed.
+func unreadableLogNotes(r *diagnosis.Result) []string {
 	var out []string
 	dir, unread := CommonDir(r), 0
 	for i := range r.Sources {
@@ -77,7 +77,7 @@ func unreadLogs(r *diagnosis.Result) []string {
 			if unread++; unread <= maxNamedUnreadable {
 				out = append(out, "Cannot read "+SourceError(s, dir))
 			}
-		case s.Events > 0 && s.Unparsed > 0 && s.Unparsed*10 >= s.Lines && !hasLimit(r, diagnosis.MostlyUnparsed):
+		case s.Events > 0 && s.Unparsed > 0 && s.Unparsed*10 >= s.Lines && !hasLimitation(r, diagnosis.MostlyUnparsed):
 			out = append(out, fmt.Sprintf("Not parsed: %d of %s in %s.",
 				s.Unparsed, textutil.Count(s.Lines, "line", "lines"), sourceName(s, dir)))
 		}
@@ -93,7 +93,7 @@ func unreadLogs(r *diagnosis.Result) []string {
 func SourceError(s *diagnosis.Source, dir string) string {
 	msg := strings.TrimPrefix(strings.TrimPrefix(s.Error, "open "), "read ")
 	msg = strings.TrimPrefix(strings.TrimPrefix(msg, s.Name), ": ")
-	return sourceName(s, dir) + ": " + Sentence(msg)
+	return sourceName(s, dir) + ": " + EnsurePeriod(msg)
 }
 
 func sourceName(s *diagnosis.Source, dir string) string {

@@ -13,7 +13,7 @@ import (
 func paragraph(texts ...string) string {
 	var out []string
 	for _, text := range texts {
-		for _, s := range strings.SplitAfter(Sentence(text)+" ", ". ") {
+		for _, s := range strings.SplitAfter(EnsurePeriod(text)+" ", ". ") {
 			if s = strings.TrimSpace(s); strings.HasPrefix(s, diagnosis.ThisNode) { // a phrase, unlike real node names
 				s = capitalize(s)
 			}
@@ -35,8 +35,8 @@ func join(sep string, parts ...string) string {
 	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), sep)
 }
 
-// Sentence adds a period to s unless it already ends with punctuation.
-func Sentence(s string) string {
+// EnsurePeriod adds a period to s unless it already ends with punctuation.
+func EnsurePeriod(s string) string {
 	s = strings.TrimSpace(s)
 	if s == "" || strings.ContainsAny(s[len(s)-1:], ".!?:") {
 		return s

@@ -22,7 +22,7 @@ func collapseProcedures(steps []diagnosis.Step) []diagnosis.Step {
 			n++
 		}
 		if n > maxInlineSteps {
-			reference := diagnosis.Step{Do: Sentence(recipe.Title)}
+			reference := diagnosis.Step{Do: EnsurePeriod(recipe.Title)}
 			if last := len(out) - 1; last >= 0 && out[last].Command == "" && strings.HasSuffix(out[last].Do, ":") {
 				reference, out = out[last], out[:last]
 			}

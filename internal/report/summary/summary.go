@@ -78,7 +78,7 @@ func ForResult(r *diagnosis.Result) *Answer {
 	a.Limitations = a.listLimitations(r)
 	for _, u := range r.NotAssessable {
 		if u.ID == diagnosis.MostlyUnparsed {
-			a.Alerts = append(a.Alerts, capitalize(Sentence(u.Reason)))
+			a.Alerts = append(a.Alerts, capitalize(EnsurePeriod(u.Reason)))
 		}
 	}
 	return a
@@ -110,7 +110,7 @@ func ForFinding(r *diagnosis.Result, d *diagnosis.Diagnosis) *Answer {
 	if d.Confidence == diagnosis.Possible {
 		severity += ", unconfirmed"
 	}
-	a.Subtitle = join(" · ", severity, unnamedNodes(d), a.Clock.When(d))
+	a.Subtitle = join(" · ", severity, nodesUnlessInHeadline(d), a.Clock.When(d))
 	a.Explanation = a.Clock.rewriteTimestamps(paragraph(shortenLists(d.Summary), d.EstablishedCause(), d.Caveat))
 	if a.Status == StatusResolved {
 		a.Prevention = d.Prevention
@@ -138,7 +138,7 @@ func consequenceNote(r *diagnosis.Result, d *diagnosis.Diagnosis) []string {
 	for _, c := range r.Diagnoses {
 		if d.Past() && c.ExplainedBy == d.ID && c.Cluster == d.Cluster && c.Alarming() &&
 			c.Status == diagnosis.Ongoing {
-			return []string{"Still ongoing as a consequence: " + Sentence(Title(&c))}
+			return []string{"Still ongoing as a consequence: " + EnsurePeriod(Title(&c))}
 		}
 	}
 	return nil
@@ -158,8 +158,9 @@ func ruledOutNote(d *diagnosis.Diagnosis) []string {
 	return []string{"Ruled out by the evidence files: " + textutil.And(titles) + "."}
 }
 
-// unnamedNodes lists the nodes of d, unless its headline already names them.
-func unnamedNodes(d *diagnosis.Diagnosis) string {
+// nodesUnlessInHeadline returns the names of d's nodes, or their count if there are more than three. It returns "" if
+// d's headline already names them all.
+func nodesUnlessInHeadline(d *diagnosis.Diagnosis) string {
 	unnamed := func(node string) bool { return node != diagnosis.ThisNode && !strings.Contains(Title(d), node) }
 	switch {
 	case !slices.ContainsFunc(d.Nodes, unnamed):
@@ -188,7 +189,7 @@ func (a *Answer) listFindings(r *diagnosis.Result, found []*diagnosis.Diagnosis)
 		}
 		var details []string
 		if len(r.Nodes) > 1 {
-			details = append(details, unnamedNodes(d))
+			details = append(details, nodesUnlessInHeadline(d))
 		}
 		if n := len(d.Occurrences); n > 1 {
 			details = append(details, fmt.Sprintf("%d times", n))
@@ -202,12 +203,12 @@ func (a *Answer) listFindings(r *diagnosis.Result, found []*diagnosis.Diagnosis)
 	}
 	if a.Status == StatusResolved {
 		a.Headline = fmt.Sprintf("No current problems; %d earlier incidents", len(found))
-		a.Subtitle = a.scope(r)
+		a.Subtitle = a.describeAnalyzedInput(r)
 	}
 }
 
-// scope describes what was analyzed: "3 controllers · 22 Nov 20:07 to 20:08 · 1,146 lines".
-func (a *Answer) scope(r *diagnosis.Result) string {
+// describeAnalyzedInput describes what was analyzed: "3 controllers · 22 Nov 20:07 to 20:08 · 1,146 lines".
+func (a *Answer) describeAnalyzedInput(r *diagnosis.Result) string {
 	lines, files := 0, 0
 	for i := range r.Sources {
 		if s := &r.Sources[i]; s.Evidence {
