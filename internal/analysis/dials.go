@@ -25,7 +25,7 @@ func (r *Session) buildHistory() *cluster.History {
 // keep failing.
 func (r *Session) dialFacts(history *cluster.History) []*event.Match {
 	r.network.SetNodeNameLookup(history.NodeOf)
-	logs := dial.NodeLookups{Node: history.NodeOf, End: history.EndOf}
+	logs := dial.NodeResolver{Node: history.NodeOf, End: history.EndOf}
 	if r.analyzer.Service == "" {
 		return r.network.Facts(logs)
 	}

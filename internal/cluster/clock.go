@@ -257,8 +257,9 @@ func votePairs(a, b *Node) []eventPair {
 	var all []eventPair
 	const request, rejection = effect.BecameCandidate, effect.VoteRefused
 	for _, direction := range [][2]effect.Effect{{request, rejection}, {rejection, request}} {
+		timesOfB := voteTimes(b, a, direction[1])
 		for _, t := range voteTimes(a, b, direction[0]) {
-			for _, u := range voteTimes(b, a, direction[1]) {
+			for _, u := range timesOfB {
 				all = append(all, eventPair{t, u.Sub(t)})
 			}
 		}
@@ -286,10 +287,11 @@ func votePairs(a, b *Node) []eventPair {
 // rejections of node b's requests are included.
 func voteTimes(a, b *Node, what effect.Effect) []time.Time {
 	var out []time.Time
+	peerIDs := peerIDsByAddress(a)
 	for _, st := range a.streams {
 		for _, m := range st.matches {
 			if m.Effect == what && len(out) < maxClues &&
-				(what != effect.VoteRefused || b.ID != "" && peerIDAtAddress(a, m.Capture("address")) == b.ID) {
+				(what != effect.VoteRefused || b.ID != "" && peerIDs[m.Capture("address")] == b.ID) {
 				out = append(out, m.Time)
 			}
 		}
@@ -297,16 +299,20 @@ func voteTimes(a, b *Node, what effect.Effect) []time.Time {
 	return out
 }
 
-// peerIDAtAddress returns the ID of the peer that n connected to at address, or "".
-func peerIDAtAddress(n *Node, address string) string {
+// peerIDsByAddress returns the ID of the first peer that n connected to at each address.
+func peerIDsByAddress(n *Node) map[string]string {
+	ids := map[string]string{}
 	for _, st := range n.streams {
 		for _, m := range st.matches {
-			if m.Effect == effect.PeerConnected && address != "" && m.Capture("address") == address {
-				return m.Capture("peer")
+			if m.Effect != effect.PeerConnected {
+				continue
+			}
+			if address := m.Capture("address"); address != "" && ids[address] == "" {
+				ids[address] = m.Capture("peer")
 			}
 		}
 	}
-	return ""
+	return ids
 }
 
 // connectionTimes returns the times at which a logged the given effect for its connection to b.

@@ -74,14 +74,16 @@ type collector struct {
 	result *Result
 }
 
-// validName matches the names of hosts, containers, pods, namespaces and contexts. It excludes a leading hyphen, which
-// would make the name an option, and every character that is special to a shell.
-var validName = regexp.MustCompile(`^[A-Za-z0-9_][A-Za-z0-9_.@:/-]{0,252}$`)
+// validName reports whether name can be a host, container, pod, namespace or context. It rejects a leading hyphen,
+// which would make the name an option, and every character that is special to a shell.
+func validName(name string) bool { return len(name) <= 253 && namePattern.MatchString(name) }
+
+var namePattern = regexp.MustCompile(`^[A-Za-z0-9_][A-Za-z0-9_.@:/-]*$`)
 
 // Validate reports the first invalid option.
 func (o *Options) Validate() error {
 	for _, host := range o.Hosts {
-		if !validName.MatchString(host) {
+		if !validName(host) {
 			return fmt.Errorf("--ssh %q: want a host name, user@host or an alias from your SSH configuration", host)
 		}
 	}
@@ -92,9 +94,9 @@ func (o *Options) Validate() error {
 		}
 	}
 	switch {
-	case o.Namespace != "" && !validName.MatchString(o.Namespace):
+	case o.Namespace != "" && !validName(o.Namespace):
 		return fmt.Errorf("--namespace %q: not a valid namespace", o.Namespace)
-	case o.Context != "" && !validName.MatchString(o.Context):
+	case o.Context != "" && !validName(o.Context):
 		return fmt.Errorf("--context %q: not a valid context name", o.Context)
 	case !o.Kube && o.Namespace+o.Context != "":
 		return errors.New("--namespace and --context require --kube")

@@ -210,7 +210,7 @@ func (h *host) findContainers(ctx context.Context, engine string, seen map[strin
 		}
 		name, _, _ := strings.Cut(fields[0], ",") // linked containers have several names
 		switch {
-		case !validName.MatchString(name) || strings.ContainsAny(name, "/:"):
+		case !validName(name) || strings.ContainsAny(name, "/:"):
 			h.recordMissed(ctx, evidence.CollectionFailure{Target: h.name, What: "a container",
 				Reason:   "its name is not valid",
 				Required: true})

@@ -113,7 +113,7 @@ func (c *collector) podInstance(p pod) *instance {
 		}
 	}
 	for _, name := range []string{p.Metadata.Name, status.Name} {
-		if !validName.MatchString(name) || path.Base(name) != name {
+		if !validName(name) || path.Base(name) != name {
 			return nil
 		}
 	}

@@ -30,15 +30,16 @@ const (
 // intentional.
 const maxInaccessibleServices = 3
 
-// NodeLookups provides the lookups that a Network cannot do itself: which node wrote a log, and when a node's log ends.
-type NodeLookups struct {
+// NodeResolver provides the lookups that a Network cannot do itself: which node wrote a log, and when a node's log
+// ends.
+type NodeResolver struct {
 	Node func(source, stream string) string // the node that wrote a log
 	End  func(node string) time.Time        // when a node's log ends
 }
 
 // isWorthReporting reports whether a service's failures are frequent, lasting and recent enough to report even if the
 // user did not ask about that service.
-func (d *Dial) isWorthReporting(logs NodeLookups) bool {
+func (d *Dial) isWorthReporting(logs NodeResolver) bool {
 	if d.captures["cause"] != "" { // circuit events show every dial, so there is no need to wait
 		return true
 	}
@@ -66,7 +67,7 @@ func (d *Dial) twoBriefBursts() bool {
 
 // Facts returns a fact for each service whose dials keep failing, and the facts about access and links. Services that
 // fail for the same reason at the same place share one fact.
-func (n *Network) Facts(logs NodeLookups) []*event.Match {
+func (n *Network) Facts(logs NodeResolver) []*event.Match {
 	n.incidents = nil
 	var out []*event.Match
 	if n.failed { // skip correlating the logs of a healthy network
@@ -95,7 +96,7 @@ func (n *Network) Facts(logs NodeLookups) []*event.Match {
 }
 
 // Fact returns the fact for one service, or nil if its dials succeed or the logs do not show why they fail.
-func (n *Network) Fact(d *Dial, logs NodeLookups) *event.Match {
+func (n *Network) Fact(d *Dial, logs NodeResolver) *event.Match {
 	n.incidents = nil
 	if !d.hasKnownReason() {
 		return nil
@@ -116,7 +117,7 @@ func (d *Dial) hasKnownReason() bool {
 const maxNamedServices = 5
 
 // dialFailsFact returns the dial-fails fact for services that fail in the same way. Commands use the first of them.
-func (n *Network) dialFailsFact(group []*Dial, logs NodeLookups) *event.Match {
+func (n *Network) dialFailsFact(group []*Dial, logs NodeResolver) *event.Match {
 	f := n.newFact("dial-fails", logs, func(yield func(*event.Match)) {
 		for _, d := range group {
 			for _, m := range d.originLines {
@@ -177,7 +178,7 @@ func (n *Network) Incident(finding *diagnosis.Diagnosis) *diagnosis.DialIncident
 
 // inaccessibleServiceFacts returns a fact for the services that other identities use and a client has no access to. No
 // line shows that the client wants them, so this applies only if the logs include exactly one client.
-func (n *Network) inaccessibleServiceFacts(logs NodeLookups) []*event.Match {
+func (n *Network) inaccessibleServiceFacts(logs NodeResolver) []*event.Match {
 	var client *processLog
 	for _, l := range n.orderedLogs {
 		if l.intercepts && len(l.hosts) == 0 {
@@ -218,7 +219,7 @@ func (n *Network) inaccessibleServiceFacts(logs NodeLookups) []*event.Match {
 
 // newFact returns a fact whose evidence is the lines that its last argument yields. The fact takes its position from
 // the first line.
-func (n *Network) newFact(name string, logs NodeLookups, evidence func(yield func(*event.Match))) *event.Match {
+func (n *Network) newFact(name string, logs NodeResolver, evidence func(yield func(*event.Match))) *event.Match {
 	f := &event.Match{Signature: "fact:" + name, Count: 1}
 	seen := map[*event.Match]bool{}
 	evidence(func(m *event.Match) {

@@ -98,7 +98,7 @@ func (k *link) distinctOutages() []*linkOutage {
 }
 
 // LinkOutageFacts returns the facts about links that are flapping at the end of the logs, and about longer outages.
-func (n *Network) LinkOutageFacts(logs NodeLookups) []*event.Match {
+func (n *Network) LinkOutageFacts(logs NodeResolver) []*event.Match {
 	var out []*event.Match
 	for _, id := range slices.Sorted(maps.Keys(n.links)) {
 		k := n.links[id]
@@ -136,7 +136,7 @@ func flappingStart(outages []*linkOutage) int {
 }
 
 // linkFact returns a fact about some outages of a link: its routers, the times and the circuits that were dropped.
-func (n *Network) linkFact(name string, logs NodeLookups, k *link, outages []*linkOutage) *event.Match {
+func (n *Network) linkFact(name string, logs NodeResolver, k *link, outages []*linkOutage) *event.Match {
 	n.correlate()
 	first, last := outages[0], outages[len(outages)-1]
 	from, to := n.commonTime(n.logOf(first.match), first.at), n.commonTime(n.logOf(last.match), last.at)

@@ -49,7 +49,7 @@ func TestChanges_NewVersion(t *testing.T) {
 }
 
 func TestChanges_OnlyPlausibleCausesAreNamed(t *testing.T) {
-	logs := NodeLookups{Node: func(source, _ string) string { return source }}
+	logs := NodeResolver{Node: func(source, _ string) string { return source }}
 	for name, c := range map[string]struct {
 		captures []string
 		want     string
@@ -77,7 +77,7 @@ func TestFacts_ClientLacksServiceThatOthersUse(t *testing.T) {
 			newMatch(source, 2, at("07:00:01"), EffectName, "role client", "sees yes", "service wiki", "self client", "client "+source)}
 	}
 	used := successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben")
-	logs := NodeLookups{Node: func(source, _ string) string { return source }, End: func(string) time.Time { return at("09:00:00") }}
+	logs := NodeResolver{Node: func(source, _ string) string { return source }, End: func(string) time.Time { return at("09:00:00") }}
 	got := newNetwork(append(client("anna"), used)...).Facts(logs)
 	if len(got) != 1 || got[0].Capture("service") != "billing" || got[0].Capture("client") != "anna" || got[0].Capture("gets") != "wiki" {
 		t.Errorf("%d facts: %+v", len(got), got)

@@ -82,14 +82,14 @@ func (f *File) Lines() int {
 
 // Reader returns a reader for the bytes from where the previous Reader stopped up to offset to. It records line offsets
 // as it reads.
-func (f *File) Reader(to int64) io.Reader { return &trackingReader{f, to} }
+func (f *File) Reader(to int64) io.Reader { return &lineIndexingReader{f, to} }
 
-type trackingReader struct {
+type lineIndexingReader struct {
 	f  *File
 	to int64
 }
 
-func (n *trackingReader) Read(p []byte) (int, error) {
+func (n *lineIndexingReader) Read(p []byte) (int, error) {
 	f := n.f
 	if left := n.to - f.end; int64(len(p)) > left {
 		p = p[:max(left, 0)]
