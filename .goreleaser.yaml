@@ -13,7 +13,7 @@ builds:
     binary: zlog
     env: [CGO_ENABLED=0]
     flags: [-trimpath, -buildvcs=false]
-    ldflags: ["-s -w -X zlog/cmd.release={{ .Version }}"]
+    ldflags: ["-s -w -X zlog/cmd.releaseVersion={{ .Version }}"]
     mod_timestamp: "{{ .CommitTimestamp }}"
     goos: [linux, darwin, windows]
     goarch: [amd64, arm64]

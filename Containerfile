@@ -6,7 +6,8 @@ WORKDIR /src
 COPY . .
 # /tmp is where standard input is kept if it must be read twice, and the certificates are for log stores.
 ARG VERSION=
-RUN CGO_ENABLED=0 go build -trimpath -buildvcs=false -ldflags "-X zlog/cmd.release=$VERSION" -o /root-of-image/zlog . \
+RUN go generate ./... \
+ && CGO_ENABLED=0 go build -trimpath -buildvcs=false -ldflags "-X zlog/cmd.releaseVersion=$VERSION" -o /root-of-image/zlog . \
  && mkdir -m 1777 /root-of-image/tmp \
  && install -D /etc/ssl/certs/ca-certificates.crt /root-of-image/etc/ssl/certs/ca-certificates.crt
 

@@ -41,7 +41,7 @@ pack: ## compile the rule pack; without this, zlog parses the YAML at startup
 	go generate ./...
 
 pictures: parts ## regenerate the pictures in the docs; needs Chromium
-	go test ./cmd -run Picture -update
+	go test ./cmd -run Screenshots -update
 	go run . report testdata/logs/two-bootstrapped-join -o "$$PWD/.release/report.html" --time 2026-11-23T08:00:00Z
 	chromium --headless --hide-scrollbars --window-size=900,900 --screenshot=docs/pictures/report.png "file://$$PWD/.release/report.html"
 

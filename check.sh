@@ -166,13 +166,14 @@ do_reproducible() {
 do_package() {
   command -v dpkg-deb >/dev/null || skip "package: dpkg-deb is not installed"
   local root=$scratch/root
-  packaging/parts.sh
+  packaging/parts.sh 0.0.0-check
   packaging/nfpm.sh .release/zlog "$(go env GOARCH)" >"$scratch/nfpm.yaml"
   CGO_ENABLED=0 go run "$nfpm" package --config "$scratch/nfpm.yaml" --packager deb --target "$scratch/zlog.deb"
   dpkg-deb -x "$scratch/zlog.deb" "$root"
   [ -s "$root/usr/share/man/man1/zlog.1.gz" ]
   [ -s "$root/usr/share/bash-completion/completions/zlog" ]
   run_in_root "$root" /usr/bin/zlog demo | grep two-bootstrapped-clusters-joined
+  run_in_root "$root" /usr/bin/zlog version | grep -F 0.0.0-check
 }
 
 # run_in_root DIRECTORY COMMAND... runs a command with chroot and an empty environment.

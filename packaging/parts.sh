@@ -13,7 +13,7 @@ export SOURCE_DATE_EPOCH
 rm -rf .release
 mkdir -p .release/completions .release/man.gz
 go generate ./...
-CGO_ENABLED=0 go build -trimpath -ldflags "-s -w -X zlog/cmd.release=${1:-}" -o .release/zlog .
+CGO_ENABLED=0 go build -trimpath -ldflags "-s -w -X zlog/cmd.releaseVersion=${1:-}" -o .release/zlog .
 .release/zlog man .release/man
 .release/zlog completion bash >.release/completions/zlog.bash
 .release/zlog completion zsh >.release/completions/_zlog
