@@ -61,11 +61,10 @@ signatures:
     operation: open or upgrade the database
     texts:
       - config type '%s' already exists with id '%s', but this controller expects id '%s' # controller/db/migration_initialize.go, from 2.0.0
-    capture: [cause]
-    meaning: >-
-      An existing config type has the same name as a new built-in type: `interfaces.v1`, `host-interfaces.v1`,
-      `proxy.v1` or, in 2.1 and later, `router.link.v1`. The migration aborted without changing the database, and the
-      controller cannot start.
+    capture:
+      cause: cause
+      type: {field: text, regex: "config type '([^']+)' already exists"}
+    meaning: The new version needs that name for a built-in type, so it cannot start. The database is unchanged.
     causes:
       - cause: An administrator created a config type with this name before the upgrade.
         check: run `ziti edge list config-types` on the previous version.
@@ -77,13 +76,14 @@ signatures:
           do not roll back if the new version has since started successfully; the old one cannot use a migrated
           database.
       - do: Rename the conflicting config type. Its configs are preserved.
-        command: ziti edge update config-type {.type} -n {.type}-old
+        command: ziti edge update config-type {type|the type name} -n {type|the type name}-old
         warning: applications that request this type by its old name will no longer receive its configs.
       - do: Repeat the upgrade.
         run-on: the controller's host
     see-also: >-
       The error appears after `edge datastore migrations failed` in the `cause` of `unable to create fabric
-      controller`. See openziti/ziti#3464.
+      controller`. The new built-in types are `interfaces.v1`, `host-interfaces.v1`, `proxy.v1` and, in 2.1 and later,
+      `router.link.v1`. See openziti/ziti#3464.
 
   - id: web-port-not-opened
     title: Controller cannot open a web listener port
