@@ -132,7 +132,7 @@ func (p *termWriter) paragraph(s string) {
 func (t *textReport) briefFinding(a *summary.Answer, maxLines int) (omitted string) {
 	causes := unconfirmedCauses(a.Finding)
 	layouts := []struct{ causes, evidence, steps int }{
-		{maxCauses, 5, maxNextSteps}, {maxCauses, 3, maxNextSteps}, {maxCauses, 2, 2},
+		{maxCauses, 5, maxNextSteps}, {maxCauses, 3, maxNextSteps},
 		{0, 5, maxNextSteps}, {0, 4, maxNextSteps}, {0, 3, maxNextSteps}, {0, 3, 2}, {0, 2, 2}, {0, 1, 2}, {0, 2, 1},
 	}
 	stepsTitle := "Next steps"
