@@ -48,7 +48,7 @@ func (g *timeRangeTracker) record(at, before timestamp) {
 	}
 }
 
-// extend advances the end of the time range for records that are skipped.
+// extend advances the end of the time range for lines that are not parsed as records.
 func (g *timeRangeTracker) extend(at timestamp) {
 	if at.clock == g.last.clock && g.last.before(at) {
 		g.last = at

@@ -33,6 +33,11 @@ func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTi
 		return
 	}
 	a.unstructuredCount++
+	// Events leave in line order. The exception is a crash dump, which systemd's lines about the exit often interrupt.
+	if st.held && !st.emitted && st.kind != kindDump {
+		st.emitted = true
+		a.emitHeld(st)
+	}
 	own, n, _, _ := a.classifier.parseTimestamp(p)
 	if n > 0 && n < len(p) && p[n] == ' ' && wrapperTime.clock == event.ClockNone { // docker logs -t
 		wrapperTime, p = own, bytes.TrimLeft(p[n:], " ")
@@ -42,7 +47,9 @@ func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTi
 	if at.clock == event.ClockNone {
 		at = st.clock.last
 	}
-	at = a.applyZone(at)
+	if at = a.applyZone(at); relevant && a.gaps.started {
+		a.gaps.extend(at) // the log goes on after the process has exited
+	}
 	text := a.eventText(p)
 	a.ev = event.Event{
 		Source: a.source.Name,

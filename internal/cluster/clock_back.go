@@ -38,18 +38,21 @@ func (s *History) backwardClockJumpCaveats() []diagnosis.Unassessed {
 // findBackwardJump returns the matches before and after the node's first backward jump in time, or nil.
 func (n *Node) findBackwardJump() (before, after *event.Match) {
 	for _, st := range n.streams {
-		if after := st.findBackwardJump(0, math.MaxInt); after != nil {
-			return st.matchBeforeLine(after.Line), after
+		if before, after := st.findBackwardJump(0, math.MaxInt); after != nil {
+			return before, after
 		}
 	}
 	return nil, nil
 }
 
-// findBackwardJump returns the match after the first backward jump in time between two line numbers, or nil.
-func (st *stream) findBackwardJump(from, to int) *event.Match {
+// findBackwardJump returns the matches around the first backward jump in time between two line numbers, or nil.
+func (st *stream) findBackwardJump(from, to int) (before, after *event.Match) {
 	for i := 1; i < len(st.matches); i++ {
 		a, b := st.matches[i-1], st.matches[i]
 		if a.Time.IsZero() || b.Time.IsZero() || a.Time.Sub(b.Time) < minClockJump || b.Line <= from || a.Line >= to {
+			continue
+		}
+		if b.Line < a.Line { // a crash dump is added after the lines that interrupt it
 			continue
 		}
 		restarted := false
@@ -58,12 +61,18 @@ func (st *stream) findBackwardJump(from, to int) *event.Match {
 				m.Effect == effect.StartFailed
 		}
 		if !restarted {
-			return b
+			return a, b
 		}
 	}
-	return nil
+	return nil, nil
 }
 
 func describeNeededClockLogs(n *Node) string {
 	return "the clock history of " + n.Name + "'s host (timedatectl and the NTP service log)"
+}
+
+// jumpsBackward reports whether time goes backward between two line numbers.
+func (st *stream) jumpsBackward(from, to int) bool {
+	_, after := st.findBackwardJump(from, to)
+	return after != nil
 }

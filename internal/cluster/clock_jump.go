@@ -130,7 +130,7 @@ func (sh sharedEntries) firstJump(st *stream) (time.Duration, int) {
 			continue
 		}
 		if by > 0 && st.silentFor(ps[i-1].at, ps[i].at, by-jumpTolerance) ||
-			by < 0 && st.findBackwardJump(sh.lines[i-1], sh.lines[i]) != nil {
+			by < 0 && st.jumpsBackward(sh.lines[i-1], sh.lines[i]) {
 			return by, sh.lines[i]
 		}
 	}

@@ -223,6 +223,13 @@ func (s *History) addRouterRestartFacts(n *Node) {
 			extendFact(s.addFact("returned", n.Name, prev.End.At, away, next.lastStartupLine, prev.End), next.From)
 		}
 	}
+	// The log may end before the new process has logged anything.
+	if last := lastLifetime(n); last != nil && last.Exit == ExitClean {
+		if m := lastMatch(n); m.Effect == effect.ServiceStarted && m.At.After(last.End.At) {
+			away := fields("away", formatParsableDuration(m.At.Sub(last.End.At)))
+			extendFact(s.addFact("returned", n.Name, last.End.At, away, m, last.End), m.At)
+		}
+	}
 }
 
 // exitTime estimates when the node's i-th process, which must not be the last, exited. A killed process may have been

@@ -166,6 +166,7 @@ signatures:
     severity: info
     program: deployment
     operation: stay running
+    effect: service-started
     texts:
       - 'Started ziti-%s.service - %s' # systemd 252
       - Started OpenZiti Controller # systemd before 249, with the units of the packages

@@ -46,6 +46,7 @@ const (
 	SeesLeader       Effect = "sees-leader"
 	SnapshotApplied  Effect = "snapshot-applied"
 	SnapshotReceived Effect = "snapshot-received"
+	ServiceStarted   Effect = "service-started"
 	StartFailed      Effect = "start-failed"
 	Started          Effect = "started"
 	Starting         Effect = "starting"
