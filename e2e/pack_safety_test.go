@@ -1,6 +1,9 @@
 package e2e
 
 import (
+	"os"
+	"os/exec"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -80,5 +83,45 @@ func TestPackCommands_ReferenceToDestructiveRecipeHasWarning(t *testing.T) {
 	}
 	if checked < 5 {
 		t.Errorf("only %d references were checked", checked)
+	}
+}
+
+// The command that moves a controller's data must do nothing unless it has established that no process is using it.
+func TestPackCommands_DataGuardFailsClosed(t *testing.T) {
+	commands := map[string]bool{}
+	for _, c := range packCommands(t, builtInPack(t), plainValues) {
+		if strings.Contains(c.command, "mv ") && strings.Contains(c.command, "/raft.db") {
+			commands[c.command] = true
+		}
+	}
+	if len(commands) == 0 {
+		t.Fatal("no command moves raft.db")
+	}
+	for command := range commands {
+		for fuser, wantMoved := range map[string]bool{
+			"":                              false, // not installed
+			`[ "$1" = -V ] || echo ' 4711'`: false, // in use
+			`[ "$1" = -V ] || exit 1`:       true,
+		} {
+			bin, data := t.TempDir(), t.TempDir()
+			os.WriteFile(filepath.Join(bin, "sudo"), []byte("#!/bin/sh\nexec \"$@\"\n"), 0o700)
+			if fuser != "" {
+				os.WriteFile(filepath.Join(bin, "fuser"), []byte("#!/bin/sh\n"+fuser+"\n"), 0o700)
+			}
+			for _, tool := range []string{"mv", "mkdir"} {
+				path, _ := exec.LookPath(tool)
+				os.Symlink(path, filepath.Join(bin, tool))
+			}
+			for _, name := range []string{"raft.db", "ctrl-ha.db", "snapshots"} {
+				os.WriteFile(filepath.Join(data, name), nil, 0o600)
+			}
+			sh := exec.Command("/bin/sh", "-c", command)
+			sh.Dir, sh.Env = data, []string{"PATH=" + bin, "DATADIR=" + data}
+			out, err := sh.CombinedOutput()
+			_, missing := os.Stat(filepath.Join(data, "raft.db"))
+			if moved := missing != nil; moved != wantMoved || moved != (err == nil) {
+				t.Errorf("%s\nwith fuser %q: moved %v, want %v (%v: %s)", command, fuser, moved, wantMoved, err, out)
+			}
+		}
 	}
 }

@@ -114,8 +114,8 @@ recipes:
         versions: <1.2.1
       - do: >-
           Move ctrl-ha.db, raft.db and snapshots out of the data directory. The command does nothing while a
-          controller has them open.
-        command: test -n "${DATADIR:?the cluster.dataDir path}" -a -z "$(sudo fuser "$DATADIR/raft.db")" && sudo mkdir "$DATADIR/old" && sudo mv "$DATADIR/ctrl-ha.db" "$DATADIR/raft.db" "$DATADIR/snapshots" "$DATADIR/old/"
+          controller has them open, or if `fuser` (package psmisc) is not installed.
+        command: test -n "${DATADIR:?the cluster.dataDir path}" && sudo fuser -V && test -z "$(sudo fuser "$DATADIR/raft.db" "$DATADIR/ctrl-ha.db")" && sudo mkdir "$DATADIR/old" && sudo mv "$DATADIR/ctrl-ha.db" "$DATADIR/raft.db" "$DATADIR/snapshots" "$DATADIR/old/"
         run-on: '{node|the affected host}'
         warning: >-
           move all three, but do not delete them; they are your only backup. Leave any certificates in place, and use
@@ -238,8 +238,8 @@ recipes:
         member: '{.another}'
       - do: >-
           Move ctrl-ha.db, raft.db and snapshots out of the data directory. The command does nothing while a
-          controller has them open.
-        command: test -n "${DATADIR:?the cluster.dataDir path}" -a -z "$(sudo fuser "$DATADIR/raft.db")" && sudo mkdir "$DATADIR/old" && sudo mv "$DATADIR/ctrl-ha.db" "$DATADIR/raft.db" "$DATADIR/snapshots" "$DATADIR/old/"
+          controller has them open, or if `fuser` (package psmisc) is not installed.
+        command: test -n "${DATADIR:?the cluster.dataDir path}" && sudo fuser -V && test -z "$(sudo fuser "$DATADIR/raft.db" "$DATADIR/ctrl-ha.db")" && sudo mkdir "$DATADIR/old" && sudo mv "$DATADIR/ctrl-ha.db" "$DATADIR/raft.db" "$DATADIR/snapshots" "$DATADIR/old/"
         run-on: '{node|the first controller}'
         warning: >-
           move all three, but do not delete them; they are all you have if the backup is unusable. Keep the
