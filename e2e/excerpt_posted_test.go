@@ -2,6 +2,8 @@ package e2e
 
 import (
 	"encoding/json"
+	"fmt"
+	"strings"
 	"testing"
 
 	"zlog/internal/diagnosis"
@@ -36,6 +38,18 @@ func TestExcerpt_PostedLinesNameTheCause(t *testing.T) {
 		}
 		if got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+// Quotation marks and list punctuation around pasted messages do not change the answer.
+func TestPasted_QuotedMessages(t *testing.T) {
+	for _, form := range []string{`"%s"`, `'%s'`, "“%s”", "`%s`", `- "%s"`, `1. "%s",`} {
+		for _, last := range []string{"leadership lost", "name must be unique"} {
+			input := fmt.Sprintf(form+"\n"+form+"\n", "log not found", last)
+			if _, out, _ := runZlog(t, input); !strings.Contains(out, "two-bootstrapped-clusters-joined") || strings.Contains(out, "Not parsed") {
+				t.Errorf("%s\n%s", input, out)
+			}
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package analysis
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -66,7 +67,7 @@ func (r *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagnosis
 		switch {
 		case !e.Loose:
 		case len(matcher.Match(e)) == 0:
-			e.Loose = false
+			e.Loose, e.Msg = false, unquote(e.Msg)
 			if e.Loose = len(matcher.Match(e)) == 0; !e.Loose {
 				recognized[e.Source]++
 			}
@@ -105,4 +106,17 @@ func (r *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagnosis
 		pasted.Result.Verdict, pasted.Undecided = diagnosis.NotAssessable, true
 	}
 	return pasted
+}
+
+// quotedMessage matches a message in quotation marks, which may be an item of a list:
+//
+//  2. "connection refused",
+var quotedMessage = regexp.MustCompile(`^\s*(?:[-*•]|\d+[.)])?\s*["'“‘\x60](.+?)["'”’\x60][,;.]?\s*$`)
+
+// unquote returns a pasted message without the quotation marks and list punctuation around it.
+func unquote(text string) string {
+	if m := quotedMessage.FindStringSubmatch(text); m != nil {
+		return m[1]
+	}
+	return text
 }
