@@ -52,7 +52,7 @@ func dialCommand(e *env) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		a.Service = service
+		a.Service, a.ClipDials = service, true
 		o, err := e.analyzeWithProgress(cc.Context(), a, sources, bad)
 		if err != nil {
 			return err

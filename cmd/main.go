@@ -17,6 +17,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"zlog/internal/fileio"
+	"zlog/internal/panics"
 	"zlog/internal/textutil"
 )
 
@@ -100,7 +101,7 @@ func (e *env) run(ctx context.Context, args []string) int {
 	root.SetArgs(args)
 	root.SetIn(e.in)
 	root.SetErr(e.err)
-	switch err := root.ExecuteContext(ctx); {
+	switch err := panics.Catch(func() error { return root.ExecuteContext(ctx) }); {
 	case err == nil:
 		return e.finalExitCode(e.exitCode)
 	case ctx.Err() != nil:

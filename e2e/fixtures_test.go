@@ -69,10 +69,7 @@ func checkFixtures(t *testing.T, root string, minFixtures int) {
 // diagnoseDir returns the report and exit status for the .log files in a directory.
 func diagnoseDir(t *testing.T, dir string) (*diagnosis.Result, int) {
 	t.Helper()
-	logs, err := filepath.Glob(filepath.Join(dir, "*.log"))
-	if err != nil || len(logs) == 0 {
-		t.Fatalf("no logs in %s (%v)", dir, err)
-	}
+	logs := logsIn(t, dir)
 	var out, errs bytes.Buffer
 	code := cmd.Main(append([]string{"diagnose", "-o", "json"}, logs...), strings.NewReader(""), &out, &errs, defaultRules)
 	r := &diagnosis.Result{}
@@ -137,4 +134,29 @@ func (want *expectation) cites(r *diagnosis.Result, log, text string) bool {
 		}
 	}
 	return false
+}
+
+// fixtureDirs returns the directory of every fixture.
+func fixtureDirs(t *testing.T) []string {
+	t.Helper()
+	var dirs []string
+	for _, root := range []string{"logs", "dial", "networks", "tunnelers"} {
+		found, _ := filepath.Glob(filepath.Join("testdata", root, "*", "*.log*"))
+		for _, f := range found {
+			dirs = append(dirs, filepath.Dir(f))
+		}
+	}
+	if dirs = slices.Compact(dirs); len(dirs) < 30 {
+		t.Fatalf("only %d fixtures", len(dirs))
+	}
+	return dirs
+}
+
+func logsIn(t *testing.T, dir string) []string {
+	t.Helper()
+	logs, err := filepath.Glob(filepath.Join(dir, "*.log"))
+	if err != nil || len(logs) == 0 {
+		t.Fatalf("no logs in %s (%v)", dir, err)
+	}
+	return logs
 }

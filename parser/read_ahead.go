@@ -1,6 +1,10 @@
 package parser
 
-import "context"
+import (
+	"context"
+
+	"zlog/internal/panics"
+)
 
 // readAheadBlocks is the number of blocks in circulation when reading ahead: one being filled, one being parsed, and
 // some queued, so that an expensive block does not stall the other goroutine.
@@ -39,10 +43,11 @@ func (l *lineReader) readAll(ctx context.Context, ahead bool) error {
 		l.buf, l.current = b.buf, b
 	}
 	var err error
-	go func() {
+	var reader panics.Group
+	reader.Go(func() {
 		defer close(full)
 		err = l.run(ctx)
-	}()
+	})
 	var stamps classifier
 	for b := range full {
 		if !b.scanned {
@@ -51,6 +56,7 @@ func (l *lineReader) readAll(ctx context.Context, ahead bool) error {
 		l.deliverBlock(&b)
 		empty <- b
 	}
+	reader.Wait()
 	for len(empty) > 0 {
 		putBuffer((<-empty).buf)
 	}

@@ -16,6 +16,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/dial"
 	"zlog/internal/evidence"
+	"zlog/internal/panics"
 	"zlog/parser"
 	"zlog/rules"
 )
@@ -35,6 +36,7 @@ type Analyzer struct {
 	Accepted     *diagnosis.Accepted // findings accepted by .zlogignore and --baseline; may be nil
 	NoIgnore     bool                // show the findings that files in the working directory hide
 	Service      string              // restricts dial analysis to one service; "" means all
+	ClipDials    bool                // count only the dials after Since, if that is an absolute time
 
 	Progress func(name string, bytes int64) // may be called concurrently
 	IsCopy   func(name string) bool         // reports whether zlog wrote the file; may be nil
@@ -66,11 +68,20 @@ type Outcome struct {
 }
 
 // Analyze reads the sources and diagnoses them together. unusable lists the sources that could not be opened. If some
-// sources turn out to share lines, all are read a second time so that those lines count only once.
+// sources turn out to share lines, all are read a second time so that those lines count only once. A panic is
+// returned as an error.
 func (a *Analyzer) Analyze(
-	ctx context.Context,
-	sources []*parser.Source,
-	unusable []diagnosis.Source,
+	ctx context.Context, sources []*parser.Source, unusable []diagnosis.Source,
+) (out *Outcome, err error) {
+	err = panics.Catch(func() error {
+		out, err = a.analyze(ctx, sources, unusable)
+		return err
+	})
+	return out, err
+}
+
+func (a *Analyzer) analyze(
+	ctx context.Context, sources []*parser.Source, unusable []diagnosis.Source,
 ) (*Outcome, error) {
 	r := a.NewSession()
 	r.Options.Near = sync.OnceValue(func() time.Time { return firstTimestampWithYear(ctx, sources, a.Limits) })
@@ -83,7 +94,7 @@ func (a *Analyzer) Analyze(
 		if a.overlaps = a.findOverlaps(all); a.overlaps != nil {
 			defer func() { a.overlaps = nil }()
 			if len(a.overlaps.bySource) > 0 && rewindAll(sources) {
-				return a.Analyze(ctx, sources, unusable)
+				return a.analyze(ctx, sources, unusable)
 			}
 		}
 	}

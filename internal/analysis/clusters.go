@@ -15,6 +15,7 @@ func (r *Session) diagnoseClusters(history *cluster.History) diagnose.Result {
 		f := diagnose.Run(a.Rules, &diagnose.Input{
 			Matches: c.Matches, Facts: append(c.Facts, dials...), Nodes: c.Nodes,
 			Missing: p.IncompleteLogReason, End: p.EndOf, NodeName: p.ResolveName, WarningsOnly: r.onlyWarnings,
+			Since: r.from,
 		})
 		if len(dials) > 0 {
 			r.addDialIncidents(f.Diagnoses)

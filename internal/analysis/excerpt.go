@@ -38,7 +38,7 @@ func (r *Session) detectExcerpt(sources []diagnosis.Source) *diagnosis.Excerpt {
 			x.To = s.Last
 		}
 	}
-	x.Filtered = records > 0 && r.warnings >= records
+	x.Filtered = records > 0 && r.warnings >= records && !r.unfiltered
 	// A search for "error" also finds a few lines of lower levels.
 	mostlyWarnings := r.warnings*10 >= records*8
 	short := records <= maxExcerptRecords || !x.From.IsZero() && span < minLogSpan
@@ -79,7 +79,7 @@ func downgradeWeakFindings(set *rules.Set, findings []diagnosis.Diagnosis) {
 func (r *Session) inconclusiveSymptoms(history *cluster.History, result *diagnosis.Result) []diagnosis.Diagnosis {
 	open := slices.DeleteFunc(slices.Clone(history.Matches), func(m *event.Match) bool {
 		stopped := !m.At.IsZero() && history.EndOf(m.Node).Sub(m.LastAt) >= settleTime
-		return stopped || supportsResolvedFinding(result.Diagnoses, m) ||
+		return stopped || !m.At.IsZero() && m.LastAt.Before(r.from) || supportsResolvedFinding(result.Diagnoses, m) ||
 			!matchesNodeFilter([]string{m.Node}, r.analyzer.Node)
 	})
 	symptoms := slices.DeleteFunc(diagnose.Symptoms(r.analyzer.Rules, open), func(d diagnosis.Diagnosis) bool {

@@ -5,6 +5,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"time"
 
 	"zlog/internal/diagnosis"
 	"zlog/rules"
@@ -31,6 +32,24 @@ func (a *Analyzer) applyFilters(r *diagnosis.Result, aliases map[string]string) 
 		a.Accepted.WithAliases(aliases).Hide(r)
 	}
 	r.Signatures = a.Rules.WithAliases(r.Signatures)
+}
+
+// dropEarlierFindings applies --since: it removes the findings that had ended by then, unless a consequence had not.
+func dropEarlierFindings(all []diagnosis.Diagnosis, since time.Time) []diagnosis.Diagnosis {
+	type key struct{ cluster, id string }
+	keep := map[key]bool{}
+	for i := range all {
+		if d := &all[i]; d.Reaches(since) {
+			keep[key{d.Cluster, d.ID}] = true
+			keep[key{d.Cluster, d.ExplainedBy}] = true
+		}
+	}
+	all = slices.DeleteFunc(all, func(d diagnosis.Diagnosis) bool { return !keep[key{d.Cluster, d.ID}] })
+	for i := range all {
+		d := &all[i]
+		d.Explains = slices.DeleteFunc(d.Explains, func(id string) bool { return !keep[key{d.Cluster, id}] })
+	}
+	return all
 }
 
 // MatchesDiagnosis reports whether an ID or pattern given to --only or --skip matches any diagnosis.

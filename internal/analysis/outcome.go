@@ -2,11 +2,11 @@ package analysis
 
 import (
 	"slices"
-	"sync"
 	"time"
 
 	"zlog/internal/cluster"
 	"zlog/internal/diagnosis"
+	"zlog/internal/panics"
 )
 
 // buildOutcome diagnoses the events added so far. all holds the statistics of the sources that were read.
@@ -18,10 +18,11 @@ func (r *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	res := &diagnosis.Result{Schema: diagnosis.Schema, Sources: all, Nodes: c.Nodes}
 	out.Result = res
 	var limits []diagnosis.Unassessed
-	var wg sync.WaitGroup // the sections that need only the history are built concurrently with the diagnoses
+	var wg panics.Group // the sections that need only the history are built concurrently with the diagnoses
 	wg.Go(func() {
 		res.Unrecognized = r.unknown.Groups(history.NodeOf)
 		res.Wanted, res.Timeline, limits = history.WantedInputs(), history.Lanes(), history.MissingLogLimitations()
+		res.Timeline.StartAt(r.from)
 	})
 	missing := r.filteredInputCaveats(all)
 	f := r.diagnoseClusters(history)
@@ -40,9 +41,12 @@ func (r *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 		r.downgradeShortLogFindings(history, res.Diagnoses)
 	}
 	out.Evidence = r.applyEvidence(res, history)
+	if !r.from.IsZero() {
+		res.Diagnoses = dropEarlierFindings(res.Diagnoses, r.from)
+	}
 	missing = append(missing, r.collectionFailures()...)
 	a.adaptSteps(res, history)
-	res.Story, res.OmittedEvents = briefTimeline(history, f.Diagnoses)
+	res.Story, res.OmittedEvents = briefTimeline(history, res.Diagnoses)
 	res.Zlog = diagnosis.Tool{Version: a.Version, Rules: diagnosis.Rules{
 		Files: a.Rules.Files, Signatures: len(a.Rules.Signatures), Diagnoses: len(a.Rules.Diagnoses),
 	}}
@@ -61,6 +65,7 @@ func (r *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	res.Filters.Since.Time, res.Filters.Until.Time = r.from, r.to
 	res.Filters.Empty = r.windowIsEmpty(res.Sources)
 	if res.Filters.Empty {
+		res.Diagnoses = slices.DeleteFunc(res.Diagnoses, func(d diagnosis.Diagnosis) bool { return !d.Last.IsZero() })
 		events = 0
 	}
 	res.Verdict = Verdict(res.Diagnoses, events, out.ReadFailed || slices.ContainsFunc(res.Sources, isUnreliable))

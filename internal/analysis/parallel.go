@@ -7,6 +7,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/panics"
 	"zlog/parser"
 	"zlog/rules"
 )
@@ -28,6 +29,7 @@ type readJob struct {
 	matchCount int           // number of matches in the history when the job was queued
 	turn       chan struct{} // closed once all earlier sources are merged
 	done       chan struct{}
+	err        error // set if reading panicked
 
 	forks    []*sessionFork // one for each rule set
 	stats    []diagnosis.Source
@@ -58,7 +60,8 @@ func (r *Session) readAll(ctx context.Context, sources []*parser.Source, rec *sm
 		workers.Go(func() {
 			w := worker{matchers: map[*rules.Set]*rules.Matcher{}}
 			for j := range queue {
-				w.read(ctx, r, j)
+				j.err = panics.Catch(func() error { w.read(ctx, r, j); return nil })
+				close(j.done)
 			}
 		})
 	}
@@ -67,6 +70,12 @@ func (r *Session) readAll(ctx context.Context, sources []*parser.Source, rec *sm
 
 	var stats []diagnosis.Source
 	var pending []*readJob
+	defer func() { // after a panic, let the jobs that wait for their turn finish
+		for _, j := range pending {
+			close(j.turn)
+			<-j.done
+		}
+	}()
 	for {
 		for ; len(pending) < readWindow && len(sources) > 0 && ctx.Err() == nil; sources = sources[1:] {
 			j := &readJob{
@@ -82,18 +91,20 @@ func (r *Session) readAll(ctx context.Context, sources []*parser.Source, rec *sm
 			return stats
 		}
 		j := pending[0]
+		pending[0], pending = nil, pending[1:]
 		close(j.turn)
 		<-j.done
+		if j.err != nil {
+			panic(j.err)
+		}
 		r.merge(j)
 		rec.merge(&j.recorder)
 		stats = append(stats, j.stats...)
-		pending[0], pending = nil, pending[1:]
 	}
 }
 
-// read parses and matches the source of j, then closes j.done.
+// read parses and matches the source of j.
 func (w *worker) read(ctx context.Context, r *Session, j *readJob) {
-	defer close(j.done)
 	if known, ok := r.analyzer.overlaps.duplicateStats(j.source.Name); ok {
 		j.stats = []diagnosis.Source{known}
 		return
@@ -158,6 +169,7 @@ func (r *Session) merge(j *readJob) {
 		f.parent.History.Merge(f.History)
 		f.parent.unknown.Merge(f.unknown)
 		f.parent.warnings += f.warnings
+		f.parent.unfiltered = f.parent.unfiltered || f.unfiltered
 	}
 	for _, file := range j.evidence {
 		r.Options.Evidence(file)

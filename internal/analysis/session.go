@@ -32,6 +32,7 @@ type Session struct {
 	network      *dial.Network
 	connections  cluster.Connections
 	warnings     int      // number of warning, error and crash records so far
+	unfiltered   bool     // a service manager's routine line shows that the input was not filtered by level
 	onlyWarnings bool     // every record is a warning or worse
 	trusted      *Session // receives the same events, but uses TrustedRules; nil if those are not set
 
@@ -105,18 +106,20 @@ func (r *Session) newEventHandler(matcher *rules.Matcher, addDial func(*event.Ma
 		if !e.Loose && (e.Level >= event.LevelWarning || e.Level == event.LevelUnknown) {
 			r.warnings++
 		}
-		outside := !from.IsZero() && !e.Time.IsZero() && e.Time.Before(from) || !to.IsZero() && e.Time.After(to)
-		if outside || repeats.isDuplicateEvent(e) {
+		if !to.IsZero() && e.Time.After(to) || repeats.isDuplicateEvent(e) {
 			return
 		}
 		explained := false
 		for _, m := range matcher.Match(e) {
 			if dial.IsDialMatch(m) {
-				addDial(m)
+				if !r.analyzer.ClipDials || e.Time.IsZero() || !e.Time.Before(from) {
+					addDial(m)
+				}
 				continue
 			}
 			// The process exits after a fatal line, whatever a rule says about the same text at another level.
 			explained = explained || e.Level < event.LevelFatal || set.Signature(m.Signature).Severity != diagnosis.Info
+			r.unfiltered = r.unfiltered || m.Effect == effect.ServiceStarted
 			r.History.Add(m)
 		}
 		if !explained {
@@ -125,8 +128,8 @@ func (r *Session) newEventHandler(matcher *rules.Matcher, addDial func(*event.Ma
 	}
 }
 
-// ApplyTimeWindow drops the matches outside Since and Until. Relative times are resolved here, because they depend on
-// where the logs end.
+// ApplyTimeWindow resolves Since and Until, which may be relative to the end of the logs, and drops the matches after
+// Until. Those before Since stay, because an incident that began earlier may still be ongoing.
 func (r *Session) ApplyTimeWindow() {
 	if a := r.analyzer; !a.Since.IsAbsolute() || !a.Until.IsAbsolute() {
 		begin, end := r.History.Span()

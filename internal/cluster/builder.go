@@ -322,7 +322,7 @@ func (b *Builder) extendStreamsToSources() {
 		if s == nil || s.first.IsZero() {
 			continue
 		}
-		if first := maxTime(src.First.Time, b.from); !src.First.IsZero() && first.Before(s.first) {
+		if first := src.First.Time; !first.IsZero() && first.Before(s.first) {
 			s.first = first
 		}
 		if last := src.Last.Time; b.to.IsZero() || last.Before(b.to) {
@@ -331,25 +331,15 @@ func (b *Builder) extendStreamsToSources() {
 	}
 }
 
-// SetTimeRange drops the matches before from or after to, by each node's own clock. A zero time means no bound.
+// SetTimeRange drops the matches after to, by each node's own clock, and makes the timeline start at from. Earlier
+// matches are kept, because they determine the state at that time. A zero time means no bound.
 func (b *Builder) SetTimeRange(from, to time.Time) {
-	b.from, b.to = from, to
-	out := func(first, last time.Time) bool { return last.Before(from) || !to.IsZero() && first.After(to) }
+	if b.from, b.to = from, to; to.IsZero() {
+		return
+	}
 	for _, s := range b.order {
-		kept := s.matches[:0]
-		for _, m := range s.matches {
-			if m.Time.IsZero() || !out(m.Time, m.Last) {
-				kept = append(kept, m)
-			}
-		}
-		s.matches = kept
-		applied := s.applied[:0]
-		for _, a := range s.applied {
-			if at := a.at(); !out(at, at) {
-				applied = append(applied, a)
-			}
-		}
-		s.applied = applied
+		s.matches = slices.DeleteFunc(s.matches, func(m *event.Match) bool { return m.Time.After(to) })
+		s.applied = slices.DeleteFunc(s.applied, func(a appliedEntry) bool { return a.at().After(to) })
 	}
 }
 

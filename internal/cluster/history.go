@@ -20,6 +20,7 @@ type History struct {
 
 	index             *nodeIndex
 	growing           bool           // the logs are being followed
+	since             time.Time      // where moments start; zero for the start of the logs
 	significant       []*event.Match // the Matches that affect the history; see filterSignificant
 	commandNames      []string       // command type names, indexed by appliedEntry.kind
 	memberships       []membership
@@ -120,7 +121,7 @@ func (b *Builder) BuildNamed(nameOf StreamNamer) *History {
 	} else {
 		s = b.buildCluster(nameOf.rename(groupIntoNodes(parts, stubs)), b.sources, stubs)
 	}
-	s.interleaved = mixed
+	s.interleaved, s.since = mixed, b.from
 	return s
 }
 

@@ -66,14 +66,19 @@ func (s *History) KeyMoments(n int, problems []diagnosis.Occurrence) (moments []
 	return moments, len(order) - len(keep)
 }
 
-// foldedMoments returns all moments in time order. Events of different clusters are never folded together.
+// foldedMoments returns the moments of the time range in order. Events of different clusters are never folded together.
 func (s *History) foldedMoments() []*moment {
+	fold := func(of *History) []*moment {
+		return foldMoments(slices.DeleteFunc(of.collectMoments(), func(m *moment) bool {
+			return !m.Time.IsZero() && m.Time.Before(s.since)
+		}))
+	}
 	if len(s.parts) == 0 {
-		return foldMoments(s.collectMoments())
+		return fold(s)
 	}
 	var all []*moment
 	for _, p := range s.parts {
-		all = append(all, p.foldedMoments()...)
+		all = append(all, fold(p.History)...)
 	}
 	slices.SortStableFunc(all, func(a, b *moment) int { return a.Time.Compare(b.Time.Time) })
 	return all

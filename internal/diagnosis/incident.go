@@ -74,6 +74,14 @@ func (d *Diagnosis) Current(all []Diagnosis) bool {
 	})
 }
 
+// Reaches reports whether d was, or may have been, present at or after a time. Critical damage that is logged once
+// lasts until the logs show its repair.
+func (d *Diagnosis) Reaches(since time.Time) bool {
+	return d.Status == Ongoing || d.Status == UnknownStatus && d.Severity == Critical && !d.Stale ||
+		d.Last.IsZero() || !d.Last.Before(since) ||
+		slices.ContainsFunc(d.Occurrences, func(o Occurrence) bool { return !o.End().Before(since) })
+}
+
 // Incidents returns the finding that leads each incident, in report order. Consequences, transient events and
 // information are left out.
 func (r *Result) Incidents() (current, earlier []*Diagnosis) {

@@ -1,10 +1,41 @@
 package diagnosis
 
+import "time"
+
 // Timeline shows the state of each node over time, after correcting for clock offsets.
 type Timeline struct {
 	From  Time   `json:"from"`
 	To    Time   `json:"to"`
 	Lanes []Lane `json:"lanes"`
+}
+
+// StartAt cuts off everything before from.
+func (t *Timeline) StartAt(from time.Time) {
+	if !from.After(t.From.Time) || from.After(t.To.Time) {
+		return
+	}
+	t.From.Time = from
+	clip := func(start *Time, end Time) bool {
+		if start.Before(from) {
+			start.Time = from
+		}
+		return !end.Before(from)
+	}
+	for i := range t.Lanes {
+		lane := &t.Lanes[i]
+		spans, links := lane.Spans[:0], lane.Links[:0]
+		for _, s := range lane.Spans {
+			if clip(&s.From, s.To) {
+				spans = append(spans, s)
+			}
+		}
+		for _, l := range lane.Links {
+			if clip(&l.From, l.To) {
+				links = append(links, l)
+			}
+		}
+		lane.Spans, lane.Links = spans, links
+	}
 }
 
 // Lane is the timeline of one node. Its process spans do not overlap each other, and neither do its Raft spans.

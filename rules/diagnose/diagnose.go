@@ -18,12 +18,12 @@ import (
 	"runtime"
 	"slices"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"time"
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/panics"
 	"zlog/rules"
 )
 
@@ -53,6 +53,7 @@ func Run(set *rules.Set, c *Input) Result {
 	}
 	s.linkConsequences(found)
 	ds, findings, brief := s.signatureFindings(sv, found)
+	brief = slices.DeleteFunc(brief, func(e episode) bool { return maxTime(e.last, e.until).Before(c.Since) })
 	f.Diagnoses, f.Interruptions = ds, summarizeInterruptions(brief)
 	for _, id := range sortedKeys(found) {
 		f.Diagnoses = append(f.Diagnoses, *found[id])
@@ -251,7 +252,7 @@ func (s engine) evaluateAll(sv *solver) []*evaluation {
 			out[i] = s.evaluate(sv, s.Diagnoses[i])
 		}
 	}
-	var others sync.WaitGroup
+	var others panics.Group
 	for range min(runtime.GOMAXPROCS(0), maxSolvers) - 1 {
 		others.Go(func() { work(sv.fork()) })
 	}

@@ -113,8 +113,12 @@ func (s engine) summarizeSignatures(sv *solver, found map[string]*diagnosis.Diag
 	by := map[string]*diagnosis.Signature{}
 	for id, ms := range sv.byID {
 		sig := s.Signature(id)
-		if sig == nil {
-			continue // a fact
+		if since := sv.input.Since; !since.IsZero() {
+			earlier := func(m *event.Match) bool { return !m.At.IsZero() && m.LastAt.Before(since) }
+			ms = slices.DeleteFunc(slices.Clone(ms), earlier)
+		}
+		if sig == nil || len(ms) == 0 { // a fact has no signature
+			continue
 		}
 		t := &diagnosis.Signature{ID: sig.ID, Title: sig.Title, Severity: sig.Severity, Normal: sig.HarmlessNote,
 			First: diagnosis.Time{Time: ms[0].At}, Last: diagnosis.Time{Time: ms[len(ms)-1].LastAt}}

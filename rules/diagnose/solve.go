@@ -25,6 +25,8 @@ type Input struct {
 	NodeName func(called string) string
 	// WarningsOnly means that the logs were reduced to warnings and errors, so they have no success lines.
 	WarningsOnly bool
+	// Since is the time from which signatures and interruptions are counted. Findings use all matches.
+	Since time.Time
 }
 
 // Limits on the search for one variant. The most demanding built-in variant was seen to need 46,000 tries and 150,000

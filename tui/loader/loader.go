@@ -19,6 +19,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/fileio"
+	"zlog/internal/panics"
 	"zlog/parser"
 	"zlog/tui"
 	"zlog/tui/index"
@@ -187,8 +188,8 @@ func (l *Loader) run(ctx context.Context) error {
 		wg.Go(func() { l.followFiles(ctx) })
 	}
 	l.publish(ctx, func(u *tui.Update) { u.Live = live; u.Loading = l.progress() })
-	wg.Go(func() { errs[0] = l.runAnalysisLoop(ctx, live) })
-	wg.Go(func() { errs[1] = l.indexAll(ctx) })
+	wg.Go(func() { errs[0] = panics.Catch(func() error { return l.runAnalysisLoop(ctx, live) }) })
+	wg.Go(func() { errs[1] = panics.Catch(func() error { return l.indexAll(ctx) }) })
 	wg.Wait()
 	l.publish(ctx, func(u *tui.Update) { u.Live, u.Loading = false, nil })
 	return errors.Join(errs...)
