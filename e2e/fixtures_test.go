@@ -2,7 +2,9 @@ package e2e
 
 import (
 	"bytes"
+	"compress/gzip"
 	"encoding/json"
+	"io"
 	"os"
 	"path"
 	"path/filepath"
@@ -154,9 +156,26 @@ func fixtureDirs(t *testing.T) []string {
 
 func logsIn(t *testing.T, dir string) []string {
 	t.Helper()
-	logs, err := filepath.Glob(filepath.Join(dir, "*.log"))
+	logs, err := filepath.Glob(filepath.Join(dir, "*.log*"))
 	if err != nil || len(logs) == 0 {
 		t.Fatalf("no logs in %s (%v)", dir, err)
 	}
 	return logs
+}
+
+// readLog returns the name and the content of a fixture's log, which may be compressed.
+func readLog(t *testing.T, path string) (name string, data []byte) {
+	t.Helper()
+	data, err := os.ReadFile(path)
+	name, compressed := strings.CutSuffix(filepath.Base(path), ".gz")
+	if err == nil && compressed {
+		var r io.Reader
+		if r, err = gzip.NewReader(bytes.NewReader(data)); err == nil {
+			data, err = io.ReadAll(r)
+		}
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return name, data
 }

@@ -42,17 +42,14 @@ var lineMutations = []func(r *rand.Rand, lines []string, from, to int) []string{
 func mutateLogs(t *testing.T, r *rand.Rand, dir string) string {
 	out := t.TempDir()
 	for _, log := range logsIn(t, dir) {
-		data, err := os.ReadFile(log)
-		if err != nil {
-			t.Fatal(err)
-		}
+		name, data := readLog(t, log)
 		lines := strings.SplitAfter(string(data), "\n")
 		for n := r.IntN(4); n > 0 && len(lines) > 0; n-- {
 			from := r.IntN(len(lines))
 			to := from + 1 + r.IntN(min(len(lines)-from, 1<<r.IntN(9)))
 			lines = lineMutations[r.IntN(len(lineMutations))](r, lines, from, to)
 		}
-		if err := os.WriteFile(filepath.Join(out, filepath.Base(log)), []byte(strings.Join(lines, "")), 0o600); err != nil {
+		if err := os.WriteFile(filepath.Join(out, name), []byte(strings.Join(lines, "")), 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}

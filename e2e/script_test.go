@@ -13,7 +13,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 )
 
-var updateScripts = flag.Bool("update", false, "rewrite the golden files of testdata/script")
+var updateScripts = flag.Bool("update", false, "rewrite the golden files")
 
 // rootEnv is the environment variable that tells a child zlog process where the project's root is.
 const rootEnv = "ZLOG_TEST_ROOT"

@@ -1,0 +1,50 @@
+package e2e
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/rogpeppe/go-internal/diff"
+
+	"zlog/internal/diagnosis"
+)
+
+// describeDecision returns what was decided about some logs, without any wording: the verdict, and a line for each
+// finding with its ID, role, cause, status, start and confidence.
+func describeDecision(r *diagnosis.Result) string {
+	lines := []string{string(r.Verdict)}
+	for _, d := range r.Diagnoses {
+		role, start := string(d.Role), "-"
+		if d.ExplainedBy != "" {
+			role += " of " + d.ExplainedBy
+		}
+		if !d.From.IsZero() {
+			start = d.From.UTC().Format("01-02T15:04:05")
+		}
+		lines = append(lines, fmt.Sprintf("  %s: %s, %s, from %s, %s", d.ID, role, d.Status, start, d.Confidence))
+	}
+	return strings.Join(lines, "\n") + "\n"
+}
+
+func TestFindings_Golden(t *testing.T) {
+	var got strings.Builder
+	for _, dir := range fixtureDirs(t) {
+		fmt.Fprintf(&got, "%s: %s", filepath.ToSlash(dir), describeDecision(diagnoseJSON(t, "", logsIn(t, dir)...)))
+	}
+	const golden = "e2e/testdata/findings.golden"
+	if *updateScripts {
+		if err := os.WriteFile(golden, []byte(got.String()), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	want, err := os.ReadFile(golden)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if text := diff.Diff(golden, want, "got", []byte(got.String())); text != nil {
+		t.Errorf("go test ./e2e -run Findings_Golden -update rewrites the file:\n%s", text)
+	}
+}
