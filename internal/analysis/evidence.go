@@ -34,6 +34,12 @@ func (r *Session) addEvidence(file parser.EvidenceFile) {
 		file.Err = r.evidence.Add(file.Name, file.Kind, file.Data)
 	}
 	switch {
+	case errors.Is(file.Err, evidence.ErrFull):
+		return
+	case file.Kind == evidence.KindUnknownForm:
+		file.Data = nil
+	case file.Kind == evidence.KindOtherList:
+		source.Notice, file.Data = evidence.OtherListNotice, nil
 	case file.Kind == evidence.KindSecret:
 		source.Notice = evidence.SecretNotice
 	case errors.Is(file.Err, evidence.ErrUnrelated):
@@ -90,15 +96,15 @@ func (r *Session) applyEvidence(result *diagnosis.Result, history *cluster.Histo
 
 // appendEvidenceSources adds the evidence files to a result's sources.
 func (r *Session) appendEvidenceSources(result *diagnosis.Result, report *evidence.Report) {
+	nodes := map[string]string{} // by source
+	for _, n := range report.Nodes {
+		nodes[n.Source] = n.Name
+	}
 	for _, source := range r.evidenceSources {
 		if source.Format == string(evidence.KindCertificates) && report.TimeSource == "clock" {
 			result.CheckedAt.Time = report.Time
 		}
-		for _, n := range report.Nodes {
-			if n.Source == source.Name {
-				source.Node = n.Name
-			}
-		}
+		source.Node = nodes[source.Name]
 		result.Sources = append(result.Sources, source)
 	}
 }

@@ -117,7 +117,10 @@ type Source struct {
 	Repeats      string `json:"repeats,omitempty"` // another source with the same lines, which count once
 
 	Evidence bool   `json:"evidence,omitempty"` // not a log, but a configuration, certificate or list; see Format
-	Notice   string `json:"notice,omitempty"`   // what was deliberately left unread, such as a private key
+	Notice   string `json:"notice,omitempty"`   // what was left unread or unchecked, and what to do about it
+	// Skipped holds the IDs of the recipes that explain why the source was not used or a check on it could not run.
+	// Notice has their text.
+	Skipped []SkipReason `json:"skipped,omitempty"`
 
 	Kinds         map[string]Kind   `json:"-"` // by stream, the kind of process that wrote it, if known
 	ReversedLines int               `json:"-"` // the line count, if the source is newest-first; see RestoreLineNumbers
@@ -127,6 +130,9 @@ type Source struct {
 	Lost          []string          `json:"-"` // the log collector's notices about dropped lines
 	Versions      map[string]string `json:"-"` // by stream, the version of the process that wrote it
 }
+
+// SkipReason is the ID of a recipe, such as skipped-list-incomplete.
+type SkipReason string
 
 // Fingerprint samples the first record of each second in a source. It is used to detect copies of the same log.
 type Fingerprint struct {
@@ -367,6 +373,7 @@ const (
 	EventsOnly        = "events-alone"       // the input has the controller's events, but not its log
 	WarningsOnly      = "warnings-alone"     // the logs were filtered down to warnings and errors
 	NotCollected      = "not-collected"      // "zlog collect" could not read a host or a log
+	NotChecked        = "not-checked"        // a file that was skipped may show a problem; see Source.Skipped
 	NewerRelease      = "newer-release"      // the logs are from a newer OpenZiti than the rules cover
 )
 

@@ -79,6 +79,7 @@ type Citation struct {
 type Report struct {
 	Outcomes []Outcome
 	Nodes    []*Node
+	Skipped  []Skip
 
 	// Time is when certificate dates were judged. TimeSource is "logs", "collection" or "clock".
 	Time       time.Time

@@ -18,7 +18,9 @@ const (
 	KindMembers      Kind = "member-list"
 	KindTerminators  Kind = "terminator-list"
 	KindRouters      Kind = "edge-router-list"
-	KindEmptyList    Kind = "empty-list" // has no complete row from which to tell its type
+	KindEmptyList    Kind = "empty-list"   // has no complete row from which to tell its type
+	KindOtherList    Kind = "other-list"   // of entities that no check uses, such as identities; never parsed or copied
+	KindUnknownForm  Kind = "unknown-form" // resembles a configuration, but cannot be extracted; never parsed or copied
 	KindCollection   Kind = "collection"
 	KindSummary      Kind = "evidence-summary"
 	KindSecret       Kind = "secret" // a private key, an identity or an environment file; never parsed or copied
@@ -26,6 +28,9 @@ const (
 
 // SecretNotice tells the user why a file of KindSecret was not used.
 const SecretNotice = "skipped: private keys, identity files and environment files are never used or copied"
+
+// OtherListNotice tells the user why a file of KindOtherList was not used.
+const OtherListNotice = "skipped: only lists of cluster members, terminators and edge routers are used"
 
 // MaxBytes returns the size limit for a file of this kind.
 func (k Kind) MaxBytes() int64 {

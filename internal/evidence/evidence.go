@@ -14,11 +14,14 @@ import (
 	"time"
 )
 
-// maxFiles bounds a Set, because some checks compare every pair of files.
+// maxFiles bounds the memory of a Set.
 const maxFiles = 2000
 
 // ErrUnrelated is returned for a well-formed file of another type, such as a Compose file or a public key.
 var ErrUnrelated = errors.New("not a controller or router configuration, or a certificate")
+
+// ErrFull is returned for each file after the one whose error said that the set has too many.
+var ErrFull = errors.New("too many files")
 
 // Position is a line of an input file.
 type Position struct {
@@ -41,7 +44,9 @@ type Set struct {
 
 // Add parses a UTF-8 file of the given kind. If it returns an error, the set is unchanged.
 func (s *Set) Add(name string, kind Kind, data []byte) error {
-	if s.files++; s.files > maxFiles {
+	if s.files++; s.files > maxFiles+1 {
+		return ErrFull
+	} else if s.files > maxFiles {
 		return fmt.Errorf("%s: more than %d configurations, certificates and lists; provide those of one network", name,
 			maxFiles)
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/evidence"
 	"zlog/internal/textutil"
 )
 
@@ -34,6 +35,9 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 		a.describeUnknownErrors(r)
 	case hasLimitation(r, diagnosis.EventsOnly):
 		a.Headline = "Not enough data: the controller's log is missing"
+	case hasLimitation(r, diagnosis.NotChecked) && !hasLimitation(r, diagnosis.ShortExcerpt):
+		a.Headline = "Not enough data: part of the input was not checked"
+		a.Explanation = "No problems were found in the rest."
 	case r.Excerpt != nil || hasLimitation(r, diagnosis.WarningsOnly):
 		a.Headline = excerptHeadline(r)
 	default:
@@ -52,7 +56,12 @@ func inputProblem(r *diagnosis.Result) (head, why string) {
 	lines, events, failed := 0, 0, 0
 	for i := range r.Sources {
 		s := &r.Sources[i]
-		lines, events = lines+s.Lines, events+s.UsableEvents()
+		// An evidence file is one record, and a skipped file has a note of its own.
+		if events += s.UsableEvents(); s.Evidence {
+			lines += s.Events
+		} else if !slices.Contains(s.Skipped, evidence.NotRecognized) {
+			lines += s.Lines
+		}
 		if s.Error != "" {
 			failed++
 		}
@@ -68,6 +77,8 @@ func inputProblem(r *diagnosis.Result) (head, why string) {
 		return fmt.Sprintf("%d of %s could not be read completely", failed,
 				textutil.Count(len(r.Sources), "log", "logs")),
 			"No problems were found in the part that was read."
+	case lines == 0 && slices.ContainsFunc(r.Sources, func(s diagnosis.Source) bool { return s.Notice != "" }):
+		return "No logs to analyze", ""
 	case lines == 0:
 		return "The input is empty", ""
 	case r.Filters.Empty:

@@ -3,9 +3,11 @@ package summary
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/evidence"
 	"zlog/internal/textutil"
 )
 
@@ -20,11 +22,7 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 			out = append(out, "Missing: "+EnsurePeriod(log))
 		}
 	}
-	for i := range r.Sources {
-		if s := &r.Sources[i]; s.Notice != "" {
-			out = append(out, sourceName(s, CommonDir(r))+": "+EnsurePeriod(s.Notice))
-		}
-	}
+	out = append(out, sourceNotices(r)...)
 	if !r.CheckedAt.IsZero() {
 		out = append(out, "The input has no timestamps, so certificate dates were compared with the current time.")
 	}
@@ -35,7 +33,7 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 	for _, u := range r.NotAssessable {
 		switch u.ID {
 		case diagnosis.LogMissing, diagnosis.MemberUnreachable, diagnosis.WarningsOnly, diagnosis.ShortExcerpt,
-			diagnosis.MostlyUnparsed: // reported in other words
+			diagnosis.MostlyUnparsed, diagnosis.NotChecked: // reported in other words
 		default:
 			if u.IsLimitation() && (r.Verdict != diagnosis.Problem || u.ID == diagnosis.NewerRelease ||
 				u.ID == diagnosis.NotCollected) {
@@ -45,6 +43,35 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 	}
 	if n := r.CountUnexplained(); n > 0 && r.Verdict == diagnosis.Problem {
 		out = append(out, textutil.Count(n, "other type of error matches", "other types of error match")+" no rule.")
+	}
+	return out
+}
+
+// sourceNotices returns each distinct notice once, after the names of its sources. Those that may hide a problem come
+// first, because the default answer shows only a few notes.
+func sourceNotices(r *diagnosis.Result) []string {
+	var urgent, other []string
+	names, dir := map[string][]string{}, CommonDir(r)
+	for i := range r.Sources {
+		s := &r.Sources[i]
+		switch {
+		case s.Notice == "":
+			continue
+		case names[s.Notice] != nil:
+		case slices.ContainsFunc(s.Skipped, evidence.MayHideProblem):
+			urgent = append(urgent, s.Notice)
+		default:
+			other = append(other, s.Notice)
+		}
+		names[s.Notice] = append(names[s.Notice], sourceName(s, dir))
+	}
+	var out []string
+	for _, notice := range slices.Concat(urgent, other) {
+		named := names[notice]
+		if more := len(named) - maxNamedUnreadable; more > 1 {
+			named = append(named[:maxNamedUnreadable], textutil.Count(more, "more file", "more files"))
+		}
+		out = append(out, textutil.And(named)+": "+EnsurePeriod(notice))
 	}
 	return out
 }

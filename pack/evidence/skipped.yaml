@@ -1,0 +1,64 @@
+# Notes on files that a check could not use. A note is the title, followed by the first step. It is shown after the name
+# of the file, and is not redacted, so it has no placeholders. See docs/evidence.md.
+version: 1
+
+recipes:
+  - id: skipped-file-not-recognized
+    title: Not read, because no line was recognized
+    steps:
+      - do: "Save logs and command output unmodified, or leave out unrelated files."
+
+  - id: skipped-file-in-unknown-form
+    title: Not read, because the configuration is part of other text
+    steps:
+      - do: "Provide the YAML file that the controller or router loads."
+
+  - id: skipped-evidence-inside-log
+    title: Read as a log, so the configuration, certificate or list in it was not checked
+    steps:
+      - do: "Save that part to a file of its own."
+
+  - id: skipped-configuration-copy
+    title: Skipped as a copy of another configuration
+    steps:
+      - do: "Analyze it separately if it is in use."
+
+  - id: skipped-unused-certificate
+    title: Outside its validity period, but no configuration in the input uses it
+    steps:
+      - do: "Add the configuration if a node uses it."
+
+  - id: skipped-certificates-missing
+    title: Some certificates were not checked
+    steps:
+      - do: "Add the PEM files named under identity, in one directory for each host."
+
+  - id: skipped-address-is-variable
+    title: An advertised address is a variable, so it was not compared with the SANs
+    steps:
+      - do: "Replace the variable with its value in a copy of the file."
+
+  - id: skipped-member-list-origin-unknown
+    title: A voter is not connected, which is a fault if this list is the leader's
+    steps:
+      - do: "Save the leader's list with the leader's ID in the file name, as in <ID>-members.txt."
+
+  - id: skipped-member-list-from-follower
+    title: Voter connections were not checked, because this list is a follower's
+    steps:
+      - do: "Save the leader's list with the leader's ID in the file name, as in <ID>-members.txt."
+
+  - id: skipped-list-incomplete
+    title: Not checked, because the list is incomplete
+    steps:
+      - do: "Export it again with 'limit none'."
+
+  - id: skipped-router-list-missing
+    title: Terminators were not checked for offline routers
+    steps:
+      - do: "Add the output of `ziti edge list edge-routers -j 'limit none'`."
+
+  - id: skipped-terminator-list-missing
+    title: A router is offline, but the services that depend on it were not checked
+    steps:
+      - do: "Add the output of `ziti edge list terminators -j 'limit none'`."
