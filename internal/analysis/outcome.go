@@ -83,6 +83,7 @@ func (r *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 		res.Verdict, res.NotAssessable = diagnosis.NotAssessable, append(res.NotAssessable, lost...)
 		out.Undecided = out.Undecided && res.Excerpt != nil && len(res.Inconclusive) > 0
 	}
+	r.reportSkipped(out)
 	r.addQuotedErrorText(res)
 	res.RestoreLineNumbers()
 	replaceNilSlices(res)
