@@ -48,7 +48,7 @@ verbs:
   - {verb: "ziti edge list identities", max: 1}
   - {verb: "ziti edge list posture-checks", max: 1}
   - {verb: "ziti edge list service-policies", max: 1}
-  - {verb: "ziti edge list terminators", max: 1}
+  - {verb: "ziti edge list terminators", max: 1, flags: [-j]}
   - {verb: "ziti edge policy-advisor identities", max: 2, flags: [-q]}
   - {verb: "ziti edge policy-advisor services", max: 2, flags: [-q]}
   - {verb: "ziti edge re-enroll edge-router", min: 1, max: 1, flags: [-o]}
