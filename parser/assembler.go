@@ -265,6 +265,8 @@ func (a *recordAssembler) addPayload(st *stream, p, ident []byte, s lineShape, w
 	m.wanted = m.wanted || s.unfiltered
 	torn := (m.first || m.last) && m.cutBytes == 0 && a.isTornJSON(head, &s, m)
 	switch {
+	case m.cutBytes == 0 && (torn || s.kind == kindUnknown) && isFragmentWithoutMessage(head, torn, m):
+		a.source.Unparsed++
 	case torn, s.kind == kindJSON, m.cutBytes > 0 && len(head) > 0 && head[0] == '{':
 		s.kind = kindJSON
 		a.addJSON(st, p, s, wrapperTime, m, torn)

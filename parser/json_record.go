@@ -137,6 +137,19 @@ func (a *recordAssembler) isTornJSON(p []byte, s *lineShape, m *lineInfo) bool {
 	return true
 }
 
+// isFragmentWithoutMessage reports whether p is part of a controller event, or the end of a JSON record whose message
+// and time were cut off. Its values mean nothing without the rest, so it is not matched against the rules. The only
+// line of a source is exempt, because it is what the user is asking about.
+func isFragmentWithoutMessage(p []byte, torn bool, m *lineInfo) bool {
+	switch {
+	case m.first && m.last:
+		return false
+	case bytes.HasPrefix(p, zitiEventPrefix):
+		return torn || !event.IsJSONBytes(p)
+	}
+	return torn && p[0] != '{' && !bytes.Contains(p, []byte(`"msg":`)) && !bytes.Contains(p, []byte(`"time":`))
+}
+
 // resolveTime returns a record's time and the length of the silence before it, or 0 if that is below Options.Silence.
 func (a *recordAssembler) resolveTime(st *stream, own, wrapperTime timestamp) (timestamp, time.Duration) {
 	a.inferYear(st, wrapperTime)
