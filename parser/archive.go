@@ -124,12 +124,7 @@ func (w *sourceReader) detectAndRead(name string, r io.Reader, depth int) {
 	case containerUnsupported, containerCpio, containerJournal:
 		w.fail(name, fmt.Errorf("%s: %s", name, unsupportedFormatMessages[kind]))
 	default:
-		if kind := w.evidenceKindOfSelected(name, head); kind != "" {
-			w.readEvidence(name, kind, br)
-			return
-		}
-		w.longHead, _ = br.Peek(2 * headBytes)
-		w.readLog(name, br, head)
+		w.readLogOrEvidence(name, br)
 	}
 }
 
@@ -152,11 +147,13 @@ func newDecompressor(r io.Reader, kind containerKind) (io.ReadCloser, error) {
 // readDecompressed reads the output of a decompressor. A tar directly inside does not count as another layer.
 func (w *sourceReader) readDecompressed(name string, r io.Reader, depth int) {
 	br := bufio.NewReaderSize(r, headBytes)
-	if head, _ := br.Peek(512); isTar(head) {
+	switch head, err := br.Peek(headBytes); {
+	case isTar(head):
 		w.readTar(name, br, depth+1)
-		return
+	case (w.inDirectory || name != w.root) && (err == nil || err == io.EOF) && isOtherData(name, head):
+	default:
+		w.detectAndRead(name, br, depth+1)
 	}
-	w.detectAndRead(name, br, depth+1)
 }
 
 // limitedDecompressor wraps a decompressor and fails when its output exceeds the size or ratio limit.
@@ -279,7 +276,7 @@ func (w *sourceReader) readMember(archive, name string, entry int, r io.Reader, 
 	if path.Base(name) == "manifest.json" && IsOwnOutput(head) {
 		w.isBundle = true // the members that follow are copies of logs
 	}
-	if looksLikeLog(name, head) {
+	if head, br = extendHead(name, head, br); looksLikeLog(name, head) {
 		from := len(w.sources)
 		w.detectAndRead(archive+"/"+name, br, depth)
 		for i := from; i < len(w.sources); i++ {

@@ -1,7 +1,9 @@
 package parser
 
 import (
+	"bufio"
 	"bytes"
+	"cmp"
 	"fmt"
 	"io"
 
@@ -13,38 +15,83 @@ import (
 type EvidenceFile struct {
 	Name string
 	Kind evidence.Kind
-	Data []byte // UTF-8; nil for a secret, which is not read
+	Data []byte // UTF-8; nil if the kind is never parsed
 	Err  error  // set if the file could not be read or is too large
+}
+
+// errorWords matches the errors that commands print, which rules can recognize although they are not records.
+var errorWords = lazyRegexp(`(?i)\b(?:error|fatal|panic|failed to)\b`)
+
+// inspectEvidence returns the kind of evidence that a file holds, or "", and whether the file is a log nevertheless, as
+// a terminal session with log lines or error messages is.
+func inspectEvidence(name string, head []byte) (kind evidence.Kind, isLog bool) {
+	head = ToUTF8(head)
+	kind, other := evidence.Inspect(name, head)
+	if kind == "" {
+		return "", false
+	}
+	if kind == evidence.KindUnknownForm && evidence.KindByName(name) != "" {
+		return kind, false
+	}
+	return kind, hasRecordWithin(other, len(other)) || errorWords().Match(other) ||
+		kind == evidence.KindConfig && head[0] != '{' && hasRecord(head)
 }
 
 // evidenceKind returns the kind of evidence that a file holds, or "" for a log.
 func evidenceKind(name string, head []byte) evidence.Kind {
-	head = ToUTF8(head)
-	kind := evidence.Detect(name, head)
-	if (kind == evidence.KindMembers || kind == evidence.KindConfig) && head[0] != '{' && hasRecord(head) {
-		return "" // a terminal session that also has log lines
+	if kind, isLog := inspectEvidence(name, head); !isLog {
+		return kind
 	}
-	return kind
+	return ""
 }
 
-// evidenceKindOfSelected returns the kind of evidence in a file that has been selected for reading, or "" for a log.
-// Except in ReadRaw, a file that is named like evidence and is not a log counts as evidence whatever it holds, because
-// parsing it as evidence explains what is wrong with it.
-func (w *sourceReader) evidenceKindOfSelected(name string, head []byte) evidence.Kind {
-	kind := evidenceKind(name, head)
-	if byName := evidence.KindByName(name); kind == "" && byName != "" && w.tap == nil && !hasRecord(ToUTF8(head)) {
-		return byName
+// extendHead returns the bytes by which to recognize evidence in a file that starts with head, and the reader to
+// continue with. That is head and r, unless the evidence could start later.
+func extendHead(name string, head []byte, r *bufio.Reader) ([]byte, *bufio.Reader) {
+	if !needsWholeFile(name, head) {
+		return head, r
 	}
-	return kind
+	r = bufio.NewReaderSize(r, int(evidence.KindConfig.MaxBytes()))
+	head, _ = r.Peek(r.Size())
+	return head, r
 }
 
-// readEvidence reads an evidence file. Read passes it to Options.Evidence; ReadRaw returns its lines without secrets.
-func (w *sourceReader) readEvidence(name string, kind evidence.Kind, r io.Reader) {
-	if w.opt.Evidence == nil && w.tap == nil {
-		return
+func needsWholeFile(name string, head []byte) bool {
+	return len(head) >= headBytes && evidence.NeedsWholeFile(name, ToUTF8(head))
+}
+
+// readLogOrEvidence reads an uncompressed file.
+func (w *sourceReader) readLogOrEvidence(name string, r *bufio.Reader) {
+	head, _ := r.Peek(headBytes)
+	head, r = extendHead(name, head, r)
+	kind, isLog := inspectEvidence(name, head)
+	if byName := evidence.KindByName(name); (kind == "" || isLog) && byName != "" && !hasRecord(ToUTF8(head)) &&
+		(w.tap == nil || isLog) {
+		// Parsing it as evidence explains what is wrong with it.
+		kind, isLog = cmp.Or(kind, byName), false
 	}
+	if kind != "" && !isLog {
+		whole := readEvidence(name, kind, r)
+		if whole.Err == nil && len(whole.Data) > len(head) && whole.Data[0] != '{' && evidence.KindByName(name) == "" {
+			_, isLog = inspectEvidence(name, whole.Data) // log lines may follow a long configuration
+		}
+		if !isLog {
+			w.emitEvidence(whole)
+			return
+		}
+		r = bufio.NewReaderSize(bytes.NewReader(whole.Data), 2*headBytes)
+	}
+	w.longHead, _ = r.Peek(2 * headBytes)
+	w.readLog(name, r, w.longHead[:min(len(w.longHead), headBytes)])
+	if isLog && (kind.IsParsed() || kind == evidence.KindUnknownForm) {
+		w.sources[len(w.sources)-1].Skipped = []diagnosis.SkipReason{evidence.InsideLog}
+	}
+}
+
+// readEvidence reads an evidence file, unless its kind is never parsed.
+func readEvidence(name string, kind evidence.Kind, r io.Reader) EvidenceFile {
 	file := EvidenceFile{Name: name, Kind: kind}
-	if kind != evidence.KindSecret {
+	if kind.IsParsed() {
 		data, err := io.ReadAll(io.LimitReader(r, kind.MaxBytes()+1))
 		switch {
 		case err != nil:
@@ -57,6 +104,12 @@ func (w *sourceReader) readEvidence(name string, kind evidence.Kind, r io.Reader
 			file.Data = ToUTF8(data)
 		}
 	}
+	return file
+}
+
+// emitEvidence hands over an evidence file. Read passes it to Options.Evidence; ReadRaw returns its lines without
+// secrets.
+func (w *sourceReader) emitEvidence(file EvidenceFile) {
 	if w.opt.Evidence != nil {
 		w.opt.Evidence(file)
 	}
@@ -75,6 +128,10 @@ func (w *sourceReader) emitScrubbedEvidence(file EvidenceFile) {
 	case file.Kind == evidence.KindCollection || file.Kind == evidence.KindSummary:
 	case file.Kind == evidence.KindSecret:
 		skip(evidence.SecretNotice)
+	case file.Kind == evidence.KindOtherList:
+		skip(evidence.OtherListNotice)
+	case file.Kind == evidence.KindUnknownForm:
+		skip("skipped: a configuration or certificate inside other text cannot be redacted")
 	case file.Kind == evidence.KindCertificates:
 		skip("skipped: a certificate cannot be redacted; zlog bundle includes a summary of it")
 	case file.Err != nil:

@@ -1,6 +1,7 @@
 package parser
 
 import (
+	"bufio"
 	"bytes"
 	"errors"
 	"fmt"
@@ -111,7 +112,10 @@ func (x *pathExpander) addGlob(p string) error {
 			if likely, _, _ := x.sniff(f); !likely {
 				continue
 			}
-			err = x.addFile(f, info)
+			before := len(x.sources)
+			if err = x.addFile(f, info); len(x.sources) > before {
+				x.sources[before].inDirectory = true
+			}
 		default:
 			err = x.addFile(f, info)
 		}
@@ -170,7 +174,7 @@ func (x *pathExpander) addDirectory(p string) error {
 				return fs.SkipDir
 			}
 			return nil
-		case d.IsDir() || isExcludedName(d.Name()):
+		case d.IsDir() || isExcludedName(d.Name()) || isSnapshotMetadata(filepath.ToSlash(name)):
 			return nil
 		}
 		named := isLogName(strings.ToLower(d.Name()))
@@ -241,7 +245,11 @@ func (x *pathExpander) sniff(name string) (likely, opened bool, n int) {
 	}
 	defer f.Close()
 	n, _ = io.ReadFull(f, x.head)
-	return looksLikeLog(filepath.Base(name), x.head[:n]), true, n
+	head := x.head[:n]
+	if needsWholeFile(name, head) {
+		head, _ = extendHead(name, head, bufio.NewReader(io.MultiReader(bytes.NewReader(head), f)))
+	}
+	return looksLikeLog(filepath.Base(name), head), true, n
 }
 
 // add adds a source unless one with the same canonical path was already added.

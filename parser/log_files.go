@@ -9,10 +9,10 @@ import (
 // looksLikeLog reports whether a file found in a directory or an archive should be read, as a log or as evidence.
 // head holds its first bytes.
 func looksLikeLog(name string, head []byte) bool {
-	if isHiddenPath(name) || isExcludedName(path.Base(name)) {
+	if isHiddenPath(name) || isExcludedName(path.Base(name)) || isSnapshotMetadata(name) {
 		return false
 	}
-	if evidenceKind(name, head) != "" {
+	if kind, _ := inspectEvidence(name, head); kind != "" {
 		return true
 	}
 	ext := strings.ToLower(path.Ext(name))
@@ -30,7 +30,7 @@ func looksLikeLog(name string, head []byte) bool {
 	if isLogName(base) {
 		return true
 	}
-	if isBinary(head) {
+	if head = ToUTF8(head); isBinary(head) {
 		return false
 	}
 	if !strings.Contains(base, ".") {
@@ -54,7 +54,10 @@ func isHiddenPath(name string) bool {
 func isExcludedName(base string) bool {
 	base = strings.ToLower(base)
 	switch base {
-	case "expect.json", "manifest.json", "report.json":
+	case "expect.json", "manifest.json", "report.json",
+		"index.txt", "serial", "crlnumber", // in each CA's directory, from "ziti pki create"
+		"endpoints", // a router's list of controllers, in 1.1
+		"readme", "readme.txt", "license", "makefile", "dockerfile":
 		return true
 	}
 	switch path.Ext(base) {
@@ -62,6 +65,18 @@ func isExcludedName(base string) bool {
 		return true
 	}
 	return false
+}
+
+// isSnapshotMetadata reports whether a path is like raft/snapshots/2-8192-1790000000000/meta.json.
+func isSnapshotMetadata(name string) bool {
+	return path.Base(name) == "meta.json" && path.Base(path.Dir(path.Dir(name))) == "snapshots"
+}
+
+// isOtherData reports whether a compressed file that decompresses to head holds binary data that nobody would take for
+// a log, such as the database in a Raft snapshot.
+func isOtherData(name string, head []byte) bool {
+	base := strings.TrimSuffix(strings.TrimSuffix(strings.ToLower(path.Base(name)), ".gz"), ".zst")
+	return detectContainer(head) == containerNone && !isUTF16(head) && !isLogName(base) && isBinary(head)
 }
 
 // isLogName reports whether a file is named like a log, such as ctrl.log, ctrl.log.1, ctrl.log-20261122 or ctrl.json.
@@ -75,11 +90,13 @@ func isLogName(base string) bool {
 }
 
 // hasRecord reports whether one of the first lines is a record in a known format, wrapped or not.
-func hasRecord(head []byte) bool {
+func hasRecord(head []byte) bool { return hasRecordWithin(head, 20) }
+
+func hasRecordWithin(head []byte, lines int) bool {
 	var c classifier
 	var u unwrapper
 	defer u.release()
-	for n := 0; n < 20 && len(head) > 0; n++ {
+	for n := 0; n < lines && len(head) > 0; n++ {
 		var line []byte
 		line, head, _ = bytes.Cut(head, []byte("\n"))
 		if line = bytes.TrimSpace(line); len(line) == 0 {

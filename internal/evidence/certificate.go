@@ -41,14 +41,24 @@ type certificateFile struct {
 	Source       string         `json:"source"`
 	Certificates []*Certificate `json:"certificates"`
 	Used         bool           `json:"used,omitempty"` // a configuration names it
+
+	path string // by which configurations may name it; in a manifest, this ends with object/key
 }
 
-func (s *Set) addCertificates(name string, data []byte) error {
-	certificates, err := parseCertificates(name, data)
-	if err == nil {
-		s.certificates = append(s.certificates, &certificateFile{Source: name, Certificates: certificates})
+func (s *Set) addCertificates(p part) error {
+	certificates, err := parseCertificates(p.Source, p.text)
+	if err != nil {
+		return err
 	}
-	return err
+	for _, c := range certificates {
+		c.Position = p.at(c.Line)
+	}
+	file := &certificateFile{Source: p.Source, Certificates: certificates, path: p.Source}
+	if p.name != "" {
+		file.path = dirOf(p.Source) + "/" + p.name
+	}
+	s.certificates = append(s.certificates, file)
+	return nil
 }
 
 // parseCertificates returns the certificates in PEM text and ignores all other blocks. Unlike pem.Decode, it reports
@@ -93,7 +103,7 @@ func parseCertificates(name string, data []byte) ([]*Certificate, error) {
 	case bytes.Contains(data, []byte("-----BEGIN ")):
 		return nil, ErrUnrelated
 	}
-	return nil, errors.New("no PEM certificate found; convert a DER file with openssl x509 -inform der")
+	return nil, errors.New("no PEM certificate found; copy the file again")
 }
 
 func newCertificate(parsed *x509.Certificate, at Position) *Certificate {
@@ -195,6 +205,27 @@ func pathToAnchor(leaf *Certificate, chain, anchors []*Certificate, usable func(
 		}
 	}
 	return nil
+}
+
+// authoritiesByKey holds CA certificates by their KeyID. A CA that was renewed has several.
+type authoritiesByKey map[string][]*Certificate
+
+func (a authoritiesByKey) add(certificates []*Certificate) {
+	for _, c := range certificates {
+		same := func(known *Certificate) bool { return known.Fingerprint == c.Fingerprint }
+		if known := a[c.KeyID]; len(known) < maxIssuerCandidates && !slices.ContainsFunc(known, same) {
+			a[c.KeyID] = append(known, c)
+		}
+	}
+}
+
+// issuersOf returns the certificates that signed any in chain.
+func (a authoritiesByKey) issuersOf(chain []*Certificate) []*Certificate {
+	var issuers []*Certificate
+	for _, c := range chain {
+		issuers = append(issuers, a[c.SignedBy]...)
+	}
+	return issuers
 }
 
 func anyCertificate(*Certificate) bool { return true }

@@ -85,8 +85,9 @@ type Report struct {
 	Time       time.Time
 	TimeSource string
 
-	set  *Set
-	logs Logs
+	set   *Set
+	logs  Logs
+	index index
 }
 
 // Node is a controller or router whose configuration was provided.
@@ -95,20 +96,24 @@ type Node struct {
 	Name    string // the name of its log's node, if there is one
 	ID      string // empty if its certificates were not provided
 	Version string // empty if unknown
+
+	order int // its index in Report.Nodes
 }
 
 // Check runs every check for which there is input. It calls now for the reference time only if neither the logs nor a
 // "zlog collect" manifest has a timestamp.
 func (s *Set) Check(logs Logs, now func() time.Time) *Report {
 	s.resolveFileRelations()
-	r := &Report{set: s, logs: logs, Time: logs.End, TimeSource: "logs"}
+	r := &Report{set: s, logs: logs, Time: logs.End, TimeSource: "logs", Skipped: slices.Clone(s.skipped)}
 	if collected := s.latestCollectionTime(); !collected.IsZero() && !collected.Before(r.Time) {
 		r.Time, r.TimeSource = collected, "collection"
 	}
 	if r.Time.IsZero() && (len(s.certificates) > 0 || len(s.configs) > 0) {
 		r.Time, r.TimeSource = now(), "clock"
 	}
+	r.indexMembersAndLogs()
 	r.identifyNodes()
+	r.indexNodes()
 	r.checkMemberLists()
 	for _, n := range r.Nodes {
 		r.checkConfig(n)
@@ -122,6 +127,7 @@ func (s *Set) Check(logs Logs, now func() time.Time) *Report {
 	r.checkTrustDomains()
 	r.checkFingerprints()
 	r.checkOfflineTerminators()
+	r.skipIncompleteLists()
 	slices.SortStableFunc(r.Outcomes, func(a, b Outcome) int {
 		return slices.Index(CheckNames, string(a.Check)) - slices.Index(CheckNames, string(b.Check))
 	})
@@ -150,18 +156,15 @@ func (r *Report) identifyNodes() {
 		uses[n.Name]++
 		r.Nodes = append(r.Nodes, n)
 	}
+	candidates := r.indexLoggedNodes()
 	for _, n := range r.Nodes {
 		if uses[n.Name] > 1 && n.Config.Node == "" {
-			n.Name = n.Source
+			n.Name = cmp.Or(n.object, n.Source)
 		}
-		if logged := r.findLoggedNode(n); logged != nil {
+		if logged := r.findLoggedNode(n, candidates); logged != nil {
 			n.Name, n.Version = logged.Name, cmp.Or(n.Version, logged.Version)
 		}
-		for _, list := range r.set.memberLists {
-			if row := list.find(n.matchesMember); row != nil {
-				n.Version = cmp.Or(n.Version, row.Version)
-			}
-		}
+		n.Version = cmp.Or(n.Version, r.membershipOf(n).version)
 	}
 }
 
@@ -180,50 +183,50 @@ func defaultName(c *Config) string {
 	return cmp.Or(id, firstLabel(c.host()), name)
 }
 
-// findLoggedNode returns the node in the logs that a configuration belongs to, or nil.
-func (r *Report) findLoggedNode(n *Node) *diagnosis.Node {
-	var candidates []*diagnosis.Node
+// loggedKey is a property by which a configuration is matched to a node in the logs. One field is set, or dir and stem.
+type loggedKey struct{ address, name, id, dir, stem string }
+
+func (r *Report) indexLoggedNodes() map[loggedKey][]*diagnosis.Node {
+	byKey := map[loggedKey][]*diagnosis.Node{}
 	for i := range r.logs.Nodes {
-		if logged := &r.logs.Nodes[i]; logged.Kind == n.Kind || logged.Kind == diagnosis.UnknownKind {
-			candidates = append(candidates, logged)
+		l := &r.logs.Nodes[i]
+		keys := []loggedKey{{address: l.Address}, {name: l.Name}, {id: l.ID}}
+		for _, s := range l.Sources {
+			keys = append(keys, loggedKey{dir: dirOf(s)}, loggedKey{dir: dirOf(s), stem: stem(s)})
+		}
+		for _, key := range keys {
+			if known := byKey[key]; key != (loggedKey{}) && (len(known) == 0 || known[len(known)-1] != l) {
+				byKey[key] = append(known, l)
+			}
 		}
 	}
-	alone := r.set.configIn(dirOf(n.Source)) == n.Config
-	for _, match := range []func(*diagnosis.Node) bool{
-		func(l *diagnosis.Node) bool { return l.Address != "" && l.Address == n.Advertise.Value },
-		func(l *diagnosis.Node) bool { return l.Name == n.Name },
-		func(l *diagnosis.Node) bool {
-			return slices.ContainsFunc(l.Sources, func(s string) bool {
-				return dirOf(s) == dirOf(n.Source) && stem(s) == stem(n.Source)
-			})
-		},
-		func(l *diagnosis.Node) bool { return l.ID != "" && l.ID == n.ID && l.Address == "" },
-		func(l *diagnosis.Node) bool {
-			// One configuration and one log in a directory belong together, unless they contradict each other.
-			unnamed := r.set.inCollection(n.Source) || genericName().MatchString(stem(n.Source))
-			return alone && (l.ID == "" || n.ID == "" || l.ID == n.ID) &&
-				(l.Address == "" || n.Advertise.host() == "") &&
-				slices.ContainsFunc(l.Sources, func(s string) bool {
-					return dirOf(s) == dirOf(n.Source) && (unnamed || genericName().MatchString(stem(s)))
-				})
-		},
-	} {
-		if logged := uniqueMatch(candidates, match); logged != nil {
-			return logged
-		}
-	}
-	return nil
+	return byKey
 }
 
-// matchesMember reports whether a row of a member list describes the node.
-func (n *Node) matchesMember(m Member) bool {
-	if n.Kind != diagnosis.Controller {
-		return false
+// findLoggedNode returns the node in the logs that a configuration belongs to, or nil.
+func (r *Report) findLoggedNode(n *Node, byKey map[loggedKey][]*diagnosis.Node) *diagnosis.Node {
+	find := func(key loggedKey, also func(*diagnosis.Node) bool) *diagnosis.Node {
+		return uniqueMatch(byKey[key], func(l *diagnosis.Node) bool {
+			return (l.Kind == n.Kind || l.Kind == diagnosis.UnknownKind) && (also == nil || also(l))
+		})
 	}
-	if n.Advertise.Value != "" && !n.Advertise.usesEnvVar() {
-		return m.Address == n.Advertise.Value
+	dir := dirOf(n.Source)
+	logged := cmp.Or(
+		find(loggedKey{address: n.Advertise.Value}, nil),
+		find(loggedKey{name: n.Name}, nil),
+		find(loggedKey{dir: dir, stem: stem(n.Source)}, nil),
+		find(loggedKey{id: n.ID}, func(l *diagnosis.Node) bool { return l.Address == "" }))
+	if logged != nil || r.set.configIn(dir) != n.Config {
+		return logged
 	}
-	return m.ID == cmp.Or(n.ID, n.Name)
+	// One configuration and one log in a directory belong together, unless they contradict each other.
+	unnamed := r.set.inCollection(n.Source) || genericName().MatchString(stem(n.Source))
+	return find(loggedKey{dir: dir}, func(l *diagnosis.Node) bool {
+		return (l.ID == "" || n.ID == "" || l.ID == n.ID) && (l.Address == "" || n.Advertise.host() == "") &&
+			slices.ContainsFunc(l.Sources, func(s string) bool {
+				return dirOf(s) == dir && (unnamed || genericName().MatchString(stem(s)))
+			})
+	})
 }
 
 // HasNameOrAddress reports whether name is the node's name, ID or advertised address.
@@ -235,7 +238,7 @@ func (n *Node) HasNameOrAddress(name string) bool {
 func (n *Node) newOutcome(check Check, cited ...Citation) Outcome {
 	o := Outcome{Check: check, Nodes: []string{n.Name}, Cited: cited, Version: n.Version}
 	o.Mentions = []string{n.ID, n.host()}
-	o.addValues("node", n.Name, "kind", string(n.Kind), "config", last(splitPath(n.Source)), "id", n.ID)
+	o.addValues("node", n.Name, "kind", string(n.Kind), "config", baseName(n.Source), "id", n.ID)
 	return o
 }
 

@@ -47,7 +47,7 @@ func citeCertificate(c *Certificate, node, detail string) Citation {
 	return Citation{c.Position, KindCertificates, node, "CN=" + c.CommonName + " " + detail}
 }
 
-func (c *Certificate) baseFileName() string { return last(splitPath(c.Source)) }
+func (c *Certificate) baseFileName() string { return baseName(c.Source) }
 
 func (r *Report) checkCertificates(n *Node) {
 	checked := map[string]bool{}
@@ -61,6 +61,9 @@ func (r *Report) checkCertificates(n *Node) {
 			}
 		}
 		r.checkSANs(n, id)
+	}
+	if slices.ContainsFunc(n.pemSettings(), func(l *PEMSetting) bool { return l.Certificates == nil }) {
+		r.skip(n.Source, CertificatesMissing)
 	}
 	if n.clustered() {
 		r.checkSPIFFEID(n)
@@ -111,19 +114,20 @@ func (r *Report) checkDates(o Outcome, chain presentedChain) {
 }
 
 // checkUnreferencedLeafDates checks the validity dates of leaf certificates that no configuration refers to. It skips a
-// leaf if another with the same common name and role (client or server) is in use or valid.
+// leaf if another with the same common name and role (client or server) is in use or valid. If there are
+// configurations, a leaf that belongs to no node, such as a user's, is only noted.
 func (r *Report) checkUnreferencedLeafDates() {
 	type use struct {
 		name   string
 		server bool
 	}
 	useOf := func(c *Certificate) use { return use{c.CommonName, len(c.Hosts) > 0} }
-	var authorities []*Certificate
+	authorities, belongsToNode := authoritiesByKey{}, r.nodeCertificateTest()
 	current := map[use]*Certificate{}
 	for _, file := range r.set.certificates {
 		leaf := leafOf(file.Certificates)
 		if leaf.CA {
-			authorities = append(authorities, file.Certificates...)
+			authorities.add(file.Certificates)
 		} else if file.Used || leaf.validAt(r.Time) {
 			current[useOf(leaf)] = leaf
 		}
@@ -133,17 +137,46 @@ func (r *Report) checkUnreferencedLeafDates() {
 		if newer := current[useOf(leaf)]; file.Used || leaf.CA || newer != nil && newer != leaf {
 			continue
 		}
+		if len(r.Nodes) > 0 && !belongsToNode(leaf) {
+			if !leaf.validAt(r.Time) {
+				r.skip(file.Source, UnusedCertificate)
+			}
+			continue
+		}
 		o := Outcome{Check: Expired, Nodes: []string{r.subjectName(leaf)}}
 		o.Mentions = append([]string{leaf.CommonName}, leaf.Hosts...)
 		o.addValues("node", o.Nodes[0])
 		if _, id := leaf.trustDomainAndID(); id != "" {
 			o.addValues("kind", string(diagnosis.Controller))
 		}
-		chain := presentedChain{&PEMSetting{Certificates: file.Certificates}, "client", authorities}
+		issuers := authorities.issuersOf(file.Certificates)
+		chain := presentedChain{&PEMSetting{Certificates: file.Certificates}, "client", issuers}
 		if useOf(leaf).server {
 			chain.role = "server"
 		}
 		r.checkDates(o, chain)
+	}
+}
+
+// nodeCertificateTest returns a function that reports whether a leaf was issued to a controller, to a node that the
+// logs or lists have, or for the host of a configuration whose own server certificate is missing.
+func (r *Report) nodeCertificateTest() func(*Certificate) bool {
+	hosts := map[string]bool{}
+	for _, n := range r.Nodes {
+		for _, id := range n.Identities {
+			for _, address := range id.Addresses {
+				if host := address.host(); host != "" && id.Server.leaf() == nil {
+					_, parent, _ := strings.Cut(host, ".")
+					hosts[host], hosts["*."+parent] = true, true
+				}
+			}
+		}
+	}
+	return func(leaf *Certificate) bool {
+		_, id := leaf.trustDomainAndID()
+		_, isRouter := r.set.routers.get(leaf.CommonName)
+		return id != "" || isRouter || leaf.CommonName != "" && r.index.loggedByID[leaf.CommonName] != nil ||
+			slices.ContainsFunc(leaf.Hosts, func(san string) bool { return hosts[strings.ToLower(san)] })
 	}
 }
 
@@ -175,7 +208,9 @@ func (r *Report) checkSANs(n *Node, id *Identity) {
 	known := false
 	for _, address := range id.Addresses {
 		host := address.host()
-		known = known || host != ""
+		if known = known || host != ""; host == "" && address.usesEnvVar() {
+			r.skip(n.Source, AddressIsVariable)
+		}
 		if host != "" && !slices.Contains(uncovered, host) &&
 			!slices.ContainsFunc(leaves, func(c *Certificate) bool { return c.matchesSAN(host) }) {
 			uncovered = append(uncovered, host)
@@ -219,34 +254,29 @@ func (r *Report) checkSPIFFEID(n *Node) {
 	}
 }
 
-// peers returns the other clustered controllers, except those that the member lists place in another cluster.
-func (r *Report) peers(n *Node) []*Node {
-	return slices.DeleteFunc(slices.Clone(r.Nodes), func(p *Node) bool {
-		if p == n || !n.clustered() || !p.clustered() || p.Advertise.Value == n.Advertise.Value &&
-			!n.Advertise.usesEnvVar() {
-			return true
-		}
-		together := func(l *MemberList) bool { return l.find(n.matchesMember) != nil && l.find(p.matchesMember) != nil }
-		return r.isEstablishedVoter(n) && r.isEstablishedVoter(p) && !slices.ContainsFunc(r.set.memberLists, together)
-	})
-}
-
 func (n *Node) citeID() Citation {
-	leaf := cmp.Or(n.Identities[0].Client.leaf(), n.Identities[0].Server.leaf())
+	leaf := n.leaf()
 	return citeCertificate(leaf, n.Name, "URI SANs="+cmp.Or(strings.Join(leaf.SPIFFEIDs, ","), "none"))
 }
 
 // meshID returns the ID by which peers know a controller.
 func (n *Node) meshID() string {
-	_, id := cmp.Or(n.Identities[0].Client.leaf(), n.Identities[0].Server.leaf()).trustDomainAndID()
+	_, id := n.leaf().trustDomainAndID()
 	return cmp.Or(id, n.ID)
 }
 
 func (r *Report) checkDuplicateIDs() {
-	addressed := func(n *Node) bool { return n.ID != "" && n.Advertise.Value != "" && !n.Advertise.usesEnvVar() }
-	for i, n := range r.Nodes {
-		for _, p := range r.peers(n) {
-			if !addressed(n) || !addressed(p) || n.meshID() != p.meshID() || slices.Index(r.Nodes, p) > i {
+	earlier := map[string][]*Node{} // by ID
+	for _, n := range r.index.clustered {
+		if n.ID == "" || n.Advertise.Value == "" || n.Advertise.usesEnvVar() {
+			continue
+		}
+		others := firstFew(earlier[n.meshID()])
+		earlier[n.meshID()] = append(earlier[n.meshID()], n)
+		for _, p := range others {
+			// Two configurations that name one certificate file are one node.
+			if p.Advertise.Value == n.Advertise.Value || p.leaf().Position == n.leaf().Position ||
+				r.inSeparateClusters(n, p) {
 				continue
 			}
 			o := n.newOutcome(DuplicateID, p.citeID(), p.cite(p.Advertise), n.citeID(), n.cite(n.Advertise))
@@ -259,14 +289,12 @@ func (r *Report) checkDuplicateIDs() {
 	}
 }
 
-// chainVerifiers returns the nodes that verify a controller's chain and whose CA bundle was provided.
-func (r *Report) chainVerifiers(n *Node) []*Node {
+// chainVerifiers returns the nodes that verify a controller's chain and whose CA bundle was provided. routers is keyed
+// by the addresses of their controllers.
+func (r *Report) chainVerifiers(n *Node, routers map[string][]*Node) []*Node {
 	verifiers := r.peers(n)
-	for _, router := range r.Nodes {
-		if n.Kind == diagnosis.Controller && n.Advertise.host() != "" &&
-			slices.ContainsFunc(router.Endpoints, func(e Setting) bool { return e.Value == n.Advertise.Value }) {
-			verifiers = append(verifiers, router)
-		}
+	if n.Kind == diagnosis.Controller && n.Advertise.host() != "" {
+		verifiers = append(verifiers, routers[n.Advertise.Value]...)
 	}
 	return slices.DeleteFunc(verifiers, func(v *Node) bool { return v.Identities[0].CA.certificates() == nil })
 }
@@ -276,8 +304,16 @@ func (r *Report) checkTrust() {
 	rejectedBy := map[*Node][]*Node{}
 	var failures []Outcome
 	var owners []*Node
+	routers := map[string][]*Node{}
 	for _, n := range r.Nodes {
-		verifiers := r.chainVerifiers(n)
+		for _, e := range n.Endpoints {
+			if known := routers[e.Value]; len(known) == 0 || known[len(known)-1] != n {
+				routers[e.Value] = append(known, n)
+			}
+		}
+	}
+	for _, n := range r.Nodes {
+		verifiers := r.chainVerifiers(n, routers)
 		if len(verifiers) == 0 && n.clustered() && n.Source != "" && n.Identities[0].CA.certificates() != nil {
 			verifiers = []*Node{n} // peers normally use the same bundle
 		}
@@ -299,7 +335,7 @@ func (r *Report) checkTrust() {
 		if r.isVoter(n) {
 			outsider = 0
 		}
-		return []int{len(rejectedBy[n]), outsider, slices.Index(r.Nodes, n)}
+		return []int{len(rejectedBy[n]), outsider, n.order}
 	}
 	for i, n := range owners {
 		if slices.ContainsFunc(rejectedBy[n], func(v *Node) bool {
@@ -332,23 +368,32 @@ func (r *Report) checkTrustWithoutConfigs() {
 		return !slices.ContainsFunc(file.Certificates, func(c *Certificate) bool { return c.SignedBy == c.KeyID })
 	})
 	inferred, anchored := &Report{set: r.set}, false
+	anchors, named := authoritiesByKey{}, map[string][]*certificateFile{}
+	for _, bundle := range bundles {
+		anchors.add(bundle.Certificates)
+		for _, element := range splitPath(bundle.Source) {
+			for _, phrase := range phrases(element) {
+				if known := named[phrase]; len(known) == 0 || known[len(known)-1] != bundle {
+					named[phrase] = append(known, bundle)
+				}
+			}
+		}
+	}
 	for _, id := range slices.Sorted(maps.Keys(chains)) {
 		// A controller can also have a web certificate under another root, so prefer a chain that reaches a bundle.
 		trusted := slices.IndexFunc(chains[id], func(chain *certificateFile) bool {
-			return slices.ContainsFunc(bundles, func(bundle *certificateFile) bool {
-				return pathToAnchor(leafOf(chain.Certificates), chain.Certificates, bundle.Certificates,
-					anyCertificate) != nil
-			})
+			list := chain.Certificates
+			return pathToAnchor(leafOf(list), list, anchors.issuersOf(list), anyCertificate) != nil
 		})
 		anchored = anchored || trusted >= 0
 		identity, chain := &Identity{}, &PEMSetting{Certificates: chains[id][max(trusted, 0)].Certificates}
 		if identity.Server = chain; len(chain.leaf().Hosts) == 0 {
 			identity.Server, identity.Client = nil, chain
 		}
-		if own := uniqueMatch(bundles, func(file *certificateFile) bool {
-			return len(bundles) == 1 || ContainsWord(file.Source, id)
-		}); own != nil {
-			identity.CA = &PEMSetting{Certificates: own.Certificates}
+		if len(bundles) == 1 {
+			identity.CA = &PEMSetting{Certificates: bundles[0].Certificates}
+		} else if own := named[id]; len(own) == 1 {
+			identity.CA = &PEMSetting{Certificates: own[0].Certificates}
 		}
 		inferred.Nodes = append(inferred.Nodes, &Node{Name: id, ID: id, Config: &Config{
 			Kind: diagnosis.Controller, Cluster: &ClusterSection{}, Advertise: Setting{Value: id},
@@ -356,6 +401,8 @@ func (r *Report) checkTrustWithoutConfigs() {
 		}})
 	}
 	if anchored {
+		inferred.indexMembersAndLogs()
+		inferred.indexNodes()
 		inferred.checkTrust()
 		r.Outcomes = append(r.Outcomes, inferred.Outcomes...)
 	}
@@ -406,12 +453,4 @@ func (r *Report) checkTrustDomains() {
 			}
 		}
 	}
-}
-
-// isVoter reports whether any member list has the node as a voter.
-func (r *Report) isVoter(n *Node) bool {
-	return slices.ContainsFunc(r.set.memberLists, func(list *MemberList) bool {
-		row := list.find(n.matchesMember)
-		return row != nil && row.Voter
-	})
 }

@@ -125,38 +125,26 @@ func (n *Node) selfBootstrapOutcome() (Outcome, bool) {
 
 // checkSelfBootstrap reports the setting that made a joining controller bootstrap a separate cluster.
 func (r *Report) checkSelfBootstrap() {
-	splits := r.splitClusterPairs()
+	rivals := map[memberKey][]*MemberList{} // by the leader of the other cluster
+	for _, pair := range r.splitClusterPairs() {
+		for i, list := range pair {
+			for _, key := range list.leader().keys() {
+				rivals[key] = append(rivals[key], pair[1-i])
+			}
+		}
+	}
 	for _, n := range r.Nodes {
 		o, known := n.selfBootstrapOutcome()
 		if !known || r.isEstablishedVoter(n) {
 			continue
 		}
 		joining := slices.ContainsFunc(r.logs.Joining, n.HasNameOrAddress)
-		for _, pair := range splits {
-			for i, list := range pair {
-				if len(r.logs.Joining) == 0 && n.matchesMember(*list.leader()) {
-					joining = true
-					o.addValues("other", r.memberName(*pair[1-i].leader()))
-				}
-			}
+		if key, ok := n.memberKey(); ok && len(r.logs.Joining) == 0 && len(rivals[key]) > 0 {
+			joining = true
+			o.addValues("other", r.memberName(*rivals[key][0].leader()))
 		}
 		if joining {
 			r.add(o)
 		}
 	}
-}
-
-// isEstablishedVoter reports whether a list shows the node as one of several voters, and none shows it as the only
-// voter.
-func (r *Report) isEstablishedVoter(n *Node) bool {
-	member := false
-	for _, list := range r.set.memberLists {
-		if row := list.find(n.matchesMember); row != nil && row.Voter {
-			if len(list.voters()) == 1 {
-				return false
-			}
-			member = true
-		}
-	}
-	return member
 }

@@ -5,11 +5,18 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"zlog/internal/textutil"
 )
 
 func (r *Report) checkMemberLists() {
+	settled := map[Member]bool{} // the leaders for which some list shows which voters are connected
+	for _, list := range r.set.memberLists {
+		if leader := list.leader(); leader != nil && (list.Owner == leader.ID || len(list.disconnectedVoters()) == 0) {
+			settled[Member{ID: leader.ID, Address: leader.Address}] = true
+		}
+	}
 	for _, list := range r.set.memberLists {
 		if len(list.voters()) == 0 { // an uninitialized controller
 			continue
@@ -17,6 +24,13 @@ func (r *Report) checkMemberLists() {
 		r.checkLeader(list)
 		r.checkVersions(list)
 		r.checkDisconnectedVoters(list)
+		switch leader := list.leader(); {
+		case leader == nil || settled[Member{ID: leader.ID, Address: leader.Address}]:
+		case list.Owner == "":
+			r.skip(list.Source, ListOriginUnknown)
+		default:
+			r.skip(list.Source, ListFromFollower)
+		}
 	}
 	for _, pair := range r.splitClusterPairs() {
 		a, b := pair[0], pair[1]
@@ -33,36 +47,41 @@ func (r *Report) checkMemberLists() {
 // splitClusterPairs returns the pairs of lists that have a controller in common but disagree on both the leader and the
 // voters. Lists that differ only in the leader were taken before and after an election.
 func (r *Report) splitClusterPairs() [][2]*MemberList {
-	var distinct []*MemberList
+	// Unrelated clusters often use the same IDs, so the host must match too.
+	type controller struct{ id, host string }
+	type view struct {
+		*MemberList
+		order          int
+		leader, voters string
+	}
+	views, seen := map[controller][]view{}, map[[2]string]bool{}
 	var pairs [][2]*MemberList
-	for _, b := range r.set.memberLists {
-		if b.leader() == nil || slices.ContainsFunc(distinct, func(a *MemberList) bool {
-			return a.leader().Address == b.leader().Address && slices.Equal(a.voters(), b.voters())
-		}) {
+	for i, list := range r.set.memberLists {
+		leader := list.leader()
+		if leader == nil {
 			continue
 		}
-		for _, a := range distinct {
-			if a.leader().ID != b.leader().ID && !slices.Equal(a.voters(), b.voters()) && shareController(a, b) {
-				pairs = append(pairs, [2]*MemberList{a, b})
-				break
-			}
+		b := view{list, i, leader.ID, strings.Join(list.voters(), "\x00")}
+		key := [2]string{leader.Address, b.voters}
+		if seen[key] {
+			continue
 		}
-		distinct = append(distinct, b)
+		seen[key] = true
+		first := b
+		for _, m := range list.Members {
+			c := controller{m.ID, hostOf(m.Address)}
+			for _, a := range firstFew(views[c]) {
+				if a.leader != b.leader && a.voters != b.voters && a.order < first.order {
+					first = a
+				}
+			}
+			views[c] = append(views[c], b)
+		}
+		if first != b {
+			pairs = append(pairs, [2]*MemberList{first.MemberList, list})
+		}
 	}
 	return pairs
-}
-
-// shareController reports whether two lists have a controller in common. Unrelated clusters often use the same IDs, so
-// the host must match too.
-func shareController(a, b *MemberList) bool {
-	hosts := map[string]string{}
-	for _, m := range a.Members {
-		hosts[m.ID] = hostOf(m.Address)
-	}
-	return slices.ContainsFunc(b.Members, func(m Member) bool {
-		host, ok := hosts[m.ID]
-		return ok && host == hostOf(m.Address)
-	})
 }
 
 // isNewerThanLogs reports whether a list is known to be newer than the logs.
@@ -101,10 +120,8 @@ func (r *Report) checkVersions(list *MemberList) {
 		}
 		rows, described = append(rows, m), append(described, r.memberName(m)+" runs "+m.Version)
 		listed[m.Version] = true
-		for _, n := range r.logs.Nodes {
-			if n.ID == m.ID {
-				m.Version = cmp.Or(n.Version, m.Version)
-			}
+		for _, n := range r.index.loggedByID[m.ID] {
+			m.Version = cmp.Or(n.Version, m.Version)
 		}
 		logged[m.Version] = true
 	}
@@ -126,7 +143,7 @@ func (r *Report) checkDisconnectedVoters(list *MemberList) {
 	if leader == nil {
 		return
 	}
-	down := slices.DeleteFunc(slices.Clone(list.Members), func(m Member) bool { return !m.Voter || m.Connected })
+	down := list.disconnectedVoters()
 	if len(down) == 0 {
 		r.add(r.memberOutcome(VoterDisconnected, list, *leader))
 	}
@@ -150,7 +167,7 @@ func (r *Report) memberOutcome(check Check, list *MemberList, rows ...Member) Ou
 		o.Mentions = append(o.Mentions, m.ID, m.Address)
 		o.Cited = append(o.Cited, r.citeMember(list, m))
 	}
-	o.addValues("node", o.Nodes[0], "list", last(splitPath(list.Source)))
+	o.addValues("node", o.Nodes[0], "list", baseName(list.Source))
 	return o
 }
 
@@ -164,13 +181,13 @@ func (r *Report) citeMember(list *MemberList, m Member) Citation {
 
 // memberName returns the name that the logs or the configurations have for a member, or else its ID.
 func (r *Report) memberName(m Member) string {
-	for _, n := range r.logs.Nodes {
-		if n.ID == m.ID && (n.Address == "" || n.Address == m.Address) {
+	for _, n := range r.index.loggedByID[m.ID] {
+		if n.Address == "" || n.Address == m.Address {
 			return n.Name
 		}
 	}
-	if n := uniqueMatch(r.Nodes, func(n *Node) bool { return n.matchesMember(m) }); n != nil {
-		return n.Name
+	if nodes := r.nodesOf(m); len(nodes) == 1 {
+		return nodes[0].Name
 	}
 	return m.ID
 }

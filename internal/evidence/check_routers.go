@@ -82,13 +82,38 @@ func (r *Report) checkOfflineTerminators() {
 	}
 }
 
+// skipIncompleteLists records where a missing list or page kept the checks on routers from running. A list that could
+// not have changed their outcome is not missed.
+func (r *Report) skipIncompleteLists() {
+	terminators, routers := &r.set.terminators, &r.set.routers
+	unlisted := func(id string) bool { _, listed := routers.get(id); return id != "" && !listed }
+	offline := slices.IndexFunc(routers.Rows, func(router Router) bool { return !router.Online })
+	switch {
+	case r.set.hasEmptyList && (len(routers.Rows) == 0 || len(terminators.Rows) == 0): // it may be the missing one
+	case len(routers.Rows) == 0 && len(terminators.Rows) > 0:
+		r.skip(terminators.Rows[0].Source, RoutersMissing)
+	case len(terminators.Rows) == 0 && offline >= 0:
+		r.skip(routers.Rows[offline].Source, TerminatorsMissing)
+	case len(terminators.Rows) > 0 && !terminators.hasAllRows() && (offline >= 0 || !routers.hasAllRows()):
+		r.skip(terminators.Rows[0].Source, ListIncomplete)
+	}
+	if len(routers.Rows) > 0 && !routers.hasAllRows() && (!terminators.hasAllRows() ||
+		slices.ContainsFunc(terminators.Rows, func(t Terminator) bool { return unlisted(t.RouterID) }) ||
+		slices.ContainsFunc(r.Nodes, func(n *Node) bool { return n.Kind == diagnosis.Router && unlisted(n.ID) })) {
+		r.skip(routers.Rows[0].Source, ListIncomplete)
+	}
+}
+
+func (r *Router) cite() Citation {
+	return Citation{r.Position, KindRouters, r.Name, "name=" + r.Name + " isOnline=" + strconv.FormatBool(r.Online)}
+}
+
 func (r *Report) offlineRoutersOutcome(routerIDs []string, terminators []Terminator) Outcome {
 	o := Outcome{Check: OfflineRouters}
 	for _, id := range routerIDs {
 		router, _ := r.set.routers.get(id)
 		o.Nodes, o.Mentions = append(o.Nodes, router.Name), append(o.Mentions, id, router.Name)
-		o.Cited = append(o.Cited, Citation{router.Position, KindRouters, router.Name,
-			"name=" + router.Name + " isOnline=false"})
+		o.Cited = append(o.Cited, router.cite())
 	}
 	slices.SortFunc(terminators, func(a, b Terminator) int { return strings.Compare(a.ServiceName, b.ServiceName) })
 	var services []string

@@ -33,6 +33,7 @@ type Config struct {
 	Endpoints       []Setting       `json:"endpoints,omitempty"`        // a router's controllers
 
 	keyPaths []string
+	object   string // the Kubernetes object that holds it, if any
 }
 
 // Setting is a scalar in a configuration. Line is 0 if it is not set.
@@ -72,6 +73,10 @@ func ParseConfig(name string, data []byte) (*Config, error) {
 	if err != nil {
 		return nil, err
 	}
+	return newConfig(name, doc)
+}
+
+func newConfig(name string, doc *yaml.Node) (*Config, error) {
 	root := yamlNode{node: doc}
 	if root.get("v").node == nil && root.get("ctrl").node == nil {
 		return nil, ErrUnrelated
@@ -112,12 +117,29 @@ func (c *Config) CertificatePaths() (paths, keys []string) {
 // Clustered reports whether the configuration has a cluster section under either name.
 func (c *Config) Clustered() bool { return c.Cluster != nil || c.Raft != nil }
 
-func (s *Set) addConfig(name string, data []byte) error {
-	c, err := ParseConfig(name, data)
+func (s *Set) addConfig(p part) error {
+	doc, err := parseYAML(p.text)
+	if err != nil {
+		return err
+	}
+	moveLines(doc, p)
+	c, err := newConfig(p.Source, doc)
+	if located, ok := errors.AsType[*lineError](err); ok {
+		located.line = max(1, located.line-p.Line+1) // as in all errors, relative to the part
+	}
 	if err == nil {
+		c.object, _, _ = strings.Cut(p.name, "/")
 		s.configs = append(s.configs, c)
 	}
 	return err
+}
+
+// moveLines converts the line numbers of a part's nodes to those of its file.
+func moveLines(n *yaml.Node, p part) {
+	n.Line = p.at(n.Line).Line
+	for _, child := range n.Content {
+		moveLines(child, p)
+	}
 }
 
 func (c *Config) readController(root yamlNode, identity *Identity) error {

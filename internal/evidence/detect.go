@@ -4,8 +4,11 @@ import (
 	"bytes"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
+
+	"github.com/tidwall/gjson"
 )
 
 // Kind is a type of evidence file. It appears as a source's format in reports.
@@ -20,7 +23,7 @@ const (
 	KindRouters      Kind = "edge-router-list"
 	KindEmptyList    Kind = "empty-list"   // has no complete row from which to tell its type
 	KindOtherList    Kind = "other-list"   // of entities that no check uses, such as identities; never parsed or copied
-	KindUnknownForm  Kind = "unknown-form" // resembles a configuration, but cannot be extracted; never parsed or copied
+	KindUnknownForm  Kind = "unknown-form" // evidence that cannot be extracted; never parsed or copied
 	KindCollection   Kind = "collection"
 	KindSummary      Kind = "evidence-summary"
 	KindSecret       Kind = "secret" // a private key, an identity or an environment file; never parsed or copied
@@ -31,6 +34,9 @@ const SecretNotice = "skipped: private keys, identity files and environment file
 
 // OtherListNotice tells the user why a file of KindOtherList was not used.
 const OtherListNotice = "skipped: only lists of cluster members, terminators and edge routers are used"
+
+// IsParsed reports whether the content of a file of this kind is used.
+func (k Kind) IsParsed() bool { return k != KindSecret && k != KindOtherList && k != KindUnknownForm }
 
 // MaxBytes returns the size limit for a file of this kind.
 func (k Kind) MaxBytes() int64 {
@@ -46,44 +52,48 @@ func lazyRegexp(pattern string) func() *regexp.Regexp {
 }
 
 var (
-	// │ ID    │ ADDRESS │ VOTER │ LEADER │ VERSION │ CONNECTED │
-	memberHeader = lazyRegexp(`(?i)^[│|] *ID *[│|] *ADDRESS *[│|] *VOTER *[│|]`)
 	// -----BEGIN EC PRIVATE KEY-----
 	pemHeader = lazyRegexp(`(?m)^[ \t]*-----BEGIN ([A-Z0-9 ]*(?:CERTIFICATE|PRIVATE KEY))-----`)
 	// The lines that openssl writes before a PEM block.
 	pemPreamble   = lazyRegexp(`^(?:-----BEGIN |Certificate:$|Bag Attributes|subject=|issuer=|CONNECTED\(|depth=)`)
 	configVersion = lazyRegexp(`(?m)^["']?v["']?: *["']?\d`)
 	configSection = lazyRegexp(`(?m)^(identity|ctrl):`)
-	yamlStart     = lazyRegexp(`^(?:---|["']?\w+["']?:(?:\s|$))`)
-	jsonFirstKey  = lazyRegexp(`^\{\s*"(\w+)"\s*:\s*("[^"]*"|\[\s*\]|\[|\{)`)
-	ansiColor     = lazyRegexp(`\x1b\[[0-9;]*m`)
+	// The same, anywhere in a line.
+	embeddedVersion = lazyRegexp(`(?:^|[\s"']|\\n)v: *["']?3(?:[\s"']|\\[nr])`)
+	yamlKey         = lazyRegexp(`^["']?[\w.<-]+["']?:(?:\s|$)`)
+	jsonFirstKey    = lazyRegexp(`^\{\s*"(\w+)"\s*:\s*("[^"]*"|\[\s*\]|\[|\{)`)
 )
 
-// Detect returns the kind of a file, given its name and its first few kilobytes as UTF-8. It returns "" for
-// anything else, including a log that quotes evidence.
+// Detect returns the kind of evidence in a file, given its name and its start as UTF-8, or "" if there is none.
 func Detect(name string, head []byte) Kind {
-	ext := strings.ToLower(path.Ext(name))
-	head = bytes.TrimSpace(head)
-	first := leadingLines(head, 5)
-	switch {
-	case ext == ".env" || ext == ".key":
-		return KindSecret
-	case len(first) == 0:
-		return ""
-	case head[0] == '{':
-		return detectJSON(head)
-	case yamlStart().MatchString(first[0]) && isConfig(ext, head):
-		return KindConfig
-	case bytes.Contains(head, []byte("-----BEGIN ")) &&
-		(pemPreamble().MatchString(first[0]) || KindByName(name) == KindCertificates):
-		return detectPEM(head)
+	kind, _ := Inspect(name, head)
+	return kind
+}
+
+// Inspect is like Detect, but also returns the text around the evidence, which tells whether a log quotes it.
+func Inspect(name string, head []byte) (kind Kind, other []byte) {
+	if ext := strings.ToLower(path.Ext(name)); ext == ".env" || ext == ".key" {
+		return KindSecret, nil
 	}
-	for _, line := range first {
-		if strings.Contains(line, "VOTER") && memberHeader().MatchString(ansiColor().ReplaceAllString(line, "")) {
-			return KindMembers
-		}
+	if !isDER(head) && !slices.ContainsFunc(markers, func(m string) bool { return bytes.Contains(head, []byte(m)) }) {
+		return "", nil
 	}
-	return ""
+	s := split(name, head)
+	return s.kind(), s.other
+}
+
+// markers are texts of which all evidence has at least one. Most logs have none, and need not be split.
+var markers = []string{
+	"v:", `v":`, "v':", "ctrl:", "VOTER", "-----BEGIN", encodedPEMStart, `"data"`, `"id"`, `"schema"`, `"ztAPI`,
+	`"edgeIdentities"`, `"_links"`,
+}
+
+// NeedsWholeFile reports whether a file may be evidence although its first kilobytes do not show it, as with YAML that
+// starts with many comments or with other Kubernetes objects.
+func NeedsWholeFile(name string, head []byte) bool {
+	first := firstContentLine(head)
+	return KindByName(name) != "" || first == nil && bytes.Contains(head, []byte("#")) ||
+		bytes.Contains(head, []byte("apiVersion")) && manifestStart().Match(head)
 }
 
 // KindByName returns the kind that a file's extension suggests, or "".
@@ -97,25 +107,22 @@ func KindByName(name string) Kind {
 	return ""
 }
 
-// leadingLines returns up to n trimmed lines that are neither blank nor comments.
-func leadingLines(text []byte, n int) []string {
-	var lines []string
-	for line := range bytes.Lines(text) {
-		if line = bytes.TrimSpace(line); len(line) > 0 && line[0] != '#' {
-			if lines = append(lines, string(line[:min(len(line), 200)])); len(lines) == n {
-				break
-			}
-		}
+func isConfig(name string, text []byte) bool {
+	if !bytes.Contains(text, []byte("ctrl:")) && !bytes.Contains(text, []byte("identity:")) &&
+		KindByName(name) != KindConfig {
+		return false
 	}
-	return lines
-}
-
-func isConfig(ext string, head []byte) bool {
-	sections := len(configSection().FindAll(head, 2))
-	if configVersion().Match(head) {
-		return sections > 0 || ext == ".yml" || ext == ".yaml"
+	sections := len(configSection().FindAll(text, 2))
+	if configVersion().Match(text) {
+		return sections > 0 || KindByName(name) == KindConfig
 	}
 	return sections == 2
+}
+
+// resemblesConfig reports whether text has the required keys of a configuration, in any form.
+func resemblesConfig(text []byte) bool {
+	return bytes.Contains(text, []byte("ctrl:")) && bytes.Contains(text, []byte("identity:")) &&
+		embeddedVersion().Match(text)
 }
 
 func detectPEM(head []byte) Kind {
@@ -131,7 +138,23 @@ func detectPEM(head []byte) Kind {
 	return kind
 }
 
+// jsonHeadBytes is how much of a JSON value decides its kind.
+const jsonHeadBytes = 8 << 10
+
+// mayStartEvidence reports whether a JSON value is worth decoding, judging by its first key.
+func mayStartEvidence(head []byte) bool {
+	if head[0] == '[' {
+		return detectRows(head) != ""
+	}
+	first := jsonFirstKey().FindSubmatch(head[:min(len(head), 256)])
+	return first != nil &&
+		slices.Contains([]string{"schema", "ztAPI", "ztAPIs", "edgeIdentities", "id", "data", "meta"}, string(first[1]))
+}
+
 func detectJSON(head []byte) Kind {
+	if head[0] == '[' {
+		return detectRows(head)
+	}
 	first := jsonFirstKey().FindSubmatch(head[:min(len(head), 256)])
 	if first == nil {
 		return ""
@@ -163,10 +186,32 @@ func detectList(head []byte, empty bool) Kind {
 		return KindTerminators
 	case has(`"./edge-routers/`), has(`"isOnline"`):
 		return KindRouters
+	case has(`"_links"`), has(`"totalCount"`) && has(`"pagination"`) && has(`"name"`):
+		return KindOtherList
 	case len(head) < 2<<10: // the whole file
 		if _, err := firstJSONValue(head); err != nil {
 			return KindEmptyList
 		}
+	}
+	return ""
+}
+
+// detectRows recognizes the rows of a list without the object around them, as "jq .data" prints them. Logs can be
+// arrays too, so only the keys of the first row count.
+func detectRows(head []byte) Kind {
+	row := gjson.GetBytes(head, "0")
+	has := func(key string) bool { return row.Get(key).Exists() }
+	switch {
+	case has("msg") || !has("id") && !has("_links"):
+		return ""
+	case has("voter") && has("address"):
+		return KindMembers
+	case has("routerId") && has("serviceId") && has("binding"):
+		return KindTerminators
+	case has("isOnline") || strings.HasPrefix(row.Get("_links.self.href").Str, "./edge-routers/"):
+		return KindRouters
+	case has("_links.self.href"):
+		return KindOtherList
 	}
 	return ""
 }

@@ -2,8 +2,8 @@
 // and entity lists) and checks them against each other.
 //
 // Detect recognizes a file by its content, Set.Add parses it, and Set.Check returns one Outcome for each check that
-// had the input it needs. A check that lacks input has no outcome: missing evidence is unknown, never faulty. The
-// wording of a failed check is in pack/evidence.
+// had the input it needs. A check that lacks input has a Skip instead: missing evidence is unknown, never faulty. The
+// wording of both is in pack/evidence.
 //
 // A Set keeps only the values that the checks use, so a secret in a file cannot reach a report through it.
 package evidence
@@ -31,18 +31,23 @@ type Position struct {
 
 // Set holds the evidence of one run. The zero value is empty and ready to use.
 type Set struct {
-	configs      []*Config
-	certificates []*certificateFile
-	memberLists  []*MemberList
-	terminators  entityList[Terminator]
-	routers      entityList[Router]
-	services     map[string]string // name by ID
-	collections  []*Collection
-	files        int
-	linked       bool // link has run since the last Add
+	configs        []*Config
+	certificates   []*certificateFile
+	memberLists    []*MemberList
+	terminators    entityList[Terminator]
+	routers        entityList[Router]
+	services       map[string]string // name by ID
+	collections    []*Collection
+	hasEmptyList   bool
+	skipped        []Skip
+	configsByDir   map[string][]*Config
+	collectionDirs map[string]bool
+	files          int
+	linked         bool // link has run since the last Add
 }
 
-// Add parses a UTF-8 file of the given kind. If it returns an error, the set is unchanged.
+// Add parses the configurations, certificates and lists in a UTF-8 file, for which Detect or KindByName returned kind.
+// It stops at the first one that is malformed.
 func (s *Set) Add(name string, kind Kind, data []byte) error {
 	if s.files++; s.files > maxFiles+1 {
 		return ErrFull
@@ -51,32 +56,51 @@ func (s *Set) Add(name string, kind Kind, data []byte) error {
 			maxFiles)
 	}
 	s.linked = false
-	var err error
-	switch kind {
-	case KindConfig:
-		err = s.addConfig(name, data)
-	case KindCertificates:
-		err = s.addCertificates(name, data)
-	case KindMembers:
-		err = s.addMembers(name, data)
-	case KindTerminators:
-		err = s.addTerminators(name, data)
-	case KindRouters:
-		err = s.addRouters(name, data)
-	case KindEmptyList:
-		_, err = firstJSONValue(data)
-	case KindCollection:
-		err = s.addCollection(name, data)
-	case KindSummary:
-		err = s.addSummary(data)
+	if kind == KindUnknownForm {
+		s.skipped = append(s.skipped, Skip{name, UnknownForm})
 	}
-	if err == nil {
+	if !kind.IsParsed() {
 		return nil
 	}
-	if located, ok := errors.AsType[*lineError](err); ok {
-		return fmt.Errorf("%s:%d: %s", name, located.line, located.message)
+	for _, p := range partsOf(name, kind, data) {
+		err := s.addPart(p)
+		switch located, isLocated := errors.AsType[*lineError](err); {
+		case err == nil:
+		case p.kind == KindConfig && originalName(name) != name: // a backup, perhaps replaced because it is malformed
+			s.skipped = append(s.skipped, Skip{name, ConfigCopy})
+		case isLocated:
+			return fmt.Errorf("%s:%d: %s", name, p.at(located.line).Line, located.message)
+		default:
+			return fmt.Errorf("%s: %w", name, err)
+		}
 	}
-	return fmt.Errorf("%s: %w", name, err)
+	return nil
+}
+
+func (s *Set) addPart(p part) error {
+	switch p.kind {
+	case KindConfig:
+		return s.addConfig(p)
+	case KindCertificates:
+		return s.addCertificates(p)
+	case KindMembers:
+		return s.addMembers(p)
+	case KindTerminators:
+		return s.addTerminators(p)
+	case KindRouters:
+		return s.addRouters(p)
+	case KindEmptyList:
+		s.hasEmptyList = true
+		_, err := firstJSONValue(p.text)
+		return err
+	case KindCollection:
+		return s.addCollection(p.Source, p.text)
+	case KindSummary:
+		return s.addSummary(p.text)
+	case KindUnknownForm:
+		s.skipped = append(s.skipped, Skip{p.Source, UnknownForm})
+	}
+	return nil
 }
 
 // ServiceName returns the name of a service, or "" if no terminator list has the ID.

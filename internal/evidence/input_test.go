@@ -111,11 +111,11 @@ func TestInput_NamedFileThatIsNotEvidence(t *testing.T) {
 
 func TestDetect_LeavesOtherFilesAlone(t *testing.T) {
 	for name, content := range (files{
-		"compose.yml":   "services:\n  ctrl:\n    image: openziti/ziti-controller\n",
-		"ctrl.log":      logLine("info", "voter", `"data":[],`),
-		"trace.log":     "[2026-05-04T12:00:00.000Z] TRACE certificate:\n" + root.pem(),
-		"services.json": entityList(1, `{"id": "s", "name": "payroll"}`),
-		"loki.json":     `{"status":"success","data":{"result":[]}}`,
+		"compose.yml": "services:\n  ctrl:\n    image: openziti/ziti-controller\n",
+		"ctrl.log":    logLine("info", "voter", `"data":[],`),
+		"trace.log":   "[2026-05-04T12:00:00.000Z] TRACE certificate:\n" + root.pem(),
+		"export.json": `{"data": [{"id": "1", "attributes": {"message": "x"}}], "meta": {"page": {}}}`,
+		"loki.json":   `{"status":"success","data":{"result":[]}}`,
 	}) {
 		if kind := evidence.Detect(name, []byte(content)); kind != "" {
 			t.Errorf("%s detected as %s", name, kind)
@@ -253,6 +253,12 @@ func TestSummary_BundleYieldsTheSameFailuresWithoutNames(t *testing.T) {
 func FuzzAdd(f *testing.F) {
 	for name, content := range secrets() {
 		f.Add(name, []byte(content))
+	}
+	for _, form := range savedForms() {
+		saved, changed := form.apply(faulty())
+		for name := range changed {
+			f.Add(name, []byte(saved[name]))
+		}
 	}
 	f.Add("loop.yml", []byte("v: 3\nctrl: &a\n  <<: *a\nidentity: *a\nweb: &w [*w]\n"))
 	f.Fuzz(func(t *testing.T, name string, data []byte) {

@@ -3,7 +3,6 @@ package evidence
 import (
 	"cmp"
 	"path"
-	"path/filepath"
 	"slices"
 	"strings"
 	"unicode"
@@ -19,22 +18,32 @@ func (s *Set) resolveFileRelations() {
 		return
 	}
 	s.linked = true
+	s.dropBackups()
 	s.verifySignatures()
 	s.assignCertificates()
+	s.dropVariants()
+	s.configsByDir, s.collectionDirs = map[string][]*Config{}, map[string]bool{}
+	for _, c := range s.configs {
+		s.configsByDir[dirOf(c.Source)] = append(s.configsByDir[dirOf(c.Source)], c)
+	}
 	for _, collection := range s.collections {
+		s.collectionDirs[collection.dir] = true
 		for dir, version := range collection.Versions {
 			if c := s.configIn(path.Join(collection.dir, dir)); c != nil {
 				c.Version = version
 			}
 		}
 	}
-	names, perFile := s.controllerNames(), map[string]int{}
+	ids, perFile := s.controllerIDs(), map[string]int{}
 	for _, list := range s.memberLists {
 		perFile[list.Source]++
 	}
 	for _, list := range s.memberLists {
-		if !list.summarized && perFile[list.Source] == 1 {
-			list.Owner = s.listProducerID(list, names)
+		if list.summarized {
+			continue
+		}
+		if list.Owner = controllerNamedIn(ids, list.label); list.Owner == "" && perFile[list.Source] == 1 {
+			list.Owner = s.listProducerID(list, ids)
 		}
 	}
 }
@@ -85,24 +94,38 @@ type certPathRef struct {
 	path   string
 }
 
+// refKey selects the paths that end with suffix, in the configurations below dir.
+type refKey struct{ dir, suffix string }
+
+// indexCertificatePaths returns the paths in all configurations under each of their keys. The empty suffix marks a
+// directory that has a configuration below it.
+func (s *Set) indexCertificatePaths() map[refKey][]certPathRef {
+	refs := map[refKey][]certPathRef{}
+	for _, c := range s.configs {
+		paths, keys := c.CertificatePaths()
+		for _, dir := range leadingDirs(c.Source) {
+			refs[refKey{dir: dir}] = nil
+			for _, p := range slices.Concat(paths, keys) {
+				for _, suffix := range pathSuffixes(p) {
+					refs[refKey{dir, suffix}] = append(refs[refKey{dir, suffix}], certPathRef{c, p})
+				}
+			}
+		}
+	}
+	return refs
+}
+
 // assignCertificates matches PEM files to the paths in configurations by their longest common suffix, which must
 // include the base name. Ambiguous matches are skipped.
 func (s *Set) assignCertificates() {
-	byBase := map[string][]certPathRef{}
-	for _, c := range s.configs {
-		paths, keys := c.CertificatePaths()
-		for _, p := range append(paths, keys...) {
-			base := last(splitPath(p))
-			byBase[base] = append(byBase[base], certPathRef{c, p})
-		}
-	}
+	refs := s.indexCertificatePaths()
 	candidates := map[certPathRef][]*certificateFile{}
 	for _, file := range s.certificates {
 		if file.Certificates[0].parsed == nil { // from a summary, which is already linked
 			continue
 		}
 		file.Used = false
-		for _, c := range s.bestRefsForFile(file, byBase[last(splitPath(file.Source))]) {
+		for _, c := range bestRefsForFile(file, refs) {
 			candidates[c] = append(candidates[c], file)
 		}
 	}
@@ -112,7 +135,7 @@ func (s *Set) assignCertificates() {
 				continue
 			}
 			files := highestScoring(candidates[certPathRef{c, l.Value}],
-				func(f *certificateFile) int { return countCommonPathSuffix(f.Source, l.Value) })
+				func(f *certificateFile) int { return countCommonPathSuffix(f.path, l.Value) })
 			files = highestScoring(files, func(f *certificateFile) int {
 				return countCommonLeadingDirs(f.Source,
 					c.Source)
@@ -125,18 +148,23 @@ func (s *Set) assignCertificates() {
 	}
 }
 
-// bestRefsForFile returns the configured paths in claims that most likely refer to file, judged by directory and by
-// longest common path suffix. Every path in claims must have the file's base name.
-func (s *Set) bestRefsForFile(file *certificateFile, claims []certPathRef) []certPathRef {
+// bestRefsForFile returns the configured paths that most likely refer to file, judged by directory and by longest
+// common path suffix.
+func bestRefsForFile(file *certificateFile, refs map[refKey][]certPathRef) []certPathRef {
 	// A file in one node's directory says nothing about another node.
-	nearest := 0
-	for _, c := range s.configs {
-		nearest = max(nearest, countCommonLeadingDirs(file.Source, c.Source))
+	nearest := ""
+	for _, dir := range leadingDirs(file.Source) {
+		if _, ok := refs[refKey{dir: dir}]; ok {
+			nearest = dir
+		}
 	}
-	claims = slices.DeleteFunc(slices.Clone(claims), func(c certPathRef) bool {
-		return countCommonLeadingDirs(file.Source, c.config.Source) < nearest
-	})
-	claims = highestScoring(claims, func(c certPathRef) int { return countCommonPathSuffix(file.Source, c.path) })
+	var claims []certPathRef
+	for _, suffix := range pathSuffixes(file.path) {
+		if longer := refs[refKey{nearest, suffix}]; longer != nil {
+			claims = longer
+		}
+	}
+	claims = slices.Clone(claims)
 	perConfig := map[*Config]int{}
 	for _, c := range claims {
 		perConfig[c.config]++
@@ -158,64 +186,99 @@ func (s *Set) bestRefsForFile(file *certificateFile, claims []certPathRef) []cer
 }
 
 // listProducerID returns the ID of the controller that produced a list, or "" if it is unknown.
-func (s *Set) listProducerID(list *MemberList, names map[string][]string) string {
+func (s *Set) listProducerID(list *MemberList, ids map[string][]string) string {
 	if c := s.configIn(dirOf(list.Source)); c != nil && s.inCollection(list.Source) {
 		if row := list.find(func(m Member) bool { return m.Address == c.Advertise.Value }); row != nil {
 			return row.ID
 		}
 		return cmp.Or(c.id(), defaultName(c))
 	}
-	for _, part := range []string{last(splitPath(list.Source)), path.Base(dirOf(list.Source))} {
+	return controllerNamedIn(ids, baseName(list.Source), path.Base(dirOf(list.Source)))
+}
+
+// controllerNamedIn returns the ID of the controller that is named in the first of texts that names any. It returns ""
+// if that text names several.
+func controllerNamedIn(ids map[string][]string, texts ...string) string {
+	for _, text := range texts {
 		var matches []string
-		for id, aliases := range names {
-			if slices.ContainsFunc(aliases, func(alias string) bool { return ContainsWord(part, alias) }) {
-				matches = append(matches, id)
-			}
+		for _, phrase := range phrases(text) {
+			matches = append(matches, firstFew(ids[phrase])...)
+		}
+		if slices.Sort(matches); len(matches) == 0 {
+			continue
 		}
 		// In "ctrl-2.txt", the ID ctrl-2 wins over the ID ctrl.
-		longest := highestScoring(matches, func(id string) int { return len(id) })
+		longest := highestScoring(slices.Compact(slices.Clone(matches)), func(id string) int { return len(id) })
 		if len(longest) == 1 && !slices.ContainsFunc(matches,
 			func(id string) bool { return !strings.Contains(longest[0], id) }) {
 			return longest[0]
 		}
-		if len(matches) > 0 {
-			break
-		}
+		break
 	}
 	return ""
 }
 
-// controllerNames returns the names that each controller goes by, keyed by its ID.
-func (s *Set) controllerNames() map[string][]string {
-	names := map[string][]string{}
+// maxNameBytes is the longest file name or DNS name.
+const maxNameBytes = 255
+
+// phrases returns each substring of a name for which ContainsWord is true.
+func phrases(name string) []string {
+	name = name[:min(len(name), maxNameBytes)]
+	var all []string
+	starts := []int{0}
+	for i, r := range name + "." {
+		if !unicode.IsLetter(r) && !unicode.IsDigit(r) {
+			for _, start := range starts {
+				all = append(all, name[min(start, i):i])
+			}
+			starts = append(starts, i+utf8.RuneLen(r))
+		}
+	}
+	return all
+}
+
+// controllerIDs returns the IDs of the controllers that go by each name.
+func (s *Set) controllerIDs() map[string][]string {
+	ids, seen := map[string][]string{}, map[[2]string]bool{}
+	add := func(id string, names ...string) {
+		for _, name := range names {
+			if key := [2]string{id, name}; name != "" && !seen[key] {
+				seen[key], ids[name] = true, append(ids[name], id)
+			}
+		}
+	}
 	idAt := map[string]string{}
 	for _, l := range s.memberLists {
 		for _, m := range l.Members {
 			if m.Address != "" && idAt[m.Address] != m.ID {
 				idAt[m.Address] = m.ID
-				names[m.ID] = append(names[m.ID], m.ID, firstLabel(hostOf(m.Address)), hostOf(m.Address))
+				add(m.ID, m.ID, firstLabel(hostOf(m.Address)), hostOf(m.Address))
 			}
 		}
 	}
 	for _, c := range s.configs {
-		if c.Kind != diagnosis.Controller {
-			continue
+		if c.Kind == diagnosis.Controller {
+			add(cmp.Or(idAt[c.Advertise.Value], c.id(), defaultName(c)), defaultName(c), firstLabel(c.host()))
 		}
-		id := cmp.Or(idAt[c.Advertise.Value], c.id(), defaultName(c))
-		names[id] = append(names[id], defaultName(c), firstLabel(c.host()))
 	}
-	return names
+	return ids
 }
 
 // configIn returns the configuration in a directory, or nil unless there is exactly one.
 func (s *Set) configIn(dir string) *Config {
-	return uniqueMatch(s.configs, func(c *Config) bool { return dirOf(c.Source) == dir })
+	if configs := s.configsByDir[dir]; len(configs) == 1 {
+		return configs[0]
+	}
+	return nil
 }
 
 func (s *Set) inCollection(source string) bool {
-	return slices.ContainsFunc(s.collections, func(c *Collection) bool {
-		return c.dir == "." || strings.HasPrefix(filepath.ToSlash(source), c.dir+"/")
-	})
+	for dir, child := dirOf(source), ""; dir != child; dir, child = path.Dir(dir), dir {
+		if s.collectionDirs[dir] {
+			return true
+		}
+	}
+	return s.collectionDirs["."]
 }
 
 // id returns the node's ID, which is the common name of its client certificate, or "" if that was not provided.
@@ -268,12 +331,36 @@ func firstLabel(host string) string {
 
 // stem returns a file's base name up to its first dot.
 func stem(source string) string {
-	name, _, _ := strings.Cut(last(splitPath(source)), ".")
+	name, _, _ := strings.Cut(baseName(source), ".")
 	return name
 }
 
 func splitPath(p string) []string {
 	return strings.Split(path.Clean(strings.ReplaceAll(p, `\`, "/")), "/")
+}
+
+func baseName(p string) string { return last(splitPath(p)) }
+
+// leadingDirs returns the directories that contain a file, outermost first: "", "a/" and "a/b/" for a/b/c.
+func leadingDirs(file string) []string {
+	elements, dirs := splitPath(file), []string{""}
+	for _, element := range elements[:len(elements)-1] {
+		dirs = append(dirs, last(dirs)+element+"/")
+	}
+	return dirs
+}
+
+// maxSuffixElements bounds the suffixes of a path, which comes from a file and can be of any length.
+const maxSuffixElements = 16
+
+// pathSuffixes returns the ends of a path, shortest first: "c", "b/c" and "a/b/c" for a/b/c.
+func pathSuffixes(p string) []string {
+	elements := splitPath(p)
+	var suffixes []string
+	for n := 1; n <= min(len(elements), maxSuffixElements); n++ {
+		suffixes = append(suffixes, strings.Join(elements[len(elements)-n:], "/"))
+	}
+	return suffixes
 }
 
 // countCommonPathSuffix returns the number of trailing path elements that a and b share.

@@ -56,14 +56,20 @@ func (l *entityList[T]) add(id string, row T) {
 	}
 }
 
-func (l *entityList[T]) hasAllRows() bool { return len(l.Rows) >= l.Total }
+// defaultPageSize is the number of rows that the ziti CLI prints without 'limit none'.
+const defaultPageSize = 10
 
-func (s *Set) addTerminators(name string, data []byte) error {
+// hasAllRows reports whether no page is missing. A list without its total is suspect if it fills exactly one page.
+func (l *entityList[T]) hasAllRows() bool {
+	return len(l.Rows) >= l.Total && (l.Total > 0 || len(l.Rows) != defaultPageSize)
+}
+
+func (s *Set) addTerminators(p part) error {
 	var rows []Terminator
-	total, err := eachRow(data, []string{"id", "serviceId", "routerId"}, func(row gjson.Result, line int) {
+	total, err := eachRow(p.text, []string{"id", "serviceId", "routerId"}, func(row gjson.Result, line int) {
 		service, router := fieldText(row, "serviceId"), fieldText(row, "routerId")
 		rows = append(rows, Terminator{
-			Position: Position{name, line}, ID: fieldText(row, "id"),
+			Position: p.at(line), ID: fieldText(row, "id"),
 			ServiceID: service, ServiceName: cmp.Or(fieldText(row, "service.name"), service),
 			RouterID: router, RouterName: cmp.Or(fieldText(row, "router.name"), router),
 		})
@@ -85,10 +91,10 @@ func (s *Set) mergeTerminators(rows []Terminator, total int) {
 	}
 }
 
-func (s *Set) addRouters(name string, data []byte) error {
+func (s *Set) addRouters(p part) error {
 	var rows []Router
-	_, err := eachRow(data, []string{"id", "isOnline"}, func(row gjson.Result, line int) {
-		r := Router{Position: Position{name, line}, ID: fieldText(row, "id"), Online: row.Get("isOnline").Bool()}
+	total, err := eachRow(p.text, []string{"id", "isOnline"}, func(row gjson.Result, line int) {
+		r := Router{Position: p.at(line), ID: fieldText(row, "id"), Online: row.Get("isOnline").Bool()}
 		r.Name = cmp.Or(fieldText(row, "name"), r.ID)
 		for _, field := range []string{"fingerprint", "unverifiedFingerprint"} {
 			if value := fieldText(row, field); value != "" {
@@ -98,12 +104,13 @@ func (s *Set) addRouters(name string, data []byte) error {
 		rows = append(rows, r)
 	})
 	if err == nil {
-		s.mergeRouters(rows)
+		s.mergeRouters(rows, total)
 	}
 	return err
 }
 
-func (s *Set) mergeRouters(rows []Router) {
+func (s *Set) mergeRouters(rows []Router, total int) {
+	s.routers.Total = max(s.routers.Total, total)
 	for _, r := range rows {
 		if known, ok := s.routers.get(r.ID); ok && r.Online {
 			*known = r
@@ -115,13 +122,19 @@ func (s *Set) mergeRouters(rows []Router) {
 // fieldText returns a copy of a field, so that the row does not keep the whole file in memory.
 func fieldText(row gjson.Result, path string) string { return strings.Clone(row.Get(path).String()) }
 
-func isJSON(data []byte) bool { return bytes.HasPrefix(bytes.TrimSpace(data), []byte("{")) }
+// rowsOf returns the rows of a list, which is either the output of the ziti CLI or only its data array.
+func rowsOf(list string) gjson.Result {
+	if rows := gjson.Parse(list); rows.IsArray() {
+		return rows
+	}
+	return gjson.Get(list, "data")
+}
 
 // firstJSONValue validates and returns the value at the start of data, with any leading space. Text after it is
 // ignored, because OpenZiti 1.1.15 prints an empty table after the JSON.
 func firstJSONValue(data []byte) ([]byte, error) {
 	decoder := json.NewDecoder(bytes.NewReader(data))
-	if err := decoder.Decode(&struct{}{}); err != nil {
+	if err := decoder.Decode(new(anyJSON)); err != nil {
 		offset, problem := int64(len(data)), "the file is truncated"
 		if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
 			offset, problem = min(syntax.Offset, offset), syntax.Error()
@@ -141,7 +154,7 @@ func eachRow(data []byte, required []string, visit func(row gjson.Result, line i
 	}
 	text := string(data)
 	line, counted := 1, 0
-	gjson.Get(text, "data").ForEach(func(_, row gjson.Result) bool {
+	rowsOf(text).ForEach(func(_, row gjson.Result) bool {
 		offset := max(row.Index, row.Get("id").Index, counted)
 		line += strings.Count(text[counted:offset], "\n")
 		counted = offset

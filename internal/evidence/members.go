@@ -1,7 +1,6 @@
 package evidence
 
 import (
-	"bytes"
 	"slices"
 	"strings"
 
@@ -16,6 +15,7 @@ type MemberList struct {
 	// include it, so it is inferred from the file name.
 	Owner string `json:"owner,omitempty"`
 
+	label      string // the text before each row, such as the host name that pdsh adds
 	summarized bool
 }
 
@@ -30,61 +30,27 @@ type Member struct {
 	Connected bool   `json:"connected"`
 }
 
-func (s *Set) addMembers(name string, data []byte) error {
+func (s *Set) addMembers(p part) error {
 	parse := parseMemberTables
-	if isJSON(data) {
+	if jsonStart().Match(p.text) {
 		parse = parseMemberJSON
 	}
-	lists, err := parse(name, data)
+	lists, err := parse(p)
 	s.memberLists = append(s.memberLists, lists...)
 	return err
 }
 
 // parseMemberJSON parses the output of "ziti ops cluster list -j".
-func parseMemberJSON(name string, data []byte) ([]*MemberList, error) {
-	list := &MemberList{Position: Position{name, 1}}
-	_, err := eachRow(data, []string{"id", "address", "voter"}, func(row gjson.Result, line int) {
+func parseMemberJSON(p part) ([]*MemberList, error) {
+	list := &MemberList{Position: p.Position}
+	_, err := eachRow(p.text, []string{"id", "address", "voter"}, func(row gjson.Result, line int) {
 		list.Members = append(list.Members,
-			newMember(line, func(field string) string { return row.Get(field).String() }))
+			newMember(p.at(line).Line, func(field string) string { return row.Get(field).String() }))
 	})
 	if err != nil {
 		return nil, err
 	}
 	return []*MemberList{list}, nil
-}
-
-// parseMemberTables parses the output of "ziti agent cluster list". Each header row starts a new list.
-func parseMemberTables(name string, data []byte) ([]*MemberList, error) {
-	var lists []*MemberList
-	var columns []string
-	number := 0
-	for line := range bytes.Lines(data) {
-		number++
-		text := strings.TrimSpace(strings.ReplaceAll(ansiColor().ReplaceAllString(string(line), ""), "│", "|"))
-		if !strings.HasPrefix(text, "|") || strings.Trim(text, "|-+: ") == "" {
-			continue
-		}
-		cells := strings.Split(text, "|")
-		for i := range cells {
-			cells[i] = strings.TrimSpace(cells[i])
-		}
-		if memberHeader().MatchString(text) {
-			columns = strings.Split(strings.ToLower(strings.Join(cells, "|")), "|")
-			lists = append(lists, &MemberList{Position: Position{name, number}})
-			continue
-		}
-		if len(cells) != len(columns) || !slices.Contains(columns, "leader") || !slices.Contains(columns, "connected") {
-			return nil, &lineError{number, "truncated member list: columns are missing; save the output again"}
-		}
-		list := lists[len(lists)-1]
-		list.Members = append(list.Members, newMember(number, func(field string) string {
-			return cells[max(0, slices.Index(columns, field))]
-		}))
-	}
-	if bytes.Count(data, []byte("╭")) > bytes.Count(data, []byte("╰")) {
-		return nil, &lineError{number, "truncated member list: the table has no bottom border; save the output again"}
-	}
-	return lists, nil
 }
 
 func newMember(line int, field func(string) string) Member {
@@ -118,4 +84,8 @@ func (l *MemberList) voters() []string {
 	}
 	slices.Sort(ids)
 	return ids
+}
+
+func (l *MemberList) disconnectedVoters() []Member {
+	return slices.DeleteFunc(slices.Clone(l.Members), func(m Member) bool { return !m.Voter || m.Connected })
 }

@@ -13,21 +13,56 @@ import (
 // secretPlaceholder is the placeholder text that replaces a secret in a scrubbed file.
 const secretPlaceholder = "REMOVED"
 
-// Scrub returns a copy of a file without its secrets. Lines of configurations and lists keep their numbers, so a
-// citation of the copy also applies to the original. A file that cannot be parsed cannot be scrubbed.
+// Scrub returns the configurations, certificates and lists in a file, without their secrets and without the text around
+// them. Lines of configurations and lists keep their numbers, so a citation of the copy also applies to the original.
+// A file that cannot be parsed cannot be scrubbed.
 func Scrub(kind Kind, data []byte) ([]byte, error) {
-	switch kind {
-	case KindConfig:
-		return scrubConfig(data)
-	case KindCertificates:
-		certificates, err := parseCertificates("", data)
-		return encodePEM(certificates), err
-	case KindTerminators, KindRouters:
-		return scrubList(data)
-	case KindSecret:
+	if !kind.IsParsed() {
 		return nil, nil
 	}
-	return data, nil
+	var out []byte
+	line := 1
+	for _, p := range partsOf("", kind, data) {
+		// Certificates cannot be redacted, so they are not copied along with other parts.
+		if !p.kind.IsParsed() || (p.kind == KindCertificates) != (kind == KindCertificates) {
+			continue
+		}
+		text, err := scrubPart(p)
+		if err != nil {
+			return nil, err
+		}
+		start := len(out)
+		if start > 0 && out[start-1] != '\n' {
+			out = append(out, '\n')
+		}
+		if kind != KindCertificates {
+			gap := p.Line - line - countLines(out[start:])
+			if start > 0 && (gap > 0 || p.kind == KindConfig) {
+				out, gap = append(out, "---\n"...), gap-1
+			}
+			out = append(out, strings.Repeat("\n", max(gap, 0))...)
+		}
+		out = append(out, text...)
+		line += countLines(out[start:])
+	}
+	return out, nil
+}
+
+func scrubPart(p part) ([]byte, error) {
+	switch p.kind {
+	case KindConfig:
+		return scrubConfig(p.text)
+	case KindCertificates:
+		certificates, err := parseCertificates("", p.text)
+		return encodePEM(certificates), err
+	case KindTerminators, KindRouters:
+		return scrubList(p.text)
+	case KindMembers, KindEmptyList, KindCollection, KindSummary:
+		if !bytes.HasSuffix(p.text, []byte("\n")) {
+			return slices.Concat(p.text, []byte("\n")), nil
+		}
+	}
+	return p.text, nil
 }
 
 var (
@@ -144,7 +179,7 @@ func scrubList(data []byte) ([]byte, error) {
 	}
 	var out []byte
 	copied := 0
-	gjson.GetBytes(data, "data").ForEach(func(_, row gjson.Result) bool {
+	rowsOf(string(data)).ForEach(func(_, row gjson.Result) bool {
 		row.ForEach(func(key, value gjson.Result) bool {
 			if !slices.Contains(nonSecretListFields, key.Str) {
 				out = append(append(out, data[copied:value.Index]...), "null"...)

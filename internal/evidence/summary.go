@@ -20,6 +20,7 @@ type reducedSet struct {
 	MemberLists  []*MemberList          `json:"member_lists,omitempty"`
 	Terminators  entityList[Terminator] `json:"terminators,omitzero"`
 	Routers      []Router               `json:"routers,omitempty"`
+	RouterTotal  int                    `json:"router_total,omitempty"`
 	Collections  []*Collection          `json:"collections,omitempty"`
 }
 
@@ -56,7 +57,8 @@ func (r *Report) RedactedJSON(alias AliasFuncs) []byte {
 	// Encoding and decoding makes a deep copy that has none of the unexported fields.
 	var out reducedSet
 	data, _ := json.Marshal(reducedSet{
-		summarySchema, s.configs, s.certificates, s.memberLists, s.terminators, s.routers.Rows, s.collections,
+		summarySchema, s.configs, s.certificates, s.memberLists, s.terminators, s.routers.Rows, s.routers.Total,
+		s.collections,
 	})
 	_ = json.Unmarshal(data, &out)
 
@@ -236,7 +238,7 @@ func (s *Set) addSummary(data []byte) error {
 	s.configs, s.certificates = append(s.configs, in.Configs...), append(s.certificates, in.Certificates...)
 	s.memberLists, s.collections = append(s.memberLists, in.MemberLists...), append(s.collections, in.Collections...)
 	s.mergeTerminators(in.Terminators.Rows, in.Terminators.Total)
-	s.mergeRouters(in.Routers)
+	s.mergeRouters(in.Routers, in.RouterTotal)
 	return nil
 }
 

@@ -9,9 +9,9 @@ recipes:
       - do: "Save logs and command output unmodified, or leave out unrelated files."
 
   - id: skipped-file-in-unknown-form
-    title: Not read, because the configuration is part of other text
+    title: Not read, because the configuration or certificate is part of other text
     steps:
-      - do: "Provide the YAML file that the controller or router loads."
+      - do: "Provide the file that the controller or router loads."
 
   - id: skipped-evidence-inside-log
     title: Read as a log, so the configuration, certificate or list in it was not checked
