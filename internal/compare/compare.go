@@ -47,7 +47,7 @@ func FollowUp(set *rules.Set, earlier *diagnosis.Result, current *analysis.Outco
 	for _, d := range summary.Findings(current.Result) {
 		same := func(e diagnosis.Diagnosis) bool { return c.sameProblem(&e, d) }
 		known := slices.ContainsFunc(earlier.Diagnoses, same)
-		if !known && d.Last.After(c.earlierEnd) && d.Status != diagnosis.Resolved {
+		if !known && (d.Last.After(c.earlierEnd) || isFromEvidence(d)) && d.Status != diagnosis.Resolved {
 			f.New = append(f.New, diagnosis.FollowUpFinding{
 				ID:     d.ID,
 				Title:  summary.Title(d),
@@ -82,6 +82,14 @@ func (c *comparison) currentName(earlier *diagnosis.Node) string {
 
 // outcome returns the status in the current logs of d, a finding from the earlier report.
 func (c *comparison) outcome(d *diagnosis.Diagnosis) diagnosis.FollowUpFinding {
+	if isFromEvidence(d) {
+		return c.evidenceOutcome(d)
+	}
+	return c.logOutcome(d)
+}
+
+// logOutcome returns the status of d as far as the logs show it.
+func (c *comparison) logOutcome(d *diagnosis.Diagnosis) diagnosis.FollowUpFinding {
 	var nodes []string
 	for _, n := range d.Nodes {
 		if name := c.nodeNames[n]; name != "" {
