@@ -49,8 +49,10 @@ func FollowUp(w io.Writer, f *diagnosis.FollowUp, o TextOptions) error {
 		counts = []string{"No problems in the earlier report, and no new ones"}
 	}
 	p.wrapped(mark, strings.Join(counts, ", "), mark.style)
-	p.wrapped(indentBy(2), fmt.Sprintf("The earlier report ends at %s and these logs end at %s.", clock.At(f.Earlier),
-		clock.At(f.Until)), dim)
+	if !f.Earlier.IsZero() && !f.Until.IsZero() {
+		p.wrapped(indentBy(2), fmt.Sprintf("The earlier report ends at %s and these logs end at %s.",
+			clock.At(f.Earlier), clock.At(f.Until)), dim)
+	}
 	for _, kind := range followUpLabels {
 		for _, x := range all {
 			if x.Status == kind.fate {
@@ -75,11 +77,13 @@ func (p *termWriter) followUpFinding(clock summary.Clock, mark span, label strin
 			at = l.Last
 		}
 		lead := span{fmt.Sprintf("    %s:%d  %s  ", textutil.Escape(l.Source), l.Line, clock.At(at)), dim}
-		if textutil.Width(lead.text) > p.width/2 {
+		if l.Says == "" || textutil.Width(lead.text) > p.width/2 {
 			p.line(lead)
 			lead = indentBy(6)
 		}
-		p.wrapped(lead, l.Says, plain)
+		if l.Says != "" {
+			p.wrapped(lead, l.Says, plain)
+		}
 		if l.Text != "" {
 			p.wrapped(indentBy(6), "> "+textutil.Clip(textutil.Escape(ReadableMessage(l.Text)), 2*p.width), dim)
 		}
