@@ -17,3 +17,13 @@ func TestOf_UnknownErrorNamesItsReason(t *testing.T) {
 		t.Errorf("%q: %q", a.Headline, a.Explanation)
 	}
 }
+
+func TestInputProblem_EvidenceDoesNotCountAsUnparsed(t *testing.T) {
+	r := &diagnosis.Result{Sources: []diagnosis.Source{
+		{Name: "ctrl1.log", Format: "pfxlog-json", Lines: 12, Events: 12},
+		{Name: "ctrl1.pem", Format: "certificates", Evidence: true, Lines: 120, Events: 1, Continuation: 119},
+	}}
+	if headline, _ := inputProblem(r); headline != "" {
+		t.Errorf("headline = %q, want none", headline)
+	}
+}
