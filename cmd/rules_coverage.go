@@ -10,6 +10,7 @@ import (
 
 	"zlog/internal/textutil"
 	"zlog/rules"
+	"zlog/rules/authoring"
 	"zlog/rules/ruletest"
 )
 
@@ -28,13 +29,13 @@ diagnosis. A case is a directory with logs and an expect.json file.`,
 		if err != nil {
 			return err
 		}
-		coverage := set.Coverage(cases)
+		coverage := authoring.MeasureCoverage(set, cases)
 		return e.writeJSONOrTextPerFlags(formats, coverage,
 			func() error { return e.printCoverage(coverage, *dir, len(cases)) })
 	})
 }
 
-func (e *env) printCoverage(c rules.Coverage, dir string, cases int) error {
+func (e *env) printCoverage(c authoring.Coverage, dir string, cases int) error {
 	itoa := strconv.Itoa
 	rows := [][]string{{"SIGNATURE", "MATCH", "NO MATCH", "USED BY", "REFERENCES", "EFFECT"}}
 	var sampled, used, tested int

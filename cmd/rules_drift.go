@@ -6,6 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"zlog/rules"
+	"zlog/rules/authoring"
 	"zlog/rules/ruletest"
 )
 
@@ -36,10 +37,10 @@ func rulesDriftCommand(e *env) *cobra.Command {
 }
 
 func (e *env) printDrift(r *ruletest.DriftReport, all bool) error {
-	totals := map[rules.DriftState]int{}
+	totals := map[authoring.DriftState]int{}
 	for _, t := range r.Texts {
 		totals[t.State]++
-		if t.State == rules.DriftGone || all {
+		if t.State == authoring.DriftGone || all {
 			where := ""
 			if len(t.Locations) > 0 {
 				where = fmt.Sprintf("  %s:%d", t.Locations[0].File, t.Locations[0].Line)
@@ -49,6 +50,6 @@ func (e *env) printDrift(r *ruletest.DriftReport, all bool) error {
 	}
 	_, err := fmt.Fprintf(e.out, "Searched for %s in %s: %d found, %d form, %d outside, %d gone.\n",
 		countNoun(len(r.Texts), "text"), countNoun(r.Files, "file"),
-		totals[rules.DriftFound], totals[rules.DriftFormat], totals[rules.DriftOutside], totals[rules.DriftGone])
+		totals[authoring.DriftFound], totals[authoring.DriftFormat], totals[authoring.DriftOutside], totals[authoring.DriftGone])
 	return err
 }

@@ -10,7 +10,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/report"
 	"zlog/parser"
-	"zlog/rules/diagnose"
+	"zlog/rules/solve"
 )
 
 func rulesTraceCommand(e *env) *cobra.Command {
@@ -66,8 +66,8 @@ func (e *env) traceDiagnosis(
 		e.exitCode = exitError
 	}
 	v := o.History.View()
-	input := &diagnose.Input{Matches: v.Matches, Facts: v.Facts, Nodes: v.Nodes, Missing: o.History.IncompleteLogReason}
-	x := diagnose.Explain(a.Rules, input, id)
+	input := &solve.Input{Matches: v.Matches, Facts: v.Facts, Nodes: v.Nodes, Missing: o.History.IncompleteLogReason}
+	x := solve.Explain(a.Rules, input, id)
 	return report.DiagnosisTrace(e.out, a.Rules, x, o.Result, e.textOptions())
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/tidwall/gjson"
 
 	"zlog/internal/event"
+	"zlog/internal/textutil"
 )
 
 // This file unwraps the events that Docker and Kubernetes report about a container, which usually come in a separate
@@ -57,7 +58,7 @@ func (u *unwrapper) dockerEventText(line []byte) []byte {
 }
 
 // columnGap matches the separator between the columns of kubectl's tables.
-var columnGap = lazyRegexp(`\s{2,}|\t`)
+var columnGap = textutil.LazyRegexp(`\s{2,}|\t`)
 
 // unwrapKubernetesEvent unwraps a line from kubectl get events or kubectl describe pod.
 //

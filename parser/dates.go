@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/event"
+	"zlog/internal/textutil"
 )
 
 // DateOptions specifies how to interpret ambiguous timestamps.
@@ -46,7 +47,7 @@ const (
 //	22/11/2026 19:32:09.475
 //	11/22/2026, 7:32:09 PM
 //	Nov 22, 2026 @ 19:32:09.475
-var localizedDate = lazyRegexp(
+var localizedDate = textutil.LazyRegexp(
 	`^(?:(\d{1,2})([/.-])(\d{1,2})[/.-]|([A-Z][a-z]{2}) (\d{1,2}), )(\d{4})` +
 		`(?:,| @)? (\d{1,2}:\d\d:\d\d(?:\.\d+)?)(?: ([AP]M))?$`,
 )

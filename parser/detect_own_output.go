@@ -2,21 +2,21 @@ package parser
 
 import (
 	"bytes"
-	"regexp"
-	"sync"
+
+	"zlog/internal/textutil"
 )
 
 // These patterns match the start of zlog's own output, after colors and JSON whitespace are removed. Redacted copies of
 // logs do not match, because they are logs.
 var (
-	ownJSONPattern = lazyRegexp(`^(?:\{"schema":"zlog\.` + // reports, states, manifests
+	ownJSONPattern = textutil.LazyRegexp(`^(?:\{"schema":"zlog\.` + // reports, states, manifests
 		`|\{"event":"(?:open|update|changed|resolved|end)","(?:why|diagnosis|report)":` +
 		`|\{"at":"[^"]*","nodes":\[` +
 		`|\{"(?:checks|clusters)":\[` +
 		`|\[\{"time":"[^"]*","node":"[^"]*","what":` +
 		`|\[\{"token":"[^"]*","class":` +
 		`|\{"\$schema":"[^"]*sarif)`)
-	ownTextPattern = lazyRegexp(`^(?:` +
+	ownTextPattern = textutil.LazyRegexp(`^(?:` +
 		`(?:✔|✘|●) \S` + // the headline of a report
 		`|zlog: \S|redacted \(` + // messages on standard error
 		`|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ (?:OPEN|UPDATE|CHANGED|RESOLVED) +(?:info|warning|error|critical) ` +
@@ -30,14 +30,9 @@ var (
 		`|<\?xml [^\n]*\n<testsuites? name="zlog"` +
 		`|# HELP zlog_verdict ` +
 		`|<svg )`)
-	ambiguousHeadlinePattern = lazyRegexp(`^[·!?] \S`)
-	colorCodePattern         = lazyRegexp(`\x1b\[[0-9;]*m`)
+	ambiguousHeadlinePattern = textutil.LazyRegexp(`^[·!?] \S`)
+	colorCodePattern         = textutil.LazyRegexp(`\x1b\[[0-9;]*m`)
 )
-
-// lazyRegexp returns a function that compiles pattern on first use, to keep startup fast.
-func lazyRegexp(pattern string) func() *regexp.Regexp {
-	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(pattern) })
-}
 
 // ownJSONPrefixBytes is more than ownJSONPattern needs to match.
 const ownJSONPrefixBytes = 256

@@ -9,6 +9,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/evidence"
+	"zlog/internal/textutil"
 )
 
 // EvidenceFile is an input that is not a log, such as a configuration or a certificate.
@@ -20,7 +21,7 @@ type EvidenceFile struct {
 }
 
 // errorWords matches the errors that commands print, which rules can recognize although they are not records.
-var errorWords = lazyRegexp(`(?i)\b(?:error|fatal|panic|failed to)\b`)
+var errorWords = textutil.LazyRegexp(`(?i)\b(?:error|fatal|panic|failed to)\b`)
 
 // inspectEvidence returns the kind of evidence that a file holds, or "", and whether the file is a log nevertheless, as
 // a terminal session with log lines or error messages is.

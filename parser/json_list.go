@@ -9,6 +9,8 @@ import (
 	"io"
 	"strings"
 
+	"zlog/internal/textutil"
+
 	"github.com/tidwall/gjson"
 )
 
@@ -54,7 +56,7 @@ func isJSONList(head []byte) bool {
 //
 //	error: … Status code: 401 Unauthorized, Server returned: {
 //	    "error": {
-var trailingObjectStart = lazyRegexp(`(?m): \{\r?\n[ \t]+"[^"\n]+": \{\r?$`)
+var trailingObjectStart = textutil.LazyRegexp(`(?m): \{\r?\n[ \t]+"[^"\n]+": \{\r?$`)
 
 // jsonListReader converts a sequence of JSON values in any layout to one record per line. Text that is not JSON, such
 // as a crash dump between records, passes through unchanged.

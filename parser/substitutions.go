@@ -7,6 +7,8 @@ import (
 	"io"
 	"mime/quotedprintable"
 	"strings"
+
+	"zlog/internal/textutil"
 )
 
 // This file reverses the character substitutions that a log may undergo in transit:
@@ -23,10 +25,10 @@ var punctuationReplacer = strings.NewReplacer(
 )
 
 // escapedColorCode matches a color code whose escape character is spelled out.
-var escapedColorCode = lazyRegexp(`(?:#033|\^\[)\[[0-9;]*m`)
+var escapedColorCode = textutil.LazyRegexp(`(?:#033|\^\[)\[[0-9;]*m`)
 
 // htmlBreak matches the tag that ends each line of a log in the source of a web page.
-var htmlBreak = lazyRegexp(`(?m)<br ?/?>\r?$`)
+var htmlBreak = textutil.LazyRegexp(`(?m)<br ?/?>\r?$`)
 
 // detectLineDecoder returns a function that reverses the substitutions seen in head, or nil if there are none.
 func detectLineDecoder(head []byte) func(line []byte) []byte {

@@ -37,8 +37,8 @@ func (d *Bug) Affects(version string) (has, known bool) {
 	return newest == [3]int{} || slices.Compare(v[:], newest[:]) < 0, true
 }
 
-// nearestFix returns the earliest fixed version after the given one or, if there is none, the last one listed.
-func (d *Bug) nearestFix(version string) string {
+// NearestFix returns the earliest fixed version after the given one or, if there is none, the last one listed.
+func (d *Bug) NearestFix(version string) string {
 	v, _ := parseVersion(version)
 	best, at := "", [3]int{}
 	for _, f := range d.Fixed {
@@ -57,7 +57,7 @@ func (d *Bug) nearestFix(version string) string {
 // unknown.
 func (d *Bug) DescribeCauseAndFix(version string) string {
 	verb := "is"
-	if has, known := d.Affects(version); !d.IsConclusive() && !(has && known) {
+	if !d.Explains(version) {
 		verb = "may be"
 	}
 	switch {
@@ -67,38 +67,19 @@ func (d *Bug) DescribeCauseAndFix(version string) string {
 		return fmt.Sprintf("This %s a known bug (%s), fixed in %s.", verb, d.Issue, textutil.And(d.Fixed))
 	}
 	return fmt.Sprintf("This %s a known bug (%s), fixed in %s; the log is from %s.",
-		verb, d.Issue, d.nearestFix(version), version)
+		verb, d.Issue, d.NearestFix(version), version)
 }
 
-// Annotate adds the bug and its fix to a finding.
-func (d *Bug) Annotate(f *diagnosis.Diagnosis, version string) {
-	f.Summary += " " + d.DescribeCauseAndFix(version)
-	if has, known := d.Affects(version); !d.IsConclusive() && !(has && known) {
-		f.Confidence = diagnosis.Possible
-	}
-	fix := d.nearestFix(version)
-	mentionsFix := func(s diagnosis.Step) bool { return strings.Contains(s.Do, fix) }
-	if fix != "" && !slices.ContainsFunc(f.Remediation, mentionsFix) {
-		f.Remediation = append(f.Remediation, diagnosis.Step{Do: "Upgrade to " + fix + " or a later patch release."})
-	}
+// Explains reports whether the bug is certain to be the cause of its lines in a version, which may be unknown.
+func (d *Bug) Explains(version string) bool {
+	has, known := d.Affects(version)
+	return d.IsConclusive() || has && known
 }
 
 // RuledOut reports whether the version is known not to have the bug, and the line can have other causes.
 func (d *Bug) RuledOut(version string) bool {
 	has, known := d.Affects(version)
 	return known && !has && !d.IsConclusive()
-}
-
-// RewriteAsUnaffected rewrites a finding for a line that only the bug's rule matches, in a version that does not have
-// the bug.
-func (d *Bug) RewriteAsUnaffected(f *diagnosis.Diagnosis, version string) {
-	f.Title = "An error resembles a bug that " + version + " does not have"
-	f.Summary = fmt.Sprintf("Other versions log this message because of %s. Here the cause is unknown.", d.Issue)
-	f.Cause, f.Rivals, f.Defect = "", []diagnosis.AlternativeCause{}, nil
-	f.Confidence, f.Severity = diagnosis.Possible, diagnosis.Warning
-	f.Remediation = []diagnosis.Step{
-		{Do: "Read the lines before the first occurrence, and the other components' logs from the same time."},
-	}
 }
 
 // ForReport returns the bug as it appears in reports, or nil if d is nil.

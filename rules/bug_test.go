@@ -1,10 +1,7 @@
 package rules
 
 import (
-	"strings"
 	"testing"
-
-	"zlog/internal/diagnosis"
 )
 
 func TestBug_RuledOutInFixedVersion(t *testing.T) {
@@ -16,10 +13,5 @@ func TestBug_RuledOutInFixedVersion(t *testing.T) {
 	}
 	if (&Bug{Fixed: d.Fixed}).RuledOut("1.6.0") {
 		t.Error("a conclusive bug was ruled out")
-	}
-	f := diagnosis.Diagnosis{Title: "Terminators are gone", Severity: diagnosis.Critical, Defect: d.ForReport()}
-	d.RewriteAsUnaffected(&f, "1.6.0")
-	if f.Defect != nil || strings.Contains(f.Title, "Terminators") || !strings.Contains(f.Title, "1.6.0 does not have") {
-		t.Errorf("%+v", f)
 	}
 }

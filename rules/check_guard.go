@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 
@@ -14,6 +15,7 @@ func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
 	for _, p := range more.Programs {
 		patterns = append(patterns, Term{p.Program, p.Pattern})
 	}
+	c.UnknownError = cmp.Or(more.UnknownError, c.UnknownError)
 	c.Programs = append(c.Programs, more.Programs...)
 	for _, t := range patterns {
 		if _, err := regexp.Compile(t.Value); err != nil {

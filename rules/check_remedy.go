@@ -1,15 +1,19 @@
 package rules
 
-import "slices"
+import (
+	"slices"
+
+	"zlog/internal/textutil"
+)
 
 // maxRemedySteps limits the steps of a remedy after recipes are expanded. The longest built-in remedy has about 20.
 const maxRemedySteps = 100
 
 // checkRecipes validates every recipe.
 func (c *checker) checkRecipes() {
-	for _, id := range sortedKeys(c.set.recipes) {
+	for _, id := range textutil.SortedKeys(c.set.recipes) {
 		r := c.set.recipes[id]
-		if !isID(id) {
+		if !IsID(id) {
 			c.fail(r.pos, id, "invalid id; use lowercase letters, digits and hyphens")
 		}
 		if len(r.Steps.Get()) == 0 {

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"zlog/internal/textutil"
 )
 
 // FillCommand is like Fill for a shell command. Values come from logs and may be hostile, so each is quoted to remain a
@@ -94,9 +96,9 @@ func insideWord(before string) bool {
 // safeWord matches a value that needs no quoting. safeQuoted matches one that is inert inside quotes, both to a shell
 // and to a ziti filter. innerShell matches a command that evaluates its arguments again.
 var (
-	safeWord   = lazyRegexp(`^[A-Za-z0-9_./:@][A-Za-z0-9_./:@%+,=-]*$`)
-	safeQuoted = lazyRegexp(`^[\p{L}\p{N} _./:@%+,=-]*$`)
-	innerShell = lazyRegexp("sh -c|eval|\\$\\(|`")
+	safeWord   = textutil.LazyRegexp(`^[A-Za-z0-9_./:@][A-Za-z0-9_./:@%+,=-]*$`)
+	safeQuoted = textutil.LazyRegexp(`^[\p{L}\p{N} _./:@%+,=-]*$`)
+	innerShell = textutil.LazyRegexp("sh -c|eval|\\$\\(|`")
 )
 
 // safeInQuotes reports whether v can be inserted into a quoted part of command, which a filter or an inner shell may
@@ -139,7 +141,7 @@ func shellVariableForms(name, words string) (variable, ask string) {
 	return "${" + name + "}", "${" + name + ":?" + words + "}"
 }
 
-var wordBoundary = lazyRegexp(`([a-z])-?([A-Z])|([a-z])-([a-z])`)
+var wordBoundary = textutil.LazyRegexp(`([a-z])-?([A-Z])|([a-z])-([a-z])`)
 
 // humanizePlaceholder turns a placeholder's name into words, such as "router ID" for routerId and "service name" for
 // service.

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"reflect"
 	"strings"
+
+	"zlog/internal/textutil"
 )
 
 // Parsing the built-in pack's YAML takes over 100 ms, so it is also stored in a form that loads in a few milliseconds:
@@ -44,32 +46,32 @@ var ErrStale = errors.New("the compiled pack does not match the rule files")
 // Compile serializes s for LoadCompiled. sum is a checksum of the files that s was loaded from.
 func (s *Set) Compile(sum string) []byte {
 	s.storeAnchors()
-	c := compiledPack{Files: s.Files, Effects: sortedKeys(s.effects)}
-	for _, name := range sortedKeys(s.shared) {
+	c := compiledPack{Files: s.Files, Effects: textutil.SortedKeys(s.effects)}
+	for _, name := range textutil.SortedKeys(s.shared) {
 		c.Shared = append(c.Shared, Capture{name, s.shared[name]})
 	}
-	for _, id := range sortedKeys(s.byID) {
+	for _, id := range textutil.SortedKeys(s.byID) {
 		sig := s.byID[id]
 		files := strings.Join(sig.files, " ")
 		c.Signatures = append(c.Signatures, positioned[Signature]{*sig, files, sig.pos.line, sig.pos.col})
 	}
-	for _, id := range sortedKeys(s.diagByID) {
+	for _, id := range textutil.SortedKeys(s.diagByID) {
 		dg := s.diagByID[id]
 		files := strings.Join(dg.files, " ")
 		c.Diagnoses = append(c.Diagnoses, positioned[Diagnosis]{*dg, files, dg.pos.line, dg.pos.col})
 	}
-	for _, id := range sortedKeys(s.recipes) {
+	for _, id := range textutil.SortedKeys(s.recipes) {
 		r := s.recipes[id]
 		c.Recipes = append(c.Recipes, positioned[Recipe]{*r, r.pos.file, r.pos.line, r.pos.col})
 	}
 	c.RetryDefaults, c.LineValues, c.Installations, c.Clues = s.retryDefaults, s.lineValues, s.installations, s.clues
-	for _, name := range sortedKeys(s.programs) {
+	for _, name := range textutil.SortedKeys(s.programs) {
 		c.Programs = append(c.Programs, Term{name, strings.Join(s.programs[name], " ")})
 	}
-	for _, id := range sortedKeys(s.operations) {
+	for _, id := range textutil.SortedKeys(s.operations) {
 		c.Operations = append(c.Operations, s.operations[id])
 	}
-	for _, id := range sortedKeys(s.reasonByID) {
+	for _, id := range textutil.SortedKeys(s.reasonByID) {
 		c.Reasons = append(c.Reasons, s.reasonByID[id])
 	}
 	types := newCodecSet(reflect.TypeFor[compiledPack]())

@@ -169,3 +169,22 @@ func (dg *Diagnosis) Position() string { return dg.pos.String() }
 
 // Files returns the files that define or override the diagnosis, in load order.
 func (dg *Diagnosis) Files() []string { return dg.files }
+
+// SearchText returns the text by which a search finds the signature.
+func (sig *Signature) SearchText() string {
+	all := []string{sig.ID, sig.Title}
+	for i := range sig.When {
+		for _, l := range sig.When[i].literals() {
+			all = append(all, l.Text)
+		}
+	}
+	for _, t := range sig.Texts {
+		all = append(all, t.Text)
+	}
+	return strings.Join(append(all, sig.Category), " ")
+}
+
+// SearchText returns the text by which a search finds the diagnosis.
+func (dg *Diagnosis) SearchText() string {
+	return strings.Join([]string{dg.ID, dg.Title, dg.Summary, strings.Join(strings.Fields(dg.Cause), " ")}, " ")
+}

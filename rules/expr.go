@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"regexp/syntax"
 	"sync"
+
+	"zlog/internal/textutil"
 )
 
 // An expr is a regular expression in a rule, in Go's syntax. Most are simple enough for a literalChain, which is
@@ -15,11 +17,6 @@ type expr struct {
 	re       func() *regexp.Regexp
 	chain    *literalChain   // equivalent to the pattern; nil if it needs package regexp
 	required []*literalChain // every match contains one of these
-}
-
-// lazyRegexp returns a function that compiles a pattern on first use. A typical run needs very few of them.
-func lazyRegexp(text string) func() *regexp.Regexp {
-	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(text) })
 }
 
 // newExpr parses a pattern.
@@ -35,7 +32,7 @@ func (x *expr) parse() error {
 		return err
 	}
 	x.groups, x.chain, x.required = tree.MaxCap(), newLiteralChain(tree), requiredChains(tree)
-	x.re = lazyRegexp(x.text)
+	x.re = textutil.LazyRegexp(x.text)
 	return nil
 }
 

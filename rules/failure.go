@@ -2,12 +2,14 @@ package rules
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
 	"github.com/tidwall/gjson"
 
 	"zlog/internal/event"
+	"zlog/internal/textutil"
 )
 
 // Failure is a log message reduced to the two ends of its error chain. Both are in the log's own words.
@@ -29,19 +31,19 @@ const (
 
 var (
 	// wrapperLink matches a link that only says that something failed, so that the cause follows it.
-	wrapperLink = lazyRegexp(
+	wrapperLink = textutil.LazyRegexp(
 		`(?i)\b(?:fail(?:ed|ure|s)?|errors?|unable|could ?n[o']t|cannot|can't|panic|exception)\b|` +
 			`[a-z](?:Error|Exception)$|see cause$|^(?:get|post|put|patch|delete|head) "`,
 	)
 	// crashPrefix matches the start of a Go crash.
-	crashPrefix = lazyRegexp(`^(?:panic|fatal error): (?:runtime error: )?`)
+	crashPrefix = textutil.LazyRegexp(`^(?:panic|fatal error): (?:runtime error: )?`)
 	// errorPrefix matches the label with which commands, scripts and interpreters print an error.
-	errorPrefix = lazyRegexp(
+	errorPrefix = textutil.LazyRegexp(
 		`^(?:\[(?:ERROR|FATAL)\]:?|(?:error|Error|ERROR|FATAL|fatal|[A-Z]\w+(?:Error|Exception)):) +`,
 	)
 	// opaqueValue matches tokens and keys, which do not belong in a headline.
-	opaqueValue = lazyRegexp(`eyJ[\w.-]{16,}|[\w+=-]{48,}`)
-	retrySuffix = lazyRegexp(`(?:, Attempt \d+| \[recovered[^\]]*\])$`)
+	opaqueValue = textutil.LazyRegexp(`eyJ[\w.-]{16,}|[\w+=-]{48,}`)
+	retrySuffix = textutil.LazyRegexp(`(?:, Attempt \d+| \[recovered[^\]]*\])$`)
 )
 
 // ParseFailure splits an event's message into the attempted operation and the innermost error.
@@ -63,14 +65,14 @@ func ParseFailure(e *event.Event) Failure {
 		if at := strings.Index(msg[:end], f.Error); at >= 0 {
 			end = at
 		}
-		f.Operation = shorten(strings.TrimRight(strings.TrimSuffix(msg[:end], "reason="), " :([,"), maxContext)
+		f.Operation = Shorten(strings.TrimRight(strings.TrimSuffix(msg[:end], "reason="), " :([,"), maxContext)
 	}
-	f.Error = shorten(f.Error, maxErrorBytes)
+	f.Error = Shorten(f.Error, maxErrorBytes)
 	return f
 }
 
-// hasErrorPrefix reports whether text starts like an error that a command or a script printed.
-func hasErrorPrefix(text string) bool {
+// HasErrorPrefix reports whether text starts like an error that a command or a script printed.
+func HasErrorPrefix(text string) bool {
 	const maxPrefix = 40
 	head := text[:min(len(text), maxPrefix)]
 	return strings.ContainsAny(head, ":]") && errorPrefix().MatchString(head)
@@ -94,7 +96,7 @@ func headLine(text string) string {
 	return retrySuffix().ReplaceAllString(strings.TrimSpace(line), "")
 }
 
-var apiErrorStart = lazyRegexp(`\{\s*"error":\s*\{`)
+var apiErrorStart = textutil.LazyRegexp(`\{\s*"error":\s*\{`)
 
 // apiError returns the most specific message of an API error object in text, or "" if there is none.
 //
@@ -131,7 +133,7 @@ func innermostError(text string) string {
 }
 
 // valueList matches text that starts in the middle of a list such as "proto: tcp, cidr: 10.0.0.0/8".
-var valueList = lazyRegexp(`^\w+, \w+: `)
+var valueList = textutil.LazyRegexp(`^\w+, \w+: `)
 
 // errorChainTail returns the links after the last wrapper. A bare error such as "permission denied" is extended to the
 // left to include the path, address or name that it refers to.
@@ -210,8 +212,8 @@ func cutParentheses(text string) (before, inside string) {
 	return text, ""
 }
 
-// shorten elides opaque values and cuts text to at most limit bytes, between words where possible.
-func shorten(text string, limit int) string {
+// Shorten elides opaque values and cuts text to at most limit bytes, between words where possible.
+func Shorten(text string, limit int) string {
 	text = strings.TrimSpace(opaqueValue().ReplaceAllString(text, "…"))
 	if len(text) <= limit {
 		return text
@@ -223,4 +225,30 @@ func shorten(text string, limit int) string {
 		}
 	}
 	return strings.TrimRight(text[:end], " ,:;") + " …"
+}
+
+// IsLogrusPanic reports whether a panic's value is only a pointer to the message that was logged before it.
+func (f Failure) IsLogrusPanic() bool {
+	return f.Crash && strings.HasPrefix(f.Error, "(*logrus.Entry)")
+}
+
+// IsStackDump reports whether text is the stack trace of a goroutine.
+func IsStackDump(text string) bool { return strings.HasPrefix(text, "goroutine ") }
+
+// HasAPIError reports whether text contains one of the controller's API errors.
+func HasAPIError(text string) bool { return apiError(text) != "" }
+
+// ParseRecord parses a record that has already been unwrapped. Text in no known format is its own message.
+func ParseRecord(text string, read ParseFunc) *event.Event {
+	var parsed *event.Event
+	if !crashPrefix().MatchString(text) {
+		read(text+"\n", func(e *event.Event) {
+			if parsed == nil && !e.Loose {
+				kept := *e
+				kept.Fields = slices.Clone(e.Fields)
+				parsed = &kept
+			}
+		})
+	}
+	return cmp.Or(parsed, &event.Event{Msg: text, Text: text})
 }

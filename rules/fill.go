@@ -1,10 +1,14 @@
 package rules
 
-import "strings"
+import (
+	"strings"
+
+	"zlog/internal/textutil"
+)
 
 // placeholder matches {name} and {name,other|fallback}, which stand for the first known name or else the fallback text.
 // A leading dot marks a recipe's parameter that the caller did not supply.
-var placeholder = lazyRegexp(`\{(\.?[a-z][A-Za-z0-9_.,-]*)(?:\|([^{}]*))?\}`)
+var placeholder = textutil.LazyRegexp(`\{(\.?[a-z][A-Za-z0-9_.,-]*)(?:\|([^{}]*))?\}`)
 
 // placeholderName returns the names in a placeholder, without the braces and the fallback.
 func placeholderName(p string) string {
@@ -44,9 +48,9 @@ func (value ValueFunc) First(names string) string {
 		if dot := strings.LastIndexByte(name, '.'); dot > 0 && value(name[:dot]) != "" {
 			switch name[dot+1:] {
 			case "function", "words":
-				return qualifiedTopFunction(value(name[:dot]))
+				return QualifiedTopFunction(value(name[:dot]))
 			case "called":
-				return bareTopFunction(value(name[:dot]))
+				return BareTopFunction(value(name[:dot]))
 			}
 		}
 		of, isHost := strings.CutSuffix(name, ".host")
@@ -64,7 +68,7 @@ func (value ValueFunc) First(names string) string {
 	return ""
 }
 
-var hostAndPort = lazyRegexp(`^(?:[a-z]+:)??(\[.*\]|[^:]+):(\d+)$`) // tls:host:6262, host:6262, [::1]:6262
+var hostAndPort = textutil.LazyRegexp(`^(?:[a-z]+:)??(\[.*\]|[^:]+):(\d+)$`) // tls:host:6262, host:6262, [::1]:6262
 
 // Fill replaces the placeholders in prose. An unknown value becomes its fallback text or else <name>.
 func Fill(text string, value ValueFunc) string {

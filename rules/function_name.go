@@ -1,10 +1,14 @@
 package rules
 
-import "strings"
+import (
+	"strings"
 
-// qualifiedTopFunction returns the first function of a stack without its import path:
+	"zlog/internal/textutil"
+)
+
+// QualifiedTopFunction returns the first function of a stack without its import path:
 // "intercept.(*ServiceListener).remove" for "github.com/openziti/ziti/tunnel/intercept.(*ServiceListener).remove".
-func qualifiedTopFunction(stack string) string {
+func QualifiedTopFunction(stack string) string {
 	function, _, _ := strings.Cut(stack, "\n")
 	dir := strings.LastIndexByte(function, '/')
 	if dir >= 0 && majorVersion().MatchString(function[dir:]) { // channel/v4.(*impl).rx
@@ -13,11 +17,11 @@ func qualifiedTopFunction(stack string) string {
 	return strings.TrimSpace(function[dir+1:])
 }
 
-// bareTopFunction returns the name of the first function of a stack without its package and receiver. For a closure it
+// BareTopFunction returns the name of the first function of a stack without its package and receiver. For a closure it
 // returns the name of the enclosing function.
-func bareTopFunction(stack string) string {
+func BareTopFunction(stack string) string {
 	name := ""
-	for part := range strings.SplitSeq(qualifiedTopFunction(stack), ".") {
+	for part := range strings.SplitSeq(QualifiedTopFunction(stack), ".") {
 		if !closureName().MatchString(part) {
 			name = part
 		}
@@ -26,6 +30,6 @@ func bareTopFunction(stack string) string {
 }
 
 var (
-	majorVersion = lazyRegexp(`^/v\d+\.`)
-	closureName  = lazyRegexp(`^(?:func|gowrap|deferwrap)?\d*$`)
+	majorVersion = textutil.LazyRegexp(`^/v\d+\.`)
+	closureName  = textutil.LazyRegexp(`^(?:func|gowrap|deferwrap)?\d*$`)
 )

@@ -9,7 +9,7 @@ func TestFunctionNames(t *testing.T) {
 		"github.com/openziti/channel/v4.(*impl).rx":                  {"channel/v4.(*impl).rx", "rx"},
 		"ziti_close_channel": {"ziti_close_channel", "ziti_close_channel"},
 	} {
-		if got := [2]string{qualifiedTopFunction(stack), bareTopFunction(stack)}; got != want {
+		if got := [2]string{QualifiedTopFunction(stack), BareTopFunction(stack)}; got != want {
 			t.Errorf("%s: got %q, want %q", stack, got, want)
 		}
 	}

@@ -34,6 +34,8 @@ type clues struct {
 	Platforms Terms `yaml:"platforms"` // per platform, a pattern that occurs only in logs from that platform
 
 	Programs []ProgramClue `yaml:"programs"` // the first that matches names the program that logged a line
+
+	UnknownError string `yaml:"unknown-error"` // the recipe for an error that no rule matches
 }
 
 // ProgramClue is a pattern that reveals which program logged a line.
@@ -250,7 +252,7 @@ func (g *Guard) prefixWithConditions(sentence string) string {
 		unstated.Versions = ""
 	}
 	if clause := unstated.clause(); clause != "" {
-		return capitalize(clause) + ": " + sentence
+		return Capitalize(clause) + ": " + sentence
 	}
 	return sentence
 }
@@ -260,7 +262,7 @@ func (g *Guard) prefixWithConditions(sentence string) string {
 func (at *LineContext) classifyCauses(list []Cause) (confirmed, possible []Cause) {
 	lower := strings.ToLower(at.Text)
 	for _, c := range list {
-		a := at.checkApplicability(c.If, append(quotedInCheck(c.Check), c.ConfirmedBy...), c.Stage)
+		a := at.checkApplicability(c.If, c.ConfirmedBy, c.Stage)
 		if rest, conditional, holds := evalOpeningCondition(c.Cause, ": ", lower); holds {
 			c.Cause, a.confirmed = rest, true
 		} else if conditional && at.Text != "" && !at.partial {
@@ -292,7 +294,7 @@ func (at *LineContext) filterAndPromoteSteps(list []RemediationStep) (steps []Re
 	for _, t := range list {
 		a := at.checkApplicability(t.If, t.ConfirmedBy, t.Stage)
 		if rest, conditional, holds := evalOpeningCondition(t.Do, ", ", lower); holds {
-			t.Do = capitalize(rest)
+			t.Do = Capitalize(rest)
 		} else if conditional && at.Text != "" && !at.partial {
 			continue
 		}

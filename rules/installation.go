@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
 )
 
 // installations describes how to detect each installation type and how to rewrite commands for it. Steps are written
@@ -175,7 +176,7 @@ func (h DetectedInstallation) AdaptRunOn(on string) string {
 	return on + ", " + h.typ.RunOn
 }
 
-var inParentheses = lazyRegexp(` *\([^)]*\)`)
+var inParentheses = textutil.LazyRegexp(` *\([^)]*\)`)
 
 // ExcludedByRunOn reports whether a step's run-on text restricts it to other installation types.
 func (h DetectedInstallation) ExcludedByRunOn(machine string) bool {

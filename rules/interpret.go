@@ -7,6 +7,7 @@ import (
 
 	"zlog/internal/event"
 	"zlog/internal/multimatch"
+	"zlog/internal/textutil"
 )
 
 // Interpretation is what can be said about a pasted line, a fragment of one, a phrase or an error code.
@@ -30,9 +31,9 @@ type Candidate struct {
 
 var (
 	// timePrefix matches a timestamp that a terminal, a pager or a ticket has put before a line.
-	timePrefix = lazyRegexp(`^\W*(?:[A-Z][a-z]{2} +\d+ |[\d/.-]+[T ])?\d+:\d+(?::\d+)?\S*\s+`)
-	stackFrame = lazyRegexp(`\.go:\d+( \+0x[0-9a-f]+)?$|^\S+\((\.\.\.|[{0].*)?\)$|^goroutine \d+ `)
-	errorCode  = lazyRegexp(`^(?:[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)+|E[A-Z]{4,}|(?:[A-Z][a-z]+){3,})$`)
+	timePrefix = textutil.LazyRegexp(`^\W*(?:[A-Z][a-z]{2} +\d+ |[\d/.-]+[T ])?\d+:\d+(?::\d+)?\S*\s+`)
+	stackFrame = textutil.LazyRegexp(`\.go:\d+( \+0x[0-9a-f]+)?$|^\S+\((\.\.\.|[{0].*)?\)$|^goroutine \d+ `)
+	errorCode  = textutil.LazyRegexp(`^(?:[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)+|E[A-Z]{4,}|(?:[A-Z][a-z]+){3,})$`)
 )
 
 // Interpret explains text. It tries, in order: the text as a log record, as a bare or truncated message, as a phrase
@@ -67,7 +68,7 @@ func (s *Set) Interpret(text string, read ParseFunc) Interpretation {
 	}
 	if x.Meaning == nil {
 		x.Failure, x.StackFrame = ParseFailure(e), stackFrame().MatchString(phrase)
-		x.Component = s.identifyComponent(nil, "", e.Program, text).noun
+		x.Component = s.ComponentNoun("", e.Program, text)
 	}
 	return x
 }
@@ -77,7 +78,7 @@ func (m *Meaning) hasSignature() bool { return m != nil && m.Signature != nil }
 
 // matchText matches text as a record, and then phrase as a bare message. It also returns the parsed text.
 func (s *Set) matchText(text, phrase string, read ParseFunc) (*Meaning, *event.Event) {
-	e := parseLine(text, read)
+	e := ParseRecord(text, read)
 	isRecord := e.Level != event.LevelUnknown
 	best := s.meaningOfEvent(e, !isRecord)
 	for _, msg := range append([]string{phrase}, truncatedValues(phrase)...) {

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
 )
 
 // lineValues extracts values such as {.host} from a line's text when no signature captures them. These values are
@@ -91,4 +92,4 @@ func (t *lineValues) isReadOnly(command string) bool {
 	return true
 }
 
-var commandSeparator = lazyRegexp(`[;|&]+`)
+var commandSeparator = textutil.LazyRegexp(`[;|&]+`)

@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/textutil"
 )
 
 // Meaning explains a line by combining its signature with the reason why the operation failed.
@@ -112,7 +113,7 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 		at.operation, at.program = sig.Operation, cmp.Or(at.program, sig.Program)
 	}
 	if r != nil {
-		m.Title, m.Summary, m.SeeAlso = capitalize(r.Summary), r.Meaning.Get(), r.SeeAlso.Get()
+		m.Title, m.Summary, m.SeeAlso = Capitalize(r.Summary), r.Meaning.Get(), r.SeeAlso.Get()
 		confirmed, possible := at.classifyCauses(r.Causes.Get())
 		steps, _ := at.filterAndPromoteSteps(r.Steps.Get())
 		m.Causes, m.Steps = append(confirmed, possible...), at.fillFromLine(steps, value)
@@ -145,10 +146,10 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 }
 
 // lowercaseName matches a first word whose spelling must not change: an identifier, a path or the name of a program.
-var lowercaseName = lazyRegexp(`^(?:ziti|zrok|systemd|iptables|kubectl|curl|polkit)|^[a-z]*[\d_./A-Z]\w`)
+var lowercaseName = textutil.LazyRegexp(`^(?:ziti|zrok|systemd|iptables|kubectl|curl|polkit)|^[a-z]*[\d_./A-Z]\w`)
 
-// capitalize capitalizes the first word of a sentence, unless it is a name.
-func capitalize(text string) string {
+// Capitalize capitalizes the first word of a sentence, unless it is a name.
+func Capitalize(text string) string {
 	if text == "" || text[0] < 'a' || text[0] > 'z' || lowercaseName().MatchString(text) {
 		return text
 	}
@@ -164,7 +165,7 @@ func SplitCauses(m *Meaning) (cause string, rivals []diagnosis.AlternativeCause)
 		if i == confirmed {
 			cause = asSentence(c.Cause)
 		} else {
-			rivals = append(rivals, diagnosis.AlternativeCause{Cause: capitalize(c.Cause), Tell: c.Check})
+			rivals = append(rivals, diagnosis.AlternativeCause{Cause: Capitalize(c.Cause), Tell: c.Check})
 		}
 	}
 	if confirmed >= 0 || len(rivals) == 0 {
@@ -180,5 +181,5 @@ func SplitCauses(m *Meaning) (cause string, rivals []diagnosis.AlternativeCause)
 
 // asSentence capitalizes text and ends it with a period.
 func asSentence(text string) string {
-	return capitalize(strings.TrimSuffix(strings.TrimSpace(text), ".")) + "."
+	return Capitalize(strings.TrimSuffix(strings.TrimSpace(text), ".")) + "."
 }

@@ -3,6 +3,8 @@ package rules
 import (
 	"regexp"
 	"strings"
+
+	"zlog/internal/textutil"
 )
 
 // Before `if` existed, the opening words of a cause or a step stated its condition: "`EOF`: the peer hung up", "With
@@ -10,14 +12,14 @@ import (
 
 // quoteOpening and aboutStep match openings that are removed once they hold. aboutMore matches an opening that is kept.
 var (
-	quoteOpening = lazyRegexp("^(?:[Ww]ith |[Ff]or )?((?:`[^`]+`(?: \\([^)]*\\))?(?:, or |, | or )?)+)(: |, )")
-	ifOpening    = lazyRegexp(
+	quoteOpening = textutil.LazyRegexp("^(?:[Ww]ith |[Ff]or )?((?:`[^`]+`(?: \\([^)]*\\))?(?:, or |, | or )?)+)(: |, )")
+	ifOpening    = textutil.LazyRegexp(
 		"^If (?:the text|the line|the reason|it|`error`) (?:says|has|is|speaks of|ends in) " +
 			"(`[^`]+`(?:(?:, or |, | or )`[^`]+`)*)(, )",
 	)
-	keptOpening = lazyRegexp("^with (`[^`]+`)[^:]*(: )")
-	backquoted  = lazyRegexp("`([^`]+)`")
-	wildcard    = lazyRegexp(`…|%s|\b[NXY]\b`)
+	keptOpening = textutil.LazyRegexp("^with (`[^`]+`)[^:]*(: )")
+	backquoted  = textutil.LazyRegexp("`([^`]+)`")
+	wildcard    = textutil.LazyRegexp(`…|%s|\b[NXY]\b`)
 )
 
 // evalOpeningCondition reports whether sentence opens with a condition that quotes log text and ends in separator, and
@@ -65,21 +67,3 @@ func containsWordsInOrder(text string, parts []string) bool {
 }
 
 func isLowerASCII(b byte) bool { return b >= 'a' && b <= 'z' }
-
-// quoteOnlyCheckPattern matches a check that does nothing but quote the line, such as "`unknown authority` in `error`".
-var quoteOnlyCheckPattern = lazyRegexp(
-	"^((?:`[^`]+`(?:, or |, | or )?)+)(?: in `\\w+`| in the (?:text|message|error))?\\.?$")
-
-// quotedInCheck returns the backquoted strings in a cause's check if the check only tells the reader to look for them
-// in the log line. Otherwise it returns nil.
-func quotedInCheck(check string) []string {
-	m := quoteOnlyCheckPattern().FindStringSubmatch(check)
-	if m == nil {
-		return nil
-	}
-	var texts []string
-	for _, q := range backquoted().FindAllStringSubmatch(m[1], -1) {
-		texts = append(texts, q[1])
-	}
-	return texts
-}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
 )
 
 // Procedure is a recipe expanded for an operator to follow.
@@ -27,7 +28,7 @@ func (s *Set) Procedure(r *Recipe, version string) *Procedure {
 	included, setup := map[string]bool{}, map[string]bool{}
 	expand(r.ID, included)
 	p := &Procedure{Recipe: r}
-	for _, id := range sortedKeys(included) {
+	for _, id := range textutil.SortedKeys(included) {
 		if id != r.ID && s.recipes[id].Once {
 			p.Setup = append(p.Setup, expand(id, setup)...)
 		}

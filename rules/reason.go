@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"zlog/internal/multimatch"
+	"zlog/internal/textutil"
 )
 
 // Reason is an underlying error that can make any operation fail. It is matched in a record's error or message.
@@ -141,7 +142,7 @@ func (s *Set) initLazyIndexes() {
 	s.messages = sync.OnceValue(func() *messageIndex { return newMessageIndex(s.Signatures) })
 	s.reasons = sync.OnceValue(func() *reasonIndex {
 		var list []*Reason
-		for _, id := range sortedKeys(s.reasonByID) {
+		for _, id := range textutil.SortedKeys(s.reasonByID) {
 			list = append(list, s.reasonByID[id])
 		}
 		return newReasonIndex(list)

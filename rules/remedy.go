@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
 )
 
 // A RemediationStep is one step of a procedure, or a reference to a recipe.
@@ -42,7 +43,7 @@ func (s *Set) Recipe(id string) *Recipe { return s.recipes[id] }
 // Recipes returns all recipes, sorted by ID.
 func (s *Set) Recipes() []*Recipe {
 	var out []*Recipe
-	for _, id := range sortedKeys(s.recipes) {
+	for _, id := range textutil.SortedKeys(s.recipes) {
 		out = append(out, s.recipes[id])
 	}
 	return out
@@ -51,7 +52,7 @@ func (s *Set) Recipes() []*Recipe {
 // Reasons returns all reasons, sorted by ID.
 func (s *Set) Reasons() []*Reason {
 	var out []*Reason
-	for _, id := range sortedKeys(s.reasonByID) {
+	for _, id := range textutil.SortedKeys(s.reasonByID) {
 		out = append(out, s.reasonByID[id])
 	}
 	return out

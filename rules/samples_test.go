@@ -6,7 +6,6 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
-	"zlog/internal/event/effect"
 )
 
 // plainLines emits each line as the message of an event. It skips "-", which stands for a line that is not a record.
@@ -77,16 +76,5 @@ func TestTestCase_Failures(t *testing.T) {
 		if got := strings.Join(c.trial.Failures(r), "|"); got != c.want {
 			t.Errorf("%+v: %q, want %q", c.trial, got, c.want)
 		}
-	}
-}
-
-func TestCoverage_CountsSamplesUsersAndCases(t *testing.T) {
-	set := loadWithBase(t, `tests: [{name: one, logs: [a.log], want: [mesh-lost]}]`)
-	c := set.Coverage([]LabeledCase{{Name: "case", Want: []string{"mesh-lost"}}, {Name: "calm"}, {Name: "noisy", Allowed: []string{"mesh-lost"}}})
-	if s := c.Signatures[0]; s.Match != 1 || s.NoMatch != 1 || strings.Join(s.UsedBy, " ") != "mesh-lost" || s.Effect != effect.PeerDisconnected {
-		t.Errorf("%+v", s)
-	}
-	if d := c.Diagnoses[0]; strings.Join(d.Cases, ", ") != "a.yaml: one, case" || d.Forbidden != 1 {
-		t.Errorf("%+v", d)
 	}
 }

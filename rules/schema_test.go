@@ -16,6 +16,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
 )
 
 // schemaFile lets editors complete and check rule files.
@@ -139,7 +140,7 @@ func (d *schemaBuilder) structure(t reflect.Type) any {
 		case t == reflect.TypeFor[document]() && f.Name == "Recipes":
 			s = object{"type": "array", "items": d.of(reflect.TypeFor[Recipe]())}
 		case name == "kind":
-			s = object{"enum": sortedKeys(validKinds)}
+			s = object{"enum": textutil.SortedKeys(validKinds)}
 		default:
 			s = d.of(f.Type)
 		}

@@ -6,6 +6,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
 )
 
 // A TestCase is a test in a rule file: logs, and what must and must not be diagnosed from them.
@@ -75,7 +76,7 @@ func (t *TestCase) Failures(r *diagnosis.Result) []string {
 	for _, id := range t.Want {
 		wanted[id] = true
 	}
-	for _, id := range sortedKeys(made) {
+	for _, id := range textutil.SortedKeys(made) {
 		for _, p := range t.Not {
 			if ok, _ := path.Match(p, id); ok && !wanted[id] {
 				out = append(out, id+" was reported, but the test forbids it (not: "+p+")")

@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 
+	"zlog/internal/textutil"
+
 	"go.yaml.in/yaml/v3"
 )
 
@@ -69,7 +71,7 @@ func (d *decoder) checkStructure(n *yaml.Node, depth int) bool {
 	return ok
 }
 
-var yamlErrorLinePattern = lazyRegexp(`^yaml: (?:line (\d+): )?(.*)$`)
+var yamlErrorLinePattern = textutil.LazyRegexp(`^yaml: (?:line (\d+): )?(.*)$`)
 
 // syntaxError converts an error of the YAML library, such as "yaml: line 3: did not find expected key", keeping its
 // line.

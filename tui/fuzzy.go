@@ -2,27 +2,6 @@ package tui
 
 import "bytes"
 
-// appendLower appends b to to, with ASCII letters converted to lower case.
-func appendLower(to, b []byte) []byte {
-	n := len(to)
-	to = append(to, b...)
-	for i, c := range to[n:] {
-		to[n+i] = lowerTable[c]
-	}
-	return to
-}
-
-// lowerTable maps each byte to its ASCII lower case. A lookup avoids a poorly predicted branch per byte.
-var lowerTable = func() (t [256]byte) {
-	for i := range t {
-		t[i] = byte(i)
-		if 'A' <= i && i <= 'Z' {
-			t[i] += 'a' - 'A'
-		}
-	}
-	return t
-}()
-
 // matchFuzzyWord reports whether one word of line contains the bytes of w in order, within 2*len(w)+1 bytes.
 func matchFuzzyWord(line, w []byte) bool {
 	maxSpan := 2*len(w) + 1

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"zlog/internal/event"
+	"zlog/internal/textutil"
 )
 
 // query is a parsed filter or search. A record matches if it satisfies every term.
@@ -377,7 +378,7 @@ func (q *query) lineFilter() func([]byte) bool {
 	}
 	var low []byte
 	return func(line []byte) bool {
-		low = appendLower(low[:0], line)
+		low = textutil.AppendLower(low[:0], line)
 		for i := range tests {
 			if tests[i].matchLine(line, low) == tests[i].negated {
 				return false

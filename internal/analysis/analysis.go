@@ -59,9 +59,6 @@ type Outcome struct {
 	History    *cluster.History
 	Network    *dial.Network // the dials found in the logs
 	ReadFailed bool          // a source could not be read completely
-	// Undecided means that the input was usable and nothing was found, but it has unrecognized errors or is too short
-	// to show that its warnings are harmless.
-	Undecided bool
 
 	Evidence *evidence.Report // the checks on configurations, certificates and lists
 	Rules    *rules.Set       // the rules that produced Result

@@ -1,10 +1,7 @@
 package analysis
 
 import (
-	"slices"
-
 	"zlog/internal/cluster"
-	"zlog/internal/diagnosis"
 	"zlog/internal/dial"
 	"zlog/internal/event"
 )
@@ -33,14 +30,4 @@ func (r *Session) dialFacts(history *cluster.History) []*event.Match {
 		return append(r.network.LinkOutageFacts(logs), f)
 	}
 	return nil
-}
-
-// addDialIncidents attaches the path of the failing dials to the findings that are based on those dials.
-func (r *Session) addDialIncidents(findings []diagnosis.Diagnosis) {
-	aboutDials := r.analyzer.Rules.UsedBy("fact:dial-fails")
-	for i := range findings {
-		if slices.Contains(aboutDials, findings[i].ID) {
-			findings[i].Dial = r.network.Incident(&findings[i])
-		}
-	}
 }

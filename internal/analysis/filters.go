@@ -7,34 +7,65 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/decide/rank"
 	"zlog/internal/diagnosis"
 	"zlog/rules"
 )
 
-// applyFilters applies --only, --skip, --node, --ongoing and the accepted findings to r. aliases maps alternative node
-// names to the names used in r.
-func (a *Analyzer) applyFilters(r *diagnosis.Result, aliases map[string]string) {
-	node := cmp.Or(aliases[a.Node], a.Node)
+// A filter removes from a result what the user did not ask about or has accepted.
+type filter struct {
+	*Analyzer
+	aliases      map[string]string // maps alternative node names to the names used in the result
+	since, until time.Time
+}
+
+func (a *Analyzer) newFilter(aliases map[string]string, since, until time.Time) *filter {
+	return &filter{a, aliases, since, until}
+}
+
+// selects reports whether a finding passes --only, --skip and --node.
+func (f *filter) selects(d *diagnosis.Diagnosis) bool {
+	return isSelected(d.ID, f.Only, f.Skip) && (f.Node == "" || slices.Contains(d.Nodes, cmp.Or(f.aliases[f.Node], f.Node)))
+}
+
+// applyTimeRange removes the findings that --since and --until exclude.
+func (f *filter) applyTimeRange(r *diagnosis.Result) {
+	var first time.Time
+	for _, s := range r.Sources {
+		if first.IsZero() || !s.First.IsZero() && s.First.Before(first) {
+			first = s.First.Time
+		}
+	}
+	r.Filters.Since.Time, r.Filters.Until.Time = f.since, f.until
+	r.Filters.Empty = !first.IsZero() && (r.End().Before(f.since) || !f.until.IsZero() && f.until.Before(first))
+	if r.Filters.Empty {
+		r.Diagnoses = slices.DeleteFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return !d.Last.IsZero() })
+	} else if !f.since.IsZero() {
+		r.Diagnoses = dropEarlierFindings(r.Diagnoses, f.since)
+	}
+}
+
+// apply applies --only, --skip, --node, --ongoing and the accepted findings to r.
+func (f *filter) apply(r *diagnosis.Result) {
 	kept := []diagnosis.Diagnosis{}
 	for _, d := range r.Diagnoses {
-		if isSelected(d.ID, a.Only, a.Skip) && matchesNodeFilter(d.Nodes, node) &&
-			!(a.Ongoing && !d.Current(r.Diagnoses)) {
+		if f.selects(&d) && (!f.Ongoing || d.Current(r.Diagnoses)) {
 			kept = append(kept, d)
 		}
 	}
-	r.Filters = diagnosis.Filters{
-		Node: a.Node, Only: slices.Clone(a.Only), Skip: slices.Clone(a.Skip), Ongoing: a.Ongoing,
-		LeftOut: len(r.Diagnoses) - len(kept),
-	}
-	r.Diagnoses = kept
+	q := &r.Filters
+	q.Node, q.Only, q.Skip, q.Ongoing = f.Node, slices.Clone(f.Only), slices.Clone(f.Skip), f.Ongoing
+	q.LeftOut, r.Diagnoses = len(r.Diagnoses)-len(kept), kept
 	r.Hidden.Files = []string{}
-	if a.Accepted != nil {
-		a.Accepted.WithAliases(aliases).Hide(r)
+	if f.Accepted != nil {
+		if f.Accepted.WithAliases(f.aliases).Hide(r); r.Hidden.Diagnoses > 0 {
+			rank.Findings(r.Diagnoses)
+		}
 	}
-	r.Signatures = a.Rules.WithAliases(r.Signatures)
+	r.Signatures = f.Rules.WithAliases(r.Signatures)
 }
 
-// dropEarlierFindings applies --since: it removes the findings that had ended by then, unless a consequence had not.
+// dropEarlierFindings removes the findings that had ended before a time, unless a consequence had not.
 func dropEarlierFindings(all []diagnosis.Diagnosis, since time.Time) []diagnosis.Diagnosis {
 	type key struct{ cluster, id string }
 	keep := map[key]bool{}
@@ -74,9 +105,4 @@ func isSelected(id string, only, skip []string) bool {
 		return false
 	}
 	return (len(only) == 0 || match(only)) && !match(skip)
-}
-
-// matchesNodeFilter reports whether nodes includes node, the value of --node, or that value is empty.
-func matchesNodeFilter(nodes []string, node string) bool {
-	return node == "" || slices.Contains(nodes, node)
 }

@@ -2,109 +2,91 @@ package analysis
 
 import (
 	"slices"
-	"time"
 
 	"zlog/internal/cluster"
+	"zlog/internal/decide"
 	"zlog/internal/diagnosis"
+	"zlog/internal/evidence"
 	"zlog/internal/panics"
+	"zlog/rules"
 )
 
 // buildOutcome diagnoses the events added so far. all holds the statistics of the sources that were read.
 func (r *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	a, history := r.analyzer, r.buildHistory()
 	r.connections.Attach(history)
-	out := &Outcome{History: history, Network: r.network, Rules: a.Rules}
-	c := history.View()
-	res := &diagnosis.Result{Schema: diagnosis.Schema, Sources: all, Nodes: c.Nodes}
-	out.Result = res
-	var limits []diagnosis.Unassessed
-	var wg panics.Group // the sections that need only the history are built concurrently with the diagnoses
-	wg.Go(func() {
-		res.Unrecognized = r.unknown.Groups(history.NodeOf)
-		res.Wanted, res.Timeline, limits = history.WantedInputs(), history.Lanes(), history.MissingLogLimitations()
+	unknown := r.unknown.Groups(history.NodeOf)
+	res := &diagnosis.Result{
+		Schema: diagnosis.Schema, Sources: all, Nodes: history.View().Nodes, Unrecognized: r.listUnrecognized(unknown),
+		Zlog: diagnosis.Tool{Version: a.Version, Rules: diagnosis.Rules{
+			Files: a.Rules.Files, Signatures: len(a.Rules.Signatures), Diagnoses: len(a.Rules.Diagnoses),
+		}},
+	}
+	out := &Outcome{Result: res, History: history, Network: r.network, Rules: a.Rules}
+	clusters, whole := r.buildScopes(history, all, unknown)
+	res.Excerpt = whole.Excerpt
+
+	var missingLogs []diagnosis.Unassessed
+	var views panics.Group // the sections that need only the history are built concurrently with the findings
+	views.Go(func() {
+		res.Wanted, res.Timeline, missingLogs = history.WantedInputs(), history.Lanes(), history.MissingLogLimitations()
 		res.Timeline.StartAt(r.from)
 	})
-	missing := r.filteredInputCaveats(all)
-	f := r.diagnoseClusters(history)
-	wg.Wait()
-	for i := range res.Unrecognized {
-		if why := a.Rules.InnermostReason(res.Unrecognized[i].Text); why != nil {
-			res.Unrecognized[i].Because = why.Summary
-		}
-	}
-	res.Diagnoses, res.Signatures, res.NotAssessable = f.Diagnoses, f.Signatures, f.NotAssessable
-	res.Interruptions = f.Interruptions
-	r.addUnmatchedErrorFindings(res)
-	if res.Excerpt = r.detectExcerpt(all); res.Excerpt != nil {
-		downgradeWeakFindings(a.Rules, res.Diagnoses)
-	} else {
-		r.downgradeShortLogFindings(history, res.Diagnoses)
-	}
-	out.Evidence = r.applyEvidence(res, history)
-	if !r.from.IsZero() {
-		res.Diagnoses = dropEarlierFindings(res.Diagnoses, r.from)
-	}
-	missing = append(missing, r.collectionFailures()...)
-	a.adaptSteps(res, history)
-	res.Story, res.OmittedEvents = briefTimeline(history, res.Diagnoses)
-	res.Zlog = diagnosis.Tool{Version: a.Version, Rules: diagnosis.Rules{
-		Files: a.Rules.Files, Signatures: len(a.Rules.Signatures), Diagnoses: len(a.Rules.Diagnoses),
-	}}
-	a.applyFilters(res, history.Aliases())
-	r.appendEvidenceSources(res, out.Evidence)
-	events := 0
-	for i := range res.Sources {
-		events += res.Sources[i].UsableEvents()
-		if res.Sources[i].Error != "" {
-			out.ReadFailed = true
-		}
-		if res.Sources[i].Node == "" && !res.Sources[i].Evidence {
-			res.Sources[i].Node = history.NodeOf(res.Sources[i].Name, "")
-		}
-	}
-	res.Filters.Since.Time, res.Filters.Until.Time = r.from, r.to
-	res.Filters.Empty = r.windowIsEmpty(res.Sources)
-	if res.Filters.Empty {
-		res.Diagnoses = slices.DeleteFunc(res.Diagnoses, func(d diagnosis.Diagnosis) bool { return !d.Last.IsZero() })
-		events = 0
-	}
-	res.Verdict = Verdict(res.Diagnoses, events, out.ReadFailed || slices.ContainsFunc(res.Sources, isUnreliable))
-	res.Clusters = clusterVerdicts(history, res, len(missing) > 0)
-	res.NotAssessable = append(mostlyUnparsedCaveats(res.Sources), res.NotAssessable...)
-	r.downgradeHealthyVerdict(out, history)
-	var stored []diagnosis.Unassessed
-	if a.Store != nil {
-		stored = a.Store.Limits(res.Sources)
-	}
-	res.NotAssessable = slices.Concat(res.NotAssessable, limits, missing, stored,
-		a.overlaps.possibleOverlapCaveats(), droppedLineCaveats(res.Sources), newerVersionCaveats(res.Nodes))
-	lost := append(history.MixedSources(), history.UnreachableMembers()...)
-	if res.Verdict != diagnosis.Problem && len(lost)+len(missing) > 0 {
-		res.Verdict, res.NotAssessable = diagnosis.NotAssessable, append(res.NotAssessable, lost...)
-		out.Undecided = out.Undecided && res.Excerpt != nil && len(res.Inconclusive) > 0
-	}
-	r.reportSkipped(out)
-	r.addQuotedErrorText(res)
+	filter := a.newFilter(history.Aliases(), r.from, r.to)
+	decide.Run(decide.Input{
+		Clusters: clusters, Whole: whole, Evidence: r.evidence, Selected: filter.selects,
+		Complete: func(_ *diagnosis.Result, report *evidence.Report) {
+			views.Wait()
+			out.Evidence = report
+			filter.applyTimeRange(res)
+			res.Story, res.OmittedEvents = briefTimeline(history, res.Diagnoses)
+			filter.apply(res)
+			r.addSourcesAndLimitations(out, missingLogs)
+		},
+	}, res)
 	res.RestoreLineNumbers()
 	replaceNilSlices(res)
 	return out
 }
 
-// downgradeShortLogFindings treats the logs of each cluster as an excerpt if they are short, so that the logs of an
-// unrelated cluster do not make its findings more certain.
-func (r *Session) downgradeShortLogFindings(history *cluster.History, findings []diagnosis.Diagnosis) {
-	// Warnings are not counted per cluster. A session without any detects excerpts by length alone.
-	var byLength Session
-	for _, p := range history.Parts() {
-		if p.Name == "" || byLength.detectExcerpt(p.Sources) == nil {
+// listUnrecognized returns the groups of unknown messages for a report, each with its underlying error if that is known.
+func (r *Session) listUnrecognized(groups []rules.UnknownGroup) []diagnosis.Unknown {
+	list := []diagnosis.Unknown{}
+	for _, g := range groups {
+		if !g.Last.IsZero() && g.Last.Before(r.from) {
 			continue
 		}
-		for i := range findings {
-			if findings[i].Cluster == p.Name {
-				downgradeWeakFindings(r.analyzer.Rules, findings[i:i+1])
-			}
+		if why := r.analyzer.Rules.InnermostReason(g.Text); why != nil {
+			g.Because = why.Summary
+		}
+		list = append(list, g.Unknown)
+	}
+	if n := r.unknown.Lost(); n > 0 {
+		list = append(list,
+			diagnosis.Unknown{Template: "(more templates than are kept)", Level: "warning", Count: n, Nodes: []string{}})
+	}
+	return list
+}
+
+// addSourcesAndLimitations completes the list of sources, and adds everything that makes the input incomplete.
+func (r *Session) addSourcesAndLimitations(out *Outcome, missingLogs []diagnosis.Unassessed) {
+	a, res := r.analyzer, out.Result
+	filtered := r.filteredInputCaveats(res.Sources)
+	r.appendEvidenceSources(res, out.Evidence)
+	for i := range res.Sources {
+		s := &res.Sources[i]
+		if out.ReadFailed = out.ReadFailed || s.Error != ""; s.Node == "" && !s.Evidence {
+			s.Node = out.History.NodeOf(s.Name, "")
 		}
 	}
+	var stored []diagnosis.Unassessed
+	if a.Store != nil {
+		stored = a.Store.Limits(res.Sources)
+	}
+	res.NotAssessable = slices.Concat(mostlyUnparsedCaveats(res.Sources), res.NotAssessable, missingLogs, filtered,
+		r.collectionFailures(), stored, a.overlaps.possibleOverlapCaveats(), droppedLineCaveats(res.Sources),
+		newerVersionCaveats(res.Nodes))
+	r.reportSkipped(out)
 }
 
 // maxTimelineEvents is the number of timeline events that a report includes.
@@ -120,20 +102,6 @@ func briefTimeline(s *cluster.History, ds []diagnosis.Diagnosis) ([]diagnosis.Mo
 		}
 	}
 	return s.KeyMoments(maxTimelineEvents, incidents)
-}
-
-// windowIsEmpty reports whether --since and --until exclude every line that was read.
-func (r *Session) windowIsEmpty(sources []diagnosis.Source) bool {
-	var first, last time.Time
-	for _, s := range sources {
-		if first.IsZero() || !s.First.IsZero() && s.First.Before(first) {
-			first = s.First.Time
-		}
-		if s.Last.After(last) {
-			last = s.Last.Time
-		}
-	}
-	return !first.IsZero() && (last.Before(r.from) || !r.to.IsZero() && r.to.Before(first))
 }
 
 // replaceNilSlices replaces nil slices in r with empty ones, so that no JSON list is null.

@@ -132,7 +132,7 @@ func (w *worker) fork(parent *Session, j *readJob) *sessionFork {
 	}
 	f := &sessionFork{parent: parent, turn: j.turn, Session: Session{
 		analyzer: parent.analyzer, from: parent.from, to: parent.to,
-		History: parent.History.Fork(j.matchCount, &w.keeper), unknown: rules.NewUnknowns(),
+		History: parent.History.Fork(j.matchCount, &w.keeper), unknown: rules.NewUnknowns(), warnings: map[string]int{},
 	}}
 	f.AddEvent = f.newEventHandler(w.matchers[set], f.addDial)
 	return f
@@ -168,7 +168,9 @@ func (r *Session) merge(j *readJob) {
 		f.flushDials()
 		f.parent.History.Merge(f.History)
 		f.parent.unknown.Merge(f.unknown)
-		f.parent.warnings += f.warnings
+		for source, n := range f.warnings {
+			f.parent.warnings[source] += n
+		}
 		f.parent.unfiltered = f.parent.unfiltered || f.unfiltered
 	}
 	for _, file := range j.evidence {

@@ -9,9 +9,6 @@ import (
 	"zlog/internal/event"
 )
 
-// formatPlainText is the format of a source that has recognized messages but no log records.
-const formatPlainText = "plain-text"
-
 // smallInputRecorder keeps the events of a small input so that it can be analyzed again as pasted text.
 //
 // In a full log, text that no format parses may come from anywhere, so it is matched strictly. In a small input it is
@@ -58,8 +55,9 @@ func (r *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagnosis
 		return strict
 	}
 	again, matcher := r.analyzer.NewSession(), r.analyzer.Rules.Matcher()
+	pasted := map[event.Position]bool{}
 	for to := again; to != nil; to = to.trusted {
-		to.evidence, to.evidenceSources = r.evidence, r.evidenceSources
+		to.evidence, to.evidenceSources, to.pasted = r.evidence, r.evidenceSources, pasted
 	}
 	recognized := map[string]int{}
 	for i := range rec.events {
@@ -70,6 +68,7 @@ func (r *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagnosis
 			e.Loose, e.Msg = false, unquote(e.Msg)
 			if e.Loose = len(matcher.Match(e)) == 0; !e.Loose {
 				recognized[e.Source]++
+				pasted[event.Position{Source: e.Source, Line: e.Line}] = true
 			}
 		case records == 0: // without records, the strict match is the only evidence
 			recognized[e.Source]++
@@ -84,28 +83,17 @@ func (r *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagnosis
 		s := &sources[i]
 		n := min(recognized[s.Name], s.Unparsed)
 		if s.Events, s.Unparsed = s.Events+n, s.Unparsed-n; n > 0 && s.Format == "" {
-			s.Format = formatPlainText
+			s.Format = diagnosis.FormatPlainText
 		}
 		if s.Error == "" || s.Lines > 0 {
 			again.History.AddSource(*s)
 		}
 	}
 	again.ApplyTimeWindow()
-	pasted := again.Diagnose(sources, false)
-	for i := range pasted.Result.Diagnoses {
-		d := &pasted.Result.Diagnoses[i]
-		if !slices.ContainsFunc(strict.Result.Diagnoses, func(s diagnosis.Diagnosis) bool { return s.ID == d.ID }) {
-			d.Confidence = diagnosis.Possible
-		}
+	if lenient := again.Diagnose(sources, false); !found || lenient.Result.Verdict == diagnosis.Problem {
+		return lenient
 	}
-	if found && pasted.Result.Verdict != diagnosis.Problem {
-		return strict
-	}
-	// unparsed text cannot show that a system is healthy
-	if records == 0 && pasted.Result.Verdict == diagnosis.Healthy {
-		pasted.Result.Verdict, pasted.Undecided = diagnosis.NotAssessable, true
-	}
-	return pasted
+	return strict
 }
 
 // quotedMessage matches a message in quotation marks, which may be an item of a list:

@@ -26,15 +26,15 @@ type Session struct {
 	Options  parser.Options     // the options to read sources with
 	AddEvent func(*event.Event) // matches an event against the rules and records the matches
 
-	analyzer     *Analyzer
-	from, to     time.Time // Since and Until, once resolved; zero means unbounded
-	unknown      *rules.Unknowns
-	network      *dial.Network
-	connections  cluster.Connections
-	warnings     int      // number of warning, error and crash records so far
-	unfiltered   bool     // a service manager's routine line shows that the input was not filtered by level
-	onlyWarnings bool     // every record is a warning or worse
-	trusted      *Session // receives the same events, but uses TrustedRules; nil if those are not set
+	analyzer    *Analyzer
+	from, to    time.Time // Since and Until, once resolved; zero means unbounded
+	unknown     *rules.Unknowns
+	network     *dial.Network
+	connections cluster.Connections
+	warnings    map[string]int          // number of warning, error and crash records, by source
+	unfiltered  bool                    // a service manager's routine line shows that the input was not filtered by level
+	pasted      map[event.Position]bool // see finding.Scope
+	trusted     *Session                // receives the same events, but uses TrustedRules; nil if those are not set
 
 	evidence        *evidence.Set
 	evidenceSources []diagnosis.Source
@@ -69,6 +69,7 @@ func (a *Analyzer) newSingleSession() *Session {
 		History:  cluster.NewBuilder(),
 		unknown:  rules.NewUnknowns(),
 		network:  dial.New(),
+		warnings: map[string]int{},
 		evidence: &evidence.Set{},
 	}
 	r.Options = parser.Options{
@@ -104,7 +105,7 @@ func (r *Session) newEventHandler(matcher *rules.Matcher, addDial func(*event.Ma
 	set, from, to, repeats := r.analyzer.Rules, r.from, r.to, r.analyzer.overlaps
 	return func(e *event.Event) {
 		if !e.Loose && (e.Level >= event.LevelWarning || e.Level == event.LevelUnknown) {
-			r.warnings++
+			r.warnings[e.Source]++
 		}
 		if !to.IsZero() && e.Time.After(to) || repeats.isDuplicateEvent(e) {
 			return
@@ -136,7 +137,7 @@ func (r *Session) ApplyTimeWindow() {
 		r.from, r.to = a.Since.Resolve(begin, end), a.Until.Resolve(begin, end)
 	}
 	r.History.SetTimeRange(r.from, r.to)
-	r.unknown.KeepOverlapping(r.from, r.to)
+	r.unknown.DropAfter(r.to)
 }
 
 // In follow mode, the history is trimmed to minLiveMatches once it exceeds maxLiveMatches. Diagnosing that many matches

@@ -9,8 +9,8 @@ import (
 	"zlog/internal/textutil"
 )
 
-// reportSkipped notes on each source what was not read or not checked. If that may hide a problem, the verdict is not
-// healthy. The rest of the input is usable, so it sets out.Undecided.
+// reportSkipped notes on each source what was not read or not checked. If that may hide a problem, it is a limitation
+// of the input.
 func (r *Session) reportSkipped(out *Outcome) {
 	result, reasons := out.Result, skipReasons(out)
 	files := 0
@@ -37,9 +37,6 @@ func (r *Session) reportSkipped(out *Outcome) {
 		Reason: textutil.Count(files, "file was", "files were") + " not read or not fully checked",
 		Need:   "the input that the notice of each source asks for",
 	})
-	if result.Verdict == diagnosis.Healthy {
-		result.Verdict, out.Undecided = diagnosis.NotAssessable, true
-	}
 }
 
 // skipReasons returns, by source, why it was not read or a check on it could not run.

@@ -290,7 +290,7 @@ func (b *Builder) Span() (begin, end time.Time) {
 		if begin.IsZero() || !first.IsZero() && first.Before(begin) {
 			begin = first
 		}
-		end = maxTime(end, last)
+		end = event.Later(end, last)
 	}
 	for _, s := range b.order {
 		widen(s.first, s.last)
@@ -326,7 +326,7 @@ func (b *Builder) extendStreamsToSources() {
 			s.first = first
 		}
 		if last := src.Last.Time; b.to.IsZero() || last.Before(b.to) {
-			s.last = maxTime(s.last, last)
+			s.last = event.Later(s.last, last)
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/event"
 	"zlog/internal/event/effect"
 )
 
@@ -173,7 +174,7 @@ func looksLikeCatchUp(pairs []eventPair, offset time.Duration) bool {
 			if first.IsZero() || p.at.Before(first) {
 				first = p.at
 			}
-			last = maxTime(last, p.at)
+			last = event.Later(last, p.at)
 		}
 	}
 	return last.Sub(first) < maxCatchUp

@@ -167,7 +167,7 @@ func (n *Node) replayConnections(events []connectionEvent) []connectionChange {
 	advance := func(to time.Time) {
 		for ; run+1 < len(n.Lifetimes) && !n.Lifetimes[run+1].From.After(to); run++ {
 			for _, i := range latest {
-				changes[i].until = maxTime(n.Lifetimes[run].To, changes[i].at)
+				changes[i].until = event.Later(n.Lifetimes[run].To, changes[i].at)
 			}
 			clear(latest)
 			clear(open)
@@ -227,7 +227,7 @@ func (n *Node) downLinks() []diagnosis.DownLink {
 	for _, c := range n.connections {
 		if c.state == connectionDown {
 			out = append(out, diagnosis.DownLink{
-				From: diagnosis.Time{Time: c.at}, To: diagnosis.Time{Time: maxTime(c.at, cmp.Or(c.until, n.Last))},
+				From: diagnosis.Time{Time: c.at}, To: diagnosis.Time{Time: event.Later(c.at, cmp.Or(c.until, n.Last))},
 				Peer: cmp.Or(c.peer, "the controller"), Why: "closed",
 			})
 		}

@@ -100,13 +100,6 @@ func firstStartup(n *Node) *event.Match {
 	return nil
 }
 
-func maxTime(a, b time.Time) time.Time {
-	if a.After(b) {
-		return a
-	}
-	return b
-}
-
 // addClockSkewFacts adds the fact clock-skew: a node's clock jumped while it ran, or is off by more than two seconds. A
 // multiple of 15 minutes is a time zone and does not count.
 func (s *History) addClockSkewFacts() {

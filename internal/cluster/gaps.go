@@ -133,7 +133,7 @@ func mergeGaps(gs []gap) []gap {
 	var out []gap
 	for _, g := range gs {
 		if k := len(out) - 1; k >= 0 && !g.from.After(out[k].to) {
-			out[k].to, out[k].missingEntries = maxTime(out[k].to, g.to), max(out[k].missingEntries, g.missingEntries)
+			out[k].to, out[k].missingEntries = event.Later(out[k].to, g.to), max(out[k].missingEntries, g.missingEntries)
 			if out[k].peerEvidence == nil {
 				out[k].peerEvidence = g.peerEvidence
 			}
@@ -327,7 +327,7 @@ func (n *Node) silenceBounds(from, to time.Time) (before, after time.Time) {
 	see := func(at time.Time) bool {
 		switch {
 		case !at.After(from):
-			before = maxTime(before, at)
+			before = event.Later(before, at)
 		case at.Before(to):
 			return false
 		case after.IsZero() || at.Before(after):

@@ -3,6 +3,8 @@ package cluster
 import (
 	"slices"
 	"time"
+
+	"zlog/internal/event"
 )
 
 // unionFind is a disjoint-set forest over indexes. The root of each set is its lowest index.
@@ -180,7 +182,7 @@ func (g *logGroup) span() (first, last time.Time) {
 		if first.IsZero() || !l.first.IsZero() && l.first.Before(first) {
 			first = l.first
 		}
-		last = maxTime(last, l.last)
+		last = event.Later(last, l.last)
 	}
 	return first, last
 }

@@ -207,7 +207,7 @@ func (n *Node) collectMatches() {
 	overlapping := false // the process writes two logs, such as a separate Raft log
 	for _, st := range n.streams {
 		overlapping = overlapping || st.first.Before(latest)
-		latest = maxTime(latest, st.last)
+		latest = event.Later(latest, st.last)
 		for _, m := range st.matches {
 			m.Node = n.Name
 			m.At = m.Time.Add(-n.Offset)

@@ -292,7 +292,7 @@ func mayAwaitDBLockHeldBy(a, b *Node, stubs map[*stream]bool) bool {
 	opened, stopped := false, false
 	var last time.Time
 	for _, st := range b.streams {
-		last = maxTime(last, st.last)
+		last = event.Later(last, st.last)
 		for _, m := range st.matches {
 			opened = opened || opensStorage(m.Effect)
 			stopped = m.Effect == effect.Stopping || m.Effect == effect.Stopped || stopped && m.Effect != effect.Started

@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/internal/textutil"
 )
 
 // addLeaderlessFacts adds a fact for each period in which a voter had no leader: shut-out if another node was leader,
@@ -79,7 +80,7 @@ func (s *History) inferVoters(c leaderlessPeriod) []server {
 		}
 	}
 	var out []server
-	for _, id := range sortedKeys(found) {
+	for _, id := range textutil.SortedKeys(found) {
 		out = append(out, found[id])
 	}
 	return out
@@ -139,7 +140,7 @@ func (s *History) leaderlessPeriods(n *Node) []leaderlessPeriod {
 			if c == nil {
 				c = &leaderlessPeriod{from: m.At}
 				if d, err := time.ParseDuration(m.Capture("elapsed")); err == nil && m.Effect == effect.Leaderless {
-					c.from = maxTime(n.First, m.At.Add(-d))
+					c.from = event.Later(n.First, m.At.Add(-d))
 				}
 				started = false
 			}
@@ -152,10 +153,10 @@ func (s *History) leaderlessPeriods(n *Node) []leaderlessPeriod {
 			if len(c.evidence) < 12 || m.Effect == effect.SteppedDown || m.Effect == effect.Leaderless {
 				c.evidence = append(c.evidence, m)
 			}
-			c.to = maxTime(c.to, m.LastAt)
+			c.to = event.Later(c.to, m.LastAt)
 		case effect.WriteFailed:
 			if c != nil {
-				c.evidence, c.to = append(c.evidence, m), maxTime(c.to, m.LastAt)
+				c.evidence, c.to = append(c.evidence, m), event.Later(c.to, m.LastAt)
 			}
 		case effect.BecameLeader, effect.BecameFollower, effect.Leads, effect.Started, effect.Stopping,
 			effect.Panicked, effect.Aborted:
@@ -177,7 +178,7 @@ func (s *History) leaderlessPeriods(n *Node) []leaderlessPeriod {
 	}
 	if c != nil && started {
 		if !raftless && !c.foundLeaderBy(n.Last) {
-			c.to = maxTime(c.to, n.Last)
+			c.to = event.Later(c.to, n.Last)
 		}
 		out = append(out, c.closePeriodAt(c.to))
 	}
@@ -214,7 +215,7 @@ func (s *History) countUnreachableVoters(
 					first = m
 				}
 				if m.Capture("why") == "refused" {
-					lastRefused = maxTime(lastRefused, m.LastAt)
+					lastRefused = event.Later(lastRefused, m.LastAt)
 					if firstRefused == nil {
 						firstRefused = m
 					}

@@ -138,7 +138,7 @@ func (s *History) findTenures() {
 			if !raftless[m.Node] {
 				continue
 			}
-			for _, name := range sortedKeys(open) { // their loss of leadership is not logged
+			for _, name := range textutil.SortedKeys(open) { // their loss of leadership is not logged
 				if name != m.Node && raftless[name] && !s.inDifferentClusters(s.node(name), s.node(m.Node)) {
 					closeAt(open[name], m, "newer")
 				}

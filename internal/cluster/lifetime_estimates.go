@@ -3,6 +3,7 @@ package cluster
 import (
 	"time"
 
+	"zlog/internal/event"
 	"zlog/internal/event/effect"
 )
 
@@ -57,9 +58,9 @@ func (n *Node) lastTimeBeforeStartup(start time.Time) time.Time {
 		case m.At.After(start):
 			return last
 		case start.Sub(m.At) > maxStartupIDDelay:
-			last = maxTime(last, m.At)
+			last = event.Later(last, m.At)
 		case m.Silence > maxStartupIDDelay:
-			return maxTime(last, m.At.Add(-m.Silence))
+			return event.Later(last, m.At.Add(-m.Silence))
 		}
 	}
 	return last

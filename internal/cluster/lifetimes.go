@@ -41,7 +41,7 @@ func (n *Node) findLifetimes() {
 	}
 	n.extendLifetimesToEntries()
 	if run != nil {
-		run.Exit, run.To = cmp.Or(run.Exit, ExitLogEnd), maxTime(n.Last, run.To)
+		run.Exit, run.To = cmp.Or(run.Exit, ExitLogEnd), event.Later(n.Last, run.To)
 	}
 }
 
@@ -60,7 +60,7 @@ func (r *ProcessLifetime) endBefore(next *event.Match) {
 		}
 	}
 	if next.Silence > 0 { // the line before the silence, matched or not, was this process's last
-		r.To = maxTime(r.To, next.At.Add(-next.Silence))
+		r.To = event.Later(r.To, next.At.Add(-next.Silence))
 	}
 }
 
@@ -117,7 +117,7 @@ func (n *Node) extendLifetimesToEntries() {
 				i++
 			}
 			if i < len(n.Lifetimes) && !n.Lifetimes[i].From.After(at) {
-				n.Lifetimes[i].To = maxTime(n.Lifetimes[i].To, at)
+				n.Lifetimes[i].To = event.Later(n.Lifetimes[i].To, at)
 			}
 		}
 	}
@@ -241,7 +241,7 @@ func (s *History) exitTime(n *Node, i int) time.Time {
 		return prev.To
 	}
 	if lost := s.firstContactLossTime(n, prev.To, next); !lost.IsZero() {
-		return maxTime(prev.To, lost)
+		return event.Later(prev.To, lost)
 	}
 	if next.Sub(prev.To) > time.Minute {
 		return next

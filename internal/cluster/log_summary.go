@@ -64,7 +64,7 @@ func (l *logSummary) addStream(st *stream, known map[string][]server) {
 	if !st.first.IsZero() && (l.first.IsZero() || st.first.Before(l.first)) {
 		l.first = st.first
 	}
-	l.last = maxTime(l.last, st.last)
+	l.last = event.Later(l.last, st.last)
 	for _, m := range st.matches {
 		switch m.Effect {
 		case effect.Started, effect.Named, effect.Waiting:
@@ -211,7 +211,7 @@ const minConcurrentOverlap = 10 * time.Second
 // isConcurrentWith reports whether two processes wrote the logs at the same time. A separate Raft log does not count as
 // another process.
 func (l *logSummary) isConcurrentWith(o *logSummary) bool {
-	return l.isMainLog && o.isMainLog && minTime(l.last, o.last).Sub(maxTime(l.first, o.first)) > minConcurrentOverlap
+	return l.isMainLog && o.isMainLog && minTime(l.last, o.last).Sub(event.Later(l.first, o.first)) > minConcurrentOverlap
 }
 
 // indexRegressesIn reports whether o starts after l ends but has a shorter Raft log.

@@ -228,7 +228,7 @@ func (s *History) addRaftEventMoments(l *momentList) {
 		before := m.At.Add(-time.Millisecond)
 		for ; next < len(s.tenures) && !s.tenures[next].from.After(before); next++ {
 			r := s.tenures[next]
-			ledUntil[r.node] = maxTime(ledUntil[r.node], r.to)
+			ledUntil[r.node] = event.Later(ledUntil[r.node], r.to)
 		}
 		if leader := m.Capture("leader"); leader != "" && ledUntil[m.Node].After(before) {
 			l.add(alarming, m.At, m.Node, "stepped down and followed "+leader, m)

@@ -56,7 +56,7 @@ func (s *History) indexNodes() {
 		for _, a := range n.Addresses {
 			d.addAddress(n, a)
 		}
-		d.end = maxTime(d.end, n.Last)
+		d.end = event.Later(d.end, n.Last)
 		t := n.First
 		if !t.IsZero() && (d.begin.IsZero() || hasDate(t) && !hasDate(d.begin) ||
 			hasDate(t) == hasDate(d.begin) && t.Before(d.begin)) {

@@ -1,13 +1,12 @@
 package cluster
 
 import (
-	"maps"
-	"slices"
 	"strings"
 	"time"
 
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/internal/textutil"
 )
 
 // outage is a period in which one node could not reach another.
@@ -76,7 +75,7 @@ const minDialTimeout = 5 * time.Second
 // dial is abandoned, but only shows that the peer was unreachable when it began.
 func (o *outage) confirmedUntil() time.Time {
 	if o.recovery == nil && o.endsInTimeout {
-		return maxTime(o.from, o.to.Add(-minDialTimeout))
+		return event.Later(o.from, o.to.Add(-minDialTimeout))
 	}
 	return o.to
 }
@@ -104,11 +103,11 @@ func (s *History) addAbandonedAddressFacts(n *Node) {
 				c = &refusal{from: m.At}
 				refusing[at] = c
 			}
-			c.to = maxTime(c.to, m.LastAt)
+			c.to = event.Later(c.to, m.LastAt)
 			c.why = append(c.why[:min(len(c.why), 3)], m)
 		}
 	}
-	for _, at := range sortedKeys(refusing) {
+	for _, at := range textutil.SortedKeys(refusing) {
 		c, o := refusing[at], s.findNode("", at)
 		if o != nil && o != n && o.ID != n.ID && c.to.Sub(c.from) >= maxListenDelay &&
 			o.ranThroughout(c.from.Add(-time.Second), c.to) {
@@ -224,13 +223,13 @@ func (s *History) findOutages(n *Node) []*outage {
 				endOutage(l, m.At, m)
 			}
 		case effect.Started, effect.Stopping, effect.Panicked, effect.Aborted:
-			for _, k := range sortedKeys(open) {
+			for _, k := range textutil.SortedKeys(open) {
 				open[k].to = minTime(open[k].to, m.At)
 				endOutage(k, open[k].to, nil)
 			}
 		}
 	}
-	for _, k := range sortedKeys(open) {
+	for _, k := range textutil.SortedKeys(open) {
 		endOutage(k, open[k].to, nil)
 	}
 	return out
@@ -242,6 +241,3 @@ func minTime(a, b time.Time) time.Time {
 	}
 	return b
 }
-
-// sortedKeys returns the keys of m in ascending order.
-func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }

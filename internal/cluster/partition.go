@@ -53,9 +53,18 @@ func assignStreams(groups []*logGroup, parts []*stream) (clusters [][]*stream, u
 			p.assign(g, p.newCluster())
 		}
 	}
+	archives := map[string]bool{}
 	for _, g := range groups {
-		if g.clusterCount() == 0 {
-			p.assign(g, p.clusterFor(g))
+		for _, l := range g.logs {
+			archives[archiveOf(l.dir)] = true
+		}
+	}
+	p.tickets = len(archives) > 1
+	for _, controllers := range []bool{true, false} { // a standalone controller draws the logs around it to itself
+		for _, g := range groups {
+			if g.clusterCount() == 0 && g.hasControllerStartup() == controllers {
+				p.assign(g, p.clusterFor(g))
+			}
 		}
 	}
 	clusters = make([][]*stream, len(p.logs)-1)
@@ -82,6 +91,7 @@ type clusterPlacement struct {
 	byDir    map[string]int // the cluster in each directory and its ancestors; -1 for several
 	logs     []*logGroup    // by cluster number
 	created  map[string]int // clusters created for archives or directories whose logs show none
+	tickets  bool           // the logs are not all in one archive, so an archive sets its logs apart
 }
 
 func (p *clusterPlacement) newCluster() int {
@@ -117,6 +127,9 @@ func (p *clusterPlacement) clusterFor(g *logGroup) int {
 		return max(c, 0)
 	}
 	ticket, controller := archiveOf(g.logs[0].dir), g.hasControllerStartup()
+	if !p.tickets {
+		ticket = ""
+	}
 	distinct := c > 0 && p.logs[c].isDistinctFrom(g)
 	switch {
 	case ticket != "" && (controller || c < 0), controller && (c < 0 || distinct):

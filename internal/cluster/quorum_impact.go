@@ -3,7 +3,6 @@ package cluster
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"zlog/internal/diagnosis"
@@ -11,54 +10,28 @@ import (
 	"zlog/internal/textutil"
 )
 
-// AnnotateQuorumRisk adds a warning to each step that stops, removes or resets a member, describing the effect on
+// QuorumRisks returns a warning, or "", for each of the steps of a procedure, which describes the step's effect on
 // quorum as of the end of the logs. Steps are simulated in order, so a member that an earlier step removed no longer
-// votes.
-func (s *History) AnnotateQuorumRisk(ds []diagnosis.Diagnosis) {
-	for i := range ds {
-		d := &ds[i]
-		var now *quorumState
-		steps := d.Remediation
-		for k := range steps {
-			if steps[k].Impact == "" {
-				continue
-			}
+// votes. nodes are the members that a step acts on unless it names one.
+func (s *History) QuorumRisks(steps []diagnosis.Step, nodes []string) []string {
+	targets, warnings := make([][]string, len(steps)), make([]string, len(steps))
+	for i, step := range steps {
+		if step.Impact != "" && step.Member != "" {
+			targets[i] = []string{step.Member}
+		} else if step.Impact != "" {
+			targets[i] = nodes
+		}
+	}
+	var now *quorumState
+	for i, step := range steps {
+		if step.Impact != "" {
 			if now == nil {
-				now = s.quorumState(membersDisruptedByFix(d))
+				now = s.quorumState(slices.Concat(targets...))
 			}
-			if warning := now.applyDisruption(steps[k].Impact, stepTargets(d, &steps[k])); warning != "" {
-				steps[k].Danger = appendSentence(steps[k].Danger, warning)
-			}
+			warnings[i] = now.applyDisruption(step.Impact, targets[i])
 		}
 	}
-}
-
-// stepTargets returns the members that a step acts on.
-func stepTargets(d *diagnosis.Diagnosis, st *diagnosis.Step) []string {
-	if st.Member == "" {
-		return d.Nodes
-	}
-	return []string{st.Member}
-}
-
-// membersDisruptedByFix returns the members that any step of d stops, removes or resets.
-func membersDisruptedByFix(d *diagnosis.Diagnosis) []string {
-	var out []string
-	for i := range d.Remediation {
-		if d.Remediation[i].Impact != "" {
-			out = append(out, stepTargets(d, &d.Remediation[i])...)
-		}
-	}
-	return out
-}
-
-// appendSentence appends a sentence to a warning, adding a period to the warning if needed.
-func appendSentence(danger, more string) string {
-	danger = strings.TrimSpace(danger)
-	if danger != "" && !strings.ContainsAny(danger[len(danger)-1:], ".!?") {
-		danger += "."
-	}
-	return strings.TrimSpace(danger + " " + more)
+	return warnings
 }
 
 // quorumState is the state of a cluster's voters at the end of the logs, or just before the whole cluster was shut

@@ -8,7 +8,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-func TestAnnotateQuorumRisk(t *testing.T) {
+func TestQuorumRisks(t *testing.T) {
 	const list = "servers={Suffrage:Voter~ID:ctrl1~Address:a:1}{Suffrage:Voter~ID:ctrl2~Address:b:1}{Suffrage:Voter~ID:ctrl3~Address:c:1}"
 	const two = "servers={Suffrage:Voter~ID:ctrl1~Address:a:1}{Suffrage:Voter~ID:ctrl2~Address:b:1}"
 	three := []string{"a 0 started id=ctrl1", "b 0 started id=ctrl2", "c 0 started id=ctrl3", "a 2 became-leader", "a 3 configured " + list,
@@ -43,10 +43,9 @@ func TestAnnotateQuorumRisk(t *testing.T) {
 		{"all were stopped before the logs were taken", slices.Concat(three, []string{"a 95 stopping", "b 96 stopping", "c 97 stopping"}), []diagnosis.Step{{Impact: stop, Member: "ctrl2"}}, []string{"Quorum holds with 2 of 3 voters"}},
 		{"all affected nodes", three, []diagnosis.Step{{Impact: stop}}, []string{"Quorum holds with 2 of 3 voters if you do one member at a time"}},
 	} {
-		ds := []diagnosis.Diagnosis{{Nodes: []string{"ctrl1", "ctrl2"}, Remediation: x.steps}}
-		buildHistory(x.lines...).AnnotateQuorumRisk(ds)
+		warnings := buildHistory(x.lines...).QuorumRisks(x.steps, []string{"ctrl1", "ctrl2"})
 		for i, want := range x.want {
-			if got := ds[0].Remediation[i].Danger; !strings.Contains(got, want) || want == "" && got != "" {
+			if got := warnings[i]; !strings.Contains(got, want) || want == "" && got != "" {
 				t.Errorf("%s, step %d: %q, want %q", x.name, i+1, got, want)
 			}
 		}

@@ -42,12 +42,12 @@ func (s *History) addRemovedRunningFacts() {
 		if m == nil || n.ID == "" || r == nil || !isRemoval(m) && !s.usesMemberLists || s.hasConcurrentDuplicate(n) {
 			continue
 		}
-		if r.From.After(m.At) && r.Blank != nil || r.To.Sub(maxTime(m.At, r.From)) < removedGrace ||
+		if r.From.After(m.At) && r.Blank != nil || r.To.Sub(event.Later(m.At, r.From)) < removedGrace ||
 			end.Sub(r.To) > logEndTolerance {
 			continue
 		}
 		captures := fields("id", n.ID, "address", n.Address, "for",
-			formatParsableDuration(r.To.Sub(maxTime(m.At, r.From))))
+			formatParsableDuration(r.To.Sub(event.Later(m.At, r.From))))
 		s.addFact("removed-running", n.Name, m.At, captures, m, r.Start)
 	}
 }

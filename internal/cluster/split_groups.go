@@ -7,6 +7,7 @@ import (
 
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/internal/textutil"
 )
 
 // splitByCluster splits a group that contains logs from several clusters.
@@ -48,7 +49,7 @@ func (g *logGroup) joinBySharedEvents(s unionFind) {
 	}
 	var single []*Node
 	var at []int
-	for _, id := range sortedKeys(by) {
+	for _, id := range textutil.SortedKeys(by) {
 		if len(by[id]) == 1 && len(single) < maxNodesToIdentify {
 			single, at = append(single, &Node{ID: id, streams: g.logs[by[id][0]].streams}), append(at, by[id][0])
 		}

@@ -1,5 +1,7 @@
 package cluster
 
+import "zlog/internal/event"
+
 // addVersionFacts adds the fact versions-differ: two nodes ran different versions at the same time. Its capture "over"
 // is "yes" if both end on the same version, and "unknown" if a gap may hide an upgrade.
 func (s *History) addVersionFacts() {
@@ -27,7 +29,7 @@ func (s *History) addVersionFacts() {
 						over = "unknown"
 					}
 					captures := fields("version", y.Version, "other", a.Name, "other-version", x.Version, "over", over)
-					s.addFact("versions-differ", b.Name, maxTime(x.From, y.From), captures, y.Start, x.Start)
+					s.addFact("versions-differ", b.Name, event.Later(x.From, y.From), captures, y.Start, x.Start)
 				}
 			}
 		}

@@ -10,7 +10,7 @@ import (
 	"zlog/internal/event"
 	"zlog/internal/textutil"
 	"zlog/rules"
-	"zlog/rules/diagnose"
+	"zlog/rules/solve"
 )
 
 // findRecoveryLine returns the line after since that shows that d is resolved on all of its nodes, or nil. It also
@@ -25,10 +25,10 @@ func (c *comparison) findRecoveryLine(
 	for _, part := range c.current.History.Parts() {
 		v := part.View()
 		var matches []*event.Match
-		matches, expected = diagnose.FindRecoveryEvidence(
+		matches, expected = solve.FindRecoveryEvidence(
 			c.rules,
-			&diagnose.Input{Matches: v.Matches, Facts: v.Facts, Nodes: v.Nodes, NodeName: part.ResolveName},
-			diagnose.PriorFinding{ID: d.ID, Nodes: nodes, Since: since, Mentions: c.mentionPredicate(d)},
+			&solve.Input{Matches: v.Matches, Facts: v.Facts, Nodes: v.Nodes, NodeName: part.ResolveName},
+			solve.PriorFinding{ID: d.ID, Nodes: nodes, Since: since, Mentions: c.mentionPredicate(d)},
 		)
 		successes = append(successes, matches...)
 	}

@@ -178,6 +178,7 @@ func (a *Accepted) WithAliases(aliases map[string]string) *Accepted {
 }
 
 // Hide removes accepted findings from r and records them in r.Hidden. It does not modify the slices that r had.
+// Roles may change, so the findings must be ranked again.
 //
 // The symptoms of an accepted cause are accepted with it. A symptom that is more severe than its cause remains, as a
 // root cause, so that accepting a minor problem cannot hide an outage.
@@ -206,6 +207,11 @@ func (a *Accepted) Hide(r *Result) {
 	r.Hidden = h
 }
 
+// AcceptsUnknown reports whether a group of unrecognized messages is accepted. a may be nil.
+func (a *Accepted) AcceptsUnknown(u Unknown) bool {
+	return a != nil && a.acceptingFile(func(l *acceptedList) bool { return l.matchesUnknown(u) }) != ""
+}
+
 // hideDiagnoses returns the diagnoses that are not accepted, and adds the others to h.
 func (a *Accepted) hideDiagnoses(all []Diagnosis, h *Hidden) []Diagnosis {
 	type key struct{ cluster, id string }
@@ -229,9 +235,6 @@ func (a *Accepted) hideDiagnoses(all []Diagnosis, h *Hidden) []Diagnosis {
 		}
 		d.Explains = slices.DeleteFunc(slices.Clone(d.Explains), isHidden)
 	}
-	if len(hidden) > 0 {
-		Rank(kept)
-	}
 	return kept
 }
 
@@ -244,7 +247,8 @@ func (a *Accepted) acceptingFiles(all []Diagnosis) []string {
 		for k := range all {
 			d := &all[k]
 			isSymptom := d.Role == Consequence && d.ExplainedBy == all[i].ID && d.Cluster == all[i].Cluster
-			if files[k] == "" && isSymptom && d.Severity.Rank() <= limit.Rank() {
+			isGuess := d.Unmatched && d.ID == all[i].ExplainedBy // it is reported only because of this symptom
+			if files[k] == "" && (isGuess || isSymptom && d.Severity.Rank() <= limit.Rank()) {
 				accept(k, file, limit)
 			}
 		}

@@ -42,8 +42,8 @@ func (d *Diagnosis) SetOccurrences(places ...[]Occurrence) {
 	d.From, d.Until, d.Status = last.From, last.Until, last.Status
 }
 
-// MarkTransient records that d recovered automatically. Occurrences without a recovery end with their last line.
-func (d *Diagnosis) MarkTransient() {
+// EndOccurrences records that d is over. Occurrences without a recovery end with their last line.
+func (d *Diagnosis) EndOccurrences() {
 	for i := range d.Occurrences {
 		o := &d.Occurrences[i]
 		if o.Until.IsZero() {
@@ -51,7 +51,7 @@ func (d *Diagnosis) MarkTransient() {
 		}
 		o.Status, d.From, d.Until = Resolved, o.From, o.Until
 	}
-	d.Role, d.Status = Transient, Resolved
+	d.Status = Resolved
 }
 
 // End returns the time of the recovery or, if there is none, of the last line.
@@ -65,6 +65,12 @@ func (o *Occurrence) End() time.Time {
 // Overlaps reports whether o overlaps the closed interval [from, to]. An ongoing occurrence has no end.
 func (o *Occurrence) Overlaps(from, to time.Time) bool {
 	return !to.Before(o.From.Time) && (o.Status == Ongoing || !from.After(o.End()))
+}
+
+// AnyOverlaps reports whether one of the occurrences overlaps the closed interval [from, to]. It also returns true if
+// there are none, since a problem without times may have been present at any time.
+func AnyOverlaps(all []Occurrence, from, to time.Time) bool {
+	return len(all) == 0 || slices.ContainsFunc(all, func(o Occurrence) bool { return o.Overlaps(from, to) })
 }
 
 // merge extends o with p, which starts no earlier.

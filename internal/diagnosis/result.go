@@ -30,6 +30,7 @@ type Result struct {
 	Schema        string         `json:"schema"`
 	Zlog          Tool           `json:"zlog"`
 	Verdict       Verdict        `json:"verdict"`
+	Reason        Reason         `json:"reason,omitempty"` // why the verdict is what it is
 	Story         []Moment       `json:"story"`
 	OmittedEvents int            `json:"untold,omitempty"` // number of events omitted from Story
 	Sources       []Source       `json:"sources"`
@@ -134,6 +135,9 @@ type Source struct {
 // SkipReason is the ID of a recipe, such as skipped-list-incomplete.
 type SkipReason string
 
+// FormatPlainText is the format of a source that has recognized messages but no log records.
+const FormatPlainText = "plain-text"
+
 // Fingerprint samples the first record of each second in a source. It is used to detect copies of the same log.
 type Fingerprint struct {
 	Samples []FingerprintSample
@@ -156,6 +160,9 @@ func (s *Source) UsableEvents() int {
 	}
 	return s.Events
 }
+
+// MostlyUnparsed reports whether the source has records, but more lines that were not parsed.
+func (s *Source) MostlyUnparsed() bool { return s.Events > 0 && s.Unparsed > s.Events+s.Continuation }
 
 // Gap is a time range in which a source is, or may be, missing lines.
 type Gap struct {

@@ -48,14 +48,8 @@ type Network struct {
 	year           time.Time                  // a time from a log whose timestamps include the year
 	byService      map[string][]*observation  // by service, in time order; set by correlate
 
-	nodeOf    func(source, stream string) string // see SetNodes
-	incidents []incident                         // one for each dial-fails fact that was last returned
-}
-
-// incident pairs a fact with its description for a finding.
-type incident struct {
-	fact *event.Match
-	diagnosis.DialIncident
+	nodeOf    func(source, stream string) string       // see SetNodeNameLookup
+	incidents map[*event.Match]*diagnosis.DialIncident // for each dial-fails fact that was last returned
 }
 
 type logKey struct{ source, stream string }
@@ -124,6 +118,7 @@ func New() *Network {
 		links:          map[string]*link{},
 		linksByRouters: map[[2]string][]*link{},
 		terminators:    map[string]map[string]bool{},
+		incidents:      map[*event.Match]*diagnosis.DialIncident{},
 		compactAt:      maxObservations,
 	}
 }

@@ -23,7 +23,6 @@ const (
 	minIncidentDuration = 5 * time.Minute
 	maxIncidentAge      = time.Hour
 	maxBurst            = 2 * time.Minute
-	settleTime          = 15 * time.Minute // of silence, after which brief failures are over
 )
 
 // maxInaccessibleServices is how many services a client may lack before its restricted access is taken to be
@@ -50,7 +49,7 @@ func (d *Dial) isWorthReporting(logs NodeResolver) bool {
 	last := d.lastFailure()
 	lasted := last.lastTime().Sub(d.Since())
 	end := logs.End(logs.Node(last.log.source, last.log.stream))
-	if end.Sub(last.lastTime()) >= settleTime && d.twoBriefBursts() {
+	if end.Sub(last.lastTime()) >= event.Settled && d.twoBriefBursts() {
 		return false
 	}
 	return lasted >= minIncidentDuration && end.Sub(last.lastTime()) <= max(maxIncidentAge, lasted)
@@ -68,7 +67,7 @@ func (d *Dial) twoBriefBursts() bool {
 // Facts returns a fact for each service whose dials keep failing, and the facts about access and links. Services that
 // fail for the same reason at the same place share one fact.
 func (n *Network) Facts(logs NodeResolver) []*event.Match {
-	n.incidents = nil
+	clear(n.incidents)
 	var out []*event.Match
 	if n.failed { // skip correlating the logs of a healthy network
 		groups := map[string][]*Dial{}
@@ -97,7 +96,7 @@ func (n *Network) Facts(logs NodeResolver) []*event.Match {
 
 // Fact returns the fact for one service, or nil if its dials succeed or the logs do not show why they fail.
 func (n *Network) Fact(d *Dial, logs NodeResolver) *event.Match {
-	n.incidents = nil
+	clear(n.incidents)
 	if !d.hasKnownReason() {
 		return nil
 	}
@@ -146,35 +145,12 @@ func (n *Network) dialFailsFact(group []*Dial, logs NodeResolver) *event.Match {
 	captures["subject"] = textutil.Plural(len(group), "service ", "services ") + captures["services"]
 	captures["failed"], captures["dials"] = strconv.Itoa(about.Failed), strconv.Itoa(dials)
 	f.Captures = sortedFields(captures)
-	n.incidents = append(n.incidents, incident{f, about})
+	n.incidents[f] = &about
 	return f
 }
 
-// Incident returns the failing dials that a finding rests on, or nil if there are none. It refers to the facts that
-// Facts or Fact returned last.
-func (n *Network) Incident(finding *diagnosis.Diagnosis) *diagnosis.DialIncident {
-	type position struct {
-		source string
-		line   int
-	}
-	cited := map[position]bool{}
-	for _, e := range finding.Evidence {
-		cited[position{e.Source, e.Line}] = true
-	}
-	var found *diagnosis.DialIncident
-	for i := range n.incidents {
-		c := &n.incidents[i]
-		isCited := func(m *event.Match) bool { return cited[position{m.Source, m.Line}] }
-		if len(c.fact.Because) > 0 && !slices.ContainsFunc(c.fact.Because, isCited) {
-			continue
-		}
-		if strings.Contains(finding.Headline+" "+finding.Summary, c.fact.Capture("services")) {
-			return &c.DialIncident
-		}
-		found = cmp.Or(found, &c.DialIncident)
-	}
-	return found
-}
+// Incident returns the failing dials behind a fact that Facts or Fact returned last, or nil if there are none.
+func (n *Network) Incident(fact *event.Match) *diagnosis.DialIncident { return n.incidents[fact] }
 
 // inaccessibleServiceFacts returns a fact for the services that other identities use and a client has no access to. No
 // line shows that the client wants them, so this applies only if the logs include exactly one client.

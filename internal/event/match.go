@@ -1,6 +1,7 @@
 package event
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -50,4 +51,56 @@ func (m *Match) CaptureMap() map[string]string {
 		k[c.Key] = c.Value
 	}
 	return k
+}
+
+// Position identifies a log line.
+type Position struct {
+	Source string
+	Line   int
+}
+
+// Position returns the line that m is about.
+func (m *Match) Position() Position { return Position{m.Source, m.Line} }
+
+// Logged returns the log lines behind some matches, in order and with one match per line. A fact stands for the matches
+// that it was derived from.
+func Logged(matches ...*Match) []*Match {
+	seen := make(map[Position]bool, len(matches))
+	out := make([]*Match, 0, len(matches))
+	for i, m := range matches {
+		lines := matches[i : i+1]
+		if _, ok := m.Fact(); ok {
+			lines = m.Because
+		}
+		for _, l := range lines {
+			if !seen[l.Position()] {
+				seen[l.Position()] = true
+				out = append(out, l)
+			}
+		}
+	}
+	slices.SortStableFunc(out, ByTime)
+	return out
+}
+
+// Sample returns the first three matches and the last.
+func Sample(ms []*Match) []*Match {
+	if len(ms) <= 4 {
+		return ms
+	}
+	return []*Match{ms[0], ms[1], ms[2], ms[len(ms)-1]}
+}
+
+// Coincides reports whether two lines were logged at the same time or, without timestamps, close together.
+func (m *Match) Coincides(o *Match) bool {
+	if m.At.IsZero() || o.At.IsZero() {
+		return m.Source == o.Source && max(m.Line-o.Line, o.Line-m.Line) <= Adjacent
+	}
+	return !m.At.After(o.LastAt.Add(Simultaneous)) && !m.LastAt.Before(o.At.Add(-Simultaneous))
+}
+
+// Follows reports whether m was logged directly after an earlier line of the same log.
+func (m *Match) Follows(earlier *Match) bool {
+	return m.Source == earlier.Source && earlier.Line < m.Line && m.Line-earlier.Line <= Adjacent &&
+		(m.At.IsZero() || earlier.At.IsZero() || m.Time.Sub(earlier.Time) <= Simultaneous)
 }

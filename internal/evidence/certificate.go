@@ -13,6 +13,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"zlog/internal/textutil"
 )
 
 const (
@@ -141,7 +143,7 @@ func (c *Certificate) validAt(t time.Time) bool {
 	return !t.Before(c.NotBefore) && !t.After(c.NotAfter)
 }
 
-var controllerSPIFFEID = lazyRegexp(`^spiffe://([^/]+)/controller/([^/]+)$`)
+var controllerSPIFFEID = textutil.LazyRegexp(`^spiffe://([^/]+)/controller/([^/]+)$`)
 
 // trustDomainAndID returns the trust domain and the controller ID. Both are empty unless the certificate has exactly
 // one SPIFFE ID, of the form spiffe://DOMAIN/controller/ID.

@@ -11,6 +11,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
 )
 
 // Config is what the checks need of a controller or router configuration.
@@ -294,7 +295,7 @@ func (s Setting) host() string {
 	return host
 }
 
-var addressPattern = lazyRegexp(`^(?:[a-z]+:)??(\[[^\]]*\]|[^:]+):[^:]+$`)
+var addressPattern = textutil.LazyRegexp(`^(?:[a-z]+:)??(\[[^\]]*\]|[^:]+):[^:]+$`)
 
 func hostOf(address string) string {
 	if parts := addressPattern().FindStringSubmatch(address); parts != nil {
@@ -311,7 +312,7 @@ type yamlNode struct {
 }
 
 // yamlError matches an error up to the first quoted word, which could be a secret. Quoted punctuation is kept.
-var yamlError = lazyRegexp(`^yaml: (?:line (\d+): )?((?:[^'"\x60\n]|'\W')*)`)
+var yamlError = textutil.LazyRegexp(`^yaml: (?:line (\d+): )?((?:[^'"\x60\n]|'\W')*)`)
 
 // parseYAML returns the top-level mapping of a document. Its errors never quote the document.
 func parseYAML(data []byte) (*yaml.Node, error) {

@@ -1,11 +1,15 @@
 package evidence
 
-import "slices"
+import (
+	"slices"
+
+	"zlog/internal/textutil"
+)
 
 // backupMark matches what editors, package managers and people add to the name of a copy:
 //
 //	config.yml.old    config.yml~    config.yml.20260504120000.old    config.bak.yml    config.yml.rpmsave
-var backupMark = lazyRegexp(`(?i)(?:(\.ya?ml)(?:[-_.]\d[\dT:Z._-]{5,})?` +
+var backupMark = textutil.LazyRegexp(`(?i)(?:(\.ya?ml)(?:[-_.]\d[\dT:Z._-]{5,})?` +
 	`(?:[-_.]?` + backupWord + `[\d._-]*|\.?~[\d~]*)*|[-_.]` + backupWord + `\d*(\.ya?ml))$`)
 
 const backupWord = `(?:old|bak|backup|orig|save|dpkg-[a-z]+|rpmsave|rpmnew)`

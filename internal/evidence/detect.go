@@ -3,10 +3,10 @@ package evidence
 import (
 	"bytes"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
-	"sync"
+
+	"zlog/internal/textutil"
 
 	"github.com/tidwall/gjson"
 )
@@ -47,21 +47,17 @@ func (k Kind) MaxBytes() int64 {
 	return 1 << 20
 }
 
-func lazyRegexp(pattern string) func() *regexp.Regexp {
-	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(pattern) })
-}
-
 var (
 	// -----BEGIN EC PRIVATE KEY-----
-	pemHeader = lazyRegexp(`(?m)^[ \t]*-----BEGIN ([A-Z0-9 ]*(?:CERTIFICATE|PRIVATE KEY))-----`)
+	pemHeader = textutil.LazyRegexp(`(?m)^[ \t]*-----BEGIN ([A-Z0-9 ]*(?:CERTIFICATE|PRIVATE KEY))-----`)
 	// The lines that openssl writes before a PEM block.
-	pemPreamble   = lazyRegexp(`^(?:-----BEGIN |Certificate:$|Bag Attributes|subject=|issuer=|CONNECTED\(|depth=)`)
-	configVersion = lazyRegexp(`(?m)^["']?v["']?: *["']?\d`)
-	configSection = lazyRegexp(`(?m)^(identity|ctrl):`)
+	pemPreamble   = textutil.LazyRegexp(`^(?:-----BEGIN |Certificate:$|Bag Attributes|subject=|issuer=|CONNECTED\(|depth=)`)
+	configVersion = textutil.LazyRegexp(`(?m)^["']?v["']?: *["']?\d`)
+	configSection = textutil.LazyRegexp(`(?m)^(identity|ctrl):`)
 	// The same, anywhere in a line.
-	embeddedVersion = lazyRegexp(`(?:^|[\s"']|\\n)v: *["']?3(?:[\s"']|\\[nr])`)
-	yamlKey         = lazyRegexp(`^["']?[\w.<-]+["']?:(?:\s|$)`)
-	jsonFirstKey    = lazyRegexp(`^\{\s*"(\w+)"\s*:\s*("[^"]*"|\[\s*\]|\[|\{)`)
+	embeddedVersion = textutil.LazyRegexp(`(?:^|[\s"']|\\n)v: *["']?3(?:[\s"']|\\[nr])`)
+	yamlKey         = textutil.LazyRegexp(`^["']?[\w.<-]+["']?:(?:\s|$)`)
+	jsonFirstKey    = textutil.LazyRegexp(`^\{\s*"(\w+)"\s*:\s*("[^"]*"|\[\s*\]|\[|\{)`)
 )
 
 // Detect returns the kind of evidence in a file, given its name and its start as UTF-8, or "" if there is none.

@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
 )
 
 // resolveFileRelations matches certificates to their issuers and configurations, collected versions to configurations,
@@ -301,7 +302,7 @@ func (c *Config) host() string {
 }
 
 // genericName matches the names of files and certificates that do not identify a node.
-var genericName = lazyRegexp(
+var genericName = textutil.LazyRegexp(
 	`(?i)^(ziti[-_])?(edge[-_])?(config|controller|ctrl|router|server|client|journal)([-_]config)?$`)
 
 // ContainsWord reports whether text contains word, delimited by anything but letters and digits.

@@ -3,12 +3,14 @@ package evidence
 import (
 	"bytes"
 
+	"zlog/internal/textutil"
+
 	"go.yaml.in/yaml/v3"
 )
 
 var (
-	manifestKind  = lazyRegexp(`(?m)^[ -]*"?kind"?: *"?(?:ConfigMap|Secret)\b`)
-	manifestStart = lazyRegexp(`(?m)^(?:\{\s*")?apiVersion"?:`)
+	manifestKind  = textutil.LazyRegexp(`(?m)^[ -]*"?kind"?: *"?(?:ConfigMap|Secret)\b`)
+	manifestStart = textutil.LazyRegexp(`(?m)^(?:\{\s*")?apiVersion"?:`)
 )
 
 // isManifest reports whether text is a Kubernetes ConfigMap or Secret, or a list that has one, as YAML or JSON.

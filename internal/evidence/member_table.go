@@ -6,6 +6,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"zlog/internal/textutil"
 )
 
 // memberHeader matches the header of a member table. It captures any label before the table, and the column separator,
@@ -13,7 +15,7 @@ import (
 //
 //	│ ID    │ ADDRESS │ VOTER │ LEADER │ VERSION │ CONNECTED │
 //	ctrl1: Γöé ID    Γöé ADDRESS Γöé VOTER Γöé LEADER Γöé VERSION Γöé CONNECTED Γöé
-var memberHeader = lazyRegexp(`^(.*?)([^\w\s:]+) *ID *[^\w\s]+ *ADDRESS *[^\w\s]+ *VOTER *[^\w\s]`)
+var memberHeader = textutil.LazyRegexp(`^(.*?)([^\w\s:]+) *ID *[^\w\s]+ *ADDRESS *[^\w\s]+ *VOTER *[^\w\s]`)
 
 // cutMemberHeader returns the label and the column separator of a header line. The separator is "" for other lines.
 func cutMemberHeader(line []byte) (label, separator string) {

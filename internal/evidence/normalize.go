@@ -3,12 +3,14 @@ package evidence
 import (
 	"bytes"
 	"encoding/pem"
+
+	"zlog/internal/textutil"
 )
 
 var (
-	ansiColor = lazyRegexp(`\x1b\[[0-9;]*m`)
+	ansiColor = textutil.LazyRegexp(`\x1b\[[0-9;]*m`)
 	// ctrl1: v: 3
-	hostLabel = lazyRegexp(`^[\w.-]+: `)
+	hostLabel = textutil.LazyRegexp(`^[\w.-]+: `)
 )
 
 // normalize removes what terminals, mail and chat add to every line: colors, no-break spaces, quotation marks, pdsh's

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/textutil"
+
 	"github.com/tidwall/gjson"
 	"go.yaml.in/yaml/v3"
 )
@@ -66,14 +68,14 @@ func scrubPart(p part) ([]byte, error) {
 }
 
 var (
-	secretKey = lazyRegexp(`(?i)pass|pwd|secret|token|jwt|credential|authoriz|^auth$|header|cookie|pin$|dsn|` +
+	secretKey = textutil.LazyRegexp(`(?i)pass|pwd|secret|token|jwt|credential|authoriz|^auth$|header|cookie|pin$|dsn|` +
 		`connection_?string|^env`)
-	keySetting = lazyRegexp(`(?i)key$`)
-	keyPath    = lazyRegexp(`^[^=+]*\.\w{1,4}$`)
+	keySetting = textutil.LazyRegexp(`(?i)key$`)
+	keyPath    = textutil.LazyRegexp(`^[^=+]*\.\w{1,4}$`)
 	// A private key or a JWT under any key.
-	secretValue = lazyRegexp(`PRIVATE KEY|eyJ[\w-]{8,}\.|(?i:bearer |password=|secret=|token=)`)
+	secretValue = textutil.LazyRegexp(`PRIVATE KEY|eyJ[\w-]{8,}\.|(?i:bearer |password=|secret=|token=)`)
 	// amqp://user:password@host/path?query
-	urlPattern = lazyRegexp(`(?s)^([a-zA-Z][\w+.-]*://)(?:.*@)?([^/?#]*).*$`)
+	urlPattern = textutil.LazyRegexp(`(?s)^([a-zA-Z][\w+.-]*://)(?:.*@)?([^/?#]*).*$`)
 )
 
 // scrubConfig removes comments, which often hold old values, and every value that could be a secret.

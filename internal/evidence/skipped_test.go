@@ -53,8 +53,8 @@ func TestSkipped_FileIsNamedWithTheRemedy(t *testing.T) {
 			outcome := analyze(t, test.input.with(dated).write(t))
 			result := outcome.Result
 			if (result.Verdict == diagnosis.Healthy) != test.healthy || len(result.Diagnoses) > 0 || outcome.ReadFailed ||
-				outcome.Undecided == test.healthy {
-				t.Errorf("verdict = %s, undecided = %t, diagnoses = %+v", result.Verdict, outcome.Undecided, result.Diagnoses)
+				outcome.Result.Reason.Inconclusive() == test.healthy {
+				t.Errorf("verdict = %s, undecided = %t, diagnoses = %+v", result.Verdict, outcome.Result.Reason.Inconclusive(), result.Diagnoses)
 			}
 			for _, s := range result.Sources {
 				if isFile := filepath.Base(s.Name) == test.file; isFile != (len(s.Skipped) > 0) ||

@@ -6,6 +6,8 @@ import (
 	"encoding/json"
 	"iter"
 	"slices"
+
+	"zlog/internal/textutil"
 )
 
 // part is one configuration, PEM file, table or JSON value in a file.
@@ -56,7 +58,7 @@ func partsOf(name string, kind Kind, data []byte) []part {
 }
 
 // separator matches the lines between the outputs of commands, and between YAML documents.
-var separator = lazyRegexp("^(?:```|~~~|(?:---|\\.\\.\\.)(?:\\s|$)|%YAML|%TAG|Defaulted container |" +
+var separator = textutil.LazyRegexp("^(?:```|~~~|(?:---|\\.\\.\\.)(?:\\s|$)|%YAML|%TAG|Defaulted container |" +
 	`(?:\(\S+\) )?(?:[$%❯➜]|(?:ba)?sh-[\d.]+[$#]|[~/]\S* ?[$#]|[\w.-]+@[\w.-]+(?:[: ][^\s$#%>]*)? ?[$#%>]|` +
 	`\[[\w.-]+@[^\]]+\][$#])(?:\s|$)|(?:PS |[A-Z]:\\)[^>]*>)`)
 
@@ -167,7 +169,7 @@ func (s *splitter) addConfig(p part) bool {
 }
 
 // jsonStart matches the start of an object, or of an array of objects.
-var jsonStart = lazyRegexp(`^\s*(?:\[\s*)?\{`)
+var jsonStart = textutil.LazyRegexp(`^\s*(?:\[\s*)?\{`)
 
 // addJSON adds the JSON values that start at the first line that looks like one, and reports whether they are
 // evidence. There can be several, such as the pages of a list.

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"zlog/internal/textutil"
 )
 
 // summarySchema identifies the reduced form of a Set that a bundle contains.
@@ -184,7 +186,7 @@ func (a *aliaser) lists(s *reducedSet) {
 	}
 }
 
-var plainAddress = lazyRegexp(`^((?:tls|tcp|dtls|wss|ws|udp|transwarp|transwarptls):)?(?:\[[^\]]*\]|[^:]+)(:\d+)$`)
+var plainAddress = textutil.LazyRegexp(`^((?:tls|tcp|dtls|wss|ws|udp|transwarp|transwarptls):)?(?:\[[^\]]*\]|[^:]+)(:\d+)$`)
 
 // address replaces the host in an address such as tls:host:6262.
 func (a *aliaser) address(address string) string {
@@ -207,7 +209,7 @@ func (a *aliaser) address(address string) string {
 	return parts[1] + host + parts[2]
 }
 
-var plainVersion = lazyRegexp(`^v?\d+\.\d+\.\d+(?:-(?:pre|rc)\d+)?$`)
+var plainVersion = textutil.LazyRegexp(`^v?\d+\.\d+\.\d+(?:-(?:pre|rc)\d+)?$`)
 
 func (a *aliaser) version(version string) string {
 	if version == "" || plainVersion().MatchString(version) {

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"zlog/internal/analysis"
+	"zlog/internal/decide"
 	"zlog/internal/diagnosis"
 	"zlog/internal/evidence"
 	"zlog/internal/textutil"
@@ -87,7 +88,7 @@ func checkJoiner(o *analysis.Outcome, joiner *evidence.Node) []diagnosis.Check {
 	var fromFiles []diagnosis.Check
 	for _, c := range o.Evidence.CheckJoin(joiner) {
 		if c.Failure != nil {
-			if d := analysis.DiagnoseFailedCheck(o.Rules, c.Failure); d != nil {
+			if d := decide.FailedCheck(o.Rules, c.Failure); d != nil {
 				c.Says, c.Steps = d.Summary, d.Remediation
 			}
 		}

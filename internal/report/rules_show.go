@@ -10,6 +10,7 @@ import (
 	"zlog/internal/report/summary"
 	"zlog/internal/textutil"
 	"zlog/rules"
+	"zlog/rules/authoring"
 )
 
 // Procedure writes a recipe: what it achieves, its prerequisites and its steps.
@@ -82,7 +83,7 @@ func (p *termWriter) signatureRule(set *rules.Set, s *rules.Signature) {
 		p.property("Capture", c.String())
 	}
 	p.property("Effect", string(s.Effect))
-	p.property("Used by", set.UsedBy(s.ID)...)
+	p.property("Used by", authoring.UsedBy(set, s.ID)...)
 	p.writeRuleLocation(s.Files(), s.Position())
 	p.writeUnwrappedSection("Lines that must match", s.Samples.Get().Match)
 	p.writeUnwrappedSection("Lines that must not match", s.Samples.Get().NoMatch)

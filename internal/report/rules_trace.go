@@ -10,11 +10,11 @@ import (
 	"zlog/internal/event"
 	"zlog/internal/textutil"
 	"zlog/rules"
-	"zlog/rules/diagnose"
+	"zlog/rules/solve"
 )
 
 // DiagnosisTrace writes why a diagnosis is or is not in r, and how each step of its variants was evaluated.
-func DiagnosisTrace(w io.Writer, set *rules.Set, x *diagnose.Trace, r *diagnosis.Result, o TextOptions) error {
+func DiagnosisTrace(w io.Writer, set *rules.Set, x *solve.Trace, r *diagnosis.Result, o TextOptions) error {
 	p := newTermWriter(o)
 	p.ruleTitle(x.Diagnosis.Title, x.Diagnosis.ID, "diagnosis")
 	p.ruleText(traceOutcome(set, x, r))
@@ -32,7 +32,7 @@ func DiagnosisTrace(w io.Writer, set *rules.Set, x *diagnose.Trace, r *diagnosis
 }
 
 // traceOutcome returns a sentence that says whether the traced diagnosis was reported, and if not, why.
-func traceOutcome(set *rules.Set, x *diagnose.Trace, r *diagnosis.Result) string {
+func traceOutcome(set *rules.Set, x *solve.Trace, r *diagnosis.Result) string {
 	id := x.Diagnosis.ID
 	for _, d := range r.Diagnoses {
 		if d.ID != id {
@@ -47,7 +47,7 @@ func traceOutcome(set *rules.Set, x *diagnose.Trace, r *diagnosis.Result) string
 		}
 		return text
 	}
-	if !slices.ContainsFunc(x.Variants, func(v diagnose.VariantTrace) bool { return v.Holds }) {
+	if !slices.ContainsFunc(x.Variants, func(v solve.VariantTrace) bool { return v.Holds }) {
 		return "Not reported: no variant matched."
 	}
 	for _, d := range r.Diagnoses {
@@ -66,14 +66,14 @@ var (
 	markFailed = span{"  ✘ ", red}
 )
 
-func (p *termWriter) tracedStep(s *diagnose.StepTrace) {
+func (p *termWriter) tracedStep(s *solve.StepTrace) {
 	mark, text := markPassed, s.Step.String()
 	switch s.State {
-	case diagnose.StepFailed:
+	case solve.StepFailed:
 		mark = markFailed
-	case diagnose.StepNotReached:
+	case solve.StepNotReached:
 		mark, text = span{"  · ", dim}, text+" (not evaluated)"
-	case diagnose.StepNotAssessable:
+	case solve.StepNotAssessable:
 		mark, text = span{"  ? ", yellow}, text+" (not enough data)"
 	}
 	p.wrapped(mark, text, plain)

@@ -125,6 +125,7 @@ signatures:
 diagnoses:
   - id: certificate-expired
     title: Controller certificate has expired
+    export-weakened: true # existing "rules export" commands do not pass --weaken
     headline: "{refusal.address.name}'s server certificate has expired"
     kind: fault
     severity: critical

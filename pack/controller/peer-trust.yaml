@@ -285,6 +285,7 @@ signatures:
 diagnoses:
   - id: certificate-wrong-ca
     title: Controller's certificate is signed by an untrusted CA
+    export-weakened: true # existing "rules export" commands do not pass --weaken
     kind: fault
     severity: critical
     summary: '{node} rejects the certificate at {refusal.address} because it does not chain to a trusted root.'

@@ -3,6 +3,7 @@
 version: 1
 
 clues:
+  unknown-error: recipe-unknown-error # the steps for an error that no rule matches
   stages: # a match proves that this stage and all earlier stages succeeded
     dns: '(?i)dial (?:tcp|udp)[46]? (?:[\d.]+|\[[\da-f:.]+\]):\d+: |connect: connection refused|actively refused|(?:read|write) tcp '
     connect: '(?i)x509: |\btls: [a-z]|TLS handshake|certificate verif(?:y|ication) failed|alert (?:bad |unknown |certificate )|malformed HTTP response|HTTP response to HTTPS client|connection reset by peer|hello rejected'

@@ -158,10 +158,6 @@ var languages = map[string]language{
 	},
 }
 
-// implicitlyWeakened holds diagnoses that the first version of zlog could export exactly, and that have since gained
-// conditions that no query can express. They are weakened without Options.Weaken, so existing commands keep working.
-var implicitlyWeakened = map[string]bool{"certificate-expired": true, "certificate-wrong-ca": true}
-
 // IsAlertFormat reports whether the named language defines alerts, for which informational rules are unsuitable.
 func IsAlertFormat(to string) bool { return languages[to].isAlert }
 
@@ -181,11 +177,12 @@ func Write(set *rules.Set, e Options, choose func(kind, id string) bool) ([]byte
 	var refused, accepted Losses
 	for _, t := range selectRules(set, choose) {
 		lost, left := t.dropUnsupported(&e, lang)
+		weakened := set.Diagnosis(t.id) != nil && set.Diagnosis(t.id).ExportWeakened
 		switch {
-		case len(lost) == 0 || left && (e.Weaken || !e.Skip && implicitlyWeakened[t.id]):
+		case len(lost) == 0 || left && (e.Weaken || !e.Skip && weakened):
 			t.losses = lost
 			out = append(out, t)
-		case e.Weaken || e.Skip || implicitlyWeakened[t.id]:
+		case e.Weaken || e.Skip || weakened:
 			for i := range lost {
 				lost[i].LeftOut = true
 			}

@@ -7,16 +7,16 @@ import (
 	"path/filepath"
 	"slices"
 
-	"zlog/rules"
+	"zlog/rules/authoring"
 )
 
 // ReadCases reads the expect.json file in each subdirectory of dir. A directory that does not exist has no cases.
-func ReadCases(dir string) ([]rules.LabeledCase, error) {
+func ReadCases(dir string) ([]authoring.LabeledCase, error) {
 	files, err := filepath.Glob(filepath.Join(dir, "*", "expect.json"))
 	if err != nil {
 		return nil, err
 	}
-	var cases []rules.LabeledCase
+	var cases []authoring.LabeledCase
 	for _, file := range files {
 		data, err := os.ReadFile(file)
 		if err != nil {
@@ -26,7 +26,7 @@ func ReadCases(dir string) ([]rules.LabeledCase, error) {
 		if err := json.Unmarshal(data, &label); err != nil {
 			return nil, fmt.Errorf("%s: %w", file, err)
 		}
-		cases = append(cases, rules.LabeledCase{
+		cases = append(cases, authoring.LabeledCase{
 			Name:    filepath.Base(filepath.Dir(file)),
 			Want:    slices.Concat(label.All, label.Root),
 			Allowed: slices.Concat(label.Allowed, label.Transient),

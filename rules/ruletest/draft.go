@@ -9,6 +9,7 @@ import (
 	"zlog/internal/event"
 	"zlog/parser"
 	"zlog/rules"
+	"zlog/rules/authoring"
 )
 
 const (
@@ -31,7 +32,7 @@ func DraftSignature(ctx context.Context, set *rules.Set, sources []*parser.Sourc
 	}
 	for _, other := range append(others, fallbackCounterexample) {
 		var draft []byte
-		if draft, err = rules.Draft(record, record.Text, other); err != nil {
+		if draft, err = authoring.Draft(record, record.Text, other); err != nil {
 			return nil, nil, err
 		}
 		if err = verifyDraft(ctx, draft); err == nil {

@@ -8,19 +8,20 @@ import (
 	"strings"
 
 	"zlog/rules"
+	"zlog/rules/authoring"
 )
 
 // DriftReport is the result of Drift.
 type DriftReport struct {
-	Files   int                 `json:"files"`
-	Modules []string            `json:"modules"`
-	Texts   []rules.DriftResult `json:"texts"`
+	Files   int                     `json:"files"`
+	Modules []string                `json:"modules"`
+	Texts   []authoring.DriftResult `json:"texts"`
 }
 
 // CheckSourceDrift searches the Go source below roots for the log messages that set matches, to detect messages that
 // have changed upstream. It skips tests, and calls warn for each file that has a syntax error.
 func CheckSourceDrift(set *rules.Set, roots []string, warn func(error)) (*DriftReport, error) {
-	search, r := set.NewDrift(), &DriftReport{Modules: []string{}}
+	search, r := authoring.NewDrift(set), &DriftReport{Modules: []string{}}
 	for _, root := range roots {
 		if err := r.addTree(search, root, warn); err != nil {
 			return nil, err
@@ -33,7 +34,7 @@ func CheckSourceDrift(set *rules.Set, roots []string, warn func(error)) (*DriftR
 	return r, nil
 }
 
-func (r *DriftReport) addTree(search *rules.Drift, root string, warn func(error)) error {
+func (r *DriftReport) addTree(search *authoring.Drift, root string, warn func(error)) error {
 	return filepath.WalkDir(root, func(path string, entry fs.DirEntry, err error) error {
 		if err != nil {
 			return err

@@ -7,6 +7,7 @@ import (
 	"sort"
 
 	"zlog/internal/event"
+	"zlog/internal/textutil"
 )
 
 // Query selects records for Scan. A record matches if Keep accepts its Head, and one of its raw lines both contains
@@ -115,7 +116,7 @@ func (s *fileSearcher) run(ctx context.Context) error {
 // searchBlock examines only the lines of b that contain s.need. Counting the newlines between them is much cheaper than
 // visiting every line.
 func (s *fileSearcher) searchBlock(b []byte) {
-	s.lowered = appendLower(s.lowered[:0], b)
+	s.lowered = textutil.AppendLower(s.lowered[:0], b)
 	s.x.mu.RLock()
 	defer s.x.mu.RUnlock()
 	at := 0
@@ -169,27 +170,6 @@ func (s *fileSearcher) addCurrentRecord() {
 	}
 	s.batch = append(s.batch, id)
 }
-
-// appendLower appends b to dst with ASCII letters in lower case. A lookup table avoids branch mispredictions, which
-// would reduce throughput from 1 GB/s to 80 MB/s.
-func appendLower(dst, b []byte) []byte {
-	n := len(dst)
-	dst = append(dst, b...)
-	for i, c := range dst[n:] {
-		dst[n+i] = lowerTable[c]
-	}
-	return dst
-}
-
-var lowerTable = func() (t [256]byte) {
-	for i := range t {
-		t[i] = byte(i)
-		if 'A' <= i && i <= 'Z' {
-			t[i] += 'a' - 'A'
-		}
-	}
-	return t
-}()
 
 // matchLines calls s.match for each line of b. Records are sorted by line, so one pass pairs lines with records.
 func (s *fileSearcher) matchLines(b []byte) {

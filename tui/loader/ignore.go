@@ -9,10 +9,10 @@ import (
 	"strings"
 	"sync"
 
-	"zlog/internal/analysis"
+	"zlog/internal/decide/assess"
+	"zlog/internal/decide/rank"
 	"zlog/internal/diagnosis"
 	"zlog/internal/fileio"
-	"zlog/internal/report/summary"
 )
 
 const maxIgnoreFileBytes = 8 << 20
@@ -109,15 +109,8 @@ func (s *ignoreList) apply(r *diagnosis.Result) *diagnosis.Result {
 			h.Files = append(h.Files, f)
 		}
 	}
-	events, failed := 0, false
-	for i := range left.Sources {
-		events += left.Sources[i].UsableEvents()
-		failed = failed || left.Sources[i].Error != ""
-	}
-	left.Verdict = analysis.Verdict(left.Diagnoses, events, failed)
-	if left.Verdict == diagnosis.Healthy && (left.CountUnexplained() > 0 ||
-		summary.UnreachableMemberNote(&left) != "") {
-		left.Verdict = diagnosis.NotAssessable
-	}
+	rank.Findings(left.Diagnoses)
+	left.Reason = assess.Reason(&left)
+	left.Verdict = left.Reason.Verdict()
 	return &left
 }

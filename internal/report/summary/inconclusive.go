@@ -28,17 +28,17 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 		}
 		a.Finding, a.Explanation, a.Evidence = about.Finding, about.Explanation, about.Evidence
 		a.Steps, a.FirstStep, a.RemainingSteps = about.Steps, about.FirstStep, about.RemainingSteps
-	case UnreachableMemberNote(r) != "":
+	case r.Reason == diagnosis.MemberLogMissing:
 		a.Headline = "Not enough data: a cluster member is unreachable and its log is missing"
 		a.Explanation = capitalize(EnsurePeriod(UnreachableMemberNote(r)))
-	case countErrors(r.Unrecognized) > 0:
+	case r.Reason == diagnosis.UnknownErrors:
 		a.describeUnknownErrors(r)
-	case hasLimitation(r, diagnosis.EventsOnly):
+	case r.Reason == diagnosis.OnlyEvents:
 		a.Headline = "Not enough data: the controller's log is missing"
-	case hasLimitation(r, diagnosis.NotChecked) && !hasLimitation(r, diagnosis.ShortExcerpt):
+	case r.Reason == diagnosis.FilesSkipped:
 		a.Headline = "Not enough data: part of the input was not checked"
 		a.Explanation = "No problems were found in the rest."
-	case r.Excerpt != nil || hasLimitation(r, diagnosis.WarningsOnly):
+	case r.Reason == diagnosis.TooShort || r.Reason == diagnosis.OnlyWarnings:
 		a.Headline = excerptHeadline(r)
 	default:
 		a.Headline = "Not enough data to rule out a problem"
@@ -53,42 +53,39 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 
 // inputProblem returns a headline and an explanation if the input could not be read or parsed.
 func inputProblem(r *diagnosis.Result) (head, why string) {
-	lines, events, failed := 0, 0, 0
+	lines, records, failed, noticed := 0, 0, 0, false
 	for i := range r.Sources {
 		s := &r.Sources[i]
 		// An evidence file is one record, and a skipped file has a note of its own.
-		if events += s.UsableEvents(); s.Evidence {
+		if records += s.UsableEvents(); s.Evidence {
 			lines += s.Events
 		} else if !slices.Contains(s.Skipped, evidence.NotRecognized) {
 			lines += s.Lines
 		}
-		if s.Error != "" {
+		if noticed = noticed || s.Notice != ""; s.Error != "" {
 			failed++
 		}
 	}
 	const notOpenZiti = "The input does not look like an OpenZiti log. On a systemd host, export one with " +
 		"`journalctl -u ziti-controller` or `journalctl -u ziti-router`."
-	switch {
-	case len(r.Sources) == 0:
-		return "No logs to analyze", ""
-	case failed == len(r.Sources) && lines == 0:
+	switch reason := r.Reason; {
+	case failed > 0 && failed == len(r.Sources) && lines == 0:
 		return "The input could not be read", ""
 	case failed > 0:
 		return fmt.Sprintf("%d of %s could not be read completely", failed,
 				textutil.Count(len(r.Sources), "log", "logs")),
 			"No problems were found in the part that was read."
-	case lines == 0 && slices.ContainsFunc(r.Sources, func(s diagnosis.Source) bool { return s.Notice != "" }):
+	case lines == 0 && (noticed || len(r.Sources) == 0):
 		return "No logs to analyze", ""
-	case lines == 0:
+	case reason == diagnosis.EmptyInput || lines == 0:
 		return "The input is empty", ""
-	case r.Filters.Empty:
+	case reason == diagnosis.EmptyRange:
 		return "No log lines fall within the requested time range", ""
-	case len(r.Inconclusive) > 0:
-		return "", ""
-	case events == 0:
+	case len(r.Inconclusive) > 0: // an error in the input says more
+	case reason == diagnosis.NoRecords:
 		return "No log records recognized in " + textutil.Count(lines, "line", "lines"), notOpenZiti
-	case events*2 < lines && countErrors(r.Unrecognized) == 0:
-		return fmt.Sprintf("Only %d of %s could be parsed", events, textutil.Count(lines, "line", "lines")), notOpenZiti
+	case reason == diagnosis.PoorlyParsed && records*2 < lines:
+		return fmt.Sprintf("Only %d of %s could be parsed", records, textutil.Count(lines, "line", "lines")), notOpenZiti
 	}
 	return "", ""
 }
@@ -96,6 +93,8 @@ func inputProblem(r *diagnosis.Result) (head, why string) {
 func excerptHeadline(r *diagnosis.Result) string {
 	x := r.Excerpt
 	switch {
+	case x == nil && r.Reason == diagnosis.TooShort:
+		return "Not enough data: the logs of one cluster are too short"
 	case x == nil || x.Filtered && x.To.Sub(x.From.Time) >= time.Minute:
 		return "Not enough data: the input has only warnings and errors"
 	case x.From.IsZero() || x.Lines == 1:
@@ -130,10 +129,6 @@ func countErrors(all []diagnosis.Unknown) int {
 		}
 	}
 	return n
-}
-
-func hasLimitation(r *diagnosis.Result, id string) bool {
-	return slices.ContainsFunc(r.NotAssessable, func(u diagnosis.Unassessed) bool { return u.ID == id })
 }
 
 // UnreachableMemberNote describes the first member that is unreachable for a reason that only its missing log could

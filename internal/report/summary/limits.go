@@ -26,7 +26,7 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 	if !r.CheckedAt.IsZero() {
 		out = append(out, "The input has no timestamps, so certificate dates were compared with the current time.")
 	}
-	filtered := r.Excerpt != nil && r.Excerpt.Filtered || hasLimitation(r, diagnosis.WarningsOnly)
+	filtered := r.Excerpt != nil && r.Excerpt.Filtered || r.HasLimitation(diagnosis.WarningsOnly)
 	if filtered && len(r.Inconclusive) == 0 {
 		out = append(out, "The input has only warnings and errors; full logs give a more reliable answer.")
 	}
@@ -104,7 +104,7 @@ func unreadableLogNotes(r *diagnosis.Result) []string {
 			if unread++; unread <= maxNamedUnreadable {
 				out = append(out, "Cannot read "+SourceError(s, dir))
 			}
-		case s.Events > 0 && s.Unparsed > 0 && s.Unparsed*10 >= s.Lines && !hasLimitation(r, diagnosis.MostlyUnparsed):
+		case s.Events > 0 && s.Unparsed > 0 && s.Unparsed*10 >= s.Lines && !r.HasLimitation(diagnosis.MostlyUnparsed):
 			out = append(out, fmt.Sprintf("Not parsed: %d of %s in %s.",
 				s.Unparsed, textutil.Count(s.Lines, "line", "lines"), sourceName(s, dir)))
 		}

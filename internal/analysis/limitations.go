@@ -1,0 +1,104 @@
+package analysis
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
+	"zlog/parser"
+)
+
+// maxUnfilteredWarnings is the most lines that an input of only warnings and errors may have before it is assumed to
+// have been filtered by level.
+const maxUnfilteredWarnings = 10
+
+// filteredInputCaveats reports input that is missing a whole class of lines and therefore cannot support a healthy
+// verdict. Every OpenZiti process logs many lines below the warning level, unless they were filtered out.
+func (r *Session) filteredInputCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
+	records := 0
+	for i := range sources {
+		records += sources[i].Events
+	}
+	isLog := func(s diagnosis.Source) bool { return s.Format != parser.FormatEvents }
+	switch {
+	case r.hasOnlyWarnings(sources) && records > maxUnfilteredWarnings:
+		return []diagnosis.Unassessed{{
+			ID:     diagnosis.WarningsOnly,
+			Reason: "the logs contain only warnings and errors, and most causes appear in other lines",
+			Need:   "the full logs",
+		}}
+	case records > 0 && r.History.Kept() == 0 && !slices.ContainsFunc(sources, isLog):
+		return []diagnosis.Unassessed{{
+			ID:     diagnosis.EventsOnly,
+			Reason: "the input is a controller's event stream, which records changes rather than errors",
+			Need:   "the controller's log",
+		}}
+	}
+	return nil
+}
+
+// mostlyUnparsedCaveats reports input of which most lines were not parsed, naming the source if only one is affected.
+func mostlyUnparsedCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
+	var names []string
+	unparsed, lines := 0, 0
+	for _, s := range sources {
+		// A finding can also rest on a line that no format parses, so a long source counts without any records.
+		if s.MostlyUnparsed() || s.Events == 0 && s.Unparsed > max(s.Continuation, maxExcerptRecords) {
+			names = append(names, filepath.Base(s.Name))
+			unparsed, lines = unparsed+s.Unparsed, lines+s.Lines-s.Blank
+		}
+	}
+	if len(names) == 0 {
+		return nil
+	}
+	where := textutil.Count(len(names), "log", "logs")
+	if len(names) == 1 {
+		where = sourceLabel(names[0])
+	}
+	return []diagnosis.Unassessed{{
+		ID: diagnosis.MostlyUnparsed,
+		Reason: fmt.Sprintf("%s of %s lines in %s were not parsed",
+			textutil.Thousands(unparsed), textutil.Thousands(lines), where),
+		Need: "the logs as OpenZiti wrote them",
+	}}
+}
+
+// droppedLineCaveats returns a limitation for each notice in which a log collector says that it dropped lines.
+func droppedLineCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
+	var limits []diagnosis.Unassessed
+	for i := range sources {
+		for _, what := range sources[i].Lost {
+			limits = append(limits, diagnosis.Unassessed{
+				ID:     diagnosis.LinesLost,
+				Reason: "in " + sourceLabel(filepath.Base(sources[i].Name)) + ", " + what,
+				Need:   "the missing lines",
+			})
+		}
+	}
+	return limits
+}
+
+func sourceLabel(name string) string {
+	if name == "-" {
+		return "the input"
+	}
+	return name
+}
+
+// collectionFailures returns the hosts and logs that "zlog collect" could not read.
+func (r *Session) collectionFailures() []diagnosis.Unassessed {
+	var limits []diagnosis.Unassessed
+	for _, collection := range r.evidence.Collections() {
+		for _, m := range collection.Missed {
+			if m.Required {
+				limits = append(limits, diagnosis.Unassessed{
+					ID: diagnosis.NotCollected, Need: m.What + " from " + m.Target,
+					Reason: fmt.Sprintf("could not collect %s from %s: %s", m.What, m.Target, m.Reason),
+				})
+			}
+		}
+	}
+	return limits
+}

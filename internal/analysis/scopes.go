@@ -1,0 +1,64 @@
+package analysis
+
+import (
+	"slices"
+
+	"zlog/internal/cluster"
+	"zlog/internal/decide/finding"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/rules"
+	"zlog/rules/solve"
+)
+
+// buildScopes returns the input of each cluster, and that of all clusters together. With several clusters, one more
+// scope holds what belongs to none or concerns several.
+func (r *Session) buildScopes(
+	history *cluster.History, all []diagnosis.Source, unknown []rules.UnknownGroup,
+) (scopes []*finding.Scope, whole *finding.Scope) {
+	parts, dials := history.Parts(), r.dialFacts(history)
+	if len(parts) == 1 {
+		whole = r.newScope(history, all, history.View(), dials)
+		scopes = []*finding.Scope{whole}
+	} else {
+		whole = r.newScope(history, all, history.View(), nil)
+		for _, p := range parts {
+			var own []*event.Match
+			dials = slices.DeleteFunc(dials, func(f *event.Match) bool {
+				here := slices.ContainsFunc(p.Nodes, func(n *cluster.Node) bool { return n.Name == f.Node })
+				if here {
+					own = append(own, f)
+				}
+				return here
+			})
+			s := r.newScope(p.History, p.Sources, p.View(), own)
+			if s.Cluster, s.ClusterID = p.Name, p.ID; p.Name == "" {
+				s.Excerpt, s.WarningsOnly = whole.Excerpt, whole.WarningsOnly
+			}
+			scopes = append(scopes, s)
+		}
+		rest := r.newScope(history, all, cluster.View{Facts: history.CrossClusterFacts(), Nodes: whole.Nodes}, dials)
+		rest.History, rest.Blind = nil, history.MixedSources()
+		scopes = append(scopes, rest)
+	}
+	for _, g := range unknown {
+		if !r.analyzer.Accepted.AcceptsUnknown(g.Unknown) {
+			i := slices.IndexFunc(scopes, func(s *finding.Scope) bool { return s.Node(g.Node).Name != "" })
+			s := scopes[(i+len(scopes))%len(scopes)] // the last scope, if its log belongs to no node
+			s.Unknown = append(s.Unknown, g)
+		}
+	}
+	return scopes, whole
+}
+
+func (r *Session) newScope(h *cluster.History, sources []diagnosis.Source, v cluster.View, dials []*event.Match) *finding.Scope {
+	return &finding.Scope{
+		Logs: solve.NewLogs(r.analyzer.Rules, solve.Input{
+			Matches: v.Matches, Facts: slices.Concat(v.Facts, dials), Nodes: v.Nodes,
+			Missing: h.IncompleteLogReason, End: h.EndOf, NodeName: h.ResolveName,
+		}),
+		History: h, Sources: sources, Dials: r.network.Incident, Since: r.from,
+		Excerpt: r.detectExcerpt(sources), WarningsOnly: r.hasOnlyWarnings(sources), Pasted: r.pasted,
+		Blind: append(h.MixedSources(), h.UnreachableMembers()...),
+	}
+}

@@ -1,0 +1,30 @@
+package cluster
+
+import (
+	"slices"
+	"time"
+
+	"zlog/internal/event"
+	"zlog/internal/event/effect"
+)
+
+// RejoinedEmptyAt reports whether a leader found a member's Raft log empty at the given time. The follower logs this
+// as last index 0, and the leader as next index 1.
+func (s *History) RejoinedEmptyAt(at time.Time) bool {
+	return slices.ContainsFunc(s.Matches, func(m *event.Match) bool {
+		return m.At.Equal(at) && (m.Effect == effect.LogShort && m.Capture("last") == "0" || m.Capture("next") == "1")
+	})
+}
+
+// IsRemoved reports whether the last membership change concerning a member, given by name or ID, removed it.
+func (s *History) IsRemoved(member string) bool {
+	if n := s.node(member); n != nil && n.ID != "" {
+		member = n.ID
+	}
+	for _, m := range slices.Backward(s.significant) {
+		if m.Effect == effect.MembersChanged && m.Capture("member") == member {
+			return isRemoval(m)
+		}
+	}
+	return false
+}

@@ -1,0 +1,123 @@
+// Package candidates is the first stage of a decision. It lists everything in the input that could become a finding:
+// diagnosis rules that hold, the lines of each signature, unknown errors and failed evidence checks. It judges nothing.
+package candidates
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"zlog/internal/decide/finding"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/rules"
+	"zlog/rules/solve"
+)
+
+// FromLogs returns the candidates in the logs of one cluster: rules in the order of the pack, signatures by ID, and
+// unknown messages by relevance. It also returns the rules that could be neither confirmed nor ruled out.
+func FromLogs(s *finding.Scope) (all []*finding.Candidate, undecided []diagnosis.Unassessed) {
+	for _, e := range s.Evaluate() {
+		if len(e.Subjects) > 0 {
+			all = append(all, fromRule(s, e))
+		} else if len(e.Missing) > 0 {
+			undecided = append(undecided, diagnosis.Unassessed{ID: e.Rule.ID, Reason: strings.Join(e.Missing, "; ")})
+		}
+	}
+	return slices.Concat(all, fromSignatures(s), fromUnknown(s)), undecided
+}
+
+func newCandidate(s *finding.Scope, kind finding.Kind, id string) *finding.Candidate {
+	return &finding.Candidate{Diagnosis: diagnosis.Diagnosis{ID: id, Cluster: s.Cluster}, Kind: kind, Scope: s}
+}
+
+func fromRule(s *finding.Scope, e solve.Evaluation) *finding.Candidate {
+	c := newCandidate(s, finding.Rule, e.Rule.ID)
+	c.Rule, c.Subjects, c.Symptom, c.DependsOn = e.Rule, e.Subjects, e.Rule.Symptom, e.Rule.DependsOn
+	return c
+}
+
+// fromSignatures returns a candidate for each signature that is the most specific one for some line.
+func fromSignatures(s *finding.Scope) []*finding.Candidate {
+	best := bestSignatures(s)
+	heads := stackHeaders(s, best)
+	var all []*finding.Candidate
+	for _, id := range s.IDs() {
+		sig := s.Rules.Signature(id)
+		if sig == nil || !sig.IsFinding() && sig.Severity == diagnosis.Info {
+			continue
+		}
+		c := newCandidate(s, finding.Signature, id)
+		c.Signature, c.Symptom = sig, sig.Symptom
+		if op := s.Rules.Operation(sig.Operation); op != nil {
+			c.DependsOn = op.DependsOn
+		}
+		for _, m := range s.Of(id) {
+			if best[m.Position()] != sig {
+				continue
+			}
+			if head := heads[m.Position()]; head != nil {
+				c.Stack, m = m, head
+			}
+			c.Lines = append(c.Lines, m)
+		}
+		if len(c.Lines) > 0 {
+			all = append(all, c)
+		}
+	}
+	return all
+}
+
+// bestSignatures returns the most specific signature of each line.
+func bestSignatures(s *finding.Scope) map[event.Position]*rules.Signature {
+	out := make(map[event.Position]*rules.Signature, len(s.Matches))
+	for _, m := range s.Matches {
+		sig := s.Rules.Signature(m.Signature)
+		if best := out[m.Position()]; sig != nil && (best == nil || sig.Specificity() > best.Specificity()) {
+			out[m.Position()] = sig
+		}
+	}
+	return out
+}
+
+// stackHeaders returns the line that precedes each recognized stack trace, keyed by the trace's line, and assigns it
+// the trace's signature in best. A recovered panic is logged on a line of its own, which is better evidence than
+// "goroutine 7 [running]:".
+func stackHeaders(s *finding.Scope, best map[event.Position]*rules.Signature) map[event.Position]*event.Match {
+	by := map[event.Position]*rules.Signature{}
+	for _, m := range s.Matches {
+		if !rules.IsStackDump(m.Text) {
+			continue
+		}
+		if sig := best[m.Position()]; sig != nil && len(sig.Frames) > 0 {
+			by[event.Position{Source: m.Source, Line: m.Line - 1}] = sig
+		}
+	}
+	heads := map[event.Position]*event.Match{}
+	for _, m := range s.Matches {
+		if sig := by[m.Position()]; sig != nil {
+			best[m.Position()] = sig
+			heads[event.Position{Source: m.Source, Line: m.Line + 1}] = m
+		}
+	}
+	return heads
+}
+
+// fromUnknown returns a candidate for each group of unknown messages: the most severe first, then those that recur,
+// then in the order of the log, since the first error of a burst usually causes the others.
+func fromUnknown(s *finding.Scope) []*finding.Candidate {
+	var all []*finding.Candidate
+	for i := range s.Unknown {
+		if g := &s.Unknown[i]; !rules.IsStackDump(g.Text) {
+			c := newCandidate(s, finding.Unknown, g.ID())
+			c.Unknown, c.Lines = g, g.Ends()
+			all = append(all, c)
+		}
+	}
+	slices.SortStableFunc(all, func(x, y *finding.Candidate) int {
+		a, b := x.Unknown, y.Unknown
+		return cmp.Or(cmp.Compare(b.Severity, a.Severity), cmp.Compare(b.Count/10, a.Count/10),
+			a.First.Compare(b.First.Time), cmp.Compare(a.Source, b.Source), cmp.Compare(a.Line, b.Line))
+	})
+	return all
+}

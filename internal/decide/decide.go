@@ -1,0 +1,134 @@
+// Package decide turns matches and facts into findings and a verdict, in one pass through six stages:
+//
+//	candidates ─► judge ─► link ─► rank ─► describe ─► assess
+//
+// Each stage is a package in this directory, and none changes what an earlier one decided.
+package decide
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/decide/assess"
+	"zlog/internal/decide/candidates"
+	"zlog/internal/decide/describe"
+	"zlog/internal/decide/finding"
+	"zlog/internal/decide/judge"
+	"zlog/internal/decide/link"
+	"zlog/internal/decide/rank"
+	"zlog/internal/diagnosis"
+	"zlog/internal/evidence"
+	"zlog/internal/textutil"
+	"zlog/rules"
+	"zlog/rules/solve"
+)
+
+// Input is what a decision is based on.
+type Input struct {
+	Clusters []*finding.Scope
+	Whole    *finding.Scope // the logs of all clusters together
+	Evidence *evidence.Set
+
+	// Complete applies the user's filters to the described findings, and adds the limitations of the input.
+	Complete func(*diagnosis.Result, *evidence.Report)
+	// Selected reports whether those filters would keep a finding.
+	Selected func(*diagnosis.Diagnosis) bool
+}
+
+// Run fills in the findings and the verdict of r, which has the sources, nodes and unrecognized messages.
+func Run(in Input, r *diagnosis.Result) {
+	var all, doubts []*finding.Candidate
+	var undecided []diagnosis.Unassessed
+	listed := make([][]*finding.Candidate, len(in.Clusters))
+	for i, s := range in.Clusters {
+		found, open := candidates.FromLogs(s)
+		listed[i], undecided = append(found, candidates.Doubts(s)...), append(undecided, open...)
+	}
+	report := in.Evidence.Check(candidates.LogsForChecks(in.Whole, slices.Concat(listed...)), time.Now)
+	checks := candidates.FromChecks(in.Whole, report.Outcomes)
+
+	for i, s := range in.Clusters {
+		judged, brief := judge.Run(s, listed[i])
+		r.Interruptions = r.Interruptions.Merge(brief)
+		doubts = append(doubts, finding.OfKind(judged, finding.Doubt)...)
+		all = append(all, slices.DeleteFunc(judged, func(c *finding.Candidate) bool { return c.Kind == finding.Doubt })...)
+	}
+	judge.Checks(checks)
+
+	found, dropped := link.Run(append(all, checks...))
+
+	rank.Sort(found, func(c **finding.Candidate) *diagnosis.Diagnosis { return &(*c).Diagnosis })
+
+	r.Diagnoses = describe.Findings(r, in.Whole, found, dropped, report.Outcomes)
+	r.Signatures, r.NotAssessable = describe.Signatures(in.Clusters, found), mergeUndecided(undecided)
+	in.Complete(r, report)
+
+	assess.Run(r, in.openQuestions(r, doubts), in.firstUnknown(r, all))
+}
+
+// openQuestions describes the doubts of each cluster, except those that the user has accepted or excluded.
+func (in *Input) openQuestions(r *diagnosis.Result, doubts []*finding.Candidate) []assess.Open {
+	open := make([]assess.Open, len(in.Clusters))
+	for i, s := range in.Clusters {
+		open[i].Scope = s
+		for _, c := range doubts {
+			listed := func(sig diagnosis.Signature) bool { return sig.ID == c.ID }
+			if c.Scope == s && in.Selected(&c.Diagnosis) && slices.ContainsFunc(r.Signatures, listed) {
+				open[i].Doubts = append(open[i].Doubts, describe.One(c, r.Nodes))
+			}
+		}
+	}
+	return open
+}
+
+// firstUnknown describes the unknown message that a reader should see first, or returns nil if there is none.
+func (in *Input) firstUnknown(r *diagnosis.Result, all []*finding.Candidate) *diagnosis.Diagnosis {
+	unknown := slices.DeleteFunc(finding.OfKind(all, finding.Unknown), func(c *finding.Candidate) bool {
+		return !c.Reaches(r.Filters.Since.Time)
+	})
+	if len(unknown) == 0 {
+		return nil
+	}
+	c := slices.MaxFunc(unknown, func(a, b *finding.Candidate) int { return a.Severity.Rank() - b.Severity.Rank() })
+	if !in.Selected(&c.Diagnosis) {
+		return nil
+	}
+	d := describe.One(c, r.Nodes)
+	d.Role = diagnosis.RootCause
+	return &d
+}
+
+// maxUndecidedReasons limits the reasons that are listed when a rule could not be assessed in several clusters.
+const maxUndecidedReasons = 3
+
+// mergeUndecided returns one entry for each rule that could not be assessed, in order of ID.
+func mergeUndecided(all []diagnosis.Unassessed) []diagnosis.Unassessed {
+	reasons := map[string][]string{}
+	for _, u := range all {
+		if !slices.Contains(reasons[u.ID], u.Reason) {
+			reasons[u.ID] = append(reasons[u.ID], u.Reason)
+		}
+	}
+	var out []diagnosis.Unassessed
+	for _, id := range textutil.SortedKeys(reasons) {
+		why := reasons[id]
+		if more := len(why) - maxUndecidedReasons; more > 0 {
+			why = append(why[:maxUndecidedReasons], fmt.Sprintf("and %d more", more))
+		}
+		out = append(out, diagnosis.Unassessed{ID: id, Reason: strings.Join(why, "; ")})
+	}
+	return out
+}
+
+// FailedCheck returns the finding for one failed evidence check, or nil if its rule is disabled.
+func FailedCheck(set *rules.Set, o *evidence.Outcome) *diagnosis.Diagnosis {
+	checks := candidates.FromChecks(&finding.Scope{Logs: solve.NewLogs(set, solve.Input{})}, []evidence.Outcome{*o})
+	judge.Checks(checks)
+	if checks, _ = link.Run(checks); len(checks) == 0 {
+		return nil
+	}
+	d := describe.One(checks[0], nil)
+	return &d
+}

@@ -1,0 +1,22 @@
+package decide
+
+import (
+	"zlog/internal/decide/finding"
+	"zlog/internal/diagnosis"
+	"zlog/internal/evidence"
+	"zlog/rules"
+	"zlog/rules/solve"
+)
+
+func decideLogs(set *rules.Set, in solve.Input) *diagnosis.Result {
+	return decideScope(&finding.Scope{Logs: solve.NewLogs(set, in)})
+}
+
+func decideScope(s *finding.Scope) *diagnosis.Result {
+	r := &diagnosis.Result{Nodes: s.Nodes}
+	Run(Input{
+		Clusters: []*finding.Scope{s}, Whole: s, Evidence: &evidence.Set{},
+		Complete: func(*diagnosis.Result, *evidence.Report) {}, Selected: func(*diagnosis.Diagnosis) bool { return true },
+	}, r)
+	return r
+}

@@ -1,0 +1,56 @@
+package describe
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
+	"zlog/rules"
+)
+
+// addBugAndFix adds a known bug and its fix to a finding.
+func addBugAndFix(d *diagnosis.Diagnosis, bug *rules.Bug, version string) {
+	d.Summary += " " + bug.DescribeCauseAndFix(version)
+	fix := bug.NearestFix(version)
+	mentionsFix := func(s diagnosis.Step) bool { return strings.Contains(s.Do, fix) }
+	if fix != "" && !slices.ContainsFunc(d.Remediation, mentionsFix) {
+		d.Remediation = append(d.Remediation, diagnosis.Step{Do: "Upgrade to " + fix + " or a later patch release."})
+	}
+}
+
+// rewriteAsUnaffected describes a line that only a bug's rule matches, in a version that does not have the bug.
+func rewriteAsUnaffected(d *diagnosis.Diagnosis, bug *rules.Bug, version string) {
+	d.Title = "An error resembles a bug that " + version + " does not have"
+	d.Summary = fmt.Sprintf("Other versions log this message because of %s. Here the cause is unknown.", bug.Issue)
+	d.Cause, d.Rivals, d.Defect = "", []diagnosis.AlternativeCause{}, nil
+	d.Remediation = []diagnosis.Step{
+		{Do: "Read the lines before the first occurrence, and the other components' logs from the same time."},
+	}
+}
+
+// listPossibleBugs adds the bugs that an unknown version may have to a finding's possible causes.
+func listPossibleBugs(d *diagnosis.Diagnosis, bugs []*rules.Signature) {
+	for _, sig := range bugs {
+		check := "Compare the symptoms with the issue. It has no released fix."
+		if fixed := sig.Bug.Fixed; len(fixed) > 0 {
+			check = "Check the version. The bug is fixed in " + textutil.And(fixed) + "."
+		}
+		d.Rivals = append(d.Rivals,
+			diagnosis.AlternativeCause{Cause: "Known bug " + sig.Bug.Issue + ": " + sig.Title, Tell: check})
+		d.References = append(d.References, sig.Bug.URL())
+	}
+}
+
+// attributeToBug makes a known bug the explanation of a finding. The ordinary explanation becomes an alternative, and
+// its steps follow those for the bug.
+func attributeToBug(d *diagnosis.Diagnosis, bug *rules.Meaning, version string) {
+	ordinary := *d
+	d.Title, d.Summary, d.Defect = bug.Title, bug.Summary, bug.Signature.Bug.ForReport()
+	d.References, d.Remediation = slices.Concat(bug.References, d.References), slices.Clone(bug.Steps)
+	addBugAndFix(d, bug.Signature.Bug, version)
+	d.Remediation = append(d.Remediation, ordinary.Remediation...)
+	other := diagnosis.AlternativeCause{Cause: ordinary.Title, Tell: ordinary.EstablishedCause()}
+	d.Cause, d.Rivals = "The same message can also have an ordinary cause.", slices.Insert(d.Rivals, 0, other)
+}

@@ -1,0 +1,81 @@
+// Package describe is the fifth stage of a decision. It gives each finding its text, evidence and steps. Everything
+// else about the finding is already decided, and no later stage reads what is written here.
+package describe
+
+import (
+	"cmp"
+	"slices"
+
+	"zlog/internal/decide/finding"
+	"zlog/internal/diagnosis"
+	"zlog/internal/evidence"
+)
+
+// Findings describes ranked findings. r has the sources and nodes, to which it adds how each node is installed. whole
+// holds the logs of all clusters, and dropped the candidates that are no findings.
+func Findings(
+	r *diagnosis.Result, whole *finding.Scope, found, dropped []*finding.Candidate, checks []evidence.Outcome,
+) []diagnosis.Diagnosis {
+	out := make([]diagnosis.Diagnosis, len(found))
+	repaired := map[*finding.Candidate]bool{}
+	for i, c := range found { // causes come before their consequences
+		d := &out[i]
+		*d = One(c, r.Nodes)
+		for _, effect := range found {
+			if slices.Contains(c.Explains, effect.ID) && !slices.Contains(d.Explains, effect.ID) {
+				d.Explains = append(d.Explains, effect.ID)
+			}
+			if effect.Origin == c && c.IsControllerSideOf(effect) && effect.Symptom {
+				addOtherSide(d, effect)
+			}
+		}
+		if h := c.Scope.History; h != nil {
+			repaired[c] = dropCompletedSteps(d, h, repaired[c.Origin])
+			warnOfQuorumRisk(d, h)
+		}
+		d.RuledOut = ruledOut(c, checks)
+	}
+	if len(found) > 0 {
+		addPrecedingUnknown(&out[0], found[0], dropped, r.Nodes)
+	}
+	if whole.History != nil {
+		adaptToInstallations(out, r, whole)
+	}
+	return out
+}
+
+// One describes a candidate on its own. nodes are those of all clusters.
+func One(c *finding.Candidate, nodes []diagnosis.Node) diagnosis.Diagnosis {
+	d := c.Diagnosis
+	d.Remediation, d.Confirm, d.Rivals = []diagnosis.Step{}, []diagnosis.Confirm{}, []diagnosis.AlternativeCause{}
+	d.Explains, d.References = []string{}, []string{}
+	d.Evidence = buildEvidence(c.Scope.Rules, c.Lines, c.Recoveries, c.Supporting)
+	d.Role = cmp.Or(d.Role, diagnosis.Contributing)
+	switch c.Kind {
+	case finding.Rule:
+		describeRule(&d, c)
+		markKeyEvidence(&d, c)
+	case finding.Signature:
+		describeSignature(&d, c)
+	case finding.Check:
+		describeCheck(&d, c)
+	case finding.Unknown:
+		describeUnknown(&d, c, nodes)
+	case finding.Doubt:
+		describeDoubt(&d, c)
+	}
+	if c.Unconfirmed {
+		d.Caveat = "The excerpt is too short to rule out a brief disruption, such as a restart."
+	}
+	quoteError(&d, c, nodes)
+	return d
+}
+
+// addOtherSide adds to a controller's finding the evidence and nodes of the failure that it causes in another program.
+func addOtherSide(d *diagnosis.Diagnosis, other *finding.Candidate) {
+	d.Evidence = append(d.Evidence, buildEvidence(other.Scope.Rules, other.Lines)...)
+	slices.SortStableFunc(d.Evidence, func(a, b diagnosis.Evidence) int { return a.Time.Compare(b.Time.Time) })
+	d.Nodes = slices.Concat(d.Nodes, other.Nodes)
+	slices.Sort(d.Nodes)
+	d.Nodes = slices.Compact(d.Nodes)
+}

@@ -1,0 +1,48 @@
+package describe
+
+import (
+	"strings"
+
+	"zlog/internal/decide/finding"
+	"zlog/internal/diagnosis"
+	"zlog/rules"
+)
+
+// describeDoubt says what the lines of an excerpt mean, when they are harmless, and which logs would settle it.
+func describeDoubt(d *diagnosis.Diagnosis, c *finding.Candidate) {
+	last := c.LastLine()
+	m := c.Scope.Rules.Describe(c.Signature, nil, rules.LineContext{Text: last.Text}, last.Capture)
+	d.Title, d.Summary, d.Cause = m.Title, m.Summary, c.Signature.HarmlessNote
+	d.References = append(d.References, c.Signature.References...)
+	for _, cause := range m.Causes {
+		if cause.Check != "" {
+			d.Rivals = append(d.Rivals, diagnosis.AlternativeCause{Cause: cause.Cause, Tell: cause.Check})
+		}
+	}
+	if c.Rule != nil {
+		d.Cause += " It is also a symptom of " + c.Rule.ID + "."
+	}
+	d.Cause = strings.TrimSpace(d.Cause + " The excerpt does not show whether the problem persisted.")
+	d.Remediation = fullLogExportSteps(c.Scope.Node(d.Nodes[0]).Kind)
+}
+
+// fullLogExportSteps returns the steps that fetch the complete log of a kind of node.
+func fullLogExportSteps(kind diagnosis.Kind) []diagnosis.Step {
+	export := diagnosis.Step{Do: "Export the full log of the process that logged these lines."}
+	switch kind {
+	case diagnosis.Controller:
+		export = journalStep("Export the full log on each controller.", "ziti-controller")
+	case diagnosis.Router:
+		export = journalStep("Export the router's full log.", "ziti-router")
+	case diagnosis.Tunneler:
+		export.Do = "Export the tunneler's full log."
+	}
+	return []diagnosis.Step{
+		export,
+		{Do: "Copy the files to one directory and analyze them together.", Command: "zlog *.log"},
+	}
+}
+
+func journalStep(do, unit string) diagnosis.Step {
+	return diagnosis.Step{Do: do, Command: "sudo journalctl -u " + unit + ` > "$(hostname).log"`}
+}

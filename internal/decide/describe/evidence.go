@@ -1,0 +1,57 @@
+package describe
+
+import (
+	"slices"
+
+	"zlog/internal/decide/finding"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/rules"
+)
+
+// maxEvidence limits the evidence of one finding.
+const maxEvidence = 60
+
+// buildEvidence converts lists of matches to evidence. Earlier lists take precedence if there is too much. Of many lines
+// with the same signature and node, the first three and the last are kept.
+func buildEvidence(set *rules.Set, lists ...[]*event.Match) []diagnosis.Evidence {
+	out := []diagnosis.Evidence{}
+	seen := map[event.Position]bool{}
+	type kind struct{ signature, node string }
+	for _, list := range lists {
+		groups := map[kind][]*event.Match{}
+		for _, m := range list {
+			groups[kind{m.Signature, m.Node}] = append(groups[kind{m.Signature, m.Node}], m)
+		}
+		for _, m := range list {
+			g := groups[kind{m.Signature, m.Node}]
+			if len(out) >= maxEvidence || !slices.Contains(event.Sample(g), m) || seen[m.Position()] {
+				continue
+			}
+			seen[m.Position()] = true
+			e := diagnosis.Evidence{
+				Source: m.Source, Line: m.Line, Node: m.Node, Signature: m.Signature, Text: m.Text, Count: m.Count,
+				Time: diagnosis.Time{Time: m.Time}, Last: diagnosis.Time{Time: m.Last},
+			}
+			if sig := set.Signature(m.Signature); sig != nil {
+				e.Says = sig.Title
+			}
+			for i := 3; i < len(g)-1 && m == g[2]; i++ { // the third line stands for those omitted
+				e.Count, e.Last.Time = e.Count+g[i].Count, g[i].Last
+			}
+			out = append(out, e)
+		}
+	}
+	return out
+}
+
+// markKeyEvidence marks the lines that show the cause or the recovery.
+func markKeyEvidence(d *diagnosis.Diagnosis, c *finding.Candidate) {
+	key := map[event.Position]bool{}
+	for _, m := range event.Logged(slices.Concat(c.Best.Evidence, c.Recoveries)...) {
+		key[m.Position()] = true
+	}
+	for i, e := range d.Evidence {
+		d.Evidence[i].Key = key[event.Position{Source: e.Source, Line: e.Line}]
+	}
+}

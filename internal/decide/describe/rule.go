@@ -1,0 +1,98 @@
+package describe
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"zlog/internal/decide/finding"
+	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
+	"zlog/rules"
+)
+
+// describeRule fills in the headline, summary, cause and steps of a diagnosis rule.
+func describeRule(d *diagnosis.Diagnosis, c *finding.Candidate) {
+	rule, value := c.Rule, placeholderValues(c)
+	d.Title, d.Prevention = rule.Title, strings.TrimSpace(rule.Prevention)
+	d.Rivals, d.References = append(d.Rivals, rule.Alternatives.Get()...), append(d.References, rule.References...)
+	d.Summary = rules.Fill(cmp.Or(c.Best.Variant.Summary, rule.Summary), value)
+	d.Cause = rules.Fill(strings.TrimSpace(rule.Cause), value)
+	d.Headline = fillHeadline(c, value)
+	steps := rule.Remedy.Get()
+	if after := rule.AfterRecovery.Get(); len(after) > 0 && d.Status == diagnosis.Resolved {
+		steps, d.AfterRecovery = after, true
+	}
+	for _, st := range c.Scope.Rules.Steps(steps, value, d.Evidence...) {
+		if anyNodeInVersionRange(st.Versions, c) {
+			d.Remediation = append(d.Remediation, st)
+		}
+	}
+	for _, check := range rule.Confirm.Get() {
+		var ok bool
+		if check.Command, ok = rules.FillCommand(check.Command, value); ok {
+			check.Expect = rules.Fill(check.Expect, value)
+			d.Confirm = append(d.Confirm, check)
+		}
+	}
+	for i := 0; c.Scope.Dials != nil && i < len(c.Best.Evidence); i++ {
+		d.Dial = cmp.Or(d.Dial, c.Scope.Dials(c.Best.Evidence[i]))
+	}
+}
+
+// placeholderValues returns the values that the text of a rule may refer to.
+func placeholderValues(c *finding.Candidate) rules.ValueFunc {
+	return func(name string) string {
+		switch name {
+		case "nodes":
+			return strings.Join(c.Nodes, ", ")
+		case "incident-start":
+			return journalTime(c.From.Add(-time.Minute))
+		case "incident-end":
+			return journalTime(c.Until.Add(time.Minute))
+		case "count":
+			return strconv.Itoa(c.Count)
+		}
+		return c.Scope.Value(name, c.Best)
+	}
+}
+
+// fillHeadline fills in the headline that suits the variant and status of c. It returns "" if the rule has none or a
+// value is unknown, so that the title is shown instead. {duration} is how long a resolved problem lasted.
+func fillHeadline(c *finding.Candidate, value rules.ValueFunc) string {
+	template := c.Rule.Headline
+	if c.Status == diagnosis.Resolved {
+		template = c.Rule.ResolvedHeadline
+	}
+	complete := true
+	headline := rules.Substitute(cmp.Or(c.Best.Variant.Headline, template), func(name string) string {
+		v := value.First(name)
+		if name == "duration" && c.Until.After(c.From.Time) {
+			v = textutil.Duration(c.Until.Sub(c.From.Time))
+		}
+		complete = complete && v != "" && v != diagnosis.ThisNode
+		return v
+	})
+	if !complete {
+		return ""
+	}
+	return headline
+}
+
+// journalTime formats t for journalctl's --since and --until, or returns "" if t has no real date.
+func journalTime(t time.Time) string {
+	if t.Year() <= 1970 {
+		return ""
+	}
+	return t.UTC().Format("2006-01-02 15:04 UTC")
+}
+
+// anyNodeInVersionRange reports whether one of the nodes of c runs a version in the range versions. It also returns
+// true if the range is empty or invalid, or if there are no nodes.
+func anyNodeInVersionRange(versions string, c *finding.Candidate) bool {
+	r, ok := rules.ParseVersionRange(versions)
+	return versions == "" || !ok || len(c.Nodes) == 0 ||
+		slices.ContainsFunc(c.Nodes, func(n string) bool { return r.Contains(c.Scope.Node(n).Version) })
+}

@@ -1,0 +1,77 @@
+package describe
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"time"
+
+	"zlog/internal/decide/finding"
+	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
+	"zlog/rules"
+)
+
+// describeSignature fills in the title, summary, causes and steps of a finding that rests on one signature.
+func describeSignature(d *diagnosis.Diagnosis, c *finding.Candidate) {
+	set, last, bug := c.Scope.Rules, c.LastLine(), c.Signature.Bug
+	value := last.Capture
+	if c.Stack != nil {
+		value = func(name string) string { return cmp.Or(last.Capture(name), c.Stack.Capture(name)) }
+	}
+	node := c.Scope.Node(last.Node)
+	at := rules.LineContext{Text: last.Text, Kind: node.Kind, Version: node.Version}
+	m := set.Describe(c.Signature, c.Reason, at, value)
+	d.Title, d.Summary, d.Defect = m.Title, m.Summary, bug.ForReport()
+	d.Remediation, d.References = append(d.Remediation, m.Steps...), append(d.References, m.References...)
+	d.Cause, d.Rivals = rules.SplitCauses(m)
+	if len(m.Steps) == 0 && m.Remedy != "" {
+		d.Remediation = append(d.Remediation, diagnosis.Step{Do: m.Remedy})
+	}
+	switch {
+	case c.Bugs.RuledOut:
+		rewriteAsUnaffected(d, bug, node.Version)
+	case bug != nil:
+		addBugAndFix(d, bug, node.Version)
+	case c.Bugs.Confirmed != nil:
+		attributeToBug(d, set.Describe(c.Bugs.Confirmed, nil, at, value), node.Version)
+	default:
+		listPossibleBugs(d, c.Bugs.Possible)
+	}
+	if c.Recurrence != nil {
+		d.Summary = describeRecurrence(c.Pattern, c.Recurrence) + " " + d.Summary
+	}
+}
+
+// describeRecurrence describes how brief failures add up to a problem.
+func describeRecurrence(pattern diagnosis.Pattern, p *finding.Recurrence) string {
+	span := textutil.Duration(p.Last.Sub(p.From))
+	subject := ""
+	// Tokens and session IDs identify a subject, but mean nothing to a reader and may be secret.
+	if names := strings.ToLower(strings.Join(p.Captures, " ")); p.Subject != "" &&
+		!strings.Contains(names, "token") && !strings.Contains(names, "session") {
+		subject = textutil.Clip(p.Subject, 100)
+		if len(p.Captures) == 1 && p.Captures[0] != "error" {
+			subject = p.Captures[0] + " " + subject
+		}
+		subject = " (" + subject + ")"
+	}
+	switch pattern {
+	case diagnosis.Frequent:
+		return fmt.Sprintf("The failure recurred %d times in %s%s.", p.Count, span, subject)
+	case diagnosis.Persistent:
+		return fmt.Sprintf("The failure recurred %d times in %s with no success in between%s.", p.Count, span, subject)
+	case diagnosis.Widespread:
+		return fmt.Sprintf("There were %d separate failures in %s, far more than usual.", p.Count, span)
+	case diagnosis.Rising:
+		return fmt.Sprintf("The failure recurred %d times in %s, far more often than before%s.", p.Count, span, subject)
+	case diagnosis.Periodic:
+		when := "every " + textutil.Duration(p.Period)
+		if (p.Period - 24*time.Hour).Abs() <= 10*time.Minute {
+			when = "daily at " + p.From.UTC().Format("15:04") + " UTC"
+		}
+		return fmt.Sprintf("The failure recurred %s, %d times, which suggests a scheduled job%s.",
+			when, p.Count, subject)
+	}
+	return ""
+}

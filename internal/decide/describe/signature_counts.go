@@ -1,0 +1,71 @@
+package describe
+
+import (
+	"cmp"
+	"slices"
+
+	"zlog/internal/decide/finding"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+)
+
+// Signatures counts the matches of each signature in the requested time range, and names the finding that accounts for
+// them. A signature counts as explained only if it is in every cluster.
+func Signatures(scopes []*finding.Scope, found []*finding.Candidate) []diagnosis.Signature {
+	by := map[string]*diagnosis.Signature{}
+	for _, s := range scopes {
+		explainedBy := explainers(s, found)
+		for _, m := range s.Matches {
+			t := by[m.Signature]
+			if !m.At.IsZero() && m.LastAt.Before(s.Since) {
+				continue
+			}
+			if t == nil {
+				sig := s.Rules.Signature(m.Signature)
+				t = &diagnosis.Signature{ID: sig.ID, Title: sig.Title, Severity: sig.Severity, Normal: sig.HarmlessNote,
+					First: diagnosis.Time{Time: m.At}, ExplainedBy: explainedBy[sig.ID]}
+				by[sig.ID] = t
+			}
+			t.Count, t.Last.Time = t.Count+m.Count, event.Later(t.Last.Time, m.LastAt)
+			if m.At.Before(t.First.Time) {
+				t.First.Time = m.At
+			}
+			if i, known := slices.BinarySearch(t.Nodes, m.Node); !known {
+				t.Nodes = slices.Insert(t.Nodes, i, m.Node)
+				if explainedBy[t.ID] == "" {
+					t.ExplainedBy = ""
+				}
+			}
+		}
+	}
+	out := []diagnosis.Signature{}
+	for _, t := range by {
+		out = append(out, *t)
+	}
+	slices.SortFunc(out, func(a, b diagnosis.Signature) int {
+		return cmp.Or(cmp.Compare(b.Severity.Rank(), a.Severity.Rank()), cmp.Compare(a.ID, b.ID))
+	})
+	return out
+}
+
+// explainers returns, for each signature in a cluster's logs, the rule or else the check that accounts for it.
+func explainers(s *finding.Scope, found []*finding.Candidate) map[string]string {
+	by := map[string]string{}
+	for _, c := range slices.SortedStableFunc(slices.Values(found), func(a, b *finding.Candidate) int {
+		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.ID, b.ID))
+	}) {
+		lines, listed := c.Lines, []string(nil)
+		if c.Kind == finding.Rule && c.Scope == s {
+			lines, listed = c.AllLines(), c.Rule.Evidence
+		} else if c.Kind != finding.Check {
+			continue
+		}
+		for _, m := range lines {
+			by[m.Signature] = cmp.Or(by[m.Signature], c.ID)
+		}
+		for _, id := range listed {
+			by[id] = cmp.Or(by[id], c.ID)
+		}
+	}
+	return by
+}

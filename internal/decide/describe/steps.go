@@ -1,0 +1,44 @@
+package describe
+
+import (
+	"slices"
+	"strings"
+
+	"zlog/internal/cluster"
+	"zlog/internal/diagnosis"
+)
+
+// dropCompletedSteps deletes the steps that the logs show to be done already: the removal of a member, or the whole
+// procedure if a member was reset and that resolved the finding. It reports the latter. causeWasReset is that result
+// for the finding's cause.
+func dropCompletedSteps(d *diagnosis.Diagnosis, h *cluster.History, causeWasReset bool) bool {
+	resets := causeWasReset || slices.ContainsFunc(d.Remediation, func(step diagnosis.Step) bool {
+		return step.Impact == diagnosis.ImpactReset
+	})
+	if resets && d.Status == diagnosis.Resolved && h.RejoinedEmptyAt(d.Until.Time) {
+		d.Remediation = []diagnosis.Step{}
+		return true
+	}
+	d.Remediation = slices.DeleteFunc(d.Remediation, func(step diagnosis.Step) bool {
+		return step.Impact == diagnosis.ImpactRemove && step.Member != "" && h.IsRemoved(step.Member)
+	})
+	return false
+}
+
+// warnOfQuorumRisk adds to each step that stops, removes or resets a member what that means for quorum.
+func warnOfQuorumRisk(d *diagnosis.Diagnosis, h *cluster.History) {
+	for i, warning := range h.QuorumRisks(d.Remediation, d.Nodes) {
+		if warning != "" {
+			d.Remediation[i].Danger = appendSentence(d.Remediation[i].Danger, warning)
+		}
+	}
+}
+
+// appendSentence appends a sentence to a warning, adding a period to the warning if needed.
+func appendSentence(danger, more string) string {
+	danger = strings.TrimSpace(danger)
+	if danger != "" && !strings.ContainsAny(danger[len(danger)-1:], ".!?") {
+		danger += "."
+	}
+	return strings.TrimSpace(danger + " " + more)
+}

@@ -1,0 +1,51 @@
+package finding
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/cluster"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/parser"
+	"zlog/rules"
+	"zlog/rules/solve"
+)
+
+// A Scope is the input of one cluster, which is decided as if it were the only one.
+type Scope struct {
+	*solve.Logs
+	Cluster   string // its name; "" for the only cluster, and for the logs that belong to none
+	ClusterID string
+	History   *cluster.History
+	Sources   []diagnosis.Source
+	Unknown   []rules.UnknownGroup
+	Dials     func(fact *event.Match) *diagnosis.DialIncident // describes the failing dials behind a fact; may be nil
+	Since     time.Time                                       // the start of the requested time range
+
+	// The quality of the input, which limits what can be concluded from it.
+	Excerpt      *diagnosis.Excerpt      // set if it is only a fragment of a log
+	WarningsOnly bool                    // it was reduced to warnings and errors, so it has no success lines
+	Blind        []diagnosis.Unassessed  // limitations that could hide a problem, such as the missing log of an unreachable member
+	Pasted       map[event.Position]bool // lines in no log format that were taken to be pasted messages
+}
+
+// Source returns the statistics of a source, or zero values if it is unknown.
+func (s *Scope) Source(name string) *diagnosis.Source {
+	if i := slices.IndexFunc(s.Sources, func(x diagnosis.Source) bool { return x.Name == name }); i >= 0 {
+		return &s.Sources[i]
+	}
+	return &diagnosis.Source{}
+}
+
+// Parse parses a record again, since a match keeps only its text.
+func Parse(text string) *event.Event {
+	return rules.ParseRecord(text, func(text string, emit func(*event.Event)) {
+		sources, _ := parser.Expand([]string{"-"}, strings.NewReader(text), parser.DefaultLimits())
+		for _, s := range sources {
+			s.Read(context.Background(), parser.Options{}, emit)
+		}
+	})
+}

@@ -1,0 +1,62 @@
+package judge
+
+import (
+	"slices"
+
+	"zlog/internal/decide/finding"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+)
+
+// An attribution records which lines the judged rules already account for: their own, and similar lines from the same
+// time. A rule that is only a symptom leaves its lines to signatures that name a cause.
+type attribution struct {
+	lines   map[event.Position]*finding.Candidate
+	similar map[similarityKey][]*finding.Candidate
+}
+
+// similarityKey groups similar lines. If a signature matches a rule's lines but the rule does not name it, only its
+// lines about the same address are similar.
+type similarityKey struct{ signature, node, address string }
+
+const anyNode, anyAddress = "", "*"
+
+func (j *judge) newAttribution(found []*finding.Candidate) attribution {
+	a := attribution{map[event.Position]*finding.Candidate{}, map[similarityKey][]*finding.Candidate{}}
+	for _, c := range found {
+		if c.Symptom {
+			continue
+		}
+		for _, m := range slices.Concat(c.Lines, c.Supporting) {
+			a.lines[m.Position()] = c
+		}
+		for _, m := range c.AllLines() {
+			a.add(similarityKey{m.Signature, m.Node, anyAddress}, c)
+		}
+		for _, sig := range c.Rule.Evidence {
+			a.add(similarityKey{sig, anyNode, anyAddress}, c)
+		}
+	}
+	for _, m := range j.Matches {
+		if c, address := a.lines[m.Position()], m.Capture("address"); c != nil && address != "" {
+			a.add(similarityKey{m.Signature, m.Node, address}, c)
+		}
+	}
+	return a
+}
+
+func (a attribution) add(k similarityKey, c *finding.Candidate) {
+	if !slices.Contains(a.similar[k], c) {
+		a.similar[k] = append(a.similar[k], c)
+	}
+}
+
+func (a attribution) explains(m *event.Match) bool {
+	during := func(c *finding.Candidate) bool {
+		return diagnosis.AnyOverlaps(c.Occurrences, m.At.Add(-event.Nearby), m.LastAt.Add(event.Nearby))
+	}
+	return a.lines[m.Position()] != nil ||
+		slices.ContainsFunc(a.similar[similarityKey{m.Signature, m.Node, anyAddress}], during) ||
+		slices.ContainsFunc(a.similar[similarityKey{m.Signature, anyNode, anyAddress}], during) ||
+		slices.ContainsFunc(a.similar[similarityKey{m.Signature, m.Node, m.Capture("address")}], during)
+}

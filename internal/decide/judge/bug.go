@@ -1,0 +1,70 @@
+package judge
+
+import (
+	"cmp"
+	"slices"
+
+	"zlog/internal/decide/finding"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/rules"
+)
+
+// maxPossibleBugs limits the bugs that are suggested when the version is unknown.
+const maxPossibleBugs = 3
+
+// A bugMatch is a match of a known bug's signature on a line that may also have an ordinary cause.
+type bugMatch struct {
+	*event.Match
+	sig *rules.Signature
+}
+
+// bugMatches returns the matches of known bugs by line.
+func (j *judge) bugMatches() map[event.Position][]bugMatch {
+	if j.bugs == nil {
+		j.bugs = map[event.Position][]bugMatch{}
+		for _, m := range j.Matches {
+			if sig := j.Rules.Signature(m.Signature); sig != nil && sig.Bug != nil {
+				j.bugs[m.Position()] = append(j.bugs[m.Position()], bugMatch{m, sig})
+			}
+		}
+	}
+	return j.bugs
+}
+
+// judgeBugs compares the logged version with the known bugs that can cause the lines of c. An inconclusive bug is only
+// a possible explanation unless the version is known to have it.
+func (j *judge) judgeBugs(c *finding.Candidate) {
+	version, bug := j.Node(c.LastLine().Node).Version, c.Signature.Bug
+	if bug == nil {
+		if j.findBugs(c); c.Bugs.Confirmed == nil {
+			return
+		}
+		bug = c.Bugs.Confirmed.Bug
+	} else if c.Bugs.RuledOut = bug.RuledOut(version); c.Bugs.RuledOut {
+		c.Severity = diagnosis.Warning
+	}
+	if !bug.Explains(version) {
+		c.Confidence = diagnosis.Possible
+	}
+}
+
+// findBugs finds the known bugs that log the same lines as an ordinary signature. A bug explains them if the logged
+// version has it, or if the version is unknown and the bug's text is the innermost recognized error.
+func (j *judge) findBugs(c *finding.Candidate) {
+	var all []bugMatch
+	for _, m := range c.Lines {
+		all = append(all, j.bugMatches()[m.Position()]...)
+	}
+	slices.SortStableFunc(all, func(a, b bugMatch) int { return cmp.Compare(a.sig.ID, b.sig.ID) })
+	for _, x := range slices.CompactFunc(all, func(a, b bugMatch) bool { return a.sig == b.sig }) {
+		has, known := x.sig.Bug.Affects(j.Node(x.Node).Version)
+		if has && known || !known && c.Reason == nil && x.Capture(rules.InnermostCapture) != "" {
+			c.Bugs.Confirmed = x.sig
+			return
+		}
+		if !known && len(c.Bugs.Possible) < maxPossibleBugs {
+			c.Bugs.Possible = append(c.Bugs.Possible, x.sig)
+		}
+	}
+}

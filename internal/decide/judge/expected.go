@@ -1,0 +1,154 @@
+package judge
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/decide/finding"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/internal/event/effect"
+)
+
+// interval is a closed span of time.
+type interval struct{ from, to time.Time }
+
+// lifecycle records when a node's program was running.
+type lifecycle struct {
+	starts []time.Time // in order
+	idle   []interval  // when it was stopped or its host was asleep; in order and disjoint
+}
+
+// minSleep is how long the log of a client must pause before its host is assumed to have been asleep.
+const minSleep = 15 * time.Minute
+
+// lifecycle returns the starts and pauses of a node.
+func (j *judge) lifecycle(node string) *lifecycle {
+	if j.lifecycles == nil {
+		j.lifecycles = j.findLifecycles()
+	}
+	return cmp.Or(j.lifecycles[node], &lifecycle{})
+}
+
+func (j *judge) findLifecycles() map[string]*lifecycle {
+	all, stopped := map[string]*lifecycle{}, map[string]time.Time{}
+	for _, m := range j.Matches {
+		if m.At.IsZero() || m.Effect == "" && m.Silence < minSleep {
+			continue
+		}
+		l := all[m.Node]
+		if l == nil {
+			l = &lifecycle{}
+			all[m.Node] = l
+		}
+		switch m.Effect {
+		case effect.Stopping, effect.Stopped, effect.RouterStopping:
+			stopped[m.Node] = cmp.Or(stopped[m.Node], m.At)
+		case effect.Starting, effect.Started, effect.RouterStarting:
+			l.starts = append(l.starts, m.At)
+			l.addIdle(cmp.Or(stopped[m.Node], m.At.Add(-m.Silence)), m.At)
+			delete(stopped, m.Node)
+		default:
+			kind := j.Node(m.Node).Kind
+			if m.Silence >= minSleep && (kind == diagnosis.Tunneler || kind == diagnosis.Client) {
+				l.addIdle(m.At.Add(-m.Silence), m.At)
+			}
+		}
+	}
+	return all
+}
+
+func (l *lifecycle) addIdle(from, to time.Time) {
+	if n := len(l.idle); n > 0 {
+		from = event.Later(from, l.idle[n-1].to)
+	}
+	if to.After(from) {
+		l.idle = append(l.idle, interval{from, to})
+	}
+}
+
+// idleBetween returns how long the program did not run between two times.
+func (l *lifecycle) idleBetween(from, to time.Time) time.Duration {
+	var total time.Duration
+	i, _ := slices.BinarySearchFunc(l.idle, from, func(v interval, t time.Time) int { return v.to.Compare(t) })
+	for _, v := range l.idle[i:] {
+		if !v.from.Before(to) {
+			break
+		}
+		total += min(v.to.Sub(from), to.Sub(from)) - max(0, v.from.Sub(from))
+	}
+	return total
+}
+
+// expectedEventWindows are the times at which failures are side effects of an expected event.
+type expectedEventWindows struct {
+	sv       *judge
+	events   []interval            // short transient events, which explain any retried failure
+	restarts map[string][]interval // by node; they explain failures to reach that node, however long they take
+}
+
+// maxSideEffect is how long a transient event may last and still explain failures that do not name its node.
+const maxSideEffect = 30 * time.Minute
+
+func newExpectedEventWindows(sv *judge, found []*finding.Candidate) *expectedEventWindows {
+	x := &expectedEventWindows{sv: sv, restarts: map[string][]interval{}}
+	around := func(from, to time.Time) interval { return interval{from.Add(-event.Nearby), to.Add(event.Nearby)} }
+	for _, d := range found {
+		for _, o := range d.Occurrences {
+			if d.Transient && o.End().Sub(o.From.Time) <= maxSideEffect {
+				x.events = append(x.events, around(o.From.Time, o.End()))
+			}
+		}
+	}
+	for _, f := range sv.Of("fact:restart") {
+		all, v := x.restarts[f.Node], around(f.At, f.LastAt)
+		if n := len(all); n > 0 && !v.from.After(all[n-1].to) { // such as a second restart to install a snapshot
+			all, v.from = all[:n-1], all[n-1].from
+		}
+		x.restarts[f.Node] = append(all, v)
+	}
+	return x
+}
+
+// explains reports whether e lies entirely within an expected event.
+func (x *expectedEventWindows) explains(e *episode) bool {
+	contains := func(v interval) bool { return !e.from.Before(v.from) && !event.Later(e.last, e.until).After(v.to) }
+	if slices.ContainsFunc(x.events, contains) {
+		return true
+	}
+	if len(x.restarts) == 0 {
+		return false
+	}
+	peer := ""
+	for _, m := range event.Sample(e.lines) {
+		peer = cmp.Or(peer, x.sv.Peer(m))
+	}
+	return peer != "" && slices.ContainsFunc(x.restarts[peer], contains)
+}
+
+// summarizeInterruptions returns the summary of brief episodes, or nil if there are none. Isolated lines are not
+// interruptions.
+func summarizeInterruptions(brief []episode) *diagnosis.Interruptions {
+	var sum *diagnosis.Interruptions
+	brief = slices.DeleteFunc(brief, func(e episode) bool { return e.end == stillOpen && e.last.Equal(e.from) })
+	for i := range brief {
+		brief[i].last = event.Later(brief[i].last, brief[i].until)
+	}
+	slices.SortStableFunc(brief, byStart)
+	for _, run := range splitAtGaps(brief, 0) {
+		e := mergeEpisodes(run)
+		if e.last.Sub(e.from) < time.Second {
+			continue
+		}
+		one := &diagnosis.Interruptions{Count: 1, LongestMS: e.last.Sub(e.from).Milliseconds(),
+			First: diagnosis.Time{Time: e.from}, Last: diagnosis.Time{Time: e.last}}
+		for _, m := range e.lines {
+			one.Signatures = append(one.Signatures, m.Signature)
+		}
+		slices.Sort(one.Signatures)
+		one.Signatures = slices.Compact(one.Signatures)
+		sum = sum.Merge(one)
+	}
+	return sum
+}

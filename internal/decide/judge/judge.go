@@ -1,0 +1,80 @@
+// Package judge is the second stage of a decision. It decides which lines of each candidate are a problem, and sets the
+// status, times, severity and confidence that follow from them. A line counts for one candidate: rules are judged
+// first, and the lines that they account for are not judged again. docs/design/episodes.md describes the model.
+package judge
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/decide/finding"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/internal/textutil"
+)
+
+// A judge holds what is known about the logs of one cluster while its candidates are judged.
+type judge struct {
+	*finding.Scope
+	expected *expectedEventWindows
+	brief    []episode // failures that recovered, and are not part of any finding
+
+	lifecycles map[string]*lifecycle         // cache for lifecycle
+	restarts   []time.Time                   // cache for restartTimes
+	bugs       map[event.Position][]bugMatch // cache for bugMatches
+}
+
+// Run judges the candidates in the logs of one cluster. It returns those that stand, in the same order, and a summary
+// of the brief failures that recovered, which is nil if there were none.
+func Run(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candidate, *diagnosis.Interruptions) {
+	j := &judge{Scope: s}
+	found := j.judgeRules(finding.OfKind(all, finding.Rule))
+	j.expected = newExpectedEventWindows(j, found)
+	out := slices.Concat(found, j.judgeSignatures(finding.OfKind(all, finding.Signature), found))
+	for _, c := range out {
+		j.limitToInput(c)
+	}
+	for _, c := range all {
+		switch {
+		case c.Kind == finding.Unknown:
+			j.judgeUnknown(c)
+		case c.Kind != finding.Doubt || !j.judgeDoubt(c, out):
+			continue
+		}
+		out = append(out, c)
+	}
+	j.brief = slices.DeleteFunc(j.brief, func(e episode) bool { return event.Later(e.last, e.until).Before(s.Since) })
+	return out, summarizeInterruptions(j.brief)
+}
+
+// Checks judges failed evidence checks. They describe the present state, so they have no times of their own.
+func Checks(all []*finding.Candidate) {
+	for _, c := range all {
+		nodes := map[string]bool{}
+		for _, one := range append([]*finding.Candidate{c}, c.Others...) {
+			if one.Rule != nil {
+				one.Best, one.Nodes = solutions(one)[0], one.Outcome.Nodes[:1]
+				one.Severity, one.Confidence = cmp.Or(one.Best.Variant.Severity, one.Rule.Severity), one.Best.Variant.Confidence
+			}
+			for _, n := range one.Outcome.Nodes {
+				nodes[n] = true
+			}
+		}
+		c.Nodes = textutil.SortedKeys(nodes)
+	}
+}
+
+// summarizeLines sets the count and the first and last times of c, and returns the nodes that logged its lines.
+func summarizeLines(c *finding.Candidate) []string {
+	nodes := map[string]bool{}
+	for _, m := range c.Lines {
+		if !m.At.IsZero() && c.First.IsZero() {
+			c.First.Time = m.At
+		}
+		c.Last.Time = event.Later(c.Last.Time, m.LastAt)
+		c.Count += m.Count
+		nodes[m.Node] = true
+	}
+	return textutil.SortedKeys(nodes)
+}

@@ -1,0 +1,332 @@
+package judge
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/internal/textutil"
+	"zlog/rules"
+	"zlog/rules/solve"
+)
+
+const (
+	defaultLimit = 5 * time.Minute
+	// seriesGap is the longest pause between episodes that belong to the same trouble.
+	seriesGap = 30 * time.Minute
+	// familiarAfter is how many times a failure must have recovered before a brief open episode is expected to.
+	familiarAfter = 2
+	// demandPatience is how long a failure that depends on demand must be absent before it is considered over.
+	demandPatience = time.Hour
+)
+
+// retryPolicy is the complete retry behavior of one signature.
+type retryPolicy struct {
+	limit    time.Duration
+	subject  []string
+	success  []string
+	once     bool
+	onDemand bool
+	provable bool                     // every recovery of an on-demand failure logs a success line
+	noise    *rules.HarmlessCondition // its Times, In and Same; nil if no rate is harmless
+	rateOnly bool                     // a brief episode is not harmless, only a rare one
+}
+
+// newRetryPolicy returns how the failures of sig are retried, or nil if they are not. The "lasts", "recovers" and "times"
+// keys in the rule's "harmless" section take precedence over its "retried" section.
+func newRetryPolicy(s *rules.Set, sig *rules.Signature) *retryPolicy {
+	p := &retryPolicy{onDemand: s.IsOnDemand(sig.Operation)}
+	if a := s.Operation(sig.Operation); a != nil {
+		p.success = a.Success
+	}
+	if p.applyHarmless(s.HarmlessConditions(sig)) {
+		return p
+	}
+	r := s.RetrySettings(sig)
+	if r == nil {
+		return nil
+	}
+	p.limit, p.subject, p.once = cmp.Or(r.Limit.Duration, defaultLimit), r.Subject, r.Once
+	p.success = slices.Concat(p.success, r.Success)
+	p.provable = p.onDemand && len(r.Success) > 0
+	if r.Noise > 0 {
+		p.noise = &rules.HarmlessCondition{Times: r.Noise, In: rules.Span{Duration: time.Hour}}
+	}
+	return p
+}
+
+// applyHarmless configures p from the conditions in cs that depend on episodes, and reports whether there are any.
+func (p *retryPolicy) applyHarmless(cs []rules.HarmlessCondition) bool {
+	found := false
+	p.once = true
+	for i := range cs {
+		c := &cs[i]
+		if !c.DependsOnEpisode() {
+			continue
+		}
+		found = true
+		p.limit = max(p.limit, c.Lasts.Duration, c.Recovers.Duration)
+		p.once = p.once && (c.Recovers.Duration > 0 || c.Lasts.Duration == 0)
+		if len(c.Same) > 0 {
+			p.subject = c.Same
+		}
+		if c.Times > 0 && c.Recovers.Duration == 0 {
+			p.noise = c
+		}
+	}
+	if found && p.limit == 0 {
+		p.limit, p.once, p.rateOnly = defaultLimit, false, true
+	}
+	return found
+}
+
+// harmlessUntimed reports whether m, one of n matches without a time, is harmless. Its duration is unknown, so only a
+// later success line or a limit on the total count can show that.
+func (p *retryPolicy) harmlessUntimed(sv *judge, m *event.Match, n int) bool {
+	if p.rateOnly && p.noise.In.Duration == 0 {
+		return n <= p.noise.Times
+	}
+	return slices.ContainsFunc(p.success, func(id string) bool {
+		all := sv.Of(id)
+		i, _ := slices.BinarySearchFunc(all, &event.Match{Seq: m.Seq}, event.ByTime)
+		return i < len(all) && all[i].At.IsZero() && all[i].Node == m.Node
+	})
+}
+
+// A problem is a run of episodes that deserves an alarm.
+type problem struct {
+	episode
+	pattern diagnosis.Pattern
+	count   int           // number of episodes
+	period  time.Duration // of a periodic problem
+	subject string
+	status  diagnosis.Status // used if the problem is still open
+	// provisional means that it alarms only because the log ends too soon to show that it is brief or rare.
+	provisional bool
+}
+
+// A retryJudge decides which failures of one signature on one node are problems.
+type retryJudge struct {
+	*retryPolicy
+	sv         *judge
+	node       string
+	begin, end time.Time // of the node's log
+	expected   func(*episode) bool
+	excess     map[*event.Match]bool // lines above the noise rate, or in too short a log to tell
+	proven     map[*event.Match]bool // lines above the noise rate
+	familiar   bool                  // the failure has recovered several times before
+	minSilence time.Duration         // the silence after which a brief final episode has ended
+}
+
+// judge splits the matches of one signature on one node, which must be in order, into episodes. It returns the problems
+// of each subject and the brief episodes that recovered. It omits the episodes for which expected returns true.
+func (p retryPolicy) judge(sv *judge, ms []*event.Match, expected func(*episode) bool) ([][]problem, []episode) {
+	j := &retryJudge{retryPolicy: &p, sv: sv, node: ms[0].Node, expected: expected}
+	j.begin, j.end = sv.Span(j.node)
+	// A log reduced to warnings and errors has no success lines, so silence has to do.
+	j.minSilence = p.limit
+	if p.once && sv.WarningsOnly {
+		p.once, j.minSilence = false, event.Settled
+	}
+	j.familiar = len(splitAtGaps(episodePerMatch(ms), seriesGap)) > familiarAfter
+	j.excess, j.proven = j.aboveNoise(ms, j.familiar), j.aboveNoise(ms, true)
+
+	var problems [][]problem
+	var brief []episode
+	bySubject := groupBy(ms, p.subject)
+	for _, subject := range textutil.SortedKeys(bySubject) {
+		found, rest := j.judgeSubject(subject, bySubject[subject])
+		if brief = append(brief, rest...); len(found) > 0 {
+			problems = append(problems, found)
+		}
+	}
+	slices.SortStableFunc(brief, byStart)
+	if len(bySubject) > 1 && !p.once {
+		var found []problem
+		if found, brief = j.findWidespread(brief); len(found) > 0 {
+			problems = append(problems, found)
+		}
+	}
+	return problems, brief
+}
+
+// judgeSubject returns the problems of one subject, in order, and its remaining episodes.
+func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems []problem, brief []episode) {
+	tl := episodeBoundaries{successes: j.sv.successTimes(j.success, j.subject, ms[0]), end: j.end, limit: j.limit}
+	if j.once {
+		tl.restarts = j.sv.lifecycle(j.node).starts
+	} else {
+		tl.gap = retryGap
+	}
+	if !j.onDemand {
+		tl.asleep = j.sv.lifecycle(j.node).idleBetween
+	}
+	episodes := slices.DeleteFunc(tl.groupIntoEpisodes(episodePerMatch(ms)),
+		func(e episode) bool { return j.expected(&e) })
+	total := len(episodes)
+	problems, episodes = j.findPersistent(episodes, tl.successes)
+	gap := seriesGap
+	if j.onDemand {
+		gap = demandPatience
+	}
+	for _, series := range splitAtGaps(episodes, gap) {
+		found, rest := j.judgeSeries(series, total)
+		problems, brief = append(problems, found...), append(brief, rest...)
+	}
+	slow, brief := j.findLongTerm(brief)
+	problems = append(problems, slow...)
+	slices.SortStableFunc(problems, func(a, b problem) int { return byStart(a.episode, b.episode) })
+	for i := range problems {
+		problems[i].subject = subject
+		j.setFinalStatus(&problems[i])
+	}
+	return problems, brief
+}
+
+// judgeSeries judges episodes that follow each other closely. total is the number of the subject's episodes.
+func (j *retryJudge) judgeSeries(series []episode, total int) (problems []problem, brief []episode) {
+	if all := mergeEpisodes(series); j.exceedsBackgroundNoise(&all) && j.isFrequent(series, total) {
+		return []problem{{episode: all, pattern: diagnosis.Frequent, count: len(series)}}, nil
+	}
+	// Without a success line between them, the neighbors of an alarming episode are part of the same outage.
+	for len(series) > 0 {
+		n := 1
+		for n < len(series) && series[n-1].end == bySilence {
+			n++
+		}
+		if slices.ContainsFunc(series[:n], j.alarming) {
+			problems = append(problems, problem{
+				episode: mergeEpisodes(
+					series[:n],
+				),
+				count:       n,
+				provisional: !slices.ContainsFunc(series[:n], j.isConfirmedProblem),
+			})
+		} else {
+			brief = append(brief, series[:n]...)
+		}
+		series = series[n:]
+	}
+	return problems, brief
+}
+
+// alarming reports whether e is a problem on its own, because it is too long or has not ended.
+func (j *retryJudge) alarming(e episode) bool {
+	if !j.exceedsBackgroundNoise(&e) {
+		return false
+	}
+	if j.rateOnly || j.runningTime(&e) > j.limit {
+		return true
+	}
+	if e.end != stillOpen || j.familiar {
+		return false
+	}
+	return j.once || j.end.Sub(e.last) < min(event.Settled, max(j.minSilence, 3*e.last.Sub(e.from)))
+}
+
+// isConfirmedProblem reports whether e is a problem regardless of how the log continues.
+func (j *retryJudge) isConfirmedProblem(e episode) bool {
+	proven := j.noise == nil || slices.ContainsFunc(e.lines, func(m *event.Match) bool { return j.proven[m] })
+	return proven && (j.rateOnly || j.runningTime(&e) > j.limit)
+}
+
+// exceedsBackgroundNoise reports whether e exceeds the signature's background noise.
+func (j *retryJudge) exceedsBackgroundNoise(e *episode) bool {
+	return j.noise == nil || slices.ContainsFunc(e.lines, func(m *event.Match) bool { return j.excess[m] })
+}
+
+// runningTime returns how long e lasted while the program was running.
+func (j *retryJudge) runningTime(e *episode) time.Duration {
+	to := e.last
+	if j.once {
+		to = cmp.Or(e.until, j.end)
+	}
+	return to.Sub(e.from) - j.sv.lifecycle(j.node).idleBetween(e.from, to)
+}
+
+// setFinalStatus decides whether p is over when the log ends. A problem that consists of several episodes remains open
+// after a success, until the log has been quiet for longer than the episodes were apart.
+func (j *retryJudge) setFinalStatus(p *problem) {
+	p.status = diagnosis.Ongoing
+	// The outcome is unknown if the log never records a success.
+	if j.once && j.end.Sub(p.last) > p.requiredSilence(event.Unrelated) && len(j.sv.Times(j.success, nil)[j.node]) == 0 {
+		p.status = diagnosis.UnknownStatus
+	}
+	if p.pattern == "" && (p.end != stillOpen || j.once) || p.pattern == diagnosis.Persistent && p.end == bySuccess {
+		return
+	}
+	floor := event.Settled
+	if j.onDemand && p.end != bySuccess {
+		floor = demandPatience
+	}
+	switch {
+	case j.end.Sub(p.last) <= p.requiredSilence(floor):
+		p.end = stillOpen
+	case p.pattern == diagnosis.Persistent:
+		p.end, p.status = stillOpen, diagnosis.UnknownStatus
+	case p.end == stillOpen && !j.once:
+		p.until, p.end = p.last, bySilence
+	}
+}
+
+// aboveNoise returns the matches that are too frequent to be background noise. If the log is too short to show that the
+// lines are rare, they all count as too frequent, unless assumeRare is set.
+func (j *retryJudge) aboveNoise(ms []*event.Match, assumeRare bool) map[*event.Match]bool {
+	if j.noise == nil {
+		return nil
+	}
+	out := map[*event.Match]bool{}
+	window := j.noise.In.Duration
+	for _, group := range groupBy(ms, j.noise.Same) {
+		quiet := j.end.Sub(group[len(group)-1].LastAt)
+		tooShort := !assumeRare && (j.end.Sub(j.begin) < window || quiet < window/10)
+		first, marked, count := 0, 0, 0
+		for i, m := range group {
+			count += averageLinesPerWindow(m, window)
+			for ; window > 0 && first < i && m.LastAt.Sub(group[first].At) > window; first++ {
+				count -= averageLinesPerWindow(group[first], window)
+			}
+			if count > j.noise.Times || tooShort {
+				for marked = max(marked, first); marked <= i; marked++ {
+					out[group[marked]] = true
+				}
+			}
+		}
+	}
+	return out
+}
+
+// averageLinesPerWindow returns how many of the lines folded into m fall into one window, on average.
+func averageLinesPerWindow(m *event.Match, window time.Duration) int {
+	if span := m.LastAt.Sub(m.At); window > 0 && span > window {
+		return max(1, int(float64(m.Count)*float64(window)/float64(span)))
+	}
+	return m.Count
+}
+
+// groupBy groups matches by the values of some captures.
+func groupBy(ms []*event.Match, captures []string) map[string][]*event.Match {
+	out := map[string][]*event.Match{}
+	for _, m := range ms {
+		key := strings.TrimSpace(strings.ReplaceAll(solve.SubjectKey(m, captures)[len(m.Node):], "\x00", " "))
+		out[key] = append(out[key], m)
+	}
+	return out
+}
+
+// successTimes returns the times, in order, of the lines of the given signatures that are on m's node and about m's
+// subject. A line that names no subject is about all of them.
+func (j *judge) successTimes(ids, subject []string, m *event.Match) []time.Time {
+	own, anonymous := solve.SubjectKey(m, subject), solve.SubjectKey(&event.Match{Node: m.Node}, subject)
+	if own == anonymous {
+		return j.Times(ids, nil)[m.Node]
+	}
+	all := j.Times(ids, subject)
+	if len(all[own]) == 0 {
+		return all[anonymous]
+	}
+	return slices.SortedFunc(slices.Values(slices.Concat(all[own], all[anonymous])), time.Time.Compare)
+}

@@ -1,0 +1,196 @@
+package judge
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/decide/finding"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/internal/event/effect"
+	"zlog/internal/textutil"
+	"zlog/rules"
+)
+
+// staleAfter is how long a log must continue without a message before that message is no longer a current problem.
+const staleAfter = day
+
+// judgeSignatures returns the signatures that have lines which no rule in found accounts for and which are not harmless
+// in their context.
+func (j *judge) judgeSignatures(all, found []*finding.Candidate) []*finding.Candidate {
+	known := j.newAttribution(found)
+	var out, dismissed []*finding.Candidate
+	for _, c := range all {
+		lines := c.Lines
+		if !c.IsConclusiveBug() && !j.revealsCause(c, found) {
+			lines = slices.DeleteFunc(slices.Clone(lines), known.explains)
+		}
+		hasRule := slices.ContainsFunc(found, func(f *finding.Candidate) bool { return f.ID == c.ID })
+		if !hasRule && c.Signature.IsFinding() && j.judgeSignature(c, lines, true) {
+			c.EndedWith = endedWith(c, found)
+			out = append(out, c)
+		} else if !hasRule {
+			dismissed = append(dismissed, c)
+		}
+	}
+	return append(out, j.judgeControllerSide(dismissed, out)...)
+}
+
+// revealsCause reports whether the lines of c name the root cause of a rule that only describes its effect, as an
+// expired certificate does for a link that is down.
+func (j *judge) revealsCause(c *finding.Candidate, found []*finding.Candidate) bool {
+	probe := finding.Candidate{Scope: c.Scope, Symptom: c.Symptom}
+	if slices.ContainsFunc(found, func(f *finding.Candidate) bool { return slices.Contains(f.DependsOn, c.Operation()) }) {
+		probe.Reason = j.reasonIn(c.Signature, c.LastLine())
+	}
+	return probe.HasDecisiveError()
+}
+
+// reasonIn returns the known error that a line reports, or nil.
+func (j *judge) reasonIn(sig *rules.Signature, m *event.Match) *rules.Reason {
+	return j.Rules.ReasonFor(sig, cmp.Or(m.Capture("error"), m.Text))
+}
+
+// problems collects what is wrong in the lines of one signature, node by node.
+type problems struct {
+	lines         []*event.Match
+	occurrences   [][]diagnosis.Occurrence
+	latest        *problem  // the last problem that consists of several episodes
+	retried       bool      // some lines were judged by episode
+	confirmed     bool      // there is a failure that is not retried, or a current problem that is not provisional
+	provisionalAt time.Time // the latest end of a log that has a provisional problem
+}
+
+// judgeSignature reports whether some of the lines are a problem and, if so, makes them the lines of c. Unless
+// mayBeHarmless is set, all of them are.
+func (j *judge) judgeSignature(c *finding.Candidate, lines []*event.Match, mayBeHarmless bool) bool {
+	sig, policy := c.Signature, newRetryPolicy(j.Rules, c.Signature)
+	var p problems
+	byNode := map[string][]*event.Match{}
+	for _, m := range lines {
+		byNode[m.Node] = append(byNode[m.Node], m)
+	}
+	for _, node := range textutil.SortedKeys(byNode) {
+		var retried []*event.Match
+		fatal := slices.SortedStableFunc(slices.Values(byNode[node]), event.ByTime)
+		if mayBeHarmless {
+			retried, fatal = j.splitRetriedAndFatal(sig, fatal)
+		}
+		j.addRetried(&p, policy, retried)
+		j.addFatal(&p, sig, fatal)
+	}
+	if len(p.lines) == 0 {
+		return false
+	}
+	c.Lines, c.Retried = slices.SortedStableFunc(slices.Values(p.lines), event.ByTime), p.retried
+	c.Nodes = summarizeLines(c)
+	c.Severity, c.Confidence, c.Reason = sig.Severity, diagnosis.Likely, j.reasonIn(sig, c.LastLine())
+	c.SetOccurrences(p.occurrences...)
+	c.Stale = j.isStale(c)
+	if !p.confirmed {
+		c.ProvisionalAt = p.provisionalAt
+	}
+	if l := p.latest; l != nil && !l.last.Before(c.From.Time) {
+		c.Pattern = l.pattern
+		c.Recurrence = &finding.Recurrence{
+			Count: l.count, From: l.from, Last: l.last, Period: l.period, Subject: l.subject, Captures: policy.subject,
+		}
+	}
+	j.judgeBugs(c)
+	return true
+}
+
+// addFatal adds failures on one node that are not retried.
+func (j *judge) addFatal(p *problems, sig *rules.Signature, ms []*event.Match) {
+	if len(ms) == 0 {
+		return
+	}
+	var successes []time.Time
+	if op := j.Rules.Operation(sig.Operation); op != nil {
+		successes = j.Times(op.Success, nil)[ms[0].Node]
+	}
+	_, end := j.Span(ms[0].Node)
+	p.lines, p.confirmed = append(p.lines, ms...), true
+	p.occurrences = append(p.occurrences, persistentOccurrences(episodePerMatch(ms), successes, len(successes) > 0, end))
+}
+
+// addRetried adds the problems among the retried failures on one node.
+func (j *judge) addRetried(p *problems, policy *retryPolicy, ms []*event.Match) {
+	p.retried = p.retried || len(ms) > 0
+	for n := len(ms); len(ms) > 0 && ms[0].At.IsZero(); ms = ms[1:] {
+		if !policy.harmlessUntimed(j, ms[0], n) {
+			p.lines, p.confirmed = append(p.lines, ms[0]), true
+		}
+	}
+	if len(ms) == 0 {
+		return
+	}
+	subjects, brief := policy.judge(j, ms, j.expected.explains)
+	j.brief = append(j.brief, brief...)
+	for _, list := range subjects {
+		var place []diagnosis.Occurrence
+		for i := range list {
+			one := &list[i]
+			p.lines, place = append(p.lines, one.lines...), append(place, one.occurrence(one.status))
+			if one.provisional {
+				_, end := j.Span(ms[0].Node)
+				p.provisionalAt = event.Later(p.provisionalAt, end)
+			} else if one.end == stillOpen {
+				p.confirmed = true
+			}
+			if one.pattern != "" && (p.latest == nil || one.last.After(p.latest.last)) {
+				p.latest = one
+			}
+		}
+		p.occurrences = append(p.occurrences, place)
+	}
+}
+
+// isStale reports whether nothing shows a recovery from c, but its logs continue for a day without it. Damage that is
+// logged once does not go away with time. A crash does, since the log continues.
+func (j *judge) isStale(c *finding.Candidate) bool {
+	sig := c.Signature
+	lasting := sig.Severity == diagnosis.Critical && sig.Effect != effect.Panicked && len(sig.Frames) == 0
+	return c.Status == diagnosis.UnknownStatus && !lasting && !slices.ContainsFunc(c.Lines, func(m *event.Match) bool {
+		_, end := j.Span(m.Node)
+		return m.At.IsZero() || end.Sub(m.LastAt) < staleAfter
+	})
+}
+
+// endedWith returns the resolved problem on the same node during which all of c was logged, if c would be ongoing only
+// because no line could show its recovery. The status of c is then unknown.
+func endedWith(c *finding.Candidate, found []*finding.Candidate) *finding.Candidate {
+	if c.Status != diagnosis.Ongoing || c.Operation() != "" || c.Retried || c.Severity == diagnosis.Critical ||
+		c.IsConclusiveBug() {
+		return nil
+	}
+	for _, f := range found {
+		if f.IsProblem() && f.Status == diagnosis.Resolved && textutil.Intersect(f.Nodes, c.Nodes) &&
+			!c.Last.After(f.Until.Add(event.Simultaneous)) && !c.First.Before(f.From.Add(-event.Related)) {
+			doubtOngoing(c)
+			return f
+		}
+	}
+	return nil
+}
+
+// judgeControllerSide returns, of the dismissed signatures, the controller's lines that coincide with another program's
+// symptom. On its own such a line is routine, since clients send many invalid requests. Here it may be the cause:
+//
+//	client      09:12:04.611  enrollment failed: not valid      the symptom
+//	controller  09:12:04.598  no CA matches the certificate     the reason
+func (j *judge) judgeControllerSide(dismissed, found []*finding.Candidate) []*finding.Candidate {
+	return slices.DeleteFunc(dismissed, func(c *finding.Candidate) bool {
+		var symptoms []*event.Match
+		for _, f := range found {
+			if f.Symptom && !c.Symptom && c.Signature.Severity != diagnosis.Info && c.IsControllerSideOf(f) {
+				symptoms = append(symptoms, f.Lines...)
+			}
+		}
+		c.Conditional = true
+		return !j.judgeSignature(c, slices.DeleteFunc(c.Lines, func(m *event.Match) bool {
+			return m.At.IsZero() || !slices.ContainsFunc(symptoms, m.Coincides)
+		}), false)
+	})
+}

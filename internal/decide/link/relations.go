@@ -1,0 +1,214 @@
+package link
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/decide/finding"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/internal/textutil"
+	"zlog/rules"
+)
+
+// A relation is one way in which a candidate can account for another.
+type relation struct {
+	holds    func(cause, effect *finding.Candidate) bool
+	replaces bool // the effect adds nothing and is dropped; otherwise it becomes a consequence
+	declared bool // the pack states it, so it also applies to an effect that has a cause
+	ranked   bool // it joins incidents, which are tried in report order
+	inOrder  bool // it holds both ways, so the incident that ranks higher leads
+}
+
+// relations are applied in this order, from the strongest evidence to the weakest.
+var relations = []relation{
+	{holds: reportsSymptom, replaces: true, declared: true},
+	{holds: namesCauseOfSameLine, replaces: true, declared: true},
+	{holds: declares, declared: true},
+	{holds: failsDependencyOfSymptom},
+	{holds: coincidesWithSymptom},
+	{holds: coincidesThroughSymptom},
+	{holds: causes, ranked: true},
+	{holds: accompanies, ranked: true, inOrder: true},
+	{holds: accountsForUnknown, replaces: true},
+	{holds: precedesVagueSymptom},
+	{holds: checkExplains, declared: true},
+}
+
+// reportsSymptom holds if a rule about the same nodes lists a symptom as its evidence. A crash is then reported once.
+func reportsSymptom(cause, effect *finding.Candidate) bool {
+	return cause.Kind == finding.Rule && effect.Kind == finding.Signature && effect.Symptom &&
+		slices.Contains(cause.Rule.Evidence, effect.ID) &&
+		every(effect.Nodes, func(n string) bool { return slices.Contains(cause.Nodes, n) })
+}
+
+// namesCauseOfSameLine holds if a signature says why a line was logged, and a rule only reports it. "The controller
+// crashed" adds nothing once the cause of the crash is known.
+func namesCauseOfSameLine(cause, effect *finding.Candidate) bool {
+	if cause.Kind != finding.Signature || effect.Kind != finding.Rule || cause.Conditional ||
+		!cause.IsConclusiveBug() && !effect.Symptom {
+		return false
+	}
+	lines := map[event.Position]bool{}
+	for _, m := range cause.Lines {
+		lines[m.Position()] = true
+	}
+	return slices.ContainsFunc(effect.AllLines(), func(m *event.Match) bool { return lines[m.Position()] })
+}
+
+// declares holds if a rule lists another under explains, and covers all of its occurrences.
+func declares(cause, effect *finding.Candidate) bool {
+	return cause.Kind == finding.Rule && effect.Kind == finding.Rule && slices.Contains(cause.Rule.Explains, effect.ID) &&
+		!(cause.Transient && cause.Rule.Retried != nil) && covers(cause, effect)
+}
+
+// covers reports whether every occurrence of effect is near an occurrence of cause.
+func covers(cause, effect *finding.Candidate) bool {
+	return every(effect.Occurrences, func(o diagnosis.Occurrence) bool {
+		return diagnosis.AnyOverlaps(cause.Occurrences, o.From.Add(-event.Related), o.End().Add(event.Related))
+	})
+}
+
+// isSymptomOf reports whether both are signatures, of which only cause says why something failed.
+func isSymptomOf(cause, effect *finding.Candidate) bool {
+	return cause.Kind == finding.Signature && effect.Kind == finding.Signature && effect.Symptom && !cause.Symptom &&
+		!effect.IsConclusiveBug()
+}
+
+// failsDependencyOfSymptom holds if a symptom was logged only while an operation that it depends on was failing on the
+// same node.
+func failsDependencyOfSymptom(cause, effect *finding.Candidate) bool {
+	if !isSymptomOf(cause, effect) || !slices.Contains(effect.DependsOn, cause.Operation()) {
+		return false
+	}
+	first, last := map[string]time.Time{}, map[string]time.Time{}
+	for _, m := range cause.Lines {
+		first[m.Node], last[m.Node] = cmp.Or(first[m.Node], m.At), m.LastAt
+	}
+	return every(effect.Lines, func(m *event.Match) bool {
+		return !first[m.Node].IsZero() && !m.At.Before(first[m.Node]) && !m.LastAt.After(last[m.Node].Add(event.Nearby))
+	})
+}
+
+// coincidesWithSymptom holds if each line of a symptom coincides with one of cause: on the same node, or on a
+// controller that logs its side of the same operation.
+func coincidesWithSymptom(cause, effect *finding.Candidate) bool {
+	return isSymptomOf(cause, effect) && alwaysCoincide(cause, effect, cause.IsControllerSideOf(effect))
+}
+
+// coincidesThroughSymptom holds if a symptom always coincides with another symptom, whose cause is known.
+func coincidesThroughSymptom(cause, effect *finding.Candidate) bool {
+	return cause.Origin != nil && cause.Symptom && isSymptomOf(cause.Origin, effect) && alwaysCoincide(cause, effect, false)
+}
+
+func alwaysCoincide(cause, effect *finding.Candidate, onAnyNode bool) bool {
+	return every(effect.Lines, func(m *event.Match) bool {
+		return slices.ContainsFunc(cause.Lines, func(c *event.Match) bool {
+			return (onAnyNode || c.Node == m.Node) && c.Coincides(m)
+		})
+	})
+}
+
+// mayJoin reports whether two candidates lead incidents, and cause was present during every occurrence of effect. A
+// past problem cannot explain one that continued after it.
+func mayJoin(cause, effect *finding.Candidate) bool {
+	leads := func(c *finding.Candidate) bool {
+		return c.Origin == nil && c.IsProblem() && len(c.Occurrences) > 0 && c.Kind != finding.Unknown &&
+			(!c.Conditional || len(c.Explains) > 0)
+	}
+	return leads(cause) && leads(effect) && covers(cause, effect) && (!cause.Past() || effect.Status != diagnosis.Ongoing)
+}
+
+// causes holds if effect depends on the operation that fails in cause, or began with an error that names a root cause.
+func causes(cause, effect *finding.Candidate) bool {
+	needed := slices.Contains(effect.DependsOn, cause.Operation())
+	switch {
+	case effect.EndedWith == cause:
+		return true
+	case cause.Kind != finding.Signature || !textutil.Intersect(cause.Nodes, effect.Nodes):
+		return false
+	case effect.Kind == finding.Rule: // a rule says more than a line, unless the line names the root cause
+		return needed && cause.HasDecisiveError()
+	case !effect.Retried || effect.HasDecisiveError() && !needed:
+		return false
+	}
+	return needed && !cause.Symptom || cause.HasDecisiveError() && startsWith(cause, effect)
+}
+
+// accompanies holds if a signature is about the same subject as cause, or started with it on the same node.
+func accompanies(cause, effect *finding.Candidate) bool {
+	return effect.Kind == finding.Signature && !effect.IsConclusiveBug() &&
+		(textutil.Intersect(subjects(cause), subjects(effect)) ||
+			textutil.Intersect(cause.Nodes, effect.Nodes) && startsWith(cause, effect))
+}
+
+// subjects returns the peers, routers, links and services that the lines of a signature name.
+func subjects(c *finding.Candidate) []string {
+	var all []string
+	for _, m := range event.Sample(c.Lines) {
+		for _, name := range []string{"address", "peer", "routerId", "linkId", "service", "serviceId"} {
+			if v := m.Capture(name); v != "" && c.Kind == finding.Signature {
+				all = append(all, v)
+			}
+		}
+	}
+	return all
+}
+
+// startsWith reports whether each occurrence of effect started at about the same time as one of cause.
+func startsWith(cause, effect *finding.Candidate) bool {
+	return every(effect.Occurrences, func(x diagnosis.Occurrence) bool {
+		return slices.ContainsFunc(cause.Occurrences, func(y diagnosis.Occurrence) bool {
+			// A failure that depends on demand shows some time after its cause.
+			return x.From.Sub(y.From.Time).Abs() <= max(event.Related, y.End().Sub(y.From.Time)/10)
+		})
+	})
+}
+
+// isIndependentProblem reports whether c is a known problem that nothing explains.
+func isIndependentProblem(c *finding.Candidate) bool {
+	return c.Origin == nil && c.IsProblem() && len(c.Lines) > 0 && (c.Kind == finding.Rule || c.Kind == finding.Signature) &&
+		(!c.Conditional || len(c.Explains) > 0)
+}
+
+// isVague reports whether c names no cause: its rule is a symptom, and its first line has no error of its own.
+func isVague(c *finding.Candidate) bool {
+	if !c.Symptom {
+		return false
+	}
+	text := c.Lines[0].Text
+	if f := rules.ParseFailure(&event.Event{Msg: text}); f.Crash {
+		return f.IsLogrusPanic()
+	}
+	return c.Scope.Rules.InnermostReason(text) == nil && !rules.HasAPIError(text)
+}
+
+// accountsForUnknown holds if an unknown error began during a problem that names a cause, and so is probably one more
+// of its effects.
+func accountsForUnknown(cause, effect *finding.Candidate) bool {
+	if effect.Kind != finding.Unknown || !isIndependentProblem(cause) || isVague(cause) {
+		return false
+	}
+	if effect.First.IsZero() || cause.First.IsZero() {
+		return slices.ContainsFunc(cause.AllLines(), effect.Lines[0].Coincides)
+	}
+	return !effect.First.Before(cause.First.Add(-event.Nearby)) && !effect.First.After(cause.Last.Add(event.Nearby))
+}
+
+// precedesVagueSymptom holds if an unknown error was logged directly before a problem that names no cause.
+func precedesVagueSymptom(cause, effect *finding.Candidate) bool {
+	return cause.Kind == finding.Unknown && cause.Severity == diagnosis.Error && isIndependentProblem(effect) &&
+		slices.ContainsFunc(cause.Lines, effect.Lines[0].Follows) && isVague(effect)
+}
+
+// checkExplains holds if the rule of a failed check lists an unresolved finding about something that it examined.
+func checkExplains(cause, effect *finding.Candidate) bool {
+	return cause.Kind == finding.Check && effect.Status != diagnosis.Resolved && cause.Origin != effect &&
+		(slices.Contains(cause.Rule.Explains, effect.ID) || slices.Contains(cause.Rule.Evidence, effect.ID)) &&
+		(textutil.Intersect(cause.Nodes, effect.Nodes) || slices.ContainsFunc(effect.AllLines(), cause.Examined))
+}
+
+func every[T any](list []T, holds func(T) bool) bool {
+	return !slices.ContainsFunc(list, func(v T) bool { return !holds(v) })
+}

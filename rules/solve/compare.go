@@ -1,0 +1,82 @@
+package solve
+
+import (
+	"strconv"
+	"strings"
+	"time"
+
+	"zlog/internal/event"
+	"zlog/rules"
+)
+
+// A comparison is a parsed where condition: an optional operator and the operand, with references resolved.
+type comparison struct {
+	op, want string
+	list     bool // want may list alternatives, as in "0|AddVoter" (raft's command in JSON and in text)
+	perMatch bool // want may depend on the match being tested
+}
+
+// parseComparison parses a where condition and resolves its references.
+func (s *solver) parseComparison(want string, m *event.Match, a *Solution) comparison {
+	n := 0
+	for n < len(want) && strings.IndexByte("!<>=~", want[n]) >= 0 {
+		n++
+	}
+	x := comparison{op: want[:n], want: strings.TrimSpace(want[n:])}
+	if ref, ok := strings.CutPrefix(x.want, "$"); ok {
+		x.want = s.resolve(ref, m, a)
+	} else if strings.Contains(x.want, "{") {
+		x.want = rules.Substitute(x.want, func(name string) string { return s.resolve(name, m, a) })
+	} else {
+		x.list = true
+		return x
+	}
+	x.perMatch = strings.Contains(want, "self") || strings.Contains(want, "node")
+	return x
+}
+
+// holds reports whether a captured value satisfies the comparison.
+func (x *comparison) holds(got string) bool {
+	switch x.op {
+	case "", "=":
+		return got == x.want || x.list && inPipeSeparatedList(got, x.want)
+	case "!":
+		return got != x.want && !(x.list && inPipeSeparatedList(got, x.want))
+	case "~":
+		return strings.Contains(got, x.want)
+	case "!~":
+		return !strings.Contains(got, x.want)
+	}
+	is, than := parseNumber(got), parseNumber(x.want)
+	switch x.op {
+	case ">":
+		return is > than
+	case ">=":
+		return is >= than
+	case "<":
+		return is < than
+	case "<=":
+		return is <= than
+	}
+	return false
+}
+
+// inPipeSeparatedList reports whether text is an element of a list separated by "|".
+func inPipeSeparatedList(text, list string) bool {
+	for more := true; more; {
+		var one string
+		if one, list, more = strings.Cut(list, "|"); one == text {
+			return true
+		}
+	}
+	return false
+}
+
+// parseNumber parses a number, or a duration as seconds. It returns 0 for anything else.
+func parseNumber(s string) float64 {
+	if d, err := time.ParseDuration(s); err == nil {
+		return d.Seconds()
+	}
+	f, _ := strconv.ParseFloat(s, 64)
+	return f
+}

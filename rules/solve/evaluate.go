@@ -1,0 +1,63 @@
+// Package solve finds the choices of nodes and matches for which the steps of a diagnosis rule hold. What they amount
+// to is decided in internal/decide.
+//
+// The package does not read files, parse logs or consult the clock.
+package solve
+
+import (
+	"runtime"
+	"sync/atomic"
+
+	"zlog/internal/panics"
+	"zlog/internal/textutil"
+	"zlog/rules"
+)
+
+// An Evaluation is the result of evaluating one diagnosis rule.
+type Evaluation struct {
+	Rule     *rules.Diagnosis
+	Subjects []*Subject // empty if no variant holds
+	Missing  []string   // why the rule could not be assessed, if no variant holds
+}
+
+// maxSolvers limits the goroutines of Evaluate. A few rules take most of the time, so more would not help.
+const maxSolvers = 4
+
+// Evaluate evaluates every diagnosis rule, in the order of the set. The rules are independent, so it does so in
+// parallel.
+func (l *Logs) Evaluate() []Evaluation {
+	out := make([]Evaluation, len(l.Rules.Diagnoses))
+	var taken atomic.Int64
+	var solvers panics.Group
+	for range min(runtime.GOMAXPROCS(0), maxSolvers) {
+		solvers.Go(func() {
+			s := newSolver(l)
+			for i := int(taken.Add(1)) - 1; i < len(out); i = int(taken.Add(1)) - 1 {
+				out[i] = s.evaluate(l.Rules.Diagnoses[i])
+			}
+		})
+	}
+	solvers.Wait()
+	return out
+}
+
+// EvaluateRule evaluates one diagnosis rule.
+func (l *Logs) EvaluateRule(dg *rules.Diagnosis) Evaluation { return newSolver(l).evaluate(dg) }
+
+func (s *solver) evaluate(dg *rules.Diagnosis) Evaluation {
+	var sols []*Solution
+	missing := map[string]bool{}
+	for i := range dg.When {
+		got, why := s.solve(&dg.When[i])
+		sols = append(sols, got...)
+		if len(got) == 0 {
+			for _, w := range why {
+				missing[w] = true
+			}
+		}
+	}
+	if len(sols) == 0 {
+		return Evaluation{Rule: dg, Missing: textutil.SortedKeys(missing)}
+	}
+	return Evaluation{Rule: dg, Subjects: s.groupBySubject(dg, sols)}
+}

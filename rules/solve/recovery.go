@@ -1,0 +1,73 @@
+package solve
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/event"
+	"zlog/rules"
+)
+
+// A PriorFinding is a finding from an earlier report, to be checked against later logs.
+type PriorFinding struct {
+	ID       string
+	Nodes    []string          // the affected nodes
+	Since    time.Time         // only later lines can show recovery
+	Mentions func(string) bool // reports whether the report mentions a node, address or ID
+}
+
+// recoveredFacts describes the facts that show recovery.
+var recoveredFacts = map[string]string{
+	"fact:came-up": "the process starts and keeps running",
+	"fact:link-up": "the connection is restored",
+}
+
+// FindRecoveryEvidence returns the lines that show that an earlier finding is resolved, in order, and descriptions of
+// the lines that would show it. A condition that refers to the earlier log, such as the same peer, holds if the earlier
+// report mentions the value.
+func FindRecoveryEvidence(set *rules.Set, c *Input, e PriorFinding) (lines []*event.Match, words []string) {
+	sv := newSolver(NewLogs(set, *c))
+	steps := recoverySteps(set, e.ID)
+	for i := range steps {
+		st, of := steps[i], rules.Terms{}
+		st.Where = slices.DeleteFunc(slices.Clone(st.Where), func(t rules.Term) bool {
+			hasReference := strings.ContainsAny(t.Value, "${")
+			if hasReference {
+				of = append(of, t)
+			}
+			return hasReference
+		})
+		for _, m := range sv.candidates(&st, st.See, &Solution{}) {
+			if m.At.After(e.Since) && (st.At == "" || slices.Contains(e.Nodes, m.Node)) &&
+				!slices.ContainsFunc(of, func(t rules.Term) bool { return !e.Mentions(m.Capture(t.Name)) }) {
+				lines = append(lines, m)
+			}
+		}
+		for _, id := range st.See {
+			says := recoveredFacts[id]
+			if sig := set.Signature(id); sig != nil {
+				says = sig.Title
+			}
+			if says != "" && !slices.Contains(words, says) {
+				words = append(words, says)
+			}
+		}
+	}
+	slices.SortStableFunc(lines, event.ByTime)
+	return lines, words
+}
+
+// recoverySteps returns the steps that show that a finding is resolved: the resolved-by steps of a diagnosis, or the
+// success signatures of a signature's operation.
+func recoverySteps(s *rules.Set, id string) []rules.Step {
+	if dg := s.Diagnosis(id); dg != nil {
+		return dg.ResolvedBy
+	}
+	if sig := s.Signature(id); sig != nil {
+		if op := s.Operation(sig.Operation); op != nil && len(op.Success) > 0 {
+			return []rules.Step{{See: op.Success, At: "node"}}
+		}
+	}
+	return nil
+}

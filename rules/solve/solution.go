@@ -1,0 +1,106 @@
+package solve
+
+import (
+	"slices"
+
+	"zlog/internal/event"
+	"zlog/rules"
+)
+
+// A Solution is one choice of nodes and matches for which all steps of a variant hold.
+type Solution struct {
+	Variant  *rules.Variant
+	Evidence []*event.Match
+	Required []*event.Match // the evidence that "see" steps required
+
+	nodes bindings[string] // node names by variable
+	vars  bindings[string]
+	named bindings[*event.Match]
+	marks []int // for Explain: the length of evidence before each step
+}
+
+// bindings maps names to values, in the order in which they were bound.
+type bindings[V comparable] []binding[V]
+
+type binding[V comparable] struct {
+	name  string
+	value V
+}
+
+// get returns the latest value bound to name, and whether there is one.
+func (b bindings[V]) get(name string) (V, bool) {
+	for i := len(b) - 1; i >= 0; i-- {
+		if b[i].name == name {
+			return b[i].value, true
+		}
+	}
+	var none V
+	return none, false
+}
+
+// with returns b with name bound to a value.
+func (b bindings[V]) with(name string, to V) bindings[V] {
+	if old, has := b.get(name); has && old == to {
+		return b
+	}
+	return append(b, binding[V]{name, to})
+}
+
+// node returns the node bound to a variable, or "" if it is unbound.
+func (a *Solution) node(variable string) string {
+	n, _ := a.nodes.get(variable)
+	return n
+}
+
+// Nodes returns the nodes that the steps name.
+func (a *Solution) Nodes() []string {
+	var names []string
+	for _, n := range a.nodes {
+		names = append(names, n.value)
+	}
+	return names
+}
+
+// extend binds matches to a step. Most choices fail at the next step, so the search extends a single solution,
+// backtracks with restore, and clones only complete solutions.
+func (a *Solution) extend(st *rules.Step, ms ...*event.Match) *Solution {
+	if len(ms) > 0 {
+		a.Evidence = append(a.Evidence, ms...)
+		if len(st.See) > 0 {
+			a.Required = append(a.Required, ms...)
+		}
+		m := ms[0]
+		if st.At != "" {
+			a.nodes = a.nodes.with(st.At, m.Node)
+		}
+		if st.As != "" {
+			a.named = a.named.with(st.As, m)
+		}
+		for _, t := range st.Bind {
+			a.vars = a.vars.with(t.Value, m.Capture(t.Name))
+		}
+	}
+	return a
+}
+
+// A checkpoint records the size of a solution, for restore.
+type checkpoint struct{ nodes, vars, named, evidence, required int }
+
+func (a *Solution) checkpoint() checkpoint {
+	return checkpoint{len(a.nodes), len(a.vars), len(a.named), len(a.Evidence), len(a.Required)}
+}
+
+// restore undoes everything that was bound since the checkpoint.
+func (a *Solution) restore(to checkpoint) {
+	a.nodes, a.vars, a.named = a.nodes[:to.nodes], a.vars[:to.vars], a.named[:to.named]
+	a.Evidence, a.Required = a.Evidence[:to.evidence], a.Required[:to.required]
+}
+
+// clone returns a copy that later calls to extend and restore do not affect.
+func (a *Solution) clone() *Solution {
+	return &Solution{
+		Variant: a.Variant, Evidence: slices.Clone(a.Evidence), Required: slices.Clone(a.Required),
+		nodes: slices.Clone(a.nodes), vars: slices.Clone(a.vars), named: slices.Clone(a.named),
+		marks: slices.Clone(a.marks),
+	}
+}

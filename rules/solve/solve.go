@@ -1,0 +1,380 @@
+package solve
+
+import (
+	"slices"
+	"sort"
+	"time"
+
+	"zlog/internal/event"
+	"zlog/rules"
+)
+
+// Limits on the search for one variant. The most demanding built-in variant was seen to need 46,000 tries and 150,000
+// checks. At the limits, a variant takes a few tenths of a second.
+const (
+	maxSolutions         = 20_000    // more than there are matches, so that each start gets a share
+	maxSolutionsPerStart = 200       // solutions that start with the same match
+	maxTries             = 200_000   // matches that are bound to a step
+	maxChecks            = 4_000_000 // conditions that are tested against matches
+	maxFullSearches      = 200       // variants that get the full budget; any more must share it
+)
+
+// A solver searches for the choices of nodes and matches for which a variant holds.
+type solver struct {
+	*Logs
+	latestEnds map[string][]time.Time // cache for firstEndingAfter
+	variant    *rules.Variant
+	found      []*Solution
+	shareLimit int      // len(found) at which the current start is exhausted
+	tries      int      // remaining budget
+	checks     int      // remaining budget
+	missing    []string // why an absent step could not be decided
+
+	tracing     bool        // record progress for Explain
+	deepestStep int         // index of the furthest step that was tried
+	deepest     []*Solution // partial solutions that reached it
+}
+
+func newSolver(l *Logs) *solver {
+	s := &solver{Logs: l, latestEnds: map[string][]time.Time{}}
+	s.resetBudget()
+	return s
+}
+
+// solve returns the solutions of a variant, and the reasons why any part of the search was inconclusive.
+func (s *solver) solve(v *rules.Variant) ([]*Solution, []string) {
+	s.variant, s.found, s.missing, s.shareLimit = v, nil, nil, maxSolutions
+	s.resetBudget()
+	s.search(0, &Solution{Variant: v})
+	if len(s.found) == 0 && s.exhausted() {
+		s.missing = append(s.missing, searchLimitReason)
+	}
+	return s.found, s.missing
+}
+
+// searchLimitReason is why a diagnosis is not assessable once its budget is exhausted.
+const searchLimitReason = "the search hit its limit because too many lines match the first steps"
+
+// resetBudget restores the budget for a new search.
+func (s *solver) resetBudget() {
+	s.tries, s.checks = maxTries, maxChecks
+	if s.variants > maxFullSearches {
+		s.tries, s.checks = max(1, maxTries*maxFullSearches/s.variants), max(1, maxChecks*maxFullSearches/s.variants)
+	}
+}
+
+// exhausted reports whether the search has used up its budget.
+func (s *solver) exhausted() bool { return s.tries < 0 || s.checks < 0 }
+
+// search extends a, which satisfies the steps before step i, in every possible way, and adds the complete solutions
+// to s.found.
+func (s *solver) search(i int, a *Solution) {
+	if s.tracing {
+		s.recordProgress(i, a)
+	}
+	if len(s.found) >= s.shareLimit || s.exhausted() {
+		return
+	}
+	if i == len(s.variant.Steps) {
+		s.found = append(s.found, a.clone())
+		return
+	}
+	st := &s.variant.Steps[i]
+	saved := a.checkpoint()
+	var alike []*event.Match // interchangeable matches, which form a single solution
+	last := i > 0 && i == len(s.variant.Steps)-1
+	together := last && !bindsNewName(st, a)
+	try := func(m *event.Match) bool {
+		// Once the share of solutions is nearly used up, the remaining matches of one node form a single solution.
+		overflow := last && len(s.found) >= s.shareLimit-1 && len(st.Bind) == 0
+		if overflow && !together && len(alike) > 0 && m.Node != alike[0].Node {
+			return true
+		}
+		if together || overflow {
+			// Of too many, keep the first ones and the last, which shows how long the trouble lasted.
+			alike = append(alike[:min(len(alike), max(1, s.shareLimit-len(s.found)-1))], m)
+			return len(alike) < s.shareLimit-len(s.found) || s.checks > maxChecks/2
+		}
+		if i == 0 {
+			s.limitSolutionsPerMatch(s.countMatches(st))
+		}
+		if s.tries--; s.exhausted() || len(s.found) >= s.shareLimit {
+			return false
+		}
+		s.search(i+1, a.extend(st, m))
+		a.restore(saved)
+		return true
+	}
+	switch {
+	case len(st.Absent) > 0:
+		s.searchAbsent(i, st, a)
+	case len(st.Maybe) > 0:
+		ms := s.candidates(st, st.Maybe, a)
+		s.search(i+1, a.extend(&rules.Step{As: st.As}, event.Sample(ms)...))
+		a.restore(saved)
+	case st.Times > 1 || st.Nodes > 1:
+		groups := s.runsMeetingThresholds(st, a)
+		for _, ms := range groups {
+			if i == 0 {
+				s.limitSolutionsPerMatch(len(groups))
+			}
+			if s.tries--; s.exhausted() {
+				return
+			}
+			s.search(i+1, a.extend(st, ms...))
+			a.restore(saved)
+		}
+	case len(st.See) == 1:
+		s.eachCandidate(st, st.See, a, try)
+	default:
+		for _, m := range s.candidates(st, st.See, a) {
+			if !try(m) {
+				break
+			}
+		}
+	}
+	if len(alike) > 0 {
+		s.found = append(s.found, a.extend(st, alike...).clone())
+		a.restore(saved)
+	}
+}
+
+// bindsNewName reports whether st binds a name that would distinguish its matches in the solution a.
+func bindsNewName(st *rules.Step, a *Solution) bool {
+	_, bound := a.nodes.get(st.At)
+	return st.As != "" || len(st.Bind) > 0 || st.At != "" && !bound
+}
+
+// limitSolutionsPerMatch limits how many solutions may start from the next match of a variant's first step, which has n
+// matches in all. This keeps last month's incident from using up the search budget for today's.
+func (s *solver) limitSolutionsPerMatch(n int) {
+	s.shareLimit = min(maxSolutions, len(s.found)+max(1, min(maxSolutionsPerStart, maxSolutions/n)))
+}
+
+// countMatches returns the number of matches of the step's signatures.
+func (s *solver) countMatches(st *rules.Step) int {
+	n := 0
+	for _, id := range st.See {
+		n += len(s.byID[id])
+	}
+	return n
+}
+
+// searchAbsent continues the search if no match violates the absent step st and the logs are complete enough to show
+// that.
+func (s *solver) searchAbsent(i int, st *rules.Step, a *Solution) {
+	some := false
+	s.eachCandidate(st, st.Absent, a, func(*event.Match) bool {
+		some = true
+		return false
+	})
+	if some {
+		return
+	}
+	from, to := s.window(st, a)
+	if s.Missing != nil {
+		if why := s.Missing(a.node(st.At), from, to); why != "" {
+			s.missing = append(s.missing, why)
+			return
+		}
+	}
+	s.search(i+1, a)
+}
+
+// window returns the period that a step applies to. A zero time means no bound.
+func (s *solver) window(st *rules.Step, a *Solution) (from, to time.Time) {
+	if of, has := a.named.get(st.Within.Of); has {
+		from, to = of.At.Add(st.Within.From.Duration), of.At.Add(st.Within.To.Duration)
+	}
+	if m, has := a.named.get(st.During); has {
+		from, to = m.At.Add(-event.Nearby), m.LastAt.Add(event.Nearby)
+	}
+	if m, has := a.named.get(st.After); has && m.At.After(from) {
+		from = m.At
+	}
+	if m, has := a.named.get(st.Before); has && (to.IsZero() || m.At.Before(to)) {
+		to = m.At
+	}
+	return from, to
+}
+
+// candidates returns the matches of the given signatures that satisfy a step, in time order.
+func (s *solver) candidates(st *rules.Step, ids []string, a *Solution) []*event.Match {
+	var out []*event.Match
+	s.eachCandidate(st, ids, a, func(m *event.Match) bool {
+		out = append(out, m)
+		return true
+	})
+	if len(ids) > 1 {
+		slices.SortStableFunc(out, func(a, b *event.Match) int { return a.At.Compare(b.At) })
+	}
+	return out
+}
+
+// eachCandidate calls yield for each candidate, one signature after another, until yield returns false.
+func (s *solver) eachCandidate(st *rules.Step, ids []string, a *Solution, yield func(*event.Match) bool) {
+	from, to := s.window(st, a)
+	before, _ := a.named.get(st.Within.Of)
+	if st.Within.From.Duration <= 0 {
+		before = nil
+	}
+	cost := 1 + len(st.NotAt) + len(st.Bind) + len(st.Where)
+	var room [4]comparison
+	where := room[:0]
+	for _, id := range ids {
+		list := s.byID[id]
+		if !from.IsZero() {
+			list = list[s.firstEndingAfter(id, list, from):]
+		}
+		for _, m := range list {
+			if s.checks -= cost; s.checks < 0 || !to.IsZero() && m.At.After(to) {
+				break
+			}
+			if !from.IsZero() && m.LastAt.Before(from) || !s.satisfies(st, m, a, &where) {
+				continue
+			}
+			// a run that began earlier is not a recurrence
+			if before != nil && m.Signature == before.Signature && m.At.Before(from) {
+				continue
+			}
+			if !yield(m) {
+				return
+			}
+		}
+	}
+}
+
+// firstEndingAfter returns the index of the first of a signature's matches that lasts at least until the given time.
+func (s *solver) firstEndingAfter(id string, list []*event.Match, until time.Time) int {
+	reached, known := s.latestEnds[id]
+	if !known { // reached[i] is the latest end in list[:i+1]
+		reached = make([]time.Time, len(list))
+		last := time.Time{}
+		for i, m := range list {
+			if m.LastAt.After(last) {
+				last = m.LastAt
+			}
+			reached[i] = last
+		}
+		s.latestEnds[id] = reached
+	}
+	return sort.Search(len(reached), func(i int) bool { return !reached[i].Before(until) })
+}
+
+// satisfies reports whether m meets the conditions of st other than time. where caches the parsed comparisons between
+// calls.
+func (s *solver) satisfies(st *rules.Step, m *event.Match, a *Solution, where *[]comparison) bool {
+	if st.At != "" {
+		if n, bound := a.nodes.get(st.At); bound && n != m.Node {
+			return false
+		}
+	}
+	for _, v := range st.NotAt {
+		if n, bound := a.nodes.get(v); bound && n == m.Node {
+			return false
+		}
+	}
+	for _, t := range st.Bind {
+		v, bound := a.vars.get(t.Value)
+		if got := m.Capture(t.Name); got == "" || bound && v != got {
+			return false
+		}
+	}
+	for i, t := range st.Where {
+		if i == len(*where) {
+			*where = append(*where, s.parseComparison(t.Value, m, a))
+		}
+		x := &(*where)[i]
+		if x.perMatch {
+			*x = s.parseComparison(t.Value, m, a)
+		}
+		if !x.holds(m.Capture(t.Name)) {
+			return false
+		}
+	}
+	return true
+}
+
+// runsMeetingThresholds returns the runs of matches with at least st.Times lines from at least st.Nodes nodes within
+// the duration st.In. Matches are counted separately for each node, if st.At is set, and for each value that st binds.
+func (s *solver) runsMeetingThresholds(st *rules.Step, a *Solution) [][]*event.Match {
+	all := s.candidates(st, st.See, a)
+	groups := map[string][]*event.Match{}
+	var order []string
+	for _, m := range all {
+		k := ""
+		if st.At != "" {
+			k = m.Node
+		}
+		for _, t := range st.Bind {
+			k += "\x00" + m.Capture(t.Name)
+		}
+		if groups[k] == nil {
+			order = append(order, k)
+		}
+		groups[k] = append(groups[k], m)
+	}
+	var out [][]*event.Match
+	for _, k := range order {
+		out = append(out, denseRuns(groups[k], st)...)
+	}
+	return out
+}
+
+// denseRuns returns the maximal runs in which every match lies in a window of length st.In with enough matches and
+// nodes. If st.In is zero, it uses splitAtPauses. The matches must be in time order.
+func denseRuns(ms []*event.Match, st *rules.Step) [][]*event.Match {
+	if st.In.Duration == 0 {
+		return splitAtPauses(ms, st)
+	}
+	var out [][]*event.Match
+	count, nodes, end := 0, map[string]int{}, 0 // totals for ms[i:end]
+	begin, until := 0, 0                        // bounds of the current run
+	for i, first := range ms {
+		for end < len(ms) && ms[end].At.Sub(first.At) <= st.In.Duration {
+			count += ms[end].Count
+			nodes[ms[end].Node]++
+			end++
+		}
+		if count >= st.Times && len(nodes) >= st.Nodes {
+			if i >= until {
+				if until > begin {
+					out = append(out, ms[begin:until])
+				}
+				begin = i
+			}
+			until = end
+		}
+		count -= first.Count
+		if nodes[first.Node]--; nodes[first.Node] == 0 {
+			delete(nodes, first.Node)
+		}
+	}
+	if until > begin {
+		out = append(out, ms[begin:until])
+	}
+	return out
+}
+
+// splitAtPauses splits the matches at long pauses. It returns nil unless they total at least st.Times lines from at
+// least st.Nodes nodes.
+func splitAtPauses(ms []*event.Match, st *rules.Step) [][]*event.Match {
+	count, nodes := 0, map[string]bool{}
+	var out [][]*event.Match
+	begin, last := 0, time.Time{}
+	for i, m := range ms {
+		count += m.Count
+		nodes[m.Node] = true
+		if i > begin && m.At.Sub(last) > event.Unrelated {
+			out = append(out, ms[begin:i])
+			begin = i
+		}
+		if m.LastAt.After(last) {
+			last = m.LastAt
+		}
+	}
+	if count < st.Times || len(nodes) < st.Nodes || len(ms) == 0 {
+		return nil
+	}
+	return append(out, ms[begin:])
+}

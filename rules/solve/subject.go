@@ -1,0 +1,130 @@
+package solve
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/event"
+	"zlog/rules"
+)
+
+// A Subject is the node, or pair of nodes, that a diagnosis is about. It groups the solutions for which the same lines
+// would show recovery.
+type Subject struct {
+	Solutions  []*Solution
+	Recoveries []*event.Match // the lines that show recovery, in order
+	Observable bool           // a recovery would appear in the logs
+	End        time.Time      // of the logs that would show it
+}
+
+// groupBySubject groups the solutions of a diagnosis by subject.
+func (s *solver) groupBySubject(dg *rules.Diagnosis, sols []*Solution) []*Subject {
+	s.resetBudget()
+	known, out := map[string]*Subject{}, []*Subject(nil)
+	for _, a := range sols {
+		steps, key := s.recoveryStepsFor(dg, a)
+		p := known[key]
+		if p == nil {
+			p = &Subject{}
+			known[key] = p
+			out = append(out, p)
+			for _, st := range steps {
+				p.Recoveries = append(p.Recoveries, s.candidates(st, st.See, a)...)
+			}
+			slices.SortStableFunc(p.Recoveries, func(a, b *event.Match) int { return a.At.Compare(b.At) })
+		}
+		p.Solutions = append(p.Solutions, a)
+	}
+	for _, p := range out {
+		s.setRecoveryObservable(dg, p)
+	}
+	return out
+}
+
+// recoveryStepsFor returns the resolved-by steps that apply to a solution, and a key that is equal for solutions for
+// which those steps select the same lines.
+func (s *solver) recoveryStepsFor(dg *rules.Diagnosis, a *Solution) ([]*rules.Step, string) {
+	var steps []*rules.Step
+	var key strings.Builder
+	for i := range dg.ResolvedBy {
+		st := &dg.ResolvedBy[i]
+		node, bound := a.nodes.get(st.At)
+		if st.At != "" && !bound ||
+			slices.ContainsFunc(st.Where, func(t rules.Term) bool { return !s.bindsAllReferences(t.Value, a) }) {
+			key.WriteString("\x00-")
+			continue // the step refers to a node or value that this variant does not bind
+		}
+		steps = append(steps, st)
+		key.WriteString("\x00" + node)
+		for _, t := range st.Where {
+			for _, ref := range rules.ReferencedNames(t.Value) {
+				key.WriteString("\x01" + s.resolve(ref, nil, a))
+			}
+		}
+		for _, v := range st.NotAt {
+			key.WriteString("\x01" + a.node(v))
+		}
+	}
+	return steps, key.String()
+}
+
+// bindsAllReferences reports whether a solution binds every name in a where condition.
+func (s *solver) bindsAllReferences(want string, a *Solution) bool {
+	for _, ref := range rules.ReferencedNames(want) {
+		if head, _, _ := strings.Cut(ref, "."); head != "self" && s.resolve(ref, nil, a) == "" {
+			return false
+		}
+	}
+	return true
+}
+
+// setRecoveryObservable determines whether the logs would show the subject's recovery: they contain such lines at other
+// times, and have no gaps after the failure.
+func (s *solver) setRecoveryObservable(dg *rules.Diagnosis, p *Subject) {
+	var last time.Time
+	for _, a := range p.Solutions {
+		if _, to := a.Span(); to.After(last) {
+			last = to
+		}
+	}
+	steps, _ := s.recoveryStepsFor(dg, p.Solutions[0])
+	node := ""
+	if len(steps) > 0 {
+		node = p.Solutions[0].node(steps[0].At)
+	}
+	if s.End != nil {
+		p.End = s.End(node)
+	}
+	wrote := slices.ContainsFunc(steps, func(st *rules.Step) bool {
+		return slices.ContainsFunc(st.See, func(id string) bool {
+			return slices.ContainsFunc(s.byID[id], func(m *event.Match) bool { return node == "" || m.Node == node })
+		})
+	})
+	p.Observable = wrote && !s.exhausted() && (s.Missing == nil || s.Missing(node, last, p.End) == "")
+}
+
+// Span returns the start and end of a solution's lines, or zero times if none has a timestamp.
+func (a *Solution) Span() (from, to time.Time) {
+	first, begins := a.named.get(a.Variant.StartsAt)
+	for _, m := range a.Required {
+		if m.At.IsZero() || begins && m.At.Before(first.At) {
+			continue
+		}
+		if from.IsZero() || m.At.Before(from) {
+			from = m.At
+		}
+		if m.LastAt.After(to) {
+			to = m.LastAt
+		}
+	}
+	return from, to
+}
+
+// Recovered reports whether a line shows recovery after the subject's last failure.
+func (p *Subject) Recovered() bool {
+	return len(p.Recoveries) > 0 && !slices.ContainsFunc(p.Solutions, func(a *Solution) bool {
+		_, last := a.Span()
+		return last.After(p.Recoveries[len(p.Recoveries)-1].At)
+	})
+}

@@ -1,0 +1,94 @@
+package solve
+
+import (
+	"cmp"
+	"strings"
+
+	"zlog/internal/event"
+)
+
+// Value returns what a placeholder such as {joiner.id} or {gone.peer.address} stands for in a solution, or "".
+func (l *Logs) Value(name string, a *Solution) string {
+	return cmp.Or(l.resolve(name, nil, a), l.peerProperty(name, a))
+}
+
+// Blamed returns the nodes that a solution's variant blames, as far as they are known.
+func (l *Logs) Blamed(a *Solution) []string {
+	var names []string
+	for _, v := range a.Variant.Blame {
+		n, bound := a.nodes.get(v)
+		if !bound {
+			n = l.NodeName(l.resolve(v, nil, a))
+		}
+		if n != "" {
+			names = append(names, n)
+		}
+	}
+	return names
+}
+
+// resolve returns the value of a reference: node.id, match.capture, a variable or a node's name. "self" refers to m,
+// and "node" to the node of m unless a step has bound it.
+func (l *Logs) resolve(ref string, m *event.Match, a *Solution) string {
+	head, part, _ := strings.Cut(ref, ".")
+	if node, ok := a.nodes.get(head); ok || head == "node" {
+		if !ok && m != nil {
+			node = m.Node
+		}
+		n := l.nodes[node]
+		switch part {
+		case "id":
+			return n.ID
+		case "address":
+			return n.Address
+		case "version":
+			return n.Version
+		case "cluster":
+			return n.ClusterID
+		case "", "name":
+			return n.Name
+		}
+		return ""
+	}
+	if nm, ok := a.named.get(head); ok {
+		return nm.Capture(part)
+	}
+	if head == "self" && m != nil {
+		return m.Capture(part)
+	}
+	v, _ := a.vars.get(ref)
+	return v
+}
+
+// peerProperty resolves a placeholder such as {gone.peer.address}: the ID, address or name of the node that a capture
+// identifies by ID or address.
+func (l *Logs) peerProperty(name string, a *Solution) string {
+	dot := strings.LastIndexByte(name, '.')
+	if dot < 0 {
+		return ""
+	}
+	if _, isNode := a.nodes.get(name[:dot]); isNode {
+		return ""
+	}
+	of, part := l.resolve(name[:dot], nil, a), name[dot+1:]
+	if of == "" {
+		return ""
+	}
+	for _, n := range l.Nodes {
+		if n.ID != of && n.Address != of {
+			continue
+		}
+		switch part {
+		case "id":
+			return n.ID
+		case "address":
+			return n.Address
+		case "name":
+			return n.Name
+		}
+	}
+	if isAddress := strings.Contains(of, ":"); part == "address" && isAddress || part == "id" && !isAddress {
+		return of
+	}
+	return ""
+}
