@@ -103,6 +103,9 @@ func (t *statementIndex) add(line string) error {
 			literal = append(literal, '\n')
 		case c == '%' && i < len(line) && strings.IndexByte("spdv", line[i]) >= 0:
 			class := placeholderClass(string(literal), from, line[i])
+			if n := len(stmt.placeholders); n > 0 && line[i] != holdsSecret && string(literal[from:]) == ":" {
+				class = stmt.placeholders[n-1].class // parts of one value, such as host:port
+			}
 			endLiteral()
 			stmt.placeholders = append(stmt.placeholders, placeholder{holds: line[i], class: class})
 		default:
