@@ -23,11 +23,12 @@ type batch struct {
 
 // batchLine locates a line in a batch and records how it depends on the preceding lines.
 type batchLine struct {
-	from, to   int    // offsets in the batch's text
-	pendingKey string // JSON key at the end of the previous line, if its value is private
-	inPEM      bool   // the line started inside a PEM block
-	verbatim   bool   // copy the line without redaction
-	newline    bool   // append a newline
+	from, to        int    // offsets in the batch's text
+	pendingKey      string // JSON key at the end of the previous line, if its value is private
+	afterSecretName bool   // the previous line named an environment variable that holds a secret
+	inPEM           bool   // the line started inside a PEM block
+	verbatim        bool   // copy the line without redaction
+	newline         bool   // append a newline
 }
 
 // numWorkers is fixed, rather than based on the CPU count, because alias numbers may depend on how a batch is divided.
@@ -258,6 +259,9 @@ func (r *Redactor) appendStreamLine(dst []byte, t *batchLine, s string) []byte {
 		if dst = append(dst, r.aliases.aliasFor(Secret, "PEM block")...); s == "" {
 			return dst
 		}
+	}
+	if t.afterSecretName {
+		s = r.redactVariableValue(s)
 	}
 	if t.pendingKey != "" { // the previous line ended in a key such as "password":
 		key := `"` + t.pendingKey + `":`

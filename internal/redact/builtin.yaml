@@ -18,9 +18,19 @@ keys:
   # Kubernetes, in strict mode only. A plain "namespace" field is an OpenZiti event's, unless a pod field is beside it.
   pod: [pod, podname, "kubernetes.pod_name", "kubernetes.pod.name", "k8s.pod.name", "kubernetes.pod"]
   namespace: [namespacename, "kubernetes.namespace_name", "kubernetes.namespace.name", "kubernetes.namespace", "k8s.namespace.name", podnamespace]
+# Commands that take a secret without a telling flag name. A flag that is not listed under switches takes a value.
+commands:
+  - {name: agent cluster init, argument: 2}      # USER PASSWORD NAME
+  - {name: agent controller init, argument: 2}
+  - {name: create authenticator updb, argument: 3, switches: [-j, --output-json, --output-request-json, --verbose]}
+  - {name: update authenticator updb, flags: [-c, -n]}
+  - {name: edge login, flags: [-p, -t]}
+  - {name: edge init, flags: [-p]}
+  - {name: edge quickstart, flags: [-p]}
+  - {name: zrok enable, argument: 1, switches: [--headless, -v, --verbose, -p, --panic]}
+  - {name: zrok2 enable, argument: 1, switches: [--headless, -v, --verbose, -p, --panic]}
+  - {name: zrok admin create account, argument: 2, switches: [-v, --verbose, -p, --panic]}   # EMAIL PASSWORD
 patterns:
-  # ziti agent cluster init USER PASSWORD NAME
-  - {class: secret, regex: '\bagent (?:cluster|controller) init \S+ ([^\s"'']{3,})', mode: secrets}
   - {class: user, regex: 'ssh-(?:rsa|ed25519|dss) [A-Za-z0-9+/=]+ (\S+@[\w.\-]+)'}
 allow:
   # These identify no one, and a diagnosis may depend on them. OpenZiti's packages create the users and the chain.

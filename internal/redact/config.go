@@ -31,6 +31,7 @@ type Config struct {
 	Names    []string           `yaml:"names"`  // replaced wherever they appear
 	Common   []string           `yaml:"common"` // words that are not private
 	Own      []string           `yaml:"own"`    // fields in which a node logs its own name
+	Commands []SecretCommand    `yaml:"commands"`
 
 	statements *statementIndex
 }
@@ -85,6 +86,11 @@ func Load(name string, data []byte) (*Config, error) {
 			if p.minMode, err = ParseMode(p.Mode); err != nil {
 				errs = append(errs, fmt.Errorf("%s: pattern %d: mode %w", name, i+1, err))
 			}
+		}
+	}
+	for i, command := range c.Commands {
+		if strings.TrimSpace(command.Name) == "" {
+			errs = append(errs, fmt.Errorf("%s: command %d has no name", name, i+1))
 		}
 	}
 	for k := range c.Keys {

@@ -19,7 +19,7 @@ func (r *Redactor) learnLine(t *batchLine, s string) {
 	if t.verbatim {
 		return
 	}
-	if t.inPEM || t.pendingKey != "" {
+	if t.inPEM || t.pendingKey != "" || t.afterSecretName {
 		r.out = r.appendStreamLine(r.out[:0], t, s)
 		return
 	}

@@ -15,6 +15,7 @@ type Redactor struct {
 	configuredKeys  map[string]Class      // class of a field's values, by normalized field name
 	classes         map[Class]bool        // all valid alias prefixes
 	configPatterns  []Pattern             // from configurations
+	secretCommands  []SecretCommand       // from configurations
 	allowedHosts    map[string]bool       // domains that are kept, with their subdomains
 	allowedValues   map[string]bool       // lowercase values that are kept, except as secrets
 	commonWords     map[string]bool       // lowercase words that are not private
@@ -89,6 +90,7 @@ func New(mode Mode, configs ...*Config) (*Redactor, error) {
 			r.classes[p.Class] = true
 			r.configPatterns = append(r.configPatterns, p)
 		}
+		r.secretCommands = append(r.secretCommands, c.Commands...)
 		for _, h := range c.Allow.Hosts {
 			r.allowedHosts[strings.ToLower(h)] = true
 		}

@@ -61,10 +61,10 @@ var secretPatterns = []secretPattern{
 	{"$6$", alwaysSecret, newLazyRegexp(`\$6\$[^\s"':]{20,}`)},
 	// ziti edge login -u admin -p …; mysql -p…
 	{" -p", alwaysSecret, newLazyRegexp(`(?i)\b(?:login|ziti|mysql|psql|sshpass)\b[^\n]*? -p[ =]?['"]?([^\s'"]{3,})`)},
-	{"--pass", alwaysSecret, newLazyRegexp(`(?i)--pass(?:word|phrase)?[ =]+['"]?([^\s'",\]]{2,})`)},
-	{"--secret", alwaysSecret, newLazyRegexp(`(?i)--secret[ =]+['"]?([^\s'",\]]{2,})`)},
-	{"--token", alwaysSecret, newLazyRegexp(`(?i)--token[ =]+['"]?([^\s'",\]]{2,})`)},
-	{"--jwt", alwaysSecret, newLazyRegexp(`(?i)--jwt[ =]+['"]?([^\s'",\]]{2,})`)},
+	// --password …, --client-secret=…, --basic-auth 'bob:two words'
+	{"--", alwaysSecret, newLazyRegexp(
+		`(?i)--(?:(?:[a-z]+-)*(?:pass(?:word|phrase)|pwd|secret|token)|pass|jwt|basic-auth|api-key)[ =]+` +
+			`(?:\\*"([^"\\\n]+)\\*"|'([^'\n]+)'|\\*['"]?((?:[^\s'",\]\\-]|-[^\s'",\]-]|\\[^\s"])[^\s'",\]]+))`)},
 	// "session token 0c7f0d3e-… not found", "with api key abc123…"
 	{"token", ifRandom, newLazyRegexp(
 		`(?i)\btokens?\b[ :=]*(?:is |was |of |for |value )?[\[('"]*([A-Za-z0-9+/=_.~\-]{12,})`)},
@@ -87,8 +87,6 @@ var secretPatterns = []secretPattern{
 	{"secret", ifRandom, newLazyRegexp(`(?i)\bsecret[ :=]+(?:is |was )?([A-Za-z0-9+/=_.~\-]{16,})`)},
 	{"code", alwaysSecret, newLazyRegexp(`(?i)\b(?:recovery|backup)[ _-]?codes?\b[^\[\n]{0,12}\[([^\]\n]{4,})\]`)},
 	{"code=", alwaysSecret, newLazyRegexp(`[?&]code=([\w\-./~%]{8,})`)},
-	// ziti edge create authenticator updb IDENTITY USER PASSWORD
-	{"updb", alwaysSecret, newLazyRegexp(`\bcreate authenticator updb(?: [^\s-]\S*){2} ['"]?([^\s'"-][^\s'"]*)`)},
 	// openssl pkcs12 -passout pass:PASSWORD
 	{"pass:", alwaysSecret, newLazyRegexp(`-(?:pass(?:in|out|word)?|secret)[ =]+['"]?pass:([^\s'"]+)`)},
 	// curl -u admin:…

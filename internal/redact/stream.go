@@ -7,18 +7,19 @@ import (
 
 // Stream redacts the lines of one log. Lines must be passed in order, because a secret can span several of them.
 type Stream struct {
-	Name          string
-	previousName  string
-	r             *Redactor
-	lineNumber    int                      // of the current line
-	inPEM         bool                     // the previous line was part of a PEM block
-	inPEMHeader   bool                     // the previous line was an SSH2 header that continues
-	headlessPEM   bool                     // the block had no BEGIN line and was recognized by its form
-	pendingKey    string                   // JSON key at the end of the previous line, if its value is private
-	partials      map[string]partialRecord // unfinished container log records, by output stream
-	unterminated  map[string]int           // first line of a record that never ends, by output stream
-	counts        map[Class]int            // values replaced
-	learnedCounts map[Class]int            // values found while learning
+	Name            string
+	previousName    string
+	r               *Redactor
+	lineNumber      int                      // of the current line
+	inPEM           bool                     // the previous line was part of a PEM block
+	inPEMHeader     bool                     // the previous line was an SSH2 header that continues
+	headlessPEM     bool                     // the block had no BEGIN line and was recognized by its form
+	pendingKey      string                   // JSON key at the end of the previous line, if its value is private
+	afterSecretName bool                     // the previous line named an environment variable that holds a secret
+	partials        map[string]partialRecord // unfinished container log records, by output stream
+	unterminated    map[string]int           // first line of a record that never ends, by output stream
+	counts          map[Class]int            // values replaced
+	learnedCounts   map[Class]int            // values found while learning
 }
 
 // RewoundStream returns the named stream, positioned at its first line. Pass all lines to Learn, then call Source again
@@ -50,6 +51,7 @@ func (s *Stream) rewind() {
 	}
 	clear(s.partials)
 	s.lineNumber, s.inPEM, s.inPEMHeader, s.headlessPEM, s.pendingKey = 0, false, false, false, ""
+	s.afterSecretName = false
 }
 
 // Learn records the private values in a line, so that they are also replaced where they appear without context. Learn
@@ -99,7 +101,8 @@ func (s *Stream) advance(line string, t *batchLine) string {
 		t.verbatim = true
 		return text
 	}
-	t.pendingKey = s.pendingKey
+	t.pendingKey, t.afterSecretName = s.pendingKey, s.afterSecretName
+	s.afterSecretName = endsInSecretName(text)
 	s.pendingKey = s.r.trailingSensitiveKey(text)
 	if s.inPEM || looksLikePEMBody(text) {
 		rest, end := cutPEMEnd(text)

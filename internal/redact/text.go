@@ -32,7 +32,7 @@ func (r *Redactor) redactUncached(s string, depth int) string {
 			return out
 		}
 	}
-	s = r.redactHexEscaped(r.redactPEM(s), depth)
+	s = r.redactHexEscaped(r.redactSecretCommands(r.redactPEM(s)), depth)
 	s = r.redactEncoded(s, depth)
 	s = r.redactPairs(s, depth)
 	return r.redactByPattern(s)

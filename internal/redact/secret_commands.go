@@ -1,0 +1,98 @@
+package redact
+
+import (
+	"slices"
+	"strings"
+)
+
+// SecretCommand describes a command whose secrets are recognizable only by their position or by a short flag. Such
+// commands reach logs through shell tracing, sudo and the arguments of containers.
+type SecretCommand struct {
+	Name     string   `yaml:"name"`     // the words that precede the flags and arguments
+	Argument int      `yaml:"argument"` // position of the secret among the arguments, from 1; 0 if there is none
+	Flags    []string `yaml:"flags"`    // flags whose value is a secret
+	Switches []string `yaml:"switches"` // flags that take no value; needed to count the arguments
+}
+
+// redactSecretCommands replaces the secrets in the command lines that s contains.
+func (r *Redactor) redactSecretCommands(s string) string {
+	for i := range r.secretCommands {
+		c := &r.secretCommands[i]
+		sp := splicer{src: s}
+		for at := 0; ; {
+			n := strings.Index(s[at:], c.Name)
+			if n < 0 {
+				break
+			}
+			at = r.redactArguments(&sp, c, at+n+len(c.Name))
+		}
+		s = sp.finish()
+	}
+	return s
+}
+
+// maxCommandWords limits how many words after a command's name count as its flags and arguments.
+const maxCommandWords = 32
+
+// redactArguments replaces the secrets among the words that follow offset at, the end of c's name. It returns the
+// offset at which to look for the next command.
+func (r *Redactor) redactArguments(sp *splicer, c *SecretCommand, at int) int {
+	s, next := sp.src, at
+	arguments, flag := 0, "" // flag awaits its value
+	for range maxCommandWords {
+		from, to, end := nextShellWord(s, at)
+		if end == at {
+			break
+		}
+		word, secret := s[from:to], false
+		switch {
+		case flag != "":
+			secret, flag = slices.Contains(c.Flags, flag), ""
+		case strings.HasPrefix(word, "-") && s[from-1] <= ' ':
+			name, _, attached := strings.Cut(word, "=")
+			if attached {
+				from, to, end = shellWordAt(s, from+len(name)+1)
+				secret = slices.Contains(c.Flags, name)
+			} else if c.Argument == 0 && slices.Contains(c.Flags, name) ||
+				c.Argument > 0 && name != "--" && !slices.Contains(c.Switches, name) {
+				flag = name
+			}
+		default:
+			arguments++
+			// "zrok enable failed" is a sentence.
+			secret = arguments == c.Argument && (arguments > 1 || !r.isProse(strings.TrimSuffix(word, ":")))
+		}
+		if secret && !isBlankSecret(s[from:to]) {
+			sp.replace(from, to, r.replaceValue(Secret, s[from:to]))
+			next = end
+		}
+		at = end
+	}
+	return next
+}
+
+// nextShellWord is like shellWordAt for the word after the blanks at s[at]. If the command ends there, end is at.
+func nextShellWord(s string, at int) (from, to, end int) {
+	start := len(s) - len(strings.TrimLeft(s[at:], " \t"))
+	if start == at || start == len(s) || strings.IndexByte("|;&", s[start]) >= 0 {
+		return at, at, at
+	}
+	if from, to, end = shellWordAt(s, start); end == start {
+		return at, at, at
+	}
+	return from, to, end
+}
+
+// shellWordAt returns the content of the word that starts at s[i] without its quotes, and the offset after the word. An
+// unquoted word also ends at the quote that closes a string around the whole command.
+func shellWordAt(s string, i int) (from, to, end int) {
+	if from, to, ok := quotedValueAt(s, i); ok {
+		return from, to, min(len(s), to+from-i)
+	}
+	for to = i; to < len(s) && s[to] > ' ' && s[to] != '"' && s[to] != '\''; to++ {
+		if s[to] == '\\' && to+1 < len(s) && (s[to+1] == '"' || s[to+1] == 'n') {
+			break
+		}
+	}
+	return i, to, to
+}

@@ -1,0 +1,30 @@
+package redact
+
+import "strings"
+
+// Kubernetes prints the name and the value of an environment variable on separate lines, in YAML or JSON:
+//
+//   - name: ZITI_PWD          "name": "ZITI_PWD",
+//     value: …                "value": "…"
+var variableValuePattern = newLazyRegexp(`(?:^|\s)"?value"?: +(?:"((?:[^"\\]|\\.)+)"|'(.+)'|([^\s"'].*?)\s*$)`)
+
+// endsInSecretName reports whether line ends in the name of a variable that holds a secret.
+func endsInSecretName(line string) bool {
+	line = strings.TrimRight(line, " \t\r,\"'")
+	start := len(line)
+	for start > 0 && (isWordByte(line[start-1]) || line[start-1] == '-' || line[start-1] == '.') {
+		start--
+	}
+	return strings.HasSuffix(strings.TrimRight(line[:start], " \"':"), "name") &&
+		strings.Contains(line[max(0, start-3):start], ":") && secretClass(normalizeKey(line[start:])) == Secret
+}
+
+// redactVariableValue replaces the value in a line that follows the name of a secret variable.
+func (r *Redactor) redactVariableValue(line string) string {
+	return r.replaceMatches(line, variableValuePattern, func(v string) string {
+		if isBlankSecret(v) {
+			return v
+		}
+		return r.replaceValue(Secret, v)
+	})
+}
