@@ -2,6 +2,14 @@ package redact
 
 import "net/netip"
 
+// Declare registers a value whose class is known, so that it is replaced everywhere with an alias of that class. Call
+// it before learning, which would have to guess the class.
+func (r *Redactor) Declare(c Class, value string) {
+	if !r.isExempt(c, value) {
+		r.addKnownValue(c, value)
+	}
+}
+
 // Alias returns the replacement for a value whose class is known, such as a SAN from a certificate. It is the same
 // alias that the value has in the logs, and texts that are redacted afterward use it too.
 func (r *Redactor) Alias(c Class, value string) string {

@@ -270,5 +270,5 @@ func (r *Redactor) appendStreamLine(dst []byte, t *batchLine, s string) []byte {
 			return append(append(dst, s[:len(s)-len(value)]...), redacted...)
 		}
 	}
-	return r.appendRedacted(dst, r.redactPEM(s))
+	return r.appendRedacted(dst, r.redactIndentedName(r.redactPEM(s)))
 }

@@ -64,3 +64,18 @@ func classesFromSiblings(s string, ms []jsonMember) []Class {
 	}
 	return out
 }
+
+// indentedNamePattern matches a name in indented JSON, which is redacted line by line and so has no context:
+//
+//	"name": "payroll",
+var indentedNamePattern = newLazyRegexp(`^\s+"name": +"((?:[^"\\]|\\.)+)",?\s*$`)
+
+// redactIndentedName replaces the name if line matches indentedNamePattern.
+func (r *Redactor) redactIndentedName(line string) string {
+	if r.mode < Standard || line == "" || line[0] > ' ' {
+		return line
+	}
+	return r.replaceMatches(line, indentedNamePattern, func(name string) string {
+		return string(r.appendPrivate(nil, Name, name, 0))
+	})
+}

@@ -34,6 +34,8 @@ func (r *Redactor) appendJSONRecord(dst []byte, s string, begin, end, depth int)
 		if k.unknownName {
 			dst = append(append(dst, s[last:m.keyFrom]...), r.redactMemberName(s[m.keyFrom:m.keyTo], m.key, depth)...)
 			last = m.keyTo
+		} else if k.compoundName {
+			dst, last = append(append(dst, s[last:m.keyFrom]...), r.redactKnownValues(s[m.keyFrom:m.keyTo])...), m.keyTo
 		}
 		dst = append(dst, s[last:m.from]...)
 		if last = m.to; m.unescaped { // aliases need no escaping
@@ -100,10 +102,11 @@ func (r *Redactor) appendRecordArray(dst []byte, k *fieldInfo, s string, depth i
 
 // fieldInfo describes how to redact a record's field, based on the field's name.
 type fieldInfo struct {
-	holds       byte  // one of the holds constants
-	class       Class // class of the field's private values
-	isNodeName  bool  // the field holds the name of the node that wrote the record
-	unknownName bool  // the field's name is not made of common words and may be private
+	holds        byte  // one of the holds constants
+	class        Class // class of the field's private values
+	isNodeName   bool  // the field holds the name of the node that wrote the record
+	unknownName  bool  // the field's name is not made of common words and may be private
+	compoundName bool  // the field's name joins common words, as a private name such as edge-east may
 
 	cache      resultCache // results by field value
 	generation int         // value of Redactor.cacheGeneration when cache was created
@@ -157,7 +160,9 @@ func (r *Redactor) lookupField(name string) *fieldInfo {
 		k.class = Name
 	}
 	k.isNodeName = r.nodeNameKeys[f]
-	k.unknownName = r.configuredKeys[f] == "" && !r.isCommonCompound(name)
+	// A map may be keyed by address, and tls:10.0.0.1:6262 consists of common words and numbers.
+	k.unknownName = r.configuredKeys[f] == "" && (!r.isCommonCompound(name) || strings.ContainsAny(name, "0123456789:"))
+	k.compoundName = r.configuredKeys[f] == "" && strings.ContainsAny(name, ".-")
 	if len(r.fieldCache) < maxCachedKeys {
 		r.fieldCache[strings.Clone(name)] = k
 	}

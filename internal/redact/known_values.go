@@ -48,7 +48,7 @@ func (r *Redactor) indexForFreeTextSearch(v *aliasEntry) {
 	c, text := v.class, v.text
 	tooShort := len(text) < minSearchBytes || isDigits(text) && len(text) < 6 || c == Secret && len(text) < 4
 	tooLong := len(text) > maxSearchBytes || strings.Contains(text, "\n")
-	if tooShort || tooLong || c == IP || c == Path || c == Word {
+	if tooShort || tooLong || c == IP {
 		return // ambiguous, or found by other means
 	}
 	exactly := false
@@ -116,10 +116,14 @@ func (r *Redactor) redactKnownValues(s string) string {
 			}
 			v := &r.aliases.entries[at]
 			if !v.searchable || v.matchCase && s[i:end] != v.text || r.isExempt(v.class, s[i:end]) ||
-				isAliasPrefix(s, i, end) {
+				isAliasPrefix(s, i, end) || r.inCommand && r.isFixedWord(s, i, end) {
 				continue
 			}
-			sp.replace(i, end, r.aliases.aliasFor(v.class, v.text))
+			alias := r.aliases.aliasFor(v.class, v.text)
+			if v.class == Path && s[i] == '/' { // still an absolute path
+				alias = "/" + alias
+			}
+			sp.replace(i, end, alias)
 			r.countReplacement(v.class)
 			i = end - 1
 			break

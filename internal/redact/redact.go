@@ -20,6 +20,8 @@ type Redactor struct {
 	allowedValues   map[string]bool       // lowercase values that are kept, except as secrets
 	commonWords     map[string]bool       // lowercase words that are not private
 	nodeNameKeys    map[string]bool       // normalized fields in which a node logs its own name
+	ruleCommands    func() string         // the commands that rules suggest, one per line; may be nil
+	inCommand       bool                  // one of those commands is being redacted
 	statements      *statementIndex       // OpenZiti's log statements; may be nil
 	fieldCache      map[string]*fieldInfo // cache of lookupField
 	prefixCache     map[string]string     // cache of appendCollectorPrefix

@@ -90,7 +90,7 @@ var treatments = func() map[string]fieldTreatment {
 			Diagnosis.Explains Diagnosis.ExplainedBy Diagnosis.References Defect.Issue Defect.FixedIn
 			Evidence.Signature Signature.ID Signature.ExplainedBy Signature.AliasOf Unassessed.ID Unknown.Level
 			HiddenFinding.ID Span.State DownLink.Why Step.Versions Recipe.ID Hop.Role Hop.State
-			RuledOut.ID Interruptions.Signatures Source.Notice`,
+			RuledOut.ID Interruptions.Signatures`,
 		asNode: `Filters.Node Moment.Node Source.Node Node.Name Node.ID Node.Cluster Cluster.Name Cluster.Nodes
 			Diagnosis.Nodes Diagnosis.Cluster Occurrence.Nodes Step.Member Evidence.Node Signature.Nodes Unknown.Nodes
 			Wanted.Node HiddenFinding.Nodes Lane.Node DownLink.Peer RuledOut.Nodes`,
@@ -101,7 +101,7 @@ var treatments = func() map[string]fieldTreatment {
 			Signature.Normal Unknown.Because Diagnosis.Caveat Wanted.Why Recipe.Title RuledOut.Title`,
 		asQuoting: `Diagnosis.Title Diagnosis.Headline Diagnosis.Cause Signature.Title HiddenFinding.Title`,
 		asProse: `Diagnosis.Summary Evidence.Says Moment.What Node.Clock Gap.Reason Span.Why Unassessed.Reason
-			Unassessed.Need Wanted.What DialIncident.Missing`,
+			Unassessed.Need Wanted.What DialIncident.Missing Source.Notice`,
 		asCommand: `Step.Command Confirm.Command`,
 		asRecord:  `Diagnosis.Error Evidence.Text Unknown.Text Unknown.Template`,
 		asID:      `Node.ClusterID Cluster.ClusterID`,
@@ -236,6 +236,9 @@ func (r *Redactor) redactNodeName(n string) string {
 	if n == "" || n == diagnosis.ThisNode {
 		return n
 	}
+	if first, rest, ok := strings.Cut(n, ", "); ok && r.aliases.find(n) == nil { // several nodes
+		return r.redactNodeName(first) + ", " + r.redactNodeName(rest)
+	}
 	if r.mode >= Strict {
 		return r.replaceValue(Node, n)
 	}
@@ -278,18 +281,3 @@ func (r *Redactor) redactScalar(s string) string {
 	}
 	return string(r.appendPresumedHarmless(nil, s))
 }
-
-// redactCommand is like RedactKnown for a shell command. It also finds names with an apostrophe, which shell quoting
-// splits into several pieces.
-func (r *Redactor) redactCommand(s string) string {
-	const apostrophe = `'\''`
-	if strings.Contains(s, apostrophe) {
-		s = shellQuotedPattern.get().ReplaceAllStringFunc(s, func(word string) string {
-			plain := strings.ReplaceAll(word[1:len(word)-1], apostrophe, "'")
-			return "'" + strings.ReplaceAll(r.RedactKnown(plain), "'", apostrophe) + "'"
-		})
-	}
-	return r.RedactKnown(s)
-}
-
-var shellQuotedPattern = newLazyRegexp(`'(?:[^']|'\\'')*'`)
