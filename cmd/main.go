@@ -12,7 +12,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"syscall"
 
 	"github.com/spf13/cobra"
 
@@ -60,7 +59,7 @@ func Main(args []string, in io.Reader, out, errOut io.Writer, pack fs.FS) int {
 	defer cancel()
 	ignoreFileSizeSignal()
 	signals := make(chan os.Signal, 2)
-	signal.Notify(signals, os.Interrupt, syscall.SIGTERM)
+	signal.Notify(signals, stopSignals()...)
 	defer signal.Stop(signals)
 	done := make(chan int, 1)
 	e := newEnv(in, out, errOut, pack)
