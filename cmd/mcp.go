@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"zlog/internal/bundle"
+	"zlog/internal/diagnosis"
 	"zlog/internal/mcpserver"
 	"zlog/parser"
 )
@@ -50,19 +51,24 @@ service, but the assistant may send the results to its provider.`,
 		}
 		analyzer.IsCopy = nil // the snapshot replaces the originals, so it is not a duplicate
 		e.state.slowShutdown.Store(true)
+		defer catchBrokenPipe()()
 		return mcpserver.Serve(cc.Context(), e.in, unwrapEscapingWriter(e.out), mcpserver.Options{
 			Version:  version(),
 			Analyzer: analyzer,
-			Snapshot: func(ctx context.Context, dir string) ([]string, error) {
-				logs := bundle.Input{Limits: in.limits, Open: func() []*parser.Source { return sources }}
-				if err := bundle.AssignNodeAliases(ctx, logs, analyzer.Rules, r); err != nil {
-					return nil, err
-				}
-				copies, err := bundle.CopyLogs(ctx, logs, r, bundle.CopyOptions{Dir: dir})
+			Snapshot: func(ctx context.Context, dir string) (*diagnosis.Result, error) {
+				o, err := analyzer.Analyze(ctx, sources, nil)
 				if err != nil {
 					return nil, err
 				}
-				return copies.Errors, bundle.WriteMap(x.mapFile, r)
+				logs := bundle.Input{Limits: in.limits, Open: func() []*parser.Source { return sources }}
+				shared, err := bundle.Redact(ctx, logs, o, r, bundle.WholeLogs)
+				if err != nil {
+					return nil, err
+				}
+				if err := shared.WriteSnapshot(ctx, dir); err != nil {
+					return nil, err
+				}
+				return shared.Page.Result, bundle.WriteMap(x.mapFile, r)
 			},
 			Query: func(ctx context.Context, args ...string) ([]byte, error) {
 				return e.runInProcess(ctx, in.rules, args)

@@ -10,7 +10,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/internal/builtin"
 	"zlog/internal/bundle"
 	"zlog/internal/redact"
 	"zlog/internal/textutil"
@@ -55,11 +54,8 @@ func (e *env) redactLogs(ctx context.Context, rep *replayableInput, x *redaction
 	if err != nil {
 		return err
 	}
-	set, err := builtin.Load(e.pack, nil)
+	o, err := e.analyzeForNames(ctx, rep.bundleInput())
 	if err != nil {
-		return err
-	}
-	if err := bundle.AssignNodeAliases(ctx, rep.bundleInput(), set, r); err != nil {
 		return err
 	}
 	opts := bundle.CopyOptions{Dir: dir}
@@ -68,7 +64,7 @@ func (e *env) redactLogs(ctx context.Context, rep *replayableInput, x *redaction
 			opts.Stream = unwrapEscapingWriter(e.out)
 		}
 	}
-	copies, err := bundle.CopyLogs(ctx, rep.bundleInput(), r, opts)
+	copies, err := bundle.CopyLogs(ctx, rep.bundleInput(), o, r, opts)
 	if err != nil {
 		return fmt.Errorf("redact: %w", err)
 	}

@@ -1,6 +1,7 @@
 package cmd
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"io/fs"
@@ -11,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"zlog/internal/analysis"
+	"zlog/internal/builtin"
 	"zlog/internal/bundle"
 	"zlog/internal/diagnosis"
 	"zlog/internal/fileio"
@@ -90,6 +92,16 @@ func (e *env) analyzeForSharing(
 	}
 	r, err := x.newRedactor(e.pack, rep.bundleInput().Open())
 	return o, r, err
+}
+
+// analyzeForNames analyzes the input without filters, which tells the redactor the names of its nodes and the names in
+// its certificates and lists.
+func (e *env) analyzeForNames(ctx context.Context, in bundle.Input) (*analysis.Outcome, error) {
+	set, err := builtin.Load(e.pack, nil)
+	if err != nil {
+		return nil, err
+	}
+	return (&analysis.Analyzer{Rules: set, Limits: in.Limits}).Analyze(ctx, in.Open(), nil)
 }
 
 // printRedactionSummary prints what r replaced, and the remaining words that the user should review before sharing.

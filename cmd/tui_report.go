@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 
-	"zlog/internal/analysis"
 	"zlog/internal/bundle"
 	"zlog/internal/diagnosis"
 	"zlog/internal/redact"
@@ -25,7 +24,12 @@ func (e *env) writeRedacted(
 	if err != nil {
 		return err
 	}
-	shared, err := bundle.Redact(ctx, in, &analysis.Outcome{Result: res}, r, bundle.CitedLines)
+	o, err := e.analyzeForNames(ctx, in)
+	if err != nil {
+		return err
+	}
+	o.Result = res
+	shared, err := bundle.Redact(ctx, in, o, r, bundle.CitedLines)
 	if err != nil {
 		return err
 	}

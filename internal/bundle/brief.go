@@ -38,6 +38,7 @@ func Brief(
 	if found := summary.Findings(o.Result); len(found) > 0 {
 		s.incident = cmp.Or(found[0].From, found[0].First).Time
 	}
+	s.lists = findEntityLists(ctx, in, o.Result)
 	for _, src := range in.Open() {
 		src.Read(
 			ctx,
@@ -51,7 +52,9 @@ func Brief(
 	// The groups are redacted as unrecognized messages of the result, which also collects their context.
 	res := *o.Result
 	res.Unrecognized = slices.Concat(res.Unrecognized, sections[0], sections[1], sections[2])
-	shared, err := Redact(ctx, in, &analysis.Outcome{Result: &res}, r, CitedLines)
+	extended := *o
+	extended.Result = &res
+	shared, err := Redact(ctx, in, &extended, r, CitedLines)
 	if err != nil {
 		return nil, err
 	}
@@ -70,7 +73,8 @@ func Brief(
 type messageSurvey struct {
 	set        *rules.Set
 	outcome    *analysis.Outcome
-	incident   time.Time // start of the main finding; zero if there is none
+	lists      map[string]bool // files that are not logs
+	incident   time.Time       // start of the main finding; zero if there is none
 	groups     map[event.Level]map[string]*messageGroup
 	begin, end time.Time
 	source     string    // of the previous record
@@ -89,6 +93,9 @@ type messageGroup struct {
 }
 
 func (s *messageSurvey) add(e *event.Event) {
+	if s.lists[e.Source] {
+		return
+	}
 	if e.Source != s.source {
 		s.source, s.now = strings.Clone(e.Source), time.Time{}
 	}

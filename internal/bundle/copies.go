@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/analysis"
 	"zlog/internal/fileio"
 	"zlog/internal/follow"
 	"zlog/internal/redact"
@@ -27,6 +28,8 @@ const CopyIndexFile = ".zlog-copies"
 type CopyOptions struct {
 	Dir    string    // receives one file per log
 	Stream io.Writer // if not nil, receives all logs instead
+
+	logsOnly bool // omit configurations and lists
 }
 
 // Copies is the result of CopyLogs. Its messages are redacted.
@@ -37,11 +40,18 @@ type Copies struct {
 }
 
 // CopyLogs writes a redacted copy of each log. Files appear only once all copies are complete.
-func CopyLogs(ctx context.Context, in Input, r *redact.Redactor, opts CopyOptions) (*Copies, error) {
+func CopyLogs(
+	ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redactor, opts CopyOptions,
+) (*Copies, error) {
+	rep := newReport(ctx, in, o, r, WholeLogs)
+	rep.learnPrivateValues(ctx)
+	return rep.writeCopies(ctx, opts)
+}
+
+func (rep *Report) writeCopies(ctx context.Context, opts CopyOptions) (*Copies, error) {
+	in, r, logName := rep.input, rep.Redactor, rep.logName
 	sources := in.Open()
-	dir := commonDir(sources)
-	logName := func(name string) string { return r.RedactFileName(strings.TrimPrefix(name, dir)) }
-	names := copyNames(sources, learnPrivateValues(ctx, in, r, dir).members, logName)
+	names := copyNames(sources, rep.logs.members, logName)
 	if opts.Stream == nil {
 		if err := checkOverwrite(sources, names, opts.Dir); err != nil {
 			return nil, err
@@ -59,7 +69,11 @@ func CopyLogs(ctx context.Context, in Input, r *redact.Redactor, opts CopyOption
 	result := &Copies{}
 	for _, src := range in.Open() {
 		c := &copier{opts: opts, redactor: r, source: src.Name, names: names[src.Name], member: -1}
-		logs := src.ReadRaw(ctx, in.Limits, c.line)
+		logs := src.ReadRaw(ctx, in.Limits, func(l parser.RawLine) {
+			if skip := l.Evidence && opts.logsOnly || rep.isEntityList(src.Name, l.Member); !skip {
+				c.line(l)
+			}
+		})
 		pending = append(pending, c.files...)
 		if err := cmp.Or(c.err, c.endMember(), ctx.Err()); err != nil {
 			if opts.Stream == nil {
@@ -73,6 +87,9 @@ func CopyLogs(ctx context.Context, in Input, r *redact.Redactor, opts CopyOption
 				logName(src.Name), textutil.Count(c.longLines, "line", "lines"), in.Limits.Line))
 		}
 		for _, log := range logs {
+			if rep.lists[log.Name] {
+				log.Notice = entityListNotice
+			}
 			if log.Notice != "" {
 				result.Warnings = append(result.Warnings, logName(log.Name)+": "+log.Notice)
 			}

@@ -12,9 +12,6 @@ const evidenceFile = "evidence.json"
 // evidenceSummary returns the redacted content of evidenceFile, or nil if there is no evidence. As a side effect, the
 // redactor learns every private value in it.
 func (rep *Report) evidenceSummary() []byte {
-	if rep.outcome.Evidence == nil {
-		return nil
-	}
 	as := func(c redact.Class) func(string) string {
 		return func(value string) string { return rep.Redactor.Alias(c, value) }
 	}
@@ -23,4 +20,15 @@ func (rep *Report) evidenceSummary() []byte {
 		Node: as(redact.Node), Host: as(redact.Host), Service: as(redact.Service), Router: as(redact.Router),
 		Name: as(redact.Name), ID: as(redact.ID), Fingerprint: as(redact.Fingerprint),
 	})
+}
+
+// declareEntityNames tells r the names of the services and routers in the lists.
+func declareEntityNames(evidence *ev.Report, r *redact.Redactor) {
+	services, routers := evidence.EntityNames()
+	for _, name := range routers {
+		r.Declare(redact.Router, name)
+	}
+	for _, name := range services {
+		r.Declare(redact.Service, name)
+	}
 }

@@ -9,12 +9,10 @@ import (
 	"io/fs"
 	"strings"
 
-	"zlog/internal/analysis"
 	"zlog/internal/diagnosis"
 	"zlog/internal/fileio"
 	"zlog/internal/redact"
 	"zlog/parser"
-	"zlog/rules"
 )
 
 const (
@@ -102,19 +100,6 @@ func WriteMap(name string, r *redact.Redactor) error {
 	return fileio.WritePrivate(name, bytes.NewReader(append(data, '\n')))
 }
 
-// AssignNodeAliases identifies the nodes in the logs, so that CopyLogs gives them the same kind of aliases as a report
-// does.
-func AssignNodeAliases(ctx context.Context, in Input, set *rules.Set, r *redact.Redactor) error {
-	if r.Mode() < redact.Standard {
-		return nil
-	}
-	o, err := (&analysis.Analyzer{Rules: set, Limits: in.Limits}).Analyze(ctx, in.Open(), nil)
-	if err == nil {
-		r.AssignRoleAliases(o.Result.Nodes)
-	}
-	return err
-}
-
 // logIndex lists the logs in each source and their lines that are too long to redact. A source is one log, unless it is
 // an archive.
 type logIndex struct {
@@ -122,9 +107,10 @@ type logIndex struct {
 	longLines map[string]map[int]int // sizes of lines that are too long to redact, by log name and line number
 }
 
-// learnPrivateValues passes every line of the input to r, so that r knows all private values before it redacts
-// anything, and returns an index of the logs. The logs are registered with r under their names relative to dir.
-func learnPrivateValues(ctx context.Context, in Input, r *redact.Redactor, dir string) logIndex {
+// learnPrivateValues passes the logs, the evidence and the result to the redactor, so that it knows all private values
+// before it redacts anything. It also indexes the logs, and registers them under their names relative to rep.dir.
+func (rep *Report) learnPrivateValues(ctx context.Context) {
+	in, r := rep.input, rep.Redactor
 	index := logIndex{members: map[string][]string{}, longLines: map[string]map[int]int{}}
 	for _, src := range in.Open() {
 		member := -1
@@ -145,13 +131,16 @@ func learnPrivateValues(ctx context.Context, in Input, r *redact.Redactor, dir s
 			long[member][l.Number] = len(l.Text) + l.Cut
 		})
 		for i, log := range logs {
-			r.RenameSource(memberKey(src.Name, i), strings.TrimPrefix(log.Name, dir))
+			r.RenameSource(memberKey(src.Name, i), strings.TrimPrefix(log.Name, rep.dir))
 			r.KeepNodeNames(redact.FileStem(log.Name))
 			index.members[src.Name] = append(index.members[src.Name], log.Name)
 			index.longLines[log.Name] = long[i]
 		}
 	}
-	return index
+	rep.logs = index
+	// Some values are recognized only in a certificate, in a list or as the name of a node. Trial runs alias them.
+	rep.evidenceSummary()
+	r.RedactResult(rep.resultToRedact())
 }
 
 // memberKey identifies a log within a source. An archive member's name is known only after it has been read.

@@ -2,7 +2,8 @@
 // bundles, which are archives of both with a manifest.
 //
 //	Input + analysis.Outcome ─► Redact ─► Report ─► Build ─► Archive ─► Reader ─► Verify
-//	Input ─► CopyLogs
+//	                                      Report ─► WriteSnapshot
+//	Input + analysis.Outcome ─► CopyLogs
 package bundle
 
 import (
@@ -48,49 +49,65 @@ type Report struct {
 	original *diagnosis.Result // not redacted; lines are numbered in reading order
 	cited    map[string][]int  // sorted line numbers by log name, as in original
 	logs     logIndex
-	excerpt  lineSet // only for scope Excerpts
-	dir      string  // the directory that contains all sources, which is omitted from their names
+	lists    map[string]bool // names of the files that list entities but are not evidence, and are not shared
+	excerpt  lineSet         // only for scope Excerpts
+	dir      string          // the directory that contains all sources, which is omitted from their names
 }
 
-// Redact returns a redacted copy of o's result, with the lines around its evidence. Only scope Excerpts needs o.Story.
+// Redact returns a redacted copy of o's result, with the lines around its evidence.
 func Redact(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redactor, scope Scope) (*Report, error) {
-	res := cloneResult(o.Result)
-	res.RestoreLineNumbers() // a log with its newest line first is read, and copied, from its end
-	sources := in.Open()
-	rep := &Report{
-		Redactor: r, input: in, scope: scope, outcome: o,
-		original: cloneResult(res), cited: citedLines(res), dir: commonDir(sources),
-	}
-	for _, node := range res.Nodes {
-		r.KeepNodeNames(node.ID)
-	}
-	if o.Evidence != nil {
-		r.KeepNodeNames(o.Evidence.Names()...)
-	}
-	r.AssignRoleAliases(res.Nodes)
+	rep := newReport(ctx, in, o, r, scope)
 	if scope == Excerpts {
 		rep.excerpt = rep.selectExcerpt(ctx)
 	}
 	var expected *redact.LearnFilter
 	if scope != WholeLogs && r.Mode() != redact.Off {
-		expected = r.NewLearnFilter(cloneResult(res))
+		expected = r.NewLearnFilter(cloneResult(rep.original))
 	}
 	held := rep.readUnredactedContext(ctx, expected)
 	r.SetLearnFilter(expected)
-	rep.logs = learnPrivateValues(ctx, in, r, rep.dir)
-	if r.Mode() != redact.Off {
-		rep.logs.omitLongLines(res)
-	}
-	rep.evidenceSummary() // teaches r the names that only certificates and lists contain
-	contexts := rep.redactContext(sources, held)
+	rep.learnPrivateValues(ctx)
+	contexts, res := rep.redactContext(in.Open(), held), rep.resultToRedact()
 	if scope == CitedLines { // there is no copy, so cite the original files
 		res.RestoreLineNumbers()
 	}
-	res.RenameSources(func(name string) string { return strings.TrimPrefix(name, rep.dir) })
 	r.RedactResult(res)
 	res.Redaction = countRedactions(r)
 	rep.Page = report.Page{Result: res, Contexts: contexts, SourceDir: r.RedactFileName(rep.dir)}
 	return rep, ctx.Err()
+}
+
+// newReport returns a Report without a Page, and tells r what the analysis knows about the input. Everything that is
+// shared starts here, so that all outputs replace the same names.
+func newReport(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redactor, scope Scope) *Report {
+	res := cloneResult(o.Result)
+	res.RestoreLineNumbers() // a log with its newest line first is read, and copied, from its end
+	for _, node := range res.Nodes {
+		r.KeepNodeNames(node.ID)
+	}
+	r.KeepNodeNames(o.Evidence.Names()...)
+	r.AssignRoleAliases(res.Nodes)
+	declareEntityNames(o.Evidence, r)
+	r.KeepCommands(func() []string { return ruleCommands(o.Rules) })
+	return &Report{
+		Redactor: r, input: in, scope: scope, outcome: o,
+		original: res, cited: citedLines(res), dir: commonDir(in.Open()), lists: findEntityLists(ctx, in, res),
+	}
+}
+
+// resultToRedact returns a copy of the result with the names and notices that the report shows.
+func (rep *Report) resultToRedact() *diagnosis.Result {
+	res := cloneResult(rep.original)
+	if rep.Redactor.Mode() != redact.Off {
+		rep.logs.omitLongLines(res)
+	}
+	for i := range res.Sources {
+		if s := &res.Sources[i]; rep.lists[s.Name] {
+			s.Notice = entityListNotice
+		}
+	}
+	res.RenameSources(func(name string) string { return strings.TrimPrefix(name, rep.dir) })
+	return res
 }
 
 // logName returns the name under which the report shows a log.

@@ -109,7 +109,7 @@ func (w *writer) buildReproducingArchive(ctx context.Context) (*Archive, error) 
 		return a, nil
 	}
 	rep.Redactor.SetLearnFilter(nil)
-	learnPrivateValues(ctx, rep.input, rep.Redactor, rep.dir)
+	rep.learnPrivateValues(ctx)
 	return w.archive(ctx, nil, "excerpts would change the diagnosis: "+diff)
 }
 
@@ -230,7 +230,7 @@ func (w *writer) copyLogs(ctx context.Context, keep lineSet) ([]file, error) {
 		copies, names := map[int]*spooledLog{}, rep.logs.members[src.Name]
 		var stream *redact.Stream
 		logs := src.ReadRaw(ctx, rep.input.Limits, func(l parser.RawLine) {
-			if l.Evidence {
+			if l.Evidence || rep.isEntityList(src.Name, l.Member) {
 				return
 			}
 			c := copies[l.Member]

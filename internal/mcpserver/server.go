@@ -12,14 +12,16 @@ import (
 	"github.com/modelcontextprotocol/go-sdk/mcp"
 
 	"zlog/internal/analysis"
+	"zlog/internal/diagnosis"
 )
 
 // Options configures Serve.
 type Options struct {
 	Version  string
 	Analyzer *analysis.Analyzer
-	// Snapshot writes redacted copies of the logs to dir. It returns a message for each log that it could not read.
-	Snapshot func(ctx context.Context, dir string) (problems []string, err error)
+	// Snapshot writes a redacted copy of the input to dir. It returns the redacted diagnosis of the original input,
+	// which also covers what could not be copied.
+	Snapshot func(ctx context.Context, dir string) (original *diagnosis.Result, err error)
 	// Query returns the output of zlog's explain, dial or rules command, which it calls within this process.
 	Query func(ctx context.Context, args ...string) ([]byte, error)
 }

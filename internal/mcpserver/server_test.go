@@ -13,6 +13,7 @@ import (
 
 	"zlog/internal/analysis"
 	"zlog/internal/builtin"
+	"zlog/internal/diagnosis"
 	"zlog/parser"
 )
 
@@ -38,7 +39,7 @@ func serve(t *testing.T, opts Options) *mcp.ClientSession {
 func TestServe_CancellationReachesRunningWork(t *testing.T) {
 	started, stopped := make(chan struct{}), make(chan struct{})
 	session := serve(t, Options{
-		Snapshot: func(ctx context.Context, _ string) ([]string, error) {
+		Snapshot: func(ctx context.Context, _ string) (*diagnosis.Result, error) {
 			<-ctx.Done() // loading lasts until the client disconnects
 			return nil, ctx.Err()
 		},
@@ -66,14 +67,18 @@ func TestDiagnose_LogThatDisappearedIsNotHealthy(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	const problem = "open ctrl4.log: no such file or directory"
+	const problem = "ctrl4.log: no such file or directory"
 	session := serve(t, Options{
 		Analyzer: &analysis.Analyzer{Rules: set, Limits: parser.DefaultLimits()},
-		Snapshot: func(_ context.Context, dir string) ([]string, error) {
+		Snapshot: func(_ context.Context, dir string) (*diagnosis.Result, error) {
 			if err := os.CopyFS(dir, os.DirFS("../../testdata/logs/healthy-join")); err != nil {
 				return nil, err
 			}
-			return []string{problem}, os.Remove(filepath.Join(dir, "expect.json"))
+			original := &diagnosis.Result{
+				Verdict: diagnosis.NotAssessable,
+				Sources: []diagnosis.Source{{Name: "ctrl4.log", Error: "open " + problem}},
+			}
+			return original, os.Remove(filepath.Join(dir, "expect.json"))
 		},
 	})
 	res, err := session.CallTool(t.Context(), &mcp.CallToolParams{Name: "diagnose"})

@@ -18,6 +18,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/fileio"
+	"zlog/internal/report/summary"
 	"zlog/parser"
 	"zlog/rules"
 	"zlog/tui"
@@ -28,7 +29,7 @@ import (
 // relative to dir. It is read-only once loaded.
 type snapshot struct {
 	dir      string
-	problems []string
+	original *diagnosis.Result // of the input itself, redacted
 	analyzer *analysis.Analyzer
 	sources  []*parser.Source
 	result   *diagnosis.Result
@@ -41,7 +42,7 @@ func (s *snapshot) load(ctx context.Context, opts Options) (err error) {
 	if s.dir, err = os.MkdirTemp("", "zlog-mcp-"); err != nil {
 		return err
 	}
-	if s.problems, err = opts.Snapshot(ctx, s.dir); err != nil {
+	if s.original, err = opts.Snapshot(ctx, s.dir); err != nil {
 		return err
 	}
 	var files []string
@@ -52,7 +53,7 @@ func (s *snapshot) load(ctx context.Context, opts Options) (err error) {
 		return err
 	})
 	if err != nil || len(files) == 0 {
-		problems := append([]string{"no log lines could be read"}, s.problems...)
+		problems := append([]string{"no log lines could be read"}, summary.ForResult(s.original).Limitations...)
 		return cmp.Or(err, errors.New(strings.Join(problems, "; ")))
 	}
 	s.analyzer = opts.Analyzer

@@ -83,13 +83,14 @@ func (s *server) diagnose(_ context.Context, args diagnoseArgs) (out diagnoseRes
 	}
 	r := s.logs.result
 	a, all := summary.ForResult(r), slices.Concat(r.Diagnoses, r.Inconclusive)
+	original := summary.ForResult(s.logs.original) // the snapshot lacks whatever was skipped or unreadable
 	out = diagnoseResult{
 		Verdict: string(r.Verdict), Headline: a.Headline, TotalFindings: len(all), TotalNodes: len(r.Nodes),
 		TotalUnexplained: len(r.Unrecognized),
-		Limits:           limitList(slices.Concat(s.logs.problems, a.Alerts, a.Suppressed, a.Limitations)),
+		Limits:           limitList(slices.Concat(original.Alerts, original.Suppressed, original.Limitations)),
 	}
-	if len(s.logs.problems) > 0 && r.Verdict == diagnosis.Healthy {
-		out.Verdict, out.Headline = string(diagnosis.NotAssessable), "Some logs could not be read"
+	if r.Verdict != s.logs.original.Verdict && r.Verdict != diagnosis.Problem {
+		out.Verdict, out.Headline = string(s.logs.original.Verdict), original.Headline
 	}
 	from := min(args.Offset, len(all))
 	to := min(from+findingsPerPage, len(all))

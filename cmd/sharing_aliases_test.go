@@ -1,0 +1,250 @@
+package cmd
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"io"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"unicode"
+
+	"github.com/modelcontextprotocol/go-sdk/mcp"
+
+	"zlog/internal/bundle"
+	"zlog/internal/diagnosis"
+	"zlog/internal/redact"
+	"zlog/parser"
+)
+
+// sharedOutputs is everything that zlog shares about one input at one level.
+type sharedOutputs struct {
+	texts  map[string]string // by the name of the output
+	values map[string]string // from all alias maps, by value, with its alias
+}
+
+// shareEverything runs every command that redacts. Each starts with an empty map, so that none benefits from another.
+func shareEverything(t *testing.T, input, level string) sharedOutputs {
+	t.Helper()
+	out, private := t.TempDir(), t.TempDir()
+	s := sharedOutputs{map[string]string{}, map[string]string{}}
+	flags := func(name string) []string {
+		return []string{input, "--level", level, "--map", filepath.Join(private, name)}
+	}
+	report := []string{"report"}
+	for _, format := range reportFormats() {
+		report = append(report, "-o", format+"="+filepath.Join(out, "report."+format))
+	}
+	for _, args := range [][]string{
+		report,
+		{"bundle", "--issue", "-o", filepath.Join(out, "ticket.tar.gz")},
+		{"redact", "-o", filepath.Join(out, "copies")},
+	} {
+		var errOut bytes.Buffer
+		if Main(append(args, flags(args[0])...), strings.NewReader(""), io.Discard, &errOut, os.DirFS("..")) != exitOK {
+			t.Fatalf("%s: %s", args[0], &errOut)
+		}
+	}
+	must(t, fs.WalkDir(os.DirFS(out), ".", func(name string, d fs.DirEntry, err error) error {
+		if err != nil || d.IsDir() {
+			return err
+		}
+		data, err := os.ReadFile(filepath.Join(out, name))
+		if strings.HasSuffix(name, ".tar.gz") {
+			maps.Copy(s.texts, untar(t, data))
+		} else {
+			s.texts[name] = string(data)
+		}
+		return err
+	}))
+	maps.Copy(s.texts, askAssistantTools(t, flags("mcp")...))
+	if level == "standard" { // the TUI has no other level
+		s.texts["tui"] = savedByTUI(t, input)
+	}
+	for _, name := range []string{"report", "bundle", "redact", "mcp"} {
+		data, err := os.ReadFile(filepath.Join(private, name))
+		must(t, err)
+		var entries []redact.Entry
+		must(t, json.Unmarshal(data, &entries))
+		for _, e := range entries {
+			s.values[e.Value] = e.Token
+		}
+	}
+	return s
+}
+
+// askAssistantTools runs zlog mcp and returns the results of its tools that depend on the logs.
+func askAssistantTools(t *testing.T, args ...string) map[string]string {
+	t.Helper()
+	serverIn, clientOut := io.Pipe()
+	clientIn, serverOut := io.Pipe()
+	done := make(chan int)
+	go func() {
+		code := Main(append([]string{"mcp"}, args...), serverIn, serverOut, io.Discard, os.DirFS(".."))
+		serverIn.Close()
+		serverOut.Close()
+		done <- code
+	}()
+	defer func() { <-done }()
+	client := mcp.NewClient(&mcp.Implementation{Name: "test", Version: "1"}, nil)
+	session, err := client.Connect(t.Context(), &mcp.IOTransport{Reader: clientIn, Writer: clientOut}, nil)
+	must(t, err)
+	defer session.Close()
+	results := map[string]string{}
+	call := func(tool, args string, into any) {
+		res, err := session.CallTool(t.Context(), &mcp.CallToolParams{Name: tool, Arguments: json.RawMessage(args)})
+		must(t, err)
+		text := res.Content[0].(*mcp.TextContent).Text
+		if results["mcp "+tool] += text; !res.IsError && into != nil {
+			must(t, json.Unmarshal([]byte(text), into))
+		}
+	}
+	var dials struct{ Services []struct{ Service string } }
+	call("diagnose", `{}`, nil)
+	call("search_logs", `{"filter":"level>=warn","limit":50}`, nil)
+	call("trace_dial", `{}`, &dials)
+	for _, d := range dials.Services {
+		call("trace_dial", fmt.Sprintf(`{"service":%q}`, d.Service), nil)
+	}
+	return results
+}
+
+// savedByTUI returns the report that the key r saves.
+func savedByTUI(t *testing.T, input string) string {
+	t.Helper()
+	e := &env{pack: os.DirFS("..")}
+	in := bundle.Input{Limits: parser.DefaultLimits(), Open: func() []*parser.Source {
+		sources, _ := parser.Expand([]string{input}, nil, parser.DefaultLimits())
+		return sources
+	}}
+	o, err := e.analyzeForNames(t.Context(), in)
+	must(t, err)
+	var b strings.Builder
+	must(t, e.writeRedacted(t.Context(), in, "html", &b, o.Result))
+	return b.String()
+}
+
+// findWord returns the text around the first occurrence of word that is not part of a longer word, or "".
+func findWord(text, word string) string {
+	inWord := func(i int) bool {
+		return i >= 0 && i < len(text) && (unicode.IsLetter(rune(text[i])) || unicode.IsDigit(rune(text[i])) || text[i] == '_')
+	}
+	for at := 0; ; at++ {
+		n := strings.Index(text[at:], word)
+		if n < 0 {
+			return ""
+		}
+		if at += n; !inWord(at-1) && !inWord(at+len(word)) {
+			return text[max(0, at-60):min(len(text), at+len(word)+30)]
+		}
+	}
+}
+
+// checkAbsent fails if an output, or its name, contains one of the values.
+func (s sharedOutputs) checkAbsent(t *testing.T, values []string) {
+	t.Helper()
+	found := map[string]bool{}
+	for _, name := range slices.Sorted(maps.Keys(s.texts)) {
+		// This command's last word stays, although the list that it prints is often saved under that name.
+		text := strings.ReplaceAll(strings.ToLower(name+"\n"+s.texts[name]), "list edge-routers", "")
+		for _, value := range values {
+			if around := findWord(text, strings.ToLower(value)); around != "" && !found[value] {
+				found[value] = true
+				t.Errorf("%s contains %q (%s): %q", name, value, s.values[value], around)
+			}
+		}
+	}
+}
+
+// No value that has an alias appears in anything that is shared. There are two exceptions, because such text mostly is
+// not a name: ordinary words, as with a log called client.log, and values of one or two characters.
+func TestSharing_NoAliasedValueInAnyOutput(t *testing.T) {
+	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
+	inputs, planted := map[string]string{}, sharingFixtures(t)
+	for name, f := range planted {
+		inputs[name] = f.write(t)
+	}
+	if !testing.Short() {
+		for _, dir := range append(fixtureDirs(t), "../testdata/dial/billing") {
+			inputs[filepath.Base(dir)] = dir
+		}
+	}
+	dictionary, err := bundle.NewRedactor(os.DirFS(".."), nil, bundle.RedactOptions{Level: redact.Strict})
+	must(t, err)
+	var mu sync.Mutex
+	isOrdinaryWord := func(v string) bool {
+		mu.Lock()
+		defer mu.Unlock()
+		return !strings.ContainsFunc(v, func(c rune) bool { return !unicode.IsLetter(c) }) && dictionary.RedactText(v) == v
+	}
+	for name, dir := range inputs {
+		for _, level := range []string{"standard", "strict"} {
+			t.Run(name+"/"+level, func(t *testing.T) {
+				t.Parallel()
+				s := shareEverything(t, dir, level)
+				values := slices.Clone(planted[name].private)
+				if level == "strict" {
+					values = append(values, planted[name].strict...)
+				}
+				for _, v := range slices.Sorted(maps.Keys(s.values)) {
+					if len(v) > 2 && !isOrdinaryWord(v) {
+						values = append(values, v)
+					}
+				}
+				if len(s.texts) < len(reportFormats())+8 {
+					t.Errorf("only %d outputs", len(s.texts))
+				}
+				s.checkAbsent(t, values)
+			})
+		}
+	}
+}
+
+func TestMCP_AgreesWithDiagnose(t *testing.T) {
+	fixtures := sharingFixtures(t)
+	fixtures["unreadable certificate"] = sharingFixture{files: map[string]string{
+		"potoroo-members.txt": sharedMemberList("potoroo"),
+		"server.pem":          "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n",
+	}}
+	limits := map[string]string{"failed collection": "connection timed out", "unreadable certificate": ".pem", "lists": "skipped"}
+	for name, f := range fixtures {
+		dir := f.write(t)
+		out, _, _ := zlog(t, "", "diagnose", "-o", "json", dir)
+		var want diagnosis.Result
+		must(t, json.Unmarshal([]byte(out), &want))
+		for _, level := range []string{"off", "standard", "strict"} {
+			var got struct {
+				Verdict  diagnosis.Verdict
+				Findings []struct{ ID string }
+				Limits   []string
+			}
+			text := askAssistantTools(t, dir, "--level", level)["mcp diagnose"]
+			must(t, json.Unmarshal([]byte(text), &got))
+			if got.Verdict != want.Verdict || got.Verdict == diagnosis.Healthy || len(got.Findings) != len(want.Diagnoses) ||
+				f.finding != "" && got.Findings[0].ID != f.finding || !strings.Contains(strings.Join(got.Limits, " "), limits[name]) {
+				t.Errorf("%s, %s: want %s with %d findings, got %s", name, level, want.Verdict, len(want.Diagnoses), text)
+			}
+		}
+	}
+}
+
+// Logs are often named after their systemd unit, and lists after their command.
+func TestReport_KeepsFixedWordsOfCommands(t *testing.T) {
+	f := sharingFixtures(t)["lists"]
+	f.files["ziti-router.log"] = `{"file":"a/b.go:1","func":"a.b","level":"info","msg":"started","time":"2026-03-03T10:00:00.000Z"}` + "\n"
+	out, _, _ := zlog(t, "", "report", f.write(t), "--level", "strict", "-o", "text")
+	for _, want := range []string{"ziti edge list edge-routers", "systemctl status ziti-router", "journalctl -u ziti-router"} {
+		if !strings.Contains(out, want) {
+			t.Errorf("%q is missing from:\n%s", want, out)
+		}
+	}
+	if strings.Contains(out, "ziti-router.log") {
+		t.Errorf("the node keeps its name:\n%s", out)
+	}
+}

@@ -1,0 +1,164 @@
+package cmd
+
+import (
+	"crypto/ed25519"
+	"crypto/x509"
+	"crypto/x509/pkix"
+	"encoding/pem"
+	"math/big"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+)
+
+// sharingFixture is a set of files other than logs, with the finding that they give and the private names in them.
+type sharingFixture struct {
+	files   map[string]string
+	finding string
+	private []string // at level standard
+	strict  []string // at level strict only
+}
+
+func (f sharingFixture) write(t *testing.T) string {
+	t.Helper()
+	dir := t.TempDir()
+	for name, content := range f.files {
+		must(t, os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600))
+	}
+	return dir
+}
+
+func selfSignedPEM(t *testing.T, name string, expires time.Time, hosts ...string) string {
+	t.Helper()
+	key := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
+	template := &x509.Certificate{
+		SerialNumber: big.NewInt(1), Subject: pkix.Name{CommonName: name}, DNSNames: hosts,
+		NotBefore: time.Date(2001, 1, 1, 0, 0, 0, 0, time.UTC), NotAfter: expires,
+	}
+	der, err := x509.CreateCertificate(nil, template, template, key.Public(), key)
+	must(t, err)
+	return string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}))
+}
+
+const (
+	sharedRouterList = `{
+    "data": [
+        {
+            "id": "Tq7mK2xPa9",
+            "name": "wombat-lyon-2",
+            "isOnline": false
+        },
+        {
+            "id": "Hb4nR8vLc1",
+            "name": "numbat",
+            "isOnline": true
+        }
+    ]
+}
+`
+	sharedTerminatorList = `{
+    "data": [
+        {
+            "id": "5fKx9QmB2wTz7LcV3nHp8d",
+            "binding": "edge",
+            "serviceId": "2pLw8XcN4vKq6ZtB9mRd3f",
+            "service": {
+                "name": "ledgerly"
+            },
+            "routerId": "Tq7mK2xPa9",
+            "router": {
+                "name": "wombat-lyon-2"
+            }
+        }
+    ]
+}
+`
+	sharedIdentityList = `{
+    "data": [
+        {
+            "id": "Zr5tY1bNq6",
+            "name": "odile.marchetti",
+            "roleAttributes": ["bandicoots"]
+        }
+    ]
+}
+`
+	sharedIdentityTable = `$ ziti edge list identities
+╭────────────┬───────────┬─────────╮
+│ ID         │ NAME      │ TYPE    │
+├────────────┼───────────┼─────────┤
+│ Zr5tY1bNq6 │ tkowalczyk│ Default │
+╰────────────┴───────────┴─────────╯
+`
+	sharedRouterConfig = `v: 3
+identity:
+  server_cert: /srv/kowari/server.pem
+ctrl:
+  endpoint: tls:hub.wallaby.example:6262
+listeners:
+  - binding: edge
+    options:
+      advertise: gate.wallaby.example:3022
+`
+	sharedCollection = `{"schema": "zlog.collection/v1", "time": "2026-03-03T10:00:00Z", "missed": [
+  {"target": "far.wallaby.example", "what": "the log", "reason": "connection timed out", "required": true}]}
+`
+)
+
+func sharedMemberList(leader string, nonVoters ...string) string {
+	row := func(id, voter string) string {
+		return "│ " + id + " │ tls:" + id + ".wallaby.example:6262 │ " + voter + " │ " + voter + " │ v1.6.8 │ true │\n"
+	}
+	list := "│ ID │ ADDRESS │ VOTER │ LEADER │ VERSION │ CONNECTED │\n" + row(leader, "true")
+	for _, id := range nonVoters {
+		list += row(id, "false")
+	}
+	return list
+}
+
+func sharingFixtures(t *testing.T) map[string]sharingFixture {
+	t.Helper()
+	past, future := time.Date(2002, 1, 1, 0, 0, 0, 0, time.UTC), time.Date(2999, 1, 1, 0, 0, 0, 0, time.UTC)
+	return map[string]sharingFixture{
+		"lists": {
+			files: map[string]string{
+				"edge-routers.json": sharedRouterList, "terminators.json": sharedTerminatorList,
+				"identities.json": sharedIdentityList, "people.txt": sharedIdentityTable,
+			},
+			finding: "terminators-on-offline-routers",
+			private: []string{"wombat", "numbat", "ledgerly", "marchetti", "bandicoots", "tkowalczyk"},
+			strict:  []string{"Tq7mK2xPa9"},
+		},
+		"missing SAN": {
+			files: map[string]string{
+				"edge.yml": sharedRouterConfig, "server.pem": selfSignedPEM(t, "Tq7mK2xPa9", future, "dunnart"),
+			},
+			finding: "advertised-host-not-in-sans",
+			private: []string{"wallaby", "dunnart"},
+			strict:  []string{"kowari"},
+		},
+		"expired certificate": {
+			files: map[string]string{
+				"edge.yml":   sharedRouterConfig,
+				"server.pem": selfSignedPEM(t, "Tq7mK2xPa9", past, "gate.wallaby.example"),
+			},
+			finding: "certificate-file-expired",
+			private: []string{"wallaby"},
+		},
+		"member lists": {
+			files: map[string]string{
+				"potoroo-members.txt": sharedMemberList("potoroo", "bettong"),
+				"bettong-members.txt": sharedMemberList("bettong"),
+			},
+			finding: "member-lists-show-separate-clusters",
+			private: []string{"wallaby"},
+			strict:  []string{"potoroo", "bettong"},
+		},
+		"failed collection": {
+			files:   map[string]string{"collection.json": sharedCollection, "potoroo-members.txt": sharedMemberList("potoroo")},
+			private: []string{"wallaby"},
+			strict:  []string{"potoroo"},
+		},
+	}
+}
