@@ -199,6 +199,9 @@ func (x *statement) match(s string, offsets []int) ([]int, bool) {
 			if n < 0 {
 				return offsets[:from], false
 			}
+			if n == 0 && g.after == "/" {
+				n = absolutePathEnd(s[pos:])
+			}
 			end = pos + n
 		} else if end < pos || s[end:] != g.after ||
 			(g.after == "]" || g.after == ")") && strings.Contains(s[pos:end], g.after) {
@@ -208,6 +211,18 @@ func (x *statement) match(s string, offsets []int) ([]int, bool) {
 		pos = end + len(g.after)
 	}
 	return offsets, true
+}
+
+// absolutePathEnd returns the offset of the slash that separates the absolute path at the start of s from the next
+// value, which is a name or another absolute path:
+//
+//	ztx[/opt/openziti/etc/identities/srv-1.json/srv-1] authorization successful
+func absolutePathEnd(s string) int {
+	s, _, _ = strings.Cut(s, "]")
+	if n := strings.Index(s, "//"); n > 0 {
+		return n
+	}
+	return strings.LastIndexByte(s, '/')
 }
 
 // keywordClasses maps a word to the class of the value that follows it in a message.

@@ -76,3 +76,16 @@ func TestStatements_CoverAllRuleTexts(t *testing.T) {
 		t.Errorf("only %d texts were checked", n)
 	}
 }
+
+// The diagnosis takes the identity's name from the end of this value, so the name needs an alias of its own.
+func TestStatement_PathBeforeSlash(t *testing.T) {
+	for value, want := range map[string]string{
+		"/opt/quokka.json/quokka":           "/opt/name-1.json/name-1",
+		"/opt/quokka.json//opt/quokka.json": "/opt/name-1.json//opt/name-1.json",
+	} {
+		got := redactLines(t, Standard, []string{"ztx[" + value + "] ext auth event received"})[0]
+		if got != "ztx["+want+"] ext auth event received" {
+			t.Errorf("%s: got %s, want %s", value, got, want)
+		}
+	}
+}
