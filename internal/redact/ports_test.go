@@ -4,6 +4,8 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"zlog/internal/diagnosis"
 )
 
 // Some statements log the host and the port as separate values.
@@ -33,5 +35,17 @@ func TestStatements_KeepPorts(t *testing.T) {
 		if tried < 10 {
 			t.Errorf("only %d statements have a port", tried)
 		}
+	}
+}
+
+func TestResult_NodeNamedByAddressKeepsPort(t *testing.T) {
+	r, err := New(Strict, mustLoadStatements(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	res := &diagnosis.Result{Story: []diagnosis.Moment{{Node: "tls:10.7.0.5:6262, tls:quokka:6262, numbat"}}}
+	r.RedactResult(res)
+	if got, want := res.Story[0].Node, "tls:net-1.ip-1:6262, tls:host-1:6262, node-1"; got != want {
+		t.Errorf("got %s, want %s", got, want)
 	}
 }

@@ -240,6 +240,11 @@ func (r *Redactor) redactNodeName(n string) string {
 		return r.redactNodeName(first) + ", " + r.redactNodeName(rest)
 	}
 	if r.mode >= Strict {
+		if strings.Contains(n, ":") { // a node that is known only by its address keeps its port
+			if out, ok := r.appendAddress(nil, n, false); ok {
+				return string(out)
+			}
+		}
 		return r.replaceValue(Node, n)
 	}
 	return r.RedactText(n)
