@@ -91,8 +91,8 @@ func (e *env) reportDial(outs []output, a *analysis.Analyzer, o *analysis.Outcom
 		d.Diagnosis = &o.Result.Diagnoses[i]
 	}
 	for i := range d.Changed {
-		if sig := a.Rules.Signature(d.Changed[i].Signature); sig != nil && d.Changed[i].Says == "" {
-			d.Changed[i].Says = sig.Title
+		if sig := a.Rules.Signature(d.Changed[i].Signature); sig != nil && d.Changed[i].Label == "" {
+			d.Changed[i].Label = sig.Title
 		}
 	}
 	switch {

@@ -39,8 +39,8 @@ func TestPreflight_NeverAdvisesResettingTheOnlyCopy(t *testing.T) {
 				t.Errorf("%s: joiner = %q, want %q", c.Name(), result.Joiner, waiting[c.Name()])
 			}
 			for _, check := range result.Checks {
-				if check.Recipe == "preflight-reset-member" || strings.Contains(check.Says, "1970") {
-					t.Errorf("%s: %s %s", c.Name(), check.Says, check.Remedy)
+				if check.Recipe == "preflight-reset-member" || strings.Contains(check.Label, "1970") {
+					t.Errorf("%s: %s %s", c.Name(), check.Label, check.Remedy)
 				}
 				if check.Recipe != "" && len(check.Steps) == 0 {
 					t.Errorf("%s: the pack has no recipe %s", c.Name(), check.Recipe)

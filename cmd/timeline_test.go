@@ -14,7 +14,7 @@ func TestTimelineAndState_Golden(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			_, _, u := loadTUI(t, false, nil, screenLogs(t, name)...)
 			var b strings.Builder
-			if err := report.Timeline(&b, u.Result.Nodes, u.Story, 120); err != nil {
+			if err := report.Timeline(&b, u.Result.Nodes, u.Events, 120); err != nil {
 				t.Fatal(err)
 			}
 			begin, end := u.Result.Timeline.From.Time, u.Result.Timeline.To.Time

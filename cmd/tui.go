@@ -167,7 +167,7 @@ func (e *env) loadComparison(ctx context.Context, c *cobra.Command, in inputFlag
 	if err != nil {
 		return nil, err
 	}
-	return &tui.Update{Result: o.Result, Story: o.Timeline()}, nil
+	return &tui.Update{Result: o.Result, Events: o.Timeline()}, nil
 }
 
 // reopenArgs returns the arguments that open the same logs again: the command line in typed, without the command name

@@ -111,7 +111,7 @@ func checkStepWarnings(t *testing.T, answer string, procedure []diagnosis.Step) 
 		var sources, warnings []string
 		for _, step := range procedure {
 			referenced := step.Recipe != nil && strings.HasSuffix(instruction, "zlog rules show "+step.Recipe.ID)
-			if referenced || strings.HasPrefix(instruction, normalize(step.Says())) {
+			if referenced || strings.HasPrefix(instruction, normalize(step.Instruction())) {
 				sources = append(sources, step.Do)
 				if step.Danger != "" && referenced {
 					warnings = append(warnings, "") // any warning; the recipe has the details

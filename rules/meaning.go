@@ -158,25 +158,25 @@ func Capitalize(text string) string {
 
 // SplitCauses returns the cause that the line confirms and the causes that remain possible. If none is confirmed, cause
 // enumerates the most common ones, for outputs that have no room for a list.
-func SplitCauses(m *Meaning) (cause string, rivals []diagnosis.AlternativeCause) {
-	rivals = []diagnosis.AlternativeCause{}
+func SplitCauses(m *Meaning) (cause string, others []diagnosis.AlternativeCause) {
+	others = []diagnosis.AlternativeCause{}
 	confirmed := slices.IndexFunc(m.Causes, func(c Cause) bool { return c.Confirmed })
 	for i, c := range m.Causes {
 		if i == confirmed {
 			cause = asSentence(c.Cause)
 		} else {
-			rivals = append(rivals, diagnosis.AlternativeCause{Cause: Capitalize(c.Cause), Tell: c.Check})
+			others = append(others, diagnosis.AlternativeCause{Cause: Capitalize(c.Cause), Check: c.Check})
 		}
 	}
-	if confirmed >= 0 || len(rivals) == 0 {
-		return cause, rivals
+	if confirmed >= 0 || len(others) == 0 {
+		return cause, others
 	}
 	const maxListed = 3
 	cause = diagnosis.PossibleCausesPrefix
-	for i, r := range rivals[:min(len(rivals), maxListed)] {
+	for i, r := range others[:min(len(others), maxListed)] {
 		cause += fmt.Sprintf(" (%d) %s", i+1, asSentence(r.Cause))
 	}
-	return cause, rivals
+	return cause, others
 }
 
 // asSentence capitalizes text and ends it with a period.

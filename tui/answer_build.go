@@ -189,7 +189,7 @@ func (b *answerBuilder) addEvidence(d *diagnosis.Diagnosis, a *summary.Answer) {
 	if b.page.showAllEvidence {
 		rows, right = nil, plural(len(d.Evidence), "line")+", Space: fewer"
 		for _, e := range d.Evidence {
-			rows = append(rows, summary.EvidenceLine{Evidence: e, Description: e.Says})
+			rows = append(rows, summary.EvidenceLine{Evidence: e, Description: e.Label})
 		}
 	}
 	if len(rows) == 0 {
@@ -255,7 +255,7 @@ func (b *answerBuilder) addSteps(d *diagnosis.Diagnosis) {
 	}
 	for i, s := range d.Remediation {
 		u := answerItem{key: fmt.Sprint("step ", i), ignorePattern: d.ID}
-		b.appendWrapped(&u, fmt.Sprintf("%d  ", i+1), s.Says(), b.m.styles.plain.Render)
+		b.appendWrapped(&u, fmt.Sprintf("%d  ", i+1), s.Instruction(), b.m.styles.plain.Render)
 		if s.Danger != "" { // above the command, so that scrolling never shows the command alone
 			b.appendWrapped(&u, "   ", "Warning: "+summary.EnsurePeriod(s.Danger), b.m.styles.danger.Render)
 		}
@@ -307,10 +307,10 @@ func (b *answerBuilder) addDetails(d *diagnosis.Diagnosis, a *summary.Answer) {
 	if cause := d.EstablishedCause(); !strings.Contains(a.Explanation, cause) {
 		add("cause", "Cause", cause)
 	}
-	for i, r := range d.Rivals {
+	for i, r := range d.Alternatives {
 		text := summary.EnsurePeriod(r.Cause)
-		if r.Tell != "" {
-			text += " Check: " + summary.EnsurePeriod(r.Tell)
+		if r.Check != "" {
+			text += " Check: " + summary.EnsurePeriod(r.Check)
 		}
 		add(fmt.Sprint("rival ", i), "Possibly", text)
 	}

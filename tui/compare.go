@@ -76,11 +76,11 @@ func (m *Model) incidentEvents(d *diagnosis.Diagnosis) compareSide {
 	t := compareSide{name: d.Title, local: true}
 	from, to := latestOccurrenceRange(d)
 	if len(d.Occurrences) == 0 && len(m.result.Diagnoses) == 1 {
-		t.events = m.latest.Story
+		t.events = m.latest.Events
 		return t
 	}
 	around := max(to.Sub(from)/2, time.Minute)
-	for _, o := range m.latest.Story {
+	for _, o := range m.latest.Events {
 		if !o.Time.Before(from.Add(-around)) && !o.Time.After(to.Add(around)) {
 			t.events = append(t.events, o)
 		}
@@ -106,11 +106,11 @@ func (m *Model) handleCompareMsg(msg compareLoadedMsg) tea.Cmd {
 		return m.notifyError(msg.err.Error())
 	}
 	m.note = ""
-	a := compareSide{name: "these logs", events: m.latest.Story, local: true}
+	a := compareSide{name: "these logs", events: m.latest.Events, local: true}
 	if m.answer.finding != nil {
 		a.name = m.answer.finding.Title
 	}
-	return m.openCompareView(a, compareSide{name: msg.path, events: msg.update.Story})
+	return m.openCompareView(a, compareSide{name: msg.path, events: msg.update.Events})
 }
 
 // openCompareView aligns a and b and shows them side by side.

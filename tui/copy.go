@@ -107,8 +107,8 @@ func (m *Model) cursorLine() (source string, line int, ok bool) {
 			return e.Source, e.Line, true
 		}
 	case viewTime:
-		if m.time.cur < len(m.latest.Story) && m.latest.Story[m.time.cur].Source != "" {
-			return m.latest.Story[m.time.cur].Source, m.latest.Story[m.time.cur].Line, true
+		if m.time.cur < len(m.latest.Events) && m.latest.Events[m.time.cur].Source != "" {
+			return m.latest.Events[m.time.cur].Source, m.latest.Events[m.time.cur].Line, true
 		}
 	}
 	return "", 0, false

@@ -104,11 +104,11 @@ func (p *filesPage) drawDetails(m *Model, s *diagnosis.Source, w int) []string {
 	sh.addParagraph("Time", formatTimeRange(s.First.Time, s.Last.Time), plain)
 	lines := textutil.Thousands(s.Lines) + ", " + formatBytes(s.Bytes) + ": " + plural(s.Events, "record")
 	for _, part := range []struct {
-		n    int
-		says string
+		n     int
+		label string
 	}{{s.Continuation, "continuation"}, {s.Blank, "blank"}, {s.Unparsed, "not parsed"}} {
 		if part.n > 0 {
-			lines += ", " + textutil.Thousands(part.n) + " " + part.says
+			lines += ", " + textutil.Thousands(part.n) + " " + part.label
 		}
 	}
 	sh.addParagraph("Lines", lines, plain)

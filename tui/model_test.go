@@ -105,7 +105,7 @@ func sampleResult() (*diagnosis.Result, *memoryLog) {
 	}
 	evidence := func(lines ...int) (out []diagnosis.Evidence) {
 		for _, n := range lines {
-			out = append(out, diagnosis.Evidence{Source: "logs/ctrl1.log", Line: n, Time: sampleTime(n - 1), Node: "ctrl1", Signature: "raft-lost", Says: "the leader went", Text: "no quorum", Count: 1})
+			out = append(out, diagnosis.Evidence{Source: "logs/ctrl1.log", Line: n, Time: sampleTime(n - 1), Node: "ctrl1", Signature: "raft-lost", Label: "the leader went", Text: "no quorum", Count: 1})
 		}
 		return out
 	}
@@ -118,7 +118,7 @@ func sampleResult() (*diagnosis.Result, *memoryLog) {
 			{ID: "quorum-lost", Title: "Quorum is lost", Role: diagnosis.RootCause, Severity: diagnosis.Critical, Confidence: diagnosis.Certain, Nodes: []string{"ctrl1"}, First: sampleTime(9), Last: sampleTime(29), Count: 3,
 				Summary: "two of three are gone", Cause: "they stopped", Explains: []string{"write-failed"}, Evidence: evidence(10, 20, 30),
 				Remediation: []diagnosis.Step{{Do: "rebuild", Command: "ziti rebuild", Danger: "data may be lost"}, {Do: "look", Command: "ziti agent cluster list"}},
-				Confirm:     []diagnosis.Confirm{{Command: "ziti agent stats", Expect: "no leader"}}, Rivals: []diagnosis.AlternativeCause{{Cause: "cut off", Tell: "another leads"}}, References: []string{"https://example.org/quorum"}},
+				Confirm:     []diagnosis.Confirm{{Command: "ziti agent stats", Expect: "no leader"}}, Alternatives: []diagnosis.AlternativeCause{{Cause: "cut off", Check: "another leads"}}, References: []string{"https://example.org/quorum"}},
 			{ID: "write-failed", Title: "Writes failed", Role: diagnosis.Consequence, Severity: diagnosis.Error, Confidence: diagnosis.Likely, Nodes: []string{"ctrl1"}, First: sampleTime(19), Last: sampleTime(19), Count: 1, ExplainedBy: "quorum-lost", Evidence: evidence(20)},
 			{ID: "slow-disk", Title: "The disk is slow", Role: diagnosis.RootCause, Severity: diagnosis.Warning, Confidence: diagnosis.Possible, Nodes: []string{"ctrl1"}, First: sampleTime(40), Last: sampleTime(50), Count: 9, Evidence: evidence(40)},
 		},
@@ -175,9 +175,9 @@ func newTestScreen(t *testing.T, w, h int) *testScreen {
 		Open: func(string) error { return nil }, Args: []string{"logs/"}})
 	s.send(tea.WindowSizeMsg{Width: w, Height: h})
 	s.send(updateMsg{ok: true, update: Update{Result: r, Share: 1, NodeOf: func(string, string) string { return "ctrl1" },
-		Story: []diagnosis.Moment{{Time: sampleTime(5), Node: "ctrl1", What: "leads", Source: "logs/ctrl1.log", Line: 6, Count: 1}, {Time: sampleTime(9), Node: "ctrl1", What: "lost", Source: "logs/ctrl1.log", Line: 10, Count: 2}},
+		Events: []diagnosis.Moment{{Time: sampleTime(5), Node: "ctrl1", What: "leads", Source: "logs/ctrl1.log", Line: 6, Count: 1}, {Time: sampleTime(9), Node: "ctrl1", What: "lost", Source: "logs/ctrl1.log", Line: 10, Count: 2}},
 		States: func(time.Time) []diagnosis.State {
-			return []diagnosis.State{{Node: "ctrl1", Role: "leader", Sure: "known", Why: "it says so", Source: "logs/ctrl1.log", Line: 6}}
+			return []diagnosis.State{{Node: "ctrl1", Role: "leader", Certainty: "known", Why: "it says so", Source: "logs/ctrl1.log", Line: 6}}
 		}}})
 	return s
 }

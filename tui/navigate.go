@@ -138,7 +138,7 @@ func (m *Model) hasRowUnderCursor() bool {
 	case viewLog:
 		return m.log.rowCount(m) > 0
 	case viewTime:
-		return len(m.latest.Story) > 0
+		return len(m.latest.Events) > 0
 	}
 	return m.page().row() < len(m.result.Sources)
 }

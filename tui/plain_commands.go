@@ -50,7 +50,7 @@ func (p *plainSession) printFinding(n int) {
 	p.printLabeled("Summary", d.Summary)
 	p.printLabeled("Cause", d.Cause)
 	for i, s := range d.Remediation {
-		p.printLabeled(fmt.Sprintf("Step %d", i+1), s.Says())
+		p.printLabeled(fmt.Sprintf("Step %d", i+1), s.Instruction())
 		p.printLabeled("Warning", s.Danger)
 		p.printCommand("Command", s.Command)
 	}
@@ -58,9 +58,9 @@ func (p *plainSession) printFinding(n int) {
 		p.printCommand("To confirm, run this read-only command", c.Command)
 		p.printLabeled("Expected result", c.Expect)
 	}
-	for _, r := range d.Rivals {
+	for _, r := range d.Alternatives {
 		p.printLabeled("Other possible cause", r.Cause)
-		p.printLabeled("Check", r.Tell)
+		p.printLabeled("Check", r.Check)
 	}
 	p.printLabeled("Prevention", d.Prevention)
 	for _, r := range d.References {
@@ -216,11 +216,11 @@ func (p *plainSession) filter(text string) {
 }
 
 func (p *plainSession) printTimeline() {
-	if len(p.m.latest.Story) == 0 {
+	if len(p.m.latest.Events) == 0 {
 		p.printWrapped("No events found.")
 	}
-	for i := range p.m.latest.Story {
-		o := &p.m.latest.Story[i]
+	for i := range p.m.latest.Events {
+		o := &p.m.latest.Events[i]
 		times := ""
 		if o.Count > 1 {
 			times = ", " + textutil.Thousands(o.Count) + " times"

@@ -159,17 +159,17 @@ func (p *prompt) drawPreview(m *Model, w, h int) []string {
 		return []string{m.heading(title, "exact phrase: "+number(p.counts.phrase), w)}
 	}
 	out := []string{m.heading(title, right, w)}
-	row := func(text, says string, n int) string {
+	row := func(text, label string, n int) string {
 		right := " " + number(n) + " "
 		left := fitWidth(sanitize(text), min(max(w/3, 16), 40)) + " "
-		return left + fitWidth(sanitize(says), w-2-width(left)-width(right)) + right
+		return left + fitWidth(sanitize(label), w-2-width(left)-width(right)) + right
 	}
 	for i, t := range p.counts.query.terms {
-		says := t.description
+		label := t.description
 		if t.negated {
-			says = "exclude: " + says
+			label = "exclude: " + label
 		}
-		out = append(out, "  "+row(t.text, says, p.counts.perTerm[i]))
+		out = append(out, "  "+row(t.text, label, p.counts.perTerm[i]))
 	}
 	if p.warning != "" {
 		out = append(out, m.styles.warning.Render(truncate(m.symbols.danger+" "+p.warning, w)))

@@ -26,7 +26,7 @@ func (p *timePage) sync(m *Model) {
 	if m.cursorTime.IsZero() {
 		return
 	}
-	events, row := m.latest.Story, 0
+	events, row := m.latest.Events, 0
 	for i := range events {
 		if s := m.selected; s.source != "" && s.at.Equal(m.cursorTime) && events[i].Source == s.source &&
 			events[i].Line == s.line {
@@ -43,16 +43,16 @@ func (p *timePage) sync(m *Model) {
 
 // move moves the cursor by d events and shares the new line and time with the other pages.
 func (p *timePage) move(m *Model, d int) {
-	p.resize(len(m.latest.Story), p.h)
+	p.resize(len(m.latest.Events), p.h)
 	p.list.move(d)
-	if p.cur < len(m.latest.Story) {
-		e := &m.latest.Story[p.cur]
+	if p.cur < len(m.latest.Events) {
+		e := &m.latest.Events[p.cur]
 		m.selectLine(e.Source, e.Line, e.Time.Time)
 	}
 }
 
 func (p *timePage) moveToEdge(m *Model, end bool) {
-	n := len(m.latest.Story)
+	n := len(m.latest.Events)
 	if !end {
 		n = -n
 	}
@@ -64,8 +64,8 @@ func (p *timePage) row() int    { return p.cur }
 
 func (p *timePage) rowTexts(m *Model) []string {
 	var out []string
-	for i := range m.latest.Story {
-		out = append(out, m.latest.Story[i].Node+" "+m.latest.Story[i].What)
+	for i := range m.latest.Events {
+		out = append(out, m.latest.Events[i].Node+" "+m.latest.Events[i].What)
 	}
 	return out
 }
@@ -101,7 +101,7 @@ func (p *timePage) status(m *Model) string {
 }
 
 func (p *timePage) draw(m *Model, w, h int) []string {
-	if len(m.latest.Story) == 0 {
+	if len(m.latest.Events) == 0 {
 		if m.resultVersion == 0 {
 			return m.loadingMessage(w)
 		}
@@ -146,7 +146,7 @@ func (m *Model) legend(w int) string {
 
 // drawEvents renders the visible events, with separator rows for date changes and long pauses.
 func (p *timePage) drawEvents(m *Model, w, h, y int) []string {
-	all := m.latest.Story
+	all := m.latest.Events
 	p.resize(len(all), h)
 	if p.nameWidthVersion != m.resultVersion {
 		p.nameWidth, p.nameWidthVersion = m.nodeWidth(), m.resultVersion
@@ -196,14 +196,14 @@ func (p *timePage) drawEvents(m *Model, w, h, y int) []string {
 
 // separator returns the row to insert before event i for a date change or a long pause, or "".
 func (p *timePage) separator(m *Model, i int) string {
-	now := m.latest.Story[i].Time.Time
+	now := m.latest.Events[i].Time.Time
 	if i == 0 {
 		if m.spansDays() {
 			return "  " + formatDay(now)
 		}
 		return ""
 	}
-	before := m.latest.Story[i-1].Time.Time
+	before := m.latest.Events[i-1].Time.Time
 	quiet, text := now.Sub(before), ""
 	if quiet >= 10*time.Minute {
 		text = "  " + m.symbols.pause + " " + textutil.Duration(quiet) + " " + m.symbols.pause
@@ -215,8 +215,8 @@ func (p *timePage) separator(m *Model, i int) string {
 }
 
 func (p *timePage) openSelected(m *Model) tea.Cmd {
-	if p.cur < len(m.latest.Story) {
-		if o := &m.latest.Story[p.cur]; o.Source != "" && o.Time.Equal(m.cursorTime) {
+	if p.cur < len(m.latest.Events) {
+		if o := &m.latest.Events[p.cur]; o.Source != "" && o.Time.Equal(m.cursorTime) {
 			return m.openLine(o.Source, o.Line)
 		}
 	}
@@ -274,7 +274,7 @@ func stateFacts(s *diagnosis.State) []string {
 			up = append(up, l.Describe())
 		}
 	}
-	if s.Sure != "known" || s.Role != "running" && len(down)+len(up) == 0 {
+	if s.Certainty != "known" || s.Role != "running" && len(down)+len(up) == 0 {
 		down = append(down, s.Why)
 	}
 	if s.Raft && s.Voter == "no" {

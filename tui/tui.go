@@ -54,7 +54,7 @@ type Update struct {
 	Share   float64                              // fraction of the input that Result is based on
 	Loading []Progress                           // sources that are still being read
 	Live    bool                                 // more lines may arrive
-	Story   []diagnosis.Moment                   // all events, in time order
+	Events  []diagnosis.Moment                   // all events, in time order
 	States  func(at time.Time) []diagnosis.State // returns each node's state at a given time
 	NodeOf  func(source, stream string) string
 	Err     error // why loading failed

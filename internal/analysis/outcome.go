@@ -39,7 +39,7 @@ func (r *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 			views.Wait()
 			out.Evidence = report
 			filter.applyTimeRange(res)
-			res.Story, res.OmittedEvents = briefTimeline(history, res.Diagnoses)
+			res.Events, res.OmittedEvents = briefTimeline(history, res.Diagnoses)
 			filter.apply(res)
 			r.addSourcesAndLimitations(out, missingLogs)
 		},

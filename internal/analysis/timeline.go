@@ -64,9 +64,9 @@ func (o *Outcome) precedingChanges(d *diagnosis.Diagnosis, known []diagnosis.Mom
 	var events []diagnosis.Moment
 	for _, c := range o.Network.ServiceReport(d.Dial.Service).Changed {
 		cites := func(m diagnosis.Moment) bool { return m.Source == c.Source && m.Line == c.Line }
-		if c.Says != "" && !slices.ContainsFunc(known, cites) {
+		if c.Label != "" && !slices.ContainsFunc(known, cites) {
 			events = append(events, diagnosis.Moment{
-				Time: c.Time, Node: c.Node, What: c.Says, Source: c.Source, Line: c.Line, Count: 1,
+				Time: c.Time, Node: c.Node, What: c.Label, Source: c.Source, Line: c.Line, Count: 1,
 			})
 		}
 	}

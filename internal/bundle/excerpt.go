@@ -45,12 +45,12 @@ func (k lineSet) inSource(source string) map[int]bool {
 	return out
 }
 
-// selectExcerpt chooses the lines needed to reproduce the diagnosis: those behind the story and the findings, the
+// selectExcerpt chooses the lines needed to reproduce the diagnosis: those behind the timeline and the findings, the
 // context of the evidence on every node, both ends of each log, and enough of the rest to avoid artificial silences.
 func (rep *Report) selectExcerpt(ctx context.Context) lineSet {
 	o, original := rep.outcome, rep.original
 	keep := lineSet{}
-	ends := map[string]map[int64]bool{} // when runs of repeated matches end; the story has only their first lines
+	ends := map[string]map[int64]bool{} // when runs of repeated matches end; the timeline has only their first lines
 	for _, m := range o.History.Matches {
 		keep.add(m.Source, m.Line, m.Line)
 		if m.Last.After(m.Time) {

@@ -69,17 +69,17 @@ func (s *History) nodeStateAt(n *Node, at time.Time) diagnosis.State {
 	st := diagnosis.State{
 		Node: n.Name, Kind: s.kind(n), Raft: s.runsRaft(n), ID: n.ID, Address: n.Address,
 		Version: cmp.Or(n.Version, s.nonStartupVersion(n)), ClusterID: n.ClusterID,
-		Role: "running", Sure: "known", Why: "writing to its log",
+		Role: "running", Certainty: "known", Why: "writing to its log",
 	}
 	if at.Before(n.First) {
-		st.Role, st.Sure, st.Why = "unknown", "unknown", "log starts at "+timeOfDay(n.First)
+		st.Role, st.Certainty, st.Why = "unknown", "unknown", "log starts at "+timeOfDay(n.First)
 		return st
 	}
 	confirmed := n.replayRoles(&st, at)
 	st.Index = n.appliedIndexAt(at)
 	switch booting := st.Role == "starting"; {
 	case (booting || st.Role == "waiting") && st.Index > 2:
-		st.Role, st.Why, st.Sure = "follower", "applying Raft log entries", "inferred"
+		st.Role, st.Why, st.Certainty = "follower", "applying Raft log entries", "inferred"
 	case booting && (!st.Raft || at.Sub(confirmed) > assumeStartedAfter && n.Last.Sub(confirmed) > assumeStartedAfter):
 		st.Role = "running"
 	}
@@ -87,7 +87,7 @@ func (s *History) nodeStateAt(n *Node, at time.Time) diagnosis.State {
 	for _, g := range n.gaps {
 		if g.kind == gapHole && !g.from.Before(confirmed) && !g.from.After(at) {
 			st.Why += "; may be stale, the log has a gap from " + timeOfDay(g.from) + " to " + timeOfDay(g.to)
-			st.Sure = "unknown"
+			st.Certainty = "unknown"
 			break
 		}
 	}
@@ -95,9 +95,9 @@ func (s *History) nodeStateAt(n *Node, at time.Time) diagnosis.State {
 		return st
 	}
 	if m := s.refusedAfterLogEnd(n, at); m != nil {
-		st.Role, st.Sure, st.Source, st.Line = "gone", "inferred", m.Source, m.Line
+		st.Role, st.Certainty, st.Source, st.Line = "gone", "inferred", m.Source, m.Line
 		st.Why = "log ends at " + timeOfDay(n.Last) + ", and " + m.Node + " got connection refused"
-	} else if st.Sure = "unknown"; st.Role == "running" {
+	} else if st.Certainty = "unknown"; st.Role == "running" {
 		st.Why, st.Source, st.Line = "as of its last log line at "+timeOfDay(n.Last), "", 0
 	} else {
 		st.Why += "; as of its last log line at " + timeOfDay(n.Last)
@@ -188,10 +188,10 @@ func markGoneIfExited(st *diagnosis.State, runs []estimatedLifetime, at time.Tim
 		if r.Exit == ExitClean || !r.To.Before(at) || !next.From.After(at) {
 			continue
 		}
-		st.Role, st.Sure, st.Since = "gone", "known", diagnosis.Time{Time: r.To}
+		st.Role, st.Certainty, st.Since = "gone", "known", diagnosis.Time{Time: r.To}
 		st.Why = exitDescriptions[r.Exit] + "; restarted at " + timeOfDay(next.From)
 		if r.exitUnknown {
-			st.Role, st.Sure = "unknown", "unknown"
+			st.Role, st.Certainty = "unknown", "unknown"
 			st.Why = "logged nothing from " + timeOfDay(r.To) + " until it restarted at " + timeOfDay(next.From)
 		}
 		if next.Start != nil {
@@ -219,7 +219,7 @@ func (s *History) refusedAfterLogEnd(n *Node, at time.Time) *event.Match {
 func (s *History) missingMemberStateAt(sv server, at time.Time) diagnosis.State {
 	st := diagnosis.State{
 		Node: sv.id, Kind: diagnosis.Controller, Raft: true, ID: sv.id, Address: sv.address,
-		Role: "unknown", Sure: "unknown", Why: "log not provided",
+		Role: "unknown", Certainty: "unknown", Why: "log not provided",
 	}
 	for _, m := range s.Matches {
 		if m.At.After(at) {
@@ -240,7 +240,7 @@ func (s *History) missingMemberStateAt(sv server, at time.Time) diagnosis.State 
 		default:
 			continue
 		}
-		st.Sure, st.Source, st.Line, st.Since = "inferred", m.Source, m.Line, diagnosis.Time{Time: m.At}
+		st.Certainty, st.Source, st.Line, st.Since = "inferred", m.Source, m.Line, diagnosis.Time{Time: m.At}
 	}
 	return st
 }

@@ -96,7 +96,7 @@ func (c *comparison) evidence(m *event.Match) *diagnosis.Evidence {
 		Time: diagnosis.Time{Time: m.Time}, Last: diagnosis.Time{Time: m.Last},
 	}
 	if sig := c.rules.Signature(m.Signature); sig != nil {
-		e.Says = sig.Title
+		e.Label = sig.Title
 	}
 	r := diagnosis.Result{
 		Sources:   c.current.Result.Sources,

@@ -3,7 +3,7 @@ package diagnosis
 import "strings"
 
 // PossibleCausesPrefix starts a Diagnosis.Cause when the logs do not establish the cause. The rest of that text lists
-// the first few alternative explanations from Diagnosis.Rivals.
+// the first few alternative explanations from Diagnosis.Alternatives.
 const PossibleCausesPrefix = "Possible causes:"
 
 // EstablishedCause returns the cause that the logs show, or "" if they leave it open.

@@ -34,6 +34,6 @@ type BundleFile struct {
 type ChecklistItem struct {
 	What    string `json:"what"`
 	State   string `json:"state"` // present, partly, missing
-	Says    string `json:"says"`
+	Label   string `json:"says"`
 	Command string `json:"command"` // a command that collects the information
 }

@@ -6,7 +6,7 @@ import "fmt"
 type Check struct {
 	Name   CheckName `json:"name"`
 	State  string    `json:"state"` // CheckOK, CheckProblem or CheckUnknown
-	Says   string    `json:"says"`
+	Label  string    `json:"says"`
 	Remedy string    `json:"remedy"` // Steps as plain text
 	Source string    `json:"source"`
 	Line   int       `json:"line"`
@@ -44,18 +44,18 @@ const (
 
 // OK returns a passed check.
 func (n CheckName) OK(format string, args ...any) Check {
-	return Check{Name: n, State: CheckOK, Says: fmt.Sprintf(format, args...)}
+	return Check{Name: n, State: CheckOK, Label: fmt.Sprintf(format, args...)}
 }
 
 // Problem returns a failed check. recipe says how to fix it.
 func (n CheckName) Problem(recipe, format string, args ...any) Check {
-	return Check{Name: n, State: CheckProblem, Says: fmt.Sprintf(format, args...), Recipe: recipe}
+	return Check{Name: n, State: CheckProblem, Label: fmt.Sprintf(format, args...), Recipe: recipe}
 }
 
 // Unknown returns a check that could not run because input is missing. recipe says how to get that input, and may be
 // empty.
 func (n CheckName) Unknown(recipe, format string, args ...any) Check {
-	return Check{Name: n, State: CheckUnknown, Says: fmt.Sprintf(format, args...), Recipe: recipe}
+	return Check{Name: n, State: CheckUnknown, Label: fmt.Sprintf(format, args...), Recipe: recipe}
 }
 
 // Preflight reports whether a controller can safely join a cluster.

@@ -31,7 +31,7 @@ type Result struct {
 	Zlog          Tool           `json:"zlog"`
 	Verdict       Verdict        `json:"verdict"`
 	Reason        Reason         `json:"reason,omitempty"` // why the verdict is what it is
-	Story         []Moment       `json:"story"`
+	Events        []Moment       `json:"story"`
 	OmittedEvents int            `json:"untold,omitempty"` // number of events omitted from Story
 	Sources       []Source       `json:"sources"`
 	Nodes         []Node         `json:"nodes"`
@@ -239,25 +239,25 @@ func (c Confidence) Rank() int {
 
 // Diagnosis is one finding: a problem, its evidence and the steps to fix it.
 type Diagnosis struct {
-	ID          string             `json:"id"`
-	Title       string             `json:"title"`
-	Role        Role               `json:"role"`
-	Severity    Severity           `json:"severity"`
-	Confidence  Confidence         `json:"confidence"`
-	Nodes       []string           `json:"nodes"`
-	First       Time               `json:"first"`
-	Last        Time               `json:"last"`
-	Count       int                `json:"count"`
-	Summary     string             `json:"summary"`
-	Cause       string             `json:"cause"`
-	Remediation []Step             `json:"remediation"`
-	Prevention  string             `json:"prevention"`
-	Confirm     []Confirm          `json:"confirm"`
-	Rivals      []AlternativeCause `json:"rivals"`
-	Evidence    []Evidence         `json:"evidence"`
-	Explains    []string           `json:"explains"`
-	ExplainedBy string             `json:"explained_by"`
-	References  []string           `json:"references"`
+	ID           string             `json:"id"`
+	Title        string             `json:"title"`
+	Role         Role               `json:"role"`
+	Severity     Severity           `json:"severity"`
+	Confidence   Confidence         `json:"confidence"`
+	Nodes        []string           `json:"nodes"`
+	First        Time               `json:"first"`
+	Last         Time               `json:"last"`
+	Count        int                `json:"count"`
+	Summary      string             `json:"summary"`
+	Cause        string             `json:"cause"`
+	Remediation  []Step             `json:"remediation"`
+	Prevention   string             `json:"prevention"`
+	Confirm      []Confirm          `json:"confirm"`
+	Alternatives []AlternativeCause `json:"rivals"`
+	Evidence     []Evidence         `json:"evidence"`
+	Explains     []string           `json:"explains"`
+	ExplainedBy  string             `json:"explained_by"`
+	References   []string           `json:"references"`
 
 	Status      Status       `json:"status,omitempty"`
 	From        Time         `json:"from,omitzero"`  // start of the incident; First dates the evidence
@@ -329,7 +329,7 @@ type Confirm struct {
 // AlternativeCause is another explanation for the same log lines, with a way to check it.
 type AlternativeCause struct {
 	Cause string `json:"cause"`
-	Tell  string `json:"tell" yaml:"check,tell"`
+	Check string `json:"tell" yaml:"check,tell"`
 }
 
 // Evidence is a log record that supports a diagnosis. Text is the record as logged, without any collector's wrapper. A
@@ -340,7 +340,7 @@ type Evidence struct {
 	Time      Time   `json:"time"`
 	Node      string `json:"node"`
 	Signature string `json:"signature"`
-	Says      string `json:"says"` // a short explanation of the line
+	Label     string `json:"says"` // a short explanation of the line
 	Text      string `json:"text"`
 	Count     int    `json:"count"`
 	Last      Time   `json:"last"`
@@ -492,8 +492,8 @@ func (r *Result) VisitCitations(visit func(source *string, line *int)) {
 			}
 		}
 	}
-	for i := range r.Story {
-		visit(&r.Story[i].Source, &r.Story[i].Line)
+	for i := range r.Events {
+		visit(&r.Events[i].Source, &r.Events[i].Line)
 	}
 	for i := range r.Unrecognized {
 		visit(&r.Unrecognized[i].Source, &r.Unrecognized[i].Line)

@@ -13,7 +13,7 @@ type State struct {
 	Term      string `json:"term"`   // the latest in its log; "" if there is none
 	Voter     string `json:"voter"`  // yes, no, unknown
 	Index     uint64 `json:"index"`  // the last Raft index it is known to have applied; 0 if there is none
-	Sure      string `json:"sure"`   // known (from its own log), inferred (from other logs), unknown
+	Certainty string `json:"sure"`   // known (from its own log), inferred (from other logs), unknown
 	Why       string `json:"why"`    // the basis for Role
 	Links     []Link `json:"links"`  // its connections, according to its own log
 	Since     Time   `json:"since"`  // when it assumed the role

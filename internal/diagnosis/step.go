@@ -74,8 +74,9 @@ func (s Step) Releases() string {
 	return "OpenZiti " + strings.Join(parts, ", ")
 }
 
-// Says returns the instruction together with its host and versions: "On ctrl1, stop the service (OpenZiti before 2.0)."
-func (s Step) Says() string {
+// Instruction returns what to do, together with the host and versions:
+// "On ctrl1, stop the service (OpenZiti before 2.0)."
+func (s Step) Instruction() string {
 	out := strings.TrimSpace(s.Do)
 	if on := s.Location(); on != "" {
 		r, n := utf8.DecodeRuneInString(on)

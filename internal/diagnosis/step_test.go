@@ -10,7 +10,7 @@ func TestStep_SaysIncludesHostAndVersions(t *testing.T) {
 		{"In the console", ">=1.2", "In the console, stop it (OpenZiti 1.2 and later)."},
 		{"online1", "", "On online1, stop it."},
 	} {
-		if got := (Step{Do: "Stop it.", Machine: c.machine, Versions: c.versions}).Says(); got != c.want {
+		if got := (Step{Do: "Stop it.", Machine: c.machine, Versions: c.versions}).Instruction(); got != c.want {
 			t.Errorf("%q, want %q", got, c.want)
 		}
 	}

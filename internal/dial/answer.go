@@ -31,7 +31,7 @@ func (n *Network) ServiceReport(service string) *diagnosis.Dial {
 	}
 	for _, c := range d.changes[max(0, len(d.changes)-maxEvidence):] {
 		e := n.evidence(c.match)
-		e.Says = c.description
+		e.Label = c.description
 		out.Changed = append(out.Changed, e)
 	}
 	observations := d.failing

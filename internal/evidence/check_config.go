@@ -125,11 +125,11 @@ func (n *Node) selfBootstrapOutcome() (Outcome, bool) {
 
 // checkSelfBootstrap reports the setting that made a joining controller bootstrap a separate cluster.
 func (r *Report) checkSelfBootstrap() {
-	rivals := map[memberKey][]*MemberList{} // by the leader of the other cluster
+	others := map[memberKey][]*MemberList{} // by the leader of the other cluster
 	for _, pair := range r.splitClusterPairs() {
 		for i, list := range pair {
 			for _, key := range list.leader().keys() {
-				rivals[key] = append(rivals[key], pair[1-i])
+				others[key] = append(others[key], pair[1-i])
 			}
 		}
 	}
@@ -139,9 +139,9 @@ func (r *Report) checkSelfBootstrap() {
 			continue
 		}
 		joining := slices.ContainsFunc(r.logs.Joining, n.HasNameOrAddress)
-		if key, ok := n.memberKey(); ok && len(r.logs.Joining) == 0 && len(rivals[key]) > 0 {
+		if key, ok := n.memberKey(); ok && len(r.logs.Joining) == 0 && len(others[key]) > 0 {
 			joining = true
-			o.addValues("other", r.memberName(*rivals[key][0].leader()))
+			o.addValues("other", r.memberName(*others[key][0].leader()))
 		}
 		if joining {
 			r.add(o)

@@ -259,7 +259,7 @@ func TestChecks(t *testing.T) {
 			}
 			text := d.Summary + d.Cause
 			for _, step := range d.Remediation {
-				text += step.Says()
+				text += step.Instruction()
 			}
 			if unfilled.MatchString(text) {
 				t.Errorf("unfilled placeholder in %q", text)

@@ -22,7 +22,7 @@ const (
 type state struct {
 	Schema  string          `json:"schema"`
 	Sources []*position     `json:"sources"`
-	Story   json.RawMessage `json:"story"` // an encoded cluster.Saved, which unlike the value is a snapshot
+	History json.RawMessage `json:"story"` // an encoded cluster.Saved, which unlike the value is a snapshot
 	Ledger  *Ledger         `json:"ledger"`
 
 	// The events that Ledger has produced but that have not been delivered.
@@ -84,11 +84,11 @@ func (s *Session) restore() error {
 	if s.cfg.Store != nil { // the store still has the lines, so they are read again
 		return nil
 	}
-	var story cluster.Saved
-	if err := json.Unmarshal(st.Story, &story); err != nil && st.Story != nil {
+	var history cluster.Saved
+	if err := json.Unmarshal(st.History, &history); err != nil && st.History != nil {
 		return fmt.Errorf("%s is not a zlog state file: %w", s.cfg.StateFile, err)
 	}
-	s.reading.History.Restore(story)
+	s.reading.History.Restore(history)
 	s.sources.restore(st.Sources)
 	return nil
 }
@@ -105,12 +105,12 @@ func (s *Session) save() {
 		return
 	}
 	st := state{Schema: stateSchema, Ledger: s.ledger, Sources: []*position{}}
-	story := cluster.Saved{Streams: []cluster.SavedStream{}}
+	history := cluster.Saved{Streams: []cluster.SavedStream{}}
 	if s.cfg.Store == nil {
-		story, st.Sources = s.reading.History.Save(), s.sources.positions()
+		history, st.Sources = s.reading.History.Save(), s.sources.positions()
 	}
 	var err error
-	if st.Story, err = json.Marshal(story); err != nil {
+	if st.History, err = json.Marshal(history); err != nil {
 		s.savedAt = time.Now()
 		s.warnOnChange("--resume", err)
 		return

@@ -294,7 +294,7 @@ func (s *server) queryJSON(ctx context.Context, result any, args ...string) erro
 func steps(all []diagnosis.Step) []step {
 	var out []step
 	for _, s := range all {
-		out = append(out, step{s.Says(), s.Command, s.Danger})
+		out = append(out, step{s.Instruction(), s.Command, s.Danger})
 	}
 	return out
 }

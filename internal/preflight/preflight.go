@@ -89,7 +89,7 @@ func checkJoiner(o *analysis.Outcome, joiner *evidence.Node) []diagnosis.Check {
 	for _, c := range o.Evidence.CheckJoin(joiner) {
 		if c.Failure != nil {
 			if d := decide.FailedCheck(o.Rules, c.Failure); d != nil {
-				c.Says, c.Steps = d.Summary, d.Remediation
+				c.Label, c.Steps = d.Summary, d.Remediation
 			}
 		}
 		fromFiles = append(fromFiles, c.Check)
@@ -164,7 +164,7 @@ func addSteps(c *diagnosis.Check, set *rules.Set, joiner *evidence.Node) {
 	}
 	var text []string
 	for _, step := range c.Steps {
-		text = append(text, step.Says())
+		text = append(text, step.Instruction())
 		if step.Command != "" {
 			text = append(text, "Run: "+step.Command)
 		}

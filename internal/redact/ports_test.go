@@ -43,9 +43,9 @@ func TestResult_NodeNamedByAddressKeepsPort(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	res := &diagnosis.Result{Story: []diagnosis.Moment{{Node: "tls:10.7.0.5:6262, tls:quokka:6262, numbat"}}}
+	res := &diagnosis.Result{Events: []diagnosis.Moment{{Node: "tls:10.7.0.5:6262, tls:quokka:6262, numbat"}}}
 	r.RedactResult(res)
-	if got, want := res.Story[0].Node, "tls:net-1.ip-1:6262, tls:host-1:6262, node-1"; got != want {
+	if got, want := res.Events[0].Node, "tls:net-1.ip-1:6262, tls:host-1:6262, node-1"; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }

@@ -97,10 +97,10 @@ var treatments = func() map[string]fieldTreatment {
 		asSource: `Moment.Source Source.Name Source.Repeats Node.Sources Evidence.Source Unknown.Source
 			RuledOut.Source`,
 		asRuleText: `Diagnosis.Prevention Step.Do Step.Machine Step.Danger Confirm.Expect
-			AlternativeCause.Cause AlternativeCause.Tell
+			AlternativeCause.Cause AlternativeCause.Check
 			Signature.Normal Unknown.Because Diagnosis.Caveat Wanted.Why Recipe.Title RuledOut.Title`,
 		asQuoting: `Diagnosis.Title Diagnosis.Headline Diagnosis.Cause Signature.Title HiddenFinding.Title`,
-		asProse: `Diagnosis.Summary Evidence.Says Moment.What Node.Clock Gap.Reason Span.Why Unassessed.Reason
+		asProse: `Diagnosis.Summary Evidence.Label Moment.What Node.Clock Gap.Reason Span.Why Unassessed.Reason
 			Unassessed.Need Wanted.What DialIncident.Missing Source.Notice`,
 		asCommand: `Step.Command Confirm.Command`,
 		asRecord:  `Diagnosis.Error Evidence.Text Unknown.Text Unknown.Template`,

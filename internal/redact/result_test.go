@@ -96,7 +96,7 @@ func TestResult_StrictRedactsDirectoryNodeNames(t *testing.T) {
 		t.Fatal(err)
 	}
 	res := &diagnosis.Result{
-		Story:     []diagnosis.Moment{{Node: "ctrl2 (acme-berlin/ziti.log)", What: "leads (seen from acme-paris/ziti)"}},
+		Events:    []diagnosis.Moment{{Node: "ctrl2 (acme-berlin/ziti.log)", What: "leads (seen from acme-paris/ziti)"}},
 		Nodes:     []diagnosis.Node{{Name: "acme-paris/ziti"}, {Name: "ctrl2 (acme-berlin/ziti.log)", ID: "ctrl2"}, {Name: diagnosis.ThisNode}},
 		Diagnoses: []diagnosis.Diagnosis{{Nodes: []string{"acme-paris/ziti"}, Summary: "acme-paris/ziti stood still; this node did not"}},
 	}

@@ -191,7 +191,7 @@ func (c *chart) addPrecedingEvents(r *diagnosis.Result, found []*diagnosis.Diagn
 	for _, d := range found {
 		spans = append(spans, summary.Spans(r, d)...)
 	}
-	for _, m := range r.Story {
+	for _, m := range r.Events {
 		precedes := func(o diagnosis.Occurrence) bool {
 			return !m.Time.After(o.From.Time) && o.From.Sub(m.Time.Time) <= precedingEventWindow
 		}

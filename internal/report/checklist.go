@@ -37,11 +37,11 @@ func Checklist(r *diagnosis.Result) []diagnosis.ChecklistItem {
 	}
 	switch {
 	case len(r.Nodes) == 0:
-		logs.State, logs.Says = "missing", "no log could be parsed"
+		logs.State, logs.Label = "missing", "no log could be parsed"
 	case len(missing) > 0:
-		logs.State, logs.Says = "partly", "missing: "+strings.Join(missing, "; ")
+		logs.State, logs.Label = "partly", "missing: "+strings.Join(missing, "; ")
 	default:
-		logs.Says = textutil.Count(len(r.Nodes), "node", "nodes") + "; the logs mention no others"
+		logs.Label = textutil.Count(len(r.Nodes), "node", "nodes") + "; the logs mention no others"
 	}
 	versions := diagnosis.ChecklistItem{What: "OpenZiti versions", State: "present",
 		Command: "ziti version; ziti agent controller version"}
@@ -53,35 +53,35 @@ func Checklist(r *diagnosis.Result) []diagnosis.ChecklistItem {
 			known = append(known, n.Name+" "+n.Version)
 		}
 	}
-	versions.Says = strings.Join(known, ", ")
+	versions.Label = strings.Join(known, ", ")
 	switch {
 	case len(known) == 0:
-		versions.State, versions.Says = "missing", "no log includes a startup message"
+		versions.State, versions.Label = "missing", "no log includes a startup message"
 	case len(unknown) > 0:
 		versions.State = "partly"
-		versions.Says += "; unknown: " + strings.Join(unknown, ", ")
+		versions.Label += "; unknown: " + strings.Join(unknown, ", ")
 	}
 	raftLog := diagnosis.ChecklistItem{What: "the Raft log file, if raft.logFile is configured", State: "missing",
-		Says:    "no separate Raft log was provided",
+		Label:   "no separate Raft log was provided",
 		Command: "grep -n -A3 'raft:\\|logFile' CONTROLLER.yml   # copy that file before a restart truncates it"}
 	dump := diagnosis.ChecklistItem{What: "a stack dump, if a controller hangs", State: "missing",
-		Says: "the logs contain none", Command: "ziti agent stack > stack-NODE.txt"}
+		Label: "the logs contain none", Command: "ziti agent stack > stack-NODE.txt"}
 	for _, s := range r.Sources {
 		if strings.Contains(s.Format, "hclog") {
-			raftLog.State, raftLog.Says = "present", s.Name
+			raftLog.State, raftLog.Label = "present", s.Name
 		}
 	}
 	for _, s := range r.Signatures {
 		if strings.Contains(s.ID, "dump") || strings.Contains(s.ID, "sigquit") || strings.Contains(s.ID, "panic") {
-			dump.State, dump.Says = "present", s.Title
+			dump.State, dump.Label = "present", s.Title
 		}
 	}
 	asked := []diagnosis.ChecklistItem{
 		logs,
-		{What: "the cluster member list", State: "missing", Says: "logs do not contain it",
+		{What: "the cluster member list", State: "missing", Label: "logs do not contain it",
 			Command: "ziti agent cluster list   # on the leader"},
 		versions,
-		{What: "certificate details", State: "missing", Says: "logs do not contain them",
+		{What: "certificate details", State: "missing", Label: "logs do not contain them",
 			Command: "openssl x509 -in SERVER.cert -noout -issuer -subject -dates -ext subjectAltName" +
 				"   # on every node; never send a private key"},
 		raftLog,
@@ -89,7 +89,7 @@ func Checklist(r *diagnosis.Result) []diagnosis.ChecklistItem {
 	}
 	for _, s := range r.Sources {
 		if i, ok := map[string]int{"member-list": 1, "certificates": 3}[s.Format]; ok && s.Error == "" {
-			asked[i].State, asked[i].Says = "present", "in evidence.json"
+			asked[i].State, asked[i].Label = "present", "in evidence.json"
 		}
 	}
 	mayBeController := func(n diagnosis.Node) bool { return !slices.Contains(nonControllerKinds, n.Kind) }
@@ -125,7 +125,7 @@ func ChecklistMarkdown(w io.Writer, m *diagnosis.Manifest) error {
 			box = "x"
 		}
 		md.printf("- [%s] **%s** (%s): %s\n\n", box, escapeMarkdown(sanitize(a.What)), a.State,
-			escapeMarkdown(sanitize(a.Says)))
+			escapeMarkdown(sanitize(a.Label)))
 		if a.State != "present" {
 			md.writeCodeBlock(a.Command, "  ", "sh")
 		}

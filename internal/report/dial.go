@@ -132,8 +132,8 @@ func (t *textReport) dialEvidence(title string, lines []diagnosis.Evidence, stat
 	for i := range lines {
 		rows[i] = t.evidenceRow(&lines[i], clock.At(lines[i].Time))
 		rows[i].count = 0 // the status line has the total
-		if lines[i].Says != "" {
-			rows[i].message = message{text: lines[i].Says}
+		if lines[i].Label != "" {
+			rows[i].message = message{text: lines[i].Label}
 		}
 	}
 	t.heading(title, "")

@@ -94,16 +94,16 @@ func (p *termWriter) explanation(x *Explanation) {
 		stepsTitle = "Next steps, if the message keeps appearing"
 	}
 
-	var rivals []diagnosis.AlternativeCause
+	var others []diagnosis.AlternativeCause
 	for _, c := range causes[:min(len(causes), maxExplainedCauses)] {
-		rivals = append(rivals, diagnosis.AlternativeCause{Cause: c.Cause, Tell: c.Check})
+		others = append(others, diagnosis.AlternativeCause{Cause: c.Cause, Check: c.Check})
 	}
-	if len(rivals) == 1 {
-		p.causeList("Likely cause", rivals, true)
+	if len(others) == 1 {
+		p.causeList("Likely cause", others, true)
 	} else {
-		p.causeList("Possible causes, most likely first", rivals, true)
+		p.causeList("Possible causes, most likely first", others, true)
 	}
-	p.writeOmittedCount(len(causes) - len(rivals))
+	p.writeOmittedCount(len(causes) - len(others))
 
 	if len(x.Steps) == 0 && x.Remedy != "" {
 		p.stepList(stepsTitle, []diagnosis.Step{{Do: x.Remedy}})

@@ -77,12 +77,12 @@ func (p *termWriter) followUpFinding(clock summary.Clock, mark span, label strin
 			at = l.Last
 		}
 		lead := span{fmt.Sprintf("    %s:%d  %s  ", textutil.Escape(l.Source), l.Line, clock.At(at)), dim}
-		if l.Says == "" || textutil.Width(lead.text) > p.width/2 {
+		if l.Label == "" || textutil.Width(lead.text) > p.width/2 {
 			p.line(lead)
 			lead = indentBy(6)
 		}
-		if l.Says != "" {
-			p.wrapped(lead, l.Says, plain)
+		if l.Label != "" {
+			p.wrapped(lead, l.Label, plain)
 		}
 		if l.Text != "" {
 			p.wrapped(indentBy(6), "> "+textutil.Clip(textutil.Escape(ReadableMessage(l.Text)), 2*p.width), dim)

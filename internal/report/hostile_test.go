@@ -36,7 +36,7 @@ func hostileResult() *diagnosis.Result {
 	at := func(s int) diagnosis.Time {
 		return diagnosis.Time{Time: time.Date(2026, 11, 22, 19, 32, s, 0, time.UTC)}
 	}
-	r := &diagnosis.Result{Schema: diagnosis.Schema, Verdict: diagnosis.Problem, Story: []diagnosis.Moment{}, Sources: []diagnosis.Source{},
+	r := &diagnosis.Result{Schema: diagnosis.Schema, Verdict: diagnosis.Problem, Events: []diagnosis.Moment{}, Sources: []diagnosis.Source{},
 		Nodes: []diagnosis.Node{}, Diagnoses: []diagnosis.Diagnosis{}, Signatures: []diagnosis.Signature{}, NotAssessable: []diagnosis.Unassessed{},
 		Unrecognized: []diagnosis.Unknown{}, Wanted: []diagnosis.Wanted{}}
 	r.Zlog = diagnosis.Tool{Version: "1.0", Rules: diagnosis.Rules{Files: []string{"(built in)"}, Signatures: 2, Diagnoses: 1}}
@@ -47,12 +47,12 @@ func hostileResult() *diagnosis.Result {
 		r.Nodes = append(r.Nodes, diagnosis.Node{Name: node, ID: p, Address: p, Version: p, ClusterID: p, LastState: p, Sources: []string{p}})
 		r.Sources = append(r.Sources, diagnosis.Source{Name: p, Node: node, Format: p, Wrapper: p, Lines: 10, Events: 10, First: at(0), Last: at(59),
 			Gaps: []diagnosis.Gap{{From: at(1), To: at(2), Reason: p}}, Error: p})
-		r.Story = append(r.Story, diagnosis.Moment{Time: at(i), Node: node, What: p, Source: p, Line: i + 1, Count: 2})
+		r.Events = append(r.Events, diagnosis.Moment{Time: at(i), Node: node, What: p, Source: p, Line: i + 1, Count: 2})
 		d := diagnosis.Diagnosis{ID: "probe", Title: p, Role: diagnosis.RootCause, Severity: severities[i%4], Confidence: diagnosis.Certain, Nodes: []string{node},
 			First: at(i), Last: at(i + 1), Count: 1, Summary: p, Cause: p, Prevention: p, Explains: []string{"other"}, References: []string{"https://openziti.io/docs"},
 			Remediation: []diagnosis.Step{{Do: p, Command: p, Danger: p, Versions: ">=1.2"}}, Confirm: []diagnosis.Confirm{{Command: p, Expect: p}},
-			Rivals:   []diagnosis.AlternativeCause{{Cause: p, Tell: p}},
-			Evidence: []diagnosis.Evidence{{Source: p, Line: i + 1, Time: at(i), Node: node, Signature: "s", Says: p, Text: p, Count: 3, Last: at(i + 1)}}}
+			Alternatives: []diagnosis.AlternativeCause{{Cause: p, Check: p}},
+			Evidence:     []diagnosis.Evidence{{Source: p, Line: i + 1, Time: at(i), Node: node, Signature: "s", Label: p, Text: p, Count: 3, Last: at(i + 1)}}}
 		r.Diagnoses = append(r.Diagnoses, d)
 		r.Signatures = append(r.Signatures, diagnosis.Signature{ID: "s", Title: p, Severity: diagnosis.Warning, Count: 3, First: at(0), Last: at(9), Nodes: []string{node}, Normal: p})
 		r.NotAssessable = append(r.NotAssessable, diagnosis.Unassessed{ID: "x", Reason: p})

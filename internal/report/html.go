@@ -97,14 +97,14 @@ type pageRow struct {
 
 // pageKeyEvidence is a line of evidence in the header. To is the anchor of the same line in the details.
 type pageKeyEvidence struct {
-	Ref, To, At, Time, Says string
+	Ref, To, At, Time, Label string
 }
 
 type pageEvent struct{ Time, Node, What, At string }
 
 type pageUnknown struct {
 	diagnosis.Unknown
-	At, Says string
+	At, Label string
 }
 
 // pageDiagnosis is a diagnosis with its evidence, split into visible and collapsed lines.
@@ -194,7 +194,7 @@ func (v *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 		})
 		for j, e := range evidence {
 			pe := pageEvidence{
-				Evidence: e, Text: cmp.Or(ReadableMessage(e.Text), e.Says), Ref: fmt.Sprintf("%se%d", pd.Ref, j+1),
+				Evidence: e, Text: cmp.Or(ReadableMessage(e.Text), e.Label), Ref: fmt.Sprintf("%se%d", pd.Ref, j+1),
 				At: pl.location(e.Source, e.Line), Clock: pl.time(e.Time),
 			}
 			for _, l := range contexts[lineKey(e.Source, e.Line)] {
@@ -234,7 +234,7 @@ func (v *htmlPage) addKeyEvidence(a *summary.Answer, pl *citationFormatter) {
 	}
 	for i := range a.Evidence {
 		l := &a.Evidence[i]
-		row := pageKeyEvidence{Ref: fmt.Sprintf("p%d", i+1), Time: a.Clock.At(l.Time), Says: pl.quote(l)}
+		row := pageKeyEvidence{Ref: fmt.Sprintf("p%d", i+1), Time: a.Clock.At(l.Time), Label: pl.quote(l)}
 		if l.Source != "" {
 			row.At, row.To = pl.location(l.Source, l.Line), to[lineKey(l.Source, l.Line)]
 		}
@@ -244,7 +244,7 @@ func (v *htmlPage) addKeyEvidence(a *summary.Answer, pl *citationFormatter) {
 
 // addAppendices fills in the sections that follow the findings.
 func (v *htmlPage) addAppendices(r *diagnosis.Result, pl *citationFormatter) {
-	for _, m := range r.Story[:min(len(r.Story), maxPageEvents)] {
+	for _, m := range r.Events[:min(len(r.Events), maxPageEvents)] {
 		at := ""
 		if m.Source != "" {
 			at = pl.location(m.Source, m.Line)
@@ -261,7 +261,7 @@ func (v *htmlPage) addAppendices(r *diagnosis.Result, pl *citationFormatter) {
 	signatures := slices.DeleteFunc(slices.Clone(r.Signatures),
 		func(s diagnosis.Signature) bool { return s.AliasOf != "" })
 	v.Signatures = signatures[:min(len(signatures), maxPageSignatures)]
-	v.EventsNote = truncationNote(len(r.Story), len(v.Events), "events")
+	v.EventsNote = truncationNote(len(r.Events), len(v.Events), "events")
 	if r.OmittedEvents > 0 {
 		v.EventsNote = strings.TrimSpace(v.EventsNote + " " + omittedEventsNote(r.OmittedEvents))
 	}

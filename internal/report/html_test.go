@@ -138,7 +138,7 @@ func TestHTML_AccessibleMarkup(t *testing.T) {
 
 func TestHTML_EventWithoutLineHasNoLocation(t *testing.T) {
 	r := hostileResult()
-	r.Story = []diagnosis.Moment{{Node: "ctrl1", What: "its log ends", Count: 1}, {Node: "ctrl1", What: "started", Source: "ctrl1.log", Line: 2, Count: 1}}
+	r.Events = []diagnosis.Moment{{Node: "ctrl1", What: "its log ends", Count: 1}, {Node: "ctrl1", What: "started", Source: "ctrl1.log", Line: 2, Count: 1}}
 	out := renderHTML(t, Page{Result: r})
 	if strings.Contains(out, ">:0<") || !strings.Contains(out, ">ctrl1.log:2<") {
 		t.Error("want a location only for the event that has a line")

@@ -44,7 +44,7 @@ func Markdown(w io.Writer, p Page) error {
 	}
 	m.writeParagraphs(truncationNote(len(all), mdMaxDiagnoses, "findings"))
 	m.writeNodes(r.Nodes)
-	m.writeEvents(r.Story, r.OmittedEvents)
+	m.writeEvents(r.Events, r.OmittedEvents)
 	m.writeAppendices(r)
 	_, err = io.WriteString(w, m.renderWithinLimit())
 	return err
@@ -194,14 +194,14 @@ func (m *markdownBuilder) writeNodes(nodes []diagnosis.Node) {
 	m.endSection("the nodes")
 }
 
-func (m *markdownBuilder) writeEvents(story []diagnosis.Moment, omitted int) {
-	if len(story) == 0 {
+func (m *markdownBuilder) writeEvents(events []diagnosis.Moment, omitted int) {
+	if len(events) == 0 {
 		return
 	}
 	m.writeCollapsed("Events", func() {
 		m.printf("| Time (UTC) | Node | Event |\n| --- | --- | --- |\n")
-		left := len(story) - mdMaxEvents
-		for i, s := range story {
+		left := len(events) - mdMaxEvents
+		for i, s := range events {
 			if left > 0 && i >= mdMaxEvents/2 && i < mdMaxEvents/2+left { // keep the first and last events
 				if i == mdMaxEvents/2 {
 					m.printf("| … | | %d more in the JSON report |\n", left)
@@ -244,12 +244,12 @@ func (m *markdownBuilder) writeDetails(d *diagnosis.Diagnosis) {
 			m.printf("Expected: %s\n\n", escapeProse(c.Expect))
 		}
 	}
-	if len(d.Rivals) > 0 {
+	if len(d.Alternatives) > 0 {
 		m.printf("**Other possible causes**\n\n")
-		for i, r := range d.Rivals {
+		for i, r := range d.Alternatives {
 			m.printf("%d. %s", i+1, escapeProse(summary.EnsurePeriod(r.Cause)))
-			if r.Tell != "" {
-				m.printf(" Check: %s", escapeProse(summary.EnsurePeriod(r.Tell)))
+			if r.Check != "" {
+				m.printf(" Check: %s", escapeProse(summary.EnsurePeriod(r.Check)))
 			}
 			m.printf("\n")
 		}
@@ -273,7 +273,7 @@ func (m *markdownBuilder) writeSteps(steps []diagnosis.Step) {
 	for i, s := range steps {
 		marker := fmt.Sprintf("%d. ", i+1)
 		indent := strings.Repeat(" ", len(marker)) // anything less would end the list item
-		m.printf("%s%s\n\n", marker, escapeProse(s.Says()))
+		m.printf("%s%s\n\n", marker, escapeProse(s.Instruction()))
 		if s.Danger != "" {
 			m.printf("%s**Warning:** %s\n\n", indent, escapeProse(summary.EnsurePeriod(s.Danger)))
 		}

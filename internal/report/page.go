@@ -99,10 +99,10 @@ func sanitize(s string) string {
 
 // evidenceLabel returns a short label for a line of evidence: its signature's title, or else the start of its text.
 func evidenceLabel(e diagnosis.Evidence) string {
-	if e.Says == "" && e.Text != "" {
+	if e.Label == "" && e.Text != "" {
 		return textutil.Clip(e.Text, 120)
 	}
-	return firstNonEmpty(e.Says, e.Signature)
+	return firstNonEmpty(e.Label, e.Signature)
 }
 
 // logEnd returns the last time in the logs, preferring times that have a date.

@@ -38,13 +38,13 @@ func Preflight(w io.Writer, r *diagnosis.Preflight, o TextOptions) error {
 	}
 	var steps []diagnosis.Step
 	for _, c := range r.Checks {
-		text := c.Says
+		text := c.Label
 		if c.Source != "" {
 			text += fmt.Sprintf(" (%s:%d)", strings.TrimPrefix(c.Source, sharedDir(r.Checks)), c.Line)
 		}
 		p.wrapped(marks[c.State], text, plain)
 		for _, step := range c.Steps {
-			repeated := slices.ContainsFunc(steps, func(s diagnosis.Step) bool { return s.Says() == step.Says() })
+			repeated := slices.ContainsFunc(steps, func(s diagnosis.Step) bool { return s.Instruction() == step.Instruction() })
 			if !repeated && (problems == 0 || c.State == diagnosis.CheckProblem) {
 				steps = append(steps, step)
 			}

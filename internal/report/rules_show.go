@@ -57,7 +57,7 @@ func (p *termWriter) signatureRule(set *rules.Set, s *rules.Signature) {
 	for _, c := range s.Causes.Get() {
 		check := c.Check
 		c.Check = ""
-		causes = append(causes, diagnosis.AlternativeCause{Cause: c.String(), Tell: check})
+		causes = append(causes, diagnosis.AlternativeCause{Cause: c.String(), Check: check})
 	}
 	p.causeList("Possible causes", causes, true)
 	p.stepList("Steps", set.ExpandSteps(s.Steps.Get()))

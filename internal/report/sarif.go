@@ -54,8 +54,8 @@ func SARIF(w io.Writer, p Page) error {
 
 func sarifRule(d *diagnosis.Diagnosis) object {
 	help := []string{firstNonEmpty(d.Cause, d.Title)}
-	for _, v := range d.Rivals {
-		cause, check := sanitize(summary.EnsurePeriod(v.Cause)), sanitize(summary.EnsurePeriod(v.Tell))
+	for _, v := range d.Alternatives {
+		cause, check := sanitize(summary.EnsurePeriod(v.Cause)), sanitize(summary.EnsurePeriod(v.Check))
 		help = append(help, "Another possible cause: "+cause+" Check: "+check)
 	}
 	if d.Prevention != "" {
@@ -185,7 +185,7 @@ func firstNonEmpty(all ...string) string {
 func formatSteps(d diagnosis.Diagnosis) string {
 	var b strings.Builder
 	for i, s := range d.Remediation {
-		fmt.Fprintf(&b, "%d. %s\n", i+1, sanitize(s.Says()))
+		fmt.Fprintf(&b, "%d. %s\n", i+1, sanitize(s.Instruction()))
 		if s.Danger != "" {
 			fmt.Fprintf(&b, "   Warning: %s\n", sanitize(summary.EnsurePeriod(s.Danger)))
 		}

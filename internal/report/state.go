@@ -58,9 +58,9 @@ func stateTable(states []diagnosis.State) [][]string {
 		if s.Kind != diagnosis.UnknownKind {
 			kind = string(s.Kind)
 		}
-		if s.Sure == "inferred" && role != "unknown" {
+		if s.Certainty == "inferred" && role != "unknown" {
 			role += " (inferred)"
-		} else if s.Sure == "unknown" && role != "unknown" {
+		} else if s.Certainty == "unknown" && role != "unknown" {
 			role += " (last seen)"
 		}
 		if s.Raft {

@@ -180,7 +180,7 @@ func unconfirmedCauses(d *diagnosis.Diagnosis) []diagnosis.AlternativeCause {
 	if d.EstablishedCause() != "" {
 		return nil
 	}
-	return d.Rivals
+	return d.Alternatives
 }
 
 // footer returns the line that says how to get more detail.

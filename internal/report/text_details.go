@@ -57,7 +57,7 @@ func (t *textReport) fullFinding(d *diagnosis.Diagnosis, why string, shown map[*
 	if causes := unconfirmedCauses(d); len(causes) > 0 {
 		t.causeList("Possible causes, most likely first", causes, true)
 	} else {
-		t.causeList("Other possible explanations", d.Rivals, true)
+		t.causeList("Other possible explanations", d.Alternatives, true)
 	}
 	t.stepList("Next steps", d.Remediation)
 	if len(d.Confirm) > 0 {
@@ -144,15 +144,15 @@ func (t *textReport) otherEvents(shown map[*diagnosis.Diagnosis]bool) {
 
 // timeline writes the most important events in time order.
 func (t *textReport) timeline() {
-	if len(t.r.Story) == 0 {
+	if len(t.r.Events) == 0 {
 		return
 	}
 	t.heading("Timeline", t.cite.date)
 	nodeWidth := 0
-	for _, m := range t.r.Story {
+	for _, m := range t.r.Events {
 		nodeWidth = min(max(nodeWidth, textutil.Width(textutil.Escape(m.Node))), 20)
 	}
-	for _, m := range t.r.Story {
+	for _, m := range t.r.Events {
 		what := m.What
 		if m.Count > 1 {
 			what += fmt.Sprintf(" ×%d", m.Count)

@@ -26,7 +26,7 @@ func (p *termWriter) stepList(title string, steps []diagnosis.Step) {
 // step writes a step with its command and warning. defined records the shell variables that earlier steps explained.
 func (p *termWriter) step(lead string, s diagnosis.Step, defined map[string]bool) {
 	command, definitions := shortenVariables(s.Command, defined)
-	instruction := summary.EnsurePeriod(s.Says())
+	instruction := summary.EnsurePeriod(s.Instruction())
 	if len(definitions) > 0 {
 		instruction += " Set " + textutil.And(definitions) + "."
 	}
@@ -74,8 +74,8 @@ func (p *termWriter) causeList(title string, causes []diagnosis.AlternativeCause
 	for i, c := range causes {
 		lead := fmt.Sprintf("  %d. ", i+1)
 		p.wrapped(span{lead, plain}, summary.EnsurePeriod(c.Cause), plain)
-		if withChecks && c.Tell != "" {
-			p.wrapped(indentBy(len(lead)), "Check: "+summary.EnsurePeriod(c.Tell), plain)
+		if withChecks && c.Check != "" {
+			p.wrapped(indentBy(len(lead)), "Check: "+summary.EnsurePeriod(c.Check), plain)
 		}
 	}
 }

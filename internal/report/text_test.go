@@ -144,7 +144,7 @@ func TestText_DatesAfterClockIsSet(t *testing.T) {
 		return diagnosis.Time{Time: at}
 	}
 	r := &diagnosis.Result{Verdict: diagnosis.Problem, Sources: []diagnosis.Source{{Name: "a.log", First: day("1970-01-01 00:00:07"), Last: day("2026-11-23 08:00:00")}},
-		Story: []diagnosis.Moment{{Time: day("2026-11-22 19:32:10"), What: "leads term 2"}, {Time: day("2026-11-23 07:00:00"), What: "leads term 3"}}}
+		Events: []diagnosis.Moment{{Time: day("2026-11-22 19:32:10"), What: "leads term 2"}, {Time: day("2026-11-23 07:00:00"), What: "leads term 3"}}}
 	if got := renderText(t, r, TextOptions{Verbose: true}); !strings.Contains(got, "22 Nov 19:32:10.000  leads term 2") || !strings.Contains(got, "23 Nov 07:00:00.000  leads term 3") {
 		t.Errorf("the events have no dates:\n%s", got)
 	}

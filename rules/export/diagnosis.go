@@ -282,7 +282,7 @@ func (t *exportedRule) fillSummary(st *rules.Step) {
 func formatSteps(list []diagnosis.Step) string {
 	var out []string
 	for i, st := range list {
-		text := fmt.Sprintf("%d. %s", i+1, oneLine(st.Says()))
+		text := fmt.Sprintf("%d. %s", i+1, oneLine(st.Instruction()))
 		if st.Command != "" {
 			text += " `" + oneLine(st.Command) + "`"
 		}

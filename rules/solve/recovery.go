@@ -45,12 +45,12 @@ func FindRecoveryEvidence(set *rules.Set, c *Input, e PriorFinding) (lines []*ev
 			}
 		}
 		for _, id := range st.See {
-			says := recoveredFacts[id]
+			label := recoveredFacts[id]
 			if sig := set.Signature(id); sig != nil {
-				says = sig.Title
+				label = sig.Title
 			}
-			if says != "" && !slices.Contains(words, says) {
-				words = append(words, says)
+			if label != "" && !slices.Contains(words, label) {
+				words = append(words, label)
 			}
 		}
 	}

@@ -24,7 +24,7 @@ func addBugAndFix(d *diagnosis.Diagnosis, bug *rules.Bug, version string) {
 func rewriteAsUnaffected(d *diagnosis.Diagnosis, bug *rules.Bug, version string) {
 	d.Title = "An error resembles a bug that " + version + " does not have"
 	d.Summary = fmt.Sprintf("Other versions log this message because of %s. Here the cause is unknown.", bug.Issue)
-	d.Cause, d.Rivals, d.Defect = "", []diagnosis.AlternativeCause{}, nil
+	d.Cause, d.Alternatives, d.Defect = "", []diagnosis.AlternativeCause{}, nil
 	d.Remediation = []diagnosis.Step{
 		{Do: "Read the lines before the first occurrence, and the other components' logs from the same time."},
 	}
@@ -37,8 +37,8 @@ func listPossibleBugs(d *diagnosis.Diagnosis, bugs []*rules.Signature) {
 		if fixed := sig.Bug.Fixed; len(fixed) > 0 {
 			check = "Check the version. The bug is fixed in " + textutil.And(fixed) + "."
 		}
-		d.Rivals = append(d.Rivals,
-			diagnosis.AlternativeCause{Cause: "Known bug " + sig.Bug.Issue + ": " + sig.Title, Tell: check})
+		d.Alternatives = append(d.Alternatives,
+			diagnosis.AlternativeCause{Cause: "Known bug " + sig.Bug.Issue + ": " + sig.Title, Check: check})
 		d.References = append(d.References, sig.Bug.URL())
 	}
 }
@@ -51,6 +51,6 @@ func attributeToBug(d *diagnosis.Diagnosis, bug *rules.Meaning, version string) 
 	d.References, d.Remediation = slices.Concat(bug.References, d.References), slices.Clone(bug.Steps)
 	addBugAndFix(d, bug.Signature.Bug, version)
 	d.Remediation = append(d.Remediation, ordinary.Remediation...)
-	other := diagnosis.AlternativeCause{Cause: ordinary.Title, Tell: ordinary.EstablishedCause()}
-	d.Cause, d.Rivals = "The same message can also have an ordinary cause.", slices.Insert(d.Rivals, 0, other)
+	other := diagnosis.AlternativeCause{Cause: ordinary.Title, Check: ordinary.EstablishedCause()}
+	d.Cause, d.Alternatives = "The same message can also have an ordinary cause.", slices.Insert(d.Alternatives, 0, other)
 }

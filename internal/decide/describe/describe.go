@@ -47,7 +47,7 @@ func Findings(
 // One describes a candidate on its own. nodes are those of all clusters.
 func One(c *finding.Candidate, nodes []diagnosis.Node) diagnosis.Diagnosis {
 	d := c.Diagnosis
-	d.Remediation, d.Confirm, d.Rivals = []diagnosis.Step{}, []diagnosis.Confirm{}, []diagnosis.AlternativeCause{}
+	d.Remediation, d.Confirm, d.Alternatives = []diagnosis.Step{}, []diagnosis.Confirm{}, []diagnosis.AlternativeCause{}
 	d.Explains, d.References = []string{}, []string{}
 	d.Evidence = buildEvidence(c.Scope.Rules, c.Lines, c.Recoveries, c.Supporting)
 	d.Role = cmp.Or(d.Role, diagnosis.Contributing)

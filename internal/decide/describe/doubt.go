@@ -16,7 +16,7 @@ func describeDoubt(d *diagnosis.Diagnosis, c *finding.Candidate) {
 	d.References = append(d.References, c.Signature.References...)
 	for _, cause := range m.Causes {
 		if cause.Check != "" {
-			d.Rivals = append(d.Rivals, diagnosis.AlternativeCause{Cause: cause.Cause, Tell: cause.Check})
+			d.Alternatives = append(d.Alternatives, diagnosis.AlternativeCause{Cause: cause.Cause, Check: cause.Check})
 		}
 	}
 	if c.Rule != nil {

@@ -34,7 +34,7 @@ func buildEvidence(set *rules.Set, lists ...[]*event.Match) []diagnosis.Evidence
 				Time: diagnosis.Time{Time: m.Time}, Last: diagnosis.Time{Time: m.Last},
 			}
 			if sig := set.Signature(m.Signature); sig != nil {
-				e.Says = sig.Title
+				e.Label = sig.Title
 			}
 			for i := 3; i < len(g)-1 && m == g[2]; i++ { // the third line stands for those omitted
 				e.Count, e.Last.Time = e.Count+g[i].Count, g[i].Last

@@ -24,7 +24,7 @@ func describeSignature(d *diagnosis.Diagnosis, c *finding.Candidate) {
 	m := set.Describe(c.Signature, c.Reason, at, value)
 	d.Title, d.Summary, d.Defect = m.Title, m.Summary, bug.ForReport()
 	d.Remediation, d.References = append(d.Remediation, m.Steps...), append(d.References, m.References...)
-	d.Cause, d.Rivals = rules.SplitCauses(m)
+	d.Cause, d.Alternatives = rules.SplitCauses(m)
 	if len(m.Steps) == 0 && m.Remedy != "" {
 		d.Remediation = append(d.Remediation, diagnosis.Step{Do: m.Remedy})
 	}

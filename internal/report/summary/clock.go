@@ -35,8 +35,8 @@ func ClockOf(r *diagnosis.Result) Clock {
 	for i := range r.Sources {
 		add(r.Sources[i].First, r.Sources[i].Last)
 	}
-	for i := range r.Story {
-		add(r.Story[i].Time)
+	for i := range r.Events {
+		add(r.Events[i].Time)
 	}
 	for i := range r.Diagnoses {
 		d := &r.Diagnoses[i]

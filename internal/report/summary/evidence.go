@@ -94,8 +94,8 @@ type position struct {
 
 func newEvidenceRanker(r *diagnosis.Result, d *diagnosis.Diagnosis) *evidenceRanker {
 	w := &evidenceRanker{r, d, map[position]*diagnosis.Moment{}, map[string]*diagnosis.Moment{}, map[string]int{}}
-	for i := range r.Story {
-		w.byPosition[position{r.Story[i].Source, r.Story[i].Line}] = &r.Story[i]
+	for i := range r.Events {
+		w.byPosition[position{r.Events[i].Source, r.Events[i].Line}] = &r.Events[i]
 	}
 	for _, e := range d.Evidence {
 		if m := w.byPosition[position{e.Source, e.Line}]; m != nil {
@@ -126,7 +126,7 @@ func (w *evidenceRanker) rankedLine(e *diagnosis.Evidence) EvidenceLine {
 	}
 	if m == nil {
 		if e.Signature != w.d.ID {
-			l.Description = e.Says
+			l.Description = e.Label
 		}
 		return l
 	}
@@ -162,7 +162,7 @@ func inOccurrence(d *diagnosis.Diagnosis, at diagnosis.Time) bool {
 // as an exit without a shutdown message. The start and end of a log are not evidence.
 func silentExits(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine {
 	var out []EvidenceLine
-	for _, m := range r.Story {
+	for _, m := range r.Events {
 		during := !m.Time.Before(d.First.Add(-time.Minute)) && !m.Time.After(d.Last.Time)
 		if m.Source == "" && during && m.Kind != diagnosis.LogBoundary {
 			evidence := diagnosis.Evidence{Time: m.Time, Node: m.Node, Count: 1}

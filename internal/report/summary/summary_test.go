@@ -34,9 +34,9 @@ func TestCommonDir(t *testing.T) {
 // The evidence that ctrl3 exited is in the log of ctrl1, but must be attributed to ctrl3.
 func TestEvidence_NamesAffectedPeer(t *testing.T) {
 	r := &diagnosis.Result{
-		Story: []diagnosis.Moment{{Node: "ctrl3", What: "stopped, no trace; its peers find the port closed", Source: "ctrl1.log", Line: 143}},
+		Events: []diagnosis.Moment{{Node: "ctrl3", What: "stopped, no trace; its peers find the port closed", Source: "ctrl1.log", Line: 143}},
 		Diagnoses: []diagnosis.Diagnosis{{ID: "killed-without-trace", Nodes: []string{"ctrl3"},
-			Evidence: []diagnosis.Evidence{{Node: "ctrl1", Source: "ctrl1.log", Line: 143, Says: "Nothing listens on the peer's control port", Count: 12}}}},
+			Evidence: []diagnosis.Evidence{{Node: "ctrl1", Source: "ctrl1.log", Line: 143, Label: "Nothing listens on the peer's control port", Count: 12}}}},
 	}
 	proof := ForFinding(r, &r.Diagnoses[0]).Evidence
 	if len(proof) != 1 || proof[0].Description != "ctrl3 stopped, no trace; its peers find the port closed" {
