@@ -21,17 +21,17 @@ type fakeVictoriaLogs struct {
 
 var queryTimeRange = regexp.MustCompile(`_time:\[([^,]+), ([^)]+)\)`)
 
-func (s *fakeVictoriaLogs) put(lines ...string) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
+func (f *fakeVictoriaLogs) put(lines ...string) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
 	for _, l := range lines {
-		s.lines = append(s.lines, strings.TrimSpace(l))
+		f.lines = append(f.lines, strings.TrimSpace(l))
 	}
 }
 
-func (s *fakeVictoriaLogs) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
+func (f *fakeVictoriaLogs) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
 	q := r.FormValue("query")
 	span := queryTimeRange.FindStringSubmatch(q)
 	if span == nil {
@@ -46,7 +46,7 @@ func (s *fakeVictoriaLogs) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	out := json.NewEncoder(w)
 	count, first, last := 0, "", ""
-	for _, l := range s.lines {
+	for _, l := range f.lines {
 		var rec struct{ Time time.Time }
 		if json.Unmarshal([]byte(l), &rec) != nil || rec.Time.Before(from) || !rec.Time.Before(to) {
 			continue

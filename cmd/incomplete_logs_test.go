@@ -107,7 +107,7 @@ var misleadingCuts = map[string]string{
 }
 
 // check compares the result for incomplete logs with the acceptable IDs and with the IDs found in the complete logs.
-func (want *expectation) check(t *testing.T, what string, acceptable, whole []string, r *diagnosis.Result) {
+func (e *expectation) check(t *testing.T, what string, acceptable, whole []string, r *diagnosis.Result) {
 	t.Helper()
 	found, key := problemIDs(r), filepath.Base(t.Name())+": "+what
 	wrong := slices.DeleteFunc(slices.Clone(found), func(id string) bool { return slices.Contains(acceptable, id) })

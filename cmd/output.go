@@ -182,13 +182,13 @@ type outputBuffer struct {
 }
 
 // escaped returns the captured text with terminal control characters escaped, for a pager.
-func (c *outputBuffer) escaped() []byte {
+func (o *outputBuffer) escaped() []byte {
 	var b bytes.Buffer
 	w := textutil.NewEscapingWriter(&b)
-	if c.color {
+	if o.color {
 		w.AllowColor()
 	}
-	_, _ = w.Write(c.Bytes()) // writing to a bytes.Buffer cannot fail
+	_, _ = w.Write(o.Bytes()) // writing to a bytes.Buffer cannot fail
 	return b.Bytes()
 }
 

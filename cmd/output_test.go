@@ -51,7 +51,7 @@ func TestParseOutputs(t *testing.T) {
 // failingWriter fails every write with err.
 type failingWriter struct{ err error }
 
-func (c failingWriter) Write([]byte) (int, error) { return 0, &os.PathError{Op: "write", Err: c.err} }
+func (w failingWriter) Write([]byte) (int, error) { return 0, &os.PathError{Op: "write", Err: w.err} }
 
 func TestWriteReports_IgnoresBrokenPipe(t *testing.T) {
 	outs := []output{{format: "text"}}

@@ -28,12 +28,12 @@ type redactionFlags struct {
 	mapFile string
 }
 
-func (x *redactionFlags) register(c *cobra.Command) {
+func (r *redactionFlags) register(c *cobra.Command) {
 	f := c.Flags()
-	f.StringVar(&x.level, "level", "standard",
+	f.StringVar(&r.level, "level", "standard",
 		"`LEVEL` what to redact: off, secrets, standard (also addresses and names) or strict (also IDs and paths)")
-	f.StringArrayVar(&x.configs, "redact-config", nil, "`FILE` additional patterns, keys and exceptions, in YAML")
-	f.StringVar(&x.mapFile, "map", "", "`FILE` save the real value of each alias, and reuse the aliases already there")
+	f.StringArrayVar(&r.configs, "redact-config", nil, "`FILE` additional patterns, keys and exceptions, in YAML")
+	f.StringVar(&r.mapFile, "map", "", "`FILE` save the real value of each alias, and reuse the aliases already there")
 	addFlagAlias(f, "level", "redact")
 	groupFlags(f, redactionGroup, "level", "redact-config", "map")
 	for _, name := range []string{"level", "redact"} {
@@ -42,12 +42,12 @@ func (x *redactionFlags) register(c *cobra.Command) {
 }
 
 // newRedactor returns the redactor that the flags describe.
-func (x *redactionFlags) newRedactor(pack fs.FS, sources []*parser.Source) (*redact.Redactor, error) {
-	level, err := redact.ParseMode(x.level)
+func (r *redactionFlags) newRedactor(pack fs.FS, sources []*parser.Source) (*redact.Redactor, error) {
+	level, err := redact.ParseMode(r.level)
 	if err != nil {
 		return nil, fmt.Errorf("--level %w", err)
 	}
-	return bundle.NewRedactor(pack, sources, bundle.RedactOptions{Level: level, Configs: x.configs, MapFile: x.mapFile})
+	return bundle.NewRedactor(pack, sources, bundle.RedactOptions{Level: level, Configs: r.configs, MapFile: r.mapFile})
 }
 
 // redactedReport diagnoses the input and redacts the result.

@@ -19,11 +19,11 @@ type timeoutStore struct {
 }
 
 // Lines implements logstore.Store.
-func (f *timeoutStore) Lines(ctx context.Context, sel logstore.Selection) ([]logstore.Line, error) {
-	if sel.Span.To.After(f.from) {
+func (s *timeoutStore) Lines(ctx context.Context, sel logstore.Selection) ([]logstore.Line, error) {
+	if sel.Span.To.After(s.from) {
 		return nil, fmt.Errorf("logs.example: %w", context.DeadlineExceeded)
 	}
-	return f.memoryStore.Lines(ctx, sel)
+	return s.memoryStore.Lines(ctx, sel)
 }
 
 // The available lines are still read, the missing ones become a gap with a reason, and the verdict is not-assessable.

@@ -58,11 +58,11 @@ func newMemoryStore(t *testing.T, files []string) *memoryStore {
 
 var recordTime = regexp.MustCompile(`^\{".*"time":"([^"]+)"`)
 
-func (h *memoryStore) selectLines(sel logstore.Selection) (out []logstore.Line) {
-	if h.label != "" && sel.Label != h.label {
+func (s *memoryStore) selectLines(sel logstore.Selection) (out []logstore.Line) {
+	if s.label != "" && sel.Label != s.label {
 		return nil
 	}
-	for _, l := range h.lines {
+	for _, l := range s.lines {
 		if at := time.Unix(0, l.Time); !at.Before(sel.Span.From) && at.Before(sel.Span.To) && (sel.Node == "" || sel.Node == l.Node) {
 			out = append(out, l)
 		}
@@ -71,10 +71,10 @@ func (h *memoryStore) selectLines(sel logstore.Selection) (out []logstore.Line) 
 }
 
 // Histogram implements logstore.Store.
-func (h *memoryStore) Histogram(_ context.Context, sel logstore.Selection, width time.Duration) ([]logstore.Bucket, error) {
+func (s *memoryStore) Histogram(_ context.Context, sel logstore.Selection, width time.Duration) ([]logstore.Bucket, error) {
 	var out []logstore.Bucket
 	open := map[string]int{}
-	for _, l := range h.selectLines(sel) {
+	for _, l := range s.selectLines(sel) {
 		at := time.Unix(0, l.Time)
 		if i := open[l.Node]; i == 0 || !at.Truncate(width).Equal(out[i-1].First.Truncate(width)) {
 			out = append(out, logstore.Bucket{Node: l.Node, First: at})
@@ -87,27 +87,27 @@ func (h *memoryStore) Histogram(_ context.Context, sel logstore.Selection, width
 }
 
 // Lines implements logstore.Store.
-func (h *memoryStore) Lines(_ context.Context, sel logstore.Selection) ([]logstore.Line, error) {
-	return h.selectLines(sel), nil
+func (s *memoryStore) Lines(_ context.Context, sel logstore.Selection) ([]logstore.Line, error) {
+	return s.selectLines(sel), nil
 }
 
 // Values implements logstore.Store.
-func (h *memoryStore) Values(_ context.Context, sel logstore.Selection, label string) ([]string, error) {
+func (s *memoryStore) Values(_ context.Context, sel logstore.Selection, label string) ([]string, error) {
 	nodes := map[string]bool{}
-	for _, l := range h.selectLines(sel) {
+	for _, l := range s.selectLines(sel) {
 		nodes[l.Node] = true
 	}
-	if label != h.label {
+	if label != s.label {
 		return nil, nil
 	}
 	return slices.Sorted(maps.Keys(nodes)), nil
 }
 
 // AddFilter implements logstore.Store.
-func (h *memoryStore) AddFilter(query, _, _ string) string { return query }
+func (s *memoryStore) AddFilter(query, _, _ string) string { return query }
 
 // Explain implements logstore.Store.
-func (h *memoryStore) Explain(logstore.Selection) string { return "" }
+func (s *memoryStore) Explain(logstore.Selection) string { return "" }
 
 // storeQueryOf returns a query for everything in a store.
 func storeQueryOf(s logstore.Store, label string) *logstore.Query {

@@ -97,10 +97,10 @@ type errorTrackingWriter struct {
 }
 
 // Write implements io.Writer.
-func (p *errorTrackingWriter) Write(b []byte) (int, error) {
-	n, err := p.Writer.Write(b)
-	if err != nil && p.firstErr == nil {
-		p.firstErr = err
+func (w *errorTrackingWriter) Write(b []byte) (int, error) {
+	n, err := w.Writer.Write(b)
+	if err != nil && w.firstErr == nil {
+		w.firstErr = err
 	}
 	return n, err
 }

@@ -47,15 +47,15 @@ Logs can be piped in. Without a terminal, the report is printed instead.`,
 	return c
 }
 
-func (sf *tuiFlags) register(c *cobra.Command) {
+func (t *tuiFlags) register(c *cobra.Command) {
 	f := c.Flags()
-	f.BoolVarP(&sf.follow, "follow", "f", false, "keep reading as files grow and rotate")
-	f.BoolVar(&sf.plain, "plain", false, "use a line-based interface, for screen readers and dumb terminals")
-	f.BoolVar(&sf.noMouse, "no-mouse", false, "do not capture the mouse (the default)")
+	f.BoolVarP(&t.follow, "follow", "f", false, "keep reading as files grow and rotate")
+	f.BoolVar(&t.plain, "plain", false, "use a line-based interface, for screen readers and dumb terminals")
+	f.BoolVar(&t.noMouse, "no-mouse", false, "do not capture the mouse (the default)")
 	_ = f.MarkHidden("no-mouse") // it is now the default
-	f.StringVar(&sf.at, "at", "", "`FILE:LINE` open the log view at this line")
-	f.StringVar(&sf.filter, "filter", "", "`TERMS` start with this filter applied")
-	f.BoolVar(&sf.ascii, "ascii", false, "use only ASCII characters (the default without a UTF-8 locale)")
+	f.StringVar(&t.at, "at", "", "`FILE:LINE` open the log view at this line")
+	f.StringVar(&t.filter, "filter", "", "`TERMS` start with this filter applied")
+	f.BoolVar(&t.ascii, "ascii", false, "use only ASCII characters (the default without a UTF-8 locale)")
 	groupFlags(f, inputGroup, "follow")
 	groupFlags(f, outputGroup, "at", "filter", "plain", "ascii")
 }

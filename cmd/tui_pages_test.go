@@ -18,7 +18,7 @@ import (
 	"zlog/tui"
 )
 
-func (s *tuiDriver) text() string { return ansi.Strip(s.m.View()) }
+func (d *tuiDriver) text() string { return ansi.Strip(d.m.View()) }
 
 // For every fixture with a problem, an 80x24 screen must show the headline, the lanes, the selected key evidence and
 // the first step. Enter must show that line with up to four lines of context above it.

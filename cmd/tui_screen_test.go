@@ -36,13 +36,13 @@ type tuiDriver struct {
 }
 
 // send passes a message to the model and runs all resulting commands to completion.
-func (s *tuiDriver) send(msg tea.Msg) {
+func (d *tuiDriver) send(msg tea.Msg) {
 	var cmd tea.Cmd
-	s.m, cmd = s.m.Update(msg)
-	s.runCmd(cmd)
+	d.m, cmd = d.m.Update(msg)
+	d.runCmd(cmd)
 }
 
-func (s *tuiDriver) runCmd(cmd tea.Cmd) {
+func (d *tuiDriver) runCmd(cmd tea.Cmd) {
 	if cmd == nil {
 		return
 	}
@@ -50,16 +50,16 @@ func (s *tuiDriver) runCmd(cmd tea.Cmd) {
 	case nil, tea.QuitMsg:
 	case tea.BatchMsg:
 		for _, c := range msg {
-			s.runCmd(c)
+			d.runCmd(c)
 		}
 	default:
-		s.send(msg)
+		d.send(msg)
 	}
 }
 
-func (s *tuiDriver) resize(w, h int) { s.send(tea.WindowSizeMsg{Width: w, Height: h}) }
+func (d *tuiDriver) resize(w, h int) { d.send(tea.WindowSizeMsg{Width: w, Height: h}) }
 
-func (s *tuiDriver) press(names ...string) {
+func (d *tuiDriver) press(names ...string) {
 	special := map[string]tea.KeyType{"enter": tea.KeyEnter, "esc": tea.KeyEsc, "tab": tea.KeyTab, "space": tea.KeySpace, "down": tea.KeyDown, "home": tea.KeyHome}
 	for _, n := range names {
 		if k, ok := special[n]; ok {
@@ -67,11 +67,11 @@ func (s *tuiDriver) press(names ...string) {
 			if k == tea.KeySpace {
 				msg.Runes = []rune{' '}
 			}
-			s.send(msg)
+			d.send(msg)
 			continue
 		}
 		for _, r := range n {
-			s.send(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune{r}})
+			d.send(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune{r}})
 		}
 	}
 }

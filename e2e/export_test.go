@@ -193,48 +193,48 @@ type sigmaCondition struct {
 	matchSearch func(string) bool
 }
 
-func (p *sigmaCondition) next() string {
-	w := p.words[0]
-	p.words = p.words[1:]
+func (c *sigmaCondition) next() string {
+	w := c.words[0]
+	c.words = c.words[1:]
 	return w
 }
 
-func (p *sigmaCondition) accept(w string) bool {
-	if len(p.words) > 0 && p.words[0] == w {
-		p.words = p.words[1:]
+func (c *sigmaCondition) accept(w string) bool {
+	if len(c.words) > 0 && c.words[0] == w {
+		c.words = c.words[1:]
 		return true
 	}
 	return false
 }
 
-func (p *sigmaCondition) evalOr() bool {
-	v := p.evalAnd()
-	for p.accept("or") {
-		v = p.evalAnd() || v
+func (c *sigmaCondition) evalOr() bool {
+	v := c.evalAnd()
+	for c.accept("or") {
+		v = c.evalAnd() || v
 	}
 	return v
 }
 
-func (p *sigmaCondition) evalAnd() bool {
-	v := p.evalUnary()
-	for p.accept("and") {
-		v = p.evalUnary() && v
+func (c *sigmaCondition) evalAnd() bool {
+	v := c.evalUnary()
+	for c.accept("and") {
+		v = c.evalUnary() && v
 	}
 	return v
 }
 
-func (p *sigmaCondition) evalUnary() bool {
+func (c *sigmaCondition) evalUnary() bool {
 	switch {
-	case p.accept("not"):
-		return !p.evalUnary()
-	case p.accept("("):
-		v := p.evalOr()
-		if !p.accept(")") {
+	case c.accept("not"):
+		return !c.evalUnary()
+	case c.accept("("):
+		v := c.evalOr()
+		if !c.accept(")") {
 			panic("missing closing parenthesis")
 		}
 		return v
 	}
-	return p.matchSearch(p.next())
+	return c.matchSearch(c.next())
 }
 
 // matchSigmaSearch reports whether a search matches a line. Lists of maps and lists of values are alternatives, and all

@@ -226,14 +226,14 @@ type repeatReader struct {
 	offset    int
 }
 
-func (e *repeatReader) Read(p []byte) (int, error) {
-	if e.remaining <= 0 {
+func (r *repeatReader) Read(p []byte) (int, error) {
+	if r.remaining <= 0 {
 		return 0, io.EOF
 	}
 	n := 0
-	for n < len(p) && e.remaining > 0 {
-		k := copy(p[n:min(len(p), n+int(min(e.remaining, 1<<20)))], e.text[e.offset:])
-		n, e.remaining, e.offset = n+k, e.remaining-int64(k), (e.offset+k)%len(e.text)
+	for n < len(p) && r.remaining > 0 {
+		k := copy(p[n:min(len(p), n+int(min(r.remaining, 1<<20)))], r.text[r.offset:])
+		n, r.remaining, r.offset = n+k, r.remaining-int64(k), (r.offset+k)%len(r.text)
 	}
 	return n, nil
 }

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
 	"zlog/cmd"
 
 	"github.com/rogpeppe/go-internal/testscript"
@@ -24,7 +25,7 @@ var defaultRules fs.FS
 type rootDirRunner struct{ *testing.M }
 
 // Run implements testscript.TestingM. It runs the tests from the project's root directory.
-func (m rootDirRunner) Run() int {
+func (r rootDirRunner) Run() int {
 	root, err := filepath.Abs("..")
 	if err != nil {
 		panic(err)
@@ -33,7 +34,7 @@ func (m rootDirRunner) Run() int {
 		panic(err)
 	}
 	defaultRules = os.DirFS(root)
-	return m.M.Run()
+	return r.M.Run()
 }
 
 // TestMain makes the test binary act as zlog when it is started under that name.

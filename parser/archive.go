@@ -93,18 +93,18 @@ func isTar(head []byte) bool {
 
 // detectAndRead detects whether r is compressed, an archive, an evidence file or a log, and reads it accordingly. depth
 // is the number of enclosing layers; a compressed tar counts as one.
-func (w *sourceReader) detectAndRead(name string, r io.Reader, depth int) {
+func (sr *sourceReader) detectAndRead(name string, r io.Reader, depth int) {
 	br := getPeekReader(r)
 	defer putPeekReader(br)
 	head, err := br.Peek(headBytes)
 	if len(head) == 0 && err != nil && err != io.EOF {
-		w.fail(name, fmt.Errorf("read %s: %w", name, err))
+		sr.fail(name, fmt.Errorf("read %s: %w", name, err))
 		return
 	}
 	kind := detectContainer(head)
-	if kind != containerNone && unsupportedFormatMessages[kind] == "" && depth >= w.opt.Limits.Depth {
-		w.fail(name, fmt.Errorf("%s: more than %d nested archives or compression layers; raise --max-depth",
-			name, w.opt.Limits.Depth))
+	if kind != containerNone && unsupportedFormatMessages[kind] == "" && depth >= sr.opt.Limits.Depth {
+		sr.fail(name, fmt.Errorf("%s: more than %d nested archives or compression layers; raise --max-depth",
+			name, sr.opt.Limits.Depth))
 		return
 	}
 	switch kind {
@@ -112,19 +112,19 @@ func (w *sourceReader) detectAndRead(name string, r io.Reader, depth int) {
 		in := &countingReader{r: br}
 		z, err := newDecompressor(in, kind)
 		if err != nil {
-			w.fail(name, fmt.Errorf("read %s: %w", name, err))
+			sr.fail(name, fmt.Errorf("read %s: %w", name, err))
 			return
 		}
 		defer z.Close()
-		w.readDecompressed(name, &limitedDecompressor{name: name, r: z, in: &in.n, lim: w.opt.Limits}, depth)
+		sr.readDecompressed(name, &limitedDecompressor{name: name, r: z, in: &in.n, lim: sr.opt.Limits}, depth)
 	case containerTar:
-		w.readTar(name, br, depth+1)
+		sr.readTar(name, br, depth+1)
 	case containerZip:
-		w.readZip(name, br, depth+1)
+		sr.readZip(name, br, depth+1)
 	case containerUnsupported, containerCpio, containerJournal:
-		w.fail(name, fmt.Errorf("%s: %s", name, unsupportedFormatMessages[kind]))
+		sr.fail(name, fmt.Errorf("%s: %s", name, unsupportedFormatMessages[kind]))
 	default:
-		w.readLogOrEvidence(name, br)
+		sr.readLogOrEvidence(name, br)
 	}
 }
 
@@ -145,14 +145,14 @@ func newDecompressor(r io.Reader, kind containerKind) (io.ReadCloser, error) {
 }
 
 // readDecompressed reads the output of a decompressor. A tar directly inside does not count as another layer.
-func (w *sourceReader) readDecompressed(name string, r io.Reader, depth int) {
+func (sr *sourceReader) readDecompressed(name string, r io.Reader, depth int) {
 	br := bufio.NewReaderSize(r, headBytes)
 	switch head, err := br.Peek(headBytes); {
 	case isTar(head):
-		w.readTar(name, br, depth+1)
-	case (w.inDirectory || name != w.root) && (err == nil || err == io.EOF) && isOtherData(name, head):
+		sr.readTar(name, br, depth+1)
+	case (sr.inDirectory || name != sr.root) && (err == nil || err == io.EOF) && isOtherData(name, head):
 	default:
-		w.detectAndRead(name, br, depth+1)
+		sr.detectAndRead(name, br, depth+1)
 	}
 }
 
@@ -165,10 +165,10 @@ type limitedDecompressor struct {
 	lim  Limits
 }
 
-func (f *limitedDecompressor) Read(p []byte) (int, error) {
-	n, err := f.r.Read(p)
-	f.out += int64(n)
-	if e := checkExpansion(f.name, f.out, *f.in, f.lim); e != nil {
+func (d *limitedDecompressor) Read(p []byte) (int, error) {
+	n, err := d.r.Read(p)
+	d.out += int64(n)
+	if e := checkExpansion(d.name, d.out, *d.in, d.lim); e != nil {
 		return n, e
 	}
 	if errors.Is(err, zstd.ErrWindowSizeExceeded) {
@@ -192,11 +192,11 @@ func checkExpansion(name string, out, in int64, lim Limits) error {
 }
 
 // readTar reads the members of a tar archive in order.
-func (w *sourceReader) readTar(name string, r *bufio.Reader, depth int) {
+func (sr *sourceReader) readTar(name string, r *bufio.Reader, depth int) {
 	t := tar.NewReader(r)
-	for entry := 1; !w.stopped; entry++ {
-		if w.ctx.Err() != nil {
-			w.fail(name, fmt.Errorf("read %s: %w", name, w.ctx.Err()))
+	for entry := 1; !sr.stopped; entry++ {
+		if sr.ctx.Err() != nil {
+			sr.fail(name, fmt.Errorf("read %s: %w", name, sr.ctx.Err()))
 			return
 		}
 		h, err := t.Next()
@@ -208,19 +208,19 @@ func (w *sourceReader) readTar(name string, r *bufio.Reader, depth int) {
 			continue
 		}
 		if err != nil && !errors.Is(err, tar.ErrInsecurePath) {
-			w.fail(name, fmt.Errorf("read %s: entry %d: %w", name, entry, err))
+			sr.fail(name, fmt.Errorf("read %s: entry %d: %w", name, entry, err))
 			return
 		}
-		if entry > w.opt.Limits.Entries {
-			w.fail(name, tooManyEntriesError(name, entry, w.opt.Limits))
+		if entry > sr.opt.Limits.Entries {
+			sr.fail(name, tooManyEntriesError(name, entry, sr.opt.Limits))
 			return
 		}
 		switch h.Typeflag {
 		case tar.TypeReg, '\x00', tar.TypeGNUSparse:
-			w.readMember(name, h.Name, entry, t, depth)
+			sr.readMember(name, h.Name, entry, t, depth)
 		case tar.TypeDir, tar.TypeXGlobalHeader:
 		default:
-			w.rejectMember(name, h.Name, entry, "is a "+tarTypeName(h.Typeflag)+", not a file")
+			sr.rejectMember(name, h.Name, entry, "is a "+tarTypeName(h.Typeflag)+", not a file")
 		}
 	}
 }
@@ -256,31 +256,31 @@ func tooManyEntriesError(name string, entry int, lim Limits) error {
 }
 
 // rejectMember records an error for an archive member that is not read because of its name or type.
-func (w *sourceReader) rejectMember(archive, name string, entry int, why string) {
-	w.fail(archive+"/"+name, fmt.Errorf("%s: entry %d: %q %s", archive, entry, name, why))
+func (sr *sourceReader) rejectMember(archive, name string, entry int, why string) {
+	sr.fail(archive+"/"+name, fmt.Errorf("%s: entry %d: %q %s", archive, entry, name, why))
 }
 
 // readMember reads one file of an archive if it looks like a log.
-func (w *sourceReader) readMember(archive, name string, entry int, r io.Reader, depth int) {
+func (sr *sourceReader) readMember(archive, name string, entry int, r io.Reader, depth int) {
 	name = strings.TrimLeft(name, "/") // from tar --absolute-names; harmless, since nothing is extracted
 	if !staysInsideArchive(name) {
-		w.rejectMember(archive, name, entry, "has a path outside the archive")
+		sr.rejectMember(archive, name, entry, "has a path outside the archive")
 		return
 	}
 	br := bufio.NewReaderSize(r, headBytes)
 	head, err := br.Peek(headBytes)
 	if err != nil && err != io.EOF && len(head) == 0 {
-		w.fail(archive+"/"+name, fmt.Errorf("read %s/%s: %w", archive, name, err))
+		sr.fail(archive+"/"+name, fmt.Errorf("read %s/%s: %w", archive, name, err))
 		return
 	}
 	if path.Base(name) == "manifest.json" && IsOwnOutput(head) {
-		w.isBundle = true // the members that follow are copies of logs
+		sr.isBundle = true // the members that follow are copies of logs
 	}
 	if head, br = extendHead(name, head, br); looksLikeLog(name, head) {
-		from := len(w.sources)
-		w.detectAndRead(archive+"/"+name, br, depth)
-		for i := from; i < len(w.sources); i++ {
-			w.sources[i].Copy = w.isBundle
+		from := len(sr.sources)
+		sr.detectAndRead(archive+"/"+name, br, depth)
+		for i := from; i < len(sr.sources); i++ {
+			sr.sources[i].Copy = sr.isBundle
 		}
 	}
 }

@@ -36,36 +36,36 @@ const maxStartupSeconds = 100
 
 // resolve returns a record's time, given its own timestamp and its wrapper's. own.clock is ClockNone if the record has
 // no time, ClockDay for pfxlog's relative seconds, and ClockStart for the C SDK's.
-func (t *streamClock) resolve(own, wrap timestamp) timestamp {
+func (sc *streamClock) resolve(own, wrap timestamp) timestamp {
 	s := own
 	switch own.clock {
 	case event.ClockNone:
 		if wrap.clock == event.ClockNone {
-			return t.last
+			return sc.last
 		}
-		s = t.inRecordZone(wrap)
+		s = sc.inRecordZone(wrap)
 	case event.ClockDay, event.ClockStart:
-		c := &t.pfxlog
+		c := &sc.pfxlog
 		if own.clock == event.ClockStart {
-			c = &t.cSDK
+			c = &sc.cSDK
 		}
-		s = c.resolve(own, t.last)
+		s = c.resolve(own, sc.last)
 		if wrap.clock != event.ClockNone { // an absolute time is better
-			s = t.withYear(wrap)
+			s = sc.withYear(wrap)
 		}
 	case event.ClockLocal:
 		if wrap.clock == event.ClockZoned {
 			s = inferZone(own, wrap)
 		} else if wrap.clock != event.ClockNone {
-			t.own, t.wrap = own, wrap
+			sc.own, sc.wrap = own, wrap
 		}
-		t.pfxlog.anchored = false
+		sc.pfxlog.anchored = false
 	default:
-		t.pfxlog.anchored = false
+		sc.pfxlog.anchored = false
 	}
-	t.last = s
+	sc.last = s
 	if hasAbsoluteTime(own, wrap) {
-		t.dated = s
+		sc.dated = s
 	}
 	return s
 }
@@ -81,19 +81,19 @@ func hasAbsoluteTime(own, wrap timestamp) bool {
 // is the last dated record's time:
 //
 //	10:46:31.431   [1307.650]   10:46:31.451    not a ten-hour silence
-func (t *streamClock) silenceStart(own, wrap timestamp) timestamp {
-	if hasAbsoluteTime(own, wrap) && t.dated.clock == t.last.clock && t.last.before(t.dated) {
-		return t.dated
+func (sc *streamClock) silenceStart(own, wrap timestamp) timestamp {
+	if hasAbsoluteTime(own, wrap) && sc.dated.clock == sc.last.clock && sc.last.before(sc.dated) {
+		return sc.dated
 	}
-	return t.last
+	return sc.last
 }
 
 // withYear adds a year to a wrapper's time that lacks one. It picks the year closest to the last dated record, or else
 // to the last wall-clock time that was printed.
-func (t *streamClock) withYear(wrap timestamp) timestamp {
-	near := t.last
+func (sc *streamClock) withYear(wrap timestamp) timestamp {
+	near := sc.last
 	if near.clock < event.ClockLocal {
-		near = t.wall
+		near = sc.wall
 	}
 	if wrap.clock != event.ClockDay || near.clock < event.ClockLocal {
 		return wrap
@@ -112,12 +112,12 @@ func (t *streamClock) withYear(wrap timestamp) timestamp {
 
 // inRecordZone converts a wrapper's time to the zone of the neighboring records. A container may use UTC while its host
 // does not.
-func (t *streamClock) inRecordZone(wrap timestamp) timestamp {
-	s, w := t.withYear(wrap), t.withYear(t.wrap)
+func (sc *streamClock) inRecordZone(wrap timestamp) timestamp {
+	s, w := sc.withYear(wrap), sc.withYear(sc.wrap)
 	if s.clock != event.ClockLocal || w.clock != event.ClockLocal {
 		return s
 	}
-	return s.addSeconds(t.own.sec - inferZone(t.own, w).sec)
+	return s.addSeconds(sc.own.sec - inferZone(sc.own, w).sec)
 }
 
 // inferZone infers the zone of a record's time from its wrapper's. If they differ by a multiple of 15 minutes, within
@@ -165,10 +165,10 @@ func (c *relativeClock) resolve(v, last timestamp) timestamp {
 
 // syncWallClock anchors the C SDK's relative clock, using a line that prints the wall-clock time alongside its relative
 // seconds v. The wall-clock time also supplies the year for wrappers that omit it.
-func (t *streamClock) syncWallClock(v, wall timestamp) {
+func (sc *streamClock) syncWallClock(v, wall timestamp) {
 	if wall.clock != event.ClockNone {
-		t.wall = wall
-		t.cSDK = relativeClock{
+		sc.wall = wall
+		sc.cSDK = relativeClock{
 			origin:   event.ClockStart,
 			value:    v,
 			base:     wall.addSeconds(-v.sec).minus(time.Duration(v.nsec)),

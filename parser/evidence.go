@@ -62,12 +62,12 @@ func needsWholeFile(name string, head []byte) bool {
 }
 
 // readLogOrEvidence reads an uncompressed file.
-func (w *sourceReader) readLogOrEvidence(name string, r *bufio.Reader) {
+func (sr *sourceReader) readLogOrEvidence(name string, r *bufio.Reader) {
 	head, _ := r.Peek(headBytes)
 	head, r = extendHead(name, head, r)
 	kind, isLog := inspectEvidence(name, head)
 	if byName := evidence.KindByName(name); (kind == "" || isLog) && byName != "" && !hasRecord(ToUTF8(head)) &&
-		(w.tap == nil || isLog) {
+		(sr.tap == nil || isLog) {
 		// Parsing it as evidence explains what is wrong with it.
 		kind, isLog = cmp.Or(kind, byName), false
 	}
@@ -77,15 +77,15 @@ func (w *sourceReader) readLogOrEvidence(name string, r *bufio.Reader) {
 			_, isLog = inspectEvidence(name, whole.Data) // log lines may follow a long configuration
 		}
 		if !isLog {
-			w.emitEvidence(whole)
+			sr.emitEvidence(whole)
 			return
 		}
 		r = bufio.NewReaderSize(bytes.NewReader(whole.Data), 2*headBytes)
 	}
-	w.longHead, _ = r.Peek(2 * headBytes)
-	w.readLog(name, r, w.longHead[:min(len(w.longHead), headBytes)])
+	sr.longHead, _ = r.Peek(2 * headBytes)
+	sr.readLog(name, r, sr.longHead[:min(len(sr.longHead), headBytes)])
 	if isLog && (kind.IsParsed() || kind == evidence.KindUnknownForm) {
-		w.sources[len(w.sources)-1].Skipped = []diagnosis.SkipReason{evidence.InsideLog}
+		sr.sources[len(sr.sources)-1].Skipped = []diagnosis.SkipReason{evidence.InsideLog}
 	}
 }
 
@@ -110,19 +110,19 @@ func readEvidence(name string, kind evidence.Kind, r io.Reader) EvidenceFile {
 
 // emitEvidence hands over an evidence file. Read passes it to Options.Evidence; ReadRaw returns its lines without
 // secrets.
-func (w *sourceReader) emitEvidence(file EvidenceFile) {
-	if w.opt.Evidence != nil {
-		w.opt.Evidence(file)
+func (sr *sourceReader) emitEvidence(file EvidenceFile) {
+	if sr.opt.Evidence != nil {
+		sr.opt.Evidence(file)
 	}
-	if w.tap != nil {
-		w.emitScrubbedEvidence(file)
+	if sr.tap != nil {
+		sr.emitScrubbedEvidence(file)
 	}
 }
 
 // emitScrubbedEvidence passes the lines of a configuration or a list to ReadRaw's caller, without their secrets.
-func (w *sourceReader) emitScrubbedEvidence(file EvidenceFile) {
+func (sr *sourceReader) emitScrubbedEvidence(file EvidenceFile) {
 	skip := func(notice string) {
-		w.sources = append(w.sources,
+		sr.sources = append(sr.sources,
 			diagnosis.Source{Name: file.Name, Gaps: []diagnosis.Gap{}, Evidence: true, Notice: notice})
 	}
 	switch {
@@ -136,15 +136,15 @@ func (w *sourceReader) emitScrubbedEvidence(file EvidenceFile) {
 	case file.Kind == evidence.KindCertificates:
 		skip("skipped: a certificate cannot be redacted; zlog bundle includes a summary of it")
 	case file.Err != nil:
-		w.fail(file.Name, file.Err)
+		sr.fail(file.Name, file.Err)
 	default:
 		scrubbed, err := evidence.Scrub(file.Kind, file.Data)
 		if err != nil {
-			w.fail(file.Name, fmt.Errorf("%s: %w", file.Name, err))
+			sr.fail(file.Name, fmt.Errorf("%s: %w", file.Name, err))
 			return
 		}
-		w.inEvidence = true
-		w.readLog(file.Name, bytes.NewReader(scrubbed), nil)
-		w.inEvidence = false
+		sr.inEvidence = true
+		sr.readLog(file.Name, bytes.NewReader(scrubbed), nil)
+		sr.inEvidence = false
 	}
 }

@@ -66,22 +66,22 @@ type pathExpander struct {
 }
 
 // addPath adds the sources for one argument. An existing file takes precedence over reading its name as a glob.
-func (x *pathExpander) addPath(p string) error {
+func (e *pathExpander) addPath(p string) error {
 	if p == "-" {
-		if x.stdin == nil {
+		if e.stdin == nil {
 			return errors.New("-: no standard input")
 		}
-		x.add(&Source{Name: "-", stdin: x.stdin}, "-")
+		e.add(&Source{Name: "-", stdin: e.stdin}, "-")
 		return nil
 	}
 	info, err := os.Stat(p)
 	switch {
 	case err == nil && info.IsDir():
-		return x.addDirectory(p)
+		return e.addDirectory(p)
 	case err == nil:
-		return x.addFile(p, info)
+		return e.addFile(p, info)
 	case strings.ContainsAny(p, "*?[{"):
-		return x.addGlob(p)
+		return e.addGlob(p)
 	}
 	var pe *fs.PathError
 	if errors.As(err, &pe) {
@@ -91,7 +91,7 @@ func (x *pathExpander) addPath(p string) error {
 }
 
 // addGlob adds the files that match a pattern, and the logs in matching directories unless ** already covers them.
-func (x *pathExpander) addGlob(p string) error {
+func (e *pathExpander) addGlob(p string) error {
 	found, err := doublestar.FilepathGlob(p, doublestar.WithFailOnIOErrors(), doublestar.WithNoFollow())
 	if err != nil {
 		return fmt.Errorf("%s: %w", p, err)
@@ -107,24 +107,24 @@ func (x *pathExpander) addGlob(p string) error {
 		case info.IsDir() && deep:
 			continue
 		case info.IsDir():
-			err = x.addDirectory(f)
+			err = e.addDirectory(f)
 		case deep:
-			if likely, _, _ := x.sniff(f); !likely {
+			if likely, _, _ := e.sniff(f); !likely {
 				continue
 			}
-			before := len(x.sources)
-			if err = x.addFile(f, info); len(x.sources) > before {
-				x.sources[before].inDirectory = true
+			before := len(e.sources)
+			if err = e.addFile(f, info); len(e.sources) > before {
+				e.sources[before].inDirectory = true
 			}
 		default:
-			err = x.addFile(f, info)
+			err = e.addFile(f, info)
 		}
 		used = true
-		if errors.Is(err, errTooManyFiles) || len(x.sources) > maxFiles {
+		if errors.Is(err, errTooManyFiles) || len(e.sources) > maxFiles {
 			return errTooManyFiles
 		}
 		if err != nil {
-			x.errs = append(x.errs, err)
+			e.errs = append(e.errs, err)
 		}
 	}
 	if !used {
@@ -134,10 +134,10 @@ func (x *pathExpander) addGlob(p string) error {
 }
 
 // addFile adds a file that was named explicitly, whatever its name, provided that it can be opened and is not a device.
-func (x *pathExpander) addFile(p string, info fs.FileInfo) error {
+func (e *pathExpander) addFile(p string, info fs.FileInfo) error {
 	switch {
 	case info.Mode()&fs.ModeNamedPipe != 0:
-		x.add(&Source{Name: p}, x.canonicalPath(p))
+		e.add(&Source{Name: p}, e.canonicalPath(p))
 		return nil
 	case !info.Mode().IsRegular():
 		return fmt.Errorf("open %s: is a device or socket, not a file", p)
@@ -147,7 +147,7 @@ func (x *pathExpander) addFile(p string, info fs.FileInfo) error {
 		return err
 	}
 	f.Close()
-	x.add(&Source{Name: p, size: info.Size(), info: info}, x.canonicalPath(p))
+	e.add(&Source{Name: p, size: info.Size(), info: info}, e.canonicalPath(p))
 	return nil
 }
 
@@ -158,16 +158,16 @@ type candidateFile struct {
 }
 
 // addDirectory adds the logs under p. It opens files only after checking that there are not too many.
-func (x *pathExpander) addDirectory(p string) error {
+func (e *pathExpander) addDirectory(p string) error {
 	if info, err := os.Lstat(p); err == nil && info.Mode()&fs.ModeSymlink != 0 {
 		p += string(filepath.Separator) // follow a symlink that was named explicitly
 	}
 	var files []candidateFile
-	root, logs, before := x.canonicalPath(p), len(x.sources), len(x.errs)
+	root, logs, before := e.canonicalPath(p), len(e.sources), len(e.errs)
 	err := filepath.WalkDir(p, func(name string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
-			x.errs = append(x.errs, err)
+			e.errs = append(e.errs, err)
 			return nil
 		case name != p && strings.HasPrefix(d.Name(), "."):
 			if d.IsDir() {
@@ -188,14 +188,14 @@ func (x *pathExpander) addDirectory(p string) error {
 		place := filepath.Join(root, below)
 		if d.Type()&fs.ModeSymlink != 0 {
 			info, err = os.Stat(name) // follow symlinks to files, but not to directories
-			place = x.resolveSymlinks(place)
+			place = e.resolveSymlinks(place)
 		}
 		switch {
 		case err == nil && info.Mode().IsRegular() &&
 			(info.Size() > 0 || strings.Contains(strings.ToLower(d.Name()), ".log")):
 			files = append(files, candidateFile{name, place, info})
 		case err != nil && named: // a dangling symlink, or a file that was just deleted
-			x.errs = append(x.errs, err)
+			e.errs = append(e.errs, err)
 		}
 		return nil
 	})
@@ -204,48 +204,48 @@ func (x *pathExpander) addDirectory(p string) error {
 	}
 	found := false
 	for _, f := range files {
-		if found = x.addCandidate(f) || found; len(x.sources) > maxFiles {
+		if found = e.addCandidate(f) || found; len(e.sources) > maxFiles {
 			return errTooManyFiles
 		}
 	}
-	if !found && len(x.errs) == before {
+	if !found && len(e.errs) == before {
 		return fmt.Errorf("%s: no logs in this directory", p)
 	}
 	return nil
 }
 
 // addCandidate adds a file found in a directory if it looks like a log, and reports whether it does.
-func (x *pathExpander) addCandidate(f candidateFile) bool {
-	likely, opened, n := x.sniff(f.name)
+func (e *pathExpander) addCandidate(f candidateFile) bool {
+	likely, opened, n := e.sniff(f.name)
 	if !likely {
 		return false
 	}
 	if !opened {
-		if err := x.addFile(f.name, f.info); err != nil {
-			x.errs = append(x.errs, err)
+		if err := e.addFile(f.name, f.info); err != nil {
+			e.errs = append(e.errs, err)
 		}
 		return true
 	}
 	s := &Source{Name: f.name, size: f.info.Size(), info: f.info, inDirectory: true}
-	if int64(n) == f.info.Size() && x.cachedBytes < maxCachedBytes && detectContainer(x.head[:n]) == containerNone {
-		text := bytes.Clone(x.head[:n])
-		x.cachedBytes += n
+	if int64(n) == f.info.Size() && e.cachedBytes < maxCachedBytes && detectContainer(e.head[:n]) == containerNone {
+		text := bytes.Clone(e.head[:n])
+		e.cachedBytes += n
 		s.cached.Store(&text)
 	}
-	x.add(s, f.canonicalPath)
+	e.add(s, f.canonicalPath)
 	return true
 }
 
-// sniff reads the first n bytes of a file into x.head and reports whether it looks like a log. A file that cannot be
+// sniff reads the first n bytes of a file into e.head and reports whether it looks like a log. A file that cannot be
 // opened is judged by its name, so that the error is reported for a likely log.
-func (x *pathExpander) sniff(name string) (likely, opened bool, n int) {
+func (e *pathExpander) sniff(name string) (likely, opened bool, n int) {
 	f, err := os.Open(name)
 	if err != nil {
 		return isLogName(strings.ToLower(filepath.Base(name))), false, 0
 	}
 	defer f.Close()
-	n, _ = io.ReadFull(f, x.head)
-	head := x.head[:n]
+	n, _ = io.ReadFull(f, e.head)
+	head := e.head[:n]
 	if needsWholeFile(name, head) {
 		head, _ = extendHead(name, head, bufio.NewReader(io.MultiReader(bytes.NewReader(head), f)))
 	}
@@ -253,33 +253,33 @@ func (x *pathExpander) sniff(name string) (likely, opened bool, n int) {
 }
 
 // add adds a source unless one with the same canonical path was already added.
-func (x *pathExpander) add(s *Source, place string) {
-	if !x.seen[place] {
-		x.seen[place] = true
-		s.limit = x.limit
-		x.sources = append(x.sources, s)
+func (e *pathExpander) add(s *Source, place string) {
+	if !e.seen[place] {
+		e.seen[place] = true
+		s.limit = e.limit
+		e.sources = append(e.sources, s)
 	}
 }
 
 // canonicalPath returns the absolute form of path, with symlinks resolved.
-func (x *pathExpander) canonicalPath(path string) string {
+func (e *pathExpander) canonicalPath(path string) string {
 	if !filepath.IsAbs(path) {
-		path = filepath.Join(x.workDir, path)
+		path = filepath.Join(e.workDir, path)
 	}
-	return x.resolveSymlinks(filepath.Clean(path))
+	return e.resolveSymlinks(filepath.Clean(path))
 }
 
 // resolveSymlinks resolves the symlinks in an absolute path. Directories are cached, so each is resolved only once.
-func (x *pathExpander) resolveSymlinks(path string) string {
+func (e *pathExpander) resolveSymlinks(path string) string {
 	dir, base := filepath.Split(path)
 	if base == "" {
 		return path
 	}
 	dir = filepath.Clean(dir)
-	folder, known := x.resolvedDirs[dir]
+	folder, known := e.resolvedDirs[dir]
 	if !known {
-		folder = x.resolveSymlinks(dir)
-		x.resolvedDirs[dir] = folder
+		folder = e.resolveSymlinks(dir)
+		e.resolvedDirs[dir] = folder
 	}
 	path = filepath.Join(folder, base)
 	if info, err := os.Lstat(path); err == nil && info.Mode()&fs.ModeSymlink != 0 {

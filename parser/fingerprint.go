@@ -20,19 +20,19 @@ const maxFingerprintSamples = 4 << 10
 
 // add samples the time and first line of a record if it is the first record in its second. Once the samples have been
 // thinned to stay within maxFingerprintSamples, only some seconds are sampled.
-func (b *fingerprinter) add(at timestamp, text []byte) {
-	if at.sec == b.last && len(b.samples) > 0 {
+func (f *fingerprinter) add(at timestamp, text []byte) {
+	if at.sec == f.last && len(f.samples) > 0 {
 		return
 	}
-	b.last = at.sec
-	if b.stride == 0 {
-		b.stride = 1
+	f.last = at.sec
+	if f.stride == 0 {
+		f.stride = 1
 	}
-	if at.sec%b.stride != 0 {
+	if at.sec%f.stride != 0 {
 		return
 	}
 	if at.nsec == 0 {
-		b.wholeSeconds++
+		f.wholeSeconds++
 	}
 	if i := bytes.IndexByte(text, '\n'); i >= 0 {
 		text = text[:i]
@@ -41,16 +41,16 @@ func (b *fingerprinter) add(at timestamp, text []byte) {
 	for _, c := range bytes.TrimRight(text, " \t\r") {
 		hash = (hash ^ uint32(c)) * 16777619
 	}
-	b.samples = append(b.samples, diagnosis.FingerprintSample{Time: at.sec*1000 + int64(at.nsec/1e6), Checksum: hash})
-	if len(b.samples) < maxFingerprintSamples {
+	f.samples = append(f.samples, diagnosis.FingerprintSample{Time: at.sec*1000 + int64(at.nsec/1e6), Checksum: hash})
+	if len(f.samples) < maxFingerprintSamples {
 		return
 	}
-	b.stride *= 2
-	kept := b.samples[:0]
-	for _, x := range b.samples {
-		if x.Time/1000%b.stride == 0 {
+	f.stride *= 2
+	kept := f.samples[:0]
+	for _, x := range f.samples {
+		if x.Time/1000%f.stride == 0 {
 			kept = append(kept, x)
 		}
 	}
-	b.samples = kept
+	f.samples = kept
 }

@@ -28,37 +28,37 @@ type timeRange struct{ from, to timestamp }
 
 // record adds a record's time, at, to the time range and notes whether the clock jumped back. before is the time of the
 // previous record in the same stream.
-func (g *timeRangeTracker) record(at, before timestamp) {
-	if !g.started || at.clock >= event.ClockLocal && g.last.clock < event.ClockLocal {
-		g.first, g.last, g.started = at, at, true
+func (t *timeRangeTracker) record(at, before timestamp) {
+	if !t.started || at.clock >= event.ClockLocal && t.last.clock < event.ClockLocal {
+		t.first, t.last, t.started = at, at, true
 		return
 	}
-	if at.clock < event.ClockLocal && g.last.clock >= event.ClockLocal {
+	if at.clock < event.ClockLocal && t.last.clock >= event.ClockLocal {
 		return
 	}
 	if before.clock == at.clock && at.clock >= event.ClockLocal && before.since(at) > minBackwardJump &&
-		len(g.backwardJumps) < maxGaps {
-		g.backwardJumps = append(g.backwardJumps, timeRange{before, at})
+		len(t.backwardJumps) < maxGaps {
+		t.backwardJumps = append(t.backwardJumps, timeRange{before, at})
 	}
-	if at.before(g.first) {
-		g.first = at
+	if at.before(t.first) {
+		t.first = at
 	}
-	if g.last.before(at) {
-		g.last = at
+	if t.last.before(at) {
+		t.last = at
 	}
 }
 
 // extend advances the end of the time range for lines that are not parsed as records.
-func (g *timeRangeTracker) extend(at timestamp) {
-	if at.clock == g.last.clock && g.last.before(at) {
-		g.last = at
+func (t *timeRangeTracker) extend(at timestamp) {
+	if at.clock == t.last.clock && t.last.before(at) {
+		t.last = at
 	}
 }
 
 // writeTo stores the time range and the gaps in s.
-func (g *timeRangeTracker) writeTo(s *diagnosis.Source) {
-	s.First.Time, s.Last.Time = g.first.time(), g.last.time()
-	for _, x := range g.backwardJumps {
+func (t *timeRangeTracker) writeTo(s *diagnosis.Source) {
+	s.First.Time, s.Last.Time = t.first.time(), t.last.time()
+	for _, x := range t.backwardJumps {
 		s.Gaps = append(s.Gaps, diagnosis.Gap{
 			From:   diagnosis.Time{Time: x.from.time()},
 			To:     diagnosis.Time{Time: x.to.time()},

@@ -37,9 +37,9 @@ func startsExportEntry(p []byte) bool {
 
 // add processes the next line of an entry, without its newline, and reports whether the entry is complete. At most
 // limit bytes of the message are kept.
-func (x *journalExport) add(raw []byte, cut, limit int) (over bool) {
-	if x.binary {
-		x.addBinary(raw, cut, limit)
+func (e *journalExport) add(raw []byte, cut, limit int) (over bool) {
+	if e.binary {
+		e.addBinary(raw, cut, limit)
 		return false
 	}
 	p := bytes.TrimSuffix(raw, []byte("\r"))
@@ -48,92 +48,92 @@ func (x *journalExport) add(raw []byte, cut, limit int) (over bool) {
 	}
 	key, value, ok := bytes.Cut(p, []byte("="))
 	if !ok {
-		x.binary, x.remaining, x.header = true, -1, x.header[:0]
-		x.key = append(x.key[:0], key[:min(len(key), 64)]...)
+		e.binary, e.remaining, e.header = true, -1, e.header[:0]
+		e.key = append(e.key[:0], key[:min(len(key), 64)]...)
 		if string(key) == "MESSAGE" {
-			x.message, x.hasMessage = x.message[:0], true
+			e.message, e.hasMessage = e.message[:0], true
 		}
 		return false
 	}
-	x.setField(key, value)
+	e.setField(key, value)
 	return false
 }
 
-func (x *journalExport) setField(key, value []byte) {
+func (e *journalExport) setField(key, value []byte) {
 	short := value[:min(len(value), 256)]
 	switch string(key) {
 	case "MESSAGE":
-		x.message, x.hasMessage = append(x.message[:0], value...), true
+		e.message, e.hasMessage = append(e.message[:0], value...), true
 	case "_HOSTNAME":
-		x.host = append(x.host[:0], short...)
+		e.host = append(e.host[:0], short...)
 	case "CONTAINER_NAME":
-		x.container = append(x.container[:0], short...)
+		e.container = append(e.container[:0], short...)
 	case "SYSLOG_IDENTIFIER":
-		x.tag = append(x.tag[:0], short...)
+		e.tag = append(e.tag[:0], short...)
 	case "_PID":
-		x.pid = append(x.pid[:0], short...)
+		e.pid = append(e.pid[:0], short...)
 	case "__REALTIME_TIMESTAMP":
-		x.at = parseUnixMicros(string(short))
+		e.at = parseUnixMicros(string(short))
 	}
 }
 
 // addBinary processes the next line of a binary value. Its newline is part of the value unless the value is complete.
-func (x *journalExport) addBinary(raw []byte, cut, limit int) {
-	if x.remaining < 0 {
-		n := min(8-len(x.header), len(raw))
-		x.header = append(x.header, raw[:n]...)
+func (e *journalExport) addBinary(raw []byte, cut, limit int) {
+	if e.remaining < 0 {
+		n := min(8-len(e.header), len(raw))
+		e.header = append(e.header, raw[:n]...)
 		raw = raw[n:]
-		if len(x.header) < 8 {
-			if x.header = append(x.header, '\n'); len(x.header) < 8 {
+		if len(e.header) < 8 {
+			if e.header = append(e.header, '\n'); len(e.header) < 8 {
 				return
 			}
-			x.remaining = x.valueLength()
+			e.remaining = e.valueLength()
 			return
 		}
-		x.remaining = x.valueLength()
+		e.remaining = e.valueLength()
 	}
-	take := min(int64(len(raw)), x.remaining)
-	if string(x.key) == "MESSAGE" && len(x.message) < limit {
-		x.message = append(x.message, raw[:min(int(take), limit-len(x.message))]...)
+	take := min(int64(len(raw)), e.remaining)
+	if string(e.key) == "MESSAGE" && len(e.message) < limit {
+		e.message = append(e.message, raw[:min(int(take), limit-len(e.message))]...)
 	}
-	if x.remaining -= int64(len(raw)) + int64(cut); x.remaining <= 0 {
-		x.binary = false
+	if e.remaining -= int64(len(raw)) + int64(cut); e.remaining <= 0 {
+		e.binary = false
 		return
 	}
-	if string(x.key) == "MESSAGE" && len(x.message) < limit {
-		x.message = append(x.message, '\n')
+	if string(e.key) == "MESSAGE" && len(e.message) < limit {
+		e.message = append(e.message, '\n')
 	}
-	x.remaining--
+	e.remaining--
 }
 
 // valueLength decodes the length of a binary value. More than journald's limit of 768 MB means corruption and yields 0.
-func (x *journalExport) valueLength() int64 {
-	n := binary.LittleEndian.Uint64(x.header)
+func (e *journalExport) valueLength() int64 {
+	n := binary.LittleEndian.Uint64(e.header)
 	if n > 768<<20 {
 		return 0
 	}
 	return int64(n)
 }
 
-// reset prepares x for the next entry, keeping its buffers.
-func (x *journalExport) reset() {
-	*x = journalExport{
-		key:       x.key[:0],
-		header:    x.header[:0],
-		message:   x.message[:0],
-		host:      x.host[:0],
-		container: x.container[:0],
-		tag:       x.tag[:0],
-		pid:       x.pid[:0],
+// reset prepares e for the next entry, keeping its buffers.
+func (e *journalExport) reset() {
+	*e = journalExport{
+		key:       e.key[:0],
+		header:    e.header[:0],
+		message:   e.message[:0],
+		host:      e.host[:0],
+		container: e.container[:0],
+		tag:       e.tag[:0],
+		pid:       e.pid[:0],
 	}
 }
 
 // unwrap stores the entry's message, origin and time in w.
-func (x *journalExport) unwrap(w *unwrappedLine) {
-	*w = unwrappedLine{payload: stripColors(x.message), stream: x.host, at: x.at}
-	if len(x.container) > 0 {
-		w.stream = x.container
+func (e *journalExport) unwrap(w *unwrappedLine) {
+	*w = unwrappedLine{payload: stripColors(e.message), stream: e.host, at: e.at}
+	if len(e.container) > 0 {
+		w.stream = e.container
 	}
-	x.tag = append(append(x.tag, '['), x.pid...)
-	w.ident = x.tag
+	e.tag = append(append(e.tag, '['), e.pid...)
+	w.ident = e.tag
 }

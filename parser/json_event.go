@@ -19,12 +19,12 @@ import (
 // are used.
 //
 // Compact JSON, as encoders write it, is parsed in one pass. Anything else falls back to gjson.
-func (r *jsonScanner) parseRecord(ev *event.Event) {
-	o := eventBuilder{jsonScanner: r, ev: ev}
+func (j *jsonScanner) parseRecord(ev *event.Event) {
+	o := eventBuilder{jsonScanner: j, ev: ev}
 	if ev.Cut > 0 || ev.Torn || !o.scanRecord(ev.Text) {
 		ev.Msg, ev.Level, ev.Func, ev.File, ev.Fields = "", 0, "", "", ev.Fields[:0]
 		parseRecordSlow(ev)
-	} else if o.deriveMissingMessage(); r.ascii {
+	} else if o.deriveMissingMessage(); j.ascii {
 		return
 	}
 	ev.Msg = strings.ToValidUTF8(ev.Msg, "\uFFFD")
@@ -54,42 +54,42 @@ type eventBuilder struct {
 }
 
 // addField stores a JSON field as the event's message, level or caller, or else as one of its fields.
-func (o *eventBuilder) addField(key string, v *jsonValue) {
-	ev := o.ev
+func (b *eventBuilder) addField(key string, v *jsonValue) {
+	ev := b.ev
 	switch key {
 	case "msg", "@message":
-		if o.hasMessage {
+		if b.hasMessage {
 			addJSONField(ev, key, v)
 		} else {
-			o.hasMessage, ev.Msg = true, v.text
+			b.hasMessage, ev.Msg = true, v.text
 		}
 	case "level", "@level":
-		if o.hasLevel {
+		if b.hasLevel {
 			addJSONField(ev, key, v)
 		} else {
-			o.hasLevel, ev.Level = true, event.ParseLevel(v.text)
+			b.hasLevel, ev.Level = true, event.ParseLevel(v.text)
 		}
 	case "func":
 		setIfEmpty(&ev.Func, v.text)
 	case "file":
 		setIfEmpty(&ev.File, v.text)
 	case "time", "@timestamp":
-		if o.hasTime {
+		if b.hasTime {
 			addJSONField(ev, key, v)
 		}
-		o.hasTime = true
+		b.hasTime = true
 	case "source":
-		if !v.object || !o.setSlogSource(v.raw) {
+		if !v.object || !b.setSlogSource(v.raw) {
 			addJSONField(ev, key, v)
 		}
 	case "namespace":
-		o.namespace = v.text
+		b.namespace = v.text
 		addJSONField(ev, key, v)
 	case "eventType":
-		o.eventType = v.text
+		b.eventType = v.text
 		addJSONField(ev, key, v)
 	case "timestamp":
-		o.timestampText = v.text
+		b.timestampText = v.text
 		addJSONField(ev, key, v)
 	default:
 		addJSONField(ev, key, v)
@@ -98,16 +98,16 @@ func (o *eventBuilder) addField(key string, v *jsonValue) {
 
 // setSlogSource sets the event's caller from slog's source object, {"function":"…","file":"…","line":7}. It reports
 // whether raw is such an object.
-func (o *eventBuilder) setSlogSource(raw string) bool {
-	if o.jsonScanner == nil {
-		return o.setSlogSourceSlow(raw)
+func (b *eventBuilder) setSlogSource(raw string) bool {
+	if b.jsonScanner == nil {
+		return b.setSlogSourceSlow(raw)
 	}
-	if o.inner == nil {
-		o.inner = &jsonScanner{}
+	if b.inner == nil {
+		b.inner = &jsonScanner{}
 	}
-	keys, ok := o.inner.scanCompactFields(raw)
+	keys, ok := b.inner.scanCompactFields(raw)
 	if !ok {
-		return o.setSlogSourceSlow(raw)
+		return b.setSlogSourceSlow(raw)
 	}
 	var function, file, line *jsonValue
 	for i := range keys {
@@ -124,45 +124,45 @@ func (o *eventBuilder) setSlogSource(raw string) bool {
 	case function == nil:
 		return false
 	case line != nil && line.raw == "": // line is a string
-		return o.setSlogSourceSlow(raw)
+		return b.setSlogSourceSlow(raw)
 	}
-	setIfEmpty(&o.ev.Func, o.stringValue(function)) // the outer scanner's strings live as long as the event
-	if file != nil && o.ev.File == "" && file.text != "" {
-		o.ev.File = o.stringValue(file) + ":"
+	setIfEmpty(&b.ev.Func, b.stringValue(function)) // the outer scanner's strings live as long as the event
+	if file != nil && b.ev.File == "" && file.text != "" {
+		b.ev.File = b.stringValue(file) + ":"
 		if line != nil {
-			o.ev.File += line.raw
+			b.ev.File += line.raw
 		}
 	}
 	return true
 }
 
 // setSlogSourceSlow is the gjson equivalent of setSlogSource. It accepts any object.
-func (o *eventBuilder) setSlogSourceSlow(raw string) bool {
+func (b *eventBuilder) setSlogSourceSlow(raw string) bool {
 	f := gjson.Get(raw, "function")
 	if !f.Exists() {
 		return false
 	}
-	setIfEmpty(&o.ev.Func, f.String())
-	if file := gjson.Get(raw, "file").String(); o.ev.File == "" && file != "" {
-		o.ev.File = file + ":" + gjson.Get(raw, "line").Raw
+	setIfEmpty(&b.ev.Func, f.String())
+	if file := gjson.Get(raw, "file").String(); b.ev.File == "" && file != "" {
+		b.ev.File = file + ":" + gjson.Get(raw, "line").Raw
 	}
 	return true
 }
 
 // deriveMissingMessage derives a message for a record that has no msg key.
-func (o *eventBuilder) deriveMissingMessage() {
-	ev := o.ev
+func (b *eventBuilder) deriveMissingMessage() {
+	ev := b.ev
 	switch {
-	case !o.hasMessage && !o.hasLevel && o.namespace != "" && (o.eventType != "" || o.timestampText != ""):
-		ev.Level, ev.Msg = event.LevelInfo, o.namespace
-		if o.eventType != "" {
-			ev.Msg += " " + o.eventType
+	case !b.hasMessage && !b.hasLevel && b.namespace != "" && (b.eventType != "" || b.timestampText != ""):
+		ev.Level, ev.Msg = event.LevelInfo, b.namespace
+		if b.eventType != "" {
+			ev.Msg += " " + b.eventType
 		}
-	case !o.hasMessage && !o.hasLevel && ev.Cut > 0:
+	case !b.hasMessage && !b.hasLevel && ev.Cut > 0:
 		ev.Msg = ev.Text
-	case !o.hasMessage && ev.Func != "":
+	case !b.hasMessage && ev.Func != "":
 		ev.Msg = firstField(ev, renamedMessageKeys)
-		if !o.hasLevel {
+		if !b.hasLevel {
 			ev.Level = event.ParseLevel(firstField(ev, renamedLevelKeys))
 		}
 	}

@@ -17,21 +17,21 @@ func (v *jsonValue) isArray() bool { return v.raw != "" && v.raw[0] == '[' }
 
 // scanCompactFields returns the fields of a compact JSON object in order. They are valid until the next call. It
 // returns false for anything that the fast scanner cannot handle, and never accepts invalid JSON.
-func (r *jsonScanner) scanCompactFields(s string) ([]jsonField, bool) {
-	r.fieldBuf, r.text = r.fieldBuf[:0], r.text[:0]
-	if cap(r.text) > maxRetainedTextBytes {
-		r.text = nil
+func (j *jsonScanner) scanCompactFields(s string) ([]jsonField, bool) {
+	j.fieldBuf, j.text = j.fieldBuf[:0], j.text[:0]
+	if cap(j.text) > maxRetainedTextBytes {
+		j.text = nil
 	}
-	if len(s) < 2 || s[0] != '{' || s[len(s)-1] != '}' || len(s) > 2 && !r.indexQuotes(s[:len(s)-1]) {
+	if len(s) < 2 || s[0] != '{' || s[len(s)-1] != '}' || len(s) > 2 && !j.indexQuotes(s[:len(s)-1]) {
 		return nil, false
 	}
-	quotes := r.quotes
+	quotes := j.quotes
 	for i := 1; i < len(s)-1; i++ {
 		if s[i] == ' ' && i > 1 {
 			i++
 		}
-		r.fieldBuf = append(r.fieldBuf, jsonField{})
-		m := &r.fieldBuf[len(r.fieldBuf)-1]
+		j.fieldBuf = append(j.fieldBuf, jsonField{})
+		m := &j.fieldBuf[len(j.fieldBuf)-1]
 		if m.key, i, quotes = m.scanField(s, i, quotes); i < 0 || s[i] != ',' && i < len(s)-1 {
 			return nil, false
 		}
@@ -39,7 +39,7 @@ func (r *jsonScanner) scanCompactFields(s string) ([]jsonField, bool) {
 			return nil, false
 		}
 	}
-	return r.fieldBuf, true
+	return j.fieldBuf, true
 }
 
 // Limits on the memory that a scanner keeps between objects, and on the fields that it returns per object.
@@ -50,27 +50,27 @@ const (
 
 // fields is like compactFields but accepts any valid object, falling back to gjson. It returns at most maxJSONFields
 // fields.
-func (r *jsonScanner) fields(s string) ([]jsonField, bool) {
-	if all, ok := r.scanCompactFields(s); ok {
+func (j *jsonScanner) fields(s string) ([]jsonField, bool) {
+	if all, ok := j.scanCompactFields(s); ok {
 		return all, true
 	}
 	if len(s) < 2 || s[0] != '{' || !event.IsJSON(s) {
 		return nil, false
 	}
-	all := r.fieldBuf[:0]
+	all := j.fieldBuf[:0]
 	gjson.Parse(s).ForEach(func(k, v gjson.Result) bool {
 		all = append(all, jsonField{k.Str, fromGJSON(v)})
 		return len(all) < maxJSONFields
 	})
-	r.fieldBuf = all
+	j.fieldBuf = all
 	return all, true
 }
 
 // stringValue returns the unescaped text of v. If the scanner reuses its buffers, the result is valid only until it
 // scans another object.
-func (r *jsonScanner) stringValue(v *jsonValue) string {
+func (j *jsonScanner) stringValue(v *jsonValue) string {
 	if v.escaped {
-		return r.unescape(v.text)
+		return j.unescape(v.text)
 	}
 	return v.text
 }

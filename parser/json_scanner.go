@@ -31,11 +31,11 @@ func load8[T string | []byte](s T, i int) uint64 {
 		uint64(b[4])<<32 | uint64(b[5])<<40 | uint64(b[6])<<48 | uint64(b[7])<<56
 }
 
-// indexQuotes stores in r.quotes the opening and closing quote of every string in s, examining 64 bytes at a time. It
+// indexQuotes stores in j.quotes the opening and closing quote of every string in s, examining 64 bytes at a time. It
 // returns false for a control character, an invalid escape, an unterminated string or too many strings.
-func (r *jsonScanner) indexQuotes(s string) bool {
-	q, n, escapes := r.quotes[:cap(r.quotes)], 0, quotePos(0)
-	r.ascii = true
+func (j *jsonScanner) indexQuotes(s string) bool {
+	q, n, escapes := j.quotes[:cap(j.quotes)], 0, quotePos(0)
+	j.ascii = true
 	for i := 0; i < len(s); {
 		if n > maxQuotes {
 			return false
@@ -53,7 +53,7 @@ func (r *jsonScanner) indexQuotes(s string) bool {
 			x = scanChunk(s[from : from+chunkBytes])
 		}
 		seen := uint64(1)<<(i-from) - 1
-		if x.special&^seen != 0 && !r.acceptNonASCIIBytes(s[from:], x.special&^seen) {
+		if x.special&^seen != 0 && !j.acceptNonASCIIBytes(s[from:], x.special&^seen) {
 			return false
 		}
 		i = from + chunkBytes
@@ -98,19 +98,19 @@ func (r *jsonScanner) indexQuotes(s string) bool {
 			n++
 		}
 	}
-	r.quotes = q[:n]
+	j.quotes = q[:n]
 	return n&1 == 0
 }
 
 // acceptNonASCIIBytes reports whether the bytes of s selected by mask are all non-ASCII rather than control
-// characters. If so, it clears r.ascii.
-func (r *jsonScanner) acceptNonASCIIBytes(s string, mask uint64) bool {
+// characters. If so, it clears j.ascii.
+func (j *jsonScanner) acceptNonASCIIBytes(s string, mask uint64) bool {
 	for ; mask != 0; mask &= mask - 1 {
 		if s[bits.TrailingZeros64(mask)] < ' ' {
 			return false
 		}
 	}
-	r.ascii = false
+	j.ascii = false
 	return true
 }
 

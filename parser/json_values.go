@@ -27,7 +27,7 @@ func fromGJSON(r gjson.Result) jsonValue {
 // scanRecord passes each field of a compact JSON object to addField and reports whether it reached the end. It allows
 // one space after a colon or comma, as Python writes. Values must be strings, small integers, objects, arrays, booleans
 // or null. After a false result, some fields may already have been added.
-func (o *eventBuilder) scanRecord(s string) bool {
+func (b *eventBuilder) scanRecord(s string) bool {
 	if len(s) < 2 || s[0] != '{' || s[len(s)-1] != '}' {
 		return false
 	}
@@ -39,11 +39,11 @@ func (o *eventBuilder) scanRecord(s string) bool {
 	if timed {
 		end = len(s) - logrusSuffixLen - 1
 	}
-	if !o.indexQuotes(s[:end]) {
+	if !b.indexQuotes(s[:end]) {
 		return false
 	}
 	var v jsonValue
-	quotes := o.quotes
+	quotes := b.quotes
 	for i := 1; ; i++ { // s[i] starts a key
 		if s[i] == ' ' && i > 1 {
 			i++
@@ -64,22 +64,22 @@ func (o *eventBuilder) scanRecord(s string) bool {
 			to = quotes[1].offset()
 			v.text, v.raw, v.object = s[i+1:to], "", false
 			if quotes[1].escaped() {
-				v.text = o.unescape(v.text)
+				v.text = b.unescape(v.text)
 			}
 			quotes = quotes[2:]
 			i = to + 1
 		} else if i, quotes = v.scanNonString(s[:end+1], i, quotes); i < 0 || i > end {
 			return false
 		}
-		o.addField(key, &v)
+		b.addField(key, &v)
 		if i == end {
 			break
 		} else if s[i] != ',' {
 			return false
 		}
 	}
-	if timed && o.hasTime {
-		addJSONField(o.ev, "time", &jsonValue{text: s[len(s)-logrusSuffixLen+len(`"time":"`) : len(s)-2]})
+	if timed && b.hasTime {
+		addJSONField(b.ev, "time", &jsonValue{text: s[len(s)-logrusSuffixLen+len(`"time":"`) : len(s)-2]})
 	}
 	return true
 }

@@ -76,7 +76,7 @@ func endsInQuote(prefix []byte) bool {
 }
 
 // findRecord returns the offset and text of the record in a line. The offset is 0 if there is none.
-func (x *prefixLearner) findRecord(c *classifier, line []byte) (int, []byte) {
+func (l *prefixLearner) findRecord(c *classifier, line []byte) (int, []byte) {
 	tries := 0
 	for i := 1; i < min(len(line), maxPrefixBytes) && tries < maxPrefixTries; i++ {
 		switch b := line[i]; {
@@ -90,7 +90,7 @@ func (x *prefixLearner) findRecord(c *classifier, line []byte) (int, []byte) {
 		}
 		payload := line[i:]
 		if line[i] == '{' {
-			payload = trimClosingSuffix(line[:i], trimAfterObject(x.unquote(payload)))
+			payload = trimClosingSuffix(line[:i], trimAfterObject(l.unquote(payload)))
 		}
 		if len(payload) == 0 {
 			continue
@@ -154,22 +154,22 @@ func trimClosingSuffix(prefix, payload []byte) []byte {
 }
 
 // unquote unescapes a JSON object whose quotes were escaped with backslashes, or doubled as in CSV.
-func (x *prefixLearner) unquote(p []byte) []byte {
+func (l *prefixLearner) unquote(p []byte) []byte {
 	switch {
 	case bytes.HasPrefix(p, []byte(`{\"`)):
-		x.text, _ = appendUnescaped(x.text[:0], p)
+		l.text, _ = appendUnescaped(l.text[:0], p)
 	case bytes.HasPrefix(p, []byte(`{""`)):
-		x.text = append(x.text[:0], p[:bytes.LastIndexByte(p, '}')+1]...)
-		x.text = bytes.ReplaceAll(x.text, []byte(`""`), []byte(`"`))
+		l.text = append(l.text[:0], p[:bytes.LastIndexByte(p, '}')+1]...)
+		l.text = bytes.ReplaceAll(l.text, []byte(`""`), []byte(`"`))
 	default:
 		return p
 	}
-	return x.text
+	return l.text
 }
 
 // learn remembers the pattern of a prefix, in which any word matches any other, as does any run of spaces.
-func (x *prefixLearner) learn(prefix []byte) {
-	x.pattern = x.pattern[:0]
+func (l *prefixLearner) learn(prefix []byte) {
+	l.pattern = l.pattern[:0]
 	for i, b := range prefix {
 		switch {
 		case isNameByte(b) && len(prefix) > 1: // the + or - of a diff is not a name
@@ -177,31 +177,31 @@ func (x *prefixLearner) learn(prefix []byte) {
 		case b == '\t':
 			b = ' '
 		}
-		n := len(x.pattern)
-		if n > 0 && x.pattern[n-1] == b &&
+		n := len(l.pattern)
+		if n > 0 && l.pattern[n-1] == b &&
 			(b == 'w' || b == ' ' && len(bytes.TrimRight(prefix[i:], " \t")) > 0) {
 			continue
 		}
-		x.pattern = append(x.pattern, b)
+		l.pattern = append(l.pattern, b)
 	}
-	for i, known := range x.patterns {
-		if bytes.Equal(known, x.pattern) {
-			x.moveToFront(i)
+	for i, known := range l.patterns {
+		if bytes.Equal(known, l.pattern) {
+			l.moveToFront(i)
 			return
 		}
 	}
-	if len(x.patterns) < maxPrefixPatterns {
-		x.patterns = append(x.patterns, nil)
+	if len(l.patterns) < maxPrefixPatterns {
+		l.patterns = append(l.patterns, nil)
 	}
-	last := len(x.patterns) - 1
-	x.patterns[last] = bytes.Clone(x.pattern)
-	x.moveToFront(last)
+	last := len(l.patterns) - 1
+	l.patterns[last] = bytes.Clone(l.pattern)
+	l.moveToFront(last)
 }
 
-func (x *prefixLearner) moveToFront(i int) {
-	shape := x.patterns[i]
-	copy(x.patterns[1:], x.patterns[:i])
-	x.patterns[0] = shape
+func (l *prefixLearner) moveToFront(i int) {
+	shape := l.patterns[i]
+	copy(l.patterns[1:], l.patterns[:i])
+	l.patterns[0] = shape
 }
 
 // matchPrefix returns the length of the prefix of line that matches a learned pattern, or 0. If the line ends with the
@@ -246,22 +246,22 @@ func isNameByte(b byte) bool {
 }
 
 // fillUnwrappedLine stores the payload in w, along with the time and names from the prefix line[:n].
-func (x *prefixLearner) fillUnwrappedLine(u *unwrapper, line []byte, n int, payload []byte, w *unwrappedLine) bool {
+func (l *prefixLearner) fillUnwrappedLine(u *unwrapper, line []byte, n int, payload []byte, w *unwrappedLine) bool {
 	w.payload = trimClosingSuffix(line[:n], payload)
 	w.decoded = w.decoded || len(w.payload) != len(payload)
-	if !bytes.Equal(x.last, line[:n]) { // consecutive lines often have the same prefix
-		x.last = append(x.last[:0], line[:n]...)
-		x.lastParsed = unwrappedLine{}
-		x.parseTimeAndStream(u, x.last, &x.lastParsed)
+	if !bytes.Equal(l.last, line[:n]) { // consecutive lines often have the same prefix
+		l.last = append(l.last[:0], line[:n]...)
+		l.lastParsed = unwrappedLine{}
+		l.parseTimeAndStream(u, l.last, &l.lastParsed)
 	}
-	w.at, w.stream, w.ident = x.lastParsed.at, x.lastParsed.stream, x.lastParsed.ident
+	w.at, w.stream, w.ident = l.lastParsed.at, l.lastParsed.stream, l.lastParsed.ident
 	return true
 }
 
 // parseTimeAndStream extracts the time and the stream name from a prefix. The name is the value of a label that
 // shippers use, or else the second-to-last word that can be a name; the last is the process.
-func (x *prefixLearner) parseTimeAndStream(u *unwrapper, line []byte, w *unwrappedLine) {
-	x.names = x.names[:0]
+func (l *prefixLearner) parseTimeAndStream(u *unwrapper, line []byte, w *unwrappedLine) {
+	l.names = l.names[:0]
 	labeled, rank := []byte(nil), len(event.ShipperNodeFields)
 	prefix := line
 	for len(prefix) > 0 {
@@ -296,43 +296,43 @@ func (x *prefixLearner) parseTimeAndStream(u *unwrapper, line []byte, w *unwrapp
 			for end < len(value) && isNameByte(value[end]) {
 				end++
 			}
-			if r := x.labelRank(string(word)); r < rank && end > 0 {
+			if r := l.labelRank(string(word)); r < rank && end > 0 {
 				labeled, rank = value[:end], r
 			}
 			prefix = value[end:]
 		case isTimeOfDay(word):
-			x.names = x.names[:max(0, len(x.names)-1)] // the previous word was a month
+			l.names = l.names[:max(0, len(l.names)-1)] // the previous word was a month
 		case mayBeHostOrProcessName(word):
-			x.names = append(x.names, word)
+			l.names = append(l.names, word)
 		}
 	}
-	if len(x.names) > maxPrefixNames {
-		x.names = x.names[:0]
+	if len(l.names) > maxPrefixNames {
+		l.names = l.names[:0]
 	}
-	x.reportAs, w.ident = wrapPrefix, anonymousIdent
+	l.reportAs, w.ident = wrapPrefix, anonymousIdent
 	end := bytes.TrimRight(line, " ")
-	x.endsInKey = bytes.IndexAny(end, ":=") == len(end)-1
-	if len(x.names) > 0 && bytes.HasPrefix(line, x.names[0]) {
-		switch rest := line[len(x.names[0]):]; {
+	l.endsInKey = bytes.IndexAny(end, ":=") == len(end)-1
+	if len(l.names) > 0 && bytes.HasPrefix(line, l.names[0]) {
+		switch rest := line[len(l.names[0]):]; {
 		case bytes.HasPrefix(rest, []byte(":")):
-			x.reportAs = wrapNamed
+			l.reportAs = wrapNamed
 		case bytes.HasPrefix(rest, []byte(" ")) && !bytes.ContainsAny(rest, "[({<|>="):
-			x.reportAs = wrapStern
+			l.reportAs = wrapStern
 		}
 	}
-	switch k := len(x.names); {
+	switch k := len(l.names); {
 	case labeled != nil:
 		w.stream = labeled
 	case k == 1:
-		w.stream = x.names[0]
+		w.stream = l.names[0]
 	case k > 1:
-		w.stream, w.ident = x.names[k-2], x.names[k-1]
+		w.stream, w.ident = l.names[k-2], l.names[k-1]
 	}
 }
 
 // labelRank returns how reliably the label with the given key names the stream. Lower is better, as for the indexes of
 // event.ShipperNodeFields.
-func (x *prefixLearner) labelRank(key string) int {
+func (l *prefixLearner) labelRank(key string) int {
 	if strings.HasSuffix(key, ".service") {
 		return 0
 	}

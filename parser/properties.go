@@ -18,20 +18,20 @@ type propertyBlock struct {
 }
 
 // add extends the block with a line that is not a record, or resets the block if the line is not a property.
-func (x *propertyBlock) add(p []byte) {
+func (b *propertyBlock) add(p []byte) {
 	i := bytes.IndexAny(p[:min(len(p), 64)], ":=")
 	key := bytes.TrimSpace(p[:max(0, i)])
 	if len(key) == 0 || bytes.Count(key, []byte(" ")) > 2 {
-		x.lines, x.awaitsValue = 0, false
+		b.lines, b.awaitsValue = 0, false
 		return
 	}
 	value := bytes.TrimSpace(p[i+1:])
-	x.lines++
-	x.awaitsValue = len(value) == 0
+	b.lines++
+	b.awaitsValue = len(value) == 0
 	name := string(key)
 	if (name == "Computer" || fieldNameRank(event.ShipperNodeFields, name) < len(event.ShipperNodeFields)) &&
 		isValidHostOrServiceName(value) {
-		x.host = append(x.host[:0], value...)
+		b.host = append(b.host[:0], value...)
 	}
 }
 

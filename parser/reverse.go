@@ -44,10 +44,10 @@ func reverseIfNewestFirst(name string, b *bufio.Reader) (io.Reader, int, error) 
 }
 
 // writeLastRemainingLine outputs the last remaining line.
-func (t *reverseReader) writeLastRemainingLine() error {
-	i := bytes.LastIndexByte(t.text, '\n')
-	t.out = append(append(t.out, t.text[i+1:]...), '\n')
-	t.text = t.text[:max(i, 0)]
+func (r *reverseReader) writeLastRemainingLine() error {
+	i := bytes.LastIndexByte(r.text, '\n')
+	r.out = append(append(r.out, r.text[i+1:]...), '\n')
+	r.text = r.text[:max(i, 0)]
 	if i < 0 {
 		return io.EOF
 	}

@@ -13,11 +13,11 @@ type timestamp struct {
 	clock event.TimestampKind
 }
 
-func (s timestamp) time() time.Time {
-	if s.clock == event.ClockNone {
+func (t timestamp) time() time.Time {
+	if t.clock == event.ClockNone {
 		return time.Time{}
 	}
-	return time.Unix(s.sec, int64(s.nsec)).UTC()
+	return time.Unix(t.sec, int64(t.nsec)).UTC()
 }
 
 // fromTime converts t to a timestamp that has a date but no zone.
@@ -25,39 +25,39 @@ func fromTime(t time.Time) timestamp {
 	return timestamp{sec: t.Unix(), nsec: int32(t.Nanosecond()), clock: event.ClockLocal}
 }
 
-func (s timestamp) before(o timestamp) bool {
-	return s.sec < o.sec || s.sec == o.sec && s.nsec < o.nsec
+func (t timestamp) before(o timestamp) bool {
+	return t.sec < o.sec || t.sec == o.sec && t.nsec < o.nsec
 }
 
 // maxFollowGap exceeds the difference between any two timestamps that are in the same second or in consecutive seconds.
 const maxFollowGap = 2 * time.Second
 
-// isSameOrNextSecondAfter reports whether s is not before o, and in the same second or the next.
-func (s timestamp) isSameOrNextSecondAfter(o timestamp) bool {
-	return s.sec == o.sec && s.nsec >= o.nsec || s.sec == o.sec+1
+// isSameOrNextSecondAfter reports whether t is not before o, and in the same second or the next.
+func (t timestamp) isSameOrNextSecondAfter(o timestamp) bool {
+	return t.sec == o.sec && t.nsec >= o.nsec || t.sec == o.sec+1
 }
 
-// since returns s - o, clamped to about 285 years in either direction.
-func (s timestamp) since(o timestamp) time.Duration {
+// since returns t - o, clamped to about 285 years in either direction.
+func (t timestamp) since(o timestamp) time.Duration {
 	const maxSeconds = 9_000_000_000
-	d := min(max(s.sec-o.sec, -maxSeconds), maxSeconds)
-	return time.Duration(d)*time.Second + time.Duration(s.nsec-o.nsec)
+	d := min(max(t.sec-o.sec, -maxSeconds), maxSeconds)
+	return time.Duration(d)*time.Second + time.Duration(t.nsec-o.nsec)
 }
 
-func (s timestamp) addSeconds(seconds int64) timestamp {
-	s.sec += seconds
-	return s
+func (t timestamp) addSeconds(seconds int64) timestamp {
+	t.sec += seconds
+	return t
 }
 
-// minus returns the timestamp d before s.
-func (s timestamp) minus(d time.Duration) timestamp {
-	n := int64(s.nsec) - int64(d%time.Second)
-	s.sec -= int64(d / time.Second)
+// minus returns the timestamp d before t.
+func (t timestamp) minus(d time.Duration) timestamp {
+	n := int64(t.nsec) - int64(d%time.Second)
+	t.sec -= int64(d / time.Second)
 	if n < 0 {
-		s.sec, n = s.sec-1, n+1e9
+		t.sec, n = t.sec-1, n+1e9
 	}
-	s.nsec = int32(n)
-	return s
+	t.nsec = int32(n)
+	return t
 }
 
 // zoneKind is the kind of zone suffix that a timestamp has.

@@ -9,14 +9,14 @@ import (
 )
 
 // unescape decodes the content of a JSON string whose escapes are valid.
-func (r *jsonScanner) unescape(s string) string {
-	from := len(r.text)
-	out, _ := appendUnescaped(r.text, s)
-	if !r.reuseBuffers {
-		r.text = out[:from]
+func (j *jsonScanner) unescape(s string) string {
+	from := len(j.text)
+	out, _ := appendUnescaped(j.text, s)
+	if !j.reuseBuffers {
+		j.text = out[:from]
 		return string(out[from:])
 	}
-	r.text = out
+	j.text = out
 	return unsafeString(out[from:])
 }
 

@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"io"
 	"unicode/utf8"
+
 	"zlog/parser/format"
 )
 
@@ -129,45 +130,45 @@ func newUnfoldReader(r io.Reader, width int, first []byte) *unfoldReader {
 }
 
 // rejoinNextLine reads fragments until a new line starts, and then outputs the rejoined line.
-func (f *unfoldReader) rejoinNextLine() error {
+func (r *unfoldReader) rejoinNextLine() error {
 	for {
-		line, err := f.r.ReadBytes('\n')
+		line, err := r.r.ReadBytes('\n')
 		if len(line) > 0 {
 			ended := line[len(line)-1] == '\n'
 			line = bytes.TrimRight(line, "\r\n")
 			n := countColumns(line)
-			if f.atEdge && !haveSimilarRecordStart(line, f.recordStart) && len(f.held) < maxJSONValueBytes {
-				f.held = append(f.held, line...)
+			if r.atEdge && !haveSimilarRecordStart(line, r.recordStart) && len(r.held) < maxJSONValueBytes {
+				r.held = append(r.held, line...)
 			} else {
-				f.flush()
-				f.held, f.from = append(f.held[:0], line...), f.line
+				r.flush()
+				r.held, r.from = append(r.held[:0], line...), r.line
 			}
-			f.atEdge = n == f.width
-			open := bytes.HasPrefix(f.held, []byte(`{"`)) && !bytes.HasSuffix(line, []byte("}"))
+			r.atEdge = n == r.width
+			open := bytes.HasPrefix(r.held, []byte(`{"`)) && !bytes.HasSuffix(line, []byte("}"))
 			// trailing spaces were not copied
-			if missing := f.width - n; missing > 0 && (missing < 3 || open) && ended {
-				next, _ := f.r.Peek(len(f.recordStart))
-				if f.atEdge = !haveSimilarRecordStart(next, f.recordStart) &&
-					bytes.IndexByte(next, '\n') != 0; f.atEdge {
-					f.held = append(f.held, bytes.Repeat([]byte(" "), missing)...)
+			if missing := r.width - n; missing > 0 && (missing < 3 || open) && ended {
+				next, _ := r.r.Peek(len(r.recordStart))
+				if r.atEdge = !haveSimilarRecordStart(next, r.recordStart) &&
+					bytes.IndexByte(next, '\n') != 0; r.atEdge {
+					r.held = append(r.held, bytes.Repeat([]byte(" "), missing)...)
 				}
 			}
-			f.line++
+			r.line++
 		}
 		if err != nil {
-			f.flush()
+			r.flush()
 			return err
 		}
-		if len(f.out) > 0 {
+		if len(r.out) > 0 {
 			return nil
 		}
 	}
 }
 
 // flush outputs the line being rejoined.
-func (f *unfoldReader) flush() {
-	if f.line > 0 {
-		f.writeRecord(f.from, f.held)
+func (r *unfoldReader) flush() {
+	if r.line > 0 {
+		r.writeRecord(r.from, r.held)
 	}
 }
 

@@ -16,69 +16,69 @@ import (
 const maxInMemoryZipBytes = 16 << 20
 
 // readZip reads the members of a zip archive in order of name.
-func (w *sourceReader) readZip(name string, r io.Reader, depth int) {
-	at, size, err := w.zipReaderAt(r, depth)
+func (sr *sourceReader) readZip(name string, r io.Reader, depth int) {
+	at, size, err := sr.zipReaderAt(r, depth)
 	if err != nil {
-		w.fail(name, fmt.Errorf("read %s: %w", name, err))
+		sr.fail(name, fmt.Errorf("read %s: %w", name, err))
 		return
 	}
 	z, err := zip.NewReader(at, size)
 	if err != nil && !errors.Is(err, zip.ErrInsecurePath) {
-		w.fail(name, fmt.Errorf("read %s: %w", name, err))
+		sr.fail(name, fmt.Errorf("read %s: %w", name, err))
 		return
 	}
-	w.raw.n = max(w.raw.n, size)
+	sr.raw.n = max(sr.raw.n, size)
 	if slices.ContainsFunc(z.File, func(f *zip.File) bool { return strings.HasPrefix(f.Name, "xl/") }) {
-		w.fail(name, fmt.Errorf("%s: spreadsheets are not supported; save it as CSV", name))
+		sr.fail(name, fmt.Errorf("%s: spreadsheets are not supported; save it as CSV", name))
 		return
 	}
 	files := slices.Clone(z.File)
 	slices.SortStableFunc(files, func(a, b *zip.File) int { return strings.Compare(a.Name, b.Name) })
 	for i, f := range files {
-		if w.stopped || w.ctx.Err() != nil {
+		if sr.stopped || sr.ctx.Err() != nil {
 			return
 		}
-		if i >= w.opt.Limits.Entries {
-			w.fail(name, tooManyEntriesError(name, i+1, w.opt.Limits))
+		if i >= sr.opt.Limits.Entries {
+			sr.fail(name, tooManyEntriesError(name, i+1, sr.opt.Limits))
 			return
 		}
-		w.readZipMember(name, f, i+1, depth)
+		sr.readZipMember(name, f, i+1, depth)
 	}
 }
 
-func (w *sourceReader) readZipMember(name string, f *zip.File, entry, depth int) {
+func (sr *sourceReader) readZipMember(name string, f *zip.File, entry, depth int) {
 	switch mode := f.Mode(); {
 	case mode.IsDir() || strings.HasSuffix(f.Name, "/"):
 		return
 	case mode&fs.ModeSymlink != 0:
-		w.rejectMember(name, f.Name, entry, "is a link, not a file")
+		sr.rejectMember(name, f.Name, entry, "is a link, not a file")
 		return
 	case f.Flags&1 != 0:
-		w.rejectMember(name, f.Name, entry, "is encrypted; unpack it with its password first")
+		sr.rejectMember(name, f.Name, entry, "is encrypted; unpack it with its password first")
 		return
 	case !mode.IsRegular() && mode&fs.ModeNamedPipe == 0: // zip stores its standard input as a pipe
-		w.rejectMember(name, f.Name, entry, "is a device, not a file")
+		sr.rejectMember(name, f.Name, entry, "is a device, not a file")
 		return
 	}
 	in := int64(min(f.CompressedSize64, 1<<62))
 	r, err := f.Open()
 	if err != nil {
-		w.rejectMember(name, f.Name, entry, err.Error())
+		sr.rejectMember(name, f.Name, entry, err.Error())
 		return
 	}
 	defer r.Close()
-	limited := &limitedDecompressor{name: name + "/" + f.Name, r: r, in: &in, lim: w.opt.Limits}
-	w.readMember(name, f.Name, entry, limited, depth)
+	limited := &limitedDecompressor{name: name + "/" + f.Name, r: r, in: &in, lim: sr.opt.Limits}
+	sr.readMember(name, f.Name, entry, limited, depth)
 }
 
 // zipReaderAt returns random access to a zip archive: the file itself, or a copy in memory.
-func (w *sourceReader) zipReaderAt(r io.Reader, depth int) (io.ReaderAt, int64, error) {
-	if w.file != nil && depth == 1 {
-		info, err := w.file.Stat()
+func (sr *sourceReader) zipReaderAt(r io.Reader, depth int) (io.ReaderAt, int64, error) {
+	if sr.file != nil && depth == 1 {
+		info, err := sr.file.Stat()
 		if err != nil {
 			return nil, 0, err
 		}
-		return w.file, info.Size(), nil
+		return sr.file, info.Size(), nil
 	}
 	b, err := io.ReadAll(io.LimitReader(r, maxInMemoryZipBytes+1))
 	if err == nil && len(b) > maxInMemoryZipBytes {

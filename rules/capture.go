@@ -17,11 +17,11 @@ type Extractor struct {
 }
 
 // Pattern returns the pattern whose first group is the value, or "" if there is none.
-func (x *Extractor) Pattern() string {
-	if x.re == nil {
+func (e *Extractor) Pattern() string {
+	if e.re == nil {
 		return ""
 	}
-	return x.re.text
+	return e.re.text
 }
 
 // readNode implements nodeReader. The node maps capture names to extractors, or lists field names.

@@ -19,29 +19,29 @@ func newScope() *scope {
 	return &scope{map[string]bool{}, map[string]bool{}, map[string]bool{}}
 }
 
-func (n *scope) add(st *Step) {
+func (s *scope) add(st *Step) {
 	if st.As != "" {
-		n.matches[st.As] = true
+		s.matches[st.As] = true
 	}
 	if st.At != "" {
-		n.nodes[st.At] = true
+		s.nodes[st.At] = true
 	}
 	for _, t := range st.Bind {
-		n.vars[t.Value] = true
+		s.vars[t.Value] = true
 	}
 }
 
-// copyTo adds the names of n to all.
-func (n *scope) copyTo(all *scope) {
-	maps.Copy(all.matches, n.matches)
-	maps.Copy(all.nodes, n.nodes)
-	maps.Copy(all.vars, n.vars)
+// copyTo adds the names of s to all.
+func (s *scope) copyTo(all *scope) {
+	maps.Copy(all.matches, s.matches)
+	maps.Copy(all.nodes, s.nodes)
+	maps.Copy(all.vars, s.vars)
 }
 
 // all returns every name in scope, for hints.
-func (n *scope) all() map[string]bool {
+func (s *scope) all() map[string]bool {
 	out := map[string]bool{"self": true, "node": true}
-	for _, m := range []map[string]bool{n.matches, n.nodes, n.vars} {
+	for _, m := range []map[string]bool{s.matches, s.nodes, s.vars} {
 		for k := range m {
 			out[k] = true
 		}

@@ -190,20 +190,20 @@ func (t *Text) unpack(u *unpacker) {
 	t.AtEnd, t.Generic = u.readBool(), u.readBool()
 }
 
-func (t *Condition) pack(p *packer) {
-	p.writeStrings(t.hint)
-	p.writeInt(len(t.Fields))
-	for i := range t.Fields {
-		t.Fields[i].pack(p)
+func (c *Condition) pack(p *packer) {
+	p.writeStrings(c.hint)
+	p.writeInt(len(c.Fields))
+	for i := range c.Fields {
+		c.Fields[i].pack(p)
 	}
 }
 
-func (t *Condition) unpack(u *unpacker) {
-	t.hint = u.readString()
-	t.Fields = make([]FieldCondition, u.readInt())
-	for i := range t.Fields {
-		t.Fields[i].unpack(u)
-		t.Fields[i].precomputeLevelSet()
+func (c *Condition) unpack(u *unpacker) {
+	c.hint = u.readString()
+	c.Fields = make([]FieldCondition, u.readInt())
+	for i := range c.Fields {
+		c.Fields[i].unpack(u)
+		c.Fields[i].precomputeLevelSet()
 	}
 }
 

@@ -48,7 +48,7 @@ const (
 )
 
 // readNode implements nodeReader.
-func (t *Condition) readNode(d *decoder, n *yaml.Node) {
+func (c *Condition) readNode(d *decoder, n *yaml.Node) {
 	if n.Kind != yaml.MappingNode || len(n.Content) == 0 {
 		d.fail(n, "expected field conditions, such as {msg: some text}")
 		return
@@ -61,12 +61,12 @@ func (t *Condition) readNode(d *decoder, n *yaml.Node) {
 		}
 		seen[key.Value] = true
 		if key.Value == "hint" {
-			d.read(val, &t.hint)
+			d.read(val, &c.hint)
 			continue
 		}
 		if f := readFieldCondition(d, key.Value, val); f != nil && f.checkLevels(d, val) {
 			f.precomputeLevelSet()
-			t.Fields = append(t.Fields, *f)
+			c.Fields = append(c.Fields, *f)
 		}
 	}
 }
@@ -174,9 +174,9 @@ func readFieldCondition(d *decoder, field string, n *yaml.Node) *FieldCondition 
 const maxPatternLen = 1000
 
 // holds reports whether e satisfies every field condition.
-func (t *Condition) holds(e *event.Event) bool {
-	for i := range t.Fields {
-		if !t.Fields[i].Holds(e) {
+func (c *Condition) holds(e *event.Event) bool {
+	for i := range c.Fields {
+		if !c.Fields[i].Holds(e) {
 			return false
 		}
 	}

@@ -44,10 +44,10 @@ func (f *FieldCondition) String() string {
 }
 
 // String describes the field conditions, joined by "and".
-func (t *Condition) String() string {
-	all := make([]string, len(t.Fields))
-	for i := range t.Fields {
-		all[i] = t.Fields[i].String()
+func (c *Condition) String() string {
+	all := make([]string, len(c.Fields))
+	for i := range c.Fields {
+		all[i] = c.Fields[i].String()
 	}
 	return strings.Join(all, " and ")
 }

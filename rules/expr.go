@@ -26,18 +26,18 @@ func newExpr(text string) (x *expr, err error) {
 	return x, err
 }
 
-func (x *expr) parse() error {
-	tree, err := syntax.Parse(x.text, syntax.Perl)
+func (e *expr) parse() error {
+	tree, err := syntax.Parse(e.text, syntax.Perl)
 	if err != nil {
 		return err
 	}
-	x.groups, x.chain, x.required = tree.MaxCap(), newLiteralChain(tree), requiredChains(tree)
-	x.re = textutil.LazyRegexp(x.text)
+	e.groups, e.chain, e.required = tree.MaxCap(), newLiteralChain(tree), requiredChains(tree)
+	e.re = textutil.LazyRegexp(e.text)
 	return nil
 }
 
 // ensureParsed parses the pattern on first use. Patterns in the compiled pack are known to be valid.
-func (x *expr) ensureParsed() { x.once.Do(func() { _ = x.parse() }) }
+func (e *expr) ensureParsed() { e.once.Do(func() { _ = e.parse() }) }
 
 // concatParts returns the operands of a concatenation, or else re itself.
 func concatParts(re *syntax.Regexp) []*syntax.Regexp {
@@ -48,38 +48,38 @@ func concatParts(re *syntax.Regexp) []*syntax.Regexp {
 }
 
 // groupCount returns the number of capturing groups.
-func (x *expr) groupCount() int {
-	x.ensureParsed()
-	return x.groups
+func (e *expr) groupCount() int {
+	e.ensureParsed()
+	return e.groups
 }
 
 // matches reports whether text contains a match.
-func (x *expr) matches(text string) bool {
-	x.ensureParsed()
-	if x.chain != nil {
-		return x.chain.matches(text)
+func (e *expr) matches(text string) bool {
+	e.ensureParsed()
+	if e.chain != nil {
+		return e.chain.matches(text)
 	}
-	return x.mayMatch(text) && x.re().MatchString(text)
+	return e.mayMatch(text) && e.re().MatchString(text)
 }
 
 // mayMatch reports whether text contains the literals that a match requires. It rejects most texts in a tenth of the
 // time that package regexp takes.
-func (x *expr) mayMatch(text string) bool {
-	for _, c := range x.required {
+func (e *expr) mayMatch(text string) bool {
+	for _, c := range e.required {
 		if c.matchesLine(text) {
 			return true
 		}
 	}
-	return len(x.required) == 0
+	return len(e.required) == 0
 }
 
 // firstGroup returns the first group of the first match, or "" if there is no match.
-func (x *expr) firstGroup(text string) string {
-	x.ensureParsed()
-	if !x.mayMatch(text) {
+func (e *expr) firstGroup(text string) string {
+	e.ensureParsed()
+	if !e.mayMatch(text) {
 		return ""
 	}
-	if m := x.re().FindStringSubmatch(text); m != nil {
+	if m := e.re().FindStringSubmatch(text); m != nil {
 		return m[1]
 	}
 	return ""

@@ -18,9 +18,9 @@ func (sig *Signature) upgrade() { sig.Operation = currentOperation(sig.Operation
 func (dg *Diagnosis) upgrade()  { renameOperations(dg.DependsOn) }
 func (g *Guard) upgrade()       { renameOperations(g.Operation) }
 
-func (a *Operation) upgrade() {
-	a.Name = currentOperation(a.Name)
-	renameOperations(a.DependsOn)
+func (o *Operation) upgrade() {
+	o.Name = currentOperation(o.Name)
+	renameOperations(o.DependsOn)
 }
 
 func (r *retryDefaults) upgrade() {
@@ -31,9 +31,9 @@ func (r *retryDefaults) upgrade() {
 // impactReset is how rule files spell diagnosis.TakesData, whose value is fixed by the JSON report.
 const impactReset = "reset"
 
-func (t *RemediationStep) upgrade() {
-	if t.Impact == impactReset {
-		t.Impact = diagnosis.ImpactReset
+func (s *RemediationStep) upgrade() {
+	if s.Impact == impactReset {
+		s.Impact = diagnosis.ImpactReset
 	}
 }
 

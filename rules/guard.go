@@ -91,15 +91,15 @@ type applicability struct {
 }
 
 // checkApplicability evaluates the conditions of a cause or a step.
-func (at *LineContext) checkApplicability(g *Guard, confirmedBy []string, stage Stage) applicability {
-	a := applicability{confirmed: at.containsAny(confirmedBy)}
-	if at.passedStage(stage) {
+func (l *LineContext) checkApplicability(g *Guard, confirmedBy []string, stage Stage) applicability {
+	a := applicability{confirmed: l.containsAny(confirmedBy)}
+	if l.passedStage(stage) {
 		return applicability{ruledOut: true}
 	}
 	if g == nil {
 		return a
 	}
-	wholeLine := at.Text != "" && !at.partial
+	wholeLine := l.Text != "" && !l.partial
 	// decide records the result for one key and returns its values if they remain open.
 	decide := func(values []string, holds, known bool) []string {
 		if len(values) == 0 || holds {
@@ -108,23 +108,23 @@ func (at *LineContext) checkApplicability(g *Guard, confirmedBy []string, stage 
 		a.ruledOut = a.ruledOut || known
 		return values
 	}
-	hasText, hasField := at.containsAny(g.Text), slices.ContainsFunc(g.Field, at.hasField)
+	hasText, hasField := l.containsAny(g.Text), slices.ContainsFunc(g.Field, l.hasField)
 	a.open.Text = decide(g.Text, hasText, wholeLine)
 	a.open.Field = decide(g.Field, hasField, wholeLine)
-	forbidden := at.containsAny(g.NotText)
+	forbidden := l.containsAny(g.NotText)
 	a.open.NotText = decide(g.NotText, wholeLine && !forbidden, forbidden)
-	a.open.Operation = decide(g.Operation, slices.Contains(g.Operation, at.operation), at.operation != "")
-	a.open.Program = decide(g.Program, slices.ContainsFunc(g.Program, at.isProgram),
-		!slices.ContainsFunc(g.Program, at.mayBeProgram))
+	a.open.Operation = decide(g.Operation, slices.Contains(g.Operation, l.operation), l.operation != "")
+	a.open.Program = decide(g.Program, slices.ContainsFunc(g.Program, l.isProgram),
+		!slices.ContainsFunc(g.Program, l.mayBeProgram))
 	if len(g.Platform) > 0 {
-		on := at.platforms()
+		on := l.platforms()
 		a.open.Platform = decide(g.Platform,
 			slices.ContainsFunc(g.Platform, func(p string) bool { return slices.Contains(on, p) }),
 			!slices.ContainsFunc(g.Platform, func(p string) bool { return compatiblePlatform(on, p) }))
 	}
-	if r, _ := ParseVersionRange(g.Versions); !r.Contains(at.Version) {
+	if r, _ := ParseVersionRange(g.Versions); !r.Contains(l.Version) {
 		a.ruledOut = true
-	} else if !isKnownVersion(at.Version) {
+	} else if !isKnownVersion(l.Version) {
 		a.open.Versions = g.Versions
 	}
 	a.confirmed = (a.confirmed || hasText || hasField) && a.open.clause() == ""
@@ -132,11 +132,11 @@ func (at *LineContext) checkApplicability(g *Guard, confirmedBy []string, stage 
 }
 
 // containsAny reports whether the line contains one of the phrases as whole words, ignoring case.
-func (at *LineContext) containsAny(phrases []string) bool {
-	if len(phrases) == 0 || at.Text == "" {
+func (l *LineContext) containsAny(phrases []string) bool {
+	if len(phrases) == 0 || l.Text == "" {
 		return false
 	}
-	text := strings.ToLower(at.Text)
+	text := strings.ToLower(l.Text)
 	unescaped := jsonEscapes.Replace(text)
 	return slices.ContainsFunc(phrases, func(phrase string) bool {
 		parts := wildcard().Split(phrase, -1)
@@ -150,47 +150,47 @@ func (at *LineContext) containsAny(phrases []string) bool {
 var jsonEscapes = strings.NewReplacer(`\"`, `"`, `\\`, `\`, `\u003c`, "<", `\u003e`, ">", `\u0026`, "&", `\n`, "\n")
 
 // hasField reports whether the line has a field, in any log format. Only the last element of a dotted name is sought.
-func (at *LineContext) hasField(name string) bool {
+func (l *LineContext) hasField(name string) bool {
 	name = regexp.QuoteMeta(name[strings.LastIndexByte(name, '.')+1:])
-	return cachedRegexp(`(?:^|[^\w-])` + name + `(?:\\?"\s*:|[=\[])`).MatchString(at.Text)
+	return cachedRegexp(`(?:^|[^\w-])` + name + `(?:\\?"\s*:|[=\[])`).MatchString(l.Text)
 }
 
 // passedStage reports whether the line proves that a stage succeeded.
-func (at *LineContext) passedStage(stage Stage) bool {
+func (l *LineContext) passedStage(stage Stage) bool {
 	from := slices.Index(stages, stage)
-	return from >= 0 && slices.ContainsFunc(at.set.clues.Stages, func(t Term) bool {
-		return slices.Contains(stages[from:], Stage(t.Name)) && cachedRegexp(t.Value).MatchString(at.Text)
+	return from >= 0 && slices.ContainsFunc(l.set.clues.Stages, func(t Term) bool {
+		return slices.Contains(stages[from:], Stage(t.Name)) && cachedRegexp(t.Value).MatchString(l.Text)
 	})
 }
 
 // isProgram reports whether the line is known to come from the named program.
-func (at *LineContext) isProgram(name string) bool {
-	return name == at.program || name == string(at.Kind) || at.program != "" && !at.knownKind() &&
-		len(programKinds[at.program]) == 1 && name == string(programKinds[at.program][0])
+func (l *LineContext) isProgram(name string) bool {
+	return name == l.program || name == string(l.Kind) || l.program != "" && !l.knownKind() &&
+		len(programKinds[l.program]) == 1 && name == string(programKinds[l.program][0])
 }
 
 // mayBeProgram reports whether the line can come from the named program.
-func (at *LineContext) mayBeProgram(name string) bool {
+func (l *LineContext) mayBeProgram(name string) bool {
 	switch {
-	case at.isProgram(name):
+	case l.isProgram(name):
 		return true
-	case at.knownKind():
-		return slices.Contains(programKinds[name], at.Kind)
-	case programKinds[at.program] == nil:
+	case l.knownKind():
+		return slices.Contains(programKinds[name], l.Kind)
+	case programKinds[l.program] == nil:
 		return true
 	}
-	return slices.ContainsFunc(programKinds[at.program], func(k diagnosis.Kind) bool {
+	return slices.ContainsFunc(programKinds[l.program], func(k diagnosis.Kind) bool {
 		return slices.Contains(programKinds[name], k)
 	})
 }
 
-func (at *LineContext) knownKind() bool { return at.Kind != "" && at.Kind != diagnosis.UnknownKind }
+func (l *LineContext) knownKind() bool { return l.Kind != "" && l.Kind != diagnosis.UnknownKind }
 
 // platforms returns the platforms that the line proves. Containers run on Linux.
-func (at *LineContext) platforms() []string {
+func (l *LineContext) platforms() []string {
 	var on []string
-	for _, t := range at.set.clues.Platforms {
-		if cachedRegexp(t.Value).MatchString(at.Text) {
+	for _, t := range l.set.clues.Platforms {
+		if cachedRegexp(t.Value).MatchString(l.Text) {
 			on = append(on, t.Name)
 		}
 	}
@@ -259,13 +259,13 @@ func (g *Guard) prefixWithConditions(sentence string) string {
 
 // classifyCauses returns the causes that the log points to and those that remain possible. A condition that the log
 // does not decide becomes part of the cause's text.
-func (at *LineContext) classifyCauses(list []Cause) (confirmed, possible []Cause) {
-	lower := strings.ToLower(at.Text)
+func (l *LineContext) classifyCauses(list []Cause) (confirmed, possible []Cause) {
+	lower := strings.ToLower(l.Text)
 	for _, c := range list {
-		a := at.checkApplicability(c.If, c.ConfirmedBy, c.Stage)
+		a := l.checkApplicability(c.If, c.ConfirmedBy, c.Stage)
 		if rest, conditional, holds := evalOpeningCondition(c.Cause, ": ", lower); holds {
 			c.Cause, a.confirmed = rest, true
-		} else if conditional && at.Text != "" && !at.partial {
+		} else if conditional && l.Text != "" && !l.partial {
 			continue
 		}
 		c = Cause{Cause: a.open.prefixWithConditions(c.Cause), Check: c.Check, Stage: c.Stage, Confirmed: a.confirmed}
@@ -286,22 +286,22 @@ func (at *LineContext) classifyCauses(list []Cause) (confirmed, possible []Cause
 }
 
 // filterAndPromoteSteps returns the steps that the log does not rule out, with their conditions resolved, and how many
-// at the front were promoted because the log confirms them. No step moves ahead of a risky step or a recipe, which it
+// l the front were promoted because the log confirms them. No step moves ahead of a risky step or a recipe, which it
 // may depend on.
-func (at *LineContext) filterAndPromoteSteps(list []RemediationStep) (steps []RemediationStep, promoted int) {
-	lower := strings.ToLower(at.Text)
+func (l *LineContext) filterAndPromoteSteps(list []RemediationStep) (steps []RemediationStep, promoted int) {
+	lower := strings.ToLower(l.Text)
 	movable := true
 	for _, t := range list {
-		a := at.checkApplicability(t.If, t.ConfirmedBy, t.Stage)
+		a := l.checkApplicability(t.If, t.ConfirmedBy, t.Stage)
 		if rest, conditional, holds := evalOpeningCondition(t.Do, ", ", lower); holds {
 			t.Do = Capitalize(rest)
-		} else if conditional && at.Text != "" && !at.partial {
+		} else if conditional && l.Text != "" && !l.partial {
 			continue
 		}
-		if r, _ := ParseVersionRange(t.Versions); a.ruledOut || !r.Contains(at.Version) {
+		if r, _ := ParseVersionRange(t.Versions); a.ruledOut || !r.Contains(l.Version) {
 			continue
 		}
-		if at.readOnly && (t.Warning != "" || t.Command == "" || !at.set.lineValues.isReadOnly(t.Command)) {
+		if l.readOnly && (t.Warning != "" || t.Command == "" || !l.set.lineValues.isReadOnly(t.Command)) {
 			continue
 		}
 		t.If, t.ConfirmedBy, t.Stage = &a.open, nil, ""

@@ -62,16 +62,16 @@ func (s *Set) InstallationDetector() *InstallationDetector {
 }
 
 // compile returns a compiled pattern from the cache. Compiling takes about a thousand times as long as matching.
-func (hs *InstallationDetector) compile(pattern string) *regexp.Regexp {
-	if hs.patterns[pattern] == nil {
-		hs.patterns[pattern] = regexp.MustCompile(pattern)
+func (d *InstallationDetector) compile(pattern string) *regexp.Regexp {
+	if d.patterns[pattern] == nil {
+		d.patterns[pattern] = regexp.MustCompile(pattern)
 	}
-	return hs.patterns[pattern]
+	return d.patterns[pattern]
 }
 
 // matches reports whether text matches pattern. An empty pattern matches nothing.
-func (hs *InstallationDetector) matches(pattern, text string) bool {
-	return pattern != "" && hs.compile(pattern).MatchString(text)
+func (d *InstallationDetector) matches(pattern, text string) bool {
+	return pattern != "" && d.compile(pattern).MatchString(text)
 }
 
 func anchorPattern(pattern string) string { return "^(?:" + pattern + ")$" }
@@ -112,20 +112,20 @@ type DetectedInstallation struct {
 }
 
 // ID returns the ID of the installation type, or "" if it is unknown.
-func (h DetectedInstallation) ID() string {
-	if h.typ == nil {
+func (i DetectedInstallation) ID() string {
+	if i.typ == nil {
 		return ""
 	}
-	return h.typ.ID
+	return i.typ.ID
 }
 
 // ByWrapper detects an installation from a log's wrapper and the name that the wrapper uses for the program.
-func (hs *InstallationDetector) ByWrapper(wrapper, label string) DetectedInstallation {
-	for i := range hs.config.Types {
-		in := &hs.config.Types[i]
+func (d *InstallationDetector) ByWrapper(wrapper, label string) DetectedInstallation {
+	for i := range d.config.Types {
+		in := &d.config.Types[i]
 		for _, w := range in.Wrappers {
 			if w.Name == wrapper {
-				return DetectedInstallation{detector: hs, typ: in, tool: w.Value, label: label}
+				return DetectedInstallation{detector: d, typ: in, tool: w.Value, label: label}
 			}
 		}
 	}
@@ -133,10 +133,10 @@ func (hs *InstallationDetector) ByWrapper(wrapper, label string) DetectedInstall
 }
 
 // ByText detects an installation from a log line.
-func (hs *InstallationDetector) ByText(text string) DetectedInstallation {
-	for i := range hs.config.Types {
-		if in := &hs.config.Types[i]; in.Pattern != "" && hs.texts[i].matches(text) {
-			return DetectedInstallation{detector: hs, typ: in, tool: in.Tool}
+func (d *InstallationDetector) ByText(text string) DetectedInstallation {
+	for i := range d.config.Types {
+		if in := &d.config.Types[i]; in.Pattern != "" && d.texts[i].matches(text) {
+			return DetectedInstallation{detector: d, typ: in, tool: in.Tool}
 		}
 	}
 	return DetectedInstallation{}
@@ -145,42 +145,42 @@ func (hs *InstallationDetector) ByText(text string) DetectedInstallation {
 // StepTargetKind returns the kind of component that a step acts on, given the step's command and its run-on text,
 // machine. The result one reports whether the step acts only on the component that the diagnosis is about; kind may
 // then be "" for any kind.
-func (hs *InstallationDetector) StepTargetKind(command, machine string) (kind diagnosis.Kind, one bool) {
-	for _, w := range hs.config.Targets {
-		if w.RunOn != "" && hs.matches(anchorPattern("(?:on )?(?:"+w.RunOn+")"), machine) {
+func (d *InstallationDetector) StepTargetKind(command, machine string) (kind diagnosis.Kind, one bool) {
+	for _, w := range d.config.Targets {
+		if w.RunOn != "" && d.matches(anchorPattern("(?:on )?(?:"+w.RunOn+")"), machine) {
 			return w.Component, true
 		}
 	}
-	for _, w := range hs.config.Targets {
-		if hs.matches(w.Commands, command) {
+	for _, w := range d.config.Targets {
+		if d.matches(w.Commands, command) {
 			return w.Component, false
 		}
 	}
 	return "", false
 }
 
-// WithoutProgramName returns a copy of h without the program's name, to describe another program that is installed in
+// WithoutProgramName returns a copy of i without the program's name, to describe another program that is installed in
 // the same way.
-func (h DetectedInstallation) WithoutProgramName() DetectedInstallation {
-	h.label = ""
-	return h
+func (i DetectedInstallation) WithoutProgramName() DetectedInstallation {
+	i.label = ""
+	return i
 }
 
 // AdaptRunOn adapts the run-on text of a step whose command was rewritten. It drops any text in parentheses, which
 // described the original command.
-func (h DetectedInstallation) AdaptRunOn(on string) string {
+func (i DetectedInstallation) AdaptRunOn(on string) string {
 	on = inParentheses().ReplaceAllString(on, "")
-	if h.typ.RunOn == "" || on == "" {
+	if i.typ.RunOn == "" || on == "" {
 		return on
 	}
-	return on + ", " + h.typ.RunOn
+	return on + ", " + i.typ.RunOn
 }
 
 var inParentheses = textutil.LazyRegexp(` *\([^)]*\)`)
 
 // ExcludedByRunOn reports whether a step's run-on text restricts it to other installation types.
-func (h DetectedInstallation) ExcludedByRunOn(machine string) bool {
-	return h.detector.matches(h.typ.Excludes, machine)
+func (i DetectedInstallation) ExcludedByRunOn(machine string) bool {
+	return i.detector.matches(i.typ.Excludes, machine)
 }
 
 const (
@@ -190,11 +190,11 @@ const (
 
 // Rewrite returns command as it must be run in this installation, or "" if it cannot be run there. If needed is false,
 // the whole step does not apply.
-func (h DetectedInstallation) Rewrite(command, version string) (fitted string, needed bool) {
+func (i DetectedInstallation) Rewrite(command, version string) (fitted string, needed bool) {
 	var b strings.Builder
 	changed := false
 	for call, after := range simpleCommands(strings.ReplaceAll(command, "{", hiddenBrace)) {
-		replacement, found := h.rewriteSimple(call, version)
+		replacement, found := i.rewriteSimple(call, version)
 		if found && replacement == "" {
 			return "", false
 		}
@@ -203,23 +203,23 @@ func (h DetectedInstallation) Rewrite(command, version string) (fitted string, n
 		}
 	}
 	fitted = b.String()
-	if h.detector.matches(h.typ.Unsupported, strings.ReplaceAll(fitted, hiddenBrace, "{")) {
+	if i.detector.matches(i.typ.Unsupported, strings.ReplaceAll(fitted, hiddenBrace, "{")) {
 		return "", true
 	}
 	if !changed {
 		return command, true
 	}
-	fitted, _ = FillCommand(strings.ReplaceAll(fitted, "{tool}", h.tool), h.placeholderValue)
+	fitted, _ = FillCommand(strings.ReplaceAll(fitted, "{tool}", i.tool), i.placeholderValue)
 	return strings.ReplaceAll(fitted, hiddenBrace, "{"), true
 }
 
 // placeholderValue extracts the value of a placeholder from the program's name in the log wrapper.
-func (h DetectedInstallation) placeholderValue(name string) string {
-	for _, t := range h.typ.Names {
+func (i DetectedInstallation) placeholderValue(name string) string {
+	for _, t := range i.typ.Names {
 		if t.Name != name {
 			continue
 		}
-		if m := h.detector.compile(t.Value).FindStringSubmatch(h.label); m != nil {
+		if m := i.detector.compile(t.Value).FindStringSubmatch(i.label); m != nil {
 			return m[1]
 		}
 	}
@@ -227,12 +227,12 @@ func (h DetectedInstallation) placeholderValue(name string) string {
 }
 
 // rewriteSimple returns the replacement for a simple command in this installation, and whether there is one.
-func (h DetectedInstallation) rewriteSimple(call, version string) (replacement string, found bool) {
-	for _, c := range h.typ.Rewrites {
-		if c.Clustered && !h.Clustered {
+func (i DetectedInstallation) rewriteSimple(call, version string) (replacement string, found bool) {
+	for _, c := range i.typ.Rewrites {
+		if c.Clustered && !i.Clustered {
 			continue
 		}
-		re := h.detector.compile(anchorPattern(c.Match))
+		re := i.detector.compile(anchorPattern(c.Match))
 		at := re.FindStringSubmatchIndex(call)
 		r, _ := ParseVersionRange(c.Versions)
 		if at != nil &&

@@ -19,12 +19,12 @@ type lineValues struct {
 }
 
 // extract returns the named value from a line's text, or "" if the line does not contain it.
-func (t *lineValues) extract(name, text string) string {
+func (v *lineValues) extract(name, text string) string {
 	plain := strings.TrimPrefix(name, ".")
-	for _, pattern := range t.Ignore {
+	for _, pattern := range v.Ignore {
 		text = cachedRegexp(pattern).ReplaceAllString(text, "")
 	}
-	for _, pattern := range t.Patterns {
+	for _, pattern := range v.Patterns {
 		re := cachedRegexp(pattern)
 		i := re.SubexpIndex(plain)
 		if i < 0 {
@@ -60,16 +60,16 @@ func cachedRegexp(pattern string) *regexp.Regexp {
 
 // fillFromLine expands the remediation steps in list and fills in their placeholders from value. Read-only commands
 // also receive values that are guessed from the line's text.
-func (at *LineContext) fillFromLine(list []RemediationStep, value ValueFunc) []diagnosis.Step {
-	s, text := at.set, at.Text
-	out := at.expandAndFillSteps(list, value)
+func (l *LineContext) fillFromLine(list []RemediationStep, value ValueFunc) []diagnosis.Step {
+	s, text := l.set, l.Text
+	out := l.expandAndFillSteps(list, value)
 	valueOrGuess := func(name string) string {
 		if v := value(name); v != "" {
 			return v
 		}
 		return s.lineValues.extract(name, text)
 	}
-	for i, st := range at.expand(list, map[string]bool{}) {
+	for i, st := range l.expand(list, map[string]bool{}) {
 		out[i].Machine = Fill(st.Machine, valueOrGuess)
 		if st.Danger != "" || st.Impact != "" || !s.lineValues.isReadOnly(st.Command) {
 			continue
@@ -82,10 +82,10 @@ func (at *LineContext) fillFromLine(list []RemediationStep, value ValueFunc) []d
 }
 
 // isReadOnly reports whether every simple command in command is listed as read-only.
-func (t *lineValues) isReadOnly(command string) bool {
+func (v *lineValues) isReadOnly(command string) bool {
 	for _, call := range commandSeparator().Split(command, -1) {
 		call = strings.TrimPrefix(strings.TrimSpace(call), "sudo ") + " "
-		if !slices.ContainsFunc(t.ReadOnlyCommands, func(p string) bool { return strings.HasPrefix(call, p+" ") }) {
+		if !slices.ContainsFunc(v.ReadOnlyCommands, func(p string) bool { return strings.HasPrefix(call, p+" ") }) {
 			return false
 		}
 	}

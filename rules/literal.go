@@ -37,10 +37,10 @@ func (s *Set) Literals() []Literal {
 }
 
 // literals returns the literals of one condition. Levels, negations and numbers have none.
-func (t *Condition) literals() []Literal {
+func (c *Condition) literals() []Literal {
 	var out []Literal
-	for i := range t.Fields {
-		f := &t.Fields[i]
+	for i := range c.Fields {
+		f := &c.Fields[i]
 		if f.Field == "level" {
 			continue
 		}

@@ -37,17 +37,17 @@ func (m *Matcher) matchNonRecordText(e *event.Event) int {
 }
 
 // standsAlone reports whether the message occurs on its own in text that is not a log record.
-func (st *messagePattern) standsAlone(text string) bool {
+func (p *messagePattern) standsAlone(text string) bool {
 	level, rest, _ := strings.Cut(text, " ")
 	if event.ParseLevel(level) >= event.LevelWarning && level == strings.ToUpper(level) {
 		text = strings.TrimLeft(rest, " ")
 	} else {
 		level = ""
 	}
-	if st.short || level == "" && st.size < minStandaloneTextLen || st.generic || st.frames != nil {
+	if p.short || level == "" && p.size < minStandaloneTextLen || p.generic || p.frames != nil {
 		return false
 	}
-	from, to, ok := findParts(text, st.parts)
+	from, to, ok := findParts(text, p.parts)
 	if !ok {
 		return false
 	}

@@ -40,11 +40,11 @@ const (
 
 // lookup returns the cache entry for e, or nil if e is new or cannot be cached. On the second occurrence it returns an
 // entry without a key, which the caller should fill with store.
-func (r *matchCache) lookup(e *event.Event) *cacheEntry {
-	if r == nil || e.Loose || len(e.Text) > maxCachedBytes || strings.IndexByte(e.Text, '\n') >= 0 {
+func (c *matchCache) lookup(e *event.Event) *cacheEntry {
+	if c == nil || e.Loose || len(e.Text) > maxCachedBytes || strings.IndexByte(e.Text, '\n') >= 0 {
 		return nil
 	}
-	key := append(append(r.key[:0], byte(e.Level)), e.Program...)
+	key := append(append(c.key[:0], byte(e.Level)), e.Program...)
 	for _, s := range [...]string{e.File, e.Func, e.Msg} {
 		key = append(append(key, 0), s...)
 	}
@@ -52,23 +52,23 @@ func (r *matchCache) lookup(e *event.Event) *cacheEntry {
 		f := &e.Fields[i]
 		key = append(append(append(append(key, 0), f.Key...), 0), f.Value...)
 	}
-	r.key = key
-	hash := maphash.Bytes(r.seed, key)
-	if x := &r.entries[hash%maxCachedRecords]; x.key == string(key) {
+	c.key = key
+	hash := maphash.Bytes(c.seed, key)
+	if x := &c.entries[hash%maxCachedRecords]; x.key == string(key) {
 		return x
 	}
-	if last := &r.hashes[hash%maxCachedRecords]; *last != hash {
+	if last := &c.hashes[hash%maxCachedRecords]; *last != hash {
 		*last = hash
 		return nil
 	}
-	x := &r.entries[hash%maxCachedRecords]
+	x := &c.entries[hash%maxCachedRecords]
 	*x = cacheEntry{}
 	return x
 }
 
 // store fills x with the matches of the record that was last passed to lookup.
-func (r *matchCache) store(x *cacheEntry, matches []event.Match, set *Set) {
-	x.key, x.matches = string(r.key), make([]cachedMatch, len(matches))
+func (c *matchCache) store(x *cacheEntry, matches []event.Match, set *Set) {
+	x.key, x.matches = string(c.key), make([]cachedMatch, len(matches))
 	for i := range matches {
 		of := &x.matches[i]
 		if of.Signature = set.byID[matches[i].Signature]; of.capturesRaw {

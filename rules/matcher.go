@@ -274,12 +274,12 @@ func clipRecord(text string) string {
 }
 
 // requiresWarningOrCrash reports whether the condition can hold only for warnings, errors and crash dumps.
-func (t *Condition) requiresWarningOrCrash() bool {
+func (c *Condition) requiresWarningOrCrash() bool {
 	begins := false
-	for i := range t.Fields {
-		f := &t.Fields[i]
+	for i := range c.Fields {
+		f := &c.Fields[i]
 		if f.levels != 0 {
-			return t.requiresWarning()
+			return c.requiresWarning()
 		}
 		begins = begins || f.Field == "msg" && f.Op == OpPrefix && DumpStart.MatchString(f.Text)
 	}
@@ -287,10 +287,10 @@ func (t *Condition) requiresWarningOrCrash() bool {
 }
 
 // requiresWarning reports whether the condition restricts the level to warning or above.
-func (t *Condition) requiresWarning() bool {
+func (c *Condition) requiresWarning() bool {
 	const alarmLevels = 1<<event.LevelWarning | 1<<event.LevelError | 1<<event.LevelFatal | 1<<event.LevelPanic
-	for i := range t.Fields {
-		if l := t.Fields[i].levels; l != 0 && l&^alarmLevels == 0 {
+	for i := range c.Fields {
+		if l := c.Fields[i].levels; l != 0 && l&^alarmLevels == 0 {
 			return true
 		}
 	}
@@ -304,17 +304,17 @@ var DumpStart = regexp.MustCompile(
 
 // requiredLiteral returns the longest string that occurs in every raw line that satisfies the condition, whatever its
 // format and wrapper, or "" if there is none.
-func (t *Condition) requiredLiteral() string {
-	best, _ := t.longestLiteral(nil)
+func (c *Condition) requiredLiteral() string {
+	best, _ := c.longestLiteral(nil)
 	return best
 }
 
-// longestLiteral returns the longest string that occurs in every raw line that satisfies t, ignoring the field
-// condition without. It also returns the field condition that the string comes from, or nil if it comes from t.hint.
-func (t *Condition) longestLiteral(without *FieldCondition) (best string, of *FieldCondition) {
-	best = t.hint
-	for i := range t.Fields {
-		f := &t.Fields[i]
+// longestLiteral returns the longest string that occurs in every raw line that satisfies c, ignoring the field
+// condition without. It also returns the field condition that the string comes from, or nil if it comes from c.hint.
+func (c *Condition) longestLiteral(without *FieldCondition) (best string, of *FieldCondition) {
+	best = c.hint
+	for i := range c.Fields {
+		f := &c.Fields[i]
 		if f != without && (f.Op == OpContains || f.Op == OpIs || f.Op == OpPrefix || f.Op == OpSuffix) {
 			if run := LongestUnescaped(f.Text); len(run) > len(best) && f.Field != "level" {
 				best, of = run, f
@@ -325,15 +325,15 @@ func (t *Condition) longestLiteral(without *FieldCondition) (best string, of *Fi
 }
 
 // prefilterMark returns the prefilter mark for an occurrence of the condition's literal.
-func (t *Condition) prefilterMark() event.Mark {
-	m := event.Mark{Weak: t.requiresWarningOrCrash()}
-	run, of := t.longestLiteral(nil)
-	if t.hint != "" || of == nil { // the fields may not appear verbatim in the line
+func (c *Condition) prefilterMark() event.Mark {
+	m := event.Mark{Weak: c.requiresWarningOrCrash()}
+	run, of := c.longestLiteral(nil)
+	if c.hint != "" || of == nil { // the fields may not appear verbatim in the line
 		return m
 	}
 	m.StartsValue = (of.Op == OpIs || of.Op == OpPrefix) && run == of.Text && isWordByte(run[0]) &&
 		byteClasses[run[0]]&classDigit == 0
-	besides, by := t.longestLiteral(of)
+	besides, by := c.longestLiteral(of)
 	if by != nil && by.Field != "program" && len(besides) >= multimatch.MinLiteral {
 		m.AlsoContains = besides
 	}

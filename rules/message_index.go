@@ -107,10 +107,10 @@ func (m *Matcher) pattern(i int) *messagePattern {
 	return st
 }
 
-func (by messageRef) compile(set *Set) *messagePattern {
-	sig := set.Signatures[by.signature]
-	st := &messagePattern{signature: by.signature, program: sig.Program, panic: sig.Panic}
-	if t := by.text; t != nil {
+func (r messageRef) compile(set *Set) *messagePattern {
+	sig := set.Signatures[r.signature]
+	st := &messagePattern{signature: r.signature, program: sig.Program, panic: sig.Panic}
+	if t := r.text; t != nil {
 		st.parts, st.file, st.level, st.generic = t.literalParts(), t.File, event.ParseLevel(t.Level), t.Generic
 		st.size = totalLiteralLen(st.parts)
 		st.short = st.size < minEmbeddedTextLen
@@ -128,20 +128,20 @@ type textMatch struct {
 	value string // the message or field in which it occurs
 }
 
-// encloses reports whether inner is further down the record's error chain than c: in a deeper field, in place of one of
-// c's wildcards, or in a link that follows c.
-func (c *textMatch) encloses(inner *textMatch) bool {
-	if c.depth < 0 || inner.depth != c.depth {
-		return c.depth >= 0 && inner.depth > c.depth
+// encloses reports whether inner is further down the record's error chain than m: in a deeper field, in place of one of
+// m's wildcards, or in a link that follows m.
+func (m *textMatch) encloses(inner *textMatch) bool {
+	if m.depth < 0 || inner.depth != m.depth {
+		return m.depth >= 0 && inner.depth > m.depth
 	}
-	_, end, _ := findParts(c.value, c.parts)
-	if after := c.value[end:]; strings.HasPrefix(after, ": ") || strings.HasPrefix(after, " (") {
-		end = len(c.value)
+	_, end, _ := findParts(m.value, m.parts)
+	if after := m.value[end:]; strings.HasPrefix(after, ": ") || strings.HasPrefix(after, " (") {
+		end = len(m.value)
 	}
-	first := slices.IndexFunc(c.parts, func(p string) bool { return p != "" })
-	_, rest, _ := strings.Cut(c.value[:end], c.parts[first])
-	// If c itself spells out the inner text, c is the more specific of the two.
-	return containsParts(rest, inner.parts, false) && !containsParts(strings.Join(c.parts, "%s"), inner.parts, false)
+	first := slices.IndexFunc(m.parts, func(p string) bool { return p != "" })
+	_, rest, _ := strings.Cut(m.value[:end], m.parts[first])
+	// If m itself spells out the inner text, m is the more specific of the two.
+	return containsParts(rest, inner.parts, false) && !containsParts(strings.Join(m.parts, "%s"), inner.parts, false)
 }
 
 // A textSelector chooses the text that explains a record best.
@@ -213,28 +213,28 @@ func relayedError(msg string) string {
 }
 
 // consider evaluates a pattern that occurs in value, which is the part of the record at the given depth.
-func (x *textSelector) consider(st *messagePattern, value string, depth int) {
-	c := textMatch{messagePattern: st, score: st.fitScore(x.set, x.Event), depth: depth, value: value}
+func (s *textSelector) consider(st *messagePattern, value string, depth int) {
+	c := textMatch{messagePattern: st, score: st.fitScore(s.set, s.Event), depth: depth, value: value}
 	if c.score <= 0 {
 		return
 	}
 	// A short text such as "cannot open %s: %s" is known by its source file. In a record without one, it must be the
 	// whole message.
-	if st.short && st.file != "" && x.File == "" && !strings.HasPrefix(value, st.parts[0]) {
+	if st.short && st.file != "" && s.File == "" && !strings.HasPrefix(value, st.parts[0]) {
 		return
 	}
 	switch {
-	case x.set.Signatures[st.signature].Bug != nil:
-		x.bugs = append(x.bugs, c)
-	case x.best.messagePattern == nil || x.beats(&c, &x.best):
-		x.best = c
+	case s.set.Signatures[st.signature].Bug != nil:
+		s.bugs = append(s.bugs, c)
+	case s.best.messagePattern == nil || s.beats(&c, &s.best):
+		s.best = c
 	}
 }
 
 // beats reports whether a explains the record better than b. A specific error beats the message that wraps it.
 // Otherwise the higher score wins.
-func (x *textSelector) beats(a, b *textMatch) bool {
-	if inner, outer := x.wraps(b, a), x.wraps(a, b); inner != outer {
+func (s *textSelector) beats(a, b *textMatch) bool {
+	if inner, outer := s.wraps(b, a), s.wraps(a, b); inner != outer {
 		return inner
 	}
 	return a.score > b.score || a.score == b.score && a.signature < b.signature
@@ -242,58 +242,58 @@ func (x *textSelector) beats(a, b *textMatch) bool {
 
 // wraps reports whether outer only carries inner, which names the cause. An informational message is not a mere
 // wrapper: its rule says that the program carries on whatever the error is.
-func (x *textSelector) wraps(outer, inner *textMatch) bool {
-	return outer.encloses(inner) && x.identifiesCause(inner) &&
-		x.set.Signatures[outer.signature].Severity != diagnosis.Info
+func (s *textSelector) wraps(outer, inner *textMatch) bool {
+	return outer.encloses(inner) && s.identifiesCause(inner) &&
+		s.set.Signatures[outer.signature].Severity != diagnosis.Info
 }
 
 // identifiesCause reports whether the text of c names a cause by itself. A text from a program other than the one that
 // logged the record counts only if that program is a server, whose errors reach its clients; otherwise the same words
 // are more likely a coincidence.
-func (x *textSelector) identifiesCause(c *textMatch) bool {
-	sig := x.set.Signatures[c.signature]
-	quotable := x.set.canAppearIn(c.program, x.Program) || c.program == "controller" || c.program == "router"
+func (s *textSelector) identifiesCause(c *textMatch) bool {
+	sig := s.set.Signatures[c.signature]
+	quotable := s.set.canAppearIn(c.program, s.Program) || c.program == "controller" || c.program == "router"
 	return quotable && !c.generic && !c.short && !sig.Symptom && sig.Severity != diagnosis.Info
 }
 
 // fitScore returns how well a pattern that occurs in e explains it, or 0 if it does not apply.
-func (st *messagePattern) fitScore(set *Set, e *event.Event) int {
-	if st.level != 0 && e.Level != 0 && st.level != e.Level && !(st.level < event.LevelWarning && e.Level > st.level) {
+func (p *messagePattern) fitScore(set *Set, e *event.Event) int {
+	if p.level != 0 && e.Level != 0 && p.level != e.Level && !(p.level < event.LevelWarning && e.Level > p.level) {
 		return 0
 	}
-	own := set.canAppearIn(st.program, e.Program)
+	own := set.canAppearIn(p.program, e.Program)
 	if e.Loose {
-		if !own || !st.standsAlone(e.Msg) {
+		if !own || !p.standsAlone(e.Msg) {
 			return 0
 		}
-		return 4 * st.size
+		return 4 * p.size
 	}
-	if st.frames != nil {
+	if p.frames != nil {
 		// A log that starts with a library's lines may be from any program that embeds the library.
-		if !own && !set.canAppearIn(e.Program, st.program) || !st.matchesStack(e.Text) {
+		if !own && !set.canAppearIn(e.Program, p.program) || !p.matchesStack(e.Text) {
 			return 0
 		}
-		return 2 * st.size
+		return 2 * p.size
 	}
 	// The CLI serves no other program, so none can be quoting its errors.
-	if !own && (st.short || st.program == "cli") {
+	if !own && (p.short || p.program == "cli") {
 		return 0
 	}
-	if st.panic != "" && !strings.Contains(e.Text, st.panic) {
+	if p.panic != "" && !strings.Contains(e.Text, p.panic) {
 		return 0
 	}
-	placed := st.file != "" && strings.HasSuffix(stripLineNumber(e.File), st.file)
-	if st.file != "" && e.File != "" && !placed && st.short {
+	placed := p.file != "" && strings.HasSuffix(stripLineNumber(e.File), p.file)
+	if p.file != "" && e.File != "" && !placed && p.short {
 		return 0
 	}
-	if st.generic {
+	if p.generic {
 		return 1
 	}
-	score := 4 * st.size
+	score := 4 * p.size
 	if placed {
 		score += 1000
 	}
-	if st.program == e.Program {
+	if p.program == e.Program {
 		score += 2
 	}
 	return score
@@ -316,18 +316,18 @@ func hasStack(text string) bool {
 
 // matchesStack reports whether text is a stack trace with the frames and panic value of a known crash. It ignores major
 // versions in import paths.
-func (st *messagePattern) matchesStack(text string) bool {
+func (p *messagePattern) matchesStack(text string) bool {
 	if !hasStack(text) { // an ordinary line may name the function that logged it
 		return false
 	}
 	hasHeader := hasCrashHeader(text)
-	if st.panic != "" && hasHeader && !strings.Contains(strings.ToLower(text), strings.ToLower(st.panic)) {
+	if p.panic != "" && hasHeader && !strings.Contains(strings.ToLower(text), strings.ToLower(p.panic)) {
 		return false
 	}
 	if strings.Contains(text, "/v") {
 		text = stripMajorVersions(text)
 	}
-	for _, f := range st.frames {
+	for _, f := range p.frames {
 		if !strings.Contains(text, f) {
 			return false
 		}

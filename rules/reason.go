@@ -122,16 +122,16 @@ func (s *Set) findReason(text string) (reason *Reason, from, to int) {
 	return best.Reason, from, to
 }
 
-// beats reports whether x, whose match ends at offset end, is a better reason than the one whose match ends at thanEnd.
+// beats reports whether t, whose match ends at offset end, is a better reason than the one whose match ends at thanEnd.
 // A specific text beats a generic one, then the later in the error chain wins, and then the longer.
-func (x *reasonText) beats(end int, than *reasonText, thanEnd int) bool {
+func (t *reasonText) beats(end int, than *reasonText, thanEnd int) bool {
 	switch {
-	case x.text.Generic != than.text.Generic:
+	case t.text.Generic != than.text.Generic:
 		return than.text.Generic
 	case end != thanEnd:
 		return end > thanEnd
 	}
-	return x.size > than.size
+	return t.size > than.size
 }
 
 // Operation returns the operation with the given name, or nil if there is none.

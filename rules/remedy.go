@@ -88,7 +88,7 @@ func stripFallbacks(text string) string {
 
 // expand expands recipes, drops their steps that the context rules out, and states the conditions that remain open. The
 // caller has already resolved the conditions of list itself. used records the recipes that were expanded.
-func (at *LineContext) expand(list []RemediationStep, used map[string]bool) []diagnosis.Step {
+func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []diagnosis.Step {
 	var out []diagnosis.Step
 	for _, t := range list {
 		var open Guard
@@ -96,7 +96,7 @@ func (at *LineContext) expand(list []RemediationStep, used map[string]bool) []di
 			open = *t.If
 		}
 		t.Versions, open.Versions = intersectRanges(t.Versions, open.Versions), ""
-		r := at.set.recipes[t.Recipe]
+		r := l.set.recipes[t.Recipe]
 		if r == nil {
 			out = append(out, diagnosis.Step{
 				Do: open.prefixWithConditions(t.Do), Command: t.Command, Machine: t.RunOn,
@@ -109,7 +109,7 @@ func (at *LineContext) expand(list []RemediationStep, used map[string]bool) []di
 			continue
 		}
 		used[r.ID] = true
-		for _, st := range at.expand(at.applicableSteps(r.Steps.Get()), used) {
+		for _, st := range l.expand(l.applicableSteps(r.Steps.Get()), used) {
 			st.Do = open.prefixWithConditions(st.Do)
 			st.Recipe = &diagnosis.Recipe{ID: r.ID, Title: r.Title}
 			for _, text := range []*string{&st.Do, &st.Command, &st.Machine, &st.Danger, &st.Member} {
@@ -156,10 +156,10 @@ func (s *Set) Steps(list []RemediationStep, value ValueFunc, evidence ...diagnos
 }
 
 // applicableSteps drops the steps that the context rules out and keeps the others in order.
-func (at *LineContext) applicableSteps(list []RemediationStep) []RemediationStep {
+func (l *LineContext) applicableSteps(list []RemediationStep) []RemediationStep {
 	var out []RemediationStep
 	for _, t := range list {
-		if a := at.checkApplicability(t.If, nil, t.Stage); !a.ruledOut {
+		if a := l.checkApplicability(t.If, nil, t.Stage); !a.ruledOut {
 			t.If = &a.open
 			out = append(out, t)
 		}
@@ -169,8 +169,8 @@ func (at *LineContext) applicableSteps(list []RemediationStep) []RemediationStep
 
 // expandAndFillSteps expands steps and fills in values. If a value would make a command unsafe, the step stays without
 // its command.
-func (at *LineContext) expandAndFillSteps(list []RemediationStep, value ValueFunc) []diagnosis.Step {
-	out := at.expand(list, map[string]bool{})
+func (l *LineContext) expandAndFillSteps(list []RemediationStep, value ValueFunc) []diagnosis.Step {
+	out := l.expand(list, map[string]bool{})
 	for i := range out {
 		st := &out[i]
 		st.Do, st.Machine, st.Danger = Fill(st.Do, value), Fill(st.Machine, value), Fill(st.Danger, value)

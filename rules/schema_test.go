@@ -36,7 +36,7 @@ type schemaBuilder struct {
 }
 
 // special returns the schema of an enumeration or a type that decodes itself, and nil for other types.
-func (d *schemaBuilder) special(t reflect.Type) any {
+func (b *schemaBuilder) special(t reflect.Type) any {
 	switch t {
 	case reflect.TypeFor[VersionRange]():
 		return object{"type": "string", "pattern": `^\s*((>=|<=|>|<|=)v?\d+(\.\d+){0,2}\s*)*$`, "examples": []string{">=1.2 <2.1"}}
@@ -52,34 +52,34 @@ func (d *schemaBuilder) special(t reflect.Type) any {
 		return object{"enum": []string{"problem", "healthy", "not-assessable"}}
 	case reflect.TypeFor[Condition]():
 		return object{"type": "object", "minProperties": 1, "properties": object{"hint": object{"type": "string"}},
-			"additionalProperties": d.define("condition", d.condition)}
+			"additionalProperties": b.define("condition", b.condition)}
 	case reflect.TypeFor[Stage]():
 		return object{"enum": stages}
 	case reflect.TypeFor[OptionalBool]():
 		return object{"type": "boolean"}
 	case reflect.TypeFor[Text]():
-		return anyOf(object{"type": "string"}, d.structure(t))
+		return anyOf(object{"type": "string"}, b.structure(t))
 	case reflect.TypeFor[Cause]():
-		return anyOf(object{"type": "string"}, d.structure(t))
+		return anyOf(object{"type": "string"}, b.structure(t))
 	case reflect.TypeFor[Terms]():
 		return object{"type": "object", "additionalProperties": scalar}
 	case reflect.TypeFor[Captures]():
-		extract := d.define("extract", func() any {
+		extract := b.define("extract", func() any {
 			return anyOf(object{"type": "string"}, object{"type": "object", "additionalProperties": false, "minProperties": 1,
 				"properties": object{"field": object{"type": "string"}, "regex": object{"type": "string", "format": "regex"}, "text": object{"type": "string"}, "shared": object{"type": "string"}}})
 		})
 		return anyOf(object{"type": "object", "additionalProperties": anyOf(extract, object{"type": "array", "items": extract})},
 			object{"type": "array", "items": object{"type": "string"}})
 	case reflect.TypeFor[TestLog]():
-		return anyOf(object{"type": "string"}, d.structure(t))
+		return anyOf(object{"type": "string"}, b.structure(t))
 	}
 	if t.Kind() == reflect.Struct && t.NumField() > 0 && t.Field(0).Name == "_" { // Lazy[T] records T in this field
-		return d.of(t.Field(0).Type.Elem())
+		return b.of(t.Field(0).Type.Elem())
 	}
 	return nil
 }
 
-func (d *schemaBuilder) condition() any {
+func (b *schemaBuilder) condition() any {
 	props := object{}
 	for name := range opsByKey {
 		props[name] = scalar
@@ -92,28 +92,28 @@ func (d *schemaBuilder) condition() any {
 }
 
 // define adds a schema to $defs and returns a reference to it.
-func (d *schemaBuilder) define(name string, make func() any) any {
-	if d.defs[name] == nil {
-		d.defs[name] = true // stops recursion
-		d.defs[name] = make()
+func (b *schemaBuilder) define(name string, make func() any) any {
+	if b.defs[name] == nil {
+		b.defs[name] = true // stops recursion
+		b.defs[name] = make()
 	}
 	return object{"$ref": "#/$defs/" + name}
 }
 
-func (d *schemaBuilder) of(t reflect.Type) any {
-	if s := d.special(t); s != nil {
+func (b *schemaBuilder) of(t reflect.Type) any {
+	if s := b.special(t); s != nil {
 		return s
 	}
 	switch t.Kind() {
 	case reflect.Pointer:
-		return d.of(t.Elem())
+		return b.of(t.Elem())
 	case reflect.Slice:
-		item := d.of(t.Elem())
+		item := b.of(t.Elem())
 		return anyOf(object{"type": "array", "items": item}, item) // a single value is a list of one
 	case reflect.Map:
 		return object{"type": "object", "additionalProperties": scalar}
 	case reflect.Struct:
-		return d.define(strings.ToLower(t.String()), func() any { return d.structure(t) })
+		return b.define(strings.ToLower(t.String()), func() any { return b.structure(t) })
 	case reflect.Int:
 		return object{"type": "integer", "minimum": 0}
 	case reflect.Bool:
@@ -122,7 +122,7 @@ func (d *schemaBuilder) of(t reflect.Type) any {
 	return object{"type": []string{"string", "number", "boolean", "null"}}
 }
 
-func (d *schemaBuilder) structure(t reflect.Type) any {
+func (b *schemaBuilder) structure(t reflect.Type) any {
 	props := object{}
 	for i := range t.NumField() {
 		f := t.Field(i)
@@ -134,17 +134,17 @@ func (d *schemaBuilder) structure(t reflect.Type) any {
 		var s any
 		switch {
 		case t == reflect.TypeFor[document]() && f.Name == "Signatures":
-			s = object{"type": "array", "items": d.of(reflect.TypeFor[Signature]())}
+			s = object{"type": "array", "items": b.of(reflect.TypeFor[Signature]())}
 		case t == reflect.TypeFor[document]() && f.Name == "Diagnoses":
-			s = object{"type": "array", "items": d.of(reflect.TypeFor[Diagnosis]())}
+			s = object{"type": "array", "items": b.of(reflect.TypeFor[Diagnosis]())}
 		case t == reflect.TypeFor[document]() && f.Name == "Recipes":
-			s = object{"type": "array", "items": d.of(reflect.TypeFor[Recipe]())}
+			s = object{"type": "array", "items": b.of(reflect.TypeFor[Recipe]())}
 		case name == "kind":
 			s = object{"enum": textutil.SortedKeys(validKinds)}
 		default:
-			s = d.of(f.Type)
+			s = b.of(f.Type)
 		}
-		if c := d.comments[t.Name()+"."+f.Name]; c != "" {
+		if c := b.comments[t.Name()+"."+f.Name]; c != "" {
 			s = object{"allOf": []any{s}, "description": c}
 		}
 		props[name] = s

@@ -28,12 +28,12 @@ type ValidationError struct {
 	Message string `json:"what"` // the message, including any hint
 }
 
-func (m ValidationError) String() string {
-	at := position{m.File, m.Line, m.Col}
-	if m.Rule == "" {
-		return fmt.Sprintf("%s: %s", at, m.Message)
+func (e ValidationError) String() string {
+	at := position{e.File, e.Line, e.Col}
+	if e.Rule == "" {
+		return fmt.Sprintf("%s: %s", at, e.Message)
 	}
-	return fmt.Sprintf("%s: rule %q: %s", at, m.Rule, m.Message)
+	return fmt.Sprintf("%s: rule %q: %s", at, e.Rule, e.Message)
 }
 
 // ValidationErrors lists the problems in a set of rule files, sorted by load order and position, without duplicates.
@@ -43,40 +43,40 @@ type ValidationErrors []ValidationError
 const maxHints = 500
 
 // add appends an error. After maxHints errors, it omits hints.
-func (m *ValidationErrors) add(p position, rule, format string, args ...any) {
-	if len(*m) >= maxHints {
+func (e *ValidationErrors) add(p position, rule, format string, args ...any) {
+	if len(*e) >= maxHints {
 		for i, a := range args {
 			if _, is := a.(hint); is {
 				args[i] = ""
 			}
 		}
 	}
-	*m = append(*m, ValidationError{p.file, p.line, p.col, rule, fmt.Sprintf(format, args...)})
+	*e = append(*e, ValidationError{p.file, p.line, p.col, rule, fmt.Sprintf(format, args...)})
 }
 
 // maxErrorsShown limits the errors in one message. More than that usually means that one mistake is repeated.
 const maxErrorsShown = 100
 
 // Error returns up to maxErrorsShown errors, one per line. "zlog rules check" prints them all.
-func (m ValidationErrors) Error() string {
+func (e ValidationErrors) Error() string {
 	var lines []string
-	for i := range m[:min(len(m), maxErrorsShown)] {
-		lines = append(lines, m[i].String())
+	for i := range e[:min(len(e), maxErrorsShown)] {
+		lines = append(lines, e[i].String())
 	}
-	if more := len(m) - maxErrorsShown; more > 0 {
+	if more := len(e) - maxErrorsShown; more > 0 {
 		lines = append(lines, fmt.Sprintf("%d more not shown; run \"zlog rules check\" to list all errors", more))
 	}
 	return strings.Join(lines, "\n")
 }
 
 // sorted sorts the errors by position, with files in the given order, and removes duplicates.
-func (m ValidationErrors) sorted(files []string) ValidationErrors {
+func (e ValidationErrors) sorted(files []string) ValidationErrors {
 	rank := map[string]int{}
 	for i, f := range files {
 		rank[f] = i
 	}
-	sort.SliceStable(m, func(i, j int) bool {
-		a, b := m[i], m[j]
+	sort.SliceStable(e, func(i, j int) bool {
+		a, b := e[i], e[j]
 		switch {
 		case a.File != b.File:
 			return rank[a.File] < rank[b.File]
@@ -88,9 +88,9 @@ func (m ValidationErrors) sorted(files []string) ValidationErrors {
 		return a.Message < b.Message
 	})
 	var out ValidationErrors
-	for i := range m {
-		if i == 0 || m[i] != m[i-1] {
-			out = append(out, m[i])
+	for i := range e {
+		if i == 0 || e[i] != e[i-1] {
+			out = append(out, e[i])
 		}
 	}
 	return out

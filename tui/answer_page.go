@@ -354,8 +354,8 @@ func (p *answerPage) openSelected(m *Model) tea.Cmd {
 }
 
 // text returns the item's text on one line, without styles.
-func (u *answerItem) text() string {
-	return strings.Join(strings.Fields(stripANSI(strings.Join(u.lines, " "))), " ")
+func (i *answerItem) text() string {
+	return strings.Join(strings.Fields(stripANSI(strings.Join(i.lines, " "))), " ")
 }
 
 // findFirstMatch returns the first record that matches the signature of u, searching near the item's time.

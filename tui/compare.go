@@ -184,11 +184,11 @@ func sharedNodes(a, b []diagnosis.Moment) map[string]bool {
 const maxComparedEvents = 1500
 
 // align pairs the events of both sides by their longest common subsequence.
-func (p *compareView) align() {
-	p.a.events = p.a.events[:min(len(p.a.events), maxComparedEvents)]
-	p.b.events = p.b.events[:min(len(p.b.events), maxComparedEvents)]
-	both := sharedNodes(p.a.events, p.b.events)
-	a, b := comparisonKeys(p.a.events, both), comparisonKeys(p.b.events, both)
+func (v *compareView) align() {
+	v.a.events = v.a.events[:min(len(v.a.events), maxComparedEvents)]
+	v.b.events = v.b.events[:min(len(v.b.events), maxComparedEvents)]
+	both := sharedNodes(v.a.events, v.b.events)
+	a, b := comparisonKeys(v.a.events, both), comparisonKeys(v.b.events, both)
 	lcs := make([][]int, len(a)+1)
 	for i := range lcs {
 		lcs[i] = make([]int, len(b)+1)
@@ -203,94 +203,94 @@ func (p *compareView) align() {
 	for i, j := 0, 0; i < len(a) || j < len(b); {
 		switch {
 		case i < len(a) && j < len(b) && a[i] == b[j]:
-			p.pairs = append(p.pairs, eventPair{&p.a.events[i], &p.b.events[j]})
+			v.pairs = append(v.pairs, eventPair{&v.a.events[i], &v.b.events[j]})
 			i, j = i+1, j+1
 		case j == len(b) || i < len(a) && lcs[i+1][j] >= lcs[i][j+1]:
-			p.pairs = append(p.pairs, eventPair{&p.a.events[i], nil})
+			v.pairs = append(v.pairs, eventPair{&v.a.events[i], nil})
 			i++
 		default:
-			p.pairs = append(p.pairs, eventPair{nil, &p.b.events[j]})
+			v.pairs = append(v.pairs, eventPair{nil, &v.b.events[j]})
 			j++
 		}
 	}
-	p.n = len(p.pairs)
+	v.n = len(v.pairs)
 	// prefer an event on the left side only
-	p.firstDiff = slices.IndexFunc(p.pairs, func(q eventPair) bool { return q.b == nil })
-	if p.firstDiff < 0 {
-		p.firstDiff = slices.IndexFunc(p.pairs, func(q eventPair) bool { return q.a == nil })
+	v.firstDiff = slices.IndexFunc(v.pairs, func(q eventPair) bool { return q.b == nil })
+	if v.firstDiff < 0 {
+		v.firstDiff = slices.IndexFunc(v.pairs, func(q eventPair) bool { return q.a == nil })
 	}
-	for i := range p.pairs { // offsets count from the last shared event before the first difference
-		if q := p.pairs[i]; q.a != nil && q.b != nil && (p.a.origin.IsZero() || i < p.firstDiff) {
-			p.a.origin, p.b.origin = q.a.Time.Time, q.b.Time.Time
+	for i := range v.pairs { // offsets count from the last shared event before the first difference
+		if q := v.pairs[i]; q.a != nil && q.b != nil && (v.a.origin.IsZero() || i < v.firstDiff) {
+			v.a.origin, v.b.origin = q.a.Time.Time, q.b.Time.Time
 		}
 	}
-	if p.a.origin.IsZero() && len(a) > 0 {
-		p.a.origin = p.a.events[0].Time.Time
+	if v.a.origin.IsZero() && len(a) > 0 {
+		v.a.origin = v.a.events[0].Time.Time
 	}
-	if p.b.origin.IsZero() && len(b) > 0 {
-		p.b.origin = p.b.events[0].Time.Time
+	if v.b.origin.IsZero() && len(b) > 0 {
+		v.b.origin = v.b.events[0].Time.Time
 	}
 }
 
-func (p *compareView) rowTexts(*Model) []string {
+func (v *compareView) rowTexts(*Model) []string {
 	var out []string
-	for i := range p.pairs {
-		out = append(out, p.formatRow(i, 60))
+	for i := range v.pairs {
+		out = append(out, v.formatRow(i, 60))
 	}
 	return out
 }
 
-func (p *compareView) status(*Model) string {
+func (v *compareView) status(*Model) string {
 	same := 0
-	for i := range p.pairs {
-		if p.pairs[i].diffMarker() == "=" {
+	for i := range v.pairs {
+		if v.pairs[i].diffMarker() == "=" {
 			same++
 		}
 	}
-	return textutil.Thousands(same) + " shared, " + textutil.Thousands(len(p.pairs)-same) + " different"
+	return textutil.Thousands(same) + " shared, " + textutil.Thousands(len(v.pairs)-same) + " different"
 }
 
-func (p *compareView) draw(m *Model, w, h int) []string {
+func (v *compareView) draw(m *Model, w, h int) []string {
 	half := (w - 5) / 2
-	other := p.b.name
-	if !p.b.local {
+	other := v.b.name
+	if !v.b.local {
 		other = truncateLeft(other, half-6)
 	}
-	out := []string{m.heading(p.a.name, "", half+1) + "   " + m.heading(other, "", half)}
+	out := []string{m.heading(v.a.name, "", half+1) + "   " + m.heading(other, "", half)}
 	low := 4
 	if h < 12 {
 		low = 0
 	}
-	p.resize(len(p.pairs), h-1-low)
-	for i := p.top; i < min(p.top+p.h, len(p.pairs)); i++ {
-		text := p.formatRow(i, half)
-		if p.pairs[i].diffMarker() == "=" {
+	v.resize(len(v.pairs), h-1-low)
+	for i := v.top; i < min(v.top+v.h, len(v.pairs)); i++ {
+		text := v.formatRow(i, half)
+		if v.pairs[i].diffMarker() == "=" {
 			text = m.styles.dim.Render(text)
 		}
 		m.addRowClickTarget(i, m.bodyTop+len(out), w)
-		out = append(out, m.renderRow(text, i == p.cur, w))
+		out = append(out, m.renderRow(text, i == v.cur, w))
 	}
 	for len(out) < h-low {
 		out = append(out, "")
 	}
 	if low > 0 {
-		out = append(out, p.drawSelected(m, w)...)
+		out = append(out, v.drawSelected(m, w)...)
 	}
 	return out[:min(len(out), h)]
 }
 
 // drawSelected renders the selected row in full, because the two columns truncate it.
-func (p *compareView) drawSelected(m *Model, w int) []string {
-	q := &p.pairs[p.cur]
+func (v *compareView) drawSelected(m *Model, w int) []string {
+	q := &v.pairs[v.cur]
 	title, who, o := "Selected event", "In both", q.a
-	if p.cur == p.firstDiff {
+	if v.cur == v.firstDiff {
 		title = "First difference"
 	}
 	switch {
 	case q.b == nil:
-		who = "Only in “" + sanitize(p.a.name) + "”"
+		who = "Only in “" + sanitize(v.a.name) + "”"
 	case q.a == nil:
-		who, o = "Only in “"+sanitize(p.b.name)+"”", q.b
+		who, o = "Only in “"+sanitize(v.b.name)+"”", q.b
 	}
 	out := []string{m.heading(title, "d: next difference", w)}
 	for _, l := range wrap(who+": "+sanitize(o.Node)+" "+sanitize(o.What)+".", w-2) {
@@ -300,7 +300,7 @@ func (p *compareView) drawSelected(m *Model, w int) []string {
 }
 
 // formatRow formats row i as two columns. half is the width of each column in cells.
-func (p *compareView) formatRow(i, half int) string {
+func (v *compareView) formatRow(i, half int) string {
 	side := func(t *compareSide, o *diagnosis.Moment) string {
 		if o == nil {
 			return fitWidth("", half)
@@ -308,8 +308,8 @@ func (p *compareView) formatRow(i, half int) string {
 		offset := formatOffset(o.Time.Sub(t.origin))
 		return fitWidth(fmt.Sprintf("%9s  %s %s", offset, sanitize(o.Node), sanitize(o.What)), half)
 	}
-	q := &p.pairs[i]
-	return side(&p.a, q.a) + " " + q.diffMarker() + " " + side(&p.b, q.b)
+	q := &v.pairs[i]
+	return side(&v.a, q.a) + " " + q.diffMarker() + " " + side(&v.b, q.b)
 }
 
 // formatOffset formats a signed duration.
@@ -325,22 +325,22 @@ func formatOffset(d time.Duration) string {
 }
 
 // nextDifference moves the cursor to the next differing row in direction d.
-func (p *compareView) nextDifference(m *Model, d int) tea.Cmd {
-	for i := p.cur + d; i >= 0 && i < len(p.pairs); i += d {
-		if p.pairs[i].diffMarker() != "=" {
-			p.moveTo(i)
+func (v *compareView) nextDifference(m *Model, d int) tea.Cmd {
+	for i := v.cur + d; i >= 0 && i < len(v.pairs); i += d {
+		if v.pairs[i].diffMarker() != "=" {
+			v.moveTo(i)
 			return nil
 		}
 	}
 	return m.notifyError("no more differences")
 }
 
-func (p *compareView) openSelected(m *Model) tea.Cmd {
-	if o := p.pairs[p.cur].a; o != nil && o.Source != "" && p.a.local {
+func (v *compareView) openSelected(m *Model) tea.Cmd {
+	if o := v.pairs[v.cur].a; o != nil && o.Source != "" && v.a.local {
 		return m.openLine(o.Source, o.Line)
 	}
-	if o := p.pairs[p.cur].b; o != nil && o.Source != "" && p.b.local {
+	if o := v.pairs[v.cur].b; o != nil && o.Source != "" && v.b.local {
 		return m.openLine(o.Source, o.Line)
 	}
-	return m.notifyError("that line is in the other logs; open them with: zlog tui " + p.b.name)
+	return m.notifyError("that line is in the other logs; open them with: zlog tui " + v.b.name)
 }

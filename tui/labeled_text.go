@@ -14,20 +14,20 @@ type labeledText struct {
 const minInlineLabelWidth = 48
 
 // addParagraph wraps text and adds it with the given label. Empty text is skipped.
-func (s *labeledText) addParagraph(label, text string, style func(...string) string) {
+func (t *labeledText) addParagraph(label, text string, style func(...string) string) {
 	if text == "" {
 		return
 	}
-	ind := s.indent
-	if s.w < minInlineLabelWidth {
+	ind := t.indent
+	if t.w < minInlineLabelWidth {
 		if ind = 1; label != "" {
-			s.lines = append(s.lines, s.m.styles.accent.Render(" "+label))
+			t.lines = append(t.lines, t.m.styles.accent.Render(" "+label))
 			label = ""
 		}
 	}
 	for _, part := range sanitizeLines(text) {
-		for _, l := range wrap(part, min(s.w-ind-1, 110)) {
-			s.lines = append(s.lines, s.m.styles.accent.Render(fitWidth(" "+label, ind))+style(l))
+		for _, l := range wrap(part, min(t.w-ind-1, 110)) {
+			t.lines = append(t.lines, t.m.styles.accent.Render(fitWidth(" "+label, ind))+style(l))
 			label = ""
 		}
 	}

@@ -8,22 +8,22 @@ import (
 )
 
 // stateSymbol returns the symbol for a lane state or node role.
-func (g *symbols) stateSymbol(s string) string {
+func (symb *symbols) stateSymbol(s string) string {
 	switch s {
 	case "leader":
-		return g.leader
+		return symb.leader
 	case "follower", "up", "running":
-		return g.follower
+		return symb.follower
 	case "cut":
-		return g.disconnected
+		return symb.disconnected
 	case "candidate", "waiting", "starting", "seeking":
-		return g.candidate
+		return symb.candidate
 	case "stopped", "gone", "down":
-		return g.down
+		return symb.down
 	case "unseen", "":
-		return g.silent
+		return symb.silent
 	}
-	return g.running
+	return symb.running
 }
 
 func (s *styles) stateStyle(state string) func(...string) string {
@@ -75,25 +75,25 @@ type stateWriter struct {
 	pending, pendingState string
 }
 
-func (p *stateWriter) writeState(state, sign string) {
-	if state != p.pendingState {
-		p.writeStyled("")
-		p.pendingState = state
+func (w *stateWriter) writeState(state, sign string) {
+	if state != w.pendingState {
+		w.writeStyled("")
+		w.pendingState = state
 	}
-	p.pending += sign
+	w.pending += sign
 }
 
 // writeStyled flushes the pending run and appends s, which is already styled.
-func (p *stateWriter) writeStyled(s string) {
-	if p.pending != "" {
-		p.b.WriteString(p.m.styles.stateStyle(p.pendingState)(p.pending))
-		p.pending = ""
+func (w *stateWriter) writeStyled(s string) {
+	if w.pending != "" {
+		w.b.WriteString(w.m.styles.stateStyle(w.pendingState)(w.pending))
+		w.pending = ""
 	}
-	p.b.WriteString(s)
+	w.b.WriteString(s)
 }
 
 // String returns the rendered row.
-func (p *stateWriter) String() string {
-	p.writeStyled("")
-	return p.b.String()
+func (w *stateWriter) String() string {
+	w.writeStyled("")
+	return w.b.String()
 }

@@ -17,9 +17,9 @@ type menuItem struct {
 	run        func(*Model) tea.Cmd
 }
 
-func (n *menu) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
+func (me *menu) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	m.menu = nil
-	for _, i := range n.items {
+	for _, i := range me.items {
 		if i.key == k.String() {
 			return i.run(m)
 		}
@@ -27,12 +27,12 @@ func (n *menu) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	if k.String() == "esc" {
 		return nil
 	}
-	return m.notifyError(sanitize(k.String()) + " is not an option: " + stripANSI(n.line(m)))
+	return m.notifyError(sanitize(k.String()) + " is not an option: " + stripANSI(me.line(m)))
 }
 
-func (n *menu) line(m *Model) string {
-	parts := []string{m.styles.accent.Render(n.title)}
-	for _, i := range n.items {
+func (me *menu) line(m *Model) string {
+	parts := []string{m.styles.accent.Render(me.title)}
+	for _, i := range me.items {
 		parts = append(parts, m.styles.bold.Render(i.key)+" "+i.label)
 	}
 	return strings.Join(parts, "  ")

@@ -31,17 +31,17 @@ type page interface {
 // listPage implements the navigation methods of page for a plain list.
 type listPage struct{ list }
 
-func (r *listPage) enter(*Model)         {}
-func (r *listPage) move(_ *Model, d int) { r.list.move(d) }
-func (r *listPage) moveToEdge(_ *Model, end bool) {
+func (p *listPage) enter(*Model)         {}
+func (p *listPage) move(_ *Model, d int) { p.list.move(d) }
+func (p *listPage) moveToEdge(_ *Model, end bool) {
 	if end {
-		r.moveTo(r.n - 1)
+		p.moveTo(p.n - 1)
 	} else {
-		r.moveTo(0)
+		p.moveTo(0)
 	}
 }
-func (r *listPage) height() int { return r.h }
-func (r *listPage) row() int    { return r.cur }
+func (p *listPage) height() int { return p.h }
+func (p *listPage) row() int    { return p.cur }
 
 // clipToViewport trims the lines in out to h lines that include the one at index cursor, and makes them clickable,
 // starting at screen row y. rowAt holds the list row of each line, or -1 for a separator.

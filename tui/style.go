@@ -96,11 +96,11 @@ func newSymbols(ascii bool) *symbols {
 }
 
 // verticalState returns the symbol for state s in the Log page's gutter, where lanes run from top to bottom.
-func (g *symbols) verticalState(s string) string {
-	if s == "up" && g.follower == "━" {
-		return g.verticalBar
+func (symb *symbols) verticalState(s string) string {
+	if s == "up" && symb.follower == "━" {
+		return symb.verticalBar
 	}
-	return g.stateSymbol(s)
+	return symb.stateSymbol(s)
 }
 
 // levelSymbol returns the symbol and style for a log level.
@@ -134,16 +134,16 @@ func (m *Model) statusSymbol(a summary.Status) (string, func(...string) string) 
 	return m.symbols.unclear, m.styles.warning.Bold(true).Render
 }
 
-func (g *symbols) severity(v diagnosis.Severity) string {
+func (symb *symbols) severity(v diagnosis.Severity) string {
 	switch v {
 	case diagnosis.Critical:
-		return g.critical
+		return symb.critical
 	case diagnosis.Error:
-		return g.failure
+		return symb.failure
 	case diagnosis.Warning:
-		return g.warning
+		return symb.warning
 	}
-	return g.info
+	return symb.info
 }
 
 // toASCII transliterates s if the terminal is limited to ASCII. A character without a substitute becomes one ? per

@@ -211,12 +211,12 @@ type blockingReader struct {
 
 func newBlockingReader() *blockingReader { return &blockingReader{lines: make(chan string, 1)} }
 
-func (p *blockingReader) Read(b []byte) (int, error) {
-	if p.left == "" {
-		p.left = <-p.lines
+func (r *blockingReader) Read(b []byte) (int, error) {
+	if r.left == "" {
+		r.left = <-r.lines
 	}
-	n := copy(b, p.left)
-	p.left = p.left[n:]
+	n := copy(b, r.left)
+	r.left = r.left[n:]
 	return n, nil
 }
 

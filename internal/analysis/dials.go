@@ -8,26 +8,26 @@ import (
 
 // buildHistory builds the cluster history. It passes the names in terminator and edge router lists to the dial
 // collector, and router and identity names from there to the history, so that a node has one name throughout a report.
-func (r *Session) buildHistory() *cluster.History {
-	for _, t := range r.evidence.Terminators() {
-		r.network.AddTerminator(t.ServiceID, t.ServiceName, t.RouterID, t.RouterName)
+func (sess *Session) buildHistory() *cluster.History {
+	for _, t := range sess.evidence.Terminators() {
+		sess.network.AddTerminator(t.ServiceID, t.ServiceName, t.RouterID, t.RouterName)
 	}
-	for _, router := range r.evidence.Routers() {
-		r.network.AddRouter(router.ID, router.Name)
+	for _, router := range sess.evidence.Routers() {
+		sess.network.AddRouter(router.ID, router.Name)
 	}
-	return r.History.BuildNamed(r.network.LogName)
+	return sess.History.BuildNamed(sess.network.LogName)
 }
 
 // dialFacts returns the facts about dials of Analyzer.Service or, if that is empty, about every service whose dials
 // keep failing.
-func (r *Session) dialFacts(history *cluster.History) []*event.Match {
-	r.network.SetNodeNameLookup(history.NodeOf)
+func (sess *Session) dialFacts(history *cluster.History) []*event.Match {
+	sess.network.SetNodeNameLookup(history.NodeOf)
 	logs := dial.NodeResolver{Node: history.NodeOf, End: history.EndOf}
-	if r.analyzer.Service == "" {
-		return r.network.Facts(logs)
+	if sess.analyzer.Service == "" {
+		return sess.network.Facts(logs)
 	}
-	if f := r.network.Fact(r.network.AnalyzeService(r.analyzer.Service), logs); f != nil {
-		return append(r.network.LinkOutageFacts(logs), f)
+	if f := sess.network.Fact(sess.network.AnalyzeService(sess.analyzer.Service), logs); f != nil {
+		return append(sess.network.LinkOutageFacts(logs), f)
 	}
 	return nil
 }

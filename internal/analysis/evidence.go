@@ -11,10 +11,10 @@ import (
 
 // addEvidence parses an evidence file (a configuration, certificate or entity list rather than a log) and records it as
 // a source.
-func (r *Session) addEvidence(file parser.EvidenceFile) {
+func (sess *Session) addEvidence(file parser.EvidenceFile) {
 	source := diagnosis.Source{Name: file.Name, Format: string(file.Kind), Evidence: true, Bytes: int64(len(file.Data))}
 	if file.Err == nil {
-		file.Err = r.evidence.Add(file.Name, file.Kind, file.Data)
+		file.Err = sess.evidence.Add(file.Name, file.Kind, file.Data)
 	}
 	switch {
 	case errors.Is(file.Err, evidence.ErrFull):
@@ -39,16 +39,16 @@ func (r *Session) addEvidence(file parser.EvidenceFile) {
 			source.Events, source.Continuation = 1, source.Lines-1
 		}
 	}
-	r.evidenceSources = append(r.evidenceSources, source)
+	sess.evidenceSources = append(sess.evidenceSources, source)
 }
 
 // appendEvidenceSources adds the evidence files to a result's sources.
-func (r *Session) appendEvidenceSources(result *diagnosis.Result, report *evidence.Report) {
+func (sess *Session) appendEvidenceSources(result *diagnosis.Result, report *evidence.Report) {
 	nodes := map[string]string{} // by source
 	for _, n := range report.Nodes {
 		nodes[n.Source] = n.Name
 	}
-	for _, source := range r.evidenceSources {
+	for _, source := range sess.evidenceSources {
 		if source.Format == string(evidence.KindCertificates) && report.TimeSource == "clock" {
 			result.CheckedAt.Time = report.Time
 		}

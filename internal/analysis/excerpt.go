@@ -14,14 +14,14 @@ const (
 )
 
 // detectExcerpt describes the input if it is only a fragment of a log, and returns nil otherwise.
-func (r *Session) detectExcerpt(sources []diagnosis.Source) *diagnosis.Excerpt {
+func (sess *Session) detectExcerpt(sources []diagnosis.Source) *diagnosis.Excerpt {
 	x := &diagnosis.Excerpt{}
 	records, warnings, span := 0, 0, time.Duration(0)
 	for i := range sources {
 		s := &sources[i]
 		x.Lines += s.Lines - s.Blank
 		records += max(s.Events, int(s.Stored))
-		warnings += r.warnings[s.Name]
+		warnings += sess.warnings[s.Name]
 		span = max(span, s.Last.Sub(s.First.Time))
 		if !s.First.IsZero() && (x.From.IsZero() || s.First.Before(x.From.Time)) {
 			x.From = s.First
@@ -30,7 +30,7 @@ func (r *Session) detectExcerpt(sources []diagnosis.Source) *diagnosis.Excerpt {
 			x.To = s.Last
 		}
 	}
-	x.Filtered = records > 0 && warnings >= records && !r.unfiltered
+	x.Filtered = records > 0 && warnings >= records && !sess.unfiltered
 	// A search for "error" also finds a few lines of lower levels.
 	mostlyWarnings := warnings*10 >= records*8
 	short := records <= maxExcerptRecords || !x.From.IsZero() && span < minLogSpan
@@ -41,10 +41,10 @@ func (r *Session) detectExcerpt(sources []diagnosis.Source) *diagnosis.Excerpt {
 }
 
 // hasOnlyWarnings reports whether every record of some sources is a warning or worse.
-func (r *Session) hasOnlyWarnings(sources []diagnosis.Source) bool {
+func (sess *Session) hasOnlyWarnings(sources []diagnosis.Source) bool {
 	records, warnings := 0, 0
 	for i := range sources {
-		records, warnings = records+sources[i].Events, warnings+r.warnings[sources[i].Name]
+		records, warnings = records+sources[i].Events, warnings+sess.warnings[sources[i].Name]
 	}
 	return records > 0 && warnings == records
 }

@@ -16,20 +16,20 @@ const maxUnfilteredWarnings = 10
 
 // filteredInputCaveats reports input that is missing a whole class of lines and therefore cannot support a healthy
 // verdict. Every OpenZiti process logs many lines below the warning level, unless they were filtered out.
-func (r *Session) filteredInputCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
+func (sess *Session) filteredInputCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
 	records := 0
 	for i := range sources {
 		records += sources[i].Events
 	}
 	isLog := func(s diagnosis.Source) bool { return s.Format != parser.FormatEvents }
 	switch {
-	case r.hasOnlyWarnings(sources) && records > maxUnfilteredWarnings:
+	case sess.hasOnlyWarnings(sources) && records > maxUnfilteredWarnings:
 		return []diagnosis.Unassessed{{
 			ID:     diagnosis.WarningsOnly,
 			Reason: "the logs contain only warnings and errors, and most causes appear in other lines",
 			Need:   "the full logs",
 		}}
-	case records > 0 && r.History.Kept() == 0 && !slices.ContainsFunc(sources, isLog):
+	case records > 0 && sess.History.Kept() == 0 && !slices.ContainsFunc(sources, isLog):
 		return []diagnosis.Unassessed{{
 			ID:     diagnosis.EventsOnly,
 			Reason: "the input is a controller's event stream, which records changes rather than errors",
@@ -88,9 +88,9 @@ func sourceLabel(name string) string {
 }
 
 // collectionFailures returns the hosts and logs that "zlog collect" could not read.
-func (r *Session) collectionFailures() []diagnosis.Unassessed {
+func (sess *Session) collectionFailures() []diagnosis.Unassessed {
 	var limits []diagnosis.Unassessed
-	for _, collection := range r.evidence.Collections() {
+	for _, collection := range sess.evidence.Collections() {
 		for _, m := range collection.Missed {
 			if m.Required {
 				limits = append(limits, diagnosis.Unassessed{

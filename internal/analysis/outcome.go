@@ -12,36 +12,36 @@ import (
 )
 
 // buildOutcome diagnoses the events added so far. all holds the statistics of the sources that were read.
-func (r *Session) buildOutcome(all []diagnosis.Source) *Outcome {
-	a, history := r.analyzer, r.buildHistory()
-	r.connections.Attach(history)
-	unknown := r.unknown.Groups(history.NodeOf)
+func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
+	a, history := sess.analyzer, sess.buildHistory()
+	sess.connections.Attach(history)
+	unknown := sess.unknown.Groups(history.NodeOf)
 	res := &diagnosis.Result{
-		Schema: diagnosis.Schema, Sources: all, Nodes: history.View().Nodes, Unrecognized: r.listUnrecognized(unknown),
+		Schema: diagnosis.Schema, Sources: all, Nodes: history.View().Nodes, Unrecognized: sess.listUnrecognized(unknown),
 		Zlog: diagnosis.Tool{Version: a.Version, Rules: diagnosis.Rules{
 			Files: a.Rules.Files, Signatures: len(a.Rules.Signatures), Diagnoses: len(a.Rules.Diagnoses),
 		}},
 	}
-	out := &Outcome{Result: res, History: history, Network: r.network, Rules: a.Rules}
-	clusters, whole := r.buildScopes(history, all, unknown)
+	out := &Outcome{Result: res, History: history, Network: sess.network, Rules: a.Rules}
+	clusters, whole := sess.buildScopes(history, all, unknown)
 	res.Excerpt = whole.Excerpt
 
 	var missingLogs []diagnosis.Unassessed
 	var views panics.Group // the sections that need only the history are built concurrently with the findings
 	views.Go(func() {
 		res.Wanted, res.Timeline, missingLogs = history.WantedInputs(), history.Lanes(), history.MissingLogLimitations()
-		res.Timeline.StartAt(r.from)
+		res.Timeline.StartAt(sess.from)
 	})
-	filter := a.newFilter(history.Aliases(), r.from, r.to)
+	filter := a.newFilter(history.Aliases(), sess.from, sess.to)
 	decide.Run(decide.Input{
-		Clusters: clusters, Whole: whole, Evidence: r.evidence, Selected: filter.selects,
+		Clusters: clusters, Whole: whole, Evidence: sess.evidence, Selected: filter.selects,
 		Complete: func(_ *diagnosis.Result, report *evidence.Report) {
 			views.Wait()
 			out.Evidence = report
 			filter.applyTimeRange(res)
 			res.Events, res.OmittedEvents = briefTimeline(history, res.Diagnoses)
 			filter.apply(res)
-			r.addSourcesAndLimitations(out, missingLogs)
+			sess.addSourcesAndLimitations(out, missingLogs)
 		},
 	}, res)
 	res.RestoreLineNumbers()
@@ -50,18 +50,18 @@ func (r *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 }
 
 // listUnrecognized returns the groups of unknown messages for a report, each with its underlying error if that is known.
-func (r *Session) listUnrecognized(groups []rules.UnknownGroup) []diagnosis.Unknown {
+func (sess *Session) listUnrecognized(groups []rules.UnknownGroup) []diagnosis.Unknown {
 	list := []diagnosis.Unknown{}
 	for _, g := range groups {
-		if !g.Last.IsZero() && g.Last.Before(r.from) {
+		if !g.Last.IsZero() && g.Last.Before(sess.from) {
 			continue
 		}
-		if why := r.analyzer.Rules.InnermostReason(g.Text); why != nil {
+		if why := sess.analyzer.Rules.InnermostReason(g.Text); why != nil {
 			g.Because = why.Summary
 		}
 		list = append(list, g.Unknown)
 	}
-	if n := r.unknown.Lost(); n > 0 {
+	if n := sess.unknown.Lost(); n > 0 {
 		list = append(list,
 			diagnosis.Unknown{Template: "(more templates than are kept)", Level: "warning", Count: n, Nodes: []string{}})
 	}
@@ -69,10 +69,10 @@ func (r *Session) listUnrecognized(groups []rules.UnknownGroup) []diagnosis.Unkn
 }
 
 // addSourcesAndLimitations completes the list of sources, and adds everything that makes the input incomplete.
-func (r *Session) addSourcesAndLimitations(out *Outcome, missingLogs []diagnosis.Unassessed) {
-	a, res := r.analyzer, out.Result
-	filtered := r.filteredInputCaveats(res.Sources)
-	r.appendEvidenceSources(res, out.Evidence)
+func (sess *Session) addSourcesAndLimitations(out *Outcome, missingLogs []diagnosis.Unassessed) {
+	a, res := sess.analyzer, out.Result
+	filtered := sess.filteredInputCaveats(res.Sources)
+	sess.appendEvidenceSources(res, out.Evidence)
 	for i := range res.Sources {
 		s := &res.Sources[i]
 		if out.ReadFailed = out.ReadFailed || s.Error != ""; s.Node == "" && !s.Evidence {
@@ -84,9 +84,9 @@ func (r *Session) addSourcesAndLimitations(out *Outcome, missingLogs []diagnosis
 		stored = a.Store.Limits(res.Sources)
 	}
 	res.NotAssessable = slices.Concat(mostlyUnparsedCaveats(res.Sources), res.NotAssessable, missingLogs, filtered,
-		r.collectionFailures(), stored, a.overlaps.possibleOverlapCaveats(), droppedLineCaveats(res.Sources),
+		sess.collectionFailures(), stored, a.overlaps.possibleOverlapCaveats(), droppedLineCaveats(res.Sources),
 		newerVersionCaveats(res.Nodes))
-	r.reportSkipped(out)
+	sess.reportSkipped(out)
 }
 
 // maxTimelineEvents is the number of timeline events that a report includes.

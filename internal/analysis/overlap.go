@@ -143,9 +143,9 @@ func sameLog(a, b *diagnosis.Source, matching int, stride int64) bool {
 }
 
 // add records that s shares lines with kept, or only a warning if whole-second timestamps leave that uncertain.
-func (r *overlappingSources) add(s, kept *diagnosis.Source, matching int) {
+func (o *overlappingSources) add(s, kept *diagnosis.Source, matching int) {
 	if s.Fingerprint.Coarse && matching < minMatchingSecondsCoarse {
-		r.uncertain = append(r.uncertain, diagnosis.Unassessed{
+		o.uncertain = append(o.uncertain, diagnosis.Unassessed{
 			ID:   diagnosis.LinesDuplicated,
 			Need: "only one of the two files, if they are the same log",
 			Reason: fmt.Sprintf("%s and %s match where they overlap, but have only whole-second timestamps, "+
@@ -155,34 +155,34 @@ func (r *overlappingSources) add(s, kept *diagnosis.Source, matching int) {
 	}
 	x := overlap{from: kept.First.Time, to: kept.Last.Time, otherSource: kept.Name}
 	x.complete = !s.First.Before(kept.First.Time) && !s.Last.After(kept.Last.Time)
-	r.bySource[s.Name] = append(r.bySource[s.Name], x)
+	o.bySource[s.Name] = append(o.bySource[s.Name], x)
 	if x.complete {
 		duplicate := *s
 		duplicate.Repeats = kept.Name
-		r.duplicates[s.Name] = duplicate
+		o.duplicates[s.Name] = duplicate
 	}
 }
 
 // duplicateStats returns the statistics of a source that is a complete duplicate and need not be read again.
-func (r *overlappingSources) duplicateStats(source string) (diagnosis.Source, bool) {
-	if r == nil {
+func (o *overlappingSources) duplicateStats(source string) (diagnosis.Source, bool) {
+	if o == nil {
 		return diagnosis.Source{}, false
 	}
-	stats, ok := r.duplicates[source]
+	stats, ok := o.duplicates[source]
 	return stats, ok
 }
 
 // isDuplicate reports whether every line of a source is also in another source.
-func (r *overlappingSources) isDuplicate(source string) bool {
-	return r != nil && len(r.bySource[source]) > 0 && r.bySource[source][0].complete
+func (o *overlappingSources) isDuplicate(source string) bool {
+	return o != nil && len(o.bySource[source]) > 0 && o.bySource[source][0].complete
 }
 
 // isDuplicateEvent reports whether e should be skipped because another source also contains it.
-func (r *overlappingSources) isDuplicateEvent(e *event.Event) bool {
-	if r == nil {
+func (o *overlappingSources) isDuplicateEvent(e *event.Event) bool {
+	if o == nil {
 		return false
 	}
-	for _, x := range r.bySource[e.Source] {
+	for _, x := range o.bySource[e.Source] {
 		if x.complete || !e.Time.Before(x.from) && !e.Time.After(x.to) {
 			return true
 		}
@@ -191,18 +191,18 @@ func (r *overlappingSources) isDuplicateEvent(e *event.Event) bool {
 }
 
 // annotate sets s.Repeats to the source that shares lines with s, if there is one.
-func (r *overlappingSources) annotate(s *diagnosis.Source) {
-	if r != nil && len(r.bySource[s.Name]) > 0 {
-		s.Repeats = r.bySource[s.Name][0].otherSource
+func (o *overlappingSources) annotate(s *diagnosis.Source) {
+	if o != nil && len(o.bySource[s.Name]) > 0 {
+		s.Repeats = o.bySource[s.Name][0].otherSource
 	}
 }
 
 // possibleOverlapCaveats returns a warning for each pair of sources that may or may not be the same log.
-func (r *overlappingSources) possibleOverlapCaveats() []diagnosis.Unassessed {
-	if r == nil {
+func (o *overlappingSources) possibleOverlapCaveats() []diagnosis.Unassessed {
+	if o == nil {
 		return nil
 	}
-	return r.uncertain
+	return o.uncertain
 }
 
 // rewindAll prepares the sources for a second pass and reports whether all of them support it.

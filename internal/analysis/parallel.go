@@ -52,15 +52,15 @@ type worker struct {
 	keeper   event.MatchCloner
 }
 
-// readAll reads the sources into r and returns their statistics, in order. It stops early if ctx is canceled.
-func (r *Session) readAll(ctx context.Context, sources []*parser.Source, rec *smallInputRecorder) []diagnosis.Source {
+// readAll reads the sources into sess and returns their statistics, in order. It stops early if ctx is canceled.
+func (sess *Session) readAll(ctx context.Context, sources []*parser.Source, rec *smallInputRecorder) []diagnosis.Source {
 	queue := make(chan *readJob, readWindow)
 	var workers sync.WaitGroup
 	for range min(runtime.GOMAXPROCS(0), readWindow, len(sources)) {
 		workers.Go(func() {
 			w := worker{matchers: map[*rules.Set]*rules.Matcher{}}
 			for j := range queue {
-				j.err = panics.Catch(func() error { w.read(ctx, r, j); return nil })
+				j.err = panics.Catch(func() error { w.read(ctx, sess, j); return nil })
 				close(j.done)
 			}
 		})
@@ -80,7 +80,7 @@ func (r *Session) readAll(ctx context.Context, sources []*parser.Source, rec *sm
 		for ; len(pending) < readWindow && len(sources) > 0 && ctx.Err() == nil; sources = sources[1:] {
 			j := &readJob{
 				source:     sources[0],
-				matchCount: r.History.Kept(),
+				matchCount: sess.History.Kept(),
 				turn:       make(chan struct{}),
 				done:       make(chan struct{}),
 			}
@@ -97,7 +97,7 @@ func (r *Session) readAll(ctx context.Context, sources []*parser.Source, rec *sm
 		if j.err != nil {
 			panic(j.err)
 		}
-		r.merge(j)
+		sess.merge(j)
 		rec.merge(&j.recorder)
 		stats = append(stats, j.stats...)
 	}
@@ -159,8 +159,8 @@ func (f *sessionFork) flushDials() {
 	f.dials = nil
 }
 
-// merge adds the results of a finished job to r.
-func (r *Session) merge(j *readJob) {
+// merge adds the results of a finished job to sess.
+func (sess *Session) merge(j *readJob) {
 	if j.forks == nil { // a copy of another source, which was not read again
 		return
 	}
@@ -174,16 +174,16 @@ func (r *Session) merge(j *readJob) {
 		f.parent.unfiltered = f.parent.unfiltered || f.unfiltered
 	}
 	for _, file := range j.evidence {
-		r.Options.Evidence(file)
+		sess.Options.Evidence(file)
 	}
 	for i := range j.stats {
 		stats := &j.stats[i]
-		if r.analyzer.Store != nil {
-			r.analyzer.Store.AnnotateSource(stats)
+		if sess.analyzer.Store != nil {
+			sess.analyzer.Store.AnnotateSource(stats)
 		}
-		r.analyzer.overlaps.annotate(stats)
-		if !r.analyzer.overlaps.isDuplicate(stats.Name) {
-			r.History.AddSource(*stats)
+		sess.analyzer.overlaps.annotate(stats)
+		if !sess.analyzer.overlaps.isDuplicate(stats.Name) {
+			sess.History.AddSource(*stats)
 		}
 	}
 }

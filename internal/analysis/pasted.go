@@ -44,7 +44,7 @@ func (rec *smallInputRecorder) merge(later *smallInputRecorder) {
 
 // retryAsPastedText analyzes a small input again, treating unparsed lines that a rule recognizes as records. It returns
 // the strict outcome if that is already based on log records, or if nothing more is recognized.
-func (r *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagnosis.Source, strict *Outcome) *Outcome {
+func (sess *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagnosis.Source, strict *Outcome) *Outcome {
 	lines, records, unparsed := 0, 0, 0
 	for i := range sources {
 		s := &sources[i]
@@ -54,10 +54,10 @@ func (r *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagnosis
 	if rec.overflow || lines > maxExcerptRecords || unparsed == 0 || found && records > 0 {
 		return strict
 	}
-	again, matcher := r.analyzer.NewSession(), r.analyzer.Rules.Matcher()
+	again, matcher := sess.analyzer.NewSession(), sess.analyzer.Rules.Matcher()
 	pasted := map[event.Position]bool{}
 	for to := again; to != nil; to = to.trusted {
-		to.evidence, to.evidenceSources, to.pasted = r.evidence, r.evidenceSources, pasted
+		to.evidence, to.evidenceSources, to.pasted = sess.evidence, sess.evidenceSources, pasted
 	}
 	recognized := map[string]int{}
 	for i := range rec.events {

@@ -13,15 +13,15 @@ import (
 
 // buildScopes returns the input of each cluster, and that of all clusters together. With several clusters, one more
 // scope holds what belongs to none or concerns several.
-func (r *Session) buildScopes(
+func (sess *Session) buildScopes(
 	history *cluster.History, all []diagnosis.Source, unknown []rules.UnknownGroup,
 ) (scopes []*finding.Scope, whole *finding.Scope) {
-	parts, dials := history.Parts(), r.dialFacts(history)
+	parts, dials := history.Parts(), sess.dialFacts(history)
 	if len(parts) == 1 {
-		whole = r.newScope(history, all, history.View(), dials)
+		whole = sess.newScope(history, all, history.View(), dials)
 		scopes = []*finding.Scope{whole}
 	} else {
-		whole = r.newScope(history, all, history.View(), nil)
+		whole = sess.newScope(history, all, history.View(), nil)
 		for _, p := range parts {
 			var own []*event.Match
 			dials = slices.DeleteFunc(dials, func(f *event.Match) bool {
@@ -31,18 +31,18 @@ func (r *Session) buildScopes(
 				}
 				return here
 			})
-			s := r.newScope(p.History, p.Sources, p.View(), own)
+			s := sess.newScope(p.History, p.Sources, p.View(), own)
 			if s.Cluster, s.ClusterID = p.Name, p.ID; p.Name == "" {
 				s.Excerpt, s.WarningsOnly = whole.Excerpt, whole.WarningsOnly
 			}
 			scopes = append(scopes, s)
 		}
-		rest := r.newScope(history, all, cluster.View{Facts: history.CrossClusterFacts(), Nodes: whole.Nodes}, dials)
+		rest := sess.newScope(history, all, cluster.View{Facts: history.CrossClusterFacts(), Nodes: whole.Nodes}, dials)
 		rest.History, rest.Blind = nil, history.MixedSources()
 		scopes = append(scopes, rest)
 	}
 	for _, g := range unknown {
-		if !r.analyzer.Accepted.AcceptsUnknown(g.Unknown) {
+		if !sess.analyzer.Accepted.AcceptsUnknown(g.Unknown) {
 			i := slices.IndexFunc(scopes, func(s *finding.Scope) bool { return s.Node(g.Node).Name != "" })
 			s := scopes[(i+len(scopes))%len(scopes)] // the last scope, if its log belongs to no node
 			s.Unknown = append(s.Unknown, g)
@@ -51,14 +51,14 @@ func (r *Session) buildScopes(
 	return scopes, whole
 }
 
-func (r *Session) newScope(h *cluster.History, sources []diagnosis.Source, v cluster.View, dials []*event.Match) *finding.Scope {
+func (sess *Session) newScope(h *cluster.History, sources []diagnosis.Source, v cluster.View, dials []*event.Match) *finding.Scope {
 	return &finding.Scope{
-		Logs: solve.NewLogs(r.analyzer.Rules, solve.Input{
+		Logs: solve.NewLogs(sess.analyzer.Rules, solve.Input{
 			Matches: v.Matches, Facts: slices.Concat(v.Facts, dials), Nodes: v.Nodes,
 			Missing: h.IncompleteLogReason, End: h.EndOf, NodeName: h.ResolveName,
 		}),
-		History: h, Sources: sources, Dials: r.network.Incident, Since: r.from,
-		Excerpt: r.detectExcerpt(sources), WarningsOnly: r.hasOnlyWarnings(sources), Pasted: r.pasted,
+		History: h, Sources: sources, Dials: sess.network.Incident, Since: sess.from,
+		Excerpt: sess.detectExcerpt(sources), WarningsOnly: sess.hasOnlyWarnings(sources), Pasted: sess.pasted,
 		Blind: append(h.MixedSources(), h.UnreachableMembers()...),
 	}
 }

@@ -95,17 +95,17 @@ func (a *Analyzer) newSingleSession() *Session {
 }
 
 // addDial records a match that is about dials or connections.
-func (r *Session) addDial(m *event.Match) {
-	r.network.Add(m)
-	r.connections.Add(m)
+func (sess *Session) addDial(m *event.Match) {
+	sess.network.Add(m)
+	sess.connections.Add(m)
 }
 
 // newEventHandler returns a function that adds an event's matches to the history, or counts the event as unrecognized.
-func (r *Session) newEventHandler(matcher *rules.Matcher, addDial func(*event.Match)) func(*event.Event) {
-	set, from, to, repeats := r.analyzer.Rules, r.from, r.to, r.analyzer.overlaps
+func (sess *Session) newEventHandler(matcher *rules.Matcher, addDial func(*event.Match)) func(*event.Event) {
+	set, from, to, repeats := sess.analyzer.Rules, sess.from, sess.to, sess.analyzer.overlaps
 	return func(e *event.Event) {
 		if !e.Loose && (e.Level >= event.LevelWarning || e.Level == event.LevelUnknown) {
-			r.warnings[e.Source]++
+			sess.warnings[e.Source]++
 		}
 		if !to.IsZero() && e.Time.After(to) || repeats.isDuplicateEvent(e) {
 			return
@@ -113,31 +113,31 @@ func (r *Session) newEventHandler(matcher *rules.Matcher, addDial func(*event.Ma
 		explained := false
 		for _, m := range matcher.Match(e) {
 			if dial.IsDialMatch(m) {
-				if !r.analyzer.ClipDials || e.Time.IsZero() || !e.Time.Before(from) {
+				if !sess.analyzer.ClipDials || e.Time.IsZero() || !e.Time.Before(from) {
 					addDial(m)
 				}
 				continue
 			}
 			// The process exits after a fatal line, whatever a rule says about the same text at another level.
 			explained = explained || e.Level < event.LevelFatal || set.Signature(m.Signature).Severity != diagnosis.Info
-			r.unfiltered = r.unfiltered || m.Effect == effect.ServiceStarted
-			r.History.Add(m)
+			sess.unfiltered = sess.unfiltered || m.Effect == effect.ServiceStarted
+			sess.History.Add(m)
 		}
 		if !explained {
-			r.unknown.Add(e)
+			sess.unknown.Add(e)
 		}
 	}
 }
 
 // ApplyTimeWindow resolves Since and Until, which may be relative to the end of the logs, and drops the matches after
 // Until. Those before Since stay, because an incident that began earlier may still be ongoing.
-func (r *Session) ApplyTimeWindow() {
-	if a := r.analyzer; !a.Since.IsAbsolute() || !a.Until.IsAbsolute() {
-		begin, end := r.History.Span()
-		r.from, r.to = a.Since.Resolve(begin, end), a.Until.Resolve(begin, end)
+func (sess *Session) ApplyTimeWindow() {
+	if a := sess.analyzer; !a.Since.IsAbsolute() || !a.Until.IsAbsolute() {
+		begin, end := sess.History.Span()
+		sess.from, sess.to = a.Since.Resolve(begin, end), a.Until.Resolve(begin, end)
 	}
-	r.History.SetTimeRange(r.from, r.to)
-	r.unknown.DropAfter(r.to)
+	sess.History.SetTimeRange(sess.from, sess.to)
+	sess.unknown.DropAfter(sess.to)
 }
 
 // In follow mode, the history is trimmed to minLiveMatches once it exceeds maxLiveMatches. Diagnosing that many matches
@@ -148,10 +148,10 @@ const (
 )
 
 // TrimMatches bounds memory in follow mode by dropping the oldest matches, except those for which hold returns true.
-func (r *Session) TrimMatches(hold func(source string, line int) bool) {
-	for ; r != nil; r = r.trusted {
-		if r.History.Kept() > maxLiveMatches {
-			r.History.Evict(minLiveMatches, hold)
+func (sess *Session) TrimMatches(hold func(source string, line int) bool) {
+	for ; sess != nil; sess = sess.trusted {
+		if sess.History.Kept() > maxLiveMatches {
+			sess.History.Evict(minLiveMatches, hold)
 		}
 	}
 }
@@ -159,17 +159,17 @@ func (r *Session) TrimMatches(hold func(source string, line int) bool) {
 // Diagnose returns the outcome for the events added so far, and lists in it the findings that LocalRulesFile hides. If
 // there are any and NoIgnore is set, it returns the outcome without that file instead. all holds the statistics of the
 // sources; growing means that they are still being written.
-func (r *Session) Diagnose(all []diagnosis.Source, growing bool) *Outcome {
-	o := r.buildOutcome(slices.Clone(all))
-	if r.trusted == nil {
+func (sess *Session) Diagnose(all []diagnosis.Source, growing bool) *Outcome {
+	o := sess.buildOutcome(slices.Clone(all))
+	if sess.trusted == nil {
 		return o
 	}
-	r.trusted.History.SetSources(all, growing)
-	r.trusted.ApplyTimeWindow()
-	without := r.trusted.buildOutcome(all)
+	sess.trusted.History.SetSources(all, growing)
+	sess.trusted.ApplyTimeWindow()
+	without := sess.trusted.buildOutcome(all)
 	before := len(o.Result.Hidden.Findings)
 	o.Result.RecordSuppressed(LocalRulesFile, without.Result)
-	if r.analyzer.NoIgnore && len(o.Result.Hidden.Findings) > before {
+	if sess.analyzer.NoIgnore && len(o.Result.Hidden.Findings) > before {
 		return without
 	}
 	return o

@@ -11,7 +11,7 @@ import (
 
 // reportSkipped notes on each source what was not read or not checked. If that may hide a problem, it is a limitation
 // of the input.
-func (r *Session) reportSkipped(out *Outcome) {
+func (sess *Session) reportSkipped(out *Outcome) {
 	result, reasons := out.Result, skipReasons(out)
 	files := 0
 	for i := range result.Sources {
@@ -23,7 +23,7 @@ func (r *Session) reportSkipped(out *Outcome) {
 			if s.Notice != "" && !strings.HasSuffix(s.Notice, ".") {
 				s.Notice += "."
 			}
-			s.Notice = strings.TrimSpace(s.Notice + " " + r.describeSkip(reason))
+			s.Notice = strings.TrimSpace(s.Notice + " " + sess.describeSkip(reason))
 		}
 		if slices.ContainsFunc(s.Skipped, evidence.MayHideProblem) {
 			files++
@@ -85,8 +85,8 @@ func unrecognizedSources(out *Outcome) []string {
 }
 
 // describeSkip returns the pack's wording for a reason: what was skipped and what to do.
-func (r *Session) describeSkip(reason evidence.Reason) string {
-	set := r.analyzer.Rules
+func (sess *Session) describeSkip(reason evidence.Reason) string {
+	set := sess.analyzer.Rules
 	recipe := set.Recipe(string(reason))
 	if recipe == nil {
 		return string(reason)

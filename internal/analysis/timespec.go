@@ -108,22 +108,22 @@ func ParseTime(s string) (time.Time, error) {
 }
 
 // IsAbsolute reports whether the time can be resolved without reading the logs.
-func (w TimeSpec) IsAbsolute() bool { return w.before == 0 && !w.isTimeOfDay && w.day == 0 }
+func (s TimeSpec) IsAbsolute() bool { return s.before == 0 && !s.isTimeOfDay && s.day == 0 }
 
 // Resolve returns the absolute time for logs that cover begin to end. A time of day resolves to its last occurrence
 // within the logs or, if there is none, to the day on which they end.
-func (w TimeSpec) Resolve(begin, end time.Time) time.Time {
+func (s TimeSpec) Resolve(begin, end time.Time) time.Time {
 	switch {
-	case w.before > 0:
-		return end.Add(-w.before)
-	case w.day > 0:
+	case s.before > 0:
+		return end.Add(-s.before)
+	case s.day > 0:
 		y, m, d := end.UTC().Date()
-		return time.Date(y, m, d-w.day+1, 0, 0, 0, 0, time.UTC)
-	case !w.isTimeOfDay:
-		return w.at
+		return time.Date(y, m, d-s.day+1, 0, 0, 0, 0, time.UTC)
+	case !s.isTimeOfDay:
+		return s.at
 	}
 	y, m, d := end.UTC().Date()
-	at := time.Date(y, m, d, w.at.Hour(), w.at.Minute(), w.at.Second(), w.at.Nanosecond(), time.UTC)
+	at := time.Date(y, m, d, s.at.Hour(), s.at.Minute(), s.at.Second(), s.at.Nanosecond(), time.UTC)
 	if before := at.AddDate(0, 0, -1); at.After(end) && !before.Before(begin) {
 		return before
 	}

@@ -23,11 +23,11 @@ const maxExcerptGap = 2 * time.Second
 // lineSet holds line numbers by log name.
 type lineSet map[string]map[int]bool
 
-func (k lineSet) add(source string, from, to int) {
-	m := k[source]
+func (s lineSet) add(source string, from, to int) {
+	m := s[source]
 	if m == nil {
 		m = map[int]bool{}
-		k[source] = m
+		s[source] = m
 	}
 	for l := max(from, 1); l <= to; l++ {
 		m[l] = true
@@ -35,9 +35,9 @@ func (k lineSet) add(source string, from, to int) {
 }
 
 // inSource returns the line numbers of all logs in a source.
-func (k lineSet) inSource(source string) map[int]bool {
+func (s lineSet) inSource(source string) map[int]bool {
 	out := map[int]bool{}
-	for name, lines := range k {
+	for name, lines := range s {
 		if belongsTo(name, source) {
 			maps.Copy(out, lines)
 		}
@@ -111,16 +111,16 @@ func (rep *Report) selectExcerpt(ctx context.Context) lineSet {
 
 // addRaftEntries adds every node's line for each Raft entry that is already kept for one node. Otherwise the excerpt
 // would suggest that the other nodes never applied it.
-func (k lineSet) addRaftEntries(o *analysis.Outcome) {
+func (s lineSet) addRaftEntries(o *analysis.Outcome) {
 	kept := map[uint64]bool{}
 	for e := range o.History.Entries {
-		if k[e.Source][e.Line] {
+		if s[e.Source][e.Line] {
 			kept[e.Index] = true
 		}
 	}
 	for e := range o.History.Entries {
 		if kept[e.Index] {
-			k.add(e.Source, e.Line, e.Line)
+			s.add(e.Source, e.Line, e.Line)
 		}
 	}
 }

@@ -116,10 +116,10 @@ type contents struct {
 }
 
 // scan reads the whole bundle.
-func (b Reader) scan() (*contents, error) {
+func (read Reader) scan() (*contents, error) {
 	c := &contents{files: map[string]diagnosis.BundleFile{}}
 	metadata := map[string]*[]byte{manifestFile: &c.manifest, reportFile: &c.report}
-	return c, b.walk(func(name string, r io.Reader) (err error) {
+	return c, read.walk(func(name string, r io.Reader) (err error) {
 		if _, ok := c.files[name]; ok {
 			return fmt.Errorf("%q appears twice", rootDir+name)
 		}
@@ -158,10 +158,10 @@ func archiveReader(data *io.SectionReader) Reader {
 }
 
 // walk visits each file under its name relative to the directory that contains the manifest.
-func (b Reader) walk(visit func(name string, r io.Reader) error) error {
+func (read Reader) walk(visit func(name string, r io.Reader) error) error {
 	root := rootDir
 	found := false
-	err := b(func(name string, _ io.Reader) error {
+	err := read(func(name string, _ io.Reader) error {
 		if dir, file := path.Split(name); file == manifestFile && (!found || len(dir) < len(root)) {
 			root, found = dir, true
 		}
@@ -170,7 +170,7 @@ func (b Reader) walk(visit func(name string, r io.Reader) error) error {
 	if err != nil {
 		return err
 	}
-	return b(func(name string, r io.Reader) error {
+	return read(func(name string, r io.Reader) error {
 		inside, ok := strings.CutPrefix(name, root)
 		if !ok || !filepath.IsLocal(inside) || strings.ContainsAny(inside, "\\\x00\n") {
 			return fmt.Errorf("%q is outside the bundle", name)

@@ -147,10 +147,10 @@ func (rep *Report) learnPrivateValues(ctx context.Context) {
 func memberKey(source string, member int) string { return fmt.Sprintf("%s\x00%d", source, member) }
 
 // omitLongLines replaces quotations of lines that are too long to redact with a notice.
-func (x logIndex) omitLongLines(r *diagnosis.Result) {
+func (l logIndex) omitLongLines(r *diagnosis.Result) {
 	omit := func(source string, line int, text *string) {
 		for n := line; n <= line+strings.Count(*text, "\n"); n++ {
-			if size := x.longLines[source][n]; size > 0 {
+			if size := l.longLines[source][n]; size > 0 {
 				*text = redact.LongLineNotice(size)
 				return
 			}

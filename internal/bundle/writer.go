@@ -208,10 +208,10 @@ type spooledLog struct {
 	hash         hash.Hash
 }
 
-func (c *spooledLog) write(p []byte) {
-	n, _ := c.spool.Write(p) // Flush reports the error
-	c.hash.Write(p[:n])
-	c.size += int64(n)
+func (l *spooledLog) write(p []byte) {
+	n, _ := l.spool.Write(p) // Flush reports the error
+	l.hash.Write(p[:n])
+	l.size += int64(n)
 }
 
 // copyLogs makes a redacted copy of each log. Unless keep is nil, the lines that are not in it are left blank, which

@@ -21,9 +21,9 @@ const maxStartupMatches = 8
 // or two logs were concatenated, and neither the order of events nor the length of a silence is reliable there.
 //
 //	19:02:11  19:02:40  19:01:12  19:01:30     no restart in between
-func (s *History) backwardClockJumpCaveats() []diagnosis.Unassessed {
+func (hist *History) backwardClockJumpCaveats() []diagnosis.Unassessed {
 	var out []diagnosis.Unassessed
-	for _, n := range s.Nodes {
+	for _, n := range hist.Nodes {
 		if before, after := n.findBackwardJump(); after != nil {
 			reason := fmt.Sprintf("timestamps in the log from %s go back from %s to %s at line %d without a restart, "+
 				"so the order of nearby events is uncertain. The clock may have been set back, or two logs may have "+

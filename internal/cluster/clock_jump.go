@@ -24,9 +24,9 @@ const (
 )
 
 // forwardClockJumpCaveats reports the nodes whose timestamps jump forward without a restart.
-func (s *History) forwardClockJumpCaveats() []diagnosis.Unassessed {
+func (hist *History) forwardClockJumpCaveats() []diagnosis.Unassessed {
 	var out []diagnosis.Unassessed
-	for _, n := range s.Nodes {
+	for _, n := range hist.Nodes {
 		if n.clockJump > 0 {
 			reason := fmt.Sprintf("timestamps in the log from %s jump %s ahead of the other nodes at line %d without "+
 				"a restart, so the order of nearby events is uncertain. A clock was probably changed",
@@ -39,12 +39,12 @@ func (s *History) forwardClockJumpCaveats() []diagnosis.Unassessed {
 }
 
 // detectClockJumps records, for each node, whether its clock jumped relative to the other nodes.
-func (s *History) detectClockJumps() {
-	if len(s.Nodes) < 2 {
+func (hist *History) detectClockJumps() {
+	if len(hist.Nodes) < 2 {
 		return // nothing to compare with, so avoid sorting the entries
 	}
 	theirs := map[*Node][]appliedEntry{}
-	for _, n := range s.Nodes {
+	for _, n := range hist.Nodes {
 		if all := n.sortedEntries(); len(all) >= 2*jumpMinEntries {
 			theirs[n] = all
 		}
@@ -52,20 +52,20 @@ func (s *History) detectClockJumps() {
 	if len(theirs) < 2 {
 		return
 	}
-	for _, n := range s.Nodes {
-		n.clockJump, n.jumpLine, n.beforeJump = s.findClockJump(n, theirs)
+	for _, n := range hist.Nodes {
+		n.clockJump, n.jumpLine, n.beforeJump = hist.findClockJump(n, theirs)
 	}
 }
 
 // findClockJump returns how far n's clock jumped (negative for backward), the line number of the jump, and the last
 // match before it. It returns 0 if there is no jump or if another node's entries contradict it.
-func (s *History) findClockJump(
+func (hist *History) findClockJump(
 	n *Node, theirs map[*Node][]appliedEntry,
 ) (by time.Duration, line int, before *event.Match) {
 	for _, st := range n.streams {
 		var all []sharedEntries
 		for _, o := range n.witnesses {
-			if o.ID != n.ID && !s.inDifferentClusters(o, n) {
+			if o.ID != n.ID && !hist.inDifferentClusters(o, n) {
 				all = append(all, st.pairEntries(theirs[o]))
 			}
 		}

@@ -10,18 +10,18 @@ import (
 )
 
 // addHistoryConflictFacts adds the fact history-conflict: two nodes applied different commands at the same Raft index.
-func (s *History) addHistoryConflictFacts() {
+func (hist *History) addHistoryConflictFacts() {
 	type first struct {
 		a appliedEntry
 		n *Node
 		s *stream
 	}
-	if len(s.Nodes) < 2 {
+	if len(hist.Nodes) < 2 {
 		return
 	}
 	seen := map[uint64]first{}
 	reported := map[string]bool{}
-	for _, n := range s.Nodes {
+	for _, n := range hist.Nodes {
 		for _, st := range n.streams {
 			for _, a := range st.applied {
 				o, ok := seen[a.index]
@@ -30,7 +30,7 @@ func (s *History) addHistoryConflictFacts() {
 					continue
 				}
 				if o.n == n || o.a.kind == a.kind || a.kind == 0 || reported[o.n.Name+"\x00"+n.Name] ||
-					s.inDifferentClusters(o.n, n) || !s.haveInteracted(o.n, n) {
+					hist.inDifferentClusters(o.n, n) || !hist.haveInteracted(o.n, n) {
 					continue
 				}
 				reported[o.n.Name+"\x00"+n.Name] = true
@@ -50,10 +50,10 @@ func (s *History) addHistoryConflictFacts() {
 						Last:      a.at(),
 						LastAt:    a.at().Add(-n.Offset),
 						Count:     1,
-						Text:      "index " + strconv.Itoa(int(a.index)) + ": " + s.commandNames[a.kind],
+						Text:      "index " + strconv.Itoa(int(a.index)) + ": " + hist.commandNames[a.kind],
 					}
 				}
-				s.addFact("history-conflict", here.n.Name, here.a.at().Add(-here.n.Offset),
+				hist.addFact("history-conflict", here.n.Name, here.a.at().Add(-here.n.Offset),
 					fields("index", strconv.Itoa(int(a.index)), "other", there.n.Name),
 					line(here.n, here.s, here.a), line(there.n, there.s, there.a))
 			}
@@ -63,7 +63,7 @@ func (s *History) addHistoryConflictFacts() {
 
 // inDifferentClusters reports whether two nodes are known to be in separate clusters: each has a cluster ID or appears
 // in a Raft configuration, and no configuration contains both.
-func (s *History) inDifferentClusters(a, b *Node) bool {
+func (hist *History) inDifferentClusters(a, b *Node) bool {
 	if (a.ClusterID != "" || len(a.configIDs) > 0) && (b.ClusterID != "" || len(b.configIDs) > 0) {
 		for i, k := 0, 0; i < len(a.configIDs) && k < len(b.configIDs); {
 			switch {
@@ -82,10 +82,10 @@ func (s *History) inDifferentClusters(a, b *Node) bool {
 
 // indexMemberships sets each node's configIDs to the configurations that it logged or appears in. A configuration that
 // one node logs repeatedly has a single ID.
-func (s *History) indexMemberships() {
+func (hist *History) indexMemberships() {
 	type list struct{ node, servers string }
 	known := map[list]bool{}
-	for _, m := range s.memberships {
+	for _, m := range hist.memberships {
 		l := list{m.node, m.match.Capture("servers") + m.match.Capture("list")}
 		if known[l] {
 			continue
@@ -97,21 +97,21 @@ func (s *History) indexMemberships() {
 				n.configIDs = append(n.configIDs, number)
 			}
 		}
-		addTo(s.node(m.node))
+		addTo(hist.node(m.node))
 		for _, sv := range m.servers {
-			for _, n := range s.index.allByID[sv.id] {
+			for _, n := range hist.index.allByID[sv.id] {
 				addTo(n)
 			}
 		}
 	}
-	for _, n := range s.Nodes {
+	for _, n := range hist.Nodes {
 		slices.Sort(n.configIDs)
 	}
 }
 
 // haveInteracted reports whether two nodes share a cluster ID, or one logged the other as a peer, member or leader.
 // Otherwise they may belong to unrelated clusters, whose entries are expected to differ.
-func (s *History) haveInteracted(a, b *Node) bool {
+func (hist *History) haveInteracted(a, b *Node) bool {
 	if a.ClusterID != "" && a.ClusterID == b.ClusterID {
 		return true
 	}
@@ -142,19 +142,19 @@ const applyResultDelay = time.Second
 
 // addApplyDisagreementFacts adds the fact apply-disagreement: an entry failed on one node and succeeded on another. An
 // entry is logged before its result is known, so success requires that the log continues.
-func (s *History) addApplyDisagreementFacts() {
+func (hist *History) addApplyDisagreementFacts() {
 	type failure struct {
 		node *Node
 		m    *event.Match
 	}
 	failed := map[uint64][]failure{}
-	for _, m := range s.significant {
+	for _, m := range hist.significant {
 		if i := parseUint(m.Capture("index")); m.Effect == effect.ApplyFailed && i > 0 {
-			failed[i] = append(failed[i], failure{s.node(m.Node), m})
+			failed[i] = append(failed[i], failure{hist.node(m.Node), m})
 		}
 	}
 	reported := map[string]bool{}
-	for _, n := range s.Nodes {
+	for _, n := range hist.Nodes {
 		for _, st := range n.streams {
 			for k, a := range st.applied {
 				fs := failed[a.index]
@@ -170,7 +170,7 @@ func (s *History) addApplyDisagreementFacts() {
 				reported[n.Name] = true
 				captures := fields("index", strconv.Itoa(int(a.index)), "other", n.Name,
 					"error", fs[0].m.Capture("error"))
-				s.addFact("apply-disagreement", fs[0].node.Name, event.Later(fs[0].m.At, a.at().Add(-n.Offset)), captures,
+				hist.addFact("apply-disagreement", fs[0].node.Name, event.Later(fs[0].m.At, a.at().Add(-n.Offset)), captures,
 					fs[0].m)
 			}
 		}

@@ -10,20 +10,20 @@ import (
 
 // addDataLossFacts adds the fact blank-again: a member that had Raft state starts without it. This is expected after
 // the member was removed, and does not apply to a second process with the same ID.
-func (s *History) addDataLossFacts(n *Node) {
+func (hist *History) addDataLossFacts(n *Node) {
 	var state, before *event.Match // evidence of Raft state, and the previous uninitialized startup
 	for _, m := range n.significant {
 		switch {
 		case m.Effect == effect.Blank:
 			if state == nil {
-				state = s.findMemberListing(n, before, m)
+				state = hist.findMemberListing(n, before, m)
 			}
-			if state != nil && !s.removedBetween(n, state.At, m.At) && !n.previousExitInGap(m.At) {
+			if state != nil && !hist.removedBetween(n, state.At, m.At) && !n.previousExitInGap(m.At) {
 				removal := "none"
-				if !s.leaderLogCovers(n, state.At, m.At) {
+				if !hist.leaderLogCovers(n, state.At, m.At) {
 					removal = "unseen"
 				}
-				s.addFact("blank-again", n.Name, m.At, fields("id", n.ID, "removal", removal), m, state)
+				hist.addFact("blank-again", n.Name, m.At, fields("id", n.ID, "removal", removal), m, state)
 			}
 			state, before = nil, m
 		case len(parseServers(m.Capture("servers"))) > 0, m.Effect == effect.BecameLeader, m.Effect == effect.LogShort:
@@ -46,7 +46,7 @@ func (n *Node) previousExitInGap(at time.Time) bool {
 
 // addRollbackFact adds the fact rolled-back: a node's Raft log ends before an entry that it had already applied, so its
 // data directory was restored from an older copy.
-func (s *History) addRollbackFact(n *Node) {
+func (hist *History) addRollbackFact(n *Node) {
 	for _, m := range n.significant {
 		if m.Effect != effect.LogShort || parseUint(m.Capture("last")) == 0 { // an empty log is reported as blank-again
 			continue
@@ -55,7 +55,7 @@ func (s *History) addRollbackFact(n *Node) {
 		if started := n.lastRestartBefore(m.At); known && started != nil &&
 			had > parseUint(m.Capture("last"))+minMissingEntries {
 			captures := fields("last", m.Capture("last"), "had", strconv.Itoa(int(had)))
-			s.addFact("rolled-back", n.Name, m.At, captures, m, started)
+			hist.addFact("rolled-back", n.Name, m.At, captures, m, started)
 			return
 		}
 	}
@@ -75,13 +75,13 @@ func (n *Node) lastRestartBefore(at time.Time) *event.Match {
 // findMemberListing returns a line in which another node lists n as a member, at n's address, or nil. The line must lie
 // between before and blank, two startups at which n had no Raft state; before may be nil. The clocks must be aligned. A
 // newly added member has no state yet, so if before is set, n must have applied an entry since.
-func (s *History) findMemberListing(n *Node, before, blank *event.Match) *event.Match {
-	if n.Pairs < minPairs || n.ID == "" || s.hasConcurrentDuplicate(n) ||
+func (hist *History) findMemberListing(n *Node, before, blank *event.Match) *event.Match {
+	if n.Pairs < minPairs || n.ID == "" || hist.hasConcurrentDuplicate(n) ||
 		before != nil && !n.appliedBetween(before.At, blank.At) {
 		return nil
 	}
 	var found *event.Match
-	for _, mb := range s.memberships {
+	for _, mb := range hist.memberships {
 		if mb.node == n.Name || mb.at.After(blank.At.Add(-2*time.Second)) || before != nil && mb.at.Before(before.At) {
 			continue
 		}
@@ -114,9 +114,9 @@ func (n *Node) appliedBetween(from, to time.Time) bool {
 
 // leaderLogCovers reports whether another node was leader between two times and has no gap there, so that its log would
 // show a removal.
-func (s *History) leaderLogCovers(n *Node, from, to time.Time) bool {
-	for _, r := range s.tenures {
-		o := s.node(r.node)
+func (hist *History) leaderLogCovers(n *Node, from, to time.Time) bool {
+	for _, r := range hist.tenures {
+		o := hist.node(r.node)
 		if o == nil || o == n || r.from.After(to) || r.to.Before(from) {
 			continue
 		}
@@ -132,8 +132,8 @@ func (s *History) leaderLogCovers(n *Node, from, to time.Time) bool {
 }
 
 // removedBetween reports whether n was removed from the cluster between two times.
-func (s *History) removedBetween(n *Node, from, to time.Time) bool {
-	for _, m := range s.significant {
+func (hist *History) removedBetween(n *Node, from, to time.Time) bool {
+	for _, m := range hist.significant {
 		if isRemoval(m) && n.ID != "" && m.Capture("member") == n.ID && m.At.After(from) && m.At.Before(to) {
 			return true
 		}

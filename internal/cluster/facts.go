@@ -17,41 +17,41 @@ var Facts = []string{
 	"removed-running", "link-up", "came-up", "never-met", "returned",
 }
 
-func (s *History) deriveFacts() {
-	for _, n := range s.Nodes {
-		s.addRestartFacts(n)
-		s.addKilledAtEndFact(n)
-		s.addRouterRestartFacts(n)
-		s.addStartupFacts(n)
-		s.addDataLossFacts(n)
-		s.addRollbackFact(n)
-		s.addFrozenFacts(n)
-		s.addStuckStartFacts(n)
-		s.addParticipationFacts(n)
-		s.addAbandonedAddressFacts(n)
+func (hist *History) deriveFacts() {
+	for _, n := range hist.Nodes {
+		hist.addRestartFacts(n)
+		hist.addKilledAtEndFact(n)
+		hist.addRouterRestartFacts(n)
+		hist.addStartupFacts(n)
+		hist.addDataLossFacts(n)
+		hist.addRollbackFact(n)
+		hist.addFrozenFacts(n)
+		hist.addStuckStartFacts(n)
+		hist.addParticipationFacts(n)
+		hist.addAbandonedAddressFacts(n)
 	}
-	s.addLeadershipFacts()
-	s.addLeaderlessFacts()
-	s.addLinkFacts()
-	s.addSameIDFacts()
-	s.addReplacementFacts()
-	s.addAddressChangeFacts()
-	s.addRemovedRunningFacts()
-	s.addHistoryConflictFacts()
-	s.addApplyDisagreementFacts()
-	s.addVersionFacts()
-	s.addClockSkewFacts()
+	hist.addLeadershipFacts()
+	hist.addLeaderlessFacts()
+	hist.addLinkFacts()
+	hist.addSameIDFacts()
+	hist.addReplacementFacts()
+	hist.addAddressChangeFacts()
+	hist.addRemovedRunningFacts()
+	hist.addHistoryConflictFacts()
+	hist.addApplyDisagreementFacts()
+	hist.addVersionFacts()
+	hist.addClockSkewFacts()
 }
 
 // addParticipationFacts adds the fact took-part: the node was active in a cluster at some point, even if little of its
 // log remains.
-func (s *History) addParticipationFacts(n *Node) {
+func (hist *History) addParticipationFacts(n *Node) {
 	report := func(how string, m *event.Match) {
 		at := n.First
 		if m != nil {
 			at = m.At
 		}
-		s.addFact("took-part", n.Name, at, fields("how", how), m)
+		hist.addFact("took-part", n.Name, at, fields("how", how), m)
 	}
 	for _, m := range n.significant {
 		switch m.Effect {
@@ -72,10 +72,10 @@ func (s *History) addParticipationFacts(n *Node) {
 			break
 		}
 	}
-	for _, m := range s.mentionsOf(n) {
+	for _, m := range hist.mentionsOf(n) {
 		switch {
 		// a leader replicates to it
-		case m.Effect == effect.Replicating && s.findNode(m.Capture("peer"), m.Capture("address")) == n:
+		case m.Effect == effect.Replicating && hist.findNode(m.Capture("peer"), m.Capture("address")) == n:
 			report("replicated", m)
 			return
 		case m.Effect == effect.BecameFollower && n.ID != "" && m.Capture("leader") == n.ID:
@@ -102,23 +102,23 @@ func firstStartup(n *Node) *event.Match {
 
 // addClockSkewFacts adds the fact clock-skew: a node's clock jumped while it ran, or is off by more than two seconds. A
 // multiple of 15 minutes is a time zone and does not count.
-func (s *History) addClockSkewFacts() {
-	for _, n := range s.Nodes {
+func (hist *History) addClockSkewFacts() {
+	for _, n := range hist.Nodes {
 		if n.clockJump != 0 {
 			captures := fields("offset", n.clockJump.Round(100*time.Millisecond).String(),
 				"pairs", strconv.Itoa(n.Pairs), "line", strconv.Itoa(n.jumpLine))
-			s.addFact("clock-skew", n.Name, n.First, captures, n.beforeJump)
+			hist.addFact("clock-skew", n.Name, n.First, captures, n.beforeJump)
 			continue
 		}
 		if distanceFromTimeZone(n.Offset) > 2*time.Second {
 			captures := fields("offset", n.Offset.Round(100*time.Millisecond).String(), "pairs", strconv.Itoa(n.Pairs))
-			s.addFact("clock-skew", n.Name, n.First, captures, firstStartup(n))
+			hist.addFact("clock-skew", n.Name, n.First, captures, firstStartup(n))
 		}
 	}
 }
 
 // finalState returns a node's state at the end of its log.
-func (s *History) finalState(n *Node) string {
+func (hist *History) finalState(n *Node) string {
 	state := "unknown"
 	for _, m := range n.significant {
 		switch m.Effect {

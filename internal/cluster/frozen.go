@@ -28,7 +28,7 @@ var resumeEffects = effectSet(effect.SteppedDown, effect.LostLeader, effect.Cont
 //
 //	peers   ··✗ lost contact ✗✗✗✗✗·······
 //	node    ──┤       silence     ├─ "lost contact" ─ continues, no restart
-func (s *History) addFrozenFacts(n *Node) {
+func (hist *History) addFrozenFacts(n *Node) {
 	var first *event.Match // the first line after a silence; goroutines resume in arbitrary order
 	for _, m := range n.matches {
 		if m.Silence >= 6*time.Second {
@@ -51,24 +51,24 @@ func (s *History) addFrozenFacts(n *Node) {
 		if m.Effect == effect.LostLeader && silence < 10*time.Second {
 			continue // an idle follower takes about this long to notice that its leader is down
 		}
-		missed := s.firstLostContact(n, from, m)
+		missed := hist.firstLostContact(n, from, m)
 		if missed == nil || m.Effect == effect.LostLeader && first.At.Sub(missed.At) < maxLinkFailureLeadTime {
 			continue
 		}
 		limit := 15 * time.Second
 		if first.At.Sub(missed.At) < minStallNotice {
-			if m.Effect == effect.ConnectionBroke || !s.node(missed.Node).resumedJustBefore(missed.At) {
+			if m.Effect == effect.ConnectionBroke || !hist.node(missed.Node).resumedJustBefore(missed.At) {
 				continue
 			}
 			limit = jointStallRecovery
 		}
-		if !s.dialsTimedOut(n, from, m.At) && s.reconnectedWithin(n, m, limit) {
+		if !hist.dialsTimedOut(n, from, m.At) && hist.reconnectedWithin(n, m, limit) {
 			// An idle node may have logged nothing for minutes before it stalled.
 			if missed.At.Sub(from) > maxUnnoticedStall {
 				from = missed.At.Add(-maxLinkFailureLeadTime)
 			}
 			captures := fields("for", formatParsableDuration(first.At.Sub(from)))
-			extendFact(s.addFact("frozen", n.Name, from, captures, m, missed), first.At)
+			extendFact(hist.addFact("frozen", n.Name, from, captures, m, missed), first.At)
 			first = nil
 		}
 	}
@@ -90,18 +90,18 @@ const jointStallRecovery = 5 * time.Second
 
 // firstLostContact returns the first line in which a peer lost contact with n, between from and the line with which n
 // resumed, or nil.
-func (s *History) firstLostContact(n *Node, from time.Time, resumed *event.Match) *event.Match {
-	for _, o := range s.mentionsOf(n) {
+func (hist *History) firstLostContact(n *Node, from time.Time, resumed *event.Match) *event.Match {
+	for _, o := range hist.mentionsOf(n) {
 		if o.At.Before(from) || o.At.After(resumed.At.Add(500*time.Millisecond)) {
 			continue
 		}
 		switch o.Effect {
 		case effect.ContactMissed, effect.PeerDisconnected, effect.Unreachable:
-			if s.findNode(o.Capture("peer"), o.Capture("address")) != n || o.Capture("why") == "timeout" ||
+			if hist.findNode(o.Capture("peer"), o.Capture("address")) != n || o.Capture("why") == "timeout" ||
 				o.Capture("why") == "refused" {
 				continue
 			}
-			if resumed.Effect == effect.LostLeader && s.tenureAt(o.Node, resumed.At) == nil {
+			if resumed.Effect == effect.LostLeader && hist.tenureAt(o.Node, resumed.At) == nil {
 				continue // the peer was not the leader, so the fault may be its own
 			}
 			return o
@@ -116,24 +116,24 @@ func (s *History) firstLostContact(n *Node, from time.Time, resumed *event.Match
 
 // dialsTimedOut reports whether a dial to or from n timed out between from and shortly after to, which indicates a
 // network failure.
-func (s *History) dialsTimedOut(n *Node, from, to time.Time) bool {
+func (hist *History) dialsTimedOut(n *Node, from, to time.Time) bool {
 	timeout := func(o *event.Match) bool {
 		return o.Effect == effect.Unreachable && o.Capture("why") == "timeout" && o.At.After(from) &&
 			o.At.Before(to.Add(20*time.Second))
 	}
-	return slices.ContainsFunc(n.significant, timeout) || slices.ContainsFunc(s.mentionsOf(n), timeout)
+	return slices.ContainsFunc(n.significant, timeout) || slices.ContainsFunc(hist.mentionsOf(n), timeout)
 }
 
 // reconnectedWithin reports whether n was in contact with a peer within a time limit after one of its lines. The same
 // timestamp counts, because text logs have a resolution of one second.
-func (s *History) reconnectedWithin(n *Node, resumed *event.Match, limit time.Duration) bool {
+func (hist *History) reconnectedWithin(n *Node, resumed *event.Match, limit time.Duration) bool {
 	in := func(o *event.Match) bool {
 		return !o.At.Before(resumed.At) && o.Seq != resumed.Seq && o.At.Before(resumed.At.Add(limit))
 	}
 	return slices.ContainsFunc(n.significant, func(o *event.Match) bool {
 		return in(o) && (o.Effect == effect.BecameFollower && o.Capture("leader") != "" ||
 			o.Effect == effect.BecameLeader || o.Effect == effect.PeerConnected)
-	}) || slices.ContainsFunc(s.mentionsOf(n), func(o *event.Match) bool {
-		return in(o) && o.Effect == effect.Replicating && s.findNode(o.Capture("peer"), "") == n
+	}) || slices.ContainsFunc(hist.mentionsOf(n), func(o *event.Match) bool {
+		return in(o) && o.Effect == effect.Replicating && hist.findNode(o.Capture("peer"), "") == n
 	})
 }

@@ -44,25 +44,25 @@ const (
 )
 
 // findGaps sets each node's gaps, in time order.
-func (s *History) findGaps() {
-	begin, end := s.Begin(), s.End()
-	for _, n := range s.Nodes {
+func (hist *History) findGaps() {
+	begin, end := hist.Begin(), hist.End()
+	for _, n := range hist.Nodes {
 		if len(n.Lifetimes) == 0 {
 			continue
 		}
 		comparableTimes := !n.Last.IsZero() && hasDate(n.First) == hasDate(begin) && hasDate(n.Last) == hasDate(end)
-		if comparableTimes && n.startsMidProcess() && s.canRecognizeStartup(n) && !n.Lifetimes[0].hasFirstLine &&
+		if comparableTimes && n.startsMidProcess() && hist.canRecognizeStartup(n) && !n.Lifetimes[0].hasFirstLine &&
 			n.First.Sub(begin) > longSilence {
 			n.gaps = append(n.gaps, gap{kind: gapLate, node: n, from: begin, to: n.First})
 		}
-		gs := slices.Concat(s.gapsFromSkippedEntries(n), s.gapsFromUnloggedRestarts(n),
-			s.gapsFromUnloggedConnections(n), n.gapsFromUnloggedTransitions(), s.gapsFromUnloggedExits(n))
+		gs := slices.Concat(hist.gapsFromSkippedEntries(n), hist.gapsFromUnloggedRestarts(n),
+			hist.gapsFromUnloggedConnections(n), n.gapsFromUnloggedTransitions(), hist.gapsFromUnloggedExits(n))
 		n.gaps = append(n.gaps, mergeGaps(gs)...)
 		last := lastLifetime(n)
 		if last.Exit != ExitLogEnd {
 			continue
 		}
-		p := s.peerViewOfExit(n, len(n.Lifetimes)-1)
+		p := hist.peerViewOfExit(n, len(n.Lifetimes)-1)
 		g := gap{
 			kind:           gapEarly,
 			node:           n,
@@ -84,8 +84,8 @@ func (s *History) findGaps() {
 
 // canRecognizeStartup reports whether a node's startup would be recognized in its log. That is not so for routers and
 // clients.
-func (s *History) canRecognizeStartup(n *Node) bool {
-	kind := s.kind(n)
+func (hist *History) canRecognizeStartup(n *Node) bool {
+	kind := hist.kind(n)
 	return kind == diagnosis.Controller || kind == diagnosis.UnknownKind
 }
 
@@ -101,7 +101,7 @@ func (n *Node) hasHole(from, to time.Time) bool {
 
 // gapsFromUnloggedExits finds processes that only appear to have been killed because the lines before the next startup
 // are missing. It changes their exit kind to ExitInGap.
-func (s *History) gapsFromUnloggedExits(n *Node) []gap {
+func (hist *History) gapsFromUnloggedExits(n *Node) []gap {
 	var out []gap
 	examined := 0
 	for i := range n.Lifetimes[1:] {
@@ -112,7 +112,7 @@ func (s *History) gapsFromUnloggedExits(n *Node) []gap {
 		if examined++; examined > maxGaps {
 			break
 		}
-		if p := s.peerViewOfExit(n, i); p.showsTruncation() || p.neverLostContact() && next.openedStorage(n) {
+		if p := hist.peerViewOfExit(n, i); p.showsTruncation() || p.neverLostContact() && next.openedStorage(n) {
 			prev.Exit = ExitInGap
 			out = append(out, gap{
 				kind:           gapHole,
@@ -149,8 +149,8 @@ func mergeGaps(gs []gap) []gap {
 
 // gapsFromSkippedEntries finds places where one process skips Raft entries that another node applied, unless it
 // installed a snapshot instead.
-func (s *History) gapsFromSkippedEntries(n *Node) []gap {
-	if len(s.Nodes) < 2 {
+func (hist *History) gapsFromSkippedEntries(n *Node) []gap {
+	if len(hist.Nodes) < 2 {
 		return nil
 	}
 	own := map[uint64]bool{}
@@ -161,7 +161,7 @@ func (s *History) gapsFromSkippedEntries(n *Node) []gap {
 	}
 	var out []gap
 	for _, o := range n.witnesses {
-		if len(own) == 0 || s.inDifferentClusters(o, n) {
+		if len(own) == 0 || hist.inDifferentClusters(o, n) {
 			continue
 		}
 		theirs := o.sortedEntries()
@@ -218,13 +218,13 @@ func (g *gap) narrow(first, last time.Time) {
 
 // gapsFromUnloggedRestarts finds periods in which a peer got connection refused and later reconnected, while n's log
 // shows no restart. If n logged anything in that period, it was running and the peer's address is wrong.
-func (s *History) gapsFromUnloggedRestarts(n *Node) []gap {
+func (hist *History) gapsFromUnloggedRestarts(n *Node) []gap {
 	var out []gap
-	for _, o := range s.nodesMentioning(n) {
+	for _, o := range hist.nodesMentioning(n) {
 		if o.ID == n.ID || !clocksComparable(o, n) {
 			continue
 		}
-		for _, d := range s.outages(o) {
+		for _, d := range hist.outages(o) {
 			if d.peer != n || d.refused == 0 ||
 				!n.ranThroughout(d.from.Add(-2*time.Second), d.to.Add(2*time.Second)) || d.recovery == nil {
 				continue
@@ -240,14 +240,14 @@ func (s *History) gapsFromUnloggedRestarts(n *Node) []gap {
 
 // gapsFromUnloggedConnections finds connections to n that a peer logged while n's log is silent. Normally both ends log
 // them.
-func (s *History) gapsFromUnloggedConnections(n *Node) []gap {
+func (hist *History) gapsFromUnloggedConnections(n *Node) []gap {
 	if !n.hasInfoLines() {
 		return nil
 	}
 	var out []gap
-	for _, m := range s.mentionsOf(n) {
-		if m.Effect != effect.PeerConnected || len(out) >= maxGaps || s.findNode(m.Capture("peer"), "") != n ||
-			!clocksComparable(s.node(m.Node), n) || m.Capture("address") != n.Address || s.hasConcurrentDuplicate(n) {
+	for _, m := range hist.mentionsOf(n) {
+		if m.Effect != effect.PeerConnected || len(out) >= maxGaps || hist.findNode(m.Capture("peer"), "") != n ||
+			!clocksComparable(hist.node(m.Node), n) || m.Capture("address") != n.Address || hist.hasConcurrentDuplicate(n) {
 			continue
 		}
 		from, to := m.At.Add(-2*time.Second), m.At.Add(2*time.Second)

@@ -18,26 +18,26 @@ func newUnionFind(n int) unionFind {
 	return s
 }
 
-func (s unionFind) find(i int) int {
-	for s[i] != i {
-		s[i] = s[s[i]]
-		i = s[i]
+func (f unionFind) find(i int) int {
+	for f[i] != i {
+		f[i] = f[f[i]]
+		i = f[i]
 	}
 	return i
 }
 
-func (s unionFind) union(a, b int) {
-	a, b = s.find(a), s.find(b)
-	s[max(a, b)] = min(a, b)
+func (f unionFind) union(a, b int) {
+	a, b = f.find(a), f.find(b)
+	f[max(a, b)] = min(a, b)
 }
 
 // unionByKey merges the sets of logs that have a key in common.
-func (s unionFind) unionByKey(logs []*logSummary, names func(*logSummary) []string) {
+func (f unionFind) unionByKey(logs []*logSummary, names func(*logSummary) []string) {
 	first := map[string]int{}
 	for i, l := range logs {
 		for _, n := range names(l) {
 			if o, ok := first[n]; ok {
-				s.union(o, i)
+				f.union(o, i)
 			} else {
 				first[n] = i
 			}

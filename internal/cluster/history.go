@@ -251,7 +251,7 @@ func filterSignificant(all []*event.Match) []*event.Match {
 }
 
 // addFact adds and returns a fact. because lists the supporting matches, most important first; nil entries are ignored.
-func (s *History) addFact(
+func (hist *History) addFact(
 	name, node string,
 	at time.Time,
 	captures []event.Field,
@@ -267,7 +267,7 @@ func (s *History) addFact(
 	if len(f.Because) > 0 {
 		f.Time, f.Source, f.Line, f.Seq = f.Because[0].Time, f.Because[0].Source, f.Because[0].Line, f.Because[0].Seq
 	}
-	s.Facts = append(s.Facts, f)
+	hist.Facts = append(hist.Facts, f)
 	return f
 }
 
@@ -288,8 +288,8 @@ func extendFact(f *event.Match, until time.Time) {
 }
 
 // significantMatchesBetween returns the significant matches from one time to another, inclusive.
-func (s *History) significantMatchesBetween(from, to time.Time) []*event.Match {
-	i := sort.Search(len(s.significant), func(i int) bool { return !s.significant[i].At.Before(from) })
-	n := sort.Search(len(s.significant)-i, func(n int) bool { return s.significant[i+n].At.After(to) })
-	return s.significant[i : i+n]
+func (hist *History) significantMatchesBetween(from, to time.Time) []*event.Match {
+	i := sort.Search(len(hist.significant), func(i int) bool { return !hist.significant[i].At.Before(from) })
+	n := sort.Search(len(hist.significant)-i, func(n int) bool { return hist.significant[i+n].At.After(to) })
+	return hist.significant[i : i+n]
 }

@@ -326,36 +326,36 @@ func disjointInTime(a, b *Node) bool {
 
 // resolveIdentities sets each node's addresses, version and cluster ID from its own log and those of its peers. The
 // values apply to the whole log, including earlier lines.
-func (s *History) resolveIdentities() {
-	s.adoptNamesAsIDs()
-	for _, n := range s.Nodes {
+func (hist *History) resolveIdentities() {
+	hist.adoptNamesAsIDs()
+	for _, n := range hist.Nodes {
 		for _, m := range n.significant {
 			switch m.Effect {
 			case effect.Started:
 				if v := m.Capture("version"); v != "" {
 					n.Version = v
 				}
-				s.addNodeAddress(n, m.Capture("address"))
+				hist.addNodeAddress(n, m.Capture("address"))
 			case effect.Named, effect.Waiting:
-				s.addNodeAddress(n, m.Capture("address"))
+				hist.addNodeAddress(n, m.Capture("address"))
 			case effect.ClusterID:
 				n.ClusterID = m.Capture("cluster")
 			}
 		}
 	}
-	for _, m := range s.significant {
+	for _, m := range hist.significant {
 		if m.Effect == effect.PeerConnected && m.Capture("peer") != "" {
-			if n := s.findNode(m.Capture("peer"), ""); n != nil && n.Name != m.Node {
-				s.addNodeAddress(n, m.Capture("address"))
+			if n := hist.findNode(m.Capture("peer"), ""); n != nil && n.Name != m.Node {
+				hist.addNodeAddress(n, m.Capture("address"))
 			}
 		}
 		for _, sv := range parseServers(m.Capture("servers")) {
-			if n := s.findNode(sv.id, ""); n != nil {
-				s.addNodeAddress(n, sv.address)
+			if n := hist.findNode(sv.id, ""); n != nil {
+				hist.addNodeAddress(n, sv.address)
 			}
 		}
 	}
-	for _, n := range s.Nodes {
+	for _, n := range hist.Nodes {
 		if len(n.Addresses) > 0 {
 			n.Address = n.Addresses[0]
 		}

@@ -92,13 +92,13 @@ func inferIDs(ns []*Node) {
 
 // isOnlyNonPeerMember reports whether the node is a leader and id is the only one of its members that it does not log
 // as a peer.
-func (h *idClues) isOnlyNonPeerMember(id string) bool {
-	for x := range h.members {
-		if x != id && !h.peers[x] {
+func (c *idClues) isOnlyNonPeerMember(id string) bool {
+	for x := range c.members {
+		if x != id && !c.peers[x] {
 			return false
 		}
 	}
-	return h.wasLeader && h.members[id] && len(h.peers) > 0
+	return c.wasLeader && c.members[id] && len(c.peers) > 0
 }
 
 // leaderIDFollowed returns the ID that the other nodes follow when node i becomes leader, or "" if there is none or
@@ -157,9 +157,9 @@ func allMirrored(events, others []*event.Match) bool {
 }
 
 // connectionsDuring returns the connects and disconnects with peer that fall within the time range of o's logs.
-func (h *idClues) connectionsDuring(peer string, o *Node) []*event.Match {
+func (c *idClues) connectionsDuring(peer string, o *Node) []*event.Match {
 	var out []*event.Match
-	for _, m := range h.connections {
+	for _, m := range c.connections {
 		for _, st := range o.streams {
 			if m.Capture("peer") == peer && m.Time.After(st.first.Add(-simultaneousWithin)) &&
 				m.Time.Before(st.last.Add(simultaneousWithin)) {
@@ -214,10 +214,10 @@ func (n *Node) collectIDClues() idClues {
 }
 
 // addPeer records the ID in the given capture as a peer, and reports whether there was one.
-func (h *idClues) addPeer(m *event.Match, capture string) bool {
+func (c *idClues) addPeer(m *event.Match, capture string) bool {
 	id := m.Capture(capture)
 	if id != "" {
-		h.peers[id] = true
+		c.peers[id] = true
 	}
 	return id != ""
 }

@@ -60,11 +60,11 @@ func (s *stream) withoutEffects() *stream {
 }
 
 // MixedSources reports the sources in which lines from several nodes are interleaved.
-func (s *History) MixedSources() []diagnosis.Unassessed {
+func (hist *History) MixedSources() []diagnosis.Unassessed {
 	var out []diagnosis.Unassessed
-	for _, source := range slices.Sorted(maps.Keys(s.interleaved)) {
+	for _, source := range slices.Sorted(maps.Keys(hist.interleaved)) {
 		out = append(out, diagnosis.Unassessed{ID: diagnosis.LinesMixed,
-			Reason: source + " mixes lines from " + listNames(s.interleaved[source]) +
+			Reason: source + " mixes lines from " + listNames(hist.interleaved[source]) +
 				" and does not show which node wrote each line",
 			Need: "a separate log from each node, or a node name prefix on every line"})
 	}

@@ -11,14 +11,14 @@ import (
 const maxLaneSpans = 500
 
 // Lanes returns the timeline as one lane of spans per node.
-func (s *History) Lanes() diagnosis.Timeline {
+func (hist *History) Lanes() diagnosis.Timeline {
 	t := diagnosis.Timeline{
-		From:  diagnosis.Time{Time: s.Begin()},
-		To:    diagnosis.Time{Time: s.End()},
+		From:  diagnosis.Time{Time: hist.Begin()},
+		To:    diagnosis.Time{Time: hist.End()},
 		Lanes: []diagnosis.Lane{},
 	}
-	if len(s.parts) > 0 {
-		for _, p := range s.parts {
+	if len(hist.parts) > 0 {
+		for _, p := range hist.parts {
 			t.Lanes = append(t.Lanes, p.Lanes().Lanes...)
 		}
 		return t
@@ -32,28 +32,28 @@ func (s *History) Lanes() diagnosis.Timeline {
 		t.Lanes = append(t.Lanes, diagnosis.Lane{Node: node, Spans: []diagnosis.Span{}, Links: []diagnosis.DownLink{}})
 		return &t.Lanes[lane[node]]
 	}
-	dead, end := s.nodesDownAfterLogEnd(), s.End()
-	for _, n := range s.Nodes {
+	dead, end := hist.nodesDownAfterLogEnd(), hist.End()
+	for _, n := range hist.Nodes {
 		l := add(n.Name)
-		l.Spans = append(l.Spans, n.processSpans(s.estimateLifetimes(n), end, dead[n.Name])...)
-		for _, c := range s.leaderlessPeriods(n) {
+		l.Spans = append(l.Spans, n.processSpans(hist.estimateLifetimes(n), end, dead[n.Name])...)
+		for _, c := range hist.leaderlessPeriods(n) {
 			l.Spans = append(l.Spans, newSpan(c.from, c.to, "seeking", "", "no leader"))
 		}
-		if s.kind(n) != diagnosis.Controller { // a router that is down is not the controller's failure
+		if hist.kind(n) != diagnosis.Controller { // a router that is down is not the controller's failure
 			l.Links = append(l.Links, n.downLinks()...)
 		}
-		for _, o := range s.outages(n) {
+		for _, o := range hist.outages(n) {
 			if o.to.After(o.from) {
 				l.Links = append(l.Links, diagnosis.DownLink{
 					From: diagnosis.Time{Time: o.from},
 					To:   diagnosis.Time{Time: o.to},
-					Peer: s.unreachablePeerName(o),
+					Peer: hist.unreachablePeerName(o),
 					Why:  o.cause(),
 				})
 			}
 		}
 	}
-	for _, r := range s.tenures {
+	for _, r := range hist.tenures {
 		l := add(r.node)
 		l.Spans = append(l.Spans, newSpan(r.from, r.to, "leader", r.term, tenureEndDescriptions[r.endReason]))
 	}
@@ -91,9 +91,9 @@ var tenureEndDescriptions = map[string]string{
 }
 
 // nodesDownAfterLogEnd returns the nodes whose logs end and whose peers get connection refused from then on.
-func (s *History) nodesDownAfterLogEnd() map[string]bool {
+func (hist *History) nodesDownAfterLogEnd() map[string]bool {
 	out := map[string]bool{}
-	for _, f := range s.Facts {
+	for _, f := range hist.Facts {
 		if f.Signature == "fact:killed" && f.Capture("away") == "to the end" {
 			out[f.Node] = true
 		}
@@ -147,7 +147,7 @@ func newSpan(from, to time.Time, state, term, why string) diagnosis.Span {
 	}
 }
 
-func (s *History) unreachablePeerName(o *outage) string {
+func (hist *History) unreachablePeerName(o *outage) string {
 	if o.peer != nil {
 		return o.peer.Name
 	}

@@ -14,36 +14,36 @@ import (
 // addLeaderlessFacts adds a fact for each period in which a voter had no leader: shut-out if another node was leader,
 // and no-leader otherwise. If too few voters were reachable to elect one, it also adds quorum-lost or
 // quorum-unreachable.
-func (s *History) addLeaderlessFacts() {
-	for _, n := range s.Nodes {
-		for _, c := range s.leaderlessPeriods(n) {
+func (hist *History) addLeaderlessFacts() {
+	for _, n := range hist.Nodes {
+		for _, c := range hist.leaderlessPeriods(n) {
 			others := 0 // other nodes that were leader during the period
-			for _, r := range s.tenures {
-				if o := s.node(r.node); o != nil && s.inDifferentClusters(o, n) {
+			for _, r := range hist.tenures {
+				if o := hist.node(r.node); o != nil && hist.inDifferentClusters(o, n) {
 					continue // leader of another cluster
 				}
 				if r.node != n.Name && r.from.Before(c.to) && r.to.After(c.from.Add(time.Second)) {
 					others++
 				}
 			}
-			voters, length := s.votersAt(n.Name, c.from), c.to.Sub(c.from)
+			voters, length := hist.votersAt(n.Name, c.from), c.to.Sub(c.from)
 			guessed := len(voters) == 0 && length >= maxListenDelay && c.to.Add(time.Second).After(n.Last)
 			if guessed {
-				voters = s.inferVoters(c)
+				voters = hist.inferVoters(c)
 			}
 			if len(voters) < 2 || guessed && len(voters) < 3 { // if only two are known, a third may be reachable
 				continue
 			}
 			caps := fields("for", formatParsableDuration(length), "voters", strconv.Itoa(len(voters)))
 			if others > 0 {
-				extendFact(s.addFact("shut-out", n.Name, c.from, caps, c.evidence...), c.to)
+				extendFact(hist.addFact("shut-out", n.Name, c.from, caps, c.evidence...), c.to)
 				continue
 			}
-			extendFact(s.addFact("no-leader", n.Name, c.from, caps, c.evidence...), c.to)
+			extendFact(hist.addFact("no-leader", n.Name, c.from, caps, c.evidence...), c.to)
 			if length < 6*time.Second || n.isColdStart(c) {
 				continue
 			}
-			gone, refused, because := s.countUnreachableVoters(n, voters, c.from.Add(-5*time.Second), c.to)
+			gone, refused, because := hist.countUnreachableVoters(n, voters, c.from.Add(-5*time.Second), c.to)
 			need := len(voters)/2 + 1
 			if len(voters)-gone < need && (refused > 0 || n.keepsSeekingLeader(c)) {
 				caps = append(caps,
@@ -52,7 +52,7 @@ func (s *History) addLeaderlessFacts() {
 				if refused == 0 || guessed {
 					name = "quorum-unreachable"
 				}
-				extendFact(s.addFact(name, n.Name, c.from, caps, slices.Concat(c.evidence, because)...), c.to)
+				extendFact(hist.addFact(name, n.Name, c.from, caps, slices.Concat(c.evidence, because)...), c.to)
 			}
 		}
 	}
@@ -60,21 +60,21 @@ func (s *History) addLeaderlessFacts() {
 
 // inferVoters guesses the voters when no member list was logged: the nodes that failed to reach a peer during the
 // period, and those peers. Reachable voters may leave no trace, so there may be more.
-func (s *History) inferVoters(c leaderlessPeriod) []server {
+func (hist *History) inferVoters(c leaderlessPeriod) []server {
 	found, idOf := map[string]server{}, map[string]string{}
-	for _, m := range s.significantMatchesBetween(c.from, c.to) {
+	for _, m := range hist.significantMatchesBetween(c.from, c.to) {
 		if id, at := m.Capture("peer"), m.Capture("address"); m.Effect == effect.Unreachable && id != "" && at != "" {
 			idOf[at] = id
 		}
 	}
-	for _, m := range s.significantMatchesBetween(c.from, c.to) {
+	for _, m := range hist.significantMatchesBetween(c.from, c.to) {
 		if m.Effect != effect.Unreachable {
 			continue
 		}
 		id, at := m.Capture("peer"), m.Capture("address")
 		id = cmp.Or(id, idOf[at], at)
 		found[id] = server{id: id, address: cmp.Or(found[id].address, at), voter: true}
-		if n := s.node(m.Node); n != nil {
+		if n := hist.node(m.Node); n != nil {
 			self := cmp.Or(n.ID, n.Name)
 			found[self] = server{id: self, address: cmp.Or(found[self].address, n.Address), voter: true}
 		}
@@ -110,23 +110,23 @@ type leaderlessPeriod struct {
 
 // closePeriodAt closes the period and returns it. The period ends at t, unless the node stopped seeking a leader when
 // it reverted from candidate to follower, in which case it ends at that time (settledAt).
-func (c *leaderlessPeriod) closePeriodAt(t time.Time) leaderlessPeriod {
-	if c.settledAt.Before(c.to) {
-		c.to = t
+func (p *leaderlessPeriod) closePeriodAt(t time.Time) leaderlessPeriod {
+	if p.settledAt.Before(p.to) {
+		p.to = t
 	} else {
-		c.to = c.settledAt
+		p.to = p.settledAt
 	}
-	return *c
+	return *p
 }
 
 // foundLeaderBy reports whether the node had found a leader by t. Raft does not name the leader when a candidate
 // reverts to follower, but a follower without one starts another election within seconds.
-func (c *leaderlessPeriod) foundLeaderBy(t time.Time) bool {
+func (p *leaderlessPeriod) foundLeaderBy(t time.Time) bool {
 	const maxElectionTimeout = 30 * time.Second
-	return !c.settledAt.Before(c.to) && t.Sub(c.settledAt) > maxElectionTimeout
+	return !p.settledAt.Before(p.to) && t.Sub(p.settledAt) > maxElectionTimeout
 }
 
-func (s *History) leaderlessPeriods(n *Node) []leaderlessPeriod {
+func (hist *History) leaderlessPeriods(n *Node) []leaderlessPeriod {
 	var out []leaderlessPeriod
 	var c *leaderlessPeriod
 	started, lastEffect := false, effect.Effect("")
@@ -191,7 +191,7 @@ const maxListenDelay = 20 * time.Second
 
 // countUnreachableVoters counts the voters that n could not reach between from and to, and how many of those refused
 // the connection.
-func (s *History) countUnreachableVoters(
+func (hist *History) countUnreachableVoters(
 	n *Node, voters []server, from, to time.Time,
 ) (gone, refused int, because []*event.Match) {
 	for _, v := range voters {
@@ -227,7 +227,7 @@ func (s *History) countUnreachableVoters(
 		if first == nil || reconnected {
 			continue
 		}
-		if o := s.findNode(v.id, v.address); firstRefused != nil && o != nil && o != n &&
+		if o := hist.findNode(v.id, v.address); firstRefused != nil && o != nil && o != n &&
 			lastRefused.Sub(firstRefused.At) < maxListenDelay &&
 			o.ranThroughout(firstRefused.At.Add(-time.Second), firstRefused.At.Add(time.Second)) {
 			continue // its own log shows it running, so it is not listening yet

@@ -21,23 +21,23 @@ type membership struct {
 
 // collectMemberships collects every configuration that Raft logged. If there is none, it uses the member lists that
 // controllers log in 2.0 and later.
-func (s *History) collectMemberships() {
+func (hist *History) collectMemberships() {
 	for _, capture := range []string{"servers", "list"} {
-		for _, m := range s.significant {
+		for _, m := range hist.significant {
 			if sv := parseServers(m.Capture(capture)); len(sv) > 0 {
-				s.memberships = append(s.memberships, membership{m.At, m.Node, sv, m})
+				hist.memberships = append(hist.memberships, membership{m.At, m.Node, sv, m})
 			}
 		}
-		if len(s.memberships) > 0 {
-			s.usesMemberLists = capture == "list"
+		if len(hist.memberships) > 0 {
+			hist.usesMemberLists = capture == "list"
 			return
 		}
 	}
 }
 
 // listedMembers returns the members listed in m.
-func (s *History) listedMembers(m *event.Match) []server {
-	if s.usesMemberLists {
+func (hist *History) listedMembers(m *event.Match) []server {
+	if hist.usesMemberLists {
 		return parseServers(m.Capture("list"))
 	}
 	return parseServers(m.Capture("servers"))
@@ -45,9 +45,9 @@ func (s *History) listedMembers(m *event.Match) []server {
 
 // votersAt returns the voters at a time, from the node's own latest configuration unless another node's is larger. If
 // none had been logged by then, it uses the first later one.
-func (s *History) votersAt(node string, at time.Time) []server {
+func (hist *History) votersAt(node string, at time.Time) []server {
 	var own, others, later []server
-	for _, m := range s.memberships {
+	for _, m := range hist.memberships {
 		switch {
 		case m.at.After(at.Add(time.Second)):
 			if later == nil {
@@ -87,14 +87,14 @@ type leaderTenure struct {
 }
 
 // findTenures determines which node was leader when.
-func (s *History) findTenures() {
+func (hist *History) findTenures() {
 	open := map[string]*leaderTenure{}
 	terms := map[string]string{}
 	follows := map[string]*event.Match{} // each node's latest change to follower
 	lostLeader := map[string]bool{}      // nodes that lost their leader and have not found another
 	leaderless := map[string]time.Time{} // when each node first reported having no leader
 	raftless := map[string]bool{}        // nodes whose logs have no Raft messages
-	for _, n := range s.Nodes {
+	for _, n := range hist.Nodes {
 		raftless[n.Name] = n.lacksRaftLog()
 	}
 	closeAt := func(r *leaderTenure, m *event.Match, reason string) {
@@ -103,7 +103,7 @@ func (s *History) findTenures() {
 			delete(open, r.node)
 		}
 	}
-	for _, m := range s.significant {
+	for _, m := range hist.significant {
 		r := open[m.Node]
 		switch m.Effect {
 		case effect.ElectionWon, effect.BecameCandidate:
@@ -115,7 +115,7 @@ func (s *History) findTenures() {
 			}
 		case effect.LostLeader:
 			lostLeader[m.Node] = true
-			s.addInferredTenure(m, follows)
+			hist.addInferredTenure(m, follows)
 		case effect.BecameLeader:
 			closeAt(r, m, "gone")
 			n := &leaderTenure{node: m.Node, term: terms[m.Node], from: m.At, start: m}
@@ -123,11 +123,11 @@ func (s *History) findTenures() {
 			// sends TimeoutNow to transfer leadership (leadershipTransfer in raft.go, v1.7).
 			hadLeader := !lostLeader[m.Node] &&
 				(leaderless[m.Node].IsZero() || m.At.Sub(leaderless[m.Node]) < time.Second)
-			n.transferred = len(s.tenures) > 0 && hadLeader
+			n.transferred = len(hist.tenures) > 0 && hadLeader
 			lostLeader[m.Node] = false
 			delete(leaderless, m.Node)
 			open[m.Node] = n
-			s.tenures = append(s.tenures, n)
+			hist.tenures = append(hist.tenures, n)
 		case effect.Leaderless:
 			if leaderless[m.Node].IsZero() {
 				leaderless[m.Node] = m.At
@@ -139,13 +139,13 @@ func (s *History) findTenures() {
 				continue
 			}
 			for _, name := range textutil.SortedKeys(open) { // their loss of leadership is not logged
-				if name != m.Node && raftless[name] && !s.inDifferentClusters(s.node(name), s.node(m.Node)) {
+				if name != m.Node && raftless[name] && !hist.inDifferentClusters(hist.node(name), hist.node(m.Node)) {
 					closeAt(open[name], m, "newer")
 				}
 			}
 			if r == nil {
 				open[m.Node] = &leaderTenure{node: m.Node, from: m.At, start: m}
-				s.tenures = append(s.tenures, open[m.Node])
+				hist.tenures = append(hist.tenures, open[m.Node])
 			}
 		case effect.BecameFollower, effect.SteppedDown:
 			if m.Capture("leader") != "" {
@@ -160,20 +160,20 @@ func (s *History) findTenures() {
 		case effect.Started, effect.Panicked, effect.Aborted:
 			if r != nil {
 				closeAt(r, m, "gone")
-				if run := s.node(m.Node).lifetimeAt(r.from); run != nil && run.To.Before(r.to) {
+				if run := hist.node(m.Node).lifetimeAt(r.from); run != nil && run.To.Before(r.to) {
 					r.to = run.To // a killed leader's tenure ends at its last line, not at its restart
 				}
 			}
 		}
 	}
-	s.endTenuresAtLogEnd(open)
+	hist.endTenuresAtLogEnd(open)
 }
 
 // endTenuresAtLogEnd ends the tenures that are still open at the end of each leader's log.
-func (s *History) endTenuresAtLogEnd(open map[string]*leaderTenure) {
+func (hist *History) endTenuresAtLogEnd(open map[string]*leaderTenure) {
 	for _, r := range open {
 		r.endReason = "log-end"
-		if n := s.node(r.node); n != nil {
+		if n := hist.node(r.node); n != nil {
 			r.to = n.Last
 		}
 	}
@@ -181,12 +181,12 @@ func (s *History) endTenuresAtLogEnd(open map[string]*leaderTenure) {
 
 // addInferredTenure adds a tenure for a leader whose log was not provided. It lasts from when a follower began to
 // follow that leader until the follower lost it.
-func (s *History) addInferredTenure(lost *event.Match, follows map[string]*event.Match) {
+func (hist *History) addInferredTenure(lost *event.Match, follows map[string]*event.Match) {
 	id, since := lost.Capture("leader"), follows[lost.Node]
-	if id == "" || since == nil || s.findNode(id, "") != nil {
+	if id == "" || since == nil || hist.findNode(id, "") != nil {
 		return
 	}
-	for _, r := range s.tenures { // merge the reports of several followers
+	for _, r := range hist.tenures { // merge the reports of several followers
 		open := r.endReason == "" // still open, so it comes from the leader's own log
 		if r.node != id || r.from.After(lost.At) || !open && since.At.After(r.to) {
 			continue
@@ -202,14 +202,14 @@ func (s *History) addInferredTenure(lost *event.Match, follows map[string]*event
 		}
 		return
 	}
-	s.tenures = append(s.tenures, &leaderTenure{
+	hist.tenures = append(hist.tenures, &leaderTenure{
 		node: id, from: since.At, to: lost.At, start: since, end: lost, endReason: "unseen",
 	})
 }
 
 // tenureAt returns the node's tenure as leader at a time, or nil.
-func (s *History) tenureAt(node string, at time.Time) *leaderTenure {
-	for _, r := range s.tenures {
+func (hist *History) tenureAt(node string, at time.Time) *leaderTenure {
+	for _, r := range hist.tenures {
 		if r.node == node && !r.from.After(at) && r.to.After(at) {
 			return r
 		}
@@ -219,18 +219,18 @@ func (s *History) tenureAt(node string, at time.Time) *leaderTenure {
 
 // appearsToHaveExited reports whether a member's process seems to have exited at about the given time: it refused
 // connections, or its connections closed before any follower timed out.
-func (s *History) appearsToHaveExited(id string, at time.Time) bool {
+func (hist *History) appearsToHaveExited(id string, at time.Time) bool {
 	lost := at
-	for _, m := range s.significantMatchesBetween(at.Add(-maxDetectionTime), at.Add(maxDetectionTime)) {
+	for _, m := range hist.significantMatchesBetween(at.Add(-maxDetectionTime), at.Add(maxDetectionTime)) {
 		switch {
 		case m.Effect == effect.LostLeader && m.Capture("leader") == id && m.At.Before(lost):
 			lost = m.At
 		case m.Effect == effect.Unreachable && m.Capture("why") == "refused" &&
-			(m.Capture("peer") == id || s.memberIDAt(m.Capture("address")) == id):
+			(m.Capture("peer") == id || hist.memberIDAt(m.Capture("address")) == id):
 			return true
 		}
 	}
-	for _, m := range s.significantMatchesBetween(lost.Add(-maxDetectionTime), lost.Add(-time.Second)) {
+	for _, m := range hist.significantMatchesBetween(lost.Add(-maxDetectionTime), lost.Add(-time.Second)) {
 		if m.Effect == effect.PeerDisconnected && m.Capture("peer") == id && m.At.Before(lost.Add(-time.Second)) &&
 			lost.Sub(m.At) < maxDetectionTime {
 			return true
@@ -240,8 +240,8 @@ func (s *History) appearsToHaveExited(id string, at time.Time) bool {
 }
 
 // memberIDAt returns the ID of the member with the given address in any configuration, or "".
-func (s *History) memberIDAt(address string) string {
-	for _, m := range s.memberships {
+func (hist *History) memberIDAt(address string) string {
+	for _, m := range hist.memberships {
 		for _, sv := range m.servers {
 			if address != "" && sv.address == address {
 				return sv.id
@@ -252,35 +252,35 @@ func (s *History) memberIDAt(address string) string {
 }
 
 // addLeadershipFacts adds the facts leader, leader-changed, leader-moved, leader-handed-over, failover and flapping.
-func (s *History) addLeadershipFacts() {
-	slices.SortStableFunc(s.tenures, func(a, b *leaderTenure) int { return a.from.Compare(b.from) })
+func (hist *History) addLeadershipFacts() {
+	slices.SortStableFunc(hist.tenures, func(a, b *leaderTenure) int { return a.from.Compare(b.from) })
 	var unplanned []*event.Match
-	for i, r := range s.tenures {
-		before := s.previousTenure(i)
+	for i, r := range hist.tenures {
+		before := hist.previousTenure(i)
 		caps := fields("term", r.term, "leader", r.node)
-		s.addFact("leader", r.node, r.from, caps, r.start)
+		hist.addFact("leader", r.node, r.from, caps, r.start)
 		if before == nil {
 			continue
 		}
 		caps = append(caps, fields("from", before.node, "how", before.endReason)...)
-		f := s.addFact("leader-changed", r.node, r.from, caps, r.start, before.end)
+		f := hist.addFact("leader-changed", r.node, r.from, caps, r.start, before.end)
 		var run *ProcessLifetime
-		if n := s.node(before.node); n != nil {
+		if n := hist.node(before.node); n != nil {
 			run = n.lifetimeAt(before.to)
 		}
 		restarted := run != nil && run.Exit == ExitClean && run.To.Before(r.from.Add(time.Second))
 		switch {
 		case r.transferred:
-			s.addFact("leader-moved", r.node, r.from, caps, r.start, before.end)
+			hist.addFact("leader-moved", r.node, r.from, caps, r.start, before.end)
 		case restarted || before.endReason == "stopped":
-			s.addFact("leader-handed-over", r.node, r.from, caps, r.start, before.end)
-		case r.node == before.node && len(s.votersAt(r.node, r.from)) < 2:
+			hist.addFact("leader-handed-over", r.node, r.from, caps, r.start, before.end)
+		case r.node == before.node && len(hist.votersAt(r.node, r.from)) < 2:
 			// the only voter re-elected itself
 		default:
 			if r.node != before.node {
-				s.addFact("failover", r.node, r.from, caps, r.start, before.end)
+				hist.addFact("failover", r.node, r.from, caps, r.start, before.end)
 			}
-			if s.node(before.node) == nil && s.appearsToHaveExited(before.node, r.from) {
+			if hist.node(before.node) == nil && hist.appearsToHaveExited(before.node, r.from) {
 				continue // only its own log could show whether the exit was planned
 			}
 			unplanned = append(unplanned, f)
@@ -291,11 +291,11 @@ func (s *History) addLeadershipFacts() {
 					ev = append(ev, u.Because...)
 				}
 				captures := fields("times", strconv.Itoa(k+1), "every", formatParsableDuration(gap))
-				extendFact(s.addFact("flapping", r.node, unplanned[k-2].At, captures, ev...), r.from)
+				extendFact(hist.addFact("flapping", r.node, unplanned[k-2].At, captures, ev...), r.from)
 			}
 		}
 	}
-	s.addSlowFlappingFacts(unplanned)
+	hist.addSlowFlappingFacts(unplanned)
 }
 
 // Leadership flaps slowly if it changes unplanned at least slowFlaps times within slowFlapWindow. A nightly backup
@@ -307,7 +307,7 @@ const (
 
 // addSlowFlappingFacts adds one flapping fact for each period in which leadership changed too often over hours or days.
 // changes are the unplanned leader changes, in order.
-func (s *History) addSlowFlappingFacts(changes []*event.Match) {
+func (hist *History) addSlowFlappingFacts(changes []*event.Match) {
 	// A burst of elections is one event here. Bursts are reported as flapping on their own.
 	var events []*event.Match
 	for i, c := range changes {
@@ -341,7 +341,7 @@ func (s *History) addSlowFlappingFacts(changes []*event.Match) {
 			appendUnique(&leaders, c.Node)
 		}
 		for _, node := range leaders {
-			extendFact(s.addFact("flapping", node, begin.At, captures, because...), end.At)
+			extendFact(hist.addFact("flapping", node, begin.At, captures, because...), end.At)
 		}
 	}
 }
@@ -363,11 +363,11 @@ func trimOutlyingChanges(changes []*event.Match) []*event.Match {
 }
 
 // previousTenure returns the tenure before the i-th in the same cluster, or nil.
-func (s *History) previousTenure(i int) *leaderTenure {
-	n := s.node(s.tenures[i].node)
+func (hist *History) previousTenure(i int) *leaderTenure {
+	n := hist.node(hist.tenures[i].node)
 	for i--; i >= 0; i-- {
-		if o := s.node(s.tenures[i].node); n == nil || o == nil || o == n || !s.inDifferentClusters(o, n) {
-			return s.tenures[i]
+		if o := hist.node(hist.tenures[i].node); n == nil || o == nil || o == n || !hist.inDifferentClusters(o, n) {
+			return hist.tenures[i]
 		}
 	}
 	return nil

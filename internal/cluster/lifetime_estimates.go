@@ -22,7 +22,7 @@ const maxExitDetectionDelay = 5 * time.Second
 
 // estimateLifetimes returns the lifetimes of n's processes in order. Unlike n.Lifetimes, it includes a process that was
 // already running when the log started and then exited without logging a shutdown.
-func (s *History) estimateLifetimes(n *Node) []estimatedLifetime {
+func (hist *History) estimateLifetimes(n *Node) []estimatedLifetime {
 	var all []estimatedLifetime
 	for i, r := range n.Lifetimes {
 		if i == 0 && r.Start != nil && !n.First.IsZero() && n.lastMatchBefore(r.From.Add(-maxStartupIDDelay)) != nil {
@@ -40,7 +40,7 @@ func (s *History) estimateLifetimes(n *Node) []estimatedLifetime {
 		if l.Exit != ExitSilent {
 			continue
 		}
-		if lost := s.firstContactLossTime(n, l.To, next); lost.IsZero() {
+		if lost := hist.firstContactLossTime(n, l.To, next); lost.IsZero() {
 			l.exitUnknown = next.Sub(l.To) > time.Minute
 		} else if lost.Sub(l.To) > maxExitDetectionDelay {
 			l.To = lost
@@ -67,10 +67,10 @@ func (n *Node) lastTimeBeforeStartup(start time.Time) time.Time {
 }
 
 // firstContactLossTime returns when another node first lost contact with n between from and to, or the zero time.
-func (s *History) firstContactLossTime(n *Node, from, to time.Time) time.Time {
-	for _, m := range s.significantMatchesBetween(from.Add(-time.Second), to) {
+func (hist *History) firstContactLossTime(n *Node, from, to time.Time) time.Time {
+	for _, m := range hist.significantMatchesBetween(from.Add(-time.Second), to) {
 		lostPeer := lostContactEffects[m.Effect] && m.Node != n.Name &&
-			s.findNode(m.Capture("peer"), m.Capture("address")) == n
+			hist.findNode(m.Capture("peer"), m.Capture("address")) == n
 		if lostPeer || m.Effect == effect.LostLeader && n.ID != "" && m.Capture("leader") == n.ID {
 			return m.At
 		}

@@ -47,62 +47,62 @@ func (n *Node) findLifetimes() {
 
 // isSupersededBy reports whether the startup line m belongs to a new process. One process logs several startup lines,
 // ending with the one that has its ID.
-func (r *ProcessLifetime) isSupersededBy(m *event.Match) bool {
-	return (r.Start != nil || r.Exit != "") && !r.isDuplicateStartup(m)
+func (l *ProcessLifetime) isSupersededBy(m *event.Match) bool {
+	return (l.Start != nil || l.Exit != "") && !l.isDuplicateStartup(m)
 }
 
 // endBefore completes the lifetime, given the first line of the next process.
-func (r *ProcessLifetime) endBefore(next *event.Match) {
-	if r.Exit == "" {
-		r.Exit = ExitSilent
-		if r.endsAfterSnapshot() {
-			r.Exit, r.End = ExitSnapshot, r.lastSnapshot
+func (l *ProcessLifetime) endBefore(next *event.Match) {
+	if l.Exit == "" {
+		l.Exit = ExitSilent
+		if l.endsAfterSnapshot() {
+			l.Exit, l.End = ExitSnapshot, l.lastSnapshot
 		}
 	}
 	if next.Silence > 0 { // the line before the silence, matched or not, was this process's last
-		r.To = event.Later(r.To, next.At.Add(-next.Silence))
+		l.To = event.Later(l.To, next.At.Add(-next.Silence))
 	}
 }
 
-func (r *ProcessLifetime) endsAfterSnapshot() bool {
-	return r.lastSnapshot != nil && r.To.Sub(r.lastSnapshot.At) < maxSnapshotExitDelay
+func (l *ProcessLifetime) endsAfterSnapshot() bool {
+	return l.lastSnapshot != nil && l.To.Sub(l.lastSnapshot.At) < maxSnapshotExitDelay
 }
 
 // noteStartupOrExit updates the lifetime with what one of its lines shows about its startup or exit.
-func (r *ProcessLifetime) noteStartupOrExit(m *event.Match) {
+func (l *ProcessLifetime) noteStartupOrExit(m *event.Match) {
 	switch m.Effect {
 	case effect.Started:
-		r.Start, r.Version = m, m.Capture("version")
-		if r.Blank == nil {
-			r.From = m.At
+		l.Start, l.Version = m, m.Capture("version")
+		if l.Blank == nil {
+			l.From = m.At
 		}
 	case effect.StartFailed:
-		r.Failed, r.Exit, r.End = true, ExitPanic, m
+		l.Failed, l.Exit, l.End = true, ExitPanic, m
 	case effect.Blank:
-		r.Blank = m
+		l.Blank = m
 	case effect.Stopping, effect.Stopped:
-		if r.Exit == "" || r.Exit == ExitSnapshot {
-			r.Exit, r.End = ExitClean, m
+		if l.Exit == "" || l.Exit == ExitSnapshot {
+			l.Exit, l.End = ExitClean, m
 		}
 	case effect.RouterStopping:
-		if r.Exit == "" {
-			r.Exit, r.End = ExitClean, m
+		if l.Exit == "" {
+			l.Exit, l.End = ExitClean, m
 		}
 	case effect.Panicked:
-		r.Exit, r.End = ExitPanic, m
+		l.Exit, l.End = ExitPanic, m
 	case effect.Aborted:
-		r.Exit, r.End = ExitAborted, m
+		l.Exit, l.End = ExitAborted, m
 	case effect.SnapshotReceived, effect.SnapshotApplied:
-		r.lastSnapshot = m
+		l.lastSnapshot = m
 	case effect.RestartDue:
-		r.Exit, r.End = ExitSnapshot, m
+		l.Exit, l.End = ExitSnapshot, m
 	}
 }
 
 // isDuplicateStartup reports whether m repeats the process's last startup line with the same text and millisecond, as
 // happens when a log shipper delivers a line twice. Timestamps in whole seconds are too coarse for this.
-func (r *ProcessLifetime) isDuplicateStartup(m *event.Match) bool {
-	f := r.lastStartupLine
+func (l *ProcessLifetime) isDuplicateStartup(m *event.Match) bool {
+	f := l.lastStartupLine
 	return f != nil && f.Signature == m.Signature && f.At.Equal(m.At) && f.Text == m.Text && m.Time.Nanosecond() != 0
 }
 
@@ -145,7 +145,7 @@ func (n *Node) ranThroughout(from, to time.Time) bool {
 }
 
 // addRestartFacts adds the facts restart, killed and restart-loop.
-func (s *History) addRestartFacts(n *Node) {
+func (hist *History) addRestartFacts(n *Node) {
 	var crashes []*event.Match
 	for i := 1; i < len(n.Lifetimes); i++ {
 		prev, next := n.Lifetimes[i-1], n.Lifetimes[i]
@@ -156,20 +156,20 @@ func (s *History) addRestartFacts(n *Node) {
 		if at == nil {
 			continue
 		}
-		ended := s.exitTime(n, i-1)
+		ended := hist.exitTime(n, i-1)
 		away := next.From.Sub(ended)
 		caps := fields("how", string(prev.Exit), "away", formatParsableDuration(away), "id", n.ID)
-		f := s.addFact("restart", n.Name, ended, caps, at, prev.End)
+		f := hist.addFact("restart", n.Name, ended, caps, at, prev.End)
 		extendFact(f, next.From)
 		if prev.Exit == ExitSilent && prev.Start != nil &&
-			!s.previousProcessSurvived(n, next.Start) && !s.exitUnconfirmed(n, i) {
-			extendFact(s.addFact("killed", n.Name, ended, caps, n.lastMatchBefore(next.From), at), next.From)
+			!hist.previousProcessSurvived(n, next.Start) && !hist.exitUnconfirmed(n, i) {
+			extendFact(hist.addFact("killed", n.Name, ended, caps, n.lastMatchBefore(next.From), at), next.From)
 		}
 		if prev.Exit != ExitClean && prev.Exit != ExitSnapshot && prev.Exit != ExitAborted && prev.Exit != ExitInGap {
 			crashes = append(crashes, f)
 			if k := len(crashes) - 1; k >= 2 && crashes[k].At.Sub(crashes[k-2].At) <= 10*time.Minute {
 				captures := append(fields("times", strconv.Itoa(k+1)), caps...)
-				loop := s.addFact("restart-loop", n.Name, crashes[k-2].At, captures,
+				loop := hist.addFact("restart-loop", n.Name, crashes[k-2].At, captures,
 					at, crashes[k-1].Because[0], crashes[k-2].Because[0])
 				extendFact(loop, next.From)
 			}
@@ -179,55 +179,55 @@ func (s *History) addRestartFacts(n *Node) {
 
 // addKilledAtEndFact adds the fact killed if the node's log ends without a shutdown and peers then get connection
 // refused.
-func (s *History) addKilledAtEndFact(n *Node) {
+func (hist *History) addKilledAtEndFact(n *Node) {
 	last := lastLifetime(n)
 	if last == nil || last.Exit != ExitLogEnd || n.isTruncated() || last.endsAfterSnapshot() {
 		return
 	}
-	if last.Start != nil && !s.wasReachable(n) {
+	if last.Start != nil && !hist.wasReachable(n) {
 		return // its address may be wrong, in which case connections are refused while it runs
 	}
 	var refused []*event.Match
-	for _, m := range s.mentionsOf(n) {
+	for _, m := range hist.mentionsOf(n) {
 		if (m.Effect == effect.PeerConnected || m.Effect == effect.Replicating) &&
 			m.At.After(last.To.Add(time.Second)) &&
-			s.findNode(m.Capture("peer"), m.Capture("address")) == n {
+			hist.findNode(m.Capture("peer"), m.Capture("address")) == n {
 			return // it came back, so its log is incomplete
 		}
 		if m.Effect == effect.Unreachable && m.At.After(last.To.Add(-time.Second)) &&
-			m.Capture("why") == "refused" && s.findNode(m.Capture("peer"), m.Capture("address")) == n {
+			m.Capture("why") == "refused" && hist.findNode(m.Capture("peer"), m.Capture("address")) == n {
 			refused = append(refused, m)
 		}
 	}
 	if len(refused) > 0 && refused[len(refused)-1].LastAt.Sub(last.To) > 3*time.Second {
-		s.addFact("killed", n.Name, last.To, fields("how", "none", "away", "to the end", "id", n.ID),
+		hist.addFact("killed", n.Name, last.To, fields("how", "none", "away", "to the end", "id", n.ID),
 			refused[0], lastMatch(n))
 	}
 }
 
 // wasReachable reports whether any log shows a working connection between n and a peer.
-func (s *History) wasReachable(n *Node) bool {
+func (hist *History) wasReachable(n *Node) bool {
 	connected := func(m *event.Match) bool { return m.Effect == effect.PeerConnected || m.Effect == effect.Replicating }
-	return slices.ContainsFunc(n.matches, connected) || slices.ContainsFunc(s.mentionsOf(n), connected)
+	return slices.ContainsFunc(n.matches, connected) || slices.ContainsFunc(hist.mentionsOf(n), connected)
 }
 
 // addRouterRestartFacts adds the fact returned: a router stopped cleanly and restarted. Router logs are not reliable
 // enough for the other restart facts.
-func (s *History) addRouterRestartFacts(n *Node) {
+func (hist *History) addRouterRestartFacts(n *Node) {
 	if isController(n) {
 		return
 	}
 	for i, next := range n.Lifetimes[min(1, len(n.Lifetimes)):] {
 		if prev := n.Lifetimes[i]; prev.Exit == ExitClean && next.hasFirstLine {
 			away := fields("away", formatParsableDuration(next.From.Sub(prev.End.At)))
-			extendFact(s.addFact("returned", n.Name, prev.End.At, away, next.lastStartupLine, prev.End), next.From)
+			extendFact(hist.addFact("returned", n.Name, prev.End.At, away, next.lastStartupLine, prev.End), next.From)
 		}
 	}
 	// The log may end before the new process has logged anything.
 	if last := lastLifetime(n); last != nil && last.Exit == ExitClean {
 		if m := lastMatch(n); m.Effect == effect.ServiceStarted && m.At.After(last.End.At) {
 			away := fields("away", formatParsableDuration(m.At.Sub(last.End.At)))
-			extendFact(s.addFact("returned", n.Name, last.End.At, away, m, last.End), m.At)
+			extendFact(hist.addFact("returned", n.Name, last.End.At, away, m, last.End), m.At)
 		}
 	}
 }
@@ -235,12 +235,12 @@ func (s *History) addRouterRestartFacts(n *Node) {
 // exitTime estimates when the node's i-th process, which must not be the last, exited. A killed process may have been
 // idle for days, so the estimate is when a peer lost contact. Failing that, it is the next startup, or the last line if
 // that is within a minute of the startup.
-func (s *History) exitTime(n *Node, i int) time.Time {
+func (hist *History) exitTime(n *Node, i int) time.Time {
 	prev, next := n.Lifetimes[i], n.Lifetimes[i+1].From
 	if prev.Exit != ExitSilent && prev.Exit != ExitInGap {
 		return prev.To
 	}
-	if lost := s.firstContactLossTime(n, prev.To, next); !lost.IsZero() {
+	if lost := hist.firstContactLossTime(n, prev.To, next); !lost.IsZero() {
 		return event.Later(prev.To, lost)
 	}
 	if next.Sub(prev.To) > time.Minute {
@@ -253,7 +253,7 @@ func (s *History) exitTime(n *Node, i int) time.Time {
 const assumeStartedAfter = time.Minute
 
 // addStartupFacts adds the fact came-up for each process that completed its startup.
-func (s *History) addStartupFacts(n *Node) {
+func (hist *History) addStartupFacts(n *Node) {
 	rest := n.significant
 	for _, r := range n.Lifetimes {
 		for len(rest) > 0 && rest[0].At.Before(r.From) {
@@ -269,7 +269,7 @@ func (s *History) addStartupFacts(n *Node) {
 			}
 		}
 		if uptime := r.To.Sub(r.From); started != nil || uptime >= assumeStartedAfter {
-			s.addFact("came-up", n.Name, r.From, fields("id", n.ID, "for", formatParsableDuration(uptime)), r.Start,
+			hist.addFact("came-up", n.Name, r.From, fields("id", n.ID, "for", formatParsableDuration(uptime)), r.Start,
 				started)
 		}
 	}
@@ -278,8 +278,8 @@ func (s *History) addStartupFacts(n *Node) {
 // exitUnconfirmed reports whether it is too early to conclude that the process before the i-th has exited. That is so
 // while the log is being followed and no later process has opened the storage, since the new one may be waiting for the
 // lock.
-func (s *History) exitUnconfirmed(n *Node, i int) bool {
-	if !s.growing {
+func (hist *History) exitUnconfirmed(n *Node, i int) bool {
+	if !hist.growing {
 		return false
 	}
 	before := false

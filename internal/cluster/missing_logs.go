@@ -32,33 +32,33 @@ const maxListed = 16
 
 // WantedInputs returns the input that would improve the diagnosis: the logs of missing members, the missing parts of
 // incomplete logs, and separate Raft log files.
-func (s *History) WantedInputs() []diagnosis.Wanted {
+func (hist *History) WantedInputs() []diagnosis.Wanted {
 	out := []diagnosis.Wanted{}
-	for _, p := range s.parts {
+	for _, p := range hist.parts {
 		out = append(out, p.WantedInputs()...)
 	}
-	for _, a := range s.missingMembers() {
-		out = append(out, diagnosis.Wanted{Node: a.id, What: a.describeNeededLog(s.Begin()), Why: a.why})
+	for _, a := range hist.missingMembers() {
+		out = append(out, diagnosis.Wanted{Node: a.id, What: a.describeNeededLog(hist.Begin()), Why: a.why})
 	}
-	for _, src := range s.emptySources() {
+	for _, src := range hist.emptySources() {
 		out = append(out, diagnosis.Wanted{What: "the contents of " + src, Why: "it is empty"})
 	}
-	if len(s.parts) > 0 {
+	if len(hist.parts) > 0 {
 		return out
 	}
-	for _, n := range s.Nodes {
-		for _, g := range s.reportableGaps(n) {
+	for _, n := range hist.Nodes {
+		for _, g := range hist.reportableGaps(n) {
 			out = append(out, diagnosis.Wanted{What: g.describeNeededLog(), Why: g.describe("the log")})
 		}
 	}
-	if names := s.controllersWithoutRaftLog(); len(names) > 0 {
+	if names := hist.controllersWithoutRaftLog(); len(names) > 0 {
 		out = append(out, diagnosis.Wanted{
 			What: raftLogRequest(names),
 			Why: "Raft messages are missing. They go to a separate file if one is configured; " +
 				"otherwise 2.1.0-pre2 discards them",
 		})
 	}
-	if names := s.controllersWithoutStartup(); len(names) > 0 {
+	if names := hist.controllersWithoutStartup(); len(names) > 0 {
 		out = append(out, diagnosis.Wanted{What: startupLogRequest(names), Why: "no log includes a startup"})
 	}
 	return out
@@ -66,14 +66,14 @@ func (s *History) WantedInputs() []diagnosis.Wanted {
 
 // MissingLogLimitations returns what cannot be assessed because lines are missing: one entry for all logs that were not
 // provided, and one for each gap.
-func (s *History) MissingLogLimitations() []diagnosis.Unassessed {
+func (hist *History) MissingLogLimitations() []diagnosis.Unassessed {
 	var out []diagnosis.Unassessed
-	for _, p := range s.parts {
+	for _, p := range hist.parts {
 		out = append(out, p.MissingLogLimitations()...)
 	}
 	var names, needs []string
-	for _, a := range s.missingMembers() {
-		names, needs = append(names, a.id), append(needs, a.describeNeededLog(s.Begin()))
+	for _, a := range hist.missingMembers() {
+		names, needs = append(names, a.id), append(needs, a.describeNeededLog(hist.Begin()))
 	}
 	switch {
 	case len(names) == 1:
@@ -90,29 +90,29 @@ func (s *History) MissingLogLimitations() []diagnosis.Unassessed {
 			Need: strings.Join(needs, "; "),
 		})
 	}
-	for _, src := range s.emptySources() {
+	for _, src := range hist.emptySources() {
 		out = append(out, diagnosis.Unassessed{
 			ID: limitEmpty, Reason: src + " is empty", Need: "the contents of " + src,
 		})
 	}
-	if len(s.parts) > 0 {
+	if len(hist.parts) > 0 {
 		return out
 	}
-	out = append(append(out, s.backwardClockJumpCaveats()...), s.forwardClockJumpCaveats()...)
+	out = append(append(out, hist.backwardClockJumpCaveats()...), hist.forwardClockJumpCaveats()...)
 	ids := map[gapKind]string{
 		gapLate:  limitStartsLate,
 		gapHole:  limitHole,
 		gapEarly: limitEndsEarly,
 		gapStart: limitEndsInStartup,
 	}
-	for _, n := range s.Nodes {
-		for _, g := range s.reportableGaps(n) {
+	for _, n := range hist.Nodes {
+		for _, g := range hist.reportableGaps(n) {
 			out = append(out, diagnosis.Unassessed{
 				ID: ids[g.kind], Reason: g.describe("the log from " + n.Name), Need: g.describeNeededLog(),
 			})
 		}
 	}
-	if names := s.controllersWithoutRaftLog(); len(names) > 0 {
+	if names := hist.controllersWithoutRaftLog(); len(names) > 0 {
 		out = append(out, diagnosis.Unassessed{
 			ID: limitNoRaftLog,
 			Reason: "there are no Raft messages from " + listNames(names) +
@@ -120,7 +120,7 @@ func (s *History) MissingLogLimitations() []diagnosis.Unassessed {
 			Need: raftLogRequest(names),
 		})
 	}
-	if names := s.controllersWithoutStartup(); len(names) > 0 {
+	if names := hist.controllersWithoutStartup(); len(names) > 0 {
 		out = append(out, diagnosis.Unassessed{
 			ID:     limitNoStartup,
 			Reason: "no log includes a startup, so earlier problems may be missed",
@@ -131,9 +131,9 @@ func (s *History) MissingLogLimitations() []diagnosis.Unassessed {
 }
 
 // controllersWithoutRaftLog returns the names of the controllers whose logs have no Raft messages.
-func (s *History) controllersWithoutRaftLog() []string {
+func (hist *History) controllersWithoutRaftLog() []string {
 	var names []string
-	for _, n := range s.Nodes {
+	for _, n := range hist.Nodes {
 		if isController(n) && n.lacksRaftLog() {
 			names = append(names, n.Name)
 		}
@@ -168,9 +168,9 @@ func (n *Node) isActiveController() bool {
 
 // controllersWithoutStartup returns the names of the active controllers if no log includes a startup, and nil
 // otherwise. Other nodes, such as routers, are not listed because their startup may not be recognized.
-func (s *History) controllersWithoutStartup() []string {
+func (hist *History) controllersWithoutStartup() []string {
 	var names []string
-	for _, n := range s.Nodes {
+	for _, n := range hist.Nodes {
 		if isController(n) || len(n.Lifetimes) > 0 && !n.startsMidProcess() {
 			return nil
 		}
@@ -183,19 +183,19 @@ func (s *History) controllersWithoutStartup() []string {
 
 // UnreachableMembers reports the members that stay unreachable until the end of the logs, and whose own logs are
 // missing or end too early to show why.
-func (s *History) UnreachableMembers() []diagnosis.Unassessed {
+func (hist *History) UnreachableMembers() []diagnosis.Unassessed {
 	var out []diagnosis.Unassessed
-	if len(s.parts) > 0 {
-		for _, p := range s.parts {
+	if len(hist.parts) > 0 {
+		for _, p := range hist.parts {
 			out = append(out, p.UnreachableMembers()...)
 		}
 		return out
 	}
 	reported := map[string]bool{}
-	for _, n := range s.Nodes {
-		for _, o := range s.outages(n) {
+	for _, n := range hist.Nodes {
+		for _, o := range hist.outages(n) {
 			if o.recovery != nil || o.id == "" || reported[o.id] || o.to.Sub(o.from) < logEndTolerance ||
-				s.outageResolved(o) {
+				hist.outageResolved(o) {
 				continue
 			}
 			if o.peer != nil {
@@ -222,20 +222,20 @@ func (s *History) UnreachableMembers() []diagnosis.Unassessed {
 
 // outageResolved reports whether the unreachable peer was removed from the cluster or was later in contact with any
 // node.
-func (s *History) outageResolved(o *outage) bool {
-	resolved, known := s.resolvedOutages[o]
+func (hist *History) outageResolved(o *outage) bool {
+	resolved, known := hist.resolvedOutages[o]
 	if !known { // cached, because every diagnosis needs it
-		if s.resolvedOutages == nil {
-			s.resolvedOutages = map[*outage]bool{}
+		if hist.resolvedOutages == nil {
+			hist.resolvedOutages = map[*outage]bool{}
 		}
-		resolved = s.peerRemovedOrSeenLater(o)
-		s.resolvedOutages[o] = resolved
+		resolved = hist.peerRemovedOrSeenLater(o)
+		hist.resolvedOutages[o] = resolved
 	}
 	return resolved
 }
 
-func (s *History) peerRemovedOrSeenLater(o *outage) bool {
-	for _, m := range s.significant {
+func (hist *History) peerRemovedOrSeenLater(o *outage) bool {
+	for _, m := range hist.significant {
 		switch {
 		case isRemoval(m) && m.Capture("member") == o.id:
 			return true
@@ -253,36 +253,36 @@ func (s *History) peerRemovedOrSeenLater(o *outage) bool {
 // missingMember is a controller that other logs mention but whose own log was not provided.
 type missingMember struct{ id, address, why string }
 
-func (a missingMember) describeNeededLog(begin time.Time) string {
+func (m missingMember) describeNeededLog(begin time.Time) string {
 	at := ""
-	if a.address != "" {
-		at = " (" + a.address + ")"
+	if m.address != "" {
+		at = " (" + m.address + ")"
 	}
-	return "the log from " + a.id + at + " since " + formatTime(begin)
+	return "the log from " + m.id + at + " since " + formatTime(begin)
 }
 
 // missingMembers returns the members, peers and leaders whose logs were not provided. It returns nil for a history that
 // combines several clusters, because each cluster's Part has its own list.
-func (s *History) missingMembers() []missingMember {
+func (hist *History) missingMembers() []missingMember {
 	var out []missingMember
-	if len(s.parts) > 0 {
+	if len(hist.parts) > 0 {
 		return nil
 	}
 	seen := map[string]bool{}
 	add := func(id, address, why string) {
 		if id != "" && !seen[id] && len(seen) < 1000 {
 			seen[id] = true
-			if s.findNode(id, address) == nil && len(out) < maxListed {
+			if hist.findNode(id, address) == nil && len(out) < maxListed {
 				out = append(out, missingMember{id, address, why})
 			}
 		}
 	}
-	for _, m := range s.memberships {
+	for _, m := range hist.memberships {
 		for _, sv := range m.servers {
 			add(sv.id, sv.address, "this controller is a cluster member")
 		}
 	}
-	for _, m := range s.significant {
+	for _, m := range hist.significant {
 		switch m.Effect {
 		case effect.PeerConnected:
 			add(m.Capture("peer"), m.Capture("address"), m.Node+" was connected to this controller")
@@ -294,9 +294,9 @@ func (s *History) missingMembers() []missingMember {
 }
 
 // emptySources returns the names of up to maxListed sources that have no lines.
-func (s *History) emptySources() []string {
+func (hist *History) emptySources() []string {
 	var out []string
-	for _, src := range s.Sources {
+	for _, src := range hist.Sources {
 		if src.Lines == 0 && src.Stored == 0 && src.Error == "" && len(out) < maxListed {
 			name := src.Name
 			if name == "-" {
@@ -310,10 +310,10 @@ func (s *History) emptySources() []string {
 
 // reportableGaps returns the gaps in a node's log. Consecutive holes (gaps in the middle of the log) are merged into
 // one.
-func (s *History) reportableGaps(n *Node) []gap {
+func (hist *History) reportableGaps(n *Node) []gap {
 	var out []gap
 	for _, g := range n.gaps {
-		if g.kind == gapStart && s.hasStuckStart(n) { // the outcome of that startup is known
+		if g.kind == gapStart && hist.hasStuckStart(n) { // the outcome of that startup is known
 			continue
 		}
 		if k := len(out) - 1; k >= 0 && g.kind == gapHole && out[k].kind == gapHole {
@@ -327,8 +327,8 @@ func (s *History) reportableGaps(n *Node) []gap {
 	return out
 }
 
-func (s *History) hasStuckStart(n *Node) bool {
-	for _, f := range s.Facts {
+func (hist *History) hasStuckStart(n *Node) bool {
+	for _, f := range hist.Facts {
 		if f.Signature == "fact:start-stuck" && f.Node == n.Name {
 			return true
 		}

@@ -24,9 +24,9 @@ const (
 )
 
 // Moments returns the full timeline in estimated order, with repeated events folded.
-func (s *History) Moments() []diagnosis.Moment {
+func (hist *History) Moments() []diagnosis.Moment {
 	var out []diagnosis.Moment
-	for _, m := range s.foldedMoments() {
+	for _, m := range hist.foldedMoments() {
 		out = append(out, m.Moment)
 	}
 	return out
@@ -39,8 +39,8 @@ const latestMomentsKept = 3
 // KeyMoments returns at most n moments in time order, and the number omitted. It keeps the latest and the most
 // important ones. Moments from a minute before one of the problems to 30 seconds after it weigh more, most of all for
 // the first problem.
-func (s *History) KeyMoments(n int, problems []diagnosis.Occurrence) (moments []diagnosis.Moment, omitted int) {
-	all := s.foldedMoments()
+func (hist *History) KeyMoments(n int, problems []diagnosis.Occurrence) (moments []diagnosis.Moment, omitted int) {
+	all := hist.foldedMoments()
 	order := make([]int, 0, len(all))
 	for i, m := range all {
 		if m.weight == detail {
@@ -67,17 +67,17 @@ func (s *History) KeyMoments(n int, problems []diagnosis.Occurrence) (moments []
 }
 
 // foldedMoments returns the moments of the time range in order. Events of different clusters are never folded together.
-func (s *History) foldedMoments() []*moment {
+func (hist *History) foldedMoments() []*moment {
 	fold := func(of *History) []*moment {
 		return foldMoments(slices.DeleteFunc(of.collectMoments(), func(m *moment) bool {
-			return !m.Time.IsZero() && m.Time.Before(s.since)
+			return !m.Time.IsZero() && m.Time.Before(hist.since)
 		}))
 	}
-	if len(s.parts) == 0 {
-		return fold(s)
+	if len(hist.parts) == 0 {
+		return fold(hist)
 	}
 	var all []*moment
-	for _, p := range s.parts {
+	for _, p := range hist.parts {
 		all = append(all, fold(p.History)...)
 	}
 	slices.SortStableFunc(all, func(a, b *moment) int { return a.Time.Compare(b.Time.Time) })

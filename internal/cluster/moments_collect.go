@@ -25,22 +25,22 @@ func (l *momentList) add(weight int, at time.Time, node, what string, line *even
 }
 
 // collectMoments returns the events of one cluster in time order.
-func (s *History) collectMoments() []*moment {
+func (hist *History) collectMoments() []*moment {
 	var l momentList
-	for _, n := range s.Nodes {
-		runs := s.estimateLifetimes(n)
+	for _, n := range hist.Nodes {
+		runs := hist.estimateLifetimes(n)
 		for i := range runs {
 			l.addStart(n, runs, i)
 			l.addExit(n, runs, i)
 		}
 	}
-	s.addElectionMoments(&l)
-	for _, n := range s.Nodes {
+	hist.addElectionMoments(&l)
+	for _, n := range hist.Nodes {
 		l.addConnections(n)
 		l.addGaps(n)
 	}
-	s.addFactMoments(&l)
-	s.addRaftEventMoments(&l)
+	hist.addFactMoments(&l)
+	hist.addRaftEventMoments(&l)
 	slices.SortStableFunc(l, func(a, b *moment) int { return a.Time.Compare(b.Time.Time) })
 	return l
 }
@@ -97,13 +97,13 @@ func (l *momentList) addExit(n *Node, runs []estimatedLifetime, i int) {
 	l.add(weight, r.To, n.Name, what, r.End).Kind = diagnosis.ProcessExited
 }
 
-func (s *History) addElectionMoments(l *momentList) {
-	for _, r := range s.tenures {
+func (hist *History) addElectionMoments(l *momentList) {
+	for _, r := range hist.tenures {
 		what := "was elected leader"
 		switch {
 		case r.endReason == "unseen":
 			what = "was leader, according to " + r.start.Node
-		case r.transferred && len(s.tenures) > 1:
+		case r.transferred && len(hist.tenures) > 1:
 			what = "became leader by transfer"
 		}
 		if r.term != "" && r.endReason != "unseen" {
@@ -131,14 +131,14 @@ func (l *momentList) addGaps(n *Node) {
 // minTimelineOutage is how long a cluster may be without a leader or a peer before the timeline mentions it.
 const minTimelineOutage = 2 * time.Second
 
-func (s *History) addFactMoments(l *momentList) {
+func (hist *History) addFactMoments(l *momentList) {
 	quorumLost := map[time.Time]bool{}
-	for _, f := range s.Facts {
+	for _, f := range hist.Facts {
 		if f.Signature == "fact:quorum-lost" || f.Signature == "fact:quorum-unreachable" {
 			quorumLost[f.At] = true
 		}
 	}
-	for _, f := range s.Facts {
+	for _, f := range hist.Facts {
 		if d, err := time.ParseDuration(f.Capture("for")); err == nil && d < minTimelineOutage {
 			continue
 		}
@@ -216,9 +216,9 @@ func describeClockSkew(f *event.Match) string {
 }
 
 // addRaftEventMoments adds the events that a single log line shows.
-func (s *History) addRaftEventMoments(l *momentList) {
+func (hist *History) addRaftEventMoments(l *momentList) {
 	next, ledUntil := 0, map[string]time.Time{} // the next tenure, and the end of each node's latest one
-	for _, m := range s.significant {
+	for _, m := range hist.significant {
 		if m.Effect != effect.BecameFollower {
 			if weight, what := describeRaftEvent(m); what != "" {
 				l.add(weight, m.At, m.Node, what, m)
@@ -226,8 +226,8 @@ func (s *History) addRaftEventMoments(l *momentList) {
 			continue
 		}
 		before := m.At.Add(-time.Millisecond)
-		for ; next < len(s.tenures) && !s.tenures[next].from.After(before); next++ {
-			r := s.tenures[next]
+		for ; next < len(hist.tenures) && !hist.tenures[next].from.After(before); next++ {
+			r := hist.tenures[next]
 			ledUntil[r.node] = event.Later(ledUntil[r.node], r.to)
 		}
 		if leader := m.Capture("leader"); leader != "" && ledUntil[m.Node].After(before) {

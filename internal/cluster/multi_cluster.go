@@ -21,11 +21,11 @@ type Part struct {
 }
 
 // Parts returns the history of each cluster in the input. A single cluster has no name.
-func (s *History) Parts() []Part {
-	if len(s.parts) == 0 {
-		return []Part{{History: s}}
+func (hist *History) Parts() []Part {
+	if len(hist.parts) == 0 {
+		return []Part{{History: hist}}
 	}
-	return s.parts
+	return hist.parts
 }
 
 // buildMultiCluster builds a history for each cluster and returns a combined history that contains them as parts.
@@ -88,7 +88,7 @@ func (b *Builder) buildMultiCluster(
 }
 
 // CrossClusterFacts returns the facts that concern several clusters and belong to no single part.
-func (s *History) CrossClusterFacts() []*event.Match { return s.crossClusterFacts }
+func (hist *History) CrossClusterFacts() []*event.Match { return hist.crossClusterFacts }
 
 // sourcesOf returns, for each group of streams in parts, the summaries of the sources that those streams were read
 // from.

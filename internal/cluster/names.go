@@ -60,14 +60,14 @@ type StreamNamer func(source, stream string) string
 
 // rename gives nodes their router or identity names, which are the names that OpenZiti's messages and commands use.
 // A controller keeps its ID, and a name that would not be unique is not used.
-func (nameOf StreamNamer) rename(ns []*Node) []*Node {
-	if nameOf == nil {
+func (s StreamNamer) rename(ns []*Node) []*Node {
+	if s == nil {
 		return ns
 	}
 	names, uses := map[*Node]string{}, map[string]int{}
 	for _, n := range ns {
 		for _, st := range n.streams {
-			names[n] = cmp.Or(names[n], nameOf(st.key.source, st.key.name))
+			names[n] = cmp.Or(names[n], s(st.key.source, st.key.name))
 		}
 		if uses[n.Name]++; names[n] != n.Name {
 			uses[names[n]]++
@@ -114,12 +114,12 @@ func uniquePathSuffix(n *Node, others []*Node) string {
 
 // adoptNamesAsIDs uses a node's name as its ID if its log states none, other logs mention a controller with that ID,
 // and no other node has it.
-func (s *History) adoptNamesAsIDs() {
-	if !slices.ContainsFunc(s.Nodes, func(n *Node) bool { return n.ID == "" && n.Name != "" }) {
+func (hist *History) adoptNamesAsIDs() {
+	if !slices.ContainsFunc(hist.Nodes, func(n *Node) bool { return n.ID == "" && n.Name != "" }) {
 		return
 	}
 	mentioned := map[string]bool{"": true}
-	for _, m := range s.Matches {
+	for _, m := range hist.Matches {
 		for _, c := range m.Captures {
 			switch c.Key {
 			case "peer", "leader", "member":
@@ -131,13 +131,13 @@ func (s *History) adoptNamesAsIDs() {
 			}
 		}
 	}
-	for _, n := range s.Nodes {
+	for _, n := range hist.Nodes {
 		if n.baseName == "" {
 			n.baseName = n.Name
 		}
-		if n.ID == "" && n.baseName != "" && mentioned[n.baseName] && s.findNode(n.baseName, "") == nil {
+		if n.ID == "" && n.baseName != "" && mentioned[n.baseName] && hist.findNode(n.baseName, "") == nil {
 			n.ID = n.baseName
-			s.index.addID(n)
+			hist.index.addID(n)
 		}
 	}
 }
@@ -188,14 +188,14 @@ func (s *stream) stem() string {
 }
 
 // Aliases maps the file or host name of each node that was renamed to its router or identity name.
-func (s *History) Aliases() map[string]string {
+func (hist *History) Aliases() map[string]string {
 	aliases := map[string]string{}
-	for _, n := range s.Nodes {
+	for _, n := range hist.Nodes {
 		if n.Alias != "" {
 			aliases[n.Alias] = n.Name
 		}
 	}
-	for _, n := range s.Nodes {
+	for _, n := range hist.Nodes {
 		delete(aliases, n.Name)
 	}
 	return aliases

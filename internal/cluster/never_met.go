@@ -16,9 +16,9 @@ const maxClusterSize = 7
 // separateBootstrapFacts returns the fact never-met for each controller that bootstrapped a cluster and stayed its only
 // member, while neighboring logs are from another cluster. This happens when every controller is initialized instead of
 // only the first. Separate clusters may be intended, so the facts belong to neither cluster's history.
-func (s *History) separateBootstrapFacts() []*event.Match {
+func (hist *History) separateBootstrapFacts() []*event.Match {
 	var named []Part
-	for _, p := range s.parts {
+	for _, p := range hist.parts {
 		if p.Name != "" {
 			named = append(named, p)
 		}

@@ -24,7 +24,7 @@ type nodeIndex struct {
 }
 
 // indexNodes builds the node index. Names, IDs and times must already be set.
-func (s *History) indexNodes() {
+func (hist *History) indexNodes() {
 	d := &nodeIndex{
 		names:     map[string]*Node{},
 		ids:       map[string]*Node{},
@@ -32,15 +32,15 @@ func (s *History) indexNodes() {
 		rank:      map[*Node]int{},
 		allByID:   map[string][]*Node{},
 		writers:   map[streamKey]*Node{},
-		sources:   make(map[string]*diagnosis.Source, len(s.Sources)),
+		sources:   make(map[string]*diagnosis.Source, len(hist.Sources)),
 	}
-	s.index = d
-	for i := range s.Sources {
-		if src := &s.Sources[i]; d.sources[src.Name] == nil {
+	hist.index = d
+	for i := range hist.Sources {
+		if src := &hist.Sources[i]; d.sources[src.Name] == nil {
 			d.sources[src.Name] = src
 		}
 	}
-	for i, n := range s.Nodes {
+	for i, n := range hist.Nodes {
 		d.rank[n] = i
 		if d.names[n.Name] == nil {
 			d.names[n.Name] = n
@@ -69,74 +69,74 @@ func (s *History) indexNodes() {
 func hasDate(t time.Time) bool { return t.Year() > 1970 }
 
 // addID indexes n by its ID, if it has one.
-func (d *nodeIndex) addID(n *Node) {
+func (i *nodeIndex) addID(n *Node) {
 	if n.ID == "" {
 		return
 	}
-	if d.ids[n.ID] == nil {
-		d.ids[n.ID] = n
+	if i.ids[n.ID] == nil {
+		i.ids[n.ID] = n
 	}
-	d.allByID[n.ID] = append(d.allByID[n.ID], n)
+	i.allByID[n.ID] = append(i.allByID[n.ID], n)
 }
 
 // source returns the summary of a stream's source, or nil.
-func (s *History) source(st *stream) *diagnosis.Source { return s.index.sources[st.key.source] }
+func (hist *History) source(st *stream) *diagnosis.Source { return hist.index.sources[st.key.source] }
 
 // NodeOf returns the name of the node that wrote a stream. If name is "", it returns the source's first writer.
-func (s *History) NodeOf(source, name string) string {
-	if n := s.index.writers[streamKey{source, name}]; n != nil {
+func (hist *History) NodeOf(source, name string) string {
+	if n := hist.index.writers[streamKey{source, name}]; n != nil {
 		return n.Name
 	}
 	return ""
 }
 
 // addAddress indexes n by address. If several nodes share the address, the first in History.Nodes wins.
-func (d *nodeIndex) addAddress(n *Node, address string) {
-	if o := d.addresses[address]; o == nil || d.rank[n] < d.rank[o] {
-		d.addresses[address] = n
+func (i *nodeIndex) addAddress(n *Node, address string) {
+	if o := i.addresses[address]; o == nil || i.rank[n] < i.rank[o] {
+		i.addresses[address] = n
 	}
 }
 
 // addNodeAddress records an address at which n was seen.
-func (s *History) addNodeAddress(n *Node, address string) {
+func (hist *History) addNodeAddress(n *Node, address string) {
 	if address != "" && !slices.Contains(n.Addresses, address) {
 		n.Addresses = append(n.Addresses, address)
-		s.index.addAddress(n, address)
+		hist.index.addAddress(n, address)
 	}
 }
 
 // End returns the time of the last line in any log.
-func (s *History) End() time.Time { return s.index.end }
+func (hist *History) End() time.Time { return hist.index.end }
 
 // EndOf returns when a node's log ends, or End if there is no such node.
-func (s *History) EndOf(node string) time.Time {
-	if n := s.node(node); n != nil {
+func (hist *History) EndOf(node string) time.Time {
+	if n := hist.node(node); n != nil {
 		return n.Last
 	}
-	return s.End()
+	return hist.End()
 }
 
 // Begin returns the time of the first line in any log.
-func (s *History) Begin() time.Time { return s.index.begin }
+func (hist *History) Begin() time.Time { return hist.index.begin }
 
-func (s *History) node(name string) *Node { return s.index.names[name] }
+func (hist *History) node(name string) *Node { return hist.index.names[name] }
 
 // findNode returns the node with the given ID or, failing that, address. It returns nil if that node's log was not
 // provided.
-func (s *History) findNode(id, address string) *Node {
-	if n := s.index.ids[id]; n != nil {
+func (hist *History) findNode(id, address string) *Node {
+	if n := hist.index.ids[id]; n != nil {
 		return n
 	}
-	return s.index.addresses[address]
+	return hist.index.addresses[address]
 }
 
 // ResolveName returns the name of the node with the given ID or address. For a member whose log was not provided it
 // returns the member's ID, and for an unknown node "".
-func (s *History) ResolveName(idOrAddress string) string {
-	if n := s.findNode(idOrAddress, idOrAddress); n != nil {
+func (hist *History) ResolveName(idOrAddress string) string {
+	if n := hist.findNode(idOrAddress, idOrAddress); n != nil {
 		return n.Name
 	}
-	for _, m := range s.memberships {
+	for _, m := range hist.memberships {
 		for _, sv := range m.servers {
 			if idOrAddress != "" && (sv.id == idOrAddress || sv.address == idOrAddress) {
 				return sv.id
@@ -147,32 +147,32 @@ func (s *History) ResolveName(idOrAddress string) string {
 }
 
 // mentionsOf returns, in order, the matches in which other nodes name n as their peer or leader.
-func (s *History) mentionsOf(n *Node) []*event.Match { return s.index.mentions[n] }
+func (hist *History) mentionsOf(n *Node) []*event.Match { return hist.index.mentions[n] }
 
 // indexPeerMentions builds the index behind mentionsOf and nodesMentioning. Node IDs and addresses must already be
 // resolved.
-func (s *History) indexPeerMentions() {
-	s.index.mentions, s.index.mentioners = map[*Node][]*event.Match{}, map[*Node][]*Node{}
-	for _, m := range s.significant {
-		peer := s.findNode(m.Capture("peer"), m.Capture("address"))
-		for i, n := range []*Node{peer, s.findNode(m.Capture("leader"), "")} {
+func (hist *History) indexPeerMentions() {
+	hist.index.mentions, hist.index.mentioners = map[*Node][]*event.Match{}, map[*Node][]*Node{}
+	for _, m := range hist.significant {
+		peer := hist.findNode(m.Capture("peer"), m.Capture("address"))
+		for i, n := range []*Node{peer, hist.findNode(m.Capture("leader"), "")} {
 			if n != nil && n.Name != m.Node && (i == 0 || n != peer) {
-				s.index.mentions[n] = append(s.index.mentions[n], m)
+				hist.index.mentions[n] = append(hist.index.mentions[n], m)
 			}
 		}
 	}
-	for n, mentions := range s.index.mentions {
+	for n, mentions := range hist.index.mentions {
 		seen, list := map[*Node]bool{}, []*Node(nil)
 		for _, m := range mentions {
-			if o := s.node(m.Node); !seen[o] {
+			if o := hist.node(m.Node); !seen[o] {
 				seen[o] = true
 				list = append(list, o)
 			}
 		}
-		slices.SortFunc(list, func(a, b *Node) int { return cmp.Compare(s.index.rank[a], s.index.rank[b]) })
-		s.index.mentioners[n] = list
+		slices.SortFunc(list, func(a, b *Node) int { return cmp.Compare(hist.index.rank[a], hist.index.rank[b]) })
+		hist.index.mentioners[n] = list
 	}
 }
 
 // nodesMentioning returns the nodes whose logs name n as their peer or leader, in the order of History.Nodes.
-func (s *History) nodesMentioning(n *Node) []*Node { return s.index.mentioners[n] }
+func (hist *History) nodesMentioning(n *Node) []*Node { return hist.index.mentioners[n] }

@@ -25,10 +25,10 @@ type outage struct {
 
 // addLinkFacts adds the fact link-down for each outage of at least five seconds between two members, and link-up when
 // it ends. The captures record whether the peer was running and whether a path through other voters remained.
-func (s *History) addLinkFacts() {
+func (hist *History) addLinkFacts() {
 	var all []*outage
-	for _, n := range s.Nodes {
-		all = append(all, s.outages(n)...)
+	for _, n := range hist.Nodes {
+		all = append(all, hist.outages(n)...)
 	}
 	for _, o := range all {
 		if o.to.Sub(o.from) < 5*time.Second {
@@ -42,7 +42,7 @@ func (s *History) addLinkFacts() {
 			}
 		}
 		scope := "one" // "one" for a single link, "all" for a partition
-		voters := s.votersAt(o.node.Name, o.from)
+		voters := hist.votersAt(o.node.Name, o.from)
 		if len(voters) < 3 || !hasAlternatePath(all, o, voters) {
 			scope = "all"
 		}
@@ -61,9 +61,9 @@ func (s *History) addLinkFacts() {
 		}
 		captures := fields("peer", o.id, "address", addr, "for", formatParsableDuration(o.to.Sub(o.from)), "why", why,
 			"peer-state", peer, "scope", scope)
-		extendFact(s.addFact("link-down", o.node.Name, o.from, captures, o.evidence...), o.confirmedUntil())
+		extendFact(hist.addFact("link-down", o.node.Name, o.from, captures, o.evidence...), o.confirmedUntil())
 		if o.recovery != nil {
-			s.addFact("link-up", o.node.Name, o.to, fields("peer", o.id, "address", addr), o.recovery)
+			hist.addFact("link-up", o.node.Name, o.to, fields("peer", o.id, "address", addr), o.recovery)
 		}
 	}
 }
@@ -82,7 +82,7 @@ func (o *outage) confirmedUntil() time.Time {
 
 // addAbandonedAddressFacts adds the fact address-left: a member keeps refusing connections at an address where n had
 // reached it before, although its own log shows it running. It must have restarted with a different address.
-func (s *History) addAbandonedAddressFacts(n *Node) {
+func (hist *History) addAbandonedAddressFacts(n *Node) {
 	type refusal struct {
 		from, to time.Time
 		why      []*event.Match
@@ -108,11 +108,11 @@ func (s *History) addAbandonedAddressFacts(n *Node) {
 		}
 	}
 	for _, at := range textutil.SortedKeys(refusing) {
-		c, o := refusing[at], s.findNode("", at)
+		c, o := refusing[at], hist.findNode("", at)
 		if o != nil && o != n && o.ID != n.ID && c.to.Sub(c.from) >= maxListenDelay &&
 			o.ranThroughout(c.from.Add(-time.Second), c.to) {
 			captures := fields("member", o.ID, "old", at, "for", formatParsableDuration(c.to.Sub(c.from)))
-			extendFact(s.addFact("address-left", n.Name, c.from, captures, c.why...), c.to)
+			extendFact(hist.addFact("address-left", n.Name, c.from, captures, c.why...), c.to)
 		}
 	}
 }
@@ -146,9 +146,9 @@ func hasConcurrentOutage(all []*outage, a, b string, o *outage) bool {
 }
 
 // outages returns the outages in n's log. The result is cached, so all nodes must be identified first.
-func (s *History) outages(n *Node) []*outage {
+func (hist *History) outages(n *Node) []*outage {
 	if n.outages == nil {
-		n.outages = s.findOutages(n)
+		n.outages = hist.findOutages(n)
 	}
 	return n.outages
 }
@@ -157,11 +157,11 @@ func (s *History) outages(n *Node) []*outage {
 // outage.
 const maxRedialPause = 15 * time.Minute
 
-func (s *History) findOutages(n *Node) []*outage {
+func (hist *History) findOutages(n *Node) []*outage {
 	open := map[string]*outage{}
 	out := []*outage{}
 	idOf := map[string]string{}
-	for _, m := range s.memberships {
+	for _, m := range hist.memberships {
 		for _, sv := range m.servers {
 			idOf[sv.address] = sv.id
 		}
@@ -181,7 +181,7 @@ func (s *History) findOutages(n *Node) []*outage {
 		if id == "" || strings.Contains(id, ":") {
 			if v := idOf[m.Capture("address")]; v != "" {
 				id = v
-			} else if o := s.findNode("", m.Capture("address")); o != nil && o != n && o.ID != "" {
+			} else if o := hist.findNode("", m.Capture("address")); o != nil && o != n && o.ID != "" {
 				id = o.ID
 			}
 		}
@@ -200,7 +200,7 @@ func (s *History) findOutages(n *Node) []*outage {
 					id:   id,
 					addr: m.Capture("address"),
 					from: m.At,
-					peer: s.findNode(id, m.Capture("address")),
+					peer: hist.findNode(id, m.Capture("address")),
 				}
 				open[id] = o
 			}

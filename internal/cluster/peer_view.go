@@ -35,20 +35,20 @@ const (
 )
 
 // peerViewOfExit returns how peers saw the end of n's i-th process.
-func (s *History) peerViewOfExit(n *Node, i int) peerView {
+func (hist *History) peerViewOfExit(n *Node, i int) peerView {
 	var p peerView
-	r, until := n.Lifetimes[i], s.End()
+	r, until := n.Lifetimes[i], hist.End()
 	if i+1 < len(n.Lifetimes) {
 		until = n.Lifetimes[i+1].From.Add(5 * time.Second)
 	}
 	last, known := n.lastIndex(r.To)
-	for _, o := range s.nodesMentioning(n) {
-		if n.ID == "" || o.ID == n.ID || !clocksComparable(o, n) || !s.wasConnected(o, n, r.To) ||
+	for _, o := range hist.nodesMentioning(n) {
+		if n.ID == "" || o.ID == n.ID || !clocksComparable(o, n) || !hist.wasConnected(o, n, r.To) ||
 			o.exitedSilentlyAround(r.To) {
 			continue
 		}
 		p.connected = true
-		lost := s.firstContactLoss(o, n, r.To, until)
+		lost := hist.firstContactLoss(o, n, r.To, until)
 		by := o.Last
 		if lost != nil {
 			by = lost.At.Add(-inFlightWindow)
@@ -103,7 +103,7 @@ func (n *Node) lastIndex(at time.Time) (last uint64, known bool) {
 }
 
 // wasConnected reports whether o's log shows it connected to n at a time.
-func (s *History) wasConnected(o, n *Node, at time.Time) bool {
+func (hist *History) wasConnected(o, n *Node, at time.Time) bool {
 	up := false
 	for _, m := range o.matches {
 		if m.At.After(at.Add(100 * time.Millisecond)) {
@@ -114,7 +114,7 @@ func (s *History) wasConnected(o, n *Node, at time.Time) bool {
 			up = false
 		case m.Effect == effect.BecameFollower && m.Capture("leader") != "":
 			up = up || m.Capture("leader") == n.ID
-		case s.findNode(m.Capture("peer"), m.Capture("address")) != n:
+		case hist.findNode(m.Capture("peer"), m.Capture("address")) != n:
 		case m.Effect == effect.PeerConnected || m.Effect == effect.Replicating:
 			up = true
 		case lostContactEffects[m.Effect] && !m.At.After(at): // a disconnect just after at means it was still connected
@@ -126,7 +126,7 @@ func (s *History) wasConnected(o, n *Node, at time.Time) bool {
 
 // firstContactLoss returns the first line between two times in which o lost contact with n and did not reconnect
 // immediately, or nil.
-func (s *History) firstContactLoss(o, n *Node, after, until time.Time) *event.Match {
+func (hist *History) firstContactLoss(o, n *Node, after, until time.Time) *event.Match {
 	for _, m := range o.significant {
 		if m.At.Before(after.Add(-time.Second)) || m.At.After(until) {
 			continue
@@ -134,8 +134,8 @@ func (s *History) firstContactLoss(o, n *Node, after, until time.Time) *event.Ma
 		if m.Effect == effect.LostLeader && m.Capture("leader") == n.ID {
 			return m
 		}
-		if lostContactEffects[m.Effect] && s.findNode(m.Capture("peer"), m.Capture("address")) == n {
-			if back := s.reconnectAfter(m); back == nil || back.At.Sub(m.At) > time.Second {
+		if lostContactEffects[m.Effect] && hist.findNode(m.Capture("peer"), m.Capture("address")) == n {
+			if back := hist.reconnectAfter(m); back == nil || back.At.Sub(m.At) > time.Second {
 				return m
 			}
 		}
@@ -144,24 +144,24 @@ func (s *History) firstContactLoss(o, n *Node, after, until time.Time) *event.Ma
 }
 
 // openedStorage reports whether the process opened its storage, which shows that no other process held the lock.
-func (r *ProcessLifetime) openedStorage(n *Node) bool {
+func (l *ProcessLifetime) openedStorage(n *Node) bool {
 	for _, m := range n.significant {
-		if !m.At.Before(r.From) && !m.At.After(r.To) && (opensStorage(m.Effect) || m.Effect == effect.ModelOpened) {
+		if !m.At.Before(l.From) && !m.At.After(l.To) && (opensStorage(m.Effect) || m.Effect == effect.ModelOpened) {
 			return true
 		}
 	}
 	return false
 }
 
-// endsDuringStartup reports whether the log of r, the node's last process, ends before the outcome of the startup is
+// endsDuringStartup reports whether the log of l, the node's last process, ends before the outcome of the startup is
 // known. A standalone controller logs little after opening its database, so that counts as success.
-func (r *ProcessLifetime) endsDuringStartup(n *Node) bool {
-	if n.Last.Sub(r.From) >= maxStorageOpenDelay || r.Start == nil && len(n.Lifetimes) < 2 && !r.hasFirstLine {
+func (l *ProcessLifetime) endsDuringStartup(n *Node) bool {
+	if n.Last.Sub(l.From) >= maxStorageOpenDelay || l.Start == nil && len(n.Lifetimes) < 2 && !l.hasFirstLine {
 		return false
 	}
 	clustered, open := false, false
 	for _, m := range n.significant {
-		if m.At.Before(r.From) {
+		if m.At.Before(l.From) {
 			continue
 		}
 		if showsStartupComplete(m) {

@@ -13,23 +13,23 @@ import (
 // Preflight checks, from the logs alone, whether a controller can join the cluster of the others. If candidate is "",
 // it picks a controller that is uninitialized and waiting. It never guesses at a member, because the advice could
 // cost that member its data: if there is no such controller, it returns "" and no checks.
-func (s *History) Preflight(candidate string) (joiner string, checks []diagnosis.Check) {
-	j := s.joiningNode(candidate)
+func (hist *History) Preflight(candidate string) (joiner string, checks []diagnosis.Check) {
+	j := hist.joiningNode(candidate)
 	if j == nil {
 		return "", nil
 	}
-	members := slices.DeleteFunc(slices.Clone(s.Nodes), func(n *Node) bool { return n == j || !isController(n) })
+	members := slices.DeleteFunc(slices.Clone(hist.Nodes), func(n *Node) bool { return n == j || !isController(n) })
 	return j.Name, []diagnosis.Check{
-		s.checkUninitialized(j, members), checkIDs(j, members), s.checkClusterIDs(j, members),
+		hist.checkUninitialized(j, members), checkIDs(j, members), hist.checkClusterIDs(j, members),
 		checkVersions(j, members),
-		s.checkAddress(j, members), s.checkCertificates(j), s.checkHealth(members), s.checkLogsComplete(j, members),
+		hist.checkAddress(j, members), hist.checkCertificates(j), hist.checkHealth(members), hist.checkLogsComplete(j, members),
 	}
 }
 
 // Controllers returns the names of the controllers whose logs show a start.
-func (s *History) Controllers() []string {
+func (hist *History) Controllers() []string {
 	var names []string
-	for _, n := range s.Nodes {
+	for _, n := range hist.Nodes {
 		if isController(n) {
 			names = append(names, n.Name)
 		}
@@ -39,9 +39,9 @@ func (s *History) Controllers() []string {
 
 // Bootstraps returns, for each controller whose current data comes from a cluster that it bootstrapped, the line that
 // shows it.
-func (s *History) Bootstraps() []*event.Match {
+func (hist *History) Bootstraps() []*event.Match {
 	var lines []*event.Match
-	for _, n := range s.Nodes {
+	for _, n := range hist.Nodes {
 		var shown *event.Match
 		for _, m := range n.matches {
 			switch m.Effect {
@@ -74,11 +74,11 @@ func isController(n *Node) bool {
 }
 
 // joiningNode returns the named node, or for "" the first uninitialized controller that is waiting to be added.
-func (s *History) joiningNode(name string) *Node {
+func (hist *History) joiningNode(name string) *Node {
 	if name != "" {
-		return s.node(name)
+		return hist.node(name)
 	}
-	for _, n := range s.Nodes {
+	for _, n := range hist.Nodes {
 		if n.isWaitingToJoin() && n.dataOrigin().own == nil {
 			return n
 		}
@@ -146,15 +146,15 @@ func (n *Node) dataOrigin() dataOrigin {
 
 // leaderHasDataOf reports whether another controller leads the node's cluster and has every entry that the node
 // applied.
-func (s *History) leaderHasDataOf(n *Node, members []*Node) bool {
+func (hist *History) leaderHasDataOf(n *Node, members []*Node) bool {
 	own := n.dataOrigin().own
 	had, known := n.lastIndex(n.Last)
 	if !known || n.State == "leader" || own != nil && own.Effect != effect.Configured {
 		return false
 	}
 	for _, o := range members {
-		if has, known := o.lastIndex(o.Last); o.State == "leader" && known && has >= had && s.haveInteracted(o, n) &&
-			!s.inDifferentClusters(o, n) {
+		if has, known := o.lastIndex(o.Last); o.State == "leader" && known && has >= had && hist.haveInteracted(o, n) &&
+			!hist.inDifferentClusters(o, n) {
 			return true
 		}
 	}
@@ -163,8 +163,8 @@ func (s *History) leaderHasDataOf(n *Node, members []*Node) bool {
 
 // recipeForExistingData returns the ID of the recipe for j, a joining controller that already has data: reset j if the
 // leader has all of that data, and otherwise keep the data.
-func (s *History) recipeForExistingData(j *Node, members []*Node) string {
-	if s.leaderHasDataOf(j, members) {
+func (hist *History) recipeForExistingData(j *Node, members []*Node) string {
+	if hist.leaderHasDataOf(j, members) {
 		return "preflight-reset-member"
 	}
 	return "preflight-keep-data"
@@ -178,11 +178,11 @@ func cite(c diagnosis.Check, m *event.Match) diagnosis.Check {
 	return c
 }
 
-func (s *History) checkUninitialized(j *Node, members []*Node) diagnosis.Check {
+func (hist *History) checkUninitialized(j *Node, members []*Node) diagnosis.Check {
 	c := diagnosis.CheckUninitialized
 	switch h := j.dataOrigin(); {
 	case h.own != nil:
-		return cite(c.Problem(s.recipeForExistingData(j, members),
+		return cite(c.Problem(hist.recipeForExistingData(j, members),
 			"%s is already initialized: it bootstrapped a cluster or was a member of one.", j.Name), h.own)
 	case h.joined != nil:
 		return cite(c.OK("%s started uninitialized and has already joined the cluster.", j.Name), h.joined)
@@ -206,11 +206,11 @@ func checkIDs(j *Node, members []*Node) diagnosis.Check {
 	return cite(c.OK("No other controller in the logs has the ID %s.", j.ID), firstStartup(j))
 }
 
-func (s *History) checkClusterIDs(j *Node, members []*Node) diagnosis.Check {
+func (hist *History) checkClusterIDs(j *Node, members []*Node) diagnosis.Check {
 	c := diagnosis.CheckClusterID
-	for _, m := range s.Matches {
+	for _, m := range hist.Matches {
 		if m.Effect == effect.RefusedCluster {
-			return cite(c.Problem(s.recipeForExistingData(j, members),
+			return cite(c.Problem(hist.recipeForExistingData(j, members),
 				"%s (cluster %s) rejected a peer from cluster %s.",
 				m.Node, m.Capture("ours"), m.Capture("theirs")), m)
 		}
@@ -220,7 +220,7 @@ func (s *History) checkClusterIDs(j *Node, members []*Node) diagnosis.Check {
 	}
 	for _, m := range members {
 		if m.ClusterID != "" && m.ClusterID != j.ClusterID {
-			return cite(c.Problem(s.recipeForExistingData(j, members), "%s has the cluster ID %s, but %s has %s.",
+			return cite(c.Problem(hist.recipeForExistingData(j, members), "%s has the cluster ID %s, but %s has %s.",
 				j.Name, j.ClusterID, m.Name, m.ClusterID), firstStartup(j))
 		}
 	}
@@ -252,11 +252,11 @@ func checkVersions(j *Node, members []*Node) diagnosis.Check {
 	return cite(c.OK("All controllers run %s.", j.Version), firstStartup(j))
 }
 
-func (s *History) checkAddress(j *Node, members []*Node) diagnosis.Check {
+func (hist *History) checkAddress(j *Node, members []*Node) diagnosis.Check {
 	c := diagnosis.CheckReachable
-	for _, m := range s.Matches {
+	for _, m := range hist.Matches {
 		dialed := j.Address != "" && m.Node != j.Name && m.Capture("address") == j.Address
-		if m.Effect == effect.Unreachable && dialed && s.laterConnection(m, j) == nil {
+		if m.Effect == effect.Unreachable && dialed && hist.laterConnection(m, j) == nil {
 			return cite(c.Problem("preflight-test-port", "%s cannot reach %s at %s (%s).",
 				m.Node, j.Name, j.Address, m.Capture("why")), m)
 		}
@@ -267,7 +267,7 @@ func (s *History) checkAddress(j *Node, members []*Node) diagnosis.Check {
 				firstStartup(j))
 		}
 	}
-	for _, m := range s.Matches {
+	for _, m := range hist.Matches {
 		if m.Effect == effect.PeerConnected && m.Capture("peer") == j.ID && j.ID != "" {
 			return cite(c.OK("%s has connected to %s.", m.Node, j.Name), m)
 		}
@@ -276,8 +276,8 @@ func (s *History) checkAddress(j *Node, members []*Node) diagnosis.Check {
 }
 
 // laterConnection returns a later connection to j from the node whose dial failed.
-func (s *History) laterConnection(failed *event.Match, j *Node) *event.Match {
-	for _, m := range s.Matches {
+func (hist *History) laterConnection(failed *event.Match, j *Node) *event.Match {
+	for _, m := range hist.Matches {
 		if m.Effect == effect.PeerConnected && m.Node == failed.Node && m.At.After(failed.At) &&
 			m.Capture("peer") == j.ID {
 			return m
@@ -286,15 +286,15 @@ func (s *History) laterConnection(failed *event.Match, j *Node) *event.Match {
 	return nil
 }
 
-func (s *History) checkCertificates(j *Node) diagnosis.Check {
+func (hist *History) checkCertificates(j *Node) diagnosis.Check {
 	c := diagnosis.CheckCertificates
-	for _, m := range s.Matches {
+	for _, m := range hist.Matches {
 		if m.Effect == effect.Unreachable && m.Capture("why") == "certificate" {
 			return cite(c.Problem("preflight-diagnose", "%s rejected the certificate at %s.", m.Node,
 				m.Capture("address")), m)
 		}
 	}
-	for _, m := range s.Matches {
+	for _, m := range hist.Matches {
 		if m.Effect == effect.PeerConnected && (m.Capture("peer") == j.ID || m.Node == j.Name) {
 			return cite(c.OK("A TLS handshake between %s and a peer has succeeded.", j.Name), m)
 		}
@@ -303,11 +303,11 @@ func (s *History) checkCertificates(j *Node) diagnosis.Check {
 		j.Name)
 }
 
-func (s *History) checkHealth(members []*Node) diagnosis.Check {
+func (hist *History) checkHealth(members []*Node) diagnosis.Check {
 	c := diagnosis.CheckClusterHealth
 	var leader string
 	var problems []string
-	for _, state := range s.StatesAt(s.End().Add(-time.Millisecond)) {
+	for _, state := range hist.StatesAt(hist.End().Add(-time.Millisecond)) {
 		if !slices.ContainsFunc(members, func(m *Node) bool { return m.Name == state.Node }) {
 			continue
 		}
@@ -320,7 +320,7 @@ func (s *History) checkHealth(members []*Node) diagnosis.Check {
 			problems = append(problems, state.Node+" is down")
 		}
 	}
-	for _, u := range s.UnreachableMembers() {
+	for _, u := range hist.UnreachableMembers() {
 		problems = append(problems, u.Reason)
 	}
 	switch {
@@ -338,17 +338,17 @@ func (s *History) checkHealth(members []*Node) diagnosis.Check {
 	return c.Unknown("preflight-list-members", "The logs do not show a leader at their end.")
 }
 
-func (s *History) checkLogsComplete(j *Node, members []*Node) diagnosis.Check {
+func (hist *History) checkLogsComplete(j *Node, members []*Node) diagnosis.Check {
 	c := diagnosis.CheckLogs
 	if len(members) == 0 {
 		return c.Unknown("", "Only the log from %s was provided.", j.Name)
 	}
 	var missing []string
-	for _, a := range s.missingMembers() {
-		missing = append(missing, a.describeNeededLog(s.Begin()))
+	for _, a := range hist.missingMembers() {
+		missing = append(missing, a.describeNeededLog(hist.Begin()))
 	}
 	for _, n := range append([]*Node{j}, members...) {
-		for _, g := range s.reportableGaps(n) {
+		for _, g := range hist.reportableGaps(n) {
 			missing = append(missing, g.describeNeededLog())
 		}
 	}

@@ -13,7 +13,7 @@ import (
 // QuorumRisks returns a warning, or "", for each of the steps of a procedure, which describes the step's effect on
 // quorum as of the end of the logs. Steps are simulated in order, so a member that an earlier step removed no longer
 // votes. nodes are the members that a step acts on unless it names one.
-func (s *History) QuorumRisks(steps []diagnosis.Step, nodes []string) []string {
+func (hist *History) QuorumRisks(steps []diagnosis.Step, nodes []string) []string {
 	targets, warnings := make([][]string, len(steps)), make([]string, len(steps))
 	for i, step := range steps {
 		if step.Impact != "" && step.Member != "" {
@@ -26,7 +26,7 @@ func (s *History) QuorumRisks(steps []diagnosis.Step, nodes []string) []string {
 	for i, step := range steps {
 		if step.Impact != "" {
 			if now == nil {
-				now = s.quorumState(slices.Concat(targets...))
+				now = hist.quorumState(slices.Concat(targets...))
 			}
 			warnings[i] = now.applyDisruption(step.Impact, targets[i])
 		}
@@ -58,11 +58,11 @@ const (
 )
 
 // quorumState returns the state of the voters, as seen by the members that are not among the targets.
-func (s *History) quorumState(targets []string) *quorumState {
-	st := &quorumState{history: s, at: s.timeBeforeFinalShutdown()}
-	for _, sv := range s.lastVoters(st.at, targets) {
-		v := voter{id: sv.id, name: sv.id, address: sv.address, state: s.voterStateAt(sv, st.at)}
-		if n := s.findNode(sv.id, sv.address); n != nil {
+func (hist *History) quorumState(targets []string) *quorumState {
+	st := &quorumState{history: hist, at: hist.timeBeforeFinalShutdown()}
+	for _, sv := range hist.lastVoters(st.at, targets) {
+		v := voter{id: sv.id, name: sv.id, address: sv.address, state: hist.voterStateAt(sv, st.at)}
+		if n := hist.findNode(sv.id, sv.address); n != nil {
 			v.name = n.Name
 		}
 		st.voters = append(st.voters, v)
@@ -72,9 +72,9 @@ func (s *History) quorumState(targets []string) *quorumState {
 
 // timeBeforeFinalShutdown returns the end of the logs or, if all controllers were stopped at the end, the moment before
 // that. Operators often stop a cluster before collecting its logs.
-func (s *History) timeBeforeFinalShutdown() time.Time {
-	end, first := s.End(), time.Time{}
-	for _, n := range s.Nodes {
+func (hist *History) timeBeforeFinalShutdown() time.Time {
+	end, first := hist.End(), time.Time{}
+	for _, n := range hist.Nodes {
 		last := lastLifetime(n)
 		if !isController(n) || last == nil || last.To.Before(end.Add(-time.Minute)) {
 			continue
@@ -100,16 +100,16 @@ func (s *History) timeBeforeFinalShutdown() time.Time {
 // lastVoters returns the voters in the latest configuration, preferring the last leader's and avoiding those of the
 // targets. A removed member has an outdated configuration, and one that bootstrapped its own cluster has a different
 // one.
-func (s *History) lastVoters(at time.Time, targets []string) []server {
+func (hist *History) lastVoters(at time.Time, targets []string) []server {
 	leader := ""
-	for _, r := range s.tenures {
+	for _, r := range hist.tenures {
 		if !r.from.After(at) && !slices.Contains(targets, r.node) {
 			leader = r.node
 		}
 	}
 	var found []server
 	best := -1
-	for _, m := range s.memberships {
+	for _, m := range hist.memberships {
 		rank := 1
 		switch {
 		case m.at.After(at):
@@ -127,26 +127,26 @@ func (s *History) lastVoters(at time.Time, targets []string) []server {
 }
 
 // voterStateAt returns whether a member was up at a time, according to its own log and those of its peers.
-func (s *History) voterStateAt(sv server, at time.Time) voterState {
-	for _, n := range s.Nodes {
-		for _, o := range s.outages(n) {
-			if o.id == sv.id && !o.from.After(at) && (o.recovery == nil || o.to.After(at)) && !s.outageResolved(o) {
+func (hist *History) voterStateAt(sv server, at time.Time) voterState {
+	for _, n := range hist.Nodes {
+		for _, o := range hist.outages(n) {
+			if o.id == sv.id && !o.from.After(at) && (o.recovery == nil || o.to.After(at)) && !hist.outageResolved(o) {
 				return voterDown
 			}
 		}
 	}
-	if n := s.findNode(sv.id, sv.address); n != nil {
+	if n := hist.findNode(sv.id, sv.address); n != nil {
 		run := n.lifetimeAt(at)
 		switch {
 		case run == nil:
 			return voterUnknown
 		case run.To.Before(at) && (run != lastLifetime(n) || run.Exit != ExitLogEnd) ||
-			s.nodesDownAfterLogEnd()[n.Name]:
+			hist.nodesDownAfterLogEnd()[n.Name]:
 			return voterDown
 		}
 		return voterUp
 	}
-	for _, m := range s.significant {
+	for _, m := range hist.significant {
 		if !m.At.After(at) && (m.Effect == effect.PeerConnected && m.Capture("peer") == sv.id ||
 			m.Effect == effect.BecameFollower && m.Capture("leader") == sv.id) {
 			return voterUp

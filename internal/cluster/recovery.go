@@ -27,8 +27,8 @@ func effectSet(effects ...effect.Effect) map[effect.Effect]bool {
 }
 
 // firstMatchAfter returns the node's first match after a time that satisfies wanted, or nil.
-func (s *History) firstMatchAfter(node string, after time.Time, wanted func(*event.Match) bool) *event.Match {
-	n := s.node(node)
+func (hist *History) firstMatchAfter(node string, after time.Time, wanted func(*event.Match) bool) *event.Match {
+	n := hist.node(node)
 	if n == nil {
 		return nil
 	}
@@ -41,8 +41,8 @@ func (s *History) firstMatchAfter(node string, after time.Time, wanted func(*eve
 }
 
 // reconnectAfter returns the first line that shows a lost connection restored, or nil.
-func (s *History) reconnectAfter(lost *event.Match) *event.Match {
-	return s.firstMatchAfter(lost.Node, lost.LastAt, func(m *event.Match) bool {
+func (hist *History) reconnectAfter(lost *event.Match) *event.Match {
+	return hist.firstMatchAfter(lost.Node, lost.LastAt, func(m *event.Match) bool {
 		if m.Effect != effect.PeerConnected && m.Effect != effect.Replicating {
 			return false
 		}

@@ -22,11 +22,11 @@ const (
 //
 // The member logs this itself only if Raft has not warned about anything before, so the fact relies on the length of
 // its log. A node that restarts uninitialized after its removal was reset correctly.
-func (s *History) addRemovedRunningFacts() {
-	end := s.End()
+func (hist *History) addRemovedRunningFacts() {
+	end := hist.End()
 	last := map[string]*event.Match{} // the last membership change for each ID
 	wasMember := map[string]bool{}    // removing a non-member changes nothing
-	for _, m := range s.significant {
+	for _, m := range hist.significant {
 		if id := m.Capture("member"); m.Effect == effect.MembersChanged && (wasMember[id] || !isRemoval(m)) {
 			last[id] = m
 		}
@@ -34,12 +34,12 @@ func (s *History) addRemovedRunningFacts() {
 			wasMember[sv.id] = true
 		}
 	}
-	if s.usesMemberLists {
-		last = s.removalsFromMemberLists()
+	if hist.usesMemberLists {
+		last = hist.removalsFromMemberLists()
 	}
-	for _, n := range s.Nodes {
+	for _, n := range hist.Nodes {
 		m, r := last[n.ID], lastLifetime(n)
-		if m == nil || n.ID == "" || r == nil || !isRemoval(m) && !s.usesMemberLists || s.hasConcurrentDuplicate(n) {
+		if m == nil || n.ID == "" || r == nil || !isRemoval(m) && !hist.usesMemberLists || hist.hasConcurrentDuplicate(n) {
 			continue
 		}
 		if r.From.After(m.At) && r.Blank != nil || r.To.Sub(event.Later(m.At, r.From)) < removedGrace ||
@@ -48,17 +48,17 @@ func (s *History) addRemovedRunningFacts() {
 		}
 		captures := fields("id", n.ID, "address", n.Address, "for",
 			formatParsableDuration(r.To.Sub(event.Later(m.At, r.From))))
-		s.addFact("removed-running", n.Name, m.At, captures, m, r.Start)
+		hist.addFact("removed-running", n.Name, m.At, captures, m, r.Start)
 	}
 }
 
 // removalsFromMemberLists returns, for each member that disappeared from a node's member lists, the first list without
 // it.
-func (s *History) removalsFromMemberLists() map[string]*event.Match {
+func (hist *History) removalsFromMemberLists() map[string]*event.Match {
 	out := map[string]*event.Match{}
-	for _, n := range s.Nodes {
+	for _, n := range hist.Nodes {
 		seen, gone := map[string]bool{}, map[string]*event.Match{}
-		for _, l := range s.memberships {
+		for _, l := range hist.memberships {
 			if l.node != n.Name {
 				continue
 			}

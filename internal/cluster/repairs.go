@@ -10,18 +10,18 @@ import (
 
 // RejoinedEmptyAt reports whether a leader found a member's Raft log empty at the given time. The follower logs this
 // as last index 0, and the leader as next index 1.
-func (s *History) RejoinedEmptyAt(at time.Time) bool {
-	return slices.ContainsFunc(s.Matches, func(m *event.Match) bool {
+func (hist *History) RejoinedEmptyAt(at time.Time) bool {
+	return slices.ContainsFunc(hist.Matches, func(m *event.Match) bool {
 		return m.At.Equal(at) && (m.Effect == effect.LogShort && m.Capture("last") == "0" || m.Capture("next") == "1")
 	})
 }
 
 // IsRemoved reports whether the last membership change concerning a member, given by name or ID, removed it.
-func (s *History) IsRemoved(member string) bool {
-	if n := s.node(member); n != nil && n.ID != "" {
+func (hist *History) IsRemoved(member string) bool {
+	if n := hist.node(member); n != nil && n.ID != "" {
 		member = n.ID
 	}
-	for _, m := range slices.Backward(s.significant) {
+	for _, m := range slices.Backward(hist.significant) {
 		if m.Effect == effect.MembersChanged && m.Capture("member") == member {
 			return isRemoval(m)
 		}

@@ -10,11 +10,11 @@ import (
 )
 
 // hasConcurrentDuplicate reports whether another node with the same ID ran at the same time as n.
-func (s *History) hasConcurrentDuplicate(n *Node) bool {
+func (hist *History) hasConcurrentDuplicate(n *Node) bool {
 	if n.ID == "" {
 		return false
 	}
-	for _, o := range s.index.allByID[n.ID] {
+	for _, o := range hist.index.allByID[n.ID] {
 		if o != n && o.First.Before(n.Last) && n.First.Before(o.Last) {
 			return true
 		}
@@ -23,20 +23,20 @@ func (s *History) hasConcurrentDuplicate(n *Node) bool {
 }
 
 // addSameIDFacts adds the fact same-id: two processes ran with the same ID at the same time.
-func (s *History) addSameIDFacts() {
-	for _, a := range s.Nodes {
-		for _, b := range s.index.allByID[a.ID] {
-			if a.ID == "" || s.index.rank[b] <= s.index.rank[a] || !a.First.Before(b.Last) || !b.First.Before(a.Last) {
+func (hist *History) addSameIDFacts() {
+	for _, a := range hist.Nodes {
+		for _, b := range hist.index.allByID[a.ID] {
+			if a.ID == "" || hist.index.rank[b] <= hist.index.rank[a] || !a.First.Before(b.Last) || !b.First.Before(a.Last) {
 				continue
 			}
-			x, y := s.configuredID(a), s.configuredID(b) // 1.3 and earlier log a name, which two members may share
+			x, y := hist.configuredID(a), hist.configuredID(b) // 1.3 and earlier log a name, which two members may share
 			if x == y && x != "" || a.Address == b.Address {
 				older, newer := a, b
 				if b.First.Before(a.First) {
 					older, newer = b, a
 				}
 				captures := fields("id", a.ID, "other", a.Name, "old", older.Address, "new", newer.Address)
-				s.addFact("same-id", b.Name, newer.First, captures, firstStartup(b), firstStartup(a))
+				hist.addFact("same-id", b.Name, newer.First, captures, firstStartup(b), firstStartup(a))
 			}
 		}
 	}
@@ -44,14 +44,14 @@ func (s *History) addSameIDFacts() {
 
 // addReplacementFacts looks for members that are removed and immediately added again at another address. It adds the
 // fact address-changed if the member had just restarted, and otherwise member-replaced: a second process took its ID.
-func (s *History) addReplacementFacts() {
+func (hist *History) addReplacementFacts() {
 	type removal struct {
 		m       *event.Match
 		address string
 	}
 	removals := map[string]removal{} // by logging node and member ID
 	addresses := map[string]string{} // by member ID
-	for _, m := range s.significant {
+	for _, m := range hist.significant {
 		id := m.Capture("member")
 		switch key := m.Node + "\x00" + id; {
 		case m.Effect != effect.MembersChanged:
@@ -65,10 +65,10 @@ func (s *History) addReplacementFacts() {
 				break
 			}
 			name := "member-replaced"
-			if old := s.findNode("", r.address); old != nil && old.ID == id && restartedRecently(old, m.At) {
+			if old := hist.findNode("", r.address); old != nil && old.ID == id && restartedRecently(old, m.At) {
 				name = "address-changed"
 			}
-			s.addFact(name, m.Node, m.At, fields("member", id, "old", r.address, "new", m.Capture("address")), m, r.m)
+			hist.addFact(name, m.Node, m.At, fields("member", id, "old", r.address, "new", m.Capture("address")), m, r.m)
 		}
 		for _, sv := range parseServers(m.Capture("servers")) {
 			addresses[sv.id] = sv.address
@@ -78,29 +78,29 @@ func (s *History) addReplacementFacts() {
 
 // addAddressChangeFacts adds the fact address-changed when a peer connects from an address that differs from the one in
 // the Raft configuration.
-func (s *History) addAddressChangeFacts() {
+func (hist *History) addAddressChangeFacts() {
 	known := map[string]string{}
 	reported := map[string]bool{}
-	for _, m := range s.significant {
-		for _, v := range s.listedMembers(m) {
+	for _, m := range hist.significant {
+		for _, v := range hist.listedMembers(m) {
 			known[v.id] = v.address
 		}
 		id, addr := m.Capture("peer"), m.Capture("address")
 		if m.Effect == effect.PeerConnected && strings.Contains(addr, ":") &&
 			known[id] != "" && known[id] != addr && !reported[id+addr] {
 			reported[id+addr] = true
-			n := s.findNode(id, "")
+			n := hist.findNode(id, "")
 			if n == nil || restartedRecently(n, m.At) {
-				s.addFact("address-changed", m.Node, m.At, fields("member", id, "old", known[id], "new", addr), m)
+				hist.addFact("address-changed", m.Node, m.At, fields("member", id, "old", known[id], "new", addr), m)
 			}
 		}
 	}
 }
 
 // configuredID returns the ID that a Raft configuration lists for one of the node's own addresses, or "".
-func (s *History) configuredID(n *Node) string {
+func (hist *History) configuredID(n *Node) string {
 	own := ownAddresses(n)
-	for _, m := range s.memberships {
+	for _, m := range hist.memberships {
 		for _, sv := range m.servers {
 			if slices.Contains(own, sv.address) {
 				return sv.id

@@ -13,26 +13,26 @@ import (
 
 // StatesAt returns the state of every node at a time on the common clock. It includes cluster members whose logs are
 // missing.
-func (s *History) StatesAt(at time.Time) []diagnosis.State {
+func (hist *History) StatesAt(at time.Time) []diagnosis.State {
 	var out []diagnosis.State
-	for _, p := range s.parts {
+	for _, p := range hist.parts {
 		out = append(out, p.StatesAt(at)...)
 	}
 	if out != nil {
 		return out
 	}
-	for _, n := range s.Nodes {
-		out = append(out, s.nodeStateAt(n, at))
+	for _, n := range hist.Nodes {
+		out = append(out, hist.nodeStateAt(n, at))
 	}
 	seen := map[string]bool{}
-	for _, mb := range s.memberships {
+	for _, mb := range hist.memberships {
 		if mb.at.After(at) {
 			break
 		}
 		for _, sv := range mb.servers {
-			if !seen[sv.id] && s.findNode(sv.id, sv.address) == nil {
+			if !seen[sv.id] && hist.findNode(sv.id, sv.address) == nil {
 				seen[sv.id] = true
-				out = append(out, s.missingMemberStateAt(sv, at))
+				out = append(out, hist.missingMemberStateAt(sv, at))
 			}
 		}
 	}
@@ -40,10 +40,10 @@ func (s *History) StatesAt(at time.Time) []diagnosis.State {
 		st := &out[i]
 		st.Voter, st.Links = "no", []diagnosis.Link{}
 		if st.Raft {
-			st.Voter = s.voterStatusAt(st.ID, at)
-			st.Links = append(st.Links, s.raftLinksAt(st, at, out)...)
+			st.Voter = hist.voterStatusAt(st.ID, at)
+			st.Links = append(st.Links, hist.raftLinksAt(st, at, out)...)
 		}
-		if n := s.node(st.Node); n != nil && !isDown(st) && st.Role != "unknown" {
+		if n := hist.node(st.Node); n != nil && !isDown(st) && st.Role != "unknown" {
 			st.Links = append(st.Links, n.connectionsAt(at)...)
 		}
 	}
@@ -54,21 +54,21 @@ func (s *History) StatesAt(at time.Time) []diagnosis.State {
 func isDown(st *diagnosis.State) bool { return st.Role == "gone" || st.Role == "stopped" }
 
 // runsRaft reports whether the logs show that n is a clustered controller.
-func (s *History) runsRaft(n *Node) bool {
+func (hist *History) runsRaft(n *Node) bool {
 	if n.isActiveController() ||
 		slices.ContainsFunc(n.Lifetimes, func(r *ProcessLifetime) bool { return r.Blank != nil }) {
 		return true
 	}
-	return n.ID != "" && slices.ContainsFunc(s.memberships, func(mb membership) bool {
+	return n.ID != "" && slices.ContainsFunc(hist.memberships, func(mb membership) bool {
 		return slices.ContainsFunc(mb.servers, func(sv server) bool { return sv.id == n.ID })
 	})
 }
 
 // nodeStateAt returns the state of a node whose log is present, without its connections.
-func (s *History) nodeStateAt(n *Node, at time.Time) diagnosis.State {
+func (hist *History) nodeStateAt(n *Node, at time.Time) diagnosis.State {
 	st := diagnosis.State{
-		Node: n.Name, Kind: s.kind(n), Raft: s.runsRaft(n), ID: n.ID, Address: n.Address,
-		Version: cmp.Or(n.Version, s.nonStartupVersion(n)), ClusterID: n.ClusterID,
+		Node: n.Name, Kind: hist.kind(n), Raft: hist.runsRaft(n), ID: n.ID, Address: n.Address,
+		Version: cmp.Or(n.Version, hist.nonStartupVersion(n)), ClusterID: n.ClusterID,
 		Role: "running", Certainty: "known", Why: "writing to its log",
 	}
 	if at.Before(n.First) {
@@ -83,7 +83,7 @@ func (s *History) nodeStateAt(n *Node, at time.Time) diagnosis.State {
 	case booting && (!st.Raft || at.Sub(confirmed) > assumeStartedAfter && n.Last.Sub(confirmed) > assumeStartedAfter):
 		st.Role = "running"
 	}
-	markGoneIfExited(&st, s.estimateLifetimes(n), at)
+	markGoneIfExited(&st, hist.estimateLifetimes(n), at)
 	for _, g := range n.gaps {
 		if g.kind == gapHole && !g.from.Before(confirmed) && !g.from.After(at) {
 			st.Why += "; may be stale, the log has a gap from " + timeOfDay(g.from) + " to " + timeOfDay(g.to)
@@ -94,7 +94,7 @@ func (s *History) nodeStateAt(n *Node, at time.Time) diagnosis.State {
 	if n.Last.IsZero() || !n.Last.Before(at.Add(-time.Second)) || st.Role == "stopped" {
 		return st
 	}
-	if m := s.refusedAfterLogEnd(n, at); m != nil {
+	if m := hist.refusedAfterLogEnd(n, at); m != nil {
 		st.Role, st.Certainty, st.Source, st.Line = "gone", "inferred", m.Source, m.Line
 		st.Why = "log ends at " + timeOfDay(n.Last) + ", and " + m.Node + " got connection refused"
 	} else if st.Certainty = "unknown"; st.Role == "running" {
@@ -202,13 +202,13 @@ func markGoneIfExited(st *diagnosis.State, runs []estimatedLifetime, at time.Tim
 
 // refusedAfterLogEnd returns the first line up to a time in which another node's connection to n was refused after n's
 // log had ended, or nil.
-func (s *History) refusedAfterLogEnd(n *Node, at time.Time) *event.Match {
-	for _, m := range s.mentionsOf(n) {
+func (hist *History) refusedAfterLogEnd(n *Node, at time.Time) *event.Match {
+	for _, m := range hist.mentionsOf(n) {
 		if m.At.After(at) {
 			return nil
 		}
 		if m.Effect == effect.Unreachable && m.Capture("why") == "refused" && m.At.After(n.Last) &&
-			s.findNode(m.Capture("peer"), m.Capture("address")) == n {
+			hist.findNode(m.Capture("peer"), m.Capture("address")) == n {
 			return m
 		}
 	}
@@ -216,12 +216,12 @@ func (s *History) refusedAfterLogEnd(n *Node, at time.Time) *event.Match {
 }
 
 // missingMemberStateAt infers the state of a member whose log is missing from the other members' logs.
-func (s *History) missingMemberStateAt(sv server, at time.Time) diagnosis.State {
+func (hist *History) missingMemberStateAt(sv server, at time.Time) diagnosis.State {
 	st := diagnosis.State{
 		Node: sv.id, Kind: diagnosis.Controller, Raft: true, ID: sv.id, Address: sv.address,
 		Role: "unknown", Certainty: "unknown", Why: "log not provided",
 	}
-	for _, m := range s.Matches {
+	for _, m := range hist.Matches {
 		if m.At.After(at) {
 			break
 		}
@@ -245,9 +245,9 @@ func (s *History) missingMemberStateAt(sv server, at time.Time) diagnosis.State 
 	return st
 }
 
-func (s *History) voterStatusAt(id string, at time.Time) string {
+func (hist *History) voterStatusAt(id string, at time.Time) string {
 	voter := "unknown"
-	for _, mb := range s.memberships {
+	for _, mb := range hist.memberships {
 		if mb.at.After(at) {
 			break
 		}
@@ -262,9 +262,9 @@ func (s *History) voterStatusAt(id string, at time.Time) string {
 }
 
 // raftLinksAt returns a controller's view of its connections to the other clustered controllers in all.
-func (s *History) raftLinksAt(st *diagnosis.State, at time.Time, all []diagnosis.State) []diagnosis.Link {
+func (hist *History) raftLinksAt(st *diagnosis.State, at time.Time, all []diagnosis.State) []diagnosis.Link {
 	var links []diagnosis.Link
-	n := s.node(st.Node)
+	n := hist.node(st.Node)
 	for i := range all {
 		peer := &all[i]
 		if peer.Node == st.Node || !peer.Raft {

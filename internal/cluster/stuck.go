@@ -15,14 +15,14 @@ const maxStorageOpenDelay = 8 * time.Second
 // while another process with that ID was running, in the same log or a different one. A log that simply ends may be
 // truncated. But if it ends exactly at the startup line and another log with that ID shows open storage, the process is
 // assumed to be waiting for the lock, regardless of the clocks.
-func (s *History) addStuckStartFacts(n *Node) {
-	end := s.End()
+func (hist *History) addStuckStartFacts(n *Node) {
+	end := hist.End()
 	for i, m := range n.matches {
 		if m.Effect != effect.Started || end.Sub(m.At) < maxStorageOpenDelay && !n.stub {
 			continue
 		}
-		other := n.logContinuesWithoutExit(i) || i == len(n.matches)-1 && s.previousProcessSurvived(n, m)
-		for _, o := range s.index.allByID[n.ID] {
+		other := n.logContinuesWithoutExit(i) || i == len(n.matches)-1 && hist.previousProcessSurvived(n, m)
+		for _, o := range hist.index.allByID[n.ID] {
 			twin := o != n && n.ID != ""
 			other = other || twin && (o.ranThroughout(m.At, m.At.Add(maxStorageOpenDelay)) || n.stub &&
 				o.everOpenedStorage())
@@ -42,7 +42,7 @@ func (s *History) addStuckStartFacts(n *Node) {
 			}
 		}
 		if !opened && !ended && !n.hasHole(m.At, m.At.Add(maxStorageOpenDelay)) {
-			s.addFact("start-stuck", n.Name, m.At, fields("id", n.ID), m)
+			hist.addFact("start-stuck", n.Name, m.At, fields("id", n.ID), m)
 		}
 	}
 }
@@ -66,10 +66,10 @@ func (n *Node) logContinuesWithoutExit(i int) bool {
 
 // previousProcessSurvived reports whether the process before a startup was still running: it logged no exit, and its
 // peers never lost contact with it.
-func (s *History) previousProcessSurvived(n *Node, start *event.Match) bool {
+func (hist *History) previousProcessSurvived(n *Node, start *event.Match) bool {
 	for k, r := range n.Lifetimes {
 		if k > 0 && r.Start == start {
-			return n.Lifetimes[k-1].Exit == ExitSilent && s.peerViewOfExit(n, k-1).neverLostContact()
+			return n.Lifetimes[k-1].Exit == ExitSilent && hist.peerViewOfExit(n, k-1).neverLostContact()
 		}
 	}
 	return false

@@ -4,10 +4,10 @@ import "zlog/internal/event"
 
 // addVersionFacts adds the fact versions-differ: two nodes ran different versions at the same time. Its capture "over"
 // is "yes" if both end on the same version, and "unknown" if a gap may hide an upgrade.
-func (s *History) addVersionFacts() {
+func (hist *History) addVersionFacts() {
 	reported := map[string]bool{}
 	var known []*Node // usually few, even among thousands of log fragments
-	for _, n := range s.Nodes {
+	for _, n := range hist.Nodes {
 		if lastStartupVersion(n) != "" {
 			known = append(known, n)
 		}
@@ -25,11 +25,11 @@ func (s *History) addVersionFacts() {
 					switch {
 					case lastStartupVersion(a) == lastStartupVersion(b):
 						over = "yes"
-					case s.hasHoleAfterLastStartup(a) || s.hasHoleAfterLastStartup(b):
+					case hist.hasHoleAfterLastStartup(a) || hist.hasHoleAfterLastStartup(b):
 						over = "unknown"
 					}
 					captures := fields("version", y.Version, "other", a.Name, "other-version", x.Version, "over", over)
-					s.addFact("versions-differ", b.Name, event.Later(x.From, y.From), captures, y.Start, x.Start)
+					hist.addFact("versions-differ", b.Name, event.Later(x.From, y.From), captures, y.Start, x.Start)
 				}
 			}
 		}
@@ -38,9 +38,9 @@ func (s *History) addVersionFacts() {
 
 // hasHoleAfterLastStartup reports whether lines are missing from the middle of a node's log after its last startup,
 // which could hide a restart.
-func (s *History) hasHoleAfterLastStartup(n *Node) bool {
+func (hist *History) hasHoleAfterLastStartup(n *Node) bool {
 	last := lastLifetime(n)
-	return last != nil && n.hasHole(last.From, s.End())
+	return last != nil && n.hasHole(last.From, hist.End())
 }
 
 // lastStartupVersion returns the last version that a node logged at startup, or "".

@@ -20,10 +20,10 @@ type View struct {
 }
 
 // View returns the matches, facts and nodes for rule evaluation.
-func (s *History) View() View {
-	v := View{Matches: s.Matches, Facts: s.Facts, Nodes: make([]diagnosis.Node, 0, len(s.Nodes))}
-	if len(s.parts) > 0 {
-		for _, p := range s.parts {
+func (hist *History) View() View {
+	v := View{Matches: hist.Matches, Facts: hist.Facts, Nodes: make([]diagnosis.Node, 0, len(hist.Nodes))}
+	if len(hist.parts) > 0 {
+		for _, p := range hist.parts {
 			for _, n := range p.View().Nodes {
 				n.Cluster = p.Name
 				v.Nodes = append(v.Nodes, n)
@@ -31,7 +31,7 @@ func (s *History) View() View {
 		}
 		return v
 	}
-	for _, n := range s.Nodes {
+	for _, n := range hist.Nodes {
 		starts := 0
 		for _, r := range n.Lifetimes {
 			if r.Start != nil || r.Failed {
@@ -42,13 +42,13 @@ func (s *History) View() View {
 			Name:          n.Name,
 			ID:            n.ID,
 			Address:       n.Address,
-			Version:       cmp.Or(n.Version, s.nonStartupVersion(n)),
+			Version:       cmp.Or(n.Version, hist.nonStartupVersion(n)),
 			ClusterID:     n.ClusterID,
 			Starts:        starts,
 			LastState:     n.State,
 			ClockOffsetMS: n.Offset.Milliseconds(),
-			Kind:          s.kind(n),
-			Clock:         s.clockNote(n),
+			Kind:          hist.kind(n),
+			Clock:         hist.clockNote(n),
 			Sources:       n.Sources,
 		})
 	}
@@ -56,9 +56,9 @@ func (s *History) View() View {
 }
 
 // kind returns the type of process that wrote a node's log, from the log format or, failing that, from its events.
-func (s *History) kind(n *Node) diagnosis.Kind {
+func (hist *History) kind(n *Node) diagnosis.Kind {
 	for _, st := range n.streams {
-		if src := s.source(st); src != nil && src.Kinds[st.key.name] != "" {
+		if src := hist.source(st); src != nil && src.Kinds[st.key.name] != "" {
 			return src.Kinds[st.key.name]
 		}
 	}
@@ -70,14 +70,14 @@ func (s *History) kind(n *Node) diagnosis.Kind {
 
 // nonStartupVersion returns the last OpenZiti version that a node logged, or "". It does not consider a controller's
 // startup line.
-func (s *History) nonStartupVersion(n *Node) string {
+func (hist *History) nonStartupVersion(n *Node) string {
 	for _, m := range slices.Backward(n.matches) {
 		if v := m.Capture("release"); v != "" {
 			return v
 		}
 	}
 	for _, st := range slices.Backward(n.streams) {
-		if src := s.source(st); src != nil && src.Versions[st.key.name] != "" {
+		if src := hist.source(st); src != nil && src.Versions[st.key.name] != "" {
 			return src.Versions[st.key.name]
 		}
 	}
@@ -85,11 +85,11 @@ func (s *History) nonStartupVersion(n *Node) string {
 }
 
 // clockNote describes how a node's clock compares with those of the other nodes.
-func (s *History) clockNote(n *Node) string {
+func (hist *History) clockNote(n *Node) string {
 	off := n.Offset.Abs()
 	offset, shared := n.Offset.Round(100*time.Millisecond), textutil.Count(n.Pairs, "shared event", "shared events")
 	switch {
-	case len(s.Nodes) < 2:
+	case len(hist.Nodes) < 2:
 		return "no other node to compare with"
 	case n.Pairs == 0 && off != 0:
 		return fmt.Sprintf("assumed to be off by %s, like the other process with the same ID", offset)
@@ -106,28 +106,28 @@ func (s *History) clockNote(n *Node) string {
 
 // IncompleteLogReason explains why a node's log may lack lines between from and to, or returns "" if it is complete. An
 // empty node name means any node, and a zero time means no bound.
-func (s *History) IncompleteLogReason(node string, from, to time.Time) string {
-	for _, p := range s.parts {
+func (hist *History) IncompleteLogReason(node string, from, to time.Time) string {
+	for _, p := range hist.parts {
 		if why := p.IncompleteLogReason(node, from, to); why != "" {
 			return why
 		}
 	}
 	if node == "" {
-		for _, n := range s.Nodes {
-			if why := cmp.Or(n.droppedLinesReason(from, to), s.sourceGapReason(n, from, to)); why != "" {
+		for _, n := range hist.Nodes {
+			if why := cmp.Or(n.droppedLinesReason(from, to), hist.sourceGapReason(n, from, to)); why != "" {
 				return why
 			}
 		}
 		return ""
 	}
-	n := s.node(node)
+	n := hist.node(node)
 	if n == nil {
 		return ""
 	}
 	if n.hasOnlyWarnings() {
 		return "the log from " + n.Name + " has only warnings and errors"
 	}
-	return cmp.Or(n.droppedLinesReason(from, to), n.coverageReason(from, to), s.sourceGapReason(n, from, to))
+	return cmp.Or(n.droppedLinesReason(from, to), n.coverageReason(from, to), hist.sourceGapReason(n, from, to))
 }
 
 // droppedLinesReason describes the lines that the node's logger dropped between from and to, or returns "".
@@ -159,9 +159,9 @@ func (n *Node) coverageReason(from, to time.Time) string {
 }
 
 // sourceGapReason describes a gap that was found while reading one of the node's sources, or returns "".
-func (s *History) sourceGapReason(n *Node, from, to time.Time) string {
+func (hist *History) sourceGapReason(n *Node, from, to time.Time) string {
 	for _, st := range n.streams {
-		src := s.source(st)
+		src := hist.source(st)
 		if src == nil {
 			continue
 		}

@@ -19,18 +19,18 @@ const (
 	maxComparedPairs = 5_000_000 // pairs of lines in total
 )
 
-// alignmentSubject returns a key (a circuit, connection or service) for pairing k with lines in other logs to align
+// alignmentSubject returns a key (a circuit, connection or service) for pairing o with lines in other logs to align
 // their clocks, and a weight that is higher for more reliable keys. It returns "", 0 if there is none.
-func (k *observation) alignmentSubject() (string, int) {
+func (o *observation) alignmentSubject() (string, int) {
 	switch {
-	case k.circuit != "":
-		return "circuit " + k.circuit, 100
-	case k.service != "" && !k.ok && k.reason == "unanswered":
+	case o.circuit != "":
+		return "circuit " + o.circuit, 100
+	case o.service != "" && !o.ok && o.reason == "unanswered":
 		return "", 0
-	case k.capture("conn") != "":
-		return "connection " + k.capture("conn"), 3
-	case k.loggedBy == "host" && k.service != "":
-		return "service " + k.service, 1
+	case o.capture("conn") != "":
+		return "connection " + o.capture("conn"), 3
+	case o.loggedBy == "host" && o.service != "":
+		return "service " + o.service, 1
 	}
 	return "", 0
 }
@@ -252,9 +252,9 @@ func (n *Network) commonTime(l *processLog, t time.Time) time.Time {
 
 // firstTime returns the time of an observation on the common clock. It is zero if the log has no dates and could not be
 // aligned.
-func (k *observation) firstTime() time.Time {
-	if k.time.IsZero() || !k.log.dated && !k.log.aligned {
+func (o *observation) firstTime() time.Time {
+	if o.time.IsZero() || !o.log.dated && !o.log.aligned {
 		return time.Time{}
 	}
-	return k.time.Add(-k.log.clockOffset)
+	return o.time.Add(-o.log.clockOffset)
 }

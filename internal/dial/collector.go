@@ -250,11 +250,11 @@ func cloneMatch(m *event.Match) *event.Match {
 
 // capture returns the named value captured from the observation's log line. Only failures keep their line, so it
 // returns "" for a success.
-func (k *observation) capture(name string) string {
-	if k.match == nil {
+func (o *observation) capture(name string) string {
+	if o.match == nil {
 		return ""
 	}
-	return k.match.Capture(name)
+	return o.match.Capture(name)
 }
 
 // intern returns a copy of s that equal strings share.

@@ -26,21 +26,21 @@ type seriesKey struct {
 	ok, event                       bool
 }
 
-func (k *observation) series() seriesKey {
+func (o *observation) series() seriesKey {
 	key := seriesKey{
-		in:      k.log,
-		at:      k.loggedBy,
-		step:    k.step,
-		why:     k.reason,
-		service: k.service,
-		server:  k.server,
-		ok:      k.ok,
-		event:   k.event,
-		client:  k.client + " " + k.clientID + " " + k.peer,
-		egress:  k.capture("egress"),
+		in:      o.log,
+		at:      o.loggedBy,
+		step:    o.step,
+		why:     o.reason,
+		service: o.service,
+		server:  o.server,
+		ok:      o.ok,
+		event:   o.event,
+		client:  o.client + " " + o.clientID + " " + o.peer,
+		egress:  o.capture("egress"),
 	}
-	if k.match != nil {
-		key.signature = k.match.Signature
+	if o.match != nil {
+		key.signature = o.match.Signature
 	}
 	return key
 }

@@ -100,35 +100,35 @@ func (n *Network) inferServicesByTime() {
 }
 
 // maybeSameDial reports whether two failures may belong to one dial.
-func (k *observation) maybeSameDial(other *observation) bool {
-	conn, its := k.capture("conn"), other.capture("conn")
+func (o *observation) maybeSameDial(other *observation) bool {
+	conn, its := o.capture("conn"), other.capture("conn")
 	if conn != "" && its != "" && conn != its {
 		return false
 	}
-	if k.reason == "unanswered" { // the client timed out first
+	if o.reason == "unanswered" { // the client timed out first
 		return conn == its && other.loggedBy == "ingress-router"
 	}
-	return k.timeDistance(other) <= maxLogDelay && k.reason == other.reason
+	return o.timeDistance(other) <= maxLogDelay && o.reason == other.reason
 }
 
-func (k *observation) timeDistance(other *observation) time.Duration {
-	return k.firstTime().Sub(other.firstTime()).Abs()
+func (o *observation) timeDistance(other *observation) time.Duration {
+	return o.firstTime().Sub(other.firstTime()).Abs()
 }
 
 // clientAlias returns a key for the client that dialed, based on its log, name, ID or host, or "" if it is unknown. One
 // client may have several keys, which names.clients merges.
-func (k *observation) clientAlias() string {
+func (o *observation) clientAlias() string {
 	switch {
-	case k.loggedBy == "client":
-		return k.log.clientKey()
-	case k.client != "":
-		return "name " + k.client
-	case k.clientID != "":
-		return "id " + k.clientID
-	case k.peer != "":
-		return "machine " + strings.ToLower(k.peer)
+	case o.loggedBy == "client":
+		return o.log.clientKey()
+	case o.client != "":
+		return "name " + o.client
+	case o.clientID != "":
+		return "id " + o.clientID
+	case o.peer != "":
+		return "machine " + strings.ToLower(o.peer)
 	}
-	return k.clientKey
+	return o.clientKey
 }
 
 // clientKey returns the name of a client that is known only by its log.

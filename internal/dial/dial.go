@@ -98,11 +98,11 @@ func (n *Network) knownServices() []string {
 
 // vantagePoint returns the kind of log in which an observation was made, such as the client's or the controller's.
 // Circuit events repeat the controller's log, so they count as a separate vantage point.
-func (k *observation) vantagePoint() string {
-	if k.event {
+func (o *observation) vantagePoint() string {
+	if o.event {
 		return "events"
 	}
-	return k.loggedBy
+	return o.loggedBy
 }
 
 // countDials returns the number of dials that observations represent. Each kind of log (client, router, controller)
@@ -192,11 +192,11 @@ func currentFailures(failures, successes []*observation) []*observation {
 }
 
 // lastTime returns the time of the last dial that an observation stands for, on the common clock.
-func (k *observation) lastTime() time.Time {
-	if k.firstTime().IsZero() {
+func (o *observation) lastTime() time.Time {
+	if o.firstTime().IsZero() {
 		return time.Time{}
 	}
-	return k.firstTime().Add(k.span)
+	return o.firstTime().Add(o.span)
 }
 
 // minFailedCircuits is how many circuits in a row must fail with one cause for circuit events to show an incident.

@@ -72,8 +72,8 @@ func (n *Network) addLink(l *processLog, m *event.Match) {
 }
 
 // lastOutage returns the latest outage that a source reports, or nil.
-func (k *link) lastOutage(source string) *linkOutage {
-	for _, d := range slices.Backward(k.outages) {
+func (l *link) lastOutage(source string) *linkOutage {
+	for _, d := range slices.Backward(l.outages) {
 		if d.match.Source == source {
 			return d
 		}
@@ -82,13 +82,13 @@ func (k *link) lastOutage(source string) *linkOutage {
 }
 
 // pair returns the routers of a link, regardless of which one dialed it.
-func (k *link) pair() [2]string { return [2]string{min(k.from, k.to), max(k.from, k.to)} }
+func (l *link) pair() [2]string { return [2]string{min(l.from, l.to), max(l.from, l.to)} }
 
 // distinctOutages returns each outage once, using the source that reports the most.
-func (k *link) distinctOutages() []*linkOutage {
+func (l *link) distinctOutages() []*linkOutage {
 	by := map[string][]*linkOutage{}
 	var best []*linkOutage
-	for _, d := range k.outages {
+	for _, d := range l.outages {
 		of := append(by[d.match.Source], d)
 		if by[d.match.Source] = of; len(of) > len(best) {
 			best = of

@@ -18,15 +18,15 @@ type nameTable struct{ nameOf, idOf map[string]string }
 
 func newNameTable() nameTable { return nameTable{map[string]string{}, map[string]string{}} }
 
-func (p nameTable) add(name, id string) {
+func (t nameTable) add(name, id string) {
 	if name != "" && id != "" {
-		p.nameOf[id], p.idOf[name] = name, id
+		t.nameOf[id], t.idOf[name] = name, id
 	}
 }
 
 // name returns the name for an ID. Any other argument is returned unchanged.
-func (p nameTable) name(nameOrID string) string {
-	if name, known := p.nameOf[nameOrID]; known {
+func (t nameTable) name(nameOrID string) string {
+	if name, known := t.nameOf[nameOrID]; known {
 		return name
 	}
 	return nameOrID
@@ -35,16 +35,16 @@ func (p nameTable) name(nameOrID string) string {
 // unionFind is a union-find structure over names.
 type unionFind map[string]string
 
-func (s unionFind) find(x string) string {
-	for s[x] != "" && s[x] != x {
-		x = s[x]
+func (f unionFind) find(x string) string {
+	for f[x] != "" && f[x] != x {
+		x = f[x]
 	}
 	return x
 }
 
-func (s unionFind) union(a, b string) {
-	if a, b = s.find(a), s.find(b); a != b {
-		s[max(a, b)] = min(a, b)
+func (f unionFind) union(a, b string) {
+	if a, b = f.find(a), f.find(b); a != b {
+		f[max(a, b)] = min(a, b)
 	}
 }
 
@@ -153,8 +153,8 @@ func (n *Network) identifyDisconnectedRouter() {
 	}
 }
 
-func (k *observation) controllerUnreachable() bool {
-	return k.step == "controller" && (k.reason == "no-answer" || k.reason == "no-controller")
+func (o *observation) controllerUnreachable() bool {
+	return o.step == "controller" && (o.reason == "no-answer" || o.reason == "no-controller")
 }
 
 // nameRoutersByClients names the routers of which only the ID is known, using clients that have a single edge router.

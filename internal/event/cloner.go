@@ -18,33 +18,33 @@ const (
 )
 
 // Clone returns a deep copy of m's text and captures in a new Match.
-func (k *MatchCloner) Clone(m *Match) *Match {
-	if len(k.matches) == 0 {
-		k.matches = make([]Match, matchBatchSize)
+func (mc *MatchCloner) Clone(m *Match) *Match {
+	if len(mc.matches) == 0 {
+		mc.matches = make([]Match, matchBatchSize)
 	}
-	c := &k.matches[0]
-	k.matches = k.matches[1:]
+	c := &mc.matches[0]
+	mc.matches = mc.matches[1:]
 	*c = *m
 	size, n := len(m.Text), len(m.Captures)
 	for i := range m.Captures {
 		size += len(m.Captures[i].Value)
 	}
-	if k.text.Cap()-k.text.Len() < size {
-		k.text.Reset()
-		k.text.Grow(max(size, textBatchBytes))
+	if mc.text.Cap()-mc.text.Len() < size {
+		mc.text.Reset()
+		mc.text.Grow(max(size, textBatchBytes))
 	}
-	from := k.text.Len()
-	k.text.WriteString(m.Text)
+	from := mc.text.Len()
+	mc.text.WriteString(m.Text)
 	for i := range m.Captures {
-		k.text.WriteString(m.Captures[i].Value)
+		mc.text.WriteString(m.Captures[i].Value)
 	}
-	all := k.text.String()[from:]
+	all := mc.text.String()[from:]
 	take := func(n int) (s string) { s, all = all[:n], all[n:]; return s }
 	c.Text = take(len(m.Text))
-	if len(k.captures) <= n {
-		k.captures = make([]Field, max(n+1, captureBatchSize))
+	if len(mc.captures) <= n {
+		mc.captures = make([]Field, max(n+1, captureBatchSize))
 	}
-	c.Captures, k.captures = k.captures[:n:n], k.captures[n:]
+	c.Captures, mc.captures = mc.captures[:n:n], mc.captures[n:]
 	for i, f := range m.Captures {
 		c.Captures[i] = Field{f.Key, take(len(f.Value))}
 	}

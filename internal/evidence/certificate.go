@@ -157,25 +157,25 @@ func (c *Certificate) trustDomainAndID() (domain, id string) {
 	return "", ""
 }
 
-// certificates returns the certificates in the PEM file or inline PEM that l refers to. It returns nil if l is nil or
+// certificates returns the certificates in the PEM file or inline PEM that p refers to. It returns nil if p is nil or
 // the file was not provided.
-func (l *PEMSetting) certificates() []*Certificate {
-	if l == nil {
+func (p *PEMSetting) certificates() []*Certificate {
+	if p == nil {
 		return nil
 	}
-	return l.Certificates
+	return p.Certificates
 }
 
 // absolutePath returns the location's path if a command can use it from any directory, and otherwise "".
-func (l *PEMSetting) absolutePath() string {
-	if !strings.HasPrefix(l.Value, "/") || l.usesEnvVar() {
+func (p *PEMSetting) absolutePath() string {
+	if !strings.HasPrefix(p.Value, "/") || p.usesEnvVar() {
 		return ""
 	}
-	return l.Value
+	return p.Value
 }
 
 // leaf returns the end-entity certificate, or nil if the file was not provided.
-func (l *PEMSetting) leaf() *Certificate { return leafOf(l.certificates()) }
+func (p *PEMSetting) leaf() *Certificate { return leafOf(p.certificates()) }
 
 // leafOf returns the first certificate that is not a CA. Some older examples use a CA certificate as the leaf, so it
 // falls back to the first.

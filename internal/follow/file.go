@@ -40,19 +40,19 @@ type rotatedFile struct {
 }
 
 // Peek returns up to the first n bytes of the file without affecting the read offset.
-func (x *File) Peek(n int) []byte {
-	if x.f == nil {
+func (f *File) Peek(n int) []byte {
+	if f.f == nil {
 		return nil
 	}
 	b := make([]byte, n)
-	got, _ := x.f.ReadAt(b, 0)
+	got, _ := f.f.ReadAt(b, 0)
 	return b[:got]
 }
 
-func (x *File) close() {
-	if x.f != nil {
-		x.f.Close()
-		x.f = nil
+func (f *File) close() {
+	if f.f != nil {
+		f.f.Close()
+		f.f = nil
 	}
 }
 
@@ -173,9 +173,9 @@ func (f *Follower) poll(name string) (more bool) {
 	return true
 }
 
-// headUnchanged reports whether the file still starts with the bytes in x.Head.
-func (x *File) headUnchanged() bool {
-	return len(x.Head) == 0 || bytes.Equal(x.Peek(len(x.Head)), x.Head)
+// headUnchanged reports whether the file still starts with the bytes in f.Head.
+func (f *File) headUnchanged() bool {
+	return len(f.Head) == 0 || bytes.Equal(f.Peek(len(f.Head)), f.Head)
 }
 
 // read passes new data in x to the sink, up to maxBytesPerPass, and reports whether more remains.

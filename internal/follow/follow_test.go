@@ -38,27 +38,27 @@ func newRecorder(t *testing.T, opt Options) *recorder {
 }
 
 // read rescans and reads all files to their end.
-func (w *recorder) read() {
-	for w.f.Rescan(); w.f.Read(); {
+func (r *recorder) read() {
+	for r.f.Rescan(); r.f.Read(); {
 	}
 }
 
 // readUntil waits for notifications and reads until done returns true.
-func (w *recorder) readUntil(t *testing.T, what string, done func() bool) {
+func (r *recorder) readUntil(t *testing.T, what string, done func() bool) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
 	defer cancel()
 	for !done() {
-		if w.f.Wait(ctx, 0); ctx.Err() != nil {
-			t.Fatalf("timed out waiting for %s; errors: %q", what, w.errors)
+		if r.f.Wait(ctx, 0); ctx.Err() != nil {
+			t.Fatalf("timed out waiting for %s; errors: %q", what, r.errors)
 		}
-		w.f.Read()
+		r.f.Read()
 	}
 }
 
-func (w *recorder) all() string {
+func (r *recorder) all() string {
 	var s string
-	for _, b := range w.text {
+	for _, b := range r.text {
 		s += b.String()
 	}
 	return s

@@ -39,19 +39,19 @@ func (set *sourceSet) positions() []*position {
 	return positions
 }
 
-func (src *source) position() *position {
-	unparsed := src.parser.PendingBytes()
+func (s *source) position() *position {
+	unparsed := s.parser.PendingBytes()
 	p := &position{
-		Path:    src.name,
-		Pipe:    src.file.Pipe,
-		Offset:  src.file.Offset - unparsed,
-		Summary: src.parser.Summary(),
+		Path:    s.name,
+		Pipe:    s.file.Pipe,
+		Offset:  s.file.Offset - unparsed,
+		Summary: s.parser.Summary(),
 	}
 	p.Summary.Bytes -= unparsed
 	if !p.Pipe {
-		p.Path = absPath(src.name)
-		p.Device, p.Inode = Inode(src.file.Info)
-		p.Head, p.HeadLen = checksum(src.file.Head), len(src.file.Head)
+		p.Path = absPath(s.name)
+		p.Device, p.Inode = Inode(s.file.Info)
+		p.Head, p.HeadLen = checksum(s.file.Head), len(s.file.Head)
 	}
 	return p
 }

@@ -33,21 +33,21 @@ type ChunkCache struct {
 }
 
 // begin prepares the cache for a run with the given selection and histogram.
-func (k *ChunkCache) begin(sel Selection, all []Bucket) error {
-	if k == nil {
+func (c *ChunkCache) begin(sel Selection, all []Bucket) error {
+	if c == nil {
 		return nil
 	}
-	if err := os.MkdirAll(k.Dir, 0o700); err != nil {
+	if err := os.MkdirAll(c.Dir, 0o700); err != nil {
 		return fmt.Errorf("create download cache: %w", err)
 	}
-	k.prune(time.Now().Add(-maxCacheAge), maxCacheBytes)
+	c.prune(time.Now().Add(-maxCacheAge), maxCacheBytes)
 	h := sha256.New()
 	fmt.Fprintf(h, "%q %q %q %q %d %d\n",
-		k.StoreKey, sel.Query, sel.Label, sel.Node, sel.Span.From.UnixNano(), sel.Span.To.UnixNano())
+		c.StoreKey, sel.Query, sel.Label, sel.Node, sel.Span.From.UnixNano(), sel.Span.To.UnixNano())
 	for _, b := range all {
 		fmt.Fprintf(h, "%q %d %d %d %d\n", b.Node, b.Count, b.Bytes, b.First.UnixNano(), b.Last.UnixNano())
 	}
-	k.queryHash, k.files = hex.EncodeToString(h.Sum(nil)[:12]), nil
+	c.queryHash, c.files = hex.EncodeToString(h.Sum(nil)[:12]), nil
 	return nil
 }
 
@@ -61,8 +61,8 @@ var cacheFileName = regexp.MustCompile(`^(?:[0-9a-f]{24}-\d+-\d+\.chunk|new-\d+)
 
 // prune deletes the cache files that are older than before, and then the oldest ones until at most maxBytes remain. It
 // leaves other files alone. A concurrent run fetches a deleted chunk again.
-func (k *ChunkCache) prune(before time.Time, maxBytes int64) {
-	entries, err := os.ReadDir(k.Dir)
+func (c *ChunkCache) prune(before time.Time, maxBytes int64) {
+	entries, err := os.ReadDir(c.Dir)
 	if err != nil {
 		return
 	}
@@ -78,21 +78,21 @@ func (k *ChunkCache) prune(before time.Time, maxBytes int64) {
 	var sum int64
 	for _, f := range files {
 		if sum += f.Size(); sum > maxBytes || f.ModTime().Before(before) {
-			_ = os.Remove(filepath.Join(k.Dir, f.Name()))
+			_ = os.Remove(filepath.Join(c.Dir, f.Name()))
 		}
 	}
 }
 
-func (k *ChunkCache) chunkPath(s Span) string {
-	return filepath.Join(k.Dir, fmt.Sprintf("%s-%d-%d.chunk", k.queryHash, s.From.UnixNano(), s.To.UnixNano()))
+func (c *ChunkCache) chunkPath(s Span) string {
+	return filepath.Join(c.Dir, fmt.Sprintf("%s-%d-%d.chunk", c.queryHash, s.From.UnixNano(), s.To.UnixNano()))
 }
 
 // load returns the cached lines for s, and reports whether they were found intact.
-func (k *ChunkCache) load(s Span) ([]Line, bool) {
-	if k == nil {
+func (c *ChunkCache) load(s Span) ([]Line, bool) {
+	if c == nil {
 		return nil, false
 	}
-	f, err := os.Open(k.chunkPath(s))
+	f, err := os.Open(c.chunkPath(s))
 	if err != nil {
 		return nil, false
 	}
@@ -101,38 +101,38 @@ func (k *ChunkCache) load(s Span) ([]Line, bool) {
 	if gob.NewDecoder(f).Decode(&ls) != nil {
 		return nil, false
 	}
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	k.files = append(k.files, f.Name())
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.files = append(c.files, f.Name())
 	return ls, true
 }
 
 // save atomically writes the lines for s to the cache.
-func (k *ChunkCache) save(s Span, ls []Line) {
-	if k == nil {
+func (c *ChunkCache) save(s Span, ls []Line) {
+	if c == nil {
 		return
 	}
-	f, err := os.CreateTemp(k.Dir, "new-*") // mode 0600
+	f, err := os.CreateTemp(c.Dir, "new-*") // mode 0600
 	if err == nil {
 		if err = errors.Join(gob.NewEncoder(f).Encode(ls), f.Close()); err == nil {
-			err = os.Rename(f.Name(), k.chunkPath(s))
+			err = os.Rename(f.Name(), c.chunkPath(s))
 		}
 		if err != nil {
 			_ = os.Remove(f.Name())
 		}
 	}
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	k.Err = cmp.Or(k.Err, err)
-	k.files = append(k.files, k.chunkPath(s))
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.Err = cmp.Or(c.Err, err)
+	c.files = append(c.files, c.chunkPath(s))
 }
 
 // removeAll deletes the files of the current run, once it has completed.
-func (k *ChunkCache) removeAll() {
-	if k == nil {
+func (c *ChunkCache) removeAll() {
+	if c == nil {
 		return
 	}
-	for _, name := range k.files {
+	for _, name := range c.files {
 		_ = os.Remove(name)
 	}
 }

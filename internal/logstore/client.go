@@ -149,18 +149,18 @@ type statusError struct {
 	text       string        // the server's message, without the echoed query
 }
 
-func (r *statusError) Error() string {
-	s := fmt.Sprintf("status %d", r.status)
+func (e *statusError) Error() string {
+	s := fmt.Sprintf("status %d", e.status)
 	switch {
-	case r.status == http.StatusUnauthorized && strings.Contains(r.text, "no org id"): // Loki with auth_enabled
+	case e.status == http.StatusUnauthorized && strings.Contains(e.text, "no org id"): // Loki with auth_enabled
 		s = "the store requires a tenant; specify --tenant (status 401)"
-	case r.status == http.StatusUnauthorized:
+	case e.status == http.StatusUnauthorized:
 		s = "missing or invalid credentials; see zlog help stores (status 401)"
-	case r.status == http.StatusForbidden:
+	case e.status == http.StatusForbidden:
 		s = "the credentials lack permission to read these logs (status 403)"
 	}
-	if r.text != "" {
-		s += ": " + r.text
+	if e.text != "" {
+		s += ": " + e.text
 	}
 	return s
 }
@@ -413,11 +413,11 @@ func (c *client) wrapError(err error) error {
 // timeoutError reports that a request exceeded the given timeout.
 type timeoutError time.Duration
 
-func (l timeoutError) Error() string {
-	return fmt.Sprintf("request timed out after %s; use a shorter time range or retry later", time.Duration(l))
+func (e timeoutError) Error() string {
+	return fmt.Sprintf("request timed out after %s; use a shorter time range or retry later", time.Duration(e))
 }
 
-func (l timeoutError) Unwrap() error { return context.DeadlineExceeded }
+func (e timeoutError) Unwrap() error { return context.DeadlineExceeded }
 
 // limitedBody reads a response body and fails with errResponseTooLarge at the size limit.
 type limitedBody struct {
@@ -426,17 +426,17 @@ type limitedBody struct {
 	onRead func(int64)
 }
 
-func (a *limitedBody) Read(p []byte) (int, error) {
-	if a.left <= 0 {
+func (b *limitedBody) Read(p []byte) (int, error) {
+	if b.left <= 0 {
 		return 0, errResponseTooLarge
 	}
-	if int64(len(p)) > a.left {
-		p = p[:a.left]
+	if int64(len(p)) > b.left {
+		p = p[:b.left]
 	}
-	n, err := a.r.Read(p)
-	a.left -= int64(n)
-	if a.onRead != nil && n > 0 {
-		a.onRead(int64(n))
+	n, err := b.r.Read(p)
+	b.left -= int64(n)
+	if b.onRead != nil && n > 0 {
+		b.onRead(int64(n))
 	}
 	return n, err
 }

@@ -57,13 +57,13 @@ type dict = map[string]any
 var allowNoIndices = url.Values{"ignore_unavailable": {"true"}, "allow_no_indices": {"true"}}
 
 // post sends a JSON request and returns the response. A partial response is an error.
-func (k *elastic) post(ctx context.Context, path string, form url.Values, body any) (out gjson.Result, err error) {
+func (e *elastic) post(ctx context.Context, path string, form url.Values, body any) (out gjson.Result, err error) {
 	data, err := json.Marshal(body)
 	if err != nil {
 		return out, err
 	}
-	q := request{path: "/" + cmp.Or(k.c.opt.Index, "_all") + path, form: form, json: data}
-	err = k.c.doJSON(ctx, q, func(response gjson.Result) error {
+	q := request{path: "/" + cmp.Or(e.c.opt.Index, "_all") + path, form: form, json: data}
+	err = e.c.doJSON(ctx, q, func(response gjson.Result) error {
 		out = response
 		return checkComplete(response)
 	})
@@ -93,11 +93,11 @@ func checkComplete(response gjson.Result) error {
 }
 
 // search runs a query or an aggregation.
-func (k *elastic) search(ctx context.Context, body dict) (gjson.Result, error) {
+func (e *elastic) search(ctx context.Context, body dict) (gjson.Result, error) {
 	body["track_total_hits"] = false
 	form := url.Values{"allow_partial_search_results": {"false"}}
 	maps.Copy(form, allowNoIndices)
-	return k.post(ctx, "/_search", form, body)
+	return e.post(ctx, "/_search", form, body)
 }
 
 // ceilMillis returns t as Unix milliseconds, rounded up. Rounding both ends of a half-open span up keeps the same whole
@@ -112,15 +112,15 @@ func ceilMillis(t time.Time) int64 {
 }
 
 // rangeFilter returns the filter that matches the time range s.
-func (k *elastic) rangeFilter(s Span) dict {
+func (e *elastic) rangeFilter(s Span) dict {
 	return dict{
 		"range": dict{"@timestamp": dict{"gte": ceilMillis(s.From), "lt": ceilMillis(s.To), "format": "epoch_millis"}},
 	}
 }
 
 // filters returns the filters that match sel, using label as the node field.
-func (k *elastic) filters(sel Selection, label string) []any {
-	filter := []any{k.rangeFilter(sel.Span)}
+func (e *elastic) filters(sel Selection, label string) []any {
+	filter := []any{e.rangeFilter(sel.Span)}
 	if sel.Query != "" {
 		filter = append(filter, dict{"query_string": dict{"query": sel.Query}})
 	}
@@ -134,15 +134,15 @@ func boolQuery(filter []any) dict { return dict{"bool": dict{"filter": filter}} 
 
 // loadFieldTypes returns the types of the fields that may identify the nodes of sel. It requests the fields of all
 // common shippers together and caches the result.
-func (k *elastic) loadFieldTypes(ctx context.Context, sel Selection) (fieldTypes, error) {
+func (e *elastic) loadFieldTypes(ctx context.Context, sel Selection) (fieldTypes, error) {
 	names := event.ShipperNodeFields
 	if !slices.Contains(names, sel.Label) {
 		names = []string{sel.Label}
 	}
 	key := names[0] + "\x00" + sel.Query
-	k.mu.Lock()
-	known := k.fields[key]
-	k.mu.Unlock()
+	e.mu.Lock()
+	known := e.fields[key]
+	e.mu.Unlock()
 	if known != nil {
 		return known, nil
 	}
@@ -150,7 +150,7 @@ func (k *elastic) loadFieldTypes(ctx context.Context, sel Selection) (fieldTypes
 		"fields": {strings.Join(names, ",") + "," + strings.Join(names, ".keyword,") + ".keyword,func,json.func"},
 	}
 	maps.Copy(form, allowNoIndices)
-	caps, err := k.post(ctx, "/_field_caps", form, dict{"index_filter": k.rangeFilter(sel.Span)})
+	caps, err := e.post(ctx, "/_field_caps", form, dict{"index_filter": e.rangeFilter(sel.Span)})
 	if err != nil {
 		return nil, err
 	}
@@ -172,21 +172,21 @@ func (k *elastic) loadFieldTypes(ctx context.Context, sel Selection) (fieldTypes
 		})
 		return true
 	})
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	k.fields[key] = out
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	e.fields[key] = out
 	return out, nil
 }
 
 // aggregationField returns the name under which the node label of sel can be aggregated.
-func (k *elastic) aggregationField(ctx context.Context, sel Selection) (string, error) {
-	types, err := k.loadFieldTypes(ctx, sel)
+func (e *elastic) aggregationField(ctx context.Context, sel Selection) (string, error) {
+	types, err := e.loadFieldTypes(ctx, sel)
 	if err != nil {
 		return "", err
 	}
 	label, err := aggregatableName(sel.Label, types)
 	if err != nil {
-		return "", fmt.Errorf("%s: %w", k.c.base.Host, err)
+		return "", fmt.Errorf("%s: %w", e.c.base.Host, err)
 	}
 	return label, nil
 }
@@ -222,8 +222,8 @@ func JoinFirst(names []string, limit int) string {
 }
 
 // Histogram implements Store.
-func (k *elastic) Histogram(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
-	label, err := k.aggregationField(ctx, sel)
+func (e *elastic) Histogram(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
+	label, err := e.aggregationField(ctx, sel)
 	if err != nil {
 		return nil, err
 	}
@@ -234,8 +234,8 @@ func (k *elastic) Histogram(ctx context.Context, sel Selection, width time.Durat
 		"aggs":           ends,
 	}
 	nodes := dict{"terms": dict{"field": label, "size": elasticMaxNodes}, "aggs": dict{"times": times}}
-	query := boolQuery(k.filters(sel, label))
-	response, err := k.search(ctx, dict{"size": 0, "query": query, "aggs": dict{"nodes": nodes}})
+	query := boolQuery(e.filters(sel, label))
+	response, err := e.search(ctx, dict{"size": 0, "query": query, "aggs": dict{"nodes": nodes}})
 	if err != nil {
 		return nil, err
 	}
@@ -260,21 +260,21 @@ func (k *elastic) Histogram(ctx context.Context, sel Selection, width time.Durat
 }
 
 // Lines implements Store. The last millisecond of a full page may be incomplete, so it is fetched with the next page.
-func (k *elastic) Lines(ctx context.Context, sel Selection) ([]Line, error) {
-	label, err := k.aggregationField(ctx, sel)
+func (e *elastic) Lines(ctx context.Context, sel Selection) ([]Line, error) {
+	label, err := e.aggregationField(ctx, sel)
 	if err != nil {
 		return nil, err
 	}
 	var out []Line
 	for size := elasticPageSize; ; {
-		query := boolQuery(k.filters(sel, label))
-		response, err := k.search(ctx, dict{"size": size, "query": query, "sort": sortByWriteOrder})
+		query := boolQuery(e.filters(sel, label))
+		response, err := e.search(ctx, dict{"size": size, "query": query, "sort": sortByWriteOrder})
 		if err != nil {
 			return out, err
 		}
 		page := len(out)
 		for _, h := range response.Get("hits.hits").Array() {
-			l, err := k.parseHit(sel, h)
+			l, err := e.parseHit(sel, h)
 			if err != nil {
 				return out, err
 			}
@@ -309,7 +309,7 @@ var sortByWriteOrder = []any{
 }
 
 // parseHit converts a search hit to a Line.
-func (k *elastic) parseHit(sel Selection, h gjson.Result) (Line, error) {
+func (e *elastic) parseHit(sel Selection, h gjson.Result) (Line, error) {
 	source := h.Get("_source")
 	at := h.Get("sort.0")
 	if !source.IsObject() || at.Type != gjson.Number {
@@ -329,17 +329,17 @@ func (k *elastic) parseHit(sel Selection, h gjson.Result) (Line, error) {
 }
 
 // Values implements Store.
-func (k *elastic) Values(ctx context.Context, sel Selection, label string) ([]string, error) {
+func (e *elastic) Values(ctx context.Context, sel Selection, label string) ([]string, error) {
 	probe := sel
 	probe.Label = label
-	if types, err := k.loadFieldTypes(ctx, probe); err != nil || !types.has(label) {
+	if types, err := e.loadFieldTypes(ctx, probe); err != nil || !types.has(label) {
 		return nil, err
 	}
-	by, err := k.aggregationField(ctx, probe)
+	by, err := e.aggregationField(ctx, probe)
 	if err != nil {
 		return nil, err
 	}
-	response, err := k.search(ctx, dict{"size": 0, "query": boolQuery(k.filters(sel, sel.Label)),
+	response, err := e.search(ctx, dict{"size": 0, "query": boolQuery(e.filters(sel, sel.Label)),
 		"aggs": dict{"values": dict{"terms": dict{"field": by, "size": elasticMaxValues}}}})
 	if err != nil {
 		return nil, err
@@ -356,7 +356,7 @@ func (k *elastic) Values(ctx context.Context, sel Selection, label string) ([]st
 }
 
 // AddFilter implements Store.
-func (k *elastic) AddFilter(query, label, value string) string {
+func (e *elastic) AddFilter(query, label, value string) string {
 	is := fieldNameEscaper.Replace(label) + `:"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`).Replace(value) + `"`
 	if query == "" {
 		return is
@@ -368,7 +368,7 @@ func (k *elastic) AddFilter(query, label, value string) string {
 var fieldNameEscaper = strings.NewReplacer(" ", `\ `, ":", `\:`, "(", `\(`, ")", `\)`, `"`, `\"`, "*", `\*`)
 
 // Explain implements Store.
-func (k *elastic) Explain(sel Selection) string {
-	text, _ := json.Marshal(boolQuery(k.filters(sel, sel.Label))) // cannot fail for maps of strings and numbers
+func (e *elastic) Explain(sel Selection) string {
+	text, _ := json.Marshal(boolQuery(e.filters(sel, sel.Label))) // cannot fail for maps of strings and numbers
 	return string(text)
 }

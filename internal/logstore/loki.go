@@ -37,15 +37,15 @@ const (
 )
 
 // logQuery returns the LogQL query for sel, which is sel.Query with a matcher for the node added.
-func (k *loki) logQuery(sel Selection) string {
+func (lo *loki) logQuery(sel Selection) string {
 	q := cmp.Or(strings.TrimSpace(sel.Query), "{}")
 	m := sel.Label + `=~".+"`
 	if sel.Node != "" {
 		m = sel.Label + "=" + strconv.Quote(sel.Node)
 	}
-	k.mu.Lock()
-	isMetadata := k.metadataLabels[sel.Label]
-	k.mu.Unlock()
+	lo.mu.Lock()
+	isMetadata := lo.metadataLabels[sel.Label]
+	lo.mu.Unlock()
 	if !isMetadata {
 		return addMatcher(q, m)
 	}
@@ -91,16 +91,16 @@ func selectorEnd(q string) int {
 }
 
 // Explain implements Store.
-func (k *loki) Explain(sel Selection) string { return k.logQuery(sel) + streamPerTimestamp(sel) }
+func (lo *loki) Explain(sel Selection) string { return lo.logQuery(sel) + streamPerTimestamp(sel) }
 
 // AddFilter implements Store.
-func (k *loki) AddFilter(query, label, value string) string {
+func (lo *loki) AddFilter(query, label, value string) string {
 	return addMatcher(cmp.Or(strings.TrimSpace(query), "{}"), label+"="+strconv.Quote(value))
 }
 
 // Values implements Store.
-func (k *loki) Values(ctx context.Context, sel Selection, label string) ([]string, error) {
-	q := k.logQuery(sel)
+func (lo *loki) Values(ctx context.Context, sel Selection, label string) ([]string, error) {
+	q := lo.logQuery(sel)
 	if end := selectorEnd(q); end > 0 {
 		q = q[:end+1] // the label API accepts only a stream selector
 	}
@@ -112,7 +112,7 @@ func (k *loki) Values(ctx context.Context, sel Selection, label string) ([]strin
 			"end":   {strconv.FormatInt(s.To.UnixNano(), 10)},
 		}
 		path := lokiAPIPrefix + "label/" + url.PathEscape(label) + "/values"
-		err := k.c.doJSON(ctx, request{path: path, form: form, get: true}, func(response gjson.Result) error {
+		err := lo.c.doJSON(ctx, request{path: path, form: form, get: true}, func(response gjson.Result) error {
 			for _, v := range response.Get("data").Array() {
 				seen[v.String()] = true
 			}
@@ -123,7 +123,7 @@ func (k *loki) Values(ctx context.Context, sel Selection, label string) ([]strin
 		}
 	}
 	if len(seen) == 0 && slices.Contains(otelNodeLabels, label) {
-		return k.metadataValues(ctx, sel, label)
+		return lo.metadataValues(ctx, sel, label)
 	}
 	return slices.Sorted(maps.Keys(seen)), nil
 }
@@ -133,30 +133,30 @@ var otelNodeLabels = []string{"k8s_pod_name", "host_name"}
 
 // metadataValues returns the values of a label that is structured metadata. If there are any, later queries treat the
 // label as metadata too.
-func (k *loki) metadataValues(ctx context.Context, sel Selection, label string) ([]string, error) {
-	k.mu.Lock()
-	k.metadataLabels[label] = true
-	k.mu.Unlock()
+func (lo *loki) metadataValues(ctx context.Context, sel Selection, label string) ([]string, error) {
+	lo.mu.Lock()
+	lo.metadataLabels[label] = true
+	lo.mu.Unlock()
 	sel.Label, sel.Node = label, ""
-	buckets, err := k.Histogram(ctx, sel, min(sel.Span.To.Sub(sel.Span.From)/2, 12*time.Hour))
+	buckets, err := lo.Histogram(ctx, sel, min(sel.Span.To.Sub(sel.Span.From)/2, 12*time.Hour))
 	seen := map[string]bool{}
 	for _, b := range buckets {
 		seen[b.Node] = true
 	}
 	if len(seen) == 0 {
-		k.mu.Lock()
-		delete(k.metadataLabels, label)
-		k.mu.Unlock()
+		lo.mu.Lock()
+		delete(lo.metadataLabels, label)
+		lo.mu.Unlock()
 	}
 	return slices.Sorted(maps.Keys(seen)), err
 }
 
 // Lines implements Store.
-func (k *loki) Lines(ctx context.Context, sel Selection) ([]Line, error) {
+func (lo *loki) Lines(ctx context.Context, sel Selection) ([]Line, error) {
 	var out []Line
 	for _, s := range splitSpan(sel.Span, lokiMaxSpan) {
 		sel.Span = s
-		ls, err := k.fetchPages(ctx, sel)
+		ls, err := lo.fetchPages(ctx, sel)
 		if out = append(out, ls...); err != nil {
 			return out, err
 		}
@@ -175,14 +175,14 @@ func splitSpan(s Span, maxLength time.Duration) []Span {
 
 // queryRange runs a range query and calls visit with the node, timestamp and value of each entry. It calls reset before
 // each attempt.
-func (k *loki) queryRange(
+func (lo *loki) queryRange(
 	ctx context.Context,
 	sel Selection,
 	form url.Values,
 	reset func(),
 	visit func(node string, at gjson.Result, text string) error,
 ) error {
-	return k.c.doJSON(ctx, request{path: lokiAPIPrefix + "query_range", form: form}, func(response gjson.Result) error {
+	return lo.c.doJSON(ctx, request{path: lokiAPIPrefix + "query_range", form: form}, func(response gjson.Result) error {
 		reset()
 		if s := response.Get("status").String(); s != "success" {
 			return fmt.Errorf("%w: status %s", errIncomplete, sanitize(s))

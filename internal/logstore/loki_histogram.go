@@ -27,7 +27,7 @@ type bucketKey struct {
 
 // Histogram implements Store. A Loki data point at time T covers the range (T-width, T]. The times of the first and
 // last lines are returned as float64 values, which are accurate to a quarter of a microsecond.
-func (k *loki) Histogram(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
+func (lo *loki) Histogram(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
 	// Align the points to multiples of the step, as Loki does. The outermost buckets may include lines beyond the span.
 	step := max(1, int64(width/time.Second))
 	wide := step * int64(time.Second)
@@ -44,7 +44,7 @@ func (k *loki) Histogram(ctx context.Context, sel Selection, width time.Duration
 		wg.Go(func() {
 			slots <- struct{}{}
 			defer func() { <-slots }()
-			buckets, err := k.queryBuckets(ctx, sel, step, from, to)
+			buckets, err := lo.queryBuckets(ctx, sel, step, from, to)
 			if err != nil {
 				cancel(err) // the first error wins
 			}
@@ -63,14 +63,14 @@ func (k *loki) Histogram(ctx context.Context, sel Selection, width time.Duration
 		}
 	}
 	slices.SortFunc(out, func(a, b Bucket) int { return cmp.Or(a.First.Compare(b.First), cmp.Compare(a.Node, b.Node)) })
-	return k.clipToSpan(ctx, sel, out)
+	return lo.clipToSpan(ctx, sel, out)
 }
 
 // queryBuckets returns the buckets between from and to. It requests line counts first, and sizes and times only if
 // there are lines.
-func (k *loki) queryBuckets(ctx context.Context, sel Selection, step, from, to int64) (map[bucketKey]*Bucket, error) {
+func (lo *loki) queryBuckets(ctx context.Context, sel Selection, step, from, to int64) (map[bucketKey]*Bucket, error) {
 	found := map[bucketKey]*Bucket{}
-	base, span, by := k.logQuery(sel), fmt.Sprintf("%ds", step), " by ("+sel.Label+") ("
+	base, span, by := lo.logQuery(sel), fmt.Sprintf("%ds", step), " by ("+sel.Label+") ("
 	stamp := streamPerTimestamp(sel) + " | unwrap zlog_ts ["
 	toTime := func(nanos float64) time.Time { return time.Unix(0, int64(nanos)).Round(time.Microsecond) }
 	for _, query := range []struct {
@@ -94,7 +94,7 @@ func (k *loki) queryBuckets(ctx context.Context, sel Selection, step, from, to i
 			func(b *Bucket, n float64) { b.Last = toTime(n) },
 		},
 	} {
-		err := k.queryMetric(ctx, sel, query.q, step, from, to, func(at bucketKey, n float64) {
+		err := lo.queryMetric(ctx, sel, query.q, step, from, to, func(at bucketKey, n float64) {
 			b := found[at]
 			if b == nil {
 				b = &Bucket{Node: at.node}
@@ -110,7 +110,7 @@ func (k *loki) queryBuckets(ctx context.Context, sel Selection, step, from, to i
 }
 
 // queryMetric runs a metric query and calls set for each data point.
-func (k *loki) queryMetric(
+func (lo *loki) queryMetric(
 	ctx context.Context,
 	sel Selection,
 	q string,
@@ -123,7 +123,7 @@ func (k *loki) queryMetric(
 		"end":   {strconv.FormatInt(to, 10)},
 		"step":  {strconv.FormatInt(step, 10)},
 	}
-	return k.queryRange(ctx, sel, form, func() {}, func(node string, at gjson.Result, text string) error {
+	return lo.queryRange(ctx, sel, form, func() {}, func(node string, at gjson.Result, text string) error {
 		n, err := strconv.ParseFloat(text, 64)
 		if err == nil {
 			set(bucketKey{node, int64(math.Round(at.Float() * 1000))}, n)
@@ -133,7 +133,7 @@ func (k *loki) queryMetric(
 }
 
 // clipToSpan removes the buckets that start after the end of the span, and corrects Last in those that cross it.
-func (k *loki) clipToSpan(ctx context.Context, sel Selection, all []Bucket) ([]Bucket, error) {
+func (lo *loki) clipToSpan(ctx context.Context, sel Selection, all []Bucket) ([]Bucket, error) {
 	out := all[:0]
 	for _, b := range all {
 		if !b.First.Before(sel.Span.To) {
@@ -145,7 +145,7 @@ func (k *loki) clipToSpan(ctx context.Context, sel Selection, all []Bucket) ([]B
 			within := Span{b.First.Add(-time.Microsecond), sel.Span.To}
 			for _, p := range slices.Backward(splitSpan(within, lokiMaxSpan)) {
 				var err error
-				if last, _, err = k.fetchPage(ctx, sel, p.From.UnixNano(), p.To.UnixNano(), 1, "backward"); err != nil {
+				if last, _, err = lo.fetchPage(ctx, sel, p.From.UnixNano(), p.To.UnixNano(), 1, "backward"); err != nil {
 					return nil, err
 				}
 				if len(last) > 0 {

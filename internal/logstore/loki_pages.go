@@ -36,12 +36,12 @@ func streamPerTimestamp(sel Selection) string {
 }
 
 // fetchPages returns the lines of sel in time order, using as many requests as needed.
-func (k *loki) fetchPages(ctx context.Context, sel Selection) (out []Line, err error) {
+func (lo *loki) fetchPages(ctx context.Context, sel Selection) (out []Line, err error) {
 	from, to := sel.Span.From.UnixNano(), sel.Span.To.UnixNano()
 	for from < to {
-		limit := k.currentPageSize()
-		ls, full, err := k.fetchPage(ctx, sel, from, to, limit, "forward")
-		if k.lowerPageSize(err, limit) {
+		limit := lo.currentPageSize()
+		ls, full, err := lo.fetchPage(ctx, sel, from, to, limit, "forward")
+		if lo.lowerPageSize(err, limit) {
 			continue
 		}
 		if err != nil {
@@ -53,14 +53,14 @@ func (k *loki) fetchPages(ctx context.Context, sel Selection) (out []Line, err e
 				return out, fmt.Errorf("%w: more than %d lines at %s", errTimestampOverflow, limit, formatNanos(from-1))
 			}
 			if next = ls[len(ls)-1].Time; next == from {
-				if ls, err = k.fetchLinesAtTimestamp(ctx, sel, from, ls); err != nil {
+				if ls, err = lo.fetchLinesAtTimestamp(ctx, sel, from, ls); err != nil {
 					return out, err
 				}
 				next = from + 1
 			}
 			ls = slices.DeleteFunc(ls, func(l Line) bool { return l.Time >= next })
 		}
-		if err := k.restoreOrder(ctx, sel, ls); err != nil {
+		if err := lo.restoreOrder(ctx, sel, ls); err != nil {
 			return out, err
 		}
 		out, from = append(out, ls...), next
@@ -71,15 +71,15 @@ func (k *loki) fetchPages(ctx context.Context, sel Selection) (out []Line, err e
 // fetchLinesAtTimestamp returns all lines at the timestamp at, when they fill a whole page. first is that page. It
 // merges first with a page fetched backward or, if the two do not overlap, tries a larger limit. It fails if lines may
 // be missing.
-func (k *loki) fetchLinesAtTimestamp(ctx context.Context, sel Selection, at int64, first []Line) ([]Line, error) {
-	last, _, err := k.fetchPage(ctx, sel, at, at+1, len(first), "backward")
+func (lo *loki) fetchLinesAtTimestamp(ctx context.Context, sel Selection, at int64, first []Line) ([]Line, error) {
+	last, _, err := lo.fetchPage(ctx, sel, at, at+1, len(first), "backward")
 	if err != nil {
 		return nil, err
 	}
 	if ls, met := mergeFirstAndLastPage(first, last); met {
 		return ls, nil
 	}
-	ls, full, err := k.fetchPage(ctx, sel, at, at+1, 20*len(first), "forward")
+	ls, full, err := lo.fetchPage(ctx, sel, at, at+1, 20*len(first), "forward")
 	if err == nil && !full {
 		return ls, nil
 	}
@@ -112,7 +112,7 @@ func mergeFirstAndLastPage(first, last []Line) ([]Line, bool) {
 
 // restoreOrder repairs the order of lines with the same node and timestamp, which Loki may have shuffled. It is exact
 // for up to 24 such lines. Beyond that, the middle ones stay as they were received.
-func (k *loki) restoreOrder(ctx context.Context, sel Selection, ls []Line) error {
+func (lo *loki) restoreOrder(ctx context.Context, sel Selection, ls []Line) error {
 	for i := 0; i < len(ls); {
 		n := i
 		for n < len(ls) && ls[n].Time == ls[i].Time {
@@ -127,12 +127,12 @@ func (k *loki) restoreOrder(ctx context.Context, sel Selection, ls []Line) error
 			if end-i > lokiStableSortLen {
 				one := sel
 				one.Node = ls[i].Node
-				first, _, err := k.fetchPage(ctx, one, ls[i].Time, ls[i].Time+1, lokiStableSortLen, "forward")
+				first, _, err := lo.fetchPage(ctx, one, ls[i].Time, ls[i].Time+1, lokiStableSortLen, "forward")
 				if err != nil {
 					return err
 				}
 				remaining := min(lokiStableSortLen, end-i-lokiStableSortLen)
-				last, _, err := k.fetchPage(ctx, one, ls[i].Time, ls[i].Time+1, remaining, "backward")
+				last, _, err := lo.fetchPage(ctx, one, ls[i].Time, ls[i].Time+1, remaining, "backward")
 				if err != nil {
 					return err
 				}
@@ -165,10 +165,10 @@ func reorderEnds(ls, first, last []Line) {
 	copy(ls, slices.Concat(first, middle, last))
 }
 
-func (k *loki) currentPageSize() int {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	return k.pageSize
+func (lo *loki) currentPageSize() int {
+	lo.mu.Lock()
+	defer lo.mu.Unlock()
+	return lo.pageSize
 }
 
 // entriesLimitError matches Loki's error for a page size that is too high:
@@ -178,7 +178,7 @@ var entriesLimitError = regexp.MustCompile(`max.entries.limit.*\((\d+) > (\d+)\)
 
 // lowerPageSize adopts the page size that the server names in err, if any, and reports whether the request should be
 // retried.
-func (k *loki) lowerPageSize(err error, requested int) bool {
+func (lo *loki) lowerPageSize(err error, requested int) bool {
 	var rejected *statusError
 	if !errors.As(err, &rejected) || rejected.status != 400 {
 		return false
@@ -191,9 +191,9 @@ func (k *loki) lowerPageSize(err error, requested int) bool {
 	if err != nil || allowed >= requested || allowed < minPageSize {
 		return false
 	}
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	k.pageSize = allowed
+	lo.mu.Lock()
+	defer lo.mu.Unlock()
+	lo.pageSize = allowed
 	return true
 }
 
@@ -204,7 +204,7 @@ func (k *loki) lowerPageSize(err error, requested int) bool {
 //
 //	chunk    a@…4.354  b@…4.355
 //	start              ├─►        misses b
-func (k *loki) fetchPage(
+func (lo *loki) fetchPage(
 	ctx context.Context,
 	sel Selection,
 	from, to int64,
@@ -215,7 +215,7 @@ func (k *loki) fetchPage(
 	if from%int64(time.Millisecond) == 0 {
 		start--
 	}
-	ls, err = k.queryLines(ctx, sel, start, to, limit, direction)
+	ls, err = lo.queryLines(ctx, sel, start, to, limit, direction)
 	full = len(ls) >= limit
 	for len(ls) > 0 && ls[0].Time < from {
 		ls = ls[1:]
@@ -224,7 +224,7 @@ func (k *loki) fetchPage(
 }
 
 // queryLines sends one log query and returns its lines in time order.
-func (k *loki) queryLines(
+func (lo *loki) queryLines(
 	ctx context.Context,
 	sel Selection,
 	from, to int64,
@@ -233,13 +233,13 @@ func (k *loki) queryLines(
 ) ([]Line, error) {
 	var out []Line
 	form := url.Values{
-		"query":     {k.logQuery(sel) + streamPerTimestamp(sel)},
+		"query":     {lo.logQuery(sel) + streamPerTimestamp(sel)},
 		"start":     {strconv.FormatInt(from, 10)},
 		"end":       {strconv.FormatInt(to, 10)},
 		"limit":     {strconv.Itoa(limit)},
 		"direction": {direction},
 	}
-	err := k.queryRange(ctx, sel, form, func() { out = nil }, func(node string, at gjson.Result, text string) error {
+	err := lo.queryRange(ctx, sel, form, func() { out = nil }, func(node string, at gjson.Result, text string) error {
 		ns, err := strconv.ParseInt(at.String(), 10, 64)
 		out = append(out, Line{Node: node, Time: ns, Text: trimNewline(text)})
 		return err

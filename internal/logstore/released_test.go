@@ -15,15 +15,15 @@ type halfAvailable struct {
 	first, second time.Time
 }
 
-func (s halfAvailable) Histogram(context.Context, Selection, time.Duration) ([]Bucket, error) {
-	return []Bucket{{"ctrl1", 9000, 1, s.first, s.first}, {"ctrl1", 9000, 1, s.second, s.second}}, nil
+func (a halfAvailable) Histogram(context.Context, Selection, time.Duration) ([]Bucket, error) {
+	return []Bucket{{"ctrl1", 9000, 1, a.first, a.first}, {"ctrl1", 9000, 1, a.second, a.second}}, nil
 }
 
-func (s halfAvailable) Lines(_ context.Context, sel Selection) ([]Line, error) {
-	if !sel.Span.From.After(s.first) {
+func (a halfAvailable) Lines(_ context.Context, sel Selection) ([]Line, error) {
+	if !sel.Span.From.After(a.first) {
 		return nil, errors.New("this chunk must come from the cache")
 	}
-	return []Line{{"ctrl1", s.second.UnixNano(), "second"}}, nil
+	return []Line{{"ctrl1", a.second.UnixNano(), "second"}}, nil
 }
 
 func TestChunkCache_ReadsCacheOfEarlierRelease(t *testing.T) {

@@ -104,11 +104,11 @@ func NewRecordFinder(ls []Literal) *RecordFinder {
 	return l
 }
 
-// Anchors returns the substring by which l recognizes each literal, with the literal's owner. A finder that is built
+// Anchors returns the substring by which f recognizes each literal, with the literal's owner. A finder that is built
 // from the anchors finds a superset of the hits, and is faster to build.
-func (l *RecordFinder) Anchors() []Literal {
-	anchors := slices.Clone(l.short.texts)
-	for _, a := range l.all {
+func (f *RecordFinder) Anchors() []Literal {
+	anchors := slices.Clone(f.short.texts)
+	for _, a := range f.all {
 		anchors = append(anchors, Literal{a.Text[a.at : a.at+anchorSize], a.Owner})
 	}
 	return anchors
@@ -119,17 +119,17 @@ func anchorHash(letters uint64) uint64 { return letters * 0x9E3779B97F4A7C15 >> 
 func anchorSlot(hash uint64) uint64 { return hash >> (seenBits - slotBits) }
 
 // Find appends every occurrence of a literal in text to out, in no particular order.
-func (l *RecordFinder) Find(text string, out []Hit) []Hit {
-	out = l.short.Find(text, out)
+func (f *RecordFinder) Find(text string, out []Hit) []Hit {
+	out = f.short.Find(text, out)
 	letters := []byte(text) // the compiler avoids the copy, since it is never written
 	for end := anchorSize; end <= len(letters); end++ {
 		block := binary.LittleEndian.Uint64(letters[end-anchorSize : end])
 		h := anchorHash(block)
-		if l.seen[h/64]>>(h%64)&1 == 0 {
+		if f.seen[h/64]>>(h%64)&1 == 0 {
 			continue
 		}
-		for i := l.start[anchorSlot(h)]; i < l.start[anchorSlot(h)+1]; i++ {
-			x := &l.all[i]
+		for i := f.start[anchorSlot(h)]; i < f.start[anchorSlot(h)+1]; i++ {
+			x := &f.all[i]
 			if at := end - anchorSize - x.at; x.bytes == block && at >= 0 && strings.HasPrefix(text[at:], x.Text) {
 				out = append(out, Hit{at, x.Owner})
 			}

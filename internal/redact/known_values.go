@@ -14,16 +14,16 @@ type valueIndex struct {
 }
 
 // add indexes a lowercase value of at least minSearchBytes.
-func (x *valueIndex) add(v string) {
-	if x.lengths == nil {
-		x.lengths = map[[3]byte][]int{}
+func (i *valueIndex) add(v string) {
+	if i.lengths == nil {
+		i.lengths = map[[3]byte][]int{}
 	}
 	k := [3]byte{v[0], v[1], v[2]}
-	all := x.lengths[k]
+	all := i.lengths[k]
 	if at, has := slices.BinarySearchFunc(all, len(v), func(have, want int) int { return want - have }); !has {
-		x.lengths[k] = slices.Insert(all, at, len(v))
+		i.lengths[k] = slices.Insert(all, at, len(v))
 	}
-	x.firstTwoBytes[v[0]][v[1]>>6] |= 1 << (v[1] & 63)
+	i.firstTwoBytes[v[0]][v[1]>>6] |= 1 << (v[1] & 63)
 }
 
 // Length limits for the values that are searched for in free text. Shorter values would match too often.

@@ -28,16 +28,16 @@ func newLazyRegexp(text string) *lazyRegexp {
 }
 
 // get returns the compiled expression. It panics if the pattern is invalid.
-func (p *lazyRegexp) get() *regexp.Regexp {
-	p.once.Do(func() { p.re, p.literal = regexp.MustCompile(p.text), requiredLiteral(p.text) })
-	return p.re
+func (r *lazyRegexp) get() *regexp.Regexp {
+	r.once.Do(func() { r.re, r.literal = regexp.MustCompile(r.text), requiredLiteral(r.text) })
+	return r.re
 }
 
 // findAll returns the submatch offsets of all matches in s. Package regexp searches quickly only for a literal prefix,
 // so findAll first rules out texts that lack a literal from anywhere in the pattern.
-func (p *lazyRegexp) findAll(s string) [][]int {
-	re := p.get()
-	if !strings.Contains(s, p.literal) {
+func (r *lazyRegexp) findAll(s string) [][]int {
+	re := r.get()
+	if !strings.Contains(s, r.literal) {
 		return nil
 	}
 	return re.FindAllStringSubmatchIndex(s, -1)

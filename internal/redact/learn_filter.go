@@ -20,11 +20,11 @@ func (r *Redactor) NewLearnFilter(res *diagnosis.Result) *LearnFilter {
 }
 
 // AddLine adds the words of a line that will be shared.
-func (x *LearnFilter) AddLine(h *SavedLine) {
-	x.collector.current = &Stream{}
-	x.collector.out = x.collector.appendBatchLine(x.collector.out[:0], &h.batchLine, h.text)
-	x.collector.current = nil
-	x.collector.wordCollector.addWords(h.raw)
+func (f *LearnFilter) AddLine(h *SavedLine) {
+	f.collector.current = &Stream{}
+	f.collector.out = f.collector.appendBatchLine(f.collector.out[:0], &h.batchLine, h.text)
+	f.collector.current = nil
+	f.collector.wordCollector.addWords(h.raw)
 }
 
 // SetLearnFilter restricts learning to the values that x allows. If x is nil, all values are learned.
@@ -73,37 +73,37 @@ type wordFilter [1 << 13]uint64
 
 // addWords adds every word of s. A word after a backslash is also added without a possible escape prefix, such as the
 // u003e in \u003ectrl1.
-func (x *wordFilter) addWords(s string) {
+func (f *wordFilter) addWords(s string) {
 	for from, to := range wordSpans(s) {
-		x.addWord(s[from:to])
+		f.addWord(s[from:to])
 		if from > 0 && s[from-1] == '\\' {
-			x.addWord(s[from+1 : to])
+			f.addWord(s[from+1 : to])
 			if to-from > 5 {
-				x.addWord(s[from+5 : to])
+				f.addWord(s[from+5 : to])
 			}
 		}
 	}
 }
 
-func (x *wordFilter) addWord(word string) {
+func (f *wordFilter) addWord(word string) {
 	sum := bitIndex(hashWord(word))
-	x[sum>>6] |= 1 << (sum & 63)
+	f[sum>>6] |= 1 << (sum & 63)
 }
 
-func (x *wordFilter) contains(word string) bool { return x.containsHash(hashWord(word)) }
+func (f *wordFilter) contains(word string) bool { return f.containsHash(hashWord(word)) }
 
-func (x *wordFilter) containsHash(sum uint32) bool {
+func (f *wordFilter) containsHash(sum uint32) bool {
 	sum = bitIndex(sum)
-	return x[sum>>6]&(1<<(sum&63)) != 0
+	return f[sum>>6]&(1<<(sum&63)) != 0
 }
 
 // bitIndex returns the bit that represents a hash in a wordFilter.
 func bitIndex(sum uint32) uint32 { return (sum ^ sum>>16) & (1<<19 - 1) }
 
 // containsAll reports whether the filter contains every word of s.
-func (x *wordFilter) containsAll(s string) bool {
+func (f *wordFilter) containsAll(s string) bool {
 	for from, to := range wordSpans(s) {
-		if !x.contains(s[from:to]) {
+		if !f.contains(s[from:to]) {
 			return false
 		}
 	}
@@ -112,14 +112,14 @@ func (x *wordFilter) containsAll(s string) bool {
 
 // mayContainAny reports whether the filter contains any word of s. It also returns true if s has no words, or has a
 // character that may start an escape or a nested value.
-func (x *wordFilter) mayContainAny(s string) bool {
+func (f *wordFilter) mayContainAny(s string) bool {
 	sum, letters, some := uint32(fnvOffset), 0, false
 	for i := range len(s) {
 		switch c := wordFoldTable[s[i]]; c {
 		case 0:
 			return true
 		case ' ':
-			if letters > 0 && x.containsHash(sum) {
+			if letters > 0 && f.containsHash(sum) {
 				return true
 			}
 			sum, letters = fnvOffset, 0
@@ -129,7 +129,7 @@ func (x *wordFilter) mayContainAny(s string) bool {
 			some = true
 		}
 	}
-	return !some || letters > 0 && x.containsHash(sum)
+	return !some || letters > 0 && f.containsHash(sum)
 }
 
 // wordFoldTable maps a word byte to its lowercase form, a plain separator to a space, and any other byte to 0.

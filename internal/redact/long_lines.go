@@ -97,12 +97,12 @@ func newSortedValueList(values []aliasEntry) *sortedValueList {
 }
 
 // hasProperPrefix reports whether any value starts with s and is longer than s.
-func (x *sortedValueList) hasProperPrefix(s string) bool {
-	i, whole := slices.BinarySearch(x.texts, s)
+func (l *sortedValueList) hasProperPrefix(s string) bool {
+	i, whole := slices.BinarySearch(l.texts, s)
 	if whole {
 		i++
 	}
-	return i < len(x.texts) && strings.HasPrefix(x.texts[i], s)
+	return i < len(l.texts) && strings.HasPrefix(l.texts[i], s)
 }
 
 // maxMapValueBytes is the length above which a value is abbreviated in the redaction map.

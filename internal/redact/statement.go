@@ -79,7 +79,7 @@ func LoadStatements(name string, data []byte) (*Config, error) {
 }
 
 // add parses one line of a statements file and adds it to the index.
-func (t *statementIndex) add(line string) error {
+func (si *statementIndex) add(line string) error {
 	stmt, literal, from := &statement{}, make([]byte, 0, len(line)), 0
 	endLiteral := func() {
 		if len(stmt.placeholders) == 0 {
@@ -114,12 +114,12 @@ func (t *statementIndex) add(line string) error {
 	}
 	endLiteral()
 	for w := range strings.FieldsFuncSeq(string(literal), isNotLetter) {
-		t.words[strings.ToLower(w)] = true
+		si.words[strings.ToLower(w)] = true
 		stmt.numLetters += len(w)
 	}
 	endsCompound := func(c rune) bool { return isNotLetter(c) && c != '-' && c != '_' }
 	for w := range strings.FieldsFuncSeq(string(literal), endsCompound) {
-		t.words[strings.ToLower(w)] = true // compounds such as edge-router are common words too
+		si.words[strings.ToLower(w)] = true // compounds such as edge-router are common words too
 	}
 	for i := len(stmt.placeholders) - 2; i >= 0; i-- { // merge adjacent placeholders
 		if stmt.placeholders[i].after == "" {
@@ -134,46 +134,46 @@ func (t *statementIndex) add(line string) error {
 	}
 	switch {
 	case len(stmt.placeholders) == 0:
-		t.literal[stmt.head] = true
+		si.literal[stmt.head] = true
 	case len(stmt.head) >= longPrefixLen:
-		t.byLongPrefix[stmt.head[:longPrefixLen]] = append(t.byLongPrefix[stmt.head[:longPrefixLen]], stmt)
+		si.byLongPrefix[stmt.head[:longPrefixLen]] = append(si.byLongPrefix[stmt.head[:longPrefixLen]], stmt)
 	case len(stmt.head) >= shortPrefixLen:
-		t.byShortPrefix[stmt.head[:shortPrefixLen]] = append(t.byShortPrefix[stmt.head[:shortPrefixLen]], stmt)
+		si.byShortPrefix[stmt.head[:shortPrefixLen]] = append(si.byShortPrefix[stmt.head[:shortPrefixLen]], stmt)
 	case stmt.numLetters >= minUnindexedLetters,
 		strings.Contains(string(literal), "}->"): // ch{ctrl}->u{classic}->i{x/y}
-		t.unindexed = append(t.unindexed, stmt)
+		si.unindexed = append(si.unindexed, stmt)
 	}
 	return nil
 }
 
 // sortBySpecificity orders the candidates for each prefix by most literal text, then by most placeholders.
-func (t *statementIndex) sortBySpecificity() {
+func (si *statementIndex) sortBySpecificity() {
 	bySpecificity := func(a, b *statement) int {
 		return cmp.Or(b.numLetters-a.numLetters, len(b.placeholders)-len(a.placeholders))
 	}
-	for _, list := range t.byLongPrefix {
+	for _, list := range si.byLongPrefix {
 		slices.SortStableFunc(list, bySpecificity)
 	}
-	for _, list := range t.byShortPrefix {
+	for _, list := range si.byShortPrefix {
 		slices.SortStableFunc(list, bySpecificity)
 	}
-	slices.SortStableFunc(t.unindexed, bySpecificity)
+	slices.SortStableFunc(si.unindexed, bySpecificity)
 }
 
 // find returns the statement that matches all of s, or nil. It appends the start and end of each placeholder's value to
 // offsets.
-func (t *statementIndex) find(s string, offsets []int) (*statement, []int) {
+func (si *statementIndex) find(s string, offsets []int) (*statement, []int) {
 	if len(s) >= longPrefixLen {
-		if x, got := firstMatch(t.byLongPrefix[s[:longPrefixLen]], s, offsets); x != nil {
+		if x, got := firstMatch(si.byLongPrefix[s[:longPrefixLen]], s, offsets); x != nil {
 			return x, got
 		}
 	}
 	if len(s) >= shortPrefixLen {
-		if x, got := firstMatch(t.byShortPrefix[s[:shortPrefixLen]], s, offsets); x != nil {
+		if x, got := firstMatch(si.byShortPrefix[s[:shortPrefixLen]], s, offsets); x != nil {
 			return x, got
 		}
 	}
-	return firstMatch(t.unindexed, s, offsets)
+	return firstMatch(si.unindexed, s, offsets)
 }
 
 func firstMatch(list []*statement, s string, offsets []int) (*statement, []int) {
@@ -187,14 +187,14 @@ func firstMatch(list []*statement, s string, offsets []int) (*statement, []int) 
 
 // match reports whether the statement matches all of s. If so, it appends the start and end of each placeholder's value
 // to offsets.
-func (x *statement) match(s string, offsets []int) ([]int, bool) {
-	if !strings.HasPrefix(s, x.head) {
+func (stat *statement) match(s string, offsets []int) ([]int, bool) {
+	if !strings.HasPrefix(s, stat.head) {
 		return offsets, false
 	}
-	pos, from := len(x.head), len(offsets)
-	for i := range x.placeholders {
-		g, end := &x.placeholders[i], len(s)-len(x.placeholders[i].after)
-		if i < len(x.placeholders)-1 {
+	pos, from := len(stat.head), len(offsets)
+	for i := range stat.placeholders {
+		g, end := &stat.placeholders[i], len(s)-len(stat.placeholders[i].after)
+		if i < len(stat.placeholders)-1 {
 			n := strings.Index(s[pos:], g.after)
 			if n < 0 {
 				return offsets[:from], false

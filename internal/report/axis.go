@@ -57,9 +57,9 @@ func newTimeAxis(from, to time.Time, at []time.Time, a, b float64) *timeAxis {
 
 // gapsToFold returns at most limit gaps between the times in at, in time order. It picks the longest first, and stops
 // when a gap is no more than a quarter of the remaining time.
-func (x *timeAxis) gapsToFold(at []time.Time, limit int) [][2]time.Time {
+func (ta *timeAxis) gapsToFold(at []time.Time, limit int) [][2]time.Time {
 	var gaps [][2]time.Time
-	minGap := max(minFoldedGap, x.to.Sub(x.from)/minFoldDivisor)
+	minGap := max(minFoldedGap, ta.to.Sub(ta.from)/minFoldDivisor)
 	for i := 1; i < len(at); i++ {
 		if at[i].Sub(at[i-1]) > minGap {
 			gaps = append(gaps, [2]time.Time{at[i-1], at[i]})
@@ -67,7 +67,7 @@ func (x *timeAxis) gapsToFold(at []time.Time, limit int) [][2]time.Time {
 	}
 	length := func(g [2]time.Time) time.Duration { return g[1].Sub(g[0]) }
 	slices.SortStableFunc(gaps, func(a, b [2]time.Time) int { return int(min(max(length(b)-length(a), -1), 1)) })
-	left, n := x.to.Sub(x.from), 0
+	left, n := ta.to.Sub(ta.from), 0
 	for n < len(gaps) && n < min(maxFolds, limit) && length(gaps[n]) > left/4 {
 		left -= length(gaps[n])
 		n++
@@ -79,31 +79,31 @@ func (x *timeAxis) gapsToFold(at []time.Time, limit int) [][2]time.Time {
 
 // assignPixels distributes the pixels [a, b] among the segments by the square root of their duration, so that minutes
 // stay visible next to hours.
-func (x *timeAxis) assignPixels(a, b float64) {
+func (ta *timeAxis) assignPixels(a, b float64) {
 	total := 0.0
 	weigh := func(s axisSegment) float64 { return math.Sqrt(max(s.to.Sub(s.from).Seconds(), 1)) }
-	for _, s := range x.segments {
+	for _, s := range ta.segments {
 		total += weigh(s)
 	}
-	room := b - a - foldWidth*float64(len(x.segments)-1)
-	minWidth := min(room/float64(len(x.segments)), 80)
-	room -= minWidth * float64(len(x.segments))
-	for i := range x.segments {
-		s := &x.segments[i]
+	room := b - a - foldWidth*float64(len(ta.segments)-1)
+	minWidth := min(room/float64(len(ta.segments)), 80)
+	room -= minWidth * float64(len(ta.segments))
+	for i := range ta.segments {
+		s := &ta.segments[i]
 		s.left = a
 		s.right = a + minWidth + room*weigh(*s)/total
 		a = s.right + foldWidth
 	}
 }
 
-// position returns the x coordinate of t.
-func (x *timeAxis) position(t time.Time) float64 {
-	for i, s := range x.segments {
+// position returns the ta coordinate of t.
+func (ta *timeAxis) position(t time.Time) float64 {
+	for i, s := range ta.segments {
 		if t.Before(s.from) {
 			if i == 0 {
 				return s.left
 			}
-			return (x.segments[i-1].right + s.left) / 2 // within a fold
+			return (ta.segments[i-1].right + s.left) / 2 // within a fold
 		}
 		if !t.After(s.to) {
 			f := 0.0
@@ -113,5 +113,5 @@ func (x *timeAxis) position(t time.Time) float64 {
 			return math.Round(10*(s.left+f*(s.right-s.left))) / 10
 		}
 	}
-	return x.segments[len(x.segments)-1].right
+	return ta.segments[len(ta.segments)-1].right
 }

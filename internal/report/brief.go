@@ -169,7 +169,7 @@ type briefRecordFormatter struct {
 }
 
 // findings formats each diagnosis with its evidence, the main findings first.
-func (q *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) []string {
+func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) []string {
 	var items []string
 	all := mainFindings(r, a)
 	detailed := len(all)
@@ -188,8 +188,8 @@ func (q *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) 
 			var lines strings.Builder
 			for _, l := range about.Evidence {
 				if l.Source != "" {
-					q.quoted[lineKey(l.Source, l.Line)] = i == 0 // only the first is sure to fit
-					fmt.Fprintf(&lines, "%s %s%s %s\n", q.cite.location(l.Source, l.Line), q.cite.clock.At(l.Time),
+					f.quoted[lineKey(l.Source, l.Line)] = i == 0 // only the first is sure to fit
+					fmt.Fprintf(&lines, "%s %s%s %s\n", f.cite.location(l.Source, l.Line), f.cite.clock.At(l.Time),
 						countSuffix(l.Count),
 						briefMessage(l.Text))
 				}
@@ -205,23 +205,23 @@ func (q *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) 
 
 // formatUnknownGroups formats each group of unrecognized messages with its count, time range and example. The first
 // withContext groups also get the lines around their example.
-func (q *briefRecordFormatter) formatUnknownGroups(groups []diagnosis.Unknown, withContext int) []string {
+func (f *briefRecordFormatter) formatUnknownGroups(groups []diagnosis.Unknown, withContext int) []string {
 	var items []string
 	for _, g := range groups {
 		source := sanitize(g.Source)
-		if q.quoted[lineKey(source, g.Line)] {
+		if f.quoted[lineKey(source, g.Line)] {
 			continue
 		}
-		when := q.cite.clock.At(g.First)
-		if last := q.cite.clock.At(g.Last); last != when {
+		when := f.cite.clock.At(g.First)
+		if last := f.cite.clock.At(g.Last); last != when {
 			when += " to " + last
 		}
 		before, after := "", ""
 		if len(items) < withContext {
-			before, after = q.formatContextLines(&g, -2, -1), q.formatContextLines(&g, 1, 1)
+			before, after = f.formatContextLines(&g, -2, -1), f.formatContextLines(&g, 1, 1)
 		}
 		label := strings.Join(strings.Fields(when+" "+strings.TrimPrefix(g.Level, "unknown")+countSuffix(g.Count)), " ")
-		line := fmt.Sprintf("%s %s: %s\n", q.cite.location(source, g.Line), label, briefMessage(g.Text))
+		line := fmt.Sprintf("%s %s: %s\n", f.cite.location(source, g.Line), label, briefMessage(g.Text))
 		items = append(items, before+line+after)
 	}
 	return items
@@ -229,9 +229,9 @@ func (q *briefRecordFormatter) formatUnknownGroups(groups []diagnosis.Unknown, w
 
 // formatContextLines formats the log lines around g's example. from and to are line offsets relative to the example,
 // negative for earlier lines.
-func (q *briefRecordFormatter) formatContextLines(g *diagnosis.Unknown, from, to int) string {
+func (f *briefRecordFormatter) formatContextLines(g *diagnosis.Unknown, from, to int) string {
 	var b strings.Builder
-	for _, c := range q.contexts {
+	for _, c := range f.contexts {
 		if c.Source != g.Source || c.Line != g.Line {
 			continue
 		}

@@ -51,32 +51,32 @@ func newCitationFormatter(r *diagnosis.Result) *citationFormatter {
 }
 
 // time formats t to the millisecond, with its day if the logs span several. It returns "-" for the zero time.
-func (pl *citationFormatter) time(t diagnosis.Time) string {
+func (f *citationFormatter) time(t diagnosis.Time) string {
 	if t.IsZero() {
 		return "-"
 	}
-	return pl.clock.At(t) + t.UTC().Format(".000")
+	return f.clock.At(t) + t.UTC().Format(".000")
 }
 
 // source returns the short display name of a source.
-func (pl *citationFormatter) source(name string) string {
-	if l, ok := pl.labels[name]; ok {
+func (f *citationFormatter) source(name string) string {
+	if l, ok := f.labels[name]; ok {
 		return l
 	}
-	return strings.TrimPrefix(name, pl.commonDir)
+	return strings.TrimPrefix(name, f.commonDir)
 }
 
 // location returns SOURCE:LINE, or only the source if its lines came from a log store.
-func (pl *citationFormatter) location(source string, line int) string {
-	if pl.fromStore[source] {
-		return pl.source(source)
+func (f *citationFormatter) location(source string, line int) string {
+	if f.fromStore[source] {
+		return f.source(source)
 	}
-	return fmt.Sprintf("%s:%d", pl.source(source), line)
+	return fmt.Sprintf("%s:%d", f.source(source), line)
 }
 
 // correctedTime returns t corrected for node's clock offset, for ordering times across nodes.
-func (pl *citationFormatter) correctedTime(node string, t diagnosis.Time) time.Time {
-	return t.Add(-pl.clockOffsets[node])
+func (f *citationFormatter) correctedTime(node string, t diagnosis.Time) time.Time {
+	return t.Add(-f.clockOffsets[node])
 }
 
 // timeZoneNote explains how ambiguous timestamps were interpreted. It returns "" if there are none.
@@ -119,12 +119,12 @@ func dateTime(t diagnosis.Time) string {
 }
 
 // quote returns a line of evidence with its count. It names the node unless the source's name already does.
-func (pl *citationFormatter) quote(l *summary.EvidenceLine) string {
+func (f *citationFormatter) quote(l *summary.EvidenceLine) string {
 	if l.Source == "" {
 		return l.Description
 	}
 	text := ReadableMessage(l.Text)
-	if l.Node != "" && l.Node != diagnosis.ThisNode && !strings.Contains(pl.source(l.Source), l.Node) {
+	if l.Node != "" && l.Node != diagnosis.ThisNode && !strings.Contains(f.source(l.Source), l.Node) {
 		text = l.Node + ": " + text
 	}
 	if l.Count > 1 {

@@ -25,18 +25,18 @@ func HopLabels(hops []diagnosis.Hop) []string {
 }
 
 // dialPath writes the hops of a dial, wrapping only between hops.
-func (p *termWriter) dialPath(hops []diagnosis.Hop) {
+func (tw *termWriter) dialPath(hops []diagnosis.Hop) {
 	if len(hops) == 0 {
 		return
 	}
-	p.blank()
+	tw.blank()
 	row, width := []span{indentBy(2)}, 2
 	for i, label := range HopLabels(hops) {
-		label = textutil.Clip(textutil.Escape(label), p.width-4)
+		label = textutil.Clip(textutil.Escape(label), tw.width-4)
 		if i > 0 {
 			arrow := " → "
-			if width+3+textutil.Width(label) > p.width {
-				p.line(row...)
+			if width+3+textutil.Width(label) > tw.width {
+				tw.line(row...)
 				row, width, arrow = []span{indentBy(2)}, 2, "→ "
 			}
 			row, width = append(row, span{arrow, dim}), width+textutil.Width(arrow)
@@ -47,5 +47,5 @@ func (p *termWriter) dialPath(hops []diagnosis.Hop) {
 		}
 		row, width = append(row, span{label, style}), width+textutil.Width(label)
 	}
-	p.line(row...)
+	tw.line(row...)
 }

@@ -75,22 +75,22 @@ func Explain(w io.Writer, x *Explanation, o TextOptions) error {
 	return p.flush(w, o)
 }
 
-func (p *termWriter) explanation(x *Explanation) {
-	p.wrapped(span{}, strings.TrimSuffix(x.Title, "."), bold)
+func (tw *termWriter) explanation(x *Explanation) {
+	tw.wrapped(span{}, strings.TrimSuffix(x.Title, "."), bold)
 	if x.Approximate {
-		p.wrapped(indentBy(2), "closest known message, not an exact match · "+x.ID, dim)
+		tw.wrapped(indentBy(2), "closest known message, not an exact match · "+x.ID, dim)
 	} else if x.IsRule {
-		p.wrapped(indentBy(2), string(x.Severity)+" · "+x.ID, dim)
+		tw.wrapped(indentBy(2), string(x.Severity)+" · "+x.ID, dim)
 	}
 	text, causes := x.Meaning, x.Causes
 	if len(causes) > 0 && causes[0].Confirmed {
 		text, causes = text+" "+summary.EnsurePeriod(causes[0].Cause), nil
 	}
-	p.paragraph(text)
+	tw.paragraph(text)
 	stepsTitle := "Next steps"
 	if x.Harmless != "" {
-		p.heading("When it is harmless", "")
-		p.wrapped(indentBy(2), summary.EnsurePeriod(x.Harmless), plain)
+		tw.heading("When it is harmless", "")
+		tw.wrapped(indentBy(2), summary.EnsurePeriod(x.Harmless), plain)
 		stepsTitle = "Next steps, if the message keeps appearing"
 	}
 
@@ -99,50 +99,50 @@ func (p *termWriter) explanation(x *Explanation) {
 		others = append(others, diagnosis.AlternativeCause{Cause: c.Cause, Check: c.Check})
 	}
 	if len(others) == 1 {
-		p.causeList("Likely cause", others, true)
+		tw.causeList("Likely cause", others, true)
 	} else {
-		p.causeList("Possible causes, most likely first", others, true)
+		tw.causeList("Possible causes, most likely first", others, true)
 	}
-	p.writeOmittedCount(len(causes) - len(others))
+	tw.writeOmittedCount(len(causes) - len(others))
 
 	if len(x.Steps) == 0 && x.Remedy != "" {
-		p.stepList(stepsTitle, []diagnosis.Step{{Do: x.Remedy}})
+		tw.stepList(stepsTitle, []diagnosis.Step{{Do: x.Remedy}})
 	}
-	p.stepList(stepsTitle, x.Steps)
+	tw.stepList(stepsTitle, x.Steps)
 	if len(x.References) > 0 {
-		p.heading("References", "")
+		tw.heading("References", "")
 		for _, r := range x.References {
-			p.line(indentBy(2), span{r, plain})
+			tw.line(indentBy(2), span{r, plain})
 		}
 	}
 }
 
-func (p *termWriter) writeCandidateRules(title string, list []Candidate) {
+func (tw *termWriter) writeCandidateRules(title string, list []Candidate) {
 	if len(list) == 0 {
 		return
 	}
-	p.heading(title, "")
+	tw.heading(title, "")
 	shown := list[:min(len(list), maxCandidates)]
 	for _, c := range shown {
-		p.wrapped(span{"  - ", plain}, c.Title+" ("+c.ID+")", plain)
+		tw.wrapped(span{"  - ", plain}, c.Title+" ("+c.ID+")", plain)
 		if c.Message != "" {
-			p.line(indentBy(4), span{textutil.Clip(c.Message, p.width-4), dim})
+			tw.line(indentBy(4), span{textutil.Clip(c.Message, tw.width-4), dim})
 		}
 	}
-	p.writeOmittedCount(len(list) - len(shown))
+	tw.writeOmittedCount(len(list) - len(shown))
 }
 
-func (p *termWriter) unknownLine(x *Explanation) {
+func (tw *termWriter) unknownLine(x *Explanation) {
 	if x.StackFrame {
-		p.wrapped(span{}, "This line is part of a stack trace", bold)
-		p.paragraph(`Explain the line above it that starts with "panic:" or "fatal error:" instead.`)
+		tw.wrapped(span{}, "This line is part of a stack trace", bold)
+		tw.paragraph(`Explain the line above it that starts with "panic:" or "fatal error:" instead.`)
 		return
 	}
-	p.wrapped(span{}, "This message does not match a known problem", bold)
+	tw.wrapped(span{}, "This message does not match a known problem", bold)
 	if x.Component != "" && x.Error != "" {
-		p.paragraph(fmt.Sprintf(`The %s reported "%s".`, x.Component, strings.TrimSuffix(x.Error, ".")))
+		tw.paragraph(fmt.Sprintf(`The %s reported "%s".`, x.Component, strings.TrimSuffix(x.Error, ".")))
 	}
-	p.stepList("Next steps", []diagnosis.Step{
+	tw.stepList("Next steps", []diagnosis.Step{
 		{Do: "Paste the whole line if its beginning or end is missing."},
 		{Do: "Analyze the whole log, since the preceding lines may name the cause.",
 			Command: `zlog "${LOG:?its path}"`},

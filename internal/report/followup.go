@@ -65,30 +65,30 @@ func FollowUp(w io.Writer, f *diagnosis.FollowUp, o TextOptions) error {
 }
 
 // followUpFinding writes one finding and the log line that shows its current status.
-func (p *termWriter) followUpFinding(clock summary.Clock, mark span, label string, x *diagnosis.FollowUpFinding) {
+func (tw *termWriter) followUpFinding(clock summary.Clock, mark span, label string, x *diagnosis.FollowUpFinding) {
 	title := strings.ToUpper(label[:1]) + label[1:] + ": " + x.Title
 	if len(x.Nodes) > 0 {
 		title += " (" + strings.Join(x.Nodes, ", ") + ")"
 	}
-	p.wrapped(mark, title, mark.style)
+	tw.wrapped(mark, title, mark.style)
 	if l := x.Line; l != nil {
 		at := l.Time
 		if x.Status == diagnosis.StillPresent && !l.Last.IsZero() {
 			at = l.Last
 		}
 		lead := span{fmt.Sprintf("    %s:%d  %s  ", textutil.Escape(l.Source), l.Line, clock.At(at)), dim}
-		if l.Label == "" || textutil.Width(lead.text) > p.width/2 {
-			p.line(lead)
+		if l.Label == "" || textutil.Width(lead.text) > tw.width/2 {
+			tw.line(lead)
 			lead = indentBy(6)
 		}
 		if l.Label != "" {
-			p.wrapped(lead, l.Label, plain)
+			tw.wrapped(lead, l.Label, plain)
 		}
 		if l.Text != "" {
-			p.wrapped(indentBy(6), "> "+textutil.Clip(textutil.Escape(ReadableMessage(l.Text)), 2*p.width), dim)
+			tw.wrapped(indentBy(6), "> "+textutil.Clip(textutil.Escape(ReadableMessage(l.Text)), 2*tw.width), dim)
 		}
 	}
 	if x.Wait != "" {
-		p.wrapped(indentBy(4), x.Wait, plain)
+		tw.wrapped(indentBy(4), x.Wait, plain)
 	}
 }

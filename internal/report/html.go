@@ -177,7 +177,7 @@ func anchorOf(r *diagnosis.Result, d *diagnosis.Diagnosis) string {
 }
 
 // addDiagnoses fills in the main findings and the other diagnoses, each with its evidence.
-func (v *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, pl *citationFormatter) {
+func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, pl *citationFormatter) {
 	contexts := map[string][]diagnosis.ContextLine{}
 	for _, c := range p.Contexts {
 		contexts[lineKey(sanitize(c.Source), c.Line)] = c.Lines
@@ -214,21 +214,21 @@ func (v *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 		if len(found) > 1 {
 			pd.Number = i + 1
 		}
-		v.Findings = append(v.Findings, pd)
+		h.Findings = append(h.Findings, pd)
 	}
 	for _, d := range allDiagnoses(r) {
-		if !slices.Contains(found, d) && len(v.Findings)+len(v.Others) < maxPageDiagnoses {
-			v.Others = append(v.Others, page(d))
+		if !slices.Contains(found, d) && len(h.Findings)+len(h.Others) < maxPageDiagnoses {
+			h.Others = append(h.Others, page(d))
 		}
 	}
-	v.DiagnosesNote = truncationNote(len(allDiagnoses(r)), len(v.Findings)+len(v.Others), "findings")
+	h.DiagnosesNote = truncationNote(len(allDiagnoses(r)), len(h.Findings)+len(h.Others), "findings")
 }
 
 // addKeyEvidence fills in the header's evidence, linking each line to its details.
-func (v *htmlPage) addKeyEvidence(a *summary.Answer, pl *citationFormatter) {
+func (h *htmlPage) addKeyEvidence(a *summary.Answer, pl *citationFormatter) {
 	to := map[string]string{}
-	if len(v.Findings) > 0 {
-		for _, e := range slices.Concat(v.Findings[0].Shown, v.Findings[0].More) {
+	if len(h.Findings) > 0 {
+		for _, e := range slices.Concat(h.Findings[0].Shown, h.Findings[0].More) {
 			to[lineKey(e.Source, e.Line)] = e.Ref
 		}
 	}
@@ -238,12 +238,12 @@ func (v *htmlPage) addKeyEvidence(a *summary.Answer, pl *citationFormatter) {
 		if l.Source != "" {
 			row.At, row.To = pl.location(l.Source, l.Line), to[lineKey(l.Source, l.Line)]
 		}
-		v.KeyEvidence = append(v.KeyEvidence, row)
+		h.KeyEvidence = append(h.KeyEvidence, row)
 	}
 }
 
 // addAppendices fills in the sections that follow the findings.
-func (v *htmlPage) addAppendices(r *diagnosis.Result, pl *citationFormatter) {
+func (h *htmlPage) addAppendices(r *diagnosis.Result, pl *citationFormatter) {
 	for _, m := range r.Events[:min(len(r.Events), maxPageEvents)] {
 		at := ""
 		if m.Source != "" {
@@ -252,22 +252,22 @@ func (v *htmlPage) addAppendices(r *diagnosis.Result, pl *citationFormatter) {
 		if m.Count > 1 {
 			m.What += fmt.Sprintf(" ×%d", m.Count)
 		}
-		v.Events = append(v.Events, pageEvent{pl.time(m.Time), m.Node, m.What, at})
+		h.Events = append(h.Events, pageEvent{pl.time(m.Time), m.Node, m.What, at})
 	}
 	for _, u := range r.Unrecognized[:min(len(r.Unrecognized), maxPageUnrecognized)] {
-		v.Unknown = append(v.Unknown, pageUnknown{u, pl.location(u.Source, u.Line), ReadableMessage(u.Text)})
+		h.Unknown = append(h.Unknown, pageUnknown{u, pl.location(u.Source, u.Line), ReadableMessage(u.Text)})
 	}
-	v.Sources = r.Sources[:min(len(r.Sources), maxPageSources)]
+	h.Sources = r.Sources[:min(len(r.Sources), maxPageSources)]
 	signatures := slices.DeleteFunc(slices.Clone(r.Signatures),
 		func(s diagnosis.Signature) bool { return s.AliasOf != "" })
-	v.Signatures = signatures[:min(len(signatures), maxPageSignatures)]
-	v.EventsNote = truncationNote(len(r.Events), len(v.Events), "events")
+	h.Signatures = signatures[:min(len(signatures), maxPageSignatures)]
+	h.EventsNote = truncationNote(len(r.Events), len(h.Events), "events")
 	if r.OmittedEvents > 0 {
-		v.EventsNote = strings.TrimSpace(v.EventsNote + " " + omittedEventsNote(r.OmittedEvents))
+		h.EventsNote = strings.TrimSpace(h.EventsNote + " " + omittedEventsNote(r.OmittedEvents))
 	}
-	v.SourcesNote = truncationNote(len(r.Sources), len(v.Sources), "sources")
-	v.UnknownNote = truncationNote(len(r.Unrecognized), len(v.Unknown), "message types")
-	v.SignaturesNote = truncationNote(len(signatures), len(v.Signatures), "message types")
+	h.SourcesNote = truncationNote(len(r.Sources), len(h.Sources), "sources")
+	h.UnknownNote = truncationNote(len(r.Unrecognized), len(h.Unknown), "message types")
+	h.SignaturesNote = truncationNote(len(signatures), len(h.Signatures), "message types")
 }
 
 func lineKey(source string, line int) string { return fmt.Sprintf("%s\x00%d", source, line) }

@@ -47,11 +47,11 @@ func Rule(w io.Writer, set *rules.Set, id string, o TextOptions) error {
 	return p.flush(w, o)
 }
 
-func (p *termWriter) signatureRule(set *rules.Set, s *rules.Signature) {
-	p.ruleTitle(s.Title, s.ID, "signature", string(s.Severity), s.Category, disabledLabel(s.Enabled))
-	p.ruleText(s.Meaning.Get(), s.HarmlessNote, s.Remedy.Get())
+func (tw *termWriter) signatureRule(set *rules.Set, s *rules.Signature) {
+	tw.ruleTitle(s.Title, s.ID, "signature", string(s.Severity), s.Category, disabledLabel(s.Enabled))
+	tw.ruleText(s.Meaning.Get(), s.HarmlessNote, s.Remedy.Get())
 	if s.Bug != nil {
-		p.ruleText(s.Bug.DescribeCauseAndFix(""))
+		tw.ruleText(s.Bug.DescribeCauseAndFix(""))
 	}
 	var causes []diagnosis.AlternativeCause
 	for _, c := range s.Causes.Get() {
@@ -59,123 +59,123 @@ func (p *termWriter) signatureRule(set *rules.Set, s *rules.Signature) {
 		c.Check = ""
 		causes = append(causes, diagnosis.AlternativeCause{Cause: c.String(), Check: check})
 	}
-	p.causeList("Possible causes", causes, true)
-	p.stepList("Steps", set.ExpandSteps(s.Steps.Get()))
-	p.ruleSection("See also", s.SeeAlso.Get())
-	p.writeUnwrappedSection("References", s.References)
+	tw.causeList("Possible causes", causes, true)
+	tw.stepList("Steps", set.ExpandSteps(s.Steps.Get()))
+	tw.ruleSection("See also", s.SeeAlso.Get())
+	tw.writeUnwrappedSection("References", s.References)
 
-	p.heading("Definition", "")
-	p.property("Program", s.Program)
-	p.property("Versions", s.Versions.String())
-	p.property("Operation", s.Operation)
+	tw.heading("Definition", "")
+	tw.property("Program", s.Program)
+	tw.property("Versions", s.Versions.String())
+	tw.property("Operation", s.Operation)
 	for i := range s.When {
-		p.property("When", s.When[i].String())
+		tw.property("When", s.When[i].String())
 	}
 	for i := range s.Unless {
-		p.property("Unless", s.Unless[i].String())
+		tw.property("Unless", s.Unless[i].String())
 	}
 	for _, t := range s.Texts {
-		p.property("Text", t.Text)
+		tw.property("Text", t.Text)
 	}
-	p.property("Frames", s.Frames...)
-	p.property("Panic", s.Panic)
+	tw.property("Frames", s.Frames...)
+	tw.property("Panic", s.Panic)
 	for _, c := range s.Capture {
-		p.property("Capture", c.String())
+		tw.property("Capture", c.String())
 	}
-	p.property("Effect", string(s.Effect))
-	p.property("Used by", authoring.UsedBy(set, s.ID)...)
-	p.writeRuleLocation(s.Files(), s.Position())
-	p.writeUnwrappedSection("Lines that must match", s.Samples.Get().Match)
-	p.writeUnwrappedSection("Lines that must not match", s.Samples.Get().NoMatch)
+	tw.property("Effect", string(s.Effect))
+	tw.property("Used by", authoring.UsedBy(set, s.ID)...)
+	tw.writeRuleLocation(s.Files(), s.Position())
+	tw.writeUnwrappedSection("Lines that must match", s.Samples.Get().Match)
+	tw.writeUnwrappedSection("Lines that must not match", s.Samples.Get().NoMatch)
 }
 
-func (p *termWriter) diagnosisRule(set *rules.Set, d *rules.Diagnosis) {
-	p.ruleTitle(d.Title, d.ID, "diagnosis", string(d.Severity), d.Kind, disabledLabel(d.Enabled))
-	p.ruleText(d.Summary, d.Cause)
-	p.stepList("Steps", set.ExpandSteps(d.Remedy.Get()))
+func (tw *termWriter) diagnosisRule(set *rules.Set, d *rules.Diagnosis) {
+	tw.ruleTitle(d.Title, d.ID, "diagnosis", string(d.Severity), d.Kind, disabledLabel(d.Enabled))
+	tw.ruleText(d.Summary, d.Cause)
+	tw.stepList("Steps", set.ExpandSteps(d.Remedy.Get()))
 	var checks []diagnosis.Step
 	for _, c := range d.Confirm.Get() {
 		checks = append(
 			checks,
 			set.ExpandSteps([]rules.RemediationStep{{Do: "Look for " + c.Expect, Command: c.Command}})...)
 	}
-	p.stepList("To confirm", checks)
-	p.causeList("Alternative explanations", d.Alternatives.Get(), true)
-	p.ruleSection("Prevention", d.Prevention)
-	p.writeUnwrappedSection("References", d.References)
+	tw.stepList("To confirm", checks)
+	tw.causeList("Alternative explanations", d.Alternatives.Get(), true)
+	tw.ruleSection("Prevention", d.Prevention)
+	tw.writeUnwrappedSection("References", d.References)
 
-	p.heading("Definition", "")
-	p.property("Explains", d.Explains...)
-	p.property("Suppresses", d.Suppresses...)
-	p.property("Evidence", d.Evidence...)
+	tw.heading("Definition", "")
+	tw.property("Explains", d.Explains...)
+	tw.property("Suppresses", d.Suppresses...)
+	tw.property("Evidence", d.Evidence...)
 	for i := range d.ResolvedBy {
-		p.property("Resolved by", d.ResolvedBy[i].String())
+		tw.property("Resolved by", d.ResolvedBy[i].String())
 	}
-	p.writeRuleLocation(d.Files(), d.Position())
+	tw.writeRuleLocation(d.Files(), d.Position())
 	for i := range d.When {
-		p.variantTitle(&d.When[i], i+1, "")
+		tw.variantTitle(&d.When[i], i+1, "")
 		for j := range d.When[i].Steps {
-			p.wrapped(span{"  - ", plain}, d.When[i].Steps[j].String(), plain)
+			tw.wrapped(span{"  - ", plain}, d.When[i].Steps[j].String(), plain)
 		}
 	}
 }
 
 // ruleTitle writes a title, and below it the attributes that are not empty.
-func (p *termWriter) ruleTitle(title string, attributes ...string) {
-	p.blank()
-	p.wrapped(indentBy(0), title, bold)
-	p.wrapped(indentBy(2), strings.Join(slices.DeleteFunc(attributes, func(a string) bool { return a == "" }), " · "),
+func (tw *termWriter) ruleTitle(title string, attributes ...string) {
+	tw.blank()
+	tw.wrapped(indentBy(0), title, bold)
+	tw.wrapped(indentBy(2), strings.Join(slices.DeleteFunc(attributes, func(a string) bool { return a == "" }), " · "),
 		dim)
 }
 
 // ruleText writes texts as one paragraph, unless they are all empty.
-func (p *termWriter) ruleText(texts ...string) {
+func (tw *termWriter) ruleText(texts ...string) {
 	if words := strings.Fields(strings.Join(texts, " ")); len(words) > 0 {
-		p.blank()
-		p.wrapped(indentBy(2), strings.Join(words, " "), plain)
+		tw.blank()
+		tw.wrapped(indentBy(2), strings.Join(words, " "), plain)
 	}
 }
 
 // ruleSection writes a titled paragraph, unless it is empty.
-func (p *termWriter) ruleSection(title, text string) {
+func (tw *termWriter) ruleSection(title, text string) {
 	if text != "" {
-		p.heading(title, "")
-		p.wrapped(indentBy(2), strings.Join(strings.Fields(text), " "), plain)
+		tw.heading(title, "")
+		tw.wrapped(indentBy(2), strings.Join(strings.Fields(text), " "), plain)
 	}
 }
 
 // writeUnwrappedSection writes titled lines without wrapping them, so that they can be copied.
-func (p *termWriter) writeUnwrappedSection(title string, texts []string) {
+func (tw *termWriter) writeUnwrappedSection(title string, texts []string) {
 	if len(texts) > 0 {
-		p.heading(title, "")
+		tw.heading(title, "")
 	}
 	for _, text := range texts {
 		for line := range strings.Lines(text) {
-			p.line(indentBy(2), span{strings.TrimSuffix(line, "\n"), plain})
+			tw.line(indentBy(2), span{strings.TrimSuffix(line, "\n"), plain})
 		}
 	}
 }
 
 // property writes a label and its values, unless there are none.
-func (p *termWriter) property(label string, values ...string) {
+func (tw *termWriter) property(label string, values ...string) {
 	if text := strings.Join(values, ", "); text != "" {
-		p.wrapped(span{fmt.Sprintf("  %-13s", label), dim}, text, plain)
+		tw.wrapped(span{fmt.Sprintf("  %-13s", label), dim}, text, plain)
 	}
 }
 
 // writeRuleLocation writes the files that define a rule. The last file is replaced by position, the rule's location in
 // that file. files must not be empty.
-func (p *termWriter) writeRuleLocation(files []string, position string) {
-	p.property("Defined in", append(slices.Clone(files[:len(files)-1]), position)...)
+func (tw *termWriter) writeRuleLocation(files []string, position string) {
+	tw.property("Defined in", append(slices.Clone(files[:len(files)-1]), position)...)
 }
 
-func (p *termWriter) variantTitle(v *rules.Variant, number int, result string) {
+func (tw *termWriter) variantTitle(v *rules.Variant, number int, result string) {
 	title := fmt.Sprintf("Variant %d (%s)", number, v.Confidence) + result
 	if v.Name != "" {
 		title += ": " + v.Name
 	}
-	p.blank()
-	p.wrapped(indentBy(0), title, bold)
+	tw.blank()
+	tw.wrapped(indentBy(0), title, bold)
 }
 
 func disabledLabel(enabled *bool) string {

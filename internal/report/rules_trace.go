@@ -66,7 +66,7 @@ var (
 	markFailed = span{"  ✘ ", red}
 )
 
-func (p *termWriter) tracedStep(s *solve.StepTrace) {
+func (tw *termWriter) tracedStep(s *solve.StepTrace) {
 	mark, text := markPassed, s.Step.String()
 	switch s.State {
 	case solve.StepFailed:
@@ -76,23 +76,23 @@ func (p *termWriter) tracedStep(s *solve.StepTrace) {
 	case solve.StepNotAssessable:
 		mark, text = span{"  ? ", yellow}, text+" (not enough data)"
 	}
-	p.wrapped(mark, text, plain)
+	tw.wrapped(mark, text, plain)
 	if s.Why != "" {
-		p.wrapped(indentBy(6), s.Why, plain)
+		tw.wrapped(indentBy(6), s.Why, plain)
 	}
 	for _, m := range s.Matches {
-		p.tracedMatch(m)
+		tw.tracedMatch(m)
 	}
 	for _, miss := range s.Misses {
-		p.tracedMatch(miss.Match)
+		tw.tracedMatch(miss.Match)
 		for _, why := range miss.Why {
-			p.wrapped(span{"        Rejected: ", plain}, why, plain)
+			tw.wrapped(span{"        Rejected: ", plain}, why, plain)
 		}
 	}
 }
 
 // tracedMatch writes the location of a match and its message. For a fact, it writes the captured values.
-func (p *termWriter) tracedMatch(m *event.Match) {
+func (tw *termWriter) tracedMatch(m *event.Match) {
 	where := m.Node
 	if !m.At.IsZero() {
 		where += " " + m.At.UTC().Format("2006-01-02T15:04:05.000Z")
@@ -110,13 +110,13 @@ func (p *termWriter) tracedMatch(m *event.Match) {
 			text += " " + c.Key + "=" + c.Value
 		}
 	}
-	p.writeLocationAndMessage(6, strings.TrimSpace(where), text)
+	tw.writeLocationAndMessage(6, strings.TrimSpace(where), text)
 }
 
 // writeLocationAndMessage writes a location and, below it, a message that is clipped to the page.
-func (p *termWriter) writeLocationAndMessage(indent int, where, text string) {
-	p.line(indentBy(indent), span{where, dim})
-	p.line(indentBy(indent+2), span{textutil.Clip(textutil.Escape(text), max(p.width-indent-2, 40)), plain})
+func (tw *termWriter) writeLocationAndMessage(indent int, where, text string) {
+	tw.line(indentBy(indent), span{where, dim})
+	tw.line(indentBy(indent+2), span{textutil.Clip(textutil.Escape(text), max(tw.width-indent-2, 40)), plain})
 }
 
 // SignatureTrace writes the lines that matched a signature, and the conditions that similar lines failed.

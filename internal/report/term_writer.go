@@ -39,7 +39,7 @@ type termWriter struct {
 }
 
 // line writes one line of spans. It does not wrap.
-func (p *termWriter) line(spans ...span) {
+func (tw *termWriter) line(spans ...span) {
 	for len(spans) > 0 && strings.TrimSpace(spans[len(spans)-1].text) == "" {
 		spans = spans[:len(spans)-1]
 	}
@@ -48,47 +48,47 @@ func (p *termWriter) line(spans ...span) {
 		if i == len(spans)-1 {
 			t = strings.TrimRight(t, " ")
 		}
-		if p.color && s.style != plain {
-			p.buf.WriteString("\x1b[" + string(s.style) + "m" + t + "\x1b[0m")
+		if tw.color && s.style != plain {
+			tw.buf.WriteString("\x1b[" + string(s.style) + "m" + t + "\x1b[0m")
 		} else {
-			p.buf.WriteString(t)
+			tw.buf.WriteString(t)
 		}
 	}
-	p.buf.WriteByte('\n')
-	p.started = true
+	tw.buf.WriteByte('\n')
+	tw.started = true
 }
 
 // blank writes an empty line, unless nothing has been written yet.
-func (p *termWriter) blank() {
-	if p.started {
-		p.buf.WriteByte('\n')
+func (tw *termWriter) blank() {
+	if tw.started {
+		tw.buf.WriteByte('\n')
 	}
 }
 
 // heading starts a section with an empty line, its name and an optional note.
-func (p *termWriter) heading(name string, note string) {
-	p.blank()
+func (tw *termWriter) heading(name string, note string) {
+	tw.blank()
 	if note == "" {
-		p.line(span{name, bold})
+		tw.line(span{name, bold})
 		return
 	}
-	if note = textutil.Escape(note); textutil.Width(name)+2+textutil.Width(note) > p.width {
-		p.line(span{name, bold})
-		p.wrapped(indentBy(2), note, dim)
+	if note = textutil.Escape(note); textutil.Width(name)+2+textutil.Width(note) > tw.width {
+		tw.line(span{name, bold})
+		tw.wrapped(indentBy(2), note, dim)
 		return
 	}
-	p.line(span{name, bold}, span{"  " + note, dim})
+	tw.line(span{name, bold}, span{"  " + note, dim})
 }
 
 // wrapped writes text after lead, wrapped with a hanging indent as wide as lead.
-func (p *termWriter) wrapped(lead span, text string, st style) {
+func (tw *termWriter) wrapped(lead span, text string, st style) {
 	lead.text = textutil.Escape(lead.text)
 	indent := textutil.Width(lead.text)
-	for i, l := range textutil.Wrap(textutil.Escape(text), min(p.proseWidth, p.width)-indent) {
+	for i, l := range textutil.Wrap(textutil.Escape(text), min(tw.proseWidth, tw.width)-indent) {
 		if i > 0 {
 			lead = span{strings.Repeat(" ", indent), plain}
 		}
-		p.line(lead, span{l, st})
+		tw.line(lead, span{l, st})
 	}
 }
 

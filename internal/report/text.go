@@ -51,12 +51,12 @@ func newTermWriter(o TextOptions) termWriter {
 }
 
 // flush writes the buffered text to w.
-func (p *termWriter) flush(w io.Writer, o TextOptions) error {
+func (tw *termWriter) flush(w io.Writer, o TextOptions) error {
 	if o.ASCII {
-		_, err := asciiReplacer.WriteString(w, p.buf.String())
+		_, err := asciiReplacer.WriteString(w, tw.buf.String())
 		return err
 	}
-	_, err := w.Write(p.buf.Bytes())
+	_, err := w.Write(tw.buf.Bytes())
 	return err
 }
 

@@ -83,12 +83,12 @@ func (t *textReport) writeAlertsAndHeadline(a *summary.Answer) {
 }
 
 // headline writes a headline and its status line, which wraps only between its parts.
-func (p *termWriter) headline(m summary.Status, head, status string) {
-	p.wrapped(statusSymbols[m], head, statusSymbols[m].style)
+func (tw *termWriter) headline(m summary.Status, head, status string) {
+	tw.wrapped(statusSymbols[m], head, statusSymbols[m].style)
 	line := ""
 	for part := range strings.SplitSeq(textutil.Escape(status), " · ") {
-		if line != "" && 2+textutil.Width(line+" · "+part) > min(p.width, p.proseWidth) {
-			p.wrapped(indentBy(2), line, dim)
+		if line != "" && 2+textutil.Width(line+" · "+part) > min(tw.width, tw.proseWidth) {
+			tw.wrapped(indentBy(2), line, dim)
 			line = ""
 		}
 		if line != "" {
@@ -97,7 +97,7 @@ func (p *termWriter) headline(m summary.Status, head, status string) {
 		line += part
 	}
 	if line != "" {
-		p.wrapped(indentBy(2), line, dim)
+		tw.wrapped(indentBy(2), line, dim)
 	}
 }
 
@@ -120,10 +120,10 @@ func (t *textReport) headlineOnly(a *summary.Answer) {
 	}
 }
 
-func (p *termWriter) paragraph(s string) {
+func (tw *termWriter) paragraph(s string) {
 	if s != "" {
-		p.blank()
-		p.wrapped(indentBy(2), s, plain)
+		tw.blank()
+		tw.wrapped(indentBy(2), s, plain)
 	}
 }
 
@@ -168,9 +168,9 @@ func (t *textReport) briefFinding(a *summary.Answer, maxLines int) (omitted stri
 }
 
 // countScreenRows returns the number of rows that the page fills on a terminal, which wraps long commands.
-func (p *termWriter) countScreenRows() (n int) {
-	for line := range strings.Lines(ansi.Strip(p.buf.String())) {
-		n += max(1, (textutil.Width(strings.TrimSuffix(line, "\n"))+p.width-1)/p.width)
+func (tw *termWriter) countScreenRows() (n int) {
+	for line := range strings.Lines(ansi.Strip(tw.buf.String())) {
+		n += max(1, (textutil.Width(strings.TrimSuffix(line, "\n"))+tw.width-1)/tw.width)
 	}
 	return n
 }
@@ -245,8 +245,8 @@ func (t *textReport) unknownRows(all []diagnosis.Unknown) {
 	t.writeOmittedCount(len(rows) - shown)
 }
 
-func (p *termWriter) writeOmittedCount(n int) {
+func (tw *termWriter) writeOmittedCount(n int) {
 	if n > 0 {
-		p.line(indentBy(2), span{fmt.Sprintf("… and %d more", n), dim})
+		tw.line(indentBy(2), span{fmt.Sprintf("… and %d more", n), dim})
 	}
 }

@@ -98,13 +98,13 @@ var incidentalText = regexp.MustCompile(timestampPattern.String() + `|:\d{5}\]|\
 
 // evidenceRows writes rows in aligned columns, each in at most maxLines lines. Fields whose value appears in context
 // are quoted with the message.
-func (p *termWriter) evidenceRows(rows []evidenceRow, maxLines int, context string) {
+func (tw *termWriter) evidenceRows(rows []evidenceRow, maxLines int, context string) {
 	placeWidth, timeWidth := 0, 0
 	for _, r := range rows {
 		placeWidth = max(placeWidth, textutil.Width(textutil.Escape(r.place)))
 		timeWidth = max(timeWidth, textutil.Width(r.time))
 	}
-	placeWidth = min(placeWidth, p.width/3)
+	placeWidth = min(placeWidth, tw.width/3)
 	previous := ""
 	firstShown := map[string]string{} // the place of the first row with each shortened quote
 	for _, r := range rows {
@@ -112,11 +112,11 @@ func (p *termWriter) evidenceRows(rows []evidenceRow, maxLines int, context stri
 		if timeWidth > 0 {
 			lead += textutil.Pad(r.time, timeWidth) + "  "
 		}
-		if p.width-textutil.Width(lead) < 36 {
-			p.line(span{textutil.Clip(lead, p.width), dim})
+		if tw.width-textutil.Width(lead) < 36 {
+			tw.line(span{textutil.Clip(lead, tw.width), dim})
 			lead = "    "
 		}
-		room := p.width - textutil.Width(lead)
+		room := tw.width - textutil.Width(lead)
 		quote := textutil.Escape(strings.ReplaceAll(r.message.withFieldsMentionedIn(context), "\n", " "))
 		if shape := timestampPattern.ReplaceAllString(quote, ""); shape == previous && textutil.Width(quote) > room {
 			quote = "(same message)"
@@ -141,7 +141,7 @@ func (p *termWriter) evidenceRows(rows []evidenceRow, maxLines int, context stri
 			}
 		}
 		for _, l := range lines {
-			p.line(span{lead, dim}, span{l, plain})
+			tw.line(span{lead, dim}, span{l, plain})
 			lead = strings.Repeat(" ", textutil.Width(lead))
 		}
 	}

@@ -12,19 +12,19 @@ import (
 )
 
 // stepList writes numbered steps under a title.
-func (p *termWriter) stepList(title string, steps []diagnosis.Step) {
+func (tw *termWriter) stepList(title string, steps []diagnosis.Step) {
 	if len(steps) == 0 {
 		return
 	}
-	p.heading(title, "")
+	tw.heading(title, "")
 	defined := map[string]bool{}
 	for i, s := range steps {
-		p.step(fmt.Sprintf("  %*d. ", len(fmt.Sprint(len(steps))), i+1), s, defined)
+		tw.step(fmt.Sprintf("  %*d. ", len(fmt.Sprint(len(steps))), i+1), s, defined)
 	}
 }
 
 // step writes a step with its command and warning. defined records the shell variables that earlier steps explained.
-func (p *termWriter) step(lead string, s diagnosis.Step, defined map[string]bool) {
+func (tw *termWriter) step(lead string, s diagnosis.Step, defined map[string]bool) {
 	command, definitions := shortenVariables(s.Command, defined)
 	instruction := summary.EnsurePeriod(s.Instruction())
 	if len(definitions) > 0 {
@@ -33,10 +33,10 @@ func (p *termWriter) step(lead string, s diagnosis.Step, defined map[string]bool
 	if command != "" {
 		instruction = strings.TrimRight(instruction, ".:") + ":"
 	}
-	p.wrapped(span{lead, bold}, instruction, plain)
-	p.writeIndentedCommand(len(lead)+2, command)
+	tw.wrapped(span{lead, bold}, instruction, plain)
+	tw.writeIndentedCommand(len(lead)+2, command)
 	if s.Danger != "" {
-		p.wrapped(indentBy(len(lead)), "Warning: "+summary.EnsurePeriod(s.Danger), yellow)
+		tw.wrapped(indentBy(len(lead)), "Warning: "+summary.EnsurePeriod(s.Danger), yellow)
 	}
 }
 
@@ -56,26 +56,26 @@ func shortenVariables(command string, defined map[string]bool) (short string, de
 }
 
 // writeIndentedCommand writes a command of one or more lines without wrapping it.
-func (p *termWriter) writeIndentedCommand(indent int, command string) {
+func (tw *termWriter) writeIndentedCommand(indent int, command string) {
 	for line := range strings.Lines(command) {
 		if line = strings.TrimSpace(line); line != "" {
-			p.line(indentBy(indent), span{line, cyan})
+			tw.line(indentBy(indent), span{line, cyan})
 		}
 	}
 }
 
 // causeList writes numbered causes under a title, optionally with the way to check each.
-func (p *termWriter) causeList(title string, causes []diagnosis.AlternativeCause, withChecks bool) {
+func (tw *termWriter) causeList(title string, causes []diagnosis.AlternativeCause, withChecks bool) {
 	causes = slices.DeleteFunc(slices.Clone(causes), func(c diagnosis.AlternativeCause) bool { return c.Cause == "" })
 	if len(causes) == 0 {
 		return
 	}
-	p.heading(title, "")
+	tw.heading(title, "")
 	for i, c := range causes {
 		lead := fmt.Sprintf("  %d. ", i+1)
-		p.wrapped(span{lead, plain}, summary.EnsurePeriod(c.Cause), plain)
+		tw.wrapped(span{lead, plain}, summary.EnsurePeriod(c.Cause), plain)
 		if withChecks && c.Check != "" {
-			p.wrapped(indentBy(len(lead)), "Check: "+summary.EnsurePeriod(c.Check), plain)
+			tw.wrapped(indentBy(len(lead)), "Check: "+summary.EnsurePeriod(c.Check), plain)
 		}
 	}
 }

@@ -13,7 +13,7 @@ func alertWriter(kind string, query func(*Options, *exportedRule) string) writer
 	return func(e *Options, ts []*exportedRule) ([]byte, error) { return e.writeAlerts(ts, kind, query) }
 }
 
-func (e *Options) writeAlerts(
+func (o *Options) writeAlerts(
 	ts []*exportedRule,
 	kind string,
 	query func(*Options, *exportedRule) string,
@@ -33,12 +33,12 @@ func (e *Options) writeAlerts(
 			addPair(group, "rules", rules)
 			groups = append(groups, group)
 		}
-		rules.Content = append(rules.Content, e.alert(t, query(e, t)))
+		rules.Content = append(rules.Content, o.alert(t, query(o, t)))
 	}
 	return encodeDocuments(yamlMap("groups", yamlList(groups...)))
 }
 
-func (e *Options) alert(t *exportedRule, query string) *yaml.Node {
+func (o *Options) alert(t *exportedRule, query string) *yaml.Node {
 	labels := yamlMap(
 		"severity", yamlString(string(t.severity)),
 		"kind", yamlString(t.kind),
@@ -49,7 +49,7 @@ func (e *Options) alert(t *exportedRule, query string) *yaml.Node {
 	}
 	notes := yamlMap(
 		"title", templateLiteral(oneLine(t.title)),
-		"summary", e.summary(t),
+		"summary", o.summary(t),
 		"cause", templateLiteral(t.cause),
 		"remedy", templateLiteral(t.remedy),
 	)
@@ -73,9 +73,9 @@ func (e *Options) alert(t *exportedRule, query string) *yaml.Node {
 }
 
 // summary returns the summary annotation of an alert, with template references to the node label and the count.
-func (e *Options) summary(t *exportedRule) *yaml.Node {
+func (o *Options) summary(t *exportedRule) *yaml.Node {
 	n := templateLiteral(t.summary)
-	n.Value = strings.NewReplacer("{node}", "{{ $labels."+logQLName(e.Node)+" }}", "{count}", "{{ $value }}").
+	n.Value = strings.NewReplacer("{node}", "{{ $labels."+logQLName(o.Node)+" }}", "{count}", "{{ $value }}").
 		Replace(n.Value)
 	return n
 }

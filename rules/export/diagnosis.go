@@ -42,39 +42,39 @@ func fromDiagnosis(set *rules.Set, dg *rules.Diagnosis) []*exportedRule {
 	return out
 }
 
-// addSteps translates the steps of a variant into t, and records those that cannot be translated as losses.
-func (t *exportedRule) addSteps(set *rules.Set, v *rules.Variant) {
+// addSteps translates the steps of a variant into er, and records those that cannot be translated as losses.
+func (er *exportedRule) addSteps(set *rules.Set, v *rules.Variant) {
 	var first *rules.Step
 	for i := range v.Steps {
 		st := &v.Steps[i]
 		switch ids := slices.Concat(st.See, st.Absent); {
 		case len(st.Maybe) > 0: // optional evidence, not a condition
 		case len(st.Absent) > 0:
-			t.addLoss(st.String(), "a query cannot distinguish an absent message from missing logs")
+			er.addLoss(st.String(), "a query cannot distinguish an absent message from missing logs")
 		case slices.ContainsFunc(ids, func(id string) bool { return strings.HasPrefix(id, "fact:") }):
-			t.addLoss(st.String(), "this is derived from the cluster's history, not from a single line")
+			er.addLoss(st.String(), "this is derived from the cluster's history, not from a single line")
 		case first == nil:
 			first = st
-			t.addStep(set, st)
-		case t.followedBy == nil && isSimpleSequence(first, st):
-			t.followedBy = &exportedRule{
-				kind:     t.kind,
-				id:       t.id,
-				variant:  t.variant,
-				title:    t.title,
-				category: t.category,
-				severity: t.severity,
+			er.addStep(set, st)
+		case er.followedBy == nil && isSimpleSequence(first, st):
+			er.followedBy = &exportedRule{
+				kind:     er.kind,
+				id:       er.id,
+				variant:  er.variant,
+				title:    er.title,
+				category: er.category,
+				severity: er.severity,
 				summary:  st.String(),
 				window:   st.Within.To.Duration,
 			}
-			t.followedBy.addStep(set, st)
-			t.losses = append(t.losses, t.followedBy.losses...)
+			er.followedBy.addStep(set, st)
+			er.losses = append(er.losses, er.followedBy.losses...)
 		default:
-			t.addLoss(st.String(), "a query cannot correlate two lines by order or time")
+			er.addLoss(st.String(), "a query cannot correlate two lines by order or time")
 		}
 	}
-	if len(t.parts) == 0 && len(t.losses) == 0 {
-		t.addLoss("this alternative", "it does not match any log line")
+	if len(er.parts) == 0 && len(er.losses) == 0 {
+		er.addLoss("this alternative", "it does not match any log line")
 	}
 }
 
@@ -86,15 +86,15 @@ func isSimpleSequence(first, st *rules.Step) bool {
 	return single(first) && single(st) && sameNode && follows && st.After == "" && st.Before == ""
 }
 
-func (t *exportedRule) addLoss(condition, why string) {
-	t.losses = append(t.losses, t.newLoss(condition, why))
+func (er *exportedRule) addLoss(condition, why string) {
+	er.losses = append(er.losses, er.newLoss(condition, why))
 }
 
-// addStep adds the signatures of st to t, along with its required counts and its conditions on captured values.
-func (t *exportedRule) addStep(set *rules.Set, st *rules.Step) {
-	t.minMatches, t.minNodes, t.perNode = max(st.Times, 1), st.Nodes, st.At != ""
+// addStep adds the signatures of st to er, along with its required counts and its conditions on captured values.
+func (er *exportedRule) addStep(set *rules.Set, st *rules.Step) {
+	er.minMatches, er.minNodes, er.perNode = max(st.Times, 1), st.Nodes, st.At != ""
 	if st.Times > 1 || st.Nodes > 1 {
-		t.window = st.In.Duration
+		er.window = st.In.Duration
 	}
 	for _, id := range st.See {
 		sig := set.Signature(id)
@@ -106,7 +106,7 @@ func (t *exportedRule) addStep(set *rules.Set, st *rules.Step) {
 			case why == neverHoldsReason:
 				never = true
 			case why != "":
-				t.addLoss(id+": "+term.Name+" "+rules.DescribeWhere(term.Value), why)
+				er.addLoss(id+": "+term.Name+" "+rules.DescribeWhere(term.Value), why)
 			}
 			extra = append(extra, c)
 		}
@@ -117,15 +117,15 @@ func (t *exportedRule) addStep(set *rules.Set, st *rules.Step) {
 		if never {
 			continue
 		}
-		t.addSignature(sig, allOf(extra...))
+		er.addSignature(sig, allOf(extra...))
 	}
-	t.groupByBindings(set, st)
-	t.when = anyOfParts(t.parts)
-	t.fillSummary(st)
+	er.groupByBindings(set, st)
+	er.when = anyOfParts(er.parts)
+	er.fillSummary(st)
 }
 
 // groupByBindings groups the matches of a repeated step by the fields that the step binds.
-func (t *exportedRule) groupByBindings(set *rules.Set, st *rules.Step) {
+func (er *exportedRule) groupByBindings(set *rules.Set, st *rules.Step) {
 	if st.Times <= 1 && st.Nodes <= 1 {
 		return
 	}
@@ -135,14 +135,14 @@ func (t *exportedRule) groupByBindings(set *rules.Set, st *rules.Step) {
 			from := captureSources(set.Signature(id), name)
 			if len(from) != 1 || from[0].Pattern() != "" || from[0].Text != "" ||
 				field != "" && field != from[0].Field {
-				t.addLoss("the same "+name+" every time", "the value is not in the same field of every line")
+				er.addLoss("the same "+name+" every time", "the value is not in the same field of every line")
 				field = ""
 				break
 			}
 			field = from[0].Field
 		}
 		if field != "" {
-			t.groupBy = append(t.groupBy, field)
+			er.groupBy = append(er.groupBy, field)
 		}
 	}
 }
@@ -266,8 +266,8 @@ func groupIsNeverEmpty(pattern string) bool {
 
 // fillSummary rewrites the summary's placeholders for the values that a query provides as {node} and {count}. The
 // others are left for the reader to fill in.
-func (t *exportedRule) fillSummary(st *rules.Step) {
-	t.summary = rules.Fill(oneLine(t.summary), func(name string) string {
+func (er *exportedRule) fillSummary(st *rules.Step) {
+	er.summary = rules.Fill(oneLine(er.summary), func(name string) string {
 		switch name {
 		case st.At, "nodes":
 			return "{node}"

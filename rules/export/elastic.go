@@ -46,13 +46,13 @@ func writeElastic(e *Options, ts []*exportedRule) ([]byte, error) {
 	return b.Bytes(), nil
 }
 
-func (e *Options) elasticSearchBody(t *exportedRule) jsonObject {
-	filter := []any{e.elasticQuery(t.when)}
-	if e.Selector != "" {
-		filter = append(filter, jsonObject{"query_string": jsonObject{"query": e.Selector}})
+func (o *Options) elasticSearchBody(t *exportedRule) jsonObject {
+	filter := []any{o.elasticQuery(t.when)}
+	if o.Selector != "" {
+		filter = append(filter, jsonObject{"query_string": jsonObject{"query": o.Selector}})
 	}
 	if t.needsCount() {
-		since := jsonObject{"gte": "now-" + e.timeWindow(t).String()}
+		since := jsonObject{"gte": "now-" + o.timeWindow(t).String()}
 		filter = append(filter, jsonObject{"range": jsonObject{"@timestamp": since}})
 	}
 	for _, f := range t.groupBy {
@@ -72,7 +72,7 @@ func (e *Options) elasticSearchBody(t *exportedRule) jsonObject {
 		about["weakened"] = r
 	}
 	body := jsonObject{"query": jsonObject{"bool": jsonObject{"_name": t.name(), "filter": filter}}, "size": 10}
-	group := e.elasticAggregation(t)
+	group := o.elasticAggregation(t)
 	group["meta"] = about
 	body["aggs"] = jsonObject{"enough": group}
 	return body
@@ -80,9 +80,9 @@ func (e *Options) elasticSearchBody(t *exportedRule) jsonObject {
 
 // elasticAggregation returns an aggregation with a bucket for each group (cluster, node and bound fields) that has
 // enough matches. If there is nothing to group by, it has a single bucket.
-func (e *Options) elasticAggregation(t *exportedRule) jsonObject {
+func (o *Options) elasticAggregation(t *exportedRule) jsonObject {
 	keys := mapSlice(
-		e.groupKeys(t, func(f string) string { return f + e.Keyword }),
+		o.groupKeys(t, func(f string) string { return f + o.Keyword }),
 		func(f string) jsonObject { return jsonObject{"field": f} },
 	)
 	often := jsonObject{"min_doc_count": t.minMatches}
@@ -99,7 +99,7 @@ func (e *Options) elasticAggregation(t *exportedRule) jsonObject {
 	}
 	if t.minNodes > 1 || len(keys) == 0 {
 		group["aggs"] = jsonObject{
-			"nodes": jsonObject{"cardinality": jsonObject{"field": e.Node + e.Keyword}},
+			"nodes": jsonObject{"cardinality": jsonObject{"field": o.Node + o.Keyword}},
 			"often": jsonObject{
 				"bucket_selector": jsonObject{"buckets_path": jsonObject{"count": "_count", "nodes": "nodes"},
 					"script": fmt.Sprintf("params.count >= %d && params.nodes >= %d", t.minMatches, t.minNodes)},
@@ -109,11 +109,11 @@ func (e *Options) elasticAggregation(t *exportedRule) jsonObject {
 	return group
 }
 
-func (e *Options) elasticQuery(c *condition) jsonObject {
+func (o *Options) elasticQuery(c *condition) jsonObject {
 	if c.leaf != nil {
-		return e.elasticLeaf(c.leaf)
+		return o.elasticLeaf(c.leaf)
 	}
-	list := mapSlice(c.operands, e.elasticQuery)
+	list := mapSlice(c.operands, o.elasticQuery)
 	switch c.join {
 	case joinNot:
 		return jsonObject{"bool": jsonObject{"must_not": list}}
@@ -125,12 +125,12 @@ func (e *Options) elasticQuery(c *condition) jsonObject {
 
 // elasticLeaf returns the query for one leaf. Strings are compared with keyword or wildcard fields, because
 // match_phrase on an analyzed field would match whole words and ignore case.
-func (e *Options) elasticLeaf(l *leaf) jsonObject {
+func (o *Options) elasticLeaf(l *leaf) jsonObject {
 	name := "message"
 	if l.field != wholeLine {
 		name = l.field
 	}
-	keyword := name + e.Keyword
+	keyword := name + o.Keyword
 	switch l.op {
 	case rules.OpContains:
 		return jsonObject{"wildcard": jsonObject{keyword: jsonObject{"value": "*" + escapeWildcard(l.text) + "*"}}}

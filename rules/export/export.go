@@ -100,21 +100,21 @@ type signaturePart struct {
 	extra bool // the diagnosis adds conditions to those of the signature
 }
 
-// name returns an identifier for t that is unique within an export.
-func (t *exportedRule) name() string {
-	n := t.kind + "-" + t.id
-	if t.variant > 0 {
-		n += "-" + strconv.Itoa(t.variant)
+// name returns an identifier for er that is unique within an export.
+func (er *exportedRule) name() string {
+	n := er.kind + "-" + er.id
+	if er.variant > 0 {
+		n += "-" + strconv.Itoa(er.variant)
 	}
 	return n
 }
 
-// displayName returns the name of t for messages and comments.
-func (t *exportedRule) displayName() string {
-	if t.variant > 0 {
-		return t.kind + " " + t.id + ", way " + strconv.Itoa(t.variant)
+// displayName returns the name of er for messages and comments.
+func (er *exportedRule) displayName() string {
+	if er.variant > 0 {
+		return er.kind + " " + er.id + ", way " + strconv.Itoa(er.variant)
 	}
-	return t.kind + " " + t.id
+	return er.kind + " " + er.id
 }
 
 // language describes the capabilities and output format of an export target.
@@ -247,34 +247,34 @@ func fromSignature(sig *rules.Signature) *exportedRule {
 	return t
 }
 
-// addSignature adds sig to t. extra is an optional condition on the signature's captured values.
-func (t *exportedRule) addSignature(sig *rules.Signature, extra *condition) {
-	t.parts = append(t.parts, signaturePart{sig, allOf(signatureCondition(sig), extra), extra != nil})
+// addSignature adds sig to er. extra is an optional condition on the signature's captured values.
+func (er *exportedRule) addSignature(sig *rules.Signature, extra *condition) {
+	er.parts = append(er.parts, signaturePart{sig, allOf(signatureCondition(sig), extra), extra != nil})
 }
 
 func anyOfParts(parts []signaturePart) *condition {
 	return anyOf(mapSlice(parts, func(p signaturePart) *condition { return p.when })...)
 }
 
-// dropUnsupported removes the conditions of t that lang cannot express. It returns them and reports whether a usable
+// dropUnsupported removes the conditions of er that lang cannot express. It returns them and reports whether a usable
 // rule remains.
-func (t *exportedRule) dropUnsupported(e *Options, lang language) (lost Losses, left bool) {
-	lost = t.losses
-	if t.followedBy != nil && !lang.hasOrdering {
-		lost = append(lost, t.newLoss(t.followedBy.summary, "a query cannot correlate two lines by order or time"))
-		t.followedBy = nil
+func (er *exportedRule) dropUnsupported(e *Options, lang language) (lost Losses, left bool) {
+	lost = er.losses
+	if er.followedBy != nil && !lang.hasOrdering {
+		lost = append(lost, er.newLoss(er.followedBy.summary, "a query cannot correlate two lines by order or time"))
+		er.followedBy = nil
 	}
 	add := func(l *leaf, why string) {
 		if !slices.ContainsFunc(lost, func(o Loss) bool { return o.Condition == l.description }) {
-			lost = append(lost, t.newLoss(l.description, why))
+			lost = append(lost, er.newLoss(l.description, why))
 		}
 	}
-	for r := t; r != nil; r = r.followedBy {
+	for r := er; r != nil; r = r.followedBy {
 		for i := range r.parts {
 			when := &r.parts[i].when
-			nothing := t.newLoss("remaining conditions", "there are none, so every line would match")
+			nothing := er.newLoss("remaining conditions", "there are none, so every line would match")
 			if *when == nil {
-				nothing = t.newLoss("stack trace", "a log store keeps each line separately")
+				nothing = er.newLoss("stack trace", "a log store keeps each line separately")
 			}
 			if *when = (*when).weaken(func(l *leaf) string { return lang.unsupported(e, l) }, add, true); *when == nil {
 				return append(lost, nothing), false
@@ -287,31 +287,31 @@ func (t *exportedRule) dropUnsupported(e *Options, lang language) (lost Losses, 
 	}
 	for _, l := range [...][2]string{{"node", e.Node}, {"cluster", e.Cluster}} {
 		what, label := l[0], l[1]
-		if label != "" && e.To != "sigma" && slices.Contains(t.when.appendFields(nil), label) {
+		if label != "" && e.To != "sigma" && slices.Contains(er.when.appendFields(nil), label) {
 			why := "it conflicts with the " + what + " label; change --" + what + "-label"
-			return append(lost, t.newLoss("field "+label, why)), false
+			return append(lost, er.newLoss("field "+label, why)), false
 		}
 	}
-	if e.To == "sigma" && t.minNodes > 1 && t.minMatches > t.minNodes {
-		lost = append(lost, t.newLoss(fmt.Sprintf("%d times", t.minMatches), "Sigma counts events or nodes, not both"))
-		t.minMatches = t.minNodes
+	if e.To == "sigma" && er.minNodes > 1 && er.minMatches > er.minNodes {
+		lost = append(lost, er.newLoss(fmt.Sprintf("%d times", er.minMatches), "Sigma counts events or nodes, not both"))
+		er.minMatches = er.minNodes
 	}
 	return lost, true
 }
 
-func (t *exportedRule) newLoss(condition, why string) Loss {
-	return Loss{Rule: t.displayName(), Condition: condition, Why: why}
+func (er *exportedRule) newLoss(condition, why string) Loss {
+	return Loss{Rule: er.displayName(), Condition: condition, Why: why}
 }
 
 // groupKeys returns the keys by which the matches of t are grouped: the cluster, the node unless nodes are being
 // counted, and the bound fields. name converts each key to the target language.
-func (e *Options) groupKeys(t *exportedRule, name func(string) string) []string {
+func (o *Options) groupKeys(t *exportedRule, name func(string) string) []string {
 	var by []string
-	if e.Cluster != "" {
-		by = append(by, name(e.Cluster))
+	if o.Cluster != "" {
+		by = append(by, name(o.Cluster))
 	}
 	if t.perNode && t.minNodes <= 1 {
-		by = append(by, name(e.Node))
+		by = append(by, name(o.Node))
 	}
 	return append(by, mapSlice(t.groupBy, name)...)
 }

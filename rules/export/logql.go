@@ -22,8 +22,8 @@ func unsupportedInLogQL(_ *Options, l *leaf) string {
 // fields. Parse errors for lines that are not JSON are dropped.
 //
 //	{app="ziti-controller"} |= "raft heartbeat" | json msg="msg" | drop __error__, __error_details__ | msg=~`…`
-func (e *Options) logQL(t *exportedRule) string {
-	q := cmp.Or(e.Selector, `{app="ziti-controller"}`)
+func (o *Options) logQL(t *exportedRule) string {
+	q := cmp.Or(o.Selector, `{app="ziti-controller"}`)
 	if hints := t.when.lineFilterLiterals(); hints != nil {
 		q += " |= " + strings.Join(mapSlice(hints, quoteLiteral), " or ")
 	}
@@ -41,16 +41,16 @@ func (e *Options) logQL(t *exportedRule) string {
 const logQLLineLabel = "line"
 
 // logQLCount returns a metric query that counts the matches of t within its time window.
-func (e *Options) logQLCount(t *exportedRule) string {
-	by := e.groupKeys(t, logQLName)
+func (o *Options) logQLCount(t *exportedRule) string {
+	by := o.groupKeys(t, logQLName)
 	group := ""
 	if len(by) > 0 {
 		group = " by (" + strings.Join(by, ", ") + ")"
 	}
-	count := "(count_over_time(" + e.logQL(t) + " [" + e.timeWindow(t).String() + "]))"
+	count := "(count_over_time(" + o.logQL(t) + " [" + o.timeWindow(t).String() + "]))"
 	q := "sum" + group + " " + count + " >= " + strconv.Itoa(t.minMatches)
 	if t.minNodes > 1 {
-		byNode := strings.Join(append([]string{e.Node}, by...), ", ")
+		byNode := strings.Join(append([]string{o.Node}, by...), ", ")
 		q = fmt.Sprintf("(%s) and (count%s (sum by (%s) %s > 0) >= %d)", q, group, byNode, count, t.minNodes)
 	}
 	return q

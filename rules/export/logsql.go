@@ -43,38 +43,38 @@ func queryWriter(lines, counted func(*Options, *exportedRule) string) writer {
 	}
 }
 
-// heading returns a one-line description of t: its name, severity, confidence and title.
-func (t *exportedRule) heading() string {
-	how := string(t.severity)
-	if t.confidence != "" {
-		how += ", " + string(t.confidence)
+// heading returns a one-line description of er: its name, severity, confidence and title.
+func (er *exportedRule) heading() string {
+	how := string(er.severity)
+	if er.confidence != "" {
+		how += ", " + string(er.confidence)
 	}
-	return fmt.Sprintf("%s (%s): %s", t.displayName(), how, oneLine(t.title))
+	return fmt.Sprintf("%s (%s): %s", er.displayName(), how, oneLine(er.title))
 }
 
-// lossComments returns one line for each condition that was omitted from t.
-func (t *exportedRule) lossComments() []string {
+// lossComments returns one line for each condition that was omitted from er.
+func (er *exportedRule) lossComments() []string {
 	return mapSlice(
-		t.losses,
+		er.losses,
 		func(l Loss) string { return "weakened: without [" + oneLine(l.Condition) + "]: " + l.Why },
 	)
 }
 
-// needsCount reports whether t requires more than one match or more than one node.
-func (t *exportedRule) needsCount() bool { return t.minMatches > 1 || t.minNodes > 1 }
+// needsCount reports whether er requires more than one match or more than one node.
+func (er *exportedRule) needsCount() bool { return er.minMatches > 1 || er.minNodes > 1 }
 
 // timeWindow returns how far back t looks: its own time limit, or else the default window.
-func (e *Options) timeWindow(t *exportedRule) rules.Span {
-	return rules.Span{Duration: cmp.Or(t.window, e.Window)}
+func (o *Options) timeWindow(t *exportedRule) rules.Span {
+	return rules.Span{Duration: cmp.Or(t.window, o.Window)}
 }
 
 // logsQL returns a query for the lines that match t: a coarse filter on the raw line, followed by field filters.
 //
 //	{app="ziti-controller"} _msg:~"raft heartbeat" | unpack_json fields (msg) | filter msg:~"…"
-func (e *Options) logsQL(t *exportedRule) string { return e.logsQLWithin(t, "") }
+func (o *Options) logsQL(t *exportedRule) string { return o.logsQLWithin(t, "") }
 
-func (e *Options) logsQLWithin(t *exportedRule, within string) string {
-	q := cmp.Or(e.Selector, `{app="ziti-controller"}`) + within
+func (o *Options) logsQLWithin(t *exportedRule, within string) string {
+	q := cmp.Or(o.Selector, `{app="ziti-controller"}`) + within
 	if hints := t.when.lineFilterLiterals(); hints != nil {
 		q += " _msg:" + logsQLPattern(alternation(hints))
 	}
@@ -85,15 +85,15 @@ func (e *Options) logsQLWithin(t *exportedRule, within string) string {
 }
 
 // logsQLCount returns a query that counts the matches of t in a time window that ends now.
-func (e *Options) logsQLCount(t *exportedRule) string {
-	by := e.groupKeys(t, logsQLName)
-	q := e.logsQLWithin(t, " _time:"+e.timeWindow(t).String()) + " | stats "
+func (o *Options) logsQLCount(t *exportedRule) string {
+	by := o.groupKeys(t, logsQLName)
+	q := o.logsQLWithin(t, " _time:"+o.timeWindow(t).String()) + " | stats "
 	if len(by) > 0 {
 		q += "by (" + strings.Join(by, ", ") + ") "
 	}
 	q += "count() as matches"
 	if t.minNodes > 1 {
-		q += ", count_uniq(" + logsQLName(e.Node) + ") as nodes"
+		q += ", count_uniq(" + logsQLName(o.Node) + ") as nodes"
 	}
 	q += " | filter matches:>=" + strconv.Itoa(t.minMatches)
 	if t.minNodes > 1 {
@@ -102,10 +102,10 @@ func (e *Options) logsQLCount(t *exportedRule) string {
 	return q
 }
 
-// fields returns the JSON keys that t tests or groups by.
-func (t *exportedRule) fields() []string {
-	fields := t.when.appendFields(nil)
-	for _, f := range t.groupBy {
+// fields returns the JSON keys that er tests or groups by.
+func (er *exportedRule) fields() []string {
+	fields := er.when.appendFields(nil)
+	for _, f := range er.groupBy {
 		if !slices.Contains(fields, f) {
 			fields = append(fields, f)
 		}

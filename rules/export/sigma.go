@@ -140,21 +140,21 @@ func sigmaDetection(t *exportedRule, full bool) *yaml.Node {
 }
 
 // sigmaCorrelation returns a Sigma correlation rule that counts or orders the matches of the named rules.
-func (e *Options) sigmaCorrelation(t *exportedRule, rules []string) *yaml.Node {
+func (o *Options) sigmaCorrelation(t *exportedRule, rules []string) *yaml.Node {
 	n := sigmaMetadata(t, false, true)
-	group := e.groupKeys(t, func(f string) string { return f })
+	group := o.groupKeys(t, func(f string) string { return f })
 	c := yamlMap(
 		"type", yamlString("event_count"),
 		"rules", yamlStrings(rules),
 		"group-by", yamlStrings(group),
-		"timespan", yamlString(sigmaTimespan(e, t)),
+		"timespan", yamlString(sigmaTimespan(o, t)),
 	)
 	switch {
 	case t.followedBy != nil:
 		c.Content[1].SetString("temporal_ordered")
 	case t.minNodes > 1:
 		c.Content[1].SetString("value_count")
-		addPair(c, "condition", yamlMap("field", yamlString(e.Node), "gte", yamlInt(t.minNodes)))
+		addPair(c, "condition", yamlMap("field", yamlString(o.Node), "gte", yamlInt(t.minNodes)))
 	default:
 		addPair(c, "condition", yamlMap("gte", yamlInt(t.minMatches)))
 	}
@@ -191,21 +191,21 @@ type sigmaSelections struct {
 	n    int
 }
 
-func (d *sigmaSelections) add(what *yaml.Node) string {
-	d.n++
-	name := "selection_" + strconv.Itoa(d.n)
-	addPair(d.node, name, what)
+func (s *sigmaSelections) add(what *yaml.Node) string {
+	s.n++
+	name := "selection_" + strconv.Itoa(s.n)
+	addPair(s.node, name, what)
 	return name
 }
 
 // addCondition adds the leaves of c as selections and returns the Sigma condition expression that combines them.
-func (d *sigmaSelections) addCondition(c *condition, outer bool) string {
+func (s *sigmaSelections) addCondition(c *condition, outer bool) string {
 	switch {
 	case c.leaf != nil:
 		k, v := sigmaLeaf(c.leaf)
-		return d.add(yamlMap(k, v))
+		return s.add(yamlMap(k, v))
 	case c.join == joinNot:
-		return "not " + d.addCondition(c.operands[0], false)
+		return "not " + s.addCondition(c.operands[0], false)
 	}
 	var words []string
 	leaves := yamlMap()
@@ -220,22 +220,22 @@ func (d *sigmaSelections) addCondition(c *condition, outer bool) string {
 		} else if !slices.ContainsFunc(leaves.Content, func(n *yaml.Node) bool { return n.Value == k }) {
 			addPair(leaves, k, v)
 		} else {
-			words = append(words, d.add(yamlMap(k, v)))
+			words = append(words, s.add(yamlMap(k, v)))
 		}
 	}
 	switch len(lists.Content) {
 	case 0:
 	case 1:
-		words = append(words, d.add(lists.Content[0]))
+		words = append(words, s.add(lists.Content[0]))
 	default:
-		words = append(words, d.add(lists))
+		words = append(words, s.add(lists))
 	}
 	if len(leaves.Content) > 0 {
-		words = append([]string{d.add(leaves)}, words...)
+		words = append([]string{s.add(leaves)}, words...)
 	}
 	for _, x := range c.operands {
 		if x.leaf == nil {
-			words = append(words, d.addCondition(x, false))
+			words = append(words, s.addCondition(x, false))
 		}
 	}
 	text := strings.Join(words, map[joinKind]string{joinAll: " and ", joinAny: " or "}[c.join])

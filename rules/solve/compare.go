@@ -36,19 +36,19 @@ func (s *solver) parseComparison(want string, m *event.Match, a *Solution) compa
 }
 
 // holds reports whether a captured value satisfies the comparison.
-func (x *comparison) holds(got string) bool {
-	switch x.op {
+func (c *comparison) holds(got string) bool {
+	switch c.op {
 	case "", "=":
-		return got == x.want || x.list && inPipeSeparatedList(got, x.want)
+		return got == c.want || c.list && inPipeSeparatedList(got, c.want)
 	case "!":
-		return got != x.want && !(x.list && inPipeSeparatedList(got, x.want))
+		return got != c.want && !(c.list && inPipeSeparatedList(got, c.want))
 	case "~":
-		return strings.Contains(got, x.want)
+		return strings.Contains(got, c.want)
 	case "!~":
-		return !strings.Contains(got, x.want)
+		return !strings.Contains(got, c.want)
 	}
-	is, than := parseNumber(got), parseNumber(x.want)
-	switch x.op {
+	is, than := parseNumber(got), parseNumber(c.want)
+	switch c.op {
 	case ">":
 		return is > than
 	case ">=":

@@ -47,15 +47,15 @@ func (b bindings[V]) with(name string, to V) bindings[V] {
 }
 
 // node returns the node bound to a variable, or "" if it is unbound.
-func (a *Solution) node(variable string) string {
-	n, _ := a.nodes.get(variable)
+func (s *Solution) node(variable string) string {
+	n, _ := s.nodes.get(variable)
 	return n
 }
 
 // Nodes returns the nodes that the steps name.
-func (a *Solution) Nodes() []string {
+func (s *Solution) Nodes() []string {
 	var names []string
-	for _, n := range a.nodes {
+	for _, n := range s.nodes {
 		names = append(names, n.value)
 	}
 	return names
@@ -63,44 +63,44 @@ func (a *Solution) Nodes() []string {
 
 // extend binds matches to a step. Most choices fail at the next step, so the search extends a single solution,
 // backtracks with restore, and clones only complete solutions.
-func (a *Solution) extend(st *rules.Step, ms ...*event.Match) *Solution {
+func (s *Solution) extend(st *rules.Step, ms ...*event.Match) *Solution {
 	if len(ms) > 0 {
-		a.Evidence = append(a.Evidence, ms...)
+		s.Evidence = append(s.Evidence, ms...)
 		if len(st.See) > 0 {
-			a.Required = append(a.Required, ms...)
+			s.Required = append(s.Required, ms...)
 		}
 		m := ms[0]
 		if st.At != "" {
-			a.nodes = a.nodes.with(st.At, m.Node)
+			s.nodes = s.nodes.with(st.At, m.Node)
 		}
 		if st.As != "" {
-			a.named = a.named.with(st.As, m)
+			s.named = s.named.with(st.As, m)
 		}
 		for _, t := range st.Bind {
-			a.vars = a.vars.with(t.Value, m.Capture(t.Name))
+			s.vars = s.vars.with(t.Value, m.Capture(t.Name))
 		}
 	}
-	return a
+	return s
 }
 
 // A checkpoint records the size of a solution, for restore.
 type checkpoint struct{ nodes, vars, named, evidence, required int }
 
-func (a *Solution) checkpoint() checkpoint {
-	return checkpoint{len(a.nodes), len(a.vars), len(a.named), len(a.Evidence), len(a.Required)}
+func (s *Solution) checkpoint() checkpoint {
+	return checkpoint{len(s.nodes), len(s.vars), len(s.named), len(s.Evidence), len(s.Required)}
 }
 
 // restore undoes everything that was bound since the checkpoint.
-func (a *Solution) restore(to checkpoint) {
-	a.nodes, a.vars, a.named = a.nodes[:to.nodes], a.vars[:to.vars], a.named[:to.named]
-	a.Evidence, a.Required = a.Evidence[:to.evidence], a.Required[:to.required]
+func (s *Solution) restore(to checkpoint) {
+	s.nodes, s.vars, s.named = s.nodes[:to.nodes], s.vars[:to.vars], s.named[:to.named]
+	s.Evidence, s.Required = s.Evidence[:to.evidence], s.Required[:to.required]
 }
 
 // clone returns a copy that later calls to extend and restore do not affect.
-func (a *Solution) clone() *Solution {
+func (s *Solution) clone() *Solution {
 	return &Solution{
-		Variant: a.Variant, Evidence: slices.Clone(a.Evidence), Required: slices.Clone(a.Required),
-		nodes: slices.Clone(a.nodes), vars: slices.Clone(a.vars), named: slices.Clone(a.named),
-		marks: slices.Clone(a.marks),
+		Variant: s.Variant, Evidence: slices.Clone(s.Evidence), Required: slices.Clone(s.Required),
+		nodes: slices.Clone(s.nodes), vars: slices.Clone(s.vars), named: slices.Clone(s.named),
+		marks: slices.Clone(s.marks),
 	}
 }

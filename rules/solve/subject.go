@@ -105,9 +105,9 @@ func (s *solver) setRecoveryObservable(dg *rules.Diagnosis, p *Subject) {
 }
 
 // Span returns the start and end of a solution's lines, or zero times if none has a timestamp.
-func (a *Solution) Span() (from, to time.Time) {
-	first, begins := a.named.get(a.Variant.StartsAt)
-	for _, m := range a.Required {
+func (s *Solution) Span() (from, to time.Time) {
+	first, begins := s.named.get(s.Variant.StartsAt)
+	for _, m := range s.Required {
 		if m.At.IsZero() || begins && m.At.Before(first.At) {
 			continue
 		}
@@ -122,9 +122,9 @@ func (a *Solution) Span() (from, to time.Time) {
 }
 
 // Recovered reports whether a line shows recovery after the subject's last failure.
-func (p *Subject) Recovered() bool {
-	return len(p.Recoveries) > 0 && !slices.ContainsFunc(p.Solutions, func(a *Solution) bool {
+func (s *Subject) Recovered() bool {
+	return len(s.Recoveries) > 0 && !slices.ContainsFunc(s.Solutions, func(a *Solution) bool {
 		_, last := a.Span()
-		return last.After(p.Recoveries[len(p.Recoveries)-1].At)
+		return last.After(s.Recoveries[len(s.Recoveries)-1].At)
 	})
 }

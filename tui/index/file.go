@@ -32,30 +32,30 @@ type File struct {
 }
 
 // Open adds the log file at path to the index. The parser must read it through Reader, which records line offsets.
-func (x *Index) Open(source, path string) (*File, error) {
+func (inde *Index) Open(source, path string) (*File, error) {
 	f, err := os.Open(path)
 	if err != nil {
 		return nil, err
 	}
-	return x.add(&File{source: source, file: f, owned: true, checkpoints: []int64{0}}), nil
+	return inde.add(&File{source: source, file: f, owned: true, checkpoints: []int64{0}}), nil
 }
 
 // AddGrowing adds a log that is being appended to f. The caller must close f after closing the index.
-func (x *Index) AddGrowing(source string, f *os.File) *File {
-	return x.add(&File{source: source, file: f, checkpoints: []int64{0}})
+func (inde *Index) AddGrowing(source string, f *os.File) *File {
+	return inde.add(&File{source: source, file: f, checkpoints: []int64{0}})
 }
 
 // AddSpooled adds a source, such as an archive member, whose records are copied to spool starting at offset start. The
 // caller owns spool. Only the returned File may write to it until the next source is added.
-func (x *Index) AddSpooled(source string, spool *os.File, start int64) *File {
-	return x.add(&File{source: source, file: spool, checkpoints: []int64{start}, end: start, sourceLines: []uint32{}})
+func (inde *Index) AddSpooled(source string, spool *os.File, start int64) *File {
+	return inde.add(&File{source: source, file: spool, checkpoints: []int64{start}, end: start, sourceLines: []uint32{}})
 }
 
-func (x *Index) add(f *File) *File {
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	f.index, f.number, f.inLineOrder, f.lastTime = x, len(x.files), true, noTime
-	x.files = append(x.files, f)
+func (inde *Index) add(f *File) *File {
+	inde.mu.Lock()
+	defer inde.mu.Unlock()
+	f.index, f.number, f.inLineOrder, f.lastTime = inde, len(inde.files), true, noTime
+	inde.files = append(inde.files, f)
 	return f
 }
 
@@ -89,9 +89,9 @@ type lineIndexingReader struct {
 	to int64
 }
 
-func (n *lineIndexingReader) Read(p []byte) (int, error) {
-	f := n.f
-	if left := n.to - f.end; int64(len(p)) > left {
+func (r *lineIndexingReader) Read(p []byte) (int, error) {
+	f := r.f
+	if left := r.to - f.end; int64(len(p)) > left {
 		p = p[:max(left, 0)]
 	}
 	if len(p) == 0 {
@@ -210,10 +210,10 @@ func (f *File) recordAtLine(line uint32) int {
 
 // RenumberReversed renumbers the lines of a spooled source that was read from its end, so that they match the original
 // file. lines is the file's total number of lines.
-func (x *Index) RenumberReversed(source string, lines int) {
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	for _, f := range x.files {
+func (inde *Index) RenumberReversed(source string, lines int) {
+	inde.mu.Lock()
+	defer inde.mu.Unlock()
+	for _, f := range inde.files {
 		if f.source == source && f.sourceLines != nil && !f.reversed {
 			f.reversed = true
 			for i := range f.sourceLines {
@@ -224,10 +224,10 @@ func (x *Index) RenumberReversed(source string, lines int) {
 }
 
 // Find returns the ID of the record that contains the given line of source, and reports whether there is one.
-func (x *Index) Find(source string, line int) (uint32, bool) {
-	x.mu.RLock()
-	defer x.mu.RUnlock()
-	for _, f := range x.files {
+func (inde *Index) Find(source string, line int) (uint32, bool) {
+	inde.mu.RLock()
+	defer inde.mu.RUnlock()
+	for _, f := range inde.files {
 		if f.source != source {
 			continue
 		}

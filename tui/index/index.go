@@ -75,11 +75,11 @@ func New(parse Parse) *Index {
 }
 
 // Close closes the files that the index opened.
-func (x *Index) Close() error {
-	x.mu.Lock()
-	defer x.mu.Unlock()
+func (inde *Index) Close() error {
+	inde.mu.Lock()
+	defer inde.mu.Unlock()
 	var first error
-	for _, f := range x.files {
+	for _, f := range inde.files {
 		if err := f.close(); err != nil && first == nil {
 			first = err
 		}
@@ -88,51 +88,51 @@ func (x *Index) Close() error {
 }
 
 // SetClock sets the function that returns the clock offset of each stream. The order changes at the next Merge.
-func (x *Index) SetClock(offset func(source, stream string) time.Duration) {
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	x.clock = offset
-	for i := range x.writers {
-		x.writers[i].offset = offset(x.writers[i].source, x.writers[i].stream).Milliseconds()
+func (inde *Index) SetClock(offset func(source, stream string) time.Duration) {
+	inde.mu.Lock()
+	defer inde.mu.Unlock()
+	inde.clock = offset
+	for i := range inde.writers {
+		inde.writers[i].offset = offset(inde.writers[i].source, inde.writers[i].stream).Milliseconds()
 	}
 }
 
-func (x *Index) streamID(source, stream string) uint16 {
+func (inde *Index) streamID(source, stream string) uint16 {
 	k := streamKey{source, stream}
-	if n, ok := x.writerIDs[k]; ok {
+	if n, ok := inde.writerIDs[k]; ok {
 		return n
 	}
-	if len(x.writers) == 1<<16-1 {
+	if len(inde.writers) == 1<<16-1 {
 		return 0
 	}
 	w := streamClock{source: source, stream: stream}
-	if x.clock != nil {
-		w.offset = x.clock(source, stream).Milliseconds()
+	if inde.clock != nil {
+		w.offset = inde.clock(source, stream).Milliseconds()
 	}
-	x.writers = append(x.writers, w)
-	x.writerIDs[k] = uint16(len(x.writers) - 1)
-	return x.writerIDs[k]
+	inde.writers = append(inde.writers, w)
+	inde.writerIDs[k] = uint16(len(inde.writers) - 1)
+	return inde.writerIDs[k]
 }
 
-// record returns the record with the given ID and its file. The caller must hold x.mu.
-func (x *Index) record(id uint32) (*File, *record) {
-	c := x.chunks[id>>chunkBits]
+// record returns the record with the given ID and its file. The caller must hold inde.mu.
+func (inde *Index) record(id uint32) (*File, *record) {
+	c := inde.chunks[id>>chunkBits]
 	return c.file, &c.records[id&(chunkSize-1)]
 }
 
 // Head returns the parts of a record that are kept in memory: source, line, line count, stream, time and level.
-func (x *Index) Head(id uint32) event.Event {
-	x.mu.RLock()
-	defer x.mu.RUnlock()
-	return x.head(id)
+func (inde *Index) Head(id uint32) event.Event {
+	inde.mu.RLock()
+	defer inde.mu.RUnlock()
+	return inde.head(id)
 }
 
-func (x *Index) head(id uint32) event.Event {
-	f, r := x.record(id)
-	w := x.writers[r.writer]
+func (inde *Index) head(id uint32) event.Event {
+	f, r := inde.record(id)
+	w := inde.writers[r.writer]
 	e := event.Event{Source: w.source, Stream: w.stream, Line: int(r.line) + 1, Lines: int(r.lines), Level: r.level}
 	if f.sourceLines != nil {
-		e.Line = int(f.sourceLines[x.ordinal(id)])
+		e.Line = int(f.sourceLines[inde.ordinal(id)])
 	}
 	if r.at != noTime {
 		e.Time, e.Clock = time.UnixMilli(r.at).UTC(), event.ClockLocal
@@ -141,17 +141,19 @@ func (x *Index) head(id uint32) event.Event {
 }
 
 // CorrectedTime returns a record's time on the common clock, or the zero time if it has none.
-func (x *Index) CorrectedTime(id uint32) time.Time {
-	x.mu.RLock()
-	defer x.mu.RUnlock()
-	_, r := x.record(id)
+func (inde *Index) CorrectedTime(id uint32) time.Time {
+	inde.mu.RLock()
+	defer inde.mu.RUnlock()
+	_, r := inde.record(id)
 	if r.at == noTime {
 		return time.Time{}
 	}
-	return time.UnixMilli(r.at - x.writers[r.writer].offset).UTC()
+	return time.UnixMilli(r.at - inde.writers[r.writer].offset).UTC()
 }
 
-func (x *Index) ordinal(id uint32) int { return x.chunks[id>>chunkBits].first + int(id&(chunkSize-1)) }
+func (inde *Index) ordinal(id uint32) int {
+	return inde.chunks[id>>chunkBits].first + int(id&(chunkSize-1))
+}
 
 // id returns the ID of the record with the given ordinal in f. The caller must hold the index's lock.
 func (f *File) id(ordinal int) uint32 {

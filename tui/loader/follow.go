@@ -142,27 +142,27 @@ type lineBuffer struct {
 // maxPartialLine limits how many bytes of an unterminated line are buffered.
 const maxPartialLine = 1 << 20
 
-func (t *lineBuffer) write(p []byte) error {
+func (b *lineBuffer) write(p []byte) error {
 	i := bytes.LastIndexByte(p, '\n') + 1
-	if i == 0 && len(t.partial)+len(p) <= maxPartialLine {
-		t.partial = append(t.partial, p...)
+	if i == 0 && len(b.partial)+len(p) <= maxPartialLine {
+		b.partial = append(b.partial, p...)
 		return nil
 	}
 	if i == 0 {
 		i = len(p)
 	}
-	if err := t.flush(); err != nil {
+	if err := b.flush(); err != nil {
 		return err
 	}
-	if _, err := t.spooler.Write(p[:i]); err != nil {
+	if _, err := b.spooler.Write(p[:i]); err != nil {
 		return err
 	}
-	t.partial = append(t.partial, p[i:]...)
+	b.partial = append(b.partial, p[i:]...)
 	return nil
 }
 
-func (t *lineBuffer) flush() error {
-	_, err := t.spooler.Write(t.partial)
-	t.partial = t.partial[:0]
+func (b *lineBuffer) flush() error {
+	_, err := b.spooler.Write(b.partial)
+	b.partial = b.partial[:0]
 	return err
 }

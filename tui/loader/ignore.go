@@ -32,22 +32,22 @@ func (l *Loader) Accept(r *diagnosis.Result, pattern, reason string) (*diagnosis
 }
 
 // accept appends pattern and reason to the ignore file. It returns r without the matches, and an undo function.
-func (s *ignoreList) accept(r *diagnosis.Result, pattern, reason string) (*diagnosis.Result, func() error, error) {
-	if err := (&diagnosis.Accepted{}).AddIgnoreFile(s.file, pattern); err != nil {
+func (l *ignoreList) accept(r *diagnosis.Result, pattern, reason string) (*diagnosis.Result, func() error, error) {
+	if err := (&diagnosis.Accepted{}).AddIgnoreFile(l.file, pattern); err != nil {
 		return nil, nil, err
 	}
 	entry := pattern + "\n"
 	if reason = strings.Join(strings.Fields(reason), " "); reason != "" {
 		entry = "# " + reason + "\n" + entry
 	}
-	text, err := fileio.ReadText(s.file, maxIgnoreFileBytes)
+	text, err := fileio.ReadText(l.file, maxIgnoreFileBytes)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, nil, err
 	}
 	if len(text) > 0 && text[len(text)-1] != '\n' {
 		entry = "\n" + entry
 	}
-	f, err := os.OpenFile(s.file, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o644) //nolint:gosec // meant to be shared
+	f, err := os.OpenFile(l.file, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o644) //nolint:gosec // meant to be shared
 	if err != nil {
 		return nil, nil, err
 	}
@@ -56,45 +56,45 @@ func (s *ignoreList) accept(r *diagnosis.Result, pattern, reason string) (*diagn
 		err = e
 	}
 	if err != nil {
-		return nil, nil, fmt.Errorf("write %s: %w", s.file, err)
+		return nil, nil, fmt.Errorf("write %s: %w", l.file, err)
 	}
-	s.mu.Lock()
-	s.patterns = append(s.patterns, pattern)
-	s.mu.Unlock()
-	return s.apply(r), func() error { return s.remove(pattern, entry) }, nil
+	l.mu.Lock()
+	l.patterns = append(l.patterns, pattern)
+	l.mu.Unlock()
+	return l.apply(r), func() error { return l.remove(pattern, entry) }, nil
 }
 
 // remove deletes the entry that accept wrote, and the file if nothing else is in it.
-func (s *ignoreList) remove(pattern, entry string) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if i := slices.Index(s.patterns, pattern); i >= 0 {
-		s.patterns = slices.Delete(s.patterns, i, i+1)
+func (l *ignoreList) remove(pattern, entry string) error {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if i := slices.Index(l.patterns, pattern); i >= 0 {
+		l.patterns = slices.Delete(l.patterns, i, i+1)
 	}
-	text, err := fileio.ReadText(s.file, maxIgnoreFileBytes)
+	text, err := fileio.ReadText(l.file, maxIgnoreFileBytes)
 	if err != nil {
 		return err
 	}
 	i := strings.LastIndex(string(text), entry)
 	if i < 0 {
-		return fmt.Errorf("%s has changed; remove %s from it manually", s.file, pattern)
+		return fmt.Errorf("%s has changed; remove %s from it manually", l.file, pattern)
 	}
 	left := string(text[:i]) + string(text[i+len(entry):])
 	if left == "" {
-		return os.Remove(s.file)
+		return os.Remove(l.file)
 	}
-	return os.WriteFile(s.file, []byte(left), 0o644)
+	return os.WriteFile(l.file, []byte(left), 0o644)
 }
 
 // apply returns r without the ignored findings and with its verdict recomputed. It does not modify r.
-func (s *ignoreList) apply(r *diagnosis.Result) *diagnosis.Result {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if len(s.patterns) == 0 {
+func (l *ignoreList) apply(r *diagnosis.Result) *diagnosis.Result {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if len(l.patterns) == 0 {
 		return r
 	}
 	a := &diagnosis.Accepted{}
-	if a.AddIgnoreFile(s.file, strings.Join(s.patterns, "\n")) != nil {
+	if a.AddIgnoreFile(l.file, strings.Join(l.patterns, "\n")) != nil {
 		return r // unreachable: accept validated each pattern
 	}
 	left, before := *r, r.Hidden

@@ -105,23 +105,23 @@ type sortScheduler struct {
 	lastPublished time.Time
 }
 
-func (o *sortScheduler) sortIfDue(ctx context.Context) {
-	if o.l.index.Added() >= o.nextSortAt {
-		o.sortNow(ctx)
-	} else if time.Since(o.lastPublished) > 200*time.Millisecond {
-		o.publishProgress(ctx)
+func (s *sortScheduler) sortIfDue(ctx context.Context) {
+	if s.l.index.Added() >= s.nextSortAt {
+		s.sortNow(ctx)
+	} else if time.Since(s.lastPublished) > 200*time.Millisecond {
+		s.publishProgress(ctx)
 	}
 }
 
-func (o *sortScheduler) sortNow(ctx context.Context) {
-	o.l.index.Merge()
-	o.nextSortAt = o.l.index.Added() * 3 / 2
-	o.publishProgress(ctx)
+func (s *sortScheduler) sortNow(ctx context.Context) {
+	s.l.index.Merge()
+	s.nextSortAt = s.l.index.Added() * 3 / 2
+	s.publishProgress(ctx)
 }
 
-func (o *sortScheduler) publishProgress(ctx context.Context) {
-	o.lastPublished = time.Now()
-	o.l.publish(ctx, func(u *tui.Update) { u.Loading = o.l.progress() })
+func (s *sortScheduler) publishProgress(ctx context.Context) {
+	s.lastPublished = time.Now()
+	s.l.publish(ctx, func(u *tui.Update) { u.Loading = s.l.progress() })
 }
 
 // growingSource tracks how much of a pipe or followed file has been indexed.

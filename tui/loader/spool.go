@@ -38,86 +38,86 @@ func newSpooler(name string, stdin io.Reader) (*spooler, error) {
 	return p, nil
 }
 
-func (p *spooler) close() { fileio.RemoveTemp(p.spool) }
+func (s *spooler) close() { fileio.RemoveTemp(s.spool) }
 
-func (p *spooler) size() int64 {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return p.n
+func (s *spooler) size() int64 {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.n
 }
 
-func (p *spooler) ended() bool {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return p.finished
+func (s *spooler) ended() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.finished
 }
 
 // completeLineBytes returns the number of bytes in complete lines, or the full size once the input has ended.
-func (p *spooler) completeLineBytes() int64 {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if p.finished {
-		return p.n
+func (s *spooler) completeLineBytes() int64 {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.finished {
+		return s.n
 	}
-	return p.lineEnd
+	return s.lineEnd
 }
 
 // newReader returns a reader for the complete lines spooled so far.
-func (p *spooler) newReader() io.Reader {
-	return io.NewSectionReader(p.spool, 0, p.completeLineBytes())
+func (s *spooler) newReader() io.Reader {
+	return io.NewSectionReader(s.spool, 0, s.completeLineBytes())
 }
 
 // isArchiveOrCompressed reports whether the spooled data is compressed or an archive.
-func (p *spooler) isArchiveOrCompressed() bool {
+func (s *spooler) isArchiveOrCompressed() bool {
 	head := make([]byte, 512)
-	n, _ := p.spool.ReadAt(head[:min(512, p.size())], 0)
+	n, _ := s.spool.ReadAt(head[:min(512, s.size())], 0)
 	return hasContainerMagic(head[:n])
 }
 
 // Write implements io.Writer.
-func (p *spooler) Write(b []byte) (int, error) {
-	if p.n+int64(len(b)) > fileio.MaxTempBytes {
+func (s *spooler) Write(b []byte) (int, error) {
+	if s.n+int64(len(b)) > fileio.MaxTempBytes {
 		return 0, fmt.Errorf("spool: more than %d GB", fileio.MaxTempBytes>>30)
 	}
-	n, err := p.spool.WriteAt(b, p.n)
-	p.mu.Lock()
-	defer p.mu.Unlock()
+	n, err := s.spool.WriteAt(b, s.n)
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	if i := bytes.LastIndexByte(b[:n], '\n'); i >= 0 {
-		p.lineEnd = p.n + int64(i) + 1
+		s.lineEnd = s.n + int64(i) + 1
 	}
-	p.n += int64(n)
+	s.n += int64(n)
 	return n, err
 }
 
 // run copies until the input ends or ctx is done.
-func (p *spooler) run(ctx context.Context) {
-	defer p.finish()
-	if p.in != nil {
-		p.copy(ctx, p.in)
-	} else if f, err := os.Open(p.name); err == nil {
+func (s *spooler) run(ctx context.Context) {
+	defer s.finish()
+	if s.in != nil {
+		s.copy(ctx, s.in)
+	} else if f, err := os.Open(s.name); err == nil {
 		defer f.Close()
-		p.copy(ctx, f)
+		s.copy(ctx, f)
 	}
 }
 
 // finish marks the input as ended.
-func (p *spooler) finish() {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.finished = true
+func (s *spooler) finish() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.finished = true
 }
 
 // copy spools in until EOF. A blocked read is canceled when ctx is done.
-func (p *spooler) copy(ctx context.Context, in io.Reader) {
+func (s *spooler) copy(ctx context.Context, in io.Reader) {
 	r, err := cancelreader.NewReader(in)
 	if err != nil {
-		_, _ = io.Copy(p, in)
+		_, _ = io.Copy(s, in)
 		return
 	}
 	defer r.Close()
 	stop := context.AfterFunc(ctx, func() { r.Cancel() })
 	defer stop()
-	_, _ = io.CopyBuffer(writerOnly{p}, r, make([]byte, 256<<10))
+	_, _ = io.CopyBuffer(writerOnly{s}, r, make([]byte, 256<<10))
 }
 
 // writerOnly hides any ReadFrom method, so that io.CopyBuffer uses the given buffer.

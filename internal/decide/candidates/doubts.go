@@ -76,11 +76,11 @@ type signatureRole struct {
 }
 
 // weight orders premises by how much their lines suggest a serious fault.
-func (p signatureRole) weight() int {
-	if !p.required {
+func (r signatureRole) weight() int {
+	if !r.required {
 		return -1
 	}
-	return p.fault.Severity.Rank()
+	return r.fault.Severity.Rank()
 }
 
 // faultRolesBySignature returns the most significant role of each signature that the diagnosis of some fault uses.

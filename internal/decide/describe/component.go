@@ -33,14 +33,14 @@ func identifyComponent(set *rules.Set, nodes []diagnosis.Node, node, program, te
 }
 
 // headlineSubject names the component at the start of a headline: "Router er1", "Router".
-func (s component) headlineSubject() string {
-	return strings.TrimSpace(rules.Capitalize(cmp.Or(s.noun, "process")) + " " + s.node)
+func (c component) headlineSubject() string {
+	return strings.TrimSpace(rules.Capitalize(cmp.Or(c.noun, "process")) + " " + c.node)
 }
 
 // sentenceSubject names the component at the start of a sentence: "Router er1", "The router".
-func (s component) sentenceSubject() string {
-	if s.node != "" {
-		return s.headlineSubject()
+func (c component) sentenceSubject() string {
+	if c.node != "" {
+		return c.headlineSubject()
 	}
-	return "The " + cmp.Or(s.noun, "process")
+	return "The " + cmp.Or(c.noun, "process")
 }

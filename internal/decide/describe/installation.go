@@ -43,11 +43,11 @@ func adaptToInstallations(found []diagnosis.Diagnosis, r *diagnosis.Result, whol
 
 // adaptSteps returns the steps with adapted commands. It drops steps that apply only to other installations, and steps
 // whose adapted command duplicates another step's.
-func (f *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnosis.Step {
+func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnosis.Step {
 	out := all[:0:0]
 	for _, st := range all {
 		original, needed := st.Command, false
-		st.Command, st.Machine, needed = f.adaptCommand(st.Command, st.Machine, about)
+		st.Command, st.Machine, needed = a.adaptCommand(st.Command, st.Machine, about)
 		duplicate := original != st.Command && st.Command != "" &&
 			slices.ContainsFunc(all, func(o diagnosis.Step) bool { return o.Command == st.Command })
 		if needed && !duplicate {
@@ -58,21 +58,21 @@ func (f *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnos
 }
 
 // markClustered records which nodes have logged Raft messages.
-func (f *stepAdapter) markClustered(set *rules.Set, history *cluster.History) {
+func (a *stepAdapter) markClustered(set *rules.Set, history *cluster.History) {
 	for _, m := range history.Matches {
-		if home := f.installations[m.Node]; home.ID() != "" && !home.Clustered {
+		if home := a.installations[m.Node]; home.ID() != "" && !home.Clustered {
 			sig := set.Signature(m.Signature)
 			home.Clustered = sig != nil && (sig.Category == "raft" || sig.Category == "mesh")
-			f.installations[m.Node] = home
+			a.installations[m.Node] = home
 		}
 	}
 }
 
-func (f *stepAdapter) detectFromWrappers(r *diagnosis.Result, history *cluster.History) {
+func (a *stepAdapter) detectFromWrappers(r *diagnosis.Result, history *cluster.History) {
 	for i := range r.Sources {
 		s := &r.Sources[i]
 		for stream := range s.Kinds {
-			f.installations[history.NodeOf(s.Name, stream)] = f.detector.ByWrapper(s.Wrapper, stream)
+			a.installations[history.NodeOf(s.Name, stream)] = a.detector.ByWrapper(s.Wrapper, stream)
 		}
 	}
 }
@@ -81,11 +81,11 @@ func (f *stepAdapter) detectFromWrappers(r *diagnosis.Result, history *cluster.H
 // it best, come first.
 const maxDetectionLines = 200
 
-func (f *stepAdapter) detectFromMessages(found []diagnosis.Diagnosis, history *cluster.History) {
+func (a *stepAdapter) detectFromMessages(found []diagnosis.Diagnosis, history *cluster.History) {
 	read := map[string]int{}
 	look := func(node, text string) {
-		if read[node]++; read[node] <= maxDetectionLines && f.installations[node].ID() == "" {
-			f.installations[node] = f.detector.ByText(text)
+		if read[node]++; read[node] <= maxDetectionLines && a.installations[node].ID() == "" {
+			a.installations[node] = a.detector.ByText(text)
 		}
 	}
 	for i := range found {
@@ -100,8 +100,8 @@ func (f *stepAdapter) detectFromMessages(found []diagnosis.Diagnosis, history *c
 
 // adaptCommand rewrites a command and its host description, machine (such as "on ctrl1, as root"), for the installation
 // that it targets. needed is false if the command does not apply to that installation.
-func (f *stepAdapter) adaptCommand(command, machine string, about []string) (fitted, on string, needed bool) {
-	home, version := f.targetInstallation(command, machine, about)
+func (a *stepAdapter) adaptCommand(command, machine string, about []string) (fitted, on string, needed bool) {
+	home, version := a.targetInstallation(command, machine, about)
 	if command == "" || home.ID() == "" {
 		return command, machine, true
 	}
@@ -118,14 +118,14 @@ func (f *stepAdapter) adaptCommand(command, machine string, about []string) (fit
 // targetInstallation returns the installation and OpenZiti version that a command targets: those of the node that the
 // host description names or implies, or else those shared by all nodes of the same kind. Nodes without a log are
 // assumed to be installed like the others, provided that the others all agree.
-func (f *stepAdapter) targetInstallation(command, machine string, about []string) (rules.DetectedInstallation, string) {
-	kind, one := f.detector.StepTargetKind(command, machine)
+func (a *stepAdapter) targetInstallation(command, machine string, about []string) (rules.DetectedInstallation, string) {
+	kind, one := a.detector.StepTargetKind(command, machine)
 	var same, meant []diagnosis.Node
-	for _, n := range f.nodes {
+	for _, n := range a.nodes {
 		if hostStartsWithNode(machine, n.Name) {
-			return f.installations[n.Name], n.Version
+			return a.installations[n.Name], n.Version
 		}
-		if n.Kind == kind && (len(same) == 0 || f.installations[n.Name].ID() == f.installations[same[0].Name].ID()) {
+		if n.Kind == kind && (len(same) == 0 || a.installations[n.Name].ID() == a.installations[same[0].Name].ID()) {
 			same = append(same, n)
 		}
 		if one && (n.Kind == kind || kind == "") && slices.Contains(about, n.Name) {
@@ -134,16 +134,16 @@ func (f *stepAdapter) targetInstallation(command, machine string, about []string
 	}
 	switch {
 	case len(meant) == 1:
-		return f.installations[meant[0].Name], meant[0].Version
-	case kind != "" && len(same) > 0 && len(same) == f.countNodes(kind):
-		return f.installations[same[0].Name].WithoutProgramName(), same[0].Version
+		return a.installations[meant[0].Name], meant[0].Version
+	case kind != "" && len(same) > 0 && len(same) == a.countNodes(kind):
+		return a.installations[same[0].Name].WithoutProgramName(), same[0].Version
 	}
 	return rules.DetectedInstallation{}, ""
 }
 
-func (f *stepAdapter) countNodes(kind diagnosis.Kind) (n int) {
-	for i := range f.nodes {
-		if f.nodes[i].Kind == kind {
+func (a *stepAdapter) countNodes(kind diagnosis.Kind) (n int) {
+	for i := range a.nodes {
+		if a.nodes[i].Kind == kind {
 			n++
 		}
 	}

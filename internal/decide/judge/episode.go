@@ -46,11 +46,11 @@ type episodeBoundaries struct {
 
 // groupIntoEpisodes groups failures, which must be in order of their start, into episodes. The last episode is left
 // open unless a success line or a restart ends it; see retryJudge.setFinalStatus.
-func (tl *episodeBoundaries) groupIntoEpisodes(failures []episode) []episode {
+func (b *episodeBoundaries) groupIntoEpisodes(failures []episode) []episode {
 	var out []episode
 	var pause time.Duration // before the previous failure of the current episode
 	for _, f := range failures {
-		if n := len(out); n > 0 && !tl.tryEndEpisode(&out[n-1], f.from, pause) {
+		if n := len(out); n > 0 && !b.tryEndEpisode(&out[n-1], f.from, pause) {
 			e := &out[n-1]
 			if since := f.from.Sub(e.last); since > time.Second { // one attempt may write several lines
 				pause = since
@@ -62,36 +62,36 @@ func (tl *episodeBoundaries) groupIntoEpisodes(failures []episode) []episode {
 		out = append(out, f)
 	}
 	if n := len(out); n > 0 {
-		tl.tryEndEpisode(&out[n-1], time.Time{}, pause)
+		b.tryEndEpisode(&out[n-1], time.Time{}, pause)
 	}
 	return out
 }
 
 // tryEndEpisode ends e if something ended it before the next failure, and reports whether it did. next is zero if no
 // failure follows. pause is the most recent interval between e's failures.
-func (tl *episodeBoundaries) tryEndEpisode(e *episode, next time.Time, pause time.Duration) bool {
-	repeats := tl.gap > 0 && tl.limit > 0
-	success, ok := firstBetween(tl.successes, e.last, next)
+func (b *episodeBoundaries) tryEndEpisode(e *episode, next time.Time, pause time.Duration) bool {
+	repeats := b.gap > 0 && b.limit > 0
+	success, ok := firstBetween(b.successes, e.last, next)
 	// Long after a repeating line has stopped, a success is about something else.
-	if ok && repeats && success.Sub(e.last) > max(backoffGap, tl.limit) {
+	if ok && repeats && success.Sub(e.last) > max(backoffGap, b.limit) {
 		ok = false
 	}
 	horizon := next
 	if next.IsZero() {
-		horizon = tl.end
+		horizon = b.end
 	}
-	restart, restarted := firstBetween(tl.restarts, e.last.Add(time.Second), horizon.Add(-tl.limit))
+	restart, restarted := firstBetween(b.restarts, e.last.Add(time.Second), horizon.Add(-b.limit))
 	silence := next.Sub(e.last)
 	switch {
-	case restarted && (!ok || success.Sub(restart) > tl.limit):
+	case restarted && (!ok || success.Sub(restart) > b.limit):
 		e.until, e.end = restart, byRestart
 	case ok:
 		e.until, e.end = success, bySuccess
-	case next.IsZero() || tl.gap == 0 || silence <= tl.gap:
+	case next.IsZero() || b.gap == 0 || silence <= b.gap:
 		return false
 	case repeats && silence <= backoffGap && silence <= 3*pause:
 		return false
-	case tl.asleep != nil && silence > event.Unrelated && silence-tl.asleep(e.last, next) <= tl.gap:
+	case b.asleep != nil && silence > event.Unrelated && silence-b.asleep(e.last, next) <= b.gap:
 		return false
 	default:
 		e.until, e.end = e.last, bySilence

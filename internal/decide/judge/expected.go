@@ -112,19 +112,19 @@ func newExpectedEventWindows(sv *judge, found []*finding.Candidate) *expectedEve
 }
 
 // explains reports whether e lies entirely within an expected event.
-func (x *expectedEventWindows) explains(e *episode) bool {
+func (w *expectedEventWindows) explains(e *episode) bool {
 	contains := func(v interval) bool { return !e.from.Before(v.from) && !event.Later(e.last, e.until).After(v.to) }
-	if slices.ContainsFunc(x.events, contains) {
+	if slices.ContainsFunc(w.events, contains) {
 		return true
 	}
-	if len(x.restarts) == 0 {
+	if len(w.restarts) == 0 {
 		return false
 	}
 	peer := ""
 	for _, m := range event.Sample(e.lines) {
-		peer = cmp.Or(peer, x.sv.Peer(m))
+		peer = cmp.Or(peer, w.sv.Peer(m))
 	}
-	return peer != "" && slices.ContainsFunc(x.restarts[peer], contains)
+	return peer != "" && slices.ContainsFunc(w.restarts[peer], contains)
 }
 
 // summarizeInterruptions returns the summary of brief episodes, or nil if there are none. Isolated lines are not

@@ -108,24 +108,24 @@ func newEvidenceRanker(r *diagnosis.Result, d *diagnosis.Diagnosis) *evidenceRan
 	return w
 }
 
-func (w *evidenceRanker) rankedLine(e *diagnosis.Evidence) EvidenceLine {
-	l := EvidenceLine{Evidence: *e, Weight: w.severity[e.Signature]}
+func (r *evidenceRanker) rankedLine(e *diagnosis.Evidence) EvidenceLine {
+	l := EvidenceLine{Evidence: *e, Weight: r.severity[e.Signature]}
 	l.Count = max(e.Count, 1)
 	if e.Key {
 		l.Weight += keyWeight
-	} else if w.severity[e.Signature] >= diagnosis.Error.Rank() { // the error that the reader is likely to search for
+	} else if r.severity[e.Signature] >= diagnosis.Error.Rank() { // the error that the reader is likely to search for
 		l.Weight += keyWeight - 1
 	}
-	if slices.Contains(w.d.Nodes, e.Node) {
+	if slices.Contains(r.d.Nodes, e.Node) {
 		l.Weight++
 	}
 	covers := func(m *diagnosis.Moment) bool { return slices.Contains(strings.Split(m.Node, ", "), e.Node) }
-	m := w.byPosition[position{e.Source, e.Line}]
-	if other := w.bySignature[e.Signature]; m == nil && other != nil && e.Node != "" && covers(other) {
+	m := r.byPosition[position{e.Source, e.Line}]
+	if other := r.bySignature[e.Signature]; m == nil && other != nil && e.Node != "" && covers(other) {
 		m = other
 	}
 	if m == nil {
-		if e.Signature != w.d.ID {
+		if e.Signature != r.d.ID {
 			l.Description = e.Label
 		}
 		return l
@@ -137,7 +137,7 @@ func (w *evidenceRanker) rankedLine(e *diagnosis.Evidence) EvidenceLine {
 	l.Description = join(" ", subject, m.What)
 	l.Weight++
 	namesPeer := func(n diagnosis.Node) bool { return n.Name != e.Node && strings.Contains(m.What, n.Name) }
-	if slices.ContainsFunc(w.r.Nodes, namesPeer) {
+	if slices.ContainsFunc(r.r.Nodes, namesPeer) {
 		l.Weight++
 	}
 	return l
