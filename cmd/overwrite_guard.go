@@ -29,7 +29,7 @@ func isDir(path string) bool {
 	return err == nil && info.IsDir()
 }
 
-// registerOutput records a file that the command will write, so that guardLogs can check it.
+// registerOutput records a file that the command will write, so that guardLogsAndDropOwnOutput can check it.
 func (e *env) registerOutput(flag, file string) {
 	if file == "" || file == "-" {
 		return

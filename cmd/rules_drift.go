@@ -50,6 +50,7 @@ func (e *env) printDrift(r *ruletest.DriftReport, all bool) error {
 	}
 	_, err := fmt.Fprintf(e.out, "Searched for %s in %s: %d found, %d form, %d outside, %d gone.\n",
 		countNoun(len(r.Texts), "text"), countNoun(r.Files, "file"),
-		totals[authoring.DriftFound], totals[authoring.DriftFormat], totals[authoring.DriftOutside], totals[authoring.DriftGone])
+		totals[authoring.DriftFound], totals[authoring.DriftFormat], totals[authoring.DriftOutside],
+		totals[authoring.DriftGone])
 	return err
 }

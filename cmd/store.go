@@ -143,7 +143,7 @@ func (e *env) fetchLogs(ctx context.Context, in *inputFlags, a *analysis.Analyze
 	return in.fetched, err
 }
 
-// explainQuery prints q in the store's query language and returns errExplained.
+// explainQuery prints q in the store's query language and returns errQueryPrinted.
 func (e *env) explainQuery(q *logstore.Query) error {
 	fmt.Fprintln(e.out, q.Store.Explain(q.Selection))
 	return errQueryPrinted

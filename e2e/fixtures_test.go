@@ -85,52 +85,52 @@ func diagnoseDir(t *testing.T, dir string) (*diagnosis.Result, int) {
 func isInfo(d diagnosis.Diagnosis) bool { return d.Severity.Rank() < diagnosis.Warning.Rank() }
 
 // check compares a report with the expectation.
-func (expe *expectation) check(t *testing.T, r *diagnosis.Result) {
+func (want *expectation) check(t *testing.T, r *diagnosis.Result) {
 	var ids []string
 	for _, d := range r.Diagnoses {
 		ids = append(ids, d.ID)
 	}
-	need := expe.All
-	if len(need) == 0 && len(expe.Root) > 0 {
-		need = expe.Root[:1]
+	need := want.All
+	if len(need) == 0 && len(want.Root) > 0 {
+		need = want.Root[:1]
 	}
 	set := builtInPack(t)
 	for _, d := range r.Diagnoses {
-		known := slices.Contains(expe.Root, d.ID) || slices.Contains(need, d.ID) || slices.Contains(expe.Allowed, d.ID)
-		transient := slices.Contains(expe.Transient, d.ID) && (d.Role == diagnosis.Transient || !expe.Healthy)
-		if !expe.Healthy && d.Role == diagnosis.Contributing && set.Diagnosis(d.ID) == nil {
+		known := slices.Contains(want.Root, d.ID) || slices.Contains(need, d.ID) || slices.Contains(want.Allowed, d.ID)
+		transient := slices.Contains(want.Transient, d.ID) && (d.Role == diagnosis.Transient || !want.Healthy)
+		if !want.Healthy && d.Role == diagnosis.Contributing && set.Diagnosis(d.ID) == nil {
 			continue // a single-line finding that accompanies the root cause
 		}
-		if !isInfo(d) && (expe.Healthy || d.Role != diagnosis.Transient) && !known && !transient {
+		if !isInfo(d) && (want.Healthy || d.Role != diagnosis.Transient) && !known && !transient {
 			t.Errorf("false alarm: %s (%s, %s)", d.ID, d.Role, d.Severity)
 		}
 	}
-	if expe.Healthy {
+	if want.Healthy {
 		if alarm := slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return !isInfo(d) }); r.Verdict != diagnosis.Healthy && !alarm {
 			t.Errorf("the verdict is %s, want healthy; findings: %v", r.Verdict, ids)
 		}
 		return
 	}
-	if len(ids) == 0 || !slices.Contains(expe.Root, ids[0]) {
-		t.Errorf("the first finding is not one of %v; findings: %v", expe.Root, ids)
+	if len(ids) == 0 || !slices.Contains(want.Root, ids[0]) {
+		t.Errorf("the first finding is not one of %v; findings: %v", want.Root, ids)
 	}
 	for _, id := range need {
 		if !slices.Contains(ids, id) {
 			t.Errorf("%s is missing; findings: %v", id, ids)
 		}
 	}
-	for _, c := range expe.Cite {
-		if !expe.cites(r, c.Log, c.Text) {
+	for _, c := range want.Cite {
+		if !want.cites(r, c.Log, c.Text) {
 			t.Errorf("the root cause's evidence lacks %q from %s", c.Text, c.Log)
 		}
 	}
 }
 
 // cites reports whether the root cause's evidence includes a line from log that contains text.
-func (expe *expectation) cites(r *diagnosis.Result, log, text string) bool {
+func (want *expectation) cites(r *diagnosis.Result, log, text string) bool {
 	for _, d := range r.Diagnoses {
 		for _, e := range d.Evidence {
-			if slices.Contains(expe.Root, d.ID) && path.Base(filepath.ToSlash(e.Source)) == log && strings.Contains(e.Text, text) {
+			if slices.Contains(want.Root, d.ID) && path.Base(filepath.ToSlash(e.Source)) == log && strings.Contains(e.Text, text) {
 				return true
 			}
 		}

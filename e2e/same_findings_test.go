@@ -13,7 +13,6 @@ import (
 	"testing"
 
 	"zlog/internal/diagnosis"
-	"zlog/internal/report/summary"
 )
 
 // archiveFixture packs the logs of a fixture, in reverse order of name, and returns the archive's path.
@@ -76,7 +75,7 @@ func TestFindings_SameFromMCP(t *testing.T) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			files := diagnoseJSON(t, "", logsIn(t, dir)...)
 			want := []string{string(files.Verdict)}
-			for _, d := range summary.Findings(files) {
+			for _, d := range files.Diagnoses {
 				want = append(want, strings.TrimRight(d.ID, "0123456789abcdef"))
 			}
 			result := connect(t, bin, dir).call("diagnose", "{}")
@@ -84,7 +83,7 @@ func TestFindings_SameFromMCP(t *testing.T) {
 			for _, d := range result.Findings {
 				got = append(got, strings.TrimRight(d.ID, "0123456789abcdef"))
 			}
-			if !slices.Equal(got, want) {
+			if !slices.Equal(got, want[:min(len(want), 6)]) { // the first page has five findings
 				t.Errorf("got %v, want %v", got, want)
 			}
 		})
@@ -94,7 +93,7 @@ func TestFindings_SameFromMCP(t *testing.T) {
 // unrelatedCluster writes the logs of a healthy cluster that has nothing in common with any fixture, and returns their
 // directory.
 func unrelatedCluster(t *testing.T) string {
-	dir, rename := t.TempDir(), strings.NewReplacer("ctrl1", "west1", "ctrl2", "west2", "ctrl3", "west3", "127.0.", "127.9.", "2026-", "2025-")
+	dir, rename := t.TempDir(), strings.NewReplacer("east", "zeta1", "west", "zeta2", "north", "zeta3", "127.0.", "127.9.", "2026-", "2025-")
 	clusterID := regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}`)
 	for _, log := range logsIn(t, "testdata/logs/healthy-join-v2.0.3") {
 		name, data := readLog(t, log)
@@ -112,14 +111,14 @@ func TestFindings_UnrelatedHealthyClusterChangesNothing(t *testing.T) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			alone, both := diagnoseJSON(t, "", dir), diagnoseJSON(t, "", healthy, dir)
 			both.Diagnoses = slices.DeleteFunc(both.Diagnoses, func(d diagnosis.Diagnosis) bool {
-				return len(d.Nodes) > 0 && strings.HasPrefix(d.Nodes[0], "west")
+				return len(d.Nodes) > 0 && strings.HasPrefix(d.Nodes[0], "zeta")
 			})
 			if got, want := describeDecision(both), describeDecision(alone); got != want {
 				t.Errorf("beside a healthy cluster:\n%s\nalone:\n%s", got, want)
 			}
 			for _, c := range both.Clusters {
-				if c.Nodes[0] == "west1" && c.Verdict != diagnosis.Healthy ||
-					c.Nodes[0] != "west1" && len(alone.Clusters) == 0 && c.Verdict != alone.Verdict {
+				if c.Nodes[0] == "zeta1" && c.Verdict != diagnosis.Healthy ||
+					c.Nodes[0] != "zeta1" && len(alone.Clusters) == 0 && c.Verdict != alone.Verdict {
 					t.Errorf("cluster %s is %s; alone, the fixture is %s", c.Name, c.Verdict, alone.Verdict)
 				}
 			}
@@ -131,9 +130,9 @@ func TestFindings_UnrelatedHealthyClusterChangesNothing(t *testing.T) {
 func TestClusters_UnknownErrorBelongsToItsCluster(t *testing.T) {
 	for level, want := range map[string]diagnosis.Verdict{"fatal": diagnosis.Problem, "error": diagnosis.NotAssessable} {
 		broken := unrelatedCluster(t)
-		_, data := readLog(t, filepath.Join(broken, "west2.log"))
+		_, data := readLog(t, filepath.Join(broken, "zeta2.log"))
 		line := `{"level":"` + level + `","msg":"gadget index is unusable","time":"2025-12-31T00:00:00.000Z"}` + "\n"
-		if err := os.WriteFile(filepath.Join(broken, "west2.log"), append(data, line...), 0o600); err != nil {
+		if err := os.WriteFile(filepath.Join(broken, "zeta2.log"), append(data, line...), 0o600); err != nil {
 			t.Fatal(err)
 		}
 		r := diagnoseJSON(t, "", broken, "testdata/logs/healthy-join")

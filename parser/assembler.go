@@ -40,7 +40,7 @@ type recordAssembler struct {
 	reuseBuffers      bool
 	hasFilter         bool // a filter searches every line
 	minSilence        time.Duration
-	near              func() time.Time // see Options.Near
+	near              func(source string) time.Time // see Options.Near
 	classifier        classifier
 	unwrapper         unwrapper
 	export            journalExport

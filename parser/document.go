@@ -35,7 +35,7 @@ type shipperDocument struct {
 	record        string // the first record found
 	recordKey     string // path of the field that holds record
 	text          string // the best candidate for the log line, if there is no record
-	textRank      int    // shipperRank of the field that holds text
+	textRank      int    // fieldNameRank of the field that holds text
 	name          string // the node's name
 	nameRank      int
 	container     string
@@ -353,7 +353,7 @@ func recordKeyBit(key string) uint {
 
 // mayBeShipperDocument reports whether a JSON line that looks like a record should be checked for being a shipper's
 // document. The check costs as much as parsing, so it is limited to lines without a message and those chosen by
-// shouldInspect.
+// shouldCheckForEnvelope.
 func (a *recordAssembler) mayBeShipperDocument(p []byte, s lineShape, line int) bool {
 	return s.kind == kindText && p[0] == '{' ||
 		s.kind == kindJSON && s.format == formatPfxlogJSON &&

@@ -48,8 +48,8 @@ const (
 	maxJSONFields        = maxQuotes / 2
 )
 
-// fields is like compactFields but accepts any valid object, falling back to gjson. It returns at most maxJSONFields
-// fields.
+// fields is like scanCompactFields but accepts any valid object, falling back to gjson. It returns at most
+// maxJSONFields fields.
 func (j *jsonScanner) fields(s string) ([]jsonField, bool) {
 	if all, ok := j.scanCompactFields(s); ok {
 		return all, true

@@ -170,7 +170,7 @@ func (a *recordAssembler) resolveTime(st *stream, own, wrapperTime timestamp) (t
 // inferYear uses Options.Near to supply the year for a stream whose wrapper omits it.
 func (a *recordAssembler) inferYear(st *stream, wrapperTime timestamp) {
 	if wrapperTime.clock == event.ClockDay && st.clock.wall.clock == event.ClockNone && a.near != nil {
-		if near := a.near(); !near.IsZero() {
+		if near := a.near(a.source.Name); !near.IsZero() {
 			st.clock.wall = timestamp{sec: near.Unix(), clock: event.ClockLocal}
 		}
 	}

@@ -3,6 +3,7 @@ package parser
 import (
 	"strings"
 	"testing"
+
 	"zlog/internal/fuzzseed"
 
 	"github.com/tidwall/gjson"
@@ -47,7 +48,7 @@ func TestAppendUnescaped_InvalidEscapes(t *testing.T) {
 	}
 }
 
-// FuzzCompactFields checks that any object that compactFields accepts is valid and has the fields that gjson finds.
+// FuzzCompactFields checks that any object that scanCompactFields accepts is valid and has the fields that gjson finds.
 func FuzzCompactFields(f *testing.F) {
 	for _, s := range []string{
 		`{}`, `{"a":1}`, `{"a":1,}`, `{,"a":1}`, `{"a":"b","a":"c"}`, `{"a":"\"","b":[1,{"c":"]"}],"d":{"e":null},"f":null,"g":true,"h":false}`, `{"a":"b"}}`, `{"a":"b"`, `{"a"}`,

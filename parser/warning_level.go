@@ -125,7 +125,7 @@ const minWarningLiteral = 6
 // warningLetters holds the level letter of each of shortWarningTexts.
 var warningLetters []byte
 
-// warningLiterals are the warningTexts that are long enough for warningMatcher, and shortWarningTexts are the rest. The
+// warningLiterals are the texts that are long enough for warningMatcher, and shortWarningTexts are the rest. The
 // matcher omits leading spaces and brackets, which are common in all lines.
 var warningLiterals, shortWarningTexts, warningMatcher = compileWarningTexts()
 

@@ -28,7 +28,7 @@ func (r *retryDefaults) upgrade() {
 	renameOperations(r.OnDemand)
 }
 
-// impactReset is how rule files spell diagnosis.TakesData, whose value is fixed by the JSON report.
+// impactReset is how rule files spell diagnosis.ImpactReset, whose value is fixed by the JSON report.
 const impactReset = "reset"
 
 func (s *RemediationStep) upgrade() {

@@ -10,7 +10,8 @@ import (
 // Before `if` existed, the opening words of a cause or a step stated its condition: "`EOF`: the peer hung up", "With
 // `EOF`, …". Rule files that use this form keep working.
 
-// quoteOpening and aboutStep match openings that are removed once they hold. aboutMore matches an opening that is kept.
+// quoteOpening and ifOpening match openings that are removed once they hold. keptOpening matches an opening that is
+// kept.
 var (
 	quoteOpening = textutil.LazyRegexp("^(?:[Ww]ith |[Ff]or )?((?:`[^`]+`(?: \\([^)]*\\))?(?:, or |, | or )?)+)(: |, )")
 	ifOpening    = textutil.LazyRegexp(

@@ -15,7 +15,7 @@ import (
 // A record below warning level without any mark matches no signature, unless it is a crash dump. An alternative that
 // holds only for warnings, errors or dumps gets a weak mark, since the parser passes those records anyway.
 //
-// The alarms texts are marked with event.AlarmMark. Once enough returns true for a source, signatures with one of the
+// The alarms texts are marked as warnings. Once enough returns true for a source, signatures with one of the
 // effects get weak marks too, because the cluster history keeps no more of their lines.
 func (s *Set) Prefilter(
 	alarms []string,

@@ -8,22 +8,22 @@ import (
 )
 
 // stateSymbol returns the symbol for a lane state or node role.
-func (symb *symbols) stateSymbol(s string) string {
+func (sym *symbols) stateSymbol(s string) string {
 	switch s {
 	case "leader":
-		return symb.leader
+		return sym.leader
 	case "follower", "up", "running":
-		return symb.follower
+		return sym.follower
 	case "cut":
-		return symb.disconnected
+		return sym.disconnected
 	case "candidate", "waiting", "starting", "seeking":
-		return symb.candidate
+		return sym.candidate
 	case "stopped", "gone", "down":
-		return symb.down
+		return sym.down
 	case "unseen", "":
-		return symb.silent
+		return sym.silent
 	}
-	return symb.running
+	return sym.running
 }
 
 func (s *styles) stateStyle(state string) func(...string) string {

@@ -10,7 +10,7 @@ import (
 	"zlog/internal/event"
 )
 
-// jobKind identifies which scan a jobMsg belongs to.
+// jobKind identifies which scan a scanProgressMsg belongs to.
 type jobKind int
 
 const (
@@ -18,7 +18,7 @@ const (
 	jobSearch
 )
 
-// scanJob is a background scan of the log. Its results are cumulative: each jobMsg replaces the previous one.
+// scanJob is a background scan of the log. Its results are cumulative: each scanProgressMsg replaces the previous one.
 type scanJob struct {
 	ids         []uint32 // matches so far, in log order
 	done, total int64

@@ -21,11 +21,11 @@ type search struct {
 }
 
 // highlightMatches highlights the matches in text, which must not be styled yet.
-func (sear *search) highlightMatches(m *Model, text string) string {
-	if sear.query.highlight == nil {
+func (srch *search) highlightMatches(m *Model, text string) string {
+	if srch.query.highlight == nil {
 		return text
 	}
-	return sear.query.highlight.ReplaceAllStringFunc(text, func(s string) string {
+	return srch.query.highlight.ReplaceAllStringFunc(text, func(s string) string {
 		if s == "" {
 			return ""
 		}
@@ -35,11 +35,11 @@ func (sear *search) highlightMatches(m *Model, text string) string {
 
 // highlightRow highlights the matches in text. If the match is not visible, because the row truncates or omits that
 // part of the raw line, it appends an excerpt of raw that contains the match.
-func (sear *search) highlightRow(m *Model, text, raw string, room int) string {
-	if sear.query.highlight == nil || sear.query.highlight.MatchString(text) {
-		return sear.highlightMatches(m, text)
+func (srch *search) highlightRow(m *Model, text, raw string, room int) string {
+	if srch.query.highlight == nil || srch.query.highlight.MatchString(text) {
+		return srch.highlightMatches(m, text)
 	}
-	at := sear.query.highlight.FindStringIndex(raw)
+	at := srch.query.highlight.FindStringIndex(raw)
 	if at == nil || at[0] == at[1] {
 		return text
 	}
@@ -53,17 +53,17 @@ func (sear *search) highlightRow(m *Model, text, raw string, room int) string {
 		b++
 	}
 	piece := truncate("  "+m.symbols.ellipsis+sanitize(raw[a:b])+m.symbols.ellipsis, room)
-	return sear.highlightMatches(m, truncate(text, room-width(piece))+piece)
+	return srch.highlightMatches(m, truncate(text, room-width(piece))+piece)
 }
 
 // highlightCursorRow renders text in the cursor style, with the matches highlighted.
-func (sear *search) highlightCursorRow(m *Model, text string) string {
-	if sear.query.highlight == nil {
+func (srch *search) highlightCursorRow(m *Model, text string) string {
+	if srch.query.highlight == nil {
 		return m.styles.cursor.Render(text)
 	}
 	var b strings.Builder
 	at := 0
-	for _, hit := range sear.query.highlight.FindAllStringIndex(text, -1) {
+	for _, hit := range srch.query.highlight.FindAllStringIndex(text, -1) {
 		if hit[0] < hit[1] {
 			b.WriteString(m.styles.cursor.Render(text[at:hit[0]]) + m.styles.hit.Render(text[hit[0]:hit[1]]))
 			at = hit[1]

@@ -96,11 +96,11 @@ func newSymbols(ascii bool) *symbols {
 }
 
 // verticalState returns the symbol for state s in the Log page's gutter, where lanes run from top to bottom.
-func (symb *symbols) verticalState(s string) string {
-	if s == "up" && symb.follower == "━" {
-		return symb.verticalBar
+func (sym *symbols) verticalState(s string) string {
+	if s == "up" && sym.follower == "━" {
+		return sym.verticalBar
 	}
-	return symb.stateSymbol(s)
+	return sym.stateSymbol(s)
 }
 
 // levelSymbol returns the symbol and style for a log level.
@@ -134,16 +134,16 @@ func (m *Model) statusSymbol(a summary.Status) (string, func(...string) string) 
 	return m.symbols.unclear, m.styles.warning.Bold(true).Render
 }
 
-func (symb *symbols) severity(v diagnosis.Severity) string {
+func (sym *symbols) severity(v diagnosis.Severity) string {
 	switch v {
 	case diagnosis.Critical:
-		return symb.critical
+		return sym.critical
 	case diagnosis.Error:
-		return symb.failure
+		return sym.failure
 	case diagnosis.Warning:
-		return symb.warning
+		return sym.warning
 	}
-	return symb.info
+	return sym.info
 }
 
 // toASCII transliterates s if the terminal is limited to ASCII. A character without a substitute becomes one ? per

@@ -9,8 +9,6 @@ package analysis
 import (
 	"context"
 	"slices"
-	"sync"
-	"time"
 
 	"zlog/internal/cluster"
 	"zlog/internal/diagnosis"
@@ -81,7 +79,7 @@ func (a *Analyzer) analyze(
 	ctx context.Context, sources []*parser.Source, unusable []diagnosis.Source,
 ) (*Outcome, error) {
 	r := a.NewSession()
-	r.Options.Near = sync.OnceValue(func() time.Time { return firstTimestampWithYear(ctx, sources, a.Limits) })
+	r.Options.Near = yearReference(ctx, sources, a.Limits)
 	var rec smallInputRecorder
 	all := slices.Concat(unusable, r.readAll(ctx, sources, &rec))
 	if err := ctx.Err(); err != nil {

@@ -25,7 +25,8 @@ func (a *Analyzer) newFilter(aliases map[string]string, since, until time.Time) 
 
 // selects reports whether a finding passes --only, --skip and --node.
 func (f *filter) selects(d *diagnosis.Diagnosis) bool {
-	return isSelected(d.ID, f.Only, f.Skip) && (f.Node == "" || slices.Contains(d.Nodes, cmp.Or(f.aliases[f.Node], f.Node)))
+	return isSelected(d.ID, f.Only, f.Skip) &&
+		(f.Node == "" || slices.Contains(d.Nodes, cmp.Or(f.aliases[f.Node], f.Node)))
 }
 
 // applyTimeRange removes the findings that --since and --until exclude.

@@ -17,7 +17,8 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	sess.connections.Attach(history)
 	unknown := sess.unknown.Groups(history.NodeOf)
 	res := &diagnosis.Result{
-		Schema: diagnosis.Schema, Sources: all, Nodes: history.View().Nodes, Unrecognized: sess.listUnrecognized(unknown),
+		Schema: diagnosis.Schema, Sources: all, Nodes: history.View().Nodes,
+		Unrecognized: sess.listUnrecognized(unknown),
 		Zlog: diagnosis.Tool{Version: a.Version, Rules: diagnosis.Rules{
 			Files: a.Rules.Files, Signatures: len(a.Rules.Signatures), Diagnoses: len(a.Rules.Diagnoses),
 		}},
@@ -49,7 +50,8 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	return out
 }
 
-// listUnrecognized returns the groups of unknown messages for a report, each with its underlying error if that is known.
+// listUnrecognized returns the groups of unknown messages for a report, each with its underlying error if that is
+// known.
 func (sess *Session) listUnrecognized(groups []rules.UnknownGroup) []diagnosis.Unknown {
 	list := []diagnosis.Unknown{}
 	for _, g := range groups {
@@ -63,7 +65,8 @@ func (sess *Session) listUnrecognized(groups []rules.UnknownGroup) []diagnosis.U
 	}
 	if n := sess.unknown.Lost(); n > 0 {
 		list = append(list,
-			diagnosis.Unknown{Template: "(more templates than are kept)", Level: "warning", Count: n, Nodes: []string{}})
+			diagnosis.Unknown{Template: "(more templates than are kept)", Level: "warning", Count: n,
+				Nodes: []string{}})
 	}
 	return list
 }

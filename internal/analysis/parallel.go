@@ -53,7 +53,9 @@ type worker struct {
 }
 
 // readAll reads the sources into sess and returns their statistics, in order. It stops early if ctx is canceled.
-func (sess *Session) readAll(ctx context.Context, sources []*parser.Source, rec *smallInputRecorder) []diagnosis.Source {
+func (sess *Session) readAll(
+	ctx context.Context, sources []*parser.Source, rec *smallInputRecorder,
+) []diagnosis.Source {
 	queue := make(chan *readJob, readWindow)
 	var workers sync.WaitGroup
 	for range min(runtime.GOMAXPROCS(0), readWindow, len(sources)) {

@@ -32,9 +32,7 @@ func (sess *Session) buildScopes(
 				return here
 			})
 			s := sess.newScope(p.History, p.Sources, p.View(), own)
-			if s.Cluster, s.ClusterID = p.Name, p.ID; p.Name == "" {
-				s.Excerpt, s.WarningsOnly = whole.Excerpt, whole.WarningsOnly
-			}
+			s.Cluster, s.ClusterID = p.Name, p.ID
 			scopes = append(scopes, s)
 		}
 		rest := sess.newScope(history, all, cluster.View{Facts: history.CrossClusterFacts(), Nodes: whole.Nodes}, dials)
@@ -51,7 +49,9 @@ func (sess *Session) buildScopes(
 	return scopes, whole
 }
 
-func (sess *Session) newScope(h *cluster.History, sources []diagnosis.Source, v cluster.View, dials []*event.Match) *finding.Scope {
+func (sess *Session) newScope(
+	h *cluster.History, sources []diagnosis.Source, v cluster.View, dials []*event.Match,
+) *finding.Scope {
 	return &finding.Scope{
 		Logs: solve.NewLogs(sess.analyzer.Rules, solve.Input{
 			Matches: v.Matches, Facts: slices.Concat(v.Facts, dials), Nodes: v.Nodes,

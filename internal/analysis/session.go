@@ -31,10 +31,11 @@ type Session struct {
 	unknown     *rules.Unknowns
 	network     *dial.Network
 	connections cluster.Connections
-	warnings    map[string]int          // number of warning, error and crash records, by source
-	unfiltered  bool                    // a service manager's routine line shows that the input was not filtered by level
-	pasted      map[event.Position]bool // see finding.Scope
-	trusted     *Session                // receives the same events, but uses TrustedRules; nil if those are not set
+	warnings    map[string]int // number of warning, error and crash records, by source
+	// a service manager's routine line shows that the input was not filtered by level
+	unfiltered bool
+	pasted     map[event.Position]bool // see finding.Scope
+	trusted    *Session                // receives the same events, but uses TrustedRules; nil if those are not set
 
 	evidence        *evidence.Set
 	evidenceSources []diagnosis.Source

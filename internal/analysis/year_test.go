@@ -33,7 +33,7 @@ Jan  1 00:00:01 laptop ziti-edge-tunnel[71]: (71)[        2.000]    INFO ziti-sd
 		if len(errs) > 0 || len(sources) != 2 {
 			t.Fatal(errs, len(sources))
 		}
-		near := func() time.Time { return firstTimestampWithYear(context.Background(), sources, parser.DefaultLimits()) }
+		near := yearReference(context.Background(), sources, parser.DefaultLimits())
 		var got []string
 		for _, src := range sources {
 			src.Read(context.Background(), parser.Options{Near: near, IncludeUnstructured: true}, func(e *event.Event) {

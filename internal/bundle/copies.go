@@ -225,7 +225,7 @@ func checkOverwrite(sources []*parser.Source, names map[string][]string, dir str
 	return nil
 }
 
-// knownCopies returns the names listed in dir's CopiesFile.
+// knownCopies returns the names listed in dir's CopyIndexFile.
 func knownCopies(dir string) []string {
 	data, err := fileio.ReadText(filepath.Join(dir, CopyIndexFile), maxConfigBytes)
 	if err != nil {
@@ -234,7 +234,7 @@ func knownCopies(dir string) []string {
 	return strings.Split(string(data), "\n")
 }
 
-// recordCopies adds names to dir's CopiesFile.
+// recordCopies adds names to dir's CopyIndexFile.
 func recordCopies(dir string, names map[string][]string) error {
 	all := knownCopies(dir)
 	for _, list := range names {

@@ -170,7 +170,8 @@ func (hist *History) addApplyDisagreementFacts() {
 				reported[n.Name] = true
 				captures := fields("index", strconv.Itoa(int(a.index)), "other", n.Name,
 					"error", fs[0].m.Capture("error"))
-				hist.addFact("apply-disagreement", fs[0].node.Name, event.Later(fs[0].m.At, a.at().Add(-n.Offset)), captures,
+				hist.addFact("apply-disagreement", fs[0].node.Name, event.Later(fs[0].m.At, a.at().Add(-n.Offset)),
+					captures,
 					fs[0].m)
 			}
 		}

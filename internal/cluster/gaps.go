@@ -133,7 +133,8 @@ func mergeGaps(gs []gap) []gap {
 	var out []gap
 	for _, g := range gs {
 		if k := len(out) - 1; k >= 0 && !g.from.After(out[k].to) {
-			out[k].to, out[k].missingEntries = event.Later(out[k].to, g.to), max(out[k].missingEntries, g.missingEntries)
+			out[k].to, out[k].missingEntries = event.Later(out[k].to, g.to),
+				max(out[k].missingEntries, g.missingEntries)
 			if out[k].peerEvidence == nil {
 				out[k].peerEvidence = g.peerEvidence
 			}
@@ -247,7 +248,8 @@ func (hist *History) gapsFromUnloggedConnections(n *Node) []gap {
 	var out []gap
 	for _, m := range hist.mentionsOf(n) {
 		if m.Effect != effect.PeerConnected || len(out) >= maxGaps || hist.findNode(m.Capture("peer"), "") != n ||
-			!clocksComparable(hist.node(m.Node), n) || m.Capture("address") != n.Address || hist.hasConcurrentDuplicate(n) {
+			!clocksComparable(hist.node(m.Node), n) || m.Capture("address") != n.Address ||
+			hist.hasConcurrentDuplicate(n) {
 			continue
 		}
 		from, to := m.At.Add(-2*time.Second), m.At.Add(2*time.Second)

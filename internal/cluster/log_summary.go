@@ -211,7 +211,8 @@ const minConcurrentOverlap = 10 * time.Second
 // isConcurrentWith reports whether two processes wrote the logs at the same time. A separate Raft log does not count as
 // another process.
 func (l *logSummary) isConcurrentWith(o *logSummary) bool {
-	return l.isMainLog && o.isMainLog && minTime(l.last, o.last).Sub(event.Later(l.first, o.first)) > minConcurrentOverlap
+	return l.isMainLog && o.isMainLog &&
+		minTime(l.last, o.last).Sub(event.Later(l.first, o.first)) > minConcurrentOverlap
 }
 
 // indexRegressesIn reports whether o starts after l ends but has a shorter Raft log.

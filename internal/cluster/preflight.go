@@ -22,7 +22,8 @@ func (hist *History) Preflight(candidate string) (joiner string, checks []diagno
 	return j.Name, []diagnosis.Check{
 		hist.checkUninitialized(j, members), checkIDs(j, members), hist.checkClusterIDs(j, members),
 		checkVersions(j, members),
-		hist.checkAddress(j, members), hist.checkCertificates(j), hist.checkHealth(members), hist.checkLogsComplete(j, members),
+		hist.checkAddress(j, members), hist.checkCertificates(j), hist.checkHealth(members),
+		hist.checkLogsComplete(j, members),
 	}
 }
 

@@ -39,7 +39,8 @@ func (hist *History) addRemovedRunningFacts() {
 	}
 	for _, n := range hist.Nodes {
 		m, r := last[n.ID], lastLifetime(n)
-		if m == nil || n.ID == "" || r == nil || !isRemoval(m) && !hist.usesMemberLists || hist.hasConcurrentDuplicate(n) {
+		if m == nil || n.ID == "" || r == nil || !isRemoval(m) && !hist.usesMemberLists ||
+			hist.hasConcurrentDuplicate(n) {
 			continue
 		}
 		if r.From.After(m.At) && r.Blank != nil || r.To.Sub(event.Later(m.At, r.From)) < removedGrace ||

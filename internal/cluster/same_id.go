@@ -26,10 +26,12 @@ func (hist *History) hasConcurrentDuplicate(n *Node) bool {
 func (hist *History) addSameIDFacts() {
 	for _, a := range hist.Nodes {
 		for _, b := range hist.index.allByID[a.ID] {
-			if a.ID == "" || hist.index.rank[b] <= hist.index.rank[a] || !a.First.Before(b.Last) || !b.First.Before(a.Last) {
+			if a.ID == "" || hist.index.rank[b] <= hist.index.rank[a] || !a.First.Before(b.Last) ||
+				!b.First.Before(a.Last) {
 				continue
 			}
-			x, y := hist.configuredID(a), hist.configuredID(b) // 1.3 and earlier log a name, which two members may share
+			// 1.3 and earlier log a name, which two members may share
+			x, y := hist.configuredID(a), hist.configuredID(b)
 			if x == y && x != "" || a.Address == b.Address {
 				older, newer := a, b
 				if b.First.Before(a.First) {
@@ -68,7 +70,8 @@ func (hist *History) addReplacementFacts() {
 			if old := hist.findNode("", r.address); old != nil && old.ID == id && restartedRecently(old, m.At) {
 				name = "address-changed"
 			}
-			hist.addFact(name, m.Node, m.At, fields("member", id, "old", r.address, "new", m.Capture("address")), m, r.m)
+			hist.addFact(name, m.Node, m.At, fields("member", id, "old", r.address, "new", m.Capture("address")), m,
+				r.m)
 		}
 		for _, sv := range parseServers(m.Capture("servers")) {
 			addresses[sv.id] = sv.address

@@ -47,7 +47,7 @@ func (hist *History) addStuckStartFacts(n *Node) {
 	}
 }
 
-// logContinuesWithoutExit reports whether the log continues for more than stuckAfter past the startup line
+// logContinuesWithoutExit reports whether the log continues for more than maxStorageOpenDelay past the startup line
 // n.matches[i], although the previous process had not logged an exit. That process must be clustered, because a
 // standalone controller does not log opening its storage.
 func (n *Node) logContinuesWithoutExit(i int) bool {

@@ -53,7 +53,8 @@ func Run(in Input, r *diagnosis.Result) {
 		judged, brief := judge.Run(s, listed[i])
 		r.Interruptions = r.Interruptions.Merge(brief)
 		doubts = append(doubts, finding.OfKind(judged, finding.Doubt)...)
-		all = append(all, slices.DeleteFunc(judged, func(c *finding.Candidate) bool { return c.Kind == finding.Doubt })...)
+		all = append(all,
+			slices.DeleteFunc(judged, func(c *finding.Candidate) bool { return c.Kind == finding.Doubt })...)
 	}
 	judge.Checks(checks)
 

@@ -32,7 +32,7 @@ func TestRelations(t *testing.T) {
 		{"a symptom of a dependency, and its own symptom", []string{"refused 1h 2h 1m", "call-failed 1h30m30s", "code 1h30m30s"},
 			"refused over 1h-2h; call-failed unknown 1h30m30s <refused; code unknown 1h30m30s <refused"},
 		{"the same symptom later", []string{"refused 1h 2h 1m", "call-failed 9h"}, "call-failed ongoing 9h; refused over 1h-2h"},
-		{"a crash is reported once", []string{"crashed 9h"}, "crash unknown 9h"},
+		{"a crash is reported once", []string{"crashed 9h"}, "crash ongoing 9h"},
 		{"a rule that recovered within its limit is routine", []string{"stalled 1h", "flowing 1h2m"}, "stall over 1h-1h2m routine"},
 		{"a rule that exceeded its limit is a problem", []string{"stalled 1h", "flowing 2h"}, "stall over 1h-2h"},
 	} {

@@ -57,7 +57,7 @@ func (n *Network) ServiceReport(service string) *diagnosis.Dial {
 }
 
 // suggestOrResetIfUnknown reports whether the input mentions d's service. If it does not but has a similar name, the
-// user probably meant that one: checkName returns it as suggestion and resets d, discarding conclusions drawn from the
+// user probably meant that one: it is returned as suggestion, and d is reset, discarding conclusions drawn from the
 // absence of the service.
 func (n *Network) suggestOrResetIfUnknown(d *Dial) (suggestion string, known bool) {
 	services := n.knownServices()

@@ -15,6 +15,7 @@ import (
 type link struct {
 	from, to string
 	outages  []*linkOutage
+	ups      map[string][]time.Time // by source, when the link was established
 }
 
 // linkOutage is an outage of a link, as one log reports it.
@@ -43,7 +44,7 @@ func (n *Network) addLink(l *processLog, m *event.Match) {
 		if len(n.links) >= maxLinks {
 			return
 		}
-		k = &link{}
+		k = &link{ups: map[string][]time.Time{}}
 		n.links[n.intern(id)] = k
 	}
 	last := k.lastOutage(m.Source)
@@ -53,11 +54,8 @@ func (n *Network) addLink(l *processLog, m *event.Match) {
 			k.from, k.to = cmp.Or(n.intern(m.Capture("router")), l.router), cmp.Or(n.intern(m.Capture("to")), l.router)
 			n.linksByRouters[k.pair()] = append(n.linksByRouters[k.pair()], k)
 		}
-		for _, other := range n.linksByRouters[k.pair()] { // any link between the two routers ends the outage
-			if d := other.lastOutage(m.Source); d != nil && d.until.IsZero() {
-				d.until = m.Time
-			}
-		}
+		ups := append(k.ups[m.Source], m.Time)
+		k.ups[n.intern(m.Source)] = ups[max(0, len(ups)-2*maxOutagesPerLink):]
 	case m.Capture("cut") != "":
 		if last != nil {
 			last.droppedCircuits++
@@ -67,6 +65,20 @@ func (n *Network) addLink(l *processLog, m *event.Match) {
 		k.outages = append(k.outages, &linkOutage{at: m.Time, match: n.keeper.Clone(m)})
 		if len(k.outages) > 2*maxOutagesPerLink {
 			k.outages = slices.Clone(k.outages[maxOutagesPerLink:])
+		}
+	}
+}
+
+// findRecoveries ends each outage of a link when the same log next reports any link between the two routers.
+func (n *Network) findRecoveries(k *link) {
+	for _, d := range k.outages {
+		d.until = time.Time{}
+		for _, other := range n.linksByRouters[k.pair()] {
+			ups := other.ups[d.match.Source]
+			i, _ := slices.BinarySearchFunc(ups, d.at, time.Time.Compare)
+			if i < len(ups) && (d.until.IsZero() || ups[i].Before(d.until)) {
+				d.until = ups[i]
+			}
 		}
 	}
 }
@@ -103,6 +115,7 @@ func (n *Network) LinkOutageFacts(logs NodeResolver) []*event.Match {
 	for _, id := range slices.Sorted(maps.Keys(n.links)) {
 		k := n.links[id]
 		all := k.distinctOutages()
+		n.findRecoveries(k)
 		if from := flappingStart(all); from >= 0 {
 			if f := n.linkFact("link-unsteady", logs, k, all[from:]); logs.End(f.Node).Sub(f.LastAt) <= maxIncidentAge {
 				out = append(out, f)

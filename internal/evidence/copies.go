@@ -10,9 +10,9 @@ import (
 //
 //	config.yml.old    config.yml~    config.yml.20260504120000.old    config.bak.yml    config.yml.rpmsave
 var backupMark = textutil.LazyRegexp(`(?i)(?:(\.ya?ml)(?:[-_.]\d[\dT:Z._-]{5,})?` +
-	`(?:[-_.]?` + backupWord + `[\d._-]*|\.?~[\d~]*)*|[-_.]` + backupWord + `\d*(\.ya?ml))$`)
+	`(?:[-_.]?` + backupSuffix + `[\d._-]*|\.?~[\d~]*)*|[-_.]` + backupSuffix + `\d*(\.ya?ml))$`)
 
-const backupWord = `(?:old|bak|backup|orig|save|dpkg-[a-z]+|rpmsave|rpmnew)`
+const backupSuffix = `(?:old|bak|backup|orig|save|dpkg-[a-z]+|rpmsave|rpmnew)`
 
 // originalName returns the name of the configuration of which a file is a backup, or else the file's own name.
 func originalName(name string) string { return backupMark().ReplaceAllString(name, "$1$2") }

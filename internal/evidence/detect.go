@@ -51,7 +51,8 @@ var (
 	// -----BEGIN EC PRIVATE KEY-----
 	pemHeader = textutil.LazyRegexp(`(?m)^[ \t]*-----BEGIN ([A-Z0-9 ]*(?:CERTIFICATE|PRIVATE KEY))-----`)
 	// The lines that openssl writes before a PEM block.
-	pemPreamble   = textutil.LazyRegexp(`^(?:-----BEGIN |Certificate:$|Bag Attributes|subject=|issuer=|CONNECTED\(|depth=)`)
+	pemPreamble = textutil.LazyRegexp(
+		`^(?:-----BEGIN |Certificate:$|Bag Attributes|subject=|issuer=|CONNECTED\(|depth=)`)
 	configVersion = textutil.LazyRegexp(`(?m)^["']?v["']?: *["']?\d`)
 	configSection = textutil.LazyRegexp(`(?m)^(identity|ctrl):`)
 	// The same, anywhere in a line.

@@ -186,7 +186,8 @@ func (a *aliaser) lists(s *reducedSet) {
 	}
 }
 
-var plainAddress = textutil.LazyRegexp(`^((?:tls|tcp|dtls|wss|ws|udp|transwarp|transwarptls):)?(?:\[[^\]]*\]|[^:]+)(:\d+)$`)
+var plainAddress = textutil.LazyRegexp(
+	`^((?:tls|tcp|dtls|wss|ws|udp|transwarp|transwarptls):)?(?:\[[^\]]*\]|[^:]+)(:\d+)$`)
 
 // address replaces the host in an address such as tls:host:6262.
 func (a *aliaser) address(address string) string {

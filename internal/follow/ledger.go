@@ -162,36 +162,36 @@ func (l *Ledger) CitedLines() func(source string, line int) bool {
 	return func(source string, line int) bool { return held[place{source, line}] }
 }
 
-func (inci *Incident) markOpen(d *diagnosis.Diagnosis) Event {
-	inci.Open = true
-	inci.update(d)
-	inci.Newest.Time = later(inci.Newest.Time, latestEvidenceTime(d))
+func (inc *Incident) markOpen(d *diagnosis.Diagnosis) Event {
+	inc.Open = true
+	inc.update(d)
+	inc.Newest.Time = later(inc.Newest.Time, latestEvidenceTime(d))
 	return Event{Event: Open, Diagnosis: *d}
 }
 
-// hasRecurred reports whether d has a newer line for a signature that was already evidence for inci. Lines of other
+// hasRecurred reports whether d has a newer line for a signature that was already evidence for inc. Lines of other
 // signatures are only follow-ups, such as the former leader returning after a failover.
-func (inci *Incident) hasRecurred(d *diagnosis.Diagnosis) bool {
+func (inc *Incident) hasRecurred(d *diagnosis.Diagnosis) bool {
 	showed := map[string]bool{}
-	for i := range inci.Last.Evidence {
-		showed[inci.Last.Evidence[i].Signature] = true
+	for i := range inc.Last.Evidence {
+		showed[inc.Last.Evidence[i].Signature] = true
 	}
 	for i := range d.Evidence {
 		e := &d.Evidence[i]
-		if showed[e.Signature] && later(e.Time.Time, e.Last.Time).After(inci.Newest.Time) {
+		if showed[e.Signature] && later(e.Time.Time, e.Last.Time).After(inc.Newest.Time) {
 			return true
 		}
 	}
 	return false
 }
 
-func (inci *Incident) update(d *diagnosis.Diagnosis) {
-	inci.Last, inci.CountDigits = *d, countDigits(d.Count)
+func (inc *Incident) update(d *diagnosis.Diagnosis) {
+	inc.Last, inc.CountDigits = *d, countDigits(d.Count)
 }
 
 // describeChanges describes the changes to a finding that an operator may act on. It returns "" if there are none.
-func (inci *Incident) describeChanges(d *diagnosis.Diagnosis) string {
-	was := &inci.Last
+func (inc *Incident) describeChanges(d *diagnosis.Diagnosis) string {
+	was := &inc.Last
 	var why []string
 	fresh := slices.DeleteFunc(slices.Clone(d.Nodes), func(n string) bool { return slices.Contains(was.Nodes, n) })
 	if len(fresh) > 0 {
@@ -210,7 +210,7 @@ func (inci *Incident) describeChanges(d *diagnosis.Diagnosis) string {
 			why = append(why, "no longer attributed to "+was.ExplainedBy)
 		}
 	}
-	if countDigits(d.Count) > inci.CountDigits {
+	if countDigits(d.Count) > inc.CountDigits {
 		why = append(why, "ongoing, seen "+textutil.Thousands(d.Count)+" times")
 	}
 	return strings.Join(why, "; ")

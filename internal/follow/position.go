@@ -106,7 +106,7 @@ func (set *sourceSet) findRestored(src *source) int {
 }
 
 // renameRotated handles a new file that has the name of a restored one: the old file was rotated while zlog was not
-// running. Its remaining lines are read when it is opened under its new name, or by finishRestored.
+// running. Its remaining lines are read when it is opened under its new name, or by drainUnfollowedFiles.
 func (set *sourceSet) renameRotated(name string) {
 	for _, p := range set.restored {
 		if p.Pipe || p.Summary.Name != name {

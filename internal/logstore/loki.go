@@ -182,24 +182,25 @@ func (lo *loki) queryRange(
 	reset func(),
 	visit func(node string, at gjson.Result, text string) error,
 ) error {
-	return lo.c.doJSON(ctx, request{path: lokiAPIPrefix + "query_range", form: form}, func(response gjson.Result) error {
-		reset()
-		if s := response.Get("status").String(); s != "success" {
-			return fmt.Errorf("%w: status %s", errIncomplete, sanitize(s))
-		}
-		for _, s := range response.Get("data.result").Array() {
-			label := escapeGJSON(sel.Label)
-			node := internNodeName(cmp.Or(s.Get("stream."+label).String(), s.Get("metric."+label).String()))
-			for _, v := range s.Get("values").Array() {
-				pair := v.Array()
-				if len(pair) < 2 {
-					return wrapIncomplete(fmt.Errorf("entry without timestamp and line: %s", v.Raw))
-				}
-				if err := visit(node, pair[0], pair[1].String()); err != nil {
-					return wrapIncomplete(err)
+	return lo.c.doJSON(ctx, request{path: lokiAPIPrefix + "query_range", form: form},
+		func(response gjson.Result) error {
+			reset()
+			if s := response.Get("status").String(); s != "success" {
+				return fmt.Errorf("%w: status %s", errIncomplete, sanitize(s))
+			}
+			for _, s := range response.Get("data.result").Array() {
+				label := escapeGJSON(sel.Label)
+				node := internNodeName(cmp.Or(s.Get("stream."+label).String(), s.Get("metric."+label).String()))
+				for _, v := range s.Get("values").Array() {
+					pair := v.Array()
+					if len(pair) < 2 {
+						return wrapIncomplete(fmt.Errorf("entry without timestamp and line: %s", v.Raw))
+					}
+					if err := visit(node, pair[0], pair[1].String()); err != nil {
+						return wrapIncomplete(err)
+					}
 				}
 			}
-		}
-		return nil
-	})
+			return nil
+		})
 }

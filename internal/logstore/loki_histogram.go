@@ -145,7 +145,8 @@ func (lo *loki) clipToSpan(ctx context.Context, sel Selection, all []Bucket) ([]
 			within := Span{b.First.Add(-time.Microsecond), sel.Span.To}
 			for _, p := range slices.Backward(splitSpan(within, lokiMaxSpan)) {
 				var err error
-				if last, _, err = lo.fetchPage(ctx, sel, p.From.UnixNano(), p.To.UnixNano(), 1, "backward"); err != nil {
+				if last, _,
+					err = lo.fetchPage(ctx, sel, p.From.UnixNano(), p.To.UnixNano(), 1, "backward"); err != nil {
 					return nil, err
 				}
 				if len(last) > 0 {

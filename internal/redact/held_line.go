@@ -15,7 +15,7 @@ func (r *Redactor) NewStream() *Stream {
 	return &Stream{r: r, partials: map[string]partialRecord{}}
 }
 
-// SaveForRedaction saves the next line of the stream for a later call to RedactHeld.
+// SaveForRedaction saves the next line of the stream for a later call to RedactSaved.
 func (s *Stream) SaveForRedaction(line []byte) *SavedLine {
 	h := &SavedLine{}
 	if s.r.mode == Off {

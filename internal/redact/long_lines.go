@@ -108,7 +108,7 @@ func (l *sortedValueList) hasProperPrefix(s string) bool {
 // maxMapValueBytes is the length above which a value is abbreviated in the redaction map.
 const maxMapValueBytes = 4 << 10
 
-// abbreviate returns value unchanged if it is at most maxValueBytes long, and otherwise its start, length and hash.
+// abbreviate returns value unchanged if it is at most maxMapValueBytes long, and otherwise its start, length and hash.
 func abbreviate(value string) string {
 	if len(value) <= maxMapValueBytes {
 		return value

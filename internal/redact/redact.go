@@ -33,7 +33,7 @@ type Redactor struct {
 	out             []byte                // output buffer
 	textCache       resultCache           // cache of redactOnce
 	cacheBudget     int                   // bytes that the caches may still use
-	recentHashes    [1 << 14]uint32       // hashes for seenBefore
+	recentHashes    [1 << 14]uint32       // hashes for testAndMarkSeen
 	cacheGeneration int                   // number of calls to clearCaches
 	pendingCounts   []Class               // replacements not yet added to a stream's counts
 	numNoted        int                   // number of calls to noteUnknownWord
@@ -48,8 +48,8 @@ type Redactor struct {
 	workers         []*Redactor
 	workerState
 
-	secretsPass  bool        // withoutSecrets has lowered mode temporarily
-	secretsCache resultCache // the counterpart of textCache for withoutSecrets
+	secretsPass  bool        // redactSecretsOnly has lowered mode temporarily
+	secretsCache resultCache // the counterpart of textCache for redactSecretsOnly
 	keyCache     keyCache    // cache of lookupKey
 	jsonBuf      []byte      // reused by redactEmbeddedJSON
 }

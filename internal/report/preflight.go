@@ -44,7 +44,8 @@ func Preflight(w io.Writer, r *diagnosis.Preflight, o TextOptions) error {
 		}
 		p.wrapped(marks[c.State], text, plain)
 		for _, step := range c.Steps {
-			repeated := slices.ContainsFunc(steps, func(s diagnosis.Step) bool { return s.Instruction() == step.Instruction() })
+			repeated := slices.ContainsFunc(steps,
+				func(s diagnosis.Step) bool { return s.Instruction() == step.Instruction() })
 			if !repeated && (problems == 0 || c.State == diagnosis.CheckProblem) {
 				steps = append(steps, step)
 			}

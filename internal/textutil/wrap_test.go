@@ -53,7 +53,7 @@ func TestClip(t *testing.T) {
 	for _, c := range []struct {
 		in         string
 		width      int
-		right, cut string // Clip, clipLeft
+		right, cut string // Clip, ClipLeft
 	}{
 		{"abc", 3, "abc", "abc"},
 		{"abcdef", 3, "ab…", "…ef"},

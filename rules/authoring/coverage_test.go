@@ -10,7 +10,7 @@ import (
 
 func load(t *testing.T, text string) *rules.Set {
 	t.Helper()
-	set, err := rules.Load([]rules.File{{Name: "a.yaml", Text: text, Builtin: true}}, nil)
+	set, err := rules.Load([]rules.File{{Name: "a.yaml", Text: text}}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -293,7 +293,8 @@ func (er *exportedRule) dropUnsupported(e *Options, lang language) (lost Losses,
 		}
 	}
 	if e.To == "sigma" && er.minNodes > 1 && er.minMatches > er.minNodes {
-		lost = append(lost, er.newLoss(fmt.Sprintf("%d times", er.minMatches), "Sigma counts events or nodes, not both"))
+		lost = append(lost,
+			er.newLoss(fmt.Sprintf("%d times", er.minMatches), "Sigma counts events or nodes, not both"))
 		er.minMatches = er.minNodes
 	}
 	return lost, true

@@ -27,35 +27,35 @@ type File struct {
 	chunks      []uint32
 	inLineOrder bool // the records were added in line order
 	sourceLines []uint32
-	reversed    bool  // sourceLines is descending; see MarkReversed
+	reversed    bool  // sourceLines is descending; see RenumberReversed
 	lastTime    int64 // timestamp of the last record
 }
 
 // Open adds the log file at path to the index. The parser must read it through Reader, which records line offsets.
-func (inde *Index) Open(source, path string) (*File, error) {
+func (idx *Index) Open(source, path string) (*File, error) {
 	f, err := os.Open(path)
 	if err != nil {
 		return nil, err
 	}
-	return inde.add(&File{source: source, file: f, owned: true, checkpoints: []int64{0}}), nil
+	return idx.add(&File{source: source, file: f, owned: true, checkpoints: []int64{0}}), nil
 }
 
 // AddGrowing adds a log that is being appended to f. The caller must close f after closing the index.
-func (inde *Index) AddGrowing(source string, f *os.File) *File {
-	return inde.add(&File{source: source, file: f, checkpoints: []int64{0}})
+func (idx *Index) AddGrowing(source string, f *os.File) *File {
+	return idx.add(&File{source: source, file: f, checkpoints: []int64{0}})
 }
 
 // AddSpooled adds a source, such as an archive member, whose records are copied to spool starting at offset start. The
 // caller owns spool. Only the returned File may write to it until the next source is added.
-func (inde *Index) AddSpooled(source string, spool *os.File, start int64) *File {
-	return inde.add(&File{source: source, file: spool, checkpoints: []int64{start}, end: start, sourceLines: []uint32{}})
+func (idx *Index) AddSpooled(source string, spool *os.File, start int64) *File {
+	return idx.add(&File{source: source, file: spool, checkpoints: []int64{start}, end: start, sourceLines: []uint32{}})
 }
 
-func (inde *Index) add(f *File) *File {
-	inde.mu.Lock()
-	defer inde.mu.Unlock()
-	f.index, f.number, f.inLineOrder, f.lastTime = inde, len(inde.files), true, noTime
-	inde.files = append(inde.files, f)
+func (idx *Index) add(f *File) *File {
+	idx.mu.Lock()
+	defer idx.mu.Unlock()
+	f.index, f.number, f.inLineOrder, f.lastTime = idx, len(idx.files), true, noTime
+	idx.files = append(idx.files, f)
 	return f
 }
 
@@ -210,10 +210,10 @@ func (f *File) recordAtLine(line uint32) int {
 
 // RenumberReversed renumbers the lines of a spooled source that was read from its end, so that they match the original
 // file. lines is the file's total number of lines.
-func (inde *Index) RenumberReversed(source string, lines int) {
-	inde.mu.Lock()
-	defer inde.mu.Unlock()
-	for _, f := range inde.files {
+func (idx *Index) RenumberReversed(source string, lines int) {
+	idx.mu.Lock()
+	defer idx.mu.Unlock()
+	for _, f := range idx.files {
 		if f.source == source && f.sourceLines != nil && !f.reversed {
 			f.reversed = true
 			for i := range f.sourceLines {
@@ -224,10 +224,10 @@ func (inde *Index) RenumberReversed(source string, lines int) {
 }
 
 // Find returns the ID of the record that contains the given line of source, and reports whether there is one.
-func (inde *Index) Find(source string, line int) (uint32, bool) {
-	inde.mu.RLock()
-	defer inde.mu.RUnlock()
-	for _, f := range inde.files {
+func (idx *Index) Find(source string, line int) (uint32, bool) {
+	idx.mu.RLock()
+	defer idx.mu.RUnlock()
+	for _, f := range idx.files {
 		if f.source != source {
 			continue
 		}

@@ -75,11 +75,11 @@ func New(parse Parse) *Index {
 }
 
 // Close closes the files that the index opened.
-func (inde *Index) Close() error {
-	inde.mu.Lock()
-	defer inde.mu.Unlock()
+func (idx *Index) Close() error {
+	idx.mu.Lock()
+	defer idx.mu.Unlock()
 	var first error
-	for _, f := range inde.files {
+	for _, f := range idx.files {
 		if err := f.close(); err != nil && first == nil {
 			first = err
 		}
@@ -88,51 +88,51 @@ func (inde *Index) Close() error {
 }
 
 // SetClock sets the function that returns the clock offset of each stream. The order changes at the next Merge.
-func (inde *Index) SetClock(offset func(source, stream string) time.Duration) {
-	inde.mu.Lock()
-	defer inde.mu.Unlock()
-	inde.clock = offset
-	for i := range inde.writers {
-		inde.writers[i].offset = offset(inde.writers[i].source, inde.writers[i].stream).Milliseconds()
+func (idx *Index) SetClock(offset func(source, stream string) time.Duration) {
+	idx.mu.Lock()
+	defer idx.mu.Unlock()
+	idx.clock = offset
+	for i := range idx.writers {
+		idx.writers[i].offset = offset(idx.writers[i].source, idx.writers[i].stream).Milliseconds()
 	}
 }
 
-func (inde *Index) streamID(source, stream string) uint16 {
+func (idx *Index) streamID(source, stream string) uint16 {
 	k := streamKey{source, stream}
-	if n, ok := inde.writerIDs[k]; ok {
+	if n, ok := idx.writerIDs[k]; ok {
 		return n
 	}
-	if len(inde.writers) == 1<<16-1 {
+	if len(idx.writers) == 1<<16-1 {
 		return 0
 	}
 	w := streamClock{source: source, stream: stream}
-	if inde.clock != nil {
-		w.offset = inde.clock(source, stream).Milliseconds()
+	if idx.clock != nil {
+		w.offset = idx.clock(source, stream).Milliseconds()
 	}
-	inde.writers = append(inde.writers, w)
-	inde.writerIDs[k] = uint16(len(inde.writers) - 1)
-	return inde.writerIDs[k]
+	idx.writers = append(idx.writers, w)
+	idx.writerIDs[k] = uint16(len(idx.writers) - 1)
+	return idx.writerIDs[k]
 }
 
-// record returns the record with the given ID and its file. The caller must hold inde.mu.
-func (inde *Index) record(id uint32) (*File, *record) {
-	c := inde.chunks[id>>chunkBits]
+// record returns the record with the given ID and its file. The caller must hold idx.mu.
+func (idx *Index) record(id uint32) (*File, *record) {
+	c := idx.chunks[id>>chunkBits]
 	return c.file, &c.records[id&(chunkSize-1)]
 }
 
 // Head returns the parts of a record that are kept in memory: source, line, line count, stream, time and level.
-func (inde *Index) Head(id uint32) event.Event {
-	inde.mu.RLock()
-	defer inde.mu.RUnlock()
-	return inde.head(id)
+func (idx *Index) Head(id uint32) event.Event {
+	idx.mu.RLock()
+	defer idx.mu.RUnlock()
+	return idx.head(id)
 }
 
-func (inde *Index) head(id uint32) event.Event {
-	f, r := inde.record(id)
-	w := inde.writers[r.writer]
+func (idx *Index) head(id uint32) event.Event {
+	f, r := idx.record(id)
+	w := idx.writers[r.writer]
 	e := event.Event{Source: w.source, Stream: w.stream, Line: int(r.line) + 1, Lines: int(r.lines), Level: r.level}
 	if f.sourceLines != nil {
-		e.Line = int(f.sourceLines[inde.ordinal(id)])
+		e.Line = int(f.sourceLines[idx.ordinal(id)])
 	}
 	if r.at != noTime {
 		e.Time, e.Clock = time.UnixMilli(r.at).UTC(), event.ClockLocal
@@ -141,18 +141,18 @@ func (inde *Index) head(id uint32) event.Event {
 }
 
 // CorrectedTime returns a record's time on the common clock, or the zero time if it has none.
-func (inde *Index) CorrectedTime(id uint32) time.Time {
-	inde.mu.RLock()
-	defer inde.mu.RUnlock()
-	_, r := inde.record(id)
+func (idx *Index) CorrectedTime(id uint32) time.Time {
+	idx.mu.RLock()
+	defer idx.mu.RUnlock()
+	_, r := idx.record(id)
 	if r.at == noTime {
 		return time.Time{}
 	}
-	return time.UnixMilli(r.at - inde.writers[r.writer].offset).UTC()
+	return time.UnixMilli(r.at - idx.writers[r.writer].offset).UTC()
 }
 
-func (inde *Index) ordinal(id uint32) int {
-	return inde.chunks[id>>chunkBits].first + int(id&(chunkSize-1))
+func (idx *Index) ordinal(id uint32) int {
+	return idx.chunks[id>>chunkBits].first + int(id&(chunkSize-1))
 }
 
 // id returns the ID of the record with the given ordinal in f. The caller must hold the index's lock.

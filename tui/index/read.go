@@ -9,19 +9,19 @@ import (
 )
 
 // Events rereads and parses the records with the given IDs. If a record cannot be read, its message is the error.
-func (inde *Index) Events(ids []uint32) []event.Event {
+func (idx *Index) Events(ids []uint32) []event.Event {
 	out := make([]event.Event, len(ids))
 	missing := map[*File][]int{}
-	inde.mu.Lock()
+	idx.mu.Lock()
 	for i, id := range ids {
-		if e, ok := inde.cache.get(id); ok {
+		if e, ok := idx.cache.get(id); ok {
 			out[i] = e
 		} else {
-			f := inde.chunks[id>>chunkBits].file
+			f := idx.chunks[id>>chunkBits].file
 			missing[f] = append(missing[f], i)
 		}
 	}
-	inde.mu.Unlock()
+	idx.mu.Unlock()
 	for f, positions := range missing {
 		line := func(i int) int { return f.firstLineOf(ids[positions[i]]) }
 		sort.Slice(positions, func(a, b int) bool { return line(a) < line(b) })

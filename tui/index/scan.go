@@ -23,16 +23,16 @@ type Query = struct {
 // in bytes. It reads from disk only if q has Need or Match.
 //
 // Scan holds one block in memory at a time. The index may grow during a scan.
-func (inde *Index) Scan(ctx context.Context, q Query, found func(ids []uint32, done, total int64)) error {
-	inde.mu.RLock()
-	files := append([]*File{}, inde.files...)
+func (idx *Index) Scan(ctx context.Context, q Query, found func(ids []uint32, done, total int64)) error {
+	idx.mu.RLock()
+	files := append([]*File{}, idx.files...)
 	var total, done int64
 	for _, f := range files {
 		total += f.end - f.checkpoints[0]
 	}
-	inde.mu.RUnlock()
+	idx.mu.RUnlock()
 	for _, f := range files {
-		s := fileSearcher{x: inde, f: f, keep: q.Keep, need: q.Need, match: q.Match, done: done, total: total,
+		s := fileSearcher{x: idx, f: f, keep: q.Keep, need: q.Need, match: q.Match, done: done, total: total,
 			found: found}
 		if err := s.run(ctx); err != nil {
 			return err

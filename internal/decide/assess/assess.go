@@ -1,4 +1,5 @@
-// Package assess is the last stage of a decision. It holds the one function that gives a verdict, and the reason for it.
+// Package assess is the last stage of a decision. It holds the one function that gives a verdict, and the reason for
+// it.
 package assess
 
 import (
@@ -128,7 +129,8 @@ func addOpenQuestions(r *diagnosis.Result, clusters []Open) {
 // restrict returns the part of r that concerns one cluster. Limitations of the whole input concern every cluster.
 func restrict(r *diagnosis.Result, s *finding.Scope) *diagnosis.Result {
 	own := &diagnosis.Result{
-		Sources: s.Sources, Excerpt: s.Excerpt, Filters: r.Filters, Hidden: r.Hidden, NotAssessable: slices.Clip(r.NotAssessable),
+		Sources: s.Sources, Excerpt: s.Excerpt, Filters: r.Filters, Hidden: r.Hidden,
+		NotAssessable: slices.Clip(r.NotAssessable),
 	}
 	for _, d := range r.Diagnoses {
 		if d.Cluster == s.Cluster {

@@ -52,5 +52,6 @@ func attributeToBug(d *diagnosis.Diagnosis, bug *rules.Meaning, version string) 
 	addBugAndFix(d, bug.Signature.Bug, version)
 	d.Remediation = append(d.Remediation, ordinary.Remediation...)
 	other := diagnosis.AlternativeCause{Cause: ordinary.Title, Check: ordinary.EstablishedCause()}
-	d.Cause, d.Alternatives = "The same message can also have an ordinary cause.", slices.Insert(d.Alternatives, 0, other)
+	d.Cause, d.Alternatives = "The same message can also have an ordinary cause.",
+		slices.Insert(d.Alternatives, 0, other)
 }

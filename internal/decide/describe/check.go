@@ -44,7 +44,8 @@ func describeCheck(d *diagnosis.Diagnosis, c *finding.Candidate) {
 	for _, o := range c.Outcomes() {
 		for _, x := range o.Cited {
 			cited := diagnosis.Evidence{
-				Source: x.Source, Line: x.Line, Node: x.Node, Signature: "evidence:" + string(x.Kind), Text: x.Text, Count: 1,
+				Source: x.Source, Line: x.Line, Node: x.Node, Text: x.Text, Count: 1,
+				Signature: "evidence:" + string(x.Kind),
 			}
 			if len(d.Evidence) < maxEvidence && !slices.Contains(d.Evidence, cited) {
 				d.Evidence = append(d.Evidence, cited)

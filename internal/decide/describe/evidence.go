@@ -12,8 +12,8 @@ import (
 // maxEvidence limits the evidence of one finding.
 const maxEvidence = 60
 
-// buildEvidence converts lists of matches to evidence. Earlier lists take precedence if there is too much. Of many lines
-// with the same signature and node, the first three and the last are kept.
+// buildEvidence converts lists of matches to evidence. Earlier lists take precedence if there is too much. Of many
+// lines with the same signature and node, the first three and the last are kept.
 func buildEvidence(set *rules.Set, lists ...[]*event.Match) []diagnosis.Evidence {
 	out := []diagnosis.Evidence{}
 	seen := map[event.Position]bool{}

@@ -17,7 +17,8 @@ import (
 func describeRule(d *diagnosis.Diagnosis, c *finding.Candidate) {
 	rule, value := c.Rule, placeholderValues(c)
 	d.Title, d.Prevention = rule.Title, strings.TrimSpace(rule.Prevention)
-	d.Alternatives, d.References = append(d.Alternatives, rule.Alternatives.Get()...), append(d.References, rule.References...)
+	d.Alternatives = append(d.Alternatives, rule.Alternatives.Get()...)
+	d.References = append(d.References, rule.References...)
 	d.Summary = rules.Fill(cmp.Or(c.Best.Variant.Summary, rule.Summary), value)
 	d.Cause = rules.Fill(strings.TrimSpace(rule.Cause), value)
 	d.Headline = fillHeadline(c, value)

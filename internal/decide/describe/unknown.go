@@ -51,7 +51,9 @@ func describeUnknown(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagn
 
 // addPrecedingUnknown quotes the unknown warning or error that was first logged just before a signature's finding
 // began, on any node. Such a message often names the cause that the finding's own lines lack.
-func addPrecedingUnknown(d *diagnosis.Diagnosis, c *finding.Candidate, dropped []*finding.Candidate, nodes []diagnosis.Node) {
+func addPrecedingUnknown(
+	d *diagnosis.Diagnosis, c *finding.Candidate, dropped []*finding.Candidate, nodes []diagnosis.Node,
+) {
 	if c.Kind != finding.Signature || !c.IsProblem() || d.Defect != nil || rules.HasAPIError(c.Lines[0].Text) {
 		return
 	}

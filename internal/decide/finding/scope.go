@@ -26,10 +26,11 @@ type Scope struct {
 	Since     time.Time                                       // the start of the requested time range
 
 	// The quality of the input, which limits what can be concluded from it.
-	Excerpt      *diagnosis.Excerpt      // set if it is only a fragment of a log
-	WarningsOnly bool                    // it was reduced to warnings and errors, so it has no success lines
-	Blind        []diagnosis.Unassessed  // limitations that could hide a problem, such as the missing log of an unreachable member
-	Pasted       map[event.Position]bool // lines in no log format that were taken to be pasted messages
+	Excerpt      *diagnosis.Excerpt // set if it is only a fragment of a log
+	WarningsOnly bool               // it was reduced to warnings and errors, so it has no success lines
+	// limitations that could hide a problem, such as the missing log of an unreachable member
+	Blind  []diagnosis.Unassessed
+	Pasted map[event.Position]bool // lines in no log format that were taken to be pasted messages
 }
 
 // Source returns the statistics of a source, or zero values if it is unknown.

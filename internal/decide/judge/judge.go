@@ -55,7 +55,8 @@ func Checks(all []*finding.Candidate) {
 		for _, one := range append([]*finding.Candidate{c}, c.Others...) {
 			if one.Rule != nil {
 				one.Best, one.Nodes = solutions(one)[0], one.Outcome.Nodes[:1]
-				one.Severity, one.Confidence = cmp.Or(one.Best.Variant.Severity, one.Rule.Severity), one.Best.Variant.Confidence
+				one.Severity = cmp.Or(one.Best.Variant.Severity, one.Rule.Severity)
+				one.Confidence = one.Best.Variant.Confidence
 			}
 			for _, n := range one.Outcome.Nodes {
 				nodes[n] = true

@@ -35,8 +35,8 @@ type retryPolicy struct {
 	rateOnly bool                     // a brief episode is not harmless, only a rare one
 }
 
-// newRetryPolicy returns how the failures of sig are retried, or nil if they are not. The "lasts", "recovers" and "times"
-// keys in the rule's "harmless" section take precedence over its "retried" section.
+// newRetryPolicy returns how the failures of sig are retried, or nil if they are not. The "lasts", "recovers" and
+// "times" keys in the rule's "harmless" section take precedence over its "retried" section.
 func newRetryPolicy(s *rules.Set, sig *rules.Signature) *retryPolicy {
 	p := &retryPolicy{onDemand: s.IsOnDemand(sig.Operation)}
 	if a := s.Operation(sig.Operation); a != nil {
@@ -252,7 +252,8 @@ func (j *retryJudge) runningTime(e *episode) time.Duration {
 func (j *retryJudge) setFinalStatus(p *problem) {
 	p.status = diagnosis.Ongoing
 	// The outcome is unknown if the log never records a success.
-	if j.once && j.end.Sub(p.last) > p.requiredSilence(event.Unrelated) && len(j.sv.Times(j.success, nil)[j.node]) == 0 {
+	if j.once && j.end.Sub(p.last) > p.requiredSilence(event.Unrelated) &&
+		len(j.sv.Times(j.success, nil)[j.node]) == 0 {
 		p.status = diagnosis.UnknownStatus
 	}
 	if p.pattern == "" && (p.end != stillOpen || j.once) || p.pattern == diagnosis.Persistent && p.end == bySuccess {

@@ -28,11 +28,13 @@ func (j *judge) judgeSignatures(all, found []*finding.Candidate) []*finding.Cand
 		}
 		hasRule := slices.ContainsFunc(found, func(f *finding.Candidate) bool { return f.ID == c.ID })
 		if !hasRule && c.Signature.IsFinding() && j.judgeSignature(c, lines, true) {
-			c.EndedWith = endedWith(c, found)
 			out = append(out, c)
 		} else if !hasRule {
 			dismissed = append(dismissed, c)
 		}
+	}
+	for _, c := range out {
+		c.EndedWith = endedWith(c, slices.Concat(found, out))
 	}
 	return append(out, j.judgeControllerSide(dismissed, out)...)
 }
@@ -41,7 +43,8 @@ func (j *judge) judgeSignatures(all, found []*finding.Candidate) []*finding.Cand
 // expired certificate does for a link that is down.
 func (j *judge) revealsCause(c *finding.Candidate, found []*finding.Candidate) bool {
 	probe := finding.Candidate{Scope: c.Scope, Symptom: c.Symptom}
-	if slices.ContainsFunc(found, func(f *finding.Candidate) bool { return slices.Contains(f.DependsOn, c.Operation()) }) {
+	if slices.ContainsFunc(found,
+		func(f *finding.Candidate) bool { return slices.Contains(f.DependsOn, c.Operation()) }) {
 		probe.Reason = j.reasonIn(c.Signature, c.LastLine())
 	}
 	return probe.HasDecisiveError()
@@ -112,7 +115,8 @@ func (j *judge) addFatal(p *problems, sig *rules.Signature, ms []*event.Match) {
 	}
 	_, end := j.Span(ms[0].Node)
 	p.lines, p.confirmed = append(p.lines, ms...), true
-	p.occurrences = append(p.occurrences, persistentOccurrences(episodePerMatch(ms), successes, len(successes) > 0, end))
+	p.occurrences = append(p.occurrences,
+		persistentOccurrences(episodePerMatch(ms), successes, len(successes) > 0, end))
 }
 
 // addRetried adds the problems among the retried failures on one node.

@@ -16,7 +16,8 @@ const minRecurrences = 10
 // during the log and recurs to its end.
 func (j *judge) judgeUnknown(c *finding.Candidate) {
 	g := c.Unknown
-	c.Severity, c.Confidence, c.Status, c.Unmatched = diagnosis.Warning, diagnosis.Possible, diagnosis.UnknownStatus, true
+	c.Severity, c.Confidence, c.Status = diagnosis.Warning, diagnosis.Possible, diagnosis.UnknownStatus
+	c.Unmatched = true
 	c.Nodes, c.Count, c.First, c.From, c.Last = g.Nodes, g.Count, g.First, g.First, g.Last
 	if g.Severity >= event.LevelError {
 		c.Severity, c.Exits = diagnosis.Error, j.endsProcess(g)

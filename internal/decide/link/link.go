@@ -129,7 +129,8 @@ func likeliestCauses(all []*finding.Candidate) map[*finding.Scope]*finding.Candi
 	named := map[*finding.Scope]bool{}
 	var signatures []*finding.Candidate
 	for _, c := range all {
-		named[c.Scope] = named[c.Scope] || c.Kind == finding.Rule && c.Origin == nil && c.IsProblem() || c.IsConclusiveBug()
+		named[c.Scope] = named[c.Scope] || c.Kind == finding.Rule && c.Origin == nil && c.IsProblem() ||
+			c.IsConclusiveBug()
 		if c.Kind == finding.Signature && c.Origin == nil && (!c.Conditional || len(c.Explains) > 0) {
 			signatures = append(signatures, c)
 		}

@@ -59,7 +59,8 @@ func namesCauseOfSameLine(cause, effect *finding.Candidate) bool {
 
 // declares holds if a rule lists another under explains, and covers all of its occurrences.
 func declares(cause, effect *finding.Candidate) bool {
-	return cause.Kind == finding.Rule && effect.Kind == finding.Rule && slices.Contains(cause.Rule.Explains, effect.ID) &&
+	return cause.Kind == finding.Rule && effect.Kind == finding.Rule &&
+		slices.Contains(cause.Rule.Explains, effect.ID) &&
 		!(cause.Transient && cause.Rule.Retried != nil) && covers(cause, effect)
 }
 
@@ -99,7 +100,8 @@ func coincidesWithSymptom(cause, effect *finding.Candidate) bool {
 
 // coincidesThroughSymptom holds if a symptom always coincides with another symptom, whose cause is known.
 func coincidesThroughSymptom(cause, effect *finding.Candidate) bool {
-	return cause.Origin != nil && cause.Symptom && isSymptomOf(cause.Origin, effect) && alwaysCoincide(cause, effect, false)
+	return cause.Origin != nil && cause.Symptom && isSymptomOf(cause.Origin, effect) &&
+		alwaysCoincide(cause, effect, false)
 }
 
 func alwaysCoincide(cause, effect *finding.Candidate, onAnyNode bool) bool {
@@ -117,7 +119,8 @@ func mayJoin(cause, effect *finding.Candidate) bool {
 		return c.Origin == nil && c.IsProblem() && len(c.Occurrences) > 0 && c.Kind != finding.Unknown &&
 			(!c.Conditional || len(c.Explains) > 0)
 	}
-	return leads(cause) && leads(effect) && covers(cause, effect) && (!cause.Past() || effect.Status != diagnosis.Ongoing)
+	return leads(cause) && leads(effect) && covers(cause, effect) &&
+		(!cause.Past() || effect.Status != diagnosis.Ongoing)
 }
 
 // causes holds if effect depends on the operation that fails in cause, or began with an error that names a root cause.
@@ -168,7 +171,8 @@ func startsWith(cause, effect *finding.Candidate) bool {
 
 // isIndependentProblem reports whether c is a known problem that nothing explains.
 func isIndependentProblem(c *finding.Candidate) bool {
-	return c.Origin == nil && c.IsProblem() && len(c.Lines) > 0 && (c.Kind == finding.Rule || c.Kind == finding.Signature) &&
+	return c.Origin == nil && c.IsProblem() && len(c.Lines) > 0 &&
+		(c.Kind == finding.Rule || c.Kind == finding.Signature) &&
 		(!c.Conditional || len(c.Explains) > 0)
 }
 

@@ -85,7 +85,8 @@ func inputProblem(r *diagnosis.Result) (head, why string) {
 	case reason == diagnosis.NoRecords:
 		return "No log records recognized in " + textutil.Count(lines, "line", "lines"), notOpenZiti
 	case reason == diagnosis.PoorlyParsed && records*2 < lines:
-		return fmt.Sprintf("Only %d of %s could be parsed", records, textutil.Count(lines, "line", "lines")), notOpenZiti
+		return fmt.Sprintf("Only %d of %s could be parsed", records, textutil.Count(lines, "line", "lines")),
+			notOpenZiti
 	}
 	return "", ""
 }

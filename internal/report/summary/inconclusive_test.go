@@ -8,7 +8,7 @@ import (
 )
 
 func TestOf_UnknownErrorNamesItsReason(t *testing.T) {
-	r := &diagnosis.Result{Verdict: diagnosis.NotAssessable, Sources: []diagnosis.Source{{Name: "a.log", Lines: 3, Events: 3, Format: "pfxlog-json"}}, Unrecognized: []diagnosis.Unknown{
+	r := &diagnosis.Result{Verdict: diagnosis.NotAssessable, Reason: diagnosis.UnknownErrors, Sources: []diagnosis.Source{{Name: "a.log", Lines: 3, Events: 3, Format: "pfxlog-json"}}, Unrecognized: []diagnosis.Unknown{
 		{Level: "error", Count: 2, Source: "a.log", Line: 2, Text: "could not push the ledger: connection refused", Because: "connection refused"},
 		{Level: "warning", Count: 1, Source: "a.log", Line: 3, Text: "no route to host", Because: "no route to host"},
 	}}
