@@ -104,6 +104,9 @@ func packCommands(t *testing.T, pack *rules.Set, value rules.ValueFunc) []packCo
 	for _, r := range pack.Reasons() {
 		add(r.ID, r.Steps.Get(), true)
 	}
+	for _, f := range pack.FaultTexts() {
+		add(f.ID, f.Steps.Get(), true)
+	}
 	for _, r := range pack.Recipes() {
 		add(r.ID, []rules.RemediationStep{{Recipe: r.ID}}, false)
 	}

@@ -164,6 +164,7 @@ func (c *checker) checkEffect(sig *Signature) {
 
 // checkRemediesAndVariants checks the remedies of a diagnosis, and the severities and kinds of its variants.
 func (c *checker) checkRemediesAndVariants(dg *Diagnosis) {
+	c.checkLayerAndClass(dg.pos, dg.ID, dg.Layer, "")
 	c.checkRemedy(dg.pos, dg.ID, "remedy", dg.Remedy.Get())
 	c.checkRemedy(dg.pos, dg.ID, "after-recovery", dg.AfterRecovery.Get())
 	for i := range dg.When {
@@ -177,6 +178,6 @@ func (c *checker) checkRemediesAndVariants(dg *Diagnosis) {
 	}
 }
 
-var validImpacts = []diagnosis.Impact{diagnosis.ImpactStop, diagnosis.ImpactRemove, diagnosis.ImpactReset}
+var validImpacts = []diagnosis.StepImpact{diagnosis.ImpactStop, diagnosis.ImpactRemove, diagnosis.ImpactReset}
 
 var validKinds = map[string]bool{"fault": true, "transient": true, "client": true}

@@ -30,6 +30,7 @@ type compiledPack struct {
 	LineValues    lineValues
 	Installations installations
 	Clues         clues
+	Network       network
 	Operations    []*Operation
 	Reasons       []*Reason
 }
@@ -65,6 +66,7 @@ func (s *Set) Compile(sum string) []byte {
 		c.Recipes = append(c.Recipes, positioned[Recipe]{*r, r.pos.file, r.pos.line, r.pos.col})
 	}
 	c.RetryDefaults, c.LineValues, c.Installations, c.Clues = s.retryDefaults, s.lineValues, s.installations, s.clues
+	c.Network = s.network
 	for _, name := range textutil.SortedKeys(s.programs) {
 		c.Programs = append(c.Programs, Term{name, strings.Join(s.programs[name], " ")})
 	}
@@ -136,6 +138,7 @@ func LoadCompiled(data, sum string, files []File, facts []string) (*Set, error) 
 		s.programs[p.Name] = strings.Fields(p.Value)
 	}
 	s.retryDefaults, s.lineValues, s.installations, s.clues = c.RetryDefaults, c.LineValues, c.Installations, c.Clues
+	s.network = c.Network
 	for _, a := range c.Operations {
 		s.operations[a.Name] = a
 	}

@@ -13,6 +13,7 @@ type Reason struct {
 	ID      string                  `yaml:"id"`
 	Summary string                  `yaml:"summary,because"` // the second half of a headline: "connection refused"
 	Owner   string                  `yaml:"owner,whose"`     // at fault: self, target, network, clock, pki or operator
+	Class   Class                   `yaml:"class"`
 	Texts   []Text                  `yaml:"texts"`
 	Meaning Lazy[string]            `yaml:"meaning"`
 	SeeAlso Lazy[string]            `yaml:"see-also,beside"` // similar errors and how they differ
@@ -25,7 +26,8 @@ type Reason struct {
 // An Operation is something that can fail, such as "connect to a controller".
 type Operation struct {
 	Name      string   `yaml:"name,attempt"`
-	Failure   string   `yaml:"failure,cannot"`   // the first half of a headline: "cannot connect to its controller"
+	Failure   string   `yaml:"failure,cannot"` // the first half of a headline: "cannot connect to its controller"
+	Layer     Layer    `yaml:"layer"`
 	DependsOn []string `yaml:"depends-on,needs"` // operations whose failure explains a symptom of this one
 	Success   []string `yaml:"success,works"`    // signatures that show that it succeeded
 }

@@ -9,15 +9,15 @@ import (
 
 // A RemediationStep is one step of a procedure, or a reference to a recipe.
 type RemediationStep struct {
-	Do       string           `yaml:"do"`
-	Command  string           `yaml:"command"`
-	RunOn    string           `yaml:"run-on,machine"` // the host on which to perform the step
-	Warning  string           `yaml:"warning,danger"` // a risk of data loss, lockout, outage or weakened security
-	Versions string           `yaml:"versions"`       // the OpenZiti versions that it applies to
-	Impact   diagnosis.Impact `yaml:"impact,takes"`   // what it does to a cluster member: stop, remove or reset
-	Member   string           `yaml:"member"`         // that member; by default, each affected node
-	Recipe   string           `yaml:"recipe"`         // the ID of a recipe to insert
-	With     Terms            `yaml:"with"`           // values for the recipe's placeholders
+	Do       string               `yaml:"do"`
+	Command  string               `yaml:"command"`
+	RunOn    string               `yaml:"run-on,machine"` // the host on which to perform the step
+	Warning  string               `yaml:"warning,danger"` // a risk of data loss, lockout, outage or weakened security
+	Versions string               `yaml:"versions"`       // the OpenZiti versions that it applies to
+	Impact   diagnosis.StepImpact `yaml:"impact,takes"`   // what it does to a cluster member: stop, remove or reset
+	Member   string               `yaml:"member"`         // that member; by default, each affected node
+	Recipe   string               `yaml:"recipe"`         // the ID of a recipe to insert
+	With     Terms                `yaml:"with"`           // values for the recipe's placeholders
 
 	If          *Guard   `yaml:"if" json:",omitempty"`           // dropped if the log rules this out
 	ConfirmedBy []string `yaml:"confirmed-by" json:",omitempty"` // texts that move the step to the front

@@ -46,7 +46,7 @@ func (b *schemaBuilder) special(t reflect.Type) any {
 		return object{"enum": []string{"info", "warning", "error", "critical"}}
 	case reflect.TypeFor[diagnosis.Confidence]():
 		return object{"enum": []string{"certain", "likely", "possible"}}
-	case reflect.TypeFor[diagnosis.Impact]():
+	case reflect.TypeFor[diagnosis.StepImpact]():
 		return object{"enum": []string{"stop", "remove", impactReset, "empty"}}
 	case reflect.TypeFor[diagnosis.Verdict]():
 		return object{"enum": []string{"problem", "healthy", "not-assessable"}}

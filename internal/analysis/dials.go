@@ -22,6 +22,7 @@ func (sess *Session) buildHistory() *cluster.History {
 // keep failing.
 func (sess *Session) dialFacts(history *cluster.History) []*event.Match {
 	sess.network.SetNodeNameLookup(history.NodeOf)
+	sess.network.UseClocks(history.OffsetOf)
 	logs := dial.NodeResolver{Node: history.NodeOf, End: history.EndOf}
 	if sess.analyzer.Service == "" {
 		return sess.network.Facts(logs)

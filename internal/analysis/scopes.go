@@ -57,7 +57,7 @@ func (sess *Session) newScope(
 			Matches: v.Matches, Facts: slices.Concat(v.Facts, dials), Nodes: v.Nodes,
 			Missing: h.IncompleteLogReason, End: h.EndOf, NodeName: h.ResolveName,
 		}),
-		History: h, Sources: sources, Dials: sess.network.Incident, Since: sess.from,
+		History: h, Sources: sources, Dials: sess.network, Since: sess.from,
 		Excerpt: sess.detectExcerpt(sources), WarningsOnly: sess.hasOnlyWarnings(sources), Pasted: sess.pasted,
 		Blind: append(h.MixedSources(), h.UnreachableMembers()...),
 	}

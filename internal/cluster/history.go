@@ -129,6 +129,7 @@ func (b *Builder) BuildNamed(nameOf StreamNamer) *History {
 func (b *Builder) buildCluster(ns []*Node, sources []diagnosis.Source, stubs map[*stream]bool) *History {
 	s := &History{Nodes: ns, Sources: sources, commandNames: b.commandNames, growing: b.growing}
 	alignClocks(s.Nodes)
+	inferTimeZones(s.Nodes)
 	all := 0
 	for _, n := range s.Nodes {
 		n.stub = len(n.streams) == 1 && stubs[n.streams[0]]

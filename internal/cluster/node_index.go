@@ -176,3 +176,12 @@ func (hist *History) indexPeerMentions() {
 
 // nodesMentioning returns the nodes whose logs name n as their peer or leader, in the order of History.Nodes.
 func (hist *History) nodesMentioning(n *Node) []*Node { return hist.index.mentioners[n] }
+
+// RanThrough reports whether a node's log shows that one process ran from before one time until after another.
+func (hist *History) RanThrough(node string, from, to time.Time) bool {
+	n := hist.node(node)
+	return n != nil && n.First.Before(from) && n.Last.After(to) &&
+		!slices.ContainsFunc(n.Lifetimes, func(p *ProcessLifetime) bool {
+			return p.From.After(from) && p.From.Before(to.Add(2*event.Related))
+		})
+}

@@ -156,7 +156,7 @@ func (hist *History) voterStateAt(sv server, at time.Time) voterState {
 }
 
 // applyDisruption applies a step's disruption to the state and returns a warning about its effect on quorum, or "".
-func (st *quorumState) applyDisruption(what diagnosis.Impact, members []string) string {
+func (st *quorumState) applyDisruption(what diagnosis.StepImpact, members []string) string {
 	if what == diagnosis.ImpactReset {
 		return st.describeDataCopies(members)
 	}

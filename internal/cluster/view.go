@@ -91,6 +91,8 @@ func (hist *History) clockNote(n *Node) string {
 	switch {
 	case len(hist.Nodes) < 2:
 		return "no other node to compare with"
+	case n.Pairs == 0 && off != 0 && off%zoneStep == 0:
+		return fmt.Sprintf("off by %s, probably a different time zone, judging by the other logs", offset)
 	case n.Pairs == 0 && off != 0:
 		return fmt.Sprintf("assumed to be off by %s, like the other process with the same ID", offset)
 	case n.Pairs == 0:

@@ -58,11 +58,13 @@ func Run(in Input, r *diagnosis.Result) {
 	}
 	judge.Checks(checks)
 
-	found, dropped := link.Run(append(all, checks...))
+	linked := link.Run(append(all, checks...))
+	found := linked.Found
+	r.Interruptions = r.Interruptions.Merge(linked.Interruptions)
 
 	rank.Sort(found, func(c **finding.Candidate) *diagnosis.Diagnosis { return &(*c).Diagnosis })
 
-	r.Diagnoses = describe.Findings(r, in.Whole, found, dropped, report.Outcomes)
+	r.Diagnoses = describe.Findings(r, in.Whole, found, linked.Dropped, report.Outcomes)
 	r.Signatures, r.NotAssessable = describe.Signatures(in.Clusters, found), mergeUndecided(undecided)
 	in.Complete(r, report)
 
@@ -127,7 +129,7 @@ func mergeUndecided(all []diagnosis.Unassessed) []diagnosis.Unassessed {
 func FailedCheck(set *rules.Set, o *evidence.Outcome) *diagnosis.Diagnosis {
 	checks := candidates.FromChecks(&finding.Scope{Logs: solve.NewLogs(set, solve.Input{})}, []evidence.Outcome{*o})
 	judge.Checks(checks)
-	if checks, _ = link.Run(checks); len(checks) == 0 {
+	if checks = link.Run(checks).Found; len(checks) == 0 {
 		return nil
 	}
 	d := describe.One(checks[0], nil)

@@ -17,6 +17,20 @@ const (
 	Rising     Pattern = "rising"     // a lasting increase over the log's earlier rate
 )
 
+// Impact is who and what an incident affects, as far as the logs show.
+type Impact struct {
+	Statement  string   `json:"statement,omitempty"`
+	Services   []string `json:"services,omitempty"`   // whose dials or binds fail
+	Clients    []string `json:"clients,omitempty"`    // whose dials or API requests fail
+	Operations []string `json:"operations,omitempty"` // that fail, such as "establish a link"
+	Redundant  bool     `json:"redundant,omitempty"`  // dials kept working
+}
+
+// IsOutage reports whether d is critical or makes a service unavailable.
+func (d *Diagnosis) IsOutage() bool {
+	return d.Severity == Critical || d.Impact != nil && len(d.Impact.Services) > 0
+}
+
 // Interruptions summarizes the brief failures that recovered and therefore are not findings. Failures that overlap in
 // time count as one interruption.
 type Interruptions struct {

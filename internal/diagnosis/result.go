@@ -281,6 +281,8 @@ type Diagnosis struct {
 	// ProvisionalAt is set if the finding is a retried failure that is still within its limit, so that more lines may
 	// show it to be harmless. It is the time at which the log ends.
 	ProvisionalAt time.Time `json:"-"`
+	// Impact says who and what the incident that this finding leads affects. It may be nil.
+	Impact *Impact `json:"impact,omitempty"`
 	// Dial is set if the finding explains why the dials of a service fail.
 	Dial *DialIncident `json:"dial,omitempty"`
 }

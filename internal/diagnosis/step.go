@@ -11,13 +11,13 @@ import (
 // Step is one remediation step. It must never be shown without its host, versions and warning, so its methods format
 // those for every output.
 type Step struct {
-	Do       string `json:"do"`
-	Command  string `json:"command"`
-	Machine  string `json:"machine,omitempty"` // where to run it, such as "the leader's host"; may be empty
-	Danger   string `json:"danger"`            // a warning about what could be lost; may be empty
-	Versions string `json:"versions"`          // the OpenZiti versions it applies to, such as ">=1.2"
-	Impact   Impact `json:"takes,omitempty"`   // its impact on a cluster member, if any
-	Member   string `json:"member,omitempty"`  // the affected node or member ID; "" for the finding's nodes
+	Do       string     `json:"do"`
+	Command  string     `json:"command"`
+	Machine  string     `json:"machine,omitempty"` // where to run it, such as "the leader's host"; may be empty
+	Danger   string     `json:"danger"`            // a warning about what could be lost; may be empty
+	Versions string     `json:"versions"`          // the OpenZiti versions it applies to, such as ">=1.2"
+	Impact   StepImpact `json:"takes,omitempty"`   // its impact on a cluster member, if any
+	Member   string     `json:"member,omitempty"`  // the affected node or member ID; "" for the finding's nodes
 
 	Recipe *Recipe `json:"recipe,omitempty"` // the shared procedure that the step belongs to, if any
 }
@@ -28,14 +28,14 @@ type Recipe struct {
 	Title string `json:"title"`
 }
 
-// Impact is the effect that a step has on a cluster member. It is used to warn about losing quorum.
-type Impact string
+// StepImpact is the effect that a step has on a cluster member. It is used to warn about losing quorum.
+type StepImpact string
 
 // The impacts.
 const (
-	ImpactStop   Impact = "stop"   // stops the member's process and keeps its data
-	ImpactRemove Impact = "remove" // removes the member from the cluster
-	ImpactReset  Impact = "empty"  // resets the member's data directory
+	ImpactStop   StepImpact = "stop"   // stops the member's process and keeps its data
+	ImpactRemove StepImpact = "remove" // removes the member from the cluster
+	ImpactReset  StepImpact = "empty"  // resets the member's data directory
 )
 
 // prepositions are the words that mark a Step.Machine as a complete phrase, such as "in the console", which needs no

@@ -191,7 +191,7 @@ func bestOffsets(votes map[[2]*processLog]map[int64]*offsetVote) []clockOffset {
 // applyOffsets puts the logs on a common clock, adding each log by its most reliable difference.
 func (n *Network) applyOffsets(ds []clockOffset) {
 	for _, l := range n.orderedLogs {
-		l.clockOffset, l.aligned = 0, false
+		l.clockOffset, l.aligned = l.nodeOffset, false
 	}
 	for {
 		var root *processLog
@@ -227,17 +227,18 @@ func (n *Network) applyOffsets(ds []clockOffset) {
 // useMajorityClock makes the clock that most dated logs agree on the common one. Logs outside the group are not
 // corrected, so one wrong clock must not shift the whole group away from them.
 func useMajorityClock(group []*processLog) {
+	residual := func(l *processLog) time.Duration { return l.clockOffset - l.nodeOffset }
 	var offset time.Duration
 	most := 0
 	for _, l := range group {
 		agree := 0
 		for _, other := range group {
-			if l.dated && other.dated && (l.clockOffset-other.clockOffset).Abs() < offsetBucket {
+			if l.dated && other.dated && (residual(l)-residual(other)).Abs() < offsetBucket {
 				agree++
 			}
 		}
 		if agree > most {
-			offset, most = l.clockOffset, agree
+			offset, most = residual(l), agree
 		}
 	}
 	for _, l := range group {

@@ -62,6 +62,7 @@ type processLog struct {
 	latest         time.Time       // time of its last match
 	dated          bool            // its timestamps include the day
 	clockOffset    time.Duration   // its clock minus the common clock
+	nodeOffset     time.Duration   // the same, as far as it is known without comparing dials; see UseClocks
 	aligned        bool            // clockOffset is known
 	steps          map[string]bool // the steps at which it saw dials
 	client         string          // a tunneler's identity

@@ -96,13 +96,15 @@ func (l *link) lastOutage(source string) *linkOutage {
 // pair returns the routers of a link, regardless of which one dialed it.
 func (l *link) pair() [2]string { return [2]string{min(l.from, l.to), max(l.from, l.to)} }
 
-// distinctOutages returns each outage once, using the source that reports the most.
+// distinctOutages returns each outage once, using the source that reports the most and, among those, the first to.
 func (l *link) distinctOutages() []*linkOutage {
 	by := map[string][]*linkOutage{}
-	var best []*linkOutage
 	for _, d := range l.outages {
-		of := append(by[d.match.Source], d)
-		if by[d.match.Source] = of; len(of) > len(best) {
+		by[d.match.Source] = append(by[d.match.Source], d)
+	}
+	var best []*linkOutage
+	for _, source := range slices.Sorted(maps.Keys(by)) {
+		if of := by[source]; len(of) > len(best) || len(of) == len(best) && of[0].at.Before(best[0].at) {
 			best = of
 		}
 	}

@@ -90,18 +90,18 @@ var treatments = func() map[string]fieldTreatment {
 			Diagnosis.Explains Diagnosis.ExplainedBy Diagnosis.References Defect.Issue Defect.FixedIn
 			Evidence.Signature Signature.ID Signature.ExplainedBy Signature.AliasOf Unassessed.ID Unknown.Level
 			HiddenFinding.ID Span.State DownLink.Why Step.Versions Recipe.ID Hop.Role Hop.State
-			RuledOut.ID Interruptions.Signatures`,
+			RuledOut.ID Interruptions.Signatures Impact.Operations`,
 		asNode: `Filters.Node Moment.Node Source.Node Node.Name Node.ID Node.Cluster Cluster.Name Cluster.Nodes
 			Diagnosis.Nodes Diagnosis.Cluster Occurrence.Nodes Step.Member Evidence.Node Signature.Nodes Unknown.Nodes
-			Wanted.Node HiddenFinding.Nodes Lane.Node DownLink.Peer RuledOut.Nodes`,
+			Wanted.Node HiddenFinding.Nodes Lane.Node DownLink.Peer RuledOut.Nodes Impact.Clients`,
 		asSource: `Moment.Source Source.Name Source.Repeats Node.Sources Evidence.Source Unknown.Source
 			RuledOut.Source`,
 		asRuleText: `Diagnosis.Prevention Step.Do Step.Machine Step.Danger Confirm.Expect
 			AlternativeCause.Cause AlternativeCause.Check
 			Signature.Normal Unknown.Because Diagnosis.Caveat Wanted.Why Recipe.Title RuledOut.Title`,
 		asQuoting: `Diagnosis.Title Diagnosis.Headline Diagnosis.Cause Signature.Title HiddenFinding.Title`,
-		asProse: `Diagnosis.Summary Evidence.Label Moment.What Node.Clock Gap.Reason Span.Why Unassessed.Reason
-			Unassessed.Need Wanted.What DialIncident.Missing Source.Notice`,
+		asProse: `Diagnosis.Summary Impact.Statement Evidence.Label Moment.What Node.Clock Gap.Reason Span.Why
+			Unassessed.Reason Unassessed.Need Wanted.What DialIncident.Missing Source.Notice`,
 		asCommand: `Step.Command Confirm.Command`,
 		asRecord:  `Diagnosis.Error Evidence.Text Unknown.Text Unknown.Template`,
 		asID:      `Node.ClusterID Cluster.ClusterID`,

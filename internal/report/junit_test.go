@@ -24,11 +24,11 @@ func renderJUnit(t *testing.T, r *diagnosis.Result) junitSuite {
 }
 
 func TestJUnit_InconclusiveDoesNotPass(t *testing.T) {
-	nothing := &diagnosis.Result{Verdict: diagnosis.NotAssessable, Sources: []diagnosis.Source{{Name: "a.txt", Lines: 1, Unparsed: 1}}}
+	nothing := &diagnosis.Result{Verdict: diagnosis.NotAssessable, Reason: diagnosis.NoRecords, Sources: []diagnosis.Source{{Name: "a.txt", Lines: 1, Unparsed: 1}}}
 	if s := renderJUnit(t, nothing); s.Errors != 1 || !strings.Contains(s.Cases[1].Error.Text, "No log records recognized") {
 		t.Errorf("%+v", s)
 	}
-	unknown := &diagnosis.Result{Verdict: diagnosis.NotAssessable, Sources: []diagnosis.Source{{Name: "a.log", Lines: 9, Events: 9, Format: "pfxlog-json"}},
+	unknown := &diagnosis.Result{Verdict: diagnosis.NotAssessable, Reason: diagnosis.UnknownErrors, Sources: []diagnosis.Source{{Name: "a.log", Lines: 9, Events: 9, Format: "pfxlog-json"}},
 		Unrecognized: []diagnosis.Unknown{{Level: "error", Count: 3, Source: "a.log", Line: 7, Text: "flux table closed"}}}
 	if s := renderJUnit(t, unknown); s.Skipped != 1 || s.Errors != 0 || !strings.Contains(s.Cases[1].Skipped.Text, "flux table closed") {
 		t.Errorf("want a skipped test for unrecognized errors: %+v", s)

@@ -229,7 +229,7 @@ func (m *markdownBuilder) writeIntro(d *diagnosis.Diagnosis) {
 	}
 	m.printf("%s · `%s`\n\n", strings.Join(facts, " · "), d.ID)
 	m.writeParagraphs(slices.Compact([]string{summary.EnsurePeriod(d.Summary), summary.EnsurePeriod(d.Cause),
-		d.Caveat})...)
+		summary.ImpactStatement(d), d.Caveat})...)
 }
 
 // writeDetails writes the steps, alternatives and evidence of a diagnosis.

@@ -151,18 +151,18 @@ func TestText_DatesAfterClockIsSet(t *testing.T) {
 }
 
 func TestText_InconclusiveHeadlines(t *testing.T) {
-	at := func(s ...diagnosis.Source) *diagnosis.Result {
-		return &diagnosis.Result{Verdict: diagnosis.NotAssessable, Sources: s}
+	at := func(reason diagnosis.Reason, s ...diagnosis.Source) *diagnosis.Result {
+		return &diagnosis.Result{Verdict: diagnosis.NotAssessable, Reason: reason, Sources: s}
 	}
 	for _, c := range []struct {
 		name, want string
 		r          *diagnosis.Result
 	}{
-		{"no source", "? No logs to analyze\n", at()},
-		{"an empty file", "? The input is empty\n", at(diagnosis.Source{Name: "a.log"})},
-		{"a missing file", "? The input could not be read\n", at(diagnosis.Source{Name: "a.log", Error: "open a.log: no such file or directory"})},
-		{"no log", "? No log records recognized in 2 lines\n", at(diagnosis.Source{Name: "a.log", Lines: 2, Unparsed: 2})},
-		{"a truncated object", "? No log records recognized in 1 line\n", at(diagnosis.Source{Name: "a.log", Lines: 1, Events: 1})},
+		{"no source", "? No logs to analyze\n", at(diagnosis.EmptyInput)},
+		{"an empty file", "? The input is empty\n", at(diagnosis.EmptyInput, diagnosis.Source{Name: "a.log"})},
+		{"a missing file", "? The input could not be read\n", at(diagnosis.Unreadable, diagnosis.Source{Name: "a.log", Error: "open a.log: no such file or directory"})},
+		{"no log", "? No log records recognized in 2 lines\n", at(diagnosis.NoRecords, diagnosis.Source{Name: "a.log", Lines: 2, Unparsed: 2})},
+		{"a truncated object", "? No log records recognized in 1 line\n", at(diagnosis.NoRecords, diagnosis.Source{Name: "a.log", Lines: 1, Events: 1})},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			if got := renderText(t, c.r, TextOptions{Quiet: true}); got != c.want {

@@ -439,6 +439,7 @@ signatures:
 diagnoses:
   - id: client-auth-noise
     title: Clients are failing authentication or TLS handshakes
+    layer: api
     program: any
     kind: client
     severity: info

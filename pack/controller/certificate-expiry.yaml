@@ -37,6 +37,8 @@ signatures:
 
   - id: cert-remote-expired
     title: TLS peer rejected this node's certificate as expired
+    headline: 'Peers reject the certificate of {subject} as expired'
+    resolved-headline: 'Peers rejected the certificate of {subject} as expired for {duration}'
     category: certificates
     severity: critical
     when:
@@ -125,6 +127,7 @@ signatures:
 diagnoses:
   - id: certificate-expired
     title: Controller certificate has expired
+    layer: trust
     export-weakened: true # existing "rules export" commands do not pass --weaken
     headline: "{refusal.address.name}'s server certificate has expired"
     kind: fault
@@ -176,6 +179,7 @@ diagnoses:
 
   - id: certificate-not-yet-valid
     title: Controller certificate is not yet valid
+    layer: trust
     headline: "{refusal.address.name}'s server certificate is not yet valid"
     kind: fault
     severity: critical
@@ -220,6 +224,7 @@ diagnoses:
 
   - id: clock-skew
     title: Clock skew between controllers
+    layer: trust
     headline: "Clock skew: {node}'s clock differs from its peers' by {skew.offset}"
     program: any
     kind: fault

@@ -4,6 +4,7 @@ version: 1
 diagnoses:
   - id: config-malformed
     title: Controller configuration file is invalid
+    layer: process
     headline: '{node} cannot start: its configuration file is invalid'
     resolved-headline: '{node} failed to start with an invalid configuration file'
     kind: fault
@@ -37,6 +38,7 @@ diagnoses:
 
   - id: config-wrong-section
     title: Controller configuration is missing a required section
+    layer: process
     kind: fault
     severity: critical
     summary: '{node} did not start because it found no database or cluster settings.'
@@ -71,6 +73,7 @@ diagnoses:
 
   - id: config-missing-advertise-address
     title: Controller has no advertise address configured
+    layer: process
     headline: '{node} cannot start: ctrl.options.advertiseAddress is missing'
     resolved-headline: '{node} failed to start without ctrl.options.advertiseAddress'
     kind: fault
@@ -106,6 +109,7 @@ diagnoses:
 
   - id: config-file-missing
     title: Controller configuration file is missing or unreadable
+    layer: process
     headline: '{node} cannot start: its configuration file is unreadable'
     resolved-headline: '{node} failed to start with an unreadable configuration file'
     kind: fault
@@ -139,6 +143,7 @@ diagnoses:
 
   - id: port-in-use
     title: 'Controller cannot listen: address already in use'
+    layer: process
     headline: '{node} cannot listen on {taken.address}: address already in use'
     resolved-headline: '{node} could not listen on {taken.address}: address already in use'
     kind: fault

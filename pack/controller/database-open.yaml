@@ -166,6 +166,7 @@ signatures:
 diagnoses:
   - id: database-folder-missing
     title: Controller's database directory is missing
+    layer: process
     headline: '{node} cannot start: its database directory does not exist'
     resolved-headline: '{node} failed to start without its database directory'
     kind: fault
@@ -197,6 +198,7 @@ diagnoses:
 
   - id: database-corrupt
     title: Controller database is corrupt
+    layer: process
     headline: "{node}'s database is corrupt"
     kind: fault
     severity: critical
@@ -236,6 +238,7 @@ diagnoses:
 
   - id: database-locked
     title: Controller's data directory is locked by another process
+    layer: process
     headline: "{node}'s database is locked by another process"
     resolved-headline: "{node}'s database was locked by another process"
     kind: fault
@@ -273,6 +276,7 @@ diagnoses:
 
   - id: database-too-new
     title: Controller database was upgraded by a newer version
+    layer: process
     headline: '{node} cannot open a database written by a newer version'
     resolved-headline: '{node} could not open a database written by a newer version'
     kind: fault

@@ -77,6 +77,7 @@ signatures:
 diagnoses:
   - id: disk-full
     title: Controller's data disk is full
+    layer: host
     headline: "{node}'s disk is full: no space left on device"
     kind: fault
     severity: critical
@@ -118,6 +119,7 @@ diagnoses:
 
   - id: storage-unwritable
     title: Controller's data directory is not writable
+    layer: host
     headline: '{node} cannot write to its data directory'
     resolved-headline: '{node} could not write to its data directory'
     kind: fault

@@ -204,6 +204,7 @@ signatures:
 diagnoses:
   - id: identity-file-missing
     title: Controller's certificate or key file is missing or unreadable
+    layer: process
     kind: fault
     severity: critical
     summary: '{node} did not start because it could not read {lost.path|a certificate or key file}.'
@@ -239,6 +240,7 @@ diagnoses:
 
   - id: start-certificate-not-valid
     title: Controller cannot start with an invalid certificate
+    layer: trust
     kind: fault
     severity: critical
     summary: '{node} rejected a configured certificate at startup ({bad.error}).'
@@ -272,6 +274,7 @@ diagnoses:
 
   - id: identity-key-mismatch
     title: Controller's private key does not match its certificate
+    layer: trust
     kind: fault
     severity: critical
     summary: '{node} cannot use its identity for TLS.'

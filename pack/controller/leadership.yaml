@@ -259,6 +259,7 @@ diagnoses:
 
   - id: process-frozen
     title: Controller process stalled
+    layer: process
     headline: '{node} hung for {pause.for} and missed its heartbeats'
     resolved-headline: '{node} hung for {pause.for} and has recovered'
     program: any

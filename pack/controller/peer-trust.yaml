@@ -285,6 +285,7 @@ signatures:
 diagnoses:
   - id: certificate-wrong-ca
     title: Controller's certificate is signed by an untrusted CA
+    layer: trust
     export-weakened: true # existing "rules export" commands do not pass --weaken
     kind: fault
     severity: critical
@@ -352,6 +353,7 @@ diagnoses:
 
   - id: certificate-hostname-mismatch
     title: Controller's hostname is not in its certificate's SANs
+    layer: trust
     headline: Controller certificate's SANs do not include {refusal.host}
     kind: fault
     severity: error

@@ -212,7 +212,6 @@ diagnoses:
       - cause: Only this controller was partitioned.
         check: another controller would have won an election in the meantime.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
-    explains: [killed-without-trace]
     suppresses: [failover]
     evidence: [raft-stepping-down-quorum, raft-failed-to-contact, leaderless-threshold, cluster-no-leader, raft-leadership-lost-committing, raft-election-timeout, raft-requestvote-failed, cluster-peer-not-connected]
     resolved-by:

@@ -233,6 +233,7 @@ signatures:
   - id: router-silent
     aliases: [router-heartbeat-timeout]
     title: Router heartbeat timed out
+    class: silence
     category: circuits
     severity: warning
     program: controller

@@ -226,6 +226,7 @@ signatures:
 diagnoses:
   - id: certificate-no-spiffe-id
     title: Controller certificate has no valid SPIFFE ID
+    layer: trust
     kind: fault
     severity: critical
     summary: "{node}'s certificate has no URI SAN of the form `spiffe://<trust domain>/controller/<id>`."
@@ -260,6 +261,7 @@ diagnoses:
 
   - id: certificate-id-mismatch
     title: Controller certificate's common name and SPIFFE ID do not match
+    layer: trust
     kind: fault
     severity: critical
     summary: "{node}'s certificate contains two different controller IDs."

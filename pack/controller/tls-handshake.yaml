@@ -168,6 +168,7 @@ signatures:
 diagnoses:
   - id: certificate-refused-by-many
     title: Clients are rejecting the server certificate
+    layer: trust
     program: any
     kind: fault
     severity: error

@@ -13,7 +13,7 @@ signatures:
     effect: read-only
     capture:
       peer: [{field: msg, regex: 'peer (\S+) has version'}]
-      version: [{field: msg, regex: '(v\d+\.\d+\.\d+\S*)'}]
+      version: [{field: msg, regex: '(v\d+\.\d+\.\d+[^\s,]*)'}]
     harmless-note: >-
       This is expected during a rolling upgrade if `cluster back at uniform version, exiting read-only mode` follows
       within an hour.
@@ -114,12 +114,13 @@ signatures:
 diagnoses:
   - id: version-mismatch-read-only
     title: Cluster is read-only because controller versions differ
-    headline: 'The cluster is read-only: controller versions differ'
-    resolved-headline: The cluster was read-only for {duration} while controller versions differed
+    layer: raft
+    headline: 'The cluster is read-only: controller versions differ ({entered.peer|a peer} runs {entered.version|another one})'
+    resolved-headline: The cluster was read-only for {duration} while controller versions differed ({entered.peer|a peer} ran {entered.version|another one})
     kind: fault
     severity: warning
     retried: {limit: 1h, once: true}
-    summary: '{node} entered read-only mode after connecting to a peer with a different version.'
+    summary: '{node} entered read-only mode after connecting to {entered.peer|a peer}, which runs {entered.version|a different version}.'
     cause: Writes are blocked while versions differ, so that no controller receives a command it does not support.
     remedy:
       - do: >-
@@ -144,6 +145,7 @@ diagnoses:
     references: ["https://netfoundry.io/docs/openziti/reference/ha/upgrading", "https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     resolved-by:
       - {see: exiting-readonly, at: node}
+      - {see: start-controller, at: node} # it logs the mismatch again if there still is one
     when:
       - name: writes resumed
         confidence: certain
@@ -165,6 +167,8 @@ diagnoses:
 
   - id: rolling-upgrade
     title: Controllers went through a rolling upgrade
+    layer: raft
+    resolved-headline: 'The cluster was read-only for {duration} during a rolling upgrade, while controller versions differed'
     kind: transient
     severity: info
     summary: '{node} was upgraded from {old.version} to {new.version}.'

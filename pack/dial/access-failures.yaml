@@ -4,6 +4,7 @@ version: 1
 diagnoses:
   - id: dial-posture-refused
     title: Dial denied by a posture check
+    layer: bind
     headline: "Dials to {dial.services} are denied by a posture check"
     resolved-headline: "Dials to {dial.services} were denied by a posture check"
     program: any
@@ -36,6 +37,7 @@ diagnoses:
 
   - id: dial-second-factor-missing
     title: Dial denied by an MFA posture check
+    layer: api
     headline: "Dials to {dial.services} are denied by an MFA posture check"
     resolved-headline: "Dials to {dial.services} were denied by an MFA posture check"
     program: any
@@ -63,6 +65,7 @@ diagnoses:
 
   - id: dial-not-offered
     title: No Dial policy grants the client access to the service
+    layer: bind
     headline: "No Dial policy grants {dial.client} access to service {dial.service}"
     resolved-headline: "No Dial policy granted {dial.client} access to service {dial.service}"
     program: any
@@ -90,6 +93,7 @@ diagnoses:
 
   - id: client-not-offered-service
     title: Client has no access to a service that other identities use
+    layer: bind
     program: any
     kind: client
     severity: info
@@ -113,6 +117,7 @@ diagnoses:
 
   - id: dial-no-policy
     title: Dial denied by service policy
+    layer: bind
     headline: "Dials to {dial.services} are denied by service policy"
     resolved-headline: "Dials to {dial.services} were denied by service policy"
     program: any
@@ -136,6 +141,7 @@ diagnoses:
 
   - id: dial-no-router
     title: Client has no usable edge router for the service
+    layer: edge
     headline: "Dials to {dial.services} fail: the client has no usable edge router"
     resolved-headline: "Dials to {dial.services} failed: the client had no usable edge router"
     program: any
@@ -166,6 +172,7 @@ diagnoses:
 
   - id: dial-no-session
     title: Client cannot create a session for the service
+    layer: bind
     headline: "Dials to {dial.services} fail: the client cannot create a session"
     resolved-headline: "Dials to {dial.services} failed: the client could not create a session"
     program: any
@@ -189,6 +196,7 @@ diagnoses:
 
   - id: dial-not-logged-in
     title: Dials fail because the client is not authenticated
+    layer: api
     headline: "Dials to {dial.services} fail: the client is not authenticated"
     resolved-headline: "Dials to {dial.services} failed: the client was not authenticated"
     program: any
@@ -222,6 +230,7 @@ diagnoses:
 
   - id: dial-session-stale
     title: Dials fail with an invalid session
+    layer: bind
     headline: "Dials to {dial.services} fail with an invalid session"
     resolved-headline: "Dials to {dial.services} failed with an invalid session"
     program: any
@@ -245,6 +254,7 @@ diagnoses:
 
   - id: dial-router-not-allowed
     title: Client is not allowed to use its edge router for the service
+    layer: bind
     headline: "Dials to {dial.services} fail: the client is not allowed to use its edge router"
     resolved-headline: "Dials to {dial.services} failed: the client was not allowed to use its edge router"
     program: any
@@ -271,6 +281,7 @@ diagnoses:
 
   - id: dial-never-left-client
     title: Client's tunneler intercepted no connections to the service
+    layer: bind
     headline: "{dial.client} intercepted no connections to service {dial.service}"
     program: any
     kind: fault
@@ -298,6 +309,7 @@ diagnoses:
 
   - id: dial-key-unknown-to-router
     title: Router does not have the controller's signing key
+    layer: control
     headline: "Dials to {dial.services} fail: the router is missing the controller's signing key"
     resolved-headline: "Dials to {dial.services} failed: the router was missing the controller's signing key"
     program: any

@@ -171,6 +171,7 @@ signatures:
   # Changes on the path. `touches` lists the stages that a change can break, or the failures that it can cause.
   - id: dial-link-lost
     title: Router link went down
+    layer: link
     category: dial
     severity: info
     effect: dial-change
@@ -242,6 +243,7 @@ signatures:
 
   - id: dial-router-lost
     title: Router disconnected from a controller
+    layer: control
     category: dial
     severity: info
     effect: dial-change

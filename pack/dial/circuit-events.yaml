@@ -431,6 +431,7 @@ signatures:
 diagnoses:
   - id: dial-circuits-fail
     title: Circuits for a service fail
+    layer: dial
     headline: "Circuits for {dial.subject} fail with {dial.cause}"
     resolved-headline: "Circuits for {dial.subject} failed with {dial.cause}"
     program: any

@@ -7,6 +7,7 @@ version: 1
 signatures:
   - id: dial-edge-router-down
     title: Tunneler is not connected to an edge router
+    layer: edge
     category: dial
     severity: info
     effect: dial-change
@@ -47,6 +48,7 @@ signatures:
 
   - id: dial-control-channel-down
     title: Router is not connected to a controller
+    layer: control
     category: dial
     severity: info
     effect: dial-change

@@ -17,6 +17,7 @@ recipes:
 diagnoses:
   - id: dial-host-stopped
     title: 'Service has no terminators: its hosting tunneler is stopped'
+    layer: process
     headline: "Service {dial.service} has no terminators: its hosting tunneler is stopped"
     resolved-headline: "Service {dial.service} had no terminators: its hosting tunneler was stopped"
     program: any
@@ -44,6 +45,7 @@ diagnoses:
 
   - id: dial-host-lacks-policy
     title: 'Service has no terminators: the hosting identity has no Bind policy'
+    layer: bind
     headline: "Service {dial.service} has no terminators: {dial.host} has no Bind policy"
     resolved-headline: "Service {dial.service} had no terminators: {dial.host} had no Bind policy"
     program: any
@@ -68,6 +70,7 @@ diagnoses:
 
   - id: dial-nobody-hosts
     title: Service has no terminators
+    layer: dial
     headline: "Service {dial.service} has no terminators"
     resolved-headline: "Service {dial.service} had no terminators"
     program: any
@@ -99,6 +102,7 @@ diagnoses:
 
   - id: dial-server-refuses
     title: Service's backend server is refusing connections
+    layer: backend
     headline: "Dials to {dial.services} fail: the backend server refuses connections"
     resolved-headline: "Dials to {dial.services} failed: the backend server refused connections"
     program: any
@@ -127,6 +131,7 @@ diagnoses:
 
   - id: dial-server-name-unknown
     title: Hosting tunneler cannot resolve the backend server's hostname
+    layer: backend
     headline: "Dials to {dial.services} fail: the backend hostname does not resolve"
     resolved-headline: "Dials to {dial.services} failed: the backend hostname did not resolve"
     program: any
@@ -153,6 +158,7 @@ diagnoses:
 
   - id: dial-server-silent
     title: Connections to the service's backend server time out
+    layer: backend
     headline: "Dials to {dial.services} fail: connections to the backend server time out"
     resolved-headline: "Dials to {dial.services} failed: connections to the backend server timed out"
     program: any
@@ -179,6 +185,7 @@ diagnoses:
 
   - id: dial-egress-offline
     title: 'Service has no online terminators: its router is offline'
+    layer: control
     headline: "Service {dial.service} is unreachable: its terminating router is offline"
     resolved-headline: "Service {dial.service} was unreachable: its terminating router was offline"
     program: any
@@ -205,6 +212,7 @@ diagnoses:
 
   - id: dial-egress-stopped
     title: Service's terminating router is stopped
+    layer: process
     headline: "Service {dial.service} is unreachable: router {dial.egress} is stopped"
     resolved-headline: "Service {dial.service} was unreachable: router {dial.egress} was stopped"
     program: any
@@ -234,6 +242,7 @@ diagnoses:
 
   - id: dial-host-lost-router
     title: Hosting tunneler lost its edge router
+    layer: edge
     headline: "Service {dial.service} has no terminators: {dial.host} lost its edge router"
     resolved-headline: "Service {dial.service} had no terminators: {dial.host} lost its edge router"
     program: any
@@ -263,6 +272,7 @@ diagnoses:
 
   - id: dial-host-silent
     title: Hosting tunneler is not responding to dials
+    layer: bind
     headline: "Dials to {dial.services} time out at the hosting tunneler"
     resolved-headline: "Dials to {dial.services} timed out at the hosting tunneler"
     program: any
@@ -289,6 +299,7 @@ diagnoses:
 
   - id: dial-host-refuses
     title: Hosting application is rejecting dials
+    layer: dial
     headline: "Dials to {dial.services} are rejected by the hosting application"
     resolved-headline: "Dials to {dial.services} were rejected by the hosting application"
     program: any
@@ -312,6 +323,7 @@ diagnoses:
 
   - id: dial-address-not-allowed
     title: Service's host config does not allow the dialed address
+    layer: backend
     headline: "Host config of service {dial.service} does not allow the dialed address"
     resolved-headline: "Host config of service {dial.service} did not allow the dialed address"
     program: any
@@ -336,6 +348,7 @@ diagnoses:
 
   - id: dial-host-left
     title: Dials are routed to a stale terminator
+    layer: bind
     headline: "Dials to {dial.services} are routed to a stale terminator"
     resolved-headline: "Dials to {dial.services} were routed to a stale terminator"
     program: any
@@ -359,6 +372,7 @@ diagnoses:
 
   - id: dial-host-not-logged-in
     title: 'Service has no terminators: its hosting tunneler is not authenticated'
+    layer: api
     headline: "Service {dial.service} has no terminators: {dial.host} is not authenticated"
     resolved-headline: "Service {dial.service} had no terminators: {dial.host} was not authenticated"
     program: any
@@ -387,8 +401,9 @@ diagnoses:
 
   - id: dial-host-barred
     title: Hosting identity is not authorized to bind the service
-    headline: "Service {dial.service} has no terminators: {dial.host} is not allowed to bind it"
-    resolved-headline: "Service {dial.service} had no terminators: {dial.host} was not allowed to bind it"
+    layer: bind
+    headline: "Service {dial.service} has no terminators: no policy allows {dial.host} to bind it"
+    resolved-headline: "Service {dial.service} had no terminators: no policy allowed {dial.host} to bind it"
     program: any
     kind: fault
     severity: error

@@ -4,6 +4,7 @@ version: 1
 diagnoses:
   - id: dial-no-path
     title: No route between the initiating and terminating routers
+    layer: link
     headline: "Dials to {dial.services} fail: no route between the routers"
     resolved-headline: "Dials to {dial.services} failed: no route between the routers"
     program: any
@@ -30,6 +31,7 @@ diagnoses:
 
   - id: dial-router-without-controller
     title: Client's edge router cannot reach a controller
+    layer: control
     headline: "Dials to {dial.services} fail: the client's router cannot reach a controller"
     resolved-headline: "Dials to {dial.services} failed: the client's router could not reach a controller"
     program: any
@@ -60,6 +62,7 @@ diagnoses:
 
   - id: dial-routers-silent
     title: Router on the circuit path timed out
+    layer: control
     headline: "Dials to {dial.services} fail: a router on the path did not confirm its route"
     resolved-headline: "Dials to {dial.services} failed: a router on the path did not confirm its route"
     program: any
@@ -84,6 +87,7 @@ diagnoses:
 
   - id: dial-egress-misconfigured
     title: Terminating router is misconfigured for the terminator
+    layer: bind
     headline: "Dials to {dial.services} fail: the terminator is misconfigured"
     resolved-headline: "Dials to {dial.services} failed: the terminator was misconfigured"
     program: any
@@ -107,6 +111,7 @@ diagnoses:
 
   - id: dial-link-forgotten-by-controller
     title: Controller lost track of an active router link
+    layer: link
     headline: "Dials to {dial.services} fail: the controller lost track of a router link"
     resolved-headline: "Dials to {dial.services} failed: the controller lost track of a router link"
     program: any
@@ -137,6 +142,7 @@ diagnoses:
 
   - id: link-unsteady
     title: Router link is flapping
+    layer: link
     headline: "Router link from {link.from} to {link.to} is flapping"
     resolved-headline: "Router link from {link.from} to {link.to} was flapping"
     program: any
@@ -163,6 +169,7 @@ diagnoses:
 
   - id: link-down
     title: Router link is down
+    layer: link
     headline: "Router link from {link.from} to {link.to} is down"
     resolved-headline: "Router link from {link.from} to {link.to} was down"
     program: any

@@ -114,6 +114,8 @@ signatures:
 
   - id: host-server-unreachable
     title: Hosting tunneler cannot connect to the backend server
+    headline: '{subject} cannot connect to the backend server of {services}: {error}'
+    resolved-headline: '{subject} could not connect to the backend server of {services} for {duration}: {error}'
     category: clients
     severity: error
     program: edge-tunnel

@@ -4,6 +4,9 @@ version: 1
 signatures:
   - id: service-withdrawn
     title: Service is no longer available to the identity
+    headline: '{subject} has lost access to {services}, probably through a policy change'
+    resolved-headline: '{subject} lost access to {services} for {duration}, probably through a policy change'
+    layer: bind
     category: clients
     severity: warning
     program: edge-tunnel

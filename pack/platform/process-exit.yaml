@@ -154,6 +154,7 @@ signatures:
 
   - id: fd-exhausted
     title: 'Process ran out of file descriptors: too many open files'
+    class: resource
     category: process
     severity: critical
     when:
@@ -255,6 +256,7 @@ signatures:
 diagnoses:
   - id: controller-panic
     title: Process panicked
+    layer: process
     symptom: true
     kind: fault
     severity: critical
@@ -289,6 +291,7 @@ diagnoses:
 
   - id: process-aborted
     title: Controller was terminated by a signal and dumped its goroutines
+    layer: process
     headline: '{node} was terminated by {dump.signal}'
     resolved-headline: '{node} was terminated by {dump.signal} and has restarted'
     kind: fault
@@ -320,6 +323,7 @@ diagnoses:
 
   - id: restart-loop
     title: Controller is in a restart loop
+    layer: process
     headline: '{node} is in a restart loop'
     resolved-headline: '{node} was in a restart loop and has recovered'
     kind: fault
@@ -355,6 +359,7 @@ diagnoses:
 
   - id: killed-without-trace
     title: Controller exited without logging a shutdown
+    layer: process
     headline: '{nodes} exited without logging a shutdown'
     resolved-headline: '{nodes} exited without logging a shutdown and later restarted'
     kind: fault

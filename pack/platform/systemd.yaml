@@ -175,6 +175,9 @@ signatures:
 
   - id: host-out-of-memory
     title: Process was killed by the OOM killer
+    headline: '{subject} is running out of memory and being killed by the OOM killer'
+    resolved-headline: '{subject} ran out of memory and was killed by the OOM killer'
+    class: resource
     category: deployment
     severity: critical
     program: deployment

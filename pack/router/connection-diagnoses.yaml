@@ -23,6 +23,7 @@ diagnoses:
 
   - id: router-unknown
     title: Controller rejected an unknown or unenrolled router
+    layer: control
     program: any
     kind: fault
     severity: warning
@@ -62,6 +63,7 @@ diagnoses:
 
   - id: router-certificate-expired
     title: Router certificate has expired
+    layer: trust
     program: any
     kind: fault
     severity: error
@@ -89,6 +91,7 @@ diagnoses:
 
   - id: link-dialled-at-old-address
     title: Router is dialing a link peer's old address
+    layer: link
     program: any
     kind: fault
     severity: error
@@ -122,6 +125,7 @@ diagnoses:
 
   - id: router-connection-unsteady
     title: Router's control channel is flapping
+    layer: control
     program: any
     kind: fault
     severity: warning
@@ -161,6 +165,7 @@ diagnoses:
 
   - id: router-reconnect-storm
     title: Routers are reconnecting repeatedly or all at once
+    layer: control
     program: any
     kind: fault
     severity: warning

@@ -280,6 +280,7 @@ signatures:
 diagnoses:
   - id: router-enrolment-unfinished
     title: Router re-enrollment was started but not completed
+    layer: control
     program: any
     kind: fault
     severity: error

@@ -95,6 +95,7 @@ signatures:
 
   - id: link-heartbeat-missing
     title: Router link heartbeat timed out
+    class: silence
     category: routers
     severity: warning
     program: router

@@ -17,7 +17,7 @@ signatures:
       - 'failed to get controller version: %s/software caused connection abort' # ziti-sdk-c/library/ziti.c, from 1.1.0
     capture: [controller, path]
     harmless-note: This is expected for a minute or two after startup, sleep or a network change.
-    retried: {limit: 10m}
+    retried: {limit: 5m}
     meaning: >-
       The controller's port is reachable, but the handshake was aborted, usually because the client does not trust the
       certificate. The client cannot authenticate or enroll.
@@ -68,7 +68,7 @@ signatures:
     harmless-note: This is expected for a minute or two after startup, sleep or a network change.
     harmless:
       - {then: [client-reached-router], within: 1m} # the network is back
-    retried: {limit: 10m}
+    retried: {limit: 5m}
     meaning: >-
       An API request received no response. Existing connections keep working, but authentication, new sessions and
       service updates must wait; at startup, no services are available.
@@ -117,7 +117,7 @@ signatures:
     harmless-note: >-
       This is harmless if requests succeed within a minute or two. With a single controller, it follows every failed
       request.
-    retried: {limit: 10m}
+    retried: {limit: 5m}
     meaning: None of the known controllers responded, so the client cannot authenticate or refresh its sessions.
     causes:
       - cause: The client's network is down, in which case all of its identities are affected.
@@ -167,7 +167,7 @@ signatures:
       - 'openssl: write[%s] error: %s' # tlsuv/src/openssl/engine.c
       - 'openssl read: %s' # tlsuv/src/openssl/engine.c
     capture: [host]
-    retried: {limit: 10m}
+    retried: {limit: 5m}
     meaning: >-
       The client could not establish a TLS connection. This message gives the root cause; later ones report only an
       aborted connection.
@@ -284,7 +284,7 @@ signatures:
       - unexpected JSON token near '%s' # ziti-sdk-c/library/model_support.c, until 0.36
       - 'failed to parse incoming message: %s' # ziti-sdk-c/library/channel.c
     capture: [controller, path]
-    retried: {limit: 10m}
+    retried: {limit: 5m}
     meaning: The response is not valid controller API output, so the request failed.
     causes:
       - cause: A proxy, load balancer or captive portal responded instead of the controller.

@@ -146,6 +146,7 @@ signatures:
 
   - id: client-edge-router-silent
     title: Edge router stopped responding to the client
+    class: silence
     category: clients
     severity: warning
     program: sdk-c

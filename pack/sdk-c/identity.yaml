@@ -4,12 +4,14 @@ version: 1
 signatures:
   - id: identity-not-loaded
     title: Tunneler failed to load an identity
+    layer: process
     category: clients
     severity: error
     program: edge-tunnel
     operation: load an identity
     texts:
       - 'identity[%s] failed to load: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.12.0
+      - 'tls->set_own_cert(tls, pk, c) => %s' # ziti-sdk-c/library/ziti.c
       - 'invalid TLS config: %s' # ziti-sdk-c/library/ziti.c, from 1.1.0
       - failed to load keychain key[%s] # ziti-sdk-c/library/utils.c, from 1.1.0
       - keychain is not supported and config appears to be copied from a system that supports it # ziti-sdk-c/library/utils.c, from 1.6.5
@@ -22,6 +24,7 @@ signatures:
         check: run `sudo ls -l /opt/openziti/etc/identities`.
       - cause: The file is corrupt, empty or not an identity file.
       - cause: The private key does not match the certificate.
+        if: {text: [set_own_cert]}
       - cause: The file was copied from another host or user, whose keychain holds the private key.
         if: {text: [keychain]}
     steps:

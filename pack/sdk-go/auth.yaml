@@ -277,6 +277,9 @@ signatures:
 
   - id: no-edge-router-for-identity
     title: No online edge router is assigned to the identity and service
+    layer: edge
+    headline: 'No edge router is available to {subject}: the routers are offline, or no policy allows one'
+    resolved-headline: 'No edge router was available to {subject} for {duration}'
     category: tunnel
     severity: error
     program: sdk

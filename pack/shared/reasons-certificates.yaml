@@ -4,6 +4,7 @@ version: 1
 reasons:
   - id: unknown-authority
     summary: certificate signed by unknown authority
+    class: trust
     owner: pki
     texts:
       - 'x509: certificate signed by unknown authority'
@@ -15,7 +16,6 @@ reasons:
       - self signed certificate in certificate chain
       - unable to verify the first certificate
       - certificate signature failure
-      - certificate verify failed
       - The certificate is not correctly signed by the trusted CA
       - Certificate verification failed, e.g. CRL, CA or signature check failed
       - The certificate chain was issued by an authority that is not trusted.
@@ -59,6 +59,7 @@ reasons:
 
   - id: certificate-expired
     summary: peer's certificate has expired
+    class: trust
     owner: pki
     texts:
       - 'x509: certificate has expired or is not yet valid: current time %s is after %s'
@@ -101,6 +102,7 @@ reasons:
 
   - id: certificate-not-yet-valid
     summary: certificate is not yet valid
+    class: trust
     owner: clock
     texts:
       - 'x509: certificate has expired or is not yet valid: current time %s is before %s'
@@ -124,8 +126,33 @@ reasons:
         warning: a large clock change can expire API sessions on that host.
       - do: If it is correct, wait for the start date, or fix the issuer's clock and reissue the certificate.
 
+  - id: certificate-not-verified
+    summary: certificate verification failed
+    class: trust
+    owner: pki
+    texts: [{text: certificate verify failed, generic: true}] # OpenSSL, whatever is wrong with the certificate
+    meaning: The peer's certificate was rejected. The message does not say why.
+    causes:
+      - cause: The certificate has expired.
+        check: compare its dates with the clock of this node.
+        stage: tls
+      - cause: The certificate is from a CA that this node does not trust, such as that of a proxy.
+        check: look at its issuer.
+        stage: tls
+      - cause: The hostname is not in the certificate's SANs.
+        check: compare the SANs with the advertised address.
+        stage: tls
+    steps:
+      - do: Check the dates, issuer and SANs of the peer's certificate.
+        command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -dates -issuer -ext subjectAltName
+        run-on: the client
+        stage: tls
+      - do: Renew or reissue the certificate. If a proxy issued it, exempt the address from TLS inspection.
+        stage: tls
+
   - id: certificate-withdrawn
     summary: peer's certificate was revoked
+    class: trust
     owner: pki
     texts:
       - {text: certificate revoked, at-end: true}
@@ -144,6 +171,7 @@ reasons:
 
   - id: name-mismatch
     summary: hostname is not in the certificate's SANs
+    class: trust
     owner: pki
     texts:
       - 'x509: certificate is valid for %s, not %s'
@@ -206,6 +234,7 @@ reasons:
 
   - id: certificate-wrong-purpose
     summary: certificate has an incompatible key usage or constraint
+    class: trust
     owner: pki
     texts:
       - 'x509: certificate specifies an incompatible key usage'
@@ -242,6 +271,7 @@ reasons:
 
   - id: certificate-too-weak
     summary: certificate uses an insecure algorithm or a weak key
+    class: trust
     owner: pki
     texts:
       - 'x509: cannot verify signature: insecure algorithm %s'
@@ -267,6 +297,7 @@ reasons:
 
   - id: our-certificate-refused
     summary: peer rejected its certificate
+    class: trust
     owner: pki
     texts:
       - 'remote error: tls: bad certificate'
@@ -300,6 +331,7 @@ reasons:
 
   - id: our-certificate-expired
     summary: peer rejected its certificate as expired or revoked
+    class: trust
     owner: self
     texts:
       - 'remote error: tls: expired certificate'
@@ -372,6 +404,7 @@ reasons:
 
   - id: certificate-refused-by-macos
     summary: macOS rejected the server's certificate
+    class: trust
     owner: pki
     texts: # on macOS, Go uses the system verifier, which returns these errors
       - certificate is not standards compliant

@@ -4,6 +4,7 @@ version: 1
 reasons:
   - id: refused
     summary: connection refused
+    class: refused
     owner: target
     texts:
       - 'connect: connection refused'
@@ -46,6 +47,7 @@ reasons:
 
   - id: timed-out
     summary: connection timed out
+    class: silence
     owner: network
     texts:
       - i/o timeout
@@ -91,6 +93,7 @@ reasons:
 
   - id: deadline-exceeded
     summary: context deadline exceeded
+    class: silence
     owner: target
     texts:
       - context deadline exceeded
@@ -121,6 +124,7 @@ reasons:
 
   - id: tls-handshake-timeout
     summary: TLS handshake timeout
+    class: silence
     owner: target
     texts:
       - 'net/http: TLS handshake timeout'
@@ -192,7 +196,9 @@ reasons:
     summary: connection aborted by the local host
     owner: self
     texts:
-      - software caused connection abort
+      - 'read: software caused connection abort'
+      - 'write: software caused connection abort'
+      - 'connect: software caused connection abort'
       - An established connection was aborted by the software in your host machine.
       - The network connection was aborted by the local system.
     meaning: The local operating system closed the connection.
@@ -295,6 +301,7 @@ reasons:
 
   - id: no-such-host
     summary: hostname does not resolve
+    class: dns
     owner: operator
     texts:
       - The remote name could not be resolved
@@ -333,6 +340,7 @@ reasons:
 
   - id: dns-failing
     summary: DNS lookup failed
+    class: dns
     owner: network
     texts:
       - server misbehaving
@@ -374,6 +382,7 @@ reasons:
 
   - id: no-route
     summary: no route to host
+    class: silence
     owner: network
     texts:
       - no route to host
@@ -403,6 +412,7 @@ reasons:
 
   - id: network-unreachable
     summary: network is unreachable
+    class: silence
     owner: self
     texts:
       - network is unreachable

@@ -107,6 +107,8 @@ reasons:
     owner: target
     texts:
       - '502 Bad Gateway'
+      - 'code[502]' # the C SDK
+      - 'code[504]'
       - '504 Gateway Timeout'
     meaning: A proxy or load balancer returned an error because the server behind it did not respond.
     causes:

@@ -165,6 +165,7 @@ reasons:
 
   - id: disk-full
     summary: no space left on device
+    class: resource
     owner: self
     texts:
       - no space left on device
@@ -195,6 +196,7 @@ reasons:
 
   - id: read-only
     summary: read-only file system
+    class: resource
     owner: self
     texts:
       - read-only file system
@@ -221,6 +223,7 @@ reasons:
 
   - id: disk-error
     summary: disk I/O error
+    class: resource
     owner: self
     texts:
       - input/output error
@@ -253,6 +256,7 @@ reasons:
 
   - id: too-many-open-files
     summary: too many open files
+    class: resource
     owner: self
     texts:
       - too many open files
@@ -285,6 +289,7 @@ reasons:
 
   - id: no-memory
     summary: out of memory or system resources
+    class: resource
     owner: self
     texts:
       - cannot allocate memory

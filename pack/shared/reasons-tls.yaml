@@ -4,6 +4,7 @@ version: 1
 reasons:
   - id: key-mismatch
     summary: private key does not match the certificate
+    class: trust
     owner: pki
     texts:
       - 'tls: private key does not match public key'
@@ -31,6 +32,7 @@ reasons:
 
   - id: not-tls
     summary: TLS and plaintext protocol mismatch
+    class: tls
     owner: operator
     texts:
       - 'tls: first record does not look like a TLS handshake'
@@ -57,6 +59,7 @@ reasons:
 
   - id: no-common-tls
     summary: no common TLS version or cipher suite
+    class: tls
     owner: operator
     texts:
       - protocol version not supported
@@ -96,6 +99,7 @@ reasons:
 
   - id: tls-error-there
     summary: peer aborted the TLS handshake
+    class: tls
     owner: target
     texts:
       - 'remote error: tls: internal error'
@@ -241,11 +245,10 @@ reasons:
 
   - id: tls-failed-in-c-client
     summary: TLS handshake failed
+    class: tls
     owner: pki
     texts: # tlsuv returns this code for a failed TLS handshake
-      - '[-103/software caused connection abort]'
-      - '[-4079/software caused connection abort]'
-      - '[-53/software caused connection abort]'
+      - software caused connection abort # Go puts the system call in front
     meaning: >-
       The C SDK reports a failed handshake as `software caused connection abort`. A preceding line may give the real
       reason.
@@ -271,6 +274,7 @@ reasons:
 
   - id: connect-timed-out-in-c-client
     summary: connection attempt timed out
+    class: silence
     owner: network
     texts: # ziti-sdk-c closes the connection on a timeout
       - '[-125/operation canceled]'

@@ -35,6 +35,11 @@ func Findings(
 		}
 		d.RuledOut = ruledOut(c, checks)
 	}
+	for i, c := range found {
+		if c.Origin == nil {
+			addCriticalConsequences(&out[i], c, found, out)
+		}
+	}
 	if len(found) > 0 {
 		addPrecedingUnknown(&out[0], found[0], dropped, r.Nodes)
 	}
@@ -64,10 +69,16 @@ func One(c *finding.Candidate, nodes []diagnosis.Node) diagnosis.Diagnosis {
 	case finding.Doubt:
 		describeDoubt(&d, c)
 	}
+	if c.Origin != nil && c.Kind == finding.Signature { // its cause is no longer an open question
+		d.Cause = d.EstablishedCause()
+	}
 	if c.Unconfirmed {
 		d.Caveat = "The excerpt is too short to rule out a brief disruption, such as a restart."
 	}
 	quoteError(&d, c, nodes)
+	if c.Incident != nil {
+		describeIncident(&d, c)
+	}
 	return d
 }
 

@@ -1,11 +1,13 @@
 package describe
 
 import (
+	"cmp"
 	"slices"
 
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/inventory"
 	"zlog/rules"
 )
 
@@ -53,5 +55,39 @@ func markKeyEvidence(d *diagnosis.Diagnosis, c *finding.Candidate) {
 	}
 	for i, e := range d.Evidence {
 		d.Evidence[i].Key = key[event.Position{Source: e.Source, Line: e.Line}]
+	}
+}
+
+// addIncidentEvidence adds what shows an incident beyond the lines of its lead. The first failing connection of two
+// observers is key evidence of a fault, and one line stands for each further layer.
+func addIncidentEvidence(d *diagnosis.Diagnosis, c *finding.Candidate) {
+	const maxObservers, maxLayers = 2, 3
+	add := func(m *event.Match, key bool) {
+		for _, line := range buildEvidence(c.Scope.Rules, event.Logged(m)[:min(1, len(event.Logged(m)))]) {
+			same := func(e diagnosis.Evidence) bool { return e.Source == line.Source && e.Line == line.Line }
+			if !slices.ContainsFunc(d.Evidence, same) {
+				d.Evidence = append(d.Evidence, line)
+			}
+			e := &d.Evidence[slices.IndexFunc(d.Evidence, same)]
+			e.Key = e.Key || key
+		}
+	}
+	inc := c.Incident
+	if len(inc.Members) > 1 && c.Kind == finding.Signature {
+		add(inc.Lead().Lines[0], true)
+	}
+	observers := inventory.Set{}
+	for _, e := range cmp.Or(inc.Fault, &finding.Fault{}).Edges {
+		if !observers[e.Observer] && len(observers) < maxObservers {
+			observers.Add(e.Observer)
+			add(e.Line, true)
+		}
+	}
+	shown := map[rules.Layer]bool{inc.Lead().Layer: true}
+	for _, f := range inc.Members {
+		if !shown[f.Layer] && !f.Vague && f.Of != c && len(shown) <= maxLayers && len(d.Evidence) < maxEvidence {
+			shown[f.Layer] = true
+			add(f.Lines[0], false)
+		}
 	}
 }

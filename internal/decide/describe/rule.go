@@ -21,7 +21,7 @@ func describeRule(d *diagnosis.Diagnosis, c *finding.Candidate) {
 	d.References = append(d.References, rule.References...)
 	d.Summary = rules.Fill(cmp.Or(c.Best.Variant.Summary, rule.Summary), value)
 	d.Cause = rules.Fill(strings.TrimSpace(rule.Cause), value)
-	d.Headline = fillHeadline(c, value)
+	d.Headline = fillComplete(cmp.Or(c.Best.Variant.Headline, pick(c, rule.Headline, rule.ResolvedHeadline)), value)
 	steps := rule.Remedy.Get()
 	if after := rule.AfterRecovery.Get(); len(after) > 0 && d.Status == diagnosis.Resolved {
 		steps, d.AfterRecovery = after, true
@@ -39,7 +39,7 @@ func describeRule(d *diagnosis.Diagnosis, c *finding.Candidate) {
 		}
 	}
 	for i := 0; c.Scope.Dials != nil && i < len(c.Best.Evidence); i++ {
-		d.Dial = cmp.Or(d.Dial, c.Scope.Dials(c.Best.Evidence[i]))
+		d.Dial = cmp.Or(d.Dial, c.Scope.Dials.Incident(c.Best.Evidence[i]))
 	}
 }
 
@@ -53,33 +53,15 @@ func placeholderValues(c *finding.Candidate) rules.ValueFunc {
 			return journalTime(c.From.Add(-time.Minute))
 		case "incident-end":
 			return journalTime(c.Until.Add(time.Minute))
+		case "duration":
+			if c.Until.After(c.From.Time) {
+				return textutil.Duration(c.Until.Sub(c.From.Time))
+			}
 		case "count":
 			return strconv.Itoa(c.Count)
 		}
 		return c.Scope.Value(name, c.Best)
 	}
-}
-
-// fillHeadline fills in the headline that suits the variant and status of c. It returns "" if the rule has none or a
-// value is unknown, so that the title is shown instead. {duration} is how long a resolved problem lasted.
-func fillHeadline(c *finding.Candidate, value rules.ValueFunc) string {
-	template := c.Rule.Headline
-	if c.Status == diagnosis.Resolved {
-		template = c.Rule.ResolvedHeadline
-	}
-	complete := true
-	headline := rules.Substitute(cmp.Or(c.Best.Variant.Headline, template), func(name string) string {
-		v := value.First(name)
-		if name == "duration" && c.Until.After(c.From.Time) {
-			v = textutil.Duration(c.Until.Sub(c.From.Time))
-		}
-		complete = complete && v != "" && v != diagnosis.ThisNode
-		return v
-	})
-	if !complete {
-		return ""
-	}
-	return headline
 }
 
 // journalTime formats t for journalctl's --since and --until, or returns "" if t has no real date.

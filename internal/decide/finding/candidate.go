@@ -10,6 +10,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/evidence"
+	"zlog/internal/textutil"
 	"zlog/rules"
 	"zlog/rules/solve"
 )
@@ -28,7 +29,7 @@ const (
 
 // A Candidate is something that may become a finding. Each stage fills in its own fields and only reads those of the
 // stages before it. Of the embedded Diagnosis, judge sets the severity, confidence, status, nodes and times, link sets
-// the role, and describe sets the rest.
+// the role and widens the times to those of the incident, and describe sets the rest.
 type Candidate struct {
 	diagnosis.Diagnosis
 
@@ -58,11 +59,11 @@ type Candidate struct {
 	Exits       bool            // for an Unknown: the process exited with this error
 	Conditional bool            // it is a finding only if it explains another one
 	Unconfirmed bool            // the input is too short to tell it from a brief disruption
-	EndedWith   *Candidate      // its last line was logged when that problem was resolved
 	Bugs        Bugs
 
 	// Set by link.
-	Origin *Candidate // the finding that explains it
+	Origin   *Candidate // the finding that explains it
+	Incident *Incident  // the incident that it leads and is reported with; nil if it leads none
 }
 
 // Recurrence describes how brief failures add up to a problem.
@@ -103,11 +104,6 @@ func (c *Candidate) IsConclusiveBug() bool {
 	return c.Signature != nil && c.Signature.Bug != nil && c.Signature.Bug.IsConclusive()
 }
 
-// HasDecisiveError reports whether c's error identifies a root cause, unlike a timeout or a refused connection.
-func (c *Candidate) HasDecisiveError() bool {
-	return c.Reason != nil && !c.Symptom && c.Scope.Rules.IdentifiesRootCause(c.Reason)
-}
-
 // IsProblem reports whether c is a problem, as opposed to information or a routine event.
 func (c *Candidate) IsProblem() bool {
 	return !c.Transient && c.Severity.Rank() >= diagnosis.Warning.Rank()
@@ -142,4 +138,19 @@ func (c *Candidate) Examined(m *event.Match) bool {
 		return slices.Contains(o.Nodes, m.Node) ||
 			slices.ContainsFunc(o.Mentions, func(word string) bool { return evidence.ContainsWord(m.Text, word) })
 	})
+}
+
+// SummarizeLines sets the count and the first and last times of c, and returns the nodes that logged its lines.
+func (c *Candidate) SummarizeLines() []string {
+	c.First, c.Last, c.Count = diagnosis.Time{}, diagnosis.Time{}, 0
+	nodes := map[string]bool{}
+	for _, m := range c.Lines {
+		if !m.At.IsZero() && c.First.IsZero() {
+			c.First.Time = m.At
+		}
+		c.Last.Time = event.Later(c.Last.Time, m.LastAt)
+		c.Count += m.Count
+		nodes[m.Node] = true
+	}
+	return textutil.SortedKeys(nodes)
 }

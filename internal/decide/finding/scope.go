@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/cluster"
 	"zlog/internal/diagnosis"
+	"zlog/internal/dial"
 	"zlog/internal/event"
 	"zlog/parser"
 	"zlog/rules"
@@ -22,8 +23,8 @@ type Scope struct {
 	History   *cluster.History
 	Sources   []diagnosis.Source
 	Unknown   []rules.UnknownGroup
-	Dials     func(fact *event.Match) *diagnosis.DialIncident // describes the failing dials behind a fact; may be nil
-	Since     time.Time                                       // the start of the requested time range
+	Dials     *dial.Network // of all clusters; may be nil
+	Since     time.Time     // the start of the requested time range
 
 	// The quality of the input, which limits what can be concluded from it.
 	Excerpt      *diagnosis.Excerpt // set if it is only a fragment of a log

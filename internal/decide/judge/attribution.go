@@ -6,6 +6,7 @@ import (
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/rules"
 )
 
 // An attribution records which lines the judged rules already account for: their own, and similar lines from the same
@@ -51,11 +52,17 @@ func (a attribution) add(k similarityKey, c *finding.Candidate) {
 	}
 }
 
-func (a attribution) explains(m *event.Match) bool {
-	during := func(c *finding.Candidate) bool {
-		return diagnosis.AnyOverlaps(c.Occurrences, m.At.Add(-event.Nearby), m.LastAt.Add(event.Nearby))
+// explains reports whether a rule accounts for a line whose error names the layer at the given depth. A rule about a
+// later layer does not: it only describes the effect, as a link that is down does for an expired certificate.
+func (a attribution) explains(m *event.Match, depth int) bool {
+	covers := func(c *finding.Candidate) bool {
+		layer := c.Rule.EffectiveLayer()
+		return layer.Depth() <= depth || layer == rules.RaftLayer && depth > rules.HostLayer.Depth()
 	}
-	return a.lines[m.Position()] != nil ||
+	during := func(c *finding.Candidate) bool {
+		return covers(c) && diagnosis.AnyOverlaps(c.Occurrences, m.At.Add(-event.Nearby), m.LastAt.Add(event.Nearby))
+	}
+	return a.lines[m.Position()] != nil && covers(a.lines[m.Position()]) ||
 		slices.ContainsFunc(a.similar[similarityKey{m.Signature, m.Node, anyAddress}], during) ||
 		slices.ContainsFunc(a.similar[similarityKey{m.Signature, anyNode, anyAddress}], during) ||
 		slices.ContainsFunc(a.similar[similarityKey{m.Signature, m.Node, m.Capture("address")}], during)

@@ -50,7 +50,7 @@ func (j *judge) judgeDoubt(c *finding.Candidate, found []*finding.Candidate) boo
 			slices.ContainsFunc(found, func(f *finding.Candidate) bool { return isResolvedWith(m, f) })
 	})
 	c.Severity, c.Confidence, c.Status = c.Signature.Severity, diagnosis.Possible, diagnosis.UnknownStatus
-	c.Nodes = summarizeLines(c)
+	c.Nodes = c.SummarizeLines()
 	return len(c.Lines) > 0
 }
 

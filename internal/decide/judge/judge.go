@@ -65,17 +65,3 @@ func Checks(all []*finding.Candidate) {
 		c.Nodes = textutil.SortedKeys(nodes)
 	}
 }
-
-// summarizeLines sets the count and the first and last times of c, and returns the nodes that logged its lines.
-func summarizeLines(c *finding.Candidate) []string {
-	nodes := map[string]bool{}
-	for _, m := range c.Lines {
-		if !m.At.IsZero() && c.First.IsZero() {
-			c.First.Time = m.At
-		}
-		c.Last.Time = event.Later(c.Last.Time, m.LastAt)
-		c.Count += m.Count
-		nodes[m.Node] = true
-	}
-	return textutil.SortedKeys(nodes)
-}

@@ -43,7 +43,7 @@ func (j *judge) judgeRule(c *finding.Candidate) {
 		required = append(required, a.Evidence...)
 	}
 	c.Lines = event.Logged(required...)
-	summarizeLines(c)
+	c.SummarizeLines()
 	j.collectSupport(c)
 }
 

@@ -23,8 +23,10 @@ func (j *judge) judgeSignatures(all, found []*finding.Candidate) []*finding.Cand
 	var out, dismissed []*finding.Candidate
 	for _, c := range all {
 		lines := c.Lines
-		if !c.IsConclusiveBug() && !j.revealsCause(c, found) {
-			lines = slices.DeleteFunc(slices.Clone(lines), known.explains)
+		if !c.IsConclusiveBug() {
+			depth := j.depthOfOwnError(c)
+			lines = slices.DeleteFunc(slices.Clone(lines),
+				func(m *event.Match) bool { return known.explains(m, depth) })
 		}
 		hasRule := slices.ContainsFunc(found, func(f *finding.Candidate) bool { return f.ID == c.ID })
 		if !hasRule && c.Signature.IsFinding() && j.judgeSignature(c, lines, true) {
@@ -33,21 +35,17 @@ func (j *judge) judgeSignatures(all, found []*finding.Candidate) []*finding.Cand
 			dismissed = append(dismissed, c)
 		}
 	}
-	for _, c := range out {
-		c.EndedWith = endedWith(c, slices.Concat(found, out))
-	}
 	return append(out, j.judgeControllerSide(dismissed, out)...)
 }
 
-// revealsCause reports whether the lines of c name the root cause of a rule that only describes its effect, as an
-// expired certificate does for a link that is down.
-func (j *judge) revealsCause(c *finding.Candidate, found []*finding.Candidate) bool {
-	probe := finding.Candidate{Scope: c.Scope, Symptom: c.Symptom}
-	if slices.ContainsFunc(found,
-		func(f *finding.Candidate) bool { return slices.Contains(f.DependsOn, c.Operation()) }) {
-		probe.Reason = j.reasonIn(c.Signature, c.LastLine())
+// depthOfOwnError returns the depth of the layer whose failure the lines of c name, as "too many open files" names the
+// host and an expired certificate names trust. For other lines it returns the depth of the last layer.
+func (j *judge) depthOfOwnError(c *finding.Candidate) int {
+	class := c.Signature.Class
+	if r := j.reasonIn(c.Signature, c.LastLine()); class == "" && r != nil && !c.Symptom {
+		class = r.Class
 	}
-	return probe.HasDecisiveError()
+	return cmp.Or(class.Layer(), rules.DialLayer).Depth()
 }
 
 // reasonIn returns the known error that a line reports, or nil.
@@ -87,7 +85,7 @@ func (j *judge) judgeSignature(c *finding.Candidate, lines []*event.Match, mayBe
 		return false
 	}
 	c.Lines, c.Retried = slices.SortedStableFunc(slices.Values(p.lines), event.ByTime), p.retried
-	c.Nodes = summarizeLines(c)
+	c.Nodes = c.SummarizeLines()
 	c.Severity, c.Confidence, c.Reason = sig.Severity, diagnosis.Likely, j.reasonIn(sig, c.LastLine())
 	c.SetOccurrences(p.occurrences...)
 	c.Stale = j.isStale(c)
@@ -160,23 +158,6 @@ func (j *judge) isStale(c *finding.Candidate) bool {
 		_, end := j.Span(m.Node)
 		return m.At.IsZero() || end.Sub(m.LastAt) < staleAfter
 	})
-}
-
-// endedWith returns the resolved problem on the same node during which all of c was logged, if c would be ongoing only
-// because no line could show its recovery. The status of c is then unknown.
-func endedWith(c *finding.Candidate, found []*finding.Candidate) *finding.Candidate {
-	if c.Status != diagnosis.Ongoing || c.Operation() != "" || c.Retried || c.Severity == diagnosis.Critical ||
-		c.IsConclusiveBug() {
-		return nil
-	}
-	for _, f := range found {
-		if f.IsProblem() && f.Status == diagnosis.Resolved && textutil.Intersect(f.Nodes, c.Nodes) &&
-			!c.Last.After(f.Until.Add(event.Simultaneous)) && !c.First.Before(f.From.Add(-event.Related)) {
-			doubtOngoing(c)
-			return f
-		}
-	}
-	return nil
 }
 
 // judgeControllerSide returns, of the dismissed signatures, the controller's lines that coincide with another program's

@@ -17,8 +17,6 @@ type relation struct {
 	holds    func(cause, effect *finding.Candidate) bool
 	replaces bool // the effect adds nothing and is dropped; otherwise it becomes a consequence
 	declared bool // the pack states it, so it also applies to an effect that has a cause
-	ranked   bool // it joins incidents, which are tried in report order
-	inOrder  bool // it holds both ways, so the incident that ranks higher leads
 }
 
 // relations are applied in this order, from the strongest evidence to the weakest.
@@ -29,8 +27,6 @@ var relations = []relation{
 	{holds: failsDependencyOfSymptom},
 	{holds: coincidesWithSymptom},
 	{holds: coincidesThroughSymptom},
-	{holds: causes, ranked: true},
-	{holds: accompanies, ranked: true, inOrder: true},
 	{holds: accountsForUnknown, replaces: true},
 	{holds: precedesVagueSymptom},
 	{holds: checkExplains, declared: true},
@@ -108,63 +104,6 @@ func alwaysCoincide(cause, effect *finding.Candidate, onAnyNode bool) bool {
 	return every(effect.Lines, func(m *event.Match) bool {
 		return slices.ContainsFunc(cause.Lines, func(c *event.Match) bool {
 			return (onAnyNode || c.Node == m.Node) && c.Coincides(m)
-		})
-	})
-}
-
-// mayJoin reports whether two candidates lead incidents, and cause was present during every occurrence of effect. A
-// past problem cannot explain one that continued after it.
-func mayJoin(cause, effect *finding.Candidate) bool {
-	leads := func(c *finding.Candidate) bool {
-		return c.Origin == nil && c.IsProblem() && len(c.Occurrences) > 0 && c.Kind != finding.Unknown &&
-			(!c.Conditional || len(c.Explains) > 0)
-	}
-	return leads(cause) && leads(effect) && covers(cause, effect) &&
-		(!cause.Past() || effect.Status != diagnosis.Ongoing)
-}
-
-// causes holds if effect depends on the operation that fails in cause, or began with an error that names a root cause.
-func causes(cause, effect *finding.Candidate) bool {
-	needed := slices.Contains(effect.DependsOn, cause.Operation())
-	switch {
-	case effect.EndedWith == cause:
-		return true
-	case cause.Kind != finding.Signature || !textutil.Intersect(cause.Nodes, effect.Nodes):
-		return false
-	case effect.Kind == finding.Rule: // a rule says more than a line, unless the line names the root cause
-		return needed && cause.HasDecisiveError()
-	case !effect.Retried || effect.HasDecisiveError() && !needed:
-		return false
-	}
-	return needed && !cause.Symptom || cause.HasDecisiveError() && startsWith(cause, effect)
-}
-
-// accompanies holds if a signature is about the same subject as cause, or started with it on the same node.
-func accompanies(cause, effect *finding.Candidate) bool {
-	return effect.Kind == finding.Signature && !effect.IsConclusiveBug() &&
-		(textutil.Intersect(subjects(cause), subjects(effect)) ||
-			textutil.Intersect(cause.Nodes, effect.Nodes) && startsWith(cause, effect))
-}
-
-// subjects returns the peers, routers, links and services that the lines of a signature name.
-func subjects(c *finding.Candidate) []string {
-	var all []string
-	for _, m := range event.Sample(c.Lines) {
-		for _, name := range []string{"address", "peer", "routerId", "linkId", "service", "serviceId"} {
-			if v := m.Capture(name); v != "" && c.Kind == finding.Signature {
-				all = append(all, v)
-			}
-		}
-	}
-	return all
-}
-
-// startsWith reports whether each occurrence of effect started at about the same time as one of cause.
-func startsWith(cause, effect *finding.Candidate) bool {
-	return every(effect.Occurrences, func(x diagnosis.Occurrence) bool {
-		return slices.ContainsFunc(cause.Occurrences, func(y diagnosis.Occurrence) bool {
-			// A failure that depends on demand shows some time after its cause.
-			return x.From.Sub(y.From.Time).Abs() <= max(event.Related, y.End().Sub(y.From.Time)/10)
 		})
 	})
 }

@@ -25,8 +25,8 @@ func Findings(all []diagnosis.Diagnosis) {
 }
 
 // Sort sorts things that hold a finding into report order: current problems, earlier incidents by impact, information,
-// consequences and transient events. Within a section, root causes come first, then findings that have a rule, then
-// the most severe, most certain and oldest.
+// consequences and transient events. Within a section, ongoing outages come first, then root causes, then findings that
+// have a rule, then the most severe, most certain and oldest.
 func Sort[T any](list []T, of func(*T) *diagnosis.Diagnosis) {
 	type key struct{ cluster, id string }
 	lasting := map[key]bool{} // the findings with an ongoing consequence
@@ -55,10 +55,12 @@ func Sort[T any](list []T, of func(*T) *diagnosis.Diagnosis) {
 			order = cmp.Compare(impact(b), impact(a))
 		}
 		return cmp.Or(order,
+			trueFirst(a.IsOutage() && a.Status == diagnosis.Ongoing, b.IsOutage() && b.Status == diagnosis.Ongoing),
 			trueFirst(a.Role == diagnosis.RootCause, b.Role == diagnosis.RootCause),
 			trueFirst(!a.Unmatched, !b.Unmatched),
 			cmp.Compare(b.Severity.Rank(), a.Severity.Rank()),
 			cmp.Compare(b.Confidence.Rank(), a.Confidence.Rank()),
+			trueFirst(!a.First.IsZero(), !b.First.IsZero()),
 			a.First.Compare(b.First.Time),
 			cmp.Compare(a.ID, b.ID))
 	})

@@ -50,7 +50,7 @@ func mergeRepeats(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine {
 	rows := silentExits(r, d)
 	for i := range d.Evidence {
 		e := &d.Evidence[i]
-		if !inOccurrence(d, e.Time) {
+		if !inOccurrence(d, e.Time) && !inOccurrence(d, onCommonClock(r, e)) {
 			continue
 		}
 		if strings.HasPrefix(e.Signature, "evidence:") { // a setting, certificate or row, which decides the finding
@@ -143,6 +143,16 @@ func (r *evidenceRanker) rankedLine(e *diagnosis.Evidence) EvidenceLine {
 	return l
 }
 
+// onCommonClock returns the time of a line, corrected by the clock offset of its node.
+func onCommonClock(r *diagnosis.Result, e *diagnosis.Evidence) diagnosis.Time {
+	for _, n := range r.Nodes {
+		if n.Name == e.Node {
+			return diagnosis.Time{Time: e.Time.Add(-time.Duration(n.ClockOffsetMS) * time.Millisecond)}
+		}
+	}
+	return e.Time
+}
+
 // inOccurrence reports whether at belongs to the occurrence that d reports, as opposed to an earlier one.
 func inOccurrence(d *diagnosis.Diagnosis, at diagnosis.Time) bool {
 	end := d.Last
@@ -164,12 +174,16 @@ func silentExits(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine {
 	var out []EvidenceLine
 	for _, m := range r.Events {
 		during := !m.Time.Before(d.First.Add(-time.Minute)) && !m.Time.After(d.Last.Time)
-		if m.Source == "" && during && m.Kind != diagnosis.LogBoundary {
-			evidence := diagnosis.Evidence{Time: m.Time, Node: m.Node, Count: 1}
-			out = append(out, EvidenceLine{
-				Evidence: evidence, Description: join(" ", m.Node, m.What), Weight: silentWeight,
-			})
+		if m.Source != "" || !during || m.Kind == diagnosis.LogBoundary {
+			continue
 		}
+		what := join(" ", m.Node, m.What)
+		if i := slices.IndexFunc(out, func(l EvidenceLine) bool { return l.Description == what }); i >= 0 {
+			out[i].Count, out[i].Last = out[i].Count+1, m.Time
+			continue
+		}
+		evidence := diagnosis.Evidence{Time: m.Time, Node: m.Node, Count: 1}
+		out = append(out, EvidenceLine{Evidence: evidence, Description: what, Weight: silentWeight})
 	}
 	return out
 }

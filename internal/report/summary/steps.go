@@ -39,7 +39,7 @@ func collapseProcedures(steps []diagnosis.Step) []diagnosis.Step {
 
 // procedureWarning says what is at stake in a procedure. The steps' own warnings make sense only next to their steps.
 func procedureWarning(steps []diagnosis.Step) string {
-	has := func(impact diagnosis.Impact) bool {
+	has := func(impact diagnosis.StepImpact) bool {
 		return slices.ContainsFunc(steps, func(s diagnosis.Step) bool { return s.Impact == impact })
 	}
 	switch {

@@ -111,7 +111,8 @@ func ForFinding(r *diagnosis.Result, d *diagnosis.Diagnosis) *Answer {
 		severity += ", unconfirmed"
 	}
 	a.Subtitle = join(" · ", severity, nodesUnlessInHeadline(d), a.Clock.When(d))
-	a.Explanation = a.Clock.rewriteTimestamps(paragraph(shortenLists(d.Summary), d.EstablishedCause(), d.Caveat))
+	a.Explanation = a.Clock.rewriteTimestamps(
+		paragraph(shortenLists(d.Summary), d.EstablishedCause(), ImpactStatement(d), d.Caveat))
 	if a.Status == StatusResolved {
 		a.Prevention = d.Prevention
 	}
@@ -131,6 +132,19 @@ func Title(d *diagnosis.Diagnosis) string {
 		return "Resolved: " + d.Title
 	}
 	return d.Title
+}
+
+// ImpactStatement returns what d affects, unless that is only the services that its headline names.
+func ImpactStatement(d *diagnosis.Diagnosis) string {
+	if d.Impact == nil {
+		return ""
+	}
+	unnamed := func(service string) bool { return !strings.Contains(d.Headline, service) }
+	if s := d.Impact; len(s.Services) == 0 || slices.ContainsFunc(s.Services, unnamed) ||
+		strings.Contains(s.Statement, ". ") {
+		return s.Statement
+	}
+	return ""
 }
 
 // consequenceNote names a consequence of d that has outlasted it.

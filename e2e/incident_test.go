@@ -1,0 +1,178 @@
+package e2e
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
+)
+
+// A phase is a line that a tunneler repeats every 20 seconds between two minutes of its four-hour log.
+type phase struct {
+	from, to int
+	line     string
+}
+
+func apiFails(from, to int, reason string) phase {
+	return phase{from, to, "   WARN ziti-sdk:ziti_ctrl.c:179 ctrl_resp_cb() ctrl[https://ctrl.test:1280] request[/current-identity] failed: " + reason}
+}
+
+func routerFails(from, to int, router, reason string) phase {
+	return phase{from, to, "  ERROR ziti-sdk:channel.c:943 on_tls_connect() ch[" + router[2:] + "] failed to connect to ER[" + router + "] [" + reason + "]"}
+}
+
+func backendFails(from, to int, service, reason string) phase {
+	return phase{from, to, "  ERROR tunnel-cbs:ziti_hosting.c:275 on_hosted_tcp_connector_connect() hosted_service[" + service +
+		"] client[laptop] client_src_addr[tcp:100.64.0.1:4000]: connect to " + service + ".test:80 failed: " + reason}
+}
+
+// writeTunnelers writes one log per tunneler, and returns their directory.
+func writeTunnelers(t *testing.T, logs map[string][]phase) string {
+	const minutes = 240
+	dir, start := t.TempDir(), time.Date(2026, 3, 2, 8, 0, 0, 0, time.UTC)
+	for name, phases := range logs {
+		var b strings.Builder
+		for second := 0; second <= minutes*60; second += 20 {
+			pid := int(name[0]) // also a delay, so that no log is a copy of another
+			at := fmt.Sprintf("(%d)", pid) + start.Add(time.Duration(second*1000+pid)*time.Millisecond).Format("[2006-01-02T15:04:05.000Z] ")
+			if second == 0 {
+				fmt.Fprintln(&b, at+"   INFO tunnel-cbs:ziti_tunnel_ctrl.c:1042 on_ziti_event() ziti_ctx["+name+"] connected to controller")
+			}
+			if second%600 == 0 {
+				fmt.Fprintln(&b, at+"   INFO ziti-sdk:legacy_auth.c:322 legacy_session_cb() legacy_auth[ctrl.test]: refresh in 600 s")
+			}
+			for _, p := range phases {
+				if p.from*60 <= second && second <= p.to*60 {
+					fmt.Fprintln(&b, at+p.line)
+				}
+			}
+		}
+		if err := os.WriteFile(filepath.Join(dir, name+".log"), []byte(b.String()), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return dir
+}
+
+func TestIncidents_CauseAndPlace(t *testing.T) {
+	const refused, timeout, noName = "-111(connection refused)", "-110(connection timed out)", "-3008(unknown node or service)"
+	for name, c := range map[string]struct {
+		logs map[string][]phase
+		want []string // the headline and the start of each incident
+	}{
+		"many observers blame their target": {
+			map[string][]phase{"a": {apiFails(180, 240, refused)}, "b": {apiFails(181, 240, refused)}},
+			[]string{"Controller ctrl.test refused all connections from a and b, from 11:00"},
+		},
+		"a name that nobody resolves": {
+			map[string][]phase{"a": {apiFails(180, 240, noName)}, "b": {apiFails(180, 240, noName)}},
+			[]string{"The hostname of controller ctrl.test does not resolve, from 11:00"},
+		},
+		"one observer of many targets is blamed": {
+			map[string][]phase{"a": {
+				apiFails(180, 240, timeout), routerFails(180, 240, "er1", "-110/connection timed out"),
+				routerFails(180, 240, "er2", "-110/connection timed out"),
+			}, "b": nil, "c": nil},
+			[]string{"Tunneler a lost the network connection to ctrl.test, er1 and er2, from 11:00"},
+		},
+		"also in a single log": {
+			map[string][]phase{"a": {
+				apiFails(180, 240, timeout), routerFails(180, 240, "er1", "-110/connection timed out"),
+				routerFails(180, 240, "er2", "-110/connection timed out"),
+			}},
+			[]string{"The tunneler lost the network connection to ctrl.test, er1 and er2, from 11:00"},
+		},
+		"a local resolver explains the backend": {
+			map[string][]phase{"a": {apiFails(180, 240, noName), backendFails(185, 240, "wiki", "unknown node or service")}, "b": nil, "c": nil},
+			[]string{"DNS resolution fails on tunneler a: hostname does not resolve, from 11:00"},
+		},
+		"a resource error explains its node's other errors": {
+			map[string][]phase{"a": {backendFails(180, 200, "wiki", "too many open files"), apiFails(180, 240, noName)}, "b": nil},
+			[]string{"Tunneler a has run out of file descriptors: too many open files, from 11:00"},
+		},
+		"unrelated faults at the same time stay apart": {
+			map[string][]phase{
+				"a": {backendFails(180, 240, "wiki", "connection refused"), routerFails(180, 240, "er1", "-111/connection refused")},
+				"b": {routerFails(180, 240, "er1", "-111/connection refused")},
+			},
+			[]string{
+				"Dials to wiki fail: the backend server refuses connections, from 11:00",
+				"Router er1 refused all connections from a and b, from 11:00",
+			},
+		},
+		"retries that stop imply recovery": {
+			map[string][]phase{"a": {apiFails(60, 90, refused)}, "b": {apiFails(60, 90, refused)}},
+			[]string{"Controller ctrl.test refused connections for 30m, from 09:00"},
+		},
+		"a brief error does not decide the cause": {
+			map[string][]phase{
+				"a": {routerFails(120, 240, "er1", "-111/connection refused")},
+				"b": {routerFails(120, 240, "er1", "-111/connection refused"), routerFails(200, 201, "er1", "-3008/unknown node or service")},
+			},
+			[]string{"Router er1 refused all connections from a and b, from 10:00"},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var got []string
+			for _, d := range summary.Findings(diagnoseJSON(t, "", writeTunnelers(t, c.logs))) {
+				got = append(got, summary.Title(d)+d.From.Format(", from 15:04"))
+			}
+			if !slices.Equal(got, c.want) {
+				t.Errorf("got %q\nwant %q", got, c.want)
+			}
+		})
+	}
+}
+
+func TestIncidents_Fixtures(t *testing.T) {
+	for dir, want := range map[string]struct {
+		headline, impact string
+		status           diagnosis.Status
+	}{
+		"networks/site-uplink-down":                {"network connection", "Dials to service", ""},
+		"networks/router-machine-dead":             {"went down or lost its network connection", "Dials to service", diagnosis.Ongoing},
+		"networks/partial-upgrade":                 {"controller versions differ (ctrl2 runs v1.6.9)", "Dials to service", diagnosis.Ongoing},
+		"tunnelers/controller-certificate-expired": {"TLS connections to controller ctrl.corp.example fail", "cannot call", diagnosis.Ongoing},
+		"tunnelers/controller-down-and-back":       {"refused connections for 7m", "could not", diagnosis.Resolved},
+		"tunnelers/one-router-down":                {"Router er2 refused", "Every dial in the logs succeeded", diagnosis.Ongoing},
+	} {
+		t.Run(dir, func(t *testing.T) {
+			found := summary.Findings(diagnoseJSON(t, "", "testdata/"+dir))
+			if len(found) != 1 || found[0].Impact == nil {
+				t.Fatalf("want one incident with an impact, got %+v", found)
+			}
+			if d := found[0]; !strings.Contains(d.Headline, want.headline) || !strings.Contains(d.Impact.Statement, want.impact) ||
+				want.status != "" && d.Status != want.status {
+				t.Errorf("%s (%s): %s", d.Headline, d.Status, d.Impact.Statement)
+			}
+		})
+	}
+}
+
+func TestIncidents_ShortFaultThatEndedIsNoAlarm(t *testing.T) {
+	if r := diagnoseJSON(t, "", "testdata/tunnelers/backend-redeployed"); r.Verdict != diagnosis.Healthy || r.Interruptions == nil {
+		t.Errorf("verdict %s, interruptions %+v", r.Verdict, r.Interruptions)
+	}
+}
+
+// The inventory puts names into headlines, steps and the impact, also of nodes that have no log.
+func TestIncidents_StrictRedactionHidesNames(t *testing.T) {
+	for dir, names := range map[string][]string{
+		"testdata/tunnelers/one-router-down":                {"gw-dc1", "laptop-17", "er2"},
+		"testdata/tunnelers/controller-certificate-expired": {"gw-dc1", "laptop-17", "corp.example"},
+		"testdata/networks/partial-upgrade":                 {"billing-api", "pacs"},
+	} {
+		_, out, _ := runZlog(t, "", "report", "--level", "strict", "-o", "json", dir)
+		for _, name := range names {
+			if i := strings.Index(out, name); i >= 0 || out == "" {
+				t.Errorf("%s: %s is in %q", dir, name, out[max(0, i-100):min(len(out), max(i, 0)+100)])
+			}
+		}
+	}
+}

@@ -1,0 +1,94 @@
+package describe
+
+import (
+	"cmp"
+	"math"
+
+	"zlog/internal/decide/finding"
+	"zlog/internal/diagnosis"
+	"zlog/internal/inventory"
+	"zlog/internal/textutil"
+	"zlog/rules"
+)
+
+// portNames are the ports on which the connections of each layer arrive.
+var portNames = map[rules.Layer]string{
+	rules.TrustLayer: "TLS", rules.RaftLayer: "control", rules.ControlLayer: "control", rules.APILayer: "API",
+	rules.LinkLayer: "link", rules.EdgeLayer: "edge",
+}
+
+// units are the packaged systemd units.
+var units = map[inventory.Kind]string{
+	inventory.Controller: "ziti-controller", inventory.Router: "ziti-router", inventory.Tunneler: "ziti-edge-tunnel",
+}
+
+// describeFault describes the fault that was inferred for an incident, and reports whether there is one. Its text
+// replaces that of the lead, which is about one of the connections.
+func describeFault(d *diagnosis.Diagnosis, c *finding.Candidate) bool {
+	fault := c.Incident.Fault
+	if fault == nil || len(fault.Place) == 0 || c.Scope.Rules.FaultText(fault.ID) == nil {
+		return false
+	}
+	text, values := c.Scope.Rules.FaultText(fault.ID), faultValues(c)
+	value := func(name string) string { return cmp.Or(values[name], incidentValues(c)(name)) }
+	headline := fillComplete(pick(c, text.Headline, text.ResolvedHeadline), value)
+	if headline == "" {
+		return false
+	}
+	summary, steps := text.Summary, text.Steps.Get()
+	if d.Headline = headline; fault.Reason != nil && summary == "" {
+		if summary, steps = fault.Reason.Meaning.Get(), fault.Reason.Steps.Get(); c.Kind == finding.Signature {
+			summary = d.Summary
+		}
+	}
+	if d.Cause = ""; summary != d.Summary {
+		d.Summary = upperKind(rules.Fill(summary, value))
+	}
+	d.Alternatives, d.Confirm, d.AfterRecovery = []diagnosis.AlternativeCause{}, []diagnosis.Confirm{}, false
+	d.Remediation, d.Defect = c.Scope.Rules.Steps(steps, value), nil
+	return true
+}
+
+// faultValues returns the placeholders of the text of a fault.
+func faultValues(c *finding.Candidate) map[string]string {
+	fault := c.Incident.Fault
+	ports, errors := map[string]bool{}, map[string]int{}
+	values := map[string]string{
+		"place": listNames(fault.Place.Names()), "others": listNames(fault.Others.Names()),
+		"subject": withKinds(fault.Place),
+	}
+	if len(c.Scope.Nodes) == 1 && (fault.Reason == nil || fault.Reason.Owner == "self") { // its name is that of a file
+		values["subject"] = "the " + string(cmp.Or(fault.Place.Sorted()[0].Kind, "node"))
+		values["place"] = values["subject"]
+	}
+	values[".at"] = values["place"]
+	for _, e := range fault.Edges {
+		if e.Class != "" || len(ports) == 0 {
+			ports[portNames[e.Layer]] = true
+		}
+		if e.Reason != nil && e.Class != "" {
+			errors[e.Reason.Summary] += e.Line.Count
+			if e.Class == rules.Trust { // it says why the handshakes fail
+				errors[e.Reason.Summary] += math.MaxInt32
+			}
+		}
+		if values["host"] == "" && e.Port != "" {
+			values["host"], values["port"] = e.Host, e.Port
+		}
+	}
+	for _, summary := range textutil.SortedKeys(errors) {
+		if errors[summary] > errors[values["error"]] {
+			values["error"] = summary
+		}
+	}
+	if lead := c.Incident.Lead(); lead.Class == rules.Trust && lead.Reason != nil && !lead.Own {
+		values["error"] = lead.Reason.Summary
+	}
+	values["error"] = cmp.Or(values["error"], "no response")
+	values["ports"] = textutil.And(textutil.SortedKeys(ports)) + textutil.Plural(len(ports), " port", " ports")
+	for _, e := range fault.Place.Sorted() {
+		values["unit"] = cmp.Or(values["unit"], units[e.Kind])
+	}
+	values[".service"] = values["unit"]
+	return values
+}

@@ -1,0 +1,184 @@
+package describe
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"zlog/internal/decide/finding"
+	"zlog/internal/diagnosis"
+	"zlog/internal/inventory"
+	"zlog/internal/textutil"
+	"zlog/rules"
+)
+
+// maxNamed is how many entities a sentence names before it counts the rest.
+const maxNamed = 4
+
+// listNames joins the names of some entities, counting those beyond maxNamed.
+func listNames(names []string) string {
+	if more := len(names) - (maxNamed - 1); more > 1 {
+		names = append(slices.Clip(names[:maxNamed-1]), textutil.Thousands(more)+" others")
+	}
+	return textutil.And(names)
+}
+
+// withKinds lists entities together with their kinds: "routers er1 and er2".
+func withKinds(s inventory.Set) string {
+	var parts []string
+	kinds := []inventory.Kind{inventory.Controller, inventory.Router, inventory.Tunneler, inventory.Service}
+	for _, kind := range kinds {
+		if names := s.OfKind(kind).Names(); len(names) > 0 {
+			parts = append(parts, textutil.Plural(len(names), string(kind), string(kind)+"s")+" "+listNames(names))
+		}
+	}
+	return textutil.And(append(parts, s.OfKind("").Names()...))
+}
+
+// describeIncident names the place and the cause of the incident that a finding leads, and says what it affects.
+func describeIncident(d *diagnosis.Diagnosis, c *finding.Candidate) {
+	inc := c.Incident
+	if !describeFault(d, c) && c.Kind != finding.Unknown {
+		namePlace(d, c)
+	}
+	addIncidentEvidence(d, c)
+	if d.Impact != nil {
+		impact := *d.Impact
+		impact.Statement, d.Impact = impactStatement(inc, &impact), &impact
+	}
+}
+
+// incidentValues returns the placeholders of a headline that are about an incident.
+func incidentValues(c *finding.Candidate) rules.ValueFunc {
+	inc, lead := c.Incident, c.Incident.Lead()
+	named := func(s inventory.Set) string { return listNames(s.Names()) }
+	return func(name string) string {
+		switch name {
+		case "nodes":
+			if len(c.Scope.Nodes) > 1 { // the name of a single log is that of a file
+				return named(lead.Observers)
+			}
+		case "subject":
+			if len(c.Scope.Nodes) > 1 {
+				return withKinds(lead.Observers)
+			}
+		case "peers":
+			return named(lead.Targets.OfKind(inventory.Controller, inventory.Router))
+		case "services":
+			return named(lead.Targets.OfKind(inventory.Service))
+		case "servers":
+			return named(lead.Targets.OfKind(inventory.Backend, inventory.IdentityProvider))
+		case "error":
+			return cmp.Or(lead.Reason, &rules.Reason{}).Summary
+		case "duration":
+			if inc.Until.After(inc.From.Time) {
+				return textutil.Duration(inc.Until.Sub(inc.From.Time))
+			}
+		}
+		return ""
+	}
+}
+
+// namePlace makes the headline of a finding name the entities that it is about.
+func namePlace(d *diagnosis.Diagnosis, c *finding.Candidate) {
+	lead, value := c.Incident.Lead(), incidentValues(c)
+	if sig := c.Signature; sig != nil {
+		if d.Headline = fillComplete(pick(c, sig.Headline, sig.ResolvedHeadline), value); d.Headline != "" {
+			return
+		}
+	}
+	if d.Defect != nil {
+		return
+	}
+	if lead.Class == rules.Resource && lead.Reason != nil && c.Reason == nil && c.Kind == finding.Signature &&
+		c.Signature.Class == "" {
+		d.Headline = cmp.Or(d.Headline, d.Title) + ": " + lead.Reason.Summary
+	}
+	if d.Headline != "" && c.Kind == finding.Rule {
+		d.Headline += unreachablePeers(c, d.Headline)
+		return
+	}
+	if len(c.Scope.Nodes) < 2 {
+		return
+	}
+	targets := lead.Targets.Without(lead.Targets.OfKind(inventory.Backend))
+	if routers := targets.OfKind(inventory.Router); len(routers) > 0 &&
+		len(lead.Observers.OfKind(inventory.Controller)) > 0 {
+		targets = routers
+	}
+	place := targets.Names()
+	if lead.Own || len(place) == 0 || c.Kind == finding.Rule && lead.Layer.Depth() <= rules.RaftLayer.Depth() {
+		place = lead.Observers.Names()
+	}
+	if clients := c.Incident.Observers(rules.APILayer).OfKind(inventory.Tunneler); lead.Layer == rules.APILayer &&
+		len(lead.Targets) == 0 && len(clients) > 0 { // a controller's rejection is about the client
+		place = clients.Names()
+	}
+	if len(place) > 0 {
+		d.Headline = cmp.Or(d.Headline, d.Title) + " (" + listNames(place) + ")"
+		if c.Status == diagnosis.Resolved {
+			d.Headline = "Resolved: " + d.Headline
+		}
+	}
+}
+
+// unreachablePeers returns a clause that names the controllers that the others could not reach during a critical Raft
+// incident, or "" if its headline names one already.
+func unreachablePeers(c *finding.Candidate, headline string) string {
+	peers := inventory.Set{}
+	for _, f := range c.Incident.Members {
+		for _, e := range f.Edges {
+			if e.Target.Kind == inventory.Controller && (e.Class == rules.Refused || e.Class == rules.Silence) {
+				peers.Add(e.Target)
+			}
+		}
+	}
+	names := peers.Names()
+	if c.Incident.Lead().Layer != rules.RaftLayer || c.Rule.Severity != diagnosis.Critical || len(names) == 0 ||
+		slices.ContainsFunc(slices.Concat(names, c.Nodes),
+			func(name string) bool { return strings.Contains(headline, name) }) {
+		return ""
+	}
+	return " (" + listNames(names) + " unreachable)"
+}
+
+// pick returns the text that suits the status of c.
+func pick(c *finding.Candidate, current, resolved string) string {
+	if c.Status == diagnosis.Resolved {
+		return resolved
+	}
+	return current
+}
+
+// requiredValue matches a placeholder without a default.
+var requiredValue = regexp.MustCompile(`\{(\w+)\}`)
+
+// fillComplete fills in a headline. It returns "" if a value is unknown, so that the title is shown instead.
+func fillComplete(template string, value rules.ValueFunc) string {
+	headline := rules.Fill(template, func(name string) string {
+		if v := value(name); v != diagnosis.ThisNode {
+			return v
+		}
+		return ""
+	})
+	for _, name := range requiredValue.FindAllStringSubmatch(template, -1) {
+		if v := value(name[1]); v == "" || v == diagnosis.ThisNode {
+			return ""
+		}
+	}
+	if strings.HasPrefix(template, "{subject") {
+		return upperKind(headline)
+	}
+	return headline
+}
+
+// upperKind capitalizes a sentence that starts with a kind of entity. Names keep their case.
+func upperKind(s string) string {
+	for _, word := range []string{"controller", "router", "tunneler", "the"} {
+		if strings.HasPrefix(s, word+" ") || strings.HasPrefix(s, word+"s ") {
+			return strings.ToUpper(s[:1]) + s[1:]
+		}
+	}
+	return s
+}

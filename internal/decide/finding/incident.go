@@ -1,0 +1,72 @@
+package finding
+
+import (
+	"time"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/internal/inventory"
+	"zlog/rules"
+)
+
+// An Edge is a connection that fails: one line of an observer about a target.
+type Edge struct {
+	Observer, Target *inventory.Entity
+	Layer            rules.Layer
+	Class            rules.Class
+	Reason           *rules.Reason // may be nil
+	Host, Port       string        // the address that the line names, if any
+	Line             *event.Match
+}
+
+// A Failure is one run of a candidate: its observers fail at one layer toward its targets, for one reason.
+type Failure struct {
+	Of          *Candidate
+	Lines       []*event.Match
+	Occurrences []diagnosis.Occurrence
+	Start, Last time.Time
+
+	Layer              rules.Layer
+	Class              rules.Class
+	Reason             *rules.Reason // the most frequent known error; may be nil
+	Observers, Targets inventory.Set
+	Edges              []Edge
+
+	Own       bool // the observers report something about themselves
+	Vague     bool // it names neither an error nor a target
+	OnDemand  bool // it shows only when a client makes a request, so it may start late and pause
+	Displaced bool // its timestamps are far outside the period of the other logs
+}
+
+// An Incident is a set of failures with one cause.
+type Incident struct {
+	Members []*Failure // the most fundamental first; the first is the lead
+	diagnosis.Occurrence
+
+	Fault    *Fault        // set if the cause follows from the failing connections
+	Services inventory.Set // the services whose dials or binds fail
+	// Working means that dials succeeded during the incident, and none failed.
+	Working bool
+}
+
+// Lead returns the failure that is closest to the cause.
+func (inc *Incident) Lead() *Failure { return inc.Members[0] }
+
+// A Fault is the cause of an incident and its place, where they are more than its lead says.
+type Fault struct {
+	ID            string        // names its text in the pack
+	Reason        *rules.Reason // the error that states it; nil if it follows from the edges
+	Place, Others inventory.Set // the nodes at fault, and their peers
+	Edges         []Edge        // the connections that show it, the most telling first
+}
+
+// Observers returns the nodes that log a failure of the incident at a layer.
+func (inc *Incident) Observers(layer rules.Layer) inventory.Set {
+	all := inventory.Set{}
+	for _, f := range inc.Members {
+		if f.Layer == layer {
+			all = inventory.Union(all, f.Observers)
+		}
+	}
+	return all
+}

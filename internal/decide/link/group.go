@@ -1,0 +1,302 @@
+package link
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/decide/finding"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/internal/inventory"
+	"zlog/rules"
+)
+
+// fromHistory reports whether a failure is a conclusion from the history of the cluster, which has weighed the lines of
+// all controllers already.
+func fromHistory(f *finding.Failure) bool {
+	return f.Of.Kind == finding.Rule && f.Of.Rule.Program != "any" || f.Of.Kind == finding.Rule &&
+		f.Layer == rules.TrustLayer
+}
+
+// precedence orders failures by their fitness as a cause: a conclusive bug, then the earliest layer, a node's error
+// about itself, and the most specific finding. What the history concludes yields only to a resource error.
+func precedence(a, b *finding.Failure) int {
+	key := func(f *finding.Failure) []int {
+		c, depth := f.Of, 2*f.Layer.Depth()
+		switch {
+		case c.IsConclusiveBug():
+			depth = -1
+		case fromHistory(f) && c.Origin == nil && f.Class != rules.Resource:
+			depth = min(depth, 1)
+		// it may be a passing disruption
+		case f.Vague && c.Origin != nil, c.Unconfirmed && !f.Own && f.Class.Layer() == "":
+			depth = 2 * rules.DialLayer.Depth()
+		}
+		severity := c.Severity.Rank() * btoi(f.Layer.Depth() <= rules.RaftLayer.Depth() || c.Unconfirmed)
+		return []int{
+			depth, btoi(c.Unconfirmed && c.Symptom), btoi(c.Origin != nil), btoi(f.Vague), btoi(!f.Own), -severity,
+			btoi(!givesReasonForRejection(f)),
+			btoi(c.Kind != finding.Rule), btoi(f.OnDemand && c.Kind == finding.Rule),
+			btoi(len(f.Targets) == 0 || f.Class == ""),
+		}
+	}
+	return cmp.Or(slices.Compare(key(a), key(b)), event.ByTime(a.Lines[0], b.Lines[0]), cmp.Compare(a.Of.ID, b.Of.ID))
+}
+
+// givesReasonForRejection reports whether a controller says why it rejects the requests that a client fails to make.
+func givesReasonForRejection(f *finding.Failure) bool {
+	return f.Layer == rules.APILayer && f.Of.Kind == finding.Signature && len(f.Of.Explains) > 0 &&
+		len(f.Observers.OfKind(inventory.Controller)) == len(f.Observers)
+}
+
+// A group is an incident while it is being assembled.
+type group struct {
+	finding.Incident
+	start, last time.Time
+	core        inventory.Set // what its most fundamental failures are about
+	reach       inventory.Set // core, and what that depends on
+}
+
+func newGroup(members ...*finding.Failure) *group {
+	g := &group{Incident: finding.Incident{Members: members}, core: inventory.Set{}}
+	slices.SortStableFunc(g.Members, precedence)
+	dated := datedMembers(members)
+	onset := earliest(dated, func(f *finding.Failure) bool { return !f.Vague })
+	// An effect never precedes its cause, unless the cause shows only on demand or takes time to be noticed.
+	i := slices.IndexFunc(members, func(f *finding.Failure) bool {
+		return f.Start.Sub(onset) <= lag || f.Own || f.OnDemand || f.Displaced ||
+			f.Layer.Depth() <= rules.RaftLayer.Depth()
+	})
+	lead := members[max(i, 0)]
+	if i := slices.IndexFunc(members, func(f *finding.Failure) bool { return saysWhy(f, lead) }); i >= 0 {
+		lead = members[i]
+	}
+	lead = originOf(lead, members)
+	g.Members = slices.Insert(slices.DeleteFunc(members, func(f *finding.Failure) bool { return f == lead }), 0, lead)
+	g.start = earliest(dated,
+		func(f *finding.Failure) bool { return onset.Sub(f.Start) <= lag && !mayStartEarly(f, lead) })
+	for _, f := range dated {
+		g.last = event.Later(g.last, f.Last)
+	}
+	for _, f := range g.Members {
+		if f.Layer.Depth() <= max(lead.Layer.Depth(), rules.TrustLayer.Depth()) {
+			g.core = inventory.Union(g.core, f.Targets, involvedObservers(f))
+		}
+	}
+	g.reach = g.core.WithProviders()
+	return g
+}
+
+// saysWhy reports whether f gives the reason for a symptom of the same node, although it is at a later layer or at
+// none.
+func saysWhy(f, symptom *finding.Failure) bool {
+	c := f.Of
+	return isSymptomOf(c, symptom.Of) && !f.OnDemand && f.Observers.Meets(symptom.Observers) &&
+		f.Start.Sub(symptom.Start) <= event.Nearby && (symptom.Class == "" || c.Scope.Rules.LayerOf(c.Signature) == "")
+}
+
+// originOf follows the relations that explain a failure to the first of their causes among some failures. A resource
+// error is a cause whatever else was concluded.
+func originOf(f *finding.Failure, among []*finding.Failure) *finding.Failure {
+	for range among {
+		i := slices.IndexFunc(among, func(c *finding.Failure) bool { return c.Of == f.Of.Origin })
+		if i < 0 || f.Class == rules.Resource && among[i].Class != rules.Resource {
+			break
+		}
+		f = among[i]
+	}
+	return f
+}
+
+// datedMembers returns the failures whose times can be trusted, or all of them if there are none.
+func datedMembers(all []*finding.Failure) []*finding.Failure {
+	if dated := slices.DeleteFunc(slices.Clone(all),
+		func(f *finding.Failure) bool { return f.Displaced }); len(dated) > 0 {
+		return dated
+	}
+	return slices.Clone(all)
+}
+
+// earliest returns the first start among the failures that count or, if none does, among all.
+func earliest(all []*finding.Failure, counts func(*finding.Failure) bool) time.Time {
+	return slices.MinFunc(all, func(a, b *finding.Failure) int {
+		return cmp.Or(btoi(!counts(a))-btoi(!counts(b)), a.Start.Compare(b.Start))
+	}).Start
+}
+
+// isLoose reports whether the start of a failure may be that of an earlier, harmless one that it has absorbed.
+func isLoose(f *finding.Failure) bool {
+	return f.Layer != rules.BackendLayer && (f.Of.Pattern != "" || f.Of.Kind == finding.Rule && !fromHistory(f))
+}
+
+func mayStartEarly(f, lead *finding.Failure) bool {
+	return isLoose(f) && !lead.OnDemand && !lead.Displaced && lead.Start.Sub(f.Start) > lag
+}
+
+// involvedObservers returns the observers that a failure is about. Controllers witness everything, and any node passes
+// on the error of a dial.
+func involvedObservers(f *finding.Failure) inventory.Set {
+	switch {
+	case f.Layer.Depth() <= rules.RaftLayer.Depth():
+		return f.Observers
+	case len(f.Targets.OfKind(inventory.Service)) > 0 && (f.Layer == rules.DialLayer || f.Of.Kind == finding.Rule):
+		return nil
+	case len(f.Targets) == 0:
+		return f.Observers
+	}
+	return f.Observers.Without(f.Observers.OfKind(inventory.Controller))
+}
+
+// The strengths of the reasons for which one group explains another. Those that hold are added up.
+const (
+	byFit    = 1 // the effect names no cause of its own, and the cause is of a kind that produces it
+	byOnset  = 2
+	byEntity = 3
+	byOrigin = 6 // a relation links their candidates
+)
+
+// explains returns how strongly g explains a group with a less fundamental lead, or 0 if it does not.
+func (g *group) explains(effect *group) int {
+	cause, lead := g.Lead(), effect.Lead()
+	shared := g.core.Meets(effect.reach)
+	if cause.Displaced || lead.Displaced {
+		return byEntity * btoi(shared)
+	}
+	if effect.start.Sub(g.end()) > lag || g.start.Sub(effect.last) > together {
+		return 0
+	}
+	if g.hasOriginOf(effect) {
+		return byOrigin
+	}
+	// The history has decided what the problems of a cluster have to do with each other.
+	if fromHistory(lead) && fromHistory(cause) && cause.Observers.Meets(lead.Observers) &&
+		cause.Start.Sub(lead.Start).Abs() <= event.Simultaneous {
+		return byEntity
+	}
+	if lead.Of.IsConclusiveBug() || fromHistory(lead) && (fromHistory(cause) || !cause.Own || !shared) {
+		return 0
+	}
+	if g.start.Sub(effect.start) > lag && !cause.OnDemand && !lead.Vague && !(shared && (lead.Own || isLoose(lead))) {
+		return 0
+	}
+	return g.dependence(effect, shared)
+}
+
+// dependence returns how strongly the layers, entities and onsets of two groups that overlap in time suggest that g
+// causes effect. shared means that effect depends on an entity that g is about.
+func (g *group) dependence(effect *group, shared bool) int {
+	cause, lead := g.Lead(), effect.Lead()
+	onset := g.startsWith(effect)
+	sameOutage := lead.Class == cause.Class && (lead.Class == rules.DNS || lead.Class == rules.Silence)
+	if lead.Layer == rules.BackendLayer && isIndependent(cause.Layer, lead.Layer) {
+		return byEntity * btoi(sameOutage && g.core.Meets(lead.Observers))
+	}
+	// No node connects to a tunneler, so its failure cannot break the connections of another.
+	local := !shared && lead.Layer.IsConnection() && len(g.core) > 0 &&
+		len(g.core.OfKind(inventory.Tunneler, inventory.Service)) == len(g.core)
+	if (local || isIndependent(cause.Layer, lead.Layer) && !onset) && !sameOutage {
+		return 0
+	}
+	return cmp.Or(byEntity*btoi(shared)+byOnset*btoi(onset), byFit*btoi(g.fits(lead)))
+}
+
+// end returns when the last failure of g ended, or a time after all logs if one has not.
+func (g *group) end() time.Time {
+	end := g.last
+	for _, f := range g.Members {
+		if o := f.Occurrences[len(f.Occurrences)-1]; o.Status == diagnosis.Ongoing ||
+			o.Status == diagnosis.UnknownStatus && f.Of.Severity == diagnosis.Critical {
+			return end.AddDate(100, 0, 0)
+		} else if !f.Displaced {
+			end = event.Later(end, o.End())
+		}
+	}
+	return end
+}
+
+func (g *group) hasOriginOf(effect *group) bool {
+	return slices.ContainsFunc(effect.Members, func(e *finding.Failure) bool {
+		return slices.ContainsFunc(g.Members, func(c *finding.Failure) bool {
+			return e.Of.Origin == c.Of || c.Of.Origin == e.Of || slices.Contains(c.Of.Explains, e.Of.ID)
+		})
+	})
+}
+
+// startsWith reports whether an early failure of effect began together with one of g.
+func (g *group) startsWith(effect *group) bool {
+	return slices.ContainsFunc(g.Members, func(a *finding.Failure) bool {
+		return (a.Layer != rules.DialLayer || a == g.Lead()) &&
+			slices.ContainsFunc(effect.Members, func(b *finding.Failure) bool {
+				return b.Start.Sub(effect.start) <= lag && a.Start.Sub(b.Start).Abs() <= together
+			})
+	})
+}
+
+// isIndependent reports whether a layer works regardless of an earlier one. The API does not carry links, links do not
+// carry edge connections or binds, and only its host stands between a service and its backend.
+func isIndependent(earlier, later rules.Layer) bool {
+	switch later {
+	case rules.LinkLayer:
+		return earlier == rules.APILayer
+	case rules.EdgeLayer, rules.BindLayer:
+		return earlier == rules.LinkLayer
+	case rules.BackendLayer:
+		return earlier.Depth() >= rules.TrustLayer.Depth() && earlier != later
+	}
+	return false
+}
+
+// fits reports whether g is of a kind that produces a failure which names no cause, although no entity connects them.
+func (g *group) fits(effect *finding.Failure) bool {
+	cause := g.Lead()
+	fundamental := cause.Layer.Depth() <= rules.RaftLayer.Depth()
+	switch effect.Layer {
+	case rules.DialLayer:
+		// The hosts of a service that has its own failure would have been among the entities.
+		return (effect.OnDemand || effect.Vague) && len(cause.Targets.OfKind(inventory.Backend,
+			inventory.IdentityProvider)) == 0 || effect.Vague && len(effect.Targets) == 0
+	case rules.BindLayer:
+		return effect.OnDemand && fundamental
+	case rules.TrustLayer: // one more node rejects a certificate, and does not say whose
+		return cause.Layer == rules.TrustLayer && !effect.Own && len(effect.Targets) == 0
+	case rules.ControlLayer, rules.APILayer, rules.EdgeLayer:
+		if fundamental && (effect.OnDemand || effect.Class == "" && effect.Layer != rules.ControlLayer) &&
+			len(g.core.OfKind(inventory.Controller)) > 0 {
+			return true
+		}
+	}
+	return effect.Layer == cause.Layer && effect.Layer.Depth() < rules.BindLayer.Depth() &&
+		effect.OnDemand != cause.OnDemand && (effect.Of.Kind == finding.Rule || cause.Of.Kind == finding.Rule)
+}
+
+// groupFailures starts with one group per failure, and merges those of which the more fundamental one explains the
+// other. Stronger reasons are exhausted first, because each merge can make a group explain more.
+func groupFailures(all []*finding.Failure) []*group {
+	groups := make([]*group, len(all))
+	for i, f := range all {
+		groups[i] = newGroup(f)
+	}
+	for threshold := byOrigin; threshold >= byFit; {
+		slices.SortStableFunc(groups, func(a, b *group) int { return precedence(a.Lead(), b.Lead()) })
+		before := len(groups)
+		for e := 1; e < len(groups); e++ {
+			best, strongest := -1, threshold-1
+			for c, cause := range groups[:e] {
+				if strength := cause.explains(groups[e]); strength > strongest {
+					best, strongest = c, strength
+				}
+			}
+			if best >= 0 {
+				groups[best] = newGroup(slices.Concat(groups[best].Members, groups[e].Members)...)
+				groups, e = slices.Delete(groups, e, e+1), e-1
+			}
+		}
+		if len(groups) == before {
+			threshold--
+		} else {
+			threshold = byOrigin
+		}
+	}
+	return groups
+}

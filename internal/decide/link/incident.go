@@ -1,0 +1,195 @@
+package link
+
+import (
+	"slices"
+	"time"
+
+	"zlog/internal/decide/finding"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/internal/inventory"
+	"zlog/internal/textutil"
+	"zlog/rules"
+)
+
+// linkIncidents groups the problems of one cluster into incidents, and makes each finding either the lead of some or a
+// consequence. It returns the findings that remain, and a summary of those that were only interruptions.
+func linkIncidents(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candidate, *diagnosis.Interruptions) {
+	problems := keep(all, func(c *finding.Candidate) bool {
+		return (c.IsProblem() || isPlanned(c)) && len(c.Occurrences) > 0 && len(c.Lines) > 0 &&
+			(c.Kind != finding.Unknown || len(c.Explains) == 0 && !c.Exits)
+	})
+	if every(problems, isPlanned) {
+		return all, nil
+	}
+	n := newNetwork(s, problems)
+	var failures []*finding.Failure
+	for _, c := range problems {
+		failures = append(failures, n.failures(c)...)
+	}
+	var brief *diagnosis.Interruptions
+	in := map[*finding.Candidate][]*group{} // the incidents that each candidate has a part in
+	for _, g := range groupFailures(failures) {
+		if every(g.Members, func(f *finding.Failure) bool { return isPlanned(f.Of) }) {
+			continue
+		}
+		n.findImpact(g)
+		if n.date(g); n.isInterruption(g) {
+			brief = brief.Merge(interruption(g))
+			continue
+		}
+		g.Fault = n.blame(g)
+		for _, f := range g.Members {
+			if !slices.Contains(in[f.Of], g) {
+				in[f.Of] = append(in[f.Of], g)
+			}
+		}
+	}
+	problems = keep(problems, func(c *finding.Candidate) bool { return !isPlanned(c) || len(in[c]) > 0 })
+	severities := map[*finding.Candidate]diagnosis.Severity{}
+	for _, c := range problems {
+		severities[c] = c.Severity
+		slices.SortStableFunc(in[c], func(a, b *group) int { return a.start.Compare(b.start) })
+	}
+	for _, c := range problems {
+		if led := keep(in[c], func(g *group) bool { return g.Lead().Of == c }); len(led) > 0 {
+			lead(c, led, severities)
+		}
+	}
+	for _, c := range problems {
+		if c.Incident == nil && len(in[c]) > 0 {
+			follow(c, in[c])
+		}
+	}
+	return keep(all, func(c *finding.Candidate) bool { return len(in[c]) > 0 || !slices.Contains(problems, c) }), brief
+}
+
+// isPlanned reports whether c is a transient event that disables a layer for more than a moment, as a slow upgrade
+// does. It is a problem only if something else fails because of it.
+func isPlanned(c *finding.Candidate) bool {
+	return c.Transient && c.Kind == finding.Rule && c.Rule.Layer == rules.RaftLayer && c.Duration() > lag
+}
+
+// findImpact finds the services that an incident affects, or that dials kept working.
+func (n *network) findImpact(g *group) {
+	g.Services = inventory.Set{}
+	failed := false
+	for _, f := range g.Members {
+		g.Services = inventory.Union(g.Services, f.Targets.OfKind(inventory.Service))
+		failed = failed || f.OnDemand
+	}
+	g.Working = n.Dials != nil && !failed && len(g.Services) == 0 && g.last.Sub(g.start) > event.Nearby &&
+		n.Dials.AllSucceeded(g.start, g.last)
+}
+
+func interruption(g *group) *diagnosis.Interruptions {
+	ids := map[string]bool{}
+	for _, f := range g.Members {
+		ids[f.Of.ID] = true
+	}
+	return &diagnosis.Interruptions{
+		Count: 1, LongestMS: g.End().Sub(g.start).Milliseconds(), First: g.From, Last: g.Last,
+		Signatures: textutil.SortedKeys(ids),
+	}
+}
+
+// reported returns the incident that a finding is reported with: the last of those with the worst status.
+func reported(all []*group) *group {
+	badness := map[diagnosis.Status]int{diagnosis.UnknownStatus: 1, diagnosis.Ongoing: 2}
+	best := all[0]
+	for _, g := range all {
+		if badness[g.Status] >= badness[best.Status] {
+			best = g
+		}
+	}
+	return best
+}
+
+// lead gives a candidate the times, the severity and the impact of the incidents that it leads, which are in order.
+// Its lines in other incidents are left to those. severities are those of the candidates on their own.
+func lead(c *finding.Candidate, led []*group, severities map[*finding.Candidate]diagnosis.Severity) {
+	main := reported(led)
+	c.Incident, c.Transient = &main.Incident, false
+	var occurrences []diagnosis.Occurrence
+	own := map[*event.Match]bool{}
+	for _, g := range led {
+		for _, f := range g.Members {
+			if s := severities[f.Of]; s.Rank() > c.Severity.Rank() && (!f.Vague || c.Severity == diagnosis.Info) {
+				c.Severity = s
+			}
+			for i := 0; f.Of == c && i < len(f.Lines); i++ {
+				own[f.Lines[i]] = true
+			}
+			if f.Of.ProvisionalAt.IsZero() && g.Status == diagnosis.Ongoing {
+				c.ProvisionalAt = time.Time{}
+			}
+		}
+		if f := g.Lead(); g.start.Equal(f.Start) && g.Status == final(f).Status && len(f.Occurrences) == 1 ||
+			len(g.Members) == 1 && !f.Own && g.Status == final(f).Status {
+			occurrences = append(occurrences, f.Occurrences...)
+		} else {
+			g.Nodes = final(f).Nodes
+			occurrences = append(occurrences, g.Occurrence)
+		}
+	}
+	if lines := keep(c.Lines, func(m *event.Match) bool { return own[m] }); c.Kind == finding.Signature &&
+		len(lines) > 0 {
+		c.Lines = lines
+		c.Nodes = c.SummarizeLines()
+	}
+	c.Occurrences, c.Status, c.From, c.Until = occurrences, main.Status, main.From, main.Until
+	c.Stale = c.Stale && c.Status == diagnosis.UnknownStatus
+	if c.Origin != nil && !c.Origin.Transient && c.Origin.Kind != finding.Check && c.Origin.Kind != finding.Unknown &&
+		slices.ContainsFunc(main.Members, func(f *finding.Failure) bool { return f.Of == c.Origin }) {
+		c.Origin.Explains = slices.DeleteFunc(c.Origin.Explains, func(id string) bool { return id == c.ID })
+		c.Origin = nil
+	}
+	c.Impact = impactOf(&main.Incident)
+}
+
+// impactOf lists who and what an incident affects. It returns nil if the logs show nothing beyond the lead's own lines.
+func impactOf(inc *finding.Incident) *diagnosis.Impact {
+	impact := &diagnosis.Impact{Services: inc.Services.Names(), Redundant: inc.Working}
+	clients := inventory.Union(inc.Observers(rules.DialLayer), inc.Observers(rules.APILayer)).OfKind(inventory.Tunneler)
+	for _, f := range inc.Members {
+		if op := f.Of.Operation(); op != "" && !f.Vague && !slices.Contains(impact.Operations, op) {
+			impact.Operations = append(impact.Operations, op)
+		}
+	}
+	if impact.Clients = clients.Names(); len(inc.Members) == 1 && len(impact.Services) == 0 && !impact.Redundant {
+		return nil
+	}
+	return impact
+}
+
+// follow makes a candidate that leads no incident a consequence, and ends its occurrences with their incidents.
+func follow(c *finding.Candidate, in []*group) {
+	main := reported(in)
+	direct := c.Origin != nil && (c.Origin.Kind == finding.Check || c.Origin.Kind == finding.Unknown ||
+		slices.ContainsFunc(main.Members, func(f *finding.Failure) bool { return f.Of == c.Origin }))
+	for o := main.Lead().Of; o != nil && !direct; o = o.Origin {
+		direct = o == c // the lead is a consequence of c in another incident
+	}
+	if !direct {
+		c.Origin = main.Lead().Of
+		c.Origin.Explains = append(c.Origin.Explains, c.ID)
+	}
+	var occurrences []diagnosis.Occurrence
+	for _, g := range in {
+		for _, f := range g.Members {
+			for i := 0; f.Of == c && i < len(f.Occurrences); i++ {
+				o := f.Occurrences[i]
+				if g.Status == diagnosis.Resolved && o.Status != diagnosis.Resolved && !fromHistory(f) {
+					o.Status, o.Until.Time = diagnosis.Resolved, event.Later(o.Last.Time, g.Until.Time)
+				}
+				occurrences = append(occurrences, o)
+			}
+		}
+	}
+	slices.SortStableFunc(occurrences, func(a, b diagnosis.Occurrence) int { return a.From.Compare(b.From.Time) })
+	if !slices.EqualFunc(occurrences, c.Occurrences,
+		func(a, b diagnosis.Occurrence) bool { return a.Status == b.Status }) {
+		c.SetOccurrences(occurrences)
+		c.Stale = c.Stale && c.Status == diagnosis.UnknownStatus
+	}
+}

@@ -1,0 +1,173 @@
+// Package inventory resolves the IDs, names and addresses in logs and evidence files to the entities of a network, and
+// records what each entity depends on.
+package inventory
+
+import (
+	"cmp"
+	"maps"
+	"net/netip"
+	"slices"
+	"strings"
+
+	"zlog/rules"
+)
+
+// Kind is the type of an entity.
+type Kind string
+
+// The kinds. Tunneler includes every other kind of SDK client.
+const (
+	Controller       Kind = "controller"
+	Router           Kind = "router"
+	Tunneler         Kind = "tunneler"
+	Service          Kind = "service"
+	Backend          Kind = "backend"
+	IdentityProvider Kind = "identity-provider"
+)
+
+// An Entity is a node, a service, or a server outside the network. A node without a log is an entity too.
+type Entity struct {
+	Kind   Kind   // "" for a node of unknown kind
+	Name   string // the most readable identifier that is known
+	Logged bool   // its log was provided, and Name is the name of its node
+
+	quality quality
+	same    *Entity // the entity that it turned out to be
+	needs   []*Entity
+}
+
+// quality ranks the identifiers of an entity by how well they serve as its name.
+type quality int
+
+const (
+	byChannel quality = iota
+	byID
+	byAddress
+	byName
+	byLog
+)
+
+type key struct {
+	kind Kind
+	word string
+}
+
+// An Inventory holds the entities of one network. Entities merge as more is learned, so callers that keep one across
+// calls to Add must pass it through Resolve.
+type Inventory struct {
+	byKey map[key]*Entity
+	nodes map[string]*Entity
+}
+
+// New returns an empty inventory.
+func New() *Inventory { return &Inventory{map[key]*Entity{}, map[string]*Entity{}} }
+
+// AddNode adds a node whose log was provided. aliases are its IDs and addresses.
+func (inv *Inventory) AddNode(kind Kind, name string, aliases ...string) *Entity {
+	if inv.nodes[name] == nil {
+		inv.nodes[name] = &Entity{Kind: kind, Name: name, Logged: true, quality: byLog}
+	}
+	e := inv.nodes[name]
+	e.Kind = cmp.Or(e.Kind, kind)
+	for _, word := range append(aliases, name) {
+		inv.alias(e, cmp.Or(e.Kind, Router), word, byID)
+	}
+	return e
+}
+
+// Node returns the node with the given name, adding it if its log says nothing about it.
+func (inv *Inventory) Node(name string) *Entity {
+	if e := inv.nodes[name]; e != nil {
+		return e
+	}
+	return inv.AddNode("", name)
+}
+
+// Nodes returns the nodes whose logs were provided.
+func (inv *Inventory) Nodes() Set { return NewSet(slices.Collect(maps.Values(inv.nodes))...) }
+
+// Add records that the identifiers in a reference belong to one entity, and returns it. by is the node whose log has
+// the reference. It returns nil if the reference has no identifier.
+func (inv *Inventory) Add(ref rules.Reference, by string) *Entity {
+	kind := Kind(ref.Kind)
+	e := inv.alias(nil, kind, ref.Name, byName)
+	e = inv.alias(e, kind, ref.ID, byID)
+	if ref.Host != "" {
+		address := ref.Host
+		if ref.Port != "" && (kind == Backend || isLocalOrIP(ref.Host)) { // several may share the host
+			address += ":" + ref.Port
+		}
+		// A host is usually named after the node that runs on it.
+		if label, _, _ := strings.Cut(ref.Host, "."); inv.byKey[key{kind, label}] != nil {
+			e = inv.alias(e, kind, label, byID)
+		}
+		e = inv.alias(e, kind, address, byAddress)
+	}
+	if ref.Channel != "" {
+		k := key{kind, by + " ch" + ref.Channel}
+		if e == nil {
+			e = cmp.Or(inv.byKey[k], &Entity{Kind: kind}).Resolve()
+		}
+		if old := inv.byKey[k]; old != nil && old.quality == byChannel && old.Resolve() != e {
+			old.same = e
+		}
+		inv.byKey[k] = e // a restarted process may number its channels differently
+	}
+	return e
+}
+
+func isLocalOrIP(host string) bool {
+	_, err := netip.ParseAddr(host)
+	return err == nil || host == "localhost"
+}
+
+// alias records that a word identifies e, which may be nil, and returns the entity. Two nodes with logs never merge.
+func (inv *Inventory) alias(e *Entity, kind Kind, word string, q quality) *Entity {
+	if word == "" {
+		return e
+	}
+	known := inv.byKey[key{kind, word}].Resolve()
+	switch {
+	case known == nil:
+		e = cmp.Or(e, &Entity{Kind: kind})
+		inv.byKey[key{kind, word}] = e
+	case e == nil:
+		e = known
+	case known != e && !(known.Logged && e.Logged):
+		if known.quality > e.quality {
+			e, known = known, e
+		}
+		known.same, e.needs = e, append(e.needs, known.needs...)
+	}
+	if q > e.quality {
+		e.Name, e.quality = word, q
+	}
+	e.Kind = cmp.Or(e.Kind, known.kindOr(""))
+	return e
+}
+
+func (e *Entity) kindOr(kind Kind) Kind {
+	if e == nil {
+		return kind
+	}
+	return e.Kind
+}
+
+// Resolve returns the entity that e has been merged into, or e. e may be nil.
+func (e *Entity) Resolve() *Entity {
+	for e != nil && e.same != nil {
+		e = e.same
+	}
+	return e
+}
+
+// Needs records that e depends on a provider: a service on its host, or a tunneler on an edge router. Either may be
+// nil.
+func (e *Entity) Needs(provider *Entity) {
+	if e = e.Resolve(); e != nil && provider != nil && !slices.Contains(e.needs, provider) {
+		e.needs = append(e.needs, provider)
+	}
+}
+
+// Providers returns what e depends on directly.
+func (e *Entity) Providers() Set { return NewSet(e.Resolve().needs...) }

@@ -1,0 +1,202 @@
+# What zlog needs to reason about a network as a whole; see docs/design/network.md.
+#
+# Layers, in order of dependency: host, process, trust, raft, control, api, link, edge, bind, backend, dial. A signature
+# has its own `layer`, or that of its operation, or that of its category.
+version: 1
+
+network:
+  categories:
+    storage: host
+    process: process
+    deployment: process
+    startup: process
+    certificates: trust
+    raft: raft
+    mesh: raft
+    membership: raft
+    load: raft
+    model: raft
+    routers: control
+    api: api
+
+  # How the lines of a failure refer to other entities. All groups of one pattern identify the same entity. A channel
+  # number is valid only within one log.
+  mentions:
+    # ctrl[https://ctrl.example:1280] request[/version] failed
+    - {kind: controller, hint: 'ctrl[', pattern: 'ctrl\[(?:https?://)?(?P<host>[\w.-]+)(?::(?P<port>\d+))?'}
+    # Get "https://ctrl.example:1280/edge/client/v1/current-api-session"
+    - {kind: controller, hint: /edge/, pattern: 'https://(?P<host>[\w.-]+)(?::(?P<port>\d+))?/edge/(?:client|management)/'}
+    # u{reconnecting}->i{ctrl1/28DV} @tls:ctrl1.example:6262
+    - {kind: controller, hint: 'u{reconnecting}', pattern: 'u\{reconnecting\}->i\{(?P<id>[^/}]+)[^}]*\}(?: @\w+:(?P<host>[\w.-]+):(?P<port>\d+))?'}
+    - {kind: controller, hint: endpoint, pattern: '\bendpoint\W{1,3}tls:(?P<host>[\w.-]+):(?P<port>\d+)'}
+    - {kind: controller, hint: ctrlId, pattern: '\bctrlId\W{1,3}(?P<id>\w[\w.-]*)'}
+    - {kind: controller, hint: peerId, pattern: '\bpeerId\W{1,3}(?P<id>\w[\w.-]*)'}
+    - {kind: controller, hint: 'dialing peer ', pattern: 'dialing peer \w+:(?P<host>[\w.-]+):(?P<port>\d+)'}
+
+    # ch[1] failed to connect to ER[er2]
+    - {kind: router, hint: 'ch[', pattern: '\bch\[(?P<channel>\d+)\](?: (?:disconnected from edge router|failed to connect to ER)\[(?P<name>[^\]]+)\])?'}
+    - {kind: router, hint: '] router ', pattern: '\] router (?P<name>\S+) disconnected'}
+    - {kind: router, hint: 'router[', pattern: ' on router\[(?P<name>[^\]]+)\]'}
+    # key=default->tls:AAKapMd4Jq->default
+    - {kind: router, hint: '->', pattern: '\bkey\W{1,3}[\w.-]+->\w+:(?P<id>[\w.-]+?)->'}
+    # The routerId of a controller's line with an operation is the requester, so only these lines count.
+    - {kind: router, hint: 'disconnected', pattern: '(?:"msg":"disconnected".*"routerId":"|routerId=\[?)(?P<id>[\w.-]+)'}
+    - {kind: router, hint: 'unenrolled router', pattern: '\brouterId\W{1,3}(?P<id>[\w.-]+)'}
+    - {kind: router, hint: 'link closed', pattern: '\brouterId\W{1,3}(?P<id>[\w.-]+)'}
+    - {kind: router, hint: 'closing control channel', pattern: '\bchannelId\W{1,3}(?P<id>\w[\w.-]*)[\]" ,]'}
+    - {kind: router, hint: "can't route", pattern: 'route from \S+ -> (?P<id>[\w.-]+)'}
+    - {kind: router, hint: 'router=', pattern: '\brouter=\[?(?P<name>\w[\w.-]*)(?:[\] ]|$)'}
+
+    - {kind: service, hint: 'hosted_service[', pattern: 'hosted_service\[(?P<name>[^\]]+)\]'}
+    - {kind: service, hint: ' service[', pattern: '(?:[^r]|[^o]r) service\[(?P<name>[^\]]+)\]'}
+    - {kind: service, hint: ') failed to connect', pattern: '\]\((?P<name>[^)]+)\) failed to connect(?:, reason=service (?P<id>[\w.-]+) has no)?'}
+    - {kind: service, hint: "service '", pattern: "service '(?P<name>[^']+)'(?: \\(dial failed: service (?P<id>[\\w.-]+) has no)?"}
+    - {kind: service, hint: ' has no ', pattern: '\bservice (?P<id>[\w.-]+) has no (?:online )?terminators'}
+    - {kind: service, hint: serviceId, pattern: '\bserviceId\W{1,3}(?P<id>\w[\w.-]*)(?:.*\bserviceName\W{1,3}(?P<name>\w[\w.-]*))?'}
+    - {kind: service, hint: serviceId, pattern: '\bservice(?:":"|=\[?)(?P<name>\w[\w.-]*).*\bserviceId\W{1,3}(?P<id>\w[\w.-]*)'}
+    - {kind: service, hint: 'service unavailable: ', pattern: 'service unavailable: (?P<name>[\w.-]+)'}
+
+    - {kind: backend, hint: 'connect to ', pattern: '\]: connect to (?:tcp:|udp:)?(?P<host>[\w.-]+):(?P<port>\d+) failed'}
+    - {kind: backend, hint: 'getaddrinfo(', pattern: '\]:? getaddrinfo\((?:(?:tcp|udp):)?(?P<host>[\w.-]+)[:,](?P<port>\d+)'}
+    - {kind: identity-provider, hint: jwks, pattern: 'jwks endpoint: Get "https?://(?P<host>[\w.-]+)(?::(?P<port>\d+))?'}
+
+  # Faults that follow from which connections fail, and how. {place} is the nodes at fault, {subject} the same
+  # with their kinds, {others} their peers, {ports} the ports involved and {error} the most frequent error. {host} and {port} are an address that fails.
+  faults:
+    - id: refusing
+      headline: '{subject} refused all connections from {others}'
+      resolved-headline: '{subject} refused connections for {duration}'
+      summary: >-
+        Connections to the {ports} of {place} were refused. The host responded, but nothing was listening, so the
+        process was probably not running.
+      steps:
+        - do: Check whether the process is running, and why it stopped.
+          command: systemctl status {unit}
+          run-on: '{place}'
+        - do: If it is stopped, start it.
+          command: sudo systemctl start {unit}
+          run-on: '{place}'
+        - do: If it is running, check that it listens on the advertised port and that no firewall rejects that port.
+          command: sudo ss -ltnp
+          run-on: '{place}'
+    - id: down
+      headline: '{subject} went down or lost its network connection'
+      resolved-headline: '{subject} went down or lost its network connection for {duration}'
+      summary: >-
+        {others} lost contact with {place}, and no connection was refused. A stopped process would have refused them, so
+        this points to the host or its network.
+      steps:
+        - do: Check that the host of {place} is powered on and has a network connection.
+        - do: Once it is up, check that the process has started.
+          command: systemctl status {unit}
+          run-on: '{place}'
+    - id: cut-off
+      headline: '{subject} lost the network connection to {others}'
+      resolved-headline: '{subject} had no network connection for {duration}'
+      summary: >-
+        {place} kept running, but could not reach the {ports} of {others} ({error}). This points to the
+        uplink or the firewall on that side.
+      steps:
+        - do: Check the default route and the uplink, and any recent change to the site's firewall.
+          command: ip route
+          run-on: '{place}'
+        - do: Once the path is restored, confirm that the port is reachable. The nodes reconnect automatically.
+          command: nc -vz {host|the hostname of a controller} {port|its port}
+          run-on: '{place}'
+    - id: outbound-blocked
+      headline: '{subject} cannot reach the {ports} of {others}: {error}'
+      resolved-headline: '{subject} could not reach the {ports} of {others} for {duration}'
+      summary: >-
+        These connections got no response, while other connections of {place} kept working. A firewall probably blocked
+        outbound traffic from {place} to that port.
+      steps:
+        - do: Test the port.
+          command: nc -vz {host|the hostname of the peer} {port|its port}
+          run-on: '{place}'
+        - do: Allow that port in the outbound rules of the firewall or security group of {place}.
+    - id: port-blocked
+      headline: 'The {ports} of {subject} is unreachable, probably blocked by a firewall'
+      resolved-headline: 'The {ports} of {subject} was unreachable for {duration}, probably blocked by a firewall'
+      summary: >-
+        Connections from {others} to that port got no response ({error}), although {place} kept running and its other connections
+        worked.
+      steps:
+        - do: Test the port.
+          command: nc -vz {host|the hostname of the peer} {port|its port}
+          run-on: '{others}'
+        - do: Allow that port in the inbound rules of the firewall or security group of {place}.
+        - do: If the port is open, check that the address that {place} advertises is its current one.
+    - id: dns-local
+      headline: 'DNS resolution fails on {subject}: {error}'
+      resolved-headline: 'DNS resolution failed on {subject} for {duration}'
+      summary: '{place} could not resolve the hostnames of {others}. This points to its resolver, not to their records.'
+      steps:
+        - do: Check the configured DNS servers, and query them.
+          command: cat /etc/resolv.conf; nslookup {host|the hostname of a controller}
+          run-on: '{place}'
+        - do: Restore those servers or the route to them, or configure others. The nodes reconnect automatically.
+    - id: dns-name
+      headline: 'The hostname of {subject} does not resolve'
+      resolved-headline: 'The hostname of {subject} did not resolve for {duration}'
+      summary: 'DNS resolution of {host|that name} failed on {others} ({error}).'
+      steps:
+        - do: Look up the name.
+          command: nslookup {host|the hostname}
+          run-on: '{others}'
+        - do: Restore the DNS record, or correct the address that {place} advertises.
+    - id: tls-inbound
+      headline: 'TLS connections to {subject} fail: {error}'
+      resolved-headline: 'TLS connections to {subject} failed for {duration}: {error}'
+      summary: >-
+        The TLS handshakes of {others} with the {ports} of {place} failed. This points to the certificate that is
+        presented at that address, rather than to a client.
+      steps:
+        - do: Look for an expired certificate, a missing name or a proxy's issuer.
+          command: openssl s_client -connect {host|the hostname}:{port|the port} </dev/null | openssl x509 -noout -dates -issuer -ext subjectAltName
+          run-on: '{others}'
+        - do: Renew or reissue the server certificate of {place}, or exempt the address from TLS inspection.
+    - id: tls-outbound
+      headline: 'TLS connections from {subject} fail: {error}'
+      resolved-headline: 'TLS connections from {subject} failed for {duration}: {error}'
+      summary: >-
+        The TLS handshakes of {place} with {others} failed, while those of other nodes succeeded. This points to the
+        clock, the client certificate or the trusted CAs of {place}, or to a proxy that inspects its traffic.
+      steps:
+        - do: Check the clock.
+          command: timedatectl
+          run-on: '{place}'
+        - do: Check which certificate arrives. A different issuer means that a proxy inspects TLS.
+          command: openssl s_client -connect {host|the hostname}:{port|the port} </dev/null | openssl x509 -noout -dates -issuer
+          run-on: '{place}'
+        - do: If both are right, check whether the client certificate of {place} has expired, and renew it.
+    - id: clock
+      reasons: [certificate-expired, certificate-not-yet-valid, token-expired]
+      headline: 'The clock of {subject} is wrong, so it rejects valid certificates or tokens'
+      resolved-headline: 'The clock of {subject} was wrong, so it rejected valid certificates or tokens'
+      summary: >-
+        The timestamps of {place} are far from those of the other logs. With that time, certificates and access
+        tokens appear to have expired or not to be valid yet.
+      steps:
+        - do: Check the clock and its time source, and correct them.
+          command: timedatectl
+          run-on: '{place}'
+
+    # Faults that an error states. Each has the ID of its reason.
+    - id: too-many-open-files
+      headline: '{subject} has run out of file descriptors: too many open files'
+      resolved-headline: '{subject} ran out of file descriptors: too many open files'
+    - id: disk-full
+      headline: 'The disk of {subject} is full'
+      resolved-headline: 'The disk of {subject} was full for {duration}'
+    - id: gateway-error
+      headline: 'A proxy or load balancer cannot reach {subject}: 502 Bad Gateway or 504 Gateway Timeout'
+      resolved-headline: 'A proxy or load balancer could not reach {subject} for {duration}: 502 or 504'
+      summary: >-
+        The requests of {others} were answered with a gateway error. A controller never sends one, so a proxy or load
+        balancer in front of it responded, and could not reach it.
+      steps:
+        - do: Check that the controller is running.
+          command: systemctl status ziti-controller
+          run-on: the controller's host
+        - do: Check the proxy's backend address, port and health check.
+        - do: Configure the proxy for TLS passthrough. Certificate authentication fails if it terminates TLS.

@@ -1,0 +1,174 @@
+package rules
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"zlog/internal/textutil"
+)
+
+// A Layer is the part of a network at which something fails. A failure can explain those of later layers.
+type Layer string
+
+// The layers, from the most fundamental.
+const (
+	HostLayer    Layer = "host" // disk, memory and file descriptors
+	ProcessLayer Layer = "process"
+	TrustLayer   Layer = "trust" // certificates and clocks
+	RaftLayer    Layer = "raft"
+	ControlLayer Layer = "control" // the control channels of routers
+	APILayer     Layer = "api"
+	LinkLayer    Layer = "link"
+	EdgeLayer    Layer = "edge" // the connections of clients to edge routers
+	BindLayer    Layer = "bind"
+	BackendLayer Layer = "backend"
+	DialLayer    Layer = "dial"
+)
+
+var layers = []Layer{
+	HostLayer, ProcessLayer, TrustLayer, RaftLayer, ControlLayer, APILayer, LinkLayer, EdgeLayer, BindLayer,
+	BackendLayer, DialLayer,
+}
+
+// Depth returns the position of the layer in the order of dependency, or -1 if it is not a layer.
+func (l Layer) Depth() int { return slices.Index(layers, l) }
+
+// IsConnection reports whether the layer consists of connections between nodes.
+func (l Layer) IsConnection() bool {
+	return l.Depth() >= TrustLayer.Depth() && l.Depth() <= EdgeLayer.Depth()
+}
+
+// A Class says what an error shows about where the fault is. It is empty if the error shows nothing of the kind.
+type Class string
+
+// The classes.
+const (
+	Resource Class = "resource" // the node that logs it has run out of something
+	Trust    Class = "trust"    // a certificate was rejected
+	TLS      Class = "tls"      // a TLS handshake failed for a reason that is not logged
+	DNS      Class = "dns"
+	Refused  Class = "refused" // the target's host is up, and nothing listens
+	Silence  Class = "silence" // packets get no response
+)
+
+var classes = []Class{"", Resource, Trust, TLS, DNS, Refused, Silence}
+
+// Layer returns the layer that an error of the class points to, wherever it is logged, or "" if there is none.
+func (c Class) Layer() Layer { return map[Class]Layer{Resource: HostLayer, Trust: TrustLayer}[c] }
+
+// EffectiveLayer returns the layer of a diagnosis. Those that declare none are about the cluster.
+func (dg *Diagnosis) EffectiveLayer() Layer { return cmp.Or(dg.Layer, RaftLayer) }
+
+// entityKinds are the kinds of thing that a Mention can name.
+var entityKinds = []string{"controller", "router", "tunneler", "service", "backend", "identity-provider"}
+
+// network holds what the rules say about a network as a whole.
+type network struct {
+	Categories Terms       `yaml:"categories"` // the layer of a rule that has no other, by category
+	Mentions   []Mention   `yaml:"mentions"`
+	Faults     []FaultText `yaml:"faults"`
+}
+
+// A Mention is a way in which log lines refer to an entity. The named groups of its pattern (name, id, host, port, ip
+// and channel) all identify the same one.
+type Mention struct {
+	Kind    string `yaml:"kind"`
+	Hint    string `yaml:"hint"` // literal text in every line that the pattern matches
+	Pattern string `yaml:"pattern"`
+}
+
+// A FaultText describes a fault that follows from which connections fail and how or, if it has the ID of a reason,
+// from that error. The summary and the steps then default to those of the reason.
+type FaultText struct {
+	ID string `yaml:"id"`
+	// the errors that it causes, if they are needed to infer it
+	Reasons          []string                `yaml:"reasons"`
+	Headline         string                  `yaml:"headline"`
+	ResolvedHeadline string                  `yaml:"resolved-headline"`
+	Summary          string                  `yaml:"summary"`
+	Steps            Lazy[[]RemediationStep] `yaml:"steps"`
+}
+
+// add merges more, the network section of one rule file, into n. It reports errors to d.
+func (n *network) add(d *decoder, root *yaml.Node, more network) {
+	at := mappingValue(root, "network")
+	for _, t := range more.Categories {
+		if Layer(t.Value).Depth() < 0 {
+			d.fail(at, "category %s: unknown layer %q", t.Name, t.Value)
+		}
+	}
+	for _, m := range more.Mentions {
+		if _, err := regexp.Compile(m.Pattern); err != nil {
+			d.fail(at, "mentions: %v", err)
+		} else if !slices.Contains(entityKinds, m.Kind) {
+			d.fail(at, "mentions: unknown kind %q; want %s", m.Kind, textutil.Or(entityKinds))
+		}
+	}
+	// Lookups take the first entry, so those of a later file take precedence.
+	n.Categories, n.Faults = slices.Concat(more.Categories, n.Categories), slices.Concat(more.Faults, n.Faults)
+	n.Mentions = append(n.Mentions, more.Mentions...)
+}
+
+// checkLayerAndClass reports values that are neither empty nor known.
+func (c *checker) checkLayerAndClass(p position, id string, layer Layer, class Class) {
+	if layer != "" && layer.Depth() < 0 {
+		c.fail(p, id, "unknown layer %q; want one of %v", layer, layers)
+	}
+	if !slices.Contains(classes, class) {
+		c.fail(p, id, "unknown class %q; want one of %v", class, classes[1:])
+	}
+}
+
+// LayerOf returns the layer of a signature: its own, or else that of its operation or its category. It may be empty.
+func (s *Set) LayerOf(sig *Signature) Layer {
+	if op := s.operations[sig.Operation]; sig.Layer == "" && op != nil && op.Layer != "" {
+		return op.Layer
+	}
+	for _, t := range s.network.Categories {
+		if sig.Layer == "" && t.Name == sig.Category {
+			return Layer(t.Value)
+		}
+	}
+	return sig.Layer
+}
+
+// FaultText returns the description of a fault, or nil.
+func (s *Set) FaultText(id string) *FaultText {
+	if i := slices.IndexFunc(s.network.Faults, func(t FaultText) bool { return t.ID == id }); i >= 0 {
+		return &s.network.Faults[i]
+	}
+	return nil
+}
+
+// FaultTexts returns the descriptions of all faults.
+func (s *Set) FaultTexts() []FaultText { return s.network.Faults }
+
+// A Reference is one mention of an entity in a log line. Any of its identifiers may be empty.
+type Reference struct{ Kind, Name, ID, Host, Port, IP, Channel string }
+
+// References returns the entities that a line mentions.
+func (s *Set) References(text string) []Reference {
+	text = jsonEscapes.Replace(text)
+	var out []Reference
+	for _, m := range s.network.Mentions {
+		if !strings.Contains(text, m.Hint) {
+			continue
+		}
+		re := cachedRegexp(m.Pattern)
+		if groups := re.FindStringSubmatch(text); groups != nil {
+			get := func(name string) string {
+				if i := re.SubexpIndex(name); i >= 0 {
+					return groups[i]
+				}
+				return ""
+			}
+			out = append(out,
+				Reference{m.Kind, get("name"), get("id"), get("host"), get("port"), get("ip"), get("channel")})
+		}
+	}
+	return out
+}
