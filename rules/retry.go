@@ -18,7 +18,7 @@ type retryDefaults struct {
 	Retried    *Retry              `yaml:"retried"`             // the default for retried
 	// Operations that run only at a client's or user's request.
 	OnDemand []string `yaml:"on-demand"`
-	Decisive []string `yaml:"decisive"` // reasons, by ID or owner, that identify a root cause
+	Decisive []string `yaml:"decisive"` // ignored; earlier rule files have it
 }
 
 // usesRetryDefaults reports whether the retry defaults apply to sig.
@@ -38,11 +38,6 @@ func (s *Set) RetrySettings(sig *Signature) *Retry {
 // IsOnDemand reports whether an operation runs only at a client's or user's request.
 func (s *Set) IsOnDemand(operation string) bool {
 	return slices.Contains(s.retryDefaults.OnDemand, operation)
-}
-
-// IdentifiesRootCause reports whether a reason identifies a root cause, unlike a timeout or a refused connection.
-func (s *Set) IdentifiesRootCause(r *Reason) bool {
-	return slices.Contains(s.retryDefaults.Decisive, r.ID) || slices.Contains(s.retryDefaults.Decisive, r.Owner)
 }
 
 func (c *checker) checkRetry(sig *Signature, r *Retry) {

@@ -88,4 +88,3 @@ retry-defaults: # operations that are retried, so that occasional failures are e
     - enroll an identity
     - enroll an identity with a third-party CA
     - enroll through an identity provider
-  decisive: [pki, clock, operator, dns-failing, our-certificate-expired, disk-full, too-many-open-files, no-memory]

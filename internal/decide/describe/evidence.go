@@ -77,7 +77,12 @@ func addIncidentEvidence(d *diagnosis.Diagnosis, c *finding.Candidate) {
 		add(inc.Lead().Lines[0], true)
 	}
 	observers := inventory.Set{}
-	for _, e := range cmp.Or(inc.Fault, &finding.Fault{}).Edges {
+	edges := slices.Clone(cmp.Or(inc.Fault, &finding.Fault{}).Edges)
+	slices.SortStableFunc(edges, func(a, b finding.Edge) int { return event.ByTime(a.Line, b.Line) })
+	for i := 1; i < len(d.Evidence) && len(edges) > 0; i++ {
+		d.Evidence[i].Key = false
+	}
+	for _, e := range edges {
 		if !observers[e.Observer] && len(observers) < maxObservers {
 			observers.Add(e.Observer)
 			add(e.Line, true)

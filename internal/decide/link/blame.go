@@ -87,7 +87,9 @@ func (n *network) locate(edges []finding.Edge, class rules.Class) (fault *findin
 	if outbound = len(fault.Edges) > 0 && class != "" && class != rules.Refused; !outbound {
 		fault.Edges = slices.Concat(
 			keep(edges, func(e finding.Edge) bool { return shows(e) && place[e.Target] }),
-			keep(edges, func(e finding.Edge) bool { return class == rules.Silence && e.Class == "" && place[e.Target] }))
+			keep(edges, func(e finding.Edge) bool {
+				return class == rules.Silence && e.Class == "" && place[e.Target]
+			}))
 	}
 	for _, e := range fault.Edges {
 		at, other := e.Target, e.Observer

@@ -38,7 +38,9 @@ func selectEvidence(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine 
 	}
 	slices.SortStableFunc(rows, func(a, b EvidenceLine) int { return cmp.Compare(b.Weight, a.Weight) })
 	rows = rows[:min(len(rows), maxEvidence)]
-	slices.SortStableFunc(rows, func(a, b EvidenceLine) int { return a.Time.Compare(b.Time.Time) })
+	slices.SortStableFunc(rows, func(a, b EvidenceLine) int {
+		return onCommonClock(r, &a.Evidence).Compare(onCommonClock(r, &b.Evidence).Time)
+	})
 	return rows
 }
 
@@ -143,11 +145,11 @@ func (r *evidenceRanker) rankedLine(e *diagnosis.Evidence) EvidenceLine {
 	return l
 }
 
-// onCommonClock returns the time of a line, corrected by the clock offset of its node.
+// onCommonClock returns the time of a line, corrected by the time zone of its node.
 func onCommonClock(r *diagnosis.Result, e *diagnosis.Evidence) diagnosis.Time {
 	for _, n := range r.Nodes {
-		if n.Name == e.Node {
-			return diagnosis.Time{Time: e.Time.Add(-time.Duration(n.ClockOffsetMS) * time.Millisecond)}
+		if n.Name == e.Node && e.Source != "" {
+			return diagnosis.Time{Time: e.Time.Add(-(time.Duration(n.ClockOffsetMS) * time.Millisecond).Round(15 * time.Minute))}
 		}
 	}
 	return e.Time
