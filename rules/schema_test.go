@@ -139,6 +139,8 @@ func (b *schemaBuilder) structure(t reflect.Type) any {
 			s = object{"type": "array", "items": b.of(reflect.TypeFor[Diagnosis]())}
 		case t == reflect.TypeFor[document]() && f.Name == "Recipes":
 			s = object{"type": "array", "items": b.of(reflect.TypeFor[Recipe]())}
+		case name == "kind" && t == reflect.TypeFor[Mention]():
+			s = object{"enum": entityKinds}
 		case name == "kind":
 			s = object{"enum": textutil.SortedKeys(validKinds)}
 		default:

@@ -205,7 +205,7 @@ func TestIncidents_CauseAndPresentComeFirst(t *testing.T) {
 			"refused ongoing 1h; no-host over 50h-51h"},
 		{"a recent line that stopped with its cause",
 			[]string{"behind 99h 99h20m 1m", "misconfigured 99h1m"},
-			"behind over 99h-99h20m; misconfigured unknown 99h1m <behind"},
+			"behind over 99h-99h20m; misconfigured over 99h1m-99h20m <behind"},
 		{"an old error is no longer current", []string{"misconfigured 1h", "refused 50h 52h 1m"},
 			"refused over 50h-52h; misconfigured unknown 1h stale"},
 	})

@@ -27,10 +27,10 @@ diagnoses:
 func TestRelations(t *testing.T) {
 	for _, tc := range []episodeCase{
 		{"the controller logs why it rejected a client", []string{"rejected 9h", "no-ca@ctrl 9h1s"},
-			"no-ca ongoing 9h0m1s; rejected ongoing 9h <no-ca"},
+			"no-ca ongoing 9h; rejected ongoing 9h <no-ca"},
 		{"the controller's line from another time is routine", []string{"rejected 9h", "no-ca@ctrl 5h"}, "rejected ongoing 9h"},
 		{"a symptom of a dependency, and its own symptom", []string{"refused 1h 2h 1m", "call-failed 1h30m30s", "code 1h30m30s"},
-			"refused over 1h-2h; call-failed unknown 1h30m30s <refused; code unknown 1h30m30s <refused"},
+			"refused over 1h-2h; call-failed over 1h30m30s-2h <refused; code over 1h30m30s-2h <refused"},
 		{"the same symptom later", []string{"refused 1h 2h 1m", "call-failed 9h"}, "call-failed ongoing 9h; refused over 1h-2h"},
 		{"a crash is reported once", []string{"crashed 9h"}, "crash ongoing 9h"},
 		{"a rule that recovered within its limit is routine", []string{"stalled 1h", "flowing 1h2m"}, "stall over 1h-1h2m routine"},

@@ -116,7 +116,7 @@ diagnoses:
     title: Cluster is read-only because controller versions differ
     layer: raft
     headline: 'The cluster is read-only: controller versions differ ({entered.peer|a peer} runs {entered.version|another one})'
-    resolved-headline: The cluster was read-only for {duration} while controller versions differed ({entered.peer|a peer} ran {entered.version|another one})
+    resolved-headline: 'The cluster was read-only for {duration}: versions differed ({entered.peer|a peer} ran {entered.version|another one})'
     kind: fault
     severity: warning
     retried: {limit: 1h, once: true}

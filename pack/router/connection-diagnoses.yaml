@@ -23,7 +23,7 @@ diagnoses:
 
   - id: router-unknown
     title: Controller rejected an unknown or unenrolled router
-    layer: control
+    layer: trust
     program: any
     kind: fault
     severity: warning

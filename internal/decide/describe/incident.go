@@ -102,14 +102,13 @@ func namePlace(d *diagnosis.Diagnosis, c *finding.Candidate) {
 	if len(c.Scope.Nodes) < 2 {
 		return
 	}
-	targets := lead.Targets.Without(lead.Targets.OfKind(inventory.Backend))
-	if routers := targets.OfKind(inventory.Router); len(routers) > 0 &&
-		len(lead.Observers.OfKind(inventory.Controller)) > 0 {
-		targets = routers
-	}
-	place := targets.Names()
+	place := lead.Targets.Without(lead.Targets.OfKind(inventory.Backend)).Names()
 	if lead.Own || len(place) == 0 || c.Kind == finding.Rule && lead.Layer.Depth() <= rules.RaftLayer.Depth() {
 		place = lead.Observers.Names()
+	}
+	if routers := lead.Targets.OfKind(inventory.Router); !lead.Own && len(routers) > 0 &&
+		len(lead.Observers.OfKind(inventory.Controller)) > 0 {
+		place = routers.Names()
 	}
 	if clients := c.Incident.Observers(rules.APILayer).OfKind(inventory.Tunneler); lead.Layer == rules.APILayer &&
 		len(lead.Targets) == 0 && len(clients) > 0 { // a controller's rejection is about the client

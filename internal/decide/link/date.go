@@ -8,6 +8,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/inventory"
+	"zlog/rules"
 )
 
 // date sets the start, the end and the status of an incident. It starts with its first failure, and ends when any log
@@ -146,7 +147,10 @@ func (n *network) isInterruption(g *group) bool {
 		final(g.Lead()).Status == diagnosis.Resolved {
 		return false
 	}
-	onDemand := every(g.Members, func(f *finding.Failure) bool { return f.OnDemand || f.Vague })
+	passing := every(g.Members, func(f *finding.Failure) bool {
+		served := len(f.Observers.OfKind(inventory.Controller)) == len(f.Observers) // not a user's own failed attempt
+		return f.Vague || f.OnDemand && (served || f.Layer.Depth() >= rules.BindLayer.Depth())
+	})
 	return g.Status == diagnosis.Resolved ||
-		onDemand && g.last.Sub(g.start) <= event.Nearby && n.End != nil && n.End("").Sub(g.last) > event.Related
+		passing && g.last.Sub(g.start) <= event.Nearby && n.End != nil && n.End("").Sub(g.last) > event.Related
 }

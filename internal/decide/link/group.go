@@ -156,6 +156,9 @@ const (
 	byOrigin = 6 // a relation links their candidates
 )
 
+// maxFitDelay is how long after its cause a symptom can first appear, if nothing else connects the two.
+const maxFitDelay = 24 * time.Hour
+
 // explains returns how strongly g explains a group with a less fundamental lead, or 0 if it does not.
 func (g *group) explains(effect *group) int {
 	cause, lead := g.Lead(), effect.Lead()
@@ -170,7 +173,7 @@ func (g *group) explains(effect *group) int {
 		return byOrigin
 	}
 	// The history has decided what the problems of a cluster have to do with each other.
-	if fromHistory(lead) && fromHistory(cause) && cause.Observers.Meets(lead.Observers) &&
+	if fromHistory(lead) && fromHistory(cause) && !lead.Own && cause.Observers.Meets(lead.Observers) &&
 		cause.Start.Sub(lead.Start).Abs() <= event.Simultaneous {
 		return byEntity
 	}
@@ -198,7 +201,7 @@ func (g *group) dependence(effect *group, shared bool) int {
 	if (local || isIndependent(cause.Layer, lead.Layer) && !onset) && !sameOutage {
 		return 0
 	}
-	return cmp.Or(byEntity*btoi(shared)+byOnset*btoi(onset), byFit*btoi(g.fits(lead)))
+	return cmp.Or(byEntity*btoi(shared)+byOnset*btoi(onset), byFit*btoi(g.fits(lead) && effect.start.Sub(g.start) < maxFitDelay))
 }
 
 // end returns when the last failure of g ended, or a time after all logs if one has not.
