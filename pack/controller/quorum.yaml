@@ -172,6 +172,7 @@ signatures:
 diagnoses:
   - id: quorum-loss
     title: Cluster lost quorum
+    includes: [killed-without-trace]
     headline: The cluster has lost quorum and cannot elect a leader
     resolved-headline: The cluster lost quorum for {duration} and has recovered
     kind: fault

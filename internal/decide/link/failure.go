@@ -2,9 +2,7 @@ package link
 
 import (
 	"cmp"
-	"net"
 	"slices"
-	"strings"
 	"time"
 
 	"zlog/internal/decide/finding"
@@ -49,10 +47,10 @@ func newNetwork(s *finding.Scope, all []*finding.Candidate) *network {
 	}
 	for _, node := range s.Nodes {
 		n.inventory.AddNode(kinds[node.Kind], node.Name, node.ID)
-		if _, address, ok := strings.Cut(node.Address, ":"); ok && node.ID != "" {
-			host, port, _ := net.SplitHostPort(address)
-			n.inventory.Add(rules.Reference{Kind: string(inventory.Controller), ID: node.ID, Host: host, Port: port},
-				"")
+		address := rules.ValueFunc(func(name string) string { return map[string]string{"at": node.Address}[name] })
+		if host := address.First("at.host"); host != "" && node.ID != "" {
+			ref := rules.Reference{Kind: string(inventory.Controller), ID: node.ID, Host: host, Port: address.First("at.port")}
+			n.inventory.Add(ref, "")
 		}
 	}
 	if s.Dials != nil {

@@ -156,8 +156,12 @@ const (
 	byOrigin = 6 // a relation links their candidates
 )
 
-// maxFitDelay is how long after its cause a symptom can first appear, if nothing else connects the two.
-const maxFitDelay = 24 * time.Hour
+// cameAndWent reports whether a failure that names no target began more than a day into g, and ended while g went on.
+func (g *group) cameAndWent(effect *group) bool {
+	lead := effect.Lead()
+	return !lead.Vague && len(lead.Targets) == 0 && effect.start.Sub(g.start) > 24*time.Hour &&
+		g.last.Sub(effect.end()) > lag
+}
 
 // explains returns how strongly g explains a group with a less fundamental lead, or 0 if it does not.
 func (g *group) explains(effect *group) int {
@@ -190,6 +194,9 @@ func (g *group) explains(effect *group) int {
 // causes effect. shared means that effect depends on an entity that g is about.
 func (g *group) dependence(effect *group, shared bool) int {
 	cause, lead := g.Lead(), effect.Lead()
+	if g.cameAndWent(effect) {
+		return 0
+	}
 	onset := g.startsWith(effect)
 	sameOutage := lead.Class == cause.Class && (lead.Class == rules.DNS || lead.Class == rules.Silence)
 	if lead.Layer == rules.BackendLayer && isIndependent(cause.Layer, lead.Layer) {
@@ -201,7 +208,7 @@ func (g *group) dependence(effect *group, shared bool) int {
 	if (local || isIndependent(cause.Layer, lead.Layer) && !onset) && !sameOutage {
 		return 0
 	}
-	return cmp.Or(byEntity*btoi(shared)+byOnset*btoi(onset), byFit*btoi(g.fits(lead) && effect.start.Sub(g.start) < maxFitDelay))
+	return cmp.Or(byEntity*btoi(shared)+byOnset*btoi(onset), byFit*btoi(g.fits(lead)))
 }
 
 // end returns when the last failure of g ended, or a time after all logs if one has not.

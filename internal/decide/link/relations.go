@@ -24,6 +24,7 @@ var relations = []relation{
 	{holds: reportsSymptom, replaces: true, declared: true},
 	{holds: namesCauseOfSameLine, replaces: true, declared: true},
 	{holds: declares, declared: true},
+	{holds: includes, replaces: true},
 	{holds: failsDependencyOfSymptom},
 	{holds: coincidesWithSymptom},
 	{holds: coincidesThroughSymptom},
@@ -58,6 +59,12 @@ func declares(cause, effect *finding.Candidate) bool {
 	return cause.Kind == finding.Rule && effect.Kind == finding.Rule &&
 		slices.Contains(cause.Rule.Explains, effect.ID) &&
 		!(cause.Transient && cause.Rule.Retried != nil) && covers(cause, effect)
+}
+
+// includes holds if a rule that nothing explains already tells of another, such as the crashes that cost a quorum.
+func includes(cause, effect *finding.Candidate) bool {
+	return cause.Kind == finding.Rule && effect.Kind == finding.Rule && cause.Origin == nil &&
+		slices.Contains(cause.Rule.Includes, effect.ID) && covers(cause, effect)
 }
 
 // covers reports whether every occurrence of effect is near an occurrence of cause.
