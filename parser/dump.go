@@ -97,6 +97,9 @@ func isDumpStackLine(p []byte) bool {
 	if p[0] == '\t' || p[0] == ' ' || p[len(p)-1] == ')' && len(call) > 0 && bytes.IndexByte(call, ' ') < 0 {
 		return true
 	}
+	if isFramePosition(p) {
+		return true
+	}
 	for _, head := range stackLinePrefixes {
 		if bytes.HasPrefix(p, head) {
 			return true
@@ -104,6 +107,12 @@ func isDumpStackLine(p []byte) bool {
 	}
 	register, value, _ := bytes.Cut(p, []byte(" "))
 	return len(register) < 8 && bytes.HasPrefix(bytes.TrimLeft(value, " "), []byte("0x"))
+}
+
+// isFramePosition reports whether p is the file and line of a frame without its tab, which web pages remove.
+func isFramePosition(p []byte) bool {
+	position, offset, _ := bytes.Cut(p, []byte(" "))
+	return bytes.Contains(position, []byte(".go:")) && (len(offset) == 0 || bytes.HasPrefix(offset, []byte("+0x")))
 }
 
 var stackLinePrefixes = [][]byte{

@@ -73,6 +73,7 @@ var programNames = map[string]string{
 
 // LineContext is what the log shows about a failure. The zero value of a field means that it is unknown.
 type LineContext struct {
+	Inferred  ValueFunc // values from other lines, for read-only commands; may be nil
 	set       *Set
 	Text      string // the line as written
 	partial   bool   // text is only a phrase, so the absence of a word proves nothing

@@ -94,3 +94,8 @@ func (s *Set) CanBeHarmless(id string) bool {
 	return sig != nil && (sig.Severity == diagnosis.Info || !sig.IsFinding() || len(s.HarmlessConditions(sig)) > 0 ||
 		s.RetrySettings(sig) != nil)
 }
+
+// IsHarmlessAfterRestart reports whether the signature is expected around a shutdown or a restart.
+func (sig *Signature) IsHarmlessAfterRestart() bool {
+	return slices.ContainsFunc(sig.Harmless, func(h HarmlessCondition) bool { return h.Restart != Span{} || h.Stop != Span{} })
+}

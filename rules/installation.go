@@ -2,6 +2,7 @@ package rules
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	"zlog/internal/diagnosis"
@@ -267,4 +268,11 @@ func simpleCommands(command string) func(yield func(call, after string) bool) {
 		}
 		yield(command[from:], "")
 	}
+}
+
+// MeansAffectedNode reports whether the run-on text of a step stands for whichever node a finding is about.
+func (s *Set) MeansAffectedNode(runOn string) bool {
+	return slices.ContainsFunc(s.installations.Targets, func(t StepTarget) bool {
+		return t.Component == "" && cachedRegexp(anchorPattern(t.RunOn)).MatchString(runOn)
+	})
 }

@@ -67,13 +67,17 @@ func (l *LineContext) fillFromLine(list []RemediationStep, value ValueFunc) []di
 		if v := value(name); v != "" {
 			return v
 		}
-		return s.lineValues.extract(name, text)
+		if v := s.lineValues.extract(name, text); v != "" || l.Inferred == nil {
+			return v
+		}
+		return l.Inferred(strings.TrimPrefix(name, "."))
 	}
 	for i, st := range l.expand(list, map[string]bool{}) {
 		out[i].Machine = Fill(st.Machine, valueOrGuess)
 		if st.Danger != "" || st.Impact != "" || !s.lineValues.isReadOnly(st.Command) {
 			continue
 		}
+		out[i].Do = Fill(st.Do, valueOrGuess)
 		if filled, ok := FillCommand(st.Command, valueOrGuess); ok {
 			out[i].Command = filled
 		}
@@ -83,7 +87,10 @@ func (l *LineContext) fillFromLine(list []RemediationStep, value ValueFunc) []di
 
 // isReadOnly reports whether every simple command in command is listed as read-only.
 func (v *lineValues) isReadOnly(command string) bool {
-	for _, call := range commandSeparator().Split(command, -1) {
+	if writesOrHides().MatchString(command) {
+		return false
+	}
+	for call := range simpleCommands(command) {
 		call = strings.TrimPrefix(strings.TrimSpace(call), "sudo ") + " "
 		if !slices.ContainsFunc(v.ReadOnlyCommands, func(p string) bool { return strings.HasPrefix(call, p+" ") }) {
 			return false
@@ -92,4 +99,26 @@ func (v *lineValues) isReadOnly(command string) bool {
 	return true
 }
 
-var commandSeparator = textutil.LazyRegexp(`[;|&]+`)
+// writesOrHides matches a redirection to a file, an option that names an output or a request method, and a command
+// substitution.
+var writesOrHides = textutil.LazyRegexp(`(?:^|[^2-])> *[^& ]| -out | -X |\$\(|` + "`")
+
+// shellVariable matches a required variable as FillCommand or a rule writes it, alone in its quotes or among other text.
+// variableCheck matches the command with which FillCommand tests the variables of a compound command.
+var (
+	shellVariable = textutil.LazyRegexp(`'"\$\{([A-Z_]+)(?::\?[^}]*)?\}"'|"\$\{([A-Z_]+)(?::\?[^}]*)?\}"|\$\{([A-Z_]+)(?::\?[^}]*)?\}`)
+	variableCheck = textutil.LazyRegexp(`^:(?: "\$\{[^}]*\}")+ && `)
+)
+
+// SimplifyReadOnly marks a step whose command changes nothing, and writes each unknown value in that command as <name>.
+// Only commands that change something need the protection of a required variable.
+func (s *Set) SimplifyReadOnly(st *diagnosis.Step) {
+	command := variableCheck().ReplaceAllString(st.Command, "")
+	if st.ReadOnly = command != "" && st.Impact == "" && s.lineValues.isReadOnly(command); !st.ReadOnly {
+		return
+	}
+	st.Command = shellVariable().ReplaceAllStringFunc(command, func(variable string) string {
+		name := strings.Join(shellVariable().FindStringSubmatch(variable)[1:], "")
+		return "<" + strings.ToLower(strings.ReplaceAll(strings.TrimPrefix(name, "MY_"), "_", "-")) + ">"
+	})
+}

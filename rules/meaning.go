@@ -134,8 +134,19 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 	m.Summary = strings.TrimSpace(Fill(sig.Meaning.Get(), value) + " " + m.Summary)
 	m.Causes = slices.Concat(confirmed, m.Causes, possible)
 	steps, promoted := at.filterAndPromoteSteps(sig.Steps.Get())
+	// A confirmed cause that brings its own fix excludes the steps for the other causes.
+	acts := func(st RemediationStep) bool {
+		return st.Recipe == "" && (st.Command == "" || !s.lineValues.isReadOnly(st.Command))
+	}
+	if len(confirmed) > 0 && slices.ContainsFunc(steps[:promoted], acts) && (r == nil || r.Class == "") {
+		steps, m.Steps = append(steps[:promoted:promoted], keepFollowUps(steps[promoted:])...), nil
+	}
 	// For a TLS failure, the reason knows what is wrong with the certificate and the signature does not.
 	if slices.ContainsFunc(confirmed, func(c Cause) bool { return c.Stage != "tls" }) {
+		promoted = len(steps)
+	}
+	// A signature with one cause is more specific than an error that does not say where the fault is.
+	if r != nil && r.Class == "" && len(sig.Causes.Get()) <= 1 && !sig.Symptom {
 		promoted = len(steps)
 	}
 	m.Steps = slices.Concat(at.fillFromLine(steps[:promoted], value), m.Steps, at.fillFromLine(steps[promoted:], value))
@@ -143,6 +154,14 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 		m.References = append([]string{sig.Bug.URL()}, m.References...)
 	}
 	return m
+}
+
+// keepFollowUps returns the steps that apply whatever the cause, such as a final restart.
+func keepFollowUps(steps []RemediationStep) []RemediationStep {
+	return slices.DeleteFunc(slices.Clone(steps), func(st RemediationStep) bool {
+		verb, _, _ := strings.Cut(st.Do, " ")
+		return !slices.Contains([]string{"Restart", "Start", "Then", "Confirm", "Retry"}, verb)
+	})
 }
 
 // lowercaseName matches a first word whose spelling must not change: an identifier, a path or the name of a program.

@@ -69,6 +69,7 @@ var entityKinds = []string{"controller", "router", "tunneler", "service", "backe
 // network holds what the rules say about a network as a whole.
 type network struct {
 	Categories Terms       `yaml:"categories"` // the layer of a rule that has no other, by category
+	Units      Terms       `yaml:"units"`      // the systemd unit of each program and kind of node
 	Mentions   []Mention   `yaml:"mentions"`
 	Faults     []FaultText `yaml:"faults"`
 }
@@ -110,7 +111,7 @@ func (n *network) add(d *decoder, root *yaml.Node, more network) {
 	}
 	// Lookups take the first entry, so those of a later file take precedence.
 	n.Categories, n.Faults = slices.Concat(more.Categories, n.Categories), slices.Concat(more.Faults, n.Faults)
-	n.Mentions = append(n.Mentions, more.Mentions...)
+	n.Mentions, n.Units = append(n.Mentions, more.Mentions...), slices.Concat(more.Units, n.Units)
 }
 
 // checkLayerAndClass reports values that are neither empty nor known.

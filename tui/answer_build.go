@@ -237,11 +237,19 @@ func (b *answerBuilder) formatEvidence(lead string, l *summary.EvidenceLine, con
 		suffix = " " + b.m.symbols.times + textutil.Thousands(l.Count)
 	}
 	room := max(b.w-1-width(lead), 8)
+	fit := func(w int) string {
+		return report.ShortenKeeping(sanitize(text), l.Phrase, func(s string) []string {
+			if short := elideMiddle(s, w); strings.Contains(short, l.Phrase) || !strings.HasSuffix(s, l.Phrase+" …") {
+				return []string{short}
+			}
+			return []string{textutil.ClipLeft(s, w)}
+		})[0]
+	}
 	if b.m.h < 30 {
-		return []string{b.m.styles.dim.Render(lead) + elideMiddle(sanitize(text), room-width(suffix)) + suffix}
+		return []string{b.m.styles.dim.Render(lead) + fit(room-width(suffix)) + suffix}
 	}
 	var lines []string
-	for _, part := range wrap(elideMiddle(sanitize(text), room*7/4)+suffix, room) {
+	for _, part := range wrap(fit(room*7/4)+suffix, room) {
 		lines = append(lines, b.m.styles.dim.Render(lead)+part)
 		lead = strings.Repeat(" ", width(lead))
 	}

@@ -76,10 +76,19 @@ func (hist *History) findGaps() {
 			g.kind, g.missingEntries = gapStart, 0
 			n.gaps = append(n.gaps, g)
 		case p.showsTruncation() || p.neverLostContact() && p.missedEntries >= minMissingEntries ||
-			comparableTimes && end.Sub(n.Last) > longSilence:
+			comparableTimes && end.Sub(n.Last) > max(longSilence, hist.normalSilence(n)):
 			n.gaps = append(n.gaps, g)
 		}
 	}
+}
+
+// normalSilence returns how long a node can log nothing while it runs. An idle client or router logs little, and so does
+// a controller, compared with a long log.
+func (hist *History) normalSilence(n *Node) time.Duration {
+	if !hist.canRecognizeStartup(n) {
+		return time.Hour
+	}
+	return min(n.Last.Sub(n.First)/100, time.Hour)
 }
 
 // canRecognizeStartup reports whether a node's startup would be recognized in its log. That is not so for routers and

@@ -100,10 +100,11 @@ var treatments = func() map[string]fieldTreatment {
 			AlternativeCause.Cause AlternativeCause.Check
 			Signature.Normal Unknown.Because Diagnosis.Caveat Wanted.Why Recipe.Title RuledOut.Title`,
 		asQuoting: `Diagnosis.Title Diagnosis.Headline Diagnosis.Cause Signature.Title HiddenFinding.Title`,
-		asProse: `Diagnosis.Summary Impact.Statement Evidence.Label Moment.What Node.Clock Gap.Reason Span.Why
+		asProse: `Diagnosis.Summary Diagnosis.Quotation
+			Impact.Statement Evidence.Label Moment.What Node.Clock Gap.Reason Span.Why
 			Unassessed.Reason Unassessed.Need Wanted.What DialIncident.Missing Source.Notice`,
 		asCommand: `Step.Command Confirm.Command`,
-		asRecord:  `Diagnosis.Error Evidence.Text Unknown.Text Unknown.Template`,
+		asRecord:  `Diagnosis.Error Evidence.Text Evidence.Phrase Unknown.Text Unknown.Template`,
 		asID:      `Node.ClusterID Cluster.ClusterID`,
 		asNumber:  `Node.Version Span.Term`,
 	} {

@@ -149,7 +149,7 @@ func (t *textReport) briefFinding(a *summary.Answer, maxLines int) (omitted stri
 		}
 		body.briefEvidence(a, l.evidence)
 		body.causeList("Possible causes", causes[:min(len(causes), l.causes)], false)
-		body.stepList(stepsTitle, a.Steps[:min(len(a.Steps), l.steps)])
+		body.stepList(stepsTitle, a.StepsUpToFix(l.steps))
 		omitted = "the timeline and all evidence"
 		switch moreSteps, moreCauses := len(a.Finding.Remediation) > min(len(a.Steps), l.steps), len(causes) > 0; {
 		case moreSteps && moreCauses:

@@ -19,6 +19,7 @@ type evidenceRow struct {
 	node        string // set if place does not show which node wrote the line
 	message     message
 	count       int
+	phrase      string // words that must survive shortening
 }
 
 // briefEvidence quotes the n most informative lines of the leading finding.
@@ -81,6 +82,7 @@ func (t *textReport) allEvidence(all []diagnosis.Evidence) {
 func (t *textReport) evidenceRow(e *diagnosis.Evidence, at string) evidenceRow {
 	row := evidenceRow{
 		place: t.cite.location(e.Source, e.Line), time: at, message: parseMessage(e.Text), count: e.Count,
+		phrase: e.Phrase,
 	}
 	sharesSource := func(n diagnosis.Node) bool { return n.Name != e.Node && slices.Contains(n.Sources, e.Source) }
 	if slices.ContainsFunc(t.r.Nodes, sharesSource) {
@@ -130,8 +132,9 @@ func (tw *termWriter) evidenceRows(rows []evidenceRow, maxLines int, context str
 		if r.count > 1 {
 			suffix = " ×" + textutil.Thousands(r.count)
 		}
-		quote = dropMiddleCauses(quote, room*maxLines-len(suffix)-room/4)
-		lines := wrapAndElideMiddle(quote, suffix, room, maxLines)
+		lines := ShortenKeeping(quote, r.phrase, func(quote string) []string {
+			return wrapAndElideMiddle(dropMiddleCauses(quote, room*maxLines-len(suffix)-room/4), suffix, room, maxLines)
+		})
 		if brief := context != ""; brief && len(lines) > 1 { // --verbose quotes every error in full
 			shown := incidentalText.ReplaceAllString(strings.Join(lines, " "), "")
 			if place := firstShown[shown]; place != "" {
@@ -145,6 +148,17 @@ func (tw *termWriter) evidenceRows(rows []evidenceRow, maxLines int, context str
 			lead = strings.Repeat(" ", textutil.Width(lead))
 		}
 	}
+}
+
+// ShortenKeeping applies shorten, which keeps the end of a text, to a quote. If that loses phrase, the quote is cut off
+// after phrase instead.
+func ShortenKeeping(quote, phrase string, shorten func(string) []string) []string {
+	lines := shorten(quote)
+	at := strings.LastIndex(quote, phrase)
+	if at < 0 || strings.Contains(strings.Join(lines, " "), phrase) {
+		return lines
+	}
+	return shorten(quote[:at+len(phrase)] + " …")
 }
 
 // dropMiddleCauses shortens an error chain ("a: b: c: d") that is wider than width by dropping whole links. It keeps

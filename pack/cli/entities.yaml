@@ -125,6 +125,19 @@ signatures:
         command: ziti edge list identities 'name contains "{.part}"'
       - do: If you use PowerShell or cmd, escape each inner quote with a backslash.
 
+  - id: cli-delete-system-entity
+    title: A system entity cannot be deleted
+    category: commands
+    severity: warning
+    program: cli
+    texts:
+      - cannot delete system %s in a non-system context
+    meaning: >-
+      The controller maintains this entity itself, and nothing was deleted. It creates a system edge router policy for
+      each router whose tunneler is enabled.
+    steps:
+      - do: Leave it in place. It is removed when its router is deleted or the router's tunneler is disabled.
+
   - id: cli-delete-protected
     title: Default admin or router identity cannot be deleted
     category: commands

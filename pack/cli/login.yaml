@@ -46,12 +46,13 @@ signatures:
     texts:
       - unable to retrieve server certificate authority from %s # ziti/cmd/edge/login.go
     meaning: >-
-      The CLI fetches `/.well-known/est/cacerts` before logging in, and that request failed. The end of the error
-      gives the reason.
+      The CLI fetches `/.well-known/est/cacerts` before logging in, and that request failed.
     causes:
+      - cause: The response was empty, as it is on a port that serves the management API without the client API.
+        if: {text: [input data is empty]}
       - cause: A proxy or a different server is responding at this address.
         check: '`curl -sk https://HOST:PORT/.well-known/est/cacerts | head -c 80` should print base64 data.'
-        confirmed-by: [pkcs7, illegal base64 data]
+        confirmed-by: [illegal base64 data]
         stage: response
       - cause: The port belongs to something else, such as a router.
         check: compare it with `address` under `web`, `bindPoints` in the controller's configuration.
@@ -59,6 +60,8 @@ signatures:
         check: the message ends with a network error.
         stage: connect
     steps:
+      - do: Pass the controller's CA bundle with `--ca FILE`, or add the `edge-client` binding to that listener.
+        if: {text: [input data is empty]}
       - do: Check that the CA bundle endpoint returns base64 data.
         command: curl -sk https://{.host}:{.port}/.well-known/est/cacerts | head -c 80
       - do: >-

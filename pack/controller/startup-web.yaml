@@ -337,7 +337,7 @@ signatures:
         check: the error states the limit.
     steps:
       - do: Correct the value, or remove the setting to use its default, then start the service.
-        command: sudo systemctl start {.service|the name of its systemd unit}
+        command: sudo systemctl start {.unit|the name of its systemd unit}
         run-on: '{.at|the affected host}'
     see-also: This appears in the `error` field of `error starting ziti-controller` or `error loading ziti router config`.
 

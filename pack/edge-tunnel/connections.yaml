@@ -290,5 +290,5 @@ signatures:
     steps:
       - do: 'Check that the identity has access to the service (`Dial: Y`).'
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-      - do: Compare the logged address with the service's intercept config.
+      - do: Check that the service's intercept config covers the dialed address.
         command: ziti edge list service configs {.service} -j

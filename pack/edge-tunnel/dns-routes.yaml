@@ -147,6 +147,8 @@ signatures:
       - 'Failed to translate dns address. Received: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, older releases
       - 'could not create copy[%s]: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
       - 'error allocating %s remaining content buffer: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
+      - 'cmd{sed %s /etc/resolv.conf} failed: %s/%s/No such file or directory' # the error number is stale
+      - 'cmd{sed %s /etc/resolv.conf} failed: %s/%s/%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/utils.c
       - 'error allocating replace buffer: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
     capture: [address]
     meaning: The tunneler's nameserver is not registered, so intercepted hostnames do not resolve on this host.
@@ -157,7 +159,7 @@ signatures:
       - do: Inspect /etc/resolv.conf.
         command: ls -l /etc/resolv.conf; cat /etc/resolv.conf
         run-on: the client
-      - do: Back up the file and add the logged address as the first `nameserver`, keeping the others.
+      - do: Back up the file and add {address|the tunneler's nameserver} as the first `nameserver`, keeping the others.
         command: sudo cp -n /etc/resolv.conf /etc/resolv.conf.old && sudo sed -i --follow-symlinks '1i nameserver {address}' /etc/resolv.conf
         run-on: the client
         warning: >-

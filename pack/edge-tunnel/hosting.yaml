@@ -149,7 +149,7 @@ signatures:
       - cause: The host config's address or port is wrong from the hosting tunneler's point of view.
         check: run `ziti edge list service configs SERVICE -j`.
     steps:
-      - do: Test connectivity to the logged address and port.
+      - do: Test connectivity to the backend server.
         command: nc -vz {.address} {.port}
         run-on: the hosting tunneler's host
         stage: connect

@@ -27,13 +27,13 @@ signatures:
         if: {text: [Exec format error]}
     steps:
       - do: Check that the `ExecStart` path exists.
-        command: systemctl cat {.service|the name of its systemd unit} | grep ExecStart
+        command: systemctl cat {.unit|the name of its systemd unit} | grep ExecStart
         run-on: the host
       - do: If /usr/bin/ziti is missing, reinstall the `openziti` package. With dnf, run `sudo dnf reinstall openziti`.
         command: sudo apt install --reinstall openziti
         run-on: the host
       - do: If the path is outdated, correct the unit file and start the service.
-        command: sudo systemctl daemon-reload && sudo systemctl start {.service|the name of its systemd unit}
+        command: sudo systemctl daemon-reload && sudo systemctl start {.unit|the name of its systemd unit}
         run-on: the host
       - do: If SELinux blocks the binary, move it to /usr/bin or /opt.
         run-on: the host
@@ -89,13 +89,13 @@ signatures:
         check: run `sudo namei -l DIR`.
     steps:
       - do: Look up the working directory and check that it exists.
-        command: systemctl show {.service|the name of its systemd unit} -p WorkingDirectory -p User
+        command: systemctl show {.unit|the name of its systemd unit} -p WorkingDirectory -p User
         run-on: the host
       - do: Mount its volume or move it back.
         run-on: the host
         warning: do not replace it with an empty directory; a controller's database and certificates were stored there.
       - do: Start the service.
-        command: sudo systemctl start {.service|the name of its systemd unit}
+        command: sudo systemctl start {.unit|the name of its systemd unit}
         run-on: the host
 
   - id: service-data-folder-in-the-way
@@ -160,7 +160,7 @@ signatures:
         check: run `systemctl show SERVICE -p EnvironmentFiles`.
     steps:
       - do: Identify the missing file.
-        command: systemctl show {.service|the name of its systemd unit} -p EnvironmentFiles
+        command: systemctl show {.unit|the name of its systemd unit} -p EnvironmentFiles
         run-on: the host
       - do: >-
           Reinstall the package to restore missing files. Existing files are kept. The router package is
@@ -168,7 +168,7 @@ signatures:
         command: sudo apt install --reinstall -o Dpkg::Options::=--force-confmiss openziti-controller
         run-on: the host
       - do: Start the service.
-        command: sudo systemctl start {.service|the name of its systemd unit}
+        command: sudo systemctl start {.unit|the name of its systemd unit}
         run-on: the host
 
   - id: service-in-restricted-container
@@ -200,7 +200,7 @@ signatures:
           this replaces all features, so repeat the existing ones (`nesting=1,keyctl=1`). Nesting exposes more of the
           host, and the restart stops everything in the container.
       - do: If the error names a path, create it or remove it from the unit.
-        command: systemctl cat {.service|the name of its systemd unit}
+        command: systemctl cat {.unit|the name of its systemd unit}
         run-on: the host
     see-also: If `ExecDirectories symlinks` comes just before, see `service-data-folder-in-the-way`.
 
@@ -220,7 +220,7 @@ signatures:
         check: run `systemd-detect-virt; grep CapBnd /proc/1/status`.
     steps:
       - do: Check which capabilities the unit needs and whether the host is a container.
-        command: systemctl show {.service|the name of its systemd unit} -p AmbientCapabilities; systemd-detect-virt
+        command: systemctl show {.unit|the name of its systemd unit} -p AmbientCapabilities; systemd-detect-virt
         run-on: the host
       - do: Grant the capability to the container, or move the service to a VM or physical host.
         run-on: the container host
@@ -244,13 +244,13 @@ signatures:
         check: run `systemctl cat SERVICE`.
     steps:
       - do: Review the unit and its overrides.
-        command: systemctl cat {.service|the name of its systemd unit}
+        command: systemctl cat {.unit|the name of its systemd unit}
         run-on: the host
       - do: Add an empty `ExecStart=` line above yours, under `[Service]`.
-        command: sudo systemctl edit {.service|the name of its systemd unit}
+        command: sudo systemctl edit {.unit|the name of its systemd unit}
         run-on: the host
       - do: Start the service.
-        command: sudo systemctl start {.service|the name of its systemd unit}
+        command: sudo systemctl start {.unit|the name of its systemd unit}
         run-on: the host
 
   - id: service-file-not-reloaded
@@ -272,7 +272,7 @@ signatures:
         command: sudo systemctl daemon-reload
         run-on: the host
       - do: Restart the service at a quiet time to apply the change.
-        command: sudo systemctl restart {.service|the name of its systemd unit}
+        command: sudo systemctl restart {.unit|the name of its systemd unit}
         run-on: the host
         warning: this drops the service's connections.
 
@@ -295,10 +295,10 @@ signatures:
         check: an ERROR message comes just before.
     steps:
       - do: Read the preceding ERROR and WARN messages.
-        command: sudo journalctl -u {.service|the name of its systemd unit} -n 50 --no-pager
+        command: sudo journalctl -u {.unit|the name of its systemd unit} -n 50 --no-pager
         run-on: the host
       - do: If they do not explain the failure, temporarily add `DEBUG=1` to service.env and start the service.
-        command: sudo systemctl start {.service|the name of its systemd unit}
+        command: sudo systemctl start {.unit|the name of its systemd unit}
         run-on: the host (1.x controller and router packages)
         warning: debug output can contain passwords and tokens.
 
@@ -348,7 +348,7 @@ signatures:
       - do: Confirm that the unit was not masked deliberately, for example because its data is stale.
         run-on: the host
       - do: Unmask and start the service.
-        command: sudo systemctl unmask {.service|the name of its systemd unit} && sudo systemctl enable --now {.service}
+        command: sudo systemctl unmask {.unit|the name of its systemd unit} && sudo systemctl enable --now {.service}
         run-on: the host
         warning: do not start an old cluster member that has been restored elsewhere; it could form a second cluster.
 
@@ -368,9 +368,9 @@ signatures:
         check: read its last messages before the kill.
     steps:
       - do: Check that the service has restarted, if it should have.
-        command: systemctl status {.service|the name of its systemd unit}
+        command: systemctl status {.unit|the name of its systemd unit}
         run-on: the host
       - do: If every stop times out, save the log for a bug report.
-        command: sudo journalctl -u {.service|the name of its systemd unit} --since '1 hour ago' -o cat > stop.log
+        command: sudo journalctl -u {.unit|the name of its systemd unit} --since '1 hour ago' -o cat > stop.log
         run-on: the host
         warning: the log contains service names, user names and addresses, so review it before publishing.

@@ -20,6 +20,8 @@ signatures:
     harmless-note: '`file no longer exists` is expected after you remove an identity.'
     meaning: This identity's services are unavailable. Other identities are not affected.
     causes:
+      - cause: The identity file does not exist.
+        if: {text: [No such file or directory]}
       - cause: The identity file was deleted or is not readable by the service account.
         check: run `sudo ls -l /opt/openziti/etc/identities`.
       - cause: The file is corrupt, empty or not an identity file.
@@ -28,6 +30,10 @@ signatures:
       - cause: The file was copied from another host or user, whose keychain holds the private key.
         if: {text: [keychain]}
     steps:
+      - do: Correct the path given to `--identity`, or enroll the identity to that path.
+        if: {text: [No such file or directory]}
+      - do: Restore the identity file from its `.bak` copy, or enroll the identity again.
+        if: {text: [set_own_cert]}
       - do: Check the identity file's owner, permissions and size.
         command: sudo ls -l /opt/openziti/etc/identities
         run-on: the client (Linux package)

@@ -62,7 +62,7 @@ signatures:
     steps:
       - do: 'Check that the identity has `Dial: Y` for the service.'
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-      - do: Compare the logged address with the service's intercept config.
+      - do: Check that the service's intercept config covers the dialed address.
         command: ziti edge list service configs {.service} -j
     see-also: >-
       An application with a fallback dialer logs nothing and connects outside OpenZiti instead

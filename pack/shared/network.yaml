@@ -19,6 +19,8 @@ network:
     routers: control
     api: api
 
+  units: {controller: ziti-controller, router: ziti-router, edge-tunnel: ziti-edge-tunnel, tunneler: ziti-edge-tunnel}
+
   # How the lines of a failure refer to other entities. All groups of one pattern identify the same entity. A channel
   # number is valid only within one log.
   mentions:

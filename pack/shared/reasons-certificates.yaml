@@ -91,7 +91,7 @@ reasons:
         run-on: the peer's host
         stage: tls
       - do: If the file has already been renewed, restart the process to load it.
-        command: sudo systemctl restart {.service|the name of its systemd unit}
+        command: sudo systemctl restart {.unit|the name of its systemd unit}
         run-on: the peer's host
         warning: restarting drops all connections through this process.
         stage: tls
@@ -322,7 +322,7 @@ reasons:
     steps:
       - do: Check the remote address; an unknown client is probably a browser or scanner and can be ignored.
       - do: If the peer is one of yours, find the reason in its log.
-        command: sudo journalctl -u {.service|the name of its systemd unit} --since "{.time}"
+        command: sudo journalctl -u {.unit|the name of its systemd unit} --since "{.time}"
         run-on: the peer's host
       - do: Check the issuer and dates of this node's certificate.
         command: openssl x509 -noout -subject -issuer -dates -in {.cert-file|the certificate file}

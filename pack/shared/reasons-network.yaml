@@ -4,6 +4,7 @@ version: 1
 reasons:
   - id: refused
     summary: connection refused
+    passing: true
     class: refused
     owner: target
     texts:
@@ -33,7 +34,7 @@ reasons:
         run-on: the target host
         stage: connect
       - do: If the process is not running, start it.
-        command: sudo systemctl start {.service|the name of its systemd unit}
+        command: sudo systemctl start {.unit|the name of its systemd unit}
         run-on: the target host
         warning: >-
           do not start a process that was stopped on purpose, such as a controller that was removed from its cluster.
@@ -47,6 +48,7 @@ reasons:
 
   - id: timed-out
     summary: connection timed out
+    passing: true
     class: silence
     owner: network
     texts:
@@ -93,6 +95,7 @@ reasons:
 
   - id: deadline-exceeded
     summary: context deadline exceeded
+    passing: true
     class: silence
     owner: target
     texts:
@@ -118,12 +121,13 @@ reasons:
         run-on: '{.at|the affected host}'
         stage: connect
       - do: Check the peer's load and its log at that time.
-        command: uptime; sudo journalctl -u {.service|the name of its systemd unit} --since "{.time}"
+        command: uptime; sudo journalctl -u {.unit|the name of its systemd unit} --since "{.time}"
         run-on: the peer's host
       - do: If the peer responds but is slow, raise the timeout. This can mask an overload and let requests pile up.
 
   - id: tls-handshake-timeout
     summary: TLS handshake timeout
+    passing: true
     class: silence
     owner: target
     texts:
@@ -153,6 +157,7 @@ reasons:
 
   - id: canceled
     summary: operation canceled
+    passing: true
     owner: self
     texts:
       - context canceled
@@ -173,6 +178,7 @@ reasons:
 
   - id: reset
     summary: connection reset by peer
+    passing: true
     owner: target
     texts:
       - connection reset by peer
@@ -188,12 +194,13 @@ reasons:
         check: run `openssl s_client -connect HOST:PORT` from another network.
     steps:
       - do: Check whether the peer process exited or restarted at that time.
-        command: systemctl status {.service|the name of its systemd unit}; sudo journalctl -u {.service|the name of its systemd unit} --since "{.time}"
+        command: systemctl status {.unit|the name of its systemd unit}; sudo journalctl -u {.unit|the name of its systemd unit} --since "{.time}"
         run-on: the peer's host
       - do: If it kept running, check the idle timeouts of load balancers, firewalls and NAT devices on the path.
 
   - id: aborted-here
     summary: connection aborted by the local host
+    passing: true
     owner: self
     texts:
       - 'read: software caused connection abort'
@@ -217,6 +224,7 @@ reasons:
 
   - id: broken-pipe
     summary: broken pipe
+    passing: true
     owner: target
     texts:
       - broken pipe
@@ -233,11 +241,12 @@ reasons:
         if: {text: [write /dev/stdout]}
     steps:
       - do: Read the peer's log to find out why it closed the connection.
-        command: sudo journalctl -u {.service|the name of its systemd unit} --since "{.time}"
+        command: sudo journalctl -u {.unit|the name of its systemd unit} --since "{.time}"
         run-on: the peer's host
 
   - id: closed-by-peer
     summary: connection closed by peer (EOF)
+    passing: true
     owner: target
     texts:
       - {text: EOF, at-end: true}
@@ -258,11 +267,12 @@ reasons:
         check: run `ls -l FILE`.
     steps:
       - do: Read the peer's log, which is the only one that records the reason.
-        command: sudo journalctl -u {.service|the name of its systemd unit} --since "{.time}"
+        command: sudo journalctl -u {.unit|the name of its systemd unit} --since "{.time}"
         run-on: the peer's host
 
   - id: closed-here
     summary: connection was already closed locally
+    passing: true
     owner: self
     texts:
       - use of closed network connection
@@ -285,6 +295,7 @@ reasons:
 
   - id: not-connected
     summary: socket is not connected
+    passing: true
     owner: target
     texts:
       - transport endpoint is not connected
@@ -340,6 +351,7 @@ reasons:
 
   - id: dns-failing
     summary: DNS lookup failed
+    passing: true
     class: dns
     owner: network
     texts:
@@ -376,12 +388,13 @@ reasons:
       - do: >-
           If this happens only at boot, add `After=network-online.target` and `Wants=network-online.target` under
           `[Unit]`.
-        command: sudo systemctl edit {.service|the name of its systemd unit}
+        command: sudo systemctl edit {.unit|the name of its systemd unit}
         run-on: '{.at|the affected host}'
         stage: dns
 
   - id: no-route
     summary: no route to host
+    passing: true
     class: silence
     owner: network
     texts:
@@ -412,6 +425,7 @@ reasons:
 
   - id: network-unreachable
     summary: network is unreachable
+    passing: true
     class: silence
     owner: self
     texts:

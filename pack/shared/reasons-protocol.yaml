@@ -45,7 +45,7 @@ reasons:
       - cause: The peer rejected the connection for a reason that only it logs.
     steps:
       - do: Find the reason in the peer's log at that time.
-        command: sudo journalctl -u {.service|the name of its systemd unit} --since "{.time}"
+        command: sudo journalctl -u {.unit|the name of its systemd unit} --since "{.time}"
         run-on: the peer's host
 
   - id: address-malformed
@@ -60,6 +60,8 @@ reasons:
       - unsupported protocol scheme
     meaning: The address could not be parsed, so no connection was attempted.
     causes:
+      - cause: The address does not have the form `tls:HOST:PORT`.
+        confirmed-by: [not parsed]
       - cause: The port is missing, or the address uses `https://` instead of `tls:`.
         confirmed-by: [missing port in address]
       - cause: An IPv6 address is missing its brackets, as in `[2001:db8::1]:443`.
@@ -93,7 +95,7 @@ reasons:
           configuration.
     steps:
       - do: Find where the proxy is configured.
-        command: env | grep -i proxy; systemctl show {.service|the name of its systemd unit} -p Environment -p EnvironmentFiles; grep -n -A4 proxy {.config|the configuration file}
+        command: env | grep -i proxy; systemctl show {.unit|the name of its systemd unit} -p Environment -p EnvironmentFiles; grep -n -A4 proxy {.config|the configuration file}
         run-on: '{.at|the affected host}'
       - do: If the proxy is required, ask its administrator to allow the host and port.
       - do: If it is not required, remove the setting and restart the process.
@@ -104,6 +106,7 @@ reasons:
 
   - id: gateway-error
     summary: bad gateway or gateway timeout
+    passing: true
     owner: target
     texts:
       - '502 Bad Gateway'
@@ -118,7 +121,7 @@ reasons:
         check: review the proxy's configuration and log.
     steps:
       - do: Check that the server is running.
-        command: systemctl status {.service|the name of its systemd unit}
+        command: systemctl status {.unit|the name of its systemd unit}
         run-on: the server behind the proxy
       - do: If it is running, read the proxy's log to find which address it tried.
         run-on: the proxy
@@ -268,7 +271,7 @@ reasons:
     steps:
       - do: Read the command's output after the exit status or in the preceding line.
       - do: If there is none, check the service's user and capabilities.
-        command: systemctl show {.service|the name of its systemd unit} -p User -p AmbientCapabilities
+        command: systemctl show {.unit|the name of its systemd unit} -p User -p AmbientCapabilities
         run-on: '{.at|the affected host}'
 
   - id: json-malformed

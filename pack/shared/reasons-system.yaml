@@ -26,7 +26,7 @@ reasons:
         check: run `ausearch -m avc -ts recent` and `journalctl -k | grep -i apparmor`.
     steps:
       - do: Compare the ownership of the path with the service's user and capabilities.
-        command: sudo namei -l {.path}; systemctl show {.service|the name of its systemd unit} -p User -p AmbientCapabilities
+        command: sudo namei -l {.path}; systemctl show {.unit|the name of its systemd unit} -p User -p AmbientCapabilities
         run-on: '{.at|the affected host}'
       - do: If a file has the wrong owner, transfer it to the service account.
         command: 'sudo chown {.user|the username}: {.path}'
@@ -36,7 +36,7 @@ reasons:
       - do: >-
           If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`, keeping any
           existing capabilities, and restart.
-        command: sudo systemctl edit {.service|the name of its systemd unit}
+        command: sudo systemctl edit {.unit|the name of its systemd unit}
         run-on: '{.at|the affected host}'
         warning: restarting drops all connections through this process.
         if: {text: [listen, bind]}
@@ -60,7 +60,7 @@ reasons:
         check: run `docker inspect CONTAINER`.
     steps:
       - do: List the directory, and check the service's working directory.
-        command: sudo ls -la {.dir|the directory}; systemctl show {.service|the name of its systemd unit} -p WorkingDirectory
+        command: sudo ls -la {.dir|the directory}; systemctl show {.unit|the name of its systemd unit} -p WorkingDirectory
         run-on: '{.at|the affected host}'
       - do: If the file is elsewhere, put its absolute path in the configuration.
         run-on: '{.at|the affected host}'
@@ -191,7 +191,7 @@ reasons:
           never delete the database or the Raft directory. This command deletes the oldest journal entries, so first
           export any that you need.
       - do: Check that the process has recovered and that the files it was writing are intact.
-        command: systemctl status {.service|the name of its systemd unit}; sudo journalctl -u {.service|the name of its systemd unit} -n 50
+        command: systemctl status {.unit|the name of its systemd unit}; sudo journalctl -u {.unit|the name of its systemd unit} -n 50
         run-on: '{.at|the affected host}'
 
   - id: read-only
@@ -212,13 +212,13 @@ reasons:
         command: sudo dmesg | grep -i "remount\|i/o error"; findmnt -T {.path}
         run-on: '{.at|the affected host}'
       - do: If there are disk errors, stop the process, copy its data elsewhere and replace the disk.
-        command: sudo systemctl stop {.service|the name of its systemd unit}
+        command: sudo systemctl stop {.unit|the name of its systemd unit}
         run-on: '{.at|the affected host}'
         warning: >-
           stopping drops the process's connections. Do not remount the volume read-write until the data is safely
           copied.
       - do: If there are no disk errors, configure a path that the service or container is allowed to write to.
-        command: systemctl show {.service|the name of its systemd unit} -p ProtectSystem -p ReadWritePaths
+        command: systemctl show {.unit|the name of its systemd unit} -p ProtectSystem -p ReadWritePaths
         run-on: '{.at|the affected host}'
 
   - id: disk-error
@@ -244,7 +244,7 @@ reasons:
         command: sudo dmesg | tail -50; findmnt -T {.path}
         run-on: '{.at|the affected host}'
       - do: Stop the process.
-        command: sudo systemctl stop {.service|the name of its systemd unit}
+        command: sudo systemctl stop {.unit|the name of its systemd unit}
         run-on: '{.at|the affected host}'
         warning: >-
           stopping drops its connections. For an HA controller, confirm first that the remaining voters have quorum.
@@ -277,10 +277,10 @@ reasons:
         command: sudo grep "open files" /proc/{.pid|the process ID}/limits; sudo ls /proc/{.pid|the process ID}/fd | wc -l
         run-on: '{.at|the affected host}'
       - do: Set `LimitNOFILE=262144` under `[Service]`.
-        command: sudo systemctl edit {.service|the name of its systemd unit}
+        command: sudo systemctl edit {.unit|the name of its systemd unit}
         run-on: '{.at|the affected host}'
       - do: Restart the service to apply the limit.
-        command: sudo systemctl restart {.service|the name of its systemd unit}
+        command: sudo systemctl restart {.unit|the name of its systemd unit}
         run-on: '{.at|the affected host}'
         warning: restarting drops all connections, and clients will reconnect at once.
       - do: Count again after a few hours, and if the number keeps growing, find the source of the connections.

@@ -121,7 +121,7 @@ reasons:
         stage: tls
     steps:
       - do: Find the reason in the peer's log at that time.
-        command: sudo journalctl -u {.service|the name of its systemd unit} --since "{.time}"
+        command: sudo journalctl -u {.unit|the name of its systemd unit} --since "{.time}"
         run-on: the peer's host
       - do: If the peer logged nothing, check whether a proxy or another server is responding at that address.
         command: openssl s_client -connect {.host}:{.port} -servername {.host} </dev/null
@@ -235,7 +235,7 @@ reasons:
         check: the errors stop when the transfer ends.
     steps:
       - do: Check the peer's load and its log at that time.
-        command: uptime; sudo journalctl -u {.service|the name of its systemd unit} --since "{.time}"
+        command: uptime; sudo journalctl -u {.unit|the name of its systemd unit} --since "{.time}"
         run-on: the peer's host
       - do: If the load is low, test for packet loss.
         command: ping -c 50 -i 0.2 {.host}
@@ -274,6 +274,7 @@ reasons:
 
   - id: connect-timed-out-in-c-client
     summary: connection attempt timed out
+    passing: true
     class: silence
     owner: network
     texts: # ziti-sdk-c closes the connection on a timeout

@@ -8,7 +8,9 @@ import (
 
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 	"zlog/internal/evidence"
+	"zlog/rules"
 )
 
 // Findings describes ranked findings. r has the sources and nodes, to which it adds how each node is installed. whole
@@ -17,6 +19,9 @@ func Findings(
 	r *diagnosis.Result, whole *finding.Scope, found, dropped []*finding.Candidate, checks []evidence.Outcome,
 ) []diagnosis.Diagnosis {
 	out := make([]diagnosis.Diagnosis, len(found))
+	if len(found) > 0 {
+		adoptPrecedingReason(found[0], dropped)
+	}
 	repaired := map[*finding.Candidate]bool{}
 	for i, c := range found { // causes come before their consequences
 		d := &out[i]
@@ -46,6 +51,9 @@ func Findings(
 	if whole.History != nil {
 		adaptToInstallations(out, r, whole)
 	}
+	for i := range out {
+		finishSteps(&out[i], whole.Rules, r.Nodes)
+	}
 	return out
 }
 
@@ -72,7 +80,7 @@ func One(c *finding.Candidate, nodes []diagnosis.Node) diagnosis.Diagnosis {
 	if c.Origin != nil && c.Kind == finding.Signature { // its cause is no longer an open question
 		d.Cause = d.EstablishedCause()
 	}
-	if c.Unconfirmed {
+	if d.Permanent = c.Unconfirmed && !restartCanCause(c); c.Unconfirmed && !d.Permanent {
 		d.Caveat = "The excerpt is too short to rule out a brief disruption, such as a restart."
 	}
 	quoteError(&d, c, nodes)
@@ -80,6 +88,19 @@ func One(c *finding.Candidate, nodes []diagnosis.Node) diagnosis.Diagnosis {
 		describeIncident(&d, c)
 	}
 	return d
+}
+
+// restartCanCause reports whether the lines of c may be due to a restart: their error is a passing one or, if they have
+// no known error, their signature is expected after one or is a mere symptom of a lost connection.
+func restartCanCause(c *finding.Candidate) bool {
+	set := c.Scope.Rules
+	return c.Kind != finding.Signature || slices.ContainsFunc(c.Lines, func(m *event.Match) bool {
+		if r := set.InnermostReason(m.Text); r != nil {
+			return r.Passing
+		}
+		return c.Signature.IsHarmlessAfterRestart() ||
+			set.LayerOf(c.Signature).IsConnection() && c.Symptom && !rules.HasAPIError(m.Text)
+	})
 }
 
 // addOtherSide adds to a controller's finding the evidence and nodes of the failure that it causes in another program.

@@ -35,7 +35,8 @@ func buildEvidence(set *rules.Set, lists ...[]*event.Match) []diagnosis.Evidence
 				Source: m.Source, Line: m.Line, Node: m.Node, Signature: m.Signature, Text: m.Text, Count: m.Count,
 				Time: diagnosis.Time{Time: m.Time}, Last: diagnosis.Time{Time: m.Last},
 			}
-			if sig := set.Signature(m.Signature); sig != nil {
+			sig := set.Signature(m.Signature)
+			if e.Phrase = set.ErrorPhrase(sig, m.Text); sig != nil {
 				e.Label = sig.Title
 			}
 			for i := 3; i < len(g)-1 && m == g[2]; i++ { // the third line stands for those omitted

@@ -6,7 +6,6 @@ import (
 
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
-	"zlog/internal/inventory"
 	"zlog/internal/textutil"
 	"zlog/rules"
 )
@@ -15,11 +14,6 @@ import (
 var portNames = map[rules.Layer]string{
 	rules.TrustLayer: "TLS", rules.RaftLayer: "control", rules.ControlLayer: "control", rules.APILayer: "API",
 	rules.LinkLayer: "link", rules.EdgeLayer: "edge",
-}
-
-// units are the packaged systemd units.
-var units = map[inventory.Kind]string{
-	inventory.Controller: "ziti-controller", inventory.Router: "ziti-router", inventory.Tunneler: "ziti-edge-tunnel",
 }
 
 // describeFault describes the fault that was inferred for an incident, and reports whether there is one. Its text
@@ -87,8 +81,8 @@ func faultValues(c *finding.Candidate) map[string]string {
 	values["error"] = cmp.Or(values["error"], "no response")
 	values["ports"] = textutil.And(textutil.SortedKeys(ports)) + textutil.Plural(len(ports), " port", " ports")
 	for _, e := range fault.Place.Sorted() {
-		values["unit"] = cmp.Or(values["unit"], units[e.Kind])
+		values["unit"] = cmp.Or(values["unit"], c.Scope.Rules.UnitOf(diagnosis.Kind(e.Kind), ""))
 	}
-	values[".service"] = values["unit"]
+	values[".unit"] = values["unit"]
 	return values
 }

@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 	"zlog/internal/inventory"
 	"zlog/internal/textutil"
 	"zlog/rules"
@@ -42,10 +43,32 @@ func describeIncident(d *diagnosis.Diagnosis, c *finding.Candidate) {
 	if !describeFault(d, c) && c.Kind != finding.Unknown {
 		namePlace(d, c)
 	}
+	if r := inc.Lead().Reason; c.Kind == finding.Rule && inc.Fault == nil && r != nil && r.Owner == "operator" {
+		addConfigurationError(d, c, r)
+	}
 	addIncidentEvidence(d, c)
 	if d.Impact != nil {
 		impact := *d.Impact
 		impact.Statement, d.Impact = impactStatement(inc, &impact), &impact
+	}
+}
+
+// addConfigurationError makes a mistake in the configuration, which the lines of a diagnosis report, its cause.
+func addConfigurationError(d *diagnosis.Diagnosis, c *finding.Candidate, r *rules.Reason) {
+	set, lines := c.Scope.Rules, c.Incident.Lead().Lines
+	i := slices.IndexFunc(lines, func(m *event.Match) bool { return set.InnermostReason(m.Text) == r })
+	if i < 0 || c.Rule.Layer != "" { // a diagnosis with a layer of its own is about one cause already
+		return
+	}
+	m := set.Describe(nil, r, rules.LineContext{Text: lines[i].Text}, lines[i].Capture)
+	if cause, _ := rules.SplitCauses(m); len(m.Causes) > 0 && m.Causes[0].Confirmed {
+		d.Headline = cmp.Or(d.Headline, d.Title) + ": " + r.Summary
+		d.Cause, d.Remediation = m.Summary+" "+cause, slices.Concat(m.Steps, d.Remediation)
+		line := buildEvidence(set, lines[i:i+1])[0]
+		line.Key = true
+		d.Evidence = append(slices.DeleteFunc(d.Evidence, func(e diagnosis.Evidence) bool {
+			return e.Source == line.Source && e.Line == line.Line
+		}), line)
 	}
 }
 

@@ -48,17 +48,16 @@ func quoteError(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnosis.
 		return
 	case d.Role == diagnosis.Consequence || strings.Contains(d.Title+d.Summary, f.Error):
 	case f.Crash:
-		d.Summary = strings.TrimSpace(fmt.Sprintf(`%s panicked with "%s". %s`, who.sentenceSubject(), f.Error,
-			d.Summary))
+		d.Quotation = fmt.Sprintf(`%s panicked with "%s".`, who.sentenceSubject(), f.Error)
 	default:
 		quote := strings.TrimRight(decisivePart(trimAdvice(f.Error, ev.Text)), ". ")
-		opening := fmt.Sprintf(`%s reported "%s".`, who.sentenceSubject(), quote)
+		d.Quotation = fmt.Sprintf(`%s reported "%s".`, who.sentenceSubject(), quote)
 		if who.noun == "" || program == "deployment" { // systemd, Helm and scripts write about a component, not as one
-			opening = fmt.Sprintf(`The log shows "%s".`, quote)
+			d.Quotation = fmt.Sprintf(`The log shows "%s".`, quote)
 		}
-		d.Summary = strings.TrimSpace(opening + " " + d.Summary)
 	}
-	d.Error = f.Error
+	d.Summary, d.Error = strings.TrimSpace(d.Quotation+" "+d.Summary), f.Error
+	ev.Key = ev.Key || d.Quotation != "" && !slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool { return e.Key })
 }
 
 // decisivePart elides the half of crypto/x509's validity error that the dates rule out. Other errors are unchanged.

@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
+	"zlog/internal/inventory"
 	"zlog/internal/textutil"
 	"zlog/rules"
 )
@@ -20,8 +21,18 @@ func describeSignature(d *diagnosis.Diagnosis, c *finding.Candidate) {
 		value = func(name string) string { return cmp.Or(last.Capture(name), c.Stack.Capture(name)) }
 	}
 	node := c.Scope.Node(last.Node)
-	at := rules.LineContext{Text: last.Text, Kind: node.Kind, Version: node.Version}
-	m := set.Describe(c.Signature, c.Reason, at, value)
+	at := rules.LineContext{Text: last.Text, Kind: node.Kind, Version: node.Version, Inferred: inferredValues(c)}
+	reason, captured := c.Reason, value
+	if c.Preceding != nil { // it is about the same failure, and may be the only line that gives the reason
+		at.Text, reason = c.Preceding.Text+"\n"+at.Text, set.InnermostReason(c.Preceding.Text)
+	}
+	value = func(name string) string {
+		if name == ".unit" {
+			return set.UnitOf(node.Kind, c.Signature.Program)
+		}
+		return captured(name)
+	}
+	m := set.Describe(c.Signature, reason, at, value)
 	d.Title, d.Summary, d.Defect = m.Title, m.Summary, bug.ForReport()
 	d.Remediation, d.References = append(d.Remediation, m.Steps...), append(d.References, m.References...)
 	d.Cause, d.Alternatives = rules.SplitCauses(m)
@@ -40,6 +51,18 @@ func describeSignature(d *diagnosis.Diagnosis, c *finding.Candidate) {
 	}
 	if c.Recurrence != nil {
 		d.Summary = describeRecurrence(c.Pattern, c.Recurrence) + " " + d.Summary
+	}
+}
+
+// inferredValues returns the service that the incident of c is about, if it is only one.
+func inferredValues(c *finding.Candidate) rules.ValueFunc {
+	return func(name string) string {
+		if name == "service" && c.Incident != nil {
+			if names := c.Incident.Lead().Targets.OfKind(inventory.Service).Names(); len(names) == 1 {
+				return names[0]
+			}
+		}
+		return ""
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/cluster"
 	"zlog/internal/diagnosis"
+	"zlog/rules"
 )
 
 // dropCompletedSteps deletes the steps that the logs show to be done already: the removal of a member, or the whole
@@ -41,4 +42,27 @@ func appendSentence(danger, more string) string {
 		danger += "."
 	}
 	return strings.TrimSpace(danger + " " + more)
+}
+
+// finishSteps names the host of each step as well as the logs allow, and simplifies the read-only commands.
+func finishSteps(d *diagnosis.Diagnosis, set *rules.Set, nodes []diagnosis.Node) {
+	for i := range d.Remediation {
+		st := &d.Remediation[i]
+		set.SimplifyReadOnly(st)
+		place, rest, _ := strings.Cut(st.Machine, ", ")
+		if set.MeansAffectedNode(place) && len(d.Nodes) == 1 {
+			place = d.Nodes[0]
+		} else if set.MeansAffectedNode(place) && len(d.Nodes) > 1 {
+			place = listNames(d.Nodes)
+		}
+		k := slices.IndexFunc(nodes, func(n diagnosis.Node) bool { return n.Name == place })
+		switch {
+		case len(nodes) < 2 && (k >= 0 && nodes[k].ID == "" || set.MeansAffectedNode(place)): // named after a file
+			st.Machine = rest
+			continue
+		case k >= 0 && slices.Contains([]string{"controller", "router", "host", "client"}, place):
+			place = "the " + place
+		}
+		st.Machine = strings.TrimSuffix(place+", "+rest, ", ")
+	}
 }

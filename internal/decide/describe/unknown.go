@@ -49,12 +49,25 @@ func describeUnknown(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagn
 	d.Remediation = append(d.Remediation, set.UnknownErrorSteps()...)
 }
 
+// adoptPrecedingReason gives a finding whose lines have no known error the one in an unknown line directly before them.
+func adoptPrecedingReason(c *finding.Candidate, dropped []*finding.Candidate) {
+	if c.Kind != finding.Signature || c.Reason != nil || c.Signature.Operation == "" {
+		return
+	}
+	for _, u := range finding.OfKind(dropped, finding.Unknown) {
+		if m := u.Lines[0]; c.Preceding == nil && c.Lines[0].Follows(m) && c.Scope.Rules.InnermostReason(m.Text) != nil {
+			c.Preceding = m
+		}
+	}
+}
+
 // addPrecedingUnknown quotes the unknown warning or error that was first logged just before a signature's finding
 // began, on any node. Such a message often names the cause that the finding's own lines lack.
 func addPrecedingUnknown(
 	d *diagnosis.Diagnosis, c *finding.Candidate, dropped []*finding.Candidate, nodes []diagnosis.Node,
 ) {
-	if c.Kind != finding.Signature || !c.IsProblem() || d.Defect != nil || rules.HasAPIError(c.Lines[0].Text) {
+	if c.Kind != finding.Signature || !c.IsProblem() || d.Defect != nil || rules.HasAPIError(c.Lines[0].Text) ||
+		c.Incident != nil && c.Incident.Fault != nil {
 		return
 	}
 	first := c.Lines[0]
@@ -65,8 +78,9 @@ func addPrecedingUnknown(
 			continue
 		}
 		lead, who := One(u, nodes), identifyComponent(c.Scope.Rules, nodes, m.Node, u.Unknown.Program, m.Text)
-		d.Summary += fmt.Sprintf(` %s logged an unrecognized message as this began: "%s".`, who.sentenceSubject(),
-			strings.TrimRight(lead.Error, ". "))
+		if lead.Evidence[0].Key = m == c.Preceding; !lead.Evidence[0].Key {
+			d.Summary += fmt.Sprintf(` %s also logged "%s" as this began.`, who.sentenceSubject(), strings.TrimRight(lead.Error, ". "))
+		}
 		d.Evidence = append(d.Evidence, lead.Evidence[0])
 		return
 	}

@@ -59,6 +59,7 @@ type Candidate struct {
 	Exits       bool            // for an Unknown: the process exited with this error
 	Conditional bool            // it is a finding only if it explains another one
 	Unconfirmed bool            // the input is too short to tell it from a brief disruption
+	Preceding   *event.Match    // an unknown line with a known error, directly before its first line; may be nil
 	Bugs        Bugs
 
 	// Set by link.

@@ -56,10 +56,13 @@ func (c Clock) Date(t diagnosis.Time) string {
 	return t.UTC().Format("2 Jan")
 }
 
-// At formats t to the second, or returns "" for the zero time.
+// At formats t to the second, as "+2m5s" if it counts from the start of a process, or returns "" for the zero time.
 func (c Clock) At(t diagnosis.Time) string {
 	if t.IsZero() {
 		return ""
+	}
+	if uptime := t.Sub(time.Unix(0, 0)); uptime >= 0 && uptime < time.Hour { // seconds since the process started
+		return "+" + uptime.Truncate(time.Second).String()
 	}
 	at := t.UTC().Format(time.TimeOnly)
 	if c.Days && HasDate(t) {

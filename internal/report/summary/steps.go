@@ -11,6 +11,15 @@ import (
 // maxInlineSteps is the length of the longest recipe that is shown step by step in a summary.
 const maxInlineSteps = 2
 
+// StepsUpToFix returns at most n steps. If the first n only look, the last of them gives way to the first that acts.
+func (a *Answer) StepsUpToFix(n int) []diagnosis.Step {
+	fix := slices.IndexFunc(a.Steps, func(s diagnosis.Step) bool { return !s.ReadOnly })
+	if fix < n || n < 2 {
+		return a.Steps[:min(len(a.Steps), n)]
+	}
+	return append(slices.Clone(a.Steps[:n-1]), a.Steps[fix])
+}
+
 // collapseProcedures replaces each long recipe with one step that refers to it, so that a summary never stops halfway
 // through a procedure. A step that ends with a colon introduces the recipe after it, and supplies the
 // reference's text and warning.

@@ -107,12 +107,12 @@ func ForFinding(r *diagnosis.Result, d *diagnosis.Diagnosis) *Answer {
 		Clock: ClockOf(r), Finding: d, Status: statusOf(r, d), Headline: Title(d), Evidence: selectEvidence(r, d),
 	}
 	severity := string(d.Severity)
-	if d.Confidence == diagnosis.Possible {
+	if d.Confidence == diagnosis.Possible && !d.Permanent {
 		severity += ", unconfirmed"
 	}
 	a.Subtitle = join(" · ", severity, nodesUnlessInHeadline(d), a.Clock.When(d))
 	a.Explanation = a.Clock.rewriteTimestamps(
-		paragraph(shortenLists(d.Summary), d.EstablishedCause(), ImpactStatement(d), d.Caveat))
+		paragraph(shortenLists(a.withoutQuotation()), d.EstablishedCause(), ImpactStatement(d), d.Caveat))
 	if a.Status == StatusResolved {
 		a.Prevention = d.Prevention
 	}
@@ -132,6 +132,19 @@ func Title(d *diagnosis.Diagnosis) string {
 		return "Resolved: " + d.Title
 	}
 	return d.Title
+}
+
+// withoutQuotation returns the summary of the finding, less its quotation if the evidence shows the same words.
+func (a *Answer) withoutQuotation() string {
+	d := a.Finding
+	words := strings.Fields(strings.NewReplacer(`"`, " ", `\`, " ", "…", " ").Replace(d.Error))
+	shown := slices.ContainsFunc(a.Evidence, func(l EvidenceLine) bool {
+		return !slices.ContainsFunc(words[:min(len(words), 3)], func(w string) bool { return !strings.Contains(l.Text, w) })
+	})
+	if d.Quotation == "" || !shown {
+		return d.Summary
+	}
+	return strings.Join(strings.Fields(strings.Replace(d.Summary, d.Quotation, "", 1)), " ")
 }
 
 // ImpactStatement returns what d affects, unless that is only the services that its headline names.
