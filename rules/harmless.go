@@ -97,5 +97,6 @@ func (s *Set) CanBeHarmless(id string) bool {
 
 // IsHarmlessAfterRestart reports whether the signature is expected around a shutdown or a restart.
 func (sig *Signature) IsHarmlessAfterRestart() bool {
-	return slices.ContainsFunc(sig.Harmless, func(h HarmlessCondition) bool { return h.Restart != Span{} || h.Stop != Span{} })
+	return slices.ContainsFunc(sig.Harmless,
+		func(h HarmlessCondition) bool { return h.Restart != Span{} || h.Stop != Span{} })
 }

@@ -25,10 +25,11 @@ type StepTarget struct {
 
 // An InstallationType is a way to install OpenZiti, such as Docker or Kubernetes.
 type InstallationType struct {
-	ID       string `yaml:"id"`
-	Wrappers Terms  `yaml:"wrappers"`      // log wrappers that imply this type, each with its value of {tool}
-	Pattern  string `yaml:"pattern,texts"` // matches text that occurs only in logs of this type
-	Tool     string `yaml:"tool"`          // the value of {tool} when pattern matched
+	ID       string   `yaml:"id"`
+	Wrappers Terms    `yaml:"wrappers"`      // log wrappers that imply this type, each with its value of {tool}
+	Labeled  []string `yaml:"labeled"`       // those that imply it only if they name the program
+	Pattern  string   `yaml:"pattern,texts"` // matches text that occurs only in logs of this type
+	Tool     string   `yaml:"tool"`          // the value of {tool} when pattern matched
 	// Per placeholder, a pattern that extracts it from the wrapper's label.
 	Names       Terms     `yaml:"names"`
 	RunOn       string    `yaml:"run-on,machine"`    // appended to the run-on of a rewritten step
@@ -125,7 +126,7 @@ func (d *InstallationDetector) ByWrapper(wrapper, label string) DetectedInstalla
 	for i := range d.config.Types {
 		in := &d.config.Types[i]
 		for _, w := range in.Wrappers {
-			if w.Name == wrapper {
+			if w.Name == wrapper && (label != "" || !slices.Contains(in.Labeled, wrapper)) {
 				return DetectedInstallation{detector: d, typ: in, tool: w.Value, label: label}
 			}
 		}

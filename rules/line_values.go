@@ -99,14 +99,14 @@ func (v *lineValues) isReadOnly(command string) bool {
 	return true
 }
 
-// writesOrHides matches a redirection to a file, an option that names an output or a request method, and a command
+// writesOrHides matches a redirection to a file, an option or a verb that changes something, and a command
 // substitution.
-var writesOrHides = textutil.LazyRegexp(`(?:^|[^2-])> *[^& ]| -out | -X |\$\(|` + "`")
+var writesOrHides = textutil.LazyRegexp(`(?:^|[^2-])> *[^& ]| -out | -X | --vacuum| (?:set|add|del|flush) |\$\(|` + "`")
 
-// shellVariable matches a required variable as FillCommand or a rule writes it, alone in its quotes or among other text.
-// variableCheck matches the command with which FillCommand tests the variables of a compound command.
+// shellVariable matches a required variable as FillCommand or a rule writes it, alone in its quotes or among other
+// text. variableCheck matches the command with which FillCommand tests the variables of a compound command.
 var (
-	shellVariable = textutil.LazyRegexp(`'"\$\{([A-Z_]+)(?::\?[^}]*)?\}"'|"\$\{([A-Z_]+)(?::\?[^}]*)?\}"|\$\{([A-Z_]+)(?::\?[^}]*)?\}`)
+	shellVariable = textutil.LazyRegexp(strings.ReplaceAll(`'"V"'|"V"|V`, "V", `\$\{([A-Z_]+)(?::\?[^}]*)?\}`))
 	variableCheck = textutil.LazyRegexp(`^:(?: "\$\{[^}]*\}")+ && `)
 )
 

@@ -82,13 +82,13 @@ func (hist *History) findGaps() {
 	}
 }
 
-// normalSilence returns how long a node can log nothing while it runs. An idle client or router logs little, and so does
-// a controller, compared with a long log.
+// normalSilence returns how long a node can log nothing while it runs. An idle client or router logs little, and so
+// does a controller, compared with a long log.
 func (hist *History) normalSilence(n *Node) time.Duration {
 	if !hist.canRecognizeStartup(n) {
 		return time.Hour
 	}
-	return min(n.Last.Sub(n.First)/100, time.Hour)
+	return min(n.Last.Sub(n.First)/20, time.Hour)
 }
 
 // canRecognizeStartup reports whether a node's startup would be recognized in its log. That is not so for routers and

@@ -181,7 +181,13 @@ func (hist *History) nodesMentioning(n *Node) []*Node { return hist.index.mentio
 func (hist *History) RanThrough(node string, from, to time.Time) bool {
 	n := hist.node(node)
 	return n != nil && n.First.Before(from) && n.Last.After(to) &&
-		!slices.ContainsFunc(n.Lifetimes, func(p *ProcessLifetime) bool {
-			return p.From.After(from) && p.From.Before(to.Add(2*event.Related))
-		})
+		!hist.StartedBetween(node, from, to.Add(2*event.Related))
+}
+
+// StartedBetween reports whether a node's log shows a new process between two times.
+func (hist *History) StartedBetween(node string, from, to time.Time) bool {
+	n := hist.node(node)
+	return n != nil && slices.ContainsFunc(n.matches, func(m *event.Match) bool {
+		return isStartup(m.Effect) && m.At.After(from) && m.At.Before(to)
+	})
 }

@@ -79,7 +79,7 @@ func (in *Input) openQuestions(r *diagnosis.Result, doubts []*finding.Candidate)
 		for _, c := range doubts {
 			listed := func(sig diagnosis.Signature) bool { return sig.ID == c.ID }
 			if c.Scope == s && in.Selected(&c.Diagnosis) && slices.ContainsFunc(r.Signatures, listed) {
-				open[i].Doubts = append(open[i].Doubts, describe.One(c, r.Nodes))
+				open[i].Doubts = append(open[i].Doubts, describe.Alone(c, r.Nodes))
 			}
 		}
 	}
@@ -98,7 +98,7 @@ func (in *Input) firstUnknown(r *diagnosis.Result, all []*finding.Candidate) *di
 	if !in.Selected(&c.Diagnosis) {
 		return nil
 	}
-	d := describe.One(c, r.Nodes)
+	d := describe.Alone(c, r.Nodes)
 	d.Role = diagnosis.RootCause
 	return &d
 }

@@ -268,11 +268,13 @@ type Diagnosis struct {
 	Cluster     string       `json:"cluster,omitempty"` // a name in Result.Clusters
 	Defect      *Defect      `json:"defect,omitempty"`  // set if it is a known OpenZiti bug
 
-	RuledOut  []RuledOut `json:"ruled_out,omitempty"`
-	Error     string     `json:"error,omitempty"`     // the innermost error in the decisive log line
-	Quotation string     `json:"-"`                   // the sentence of Summary that only quotes Error, for views without evidence
-	Permanent bool       `json:"-"`                   // no passing disruption causes its error, so a short input casts no doubt on it
-	Unmatched bool       `json:"unmatched,omitempty"` // no rule matches the error, so ID is not a rule ID
+	RuledOut []RuledOut `json:"ruled_out,omitempty"`
+	Error    string     `json:"error,omitempty"` // the innermost error in the decisive log line
+	// the sentence of Summary that only quotes Error, for views without evidence
+	Quotation string `json:"-"`
+	// no passing disruption causes its error, so a short input casts no doubt on it
+	Permanent bool `json:"-"`
+	Unmatched bool `json:"unmatched,omitempty"` // no rule matches the error, so ID is not a rule ID
 
 	// Headline is Title with the nodes and values of this incident, in the tense of its status. It may be empty.
 	Headline string `json:"headline,omitempty"`
@@ -348,8 +350,9 @@ type Evidence struct {
 	Text      string `json:"text"`
 	Count     int    `json:"count"`
 	Last      Time   `json:"last"`
-	Phrase    string `json:"phrase,omitempty"` // the words of Text that name the error, which a shortened quote must keep
-	Key       bool   `json:"key,omitempty"`    // shows the cause or the recovery, rather than a symptom
+	// the words of Text that name the error, which a shortened quote must keep
+	Phrase string `json:"phrase,omitempty"`
+	Key    bool   `json:"key,omitempty"` // shows the cause or the recovery, rather than a symptom
 }
 
 // Signature summarizes the log lines that matched one signature rule.

@@ -137,6 +137,8 @@ signatures:
       each router whose tunneler is enabled.
     steps:
       - do: Leave it in place. It is removed when its router is deleted or the router's tunneler is disabled.
+    samples:
+      match: ['{"level":"error","msg":"request failed","error":"cannot delete system edgeRouterPolicy in a non-system context (id=k3Xa)"}']
 
   - id: cli-delete-protected
     title: Default admin or router identity cannot be deleted

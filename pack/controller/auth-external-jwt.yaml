@@ -203,8 +203,8 @@ signatures:
     harmless-note: During a brief provider or network outage, expect one message per authentication until it recovers.
     retried: {limit: 10m}
     meaning: >-
-      Cached signing keys still work. Authentication through this provider will fail after a controller restart, a
-      signer update or a key rotation.
+      Authentication through this provider fails whenever the controller needs a signing key that it has not cached, as
+      it does after a restart, a signer update or a key rotation.
     causes:
       - cause: The provider is down or unreachable because of DNS, a firewall or a proxy.
         check: run `curl JWKSENDPOINT` on the controller's host.

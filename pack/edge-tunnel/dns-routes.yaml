@@ -160,7 +160,7 @@ signatures:
         command: ls -l /etc/resolv.conf; cat /etc/resolv.conf
         run-on: the client
       - do: Back up the file and add {address|the tunneler's nameserver} as the first `nameserver`, keeping the others.
-        command: sudo cp -n /etc/resolv.conf /etc/resolv.conf.old && sudo sed -i --follow-symlinks '1i nameserver {address}' /etc/resolv.conf
+        command: sudo cp -n /etc/resolv.conf /etc/resolv.conf.old && sudo sed -i --follow-symlinks '1i nameserver {address|the nameserver address that the tunneler logs}' /etc/resolv.conf
         run-on: the client
         warning: >-
           all DNS lookups stall for seconds while the tunneler is stopped, so remove the entry if you uninstall it.

@@ -261,7 +261,7 @@ diagnoses:
     kind: fault
     severity: critical
     summary: >-
-      The panic occurred in {end.crash.function|the first OpenZiti function of the stack trace}.
+      The panic occurred in {end.crash.function|the function at the top of the stack trace}.
     cause: This is probably an OpenZiti bug, and may be fixed in a later version.
     remedy:
       - do: Check whether the process has restarted.
@@ -270,8 +270,8 @@ diagnoses:
       - do: If the panic recurs, upgrade to the latest version.
         warning: do not delete or replace data to make it start. Data is rarely the cause.
       - do: >-
-          Search the OpenZiti issues for `{end.crash.called|the first OpenZiti function in the stack trace}`. If there
-          is no match, open one with the full stack trace and version.
+          Search the program's issue tracker for {end.crash.called|the panic message}. If there is no
+          match, open one with the full stack trace and version.
     confirm:
       - command: journalctl -u 'ziti*'
         expect: '`status=2/INVALIDARGUMENT` at the time of the panic'

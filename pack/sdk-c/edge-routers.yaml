@@ -20,7 +20,7 @@ signatures:
     capture: [router, channel]
     harmless-note: This is expected for routers that serve other sites. Retries back off to 160 seconds.
     retried: {limit: 10m, subject: [channel], once: true}
-    meaning: Traffic uses other edge routers if any are available.
+    meaning: The client cannot use this edge router, and keeps retrying.
     causes:
       - cause: The router is down, or its edge port is blocked.
         check: run `ziti edge list edge-routers`.

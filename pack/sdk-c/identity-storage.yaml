@@ -365,6 +365,6 @@ signatures:
     steps:
       - do: Check whether the CPU supports a 64-bit operating system.
         command: uname -m; grep -m1 -i 'model name' /proc/cpuinfo
-        run-on: that host
+        run-on: the affected host
       - do: Install a 64-bit operating system and the arm64 build, or return to the previous version.
-        run-on: that host
+        run-on: the affected host

@@ -8,5 +8,6 @@ captures:
     - {field: frames, regex: '(?s)^(?:(?:.*\n)?(?:panic|runtime\.[^\n]*)\n)?(?:[^\n]+\n)*?(github\.com/(?:openziti|netfoundry)/[^\n]+(?:\ngithub\.com/(?:openziti|netfoundry)/[^\n]+)?)'}
     - {field: msg, regex: '(?s)^.*\n(?:panic|runtime\.\w+)\([^\n]*\n[^\n]*\n(?:[^\n]*\n)*?(github\.com/(?:openziti|netfoundry)/[^\n]+)\('}
     - {field: frames, regex: '(?m)^([a-tv-z][a-z0-9]*_\w+|u[a-uw-z][a-z0-9]*_\w+)$'} # C functions, except libuv's
+    - {field: frames, regex: '(?m)^(main\.\S+)$'} # a program whose own code is all in its main package
   why: # the panic value
     - {field: msg, regex: '^(?:panic|fatal error): (?:runtime error: )?([^\n]{1,200})'}

@@ -49,6 +49,7 @@ installations:
     - id: kubernetes
       excludes: PowerShell|Windows
       wrappers: {cri: "", kubectl: "", stern: ""}
+      labeled: [kubectl] # a timestamp alone may be from `docker logs -t`
       pattern: '/etc/ziti/config/ziti-router\.yaml|/etc/ziti/ziti-controller\.yaml|/persistent/(?:raft|ctrl)'
       names: {deployment: '^(.+?)(?:-[a-z0-9]{6,10}-[a-z0-9]{5})?$'}
       run-on: with kubectl

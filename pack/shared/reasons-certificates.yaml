@@ -82,23 +82,23 @@ reasons:
       - cause: The local clock is ahead.
         check: compare `current time` in the error with the real time.
     steps:
-      - do: Check the local clock, and correct it if it is ahead.
+      - do: Compare the certificate file's expiry date with the one in the error.
+        command: openssl x509 -noout -subject -dates -in {.cert-file|the certificate file}
+        run-on: "{.peer|the peer's host}"
+        stage: tls
+      - do: If the file has expired, renew it with the same CA.
+        run-on: "{.peer|the peer's host}"
+        warning: back up the old certificate and key first. Do not create a new CA; no peer would trust it.
+        stage: tls
+      - do: Restart the process to load the renewed certificate.
+        command: sudo systemctl restart {.peer-unit|the name of its systemd unit}
+        run-on: "{.peer|the peer's host}"
+        warning: restarting drops all connections through this process.
+        stage: tls
+      - do: If `current time` in the error is wrong, correct the local clock instead.
         command: timedatectl
         run-on: '{.at|the affected host}'
         warning: a large clock change can expire API sessions on that host.
-      - do: Compare the certificate file's expiry date with the one in the error.
-        command: openssl x509 -noout -subject -dates -in {.cert-file|the certificate file}
-        run-on: the peer's host
-        stage: tls
-      - do: If the file has already been renewed, restart the process to load it.
-        command: sudo systemctl restart {.unit|the name of its systemd unit}
-        run-on: the peer's host
-        warning: restarting drops all connections through this process.
-        stage: tls
-      - do: If the file has expired too, renew it with the same CA and restart the process.
-        run-on: the peer's host
-        warning: back up the old certificate and key first. Do not create a new CA; no peer would trust it.
-        stage: tls
 
   - id: certificate-not-yet-valid
     summary: certificate is not yet valid
@@ -167,7 +167,7 @@ reasons:
       - do: Ask the CA's administrator why the certificate was revoked.
         warning: do not bypass the revocation check; an attacker may have the key.
       - do: Issue the peer a new certificate with a new key.
-        run-on: the peer's host
+        run-on: "{.peer|the peer's host}"
 
   - id: name-mismatch
     summary: hostname is not in the certificate's SANs
@@ -261,10 +261,10 @@ reasons:
     steps:
       - do: Check the key usage and constraints of the peer's certificate.
         command: openssl x509 -noout -ext extendedKeyUsage,keyUsage,basicConstraints -in {.file|the certificate file}
-        run-on: the peer's host
+        run-on: "{.peer|the peer's host}"
         stage: tls
       - do: If the peer is configured with the wrong file, correct the path and restart it.
-        run-on: the peer's host
+        run-on: "{.peer|the peer's host}"
         warning: restarting drops all connections through this process.
       - do: If the file is the intended one, reissue the certificate with the correct usage.
         warning: back up the old certificate and key before replacing them.
@@ -322,8 +322,8 @@ reasons:
     steps:
       - do: Check the remote address; an unknown client is probably a browser or scanner and can be ignored.
       - do: If the peer is one of yours, find the reason in its log.
-        command: sudo journalctl -u {.unit|the name of its systemd unit} --since "{.time}"
-        run-on: the peer's host
+        command: sudo journalctl -u {.peer-unit|the name of its systemd unit} --since "{.time}"
+        run-on: "{.peer|the peer's host}"
       - do: Check the issuer and dates of this node's certificate.
         command: openssl x509 -noout -subject -issuer -dates -in {.cert-file|the certificate file}
         run-on: '{.at|the affected host}'
@@ -353,7 +353,7 @@ reasons:
         stage: tls
       - do: If it is still valid, check the peer's clock.
         command: timedatectl
-        run-on: the peer's host
+        run-on: "{.peer|the peer's host}"
         if: {text: [expired]}
       - do: Find out who revoked the certificate and why.
         warning: do not re-enroll until you know the reason; the device may have been stolen.

@@ -31,11 +31,11 @@ reasons:
     steps:
       - do: Check that the process is listening on the expected address and port.
         command: sudo ss -ltnp
-        run-on: the target host
+        run-on: "{.peer|the peer's host}"
         stage: connect
       - do: If the process is not running, start it.
-        command: sudo systemctl start {.unit|the name of its systemd unit}
-        run-on: the target host
+        command: sudo systemctl start {.peer-unit|the name of its systemd unit}
+        run-on: "{.peer|the peer's host}"
         warning: >-
           do not start a process that was stopped on purpose, such as a controller that was removed from its cluster.
         stage: connect
@@ -85,7 +85,7 @@ reasons:
         stage: connect
       - do: If the test fails, check that the target is listening on that port.
         command: sudo ss -ltnp
-        run-on: the target host
+        run-on: "{.peer|the peer's host}"
         stage: connect
       - do: >-
           If it is listening, open the port in the firewalls and security groups on the path. Otherwise, start the
@@ -121,8 +121,8 @@ reasons:
         run-on: '{.at|the affected host}'
         stage: connect
       - do: Check the peer's load and its log at that time.
-        command: uptime; sudo journalctl -u {.unit|the name of its systemd unit} --since "{.time}"
-        run-on: the peer's host
+        command: uptime; sudo journalctl -u {.peer-unit|the name of its systemd unit} --since "{.time}"
+        run-on: "{.peer|the peer's host}"
       - do: If the peer responds but is slow, raise the timeout. This can mask an overload and let requests pile up.
 
   - id: tls-handshake-timeout
@@ -194,8 +194,8 @@ reasons:
         check: run `openssl s_client -connect HOST:PORT` from another network.
     steps:
       - do: Check whether the peer process exited or restarted at that time.
-        command: systemctl status {.unit|the name of its systemd unit}; sudo journalctl -u {.unit|the name of its systemd unit} --since "{.time}"
-        run-on: the peer's host
+        command: systemctl status {.unit|the name of its systemd unit}; sudo journalctl -u {.peer-unit|the name of its systemd unit} --since "{.time}"
+        run-on: "{.peer|the peer's host}"
       - do: If it kept running, check the idle timeouts of load balancers, firewalls and NAT devices on the path.
 
   - id: aborted-here
@@ -241,8 +241,8 @@ reasons:
         if: {text: [write /dev/stdout]}
     steps:
       - do: Read the peer's log to find out why it closed the connection.
-        command: sudo journalctl -u {.unit|the name of its systemd unit} --since "{.time}"
-        run-on: the peer's host
+        command: sudo journalctl -u {.peer-unit|the name of its systemd unit} --since "{.time}"
+        run-on: "{.peer|the peer's host}"
 
   - id: closed-by-peer
     summary: connection closed by peer (EOF)
@@ -267,8 +267,8 @@ reasons:
         check: run `ls -l FILE`.
     steps:
       - do: Read the peer's log, which is the only one that records the reason.
-        command: sudo journalctl -u {.unit|the name of its systemd unit} --since "{.time}"
-        run-on: the peer's host
+        command: sudo journalctl -u {.peer-unit|the name of its systemd unit} --since "{.time}"
+        run-on: "{.peer|the peer's host}"
 
   - id: closed-here
     summary: connection was already closed locally
@@ -419,7 +419,7 @@ reasons:
         stage: connect
       - do: If it responds, review its firewall rules and open the port.
         command: sudo firewall-cmd --list-all
-        run-on: the target host
+        run-on: "{.peer|the peer's host}"
         warning: open only this port, and only to the addresses that need it.
         stage: connect
 

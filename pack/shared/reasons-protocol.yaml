@@ -45,8 +45,8 @@ reasons:
       - cause: The peer rejected the connection for a reason that only it logs.
     steps:
       - do: Find the reason in the peer's log at that time.
-        command: sudo journalctl -u {.unit|the name of its systemd unit} --since "{.time}"
-        run-on: the peer's host
+        command: sudo journalctl -u {.peer-unit|the name of its systemd unit} --since "{.time}"
+        run-on: "{.peer|the peer's host}"
 
   - id: address-malformed
     summary: malformed address
@@ -68,6 +68,10 @@ reasons:
         confirmed-by: [too many colons in address]
       - cause: A template variable was empty, producing an address such as `tls::1280`.
     steps:
+      - do: >-
+          Remove the member with this address, and add it again as `tls:HOST:PORT`. Without a leader, first follow
+          `zlog rules show recipe-recover-without-quorum`.
+        if: {text: [raft peer, appendEntries]}
       - do: Find the address in the configuration.
         command: grep -n "{.address}" {.file|the configuration file}
         run-on: '{.at|the affected host}'
@@ -121,7 +125,7 @@ reasons:
         check: review the proxy's configuration and log.
     steps:
       - do: Check that the server is running.
-        command: systemctl status {.unit|the name of its systemd unit}
+        command: systemctl status {.peer-unit|the name of its systemd unit}
         run-on: the server behind the proxy
       - do: If it is running, read the proxy's log to find which address it tried.
         run-on: the proxy

@@ -121,8 +121,8 @@ reasons:
         stage: tls
     steps:
       - do: Find the reason in the peer's log at that time.
-        command: sudo journalctl -u {.unit|the name of its systemd unit} --since "{.time}"
-        run-on: the peer's host
+        command: sudo journalctl -u {.peer-unit|the name of its systemd unit} --since "{.time}"
+        run-on: "{.peer|the peer's host}"
       - do: If the peer logged nothing, check whether a proxy or another server is responding at that address.
         command: openssl s_client -connect {.host}:{.port} -servername {.host} </dev/null
         run-on: '{.at|the affected host}'
@@ -235,8 +235,8 @@ reasons:
         check: the errors stop when the transfer ends.
     steps:
       - do: Check the peer's load and its log at that time.
-        command: uptime; sudo journalctl -u {.unit|the name of its systemd unit} --since "{.time}"
-        run-on: the peer's host
+        command: uptime; sudo journalctl -u {.peer-unit|the name of its systemd unit} --since "{.time}"
+        run-on: "{.peer|the peer's host}"
       - do: If the load is low, test for packet loss.
         command: ping -c 50 -i 0.2 {.host}
         run-on: '{.at|the affected host}'

@@ -57,7 +57,14 @@ func Findings(
 	return out
 }
 
-// One describes a candidate on its own. nodes are those of all clusters.
+// Alone describes a candidate that is not among the findings.
+func Alone(c *finding.Candidate, nodes []diagnosis.Node) diagnosis.Diagnosis {
+	d := One(c, nodes)
+	finishSteps(&d, c.Scope.Rules, nodes)
+	return d
+}
+
+// One describes a candidate without regard to the others. nodes are those of all clusters.
 func One(c *finding.Candidate, nodes []diagnosis.Node) diagnosis.Diagnosis {
 	d := c.Diagnosis
 	d.Remediation, d.Confirm, d.Alternatives = []diagnosis.Step{}, []diagnosis.Confirm{}, []diagnosis.AlternativeCause{}
@@ -94,7 +101,10 @@ func One(c *finding.Candidate, nodes []diagnosis.Node) diagnosis.Diagnosis {
 // no known error, their signature is expected after one or is a mere symptom of a lost connection.
 func restartCanCause(c *finding.Candidate) bool {
 	set := c.Scope.Rules
-	return c.Kind != finding.Signature || slices.ContainsFunc(c.Lines, func(m *event.Match) bool {
+	if c.Kind != finding.Signature {
+		return c.Incident == nil || c.Incident.Lead().Reason == nil || c.Incident.Lead().Reason.Passing
+	}
+	return slices.ContainsFunc(c.Lines, func(m *event.Match) bool {
 		if r := set.InnermostReason(m.Text); r != nil {
 			return r.Passing
 		}

@@ -137,7 +137,7 @@ func namePlace(d *diagnosis.Diagnosis, c *finding.Candidate) {
 		len(lead.Targets) == 0 && len(clients) > 0 { // a controller's rejection is about the client
 		place = clients.Names()
 	}
-	if len(place) > 0 {
+	if place = slices.DeleteFunc(place, isRoleName); len(place) > 0 {
 		d.Headline = cmp.Or(d.Headline, d.Title) + " (" + listNames(place) + ")"
 		if c.Status == diagnosis.Resolved {
 			d.Headline = "Resolved: " + d.Headline
@@ -174,7 +174,7 @@ func pick(c *finding.Candidate, current, resolved string) string {
 }
 
 // requiredValue matches a placeholder without a default.
-var requiredValue = regexp.MustCompile(`\{(\w+)\}`)
+var requiredValue = regexp.MustCompile(`\{([\w.,-]+)\}`)
 
 // fillComplete fills in a headline. It returns "" if a value is unknown, so that the title is shown instead.
 func fillComplete(template string, value rules.ValueFunc) string {
@@ -185,7 +185,7 @@ func fillComplete(template string, value rules.ValueFunc) string {
 		return ""
 	})
 	for _, name := range requiredValue.FindAllStringSubmatch(template, -1) {
-		if v := value(name[1]); v == "" || v == diagnosis.ThisNode {
+		if v := value.First(name[1]); v == "" || v == diagnosis.ThisNode {
 			return ""
 		}
 	}

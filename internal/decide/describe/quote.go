@@ -57,7 +57,8 @@ func quoteError(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnosis.
 		}
 	}
 	d.Summary, d.Error = strings.TrimSpace(d.Quotation+" "+d.Summary), f.Error
-	ev.Key = ev.Key || d.Quotation != "" && !slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool { return e.Key })
+	ev.Key = ev.Key || d.Quotation != "" &&
+		!slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool { return e.Key })
 }
 
 // decisivePart elides the half of crypto/x509's validity error that the dates rule out. Other errors are unchanged.

@@ -27,8 +27,15 @@ func describeSignature(d *diagnosis.Diagnosis, c *finding.Candidate) {
 		at.Text, reason = c.Preceding.Text+"\n"+at.Text, set.InnermostReason(c.Preceding.Text)
 	}
 	value = func(name string) string {
-		if name == ".unit" {
-			return set.UnitOf(node.Kind, c.Signature.Program)
+		switch peer := peerOf(c); name {
+		case ".unit":
+			if set.LayerOf(c.Signature) != rules.DialLayer { // the error of a dial may come from any hop
+				return set.UnitOf(node.Kind, c.Signature.Program)
+			}
+		case ".peer":
+			return peer.Name
+		case ".peer-unit":
+			return set.UnitOf(diagnosis.Kind(peer.Kind), "")
 		}
 		return captured(name)
 	}
@@ -52,6 +59,24 @@ func describeSignature(d *diagnosis.Diagnosis, c *finding.Candidate) {
 	if c.Recurrence != nil {
 		d.Summary = describeRecurrence(c.Pattern, c.Recurrence) + " " + d.Summary
 	}
+}
+
+// peerOf returns the controller or router that c fails to connect to. Its name and its kind are empty unless they are
+// the same for all lines.
+func peerOf(c *finding.Candidate) (peer inventory.Entity) {
+	if c.Incident == nil {
+		return peer
+	}
+	peers := inventory.Set{}
+	for _, e := range c.Incident.Lead().Edges {
+		peers.Add(e.Target)
+	}
+	if all := peers.Sorted(); len(all) == 1 {
+		return *all[0]
+	} else if len(all) > 1 && len(peers.OfKind(all[0].Kind)) == len(all) {
+		peer.Kind = all[0].Kind
+	}
+	return peer
 }
 
 // inferredValues returns the service that the incident of c is about, if it is only one.

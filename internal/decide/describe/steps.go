@@ -60,9 +60,14 @@ func finishSteps(d *diagnosis.Diagnosis, set *rules.Set, nodes []diagnosis.Node)
 		case len(nodes) < 2 && (k >= 0 && nodes[k].ID == "" || set.MeansAffectedNode(place)): // named after a file
 			st.Machine = rest
 			continue
-		case k >= 0 && slices.Contains([]string{"controller", "router", "host", "client"}, place):
+		case k >= 0 && isRoleName(place):
 			place = "the " + place
 		}
 		st.Machine = strings.TrimSuffix(place+", "+rest, ", ")
 	}
+}
+
+// isRoleName reports whether a node is named after a file such as router.log, which says only what it is.
+func isRoleName(name string) bool {
+	return slices.Contains([]string{"controller", "router", "host", "client"}, name)
 }

@@ -55,7 +55,8 @@ func adoptPrecedingReason(c *finding.Candidate, dropped []*finding.Candidate) {
 		return
 	}
 	for _, u := range finding.OfKind(dropped, finding.Unknown) {
-		if m := u.Lines[0]; c.Preceding == nil && c.Lines[0].Follows(m) && c.Scope.Rules.InnermostReason(m.Text) != nil {
+		if m := u.Lines[0]; c.Preceding == nil && c.Lines[0].Follows(m) &&
+			c.Scope.Rules.InnermostReason(m.Text) != nil {
 			c.Preceding = m
 		}
 	}
@@ -79,7 +80,8 @@ func addPrecedingUnknown(
 		}
 		lead, who := One(u, nodes), identifyComponent(c.Scope.Rules, nodes, m.Node, u.Unknown.Program, m.Text)
 		if lead.Evidence[0].Key = m == c.Preceding; !lead.Evidence[0].Key {
-			d.Summary += fmt.Sprintf(` %s also logged "%s" as this began.`, who.sentenceSubject(), strings.TrimRight(lead.Error, ". "))
+			d.Summary += fmt.Sprintf(` %s also logged "%s" as this began.`, who.sentenceSubject(),
+				strings.TrimRight(lead.Error, ". "))
 		}
 		d.Evidence = append(d.Evidence, lead.Evidence[0])
 		return

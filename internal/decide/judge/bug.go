@@ -59,11 +59,14 @@ func (j *judge) findBugs(c *finding.Candidate) {
 	slices.SortStableFunc(all, func(a, b bugMatch) int { return cmp.Compare(a.sig.ID, b.sig.ID) })
 	for _, x := range slices.CompactFunc(all, func(a, b bugMatch) bool { return a.sig == b.sig }) {
 		has, known := x.sig.Bug.Affects(j.Node(x.Node).Version)
-		if has && known || !known && c.Reason == nil && x.Capture(rules.InnermostCapture) != "" {
+		// An expired certificate or an exhausted resource is a sufficient cause, so the version alone proves no bug.
+		r := j.Rules.InnermostReason(x.Text)
+		ordinary := r != nil && r.Class.Layer() != "" && !x.sig.Bug.IsConclusive()
+		if has && known && !ordinary || !known && c.Reason == nil && x.Capture(rules.InnermostCapture) != "" {
 			c.Bugs.Confirmed = x.sig
 			return
 		}
-		if !known && len(c.Bugs.Possible) < maxPossibleBugs {
+		if (!known || has) && len(c.Bugs.Possible) < maxPossibleBugs {
 			c.Bugs.Possible = append(c.Bugs.Possible, x.sig)
 		}
 	}

@@ -127,14 +127,17 @@ func (n *network) statedFault(g *group) *finding.Fault {
 		}
 		fault := &finding.Fault{ID: f.Reason.ID, Reason: f.Reason, Place: inventory.Set{}}
 		for _, m := range f.Lines {
-			if r := n.readings[m]; r != nil && r.reason == f.Reason {
+			if r := n.readings[m]; r != nil && r.reason == f.Reason &&
+				(r.layer != rules.DialLayer || f.Reason.Owner != "self") { // every hop passes on the error of a dial
 				fault.Place.Add(n.inventory.Node(m.Node))
 			}
 		}
 		if f.Reason.Owner != "self" {
 			fault.Place, fault.Others, fault.Edges = lead.Targets, fault.Place, lead.Edges
 		}
-		return fault
+		if len(fault.Place) > 0 {
+			return fault
+		}
 	}
 	return nil
 }
@@ -187,6 +190,9 @@ func (n *network) inboundFault(g *group, fault *finding.Fault, class rules.Class
 	case rules.Refused:
 		return refusing
 	case rules.Silence:
+		if n.restarted(fault.Place, g) && !reconnects(fault.Place, edges) {
+			return down
+		}
 		// A controller would have noticed if the node itself were gone.
 		watched := !layers[rules.RaftLayer] && !layers[rules.ControlLayer] &&
 			len(n.inventory.Nodes().OfKind(inventory.Controller)) > 0
@@ -204,6 +210,13 @@ func (n *network) inboundFault(g *group, fault *finding.Fault, class rules.Class
 		}
 	}
 	return ""
+}
+
+// restarted reports whether the logs of some nodes show that they started as an incident ended.
+func (n *network) restarted(place inventory.Set, g *group) bool {
+	return n.History != nil && every(place.Sorted(), func(e *inventory.Entity) bool {
+		return e.Logged && n.History.StartedBetween(e.Name, g.last.Add(-lag), g.last.Add(lag))
+	})
 }
 
 // keptRunning reports whether the logs of some nodes show that they ran during an incident.

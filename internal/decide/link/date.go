@@ -149,7 +149,7 @@ func (n *network) isInterruption(g *group) bool {
 	}
 	passing := every(g.Members, func(f *finding.Failure) bool {
 		served := len(f.Observers.OfKind(inventory.Controller)) == len(f.Observers) // not a user's own failed attempt
-		return f.Vague || f.OnDemand && (served || f.Layer.Depth() >= rules.BindLayer.Depth())
+		return (f.Vague || f.OnDemand) && (served || f.Layer != rules.APILayer)
 	})
 	return g.Status == diagnosis.Resolved ||
 		passing && g.last.Sub(g.start) <= event.Nearby && n.End != nil && n.End("").Sub(g.last) > event.Related

@@ -49,7 +49,8 @@ func newNetwork(s *finding.Scope, all []*finding.Candidate) *network {
 		n.inventory.AddNode(kinds[node.Kind], node.Name, node.ID)
 		address := rules.ValueFunc(func(name string) string { return map[string]string{"at": node.Address}[name] })
 		if host := address.First("at.host"); host != "" && node.ID != "" {
-			ref := rules.Reference{Kind: string(inventory.Controller), ID: node.ID, Host: host, Port: address.First("at.port")}
+			ref := rules.Reference{Kind: string(inventory.Controller), ID: node.ID, Host: host,
+				Port: address.First("at.port")}
 			n.inventory.Add(ref, "")
 		}
 	}

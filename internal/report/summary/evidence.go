@@ -39,7 +39,11 @@ func selectEvidence(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine 
 	slices.SortStableFunc(rows, func(a, b EvidenceLine) int { return cmp.Compare(b.Weight, a.Weight) })
 	rows = rows[:min(len(rows), maxEvidence)]
 	slices.SortStableFunc(rows, func(a, b EvidenceLine) int {
-		return onCommonClock(r, &a.Evidence).Compare(onCommonClock(r, &b.Evidence).Time)
+		order := onCommonClock(r, &a.Evidence).Compare(onCommonClock(r, &b.Evidence).Time)
+		if a.Source == b.Source {
+			return cmp.Or(order, cmp.Compare(a.Line, b.Line))
+		}
+		return order
 	})
 	return rows
 }
@@ -149,7 +153,8 @@ func (r *evidenceRanker) rankedLine(e *diagnosis.Evidence) EvidenceLine {
 func onCommonClock(r *diagnosis.Result, e *diagnosis.Evidence) diagnosis.Time {
 	for _, n := range r.Nodes {
 		if n.Name == e.Node && e.Source != "" {
-			return diagnosis.Time{Time: e.Time.Add(-(time.Duration(n.ClockOffsetMS) * time.Millisecond).Round(15 * time.Minute))}
+			zone := (time.Duration(n.ClockOffsetMS) * time.Millisecond).Round(15 * time.Minute)
+			return diagnosis.Time{Time: e.Time.Add(-zone)}
 		}
 	}
 	return e.Time

@@ -27,7 +27,7 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 		out = append(out, "The input has no timestamps, so certificate dates were compared with the current time.")
 	}
 	filtered := r.Excerpt != nil && r.Excerpt.Filtered || r.HasLimitation(diagnosis.WarningsOnly)
-	if filtered && len(r.Inconclusive) == 0 {
+	if filtered && len(r.Inconclusive) == 0 && !a.isSettled() {
 		out = append(out, "The input has only warnings and errors; full logs give a more reliable answer.")
 	}
 	for _, u := range r.NotAssessable {
@@ -45,6 +45,12 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 		out = append(out, textutil.Count(n, "other type of error matches", "other types of error match")+" no rule.")
 	}
 	return out
+}
+
+// isSettled reports whether the answer names a problem whose cause more log lines would not change.
+func (a *Answer) isSettled() bool {
+	d := a.Finding
+	return d != nil && (d.Confidence != diagnosis.Possible || d.Permanent) && len(d.Alternatives) == 0 && !d.Unmatched
 }
 
 // sourceNotices returns each distinct notice once, after the names of its sources. Those that may hide a problem come

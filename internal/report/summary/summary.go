@@ -139,7 +139,8 @@ func (a *Answer) withoutQuotation() string {
 	d := a.Finding
 	words := strings.Fields(strings.NewReplacer(`"`, " ", `\`, " ", "…", " ").Replace(d.Error))
 	shown := slices.ContainsFunc(a.Evidence, func(l EvidenceLine) bool {
-		return !slices.ContainsFunc(words[:min(len(words), 3)], func(w string) bool { return !strings.Contains(l.Text, w) })
+		return !slices.ContainsFunc(words[:min(len(words), 3)],
+			func(w string) bool { return !strings.Contains(l.Text, w) })
 	})
 	if d.Quotation == "" || !shown {
 		return d.Summary

@@ -1,0 +1,95 @@
+package e2e
+
+import (
+	"strings"
+	"testing"
+
+	"zlog/internal/diagnosis"
+)
+
+func TestAnswer_FitsTheLines(t *testing.T) {
+	const (
+		tunneler = "(7)[2026-03-02T08:00:00.000Z]   ERROR "
+		router   = `{"level":"error","msg":"unable to connect controller","endpoint":"tls:ctrl.test:6262","time":"2026-03-02T08:00:00.000Z","error":"error connecting ctrl (`
+	)
+	for name, c := range map[string]struct {
+		log       string
+		want, not []string
+	}{
+		"the error is quoted once, in the evidence": {
+			router + `dial tcp 192.0.2.1:6262: connect: connection refused)"}`,
+			[]string{"connect: connection refused", "brief disruption"}, []string{"reported"},
+		},
+		"a restart does not explain a permanent error, and the steps reach the fix on the peer": {
+			router + `x509: certificate has expired or is not yet valid: current time 2026-03-02T08:00:00Z is after 2026-03-01T00:00:00Z)"}`,
+			[]string{"On ctrl.test", "renew it", "-in <cert-file>"}, []string{"brief disruption", "unconfirmed", "restart ziti-router"},
+		},
+		"the line before gives the reason, and excludes the other causes": {
+			tunneler + "ziti-sdk:config.c:41 load_config_file() /srv/ids/kiosk.json - No such file or directory\n" +
+				tunneler + "ziti-edge-tunnel:ziti-edge-tunnel.c:533 load_id_cb() identity[/srv/ids/kiosk.json] failed to load: failed to initialize ziti",
+			[]string{"does not exist", "Correct the path"}, []string{"chown", "unrecognized"},
+		},
+		"a relative time is no time of day": {
+			"(7)[       65.120]   ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:533 load_id_cb() identity[a.json] failed to load: bad",
+			[]string{"+1m5s"}, []string{"00:01:05"},
+		},
+		"a stack trace without its tabs is parsed, and its top frame is named": {
+			"panic: gadget table is missing\n\ngoroutine 1 [running]:\nmain.(*gadgets).load(0x0)\ncmd/gadgets.go:38 +0x10b\nmain.main()\ncmd/main.go:9 +0x1a",
+			[]string{"main.(*gadgets).load"}, []string{"ot parsed"},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, out, _ := runZlog(t, c.log+"\n", "diagnose")
+			flat := strings.Join(strings.Fields(out), " ")
+			for _, text := range c.want {
+				if !strings.Contains(flat, text) {
+					t.Errorf("%q is missing:\n%s", text, out)
+				}
+			}
+			for _, text := range c.not {
+				if strings.Contains(flat, text) {
+					t.Errorf("unexpected %q:\n%s", text, out)
+				}
+			}
+		})
+	}
+}
+
+func TestAnswer_EvidenceKeepsTheError(t *testing.T) {
+	_, out, _ := runZlog(t, `{"level":"error","msg":"unable to connect controller","time":"2026-03-02T08:00:00.000Z","error":"error connecting ctrl `+
+		strings.Repeat("after one more attempt ", 9)+`x509: certificate signed by unknown authority `+strings.Repeat("while trying another candidate ", 9)+`"}`+"\n", "diagnose")
+	_, evidence, _ := strings.Cut(out, "\nEvidence\n")
+	if !strings.Contains(strings.Join(strings.Fields(evidence), " "), "signed by unknown authority") {
+		t.Error(out)
+	}
+}
+
+func TestSimplifyReadOnly(t *testing.T) {
+	pack := builtInPack(t)
+	for command, want := range map[string]string{
+		`nc -vz "${MY_HOST:?the host}" "${PEER_PORT:?its port}"`:       `nc -vz <host> <peer-port>`,
+		`: "${MY_DIR:?the directory}" && ls "${MY_DIR}"; df -h`:        `ls <dir>; df -h`,
+		`ziti edge list services 'name="'"${MY_NAME:?the name}"'"'`:    `ziti edge list services 'name="<name>"'`,
+		`: "${MY_DIR:?the directory}" && ls "${MY_DIR}"; rm -r backup`: "",
+		`sudo ip link set dev "${MY_INTERFACE:?}" mtu 1300`:            "",
+		`cat template > "${MY_FILE:?}"`:                                "",
+		`openssl x509 -in "${MY_FILE:?}" -out ca.pem`:                  "",
+	} {
+		st := diagnosis.Step{Command: command}
+		if pack.SimplifyReadOnly(&st); st.ReadOnly != (want != "") || want != "" && st.Command != want || want == "" && st.Command != command {
+			t.Errorf("%s became %s (read-only: %v)", command, st.Command, st.ReadOnly)
+		}
+	}
+}
+
+func TestQuorumLoss_CrashIsNotItsConsequence(t *testing.T) {
+	r := diagnoseJSON(t, "", "testdata/logs/quorum-loss")
+	for _, d := range r.Diagnoses {
+		if d.ID == "killed-without-trace" {
+			t.Errorf("%s is reported as a %s", d.ID, d.Role)
+		}
+	}
+	if h := r.Diagnoses[0].Headline; !strings.Contains(h, "quorum") || !strings.Contains(h, "ctrl2 and ctrl3") {
+		t.Error(h)
+	}
+}
