@@ -136,7 +136,7 @@ func TestIncidents_Fixtures(t *testing.T) {
 		status           diagnosis.Status
 	}{
 		"networks/site-uplink-down":                {"network connection", "Dials to service", ""},
-		"networks/router-machine-dead":             {"went down or lost its network connection", "Dials to service", diagnosis.Ongoing},
+		"networks/router-machine-dead":             {"went down or lost the network connection", "Dials to service", diagnosis.Ongoing},
 		"networks/partial-upgrade":                 {"controller versions differ (ctrl2 runs v1.6.9)", "Dials to service", diagnosis.Ongoing},
 		"tunnelers/controller-certificate-expired": {"TLS connections to controller ctrl.corp.example fail", "cannot call", diagnosis.Ongoing},
 		"tunnelers/controller-down-and-back":       {"refused connections for 7m", "could not", diagnosis.Resolved},

@@ -122,3 +122,8 @@ func (s *Set) SimplifyReadOnly(st *diagnosis.Step) {
 		return "<" + strings.ToLower(strings.ReplaceAll(strings.TrimPrefix(name, "MY_"), "_", "-")) + ">"
 	})
 }
+
+// AddressIn returns the host and the port that a line names as the other end of a connection, or "" for each.
+func (s *Set) AddressIn(text string) (host, port string) {
+	return s.lineValues.extract(".host", text), s.lineValues.extract(".port", text)
+}

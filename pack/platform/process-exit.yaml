@@ -270,7 +270,7 @@ diagnoses:
       - do: If the panic recurs, upgrade to the latest version.
         warning: do not delete or replace data to make it start. Data is rarely the cause.
       - do: >-
-          Search the program's issue tracker for {end.crash.called|the panic message}. If there is no
+          Search the program's issue tracker for `{end.crash.called|panic}` and the message. If there is no
           match, open one with the full stack trace and version.
     confirm:
       - command: journalctl -u 'ziti*'

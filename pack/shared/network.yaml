@@ -82,8 +82,8 @@ network:
           command: sudo ss -ltnp
           run-on: '{place}'
     - id: down
-      headline: '{subject} went down or lost its network connection'
-      resolved-headline: '{subject} went down or lost its network connection for {duration}'
+      headline: '{subject} went down or lost the network connection'
+      resolved-headline: '{subject} went down or lost the network connection for {duration}'
       summary: >-
         {others} lost contact with {place}, and no connection was refused. A stopped process would have refused them, so
         this points to the host or its network.

@@ -68,6 +68,8 @@ func faultValues(c *finding.Candidate) map[string]string {
 		}
 		if values["host"] == "" && e.Port != "" {
 			values["host"], values["port"] = e.Host, e.Port
+		} else if values["host"] == "" && e.Class != "" {
+			values["host"], values["port"] = c.Scope.Rules.AddressIn(e.Line.Text)
 		}
 	}
 	for _, summary := range textutil.SortedKeys(errors) {
