@@ -29,6 +29,14 @@ func TestAnswer_FitsTheLines(t *testing.T) {
 				tunneler + "ziti-edge-tunnel:ziti-edge-tunnel.c:533 load_id_cb() identity[/srv/ids/kiosk.json] failed to load: failed to initialize ziti",
 			[]string{"does not exist", "Correct the path"}, []string{"chown", "unrecognized"},
 		},
+		"the last failed command of a session leads, whatever its rule's severity": {
+			"$ ziti pki create client --ca-name lab --key-file kiosk\nUsing CA name:  lab\n" +
+				"error: cannot sign: failed fetching private key: open lab/keys/kiosk.key: no such file or directory\n" +
+				"$ ziti pki create key --ca-name lab --key-file kiosk\nUsing CA name:  lab\nSuccess\n" +
+				"$ ziti pki create client --ca-name lab --key-file kiosk\nUsing CA name:  lab\n" +
+				"error: cannot sign: a bundle already exists for the name kiosk within CA lab",
+			[]string{"· pki-name-exists", "--allow-overwrite"}, []string{"ot parsed"},
+		},
 		"a relative time is no time of day": {
 			"(7)[       65.120]   ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:533 load_id_cb() identity[a.json] failed to load: bad",
 			[]string{"+1m5s"}, []string{"00:01:05"},

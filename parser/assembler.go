@@ -35,6 +35,7 @@ type recordAssembler struct {
 	includeWarnings   bool
 	emitUnstructured  bool
 	unstructuredCount int    // number of unstructured lines emitted so far
+	outputUntil       int    // the last line that can be output of a pasted command
 	needsNormalizing  bool   // color codes or non-breaking spaces were seen, so the fast path is off
 	normalized        []byte // buffer for the last normalized line
 	reuseBuffers      bool

@@ -108,6 +108,7 @@ type Source struct {
 	StoredBytes  int64  `json:"stored_bytes,omitempty"` // size of the stored lines, if the store reports it
 	Events       int    `json:"events"`
 	Continuation int    `json:"continuation"`
+	Session      bool   `json:"session,omitempty"` // it has commands and their output, as pasted from a terminal
 	Blank        int    `json:"blank"`
 	Unparsed     int    `json:"unparsed"`
 	CutBytes     int64  `json:"cut_bytes"` // bytes dropped from overlong lines

@@ -14,6 +14,7 @@ import (
 // link is the history of a link between two routers.
 type link struct {
 	from, to string
+	known    int // how well the best line so far names the two routers
 	outages  []*linkOutage
 	ups      map[string][]time.Time // by source, when the link was established
 }
@@ -50,10 +51,7 @@ func (n *Network) addLink(l *processLog, m *event.Match) {
 	last := k.lastOutage(m.Source)
 	switch {
 	case m.Capture("up") != "":
-		if k.to == "" {
-			k.from, k.to = cmp.Or(n.intern(m.Capture("router")), l.router), cmp.Or(n.intern(m.Capture("to")), l.router)
-			n.linksByRouters[k.pair()] = append(n.linksByRouters[k.pair()], k)
-		}
+		n.nameEnds(k, m.Capture("router"), m.Capture("to"), l.router)
 		ups := append(k.ups[m.Source], m.Time)
 		k.ups[n.intern(m.Source)] = ups[max(0, len(ups)-2*maxOutagesPerLink):]
 	case m.Capture("cut") != "":
@@ -67,6 +65,23 @@ func (n *Network) addLink(l *processLog, m *event.Match) {
 			k.outages = slices.Clone(k.outages[maxOutagesPerLink:])
 		}
 	}
+}
+
+// nameEnds sets the routers of a link from a line, unless another line names them better. A router's line omits the
+// router itself, which is self if its log has said so.
+func (n *Network) nameEnds(k *link, from, to, self string) {
+	known := 1
+	for _, name := range []string{from, to, cmp.Or(from, self), cmp.Or(to, self)} {
+		if name != "" {
+			known++
+		}
+	}
+	if known <= k.known {
+		return
+	}
+	n.linksByRouters[k.pair()] = slices.DeleteFunc(n.linksByRouters[k.pair()], func(o *link) bool { return o == k })
+	k.from, k.to, k.known = n.intern(cmp.Or(from, self)), n.intern(cmp.Or(to, self)), known
+	n.linksByRouters[k.pair()] = append(n.linksByRouters[k.pair()], k)
 }
 
 // findRecoveries ends each outage of a link when the same log next reports any link between the two routers.

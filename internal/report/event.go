@@ -19,7 +19,7 @@ func WriteIncidentChange(w io.Writer, kind, why string, d *diagnosis.Diagnosis, 
 	if !at.IsZero() {
 		when = at.UTC().Format("2006-01-02T15:04:05Z")
 	}
-	parts := []string{d.Title}
+	parts := []string{firstNonEmpty(d.Headline, d.Title)}
 	if len(d.Nodes) > 0 {
 		parts = append(parts, strings.Join(d.Nodes, ", "))
 	}

@@ -44,10 +44,16 @@ func fromSignatures(s *finding.Scope) []*finding.Candidate {
 	var all []*finding.Candidate
 	for _, id := range s.IDs() {
 		sig := s.Rules.Signature(id)
-		if sig == nil || !sig.IsFinding() && sig.Severity == diagnosis.Info {
+		if sig == nil {
 			continue
 		}
 		c := newCandidate(s, finding.Signature, id)
+		c.FailedCommand = sig.Program == "cli" && slices.ContainsFunc(s.Of(id), func(m *event.Match) bool {
+			return s.Source(m.Source).Session && strings.HasPrefix(m.Text, "error: ")
+		})
+		if !sig.IsFinding() && sig.Severity == diagnosis.Info && !c.FailedCommand {
+			continue
+		}
 		c.Signature, c.Symptom = sig, sig.Symptom
 		if op := s.Rules.Operation(sig.Operation); op != nil {
 			c.DependsOn = op.DependsOn

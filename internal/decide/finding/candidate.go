@@ -59,8 +59,10 @@ type Candidate struct {
 	Exits       bool            // for an Unknown: the process exited with this error
 	Conditional bool            // it is a finding only if it explains another one
 	Unconfirmed bool            // the input is too short to tell it from a brief disruption
-	Preceding   *event.Match    // an unknown line with a known error, directly before its first line; may be nil
-	Bugs        Bugs
+	// it ended a command in a terminal session, which makes it a problem whatever its severity
+	FailedCommand bool
+	Preceding     *event.Match // an unknown line with a known error, directly before its first line; may be nil
+	Bugs          Bugs
 
 	// Set by link.
 	Origin   *Candidate // the finding that explains it

@@ -29,7 +29,10 @@ func (j *judge) judgeSignatures(all, found []*finding.Candidate) []*finding.Cand
 				func(m *event.Match) bool { return known.explains(m, depth) })
 		}
 		hasRule := slices.ContainsFunc(found, func(f *finding.Candidate) bool { return f.ID == c.ID })
-		if !hasRule && c.Signature.IsFinding() && j.judgeSignature(c, lines, true) {
+		if !hasRule && (c.Signature.IsFinding() || c.FailedCommand) && j.judgeSignature(c, lines, true) {
+			if c.FailedCommand && c.Severity == diagnosis.Info {
+				c.Severity = diagnosis.Warning
+			}
 			out = append(out, c)
 		} else if !hasRule {
 			dismissed = append(dismissed, c)

@@ -280,13 +280,32 @@ func (g *group) fits(effect *finding.Failure) bool {
 		effect.OnDemand != cause.OnDemand && (effect.Of.Kind == finding.Rule || cause.Of.Kind == finding.Rule)
 }
 
-// groupFailures starts with one group per failure, and merges those of which the more fundamental one explains the
-// other. Stronger reasons are exhausted first, because each merge can make a group explain more.
+// groupFailures returns the incidents that some failures form. Periods with no failure in common are grouped one by
+// one, which keeps the time linear in the length of the logs. A displaced failure may belong to any of them.
 func groupFailures(all []*finding.Failure) []*group {
-	groups := make([]*group, len(all))
-	for i, f := range all {
-		groups[i] = newGroup(f)
+	var done, period, displaced []*group
+	var end time.Time
+	byStart := func(a, b *finding.Failure) int { return a.Start.Compare(b.Start) }
+	for _, f := range slices.SortedStableFunc(slices.Values(all), byStart) {
+		g := newGroup(f)
+		if f.Displaced {
+			displaced = append(displaced, g)
+			continue
+		}
+		if f.Start.Sub(end) > lag {
+			done, period = append(done, merge(period)...), nil
+		}
+		period, end = append(period, g), event.Later(end, g.end())
 	}
+	if done = append(done, merge(period)...); len(displaced) > 0 {
+		return merge(append(done, displaced...))
+	}
+	return done
+}
+
+// merge joins the groups of which the more fundamental one explains the other. Stronger reasons are exhausted first,
+// because each merge can make a group explain more.
+func merge(groups []*group) []*group {
 	for threshold := byOrigin; threshold >= byFit; {
 		slices.SortStableFunc(groups, func(a, b *group) int { return precedence(a.Lead(), b.Lead()) })
 		before := len(groups)

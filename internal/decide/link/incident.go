@@ -40,7 +40,7 @@ func linkIncidents(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candi
 		}
 		g.Fault = n.blame(g)
 		for _, f := range g.Members {
-			if !slices.Contains(in[f.Of], g) {
+			if mine := in[f.Of]; len(mine) == 0 || mine[len(mine)-1] != g {
 				in[f.Of] = append(in[f.Of], g)
 			}
 		}

@@ -86,10 +86,21 @@ func assignRoles(all []*finding.Candidate) {
 	seen := map[*finding.Scope]bool{}
 	for _, c := range all {
 		if !seen[c.Scope] && c.Role == diagnosis.Contributing {
-			firstLogged(c, all).Role = diagnosis.RootCause
+			lastFailedCommand(firstLogged(c, all), all).Role = diagnosis.RootCause
 		}
 		seen[c.Scope] = true
 	}
+}
+
+// lastFailedCommand returns c or, if c ended a command, the last error of its session. The user got past the others.
+func lastFailedCommand(c *finding.Candidate, all []*finding.Candidate) *finding.Candidate {
+	for _, o := range all {
+		if c.FailedCommand && o.FailedCommand && o.Role == c.Role && o.LastLine().Source == c.LastLine().Source &&
+			o.LastLine().Line > c.LastLine().Line {
+			c = o
+		}
+	}
+	return c
 }
 
 // firstLogged returns c or, if it has no timestamps, the candidate of equal rank that comes first in its log.

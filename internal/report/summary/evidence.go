@@ -38,12 +38,14 @@ func selectEvidence(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine 
 	}
 	slices.SortStableFunc(rows, func(a, b EvidenceLine) int { return cmp.Compare(b.Weight, a.Weight) })
 	rows = rows[:min(len(rows), maxEvidence)]
+	for i := range rows { // like the times in the status line
+		rows[i].Time = onCommonClock(r, &rows[i].Evidence)
+	}
 	slices.SortStableFunc(rows, func(a, b EvidenceLine) int {
-		order := onCommonClock(r, &a.Evidence).Compare(onCommonClock(r, &b.Evidence).Time)
 		if a.Source == b.Source {
-			return cmp.Or(order, cmp.Compare(a.Line, b.Line))
+			return cmp.Or(a.Time.Compare(b.Time.Time), cmp.Compare(a.Line, b.Line))
 		}
-		return order
+		return a.Time.Compare(b.Time.Time)
 	})
 	return rows
 }
@@ -152,7 +154,7 @@ func (r *evidenceRanker) rankedLine(e *diagnosis.Evidence) EvidenceLine {
 // onCommonClock returns the time of a line, corrected by the time zone of its node.
 func onCommonClock(r *diagnosis.Result, e *diagnosis.Evidence) diagnosis.Time {
 	for _, n := range r.Nodes {
-		if n.Name == e.Node && e.Source != "" {
+		if n.Name == e.Node && e.Source != "" && !e.Time.IsZero() {
 			zone := (time.Duration(n.ClockOffsetMS) * time.Millisecond).Round(15 * time.Minute)
 			return diagnosis.Time{Time: e.Time.Add(-zone)}
 		}
