@@ -137,7 +137,7 @@ func TestIncidents_Fixtures(t *testing.T) {
 	}{
 		"networks/site-uplink-down":                {"network connection", "Dials to service", ""},
 		"networks/router-machine-dead":             {"went down or lost the network connection", "Dials to service", diagnosis.Ongoing},
-		"networks/partial-upgrade":                 {"controller versions differ (ctrl2 runs v1.6.9)", "Dials to service", diagnosis.Ongoing},
+		"networks/partial-upgrade":                 {"controller versions differ (ctrl2 runs v1.6.9, not v1.6.8)", "Dials to service", diagnosis.Ongoing},
 		"tunnelers/controller-certificate-expired": {"TLS connections to controller ctrl.corp.example fail", "cannot call", diagnosis.Ongoing},
 		"tunnelers/controller-down-and-back":       {"refused connections for 7m", "could not", diagnosis.Resolved},
 		"tunnelers/one-router-down":                {"Router er2 refused", "Every dial in the logs succeeded", diagnosis.Ongoing},

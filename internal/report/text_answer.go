@@ -33,7 +33,7 @@ func (t *textReport) writeDefaultOutput(a *summary.Answer) {
 	var omitted string
 	if a.Finding != nil {
 		// Alerts, other findings and long lists of notes do not count against the leading finding.
-		const maxHeadlineLines, maxNoteLines, footerLines = 3, 3, 2
+		const maxHeadlineLines, maxNoteLines, footerLines = 4, 3, 2
 		reserved := min(t.countScreenRows(), maxHeadlineLines) + min(len(notes), maxNoteLines) + footerLines
 		omitted = t.briefFinding(a, maxAnswerLines-reserved)
 	} else {

@@ -14,6 +14,7 @@ signatures:
     capture:
       peer: [{field: msg, regex: 'peer (\S+) has version'}]
       version: [{field: msg, regex: '(v\d+\.\d+\.\d+[^\s,]*)'}]
+      local: [{field: msg, regex: 'local version (v\d+\.\d+\.\d+[^\s,]*)'}]
     harmless-note: >-
       This is expected during a rolling upgrade if `cluster back at uniform version, exiting read-only mode` follows
       within an hour.
@@ -115,8 +116,8 @@ diagnoses:
   - id: version-mismatch-read-only
     title: Cluster is read-only because controller versions differ
     layer: raft
-    headline: 'The cluster is read-only: controller versions differ ({entered.peer|a peer} runs {entered.version|another one})'
-    resolved-headline: 'The cluster was read-only for {duration}: versions differed ({entered.peer|a peer} ran {entered.version|another one})'
+    headline: 'The cluster is read-only: controller versions differ ({entered.peer|a peer} runs {entered.version|another one}, not {entered.local|the local one})'
+    resolved-headline: 'The cluster was read-only for {duration}: versions differed ({entered.peer|a peer} ran {entered.version|another one}, not {entered.local|the local one})'
     kind: fault
     severity: warning
     retried: {limit: 1h, once: true}
