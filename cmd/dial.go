@@ -86,9 +86,8 @@ func (e *env) listDials(outs []output, o *analysis.Outcome) error {
 // reportDial reports on the dials of one service.
 func (e *env) reportDial(outs []output, a *analysis.Analyzer, o *analysis.Outcome) error {
 	d := o.Network.ServiceReport(a.Service)
-	i := slices.IndexFunc(o.Result.Diagnoses, func(f diagnosis.Diagnosis) bool { return f.Dial != nil })
-	if i >= 0 && d.Suggestion == "" {
-		d.Diagnosis = &o.Result.Diagnoses[i]
+	if d.Suggestion == "" {
+		d.Explain(o.Result)
 	}
 	for i := range d.Changed {
 		if sig := a.Rules.Signature(d.Changed[i].Signature); sig != nil && d.Changed[i].Label == "" {
@@ -96,7 +95,7 @@ func (e *env) reportDial(outs []output, a *analysis.Analyzer, o *analysis.Outcom
 		}
 	}
 	switch {
-	case o.ReadFailed || d.Unknown || d.Step == "" && d.Diagnosis == nil:
+	case o.ReadFailed || d.Unknown || d.Step == "" && d.Diagnosis == nil && d.Incident == nil:
 		e.exitCode = exitError
 	case d.Step != diagnosis.StepNone:
 		e.exitCode = exitFound

@@ -70,6 +70,7 @@ var entityKinds = []string{"controller", "router", "tunneler", "service", "backe
 type network struct {
 	Categories Terms       `yaml:"categories"` // the layer of a rule that has no other, by category
 	Units      Terms       `yaml:"units"`      // the systemd unit of each program and kind of node
+	Ports      Terms       `yaml:"ports"`      // the port on which the connections of each layer arrive
 	Mentions   []Mention   `yaml:"mentions"`
 	Faults     []FaultText `yaml:"faults"`
 }
@@ -112,6 +113,7 @@ func (n *network) add(d *decoder, root *yaml.Node, more network) {
 	// Lookups take the first entry, so those of a later file take precedence.
 	n.Categories, n.Faults = slices.Concat(more.Categories, n.Categories), slices.Concat(more.Faults, n.Faults)
 	n.Mentions, n.Units = append(n.Mentions, more.Mentions...), slices.Concat(more.Units, n.Units)
+	n.Ports = slices.Concat(more.Ports, n.Ports)
 }
 
 // checkLayerAndClass reports values that are neither empty nor known.
@@ -135,6 +137,14 @@ func (s *Set) LayerOf(sig *Signature) Layer {
 		}
 	}
 	return sig.Layer
+}
+
+// PortOf returns the name of the port on which the connections of a layer arrive, or "".
+func (s *Set) PortOf(layer Layer) string {
+	if i := slices.IndexFunc(s.network.Ports, func(t Term) bool { return Layer(t.Name) == layer }); i >= 0 {
+		return s.network.Ports[i].Value
+	}
+	return ""
 }
 
 // FaultText returns the description of a fault, or nil.

@@ -33,7 +33,7 @@ type Analyzer struct {
 	Ongoing      bool                // omit resolved findings
 	Accepted     *diagnosis.Accepted // findings accepted by .zlogignore and --baseline; may be nil
 	NoIgnore     bool                // show the findings that files in the working directory hide
-	Service      string              // restricts dial analysis to one service; "" means all
+	Service      string              // the service that the user asks about, if any
 	ClipDials    bool                // count only the dials after Since, if that is an absolute time
 
 	Progress func(name string, bytes int64) // may be called concurrently

@@ -14,7 +14,6 @@ import (
 // buildOutcome diagnoses the events added so far. all holds the statistics of the sources that were read.
 func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	a, history := sess.analyzer, sess.buildHistory()
-	sess.connections.Attach(history)
 	unknown := sess.unknown.Groups(history.NodeOf)
 	res := &diagnosis.Result{
 		Schema: diagnosis.Schema, Sources: all, Nodes: history.View().Nodes,

@@ -148,7 +148,7 @@ func (f *sessionFork) addDial(m *event.Match) {
 	select {
 	case <-f.turn:
 		f.flushDials()
-		f.parent.addDial(m)
+		f.parent.network.Add(m)
 	default:
 		f.dials = append(f.dials, f.keeper.Clone(m))
 	}
@@ -156,7 +156,7 @@ func (f *sessionFork) addDial(m *event.Match) {
 
 func (f *sessionFork) flushDials() {
 	for _, m := range f.dials {
-		f.parent.addDial(m)
+		f.parent.network.Add(m)
 	}
 	f.dials = nil
 }

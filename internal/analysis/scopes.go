@@ -6,6 +6,7 @@ import (
 	"zlog/internal/cluster"
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
+	"zlog/internal/dial"
 	"zlog/internal/event"
 	"zlog/rules"
 	"zlog/rules/solve"
@@ -16,7 +17,8 @@ import (
 func (sess *Session) buildScopes(
 	history *cluster.History, all []diagnosis.Source, unknown []rules.UnknownGroup,
 ) (scopes []*finding.Scope, whole *finding.Scope) {
-	parts, dials := history.Parts(), sess.dialFacts(history)
+	parts := history.Parts()
+	dials := sess.network.Facts(dial.NodeResolver{Node: history.NodeOf, End: history.EndOf}, sess.analyzer.Service)
 	if len(parts) == 1 {
 		whole = sess.newScope(history, all, history.View(), dials)
 		scopes = []*finding.Scope{whole}

@@ -26,12 +26,11 @@ type Session struct {
 	Options  parser.Options     // the options to read sources with
 	AddEvent func(*event.Event) // matches an event against the rules and records the matches
 
-	analyzer    *Analyzer
-	from, to    time.Time // Since and Until, once resolved; zero means unbounded
-	unknown     *rules.Unknowns
-	network     *dial.Network
-	connections cluster.Connections
-	warnings    map[string]int // number of warning, error and crash records, by source
+	analyzer *Analyzer
+	from, to time.Time // Since and Until, once resolved; zero means unbounded
+	unknown  *rules.Unknowns
+	network  *dial.Network
+	warnings map[string]int // number of warning, error and crash records, by source
 	// a service manager's routine line shows that the input was not filtered by level
 	unfiltered bool
 	pasted     map[event.Position]bool // see finding.Scope
@@ -91,14 +90,8 @@ func (a *Analyzer) newSingleSession() *Session {
 		r.to = a.Until.at
 	}
 	r.History.SetTimeRange(r.from, r.to)
-	r.AddEvent = r.newEventHandler(a.Rules.Matcher(), r.addDial)
+	r.AddEvent = r.newEventHandler(a.Rules.Matcher(), r.network.Add)
 	return r
-}
-
-// addDial records a match that is about dials or connections.
-func (sess *Session) addDial(m *event.Match) {
-	sess.network.Add(m)
-	sess.connections.Add(m)
 }
 
 // newEventHandler returns a function that adds an event's matches to the history, or counts the event as unrecognized.

@@ -65,7 +65,7 @@ type Node struct {
 	jumpLine      int            // line number of the jump
 	beforeJump    *event.Match   // the last match before the jump
 
-	connections []connectionChange // in time order; see Connections.Attach
+	connections []connectionChange // in time order; see History.AttachConnections
 }
 
 // ProcessLifetime is the period from one start of a node's process to its exit.

@@ -146,16 +146,19 @@ func (n *Node) ownSpan() (first, last time.Time) {
 // maxOnsets limits the lines of one node that are compared with other logs.
 const maxOnsets = 500
 
-// onsets returns the times, on the node's own clock, of the matches that follow a pause.
+// onsets returns the times, on the node's own clock, of the matches that follow a pause. Retries do not count: two
+// nodes that back off to the same interval line up at every multiple of it.
 func (n *Node) onsets() []time.Time {
 	var times []time.Time
 	for _, st := range n.streams {
 		var last time.Time
+		previous := map[string]time.Time{} // by signature
 		for _, m := range st.matches {
-			if m.Time.Sub(last) > event.Nearby && len(times) < maxOnsets {
+			retry := m.Time.Sub(previous[m.Signature]) <= 2*event.Related
+			if m.Time.Sub(last) > event.Nearby && !retry && len(times) < maxOnsets {
 				times = append(times, m.Time)
 			}
-			last = event.Later(last, m.Last)
+			last, previous[m.Signature] = event.Later(last, m.Last), m.Last
 		}
 	}
 	return times

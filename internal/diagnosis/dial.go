@@ -1,5 +1,7 @@
 package diagnosis
 
+import "slices"
+
 // DialSchema identifies the JSON format of a Dial.
 const DialSchema = "zlog.dial/v1"
 
@@ -28,6 +30,27 @@ type Dial struct {
 	Missing   []string   `json:"missing"` // logs that would narrow down the cause
 	Changed   []Evidence `json:"changed"` // changes between the last success and the first failure
 	Diagnosis *Diagnosis `json:"diagnosis"`
+	// Incident is the finding that leads the incident behind the failures, if that is not Diagnosis.
+	Incident *Diagnosis `json:"incident,omitempty"`
+}
+
+// Explain sets the diagnosis of the service and the incident that affects it, from the result for the same input.
+func (d *Dial) Explain(r *Result) {
+	for i := range r.Diagnoses {
+		if f := &r.Diagnoses[i]; f.Dial != nil && f.Dial.Service == d.Service && d.Diagnosis == nil {
+			d.Diagnosis = f
+		}
+	}
+	if d.Step == StepNone || d.Diagnosis != nil && d.Diagnosis.ExplainedBy == "" {
+		return
+	}
+	current, _ := r.Incidents()
+	for _, f := range current {
+		if f.Impact != nil && slices.Contains(f.Impact.Services, d.Service) && f.Dial == nil {
+			d.Incident = f
+			return
+		}
+	}
 }
 
 // DialStep is one stage of a dial.

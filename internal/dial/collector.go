@@ -8,10 +8,10 @@ package dial
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 	"time"
 
+	"zlog/internal/connection"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 )
@@ -82,7 +82,7 @@ type processLog struct {
 	authFailure *event.Match // authentication failed and has not succeeded since
 	exit        *event.Match // the process exited and has not restarted
 
-	connections map[connectionKey]*connection
+	connections connection.Log
 }
 
 // observation is one line about one dial. After compaction it may stand for many similar dials.
@@ -96,7 +96,8 @@ type observation struct {
 	step     string // the step that failed; stepUnsure if this line cannot tell
 	reason   string
 
-	service, circuit       string
+	service, serviceID     string // the name, or else the ID; and the ID, if the line has it
+	circuit                string
 	peer, clientID, client string // the client's hostname or ID as its router logs it, its identity ID, and its name
 	server                 string
 	match                  *event.Match // nil for a success
@@ -138,7 +139,7 @@ func (n *Network) Add(m *event.Match) {
 		n.addChange(l, m)
 	}
 	if m.Effect != EffectDial {
-		n.addConnection(l, m)
+		l.connections.Add(m)
 	}
 }
 
@@ -188,7 +189,6 @@ func (n *Network) ensureLog(m *event.Match) *processLog {
 			intercepted:  map[string]*event.Match{},
 			bindRejected: map[string]*event.Match{},
 			removed:      map[string]*event.Match{},
-			connections:  map[connectionKey]*connection{},
 		}
 		n.logs[key] = l
 		n.orderedLogs = append(n.orderedLogs, l)
@@ -210,7 +210,7 @@ func (n *Network) addObservation(l *processLog, m *event.Match) {
 		case "service":
 			k.service = n.intern(c.Value)
 		case "service-id":
-			k.service = cmp.Or(k.service, n.intern(c.Value))
+			k.serviceID = n.intern(c.Value)
 		case "circuit":
 			k.circuit = strings.Clone(c.Value)
 		case "peer":
@@ -225,8 +225,9 @@ func (n *Network) addObservation(l *processLog, m *event.Match) {
 			k.event = true
 		}
 	}
+	k.service = cmp.Or(k.service, k.serviceID)
 	if !k.ok {
-		k.match, n.failed = cloneMatch(m), true
+		k.match, n.failed = m.Clone(), true
 	}
 	if k.ok || l.router == "" { // a router that is shutting down still logs failures
 		l.exit = nil
@@ -236,17 +237,6 @@ func (n *Network) addObservation(l *processLog, m *event.Match) {
 	if n.observationCount++; n.observationCount > n.compactAt {
 		n.compact()
 	}
-}
-
-// cloneMatch copies m. Unlike event.MatchCloner it shares no memory between copies, so each can be freed on its own.
-func cloneMatch(m *event.Match) *event.Match {
-	c := *m
-	c.Text = strings.Clone(m.Text)
-	c.Captures = slices.Clone(m.Captures)
-	for i := range c.Captures {
-		c.Captures[i].Value = strings.Clone(c.Captures[i].Value)
-	}
-	return &c
 }
 
 // capture returns the named value captured from the observation's log line. Only failures keep their line, so it
@@ -291,16 +281,20 @@ func (n *Network) recordNamesAndState(l *processLog, m *event.Match) {
 		return
 	case get("starts") != "":
 		l.exit, l.started = nil, true
-		clear(l.connections)
+		l.connections.Restart()
 	case get("sees")+get("hosts") != "":
 		l.exit = nil
 	}
 	switch {
 	case get("login") != "":
-		l.authFailure = n.keeper.Clone(m)
+		if l.authFailure == nil {
+			l.authFailure = n.keeper.Clone(m)
+		}
 		l.client = cmp.Or(l.client, get("client"))
 	case get("barred") != "":
-		l.bindRejected[service] = n.keeper.Clone(m)
+		if l.bindRejected[service] == nil {
+			l.bindRejected[service] = n.keeper.Clone(m)
+		}
 	case get("role") == "client":
 		l.intercepts, l.intercepted[service] = true, n.keeper.Clone(m)
 	case get("hosts") != "" && get("egress") != "": // a controller names the terminating router

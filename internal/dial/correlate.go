@@ -13,13 +13,12 @@ func (n *Network) correlate() {
 		return
 	}
 	n.correlated = true
-	for _, l := range n.orderedLogs {
-		for _, k := range l.observations {
-			k.service = n.names.services.name(k.service)
-		}
-	}
+	n.nameServices()
+	n.useServiceNames()
 	fillServices(n.orderedLogs...)
 	n.alignClocks()
+	n.nameServicesByTime()
+	n.useServiceNames()
 	for range 2 { // from the client to its router, and from there to the controller
 		n.inferServicesByTime()
 	}

@@ -188,8 +188,15 @@ func currentFailures(failures, successes []*observation) []*observation {
 		}
 		current = append(current, k)
 	}
+	if n := len(current); n > 0 && isServiceWide(current[n-1].reason) && !latest.IsZero() &&
+		slices.ContainsFunc(successes, func(k *observation) bool { return k.lastTime().Sub(latest) > event.Nearby }) {
+		return nil
+	}
 	return current
 }
+
+// isServiceWide reports whether a failure reason affects every client alike, so that the success of any ends it.
+func isServiceWide(reason string) bool { return reason == "nobody-hosts" || reason == "router-gone" }
 
 // lastTime returns the time of the last dial that an observation stands for, on the common clock.
 func (o *observation) lastTime() time.Time {
@@ -253,6 +260,7 @@ func (n *Network) classifyFailures(d *Dial) {
 		})
 	}
 	n.traceRootCause(d)
+	n.dropEarlierFailures(d)
 	n.findChanges(d)
 	n.recordAffectedScope(d)
 }

@@ -65,15 +65,22 @@ func (d *Dial) twoBriefBursts() bool {
 }
 
 // Facts returns a fact for each service whose dials keep failing, and the facts about access and links. Services that
-// fail for the same reason at the same place share one fact.
-func (n *Network) Facts(logs NodeResolver) []*event.Match {
+// fail for the same reason at the same place share one fact. asked is the service that the user asks about, if any. It
+// has a fact of its own, however few of its dials failed.
+func (n *Network) Facts(logs NodeResolver, asked string) []*event.Match {
 	clear(n.incidents)
 	var out []*event.Match
+	if asked != "" {
+		d := n.AnalyzeService(asked)
+		if asked = d.Service; d.hasKnownReason() {
+			out = append(out, n.dialFailsFact([]*Dial{d}, logs))
+		}
+	}
 	if n.failed { // skip correlating the logs of a healthy network
 		groups := map[string][]*Dial{}
 		var order []string
 		for _, d := range n.AnalyzeAllServices() {
-			if !d.isWorthReporting(logs) || !d.hasKnownReason() {
+			if d.Service == asked || !d.isWorthReporting(logs) || !d.hasKnownReason() {
 				continue
 			}
 			c := n.captures(d)
@@ -92,15 +99,6 @@ func (n *Network) Facts(logs NodeResolver) []*event.Match {
 		}
 	}
 	return slices.Concat(out, n.inaccessibleServiceFacts(logs), n.LinkOutageFacts(logs))
-}
-
-// Fact returns the fact for one service, or nil if its dials succeed or the logs do not show why they fail.
-func (n *Network) Fact(d *Dial, logs NodeResolver) *event.Match {
-	clear(n.incidents)
-	if !d.hasKnownReason() {
-		return nil
-	}
-	return n.dialFailsFact([]*Dial{d}, logs)
 }
 
 // hasKnownReason reports whether dials fail for a reason that can be named, even if the step is undetermined.
@@ -149,7 +147,7 @@ func (n *Network) dialFailsFact(group []*Dial, logs NodeResolver) *event.Match {
 	return f
 }
 
-// Incident returns the failing dials behind a fact that Facts or Fact returned last, or nil if there are none.
+// Incident returns the failing dials behind a fact that Facts returned last, or nil if there are none.
 func (n *Network) Incident(fact *event.Match) *diagnosis.DialIncident { return n.incidents[fact] }
 
 // inaccessibleServiceFacts returns a fact for the services that other identities use and a client has no access to. No

@@ -1,9 +1,12 @@
 package dial
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
+	"zlog/internal/connection"
+	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/inventory"
 	"zlog/internal/textutil"
@@ -13,6 +16,7 @@ import (
 // FillInventory adds the names, IDs and dependencies that the logs of some nodes and the evidence files show. in
 // reports whether a node belongs to the inventory.
 func (n *Network) FillInventory(inv *inventory.Inventory, in func(node string) bool) {
+	n.correlate()
 	router := func(id string) *inventory.Entity {
 		return inv.Add(rules.Reference{Kind: string(inventory.Router), ID: id, Name: n.names.routers.nameOf[id]}, "")
 	}
@@ -32,10 +36,9 @@ func (n *Network) FillInventory(inv *inventory.Inventory, in func(node string) b
 		if l.router != "" {
 			inv.AddNode(inventory.Router, name, l.router, n.names.routers.nameOf[l.router])
 		}
-		for key, c := range l.connections {
-			if key.kind == toEdgeRouter && c.peer != "" {
-				node.Needs(inv.Add(rules.Reference{Kind: string(inventory.Router), Name: c.peer, Channel: key.id},
-					name))
+		for _, channel := range textutil.SortedKeys(l.connections.Channels()) {
+			if peer := l.connections.Channels()[channel]; peer != "" {
+				node.Needs(inv.Add(rules.Reference{Kind: string(inventory.Router), Name: peer, Channel: channel}, name))
 			}
 		}
 		hosted := map[string]bool{}
@@ -105,4 +108,28 @@ func (n *Network) AllSucceeded(from, to time.Time) bool {
 		}
 	}
 	return made
+}
+
+// Connections returns what a log says about the connections of its process. A router whose log was provided is
+// named after its node.
+func (n *Network) Connections(source, stream string) []connection.Event {
+	l := n.logs[logKey{source, stream}]
+	if l == nil {
+		return nil
+	}
+	n.correlate()
+	nodes := map[string]string{}
+	for _, other := range n.orderedLogs {
+		if other.router != "" {
+			nodes[n.names.routers.name(other.router)] = n.nodeOf(other.source, other.stream)
+		}
+	}
+	events := slices.Clone(l.connections.Events())
+	for i := range events {
+		if e := &events[i]; e.Kind != diagnosis.HostedService {
+			name := n.names.routers.name(e.Peer)
+			e.Peer = cmp.Or(nodes[name], name)
+		}
+	}
+	return events
 }

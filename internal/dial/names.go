@@ -2,8 +2,10 @@ package dial
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
+	"zlog/internal/connection"
 	"zlog/internal/diagnosis"
 )
 
@@ -107,7 +109,7 @@ func (n *Network) identifyRouters() {
 				}
 			}
 		}
-		if l.ingress != "" && len(l.connections) <= 1 {
+		if l.ingress != "" && l.connections.HasOneEdgeRouter() {
 			id := cmp.Or(n.names.routers.idOf[l.ingress], l.ingress)
 			routers[[2]string{"ingress-router", n.names.clients.find(l.clientKey())}] = id
 		}
@@ -122,8 +124,42 @@ func (n *Network) identifyRouters() {
 			}
 		}
 	}
+	n.identifyRoutersByLinks()
 	n.identifyDisconnectedRouter()
 	n.nameRoutersByClients()
+}
+
+// identifyRoutersByLinks identifies the routers whose logs name only the other end of their links. The log of that end,
+// or a controller's, names both.
+func (n *Network) identifyRoutersByLinks() {
+	ends := map[string]map[string]bool{} // by link ID
+	add := func(link string, routers ...string) {
+		if ends[link] == nil {
+			ends[link] = map[string]bool{}
+		}
+		for _, id := range routers {
+			ends[link][id] = true
+		}
+		delete(ends[link], "")
+	}
+	for id, k := range n.links {
+		add(id, k.from, k.to)
+	}
+	for _, l := range n.orderedLogs {
+		for _, e := range l.connections.Events() {
+			if e.Kind == diagnosis.RouterLink && e.Instance != "" {
+				add(e.Instance, e.Peer)
+			}
+		}
+	}
+	for _, l := range n.orderedLogs {
+		for _, e := range l.connections.Events() {
+			if both := ends[e.Instance]; l.router == "" && len(both) == 2 && both[e.Peer] {
+				ids := slices.Sorted(maps.Keys(both))
+				l.router = ids[1-slices.Index(ids, e.Peer)]
+			}
+		}
+	}
 }
 
 // identifyDisconnectedRouter identifies a router whose circuit requests get no response, provided that it is the only
@@ -137,9 +173,9 @@ func (n *Network) identifyDisconnectedRouter() {
 		}) {
 			unanswered = append(unanswered, l)
 		}
-		for key, c := range l.connections {
-			if key.kind == fromRouter && c.lost != nil && c.restored.IsZero() {
-				offline[key.id] = true
+		for id, c := range l.connections.Outages(connection.FromRouter) {
+			if c.Ongoing() {
+				offline[id] = true
 			}
 		}
 	}
@@ -160,11 +196,11 @@ func (o *observation) controllerUnreachable() bool {
 // nameRoutersByClients names the routers of which only the ID is known, using clients that have a single edge router.
 func (n *Network) nameRoutersByClients() {
 	for _, l := range n.orderedLogs {
-		if l.ingress == "" || n.names.routers.idOf[l.ingress] != "" {
+		if l.ingress == "" || n.names.routers.idOf[l.ingress] != "" || !l.connections.HasOneEdgeRouter() {
 			continue
 		}
 		for _, router := range n.orderedLogs {
-			if n.names.routers.nameOf[router.router] == "" && len(l.connections) <= 1 && n.servesClient(router, l) {
+			if n.names.routers.nameOf[router.router] == "" && n.servesClient(router, l) {
 				n.names.routers.add(l.ingress, router.router)
 			}
 		}

@@ -148,7 +148,7 @@ func TestLostLinks_OutagePatterns(t *testing.T) {
 			}
 		}
 		got := ""
-		for _, f := range n.Facts(NodeResolver{Node: func(source, _ string) string { return source }, End: func(string) time.Time { return last.Add(max(c.back, 10*time.Minute)) }}) {
+		for _, f := range n.Facts(NodeResolver{Node: func(source, _ string) string { return source }, End: func(string) time.Time { return last.Add(max(c.back, 10*time.Minute)) }}, "") {
 			got += f.Signature + " " + f.Capture("from") + "-" + f.Capture("to") + " " + f.Capture("since") + " " + f.Capture("now") + " " + f.Capture("cut")
 		}
 		if got != c.want {

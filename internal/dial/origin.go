@@ -6,53 +6,10 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/connection"
+	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 )
-
-// The kinds of connection that a dial depends on, as named by the "connection" capture.
-const (
-	toEdgeRouter = "edge-router" // in a tunneler's log, keyed by channel number
-	toController = "controller"  // in a router's log
-	fromRouter   = "router"      // in a controller's log, keyed by router ID
-)
-
-const maxConnections = 10_000 // per log
-
-type connectionKey struct{ kind, id string }
-
-// connection records the latest outage of a connection.
-type connection struct {
-	peer     string       // the name of an edge router
-	lost     *event.Match // the first line of the outage; nil if there was none
-	retry    *event.Match // the first failed attempt to reconnect
-	restored time.Time    // zero while the outage lasts
-}
-
-// addConnection records a line that reports the state of a connection.
-func (n *Network) addConnection(l *processLog, m *event.Match) {
-	kind := m.Capture("connection")
-	if kind == "" {
-		return
-	}
-	c := l.connections[connectionKey{kind, m.Capture("connection-id")}]
-	if c == nil {
-		if len(l.connections) >= maxConnections {
-			return
-		}
-		c = &connection{}
-		l.connections[connectionKey{n.intern(kind), n.intern(m.Capture("connection-id"))}] = c
-	}
-	c.peer = cmp.Or(n.intern(m.Capture("ingress")), c.peer)
-	down := c.lost != nil && c.restored.IsZero()
-	switch state := m.Capture("state"); {
-	case state == "up" && down:
-		c.restored = cmp.Or(m.Time, time.Unix(0, 0))
-	case state == "down" && !down:
-		c.lost, c.retry, c.restored = cloneMatch(m), nil, time.Time{}
-	case state == "down" && c.retry == nil && m.Capture("error") != "":
-		c.retry = cloneMatch(m)
-	}
-}
 
 // traceRootCause follows a symptom back to what caused it. "No terminators", for example, is what the controller
 // reports whether the hosting tunneler stopped, lost its router or lost its Bind policy.
@@ -99,15 +56,15 @@ func (n *Network) precedesLastFailure(d *Dial, m *event.Match) bool {
 }
 
 // downDuring reports whether a connection of l was down at the time of the last failure.
-func (n *Network) downDuring(d *Dial, l *processLog, c *connection) bool {
-	if c == nil || c.lost == nil {
+func (n *Network) downDuring(d *Dial, l *processLog, c *connection.Outage) bool {
+	if c == nil || c.Lost == nil {
 		return false
 	}
-	if c.restored.IsZero() {
-		return n.precedesLastFailure(d, c.lost)
+	if c.Restored.IsZero() {
+		return n.precedesLastFailure(d, c.Lost)
 	}
 	last := d.lastFailure().lastTime()
-	return !last.IsZero() && !n.commonTime(l, c.lost.Time).After(last) && n.commonTime(l, c.restored).After(last)
+	return !last.IsZero() && !n.commonTime(l, c.Lost.Time).After(last) && n.commonTime(l, c.Restored).After(last)
 }
 
 // blameHostingSide reports whether the hosting tunneler or its routers are down and, if so, records that in d as the
@@ -139,16 +96,13 @@ func (n *Network) blameHost(d *Dial) bool {
 
 // connectionIfAllRoutersDown returns one of a tunneler's edge router connections if all of them are down, and nil
 // otherwise.
-func (n *Network) connectionIfAllRoutersDown(d *Dial, l *processLog) *connection {
-	var last *connection
-	for key, c := range l.connections {
-		if key.kind != toEdgeRouter {
-			continue
-		}
+func (n *Network) connectionIfAllRoutersDown(d *Dial, l *processLog) *connection.Outage {
+	var last *connection.Outage
+	for _, c := range l.connections.Outages(diagnosis.EdgeRouter) {
 		if !n.downDuring(d, l, c) {
 			return nil
 		}
-		if last == nil || c.lost.Line > last.lost.Line {
+		if last == nil || c.Lost.Line > last.Lost.Line {
 			last = c
 		}
 	}
@@ -163,10 +117,10 @@ func (n *Network) blameHostConnection(d *Dial) bool {
 		if c == nil {
 			continue
 		}
-		d.blame("egress-router", "host-lost-router", c.lost, c.retry)
-		d.captures["host"], d.captures["egress"], d.captures["lost"] = n.nameOf(host), c.peer, n.timeOfDay(c.lost)
-		if len(n.logsOfRouter(c.peer)) == 0 {
-			d.Missing = append(d.Missing, routerLogRequest(c.peer, "the terminating router"))
+		d.blame("egress-router", "host-lost-router", c.Lost, c.Retry)
+		d.captures["host"], d.captures["egress"], d.captures["lost"] = n.nameOf(host), c.Peer, n.timeOfDay(c.Lost)
+		if len(n.logsOfRouter(c.Peer)) == 0 {
+			d.Missing = append(d.Missing, routerLogRequest(c.Peer, "the terminating router"))
 		}
 		return true
 	}
@@ -235,8 +189,8 @@ func (n *Network) terminatingRouters(d *Dial) []string {
 	}
 	for _, host := range n.hostLogs(d.Service) {
 		add(host.router)
-		for _, c := range host.connections {
-			add(c.peer)
+		for _, c := range host.connections.Outages(diagnosis.EdgeRouter) {
+			add(c.Peer)
 		}
 	}
 	delete(all, "")
@@ -266,9 +220,9 @@ func (o routerOutage) offline() bool { return cmp.Or(o.stopped, o.lost, o.discon
 func (n *Network) outageOf(d *Dial, name string, logs []*processLog) routerOutage {
 	o, connected := routerOutage{name: name, logged: len(logs) > 0}, false
 	for _, l := range n.orderedLogs {
-		c := l.connections[connectionKey{fromRouter, cmp.Or(n.names.routers.idOf[name], name)}]
+		c := l.connections.Outages(connection.FromRouter)[cmp.Or(n.names.routers.idOf[name], name)]
 		if n.downDuring(d, l, c) {
-			o.disconnected = c.lost
+			o.disconnected = c.Lost
 		} else if c != nil {
 			connected = true
 		}
@@ -277,8 +231,8 @@ func (n *Network) outageOf(d *Dial, name string, logs []*processLog) routerOutag
 		l := slices.MaxFunc(logs, func(a, b *processLog) int { return a.latest.Compare(b.latest) })
 		if l.exit != nil && n.precedesLastFailure(d, l.exit) {
 			o.stopped = l.exit
-		} else if c := l.connections[connectionKey{kind: toController}]; n.downDuring(d, l, c) {
-			o.lost, o.retry = c.lost, c.retry
+		} else if c := l.connections.Outages(diagnosis.ControlChannel)[""]; n.downDuring(d, l, c) {
+			o.lost, o.retry = c.Lost, c.Retry
 		}
 	}
 	if connected && d.Why != "router-gone" {
@@ -331,5 +285,25 @@ func (n *Network) blameInitiatingRouter(d *Dial) {
 	case o.lost != nil:
 		d.blame("controller", "no-controller", o.disconnected, cmp.Or(o.retry, o.lost))
 		d.captures["router"] = name
+	}
+}
+
+// dropEarlierFailures removes the failures that cannot be due to the root cause, because the service still worked after
+// them and before the cause appeared.
+func (n *Network) dropEarlierFailures(d *Dial) {
+	if len(d.originLines) == 0 {
+		return
+	}
+	at := func(m *event.Match) time.Time { return n.commonTime(n.logOf(m), m.Time) }
+	origin := at(slices.MinFunc(d.originLines, func(a, b *event.Match) int { return at(a).Compare(at(b)) }))
+	var worked time.Time
+	for _, k := range d.successes {
+		if k.lastTime().Before(origin) {
+			worked = event.Later(worked, k.lastTime())
+		}
+	}
+	earlier := func(k *observation) bool { return !k.firstTime().IsZero() && k.lastTime().Before(worked) }
+	if decisive := slices.DeleteFunc(slices.Clone(d.decisive), earlier); len(decisive) > 0 {
+		d.decisive, d.failing = decisive, slices.DeleteFunc(slices.Clone(d.failing), earlier)
 	}
 }

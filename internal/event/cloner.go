@@ -1,6 +1,9 @@
 package event
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // MatchCloner copies matches so that they share no memory with the parser's buffers. It allocates in batches. A batch
 // is freed only when all of its matches are unreachable, so batches are small.
@@ -49,4 +52,15 @@ func (mc *MatchCloner) Clone(m *Match) *Match {
 		c.Captures[i] = Field{f.Key, take(len(f.Value))}
 	}
 	return c
+}
+
+// Clone copies m. Unlike a MatchCloner it shares no memory between copies, so each can be freed on its own.
+func (m *Match) Clone() *Match {
+	c := *m
+	c.Text = strings.Clone(m.Text)
+	c.Captures = slices.Clone(m.Captures)
+	for i := range c.Captures {
+		c.Captures[i].Value = strings.Clone(c.Captures[i].Value)
+	}
+	return &c
 }

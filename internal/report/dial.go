@@ -34,9 +34,10 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 
 	why := d.Affected
 	var steps []diagnosis.Step
-	if d.Diagnosis != nil {
-		a := summary.ForFinding(r, d.Diagnosis)
-		steps = a.Steps
+	var a *summary.Answer
+	if f := cmp.Or(d.Incident, d.Diagnosis); f != nil {
+		a = summary.ForFinding(r, f)
+		steps = a.StepsUpToFix(maxNextSteps)
 		switch {
 		case d.Unknown:
 			why = strings.TrimSpace(why + " If the name is correct: " + a.Explanation)
@@ -48,10 +49,14 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 	}
 	t.paragraph(why)
 	t.dialPath(d.Path)
-	t.dialEvidence("Evidence", d.Evidence, status, head+" "+why)
+	if d.Incident != nil {
+		t.briefEvidence(a, 4)
+	} else {
+		t.dialEvidence("Evidence", d.Evidence, status, head+" "+why)
+	}
 	t.dialEvidence("Changes before the first failure", changesNotIn(d.Changed, d.Evidence), status, "")
 	t.stepList("Next steps", steps)
-	if len(d.Missing) > 0 && !d.Unknown {
+	if len(d.Missing) > 0 && !d.Unknown && d.Incident == nil {
 		t.blank()
 		for _, missing := range d.Missing {
 			t.wrapped(indentBy(0), "Missing: "+missing+".", plain)
@@ -70,6 +75,8 @@ func dialHeadline(d *diagnosis.Dial) (summary.Status, string) {
 		return summary.StatusHealthy, fmt.Sprintf("Dials to service %s succeed", d.Service)
 	case d.Step == diagnosis.StepNone:
 		return summary.StatusHealthy, fmt.Sprintf("Dials to service %s have recovered", d.Service)
+	case d.Incident != nil:
+		return summary.StatusProblem, summary.Title(d.Incident)
 	case d.Why == "not-caught":
 		client := cmp.Or(d.Steps[0].Node, "the client")
 		return summary.StatusInconclusive,
@@ -94,25 +101,22 @@ func (t *textReport) dialStatus(d *diagnosis.Dial) string {
 	var parts []string
 	switch {
 	case d.IncidentFailures > 0:
-		failed := textutil.Thousands(
-			d.IncidentFailures,
-		) + " of " + textutil.Count(
-			d.IncidentDials,
-			"dial",
-			"dials",
-		) + " failed"
+		failed := textutil.Thousands(d.IncidentFailures) + " of " +
+			textutil.Count(d.IncidentDials, "dial", "dials") + " failed"
 		if summary.HasDate(d.First) {
 			failed += " since " + t.cite.clock.Date(d.First) + d.First.UTC().Format(" 15:04")
 		}
 		parts = append(parts, failed)
+	case d.Incident != nil:
+		parts = append(parts, t.cite.clock.When(d.Incident))
 	case d.Failed > 0:
 		dials := textutil.Count(d.Dials, "dial", "dials")
 		parts = append(parts, textutil.Thousands(d.Failed)+" of "+dials+" failed earlier")
 	case d.Dials > 0 && d.Diagnosis == nil:
 		parts = append(parts, textutil.Count(d.Dials, "dial", "dials")+", no failures")
 	}
-	if d.Diagnosis != nil {
-		parts = append(append([]string{string(d.Diagnosis.Severity)}, parts...), d.Diagnosis.ID)
+	if f := cmp.Or(d.Incident, d.Diagnosis); f != nil {
+		parts = append(append([]string{string(f.Severity)}, parts...), f.ID)
 	}
 	return strings.Join(parts, " · ")
 }

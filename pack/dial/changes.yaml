@@ -123,8 +123,9 @@ signatures:
       self: {text: client}
       client: [{field: msg, regex: ' identity\[(.*?)\]'}, {field: msg, regex: 'ziti_ctx\[(.*?)\] connected'}, {field: msg, regex: 'ztx\[[^\]]*/([^\]/\\]+?)(?:\.json)?\] authorization'}]
       ingress: {field: msg, regex: '\((.*?)\) new channel'}
-      connection: {field: msg, regex: '\) new channel', text: edge-router}
-      connection-id: {field: msg, regex: '^ch\[(\d+)\]'}
+      connection-type: {field: msg, regex: '\) new channel', text: edge-router}
+      remote: {field: msg, regex: '\((.*?)\) new channel'}
+      channel: {field: msg, regex: '^ch\[(\d+)\]'}
     harmless-note: This is a routine message.
     meaning: zlog uses this message to identify the client and its router.
     samples:
@@ -170,6 +171,7 @@ signatures:
 
   # Changes on the path. `touches` lists the stages that a change can break, or the failures that it can cause.
   - id: dial-link-lost
+    aliases: [connection-link-down]
     title: Router link went down
     layer: link
     category: dial
@@ -178,7 +180,15 @@ signatures:
     when:
       - {msg: {is: link fault}, func: {contains: "(*faultHandler)"}}
       - {msg: {is: link closed}, func: {contains: "(*closeHandler).HandleClose"}, linkId: {exists: true}}
-    capture: {touches: {text: path}, link: linkId, router: routerId}
+    capture:
+      touches: {text: path}
+      link: linkId
+      router: routerId
+      connection-type: {field: msg, regex: '^link closed', text: link}
+      state: {text: down}
+      remote: routerId
+      instance: linkId
+      iteration: iteration
     harmless-note: This is expected when either router restarts.
     meaning: Circuits cannot use the link until it is re-established.
     samples:
@@ -188,6 +198,7 @@ signatures:
       no-match: ['{"level":"info","linkId":"l1","msg":"accepted new link","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-link-up
+    aliases: [connection-link-up]
     title: Router link was established
     category: dial
     severity: info
@@ -196,7 +207,16 @@ signatures:
       - {msg: {is: accepted new link}}
       - {msg: {is: router reported link added}}
       - {msg: {is: link registered}}
-    capture: {link: [linkId, newLinkId], up: {text: "yes"}, router: routerId, to: [destRouterId, destId, dest]}
+    capture:
+      link: [linkId, newLinkId]
+      up: {text: "yes"}
+      router: routerId
+      to: [destRouterId, destId, dest]
+      connection-type: {field: msg, regex: '^(?:accepted new link|link registered)', text: link}
+      state: {text: up}
+      remote: [destId, dest]
+      instance: [linkId, newLinkId]
+      iteration: [iteration, newLinkIteration]
     harmless-note: This is a routine message.
     meaning: Circuits can now use the link.
     samples:
@@ -229,8 +249,8 @@ signatures:
       touches: {text: path}
       router: routerId
       makes: {text: no-path link-forgotten}
-      connection: {text: router}
-      connection-id: routerId
+      connection-type: {text: router}
+      remote: routerId
       state: {text: up}
     harmless-note: This is harmless if the controller still lists all of the router's links.
     meaning: >-
@@ -242,6 +262,7 @@ signatures:
       no-match: ['{"level":"info","msg":"edge router [ra] disconnect event, router rtx removed","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-router-lost
+    aliases: [connection-router-disconnected]
     title: Router disconnected from a controller
     layer: control
     category: dial
@@ -251,8 +272,8 @@ signatures:
     capture:
       touches: {text: controller path egress-router}
       router: routerId
-      connection: {text: router}
-      connection-id: routerId
+      connection-type: {text: router}
+      remote: routerId
       state: {text: down}
     harmless-note: This is expected when the router restarts.
     meaning: The controller cannot route circuits through the router until it reconnects.

@@ -1,7 +1,5 @@
 # The connections that a dial depends on. They let `zlog dial` follow a symptom, such as "no terminators", to its origin.
-#
-# `connection` is the kind: edge-router (a tunneler's), controller (a router's control channel, in its own log) or
-# router (the same, in the controller's log). `connection-id` tells several of one kind apart; `state` is up or down.
+# The captures are those of pack/shared/connection-state.yaml.
 version: 1
 
 signatures:
@@ -16,10 +14,10 @@ signatures:
       - {msg: "failed to connect to ER["}
       - {msg: {regex: '^ch\[\d+\] channel disconnected \['}, hint: "channel disconnected ["}
     capture:
-      connection: {text: edge-router}
-      connection-id: {field: msg, regex: 'ch\[(\d+)\]'}
-      state: {text: down}
-      ingress: {field: msg, regex: '(?:edge router|ER)\[(.*?)\]'}
+      connection-type: {text: edge-router}
+      channel: {field: msg, regex: 'ch\[(\d+)\]'}
+      state: [{field: msg, regex: 'failed to connect', text: failed}, {text: down}]
+      remote: {field: msg, regex: '(?:edge router|ER)\[(.*?)\]'}
       error: {field: msg, regex: 'to ER\[.*?\] \[(.*)\]'}
     harmless-note: While the router restarts.
     meaning: The tunneler cannot dial or host services through this router until it reconnects.
@@ -37,8 +35,8 @@ signatures:
     effect: dial-change
     when: [{msg: "connected. EdgeRouter version"}]
     capture:
-      connection: {text: edge-router}
-      connection-id: {field: msg, regex: 'ch\[(\d+)\]'}
+      connection-type: {text: edge-router}
+      channel: {field: msg, regex: 'ch\[(\d+)\]'}
       state: {text: up}
     harmless-note: Always.
     meaning: The tunneler can dial and host services through this router.
@@ -54,15 +52,13 @@ signatures:
     effect: dial-change
     when:
       - {msg: {prefix: unable to connect controller}}
-      - {msg: rx error. closed peer and starting reconnection process}
       - {msg: no heartbeat response from controller in time}
-    capture: {connection: {text: controller}, state: {text: down}, error: error}
+    capture: {connection-type: {text: control-channel}, state: [{field: msg, regex: '^unable to connect', text: failed}, {text: down}], error: error}
     harmless-note: While a controller restarts.
     meaning: A router without a control channel cannot create circuits, and its terminators count as offline.
     samples:
       match:
         - '{"endpoint":"tls:ctrl1:6262","error":"error connecting ctrl (dial tcp 10.0.0.1:6262: i/o timeout)","level":"error","msg":"unable to connect controller","time":"2026-04-02T08:00:00.000Z"}'
-        - '{"error":"EOF","level":"error","msg":"rx error. closed peer and starting reconnection process","time":"2026-04-02T08:00:00.000Z"}'
         - '{"level":"error","msg":"no heartbeat response from controller in time, closing control channel","time":"2026-04-02T08:00:00.000Z"}'
       no-match: ['{"endpoint":"tls:ctrl1:6262","level":"info","msg":"successfully connected to controller","time":"2026-04-02T08:00:00.000Z"}']
 
@@ -72,31 +68,16 @@ signatures:
     severity: info
     effect: dial-change
     when:
-      - {msg: {is: successfully connected to controller}}
       - {msg: {prefix: control channel reconnected}}
       - {msg: {is: reconnected}, func: '.(*reconnectingImpl).'}
-    capture: {connection: {text: controller}, state: {text: up}}
+    capture: {connection-type: {text: control-channel}, state: {text: up}}
     harmless-note: Always.
     meaning: The router can create circuits.
     samples:
       match:
-        - '{"endpoint":"tls:ctrl1:6262","level":"info","msg":"successfully connected to controller","time":"2026-04-02T08:00:00.000Z"}'
         - '{"level":"info","msg":"control channel reconnected, re-establishing hosted services","time":"2026-04-02T08:00:00.000Z"}'
         - '{"func":"github.com/openziti/channel/v4.(*reconnectingImpl).Rx","level":"info","msg":"reconnected","time":"2026-04-02T08:00:00.000Z"}'
       no-match: ['{"error":"EOF","level":"error","msg":"unable to connect controller","time":"2026-04-02T08:00:00.000Z"}']
-
-  - id: dial-router-online
-    title: Controller accepted a router's connection
-    category: dial
-    severity: info
-    effect: dial-change
-    when: [{msg: {is: accepted new router connection}, routerId: {exists: true}}]
-    capture: {connection: {text: router}, connection-id: routerId, state: {text: up}}
-    harmless-note: Always.
-    meaning: The controller can route circuits through this router.
-    samples:
-      match: ['{"level":"info","msg":"accepted new router connection","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
-      no-match: ['{"level":"warning","msg":"disconnected","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-router-stopped
     title: Router is shutting down

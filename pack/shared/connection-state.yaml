@@ -1,35 +1,25 @@
-# Connections going up and down, for `zlog state` and the timeline. These signatures never produce a finding.
+# Connections going up and down, for dial tracing, `zlog state` and the timeline. These signatures never produce a
+# finding.
 #
-# Captures: `connection-type`; `state`, which is up, down or removed; `remote`, the other end; and `instance` and
-# `iteration`, which distinguish parallel connections to the same remote.
+# Captures: `connection-type`, where `router` is a control channel in the controller's log; `state`, which is up, down,
+# failed (an attempt to connect) or removed; `remote`, the other end; `channel`, the number by which a tunneler refers
+# to an edge router; and `instance` and `iteration`, which distinguish parallel connections to the same remote.
 version: 1
 
 signatures:
   - id: connection-router-accepted
+    aliases: [dial-router-online]
     title: A router connected to the controller
     category: dial
     severity: info
     effect: dial-name
     when: [{msg: {is: accepted new router connection}}]
-    capture: {connection-type: {text: control-channel}, state: {text: up}, remote: routerId}
+    capture: {connection-type: {text: router}, state: {text: up}, remote: routerId}
     harmless-note: Always.
     meaning: The router's control channel to this controller is up.
     samples:
       match: ['{"level":"info","msg":"accepted new router connection","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
       no-match: ['{"level":"info","msg":"accepted new link","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
-
-  - id: connection-router-disconnected
-    title: A router disconnected from the controller
-    category: dial
-    severity: info
-    effect: dial-name
-    when: [{msg: {is: disconnected}, routerId: {exists: true}}]
-    capture: {connection-type: {text: control-channel}, state: {text: down}, remote: routerId}
-    harmless-note: When the router or the controller restarts.
-    meaning: The router's control channel to this controller has closed.
-    samples:
-      match: ['{"level":"warning","msg":"disconnected","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
-      no-match: ['{"level":"warning","msg":"disconnected","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: connection-control-channel-up
     title: The router connected to a controller
@@ -50,6 +40,7 @@ signatures:
 
   - id: connection-control-channel-down
     title: The router lost its connection to a controller
+    layer: control
     category: dial
     severity: info
     effect: dial-name
@@ -68,32 +59,6 @@ signatures:
         - '{"func":"ctrlchan.(*DialCtrlChannel).HandleUnderlayClose","id":"ch{ctrl/ctrl1}->u{classic}->i{ctrl1/aaaa}","level":"info","msg":"underlay closed","time":"2026-04-02T08:00:00.000Z","underlays":{}}'
       no-match:
         - '{"func":"ctrlchan.(*DialCtrlChannel).HandleUnderlayClose","level":"info","msg":"underlay closed","time":"2026-04-02T08:00:00.000Z","underlays":{"ctrl.high":1}}'
-
-  - id: connection-link-up
-    title: A link to another router was established
-    category: dial
-    severity: info
-    effect: dial-name
-    when: [{msg: {is: accepted new link}}]
-    capture: {connection-type: {text: link}, state: {text: up}, remote: destId, instance: linkId, iteration: iteration}
-    harmless-note: Always.
-    meaning: The link to this router is up.
-    samples:
-      match: ['{"destId":"rb","level":"info","linkId":"l1","msg":"accepted new link","time":"2026-04-02T08:00:00.000Z"}']
-      no-match: ['{"level":"info","linkId":"l1","msg":"dialing link","time":"2026-04-02T08:00:00.000Z"}']
-
-  - id: connection-link-down
-    title: A link to another router closed
-    category: dial
-    severity: info
-    effect: dial-name
-    when: [{msg: {is: link closed}, func: {contains: "(*closeHandler).HandleClose"}, linkId: {exists: true}}]
-    capture: {connection-type: {text: link}, state: {text: down}, remote: routerId, instance: linkId, iteration: iteration}
-    harmless-note: When either router restarts, or a duplicate link is closed.
-    meaning: Other links to the same router may still be up.
-    samples:
-      match: ['{"func":"handler_link.(*closeHandler).HandleClose","level":"info","linkId":"l1","msg":"link closed","routerId":"rb","time":"2026-04-02T08:00:00.000Z"}']
-      no-match: ['{"level":"info","msg":"link closed","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: connection-authenticated
     title: The tunneler authenticated

@@ -20,6 +20,7 @@ network:
     api: api
 
   units: {controller: ziti-controller, router: ziti-router, edge-tunnel: ziti-edge-tunnel, tunneler: ziti-edge-tunnel}
+  ports: {trust: TLS, raft: control, control: control, api: API, link: link, edge: edge}
 
   # How the lines of a failure refer to other entities. All groups of one pattern identify the same entity. A channel
   # number is valid only within one log.

@@ -10,12 +10,6 @@ import (
 	"zlog/rules"
 )
 
-// portNames are the ports on which the connections of each layer arrive.
-var portNames = map[rules.Layer]string{
-	rules.TrustLayer: "TLS", rules.RaftLayer: "control", rules.ControlLayer: "control", rules.APILayer: "API",
-	rules.LinkLayer: "link", rules.EdgeLayer: "edge",
-}
-
 // describeFault describes the fault that was inferred for an incident, and reports whether there is one. Its text
 // replaces that of the lead, which is about one of the connections.
 func describeFault(d *diagnosis.Diagnosis, c *finding.Candidate) bool {
@@ -58,7 +52,7 @@ func faultValues(c *finding.Candidate) map[string]string {
 	values[".at"] = values["place"]
 	for _, e := range fault.Edges {
 		if e.Class != "" || len(ports) == 0 {
-			ports[portNames[e.Layer]] = true
+			ports[c.Scope.Rules.PortOf(e.Layer)] = true
 		}
 		if e.Reason != nil && e.Class != "" {
 			errors[e.Reason.Summary] += e.Line.Count

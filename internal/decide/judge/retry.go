@@ -30,6 +30,7 @@ type retryPolicy struct {
 	success  []string
 	once     bool
 	onDemand bool
+	granted  bool                     // it is about access to a service, which neither sleep nor waking changes
 	provable bool                     // every recovery of an on-demand failure logs a success line
 	noise    *rules.HarmlessCondition // its Times, In and Same; nil if no rate is harmless
 	rateOnly bool                     // a brief episode is not harmless, only a rare one
@@ -38,7 +39,7 @@ type retryPolicy struct {
 // newRetryPolicy returns how the failures of sig are retried, or nil if they are not. The "lasts", "recovers" and
 // "times" keys in the rule's "harmless" section take precedence over its "retried" section.
 func newRetryPolicy(s *rules.Set, sig *rules.Signature) *retryPolicy {
-	p := &retryPolicy{onDemand: s.IsOnDemand(sig.Operation)}
+	p := &retryPolicy{onDemand: s.IsOnDemand(sig.Operation), granted: sig.Layer == rules.BindLayer}
 	if a := s.Operation(sig.Operation); a != nil {
 		p.success = a.Success
 	}
@@ -243,6 +244,9 @@ func (j *retryJudge) runningTime(e *episode) time.Duration {
 	to := e.last
 	if j.once {
 		to = cmp.Or(e.until, j.end)
+	}
+	if j.once && j.granted && e.end == bySuccess { // a host that nobody can dial logs nothing either
+		return to.Sub(e.from)
 	}
 	return to.Sub(e.from) - j.sv.lifecycle(j.node).idleBetween(e.from, to)
 }

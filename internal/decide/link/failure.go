@@ -107,15 +107,48 @@ func (n *network) failures(c *finding.Candidate) []*finding.Failure {
 			f.Lines = c.Lines
 		}
 		slices.SortStableFunc(f.Lines, event.ByTime)
-		n.characterize(f)
+		if !isClusterRule(c) && final(f).Status != diagnosis.Resolved { // any of its lines shows that it goes on
+			f.Last = event.Later(f.Last, f.Lines[len(f.Lines)-1].LastAt)
+		}
+		if n.characterize(f); !f.OnDemand && !isClusterRule(c) && dropStrayLines(f) {
+			n.characterize(f)
+		}
 	}
 	return runs
+}
+
+// dropStrayLines removes the first few lines of a failure if they precede its steady retries by a long time, and
+// reports whether it did.
+func dropStrayLines(f *finding.Failure) bool {
+	const minGaps, strayShare, strayGap = 8, 5, 10
+	var gaps []time.Duration
+	for i := 1; i < len(f.Lines); i++ {
+		if gap := f.Lines[i].At.Sub(f.Lines[i-1].LastAt); gap > event.Simultaneous {
+			gaps = append(gaps, gap)
+		}
+	}
+	if slices.Sort(gaps); len(gaps) < minGaps {
+		return false
+	}
+	for i := len(f.Lines) / strayShare; i > 0; i-- {
+		first := f.Lines[i].At
+		if first.Sub(f.Lines[i-1].LastAt) > max(lag, strayGap*gaps[len(gaps)/2]) && first.After(f.Start) {
+			f.Start, f.Lines = first, f.Lines[i:]
+			f.Occurrences = slices.Clone(f.Occurrences)
+			for len(f.Occurrences) > 1 && f.Occurrences[0].Last.Before(first) {
+				f.Occurrences = f.Occurrences[1:]
+			}
+			f.Occurrences[0].From.Time = event.Later(f.Occurrences[0].From.Time, first)
+			return true
+		}
+	}
+	return false
 }
 
 // characterize sets the layer, the error, the observers, the targets and the edges of a failure.
 func (n *network) characterize(f *finding.Failure) {
 	c, dial := f.Of, n.dialOf(f.Of)
-	f.Observers, f.Targets = inventory.Set{}, inventory.Set{}
+	f.Observers, f.Targets, f.Edges = inventory.Set{}, inventory.Set{}, nil
 	for _, o := range f.Occurrences {
 		for _, name := range o.Nodes {
 			f.Observers.Add(n.inventory.Node(name))

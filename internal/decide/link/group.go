@@ -15,8 +15,11 @@ import (
 // fromHistory reports whether a failure is a conclusion from the history of the cluster, which has weighed the lines of
 // all controllers already.
 func fromHistory(f *finding.Failure) bool {
-	return f.Of.Kind == finding.Rule && f.Of.Rule.Program != "any" || f.Of.Kind == finding.Rule &&
-		f.Layer == rules.TrustLayer
+	return isClusterRule(f.Of) || f.Of.Kind == finding.Rule && f.Layer == rules.TrustLayer
+}
+
+func isClusterRule(c *finding.Candidate) bool {
+	return c.Kind == finding.Rule && c.Rule.Program != "any"
 }
 
 // precedence orders failures by their fitness as a cause: a conclusive bug, then the earliest layer, a node's error
@@ -184,7 +187,8 @@ func (g *group) explains(effect *group) int {
 	if lead.Of.IsConclusiveBug() || fromHistory(lead) && (fromHistory(cause) || !cause.Own || !shared) {
 		return 0
 	}
-	if g.start.Sub(effect.start) > lag && !cause.OnDemand && !lead.Vague && !(shared && (lead.Own || isLoose(lead))) {
+	if g.start.Sub(effect.start) > lag && !cause.OnDemand && !lead.Vague &&
+		!(shared && (lead.Own || isLoose(lead) || lead.Layer == cause.Layer && lead.Class == cause.Class)) {
 		return 0
 	}
 	return g.dependence(effect, shared)

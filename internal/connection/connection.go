@@ -1,0 +1,139 @@
+// Package connection records when the control channels, links, API sessions and hosted services of a process went up
+// and down. Dial tracing, the inventory and the views of a network's state all read this record.
+// pack/shared/connection-state.yaml describes the captures that feed it.
+package connection
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+)
+
+// FromRouter is the kind of a control channel in the controller's log. Its peer is the ID of the router.
+const FromRouter diagnosis.LinkKind = "router"
+
+// MaxEvents limits the events of one process.
+const MaxEvents = 4000
+
+// State is what a line says about a connection.
+type State string
+
+// The states.
+const (
+	Up      State = "up"
+	Down    State = "down"
+	Failed  State = "failed"  // an attempt to connect failed
+	Removed State = "removed" // no longer configured, so neither up nor down
+)
+
+// A Key identifies what a process is connected to. Peer is empty if the line does not say.
+type Key struct {
+	Kind diagnosis.LinkKind
+	Peer string
+}
+
+// An Event is one line about a connection.
+type Event struct {
+	Key
+	Channel   string // the number by which a tunneler refers to an edge router
+	Instance  string // distinguishes parallel links to one peer; both ends use the same one
+	Iteration string
+	State     State
+	Time      time.Time // on the clock of its log
+	Source    string
+	Line      int
+
+	match *event.Match // set if the connection is down
+}
+
+// A Log is the record of one process. The zero value is ready to use.
+type Log struct {
+	events   []Event
+	run      int               // the index of the first event since the process last started
+	channels map[string]string // the edge routers of the current run, by channel number; "" if unnamed
+	retried  map[Key]bool      // a failed attempt has been recorded since the connection was last up
+}
+
+// Add records m if it is about a connection, and copies what it keeps. Of the attempts that fail in a row, only the
+// first is kept.
+func (l *Log) Add(m *event.Match) {
+	if m.Capture("connection-type") == "" {
+		return
+	}
+	if l.retried == nil {
+		l.channels, l.retried = map[string]string{}, map[Key]bool{}
+	}
+	get := func(name string) string { return strings.Clone(m.Capture(name)) }
+	e := Event{
+		Key: Key{diagnosis.LinkKind(get("connection-type")), get("remote")}, Channel: get("channel"),
+		Instance: get("instance"), Iteration: get("iteration"), State: State(get("state")),
+		Time: m.Time, Source: m.Source, Line: m.Line,
+	}
+	if e.Channel != "" && len(l.channels) < MaxEvents {
+		e.Peer = l.nameChannel(e.Channel, e.Peer)
+	}
+	if e.State == "" || e.State == Failed && l.retried[e.Key] {
+		return
+	}
+	if e.State == Up || len(l.retried) >= MaxEvents {
+		clear(l.retried) // the line may not name the connection in the way that a failure does
+	} else if e.State == Failed {
+		l.retried[e.Key] = true
+	}
+	if e.State == Down || e.State == Failed {
+		e.match = m.Clone()
+	}
+	if l.events = append(l.events, e); len(l.events) > MaxEvents {
+		l.compact()
+	}
+}
+
+// nameChannel returns the edge router of a channel. name is the one in the current line, if any. When it is first
+// learned, the earlier events of the channel get it too.
+func (l *Log) nameChannel(channel, name string) string {
+	if known, seen := l.channels[channel]; seen && known == "" && name != "" {
+		for i := l.run; i < len(l.events); i++ {
+			if l.events[i].Channel == channel {
+				l.events[i].Peer = name
+			}
+		}
+	}
+	l.channels[channel] = cmp.Or(name, l.channels[channel])
+	return l.channels[channel]
+}
+
+// compact keeps the latest half of the events. Of the older half it keeps the last event of up to half as many
+// connections, so that a stable connection is not forgotten because another one flaps.
+func (l *Log) compact() {
+	half, run := len(l.events)/2, l.run
+	l.run = max(0, run-half)
+	seen := map[Key]bool{}
+	var kept []Event
+	for i, e := range slices.Backward(l.events[:half]) {
+		if !seen[e.Key] && len(kept) < half/2 {
+			seen[e.Key], kept = true, append(kept, e)
+			if i < run {
+				l.run++
+			}
+		}
+	}
+	slices.Reverse(kept)
+	l.events = append(kept, l.events[half:]...)
+}
+
+// Restart records that the process started, which ends all its connections.
+func (l *Log) Restart() {
+	l.run = len(l.events)
+	clear(l.channels)
+	clear(l.retried)
+}
+
+// Events returns all events in the order of the log.
+func (l *Log) Events() []Event { return l.events }
+
+// Channels returns the names of a tunneler's edge routers by channel number. A name is empty if it was not logged.
+func (l *Log) Channels() map[string]string { return l.channels }
