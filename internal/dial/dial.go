@@ -175,8 +175,11 @@ func currentFailures(failures, successes []*observation) []*observation {
 	var current []*observation
 	var latest time.Time
 	for _, k := range failures {
-		t := k.firstTime()
-		if !t.IsZero() && t.Before(lastSuccess[k.clientKey]) {
+		t, client := k.firstTime(), k.clientKey
+		if isServiceWide(k.reason) {
+			client = ""
+		}
+		if !t.IsZero() && t.Before(lastSuccess[client]) {
 			continue
 		}
 		// Circuit events include every success, so a pause between them does not end an incident.
@@ -187,10 +190,6 @@ func currentFailures(failures, successes []*observation) []*observation {
 			latest = k.lastTime()
 		}
 		current = append(current, k)
-	}
-	if n := len(current); n > 0 && isServiceWide(current[n-1].reason) && !latest.IsZero() &&
-		slices.ContainsFunc(successes, func(k *observation) bool { return k.lastTime().Sub(latest) > event.Nearby }) {
-		return nil
 	}
 	return current
 }

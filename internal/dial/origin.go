@@ -235,6 +235,9 @@ func (n *Network) outageOf(d *Dial, name string, logs []*processLog) routerOutag
 			o.lost, o.retry = c.Lost, c.Retry
 		}
 	}
+	if o.lost != nil && o.disconnected != nil && o.disconnected.Time.Sub(o.lost.Time).Abs() > 24*time.Hour {
+		o.lost, o.retry = nil, nil // the router's clock is wrong, and would misdate the outage
+	}
 	if connected && d.Why != "router-gone" {
 		o.lost, o.retry, o.disconnected = nil, nil, nil
 	}

@@ -187,8 +187,7 @@ func (g *group) explains(effect *group) int {
 	if lead.Of.IsConclusiveBug() || fromHistory(lead) && (fromHistory(cause) || !cause.Own || !shared) {
 		return 0
 	}
-	if g.start.Sub(effect.start) > lag && !cause.OnDemand && !lead.Vague &&
-		!(shared && (lead.Own || isLoose(lead) || lead.Layer == cause.Layer && lead.Class == cause.Class)) {
+	if g.start.Sub(effect.start) > lag && !cause.OnDemand && !lead.Vague && !(shared && (lead.Own || isLoose(lead))) {
 		return 0
 	}
 	return g.dependence(effect, shared)

@@ -1,6 +1,8 @@
 package link
 
 import (
+	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -29,7 +31,7 @@ func linkIncidents(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candi
 	}
 	var brief *diagnosis.Interruptions
 	in := map[*finding.Candidate][]*group{} // the incidents that each candidate has a part in
-	for _, g := range groupFailures(failures) {
+	for _, g := range n.mergeByFault(groupFailures(failures)) {
 		if every(g.Members, func(f *finding.Failure) bool { return isPlanned(f.Of) }) {
 			continue
 		}
@@ -38,7 +40,6 @@ func linkIncidents(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candi
 			brief = brief.Merge(interruption(g))
 			continue
 		}
-		g.Fault = n.blame(g)
 		for _, f := range g.Members {
 			if mine := in[f.Of]; len(mine) == 0 || mine[len(mine)-1] != g {
 				in[f.Of] = append(in[f.Of], g)
@@ -62,6 +63,25 @@ func linkIncidents(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candi
 		}
 	}
 	return keep(all, func(c *finding.Candidate) bool { return len(in[c]) > 0 || !slices.Contains(problems, c) }), brief
+}
+
+// mergeByFault finds the fault of each group, and joins those that have the same one in the same place at the same time.
+func (n *network) mergeByFault(groups []*group) []*group {
+	var out []*group
+	for _, g := range groups {
+		g.Fault = n.blame(g)
+		i := slices.IndexFunc(out, func(o *group) bool {
+			return g.Fault != nil && o.Fault != nil && g.Fault.ID == o.Fault.ID && maps.Equal(g.Fault.Place, o.Fault.Place) &&
+				(g.Lead().Displaced || g.start.Sub(o.last) <= lag && o.start.Sub(g.last) <= lag)
+		})
+		if i < 0 {
+			out = append(out, g)
+			continue
+		}
+		out[i] = newGroup(slices.Concat(out[i].Members, g.Members)...)
+		out[i].Fault = cmp.Or(n.blame(out[i]), g.Fault)
+	}
+	return out
 }
 
 // isPlanned reports whether c is a transient event that disables a layer for more than a moment, as a slow upgrade

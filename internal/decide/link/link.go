@@ -10,6 +10,7 @@ import (
 	"zlog/internal/decide/finding"
 	"zlog/internal/decide/rank"
 	"zlog/internal/diagnosis"
+	"zlog/rules"
 )
 
 // maxUnknown limits the findings without a rule in one report.
@@ -65,7 +66,7 @@ func assignRoles(all []*finding.Candidate) {
 	roots := map[*finding.Candidate]bool{}
 	for _, c := range all {
 		if c.Kind == finding.Rule || c.Kind == finding.Check || c.IsConclusiveBug() || c.Incident != nil &&
-			c.Incident.Fault != nil {
+			(c.Incident.Fault != nil || c.Incident.Lead().Class == rules.Resource) {
 			roots[cmp.Or(c.Origin, c)] = true
 		}
 	}
