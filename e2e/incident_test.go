@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -174,5 +175,26 @@ func TestIncidents_StrictRedactionHidesNames(t *testing.T) {
 				t.Errorf("%s: %s is in %q", dir, name, out[max(0, i-100):min(len(out), max(i, 0)+100)])
 			}
 		}
+	}
+}
+
+// Routers log each other's IDs, and the ID of a service, where an operator expects names.
+func TestIncidents_NamesReplaceIDs(t *testing.T) {
+	id := regexp.MustCompile(`\b(?:\w*[a-z]\w*[A-Z]\w*){2}\b`)
+	for _, dir := range []string{"site-uplink-down", "router-machine-dead", "backend-stopped"} {
+		for _, d := range summary.Findings(diagnoseJSON(t, "", "testdata/networks/"+dir)) {
+			if found := id.FindString(d.Headline + " " + d.Impact.Statement); found != "" {
+				t.Errorf("%s: %s is in %q, %q", dir, found, d.Headline, d.Impact.Statement)
+			}
+		}
+	}
+}
+
+func TestIncidents_DialReportsTheSameCause(t *testing.T) {
+	const dir = "testdata/networks/partial-upgrade"
+	lead := summary.Findings(diagnoseJSON(t, "", dir))[0]
+	code, out, _ := runZlog(t, "", "dial", lead.Impact.Services[0], dir)
+	if code != 1 || !strings.Contains(out, "The cluster is read-only") || !strings.Contains(out, lead.ID) {
+		t.Errorf("exit status %d:\n%s", code, out)
 	}
 }

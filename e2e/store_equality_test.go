@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -103,4 +104,31 @@ func runJSONMap(t *testing.T, args ...string) map[string]any {
 		t.Fatalf("exit status %d, %v, stderr: %s", code, err, errs.String())
 	}
 	return r
+}
+
+func TestVictoriaLogs_FleetReportsNetworkIncidents(t *testing.T) {
+	base, run := victoriaLogsURL(t), strconv.FormatInt(time.Now().UnixNano(), 36)
+	const refused, timeout = "-111(connection refused)", "-110(connection timed out)"
+	want := map[string]string{
+		"east": "Controller ctrl.test refused all connections from a and b",
+		"west": "Tunneler a lost the network connection to ctrl.test and er1",
+	}
+	for cluster, logs := range map[string]map[string][]phase{
+		"east": {"a": {apiFails(180, 240, refused)}, "b": {apiFails(181, 240, refused)}},
+		"west": {"a": {apiFails(180, 240, timeout), routerFails(180, 240, "er1", "-110/connection timed out")}, "b": nil, "c": nil},
+	} {
+		files, _ := filepath.Glob(filepath.Join(writeTunnelers(t, logs), "*.log"))
+		for _, lines := range readShippedLines(t, files) {
+			ingestVictoriaLogs(t, base, lines, map[string]string{"run": run, "cluster": cluster}, false)
+		}
+	}
+	httpGet(t, base+"/internal/force_flush")
+	got := map[string]string{}
+	for _, row := range runJSONMap(t, "fleet", "-o", "json", "--fail-on", "never", "--from", "victorialogs+"+base,
+		"--since", "2020-01-01", "--until", "2027-01-01", "--query", fmt.Sprintf(`{run=%q}`, run))["clusters"].([]any) {
+		got[fmt.Sprint(row.(map[string]any)["cluster"])] = fmt.Sprint(row.(map[string]any)["says"])
+	}
+	if !maps.Equal(got, want) {
+		t.Errorf("got %q\nwant %q", got, want)
+	}
 }

@@ -5,6 +5,8 @@ import (
 	"maps"
 	"slices"
 	"time"
+
+	"zlog/internal/event"
 )
 
 // Clocks differ between hosts, and some logs have no dates. Two logs write their lines about one dial at nearly the
@@ -116,6 +118,9 @@ func (n *Network) alignClocks() {
 		for i, a := range logs[:min(len(logs), maxReferenceLogs)] {
 			for _, b := range logs[i+1:] {
 				as, bs := subjects[subject][a], subjects[subject][b]
+				if as[0].circuit == "" && as[0].loggedBy == bs[0].loggedBy { // two routers do not see the same dial
+					continue
+				}
 				if left -= len(as) * len(bs); left > 0 {
 					addOffsetVotes(votes, a, b, as, bs, weights[subject])
 				}
@@ -250,6 +255,9 @@ func useMajorityClock(group []*processLog) {
 func (n *Network) commonTime(l *processLog, t time.Time) time.Time {
 	return n.withInferredYear(l, t).Add(-l.clockOffset)
 }
+
+// timeOf returns the time of a line on the common clock.
+func (n *Network) timeOf(m *event.Match) time.Time { return n.commonTime(n.logOf(m), m.Time) }
 
 // firstTime returns the time of an observation on the common clock. It is zero if the log has no dates and could not be
 // aligned.

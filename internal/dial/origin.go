@@ -221,10 +221,10 @@ func (n *Network) outageOf(d *Dial, name string, logs []*processLog) routerOutag
 	o, connected := routerOutage{name: name, logged: len(logs) > 0}, false
 	for _, l := range n.orderedLogs {
 		c := l.connections.Outages(connection.FromRouter)[cmp.Or(n.names.routers.idOf[name], name)]
-		if n.downDuring(d, l, c) {
+		if !n.downDuring(d, l, c) {
+			connected = connected || c != nil
+		} else if o.disconnected == nil || n.timeOf(c.Lost).Before(n.timeOf(o.disconnected)) {
 			o.disconnected = c.Lost
-		} else if c != nil {
-			connected = true
 		}
 	}
 	if len(logs) > 0 {
@@ -297,8 +297,8 @@ func (n *Network) dropEarlierFailures(d *Dial) {
 	if len(d.originLines) == 0 {
 		return
 	}
-	at := func(m *event.Match) time.Time { return n.commonTime(n.logOf(m), m.Time) }
-	origin := at(slices.MinFunc(d.originLines, func(a, b *event.Match) int { return at(a).Compare(at(b)) }))
+	origin := n.timeOf(slices.MinFunc(d.originLines,
+		func(a, b *event.Match) int { return n.timeOf(a).Compare(n.timeOf(b)) }))
 	var worked time.Time
 	for _, k := range d.successes {
 		if k.lastTime().Before(origin) {

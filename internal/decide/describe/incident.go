@@ -17,6 +17,9 @@ import (
 // maxNamed is how many entities a sentence names before it counts the rest.
 const maxNamed = 4
 
+// namedKinds are the kinds that precede the names of entities, in the order in which they are listed.
+var namedKinds = []inventory.Kind{inventory.Controller, inventory.Router, inventory.Tunneler, inventory.Service}
+
 // listNames joins the names of some entities, counting those beyond maxNamed.
 func listNames(names []string) string {
 	if more := len(names) - (maxNamed - 1); more > 1 {
@@ -28,8 +31,7 @@ func listNames(names []string) string {
 // withKinds lists entities together with their kinds: "routers er1 and er2".
 func withKinds(s inventory.Set) string {
 	var parts []string
-	kinds := []inventory.Kind{inventory.Controller, inventory.Router, inventory.Tunneler, inventory.Service}
-	for _, kind := range kinds {
+	for _, kind := range namedKinds {
 		if names := s.OfKind(kind).Names(); len(names) > 0 {
 			parts = append(parts, textutil.Plural(len(names), string(kind), string(kind)+"s")+" "+listNames(names))
 		}
@@ -197,10 +199,9 @@ func fillComplete(template string, value rules.ValueFunc) string {
 
 // upperKind capitalizes a sentence that starts with a kind of entity. Names keep their case.
 func upperKind(s string) string {
-	for _, word := range []string{"controller", "router", "tunneler", "the"} {
-		if strings.HasPrefix(s, word+" ") || strings.HasPrefix(s, word+"s ") {
-			return strings.ToUpper(s[:1]) + s[1:]
-		}
+	if word, _, _ := strings.Cut(s, " "); word == "the" ||
+		slices.Contains(namedKinds, inventory.Kind(strings.TrimSuffix(word, "s"))) {
+		return strings.ToUpper(s[:1]) + s[1:]
 	}
 	return s
 }

@@ -66,7 +66,7 @@ func edgesOf(g *group) ([]finding.Edge, rules.Class) {
 			edges = append(edges, f.Edges...)
 		}
 	}
-	if edges = characteristic(edges, g); g.Lead().Class == rules.Trust {
+	if g.Lead().Class == rules.Trust {
 		return edges, rules.Trust
 	}
 	votes := map[errorKind]int{}
@@ -100,21 +100,6 @@ func (n *network) locate(edges []finding.Edge, class rules.Class) (fault *findin
 		fault.Others.Add(other)
 	}
 	return fault, outbound
-}
-
-// characteristic drops the edges of each class of error that neither began with an incident nor lasted for half of it.
-// Such errors are noise that happens to fall into its time.
-func characteristic(edges []finding.Edge, g *group) []finding.Edge {
-	first, last := map[rules.Class]time.Time{}, map[rules.Class]time.Time{}
-	for _, e := range edges {
-		if t, ok := first[e.Class]; !ok || e.Line.At.Before(t) {
-			first[e.Class] = e.Line.At
-		}
-		last[e.Class] = event.Later(last[e.Class], e.Line.LastAt)
-	}
-	return keep(edges, func(e finding.Edge) bool {
-		return first[e.Class].Sub(g.start) <= lag || last[e.Class].Sub(first[e.Class]) >= g.last.Sub(g.start)/2
-	})
 }
 
 // statedFault returns the fault that an error at the lead's layer states, such as a full disk, or nil. It is on the

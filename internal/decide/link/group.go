@@ -12,47 +12,6 @@ import (
 	"zlog/rules"
 )
 
-// fromHistory reports whether a failure is a conclusion from the history of the cluster, which has weighed the lines of
-// all controllers already.
-func fromHistory(f *finding.Failure) bool {
-	return isClusterRule(f.Of) || f.Of.Kind == finding.Rule && f.Layer == rules.TrustLayer
-}
-
-func isClusterRule(c *finding.Candidate) bool {
-	return c.Kind == finding.Rule && c.Rule.Program != "any"
-}
-
-// precedence orders failures by their fitness as a cause: a conclusive bug, then the earliest layer, a node's error
-// about itself, and the most specific finding. What the history concludes yields only to a resource error.
-func precedence(a, b *finding.Failure) int {
-	key := func(f *finding.Failure) []int {
-		c, depth := f.Of, 2*f.Layer.Depth()
-		switch {
-		case c.IsConclusiveBug():
-			depth = -1
-		case fromHistory(f) && c.Origin == nil && f.Class != rules.Resource:
-			depth = min(depth, 1)
-		// it may be a passing disruption
-		case f.Vague && c.Origin != nil, c.Unconfirmed && !f.Own && f.Class.Layer() == "":
-			depth = 2 * rules.DialLayer.Depth()
-		}
-		severity := c.Severity.Rank() * btoi(f.Layer.Depth() <= rules.RaftLayer.Depth() || c.Unconfirmed)
-		return []int{
-			depth, btoi(c.Unconfirmed && c.Symptom), btoi(c.Origin != nil), btoi(f.Vague), btoi(!f.Own), -severity,
-			btoi(!givesReasonForRejection(f)),
-			btoi(c.Kind != finding.Rule), btoi(f.OnDemand && c.Kind == finding.Rule),
-			btoi(len(f.Targets) == 0 || f.Class == ""),
-		}
-	}
-	return cmp.Or(slices.Compare(key(a), key(b)), event.ByTime(a.Lines[0], b.Lines[0]), cmp.Compare(a.Of.ID, b.Of.ID))
-}
-
-// givesReasonForRejection reports whether a controller says why it rejects the requests that a client fails to make.
-func givesReasonForRejection(f *finding.Failure) bool {
-	return f.Layer == rules.APILayer && f.Of.Kind == finding.Signature && len(f.Of.Explains) > 0 &&
-		len(f.Observers.OfKind(inventory.Controller)) == len(f.Observers)
-}
-
 // A group is an incident while it is being assembled.
 type group struct {
 	finding.Incident
@@ -77,8 +36,7 @@ func newGroup(members ...*finding.Failure) *group {
 	}
 	lead = originOf(lead, members)
 	g.Members = slices.Insert(slices.DeleteFunc(members, func(f *finding.Failure) bool { return f == lead }), 0, lead)
-	g.start = earliest(dated,
-		func(f *finding.Failure) bool { return onset.Sub(f.Start) <= lag && !mayStartEarly(f, lead) })
+	g.start = earliest(dated, func(f *finding.Failure) bool { return onset.Sub(f.Start) <= lag })
 	for _, f := range dated {
 		g.last = event.Later(g.last, f.Last)
 	}
@@ -89,27 +47,6 @@ func newGroup(members ...*finding.Failure) *group {
 	}
 	g.reach = g.core.WithProviders()
 	return g
-}
-
-// saysWhy reports whether f gives the reason for a symptom of the same node, although it is at a later layer or at
-// none.
-func saysWhy(f, symptom *finding.Failure) bool {
-	c := f.Of
-	return isSymptomOf(c, symptom.Of) && !f.OnDemand && f.Observers.Meets(symptom.Observers) &&
-		f.Start.Sub(symptom.Start) <= event.Nearby && (symptom.Class == "" || c.Scope.Rules.LayerOf(c.Signature) == "")
-}
-
-// originOf follows the relations that explain a failure to the first of their causes among some failures. A resource
-// error is a cause whatever else was concluded.
-func originOf(f *finding.Failure, among []*finding.Failure) *finding.Failure {
-	for range among {
-		i := slices.IndexFunc(among, func(c *finding.Failure) bool { return c.Of == f.Of.Origin })
-		if i < 0 || f.Class == rules.Resource && among[i].Class != rules.Resource {
-			break
-		}
-		f = among[i]
-	}
-	return f
 }
 
 // datedMembers returns the failures whose times can be trusted, or all of them if there are none.
@@ -126,15 +63,6 @@ func earliest(all []*finding.Failure, counts func(*finding.Failure) bool) time.T
 	return slices.MinFunc(all, func(a, b *finding.Failure) int {
 		return cmp.Or(btoi(!counts(a))-btoi(!counts(b)), a.Start.Compare(b.Start))
 	}).Start
-}
-
-// isLoose reports whether the start of a failure may be that of an earlier, harmless one that it has absorbed.
-func isLoose(f *finding.Failure) bool {
-	return f.Layer != rules.BackendLayer && (f.Of.Pattern != "" || f.Of.Kind == finding.Rule && !fromHistory(f))
-}
-
-func mayStartEarly(f, lead *finding.Failure) bool {
-	return isLoose(f) && !lead.OnDemand && !lead.Displaced && lead.Start.Sub(f.Start) > lag
 }
 
 // involvedObservers returns the observers that a failure is about. Controllers witness everything, and any node passes
@@ -159,13 +87,6 @@ const (
 	byOrigin = 6 // a relation links their candidates
 )
 
-// cameAndWent reports whether a failure that names no target began more than a day into g, and ended while g went on.
-func (g *group) cameAndWent(effect *group) bool {
-	lead := effect.Lead()
-	return !lead.Vague && len(lead.Targets) == 0 && effect.start.Sub(g.start) > 24*time.Hour &&
-		g.last.Sub(effect.end()) > lag
-}
-
 // explains returns how strongly g explains a group with a less fundamental lead, or 0 if it does not.
 func (g *group) explains(effect *group) int {
 	cause, lead := g.Lead(), effect.Lead()
@@ -187,7 +108,8 @@ func (g *group) explains(effect *group) int {
 	if lead.Of.IsConclusiveBug() || fromHistory(lead) && (fromHistory(cause) || !cause.Own || !shared) {
 		return 0
 	}
-	if g.start.Sub(effect.start) > lag && !cause.OnDemand && !lead.Vague && !(shared && (lead.Own || isLoose(lead))) {
+	// An effect never precedes its cause, unless the cause shows only on demand or the effect was noticed first.
+	if g.start.Sub(effect.start) > lag && !cause.OnDemand && !lead.Vague && !(shared && lead.Own) {
 		return 0
 	}
 	return g.dependence(effect, shared)
@@ -214,12 +136,18 @@ func (g *group) dependence(effect *group, shared bool) int {
 	return cmp.Or(byEntity*btoi(shared)+byOnset*btoi(onset), byFit*btoi(g.fits(lead)))
 }
 
+// cameAndWent reports whether a failure that names no target began more than a day into g, and ended while g went on.
+func (g *group) cameAndWent(effect *group) bool {
+	lead := effect.Lead()
+	return !lead.Vague && len(lead.Targets) == 0 && effect.start.Sub(g.start) > 24*time.Hour &&
+		g.last.Sub(effect.end()) > lag
+}
+
 // end returns when the last failure of g ended, or a time after all logs if one has not.
 func (g *group) end() time.Time {
 	end := g.last
 	for _, f := range g.Members {
-		if o := f.Occurrences[len(f.Occurrences)-1]; o.Status == diagnosis.Ongoing ||
-			o.Status == diagnosis.UnknownStatus && f.Of.Severity == diagnosis.Critical {
+		if o := f.Occurrences[len(f.Occurrences)-1]; o.Status == diagnosis.Ongoing {
 			return end.AddDate(100, 0, 0)
 		} else if !f.Displaced {
 			end = event.Later(end, o.End())
@@ -263,24 +191,18 @@ func isIndependent(earlier, later rules.Layer) bool {
 // fits reports whether g is of a kind that produces a failure which names no cause, although no entity connects them.
 func (g *group) fits(effect *finding.Failure) bool {
 	cause := g.Lead()
-	fundamental := cause.Layer.Depth() <= rules.RaftLayer.Depth()
 	switch effect.Layer {
-	case rules.DialLayer:
-		// The hosts of a service that has its own failure would have been among the entities.
-		return (effect.OnDemand || effect.Vague) && len(cause.Targets.OfKind(inventory.Backend,
-			inventory.IdentityProvider)) == 0 || effect.Vague && len(effect.Targets) == 0
-	case rules.BindLayer:
-		return effect.OnDemand && fundamental
+	case rules.DialLayer: // a server outside the network fails only its own service, which would have been shared
+		return (effect.OnDemand || effect.Vague) &&
+			len(cause.Targets.OfKind(inventory.Backend, inventory.IdentityProvider)) == 0
 	case rules.TrustLayer: // one more node rejects a certificate, and does not say whose
 		return cause.Layer == rules.TrustLayer && !effect.Own && len(effect.Targets) == 0
-	case rules.ControlLayer, rules.APILayer, rules.EdgeLayer:
-		if fundamental && (effect.OnDemand || effect.Class == "" && effect.Layer != rules.ControlLayer) &&
-			len(g.core.OfKind(inventory.Controller)) > 0 {
-			return true
-		}
+	case rules.ControlLayer, rules.APILayer, rules.EdgeLayer, rules.BindLayer: // these need a working controller
+		unexplained := effect.Class == "" && (effect.Layer == rules.APILayer || effect.Layer == rules.EdgeLayer)
+		return (effect.OnDemand || unexplained) && cause.Layer.Depth() <= rules.RaftLayer.Depth() &&
+			len(g.core.OfKind(inventory.Controller)) > 0
 	}
-	return effect.Layer == cause.Layer && effect.Layer.Depth() < rules.BindLayer.Depth() &&
-		effect.OnDemand != cause.OnDemand && (effect.Of.Kind == finding.Rule || cause.Of.Kind == finding.Rule)
+	return false
 }
 
 // groupFailures returns the incidents that some failures form. Periods with no failure in common are grouped one by
