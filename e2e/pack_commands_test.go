@@ -34,11 +34,27 @@ func loadVerbTable(t *testing.T) *verbTable {
 		t.Fatal(err)
 	}
 	v := &verbTable{}
-	if err := yaml.Unmarshal(data, v); err != nil {
+	if err := yaml.Unmarshal(append(data, moreVerbs...), v); err != nil {
 		t.Fatal(err)
+	}
+	for i := range v.Verbs {
+		if strings.HasPrefix(v.Verbs[i].Verb, "ziti agent ") { // AddAgentOptions in ziti/cmd/agentcli/agent.go
+			v.Verbs[i].Flags = append(v.Verbs[i].Flags, "--app-type")
+		}
 	}
 	return v
 }
+
+// moreVerbs continues the table's list of verbs.
+const moreVerbs = `
+  - {verb: "ziti agent list"}
+  - {verb: "ziti edge create edge-router-policy", min: 1, max: 1, flags: [--identity-roles, --edge-router-roles]}
+  - {verb: "ziti edge create service-edge-router-policy", min: 1, max: 1, flags: [--service-roles, --edge-router-roles]}
+  - {verb: "ziti edge delete identity", min: 1, max: -1}
+  - {verb: "ziti edge list identity edge-routers", min: 1, max: 2}
+  - {verb: "ziti edge list service edge-routers", min: 1, max: 2}
+  - {verb: "ziti edge update authenticator updb", flags: [--identity]}
+`
 
 var (
 	// a placeholder or quoted string counts as one argument

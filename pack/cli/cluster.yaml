@@ -64,13 +64,13 @@ signatures:
           do not run this if the configuration has a `cluster` or `raft` section. Keep the final `chown`, or the
           service cannot open its files.
       - do: If this is the first member of a new cluster, initialize it while it is running.
-        command: ziti agent cluster init {.username|the username} {.password} 'Default Admin'
+        command: ziti agent cluster init {.username|the username} {.password} 'Default Admin' --app-type controller
         run-on: the controller's host
         warning: >-
           do not run this on a controller that should join an existing cluster. It would bootstrap a second cluster.
         versions: '>=1.4'
       - do: If this controller should join an existing cluster, add it using a current member's address.
-        command: ziti agent cluster add tls:{.host}:{.port}
+        command: ziti agent cluster add tls:{.host}:{.port} --app-type controller
         run-on: the new controller, as root
 
   - id: cli-admin-exists
@@ -98,8 +98,7 @@ signatures:
         warning: >-
           do not do this in a cluster, because the controllers' databases would diverge. Do not delete the database to
           start over: it holds all identities, services and policies.
-      - do: Reset the original administrator's password, then delete the `debug-admin` identity.
-        command: ziti edge update authenticator updb --identity {.name|the identity name}
+      - recipe: recipe-remove-debug-admin
 
   - id: cli-admin-name-or-password-too-short
     title: Admin username or password is too short
@@ -126,7 +125,7 @@ signatures:
           do not run this if the configuration has a `cluster` or `raft` section. Keep the final `chown`, or the
           service cannot open its files.
       - do: If this is the first member of a new cluster, initialize it with longer values while it is running.
-        command: ziti agent cluster init {.username|the username} {.password} 'Default Admin'
+        command: ziti agent cluster init {.username|the username} {.password} 'Default Admin' --app-type controller
         run-on: the controller's host
         warning: do not run this on any other member. It would bootstrap a second cluster.
         versions: '>=1.4'
@@ -148,7 +147,7 @@ signatures:
         check: '`ziti agent cluster list` shows only this controller.'
     steps:
       - do: Check whether the controller is already a member.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: the controller's host
       - do: If it was initialized by mistake, confirm that it does not hold your identities and services.
         command: ziti edge list identities

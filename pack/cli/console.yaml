@@ -57,13 +57,18 @@ signatures:
       - do: If the files are missing, install the console.
         command: sudo apt install openziti-console
         run-on: the controller's host
-      - do: If there is no binding, add it and restart the controller.
+      - do: If there is no binding, add it.
         command: sudo cp -pn /var/lib/ziti-controller/config.yml /var/lib/ziti-controller/config.yml.old && sudo ziti ops console configure /var/lib/ziti-controller/config.yml --all --location /opt/openziti/share/console && sudo chown --reference=/var/lib/ziti-controller/config.yml.old /var/lib/ziti-controller/config.yml
+        run-on: the controller's host
+        versions: '>=2.1'
+      - do: Restart the controller to serve the console.
+        command: sudo systemctl restart ziti-controller
         run-on: the controller's host
         warning: >-
           authentication and new connections through this controller pause during the restart, so restart cluster
           members one at a time. Keep the final `chown`, or the service cannot read its configuration.
         versions: '>=2.1'
+        impact: stop
 
   - id: console-login-failed
     title: Admin console login failed
@@ -262,9 +267,13 @@ signatures:
       login.
     steps:
       - do: Enroll in MFA from a desktop or mobile client that has this identity.
-      - do: If no client is available, ask another administrator to temporarily assign an auth policy without MFA.
+      - do: If no client is available, ask another administrator to note the identity's auth policy.
+        command: ziti edge list identities 'name="{.name|the identity name}"'
+      - do: Ask that administrator to temporarily assign an auth policy without MFA.
         command: ziti edge update identity {.name|the identity name} -P {.policy}
-        warning: the password alone then grants console access. Restore the original policy after enrollment.
+        warning: the password alone then grants console access.
+      - do: Restore the original policy after enrolling in MFA.
+        command: ziti edge update identity {.name|the identity name} -P {.original-policy|the original auth policy}
 
   - id: console-provider-login-not-started
     title: Admin console cannot initialize OAuth login

@@ -199,8 +199,8 @@ signatures:
         run-on: the sole controller's host, as the service user
         warning: >-
           do not do this in a cluster, because the controllers' databases would diverge. New connections fail while
-          the controller is stopped. Afterward, reset the original administrator's password and delete the
-          `debug-admin` identity.
+          the controller is stopped.
+      - recipe: recipe-remove-debug-admin
     see-also: Use `zlog explain` on the reason that the controller logged.
 
   - id: cli-login-without-password

@@ -285,7 +285,7 @@ signatures:
         command: sudo journalctl -u ziti-controller --since '10 minutes ago'
         run-on: the controller's host
       - do: If the controller is clustered, check that there is a leader.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: the controller's host
     see-also: The change may still have been applied, so check before you retry it.
 

@@ -28,7 +28,7 @@ signatures:
     steps:
       - do: Identify the request and the reason from `uri` and `error`.
       - do: Finish upgrading all controllers to the same version.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: the controller's host
         if: {text: [readonly state, different versions detected]}
       - do: If the error involves the database or disk space, check the disk.
@@ -266,7 +266,7 @@ signatures:
         check: read the `error` field.
     steps:
       - do: Resolve the reported error. In a cluster, start by checking for a leader.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: the controller's host
       - do: Check whether the attempts are ongoing and malicious. Continue with the next two steps only if they are.
       - do: Authenticate to the management API and copy `token` from the response.

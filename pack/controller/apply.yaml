@@ -21,10 +21,17 @@ signatures:
       - cause: The database is unreadable.
         check: read the `error` field.
     steps:
-      - do: Enroll the router, which has never been enrolled. No other action is needed.
-        command: ziti router enroll {.config|the configuration file} --jwt {.file|the name of the token file}
+      - do: Enroll the router, which has never been enrolled.
+        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
-        warning: enrollment overwrites the router's existing certificates.
+        warning: >-
+          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
+          Linux package), or the certificate may be saved in the wrong place and the token spent.
+        if: {text: [router without fingerprints]}
+      - do: Restore ownership of the files to the service account and restart the router.
+        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
         if: {text: [router without fingerprints]}
       - do: Restart the controller to make the router reconnect.
         command: sudo systemctl restart ziti-controller
@@ -55,7 +62,7 @@ signatures:
         check: compare versions with `ziti agent cluster list`.
     steps:
       - do: Compare the controllers' versions. On a standalone controller, run `ziti version`.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: any member, as root
       - do: Upgrade all controllers to the newer version.
         warning: do not restore an older backup. The entry is intact, and you would lose later changes.
@@ -302,7 +309,7 @@ signatures:
         check: all members run the same version.
     steps:
       - do: Compare the controllers' versions.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: any member, as root
       - do: Upgrade every controller to the newest version in the cluster.
         warning: upgrade one at a time to preserve quorum. The cluster is read-only until all versions match.

@@ -209,13 +209,24 @@ signatures:
         warning: >-
           do not use `ziti edge update authenticator cert ID --re-enroll`. It immediately deletes the authenticator
           and prints a bare token instead of the JWT that the device needs.
+      - do: If you cannot access the device, check which secondary factors its auth policy requires.
+        command: ziti edge list auth-policies 'id="{authPolicyId}"' -j
       - do: >-
-          If you cannot access the device, allow expired certificates for a few hours so that ziti-edge-tunnel or the
-          desktop or mobile client can renew automatically.
-        command: ziti edge create auth-policy expired-for-now --primary-cert-allowed --primary-cert-expired-allowed && ziti edge update identity {identityId} -P expired-for-now
+          Create a temporary policy that allows expired certificates. Add `--secondary-req-totp` and
+          `--secondary-req-ext-jwt-signer ID` if the original policy requires them.
+        command: ziti edge create auth-policy expired-{identityId} --primary-cert-allowed --primary-cert-expired-allowed
+      - do: >-
+          Assign the temporary policy, so that ziti-edge-tunnel or the desktop or mobile client can renew
+          automatically.
+        command: ziti edge update identity {identityId} -P expired-{identityId}
         warning: >-
-          anyone with a copy of the expired certificate can also authenticate, without the MFA that the original
-          policy required. Record that policy and restore it as soon as the device renews.
+          anyone with a copy of the expired certificate and its key can authenticate until you restore the original
+          policy. Policies do not expire.
+      - do: Restore the original policy as soon as the device has renewed its certificate.
+        command: ziti edge update identity {identityId} -P {authPolicyId}
+      - do: Delete the temporary policy.
+        command: ziti edge delete auth-policy expired-{identityId}
+        warning: restore the original policy first, so that the identity is not left without one.
     see-also: >-
       An expired CA produces different messages, from the earlier trust check. ziti-edge-tunnel and the desktop and
       mobile clients renew automatically while they can still authenticate.
@@ -334,7 +345,7 @@ signatures:
         check: read `error` and look for other write failures at the same time.
     steps:
       - do: If the message is frequent, check the cluster's leader and the controller's load.
-        command: ziti agent cluster list; uptime
+        command: ziti agent cluster list --app-type controller; uptime
         run-on: the controller's host
 
   - id: login-device-details-not-saved

@@ -90,7 +90,7 @@ signatures:
         check: read the `error` field.
     steps:
       - do: Check that the cluster has a leader and that all members are connected.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: the controller's host
       - do: Restart the peer identified in the message so that it republishes its certificate.
         command: systemctl restart ziti-controller
@@ -230,7 +230,7 @@ signatures:
         confirmed-by: [queue full]
     steps:
       - do: Check for a cluster leader, and restore one first if there is none.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: the controller's host
       - do: Revoke the logged token manually. The client already has its replacement.
         command: ziti edge create revocation jti {tokenId}

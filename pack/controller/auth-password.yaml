@@ -112,21 +112,25 @@ signatures:
         warning: >-
           the limit applies to every identity with this policy. Do not set it to 0, which disables lockout protection.
         versions: <2.0
+      - do: Restore the previous limit after the upgrade.
+        command: ziti edge update auth-policy {.name|the name of the auth policy} --primary-updb-max-attempts {.previous-limit|the previous limit}
+        versions: <2.0
       - do: >-
           If the only administrator is locked out, stop the controller, back up its database file and add a debug
           administrator.
         command: ziti ops db add-debug-admin {.dbfile|the database file} {.username|the username} {.password}
         run-on: the sole controller's host, as the service user
-        warning: >-
-          do not do this in a cluster, because the controllers' databases would diverge. Afterward, start the
-          controller, unlock the original administrator and delete the `debug-admin` identity.
+        warning: do not do this in a cluster, because the controllers' databases would diverge.
       - do: >-
           If a cluster's only administrator is locked out, add the debug administrator to a new snapshot and restore
           it with `recipe-restore-cluster`.
-        command: ziti agent controller snapshot-db {.copy|the backup file} && ziti ops db add-debug-admin {.copy|the backup file} {.username|the username} {.password}
+        command: ziti agent controller snapshot-db {.copy|the backup file} --app-type controller && ziti ops db add-debug-admin {.copy|the backup file} {.username|the username} {.password}
         run-on: the leader's host, as the service user
         warning: >-
           this procedure is untested. It restarts all controllers and discards any changes made after the snapshot.
+      - do: If you added a debug administrator, use it to unlock the original one, then delete it.
+        command: ziti edge delete identity debug-admin
+        warning: confirm first that the original administrator can log in, or you will be locked out again.
     see-also: >-
       Later attempts log `identity is disabled`, even with a certificate. If the `admin` policy has a limit (`default`
       has none), anyone who can reach the API can lock it out. The 1.x counter bug is openziti/ziti#3333, fixed in

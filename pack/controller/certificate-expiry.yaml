@@ -136,22 +136,26 @@ diagnoses:
       {node} cannot connect to the controller at {refusal.address}, whose certificate expired at {refusal.until}.
     cause: Established connections stay up, which can make the cluster look healthy until a controller restarts.
     remedy:
-      - do: Check the certificate's dates.
-        command: sudo openssl x509 -noout -subject -dates -in "${CERT:?the identity.server_cert path}"
+      - do: >-
+          Check the dates of the server certificate and of the client certificate, which the controller presents when
+          it dials a peer.
+        command: ': "${CERT:?the identity.server_cert path}" "${CLIENT_CERT:?the identity.cert path}" && sudo openssl x509 -noout -dates -in "$CERT" && sudo openssl x509 -noout -dates -in "$CLIENT_CERT"'
         run-on: '{refusal.address.name,refusal.address|the rejected controller}'
-      - do: 'If that certificate has expired, reissue it:'
-        warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificate.
+      - do: 'If the package, image or chart issued them, renew both:'
+      - recipe: recipe-renew-certificates
+        with: {node: '{refusal.address.name,refusal.address|the rejected controller}'}
+      - do: 'If you issued them yourself, reissue both:'
+        warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificates.
       - recipe: recipe-controller-certificate
         with: {node: '{refusal.address.name,refusal.address|the rejected controller}', id: '{refusal.address.id}'}
-      - do: If the file was already renewed, restart the controller to load it.
+      - do: If the files were already renewed, restart the controller to load them.
         command: sudo systemctl restart ziti-controller
         run-on: '{refusal.address.name,refusal.address|the rejected controller}'
-        warning: >-
-          the controller will not start with an expired certificate, and its routers and clients must fail over.
+        warning: its routers and clients must fail over until it is back.
         impact: stop
         member: '{refusal.address.name,refusal.address}'
       - do: Check whether the other controllers' certificates expire soon.
-        command: sudo openssl x509 -noout -subject -dates -in "${CERT:?the identity.server_cert path}"
+        command: ': "${CERT:?the identity.server_cert path}" "${CLIENT_CERT:?the identity.cert path}" && sudo openssl x509 -noout -dates -in "$CERT" && sudo openssl x509 -noout -dates -in "$CLIENT_CERT"'
         run-on: every other controller
     prevention: >-
       Monitor certificate expiration dates and renew early, because established connections hide an expired

@@ -244,7 +244,8 @@ signatures:
       The `error` field gives the reason and `operation` identifies the request, such as `create.circuit` for a dial.
       A `tunnel.` prefix means the router's own tunneler. A `terminatorId` with no `operation` means a client's bind.
     steps:
-      - do: Resolve the problem reported in the `error` field.
+      - do: Look up the message in the `error` field.
+        command: zlog explain {error|the text of the error field}
     see-also: >-
       This is the controller's only error for a dial that fails before path selection. The `token` field is the
       client's session token, a full JWT in 2.0 and later, so keep it secret. In 1.6 and earlier, it matches the token

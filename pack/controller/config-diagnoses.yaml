@@ -229,7 +229,7 @@ diagnoses:
         with: {do: "If you want the new address, re-add the controller with it. The certificate's SANs must include that address. The controller keeps its data.", address: '{change.new}'}
       - recipe: recipe-agent
     confirm:
-      - command: ziti agent cluster list
+      - command: ziti agent cluster list --app-type controller
         expect: the old address in the ADDRESS column
     alternatives:
       - cause: Two controllers share an ID.

@@ -218,7 +218,7 @@ diagnoses:
         command: zlog rules show recipe-restore-alone
         warning: all changes since the backup will be lost.
       - do: If this is a standalone controller, replace its `db:` file with the latest backup.
-        command: ': "${DB:?the db path}" "${COPY:?the latest good backup}" && sudo systemctl stop ziti-controller && sudo mv -n "$DB" "$DB.damaged" && sudo cp -an "$COPY" "$DB" && sudo systemctl start ziti-controller'
+        command: ': "${DB:?the db path}" "${COPY:?the latest good backup}" && sudo test -s "$COPY" -a ! -e "$DB.damaged" && sudo systemctl stop ziti-controller && sudo mv -n "$DB" "$DB.damaged" && sudo cp -n "$COPY" "$DB" && sudo chown --reference="$DB.damaged" "$DB" && sudo systemctl start ziti-controller'
         run-on: '{node}'
         warning: all changes since the backup will be lost.
         impact: stop

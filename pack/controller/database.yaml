@@ -148,7 +148,9 @@ signatures:
         run-on: the controller's host
         warning: do not delete the copies yet. You need one of them to roll back.
         impact: stop
-      - do: Reinstall the newer version and start it. This preserves all data and completes the fix.
+      - do: Reinstall the newer version. This preserves all data.
+        run-on: the controller's host
+      - do: Start the controller, which completes the fix.
         command: sudo systemctl start ziti-controller
         run-on: the controller's host
       - do: If you must downgrade permanently instead, back up the database directory.
@@ -168,7 +170,7 @@ signatures:
         warning: >-
           all changes since the upgrade will be lost. Never replace only `ctrl-ha.db`, which makes the members
           silently diverge.
-      - recipe: recipe-restore-cluster
+      - recipe: recipe-restore-alone
       - do: Delete the copies created by the failed startups once the controller is running.
         warning: do not delete any earlier copies. You need them to roll back.
     see-also: >-

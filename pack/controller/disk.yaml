@@ -89,14 +89,27 @@ diagnoses:
       - do: Find the full file system and what is filling it.
         command: df -h
         run-on: '{node}'
-      - do: Free up space, then restart the controller.
-        command: sudo systemctl restart ziti-controller
+      - do: Free up space.
         run-on: '{node}'
         warning: >-
           do not delete files in the data directory. The DATABASE-DATE-TIME copies next to the database are your only
           rollback, so keep at least the newest intact one.
+      - do: >-
+          Keep the controller running, and wait for the leader to resend its snapshot. `restored snapshot` confirms
+          success.
+        command: journalctl -u ziti-controller -f -o cat | grep 'restored snapshot'
+        run-on: '{node}'
+        warning: >-
+          do not restart the controller. It would use the old database and permanently miss the changes in the
+          snapshot. If it has already restarted, reset it and rejoin it.
+        if: {text: [failed to restore snapshot, failed to copy existing db, failed to copy snapshot db, unable to create gz reader, failed to move ziti db]}
+      - do: Restart the controller.
+        command: sudo systemctl restart ziti-controller
+        run-on: '{node}'
+        warning: its routers and clients must fail over until it is back.
         impact: stop
         member: '{node}'
+        if: {not-text: [failed to restore snapshot, failed to copy existing db, failed to copy snapshot db, unable to create gz reader, failed to move ziti db]}
       - do: >-
           If the full disk also caused `applying log resulted in error` and other members applied that change, reset
           this member and rejoin it.
@@ -115,7 +128,10 @@ diagnoses:
     suppresses: [failover, controller-panic, restart-loop, snapshot-install-loop, join-unreachable]
     evidence: [raft-commit-logs-failed, raft-take-snapshot-failed, disk-full, raft-install-snapshot-failed, index-wait-timeout]
     when:
-      - {confidence: certain, steps: [{see: disk-full, at: node, as: full}]}
+      - confidence: certain
+        steps:
+          - {see: disk-full, at: node, as: full}
+          - {maybe: [snapshot-swap-failed, raft-restore-snapshot-failed], at: node} # the steps depend on this evidence
 
   - id: storage-unwritable
     title: Controller's data directory is not writable
@@ -134,14 +150,26 @@ diagnoses:
         command: sudo dmesg | grep -iE 'remount|i/o error'
         run-on: '{node}'
         warning: do not remount it read-write until the copy is complete. A failing disk could lose more data.
-      - do: >-
-          If another user owns the files, typically after a command run as root, restore their ownership and restart
-          the controller.
-        command: sudo chown -R --reference="${DATADIR:?the cluster.dataDir path}" "$DATADIR" && sudo systemctl restart ziti-controller
+      - do: If another user owns the files, typically after a command run as root, restore their ownership.
+        command: sudo chown -R --reference="${DATADIR:?the cluster.dataDir path}" "$DATADIR"
         run-on: '{node}'
         warning: confirm first that the service user owns the directory itself, because every file gets that owner.
+      - do: >-
+          Keep the controller running, and wait for the leader to resend its snapshot. `restored snapshot` confirms
+          success.
+        command: journalctl -u ziti-controller -f -o cat | grep 'restored snapshot'
+        run-on: '{node}'
+        warning: >-
+          do not restart the controller. It would use the old database and permanently miss the changes in the
+          snapshot. If it has already restarted, reset it and rejoin it.
+        if: {text: [failed to restore snapshot, failed to copy existing db, failed to copy snapshot db, unable to create gz reader, failed to move ziti db]}
+      - do: Restart the controller.
+        command: sudo systemctl restart ziti-controller
+        run-on: '{node}'
+        warning: its routers and clients must fail over until it is back.
         impact: stop
         member: '{node}'
+        if: {not-text: [failed to restore snapshot, failed to copy existing db, failed to copy snapshot db, unable to create gz reader, failed to move ziti db]}
     confirm:
       - command: findmnt -T "${DATADIR:?the cluster.dataDir path}"
         expect: '`ro` in the mount options'
@@ -154,5 +182,5 @@ diagnoses:
     resolved-by:
       - {see: fact:came-up, at: node}
     when:
-      - {confidence: certain, steps: [{see: disk-io-error, at: node}]}
-      - {confidence: certain, steps: [{see: storage-denied, at: node}]}
+      - {confidence: certain, steps: [{see: disk-io-error, at: node}, {maybe: [snapshot-swap-failed, raft-restore-snapshot-failed], at: node}]}
+      - {confidence: certain, steps: [{see: storage-denied, at: node}, {maybe: [snapshot-swap-failed, raft-restore-snapshot-failed], at: node}]}

@@ -312,7 +312,7 @@ diagnoses:
         command: zlog rules show recipe-controller-certificate; zlog rules show recipe-fresh-data
         warning: do not start it with its old certificate, or it will displace the first controller again.
     confirm:
-      - command: ziti agent cluster list
+      - command: ziti agent cluster list --app-type controller
         expect: the ID listed once, with only one of the two addresses
     alternatives:
       - cause: A member moved to a new address.
@@ -345,7 +345,7 @@ diagnoses:
       - recipe: recipe-controller-certificate
         with: {node: one of the two controllers}
     confirm:
-      - command: ziti agent cluster list
+      - command: ziti agent cluster list --app-type controller
         expect: two members, or one member that has the other's ID
     alternatives:
       - cause: API clients are creating entities with duplicate names.
@@ -382,7 +382,7 @@ diagnoses:
         run-on: the new controller's host
         warning: its existing database is not copied into the cluster, so back it up first.
       - do: If the member is listed with the wrong address, remove it by ID.
-        command: ziti agent cluster remove {member.id|the listed ID}
+        command: ziti agent cluster remove {member.id|the listed ID} --app-type controller
         run-on: '{leader}, as root'
         warning: >-
           a wrong ID removes a healthy member. Removal requires a leader, so if there is none, point the stored
@@ -393,7 +393,7 @@ diagnoses:
       - recipe: recipe-add-member
         with: {do: Add the controller again with the correct address., address: "{right-address|the controller's address, such as tls:host:6262}"}
     confirm:
-      - command: ziti agent cluster list
+      - command: ziti agent cluster list --app-type controller
         expect: the member listed with CONNECTED false
     alternatives:
       - cause: The member is only temporarily down.

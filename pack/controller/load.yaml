@@ -80,13 +80,13 @@ signatures:
         command: uptime; vmstat 1 5; df -h
         run-on: the controller's host
       - do: If only writes (POST, PUT, PATCH or DELETE) fail, check that the cluster has a leader.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: the controller's host
       - do: If only authentication fails, test the identity provider's JWKS endpoint.
         command: curl -v {.jwksendpoint|the JWKS endpoint}
         run-on: the controller's host
       - do: Capture a stack dump for a bug report.
-        command: ziti agent stack > /var/tmp/stack.txt
+        command: ziti agent stack --app-type controller > /var/tmp/stack.txt
         run-on: the controller's host
       - do: Stop scripts that request very large lists, or add CPUs to the host.
     see-also: The client receives the code `TIMEOUT`, but the controller may still complete the request.
@@ -129,7 +129,7 @@ signatures:
         - '{"error":"The requested operation is rate limited and the rate limit has been exceeded. Please try again later","level":"error","msg":"login failed","time":"2026-11-22T19:43:15.356Z"}'
 
   - id: rate-limited-auth
-    title: Controller is rate-limiting authentication
+    title: Controller rejected a repeated database snapshot or integrity check
     category: load
     severity: warning
     when:
@@ -137,16 +137,18 @@ signatures:
       - {msg: the rate limit has been exceeded}
     texts:
       - The requested operation is rate limited and the rate limit has been exceeded # controller/apierror/messages.go; also logged by clients
-    harmless-note: This is expected during a burst of authentication requests, and clients retry shortly afterward.
-    meaning: The controller rejected an authentication request or another rate-limited call.
+    harmless-note: This is expected when two snapshots are requested within a minute.
+    meaning: >-
+      The controller allows one database snapshot per minute and one integrity check at a time. Authentication limits
+      produce `Too many requests to alter state` instead.
     causes:
-      - All clients are re-authenticating after an outage, which subsides within minutes.
-      - One client is authenticating in a loop, in which case the same identity appears each time.
-    remedy: Wait for the burst to pass. If it persists, find the looping client or adjust `edge.authRateLimiter`.
+      - Backup jobs overlap, or a script retried a snapshot immediately.
+      - An integrity check is still running, as shown by `ziti fabric db check-integrity-status`.
+    remedy: Wait a minute and retry. If the error recurs, schedule the backup jobs further apart.
     samples:
       match:
-        - '{"error":"The requested operation is rate limited and the rate limit has been exceeded. Please try again later","level":"error","msg":"login failed","time":"2026-11-22T19:43:15.356Z"}'
-        - '{"level":"error","msg":"login failed: The requested operation is rate limited and the rate limit has been exceeded. Please try again later","time":"2026-11-22T19:43:15.356Z"}'
+        - '{"error":"The requested operation is rate limited and the rate limit has been exceeded. Please try again later","level":"error","msg":"snapshot failed","time":"2026-11-22T19:43:15.356Z"}'
+        - '{"level":"error","msg":"snapshot failed: The requested operation is rate limited and the rate limit has been exceeded. Please try again later","time":"2026-11-22T19:43:15.356Z"}'
       no-match:
         - '{"error":"rate limiter shutting down","file":"github.com/openziti/ziti/controller/model/controller_manager.go:341","func":"github.com/openziti/ziti/controller/model.(*ControllerManager).PeersDisconnected","level":"error","msg":"could not update controller during peer(s) disconnection","time":"2026-11-22T20:03:23.225Z"}'
 
@@ -212,7 +214,7 @@ diagnoses:
       - do: 'Restart the controllers one at a time to apply the change:'
       - recipe: recipe-restart-each
     confirm:
-      - command: ziti agent cluster list
+      - command: ziti agent cluster list --app-type controller
         expect: a stable leader, which confirms that load is filling the queue
     alternatives:
       - cause: The cluster has no leader.

@@ -98,7 +98,7 @@ signatures:
         command: nc -vz {.host|the host in the join request or in peerAddr} {.port|the port of the new controller}
         run-on: the leader's host
       - do: Add the controller again.
-        command: ziti agent cluster add tls:{.host}:{.port}
+        command: ziti agent cluster add tls:{.host}:{.port} --app-type controller
         run-on: a member of the cluster, as root
         warning: do not re-add a controller that was deliberately removed. Stop it instead.
     see-also: >-
@@ -122,17 +122,17 @@ diagnoses:
     cause: The command accepts an address or unknown ID without an error, leaving the cluster unchanged.
     remedy:
       - do: Look up the member's ID.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: '{leader}, as root'
       - recipe: recipe-agent
       - do: Remove the member by that ID and confirm that it is no longer a voter.
-        command: ziti agent cluster remove "${NODE_ID:?the listed ID}"; ziti agent cluster list
+        command: ziti agent cluster remove "${NODE_ID:?the listed ID}" --app-type controller; ziti agent cluster list --app-type controller
         run-on: '{leader}, as root'
         warning: >-
           a wrong ID removes a healthy member. In a two-member cluster, keep the departing member running until the
           removal completes, to preserve quorum.
     confirm:
-      - command: ziti agent cluster list
+      - command: ziti agent cluster list --app-type controller
         expect: the member still listed as a voter
     alternatives:
       - cause: The member was removed but is still connected.
@@ -157,7 +157,7 @@ diagnoses:
       with its old member list.
     remedy:
       - do: Confirm that no voter is listed at {refusal.address,removed.address|the controller's address}.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: '{voter|a member of the cluster}, as root'
         warning: if a voter is listed there, do not stop or reset it. It is still a member.
       - recipe: recipe-agent
@@ -172,7 +172,7 @@ diagnoses:
       - recipe: recipe-start-fresh
         with: {node: '{removed,refusal.address.name,refusal.address|the removed controller}', address: '{refusal.address,removed.address}'}
     confirm:
-      - command: ziti agent cluster list
+      - command: ziti agent cluster list --app-type controller
         expect: the controller absent or VOTER false on current members, and the old list on the removed controller
     alternatives:
       - cause: A controller from another cluster is dialing by mistake.

@@ -299,7 +299,7 @@ signatures:
       - do: >-
           If this is the first member of a new cluster, initialize it while it is running instead. The administrator
           replicates to the other members.
-        command: ziti agent cluster init {.user|the username} {.password} {.name}
+        command: ziti agent cluster init {.user|the username} {.password} {.name} --app-type controller
         run-on: the controller's host, as root
         warning: >-
           do not run this on a controller that should join an existing cluster. It would bootstrap a second cluster.
@@ -413,7 +413,7 @@ signatures:
         confirmed-by: [frequency too large]
     steps:
       - do: Check for a cluster leader and free disk space, and fix the problem reported in `cause`.
-        command: ziti agent cluster list; df -h {.datadir|the cluster.dataDir path}
+        command: ziti agent cluster list --app-type controller; df -h {.datadir|the cluster.dataDir path}
         run-on: the controller's host, as root
       - do: Set `edge.oidc.revocationEnforcerFrequency` to one hour or less and restart the controller.
         command: sudo systemctl restart ziti-controller
@@ -467,7 +467,7 @@ signatures:
         check: run `ziti agent cluster list`.
     steps:
       - do: Transfer leadership to the preferred controller once it is available, if desired.
-        command: ziti agent cluster transfer-leadership {.node-id|the node ID}
+        command: ziti agent cluster transfer-leadership {.node-id|the node ID} --app-type controller
         run-on: any member, as root
         warning: writes fail for a few seconds during the transfer.
 

@@ -217,14 +217,14 @@ signatures:
       - do: >-
           If this is the first member of a new cluster, initialize it. An `already initialized` error means that this
           is already done.
-        command: ziti agent cluster init {.user|the username} {.password} {.name}
+        command: ziti agent cluster init {.user|the username} {.password} {.name} --app-type controller
         run-on: the affected host, as root or the service user
         warning: >-
           do not run this on a controller that should join a cluster, because it would bootstrap a second one. The
           password will remain in your shell history.
         versions: '>=1.4'
       - do: If this controller should join an existing cluster, add it using a current member's address.
-        command: ziti agent cluster add tls:{.host}:{.port}
+        command: ziti agent cluster add tls:{.host}:{.port} --app-type controller
         run-on: the new controller, as root
     see-also: >-
       The controller logs `has not yet been initialized, no default admin exists`. A 2.x container silently skips

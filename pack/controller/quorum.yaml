@@ -92,7 +92,7 @@ signatures:
         check: it has never had data.
     steps:
       - do: Find the missing voters.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: several members, as root
       - do: Start the missing controllers or restore the network between them. The cluster then recovers automatically.
         command: sudo systemctl start ziti-controller
@@ -204,10 +204,10 @@ diagnoses:
         command: sudo journalctl -S '{incident-start|the start time}' -U '{incident-end|the end time}'
         run-on: the controllers that were unreachable
       - do: Confirm that all voters are connected.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: the leader
     confirm:
-      - command: ziti agent cluster list
+      - command: ziti agent cluster list --app-type controller
         expect: no leader, and CONNECTED false for the missing members
     alternatives:
       - cause: Only this controller was partitioned.
@@ -246,13 +246,13 @@ diagnoses:
       controller logs will.
     remedy:
       - do: Check that all members are connected and that there is a leader.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: '{node}'
       - do: Review the controller logs for that period.
         command: sudo journalctl -u ziti-controller -o cat
         run-on: each controller's host
     confirm:
-      - command: ziti agent cluster list
+      - command: ziti agent cluster list --app-type controller
         expect: no leader, if the outage is ongoing
     alternatives:
       - cause: Only this controller was partitioned.
@@ -296,7 +296,7 @@ diagnoses:
           do not remove, reset or initialize any controller during the partition. The isolated one may have the newest
           data.
     confirm:
-      - command: ziti agent cluster list
+      - command: ziti agent cluster list --app-type controller
         expect: >-
           CONNECTED false for members across the partition, when run on each side (before 2.1, also between healthy
           followers)
@@ -362,7 +362,7 @@ diagnoses:
         warning: >-
           do not remove, reset or initialize either controller during the partition, or you may lose data or quorum.
     confirm:
-      - command: ziti agent cluster list
+      - command: ziti agent cluster list --app-type controller
         expect: >-
           CONNECTED false only between this pair, when run on each controller (before 2.1, also between healthy
           followers)

@@ -50,8 +50,9 @@ signatures:
       - cause: The snapshot is too large for the network, or the follower has stalled.
         confirmed-by: [timeout]
     remedy: >-
-      Check the follower's log at the same timestamp, then free disk space, fix the network or restart it. If it keeps
-      receiving the same snapshot, reset and rejoin it: see `zlog rules show recipe-rejoin-node`.
+      Check the follower's log at the same timestamp, then free disk space or fix the network. Do not restart a
+      follower that logged `failed to restore snapshot`, or it will permanently miss changes. If it keeps receiving
+      the same snapshot, reset and rejoin it: see `zlog rules show recipe-rejoin-node`.
     samples:
       match:
         - '{"error":"EOF","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).sendLatestSnapshot","id":"2-174-1795378243956","level":"error","msg":"failed to install snapshot","time":"2026-11-22T20:10:59.948Z"}'

@@ -55,19 +55,19 @@ signatures:
         warning: >-
           the router gets a new ID and loses access granted by policies that reference it with `@`. Update those
           policies and recreate its manually created terminators.
-      - do: Stop the router and back up its certificate directory (/var/lib/ziti-router with the Linux packages).
-        command: sudo systemctl stop ziti-router && sudo cp -an {.dir|the directory}/. {.dir|the directory}.old
+      - do: Back up the router's directory, including its certificates and key.
+        command: sudo cp -a /var/lib/ziti-router/. /var/lib/ziti-router-$(date +%F-%H%M)
         run-on: the router's host
-        warning: this drops any connections still using the router.
       - do: Enroll the router with the new JWT.
-        command: sudo ziti router enroll {.config|the configuration file} --jwt {.file|the token file without .jwt}.jwt
-        run-on: the router's host, in the service's working directory
-        warning: >-
-          enrollment overwrites the certificate files. Keep them owned by the service user (`ls -l`), or the router
-          cannot read them.
-      - do: Start the router.
-        command: sudo systemctl start ziti-router
+        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
+        warning: >-
+          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
+          Linux package), or the certificate may be saved in the wrong place and the token spent.
+      - do: Restore ownership of the files to the service account and restart the router.
+        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
     see-also: >-
       The router logs only `unable to connect controller` with `EOF`. The controller also logs the reason in
       `connection handler error`.
@@ -114,12 +114,19 @@ signatures:
       - do: Create a new enrollment JWT. The router keeps its ID and policies.
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
         warning: this invalidates all of the router's certificates, so confirm that you have the right router.
-      - do: Enroll the router with the new JWT, then start it.
-        command: sudo ziti router enroll {.config|the configuration file} --jwt {.file|the token file without .jwt}.jwt
-        run-on: the router's host, in the service's working directory
+      - do: Back up the router's directory, including its certificates and key.
+        command: sudo cp -a /var/lib/ziti-router/. /var/lib/ziti-router-$(date +%F-%H%M)
+        run-on: the router's host
+      - do: Enroll the router with the new JWT.
+        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        run-on: the router's host
         warning: >-
-          enrollment overwrites the certificate files, so back them up first. Keep them owned by the service user (`ls
-          -l`), or the router cannot read them.
+          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
+          Linux package), or the certificate may be saved in the wrong place and the token spent.
+      - do: Restore ownership of the files to the service account and restart the router.
+        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
     see-also: The router logs only `unable to connect controller` with `EOF`.
     samples:
       match:

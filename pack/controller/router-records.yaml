@@ -28,7 +28,7 @@ signatures:
       - do: Check the terminator's current state.
         command: ziti fabric list terminators 'id="{.terminatorid|the terminator ID}"'
       - do: Check that the cluster has a leader, which all writes require.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: the controller's host
       - do: Add the terminator's binding to the router's config file.
         run-on: the router's host
@@ -81,12 +81,19 @@ signatures:
         warning: >-
           the router gets a new ID and loses access granted by policies that reference it directly. Update those
           policies and recreate its manually created terminators.
-      - do: >-
-          Stop the router, back up its certificates and keys, enroll it with the new JWT and start it. Keep the same
-          config file.
-        command: ziti router enroll {.config|the configuration file} --jwt {.file|the token file without .jwt}.jwt
-        run-on: the router's host, as the service user
-        warning: enrollment overwrites the old certificate and key.
+      - do: Back up the router's directory, including its certificates and key.
+        command: sudo cp -a /var/lib/ziti-router/. /var/lib/ziti-router-$(date +%F-%H%M)
+        run-on: the router's host
+      - do: Enroll the router with the new JWT.
+        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        run-on: the router's host
+        warning: >-
+          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
+          Linux package), or the certificate may be saved in the wrong place and the token spent.
+      - do: Restore ownership of the files to the service account and restart the router.
+        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
       - do: Stream entity change events to identify who makes future changes.
         command: ziti fabric stream events --entity-change
     see-also: The controller rejects each of the router's reconnect attempts.
@@ -183,7 +190,7 @@ signatures:
         if: {text: [must be unique]}
     steps:
       - do: Check that the cluster has a leader and that all controllers run the same version.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: the controller's host
       - do: If the versions differ, finish the upgrade. The cluster is read-only until then.
       - do: Reissue one of the two controllers' certificates with a unique common name, keeping the same CA and SANs.
@@ -223,7 +230,7 @@ signatures:
     meaning: '`ziti fabric validate terminators` found invalid terminators, but the batch delete failed.'
     steps:
       - do: Check that the cluster has a leader, then rerun the validation.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: the controller's host
 
   - id: router-record-not-refreshed

@@ -227,7 +227,7 @@ signatures:
         warning: do not delete anything or copy data from another controller yet; you could lose data.
         impact: stop
       - do: 'Back up the database: the `db` file, or in a cluster `ctrl-ha.db`, `raft.db` and `snapshots` in `dataDir`.'
-        command: cp -a {.dbfile|the database file} /var/tmp/
+        command: sudo cp -a {.dbfile|the database file} {.safe-dir|a directory on another disk}/
         run-on: the controller's host
       - do: Report the `error` to the OpenZiti maintainers before changing anything.
         warning: restoring an older backup discards every change made since.
@@ -301,7 +301,7 @@ signatures:
         command: openssl x509 -noout -enddate -in {.file|the certificate file}
         run-on: the router's host
       - do: Fix the cause in `error` before that date. In a cluster, check that there is a leader.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: the controller's host
       - do: Wait for the router to retry and log `enrollment extension done`.
         run-on: the router's host
@@ -351,7 +351,7 @@ signatures:
         confirmed-by: [no leader, readonly state]
     steps:
       - do: Check that the cluster has a leader.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: the controller's host
       - do: Rerun the command once a leader is elected.
 

@@ -118,7 +118,7 @@ diagnoses:
         command: systemctl show -p Restart ziti-controller
         run-on: '{node}'
     confirm:
-      - command: ziti agent cluster list
+      - command: ziti agent cluster list --app-type controller
         expect: the leader lists the member as connected
     alternatives:
       - cause: The controller crashed.
@@ -146,7 +146,7 @@ diagnoses:
       - recipe: recipe-rejoin-node
         with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
     confirm:
-      - command: ziti agent cluster list
+      - command: ziti agent cluster list --app-type controller
         expect: the member's Raft index is not advancing
     alternatives:
       - cause: The network is failing.
@@ -183,7 +183,7 @@ diagnoses:
         run-on: each controller's host
       - recipe: recipe-test-changes
     confirm:
-      - command: ziti agent cluster list
+      - command: ziti agent cluster list --app-type controller
         expect: the leader lists every member as connected
     alternatives:
       - cause: All controllers crashed.

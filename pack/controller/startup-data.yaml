@@ -37,7 +37,7 @@ signatures:
           its contents to free space; that loses data.
         impact: stop
       - do: If `raft.db` is corrupt, stop the controller and back up the data directory unchanged.
-        command: sudo systemctl stop ziti-controller; sudo cp -a {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/
+        command: sudo systemctl stop ziti-controller && sudo cp -a {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/
         run-on: the controller's host
         warning: >-
           if the other members have no leader, this controller may hold the newest data. Follow
@@ -92,14 +92,10 @@ signatures:
       - failed to copy snapshot db to primary db location (%s) # controller/raft/fsm.go, from 1.2.0
       - unable to create gz reader for reading raft snapshot during restore # controller/raft/fsm.go
       - failed to move ziti db back to original location # 1.1.15, until 1.1.20
-      - unable to rename current db file [%s] to [%s] (%s) # controller/storage/boltz/db.go
-      - unable to rename new db snapshot file [%s] to [%s] (%s) # controller/storage/boltz/db.go
-      - unable to write snapshot data to file [%s] (%s) # controller/storage/boltz/db.go
     meaning: >-
-      A write or rename failed; the old database survives as `ctrl-ha.db`, `ctrl-ha.db.backup` (leader snapshot) or
-      `ctrl-ha.db.previous` (restore). Raft has already recorded a leader snapshot as installed, so restarting now
-      would silently and permanently lose the intervening changes on this member. After `failed to copy`, reads fail
-      until the swap succeeds.
+      A write or rename failed; the old database survives as `ctrl-ha.db` or `ctrl-ha.db.backup`. Raft has already
+      recorded the leader's snapshot as installed, so restarting now would silently and permanently lose the
+      intervening changes on this member. After `failed to copy`, reads fail until the swap succeeds.
     causes:
       - cause: The disk cannot hold the old database, the new one and the compressed snapshot together.
         check: run `df -h DATADIR`.
@@ -121,19 +117,44 @@ signatures:
       - do: 'If that message does not appear or the controller has restarted, reset it and rejoin it:'
         warning: do not restore `ctrl-ha.db.backup`; it is missing the later changes.
       - recipe: recipe-rejoin-node
-      - do: Stop the service and back up the old database, because the failed restore made the controller exit.
-        command: sudo systemctl stop ziti-controller; sudo cp -a {.datadir|the cluster.dataDir path}/ctrl-ha.db.previous {.safe-dir|a directory on another disk}/
+
+  - id: restore-swap-failed
+    title: Controller could not replace its database with a restored backup
+    category: controllers
+    severity: critical
+    program: controller
+    operation: load a snapshot
+    texts:
+      - unable to rename current db file [%s] to [%s] (%s) # controller/storage/boltz/db.go
+      - unable to rename new db snapshot file [%s] to [%s] (%s) # controller/storage/boltz/db.go
+      - unable to write snapshot data to file [%s] (%s) # controller/storage/boltz/db.go
+    meaning: >-
+      A write or rename failed during a restore, and the controller panicked. The old database survives as
+      `ctrl-ha.db` or `ctrl-ha.db.previous`, and the controller retries the restore at startup.
+    causes:
+      - cause: The disk cannot hold both the old database and the new one.
+        check: run `df -h DATADIR`.
+      - cause: File ownership is wrong, or the volume is read-only.
+        check: run `ls -l DATADIR` and `findmnt -T DATADIR`.
+    steps:
+      - do: Stop the service and back up the data directory.
+        command: sudo systemctl stop ziti-controller && sudo cp -a {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/
         run-on: this controller's host
-        warning: each further startup can overwrite `ctrl-ha.db.previous`.
+        warning: >-
+          each further startup can overwrite `ctrl-ha.db.previous`, which may be the only copy of the old database.
         impact: stop
-        if: {text: [unable to rename, unable to write snapshot data]}
-      - do: >-
-          If a restore failed, free disk space, rename `ctrl-ha.db.previous` to `ctrl-ha.db` if that file is missing,
-          and start the controller to retry.
-        command: sudo mv -n {.datadir|the cluster.dataDir path}/ctrl-ha.db.previous {.datadir|the cluster.dataDir path}/ctrl-ha.db; sudo systemctl start ziti-controller
+      - do: Free disk space or fix the permissions.
+        command: df -h {.datadir|the cluster.dataDir path}; sudo ls -l {.datadir|the cluster.dataDir path}
         run-on: this controller's host
-        warning: back up `ctrl-ha.db.previous` first, or you could lose the old database.
-        if: {text: [unable to rename, unable to write snapshot data]}
+      - do: If `ctrl-ha.db` is missing, put the old database back.
+        command: sudo mv -n {.datadir|the cluster.dataDir path}/ctrl-ha.db.previous {.datadir|the cluster.dataDir path}/ctrl-ha.db
+        run-on: this controller's host
+        warning: do not start the controller without `ctrl-ha.db`; it would create an empty database.
+      - do: Start the controller to retry the restore.
+        command: sudo systemctl start ziti-controller
+        run-on: this controller's host
+    samples:
+      match: ['panic: unable to rename current db file [/srv/raft/ctrl-ha.db] to [/srv/raft/ctrl-ha.db.previous] (rename /srv/raft/ctrl-ha.db /srv/raft/ctrl-ha.db.previous: permission denied)']
 
   - id: member-with-new-empty-database
     title: Controller started with a new, empty database
@@ -170,7 +191,7 @@ signatures:
           again until it has been removed:
       - recipe: recipe-rejoin-node
       - do: If this is the only member, move the empty database aside and extract the newest snapshot in its place.
-        command: sudo sh -c 'cd {.datadir|the cluster.dataDir path} && mv ctrl-ha.db ctrl-ha.db.empty && gzip -dc snapshots/{.name}/state.bin > ctrl-ha.db && chown --reference=. ctrl-ha.db'
+        command: sudo sh -c 'cd {.datadir|the cluster.dataDir path} && gzip -dc snapshots/{.name}/state.bin > ctrl-ha.db.new && chown --reference=. ctrl-ha.db.new && mv -n ctrl-ha.db ctrl-ha.db.empty && mv -n ctrl-ha.db.new ctrl-ha.db'
         run-on: this controller's host
         warning: >-
           do this only if no snapshot postdates the loss, because such a snapshot is empty too. Do not substitute an
@@ -206,19 +227,18 @@ signatures:
       - {text: failed to create health checker, file: controller/controller.go, level: fatal}
       - failed to create single page application factory # controller/controller.go, from 0.33.0
       - failed to create legacy ZAC factory # controller/controller.go, from 2.0.0
-      - cannot sync raft to database as cluster has not settled within timeout # controller/controller.go, older releases
     capture: [enforcerName, cause]
     meaning: An internal startup step failed, which suggests an unreadable database or a bug.
     causes:
       - cause: The database is unreadable.
         check: read `error`.
-        confirmed-by: [could not check if a default admin exists]
+        if: {text: [could not check if a default admin exists, error initializing persistence]}
     steps:
-      - do: Read `error` or `cause`. If it names a file or setting, correct that and restart the controller.
+      - do: Read `error` or `cause`, and correct any file or setting that it names.
         command: journalctl -u ziti-controller -n 50 --no-pager -o cat
         run-on: the controller's host
       - do: If it names neither, stop the controller and back up its data unchanged.
-        command: sudo systemctl stop ziti-controller; sudo cp -a {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/
+        command: sudo systemctl stop ziti-controller && sudo cp -a {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/
         run-on: the controller's host
         warning: clients cannot authenticate with this controller while it is stopped.
         impact: stop
@@ -229,3 +249,30 @@ signatures:
         warning: >-
           do not roll back after a migration; the older version rejects the database. See
           `older-program-on-newer-database` first.
+      - recipe: recipe-start
+
+  - id: import-without-leader
+    title: Controller could not import a database because no leader was elected
+    category: controllers
+    severity: critical
+    program: controller
+    operation: start a controller
+    texts:
+      - cannot sync raft to database as cluster has not settled within timeout # controller/controller.go, until 1.2.0
+    meaning: >-
+      The controller waited 30 seconds for a leader before importing the `db:` file or a backup, then panicked.
+      Nothing was imported, and the file is unchanged.
+    causes:
+      - cause: '`raft.minClusterSize` is above 1, so the controller waits for other members.'
+        check: review `raft` in the configuration.
+      - cause: The controller is already a member, and too few of the other voters are running.
+        check: look for `error dialing peer`.
+    steps:
+      - do: If this controller should join an existing cluster, remove `db:` from its configuration.
+        run-on: the controller's host
+      - do: If it is the first member of a new or restored cluster, set `raft.minClusterSize` to 1.
+        run-on: the controller's host
+        warning: do not do this on any other member. It would bootstrap a second cluster.
+      - recipe: recipe-start
+    samples:
+      match: ['{"level":"panic","msg":"cannot sync raft to database as cluster has not settled within timeout","time":"2026-03-04T03:00:31.000Z"}']

@@ -130,8 +130,10 @@ signatures:
         warning: restart only the controller that fails to start. Restarting a working one can cause an outage.
         impact: stop
       - do: If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]` and restart.
-        command: sudo systemctl edit ziti-controller
+        command: sudo systemctl edit ziti-controller && sudo systemctl restart ziti-controller
         run-on: the controller's host
+        warning: any other listeners of this controller are unavailable during the restart.
+        impact: stop
     see-also: >-
       The preceding `failed to register with shared listener` has the same cause. Versions 1.7 and earlier log `error
       starting server NAME: error listening: …` and keep running without that API.
@@ -216,6 +218,7 @@ signatures:
       - do: If you need the new name instead, back up the current certificate.
         command: sudo cp -an {.server-cert|the server certificate} {.server-cert|the server certificate}.old
         run-on: the controller's host
+      - recipe: recipe-keep-certificates
       - do: >-
           Reissue the server certificate with its existing SANs plus the new name, make the service user its owner,
           and start the controller.

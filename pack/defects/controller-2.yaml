@@ -365,3 +365,4 @@ signatures:
           Wait for the lockout to end, or enable the identity through the management API (`identities/ID/enable`). A
           controller restart resets the count. If necessary, raise the limit temporarily with `ziti edge update
           auth-policy NAME --primary-updb-max-attempts N`.
+      - do: Restore the previous limit after upgrading.

@@ -7,15 +7,18 @@ signatures:
     category: defects
     severity: critical
     program: edge-tunnel
-    texts:
-      - bytes of undelivered data
-    bug: {issue: openziti/ziti-tunnel-sdk-c#1378, fixed: [], conclusive: false}
+    finding: true
+    when:
+      - {msg: {regex: 'dumping \d{9,} bytes of undelivered data'}, hint: bytes of undelivered data} # 100 MB or more
+    bug: {issue: openziti/ziti-tunnel-sdk-c#1378, fixed: []}
     meaning: >-
-      Data for a slow receiver is buffered without limit, pinning a CPU core until the OS kills the tunneler. Hundreds
-      of megabytes of undelivered data indicate this bug; a small amount only means that the receiver closed the
-      connection.
+      A connection closed with at least 100 MB of undelivered data. Data for a slow receiver is buffered without
+      limit, pinning a CPU core until the OS kills the tunneler.
     steps:
       - do: Set a memory limit on the tunneler's service or container, so that only the tunneler is restarted.
+    samples:
+      match: ['(812)[      431.207]    WARN ziti-sdk:connect.c:231 close_conn_internal() conn[0.7/Qm3x/Closed] dumping 734003200 bytes of undelivered data']
+      no-match: ['(812)[      431.207]    WARN ziti-sdk:connect.c:231 close_conn_internal() conn[0.7/Qm3x/Closed] dumping 4096 bytes of undelivered data']
 
   - id: defect-ziti-sdk-c-1120
     title: Tunneler crashes when started within a minute of boot

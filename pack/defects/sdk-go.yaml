@@ -65,9 +65,13 @@ signatures:
       - unable to dispatch msg received for unknown edge conn id
     bug: {issue: openziti/sdk-golang#999, fixed: [2.1.0], conclusive: false}
     meaning: >-
-      The hosting application drops the dial instead of rejecting it. With sdk-golang 2.0, it is rejected immediately.
+      The hosting application drops the dial instead of rejecting it. The fix is in sdk-golang 2.0.0-pre4, which
+      OpenZiti 2.1.0 includes, and was backported to sdk-golang 1.8 after 1.8.1.
     steps:
       - do: Retry the dial, and host the service on more than one instance.
+      - do: >-
+          Rebuild the hosting application with a fixed sdk-golang. If `ziti tunnel` or a router hosts the service,
+          upgrade to OpenZiti 2.1.0.
 
   - id: defect-sdk-golang-906
     title: Go SDK panics when a refreshed session no longer exists

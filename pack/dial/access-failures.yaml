@@ -155,10 +155,12 @@ diagnoses:
       The routers may be down or unreachable, or the edge router policies and service edge router policies may have no
       router in common.
     remedy:
-      - do: List the routers that the client can use for the service, and their status.
-        command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service}
-      - do: Test connectivity to one of those routers.
-        command: nc -vz -w 5 {dial.ingress|the router} 3022
+      - do: >-
+          List the edge routers of the identity and of the service. A dial needs an online router that is in both
+          lists.
+        command: ziti edge list identity edge-routers {dial.client|the client identity}; ziti edge list service edge-routers {dial.service}
+      - do: Test connectivity to the address that one of those routers advertises for its edge listener.
+        command: nc -vz -w 5 {dial.ingress|the router} {port|the edge listener port}
         run-on: the client
     confirm:
       - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
@@ -267,11 +269,17 @@ diagnoses:
       The router must be in both an edge router policy for the identity and a service edge router policy for the
       service.
     remedy:
-      - do: List the edge routers common to the identity and the service.
-        command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service}
+      - do: >-
+          List the edge routers of the identity and of the service. A dial needs an online router that is in both
+          lists.
+        command: ziti edge list identity edge-routers {dial.client|the client identity}; ziti edge list service edge-routers {dial.service}
+      - do: If the identity is missing the router, create an edge router policy.
+        command: ziti edge create edge-router-policy {policy|a name for the policy} --identity-roles @{dial.client|the client identity} --edge-router-roles @{edge-router|the name of the edge router}
+      - do: If the service is missing the router, create a service edge router policy.
+        command: ziti edge create service-edge-router-policy {policy|a name for the policy} --service-roles @{dial.service} --edge-router-roles @{edge-router|the name of the edge router}
     confirm:
-      - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
-        expect: the router is not one of the common routers
+      - command: ziti edge list identity edge-routers {dial.client|the client identity}; ziti edge list service edge-routers {dial.service|the service}
+        expect: the router is missing from one of the lists
     alternatives:
       - cause: The client's session predates a policy change.
         check: dials would succeed after restarting the client.

@@ -414,6 +414,12 @@ diagnoses:
     remedy:
       - do: Run the policy advisor to find the missing policy.
         command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service}
+      - do: 'If it shows `Bind: N`, create a Bind policy for the identity.'
+        command: ziti edge create service-policy {dial.service}-bind Bind --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
+      - do: >-
+          If it shows no common routers, list those of the identity and of the service to find which policy is
+          missing.
+        command: ziti edge list identity edge-routers {dial.host|the hosting identity}; ziti edge list service edge-routers {dial.service}
     confirm:
       - command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service|the service}
         expect: '`Bind: N`, or no common routers'

@@ -44,7 +44,7 @@ diagnoses:
     cause: The router still accepts clients, but its control channel is down.
     remedy:
       - do: Test connectivity to the controller's control port.
-        command: nc -vz -w 5 "${CTRL:?the hostname of a controller}" 6262
+        command: nc -vz -w 5 "${CTRL:?the hostname of a controller}" "${PORT:?its control port}"
         run-on: '{dial.router|the initiating router}'
       - do: Restore access to that port at the firewall or provider. If the router does not reconnect, restart it.
         command: sudo systemctl restart ziti-router

@@ -130,6 +130,8 @@ signatures:
       - tcp connection with %s is no longer viable # ziti-tunnel-sdk-c/lib/ziti-tunnel/tunnel_tcp.c, from 1.1.4
       - failed to write to client # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c
       - conn was closed err=%s # ziti-tunnel-sdk-c/lib/ziti-tunnel/tunnel_tcp.c
+    unless:
+      - {msg: {regex: 'dumping \d{9,} bytes'}} # defect-ziti-tunnel-sdk-c-1378
     meaning: >-
       One end closed while the other was still sending. This is routine when an application closes or resets a
       connection, or after losing a router or API session.

@@ -356,7 +356,7 @@ signatures:
       - do: Compare the two lengths in hex. Swapped bytes, such as `3c00 003c`, indicate a bad build.
         command: printf '%04x %04x\n' {len1} {len2}
       - do: >-
-          Install or build a tunneler that matches this CPU's byte order. Source versions 0.20.7 and later detect it
+          Install or build a tunneler that matches this CPU's byte order. Tunneler source versions 0.20.7 and later detect it
           from the compiler.
         command: lscpu | grep -i endian
         run-on: the client

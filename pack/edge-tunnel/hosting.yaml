@@ -181,7 +181,7 @@ signatures:
     capture: [service, client, address]
     retried: {subject: [address]}
     meaning: >-
-      The DNS lookup failed on the hosting side, so the dial was rejected. In 1.14.7 and later, this message applies
+      The DNS lookup failed on the hosting side, so the dial was rejected. In ziti-edge-tunnel 1.14.7 and later, this message applies
       only to UDP.
     causes:
       - cause: The name resolves elsewhere but not on the tunneler's host.

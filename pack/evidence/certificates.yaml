@@ -14,7 +14,7 @@ diagnoses:
       The certificates were probably copied from one host to the other.
     remedy:
       - do: "List the members to see which address currently holds the ID."
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: the leader, as root
       - do: >-
           Issue new client and server certificates for the other controller, with a unique common name and a matching

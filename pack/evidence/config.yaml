@@ -20,7 +20,7 @@ diagnoses:
         run-on: "{f.node}"
         if: {text: [setting=minClusterSize]}
       - do: "Back up the database."
-        command: ziti agent controller snapshot-db
+        command: ziti agent controller snapshot-db --app-type controller
         run-on: "{f.node}, as root"
       - do: "Reset the data directory of the controller that is to join, then add it from the leader."
         command: zlog rules show recipe-rejoin-node
@@ -28,7 +28,7 @@ diagnoses:
           Anything that exists only on that controller will be lost. Do not initialize it after the reset; that would
           bootstrap a second cluster again.
     prevention: Run zlog preflight on the configurations before adding a controller.
-    confirm: [{command: ziti agent cluster list, expect: "on {f.node}, it is the only voter and the leader"}]
+    confirm: [{command: ziti agent cluster list --app-type controller, expect: "on {f.node}, it is the only voter and the leader"}]
     alternatives: [{cause: The controller was also initialized manually, check: its shell history has an init command}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     explains: [cluster-id-mismatch, two-bootstrapped-clusters-joined, clusters-never-joined, member-lists-show-separate-clusters]
@@ -69,7 +69,7 @@ diagnoses:
         warning: Its routers and clients must reconnect.
         impact: stop
         member: "{f.node}"
-    confirm: [{command: ziti agent cluster list, expect: an error instead of a member list}]
+    confirm: [{command: ziti agent cluster list --app-type controller, expect: an error instead of a member list}]
     alternatives: [{cause: The controller uses a different configuration file, check: "`systemctl cat ziti-controller` names it"}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     explains: [config-wrong-section, restart-loop, voter-not-connected]

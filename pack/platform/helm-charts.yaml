@@ -24,7 +24,7 @@ signatures:
         command: helm -n {.namespace} get values {.release|the Helm release} -o yaml > values.yaml
         warning: the file can contain passwords and tokens.
       - do: Back up the database before the upgrade migrates it.
-        command: kubectl -n {.namespace} exec deploy/ziti-controller -c ziti-controller -- ziti agent controller snapshot-db
+        command: kubectl -n {.namespace} exec deploy/ziti-controller -c ziti-controller -- ziti agent controller snapshot-db --app-type controller
         warning: >-
           the backup is on the same volume and would be lost with it. Copy it off with `kubectl -n NAMESPACE exec
           deploy/ziti-controller -c ziti-controller -- cat FILE > copy.db`.

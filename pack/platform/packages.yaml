@@ -165,6 +165,8 @@ signatures:
     texts:
       - Unable to locate package openziti # apt 2.6
       - Unable to locate package ziti-edge-tunnel # apt 2.6
+    capture:
+      package: [{field: text, regex: 'Unable to locate package (openziti[a-z-]*)'}]
     meaning: No configured repository provides the package, or the package lists are out of date.
     causes:
       - cause: The OpenZiti repository has not been added.
@@ -173,8 +175,15 @@ signatures:
         check: run `dpkg --print-architecture`.
     steps:
       - do: Run the install script to add the repository and install the package.
-        command: curl -sS https://get.openziti.io/install.bash | sudo bash -s openziti-router
+        command: curl -sS https://get.openziti.io/install.bash | sudo bash -s {package|the package that apt could not locate}
         run-on: the host
+        if: {not-text: [package ziti-edge-tunnel]}
+      - do: >-
+          On Ubuntu, run the tunneler's install script. On Debian, add its repository with an Ubuntu suite such as
+          `jammy`; the `debian` suite is for the other packages.
+        command: curl -sSLf https://get.openziti.io/tun/scripts/install-ubuntu.bash | bash
+        run-on: the host
+        if: {text: [package ziti-edge-tunnel]}
 
   - id: install-script-refuses
     title: OpenZiti install script failed its prerequisite checks

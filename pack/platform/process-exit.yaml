@@ -165,8 +165,9 @@ signatures:
       - The open file limit is too low for the number of routers and clients.
       - The process is leaking file descriptors, if the count grows steadily.
     remedy: >-
-      Set `LimitNOFILE=65536` or higher in the systemd unit and restart. Check current usage with `ls /proc/<pid>/fd |
-      wc -l`.
+      Compare `grep 'open files' /proc/<pid>/limits` with `ls /proc/<pid>/fd | wc -l`. The controller and router
+      packages already allow 65535, so look for a leak with `ss -tnp` if that is reached. If the limit is lower, raise
+      `LimitNOFILE` in the systemd unit and restart.
     samples:
       match:
         - '{"error":"accept tcp 127.0.2.1:6262: accept4: too many open files","level":"error","msg":"error accepting connection","time":"2026-11-22T19:55:58.566Z"}'
@@ -304,7 +305,7 @@ diagnoses:
         run-on: '{node}'
       - do: Find out who sent the signal. The dump shows what the controller was doing.
       - do: Use the agent for future dumps, which leaves the process running.
-        command: ziti agent stack
+        command: ziti agent stack --app-type controller
         run-on: '{node}, as root'
       - recipe: recipe-agent
     confirm:

@@ -301,6 +301,8 @@ signatures:
         command: sudo systemctl start {.unit|the name of its systemd unit}
         run-on: the host (1.x controller and router packages)
         warning: debug output can contain passwords and tokens.
+      - do: Remove `DEBUG=1` from service.env afterward.
+        run-on: the host (1.x controller and router packages)
 
   - id: service-does-not-exist
     title: systemd unit not found
@@ -324,9 +326,9 @@ signatures:
         command: systemctl list-unit-files '*ziti*'; docker ps
         run-on: the host
       - do: >-
-          If the package is missing, install `openziti-controller`, `openziti-router` or `ziti-edge-tunnel`. With dnf,
-          run `sudo dnf install openziti-router`.
-        command: sudo apt install openziti-router
+          If the package is missing, install `openziti-controller`, `openziti-router` or `ziti-edge-tunnel`. Use `dnf`
+          on an RPM host.
+        command: sudo apt install {.package|the name of the missing package}
         run-on: the host
         warning: >-
           if this host has run a controller before, find its data first; the package's bootstrap creates a new

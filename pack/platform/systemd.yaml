@@ -203,7 +203,7 @@ signatures:
         command: systemctl status {.unit|the name of its systemd unit}; free -m; ps -eo pid,rss,comm --sort=-rss | head
         run-on: the host
       - do: If the service hit its own limit, raise `MemoryMax` under `[Service]` and restart it.
-        command: sudo systemctl edit {.unit|the name of its systemd unit}
+        command: sudo systemctl edit {.unit|the name of its systemd unit} && sudo systemctl restart {.unit|the name of its systemd unit}
         run-on: the host
         warning: the restart drops the service's connections.
       - do: If the host ran out, add memory or move other workloads elsewhere.

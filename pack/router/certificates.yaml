@@ -101,12 +101,13 @@ signatures:
       - do: Restore the controller connection, using the error in `unable to connect controller`.
         run-on: the router's host
         if: {text: [no controller is available]}
-      - do: >-
-          If these messages are filling the disk, raise the log level until the permissions are fixed, then reset it
-          to `info`.
+      - do: If these messages are filling the disk, temporarily raise the log level.
         command: sudo nsenter --target $(systemctl show -p MainPID --value ziti-router) --mount -- ziti agent set-log-level fatal -t router
         run-on: the router's host
         warning: the router logs no other errors in the meantime, so an outage could go unnoticed.
+      - do: Restore the log level once the permissions are fixed.
+        command: sudo nsenter --target $(systemctl show -p MainPID --value ziti-router) --mount -- ziti agent set-log-level info -t router
+        run-on: the router's host
     see-also: >-
       The router retries automatically and logs `enrollment extension done` on success. In the last week, `cannot set`
       and `waiting 0s to renew certificates` repeat without delay and can fill the disk.
@@ -217,7 +218,16 @@ signatures:
       - do: Create a re-enrollment JWT for the router.
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
         warning: this invalidates the router's existing certificate, so confirm that you have the right router.
-      - do: Enroll the router with the new JWT, then start it.
-        command: sudo ziti router enroll {.config}.yml --jwt {.file|the token file without .jwt}.jwt
+      - do: Back up the router's directory, including its certificates and key.
+        command: sudo cp -a /var/lib/ziti-router/. /var/lib/ziti-router-$(date +%F-%H%M)
         run-on: the router's host
-        warning: enrollment overwrites the certificate and key, so back up the router's directory first.
+      - do: Enroll the router with the new JWT.
+        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        run-on: the router's host
+        warning: >-
+          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
+          Linux package), or the certificate may be saved in the wrong place and the token spent.
+      - do: Restore ownership of the files to the service account and restart the router.
+        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
+        run-on: the router's host
+        warning: restarting drops all connections through this router.

@@ -53,7 +53,7 @@ signatures:
         run-on: the controller's host
         if: {not-text: x509}
       - do: List the controllers that the router is connected to.
-        command: ziti agent inspect router-controllers
+        command: ziti agent inspect router-controllers --app-type router
         run-on: the router's host
         versions: '>=2.0'
       - do: If the controller rejects the router's certificate as expired or mismatched, issue a new enrollment token.
@@ -97,7 +97,7 @@ signatures:
         check: inspect the file named in `loading controller endpoints from`.
     steps:
       - do: Check the addresses of the cluster members.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: the controller's host
       - do: If a member's address is wrong, fix it in the cluster; the router cannot override it.
         run-on: the controller's host

@@ -332,6 +332,7 @@ signatures:
       - do: Find the controller whose server certificate fingerprint matches the logged `kid`.
         command: sudo openssl x509 -noout -fingerprint -sha1 -in {.server-cert|the server certificate}
         run-on: each controller's host
+      - recipe: recipe-keep-certificates
       - do: Back up that certificate, then reissue it with the same CA and SANs.
         command: ziti pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --key-file {.key} --server-file {.name} --dns {.names} --ip {.addresses} --allow-overwrite
         run-on: the host that holds that CA

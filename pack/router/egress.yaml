@@ -201,8 +201,10 @@ signatures:
         check: review `LimitNOFILE` for the router's service.
         if: {text: [too many open files]}
     steps:
-      - do: Raise the router's `LimitNOFILE`, then restart it.
-        command: sudo systemctl edit ziti-router
+      - do: >-
+          If the load needs more descriptors than `LimitNOFILE` allows (65535 in the package), raise it and restart
+          the router. Otherwise, look for a leak.
+        command: sudo systemctl edit ziti-router && sudo systemctl restart ziti-router
         run-on: "{.at|the router's host}"
         warning: restarting drops all connections through this router.
         if: {text: [too many open files]}

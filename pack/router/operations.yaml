@@ -52,7 +52,7 @@ signatures:
       - cause: A `healthChecks` setting is invalid, such as an interval of 0.
         check: run `grep -n -A10 healthChecks CONFIG`.
     steps:
-      - do: Remove the `healthChecks` section to use the defaults.
+      - do: Find the `healthChecks` section, and remove it to use the defaults.
         command: sudo grep -n -A10 healthChecks {.config|the configuration file}
         run-on: the router's host
       - do: Start the router if systemd has not already restarted it.

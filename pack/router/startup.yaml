@@ -453,10 +453,15 @@ signatures:
           this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
           out until you enroll it with the new token, valid for 3 hours.
         versions: '>=1.4 <1.5'
-      - do: Enroll the router with that token, then update `advertise` and start it.
+      - do: Enroll the router with that token.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
+        versions: '>=1.4 <1.5'
+      - do: Update `advertise`, then restore ownership of the files and restart the router.
+        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
         versions: '>=1.4 <1.5'

@@ -180,7 +180,7 @@ signatures:
         command: systemctl status ziti-controller
         run-on: the controller's host
       - do: Check that the HA cluster has a leader, if you run one.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: any controller's host
       - do: Start the controller or restore quorum; the router retries automatically.
     see-also: Dials fail with `host for terminator address … not found`.

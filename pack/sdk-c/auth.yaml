@@ -199,7 +199,7 @@ signatures:
     see-also: >-
       Nearby lines show `UNAUTHORIZED` and `no api session token set for ziti_controller`. C SDK 1.15.0 fixed OIDC
       recovery after network failures (openziti/ziti-sdk-c#990), and 1.18.5 fixed stuck requests (#1117). The
-      equivalent certificate authentication bug was still open in 1.18.1 (#1086).
+      equivalent certificate authentication bug was still open in C SDK 1.18.1 (#1086).
 
   - id: client-login-renewal-failed
     title: Client could not refresh its API session or OIDC token

@@ -137,10 +137,13 @@ signatures:
         command: sudo systemctl stop ziti-edge-tunnel
         run-on: the client (Linux package)
         warning: stopping the tunneler drops the connections of all of its identities.
-      - do: Back up the identity file, update the host and port in `ztAPI` and `ztAPIs`, then start the tunneler.
+      - do: Back up the identity file, then update the host and port in `ztAPI` and `ztAPIs`.
         command: sudo cp -pn {.file|the full path of the identity file} {.file|the full path of the identity file}.old
         run-on: the client (Linux package)
         warning: keep the backup; the file holds the only copy of the private key.
+      - do: Start the tunneler.
+        command: sudo systemctl start ziti-edge-tunnel
+        run-on: the client (Linux package)
 
   - id: client-tls-handshake-failed
     title: Client's TLS handshake with a controller or router failed
@@ -259,7 +262,7 @@ signatures:
         command: ziti edge create enrollment ott {.identity} -o new.jwt
         if: {text: [ENROLLMENT_EXPIRED]}
       - do: Find out which controllers are disconnected.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: one of the controllers
         if: {text: [CLUSTER_NO_LEADER]}
       - do: Read the controller's log for details.

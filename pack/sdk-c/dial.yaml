@@ -182,7 +182,7 @@ signatures:
         command: systemctl status ziti-controller
         run-on: the controller's host
       - do: Check that the HA cluster has a leader, if you run one.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: one of the controllers
       - do: Check that the router is online.
         command: ziti edge list edge-routers

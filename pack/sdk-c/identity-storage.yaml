@@ -173,8 +173,8 @@ signatures:
         warning: restarting drops all connections through the tunneler.
       - do: If the error persists, upgrade the client and then the router.
       - do: If your security policy allows it, temporarily remove the posture check from the service policy.
-        command: ziti edge list service-policies
         warning: this admits devices that would fail the check.
+      - do: Restore the posture check once the client and router are upgraded.
     references: [https://github.com/openziti/ziti-sdk-c/issues/1147]
 
   - id: posture-check-not-passed

@@ -113,7 +113,7 @@ reasons:
         check: the errors stop within seconds.
     steps:
       - do: Find the disconnected controllers.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: a controller's host
       - do: Start them, or restore the network between them.
         command: sudo systemctl start ziti-controller
@@ -136,7 +136,7 @@ reasons:
         check: count how often the leader changes.
     steps:
       - do: Check that the cluster has a leader again.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: a controller's host
       - do: Check whether the change was applied before you retry it.
 
@@ -151,7 +151,7 @@ reasons:
         check: review the Version column of `ziti agent cluster list`.
     steps:
       - do: Find the controllers that run an older version.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: a controller's host
       - do: Upgrade them one at a time to the newest version in the cluster.
         run-on: the hosts with the older version
@@ -281,11 +281,11 @@ reasons:
         check: both controllers logged a cluster bootstrap before the join.
     steps:
       - do: If the message keeps appearing, check that all controllers are connected.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: a controller's host
         warning: do not run `cluster init` on any of them; it bootstraps a new cluster.
       - do: If the error persists, back up both databases before changing anything.
-        command: ziti agent controller snapshot-db
+        command: ziti agent controller snapshot-db --app-type controller
         run-on: both controllers' hosts
 
   - id: cluster-message-unreadable

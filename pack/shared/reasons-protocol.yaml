@@ -145,7 +145,7 @@ reasons:
         check: review the load balancer's status page or log.
     steps:
       - do: Check that the cluster has a leader and all controllers are connected.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: a controller's host
       - do: If there is a leader, check the controller's load and its log at that time.
         command: uptime; sudo journalctl -u ziti-controller --since "{.time}"

@@ -36,7 +36,7 @@ reasons:
       - do: >-
           If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`, keeping any
           existing capabilities, and restart.
-        command: sudo systemctl edit {.unit|the name of its systemd unit}
+        command: sudo systemctl edit {.unit|the name of its systemd unit} && sudo systemctl restart {.unit|the name of its systemd unit}
         run-on: '{.at|the affected host}'
         warning: restarting drops all connections through this process.
         if: {text: [listen, bind]}
@@ -276,7 +276,7 @@ reasons:
       - do: Compare the limit with the number of open descriptors.
         command: sudo grep "open files" /proc/{.pid|the process ID}/limits; sudo ls /proc/{.pid|the process ID}/fd | wc -l
         run-on: '{.at|the affected host}'
-      - do: Set `LimitNOFILE=262144` under `[Service]`.
+      - do: If the load explains the count, set `LimitNOFILE=262144` under `[Service]`.
         command: sudo systemctl edit {.unit|the name of its systemd unit}
         run-on: '{.at|the affected host}'
       - do: Restart the service to apply the limit.

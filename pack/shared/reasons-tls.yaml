@@ -176,7 +176,10 @@ reasons:
       - do: Temporarily disable offloading to test the network adapter.
         command: sudo ethtool -K {.interface} gro off tso off
         run-on: '{.at|the affected host}'
-        warning: this can briefly interrupt the network and raises CPU use. Restore it afterward with `gro on tso on`.
+        warning: this can briefly interrupt the network and raises CPU use.
+      - do: Restore offloading if the errors continue.
+        command: sudo ethtool -K {.interface} gro on tso on
+        run-on: '{.at|the affected host}'
 
   - id: identity-file-unusable
     summary: certificate or key cannot be parsed

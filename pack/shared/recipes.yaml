@@ -10,6 +10,13 @@
 # - Before 1.2.1, `cluster add` on an uninitialized controller bootstraps a cluster there, and adding a non-voter again
 #   does not make it a voter.
 # - Before 2.1, followers need not be connected to each other, so only the leader's member list shows who is connected.
+# - In 2.0.3 and 2.1.0-pre2, a restore keeps the backup's Raft index, and a new cluster skips all writes up to it.
+#
+# They also rely on what happens at startup (dist/ in openziti/ziti 1.1.15 to 2.0.3, and the ziti-controller chart 3.2.1):
+# - The 1.x unit gets a new private /tmp each time, and its pre-start check requires a writable `db:` file.
+# - The 2.0 image runs `cluster init` if ZITI_PWD is set, unless ZITI_CLUSTER_NODE_PKI is too.
+# - A `cluster-init` release of the chart runs `cluster init` unless /persistent/cluster.initialized exists.
+# - The images reissue the controller's certificates if ZITI_AUTO_RENEW_CERTS is true. The 2.0 package uses a timer.
 version: 1
 
 recipes:
@@ -18,8 +25,8 @@ recipes:
     once: true
     steps:
       - do: >-
-          If `ziti agent` finds no process, open a shell in the service's mount namespace and continue there; the 1.x
-          package uses a private /tmp.
+          If `ziti agent` finds no process, run it in a shell in the service's mount namespace; the 1.x package uses a
+          private /tmp. Run other commands outside that shell, where the file system is writable.
         command: sudo nsenter --target "$(systemctl show -p MainPID --value ziti-controller)" --mount
         run-on: the controller's host
         versions: <2.0
@@ -41,7 +48,7 @@ recipes:
       - do: >-
           Back up the database. The command prints the snapshot's path; do not specify one, because it could overwrite
           an existing file.
-        command: ziti agent controller snapshot-db
+        command: ziti agent controller snapshot-db --app-type controller
         run-on: '{node|the affected host}, as root'
       - recipe: recipe-agent
 
@@ -75,6 +82,66 @@ recipes:
         run-on: '{node|the affected host}'
         warning: all three must come from the same moment, or the backup cannot be restored.
 
+  - id: recipe-move-data
+    title: Move a stopped controller's data aside
+    requires:
+      - Confirm that the controller is stopped. Use a different directory name if `old` exists.
+    steps:
+      - do: >-
+          For a Linux service, move ctrl-ha.db, raft.db and snapshots out of the data directory. The command does nothing
+          while a controller has them open, or if `fuser` (package psmisc) is not installed.
+        command: test -n "${DATADIR:?the cluster.dataDir path}" && sudo fuser -V && test -z "$(sudo fuser "$DATADIR/raft.db" "$DATADIR/ctrl-ha.db")" && sudo mkdir "$DATADIR/old" && sudo mv "$DATADIR/ctrl-ha.db" "$DATADIR/raft.db" "$DATADIR/snapshots" "$DATADIR/old/"
+        run-on: '{node|the affected host}'
+        warning: >-
+          move all three, but do not delete them; they may be your only backup. Leave any certificates in place, and
+          use a different directory name if `old` exists.
+        impact: reset
+        member: '{node}'
+        if: {platform: linux}
+      - do: >-
+          With Docker, move them from a temporary container instead. The command lists the moved files, and does nothing
+          while the controller is running.
+        command: docker compose run --rm --no-deps --entrypoint sh "${SERVICE:?the Compose service of this controller}" -c 'cd "$1" && flock -n raft.db mkdir old && mv ctrl-ha.db raft.db snapshots old/ && ls old' sh "${DATADIR:?the cluster.dataDir path}"
+        run-on: '{node|the affected host}'
+        warning: do not delete the volume, which also holds the controller's keys.
+        if: {platform: docker}
+      - do: >-
+          With Kubernetes, move them from a temporary pod instead. The command lists the moved files, and does nothing
+          while the controller is running.
+        command: kubectl -n {namespace|the namespace} run ziti-reset --rm -i --restart=Never --image=busybox --overrides='{"spec":{"securityContext":{"runAsUser":2171,"fsGroup":2171},"volumes":[{"name":"data","persistentVolumeClaim":{"claimName":"{claim|the volume claim of this controller}"}}],"containers":[{"name":"ziti-reset","image":"busybox","volumeMounts":[{"name":"data","mountPath":"/persistent"}],"command":["sh","-c","cd /persistent/raft && touch ../cluster.initialized && flock -n raft.db mkdir old && mv ctrl-ha.db raft.db snapshots old/ && ls old"]}]}}'
+        run-on: '{node|the affected host}'
+        warning: >-
+          do not delete the volume. Without its cluster.initialized file, a `cluster-init` release bootstraps a new
+          cluster.
+        if: {platform: kubernetes}
+
+  - id: recipe-start-empty
+    title: Start a controller without letting it bootstrap a cluster
+    steps:
+      - do: Check the configuration for a `db:` line, and remove any that you find.
+        command: sudo grep -n '^db:' "${CONFIG:?the configuration file}"
+        run-on: '{node|the affected host}'
+        warning: if `db:` remains, the empty controller will bootstrap its own cluster from that file.
+      - do: >-
+          If you removed `db:`, disable the 1.x package's check for that file with an empty `ExecStartPre=` under
+          `[Service]`, which also stops certificate renewal at startup. With the 1.x image, set
+          `ZITI_BOOTSTRAP_DATABASE=false` instead.
+        command: sudo systemctl edit ziti-controller
+        run-on: '{node|the affected host}'
+        versions: <2.0
+      - do: >-
+          With Docker, clear `ZITI_PWD` in the Compose or .env file, and recreate the container. The command fails if
+          the variable is still set.
+        command: docker compose run --rm --no-deps --entrypoint sh "${SERVICE:?the Compose service of this controller}" -c 'test -z "$ZITI_PWD" || ! echo ZITI_PWD is still set' && docker compose up --no-start "$SERVICE"
+        run-on: '{node|the affected host}'
+        warning: do not start the old container. With `ZITI_PWD` set, the image bootstraps a new, empty cluster.
+        versions: '>=2.0'
+        if: {platform: docker}
+      - do: Start the controller, which waits uninitialized.
+        command: sudo systemctl enable --now ziti-controller
+        run-on: '{node|the affected host}'
+        warning: do not initialize it, even though its log suggests that; this would bootstrap a second cluster.
+
   - id: recipe-fresh-data
     title: Reset a controller that is not a cluster member and add it
     summary: >-
@@ -102,32 +169,32 @@ recipes:
     requires:
       - Confirm that the controller is stopped, and that `ziti agent cluster list` on the leader does not list it.
     steps:
-      - do: If the configuration has a `db:` line, remove it.
-        command: sudo grep -n '^db:' "${CONFIG:?the configuration file}"
-        run-on: '{node|the affected host}'
-        warning: if `db:` remains, the empty controller will bootstrap its own cluster from that file.
       - do: Set `raft.minClusterSize` to 2, so that an empty 1.1 controller does not bootstrap its own cluster.
         run-on: '{node|the affected host}'
         warning: >-
           add it from an existing member, never from this controller, which would bootstrap a second cluster. A member
           added with `--voter=false` must be removed before it can be added as a voter.
         versions: <1.2.1
+      - recipe: recipe-move-data
+        with: {node: '{node|the affected host}'}
+      - recipe: recipe-start-empty
+        with: {node: '{node|the affected host}'}
       - do: >-
-          Move ctrl-ha.db, raft.db and snapshots out of the data directory. The command does nothing while a
-          controller has them open, or if `fuser` (package psmisc) is not installed.
-        command: test -n "${DATADIR:?the cluster.dataDir path}" && sudo fuser -V && test -z "$(sudo fuser "$DATADIR/raft.db" "$DATADIR/ctrl-ha.db")" && sudo mkdir "$DATADIR/old" && sudo mv "$DATADIR/ctrl-ha.db" "$DATADIR/raft.db" "$DATADIR/snapshots" "$DATADIR/old/"
+          Open a new shell in the service's mount namespace for `ziti agent`, because each start of the 1.x package
+          creates a new private /tmp.
+        command: sudo nsenter --target "$(systemctl show -p MainPID --value ziti-controller)" --mount
         run-on: '{node|the affected host}'
-        warning: >-
-          move all three, but do not delete them; they are your only backup. Leave any certificates in place, and use
-          a different directory name if `old` exists.
-        impact: reset
-        member: '{node}'
-      - do: Start the controller, which waits uninitialized until it is added.
-        command: sudo systemctl enable --now ziti-controller
-        run-on: '{node|the affected host}'
-        warning: do not initialize it, even though its log suggests that; this would bootstrap a second cluster.
+        versions: <2.0
+      - do: >-
+          Confirm that the controller lists no voters. If it lists any, it has old data or has bootstrapped again, so
+          stop it and repeat the reset.
+        command: ziti agent cluster list --app-type controller
+        run-on: '{node|the affected host}, as root'
       - recipe: recipe-add-member
         with: {address: "{address|its advertised address, such as tls:host:6262}", other: '{other|a healthy member}'}
+      - do: Set `raft.minClusterSize` back to its previous value, because a higher one prevents a later restore.
+        run-on: '{node|the affected host}'
+        versions: <1.2.1
 
   - id: recipe-add-member
     title: Add an uninitialized controller to a cluster
@@ -138,7 +205,7 @@ recipes:
         log.
     steps:
       - do: '{do|Add the controller to the cluster.}'
-        command: ziti agent cluster add {address|its advertised address, such as tls:host:6262}
+        command: ziti agent cluster add {address|its advertised address, such as tls:host:6262} --app-type controller
         run-on: '{other|a healthy member}, as root'
         warning: >-
           if the cluster has only one voter, add the controller with `--voter=false` first and repeat without the flag
@@ -146,7 +213,7 @@ recipes:
       - do: >-
           Wait for the controller to show as connected. It usually exits once after loading the data, and systemd
           restarts it.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: the leader, as root
 
   - id: recipe-rejoin-node
@@ -165,7 +232,7 @@ recipes:
           Remove {node|the controller} from the cluster, after confirming with `ziti agent cluster list` that another
           member leads and a majority of the other voters are connected. If {node|the controller} is the leader, run
           `ziti agent cluster transfer-leadership` first.
-        command: ziti agent cluster remove {id|the listed ID}
+        command: ziti agent cluster remove {id|the listed ID} --app-type controller
         run-on: '{other|another member}, as root'
         warning: >-
           without that majority, {node|this controller} may hold the only copy of the data. A wrong ID removes a
@@ -185,12 +252,27 @@ recipes:
         instead.
       - Copy the backup to the leader.
     steps:
+      - do: Restore to a new cluster instead, because 1.2 and 1.3 cannot restore to a running one.
+        command: zlog rules show recipe-restore-alone
+        warning: that procedure stops every member, and all changes since the backup will be lost.
+        versions: '>=1.2 <1.4'
       - recipe: recipe-copy-model
         with: {node: the leader}
       - recipe: recipe-place-copy
         with: {node: the leader}
+        versions: <1.2
+      - do: Restore the backup, which replaces the database on every member.
+        command: ziti agent controller init-from-db "${STAGED:?the full path of restore.db on the controller}" --app-type controller
+        run-on: the leader, as root
+        warning: >-
+          all members lose every change since the backup, and access revoked since then is restored. Run this only
+          once; after a timeout, check first whether the controllers are restarting.
+        versions: <1.2
+      - recipe: recipe-place-copy
+        with: {node: the leader}
+        versions: '>=1.4'
       - do: Restore the backup. Each controller applies it, exits after a few seconds and is restarted by systemd.
-        command: ziti agent cluster restore-from-db "${DATADIR:?the cluster.dataDir path}/restore.db" --timeout 2m
+        command: ziti agent cluster restore-from-db "${STAGED:?the full path of restore.db on the controller}" --timeout 2m --app-type controller
         run-on: the leader, as root
         warning: >-
           all members lose every change since the backup, and access revoked since then is restored. Run this only
@@ -201,21 +283,33 @@ recipes:
   - id: recipe-place-copy
     title: Stage a database backup for a restore
     steps:
-      - do: >-
-          Confirm that the backup is from this cluster and from the running version or an older one, then copy it to a
-          path that the controller can read and write.
-        command: sudo install -m 600 "${COPY:?the backup to restore}" "${DATADIR:?the cluster.dataDir path}/restore.db" && sudo chown --reference="$DATADIR" "$DATADIR/restore.db"
-        run-on: '{node|the affected host}'
+      - do: Confirm that the backup is from this cluster and from the running version or an older one.
         warning: >-
           the version is not validated, and a backup from a newer version leaves every controller unable to start. The
-          restore modifies the file, so keep the original.
+          restore modifies the staged file, so keep the original.
+      - do: For a Linux service, stage the backup as restore.db in the data directory.
+        command: sudo install -m 600 "${COPY:?the backup to restore}" "${DATADIR:?the cluster.dataDir path}/restore.db" && sudo chown --reference="$DATADIR" "$DATADIR/restore.db"
+        run-on: '{node|the affected host}'
+        if: {platform: linux}
+      - do: With Docker, stage it as /ziti-controller/restore.db instead.
+        command: docker compose exec -T "${SERVICE:?the Compose service of this controller}" sh -c 'cat > /ziti-controller/restore.db' < "${COPY:?the backup to restore}"
+        run-on: '{node|the affected host}'
+        if: {platform: docker}
+      - do: With Kubernetes, stage it as /persistent/restore.db instead.
+        command: kubectl -n {namespace|the namespace} exec -i deployment/{deployment|the deployment name} -- sh -c 'cat > /persistent/restore.db' < "${COPY:?the backup to restore}"
+        run-on: '{node|the affected host}'
+        if: {platform: kubernetes}
 
   - id: recipe-test-changes
     title: Verify that writes persist after a restore
     steps:
-      - do: Create a test identity, confirm that it is listed, then delete it.
+      - do: Create a test identity and confirm that it is listed.
         command: ziti edge create identity restore-test; ziti edge list identities 'name="restore-test"'
         warning: if it is not listed, the cluster is dropping writes. Stop and make no further changes.
+        versions: '>=2.0.3'
+      - do: Delete the test identity.
+        command: ziti edge delete identity restore-test
+        warning: if you did not just create restore-test, deleting it locks out its owner.
         versions: '>=2.0.3'
 
   - id: recipe-restore-alone
@@ -228,46 +322,83 @@ recipes:
       - >-
         Plan for an outage: clients cannot authenticate until the restore is complete.
     steps:
+      - do: >-
+          Recover from a member's data, or from a full node backup copied into its empty data directory, instead of
+          restoring a database backup.
+        command: zlog rules show recipe-recover-without-quorum --ziti-version 2.1.0
+        warning: >-
+          do not restore a database backup into a new cluster. 2.1.0-pre2 then silently drops later writes, and 2.0
+          cannot read a 2.1 database.
+        versions: '>=2.1'
       - do: Stop and disable the controller so that it cannot start with its old data, even after a reboot.
         command: sudo systemctl disable --now ziti-controller
         run-on: every member
         warning: >-
           clients cannot authenticate until the restore is complete. An old member that restarts will form a second
           cluster.
+        versions: <2.1
         impact: stop
         member: '{.another}'
-      - do: >-
-          Move ctrl-ha.db, raft.db and snapshots out of the data directory. The command does nothing while a
-          controller has them open, or if `fuser` (package psmisc) is not installed.
-        command: test -n "${DATADIR:?the cluster.dataDir path}" && sudo fuser -V && test -z "$(sudo fuser "$DATADIR/raft.db" "$DATADIR/ctrl-ha.db")" && sudo mkdir "$DATADIR/old" && sudo mv "$DATADIR/ctrl-ha.db" "$DATADIR/raft.db" "$DATADIR/snapshots" "$DATADIR/old/"
+      - do: Block the controller's ports to untrusted networks at the firewall.
         run-on: '{node|the first controller}'
         warning: >-
-          move all three, but do not delete them; they are all you have if the backup is unusable. Keep the
-          configuration, certificates and address unchanged, and use a different directory name if `old` exists.
-        impact: reset
-        member: '{node}'
+          2.0.2, which the restore needs, lacks eight security fixes. Two of the flaws let an unauthenticated client
+          crash it.
+        versions: '>=2.0.3 <2.1'
+      - do: >-
+          Downgrade to OpenZiti 2.0.2 for the restore. Use `dnf downgrade` for the RPM package, and the image tag for
+          a container.
+        command: sudo apt-get install --allow-downgrades openziti=2.0.2
+        run-on: '{node|the first controller}'
+        warning: do not continue on 2.0.3, which silently drops the writes that follow a restore into a new cluster.
+        versions: '>=2.0.3 <2.1'
+      - do: Set `raft.minClusterSize` to 1, or the restore will time out waiting for a leader.
+        run-on: '{node|the first controller}'
+        versions: <1.2
+      - recipe: recipe-move-data
+        with: {node: '{node|the first controller}'}
+        versions: <2.1
+      - recipe: recipe-start-empty
+        with: {node: '{node|the first controller}'}
+        versions: <2.1
       - recipe: recipe-place-copy
         with: {node: '{node|the first controller}'}
-      - do: Start the empty controller and restore the backup. In 1.1, `raft.minClusterSize` must not exceed 1.
-        command: ls "${DATADIR:?the cluster.dataDir path}/restore.db" && sudo systemctl enable --now ziti-controller && sleep 20 && ziti agent controller init-from-db "$DATADIR/restore.db"
+        versions: <2.1
+      - do: >-
+          Open a new shell in the service's mount namespace for `ziti agent`, because each start of the 1.x package
+          creates a new private /tmp.
+        command: sudo nsenter --target "$(systemctl show -p MainPID --value ziti-controller)" --mount
+        run-on: '{node|the first controller}'
+        versions: <2.0
+      - do: Restore the backup.
+        command: ziti agent controller init-from-db "${STAGED:?the full path of restore.db on the controller}" --app-type controller
         run-on: '{node|the first controller}, as root'
         warning: changes since the backup will be lost. Do not initialize the controller first.
         versions: <1.4
-      - do: Start the empty controller and restore the backup.
-        command: ls "${DATADIR:?the cluster.dataDir path}/restore.db" && sudo systemctl enable --now ziti-controller && sleep 20 && ziti agent cluster restore-from-db "$DATADIR/restore.db" --timeout 2m
+      - do: Restore the backup.
+        command: ziti agent cluster restore-from-db "${STAGED:?the full path of restore.db on the controller}" --timeout 2m --app-type controller
         run-on: '{node|the first controller}, as root'
         warning: changes since the backup will be lost. Do not initialize the controller first.
         versions: '>=1.4 <2.0.3'
       - do: >-
-          Install 2.0.2, start the empty controller and restore the backup, then upgrade. For 2.1.0-pre2, only a full
-          node backup can be restored.
-        command: ls "${DATADIR:?the cluster.dataDir path}/restore.db" && sudo systemctl enable --now ziti-controller && sleep 20 && ziti agent cluster restore-from-db "$DATADIR/restore.db" --timeout 2m
+          Restore the backup. The command does nothing unless the agent reports OpenZiti 2.0.2. With Helm, it reports
+          no version, so check the image tag and run only the part after `&&`.
+        command: test -n "${STAGED:?the full path of restore.db on the controller}" && ziti agent list | grep -w v2.0.2 && ziti agent cluster restore-from-db "$STAGED" --timeout 2m --app-type controller
         run-on: '{node|the first controller}, as root'
-        warning: >-
-          do not restore into a new cluster on 2.0.3, which silently drops later writes. Changes since the backup will
-          be lost. Do not initialize the controller first.
-        versions: '>=2.0.3'
+        warning: changes since the backup will be lost. Do not initialize the controller first.
+        versions: '>=2.0.3 <2.1'
+      - do: Once the controller has restarted with the restored data, upgrade to the version that the other members run.
+        command: sudo apt-get install openziti="${VERSION:?the version of the other members}" && sudo systemctl restart ziti-controller
+        run-on: '{node|the first controller}'
+        warning: clients cannot authenticate during the restart.
+        versions: '>=2.0.3 <2.1'
+        impact: stop
+        member: '{.another}'
       - recipe: recipe-test-changes
+        versions: <2.1
+      - do: Unblock the controller's ports.
+        run-on: '{node|the first controller}'
+        versions: '>=2.0.3 <2.1'
 
   - id: recipe-recover-without-quorum
     title: Recover a cluster that has permanently lost quorum
@@ -284,7 +415,7 @@ recipes:
       - do: >-
           If the missing members cannot be recovered, back up each surviving member. Type `DB_DIR` and `RAFT_INDEX`
           literally; the controller expands them, and the highest index has the newest data.
-        command: ziti agent controller snapshot-db DB_DIR/save-RAFT_INDEX.db
+        command: ziti agent controller snapshot-db DB_DIR/save-RAFT_INDEX.db --app-type controller
         run-on: each remaining member, as root
         warning: >-
           if the missing members can be brought back, do that instead. The following steps lose any writes that had
@@ -315,7 +446,7 @@ recipes:
           will be unable to open its files.
         versions: '>=2.1'
       - do: Start the controller and confirm that it is listed as the only member and the leader.
-        command: sudo systemctl enable --now ziti-controller; sleep 20; ziti agent cluster list
+        command: sudo systemctl enable --now ziti-controller; sleep 20; ziti agent cluster list --app-type controller
         run-on: the same member, as root
         versions: '>=2.1'
       - recipe: recipe-restore-alone
@@ -375,27 +506,80 @@ recipes:
         warning: never restart two at once, or the cluster may lose quorum.
         impact: stop
       - do: Wait for each controller to show as connected before restarting the next.
-        command: ziti agent cluster list
+        command: ziti agent cluster list --app-type controller
         run-on: the leader, as root
       - recipe: recipe-agent
 
+  - id: recipe-renew-certificates
+    title: Renew the certificates that a controller's installation issued
+    summary: Let the package, the image or cert-manager reissue the server and client certificates.
+    steps:
+      - do: With the 2.0 Linux package, run the renewal service.
+        command: sudo systemctl start ziti-controller-cert-renewal.service
+        run-on: '{node|the affected host}'
+        versions: '>=2.0'
+        if: {platform: linux}
+      - do: With Docker, set `ZITI_AUTO_RENEW_CERTS=true`, the default, so that the restart renews both certificates.
+        run-on: '{node|the affected host}'
+        versions: '>=2.0'
+        if: {platform: docker}
+      - do: >-
+          For a standalone controller on the 1.x image or package, set `ZITI_BOOTSTRAP` and `ZITI_AUTO_RENEW_CERTS` to
+          `true`, so that the restart renews both certificates.
+        run-on: '{node|the affected host}'
+        warning: do not do this in a cluster. 1.x renews without the SPIFFE ID, and the controller then cannot start.
+        versions: <2.0
+      - do: With Kubernetes, find out why cert-manager has not renewed them, and fix that.
+        command: kubectl -n {namespace|the namespace} describe certificates
+        run-on: '{node|the affected host}'
+        if: {platform: kubernetes}
+      - do: Restart the controller.
+        command: sudo systemctl restart ziti-controller
+        run-on: '{node|the affected host}'
+        warning: >-
+          restart one controller at a time to preserve quorum. Its routers and clients must fail over or wait until it
+          is back.
+        impact: stop
+        member: '{node}'
+
+  - id: recipe-keep-certificates
+    title: Keep automatic renewal from overwriting a controller's certificates
+    once: true
+    steps:
+      - do: >-
+          If the image or package issued the old certificates, turn off its renewal, which would overwrite yours. Set
+          `ZITI_AUTO_RENEW_CERTS=false` for an image or the 1.x package, or disable ziti-controller-cert-renewal.timer
+          for the 2.0 package.
+        run-on: the controller's host
+        warning: >-
+          you must then renew the certificates yourself within a year, or peers and clients will reject the
+          controller.
+
   - id: recipe-controller-certificate
-    title: Reissue a controller's server certificate
-    summary: Issue a new server certificate from the same CA, install it and restart the controller.
+    title: Reissue a controller's certificates
+    summary: Issue new server and client certificates from the same CA, install them and restart the controller.
     requires:
+      - With Helm, cert-manager owns the certificates, so use `zlog rules show recipe-renew-certificates` instead.
       - Locate the CA that signed the current certificate, including its private key.
       - Note the current SANs and SPIFFE ID, which `openssl x509 -noout -ext subjectAltName -in FILE` prints.
     steps:
-      - do: Back up the current certificate.
-        command: sudo cp -an "${CERT:?the identity.server_cert path}" "$CERT.old"
+      - do: Back up the current certificates.
+        command: ': "${CLIENT_CERT:?the identity.cert path}" "${CERT:?the identity.server_cert path}" && sudo cp -an "$CERT" "$CERT.old" && sudo cp -an "$CLIENT_CERT" "$CLIENT_CERT.old"'
         run-on: '{node|the affected host}'
-      - do: Reissue the certificate with the same CA, SANs and SPIFFE ID.
-        command: ziti pki create server --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the CA that signed the old certificate}" --key-file "${KEY_NAME:?the name of the server key under that CA}" --dns "${DNS_NAMES:?its comma-separated hostnames}" --ip "${IP_ADDRESSES:?its comma-separated addresses}" --spiffe-id controller/{id|the ID shown by ziti agent cluster list} --allow-overwrite
+      - do: Reissue the server certificate with the same CA, SANs and SPIFFE ID. Set `IP_ADDRESSES` if it has IP SANs.
+        command: ziti pki create server --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the CA that signed the old certificate}" --key-file "${KEY_NAME:?the name of the server key under that CA}" --dns "${DNS_NAMES:?its comma-separated hostnames}" --ip "${IP_ADDRESSES-}" --spiffe-id controller/{id|the ID shown by ziti agent cluster list} --allow-overwrite
         run-on: the host that holds the CA
         warning: >-
           peers will reject a certificate with a new CA or a different SPIFFE ID. This overwrites any server.cert and
           server.chain.pem under that CA, so back them up first.
-      - do: Replace the old certificate with the full chain file, and restart the controller.
+      - do: If `identity.cert` is a separate file, reissue that client certificate too.
+        command: ziti pki create client --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the CA that signed the old certificate}" --key-file "${KEY_NAME:?the name of the server key under that CA}" --client-file client --client-name {id|the ID shown by ziti agent cluster list} --spiffe-id controller/{id|the ID shown by ziti agent cluster list} --allow-overwrite
+        run-on: the host that holds the CA
+        warning: this overwrites any client.cert and client.chain.pem under that CA, so back them up first.
+      - do: Replace each old certificate with the new full chain file, keeping its owner.
+        run-on: '{node|the affected host}'
+      - recipe: recipe-keep-certificates
+      - do: Restart the controller.
         command: sudo systemctl restart ziti-controller
         run-on: '{node|the affected host}'
         warning: >-
@@ -413,16 +597,16 @@ recipes:
       - Log in as an administrator with `ziti edge login`.
       - Confirm that you have root access to the router's host that does not depend on this router.
     steps:
+      - do: Back up the router's directory, including its certificates and key.
+        command: sudo cp -a /var/lib/ziti-router/. "/var/lib/ziti-router-$(date +%F-%H%M%S)"
+        run-on: '{host|the router''s host}'
       - do: Issue a new enrollment token for the router.
         command: ziti edge re-enroll edge-router {router|the ID or name} -o router.jwt
         warning: >-
           this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
           out until you enroll it with the new token, which expires in a few hours.
-      - do: Back up the router's directory, including its certificates and key.
-        command: sudo cp -a /var/lib/ziti-router/. "/var/lib/ziti-router-$(date +%F-%H%M%S)"
-        run-on: "{host|the router's host}"
       - do: Enroll the router with the new token.
-        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt "$1"' sh "${TOKEN:?the absolute path of router.jwt}"
+        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt {token-dir|the absolute path of the directory that holds router.jwt}/router.jwt'
         run-on: "{host|the router's host}"
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
@@ -431,6 +615,17 @@ recipes:
         command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
         run-on: "{host|the router's host}"
         warning: restarting drops all connections through this router.
+
+  - id: recipe-remove-debug-admin
+    title: Remove the debug administrator after regaining access
+    steps:
+      - do: >-
+          If you added a debug administrator, start the controller, log in with it and reset the original
+          administrator's password.
+        command: ziti edge update authenticator updb --identity {name|the name of the original administrator}
+      - do: Log in as the original administrator and delete the debug administrator.
+        command: ziti edge delete identity debug-admin
+        warning: confirm first that the original administrator can log in, or you will be locked out again.
 
   - id: recipe-unknown-error
     title: Investigate an error that matches no known problem

@@ -82,8 +82,10 @@ signatures:
         run-on: the tunneler's host
         warning: clients that reach it through the host's other addresses will lose access.
         if: {not-text: [too many open files, use of closed network connection]}
-      - do: Raise `LimitNOFILE` under `[Service]` and restart the tunneler.
-        command: sudo systemctl edit ziti-router
+      - do: >-
+          If the load needs more descriptors than `LimitNOFILE` allows (65535 in the router package), raise it and
+          restart the tunneler. Otherwise, look for a leak.
+        command: sudo systemctl edit ziti-router && sudo systemctl restart ziti-router
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         if: {text: [too many open files]}

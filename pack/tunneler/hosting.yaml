@@ -26,8 +26,8 @@ signatures:
         command: ziti edge update service {serviceId} --configs {.old-config|the current configs of the service},{.config-name|the name of the new config}
         warning: this replaces the service's config list. Include every existing config, or clients will lose access.
       - do: >-
-          If this identity should not host the service, remove its Bind permission by changing its role attributes or
-          the policy.
+          If this identity should not host the service, find the policy that grants it Bind permission, and change
+          that policy or the identity's role attributes.
         command: ziti edge list identity service-policies {.identity}
         warning: changing the policy also affects every other identity and service that it covers.
     see-also: ziti-edge-tunnel logs this only at DEBUG level.

@@ -316,7 +316,9 @@ signatures:
         command: grep 'open files' /proc/{.pid|the process ID}/limits; sudo ls /proc/{.pid|the process ID}/fd | wc -l
         run-on: the tunneler's host
         if: {text: [too many open files]}
-      - do: Raise `LimitNOFILE` under `[Service]`.
+      - do: >-
+          If the load explains the count, raise `LimitNOFILE` under `[Service]`. The router package already allows
+          65535.
         command: sudo systemctl edit ziti-router
         run-on: the tunneler's host (paths are for a packaged router)
         if: {text: [too many open files]}

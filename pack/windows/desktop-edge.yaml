@@ -168,7 +168,7 @@ signatures:
       - Timeout while trying to stop service! # desktop-edge-win/ZitiUpdateService/UpdateService.cs
       - Unexpected error when closing the %s! # desktop-edge-win/ZitiUpdateService/UpdateService.cs
     meaning: >-
-      The tunneler did not exit within 30 seconds of the monitor's stop request. This blocks updates, which 2.1 and
+      The tunneler did not exit within 30 seconds of the monitor's stop request. This blocks updates, which Desktop Edge 2.1 and
       earlier retry repeatedly.
     causes:
       - cause: The tunneler is hung.
@@ -179,7 +179,7 @@ signatures:
       - do: Check the service's status.
         command: Get-Service ziti
         run-on: the client (PowerShell)
-      - do: If it is stuck in `StopPending`, kill the process; 2.2 and later do this automatically.
+      - do: If it is stuck in `StopPending`, kill the process; Desktop Edge 2.2 and later do this automatically.
         command: Stop-Process -Name ziti-edge-tunnel -Force
         run-on: the client (PowerShell as administrator)
         warning: this drops all connections through the tunneler.

@@ -99,7 +99,7 @@ signatures:
       - invalid configuration version '%s'; expected '%s' # zrok/endpoints/publicProxy/config.go
     meaning: The frontend does not support the file's `v:` value and cannot start, so all public shares are unreachable.
     causes:
-      - cause: zrok was upgraded. Version 4 of the file, used in 1.1.0 and later, changes the OAuth settings.
+      - cause: zrok was upgraded. Version 4 of the file, used in zrok 1.1.0 and later, changes the OAuth settings.
     steps:
       - do: Check the file's version and compare it with `etc/frontend.yml` for your version in the zrok repository.
         command: grep -n '^v:' {.frontend|the frontend configuration, such as /etc/zrok/frontend.yml}
