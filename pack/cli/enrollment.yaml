@@ -337,6 +337,9 @@ signatures:
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: do not run this on a working router. It overwrites the router's certificate files.
+      - do: After enrolling as root, give the files to the service account.
+        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/
+        run-on: the router's host
       - do: If you meant to enroll a device, create an identity for it.
         command: ziti edge create identity {.name|a name for the identity} -o {.file|a name for the token file}.jwt
 

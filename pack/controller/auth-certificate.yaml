@@ -35,16 +35,14 @@ signatures:
       - do: Check the issuer of the device's certificate.
         command: jq -r .id.cert {.file|the identity file without .json}.json | sed 's/^pem://' | openssl x509 -noout -subject -issuer -dates
         run-on: the device
-      - do: If the issuer is a third-party CA, check that it has the V (verified) and E (authentication enabled) flags.
-        command: ziti edge list cas
-      - do: If the third-party CA is unverified, verify it with its private key.
-        command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA} --cakey {.key}
-      - do: If authentication is disabled for the CA, enable it.
+      - do: If the issuer is a third-party CA that has no E flag in `ziti edge list cas`, enable it for authentication.
         command: ziti edge update ca {.name|the CA name} --auth
         warning: >-
           on controllers 1.6.17 and earlier, 1.7 and 2.0.0, this adds an empty external ID claim to a CA that had
           none, which blocks new enrollments. Clear it with `ziti edge update ca NAME --clear-external-id-claim` (CLI
           1.6.18 or 2.0.1 and later).
+      - do: If the third-party CA has no V flag, verify it with its private key.
+        command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA} --cakey {.key}
       - do: >-
           If the PKI was rotated, append the old root and signing certificates to the `edge.enrollment.signingCert.ca`
           file, then restart the controllers one at a time. Devices do not need to re-enroll.

@@ -174,13 +174,12 @@ signatures:
     steps:
       - do: Search for an identity with this external ID.
         command: ziti edge list identities 'externalId="{externalId}"'
-      - do: Confirm who the user is and whether they should have access.
+      - do: If the user has no identity, create one. Authentication never creates an identity.
+        command: ziti edge create identity {.name|a name for the identity} --external-id '{externalId}' -a {.attributes}
+        warning: whoever owns this ID at the provider gets the new identity's access, so verify the owner first.
       - do: If the user has an identity, set its external ID.
         command: ziti edge update identity {.name|the identity name} -x '{externalId}'
         warning: verify who owns this ID at the provider. They will be able to authenticate as this identity.
-      - do: If the user has no identity, create one.
-        command: ziti edge create identity {.name|a name for the identity} --external-id '{externalId}' -a {.attributes}
-        warning: whoever owns this ID at the provider gets the new identity's access, so verify the owner first.
       - do: If all users are affected, correct the signer's claims property.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} -c {.claim} -x
         warning: >-

@@ -139,9 +139,10 @@ diagnoses:
       - do: >-
           Check the dates of the server certificate and of the client certificate, which the controller presents when
           it dials a peer.
-        command: ': "${CERT:?the identity.server_cert path}" "${CLIENT_CERT:?the identity.cert path}" && sudo openssl x509 -noout -dates -in "$CERT" && sudo openssl x509 -noout -dates -in "$CLIENT_CERT"'
+        command: sudo openssl x509 -noout -dates -in "${CERT:?the identity.server_cert path}" && sudo openssl x509 -noout -dates -in "${CLIENT_CERT:?the identity.cert path}"
         run-on: '{refusal.address.name,refusal.address|the rejected controller}'
       - do: 'If the package, image or chart issued them, renew both:'
+        warning: this restarts the controller, so confirm first that the other voters have quorum.
       - recipe: recipe-renew-certificates
         with: {node: '{refusal.address.name,refusal.address|the rejected controller}'}
       - do: 'If you issued them yourself, reissue both:'
@@ -155,7 +156,7 @@ diagnoses:
         impact: stop
         member: '{refusal.address.name,refusal.address}'
       - do: Check whether the other controllers' certificates expire soon.
-        command: ': "${CERT:?the identity.server_cert path}" "${CLIENT_CERT:?the identity.cert path}" && sudo openssl x509 -noout -dates -in "$CERT" && sudo openssl x509 -noout -dates -in "$CLIENT_CERT"'
+        command: sudo openssl x509 -noout -dates -in "${CERT:?the identity.server_cert path}" && sudo openssl x509 -noout -dates -in "${CLIENT_CERT:?the identity.cert path}"
         run-on: every other controller
     prevention: >-
       Monitor certificate expiration dates and renew early, because established connections hide an expired

@@ -290,7 +290,9 @@ diagnoses:
         warning: do not delete the copies yet. You need one of them to roll back.
         impact: stop
         member: '{node}'
-      - do: Reinstall the newer version and start it, which preserves all data.
+      - do: Reinstall the newer version, which preserves all data.
+        run-on: '{node}'
+      - do: Start the controller.
         command: sudo systemctl start ziti-controller
         run-on: '{node}'
       - do: >-

@@ -377,7 +377,9 @@ signatures:
         impact: stop
       - do: >-
           If the address is correct, install a certificate with that SAN in the `web` section or
-          `identity.server_cert`, then restart.
+          `identity.server_cert`.
+        run-on: the controller's host
+      - do: Restart the controller to load the certificate.
         command: systemctl restart ziti-controller
         run-on: the controller's host
         warning: >-

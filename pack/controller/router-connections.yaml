@@ -97,10 +97,12 @@ signatures:
       - do: Search backups and old volumes for the certificate whose fingerprint matches `fp`, ignoring case and colons.
         command: openssl x509 -noout -fingerprint -sha1 -in {.file|the certificate file}
         run-on: the router's host
-      - do: If you find that certificate, install it and restart the router.
+      - do: If you find that certificate, back up the current one and replace it.
+        run-on: the router's host
+      - do: Restart the router to load that certificate.
         command: sudo systemctl restart ziti-router
         run-on: the router's host
-        warning: back up the current certificate before overwriting it. The restart drops connections through the router.
+        warning: the restart drops connections through the router.
       - do: If the certificate is lost, create a re-enrollment JWT. The router keeps its ID, policies and terminators.
         command: ziti edge re-enroll edge-router {routerId} -o {.file|a name for the token file}.jwt
         warning: this invalidates all of the router's earlier certificates.

@@ -69,12 +69,14 @@ signatures:
       - cause: An administrator created a config type with this name before the upgrade.
         check: run `ziti edge list config-types` on the previous version.
     steps:
-      - do: Reinstall the previous version and start the controller.
-        command: sudo systemctl start ziti-controller
+      - do: Reinstall the previous version.
         run-on: the controller's host
         warning: >-
           do not roll back if the new version has since started successfully; the old one cannot use a migrated
           database.
+      - do: Start the controller.
+        command: sudo systemctl start ziti-controller
+        run-on: the controller's host
       - do: Rename the conflicting config type. Its configs are preserved.
         command: ziti edge update config-type {type|the type name} -n {type|the type name}-old
         warning: applications that request this type by its old name will no longer receive its configs.

@@ -221,7 +221,9 @@ diagnoses:
           show recipe-agent`.
         command: ziti agent cluster list --app-type controller
         run-on: any member, as root
-      - do: Install the cluster's version and restart it. It catches up automatically.
+      - do: Install the cluster's version on that controller.
+        run-on: the controller with the different version
+      - do: Restart the controller, which then catches up automatically.
         command: sudo systemctl restart ziti-controller
         run-on: the controller with the different version
         warning: do not move the other controllers to the mismatched version; they hold the cluster's data.

@@ -66,7 +66,7 @@ signatures:
     bug: {issue: openziti/ziti-tunnel-sdk-c#761, fixed: [0.22.15], since: '0.22.13'}
     meaning: Any dial that does not come from another tunneler triggers the crash.
     steps:
-      - do: Upgrade to 0.22.15 or later.
+      - do: Upgrade to ziti-edge-tunnel 0.22.15 or later.
 
   - id: defect-ziti-sdk-c-570
     title: Hosting tunneler crashes when an edge router restarts
@@ -257,7 +257,7 @@ signatures:
     bug: {issue: openziti/ziti-tunnel-sdk-c#469, fixed: [0.19.8], since: '0.18.0'}
     meaning: An uninitialized lock prevents the save, so identity settings and state are lost on restart.
     steps:
-      - do: Upgrade to 0.19.8 or later.
+      - do: Upgrade to ziti-edge-tunnel 0.19.8 or later.
 
   - id: defect-ziti-tunnel-sdk-c-454
     title: run-host crashes at startup with a single identity file

@@ -93,7 +93,7 @@ signatures:
       The client wrongly rejects a message whose last header is empty, losing a dial or its data. If the error
       includes lengths, as in fixed versions, the message really is malformed.
     steps:
-      - do: Upgrade to 1.3.9 or later.
+      - do: Upgrade to ziti-edge-tunnel 1.3.9 or later.
 
   - id: defect-ziti-sdk-c-804
     title: HA enrollment intermittently fails to verify the JWT signature
@@ -187,7 +187,7 @@ signatures:
     bug: {issue: openziti/ziti-tunnel-sdk-c#1023, fixed: [1.2.4], since: '1.2.3', conclusive: false}
     meaning: The tunneler retries in a tight loop before the service's session has arrived, and all traffic stops.
     steps:
-      - do: Upgrade to 1.2.4 or later.
+      - do: Upgrade to ziti-edge-tunnel 1.2.4 or later.
 
   - id: defect-ziti-tunnel-sdk-c-961
     title: Tunneler hangs at 100% CPU after a client aborts a connection

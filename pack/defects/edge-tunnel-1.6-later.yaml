@@ -128,7 +128,7 @@ signatures:
     meaning: >-
       Disabling or removing an identity that uses legacy authentication, or stopping the tunneler, triggers the crash.
     steps:
-      - do: Upgrade to 1.11.1 or later.
+      - do: Upgrade to ziti-edge-tunnel 1.11.1 or later.
 
   - id: defect-ziti-sdk-c-986
     title: Tunneler logs a spurious invalid JWT error

@@ -39,7 +39,7 @@ signatures:
     bug: {issue: openziti/desktop-edge-win#852, fixed: [2.7.1.7], conclusive: false}
     meaning: Some Windows hosts cannot hold the identity's key in the key store, so the identity cannot be added.
     steps:
-      - do: Add the identity without the key store, an option in UI versions 2.6.0 and later.
+      - do: Add the identity without the key store, an option in Desktop Edge 2.6.0 and later.
 
   - id: defect-desktop-edge-win-821
     title: Windows identity with a TPM-backed key cannot connect

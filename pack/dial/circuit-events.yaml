@@ -87,6 +87,9 @@ signatures:
         run-on: the hosting tunneler
       - do: Check that its identity has Bind access.
         command: ziti edge policy-advisor services {service-id|the service} -q
+      - do: 'If it shows `Bind: N` for the identity that should host the service, create a Bind policy.'
+        command: ziti edge create service-policy {policy|a name for the policy} Bind --identity-roles @{host|the hosting identity} --service-roles @{service-id|the service}
+        warning: verify the identity first, because it will receive the service's traffic.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"NO_TERMINATORS"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']

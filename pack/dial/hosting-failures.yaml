@@ -90,6 +90,9 @@ diagnoses:
         run-on: '{dial.host|the hosting tunneler}'
       - do: If it is running, check that its identity has Bind access.
         command: ziti edge policy-advisor services {dial.service} -q
+      - do: 'If it shows `Bind: N` for the identity that should host the service, create a Bind policy.'
+        command: ziti edge create service-policy {policy|a name for the policy} Bind --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
+        warning: verify the identity first, because it will receive the service's traffic.
     confirm:
       - command: ziti edge list terminators
         expect: no terminators for the service
@@ -416,6 +419,7 @@ diagnoses:
         command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service}
       - do: 'If it shows `Bind: N`, create a Bind policy for the identity.'
         command: ziti edge create service-policy {dial.service}-bind Bind --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
+        warning: verify the identity first, because it will receive the service's traffic.
       - do: >-
           If it shows no common routers, list those of the identity and of the service to find which policy is
           missing.

@@ -29,13 +29,14 @@ signatures:
       - do: Check that the TUN device exists.
         command: ls -l /dev/net/tun
         run-on: the client (Linux)
+        if: {not-text: [failed to open tun device, utun device]}
       - do: If it is missing, load the `tun` kernel module.
         command: sudo modprobe tun
         run-on: the client (Linux, not in a container)
-      - do: Start the tunneler as a service or as root.
-        command: sudo systemctl start ziti-edge-tunnel
-        run-on: the client (Linux package)
-      - do: If the tunneler runs in a container, add the TUN device and `NET_ADMIN`.
+        if: {not-text: [failed to open tun device, utun device]}
+      - do: >-
+          If the tunneler runs in a container, recreate it with the TUN device and `NET_ADMIN` (`devices` and
+          `cap_add` in Compose).
         command: docker run --device /dev/net/tun --cap-add NET_ADMIN -v {.volume}:/ziti-edge-tunnel openziti/ziti-edge-tunnel
         run-on: the container host
         warning: >-
@@ -43,6 +44,9 @@ signatures:
       - do: If you only host services, use `run-host`, which needs no TUN device or privileges.
         command: ziti-edge-tunnel run-host -I {.directory}
         run-on: the client
+      - do: Outside a container, start the tunneler as a service or as root.
+        command: sudo systemctl start ziti-edge-tunnel
+        run-on: the client (Linux package)
 
   - id: tunneler-dns-refused-by-system
     title: Tunneler cannot register its nameserver with systemd-resolved
@@ -73,16 +77,14 @@ signatures:
       - cause: systemd is older than 243 and cannot grant this permission.
         check: run `systemctl --version`.
     steps:
-      - do: Check for the polkit rule, `ziti-edge-tunnel.rules` or `.pkla`.
-        command: sudo ls /usr/share/polkit-1/rules.d /var/lib/polkit-1/localauthority/10-vendor.d
+      - do: Check the versions of polkit and of systemd, which must be 243 or later.
+        command: pkaction --version; systemctl --version
         run-on: the client (Linux package)
-      - do: Check the systemd version. The rule needs 243 or later.
-        command: systemctl --version
+      - do: With polkit before 0.106, as in Ubuntu 22.04, install the `.pkla` rule.
+        command: sudo install -D -m 644 /opt/openziti/share/ziti-edge-tunnel.pkla.sample /var/lib/polkit-1/localauthority/10-vendor.d/ziti-edge-tunnel.pkla
         run-on: the client (Linux package)
-      - do: >-
-          If the rule is missing, restore it. Polkit before 0.106 needs the `.pkla` file in the `10-vendor.d`
-          directory instead.
-        command: sudo cp /opt/openziti/share/ziti-edge-tunnel.rules.sample /usr/share/polkit-1/rules.d/ziti-edge-tunnel.rules
+      - do: With a newer polkit, install the JavaScript rule.
+        command: sudo install -m 644 /opt/openziti/share/ziti-edge-tunnel.rules.sample /usr/share/polkit-1/rules.d/ziti-edge-tunnel.rules
         run-on: the client (Linux package)
       - do: If systemd is older than 243, add `User=root` under `[Service]`.
         command: sudo systemctl edit ziti-edge-tunnel
@@ -355,11 +357,12 @@ signatures:
     steps:
       - do: Compare the two lengths in hex. Swapped bytes, such as `3c00 003c`, indicate a bad build.
         command: printf '%04x %04x\n' {len1} {len2}
-      - do: >-
-          Install or build a tunneler that matches this CPU's byte order. Tunneler source versions 0.20.7 and later detect it
-          from the compiler.
+      - do: Check this CPU's byte order.
         command: lscpu | grep -i endian
         run-on: the client
+      - do: >-
+          Install or build a tunneler for that byte order. In ziti-edge-tunnel 0.20.7 and later, the build detects it
+          from the compiler.
     see-also: The message has no timestamp or level and appears among `netif_shim_input` messages.
 
   - id: tunneler-nrpt-not-effective

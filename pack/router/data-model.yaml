@@ -339,7 +339,9 @@ signatures:
         warning: >-
           routers and clients will reject the controller if the CA changes or a SAN is missing. In an HA cluster, add
           `--spiffe-id controller/NODE_ID`, or the controller will not start.
-      - do: Install the new certificate and restart the controller.
+      - do: Install the new certificate.
+        run-on: the controller's host
+      - do: Restart the controller.
         command: sudo systemctl restart ziti-controller
         run-on: the controller's host
         warning: unless another controller is up, clients cannot authenticate or reconnect during the restart.

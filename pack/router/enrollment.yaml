@@ -50,6 +50,10 @@ signatures:
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
         if: {not-text: token is expired}
+      - do: After enrolling as root, give the files to the service account.
+        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/
+        run-on: the router's host
+        if: {not-text: token is expired}
 
   - id: router-enrolment-no-ca
     title: Router enrollment could not fetch the root CAs
@@ -82,6 +86,9 @@ signatures:
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
+      - do: After enrolling as root, give the files to the service account.
+        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/
+        run-on: the router's host
 
   - id: router-enrolment-failed
     symptom: true
@@ -127,6 +134,10 @@ signatures:
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
         if: {text: [detected existing key … wrong type]}
+      - do: After enrolling as root, give the files to the service account.
+        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/
+        run-on: the router's host
+        if: {text: [detected existing key … wrong type]}
       - do: Move the key file aside, then enroll again to generate a new key.
         command: sudo mv -n {.keyfile|the key file} {.keyfile|the key file}.old
         run-on: the router's host
@@ -167,6 +178,9 @@ signatures:
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
+      - do: After enrolling as root, give the files to the service account.
+        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/
+        run-on: the router's host
     see-also: This error is the `cause` of a `COULD_NOT_PROCESS_CSR` response, wrapped in `enrollment failure`.
 
   - id: router-enrolled-but-files-not-written
@@ -229,6 +243,9 @@ signatures:
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
+      - do: After enrolling as root, give the files to the service account.
+        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/
+        run-on: the router's host
 
   - id: router-enrolment-side-notes
     title: Non-fatal notice during router enrollment

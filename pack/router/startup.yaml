@@ -39,6 +39,9 @@ signatures:
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
+      - do: After enrolling as root, give the files to the service account.
+        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/
+        run-on: the router's host
       - do: >-
           If files are corrupt or missing, restore the most recent complete set of `cert`, `server_cert`, `key` and
           `ca`.

@@ -357,7 +357,6 @@ signatures:
       - ziti_jwt_signer.provider_url[%s] is invalid # ziti-sdk-c/library/oidc.c
       - 'invalid OIDC config `%s` is missing' # ziti-sdk-c/library/external_auth.c
       - 'failed to configure OIDC[%s] client: %s' # ziti-sdk-c/library/external_auth.c
-      - 'no compatible signer found for enroll_mode=%s' # ziti-sdk-c/library/ziti_enroll.c
     capture: [ctx, signer]
     meaning: The client cannot start a login with the identity provider that the controller advertises.
     causes:

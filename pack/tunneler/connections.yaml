@@ -39,6 +39,8 @@ signatures:
       - do: Check `connectTimeoutSeconds` in the service's intercept.v1 config.
         command: ziti edge list service configs {service} -j
         if: {text: [context deadline exceeded]}
+      - do: If it is 0, remove it from the config or set it to a few seconds.
+        if: {text: [context deadline exceeded]}
       - do: Check that the service has terminators.
         command: ziti edge list terminators 'service.name="{service}"'
       - do: Check the identity's permissions and routers for the service.

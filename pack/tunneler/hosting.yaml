@@ -183,6 +183,9 @@ signatures:
     steps:
       - do: 'Check that the identity has `Bind: Y` for the service.'
         command: ziti edge policy-advisor identities {.identity} '{service}' -q
+      - do: 'If it shows `Bind: N` for the identity that should host the service, create a Bind policy.'
+        command: ziti edge create service-policy {.policy|a name for the policy} Bind --identity-roles @{.identity} --service-roles @{service}
+        warning: verify the identity first, because it will receive the service's traffic.
       - do: Restart `ziti tunnel` to retry the bind.
         run-on: the tunneler's host
         warning: restarting drops all connections through the tunneler.

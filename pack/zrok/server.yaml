@@ -275,9 +275,10 @@ signatures:
     capture: [error]
     meaning: The request was rejected because the account has reached an environment, share or bandwidth limit.
     steps:
-      - do: Delete unused shares and environments, or wait for the limit's period to end.
+      - do: List the account's shares and environments.
         command: zrok overview
         run-on: the account owner's host
+      - do: Delete the unused ones, or wait for the limit's period to end.
       - do: If the limit is too low, raise it in the `limits` section and restart the zrok controller.
         run-on: the zrok controller's host
 
