@@ -117,6 +117,9 @@ signatures:
     causes:
       - cause: The password variable is empty.
         check: print its length with `echo ${#ZITI_PWD}`.
+        if: {text: [password must]}
+      - cause: The username is shorter than four characters, or its variable is empty.
+        if: {text: [username must]}
     steps:
       - do: If the controller is standalone, stop the service and initialize it with longer values.
         command: sudo sh -c 'cd /var/lib/ziti-controller && { ziti controller edge init config.yml -u {.username|the username} -p {.password}; chown -R --reference=. .; }'

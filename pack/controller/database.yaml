@@ -23,7 +23,8 @@ signatures:
         restore snapshot`.
     remedy: >-
       If the process exits within seconds, make sure that it restarts automatically. If the messages continue, restart
-      it. If that fails, reset its data directory and rejoin it: see `zlog rules show recipe-rejoin-node`.
+      it unless it logged `failed to restore snapshot`, after which a restart loses changes. In that case, or if the
+      restart does not help, reset its data directory and rejoin it: see `zlog rules show recipe-rejoin-node`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:

@@ -86,6 +86,10 @@ diagnoses:
       A leader will repeatedly step down. A change that fails to apply may still be marked as applied, leaving it
       missing on this member.
     remedy:
+      - do: Keep the controller running until it loads the leader's snapshot.
+        run-on: '{node}'
+        warning: do not restart it, or it will permanently miss the snapshot's changes.
+        if: {text: [failed to restore snapshot, failed to copy existing db, failed to copy snapshot db, unable to create gz reader, failed to move ziti db]}
       - do: Find the full file system and what is filling it.
         command: df -h
         run-on: '{node}'
@@ -95,13 +99,10 @@ diagnoses:
           do not delete files in the data directory. The DATABASE-DATE-TIME copies next to the database are your only
           rollback, so keep at least the newest intact one.
       - do: >-
-          Keep the controller running, and wait for the leader to resend its snapshot. `restored snapshot` confirms
-          success.
+          Wait for `restored snapshot`, which confirms that the leader resent it. If the controller has restarted
+          since the failure, reset it and rejoin it instead.
         command: journalctl -u ziti-controller -f -o cat | grep 'restored snapshot'
         run-on: '{node}'
-        warning: >-
-          do not restart the controller. It would use the old database and permanently miss the changes in the
-          snapshot. If it has already restarted, reset it and rejoin it.
         if: {text: [failed to restore snapshot, failed to copy existing db, failed to copy snapshot db, unable to create gz reader, failed to move ziti db]}
       - do: Restart the controller.
         command: sudo systemctl restart ziti-controller
@@ -143,6 +144,10 @@ diagnoses:
     summary: '{node} cannot save its data.'
     cause: The file system is read-only, often after an I/O error, or the service user lacks write permission.
     remedy:
+      - do: Keep the controller running until it loads the leader's snapshot.
+        run-on: '{node}'
+        warning: do not restart it, or it will permanently miss the snapshot's changes.
+        if: {text: [failed to restore snapshot, failed to copy existing db, failed to copy snapshot db, unable to create gz reader, failed to move ziti db]}
       - do: Check the data directory's mount options and ownership.
         command: findmnt -T "${DATADIR:?the cluster.dataDir path}"; sudo ls -la "$DATADIR"
         run-on: '{node}'
@@ -155,13 +160,10 @@ diagnoses:
         run-on: '{node}'
         warning: confirm first that the service user owns the directory itself, because every file gets that owner.
       - do: >-
-          Keep the controller running, and wait for the leader to resend its snapshot. `restored snapshot` confirms
-          success.
+          Wait for `restored snapshot`, which confirms that the leader resent it. If the controller has restarted
+          since the failure, reset it and rejoin it instead.
         command: journalctl -u ziti-controller -f -o cat | grep 'restored snapshot'
         run-on: '{node}'
-        warning: >-
-          do not restart the controller. It would use the old database and permanently miss the changes in the
-          snapshot. If it has already restarted, reset it and rejoin it.
         if: {text: [failed to restore snapshot, failed to copy existing db, failed to copy snapshot db, unable to create gz reader, failed to move ziti db]}
       - do: Restart the controller.
         command: sudo systemctl restart ziti-controller

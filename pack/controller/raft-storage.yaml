@@ -19,8 +19,9 @@ signatures:
       - cause: The database is closed, pending a restart after a snapshot install.
         if: {text: [database not open]}
     remedy: >-
-      Check the data directory with `df -h` and `ls -l`, fix its space or permissions, and restart the controller.
-      Remove leftover `*.tmp` directories under `snapshots` only while it is stopped.
+      Check the data directory with `df -h` and `ls -l`, fix its space or permissions, and restart the controller
+      unless it logged `failed to restore snapshot`, after which a restart loses changes. Remove leftover `*.tmp`
+      directories under `snapshots` only while it is stopped.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     samples:
       match:
@@ -87,8 +88,9 @@ signatures:
         confirmed-by: [input/output error, read-only file system]
       - The controller has just logged a shutdown and already closed `raft.db`, which is harmless.
     remedy: >-
-      Free disk space or repair the volume, then restart the controller. If `raft.db` is corrupt, reset the controller
-      and rejoin it: `zlog rules show recipe-rejoin-node`.
+      Free disk space or repair the volume, then restart the controller unless it logged `failed to restore snapshot`,
+      after which a restart loses changes. If `raft.db` is corrupt, reset the controller and rejoin it: `zlog rules
+      show recipe-rejoin-node`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -112,8 +114,9 @@ signatures:
       - cause: The disk is failing or mounted read-only.
         confirmed-by: [input/output error, read-only file system]
     remedy: >-
-      Free disk space or repair the volume, then restart the controller. If `raft.db` is corrupt, reset the controller
-      and rejoin it: `zlog rules show recipe-rejoin-node`.
+      Free disk space or repair the volume, then restart the controller unless it logged `failed to restore snapshot`,
+      after which a restart loses changes. If `raft.db` is corrupt, reset the controller and rejoin it: `zlog rules
+      show recipe-rejoin-node`.
     samples:
       match:
         - '{"error":"write /var/lib/ziti/ctrl3/raft.db: no space left on device","file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).requestVote","level":"error","msg":"failed to persist vote","time":"2026-11-22T19:42:35.955Z"}'

@@ -220,7 +220,11 @@ signatures:
       - do: If you need the new name instead, back up the current certificate.
         command: sudo cp -an {.server-cert|the server certificate} {.server-cert|the server certificate}.old
         run-on: the controller's host
-      - recipe: recipe-keep-certificates
+      - do: >-
+          With an image or the 1.x package, set `ZITI_AUTO_RENEW_CERTS=false`, or the next startup may overwrite the
+          new certificate.
+        run-on: the controller's host
+        warning: you must then renew the certificates yourself within a year, or clients will reject the controller.
       - do: >-
           Reissue the server certificate with its existing SANs plus the new name, make the service user its owner,
           and start the controller.

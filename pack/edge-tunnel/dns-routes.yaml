@@ -157,6 +157,9 @@ signatures:
     causes:
       - cause: The host has no systemd-resolved, and the package's `ziti` user lacks permission to edit the file.
         check: run `ls -l /etc/resolv.conf`.
+        if: {not-text: [dnsmasq, DNS setting, failed to translate]}
+      - cause: The `--dns` option or the nameserver address is invalid.
+        if: {text: [dnsmasq, DNS setting, failed to translate]}
     steps:
       - do: Inspect /etc/resolv.conf.
         command: ls -l /etc/resolv.conf; cat /etc/resolv.conf

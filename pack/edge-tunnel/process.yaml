@@ -238,6 +238,9 @@ signatures:
       checks may be denied until it does.
     causes:
       - cause: The controller did not respond, or the API session had ended.
+        if: {not-text: [failed hashing, failed to get]}
+      - cause: The client could not read the process list or an executable that a posture check names.
+        if: {text: [failed hashing, failed to get]}
     steps:
       - do: Wait for the client to authenticate and resubmit.
       - do: If the error persists, check that the controller responds.

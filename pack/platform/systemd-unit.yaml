@@ -136,7 +136,7 @@ signatures:
         run-on: the host
         warning: update /etc/fstab too, or the service will fail again after a reboot.
         versions: <2.0
-      - do: Start the service.
+      - do: Start the service. For a router, replace `controller` with `router`.
         command: sudo systemctl start ziti-controller
         run-on: the host
         warning: >-

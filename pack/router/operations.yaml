@@ -51,10 +51,12 @@ signatures:
     causes:
       - cause: A `healthChecks` setting is invalid, such as an interval of 0.
         check: run `grep -n -A10 healthChecks CONFIG`.
+        if: {text: [health checker, health checks]}
     steps:
       - do: Find the `healthChecks` section, and remove it to use the defaults.
         command: sudo grep -n -A10 healthChecks {.config|the configuration file}
         run-on: the router's host
+        if: {text: [health checker, health checks]}
       - do: Start the router if systemd has not already restarted it.
         command: sudo systemctl start ziti-router
         run-on: the router's host

@@ -286,6 +286,9 @@ signatures:
           A proxied service is not in the form NAME:PORT, NAME:PORT:tcp or NAME:PORT:udp, or its name contains a
           colon.
         confirmed-by: [invalid argument, invalid port, invalid protocol]
+        if: {not-text: [unsupported tunnel mode]}
+      - cause: The tunnel listener's `mode` is not `tproxy`, `host` or `proxy`.
+        if: {text: [unsupported tunnel mode]}
     steps:
       - do: Correct the logged value. Specify proxied services as NAME:PORT, NAME:PORT:tcp or NAME:PORT:udp.
         run-on: the tunneler's host
