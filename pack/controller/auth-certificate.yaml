@@ -35,16 +35,14 @@ signatures:
       - do: Check the issuer of the device's certificate.
         command: jq -r .id.cert {.file|the identity file without .json}.json | sed 's/^pem://' | openssl x509 -noout -subject -issuer -dates
         run-on: the device
-      - do: If the issuer is a third-party CA, check that it has the V (verified) and E (authentication enabled) flags.
-        command: ziti edge list cas
-      - do: If the third-party CA is unverified, verify it with its private key.
-        command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA} --cakey {.key}
-      - do: If authentication is disabled for the CA, enable it.
+      - do: If the issuer is a third-party CA that has no E flag in `ziti edge list cas`, enable it for authentication.
         command: ziti edge update ca {.name|the CA name} --auth
         warning: >-
           on controllers 1.6.17 and earlier, 1.7 and 2.0.0, this adds an empty external ID claim to a CA that had
           none, which blocks new enrollments. Clear it with `ziti edge update ca NAME --clear-external-id-claim` (CLI
           1.6.18 or 2.0.1 and later).
+      - do: If the third-party CA has no V flag, verify it with its private key.
+        command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA} --cakey {.key}
       - do: >-
           If the PKI was rotated, append the old root and signing certificates to the `edge.enrollment.signingCert.ca`
           file, then restart the controllers one at a time. Devices do not need to re-enroll.
@@ -209,13 +207,24 @@ signatures:
         warning: >-
           do not use `ziti edge update authenticator cert ID --re-enroll`. It immediately deletes the authenticator
           and prints a bare token instead of the JWT that the device needs.
+      - do: If you cannot access the device, check which secondary factors its auth policy requires.
+        command: ziti edge list auth-policies 'id="{authPolicyId}"' -j
       - do: >-
-          If you cannot access the device, allow expired certificates for a few hours so that ziti-edge-tunnel or the
-          desktop or mobile client can renew automatically.
-        command: ziti edge create auth-policy expired-for-now --primary-cert-allowed --primary-cert-expired-allowed && ziti edge update identity {identityId} -P expired-for-now
+          Create a temporary policy that allows expired certificates. Add `--secondary-req-totp` and
+          `--secondary-req-ext-jwt-signer ID` if the original policy requires them.
+        command: ziti edge create auth-policy expired-{identityId} --primary-cert-allowed --primary-cert-expired-allowed
+      - do: >-
+          Assign the temporary policy, so that ziti-edge-tunnel or the desktop or mobile client can renew
+          automatically.
+        command: ziti edge update identity {identityId} -P expired-{identityId}
         warning: >-
-          anyone with a copy of the expired certificate can also authenticate, without the MFA that the original
-          policy required. Record that policy and restore it as soon as the device renews.
+          anyone with a copy of the expired certificate and its key can authenticate until you restore the original
+          policy. Policies do not expire.
+      - do: Restore the original policy as soon as the device has renewed its certificate.
+        command: ziti edge update identity {identityId} -P {authPolicyId}
+      - do: Delete the temporary policy.
+        command: ziti edge delete auth-policy expired-{identityId}
+        warning: restore the original policy first, so that the identity is not left without one.
     see-also: >-
       An expired CA produces different messages, from the earlier trust check. ziti-edge-tunnel and the desktop and
       mobile clients renew automatically while they can still authenticate.
@@ -334,7 +343,7 @@ signatures:
         check: read `error` and look for other write failures at the same time.
     steps:
       - do: If the message is frequent, check the cluster's leader and the controller's load.
-        command: ziti agent cluster list; uptime
+        command: ziti agent cluster list --app-type controller; uptime
         run-on: the controller's host
 
   - id: login-device-details-not-saved

@@ -86,17 +86,31 @@ diagnoses:
       A leader will repeatedly step down. A change that fails to apply may still be marked as applied, leaving it
       missing on this member.
     remedy:
+      - do: Keep the controller running until it loads the leader's snapshot.
+        run-on: '{node}'
+        warning: do not restart it, or it will permanently miss the snapshot's changes.
+        if: {text: [failed to restore snapshot, failed to copy existing db, failed to copy snapshot db, unable to create gz reader, failed to move ziti db]}
       - do: Find the full file system and what is filling it.
         command: df -h
         run-on: '{node}'
-      - do: Free up space, then restart the controller.
-        command: sudo systemctl restart ziti-controller
+      - do: Free up space.
         run-on: '{node}'
         warning: >-
           do not delete files in the data directory. The DATABASE-DATE-TIME copies next to the database are your only
           rollback, so keep at least the newest intact one.
+      - do: >-
+          Wait for `restored snapshot`, which confirms that the leader resent it. If the controller has restarted
+          since the failure, reset it and rejoin it instead.
+        command: journalctl -u ziti-controller -f -o cat | grep 'restored snapshot'
+        run-on: '{node}'
+        if: {text: [failed to restore snapshot, failed to copy existing db, failed to copy snapshot db, unable to create gz reader, failed to move ziti db]}
+      - do: Restart the controller.
+        command: sudo systemctl restart ziti-controller
+        run-on: '{node}'
+        warning: its routers and clients must fail over until it is back.
         impact: stop
         member: '{node}'
+        if: {not-text: [failed to restore snapshot, failed to copy existing db, failed to copy snapshot db, unable to create gz reader, failed to move ziti db]}
       - do: >-
           If the full disk also caused `applying log resulted in error` and other members applied that change, reset
           this member and rejoin it.
@@ -115,7 +129,10 @@ diagnoses:
     suppresses: [failover, controller-panic, restart-loop, snapshot-install-loop, join-unreachable]
     evidence: [raft-commit-logs-failed, raft-take-snapshot-failed, disk-full, raft-install-snapshot-failed, index-wait-timeout]
     when:
-      - {confidence: certain, steps: [{see: disk-full, at: node, as: full}]}
+      - confidence: certain
+        steps:
+          - {see: disk-full, at: node, as: full}
+          - {maybe: [snapshot-swap-failed, raft-restore-snapshot-failed], at: node} # the steps depend on this evidence
 
   - id: storage-unwritable
     title: Controller's data directory is not writable
@@ -127,6 +144,10 @@ diagnoses:
     summary: '{node} cannot save its data.'
     cause: The file system is read-only, often after an I/O error, or the service user lacks write permission.
     remedy:
+      - do: Keep the controller running until it loads the leader's snapshot.
+        run-on: '{node}'
+        warning: do not restart it, or it will permanently miss the snapshot's changes.
+        if: {text: [failed to restore snapshot, failed to copy existing db, failed to copy snapshot db, unable to create gz reader, failed to move ziti db]}
       - do: Check the data directory's mount options and ownership.
         command: findmnt -T "${DATADIR:?the cluster.dataDir path}"; sudo ls -la "$DATADIR"
         run-on: '{node}'
@@ -134,14 +155,23 @@ diagnoses:
         command: sudo dmesg | grep -iE 'remount|i/o error'
         run-on: '{node}'
         warning: do not remount it read-write until the copy is complete. A failing disk could lose more data.
-      - do: >-
-          If another user owns the files, typically after a command run as root, restore their ownership and restart
-          the controller.
-        command: sudo chown -R --reference="${DATADIR:?the cluster.dataDir path}" "$DATADIR" && sudo systemctl restart ziti-controller
+      - do: If another user owns the files, typically after a command run as root, restore their ownership.
+        command: sudo chown -R --reference="${DATADIR:?the cluster.dataDir path}" "$DATADIR"
         run-on: '{node}'
         warning: confirm first that the service user owns the directory itself, because every file gets that owner.
+      - do: >-
+          Wait for `restored snapshot`, which confirms that the leader resent it. If the controller has restarted
+          since the failure, reset it and rejoin it instead.
+        command: journalctl -u ziti-controller -f -o cat | grep 'restored snapshot'
+        run-on: '{node}'
+        if: {text: [failed to restore snapshot, failed to copy existing db, failed to copy snapshot db, unable to create gz reader, failed to move ziti db]}
+      - do: Restart the controller.
+        command: sudo systemctl restart ziti-controller
+        run-on: '{node}'
+        warning: its routers and clients must fail over until it is back.
         impact: stop
         member: '{node}'
+        if: {not-text: [failed to restore snapshot, failed to copy existing db, failed to copy snapshot db, unable to create gz reader, failed to move ziti db]}
     confirm:
       - command: findmnt -T "${DATADIR:?the cluster.dataDir path}"
         expect: '`ro` in the mount options'
@@ -154,5 +184,5 @@ diagnoses:
     resolved-by:
       - {see: fact:came-up, at: node}
     when:
-      - {confidence: certain, steps: [{see: disk-io-error, at: node}]}
-      - {confidence: certain, steps: [{see: storage-denied, at: node}]}
+      - {confidence: certain, steps: [{see: disk-io-error, at: node}, {maybe: [snapshot-swap-failed, raft-restore-snapshot-failed], at: node}]}
+      - {confidence: certain, steps: [{see: storage-denied, at: node}, {maybe: [snapshot-swap-failed, raft-restore-snapshot-failed], at: node}]}

@@ -69,12 +69,14 @@ signatures:
       - cause: An administrator created a config type with this name before the upgrade.
         check: run `ziti edge list config-types` on the previous version.
     steps:
-      - do: Reinstall the previous version and start the controller.
-        command: sudo systemctl start ziti-controller
+      - do: Reinstall the previous version.
         run-on: the controller's host
         warning: >-
           do not roll back if the new version has since started successfully; the old one cannot use a migrated
           database.
+      - do: Start the controller.
+        command: sudo systemctl start ziti-controller
+        run-on: the controller's host
       - do: Rename the conflicting config type. Its configs are preserved.
         command: ziti edge update config-type {type|the type name} -n {type|the type name}-old
         warning: applications that request this type by its old name will no longer receive its configs.
@@ -130,8 +132,10 @@ signatures:
         warning: restart only the controller that fails to start. Restarting a working one can cause an outage.
         impact: stop
       - do: If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]` and restart.
-        command: sudo systemctl edit ziti-controller
+        command: sudo systemctl edit ziti-controller && sudo systemctl restart ziti-controller
         run-on: the controller's host
+        warning: any other listeners of this controller are unavailable during the restart.
+        impact: stop
     see-also: >-
       The preceding `failed to register with shared listener` has the same cause. Versions 1.7 and earlier log `error
       starting server NAME: error listening: …` and keep running without that API.
@@ -216,6 +220,11 @@ signatures:
       - do: If you need the new name instead, back up the current certificate.
         command: sudo cp -an {.server-cert|the server certificate} {.server-cert|the server certificate}.old
         run-on: the controller's host
+      - do: >-
+          With an image or the 1.x package, set `ZITI_AUTO_RENEW_CERTS=false`, or the next startup may overwrite the
+          new certificate.
+        run-on: the controller's host
+        warning: you must then renew the certificates yourself within a year, or clients will reject the controller.
       - do: >-
           Reissue the server certificate with its existing SANs plus the new name, make the service user its owner,
           and start the controller.

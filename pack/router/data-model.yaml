@@ -332,13 +332,16 @@ signatures:
       - do: Find the controller whose server certificate fingerprint matches the logged `kid`.
         command: sudo openssl x509 -noout -fingerprint -sha1 -in {.server-cert|the server certificate}
         run-on: each controller's host
+      - recipe: recipe-keep-certificates
       - do: Back up that certificate, then reissue it with the same CA and SANs.
         command: ziti pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --key-file {.key} --server-file {.name} --dns {.names} --ip {.addresses} --allow-overwrite
         run-on: the host that holds that CA
         warning: >-
           routers and clients will reject the controller if the CA changes or a SAN is missing. In an HA cluster, add
           `--spiffe-id controller/NODE_ID`, or the controller will not start.
-      - do: Install the new certificate and restart the controller.
+      - do: Install the new certificate.
+        run-on: the controller's host
+      - do: Restart the controller.
         command: sudo systemctl restart ziti-controller
         run-on: the controller's host
         warning: unless another controller is up, clients cannot authenticate or reconnect during the restart.

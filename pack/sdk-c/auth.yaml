@@ -199,7 +199,7 @@ signatures:
     see-also: >-
       Nearby lines show `UNAUTHORIZED` and `no api session token set for ziti_controller`. C SDK 1.15.0 fixed OIDC
       recovery after network failures (openziti/ziti-sdk-c#990), and 1.18.5 fixed stuck requests (#1117). The
-      equivalent certificate authentication bug was still open in 1.18.1 (#1086).
+      equivalent certificate authentication bug was still open in C SDK 1.18.1 (#1086).
 
   - id: client-login-renewal-failed
     title: Client could not refresh its API session or OIDC token
@@ -357,7 +357,6 @@ signatures:
       - ziti_jwt_signer.provider_url[%s] is invalid # ziti-sdk-c/library/oidc.c
       - 'invalid OIDC config `%s` is missing' # ziti-sdk-c/library/external_auth.c
       - 'failed to configure OIDC[%s] client: %s' # ziti-sdk-c/library/external_auth.c
-      - 'no compatible signer found for enroll_mode=%s' # ziti-sdk-c/library/ziti_enroll.c
     capture: [ctx, signer]
     meaning: The client cannot start a login with the identity provider that the controller advertises.
     causes:

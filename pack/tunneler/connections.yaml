@@ -39,6 +39,8 @@ signatures:
       - do: Check `connectTimeoutSeconds` in the service's intercept.v1 config.
         command: ziti edge list service configs {service} -j
         if: {text: [context deadline exceeded]}
+      - do: If it is 0, remove it from the config or set it to a few seconds.
+        if: {text: [context deadline exceeded]}
       - do: Check that the service has terminators.
         command: ziti edge list terminators 'service.name="{service}"'
       - do: Check the identity's permissions and routers for the service.
@@ -82,8 +84,10 @@ signatures:
         run-on: the tunneler's host
         warning: clients that reach it through the host's other addresses will lose access.
         if: {not-text: [too many open files, use of closed network connection]}
-      - do: Raise `LimitNOFILE` under `[Service]` and restart the tunneler.
-        command: sudo systemctl edit ziti-router
+      - do: >-
+          If the load needs more descriptors than `LimitNOFILE` allows (65535 in the router package), raise it and
+          restart the tunneler. Otherwise, look for a leak.
+        command: sudo systemctl edit ziti-router && sudo systemctl restart ziti-router
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         if: {text: [too many open files]}

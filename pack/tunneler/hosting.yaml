@@ -26,8 +26,8 @@ signatures:
         command: ziti edge update service {serviceId} --configs {.old-config|the current configs of the service},{.config-name|the name of the new config}
         warning: this replaces the service's config list. Include every existing config, or clients will lose access.
       - do: >-
-          If this identity should not host the service, remove its Bind permission by changing its role attributes or
-          the policy.
+          If this identity should not host the service, find the policy that grants it Bind permission, and change
+          that policy or the identity's role attributes.
         command: ziti edge list identity service-policies {.identity}
         warning: changing the policy also affects every other identity and service that it covers.
     see-also: ziti-edge-tunnel logs this only at DEBUG level.
@@ -183,6 +183,9 @@ signatures:
     steps:
       - do: 'Check that the identity has `Bind: Y` for the service.'
         command: ziti edge policy-advisor identities {.identity} '{service}' -q
+      - do: 'If it shows `Bind: N` for the identity that should host the service, create a Bind policy.'
+        command: ziti edge create service-policy {.policy|a name for the policy} Bind --identity-roles @{.identity} --service-roles @{service}
+        warning: verify the identity first, because it will receive the service's traffic.
       - do: Restart `ziti tunnel` to retry the bind.
         run-on: the tunneler's host
         warning: restarting drops all connections through the tunneler.
