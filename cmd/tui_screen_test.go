@@ -307,7 +307,8 @@ func TestTUI_CopiesStepCommands(t *testing.T) {
 	}
 
 	got := copied(func(s *tuiDriver) { s.press("y", "c") })
-	if !strings.HasSuffix(got, "ziti agent controller snapshot-db\n") || strings.Contains(got, "Warning: ") {
+	if !strings.HasSuffix(got, "ziti agent controller snapshot-db --app-type controller\n") ||
+		strings.Contains(got, "Warning: ") {
 		t.Errorf("the default command is %q, want the backup", got)
 	}
 

@@ -33,7 +33,8 @@ installations:
       unsupported: '(?:systemctl|journalctl) [^;|&]*ziti|nsenter|/var/lib/(?:private/)?ziti|/opt/openziti| exec [^;|&]*\$\{?(?:DATADIR|MY_COPY)|ziti-edge-tunnel run'
       rewrites:
         - {match: 'sudo nsenter --target .* --mount'}
-        - {match: "sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt (?P<file>.*\\.jwt)'", replace: "{tool} cp '${file}' {container|the container name}:/ziti-router/new.jwt && {tool} exec {container|the container name} ziti router enroll config.yml --jwt new.jwt"}
+        - {match: "sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt (?P<file>.*\\.jwt)'", replace: "{tool} exec -i {container|the container name} sh -c 'cat > new.jwt && ziti router enroll config.yml --jwt new.jwt' < '${file}'"}
+        - {match: 'sudo cp -a /var/lib/ziti-router/\. .*', replace: '{tool} cp {container|the container name}:/ziti-router "ziti-router-$$(date +%F-%H%M%S)"'}
         - {match: 'sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/', replace: ":"}
         - {match: '(?:sudo )?systemctl (?P<does>start|stop|restart) ziti-[a-z-]+', replace: "{tool} ${does} {container|the container name}"}
         - {match: '(?:sudo )?systemctl disable --now ziti-[a-z-]+', replace: "{tool} stop {container|the container name}"}
@@ -57,6 +58,7 @@ installations:
       rewrites:
         - {match: 'sudo nsenter --target .* --mount'}
         - {match: "sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt (?P<file>.*\\.jwt)'", replace: "kubectl -n {namespace|the namespace} exec -i deployment/{deployment|the deployment name} -- sh -c 'cat > /etc/ziti/config/new.jwt && ziti router enroll /etc/ziti/config/ziti-router.yaml --jwt /etc/ziti/config/new.jwt' < '${file}'"}
+        - {match: 'sudo cp -a /var/lib/ziti-router/\. .*', replace: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- sh -c ''cd /etc/ziti/config && mkdir old && cp -a *.cert *.key old/'''}
         - {match: 'sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/', replace: ":"}
         - {match: '(?:sudo )?systemctl restart ziti-[a-z-]+', replace: "kubectl -n {namespace|the namespace} rollout restart deployment/{deployment|the deployment name}"}
         - {match: '(?:sudo )?systemctl (?:stop|disable --now) ziti-[a-z-]+', replace: "kubectl -n {namespace|the namespace} scale --replicas=0 deployment/{deployment|the deployment name}"}
