@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -13,6 +14,7 @@ import (
 	"zlog/internal/analysis"
 	"zlog/internal/builtin"
 	"zlog/internal/bundle"
+	"zlog/internal/diagnosis"
 	"zlog/internal/fileio"
 	"zlog/internal/report"
 	"zlog/internal/textutil"
@@ -86,6 +88,10 @@ func (e *env) writeBundle(c *cobra.Command, in *inputFlags, x *redactionFlags, b
 	shared, err := e.redactedReport(c, x, rep, scope)
 	if err != nil {
 		return err
+	}
+	if sources := shared.Page.Result.Sources; len(sources) > 0 &&
+		!slices.ContainsFunc(sources, func(s diagnosis.Source) bool { return s.Error == "" || s.Lines > 0 }) {
+		return errors.New("bundle: none of the input could be read, so no bundle was written")
 	}
 	shared.Page.CreatedAt = opts.Time
 	archive, err := bundle.Build(c.Context(), shared, opts)

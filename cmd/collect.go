@@ -3,6 +3,8 @@ package cmd
 import (
 	"errors"
 	"fmt"
+	"os"
+	"strconv"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -27,7 +29,7 @@ func collectCommand(e *env) *cobra.Command {
 			"reads key files, databases or environment files.\n\n" +
 			"The archive is not redacted. To share it, run zlog bundle on it.\n\n" +
 			"Exit status: 0 no problems found, 1 problems found, 2 error or incomplete collection.",
-		Example: `  sudo zlog collect
+		Example: `  zlog collect --sudo
   zlog collect --ssh ctrl1,ctrl2 --sudo --since 6h
   zlog collect --kube -n ziti`,
 		Args: cobra.NoArgs,
@@ -37,7 +39,7 @@ func collectCommand(e *env) *cobra.Command {
 	f.StringSliceVar(&opt.Hosts, "ssh", nil, "`HOSTS` collect from these hosts over SSH")
 	f.BoolVar(&opt.Sudo, "sudo", false, "run the commands on hosts with sudo -n")
 	f.BoolVar(&opt.Kube, "kube", false, "collect from Kubernetes pods")
-	f.StringVarP(&opt.Namespace, "namespace", "n", "", "`NAME` Kubernetes namespace")
+	f.StringSliceVarP(&opt.Namespaces, "namespace", "n", nil, "`NAMES` Kubernetes namespaces")
 	f.StringVarP(&since, "since", "S", "24h", "`TIME` start at 6h or 2d ago, or at 2026-11-22 14:30 UTC (default 24h)")
 	f.StringVarP(&archive, "output", "o", "", "`FILE` archive to write (default zlog-DATE-TIME.tar.gz)")
 	f.BoolVar(&dryRun, "dry-run", false, "print the commands without running them")
@@ -47,12 +49,17 @@ func collectCommand(e *env) *cobra.Command {
 		nil,
 		"`PATH` also collect this configuration file, if it is outside /var/lib",
 	)
+	f.StringArrayVar(&opt.Logs, "log", nil, "`PATH` also collect this log file from each host")
+	f.BoolVarP(&opt.AllNamespaces, "all-namespaces", "A", false, "collect from all Kubernetes namespaces")
 	f.StringVar(&opt.SSHConfig, "ssh-config", "", "`FILE` SSH configuration (default ~/.ssh/config)")
 	f.StringVar(&opt.Context, "context", "", "`NAME` kubectl context")
 	f.DurationVar(&opt.Timeout, "timeout", 2*time.Minute, "`DURATION` timeout for each command (default 2m)")
 	f.Int64Var(&opt.MaxLogBytes, "max-log", 256<<20, "`BYTES` keep at most this much of each log")
 	c.RunE = func(c *cobra.Command, _ []string) (err error) {
 		opt.Time = time.Now()
+		if os.Geteuid() == 0 && os.Getenv("SUDO_USER") != "root" {
+			opt.SudoUser = os.Getenv("SUDO_USER")
+		}
 		if opt.Since, err = collect.ParseSince(since, opt.Time); err != nil {
 			return err
 		}
@@ -73,6 +80,7 @@ func collectCommand(e *env) *cobra.Command {
 		if err != nil {
 			return err
 		}
+		o.FillPodNames()
 		e.exitCode = exitCode(o, diagnosis.Warning)
 		return e.writeReports([]output{{format: "text"}}, o.Result, report.TextOptions{})
 	}
@@ -101,10 +109,22 @@ func (e *env) writeCollection(c *cobra.Command, opt collect.Options, name string
 	if err := result.WriteArchive(c.Context(), archive); err != nil {
 		return fmt.Errorf("write %s: %w", name, fileio.StripPathError(err))
 	}
+	if opt.SudoUser != "" {
+		giveToSudoUser(archive.File)
+	}
 	if err := archive.Commit(); err != nil {
 		return err
 	}
 	fmt.Fprintf(e.err, "Wrote %s to %s. It is not redacted; to share it, use zlog bundle.\n\n",
 		textutil.Count(len(result.Manifest.Files), "file", "files"), name)
 	return nil
+}
+
+// giveToSudoUser makes the user who ran sudo the owner of f, so that zlog's other commands can read it without sudo.
+func giveToSudoUser(f *os.File) {
+	uid, uidErr := strconv.Atoi(os.Getenv("SUDO_UID"))
+	gid, gidErr := strconv.Atoi(os.Getenv("SUDO_GID"))
+	if uidErr == nil && gidErr == nil {
+		_ = f.Chown(uid, gid) // some file systems have no owners
+	}
 }

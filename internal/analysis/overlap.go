@@ -3,6 +3,7 @@ package analysis
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -136,10 +137,17 @@ func sameLog(a, b *diagnosis.Source, matching int, stride int64) bool {
 		return n
 	}
 	required := minMatchingSeconds
-	if a.Copy { // the copy may hold all of a very short log
+	if a.Copy || haveSameWriter(a, b) { // the copy may hold all of a very short log
 		required = min(required, len(a.Fingerprint.Samples))
 	}
 	return matching >= required && matching*100 >= minMatchingPercent*min(within(a), within(b))
+}
+
+// haveSameWriter reports whether both sources hold only the lines of one pod, container or host. A pod that waits to
+// restart has the same log with and without "kubectl logs --previous", and it may cover less than a second.
+func haveSameWriter(a, b *diagnosis.Source) bool {
+	_, unnamed := a.Kinds[""]
+	return len(a.Kinds) == 1 && !unnamed && maps.Equal(a.Kinds, b.Kinds) && !a.Fingerprint.Coarse
 }
 
 // add records that s shares lines with kept, or only a warning if whole-second timestamps leave that uncertain.

@@ -15,14 +15,17 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
 	"sync"
 	"time"
+	"unicode"
 
 	"zlog/internal/evidence"
 	"zlog/internal/fileio"
+	"zlog/internal/textutil"
 )
 
 // maxParallel is how many hosts or pods are read at the same time.
@@ -34,10 +37,13 @@ type Options struct {
 	SSHConfig string   // passed to ssh -F
 	Sudo      bool     // run commands on hosts with sudo -n
 	Configs   []string // absolute paths of configuration files that are not where the packages put them
+	Logs      []string // absolute paths of log files
+	SudoUser  string   // the user who started zlog with sudo, whose login the ziti CLI may use
 
-	Kube      bool
-	Namespace string // "" for kubectl's default
-	Context   string // "" for kubectl's default
+	Kube          bool
+	Namespaces    []string // none for kubectl's default
+	AllNamespaces bool
+	Context       string // "" for kubectl's default
 
 	Since       time.Duration
 	Timeout     time.Duration // for each command
@@ -48,7 +54,7 @@ type Options struct {
 	Progress func(target, message string)
 
 	// withTimeout derives the context of a command. Tests set it to control when a command times out.
-	withTimeout func(context.Context, command) (context.Context, context.CancelFunc)
+	withTimeout func(context.Context, *command) (context.Context, context.CancelFunc)
 }
 
 // Result is a finished collection. Call Close to release its temporary files.
@@ -74,11 +80,14 @@ type collector struct {
 	result *Result
 }
 
-// validName reports whether name can be a host, container, pod, namespace or context. It rejects a leading hyphen,
-// which would make the name an option, and every character that is special to a shell.
+// validName reports whether name can be a host. It rejects a leading hyphen, which would make the name an option, and
+// every character that is special to a shell.
 func validName(name string) bool { return len(name) <= 253 && namePattern.MatchString(name) }
 
 var namePattern = regexp.MustCompile(`^[A-Za-z0-9_][A-Za-z0-9_.@:/-]*$`)
+
+// isValidObjectName reports whether name can be a container, pod, namespace or ConfigMap, and thus also a file name.
+func isValidObjectName(name string) bool { return validName(name) && !strings.ContainsAny(name, "/:") }
 
 // Validate reports the first invalid option.
 func (o *Options) Validate() error {
@@ -88,18 +97,29 @@ func (o *Options) Validate() error {
 		}
 	}
 	for _, config := range o.Configs {
-		if !strings.HasPrefix(config, "/") || !strings.HasSuffix(config, ".yml") &&
-			!strings.HasSuffix(config, ".yaml") {
+		if !path.IsAbs(config) || !isYAMLName(config) {
 			return fmt.Errorf("--config %q: want the absolute path of a .yml or .yaml file", config)
 		}
 	}
+	for _, log := range o.Logs {
+		if !path.IsAbs(log) || evidence.KindByName(log) != "" || evidence.Detect(log, nil) != "" {
+			return fmt.Errorf("--log %q: want the absolute path of a log file", log)
+		}
+	}
+	for _, namespace := range o.Namespaces {
+		if !isValidObjectName(namespace) {
+			return fmt.Errorf("--namespace %q: not a valid namespace", namespace)
+		}
+	}
 	switch {
-	case o.Namespace != "" && !validName(o.Namespace):
-		return fmt.Errorf("--namespace %q: not a valid namespace", o.Namespace)
-	case o.Context != "" && !validName(o.Context):
+	case strings.ContainsFunc(o.Context, unicode.IsControl): // kubeconfig allows any name, and no shell sees it
 		return fmt.Errorf("--context %q: not a valid context name", o.Context)
-	case !o.Kube && o.Namespace+o.Context != "":
-		return errors.New("--namespace and --context require --kube")
+	case !o.Kube && (len(o.Namespaces) > 0 || o.AllNamespaces || o.Context != ""):
+		return errors.New("--namespace, --all-namespaces and --context require --kube")
+	case o.AllNamespaces && len(o.Namespaces) > 0:
+		return errors.New("use either --namespace or --all-namespaces")
+	case o.Kube && len(o.Hosts) == 0 && len(o.Logs) > 0:
+		return errors.New("--log names a file on a host, not in a pod; add --ssh or leave out --kube")
 	case o.Since < time.Second:
 		return errors.New("--since must be at least one second in the past")
 	case o.Timeout <= 0:
@@ -157,10 +177,11 @@ func Plan(ctx context.Context, opt Options) ([]string, error) {
 
 func newCollector(opt Options) *collector {
 	manifest := evidence.Collection{
-		Schema: evidence.CollectionSchema, Time: opt.Time.UTC().Truncate(time.Second), Versions: map[string]string{},
+		Schema: evidence.CollectionSchema, Time: opt.Time.UTC().Truncate(time.Second),
+		Versions: map[string]string{}, Pods: map[string]evidence.Pod{},
 	}
 	if opt.withTimeout == nil {
-		opt.withTimeout = func(ctx context.Context, _ command) (context.Context, context.CancelFunc) {
+		opt.withTimeout = func(ctx context.Context, _ *command) (context.Context, context.CancelFunc) {
 			return context.WithTimeoutCause(ctx, opt.Timeout, errTimeout)
 		}
 	}
@@ -192,6 +213,12 @@ func (c *collector) collect(ctx context.Context, parallel int) {
 	tasks.Wait()
 }
 
+// inWindow reports whether t is in the time range of Options.Since.
+func (c *collector) inWindow(t time.Time) bool { return !t.Before(c.Time.Add(-c.Since)) }
+
+// window describes that range.
+func (c *collector) window() string { return "in the last " + textutil.Duration(c.Since) }
+
 func (c *collector) progress(target, format string, args ...any) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -217,8 +244,12 @@ func (c *collector) recordFailedCommand(ctx context.Context, target, what string
 	if failure, ok := errors.AsType[*commandError](err); ok {
 		m.Command = failure.command
 	}
-	if isDenied(err) && !c.Sudo && !strings.HasPrefix(m.Command, "kubectl") {
+	switch {
+	case !isDenied(err) || strings.HasPrefix(m.Command, "kubectl"):
+	case !c.Sudo:
 		m.Reason += " (missing privileges; try --sudo)"
+	case !strings.Contains(m.Command, "sudo -n "):
+		m.Reason += " (missing privileges, and sudo does not allow the command without a password)"
 	}
 	c.recordMissed(ctx, m)
 }

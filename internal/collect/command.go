@@ -42,13 +42,31 @@ type command struct {
 	args []string
 	// mergeStderr treats standard error as output. Docker replays a container's standard error on its own.
 	mergeStderr bool
+	// withoutSudo, if set, returns the arguments that replace args if sudo refuses to run the program.
+	withoutSudo func() []string
 }
 
 // String returns the command as it would be typed into a shell.
-func (c command) String() string { return quote(c.args) }
+func (c *command) String() string { return quote(c.args) }
 
 // run executes a command and copies at most limit bytes of its output to w. It returns the end of standard error.
-func (c *collector) run(ctx context.Context, cmd command, w io.Writer, limit int64) (stderr string, err error) {
+func (c *collector) run(ctx context.Context, cmd *command, w io.Writer, limit int64) (stderr string, err error) {
+	stderr, err = c.runOnce(ctx, cmd, w, limit)
+	// Merged output would already hold the refusal.
+	if err != nil && cmd.withoutSudo != nil && !cmd.mergeStderr && sudoRefusal.MatchString(err.Error()+"\n"+stderr) {
+		cmd.args, cmd.withoutSudo = cmd.withoutSudo(), nil
+		return c.runOnce(ctx, cmd, w, limit)
+	}
+	return stderr, err
+}
+
+// sudoRefusal matches the messages of sudo and sudo-rs for a command that they did not run, and those for a host
+// without sudo.
+var sudoRefusal = regexp.MustCompile(`a password is required|interactive authentication is required|` +
+	`is not allowed to (?:execute|run)|is not in the sudoers file|may not run sudo|must have a tty|I'm afraid I can't|` +
+	`sudo is not installed|sudo: (?:command )?not found|command not found: sudo`)
+
+func (c *collector) runOnce(ctx context.Context, cmd *command, w io.Writer, limit int64) (stderr string, err error) {
 	if c.plan != nil {
 		c.plan(cmd.String())
 		return "", nil
@@ -88,9 +106,9 @@ func (c *collector) run(ctx context.Context, cmd command, w io.Writer, limit int
 }
 
 // output executes a command and returns its output, which stays in memory.
-func (c *collector) output(ctx context.Context, args []string, limit int64) ([]byte, error) {
+func (c *collector) output(ctx context.Context, cmd *command, limit int64) ([]byte, error) {
 	var out bytes.Buffer
-	_, err := c.run(ctx, command{args: args}, &out, limit)
+	_, err := c.run(ctx, cmd, &out, limit)
 	return out.Bytes(), err
 }
 
@@ -122,11 +140,18 @@ func (t *tailBuffer) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// lastStderrLine returns the last line of standard error, safe to print and to store.
+// kubectlExitLine matches what kubectl exec prints after the message of a program that failed.
+var kubectlExitLine = regexp.MustCompile(`\ncommand terminated with exit code \d+$`)
+
+// lastStderrLine returns the last line that a program wrote to standard error, safe to print and to store.
 func lastStderrLine(stderr string) string {
-	stderr = strings.TrimSpace(stderr)
-	line := strings.TrimSpace(stderr[strings.LastIndexByte(stderr, '\n')+1:])
-	return textutil.Clip(textutil.Escape(evidence.TruncateAtSecret(line)), 200)
+	stderr = strings.TrimSpace(kubectlExitLine.ReplaceAllString(strings.TrimSpace(stderr), ""))
+	return printable(strings.TrimSpace(stderr[strings.LastIndexByte(stderr, '\n')+1:]))
+}
+
+// printable makes text from a host or a cluster safe to print and to store.
+func printable(text string) string {
+	return textutil.Clip(textutil.Escape(evidence.TruncateAtSecret(text)), 200)
 }
 
 func exitStatus(err error) int {
@@ -149,6 +174,10 @@ func isDenied(err error) bool {
 
 func isNotInstalled(err error) bool {
 	return err != nil && (exitStatus(err) == statusNotFound || missingCommand.MatchString(err.Error()))
+}
+
+func isMissingFile(err error) bool {
+	return err != nil && strings.Contains(err.Error(), "No such file")
 }
 
 var plainWord = regexp.MustCompile(`^[A-Za-z0-9_./:@%+,-][A-Za-z0-9_./:@%+,=-]*$`)

@@ -1,6 +1,7 @@
 package collect
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -10,139 +11,213 @@ import (
 	"zlog/internal/evidence"
 )
 
-// selectors match the pods of the Helm charts (openziti/helm-charts). The charts set no "app" label.
-var selectors = []string{
-	"app.kubernetes.io/component in (" + controller + "," + router + ")",
-	"app.kubernetes.io/name in (" + tunneler + "," + hostOnly + ")",
-}
+// kubeTarget is the directory of all pods, and the name of the cluster in messages.
+const kubeTarget = "kubernetes"
 
-// helmConfigs maps each container to its configuration file.
+// helmConfigs maps each program to its configuration file in the Helm charts (openziti/helm-charts).
 var helmConfigs = map[string]string{
 	controller: "/etc/ziti/ziti-controller.yaml",
 	router:     "/etc/ziti/config/ziti-router.yaml",
 }
 
-// pod holds the fields of "kubectl get pods -o json" that are used. The rest, including the environment, is discarded.
-type pod struct {
-	Metadata struct{ Name string }
-	Spec     struct {
-		Containers []struct{ Name, Image string }
-	}
-	Status struct {
-		ContainerStatuses []containerStatus
-	}
-}
-
-type containerStatus struct {
-	Name         string
-	RestartCount int
-	State        struct{ Waiting, Terminated *struct{} }
-}
-
-func (c *collector) kubectlCommand(args ...string) []string {
-	command := []string{"kubectl"}
+// kubectl returns a kubectl command. namespace is "" for kubectl's default.
+func (c *collector) kubectl(namespace string, args ...string) *command {
+	kubectl := []string{"kubectl"}
 	if c.Context != "" {
-		command = append(command, "--context="+c.Context)
+		kubectl = append(kubectl, "--context="+c.Context)
 	}
-	if c.Namespace != "" {
-		command = append(command, "--namespace="+c.Namespace)
+	if namespace != "" {
+		kubectl = append(kubectl, "--namespace="+namespace)
 	}
-	return append(command, args...)
+	return &command{args: append(kubectl, args...)}
 }
 
+// kubectlJSON decodes the output of a command into v.
+func (c *collector) kubectlJSON(ctx context.Context, cmd *command, v any) error {
+	out, err := c.output(ctx, cmd, 512<<20)
+	if err == nil && c.plan == nil && json.Unmarshal(out, v) != nil {
+		return &commandError{command: cmd.String(), reason: "kubectl did not print the expected JSON"}
+	}
+	return err
+}
+
+// findPods returns the pods that run an OpenZiti program. It lists all pods, since a sidecar has no known label.
 func (c *collector) findPods(ctx context.Context) []*instance {
-	const target = "kubernetes"
-	c.progress(target, "collecting")
+	c.progress(kubeTarget, "collecting")
+	namespaces := slices.Compact(slices.Sorted(slices.Values(c.Namespaces)))
+	if len(namespaces) == 0 {
+		namespaces = []string{""}
+	}
 	var instances []*instance
-	for _, selector := range selectors {
-		out, err := c.output(ctx, c.kubectlCommand("get", "pods", "--selector="+selector, "--output=json"), 64<<20)
-		if c.plan != nil {
-			continue
+	for _, namespace := range namespaces {
+		target, cmd := kubeTarget, c.kubectl(namespace, "get", "pods", "--output=json")
+		if len(namespaces) > 1 {
+			target = path.Join(kubeTarget, namespace)
+		}
+		if c.AllNamespaces {
+			cmd.args = append(cmd.args, "--all-namespaces")
 		}
 		var list struct{ Items []pod }
-		if err == nil && json.Unmarshal(out, &list) != nil {
-			err = errors.New("kubectl did not print a JSON list of pods")
-		}
-		if err != nil {
+		if err := c.kubectlJSON(ctx, cmd, &list); err != nil {
 			c.recordFailedCommand(ctx, target, "the list of pods", err, true)
-			return instances
+			continue
 		}
-		for _, p := range list.Items {
-			in := c.podInstance(p)
-			switch {
-			case in == nil:
-				c.recordMissed(ctx, evidence.CollectionFailure{Target: target, What: "a pod",
-					Reason:   "its name is not valid",
-					Required: true})
-			case !slices.ContainsFunc(instances, func(other *instance) bool { return other.dir == in.dir }):
+		if c.plan != nil {
+			list.Items = placeholderPods(cmp.Or(namespace, "NAMESPACE"))
+		}
+		before := len(instances)
+		for i := range list.Items {
+			if in := c.podInstance(ctx, &list.Items[i], len(namespaces) > 1 || c.AllNamespaces); in != nil {
 				instances = append(instances, in)
 			}
 		}
-	}
-	if c.plan != nil {
-		return []*instance{
-			c.podContainer("POD", controller, containerStatus{Name: controller, RestartCount: 1}),
-			c.podContainer("POD", router, containerStatus{Name: router, RestartCount: 1}),
-			c.podContainer("POD", tunneler, containerStatus{Name: "CONTAINER", RestartCount: 1}),
+		if len(instances) == before {
+			reason := "found no OpenZiti pods; check --namespace, or use --all-namespaces"
+			if c.AllNamespaces {
+				reason = "found no OpenZiti pods; check --context"
+			}
+			c.recordMissed(ctx,
+				evidence.CollectionFailure{Target: target, What: "any logs", Reason: reason, Required: true})
 		}
-	}
-	if len(instances) == 0 {
-		c.recordMissed(ctx, evidence.CollectionFailure{
-			Target: target, What: "any logs", Reason: "found no OpenZiti pods; check --namespace", Required: true,
-		})
 	}
 	return instances
 }
 
-// podInstance returns the OpenZiti container of a pod, or nil if a name is unsafe to use.
-func (c *collector) podInstance(p pod) *instance {
-	var status containerStatus
-	var program string
-	for _, container := range p.Spec.Containers {
-		if found := programOf(container.Name); found != "" {
-			status.Name, program = container.Name, found
-			break
+// placeholderPods returns pods that make Plan list every command.
+func placeholderPods(namespace string) []pod {
+	var pods []pod
+	for _, program := range []string{controller, router, tunneler} {
+		var p pod
+		p.Metadata.Name, p.Metadata.Namespace = "POD", namespace
+		p.Spec.Containers = []podContainer{{Name: program, Image: program}, {Name: "CONTAINER", Image: program}}
+		for _, container := range p.Spec.Containers {
+			p.Status.ContainerStatuses = append(p.Status.ContainerStatuses, containerStatus{
+				Name:  container.Name,
+				State: containerState{Running: &struct{}{}}, LastState: containerState{Terminated: &termination{}},
+			})
 		}
-		if found := programOf(container.Image); status.Name == "" || program == "" && found != "" {
-			status.Name, program = container.Name, found
-		}
+		pods = append(pods, p)
 	}
-	for _, s := range p.Status.ContainerStatuses {
-		if s.Name == status.Name {
-			status = s
-		}
-	}
-	for _, name := range []string{p.Metadata.Name, status.Name} {
-		if !validName(name) || path.Base(name) != name {
-			return nil
-		}
-	}
-	return c.podContainer(p.Metadata.Name, program, status)
+	return pods
 }
 
-func (c *collector) podContainer(name, program string, status containerStatus) *instance {
-	in := &instance{collector: c, dir: path.Join("kubernetes", name), program: program, config: helmConfigs[program]}
-	logs := func(extra ...string) func(int) command {
-		return func(lines int) command {
-			args := []string{"logs", name, "--container=" +
-				status.Name, "--timestamps", "--prefix", c.logRangeFlag(lines)}
-			return command{args: c.kubectlCommand(append(args, extra...)...)}
+// podInstance returns the OpenZiti program in a pod, or nil if there is none to collect. With byNamespace, its
+// directory is below that of its namespace.
+func (c *collector) podInstance(ctx context.Context, p *pod, byNamespace bool) *instance {
+	name, namespace := p.Metadata.Name, p.Metadata.Namespace
+	main, program := p.mainContainer()
+	dir := path.Join(kubeTarget, name)
+	if byNamespace {
+		dir = path.Join(kubeTarget, namespace, name)
+	}
+	switch valid := isValidObjectName(name) && isValidObjectName(namespace); {
+	case main == nil:
+		for _, container := range p.Spec.Containers {
+			if _, ours := imageName(container.Image); ours && valid {
+				c.recordSkippedImage(ctx, dir, container.Image)
+			}
 		}
+		return nil
+	case !valid || !isValidObjectName(main.Name):
+		c.recordMissed(ctx, evidence.CollectionFailure{
+			Target: kubeTarget, What: "a pod", Reason: "its name is not valid", Required: true,
+		})
+		return nil
+	case (p.Status.Phase == "Succeeded" || p.Status.Phase == "Failed") && !c.inWindow(p.lastChange()):
+		c.recordMissed(ctx, evidence.CollectionFailure{
+			Target: dir, What: "the pod", Reason: "skipped, because it has not run " + c.window(),
+		})
+		return nil
 	}
-	in.logs = []logSource{{name + ".log", "the log", logs()}}
-	if status.RestartCount > 0 {
-		in.logs = append(in.logs, logSource{name + ".log.1", "the log of the previous run", logs("--previous")})
+	c.recordPod(dir, evidence.Pod{Name: name, Namespace: namespace, Deployment: p.deployment()})
+
+	in := &instance{collector: c, dir: dir, program: program, process: main.process()}
+	if config := helmConfigs[program]; config != "" {
+		in.configs = in.process.configs(config)
 	}
-	if status.State.Waiting != nil || status.State.Terminated != nil {
+	in.logs = c.podLogs(ctx, dir, p, main)
+	in.status = func(ctx context.Context) (file, bool) { return c.podStatus(ctx, dir, p, main) }
+	in.copyFile = func(ctx context.Context, file string) ([]byte, *command, error) {
+		return c.readConfigMap(ctx, p, main, file)
+	}
+	if p.status(main.Name).State.Running == nil {
 		return in
 	}
-	in.exec = func(args ...string) []string {
-		return c.kubectlCommand(append([]string{"exec", name, "--container=" + status.Name, "--"}, args...)...)
+	in.exec = func(args ...string) *command {
+		return c.kubectl(namespace, append([]string{"exec", name, "--container=" + main.Name, "--"}, args...)...)
 	}
 	in.asUser = in.exec
-	in.memberLists = func(context.Context) [][]string {
-		list := []string{"ziti", "agent", "cluster", "list"}
-		return [][]string{in.exec(append(list, "--app-addr", "tcp:127.0.0.1:10001")...), in.exec(list...)}
+	in.memberLists = func(context.Context) []*command {
+		list := []string{in.process.binary(), "agent", "cluster", "list"}
+		address := cmp.Or(in.process.option("--cli-agent-addr"), "tcp:127.0.0.1:10001")
+		return []*command{in.exec(slices.Concat(list, []string{"--app-addr", address})...), in.exec(list...)}
 	}
 	return in
+}
+
+func (c *collector) recordPod(dir string, p evidence.Pod) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.result.Manifest.Pods[dir] = p
+}
+
+// podLogs returns the logs of the main container and of its helpers.
+func (c *collector) podLogs(ctx context.Context, dir string, p *pod, main *podContainer) []logSource {
+	name := p.Metadata.Name
+	logs := func(container string, extra ...string) func(int) *command {
+		return func(lines int) *command {
+			args := []string{"logs", name, "--container=" + container, "--timestamps", "--prefix", c.logRangeFlag(lines)}
+			return c.kubectl(p.Metadata.Namespace, append(args, extra...)...)
+		}
+	}
+	var sources []logSource
+	status := p.status(main.Name)
+	if status.hasRun() {
+		sources = append(sources,
+			logSource{name: name + ".log", what: "the log", required: true, command: logs(main.Name)})
+	} else {
+		reason := "the container has not started"
+		if waiting := status.State.Waiting; waiting != nil && waiting.Reason != "" {
+			reason += " (" + printable(waiting.Reason) + ")"
+		}
+		c.recordMissed(ctx, evidence.CollectionFailure{Target: dir, What: "the log", Reason: reason, Required: true})
+	}
+	if status.hasPreviousLog() {
+		sources = append(sources, logSource{
+			name: name + ".log.1", what: "the log of the previous run", command: logs(main.Name, "--previous"),
+		})
+	}
+	for _, helper := range p.helpers(main) {
+		if p.status(helper.Name).hasRun() {
+			sources = append(sources, logSource{
+				name: helper.Name + ".log", what: "the log of " + helper.Name, command: logs(helper.Name),
+				convertText: func(log []byte) []byte { return asStatusLines(log, name, helper.Name) },
+			})
+		}
+	}
+	return sources
+}
+
+// readConfigMap returns a file of a container from the ConfigMap that supplies it. Secrets are never read, because
+// kubectl would fetch the private key along with the certificate.
+func (c *collector) readConfigMap(
+	ctx context.Context, p *pod, container *podContainer, file string,
+) ([]byte, *command, error) {
+	name, key := p.configMapKey(container, file)
+	if c.plan != nil {
+		name = "CONFIGMAP"
+	}
+	if !isValidObjectName(name) {
+		return nil, nil, errNoCopy
+	}
+	var configMap struct{ Data map[string]string }
+	cmd := c.kubectl(p.Metadata.Namespace, "get", "configmap", name, "--output=json")
+	if err := c.kubectlJSON(ctx, cmd, &configMap); err != nil || c.plan != nil {
+		return nil, cmd, err
+	}
+	value, ok := configMap.Data[key]
+	if !ok {
+		return nil, cmd, errors.New("the ConfigMap " + name + " has no key " + printable(key))
+	}
+	return []byte(value), cmd, nil
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"path"
 	"path/filepath"
+	"strings"
 	"time"
 )
 
@@ -16,11 +17,20 @@ type Collection struct {
 	Schema string    `json:"schema"`
 	Time   time.Time `json:"time"`
 	// Versions maps the directory of each instance, relative to the manifest, to its OpenZiti version.
-	Versions map[string]string   `json:"versions,omitempty"`
-	Files    []CollectedFile     `json:"files,omitempty"`
-	Missed   []CollectionFailure `json:"missed,omitempty"`
+	Versions map[string]string `json:"versions,omitempty"`
+	// Pods maps the directory of each pod to its names.
+	Pods   map[string]Pod      `json:"pods,omitempty"`
+	Files  []CollectedFile     `json:"files,omitempty"`
+	Missed []CollectionFailure `json:"missed,omitempty"`
 
 	dir string
+}
+
+// Pod holds the names by which kubectl addresses a pod.
+type Pod struct {
+	Name       string `json:"name"`
+	Namespace  string `json:"namespace"`
+	Deployment string `json:"deployment,omitempty"`
 }
 
 // CollectedFile records the command that produced a file.
@@ -48,8 +58,22 @@ func (s *Set) addCollection(name string, data []byte) error {
 	if err := json.Unmarshal(data, c); err != nil {
 		return fmt.Errorf("invalid collection manifest: %w", err)
 	}
+	for i, m := range c.Missed {
+		// Archives from 009a0f0 do not mark the missing log of a systemd unit as required.
+		c.Missed[i].Required = m.Required || m.Reason == "the journal returned no messages"
+	}
 	s.collections = append(s.collections, c)
 	return nil
+}
+
+// PodOf returns the pod from which "zlog collect" read a source, and whether there is one.
+func (r *Report) PodOf(source string) (Pod, bool) {
+	for _, c := range r.set.collections {
+		if pod, ok := c.Pods[strings.TrimPrefix(dirOf(source), c.dir+"/")]; ok {
+			return pod, true
+		}
+	}
+	return Pod{}, false
 }
 
 func dirOf(source string) string { return path.Dir(filepath.ToSlash(source)) }

@@ -82,7 +82,7 @@ func (r *Report) RedactedJSON(alias AliasFuncs) []byte {
 	}
 	a.lists(&out)
 	for _, c := range out.Collections {
-		c.Versions, c.Files = nil, nil
+		c.Versions, c.Pods, c.Files = nil, nil, nil
 		for i, m := range c.Missed {
 			c.Missed[i] = CollectionFailure{Target: a.Text(m.Target), What: a.Text(m.What), Reason: a.Text(m.Reason),
 				Required: m.Required}

@@ -31,6 +31,7 @@ signatures:
       - Back-off restarting failed container # kubernetes 1.31
       - Back-off restarting failed container %s in pod %s # kubernetes 1.31
       - CrashLoopBackOff # kubernetes 1.31
+      - container is in CrashLoopBackOff # zlog collect
     meaning: A container exits soon after every start, and Kubernetes restarts it with a backoff of up to five minutes.
     causes:
       - cause: The process fails at startup.
@@ -43,7 +44,7 @@ signatures:
       - do: If the log is empty, check the termination reason.
         command: kubectl -n {.namespace} describe pod {.pod}
       - do: Restart the deployment once the cause is fixed, to skip the backoff.
-        command: kubectl -n {.namespace} rollout restart deployment {.name}
+        command: kubectl -n {.namespace} rollout restart deployment {.deployment|the deployment name}
         warning: do not delete the pod's PVC; its data would be lost.
 
   - id: pod-image-cannot-be-loaded
@@ -86,6 +87,7 @@ signatures:
       - 'Reason:       OOMKilled' # as kubectl describe prints it
       - 'reason: OOMKilled' # kubernetes 1.31
       - '"OOMKilled": true' # docker inspect
+      - container was OOMKilled # zlog collect
     meaning: The container exceeded its memory limit. All of its connections dropped, and Kubernetes is restarting it.
     causes:
       - cause: "`resources.limits.memory` is too low; the charts' 128Mi is only an example."
@@ -98,6 +100,17 @@ signatures:
       - do: Raise or remove `resources.limits.memory`, then upgrade the release.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
         warning: replacing the pod drops its connections.
+
+  - id: pod-container-terminated
+    title: Container in a pod exited
+    category: deployment
+    severity: info
+    program: deployment
+    texts:
+      - container has terminated # zlog collect
+    meaning: Kubernetes recorded the exit code. The end of the container's log usually shows the cause.
+    samples:
+      match: ['2026-03-04T09:12:40.000000Z ctrl1-0 kubelet: container has terminated (container=ziti-controller reason=Error exitCode=2 restarts=1)']
 
   - id: pod-waits-for-volume
     title: Pod is pending on an unbound PersistentVolumeClaim
@@ -423,6 +436,19 @@ signatures:
       - 'INFO: cluster already initialized - marker file %s' # helm-charts ziti-controller/templates/configmap.yaml:33
       - 'INFO: already joined cluster - marker file %s' # helm-charts ziti-controller/templates/configmap.yaml:97
     meaning: The init step found existing data and left it unchanged. This is expected on every startup after the first.
+
+  - id: controller-pod-setup-progress
+    title: Controller pod is initializing or joining the cluster
+    category: deployment
+    severity: info
+    program: deployment
+    texts:
+      - 'INFO: CLI agent is responsive' # helm-charts ziti-controller/templates/configmap.yaml:44
+      - 'INFO: Ziti cluster initialized' # helm-charts ziti-controller/templates/configmap.yaml:71
+      - 'INFO: Ziti cluster join completed' # helm-charts ziti-controller/templates/configmap.yaml:119
+    meaning: The `cluster-init` or `cluster-join` container reports its progress. This is expected on the first startup.
+    samples:
+      match: ['2026-03-04T09:12:40.000000Z ctrl2-0 cluster-join: INFO: Ziti cluster join completed']
 
   - id: cluster-migration-failed
     title: Standalone-to-cluster migration job failed

@@ -1,0 +1,105 @@
+package collect
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+)
+
+// podEvent holds the fields of "kubectl get events -o json" that are used.
+type podEvent struct {
+	Type, Reason, Message    string
+	InvolvedObject           struct{ UID, FieldPath string }
+	LastTimestamp, EventTime time.Time
+	Series                   struct{ LastObservedTime time.Time }
+}
+
+// time returns when the event last occurred. The scheduler and the kubelet use different fields.
+func (e *podEvent) time() time.Time {
+	return slices.MaxFunc([]time.Time{e.LastTimestamp, e.EventTime, e.Series.LastObservedTime}, time.Time.Compare)
+}
+
+// podStatus returns the file that says why a pod's containers exited or cannot start, and whether there is any reason.
+func (c *collector) podStatus(ctx context.Context, dir string, p *pod, main *podContainer) (file, bool) {
+	var lines []statusLine
+	containers := []string{main.Name}
+	for _, helper := range p.helpers(main) {
+		containers = append(containers, helper.Name)
+	}
+	for _, name := range containers {
+		lines = append(lines, c.containerStatusLines(p, p.status(name))...)
+	}
+	if scheduled := p.condition("PodScheduled"); scheduled.Status == "False" && scheduled.Message != "" {
+		lines = append(lines, statusLine{scheduled.LastTransitionTime, "scheduler", scheduled.Message})
+	}
+	if p.Status.Message != "" { // such as the reason for an eviction
+		lines = append(lines, statusLine{p.lastChange(), "kubelet", p.Status.Message})
+	}
+
+	var events struct{ Items []podEvent }
+	cmd := c.kubectl(p.Metadata.Namespace, "get", "events",
+		"--field-selector=involvedObject.kind=Pod,involvedObject.name="+p.Metadata.Name, "--output=json")
+	if err := c.kubectlJSON(ctx, cmd, &events); err != nil {
+		c.recordFailedCommand(ctx, dir, "the events", err, false)
+	}
+	for _, e := range events.Items {
+		if c.inWindow(e.time()) && isRelevantEvent(&e, p, containers) {
+			lines = append(lines, statusLine{e.time(), "event", e.Message})
+		}
+	}
+	pods := c.kubectl(p.Metadata.Namespace, "get", "pods", "--output=json")
+	return statusFile(dir, p.Metadata.Name, pods.String()+"; "+cmd.String(), lines)
+}
+
+// containerStatusLines describes the failed exits of a container, and why it waits.
+func (c *collector) containerStatusLines(p *pod, s containerStatus) []statusLine {
+	var lines []statusLine
+	add := func(at time.Time, format string, args ...any) {
+		lines = append(lines, statusLine{at, "kubelet", fmt.Sprintf(format, args...)})
+	}
+	for _, exit := range []*termination{s.LastState.Terminated, s.State.Terminated} {
+		switch {
+		case exit == nil || !c.inWindow(exit.FinishedAt):
+		case exit.Reason == "OOMKilled":
+			add(exit.FinishedAt, "container was OOMKilled (container=%s exitCode=%d restarts=%d)",
+				s.Name, exit.ExitCode, s.RestartCount)
+		case exit.ExitCode != 0 || exit == s.LastState.Terminated:
+			add(exit.FinishedAt, "container has terminated (container=%s reason=%s exitCode=%d restarts=%d)",
+				s.Name, exit.Reason, exit.ExitCode, s.RestartCount)
+		}
+	}
+	since := p.lastChange()
+	if exit := s.lastExit(); exit != nil && !exit.FinishedAt.IsZero() {
+		since = exit.FinishedAt
+	}
+	switch waiting := s.State.Waiting; {
+	case waiting == nil || waiting.Reason == "PodInitializing" || waiting.Reason == "ContainerCreating":
+	case waiting.Reason == "CrashLoopBackOff":
+		add(since, "container is in CrashLoopBackOff (container=%s restarts=%d)", s.Name, s.RestartCount)
+	default:
+		add(since, "container is waiting (container=%s reason=%s): %s",
+			s.Name, waiting.Reason, cmp.Or(waiting.Message, "no message"))
+	}
+	return lines
+}
+
+// isRelevantEvent reports whether an event is a failure of the pod or of one of the given containers. What preceded
+// the pod's becoming ready is over, except that a failed liveness probe explains a restart.
+func isRelevantEvent(e *podEvent, p *pod, containers []string) bool {
+	object := e.InvolvedObject
+	concerns := func(name string) bool { return strings.HasSuffix(object.FieldPath, "{"+name+"}") }
+	if object.UID != "" && object.UID != p.Metadata.UID || // a StatefulSet reuses the names of its pods
+		object.FieldPath != "" && !slices.ContainsFunc(containers, concerns) {
+		return false
+	}
+	if e.Reason == "Killing" {
+		return strings.Contains(e.Message, "probe")
+	}
+	ready := p.condition("Ready")
+	// One failed probe is no failure of a pod that stayed ready.
+	return e.Type == "Warning" &&
+		(ready.Status != "True" || e.Reason != "Unhealthy" && e.time().After(ready.LastTransitionTime))
+}
