@@ -119,7 +119,7 @@ func (c *kubeCluster) addNamespace(name string) string {
 // timestamped puts the time of each record before its line, as the kubelet does.
 func timestamped(log string) string {
 	var out strings.Builder
-	at := "2026-11-22T20:07:01Z"
+	at := "2026-11-22T20:07:10.9Z"
 	for line := range strings.Lines(log) {
 		if m := timeField.FindStringSubmatch(line); m != nil {
 			at = m[1]
@@ -286,9 +286,9 @@ func TestCollect_RealKubernetes(t *testing.T) {
 	t.Run("OOM kill", func(t *testing.T) {
 		c.addController(c.addNamespace("lowmemory"),
 			helmController{id: "ctrl1", log: healthy("ctrl1"), state: backingOff, lastState: exited("OOMKilled", 137)})
-		got := c.collect(t, "-n", "lowmemory")
+		got := c.collect(t, "-n", "lowmemory", "--context", adminContext)
 		got.want(1, "pod-killed-for-memory", 1)
-		got.wantOutput("exitCode=137 restarts=3", "kubectl -n lowmemory describe pod "+pod1)
+		got.wantOutput("exitCode=137 restarts=3", "kubectl --context admin+ops@test -n lowmemory describe pod "+pod1)
 
 		ticket := filepath.Join(t.TempDir(), "ticket.tar.gz")
 		if out, err := zlogProcess(t, "", "bundle", got.archive, "--level=strict", "-o", ticket).CombinedOutput(); err != nil {
@@ -297,17 +297,19 @@ func TestCollect_RealKubernetes(t *testing.T) {
 		if shared := diagnoseAsJSON(t, ticket); firstProblem(&shared) != "pod-killed-for-memory" {
 			t.Errorf("the bundle's findings are %+v", shared.Diagnoses)
 		}
-		if brief, _ := zlogProcess(t, "", got.archive, "-o", "brief").Output(); len(brief) == 0 ||
+		if brief, _ := zlogProcess(t, "", "report", got.archive, "-o", "brief").Output(); len(brief) == 0 ||
 			bytes.Contains(brief, []byte("lowmemory")) {
 			t.Errorf("the redacted brief names the namespace:\n%s", brief)
 		}
 	})
 
 	t.Run("failed join", func(t *testing.T) {
-		c.addController(c.addNamespace("joining"), helmController{id: "ctrl2", log: healthy("ctrl2"), state: running,
+		waiting := healthy("ctrl2")[:strings.Index(healthy("ctrl2"), "T20:07:11")]
+		waiting = waiting[:strings.LastIndex(waiting, "\n")+1]
+		c.addController(c.addNamespace("joining"), helmController{id: "ctrl2", log: waiting, state: running,
 			helper: "cluster-join", helperState: running, helperLog: "INFO: CLI agent is responsive\n" +
-				"Error: Local instance is already initialized. Only uninitialized nodes may be joined to a cluster\n"})
-		c.collect(t, "-n", "joining").want(1, "cli-join-node-not-empty", 1)
+				"cluster add failed: dial tcp: lookup ctrl1.example: no such host\n"})
+		c.collect(t, "-n", "joining").want(1, "cluster-add-command-failed", 1)
 	})
 
 	t.Run("different roots in two namespaces", func(t *testing.T) {

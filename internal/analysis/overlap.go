@@ -146,8 +146,11 @@ func sameLog(a, b *diagnosis.Source, matching int, stride int64) bool {
 // haveSameWriter reports whether both sources hold only the lines of one pod, container or host. A pod that waits to
 // restart has the same log with and without "kubectl logs --previous", and it may cover less than a second.
 func haveSameWriter(a, b *diagnosis.Source) bool {
-	_, unnamed := a.Kinds[""]
-	return len(a.Kinds) == 1 && !unnamed && maps.Equal(a.Kinds, b.Kinds) && !a.Fingerprint.Coarse
+	if _, unnamed := a.Kinds[""]; unnamed || a.Fingerprint.Coarse || !maps.Equal(a.Kinds, b.Kinds) {
+		return false
+	}
+	// A lone panic does not identify its program, so its stream is not among the Kinds.
+	return len(a.Kinds) == 1 || a.Wrapper == "kubectl" && b.Wrapper == "kubectl" && a.Bytes == b.Bytes
 }
 
 // add records that s shares lines with kept, or only a warning if whole-second timestamps leave that uncertain.

@@ -14,43 +14,69 @@ import (
 // knows only the names in the logs, so it must not be called for a result that will be shared.
 func (o *Outcome) FillPodNames() {
 	var all []evidence.Pod
-	byNode := map[string][]evidence.Pod{}
 	for _, s := range o.Result.Sources {
-		if pod, ok := o.Evidence.PodOf(s.Name); ok && !slices.Contains(byNode[s.Node], pod) {
-			all, byNode[s.Node] = append(all, pod), append(byNode[s.Node], pod)
+		if pod, ok := o.Evidence.PodOf(s.Name); ok && !slices.Contains(all, pod) {
+			all = append(all, pod)
 		}
 	}
 	if len(all) == 0 {
 		return
 	}
-	for _, findings := range [][]diagnosis.Diagnosis{o.Result.Diagnoses, o.Result.Inconclusive} {
-		for i := range findings {
-			d := &findings[i]
-			var own []evidence.Pod
-			for _, node := range d.Nodes {
-				own = append(own, byNode[node]...)
-			}
-			for k := range d.Remediation {
-				st := &d.Remediation[k]
-				if len(own) == 1 && (st.Machine == "" || st.Machine == d.Nodes[0]) {
-					st.Command = o.commandForPod(st.Command, own[0])
-				}
-				st.Command = fillNamespace(st.Command, all)
-			}
-			for k := range d.Confirm {
-				d.Confirm[k].Command = fillNamespace(d.Confirm[k].Command, all)
-			}
+	for i, d := range o.Result.Inconclusive {
+		if len(d.Evidence) == 0 || d.Unmatched {
+			continue
+		}
+		if pod, ok := o.Evidence.PodOf(d.Evidence[0].Source); ok { // the steps would export a journal
+			o.Result.Inconclusive[i].Remediation = []diagnosis.Step{{
+				Do:      "Collect a longer period.",
+				Command: fillVariables("zlog collect --kube -n <namespace> --since 7d", pod),
+			}}
+		}
+	}
+	for _, d := range slices.Concat(o.Result.Diagnoses, o.Result.Inconclusive) {
+		pod, ok := o.citedPod(&d)
+		if ok {
+			o.adaptUnidentifiedProgram(&d, pod)
+		}
+		// Other findings have steps for other nodes too, but Kubernetes' own messages concern only their pod.
+		if sig := o.Rules.Signature(d.ID); sig == nil || sig.Program != "deployment" {
+			pod = evidence.Pod{}
+		}
+		complete := func(command string) string { return fillNamespace(fillVariables(command, pod), all) }
+		for i := range d.Remediation {
+			d.Remediation[i].Command = complete(d.Remediation[i].Command)
+		}
+		for i := range d.Confirm {
+			d.Confirm[i].Command = complete(d.Confirm[i].Command)
 		}
 	}
 }
 
-// commandForPod adapts a command that concerns one pod.
-func (o *Outcome) commandForPod(command string, pod evidence.Pod) string {
-	if strings.Contains(command, "journalctl") || strings.Contains(command, "systemctl") {
-		command, _ = o.Rules.InstallationDetector().ByWrapper("kubectl", pod.Name).Rewrite(command, "")
+// adaptUnidentifiedProgram rewrites the steps for a pod whose log, such as a lone panic, does not show that it is one.
+func (o *Outcome) adaptUnidentifiedProgram(d *diagnosis.Diagnosis, pod evidence.Pod) {
+	node := d.Evidence[0].Node
+	unidentified := func(n diagnosis.Node) bool { return n.Name == node && n.Installation == "" }
+	if !slices.ContainsFunc(o.Result.Nodes, unidentified) {
+		return
 	}
-	return fillVariables(command,
-		map[string]string{"NAMESPACE": pod.Namespace, "POD": pod.Name, "DEPLOYMENT": pod.Deployment})
+	installation := o.Rules.InstallationDetector().ByWrapper("kubectl", pod.Name)
+	for i, st := range d.Remediation {
+		if st.Machine == "" || st.Machine == node {
+			d.Remediation[i].Command, _ = installation.Rewrite(st.Command, "")
+		}
+	}
+}
+
+// citedPod returns the pod from which all evidence of a finding was collected, and whether there is one.
+func (o *Outcome) citedPod(d *diagnosis.Diagnosis) (pod evidence.Pod, ok bool) {
+	for _, e := range d.Evidence {
+		cited, found := o.Evidence.PodOf(e.Source)
+		if !found || ok && cited != pod {
+			return evidence.Pod{}, false
+		}
+		pod, ok = cited, true
+	}
+	return pod, ok
 }
 
 // fillNamespace fills in the namespace of the deployment that a command names, or else the one that all pods are in.
@@ -64,7 +90,7 @@ func fillNamespace(command string, pods []evidence.Pod) string {
 	if slices.ContainsFunc(pods, func(p evidence.Pod) bool { return p.Namespace != pods[0].Namespace }) {
 		return command
 	}
-	return fillVariables(command, map[string]string{"NAMESPACE": pods[0].Namespace})
+	return fillVariables(command, evidence.Pod{Namespace: pods[0].Namespace, Context: pods[0].Context})
 }
 
 var (
@@ -72,29 +98,39 @@ var (
 	unknownValue = textutil.LazyRegexp(`"\$\{MY_([A-Z_]+)(?::\?[^}]*)?\}"|<([a-z]+)>`)
 	// valueCheck matches the command with which a compound command first tests that its variables are set.
 	valueCheck = textutil.LazyRegexp(`^:(?: "\$\{[^}]*\}")+ && `)
-	// kubernetesName matches the names that Kubernetes allows, none of which is special to a shell.
-	kubernetesName = textutil.LazyRegexp(`^[a-z0-9][a-z0-9.-]*$`)
+	// namespaceOption matches a namespace that is to be filled in, and the program that it is for.
+	namespaceOption = textutil.LazyRegexp(`(kubectl|helm|--kube) (-n (?:"\$\{MY_NAMESPACE|<namespace>))`)
+	// plainName matches a name that is neither an option nor special to a shell.
+	plainName = textutil.LazyRegexp(`^\w[\w@.:/+-]*$`)
 )
 
-// fillVariables replaces the unknown values of a command. values come from an archive, which may be hostile.
-func fillVariables(command string, values map[string]string) string {
-	replace := func(text string, drop bool) string {
-		return unknownValue().ReplaceAllStringFunc(text, func(variable string) string {
-			name := unknownValue().FindStringSubmatch(variable)
-			switch value := values[strings.ToUpper(name[1]+name[2])]; {
-			case !kubernetesName().MatchString(value):
-				return variable
-			case drop:
-				return ""
-			default:
-				return value
-			}
-		})
+// fillVariables replaces the unknown values of a command with the names of a pod. They come from an archive, which may
+// be hostile.
+func fillVariables(command string, pod evidence.Pod) string {
+	if !plainName().MatchString(pod.Namespace) || pod.Context != "" && !plainName().MatchString(pod.Context) {
+		return command
+	}
+	if pod.Context != "" { // another cluster may have a namespace of the same name
+		command = namespaceOption().ReplaceAllString(command, "$1 --context "+pod.Context+" $2")
+		command = strings.ReplaceAll(command, "helm --context ", "helm --kube-context ")
+	}
+	values := map[string]string{"NAMESPACE": pod.Namespace, "POD": pod.Name, "DEPLOYMENT": pod.Deployment}
+	valueOf := func(variable string) (string, bool) {
+		name := unknownValue().FindStringSubmatch(variable)
+		value := values[strings.ToUpper(name[1]+name[2])]
+		return value, plainName().MatchString(value)
 	}
 	check := valueCheck().FindString(command)
-	command = replace(command[len(check):], false)
-	if check = strings.Join(strings.Fields(replace(check, true)), " "); strings.Contains(check, "$") {
-		return check + " " + command
+	command = unknownValue().ReplaceAllStringFunc(command[len(check):], func(variable string) string {
+		if value, ok := valueOf(variable); ok {
+			return value
+		}
+		return variable
+	})
+	for _, variable := range unknownValue().FindAllString(check, -1) {
+		if _, ok := valueOf(variable); ok {
+			check = strings.Replace(check, " "+variable, "", 1)
+		}
 	}
-	return command
+	return strings.TrimPrefix(check, ": && ") + command
 }

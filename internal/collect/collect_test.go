@@ -51,6 +51,14 @@ func TestRun_RealSSHAndJournal(t *testing.T) {
 	if got := c.Manifest.Versions["ctrl1/ziti-controller"]; got != "v1.1.9" {
 		t.Errorf("version = %q", got)
 	}
+	if connections := slices.Compact(strings.Fields(machines["ctrl1"].read("connections"))); len(connections) != 1 {
+		t.Errorf("the commands came from the ports %q, want one connection", connections)
+	}
+	for _, m := range c.Manifest.Missed {
+		if m.Required && m.Target != "ctrl3" || strings.Contains(m.Reason, "Unauthorized") {
+			t.Errorf("the banner was taken for a failure: %+v", m)
+		}
+	}
 	result := c.diagnose(t)
 	if !hasDiagnosis(result, "two-bootstrapped-clusters-joined") {
 		t.Errorf("diagnoses = %+v", result.Diagnoses)
@@ -65,7 +73,8 @@ func TestRun_RealSSHAndJournal(t *testing.T) {
 func TestQuote_ShellSeesTheSameWords(t *testing.T) {
 	words := []string{"", "a b", "it's", "$(x)", "`x`", "a;b", "*", "~", "a\nb", `\`, "A=b", "{a,b}", "#", `"`}
 	c := newCollector(withDefaults(Options{}))
-	out, err := c.output(t.Context(), []string{require(t, "sh"), "-c", `printf '%s\0' ` + quote(words)}, 1<<10)
+	out, err := c.output(t.Context(),
+		&command{args: []string{require(t, "sh"), "-c", `printf '%s\0' ` + quote(words)}}, 1<<10)
 	if got := strings.Split(strings.TrimSuffix(string(out), "\x00"), "\x00"); err != nil || !slices.Equal(got, words) {
 		t.Errorf("got %q, %v", got, err)
 	}
@@ -75,7 +84,10 @@ func TestOptions_RejectsUnsafeNames(t *testing.T) {
 	for _, opt := range []Options{
 		{Hosts: []string{"-oProxyCommand=x"}}, {Hosts: []string{"a;b"}}, {Hosts: []string{"a b"}},
 		{Hosts: []string{""}},
-		{Kube: true, Namespace: "--raw"}, {Kube: true, Context: "$(x)"}, {Namespace: "ziti"},
+		{Kube: true, Namespaces: []string{"--raw"}}, {Kube: true, Context: "a\nb"}, {Namespaces: []string{"ziti"}},
+		{AllNamespaces: true}, {Kube: true, AllNamespaces: true, Namespaces: []string{"ziti"}},
+		{Logs: []string{"ctrl.log"}}, {Logs: []string{"/etc/ziti/server.key"}}, {Logs: []string{"/opt/bootstrap.env"}},
+		{Kube: true, Logs: []string{"/var/log/ctrl.log"}},
 		{Configs: []string{"-n.yml"}}, {Configs: []string{"/etc/ziti/server.key"}},
 	} {
 		if _, err := Plan(t.Context(), withDefaults(opt)); err == nil {
@@ -126,7 +138,7 @@ func TestRun_SudoAndPrivateAgentSocket(t *testing.T) {
 	m := newMachine(t).local()
 	m.controller(packageConfig, "ctrl1")
 	m.program("sudo", `[ "$1 $2" = "-n --" ] && shift 2 && exec "$@"`)
-	m.program("systemctl", "echo 77")
+	m.program("systemctl", "echo MainPID=77")
 	m.program("ziti", `[ "$1" = --version ] || { echo "no processes found matching filter" >&2; exit 1; }`)
 	m.program("nsenter", `[ "$2" = 77 ] && show members`)
 	c := collect(t, Options{Sudo: true})
@@ -147,7 +159,7 @@ func TestRun_HungCommandDoesNotStopTheRest(t *testing.T) {
 	}
 	m.program("journalctl", `case "$1" in *controller*) trap "" TERM; printf 'complete\npartial'; : >"$ROOT/hung"; `+
 		require(t, "sleep")+` 1000 ;; esac`)
-	c := collect(t, Options{withTimeout: func(ctx context.Context, cmd command) (context.Context, context.CancelFunc) {
+	c := collect(t, Options{withTimeout: func(ctx context.Context, cmd *command) (context.Context, context.CancelFunc) {
 		ctx, cancel := context.WithCancelCause(ctx)
 		if slices.Contains(cmd.args, "--unit=ziti-controller.service") {
 			go func() {
@@ -166,7 +178,8 @@ func TestRun_HungCommandDoesNotStopTheRest(t *testing.T) {
 
 func TestCollectorOutput_AppliesTimeout(t *testing.T) {
 	c := newCollector(Options{Timeout: time.Millisecond})
-	if _, err := c.output(t.Context(), []string{require(t, "sleep"), "1000"}, 1); !errors.Is(err, errTimeout) {
+	sleep := &command{args: []string{require(t, "sleep"), "1000"}}
+	if _, err := c.output(t.Context(), sleep, 1); !errors.Is(err, errTimeout) {
 		t.Errorf("error = %v, want a timeout", err)
 	}
 }
@@ -200,99 +213,6 @@ func TestRun_UnparsableConfigurationIsLeftOut(t *testing.T) {
 	collect(t, Options{}).wantMissed(t, "the configuration", "invalid YAML", false)
 }
 
-func TestRun_Containers(t *testing.T) {
-	m := newMachine(t).local()
-	m.controller("/ziti-controller/config.yml", "ctrl1")
-	m.write("one", sampleLog(t, "ctrl1"))
-	m.write("two", sampleLog(t, "ctrl2"))
-	m.program("docker", `case "$1" in
-ps) printf '%s\n' "one openziti/ziti-controller:1.1.9 running" \
-  "two registry.example:5000/openziti/ziti-controller exited" \
-  "--privileged openziti/ziti-router running" "db postgres:16 running" "gone openziti/ziti-host running" ;;
-logs) [ "$4" != gone ] || { echo "Error response from daemon: No such container: gone" >&2; exit 1; }; show "$4" >&2 ;;
-exec) [ "$2" = one ] && shift 2 && exec "$@" ;;
-cp) exec `+require(t, "tar")+` -cf - -C "$ROOT" ".${2#two:}" ;;
-esac`)
-	m.program("podman", `exec docker "$@"`)
-	c := collect(t, Options{})
-	for _, name := range []string{"docker/one/one.log", "docker/one/members.txt", "docker/two/config.yml",
-		"two/certs/ziti-controller/_pki/combined.pem"} {
-		c.file(t, name)
-	}
-	c.wantMissed(t, "a container", "not valid", true)
-	c.wantMissed(t, "the log", "No such container", true)
-	for name := range c.members {
-		if strings.Contains(name, "podman") || strings.Contains(name, "/db/") || strings.Contains(name, "gone") {
-			t.Errorf("unexpected file %s", name)
-		}
-	}
-	if result := c.diagnose(t); !hasDiagnosis(result, "two-bootstrapped-clusters-joined") {
-		t.Errorf("diagnoses = %+v", result.Diagnoses)
-	}
-}
-
-// kubeMachine has a restarted controller pod, a crashing router pod and a pod with an unsafe name.
-func kubeMachine(t *testing.T) *machine {
-	m := newMachine(t).local()
-	m.controller("/etc/ziti/ziti-controller.yaml", "ctrl1")
-	log := "[pod/ctrl1-0/ziti-controller] " + strings.ReplaceAll(strings.TrimSpace(sampleLog(t, "ctrl1")), "\n",
-		"\n[pod/ctrl1-0/ziti-controller] ")
-	lines := strings.SplitAfter(log+"\n", "\n")
-	m.write("previous", strings.Join(lines[:20], ""))
-	m.write("current", strings.Join(lines[20:], ""))
-	m.write("pods", `{"items": [
-{"metadata": {"name": "ctrl1-0"},
- "spec": {"containers": [{"name": "proxy"},
-  {"name": "ziti-controller", "env": [{"name": "ZITI_PWD", "value": "hush"}]}]},
- "status": {"containerStatuses": [{"name": "ziti-controller", "restartCount": 2, "state": {"running": {}}}]}},
-{"metadata": {"name": "router-0"}, "spec": {"containers": [{"name": "ziti-router"}]},
- "status": {"containerStatuses": [{"name": "ziti-router", "state": {"waiting": {"reason": "ContainerCreating"}}}]}},
-{"metadata": {"name": "--raw=/"}, "spec": {"containers": [{"name": "ziti-router"}]}}]}`)
-	m.program("kubectl", `echo "kubectl $*" >>"$ROOT/calls"; [ "$1" = --namespace=ziti ] && shift && case "$*" in
-get*component*) show pods ;;
-get*) echo '{"items": []}' ;;
-"logs ctrl1-0 --container=ziti-controller"*--previous) show previous ;;
-"logs ctrl1-0 --container=ziti-controller"*) show current ;;
-"exec ctrl1-0 --container=ziti-controller -- "*) shift 4; exec "$@" ;;
-*) echo 'Error from server (BadRequest): container "ziti-router" is waiting to start' >&2; exit 1 ;;
-esac`)
-	return m
-}
-
-func TestRun_Kubernetes(t *testing.T) {
-	m := kubeMachine(t)
-	c := collect(t, Options{Kube: true, Namespace: "ziti"})
-	for _, name := range []string{"ctrl1-0.log", "ctrl1-0.log.1", "ctrl1-0/ziti-controller.yaml",
-		"ctrl1-0/members.txt"} {
-		c.file(t, name)
-	}
-	c.wantMissed(t, "the log", "waiting to start", true)
-	c.wantMissed(t, "a pod", "not valid", true)
-	if calls := m.read("calls"); strings.Contains(calls, "--raw") {
-		t.Errorf("an unsafe name was used:\n%s", calls)
-	}
-	if nodes := c.diagnose(t).Nodes; len(nodes) != 1 || len(nodes[0].Sources) != 2 {
-		t.Errorf("nodes = %+v, want one with both logs", nodes)
-	}
-}
-
-func TestPlan_RunsNothingAndListsWhatRunExecutes(t *testing.T) {
-	m, opt := kubeMachine(t), Options{Kube: true, Namespace: "ziti"}
-	planned, err := Plan(t.Context(), withDefaults(opt))
-	if err != nil || m.read("calls") != "" {
-		t.Fatalf("%v; ran %s", err, m.read("calls"))
-	}
-	for _, f := range collect(t, opt).Manifest.Files {
-		command := strings.Replace(f.Command, "ctrl1-0", "POD", 1)
-		if before, _, isCertificate := strings.Cut(command, "/p' "); isCertificate {
-			command = before + "/p' /etc/ziti/CERTIFICATE"
-		}
-		if !slices.Contains(planned, command) {
-			t.Errorf("%s is not in the plan", command)
-		}
-	}
-}
-
 func TestWriteArchive_FullDisk(t *testing.T) {
 	full, err := os.OpenFile("/dev/full", os.O_WRONLY, 0)
 	if err != nil {
@@ -300,8 +220,7 @@ func TestWriteArchive_FullDisk(t *testing.T) {
 	}
 	defer full.Close()
 	kubeMachine(t)
-	if err := collect(t, Options{Kube: true, Namespace: "ziti"}).WriteArchive(t.Context(), full); !errors.Is(err,
-		syscall.ENOSPC) {
+	if err := collect(t, kubeOptions).WriteArchive(t.Context(), full); !errors.Is(err, syscall.ENOSPC) {
 		t.Errorf("error = %v", err)
 	}
 }

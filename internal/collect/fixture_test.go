@@ -58,6 +58,7 @@ func newMachine(t *testing.T) *machine {
 	m.program("true", "")
 	m.program("cat", `echo "$2" >>"$ROOT/opened"; exec `+require(t, "cat")+` -- "$ROOT$2"`)
 	m.program("sed", `echo "$3" >>"$ROOT/opened"; exec `+require(t, "sed")+` "$1" "$2" "$ROOT$3"`)
+	m.program("tail", `exec `+require(t, "tail")+` "$1" "$2" -- "$ROOT$4"`)
 	return m
 }
 
@@ -196,11 +197,13 @@ func startSSH(t *testing.T, machines map[string]*machine) (config string) {
 		if m == nil {
 			continue
 		}
-		m.program("login", `cd "$ROOT"; PATH="$ROOT/bin"; eval "$SSH_ORIGINAL_COMMAND"`)
+		m.program("login", `cd "$ROOT"; PATH="$ROOT/bin"; set -- $SSH_CLIENT; echo "$2" >>connections
+eval "$SSH_ORIGINAL_COMMAND"`)
+		m.write("banner", "Unauthorized access is not permitted.\n")
 		m.write("sshd_config", fmt.Sprintf("ListenAddress 127.0.0.1:%d\nHostKey %s\n"+
 			"AuthorizedKeysFile %[2]s.pub\nStrictModes no\n"+
-			"PasswordAuthentication no\nKbdInteractiveAuthentication no\nPidFile none\nForceCommand %s\n", port, key,
-			m.path("bin/login")))
+			"PasswordAuthentication no\nKbdInteractiveAuthentication no\nPidFile none\nForceCommand %s\nBanner %s\n",
+			port, key, m.path("bin/login"), m.path("banner")))
 		server := exec.Command(sshd, "-D", "-e", "-f", m.path("sshd_config"))
 		stderr, _ := server.StderrPipe()
 		if err := server.Start(); err != nil {

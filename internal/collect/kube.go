@@ -129,7 +129,7 @@ func (c *collector) podInstance(ctx context.Context, p *pod, byNamespace bool) *
 		})
 		return nil
 	}
-	c.recordPod(dir, evidence.Pod{Name: name, Namespace: namespace, Deployment: p.deployment()})
+	c.recordPod(dir, evidence.Pod{Name: name, Namespace: namespace, Deployment: p.deployment(), Context: c.Context})
 
 	in := &instance{collector: c, dir: dir, program: program, process: main.process()}
 	if config := helmConfigs[program]; config != "" {

@@ -31,6 +31,7 @@ type Pod struct {
 	Name       string `json:"name"`
 	Namespace  string `json:"namespace"`
 	Deployment string `json:"deployment,omitempty"`
+	Context    string `json:"context,omitempty"` // unless it was kubectl's default
 }
 
 // CollectedFile records the command that produced a file.

@@ -110,7 +110,7 @@ signatures:
       - container has terminated # zlog collect
     meaning: Kubernetes recorded the exit code. The end of the container's log usually shows the cause.
     samples:
-      match: ['2026-03-04T09:12:40.000000Z ctrl1-0 kubelet: container has terminated (container=ziti-controller reason=Error exitCode=2 restarts=1)']
+      match: ['{"level":"error","msg":"container has terminated (container=ziti-controller reason=Error exitCode=2 restarts=1)"}']
 
   - id: pod-waits-for-volume
     title: Pod is pending on an unbound PersistentVolumeClaim
@@ -448,7 +448,29 @@ signatures:
       - 'INFO: Ziti cluster join completed' # helm-charts ziti-controller/templates/configmap.yaml:119
     meaning: The `cluster-init` or `cluster-join` container reports its progress. This is expected on the first startup.
     samples:
-      match: ['2026-03-04T09:12:40.000000Z ctrl2-0 cluster-join: INFO: Ziti cluster join completed']
+      match: ['{"level":"error","msg":"INFO: Ziti cluster join completed"}']
+
+  - id: cluster-add-command-failed
+    title: Controller did not join the cluster because `ziti agent cluster add` failed
+    category: deployment
+    severity: error
+    program: deployment
+    operation: initialize a controller
+    texts:
+      - cluster add failed # ziti/cmd/agentcli/agent_cluster_add.go
+    meaning: >-
+      The joining controller stays uninitialized and serves no clients. The Helm chart's `cluster-join` container runs
+      the command once per pod start and does not retry.
+    causes:
+      - cause: The address in the command, which is `cluster.endpoint` in the Helm chart, is wrong or unreachable.
+        check: read the error after `cluster add failed`.
+      - cause: The two controllers have certificates from different root CAs.
+        check: the error mentions `x509` or `bad certificate`.
+    steps:
+      - do: Correct the cause that the error names, then run the command again. In Kubernetes, restart the pod instead.
+        warning: do not initialize the joining controller; that would bootstrap a second cluster.
+    samples:
+      match: ['{"level":"error","msg":"cluster add failed: error dialing peer tls:ctrl1.example:6262"}']
 
   - id: cluster-migration-failed
     title: Standalone-to-cluster migration job failed
