@@ -18,7 +18,8 @@ nfpm=github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.45.2
 axe=axe-core@4.14.1
 victorialogs=github.com/VictoriaMetrics/VictoriaLogs/app/victoria-logs@v1.52.2
 
-steps=(format build modules lint test stores metrics page bench race cross package reproducible vulnerabilities)
+steps=(format build modules lint test stores kubernetes logql metrics page bench race cross package reproducible
+  vulnerabilities)
 platforms=(linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64 windows/arm64)
 
 # Ignore the user's own rule files and color settings.
@@ -60,7 +61,23 @@ do_lint() { go run "$golangci" run --allow-parallel-runners ./...; }
 
 do_quick() { do_format; go vet ./...; go test -short ./...; }
 
-do_test() { go test -timeout 30m ./...; }
+# The tests that need other programs have steps of their own, which report whether they ran.
+kubernetes_test=TestCollect_RealKubernetes logql_test=TestLogQLParsesWithLogcli
+
+do_test() { go test -timeout 30m -skip "^($kubernetes_test|$logql_test)\$" ./...; }
+
+# run_optional_test PACKAGE TEST runs a test that skips itself with "NOT RUN" if a program is missing.
+run_optional_test() {
+  capture "$scratch/optional" go test -count 1 -v -run "^$2\$" "$1"
+  ! grep -q 'NOT RUN' "$scratch/optional" || skip "$2: $(sed -n 's/.*NOT RUN:* *//p' "$scratch/optional" | head -1)"
+  grep -e "^--- PASS: $2 " "$scratch/optional" || { echo "$1 has no test $2"; exit 1; }
+}
+
+# Collects from a real kube-apiserver and etcd on loopback with the real kubectl.
+do_kubernetes() { run_optional_test ./e2e "$kubernetes_test"; }
+
+# Loki's own parser must accept every exported LogQL query.
+do_logql() { run_optional_test ./rules/export "$logql_test"; }
 
 # Logs in a real VictoriaLogs server on loopback must have the same diagnoses as the files.
 do_stores() {

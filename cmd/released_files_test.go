@@ -121,6 +121,33 @@ func TestReleased_Bundles(t *testing.T) {
 	})
 }
 
+func TestReleased_Collection(t *testing.T) {
+	const archive = releasedDir + "009a0f0/collection.tar.gz"
+	var r diagnosis.Result
+	must(t, json.Unmarshal([]byte(expectExit(t, exitFound, archive, "-o", "json")), &r))
+	var formats, missing []string
+	for _, s := range r.Sources {
+		if formats = append(formats, s.Format); s.Error != "" || s.Lines == 0 || s.Unparsed > 0 {
+			t.Errorf("not read completely: %+v", s)
+		}
+	}
+	slices.Sort(formats)
+	const want = "certificates collection configuration configuration edge-router-list member-list pfxlog-json " +
+		"terminator-list"
+	if got := strings.Join(formats, " "); got != want || r.Diagnoses[0].ID != "disk-full" {
+		t.Errorf("formats %q, findings %+v", got, r.Diagnoses)
+	}
+	for _, limit := range r.NotAssessable {
+		missing = append(missing, limit.Need)
+	}
+	if !slices.Equal(missing, []string{"anything from ctrl3", "the log from router1/ziti-router"}) {
+		t.Errorf("missing %q", missing)
+	}
+	ticket := filepath.Join(t.TempDir(), "ticket.tar.gz")
+	expectExit(t, exitOK, "bundle", archive, "-o", ticket)
+	expectExit(t, exitFound, ticket)
+}
+
 func TestReleased_FollowState(t *testing.T) {
 	forEachRelease(t, func(t *testing.T, dir string) {
 		run := startFollow(t, strings.NewReader(""), "-o", "json", "--resume", dir+"state.json")

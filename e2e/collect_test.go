@@ -66,6 +66,21 @@ func TestCollect_WritesAPrivateArchiveAndDiagnosesIt(t *testing.T) {
 	}
 }
 
+func TestCollect_UnderSudoTheUserOwnsTheArchive(t *testing.T) {
+	if os.Geteuid() != 0 {
+		t.Skip("NOT TESTED: only root can give a file away")
+	}
+	process, _ := collectProcess(t, "export SUDO_USER=op SUDO_UID=4001 SUDO_GID=4002", printSampleLog(t))
+	wantExit(t, process, process.Run(), 1)
+	info, err := os.Stat(filepath.Join(process.Dir, "out.tar.gz"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if owner := info.Sys().(*syscall.Stat_t); owner.Uid != 4001 || owner.Gid != 4002 {
+		t.Errorf("the archive belongs to %d:%d", owner.Uid, owner.Gid)
+	}
+}
+
 func TestCollect_FailedWriteLeavesNothing(t *testing.T) {
 	process, stderr := collectProcess(t, "ulimit -f 1", printSampleLog(t))
 	wantExit(t, process, process.Run(), 2)

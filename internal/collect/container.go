@@ -29,7 +29,7 @@ type container struct {
 	State struct {
 		Running, Restarting, OOMKilled bool
 		ExitCode                       int
-		FinishedAt                     time.Time
+		FinishedAt                     string // empty in some engines until it has stopped
 	}
 }
 
@@ -120,10 +120,11 @@ func (h *host) containerInstance(engine, name string, c *container) *instance {
 		cmd.mergeStderr = true
 		return cmd
 	}}}
-	if s := c.State; s.OOMKilled && h.inWindow(s.FinishedAt) {
+	finished, _ := time.Parse(time.RFC3339Nano, c.State.FinishedAt)
+	if s := c.State; s.OOMKilled && h.inWindow(finished) {
 		text := fmt.Sprintf("container was OOM-killed (program=%s exitCode=%d)", in.program, s.ExitCode)
 		in.status = func(context.Context) (file, bool) {
-			return statusFile(in.dir, name, engine+" container inspect "+name, []statusLine{{s.FinishedAt, engine, text}})
+			return statusFile(in.dir, name, engine+" container inspect "+name, []statusLine{{finished, engine, text}})
 		}
 	}
 	in.copyFile = func(ctx context.Context, file string) ([]byte, *command, error) {

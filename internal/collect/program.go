@@ -93,17 +93,22 @@ var plainPath = regexp.MustCompile(`^/[\w./@+-]*$`)
 // does not show any. The layouts are those of quickstart/docker and ziti/run/quickstart.go in openziti/ziti.
 func (p process) configs(fallback string) []string {
 	var paths []string
-	home := p.env["ZITI_HOME"]
-	switch program := p.program(); {
+	namedAfter := func(variable string) []string {
+		if p.env[variable] == "" {
+			return nil
+		}
+		return []string{path.Join(p.env["ZITI_HOME"], p.env[variable]+".yaml")}
+	}
+	switch {
 	case p.runs("edge", "quickstart"): // 2.x and "quickstart ha" add a directory for the instance
-		home = p.option("--home")
-		instance := cmp.Or(p.option("--instance-id"), "instance-1")
+		home, instance := p.option("--home"), cmp.Or(p.option("--instance-id"), "instance-1")
 		paths = []string{path.Join(home, "ctrl.yaml"), path.Join(home, instance, "ctrl.yaml")}
-	case p.runs("run-controller.sh") && p.env["ZITI_CTRL_NAME"] != "":
-		paths = []string{path.Join(home, p.env["ZITI_CTRL_NAME"]+".yaml")}
-	case program == router && p.env["ZITI_ROUTER_NAME"] != "" &&
-		(p.runs("run-router.sh") || p.runs("run-router-external.sh")):
-		paths = []string{path.Join(home, p.env["ZITI_ROUTER_NAME"]+".yaml")}
+	case p.runs("run-controller.sh"):
+		paths = namedAfter("ZITI_CTRL_NAME")
+	case p.runs("run-router.sh"):
+		paths = namedAfter("ZITI_ROUTER_NAME")
+	case p.runs("run-router-external.sh"):
+		paths = namedAfter("ZITI_ROUTER_ADVERTISED_ADDRESS")
 	default:
 		if i := slices.IndexFunc(p.words, isYAMLName); i >= 0 && path.IsAbs(p.words[i]) {
 			paths = []string{p.words[i]}
