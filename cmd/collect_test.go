@@ -49,7 +49,8 @@ func TestCollection_RepeatedCrashLogCountsOnce(t *testing.T) {
 	for _, log := range []string{lonePanic, startLine + crash} {
 		var once, twice diagnosis.Result
 		for r, names := range map[*diagnosis.Result][]string{&once: {"p.log"}, &twice: {"p.log", "p.log.1"}} {
-			must(t, json.Unmarshal([]byte(expectExit(t, exitFound, podCollection(t, "z", log, names...), "-o", "json")), r))
+			out := expectExit(t, exitFound, podCollection(t, "z", log, names...), "-o", "json")
+			must(t, json.Unmarshal([]byte(out), r))
 		}
 		if len(twice.Nodes) != 1 || twice.Diagnoses[0].Count != once.Diagnoses[0].Count {
 			t.Errorf("nodes %+v, count %d, want %d", twice.Nodes, twice.Diagnoses[0].Count, once.Diagnoses[0].Count)

@@ -68,7 +68,8 @@ func (c *kubeCluster) addController(namespace string, h helmController) {
 			name, state, cmp.Or(last, "{}"), 3*min(1, len(last)))
 	}
 	var initContainer, initStatus, sidecar, sidecarStatus string
-	if container := fmt.Sprintf(`{name: %s, image: %q}`, h.helper, image); strings.HasSuffix(h.helper, "controller-init") {
+	container := fmt.Sprintf(`{name: %s, image: %q}`, h.helper, image)
+	if strings.HasSuffix(h.helper, "controller-init") {
 		initContainer, initStatus = container, status(h.helper, h.helperState, h.helperLastState)
 	} else if h.helper != "" {
 		sidecar, sidecarStatus = container, status(h.helper, h.helperState, h.helperLastState)
@@ -91,7 +92,8 @@ spec:
   - {name: cas, configMap: {name: %[2]s-cas}}
   - {name: identity, secret: {secretName: identity}}`, pod, h.id, image, initContainer, sidecar))
 	ready := map[bool]string{true: "True", false: "False"}[h.state == running]
-	c.setPodStatus(namespace, pod, fmt.Sprintf(`{phase: Running, initContainerStatuses: [%s], containerStatuses: [%s, %s],
+	c.setPodStatus(namespace, pod, fmt.Sprintf(`{phase: Running, initContainerStatuses: [%s],
+  containerStatuses: [%s, %s],
   conditions: [{type: Ready, status: %q, lastTransitionTime: "2026-11-22T20:07:30Z"}]}`,
 		initStatus, status("ziti-controller", h.state, h.lastState), sidecarStatus, ready))
 
@@ -146,7 +148,8 @@ type kubeCollection struct {
 
 func (c *kubeCluster) collect(t *testing.T, args ...string) *kubeCollection {
 	got := &kubeCollection{t: t, archive: filepath.Join(t.TempDir(), "c.tar.gz"), files: map[string]string{}}
-	process := zlogProcess(t, "", append([]string{"collect", "--kube", "--since=2026-01-01", "-o", got.archive}, args...)...)
+	fixed := []string{"collect", "--kube", "--since=2026-01-01", "-o", got.archive}
+	process := zlogProcess(t, "", append(fixed, args...)...)
 	process.Env = append(process.Env, c.env...)
 	out, _ := process.CombinedOutput()
 	t.Logf("zlog collect %s\n%s", strings.Join(args, " "), out)
@@ -235,7 +238,8 @@ func TestCollect_RealKubernetes(t *testing.T) {
 	c.addController(ns, helmController{id: "ctrl3", state: running, lastState: exited("Completed", 0), root: root,
 		previousLog: healthy("ctrl3")[:restart], log: healthy("ctrl3")[restart:]})
 	c.addEvent(ns, pod1, "20:07:00", "FailedScheduling", "0/1 nodes are available: 1 Insufficient memory.")
-	c.create("/api/v1/namespaces/healthy/pods", `{metadata: {name: web}, spec: {containers: [{name: a, image: nginx}]}}`)
+	c.create("/api/v1/namespaces/healthy/pods",
+		`{metadata: {name: web}, spec: {containers: [{name: a, image: nginx}]}}`)
 
 	t.Run("running pods", func(t *testing.T) {
 		got := c.collect(t, "-n", "healthy", "--context", adminContext)
@@ -291,7 +295,8 @@ func TestCollect_RealKubernetes(t *testing.T) {
 		got.wantOutput("exitCode=137 restarts=3", "kubectl --context admin+ops@test -n lowmemory describe pod "+pod1)
 
 		ticket := filepath.Join(t.TempDir(), "ticket.tar.gz")
-		if out, err := zlogProcess(t, "", "bundle", got.archive, "--level=strict", "-o", ticket).CombinedOutput(); err != nil {
+		out, err := zlogProcess(t, "", "bundle", got.archive, "--level=strict", "-o", ticket).CombinedOutput()
+		if err != nil {
 			t.Fatalf("%v\n%s", err, out)
 		}
 		if shared := diagnoseAsJSON(t, ticket); firstProblem(&shared) != "pod-killed-for-memory" {
@@ -325,8 +330,9 @@ func TestCollect_RealKubernetes(t *testing.T) {
 	t.Run("pending pod", func(t *testing.T) {
 		c.create("/api/v1/namespaces/"+c.addNamespace("pending")+"/pods", `{metadata: {name: router-0},
   spec: {containers: [{name: ziti-router, image: "openziti/ziti-router:nope"}]}}`)
-		c.setPodStatus("pending", "router-0", `{containerStatuses: [{name: ziti-router, image: x, imageID: x, ready: false,
-  restartCount: 0, state: {waiting: {reason: ImagePullBackOff, message: 'Back-off pulling image "ziti-router:nope"'}}}]}`)
+		c.setPodStatus("pending", "router-0", `{containerStatuses: [
+  {name: ziti-router, image: x, imageID: x, ready: false, restartCount: 0,
+   state: {waiting: {reason: ImagePullBackOff, message: 'Back-off pulling image "ziti-router:nope"'}}}]}`)
 		got := c.collect(t, "-n", "pending")
 		got.want(1, "pod-image-cannot-be-loaded", 1)
 		got.wantOutput("kubectl -n pending describe pod router-0")

@@ -80,8 +80,8 @@ func (c *mockContainer) exec(w http.ResponseWriter, r *http.Request) {
 		send(status, `{"status":"Success"}`)
 	} else {
 		send(stderr, failure)
-		send(status,
-			`{"status":"Failure","reason":"NonZeroExitCode","details":{"causes":[{"reason":"ExitCode","message":"1"}]}}`)
+		send(status, `{"status":"Failure","reason":"NonZeroExitCode",`+
+			`"details":{"causes":[{"reason":"ExitCode","message":"1"}]}}`)
 	}
 	_, _ = stream.Write([]byte{0x88, 2, 0x03, 0xe8}) // close normally
 	_ = stream.Flush()

@@ -63,8 +63,8 @@ func (c *collector) run(ctx context.Context, cmd *command, w io.Writer, limit in
 // sudoRefusal matches the messages of sudo and sudo-rs for a command that they did not run, and those for a host
 // without sudo.
 var sudoRefusal = regexp.MustCompile(`a password is required|interactive authentication is required|` +
-	`is not allowed to (?:execute|run)|is not in the sudoers file|may not run sudo|must have a tty|I'm afraid I can't|` +
-	`sudo is not installed|sudo: (?:command )?not found|command not found: sudo`)
+	`is not allowed to (?:execute|run)|is not in the sudoers file|may not run sudo|must have a tty|` +
+	`I'm afraid I can't|sudo is not installed|sudo: (?:command )?not found|command not found: sudo`)
 
 func (c *collector) runOnce(ctx context.Context, cmd *command, w io.Writer, limit int64) (stderr string, err error) {
 	if c.plan != nil {

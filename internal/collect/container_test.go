@@ -72,7 +72,7 @@ func TestRun_OOMKilledQuickstartContainer(t *testing.T) {
 func TestProcess_ProgramAndConfigs(t *testing.T) {
 	env := map[string]string{"ZITI_HOME": "/persistent", "ZITI_CTRL_NAME": "c", "ZITI_ROUTER_NAME": "r"}
 	for _, test := range []struct{ image, command, program, configs string }{
-		{"openziti/ziti-controller", "/entrypoint.bash run config.yml", controller, "/work/config.yml"},
+		{"openziti/ziti-controller", "/entrypoint.bash run config.yml", controller, "/data/config.yml"},
 		{"docker.io/openziti/ziti-router@sha256:01", "run /etc/r.yaml", router, "/etc/r.yaml"},
 		{"openziti/quickstart", "/scripts/run-controller.sh", controller, "/persistent/c.yaml"},
 		{"openziti/quickstart", "/bin/bash /scripts/run-router.sh edge", router, "/persistent/r.yaml"},
@@ -85,7 +85,7 @@ func TestProcess_ProgramAndConfigs(t *testing.T) {
 		{"openziti/ziti-tunnel:1.6.8", "/entrypoint.sh tproxy", goTunneler, "default"},
 		{"other/quickstart", "controller run", "", "default"},
 	} {
-		p := newProcess(test.image, []string{test.command}, env, "/work")
+		p := newProcess(test.image, []string{test.command}, env, "/data")
 		if configs := p.configs("default"); p.program() != test.program ||
 			!slices.Equal(configs, strings.Fields(test.configs)) {
 			t.Errorf("%s %s: got %q with %q", test.image, test.command, p.program(), configs)

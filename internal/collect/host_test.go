@@ -38,7 +38,8 @@ func TestRun_UnitWithoutLog(t *testing.T) {
 			m := newMachine(t).local()
 			m.controller(packageConfig, "ctrl1")
 			m.write("router", routerLine)
-			m.program("journalctl", `case "$1" in *controller*) echo '`+test.journal+`' ;; *router*) show router ;; esac`)
+			m.program("journalctl",
+				`case "$1" in *controller*) echo '`+test.journal+`' ;; *router*) show router ;; esac`)
 			m.program("systemctl", `case "$3" in *controller*) echo `+test.state+` ;; esac`)
 			c := collect(t, Options{})
 			c.wantMissed(t, "the log", "", test.required)
@@ -123,7 +124,8 @@ func TestRun_UnderSudoUsesTheUsersLogin(t *testing.T) {
 func TestRun_OtherMessagesAreNotJournalErrors(t *testing.T) {
 	m := newMachine(t).local()
 	m.write("router", routerLine)
-	m.program("journalctl", `echo "Unauthorized access is not permitted." >&2; case "$1" in *router*) show router ;; esac`)
+	m.program("journalctl", `echo "Unauthorized access is not permitted." >&2
+case "$1" in *router*) show router ;; esac`)
 	if got := collect(t, Options{}).required(); len(got) > 0 {
 		t.Errorf("missing %q", got)
 	}

@@ -166,7 +166,8 @@ func (c *collector) podLogs(ctx context.Context, dir string, p *pod, main *podCo
 	name := p.Metadata.Name
 	logs := func(container string, extra ...string) func(int) *command {
 		return func(lines int) *command {
-			args := []string{"logs", name, "--container=" + container, "--timestamps", "--prefix", c.logRangeFlag(lines)}
+			args := []string{"logs", name, "--container=" + container, "--timestamps", "--prefix"}
+			args = append(args, c.logRangeFlag(lines))
 			return c.kubectl(p.Metadata.Namespace, append(args, extra...)...)
 		}
 	}

@@ -57,7 +57,8 @@ func TestRun_Kubernetes(t *testing.T) {
 	c.wantMissed(t, "a pod", "not valid", true)
 	c.wantMissed(t, "the pod", "has not run in the last", false)
 	calls := m.read("calls")
-	if strings.Contains(calls, "--raw") || strings.Contains(calls, "proxy") || strings.Count(calls, "logs crashing") != 1 {
+	if strings.Contains(calls, "--raw") || strings.Contains(calls, "proxy") ||
+		strings.Count(calls, "logs crashing") != 1 {
 		t.Errorf("unexpected calls:\n%s", calls)
 	}
 	if nodes := c.diagnose(t).Nodes; len(nodes) != 1 || len(nodes[0].Sources) != 2 {

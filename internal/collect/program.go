@@ -116,7 +116,8 @@ func (p process) configs(fallback string) []string {
 			paths = []string{path.Join(p.workDir, p.words[i])}
 		}
 	}
-	if paths = slices.DeleteFunc(paths, func(name string) bool { return !plainPath.MatchString(name) }); len(paths) > 0 {
+	paths = slices.DeleteFunc(paths, func(name string) bool { return !plainPath.MatchString(name) })
+	if len(paths) > 0 {
 		return paths
 	}
 	return []string{fallback}
