@@ -31,6 +31,7 @@ signatures:
       - Back-off restarting failed container # kubernetes 1.31
       - Back-off restarting failed container %s in pod %s # kubernetes 1.31
       - CrashLoopBackOff # kubernetes 1.31
+      - container is in CrashLoopBackOff # zlog collect
     meaning: A container exits soon after every start, and Kubernetes restarts it with a backoff of up to five minutes.
     causes:
       - cause: The process fails at startup.
@@ -43,7 +44,7 @@ signatures:
       - do: If the log is empty, check the termination reason.
         command: kubectl -n {.namespace} describe pod {.pod}
       - do: Restart the deployment once the cause is fixed, to skip the backoff.
-        command: kubectl -n {.namespace} rollout restart deployment {.name}
+        command: kubectl -n {.namespace} rollout restart deployment {.deployment|the deployment name}
         warning: do not delete the pod's PVC; its data would be lost.
 
   - id: pod-image-cannot-be-loaded
@@ -86,6 +87,7 @@ signatures:
       - 'Reason:       OOMKilled' # as kubectl describe prints it
       - 'reason: OOMKilled' # kubernetes 1.31
       - '"OOMKilled": true' # docker inspect
+      - container was OOMKilled # zlog collect
     meaning: The container exceeded its memory limit. All of its connections dropped, and Kubernetes is restarting it.
     causes:
       - cause: "`resources.limits.memory` is too low; the charts' 128Mi is only an example."
@@ -98,6 +100,17 @@ signatures:
       - do: Raise or remove `resources.limits.memory`, then upgrade the release.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
         warning: replacing the pod drops its connections.
+
+  - id: pod-container-terminated
+    title: Container in a pod exited
+    category: deployment
+    severity: info
+    program: deployment
+    texts:
+      - container has terminated # zlog collect
+    meaning: Kubernetes recorded the exit code. The end of the container's log usually shows the cause.
+    samples:
+      match: ['{"level":"error","msg":"container has terminated (container=ziti-controller reason=Error exitCode=2 restarts=1)"}']
 
   - id: pod-waits-for-volume
     title: Pod is pending on an unbound PersistentVolumeClaim
@@ -423,6 +436,41 @@ signatures:
       - 'INFO: cluster already initialized - marker file %s' # helm-charts ziti-controller/templates/configmap.yaml:33
       - 'INFO: already joined cluster - marker file %s' # helm-charts ziti-controller/templates/configmap.yaml:97
     meaning: The init step found existing data and left it unchanged. This is expected on every startup after the first.
+
+  - id: controller-pod-setup-progress
+    title: Controller pod is initializing or joining the cluster
+    category: deployment
+    severity: info
+    program: deployment
+    texts:
+      - 'INFO: CLI agent is responsive' # helm-charts ziti-controller/templates/configmap.yaml:44
+      - 'INFO: Ziti cluster initialized' # helm-charts ziti-controller/templates/configmap.yaml:71
+      - 'INFO: Ziti cluster join completed' # helm-charts ziti-controller/templates/configmap.yaml:119
+    meaning: The `cluster-init` or `cluster-join` container reports its progress. This is expected on the first startup.
+    samples:
+      match: ['{"level":"error","msg":"INFO: Ziti cluster join completed"}']
+
+  - id: cluster-add-command-failed
+    title: Controller did not join the cluster because `ziti agent cluster add` failed
+    category: deployment
+    severity: error
+    program: deployment
+    operation: initialize a controller
+    texts:
+      - cluster add failed # ziti/cmd/agentcli/agent_cluster_add.go
+    meaning: >-
+      The joining controller stays uninitialized and serves no clients. The Helm chart's `cluster-join` container runs
+      the command once per pod start and does not retry.
+    causes:
+      - cause: The address in the command, which is `cluster.endpoint` in the Helm chart, is wrong or unreachable.
+        check: read the error after `cluster add failed`.
+      - cause: The two controllers have certificates from different root CAs.
+        check: the error mentions `x509` or `bad certificate`.
+    steps:
+      - do: Correct the cause that the error names, then run the command again. In Kubernetes, restart the pod instead.
+        warning: do not initialize the joining controller; that would bootstrap a second cluster.
+    samples:
+      match: ['{"level":"error","msg":"cluster add failed: error dialing peer tls:ctrl1.example:6262"}']
 
   - id: cluster-migration-failed
     title: Standalone-to-cluster migration job failed
