@@ -163,6 +163,7 @@ var (
 		{"LESS", "Options for less (default FRX)."},
 		{"NO_COLOR, CLICOLOR, CLICOLOR_FORCE, TERM", "Control color when --color is auto."},
 		{"LC_ALL, LC_CTYPE, LANG", "With a locale that is not UTF-8, zlog prints ASCII symbols."},
+		{"SUDO_USER, SUDO_UID, SUDO_GID", "Under sudo, zlog collect gives the archive to this user and tries their ziti login."},
 		{"ZLOG_FROM, ZLOG_QUERY", "The log store and query to use if there is no other input."},
 		{"ZLOG_STORE_TOKEN, ZLOG_STORE_API_KEY, ZLOG_STORE_USER, ZLOG_STORE_PASSWORD", "Log store credentials."},
 		{"HTTPS_PROXY, HTTP_PROXY, NO_PROXY", "Proxy settings for the log store."},

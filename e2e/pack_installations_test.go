@@ -40,7 +40,7 @@ func TestPackCommands_AdaptToInstallation(t *testing.T) {
 		if at[c.in].ID() == "" {
 			t.Fatalf("%s is not known", c.in)
 		}
-		if got, _ := at[c.in].Rewrite(c.command, "v1.6.8"); got != c.want {
+		if got, _ := at[c.in].Command(c.command, "v1.6.8"); got != c.want {
 			t.Errorf("%s: %s\nbecomes %s\nwant    %s", c.in, c.command, got, c.want)
 		}
 	}
@@ -54,8 +54,8 @@ func TestPackCommands_QuoteContainerNames(t *testing.T) {
 	changed := 0
 	for _, c := range packCommands(t, pack, plainValues) {
 		for in, home := range plain {
-			want, _ := home.Rewrite(c.command, "v1.6.8")
-			got, _ := wild[in].Rewrite(c.command, "v1.6.8")
+			want, _ := home.Command(c.step.Script, "v1.6.8")
+			got, _ := wild[in].Command(c.step.Script, "v1.6.8")
 			if want == c.command {
 				continue
 			}

@@ -31,7 +31,7 @@ func packProcedures(t *testing.T) []procedure {
 	pack := builtInPack(t)
 	var out []procedure
 	add := func(id string, list []rules.RemediationStep) {
-		out = append(out, procedure{id, pack.Steps(list, plainValues)})
+		out = append(out, procedure{id, pack.Steps(list, plainValues, rules.LineContext{})})
 	}
 	for _, d := range pack.Diagnoses {
 		add(d.ID, d.Remedy.Get())
@@ -198,7 +198,7 @@ func TestPackProcedures_KeepEssentialCommandsInContainers(t *testing.T) {
 			for _, version := range []string{"v1.1.15", "v1.6.20", "v2.0.3"} {
 				steps := pack.Procedure(pack.Recipe(id), version).Steps
 				for i := range steps {
-					steps[i].Command, _ = installations[name].Rewrite(steps[i].Command, version)
+					steps[i].Command, _ = installations[name].Command(steps[i].Script, version)
 				}
 				for _, pattern := range essential {
 					i := indexStep(steps, regexp.MustCompile(`\$ .*`+tool+` .*(`+pattern+`)`))

@@ -84,7 +84,7 @@ func packCommands(t *testing.T, pack *rules.Set, value rules.ValueFunc) []packCo
 	t.Helper()
 	var out []packCommand
 	add := func(at string, list []rules.RemediationStep, ofLine bool) {
-		for _, st := range pack.Steps(list, value) {
+		for _, st := range pack.Steps(list, value, rules.LineContext{}) {
 			out = append(out, packCommand{ruleID: at, command: st.Command, step: st, fromSignature: ofLine})
 		}
 	}
@@ -95,7 +95,7 @@ func packCommands(t *testing.T, pack *rules.Set, value rules.ValueFunc) []packCo
 			if !ok {
 				t.Errorf("%s: %q cannot hold %q", d.ID, c.Command, value("x"))
 			}
-			out = append(out, packCommand{ruleID: d.ID + ": confirm", readOnly: true, command: command})
+			out = append(out, packCommand{ruleID: d.ID + ": confirm", readOnly: true, command: pack.DefaultCommand(command), step: diagnosis.Step{Script: command}})
 		}
 	}
 	for _, s := range pack.Signatures {
@@ -238,7 +238,7 @@ func TestPackCommands_FirstStepNeedsNoController(t *testing.T) {
 		if d == nil {
 			t.Fatalf("no diagnosis %s", id)
 		}
-		steps := pack.Steps(d.Remedy.Get(), plainValues)
+		steps := pack.Steps(d.Remedy.Get(), plainValues, rules.LineContext{})
 		first := slices.IndexFunc(steps, func(s diagnosis.Step) bool { return s.Command != "" })
 		if first >= 0 && strings.HasPrefix(steps[first].Command, "ziti ") {
 			t.Errorf("%s begins with %s", id, steps[first].Command)

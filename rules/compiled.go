@@ -29,6 +29,7 @@ type compiledPack struct {
 	RetryDefaults retryDefaults
 	LineValues    lineValues
 	Installations installations
+	Actions       []Action
 	Clues         clues
 	Network       network
 	Operations    []*Operation
@@ -66,7 +67,7 @@ func (s *Set) Compile(sum string) []byte {
 		c.Recipes = append(c.Recipes, positioned[Recipe]{*r, r.pos.file, r.pos.line, r.pos.col})
 	}
 	c.RetryDefaults, c.LineValues, c.Installations, c.Clues = s.retryDefaults, s.lineValues, s.installations, s.clues
-	c.Network = s.network
+	c.Network, c.Actions = s.network, s.actions
 	for _, name := range textutil.SortedKeys(s.programs) {
 		c.Programs = append(c.Programs, Term{name, strings.Join(s.programs[name], " ")})
 	}
@@ -138,7 +139,7 @@ func LoadCompiled(data, sum string, files []File, facts []string) (*Set, error) 
 		s.programs[p.Name] = strings.Fields(p.Value)
 	}
 	s.retryDefaults, s.lineValues, s.installations, s.clues = c.RetryDefaults, c.LineValues, c.Installations, c.Clues
-	s.network = c.Network
+	s.network, s.actions = c.Network, c.Actions
 	for _, a := range c.Operations {
 		s.operations[a.Name] = a
 	}

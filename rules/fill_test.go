@@ -97,7 +97,7 @@ func TestSteps_ExpandsRecipes(t *testing.T) {
 	var got []string
 	for _, st := range s.Steps(s.Diagnosis("gone").Remedy.Get(), func(name string) string {
 		return map[string]string{"node": "ctrl1", "node.id": "id-1"}[name]
-	}) {
+	}, LineContext{}) {
 		got = append(got, st.Do+"|"+st.Command+"|"+st.Machine+"|"+st.Danger+"|"+st.Versions)
 	}
 	want := []string{

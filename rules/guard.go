@@ -17,7 +17,7 @@ type Guard struct {
 	Field     []string `yaml:"field" json:"field,omitempty"`         // fields that the line has
 	Program   []string `yaml:"program" json:"program,omitempty"`     // the program that logged the line, or its kind
 	Operation []string `yaml:"operation" json:"operation,omitempty"` // the operation that failed
-	Platform  []string `yaml:"platform" json:"platform,omitempty"`   // linux, windows, macos, docker or kubernetes
+	Platform  []string `yaml:"platform" json:"platform,omitempty"`   // linux, or the ID of an installation type
 	Versions  string   `yaml:"versions" json:"versions,omitempty"`   // OpenZiti versions, such as "<2.0"
 }
 
@@ -47,6 +47,7 @@ type ProgramClue struct {
 // platformNames maps each platform to its name in a sentence.
 var platformNames = map[string]string{
 	"linux": "Linux", "windows": "Windows", "macos": "macOS", "docker": "Docker", "kubernetes": "Kubernetes",
+	packageInstallation: "a Linux package",
 }
 
 // programKinds maps each program to the kinds of node in whose log its lines appear. The first is its own kind.
@@ -73,15 +74,16 @@ var programNames = map[string]string{
 
 // LineContext is what the log shows about a failure. The zero value of a field means that it is unknown.
 type LineContext struct {
-	Inferred  ValueFunc // values from other lines, for read-only commands; may be nil
-	set       *Set
-	Text      string // the line as written
-	partial   bool   // text is only a phrase, so the absence of a word proves nothing
-	program   string
-	Kind      diagnosis.Kind
-	operation string
-	Version   string
-	readOnly  bool // offer only commands that change nothing
+	Inferred     ValueFunc // values from other lines, for read-only commands; may be nil
+	set          *Set
+	Text         string // the line as written
+	partial      bool   // text is only a phrase, so the absence of a word proves nothing
+	program      string
+	Kind         diagnosis.Kind
+	operation    string
+	Version      string
+	Installation string // the ID of its type
+	readOnly     bool   // offer only commands that change nothing
 }
 
 // applicability is the result of checking a cause or a step against a LineContext.
@@ -187,24 +189,31 @@ func (l *LineContext) mayBeProgram(name string) bool {
 
 func (l *LineContext) knownKind() bool { return l.Kind != "" && l.Kind != diagnosis.UnknownKind }
 
-// platforms returns the platforms that the line proves. Containers run on Linux.
+// platforms returns the platforms that the installation or else the line proves. Packages and containers run on Linux.
 func (l *LineContext) platforms() []string {
 	var on []string
+	if l.Installation != "" {
+		on = append(on, l.Installation)
+	}
 	for _, t := range l.set.clues.Platforms {
-		if cachedRegexp(t.Value).MatchString(l.Text) {
+		if l.Installation == "" && cachedRegexp(t.Value).MatchString(l.Text) {
 			on = append(on, t.Name)
 		}
 	}
-	if slices.Contains(on, "docker") || slices.Contains(on, "kubernetes") {
+	if slices.ContainsFunc(on, runsOnLinux) {
 		on = append(on, "linux")
 	}
 	return on
 }
 
+func runsOnLinux(platform string) bool {
+	return platform == "docker" || platform == "kubernetes" || platform == packageInstallation
+}
+
 // compatiblePlatform reports whether a program known to run on some platforms may also run on another.
 func compatiblePlatform(known []string, platform string) bool {
 	return len(known) == 0 || slices.Contains(known, platform) ||
-		(platform == "docker" || platform == "kubernetes") && slices.Equal(known, []string{"linux"})
+		runsOnLinux(platform) && slices.Equal(known, []string{"linux"})
 }
 
 // clause states the guard as the opening of a sentence, such as "if the message contains `EOF`". It returns "" for a
@@ -241,7 +250,7 @@ func (g *Guard) clause() string {
 func (g *Guard) prefixWithConditions(sentence string) string {
 	unstated, lower := *g, strings.ToLower(sentence)
 	mentions := func(word string) bool { return strings.Contains(lower, strings.ToLower(word)) }
-	if slices.ContainsFunc(g.Platform, mentions) {
+	if slices.ContainsFunc(g.Platform, mentions) || slices.Contains(g.Platform, packageInstallation) && mentions("linux") {
 		unstated.Platform = nil
 	}
 	if slices.ContainsFunc(g.Program, func(p string) bool { return mentions(strings.TrimSuffix(p, "-c")) }) {
@@ -287,7 +296,7 @@ func (l *LineContext) classifyCauses(list []Cause) (confirmed, possible []Cause)
 }
 
 // filterAndPromoteSteps returns the steps that the log does not rule out, with their conditions resolved, and how many
-// l the front were promoted because the log confirms them. No step moves ahead of a risky step or a recipe, which it
+// at the front were promoted because the log confirms them. No step moves ahead of a risky step or a recipe, which it
 // may depend on.
 func (l *LineContext) filterAndPromoteSteps(list []RemediationStep) (steps []RemediationStep, promoted int) {
 	lower := strings.ToLower(l.Text)
@@ -302,7 +311,7 @@ func (l *LineContext) filterAndPromoteSteps(list []RemediationStep) (steps []Rem
 		if r, _ := ParseVersionRange(t.Versions); a.ruledOut || !r.Contains(l.Version) {
 			continue
 		}
-		if l.readOnly && (t.Warning != "" || t.Command == "" || !l.set.lineValues.isReadOnly(t.Command)) {
+		if l.readOnly && (t.Warning != "" || t.Command == "" || !l.set.isReadOnly(t.Command)) {
 			continue
 		}
 		t.If, t.ConfirmedBy, t.Stage = &a.open, nil, ""

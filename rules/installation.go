@@ -9,8 +9,7 @@ import (
 	"zlog/internal/textutil"
 )
 
-// installations describes how to detect each installation type and how to rewrite commands for it. Steps are written
-// for the Debian and RPM packages.
+// installations describes how to detect each installation type, and which component a step acts on.
 type installations struct {
 	Targets []StepTarget       `yaml:"targets,whose"`
 	Types   []InstallationType `yaml:"types,in"`
@@ -32,48 +31,31 @@ type InstallationType struct {
 	Tool     string   `yaml:"tool"`          // the value of {tool} when pattern matched
 	// Per placeholder, a pattern that extracts it from the wrapper's label.
 	Names       Terms     `yaml:"names"`
-	RunOn       string    `yaml:"run-on,machine"`    // appended to the run-on of a rewritten step
+	RunOn       string    `yaml:"run-on,machine"`    // appended to the run-on of a step whose command differs
 	Excludes    string    `yaml:"excludes,others"`   // steps whose run-on matches this pattern are dropped
-	Unsupported string    `yaml:"unsupported,lacks"` // commands that still match this pattern are dropped
-	Rewrites    []Rewrite `yaml:"rewrites,calls"`    // the first that matches applies
-}
-
-// A Rewrite replaces one simple command.
-type Rewrite struct {
-	Match    string `yaml:"match,call"` // a pattern for the whole command
-	Replace  string `yaml:"replace,is"` // may use ${group} and {name}; ":" drops the command, empty drops the step
-	Versions string `yaml:"versions"`   // the OpenZiti versions that it applies to
-
-	Clustered bool `yaml:"clustered"` // it applies only to a controller that runs Raft
+	Unsupported string    `yaml:"unsupported,lacks"` // commands other than actions that match are dropped
+	Rewrites    []Rewrite `yaml:"rewrites,calls"`    // the first that matches applies; only for users' files
 }
 
 // An InstallationDetector determines from a log how a program is installed.
 type InstallationDetector struct {
-	config   *installations
-	texts    []*expr // the pattern of each installation type
-	patterns map[string]*regexp.Regexp
+	config *installations
+	texts  []*expr // the pattern of each installation type
+	set    *Set
 }
 
 // InstallationDetector returns a detector for the installation types that the rules define.
 func (s *Set) InstallationDetector() *InstallationDetector {
-	hs := &InstallationDetector{config: &s.installations, patterns: map[string]*regexp.Regexp{}}
+	hs := &InstallationDetector{config: &s.installations, set: s}
 	for _, in := range s.installations.Types {
 		hs.texts = append(hs.texts, &expr{text: in.Pattern})
 	}
 	return hs
 }
 
-// compile returns a compiled pattern from the cache. Compiling takes about a thousand times as long as matching.
-func (d *InstallationDetector) compile(pattern string) *regexp.Regexp {
-	if d.patterns[pattern] == nil {
-		d.patterns[pattern] = regexp.MustCompile(pattern)
-	}
-	return d.patterns[pattern]
-}
-
 // matches reports whether text matches pattern. An empty pattern matches nothing.
 func (d *InstallationDetector) matches(pattern, text string) bool {
-	return pattern != "" && d.compile(pattern).MatchString(text)
+	return pattern != "" && cachedRegexp(pattern).MatchString(text)
 }
 
 func anchorPattern(pattern string) string { return "^(?:" + pattern + ")$" }
@@ -168,7 +150,7 @@ func (i DetectedInstallation) WithoutProgramName() DetectedInstallation {
 	return i
 }
 
-// AdaptRunOn adapts the run-on text of a step whose command was rewritten. It drops any text in parentheses, which
+// AdaptRunOn adapts the run-on text of a step whose command differs from the default. It drops any text in parentheses, which
 // described the original command.
 func (i DetectedInstallation) AdaptRunOn(on string) string {
 	on = inParentheses().ReplaceAllString(on, "")
@@ -185,34 +167,47 @@ func (i DetectedInstallation) ExcludedByRunOn(machine string) bool {
 	return i.detector.matches(i.typ.Excludes, machine)
 }
 
-const (
-	hiddenBrace = "\x00" // hides the command's own braces while placeholders are filled
-	noopCommand = ":"    // the replacement for a command that is not needed
-)
+// hiddenBrace hides the braces of a script while the placeholders of an installation are filled.
+const hiddenBrace = "\x00"
 
-// Rewrite returns command as it must be run in this installation, or "" if it cannot be run there. If needed is false,
+// Command returns a script as it must be run in this installation, or "" if it cannot be run there. If needed is false,
 // the whole step does not apply.
-func (i DetectedInstallation) Rewrite(command, version string) (fitted string, needed bool) {
+func (i DetectedInstallation) Command(script, version string) (command string, needed bool) {
+	set := i.detector.set
 	var b strings.Builder
-	changed := false
-	for call, after := range simpleCommands(strings.ReplaceAll(command, "{", hiddenBrace)) {
-		replacement, found := i.rewriteSimple(call, version)
-		if found && replacement == "" {
-			return "", false
+	pending := "" // the separator after the previous command
+	for simple, after := range simpleCommands(strings.ReplaceAll(script, "{", hiddenBrace)) {
+		call, form := set.parseCall(simple), (*ActionForm)(nil)
+		if call == nil {
+			if form = i.rewritten(simple, version); form == nil {
+				call = set.spelledOutCall(simple)
+			}
 		}
-		if changed = changed || found; replacement != noopCommand {
-			b.WriteString(replacement + after)
+		switch {
+		case call != nil && call.isValid():
+			if form = call.form(i, version); form == nil {
+				return "", true
+			} else if form.Command != call.action.Command || simple[0] == '@' {
+				simple = call.expand(form.Command)
+			}
+		case form != nil:
+			simple = form.Command
+		case i.detector.matches(i.typ.Unsupported, strings.ReplaceAll(simple, hiddenBrace, "{")):
+			return "", true
+		}
+		if i.detector.matches(i.typ.Unsupported, after) {
+			return "", true
+		}
+		if form == nil || !form.Omit {
+			b.WriteString(pending + simple)
+			pending = after
 		}
 	}
-	fitted = b.String()
-	if i.detector.matches(i.typ.Unsupported, strings.ReplaceAll(fitted, hiddenBrace, "{")) {
-		return "", true
+	if b.Len() == 0 {
+		return "", script == ""
 	}
-	if !changed {
-		return command, true
-	}
-	fitted, _ = FillCommand(strings.ReplaceAll(fitted, "{tool}", i.tool), i.placeholderValue)
-	return strings.ReplaceAll(fitted, hiddenBrace, "{"), true
+	command, _ = FillCommand(strings.ReplaceAll(b.String(), "{tool}", i.tool), i.placeholderValue)
+	return strings.ReplaceAll(command, hiddenBrace, "{"), true
 }
 
 // placeholderValue extracts the value of a placeholder from the program's name in the log wrapper.
@@ -221,54 +216,11 @@ func (i DetectedInstallation) placeholderValue(name string) string {
 		if t.Name != name {
 			continue
 		}
-		if m := i.detector.compile(t.Value).FindStringSubmatch(i.label); m != nil {
+		if m := cachedRegexp(t.Value).FindStringSubmatch(i.label); m != nil {
 			return m[1]
 		}
 	}
 	return ""
-}
-
-// rewriteSimple returns the replacement for a simple command in this installation, and whether there is one.
-func (i DetectedInstallation) rewriteSimple(call, version string) (replacement string, found bool) {
-	for _, c := range i.typ.Rewrites {
-		if c.Clustered && !i.Clustered {
-			continue
-		}
-		re := i.detector.compile(anchorPattern(c.Match))
-		at := re.FindStringSubmatchIndex(call)
-		r, _ := ParseVersionRange(c.Versions)
-		if at != nil &&
-			(c.Versions == "" || version != "" && r.Contains(version)) {
-			return string(re.ExpandString(nil, c.Replace, call, at)), true
-		}
-	}
-	return call, false
-}
-
-// simpleCommands yields each simple command in command, with the separator that follows it. A command that uses command
-// substitution is not split.
-func simpleCommands(command string) func(yield func(call, after string) bool) {
-	return func(yield func(string, string) bool) {
-		quote, from := byte(0), 0
-		for i := 0; i < len(command) && !strings.ContainsAny(command, "`") && !strings.Contains(command, "$("); i++ {
-			if command[i] == '\\' && quote != '\'' {
-				i++
-				continue
-			}
-			quote = openQuoteAfter(quote, command[i:i+1])
-			// 2>&1 is not a separator
-			if quote != 0 || strings.IndexByte(";|&\n", command[i]) < 0 || i > 0 && command[i-1] == '>' {
-				continue
-			}
-			end := len(command) - len(strings.TrimLeft(command[i:], ";|&\n "))
-			call := strings.TrimRight(command[from:i], " ")
-			if !yield(call, command[from+len(call):end]) {
-				return
-			}
-			from, i = end, end-1
-		}
-		yield(command[from:], "")
-	}
 }
 
 // MeansAffectedNode reports whether the run-on text of a step stands for whichever node a finding is about.

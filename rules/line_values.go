@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -74,19 +75,20 @@ func (l *LineContext) fillFromLine(list []RemediationStep, value ValueFunc) []di
 	}
 	for i, st := range l.expand(list, map[string]bool{}) {
 		out[i].Machine = Fill(st.Machine, valueOrGuess)
-		if st.Danger != "" || st.Impact != "" || !s.lineValues.isReadOnly(st.Command) {
+		if st.Danger != "" || st.Impact != "" || !s.isReadOnly(st.Command) {
 			continue
 		}
 		out[i].Do = Fill(st.Do, valueOrGuess)
-		if filled, ok := FillCommand(st.Command, valueOrGuess); ok {
-			out[i].Command = filled
+		if guessed := out[i]; s.setScript(&guessed, st.Command, valueOrGuess) {
+			out[i] = guessed
 		}
 	}
 	return out
 }
 
-// isReadOnly reports whether every simple command in command is listed as read-only.
-func (v *lineValues) isReadOnly(command string) bool {
+// isReadOnly reports whether every simple command in a script is listed as read-only.
+func (s *Set) isReadOnly(script string) bool {
+	v, command := &s.lineValues, s.DefaultCommand(withoutPlaceholders(script))
 	if writesOrHides().MatchString(command) {
 		return false
 	}
@@ -101,23 +103,29 @@ func (v *lineValues) isReadOnly(command string) bool {
 
 // writesOrHides matches a redirection to a file, an option or a verb that changes something, and a command
 // substitution.
-var writesOrHides = textutil.LazyRegexp(`(?:^|[^2-])> *[^& ]| -out | -X | --vacuum| (?:set|add|del|flush) |\$\(|` + "`")
+var writesOrHides = textutil.LazyRegexp(`(?:^|[^2-])> *[^& ]| -out | -X | --vacuum| (?:set|add|del|flush)[ -]|\$\(|` + "`")
 
 // shellVariable matches a required variable as FillCommand or a rule writes it, alone in its quotes or among other
 // text. variableCheck matches the command with which FillCommand tests the variables of a compound command.
 var (
-	shellVariable = textutil.LazyRegexp(strings.ReplaceAll(`'"V"'|"V"|V`, "V", `\$\{([A-Z_]+)(?::\?[^}]*)?\}`))
+	shellVariable = textutil.LazyRegexp(strings.ReplaceAll(`'"V"'|"V"|V`, "V", `\$(?:\{([A-Z_]+)(?::\?[^}]*)?\}|([A-Z][A-Z_]+))`))
 	variableCheck = textutil.LazyRegexp(`^:(?: "\$\{[^}]*\}")+ && `)
 )
 
 // SimplifyReadOnly marks a step whose command changes nothing, and writes each unknown value in that command as <name>.
 // Only commands that change something need the protection of a required variable.
 func (s *Set) SimplifyReadOnly(st *diagnosis.Step) {
-	command := variableCheck().ReplaceAllString(st.Command, "")
-	if st.ReadOnly = command != "" && st.Impact == "" && s.lineValues.isReadOnly(command); !st.ReadOnly {
+	unchecked := func(command string) string {
+		for variableCheck().MatchString(command) {
+			command = variableCheck().ReplaceAllString(command, "")
+		}
+		return command
+	}
+	st.ReadOnly = st.Command != "" && st.Impact == "" && s.isReadOnly(unchecked(cmp.Or(st.Script, st.Command)))
+	if !st.ReadOnly {
 		return
 	}
-	st.Command = shellVariable().ReplaceAllStringFunc(command, func(variable string) string {
+	st.Command = shellVariable().ReplaceAllStringFunc(unchecked(st.Command), func(variable string) string {
 		name := strings.Join(shellVariable().FindStringSubmatch(variable)[1:], "")
 		return "<" + strings.ToLower(strings.ReplaceAll(strings.TrimPrefix(name, "MY_"), "_", "-")) + ">"
 	})

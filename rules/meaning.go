@@ -136,7 +136,7 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 	steps, promoted := at.filterAndPromoteSteps(sig.Steps.Get())
 	// A confirmed cause that brings its own fix excludes the steps for the other causes.
 	acts := func(st RemediationStep) bool {
-		return st.Recipe == "" && (st.Command == "" || !s.lineValues.isReadOnly(st.Command))
+		return st.Recipe == "" && (st.Command == "" || !s.isReadOnly(st.Command))
 	}
 	if len(confirmed) > 0 && slices.ContainsFunc(steps[:promoted], acts) && (r == nil || r.Class == "") {
 		steps, m.Steps = append(steps[:promoted:promoted], keepFollowUps(steps[promoted:])...), nil

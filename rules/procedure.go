@@ -22,7 +22,7 @@ func (s *Set) Procedure(r *Recipe, version string) *Procedure {
 	}
 	expand := func(id string, skip map[string]bool) []diagnosis.Step {
 		steps := (&LineContext{set: s}).expand([]RemediationStep{{Recipe: id}}, skip)
-		return slices.DeleteFunc(prepareUnfilledSteps(steps),
+		return slices.DeleteFunc(s.prepareUnfilledSteps(steps),
 			func(st diagnosis.Step) bool { return !applies(st.Versions) })
 	}
 	included, setup := map[string]bool{}, map[string]bool{}

@@ -61,16 +61,16 @@ func (s *Set) Reasons() []*Reason {
 // ExpandSteps replaces the recipe references in list with their steps, for display without a log. Placeholders are left
 // unfilled.
 func (s *Set) ExpandSteps(list []RemediationStep) []diagnosis.Step {
-	return prepareUnfilledSteps((&LineContext{set: s}).expand(list, map[string]bool{}))
+	return s.prepareUnfilledSteps((&LineContext{set: s}).expand(list, map[string]bool{}))
 }
 
 // prepareUnfilledSteps prepares unfilled steps for display. Placeholders stay in prose, and become shell variables in
 // commands so that these are safe to paste.
-func prepareUnfilledSteps(out []diagnosis.Step) []diagnosis.Step {
+func (s *Set) prepareUnfilledSteps(out []diagnosis.Step) []diagnosis.Step {
 	for i := range out {
 		st := &out[i]
 		st.Do, st.Machine, st.Danger = stripFallbacks(st.Do), stripFallbacks(st.Machine), stripFallbacks(st.Danger)
-		st.Command, _ = FillCommand(st.Command, func(string) string { return "" })
+		s.setScript(st, st.Command, noValues)
 	}
 	return out
 }
@@ -145,14 +145,10 @@ func (ts Terms) substitute(text string) string {
 	})
 }
 
-// Steps returns the steps of a procedure with values filled in, without those that the evidence rules out.
-func (s *Set) Steps(list []RemediationStep, value ValueFunc, evidence ...diagnosis.Evidence) []diagnosis.Step {
-	var text strings.Builder
-	for i := range evidence {
-		text.WriteString(evidence[i].Text + "\n")
-	}
-	at := &LineContext{set: s, Text: text.String()}
-	return at.expandAndFillSteps(at.applicableSteps(list), value)
+// Steps returns the steps of a procedure with values filled in, without those that the context rules out.
+func (s *Set) Steps(list []RemediationStep, value ValueFunc, at LineContext) []diagnosis.Step {
+	at.set = s
+	return at.fillFromLine(at.applicableSteps(list), value)
 }
 
 // applicableSteps drops the steps that the context rules out and keeps the others in order.
@@ -174,7 +170,7 @@ func (l *LineContext) expandAndFillSteps(list []RemediationStep, value ValueFunc
 	for i := range out {
 		st := &out[i]
 		st.Do, st.Machine, st.Danger = Fill(st.Do, value), Fill(st.Machine, value), Fill(st.Danger, value)
-		st.Command, _ = FillCommand(st.Command, value)
+		l.set.setScript(st, st.Command, value)
 		if st.Member != "" {
 			st.Member = fillWith(
 				st.Member,

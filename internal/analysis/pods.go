@@ -62,7 +62,7 @@ func (o *Outcome) adaptUnidentifiedProgram(d *diagnosis.Diagnosis, pod evidence.
 	installation := o.Rules.InstallationDetector().ByWrapper("kubectl", pod.Name)
 	for i, st := range d.Remediation {
 		if st.Machine == "" || st.Machine == node {
-			d.Remediation[i].Command, _ = installation.Rewrite(st.Command, "")
+			d.Remediation[i].Command, _ = installation.Command(st.Command, "")
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/evidence"
 	"zlog/internal/textutil"
+	"zlog/rules"
 )
 
 // reportSkipped notes on each source what was not read or not checked. If that may hide a problem, it is a limitation
@@ -92,7 +93,7 @@ func (sess *Session) describeSkip(reason evidence.Reason) string {
 		return string(reason)
 	}
 	text := recipe.Title + "."
-	if steps := set.Steps(recipe.Steps.Get(), func(string) string { return "" }); len(steps) > 0 {
+	if steps := set.Steps(recipe.Steps.Get(), func(string) string { return "" }, rules.LineContext{}); len(steps) > 0 {
 		text += " " + steps[0].Do
 	}
 	return text

@@ -28,6 +28,12 @@ func ruleCommands(set *rules.Set) []string {
 	for _, s := range steps {
 		commands = append(commands, s.Command)
 	}
+	for _, a := range set.Actions() {
+		commands = append(commands, a.Command)
+		for _, form := range a.Forms {
+			commands = append(commands, form.Command)
+		}
+	}
 	slices.Sort(commands)
 	return slices.Compact(commands)
 }

@@ -331,6 +331,7 @@ type Defect struct {
 type Confirm struct {
 	Command string `json:"command"`
 	Expect  string `json:"expect"`
+	Script  string `json:"-" yaml:"-"` // as in Step
 }
 
 // AlternativeCause is another explanation for the same log lines, with a way to check it.

@@ -19,7 +19,8 @@ type Step struct {
 	Impact   StepImpact `json:"takes,omitempty"`   // its impact on a cluster member, if any
 	Member   string     `json:"member,omitempty"`  // the affected node or member ID; "" for the finding's nodes
 
-	ReadOnly bool `json:"-"` // its command only looks
+	Script   string `json:"-"` // Command with its named actions, until it has been adapted to an installation
+	ReadOnly bool   `json:"-"` // its command only looks
 
 	Recipe *Recipe `json:"recipe,omitempty"` // the shared procedure that the step belongs to, if any
 }

@@ -160,7 +160,7 @@ func addSteps(c *diagnosis.Check, set *rules.Set, joiner *evidence.Node) {
 				values["address"] = joiner.Advertise.Value
 			}
 		}
-		c.Steps = set.Steps(recipe.Steps.Get(), func(name string) string { return values[name] })
+		c.Steps = set.Steps(recipe.Steps.Get(), func(name string) string { return values[name] }, rules.LineContext{})
 	}
 	var text []string
 	for _, step := range c.Steps {

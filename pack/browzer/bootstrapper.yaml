@@ -22,7 +22,7 @@ signatures:
       - cause: A proxy is responding in place of the controller.
     steps:
       - do: Request the controller's version from the bootstrapper's host or container.
-        command: curl -k https://{controllerHost}:{controllerPort}/version
+        command: '@curl -k https://{controllerHost}:{controllerPort}/version'
         run-on: the bootstrapper's host
       - do: >-
           If there is no response, correct the controller host and port or start the controller, then restart the
@@ -102,7 +102,7 @@ signatures:
       - cause: The token does not match the external JWT signer's `audience`, `issuer` or claim.
     steps:
       - do: Find the rejection reason in the controller's log at the same timestamp.
-        command: journalctl -u ziti-controller --since '10 minutes ago'
+        command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
       - do: Correct the signer, the identity's external ID or its auth policy, as the reason indicates.
 
@@ -119,7 +119,7 @@ signatures:
       - cause: The provider is down, or its hostname does not resolve inside the container.
     steps:
       - do: Request the provider's OIDC discovery document.
-        command: curl -sS {.issuer|the address in brackets}/.well-known/openid-configuration
+        command: '@curl -sS {.issuer|the address in brackets}/.well-known/openid-configuration'
         run-on: the bootstrapper's host
 
   - id: browzer-host-without-target
@@ -175,6 +175,6 @@ signatures:
         run-on: the bootstrapper's host
         if: {text: [EACCES]}
       - do: Find the process that is using the port.
-        command: sudo ss -ltnp
+        command: '@show-ports'
         run-on: the bootstrapper's host
         if: {text: [EADDRINUSE]}

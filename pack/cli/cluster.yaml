@@ -49,7 +49,7 @@ signatures:
         check: the file at the configured `db` or `dataDir` path is only minutes old.
     steps:
       - do: If this controller was in use before, check its data path and locate the original data.
-        command: sudo grep -nE '^ *(db|dataDir):' /var/lib/ziti-controller/config.yml
+        command: "@read-config ziti-controller | grep -nE '^ *(db|dataDir):'"
         run-on: the controller's host
         warning: >-
           do not initialize an existing controller. That would bootstrap a second, empty network alongside your data.
@@ -64,13 +64,13 @@ signatures:
           do not run this if the configuration has a `cluster` or `raft` section. Keep the final `chown`, or the
           service cannot open its files.
       - do: If this is the first member of a new cluster, initialize it while it is running.
-        command: ziti agent cluster init {.username|the username} {.password} 'Default Admin' --app-type controller
+        command: "@cluster init {.username|the username} {.password} 'Default Admin'"
         run-on: the controller's host
         warning: >-
           do not run this on a controller that should join an existing cluster. It would bootstrap a second cluster.
         versions: '>=1.4'
       - do: If this controller should join an existing cluster, add it using a current member's address.
-        command: ziti agent cluster add tls:{.host}:{.port} --app-type controller
+        command: '@cluster add tls:{.host}:{.port}'
         run-on: the new controller, as root
 
   - id: cli-admin-exists
@@ -128,7 +128,7 @@ signatures:
           do not run this if the configuration has a `cluster` or `raft` section. Keep the final `chown`, or the
           service cannot open its files.
       - do: If this is the first member of a new cluster, initialize it with longer values while it is running.
-        command: ziti agent cluster init {.username|the username} {.password} 'Default Admin' --app-type controller
+        command: "@cluster init {.username|the username} {.password} 'Default Admin'"
         run-on: the controller's host
         warning: do not run this on any other member. It would bootstrap a second cluster.
         versions: '>=1.4'
@@ -150,7 +150,7 @@ signatures:
         check: '`ziti agent cluster list` shows only this controller.'
     steps:
       - do: Check whether the controller is already a member.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: the controller's host
       - do: If it was initialized by mistake, confirm that it does not hold your identities and services.
         command: ziti edge list identities

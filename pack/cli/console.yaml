@@ -52,7 +52,7 @@ signatures:
       - do: Open the console at `https://HOST:PORT/zac/`.
         run-on: in the browser
       - do: Check the console binding and its file location.
-        command: "sudo grep -nE -A4 'binding: (zac|spa)' /var/lib/ziti-controller/config.yml"
+        command: "@read-config ziti-controller | grep -nE -A4 'binding: (zac|spa)'"
         run-on: the controller's host
       - do: If the files are missing, install the console.
         command: sudo apt install openziti-console
@@ -62,7 +62,7 @@ signatures:
         run-on: the controller's host
         versions: '>=2.1'
       - do: Restart the controller to serve the console.
-        command: sudo systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: the controller's host
         warning: >-
           authentication and new connections through this controller pause during the restart, so restart cluster
@@ -98,7 +98,7 @@ signatures:
       - do: If the controller responds, test the credentials with the CLI, which prompts for the password.
         command: ziti edge login {.host}:{.port} -u {.username|the username}
       - do: Find the rejection reason in the controller's log.
-        command: sudo journalctl -u ziti-controller --since '10 minutes ago'
+        command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
 
   - id: second-factor-code-refused
@@ -121,7 +121,7 @@ signatures:
     steps:
       - do: Enter the next code as soon as it appears.
       - do: Compare the controller's clock with the phone's.
-        command: date -u
+        command: '@show-clock'
         run-on: the controller's host
       - do: >-
           If the phone is lost, use a recovery code or ask an administrator to reset MFA under Identities in the
@@ -178,11 +178,11 @@ signatures:
         check: review the controller's `web` configuration.
     steps:
       - do: Check whether a controller responds at this address.
-        command: curl -sk https://{.host}:{.port}/edge/management/v1/version
+        command: '@curl -sk https://{.host}:{.port}/edge/management/v1/version'
       - do: Enter the URL as `https://HOST:PORT`, with no trailing path.
         run-on: in the browser
       - do: If the console is standalone, check that its host reaches the controller by the same hostname.
-        command: curl -sk https://{.host}:{.port}/edge/management/v1/version
+        command: '@curl -sk https://{.host}:{.port}/edge/management/v1/version'
         run-on: the console's host
 
   - id: console-without-controllers
@@ -325,7 +325,7 @@ signatures:
       - do: Check that `https://HOST:PORT/edge/management/v1/version` opens in a new tab without a warning.
         run-on: in the browser
       - do: Check that the response has exactly one CORS header.
-        command: "curl -sk -D - -o /dev/null -H 'Origin: https://example.com' https://{.host}:{.port}/edge/management/v1/version | grep -i access-control-allow-origin"
+        command: "@curl -sk -D - -o /dev/null -H 'Origin: https://example.com' https://{.host}:{.port}/edge/management/v1/version | grep -i access-control-allow-origin"
       - do: If the header appears twice, remove it from the proxy's configuration.
         run-on: the proxy
       - do: Use the controller's own console at `https://HOST:PORT/zac/` to avoid CORS entirely.
@@ -359,7 +359,7 @@ signatures:
         check: the issuer is not your CA.
     steps:
       - do: Verify that the certificate belongs to the controller.
-        command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates
+        command: '@inspect-certificate {.host} {.port}'
       - do: >-
           Add a browser-trusted certificate for a separate hostname under `identity.alt_server_certs`, then restart
           the controller.

@@ -56,7 +56,7 @@ signatures:
         check: run `date -u`.
     steps:
       - do: Check the device's clock.
-        command: date -u
+        command: '@show-clock'
         run-on: the device
       - do: >-
           Create a new one-day token. On `ENROLLMENT_EXISTS`, find the unused enrollment with `ziti edge list
@@ -90,7 +90,7 @@ signatures:
         check: the certificate's issuer is that product.
     steps:
       - do: Check which certificate the device receives.
-        command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates
+        command: '@inspect-certificate {.host} {.port}'
         run-on: the device
       - do: >-
           If the certificate is a proxy's, switch the proxy to TLS passthrough (TCP or `passthrough` mode).
@@ -121,7 +121,7 @@ signatures:
         stage: connect
     steps:
       - do: Test the controller address shown in the error.
-        command: curl -sk https://{.host}:{.port}/edge/client/v1/version
+        command: '@curl -sk https://{.host}:{.port}/edge/client/v1/version'
         run-on: the device
       - do: >-
           If the hostname does not resolve, add it to DNS or the hosts file. The device also needs it after
@@ -155,10 +155,10 @@ signatures:
         check: run `curl -sk https://HOST:PORT/.well-known/est/cacerts | head -c 80`.
     steps:
       - do: Check that the CA bundle endpoint returns base64 data.
-        command: curl -sk https://{.host}:{.port}/.well-known/est/cacerts | head -c 80
+        command: '@curl -sk https://{.host}:{.port}/.well-known/est/cacerts | head -c 80'
         run-on: the device
       - do: Check the certificate's SANs and validity dates.
-        command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -dates -ext subjectAltName
+        command: '@inspect-certificate {.host} {.port}'
         run-on: the device
       - do: Fix the certificate or proxy, then retry with the same token, which is still unused.
     see-also: A known bug, openziti/ziti#1698 (open), causes this during third-party CA enrollment.
@@ -317,7 +317,7 @@ signatures:
         check: look for the policy in the controller's log.
     steps:
       - do: Find the rejection reason in the controller's log.
-        command: sudo journalctl -u ziti-controller --since '10 minutes ago'
+        command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
       - do: If only this device is affected, ask an administrator to create an identity and enrollment token for it.
         command: ziti edge create identity {.name|a name for the identity} -o {.file|a name for the token file}.jwt
@@ -334,11 +334,11 @@ signatures:
     meaning: This command enrolls devices and users, but the token was issued for a router. The token remains valid.
     steps:
       - do: Enroll the router from its service's working directory.
-        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: do not run this on a working router. It overwrites the router's certificate files.
       - do: After enrolling as root, give the files to the service account.
-        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/
+        command: '@restore-owner ziti-router'
         run-on: the router's host
       - do: If you meant to enroll a device, create an identity for it.
         command: ziti edge create identity {.name|a name for the identity} -o {.file|a name for the token file}.jwt
@@ -363,6 +363,6 @@ signatures:
         command: openssl x509 -in {.signer|the signer name}.pem -noout -subject -dates
         run-on: the controller's host
       - do: Review the controller's log at the time of the failure.
-        command: sudo journalctl -u ziti-controller --since '10 minutes ago'
+        command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
     see-also: The enrollment token has not been consumed.

@@ -23,7 +23,7 @@ signatures:
         check: the certificate's issuer is not your CA.
     steps:
       - do: Check the certificate's issuer and start date.
-        command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates
+        command: '@inspect-certificate {.host} {.port}'
       - do: >-
           Confirm with the controller's administrator that its certificates changed. If they did not, do not log in,
           because the server may be an impostor.
@@ -63,7 +63,7 @@ signatures:
       - do: Pass the controller's CA bundle with `--ca FILE`, or add the `edge-client` binding to that listener.
         if: {text: [input data is empty]}
       - do: Check that the CA bundle endpoint returns base64 data.
-        command: curl -sk https://{.host}:{.port}/.well-known/est/cacerts | head -c 80
+        command: '@curl -sk https://{.host}:{.port}/.well-known/est/cacerts | head -c 80'
       - do: >-
           If it does not, log in at the API `address` listed under `web`, `bindPoints` in the controller's
           configuration.
@@ -95,7 +95,7 @@ signatures:
         check: run `ziti version`.
     steps:
       - do: Check the certificate's issuer.
-        command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates
+        command: '@inspect-certificate {.host} {.port}'
       - do: >-
           If the certificate is a proxy's, switch the proxy to TLS passthrough (TCP or `passthrough` mode).
           Certificate authentication and enrollment also require this.
@@ -187,7 +187,7 @@ signatures:
       - do: Retry without `-p` and type the password at the prompt.
         command: ziti edge login {.host}:{.port} -u {.username|the username}
       - do: Find the rejection reason in the controller's log.
-        command: sudo journalctl -u ziti-controller --since '10 minutes ago'
+        command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
       - do: If another administrator can log in, ask them to reset the password.
         command: ziti edge update authenticator updb --identity {.name|the identity name}
@@ -333,7 +333,7 @@ signatures:
         check: identify it from the headers in `curl -ski https://HOST:PORT/edge/management/v1/version | head -20`.
     steps:
       - do: Check the response headers to identify the server.
-        command: curl -ski https://{.host}:{.port}/edge/management/v1/version | head -20
+        command: '@curl -ski https://{.host}:{.port}/edge/management/v1/version | head -20'
       - do: Connect from the controller's own network, or ask the proxy's administrator for access.
 
   - id: cli-login-is-read-only

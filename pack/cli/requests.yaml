@@ -27,7 +27,7 @@ signatures:
         stage: tls
     steps:
       - do: Test the connection to the controller's port.
-        command: nc -vz -w 5 {.host} {.port}
+        command: '@test-port {.host} {.port}'
         stage: connect
 
   - id: curl-distrusts-certificate
@@ -46,7 +46,7 @@ signatures:
           clock is wrong.
     steps:
       - do: If the server is your own controller, skip verification with `-k`.
-        command: curl -k https://{.host}:{.port}/edge/client/v1/version
+        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         warning: never send a password or token with `-k`, because the server is not verified.
 
   - id: cli-resty-directory-noise
@@ -155,11 +155,11 @@ signatures:
       - do: Check which controller the CLI is using.
         command: ziti edge use
       - do: Test the controller's management API.
-        command: curl -sk https://{.host}:{.port}/edge/management/v1/version
+        command: '@curl -sk https://{.host}:{.port}/edge/management/v1/version'
       - do: If the controller is slow, increase the timeout.
         command: ziti edge list identities --timeout 60
       - do: If there is no response, check that the controller is running.
-        command: systemctl status ziti-controller
+        command: '@status ziti-controller'
         run-on: the controller's host
         stage: connect
     see-also: A change that timed out may still have been applied, so check before you retry it.
@@ -282,10 +282,10 @@ signatures:
         check: read the cause in the response.
     steps:
       - do: Review the controller's log at the time of the failure.
-        command: sudo journalctl -u ziti-controller --since '10 minutes ago'
+        command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
       - do: If the controller is clustered, check that there is a leader.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: the controller's host
     see-also: The change may still have been applied, so check before you retry it.
 

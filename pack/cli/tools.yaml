@@ -72,10 +72,10 @@ signatures:
         check: use `ziti-edge-tunnel dump` instead.
     steps:
       - do: Check that the service is running.
-        command: systemctl status ziti-controller
+        command: '@status ziti-controller'
         run-on: the affected host
       - do: Retry as root.
-        command: sudo ziti agent list
+        command: '@list-agents'
         run-on: the affected host
       - do: >-
           If the service has a private `/tmp`, run the agent in its mount namespace. For a router, substitute
@@ -97,10 +97,10 @@ signatures:
     meaning: Several OpenZiti processes are running on this host, so the command needs an explicit target.
     steps:
       - do: List the running processes.
-        command: sudo ziti agent list
+        command: '@list-agents'
         run-on: the affected host
       - do: Select `controller` or `router` with `-t`, or a specific PID with `-p`.
-        command: sudo ziti agent stats -t controller
+        command: '@agent stats -t controller'
         run-on: the affected host
 
   - id: tunneler-command-not-answered
@@ -127,13 +127,13 @@ signatures:
         if: {text: [read from pipe]}
     steps:
       - do: Check that the tunneler is running.
-        command: sudo systemctl status ziti-edge-tunnel
+        command: '@status ziti-edge-tunnel'
         run-on: the client (Linux package)
       - do: If it is running, retry as root or an administrator.
-        command: sudo ziti-edge-tunnel tunnel_status
+        command: '@tunneler tunnel_status'
         run-on: the client (Linux package)
       - do: If it exited, start it and avoid that command until you have upgraded the tunneler.
-        command: sudo systemctl start ziti-edge-tunnel
+        command: '@start ziti-edge-tunnel'
         run-on: the client (Linux package)
 
   - id: create-config-not-written
@@ -287,7 +287,7 @@ signatures:
       - do: Find the offline routers.
         command: ziti edge list edge-routers
       - do: Check each offline router's status and log.
-        command: systemctl status ziti-router; sudo journalctl -u ziti-router -n 50
+        command: '@status ziti-router; @log-last ziti-router 50'
         run-on: the router's host
 
   - id: verify-signer-incomplete
@@ -353,6 +353,6 @@ signatures:
       trailing slash.
     steps:
       - do: Look up the issuer that the identity provider announces.
-        command: curl -s {.url|the provider URL}/.well-known/openid-configuration | jq .issuer
+        command: '@curl -s {.url|the provider URL}/.well-known/openid-configuration | jq .issuer'
       - do: Compare it with the signer's `issuer` and `externalAuthUrl`, and correct those.
         command: ziti edge list ext-jwt-signers -j

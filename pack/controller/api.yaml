@@ -28,7 +28,7 @@ signatures:
     steps:
       - do: Identify the request and the reason from `uri` and `error`.
       - do: Finish upgrading all controllers to the same version.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: the controller's host
         if: {text: [readonly state, different versions detected]}
       - do: If the error involves the database or disk space, check the disk.
@@ -66,7 +66,7 @@ signatures:
         check: there are only a few messages, from one address.
     steps:
       - do: Check that the address devices use presents the controller's own certificate.
-        command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer
+        command: '@inspect-certificate {.host} {.port}'
         run-on: an external host
       - do: If it presents a proxy's certificate, enable layer 4 TLS passthrough for the client API.
         run-on: the proxy
@@ -266,14 +266,14 @@ signatures:
         check: read the `error` field.
     steps:
       - do: Resolve the reported error. In a cluster, start by checking for a leader.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: the controller's host
       - do: Check whether the attempts are ongoing and malicious. Continue with the next two steps only if they are.
       - do: Authenticate to the management API and copy `token` from the response.
-        command: 'curl -sk ''https://localhost:{.port}/edge/management/v1/authenticate?method=password'' -H ''Content-Type: application/json'' -d ''{"username":"{.admin}","password":"{.password}"}'''
+        command: '@curl -sk ''https://localhost:{.port}/edge/management/v1/authenticate?method=password'' -H ''Content-Type: application/json'' -d ''{"username":"{.admin}","password":"{.password}"}'''
         run-on: the controller's host
       - do: Disable the identity for an hour.
-        command: 'curl -sk -X POST -H ''zt-session: {.token|your session token}'' -H ''Content-Type: application/json'' -d ''{"durationMinutes": 60}'' https://localhost:{.port}/edge/management/v1/identities/{identityId}/disable'
+        command: '@curl -sk -X POST -H ''zt-session: {.token|your session token}'' -H ''Content-Type: application/json'' -d ''{"durationMinutes": 60}'' https://localhost:{.port}/edge/management/v1/identities/{identityId}/disable'
         run-on: the controller's host
         warning: >-
           this immediately terminates the identity's sessions and every service that it dials or hosts. A duration of

@@ -22,19 +22,19 @@ signatures:
         check: read the `error` field.
     steps:
       - do: Enroll the router, which has never been enrolled.
-        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
         if: {text: [router without fingerprints]}
       - do: Restore ownership of the files to the service account and restart the router.
-        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
+        command: '@restore-owner ziti-router && @restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
         if: {text: [router without fingerprints]}
       - do: Restart the controller to make the router reconnect.
-        command: sudo systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: the controller's host
         warning: >-
           authentication to this controller fails for a few seconds, but existing connections stay up. Do not restart
@@ -62,7 +62,7 @@ signatures:
         check: compare versions with `ziti agent cluster list`.
     steps:
       - do: Compare the controllers' versions. On a standalone controller, run `ziti version`.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: any member, as root
       - do: Upgrade all controllers to the newer version.
         warning: do not restore an older backup. The entry is intact, and you would lose later changes.
@@ -118,7 +118,7 @@ signatures:
         check: only this member logs an error such as `not found` or `must be unique`.
     steps:
       - do: Check whether the other members logged the same error at this index.
-        command: journalctl -u ziti-controller --no-pager -o cat | grep 'applying log resulted in error' | grep {index}
+        command: "@log ziti-controller | grep 'applying log resulted in error' | grep {index}"
         run-on: each of the other members
       - do: If every member logged it, correct or ignore the request. The cluster is consistent.
       - do: If only this member logged it, check its disk and free space as needed.
@@ -309,7 +309,7 @@ signatures:
         check: all members run the same version.
     steps:
       - do: Compare the controllers' versions.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: any member, as root
       - do: Upgrade every controller to the newest version in the cluster.
         warning: upgrade one at a time to preserve quorum. The cluster is read-only until all versions match.

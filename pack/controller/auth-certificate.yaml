@@ -192,7 +192,7 @@ signatures:
         check: many devices fail together. Run `date -u` on the controller's host.
     steps:
       - do: Check the controller's clock. If it is wrong, correcting it is the only fix needed.
-        command: date -u
+        command: '@show-clock'
         run-on: the controller's host
       - do: Check the certificate's source. If `1st Party` is false, a third-party CA issued it.
         command: ziti edge list authenticators 'id="{authenticatorId}"'
@@ -299,7 +299,7 @@ signatures:
     steps:
       - do: Fix any database or disk problem reported in `error`.
       - do: Restart the controller to reload the CAs.
-        command: systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: the controller's host
         warning: >-
           authentication and new connections through this controller pause during the restart. Restart cluster members
@@ -343,7 +343,7 @@ signatures:
         check: read `error` and look for other write failures at the same time.
     steps:
       - do: If the message is frequent, check the cluster's leader and the controller's load.
-        command: ziti agent cluster list --app-type controller; uptime
+        command: '@cluster list; uptime'
         run-on: the controller's host
 
   - id: login-device-details-not-saved

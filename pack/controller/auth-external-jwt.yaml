@@ -220,7 +220,7 @@ signatures:
         if: {text: [did not parse to any certificates]}
     steps:
       - do: Test the JWKS endpoint.
-        command: curl -v '{jwksEndpoint}'
+        command: "@curl -v '{jwksEndpoint}'"
         run-on: the controller's host
         warning: >-
           do not restart the controller until this works. A restart clears the cached keys and locks out this
@@ -260,7 +260,7 @@ signatures:
       - do: >-
           If the endpoint is correct, change that setting under `edge.externalJwtSigners.jwksFetch` and restart the
           controllers one at a time.
-        command: systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: each controller's host
         warning: authentication and new connections through each controller pause while it restarts.
         impact: stop
@@ -456,7 +456,7 @@ signatures:
           reload.
         command: ziti edge update ext-jwt-signer '{name}' -n '{name}'
       - do: If the signer still does not load, restart the controller.
-        command: systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: the controller's host
         warning: >-
           authentication and new connections through this controller pause during the restart. Restart cluster members

@@ -90,10 +90,10 @@ signatures:
         check: read the `error` field.
     steps:
       - do: Check that the cluster has a leader and that all members are connected.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: the controller's host
       - do: Restart the peer identified in the message so that it republishes its certificate.
-        command: systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: the controller named in the record
         warning: >-
           restart only one controller at a time, and only while there is a leader. Authentication and new connections
@@ -171,11 +171,11 @@ signatures:
         confirmed-by: [not covered by any active server certificate SAN]
     steps:
       - do: Check whether OIDC discovery returns 404 for the hostname that clients use.
-        command: curl -ski https://{.name}:{.port}/oidc/.well-known/openid-configuration | head -1
+        command: '@curl -ski https://{.name}:{.port}/oidc/.well-known/openid-configuration | head -1'
       - do: >-
           Add the exact hostnames to the `edge-oidc` API's `allowedHostnames` option under `web`, then restart the
           controllers one at a time.
-        command: systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: each controller's host
         warning: authentication and new connections through each controller pause while it restarts.
         impact: stop
@@ -230,7 +230,7 @@ signatures:
         confirmed-by: [queue full]
     steps:
       - do: Check for a cluster leader, and restore one first if there is none.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: the controller's host
       - do: Revoke the logged token manually. The client already has its replacement.
         command: ziti edge create revocation jti {tokenId}
@@ -277,7 +277,7 @@ signatures:
       - do: Re-authenticate the client, which is enough after a certificate renewal.
         run-on: the device
       - do: If all clients fail, check that their address presents the controller's own certificate.
-        command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer
+        command: '@inspect-certificate {.host} {.port}'
         run-on: an external host
         if: {text: [no client certificate presented]}
       - do: If the certificate is a proxy's, switch the proxy to TLS passthrough.

@@ -91,7 +91,7 @@ signatures:
     steps:
       - do: Check for password guessing, shown by many usernames or many failures per minute.
       - do: Restart the controller to reset its 1.x attempt counter, or the next login will lock the identity again.
-        command: systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: the controller that logged the message
         warning: >-
           authentication and new connections through this controller pause during the restart. Restart cluster members
@@ -99,12 +99,12 @@ signatures:
         versions: <2.0
         impact: stop
       - do: Authenticate to the management API and copy `token` from the response.
-        command: 'curl -sk ''https://localhost:{.port}/edge/management/v1/authenticate?method=password'' -H ''Content-Type: application/json'' -d ''{"username":"{.admin}","password":"{.password}"}'''
+        command: '@curl -sk ''https://localhost:{.port}/edge/management/v1/authenticate?method=password'' -H ''Content-Type: application/json'' -d ''{"username":"{.admin}","password":"{.password}"}'''
         run-on: the controller's host
       - do: >-
           Unlock the identity through the API, because the CLI has no command for it. By default, the lockout does not
           expire.
-        command: "curl -sk -X POST -H 'zt-session: {.token|your session token}' https://localhost:{.port}/edge/management/v1/identities/{identityId}/enable"
+        command: "@curl -sk -X POST -H 'zt-session: {.token|your session token}' https://localhost:{.port}/edge/management/v1/identities/{identityId}/enable"
         run-on: the controller's host
         warning: unlocking the identity allows any password-guessing attack to resume.
       - do: Raise the limit for scripts that log in frequently until you can upgrade to 2.0, which fixes the counter.
@@ -124,7 +124,7 @@ signatures:
       - do: >-
           If a cluster's only administrator is locked out, add the debug administrator to a new snapshot and restore
           it with `recipe-restore-cluster`.
-        command: ziti agent controller snapshot-db {.copy|the backup file} --app-type controller && ziti ops db add-debug-admin {.copy|the backup file} {.username|the username} {.password}
+        command: '@controller snapshot-db {.copy|the backup file} && ziti ops db add-debug-admin {.copy|the backup file} {.username|the username} {.password}'
         run-on: the leader's host, as the service user
         warning: >-
           this procedure is untested. It restarts all controllers and discards any changes made after the snapshot.
@@ -162,7 +162,7 @@ signatures:
         command: ziti edge list identities -j 'id="{identityId}"'
       - do: Wait until `disabledUntil`. If it is null or `forever`, find out who disabled the identity and why.
       - do: If failed attempts caused the lockout, restart the controller first, or the next login will lock it again.
-        command: systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: the controller that logged `max attempts exceeded`
         warning: >-
           authentication and new connections through this controller pause during the restart. Restart cluster members
@@ -170,10 +170,10 @@ signatures:
         versions: <2.0
         impact: stop
       - do: Authenticate to the management API and copy `token` from the response.
-        command: 'curl -sk ''https://localhost:{.port}/edge/management/v1/authenticate?method=password'' -H ''Content-Type: application/json'' -d ''{"username":"{.admin}","password":"{.password}"}'''
+        command: '@curl -sk ''https://localhost:{.port}/edge/management/v1/authenticate?method=password'' -H ''Content-Type: application/json'' -d ''{"username":"{.admin}","password":"{.password}"}'''
         run-on: the controller's host
       - do: Enable the identity through the API, because the CLI has no command for it.
-        command: "curl -sk -X POST -H 'zt-session: {.token|your session token}' https://localhost:{.port}/edge/management/v1/identities/{identityId}/enable"
+        command: "@curl -sk -X POST -H 'zt-session: {.token|your session token}' https://localhost:{.port}/edge/management/v1/identities/{identityId}/enable"
         run-on: the controller's host
         warning: this restores access for a deliberately blocked user and allows any password-guessing attack to resume.
 

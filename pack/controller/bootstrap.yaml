@@ -26,7 +26,7 @@ diagnoses:
         with: {node: the joining controller}
     prevention: Initialize exactly one controller. Start the others uninitialized and add them to its cluster.
     confirm:
-      - command: ziti agent cluster list --app-type controller
+      - command: '@cluster list'
         expect: each controller lists its own cluster without the other
     alternatives:
       - cause: The certificates have different root CAs.
@@ -70,7 +70,7 @@ diagnoses:
         with: {node: the joining controller}
     prevention: Initialize exactly one controller. Start the others uninitialized and add them to its cluster.
     confirm:
-      - command: ziti agent cluster list --app-type controller
+      - command: '@cluster list'
         expect: each controller lists its own cluster without the other
     alternatives:
       - cause: The controllers joined after these logs end.
@@ -101,21 +101,21 @@ diagnoses:
         with: {do: 'If the controller should join an existing cluster, add it.', address: '{node.address}'}
       - recipe: recipe-agent
       - do: If this is the first controller of a new network, initialize it.
-        command: ziti agent controller init "${ADMIN_USER:?a name for the administrator}" "${ADMIN_PASSWORD:?a password}" "${ADMIN_NAME:?the full name}" --app-type controller
+        command: '@controller init "${ADMIN_USER:?a name for the administrator}" "${ADMIN_PASSWORD:?a password}" "${ADMIN_NAME:?the full name}"'
         run-on: '{node}, as root'
         warning: >-
           do not initialize any other controller. That bootstraps a second cluster, which cannot be merged with the
           first.
         versions: <1.4
       - do: If this is the first controller of a new network, initialize the cluster.
-        command: ziti agent cluster init "${ADMIN_USER:?a name for the administrator}" "${ADMIN_PASSWORD:?a password}" "${ADMIN_NAME:?the full name}" --app-type controller
+        command: '@cluster init "${ADMIN_USER:?a name for the administrator}" "${ADMIN_PASSWORD:?a password}" "${ADMIN_NAME:?the full name}"'
         run-on: '{node}, as root'
         warning: >-
           do not initialize any other controller. That bootstraps a second cluster, which cannot be merged with the
           first.
         versions: '>=1.4'
     confirm:
-      - command: ziti agent cluster list --app-type controller
+      - command: '@cluster list'
         expect: no members, or an error that no cluster exists
     alternatives:
       - cause: An existing member lost its data directory.

@@ -150,7 +150,7 @@ diagnoses:
       - recipe: recipe-controller-certificate
         with: {node: '{refusal.address.name,refusal.address|the rejected controller}', id: '{refusal.address.id}'}
       - do: If the files were already renewed, restart the controller to load them.
-        command: sudo systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: '{refusal.address.name,refusal.address|the rejected controller}'
         warning: its routers and clients must fail over until it is back.
         impact: stop
@@ -194,7 +194,7 @@ diagnoses:
     cause: The start date is in the future, or the clock on the issuing or verifying host is wrong.
     remedy:
       - do: Check the clocks.
-        command: timedatectl
+        command: '@show-clock'
         run-on: "{node} and the CA's host"
       - do: If a clock is wrong, enable NTP.
         command: sudo timedatectl set-ntp true
@@ -240,13 +240,13 @@ diagnoses:
       zones.
     remedy:
       - do: Check whether the clocks are synchronized.
-        command: timedatectl
+        command: '@show-clock'
         run-on: '{node} and its peers'
       - do: If a clock is not synchronized, enable NTP.
         command: sudo timedatectl set-ntp true
         run-on: the host with the wrong clock
         warning: a large clock jump can invalidate API sessions on this host.
-    confirm: [{command: "timedatectl", expect: "System clock synchronized: no"}]
+    confirm: [{command: '@show-clock', expect: "System clock synchronized: no"}]
     alternatives:
       - cause: The hosts use different time zones.
         check: the offset would be a multiple of 15 minutes.

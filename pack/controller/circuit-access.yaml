@@ -167,7 +167,7 @@ signatures:
           this creates an identity for the router, which gains access from every policy that matches `#all`
           identities.
       - do: If the error persists after a few minutes, restart the router.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through the router.
     see-also: The router logs the same error in `failed to dial fabric` or `failed to authenticate`.
@@ -196,7 +196,7 @@ signatures:
           this creates an identity for the router, which gains access from every policy that matches `#all`
           identities.
       - do: If it should not be a tunneler, remove the `tunnel` listener from its configuration and start it.
-        command: sudo systemctl start ziti-router
+        command: '@start ziti-router'
         run-on: the router's host
 
   - id: router-tunneler-switched-off
@@ -226,7 +226,7 @@ signatures:
         command: ziti edge update edge-router {.routerid|the router ID} --tunneler-enabled
       - do: If the identity is disabled, enable it with the management API's `identities/ROUTERID/enable` endpoint.
       - do: If the tunneler does not recover within a few minutes, restart the router.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through the router.
     see-also: >-
@@ -287,6 +287,6 @@ signatures:
         check: read `error` and the controller's other messages from the same second.
     steps:
       - do: Check whether the controller is stopping or has just restored a snapshot.
-        command: systemctl status ziti-controller
+        command: '@status ziti-controller'
         run-on: the controller's host
       - do: Retry from the client once the controller is running.

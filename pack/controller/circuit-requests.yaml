@@ -123,10 +123,10 @@ signatures:
       - do: Check whether that router is online.
         command: ziti edge list edge-routers
       - do: If the router is offline, start it or restore its connection to the controller.
-        command: sudo systemctl start ziti-router
+        command: '@start ziti-router'
         run-on: that router's host
       - do: If the router's log shows that it is connected, wait a minute for it to recover, then restart it.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: that router's host
         warning: restarting drops all connections through the router.
       - do: Give each hosting identity several routers so that it can tolerate a router failure.
@@ -173,7 +173,7 @@ signatures:
       - do: If a link should exist, validate the router's links against the controller.
         command: ziti fabric validate router-links 'name="{.router}"'
       - do: If validation finds a mismatch, restart that router.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: that router's host
         warning: restarting drops all connections through the router.
     see-also: >-
@@ -199,7 +199,7 @@ signatures:
     steps:
       - do: Retry the connection from the client.
       - do: If the error recurs, search the controller's log for flapping links.
-        command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep 'link fault'
+        command: "@log-recent ziti-controller 1h | grep 'link fault'"
         run-on: the controller's host
     see-also: The circuit event's cause is `PATH_MISSING_LINK`.
 

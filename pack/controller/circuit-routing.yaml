@@ -28,7 +28,7 @@ signatures:
         confirmed-by: [host for terminator address … not found]
     steps:
       - do: Search for `circuit creation failed after` with this circuit ID. If it is absent, the retry succeeded.
-        command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep {circuitId}
+        command: '@log-recent ziti-controller 1h | grep {circuitId}'
         run-on: the controller's host
       - do: If the retry also failed, resolve the innermost error on the router in `[r/…]`.
     see-also: >-
@@ -60,13 +60,13 @@ signatures:
           path.
     steps:
       - do: Search the terminating router's log for the circuit. The error may appear a minute or two later.
-        command: journalctl -u ziti-router -o cat --since '1 hour ago' | grep {circuitId}
+        command: '@log-recent ziti-router 1h | grep {circuitId}'
         run-on: the terminating router's host
       - do: Test the connection to the service's server.
-        command: nc -vz {.host} {.port}
+        command: '@test-port {.host} {.port}'
         run-on: the terminating router's host
       - do: Search the controller's log for missed heartbeats from routers on the path.
-        command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep 'heartbeat not received'
+        command: "@log-recent ziti-controller 1h | grep 'heartbeat not received'"
         run-on: the controller's host
       - do: >-
           If the terminator uses `edge_transport` or `transport`, set `connectTimeout: 5s` in that binding's `options`
@@ -111,7 +111,7 @@ signatures:
       - do: >-
           If the next message reports `unable to create dialer`, fix the router's `edge:` section and `dialers:`
           options instead, then restart it.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: that router's host
         warning: restarting drops all connections through the router.
     see-also: >-
@@ -172,7 +172,7 @@ signatures:
       - do: >-
           If the router is offline or the error persists, test its connection to the controller address under `ctrl:`
           in its configuration.
-        command: nc -vz {.controller|the controller hostname} {.port}
+        command: '@test-port {.controller|the controller hostname} {.port}'
         run-on: the router's host
     see-also: >-
       The dial then fails with `timeout creating routes`. The same message after `rerouting circuit` refers to a
@@ -201,5 +201,5 @@ signatures:
         check: the controller logs `disconnected` for this `routerId`.
     steps:
       - do: Find the router's `disconnected` message to learn why its control channel closed.
-        command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep disconnected
+        command: '@log-recent ziti-controller 1h | grep disconnected'
         run-on: the controller's host

@@ -154,10 +154,10 @@ diagnoses:
       fails.
     remedy:
       - do: Find the process that is using {taken.address|the port}.
-        command: sudo ss -ltnp
+        command: '@show-ports'
         run-on: '{node}'
       - do: If it is another controller, determine which has the correct configuration and data before stopping either.
-        command: systemctl status ziti-controller
+        command: '@status ziti-controller'
         run-on: '{node}'
         warning: stopping the wrong controller takes down the working network.
       - do: If it is a process that you need, move the controller's listener to a different port.
@@ -170,7 +170,7 @@ diagnoses:
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
-      - command: ss -ltnp
+      - command: '@show-ports'
         expect: another process listening on {taken.address}
     alternatives:
       - cause: The bind address is not assigned to this host.
@@ -195,12 +195,12 @@ diagnoses:
     cause: The peer is unreachable from that host until the name resolves.
     remedy:
       - do: Test DNS resolution of the hostname.
-        command: getent hosts {dial.address.host|the host in that address}
+        command: '@resolve {dial.address.host|the host in that address}'
         run-on: '{node}'
       - do: Restore the DNS record, or add the name to each member's hosts file.
         warning: do not change the advertised address instead, or the controller must be re-added to the cluster.
     confirm:
-      - command: getent hosts {dial.address.host|the host in that address}
+      - command: '@resolve {dial.address.host|the host in that address}'
         expect: no output
     alternatives:
       - cause: The peer's host is down.
@@ -229,7 +229,7 @@ diagnoses:
         with: {do: "If you want the new address, re-add the controller with it. The certificate's SANs must include that address. The controller keeps its data.", address: '{change.new}'}
       - recipe: recipe-agent
     confirm:
-      - command: ziti agent cluster list --app-type controller
+      - command: '@cluster list'
         expect: the old address in the ADDRESS column
     alternatives:
       - cause: Two controllers share an ID.

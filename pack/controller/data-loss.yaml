@@ -21,7 +21,7 @@ diagnoses:
         command: zlog rules show recipe-restore-alone
         warning: do not initialize the controller, even though its log suggests it. Changes would be silently lost.
     confirm:
-      - command: ziti agent cluster list --app-type controller
+      - command: '@cluster list'
         expect: the member listed on the leader as a connected voter
     alternatives:
       - cause: The controller is a new member.
@@ -69,7 +69,7 @@ diagnoses:
           do not initialize the controller, even though its log suggests it. That would bootstrap a new, empty
           network.
     confirm:
-      - command: ziti agent cluster list --app-type controller
+      - command: '@cluster list'
         expect: the member listed on the leader as a connected voter
     alternatives:
       - cause: The member was removed and then deliberately reset.

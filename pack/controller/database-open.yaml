@@ -178,7 +178,7 @@ diagnoses:
         command: sudo namei -l {gone.path}; sudo find / -xdev -name "*.db" -size +32k 2>/dev/null
         run-on: '{node}'
       - do: Mount the data volume or correct the configured path, then start the controller.
-        command: sudo systemctl start ziti-controller
+        command: '@start ziti-controller'
         run-on: '{node}'
         warning: >-
           do not create the directory. The controller would start with an empty database and no identities or
@@ -218,7 +218,7 @@ diagnoses:
         command: zlog rules show recipe-restore-alone
         warning: all changes since the backup will be lost.
       - do: If this is a standalone controller, replace its `db:` file with the latest backup.
-        command: ': "${DB:?the db path}" "${COPY:?the latest good backup}" && sudo test -s "$COPY" -a ! -e "$DB.damaged" && sudo systemctl stop ziti-controller && sudo mv -n "$DB" "$DB.damaged" && sudo cp -n "$COPY" "$DB" && sudo chown --reference="$DB.damaged" "$DB" && sudo systemctl start ziti-controller'
+        command: ': "${DB:?the db path}" "${COPY:?the latest good backup}" && sudo test -s "$COPY" -a ! -e "$DB.damaged" && @stop ziti-controller && sudo mv -n "$DB" "$DB.damaged" && sudo cp -n "$COPY" "$DB" && sudo chown --reference="$DB.damaged" "$DB" && @start ziti-controller'
         run-on: '{node}'
         warning: all changes since the backup will be lost.
         impact: stop
@@ -256,7 +256,7 @@ diagnoses:
       - do: >-
           Identify the service's process and gracefully stop the other one. Make sure that only one unit or container
           uses the directory.
-        command: systemctl status ziti-controller
+        command: '@status ziti-controller'
         run-on: '{node}'
         warning: do not stop the controller that is serving the network, and do not use `kill -9`.
     confirm:
@@ -285,7 +285,7 @@ diagnoses:
     cause: This happens when a controller is downgraded.
     remedy:
       - do: Stop the service. Each restart writes another full copy of the database and will eventually fill the disk.
-        command: sudo systemctl stop ziti-controller
+        command: '@stop ziti-controller'
         run-on: '{node}'
         warning: do not delete the copies yet. You need one of them to roll back.
         impact: stop
@@ -293,7 +293,7 @@ diagnoses:
       - do: Reinstall the newer version, which preserves all data.
         run-on: '{node}'
       - do: Start the controller.
-        command: sudo systemctl start ziti-controller
+        command: '@start ziti-controller'
         run-on: '{node}'
       - do: >-
           If you must keep the older version and the other members run it with a leader, reset this member and rejoin

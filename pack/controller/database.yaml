@@ -145,14 +145,14 @@ signatures:
         check: '`version` changes between `starting ziti-controller` messages.'
     steps:
       - do: Stop the service so that it creates no more database copies.
-        command: sudo systemctl stop ziti-controller
+        command: '@stop ziti-controller'
         run-on: the controller's host
         warning: do not delete the copies yet. You need one of them to roll back.
         impact: stop
       - do: Reinstall the newer version. This preserves all data.
         run-on: the controller's host
       - do: Start the controller, which completes the fix.
-        command: sudo systemctl start ziti-controller
+        command: '@start ziti-controller'
         run-on: the controller's host
       - do: If you must downgrade permanently instead, back up the database directory.
         command: sudo cp -a {.dir|the directory} {.safe-dir|a directory on another disk}/

@@ -101,11 +101,11 @@ diagnoses:
       - do: >-
           Wait for `restored snapshot`, which confirms that the leader resent it. If the controller has restarted
           since the failure, reset it and rejoin it instead.
-        command: journalctl -u ziti-controller -f -o cat | grep 'restored snapshot'
+        command: "@log-follow ziti-controller | grep 'restored snapshot'"
         run-on: '{node}'
         if: {text: [failed to restore snapshot, failed to copy existing db, failed to copy snapshot db, unable to create gz reader, failed to move ziti db]}
       - do: Restart the controller.
-        command: sudo systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: '{node}'
         warning: its routers and clients must fail over until it is back.
         impact: stop
@@ -162,11 +162,11 @@ diagnoses:
       - do: >-
           Wait for `restored snapshot`, which confirms that the leader resent it. If the controller has restarted
           since the failure, reset it and rejoin it instead.
-        command: journalctl -u ziti-controller -f -o cat | grep 'restored snapshot'
+        command: "@log-follow ziti-controller | grep 'restored snapshot'"
         run-on: '{node}'
         if: {text: [failed to restore snapshot, failed to copy existing db, failed to copy snapshot db, unable to create gz reader, failed to move ziti db]}
       - do: Restart the controller.
-        command: sudo systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: '{node}'
         warning: its routers and clients must fail over until it is back.
         impact: stop

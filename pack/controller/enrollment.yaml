@@ -44,10 +44,10 @@ signatures:
         check: only one device is affected.
     steps:
       - do: Check that the address the device uses presents the controller's own certificate.
-        command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer
+        command: '@inspect-certificate {.host} {.port}'
         run-on: the device
       - do: If it does, pass the certificate and key to the enroll command.
-        command: ziti-edge-tunnel enroll --jwt {.file|the token file without .jwt}.jwt --cert {.cert|the certificate} --key {.key} --identity {.file|the name of the token file}.json
+        command: '@tunneler enroll --jwt {.file|the token file without .jwt}.jwt --cert {.cert|the certificate} --key {.key} --identity {.file|the name of the token file}.json'
         run-on: the device
       - do: If it presents a proxy's certificate, switch the proxy to TLS passthrough.
         run-on: the proxy
@@ -343,7 +343,7 @@ signatures:
         command: openssl x509 -in {.signingcert|the signing certificate} -noout -subject -issuer -dates
         run-on: the controller's host
       - do: Restore the correct certificate and key in `edge.enrollment.signingCert`, then restart the controller.
-        command: systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: the controller's host
         warning: >-
           back up both files first. If the signing certificate changes, keep the old one in that section's `ca` file,
@@ -369,7 +369,7 @@ signatures:
         command: openssl x509 -in {.servercert|the server certificate} -noout -ext subjectAltName
         run-on: the controller's host
       - do: If `edge.api.address` is wrong, correct it and restart the controller.
-        command: systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: the controller's host
         warning: >-
           new clients must be able to reach this address. The restart pauses authentication and new connections, so
@@ -380,7 +380,7 @@ signatures:
           `identity.server_cert`.
         run-on: the controller's host
       - do: Restart the controller to load the certificate.
-        command: systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: the controller's host
         warning: >-
           back up the old certificate, and keep the same CA and all existing SANs, or clients will reject it. The

@@ -249,7 +249,7 @@ diagnoses:
       its own expiration, so the failure appears at the next restart.
     remedy:
       - do: Check the clock, because a wrong time can invalidate a good certificate.
-        command: timedatectl
+        command: '@show-clock'
         run-on: '{node}'
       - do: Check the subject, issuer and dates of `identity.server_cert` and any certificates in the `web` section.
         command: sudo openssl x509 -noout -subject -issuer -dates -in "${CERT:?the identity.server_cert path}"

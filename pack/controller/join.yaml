@@ -296,7 +296,7 @@ diagnoses:
         command: sudo ls -lR "${DATADIR:?the cluster.dataDir path}"
         run-on: both hosts
       - do: Stop and disable the duplicate.
-        command: sudo systemctl disable --now ziti-controller
+        command: '@disable ziti-controller'
         run-on: the duplicate's host
         warning: >-
           stopping the wrong controller can cause quorum loss. In a two-member cluster, do the next step first,
@@ -312,7 +312,7 @@ diagnoses:
         command: zlog rules show recipe-controller-certificate; zlog rules show recipe-fresh-data
         warning: do not start it with its old certificate, or it will displace the first controller again.
     confirm:
-      - command: ziti agent cluster list --app-type controller
+      - command: '@cluster list'
         expect: the ID listed once, with only one of the two addresses
     alternatives:
       - cause: A member moved to a new address.
@@ -345,7 +345,7 @@ diagnoses:
       - recipe: recipe-controller-certificate
         with: {node: one of the two controllers}
     confirm:
-      - command: ziti agent cluster list --app-type controller
+      - command: '@cluster list'
         expect: two members, or one member that has the other's ID
     alternatives:
       - cause: API clients are creating entities with duplicate names.
@@ -369,10 +369,10 @@ diagnoses:
       Older versions store the address without testing it, so an unreachable voter immediately counts toward quorum.
     remedy:
       - do: Test the connection to the joining controller's port.
-        command: nc -vz -w 5 {added.address.host,member.host|the hostname} {added.address.port,member.port|the port}
+        command: '@test-port {added.address.host,member.host|the hostname} {added.address.port,member.port|the port}'
         run-on: '{leader}'
       - do: If the connection fails, check that the controller is running and listening, and review its log.
-        command: systemctl status ziti-controller; sudo ss -ltnp
+        command: '@status ziti-controller; @show-ports'
         run-on: the new controller's host
       - do: Open the port, or correct `ctrl.options.advertiseAddress` and restart the controller.
         run-on: the new controller's host
@@ -382,7 +382,7 @@ diagnoses:
         run-on: the new controller's host
         warning: its existing database is not copied into the cluster, so back it up first.
       - do: If the member is listed with the wrong address, remove it by ID.
-        command: ziti agent cluster remove {member.id|the listed ID} --app-type controller
+        command: '@cluster remove {member.id|the listed ID}'
         run-on: '{leader}, as root'
         warning: >-
           a wrong ID removes a healthy member. Removal requires a leader, so if there is none, point the stored
@@ -393,7 +393,7 @@ diagnoses:
       - recipe: recipe-add-member
         with: {do: Add the controller again with the correct address., address: "{right-address|the controller's address, such as tls:host:6262}"}
     confirm:
-      - command: ziti agent cluster list --app-type controller
+      - command: '@cluster list'
         expect: the member listed with CONNECTED false
     alternatives:
       - cause: The member is only temporarily down.

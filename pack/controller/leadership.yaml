@@ -119,12 +119,12 @@ diagnoses:
         command: sudo journalctl -k | grep -iE 'hung|stall|oom|i/o error' | tail
         run-on: each former leader's host
       - do: Transfer leadership to the most stable connected voter as a stopgap.
-        command: ziti agent cluster transfer-leadership "${NODE_ID:?the ID shown by ziti agent cluster list}" --app-type controller
+        command: '@cluster transfer-leadership "${NODE_ID:?the ID shown by ziti agent cluster list}"'
         run-on: any member, as root
         warning: writes fail for a few seconds. A controller with `preferredLeader` set will soon take leadership back.
       - recipe: recipe-agent
     confirm:
-      - command: ziti agent cluster list --app-type controller
+      - command: '@cluster list'
         expect: different leaders across repeated runs
     alternatives:
       - cause: A single failover occurred.
@@ -162,7 +162,7 @@ diagnoses:
       - do: 'Restart the controllers one at a time to apply the change:'
       - recipe: recipe-restart-each
     confirm:
-      - command: ziti agent cluster list --app-type controller
+      - command: '@cluster list'
         expect: leader changes with no process restarts
     alternatives:
       - cause: The network is dropping packets.
@@ -193,7 +193,7 @@ diagnoses:
     remedy:
       - do: Retry any changes that failed during the election. A single failover needs no other action.
     confirm:
-      - command: ziti agent cluster list --app-type controller
+      - command: '@cluster list'
         expect: one leader and all members connected, when run on the leader
     alternatives:
       - cause: Leadership is flapping.
@@ -228,7 +228,7 @@ diagnoses:
     cause: An operator or the preferred leader setting requested it.
     remedy:
       - do: No action is needed.
-    confirm: [{command: "ziti agent cluster list --app-type controller", expect: "the new leader"}]
+    confirm: [{command: '@cluster list', expect: "the new leader"}]
     alternatives:
       - cause: The cluster failed over.
         check: the new leader would first log a missed heartbeat.
@@ -248,7 +248,7 @@ diagnoses:
     remedy:
       - do: No action is needed.
     confirm:
-      - command: ziti agent cluster list --app-type controller
+      - command: '@cluster list'
         expect: all members connected, when run on the leader
     alternatives:
       - cause: The controller crashed.
@@ -275,7 +275,7 @@ diagnoses:
         command: sudo journalctl -k | grep -iE 'hung|stall|oom|i/o error|clocksource' | tail
         run-on: '{node}'
     confirm:
-      - command: ziti agent stack
+      - command: '@agent stack'
         expect: an immediate response if the process has resumed
     alternatives:
       - cause: The network was partitioned.

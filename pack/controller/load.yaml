@@ -80,13 +80,13 @@ signatures:
         command: uptime; vmstat 1 5; df -h
         run-on: the controller's host
       - do: If only writes (POST, PUT, PATCH or DELETE) fail, check that the cluster has a leader.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: the controller's host
       - do: If only authentication fails, test the identity provider's JWKS endpoint.
-        command: curl -v {.jwksendpoint|the JWKS endpoint}
+        command: '@curl -v {.jwksendpoint|the JWKS endpoint}'
         run-on: the controller's host
       - do: Capture a stack dump for a bug report.
-        command: ziti agent stack --app-type controller > /var/tmp/stack.txt
+        command: '@agent stack --app-type controller > /var/tmp/stack.txt'
         run-on: the controller's host
       - do: Stop scripts that request very large lists, or add CPUs to the host.
     see-also: The client receives the code `TIMEOUT`, but the controller may still complete the request.
@@ -214,7 +214,7 @@ diagnoses:
       - do: 'Restart the controllers one at a time to apply the change:'
       - recipe: recipe-restart-each
     confirm:
-      - command: ziti agent cluster list --app-type controller
+      - command: '@cluster list'
         expect: a stable leader, which confirms that load is filling the queue
     alternatives:
       - cause: The cluster has no leader.

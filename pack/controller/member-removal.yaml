@@ -95,10 +95,10 @@ signatures:
         check: "`received join request` appears just before. Run `nc -vz HOST PORT` on the leader's host."
     steps:
       - do: Test the connection to the joining controller, and open the port if it is blocked.
-        command: nc -vz {.host|the host in the join request or in peerAddr} {.port|the port of the new controller}
+        command: '@test-port {.host|the host in the join request or in peerAddr} {.port|the port of the new controller}'
         run-on: the leader's host
       - do: Add the controller again.
-        command: ziti agent cluster add tls:{.host}:{.port} --app-type controller
+        command: '@cluster add tls:{.host}:{.port}'
         run-on: a member of the cluster, as root
         warning: do not re-add a controller that was deliberately removed. Stop it instead.
     see-also: >-
@@ -122,17 +122,17 @@ diagnoses:
     cause: The command accepts an address or unknown ID without an error, leaving the cluster unchanged.
     remedy:
       - do: Look up the member's ID.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: '{leader}, as root'
       - recipe: recipe-agent
       - do: Remove the member by that ID and confirm that it is no longer a voter.
-        command: ziti agent cluster remove "${NODE_ID:?the listed ID}" --app-type controller; ziti agent cluster list --app-type controller
+        command: '@cluster remove "${NODE_ID:?the listed ID}"; @cluster list'
         run-on: '{leader}, as root'
         warning: >-
           a wrong ID removes a healthy member. In a two-member cluster, keep the departing member running until the
           removal completes, to preserve quorum.
     confirm:
-      - command: ziti agent cluster list --app-type controller
+      - command: '@cluster list'
         expect: the member still listed as a voter
     alternatives:
       - cause: The member was removed but is still connected.
@@ -157,12 +157,12 @@ diagnoses:
       with its old member list.
     remedy:
       - do: Confirm that no voter is listed at {refusal.address,removed.address|the controller's address}.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: '{voter|a member of the cluster}, as root'
         warning: if a voter is listed there, do not stop or reset it. It is still a member.
       - recipe: recipe-agent
       - do: Stop and disable the removed controller.
-        command: sudo systemctl disable --now ziti-controller
+        command: '@disable ziti-controller'
         run-on: '{removed,refusal.address.name,refusal.address|the removed controller}'
         warning: routers and clients configured with only this controller will be unable to authenticate.
         impact: stop
@@ -172,7 +172,7 @@ diagnoses:
       - recipe: recipe-start-fresh
         with: {node: '{removed,refusal.address.name,refusal.address|the removed controller}', address: '{refusal.address,removed.address}'}
     confirm:
-      - command: ziti agent cluster list --app-type controller
+      - command: '@cluster list'
         expect: the controller absent or VOTER false on current members, and the old list on the removed controller
     alternatives:
       - cause: A controller from another cluster is dialing by mistake.

@@ -79,7 +79,7 @@ signatures:
         command: df -h {.dir|the directory}; findmnt -T {.database|the database file}
         run-on: the controller's host
       - do: Make the database writable, then restart the controller.
-        command: sudo systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: the controller's host
         warning: authentication to this controller fails for a few seconds, but existing connections stay up.
         impact: stop
@@ -109,7 +109,7 @@ signatures:
       - do: Read `status_code` and `error`, and compare the size of `body` with the queue's limit.
       - do: Raise the limit or fix the queue on the broker.
       - do: Restart the controller to discard the stuck event.
-        command: sudo systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: the controller's host
         warning: all queued events are lost too, and authentication to this controller fails for a few seconds.
         impact: stop
@@ -151,7 +151,7 @@ signatures:
       - do: >-
           Restart the process after each renewal, before the old certificate expires. For a router, replace
           `controller` with `router`.
-        command: sudo systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: the host
         warning: restarting a router drops all connections through it.
         impact: stop
@@ -248,7 +248,7 @@ signatures:
         confirmed-by: [too many open files]
     steps:
       - do: Restart the process during a quiet period. For a router, replace `controller` with `router`.
-        command: sudo systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: the affected host
         warning: restarting a router drops all connections through it.
         impact: stop
@@ -283,7 +283,7 @@ signatures:
         check: run `systemctl is-active ziti-controller`.
     steps:
       - do: If the controller is standalone, stop the service.
-        command: sudo systemctl stop ziti-controller
+        command: '@stop ziti-controller'
         run-on: the controller's host
         warning: >-
           do not stop it if the configuration has a `cluster` or `raft` section. Use `ziti agent cluster init`
@@ -294,12 +294,12 @@ signatures:
         run-on: the controller's host
         warning: keep the final `chown`. Without it, root owns the database and the service cannot start.
       - do: Start the controller.
-        command: sudo systemctl start ziti-controller
+        command: '@start ziti-controller'
         run-on: the controller's host
       - do: >-
           If this is the first member of a new cluster, initialize it while it is running instead. The administrator
           replicates to the other members.
-        command: ziti agent cluster init {.user|the username} {.password} {.name} --app-type controller
+        command: '@cluster init {.user|the username} {.password} {.name}'
         run-on: the controller's host, as root
         warning: >-
           do not run this on a controller that should join an existing cluster. It would bootstrap a second cluster.
@@ -338,7 +338,7 @@ signatures:
         check: list the directory's contents.
     steps:
       - do: Check whether an earlier quickstart is using the ports.
-        command: ss -ltnp
+        command: '@show-ports'
         run-on: this host
       - do: Retry with different ports and a `--home` directory to keep the data.
         command: ziti edge quickstart --home {.dir|the directory} --ctrl-port {.ctrl-port|a free port for the controller} --router-port {.router-port|a free port for the router}
@@ -372,7 +372,7 @@ signatures:
         check: the drops stop after `ziti agent set-log-level info --pid PID`.
     steps:
       - do: Set the log level to `info`.
-        command: ziti agent set-log-level info --pid {.pid|the process ID}
+        command: '@agent set-log-level info --pid {.pid|the process ID}'
         run-on: the affected host, as root
       - do: >-
           If drops continue, raise `--log-queue-size` (default 4096), or set `--log-block-threshold info` to block
@@ -413,10 +413,10 @@ signatures:
         confirmed-by: [frequency too large]
     steps:
       - do: Check for a cluster leader and free disk space, and fix the problem reported in `cause`.
-        command: ziti agent cluster list --app-type controller; df -h {.datadir|the cluster.dataDir path}
+        command: '@cluster list; df -h {.datadir|the cluster.dataDir path}'
         run-on: the controller's host, as root
       - do: Set `edge.oidc.revocationEnforcerFrequency` to one hour or less and restart the controller.
-        command: sudo systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: the controller's host
         warning: authentication to this controller fails for a few seconds.
         versions: '>=1.6.15'
@@ -467,7 +467,7 @@ signatures:
         check: run `ziti agent cluster list`.
     steps:
       - do: Transfer leadership to the preferred controller once it is available, if desired.
-        command: ziti agent cluster transfer-leadership {.node-id|the node ID} --app-type controller
+        command: '@cluster transfer-leadership {.node-id|the node ID}'
         run-on: any member, as root
         warning: writes fail for a few seconds during the transfer.
 

@@ -24,7 +24,7 @@ signatures:
         command: systemctl cat ziti-controller; cat /opt/openziti/etc/controller/service.env
         run-on: the host
       - do: Correct or remove the flag, then start the service.
-        command: sudo systemctl start ziti-controller
+        command: '@start ziti-controller'
         run-on: the host
 
   - id: package-not-configured
@@ -81,12 +81,12 @@ signatures:
         if: {not-text: ['realpath: missing operand']}
     steps:
       - do: Check whether the configuration is clustered or standalone.
-        command: sudo grep -nE '^(db|cluster|raft):' /var/lib/ziti-controller/config.yml
+        command: "@read-config ziti-controller | grep -nE '^(db|cluster|raft):'"
         run-on: the controller's host
       - do: >-
           If the controller is standalone and its database file exists, give the file the same owner as its directory
           and restart.
-        command: sudo chown --reference={.dir|the directory} {.file} && sudo systemctl restart ziti-controller
+        command: 'sudo chown --reference={.dir|the directory} {.file} && @restart ziti-controller'
         run-on: the controller's host
         warning: >-
           do not start the controller if the file is missing, or it will have no data. Locate the file or restore the
@@ -141,12 +141,12 @@ signatures:
       - do: >-
           If the installation fails with `could not stop …; aborting upgrade`, stop the service manually and
           reinstall.
-        command: sudo systemctl stop ziti-controller
+        command: '@stop ziti-controller'
         run-on: the host
         warning: clients cannot authenticate to this controller while it is stopped.
         impact: stop
       - do: Start the service.
-        command: sudo systemctl start ziti-controller
+        command: '@start ziti-controller'
         run-on: the host
     see-also: This is a known bug, openziti/ziti#4149, fixed in 2.0.2.
 
@@ -212,19 +212,19 @@ signatures:
         if: {text: [systemd not available]}
     steps:
       - do: Check that the controller is running, and review its log if it is not.
-        command: systemctl status ziti-controller; journalctl -u ziti-controller -n 50 --no-pager
+        command: '@status ziti-controller; @log-last ziti-controller 50'
         run-on: the controller's host
       - do: >-
           If this is the first member of a new cluster, initialize it. An `already initialized` error means that this
           is already done.
-        command: ziti agent cluster init {.user|the username} {.password} {.name} --app-type controller
+        command: '@cluster init {.user|the username} {.password} {.name}'
         run-on: the affected host, as root or the service user
         warning: >-
           do not run this on a controller that should join a cluster, because it would bootstrap a second one. The
           password will remain in your shell history.
         versions: '>=1.4'
       - do: If this controller should join an existing cluster, add it using a current member's address.
-        command: ziti agent cluster add tls:{.host}:{.port} --app-type controller
+        command: '@cluster add tls:{.host}:{.port}'
         run-on: the new controller, as root
     see-also: >-
       The controller logs `has not yet been initialized, no default admin exists`. A 2.x container silently skips

@@ -74,7 +74,7 @@ signatures:
         run-on: each controller in turn
         warning: do not modify the cluster that you are keeping, or you may lose its data.
       - do: Back up the other controller's database and review it for anything you need.
-        command: ziti agent controller snapshot-db --app-type controller
+        command: '@controller snapshot-db'
         run-on: the controller whose data can be discarded, as root
         warning: anything that exists only on this controller will be lost in the next steps.
       - do: 'If you need none of its data, reset that controller and add it to the surviving cluster:'
@@ -124,14 +124,14 @@ signatures:
         check: look for earlier messages with the same address or `peerId`.
     steps:
       - do: Find the disconnected members.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: this member, as root
       - do: Start the peer, or restore network connectivity to it.
-        command: sudo systemctl start ziti-controller
+        command: '@start ziti-controller'
         run-on: the other host
         stage: connect
       - do: If the peer is permanently lost and the cluster has a leader, remove it.
-        command: ziti agent cluster remove {.node-id|the node ID} --app-type controller
+        command: '@cluster remove {.node-id|the node ID}'
         run-on: any member, as root
         warning: >-
           copy the ID from the member list, because a wrong ID removes a healthy member. A removed controller must be
@@ -163,7 +163,7 @@ signatures:
         command: df -h {.datadir|the cluster.dataDir path}
         run-on: this controller's host
       - do: Force the member list to be rewritten by removing a nonexistent ID.
-        command: ziti agent cluster remove none --app-type controller
+        command: '@cluster remove none'
         run-on: any member, as root
         warning: do not use an ID from `ziti agent cluster list`. That member would be removed.
         if: {text: [failed to store current raft configuration]}
@@ -196,11 +196,11 @@ signatures:
         check: run `ziti agent cluster list`.
     steps:
       - do: Test the peer's control port, then start the peer or open the port as needed.
-        command: nc -vz {.host} {.port}
+        command: '@test-port {.host} {.port}'
         run-on: this controller's host
         stage: connect
       - do: If the peer is permanently lost and the cluster has a leader, remove it.
-        command: ziti agent cluster remove {.node-id|the node ID} --app-type controller
+        command: '@cluster remove {.node-id|the node ID}'
         run-on: any member, as root
         warning: >-
           copy the ID from `ziti agent cluster list`, because a wrong ID removes a healthy member. A removed
@@ -237,7 +237,7 @@ signatures:
         check: review the peer's log at that time.
     steps:
       - do: Review the log of the controller in `channelId` at that time.
-        command: journalctl -u ziti-controller --no-pager -o cat | tail -n 100
+        command: '@log ziti-controller | tail -n 100'
         run-on: the host of that controller
     see-also: >-
       In this message, `link` means a controller connection instead of a router link. Raft errors for the same member
@@ -268,7 +268,7 @@ signatures:
         check: identify it by the logged remote address.
     steps:
       - do: Compare the members' versions.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: any member, as root
       - do: Upgrade all members to the newest version.
         warning: upgrade one at a time to preserve quorum.
@@ -298,10 +298,10 @@ signatures:
         run-on: the controller's host
         warning: if it had data, do not continue, or you may lose it. See `member-with-new-empty-database`.
       - do: If the controller is new and a cluster exists, add it by its address.
-        command: ziti agent cluster add tls:{.host}:{.port} --app-type controller
+        command: '@cluster add tls:{.host}:{.port}'
         run-on: a member of the cluster, as root
       - do: If this is the first controller of a new network, initialize the cluster.
-        command: ziti agent cluster init {.user|the username} {.password} {.name} --app-type controller
+        command: '@cluster init {.user|the username} {.password} {.name}'
         run-on: the controller's host, as root
         warning: >-
           do not initialize any other controller. That bootstraps a second cluster, which cannot be merged with the

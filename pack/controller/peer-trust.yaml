@@ -97,7 +97,7 @@ signatures:
       - do: >-
           If the intermediate is missing, point `identity.cert` and `server_cert` to full-chain files and restart the
           peer.
-        command: sudo systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: the other controller's host
         warning: its routers and clients must fail over or wait during the restart.
         impact: stop
@@ -300,7 +300,7 @@ diagnoses:
       - do: >-
           If the intermediate is missing, point `identity.cert` and `identity.server_cert` to full-chain files and
           restart the controller.
-        command: sudo systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: '{odd,refusal.address.name,refusal.address|the rejected controller}'
         warning: restart one controller at a time. Its routers and clients must fail over or wait.
         impact: stop
@@ -364,7 +364,7 @@ diagnoses:
         command: sudo openssl x509 -noout -ext subjectAltName -in "${CERT:?the identity.server_cert path}"
         run-on: '{refusal.address.name,refusal.address,node|the rejected controller}'
       - do: If {refusal.host} is wrong, correct `ctrl.options.advertiseAddress` and restart the controller.
-        command: sudo systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: '{refusal.address.name,refusal.address,node|the rejected controller}'
         warning: a member whose address changes is unreachable until it is re-added to the cluster.
         impact: stop

@@ -92,10 +92,10 @@ signatures:
         check: it has never had data.
     steps:
       - do: Find the missing voters.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: several members, as root
       - do: Start the missing controllers or restore the network between them. The cluster then recovers automatically.
-        command: sudo systemctl start ziti-controller
+        command: '@start ziti-controller'
         run-on: each missing member
         warning: >-
           do not remove members, reset their data or run `cluster init`. Any of these can prolong the outage or lose
@@ -182,16 +182,16 @@ diagnoses:
     cause: Without quorum, the cluster cannot elect a leader or accept writes. Reads still work.
     remedy:
       - do: Check whether the controller is running.
-        command: systemctl status ziti-controller
+        command: '@status ziti-controller'
         run-on: each controller's host
       - do: Start the service. The controller catches up automatically.
-        command: sudo systemctl start ziti-controller
+        command: '@start ziti-controller'
         run-on: each stopped controller
         warning: >-
           do not remove, reset or initialize a member, which can prolong the outage or lose data. Do not start a
           controller that was removed from the cluster.
       - do: If all are running but have no leader, test each control port from the other hosts and fix the network.
-        command: nc -vz -w 5 "${PEER_HOST:?the hostname of another controller}" "${PEER_PORT:?its ctrl.options.advertiseAddress port}"
+        command: '@test-port "${PEER_HOST:?the hostname of another controller}" "${PEER_PORT:?its ctrl.options.advertiseAddress port}"'
         run-on: each controller's host
       - do: >-
           If at least half of the voters are permanently lost, recover from the member with the newest data. The
@@ -204,10 +204,10 @@ diagnoses:
         command: sudo journalctl -S '{incident-start|the start time}' -U '{incident-end|the end time}'
         run-on: the controllers that were unreachable
       - do: Confirm that all voters are connected.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: the leader
     confirm:
-      - command: ziti agent cluster list --app-type controller
+      - command: '@cluster list'
         expect: no leader, and CONNECTED false for the missing members
     alternatives:
       - cause: Only this controller was partitioned.
@@ -246,13 +246,13 @@ diagnoses:
       controller logs will.
     remedy:
       - do: Check that all members are connected and that there is a leader.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: '{node}'
       - do: Review the controller logs for that period.
-        command: sudo journalctl -u ziti-controller -o cat
+        command: '@log ziti-controller'
         run-on: each controller's host
     confirm:
-      - command: ziti agent cluster list --app-type controller
+      - command: '@cluster list'
         expect: no leader, if the outage is ongoing
     alternatives:
       - cause: Only this controller was partitioned.
@@ -284,10 +284,10 @@ diagnoses:
       - do: >-
           Test the connection to {link.peer,peer|the peer}. If it succeeds, the network has recovered and no action is
           needed.
-        command: nc -vz -w 5 {link.address.host,peer.address.host|the hostname} {link.address.port,peer.address.port|the port}
+        command: '@test-port {link.address.host,peer.address.host|the hostname} {link.address.port,peer.address.port|the port}'
         run-on: '{node}'
       - do: If the connection fails, check that the peer is running and listening.
-        command: systemctl status ziti-controller; sudo ss -ltnp
+        command: '@status ziti-controller; @show-ports'
         run-on: "{link.peer,peer|the other controller's host}"
       - do: >-
           If it is listening, check routes, firewalls, security groups and MTU between the hosts. The isolated
@@ -296,7 +296,7 @@ diagnoses:
           do not remove, reset or initialize any controller during the partition. The isolated one may have the newest
           data.
     confirm:
-      - command: ziti agent cluster list --app-type controller
+      - command: '@cluster list'
         expect: >-
           CONNECTED false for members across the partition, when run on each side (before 2.1, also between healthy
           followers)
@@ -353,16 +353,16 @@ diagnoses:
       the others reject because they have a leader.
     remedy:
       - do: Test the connection to {link.peer}.
-        command: nc -vz -w 5 {link.address.host|the hostname} {link.address.port|the port}
+        command: '@test-port {link.address.host|the hostname} {link.address.port|the port}'
         run-on: '{node}'
       - do: Test the reverse direction. If both succeed, the network has recovered.
-        command: nc -vz -w 5 {node.address.host|the hostname of the first controller} {node.address.port|the port}
+        command: '@test-port {node.address.host|the hostname of the first controller} {node.address.port|the port}'
         run-on: '{link.peer}'
       - do: Fix the firewall rule, route or ARP entry for the failing direction. The cluster recovers automatically.
         warning: >-
           do not remove, reset or initialize either controller during the partition, or you may lose data or quorum.
     confirm:
-      - command: ziti agent cluster list --app-type controller
+      - command: '@cluster list'
         expect: >-
           CONNECTED false only between this pair, when run on each controller (before 2.1, also between healthy
           followers)

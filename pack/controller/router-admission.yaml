@@ -40,12 +40,12 @@ signatures:
       - do: >-
           Count the rejected routers. If there are several, leave them unchanged: the controller has a wrong or
           outdated database.
-        command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep 'unknown/unenrolled router'
+        command: "@log-recent ziti-controller 1h | grep 'unknown/unenrolled router'"
         run-on: the controller's host
       - do: If only one is rejected, confirm that the router no longer exists.
         command: ziti edge list edge-routers 'id="{routerId}"'
       - do: If the deletion was intentional, stop the router.
-        command: sudo systemctl disable --now ziti-router
+        command: '@disable ziti-router'
         run-on: the router's host
         warning: this drops any connections still using the router.
       - do: >-
@@ -56,16 +56,16 @@ signatures:
           the router gets a new ID and loses access granted by policies that reference it with `@`. Update those
           policies and recreate its manually created terminators.
       - do: Back up the router's directory, including its certificates and key.
-        command: sudo cp -a /var/lib/ziti-router/. /var/lib/ziti-router-$(date +%F-%H%M)
+        command: '@back-up-router'
         run-on: the router's host
       - do: Enroll the router with the new JWT.
-        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
       - do: Restore ownership of the files to the service account and restart the router.
-        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
+        command: '@restore-owner ziti-router && @restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
     see-also: >-
@@ -115,16 +115,16 @@ signatures:
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
         warning: this invalidates all of the router's certificates, so confirm that you have the right router.
       - do: Back up the router's directory, including its certificates and key.
-        command: sudo cp -a /var/lib/ziti-router/. /var/lib/ziti-router-$(date +%F-%H%M)
+        command: '@back-up-router'
         run-on: the router's host
       - do: Enroll the router with the new JWT.
-        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
       - do: Restore ownership of the files to the service account and restart the router.
-        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
+        command: '@restore-owner ziti-router && @restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
     see-also: The router logs only `unable to connect controller` with `EOF`.
@@ -188,10 +188,10 @@ signatures:
     steps:
       - do: Wait two minutes for the router to reconnect.
       - do: If the rejections continue, compare the source addresses to find a second host using the same router ID.
-        command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep 'connection handler error'
+        command: "@log-recent ziti-controller 1h | grep 'connection handler error'"
         run-on: the controller's host
       - do: Stop the duplicate router.
-        command: sudo systemctl disable --now ziti-router
+        command: '@disable ziti-router'
         run-on: the second host
         warning: this drops all connections through that router. Confirm that it is the duplicate and not the original.
       - do: If you need both routers, create and enroll a separate router for the second host.
@@ -263,10 +263,10 @@ signatures:
         check: many different `channelId` values time out in the same second.
     steps:
       - do: Check that the host is online and the router is running.
-        command: systemctl status ziti-router
+        command: '@status ziti-router'
         run-on: the router's host
       - do: Test connectivity to the controller address under `ctrl:` in the router's config file.
-        command: nc -vz {.controller|the controller hostname} {.port}
+        command: '@test-port {.controller|the controller hostname} {.port}'
         run-on: the router's host
       - do: If many routers timed out in the same second, check for high load, a full disk or a suspend.
         command: uptime; df -h
@@ -301,12 +301,12 @@ signatures:
         check: '`heartbeat not received in time` or `router already connected` comes just before.'
     steps:
       - do: Check whether the same `routerId` has reconnected. If so, no action is needed.
-        command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep 'accepted new router connection'
+        command: "@log-recent ziti-controller 1h | grep 'accepted new router connection'"
         run-on: the controller's host
       - do: >-
           If the router is still offline, check its status, then start it or restore its connectivity to the
           controller.
-        command: systemctl status ziti-router
+        command: '@status ziti-router'
         run-on: the router's host
     see-also: >-
       Circuits that only transit the router move to an alternate path if one exists, logging `rerouting circuit` and
@@ -381,7 +381,7 @@ signatures:
       - do: 'Ignore this message: the router already has a control channel to this controller.'
         if: {text: [already current]}
       - do: Test connectivity to the logged address.
-        command: nc -vz {.host} {.port}
+        command: '@test-port {.host} {.port}'
         run-on: the controller's host
         stage: connect
       - do: If the address is correct, start the router or open that port to the controller.

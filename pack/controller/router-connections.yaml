@@ -91,7 +91,7 @@ signatures:
         check: several routers have been rejected since the restore.
     steps:
       - do: Stop any duplicate that uses this router ID. If the original then connects, you are done.
-        command: sudo systemctl stop ziti-router
+        command: '@stop ziti-router'
         run-on: the second host
         warning: stopping the original causes an outage. The original's certificate has the fingerprint in `fp`.
       - do: Search backups and old volumes for the certificate whose fingerprint matches `fp`, ignoring case and colons.
@@ -100,23 +100,23 @@ signatures:
       - do: If you find that certificate, back up the current one and replace it.
         run-on: the router's host
       - do: Restart the router to load that certificate.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the router's host
         warning: the restart drops connections through the router.
       - do: If the certificate is lost, create a re-enrollment JWT. The router keeps its ID, policies and terminators.
         command: ziti edge re-enroll edge-router {routerId} -o {.file|a name for the token file}.jwt
         warning: this invalidates all of the router's earlier certificates.
       - do: Back up the router's directory, including its certificates and key.
-        command: sudo cp -a /var/lib/ziti-router/. /var/lib/ziti-router-$(date +%F-%H%M)
+        command: '@back-up-router'
         run-on: the router's host
       - do: Enroll the router with the new JWT.
-        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
       - do: Restore ownership of the files to the service account and restart the router.
-        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
+        command: '@restore-owner ziti-router && @restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
     see-also: >-
@@ -156,16 +156,16 @@ signatures:
         command: ziti edge re-enroll edge-router {router,routerId|the router ID} -o {.file|a name for the token file}.jwt
         warning: this invalidates the previous JWT, so any enrollment using it will fail.
       - do: Back up the router's directory, including its certificates and key.
-        command: sudo cp -a /var/lib/ziti-router/. /var/lib/ziti-router-$(date +%F-%H%M)
+        command: '@back-up-router'
         run-on: the router's host
       - do: Enroll the router with the new JWT.
-        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
       - do: Restore ownership of the files to the service account and restart the router.
-        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
+        command: '@restore-owner ziti-router && @restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
     see-also: >-
@@ -343,7 +343,7 @@ signatures:
         confirmed-by: [timeout creating routes]
     steps:
       - do: Find the circuit's failed attempts and address the error in the innermost parentheses.
-        command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep {circuitId}
+        command: '@log-recent ziti-controller 1h | grep {circuitId}'
         run-on: the controller's host
     see-also: >-
       The initiating router (`failed to dial fabric`) and the client log the same error chain: `exceeded maximum …

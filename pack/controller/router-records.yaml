@@ -28,7 +28,7 @@ signatures:
       - do: Check the terminator's current state.
         command: ziti fabric list terminators 'id="{.terminatorid|the terminator ID}"'
       - do: Check that the cluster has a leader, which all writes require.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: the controller's host
       - do: Add the terminator's binding to the router's config file.
         run-on: the router's host
@@ -82,16 +82,16 @@ signatures:
           the router gets a new ID and loses access granted by policies that reference it directly. Update those
           policies and recreate its manually created terminators.
       - do: Back up the router's directory, including its certificates and key.
-        command: sudo cp -a /var/lib/ziti-router/. /var/lib/ziti-router-$(date +%F-%H%M)
+        command: '@back-up-router'
         run-on: the router's host
       - do: Enroll the router with the new JWT.
-        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
       - do: Restore ownership of the files to the service account and restart the router.
-        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
+        command: '@restore-owner ziti-router && @restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
       - do: Stream entity change events to identify who makes future changes.
@@ -145,7 +145,7 @@ signatures:
       - do: Restore the identity's role attributes and its direct policy references.
         command: ziti edge update identity {.routername|the router name} -a {.attributes}
       - do: Restart the router at a quiet time. It keeps serving other clients until then.
-        command: systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the router's host
         warning: this drops connections through the router, and its hosted services are down until it is back.
     see-also: The message does not identify the router.
@@ -190,7 +190,7 @@ signatures:
         if: {text: [must be unique]}
     steps:
       - do: Check that the cluster has a leader and that all controllers run the same version.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: the controller's host
       - do: If the versions differ, finish the upgrade. The cluster is read-only until then.
       - do: Reissue one of the two controllers' certificates with a unique common name, keeping the same CA and SANs.
@@ -200,7 +200,7 @@ signatures:
           there is a leader, to preserve quorum.
         if: {text: [name must be unique]}
       - do: If a controller's certificate was renewed, restart that controller so that its peers learn the new one.
-        command: systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: the host of that controller
         warning: >-
           restart one controller at a time, and only while there is a leader. It cannot serve authentication or new
@@ -230,7 +230,7 @@ signatures:
     meaning: '`ziti fabric validate terminators` found invalid terminators, but the batch delete failed.'
     steps:
       - do: Check that the cluster has a leader, then rerun the validation.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: the controller's host
 
   - id: router-record-not-refreshed
@@ -276,7 +276,7 @@ signatures:
         command: ziti fabric list controllers
         versions: '>=1.4'
       - do: If clients still do not discover the peer, restart it.
-        command: systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: the host of that controller
         warning: >-
           restart one controller at a time, and only while there is a leader. It cannot serve authentication or new

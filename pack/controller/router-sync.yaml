@@ -30,7 +30,7 @@ signatures:
       - do: Check whether the router is now online.
         command: ziti edge list edge-routers 'name="{routerName}"'
       - do: If the router is offline or the message repeats, check its log, load and connectivity to the controller.
-        command: journalctl -u ziti-router --since -1h
+        command: '@log-recent ziti-router 1h'
         run-on: the router's host
     see-also: The router logs `received server hello, replying` once it has connected.
 
@@ -60,7 +60,7 @@ signatures:
       - do: >-
           If the router stays offline in the edge list but connected in the fabric list for several minutes, restart
           it.
-        command: systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the router's host
         warning: this drops connections through the router, and its hosted services are down until it is back.
     see-also: The open bug openziti/ziti#844 describes this state after a dropped connection.
@@ -86,7 +86,7 @@ signatures:
       - do: Save the error and stack trace for a bug report.
         run-on: the controller's host
       - do: Restart the router at a quiet time to force a full sync.
-        command: systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the router's host
         warning: this drops connections through the router, and its hosted services are down until it is back.
       - do: If the panic recurs, report it with the stack trace and both the router and controller versions.
@@ -189,7 +189,7 @@ signatures:
         versions: '>=1.1.8'
       - do: Make a small edit to the entity named in the message or `configId`, so that it is published again.
       - do: If the controller still differs, restart it to rebuild the router data model.
-        command: systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: the controller's host
         warning: >-
           do not use `--fix`, which would copy the controller's incorrect state to the routers. The restart interrupts
@@ -218,11 +218,11 @@ signatures:
         command: df -h; ls -l {.dbfile|the database file}
         run-on: the controller's host
       - do: If so, free space or restore write access, then start the controller.
-        command: systemctl start ziti-controller
+        command: '@start ziti-controller'
         run-on: the controller's host
         warning: do not free space by deleting files in the controller's data directory; that would lose data.
       - do: If a record is unreadable, keep the controller stopped. Other cluster members continue to run.
-        command: systemctl stop ziti-controller
+        command: '@stop ziti-controller'
         run-on: the controller's host
         warning: do not delete anything or copy data from another controller yet; you could lose data.
         impact: stop
@@ -260,7 +260,7 @@ signatures:
       - do: >-
           If they differ, confirm the mismatch for that `routerId` and restore the router's correct certificate. If
           you do not recognize the router, find out who owns its host.
-        command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep 'fingerprint mismatch'
+        command: "@log-recent ziti-controller 1h | grep 'fingerprint mismatch'"
         run-on: the controller's host
     see-also: >-
       The router logs `unable to verify link`, and dials between the two routers fail with `can't route from A -> B`.
@@ -301,7 +301,7 @@ signatures:
         command: openssl x509 -noout -enddate -in {.file|the certificate file}
         run-on: the router's host
       - do: Fix the cause in `error` before that date. In a cluster, check that there is a leader.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: the controller's host
       - do: Wait for the router to retry and log `enrollment extension done`.
         run-on: the router's host
@@ -351,7 +351,7 @@ signatures:
         confirmed-by: [no leader, readonly state]
     steps:
       - do: Check that the cluster has a leader.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: the controller's host
       - do: Rerun the command once a leader is elected.
 

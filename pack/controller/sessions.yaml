@@ -19,7 +19,7 @@ signatures:
         check: read the error at the end of the message.
     steps:
       - do: Fix the logged error. In a cluster, check that there is a leader.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: the controller's host
       - do: Submit a new TOTP code.
         run-on: the device
@@ -68,7 +68,7 @@ signatures:
         check: read `error` or the end of the message.
     steps:
       - do: Check disk space, file permissions and, in a cluster, that there is a leader.
-        command: df -h; ziti agent cluster list --app-type controller
+        command: 'df -h; @cluster list'
         run-on: the controller's host
       - do: Restore write access to the database. The next cleanup removes the expired sessions.
 
@@ -168,7 +168,7 @@ signatures:
       - do: 'Ignore this message: the session no longer exists.'
         if: {text: [not found]}
       - do: Check for a cluster leader and free disk space. Enforcement retries every 5 seconds.
-        command: ziti agent cluster list --app-type controller; df -h
+        command: '@cluster list; df -h'
         run-on: the controller's host
       - do: If the message contains a Go runtime error, report it with the controller version.
 

@@ -25,7 +25,7 @@ signatures:
         command: df -h {.datadir|the cluster.dataDir path}; sudo ls -l {.datadir|the cluster.dataDir path}
         run-on: this controller's host
       - do: Fix the cause in `error`, then restart the controller to resume.
-        command: sudo systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: this controller's host
         warning: do not modify or delete files in the data directory; you could lose data.
         impact: stop
@@ -76,7 +76,7 @@ signatures:
         check: read `error`.
     steps:
       - do: Start the controller. The previous database is preserved as `ctrl-ha.db.backup`.
-        command: sudo systemctl start ziti-controller
+        command: '@start ziti-controller'
         run-on: this controller's host
       - do: Set `Restart=always` in the systemd unit, as the Linux package does.
         command: sudo systemctl edit ziti-controller
@@ -118,7 +118,7 @@ diagnoses:
         command: systemctl show -p Restart ziti-controller
         run-on: '{node}'
     confirm:
-      - command: ziti agent cluster list --app-type controller
+      - command: '@cluster list'
         expect: the leader lists the member as connected
     alternatives:
       - cause: The controller crashed.
@@ -146,7 +146,7 @@ diagnoses:
       - recipe: recipe-rejoin-node
         with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
     confirm:
-      - command: ziti agent cluster list --app-type controller
+      - command: '@cluster list'
         expect: the member's Raft index is not advancing
     alternatives:
       - cause: The network is failing.
@@ -183,7 +183,7 @@ diagnoses:
         run-on: each controller's host
       - recipe: recipe-test-changes
     confirm:
-      - command: ziti agent cluster list --app-type controller
+      - command: '@cluster list'
         expect: the leader lists every member as connected
     alternatives:
       - cause: All controllers crashed.

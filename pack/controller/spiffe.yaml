@@ -49,7 +49,7 @@ signatures:
         command: openssl x509 -noout -enddate -ext subjectAltName -in {.file|the certificate file}
         run-on: the controller's host
       - do: If there is none, look up this controller's ID in the cluster.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: another member, as root
       - do: Back up the current certificate.
         command: sudo cp -an {.server-cert|the server certificate} {.server-cert|the server certificate}.old

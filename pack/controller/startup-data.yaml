@@ -30,14 +30,14 @@ signatures:
         command: sudo ls -l {.datadir|the cluster.dataDir path}; df -h {.datadir|the cluster.dataDir path}
         run-on: the controller's host
       - do: Restore the service user's ownership or free disk space, then restart the controller.
-        command: sudo chown -R --reference={.datadir|the cluster.dataDir path} {.datadir|the cluster.dataDir path} && sudo systemctl restart ziti-controller
+        command: 'sudo chown -R --reference={.datadir|the cluster.dataDir path} {.datadir|the cluster.dataDir path} && @restart ziti-controller'
         run-on: the controller's host
         warning: >-
           confirm that the service user owns the directory itself, or the controller stays locked out. Do not delete
           its contents to free space; that loses data.
         impact: stop
       - do: If `raft.db` is corrupt, stop the controller and back up the data directory unchanged.
-        command: sudo systemctl stop ziti-controller && sudo cp -a {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/
+        command: '@stop ziti-controller && sudo cp -a {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/'
         run-on: the controller's host
         warning: >-
           if the other members have no leader, this controller may hold the newest data. Follow
@@ -65,7 +65,7 @@ signatures:
         check: run `ls -ld DIR`.
     steps:
       - do: Stop the service so that it creates no more partial copies.
-        command: sudo systemctl stop ziti-controller
+        command: '@stop ziti-controller'
         run-on: the controller's host
         warning: stop only the controller that fails to start. Stopping a working one can cause an outage.
         impact: stop
@@ -77,7 +77,7 @@ signatures:
           do not delete older copies, which are valid backups, or the file without a timestamp, which is the live
           database.
       - do: Start the controller to retry the backup and migration.
-        command: sudo systemctl start ziti-controller
+        command: '@start ziti-controller'
         run-on: the controller's host
     see-also: The `snapshotting database to file` message shows the backup's path.
 
@@ -112,7 +112,7 @@ signatures:
         warning: >-
           do not restart the controller. It would use the old database and permanently miss the intervening changes.
       - do: Wait for `restored snapshot to initialized system`, which confirms success.
-        command: journalctl -u ziti-controller -f -o cat | grep 'restored snapshot'
+        command: "@log-follow ziti-controller | grep 'restored snapshot'"
         run-on: this controller's host
       - do: 'If that message does not appear or the controller has restarted, reset it and rejoin it:'
         warning: do not restore `ctrl-ha.db.backup`; it is missing the later changes.
@@ -138,7 +138,7 @@ signatures:
         check: run `ls -l DATADIR` and `findmnt -T DATADIR`.
     steps:
       - do: Stop the service and back up the data directory.
-        command: sudo systemctl stop ziti-controller && sudo cp -a {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/
+        command: '@stop ziti-controller && sudo cp -a {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/'
         run-on: this controller's host
         warning: >-
           each further startup can overwrite `ctrl-ha.db.previous`, which may be the only copy of the old database.
@@ -151,7 +151,7 @@ signatures:
         run-on: this controller's host
         warning: do not start the controller without `ctrl-ha.db`; it would create an empty database.
       - do: Start the controller to retry the restore.
-        command: sudo systemctl start ziti-controller
+        command: '@start ziti-controller'
         run-on: this controller's host
     samples:
       match: ['panic: unable to rename current db file [/srv/raft/ctrl-ha.db] to [/srv/raft/ctrl-ha.db.previous] (rename /srv/raft/ctrl-ha.db /srv/raft/ctrl-ha.db.previous: permission denied)']
@@ -177,7 +177,7 @@ signatures:
         check: run `ls DATADIR/*.backup DATADIR/*.previous`.
     steps:
       - do: Stop this controller immediately.
-        command: sudo systemctl stop ziti-controller
+        command: '@stop ziti-controller'
         run-on: this controller's host
         warning: >-
           do not delete anything, and do not run `cluster init` even though the log suggests it. Either could lose the
@@ -197,7 +197,7 @@ signatures:
           do this only if no snapshot postdates the loss, because such a snapshot is empty too. Do not substitute an
           older `ctrl-ha.db`; later changes would be lost permanently.
       - do: Start the controller, which replays the changes made since the snapshot.
-        command: sudo systemctl start ziti-controller
+        command: '@start ziti-controller'
         run-on: this controller's host
         warning: >-
           if it had peers that are now gone, it cannot elect a leader. Recovering with `recipe-recover-without-quorum`
@@ -235,16 +235,16 @@ signatures:
         if: {text: [could not check if a default admin exists, error initializing persistence]}
     steps:
       - do: Read `error` or `cause`, and correct any file or setting that it names.
-        command: journalctl -u ziti-controller -n 50 --no-pager -o cat
+        command: '@log-last ziti-controller 50'
         run-on: the controller's host
       - do: If it names neither, stop the controller and back up its data unchanged.
-        command: sudo systemctl stop ziti-controller && sudo cp -a {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/
+        command: '@stop ziti-controller && sudo cp -a {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/'
         run-on: the controller's host
         warning: clients cannot authenticate with this controller while it is stopped.
         impact: stop
       - do: Report the message and stack trace at https://github.com/openziti/ziti/issues.
       - do: Check for a `Migrated` message since the upgrade. If there is none, roll back to the last working version.
-        command: journalctl -u ziti-controller --no-pager | grep 'Migrated'
+        command: "@log ziti-controller | grep 'Migrated'"
         run-on: the controller's host
         warning: >-
           do not roll back after a migration; the older version rejects the database. See

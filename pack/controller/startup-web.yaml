@@ -37,10 +37,10 @@ signatures:
         if: {text: [no space left on device]}
     steps:
       - do: Find the setting, file or certificate named after the error's last colon.
-        command: journalctl -u ziti-controller -n 50 --no-pager -o cat
+        command: '@log-last ziti-controller 50'
         run-on: the controller's host
       - do: Correct it and restart the controller.
-        command: sudo systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: the controller's host
         warning: do not delete or replace data to make the controller start. Data is rarely the cause.
         impact: stop
@@ -75,7 +75,7 @@ signatures:
           do not roll back if the new version has since started successfully; the old one cannot use a migrated
           database.
       - do: Start the controller.
-        command: sudo systemctl start ziti-controller
+        command: '@start ziti-controller'
         run-on: the controller's host
       - do: Rename the conflicting config type. Its configs are preserved.
         command: ziti edge update config-type {type|the type name} -n {type|the type name}-old
@@ -118,21 +118,21 @@ signatures:
         if: {text: [permission denied]}
     steps:
       - do: Find the process listening on the `interface` port, usually 1280.
-        command: sudo ss -ltnp 'sport = :{.port}'
+        command: '@show-port {.port}'
         run-on: the controller's host
       - do: If it is another controller, determine which one has the correct config and data before stopping either.
-        command: systemctl status {.pid|the process ID}
+        command: '@status {.pid|the process ID}'
         run-on: the controller's host
         warning: stopping the wrong controller takes down the working network.
       - do: >-
           If no other controller is involved, correct `web[].bindPoints[].interface` and restart. Any nil pointer
           panic is only a side effect.
-        command: sudo systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: the controller's host
         warning: restart only the controller that fails to start. Restarting a working one can cause an outage.
         impact: stop
       - do: If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]` and restart.
-        command: sudo systemctl edit ziti-controller && sudo systemctl restart ziti-controller
+        command: 'sudo systemctl edit ziti-controller && @restart ziti-controller'
         run-on: the controller's host
         warning: any other listeners of this controller are unavailable during the restart.
         impact: stop
@@ -157,7 +157,7 @@ signatures:
         command: sudo systemctl edit ziti-controller
         run-on: the controller's host
       - do: Start the controller.
-        command: sudo systemctl start ziti-controller
+        command: '@start ziti-controller'
         run-on: the controller's host
       - do: If this is a new installation, consider using port 1024 or higher instead.
         run-on: in the configuration
@@ -272,7 +272,7 @@ signatures:
         check: read the end of the error.
     steps:
       - do: Correct the entry at the logged index, then start the controller.
-        command: sudo systemctl start ziti-controller
+        command: '@start ziti-controller'
         run-on: the controller's host
 
   - id: config-value-unreadable
@@ -346,7 +346,7 @@ signatures:
         check: the error states the limit.
     steps:
       - do: Correct the value, or remove the setting to use its default, then start the service.
-        command: sudo systemctl start {.unit|the name of its systemd unit}
+        command: '@start {.unit|the name of its systemd unit}'
         run-on: '{.at|the affected host}'
     see-also: This appears in the `error` field of `error starting ziti-controller` or `error loading ziti router config`.
 
@@ -424,7 +424,7 @@ signatures:
         check: the prefix appears in the logged path.
     steps:
       - do: Set `identity.ca` to the absolute path of the CA bundle, then start the controller.
-        command: sudo systemctl start ziti-controller
+        command: '@start ziti-controller'
         run-on: the controller's host
 
   - id: api-key-type-unsupported
@@ -457,5 +457,5 @@ signatures:
       - do: >-
           Point `identity.server_cert` and `identity.server_key` to the new files, make them readable by the service
           user, and start the controller.
-        command: sudo systemctl start ziti-controller
+        command: '@start ziti-controller'
         run-on: the controller's host

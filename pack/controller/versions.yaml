@@ -26,7 +26,7 @@ signatures:
         check: see the `Version` column of `ziti agent cluster list`.
     steps:
       - do: Find the controllers that run an older version.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: a controller's host, as root
       - do: Upgrade them one at a time to the newest version in the cluster. Writes resume automatically.
         run-on: the hosts with the older version
@@ -127,7 +127,7 @@ diagnoses:
       - do: >-
           Find the controllers that run an older version. If the agent finds no process, see `zlog rules show
           recipe-agent`.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: any member, as root
       - do: Upgrade one at a time to the newest version in the cluster. Writes resume automatically.
         run-on: those controllers
@@ -137,7 +137,7 @@ diagnoses:
         impact: stop
         member: '{.another}'
     confirm:
-      - command: ziti agent cluster list --app-type controller
+      - command: '@cluster list'
         expect: different values in the `VERSION` column
     alternatives:
       - cause: A rolling upgrade is in progress.
@@ -177,7 +177,7 @@ diagnoses:
     remedy:
       - do: Confirm that every controller runs the new version.
     confirm:
-      - command: ziti agent cluster list --app-type controller
+      - command: '@cluster list'
         expect: the same version on all members
     alternatives:
       - cause: The upgrade skipped a controller.
@@ -219,12 +219,12 @@ diagnoses:
       - do: >-
           Find the controller whose version differs most from the rest. If the agent finds no process, see `zlog rules
           show recipe-agent`.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: any member, as root
       - do: Install the cluster's version on that controller.
         run-on: the controller with the different version
       - do: Restart the controller, which then catches up automatically.
-        command: sudo systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: the controller with the different version
         warning: do not move the other controllers to the mismatched version; they hold the cluster's data.
         impact: stop
@@ -233,7 +233,7 @@ diagnoses:
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
     confirm:
-      - command: ziti agent cluster list --app-type controller
+      - command: '@cluster list'
         expect: widely differing values in the `VERSION` column
     alternatives:
       - cause: The controller was never added to the cluster.

@@ -49,7 +49,7 @@ diagnoses:
     cause: MFA applies to one API session, and the check can require it again after a timeout, wake or unlock.
     remedy:
       - do: Submit a new TOTP code for the identity, in the desktop app or with the CLI.
-        command: ziti-edge-tunnel submit_mfa -i {dial.file|the identity file} -c {dial.code|the TOTP code}
+        command: '@tunneler submit_mfa -i {dial.file|the identity file} -c {dial.code|the TOTP code}'
         run-on: the client
       - do: If MFA prompts are too frequent, increase the posture check's timeout.
         command: ziti edge list posture-checks
@@ -160,7 +160,7 @@ diagnoses:
           lists.
         command: ziti edge list identity edge-routers {dial.client|the client identity}; ziti edge list service edge-routers {dial.service}
       - do: Test connectivity to the address that one of those routers advertises for its edge listener.
-        command: nc -vz -w 5 {dial.ingress|the router} {port|the edge listener port}
+        command: '@test-port {dial.ingress|the router} {port|the edge listener port}'
         run-on: the client
     confirm:
       - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
@@ -302,12 +302,12 @@ diagnoses:
       the intercept config.
     remedy:
       - do: Check that the hostname resolves to a tunneler address, usually starting with 100.64.
-        command: nslookup {dial.name|the hostname being dialed}
+        command: '@resolve {dial.name|the hostname being dialed}'
         run-on: the client
       - do: Compare the hostname and port with the service's intercept config.
         command: ziti edge list configs
     confirm:
-      - command: getent hosts {dial.name|the hostname being dialed}
+      - command: '@resolve {dial.name|the hostname being dialed}'
         expect: no address starting with 100.64 on the client
     alternatives:
       - cause: No user has tried to connect.
@@ -331,7 +331,7 @@ diagnoses:
       restarts (openziti/ziti#4116).
     remedy:
       - do: Restart the controllers one at a time, waiting for each to rejoin.
-        command: sudo systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: each controller's host
         warning: never restart two at once; a majority of voters must stay up to preserve quorum.
         impact: stop
@@ -339,7 +339,7 @@ diagnoses:
         command: systemctl list-timers 'ziti*'
         run-on: each controller's host
     confirm:
-      - command: sudo journalctl -u ziti-controller | grep 'reloading identity configuration'
+      - command: "@log ziti-controller | grep 'reloading identity configuration'"
         expect: a controller logs the reload shortly before the first failed dial
     alternatives:
       - cause: A controller has just joined the cluster.

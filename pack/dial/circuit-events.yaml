@@ -61,7 +61,7 @@ signatures:
       fault.
     steps:
       - do: Read the controller's log for the underlying error.
-        command: sudo journalctl -u ziti-controller | grep 'responded with error'
+        command: "@log ziti-controller | grep 'responded with error'"
         run-on: the controller's host
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ID_GENERATION_ERR"}']
@@ -83,7 +83,7 @@ signatures:
       router or missing a Bind policy.
     steps:
       - do: Check that ziti-edge-tunnel is running.
-        command: systemctl status ziti-edge-tunnel
+        command: '@status ziti-edge-tunnel'
         run-on: the hosting tunneler
       - do: Check that its identity has Bind access.
         command: ziti edge policy-advisor services {service-id|the service} -q
@@ -188,7 +188,7 @@ signatures:
     meaning: The service's terminator strategy failed while selecting a terminator.
     steps:
       - do: Read the controller's log for the underlying error.
-        command: sudo journalctl -u ziti-controller | grep 'responded with error'
+        command: "@log ziti-controller | grep 'responded with error'"
         run-on: the controller's host
       - do: Check the service's terminator strategy.
         command: ziti edge list services 'id="{service-id|the service ID}"'
@@ -234,7 +234,7 @@ signatures:
       that the hosting application rejects and DNS failures, and before 0.33.0 also dial timeouts.
     steps:
       - do: Read the terminating router's log for the underlying error.
-        command: sudo journalctl -u ziti-router | grep 'failure while handling route update'
+        command: "@log ziti-router | grep 'failure while handling route update'"
         run-on: the terminating router
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_GENERIC"}']
@@ -258,7 +258,7 @@ signatures:
       - do: Check that the service has another terminator.
         command: ziti edge list service terminators {service-id|the service}
       - do: If not, check that ziti-edge-tunnel is running.
-        command: systemctl status ziti-edge-tunnel
+        command: '@status ziti-edge-tunnel'
         run-on: the hosting tunneler
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_INVALID_TERMINATOR"}']
@@ -298,7 +298,7 @@ signatures:
       The terminating router got no response from the backend server, or from the hosting application if there is one.
     steps:
       - do: Read the terminating router's log for the underlying error.
-        command: sudo journalctl -u ziti-router | grep 'failure while handling route update'
+        command: "@log ziti-router | grep 'failure while handling route update'"
         run-on: the terminating router
       - do: Find the backend address in the host config, and test it from the hosting side.
         command: ziti edge list service configs {service-id|the service}
@@ -344,7 +344,7 @@ signatures:
       backend server.
     steps:
       - do: Read the hosting tunneler's log for the time of the failure.
-        command: sudo journalctl -u ziti-edge-tunnel -n 200
+        command: '@log-last ziti-edge-tunnel 200'
         run-on: the hosting tunneler
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_REJECTED_BY_APPLICATION"}']
@@ -425,7 +425,7 @@ signatures:
         command: systemctl show ziti-router -p LimitNOFILE
         run-on: the terminating router
       - do: Read the terminating router's log for the underlying error.
-        command: sudo journalctl -u ziti-router | grep 'failure while handling route update'
+        command: "@log ziti-router | grep 'failure while handling route update'"
         run-on: the terminating router
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_RESOURCES_NOT_AVAILABLE"}']

@@ -29,7 +29,7 @@ diagnoses:
     cause: No other identity hosts the service, so the controller cannot create circuits.
     remedy:
       - do: Start the tunneler.
-        command: sudo systemctl start ziti-edge-tunnel
+        command: '@start ziti-edge-tunnel'
         run-on: '{dial.host|the hosting tunneler}'
       - recipe: recipe-see-hosts
         with: {service: '{dial.service}'}
@@ -86,7 +86,7 @@ diagnoses:
       - recipe: recipe-see-hosts
         with: {service: '{dial.service}'}
       - do: Check that ziti-edge-tunnel is running.
-        command: systemctl status ziti-edge-tunnel
+        command: '@status ziti-edge-tunnel'
         run-on: '{dial.host|the hosting tunneler}'
       - do: If it is running, check that its identity has Bind access.
         command: ziti edge policy-advisor services {dial.service} -q
@@ -119,11 +119,11 @@ diagnoses:
       address or port.
     remedy:
       - do: Test the connection to the backend server.
-        command: nc -vz {dial.server.host|the server} {dial.server.port|the port}
+        command: '@test-port {dial.server.host|the server} {dial.server.port|the port}'
         run-on: '{dial.host|the hosting tunneler}'
       - do: Start the server, or correct its address in the service's host config.
     confirm:
-      - command: nc -vz -w 5 {dial.server.host|the server} {dial.server.port|the port}
+      - command: '@test-port {dial.server.host|the server} {dial.server.port|the port}'
         expect: connection refused from the hosting side
     alternatives:
       - cause: A firewall is rejecting the connections.
@@ -146,11 +146,11 @@ diagnoses:
     cause: The overlay is delivering the dials, but the name in the service's host config does not resolve there.
     remedy:
       - do: Resolve the server's hostname.
-        command: getent hosts {dial.server.host,dial.server|the server name}
+        command: '@resolve {dial.server.host,dial.server|the server name}'
         run-on: '{dial.host|the hosting tunneler}'
       - do: Restore the DNS record, or correct the hostname in the service's host config.
     confirm:
-      - command: getent hosts {dial.server.host,dial.server|the server name}
+      - command: '@resolve {dial.server.host,dial.server|the server name}'
         expect: no result on the hosting side
     alternatives:
       - cause: The DNS server was briefly unavailable.
@@ -173,11 +173,11 @@ diagnoses:
     cause: The overlay is delivering the dials, but the server is down or hung, or a firewall is dropping packets.
     remedy:
       - do: Test the connection to the backend server.
-        command: nc -vz -w 5 {dial.server.host|the server} {dial.server.port|the port}
+        command: '@test-port {dial.server.host|the server} {dial.server.port|the port}'
         run-on: '{dial.host|the hosting tunneler}'
       - do: Check the server and any firewalls between it and the hosting tunneler.
     confirm:
-      - command: nc -vz -w 5 {dial.server.host|the server} {dial.server.port|the port}
+      - command: '@test-port {dial.server.host|the server} {dial.server.port|the port}'
         expect: a timeout from the hosting side
     alternatives:
       - cause: The hosting tunneler is hung.
@@ -227,7 +227,7 @@ diagnoses:
     cause: No other router has a terminator for the service.
     remedy:
       - do: Start the router.
-        command: sudo systemctl start ziti-router
+        command: '@start ziti-router'
         run-on: '{dial.egress|the terminating router}'
       - recipe: recipe-see-hosts
         with: {service: '{dial.service}'}
@@ -259,7 +259,7 @@ diagnoses:
       - do: Check that the router is online, and which address it advertises.
         command: ziti edge list edge-routers 'name="{dial.egress|the name of the router}"' -j
       - do: If it is online, test that address. The tunneler reconnects automatically once it is reachable.
-        command: nc -vz -w 5 "${ROUTER:?the advertised hostname}" "${PORT:?its port}"
+        command: '@test-port "${ROUTER:?the advertised hostname}" "${PORT:?its port}"'
         run-on: '{dial.host|the hosting tunneler}'
     prevention: Give the hosting identity access to at least two edge routers.
     confirm:

@@ -44,10 +44,10 @@ diagnoses:
     cause: The router still accepts clients, but its control channel is down.
     remedy:
       - do: Test connectivity to the controller's control port.
-        command: nc -vz -w 5 "${CTRL:?the hostname of a controller}" "${PORT:?its control port}"
+        command: '@test-port "${CTRL:?the hostname of a controller}" "${PORT:?its control port}"'
         run-on: '{dial.router|the initiating router}'
       - do: Restore access to that port at the firewall or provider. If the router does not reconnect, restart it.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: '{dial.router|the initiating router}'
         warning: the restart drops connections through this router.
     confirm:
@@ -126,7 +126,7 @@ diagnoses:
       (openziti/ziti#4196, #4198).
     remedy:
       - do: Restart the router so that it reports its links again.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: '{dial.router|the initiating router}'
         warning: this drops connections through the router.
       - do: Upgrade the controllers and routers to a fixed version.
@@ -184,7 +184,7 @@ diagnoses:
       other.
     remedy:
       - do: Test connectivity to the peer's link listener.
-        command: nc -vz -w 5 {fails.address.host|the other router} {fails.address.port|the port}
+        command: '@test-port {fails.address.host|the other router} {fails.address.port|the port}'
         run-on: '{link.from|the dialing router}'
       - do: >-
           If the test fails, check that the peer is running and review firewalls, VPNs and routing. The link recovers

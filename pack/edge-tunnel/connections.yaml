@@ -73,7 +73,7 @@ signatures:
       - do: If there is one, host the service with a tunneler or a router's built-in tunneler instead.
         warning: do not disable encryption as a workaround; routers on the path could then read the traffic.
       - do: If the encryption setting has just changed, restart the hosting tunneler.
-        command: sudo systemctl restart ziti-edge-tunnel
+        command: '@restart ziti-edge-tunnel'
         run-on: the hosting tunneler's host
         warning: this drops all connections through the tunneler, for every identity.
       - do: If any routers run 2.1.0-pre1 or 2.1.0-pre2, move them to a different version.
@@ -182,7 +182,7 @@ signatures:
       - cause: Legitimate traffic exceeds the limit, which is 512 TCP and 512 UDP connections in official builds.
     steps:
       - do: Find the service with the most open connections.
-        command: ziti-edge-tunnel ip_dump
+        command: '@tunneler ip_dump'
         run-on: the tunneler's host (with sudo on Linux)
         versions: '>=1.1.4'
       - do: Stop the application that is holding them open.
@@ -215,7 +215,7 @@ signatures:
         if: {text: [sndqueuelen limit reached]}
     steps:
       - do: Search the log for `write delay`, which indicates a slow path to the edge router.
-        command: journalctl -u ziti-edge-tunnel -o cat | grep 'write delay'
+        command: "@log ziti-edge-tunnel | @search 'write delay'"
         run-on: the tunneler's host (Linux package)
       - do: Reduce traffic or host load. TCP recovers automatically, but dropped UDP packets are not resent.
 
@@ -268,7 +268,7 @@ signatures:
         check: run `ulimit -n` and `free -m`.
     steps:
       - do: Test the connection to the backend server.
-        command: nc -vz {.host} {.port}
+        command: '@test-port {.host} {.port}'
         run-on: the hosting tunneler's host
         stage: connect
       - do: If the server is reachable and the errors persist, read its log for the same time.

@@ -45,7 +45,7 @@ signatures:
         command: ziti-edge-tunnel run-host -I {.directory}
         run-on: the client
       - do: Outside a container, start the tunneler as a service or as root.
-        command: sudo systemctl start ziti-edge-tunnel
+        command: '@start ziti-edge-tunnel'
         run-on: the client (Linux package)
 
   - id: tunneler-dns-refused-by-system
@@ -91,7 +91,7 @@ signatures:
         run-on: the client (Linux package)
         warning: this gives the tunneler full root privileges on the host.
       - do: Restart the tunneler.
-        command: sudo systemctl restart ziti-edge-tunnel
+        command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
     see-also: >-
@@ -162,7 +162,7 @@ signatures:
         if: {text: [dnsmasq, DNS setting, failed to translate]}
     steps:
       - do: Inspect /etc/resolv.conf.
-        command: ls -l /etc/resolv.conf; cat /etc/resolv.conf
+        command: 'ls -l /etc/resolv.conf; @show-resolvers'
         run-on: the client
       - do: Back up the file and add {address|the tunneler's nameserver} as the first `nameserver`, keeping the others.
         command: sudo cp -n /etc/resolv.conf /etc/resolv.conf.old && sudo sed -i --follow-symlinks '1i nameserver {address|the nameserver address that the tunneler logs}' /etc/resolv.conf
@@ -209,7 +209,7 @@ signatures:
         run-on: the client (Linux package)
         warning: do not overlap a network that this host uses; that network would become unreachable.
       - do: Restart the tunneler.
-        command: sudo systemctl restart ziti-edge-tunnel
+        command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: >-
           this drops all connections through the tunneler, for every identity. Intercepted names get new addresses, so
@@ -241,7 +241,7 @@ signatures:
       - cause: The `--dns-upstream` address is wrong or belongs to a different network.
     steps:
       - do: Check that the host has a network route.
-        command: ip route
+        command: '@show-routes'
         run-on: the client
       - do: If `--dns-upstream` is set, correct or remove it.
         run-on: the client
@@ -395,6 +395,6 @@ signatures:
     meaning: The tunneler can no longer read intercepted traffic from the device.
     steps:
       - do: Restart the tunneler.
-        command: sudo systemctl restart ziti-edge-tunnel
+        command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: this drops connections through the tunneler.

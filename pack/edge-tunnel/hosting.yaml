@@ -35,7 +35,7 @@ signatures:
           anyone holding this identity can then receive the service's traffic, so grant Bind only to the intended
           identity.
       - do: Re-enable the identity.
-        command: ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o t
+        command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the hosting tunneler's host (with sudo on Linux)
         if: {text: [ziti context is disabled]}
     see-also: >-
@@ -104,7 +104,7 @@ signatures:
         command: ziti edge list terminators 'service.name="{service}"'
       - do: Wait 30 seconds for the automatic retry.
       - do: If one router keeps rejecting the bind, check its connection to the controllers.
-        command: journalctl -u ziti-router --since '1 hour ago'
+        command: '@log-recent ziti-router 1h'
         run-on: that router's host
       - do: If every router rejects it, check that the identity still has Bind access.
         command: ziti edge policy-advisor services {service} -q
@@ -150,11 +150,11 @@ signatures:
         check: run `ziti edge list service configs SERVICE -j`.
     steps:
       - do: Test connectivity to the backend server.
-        command: nc -vz {.address} {.port}
+        command: '@test-port {.address} {.port}'
         run-on: the hosting tunneler's host
         stage: connect
       - do: Check that the server is listening there.
-        command: ss -ltn
+        command: '@show-ports'
         run-on: the server's host
         stage: connect
       - do: Check the address in the service's host config.
@@ -194,7 +194,7 @@ signatures:
           side.
     steps:
       - do: Resolve the server's hostname.
-        command: getent hosts {.name}
+        command: '@resolve {.name}'
         run-on: the hosting tunneler's host
         stage: dns
       - do: Add a DNS record for the name, or use an IP address in the host config.
@@ -298,7 +298,7 @@ signatures:
         command: ziti edge update config {.config|the config name} -f new.json
         warning: the file replaces the whole config for every service that uses it, so save the old one first.
       - do: Restart the tunneler after correcting `forwardPort`.
-        command: sudo systemctl restart ziti-edge-tunnel
+        command: '@restart ziti-edge-tunnel'
         run-on: the hosting tunneler's host
         warning: this drops all connections through the tunneler, for every identity.
         if: {text: [forwardPort]}

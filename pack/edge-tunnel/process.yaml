@@ -32,7 +32,7 @@ signatures:
           change only this directory, which holds just the sockets; a recursive `chown` elsewhere can break other
           services.
       - do: Restart the tunneler as a service, not manually as root.
-        command: sudo systemctl restart ziti-edge-tunnel
+        command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
 
@@ -77,7 +77,7 @@ signatures:
         command: sudo groupadd --system ziti
         run-on: the client (Linux)
       - do: Restart the tunneler service.
-        command: sudo systemctl restart ziti-edge-tunnel
+        command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
 
@@ -104,13 +104,13 @@ signatures:
         if: {text: [Aborted]}
     steps:
       - do: Check whether the tunneler has restarted.
-        command: systemctl status ziti-edge-tunnel
+        command: '@status ziti-edge-tunnel'
         run-on: the client (Linux package)
       - do: If it has not, start it.
-        command: sudo systemctl start ziti-edge-tunnel
+        command: '@start ziti-edge-tunnel'
         run-on: the client (Linux package)
       - do: Save the log and stack trace before they are rotated.
-        command: journalctl -u ziti-edge-tunnel -o cat --since '1 hour ago' > crash.log
+        command: '@log-recent ziti-edge-tunnel 1h > crash.log'
         run-on: the client (Linux package)
       - do: If the crash recurs, upgrade the tunneler, or roll back if it began after an upgrade.
         run-on: the client
@@ -159,7 +159,7 @@ signatures:
         command: sudo systemctl edit ziti-edge-tunnel
         run-on: the client (Linux package)
       - do: Start the tunneler.
-        command: sudo systemctl start ziti-edge-tunnel
+        command: '@start ziti-edge-tunnel'
         run-on: the client (Linux package)
 
   - id: tunneler-settings-restored-after-update
@@ -244,7 +244,7 @@ signatures:
     steps:
       - do: Wait for the client to authenticate and resubmit.
       - do: If the error persists, check that the controller responds.
-        command: curl -k https://{.host}:{.port}/edge/client/v1/version
+        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
     see-also: Affected dials report `failed posture check`.
 
@@ -275,10 +275,10 @@ signatures:
           do not remove the `.json` files, which hold the private keys. The only exception is a 0-byte file named
           after the JWT.
       - do: Find the enrollment error in the log.
-        command: journalctl -u ziti-edge-tunnel -o cat --since '10 minutes ago'
+        command: '@log-recent ziti-edge-tunnel 10m'
         run-on: the client (Linux package)
       - do: If the controller was only unreachable, enroll with the same JWT once it is back.
-        command: sudo ziti-edge-tunnel add --jwt "$(sudo cat /root/{file})" --identity {.newname|a new name}
+        command: '@tunneler add --jwt "$(sudo cat /root/{file})" --identity {.newname|a new name}'
         run-on: the client (Linux package), while the tunneler is running
       - do: If the JWT is invalid, create a new one, which is valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
@@ -290,7 +290,7 @@ signatures:
           deleting an enrollment invalidates its JWT. Confirm that it belongs to this identity and is not about to be
           used.
       - do: Enroll with the new JWT.
-        command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
+        command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, while the tunneler is running (with sudo on Linux)
     see-also: The preceding `enroll` output gives the reason.
 
@@ -357,5 +357,5 @@ signatures:
     meaning: '`ziti-edge-tunnel` exited after rejecting its arguments.'
     steps:
       - do: Review the usage help and correct the option named in the error.
-        command: ziti-edge-tunnel help
+        command: '@tunneler help'
         run-on: the client

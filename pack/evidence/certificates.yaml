@@ -14,7 +14,7 @@ diagnoses:
       The certificates were probably copied from one host to the other.
     remedy:
       - do: "List the members to see which address currently holds the ID."
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: the leader, as root
       - do: >-
           Issue new client and server certificates for the other controller, with a unique common name and a matching
@@ -83,7 +83,7 @@ diagnoses:
       effect.
     remedy:
       - do: Check the clock.
-        command: timedatectl
+        command: '@show-clock'
         run-on: '{f.node} and the host that issued the certificate'
       - do: "If the issuing host's clock was ahead, correct it and reissue the certificate."
         command: zlog rules show recipe-controller-certificate

@@ -20,7 +20,7 @@ diagnoses:
         run-on: "{f.node}"
         if: {text: [setting=minClusterSize]}
       - do: "Back up the database."
-        command: ziti agent controller snapshot-db --app-type controller
+        command: '@controller snapshot-db'
         run-on: "{f.node}, as root"
       - do: "Reset the data directory of the controller that is to join, then add it from the leader."
         command: zlog rules show recipe-rejoin-node
@@ -28,7 +28,7 @@ diagnoses:
           Anything that exists only on that controller will be lost. Do not initialize it after the reset; that would
           bootstrap a second cluster again.
     prevention: Run zlog preflight on the configurations before adding a controller.
-    confirm: [{command: ziti agent cluster list --app-type controller, expect: "on {f.node}, it is the only voter and the leader"}]
+    confirm: [{command: '@cluster list', expect: "on {f.node}, it is the only voter and the leader"}]
     alternatives: [{cause: The controller was also initialized manually, check: its shell history has an init command}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     explains: [cluster-id-mismatch, two-bootstrapped-clusters-joined, clusters-never-joined, member-lists-show-separate-clusters]
@@ -64,12 +64,12 @@ diagnoses:
           Changes made while the controller ran standalone exist only in the db file. If the data directory is empty
           and db is set, the controller bootstraps its own cluster; remove db first if it is to join an existing one.
       - do: Restart the controller.
-        command: sudo systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: "{f.node}"
         warning: Its routers and clients must reconnect.
         impact: stop
         member: "{f.node}"
-    confirm: [{command: ziti agent cluster list --app-type controller, expect: an error instead of a member list}]
+    confirm: [{command: '@cluster list', expect: an error instead of a member list}]
     alternatives: [{cause: The controller uses a different configuration file, check: "`systemctl cat ziti-controller` names it"}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     explains: [config-wrong-section, restart-loop, voter-not-connected]
@@ -99,9 +99,9 @@ diagnoses:
           If the controller has been a member before, use its previous data directory and address, or the cluster will
           not recognize it.
       - do: Start the controller.
-        command: sudo systemctl start ziti-controller
+        command: '@start ziti-controller'
         run-on: "{f.node}"
-    confirm: [{command: systemctl status ziti-controller, expect: the service exits at startup}]
+    confirm: [{command: '@status ziti-controller', expect: the service exits at startup}]
     alternatives: [{cause: The file is an excerpt, check: the file on the host has the setting}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     explains: [config-wrong-section, config-missing-advertise-address, config-malformed, controller-panic, restart-loop, voter-not-connected]
@@ -123,9 +123,9 @@ diagnoses:
           port that clients use.
         run-on: "{f.node}"
       - do: Start the controller.
-        command: sudo systemctl start ziti-controller
+        command: '@start ziti-controller'
         run-on: "{f.node}"
-    confirm: [{command: systemctl status ziti-controller, expect: the service exits at startup}]
+    confirm: [{command: '@status ziti-controller', expect: the service exits at startup}]
     alternatives: [{cause: The controller uses a different configuration file, check: "`systemctl cat ziti-controller` names it"}]
     references: ["https://netfoundry.io/docs/openziti/reference/configuration/controller"]
     explains: [config-malformed, controller-panic, restart-loop, voter-not-connected]

@@ -17,7 +17,7 @@ diagnoses:
       on one side never reaches the other.
     remedy:
       - do: "Back up the database."
-        command: ziti agent controller snapshot-db --app-type controller
+        command: '@controller snapshot-db'
         run-on: "{f.leader} and {f.other}, as root"
       - do: "Choose which cluster's data to keep. Log in to each leader and compare the identities."
         command: ziti edge list identities
@@ -28,7 +28,7 @@ diagnoses:
           Anything that exists only in the other cluster will be lost. Do not initialize a controller after the reset;
           that would bootstrap a second cluster again.
     prevention: Initialize exactly one controller. Start the others uninitialized and add them from the leader.
-    confirm: [{command: ziti agent cluster list --app-type controller, expect: the two controllers still report different leaders}]
+    confirm: [{command: '@cluster list', expect: the two controllers still report different leaders}]
     alternatives:
       - cause: The lists were saved before and after a membership change
         check: lists saved at the same time agree
@@ -46,15 +46,15 @@ diagnoses:
     cause: Without a leader, the cluster cannot accept writes.
     remedy:
       - do: "Check that the controller is running."
-        command: systemctl status ziti-controller
+        command: '@status ziti-controller'
         run-on: "{f.disconnected|each voter}"
       - do: "List the members again. An election normally takes a few seconds."
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: any controller, as root
       - do: "If there is still no leader, collect and analyze the logs from all controllers."
         command: 'zlog collect --sudo --ssh "${HOSTS:?the controller hosts, separated by commas}"'
         run-on: a host with SSH access to the controllers
-    confirm: [{command: ziti agent cluster list --app-type controller, expect: LEADER is false in every row}]
+    confirm: [{command: '@cluster list', expect: LEADER is false in every row}]
     alternatives: [{cause: The list was saved during an election, check: a list saved a minute later has a leader}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     when:
@@ -76,9 +76,9 @@ diagnoses:
       - do: "Upgrade the controllers that run the older version, one at a time and the leader last."
         warning: Do not downgrade a controller. An older version cannot open a database that has been migrated.
       - do: "Confirm that all members report the same version."
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: the leader, as root
-    confirm: [{command: ziti agent cluster list --app-type controller, expect: different values under VERSION}]
+    confirm: [{command: '@cluster list', expect: different values under VERSION}]
     alternatives: [{cause: The list was saved during an upgrade that has finished, check: a new list shows one version}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/upgrading"]
     explains: [version-mismatch-read-only]
@@ -96,13 +96,13 @@ diagnoses:
     cause: A disconnected voter receives no updates, and the cluster tolerates one failure fewer.
     remedy:
       - do: "Check that the controller is running."
-        command: systemctl status ziti-controller
+        command: '@status ziti-controller'
         run-on: "{f.node}"
       - do: "If it is running, check that the leader can reach it."
-        command: "nc -vz {f.address.host|its host} {f.address.port|its port}"
+        command: '@test-port {f.address.host|its host} {f.address.port|its port}'
         run-on: "{f.leader}"
         warning: Do not restart another voter until this one is back, or the cluster may lose quorum.
-    confirm: [{command: ziti agent cluster list --app-type controller, expect: "on the leader, CONNECTED is false for {f.node}"}]
+    confirm: [{command: '@cluster list', expect: "on the leader, CONNECTED is false for {f.node}"}]
     alternatives: [{cause: The list was saved while the voter was restarting, check: a new list shows it as connected}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     when: [{confidence: certain, steps: [{see: "fact:voter-not-connected", as: f}]}]

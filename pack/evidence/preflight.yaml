@@ -6,7 +6,7 @@ recipes:
     title: Decide which cluster to keep before joining
     steps:
       - do: "Back up the database."
-        command: ziti agent controller snapshot-db --app-type controller
+        command: '@controller snapshot-db'
         run-on: each controller, as root
       - do: "Choose which cluster's data to keep. Only an uninitialized controller can join it."
       - do: "Add a new controller instead, or reset the one whose data you do not need."
@@ -26,7 +26,7 @@ recipes:
     title: Check that a controller is uninitialized
     steps:
       - do: "List the members. An uninitialized controller prints only the header."
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: "{node|the joining controller}, as root"
         warning: Do not add a controller that lists itself as a voter. It already has its own cluster.
 
@@ -34,7 +34,7 @@ recipes:
     title: Provide the leader's member list
     steps:
       - do: "Save the member list, and add the file to the input."
-        command: 'ziti agent cluster list --app-type controller > "${LEADER:?the ID of the leader}-members.txt"'
+        command: '@agent cluster list --app-type controller > "${LEADER:?the ID of the leader}-members.txt"'
         run-on: the leader, as root
 
   - id: preflight-provide-files
@@ -67,7 +67,7 @@ recipes:
     title: Check that the members can reach the joining controller
     steps:
       - do: "Check that the advertised address is reachable."
-        command: "nc -vz {address.host|the advertised host} {address.port|the advertised port}"
+        command: '@test-port {address.host|the advertised host} {address.port|the advertised port}'
         run-on: each member
 
   - id: preflight-compare-versions

@@ -36,10 +36,10 @@ diagnoses:
     cause: Dials fail until one of the terminating routers reconnects to the controller.
     remedy:
       - do: "Check that the router is running."
-        command: systemctl status ziti-router
+        command: '@status ziti-router'
         run-on: "{f.routers}"
       - do: "If it is running, check its log for control channel errors."
-        command: sudo journalctl -u ziti-router -n 200
+        command: '@log-last ziti-router 200'
         run-on: "{f.routers}"
       - do: "Confirm that the router is online again."
         command: ziti edge list edge-routers

@@ -171,11 +171,11 @@ signatures:
         check: run `grep ENROLLMENT /opt/openziti/etc/router/service.env`.
     steps:
       - do: Enroll the router manually.
-        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: this overwrites the router's certificate files, so never run it on a working router.
       - do: Make the service user the owner of the new files, and start the router.
-        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl start ziti-router
+        command: '@restore-owner ziti-router && @start ziti-router'
         run-on: the router's host
 
   - id: console-files-missing
@@ -215,7 +215,7 @@ signatures:
         command: sudo systemctl enable --now ziti-controller-cert-renewal.timer
         run-on: the controller's host
       - do: Check when the current certificate expires.
-        command: sudo openssl x509 -noout -enddate -in /var/lib/ziti-controller/pki/intermediate/certs/server.chain.pem
+        command: '@read-data ziti-controller pki/intermediate/certs/server.chain.pem | openssl x509 -noout -enddate'
         run-on: the controller's host
 
   - id: certificate-renewal-failed
@@ -243,7 +243,7 @@ signatures:
         command: sudo journalctl -u ziti-controller-cert-renewal -n 50 --no-pager
         run-on: the controller's host
       - do: Check when the current certificate expires.
-        command: sudo openssl x509 -noout -enddate -in /var/lib/ziti-controller/pki/intermediate/certs/server.chain.pem
+        command: '@read-data ziti-controller pki/intermediate/certs/server.chain.pem | openssl x509 -noout -enddate'
         run-on: the controller's host
       - do: If another user owns the PKI files, return them to the service user.
         command: sudo chown -R ziti-controller:ziti-controller /var/lib/ziti-controller/pki

@@ -77,7 +77,7 @@ signatures:
         if: {text: [address already in use]}
     steps:
       - do: Find the container or process using the port.
-        command: docker ps; sudo ss -ltnp 'sport = :{.port}'
+        command: 'docker ps; @show-port {.port}'
         run-on: the container host
       - do: If it is a leftover container, stop it.
         command: docker stop {.container}
@@ -342,7 +342,7 @@ signatures:
         check: run `ip route`.
     steps:
       - do: List Docker networks and host routes.
-        command: docker network ls; ip route
+        command: 'docker network ls; @show-routes'
         run-on: the container host
       - do: Remove unused networks.
         command: docker network prune

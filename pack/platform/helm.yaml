@@ -114,7 +114,7 @@ signatures:
         run-on: the k3s host, as root
         if: {text: ['localhost:8080']}
       - do: Check that the controller is listening, and on which address.
-        command: sudo ss -ltnp 'sport = :1280'
+        command: '@show-port 1280'
         run-on: the controller's host
         if: {text: [':1280']}
       - do: If the command was `kubectl` or `helm`, check its current context.

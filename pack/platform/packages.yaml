@@ -49,7 +49,7 @@ signatures:
       - do: >-
           Make the service user the owner of the data, then start the service. For a router, replace `controller` with
           `router`.
-        command: sudo chown -R ziti-controller:ziti-controller /var/lib/ziti-controller && sudo systemctl start ziti-controller
+        command: 'sudo chown -R ziti-controller:ziti-controller /var/lib/ziti-controller && @start ziti-controller'
         run-on: the host
     see-also: A missing user also causes `status=217/USER` at startup (openziti/ziti#4149, fixed in 2.0.2).
 
@@ -99,7 +99,7 @@ signatures:
       - do: >-
           If the output shows that the service could not be stopped, stop it manually. For a router, replace
           `controller` with `router`.
-        command: sudo systemctl stop ziti-controller
+        command: '@stop ziti-controller'
         run-on: the host
         warning: clients cannot authenticate with this controller while it is stopped.
         impact: stop
@@ -108,7 +108,7 @@ signatures:
         command: sudo dpkg --configure -a
         run-on: the host
       - do: Start the service and check its status. For a router, replace `controller` with `router`.
-        command: sudo systemctl start ziti-controller; systemctl status ziti-controller
+        command: '@start ziti-controller; @status ziti-controller'
         run-on: the host
     see-also: The same failure causes `Failed to determine user credentials` at the next startup.
 
@@ -126,7 +126,7 @@ signatures:
       - cause: The repository's signing key has changed.
     steps:
       - do: Download the current signing key.
-        command: curl -sSLf https://get.openziti.io/tun/package-repos.gpg | sudo gpg --batch --yes --dearmor --output /usr/share/keyrings/openziti.gpg && sudo chmod a+r /usr/share/keyrings/openziti.gpg
+        command: '@curl -sSLf https://get.openziti.io/tun/package-repos.gpg | sudo gpg --batch --yes --dearmor --output /usr/share/keyrings/openziti.gpg && sudo chmod a+r /usr/share/keyrings/openziti.gpg'
         run-on: the host
       - do: Update the package lists.
         command: sudo apt-get update
@@ -175,13 +175,13 @@ signatures:
         check: run `dpkg --print-architecture`.
     steps:
       - do: Run the install script to add the repository and install the package.
-        command: curl -sS https://get.openziti.io/install.bash | sudo bash -s {package|the package that apt could not locate}
+        command: '@curl -sS https://get.openziti.io/install.bash | sudo bash -s {package|the package that apt could not locate}'
         run-on: the host
         if: {not-text: [package ziti-edge-tunnel]}
       - do: >-
           On Ubuntu, run the tunneler's install script. On Debian, add its repository with an Ubuntu suite such as
           `jammy`; the `debian` suite is for the other packages.
-        command: curl -sSLf https://get.openziti.io/tun/scripts/install-ubuntu.bash | bash
+        command: '@curl -sSLf https://get.openziti.io/tun/scripts/install-ubuntu.bash | bash'
         run-on: the host
         if: {text: [package ziti-edge-tunnel]}
 
@@ -211,7 +211,7 @@ signatures:
         run-on: the host
         if: {text: [No GnuPG CLI found, No http client found]}
       - do: Pass the package name as an argument.
-        command: curl -sS https://get.openziti.io/install.bash | sudo bash -s openziti
+        command: '@curl -sS https://get.openziti.io/install.bash | sudo bash -s openziti'
         run-on: the host
         if: {text: [No arguments provided]}
       - do: Use the container images or release binaries on this distribution.
@@ -229,13 +229,13 @@ signatures:
     meaning: On Debian and Ubuntu, the package leaves the old version running to avoid dropping connections.
     steps:
       - do: Restart the tunneler at a quiet time.
-        command: sudo systemctl restart ziti-edge-tunnel
+        command: '@restart ziti-edge-tunnel'
         run-on: the client
         warning: >-
           this drops all OpenZiti connections on the host. If your own session uses OpenZiti, you are locked out
           unless the new version starts.
       - do: Check the tunneler's status and version.
-        command: systemctl status ziti-edge-tunnel; ziti-edge-tunnel version
+        command: '@status ziti-edge-tunnel; @tunneler version'
         run-on: the client
     see-also: On Red Hat and Fedora, the upgrade restarts the service.
 
@@ -270,13 +270,13 @@ signatures:
         if: {text: [skipping empty]}
     steps:
       - do: Make `ziti` the owner of the JWT file, and restart the tunneler.
-        command: sudo chown ziti:ziti /opt/openziti/etc/identities/{.file|the token file without .jwt}.jwt && sudo systemctl restart ziti-edge-tunnel
+        command: 'sudo chown ziti:ziti /opt/openziti/etc/identities/{.file|the token file without .jwt}.jwt && @restart ziti-edge-tunnel'
         run-on: the client
         warning: >-
           the restart drops all OpenZiti connections on the host. To avoid it, run `ziti-edge-tunnel add --jwt "$(sudo
           cat FILE.jwt)" --identity NAME`.
         if: {text: [unreadable]}
       - do: Download the identity's JWT again and add it to the running tunneler.
-        command: sudo ziti-edge-tunnel add --jwt "${JWT:?the contents of the JWT file}" --identity {.name|a name for the identity}
+        command: '@tunneler add --jwt "${JWT:?the contents of the JWT file}" --identity {.name|a name for the identity}'
         run-on: the client
         if: {text: [skipping empty]}

@@ -234,16 +234,16 @@ signatures:
         check: '`consecutiveFails` keeps increasing.'
     steps:
       - do: Check whether `consecutiveFails` is increasing.
-        command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep 'watchdog interval'
+        command: "@log-recent ziti-controller 1h | grep 'watchdog interval'"
         run-on: the controller's host
       - do: Check for high load, a full disk or a recent suspend.
         command: uptime; df -h
         run-on: the controller's host
       - do: If the count keeps increasing, save a goroutine dump for a bug report.
-        command: ziti agent stack -t controller > /var/tmp/stack.txt
+        command: '@agent stack -t controller > /var/tmp/stack.txt'
         run-on: the controller's host
       - do: Restart the controller after saving the dump.
-        command: sudo systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: the controller's host
         warning: authentication and new connections fail during the restart; established connections stay up.
         impact: stop
@@ -301,15 +301,15 @@ diagnoses:
     cause: An operator or a watchdog sent the signal; systemd's watchdog uses SIGABRT. The controller did not crash.
     remedy:
       - do: Check whether the controller has restarted.
-        command: systemctl status ziti-controller
+        command: '@status ziti-controller'
         run-on: '{node}'
       - do: Find out who sent the signal. The dump shows what the controller was doing.
       - do: Use the agent for future dumps, which leaves the process running.
-        command: ziti agent stack --app-type controller
+        command: '@agent stack --app-type controller'
         run-on: '{node}, as root'
       - recipe: recipe-agent
     confirm:
-      - command: journalctl -u ziti-controller
+      - command: '@log ziti-controller'
         expect: '`status=2` and a SIGQUIT message'
     alternatives:
       - cause: The controller crashed.
@@ -336,13 +336,13 @@ diagnoses:
         command: sudo journalctl -k --grep oom
         run-on: '{node}'
       - do: If the disk is filling up, stop the controller. Each attempted database migration leaves another copy.
-        command: sudo systemctl stop ziti-controller
+        command: '@stop ziti-controller'
         run-on: '{node}'
         warning: do not delete anything in the data directory; you could lose data.
         impact: stop
         member: '{node}'
       - do: Start the controller once the cause is fixed.
-        command: sudo systemctl start ziti-controller
+        command: '@start ziti-controller'
         run-on: '{node}'
     confirm:
       - command: systemctl show ziti-controller -p NRestarts
@@ -372,7 +372,7 @@ diagnoses:
         command: sudo journalctl -k --grep oom; last -x reboot
         run-on: '{node}'
       - do: If the controller is still down, start it.
-        command: sudo systemctl start ziti-controller
+        command: '@start ziti-controller'
         run-on: '{node}'
         warning: >-
           confirm first that it was not stopped on purpose. A controller removed from its cluster must stay stopped.

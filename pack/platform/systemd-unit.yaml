@@ -33,7 +33,7 @@ signatures:
         command: sudo apt install --reinstall openziti
         run-on: the host
       - do: If the path is outdated, correct the unit file and start the service.
-        command: sudo systemctl daemon-reload && sudo systemctl start {.unit|the name of its systemd unit}
+        command: 'sudo systemctl daemon-reload && @start {.unit|the name of its systemd unit}'
         run-on: the host
       - do: If SELinux blocks the binary, move it to /usr/bin or /opt.
         run-on: the host
@@ -95,7 +95,7 @@ signatures:
         run-on: the host
         warning: do not replace it with an empty directory; a controller's database and certificates were stored there.
       - do: Start the service.
-        command: sudo systemctl start {.unit|the name of its systemd unit}
+        command: '@start {.unit|the name of its systemd unit}'
         run-on: the host
 
   - id: service-data-folder-in-the-way
@@ -137,7 +137,7 @@ signatures:
         warning: update /etc/fstab too, or the service will fail again after a reboot.
         versions: <2.0
       - do: Start the service. For a router, replace `controller` with `router`.
-        command: sudo systemctl start ziti-controller
+        command: '@start ziti-controller'
         run-on: the host
         warning: >-
           an older controller cannot open a database that 2.x has migrated (`older-program-on-newer-database`). In
@@ -168,7 +168,7 @@ signatures:
         command: sudo apt install --reinstall -o Dpkg::Options::=--force-confmiss openziti-controller
         run-on: the host
       - do: Start the service.
-        command: sudo systemctl start {.unit|the name of its systemd unit}
+        command: '@start {.unit|the name of its systemd unit}'
         run-on: the host
 
   - id: service-in-restricted-container
@@ -250,7 +250,7 @@ signatures:
         command: sudo systemctl edit {.unit|the name of its systemd unit}
         run-on: the host
       - do: Start the service.
-        command: sudo systemctl start {.unit|the name of its systemd unit}
+        command: '@start {.unit|the name of its systemd unit}'
         run-on: the host
 
   - id: service-file-not-reloaded
@@ -272,7 +272,7 @@ signatures:
         command: sudo systemctl daemon-reload
         run-on: the host
       - do: Restart the service at a quiet time to apply the change.
-        command: sudo systemctl restart {.unit|the name of its systemd unit}
+        command: '@restart {.unit|the name of its systemd unit}'
         run-on: the host
         warning: this drops the service's connections.
 
@@ -295,10 +295,10 @@ signatures:
         check: an ERROR message comes just before.
     steps:
       - do: Read the preceding ERROR and WARN messages.
-        command: sudo journalctl -u {.unit|the name of its systemd unit} -n 50 --no-pager
+        command: '@log-last {.unit|the name of its systemd unit} 50'
         run-on: the host
       - do: If they do not explain the failure, temporarily add `DEBUG=1` to service.env and start the service.
-        command: sudo systemctl start {.unit|the name of its systemd unit}
+        command: '@start {.unit|the name of its systemd unit}'
         run-on: the host (1.x controller and router packages)
         warning: debug output can contain passwords and tokens.
       - do: Remove `DEBUG=1` from service.env afterward.
@@ -350,7 +350,7 @@ signatures:
       - do: Confirm that the unit was not masked deliberately, for example because its data is stale.
         run-on: the host
       - do: Unmask and start the service.
-        command: sudo systemctl unmask {.unit|the name of its systemd unit} && sudo systemctl enable --now {.service}
+        command: 'sudo systemctl unmask {.unit|the name of its systemd unit} && @enable {.service}'
         run-on: the host
         warning: do not start an old cluster member that has been restored elsewhere; it could form a second cluster.
 
@@ -370,9 +370,9 @@ signatures:
         check: read its last messages before the kill.
     steps:
       - do: Check that the service has restarted, if it should have.
-        command: systemctl status {.unit|the name of its systemd unit}
+        command: '@status {.unit|the name of its systemd unit}'
         run-on: the host
       - do: If every stop times out, save the log for a bug report.
-        command: sudo journalctl -u {.unit|the name of its systemd unit} --since '1 hour ago' -o cat > stop.log
+        command: '@log-recent {.unit|the name of its systemd unit} 1h > stop.log'
         run-on: the host
         warning: the log contains service names, user names and addresses, so review it before publishing.

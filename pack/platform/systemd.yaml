@@ -22,12 +22,12 @@ signatures:
         check: the packaged units wait 3 seconds between restarts and never reach the limit on their own.
     steps:
       - do: Find the process's last error before the systemd messages.
-        command: sudo journalctl -u {.unit|the name of its systemd unit} -n 50 --no-pager
+        command: '@log-last {.unit|the name of its systemd unit} 50'
         run-on: the host
       - do: Fix that error.
         run-on: the host
       - do: Clear the failed state and start the service. Raising the limit would not help.
-        command: sudo systemctl reset-failed {.service} && sudo systemctl start {.unit|the name of its systemd unit}
+        command: 'sudo systemctl reset-failed {.service} && @start {.unit|the name of its systemd unit}'
         run-on: the host
 
   - id: service-restarts-endlessly
@@ -55,10 +55,10 @@ signatures:
         command: systemctl show {.unit|the name of its systemd unit} -p NRestarts -p SubState
         run-on: the host
       - do: If it is increasing, read the messages before each exit.
-        command: sudo journalctl -u {.unit|the name of its systemd unit} -n 50 --no-pager
+        command: '@log-last {.unit|the name of its systemd unit} 50'
         run-on: the host
       - do: If the cause is unclear and you have just changed this controller's version, stop it while you investigate.
-        command: sudo systemctl stop {.unit|the name of its systemd unit}
+        command: '@stop {.unit|the name of its systemd unit}'
         run-on: the host
         warning: >-
           clients cannot authenticate while it is stopped. Left looping, an older controller copies a newer database
@@ -81,7 +81,7 @@ signatures:
       - cause: The process failed for the reason in its last fatal, error or panic message.
     steps:
       - do: Read the end of the service's log.
-        command: sudo journalctl -u {.unit|the name of its systemd unit} -n 50 --no-pager
+        command: '@log-last {.unit|the name of its systemd unit} 50'
         run-on: the host
 
   - id: service-not-running
@@ -102,7 +102,7 @@ signatures:
     meaning: systemd records only the failure. The reason is in the process's preceding messages.
     steps:
       - do: Read the end of the service's log.
-        command: sudo journalctl -u {.unit|the name of its systemd unit} -n 50 --no-pager
+        command: '@log-last {.unit|the name of its systemd unit} 50'
         run-on: the host
 
   - id: service-ended-with-panic
@@ -124,13 +124,13 @@ signatures:
         check: look for `nil pointer dereference` or `concurrent map` above the stack trace.
     steps:
       - do: Find the `panic:` or `fatal error:` line, which gives the reason.
-        command: sudo journalctl -u {.unit|the name of its systemd unit} --no-pager -o cat | grep -nE '^(panic|fatal error):' | tail -5
+        command: "@log {.unit|the name of its systemd unit} | grep -nE '^(panic|fatal error):' | @last 5"
         run-on: the host
       - do: If it names a setting, file or port, correct that and start the service.
-        command: sudo systemctl start {.unit|the name of its systemd unit}
+        command: '@start {.unit|the name of its systemd unit}'
         run-on: the host
       - do: If it does not, save the full stack trace and report it at github.com/openziti/ziti.
-        command: sudo journalctl -u {.unit|the name of its systemd unit} -o cat --since '1 hour ago' > crash.log
+        command: '@log-recent {.unit|the name of its systemd unit} 1h > crash.log'
         run-on: the host
         warning: the log contains service names, user names and addresses, so review it before publishing.
 
@@ -156,7 +156,7 @@ signatures:
         command: sudo journalctl -k --since '1 day ago' | grep -iE 'out of memory|oom-kill'
         run-on: the host
       - do: Check whether the service has restarted.
-        command: systemctl status {.unit|the name of its systemd unit}
+        command: '@status {.unit|the name of its systemd unit}'
         run-on: the host
     see-also: '`A process of this unit has been killed by the OOM killer` confirms memory exhaustion.'
 
@@ -200,10 +200,10 @@ signatures:
         check: track its memory use over several days.
     steps:
       - do: Check that the service has restarted, and find the largest memory users.
-        command: systemctl status {.unit|the name of its systemd unit}; free -m; ps -eo pid,rss,comm --sort=-rss | head
+        command: '@status {.unit|the name of its systemd unit}; free -m; ps -eo pid,rss,comm --sort=-rss | head'
         run-on: the host
       - do: If the service hit its own limit, raise `MemoryMax` under `[Service]` and restart it.
-        command: sudo systemctl edit {.unit|the name of its systemd unit} && sudo systemctl restart {.unit|the name of its systemd unit}
+        command: 'sudo systemctl edit {.unit|the name of its systemd unit} && @restart {.unit|the name of its systemd unit}'
         run-on: the host
         warning: the restart drops the service's connections.
       - do: If the host ran out, add memory or move other workloads elsewhere.
@@ -211,7 +211,7 @@ signatures:
       - do: >-
           If a controller's or router's memory keeps growing, capture a heap profile for a bug report. If several
           processes are running, add `-t controller` or `-t router`.
-        command: ziti agent pprof-heap -o heap.pprof
+        command: '@agent pprof-heap -o heap.pprof'
         run-on: the host, as root
 
   - id: security-module-denied-selinux

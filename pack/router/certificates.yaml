@@ -26,7 +26,7 @@ signatures:
         check: run `timedatectl`.
     steps:
       - do: Check the clock. If it is wrong, correct it and restart the router.
-        command: timedatectl
+        command: '@show-clock'
         run-on: the router's host
         warning: do not restart for any other reason until you have a new JWT; the router could not reconnect.
       - do: Create a re-enrollment JWT, valid for 3 hours. The router keeps its name, ID and policies.
@@ -35,16 +35,16 @@ signatures:
           this immediately invalidates the current certificate. If the control channel drops, the router is locked out
           until it is enrolled.
       - do: Back up the router's directory, including its certificates and key.
-        command: sudo cp -a /var/lib/ziti-router/. /var/lib/ziti-router-$(date +%F-%H%M)
+        command: '@back-up-router'
         run-on: the router's host
       - do: Copy the JWT to the router's host and enroll with it.
-        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: >-
           enrollment overwrites the certificate files. Run it in the service's working directory (shown for the Linux
           package), or the JWT may be spent on files in the wrong place.
       - do: Make the service user the owner of the new files, and restart the router.
-        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
+        command: '@restore-owner ziti-router && @restart ziti-router'
         run-on: the router's host
         warning: this drops connections through the router until clients reconnect.
       - do: >-
@@ -92,7 +92,7 @@ signatures:
         command: sudo openssl x509 -noout -enddate -in {.cert|the certificate}
         run-on: the router's host
       - do: Make the certificate files writable by the service user.
-        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/
+        command: '@restore-owner ziti-router'
         run-on: the router's host
         if: {text: [cannot set]}
       - do: Move the embedded certificate to a file and reference that file in `identity`.
@@ -137,10 +137,10 @@ signatures:
         check: read `replyMessage` and the controller's log for the same time.
     steps:
       - do: Find and fix the error in the controller's log.
-        command: journalctl -u ziti-controller | grep 'enrollment failed' | tail
+        command: "@log ziti-controller | grep 'enrollment failed' | tail"
         run-on: the controller's host
       - do: Wait for `enrollment extension done`. In the certificate's last week, the router retries every 30 seconds.
-        command: journalctl -u ziti-router -n 50 -f
+        command: '@log-follow ziti-router'
         run-on: the router's host
     see-also: The controller logs `request to extend edge router enrollment failed`.
 
@@ -174,7 +174,7 @@ signatures:
         if: {text: [verification reply]}
     steps:
       - do: Fix any disk space or permission problems affecting the `identity` files.
-        command: df -h; sudo ls -l /var/lib/ziti-router/
+        command: 'df -h; @list-data ziti-router'
         run-on: the router's host
         warning: do not restart the router yet; it could be locked out.
       - do: Get the fingerprint of the certificate in `identity.cert`.
@@ -183,7 +183,7 @@ signatures:
       - do: Compare it with the controller's `fingerprint` for the router, ignoring colons.
         command: ziti edge list edge-routers 'name="{.router}"' -j
       - do: If they match, restart the router.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the router's host
         warning: this drops connections through the router until clients reconnect.
       - do: >-
@@ -192,13 +192,13 @@ signatures:
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
         warning: this invalidates all of the router's earlier certificates.
       - do: Enroll the router with the new JWT.
-        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: >-
           enrollment overwrites the certificate files. Run it in the service's working directory (shown for the Linux
           package), or the JWT may be spent on files in the wrong place.
       - do: Make the service user the owner of the new files, and restart the router.
-        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
+        command: '@restore-owner ziti-router && @restart ziti-router'
         run-on: the router's host
         warning: this drops connections through the router until clients reconnect.
     see-also: '`enrollment extension done` is logged even when saving failed, so it does not confirm success here.'
@@ -219,15 +219,15 @@ signatures:
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
         warning: this invalidates the router's existing certificate, so confirm that you have the right router.
       - do: Back up the router's directory, including its certificates and key.
-        command: sudo cp -a /var/lib/ziti-router/. /var/lib/ziti-router-$(date +%F-%H%M)
+        command: '@back-up-router'
         run-on: the router's host
       - do: Enroll the router with the new JWT.
-        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
       - do: Restore ownership of the files to the service account and restart the router.
-        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
+        command: '@restore-owner ziti-router && @restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.

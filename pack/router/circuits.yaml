@@ -91,7 +91,7 @@ signatures:
       - do: Check whether the router is connected to the controller in `ctrlId`.
         command: ziti fabric inspect connected-routers
       - do: Check that controller, and start it if it is down. Established circuits are unaffected.
-        command: systemctl status ziti-controller
+        command: '@status ziti-controller'
         run-on: that controller's host
 
   - id: tunnelled-data-cannot-be-decrypted

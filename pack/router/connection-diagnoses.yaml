@@ -34,7 +34,7 @@ diagnoses:
       - do: Check whether the router exists. Add `-j` to see fingerprints.
         command: ziti edge list edge-routers 'limit none'
       - do: If the router does not belong to this network, stop it.
-        command: sudo systemctl disable --now ziti-router
+        command: '@disable ziti-router'
         run-on: the router's host
         warning: this drops all connections through the router.
       - do: If the router was deleted, recreate it, then enroll it with the new JWT.
@@ -71,7 +71,7 @@ diagnoses:
     cause: The router was down or could not reach a controller when its automatic renewal was due.
     remedy:
       - do: Check the clock, and correct it if it is wrong; the certificate may still be valid.
-        command: timedatectl
+        command: '@show-clock'
         run-on: the router's host
         warning: do not restart the router until you have a new JWT; it could not reconnect.
       - do: 'Re-enroll the router:'
@@ -101,7 +101,7 @@ diagnoses:
       in 1.6.7.
     remedy:
       - do: Restart the dialing router.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: '{node}'
         warning: this drops connections through the router until clients reconnect.
       - do: Upgrade the routers to 1.6.7 or later, one at a time.
@@ -138,13 +138,13 @@ diagnoses:
       - do: >-
           Check whether the disconnects occur at regular intervals. If so, raise the timeout on the device that is
           closing the connection.
-        command: journalctl -u ziti-router -o cat | grep 'starting reconnection process' | tail -20
+        command: "@log ziti-router | grep 'starting reconnection process' | tail -20"
         run-on: '{node}'
       - do: Set HOST to the controller's address and measure packet loss.
         command: ping -c 100 -i 0.2 "${HOST:?the controller hostname}"
         run-on: '{node}'
       - do: Check whether the controller logged a reason for closing the connection.
-        command: journalctl -u ziti-controller --since '1 hour ago'
+        command: '@log-recent ziti-controller 1h'
         run-on: the host of the controller
     confirm:
       - command: ziti edge list edge-routers 'limit none'
@@ -177,7 +177,7 @@ diagnoses:
     remedy:
       - do: Check {node} for a restart, hang or full disk at that time.
       - do: If one router alternates between two addresses, stop the clone, usually the newer installation.
-        command: sudo systemctl disable --now ziti-router
+        command: '@disable ziti-router'
         run-on: the clone's host
         warning: this drops all connections through that router.
     confirm:

@@ -127,7 +127,7 @@ signatures:
       - do: Check that every controller lists the router.
         command: ziti fabric inspect connected-routers
       - do: If one does not and the router has logged nothing about it since, restart the router.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the router's host
         warning: this drops connections through the router until clients reconnect.
     see-also: Before 2.1.0, a reconnected router could remain unregistered until it restarted (openziti/ziti#4196).
@@ -168,16 +168,16 @@ signatures:
         check: '`successfully connected to controller` appears within those 30 seconds.'
     steps:
       - do: Find the most recent connection error.
-        command: journalctl -u ziti-router | grep 'unable to connect controller' | tail -3
+        command: "@log ziti-router | grep 'unable to connect controller' | tail -3"
         run-on: the router's host
       - do: List the saved controller endpoints.
-        command: sudo grep -r --include=endpoints --include=endpoints.yml . /var/lib/ziti-router/
+        command: '@read-data ziti-router endpoints.yml'
         run-on: the router's host
       - do: Check that `ctrl.endpoint` is set correctly in the router's config.
         command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}
         run-on: the router's host
       - do: If the saved endpoints are outdated, move the file aside and restart the router.
-        command: sudo systemctl stop ziti-router; sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'; sudo systemctl start ziti-router
+        command: "@stop ziti-router; sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'; @start ziti-router"
         run-on: the router's host
         warning: >-
           do this only if `ctrl.endpoint` is set and correct, or the router will have no controller address. The
@@ -373,7 +373,7 @@ signatures:
         command: ziti create config router edge --routerName {.router}
         run-on: the router's host
       - do: Start the router if it has not restarted automatically.
-        command: sudo systemctl start ziti-router
+        command: '@start ziti-router'
         run-on: the router's host
     see-also: The router exits before logging `starting ziti router`.
     samples:

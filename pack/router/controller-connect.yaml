@@ -45,15 +45,15 @@ signatures:
         if: {text: [does not support JWT format legacy sessions]}
     steps:
       - do: Check that the controller's port is reachable.
-        command: nc -vz {.host} {.port}
+        command: '@test-port {.host} {.port}'
         run-on: the router's host
         stage: connect
       - do: Find out why the controller rejected the connection, if the port is reachable.
-        command: journalctl -u ziti-controller | grep -E 'connection handler error|fingerprint mismatch|router disabled|enrollment incomplete|unenrolled router' | tail
+        command: "@log ziti-controller | grep -E 'connection handler error|fingerprint mismatch|router disabled|enrollment incomplete|unenrolled router' | tail"
         run-on: the controller's host
         if: {not-text: x509}
       - do: List the controllers that the router is connected to.
-        command: ziti agent inspect router-controllers --app-type router
+        command: '@agent inspect router-controllers --app-type router'
         run-on: the router's host
         versions: '>=2.0'
       - do: If the controller rejects the router's certificate as expired or mismatched, issue a new enrollment token.
@@ -63,13 +63,13 @@ signatures:
           out until you enroll it with the new token, valid for 3 hours. Do not re-enroll for a refused connection or
           a timeout.
       - do: Copy the token to the router and enroll it.
-        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
       - do: Restore ownership of the files to the service account and restart the router.
-        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
+        command: '@restore-owner ziti-router && @restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
     see-also: >-
@@ -97,7 +97,7 @@ signatures:
         check: inspect the file named in `loading controller endpoints from`.
     steps:
       - do: Check the addresses of the cluster members.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: the controller's host
       - do: If a member's address is wrong, fix it in the cluster; the router cannot override it.
         run-on: the controller's host
@@ -105,7 +105,7 @@ signatures:
         command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}
         run-on: the router's host
       - do: If only the endpoints file is wrong, move it aside and restart the router.
-        command: sudo systemctl stop ziti-router; sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'; sudo systemctl start ziti-router
+        command: "@stop ziti-router; sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'; @start ziti-router"
         run-on: the router's host
         warning: >-
           do not do this without a correct `ctrl.endpoint` in the configuration, or the router will have no controller
@@ -135,10 +135,10 @@ signatures:
         check: the connection always drops after the same interval.
     steps:
       - do: Check whether the controller is running.
-        command: systemctl status ziti-controller
+        command: '@status ziti-controller'
         run-on: the controller's host
       - do: Check that the router can reach the controller; it reconnects automatically.
-        command: nc -vz {.host} {.port}
+        command: '@test-port {.host} {.port}'
         run-on: the router's host
     see-also: >-
       `successfully connected to controller` marks recovery. Before 2.1.0, a router may keep a dead control channel
@@ -173,10 +173,10 @@ signatures:
         command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}
         run-on: the router's host
       - do: Restore ownership of the directory and file to the service account.
-        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/
+        command: '@restore-owner ziti-router'
         run-on: the router's host
       - do: If the file is corrupt, move it aside and restart the router, which recreates it from the controller's list.
-        command: sudo systemctl stop ziti-router; sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'; sudo systemctl start ziti-router
+        command: "@stop ziti-router; sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'; @start ziti-router"
         run-on: the router's host
         warning: >-
           do not do this without a correct `ctrl.endpoint` in the configuration, or the router will have no controller
@@ -205,17 +205,17 @@ signatures:
         check: run `ls -l` and `df -h` on the path in `error`.
     steps:
       - do: Check disk space and permissions, and make the file named in `error` writable.
-        command: df -h; ls -ld /var/lib/ziti-router
+        command: 'df -h; @list-data ziti-router'
         run-on: the router's host
       - do: If the file cannot be made writable, point `ctrl.endpointsFile` at a writable path and restart the router.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the router's host
         warning: >-
           restarting drops all connections through this router. If the configuration has no `ctrl.endpoint`, copy the
           current file to the new location first, or the router will have no controller.
         versions: '>=1.4'
       - do: If the directory cannot be made writable, point `ctrl.dataDir` at a writable one and restart the router.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the router's host
         warning: >-
           restarting drops all connections through this router. If the configuration has no `ctrl.endpoint`, copy the

@@ -70,7 +70,7 @@ signatures:
       - do: Check that the router is connected to a controller, which resends the model automatically.
         command: ziti fabric inspect connected-routers
       - do: Restore ownership of the file to the service account.
-        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/
+        command: '@restore-owner ziti-router'
         run-on: the router's host
         if: {text: [permission denied]}
 
@@ -107,7 +107,7 @@ signatures:
         confirmed-by: [used before issued, not valid yet]
     steps:
       - do: Check the clocks for skew.
-        command: timedatectl
+        command: '@show-clock'
         run-on: the router's host and the controllers' hosts
       - do: If the clocks agree, check whether the router data model is missing a controller's signing key.
         command: ziti fabric validate router-data-model 'name="{.router}"'
@@ -147,7 +147,7 @@ signatures:
         confirmed-by: [syncStrategy, sync headers]
     steps:
       - do: Wait for the automatic retry to log `finished synchronizing api sessions`.
-        command: journalctl -u ziti-router | grep 'synchronizing api sessions' | tail -3
+        command: "@log ziti-router | grep 'synchronizing api sessions' | tail -3"
         run-on: the router's host
       - do: If the sync never finishes, check the controller's load and the network path to it.
         command: uptime
@@ -242,7 +242,7 @@ signatures:
         check: the router also logs `unable to connect controller`.
     steps:
       - do: Find out why the control channel is down; clients retry automatically once it is restored.
-        command: journalctl -u ziti-router | grep 'unable to connect controller' | tail -3
+        command: "@log ziti-router | grep 'unable to connect controller' | tail -3"
         run-on: the router's host
 
   - id: posture-check-crashed-at-router
@@ -342,7 +342,7 @@ signatures:
       - do: Install the new certificate.
         run-on: the controller's host
       - do: Restart the controller.
-        command: sudo systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: the controller's host
         warning: unless another controller is up, clients cannot authenticate or reconnect during the restart.
         impact: stop
@@ -415,7 +415,7 @@ signatures:
       - do: >-
           Check disk space and permissions, and make the directory in `error` writable. The router saves again on the
           next change.
-        command: df -h; ls -ld /var/lib/ziti-router
+        command: 'df -h; @list-data ziti-router'
         run-on: the router's host
 
   - id: router-restarts-for-data-model

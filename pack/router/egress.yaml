@@ -30,7 +30,7 @@ signatures:
       - do: If `binding` is `edge`, read the hosting application's log at the same time.
         run-on: the hosting tunneler's host
       - do: If `binding` is `tunnel`, `edge_transport` or `transport`, test the connection to the backend server.
-        command: nc -vz {.host} {.port}
+        command: '@test-port {.host} {.port}'
         run-on: the router's host
         stage: connect
     see-also: >-
@@ -99,7 +99,7 @@ signatures:
       - do: Read the hosting application's log at the same time for the reason.
         run-on: the hosting tunneler's host
       - do: Check that the backend server is running and reachable.
-        command: nc -vz {.host} {.port}
+        command: '@test-port {.host} {.port}'
         run-on: the hosting tunneler's host
         if: {text: [dial tcp …]}
       - do: Upgrade the client or the hosting application, whichever is older.
@@ -132,10 +132,10 @@ signatures:
         check: the hosting tunneler logs `failed to compute destination address`.
     steps:
       - do: Read the hosting tunneler's log, which is the only one that records the reason.
-        command: journalctl -u ziti-edge-tunnel --since '1 hour ago' | grep hosted_service
+        command: '@log-recent ziti-edge-tunnel 1h | @search hosted_service'
         run-on: the hosting tunneler's host
       - do: Test the connection to the backend server.
-        command: nc -vz {.host} {.port}
+        command: '@test-port {.host} {.port}'
         run-on: the hosting tunneler's host
       - do: Start the backend server, or correct its address in host.v1.
     see-also: >-
@@ -204,12 +204,12 @@ signatures:
       - do: >-
           If the load needs more descriptors than `LimitNOFILE` allows (65535 in the package), raise it and restart
           the router. Otherwise, look for a leak.
-        command: sudo systemctl edit ziti-router && sudo systemctl restart ziti-router
+        command: 'sudo systemctl edit ziti-router && @restart ziti-router'
         run-on: "{.at|the router's host}"
         warning: restarting drops all connections through this router.
         if: {text: [too many open files]}
       - do: Test the logged address, from inside the container if the router runs in one.
-        command: nc -vz {.host} {.port}
+        command: '@test-port {.host} {.port}'
         run-on: "{.at|the router's host}"
         stage: connect
         if: {not-text: too many open files}
@@ -287,7 +287,7 @@ signatures:
       - do: >-
           Add the `edge:` section or fix the `dialers:` options in the router's configuration, then restart the
           router.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
         if: {text: [unable to create dialer]}
@@ -327,7 +327,7 @@ signatures:
       - do: If they persist, validate the router's links against the controller.
         command: ziti fabric validate router-links 'name="{.router}"'
       - do: If differences remain, restart the router.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
     see-also: >-
@@ -352,13 +352,13 @@ signatures:
         check: review `pool.route.handler.queue_size` and `.busy_workers` in `ziti fabric inspect metrics ROUTERID`.
     steps:
       - do: Find the unresponsive backend server, whose address precedes `i/o timeout`.
-        command: journalctl -u ziti-router -o cat --since '1 hour ago' | grep 'i/o timeout'
+        command: "@log-recent ziti-router 1h | grep 'i/o timeout'"
         run-on: the router's host
       - do: Fix that server so that the queue can drain.
       - do: >-
           If the load is legitimate, raise `xgressDialWorkerCount` and `xgressDialQueueLength` under `forwarder:` and
           restart the router.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
       - do: If the queue still fills, spread the hosted services across more routers.
@@ -384,7 +384,7 @@ signatures:
         check: look for control channel errors in the router's log.
     steps:
       - do: Check that the controller is reachable at the address under `ctrl:` in the router's configuration.
-        command: nc -vz {.controller|the controller hostname} {.port}
+        command: '@test-port {.controller|the controller hostname} {.port}'
         run-on: the router's host
         stage: connect
       - do: Restore connectivity between the router and the controller.

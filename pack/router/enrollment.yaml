@@ -35,23 +35,23 @@ signatures:
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
         warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
       - do: Check that the controller URL in the token is reachable.
-        command: curl -k https://{.host}:{.port}/version
+        command: '@curl -k https://{.host}:{.port}/version'
         run-on: the router's host
         stage: connect
         if: {not-text: token is expired}
       - do: Check the system clock.
-        command: timedatectl
+        command: '@show-clock'
         run-on: the router's host
         if: {not-text: [signature is invalid, token is expired]}
       - do: Fix the problem, then retry enrollment with the same token, which is still unused.
-        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
         if: {not-text: token is expired}
       - do: After enrolling as root, give the files to the service account.
-        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/
+        command: '@restore-owner ziti-router'
         run-on: the router's host
         if: {not-text: token is expired}
 
@@ -74,20 +74,20 @@ signatures:
         stage: tls
     steps:
       - do: Check that the controller returns its CA bundle as a long base64 string.
-        command: curl -k https://{.host}:{.port}/.well-known/est/cacerts
+        command: '@curl -k https://{.host}:{.port}/.well-known/est/cacerts'
         run-on: the router's host
       - do: Check the dates and SANs of the controller's API certificate.
-        command: openssl s_client -connect {.host}:{.port} </dev/null | openssl x509 -noout -dates -ext subjectAltName
+        command: '@inspect-certificate {.host} {.port}'
         run-on: the router's host
         stage: tls
       - do: Fix the problem, then retry enrollment with the same token.
-        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
       - do: After enrolling as root, give the files to the service account.
-        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/
+        command: '@restore-owner ziti-router'
         run-on: the router's host
 
   - id: router-enrolment-failed
@@ -135,7 +135,7 @@ signatures:
           Linux package), or the certificate may be saved in the wrong place and the token spent.
         if: {text: [detected existing key … wrong type]}
       - do: After enrolling as root, give the files to the service account.
-        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/
+        command: '@restore-owner ziti-router'
         run-on: the router's host
         if: {text: [detected existing key … wrong type]}
       - do: Move the key file aside, then enroll again to generate a new key.
@@ -173,13 +173,13 @@ signatures:
         command: ziti edge create edge-router {.router} -o {.file|a name for the token file}.jwt
         warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
       - do: Enroll the router with the new token.
-        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
       - do: After enrolling as root, give the files to the service account.
-        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/
+        command: '@restore-owner ziti-router'
         run-on: the router's host
     see-also: This error is the `cause` of a `COULD_NOT_PROCESS_CSR` response, wrapped in `enrollment failure`.
 
@@ -205,19 +205,19 @@ signatures:
         confirmed-by: [no space left on device, read-only file system]
     steps:
       - do: Check disk space and permissions, and make the logged path writable.
-        command: df -h; ls -ld /var/lib/ziti-router
+        command: 'df -h; @list-data ziti-router'
         run-on: the router's host
       - do: Issue a new enrollment token, which is valid for 3 hours.
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
         warning: re-enrolling invalidates all of this router's certificates.
       - do: Enroll the router with the new token.
-        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
       - do: Restore ownership of the files to the service account and restart the router.
-        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
+        command: '@restore-owner ziti-router && @restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
     see-also: This error is wrapped in `enrollment failure`.
@@ -238,13 +238,13 @@ signatures:
         check: the logged path is empty.
     steps:
       - do: Enroll again, passing the correct path to `--jwt`.
-        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
       - do: After enrolling as root, give the files to the service account.
-        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/
+        command: '@restore-owner ziti-router'
         run-on: the router's host
 
   - id: router-enrolment-side-notes

@@ -22,7 +22,7 @@ signatures:
     steps:
       - do: Ignore occasional occurrences.
       - do: If it happens often, check the controller's log for route timeouts.
-        command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep 'timeout creating routes'
+        command: "@log-recent ziti-controller 1h | grep 'timeout creating routes'"
         run-on: the controller's host
     see-also: >-
       The `xgress` field, `{c/CIRCUIT|@/ADDRESS}<Terminator>`, contains the circuit ID to search for in other logs.
@@ -50,7 +50,7 @@ signatures:
         if: {text: [timeout waiting for message reply]}
     steps:
       - do: Check the controller's log to find out why it did not respond in time.
-        command: journalctl -u ziti-controller --since '10 min ago'
+        command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
         if: {text: [timeout waiting for message reply]}
       - do: Troubleshoot the reason shown in the `error` field.
@@ -87,12 +87,12 @@ signatures:
         check: compare `ctrlId` in nearby messages.
     steps:
       - do: Check that the controller is running, and start it if necessary.
-        command: systemctl status ziti-controller
+        command: '@status ziti-controller'
         run-on: the controller's host
       - do: Check the Online column for this router.
         command: ziti edge list edge-routers
       - do: If the router is online but new clients still fail, restart it.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
       - do: Upgrade the router; 1.6.15 and earlier can permanently lose a controller that restarts.
@@ -258,7 +258,7 @@ signatures:
       - do: If all clients are rejected, check the Online column for this router.
         command: ziti edge list edge-routers
       - do: If the router is online and still rejects all clients, restart it.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
     see-also: >-
@@ -316,7 +316,7 @@ signatures:
         check: run `date -u` on the router.
     steps:
       - do: Check the router's clock and correct it if necessary.
-        command: date -u
+        command: '@show-clock'
         run-on: the router's host
       - do: If the clock is correct, re-enroll the device with a new token. It keeps its identity and policies.
         command: ziti edge create enrollment ott {.identity} -d 1440 -o {.file|a name for the token file}.jwt
@@ -349,7 +349,7 @@ signatures:
       - do: Check that the service in the listener's `service:` option exists.
         command: ziti edge list services 'name="{.service}"'
       - do: If the name is wrong, correct it and restart the router.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
     see-also: >-

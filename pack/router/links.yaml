@@ -72,14 +72,14 @@ signatures:
       - do: Check that the peer router is online, and find its advertised address in the Listeners column.
         command: ziti fabric list routers
       - do: Check that the advertised address is reachable.
-        command: nc -vz {.host} {.port}
+        command: '@test-port {.host} {.port}'
         run-on: the router's host
         stage: connect
       - do: If it is unreachable, open or forward the link listener's port.
         run-on: the other router's host
         stage: connect
       - do: If the address is wrong, correct `link.listeners.advertise` and restart the router.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the other router's host
         warning: >-
           restarting drops all connections through that router. In 1.6.6 and earlier, routers that dial it keep the
@@ -182,7 +182,7 @@ signatures:
       - do: Look for duplicate addresses in the Listeners column.
         command: ziti fabric list routers
       - do: Set a unique address or port in `link.listeners.advertise`, then restart the router.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: one of the two routers
         warning: restarting drops all connections through that router.
       - do: If the old router has been decommissioned, delete it.
@@ -231,7 +231,7 @@ signatures:
       - do: Check whether the link is up now; the peer redials automatically.
         command: ziti fabric list links
       - do: If the link is still down, check whether a controller rejected the peer's certificate.
-        command: journalctl -u ziti-controller | grep -E 'router verification failed|fingerprint mismatch' | tail
+        command: "@log ziti-controller | grep -E 'router verification failed|fingerprint mismatch' | tail"
         run-on: the controller's host
     see-also: The dialing router logs `error dialing link` or sees the link close immediately.
 
@@ -259,7 +259,7 @@ signatures:
       - do: Check whether the controller is missing any of the router's links.
         command: ziti fabric validate router-links 'name="{.router}"'
       - do: If links are missing, restart the router during a quiet period so that it reports them again.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
 
@@ -287,7 +287,7 @@ signatures:
       - do: >-
           If you need all of the links, raise `forwarder.linkDialQueueLength` (default 1000) and
           `forwarder.linkDialWorkerCount` (default 32), then restart the router.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
 

@@ -21,7 +21,7 @@ signatures:
         confirmed-by: [address already in use, cannot assign requested address]
     steps:
       - do: Find the process that is using the port.
-        command: sudo ss -ltnp 'sport = :{.port}'
+        command: '@show-port {.port}'
         run-on: the router's host
       - do: Free the port, or correct `edge.apiProxy.listener`.
         run-on: the router's host
@@ -30,7 +30,7 @@ signatures:
         run-on: the router's host
         warning: clients that can reach the controller's API only through this router will lose access.
       - do: Start the router if systemd has not already restarted it.
-        command: sudo systemctl start ziti-router
+        command: '@start ziti-router'
         run-on: the router's host
 
   - id: router-inner-start-failed
@@ -58,7 +58,7 @@ signatures:
         run-on: the router's host
         if: {text: [health checker, health checks]}
       - do: Start the router if systemd has not already restarted it.
-        command: sudo systemctl start ziti-router
+        command: '@start ziti-router'
         run-on: the router's host
       - do: If the error persists, report it as a bug.
 
@@ -81,7 +81,7 @@ signatures:
         command: sudo grep -n -A4 '^proxy' {.config|the configuration file}
         run-on: the router's host
       - do: Restart the router.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
     see-also: If the proxy is required, `unable to connect controller` follows.
@@ -134,7 +134,7 @@ signatures:
       - do: Check whether the router has reconnected; if so, no action is needed.
         command: ziti fabric inspect connected-routers
       - do: If clients are still not offered this router, restart it.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
     see-also: Affected clients report that no edge routers are available for their services.
@@ -374,7 +374,7 @@ signatures:
         check: '`unable to connect controller` errors follow.'
     steps:
       - do: Check whether the router has reconnected.
-        command: journalctl -u ziti-router | grep -E 'successfully connected to controller|unable to connect controller' | tail -3
+        command: "@log ziti-router | grep -E 'successfully connected to controller|unable to connect controller' | tail -3"
         run-on: the router's host
     see-also: In the `resubscribing` message, `change` is Disconnected, Reconnected, Removed or Added.
 
@@ -400,7 +400,7 @@ signatures:
         if: {text: ['- fd', operation not permitted]}
     steps:
       - do: Find the process or interface that is using UDP port 6081.
-        command: sudo ss -lunp 'sport = :6081'; ip -d link show type geneve
+        command: '@show-port 6081; ip -d link show type geneve'
         run-on: the router's host
         if: {not-text: [operation not permitted]}
       - do: If the port is in use, free it.
@@ -414,7 +414,7 @@ signatures:
       - do: 'If you do not use a gateway load balancer, remove the `binding: geneve` listener.'
         run-on: the router's host
       - do: Restart the router.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
 

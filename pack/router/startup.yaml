@@ -28,19 +28,19 @@ signatures:
         check: inspect it with `ls -l`.
     steps:
       - do: Check that the identity files exist and who owns them.
-        command: sudo ls -l /var/lib/ziti-router/
+        command: '@list-data ziti-router'
         run-on: the router's host
       - do: If root or another user owns them, restore ownership to the service account.
-        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/
+        command: '@restore-owner ziti-router'
         run-on: the router's host
       - do: If the router has never been enrolled, enroll it.
-        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
       - do: After enrolling as root, give the files to the service account.
-        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/
+        command: '@restore-owner ziti-router'
         run-on: the router's host
       - do: >-
           If files are corrupt or missing, restore the most recent complete set of `cert`, `server_cert`, `key` and
@@ -54,7 +54,7 @@ signatures:
           this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
           out until you enroll it with the new token, valid for 3 hours.
       - do: Start the router if systemd has not already restarted it.
-        command: sudo systemctl start ziti-router
+        command: '@start ziti-router'
         run-on: the router's host
     see-also: >-
       This error is wrapped in `error loading ziti router config`. A key that does not match its certificate is not
@@ -98,7 +98,7 @@ signatures:
         command: ziti create config router edge --routerName {.router}
         run-on: the router's host
       - do: Start the router if systemd has not already restarted it.
-        command: sudo systemctl start ziti-router
+        command: '@start ziti-router'
         run-on: the router's host
     see-also: >-
       This error is wrapped in `error loading ziti router config`. A `csr` section without `sans` instead causes a nil
@@ -146,7 +146,7 @@ signatures:
         run-on: the router's host
         warning: the router will not start without `csr`. Before 1.5.4, its built-in tunneler also requires `edge`.
       - do: Start the router if systemd has not already restarted it.
-        command: sudo systemctl start ziti-router
+        command: '@start ziti-router'
         run-on: the router's host
     see-also: >-
       This error is wrapped in `error loading ziti router config`. An `advertise` value with no port instead causes an
@@ -184,7 +184,7 @@ signatures:
         run-on: the router's host
         if: {text: [ctrl/bind]}
       - do: Start the router if systemd has not already restarted it.
-        command: sudo systemctl start ziti-router
+        command: '@start ziti-router'
         run-on: the router's host
     see-also: This error is wrapped in `error loading ziti router config`.
 
@@ -234,7 +234,7 @@ signatures:
         command: sudo grep -n -A12 '^link' {.config|the configuration file}
         run-on: the router's host
       - do: Start the router if systemd has not already restarted it.
-        command: sudo systemctl start ziti-router
+        command: '@start ziti-router'
         run-on: the router's host
     see-also: In 2.1 and later, these errors are wrapped in `error starting`; earlier versions log them as fatal messages.
 
@@ -268,7 +268,7 @@ signatures:
       - do: Fix the port, plugin or `web` setting named at the end of the message.
         run-on: the router's host
       - do: Start the router if systemd has not already restarted it.
-        command: sudo systemctl start ziti-router
+        command: '@start ziti-router'
         run-on: the router's host
 
   - id: router-link-port-not-opened
@@ -298,7 +298,7 @@ signatures:
         if: {text: [apply local link config], not-text: [listen]}
     steps:
       - do: Find the process that is using the port.
-        command: sudo ss -ltnp 'sport = :{.port}'
+        command: '@show-port {.port}'
         run-on: the router's host
         if: {not-text: [permission denied, cannot assign requested address]}
       - do: If the port is in use, free it or change the port in both `bind` and `advertise` under `link.listeners`.
@@ -314,7 +314,7 @@ signatures:
         run-on: the router's host
         if: {text: [permission denied]}
       - do: Start the router if systemd has not already restarted it.
-        command: sudo systemctl start ziti-router
+        command: '@start ziti-router'
         run-on: the router's host
     see-also: In 2.1 and later, this error is wrapped in `error starting`. Listener indexes start at 0.
 
@@ -348,7 +348,7 @@ signatures:
       - cause: A listener option is invalid, or the `edge` section is missing.
     steps:
       - do: Find the process that is using the port.
-        command: sudo ss -ltnp 'sport = :{.port}'
+        command: '@show-port {.port}'
         run-on: the router's host
         if: {text: [address already in use]}
       - do: Free the port, or change it in both `address` and `advertise` under `listeners`.
@@ -366,7 +366,7 @@ signatures:
         run-on: the router's host
         if: {not-text: [address already in use]}
       - do: Start the router if systemd has not already restarted it.
-        command: sudo systemctl start ziti-router
+        command: '@start ziti-router'
         run-on: the router's host
     see-also: On success, the router logs `created xgress listener`.
 
@@ -396,7 +396,7 @@ signatures:
         check: compare `ip addr` with `grep -n -A8 '^ctrl' CONFIG`.
     steps:
       - do: Find the process that is using the port.
-        command: sudo ss -ltnp 'sport = :{.port}'
+        command: '@show-port {.port}'
         run-on: the router's host
         if: {text: [address already in use]}
       - do: Free the port or correct the `ctrl.listeners` entry. A router that dials its controllers does not need one.
@@ -406,7 +406,7 @@ signatures:
           do not stop another process until you know what depends on it. Do not remove the entry unless the router can
           dial a controller.
       - do: Start the router if systemd has not already restarted it.
-        command: sudo systemctl start ziti-router
+        command: '@start ziti-router'
         run-on: the router's host
 
   - id: router-address-not-in-certificate
@@ -437,16 +437,16 @@ signatures:
       - do: >-
           To use the new name, add it to `csr.sans` and restart the router with `--extend`, which the Linux package
           passes automatically. A controller must be reachable.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
         versions: '>=1.5'
       - do: Wait for the router to log `enrollment extension done`.
-        command: journalctl -u ziti-router -n 50 -f
+        command: '@log-follow ziti-router'
         run-on: the router's host
         versions: '>=1.5'
       - do: Set `advertise` to the new name and restart the router.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
         versions: '>=1.5'
@@ -457,14 +457,14 @@ signatures:
           out until you enroll it with the new token, valid for 3 hours.
         versions: '>=1.4 <1.5'
       - do: Enroll the router with that token.
-        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
         versions: '>=1.4 <1.5'
       - do: Update `advertise`, then restore ownership of the files and restart the router.
-        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
+        command: '@restore-owner ziti-router && @restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
         versions: '>=1.4 <1.5'

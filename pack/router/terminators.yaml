@@ -28,10 +28,10 @@ signatures:
         check: the router logs `rate limiter hit, waiting for a slot to open` at info level.
     steps:
       - do: Check that the controller is running, and start it if necessary.
-        command: systemctl status ziti-controller
+        command: '@status ziti-controller'
         run-on: the controller's host
       - do: Check that the controller is reachable at the address under `ctrl:` in the router's configuration.
-        command: nc -vz {.controller|the controller hostname} {.port}
+        command: '@test-port {.controller|the controller hostname} {.port}'
         run-on: the router's host
         stage: connect
     see-also: >-
@@ -98,13 +98,13 @@ signatures:
       - do: Find the terminator's owner in the Router column.
         command: ziti fabric list terminators 'id="{terminatorId}"'
       - do: If the owner is running and hosting the service, stop the rejected router, which is a clone.
-        command: sudo systemctl stop ziti-router
+        command: '@stop ziti-router'
         run-on: the rejected router's host
         warning: stopping the router drops all of its connections.
       - do: >-
           Move the clone's cached data model aside and start it. The file is `edge.db` in the configuration or, by
           default, the configuration path plus `.proto.gzip`.
-        command: sudo mv /var/lib/ziti-router/config.yml.proto.gzip /var/tmp/ && sudo systemctl start ziti-router
+        command: 'sudo mv /var/lib/ziti-router/config.yml.proto.gzip /var/tmp/ && @start ziti-router'
         run-on: the rejected router's host
         warning: >-
           do not do this while the controller is down; the router cannot serve clients until it downloads a new model.
@@ -177,10 +177,10 @@ signatures:
         confirmed-by: [too many, busy]
     steps:
       - do: Check that the controller is running.
-        command: systemctl status ziti-controller
+        command: '@status ziti-controller'
         run-on: the controller's host
       - do: Check that the HA cluster has a leader, if you run one.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: any controller's host
       - do: Start the controller or restore quorum; the router retries automatically.
     see-also: Dials fail with `host for terminator address … not found`.
@@ -333,7 +333,7 @@ signatures:
     steps:
       - do: Fix the problem shown in the `error` field; the router retries with backoff.
       - do: Once the cause is fixed, restart the router. It has stopped retrying, usually after 15 minutes of failures.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
         if: {text: [stopping attempts]}
@@ -371,5 +371,5 @@ signatures:
       - do: Check the current cost and precedence of the service's terminators.
         command: ziti edge list service terminators {.service}
       - do: If they are stale, check that the controller is running; the application's next update corrects them.
-        command: systemctl status ziti-controller
+        command: '@status ziti-controller'
         run-on: the controller's host

@@ -27,7 +27,7 @@ signatures:
         check: the controller's log gives the reason.
     steps:
       - do: Find the reason in the controller's log at the time of the failure.
-        command: journalctl -u ziti-controller --since '10 minutes ago'
+        command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
       - do: Check that the identity exists and is enabled.
         command: ziti edge list identities 'name="{.identity}"' -j
@@ -38,7 +38,7 @@ signatures:
       - do: If the certificate is no longer on record, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token, using a new identity file name.
-        command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
+        command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, while the tunneler is running (with sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
@@ -100,14 +100,14 @@ signatures:
       - do: >-
           Check whether the identity needs MFA or a browser login, or is disabled locally (enable it with
           `on_off_identity -i FILE -o t`).
-        command: ziti-edge-tunnel tunnel_status
+        command: '@tunneler tunnel_status'
         run-on: the client (with sudo on Linux)
       - do: Check that the controller is reachable; the client retries automatically.
-        command: curl -k https://{.host}:{.port}/edge/client/v1/version
+        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
         stage: connect
       - do: Find the reason in the controller's log at the time of the failure.
-        command: journalctl -u ziti-controller --since '10 minutes ago'
+        command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
       - do: Check that the identity exists and is enabled.
         command: ziti edge list identities 'name="{.identity}"' -j
@@ -117,7 +117,7 @@ signatures:
       - do: If the certificate is no longer on record, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token, using a new identity file name.
-        command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
+        command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, while the tunneler is running (with sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
@@ -156,7 +156,7 @@ signatures:
     steps:
       - do: Wait a minute for `ziti_ctx[NAME] connected to controller`, which confirms recovery.
       - do: If the client does not recover, check that the controller is reachable.
-        command: curl -k https://{.host}:{.port}/edge/client/v1/version
+        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
         stage: connect
       - do: Check that the identity exists and is enabled.
@@ -184,13 +184,13 @@ signatures:
       - cause: Re-authentication hung after a network failure and needs a restart.
     steps:
       - do: Check whether the identity is waiting for MFA or a browser login.
-        command: ziti-edge-tunnel tunnel_status
+        command: '@tunneler tunnel_status'
         run-on: the client (with sudo on Linux)
       - do: Check that the controller is reachable.
-        command: curl -k https://{.host}:{.port}/edge/client/v1/version
+        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
       - do: If the controller responds but the error persists for minutes, restart the tunneler.
-        command: sudo systemctl restart ziti-edge-tunnel
+        command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: restarting drops the connections of every identity on this tunneler.
       - do: Upgrade the tunneler to prevent a recurrence.
@@ -224,11 +224,11 @@ signatures:
       - cause: The refresh token expired or was revoked, which shows as HTTP 400 or 401.
     steps:
       - do: Check that the controller is reachable, and the identity provider if one is used.
-        command: curl -k https://{.host}:{.port}/edge/client/v1/version
+        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
         stage: connect
       - do: If the identity uses an identity provider, log in again.
-        command: ziti-edge-tunnel ext-jwt-login -i {.file|the full path of the identity file}
+        command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file}'
         run-on: the client (with sudo on Linux)
         versions: '>=1.2'
     see-also: C SDK 1.15.0 fixes a related bug (openziti/ziti-sdk-c#990).
@@ -257,7 +257,7 @@ signatures:
       - cause: The controller's clock is wrong, in which case every client reports skew.
     steps:
       - do: Compare the clocks. If every client reports skew, the controller's clock is wrong.
-        command: timedatectl
+        command: '@show-clock'
         run-on: the client and on the controller
       - do: Enable NTP time synchronization.
         command: sudo timedatectl set-ntp true
@@ -283,7 +283,7 @@ signatures:
       - cause: This is the first login, or the provider's token expired and could not be refreshed.
     steps:
       - do: Log in from the desktop client, or open the URL that this command prints.
-        command: ziti-edge-tunnel ext-jwt-login -i {.file|the full path of the identity file}
+        command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file}'
         run-on: the client (with sudo on Linux)
         versions: '>=1.2'
 
@@ -314,11 +314,11 @@ signatures:
         check: run `ziti edge list ext-jwt-signers`.
     steps:
       - do: Log in again and complete the flow in the browser.
-        command: ziti-edge-tunnel ext-jwt-login -i {.file|the full path of the identity file}
+        command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file}'
         run-on: the client (with sudo on Linux)
         versions: '>=1.2'
       - do: If the identity provider accepts the login, find out why the controller rejects the token.
-        command: journalctl -u ziti-controller --since '10 minutes ago'
+        command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
       - do: Compare the signer's issuer, audience and claims property with the token.
         command: ziti edge list ext-jwt-signers -j
@@ -369,7 +369,7 @@ signatures:
       - do: Check that the signer has both `externalAuthUrl` and `clientId`.
         command: ziti edge list ext-jwt-signers -j
       - do: Check that the client can fetch the provider's OIDC discovery document.
-        command: curl https://{.provider}/.well-known/openid-configuration
+        command: '@curl https://{.provider}/.well-known/openid-configuration'
         run-on: the client
       - do: Check whether the auth policy refers to a deleted signer.
         command: ziti edge list auth-policies
@@ -398,7 +398,7 @@ signatures:
         check: repeat the request with another of the controller's hostnames.
     steps:
       - do: Request the OIDC discovery document, which should return 200.
-        command: curl -ski https://{.controller|the controller hostname}/oidc/.well-known/openid-configuration | head -1
+        command: '@curl -ski https://{.controller|the controller hostname}/oidc/.well-known/openid-configuration | head -1'
         run-on: the client
       - do: >-
           Allow `/oidc` through the proxy and firewall. If the `address` of the `edge-oidc` listener under `web` is

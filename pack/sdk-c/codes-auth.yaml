@@ -23,7 +23,7 @@ signatures:
         check: run `ziti edge list identities 'name="IDENTITY"' -j`.
     steps:
       - do: If the error persists, find the reason in the controller's log.
-        command: journalctl -u ziti-controller --since '10 minutes ago'
+        command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
       - do: Check that the identity exists, is enabled and has the right auth policy.
         command: ziti edge list identities 'name="{.identity}"' -j
@@ -34,7 +34,7 @@ signatures:
       - do: If the certificate is no longer on record, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token, using a new identity file name.
-        command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
+        command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, while the tunneler is running (with sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
@@ -59,7 +59,7 @@ signatures:
     steps:
       - do: Wait a few seconds for `connected to controller`, which confirms that the identity has recovered.
       - do: If the error persists, read the preceding authentication messages.
-        command: journalctl -u ziti-edge-tunnel -o cat -n 50
+        command: '@log-last ziti-edge-tunnel 50'
         run-on: the client (Linux package)
     see-also: Before C SDK 0.33.0, this code was also used for every authentication failure.
 
@@ -108,7 +108,7 @@ signatures:
       - cause: The code was mistyped, or the authenticator device's clock is wrong.
     steps:
       - do: Wait for the next code and submit it.
-        command: ziti-edge-tunnel submit_mfa -i {.file|the full path of the identity file} -c {.code}
+        command: '@tunneler submit_mfa -i {.file|the full path of the identity file} -c {.code}'
         run-on: the client (with sudo on Linux)
       - do: If every code is rejected, enable automatic time synchronization.
         run-on: the device with the authenticator app
@@ -127,10 +127,10 @@ signatures:
       - cause: The controller did not respond, as shown by a preceding `TOTP enroll request failed`.
     steps:
       - do: Start MFA enrollment and add the secret to an authenticator app.
-        command: ziti-edge-tunnel enable_mfa -i {.file|the full path of the identity file}
+        command: '@tunneler enable_mfa -i {.file|the full path of the identity file}'
         run-on: the client (with sudo on Linux)
       - do: Verify the enrollment with the first code.
-        command: ziti-edge-tunnel verify_mfa -i {.file|the full path of the identity file} -c {.code}
+        command: '@tunneler verify_mfa -i {.file|the full path of the identity file} -c {.code}'
         run-on: the client (with sudo on Linux)
         warning: >-
           store the recovery codes safely. If you lose both them and the authenticator, you are locked out until an
@@ -154,11 +154,11 @@ signatures:
       - do: Check that the identity still has access to the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
       - do: If it has access and the error persists, turn the identity off and on.
-        command: ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o f && ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o t
+        command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the client (with sudo on Linux)
         warning: this drops all of the identity's connections, and the user must repeat any MFA or browser login.
       - do: If the error still persists, restart the tunneler.
-        command: sudo systemctl restart ziti-edge-tunnel
+        command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: restarting drops the connections of every identity on this tunneler.
 
@@ -185,13 +185,13 @@ signatures:
       - cause: The identity's auth policy requires secondary authentication.
     steps:
       - do: Check whether the identity needs an MFA code or a browser login.
-        command: ziti-edge-tunnel tunnel_status
+        command: '@tunneler tunnel_status'
         run-on: the client (with sudo on Linux)
       - do: If it needs MFA, submit a code.
-        command: ziti-edge-tunnel submit_mfa -i {.file|the full path of the identity file} -c {.code}
+        command: '@tunneler submit_mfa -i {.file|the full path of the identity file} -c {.code}'
         run-on: the client (with sudo on Linux)
       - do: If it needs a browser login, open the URL that this command prints.
-        command: ziti-edge-tunnel ext-jwt-login -i {.file|the full path of the identity file}
+        command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file}'
         run-on: the client (with sudo on Linux)
         versions: '>=1.2'
 
@@ -246,7 +246,7 @@ signatures:
         command: openssl x509 -noout -pubkey -in {.cert|the certificate} | sha256sum; openssl pkey -pubout -in {.key} | sha256sum
         run-on: the client
       - do: Enroll again with the matching key and a new file name for `-i`.
-        command: ziti-edge-tunnel enroll -j {.token|the token file without .jwt}.jwt -i {.new|a name for the identity file}.json -k {.key|the key file without .pem}.pem -c {.cert|the certificate file without .pem}.pem
+        command: '@tunneler enroll -j {.token|the token file without .jwt}.jwt -i {.new|a name for the identity file}.json -k {.key|the key file without .pem}.pem -c {.cert|the certificate file without .pem}.pem'
         run-on: the client
 
   - id: sdk-code-cert-in-use
@@ -344,7 +344,7 @@ signatures:
         command: sudo ls -l /opt/openziti/etc/identities
         run-on: the client (Linux package)
       - do: If there is no identity file, add the controller by URL and log in to the identity provider.
-        command: ziti-edge-tunnel add -i {.newname|a new name} -u https://{.host}:{.port}
+        command: '@tunneler add -i {.newname|a new name} -u https://{.host}:{.port}'
         run-on: the client, while the tunneler is running (with sudo on Linux)
 
   - id: sdk-code-enrollment-not-allowed

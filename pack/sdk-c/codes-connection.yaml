@@ -19,10 +19,10 @@ signatures:
       - cause: The controller returned an error because it is overloaded or has no leader.
     steps:
       - do: Check that the controller is reachable.
-        command: curl -k https://{.host}:{.port}/edge/client/v1/version
+        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
       - do: Read the preceding log line for the underlying DNS, network, TLS or API error.
-        command: journalctl -u ziti-edge-tunnel -o cat -n 50
+        command: '@log-last ziti-edge-tunnel 50'
         run-on: the client (Linux package)
 
   - id: sdk-code-gateway-unavailable
@@ -47,7 +47,7 @@ signatures:
       - do: Check whether the identity and the service have an online router in common.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
       - do: If an allowed router is down and was not stopped on purpose, start it.
-        command: sudo systemctl start ziti-router
+        command: '@start ziti-router'
         run-on: the router's host
       - do: >-
           If no router is allowed, add one to the identity's edge router policy or the service's service edge router
@@ -111,7 +111,7 @@ signatures:
       - cause: The hosting application or its backend server is slow.
     steps:
       - do: Read the preceding log line to find out what timed out.
-        command: journalctl -u ziti-edge-tunnel -o cat -n 50
+        command: '@log-last ziti-edge-tunnel 50'
         run-on: the client (Linux package)
       - do: If the client had no edge router, check that one is online.
         command: ziti edge list edge-routers
@@ -158,10 +158,10 @@ signatures:
       - cause: The application has a bug.
     steps:
       - do: Check whether the identity is authenticated or is waiting for MFA or a browser login.
-        command: ziti-edge-tunnel tunnel_status
+        command: '@tunneler tunnel_status'
         run-on: the client (with sudo on Linux)
       - do: If it is not authenticated, read the preceding authentication messages.
-        command: journalctl -u ziti-edge-tunnel -o cat -n 50
+        command: '@log-last ziti-edge-tunnel 50'
         run-on: the client (Linux package)
 
   - id: sdk-code-crypto-fail
@@ -177,7 +177,7 @@ signatures:
       - cause: They use different encryption modes, or one of them sent no key.
     steps:
       - do: Read the preceding log line to tell a method mismatch from a missing key.
-        command: journalctl -u ziti-edge-tunnel -o cat -n 50
+        command: '@log-last ziti-edge-tunnel 50'
         run-on: the client (Linux package)
       - do: Check whether the service requires encryption.
         command: ziti edge list services 'name="{.service}"'
@@ -200,7 +200,7 @@ signatures:
       - cause: The dial failed for the reason given after `reason=` in the preceding line.
     steps:
       - do: Troubleshoot the error after `reason=` in the preceding log line.
-        command: journalctl -u ziti-edge-tunnel -o cat -n 50
+        command: '@log-last ziti-edge-tunnel 50'
         run-on: the client (Linux package)
 
   - id: sdk-code-alloc-failed
@@ -251,5 +251,5 @@ signatures:
       - cause: If no such message precedes it, the client has a bug.
     steps:
       - do: Troubleshoot the code in the preceding `unmapped error code` message.
-        command: journalctl -u ziti-edge-tunnel -o cat -n 50
+        command: '@log-last ziti-edge-tunnel 50'
         run-on: the client (Linux package)

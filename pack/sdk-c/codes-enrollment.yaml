@@ -26,7 +26,7 @@ signatures:
       - do: If there is no backup, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token, using a new identity file name.
-        command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
+        command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, while the tunneler is running (with sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
@@ -74,7 +74,7 @@ signatures:
       - do: Issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token, using a new identity file name.
-        command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
+        command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, while the tunneler is running (with sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
@@ -110,7 +110,7 @@ signatures:
       - cause: A different server responded at the controller's address.
     steps:
       - do: Check that the controller returns a long base64 string rather than a web page.
-        command: curl -k https://{.host}:{.port}/.well-known/est/cacerts
+        command: '@curl -k https://{.host}:{.port}/.well-known/est/cacerts'
         run-on: the client
 
   - id: sdk-code-jwt-verification-failed
@@ -130,7 +130,7 @@ signatures:
         check: run `openssl s_client -connect HOST:PORT -showcerts`.
     steps:
       - do: Read the preceding log line for the underlying error.
-        command: journalctl -u ziti-edge-tunnel -o cat -n 50
+        command: '@log-last ziti-edge-tunnel 50'
         run-on: the client (Linux package)
       - do: Check which certificate is served at the controller's address.
         command: openssl s_client -connect {.host}:{.port} -showcerts </dev/null
@@ -153,7 +153,7 @@ signatures:
       - do: Issue a one-time enrollment token for the identity, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token.
-        command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
+        command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, while the tunneler is running (with sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
@@ -173,7 +173,7 @@ signatures:
       - cause: The `--cert` flag was omitted.
     steps:
       - do: Enroll again with your key, your certificate and a new file name for `-i`.
-        command: ziti-edge-tunnel enroll -j {.token|the token file without .jwt}.jwt -i {.new|a name for the identity file}.json -k {.key|the key file without .pem}.pem -c {.cert|the certificate file without .pem}.pem
+        command: '@tunneler enroll -j {.token|the token file without .jwt}.jwt -i {.new|a name for the identity file}.json -k {.key|the key file without .pem}.pem -c {.cert|the certificate file without .pem}.pem'
         run-on: the client
 
   - id: sdk-code-key-generation-failed
@@ -189,7 +189,7 @@ signatures:
       - cause: The keychain or hardware security module rejected the request.
     steps:
       - do: Read the preceding `tlsuv` messages for the reason.
-        command: journalctl -u ziti-edge-tunnel -o cat -n 50
+        command: '@log-last ziti-edge-tunnel 50'
         run-on: the client (Linux package)
 
   - id: sdk-code-key-load-failed
@@ -226,7 +226,7 @@ signatures:
       - cause: The private key cannot be used for signing.
     steps:
       - do: Read the preceding `tlsuv` messages for the reason.
-        command: journalctl -u ziti-edge-tunnel -o cat -n 50
+        command: '@log-last ziti-edge-tunnel 50'
         run-on: the client (Linux package)
 
   - id: sdk-code-invalid-config
@@ -248,7 +248,7 @@ signatures:
         run-on: the client
         warning: do not delete the file; it may hold the only copy of the private key.
       - do: Restore the `.bak` copy that the tunneler keeps next to the file.
-        command: sudo test -s {.file|the full path of the identity file}.bak && sudo systemctl stop ziti-edge-tunnel && sudo cp -p {.file|the full path of the identity file}.bak {.file|the full path of the identity file}; sudo systemctl start ziti-edge-tunnel
+        command: 'sudo test -s {.file|the full path of the identity file}.bak && @stop ziti-edge-tunnel && sudo cp -p {.file|the full path of the identity file}.bak {.file|the full path of the identity file}; @start ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: >-
           this restarts the tunneler and drops every identity's connections. A copy that predates the last certificate
@@ -257,7 +257,7 @@ signatures:
       - do: If there is no usable copy, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token, using a new identity file name.
-        command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
+        command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, while the tunneler is running (with sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.

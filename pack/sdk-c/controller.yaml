@@ -89,16 +89,16 @@ signatures:
         stage: connect
     steps:
       - do: Test the controller's API.
-        command: curl -k https://{.host}:{.port}/edge/client/v1/version
+        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
       - do: Look for a preceding `tlsuv` message, which gives the reason.
         if: {not-text: unknown node or service}
       - do: Test the controller's hostname and port, and review any firewalls and proxies.
-        command: nc -vz {.host} {.port}
+        command: '@test-port {.host} {.port}'
         run-on: the client
         stage: connect
       - do: Check that the controller is running.
-        command: systemctl status ziti-controller
+        command: '@status ziti-controller'
         run-on: the controller's host
         stage: connect
     see-also: The controller logs either nothing or a TLS handshake error at the same time.
@@ -127,14 +127,14 @@ signatures:
         if: {text: [no ziti controller endpoints]}
     steps:
       - do: Check that a controller is reachable.
-        command: curl -k https://{.host}:{.port}/edge/client/v1/version
+        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
       - do: Restore the network or start the controller; the client retries automatically.
-        command: sudo systemctl start ziti-controller
+        command: '@start ziti-controller'
         run-on: the controller's host
       - do: If the controller has moved, point its old DNS name at the new address.
       - do: If you cannot keep the old name, stop the tunneler to edit the identity file.
-        command: sudo systemctl stop ziti-edge-tunnel
+        command: '@stop ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: stopping the tunneler drops the connections of all of its identities.
       - do: Back up the identity file, then update the host and port in `ztAPI` and `ztAPIs`.
@@ -142,7 +142,7 @@ signatures:
         run-on: the client (Linux package)
         warning: keep the backup; the file holds the only copy of the private key.
       - do: Start the tunneler.
-        command: sudo systemctl start ziti-edge-tunnel
+        command: '@start ziti-edge-tunnel'
         run-on: the client (Linux package)
 
   - id: client-tls-handshake-failed
@@ -185,7 +185,7 @@ signatures:
         stage: tls
     steps:
       - do: Check the issuer and dates of the server's certificate.
-        command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates
+        command: '@inspect-certificate {.host} {.port}'
         run-on: the client
         stage: tls
       - do: If it has expired or was not issued by the network's CA, replace it.
@@ -262,11 +262,11 @@ signatures:
         command: ziti edge create enrollment ott {.identity} -o new.jwt
         if: {text: [ENROLLMENT_EXPIRED]}
       - do: Find out which controllers are disconnected.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: one of the controllers
         if: {text: [CLUSTER_NO_LEADER]}
       - do: Read the controller's log for details.
-        command: journalctl -u ziti-controller --since '10 minutes ago'
+        command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
 
   - id: client-strange-controller-answer
@@ -296,7 +296,7 @@ signatures:
       - cause: The client is much older than the controller.
     steps:
       - do: Check that the address returns the controller's version.
-        command: curl -k https://{.host}:{.port}/edge/client/v1/version
+        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
       - do: >-
           If another server responds, route the address directly to the controller, without a web proxy or captive

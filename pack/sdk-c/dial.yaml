@@ -42,7 +42,7 @@ signatures:
         if: {text: ['WTF: programming error']}
     steps:
       - do: Find the service and the reason in the preceding log lines.
-        command: journalctl -u ziti-edge-tunnel -o cat | grep -B 3 'ziti dial failed'
+        command: "@log ziti-edge-tunnel | grep -B 3 'ziti dial failed'"
         run-on: the client (Linux package)
     see-also: The application sees a refused connection. Successful dials are not logged at INFO level.
 
@@ -73,7 +73,7 @@ signatures:
       - do: List the service's terminators and their identities.
         command: ziti edge list terminators 'service.name="{service}"'
       - do: If there are none, start the hosting tunneler or application.
-        command: sudo systemctl start ziti-edge-tunnel
+        command: '@start ziti-edge-tunnel'
         run-on: the hosting tunneler's host, if it is ziti-edge-tunnel
       - do: If it is already running, check that its identity has Bind permission.
         command: ziti edge policy-advisor services {service} -q
@@ -113,7 +113,7 @@ signatures:
       - do: Check which of those routers are offline.
         command: ziti edge list edge-routers
       - do: Start the router, or restore its connection to the controller.
-        command: sudo systemctl start ziti-router
+        command: '@start ziti-router'
         run-on: that router's host
       - do: Give the hosting identity access to a second router for redundancy.
     see-also: The controller logs the routers' disconnects shortly before.
@@ -144,12 +144,12 @@ signatures:
         if: {text: [host for terminator address … not found]}
     steps:
       - do: Find the failed connection in the hosting tunneler's log.
-        command: journalctl -u ziti-edge-tunnel -o cat | grep hosted_service
+        command: '@log ziti-edge-tunnel | @search hosted_service'
         run-on: the hosting tunneler's host (ziti-edge-tunnel)
       - do: Look up the backend address in the service's host config.
         command: ziti edge list service configs {service} -j
       - do: Test that address and port.
-        command: nc -vz {.address} {.port}
+        command: '@test-port {.address} {.port}'
         run-on: the hosting tunneler's host
       - do: Start the backend server, or correct its address in the host config.
         warning: the host config applies to every host of the service, so a mistake breaks all of them.
@@ -179,10 +179,10 @@ signatures:
         check: run `ziti edge list edge-routers`.
     steps:
       - do: Check that the controller is running.
-        command: systemctl status ziti-controller
+        command: '@status ziti-controller'
         run-on: the controller's host
       - do: Check that the HA cluster has a leader, if you run one.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: one of the controllers
       - do: Check that the router is online.
         command: ziti edge list edge-routers
@@ -252,7 +252,7 @@ signatures:
       - do: If it fails again, check that the identity still has access to the service.
         command: ziti edge policy-advisor identities {.identity} {service} -q
       - do: If it has access, turn the identity off and on.
-        command: ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o f && ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o t
+        command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the client (with sudo on Linux)
         warning: this drops all of the identity's connections, and the user must repeat any MFA or browser login.
       - do: If the client is an SDK application rather than a tunneler, restart it.
@@ -289,7 +289,7 @@ signatures:
       - do: If they do, look up that router's advertised address.
         command: ziti edge list edge-routers 'name="{.router}"' -j
       - do: Test that address, and fix DNS or the firewall if it is unreachable.
-        command: nc -vz {.host} {.port}
+        command: '@test-port {.host} {.port}'
         run-on: the client
       - do: If they have no router in common, allow the identity to use an online router.
         command: ziti edge create edge-router-policy {.policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
@@ -322,10 +322,10 @@ signatures:
       - cause: The connection to the edge router has stalled, as shown by `no read/write traffic` on the same `ch[N]`.
     steps:
       - do: Search the hosting tunneler's log for this connection's marker.
-        command: journalctl -u ziti-edge-tunnel -o cat | grep -F -e '{marker}'
+        command: "@log ziti-edge-tunnel | @search '{marker}'"
         run-on: the hosting tunneler's host (ziti-edge-tunnel)
       - do: If the dial never arrived there, check the controller.
-        command: systemctl status ziti-controller
+        command: '@status ziti-controller'
         run-on: the controller's host
       - do: If replies arrive but are late, raise `connectTimeoutSeconds` in the intercept config.
     see-also: >-
@@ -350,7 +350,7 @@ signatures:
         check: run `ziti-edge-tunnel tunnel_status`.
     steps:
       - do: Check whether the identity is waiting for MFA or a browser login.
-        command: ziti-edge-tunnel tunnel_status
+        command: '@tunneler tunnel_status'
         run-on: the client (with sudo on Linux)
       - do: If it is not, read the preceding log lines to find out why authentication failed.
     see-also: '`ziti dial failed: invalid state` follows.'
@@ -446,7 +446,7 @@ signatures:
       - do: Check which routers are online.
         command: ziti edge list edge-routers
       - do: If a common router is down, start it.
-        command: sudo systemctl start ziti-router
+        command: '@start ziti-router'
         run-on: that router's host
       - do: If there is no common router, allow the identity to use an online one.
         command: ziti edge create edge-router-policy {.policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'

@@ -36,12 +36,12 @@ signatures:
       - do: Check that the router is online, and find its advertised address.
         command: ziti edge list edge-routers 'name="{router}"' -j
       - do: Test the address, and fix DNS or the firewall if it is unreachable.
-        command: nc -vz {.host} {.port}
+        command: '@test-port {.host} {.port}'
         run-on: the client
         stage: connect
       - do: Ignore the error if that address is meant only for other sites.
       - do: If the address is wrong, correct `advertise` in the router's configuration and restart the router.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: that router's host
         warning: restarting drops all connections through this router.
     see-also: A deleted router stays in the client's list until the next refresh.
@@ -84,7 +84,7 @@ signatures:
     steps:
       - do: Wait a few seconds for `connected. EdgeRouter version`, which confirms recovery.
       - do: If the same router keeps disconnecting, check its log and the network path to it.
-        command: journalctl -u ziti-router --since '1 hour ago'
+        command: '@log-recent ziti-router 1h'
         run-on: that router's host
 
   - id: client-edge-router-hung-up
@@ -108,7 +108,7 @@ signatures:
     steps:
       - do: Wait a few seconds for `connected. EdgeRouter version`, which confirms recovery.
       - do: If the error persists, read the router's log.
-        command: journalctl -u ziti-router --since '1 hour ago'
+        command: '@log-recent ziti-router 1h'
         run-on: that router's host
 
   - id: client-edge-router-refuses
@@ -134,10 +134,10 @@ signatures:
       - do: Check that the router is online and whether other routers accept the client.
         command: ziti edge list edge-routers 'name="{router}"'
       - do: If only this router rejects it, look for control channel errors in the router's log.
-        command: journalctl -u ziti-router --since '1 hour ago'
+        command: '@log-recent ziti-router 1h'
         run-on: that router's host
       - do: If every router rejects it, turn the identity off and on to re-authenticate.
-        command: ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o f && ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o t
+        command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the client (with sudo on Linux)
         warning: this drops all of the identity's connections, and the user must repeat any MFA or browser login.
     see-also: >-
@@ -165,7 +165,7 @@ signatures:
       - do: Wait for the client to reconnect.
       - do: If this recurs at regular intervals, raise the idle timeout on the firewall.
       - do: If other clients are affected, read the router's log.
-        command: journalctl -u ziti-router --since '1 hour ago'
+        command: '@log-recent ziti-router 1h'
         run-on: that router's host
 
   - id: client-slow-uplink

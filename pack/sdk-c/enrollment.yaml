@@ -21,7 +21,7 @@ signatures:
       - cause: An old client reached a different member of an HA cluster.
     steps:
       - do: Check which certificate is served at the controller's address.
-        command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates
+        command: '@inspect-certificate {.host} {.port}'
         run-on: the client
       - do: >-
           If a proxy or antivirus product issued it, exempt the address from TLS inspection and retry with the same
@@ -57,7 +57,7 @@ signatures:
       - cause: A different server responded, as shown by a preceding `failed to verify JWT signature`.
     steps:
       - do: Test the controller URL from the token.
-        command: curl -k https://{.host}:{.port}/edge/client/v1/version
+        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
       - do: Restore connectivity, then retry with the same token.
 
@@ -125,11 +125,11 @@ signatures:
         if: {text: [requires v2.0+]}
     steps:
       - do: Enroll again with the complete JWT file.
-        command: ziti-edge-tunnel enroll -j {.token|the token file without .jwt}.jwt -i {.new|a name for the identity file}.json
+        command: '@tunneler enroll -j {.token|the token file without .jwt}.jwt -i {.new|a name for the identity file}.json'
         run-on: the client
         if: {text: [lacks a dot]}
       - do: Enroll again with your key and third-party CA certificate.
-        command: ziti-edge-tunnel enroll -j {.token|the token file without .jwt}.jwt -i {.new|a name for the identity file}.json -k {.key|the key file without .pem}.pem -c {.cert|the certificate file without .pem}.pem
+        command: '@tunneler enroll -j {.token|the token file without .jwt}.jwt -i {.new|a name for the identity file}.json -k {.key|the key file without .pem}.pem -c {.cert|the certificate file without .pem}.pem'
         run-on: the client
         if: {text: [key is required]}
       - do: Issue a one-time token and enroll with it instead.

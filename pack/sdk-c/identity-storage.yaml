@@ -143,7 +143,7 @@ signatures:
       fail.
     steps:
       - do: Fix the error at the end of the message, then restart the tunneler.
-        command: sudo systemctl restart ziti-edge-tunnel
+        command: '@restart ziti-edge-tunnel'
         run-on: the client
         warning: restarting drops all connections through the tunneler.
 
@@ -168,7 +168,7 @@ signatures:
           (openziti/ziti#4375).
     steps:
       - do: Restart the client so that it resends its posture data.
-        command: sudo systemctl restart ziti-edge-tunnel
+        command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: restarting drops all connections through the tunneler.
       - do: If the error persists, upgrade the client and then the router.
@@ -261,7 +261,7 @@ signatures:
       - cause: The browser login was rejected or not completed.
     steps:
       - do: Check that the host can reach the controller and trusts its certificate.
-        command: curl https://{.host}:{.port}/edge/client/v1/version
+        command: '@curl https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
       - do: If the certificate is not trusted, enroll with a JWT instead.
 

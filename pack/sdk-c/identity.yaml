@@ -42,11 +42,11 @@ signatures:
         run-on: the client (Linux package)
         warning: do not delete the file; it may hold the only copy of the private key.
       - do: Restart the tunneler to reload the file.
-        command: sudo systemctl restart ziti-edge-tunnel
+        command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: restarting drops the connections of every identity on this tunneler.
       - do: If the file is corrupt, restore its `.bak` copy.
-        command: sudo test -s {.file|the full path of the identity file}.bak && sudo systemctl stop ziti-edge-tunnel && sudo cp -pn {.file|the full path of the identity file} {.file|the full path of the identity file}.damaged && sudo cp -p {.file|the full path of the identity file}.bak {.file|the full path of the identity file}; sudo systemctl start ziti-edge-tunnel
+        command: 'sudo test -s {.file|the full path of the identity file}.bak && @stop ziti-edge-tunnel && sudo cp -pn {.file|the full path of the identity file} {.file|the full path of the identity file}.damaged && sudo cp -p {.file|the full path of the identity file}.bak {.file|the full path of the identity file}; @start ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: >-
           this restarts the tunneler and drops every identity's connections. A copy that predates the last certificate
@@ -55,7 +55,7 @@ signatures:
       - do: If the file cannot be recovered, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token, using a new identity file name.
-        command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
+        command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, while the tunneler is running (with sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
@@ -94,14 +94,14 @@ signatures:
         if: {text: [not handling ZitiConfigEvent]}
     steps:
       - do: Find the reason in the controller's log at the time of the failure.
-        command: journalctl -u ziti-controller --since '10 minutes ago'
+        command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
       - do: >-
           Check whether the identity's auth policy allows expired certificates (`Allowed Expired`), as the default
           policy does.
         command: ziti edge list auth-policies
       - do: If the certificate is still valid, turn the identity off and on to retry the renewal.
-        command: ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o f && ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o t
+        command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the client (with sudo on Linux)
         warning: >-
           this drops all of the identity's connections, and the user must repeat any MFA or browser login. With an
@@ -109,7 +109,7 @@ signatures:
       - do: If the certificate has expired and authentication fails, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token, using a new identity file name.
-        command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
+        command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, while the tunneler is running (with sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
@@ -147,13 +147,13 @@ signatures:
         command: ziti edge update authenticator cert {.id|the ID of the authenticator} --request-extend
         versions: '>=1.6.1'
       - do: Turn the identity off and on so that it renews and saves the certificate.
-        command: ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o f && ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o t
+        command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the client (with sudo on Linux)
         warning: >-
           do not restart the tunneler instead; the only valid certificate is in its memory. Toggling drops the
           identity's connections, and the user must repeat any MFA or browser login.
       - do: Confirm that the log shows `updated config file` before any restart.
-        command: journalctl -u ziti-edge-tunnel -o cat | grep 'updated config file'
+        command: "@log ziti-edge-tunnel | @search 'updated config file'"
         run-on: the client (Linux package)
       - do: >-
           If a restart has already locked the identity out, or an enrollment was not saved, issue a new token and
@@ -185,10 +185,10 @@ signatures:
       - cause: The controller rejected the request or did not respond.
     steps:
       - do: Find the reason in the controller's log at the time of the failure.
-        command: journalctl -u ziti-controller --since '10 minutes ago'
+        command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
       - do: Turn the identity off and on to request a new certificate.
-        command: ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o f && ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o t
+        command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the client (with sudo on Linux)
         warning: this drops all of the identity's connections, and the user must repeat any MFA or browser login.
     see-also: '`is not fully authenticated (auth_state[…]), delaying re-connect` follows for each router.'

@@ -136,7 +136,7 @@ signatures:
         stage: connect
     steps:
       - do: Check that the controller's hostname and port are reachable.
-        command: nc -vz {.host} {.port}
+        command: '@test-port {.host} {.port}'
         run-on: the client
         stage: connect
 
@@ -224,6 +224,6 @@ signatures:
       intercepted services are unreachable until it is restarted.
     steps:
       - do: Restart the tunneler.
-        command: sudo systemctl restart ziti-edge-tunnel
+        command: '@restart ziti-edge-tunnel'
         run-on: the device
         warning: all connections through this tunneler are dropped, including those to services that it hosts.

@@ -62,13 +62,13 @@ signatures:
         if: {text: [enroll event]}
     steps:
       - do: Submit a code in the desktop client or with the CLI.
-        command: ziti-edge-tunnel submit_mfa -i {.file|the full path of the identity file} -c {.code}
+        command: '@tunneler submit_mfa -i {.file|the full path of the identity file} -c {.code}'
         run-on: the client (with sudo on Linux)
       - do: If the identity has not enrolled in MFA, start enrollment and add the secret to an authenticator app.
-        command: ziti-edge-tunnel enable_mfa -i {.file|the full path of the identity file}
+        command: '@tunneler enable_mfa -i {.file|the full path of the identity file}'
         run-on: the client (with sudo on Linux)
       - do: Verify the enrollment with the app's first code.
-        command: ziti-edge-tunnel verify_mfa -i {.file|the full path of the identity file} -c {.code}
+        command: '@tunneler verify_mfa -i {.file|the full path of the identity file} -c {.code}'
         run-on: the client (with sudo on Linux)
       - do: If the host is unattended, assign an auth policy that does not require MFA.
         warning: anyone who copies the identity file can then authenticate without a code.
@@ -116,7 +116,7 @@ signatures:
       - cause: If the error code is negative, the controller did not respond.
     steps:
       - do: Try the next code, then a recovery code.
-        command: ziti-edge-tunnel submit_mfa -i {.file|the full path of the identity file} -c {.code}
+        command: '@tunneler submit_mfa -i {.file|the full path of the identity file} -c {.code}'
         run-on: the client (with sudo on Linux)
         if: {not-text: [enroll, create MFA call]}
       - do: If codes keep failing, correct the authenticator device's clock.
@@ -125,6 +125,6 @@ signatures:
         warning: verify who is asking first. Until the user enrolls again, the device alone is enough to authenticate.
         if: {not-text: [enroll, create MFA call]}
       - do: Check that the identity is authenticated, then retry the MFA enrollment.
-        command: ziti-edge-tunnel tunnel_status
+        command: '@tunneler tunnel_status'
         run-on: the client (with sudo on Linux)
         if: {text: [enroll, create MFA call]}

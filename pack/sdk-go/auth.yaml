@@ -41,7 +41,7 @@ signatures:
         check: run `timedatectl`.
     steps:
       - do: Check that the controller is reachable.
-        command: curl -k https://{.controller|the controller hostname}/edge/client/v1/version
+        command: '@curl -k https://{.controller|the controller hostname}/edge/client/v1/version'
         run-on: the affected host
         stage: connect
       - do: Check that the identity exists, and enable it if it is `disabled`.
@@ -88,7 +88,7 @@ signatures:
         if: {not-text: [404]}
     steps:
       - do: Request the OIDC discovery document, which should return 200.
-        command: curl -ski https://{.controller|the controller hostname}/oidc/.well-known/openid-configuration | head -1
+        command: '@curl -ski https://{.controller|the controller hostname}/oidc/.well-known/openid-configuration | head -1'
         run-on: the affected host
       - do: >-
           If that fails, add `- binding: edge-oidc` to the listener's `apis` under `web`, and restart the controllers
@@ -136,7 +136,7 @@ signatures:
         if: {text: [failed to refresh session for …]}
     steps:
       - do: If the errors last more than a few minutes, check that the controller is reachable.
-        command: curl -k https://{.controller|the controller hostname}/edge/client/v1/version
+        command: '@curl -k https://{.controller|the controller hostname}/edge/client/v1/version'
         run-on: the affected host
         stage: connect
       - do: If the controller responds and the errors persist, restart the application.
@@ -187,7 +187,7 @@ signatures:
         check: read the router's log at that time.
     steps:
       - do: If connections drop at regular intervals, read the log of the router named in `error`.
-        command: sudo journalctl -u ziti-router --since '1 hour ago'
+        command: '@log-recent ziti-router 1h'
         run-on: the router's host
 
   - id: go-edge-router-silent
@@ -298,7 +298,7 @@ signatures:
       - do: Check whether the identity and the service have an online router in common.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
       - do: If an allowed router is down and was not stopped on purpose, start it.
-        command: sudo systemctl start ziti-router
+        command: '@start ziti-router'
         run-on: the router's host
       - do: If no router is allowed, add one to whichever policy is missing it.
         command: ziti edge list edge-router-policies; ziti edge list service-edge-router-policies

@@ -143,7 +143,7 @@ signatures:
       - do: Find the routers' addresses in `hostname` and `supportedProtocols`.
         command: ziti edge list edge-routers 'limit none' -j
       - do: Test one of those addresses.
-        command: nc -vz {.router-address} {.port}
+        command: '@test-port {.router-address} {.port}'
         run-on: the affected host
         stage: connect
       - do: Start an allowed router, or make its address reachable from the client.
@@ -173,7 +173,7 @@ signatures:
         stage: connect
     steps:
       - do: Check that the logged address is reachable.
-        command: nc -vz {.host} {.port}
+        command: '@test-port {.host} {.port}'
         run-on: the affected host
         stage: connect
       - do: If it is unreachable, open the port in the firewall and publish it from the router's container, if any.

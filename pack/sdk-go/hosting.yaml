@@ -102,7 +102,7 @@ signatures:
         check: look for controller errors in the preceding lines.
     steps:
       - do: Check that the controller is reachable.
-        command: curl -k https://{.controller|the controller hostname}/edge/client/v1/version
+        command: '@curl -k https://{.controller|the controller hostname}/edge/client/v1/version'
         run-on: the affected host
       - do: Restart the application once the controller responds.
         run-on: the affected host

@@ -76,7 +76,7 @@ signatures:
     meaning: The controller rejected the identity or was unreachable. The message includes the underlying error.
     steps:
       - do: If the message gives no reason, read the controller's log at that time.
-        command: sudo journalctl -u ziti-controller --since '10 minutes ago'
+        command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
 
   - id: go-second-factor-missing

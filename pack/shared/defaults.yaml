@@ -15,7 +15,8 @@ line-values: # values such as {host} that are parsed from the line, for use in r
   read-only-commands: [cat, dig, free, uptime, uname, ps, date, id, stat, du, findstr, netstat, lsof, dscacheutil, journalctl, systemctl status,
     systemctl show, systemctl cat, resolvectl status, resolvectl query, docker logs, docker ps, docker inspect,
     docker compose logs, Test-NetConnection, Resolve-DnsName, Get-Content, Select-String, curl.exe, ziti edge show,
-    ziti fabric inspect, nc, ping, getent, nslookup, openssl, curl, ls, ss, ip, df, findmnt, namei, fuser, grep, head, tail, sort, wc, jq, ziti edge list, ziti fabric list, ziti edge policy-advisor]
+    ziti fabric inspect, nc, ping, getent, nslookup, openssl, curl, ls, ss, ip, df, findmnt, namei, fuser, grep, head, tail, sort, wc, jq, ziti edge list, ziti fabric list, ziti edge policy-advisor,
+    timedatectl, ziti agent cluster list, ziti agent list, kubectl get, kubectl describe, kubectl logs]
   ignore: # the client's end of a connection is never the address to test
     - '\b(?:client_)?src_addr\[[^\]]*\]'
   patterns:

@@ -74,13 +74,13 @@ network:
         process was probably not running.
       steps:
         - do: Check whether the process is running, and why it stopped.
-          command: systemctl status {unit}
+          command: '@status {unit}'
           run-on: '{place}'
         - do: If it is stopped, start it.
-          command: sudo systemctl start {unit}
+          command: '@start {unit}'
           run-on: '{place}'
         - do: If it is running, check that it listens on the advertised port and that no firewall rejects that port.
-          command: sudo ss -ltnp
+          command: '@show-ports'
           run-on: '{place}'
     - id: down
       headline: '{subject} went down or lost the network connection'
@@ -91,7 +91,7 @@ network:
       steps:
         - do: Check that the host of {place} is powered on and has a network connection.
         - do: Once it is up, check that the process has started.
-          command: systemctl status {unit}
+          command: '@status {unit}'
           run-on: '{place}'
     - id: cut-off
       headline: '{subject} lost the network connection to {others}'
@@ -101,10 +101,10 @@ network:
         uplink or the firewall on that side.
       steps:
         - do: Check the default route and the uplink, and any recent change to the site's firewall.
-          command: ip route
+          command: '@show-routes'
           run-on: '{place}'
         - do: Once the path is restored, confirm that the port is reachable. The nodes reconnect automatically.
-          command: nc -vz {host|the hostname of a controller} {port|its port}
+          command: '@test-port {host|the hostname of a controller} {port|its port}'
           run-on: '{place}'
     - id: outbound-blocked
       headline: '{subject} cannot reach the {ports} of {others}: {error}'
@@ -114,7 +114,7 @@ network:
         outbound traffic from {place} to that port.
       steps:
         - do: Test the port.
-          command: nc -vz {host|the hostname of the peer} {port|its port}
+          command: '@test-port {host|the hostname of the peer} {port|its port}'
           run-on: '{place}'
         - do: Allow that port in the outbound rules of the firewall or security group of {place}.
     - id: port-blocked
@@ -125,7 +125,7 @@ network:
         worked.
       steps:
         - do: Test the port.
-          command: nc -vz {host|the hostname of the peer} {port|its port}
+          command: '@test-port {host|the hostname of the peer} {port|its port}'
           run-on: '{others}'
         - do: Allow that port in the inbound rules of the firewall or security group of {place}.
         - do: If the port is open, check that the address that {place} advertises is its current one.
@@ -135,7 +135,7 @@ network:
       summary: '{place} could not resolve the hostnames of {others}. This points to its resolver, not to their records.'
       steps:
         - do: Check the configured DNS servers, and query them.
-          command: cat /etc/resolv.conf; nslookup {host|the hostname of a controller}
+          command: '@show-resolvers; @resolve {host|the hostname of a controller}'
           run-on: '{place}'
         - do: Restore those servers or the route to them, or configure others. The nodes reconnect automatically.
     - id: dns-name
@@ -144,7 +144,7 @@ network:
       summary: 'DNS resolution of {host|that name} failed on {others} ({error}).'
       steps:
         - do: Look up the name.
-          command: nslookup {host|the hostname}
+          command: '@resolve {host|the hostname}'
           run-on: '{others}'
         - do: Restore the DNS record, or correct the address that {place} advertises.
     - id: tls-inbound
@@ -155,7 +155,7 @@ network:
         presented at that address, rather than to a client.
       steps:
         - do: Look for an expired certificate, a missing name or a proxy's issuer.
-          command: openssl s_client -connect {host|the hostname}:{port|the port} </dev/null | openssl x509 -noout -dates -issuer -ext subjectAltName
+          command: '@inspect-certificate {host|the hostname} {port|the port}'
           run-on: '{others}'
         - do: Renew or reissue the server certificate of {place}, or exempt the address from TLS inspection.
     - id: tls-outbound
@@ -166,10 +166,10 @@ network:
         clock, the client certificate or the trusted CAs of {place}, or to a proxy that inspects its traffic.
       steps:
         - do: Check the clock.
-          command: timedatectl
+          command: '@show-clock'
           run-on: '{place}'
         - do: Check which certificate arrives. A different issuer means that a proxy inspects TLS.
-          command: openssl s_client -connect {host|the hostname}:{port|the port} </dev/null | openssl x509 -noout -dates -issuer
+          command: '@inspect-certificate {host|the hostname} {port|the port}'
           run-on: '{place}'
         - do: If both are right, check whether the client certificate of {place} has expired, and renew it.
     - id: clock
@@ -181,7 +181,7 @@ network:
         tokens appear to have expired or not to be valid yet.
       steps:
         - do: Check the clock and its time source, and correct them.
-          command: timedatectl
+          command: '@show-clock'
           run-on: '{place}'
 
     # Faults that an error states. Each has the ID of its reason.
@@ -199,7 +199,7 @@ network:
         balancer in front of it responded, and could not reach it.
       steps:
         - do: Check that the controller is running.
-          command: systemctl status ziti-controller
+          command: '@status ziti-controller'
           run-on: the controller's host
         - do: Check the proxy's backend address, port and health check.
         - do: Configure the proxy for TLS passthrough. Certificate authentication fails if it terminates TLS.

@@ -91,12 +91,12 @@ reasons:
         warning: back up the old certificate and key first. Do not create a new CA; no peer would trust it.
         stage: tls
       - do: Restart the process to load the renewed certificate.
-        command: sudo systemctl restart {.peer-unit|the name of its systemd unit}
+        command: '@restart {.peer-unit|the name of its systemd unit}'
         run-on: "{.peer|the peer's host}"
         warning: restarting drops all connections through this process.
         stage: tls
       - do: If `current time` in the error is wrong, correct the local clock instead.
-        command: timedatectl
+        command: '@show-clock'
         run-on: '{.at|the affected host}'
         warning: a large clock change can expire API sessions on that host.
 
@@ -118,7 +118,7 @@ reasons:
         check: the start date in the error really is in the future.
     steps:
       - do: Check the local clock.
-        command: timedatectl
+        command: '@show-clock'
         run-on: '{.at|the affected host}'
       - do: If it is behind, enable NTP time synchronization.
         command: sudo timedatectl set-ntp true
@@ -144,7 +144,7 @@ reasons:
         stage: tls
     steps:
       - do: Check the dates, issuer and SANs of the peer's certificate.
-        command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -dates -issuer -ext subjectAltName
+        command: '@inspect-certificate {.host} {.port}'
         run-on: the client
         stage: tls
       - do: Renew or reissue the certificate. If a proxy issued it, exempt the address from TLS inspection.
@@ -198,7 +198,7 @@ reasons:
         stage: tls
     steps:
       - do: List the certificate's SANs.
-        command: openssl s_client -connect {.host}:{.port} </dev/null | openssl x509 -noout -subject -ext subjectAltName
+        command: '@inspect-certificate {.host} {.port}'
         run-on: '{.at|the affected host}'
         stage: tls
       - do: If one of them resolves to this server, configure the client to dial that name.
@@ -322,7 +322,7 @@ reasons:
     steps:
       - do: Check the remote address; an unknown client is probably a browser or scanner and can be ignored.
       - do: If the peer is one of yours, find the reason in its log.
-        command: sudo journalctl -u {.peer-unit|the name of its systemd unit} --since "{.time}"
+        command: '@log-since {.peer-unit|the name of its systemd unit} "{.time}"'
         run-on: "{.peer|the peer's host}"
       - do: Check the issuer and dates of this node's certificate.
         command: openssl x509 -noout -subject -issuer -dates -in {.cert-file|the certificate file}
@@ -352,7 +352,7 @@ reasons:
         run-on: '{.at|the affected host}'
         stage: tls
       - do: If it is still valid, check the peer's clock.
-        command: timedatectl
+        command: '@show-clock'
         run-on: "{.peer|the peer's host}"
         if: {text: [expired]}
       - do: Find out who revoked the certificate and why.
@@ -364,16 +364,16 @@ reasons:
           this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
           out until you enroll it with the new token, valid for 3 hours.
       - do: Back up the router's directory, including its certificates and key.
-        command: sudo cp -a /var/lib/ziti-router/. /var/lib/ziti-router-$(date +%F-%H%M)
+        command: '@back-up-router'
         run-on: the router's host
       - do: Enroll the router with the new token.
-        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
       - do: Restore ownership of the files to the service account and restart the router.
-        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
+        command: '@restore-owner ziti-router && @restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
 

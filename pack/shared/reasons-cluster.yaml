@@ -47,7 +47,7 @@ reasons:
         command: sudo ls -l {.database|the database file}; df -h {.database|the database file}; sudo dmesg | tail -50
         run-on: the controller's host
       - do: Stop the controller to end the restart loop.
-        command: sudo systemctl stop ziti-controller
+        command: '@stop ziti-controller'
         run-on: the controller's host
         warning: do not delete or replace anything in the data directory yet; it may be the only copy.
         impact: stop
@@ -56,7 +56,7 @@ reasons:
         run-on: the controller's host
         warning: if the disk is full or failing, put the backup on a different disk, or it may be lost too.
       - do: For a standalone controller, restore the latest snapshot and start it.
-        command: sudo cp {.snapshot} {.database|the database file} && sudo chown --reference={.datadir|the cluster.dataDir path} {.database|the database file} && sudo systemctl start ziti-controller
+        command: 'sudo cp {.snapshot} {.database|the database file} && sudo chown --reference={.datadir|the cluster.dataDir path} {.database|the database file} && @start ziti-controller'
         run-on: the controller's host
         warning: >-
           all changes since the snapshot will be lost. Do not do this in an HA cluster, where other members usually
@@ -113,10 +113,10 @@ reasons:
         check: the errors stop within seconds.
     steps:
       - do: Find the disconnected controllers.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: a controller's host
       - do: Start them, or restore the network between them.
-        command: sudo systemctl start ziti-controller
+        command: '@start ziti-controller'
         run-on: each missing controller's host
         warning: do not run `cluster init` or remove members; either makes the outage worse.
 
@@ -136,7 +136,7 @@ reasons:
         check: count how often the leader changes.
     steps:
       - do: Check that the cluster has a leader again.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: a controller's host
       - do: Check whether the change was applied before you retry it.
 
@@ -151,7 +151,7 @@ reasons:
         check: review the Version column of `ziti agent cluster list`.
     steps:
       - do: Find the controllers that run an older version.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: a controller's host
       - do: Upgrade them one at a time to the newest version in the cluster.
         run-on: the hosts with the older version
@@ -281,11 +281,11 @@ reasons:
         check: both controllers logged a cluster bootstrap before the join.
     steps:
       - do: If the message keeps appearing, check that all controllers are connected.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: a controller's host
         warning: do not run `cluster init` on any of them; it bootstraps a new cluster.
       - do: If the error persists, back up both databases before changing anything.
-        command: ziti agent controller snapshot-db --app-type controller
+        command: '@controller snapshot-db'
         run-on: both controllers' hosts
 
   - id: cluster-message-unreadable

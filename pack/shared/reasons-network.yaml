@@ -30,11 +30,11 @@ reasons:
         stage: connect
     steps:
       - do: Check that the process is listening on the expected address and port.
-        command: sudo ss -ltnp
+        command: '@show-ports'
         run-on: "{.peer|the peer's host}"
         stage: connect
       - do: If the process is not running, start it.
-        command: sudo systemctl start {.peer-unit|the name of its systemd unit}
+        command: '@start {.peer-unit|the name of its systemd unit}'
         run-on: "{.peer|the peer's host}"
         warning: >-
           do not start a process that was stopped on purpose, such as a controller that was removed from its cluster.
@@ -80,11 +80,11 @@ reasons:
         check: small requests work but TLS handshakes hang; test with `ping -M do -s 1400 HOST`.
     steps:
       - do: Test the connection to the port.
-        command: nc -vz -w 5 {.host} {.port}
+        command: '@test-port {.host} {.port}'
         run-on: '{.at|the affected host}'
         stage: connect
       - do: If the test fails, check that the target is listening on that port.
-        command: sudo ss -ltnp
+        command: '@show-ports'
         run-on: "{.peer|the peer's host}"
         stage: connect
       - do: >-
@@ -117,11 +117,11 @@ reasons:
         check: run `ziti agent cluster list` on a controller.
     steps:
       - do: Check that the peer is reachable.
-        command: nc -vz -w 5 {.host} {.port}
+        command: '@test-port {.host} {.port}'
         run-on: '{.at|the affected host}'
         stage: connect
       - do: Check the peer's load and its log at that time.
-        command: uptime; sudo journalctl -u {.peer-unit|the name of its systemd unit} --since "{.time}"
+        command: 'uptime; @log-since {.peer-unit|the name of its systemd unit} "{.time}"'
         run-on: "{.peer|the peer's host}"
       - do: If the peer responds but is slow, raise the timeout. This can mask an overload and let requests pile up.
 
@@ -194,7 +194,7 @@ reasons:
         check: run `openssl s_client -connect HOST:PORT` from another network.
     steps:
       - do: Check whether the peer process exited or restarted at that time.
-        command: systemctl status {.unit|the name of its systemd unit}; sudo journalctl -u {.peer-unit|the name of its systemd unit} --since "{.time}"
+        command: '@status {.unit|the name of its systemd unit}; @log-since {.peer-unit|the name of its systemd unit} "{.time}"'
         run-on: "{.peer|the peer's host}"
       - do: If it kept running, check the idle timeouts of load balancers, firewalls and NAT devices on the path.
 
@@ -241,7 +241,7 @@ reasons:
         if: {text: [write /dev/stdout]}
     steps:
       - do: Read the peer's log to find out why it closed the connection.
-        command: sudo journalctl -u {.peer-unit|the name of its systemd unit} --since "{.time}"
+        command: '@log-since {.peer-unit|the name of its systemd unit} "{.time}"'
         run-on: "{.peer|the peer's host}"
 
   - id: closed-by-peer
@@ -267,7 +267,7 @@ reasons:
         check: run `ls -l FILE`.
     steps:
       - do: Read the peer's log, which is the only one that records the reason.
-        command: sudo journalctl -u {.peer-unit|the name of its systemd unit} --since "{.time}"
+        command: '@log-since {.peer-unit|the name of its systemd unit} "{.time}"'
         run-on: "{.peer|the peer's host}"
 
   - id: closed-here
@@ -339,7 +339,7 @@ reasons:
         stage: dns
     steps:
       - do: Check the hostname's spelling and look it up.
-        command: getent hosts {.name}; nslookup {.name}
+        command: '@resolve {.name}'
         run-on: '{.at|the affected host}'
         stage: dns
       - do: If the name is correct, create or restore its DNS record.
@@ -379,7 +379,7 @@ reasons:
         stage: dns
     steps:
       - do: Check which DNS server the host uses and whether it responds.
-        command: cat /etc/resolv.conf; nslookup {.name}
+        command: '@show-resolvers; @resolve {.name}'
         run-on: '{.at|the affected host}'
         stage: dns
       - do: If it does not respond, fix it or configure a working server.
@@ -472,7 +472,7 @@ reasons:
         if: {text: [53]}
     steps:
       - do: Find the process that is using the port.
-        command: sudo ss -ltnp "sport = :{.port}"; sudo ss -lunp "sport = :{.port}"
+        command: '@show-port {.port}'
         run-on: '{.at|the affected host}'
       - do: If it is a duplicate instance, stop the manually started one and start the service.
         run-on: '{.at|the affected host}'

@@ -45,7 +45,7 @@ reasons:
       - cause: The peer rejected the connection for a reason that only it logs.
     steps:
       - do: Find the reason in the peer's log at that time.
-        command: sudo journalctl -u {.peer-unit|the name of its systemd unit} --since "{.time}"
+        command: '@log-since {.peer-unit|the name of its systemd unit} "{.time}"'
         run-on: "{.peer|the peer's host}"
 
   - id: address-malformed
@@ -125,7 +125,7 @@ reasons:
         check: review the proxy's configuration and log.
     steps:
       - do: Check that the server is running.
-        command: systemctl status {.peer-unit|the name of its systemd unit}
+        command: '@status {.peer-unit|the name of its systemd unit}'
         run-on: the server behind the proxy
       - do: If it is running, read the proxy's log to find which address it tried.
         run-on: the proxy
@@ -145,10 +145,10 @@ reasons:
         check: review the load balancer's status page or log.
     steps:
       - do: Check that the cluster has a leader and all controllers are connected.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: a controller's host
       - do: If there is a leader, check the controller's load and its log at that time.
-        command: uptime; sudo journalctl -u ziti-controller --since "{.time}"
+        command: 'uptime; @log-since ziti-controller "{.time}"'
         run-on: the controller's host
 
   - id: token-expired
@@ -169,7 +169,7 @@ reasons:
       - do: Wait a minute for the client to refresh its token.
         if: {not-text: [enroll, enrollment]}
       - do: If the error persists, compare the clocks.
-        command: timedatectl
+        command: '@show-clock'
         run-on: both hosts
       - do: If the error came from the ziti CLI, log in again.
         if: {not-text: [enroll, enrollment]}
@@ -187,7 +187,7 @@ reasons:
         check: compare `timedatectl` on both.
     steps:
       - do: Check both clocks and enable NTP time synchronization.
-        command: timedatectl; sudo timedatectl set-ntp true
+        command: '@show-clock; sudo timedatectl set-ntp true'
         run-on: both hosts
         warning: a large clock change can expire API sessions on that host.
 
@@ -232,7 +232,7 @@ reasons:
         check: look at the token's issuer URL.
     steps:
       - do: For an enrollment token, check that its URL serves the controller's own certificate.
-        command: openssl s_client -connect {.host}:{.port} </dev/null | openssl x509 -noout -subject -issuer
+        command: '@inspect-certificate {.host} {.port}'
         run-on: '{.at|the affected host}'
       - do: If a proxy or load balancer terminates TLS, switch it to TLS passthrough.
       - do: Issue a new enrollment token, or re-authenticate to get a new access token.
@@ -299,7 +299,7 @@ reasons:
         check: run `jq . FILE`.
     steps:
       - do: If the message names a URL, inspect its response.
-        command: curl -ki {.url|the URL}
+        command: '@curl -ki {.url|the URL}'
         run-on: '{.at|the affected host}'
       - do: If the message names a file, check its size and syntax.
         command: ls -l {.file}; jq . {.file} >/dev/null

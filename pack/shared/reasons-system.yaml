@@ -36,7 +36,7 @@ reasons:
       - do: >-
           If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`, keeping any
           existing capabilities, and restart.
-        command: sudo systemctl edit {.unit|the name of its systemd unit} && sudo systemctl restart {.unit|the name of its systemd unit}
+        command: 'sudo systemctl edit {.unit|the name of its systemd unit} && @restart {.unit|the name of its systemd unit}'
         run-on: '{.at|the affected host}'
         warning: restarting drops all connections through this process.
         if: {text: [listen, bind]}
@@ -191,7 +191,7 @@ reasons:
           never delete the database or the Raft directory. This command deletes the oldest journal entries, so first
           export any that you need.
       - do: Check that the process has recovered and that the files it was writing are intact.
-        command: systemctl status {.unit|the name of its systemd unit}; sudo journalctl -u {.unit|the name of its systemd unit} -n 50
+        command: '@status {.unit|the name of its systemd unit}; @log-last {.unit|the name of its systemd unit} 50'
         run-on: '{.at|the affected host}'
 
   - id: read-only
@@ -212,7 +212,7 @@ reasons:
         command: sudo dmesg | grep -i "remount\|i/o error"; findmnt -T {.path}
         run-on: '{.at|the affected host}'
       - do: If there are disk errors, stop the process, copy its data elsewhere and replace the disk.
-        command: sudo systemctl stop {.unit|the name of its systemd unit}
+        command: '@stop {.unit|the name of its systemd unit}'
         run-on: '{.at|the affected host}'
         warning: >-
           stopping drops the process's connections. Do not remount the volume read-write until the data is safely
@@ -244,7 +244,7 @@ reasons:
         command: sudo dmesg | tail -50; findmnt -T {.path}
         run-on: '{.at|the affected host}'
       - do: Stop the process.
-        command: sudo systemctl stop {.unit|the name of its systemd unit}
+        command: '@stop {.unit|the name of its systemd unit}'
         run-on: '{.at|the affected host}'
         warning: >-
           stopping drops its connections. For an HA controller, confirm first that the remaining voters have quorum.
@@ -280,7 +280,7 @@ reasons:
         command: sudo systemctl edit {.unit|the name of its systemd unit}
         run-on: '{.at|the affected host}'
       - do: Restart the service to apply the limit.
-        command: sudo systemctl restart {.unit|the name of its systemd unit}
+        command: '@restart {.unit|the name of its systemd unit}'
         run-on: '{.at|the affected host}'
         warning: restarting drops all connections, and clients will reconnect at once.
       - do: Count again after a few hours, and if the number keeps growing, find the source of the connections.

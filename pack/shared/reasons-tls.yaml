@@ -121,7 +121,7 @@ reasons:
         stage: tls
     steps:
       - do: Find the reason in the peer's log at that time.
-        command: sudo journalctl -u {.peer-unit|the name of its systemd unit} --since "{.time}"
+        command: '@log-since {.peer-unit|the name of its systemd unit} "{.time}"'
         run-on: "{.peer|the peer's host}"
       - do: If the peer logged nothing, check whether a proxy or another server is responding at that address.
         command: openssl s_client -connect {.host}:{.port} -servername {.host} </dev/null
@@ -238,7 +238,7 @@ reasons:
         check: the errors stop when the transfer ends.
     steps:
       - do: Check the peer's load and its log at that time.
-        command: uptime; sudo journalctl -u {.peer-unit|the name of its systemd unit} --since "{.time}"
+        command: 'uptime; @log-since {.peer-unit|the name of its systemd unit} "{.time}"'
         run-on: "{.peer|the peer's host}"
       - do: If the load is low, test for packet loss.
         command: ping -c 50 -i 0.2 {.host}
@@ -267,7 +267,7 @@ reasons:
       - cause: The device slept or changed networks, in which case it recovers within a minute.
     steps:
       - do: Check the issuer and dates of the server's certificate.
-        command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates
+        command: '@inspect-certificate {.host} {.port}'
         run-on: the client
         stage: tls
       - do: >-
@@ -292,7 +292,7 @@ reasons:
       - cause: The peer is overloaded, or the network is very slow.
     steps:
       - do: Check that the address and port are reachable.
-        command: nc -vz {.host} {.port}
+        command: '@test-port {.host} {.port}'
         run-on: the client
         stage: connect
       - do: If they are not, open the port in the firewalls on the path or correct the peer's advertised address.

@@ -27,7 +27,7 @@ recipes:
       - do: >-
           If `ziti agent` finds no process, run it in a shell in the service's mount namespace; the 1.x package uses a
           private /tmp. Run other commands outside that shell, where the file system is writable.
-        command: sudo nsenter --target "$(systemctl show -p MainPID --value ziti-controller)" --mount
+        command: '@enter-agent-namespace'
         run-on: the controller's host
         versions: <2.0
 
@@ -48,7 +48,7 @@ recipes:
       - do: >-
           Back up the database. The command prints the snapshot's path; do not specify one, because it could overwrite
           an existing file.
-        command: ziti agent controller snapshot-db --app-type controller
+        command: '@controller snapshot-db'
         run-on: '{node|the affected host}, as root'
       - recipe: recipe-agent
 
@@ -68,7 +68,7 @@ recipes:
           anyone with the keys can create identities on your network, so protect the backup as carefully as the
           controller.
       - do: For a full node backup, stop the controller and confirm that `pgrep` prints nothing.
-        command: sudo systemctl stop ziti-controller; pgrep -af 'ziti (run )?controller'
+        command: "@stop ziti-controller; pgrep -af 'ziti (run )?controller'"
         run-on: '{node|the affected host}'
         warning: >-
           confirm first that the remaining voters have quorum, or the cluster cannot accept writes. Files copied from
@@ -78,7 +78,7 @@ recipes:
       - do: >-
           Copy ctrl-ha.db, raft.db and snapshots together, then start the controller. For a standalone controller,
           copy the file named in `db:` instead.
-        command: sudo mkdir "${SAFE_DIR:?a new directory on another disk}" && sudo cp -a "${DATADIR:?the cluster.dataDir path}/ctrl-ha.db" "$DATADIR/raft.db" "$DATADIR/snapshots" "$SAFE_DIR/"; sudo systemctl start ziti-controller
+        command: 'sudo mkdir "${SAFE_DIR:?a new directory on another disk}" && sudo cp -a "${DATADIR:?the cluster.dataDir path}/ctrl-ha.db" "$DATADIR/raft.db" "$DATADIR/snapshots" "$SAFE_DIR/"; @start ziti-controller'
         run-on: '{node|the affected host}'
         warning: all three must come from the same moment, or the backup cannot be restored.
 
@@ -97,7 +97,7 @@ recipes:
           use a different directory name if `old` exists.
         impact: reset
         member: '{node}'
-        if: {platform: linux}
+        if: {platform: package}
       - do: >-
           With Docker, move them from a temporary container instead. The command lists the moved files, and does nothing
           while the controller is running.
@@ -138,7 +138,7 @@ recipes:
         versions: '>=2.0'
         if: {platform: docker}
       - do: Start the controller, which waits uninitialized.
-        command: sudo systemctl enable --now ziti-controller
+        command: '@enable ziti-controller'
         run-on: '{node|the affected host}'
         warning: do not initialize it, even though its log suggests that; this would bootstrap a second cluster.
 
@@ -153,7 +153,7 @@ recipes:
         is listed, use `zlog rules show recipe-rejoin-node` instead.
     steps:
       - do: '{do|Stop the controller.}'
-        command: sudo systemctl stop ziti-controller
+        command: '@stop ziti-controller'
         run-on: '{node|the affected host}'
         warning: routers and clients that know only this controller cannot authenticate until it is back.
         impact: stop
@@ -182,13 +182,13 @@ recipes:
       - do: >-
           Open a new shell in the service's mount namespace for `ziti agent`, because each start of the 1.x package
           creates a new private /tmp.
-        command: sudo nsenter --target "$(systemctl show -p MainPID --value ziti-controller)" --mount
+        command: '@enter-agent-namespace'
         run-on: '{node|the affected host}'
         versions: <2.0
       - do: >-
           Confirm that the controller lists no voters. If it lists any, it has old data or has bootstrapped again, so
           stop it and repeat the reset.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: '{node|the affected host}, as root'
       - recipe: recipe-add-member
         with: {address: "{address|its advertised address, such as tls:host:6262}", other: '{other|a healthy member}'}
@@ -205,7 +205,7 @@ recipes:
         log.
     steps:
       - do: '{do|Add the controller to the cluster.}'
-        command: ziti agent cluster add {address|its advertised address, such as tls:host:6262} --app-type controller
+        command: '@cluster add {address|its advertised address, such as tls:host:6262}'
         run-on: '{other|a healthy member}, as root'
         warning: >-
           if the cluster has only one voter, add the controller with `--voter=false` first and repeat without the flag
@@ -213,7 +213,7 @@ recipes:
       - do: >-
           Wait for the controller to show as connected. It usually exits once after loading the data, and systemd
           restarts it.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: the leader, as root
 
   - id: recipe-rejoin-node
@@ -232,7 +232,7 @@ recipes:
           Remove {node|the controller} from the cluster, after confirming with `ziti agent cluster list` that another
           member leads and a majority of the other voters are connected. If {node|the controller} is the leader, run
           `ziti agent cluster transfer-leadership` first.
-        command: ziti agent cluster remove {id|the listed ID} --app-type controller
+        command: '@cluster remove {id|the listed ID}'
         run-on: '{other|another member}, as root'
         warning: >-
           without that majority, {node|this controller} may hold the only copy of the data. A wrong ID removes a
@@ -262,7 +262,7 @@ recipes:
         with: {node: the leader}
         versions: <1.2
       - do: Restore the backup, which replaces the database on every member.
-        command: ziti agent controller init-from-db "${STAGED:?the full path of restore.db on the controller}" --app-type controller
+        command: '@controller init-from-db "${STAGED:?the full path of restore.db on the controller}"'
         run-on: the leader, as root
         warning: >-
           all members lose every change since the backup, and access revoked since then is restored. Run this only
@@ -272,7 +272,7 @@ recipes:
         with: {node: the leader}
         versions: '>=1.4'
       - do: Restore the backup. Each controller applies it, exits after a few seconds and is restarted by systemd.
-        command: ziti agent cluster restore-from-db "${STAGED:?the full path of restore.db on the controller}" --timeout 2m --app-type controller
+        command: '@cluster restore-from-db "${STAGED:?the full path of restore.db on the controller}" --timeout 2m'
         run-on: the leader, as root
         warning: >-
           all members lose every change since the backup, and access revoked since then is restored. Run this only
@@ -290,7 +290,7 @@ recipes:
       - do: For a Linux service, stage the backup as restore.db in the data directory.
         command: sudo install -m 600 "${COPY:?the backup to restore}" "${DATADIR:?the cluster.dataDir path}/restore.db" && sudo chown --reference="$DATADIR" "$DATADIR/restore.db"
         run-on: '{node|the affected host}'
-        if: {platform: linux}
+        if: {platform: package}
       - do: With Docker, stage it as /ziti-controller/restore.db instead.
         command: docker compose exec -T "${SERVICE:?the Compose service of this controller}" sh -c 'cat > /ziti-controller/restore.db' < "${COPY:?the backup to restore}"
         run-on: '{node|the affected host}'
@@ -331,7 +331,7 @@ recipes:
           cannot read a 2.1 database.
         versions: '>=2.1'
       - do: Stop and disable the controller so that it cannot start with its old data, even after a reboot.
-        command: sudo systemctl disable --now ziti-controller
+        command: '@disable ziti-controller'
         run-on: every member
         warning: >-
           clients cannot authenticate until the restore is complete. An old member that restarts will form a second
@@ -367,28 +367,28 @@ recipes:
       - do: >-
           Open a new shell in the service's mount namespace for `ziti agent`, because each start of the 1.x package
           creates a new private /tmp.
-        command: sudo nsenter --target "$(systemctl show -p MainPID --value ziti-controller)" --mount
+        command: '@enter-agent-namespace'
         run-on: '{node|the first controller}'
         versions: <2.0
       - do: Restore the backup.
-        command: ziti agent controller init-from-db "${STAGED:?the full path of restore.db on the controller}" --app-type controller
+        command: '@controller init-from-db "${STAGED:?the full path of restore.db on the controller}"'
         run-on: '{node|the first controller}, as root'
         warning: changes since the backup will be lost. Do not initialize the controller first.
         versions: <1.4
       - do: Restore the backup.
-        command: ziti agent cluster restore-from-db "${STAGED:?the full path of restore.db on the controller}" --timeout 2m --app-type controller
+        command: '@cluster restore-from-db "${STAGED:?the full path of restore.db on the controller}" --timeout 2m'
         run-on: '{node|the first controller}, as root'
         warning: changes since the backup will be lost. Do not initialize the controller first.
         versions: '>=1.4 <2.0.3'
       - do: >-
           Restore the backup. The command does nothing unless the agent reports OpenZiti 2.0.2. With Helm, it reports
           no version, so check the image tag and run only the part after `&&`.
-        command: test -n "${STAGED:?the full path of restore.db on the controller}" && ziti agent list | grep -w v2.0.2 && ziti agent cluster restore-from-db "$STAGED" --timeout 2m --app-type controller
+        command: 'test -n "${STAGED:?the full path of restore.db on the controller}" && @list-agents | grep -w v2.0.2 && @cluster restore-from-db "$STAGED" --timeout 2m'
         run-on: '{node|the first controller}, as root'
         warning: changes since the backup will be lost. Do not initialize the controller first.
         versions: '>=2.0.3 <2.1'
       - do: Once the controller has restarted with the restored data, upgrade to the version that the other members run.
-        command: sudo apt-get install openziti="${VERSION:?the version of the other members}" && sudo systemctl restart ziti-controller
+        command: 'sudo apt-get install openziti="${VERSION:?the version of the other members}" && @restart ziti-controller'
         run-on: '{node|the first controller}'
         warning: clients cannot authenticate during the restart.
         versions: '>=2.0.3 <2.1'
@@ -415,14 +415,14 @@ recipes:
       - do: >-
           If the missing members cannot be recovered, back up each surviving member. Type `DB_DIR` and `RAFT_INDEX`
           literally; the controller expands them, and the highest index has the newest data.
-        command: ziti agent controller snapshot-db DB_DIR/save-RAFT_INDEX.db --app-type controller
+        command: '@controller snapshot-db DB_DIR/save-RAFT_INDEX.db'
         run-on: each remaining member, as root
         warning: >-
           if the missing members can be brought back, do that instead. The following steps lose any writes that had
           not reached the survivors.
       - recipe: recipe-agent
       - do: Stop and disable the controller so that it cannot start with its old data, even after a reboot.
-        command: sudo systemctl disable --now ziti-controller
+        command: '@disable ziti-controller'
         run-on: every member, including those that may return
         warning: >-
           clients cannot authenticate until recovery is complete. Old members that restart can form a second cluster.
@@ -446,7 +446,7 @@ recipes:
           will be unable to open its files.
         versions: '>=2.1'
       - do: Start the controller and confirm that it is listed as the only member and the leader.
-        command: sudo systemctl enable --now ziti-controller; sleep 20; ziti agent cluster list --app-type controller
+        command: '@enable ziti-controller; sleep 20; @cluster list'
         run-on: the same member, as root
         versions: '>=2.1'
       - recipe: recipe-restore-alone
@@ -464,7 +464,7 @@ recipes:
       - Confirm that the data directory still contains raft.db and the snapshots directory.
     steps:
       - do: List the snapshots with their dates, and stop the controller.
-        command: sudo ls -lR "${DATADIR:?the cluster.dataDir path}/snapshots" && sudo systemctl stop ziti-controller
+        command: 'sudo ls -lR "${DATADIR:?the cluster.dataDir path}/snapshots" && @stop ziti-controller'
         run-on: '{node|the affected host}'
         warning: >-
           do not delete anything or initialize the controller, even though its log suggests that; you could lose the
@@ -479,14 +479,14 @@ recipes:
           the newest snapshot loses changes, so restore an older one with `zlog rules show recipe-restore-alone`
           instead.
       - do: Start the controller, which replays the changes made since the snapshot.
-        command: sudo systemctl start ziti-controller
+        command: '@start ziti-controller'
         run-on: '{node|the affected host}'
 
   - id: recipe-start
     title: Start a controller after a failed startup
     steps:
       - do: Start the controller and confirm that it stays up.
-        command: sudo systemctl restart ziti-controller; sleep 10; systemctl status ziti-controller
+        command: '@restart ziti-controller; sleep 10; @status ziti-controller'
         run-on: '{node|the affected host}'
         warning: if it exits again, read its log. Do not delete or replace its data to make it start.
         impact: stop
@@ -501,12 +501,12 @@ recipes:
         voters, writes fail during each restart.
     steps:
       - do: Restart the controllers one at a time, leaving the leader until last.
-        command: sudo systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: each controller's host
         warning: never restart two at once, or the cluster may lose quorum.
         impact: stop
       - do: Wait for each controller to show as connected before restarting the next.
-        command: ziti agent cluster list --app-type controller
+        command: '@cluster list'
         run-on: the leader, as root
       - recipe: recipe-agent
 
@@ -518,7 +518,7 @@ recipes:
         command: sudo systemctl start ziti-controller-cert-renewal.service
         run-on: '{node|the affected host}'
         versions: '>=2.0'
-        if: {platform: linux}
+        if: {platform: package}
       - do: With Docker, set `ZITI_AUTO_RENEW_CERTS=true`, the default, so that the restart renews both certificates.
         run-on: '{node|the affected host}'
         versions: '>=2.0'
@@ -534,7 +534,7 @@ recipes:
         run-on: '{node|the affected host}'
         if: {platform: kubernetes}
       - do: Restart the controller.
-        command: sudo systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: '{node|the affected host}'
         warning: >-
           restart one controller at a time to preserve quorum. Its routers and clients must fail over or wait until it
@@ -580,7 +580,7 @@ recipes:
         run-on: '{node|the affected host}'
       - recipe: recipe-keep-certificates
       - do: Restart the controller.
-        command: sudo systemctl restart ziti-controller
+        command: '@restart ziti-controller'
         run-on: '{node|the affected host}'
         warning: >-
           restart one controller at a time to preserve quorum. Its routers and clients must fail over or wait until it
@@ -598,7 +598,7 @@ recipes:
       - Confirm that you have root access to the router's host that does not depend on this router.
     steps:
       - do: Back up the router's directory, including its certificates and key.
-        command: sudo cp -a /var/lib/ziti-router/. "/var/lib/ziti-router-$(date +%F-%H%M%S)"
+        command: '@back-up-router'
         run-on: '{host|the router''s host}'
       - do: Issue a new enrollment token for the router.
         command: ziti edge re-enroll edge-router {router|the ID or name} -o router.jwt
@@ -606,13 +606,13 @@ recipes:
           this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
           out until you enroll it with the new token, which expires in a few hours.
       - do: Enroll the router with the new token.
-        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt {token-dir|the absolute path of the directory that holds router.jwt}/router.jwt'
+        command: '@enroll-router {token-dir|the absolute path of the directory that holds router.jwt}/router.jwt'
         run-on: "{host|the router's host}"
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
       - do: Restore ownership of the files to the service account and restart the router.
-        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
+        command: '@restore-owner ziti-router && @restart ziti-router'
         run-on: "{host|the router's host}"
         warning: restarting drops all connections through this router.
 

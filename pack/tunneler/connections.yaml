@@ -77,7 +77,7 @@ signatures:
         if: {text: [use of closed network connection]}
     steps:
       - do: Find the process that has bound the service's port on all addresses.
-        command: sudo ss -lunp 'sport = :{.port}'
+        command: '@show-port {.port}'
         run-on: the tunneler's host
         if: {not-text: [too many open files, use of closed network connection]}
       - do: Bind that process to a specific address.
@@ -87,7 +87,7 @@ signatures:
       - do: >-
           If the load needs more descriptors than `LimitNOFILE` allows (65535 in the router package), raise it and
           restart the tunneler. Otherwise, look for a leak.
-        command: sudo systemctl edit ziti-router && sudo systemctl restart ziti-router
+        command: 'sudo systemctl edit ziti-router && @restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         if: {text: [too many open files]}
@@ -111,7 +111,7 @@ signatures:
         check: look for `tunnel failed` with the same address in `src`.
     steps:
       - do: If the drops persist, look for `tunnel failed` with the sender's address in `src`.
-        command: sudo journalctl -u ziti-router | grep 'tunnel failed'
+        command: "@log ziti-router | grep 'tunnel failed'"
         run-on: the tunneler's host (paths are for a packaged router)
 
   - id: tunnel-dns-upstream-no-answer
@@ -139,7 +139,7 @@ signatures:
       - do: >-
           Set `dnsUpstream` (`--dnsUpstream` for `ziti tunnel`) to a working server that does not forward to this
           host, then restart the tunneler.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
 
@@ -168,7 +168,7 @@ signatures:
         command: ziti edge update config {.config|the config name} -f config.json
         warning: this replaces the whole config. Back it up first with `ziti edge show config CONFIG > CONFIG.json`.
       - do: If names stopped resolving after one of the services was removed, restart the tunneler.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
 
@@ -264,7 +264,7 @@ signatures:
       - do: >-
           If other services on the same IP address stopped working, restart the tunneler. In 0.33 and later, removing
           one service also removes a shared address.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
 
@@ -293,14 +293,14 @@ signatures:
         command: ps -C ziti -o pid,args
         run-on: the tunneler's host
       - do: If one is running, restart it to restore its rules.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
       - do: If none is running and you need the intercepted addresses back, list the leftover rules and addresses.
         command: sudo iptables -t mangle -S NF-INTERCEPT; ip addr show lo
         run-on: the tunneler's host
       - do: Start and stop the tunneler once more, which usually removes them.
-        command: sudo systemctl start ziti-router && sleep 20 && sudo systemctl stop ziti-router
+        command: '@start ziti-router && sleep 20 && @stop ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: >-
           the router rejoins the network while it runs, and stopping it drops any connections that it has picked up.
@@ -333,7 +333,7 @@ signatures:
         command: ziti edge update config {.config|the config name} -f config.json
         warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
       - do: If the template is correct and the controller was unreachable, restart the tunneler.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
     see-also: >-

@@ -42,10 +42,10 @@ signatures:
         if: {text: [invalid resolver configuration, failed to parse resolver configuration, invalid dns upstream mode, unsupported upstream DNS scheme]}
     steps:
       - do: Check the tunneler's `mode`; with `host` or `proxy`, no action is needed.
-        command: 'sudo grep -A 4 "binding: *tunnel" /var/lib/ziti-router/config.yml'
+        command: '@read-config ziti-router | grep -A 4 "binding: *tunnel"'
         run-on: the tunneler's host (paths are for a packaged router)
       - do: Find the process that is using port 53.
-        command: sudo ss -lunp 'sport = :53'
+        command: '@show-port 53'
         run-on: the tunneler's host
         if: {text: [address already in use]}
       - do: Move that process to a different address or port.
@@ -64,7 +64,7 @@ signatures:
         run-on: the tunneler's host (paths are for a packaged router)
         if: {text: [permission denied]}
       - do: Restart the router, which does not retry automatically.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
     see-also: >-
@@ -104,13 +104,13 @@ signatures:
         check: search for `failed to start DNS resolver. using dummy resolver`.
     steps:
       - do: Find the resolver's startup error.
-        command: sudo journalctl -u ziti-router | grep 'failed to start DNS resolver'
+        command: "@log ziti-router | grep 'failed to start DNS resolver'"
         run-on: the tunneler's host (paths are for a packaged router)
       - do: Fix that error, which is usually a conflict on port 53.
-        command: sudo ss -lunp 'sport = :53'
+        command: '@show-port 53'
         run-on: the tunneler's host
       - do: Restart the router.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
 
@@ -138,7 +138,7 @@ signatures:
         check: run `cat /etc/resolv.conf`.
     steps:
       - do: List the host's DNS servers.
-        command: resolvectl status; cat /etc/resolv.conf
+        command: 'resolvectl status; @show-resolvers'
         run-on: the tunneler's host
       - do: >-
           Make the tunneler the first DNS server. Use `DNS=ADDRESS` under `[Resolve]` in /etc/systemd/resolved.conf,
@@ -151,14 +151,14 @@ signatures:
         run-on: the tunneler's host
         warning: DNS is briefly unavailable on the whole host.
       - do: Confirm that the test name resolves to 19.65.28.94; the tunneler does not need a restart.
-        command: getent hosts ziti-tunnel.resolver.test
+        command: '@resolve ziti-tunnel.resolver.test'
         run-on: the tunneler's host
       - do: Keep a second DNS server for other names, which the tunneler does not resolve.
         run-on: the tunneler's host
       - do: >-
           To forward other names through the tunneler instead, set `dnsUpstream` (`--dnsUpstream` for `ziti tunnel`)
           and restart it.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         versions: '>=1.7'
@@ -185,7 +185,7 @@ signatures:
           `100.64.0.1/10`, or remove it.
         run-on: the tunneler's host
       - do: Start the tunneler.
-        command: sudo systemctl start ziti-router
+        command: '@start ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
     see-also: >-
       In 1.6.17 and earlier and in 2.0.0 to 2.0.1, `ziti tunnel` ignores this option when configuring the loopback
@@ -212,7 +212,7 @@ signatures:
       - do: >-
           Set `dnsSvcIpRange` in the router's tunnel listener (`--dnsSvcIpRange` for `ziti tunnel`) to an unused
           range, then restart the tunneler.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: >-
           restarting drops every connection through the tunneler and, on a router, those of its other clients. Update

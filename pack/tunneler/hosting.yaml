@@ -62,7 +62,7 @@ signatures:
         run-on: the tunneler's host (paths are for a packaged router)
         if: {text: [operation not permitted]}
       - do: Restart the tunneler.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         if: {text: [operation not permitted]}
@@ -155,7 +155,7 @@ signatures:
         check: read the preceding five minutes of the log.
     steps:
       - do: Check that the controller is reachable.
-        command: curl -k https://{.controller|the controller hostname}/edge/client/v1/version
+        command: '@curl -k https://{.controller|the controller hostname}/edge/client/v1/version'
         run-on: the tunneler's host
         stage: connect
       - do: Check whether the service has a terminator now.
@@ -242,7 +242,7 @@ signatures:
         check: run `ziti edge list service configs SERVICE -j`.
     steps:
       - do: Test the connection to the backend server.
-        command: nc -vz {.address} {.port}
+        command: '@test-port {.address} {.port}'
         run-on: the tunneler's host
         stage: connect
       - do: Start the backend server, or restore connectivity to it.
@@ -274,7 +274,7 @@ signatures:
       - do: Wait a few minutes for the next health check, then review the terminator's cost and precedence.
         command: ziti edge list service terminators '{service}'
       - do: If they are still wrong, restart the hosting tunneler.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
 
@@ -336,7 +336,7 @@ signatures:
         if: {text: [complete accept success failed]}
     steps:
       - do: Test the connection to the backend server.
-        command: nc -vz {.address} {.port}
+        command: '@test-port {.address} {.port}'
         run-on: the tunneler's host
         stage: connect
       - do: If the test fails, start the server or open the firewall.

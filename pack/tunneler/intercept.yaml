@@ -67,7 +67,7 @@ signatures:
       - do: >-
           If rules are missing, restart the tunneler to recreate them. This does not help with IPv6; for shared
           hostnames, upgrade to 1.6.18 or 2.0.1.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
     see-also: >-
@@ -120,7 +120,7 @@ signatures:
       - do: >-
           Set `lanIf` (`--lanIf` for `ziti tunnel tproxy`) to the LAN interface and restart, so that the tunneler
           allows the service addresses.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: >-
           restarting drops every connection through the tunneler and, on a router, those of its other clients. A
@@ -152,7 +152,7 @@ signatures:
         run-on: the tunneler's host (paths are for a packaged router)
         warning: without these capabilities, a `tproxy` router fails to start, taking its links and clients down.
       - do: "Set `mode: tproxy` in the router's tunnel listener and restart it."
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
     see-also: This error is wrapped in `failed to intercept service`.
@@ -181,10 +181,10 @@ signatures:
         confirmed-by: [to hostfile resolver]
     steps:
       - do: Compare the size of the range with the number of hostnames in use.
-        command: sudo journalctl -u ziti-router | grep -E 'dns intercept IP range|to resolver'
+        command: "@log ziti-router | grep -E 'dns intercept IP range|to resolver'"
         run-on: the tunneler's host (paths are for a packaged router)
       - do: 'Enlarge `dnsSvcIpRange`, or use `resolver: udp://ADDRESS:53` for wildcards, then restart the tunneler.'
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: >-
           restarting drops every connection through the tunneler and, on a router, those of its other clients. Choose
@@ -230,7 +230,7 @@ signatures:
         run-on: the tunneler's host (paths are for a packaged router)
         if: {not-text: [has no supported protocols]}
       - do: Restart the tunneler.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         if: {not-text: [has no supported protocols]}
@@ -268,13 +268,13 @@ signatures:
       - cause: The binding is IPv6, which is not supported.
     steps:
       - do: Find the process that is using the port.
-        command: sudo ss -ltunp 'sport = :{.port}'
+        command: '@show-port {.port}'
         run-on: the tunneler's host
       - do: Free the port, or change it in the `proxy.v1` config or the tunneler's service list.
         run-on: the tunneler's host
         warning: applications that use the old port will fail until they are updated.
       - do: If you did not change the service's config, restart the tunneler to retry.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
     see-also: >-
@@ -323,7 +323,7 @@ signatures:
         run-on: the tunneler's host (paths are for a packaged router)
         if: {text: [too many open files]}
       - do: Fix the logged error, then restart the tunneler.
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         if: {not-text: [use of closed network connection]}

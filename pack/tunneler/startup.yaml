@@ -22,7 +22,7 @@ signatures:
         if: {text: [permission denied, operation not permitted]}
     steps:
       - do: Find the process that is using port 53.
-        command: sudo ss -lunp 'sport = :53'
+        command: '@show-port 53'
         run-on: the tunneler's host
         if: {text: [address already in use]}
       - do: Run the tunneler as root.
@@ -98,7 +98,7 @@ signatures:
         command: sudo systemctl edit ziti-router
         run-on: the tunneler's host (paths are for a packaged router)
       - do: Start the router.
-        command: sudo systemctl start ziti-router
+        command: '@start ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
       - do: 'If the tunneler runs in a container, set `user: root` and `cap_add: [NET_ADMIN]`, then recreate it.'
         command: docker compose up -d
@@ -165,7 +165,7 @@ signatures:
         run-on: the host itself
         if: {text: [Table does not exist]}
       - do: Start the tunneler.
-        command: sudo systemctl start ziti-router
+        command: '@start ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
     see-also: >-
       This error is wrapped in `error starting` (router), `failed to initialize tproxy interceptor` (`ziti tunnel
@@ -195,7 +195,7 @@ signatures:
         warning: >-
           without `lanIf`, LAN clients stay blocked until you allow the service addresses in the firewall yourself.
       - do: Start the tunneler.
-        command: sudo systemctl start ziti-router
+        command: '@start ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
     see-also: This error is wrapped in `error starting` (router) or `failed to initialize tproxy interceptor`.
 
@@ -222,7 +222,7 @@ signatures:
         command: '{.program} -V'
         run-on: the tunneler's host
       - do: 'To use iptables instead, set `mode: tproxy` and restart the tunneler.'
-        command: sudo systemctl restart ziti-router
+        command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
     see-also: >-
@@ -293,7 +293,7 @@ signatures:
       - do: Correct the logged value. Specify proxied services as NAME:PORT, NAME:PORT:tcp or NAME:PORT:udp.
         run-on: the tunneler's host
       - do: Start the tunneler.
-        command: sudo systemctl start ziti-router
+        command: '@start ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
       - do: If the service name contains a colon, set its port in a `proxy.v1` config instead.
         versions: '>=1.7'

@@ -91,7 +91,7 @@ signatures:
         run-on: the zrok host
       - do: Install a client with the same major version as the instance.
       - do: For a network error, check that the API is reachable.
-        command: curl -sI https://api-v2.zrok.io
+        command: '@curl -sI https://api-v2.zrok.io'
         run-on: the zrok host
         stage: connect
 
@@ -320,7 +320,7 @@ signatures:
         stage: connect
     steps:
       - do: Check that the backend is listening on the target port.
-        command: ss -ltn
+        command: '@show-ports'
         run-on: the zrok host
         stage: connect
       - do: Start the backend, or share the correct address. In a container, `localhost` is the container itself.

@@ -62,7 +62,7 @@ signatures:
     meaning: The frontend or controller could not listen for requests, and exited.
     steps:
       - do: Check whether another process is using the port.
-        command: sudo ss -ltnp
+        command: '@show-ports'
         run-on: the host of the zrok service
       - do: Correct the address or certificates in the configuration, then restart zrok.
         run-on: the host of the zrok service
@@ -336,7 +336,7 @@ signatures:
           frontend's block.
         run-on: the web server in front of zrok
       - do: Test the frontend directly with the share's hostname.
-        command: 'curl -sI -H "Host: {.share|the share token}.{.domain|the domain of the shares}" http://127.0.0.1:8080'
+        command: '@curl -sI -H "Host: {.share|the share token}.{.domain|the domain of the shares}" http://127.0.0.1:8080'
         run-on: the zrok frontend's host
 
   - id: zrok-backend-mode-not-possible

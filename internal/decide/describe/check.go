@@ -16,7 +16,7 @@ import (
 const maxQuotedLogLines = 3
 
 // describeCheck describes the failures of one evidence check. The steps address the first of them.
-func describeCheck(d *diagnosis.Diagnosis, c *finding.Candidate) {
+func describeCheck(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnosis.Node) {
 	logged := buildEvidence(c.Scope.Rules, c.Supporting)
 	logged = logged[:min(len(logged), maxQuotedLogLines)]
 	if len(logged) == 0 {
@@ -25,13 +25,13 @@ func describeCheck(d *diagnosis.Diagnosis, c *finding.Candidate) {
 	d.Evidence = buildEvidence(c.Scope.Rules, event.Logged(c.Best.Evidence...)) // the values, for conditional steps
 	first := *c
 	first.Nodes = c.Outcome.Nodes[:1]
-	describeRule(d, &first)
+	describeRule(d, &first, nodes)
 	d.Evidence = d.Evidence[:0]
 	sentences, described := []string{d.Summary}, 1
 	for _, other := range c.Others {
 		if other.Rule != nil {
 			var next diagnosis.Diagnosis
-			if describeRule(&next, other); !slices.Contains(sentences, next.Summary) {
+			if describeRule(&next, other, nodes); !slices.Contains(sentences, next.Summary) {
 				sentences = append(sentences, next.Summary)
 			}
 			described++

@@ -22,6 +22,7 @@ func Findings(
 	if len(found) > 0 {
 		adoptPrecedingReason(found[0], dropped)
 	}
+	adapter := detectInstallations(found, r, whole)
 	repaired := map[*finding.Candidate]bool{}
 	for i, c := range found { // causes come before their consequences
 		d := &out[i]
@@ -48,10 +49,8 @@ func Findings(
 	if len(found) > 0 {
 		addPrecedingUnknown(&out[0], found[0], dropped, r.Nodes)
 	}
-	if whole.History != nil {
-		adaptToInstallations(out, r, whole)
-	}
 	for i := range out {
+		adapter.adapt(&out[i])
 		finishSteps(&out[i], whole.Rules, r.Nodes)
 	}
 	return out
@@ -73,12 +72,12 @@ func One(c *finding.Candidate, nodes []diagnosis.Node) diagnosis.Diagnosis {
 	d.Role = cmp.Or(d.Role, diagnosis.Contributing)
 	switch c.Kind {
 	case finding.Rule:
-		describeRule(&d, c)
+		describeRule(&d, c, nodes)
 		markKeyEvidence(&d, c)
 	case finding.Signature:
-		describeSignature(&d, c)
+		describeSignature(&d, c, nodes)
 	case finding.Check:
-		describeCheck(&d, c)
+		describeCheck(&d, c, nodes)
 	case finding.Unknown:
 		describeUnknown(&d, c, nodes)
 	case finding.Doubt:
@@ -92,7 +91,7 @@ func One(c *finding.Candidate, nodes []diagnosis.Node) diagnosis.Diagnosis {
 	}
 	quoteError(&d, c, nodes)
 	if c.Incident != nil {
-		describeIncident(&d, c)
+		describeIncident(&d, c, nodes)
 	}
 	return d
 }

@@ -12,7 +12,7 @@ import (
 
 // describeFault describes the fault that was inferred for an incident, and reports whether there is one. Its text
 // replaces that of the lead, which is about one of the connections.
-func describeFault(d *diagnosis.Diagnosis, c *finding.Candidate) bool {
+func describeFault(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnosis.Node) bool {
 	fault := c.Incident.Fault
 	if fault == nil || len(fault.Place) == 0 || c.Scope.Rules.FaultText(fault.ID) == nil {
 		return false
@@ -33,7 +33,8 @@ func describeFault(d *diagnosis.Diagnosis, c *finding.Candidate) bool {
 		d.Summary = upperKind(rules.Fill(summary, value))
 	}
 	d.Alternatives, d.Confirm, d.AfterRecovery = []diagnosis.AlternativeCause{}, []diagnosis.Confirm{}, false
-	d.Remediation, d.Defect = c.Scope.Rules.Steps(steps, value), nil
+	at := rules.LineContext{Inferred: inferredValues(c), Installation: commonInstallation(nodes, fault.Place.Names()...)}
+	d.Remediation, d.Defect = c.Scope.Rules.Steps(steps, value, at), nil
 	return true
 }
 

@@ -40,9 +40,9 @@ func withKinds(s inventory.Set) string {
 }
 
 // describeIncident names the place and the cause of the incident that a finding leads, and says what it affects.
-func describeIncident(d *diagnosis.Diagnosis, c *finding.Candidate) {
+func describeIncident(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnosis.Node) {
 	inc := c.Incident
-	if !describeFault(d, c) && c.Kind != finding.Unknown {
+	if !describeFault(d, c, nodes) && c.Kind != finding.Unknown {
 		namePlace(d, c)
 	}
 	if r := inc.Lead().Reason; c.Kind == finding.Rule && inc.Fault == nil && r != nil && r.Owner == "operator" {

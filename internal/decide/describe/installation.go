@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -10,7 +11,7 @@ import (
 	"zlog/rules"
 )
 
-// stepAdapter rewrites the commands in remediation steps for the way each node is installed (package, Docker,
+// stepAdapter gives the commands in remediation steps the form for the way each node is installed (package, Docker,
 // Kubernetes), as far as the logs reveal it.
 type stepAdapter struct {
 	detector      *rules.InstallationDetector
@@ -18,27 +19,44 @@ type stepAdapter struct {
 	nodes         []diagnosis.Node
 }
 
-// adaptToInstallations rewrites the steps and confirmation commands of findings for the installations in the logs.
-func adaptToInstallations(found []diagnosis.Diagnosis, r *diagnosis.Result, whole *finding.Scope) {
-	if !slices.ContainsFunc(found, func(d diagnosis.Diagnosis) bool { return len(d.Remediation) > 0 }) {
-		return
+// detectInstallations records in r how each node is installed, if there are findings that it could matter for.
+func detectInstallations(found []*finding.Candidate, r *diagnosis.Result, whole *finding.Scope) *stepAdapter {
+	a := &stepAdapter{whole.Rules.InstallationDetector(), map[string]rules.DetectedInstallation{}, r.Nodes}
+	if whole.History == nil || len(found) == 0 {
+		return a
 	}
-	f := &stepAdapter{whole.Rules.InstallationDetector(), map[string]rules.DetectedInstallation{}, r.Nodes}
-	f.detectFromWrappers(r, whole.History)
-	f.detectFromMessages(found, whole.History)
-	f.markClustered(whole.Rules, whole.History)
+	a.detectFromWrappers(r, whole.History)
+	a.detectFromMessages(found, whole.History)
+	a.markClustered(whole.Rules, whole.History)
 	for i := range r.Nodes {
-		r.Nodes[i].Installation = f.installations[r.Nodes[i].Name].ID()
+		r.Nodes[i].Installation = a.installations[r.Nodes[i].Name].ID()
 	}
-	for i := range found {
-		d := &found[i]
-		d.Remediation = f.adaptSteps(d.Remediation, d.Nodes)
-		for k := range d.Confirm {
-			c := &d.Confirm[k]
-			c.Command, _, _ = f.adaptCommand(c.Command, "", d.Nodes)
+	return a
+}
+
+// commonInstallation returns the installation type of the named nodes, or "" unless it is the same for all.
+func commonInstallation(nodes []diagnosis.Node, names ...string) string {
+	var types []string
+	for i := range nodes {
+		if slices.Contains(names, nodes[i].Name) {
+			types = append(types, nodes[i].Installation)
 		}
-		d.Confirm = slices.DeleteFunc(d.Confirm, func(c diagnosis.Confirm) bool { return c.Command == "" })
 	}
+	if types = slices.Compact(types); len(types) != 1 {
+		return ""
+	}
+	return types[0]
+}
+
+// adapt adapts the steps and the confirmation commands of a finding.
+func (a *stepAdapter) adapt(d *diagnosis.Diagnosis) {
+	d.Remediation = a.adaptSteps(d.Remediation, d.Nodes)
+	for i := range d.Confirm {
+		c := &d.Confirm[i]
+		st, _ := a.adaptStep(diagnosis.Step{Command: c.Command, Script: c.Script}, d.Nodes)
+		c.Command, c.Script = st.Command, ""
+	}
+	d.Confirm = slices.DeleteFunc(d.Confirm, func(c diagnosis.Confirm) bool { return c.Command == "" })
 }
 
 // adaptSteps returns the steps with adapted commands. It drops steps that apply only to other installations, and steps
@@ -46,8 +64,8 @@ func adaptToInstallations(found []diagnosis.Diagnosis, r *diagnosis.Result, whol
 func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnosis.Step {
 	out := all[:0:0]
 	for _, st := range all {
-		original, needed := st.Command, false
-		st.Command, st.Machine, needed = a.adaptCommand(st.Command, st.Machine, about)
+		original := st.Command
+		st, needed := a.adaptStep(st, about)
 		duplicate := original != st.Command && st.Command != "" &&
 			slices.ContainsFunc(all, func(o diagnosis.Step) bool { return o.Command == st.Command })
 		if needed && !duplicate {
@@ -81,16 +99,19 @@ func (a *stepAdapter) detectFromWrappers(r *diagnosis.Result, history *cluster.H
 // it best, come first.
 const maxDetectionLines = 200
 
-func (a *stepAdapter) detectFromMessages(found []diagnosis.Diagnosis, history *cluster.History) {
+// maxEvidenceRead is how many lines of each finding are searched before those.
+const maxEvidenceRead = 20
+
+func (a *stepAdapter) detectFromMessages(found []*finding.Candidate, history *cluster.History) {
 	read := map[string]int{}
 	look := func(node, text string) {
 		if read[node]++; read[node] <= maxDetectionLines && a.installations[node].ID() == "" {
 			a.installations[node] = a.detector.ByText(text)
 		}
 	}
-	for i := range found {
-		for _, e := range found[i].Evidence {
-			look(e.Node, e.Text)
+	for _, c := range found {
+		for _, m := range c.AllLines()[:min(len(c.AllLines()), maxEvidenceRead)] {
+			look(m.Node, m.Text)
 		}
 	}
 	for _, m := range history.Matches {
@@ -98,21 +119,22 @@ func (a *stepAdapter) detectFromMessages(found []diagnosis.Diagnosis, history *c
 	}
 }
 
-// adaptCommand rewrites a command and its host description, machine (such as "on ctrl1, as root"), for the installation
-// that it targets. needed is false if the command does not apply to that installation.
-func (a *stepAdapter) adaptCommand(command, machine string, about []string) (fitted, on string, needed bool) {
-	home, version := a.targetInstallation(command, machine, about)
-	if command == "" || home.ID() == "" {
-		return command, machine, true
+// adaptStep adapts the command of a step and its host description (such as "ctrl1, as root") to the installation that
+// it targets. needed is false if the step does not apply to that installation.
+func (a *stepAdapter) adaptStep(st diagnosis.Step, about []string) (adapted diagnosis.Step, needed bool) {
+	home, version := a.targetInstallation(st.Command, st.Machine, about)
+	if st.Command == "" || home.ID() == "" {
+		return st, true
 	}
-	if home.ExcludedByRunOn(machine) {
-		return "", "", false
+	if home.ExcludedByRunOn(st.Machine) {
+		return st, false
 	}
-	fitted, needed = home.Rewrite(command, version)
-	if fitted != command && fitted != "" {
-		machine = home.AdaptRunOn(machine)
+	adapted = st
+	if adapted.Command, needed = home.Command(cmp.Or(st.Script, st.Command), version); adapted.Command != st.Command &&
+		adapted.Command != "" {
+		adapted.Machine = home.AdaptRunOn(st.Machine)
 	}
-	return fitted, machine, needed
+	return adapted, needed
 }
 
 // targetInstallation returns the installation and OpenZiti version that a command targets: those of the node that the

@@ -14,7 +14,7 @@ import (
 )
 
 // describeRule fills in the headline, summary, cause and steps of a diagnosis rule.
-func describeRule(d *diagnosis.Diagnosis, c *finding.Candidate) {
+func describeRule(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnosis.Node) {
 	rule, value := c.Rule, placeholderValues(c)
 	d.Title, d.Prevention = rule.Title, strings.TrimSpace(rule.Prevention)
 	d.Alternatives = append(d.Alternatives, rule.Alternatives.Get()...)
@@ -26,15 +26,15 @@ func describeRule(d *diagnosis.Diagnosis, c *finding.Candidate) {
 	if after := rule.AfterRecovery.Get(); len(after) > 0 && d.Status == diagnosis.Resolved {
 		steps, d.AfterRecovery = after, true
 	}
-	for _, st := range c.Scope.Rules.Steps(steps, value, d.Evidence...) {
+	for _, st := range c.Scope.Rules.Steps(steps, value, evidenceContext(d, c, nodes)) {
 		if anyNodeInVersionRange(st.Versions, c) {
 			d.Remediation = append(d.Remediation, st)
 		}
 	}
 	for _, check := range rule.Confirm.Get() {
 		var ok bool
-		if check.Command, ok = rules.FillCommand(check.Command, value); ok {
-			check.Expect = rules.Fill(check.Expect, value)
+		if check.Script, ok = rules.FillCommand(check.Command, value); ok {
+			check.Command, check.Expect = c.Scope.Rules.DefaultCommand(check.Script), rules.Fill(check.Expect, value)
 			d.Confirm = append(d.Confirm, check)
 		}
 	}

@@ -14,14 +14,15 @@ import (
 )
 
 // describeSignature fills in the title, summary, causes and steps of a finding that rests on one signature.
-func describeSignature(d *diagnosis.Diagnosis, c *finding.Candidate) {
+func describeSignature(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnosis.Node) {
 	set, last, bug := c.Scope.Rules, c.LastLine(), c.Signature.Bug
 	value := last.Capture
 	if c.Stack != nil {
 		value = func(name string) string { return cmp.Or(last.Capture(name), c.Stack.Capture(name)) }
 	}
 	node := c.Scope.Node(last.Node)
-	at := rules.LineContext{Text: last.Text, Kind: node.Kind, Version: node.Version, Inferred: inferredValues(c)}
+	at := rules.LineContext{Text: last.Text, Kind: node.Kind, Version: node.Version, Inferred: inferredValues(c),
+		Installation: commonInstallation(nodes, last.Node)}
 	reason, captured := c.Reason, value
 	if c.Preceding != nil { // it is about the same failure, and may be the only line that gives the reason
 		at.Text, reason = c.Preceding.Text+"\n"+at.Text, set.InnermostReason(c.Preceding.Text)
@@ -77,18 +78,6 @@ func peerOf(c *finding.Candidate) (peer inventory.Entity) {
 		peer.Kind = all[0].Kind
 	}
 	return peer
-}
-
-// inferredValues returns the service that the incident of c is about, if it is only one.
-func inferredValues(c *finding.Candidate) rules.ValueFunc {
-	return func(name string) string {
-		if name == "service" && c.Incident != nil {
-			if names := c.Incident.Lead().Targets.OfKind(inventory.Service).Names(); len(names) == 1 {
-				return names[0]
-			}
-		}
-		return ""
-	}
 }
 
 // describeRecurrence describes how brief failures add up to a problem.

@@ -49,6 +49,7 @@ func finishSteps(d *diagnosis.Diagnosis, set *rules.Set, nodes []diagnosis.Node)
 	for i := range d.Remediation {
 		st := &d.Remediation[i]
 		set.SimplifyReadOnly(st)
+		st.Script = ""
 		place, rest, _ := strings.Cut(st.Machine, ", ")
 		if set.MeansAffectedNode(place) && len(d.Nodes) == 1 {
 			place = d.Nodes[0]

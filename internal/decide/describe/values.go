@@ -1,0 +1,57 @@
+package describe
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/decide/finding"
+	"zlog/internal/diagnosis"
+	"zlog/internal/inventory"
+	"zlog/rules"
+)
+
+// inferredValues returns the values that the incident of c supplies for read-only commands: when it began, and the
+// service, router or address that it is about, if that is only one.
+func inferredValues(c *finding.Candidate) rules.ValueFunc {
+	return func(name string) string {
+		if name == "time" {
+			return journalTime(c.From.Add(-time.Minute))
+		}
+		if c.Incident == nil {
+			return ""
+		}
+		lead := c.Incident.Lead()
+		var values []string
+		switch name {
+		case "service":
+			values = lead.Targets.OfKind(inventory.Service).Names()
+			if len(values) == 0 {
+				values = c.Incident.Services.Names()
+			}
+		case "router":
+			values = lead.Targets.OfKind(inventory.Router).Names()
+		case "host", "port", "name":
+			for _, e := range lead.Edges {
+				if e.Port != "" {
+					values = append(values, map[string]string{"host": e.Host, "name": e.Host, "port": e.Port}[name])
+				}
+			}
+		}
+		if values = slices.Compact(values); len(values) != 1 {
+			return ""
+		}
+		return values[0]
+	}
+}
+
+// evidenceContext returns what the evidence of a finding shows, for choosing its steps and filling them in.
+func evidenceContext(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnosis.Node) rules.LineContext {
+	var text strings.Builder
+	for i := range d.Evidence {
+		text.WriteString(d.Evidence[i].Text + "\n")
+	}
+	return rules.LineContext{
+		Text: text.String(), Inferred: inferredValues(c), Installation: commonInstallation(nodes, c.Nodes...),
+	}
+}

@@ -1,0 +1,286 @@
+# Named actions: what a step does, with its command for each installation type. A command calls one as `@restart
+# ziti-router`; see docs/rules.md. `command` is for the Linux packages, for an unknown installation, and for the types
+# under `also`. Any other type needs a form, and the first that fits is used. Sources: openziti/ziti (dist/),
+# openziti/helm-charts, openziti/ziti-tunnel-sdk-c and openziti/desktop-edge-win.
+# - The 1.x units set DynamicUser=yes, so the socket that `ziti agent` needs is in a private /tmp.
+# - The images keep configuration and data in /ziti-controller, /ziti-router and /ziti-edge-tunnel. The charts use
+#   /etc/ziti and /persistent.
+# - In the chart, a clustered controller's agent listens on a TCP port instead of a socket in /tmp.
+# - On Windows, the tunneler is the service "ziti". The macOS app has no CLI.
+version: 1
+
+actions:
+  # Processes
+  - name: start
+    args: [unit]
+    command: 'sudo systemctl start {unit}'
+    forms:
+      - {in: docker, command: '{tool} start {container|the container name}'}
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} scale --replicas=1 deployment/{deployment|the deployment name}'}
+      - {in: windows, first: ziti-edge-tunnel, command: 'Restart-Service ziti'}
+
+  - name: stop
+    args: [unit]
+    command: 'sudo systemctl stop {unit}'
+    forms:
+      - {in: docker, command: '{tool} stop {container|the container name}'}
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} scale --replicas=0 deployment/{deployment|the deployment name}'}
+      - {in: windows, first: ziti-edge-tunnel, command: 'Stop-Service ziti'}
+
+  - name: restart
+    args: [unit]
+    command: 'sudo systemctl restart {unit}'
+    forms:
+      - {in: docker, command: '{tool} restart {container|the container name}'}
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} rollout restart deployment/{deployment|the deployment name}'}
+      - {in: windows, first: ziti-edge-tunnel, command: 'Restart-Service ziti'}
+
+  - name: enable
+    args: [unit]
+    command: 'sudo systemctl enable --now {unit}'
+    forms:
+      - {in: docker, command: '{tool} start {container|the container name}'}
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} scale --replicas=1 deployment/{deployment|the deployment name}'}
+
+  - name: disable
+    args: [unit]
+    command: 'sudo systemctl disable --now {unit}'
+    forms:
+      - {in: docker, command: '{tool} stop {container|the container name}'}
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} scale --replicas=0 deployment/{deployment|the deployment name}'}
+
+  - name: status
+    args: [unit]
+    command: 'systemctl status {unit}'
+    forms:
+      - {in: docker, command: '{tool} ps -a'}
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} get pods'}
+      - {in: windows, first: ziti-edge-tunnel, command: 'Get-Service ziti'}
+
+  # Logs
+  - name: log
+    args: [unit]
+    command: 'sudo journalctl -u {unit}'
+    forms:
+      - {in: docker, command: '{tool} logs {container|the container name} 2>&1'}
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} logs deployment/{deployment|the deployment name}'}
+      - {in: windows, first: ziti-edge-tunnel, command: 'Get-Content "C:\Program Files (x86)\NetFoundry Inc\Ziti Desktop Edge\logs\service\ziti-tunneler.log*" -Tail 5000'}
+
+  - name: log-last
+    args: [unit, lines]
+    command: 'sudo journalctl -u {unit} -n {lines} --no-pager'
+    forms:
+      - {in: docker, command: '{tool} logs --tail {lines} {container|the container name} 2>&1'}
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} logs --tail={lines} deployment/{deployment|the deployment name}'}
+      - {in: windows, first: ziti-edge-tunnel, command: 'Get-Content "C:\Program Files (x86)\NetFoundry Inc\Ziti Desktop Edge\logs\service\ziti-tunneler.log*" -Tail {lines}'}
+
+  - name: log-recent
+    args: [unit, age]
+    command: 'sudo journalctl -u {unit} --since -{age}'
+    forms:
+      - {in: docker, command: '{tool} logs --since {age} {container|the container name} 2>&1'}
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} logs --since={age} deployment/{deployment|the deployment name}'}
+      - {in: windows, first: ziti-edge-tunnel, command: 'Get-Content "C:\Program Files (x86)\NetFoundry Inc\Ziti Desktop Edge\logs\service\ziti-tunneler.log*" -Tail 5000'}
+
+  - name: log-since
+    args: [unit, time]
+    command: 'sudo journalctl -u {unit} --since {time}'
+    forms:
+      - {in: docker, command: '{tool} logs --since {time.rfc3339} {container|the container name} 2>&1'}
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} logs --since-time={time.rfc3339} deployment/{deployment|the deployment name}'}
+      - {in: windows, first: ziti-edge-tunnel, command: 'Get-Content "C:\Program Files (x86)\NetFoundry Inc\Ziti Desktop Edge\logs\service\ziti-tunneler.log*" -Tail 5000'}
+
+  - name: log-follow
+    args: [unit]
+    command: 'sudo journalctl -u {unit} -f'
+    forms:
+      - {in: docker, command: '{tool} logs --tail 10 -f {container|the container name} 2>&1'}
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} logs --tail=10 -f deployment/{deployment|the deployment name}'}
+
+  - name: search
+    args: [text]
+    command: 'grep {text}'
+    also: [docker, kubernetes, macos]
+    forms:
+      - {in: windows, command: 'Select-String -SimpleMatch {text}'}
+
+  - name: search-pattern
+    args: [pattern]
+    command: 'grep -E {pattern}'
+    also: [docker, kubernetes, macos]
+    forms:
+      - {in: windows, command: 'Select-String {pattern}'}
+
+  - name: last
+    args: [lines]
+    command: 'tail -n {lines}'
+    also: [docker, kubernetes, macos]
+    forms:
+      - {in: windows, command: 'Select-Object -Last {lines}'}
+
+  # Network
+  - name: test-port
+    args: [host, port]
+    command: 'nc -vz -w 5 {host} {port}'
+    also: [docker, macos]
+    forms:
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} run try --rm -it --restart=Never --image=busybox -- nc -vz -w 5 {host} {port}'}
+      - {in: windows, command: 'Test-NetConnection {host} -Port {port}'}
+
+  - name: show-port
+    args: [port]
+    command: 'sudo ss -ltunp sport = :{port}'
+    also: [docker]
+    forms:
+      - {in: windows, command: 'netstat -ano | findstr :{port}'}
+      - {in: macos, command: 'sudo lsof -nP -i :{port}'}
+
+  - name: show-ports
+    command: 'sudo ss -ltnp'
+    forms:
+      - {in: docker, command: '{tool} ps'}
+      - {in: windows, command: 'Get-NetTCPConnection -State Listen'}
+      - {in: macos, command: 'sudo lsof -nP -iTCP -sTCP:LISTEN'}
+
+  - name: resolve
+    args: [name]
+    command: 'getent hosts {name}'
+    forms:
+      - {in: docker, command: '{tool} exec {container|the container name} getent hosts {name}'}
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- getent hosts {name}'}
+      - {in: windows, command: 'Resolve-DnsName {name}'}
+      - {in: macos, command: 'dscacheutil -q host -a name {name}'}
+
+  - name: show-resolvers
+    command: 'cat /etc/resolv.conf'
+    forms:
+      - {in: docker, command: '{tool} exec {container|the container name} cat /etc/resolv.conf'}
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- cat /etc/resolv.conf'}
+      - {in: windows, command: 'Get-DnsClientServerAddress'}
+      - {in: macos, command: 'scutil --dns'}
+
+  - name: show-routes
+    command: 'ip route'
+    also: [docker, kubernetes]
+    forms:
+      - {in: windows, command: 'route print'}
+      - {in: macos, command: 'netstat -rn'}
+
+  - name: inspect-certificate
+    args: [host, port]
+    command: 'openssl s_client -connect {host}:{port} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates -ext subjectAltName'
+    also: [docker, kubernetes]
+    forms:
+      - {in: macos, command: 'openssl s_client -connect {host}:{port} </dev/null 2>/dev/null | openssl x509 -noout -text'}
+
+  - name: curl
+    args: [...args]
+    command: 'curl {args}'
+    also: [docker, kubernetes, macos]
+    forms:
+      - {in: windows, command: 'curl.exe {args}'}
+
+  - name: show-clock
+    command: 'timedatectl'
+    also: [docker, kubernetes]
+    forms:
+      - {in: windows, command: 'w32tm /query /status'}
+      - {in: macos, command: 'date -u'}
+
+  # The IPC agent and the tunneler
+  - name: cluster
+    args: [...args]
+    command: 'ziti agent cluster {args} --app-type controller'
+    also: [windows, macos]
+    forms:
+      - {in: package, versions: "<2.0", command: 'sudo nsenter --target "$(systemctl show -p MainPID --value ziti-controller)" --mount -- ziti agent cluster {args} --app-type controller'}
+      - {in: docker, command: '{tool} exec {container|the container name} ziti agent cluster {args} --app-type controller'}
+      - {in: kubernetes, versions: "<1.6.8", command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ziti agent cluster {args} --app-type controller --tcp-addr 127.0.0.1:10001'}
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ziti agent cluster {args} --app-type controller --app-addr tcp:127.0.0.1:10001'}
+
+  - name: controller
+    args: [...args]
+    command: 'ziti agent controller {args} --app-type controller'
+    also: [windows, macos]
+    forms:
+      - {in: package, versions: "<2.0", command: 'sudo nsenter --target "$(systemctl show -p MainPID --value ziti-controller)" --mount -- ziti agent controller {args} --app-type controller'}
+      - {in: docker, command: '{tool} exec {container|the container name} ziti agent controller {args} --app-type controller'}
+      - {in: kubernetes, versions: "<1.6.8", clustered: true, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ziti agent controller {args} --app-type controller --tcp-addr 127.0.0.1:10001'}
+      - {in: kubernetes, clustered: true, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ziti agent controller {args} --app-type controller --app-addr tcp:127.0.0.1:10001'}
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ziti agent controller {args} --app-type controller'}
+
+  - name: list-agents
+    command: 'sudo ziti agent list'
+    also: [macos]
+    forms:
+      - {in: docker, command: '{tool} exec {container|the container name} ziti agent list'}
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ziti agent list'}
+      - {in: windows, command: 'ziti agent list'}
+
+  - name: agent
+    args: [...args]
+    command: 'ziti agent {args}'
+    also: [windows, macos]
+    forms:
+      - {in: docker, command: '{tool} exec {container|the container name} ziti agent {args}'}
+      - {in: kubernetes, versions: "<1.6.8", clustered: true, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ziti agent {args} --tcp-addr 127.0.0.1:10001'}
+      - {in: kubernetes, clustered: true, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ziti agent {args} --app-addr tcp:127.0.0.1:10001'}
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ziti agent {args}'}
+
+  - name: enter-agent-namespace
+    command: 'sudo nsenter --target "$(systemctl show -p MainPID --value ziti-controller)" --mount'
+    forms:
+      - {in: package, versions: "<2.0", omit: true}
+      - {in: docker, omit: true}
+      - {in: kubernetes, omit: true}
+
+  - name: tunneler
+    args: [...args]
+    command: 'sudo ziti-edge-tunnel {args}'
+    forms:
+      - {in: docker, command: '{tool} exec {container|the container name} ziti-edge-tunnel {args}'}
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ziti-edge-tunnel {args}'}
+      - {in: windows, command: '& "C:\Program Files (x86)\NetFoundry Inc\Ziti Desktop Edge\ziti-edge-tunnel.exe" {args}'}
+
+  # Files
+  - name: read-config
+    args: [unit]
+    command: 'sudo cat /var/lib/{unit}/config.yml'
+    forms:
+      - {in: docker, command: '{tool} exec {container|the container name} cat /{unit}/config.yml'}
+      - {in: kubernetes, first: ziti-router, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- cat /etc/ziti/config/ziti-router.yaml'}
+      - {in: kubernetes, first: ziti-controller, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- cat /etc/ziti/ziti-controller.yaml'}
+
+  - name: read-data
+    args: [unit, path]
+    command: 'sudo cat /var/lib/{unit}/{path}'
+    forms:
+      - {in: docker, command: '{tool} exec {container|the container name} cat /{unit}/{path}'}
+
+  - name: list-data
+    args: [unit]
+    command: 'sudo ls -la /var/lib/{unit}/'
+    forms:
+      - {in: docker, command: '{tool} exec {container|the container name} ls -la /{unit}/'}
+      - {in: kubernetes, first: ziti-router, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ls -la /etc/ziti/config/'}
+      - {in: kubernetes, first: ziti-controller, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ls -la /persistent/'}
+
+  - name: restore-owner
+    args: [unit]
+    command: 'sudo chown -R --reference=/var/lib/{unit}/ /var/lib/{unit}/'
+    forms:
+      - {in: docker, first: ziti-router, omit: true}
+      - {in: kubernetes, first: ziti-router, omit: true}
+
+  - name: back-up-router
+    command: 'sudo cp -a /var/lib/ziti-router/. "/var/lib/ziti-router-$(date +%F-%H%M%S)"'
+    forms:
+      - {in: docker, command: '{tool} cp {container|the container name}:/ziti-router "ziti-router-$(date +%F-%H%M%S)"'}
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- sh -c ''cd /etc/ziti/config && mkdir old && cp -a *.cert *.key old/'''}
+
+  - name: enroll-router
+    args: [jwt]
+    command: 'sudo env -C /var/lib/ziti-router ziti router enroll config.yml --jwt {jwt}'
+    forms:
+      - {in: docker, command: '{tool} exec -i {container|the container name} sh -c ''cat > new.jwt && ziti router enroll config.yml --jwt new.jwt'' < {jwt}'}
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} exec -i deployment/{deployment|the deployment name} -- sh -c ''cat > /etc/ziti/config/new.jwt && ziti router enroll /etc/ziti/config/ziti-router.yaml --jwt /etc/ziti/config/new.jwt'' < {jwt}'}

@@ -1,0 +1,175 @@
+package rules
+
+import (
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"zlog/internal/diagnosis"
+)
+
+// An Action is something that steps do in a different way in each type of installation, such as restarting a process.
+// A command calls it as "@restart ziti-router". A command that may contain such calls is a script.
+type Action struct {
+	Name    string       `yaml:"name"`
+	Args    []string     `yaml:"args"`    // if the last starts with "...", it takes all remaining words
+	Command string       `yaml:"command"` // for the Linux packages, and for an unknown installation
+	Also    []string     `yaml:"also"`    // the other installation types in which Command works
+	Forms   []ActionForm `yaml:"forms"`   // the first that fits is used
+}
+
+// An ActionForm is the command of an action in one type of installation.
+type ActionForm struct {
+	In        string `yaml:"in"`
+	First     string `yaml:"first"`     // it fits only this first argument
+	Versions  string `yaml:"versions"`  // it fits only these OpenZiti versions
+	Clustered bool   `yaml:"clustered"` // it fits only a controller that runs Raft
+	Command   string `yaml:"command"`
+	Omit      bool   `yaml:"omit"` // the action is not needed there
+}
+
+// packageInstallation is the installation type for which commands are written.
+const packageInstallation = "package"
+
+// addActions adds the actions of one rule file. They replace earlier ones with the same names.
+func (s *Set) addActions(d *decoder, root *yaml.Node, more []Action) {
+	for _, a := range more {
+		if !IsID(a.Name) || a.Command == "" {
+			d.fail(mappingValue(root, "actions"), "action %q needs a name in lowercase and a command", a.Name)
+		}
+		s.actions = append(slices.DeleteFunc(s.actions, func(o Action) bool { return o.Name == a.Name }), a)
+	}
+}
+
+// Actions returns all actions.
+func (s *Set) Actions() []Action { return s.actions }
+
+// An actionCall is a simple command that calls an action.
+type actionCall struct {
+	name     string
+	action   *Action  // nil if there is none with that name
+	args     []string // as shell words, with their quotes
+	redirect string   // such as " > out.log"
+}
+
+// parseCall returns the call in a simple command, or nil if it does not start with @.
+func (s *Set) parseCall(command string) *actionCall {
+	words := shellWords(command)
+	if len(words) == 0 || words[0][0] != '@' {
+		return nil
+	}
+	call := &actionCall{name: words[0][1:], args: words[1:]}
+	if i := slices.IndexFunc(call.args, func(w string) bool { return w[0] == '>' }); i >= 0 {
+		call.args, call.redirect = call.args[:i], " "+strings.Join(call.args[i:], " ")
+	}
+	if i := slices.IndexFunc(s.actions, func(a Action) bool { return a.Name == call.name }); i >= 0 {
+		call.action = &s.actions[i]
+	}
+	return call
+}
+
+// isValid reports whether the action exists and has the right number of arguments.
+func (c *actionCall) isValid() bool {
+	if c.action == nil {
+		return false
+	}
+	want := c.action.Args
+	return len(c.args) == len(want) ||
+		len(c.args) > len(want) && len(want) > 0 && strings.HasPrefix(want[len(want)-1], "...")
+}
+
+const mergeStderr = " 2>&1"
+
+var toRFC3339 = strings.NewReplacer(` UTC`, `:00Z`, " ", "T")
+
+// expand returns a form of the action with the arguments inserted. Other placeholders remain.
+func (c *actionCall) expand(form string) string {
+	form, merges := strings.CutSuffix(form, mergeStderr) // it must follow the redirection
+	command := replacePlaceholders(form, func(p, name, _ string) string {
+		name, asTime := strings.CutSuffix(name, ".rfc3339")
+		if i := slices.Index(c.action.Args, "..."+name); i >= 0 {
+			return strings.Join(c.args[i:], " ")
+		}
+		switch i := slices.Index(c.action.Args, name); {
+		case i < 0:
+			return p
+		case asTime && strings.Contains(c.args[i], " UTC"):
+			return toRFC3339.Replace(c.args[i])
+		default:
+			return c.args[i]
+		}
+	}) + c.redirect
+	if merges {
+		command += mergeStderr
+	}
+	return command
+}
+
+// form returns the command of the action for an installation, or nil if it has none.
+func (c *actionCall) form(in DetectedInstallation, version string) *ActionForm {
+	for i := range c.action.Forms {
+		f := &c.action.Forms[i]
+		if f.In == in.ID() && (f.First == "" || f.First == c.args[0]) && (!f.Clustered || in.Clustered) &&
+			fitsKnownVersion(f.Versions, version) {
+			return f
+		}
+	}
+	if in.ID() == packageInstallation || slices.Contains(c.action.Also, in.ID()) {
+		return &ActionForm{Command: c.action.Command}
+	}
+	return nil
+}
+
+// fitsKnownVersion reports whether versions is empty, or contains a version that is known.
+func fitsKnownVersion(versions, version string) bool {
+	r, _ := ParseVersionRange(versions)
+	return versions == "" || version != "" && r.Contains(version)
+}
+
+// DefaultCommand returns a script as it is run where the installation is unknown.
+func (s *Set) DefaultCommand(script string) string {
+	if !strings.Contains(script, "@") {
+		return script
+	}
+	var b strings.Builder
+	for command, after := range simpleCommands(script) {
+		if call := s.parseCall(command); call != nil && call.isValid() {
+			command = call.expand(call.action.Command)
+		}
+		b.WriteString(command + after)
+	}
+	return b.String()
+}
+
+// setScript fills in the script of a step and sets its command. It reports whether the values are safe to insert.
+func (s *Set) setScript(st *diagnosis.Step, script string, value ValueFunc) (ok bool) {
+	st.Script, ok = FillCommand(script, value)
+	st.Command = s.DefaultCommand(st.Script)
+	return ok
+}
+
+// checkCalls reports the calls in a script that name no action or have the wrong arguments.
+func (c *checker) checkCalls(p position, id, script string) {
+	if !strings.Contains(script, "@") {
+		return
+	}
+	for command := range simpleCommands(withoutPlaceholders(script)) {
+		switch call := c.set.parseCall(command); {
+		case call == nil || call.isValid():
+		case call.action == nil:
+			names := map[string]bool{}
+			for _, a := range c.set.actions {
+				names[a.Name] = true
+			}
+			c.fail(p, id, "unknown action @%s%s", call.name, didYouMean(call.name, names))
+		default:
+			c.fail(p, id, "wrong arguments for @%s; it takes %v", call.name, call.action.Args)
+		}
+	}
+}
+
+// withoutPlaceholders replaces each placeholder by one word, because its fallback text is not shell syntax.
+func withoutPlaceholders(script string) string {
+	return replacePlaceholders(script, func(_, _, _ string) string { return "x" })
+}

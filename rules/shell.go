@@ -1,0 +1,67 @@
+package rules
+
+import (
+	"iter"
+	"strings"
+)
+
+// unquoted yields the index of each byte of command that is outside quotes and command substitutions, and not escaped.
+func unquoted(command string) iter.Seq[int] {
+	return func(yield func(int) bool) {
+		var open []byte // the characters that close what is open, innermost last
+		for i := 0; i < len(command); i++ {
+			c, inner := command[i], byte(0)
+			if len(open) > 0 {
+				inner = open[len(open)-1]
+			}
+			switch {
+			case c == inner:
+				open = open[:len(open)-1]
+			case inner == '\'':
+			case c == '\\':
+				i++
+			case c == '$' && strings.HasPrefix(command[i+1:], "("):
+				open, i = append(open, ')'), i+1
+			case c == '`', c == '"', c == '\'' && inner != '"':
+				open = append(open, c)
+			case inner == 0 && !yield(i):
+				return
+			}
+		}
+	}
+}
+
+// simpleCommands yields each simple command in command, with the separator that follows it.
+func simpleCommands(command string) iter.Seq2[string, string] {
+	return func(yield func(string, string) bool) {
+		from := 0
+		for i := range unquoted(command) {
+			// 2>&1 is not a separator
+			if i < from || strings.IndexByte(";|&\n", command[i]) < 0 || i > 0 && command[i-1] == '>' {
+				continue
+			}
+			end := len(command) - len(strings.TrimLeft(command[i:], ";|&\n "))
+			call := strings.TrimRight(command[from:i], " ")
+			if !yield(call, command[from+len(call):end]) {
+				return
+			}
+			from = end
+		}
+		yield(command[from:], "")
+	}
+}
+
+// shellWords splits a simple command into words, which keep their quotes.
+func shellWords(command string) []string {
+	var words []string
+	from := 0
+	for i := range unquoted(command + " ") {
+		if i == len(command) || command[i] == ' ' {
+			if i > from {
+				words = append(words, command[from:i])
+			}
+			from = i + 1
+		}
+	}
+	return words
+}
