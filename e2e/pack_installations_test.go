@@ -22,12 +22,17 @@ func TestPackCommands_AdaptToInstallation(t *testing.T) {
 	at["compose"] = pack.InstallationDetector().ByWrapper("compose", "ziti-router-1")
 	at["windows"] = pack.InstallationDetector().ByText(`ztx[C:\Windows\system32\config\systemprofile\AppData\Roaming\NetFoundry\anna.json] loaded`)
 	at["macos"] = pack.InstallationDetector().ByText(`loading identity: "/Users/anna/billing.json"`)
+	// The commands without @ are those of a rule file that does not use actions.
 	for _, c := range []struct{ in, command, want string }{
 		{"package", "sudo systemctl restart ziti-router", "sudo systemctl restart ziti-router"},
-		{"package", "ziti agent cluster list", `sudo nsenter --target "$(systemctl show -p MainPID --value ziti-controller)" --mount -- ziti agent cluster list`},
+		{"package", "@cluster list", `sudo nsenter --target "$(systemctl show -p MainPID --value ziti-controller)" --mount -- ziti agent cluster list --app-type controller`},
 		{"compose", "sudo systemctl restart ziti-router", "docker compose restart ziti-router"},
-		{"compose", "journalctl -u ziti-router -o cat --since '10 minutes ago' | grep 'a; b'", "docker compose logs --since 10m ziti-router 2>&1 | grep 'a; b'"},
-		{"compose", "sudo ls -l /var/lib/ziti-router/", "docker compose exec ziti-router ls -l /ziti-router/"},
+		{"compose", "@log-recent ziti-router 10m | grep 'a; b'", "docker compose logs --since 10m ziti-router 2>&1 | grep 'a; b'"},
+		{"compose", "@list-data ziti-router", "docker compose exec ziti-router ls -la /ziti-router/"},
+		{"compose", "@log-since ziti-router '2026-03-02 08:00 UTC' > er.log", "docker compose logs --since '2026-03-02T08:00:00Z' ziti-router > er.log 2>&1"},
+		{"compose", "@restore-owner ziti-router && @restart ziti-router", "docker compose restart ziti-router"},
+		{"windows", "@log-last ziti-edge-tunnel 50 | @search 'a | b'", `Get-Content "C:\Program Files (x86)\NetFoundry Inc\Ziti Desktop Edge\logs\service\ziti-tunneler.log*" -Tail 50 | Select-String -SimpleMatch 'a | b'`},
+		{"windows", "@restart ziti-router", ""},
 		{"compose", "sudo systemctl edit ziti-router", ""},
 		{"kubernetes", "sudo systemctl restart ziti-router", `kubectl -n "${MY_NAMESPACE:?the namespace}" rollout restart deployment/ziti-router`},
 		{"kubernetes", "sudo ss -ltnp", ""},
@@ -76,5 +81,11 @@ func TestPackCommands_QuoteContainerNames(t *testing.T) {
 	}
 	if changed < 500 {
 		t.Errorf("only %d commands depend on the installation", changed)
+	}
+}
+
+func TestPack_HasNoMisspelledPlaceholders(t *testing.T) {
+	for _, err := range builtInPack(t).Misspellings() {
+		t.Error(err)
 	}
 }

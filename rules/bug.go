@@ -64,10 +64,21 @@ func (b *Bug) DescribeCauseAndFix(version string) string {
 	case len(b.Fixed) == 0:
 		return fmt.Sprintf("This %s a known bug (%s) that has no released fix.", verb, b.Issue)
 	case !isKnownVersion(version):
-		return fmt.Sprintf("This %s a known bug (%s), fixed in %s.", verb, b.Issue, textutil.And(b.Fixed))
+		return fmt.Sprintf("This %s a known bug (%s), fixed in %s.", verb, b.Issue, b.WithProduct(textutil.And(b.Fixed)))
 	}
 	return fmt.Sprintf("This %s a known bug (%s), fixed in %s; the log is from %s.",
-		verb, b.Issue, b.NearestFix(version), version)
+		verb, b.Issue, b.WithProduct(b.NearestFix(version)), version)
+}
+
+// products maps each program to the product whose version it has.
+var products = map[string]string{
+	"controller": "OpenZiti", "router": "OpenZiti", "tunnel": "OpenZiti", "cli": "OpenZiti",
+	"edge-tunnel": "ziti-edge-tunnel", "desktop-win": "Ziti Desktop Edge", "zrok": "zrok",
+}
+
+// WithProduct returns versions of the fix, preceded by the product that they are versions of.
+func (b *Bug) WithProduct(versions string) string {
+	return strings.TrimSpace(b.Product + " " + versions)
 }
 
 // Explains reports whether the bug is certain to be the cause of its lines in a version, which may be unknown.

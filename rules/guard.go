@@ -82,8 +82,9 @@ type LineContext struct {
 	Kind         diagnosis.Kind
 	operation    string
 	Version      string
+	Resolved     bool   // the problem is over
 	Installation string // the ID of its type
-	readOnly     bool   // offer only commands that change nothing
+	readOnly     bool   // offer no risky step, and only commands that change nothing
 }
 
 // applicability is the result of checking a cause or a step against a LineContext.
@@ -311,7 +312,7 @@ func (l *LineContext) filterAndPromoteSteps(list []RemediationStep) (steps []Rem
 		if r, _ := ParseVersionRange(t.Versions); a.ruledOut || !r.Contains(l.Version) {
 			continue
 		}
-		if l.readOnly && (t.Warning != "" || t.Command == "" || !l.set.isReadOnly(t.Command)) {
+		if l.readOnly && (t.Warning != "" || t.Recipe != "" || t.Command != "" && !l.set.isReadOnly(t.Command)) {
 			continue
 		}
 		t.If, t.ConfirmedBy, t.Stage = &a.open, nil, ""

@@ -229,3 +229,13 @@ func (s *Set) MeansAffectedNode(runOn string) bool {
 		return t.Component == "" && cachedRegexp(anchorPattern(t.RunOn)).MatchString(runOn)
 	})
 }
+
+// RunOnKind returns the kind of component that the run-on text of a step stands for, or "".
+func (s *Set) RunOnKind(runOn string) diagnosis.Kind {
+	for _, t := range s.installations.Targets {
+		if t.RunOn != "" && cachedRegexp(anchorPattern(t.RunOn)).MatchString(runOn) {
+			return t.Component
+		}
+	}
+	return ""
+}

@@ -69,6 +69,9 @@ func (l *fileLoader) addSignature(id string, n *yaml.Node) {
 		if mappingValue(n, "capture") != nil {
 			sig.Capture = mergeCaptures(sig.Capture, inherited)
 		}
+		if sig.Bug != nil && sig.Bug.Product == "" {
+			sig.Bug.Product = products[sig.Program]
+		}
 		if l.file.Builtin {
 			l.set.effects[string(sig.Effect)] = true
 		}

@@ -131,7 +131,11 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 	if len(confirmed) > 0 { // the signature explains this error better than its generic description does
 		m.Summary = ""
 	}
-	m.Summary = strings.TrimSpace(Fill(sig.Meaning.Get(), value) + " " + m.Summary)
+	meaning := sig.Meaning.Get()
+	if at.Resolved {
+		meaning = cmp.Or(sig.ResolvedMeaning, meaning)
+	}
+	m.Summary = strings.TrimSpace(Fill(meaning, value) + " " + m.Summary)
 	m.Causes = slices.Concat(confirmed, m.Causes, possible)
 	steps, promoted := at.filterAndPromoteSteps(sig.Steps.Get())
 	// A confirmed cause that brings its own fix excludes the steps for the other causes.
@@ -139,7 +143,8 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 		return st.Recipe == "" && (st.Command == "" || !s.isReadOnly(st.Command))
 	}
 	if len(confirmed) > 0 && slices.ContainsFunc(steps[:promoted], acts) && (r == nil || r.Class == "") {
-		steps, m.Steps = append(steps[:promoted:promoted], keepFollowUps(steps[promoted:])...), nil
+		always := slices.DeleteFunc(slices.Clone(steps[promoted:]), func(st RemediationStep) bool { return !st.Always })
+		steps, m.Steps = append(steps[:promoted:promoted], always...), nil
 	}
 	// For a TLS failure, the reason knows what is wrong with the certificate and the signature does not.
 	if slices.ContainsFunc(confirmed, func(c Cause) bool { return c.Stage != "tls" }) {
@@ -154,14 +159,6 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 		m.References = append([]string{sig.Bug.URL()}, m.References...)
 	}
 	return m
-}
-
-// keepFollowUps returns the steps that apply whatever the cause, such as a final restart.
-func keepFollowUps(steps []RemediationStep) []RemediationStep {
-	return slices.DeleteFunc(slices.Clone(steps), func(st RemediationStep) bool {
-		verb, _, _ := strings.Cut(st.Do, " ")
-		return !slices.Contains([]string{"Restart", "Start", "Then", "Confirm", "Retry"}, verb)
-	})
 }
 
 // lowercaseName matches a first word whose spelling must not change: an identifier, a path or the name of a program.

@@ -21,6 +21,7 @@ type RemediationStep struct {
 
 	If          *Guard   `yaml:"if" json:",omitempty"`           // dropped if the log rules this out
 	ConfirmedBy []string `yaml:"confirmed-by" json:",omitempty"` // texts that move the step to the front
+	Always      bool     `yaml:"always" json:",omitempty"`       // kept when a confirmed cause brings its own fix
 	Stage       Stage    `yaml:"stage" json:",omitempty"`        // dropped if this stage succeeded
 }
 

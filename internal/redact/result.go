@@ -101,9 +101,9 @@ var treatments = func() map[string]fieldTreatment {
 			Signature.Normal Unknown.Because Diagnosis.Caveat Wanted.Why Recipe.Title RuledOut.Title`,
 		asQuoting: `Diagnosis.Title Diagnosis.Headline Diagnosis.Cause Signature.Title HiddenFinding.Title`,
 		asProse: `Diagnosis.Summary Diagnosis.Quotation
-			Impact.Statement Evidence.Label Moment.What Node.Clock Gap.Reason Span.Why
+			Impact.Statement Evidence.Label Evidence.Note Moment.What Node.Clock Gap.Reason Span.Why
 			Unassessed.Reason Unassessed.Need Wanted.What DialIncident.Missing Source.Notice`,
-		asCommand: `Step.Command Confirm.Command`,
+		asCommand: `Step.Command Step.Script Confirm.Command Confirm.Script`,
 		asRecord:  `Diagnosis.Error Evidence.Text Evidence.Phrase Unknown.Text Unknown.Template`,
 		asID:      `Node.ClusterID Cluster.ClusterID`,
 		asNumber:  `Node.Version Span.Term`,

@@ -141,7 +141,7 @@ func (m *markdownBuilder) writeSummary(r *diagnosis.Result, a *summary.Answer) {
 	}
 	m.writeParagraphs(a.Explanation)
 	m.writeKeyEvidence(a)
-	m.writeParagraphs(slices.Concat(a.Notes, a.Limitations)...)
+	m.writeParagraphs(slices.Concat(a.Notes, a.Details, a.Limitations)...)
 	m.printf("%s\n\n", provenanceLine(r))
 	m.writeParagraphs(aliasNote(r))
 	if a.Finding == nil {

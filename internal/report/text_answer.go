@@ -13,11 +13,12 @@ import (
 )
 
 const (
-	maxAnswerLines = 30 // the leading finding gives up optional parts to fit
-	maxNextSteps   = 3
-	maxCauses      = 3
-	maxRows        = 8 // of other findings or unrecognized errors
-	maxNotes       = 5
+	maxAnswerLines  = 30 // the leading finding gives up optional parts to fit
+	maxNextSteps    = 3
+	maxCauses       = 3
+	maxRows         = 8 // of other findings or unrecognized errors
+	maxNotes        = 5
+	maxFindingNotes = 2 // below a finding; --verbose has the others
 )
 
 var statusSymbols = map[summary.Status]span{
@@ -32,6 +33,8 @@ func (t *textReport) writeDefaultOutput(a *summary.Answer) {
 	notes := slices.Concat(a.Suppressed, a.Notes, a.Limitations)
 	var omitted string
 	if a.Finding != nil {
+		others := slices.Concat(a.Limitations, a.Notes)
+		notes = slices.Concat(a.Suppressed, others[:min(len(others), maxFindingNotes)])
 		// Alerts, other findings and long lists of notes do not count against the leading finding.
 		const maxHeadlineLines, maxNoteLines, footerLines = 4, 3, 2
 		reserved := min(t.countScreenRows(), maxHeadlineLines) + min(len(notes), maxNoteLines) + footerLines

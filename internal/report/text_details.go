@@ -27,7 +27,7 @@ func (t *textReport) writeVerboseOutput(a *summary.Answer) {
 			t.fullFinding(d, other.Explanation, shown)
 		}
 	}
-	if notes := slices.Concat(a.Suppressed, a.Notes, a.Limitations); len(notes) > 0 {
+	if notes := slices.Concat(a.Suppressed, a.Notes, a.Details, a.Limitations); len(notes) > 0 {
 		t.heading("Notes", "")
 		for _, n := range notes {
 			t.wrapped(indentBy(2), n, plain)

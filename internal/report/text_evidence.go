@@ -20,6 +20,7 @@ type evidenceRow struct {
 	message     message
 	count       int
 	phrase      string // words that must survive shortening
+	note        string // what the line proves
 }
 
 // briefEvidence quotes the n most informative lines of the leading finding.
@@ -82,7 +83,7 @@ func (t *textReport) allEvidence(all []diagnosis.Evidence) {
 func (t *textReport) evidenceRow(e *diagnosis.Evidence, at string) evidenceRow {
 	row := evidenceRow{
 		place: t.cite.location(e.Source, e.Line), time: at, message: parseMessage(e.Text), count: e.Count,
-		phrase: e.Phrase,
+		phrase: e.Phrase, note: e.Note,
 	}
 	sharesSource := func(n diagnosis.Node) bool { return n.Name != e.Node && slices.Contains(n.Sources, e.Source) }
 	if slices.ContainsFunc(t.r.Nodes, sharesSource) {
@@ -108,6 +109,7 @@ func (tw *termWriter) evidenceRows(rows []evidenceRow, maxLines int, context str
 	}
 	placeWidth = min(placeWidth, tw.width/3)
 	previous := ""
+	previousNote := ""
 	firstShown := map[string]string{} // the place of the first row with each shortened quote
 	for _, r := range rows {
 		lead := "  " + textutil.Pad(textutil.ClipLeft(textutil.Escape(r.place), placeWidth), placeWidth) + "  "
@@ -143,10 +145,29 @@ func (tw *termWriter) evidenceRows(rows []evidenceRow, maxLines int, context str
 				firstShown[shown] = r.place
 			}
 		}
-		for _, l := range lines {
-			tw.line(span{lead, dim}, span{l, plain})
-			lead = strings.Repeat(" ", textutil.Width(lead))
+		if r.note == previousNote {
+			r.note = ""
 		}
+		previousNote = cmp.Or(r.note, previousNote)
+		tw.quotedLines(lead, lines, r.note)
+	}
+}
+
+// quotedLines writes the lines of one quote after its place and time. A note follows on the last line if it fits.
+func (tw *termWriter) quotedLines(lead string, lines []string, note string) {
+	if note != "" {
+		note = "← " + textutil.Escape(note)
+	}
+	for i, l := range lines {
+		if i == len(lines)-1 && note != "" && textutil.Width(lead+l+"  "+note) <= tw.width {
+			tw.line(span{lead, dim}, span{l, plain}, span{"  " + note, cyan})
+			return
+		}
+		tw.line(span{lead, dim}, span{l, plain})
+		lead = strings.Repeat(" ", textutil.Width(lead))
+	}
+	if note != "" {
+		tw.wrapped(span{lead, dim}, note, cyan)
 	}
 }
 

@@ -18,7 +18,7 @@ var widthMeasurer = func() *runewidth.Condition {
 
 // singleCellRunes lists the non-ASCII characters in zlog's own output, each one cell wide. Measuring them without
 // runewidth avoids building its 2 MB table, which takes more than a millisecond.
-const singleCellRunes = "·×…–→✓✔✗✘─│┄▂▇◆"
+const singleCellRunes = "·×…–→←✓✔✗✘─│┄▂▇◆"
 
 // mayBeWideOrZeroWidth reports whether r may occupy zero or two cells.
 func mayBeWideOrZeroWidth(r rune) bool {

@@ -34,6 +34,7 @@ signatures:
         warning: restarting drops all connections through this router.
         if: {text: [router without fingerprints]}
       - do: Restart the controller to make the router reconnect.
+        always: true
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: >-

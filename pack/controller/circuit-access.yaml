@@ -127,6 +127,7 @@ signatures:
       - do: >-
           Restart the end that sent no key: the client for `initiator`, or the host for `terminator` unless its
           binding is `transport`.
+        always: true
         warning: restarting drops its open connections.
       - do: If the binding is `transport`, create a terminator that supports encryption at the same address.
         command: ziti fabric create terminator {.service} {.router} tcp:{.host}:{.port}

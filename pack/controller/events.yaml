@@ -237,6 +237,7 @@ signatures:
         confirmed-by: [PRECONDITION_FAILED]
     steps:
       - do: Restart the broker, or correct its address, credentials or queue settings.
+        always: true
         run-on: at the broker or in the `events` configuration
       - do: Rotate the broker password, which is exposed in the log.
         warning: events can be lost until you put the new password in the configuration and restart the controller.

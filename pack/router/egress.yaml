@@ -214,6 +214,7 @@ signatures:
         stage: connect
         if: {not-text: too many open files}
       - do: Start the backend server, or open its port in the firewall.
+        always: true
         stage: connect
         if: {not-text: too many open files}
       - do: If the address is wrong, correct it in host.v1, where 127.0.0.1 refers to the router itself.

@@ -58,6 +58,7 @@ signatures:
         run-on: the router's host
         if: {text: [health checker, health checks]}
       - do: Start the router if systemd has not already restarted it.
+        always: true
         command: '@start ziti-router'
         run-on: the router's host
       - do: If the error persists, report it as a bug.
@@ -414,6 +415,7 @@ signatures:
       - do: 'If you do not use a gateway load balancer, remove the `binding: geneve` listener.'
         run-on: the router's host
       - do: Restart the router.
+        always: true
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.

@@ -184,6 +184,7 @@ signatures:
         run-on: the router's host
         if: {text: [ctrl/bind]}
       - do: Start the router if systemd has not already restarted it.
+        always: true
         command: '@start ziti-router'
         run-on: the router's host
     see-also: This error is wrapped in `error loading ziti router config`.
@@ -314,6 +315,7 @@ signatures:
         run-on: the router's host
         if: {text: [permission denied]}
       - do: Start the router if systemd has not already restarted it.
+        always: true
         command: '@start ziti-router'
         run-on: the router's host
     see-also: In 2.1 and later, this error is wrapped in `error starting`. Listener indexes start at 0.
@@ -366,6 +368,7 @@ signatures:
         run-on: the router's host
         if: {not-text: [address already in use]}
       - do: Start the router if systemd has not already restarted it.
+        always: true
         command: '@start ziti-router'
         run-on: the router's host
     see-also: On success, the router logs `created xgress listener`.
@@ -406,6 +409,7 @@ signatures:
           do not stop another process until you know what depends on it. Do not remove the entry unless the router can
           dial a controller.
       - do: Start the router if systemd has not already restarted it.
+        always: true
         command: '@start ziti-router'
         run-on: the router's host
 

@@ -42,6 +42,7 @@ signatures:
         run-on: the client (Linux package)
         warning: do not delete the file; it may hold the only copy of the private key.
       - do: Restart the tunneler to reload the file.
+        always: true
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: restarting drops the connections of every identity on this tunneler.

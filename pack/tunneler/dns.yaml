@@ -64,6 +64,7 @@ signatures:
         run-on: the tunneler's host (paths are for a packaged router)
         if: {text: [permission denied]}
       - do: Restart the router, which does not retry automatically.
+        always: true
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.

@@ -230,6 +230,7 @@ signatures:
         run-on: the tunneler's host (paths are for a packaged router)
         if: {not-text: [has no supported protocols]}
       - do: Restart the tunneler.
+        always: true
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.

@@ -165,6 +165,7 @@ signatures:
         run-on: the host itself
         if: {text: [Table does not exist]}
       - do: Start the tunneler.
+        always: true
         command: '@start ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
     see-also: >-

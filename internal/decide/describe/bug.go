@@ -16,7 +16,9 @@ func addBugAndFix(d *diagnosis.Diagnosis, bug *rules.Bug, version string) {
 	fix := bug.NearestFix(version)
 	mentionsFix := func(s diagnosis.Step) bool { return strings.Contains(s.Do, fix) }
 	if fix != "" && !slices.ContainsFunc(d.Remediation, mentionsFix) {
-		d.Remediation = append(d.Remediation, diagnosis.Step{Do: "Upgrade to " + fix + " or a later patch release."})
+		upgrade := diagnosis.Step{Do: "Upgrade to " + bug.WithProduct(fix) + " or a later patch release."}
+		// It is the fix, so it belongs on the first screen.
+		d.Remediation = slices.Insert(d.Remediation, min(len(d.Remediation), 1), upgrade)
 	}
 }
 
@@ -34,11 +36,12 @@ func rewriteAsUnaffected(d *diagnosis.Diagnosis, bug *rules.Bug, version string)
 func listPossibleBugs(d *diagnosis.Diagnosis, bugs []*rules.Signature) {
 	for _, sig := range bugs {
 		check := "Compare the symptoms with the issue. It has no released fix."
+		cause := "Known bug " + sig.Bug.Issue + ": " + sig.Title
 		if fixed := sig.Bug.Fixed; len(fixed) > 0 {
-			check = "Check the version. The bug is fixed in " + textutil.And(fixed) + "."
+			check, cause = "Check the version.", cause+" (fixed in "+sig.Bug.WithProduct(textutil.And(fixed))+")"
 		}
 		d.Alternatives = append(d.Alternatives,
-			diagnosis.AlternativeCause{Cause: "Known bug " + sig.Bug.Issue + ": " + sig.Title, Check: check})
+			diagnosis.AlternativeCause{Cause: cause, Check: check})
 		d.References = append(d.References, sig.Bug.URL())
 	}
 }

@@ -97,3 +97,20 @@ func addIncidentEvidence(d *diagnosis.Diagnosis, c *finding.Candidate) {
 		}
 	}
 }
+
+// labelEvidence notes what the lines of some signatures prove. A label with an unknown value is left out.
+func labelEvidence(d *diagnosis.Diagnosis, labels rules.Terms, value rules.ValueFunc) {
+	for i := range d.Evidence {
+		e := &d.Evidence[i]
+		for _, label := range labels {
+			if label.Name == e.Signature {
+				e.Note = fillComplete(label.Value, func(name string) string {
+					if name == "by" {
+						return e.Node
+					}
+					return value(name)
+				})
+			}
+		}
+	}
+}

@@ -55,7 +55,8 @@ func addCriticalConsequences(
 		e := &all[i]
 		if origin != c || effect.Kind != finding.Rule || !effect.IsProblem() ||
 			effect.Rule.Severity != diagnosis.Critical ||
-			e.Status == diagnosis.Resolved && d.Status != diagnosis.Resolved || e.Headline == "" {
+			e.Status == diagnosis.Resolved && d.Status != diagnosis.Resolved || e.Headline == "" ||
+			c.Rule != nil && slices.Contains(c.Rule.Implies, effect.ID) {
 			continue
 		}
 		impact := *cmp.Or(d.Impact, &diagnosis.Impact{})

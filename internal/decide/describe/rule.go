@@ -21,6 +21,10 @@ func describeRule(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnosi
 	d.References = append(d.References, rule.References...)
 	d.Summary = rules.Fill(cmp.Or(c.Best.Variant.Summary, rule.Summary), value)
 	d.Cause = rules.Fill(strings.TrimSpace(rule.Cause), value)
+	if rule.ResolvedSummary != "" && d.Status == diagnosis.Resolved {
+		d.Summary, d.Cause = rules.Fill(rule.ResolvedSummary, value), ""
+	}
+	labelEvidence(d, rule.Labels, value)
 	d.Headline = fillComplete(cmp.Or(c.Best.Variant.Headline, pick(c, rule.Headline, rule.ResolvedHeadline)), value)
 	steps := rule.Remedy.Get()
 	if after := rule.AfterRecovery.Get(); len(after) > 0 && d.Status == diagnosis.Resolved {

@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -46,6 +47,12 @@ func appendSentence(danger, more string) string {
 
 // finishSteps names the host of each step as well as the logs allow, and simplifies the read-only commands.
 func finishSteps(d *diagnosis.Diagnosis, set *rules.Set, nodes []diagnosis.Node) {
+	hosts := map[string]bool{"": true}
+	for _, st := range d.Remediation {
+		host, _, _ := strings.Cut(st.Machine, ", ")
+		hosts[cmp.Or(string(set.RunOnKind(host)), host)] = true
+	}
+	sameHost := len(hosts) <= 2 // no step is for another host, from which the reader would have to tell this one
 	for i := range d.Remediation {
 		st := &d.Remediation[i]
 		set.SimplifyReadOnly(st)
@@ -55,6 +62,9 @@ func finishSteps(d *diagnosis.Diagnosis, set *rules.Set, nodes []diagnosis.Node)
 			place = d.Nodes[0]
 		} else if set.MeansAffectedNode(place) && len(d.Nodes) > 1 {
 			place = listNames(d.Nodes)
+		}
+		if kind := set.RunOnKind(place); kind != "" && sameHost && len(nodes) == 1 && nodes[0].Kind == kind {
+			place = nodes[0].Name
 		}
 		k := slices.IndexFunc(nodes, func(n diagnosis.Node) bool { return n.Name == place })
 		switch {

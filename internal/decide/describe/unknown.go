@@ -44,8 +44,10 @@ func describeUnknown(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagn
 	if m := set.DescribeUnknown(e, g.Text, program); m != nil {
 		sentences, d.Remediation = append(sentences, m.Summary), append(d.Remediation, m.Steps...)
 		d.Cause, d.Alternatives = rules.SplitCauses(m)
+	} else {
+		sentences = append(sentences, "This error does not match a known problem.")
 	}
-	d.Summary = strings.Join(append(sentences, "This error does not match a known problem."), " ")
+	d.Summary = strings.Join(sentences, " ")
 	d.Remediation = append(d.Remediation, set.UnknownErrorSteps()...)
 }
 

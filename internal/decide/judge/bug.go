@@ -49,8 +49,8 @@ func (j *judge) judgeBugs(c *finding.Candidate) {
 	}
 }
 
-// findBugs finds the known bugs that log the same lines as an ordinary signature. A bug explains them if the logged
-// version has it, or if the version is unknown and the bug's text is the innermost recognized error.
+// findBugs finds the known bugs that log the same lines as an ordinary signature. The version alone never proves a
+// bug: it must be conclusive, or its text must be the innermost recognized error.
 func (j *judge) findBugs(c *finding.Candidate) {
 	var all []bugMatch
 	for _, m := range c.Lines {
@@ -59,10 +59,10 @@ func (j *judge) findBugs(c *finding.Candidate) {
 	slices.SortStableFunc(all, func(a, b bugMatch) int { return cmp.Compare(a.sig.ID, b.sig.ID) })
 	for _, x := range slices.CompactFunc(all, func(a, b bugMatch) bool { return a.sig == b.sig }) {
 		has, known := x.sig.Bug.Affects(j.Node(x.Node).Version)
-		// An expired certificate or an exhausted resource is a sufficient cause, so the version alone proves no bug.
-		r := j.Rules.InnermostReason(x.Text)
-		ordinary := r != nil && r.Class.Layer() != "" && !x.sig.Bug.IsConclusive()
-		if has && known && !ordinary || !known && c.Reason == nil && x.Capture(rules.InnermostCapture) != "" {
+		r, innermost := j.Rules.InnermostReason(x.Text), x.Capture(rules.InnermostCapture) != ""
+		sufficient := r != nil && r.Class.Layer() != "" // an expired certificate or an exhausted resource
+		if has && known && (x.sig.Bug.IsConclusive() || innermost && !sufficient) ||
+			!known && c.Reason == nil && innermost {
 			c.Bugs.Confirmed = x.sig
 			return
 		}

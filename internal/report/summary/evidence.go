@@ -119,7 +119,9 @@ func newEvidenceRanker(r *diagnosis.Result, d *diagnosis.Diagnosis) *evidenceRan
 func (r *evidenceRanker) rankedLine(e *diagnosis.Evidence) EvidenceLine {
 	l := EvidenceLine{Evidence: *e, Weight: r.severity[e.Signature]}
 	l.Count = max(e.Count, 1)
-	if e.Key {
+	if e.Note != "" {
+		l.Weight += 2 * keyWeight
+	} else if e.Key {
 		l.Weight += keyWeight
 	} else if r.severity[e.Signature] >= diagnosis.Error.Rank() { // the error that the reader is likely to search for
 		l.Weight += keyWeight - 1

@@ -16,7 +16,7 @@ const maxNamedUnreadable = 3
 
 // listLimitations returns a sentence for each thing that limits how far the answer can be trusted.
 func (a *Answer) listLimitations(r *diagnosis.Result) []string {
-	out := append(missingLogNotes(r), unreadableLogNotes(r)...)
+	out := append(unreadableLogNotes(r, a.Finding != nil && !a.Finding.Unmatched), missingLogNotes(r)...)
 	if d := a.Finding; d != nil && d.Dial != nil {
 		for _, log := range d.Dial.Missing {
 			out = append(out, "Missing: "+EnsurePeriod(log))
@@ -41,16 +41,28 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 			}
 		}
 	}
-	if n := r.CountUnexplained(); n > 0 && r.Verdict == diagnosis.Problem {
+	if n := r.CountUnexplained() - a.countQuotedUnknown(r); n > 0 && r.Verdict == diagnosis.Problem {
 		out = append(out, textutil.Count(n, "other type of error matches", "other types of error match")+" no rule.")
 	}
 	return out
 }
 
+// countQuotedUnknown returns how many of the unrecognized errors the answer quotes as evidence.
+func (a *Answer) countQuotedUnknown(r *diagnosis.Result) (n int) {
+	for _, u := range r.Unrecognized {
+		if u.Level != "warning" && a.Finding != nil && !a.Finding.Unmatched && slices.ContainsFunc(a.Evidence,
+			func(l EvidenceLine) bool { return l.Source == u.Source && l.Line == u.Line }) {
+			n++
+		}
+	}
+	return n
+}
+
 // isSettled reports whether the answer names a problem whose cause more log lines would not change.
 func (a *Answer) isSettled() bool {
 	d := a.Finding
-	return d != nil && (d.Confidence != diagnosis.Possible || d.Permanent) && len(d.Alternatives) == 0 && !d.Unmatched
+	return d != nil && !d.Unmatched &&
+		(d.Permanent || d.Confidence != diagnosis.Possible && (len(d.Alternatives) == 0 || d.EstablishedCause() != ""))
 }
 
 // sourceNotices returns each distinct notice once, after the names of its sources. Those that may hide a problem come
@@ -100,8 +112,10 @@ func missingLogNotes(r *diagnosis.Result) []string {
 	return nil
 }
 
-// unreadableLogNotes names the logs that could not be read, and those of which a tenth or more was not parsed.
-func unreadableLogNotes(r *diagnosis.Result) []string {
+// unreadableLogNotes names the logs that could not be read, and those of which a tenth or more was not parsed. If the
+// problem is known, a few such lines are the prompts and remarks around a pasted message.
+func unreadableLogNotes(r *diagnosis.Result, known bool) []string {
+	const fewLines = 20
 	var out []string
 	dir, unread := CommonDir(r), 0
 	for i := range r.Sources {
@@ -110,6 +124,7 @@ func unreadableLogNotes(r *diagnosis.Result) []string {
 			if unread++; unread <= maxNamedUnreadable {
 				out = append(out, "Cannot read "+SourceError(s, dir))
 			}
+		case known && s.Unparsed < fewLines:
 		case s.Events > 0 && s.Unparsed > 0 && s.Unparsed*10 >= s.Lines && !r.HasLimitation(diagnosis.MostlyUnparsed):
 			out = append(out, fmt.Sprintf("Not parsed: %d of %s in %s.",
 				s.Unparsed, textutil.Count(s.Lines, "line", "lines"), sourceName(s, dir)))

@@ -5,6 +5,8 @@ package summary
 import (
 	"cmp"
 	"fmt"
+	"path"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -42,6 +44,7 @@ type Answer struct {
 	Alerts       []string            // must be read before the answer, such as that most input was not parsed
 	Suppressed   []string            // what ignore files and flags removed from the answer
 	Notes        []string            // events worth mentioning that are not problems
+	Details      []string            // notes that do not change what the reader does, for the full output
 	Limitations  []string            // missing, unreadable or unparsed input
 	Clock        Clock
 }
@@ -67,7 +70,7 @@ func ForResult(r *diagnosis.Result) *Answer {
 		a.Notes = append(a.Notes, fileNameNote(r, a.Finding)...)
 		a.Notes = append(a.Notes, consequenceNote(r, a.Finding)...)
 		a.Notes = append(a.Notes, ruledOutNote(a.Finding)...)
-		a.Notes = append(a.Notes, interruptionNote(r)...)
+		a.Details = interruptionNote(r)
 	case r.Verdict == diagnosis.Healthy:
 		a.describeHealthy(r)
 	default:
@@ -110,7 +113,11 @@ func ForFinding(r *diagnosis.Result, d *diagnosis.Diagnosis) *Answer {
 	if d.Confidence == diagnosis.Possible && !d.Permanent {
 		severity += ", unconfirmed"
 	}
-	a.Subtitle = join(" · ", severity, nodesUnlessInHeadline(d), a.Clock.When(d))
+	nodes := nodesUnlessInHeadline(d)
+	if len(r.Nodes) == 1 && isNamedAfterFile(&r.Nodes[0]) {
+		nodes = ""
+	}
+	a.Subtitle = join(" · ", severity, nodes, a.Clock.When(d))
 	a.Explanation = a.Clock.rewriteTimestamps(
 		paragraph(shortenLists(a.withoutQuotation()), d.EstablishedCause(), ImpactStatement(d), d.Caveat))
 	if a.Status == StatusResolved {
@@ -280,4 +287,10 @@ func describeNodes(r *diagnosis.Result) string {
 		out = append(out, textutil.Count(others, "node", "nodes"))
 	}
 	return strings.Join(out, ", ")
+}
+
+// isNamedAfterFile reports whether the name of a node is merely that of its log file.
+func isNamedAfterFile(n *diagnosis.Node) bool {
+	return n.ID == "" && slices.ContainsFunc(n.Sources,
+		func(source string) bool { return strings.HasPrefix(path.Base(filepath.ToSlash(source)), n.Name) })
 }

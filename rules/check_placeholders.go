@@ -1,0 +1,106 @@
+package rules
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"zlog/internal/textutil"
+)
+
+// suppliedValues are the placeholders that zlog fills in for any rule.
+var suppliedValues = strings.Fields(
+	"nodes node count duration incident-start incident-end subject peers services servers error by unit peer " +
+		"peer-unit time service router host port name")
+
+// Misspellings returns the placeholders that nothing can fill, and that resemble one that something can. Any other
+// unknown placeholder is a value for the reader to supply. A rule with a misspelling still loads.
+func (s *Set) Misspellings() ValidationErrors {
+	var errs ValidationErrors
+	check := func(p position, id string, known map[string]bool, texts ...string) {
+		for _, name := range placeholderNames(strings.Join(texts, " ")) {
+			head, part, _ := strings.Cut(strings.TrimPrefix(name, "."), ".")
+			if known[head+"."] && part != "" { // a match whose captures are all known
+				part, _, _ = strings.Cut(part, ".")
+				head += "." + part
+			}
+			if known[head] || slices.Contains(suppliedValues, head) {
+				continue
+			}
+			for _, want := range slices.Concat(textutil.SortedKeys(known), suppliedValues) {
+				if isTypoOf(head, want) {
+					errs.add(p, id, "unknown placeholder {%s}; did you mean {%s}?", name, strings.Replace(name, head, want, 1))
+					break
+				}
+			}
+		}
+	}
+	for _, sig := range s.Signatures {
+		known := map[string]bool{}
+		for _, c := range sig.Capture {
+			known[c.Name] = true
+		}
+		check(sig.pos, sig.ID, known, append(stepTexts(sig.Steps.Get()),
+			sig.Meaning.Get(), sig.ResolvedMeaning, sig.Headline, sig.ResolvedHeadline)...)
+	}
+	for _, dg := range s.Diagnoses {
+		texts := slices.Concat(stepTexts(dg.Remedy.Get()), stepTexts(dg.AfterRecovery.Get()), dg.Labels.values(),
+			[]string{dg.Summary, dg.ResolvedSummary, dg.Cause, dg.Headline, dg.ResolvedHeadline})
+		for _, c := range dg.Confirm.Get() {
+			texts = append(texts, c.Command, c.Expect)
+		}
+		for i := range dg.When {
+			texts = append(texts, dg.When[i].Summary, dg.When[i].Headline)
+		}
+		check(dg.pos, dg.ID, s.boundNames(dg), texts...)
+	}
+	return errs
+}
+
+// boundNames returns the names that any variant of a diagnosis binds. A match of signatures also has "MATCH.CAPTURE"
+// for each capture, and "MATCH.". Facts do not declare their captures.
+func (s *Set) boundNames(dg *Diagnosis) map[string]bool {
+	names, ofFact := newScope(), map[string]bool{}
+	known := map[string]bool{}
+	for i := range dg.When {
+		for k := range dg.When[i].Steps {
+			st := &dg.When[i].Steps[k]
+			names.add(st)
+			for _, id := range slices.Concat(st.See, st.Maybe) {
+				sig := s.byID[id]
+				known[st.As+"."], ofFact[st.As+"."] = true, ofFact[st.As+"."] || sig == nil
+				for i := 0; sig != nil && i < len(sig.Capture); i++ {
+					known[st.As+"."+sig.Capture[i].Name] = true
+				}
+			}
+		}
+	}
+	maps.DeleteFunc(known, func(name string, _ bool) bool { return ofFact[name] })
+	maps.Copy(known, names.all())
+	return known
+}
+
+func stepTexts(steps []RemediationStep) []string {
+	var texts []string
+	for _, st := range steps {
+		texts = slices.Concat(texts, []string{st.Do, st.Command, st.RunOn, st.Warning, st.Member}, st.With.values())
+	}
+	return texts
+}
+
+// isTypoOf reports whether a name differs from a longer word only in case, or by one letter that is added, missing,
+// replaced or swapped with the next. Short names and plurals differ that little on purpose.
+func isTypoOf(name, word string) bool {
+	const minLetters = 4
+	if len(word) < minLetters || strings.HasSuffix(word, ".") || name == word+"s" || word == name+"s" {
+		return false
+	}
+	a, b := strings.ToLower(name), strings.ToLower(word)
+	for a != "" && b != "" && a[0] == b[0] {
+		a, b = a[1:], b[1:]
+	}
+	for a != "" && b != "" && a[len(a)-1] == b[len(b)-1] {
+		a, b = a[:len(a)-1], b[:len(b)-1]
+	}
+	return len(a) <= 1 && len(b) <= 1 || len(a) == 2 && len(b) == 2 && a[0] == b[1] && a[1] == b[0]
+}
