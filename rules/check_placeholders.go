@@ -91,7 +91,7 @@ func stepTexts(steps []RemediationStep) []string {
 // isTypoOf reports whether a name differs from a longer word only in case, or by one letter that is added, missing,
 // replaced or swapped with the next. Short names and plurals differ that little on purpose.
 func isTypoOf(name, word string) bool {
-	const minLetters = 4
+	const minLetters, minLettersToReplace = 4, 6
 	if len(word) < minLetters || strings.HasSuffix(word, ".") || name == word+"s" || word == name+"s" {
 		return false
 	}
@@ -102,5 +102,6 @@ func isTypoOf(name, word string) bool {
 	for a != "" && b != "" && a[len(a)-1] == b[len(b)-1] {
 		a, b = a[:len(a)-1], b[:len(b)-1]
 	}
-	return len(a) <= 1 && len(b) <= 1 || len(a) == 2 && len(b) == 2 && a[0] == b[1] && a[1] == b[0]
+	return len(a)+len(b) <= 1 || len(a) == 1 && len(b) == 1 && len(word) >= minLettersToReplace ||
+		len(a) == 2 && len(b) == 2 && a[0] == b[1] && a[1] == b[0]
 }

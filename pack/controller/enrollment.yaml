@@ -131,7 +131,7 @@ signatures:
       - do: Read the `error` field and check that the cluster has a leader.
         if: {not-text: [duplicate value, must be unique]}
       - do: Find the identity with the conflicting name or external ID.
-        command: ziti edge list identities 'name="{.name}" or externalId="{.externalid|the external ID}"'
+        command: ziti edge list identities 'name="{.name}" or externalId="{.externalId|the external ID}"'
         if: {text: [duplicate value, must be unique]}
       - do: If it is the same device or user, create a one-day enrollment token for that identity.
         command: ziti edge create enrollment ott {.identity} -d 1440 -o {.file|a name for the token file}.jwt
@@ -234,7 +234,7 @@ signatures:
     steps:
       - do: Confirm who the user is and whether they should have an identity.
       - do: If they should, create the identity manually.
-        command: ziti edge create identity {.name|a name for the identity} --external-id {.externalid|the external ID} -a {.attributes}
+        command: ziti edge create identity {.name|a name for the identity} --external-id {.externalId|the external ID} -a {.attributes}
       - do: >-
           If all of the provider's users may enroll, enable it on the signer. Use `--enroll-to-token` for clients that
           do not store a certificate.

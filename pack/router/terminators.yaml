@@ -145,7 +145,7 @@ signatures:
       - do: Take no action; the terminator has already been deleted.
         if: {text: [terminator not found]}
       - do: Identify the router and check whether its files were copied to or from another host.
-        command: ziti fabric list routers 'id="{.routerid|the router ID}"'
+        command: ziti fabric list routers 'id="{.routerId|the router ID}"'
         if: {not-text: [terminator not found]}
 
   - id: terminator-removal-failing
