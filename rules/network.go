@@ -92,6 +92,7 @@ type FaultText struct {
 	Headline         string                  `yaml:"headline"`
 	ResolvedHeadline string                  `yaml:"resolved-headline"`
 	Summary          string                  `yaml:"summary"`
+	ResolvedSummary  string                  `yaml:"resolved-summary"`
 	Steps            Lazy[[]RemediationStep] `yaml:"steps"`
 }
 

@@ -23,7 +23,7 @@ func describeFault(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnos
 	if headline == "" {
 		return false
 	}
-	summary, steps := text.Summary, text.Steps.Get()
+	summary, steps := cmp.Or(pick(c, "", text.ResolvedSummary), text.Summary), text.Steps.Get()
 	if d.Headline = headline; fault.Reason != nil && summary == "" {
 		if summary, steps = fault.Reason.Meaning.Get(), fault.Reason.Steps.Get(); c.Kind == finding.Signature {
 			summary = d.Summary
