@@ -80,7 +80,7 @@ func collectCommand(e *env) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		o.FillPodNames()
+		o.FillCollectedValues()
 		e.exitCode = exitCode(o, diagnosis.Warning)
 		return e.writeReports([]output{{format: "text"}}, o.Result, report.TextOptions{})
 	}

@@ -10,9 +10,8 @@ import (
 	"zlog/internal/textutil"
 )
 
-// FillPodNames completes the commands in the result with the names of the pods that "zlog collect" read. Redaction
-// knows only the names in the logs, so it must not be called for a result that will be shared.
-func (o *Outcome) FillPodNames() {
+// fillPodNames completes the commands in the result with the names of the pods that "zlog collect" read.
+func (o *Outcome) fillPodNames() {
 	var all []evidence.Pod
 	for _, s := range o.Result.Sources {
 		if pod, ok := o.Evidence.PodOf(s.Name); ok && !slices.Contains(all, pod) {

@@ -316,6 +316,11 @@ func (hist *History) reportableGaps(n *Node) []gap {
 		if g.kind == gapStart && hist.hasStuckStart(n) { // the outcome of that startup is known
 			continue
 		}
+		// Logs that were exported one after the other, or are quiet, do not start and end at the same moment.
+		if length := g.to.Sub(g.from); (g.kind == gapLate || g.kind == gapEarly) && 100*length < n.Last.Sub(n.First) &&
+			(length <= event.Related || g.detectionClause() == "") {
+			continue
+		}
 		if k := len(out) - 1; k >= 0 && g.kind == gapHole && out[k].kind == gapHole {
 			out[k].to = g.to
 			out[k].missingEntries += g.missingEntries

@@ -288,6 +288,10 @@ type Diagnosis struct {
 	ProvisionalAt time.Time `json:"-"`
 	// Impact says who and what the incident that this finding leads affects. It may be nil.
 	Impact *Impact `json:"impact,omitempty"`
+	// Layer is the part of the network in which that incident began, such as "raft" or "link".
+	Layer string `json:"layer,omitempty"`
+	// Place lists the nodes at fault, if they were inferred from the failures that Nodes logged.
+	Place []string `json:"place,omitempty"`
 	// Dial is set if the finding explains why the dials of a service fail.
 	Dial *DialIncident `json:"dial,omitempty"`
 }

@@ -156,3 +156,65 @@ func TestLostLinks_OutagePatterns(t *testing.T) {
 		}
 	}
 }
+
+func TestServiceNames_LearnedFromDials(t *testing.T) {
+	byTime := func(hosted ...string) (lines []*event.Match) {
+		for i := range 6 {
+			when := at("08:00:00").Add(time.Duration(i*i) * time.Minute)
+			lines = append(lines, successfulDial("router", i, when, "egress-router", "service-id s1"))
+			for _, name := range hosted {
+				lines = append(lines, successfulDial("host", i, when, "host", "service "+name))
+			}
+		}
+		return lines
+	}
+	for name, c := range map[string]struct {
+		lines []*event.Match
+		want  string
+	}{
+		"one line": {[]*event.Match{failedDial("client", 1, at("08:00:00"), "client", "host nobody-hosts", "service billing", "service-id s1")}, "billing"},
+		"one circuit": {[]*event.Match{
+			successfulDial("client", 1, at("08:00:00"), "client", "service billing", "circuit c1"),
+			successfulDial("router", 1, at("08:00:00"), "egress-router", "service-id s1", "circuit c1"),
+		}, "billing"},
+		"the same moments":    {byTime("billing"), "billing"},
+		"two candidate names": {byTime("billing", "wiki"), "s1"},
+	} {
+		if got := newNetwork(c.lines...).AnalyzeService("s1").Service; got != c.want {
+			t.Errorf("%s: the service is called %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestRouters_IdentifiedByTheirLinks(t *testing.T) {
+	closed := func(source, peer string) *event.Match {
+		return newMatch(source, 1, at("08:00:00"), EffectName, "connection-type link", "state down", "instance l1", "remote "+peer)
+	}
+	n := newNetwork(closed("a", "rb"), closed("b", "ra"))
+	if n.correlate(); n.orderedLogs[0].router != "ra" || n.orderedLogs[1].router != "rb" {
+		t.Errorf("got %q and %q", n.orderedLogs[0].router, n.orderedLogs[1].router)
+	}
+}
+
+func TestDial_FailureBeforeTheCauseIsNotPartOfIt(t *testing.T) {
+	d := newNetwork(
+		newMatch("client", 1, at("07:00:00"), EffectName, "self client", "client anna"),
+		failedDial("client", 2, at("07:30:00"), "client", "ingress-router no-router", "service billing"),
+		successfulDial("host", 1, at("07:40:00"), "host", "service billing", "client ben"),
+		newMatch("client", 3, at("08:00:00"), EffectName, "login refused"),
+		failedDial("client", 4, at("08:01:00"), "client", "ingress-router no-router", "service billing"),
+	).AnalyzeService("billing")
+	if d.Why != "not-logged-in" || !d.Since().Equal(at("08:01:00")) {
+		t.Errorf("%s since %v", d.Why, d.Since())
+	}
+}
+
+func TestDial_AnySuccessShowsThatAServiceIsHostedAgain(t *testing.T) {
+	d := newNetwork(
+		failedDial("router", 1, at("08:00:00"), "ingress-router", "host nobody-hosts", "service billing", "peer pc7"),
+		successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben"),
+	).AnalyzeService("billing")
+	if len(d.failing) > 0 {
+		t.Errorf("dials still fail: %s", d.Why)
+	}
+}

@@ -115,6 +115,18 @@ func (c *Config) CertificatePaths() (paths, keys []string) {
 	return paths, keys
 }
 
+// Paths returns the files and directories that the configuration names, by the dotted key of their setting.
+func (c *Config) Paths() map[string]string {
+	paths := map[string]string{}
+	for _, s := range c.pemSettings() {
+		paths[s.Key] = s.Value
+	}
+	if section := cmp.Or(c.Cluster, c.Raft); section != nil {
+		paths["cluster.dataDir"] = section.DataDir.Value
+	}
+	return paths
+}
+
 // Clustered reports whether the configuration has a cluster section under either name.
 func (c *Config) Clustered() bool { return c.Cluster != nil || c.Raft != nil }
 

@@ -93,7 +93,8 @@ var treatments = func() map[string]fieldTreatment {
 			RuledOut.ID Interruptions.Signatures Impact.Operations`,
 		asNode: `Filters.Node Moment.Node Source.Node Node.Name Node.ID Node.Cluster Cluster.Name Cluster.Nodes
 			Diagnosis.Nodes Diagnosis.Cluster Occurrence.Nodes Step.Member Evidence.Node Signature.Nodes Unknown.Nodes
-			Wanted.Node HiddenFinding.Nodes Lane.Node DownLink.Peer RuledOut.Nodes Impact.Clients`,
+			Wanted.Node HiddenFinding.Nodes Lane.Node DownLink.Peer RuledOut.Nodes Impact.Clients
+			Diagnosis.Place`,
 		asSource: `Moment.Source Source.Name Source.Repeats Node.Sources Evidence.Source Unknown.Source
 			RuledOut.Source`,
 		asRuleText: `Diagnosis.Prevention Step.Do Step.Machine Step.Danger Confirm.Expect

@@ -15,6 +15,9 @@ func WriteIncidentChange(w io.Writer, kind, why string, d *diagnosis.Diagnosis, 
 	if kind == "open" && at.IsZero() {
 		at = d.First
 	}
+	if kind == "resolved" && d.Until.After(at.Time) {
+		at = d.Until
+	}
 	when := "                   -"
 	if !at.IsZero() {
 		when = at.UTC().Format("2006-01-02T15:04:05Z")

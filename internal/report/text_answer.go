@@ -13,12 +13,13 @@ import (
 )
 
 const (
-	maxAnswerLines  = 30 // the leading finding gives up optional parts to fit
-	maxNextSteps    = 3
-	maxCauses       = 3
-	maxRows         = 8 // of other findings or unrecognized errors
-	maxNotes        = 5
-	maxFindingNotes = 2 // below a finding; --verbose has the others
+	maxAnswerLines     = 30 // the leading finding gives up optional parts to fit
+	maxNextSteps       = 3
+	maxCauses          = 3
+	maxRows            = 8 // of other findings or unrecognized errors
+	maxNotes           = 2 // --verbose has the others
+	maxLimitations     = 5 // without a finding, they are the answer
+	maxLinesBeforeStep = 24
 )
 
 var statusSymbols = map[summary.Status]span{
@@ -30,11 +31,9 @@ var statusSymbols = map[summary.Status]span{
 // limits the answer.
 func (t *textReport) writeDefaultOutput(a *summary.Answer) {
 	t.writeAlertsAndHeadline(a)
-	notes := slices.Concat(a.Suppressed, a.Notes, a.Limitations)
+	notes := t.briefNotes(a)
 	var omitted string
 	if a.Finding != nil {
-		others := slices.Concat(a.Limitations, a.Notes)
-		notes = slices.Concat(a.Suppressed, others[:min(len(others), maxFindingNotes)])
 		// Alerts, other findings and long lists of notes do not count against the leading finding.
 		const maxHeadlineLines, maxNoteLines, footerLines = 4, 3, 2
 		reserved := min(t.countScreenRows(), maxHeadlineLines) + min(len(notes), maxNoteLines) + footerLines
@@ -47,9 +46,6 @@ func (t *textReport) writeDefaultOutput(a *summary.Answer) {
 	}
 	t.unknownRows(a.Unrecognized)
 
-	if len(notes) > maxNotes+1 {
-		notes = append(notes[:maxNotes], fmt.Sprintf("%d more notes are not shown.", len(notes)-maxNotes))
-	}
 	footer, indent := t.footer(a, omitted), indentBy(0)
 	if a.Finding == nil {
 		indent = indentBy(2)
@@ -63,6 +59,18 @@ func (t *textReport) writeDefaultOutput(a *summary.Answer) {
 	if footer != "" {
 		t.wrapped(indent, footer, dim)
 	}
+}
+
+// briefNotes returns the notes of the default output. Nothing that hides findings is left out, and neither is a file
+// that could not be read.
+func (t *textReport) briefNotes(a *summary.Answer) []string {
+	limit := maxNotes
+	if a.Finding == nil || slices.ContainsFunc(t.r.Sources,
+		func(s diagnosis.Source) bool { return s.Error != "" || s.Notice != "" }) {
+		limit = max(limit, min(len(a.Limitations), maxLimitations))
+	}
+	notes := slices.Concat(a.Limitations, a.Notes)
+	return slices.Concat(a.Suppressed, notes[:min(len(notes), limit)])
 }
 
 // writeAlertsAndHeadline writes the alerts and the leading finding's headline. If there are several findings and all
@@ -146,12 +154,14 @@ func (t *textReport) briefFinding(a *summary.Answer, maxLines int) (omitted stri
 	for _, l := range layouts {
 		body = &textReport{termWriter: newTermWriter(t.o), r: t.r, o: t.o, cite: t.cite}
 		body.started = true
-		body.paragraph(a.Explanation)
+		body.causeAndImpact(a)
 		if dial := a.Finding.Dial; dial != nil {
 			body.dialPath(dial.Path)
 		}
 		body.briefEvidence(a, l.evidence)
 		body.causeList("Possible causes", causes[:min(len(causes), l.causes)], false)
+		const stepsHeading = 2
+		firstStep := t.countScreenRows() + body.countScreenRows() + stepsHeading + 1
 		body.stepList(stepsTitle, a.StepsUpToFix(l.steps))
 		omitted = "the timeline and all evidence"
 		switch moreSteps, moreCauses := len(a.Finding.Remediation) > min(len(a.Steps), l.steps), len(causes) > 0; {
@@ -162,12 +172,23 @@ func (t *textReport) briefFinding(a *summary.Answer, maxLines int) (omitted stri
 		case moreCauses:
 			omitted = "the possible causes and how to check them"
 		}
-		if body.countScreenRows() <= maxLines {
+		if body.countScreenRows() <= maxLines && (firstStep <= maxLinesBeforeStep || len(a.Rows) > 1) {
 			break
 		}
 	}
 	t.buf.Write(body.buf.Bytes())
 	return omitted
+}
+
+// causeAndImpact writes the explanation of the leading finding, with its impact under a heading of its own.
+func (tw *termWriter) causeAndImpact(a *summary.Answer) {
+	if a.Impact == "" {
+		tw.paragraph(a.Explanation)
+		return
+	}
+	tw.paragraph(a.Cause)
+	tw.heading("Impact", "")
+	tw.wrapped(indentBy(2), a.Impact, plain)
 }
 
 // countScreenRows returns the number of rows that the page fills on a terminal, which wraps long commands.
@@ -195,7 +216,7 @@ func (t *textReport) footer(a *summary.Answer, omitted string) string {
 		return "To merge them safely, run with --verbose and follow the steps."
 	case a.Finding != nil:
 		return "Run with --verbose for " + omitted + "."
-	case len(a.Notes)+len(a.Unrecognized) > 0:
+	case len(a.Notes)+len(a.Unrecognized) > 0 || len(a.Limitations) > maxLimitations:
 		return "Run with --verbose for details."
 	}
 	return ""

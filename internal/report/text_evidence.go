@@ -183,7 +183,7 @@ func ShortenKeeping(quote, phrase string, shorten func(string) []string) []strin
 }
 
 // dropMiddleCauses shortens an error chain ("a: b: c: d") that is wider than width by dropping whole links. It keeps
-// as many of the innermost links as fit, and the outermost one if there is room left.
+// as many of the innermost links as fit, and the outermost one or its first words.
 func dropMiddleCauses(chain string, width int) string {
 	links := strings.Split(chain, ": ")
 	if textutil.Width(chain) <= width || len(links) < 3 {
@@ -201,7 +201,9 @@ func dropMiddleCauses(chain string, width int) string {
 	if textutil.Width(links[0]+" "+tail()) <= width {
 		return links[0] + " " + tail()
 	}
-	return tail()
+	const headWords = 3 // enough to tell the operation
+	words := strings.Fields(links[0])
+	return strings.Join(words[:min(len(words), headWords)], " ") + " " + tail()
 }
 
 // wrapAndElideMiddle wraps quote and suffix into at most maxLines lines. It removes words from the middle, because the

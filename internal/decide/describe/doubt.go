@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"slices"
 	"strings"
 
 	"zlog/internal/decide/finding"
@@ -20,10 +21,19 @@ func describeDoubt(d *diagnosis.Diagnosis, c *finding.Candidate) {
 		}
 	}
 	if c.Rule != nil {
-		d.Cause += " It is also a symptom of " + c.Rule.ID + "."
+		d.Cause += ` It can also be a symptom of "` + c.Rule.Title + `".`
+	}
+	export := fullLogExportSteps(c.Scope.Node(d.Nodes[0]).Kind)
+	if set := c.Scope.Rules; c.Rule == nil && set.RetrySettings(c.Signature) == nil && c.Signature.Operation == "" &&
+		set.InnermostReason(last.Text) == nil { // a notice, which says the same however long the log is
+		d.Remediation = append(m.Steps, export...)
+		if len(m.Steps) == 0 && m.Remedy != "" {
+			d.Remediation = slices.Insert(export, 0, diagnosis.Step{Do: m.Remedy})
+		}
+		return
 	}
 	d.Cause = strings.TrimSpace(d.Cause + " The excerpt does not show whether the problem persisted.")
-	d.Remediation = fullLogExportSteps(c.Scope.Node(d.Nodes[0]).Kind)
+	d.Remediation = export
 }
 
 // fullLogExportSteps returns the steps that fetch the complete log of a kind of node.

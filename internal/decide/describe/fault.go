@@ -29,6 +29,7 @@ func describeFault(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnos
 			summary = d.Summary
 		}
 	}
+	d.Place = fault.Place.Names()
 	if d.Cause = ""; summary != d.Summary {
 		d.Summary = upperKind(rules.Fill(summary, value))
 	}

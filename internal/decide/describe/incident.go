@@ -42,6 +42,7 @@ func withKinds(s inventory.Set) string {
 // describeIncident names the place and the cause of the incident that a finding leads, and says what it affects.
 func describeIncident(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnosis.Node) {
 	inc := c.Incident
+	d.Layer = string(inc.Lead().Layer)
 	if !describeFault(d, c, nodes) && c.Kind != finding.Unknown {
 		namePlace(d, c)
 	}

@@ -48,7 +48,9 @@ func describeUnknown(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagn
 		sentences = append(sentences, "This error does not match a known problem.")
 	}
 	d.Summary = strings.Join(sentences, " ")
-	d.Remediation = append(d.Remediation, set.UnknownErrorSteps()...)
+	if len(d.Remediation) == 0 || len(d.Alternatives) > 1 { // otherwise the error has one remedy
+		d.Remediation = append(d.Remediation, set.UnknownErrorSteps()...)
+	}
 }
 
 // adoptPrecedingReason gives a finding whose lines have no known error the one in an unknown line directly before them.

@@ -39,7 +39,7 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 		a.Headline = "Not enough data: part of the input was not checked"
 		a.Explanation = "No problems were found in the rest."
 	case r.Reason == diagnosis.TooShort || r.Reason == diagnosis.OnlyWarnings:
-		a.Headline = excerptHeadline(r)
+		a.Headline, a.Explanation = excerptHeadline(r), describeHarmlessMessages(r)
 	default:
 		a.Headline = "Not enough data to rule out a problem"
 	}
@@ -89,6 +89,21 @@ func inputProblem(r *diagnosis.Result) (head, why string) {
 			notOpenZiti
 	}
 	return "", ""
+}
+
+// describeHarmlessMessages says what the warnings and errors of an excerpt are, if they are few and all are harmless.
+func describeHarmlessMessages(r *diagnosis.Result) string {
+	const maxDescribed = 2
+	var sentences []string
+	for i := range r.Signatures {
+		if s := &r.Signatures[i]; s.AliasOf == "" && s.Normal != "" {
+			sentences = append(sentences, "Recognized: "+EnsurePeriod(s.Title)+" "+s.Normal)
+		}
+	}
+	if len(sentences) > maxDescribed || len(r.Unrecognized) > 0 {
+		return ""
+	}
+	return paragraph(sentences...)
 }
 
 func excerptHeadline(r *diagnosis.Result) string {

@@ -9,6 +9,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/evidence"
 	"zlog/internal/textutil"
+	"zlog/rules"
 )
 
 // maxNamedUnreadable is how many unreadable logs are named individually.
@@ -16,8 +17,13 @@ const maxNamedUnreadable = 3
 
 // listLimitations returns a sentence for each thing that limits how far the answer can be trusted.
 func (a *Answer) listLimitations(r *diagnosis.Result) []string {
-	out := append(unreadableLogNotes(r, a.Finding != nil && !a.Finding.Unmatched), missingLogNotes(r)...)
-	if d := a.Finding; d != nil && d.Dial != nil {
+	out := unreadableLogNotes(r, a.Finding != nil && !a.Finding.Unmatched)
+	if d := a.Finding; d == nil || rules.Layer(d.Layer).Depth() <= rules.RaftLayer.Depth() {
+		out = append(out, missingLogNotes(r)...)
+	} else { // another controller's log would not change an answer that is not about the cluster
+		a.Details = append(a.Details, missingLogNotes(r)...)
+	}
+	if d := a.Finding; d != nil && d.Dial != nil && len(d.Place) == 0 {
 		for _, log := range d.Dial.Missing {
 			out = append(out, "Missing: "+EnsurePeriod(log))
 		}

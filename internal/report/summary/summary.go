@@ -34,6 +34,7 @@ type Answer struct {
 
 	Finding        *diagnosis.Diagnosis // the subject of Explanation, Evidence and the steps; nil if there is none
 	Explanation    string               // cause and impact, as one paragraph
+	Cause, Impact  string               // its two parts; both are empty if it is not that of a finding
 	Evidence       []EvidenceLine
 	Steps          []diagnosis.Step // the next steps, with each long procedure collapsed into a reference
 	FirstStep      *diagnosis.Step  // the first step of the full procedure; nil if there is none
@@ -114,12 +115,13 @@ func ForFinding(r *diagnosis.Result, d *diagnosis.Diagnosis) *Answer {
 		severity += ", unconfirmed"
 	}
 	nodes := nodesUnlessInHeadline(d)
-	if len(r.Nodes) == 1 && isNamedAfterFile(&r.Nodes[0]) {
+	if len(d.Place) > 0 || len(r.Nodes) == 1 && isNamedAfterFile(&r.Nodes[0]) {
 		nodes = ""
 	}
 	a.Subtitle = join(" · ", severity, nodes, a.Clock.When(d))
-	a.Explanation = a.Clock.rewriteTimestamps(
-		paragraph(shortenLists(a.withoutQuotation()), d.EstablishedCause(), ImpactStatement(d), d.Caveat))
+	a.Cause = a.Clock.rewriteTimestamps(paragraph(shortenLists(a.withoutQuotation()), d.EstablishedCause(), d.Caveat))
+	a.Impact = a.Clock.rewriteTimestamps(ImpactStatement(d))
+	a.Explanation = paragraph(a.Cause, a.Impact)
 	if a.Status == StatusResolved {
 		a.Prevention = d.Prevention
 	}
@@ -149,7 +151,7 @@ func (a *Answer) withoutQuotation() string {
 		return !slices.ContainsFunc(words[:min(len(words), 3)],
 			func(w string) bool { return !strings.Contains(l.Text, w) })
 	})
-	if d.Quotation == "" || !shown {
+	if d.Quotation == "" || !shown && d.Headline == "" { // a headline names the error
 		return d.Summary
 	}
 	return strings.Join(strings.Fields(strings.Replace(d.Summary, d.Quotation, "", 1)), " ")
