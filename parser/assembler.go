@@ -341,6 +341,15 @@ func (a *recordAssembler) emitHeld(st *stream) {
 	}
 }
 
+// onlyStreamName returns the name of the source's stream, or "" unless exactly one stream has a name.
+func (a *recordAssembler) onlyStreamName() string {
+	named := slices.DeleteFunc(a.sortedStreams(), func(st *stream) bool { return st.name == "" })
+	if len(named) != 1 {
+		return ""
+	}
+	return named[0].name
+}
+
 // finish flushes all held records and returns the summary of the source.
 func (a *recordAssembler) finish() diagnosis.Source {
 	if a.export.active { // the input ended inside a journal export entry
@@ -358,6 +367,7 @@ func (a *recordAssembler) finish() diagnosis.Source {
 	}
 	a.source.Format, a.source.Wrapper = a.dominantFormat()
 	a.source.Kinds, a.source.Versions = a.programKindsByStream(), a.versions
+	a.source.Host = a.onlyStreamName()
 	a.source.Fingerprint = diagnosis.Fingerprint{
 		Samples: a.fingerprint.samples,
 		Stride:  a.fingerprint.stride,

@@ -175,6 +175,7 @@ func (l *LiveReader) Summary() diagnosis.Source {
 	src.Gaps = append([]diagnosis.Gap{}, src.Gaps...)
 	src.Format, src.Wrapper = l.assembler.dominantFormat()
 	src.Kinds = maps.Clone(l.assembler.programKindsByStream())
+	src.Host = l.assembler.onlyStreamName()
 	src.Versions = maps.Clone(l.assembler.versions)
 	l.assembler.gaps.writeTo(&src)
 	return src

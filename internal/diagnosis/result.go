@@ -125,6 +125,7 @@ type Source struct {
 	Skipped []SkipReason `json:"skipped,omitempty"`
 
 	Kinds         map[string]Kind   `json:"-"` // by stream, the kind of process that wrote it, if known
+	Host          string            `json:"-"` // the host, container or pod, if the lines name exactly one
 	ReversedLines int               `json:"-"` // the line count, if the source is newest-first; see RestoreLineNumbers
 	Fingerprint   Fingerprint       `json:"-"`
 	Zoned         bool              `json:"-"` // timestamps without a zone were read in a zone that the user gave

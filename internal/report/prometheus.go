@@ -2,10 +2,12 @@ package report
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"fmt"
 	"io"
 	"maps"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -24,6 +26,8 @@ const (
 // The metric names.
 const (
 	metricVerdict      = "zlog_verdict"
+	metricReason       = "zlog_verdict_reason"
+	metricIncidents    = "zlog_incidents"
 	metricFindings     = "zlog_findings"
 	metricLastLog      = "zlog_node_last_log_timestamp_seconds"
 	metricNodes        = "zlog_nodes"
@@ -34,6 +38,8 @@ const (
 // metricFamilies lists the metrics in output order. All are gauges.
 var metricFamilies = []struct{ name, help string }{
 	{metricVerdict, "1 for the current verdict, 0 for the others."},
+	{metricReason, "1 for the reason for the current verdict."},
+	{metricIncidents, "Number of incidents that have not ended, by the rule ID and severity of their cause."},
 	{metricFindings, "Number of findings by rule ID, severity, status and role."},
 	{metricLastLog, "Time of the last log line from a node, in seconds since the Unix epoch."},
 	{metricNodes, "Number of nodes whose logs were analyzed."},
@@ -48,15 +54,26 @@ type Metrics struct {
 	SourceErrors int
 	Silent       bool
 
-	findings map[findingLabels]int
-	lastLog  map[string]time.Time // by node
+	reason    diagnosis.Reason
+	incidents map[incidentLabels]int
+	findings  map[findingLabels]int
+	lastLog   map[string]time.Time // by node
 }
 
 type findingLabels struct{ id, severity, status, role string }
 
+type incidentLabels struct{ id, severity, status string }
+
 // MetricsOf extracts the metrics from a result.
 func MetricsOf(r *diagnosis.Result) Metrics {
-	m := Metrics{Verdict: r.Verdict, findings: map[findingLabels]int{}, lastLog: map[string]time.Time{}}
+	m := Metrics{
+		Verdict: r.Verdict, reason: r.Reason, incidents: map[incidentLabels]int{}, findings: map[findingLabels]int{},
+		lastLog: map[string]time.Time{},
+	}
+	current, _ := r.Incidents()
+	for _, d := range current {
+		m.incidents[incidentLabelsOf(d)]++
+	}
 	for i := range r.Diagnoses {
 		m.findings[labelsOf(&r.Diagnoses[i])]++
 	}
@@ -75,7 +92,38 @@ func MetricsOf(r *diagnosis.Result) Metrics {
 			}
 		}
 	}
+	for i := range r.Sources {
+		// A log with only routine messages has no node, but its silence matters just as much.
+		s := &r.Sources[i]
+		hasNode := func(n diagnosis.Node) bool { return slices.Contains(n.Sources, s.Name) }
+		if s.Evidence || s.Repeats != "" || s.Last.IsZero() || slices.ContainsFunc(r.Nodes, hasNode) {
+			continue
+		}
+		if name := writerOf(s); s.Last.After(m.lastLog[name]) {
+			m.lastLog[name] = s.Last.Time
+		}
+	}
 	return m
+}
+
+// writerOf names the process that wrote a log, after its host or file.
+func writerOf(s *diagnosis.Source) string {
+	if s.Name == "-" {
+		return cmp.Or(s.Host, diagnosis.ThisNode)
+	}
+	file, _, _ := strings.Cut(filepath.Base(s.Name), ".log") // rotated files have one writer
+	return cmp.Or(s.Host, file)
+}
+
+func incidentLabelsOf(d *diagnosis.Diagnosis) incidentLabels {
+	f := labelsOf(d)
+	l := incidentLabels{f.id, f.severity, string(diagnosis.Ongoing)} // a cause that is over has an ongoing consequence
+	if !d.ProvisionalAt.IsZero() {
+		l.status = "provisional"
+	} else if f.status == string(diagnosis.UnknownStatus) {
+		l.status = f.status
+	}
+	return l
 }
 
 func labelsOf(d *diagnosis.Diagnosis) findingLabels {
@@ -122,6 +170,12 @@ func (m *Metrics) collect(samples sampleSet) {
 	}
 	for _, v := range []diagnosis.Verdict{diagnosis.Healthy, diagnosis.Problem, diagnosis.NotAssessable} {
 		set(metricVerdict, boolValue(v == m.Verdict), "verdict", string(v))
+	}
+	if m.reason != "" {
+		set(metricReason, 1, "reason", string(m.reason))
+	}
+	for l, n := range m.incidents {
+		set(metricIncidents, float64(n), "id", l.id, "severity", l.severity, "status", l.status)
 	}
 	for l, n := range m.findings {
 		set(metricFindings, float64(n), "id", l.id, "severity", l.severity, "status", l.status, "role", l.role)
