@@ -41,7 +41,7 @@ matches, or --skip to omit such rules.`,
 	c.Flags().StringVar(&x.To, "to", "", "`LANGUAGE` "+strings.Join(export.Languages, ", "))
 	c.Flags().StringVarP(&file, "output", "o", "", "`FILE` write to FILE")
 	c.Flags().StringVar(&x.Selector, "selector", "",
-		"`FILTER` stream filter; {app=\"ziti-controller\"} by default, none in Elasticsearch")
+		"`FILTER` stream filter; "+export.DefaultSelector+" by default, none in Elasticsearch")
 	c.Flags().StringVar(&x.Node, "node-label", "node", "`LABEL` label that identifies the node")
 	c.Flags().StringVar(&x.Cluster, "cluster-label", "",
 		"`LABEL` label that identifies the cluster, if there are several")

@@ -3,10 +3,13 @@ package e2e
 import (
 	"encoding/json"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"go.yaml.in/yaml/v3"
+
+	"zlog/rules/export"
 )
 
 // No store is needed: commands run with --explain-query, and configurations are only parsed.
@@ -57,5 +60,19 @@ func TestStoresDoc_CollectorsKeepSystemdMessages(t *testing.T) {
 	}
 	if checked < 2 {
 		t.Errorf("found %d journal filters, want at least 2", checked)
+	}
+}
+
+func TestStoresDoc_CollectorsSetTheLabelThatExportsSelect(t *testing.T) {
+	selected := regexp.MustCompile("^(?:" + strings.Split(export.DefaultSelector, `"`)[1] + ")$")
+	label := regexp.MustCompile(`\bapp ?= ?"?([\w-]+)`)
+	for _, section := range strings.Split(readText(t, "docs/stores.md"), "\n### ")[1:] {
+		name, _, _ := strings.Cut(section, "\n")
+		if !slices.Contains([]string{"Vector", "Alloy", "Fluent Bit", "Filebeat", "OpenTelemetry Collector"}, name) {
+			continue
+		}
+		if m := label.FindStringSubmatch(section); m == nil || !selected.MatchString(m[1]) {
+			t.Errorf("%s: %s does not select the label %q", name, export.DefaultSelector, m)
+		}
 	}
 }

@@ -302,6 +302,7 @@ func matchSigmaField(t *testing.T, key, value, line string) bool {
 
 func TestExport_ElasticsearchMatchesZlog(t *testing.T) {
 	skipIfShort(t)
+	rawFields := documentedLineFields(t)
 	checkExportMatchesZlog(t, "elasticsearch", func(data []byte) func(string) bool {
 		lines := strings.Split(strings.TrimSpace(string(data)), "\n")
 		if len(lines) != 2 || lines[0] != "{}" {
@@ -311,23 +312,43 @@ func TestExport_ElasticsearchMatchesZlog(t *testing.T) {
 		if err := json.Unmarshal([]byte(lines[1]), &body); err != nil {
 			t.Fatal(err)
 		}
-		return func(line string) bool { return matchElasticQuery(t, body.Query, line) }
+		return func(line string) bool {
+			parsed := matchElasticQuery(t, body.Query, func(name string) (string, bool) { return storedField(line, name) })
+			raw := matchElasticQuery(t, body.Query, func(name string) (string, bool) { return line, rawFields[name] })
+			if raw != parsed && !strings.Contains(lines[1], `"needs_fields"`) {
+				t.Errorf("parsed fields match: %v, the documented template matches: %v, for %s\n%s", parsed, raw, line, data)
+			}
+			return parsed
+		}
 	})
 }
 
-// matchElasticQuery reports whether a query matches a line whose fields have the type keyword.
-func matchElasticQuery(t *testing.T, q map[string]any, line string) bool {
+// documentedLineFields returns the fields in which the index template of docs/stores.md keeps a line unanalyzed.
+func documentedLineFields(t *testing.T) map[string]bool {
+	template := regexp.MustCompile("(?s)```json\n(.*?)```").FindStringSubmatch(readText(t, "docs/stores.md"))[1]
+	fields := map[string]bool{}
+	for name, f := range gjson.Get(template, "template.mappings.properties.message.fields").Map() {
+		fields["message."+name] = f.Get("type").Str == "wildcard"
+	}
+	return fields
+}
+
+// elasticDocument returns the value of a searchable field, and whether the document has it.
+type elasticDocument func(name string) (string, bool)
+
+// matchElasticQuery reports whether a query matches a document whose fields have the type keyword.
+func matchElasticQuery(t *testing.T, q map[string]any, doc elasticDocument) bool {
 	for kind, what := range q {
 		w := what.(map[string]any)
 		if kind == "bool" {
-			return matchElasticBool(t, w, line)
+			return matchElasticBool(t, w, doc)
 		}
 		for name, arg := range w {
 			if kind == "exists" {
-				_, has := storedField(line, arg.(string))
+				_, has := doc(arg.(string))
 				return has
 			}
-			v, has := storedField(line, name)
+			v, has := doc(name)
 			if !has {
 				return false
 			}
@@ -365,8 +386,8 @@ func matchElasticQuery(t *testing.T, q map[string]any, line string) bool {
 	return false
 }
 
-func matchElasticBool(t *testing.T, q map[string]any, line string) bool {
-	holds := func(x any) bool { return matchElasticQuery(t, x.(map[string]any), line) }
+func matchElasticBool(t *testing.T, q map[string]any, doc elasticDocument) bool {
+	holds := func(x any) bool { return matchElasticQuery(t, x.(map[string]any), doc) }
 	for kind, list := range q {
 		switch kind {
 		case "filter":
@@ -387,4 +408,28 @@ func matchElasticBool(t *testing.T, q map[string]any, line string) bool {
 		}
 	}
 	return true
+}
+
+// The C SDK cannot log JSON, so its rules must match plain text.
+func TestExport_MatchesTunnelerText(t *testing.T) {
+	set, rawFields := builtInPack(t), documentedLineFields(t)
+	const head = "(77)[  120.250]   ERROR "
+	for _, line := range []string{
+		head + "ziti-sdk:connect.c:1098 connect_reply_cb() conn[0.4/a1B2c3D4/Connecting](crm) failed to connect, " +
+			"reason=service sv1 has no terminators",
+		head + "ziti-sdk:channel.c:700 ch_connect_timeout() ch[0] connect timeout",
+	} {
+		matched := false
+		forEachRecord(line+"\n", func(e *event.Event) {
+			for _, m := range set.Match(e) {
+				data := exportSignature(t, set, export.Options{To: "elasticsearch"}, m.Signature)
+				query, _ := gjson.GetBytes(data, "..1.query").Value().(map[string]any)
+				matched = matched ||
+					matchElasticQuery(t, query, func(name string) (string, bool) { return line, rawFields[name] })
+			}
+		})
+		if !matched {
+			t.Errorf("no exported rule matches %s", line)
+		}
+	}
 }

@@ -6,11 +6,17 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"net/url"
 	"path/filepath"
 	"slices"
 	"strconv"
+	"strings"
 	"testing"
 	"time"
+
+	"go.yaml.in/yaml/v3"
+
+	"zlog/rules/export"
 )
 
 // collector describes how a log shipper sends lines to VictoriaLogs, according to the documentation of both. The
@@ -19,6 +25,8 @@ type collector struct {
 	name        string
 	path        string // URL path and query
 	contentType string
+	node        string // --node-label for exported rules; empty if they are not expected to match
+	selector    string // --selector for them
 	body        func(t *testing.T, b *bytes.Buffer, l shippedLine)
 	finish      func(b *bytes.Buffer, node string) *bytes.Buffer // optional; wraps the body
 }
@@ -32,18 +40,18 @@ func jsonBody(header string, document func(l shippedLine, at string) map[string]
 }
 
 var collectors = []collector{
-	{name: "journald", path: "/insert/journald/upload", contentType: "application/vnd.fdo.journal", body: func(_ *testing.T, b *bytes.Buffer, l shippedLine) {
+	{name: "journald", path: "/insert/journald/upload", node: "_HOSTNAME", selector: `{_SYSTEMD_UNIT=~"ziti.*|init.scope"}`, contentType: "application/vnd.fdo.journal", body: func(_ *testing.T, b *bytes.Buffer, l shippedLine) {
 		fmt.Fprintf(b, "__REALTIME_TIMESTAMP=%d\n_HOSTNAME=%s\n_SYSTEMD_UNIT=ziti.service\nPRIORITY=6\nSYSLOG_IDENTIFIER=ziti\nMESSAGE=%s\n\n", l.ns/1000, l.node, l.text)
 	}},
-	{name: "vector", path: "/insert/elasticsearch/_bulk?_msg_field=message&_time_field=timestamp&_stream_fields=host", contentType: "application/json",
+	{name: "vector", path: "/insert/elasticsearch/_bulk?_msg_field=message&_time_field=timestamp&_stream_fields=app,host&extra_fields=app=ziti", node: "host", contentType: "application/json",
 		body: jsonBody("{\"create\":{}}\n", func(l shippedLine, at string) map[string]any {
 			return map[string]any{"message": l.text, "timestamp": at, "host": l.node, "source_type": "file", "file": "/var/log/ziti/ziti.log"}
 		})},
-	{name: "fluent-bit", path: "/insert/jsonline?_stream_fields=kubernetes.pod_name&_msg_field=log&_time_field=date", contentType: "application/stream+json",
+	{name: "fluent-bit", path: "/insert/jsonline?extra_fields=app=ziti&_stream_fields=app,kubernetes.pod_name&_msg_field=log&_time_field=date", node: "kubernetes.pod_name", contentType: "application/stream+json",
 		body: jsonBody("", func(l shippedLine, at string) map[string]any {
 			return map[string]any{"date": at, "log": l.text + "\n", "stream": "stderr", "kubernetes": map[string]any{"pod_name": l.node, "namespace_name": "ziti", "container_name": "ziti", "host": "worker-1"}}
 		})},
-	{name: "filebeat", path: "/insert/elasticsearch/_bulk?_msg_field=message&_time_field=@timestamp&_stream_fields=host.name", contentType: "application/json",
+	{name: "filebeat", path: "/insert/elasticsearch/_bulk?_msg_field=message&_time_field=@timestamp&_stream_fields=app,host.name&extra_fields=app=ziti", node: "host.name", contentType: "application/json",
 		body: jsonBody("{\"create\":{}}\n", func(l shippedLine, at string) map[string]any {
 			return map[string]any{"@timestamp": at, "message": l.text, "host": map[string]any{"name": l.node}, "log": map[string]any{"offset": l.ns % 1e9, "file": map[string]any{"path": "/var/log/ziti/ziti.log"}},
 				"agent": map[string]any{"type": "filebeat", "name": l.node}, "ecs": map[string]any{"version": "8.0.0"}, "input": map[string]any{"type": "filestream"}}
@@ -60,15 +68,15 @@ var collectors = []collector{
 				return doc
 			})(t, b, l)
 		}},
-	{name: "alloy", path: "/insert/loki/api/v1/push", contentType: "application/json", body: func(t *testing.T, b *bytes.Buffer, l shippedLine) {
-		if b.Len() > 0 {
-			b.WriteString(",")
-		}
-		b.Write(bytes.TrimSpace(encodeJSON(t, [2]string{strconv.FormatInt(l.ns, 10), l.text}).Bytes()))
-	}, finish: func(b *bytes.Buffer, node string) *bytes.Buffer {
+	{name: "alloy", path: "/insert/loki/api/v1/push", contentType: "application/json", body: lokiEntry, finish: func(b *bytes.Buffer, node string) *bytes.Buffer {
 		return bytes.NewBufferString(`{"streams":[{"stream":{"job":"ziti","instance":"worker-1","pod":"` + node + `"},"values":[` + b.String() + `]}]}`)
 	}},
-	{name: "opentelemetry", path: "/insert/opentelemetry/v1/logs", contentType: "application/x-protobuf", body: func(_ *testing.T, b *bytes.Buffer, l shippedLine) {
+	{name: "alloy as documented", path: "/insert/loki/api/v1/push?disable_message_parsing=1", node: "node",
+		contentType: "application/json", body: lokiEntry, finish: func(b *bytes.Buffer, node string) *bytes.Buffer {
+			return bytes.NewBufferString(
+				`{"streams":[{"stream":{"app":"ziti","node":"` + node + `"},"values":[` + b.String() + `]}]}`)
+		}},
+	{name: "opentelemetry", path: "/insert/opentelemetry/v1/logs?extra_fields=app=ziti&_stream_fields=app,host.name", node: "host.name", contentType: "application/x-protobuf", body: func(_ *testing.T, b *bytes.Buffer, l shippedLine) {
 		record := binary.LittleEndian.AppendUint64([]byte{1<<3 | 1}, uint64(l.ns))              // time_unix_nano
 		b.Write(protoField(2, append(record, protoField(5, protoField(1, []byte(l.text)))...))) // log_records: body
 	}, finish: func(b *bytes.Buffer, node string) *bytes.Buffer {
@@ -118,6 +126,33 @@ func TestVictoriaLogs_EveryCollector(t *testing.T) {
 			if got := summarizeDiagnosis(t, "--from", "victorialogs+"+base, "--since", at.Add(-time.Second).Format(time.RFC3339), "--until", at.Add(50*time.Minute).Format(time.RFC3339)); got != want {
 				t.Errorf("%s: %s\nthe files: %s", c.name, got, want)
 			}
+			if i == 0 && c.node != "" {
+				checkExportedAlertFires(t, base, c, at)
+			}
 		}
+	}
+}
+
+// lokiEntry appends a line to the values of a Loki push request.
+func lokiEntry(t *testing.T, b *bytes.Buffer, l shippedLine) {
+	if b.Len() > 0 {
+		b.WriteString(",")
+	}
+	b.Write(bytes.TrimSpace(encodeJSON(t, [2]string{strconv.FormatInt(l.ns, 10), l.text}).Bytes()))
+}
+
+// checkExportedAlertFires checks that an exported alert finds the node that lost quorum in the logs that c sent.
+func checkExportedAlertFires(t *testing.T, base string, c collector, at time.Time) {
+	t.Helper()
+	options := export.Options{To: "vmalert", Node: c.node, Selector: c.selector, Window: 50 * time.Minute}
+	var file struct {
+		Groups []struct{ Rules []struct{ Expr string } }
+	}
+	if err := yaml.Unmarshal(exportSignature(t, builtInPack(t), options, "raft-stepping-down-quorum"), &file); err != nil {
+		t.Fatal(err)
+	}
+	form := url.Values{"query": {file.Groups[0].Rules[0].Expr}, "time": {at.Add(49 * time.Minute).Format(time.RFC3339)}}
+	if got := httpGet(t, base+"/select/logsql/stats_query?"+form.Encode()); !strings.Contains(got, `:"ctrl1"`) {
+		t.Errorf("%s: %s returns %s", c.name, form.Get("query"), got)
 	}
 }

@@ -38,6 +38,7 @@ var (
 		"textPayload",    // Google Cloud
 		"line",           // logcli
 		"body", "Body",   // OpenTelemetry
+		"body.text",     // OpenTelemetry in Elasticsearch
 		"short_message", // GELF
 		"LogMessage",    // Azure
 		"_raw",          // Splunk

@@ -20,6 +20,8 @@ import (
 //	parsed    {"level": "info", "msg": "…", "file": "…"}          the line is rebuilt from the fields
 //	parsed    {"log.level": "info", "message": "…"}               likewise, after restoring the field names
 //	parsed    {"json": {"level": "info", "msg": "…"}}             likewise, ignoring the outer fields
+//	whole     {"body": {"text": "{\"level\":…}"}}                  OpenTelemetry's mapping for Elasticsearch
+//	parsed    {"body": {"structured": {"level": "info", …}}}      likewise, or with the fields under "attributes"
 //	text      {"message": "panic: …"}                             a line that is not JSON
 //
 // lineFields lists the fields that may hold the whole line, in order of preference. In a parsed record, the first of

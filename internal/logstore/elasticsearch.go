@@ -7,10 +7,12 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"net/http"
 	"net/url"
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/tidwall/gjson"
@@ -28,6 +30,8 @@ import (
 // allows only a limited number.
 type elastic struct {
 	c *client
+
+	noSequenceNumbers atomic.Bool // sorting by _seq_no has failed
 
 	mu     sync.Mutex
 	fields map[string]fieldTypes // cached by first field name and query
@@ -268,7 +272,7 @@ func (e *elastic) Lines(ctx context.Context, sel Selection) ([]Line, error) {
 	var out []Line
 	for size := elasticPageSize; ; {
 		query := boolQuery(e.filters(sel, label))
-		response, err := e.search(ctx, dict{"size": size, "query": query, "sort": sortByWriteOrder})
+		response, err := e.searchInWriteOrder(ctx, dict{"size": size, "query": query})
 		if err != nil {
 			return out, err
 		}
@@ -308,6 +312,25 @@ var sortByWriteOrder = []any{
 	dict{"_seq_no": dict{"order": "asc", "unmapped_type": "long"}},
 }
 
+// searchInWriteOrder runs a query sorted by sortByWriteOrder. An index with index.disable_sequence_numbers rejects the
+// last sort key, so after such an error the key is left out.
+func (e *elastic) searchInWriteOrder(ctx context.Context, body dict) (gjson.Result, error) {
+	if !e.noSequenceNumbers.Load() {
+		body["sort"] = sortByWriteOrder
+		response, err := e.search(ctx, body)
+		var rejected *statusError
+		if !errors.As(err, &rejected) || rejected.status != http.StatusBadRequest {
+			return response, err
+		}
+	}
+	body["sort"] = sortByWriteOrder[:len(sortByWriteOrder)-1]
+	response, err := e.search(ctx, body)
+	if err == nil {
+		e.noSequenceNumbers.Store(true)
+	}
+	return response, err
+}
+
 // parseHit converts a search hit to a Line.
 func (e *elastic) parseHit(sel Selection, h gjson.Result) (Line, error) {
 	source := h.Get("_source")
@@ -316,11 +339,13 @@ func (e *elastic) parseHit(sel Selection, h gjson.Result) (Line, error) {
 		return Line{}, wrapIncomplete(fmt.Errorf("document without _source or timestamp: %s", sanitize(h.Raw)))
 	}
 	fields := flatten(source, "", nil)
-	node, stamp := "", ""
+	label := strings.TrimSuffix(sel.Label, ".keyword")
+	node, stamp := sel.Node, ""
 	for _, f := range fields {
 		switch f.key {
-		case strings.TrimSuffix(sel.Label, ".keyword"):
-			node = f.value.String()
+		// In OpenTelemetry's mapping, attributes can be searched without their prefix but are stored with it.
+		case label, "resource.attributes." + label, "attributes." + label:
+			node = cmp.Or(node, f.value.String())
 		case "@timestamp":
 			stamp = f.value.String()
 		}

@@ -303,3 +303,37 @@ func TestAggregatableName(t *testing.T) {
 		}
 	}
 }
+
+func TestElasticParseHit_OpenTelemetryMapping(t *testing.T) {
+	const line = `{"level":"error","msg":"a b","time":"2026-11-22T19:00:00Z"}`
+	for _, body := range []string{`{"text":` + strconv.Quote(line) + `}`, `{"structured":` + line + `}`} {
+		hit := gjson.Parse(`{"sort":[1000000],"_source":{"@timestamp":"1795374000000.5","body":` + body + `,
+			"attributes":{"log.file.name":"ziti.log"},"resource":{"attributes":{"host.name":"ctrl1"}}}}`)
+		for _, label := range []string{"host.name", "resource.attributes.host.name"} {
+			got, err := (&elastic{}).parseHit(Selection{Label: label}, hit)
+			if err != nil || got.Node != "ctrl1" || got.Text != line {
+				t.Errorf("label %s, body %s: got %+v, %v", label, body, got, err)
+			}
+		}
+	}
+}
+
+func TestElasticLines_WithoutSequenceNumbers(t *testing.T) {
+	s, st, sel := newElasticFixture(t, "elasticsearch", 10)
+	s.fail = func(_ string, n int) (int, string) {
+		if n == 2 { // the first search
+			return http.StatusBadRequest, `{"error":{"reason":"all shards failed"}}`
+		}
+		return 0, ""
+	}
+	for range 2 {
+		if got := elasticLines(t, st, sel); len(got) != 11 {
+			t.Fatalf("%d lines, want 11", len(got))
+		}
+	}
+	for _, q := range s.queries {
+		if strings.Contains(q.Raw, "_seq_no") {
+			t.Errorf("still sorted by _seq_no: %s", q.Raw)
+		}
+	}
+}

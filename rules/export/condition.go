@@ -80,14 +80,54 @@ func combine(j joinKind, of []*condition) *condition {
 // signatureCondition returns the condition that a stored line must meet to match sig.
 func signatureCondition(sig *rules.Signature) *condition {
 	dumps := slices.ContainsFunc(sig.Samples.Get().Match, rules.DumpStart.MatchString)
-	c := anyOf(mapSlice(sig.Conditions(), func(t *rules.Condition) *condition {
-		return translateAlternative(t,
-			dumps)
-	})...)
+	translate := func(alternatives []*rules.Condition, matchesCrash bool) *condition {
+		c := anyOf(mapSlice(alternatives, func(t *rules.Condition) *condition {
+			return translateAlternative(t, matchesCrash)
+		})...)
+		text := anyOf(mapSlice(alternatives, translateForPlainText)...)
+		if text == nil || !slices.Contains(plainTextPrograms, sig.Program) {
+			return c
+		}
+		if len(sig.When) == 0 && sig.Program == "sdk-c" { // it logs no JSON, and VictoriaLogs limits a query to 16 KiB
+			return text
+		}
+		return anyOf(c, allOf(not(isJSONObject()), text))
+	}
+	c := translate(sig.Conditions(), dumps)
 	for i := range sig.Unless {
-		c = allOf(c, not(translateAlternative(&sig.Unless[i], false)))
+		c = allOf(c, not(translate([]*rules.Condition{&sig.Unless[i]}, false)))
 	}
 	return c
+}
+
+// plainTextPrograms are built on the C SDK, or may be, and it cannot log JSON.
+var plainTextPrograms = []string{"sdk-c", "edge-tunnel", "desktop-win", "tunneler", "client", "sdk"}
+
+// translateForPlainText translates an alternative for a line that is not JSON. It returns nil if the alternative tests
+// more than the message and the source location, which are searched for in the whole line:
+//
+//	(77)[  120.250]   ERROR ziti-sdk:connect.c:1098 connect_reply_cb() conn[0.4/a1B2/Connecting] failed to connect
+func translateForPlainText(t *rules.Condition) *condition {
+	var all []*condition
+	for _, f := range t.Fields {
+		if !slices.Contains([]string{"msg", "text", "file", "func"}, f.Field) {
+			return nil
+		}
+		switch f.Op { // the value does not start the line
+		case rules.OpIs, rules.OpPrefix, rules.OpSuffix:
+			f.Op = rules.OpContains
+		case rules.OpRegex:
+			if rest, ok := strings.CutPrefix(f.Text, "^"); ok && f.Field != "text" {
+				f.Text = " " + rest
+			}
+		}
+		all = append(all, fieldCondition(&f, wholeLine))
+	}
+	return allOf(all...)
+}
+
+func isJSONObject() *condition {
+	return leafCondition(leaf{field: wholeLine, op: rules.OpPrefix, text: "{", description: "the line is an object"})
 }
 
 // translateAlternative translates one alternative of a signature. Crash output is not JSON, so the whole line is its
@@ -115,8 +155,7 @@ func translateAlternative(t *rules.Condition, matchesCrash bool) *condition {
 	if !matchesCrash || !messageOnly {
 		return c
 	}
-	object := leaf{field: wholeLine, op: rules.OpPrefix, text: "{", description: "the line is an object"}
-	line := allOf(append([]*condition{not(leafCondition(object))}, asDump...)...)
+	line := allOf(append([]*condition{not(isJSONObject())}, asDump...)...)
 	if slices.ContainsFunc(t.Fields, func(f rules.FieldCondition) bool {
 		return f.Field == "frames" || f.Op == rules.OpPrefix && rules.DumpStart.MatchString(f.Text)
 	}) {

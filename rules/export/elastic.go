@@ -47,7 +47,7 @@ func writeElastic(e *Options, ts []*exportedRule) ([]byte, error) {
 }
 
 func (o *Options) elasticSearchBody(t *exportedRule) jsonObject {
-	filter := []any{o.elasticQuery(t.when)}
+	filter := []any{o.elasticMatch(t)}
 	if o.Selector != "" {
 		filter = append(filter, jsonObject{"query_string": jsonObject{"query": o.Selector}})
 	}
@@ -68,6 +68,9 @@ func (o *Options) elasticSearchBody(t *exportedRule) jsonObject {
 	if t.confidence != "" {
 		about["confidence"] = t.confidence
 	}
+	if t.needsParsedFields() {
+		about["needs_fields"] = t.fields()
+	}
 	if r := t.lossComments(); len(r) > 0 {
 		about["weakened"] = r
 	}
@@ -83,7 +86,8 @@ func (o *Options) elasticSearchBody(t *exportedRule) jsonObject {
 func (o *Options) elasticAggregation(t *exportedRule) jsonObject {
 	keys := mapSlice(
 		o.groupKeys(t, func(f string) string { return f + o.Keyword }),
-		func(f string) jsonObject { return jsonObject{"field": f} },
+		// Without missing, a wrong --node-label would silently leave no buckets.
+		func(f string) jsonObject { return jsonObject{"field": f, "missing": "unknown"} },
 	)
 	often := jsonObject{"min_doc_count": t.minMatches}
 	var group jsonObject
@@ -109,11 +113,26 @@ func (o *Options) elasticAggregation(t *exportedRule) jsonObject {
 	return group
 }
 
-func (o *Options) elasticQuery(c *condition) jsonObject {
-	if c.leaf != nil {
-		return o.elasticLeaf(c.leaf)
+// elasticMatch returns the query for the lines that match t. It searches rawField in documents that have it, and the
+// parsed fields in the others.
+func (o *Options) elasticMatch(t *exportedRule) jsonObject {
+	parsed := elasticQuery(t.when, o.elasticLeaf)
+	if t.needsParsedFields() {
+		return parsed
 	}
-	list := mapSlice(c.operands, o.elasticQuery)
+	hasRaw := jsonObject{"exists": jsonObject{"field": rawField}}
+	return jsonObject{"bool": jsonObject{"minimum_should_match": 1, "should": []jsonObject{
+		{"bool": jsonObject{"filter": []jsonObject{hasRaw, elasticQuery(t.when, rawLeaf)}}},
+		{"bool": jsonObject{"must_not": []jsonObject{hasRaw}, "filter": []jsonObject{parsed}}},
+	}}}
+}
+
+// elasticQuery translates c, using leafQuery for its leaves.
+func elasticQuery(c *condition, leafQuery func(*leaf) jsonObject) jsonObject {
+	if c.leaf != nil {
+		return leafQuery(c.leaf)
+	}
+	list := mapSlice(c.operands, func(x *condition) jsonObject { return elasticQuery(x, leafQuery) })
 	switch c.join {
 	case joinNot:
 		return jsonObject{"bool": jsonObject{"must_not": list}}
@@ -130,7 +149,11 @@ func (o *Options) elasticLeaf(l *leaf) jsonObject {
 	if l.field != wholeLine {
 		name = l.field
 	}
-	keyword := name + o.Keyword
+	return elasticComparison(l, name, name+o.Keyword)
+}
+
+// elasticComparison returns the query that applies l to the field name, whose text is not analyzed in keyword.
+func elasticComparison(l *leaf, name, keyword string) jsonObject {
 	switch l.op {
 	case rules.OpContains:
 		return jsonObject{"wildcard": jsonObject{keyword: jsonObject{"value": "*" + escapeWildcard(l.text) + "*"}}}

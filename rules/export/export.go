@@ -18,11 +18,11 @@ import (
 //	signature, diagnosis ─► exportedRule ─► drop unsupported conditions ─► query, alert or rule
 //	                                        (each is a Loss, and an error unless Weaken is set)
 //
-// The exported rules assume that the store holds the controllers' JSON logs, with one record per entry. A Go runtime
+// The exported rules assume that the store holds OpenZiti's logs, with one line per entry. A Go runtime
 // crash is recognized by its first line.
 type Options struct {
 	To       string        // one of Languages
-	Selector string        // the store's filter for controller logs; empty for the language's default
+	Selector string        // the store's filter for the logs; empty for the language's default
 	Node     string        // the label or field that names the node; defaults to "node"
 	Cluster  string        // the label or field that names the cluster; empty if Selector matches only one
 	Window   time.Duration // how far back alerts and counts look; defaults to ten minutes
@@ -30,6 +30,10 @@ type Options struct {
 	Weaken   bool          // omit the conditions that the language cannot express, and report them
 	Skip     bool          // omit the rules that cannot be translated exactly
 }
+
+// DefaultSelector selects the streams of every component in Loki and VictoriaLogs, whether they share the label
+// app="ziti", as docs/stores.md recommends, or have one each, such as app="ziti-router".
+const DefaultSelector = `{app=~"ziti.*"}`
 
 // Languages lists the valid values of Options.To.
 var Languages = []string{"logsql", "logql", "vmalert", "loki-ruler", "sigma", "elasticsearch"}

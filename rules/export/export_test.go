@@ -25,6 +25,16 @@ var update = flag.Bool("update", false, "update the golden files")
 // loadTestRules loads the rules in testdata/rules.
 func loadTestRules(t *testing.T) *rules.Set { return load(t, "testdata/rules/rules.yaml") }
 
+// builtinSet loads the built-in rules.
+func builtinSet(t *testing.T) *rules.Set {
+	t.Helper()
+	pack, err := filepath.Glob("../../pack/*/*.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return load(t, append([]string{"../../rules.yaml"}, pack...)...)
+}
+
 // load loads rule files and declares the facts that they refer to.
 func load(t *testing.T, names ...string) *rules.Set {
 	t.Helper()
@@ -259,12 +269,7 @@ func sigmaSchemas(t *testing.T) (detection, correlation *jsonschema.Schema) {
 
 func TestWriteSigma_ConformsToSchema(t *testing.T) {
 	detection, correlation := sigmaSchemas(t)
-	pack, err := filepath.Glob("../../pack/*/*.yaml")
-	if err != nil {
-		t.Fatal(err)
-	}
-	pack = append([]string{"../../rules.yaml"}, pack...)
-	for name, set := range map[string]*rules.Set{"test rules": loadTestRules(t), "the pack": load(t, pack...)} {
+	for name, set := range map[string]*rules.Set{"test rules": loadTestRules(t), "the pack": builtinSet(t)} {
 		data, _, err := Write(set, Options{To: "sigma", Weaken: true, Skip: true}, nil)
 		if err != nil {
 			t.Fatal(err)

@@ -21,9 +21,9 @@ func unsupportedInLogQL(_ *Options, l *leaf) string {
 // logQL returns a query for the lines that match t: a coarse line filter, followed by label filters on the extracted
 // fields. Parse errors for lines that are not JSON are dropped.
 //
-//	{app="ziti-controller"} |= "raft heartbeat" | json msg="msg" | drop __error__, __error_details__ | msg=~`…`
+//	{app=~"ziti.*"} |= "raft heartbeat" | json msg="msg" | drop __error__, __error_details__ | msg=~`…`
 func (o *Options) logQL(t *exportedRule) string {
-	q := cmp.Or(o.Selector, `{app="ziti-controller"}`)
+	q := cmp.Or(o.Selector, DefaultSelector)
 	if hints := t.when.lineFilterLiterals(); hints != nil {
 		q += " |= " + strings.Join(mapSlice(hints, quoteLiteral), " or ")
 	}

@@ -70,11 +70,11 @@ func (o *Options) timeWindow(t *exportedRule) rules.Span {
 
 // logsQL returns a query for the lines that match t: a coarse filter on the raw line, followed by field filters.
 //
-//	{app="ziti-controller"} _msg:~"raft heartbeat" | unpack_json fields (msg) | filter msg:~"…"
+//	{app=~"ziti.*"} _msg:~"raft heartbeat" | unpack_json fields (msg) | filter msg:~"…"
 func (o *Options) logsQL(t *exportedRule) string { return o.logsQLWithin(t, "") }
 
 func (o *Options) logsQLWithin(t *exportedRule, within string) string {
-	q := cmp.Or(o.Selector, `{app="ziti-controller"}`) + within
+	q := cmp.Or(o.Selector, DefaultSelector) + within
 	if hints := t.when.lineFilterLiterals(); hints != nil {
 		q += " _msg:" + logsQLPattern(alternation(hints))
 	}

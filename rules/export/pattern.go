@@ -2,7 +2,9 @@ package export
 
 import (
 	"fmt"
+	"maps"
 	"regexp/syntax"
+	"slices"
 	"strings"
 )
 
@@ -12,11 +14,15 @@ type regexpDialect struct {
 	escaped        string // characters that must be escaped with a backslash
 	escapedInClass string // characters that must be escaped inside a character class
 	anchored       bool   // patterns match the whole value, and there is no ^ or $
+	inJSON         bool   // patterns match a value as it is encoded inside a JSON string; requires anchored
 }
 
 var (
 	sigmaRegexp  = regexpDialect{escaped: `.^$*+?{}[]()|\`, escapedInClass: `]\^-[`}
 	luceneRegexp = regexpDialect{escaped: `.?+*|{}[]()"\#@&<>~^$`, escapedInClass: `]\^-["`, anchored: true}
+	luceneInJSON = regexpDialect{
+		escaped: luceneRegexp.escaped, escapedInClass: luceneRegexp.escapedInClass, anchored: true, inJSON: true,
+	}
 )
 
 // translate converts a Go regular expression to dialect d. It fails if d cannot express the pattern.
@@ -34,7 +40,7 @@ func (d regexpDialect) translate(re string) (string, error) {
 	}
 	var out []string
 	for _, way := range ways {
-		before, after := ".*", ".*"
+		before, after := d.anyChar()+"*", d.anyChar()+"*"
 		list := []*syntax.Regexp{way}
 		if way.Op == syntax.OpConcat {
 			list = way.Sub
@@ -82,15 +88,21 @@ func (d regexpDialect) format(re *syntax.Regexp) (string, error) {
 		}
 		return s, nil
 	case syntax.OpCharClass:
+		if d.inJSON {
+			return d.formatJSONClass(re.Rune), nil
+		}
 		return d.formatClass(re.Rune), nil
 	case syntax.OpAnyCharNotNL:
+		if d.inJSON {
+			return `([^\"\\]|\\[^n])`, nil
+		}
 		if d.anchored {
 			return "[^\n]", nil
 		}
 		return ".", nil
 	case syntax.OpAnyChar:
 		if d.anchored {
-			return ".", nil
+			return d.anyChar(), nil
 		}
 		return "(.|\n)", nil
 	case syntax.OpBeginText:
@@ -145,9 +157,50 @@ func (d regexpDialect) format(re *syntax.Regexp) (string, error) {
 	return "", fmt.Errorf("the target language does not support %s in this position", re)
 }
 
+// anyChar returns the pattern for one character of a value, in a dialect whose dot matches a newline.
+func (d regexpDialect) anyChar() string {
+	if d.inJSON {
+		return `([^\"\\]|\\.)`
+	}
+	return "."
+}
+
+// jsonEncodings holds the patterns for the characters that OpenZiti's loggers escape in JSON. logrus escapes <, > and &,
+// and slog does not.
+var jsonEncodings = map[rune]string{
+	'"': `\\\"`, '\\': `\\\\`, '\n': `\\n`, '\r': `\\r`, '\t': `\\t`,
+	'<': `(\<|\\u003c)`, '>': `(\>|\\u003e)`, '&': `(\&|\\u0026)`,
+}
+
+// formatJSONClass is like formatClass, but matches the members that JSON escapes in their encoded form.
+func (d regexpDialect) formatJSONClass(pairs []rune) string {
+	var ways []string
+	for _, r := range slices.Sorted(maps.Keys(jsonEncodings)) {
+		for i := 0; i < len(pairs); i += 2 {
+			if from, to := pairs[i], pairs[i+1]; from <= r && r <= to {
+				rest := slices.DeleteFunc([][]rune{{from, r - 1}, {r + 1, to}}, func(p []rune) bool { return p[0] > p[1] })
+				pairs = slices.Concat(pairs[:i], slices.Concat(rest...), pairs[i+2:])
+				ways = append(ways, jsonEncodings[r])
+				break
+			}
+		}
+	}
+	if len(ways) == 0 {
+		return d.formatClass(pairs)
+	}
+	if len(pairs) > 0 {
+		ways = append(ways, d.formatClass(pairs))
+	}
+	return "(" + strings.Join(ways, "|") + ")"
+}
+
 func (d regexpDialect) quote(s string) string {
 	var b strings.Builder
 	for _, r := range s {
+		if encoded := jsonEncodings[r]; d.inJSON && encoded != "" {
+			b.WriteString(encoded)
+			continue
+		}
 		if strings.ContainsRune(d.escaped, r) {
 			b.WriteByte('\\')
 		}
