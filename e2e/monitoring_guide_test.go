@@ -3,6 +3,10 @@ package e2e
 import (
 	"encoding/json"
 	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -132,5 +136,50 @@ func TestPack_DiagnosesAreComplete(t *testing.T) {
 		if d.Cause == "" || d.Summary == "" || len(d.Remedy.Get()) == 0 || len(d.Confirm.Get()) == 0 || len(d.Alternatives.Get()) == 0 || len(d.References) == 0 {
 			t.Errorf("%s lacks a cause, summary, remedy, verification step, alternative or reference", d.ID)
 		}
+	}
+}
+
+const routineJournalLine = `2026-11-22T03:00:00.000000+0000 york ziti[7]: ` +
+	`{"level":"info","msg":"all is well","time":"2026-11-22T03:00:00.000Z"}` + "\n"
+
+func TestMetrics_LogWithoutKnownMessagesHasTimestamp(t *testing.T) {
+	_, out, _ := runZlog(t, routineJournalLine, "diagnose", "-o", "prometheus")
+	for _, want := range []string{`_timestamp_seconds{node="york"} 1795316400`, "zlog_nodes 1", "zlog_verdict_reason{"} {
+		if !strings.Contains(out, want) {
+			t.Errorf("%s is missing:\n%s", want, out)
+		}
+	}
+}
+
+func TestMetricsScript_ReportsUnitsThatShouldRun(t *testing.T) {
+	if runtime.GOOS != "linux" {
+		t.Skip("the script is for systemd hosts")
+	}
+	bin, out := t.TempDir(), t.TempDir()
+	for name, script := range map[string]string{
+		"systemctl":  `case "$2 $3" in "is-active up" | "is-enabled stopped" | "is-failed crashed") ;; *) exit 1 ;; esac`,
+		"journalctl": `echo "log of $3"`,
+		"zlog":       `for last; do :; done; cat "$2"/* >"$last"`,
+	} {
+		if err := os.WriteFile(filepath.Join(bin, name), []byte("#!/bin/sh\n"+script), 0o700); err != nil {
+			t.Fatal(err)
+		}
+	}
+	script := exec.Command("packaging/monitoring/zlog-metrics", out, "up", "stopped", "crashed", "unused")
+	script.Env = append(os.Environ(), "PATH="+bin+":"+os.Getenv("PATH"))
+	if text, err := script.CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, text)
+	}
+	const want = `gauge
+zlog_unit_active{unit="up"} 1
+zlog_unit_active{unit="stopped"} 0
+zlog_unit_active{unit="crashed"} 0
+log of crashed
+log of stopped
+log of up
+`
+	got := readText(t, filepath.Join(out, "zlog-units.prom")) + readText(t, filepath.Join(out, "zlog.prom"))
+	if !strings.HasSuffix(got, want) {
+		t.Errorf("got\n%s", got)
 	}
 }

@@ -48,6 +48,8 @@ func TestPrometheus(t *testing.T) {
 	const want = `zlog_verdict{verdict="healthy"} 0
 zlog_verdict{verdict="not-assessable"} 0
 zlog_verdict{verdict="problem"} 1
+zlog_incidents{id="disk-full",severity="critical",status="ongoing"} 2
+zlog_incidents{id="unmatched",severity="error",status="unknown"} 1
 zlog_findings{id="disk-full",severity="critical",status="ongoing",role="root-cause"} 2
 zlog_findings{id="unmatched",severity="error",status="unknown",role="root-cause"} 1
 zlog_node_last_log_timestamp_seconds{node="a\"} 1"} 1795376171.25
@@ -76,5 +78,26 @@ func TestPrometheus_BoundsLabels(t *testing.T) {
 	}
 	if series != maxNodeMetrics {
 		t.Errorf("%d node series, want %d", series, maxNodeMetrics)
+	}
+}
+
+func TestPrometheus_IncidentStatus(t *testing.T) {
+	finding := func(id string, status diagnosis.Status, role diagnosis.Role, cause string) diagnosis.Diagnosis {
+		return diagnosis.Diagnosis{ID: id, Severity: diagnosis.Error, Status: status, Role: role, ExplainedBy: cause}
+	}
+	recent := finding("recent", diagnosis.Ongoing, diagnosis.RootCause, "")
+	recent.ProvisionalAt = time.Unix(1, 0)
+	text := prometheusText(t, &diagnosis.Result{Diagnoses: []diagnosis.Diagnosis{
+		recent,
+		finding("past", diagnosis.Resolved, diagnosis.RootCause, ""),
+		finding("cause", diagnosis.Resolved, diagnosis.RootCause, ""),
+		finding("effect", diagnosis.Ongoing, diagnosis.Consequence, "cause"),
+	}})
+	const want = `gauge
+zlog_incidents{id="cause",severity="error",status="ongoing"} 1
+zlog_incidents{id="recent",severity="error",status="provisional"} 1
+#`
+	if !strings.Contains(text, want) {
+		t.Errorf("got\n%s", text)
 	}
 }
