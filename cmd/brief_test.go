@@ -40,3 +40,36 @@ func TestBrief_RareErrorBeatsFrequentNoise(t *testing.T) {
 		}
 	}
 }
+
+// TestBrief_SpendsSpaceOnTheIncident surrounds failing dials with a day of noise, and adds a warning that is usually
+// harmless but starts with them.
+func TestBrief_SpendsSpaceOnTheIncident(t *testing.T) {
+	var log strings.Builder
+	for minute := range 24 * 60 {
+		add := func(level, msg, more string) {
+			at := time.Date(2026, 3, 4, 0, minute, 0, 0, time.UTC).Format("2006-01-02T15:04:05.000Z")
+			fmt.Fprintf(&log, `{"level":%q,"msg":%q,%s"time":%q}`+"\n", level, msg, more, at)
+		}
+		add("error", "handshake failed", `"error":"EOF",`)
+		if minute%30 == 0 {
+			add("error", "unable to forward payload", fmt.Sprintf(
+				`"error":"cannot forward payload, no forward table for circuit=1 src=%c%c",`, 'g'+minute/120, 'g'+minute/30%4))
+		}
+		if minute >= 23*60 {
+			add("warning", "circuit exceeds idle threshold", "")
+			add("error", "responded with error", `"error":"service aB3dE9fGh1 has no terminators",`)
+		}
+	}
+	out, _, _ := zlog(t, log.String(), "report", "-", "-o", "brief")
+	incident, background, _ := strings.Cut(out, "### Background")
+	for _, want := range []string{"circuit exceeds idle threshold", "- aB3dE9fGh1: service"} {
+		if !strings.Contains(incident, want) {
+			t.Errorf("%q is not part of the incident:\n%s", want, out)
+		}
+	}
+	for _, noise := range []string{"handshake failed", "unable to forward payload"} {
+		if strings.Count(background, noise) != 1 || strings.Contains(incident, noise) {
+			t.Errorf("%q must appear once, as background:\n%s", noise, out)
+		}
+	}
+}

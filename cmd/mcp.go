@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"os"
 	"slices"
 	"strings"
 
@@ -23,7 +24,7 @@ func mcpCommand(e *env) *cobra.Command {
 		Long: `Run a Model Context Protocol server on standard input and output. Its read-only tools diagnose and
 search a redacted snapshot of the given logs, taken at startup. zlog opens no port and contacts no
 service, but the assistant may send the results to its provider.`,
-		Example: `  zlog mcp /var/log/ziti/ --map aliases.json`,
+		Example: `  zlog mcp ziti-logs.tar.gz --map aliases.json`,
 	}
 	x.register(c)
 	c.Flags().StringSliceVar(&in.rules, "rules", nil, "`FILE` additional rule file or directory")
@@ -33,13 +34,16 @@ service, but the assistant may send the results to its provider.`,
 			return errors.New("mcp: name the log files or directories to serve; standard input carries the protocol")
 		}
 		e.registerOutput("--map", x.mapFile)
-		rep, err := e.newReplayableInput(cc, in, paths)
-		if err != nil {
-			return err
+		var sources []*parser.Source
+		rep, inputErr := e.newReplayableInput(cc, in, paths)
+		if inputErr == nil {
+			var unopened []error
+			sources, unopened = rep.open()
+			inputErr = errors.Join(unopened...)
 		}
-		sources, unopened := rep.open()
-		if len(unopened) > 0 {
-			return errors.Join(unopened...)
+		// A client hides what a server prints before the handshake, so it gets the error from the tools.
+		if f, ok := e.in.(*os.File); inputErr != nil && ok && isTTY(f) {
+			return inputErr
 		}
 		r, err := x.newRedactor(e.pack, sources)
 		if err != nil {
@@ -52,10 +56,14 @@ service, but the assistant may send the results to its provider.`,
 		analyzer.IsCopy = nil // the snapshot replaces the originals, so it is not a duplicate
 		e.state.slowShutdown.Store(true)
 		defer catchBrokenPipe()()
-		return mcpserver.Serve(cc.Context(), e.in, unwrapEscapingWriter(e.out), mcpserver.Options{
+		return errors.Join(inputErr, mcpserver.Serve(cc.Context(), e.in, unwrapEscapingWriter(e.out), mcpserver.Options{
 			Version:  version(),
 			Analyzer: analyzer,
 			Snapshot: func(ctx context.Context, dir string) (*diagnosis.Result, error) {
+				if inputErr != nil {
+					return nil, errors.New("zlog cannot open the logs; correct the paths in the client's " +
+						"configuration: " + r.RedactText(inputErr.Error()))
+				}
 				o, err := analyzer.Analyze(ctx, sources, nil)
 				if err != nil {
 					return nil, err
@@ -73,7 +81,7 @@ service, but the assistant may send the results to its provider.`,
 			Query: func(ctx context.Context, args ...string) ([]byte, error) {
 				return e.runInProcess(ctx, in.rules, args)
 			},
-		})
+		}))
 	}
 	return c
 }

@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -114,7 +115,7 @@ func TestMCP(t *testing.T) {
 	bin := buildZlog(t)
 	for name, test := range map[string]func(*testing.T, string){
 		"investigation": testMCPInvestigation, "dial": testMCPDial, "bad requests": testMCPBadRequests,
-		"planted secrets": testMCPPlantedSecrets,
+		"planted secrets": testMCPPlantedSecrets, "search": testMCPSearch, "references": testMCPReferences,
 	} {
 		t.Run(name, func(t *testing.T) { test(t, bin) })
 	}
@@ -190,6 +191,48 @@ func testMCPDial(t *testing.T, bin string) {
 	}
 }
 
+func testMCPSearch(t *testing.T, bin string) {
+	log := controllerLine("error", "no luck", 0, `"error":"no route a \u003e b for \"job-2\"",`) +
+		controllerLine("error", "no route a > b for job-21", 1)
+	a := connect(t, bin, "--level", "off", putFile(t, filepath.Join(t.TempDir(), "ctrl1.log"), log))
+	for filter, want := range map[string]int{
+		`"route a > b"`: 2, `error="no route a > b*"`: 1, `!"a > b"`: 0, `"a \u003e b"`: 1, `/for "job/`: 1,
+		"job-2": 1, `"for job-2"`: 0, "job": 2,
+	} {
+		if got := a.call("search_logs", `{"filter":%q}`, filter).Total; got != want {
+			t.Errorf("%s has %d matches, want %d", filter, got, want)
+		}
+	}
+}
+
+// Whatever diagnose returns must be valid as an argument of the other tools.
+func testMCPReferences(t *testing.T, bin string) {
+	unknown := putFile(t, filepath.Join(t.TempDir(), "ctrl1.log"), controllerLine("fatal", "the widget is sideways", 0))
+	config := putFile(t, filepath.Join(t.TempDir(), "ctrl1.yml"), 
+		"v: 3\nidentity:\n  cert: c.pem\nctrl:\n  listener: tls:0.0.0.0:6262\ncluster:\n  dataDir: /data\n")
+	template := regexp.MustCompile(`\s\{[a-z][^{}]*\}`)
+	for _, input := range []string{"testdata/dial/billing", "testdata/logs/quorum-loss", unknown, config} {
+		a := connect(t, bin, input)
+		findings := a.call("diagnose", `{}`).Findings
+		if len(findings) == 0 {
+			t.Fatalf("%s has no findings", input)
+		}
+		for _, f := range findings {
+			if text := a.call("show_rule", `{"id":%q}`, f.ID).Text; text == "" || template.MatchString(text) {
+				t.Errorf("show_rule %s: %s", f.ID, text)
+			}
+			if found := a.call("search_logs", `{"filter":"rule:%s"}`, f.ID); found.Total == 0 && input != config {
+				t.Errorf("rule:%s matches nothing", f.ID)
+			}
+			for _, e := range f.Evidence {
+				if e.Source != "" && len(a.call("show_context", `{"source":%q,"line":%d}`, e.Source, e.Line).Records) == 0 {
+					t.Errorf("no context for %+v", e)
+				}
+			}
+		}
+	}
+}
+
 func testMCPBadRequests(t *testing.T, bin string) {
 	a := connect(t, bin, "testdata/logs/quorum-loss/ctrl1.log")
 	sibling, _ := filepath.Abs("testdata/logs/quorum-loss/ctrl2.log")
@@ -199,12 +242,12 @@ func testMCPBadRequests(t *testing.T, bin string) {
 		{"show_context", `{"source":"ctrl2.log","line":1}`, "unknown source"},
 		{"show_context", `{"source":"ctrl1.log","line":999999}`, "no record at line"},
 		{"show_context", `{"source":"ctrl1.log","line":4294967297}`, "no record at line"},
-		{"show_context", `{"source":"ctrl1.log","line":1,"after":1000}`, "0 to 25"},
+		{"show_context", `{"source":"ctrl1.log","line":1,"after":1000}`, "maximum"},
 		{"show_context", `{"source":"ctrl1.log","line":"one"}`, "line"},
 		{"search_logs", `{}`, "filter"},
 		{"search_logs", `{"filter":"/(/"}`, "invalid filter"},
 		{"search_logs", `{"filter":"x","limit":100000}`, "limit"},
-		{"diagnose", `{"offset":-1}`, "negative"},
+		{"diagnose", `{"offset":-1}`, "minimum"},
 		{"explain_message", `{"message":" "}`, "empty"},
 		{"show_rule", `{"id":"--help"}`, "unknown rule"},
 		{"delete_logs", `{}`, "unknown tool"},
@@ -221,7 +264,11 @@ func testMCPBadRequests(t *testing.T, bin string) {
 	if got := a.call("diagnose", `{}`); got.Verdict != "problem" {
 		t.Errorf("verdict after the bad requests: %q", got.Verdict)
 	}
-	missing := exec.Command(bin, "mcp", filepath.Join(t.TempDir(), "gone.log"))
+	gone := filepath.Join(t.TempDir(), "gone.log")
+	if _, err := connect(t, bin, gone).try(t.Context(), "diagnose", `{}`); !strings.Contains(fmt.Sprint(err), "gone.log") {
+		t.Errorf("the client is not told about a missing log: %v", err)
+	}
+	missing := exec.Command(bin, "mcp", gone)
 	if out, _ := missing.CombinedOutput(); missing.ProcessState.ExitCode() != 2 {
 		t.Errorf("a missing log: %v: %s", missing.ProcessState, out)
 	}

@@ -10,6 +10,7 @@ import (
 
 	"zlog/internal/event"
 	"zlog/internal/textutil"
+	"zlog/rules"
 )
 
 // query is a parsed filter or search. A record matches if it satisfies every term.
@@ -194,7 +195,7 @@ func exactTerm(s string) term {
 		text:         `"` + s + `"`,
 		description:  "exact text",
 		requiredText: text,
-		matchLine:    func(_, low []byte) bool { return bytes.Contains(low, text) },
+		matchLine:    func(_, low []byte) bool { return containsText(low, text) },
 		highlight:    regexp.QuoteMeta(s),
 	}
 }
@@ -246,7 +247,7 @@ func parseTextTerm(s string) (term, error) {
 	}
 	t.matchLine = func(line, low []byte) bool {
 		for _, w := range alternatives {
-			if bytes.Contains(low, w) {
+			if containsText(low, w) {
 				return true
 			}
 		}
@@ -358,8 +359,9 @@ func (q *query) metaFilter(m *Model) func(*event.Event) bool {
 func (q *query) requiredText() []byte {
 	var best []byte
 	for _, t := range q.terms {
-		if !t.negated && len(t.requiredText) > len(best) && isPrintableASCII(string(t.requiredText)) {
-			best = t.requiredText
+		text := rules.LongestUnescaped(string(t.requiredText)) // the scan sees lines before they are decoded
+		if !t.negated && len(text) > len(best) && isPrintableASCII(text) {
+			best = []byte(text)
 		}
 	}
 	return best
@@ -378,6 +380,9 @@ func (q *query) lineFilter() func([]byte) bool {
 	}
 	var low []byte
 	return func(line []byte) bool {
+		if bytes.IndexByte(line, '\\') >= 0 { // reports show decoded text, so a term may match either form
+			line = slices.Concat(line, []byte("\n"), []byte(jsonEscapes.Replace(string(line))))
+		}
 		low = textutil.AppendLower(low[:0], line)
 		for i := range tests {
 			if tests[i].matchLine(line, low) == tests[i].negated {
@@ -385,6 +390,24 @@ func (q *query) lineFilter() func([]byte) bool {
 			}
 		}
 		return true
+	}
+}
+
+var jsonEscapes = strings.NewReplacer(`\u003e`, ">", `\u003c`, "<", `\u0026`, "&", `\"`, `"`, `\\`, `\`, `\/`, "/")
+
+// containsText reports whether line contains text. A text that ends like an alias, such as name-2, does not match the
+// start of a longer number.
+func containsText(line, text []byte) bool {
+	stem := bytes.TrimRight(text, "0123456789")
+	if n := len(stem); n == len(text) || n < 2 || stem[n-1] != '-' || stem[n-2] < 'a' || stem[n-2] > 'z' {
+		return bytes.Contains(line, text)
+	}
+	for {
+		_, rest, found := bytes.Cut(line, text)
+		if !found || len(rest) == 0 || rest[0] < '0' || rest[0] > '9' {
+			return found
+		}
+		line = rest
 	}
 }
 

@@ -23,10 +23,23 @@ const (
 	maxSampleBytes = 4 << 10          // of a group's example
 	prefixBytes    = 32               // templates that agree this far are variants of one message
 	changeWindow   = 30 * time.Minute // how long before an incident a new message counts as a change
+	leadTime       = 5 * time.Minute  // how long before a finding a message counts as part of it
+	maxVariants    = 2                // of one known message, in the brief
+	rareCount      = 3                // a message that is logged more often is not rare
+	surgeFactor    = 4                // how much more frequent than usual a message must be during a finding to stand out
 )
 
-// sectionLimits holds the maximum numbers of unexplained messages, changes and recognized messages in a brief.
-var sectionLimits = [3]int{60, 12, 60}
+// The lists of messages in a brief.
+const (
+	unexplained = iota
+	changes
+	recognized
+	routine
+	numSections
+)
+
+// sectionLimits holds the maximum length of each list.
+var sectionLimits = [numSections]int{unexplained: 60, changes: 12, recognized: 60, routine: 5}
 
 // Brief returns the redacted content of the brief report format: the diagnosis and the most notable unexplained
 // messages, changes and recognized messages. Unlike a diagnosis, it looks at every record, because the line that
@@ -38,6 +51,7 @@ func Brief(
 	if found := summary.Findings(o.Result); len(found) > 0 {
 		s.incident = cmp.Or(found[0].From, found[0].First).Time
 	}
+	s.findPeriods()
 	s.lists = findEntityLists(ctx, in, o.Result)
 	for _, src := range in.Open() {
 		src.Read(
@@ -51,7 +65,7 @@ func Brief(
 
 	// The groups are redacted as unrecognized messages of the result, which also collects their context.
 	res := *o.Result
-	res.Unrecognized = slices.Concat(res.Unrecognized, sections[0], sections[1], sections[2])
+	res.Unrecognized = slices.Concat(res.Unrecognized, slices.Concat(sections[:]...))
 	extended := *o
 	extended.Result = &res
 	shared, err := Redact(ctx, in, &extended, r, CitedLines)
@@ -65,7 +79,11 @@ func Brief(
 		return head
 	}
 	b.Result.Unrecognized = take(len(o.Result.Unrecognized))
-	b.Unexplained, b.Changes, b.Recognized = take(len(sections[0])), take(len(sections[1])), take(len(sections[2]))
+	for i, list := range [numSections]*[]diagnosis.Unknown{&b.Unexplained, &b.Changes, &b.Recognized, &b.Routine} {
+		*list = take(len(sections[i]))
+	}
+	b.Entities = slices.DeleteFunc(o.Entities(), func(e diagnosis.Entity) bool { return !e.Involved })
+	r.RedactEntities(b.Entities)
 	return b, nil
 }
 
@@ -75,10 +93,13 @@ type messageSurvey struct {
 	outcome    *analysis.Outcome
 	lists      map[string]bool // files that are not logs
 	incident   time.Time       // start of the main finding; zero if there is none
+	periods    [][2]time.Time  // in which there was a problem, in order and without overlap
 	groups     map[event.Level]map[string]*messageGroup
 	begin, end time.Time
 	source     string    // of the previous record
 	now        time.Time // of the latest record in source that has a time
+	offsetOf   [2]string // the source and stream to which offset applies
+	offset     time.Duration
 }
 
 // messageGroup is a type of message. Its example is the first occurrence that does not precede the incident, if there
@@ -89,7 +110,50 @@ type messageGroup struct {
 	prefix     string    // of the template
 	at         time.Time // of the example
 	signatures []string  // that match the example
+	during     int       // occurrences within messageSurvey.periods
 	score      float64
+}
+
+// findPeriods sets s.periods from the findings.
+func (s *messageSurvey) findPeriods() {
+	var all [][2]time.Time
+	for _, d := range s.outcome.Result.Diagnoses {
+		if from := cmp.Or(d.From, d.First); d.Alarming() && summary.HasDate(from) {
+			to := event.Later(d.Last.Time, d.Until.Time)
+			if d.Status == diagnosis.Ongoing {
+				to = event.Later(to, s.outcome.History.End())
+			}
+			all = append(all, [2]time.Time{from.Add(-leadTime), to.Add(time.Minute)})
+		}
+	}
+	slices.SortFunc(all, func(a, b [2]time.Time) int { return a[0].Compare(b[0]) })
+	for _, p := range all {
+		if last := len(s.periods) - 1; last >= 0 && !p[0].After(s.periods[last][1]) {
+			s.periods[last][1] = event.Later(s.periods[last][1], p[1])
+		} else {
+			s.periods = append(s.periods, p)
+		}
+	}
+}
+
+// commonTime returns the time of e on the clock of the findings.
+func (s *messageSurvey) commonTime(e *event.Event) time.Time {
+	if e.Time.IsZero() {
+		return e.Time
+	}
+	if s.offsetOf != [2]string{e.Source, e.Stream} {
+		s.offsetOf = [2]string{strings.Clone(e.Source), strings.Clone(e.Stream)}
+		s.offset = s.outcome.History.OffsetOf(e.Source, e.Stream)
+	}
+	at := e.Time
+	if e.Clock >= event.ClockLocal && at.Year() == 1970 && s.incident.Year() > 1970 { // syslog's format has no year
+		at = at.AddDate(s.incident.AddDate(0, 6, 0).Year()-1970, 0, 0)
+		if at.After(s.incident.AddDate(0, 6, 0)) {
+			at = at.AddDate(-1, 0, 0)
+		}
+		return at.Add(-s.offset % (24 * time.Hour))
+	}
+	return at.Add(-s.offset)
 }
 
 func (s *messageSurvey) add(e *event.Event) {
@@ -99,7 +163,7 @@ func (s *messageSurvey) add(e *event.Event) {
 	if e.Source != s.source {
 		s.source, s.now = strings.Clone(e.Source), time.Time{}
 	}
-	s.now = cmp.Or(e.Time, s.now)
+	s.now = cmp.Or(s.commonTime(e), s.now)
 	asked, at := &s.outcome.Result.Filters, s.now
 	if !at.IsZero() && (at.Before(asked.Since.Time) || !asked.Until.IsZero() && at.After(asked.Until.Time)) ||
 		asked.Node != "" && s.outcome.History.NodeOf(e.Source, e.Stream) != asked.Node {
@@ -121,6 +185,9 @@ func (s *messageSurvey) add(e *event.Event) {
 		s.setExample(g, e)
 	}
 	g.Count++
+	if slices.ContainsFunc(s.periods, func(p [2]time.Time) bool { return !at.Before(p[0]) && !at.After(p[1]) }) {
+		g.during++
+	}
 	if summary.HasDate(diagnosis.Time{Time: at}) {
 		extendTimeRange(&g.First.Time, &g.Last.Time, at)
 		extendTimeRange(&s.begin, &s.end, at)
@@ -145,9 +212,8 @@ func extendTimeRange(first, last *time.Time, t time.Time) {
 	}
 }
 
-// rank returns the unexplained messages, the changes before the incident and the recognized messages, each with the
-// most notable first. It records the totals in b.
-func (s *messageSurvey) rank(b *report.Brief) (sections [3][]diagnosis.Unknown) {
+// rank returns the lists of messages, each with the most notable first. It records the totals in b.
+func (s *messageSurvey) rank(b *report.Brief) (sections [numSections][]diagnosis.Unknown) {
 	var all []*messageGroup
 	for _, groups := range s.groups {
 		for _, g := range groups {
@@ -162,17 +228,28 @@ func (s *messageSurvey) rank(b *report.Brief) (sections [3][]diagnosis.Unknown) 
 	for _, src := range s.outcome.Result.Sources {
 		turned[src.Name] = src.ReversedLines
 	}
+	families := s.groupFamilies(all)
 	for _, g := range all {
-		var section int // an index into sectionLimits
+		var section int
+		family := families[g.family()]
+		family.listed++
 		switch {
+		case g.isProblem() && s.isRoutine(g, family):
+			if section = routine; family.routine {
+				continue
+			}
+			family.routine, g.Count, g.First, g.Last = true, family.Count, family.First, family.Last
+			b.RoutineTypes++
 		case g.isProblem() && len(g.signatures) == 0:
-			section = 0
+			section = unexplained
 			b.UnexplainedTypes++
 		case g.isProblem():
-			section = 2
-			b.RecognizedTypes++
+			section = recognized
+			if b.RecognizedTypes++; family.listed > maxVariants {
+				continue
+			}
 		case g.First.After(s.incident.Add(-changeWindow)) && !g.First.After(s.incident.Add(time.Second)):
-			section = 1
+			section = changes
 		default:
 			continue
 		}
@@ -184,6 +261,49 @@ func (s *messageSurvey) rank(b *report.Brief) (sections [3][]diagnosis.Unknown) 
 		}
 	}
 	return sections
+}
+
+// messageFamily adds up the variants of one message.
+type messageFamily struct {
+	diagnosis.Unknown      // only the count and the times
+	during, listed    int  // listed counts the variants that have been ranked
+	routine           bool // it is in the list of routine messages
+}
+
+func (g *messageGroup) family() string {
+	return g.Level + strings.Join(g.signatures, " ") + " " + g.prefix
+}
+
+func (s *messageSurvey) groupFamilies(all []*messageGroup) map[string]*messageFamily {
+	families := map[string]*messageFamily{}
+	for _, g := range all {
+		f := cmp.Or(families[g.family()], &messageFamily{})
+		families[g.family()] = f
+		f.Count, f.during = f.Count+g.Count, f.during+g.during
+		if !g.First.IsZero() {
+			extendTimeRange(&f.First.Time, &f.Last.Time, g.First.Time)
+			extendTimeRange(&f.First.Time, &f.Last.Time, g.Last.Time)
+		}
+	}
+	return families
+}
+
+// isRoutine reports whether a message is unrelated to the findings, because it is about as frequent without them. It
+// does not depend on whether a rule calls the message harmless: a harmless message that starts with an outage is a clue.
+func (s *messageSurvey) isRoutine(g *messageGroup, f *messageFamily) bool {
+	outside := f.Count - f.during
+	if len(s.periods) == 0 || g.First.IsZero() || outside <= rareCount {
+		return false
+	}
+	if g.during == g.Count && (g.Count > 1 || len(g.signatures) == 0) { // a variant that only the problem has
+		return false
+	}
+	var problem time.Duration
+	for _, p := range s.periods {
+		problem += p[1].Sub(p[0])
+	}
+	usual := float64(outside) * float64(problem) / float64(max(s.end.Sub(s.begin)-problem, time.Minute))
+	return float64(f.during) <= surgeFactor*usual+1
 }
 
 // sortByScore puts the most notable groups first. Variants of one message, which often differ only in an ID that the

@@ -87,6 +87,7 @@ func newReport(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Red
 	}
 	r.KeepNodeNames(o.Evidence.Names()...)
 	r.AssignRoleAliases(res.Nodes)
+	r.DeclareEntities(o.Entities())
 	declareEntityNames(o.Evidence, r)
 	r.KeepCommands(func() []string { return ruleCommands(o.Rules) })
 	return &Report{

@@ -90,3 +90,16 @@ func TestDiagnose_LogThatDisappearedIsNotHealthy(t *testing.T) {
 		t.Errorf("result: %s", text)
 	}
 }
+
+func TestMessageReader_AnswersMalformedLines(t *testing.T) {
+	const ping = `{"jsonrpc":"2.0","id":1,"method":"ping"}` + "\n"
+	var responses strings.Builder
+	input := "{oops\n\n" + ping + "[]\n" + strings.Repeat("x", 2*maxMessageBytes) + "\n" + ping
+	passed, err := io.ReadAll(newTransport(strings.NewReader(input), &responses).(*mcp.IOTransport).Reader)
+	if err != nil || string(passed) != ping+ping {
+		t.Errorf("passed on %q, %v", passed, err)
+	}
+	if got := responses.String(); strings.Count(got, "-32700") != 2 || strings.Count(got, "-32600") != 1 {
+		t.Errorf("responses: %s", got)
+	}
+}

@@ -8,7 +8,6 @@ import (
 	"io"
 	"io/fs"
 	"os"
-	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -20,7 +19,6 @@ import (
 	"zlog/internal/fileio"
 	"zlog/internal/report/summary"
 	"zlog/parser"
-	"zlog/rules"
 	"zlog/tui"
 	"zlog/tui/index"
 )
@@ -33,6 +31,7 @@ type snapshot struct {
 	analyzer *analysis.Analyzer
 	sources  []*parser.Source
 	result   *diagnosis.Result
+	entities []diagnosis.Entity
 	nodeOf   func(source, stream string) string
 	index    *index.Index
 	temp     fileio.TempFiles
@@ -62,7 +61,7 @@ func (s *snapshot) load(ctx context.Context, opts Options) (err error) {
 	if err != nil {
 		return err
 	}
-	s.result = o.Result
+	s.result, s.entities = o.Result, o.Entities()
 	s.result.RenameSources(s.relative)
 	if err := s.buildIndex(ctx, o); err != nil {
 		return err
@@ -161,36 +160,9 @@ func (s *snapshot) search(ctx context.Context, filter string, offset, limit int)
 	return ids, total, err
 }
 
-// matchRules returns the records that match a signature named by one of patterns, or nil if there are no patterns.
-func (s *snapshot) matchRules(ctx context.Context, patterns []string) (map[uint32]bool, error) {
-	if len(patterns) == 0 {
-		return nil, nil
-	}
-	set := s.analyzer.Rules
-	wanted := func(id string) bool {
-		return slices.ContainsFunc(patterns, func(p string) bool { ok, _ := path.Match(p, id); return ok })
-	}
-	if !slices.ContainsFunc(set.Signatures, func(sig *rules.Signature) bool { return wanted(sig.ID) }) {
-		return nil, errors.New("invalid filter: no signature has that ID")
-	}
-	ids, matcher := map[uint32]bool{}, set.Matcher()
-	options := parser.Options{
-		Limits:              s.analyzer.Limits,
-		Filter:              set.Prefilter(parser.JSONWarningLiterals(), nil),
-		IncludeWarnings:     true,
-		FilterMarksWarnings: true,
-		IncludeUnstructured: true,
-	}
-	for _, src := range s.sources {
-		src.Read(ctx, options, func(e *event.Event) {
-			if slices.ContainsFunc(matcher.Match(e), func(m *event.Match) bool { return wanted(m.Signature) }) {
-				if id, ok := s.index.Find(s.relative(src.Name), e.Line); ok {
-					ids[id] = true
-				}
-			}
-		})
-	}
-	return ids, ctx.Err()
+// findings returns the findings, followed by the open questions.
+func (s *snapshot) findings() []diagnosis.Diagnosis {
+	return slices.Concat(s.result.Diagnoses, s.result.Inconclusive)
 }
 
 // recordsAroundLine returns the record at a line, with up to the given numbers of records before and after it in the

@@ -12,6 +12,8 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
+	"zlog/rules"
 )
 
 // Limits on a result.
@@ -41,13 +43,14 @@ type step struct {
 }
 
 type finding struct {
-	ID         string   `json:"id" jsonschema:"rule ID, for show_rule"`
+	ID         string   `json:"id" jsonschema:"for show_rule, and for rule:ID in search_logs"`
 	Title      string   `json:"title"`
 	Role       string   `json:"role"`
 	Severity   string   `json:"severity"`
 	Confidence string   `json:"confidence"`
 	Status     string   `json:"status"`
 	Nodes      []string `json:"nodes,omitempty"`
+	Services   []string `json:"services,omitempty" jsonschema:"affected services, for trace_dial"`
 	Cause      string   `json:"cause"`
 	Evidence   []record `json:"evidence,omitempty"`
 	Steps      []step   `json:"steps,omitempty"`
@@ -65,24 +68,22 @@ type diagnoseArgs struct {
 }
 
 type diagnoseResult struct {
-	Verdict          string    `json:"verdict" jsonschema:"problem, healthy or not-assessable"`
-	Headline         string    `json:"headline"`
-	Findings         []finding `json:"findings,omitempty"`
-	TotalFindings    int       `json:"total_findings"`
-	NextOffset       int       `json:"next_offset,omitempty"`
-	Nodes            []node    `json:"nodes,omitempty"`
-	TotalNodes       int       `json:"total_nodes"`
-	Unexplained      []record  `json:"unexplained,omitempty" jsonschema:"warnings and errors that no rule matches"`
-	TotalUnexplained int       `json:"total_unexplained"`
-	Limits           []string  `json:"limits,omitempty" jsonschema:"missing, unreadable or hidden input"`
+	Verdict          string             `json:"verdict" jsonschema:"problem, healthy or not-assessable"`
+	Headline         string             `json:"headline"`
+	Findings         []finding          `json:"findings,omitempty"`
+	TotalFindings    int                `json:"total_findings"`
+	NextOffset       int                `json:"next_offset,omitempty"`
+	Nodes            []node             `json:"nodes,omitempty"`
+	Entities         []diagnosis.Entity `json:"entities,omitempty" jsonschema:"nodes and services, with their IDs"`
+	TotalNodes       int                `json:"total_nodes"`
+	Unexplained      []record           `json:"unexplained,omitempty" jsonschema:"warnings and errors that no rule matches"`
+	TotalUnexplained int                `json:"total_unexplained"`
+	Limits           []string           `json:"limits,omitempty" jsonschema:"missing, unreadable or hidden input"`
 }
 
 func (s *server) diagnose(_ context.Context, args diagnoseArgs) (out diagnoseResult, err error) {
-	if args.Offset < 0 {
-		return out, errors.New("offset must not be negative")
-	}
 	r := s.logs.result
-	a, all := summary.ForResult(r), slices.Concat(r.Diagnoses, r.Inconclusive)
+	a, all := summary.ForResult(r), s.logs.findings()
 	original := summary.ForResult(s.logs.original) // the snapshot lacks whatever was skipped or unreadable
 	out = diagnoseResult{
 		Verdict: string(r.Verdict), Headline: a.Headline, TotalFindings: len(all), TotalNodes: len(r.Nodes),
@@ -103,6 +104,7 @@ func (s *server) diagnose(_ context.Context, args diagnoseArgs) (out diagnoseRes
 	if args.Offset > 0 {
 		return out, nil
 	}
+	out.Entities = limitList(s.logs.entities)
 	for _, n := range limitList(r.Nodes) {
 		out.Nodes = append(out.Nodes, node{n.Name, string(n.Kind), n.Version, limitList(n.Sources)})
 	}
@@ -121,6 +123,9 @@ func (s *server) finding(d *diagnosis.Diagnosis) finding {
 		Confidence: string(d.Confidence),
 		Status:     a.Clock.When(d), Nodes: limitList(d.Nodes), Cause: a.Explanation, Steps: steps(a.Steps),
 	}
+	if d.Impact != nil {
+		f.Services = limitList(d.Impact.Services)
+	}
 	for _, l := range a.Evidence {
 		l.Text = cmp.Or(l.Text, l.Description)
 		f.Evidence = append(f.Evidence, s.evidence(l.Evidence))
@@ -134,7 +139,7 @@ func (s *server) evidence(e diagnosis.Evidence) record {
 }
 
 type searchArgs struct {
-	Filter string `json:"filter" jsonschema:"terms that must all match: word, this|that, !not, \"exact text\", field=value, /regexp/, level>=warn, node=ctrl2, source:ctrl1*, rule:raft-*, since:10m, until:2026-01-31T19:40, 20:00:50-20:00:58"` //nolint:lll // a tag cannot be split
+	Filter string `json:"filter" jsonschema:"terms that must all match: word, this|that, !not, \"exact text\", field=value, /regexp/, level>=warn, node=ctrl2, source:ctrl1*, rule:raft-*, since:10m, until:2026-01-31T19:40, 20:00:50-20:00:58. A node's name selects its log; quote the name to find mentions of it"` //nolint:lll // a tag cannot be split
 	Offset int    `json:"offset,omitempty" jsonschema:"number of matches to skip"`
 	Limit  int    `json:"limit,omitempty" jsonschema:"number of matches to return; default 20, at most 50"`
 }
@@ -146,9 +151,8 @@ type searchResult struct {
 }
 
 func (s *server) search(ctx context.Context, args searchArgs) (out searchResult, err error) {
-	if args.Offset < 0 || args.Limit < 0 || args.Limit > maxRecords || len(args.Filter) > maxArgument {
-		return out, fmt.Errorf("offset must not be negative, limit must be 1 to %d, and filter at most %d bytes",
-			maxRecords, maxArgument)
+	if len(args.Filter) > maxArgument {
+		return out, fmt.Errorf("the filter must be at most %d bytes", maxArgument)
 	}
 	ids, total, err := s.logs.search(ctx, args.Filter, args.Offset, cmp.Or(args.Limit, defaultRecords))
 	out = searchResult{Records: s.records(ids), Total: total}
@@ -160,22 +164,44 @@ func (s *server) search(ctx context.Context, args searchArgs) (out searchResult,
 
 type contextArgs struct {
 	Source string `json:"source" jsonschema:"name of a log, as other tools return it"`
-	Line   int    `json:"line"`
+	Line   int    `json:"line,omitempty" jsonschema:"omit it only if the evidence has none"`
 	Before *int   `json:"before,omitempty" jsonschema:"number of earlier records; default 5, at most 25"`
 	After  *int   `json:"after,omitempty" jsonschema:"number of later records; default 5, at most 25"`
 }
 
 type contextResult struct {
 	Records []record `json:"records,omitempty"`
+	Note    string   `json:"note,omitempty"`
 }
 
 func (s *server) context(_ context.Context, args contextArgs) (contextResult, error) {
 	before, after := *cmp.Or(args.Before, new(5)), *cmp.Or(args.After, new(5))
-	if args.Line < 1 || min(before, after) < 0 || max(before, after) > maxRecords/2 {
-		return contextResult{}, fmt.Errorf("line must be positive, and before and after must be 0 to %d", maxRecords/2)
+	if cited := s.citedOutsideLogs(args.Source); cited != nil {
+		return contextResult{cited, "This file is not a log. Only the values that the findings cite are available."}, nil
+	}
+	if args.Line == 0 {
+		return contextResult{}, errors.New("line must be positive")
 	}
 	ids, err := s.logs.recordsAroundLine(args.Source, args.Line, before, after)
-	return contextResult{s.records(ids)}, err
+	return contextResult{Records: s.records(ids)}, err
+}
+
+// citedOutsideLogs returns what the findings cite from a configuration, certificate or list, which the snapshot does
+// not hold. It returns nil for any other source.
+func (s *server) citedOutsideLogs(source string) []record {
+	if slices.ContainsFunc(s.logs.result.Sources, func(x diagnosis.Source) bool { return x.Name == source && !x.Evidence }) {
+		return nil
+	}
+	var cited []record
+	for _, d := range s.logs.findings() {
+		for _, e := range d.Evidence {
+			e.Text = cmp.Or(e.Text, e.Label)
+			if r := s.evidence(e); r.Source == source && source != "" && !slices.Contains(cited, r) {
+				cited = append(cited, r)
+			}
+		}
+	}
+	return limitList(cited)
 }
 
 func (s *server) records(ids []uint32) []record {
@@ -220,7 +246,8 @@ func (s *server) dial(ctx context.Context, args dialArgs) (out dialResult, err e
 		return dialResult{Services: limitList(d.Services)}, nil
 	}
 	if d.Unknown {
-		return out, errors.New("unknown service; call trace_dial without a service to list them")
+		return out, errors.New("unknown service; real names are redacted, so call trace_dial without a service to list " +
+			"the aliases. The user can look them up in the file that zlog mcp --map writes")
 	}
 	out.Services = []diagnosis.DialSummary{
 		{Service: d.Service, Dials: d.Dials, Failed: d.Failed, IncidentFailures: d.IncidentFailures, Step: d.Step},
@@ -280,7 +307,36 @@ type ruleResult struct {
 
 func (s *server) rule(ctx context.Context, args ruleArgs) (ruleResult, error) {
 	text, err := s.opts.Query(ctx, "rules", "show", "--", clip(args.ID, 200))
-	return ruleResult{clip(string(text), maxRuleBytes)}, err
+	if err == nil {
+		return ruleResult{clip(fillPlaceholders(string(text)), maxRuleBytes)}, nil
+	}
+	if out, err := needsLogs(s, s.describeFinding)(ctx, args); err == nil {
+		return out, nil
+	}
+	problem, _, _ := strings.Cut(err.Error(), `; use "zlog `) // the assistant cannot run commands
+	return ruleResult{}, fmt.Errorf("%s (diagnose and explain_message return valid IDs)", problem)
+}
+
+// describeFinding stands in for the rule of a finding that has none, such as an unknown error.
+func (s *server) describeFinding(_ context.Context, args ruleArgs) (ruleResult, error) {
+	for _, d := range s.logs.findings() {
+		if d.ID == args.ID {
+			f := s.finding(&d)
+			return ruleResult{f.Title + "\n\n" + f.Cause + "\n\nThis finding has no rule. diagnose lists its steps."}, nil
+		}
+	}
+	return ruleResult{}, errors.New("no such finding")
+}
+
+// proseBraces matches braces that do not follow a name or a dollar sign, as they do in ch{ctrl} and ${CERT}.
+var proseBraces = textutil.LazyRegexp(`(?:^|[^\w$%{])(?:\{[^{}]*\})+`)
+
+// fillPlaceholders replaces the placeholders in the text of a rule with their fallback words.
+func fillPlaceholders(text string) string {
+	return proseBraces().ReplaceAllStringFunc(text, func(match string) string {
+		at := strings.IndexByte(match, '{')
+		return match[:at] + rules.Fill(match[at:], func(string) string { return "" })
+	})
 }
 
 func (s *server) queryJSON(ctx context.Context, result any, args ...string) error {

@@ -29,6 +29,7 @@ type aliasEntry struct {
 	class       Class
 	searchable  bool // the value is also replaced in free text
 	matchCase   bool // match case, because the lowercase form is a common word
+	isID        bool // the value is an ID that has the alias of its entity's name
 	written     bool // the alias appears in the output of this or an earlier run
 }
 
@@ -179,9 +180,11 @@ func (r *Redactor) isAlias(s string) bool {
 // Map returns every value that was replaced, sorted by alias. The result is private and must not be shared.
 func (r *Redactor) Map() []Entry {
 	out := []Entry{}
-	for _, v := range r.aliases.entries {
-		if v.written {
-			out = append(out, Entry{Token: v.alias, Class: v.class, Value: v.text})
+	for _, ids := range []bool{true, false} { // a reader that keeps one value per alias ends up with the name
+		for _, v := range r.aliases.entries {
+			if v.written && v.isID == ids {
+				out = append(out, Entry{Token: v.alias, Class: v.class, Value: v.text})
+			}
 		}
 	}
 	sort.SliceStable(out, func(i, j int) bool {

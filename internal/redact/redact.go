@@ -37,6 +37,7 @@ type Redactor struct {
 	cacheGeneration int                   // number of calls to clearCaches
 	pendingCounts   []Class               // replacements not yet added to a stream's counts
 	numNoted        int                   // number of calls to noteUnknownWord
+	links           []entityLink          // from DeclareEntities, until learning ends
 	sources         []*Stream
 	current         *Stream       // receives the counts; nil disables counting and caching
 	learning        bool          // values are being collected and output is discarded
@@ -165,6 +166,7 @@ func couldBeNodeName(s string) bool {
 func (r *Redactor) finishLearning() {
 	if r.learning {
 		r.Flush()
+		r.linkAliases()
 		r.learning, r.aliases.learning, r.workers = false, false, nil
 		r.clearCaches()
 	}

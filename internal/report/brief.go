@@ -31,8 +31,10 @@ type Brief struct {
 	Unexplained []diagnosis.Unknown // warnings, errors and plain text that no rule matches
 	Changes     []diagnosis.Unknown // routine messages that first appeared shortly before the incident
 	Recognized  []diagnosis.Unknown // warnings and errors that a rule matches
+	Routine     []diagnosis.Unknown // warnings and errors that are about as frequent without the incident
+	Entities    []diagnosis.Entity  // those involved in a problem
 
-	UnexplainedTypes, RecognizedTypes int // totals, of which the lists may be a part
+	UnexplainedTypes, RecognizedTypes, RoutineTypes int // totals, of which the lists may be a part
 }
 
 // briefSection is a heading with items in order of importance.
@@ -55,15 +57,18 @@ func (b *Brief) Write(w io.Writer, size int) error {
 	q := &briefRecordFormatter{cite: newCitationFormatter(r), contexts: b.Contexts, quoted: map[string]bool{}}
 	findings := q.findings(r, a)
 	sections := []*briefSection{
-		{heading: "Nodes", percent: 8, items: briefNodes(r)},
-		{heading: "Findings", percent: 36, items: findings},
-		{heading: "Messages that zlog cannot explain", fenced: true, percent: 26, total: b.UnexplainedTypes,
+		{heading: "Findings", percent: 40, items: findings},
+		{heading: "Involved", percent: 6, items: briefEntities(b.Entities)},
+		{heading: "Nodes with logs", percent: 6, items: briefNodes(r)},
+		{heading: "Messages that zlog cannot explain", fenced: true, percent: 18, total: b.UnexplainedTypes,
 			items: q.formatUnknownGroups(b.Unexplained, briefContexts)},
-		{heading: "New messages shortly before the incident", fenced: true, percent: 10,
-			items: q.formatUnknownGroups(b.Changes, 0)},
-		{heading: "Other known messages: symptoms, or judged harmless", fenced: true, percent: 14,
+		{heading: "Other warnings and errors, most notable first", fenced: true, percent: 16,
 			total: b.RecognizedTypes, items: q.formatUnknownGroups(b.Recognized, 0)},
+		{heading: "New messages shortly before the incident", fenced: true, percent: 8,
+			items: q.formatUnknownGroups(b.Changes, 0)},
 		{heading: "Limits", percent: 6, items: bullets(slices.Concat(a.Alerts, a.Suppressed, a.Limitations, a.Notes))},
+		{heading: "Background: about as frequent without the incident", fenced: true, total: b.RoutineTypes,
+			items: q.formatUnknownGroups(b.Routine, 0)},
 	}
 	head := briefHeader(r, a)
 	fitSections(sections, size-len(head))
@@ -98,6 +103,24 @@ func briefNodes(r *diagnosis.Result) []string {
 		nodes = append(nodes, n.Name+": "+strings.Join(facts, ", "))
 	}
 	return bullets(nodes)
+}
+
+func briefEntities(entities []diagnosis.Entity) []string {
+	var texts []string
+	for _, e := range entities {
+		facts := []string{cmp.Or(e.Kind, "node")}
+		if len(e.IDs) > 0 {
+			facts = append(facts, "ID "+textutil.Or(e.IDs))
+		}
+		if len(e.DependsOn) > 0 {
+			facts = append(facts, "depends on "+textutil.And(e.DependsOn))
+		}
+		if !e.Logged && e.Kind != "service" {
+			facts = append(facts, "not matched to a log")
+		}
+		texts = append(texts, textutil.Escape(e.Name+": "+strings.Join(facts, ", ")))
+	}
+	return bullets(texts)
 }
 
 func bullets(texts []string) []string {
@@ -185,6 +208,7 @@ func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) 
 			d.Confidence, d.ID)
 		if i < min(detailed, 3) { // the evidence of the others is left to the lists of messages
 			m.writeParagraphs(elideMiddleBytes(about.Explanation, 600))
+			m.writeParagraphs(briefImpact(d))
 			var lines strings.Builder
 			for _, l := range about.Evidence {
 				if l.Source != "" {
@@ -198,9 +222,24 @@ func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) 
 				m.writeCodeBlock(lines.String(), "", "text")
 			}
 		}
+		if d.Dial != nil && len(d.Dial.Path) > 0 {
+			m.writeParagraphs("Dial path: " + strings.Join(HopLabels(d.Dial.Path), " → "))
+		}
 		items = append(items, m.b.String())
 	}
 	return items
+}
+
+// briefImpact lists the clients and operations that a finding affects. Its explanation already names the services.
+func briefImpact(d *diagnosis.Diagnosis) string {
+	var sentences []string
+	if d.Impact != nil && len(d.Impact.Clients) > 0 {
+		sentences = append(sentences, "Affected clients: "+textutil.And(d.Impact.Clients)+".")
+	}
+	if d.Impact != nil && len(d.Impact.Operations) > 0 {
+		sentences = append(sentences, "Failing operations: "+strings.Join(d.Impact.Operations, "; ")+".")
+	}
+	return elideMiddleBytes(strings.Join(sentences, " "), 400)
 }
 
 // formatUnknownGroups formats each group of unrecognized messages with its count, time range and example. The first

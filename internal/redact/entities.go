@@ -1,0 +1,86 @@
+package redact
+
+import (
+	"slices"
+
+	"zlog/internal/diagnosis"
+)
+
+// entityLink is an ID and the name of the same entity.
+type entityLink struct {
+	class    Class
+	name, id string
+}
+
+var entityClasses = map[string]Class{"router": Router, "tunneler": Tunneler, "service": Service}
+
+// DeclareEntities makes the aliases of entities follow their roles, and gives an ID the alias of its name. Call it
+// after AssignRoleAliases and before learning. Values keep the aliases that they have from an earlier map.
+func (r *Redactor) DeclareEntities(entities []diagnosis.Entity) {
+	for _, e := range entities {
+		class, ok := entityClasses[e.Kind]
+		if !ok || r.mode < Standard {
+			continue
+		}
+		values := e.IDs
+		switch {
+		case e.Logged: // the name of a node may be that of a file, which is not private
+		case len(e.IDs) > 0:
+			r.Declare(class, e.Name)
+		default:
+			values = []string{e.Name} // a name or an ID
+		}
+		for _, v := range values {
+			if (r.mode >= Strict || !isGeneratedID(v)) && !r.onlyCommonWords(v) {
+				r.Declare(class, v)
+			}
+		}
+		if e.Paired {
+			r.links = append(r.links, entityLink{class, e.Name, e.IDs[0]})
+		}
+	}
+}
+
+// linkAliases gives each ID the alias of its name, if learning has shown that name to be private.
+func (r *Redactor) linkAliases() {
+	for _, l := range r.links {
+		name := r.aliases.find(l.name)
+		if name == nil || !name.searchable && r.mode < Strict || r.isExempt(name.class, l.name) ||
+			r.isExempt(l.class, l.id) || len(l.id) < minSearchBytes || r.isCommonWord(l.id) {
+			continue
+		}
+		class, alias := name.class, r.aliases.useAlias(name)
+		if id := r.aliases.findOrInsert(class, l.id); !id.written {
+			id.class, id.alias, id.isID = class, alias, true
+			r.indexForFreeTextSearch(id)
+		}
+	}
+	r.links = nil
+}
+
+// RedactEntities redacts the entities that were passed to DeclareEntities, in place. An ID that has the alias of its
+// name is dropped.
+func (r *Redactor) RedactEntities(entities []diagnosis.Entity) {
+	if r.mode == Off {
+		return
+	}
+	for i := range entities {
+		e := &entities[i]
+		redact := func(v string) string {
+			if known := r.aliases.find(v); known != nil && !e.Logged && v == e.Name {
+				return r.replaceValue(known.class, v) // even if it is too common a word to be replaced in free text
+			}
+			if r.mode < Strict && isGeneratedID(v) {
+				return r.RedactKnown(v)
+			}
+			return r.redactNodeName(v)
+		}
+		e.Name = redact(e.Name)
+		for _, list := range [][]string{e.IDs, e.DependsOn} {
+			for j := range list {
+				list[j] = redact(list[j])
+			}
+		}
+		e.IDs = slices.DeleteFunc(e.IDs, func(id string) bool { return id == e.Name })
+	}
+}
