@@ -208,7 +208,7 @@ func testMCPSearch(t *testing.T, bin string) {
 // Whatever diagnose returns must be valid as an argument of the other tools.
 func testMCPReferences(t *testing.T, bin string) {
 	unknown := putFile(t, filepath.Join(t.TempDir(), "ctrl1.log"), controllerLine("fatal", "the widget is sideways", 0))
-	config := putFile(t, filepath.Join(t.TempDir(), "ctrl1.yml"), 
+	config := putFile(t, filepath.Join(t.TempDir(), "ctrl1.yml"),
 		"v: 3\nidentity:\n  cert: c.pem\nctrl:\n  listener: tls:0.0.0.0:6262\ncluster:\n  dataDir: /data\n")
 	template := regexp.MustCompile(`\s\{[a-z][^{}]*\}`)
 	for _, input := range []string{"testdata/dial/billing", "testdata/logs/quorum-loss", unknown, config} {

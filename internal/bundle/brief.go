@@ -26,7 +26,7 @@ const (
 	leadTime       = 5 * time.Minute  // how long before a finding a message counts as part of it
 	maxVariants    = 2                // of one known message, in the brief
 	rareCount      = 3                // a message that is logged more often is not rare
-	surgeFactor    = 4                // how much more frequent than usual a message must be during a finding to stand out
+	surgeFactor    = 4                // a message stands out at this multiple of its usual rate
 )
 
 // The lists of messages in a brief.
@@ -100,6 +100,7 @@ type messageSurvey struct {
 	now        time.Time // of the latest record in source that has a time
 	offsetOf   [2]string // the source and stream to which offset applies
 	offset     time.Duration
+	span       diagnosis.Source // the summary of that source
 }
 
 // messageGroup is a type of message. Its example is the first occurrence that does not precede the incident, if there
@@ -144,16 +145,21 @@ func (s *messageSurvey) commonTime(e *event.Event) time.Time {
 	if s.offsetOf != [2]string{e.Source, e.Stream} {
 		s.offsetOf = [2]string{strings.Clone(e.Source), strings.Clone(e.Stream)}
 		s.offset = s.outcome.History.OffsetOf(e.Source, e.Stream)
-	}
-	at := e.Time
-	if e.Clock >= event.ClockLocal && at.Year() == 1970 && s.incident.Year() > 1970 { // syslog's format has no year
-		at = at.AddDate(s.incident.AddDate(0, 6, 0).Year()-1970, 0, 0)
-		if at.After(s.incident.AddDate(0, 6, 0)) {
-			at = at.AddDate(-1, 0, 0)
+		s.span = diagnosis.Source{}
+		sources := s.outcome.Result.Sources
+		if i := slices.IndexFunc(sources, func(x diagnosis.Source) bool { return x.Name == e.Source }); i >= 0 {
+			s.span = sources[i]
 		}
-		return at.Add(-s.offset % (24 * time.Hour))
 	}
-	return at.Add(-s.offset)
+	if e.Clock == event.ClockDay && summary.HasDate(s.span.First) { // syslog's format has no year
+		for year := s.span.First.Year(); year <= s.span.Last.Year(); year++ {
+			at := e.Time.AddDate(year-e.Time.Year(), 0, 0)
+			if !at.Before(s.span.First.Time) && !at.After(s.span.Last.Time) {
+				return at.Add(-s.offset)
+			}
+		}
+	}
+	return e.Time.Add(-s.offset)
 }
 
 func (s *messageSurvey) add(e *event.Event) {
@@ -289,7 +295,7 @@ func (s *messageSurvey) groupFamilies(all []*messageGroup) map[string]*messageFa
 }
 
 // isRoutine reports whether a message is unrelated to the findings, because it is about as frequent without them. It
-// does not depend on whether a rule calls the message harmless: a harmless message that starts with an outage is a clue.
+// does not depend on whether a rule calls the message harmless: one that starts with an outage is a clue.
 func (s *messageSurvey) isRoutine(g *messageGroup, f *messageFamily) bool {
 	outside := f.Count - f.during
 	if len(s.periods) == 0 || g.First.IsZero() || outside <= rareCount {

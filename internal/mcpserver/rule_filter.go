@@ -22,7 +22,7 @@ func (s *snapshot) matchRules(ctx context.Context, patterns []string) (map[uint3
 		return slices.ContainsFunc(patterns, func(p string) bool { ok, _ := path.Match(p, id); return ok })
 	})
 	if !known {
-		return nil, errors.New("invalid filter: no finding or rule has that ID; diagnose and explain_message return IDs")
+		return nil, errors.New("invalid filter: no finding or rule has that ID; use one that diagnose returns")
 	}
 	ids, matcher := map[uint32]bool{}, set.Matcher()
 	add := func(source string, line int) {

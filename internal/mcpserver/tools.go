@@ -76,7 +76,7 @@ type diagnoseResult struct {
 	Nodes            []node             `json:"nodes,omitempty"`
 	Entities         []diagnosis.Entity `json:"entities,omitempty" jsonschema:"nodes and services, with their IDs"`
 	TotalNodes       int                `json:"total_nodes"`
-	Unexplained      []record           `json:"unexplained,omitempty" jsonschema:"warnings and errors that no rule matches"`
+	Unexplained      []record           `json:"unexplained,omitempty" jsonschema:"errors that no rule matches"`
 	TotalUnexplained int                `json:"total_unexplained"`
 	Limits           []string           `json:"limits,omitempty" jsonschema:"missing, unreadable or hidden input"`
 }
@@ -177,7 +177,7 @@ type contextResult struct {
 func (s *server) context(_ context.Context, args contextArgs) (contextResult, error) {
 	before, after := *cmp.Or(args.Before, new(5)), *cmp.Or(args.After, new(5))
 	if cited := s.citedOutsideLogs(args.Source); cited != nil {
-		return contextResult{cited, "This file is not a log. Only the values that the findings cite are available."}, nil
+		return contextResult{cited, "This file is not a log. Only what the findings cite is available."}, nil
 	}
 	if args.Line == 0 {
 		return contextResult{}, errors.New("line must be positive")
@@ -189,7 +189,8 @@ func (s *server) context(_ context.Context, args contextArgs) (contextResult, er
 // citedOutsideLogs returns what the findings cite from a configuration, certificate or list, which the snapshot does
 // not hold. It returns nil for any other source.
 func (s *server) citedOutsideLogs(source string) []record {
-	if slices.ContainsFunc(s.logs.result.Sources, func(x diagnosis.Source) bool { return x.Name == source && !x.Evidence }) {
+	isLog := func(x diagnosis.Source) bool { return x.Name == source && !x.Evidence }
+	if slices.ContainsFunc(s.logs.result.Sources, isLog) {
 		return nil
 	}
 	var cited []record
@@ -246,8 +247,8 @@ func (s *server) dial(ctx context.Context, args dialArgs) (out dialResult, err e
 		return dialResult{Services: limitList(d.Services)}, nil
 	}
 	if d.Unknown {
-		return out, errors.New("unknown service; real names are redacted, so call trace_dial without a service to list " +
-			"the aliases. The user can look them up in the file that zlog mcp --map writes")
+		return out, errors.New("unknown service; real names are redacted, so call trace_dial without a service " +
+			"to list the aliases. The user can look them up in the file that zlog mcp --map writes")
 	}
 	out.Services = []diagnosis.DialSummary{
 		{Service: d.Service, Dials: d.Dials, Failed: d.Failed, IncidentFailures: d.IncidentFailures, Step: d.Step},
@@ -322,7 +323,7 @@ func (s *server) describeFinding(_ context.Context, args ruleArgs) (ruleResult, 
 	for _, d := range s.logs.findings() {
 		if d.ID == args.ID {
 			f := s.finding(&d)
-			return ruleResult{f.Title + "\n\n" + f.Cause + "\n\nThis finding has no rule. diagnose lists its steps."}, nil
+			return ruleResult{f.Title + "\n\n" + f.Cause + "\n\nIt has no rule. diagnose lists its steps."}, nil
 		}
 	}
 	return ruleResult{}, errors.New("no such finding")

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"sync"
@@ -32,7 +33,7 @@ type messageReader struct {
 func (r *messageReader) Read(p []byte) (int, error) {
 	for len(r.pending) == 0 {
 		line, err := r.in.ReadSlice('\n')
-		for err == bufio.ErrBufferFull {
+		for errors.Is(err, bufio.ErrBufferFull) {
 			_, err = r.in.ReadSlice('\n')
 			line = []byte("?") // too long to parse
 		}

@@ -10,6 +10,7 @@ import (
 type entityLink struct {
 	class    Class
 	name, id string
+	declared bool // the name is known to be private
 }
 
 var entityClasses = map[string]Class{"router": Router, "tunneler": Tunneler, "service": Service}
@@ -36,16 +37,16 @@ func (r *Redactor) DeclareEntities(entities []diagnosis.Entity) {
 			}
 		}
 		if e.Paired {
-			r.links = append(r.links, entityLink{class, e.Name, e.IDs[0]})
+			r.links = append(r.links, entityLink{class, e.Name, e.IDs[0], !e.Logged})
 		}
 	}
 }
 
-// linkAliases gives each ID the alias of its name, if learning has shown that name to be private.
+// linkAliases gives each ID the alias of its name, if that name is private.
 func (r *Redactor) linkAliases() {
 	for _, l := range r.links {
 		name := r.aliases.find(l.name)
-		if name == nil || !name.searchable && r.mode < Strict || r.isExempt(name.class, l.name) ||
+		if name == nil || !l.declared && !name.searchable && r.mode < Strict || r.isExempt(name.class, l.name) ||
 			r.isExempt(l.class, l.id) || len(l.id) < minSearchBytes || r.isCommonWord(l.id) {
 			continue
 		}

@@ -70,6 +70,9 @@ func (r *Redactor) appendComposite(dst []byte, c Class, v string, depth int) ([]
 			return out, true
 		}
 	}
+	if v[0] == '{' && c == Service { // the parts of a service's configuration are not services
+		c = Name
+	}
 	if strings.IndexByte("{[&(", v[0]) >= 0 || strings.HasPrefix(v, "map[") {
 		return r.appendGoValue(dst, c, v, depth+1), true
 	}

@@ -165,8 +165,8 @@ func (d regexpDialect) anyChar() string {
 	return "."
 }
 
-// jsonEncodings holds the patterns for the characters that OpenZiti's loggers escape in JSON. logrus escapes <, > and &,
-// and slog does not.
+// jsonEncodings holds the patterns for the characters that OpenZiti's loggers escape in JSON. logrus escapes <, >
+// and &, and slog does not.
 var jsonEncodings = map[rune]string{
 	'"': `\\\"`, '\\': `\\\\`, '\n': `\\n`, '\r': `\\r`, '\t': `\\t`,
 	'<': `(\<|\\u003c)`, '>': `(\>|\\u003e)`, '&': `(\&|\\u0026)`,
@@ -178,7 +178,8 @@ func (d regexpDialect) formatJSONClass(pairs []rune) string {
 	for _, r := range slices.Sorted(maps.Keys(jsonEncodings)) {
 		for i := 0; i < len(pairs); i += 2 {
 			if from, to := pairs[i], pairs[i+1]; from <= r && r <= to {
-				rest := slices.DeleteFunc([][]rune{{from, r - 1}, {r + 1, to}}, func(p []rune) bool { return p[0] > p[1] })
+				rest := [][]rune{{from, r - 1}, {r + 1, to}}
+				rest = slices.DeleteFunc(rest, func(p []rune) bool { return p[0] > p[1] })
 				pairs = slices.Concat(pairs[:i], slices.Concat(rest...), pairs[i+2:])
 				ways = append(ways, jsonEncodings[r])
 				break
