@@ -198,3 +198,18 @@ func TestIncidents_DialReportsTheSameCause(t *testing.T) {
 		t.Errorf("exit status %d:\n%s", code, out)
 	}
 }
+
+func TestIncidents_RestartEndsAnExhaustedResource(t *testing.T) {
+	line := func(clock, level, rest string) string {
+		return `{"level":"` + level + `",` + rest + `,"time":"2026-03-02T` + clock + `:00.000Z"}` + "\n"
+	}
+	const start = `"msg":"starting ziti router","routerId":"ra","version":"v1.6.8"`
+	failed := line("07:00", "info", start) +
+		line("08:00", "error", `"msg":"accept failed, exiting","error":"accept tcp [::]:3022: accept4: too many open files"`)
+	later := line("11:00", "info", `"msg":"circuit unrouted"`)
+	for log, resolved := range map[string]bool{failed + later: false, failed + line("09:00", "info", start) + later: true} {
+		if d := summary.Findings(diagnoseJSON(t, log))[0]; (d.Status == diagnosis.Resolved) != resolved {
+			t.Errorf("%s is %s in\n%s", d.ID, d.Status, log)
+		}
+	}
+}

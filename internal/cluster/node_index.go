@@ -184,10 +184,14 @@ func (hist *History) RanThrough(node string, from, to time.Time) bool {
 		!hist.StartedBetween(node, from, to.Add(2*event.Related))
 }
 
-// StartedBetween reports whether a node's log shows a new process between two times.
-func (hist *History) StartedBetween(node string, from, to time.Time) bool {
-	n := hist.node(node)
-	return n != nil && slices.ContainsFunc(n.matches, func(m *event.Match) bool {
-		return isStartup(m.Effect) && m.At.After(from) && m.At.Before(to)
-	})
+// NextStart returns when a node's log first shows a startup after a time. It is zero if there is none.
+func (hist *History) NextStart(node string, after time.Time) time.Time {
+	if n := hist.node(node); n != nil {
+		for _, m := range n.matches {
+			if isStartup(m.Effect) && m.At.After(after) {
+				return m.At
+			}
+		}
+	}
+	return time.Time{}
 }

@@ -200,7 +200,8 @@ func (n *network) inboundFault(g *group, fault *finding.Fault, class rules.Class
 // restarted reports whether the logs of some nodes show that they started as an incident ended.
 func (n *network) restarted(place inventory.Set, g *group) bool {
 	return n.History != nil && every(place.Sorted(), func(e *inventory.Entity) bool {
-		return e.Logged && n.History.StartedBetween(e.Name, g.last.Add(-lag), g.last.Add(lag))
+		start := n.History.NextStart(e.Name, g.last.Add(-lag))
+		return e.Logged && !start.IsZero() && start.Sub(g.last) < lag
 	})
 }
 

@@ -46,6 +46,9 @@ func (n *network) outcome(g *group) (diagnosis.Status, time.Time) {
 	if at, ok := n.servicesRecovered(g); ok {
 		return diagnosis.Resolved, at
 	}
+	if at, ok := n.restartedSince(g, end); ok {
+		return diagnosis.Resolved, at
+	}
 	if !fromHistory(lead) && hasFallenSilent(dated, end.Sub(g.last)) {
 		return diagnosis.Resolved, g.last
 	}
@@ -117,6 +120,17 @@ func (n *network) servicesRecovered(g *group) (at time.Time, ok bool) {
 		at = g.last
 	}
 	return at, true
+}
+
+// restartedSince returns when the process that ran out of a resource was restarted, if nothing has failed since and
+// the logs continue until end. A new process starts without the descriptors and the memory of the old one.
+func (n *network) restartedSince(g *group, end time.Time) (at time.Time, ok bool) {
+	lead := g.Lead()
+	if n.History == nil || lead.Class != rules.Resource || len(lead.Observers) != 1 {
+		return at, false
+	}
+	at = n.History.NextStart(lead.Observers.Sorted()[0].Name, lead.Last)
+	return at, !at.IsZero() && g.last.Sub(at) <= together && end.Sub(at) > lag
 }
 
 // hasFallenSilent reports whether failures that repeat have missed so many turns that they must have stopped.

@@ -56,8 +56,6 @@ func procedureWarning(steps []diagnosis.Step) string {
 		return "this procedure replaces a controller's data. Read all of it before you start."
 	case has(diagnosis.ImpactRemove) || has(diagnosis.ImpactStop):
 		return "this procedure takes a controller offline. Read all of it before you start."
-	case slices.ContainsFunc(steps, func(s diagnosis.Step) bool { return s.Danger != "" }):
-		return "read the procedure's warnings before you start."
 	}
 	return ""
 }
