@@ -70,15 +70,19 @@ signatures:
     steps:
       - do: Check the service's terminators for the `transport` binding, which does not support end-to-end encryption.
         command: ziti edge list terminators 'service.name="{service}"'
+        if: {not-text: [crypto method mismatch]}
       - do: If there is one, host the service with a tunneler or a router's built-in tunneler instead.
         warning: do not disable encryption as a workaround; routers on the path could then read the traffic.
+        if: {not-text: [crypto method mismatch]}
       - do: If the encryption setting has just changed, restart the hosting tunneler.
         command: '@restart ziti-edge-tunnel'
         run-on: the hosting tunneler's host
         warning: this drops all connections through the tunneler, for every identity.
+        if: {not-text: [crypto method mismatch]}
       - do: If any routers run 2.1.0-pre1 or 2.1.0-pre2, move them to a different version.
         warning: restarting a router drops the connections through it.
         versions: '>=2.1.0-pre1 <=2.1.0-pre2'
+        if: {not-text: [no peer key, did not receive peer key]}
       - do: If the error persists, run the same version and encryption method on both ends.
         warning: upgrading restarts the tunneler and drops its connections.
     see-also: >-
@@ -294,3 +298,5 @@ signatures:
         command: ziti edge policy-advisor identities {.identity} {.service} -q
       - do: Check that the service's intercept config covers the dialed address.
         command: ziti edge list service configs {.service} -j
+      - do: Add the identity to a Dial policy, or add the address and port to the service's intercept.v1 config.
+        warning: a Dial policy gives the service to every identity that its roles match.

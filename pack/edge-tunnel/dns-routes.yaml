@@ -4,6 +4,7 @@ version: 1
 signatures:
   - id: tunneler-no-network-interface
     title: Tunneler cannot create its TUN interface
+    resolved-headline: '{subject} could not create its TUN interface for {duration}'
     category: clients
     severity: critical
     program: edge-tunnel
@@ -13,40 +14,46 @@ signatures:
       - 'tun initialization failed: %s' # edge/tunnel/intercept/tun/tun.go, until 0.17
     capture: [reason]
     meaning: The process exited, so this host is not intercepting or hosting any services.
+    resolved-meaning: The tunneler exited at startup, so it did not intercept or host any services.
     causes:
-      - cause: >-
-          /dev/net/tun is not passed to the container, its kernel module is not loaded, or the tunneler lacks
-          permission to open it.
-        check: run `ls -l /dev/net/tun`.
+      - cause: It could not open /dev/net/tun.
+        check: run `ls -l /dev/net/tun` where the tunneler runs.
         if: {text: [open /dev/net/tun]}
       - cause: The tunneler was started without root or `NET_ADMIN`.
         check: run `id`.
         if: {text: [failed to open tun device, utun device, Operation not permitted]}
-      - cause: On Windows, the Wintun installation is incomplete or conflicts with another VPN client.
+      - cause: The Wintun installation on Windows is incomplete or conflicts with another VPN client.
         if: {platform: windows}
         confirmed-by: [Failed to load wintun.dll, Failed to create adapter]
     steps:
-      - do: Check that the TUN device exists.
-        command: ls -l /dev/net/tun
-        run-on: the client (Linux)
-        if: {not-text: [failed to open tun device, utun device]}
-      - do: If it is missing, load the `tun` kernel module.
+      - do: Reinstall the tunneler to restore wintun.dll, quit other VPN clients, and start it as administrator.
+        run-on: the client
+        if: {text: [wintun, Failed to create adapter]}
+      - do: Start the tunneler with `sudo`.
+        run-on: the client
+        if: {text: [utun device]}
+      - do: If /dev/net/tun is missing, load the `tun` kernel module.
         command: sudo modprobe tun
-        run-on: the client (Linux, not in a container)
-        if: {not-text: [failed to open tun device, utun device]}
+        run-on: the host
+        if: {not-text: [failed to open tun device, utun device, wintun, adapter]}
       - do: >-
-          If the tunneler runs in a container, recreate it with the TUN device and `NET_ADMIN` (`devices` and
-          `cap_add` in Compose).
-        command: docker run --device /dev/net/tun --cap-add NET_ADMIN -v {.volume}:/ziti-edge-tunnel openziti/ziti-edge-tunnel
-        run-on: the container host
+          Outside a container, run the tunneler as root or as the Linux package's service, which has `CAP_NET_ADMIN`.
+        command: '@start ziti-edge-tunnel'
+        run-on: the client
+        if: {platform: package}
+        confirmed-by: [failed to open tun device]
+      - do: >-
+          In Docker, recreate the container with `--device /dev/net/tun --cap-add NET_ADMIN` (`devices` and `cap_add`
+          in Compose).
         warning: >-
           if the old container has no volume, copy /ziti-edge-tunnel out of it first, or its identity will be lost.
+        if: {platform: docker}
+        confirmed-by: [failed to open tun device]
+      - do: In Kubernetes, mount /dev/net/tun and add `NET_ADMIN` to the container's `securityContext`.
+        if: {platform: kubernetes}
+        confirmed-by: [failed to open tun device]
       - do: If you only host services, use `run-host`, which needs no TUN device or privileges.
-        command: ziti-edge-tunnel run-host -I {.directory}
-        run-on: the client
-      - do: Outside a container, start the tunneler as a service or as root.
-        command: '@start ziti-edge-tunnel'
-        run-on: the client (Linux package)
+        always: true
 
   - id: tunneler-dns-refused-by-system
     title: Tunneler cannot register its nameserver with systemd-resolved
@@ -69,23 +76,36 @@ signatures:
       - 'Failure in method invocation: %s for link: (%s): (%s, %s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, older releases
       - 'Failure reading DBus message: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
     capture: [method, interface]
-    meaning: Intercepted hostnames do not resolve. Services intercepted by IP address still work.
+    meaning: Intercepted hostnames do not resolve on this host.
+    resolved-meaning: Intercepted hostnames did not resolve on this host.
     causes:
       - cause: The polkit rule for the `ziti` user is missing or does not work on this distribution.
         check: run `ls /usr/share/polkit-1/rules.d /var/lib/polkit-1/localauthority/10-vendor.d`.
-        if: {text: [interactive authentication required, access denied]}
-      - cause: systemd is older than 243 and cannot grant this permission.
+        confirmed-by: [interactive authentication required, access denied]
+      - cause: systemd before 243 allows only root to change these settings, whatever the polkit rules say.
         check: run `systemctl --version`.
+        confirmed-by: [Access to … not permitted]
+      - cause: systemd-resolved is not running, or the tunneler cannot reach the system D-Bus.
+        check: run `resolvectl status`.
+        if: {not-text: [interactive authentication required, access denied, Access to … not permitted]}
     steps:
-      - do: Check the versions of polkit and of systemd, which must be 243 or later.
-        command: pkaction --version; systemctl --version
+      - do: Run the service as root by adding `User=root` under `[Service]`.
+        command: sudo systemctl edit ziti-edge-tunnel
         run-on: the client (Linux package)
-      - do: With polkit before 0.106, as in Ubuntu 22.04, install the `.pkla` rule.
+        warning: this gives the tunneler full root privileges on the host.
+        if: {text: [Access to … not permitted]}
+      - do: Check that systemd-resolved responds, and that systemd is 243 or later.
+        command: resolvectl status; systemctl --version
+        run-on: the client (Linux package)
+        if: {not-text: [interactive authentication required, access denied, Access to … not permitted]}
+      - do: With polkit before 0.106 (see `pkaction --version`), as in Ubuntu 22.04, install the `.pkla` rule.
         command: sudo install -D -m 644 /opt/openziti/share/ziti-edge-tunnel.pkla.sample /var/lib/polkit-1/localauthority/10-vendor.d/ziti-edge-tunnel.pkla
         run-on: the client (Linux package)
+        confirmed-by: [interactive authentication required, access denied]
       - do: With a newer polkit, install the JavaScript rule.
         command: sudo install -m 644 /opt/openziti/share/ziti-edge-tunnel.rules.sample /usr/share/polkit-1/rules.d/ziti-edge-tunnel.rules
         run-on: the client (Linux package)
+        confirmed-by: [interactive authentication required, access denied]
       - do: If systemd is older than 243, add `User=root` under `[Service]`.
         command: sudo systemctl edit ziti-edge-tunnel
         run-on: the client (Linux package)
@@ -94,6 +114,7 @@ signatures:
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
+        always: true
     see-also: >-
       `resolvectl status` shows no DNS server on the TUN interface. `Attempted to call unknown method` only reports an
       unsupported option. See openziti/ziti-tunnel-sdk-c#752 for distributions where the rule fails.
@@ -119,13 +140,13 @@ signatures:
       - do: If it is stopped, enable it. The tunneler service then starts automatically.
         command: sudo systemctl enable --now systemd-resolved
         run-on: the client
-      - do: If the tunneler runs in a container, mount the host's `/var/run/dbus/system_bus_socket`.
-        command: docker run --network host --device /dev/net/tun --cap-add NET_ADMIN -v /var/run/dbus/system_bus_socket:/var/run/dbus/system_bus_socket -v {.volume}:/ziti-edge-tunnel openziti/ziti-edge-tunnel
+      - do: >-
+          If the tunneler runs in a container, recreate it with `-v
+          /var/run/dbus/system_bus_socket:/var/run/dbus/system_bus_socket`.
         run-on: the container host
         warning: >-
           if the old container has no volume, copy /ziti-edge-tunnel out of it first, or its identity will be lost.
       - do: If you only host services, use `run-host`, which does not configure DNS.
-        command: ziti-edge-tunnel run-host -I {.directory}
         run-on: the client
 
   - id: tunneler-dns-not-set
@@ -152,25 +173,31 @@ signatures:
       - 'cmd{sed %s /etc/resolv.conf} failed: %s/%s/No such file or directory' # the error number is stale
       - 'cmd{sed %s /etc/resolv.conf} failed: %s/%s/%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/utils.c
       - 'error allocating replace buffer: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
-    capture: [address]
+    capture:
+      address:
+        - address
+        - {field: msg, regex: 'nameserver (\d+(?:\.\d+){3})'}
+        - {field: msg, regex: 'first resolver: (\d+(?:\.\d+){3})'}
     meaning: The tunneler's nameserver is not registered, so intercepted hostnames do not resolve on this host.
     causes:
-      - cause: The host has no systemd-resolved, and the package's `ziti` user lacks permission to edit the file.
+      - cause: The tunneler's user cannot write the file, and systemd-resolved is not available instead.
         check: run `ls -l /etc/resolv.conf`.
         if: {not-text: [dnsmasq, DNS setting, failed to translate]}
+        confirmed-by: ['cmd{sed', Permission denied, run as 'root']
       - cause: The `--dns` option or the nameserver address is invalid.
         if: {text: [dnsmasq, DNS setting, failed to translate]}
     steps:
-      - do: Inspect /etc/resolv.conf.
-        command: 'ls -l /etc/resolv.conf; @show-resolvers'
-        run-on: the client
+      - do: Correct or remove the `--dns` or `--dns-ip-range` option, and start the tunneler again.
+        if: {text: [dnsmasq, DNS setting, failed to translate]}
       - do: Back up the file and add {address|the tunneler's nameserver} as the first `nameserver`, keeping the others.
         command: sudo cp -n /etc/resolv.conf /etc/resolv.conf.old && sudo sed -i --follow-symlinks '1i nameserver {address|the nameserver address that the tunneler logs}' /etc/resolv.conf
         run-on: the client
         warning: >-
           all DNS lookups stall for seconds while the tunneler is stopped, so remove the entry if you uninstall it.
           DHCP or NetworkManager may overwrite the file.
-      - do: If you want DNS configured automatically, use systemd-resolved or run the tunneler as root.
+      - do: >-
+          To have DNS configured automatically instead, enable systemd-resolved or run the tunneler as root, and
+          restart it.
         run-on: the client
         warning: running as root gives the tunneler full privileges on the host.
 
@@ -261,9 +288,7 @@ signatures:
       - 'proxy resolve write failed: %s/%s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c
     capture: [domain]
     retried: {subject: [domain]}
-    meaning: >-
-      MX, SRV and TXT queries are resolved by the service's hosting tunneler, which is unreachable. Address lookups
-      are unaffected.
+    meaning: MX, SRV and TXT queries fail because the service's hosting tunneler, which resolves them, is unreachable.
     causes:
       - cause: The service has no terminators.
         check: run `ziti edge list terminators 'service.name="SERVICE"'`.
@@ -349,23 +374,20 @@ signatures:
     harmless-note: An occasional dropped packet is harmless.
     harmless:
       - {times: 5, in: 1h}
-    meaning: >-
-      The length in the IP header exceeds the data received. If every packet is affected, no service is reachable from
-      this host.
+    meaning: The length in the IP header exceeds the data received, so these packets never reach their service.
     causes:
-      - cause: The binary was built for the wrong endianness, so the lengths are byte-swapped, such as 15360 and 60.
+      - cause: The two lengths are byte-swapped, so the binary was built for the wrong endianness.
         check: run `printf '%04x %04x\n' LEN1 LEN2`.
+        confirmed-by: [len 15360…len 60, len 13312…len 52, len 16384…len 64, len 10240…len 40]
       - cause: An individual packet was truncated.
         check: other packets get through.
     steps:
       - do: Compare the two lengths in hex. Swapped bytes, such as `3c00 003c`, indicate a bad build.
         command: printf '%04x %04x\n' {len1} {len2}
-      - do: Check this CPU's byte order.
-        command: lscpu | grep -i endian
-        run-on: the client
       - do: >-
-          Install or build a tunneler for that byte order. In ziti-edge-tunnel 0.20.7 and later, the build detects it
-          from the compiler.
+          Install or build a tunneler for this CPU's byte order, which `lscpu` shows. In ziti-edge-tunnel 0.20.7 and
+          later, the build detects it from the compiler.
+        confirmed-by: [len 15360…len 60, len 13312…len 52, len 16384…len 64, len 10240…len 40]
     see-also: The message has no timestamp or level and appears among `netif_shim_input` messages.
 
   - id: tunneler-nrpt-not-effective

@@ -58,7 +58,8 @@ signatures:
       One failure is expected around re-authentication or a controller restart. A lone `failed to list routers` with a
       not-found error only means that the controller is older than the client.
     retried: {subject: [service], success: [client-reached-controller]}
-    meaning: The controller issued no session, so the service cannot be bound. Established connections are unaffected.
+    meaning: The controller issued no session, so the service cannot be bound.
+    resolved-meaning: The controller issued no session, so the service could not be bound.
     causes:
       - cause: Bind access was revoked, or the API session ended.
         check: run `ziti edge policy-advisor services SERVICE -q`.
@@ -69,8 +70,11 @@ signatures:
       - cause: The controller is not responding.
         if: {text: [CONTROLLER_UNAVAILABLE]}
     steps:
-      - do: Wait 30 seconds for the automatic retry.
-      - do: Check that the service has a terminator again.
+      - do: Start an edge router that the identity and the service are both allowed to use, or allow them one.
+        if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
+      - do: Start the controller, or restore this host's connection to it.
+        if: {text: [CONTROLLER_UNAVAILABLE]}
+      - do: Check whether the automatic retry has created a terminator.
         command: ziti edge list terminators 'service.name="{service}"'
       - do: If it has none, check the identity's Bind access and online routers.
         command: ziti edge policy-advisor services {service} -q
@@ -91,7 +95,8 @@ signatures:
     capture: [ctx, connId, service, router]
     harmless-note: This is expected around router and controller restarts.
     retried: {limit: 10m, subject: [service], success: [client-reached-router]}
-    meaning: The service stays reachable through its other routers (three by default), unless they all reject the bind.
+    meaning: The service is not hosted through this router.
+    resolved-meaning: The service was not hosted through this router.
     causes:
       - cause: The router is disconnected from the controller or out of sync with it.
         check: read the router's error, and run `ziti edge list edge-routers`.
@@ -131,35 +136,47 @@ signatures:
       - 'hosted_service[%s] client[%s] dst[%s] failed to initialize underlay handle: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - 'connect hosted service %s to %s failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 0.15
       - 'client failed to connect to hosted service %s: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 0.15
-    capture: [service, client, address]
+    capture:
+      service: [service, {field: msg, regex: 'hosted_service\[([^\]]+)\]'}]
+      client: client
+      address: address
+      server: {field: msg, regex: 'connect to (?:tcp:|udp:)?(\S+:\d+) failed'}
     retried: {subject: [address]}
-    meaning: The dial reached the hosting tunneler, so the overlay and policies are working. Only the last hop failed.
+    meaning: Dials reach the hosting tunneler, but its connection to {server|the backend server} fails.
+    resolved-meaning: Dials reached the hosting tunneler, but its connection to {server|the backend server} failed.
     causes:
-      - cause: The server is down or listening on a different address or port.
+      - cause: Nothing accepted connections on that port.
         check: run `ss -ltn` on the server.
         if: {text: [connection refused]}
         stage: connect
-      - cause: A firewall is blocking traffic between the tunneler and the server.
-        if: {text: [connection timed out, no route to host]}
+      - cause: The server's host did not respond, which points to a firewall or a host that is down.
+        if: {text: [connection timed out, no route to host, host is unreachable]}
         stage: connect
-      - cause: The server's hostname does not resolve on the tunneler's host.
+      - cause: The server's hostname did not resolve on the tunneler's host.
         check: run `getent hosts NAME`.
         if: {text: [unknown node or service]}
         stage: dns
       - cause: The host config's address or port is wrong from the hosting tunneler's point of view.
         check: run `ziti edge list service configs SERVICE -j`.
     steps:
-      - do: Test connectivity to the backend server.
+      - do: Find out why the server is not listening, and start it.
+        run-on: '{server.host|the server''s host}'
+        if: {text: [connection refused]}
+      - do: Start the server's host, or allow the port through the firewalls between it and the tunneler.
+        if: {text: [connection timed out, no route to host, host is unreachable]}
+      - do: Restore the DNS record of {server.host|the server}, or fix the resolver on the tunneler's host.
+        if: {text: [unknown node or service]}
+      - do: Test the connection to the backend server.
         command: '@test-port {.address} {.port}'
         run-on: the hosting tunneler's host
         stage: connect
-      - do: Check that the server is listening there.
-        command: '@show-ports'
-        run-on: the server's host
-        stage: connect
-      - do: Check the address in the service's host config.
+        if: {not-text: [unknown node or service]}
+      - do: If that fails, start the server or open the firewall.
+        if:
+          not-text: [connection refused, connection timed out, no route to host, host is unreachable,
+            unknown node or service]
+      - do: If the server has a different address or port, correct the service's host config.
         command: ziti edge list service configs {service} -j
-      - do: Start the server, open the firewall or correct the host config.
         warning: a host config change affects every tunneler that hosts the service.
     see-also: >-
       `client[…]` is the dialing identity, and `client_src_addr[…]` is its application's address when a tunneler
@@ -180,9 +197,7 @@ signatures:
       - 'hosted_service[%s],getaddrinfo(%s,%s) failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
     capture: [service, client, address]
     retried: {subject: [address]}
-    meaning: >-
-      The DNS lookup failed on the hosting side, so the dial was rejected. In ziti-edge-tunnel 1.14.7 and later, this message applies
-      only to UDP.
+    meaning: The DNS lookup failed on the hosting side, so the dial was rejected.
     causes:
       - cause: The name resolves elsewhere but not on the tunneler's host.
         check: run `getent hosts NAME`.
@@ -243,15 +258,21 @@ signatures:
       - 'hosted_service[%s], client[%s]: uv_tcp_bind failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 0.22.12
       - 'hosted_service[%s] client[%s]: uv_udp_bind failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 0.22.12
     capture: [service, client]
-    meaning: The connection to the backend server requires a specific source IP that this host cannot use.
+    meaning: >-
+      The service connects to its backend server from the address in `sourceIp`, and this host cannot bind that
+      address.
     causes:
       - cause: The address is not assigned to any local interface.
         check: run `ip addr`.
+        confirmed-by: [EADDRNOTAVAIL, address not available]
+      - cause: Another connection is using the same source address and port.
+        if: {text: [EADDRINUSE, address already in use]}
     steps:
-      - do: List the host's addresses.
-        command: ip addr
-        run-on: the hosting tunneler's host
-      - do: Assign the address to the host, or remove `sourceIp` from the intercept config.
+      - do: Remove the fixed port from `sourceIp` in the intercept config.
+        if: {text: [EADDRINUSE, address already in use]}
+      - do: Look up `sourceIp` in the service's intercept config.
+        command: ziti edge list service configs {service} -j
+      - do: Add that address to the hosting tunneler's loopback interface, or remove `sourceIp` from the config.
         warning: removing `sourceIp` locks clients out if the server accepts only that source address.
     see-also: The client sees `rejected by application`.
 

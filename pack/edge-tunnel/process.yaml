@@ -16,25 +16,30 @@ signatures:
       owner: {field: msg, regex: 'ownership of \S+ to (\d+:\d+)'}
     harmless-note: This is harmless in a container that does not use IPC commands.
     meaning: >-
-      Services still work, but the desktop UI and commands such as `ziti-edge-tunnel tunnel_status` cannot connect to
-      the tunneler.
+      The desktop UI and commands such as `ziti-edge-tunnel tunnel_status` cannot connect to the tunneler. Service
+      traffic does not use these sockets.
     causes:
-      - cause: The tunneler was once run manually as root, which now owns the directory.
+      - cause: An earlier run as root or another user left the directory behind.
         check: run `ls -ld {folder}`.
+        if: {not-text: [is not a directory]}
+        confirmed-by: [Operation not permitted]
+      - cause: A file is in the place of the directory.
+        if: {text: [is not a directory]}
     steps:
-      - do: Check the directory's owner.
-        command: ls -ld {folder}
-        run-on: the client
+      - do: Move {folder|that file} out of the way.
+        if: {text: [is not a directory]}
       - do: Make the tunneler's user the owner.
         command: sudo chown -R {owner} {folder}
         run-on: the client
         warning: >-
           change only this directory, which holds just the sockets; a recursive `chown` elsewhere can break other
           services.
+        if: {not-text: [is not a directory]}
       - do: Restart the tunneler as a service, not manually as root.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
+        always: true
 
   - id: tunneler-no-control-socket
     title: Tunneler cannot open its IPC socket
@@ -57,8 +62,8 @@ signatures:
       - 'users can then be added to the ''%s'' group with:' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
     harmless-note: This is harmless in a container that does not use IPC commands.
     meaning: >-
-      Services still work, but the desktop UI and commands such as `ziti-edge-tunnel tunnel_status` cannot connect to
-      the tunneler.
+      The desktop UI and commands such as `ziti-edge-tunnel tunnel_status` cannot connect to the tunneler. Service
+      traffic does not use these sockets.
     causes:
       - cause: The `ziti` group does not exist.
         check: run `getent group ziti`.
@@ -94,19 +99,14 @@ signatures:
       - '/usr/local/bin/ziti-edge-tunnel(+0x%s) [0x%s]'
       - Process terminating with default action of signal 11 # valgrind
     capture: [signal]
-    meaning: >-
-      All connections dropped, and services are unreachable until the tunneler restarts, which takes 3 seconds with
-      the Linux package. A stack trace follows in the log.
+    meaning: The tunneler exited, and all of its connections dropped.
     causes:
       - cause: The tunneler hit a bug.
       - cause: The tunneler failed an internal consistency check or ran out of memory.
         check: run `free -m`.
         if: {text: [Aborted]}
     steps:
-      - do: Check whether the tunneler has restarted.
-        command: '@status ziti-edge-tunnel'
-        run-on: the client (Linux package)
-      - do: If it has not, start it.
+      - do: If the tunneler has not restarted, start it.
         command: '@start ziti-edge-tunnel'
         run-on: the client (Linux package)
       - do: Save the log and stack trace before they are rotated.
@@ -256,10 +256,12 @@ signatures:
     operation: load an identity
     texts:
       - 'ERROR: failed to enroll %s in %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in
-    capture: [file]
-    meaning: >-
-      The startup script aborts when it cannot enroll a `.jwt` file in the identities directory. No identities load,
-      and systemd retries every 3 seconds.
+    capture:
+      file: [file, {field: msg, regex: 'failed to enroll (\S+) in '}]
+      folder: {field: msg, regex: failed to enroll \S+ in (/\S+)}
+    meaning: The startup script aborts because it cannot enroll {file|a `.jwt` file}, so none of the identities load.
+    resolved-meaning: >-
+      The startup script aborted because it could not enroll {file|a `.jwt` file}, so none of the identities loaded.
     causes:
       - cause: The JWT is used or expired, or its identity was deleted.
         check: run `ziti edge list enrollments`.
@@ -269,29 +271,25 @@ signatures:
         if: {text: [File exists]}
     steps:
       - do: Move the JWT out of the directory. The tunneler then starts with its existing identities.
-        command: sudo mv /opt/openziti/etc/identities/{file} /root/
+        command: sudo mv {folder|the identities directory}/{file} /root/
         run-on: the client (Linux package)
         warning: >-
           do not remove the `.json` files, which hold the private keys. The only exception is a 0-byte file named
           after the JWT.
-      - do: Find the enrollment error in the log.
-        command: '@log-recent ziti-edge-tunnel 10m'
-        run-on: the client (Linux package)
-      - do: If the controller was only unreachable, enroll with the same JWT once it is back.
-        command: '@tunneler add --jwt "$(sudo cat /root/{file})" --identity {.newname|a new name}'
-        run-on: the client (Linux package), while the tunneler is running
-      - do: If the JWT is invalid, create a new one, which is valid for 30 minutes.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: >-
-          If that returns `ENROLLMENT_EXISTS`, find the unused enrollment with `ziti edge list enrollments`, delete it
-          and retry.
+          If the identity still needs enrolling and its JWT was rejected, create a new one, and enroll with it within
+          30 minutes.
+        command: ziti edge create enrollment ott {.identity} -o new.jwt
+      - do: Enroll with the new JWT, or with the old one if the controller was only unreachable.
+        command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
+        run-on: the client, while the tunneler is running (with sudo on Linux)
+      - do: >-
+          If creating the JWT returns `ENROLLMENT_EXISTS`, find the unused enrollment with `ziti edge list
+          enrollments`, delete it and retry.
         command: ziti edge delete enrollment {.id|the enrollment ID}
         warning: >-
           deleting an enrollment invalidates its JWT. Confirm that it belongs to this identity and is not about to be
           used.
-      - do: Enroll with the new JWT.
-        command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
-        run-on: the client, while the tunneler is running (with sudo on Linux)
     see-also: The preceding `enroll` output gives the reason.
 
   - id: tunneler-container-without-identity

@@ -16,7 +16,8 @@ signatures:
     capture: [controller]
     harmless-note: One occurrence is expected during re-authentication.
     retried: {limit: 10m, once: true}
-    meaning: The controller rejected the identity's certificate. By design, it reports the reason only in its own log.
+    meaning: The controller rejected the identity's certificate, and logs the reason only in its own log.
+    resolved-meaning: The controller rejected the identity's certificate, so the identity had no services.
     causes:
       - cause: The identity was deleted or disabled.
         check: run `ziti edge list identities 'name="IDENTITY"' -j`.
@@ -29,19 +30,18 @@ signatures:
       - do: Find the reason in the controller's log at the time of the failure.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
-      - do: Check that the identity exists and is enabled.
-        command: ziti edge list identities 'name="{.identity}"' -j
-      - do: If it was disabled by mistake, enable it; the client re-authenticates automatically.
+      - do: If the identity was disabled by mistake, enable it; the client re-authenticates automatically.
       - do: >-
-          If many identities failed at once, check whether the controller's database was rolled back before you
-          re-enroll any.
-      - do: If the certificate is no longer on record, issue a new enrollment token, valid for 30 minutes.
+          If its certificate has expired or is not on record, issue a new enrollment token, valid for 30 minutes. If
+          many identities failed at once, first rule out a database rollback.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token, using a new identity file name.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, while the tunneler is running (with sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
+      - do: Check that the identity exists and is enabled.
+        command: ziti edge list identities 'name="{.identity}"' -j
     see-also: >-
       The controller logs `failed to find authenticator by fingerprint`, `identity is disabled`, `not allowed by auth
       policy` or `failed to verify expiration period`.
@@ -78,16 +78,18 @@ signatures:
       - {when: {text: context is disabled}}
     retried: {limit: 10m, once: true}
     meaning: The identity has no API session, so none of its services are available.
+    resolved-meaning: The identity had no API session, so none of its services were available.
     causes:
       - cause: The controller is down or unreachable; the identity is not at fault.
         check: run `curl -k https://HOST:PORT/edge/client/v1/version`.
         if: {text: [ziti controller is not available]}
-      - cause: If the error appears only once, the API session expired and the client is re-authenticating.
+      - cause: The controller rejected the API session or the credentials.
         if: {text: [not authorized, failed to authenticate, UNAUTHORIZED, INVALID_AUTH]}
       - cause: >-
-          If the error repeats, the identity was deleted or disabled, its certificate is not the one on record, or its
-          auth policy forbids this method.
+          The identity was deleted or disabled, its certificate is not the one on record, or its auth policy forbids
+          this method.
         check: run `ziti edge list identities 'name="IDENTITY"' -j`.
+        if: {not-text: [CONTROLLER_UNAVAILABLE, ziti controller is not available]}
       - cause: The client is waiting for an MFA code or a browser login.
         check: run `ziti-edge-tunnel tunnel_status`.
         if: {text: [partially authenticated]}
@@ -97,30 +99,44 @@ signatures:
       - cause: The identity file is corrupt, or its private key cannot be read.
         if: {text: [configuration is invalid]}
     steps:
-      - do: >-
-          Check whether the identity needs MFA or a browser login, or is disabled locally (enable it with
-          `on_off_identity -i FILE -o t`).
-        command: '@tunneler tunnel_status'
-        run-on: the client (with sudo on Linux)
+      - do: Submit an MFA code or complete the browser login.
+        if: {text: [partially authenticated]}
+      - do: Enable the identity in the desktop client, or with `ziti-edge-tunnel on_off_identity -i FILE -o t`.
+        if: {text: [ziti context is disabled]}
+      - do: Restore the identity file from its `.bak` copy, or enroll the identity again.
+        if: {text: [configuration is invalid]}
       - do: Check that the controller is reachable; the client retries automatically.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
         stage: connect
+        if: {not-text: [software caused connection abort, not authorized]}
+      - do: Check that the identity exists and is enabled.
+        command: ziti edge list identities 'name="{.identity}"' -j
+        if: {not-text: [CONTROLLER_UNAVAILABLE, ziti controller is not available]}
       - do: Find the reason in the controller's log at the time of the failure.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
-      - do: Check that the identity exists and is enabled.
-        command: ziti edge list identities 'name="{.identity}"' -j
+        if: {not-text: [CONTROLLER_UNAVAILABLE, ziti controller is not available]}
       - do: >-
           Enable a disabled identity with `POST identities/ID/enable` on the management API, without re-enrolling.
           Recreate a deleted identity with its role attributes.
+        if: {not-text: [CONTROLLER_UNAVAILABLE, ziti controller is not available]}
+      - do: If the controller is reachable and the client does not recover, restart the client.
+        warning: restarting drops the connections of all of its identities.
+        if: {not-text: [INVALID_AUTH]}
+      - do: Check whether the identity needs MFA or a browser login.
+        command: '@tunneler tunnel_status'
+        run-on: the client (with sudo on Linux)
+        if: {not-text: [CONTROLLER_UNAVAILABLE, ziti controller is not available]}
       - do: If the certificate is no longer on record, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
+        if: {not-text: [CONTROLLER_UNAVAILABLE, ziti controller is not available]}
       - do: Enroll with the new token, using a new identity file name.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, while the tunneler is running (with sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
+        if: {not-text: [CONTROLLER_UNAVAILABLE, ziti controller is not available]}
     see-also: >-
       The controller logs `failed to find authenticator by fingerprint`, `identity is disabled`, `not allowed by auth
       policy` or `failed to verify expiration period`. To map the SDK's `ztx[N]` to an identity, look for `new channel
@@ -144,8 +160,8 @@ signatures:
     harmless-note: A burst is expected about once a night or after sleep.
     retried: {limit: 10m}
     meaning: >-
-      A periodic request for services, edge routers or identity data failed. `UNAUTHORIZED` means that the API session
-      is no longer valid, and the client re-authenticates.
+      A periodic request for services, edge routers or identity data failed, so the client may be using stale data.
+    resolved-meaning: A periodic request for services, edge routers or identity data failed.
     causes:
       - cause: The API session expired while the device was asleep or offline.
       - cause: The controller lost the API session in a restart or restore.
@@ -174,22 +190,21 @@ signatures:
     capture: [controller]
     harmless-note: A few occurrences are expected during authentication.
     retried: {}
-    meaning: >-
-      The client tried to call the controller while unauthenticated. If this repeats every few seconds, the client is
-      failing to re-authenticate.
+    meaning: The client is not authenticated, so it cannot refresh or dial its services.
+    resolved-meaning: The client was not authenticated, so it could not refresh or dial its services.
     causes:
-      - cause: The client is in the middle of re-authenticating.
+      - cause: Re-authentication hung after a network failure and needs a restart.
       - cause: Authentication was rejected or is waiting for MFA or a browser login.
         check: run `ziti-edge-tunnel tunnel_status`.
-      - cause: Re-authentication hung after a network failure and needs a restart.
+      - cause: The controller is unreachable.
     steps:
-      - do: Check whether the identity is waiting for MFA or a browser login.
-        command: '@tunneler tunnel_status'
-        run-on: the client (with sudo on Linux)
       - do: Check that the controller is reachable.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
-      - do: If the controller responds but the error persists for minutes, restart the tunneler.
+      - do: Check whether the identity is waiting for MFA or a browser login, and complete it.
+        command: '@tunneler tunnel_status'
+        run-on: the client (with sudo on Linux)
+      - do: If the controller responds and no login is pending, restart the tunneler.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: restarting drops the connections of every identity on this tunneler.
@@ -317,9 +332,12 @@ signatures:
         command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file}'
         run-on: the client (with sudo on Linux)
         versions: '>=1.2'
+        confirmed-by: [redirect_uri was not called in time]
       - do: If the identity provider accepts the login, find out why the controller rejects the token.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
+      - do: Make the signer's issuer, audience and claims property, and the identity's external ID, match the token.
+        warning: a change to the signer affects all of its users.
       - do: Compare the signer's issuer, audience and claims property with the token.
         command: ziti edge list ext-jwt-signers -j
       - do: Compare the identity's external ID with the token's user claim.
@@ -360,21 +378,25 @@ signatures:
     capture: [ctx, signer]
     meaning: The client cannot start a login with the identity provider that the controller advertises.
     causes:
+      - cause: The OIDC discovery document could not be loaded from the signer's `externalAuthUrl`.
+        confirmed-by: [OIDC provider configuration failed, unexpected response code, invalid provider URL]
       - cause: The signer has no `externalAuthUrl` or `clientId`.
         check: run `ziti edge list ext-jwt-signers`.
-      - cause: The identity provider's URL is wrong or unreachable from the client.
+        confirmed-by: [missing auth URL, missing client ID, '`clientId` is missing', '`externalAuthUrl` is missing']
       - cause: The auth policy requires a signer that was deleted.
         check: run `ziti edge list auth-policies`.
+        if: {text: [signer with id]}
     steps:
-      - do: Check that the signer has both `externalAuthUrl` and `clientId`.
+      - do: Replace the deleted signer in the identity's auth policy.
+        if: {text: [signer with id]}
+        warning: this changes how every identity with that policy authenticates.
+      - do: Look up the signer's `externalAuthUrl` and `clientId`.
         command: ziti edge list ext-jwt-signers -j
-      - do: Check that the client can fetch the provider's OIDC discovery document.
+      - do: Check that this URL serves a discovery document to the client.
         command: '@curl https://{.provider}/.well-known/openid-configuration'
         run-on: the client
-      - do: Check whether the auth policy refers to a deleted signer.
-        command: ziti edge list auth-policies
-      - do: Set the missing values on the signer.
-        command: ziti edge update ext-jwt-signer {.signer|the signer name} --external-auth-url {.url|the URL} --client-id {.clientid|the client ID}
+      - do: Set `externalAuthUrl` to the provider's issuer URL, and add `--client-id` if the client ID is missing.
+        command: ziti edge update ext-jwt-signer {.signer|the signer name} --external-auth-url {.url|the issuer URL}
         warning: this affects every user of the signer; a wrong value locks them out.
 
   - id: client-oidc-login-not-served

@@ -290,6 +290,7 @@ signatures:
         command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA}.pem --cakey {.ca|the CA}.key
         run-on: the host that holds that CA's key
         warning: do not copy the CA's private key to another host to do this.
+      - do: If a proxy or load balancer terminates TLS, switch it to TLS passthrough.
 
   - id: sdk-code-missing-cert-claim
     title: Client certificate is missing the externalId claim

@@ -65,19 +65,19 @@ signatures:
       - do: Look for an identity file from an earlier attempt, and use it if it exists.
         command: sudo ls -l /opt/openziti/etc/identities
         run-on: the client (Linux package)
-      - do: Check that the identity exists and whether it has a pending enrollment.
-        command: ziti edge list enrollments; ziti edge list identities 'name="{.identity}"'
-      - do: If a pending enrollment blocks a new token with ENROLLMENT_EXISTS, delete it.
-        command: ziti edge delete enrollment {.id|the enrollment ID}
-        warning: >-
-          this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
-      - do: Issue a new enrollment token, valid for 30 minutes.
+      - do: If there is none, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token, using a new identity file name.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, while the tunneler is running (with sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
+      - do: If a pending enrollment blocks a new token with ENROLLMENT_EXISTS, delete it.
+        command: ziti edge delete enrollment {.id|the enrollment ID}
+        warning: >-
+          this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
+      - do: Check that the identity exists and whether it has a pending enrollment.
+        command: ziti edge list enrollments; ziti edge list identities 'name="{.identity}"'
 
   - id: sdk-code-jwt-invalid-format
     title: Enrollment token is malformed (ZITI_JWT_INVALID_FORMAT)
@@ -87,14 +87,13 @@ signatures:
     program: sdk-c
     texts:
       - JWT has invalid format # ziti-sdk-c/library/errors.c, until 1.1.5
-    meaning: The supplied value is not a valid JWT (error -4).
+    meaning: The token file is empty, truncated or not a JWT, so enrollment did not start.
     causes:
-      - cause: The file is truncated or is not the token file.
+      - cause: The download was incomplete, or the path names a different file.
     steps:
-      - do: 'Check that the file holds the complete JWT: one line containing two dots.'
-        command: cat {.file|the full path of the token file}
-        run-on: the client
-        warning: do not share the output; anyone with the token can enroll as this identity.
+      - do: >-
+          Download or copy the enrollment token again, and enroll with that file. A JWT is one line containing two
+          dots.
 
   - id: sdk-code-pkcs7-asn1-parsing-failed
     title: Client cannot parse the controller's CA bundle
@@ -112,6 +111,7 @@ signatures:
       - do: Check that the controller returns a long base64 string rather than a web page.
         command: '@curl -k https://{.host}:{.port}/.well-known/est/cacerts'
         run-on: the client
+      - do: If another server responds, route the address directly to the controller and enroll again.
 
   - id: sdk-code-jwt-verification-failed
     title: Enrollment JWT verification failed
@@ -122,8 +122,8 @@ signatures:
     texts:
       - JWT verification failed # ziti-sdk-c/library/errors.c, until 1.1.5
     meaning: >-
-      The client could not fetch the network's CA bundle from the controller (ZITI_JWT_VERIFICATION_FAILED, error -7).
-      The token itself may still be valid.
+      The client could not fetch the network's CA bundle from the controller (ZITI_JWT_VERIFICATION_FAILED, error -7),
+      so the token was not used.
     causes:
       - cause: The controller is unreachable.
       - cause: The responding server did not sign the token, as shown by a preceding `failed to verify JWT signature`.
@@ -166,15 +166,14 @@ signatures:
     program: sdk-c
     texts:
       - enrollment method requires certificate # ziti-sdk-c/library/errors.c
-    meaning: >-
-      This token must be used with a certificate from a registered third-party CA
-      (ZITI_ENROLLMENT_CERTIFICATE_REQUIRED, error -9).
+    meaning: This token is for a third-party CA, and the client received no certificate to enroll with.
     causes:
-      - cause: The `--cert` flag was omitted.
+      - cause: '`--cert` was omitted.'
+      - cause: ziti-edge-tunnel 0.20.4 and earlier ignore `--cert FILE` and `--key FILE` without `=`.
     steps:
-      - do: Enroll again with your key, your certificate and a new file name for `-i`.
-        command: '@tunneler enroll -j {.token|the token file without .jwt}.jwt -i {.new|a name for the identity file}.json -k {.key|the key file without .pem}.pem -c {.cert|the certificate file without .pem}.pem'
-        run-on: the client
+      - do: >-
+          Enroll again with `--cert=FILE --key=FILE`, including the `=`, using the certificate from that CA and its
+          key.
 
   - id: sdk-code-key-generation-failed
     title: Client could not generate a private key
@@ -191,6 +190,7 @@ signatures:
       - do: Read the preceding `tlsuv` messages for the reason.
         command: '@log-last ziti-edge-tunnel 50'
         run-on: the client (Linux package)
+      - do: Unlock the keychain or security module, or enroll without it.
 
   - id: sdk-code-key-load-failed
     title: Client cannot load its private key (ZITI_KEY_LOAD_FAILED)
@@ -228,6 +228,7 @@ signatures:
       - do: Read the preceding `tlsuv` messages for the reason.
         command: '@log-last ziti-edge-tunnel 50'
         run-on: the client (Linux package)
+      - do: Enroll again with a key that can sign, or let the client generate one.
 
   - id: sdk-code-invalid-config
     title: Identity file is invalid (ZITI_INVALID_CONFIG)

@@ -18,9 +18,9 @@ signatures:
     capture: [controller, path]
     harmless-note: This is expected for a minute or two after startup, sleep or a network change.
     retried: {limit: 5m}
-    meaning: >-
-      The controller's port is reachable, but the handshake was aborted, usually because the client does not trust the
-      certificate. The client cannot authenticate or enroll.
+    meaning: The connection was aborted during the TLS handshake, so the client cannot authenticate or enroll.
+    resolved-meaning: >-
+      The connection was aborted during the TLS handshake, so the client could not call the controller's API.
     causes:
       - cause: The client does not trust the controller's CA. Enrollment by URL relies on the system trust store.
         check: run `openssl s_client -connect HOST:PORT -showcerts </dev/null`.
@@ -32,10 +32,13 @@ signatures:
         check: look at the issuer in the openssl output.
         stage: tls
     steps:
-      - do: Look for a preceding `tlsuv` message, which gives the reason.
       - do: Check the issuer and dates of the certificate served at the controller's address.
-        command: openssl s_client -connect {.host}:{.port} -showcerts </dev/null
+        command: '@inspect-certificate {.host} {.port}'
         run-on: the client
+        stage: tls
+      - do: >-
+          If it has expired, renew it. If a proxy or antivirus product issued it, exempt the address from TLS
+          inspection.
         stage: tls
       - do: If you are enrolling by URL, add the network's CA to the system trust store, or enroll with a JWT instead.
         run-on: the client
@@ -43,8 +46,9 @@ signatures:
           install only a CA that you received from the network administrator; the host will trust everything that it
           signs.
         stage: tls
-      - do: If the controller's certificate has expired, renew it.
-        stage: tls
+      - do: If the certificate is valid and trusted, check the client's clock.
+        command: '@show-clock'
+        run-on: the client
     see-also: >-
       At the same time, the controller logs a TLS handshake error, such as `remote error` with `unknown certificate`.
 
@@ -69,37 +73,38 @@ signatures:
     harmless:
       - {then: [client-reached-router], within: 1m} # the network is back
     retried: {limit: 5m}
-    meaning: >-
-      An API request received no response. Existing connections keep working, but authentication, new sessions and
-      service updates must wait; at startup, no services are available.
+    meaning: API requests get no response, so the client cannot authenticate, create sessions or update its services.
+    resolved-meaning: >-
+      API requests got no response, so the client could not authenticate, create sessions or update its services.
     causes:
-      - cause: >-
-          The TLS handshake failed because of an expired certificate, an unknown CA or a hostname mismatch; the
-          preceding `tlsuv` message shows which.
+      - cause: The TLS handshake failed.
         if: {text: [software caused connection abort]}
         stage: tls
       - cause: The controller's hostname does not resolve.
         if: {text: [unknown node or service]}
         stage: dns
-      - cause: The controller is down, the port is wrong or a firewall blocks it.
+      - cause: No connection to the API port could be opened.
         if: {text: [connection refused, connection timed out]}
         stage: connect
       - cause: On Windows, a local firewall or another VPN client is blocking the socket.
         if: {text: [Unknown system error -10013]}
         stage: connect
     steps:
+      - do: Restore the DNS record of the controller's hostname, or fix the client's resolver.
+        if: {text: [unknown node or service]}
+      - do: Allow the tunneler through the Windows firewall, or quit the other VPN client.
+        if: {text: [Unknown system error -10013]}
       - do: Test the controller's API.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
-      - do: Look for a preceding `tlsuv` message, which gives the reason.
-        if: {not-text: unknown node or service}
-      - do: Test the controller's hostname and port, and review any firewalls and proxies.
-        command: '@test-port {.host} {.port}'
-        run-on: the client
-        stage: connect
+        if: {not-text: [unknown node or service]}
       - do: Check that the controller is running.
         command: '@status ziti-controller'
         run-on: the controller's host
+        stage: connect
+        if: {not-text: [unknown node or service]}
+      - do: Start the controller if it is stopped; otherwise open its API port in the firewalls on the path.
+        if: {not-text: [unknown node or service]}
         stage: connect
     see-also: The controller logs either nothing or a TLS handshake error at the same time.
 
@@ -118,7 +123,9 @@ signatures:
       This is harmless if requests succeed within a minute or two. With a single controller, it follows every failed
       request.
     retried: {limit: 5m}
-    meaning: None of the known controllers responded, so the client cannot authenticate or refresh its sessions.
+    meaning: Requests to all known controllers failed, so the client cannot authenticate or refresh its sessions.
+    resolved-meaning: >-
+      Requests to all known controllers failed, so the client could not authenticate or refresh its sessions.
     causes:
       - cause: The client's network is down, in which case all of its identities are affected.
         check: run `curl -k https://HOST:PORT/edge/client/v1/version`.
@@ -129,7 +136,7 @@ signatures:
       - do: Check that a controller is reachable.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
-      - do: Restore the network or start the controller; the client retries automatically.
+      - do: If it is not, restore the network or start the controller; the client retries automatically.
         command: '@start ziti-controller'
         run-on: the controller's host
       - do: If the controller has moved, point its old DNS name at the new address.
@@ -171,9 +178,7 @@ signatures:
       - 'openssl read: %s' # tlsuv/src/openssl/engine.c
     capture: [host]
     retried: {limit: 5m}
-    meaning: >-
-      The client could not establish a TLS connection. This message gives the root cause; later ones report only an
-      aborted connection.
+    meaning: The client could not establish a TLS connection.
     causes:
       - cause: If all clients fail, the server's certificate has expired or was issued by an untrusted CA.
         check: run `openssl s_client -connect HOST:PORT -showcerts`.
@@ -289,6 +294,7 @@ signatures:
     capture: [controller, path]
     retried: {limit: 5m}
     meaning: The response is not valid controller API output, so the request failed.
+    resolved-meaning: The responses were not valid controller API output, so the requests failed.
     causes:
       - cause: A proxy, load balancer or captive portal responded instead of the controller.
         check: run `curl -k https://HOST:PORT/edge/client/v1/version`.

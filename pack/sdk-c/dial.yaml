@@ -16,9 +16,7 @@ signatures:
     capture: [reason]
     harmless-note: This is expected for a few seconds after sleep or a network change, provided that later dials succeed.
     retried: {success: [client-reached-router]}
-    meaning: >-
-      An intercepted connection could not reach its service. This message has only the error code; the preceding C SDK
-      message names the service and the reason.
+    meaning: An intercepted connection could not reach its service.
     causes:
       - cause: The router or hosting application rejected the dial; see the preceding `failed to connect, reason=`.
         if: {text: [connection is closed]}
@@ -44,6 +42,12 @@ signatures:
       - do: Find the service and the reason in the preceding log lines.
         command: "@log ziti-edge-tunnel | grep -B 3 'ziti dial failed'"
         run-on: the client (Linux package)
+      - do: Add the identity to a Dial policy for the service.
+        if: {text: [service not available]}
+      - do: Start an edge router that the identity and the service are both allowed to use, or allow them one.
+        if: {text: [ziti edge router is not available]}
+      - do: Meet the posture check, for example by entering an MFA code or starting the required process.
+        if: {text: [failed posture check]}
     see-also: The application sees a refused connection. Successful dials are not logged at INFO level.
 
   - id: client-dial-no-terminators
@@ -58,7 +62,8 @@ signatures:
     capture: [ctx, connId, marker, service, serviceId]
     harmless-note: This is expected for a few seconds after the hosting application or its router restarts.
     retried: {subject: [service, serviceId]}
-    meaning: No identity is currently hosting the service, or none is bound under the requested instance ID.
+    meaning: No identity is hosting the service, or none is bound under the requested instance ID.
+    resolved-meaning: No identity was hosting the service, or none was bound under the requested instance ID.
     causes:
       - cause: The hosting tunneler or application is stopped, unauthenticated or not connected to a router.
         check: run `ziti edge list terminators 'service.name="SERVICE"'`.
@@ -104,12 +109,13 @@ signatures:
     harmless-note: This is expected for a few seconds while a router or the controller restarts.
     retried: {subject: [service, serviceId]}
     meaning: The service has terminators, but all of their routers are disconnected from the controller.
+    resolved-meaning: The service had terminators, but all of their routers were disconnected from the controller.
     causes:
       - cause: The terminating router is down or has lost its control channel.
         check: run `ziti edge list edge-routers`.
     steps:
       - do: Find the routers that terminate the service.
-        command: ziti edge list terminators 'service.name="{service}"'
+        command: ziti edge list terminators 'service.name="{service}" or service="{service}"'
       - do: Check which of those routers are offline.
         command: ziti edge list edge-routers
       - do: Start the router, or restore its connection to the controller.
@@ -129,9 +135,7 @@ signatures:
     capture: [ctx, connId, marker, service, circuitId, routerId]
     harmless-note: One occurrence is expected just after a hosting application disconnects.
     retried: {subject: [service]}
-    meaning: >-
-      The controller found a terminator and a path, but every attempt to create the circuit failed. The final error
-      appears in parentheses.
+    meaning: The controller found a terminator and a path, but every attempt to create the circuit failed.
     causes:
       - cause: The hosting tunneler could not reach the backend server, or its host config does not allow the address.
         if: {text: [rejected by application]}
@@ -146,13 +150,20 @@ signatures:
       - do: Find the failed connection in the hosting tunneler's log.
         command: '@log ziti-edge-tunnel | @search hosted_service'
         run-on: the hosting tunneler's host (ziti-edge-tunnel)
+        if: {not-text: [connection refused, i/o timeout, timeout creating routes]}
+      - do: Check the load and the control channel of the routers on the path, and restart one that does not respond.
+        if: {text: [timeout creating routes]}
+        warning: restarting drops all connections through that router.
       - do: Look up the backend address in the service's host config.
         command: ziti edge list service configs {service} -j
+        if: {not-text: [timeout creating routes]}
+      - do: Start the backend server, or correct its address in the host config.
+        warning: the host config applies to every host of the service, so a mistake breaks all of them.
+        if: {not-text: [timeout creating routes]}
       - do: Test that address and port.
         command: '@test-port {.address} {.port}'
         run-on: the hosting tunneler's host
-      - do: Start the backend server, or correct its address in the host config.
-        warning: the host config applies to every host of the service, so a mistake breaks all of them.
+        if: {not-text: [timeout creating routes]}
     see-also: >-
       `[c/…]` and `[s/…]` hold the `circuitId`, and `[r/…]` the `routerId`, used in controller and router logs. The
       hosting tunneler logs `connect to … failed` with the service name and the client's identity.
@@ -172,6 +183,7 @@ signatures:
     meaning: >-
       The router accepted the dial but could not get a circuit created. The client's network and policies are not at
       fault.
+    resolved-meaning: The router accepted the dials but could not get circuits created.
     causes:
       - cause: The controller is overloaded or restarting, or the cluster has no leader.
         check: run `ziti agent cluster list` on a controller.
@@ -181,12 +193,14 @@ signatures:
       - do: Check that the controller is running.
         command: '@status ziti-controller'
         run-on: the controller's host
+      - do: Check that the router is online.
+        command: ziti edge list edge-routers
+      - do: >-
+          Start the controller, or restore the router's connection to it. Leave routers and clients running so that
+          existing connections survive.
       - do: Check that the HA cluster has a leader, if you run one.
         command: '@cluster list'
         run-on: one of the controllers
-      - do: Check that the router is online.
-        command: ziti edge list edge-routers
-      - do: Leave routers and clients running during the outage so that existing connections survive.
     see-also: >-
       The router logs `failed to dial fabric` or `no controller available, cannot create circuit` with the same
       `connId`. Because the router waits 30 seconds and the client only 10, the client usually logs `failed to
@@ -204,9 +218,7 @@ signatures:
     capture: [ctx, connId, marker, service, policy]
     harmless-note: This is expected for a few seconds after a policy is created, because routers receive it later than clients.
     retried: {subject: [service]}
-    meaning: >-
-      The edge router rejected the dial because the identity has no Dial policy for the service, or the device fails
-      that policy's posture checks.
+    meaning: The edge router rejected the dial.
     causes:
       - cause: The Dial policy was deleted or has not reached the router yet.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
@@ -223,6 +235,7 @@ signatures:
       - do: If the identity should have access but has no Dial policy, create one.
         command: ziti edge create service-policy {.policy} Dial --identity-roles '@{.identity}' --service-roles '@{service}'
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
+        if: {not-text: [policies failed]}
     see-also: >-
       The router logs `access denied` with the `connId` and `identityId`. This applies only to OIDC API sessions; with
       legacy ones, the client logs `failed to get 'Dial' session`.
@@ -286,15 +299,18 @@ signatures:
     steps:
       - do: Check that the identity and the service have an online router in common.
         command: ziti edge policy-advisor identities {.identity} {service} -q
+      - do: >-
+          If they do, make that router's advertised address reachable from the client. If it was just added or
+          replaced, turn the identity off and on.
+      - do: If they have no router in common, allow the identity to use an online router.
+        command: ziti edge create edge-router-policy {.policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
+      - do: Allow the service to use the same router.
+        command: ziti edge create service-edge-router-policy {.policy} --service-roles '@{service}' --edge-router-roles '@{.router}'
       - do: If they do, look up that router's advertised address.
         command: ziti edge list edge-routers 'name="{.router}"' -j
       - do: Test that address, and fix DNS or the firewall if it is unreachable.
         command: '@test-port {.host} {.port}'
         run-on: the client
-      - do: If they have no router in common, allow the identity to use an online router.
-        command: ziti edge create edge-router-policy {.policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
-      - do: Allow the service to use the same router.
-        command: ziti edge create service-edge-router-policy {.policy} --service-roles '@{service}' --edge-router-roles '@{.router}'
     see-also: >-
       `ziti dial failed: operation did not complete in time` follows. The routers log nothing because the client never
       reached them.
@@ -395,9 +411,8 @@ signatures:
     harmless:
       - {when: {text: UNAUTHORIZED}, then: [client-reached-controller], within: 5m}
     retried: {subject: [service]}
-    meaning: >-
-      The client needs a service session before it can dial, and its request to the controller failed with the logged
-      error code.
+    meaning: The controller issued no session for the service, so the client cannot dial it.
+    resolved-meaning: The controller issued no session for the service, so the client could not dial it.
     causes:
       - cause: The identity and the service have no online edge router in common.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
@@ -415,6 +430,14 @@ signatures:
     steps:
       - do: Retry the connection; the client re-authenticates automatically.
         if: {text: [UNAUTHORIZED]}
+      - do: Meet the posture check, for example by entering an MFA code or starting the required process.
+        if: {text: [INVALID_POSTURE]}
+      - do: If the service still exists, add the identity to a Dial policy for it.
+        if: {text: [NOT_FOUND, INVALID_FIELD]}
+      - do: Start the controller, or restore the client's connection to it.
+        if: {text: [CONTROLLER_UNAVAILABLE]}
+      - do: If an allowed edge router is offline, start it.
+        if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
       - do: Check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} {service} -q
       - do: Allow the identity to use an online router.
@@ -443,8 +466,6 @@ signatures:
     steps:
       - do: Check whether the identity and the service have a router in common.
         command: ziti edge policy-advisor identities {.identity} {service} -q
-      - do: Check which routers are online.
-        command: ziti edge list edge-routers
       - do: If a common router is down, start it.
         command: '@start ziti-router'
         run-on: that router's host

@@ -17,11 +17,14 @@ signatures:
       - 'diagnostics: no conn_req in connect timeout' # ziti-sdk-c/library/channel.c
       - failed to connect [%s/%s] # ziti-sdk-c/library/channel.c, older releases
       - ziti context is not authenticated, delaying re-connect # ziti-sdk-c/library/channel.c, older releases
-    capture: [router, channel]
+    capture: {router: router, channel: channel, er: {field: msg, regex: '\bER\[([^\]]+)\]'}}
     harmless-note: This is expected for routers that serve other sites. Retries back off to 160 seconds.
     retried: {limit: 10m, subject: [channel], once: true}
-    meaning: The client cannot use this edge router, and keeps retrying.
+    meaning: The client cannot use {er|this edge router}, and keeps retrying.
+    resolved-meaning: The client could not use {er|this edge router}.
     causes:
+      - cause: Nothing accepted connections at the address that the client has for it.
+        if: {text: [connection refused]}
       - cause: The router is down, or its edge port is blocked.
         check: run `ziti edge list edge-routers`.
         stage: connect
@@ -33,17 +36,24 @@ signatures:
       - cause: A local firewall or another VPN client is blocking the connection.
         stage: connect
     steps:
-      - do: Check that the router is online, and find its advertised address.
+      - do: Check whether the router is online, and find its advertised address.
         command: ziti edge list edge-routers 'name="{router}"' -j
+      - do: >-
+          If it is offline, start it. If it is online, open that port or correct `advertise` in its edge listener and
+          restart it.
+        run-on: '{router|the router''s host}'
+        warning: restarting drops all connections through this router.
+        stage: connect
+      - do: If the router was deleted or replaced, restart the tunneler to reload its list of routers.
+        command: '@restart ziti-edge-tunnel'
+        run-on: the client (Linux package)
+        warning: restarting drops the connections of every identity on this tunneler.
+        stage: connect
       - do: Test the address, and fix DNS or the firewall if it is unreachable.
         command: '@test-port {.host} {.port}'
         run-on: the client
         stage: connect
       - do: Ignore the error if that address is meant only for other sites.
-      - do: If the address is wrong, correct `advertise` in the router's configuration and restart the router.
-        command: '@restart ziti-router'
-        run-on: that router's host
-        warning: restarting drops all connections through this router.
     see-also: A deleted router stays in the client's list until the next refresh.
 
   - id: client-tls-connection-broke
@@ -57,9 +67,7 @@ signatures:
       - 'openssl read[%s]: %s/%s' # tlsuv/src/openssl/engine.c
     harmless-note: This is expected after sleep, a network change or a planned restart.
     retried: {limit: 10m, once: true}
-    meaning: >-
-      An established connection to a controller or edge router closed. This message gives the reason, and the
-      following ones identify the connection.
+    meaning: An established connection to a controller or edge router closed.
 
   - id: client-edge-router-lost
     title: Client disconnected from an edge router
@@ -77,15 +85,22 @@ signatures:
     harmless-note: This is expected after sleep, a network change or a planned restart.
     retried: {limit: 10m, subject: [channel], once: true}
     meaning: All service connections that used this router were dropped.
+    resolved-meaning: All service connections that used this router were dropped.
     causes:
-      - cause: If other clients disconnected at the same time, the router stopped or restarted.
-      - cause: If the client lost all routers at once, its network changed or went down.
-      - cause: The router closed the connection, for example because the API session expired.
+      - cause: The router stopped or restarted.
+        check: other clients disconnected at the same time.
+      - cause: The client's network changed or went down.
+        check: the client lost all of its routers at once.
+      - cause: The router rejected the API session, because it expired or the router's clock is wrong.
+        check: the router logs `token is expired` or `no api session found`.
     steps:
-      - do: Wait a few seconds for `connected. EdgeRouter version`, which confirms recovery.
-      - do: If the same router keeps disconnecting, check its log and the network path to it.
+      - do: Find the reason in the router's log.
         command: '@log-recent ziti-router 1h'
-        run-on: that router's host
+        run-on: '{router|that router''s host}'
+      - do: If it rejects tokens as expired, check its clock, and correct it.
+        command: '@show-clock'
+        run-on: '{router|that router''s host}'
+      - do: If the router is stopped, start it. If it logged nothing, check the client's network.
 
   - id: client-edge-router-hung-up
     title: Edge router connection closed before the hello response
@@ -125,6 +140,7 @@ signatures:
     harmless-note: One occurrence is expected just after authentication or a controller restart.
     retried: {limit: 10m, once: true}
     meaning: The client cannot use any service through this router.
+    resolved-meaning: The client could not use any service through this router.
     causes:
       - cause: The router has not synced the API session because it is lagging or has lost its control channel.
         check: run `ziti edge list edge-routers`.

@@ -11,11 +11,13 @@ signatures:
     texts:
       - failed to verify JWT signature # ziti-sdk-c/library/ziti_enroll.c
     meaning: >-
-      The server at the controller's address did not sign the enrollment token, so the client stopped. The token is
-      still unused.
+      The certificate served at the controller's address is not the one that signed the token, so the client stopped
+      before using the token.
     causes:
       - cause: A proxy, antivirus product or load balancer is presenting its own certificate.
         check: run `openssl s_client -connect HOST:PORT -showcerts`.
+      - cause: The controller serves a public certificate from `alt_server_certs` under the name in the token.
+        check: the issuer is a public CA.
       - cause: The controller's server certificate was replaced after the token was issued.
         check: run `ziti edge list enrollments`.
       - cause: An old client reached a different member of an HA cluster.
@@ -24,16 +26,14 @@ signatures:
         command: '@inspect-certificate {.host} {.port}'
         run-on: the client
       - do: >-
-          If a proxy or antivirus product issued it, exempt the address from TLS inspection and retry with the same
-          token.
+          If it is not from the network's own CA, pass TLS through to the controller, and use a different hostname for
+          any public certificate in `alt_server_certs`.
       - do: >-
-          If the controller's certificate changed, delete the old enrollment, using its ID from `ziti edge list
-          enrollments`.
-        command: ziti edge delete enrollment {.id|the enrollment ID}
+          If the controller's certificate or address changed, issue a new token with `ziti edge create enrollment
+          ott`, after deleting the old enrollment.
         warning: >-
-          this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
-      - do: Issue a new enrollment token, valid for 30 minutes.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
+          deleting an enrollment invalidates its token. Delete only this identity's enrollment, and only if no user is
+          about to use it.
       - do: If the controllers form an HA cluster, upgrade to C SDK 1.3.5 or later.
         run-on: the client
         warning: upgrading restarts the tunneler and drops its connections.
@@ -49,9 +49,12 @@ signatures:
       - failed to fetch CA bundle # ziti-sdk-c/library/ziti_enroll.c, from 1.2.0
       - 'enrollment failed: CONTROLLER_UNAVAILABLE(%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
     capture: [reason]
-    meaning: The client could not download the CA bundle, so enrollment did not start. The token is still valid.
+    meaning: The client could not download the CA bundle, so enrollment did not start and the token was not used.
     causes:
-      - cause: The controller URL in the token is unreachable because of DNS, a firewall or a proxy.
+      - cause: The controller's hostname does not resolve on this host.
+        check: a preceding line has `unknown node or service`.
+        stage: dns
+      - cause: The controller is down, or a firewall or proxy blocks its port.
         check: run `curl -k https://HOST:PORT/edge/client/v1/version`.
         stage: connect
       - cause: A different server responded, as shown by a preceding `failed to verify JWT signature`.
@@ -59,7 +62,9 @@ signatures:
       - do: Test the controller URL from the token.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
-      - do: Restore connectivity, then retry with the same token.
+      - do: >-
+          Fix DNS or add a hosts entry if the name does not resolve; otherwise start the controller or open its port.
+      - do: Enroll again with the same token.
 
   - id: enroll-refused
     title: Client enrollment failed
@@ -72,7 +77,7 @@ signatures:
       - 'failed to enroll with controller: %s' # ziti-sdk-c/library/ziti_enroll.c
       - 'enrollment failed: %s(%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
     capture: [controller, code]
-    meaning: The client did not receive an identity. The message gives the error code and reason.
+    meaning: The client did not receive an identity.
     causes:
       - cause: The token was already used or replaced, or the identity was deleted.
         check: run `ziti edge list enrollments`.
@@ -94,14 +99,22 @@ signatures:
       - do: Check that the certificate's CA is registered and verified.
         command: ziti edge list cas
         if: {text: [CERT_FAILED_VALIDATION]}
-      - do: Check that the enrollment exists and has not expired.
-        command: ziti edge list enrollments
-      - do: If the token has expired or is lost, delete the enrollment; an identity can have only one.
+      - do: Register and verify that CA, and enable it for enrollment.
+        if: {text: [CERT_FAILED_VALIDATION]}
+      - do: Issue a separate key and certificate for this device, and enroll with them.
+        if: {text: [CERT_IN_USE]}
+      - do: If the token is used or expired, issue a new one, valid for 30 minutes, and enroll with it.
+        command: ziti edge create enrollment ott {.identity} -o new.jwt
+        if: {not-text: [CERT_IN_USE, CERT_FAILED_VALIDATION]}
+        always: true
+      - do: >-
+          If that returns `ENROLLMENT_EXISTS`, delete the old enrollment, using its ID from `ziti edge list
+          enrollments`, and retry.
         command: ziti edge delete enrollment {.id|the enrollment ID}
         warning: >-
           this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
-      - do: Issue a new enrollment token, valid for 30 minutes.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
+        if: {not-text: [CERT_IN_USE, CERT_FAILED_VALIDATION]}
+        always: true
     see-also: The controller logs the rejection at the same time.
 
   - id: enroll-input-unusable
@@ -124,12 +137,10 @@ signatures:
       - cause: Enrollment by URL or identity provider requires controller 2.0 or later.
         if: {text: [requires v2.0+]}
     steps:
-      - do: Enroll again with the complete JWT file.
-        command: '@tunneler enroll -j {.token|the token file without .jwt}.jwt -i {.new|a name for the identity file}.json'
+      - do: Download or copy the enrollment token again, and enroll with that file.
         run-on: the client
         if: {text: [lacks a dot]}
-      - do: Enroll again with your key and third-party CA certificate.
-        command: '@tunneler enroll -j {.token|the token file without .jwt}.jwt -i {.new|a name for the identity file}.json -k {.key|the key file without .pem}.pem -c {.cert|the certificate file without .pem}.pem'
+      - do: Enroll again with `--cert=FILE --key=FILE`, using the certificate from that CA and its key.
         run-on: the client
         if: {text: [key is required]}
       - do: Issue a one-time token and enroll with it instead.
@@ -176,9 +187,7 @@ signatures:
       - ztx[%s] MFA enrollment could not authenticate; treating identity as enrolled and requesting a code # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - 'failed to bootstrap from %s: %s' # ziti-sdk-c/library/ziti_enroll.c
       - 'failed to load enrolled certificate' # ziti-sdk-c/library/external_auth.c
-    meaning: >-
-      The device did not receive an identity. The message shows whether the input, the key, the identity provider or
-      the controller was at fault.
+    meaning: The device did not receive an identity.
     causes:
       - cause: No token or controller URL was provided, or the token is malformed.
         check: the token should be one long line containing two dots.

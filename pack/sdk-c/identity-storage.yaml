@@ -69,6 +69,8 @@ signatures:
       - do: Check the file's owner, permissions and free disk space.
         command: ls -l {.path|the identity file}; df -h {.path|the identity file}
         run-on: the client
+      - do: Make the file and its directory writable by the client, or free disk space.
+        warning: do not restart the client until the file is saved; a renewed certificate exists only in memory.
 
   - id: client-key-in-hardware-not-found
     title: Client cannot use its hardware-backed private key
@@ -111,6 +113,10 @@ signatures:
     steps:
       - do: 'Check that the identity has `Dial: Y` for the service.'
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+      - do: Check that the service's intercept config covers the dialed address.
+        command: ziti edge list service configs {.service} -j
+      - do: Add the identity to a Dial policy, or add the address and port to the service's intercept.v1 config.
+        warning: a Dial policy gives the service to every identity that its roles match.
 
   - id: tunneler-diverter-missing
     title: 'Tunneler exited: diverter binary or interface not found'
@@ -185,10 +191,11 @@ signatures:
     texts:
       - 'posture check %s failed due to error(s): %s' # router/posture/errors.go, from 2.0
     capture: [identityId, serviceId]
-    meaning: A policy grants the identity access, but the device's reported posture does not satisfy it.
+    meaning: A policy grants the identity access, but one of its posture checks fails.
+    resolved-meaning: A policy granted the identity access, but one of its posture checks failed.
     causes:
-      - cause: The user has not entered an MFA code or must enter a new one.
-        if: {text: [MFA]}
+      - cause: The router has no current record of an MFA code, as happens after a timeout or a router restart.
+        if: {text: [MFA has never been passed, last MFA check exceeded, MFA not resupplied]}
       - cause: The required process is not running, or runs from a different path.
         if: {text: [process]}
       - cause: The required executable was updated, so its hash or signer no longer matches.
@@ -198,8 +205,14 @@ signatures:
       - cause: The operating system version is not allowed.
         if: {text: [state did not match]}
     steps:
+      - do: Enter a new MFA code. If there is no prompt, turn the identity off and on.
+        run-on: the client
+        if: {text: [MFA has never been passed, last MFA check exceeded, MFA not resupplied]}
       - do: Look up the requirements of the posture check named in the message.
         command: ziti edge list posture-checks
+      - do: >-
+          Bring the device into compliance, for example by starting the required process or updating the operating
+          system.
       - do: If the device should be allowed, add its reported value (`given`) to the posture check.
         warning: this admits every device that reports the same value.
         if: {not-text: MFA has never been passed}
@@ -352,6 +365,7 @@ signatures:
       - do: List the network interfaces.
         command: ip -br link
         run-on: the client (Linux)
+      - do: Correct the interface name, or run the tunneler as root or with CAP_NET_RAW.
 
   - id: crash-on-small-processor
     title: 'Panic on a 32-bit system: unaligned 64-bit atomic operation'
@@ -359,12 +373,7 @@ signatures:
     severity: critical
     texts:
       - unaligned 64-bit atomic operation # go, runtime/internal/atomic/unaligned.go
-    meaning: >-
-      This version has a bug that affects only 32-bit systems, such as older Raspberry Pis. The configuration is not
-      at fault.
+    meaning: This version has a bug that affects only 32-bit builds. The configuration is not at fault.
     steps:
-      - do: Check whether the CPU supports a 64-bit operating system.
-        command: uname -m; grep -m1 -i 'model name' /proc/cpuinfo
-        run-on: the affected host
-      - do: Install a 64-bit operating system and the arm64 build, or return to the previous version.
-        run-on: the affected host
+      - do: Upgrade to the latest release. Avoid OpenZiti 1.1.13 to 1.6.5, which have a similar crash.
+      - do: If you cannot upgrade and the CPU supports it, install a 64-bit operating system and build.

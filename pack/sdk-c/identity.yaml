@@ -16,12 +16,18 @@ signatures:
       - failed to load keychain key[%s] # ziti-sdk-c/library/utils.c, from 1.1.0
       - keychain is not supported and config appears to be copied from a system that supports it # ziti-sdk-c/library/utils.c, from 1.6.5
       - identity was in config, but file no longer exists. identifier=%s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/instance.c, from 1.3.2
-    capture: [identity, ctx]
+    capture:
+      identity: identity
+      ctx: ctx
+      path:
+        - {field: msg, regex: 'identity\[([^\]]*[/\\][^\]]+)\] failed to load'}
+        - {field: msg, regex: identifier=(.+)$}
     harmless-note: '`file no longer exists` is expected after you remove an identity.'
-    meaning: This identity's services are unavailable. Other identities are not affected.
+    meaning: '{path|The identity} was not loaded, so the tunneler is running without its services.'
+    resolved-meaning: '{path|The identity} was not loaded, so the tunneler ran without its services.'
     causes:
-      - cause: The identity file does not exist.
-        if: {text: [No such file or directory]}
+      - cause: The file does not exist.
+        if: {text: [No such file or directory, file no longer exists]}
       - cause: The identity file was deleted or is not readable by the service account.
         check: run `sudo ls -l /opt/openziti/etc/identities`.
       - cause: The file is corrupt, empty or not an identity file.
@@ -31,9 +37,12 @@ signatures:
         if: {text: [keychain]}
     steps:
       - do: Correct the path given to `--identity`, or enroll the identity to that path.
-        if: {text: [No such file or directory]}
+        if: {text: [No such file or directory, file no longer exists]}
       - do: Restore the identity file from its `.bak` copy, or enroll the identity again.
         if: {text: [set_own_cert]}
+      - do: >-
+          Enroll the identity again on this host, as the user that runs the tunneler. A keychain key cannot be copied.
+        if: {text: [keychain]}
       - do: Check the identity file's owner, permissions and size.
         command: sudo ls -l /opt/openziti/etc/identities
         run-on: the client (Linux package)
@@ -46,6 +55,7 @@ signatures:
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: restarting drops the connections of every identity on this tunneler.
+        if: {not-text: [No such file or directory, file no longer exists]}
       - do: If the file is corrupt, restore its `.bak` copy.
         command: 'sudo test -s {.file|the full path of the identity file}.bak && @stop ziti-edge-tunnel && sudo cp -pn {.file|the full path of the identity file} {.file|the full path of the identity file}.damaged && sudo cp -p {.file|the full path of the identity file}.bak {.file|the full path of the identity file}; @start ziti-edge-tunnel'
         run-on: the client (Linux package)
@@ -87,8 +97,8 @@ signatures:
     harmless-note: One failure is harmless if `successfully verified extended cert` appears after a later authentication.
     retried: {limit: 24h, once: true}
     meaning: >-
-      Renewal starts 30 days before expiry or at the controller's request, and this attempt failed. The current
-      certificate still works.
+      Renewal starts 30 days before expiry or at the controller's request, and this attempt failed. The identity is
+      locked out if the certificate expires first.
     causes:
       - cause: The controller rejected the request or did not respond. The client retries when it next authenticates.
       - cause: The application does not handle `ZitiConfigEvent`, so it cannot save a new certificate.

@@ -125,9 +125,7 @@ signatures:
       - 'failed to login: CONTROLLER_UNAVAILABLE[%s](%s)' # ziti-sdk-c/library/ziti.c, until 0.20
       - 'failed to get controller version from %s' # ziti-sdk-c/library/ziti.c, until 0.20
     retried: {}
-    meaning: >-
-      An API request could not connect or was interrupted. Existing service connections keep working, but
-      authentication and service updates must wait.
+    meaning: An API request could not connect or was interrupted, which delays authentication and service updates.
     causes:
       - cause: The host has no network connection, or its DNS server is not responding.
         check: run `getent hosts HOST`.

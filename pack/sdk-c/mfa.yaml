@@ -18,12 +18,12 @@ signatures:
       - 'error during get recovery codes MFA call: %s' # ziti-sdk-c/library/auth_queries.c
       - 'error during create recovery codes MFA call: %s' # ziti-sdk-c/library/auth_queries.c
     capture: [ctx]
-    meaning: >-
-      The client could not set up MFA because it is not authenticated. If the auth policy itself requires MFA, neither
-      step can complete.
+    meaning: The client could not change the MFA settings of the identity.
     causes:
-      - cause: The auth policy requires MFA, but the identity has not enrolled yet.
+      - cause: >-
+          Enrolling in MFA needs an API session, which the client cannot get if its auth policy already requires MFA.
         check: run `ziti edge list auth-policies`.
+        confirmed-by: [UNAUTHORIZED, without an authentication method]
       - cause: The API session had just ended for another reason.
         check: read the client's other messages at that time.
     steps:
@@ -32,7 +32,7 @@ signatures:
       - do: If it does, assign a policy without MFA, have the user enroll in MFA, then restore the original policy.
         command: ziti edge update identity {.identity} --auth-policy {.policy}
         warning: until you restore the policy, a certificate or password alone authenticates this identity.
-      - do: If you prefer to keep the policy, upgrade the client; newer versions enroll in MFA during authentication.
+      - do: To keep the policy instead, upgrade the client; newer versions enroll in MFA during authentication.
         run-on: the client
         warning: upgrading restarts the client and drops its connections.
     see-also: The request never reaches the controller, so it logs nothing.
@@ -48,28 +48,33 @@ signatures:
       - {text: 'ztx[%s/%s] Mfa auth event received', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 1.18.0
       - {text: 'ztx[%s/%s] Mfa enroll event received', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 1.18.0
       - {text: 'ztx[%s] partially authenticated', level: info} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 1.18.4
-    capture: [identity]
+    capture: {identity: identity, file: {field: msg, regex: 'ztx\[([^\]]+\.json)'}}
     harmless-note: >-
       This is expected at every startup when MFA is enabled. On an unattended host, it means that the identity has an
       auth policy meant for people.
     retried: {limit: 1h, once: true}
-    meaning: >-
-      The API session is only partially authenticated. The identity has no services until the user submits a code or
-      enrolls in MFA.
+    meaning: The identity has no services until the user submits a code.
+    resolved-meaning: The identity had no services until the user submitted a code.
     causes:
       - cause: The auth policy requires a TOTP code at every authentication.
+        confirmed-by: [requesting MFA code, Mfa auth event]
       - cause: MFA is required, but the identity has not enrolled.
         if: {text: [enroll event]}
     steps:
-      - do: Submit a code in the desktop client or with the CLI.
-        command: '@tunneler submit_mfa -i {.file|the full path of the identity file} -c {.code}'
+      - do: Start MFA enrollment, and add the secret to an authenticator app.
+        command: '@tunneler enable_mfa -i {file|the full path of the identity file}'
         run-on: the client (with sudo on Linux)
-      - do: If the identity has not enrolled in MFA, start enrollment and add the secret to an authenticator app.
-        command: '@tunneler enable_mfa -i {.file|the full path of the identity file}'
-        run-on: the client (with sudo on Linux)
+        if: {text: [enroll event]}
       - do: Verify the enrollment with the app's first code.
-        command: '@tunneler verify_mfa -i {.file|the full path of the identity file} -c {.code}'
+        command: '@tunneler verify_mfa -i {file|the full path of the identity file} -c {.code}'
         run-on: the client (with sudo on Linux)
+        if: {text: [enroll event]}
+      - do: Submit a code in the desktop client or with the CLI.
+        command: '@tunneler submit_mfa -i {file|the full path of the identity file} -c {.code}'
+        run-on: the client (with sudo on Linux)
+        if: {not-text: [enroll event]}
+      - do: If the user has no authenticator app yet, enroll with `ziti-edge-tunnel enable_mfa` and `verify_mfa`.
+        if: {not-text: [enroll event, requesting MFA code]}
       - do: If the host is unattended, assign an auth policy that does not require MFA.
         warning: anyone who copies the identity file can then authenticate without a code.
 

@@ -23,9 +23,8 @@ signatures:
     capture: [error]
     harmless-note: A few failures are expected while controllers restart or after sleep.
     retried: {limit: 10m}
-    meaning: >-
-      The identity has no API session, so it has no services, and its edge router connections were closed. The client
-      retries automatically; `ziti tunnel` does so every 30 seconds until its first success.
+    meaning: The identity has no API session, so it has no services. The client retries automatically.
+    resolved-meaning: The identity had no API session, so it had no services.
     causes:
       - cause: The controller is unreachable, or its certificate is not trusted.
         check: run `curl -k https://CONTROLLER/edge/client/v1/version`.
@@ -44,6 +43,7 @@ signatures:
         command: '@curl -k https://{.controller|the controller hostname}/edge/client/v1/version'
         run-on: the affected host
         stage: connect
+        if: {not-text: [INVALID_AUTH, '401']}
       - do: Check that the identity exists, and enable it if it is `disabled`.
         command: ziti edge list identities 'name="{.identity}"' -j
       - do: Check the certificate's expiry date.
@@ -73,9 +73,7 @@ signatures:
       - 'failed to initiate authorization flow: %s' # sdk-golang/edge-apis/clients_shared.go, from 1.3.0
       - 'authentication request start failed with status %s, either a misconfigured request was sent or the expected redirect URL (%s) is not allowed: %s' # sdk-golang/edge-apis/clients_shared.go, from 1.3.0
     capture: [error]
-    meaning: >-
-      The controller advertises OIDC but rejected the authorization request. Status 404 means that OIDC is not served
-      at this address.
+    meaning: The controller advertises OIDC but rejected the authorization request.
     causes:
       - cause: The `edge-oidc` API is bound to a different listener in the controller's `web` section.
         check: '`curl -ski https://CONTROLLER/oidc/.well-known/openid-configuration | head -1` should return 200.'
@@ -94,6 +92,10 @@ signatures:
           If that fails, add `- binding: edge-oidc` to the listener's `apis` under `web`, and restart the controllers
           one at a time.
         run-on: the controller's host
+      - do: >-
+          If it succeeds, add the logged redirect URL to `redirectURIs` of `edge-oidc`, and restart the controllers
+          one at a time.
+        if: {not-text: ['404']}
     see-also: >-
       This error is wrapped in `failed to authenticate` and is also printed by `ziti login`. The controller adds
       `edge-oidc` automatically only if no listener has it (openziti/ziti#4185, reported in 2.0.0 and open as of
@@ -123,9 +125,8 @@ signatures:
     capture: [error]
     harmless-note: This is expected for a minute or two after sleep or a controller restart.
     retried: {limit: 10m}
-    meaning: >-
-      Service and policy changes are delayed until a retry succeeds. Existing connections keep working while the API
-      session is valid.
+    meaning: The client does not learn of service and policy changes until a retry succeeds.
+    resolved-meaning: The client did not learn of service and policy changes during that time.
     causes:
       - cause: The controller is restarting or unreachable, or the cluster has no leader.
         check: read the controller's log at that time.
@@ -286,9 +287,8 @@ signatures:
     operation: dial a service
     texts:
       - No edge routers are assigned and online to handle the requested connection # controller/apierror/messages.go
-    meaning: >-
-      The identity has access to the service, but cannot dial it without an online router that both are allowed to
-      use.
+    meaning: The identity cannot dial or host the service without an online router that both are allowed to use.
+    resolved-meaning: The identity and the service had no online router that both were allowed to use.
     causes:
       - cause: The allowed routers are down or disconnected from the controller.
         check: review the Online column of `ziti edge list edge-routers`.
@@ -300,8 +300,9 @@ signatures:
       - do: If an allowed router is down and was not stopped on purpose, start it.
         command: '@start ziti-router'
         run-on: the router's host
-      - do: If no router is allowed, add one to whichever policy is missing it.
-        command: ziti edge list edge-router-policies; ziti edge list service-edge-router-policies
+      - do: >-
+          If no router is allowed, add one to an edge router policy of the identity and to a service edge router
+          policy of the service.
         warning: widening a policy gives more clients access to that router.
 
   - id: posture-refuses-session

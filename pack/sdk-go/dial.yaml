@@ -19,6 +19,7 @@ signatures:
       services.
     retried: {}
     meaning: The service is not in the identity's service list, so the identity cannot dial or bind it.
+    resolved-meaning: The service was not in the identity's service list, so the identity could not dial or bind it.
     causes:
       - cause: No Dial or Bind policy links the identity to the service.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
@@ -49,11 +50,15 @@ signatures:
     texts:
       - address [%s:%s:%s] is not intercepted by any ziti context # sdk-golang/ziti/dialer.go
       - no service for address[%s:%s:%s] # sdk-golang/ziti/ziti.go
-    capture: [error]
+    capture:
+      error: error
+      target:
+        - {field: msg, regex: 'address ?\[((?:tcp|udp):[^\]]+)\]'}
+        - {field: error, regex: 'address ?\[((?:tcp|udp):[^\]]+)\]'}
     retried: {}
     meaning: >-
-      None of the application's identities has a service whose intercept config matches this protocol, hostname and
-      port.
+      None of the application's identities has a service whose intercept config matches {target|this protocol,
+      hostname and port}.
     causes:
       - cause: No Dial policy links the identity to the service.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
@@ -64,6 +69,8 @@ signatures:
         command: ziti edge policy-advisor identities {.identity} {.service} -q
       - do: Check that the service's intercept config covers the dialed address.
         command: ziti edge list service configs {.service} -j
+      - do: Add the identity to a Dial policy, or add the address and port to the service's intercept.v1 config.
+        warning: a Dial policy gives the service to every identity that its roles match.
     see-also: >-
       An application with a fallback dialer logs nothing and connects outside OpenZiti instead
       (openziti/sdk-golang#489).
@@ -81,7 +88,7 @@ signatures:
     capture: [error]
     harmless-note: One `session invalid` is expected after a controller or router restart.
     retried: {}
-    meaning: The router denied the request because of a missing policy, a failed posture check or an invalid session.
+    meaning: The router denied the request.
     causes:
       - cause: The service policy was just removed.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
@@ -97,6 +104,8 @@ signatures:
         if: {text: [session invalid]}
       - do: Check that the identity has access to the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        if: {text: [access denied]}
+      - do: If it should have access, add it to a Dial or Bind policy for the service.
         if: {text: [access denied]}
       - do: Look up the failed posture check by the ID in the message.
         command: ziti edge list posture-checks 'id="{.id}"'
@@ -140,13 +149,15 @@ signatures:
     steps:
       - do: Check that the identity and the service have an online edge router in common.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+      - do: >-
+          Start an allowed router, allow one in the edge router policies, or make its advertised address reachable
+          from the client.
       - do: Find the routers' addresses in `hostname` and `supportedProtocols`.
         command: ziti edge list edge-routers 'limit none' -j
       - do: Test one of those addresses.
         command: '@test-port {.router-address} {.port}'
         run-on: the affected host
         stage: connect
-      - do: Start an allowed router, or make its address reachable from the client.
     see-also: >-
       Each router's connection error, such as `dial tcp …`, is logged separately, with the router's name in the
       `router` field.
@@ -161,9 +172,8 @@ signatures:
       - {func: .connectEdgeRouter, level: error, msg: {not: failed to parse url}}
     capture: {router: router}
     retried: {subject: [router]}
-    meaning: >-
-      The client is authenticated, but its connection to this router failed. With no router connected, it cannot dial
-      or host, even though its services or zrok shares appear to exist.
+    meaning: The client is authenticated, but cannot dial or host through this router.
+    resolved-meaning: The client could not dial or host through this router.
     causes:
       - cause: The router's port is firewalled or not published by its container.
         check: run `nc -vz HOST PORT`.

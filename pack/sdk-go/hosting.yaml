@@ -66,9 +66,8 @@ signatures:
     capture: [service, serviceName, router, routerName, connId, errorCode, retryHint, error]
     harmless-note: This is expected for about a minute during restarts.
     retried: {}
-    meaning: >-
-      The SDK keeps retrying on this and other routers. Clients are unaffected if the service has a terminator on
-      another router.
+    meaning: The service has no terminator from this application on this router. The SDK keeps retrying.
+    resolved-meaning: The service had no terminator from this application on this router.
     causes:
       - cause: The router or controller is restarting or overloaded.
         check: review the Online column of `ziti edge list edge-routers`.

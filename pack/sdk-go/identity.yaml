@@ -37,6 +37,13 @@ signatures:
       - cause: The controller's `edge.api.address` is invalid.
         if: {text: [is not a valid url]}
     steps:
+      - do: Upgrade the client, or enroll with a one-time token.
+        if: {text: [is not supported]}
+      - do: Correct `edge.api.address`, restart the controller and issue a new token.
+        if: {text: [is not a valid url]}
+        warning: restarting a standalone controller interrupts authentication and new dials.
+      - do: Give the path of the key file, not of its directory.
+        if: {text: [is a directory]}
       - do: Decode the token to check its issuer and enrollment method.
         command: cut -d. -f2 {.token|the .jwt file} | tr '_-' '/+' | base64 -d 2>/dev/null
         run-on: the host that has the file
@@ -55,6 +62,7 @@ signatures:
       - do: Check that the file exists and is not empty.
         command: ls -l {.path|the path in the message}
         run-on: the application's host
+      - do: Correct the path, or enroll the identity to that path.
 
   - id: go-login-failed
     title: Application could not establish an API session
@@ -73,7 +81,7 @@ signatures:
       - 'failed to refresh services: %s' # sdk-golang/ziti/ziti.go
     capture: [error]
     retried: {once: true}
-    meaning: The controller rejected the identity or was unreachable. The message includes the underlying error.
+    meaning: The controller rejected the identity or was unreachable.
     steps:
       - do: If the message gives no reason, read the controller's log at that time.
         command: '@log-recent ziti-controller 10m'

@@ -108,9 +108,7 @@ reasons:
       - 'x509: certificate has expired or is not yet valid: current time %s is before %s'
       - certificate is not yet valid
       - The certificate validity starts in the future
-    meaning: >-
-      The certificate's start date is in the future according to this host, which almost always means that a clock is
-      wrong.
+    meaning: The certificate's start date is in the future according to this host's clock.
     causes:
       - cause: The local clock is behind, for example after a long power-off or on a device with no clock battery.
         check: run `timedatectl`.

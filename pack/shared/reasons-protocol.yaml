@@ -75,8 +75,11 @@ reasons:
       - do: Find the address in the configuration.
         command: grep -n "{.address}" {.file|the configuration file}
         run-on: '{.at|the affected host}'
-      - do: Use `tls:HOST:PORT` for routers and controllers or `https://HOST:PORT` for the API, then start the process.
+        if: {not-text: [raft peer, appendEntries]}
+      - do: >-
+          Use `tls:HOST:PORT` for routers and controllers or `https://HOST:PORT` for the API, then start the process.
         run-on: '{.at|the affected host}'
+        if: {not-text: [raft peer, appendEntries]}
 
   - id: proxy-refused
     summary: HTTP proxy connection failed
@@ -98,6 +101,8 @@ reasons:
           run `env | grep -i proxy` and `systemctl show SERVICE -p Environment`, and look for `proxy` in the
           configuration.
     steps:
+      - do: Add the proxy's username and password to the proxy setting.
+        if: {text: ['407', Proxy Authentication Required]}
       - do: Find where the proxy is configured.
         command: env | grep -i proxy; systemctl show {.unit|the name of its systemd unit} -p Environment -p EnvironmentFiles; grep -n -A4 proxy {.config|the configuration file}
         run-on: '{.at|the affected host}'
@@ -124,10 +129,10 @@ reasons:
       - cause: The proxy forwards to the wrong address or port.
         check: review the proxy's configuration and log.
     steps:
-      - do: Check that the server is running.
+      - do: Check that the server is running, and start it if it is not.
         command: '@status {.peer-unit|the name of its systemd unit}'
         run-on: the server behind the proxy
-      - do: If it is running, read the proxy's log to find which address it tried.
+      - do: If it is running, correct the backend address and port in the proxy's configuration.
         run-on: the proxy
 
   - id: server-unavailable
@@ -157,7 +162,7 @@ reasons:
     texts:
       - token is expired
       - token has expired
-    meaning: The JWT is past its expiry time. Clients normally refresh it automatically.
+    meaning: The JWT is past its expiry time according to the host that validates it.
     causes:
       - cause: The device was asleep or offline when the token was due for refresh.
         check: the client recovers within a minute.
@@ -166,11 +171,13 @@ reasons:
       - cause: A user or script is reusing an old token.
         check: find out when it last logged in.
     steps:
-      - do: Wait a minute for the client to refresh its token.
-        if: {not-text: [enroll, enrollment]}
-      - do: If the error persists, compare the clocks.
+      - do: Issue a new enrollment token, and enroll with it.
+        if: {text: [enroll, enrollment]}
+      - do: Compare the clocks of the two hosts, and correct the one that is wrong.
         command: '@show-clock'
         run-on: both hosts
+      - do: If the clocks agree and the client does not refresh its token within a minute, re-authenticate it.
+        if: {not-text: [enroll, enrollment]}
       - do: If the error came from the ziti CLI, log in again.
         if: {not-text: [enroll, enrollment]}
         command: ziti edge login {.host}:{.port} -u {.user|the username}
@@ -214,7 +221,7 @@ reasons:
         if: {text: [issuer, audience]}
     steps:
       - do: Re-authenticate to get a token signed with the current key.
-      - do: If the error persists, compare the signer's issuer and audience with the identity provider's.
+      - do: If the error persists, make the external JWT signer's issuer and audience match the identity provider's.
         command: ziti edge list ext-jwt-signers
 
   - id: token-signed-with-another-key

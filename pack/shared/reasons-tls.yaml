@@ -252,9 +252,7 @@ reasons:
     owner: pki
     texts: # tlsuv returns this code for a failed TLS handshake
       - software caused connection abort # Go puts the system call in front
-    meaning: >-
-      The C SDK reports a failed handshake as `software caused connection abort`. A preceding line may give the real
-      reason.
+    meaning: The C SDK reports every failed handshake as `software caused connection abort`.
     causes:
       - cause: The server's certificate is untrusted or has expired.
         check: run `openssl s_client -connect HOST:PORT -showcerts`.

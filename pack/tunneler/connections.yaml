@@ -15,8 +15,7 @@ signatures:
     meaning: An intercepted connection could not reach {service|its service}.
     causes:
       - cause: >-
-          The dial exceeded `dialOptions.connectTimeoutSeconds` in the service's intercept.v1 config. A value of 0
-          makes every dial fail immediately.
+          The dial exceeded `dialOptions.connectTimeoutSeconds` in the service's intercept.v1 config, or its default.
         check: run `ziti edge list service configs SERVICE -j`.
         if: {text: [context deadline exceeded]}
       - cause: The service has no terminators.
@@ -36,12 +35,22 @@ signatures:
       - cause: The controller did not respond to the router in time.
         if: {text: [timeout waiting for message reply]}
     steps:
-      - do: Check `connectTimeoutSeconds` in the service's intercept.v1 config.
+      - do: Look up `connectTimeoutSeconds` for the service.
         command: ziti edge list service configs {service} -j
         if: {text: [context deadline exceeded]}
-      - do: If it is 0, remove it from the config or set it to a few seconds.
+      - do: If it is 0, which fails every dial immediately, remove it or set it to a few seconds.
         if: {text: [context deadline exceeded]}
-      - do: Check that the service has terminators.
+      - do: Start the tunneler or application that hosts the service, and check that it has a Bind policy.
+        if: {text: [has no terminators]}
+      - do: Find the backend error in the hosting application's log, and start the server or correct the host config.
+        if: {text: [rejected by application]}
+      - do: Start one of the identity's edge routers, or make its advertised address reachable from this host.
+        if: {text: [no edge routers connected in time]}
+      - do: Add the identity to a Dial policy for the service.
+        if: {text: [service '…' not found]}
+      - do: Start the controller, or restore the router's connection to it.
+        if: {text: [no controller available]}
+      - do: Check that the service has terminators, and that their hosts respond.
         command: ziti edge list terminators 'service.name="{service}"'
       - do: Check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} '{service}' -q
@@ -124,9 +133,7 @@ signatures:
       - 'upstream query to %s failed: %s' # tunnel/dns/server.go, from 2.0.0
     harmless-note: Occasional failures are harmless if another upstream responds.
     retried: {noise: 10}
-    meaning: >-
-      An upstream server did not answer a forwarded query. If all upstreams fail, the client gets REFUSED or the
-      response set by `dnsUnanswerable`. Service names are unaffected.
+    meaning: An upstream server did not answer a forwarded query for a name that belongs to no service.
     causes:
       - cause: The `dnsUpstream` server is down or unreachable.
         check: run `dig @SERVER example.com`.

@@ -18,9 +18,7 @@ signatures:
     capture: [error]
     harmless:
       - {after: [router-hosts-only], within: 1m}
-    meaning: >-
-      The router runs without DNS until it is restarted. In `tproxy` mode, services intercepted by hostname are
-      unreachable, while those intercepted by IP address still work. The `host` and `proxy` modes are unaffected.
+    meaning: The router runs without DNS until it is restarted, so in `tproxy` mode it cannot intercept hostnames.
     causes:
       - cause: >-
           Another process, such as dnsmasq, named or a second tunneler, is using port 53. The systemd-resolved stub on
@@ -127,25 +125,28 @@ signatures:
       1.4.0, which ran this Linux-only test.
     harmless:
       - {after: [router-side-not-on-linux]}
-    meaning: >-
-      The tunneler's DNS self-test failed, so local applications cannot resolve service hostnames. Services
-      intercepted by IP address still work, as do other hosts that query the tunneler directly.
+    meaning: The tunneler's DNS self-test failed, so local applications cannot resolve service hostnames.
     causes:
       - cause: The tunneler is not the host's first DNS server.
         check: run `resolvectl status` and `cat /etc/resolv.conf`.
       - cause: A DNS server from DHCP or the cloud image takes precedence or is queried in parallel.
         check: run `resolvectl dns`.
-      - cause: In a container, queries go to the container engine's DNS server.
+      - cause: The container sends its queries to the container engine's DNS server.
         check: run `cat /etc/resolv.conf`.
+        confirmed-by: [127.0.0.11:53]
     steps:
-      - do: List the host's DNS servers.
-        command: 'resolvectl status; @show-resolvers'
-        run-on: the tunneler's host
       - do: >-
-          Make the tunneler the first DNS server. Use `DNS=ADDRESS` under `[Resolve]` in /etc/systemd/resolved.conf,
-          `nameserver ADDRESS` at the top of /etc/resolv.conf without systemd-resolved, or `dns: [ADDRESS]` for a
-          container.
-        run-on: the tunneler's host
+          Recreate the container with the tunneler's address as its first DNS server: by default `--dns 127.0.0.1`, or
+          `dns: [127.0.0.1]` in Compose.
+        warning: recreating the container destroys any files that are not in a volume.
+        if: {text: [127.0.0.11:53]}
+      - do: >-
+          Ignore this on Windows and macOS, and in `host` or `proxy` mode. Only `tproxy` mode on Linux needs the
+          resolver.
+        if: {not-text: [127.0.0.11:53, 127.0.0.53:53]}
+      - do: >-
+          Make the tunneler's address, 127.0.0.1 by default, the first DNS server: `DNS=` in
+          /etc/systemd/resolved.conf, or else the first `nameserver` in /etc/resolv.conf.
         warning: a wrong entry breaks DNS for the whole host. Back up the file, and test before you log out.
       - do: If you use systemd-resolved, restart it.
         command: sudo systemctl restart systemd-resolved

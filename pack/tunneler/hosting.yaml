@@ -315,9 +315,8 @@ signatures:
     harmless:
       - {when: {msg: complete accept success failed}}
     retried: {subject: [service], success: [tunnel-server-reached]}
-    meaning: >-
-      A dial reached this tunneler, but the backend connection failed or, with `complete accept success failed`,
-      completed after the client had left.
+    meaning: A dial reached this tunneler, but the connection to the backend server did not complete.
+    resolved-meaning: Dials reached this tunneler, but the connections to the backend server did not complete.
     causes:
       - cause: The backend server is down, firewalled or at a different address.
         check: run `nc -vz ADDRESS PORT` from the tunneler's host.
@@ -335,12 +334,23 @@ signatures:
         check: time a direct connection to the backend.
         if: {text: [complete accept success failed]}
     steps:
+      - do: >-
+          Add the client's source address to `allowedSourceAddresses`, or remove `sourceIp` from the intercept config.
+        if: {text: ['bind: cannot assign requested address']}
+      - do: Find out why the backend is slow to accept, or raise `connectTimeoutSeconds` in the intercept config.
+        if: {text: [complete accept success failed]}
       - do: Test the connection to the backend server.
         command: '@test-port {.address} {.port}'
         run-on: the tunneler's host
         stage: connect
-      - do: If the test fails, start the server or open the firewall.
+        if:
+          not-text: [is not in allowed, required but not provided, cannot assign requested address,
+            complete accept success failed]
+      - do: If the test fails, start the server, or fix the firewall or DNS.
         stage: connect
+        if:
+          not-text: [is not in allowed, required but not provided, cannot assign requested address,
+            complete accept success failed]
       - do: Compare the address, port and protocol in `error` with the service's host config, and correct any mismatch.
         command: ziti edge list service configs '{service}' -j
     see-also: The client receives the same error after `rejected by application`.

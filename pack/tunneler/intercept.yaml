@@ -14,9 +14,7 @@ signatures:
     harmless-note: '`can not intercept services in host mode` is expected on tunnelers that only host.'
     harmless:
       - {when: {text: can not intercept services in host mode}}
-    meaning: >-
-      The intercept is missing or incomplete, so local applications cannot reach the service. The message ends with
-      the reason.
+    meaning: The intercept is missing or incomplete, so local applications cannot reach the service.
     causes:
       - cause: The tunneler runs in `host` mode.
         check: see `tunnel-host-mode-does-not-intercept`.
@@ -31,6 +29,10 @@ signatures:
         check: see `tunnel-proxy-port-not-opened`.
         if: {text: [unable to proxy service]}
     steps:
+      - do: >-
+          Run the tunneler in `tproxy` mode, or remove its identity from the service's Dial policy if it should only
+          host.
+        if: {text: [can not intercept services in host mode]}
       - do: Fix the error at the end of the message.
       - do: Inspect the service's configs.
         command: ziti edge list service configs {serviceId} -j
@@ -46,30 +48,31 @@ signatures:
       - {text: 'failed for service %s, intercepting proto: %s, cidr: %s, ports: %s:%s', level: debug} # tunnel/intercept/tproxy/tproxy_linux.go
       - failed to add local route %s # tunnel/intercept/tproxy/tproxy_linux.go
       - failed to insert rule # tunnel/intercept/tproxy/tproxy_linux.go
-    meaning: >-
-      One of the service's addresses is not intercepted, so connections to it time out or are refused. The failure is
-      logged only at debug level, without a reason.
+    meaning: One of the service's addresses is not intercepted, so connections to it time out or are refused.
     causes:
       - cause: The address is IPv6, which `tproxy` mode does not intercept.
         check: run `ziti edge list service configs SERVICE -j`.
-      - cause: A firewall reload or a second tunneler's shutdown flushed the NF-INTERCEPT chain.
+        if: {not-text: ['cidr: %s.%s.%s.%s/']}
+        confirmed-by: ['cidr: %s::']
+      - cause: >-
+          The NF-INTERCEPT chain was removed by a firewall reload, by a second tunneler or, in OpenZiti 0.27.5, with the last
+          service.
         check: run `sudo iptables -t mangle -S NF-INTERCEPT`.
       - cause: The kernel has no TPROXY target, in which case no services are intercepted.
         check: run `sudo modprobe xt_TPROXY` on the host, not in a container.
       - cause: Two services share a hostname, which fails before 1.6.18 and 2.0.1.
         check: '`hostname … already assigned` appears at info level, and there is one rule for both services.'
     steps:
-      - do: List the active intercept rules.
+      - do: Check that the NF-INTERCEPT chain exists and has a rule for the address.
         command: sudo iptables -t mangle -S NF-INTERCEPT
         run-on: the tunneler's host
-      - do: Compare them with the service's addresses and ports.
-        command: ziti edge list service configs {.service} -j
-      - do: >-
-          If rules are missing, restart the tunneler to recreate them. This does not help with IPv6; for shared
-          hostnames, upgrade to 1.6.18 or 2.0.1.
+      - do: If it does not, restart the tunneler to recreate the rules.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+      - do: >-
+          If the rule is still missing, load the `xt_TPROXY` kernel module and use an IPv4 address. If two services
+          share a hostname, upgrade to 1.6.18 or 2.0.1.
     see-also: >-
       `Adding rule iptables -t mangle …` is logged before the attempt and does not indicate success. The shared
       hostname bug (openziti/ziti#3867) is fixed in 1.6.18, 2.0.1 and 2.1.0; the lost chain (openziti/ziti#1073) is
@@ -253,9 +256,7 @@ signatures:
       - unable to resolve binding '%s' on service '%s' for udp proxy (%s) # tunnel/intercept/proxy/proxy.go, from 1.7.0
       - unexpected proxy protocol '%s' for service '%s' # tunnel/intercept/proxy/proxy.go, from 1.7.0
     capture: [details, relatedEntities]
-    meaning: >-
-      The listener for `proxy` mode or a `proxy.v1` config did not start, so the service is unreachable through this
-      host. `details` gives the reason for each protocol.
+    meaning: The listener did not start, so the service is unreachable through this host.
     causes:
       - cause: Another process or service is using the port.
         check: run `sudo ss -ltunp 'sport = :PORT'`.
@@ -268,6 +269,10 @@ signatures:
         if: {text: [unable to resolve binding]}
       - cause: The binding is IPv6, which is not supported.
     steps:
+      - do: Use a port of 1024 or above, or give the process CAP_NET_BIND_SERVICE.
+        if: {text: [permission denied]}
+      - do: Set `binding` in the `proxy.v1` config to an IPv4 address or an interface of this host.
+        if: {text: [unable to resolve binding]}
       - do: Find the process that is using the port.
         command: '@show-port {.port}'
         run-on: the tunneler's host
@@ -278,6 +283,7 @@ signatures:
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+        always: true
     see-also: >-
       Routers send this alert to the controllers as an alert event instead of logging it. `failed to intercept
       service` gives the same reason.
@@ -299,8 +305,9 @@ signatures:
       - {when: {text: use of closed network connection}}
       - {stop: 10s}
     meaning: >-
-      The listener exits on its first error. New connections hang or are refused until the service changes or the
-      tunneler restarts.
+      The listener exits on its first error, so new connections to its port hang or are refused until the process
+      restarts.
+    resolved-meaning: The listener exited on its first error, so new connections to its port hung or were refused.
     causes:
       - cause: >-
           The tunneler closed the listener itself because the service was removed or changed, or because it is

@@ -74,9 +74,7 @@ signatures:
       - 'failed to initialize tproxy interceptor: %s' # ziti/tunnel/tproxy.go
       - failed to initialize tproxy interceptor # router/xgress_edge_tunnel/tunneler.go
     capture: [error]
-    meaning: >-
-      The process exited, usually because it could not add its DNS range (100.64.0.1/10 by default) to the loopback
-      interface.
+    meaning: The process exited because it could not set up interception.
     causes:
       - cause: >-
           The process is missing CAP_NET_ADMIN, which the router's Linux package does not grant, even with
@@ -89,23 +87,20 @@ signatures:
         check: see `tunnel-iptables-unusable` and `tunnel-lan-interface-unknown`.
         if: {text: [iptables, lanIf]}
     steps:
-      - do: Check the router's user and capabilities.
-        command: systemctl show ziti-router -p User -p AmbientCapabilities
-        run-on: the tunneler's host (paths are for a packaged router)
       - do: >-
-          Add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` under `[Service]`; the second is for DNS on
-          port 53.
+          For the router's Linux package, add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` under
+          `[Service]`, and start the router.
         command: sudo systemctl edit ziti-router
         run-on: the tunneler's host (paths are for a packaged router)
-      - do: Start the router.
-        command: '@start ziti-router'
-        run-on: the tunneler's host (paths are for a packaged router)
-      - do: 'If the tunneler runs in a container, set `user: root` and `cap_add: [NET_ADMIN]`, then recreate it.'
+        if: {platform: package}
+      - do: 'In Docker, set `user: root` and `cap_add: [NET_ADMIN]`, then recreate the container.'
         command: docker compose up -d
         run-on: the container host
         warning: recreating the container destroys any router files that are not in a volume.
+        if: {platform: docker}
+      - do: In Kubernetes, run the container as root and add `NET_ADMIN` to its `securityContext`.
+        if: {platform: kubernetes}
       - do: If you use `ziti tunnel tproxy`, run it as root.
-        command: sudo ziti tunnel tproxy -i {.identity}.json
         run-on: the tunneler's host
       - do: 'If the router does not need to intercept traffic, set `mode: host` in its tunnel listener and start it.'
         run-on: the tunneler's host
@@ -160,6 +155,8 @@ signatures:
         warning: >-
           legacy rules from Docker, Kubernetes or a firewall stay active but become invisible and cannot be removed.
           Switch only if nothing else uses iptables, or reboot afterward.
+        if: {not-text: [executable file not found, Table does not exist]}
+        confirmed-by: [xtables.lock]
       - do: Load the mangle table module outside the container.
         command: sudo modprobe iptable_mangle
         run-on: the host itself

@@ -19,10 +19,7 @@ signatures:
       - cause: The tunneler hung.
         check: its log stops some time before it was killed.
     steps:
-      - do: Check that the tunneler has restarted.
-        command: Get-Service ziti
-        run-on: the client (PowerShell)
-      - do: If this recurs, upgrade Ziti Desktop Edge to 2.5.1.1 or later, which waits a minute.
+      - do: Upgrade Ziti Desktop Edge to 2.5.1.1 or later, which waits a minute.
         run-on: the client
         warning: upgrading restarts the tunneler and drops its connections.
       - do: >-
@@ -47,9 +44,7 @@ signatures:
       dropped.
     harmless:
       - {then: [windows-monitor-connected], within: 10s}
-    meaning: >-
-      The monitor lost its connection to the tunneler without a shutdown notice. If the tunneler has exited, no
-      services are reachable from this host until it restarts.
+    meaning: The monitor lost its connection to the tunneler without a shutdown notice.
     causes:
       - cause: The tunneler crashed.
         check: its log ends abruptly.
@@ -154,6 +149,10 @@ signatures:
       - cause: The service is marked for deletion; close any open Services windows.
         if: {text: [1072]}
     steps:
+      - do: Uninstall the existing service first, or keep using it.
+        if: {text: ['1073']}
+      - do: Close all Services windows, and run the command again.
+        if: {text: ['1072']}
       - do: Run the command again from an administrator console.
         run-on: the client
 
@@ -300,6 +299,8 @@ signatures:
       - cause: The token has expired or was already used.
         check: read the tunneler service's log at that time.
     steps:
+      - do: Download the enrollment token again, and select that file.
+        if: {text: [JWT is invalid]}
       - do: Find the controller's response in the tunneler's log.
         run-on: the client
       - do: Ask the network administrator for a new enrollment token.
@@ -327,6 +328,12 @@ signatures:
         if: {text: [Could not connect]}
         stage: connect
     steps:
+      - do: Enroll with a JWT instead, which does not need a trusted certificate.
+        if: {text: [TLS trust issue]}
+      - do: Correct the URL, or fix DNS for its hostname.
+        if: {text: [Bunk URL]}
+      - do: Correct the port, start the controller or open the port in the firewall.
+        if: {text: [Could not connect]}
       - do: Open the URL in a browser on the same host to see the DNS or certificate error.
         run-on: the client
       - do: If the certificate is not trusted, enroll with a JWT instead.
