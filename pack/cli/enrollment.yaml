@@ -24,16 +24,13 @@ signatures:
       - cause: The token was just created and has not yet replicated to this cluster member.
         check: a retry succeeds a few seconds later.
     steps:
-      - do: Check for an identity file (`.json`). If one exists, the device is already enrolled.
+      - do: Look for an identity file (`.json`) from an earlier enrollment, and use it if there is one.
         run-on: the device
       - do: >-
-          If there is none, create a one-day token for the same identity. If that fails with `ENROLLMENT_EXISTS`, find
-          the unused enrollment with `ziti edge list enrollments 'identity="IDENTITYID"'` and remove it with `ziti
-          edge delete enrollment ID`.
+          If there is none, create a one-day token for the same identity. On `ENROLLMENT_EXISTS`, delete its unused
+          enrollment first.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
       - do: Enroll the device with the new token.
-        command: ziti edge enroll {.file|the token file without .jwt}.jwt
-        run-on: the device
     see-also: >-
       Anyone else who used the token now holds this identity. Revoke their certificate with `ziti edge delete
       authenticator ID` before you re-enroll.
@@ -54,13 +51,13 @@ signatures:
       - cause: The token was not used in time.
       - cause: The clock on the device is wrong.
         check: run `date -u`.
+        if: {not-text: [ENROLLMENT_EXPIRED, The window for this enrollment]}
     steps:
       - do: Check the device's clock.
         command: '@show-clock'
         run-on: the device
-      - do: >-
-          Create a new one-day token. On `ENROLLMENT_EXISTS`, find the unused enrollment with `ziti edge list
-          enrollments 'identity="IDENTITYID"'` and remove it with `ziti edge delete enrollment ID`.
+        if: {not-text: [ENROLLMENT_EXPIRED, The window for this enrollment]}
+      - do: Create a new one-day token. On `ENROLLMENT_EXISTS`, delete its unused enrollment first.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
       - do: If the token is for a router, re-enroll the router instead.
         command: ziti edge re-enroll edge-router {.name|the router name} -o {.file|a name for the token file}.jwt
@@ -93,13 +90,12 @@ signatures:
         command: '@inspect-certificate {.host} {.port}'
         run-on: the device
       - do: >-
-          If the certificate is a proxy's, switch the proxy to TLS passthrough (TCP or `passthrough` mode).
-          Certificate authentication also requires this.
+          If the certificate is a proxy's, switch the proxy to TLS passthrough (TCP or `passthrough` mode). Certificate
+          authentication also requires this.
         run-on: the proxy
       - do: >-
-          If the controller's certificate changed, create a new token. On `ENROLLMENT_EXISTS`, find the unused
-          enrollment with `ziti edge list enrollments 'identity="IDENTITYID"'` and remove it with `ziti edge delete
-          enrollment ID`.
+          If the controller's certificate changed, create a new token. On `ENROLLMENT_EXISTS`, delete its unused
+          enrollment first.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
 
   - id: enrol-controller-not-reached
@@ -178,19 +174,25 @@ signatures:
       - cause: The path is wrong, or the file was deleted after use.
         check: run `ls -l FILE.jwt`.
         confirmed-by: [jwt file does not exist]
+        if: {not-text: [token is malformed]}
       - cause: The token was truncated or wrapped during copying.
         check: '`grep -o ''\.'' FILE.jwt | wc -l` should print 2.'
+        if: {not-text: [jwt file does not exist, no jwt provided]}
       - cause: The file is an identity file (`.json`), so the device is already enrolled.
         check: run `head -c 20 FILE`.
+        if: {not-text: [jwt file does not exist, no jwt provided]}
     steps:
+      - do: Pass the correct path to the `.jwt` file. A successful enrollment deletes that file.
+        if: {text: [jwt file does not exist, no jwt provided]}
       - do: Check that the file contains a single line starting with `eyJ`.
         command: head -c 20 {.file|the token file}
         run-on: the device
+        if: {not-text: [jwt file does not exist, no jwt provided]}
       - do: >-
-          If the token is lost or corrupt, request another copy or create a new one. On `ENROLLMENT_EXISTS`, find the
-          unused enrollment with `ziti edge list enrollments 'identity="IDENTITYID"'` and remove it with `ziti edge
-          delete enrollment ID`.
+          If the token is lost or corrupt, request another copy or create a new one. On `ENROLLMENT_EXISTS`, delete its
+          unused enrollment first.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
+        always: true
 
   - id: enrol-output-is-the-token
     title: Enrollment output path would overwrite the JWT

@@ -90,17 +90,34 @@ signatures:
       - The content type supplied is not acceptable # controller/apierror/messages.go
       - The properties supplied did not match the authenticator method # controller/apierror/messages.go
       - The pagination properties provided are invalid # foundation/errorz/messages.go
-    meaning: A field is missing, has the wrong type or violates the config type's schema. Nothing was changed.
+    meaning: The request failed validation, and nothing was changed.
     causes:
+      - cause: >-
+          Its `jwksEndpoint` was empty. Before 1.6.1, `ziti edge update ext-jwt-signer` drops the value of
+          `--jwks-endpoint` (openziti/ziti#3035).
+        if: {text: ['jwksEndpoint in body must be of type uri: ""']}
+      - cause: The config lacks a property that its type's schema requires in combination with the others.
+        if: {text: [Must validate "then" as "if" was valid, Must validate "else" as "if" was not valid]}
       - cause: The data violates the schema, for example with a string instead of a number for `port` in `intercept.v1`.
         check: look at `schema` in `ziti edge list config-types -j 'name="TYPE"'`.
+        if: {not-text: [jwksEndpoint, as "if" was, exceeds the maximum accepted size]}
       - cause: The CLI or console is newer than the controller and sent an unknown field.
         check: compare `ziti version` with `ziti edge version`.
+        if: {not-text: [jwksEndpoint, as "if" was, exceeds the maximum accepted size]}
       - cause: The request body is larger than the controller's limit.
         check: look at the size of the file or data you supplied.
         if: {text: [exceeds the maximum accepted size]}
     steps:
-      - do: Compare the field named in the error with the config type's schema.
+      - do: Set the endpoint with CLI 1.6.1 or later, or in the console.
+        if: {text: ['jwksEndpoint in body must be of type uri: ""']}
+      - do: >-
+          Add the property, or correct its name. In `host.v1` and `host.v2`, `forwardPort` needs `allowedPortRanges`,
+          `forwardAddress` needs `allowedAddresses`, and `forwardProtocol` needs `allowedProtocols`. Without them, set
+          `port`, `address` and `protocol`.
+        if: {text: [Must validate "then" as "if" was valid, Must validate "else" as "if" was not valid]}
+      - do: Send less data in one request.
+        if: {text: [exceeds the maximum accepted size]}
+      - do: Correct the field named in the error. For a config, compare it with its type's schema.
         command: ziti edge list config-types -j 'name="{.type}"'
       - do: If you did not set that field, switch to the CLI version that matches the controller.
         command: ziti version; ziti edge version
@@ -155,18 +172,21 @@ signatures:
     causes:
       - cause: The identity is the default administrator.
         check: look at `isDefaultAdmin` in `ziti edge list identities -j 'name="NAME"'`.
+        if: {not-text: [cannot delete router identity]}
       - cause: The identity belongs to a router of the same name.
         check: run `ziti edge list edge-routers 'name="NAME"'`.
         confirmed-by: [cannot delete router identity]
     steps:
       - do: Check for a router with this name.
         command: ziti edge list edge-routers 'name="{.name}"'
+        if: {not-text: [cannot delete router identity]}
       - do: If that router is no longer needed, delete it instead.
         command: ziti edge delete edge-router {.name|the router name}
         warning: deleting a router drops every connection through it, and it must re-enroll to return.
       - do: If you want to retire the default administrator, give it a long random password and use a different one.
         command: ziti edge update authenticator updb --identity {.name|the identity name}
         warning: confirm first that another administrator can log in, or you may be locked out.
+        if: {not-text: [cannot delete router identity]}
 
   - id: cli-delete-still-used
     title: Entity cannot be deleted while it is still referenced
@@ -282,7 +302,6 @@ signatures:
         command: ziti edge list authenticators 'identity="{.identityid|the identity ID}"'
       - do: If a third-party CA issued the certificate, renew it with that CA.
       - do: >-
-          If the identity file is outdated, restore the latest copy or re-enroll. On `ENROLLMENT_EXISTS`, find the
-          unused enrollment with `ziti edge list enrollments 'identity="IDENTITYID"'` and remove it with `ziti edge
-          delete enrollment ID`.
+          If the identity file is outdated, restore the latest copy or re-enroll. On `ENROLLMENT_EXISTS`, delete its
+          unused enrollment first.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt

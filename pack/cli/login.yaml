@@ -126,8 +126,7 @@ signatures:
       - cause: The hostname starts with `http`, so the CLI does not prepend `https://`.
         check: the address looks like `httpd.example.com:1280`.
     steps:
-      - do: Use the full URL, with no path after the port.
-        command: ziti edge login https://{.host}:{.port} -u {.username|the username}
+      - do: Use the full URL, `https://HOST:PORT`, with no path after the port.
 
   - id: cli-address-with-wrong-ending
     symptom: true
@@ -211,17 +210,15 @@ signatures:
     operation: authenticate
     texts:
       - username and password fields are required # controller/model/authenticator_mod_updb.go
-    meaning: The client requested password authentication without both fields. The account itself is fine.
+    meaning: The client requested password authentication without both fields.
     causes:
       - cause: Before 1.1.14, `ziti edge login --token` also attempts password authentication (openziti/ziti#2207).
         check: run `ziti version`.
       - cause: A script passed an empty variable.
         check: run `echo "$ZITI_USER"`.
     steps:
-      - do: Log in with both a username and a password.
-        command: ziti edge login {.host}:{.port} -u {.username|the username}
-      - do: If you need `--token`, use CLI 1.1.14 or later.
-        command: ziti version
+      - do: If you passed `--token`, use CLI 1.1.14 or later.
+      - do: Otherwise, pass a username with `-u`, and check that the variables for it and the password are set.
 
   - id: cli-login-kind-unknown
     title: Controller does not support the authentication method
@@ -371,20 +368,25 @@ signatures:
       - cause: Another user owns the file, often root after a sudo command.
         check: run `ls -l ~/.config/ziti`.
         confirmed-by: [permission denied]
+        if: {not-text: [error while parsing]}
       - cause: Concurrent writes or a full disk corrupted the file.
         check: run `jq . ~/.config/ziti/ziti-cli.json`.
+        if: {not-text: [permission denied]}
       - cause: A newer CLI version wrote the file.
         check: run `ziti version`.
+        if: {not-text: [permission denied]}
     steps:
       - do: Check the file's owner.
         command: ls -l ~/.config/ziti
       - do: If root owns the file, restore your ownership.
         command: sudo chown -R "$USER" ~/.config/ziti
         run-on: the host that runs the CLI
+        if: {not-text: [error while parsing]}
       - do: If the file is corrupt, move it aside and log in again.
         command: mv --backup=numbered ~/.config/ziti/ziti-cli.json ~/.config/ziti/ziti-cli.json.old && ziti edge login {.host}:{.port} -u {.username|the username}
         run-on: the host that runs the CLI
         warning: this also removes saved logins for other controllers. Keep the `.old` file, which still contains them.
+        if: {not-text: [permission denied]}
     see-also: On macOS and Windows, the file is `~/.ziti/ziti-cli.json`. `ZITI_CONFIG_DIR` overrides the directory.
 
   - id: cli-saved-authority-missing

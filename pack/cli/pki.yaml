@@ -107,23 +107,16 @@ signatures:
       - a bundle already exists for the name %s within CA %s # ziti/pki/store/local.go
       - a key already exists for the key name %s within CA %s # ziti/pki/store/local.go
       - a CSR already exists for the name %s within CA %s # ziti/pki/store/local.go
-    meaning: '`ziti pki` does not overwrite files by default. Nothing was changed.'
-    causes:
-      - cause: The certificate was created previously.
-      - cause: A key with this name was created with `ziti pki create key`.
-        check: run `ls PKIROOT/NAME/keys PKIROOT/NAME/certs`.
+    meaning: >-
+      `ziti pki` does not overwrite files by default, and a key alone is enough to take a name. Nothing was changed.
     steps:
-      - do: Check the existing certificate's subject and validity dates.
-        command: openssl x509 -in {.pkiroot|the PKI directory}/{.name}/certs/{.file}.cert -noout -subject -dates
-      - do: Use a different file name for the new certificate.
       - do: >-
-          If you need to replace a server or client certificate, back up the PKI directory and pass
-          `--allow-overwrite`.
-        command: cp -an {.pkiroot|the PKI directory} {.pkiroot|the PKI directory}.old && ziti pki create server --pki-root {.pkiroot|the PKI directory} --ca-name {.name|the CA name} --server-file {.file|a name for the certificate file} --dns {.host} --allow-overwrite
-        run-on: the host with the PKI directory
+          To use the existing key with `--key-file`, or to replace a server or client certificate, back up the PKI
+          directory and repeat the command with `--allow-overwrite`.
         warning: >-
           unless `--key-file` names the existing key, this generates a new key and invalidates outstanding enrollment
           tokens. Never overwrite a CA, because every device would have to re-enroll.
+      - do: Otherwise, choose a different file name.
     see-also: Because of a known bug, openziti/ziti#1893 (open), `--key-file` always requires `--allow-overwrite`.
 
   - id: pki-key-missing

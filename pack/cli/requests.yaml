@@ -21,11 +21,20 @@ signatures:
       - cause: The controller is down, or the address or port is wrong.
         check: run `nc -vz -w 5 HOST PORT`.
         stage: connect
-      - cause: This host does not trust the controller's CA.
+      - cause: The server's certificate is not from a CA that the CLI uses for this controller.
         check: the first login prompts you to trust the CA.
         if: {text: [unknown authority]}
         stage: tls
     steps:
+      - do: Check who issued the certificate.
+        command: '@inspect-certificate {.host} {.port}'
+        if: {text: [unknown authority]}
+      - do: If it is a public CA, log in with the system's bundle, such as `--ca /etc/ssl/certs/ca-certificates.crt`.
+        if: {text: [unknown authority]}
+      - do: >-
+          If it is your own CA, get the current CA file from the controller's administrator and log in with `--ca
+          FILE`.
+        if: {text: [unknown authority]}
       - do: Test the connection to the controller's port.
         command: '@test-port {.host} {.port}'
         stage: connect
@@ -124,6 +133,8 @@ signatures:
       - cause: The file is an enrollment token (`.jwt`) that has not been enrolled yet.
         check: an identity file starts with `{` in the output of `head -c 20 FILE`.
     steps:
+      - do: Correct the path given to `--file`.
+        if: {text: [is not found]}
       - do: If you have a `.jwt` file, enroll it to create the identity file. Enrollment consumes and deletes the token.
         command: ziti edge enroll {.file|the token file without .jwt}.jwt
       - do: Log in with the identity file.
@@ -142,7 +153,7 @@ signatures:
       - 'unable to update %s instance in Ziti Edge Controller at %s. Error: %s' # ziti/util/rest.go
       - 'unable to delete %s instance in Ziti Edge Controller at %s. Error: %s' # ziti/util/rest.go
       - 'unable to authenticate to %s. Error: %s' # ziti/cmd/edge/login.go, until 1.7.2
-    meaning: The request received no response. The reason follows `Error:` in the message.
+    meaning: The request received no response.
     causes:
       - cause: The controller is down or blocked by a firewall.
         check: run `curl -sk https://HOST:PORT/edge/management/v1/version`.
@@ -158,6 +169,7 @@ signatures:
         command: '@curl -sk https://{.host}:{.port}/edge/management/v1/version'
       - do: If the controller is slow, increase the timeout.
         command: ziti edge list identities --timeout 60
+        if: {not-text: [connection refused, no such host, x509]}
       - do: If there is no response, check that the controller is running.
         command: '@status ziti-controller'
         run-on: the controller's host

@@ -44,12 +44,13 @@ signatures:
       - 'x509: certificate signed by unknown authority'
     bug: {issue: openziti/ziti#4039, fixed: [2.1.0], conclusive: false}
     meaning: >-
-      The controller's CA changed, for example after a reinstall, but the CLI still uses the cached one. In 2.1.0 and
-      later, the CLI detects this and offers to fetch the new CA.
+      The controller's certificate is not from a CA that the CLI trusts. After a reinstall or a new PKI, the CLI keeps
+      using the CA that it cached at an earlier login.
     steps:
       - do: >-
-          Confirm that this is the right controller, move `certs/CONTROLLER` out of ~/.config/ziti (~/.ziti on macOS
-          and Windows), and log in again.
+          Log in with the new CA in `--ca FILE`, or remove this controller's file from ~/.config/ziti/certs
+          (~/.ziti/certs on macOS and Windows) and log in again.
+        warning: confirm first that the controller's CA changed. An impostor that you trust would receive your password.
 
   - id: defect-ziti-3059
     title: Refreshed enrollment JWT is rejected as invalid

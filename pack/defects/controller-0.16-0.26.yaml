@@ -13,7 +13,7 @@ signatures:
     bug: {issue: openziti/edge#1186, fixed: [0.26.9], since: '0.25.11'}
     meaning: A client bound a service with an instance ID that is still held by a terminator whose session has ended.
     steps:
-      - do: Restart the controller if systemd has not already done so.
+      - do: Restart the controller if it has not restarted automatically.
 
   - id: defect-edge-1255
     title: Controller panics when an addressable terminator is re-created
@@ -27,7 +27,7 @@ signatures:
     bug: {issue: openziti/edge#1255, fixed: [0.26.9], since: '0.19.13'}
     meaning: A client bound a service with an instance ID that is still held by a terminator whose session has ended.
     steps:
-      - do: Restart the controller if systemd has not already done so.
+      - do: Restart the controller if it has not restarted automatically.
 
   - id: defect-edge-1182
     title: Listing external JWT signers with a JWKS endpoint returns HTTP 500
@@ -40,7 +40,7 @@ signatures:
     bug: {issue: openziti/edge#1182, fixed: [0.26.9], since: '0.25.11'}
     meaning: The API handler panics while reading certificate dates, which a JWKS-based signer does not have.
     steps:
-      - do: Upgrade to 0.26.9 or later.
+      - do: Upgrade the controller to 0.26.9 or later.
 
   - id: defect-ziti-853
     title: Authentication returns HTTP 500 for an incomplete externalIdClaim
@@ -70,7 +70,7 @@ signatures:
     meaning: The dialed service has terminators, but none with the requested instance ID.
     steps:
       - do: >-
-          Restart the controller if systemd has not already done so. Stop the dialing client or start the missing
+          Restart the controller if it has not restarted automatically. Stop the dialing client or start the missing
           instance to prevent another panic.
 
   - id: defect-fabric-463-2
@@ -136,7 +136,7 @@ signatures:
       - edge/controller/model.getAuthPolicyByExternalId
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/edge#987, fixed: [0.25.5], since: '0.25.4'}
-    meaning: The API handler panics instead of rejecting a token that matches no identity. Other clients are unaffected.
+    meaning: The API handler panics instead of rejecting a token that matches no identity.
     steps:
       - do: Create the identity or correct its external ID.
 
@@ -178,7 +178,7 @@ signatures:
     bug: {issue: openziti/fabric#301, fixed: [0.24.4], since: '0.22.0', conclusive: false}
     meaning: A router on the attempted path was deleted while the circuit was being created.
     steps:
-      - do: Restart the controller if systemd has not already done so.
+      - do: Restart the controller if it has not restarted automatically.
 
   - id: defect-fabric-301-2
     title: Controller panics when session creation fails on a deleted router
@@ -191,7 +191,7 @@ signatures:
     bug: {issue: openziti/fabric#301, fixed: [0.24.4], since: '0.19.0', conclusive: false}
     meaning: A router on the attempted path was deleted while the session was being created.
     steps:
-      - do: Restart the controller if systemd has not already done so.
+      - do: Restart the controller if it has not restarted automatically.
 
   - id: defect-edge-837
     title: Authentication returns HTTP 500 when the new API session is missing
@@ -232,7 +232,7 @@ signatures:
     meaning: The tunneler tried to dial or bind a service that does not exist.
     steps:
       - do: >-
-          Restart the controller if systemd has not already done so. Remove references to missing services from the
+          Restart the controller if it has not restarted automatically. Remove references to missing services from the
           tunneler's config.
 
   - id: defect-edge-769
@@ -247,7 +247,7 @@ signatures:
     meaning: The tunneler tried to dial or bind a service that does not exist.
     steps:
       - do: >-
-          Restart the controller if systemd has not already done so. Remove references to missing services from the
+          Restart the controller if it has not restarted automatically. Remove references to missing services from the
           tunneler's config.
 
   - id: defect-edge-770
@@ -259,9 +259,7 @@ signatures:
       - edge/controller/internal/routes.(*PostureResponseRouter).CreateBulk
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/edge#770, fixed: [0.22.3], since: '0.22.1', conclusive: false}
-    meaning: >-
-      The API handler panics when a client reports a wake or unlock before passing MFA in its API session. Other
-      clients are unaffected.
+    meaning: The API handler panics when a client reports a wake or unlock before passing MFA in its API session.
     steps:
       - do: Wait for the client to resend its posture data.
 
@@ -276,7 +274,7 @@ signatures:
     bug: {issue: openziti/fabric#267, fixed: [0.22.3], since: '0.22.0'}
     meaning: A race occurs when circuits for the same service are added and removed at the same time.
     steps:
-      - do: Restart the controller if systemd has not already done so.
+      - do: Restart the controller if it has not restarted automatically.
 
   - id: defect-fabric-267-2
     title: Controller panics on concurrent session creation and removal
@@ -289,7 +287,7 @@ signatures:
     bug: {issue: openziti/fabric#267, fixed: [0.22.3]}
     meaning: A race occurs when sessions for the same service are added and removed at the same time.
     steps:
-      - do: Restart the controller if systemd has not already done so.
+      - do: Restart the controller if it has not restarted automatically.
 
   - id: defect-edge-732
     title: Controller crashes on concurrent map access during MFA
@@ -302,7 +300,7 @@ signatures:
     bug: {issue: openziti/edge#732, fixed: [0.21.0]}
     meaning: An identity passed MFA while its sessions were being created or removed.
     steps:
-      - do: Restart the controller if systemd has not already done so.
+      - do: Restart the controller if it has not restarted automatically.
 
   - id: defect-edge-721
     title: Controller crashes on concurrent map access when an API session ends
@@ -315,7 +313,7 @@ signatures:
     bug: {issue: openziti/edge#721, fixed: [0.20.14]}
     meaning: The deletion raced with a posture update or with the deletion of another of the identity's API sessions.
     steps:
-      - do: Restart the controller if systemd has not already done so.
+      - do: Restart the controller if it has not restarted automatically.
 
   - id: defect-edge-676
     title: Controller panics when an edge router reconnects rapidly
@@ -328,7 +326,7 @@ signatures:
     bug: {issue: openziti/edge#676, fixed: [0.20.5], since: '0.20.4'}
     meaning: Repeated disconnects and reconnects trigger `close of closed channel`.
     steps:
-      - do: Restart the controller if systemd has not already done so.
+      - do: Restart the controller if it has not restarted automatically.
 
   - id: defect-edge-671
     title: Session sync to routers stalls after one router disconnects
@@ -356,7 +354,7 @@ signatures:
     bug: {issue: openziti/edge#571, fixed: [0.19.4], since: '0.19.0'}
     meaning: A router reported activity for an API session that had just ended.
     steps:
-      - do: Restart the controller if systemd has not already done so.
+      - do: Restart the controller if it has not restarted automatically.
 
   - id: defect-foundation-207
     title: Controller panics on a malformed channel message
@@ -370,7 +368,7 @@ signatures:
     meaning: A peer sent a message with invalid headers.
     steps:
       - do: >-
-          Restart the controller if systemd has not already done so. Identify the peer from the connections logged
+          Restart the controller if it has not restarted automatically. Identify the peer from the connections logged
           before the panic.
 
   - id: defect-edge-544
@@ -410,4 +408,4 @@ signatures:
     bug: {issue: openziti/fabric#122, fixed: [0.16.2]}
     meaning: A second link failed while circuits were being moved to it from a failed link.
     steps:
-      - do: Restart the controller if systemd has not already done so.
+      - do: Restart the controller if it has not restarted automatically.

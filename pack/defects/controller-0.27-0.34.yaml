@@ -99,7 +99,7 @@ signatures:
     bug: {issue: openziti/ziti#1854, fixed: [0.34.0]}
     meaning: Circuit creation failed after a router on the attempted path had disconnected.
     steps:
-      - do: Restart the controller if systemd has not already done so. Investigate why the router disconnected.
+      - do: Restart the controller if it has not restarted automatically. Investigate why the router disconnected.
 
   - id: defect-ziti-1826
     title: Controller panics on metrics from a 0.33.0 router
@@ -139,7 +139,7 @@ signatures:
     bug: {issue: openziti/ziti#1736, fixed: [0.32.2], conclusive: false}
     meaning: This may be the same bug as openziti/ziti#4108, which is fixed in 1.6.18.
     steps:
-      - do: Restart the controller if systemd has not already done so.
+      - do: Restart the controller if it has not restarted automatically.
 
   - id: defect-ziti-1725
     title: Controller panics on an entityChange event
@@ -179,7 +179,7 @@ signatures:
     bug: {issue: openziti/ziti#1494, fixed: [0.31.1], since: '0.31.0'}
     meaning: 'A Raft command that returns nothing triggers `sync/atomic: store of nil value into Value`.'
     steps:
-      - do: Upgrade to 0.31.1 or later.
+      - do: Upgrade the controller to 0.31.1 or later.
 
   - id: defect-ziti-1423
     title: Controller panics when an edge router reconnects
@@ -193,7 +193,7 @@ signatures:
     bug: {issue: openziti/ziti#1423, fixed: [0.30.5], conclusive: false}
     meaning: The controller still holds a stale record for the router, with no version information.
     steps:
-      - do: Restart the controller if systemd has not already done so.
+      - do: Restart the controller if it has not restarted automatically.
 
   - id: defect-edge-1548
     title: Controller panics when a router without a fingerprint disconnects
@@ -207,7 +207,7 @@ signatures:
     bug: {issue: openziti/edge#1548, fixed: [0.30.0]}
     meaning: The router has no certificate fingerprint on record, for example during re-enrollment.
     steps:
-      - do: Restart the controller if systemd has not already done so.
+      - do: Restart the controller if it has not restarted automatically.
 
   - id: defect-edge-1512
     title: Controller panics removing a terminator with an expired session
@@ -218,9 +218,9 @@ signatures:
       - edge/controller/handler_edge_ctrl.(*baseSessionRequestContext).newChangeContext
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/edge#1512, fixed: [0.28.1], since: '0.28.0'}
-    meaning: A router's removal request triggers the panic if the terminator's session has already expired.
+    meaning: A router asked to remove a terminator whose session had already expired.
     steps:
-      - do: Upgrade to 0.28.1 or later.
+      - do: Upgrade the controller to 0.28.1 or later.
 
   - id: defect-edge-1386
     title: Updating an identity without an auth policy returns HTTP 500
@@ -247,7 +247,7 @@ signatures:
     bug: {issue: openziti/fabric#622, fixed: [0.27.6]}
     meaning: The retry began while the first attempt was still logging.
     steps:
-      - do: Restart the controller if systemd has not already done so.
+      - do: Restart the controller if it has not restarted automatically.
 
   - id: defect-edge-1310
     title: Controller panics on an external JWT signer with no key ID
@@ -286,6 +286,10 @@ signatures:
       - edge/controller/handler_edge_ctrl.(*helloHandler).HandleReceive
     panic: index out of range [1] with length 1
     bug: {issue: openziti/edge#1253, fixed: [0.27.0]}
-    meaning: The edge router's hello message lists ports without a protocol.
+    meaning: >-
+      An edge router's hello message lists ports without a protocol, so the controller panics whenever that router
+      connects.
     steps:
-      - do: Upgrade the router and the controller to the same version, 0.27.0 or later.
+      - do: >-
+          Upgrade the controller to 0.27.0 or later. Until then, stop the router whose version differs from the
+          controller's.

@@ -26,7 +26,7 @@ signatures:
     bug: {issue: openziti/ziti#2455, fixed: [1.1.14], since: '1.1.12', conclusive: false}
     meaning: The controller decodes `x5c` certificates incorrectly, so no client can authenticate with this signer.
     steps:
-      - do: Upgrade to 1.1.14 or later.
+      - do: Upgrade the controller to 1.1.14 or later.
 
   - id: defect-ziti-2397
     title: External JWT authentication fails after signing key rotation
@@ -54,7 +54,9 @@ signatures:
     bug: {issue: openziti/ziti#2891, fixed: [1.5.0]}
     meaning: The panic occurs before anything is restored from the backup.
     steps:
-      - do: Upgrade to 1.5.0 or later, then retry the restore. Do not delete the data directory as a workaround.
+      - do: >-
+          Upgrade the controller to 1.5.0 or later, then retry the restore. Do not delete the data directory as a
+          workaround.
 
   - id: defect-ziti-2682
     title: Migrating a standalone database to a cluster fails at startup
@@ -69,7 +71,7 @@ signatures:
     bug: {issue: openziti/ziti#2682, fixed: [1.3.1], since: '1.3.0', conclusive: false}
     meaning: The Raft bootstrap fails when `db:` points to an existing database.
     steps:
-      - do: Upgrade to 1.3.1 or later.
+      - do: Upgrade the controller to 1.3.1 or later.
 
   - id: defect-ziti-2683
     title: New cluster fails to store its Raft configuration
@@ -82,7 +84,7 @@ signatures:
     meaning: >-
       The member list is not saved at first startup. In fixed versions, this message indicates a database problem.
     steps:
-      - do: Upgrade to 1.3.1 or later.
+      - do: Upgrade the controller to 1.3.1 or later.
 
   - id: defect-ziti-2659
     title: OIDC authentication panics on an unsupported content type
@@ -121,7 +123,9 @@ signatures:
       - controller/oidc_auth.(*HybridStorage).TokenRequestByRefreshToken
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/ziti#2460, fixed: [1.1.15]}
-    meaning: Only the client that sent the refresh token is affected.
+    meaning: >-
+      A client sent a refresh token that the controller cannot use. The request failed, and the controller kept
+      running.
     steps:
       - do: Re-authenticate the client.
 

@@ -14,7 +14,7 @@ signatures:
       Tokens are signed with the web listener's key, which the controller does not use for verification. An occasional
       `invalid kid` is expected for tokens issued before a certificate renewal.
     steps:
-      - do: Upgrade to 1.6.8 or later.
+      - do: Upgrade the controller to 1.6.8 or later.
 
   - id: defect-ziti-3226
     title: Older controller drops interface updates from newer routers
@@ -74,7 +74,7 @@ signatures:
       removed.
     steps:
       - do: >-
-          Restart the controller if systemd has not already done so. Reducing terminator churn makes the crash less
+          Restart the controller if it has not restarted automatically. Reducing terminator churn makes the crash less
           likely.
 
   - id: defect-ziti-3952
@@ -123,7 +123,7 @@ signatures:
     meaning: A flapping router, or one that fails to authenticate, triggers a nil pointer dereference.
     steps:
       - do: >-
-          Restart the controller if systemd has not already done so. Keep the flapping router stopped until you
+          Restart the controller if it has not restarted automatically. Keep the flapping router stopped until you
           upgrade.
 
   - id: defect-ziti-3241-2
@@ -138,7 +138,7 @@ signatures:
     meaning: A flapping router, or one that fails to authenticate, triggers a nil pointer dereference.
     steps:
       - do: >-
-          Restart the controller if systemd has not already done so. Keep the flapping router stopped until you
+          Restart the controller if it has not restarted automatically. Keep the flapping router stopped until you
           upgrade.
 
   - id: defect-ziti-3245
@@ -152,7 +152,7 @@ signatures:
     bug: {issue: openziti/ziti#3245, fixed: [1.6.8], conclusive: false}
     meaning: A router forwarded an access token that was revoked by identity rather than individually.
     steps:
-      - do: Restart the controller if systemd has not already done so. Then upgrade it.
+      - do: Restart the controller if it has not restarted automatically.
 
   - id: defect-storage-106
     title: Controller panics reading a missing list from the database

@@ -109,7 +109,10 @@ signatures:
       Upgrading the Linux package from 1.x to 2.0 while the controller is running skips creating its system user. The
       service cannot start, but its data is intact.
     steps:
-      - do: Reinstall the same package while the service is stopped.
+      - do: Reinstall the package, which creates the user. On an RPM host, use `dnf reinstall`.
+        command: sudo apt install --reinstall openziti-controller
+        run-on: the controller's host
+        warning: decline if prompted to configure the service; setup would create a new network.
 
   - id: defect-ziti-3759
     title: Controller panics at startup without an advertiseAddress
@@ -151,7 +154,7 @@ signatures:
     bug: {issue: openziti/ziti#3777, fixed: [2.0.0], since: '2.0.0-pre8'}
     meaning: In 2.0 pre-releases, the controller calculates the cost of a circuit that is still being created.
     steps:
-      - do: Upgrade to 2.0.0 or later.
+      - do: Upgrade the controller to 2.0.0 or later.
 
   - id: defect-ziti-4442
     title: Controller panics when a router's tunneler dials an unknown service
@@ -166,7 +169,7 @@ signatures:
     meaning: The service name cannot be resolved, for example because it was just deleted or renamed.
     steps:
       - do: >-
-          Restart the controller if systemd has not already done so. Remove references to missing services from the
+          Restart the controller if it has not restarted automatically. Remove references to missing services from the
           tunneler's config. No fix had been released as of September 2026; check newer release notes for this issue.
 
   - id: defect-ziti-4442-2
@@ -184,7 +187,7 @@ signatures:
       is lost.
     steps:
       - do: >-
-          Restart the controller if systemd has not already done so. Confirm the snapshot restore in the preceding
+          Restart the controller if it has not restarted automatically. Confirm the snapshot restore in the preceding
           messages.
 
   - id: defect-ziti-4229
@@ -226,12 +229,12 @@ signatures:
       - cluster has no leader, unable to handle create terminator request
     bug: {issue: openziti/ziti#4160, fixed: [2.0.3, 2.1.0], since: '2.0.0', conclusive: false}
     meaning: >-
-      A terminator request was dropped while a membership change left the cluster briefly leaderless, and the retry
-      takes minutes. If the message persists, the cluster still has no leader.
+      The controller dropped a terminator request while the cluster had no leader. The router waits minutes before it
+      retries, even if a leader is back sooner.
     steps:
       - do: >-
-          Wait a few minutes for the router to retry, or restart the hosting application. If the message persists, run
-          `ziti agent cluster list`.
+          If the service is still down, confirm with `ziti agent cluster list` that there is a leader, then restart the
+          hosting application.
 
   - id: defect-ziti-4125
     title: Legacy client loops on invalid session errors
@@ -320,7 +323,7 @@ signatures:
     bug: {issue: openziti/ziti#3613, fixed: [2.0.0], since: '2.0.0-pre1'}
     meaning: In 2.0 pre-releases, bootstrapping a cluster from the database in `db:` triggers the panic.
     steps:
-      - do: Upgrade to 2.0.0 or later.
+      - do: Upgrade the controller to 2.0.0 or later.
 
   - id: defect-ziti-3575
     title: Controller panics on a JWT with no kid header
@@ -331,7 +334,7 @@ signatures:
       - controller/env.(*AppEnv).JwtSignerKeyFunc
     panic: 'interface conversion: interface {} is nil, not string'
     bug: {issue: openziti/ziti#3575, fixed: [2.0.0]}
-    meaning: Only the request that carries the token is affected.
+    meaning: The request that carried the token failed, and the controller kept running.
     steps:
       - do: Identify the client that sends the token.
 
@@ -347,7 +350,7 @@ signatures:
       In 2.0 pre-releases, memory use grows when routers reconnect often. A healthy goroutine dump has one
       `processEvents` per connected router.
     steps:
-      - do: Upgrade to 2.0.0 or later.
+      - do: Upgrade the controller to 2.0.0 or later.
 
   - id: defect-ziti-3333
     title: Successful password logins count as failures and lock the identity

@@ -161,11 +161,15 @@ signatures:
     texts:
       - Unknown method 'SetLink
     bug: {issue: openziti/ziti-tunnel-sdk-c#561, fixed: [0.20.10]}
+    capture:
+      link: {field: msg, regex: 'for link: \(([\w.-]+)\)'}
     meaning: >-
       The tunneler aborts DNS setup when systemd-resolved does not support one of its settings, so its nameserver is
       never registered.
     steps:
-      - do: 'Register the nameserver manually until you upgrade: `systemd-resolve --interface=TUN --set-dns=ADDRESS`.'
+      - do: >-
+          Until you upgrade, register the tunneler's nameserver (100.64.0.2 by default) with `systemd-resolve
+          --interface={link|TUN} --set-dns=100.64.0.2`.
 
   - id: defect-ziti-sdk-c-475
     title: Tunneler hangs at 100% CPU after a service config change

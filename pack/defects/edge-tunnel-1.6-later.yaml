@@ -58,8 +58,8 @@ signatures:
       - failed to get CA bundle from controller
     bug: {issue: openziti/ziti-sdk-c#1114, fixed: [1.18.6], since: '1.11.2', conclusive: false}
     meaning: >-
-      The controller receives no posture data, and an identity without its own certificate cannot reach routers. This
-      is harmless if the identity later re-authenticates.
+      A request that the tunneler sends only once after authenticating failed. Until it re-authenticates, the identity
+      can be left without services, routers or posture checks.
     steps:
       - do: Disable and re-enable the identity, or restart the tunneler.
 
@@ -86,8 +86,8 @@ signatures:
       - controller reported OIDC_AUTH capability without OIDC API version
     bug: {issue: openziti/ziti-sdk-c#1106, fixed: [1.18.5], since: '1.9.7', conclusive: false}
     meaning: >-
-      Controllers before 1.4.0 advertise OIDC without an API address, so the client switches methods indefinitely at
-      100% CPU. A single message is harmless.
+      The controller advertises OIDC without an API address, as versions before 1.4.0 do. The tunneler can then switch
+      methods indefinitely at 100% CPU.
     steps:
       - do: Upgrade the tunneler to 1.18.5 or later, or the controller to 1.4.0 or later.
 
@@ -336,10 +336,10 @@ signatures:
       - OIDC token refresh failed (trying again)
     bug: {issue: openziti/ziti-sdk-c#1025, fixed: [1.15.0], conclusive: false}
     meaning: >-
-      A brief outage permanently breaks the connection to the identity provider, so the identity loses access when its
-      token expires. A few failures during the outage itself are normal.
+      An outage can permanently break the connection that refreshes the token, so the identity loses access when its
+      token expires.
     steps:
-      - do: Restart the tunneler.
+      - do: Restart the tunneler if the failures continue after the network is back.
 
   - id: defect-ziti-sdk-c-977
     title: Tunneler crashes refreshing an identity that has never connected

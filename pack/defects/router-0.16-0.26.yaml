@@ -14,7 +14,7 @@ signatures:
     bug: {issue: openziti/edge#1209, fixed: [0.26.10], since: '0.26.9'}
     meaning: The panic occurs on the tunneler's first service list request.
     steps:
-      - do: Upgrade to 0.26.10 or later.
+      - do: Upgrade the router to 0.26.10 or later. Until then, run 0.26.8 or remove the `tunnel` listener.
 
   - id: defect-edge-1164
     title: Router panics on a tunneled connection with no remote address
@@ -27,7 +27,7 @@ signatures:
     bug: {issue: openziti/edge#1164, fixed: [0.26.6]}
     meaning: The panic occurs while logging the start of the connection.
     steps:
-      - do: Restart the router if systemd has not already done so.
+      - do: Restart the router if it has not restarted automatically.
 
   - id: defect-ziti-895
     title: Router panics on an SRV, MX or TXT query
@@ -42,7 +42,7 @@ signatures:
       The query is for a wildcard service that the router hosts. Versions 0.25.3 and earlier crash; later ones only
       log `panic during xgress dial`.
     steps:
-      - do: Restart the router if systemd has not already done so. Host wildcard services on a fixed version.
+      - do: Restart the router if it has not restarted automatically. Host wildcard services on a fixed version.
 
   - id: defect-edge-1055
     title: Router panics on a client's second connection
@@ -56,7 +56,7 @@ signatures:
     bug: {issue: openziti/edge#1055, fixed: [0.25.13], since: '0.25.11'}
     meaning: The panic occurs when both connections use the same API session.
     steps:
-      - do: Upgrade to 0.25.13 or later.
+      - do: Upgrade the router to 0.25.13 or later.
 
   - id: defect-edge-1025
     title: Router panics when a service is removed before its terminator exists
@@ -70,7 +70,7 @@ signatures:
     meaning: >-
       The router lost a hosted service during terminator setup, for example because of a missing edge router policy.
     steps:
-      - do: Restart the router if systemd has not already done so.
+      - do: Restart the router if it has not restarted automatically.
 
   - id: defect-fabric-402
     title: Router crashes with a stack overflow on a proxy listener
@@ -83,7 +83,7 @@ signatures:
     bug: {issue: openziti/fabric#402, fixed: [0.25.8], since: '0.25.7'}
     meaning: The first data on a listener with the `proxy` binding triggers the crash.
     steps:
-      - do: Upgrade to 0.25.8 or later.
+      - do: Upgrade the router to 0.25.8 or later.
 
   - id: defect-edge-1002
     title: Router panics when its control channel reconnects
@@ -97,7 +97,7 @@ signatures:
     bug: {issue: openziti/edge#1002, fixed: [0.25.7], since: '0.25.5'}
     meaning: The panic occurs if the tunnel listener is absent or has not started yet.
     steps:
-      - do: Restart the router if systemd has not already done so.
+      - do: Restart the router if it has not restarted automatically.
 
   - id: defect-fabric-338
     title: Router panics on a duplicate link channel
@@ -113,7 +113,7 @@ signatures:
     bug: {issue: openziti/fabric#338, fixed: [0.25.4], since: '0.24.5'}
     meaning: A peer opened a second channel of the same type for an existing link.
     steps:
-      - do: Restart the router if systemd has not already done so.
+      - do: Restart the router if it has not restarted automatically.
 
   - id: defect-fabric-340
     title: Router panics when stopped during startup
@@ -139,7 +139,7 @@ signatures:
     bug: {issue: openziti/fabric#329, fixed: [0.25.1], since: '0.25.0'}
     meaning: A peer that already has a link dialed another before the control channel was up.
     steps:
-      - do: Restart the router if systemd has not already done so.
+      - do: Restart the router if it has not restarted automatically.
 
   - id: defect-channel-15
     title: Router leaks a goroutine for every closed connection
@@ -164,7 +164,7 @@ signatures:
     bug: {issue: openziti/fabric#297, fixed: [0.24.2], since: '0.23.0'}
     meaning: A peer dialed a link before the control channel was up.
     steps:
-      - do: Restart the router if systemd has not already done so.
+      - do: Restart the router if it has not restarted automatically.
 
   - id: defect-edge-843-2
     title: Router panics intercepting a UDP-only service
@@ -228,7 +228,7 @@ signatures:
     bug: {issue: openziti/fabric#264, fixed: [0.22.1], since: '0.22.0'}
     meaning: A client dialed a service before the router had connected to a controller.
     steps:
-      - do: Restart the router if systemd has not already done so.
+      - do: Restart the router if it has not restarted automatically.
 
   - id: defect-fabric-264-2
     title: Router panics on a dial before its control channel is up
@@ -239,11 +239,9 @@ signatures:
       - fabric/router/xgress.GetSession
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/fabric#264, fixed: [0.22.1]}
-    meaning: >-
-      A client dialed a service before the router had connected to a controller, which can happen after any restart.
-      The function is `GetSession` in 0.21 and earlier, and `GetCircuit` afterward.
+    meaning: A client dialed a service before the router had connected to a controller.
     steps:
-      - do: Restart the router if systemd has not already done so. Check that it can reach its controller.
+      - do: Restart the router if it has not restarted automatically. Check that it can reach its controller.
 
   - id: defect-edge-696
     title: Router panics on a new API session before the initial sync
@@ -257,7 +255,7 @@ signatures:
     bug: {issue: openziti/edge#696, fixed: [0.20.10], since: '0.20.9'}
     meaning: The controller announced an API session before sending the full list, usually just after router startup.
     steps:
-      - do: Restart the router if systemd has not already done so.
+      - do: Restart the router if it has not restarted automatically.
 
   - id: defect-foundation-237
     title: Router deadlocks while reconnecting to the controller
@@ -310,8 +308,8 @@ signatures:
     meaning: A peer sent a message with invalid headers.
     steps:
       - do: >-
-          Restart the router if systemd has not already done so. Identify the peer from the connections logged before
-          the panic.
+          Restart the router if it has not restarted automatically. Identify the peer from the connections logged
+          before the panic.
 
   - id: defect-edge-509
     title: Router crashes on concurrent map access when a client connects
@@ -324,7 +322,7 @@ signatures:
     bug: {issue: openziti/edge#509, fixed: [0.18.8]}
     meaning: Several connections for one API session opened or closed at the same time.
     steps:
-      - do: Restart the router if systemd has not already done so.
+      - do: Restart the router if it has not restarted automatically.
 
   - id: defect-edge-509-2
     title: Router crashes on concurrent map access when a client disconnects
@@ -337,7 +335,7 @@ signatures:
     bug: {issue: openziti/edge#509, fixed: [0.18.8]}
     meaning: Several connections for one API session opened or closed at the same time.
     steps:
-      - do: Restart the router if systemd has not already done so.
+      - do: Restart the router if it has not restarted automatically.
 
   - id: defect-edge-492
     title: Client's channel to the router hangs when a connection closes

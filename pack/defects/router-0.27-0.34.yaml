@@ -77,9 +77,9 @@ signatures:
       - router/handler_edge_ctrl.(*apiSessionSyncTracker).StartDeadline
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/ziti#1815, fixed: [0.33.0]}
-    meaning: The controller's API session list arrived late and incomplete.
+    meaning: The controller's API session list arrived late or incomplete, and the router ran its failure handler twice.
     steps:
-      - do: Restart the router if systemd has not already done so.
+      - do: Restart the router if it has not restarted automatically.
 
   - id: defect-ziti-1741
     title: Routers repeatedly close each other's links as duplicates
@@ -143,7 +143,7 @@ signatures:
     bug: {issue: openziti/fabric#706, fixed: [0.28.0]}
     meaning: The link was closed before its setup had finished.
     steps:
-      - do: Restart the router if systemd has not already done so.
+      - do: Restart the router if it has not restarted automatically.
 
   - id: defect-edge-1350
     title: Router hangs when many sessions are removed at once

@@ -142,7 +142,7 @@ signatures:
     bug: {issue: openziti/ziti#2374, fixed: [1.1.10]}
     meaning: The router requires both accepted audiences instead of either one.
     steps:
-      - do: Upgrade to 1.1.10 or later.
+      - do: Upgrade the routers to 1.1.10 or later.
 
   - id: defect-ziti-2064
     title: Router panics when a link closes during setup
@@ -159,4 +159,4 @@ signatures:
       The link's second channel was still being established. Faulty 1.5 development builds produced a very similar
       stack trace.
     steps:
-      - do: Restart the router if systemd has not already done so.
+      - do: Restart the router if it has not restarted automatically.

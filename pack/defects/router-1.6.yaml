@@ -81,7 +81,7 @@ signatures:
     bug: {issue: openziti/ziti#3119, fixed: [1.6.3], conclusive: false}
     meaning: The router sends one shared message about its clients' sessions to several controllers concurrently.
     steps:
-      - do: Restart the router if systemd has not already done so.
+      - do: Restart the router if it has not restarted automatically.
 
   - id: defect-ziti-3072
     title: 'Reconnected client cannot dial or bind: API session not found'
@@ -108,7 +108,7 @@ signatures:
     meaning: >-
       Two connections shared one client ID. After one closed, the other updated a hosted service's cost or precedence.
     steps:
-      - do: Restart the router if systemd has not already done so.
+      - do: Restart the router if it has not restarted automatically.
 
   - id: defect-ziti-3072-3
     title: Router panics on a health event from a reconnected client
@@ -121,7 +121,7 @@ signatures:
     bug: {issue: openziti/ziti#3072, fixed: [1.6.2], since: '1.1.1', conclusive: false}
     meaning: Two connections shared one client ID. After one closed, the other reported a health check result.
     steps:
-      - do: Restart the router if systemd has not already done so.
+      - do: Restart the router if it has not restarted automatically.
 
   - id: defect-ziti-4296
     title: Router panics on a malformed bind request
@@ -161,11 +161,11 @@ signatures:
     frames:
       - xgress.(*LinkSendBuffer).drainDeadlines
     bug: {issue: openziti/ziti#4184, fixed: [1.6.20, 2.0.3, 2.1.0], conclusive: false}
-    meaning: >-
-      Circuits without half-close support are never cleaned up, so the router grows until the OS kills it. On 2.0, a
-      goroutine dump shows thousands of `drainDeadlines` goroutines rather than a few.
+    meaning: Circuits without half-close support, such as UDP flows, are never cleaned up, so memory use keeps growing.
     steps:
-      - do: Restart the router before it runs out of memory.
+      - do: >-
+          Count `drainDeadlines` in a full goroutine dump. If there are thousands, restart the router before it runs
+          out of memory.
 
   - id: defect-ziti-3961
     title: Router panics on a process posture check with no client data
@@ -179,7 +179,7 @@ signatures:
     meaning: A client that had reported no processes or OS tried to dial or bind a service that requires the check.
     steps:
       - do: >-
-          Restart the router if systemd has not already done so. Until you upgrade the router, stop or update the
+          Restart the router if it has not restarted automatically. Until you upgrade the router, stop or update the
           client that dialed just before the panic.
 
   - id: defect-ziti-3961-2
@@ -194,7 +194,7 @@ signatures:
     meaning: A client that had reported no processes or OS tried to dial or bind a service that requires the check.
     steps:
       - do: >-
-          Restart the router if systemd has not already done so. Until you upgrade the router, stop or update the
+          Restart the router if it has not restarted automatically. Until you upgrade the router, stop or update the
           client that dialed just before the panic.
 
   - id: defect-ziti-ghsa-354c-gpg9-j988
@@ -209,7 +209,8 @@ signatures:
     bug: {issue: openziti/ziti GHSA-354c-gpg9-j988, fixed: [1.6.20, 2.0.3, 2.1.0]}
     meaning: The check prompts on wake or unlock, but the client has never reported either event.
     steps:
-      - do: Restart the router if systemd has not already done so. Upgrade it rather than weakening the posture check.
+      - do: >-
+          Restart the router if it has not restarted automatically. Upgrade it rather than weakening the posture check.
 
   - id: defect-ziti-3277
     title: Client's channel to the router hangs when a connection closes
@@ -255,7 +256,9 @@ signatures:
     meaning: >-
       `ziti fabric validate router-ert-terminators` and `ziti fabric inspect ert-terminators` both trigger the panic.
     steps:
-      - do: Run these commands only against routers with a tunnel listener.
+      - do: >-
+          Restart the router if it has not restarted automatically. Until you upgrade, run these commands only against
+          routers with a tunnel listener.
 
   - id: defect-channel-197
     title: Closed multi-underlay channel floods the log at 100% CPU
@@ -295,4 +298,4 @@ signatures:
     bug: {issue: openziti/sdk-golang#754, fixed: [1.6.6], since: '1.6.0'}
     meaning: The first payload through a router or tunneler triggers `unaligned 64-bit atomic operation`.
     steps:
-      - do: Upgrade to 1.6.6 or later, or move to a 64-bit OS.
+      - do: Upgrade the router to 1.6.6 or later, or move to a 64-bit OS.

@@ -70,7 +70,8 @@ signatures:
     bug: {issue: openziti/ziti#4260, fixed: [2.0.3, 2.1.0], since: '1.7.0'}
     meaning: A client that had reported no MAC addresses tried to dial or bind a service that requires the check.
     steps:
-      - do: Restart the router if systemd has not already done so. Upgrade it rather than weakening the posture check.
+      - do: >-
+          Restart the router if it has not restarted automatically. Upgrade it rather than weakening the posture check.
 
   - id: defect-ziti-4260-2
     title: Router panics on a domain posture check with no client data
@@ -83,7 +84,8 @@ signatures:
     bug: {issue: openziti/ziti#4260, fixed: [2.0.3, 2.1.0], since: '1.7.0'}
     meaning: A client that had reported no domain tried to dial or bind a service that requires the check.
     steps:
-      - do: Restart the router if systemd has not already done so. Upgrade it rather than weakening the posture check.
+      - do: >-
+          Restart the router if it has not restarted automatically. Upgrade it rather than weakening the posture check.
 
   - id: defect-ziti-4318
     title: Router logs a stack trace for missing posture data
@@ -123,7 +125,9 @@ signatures:
       Upgrading the Linux package from 1.x to 2.0 while the router is running skips creating its system user. The
       service cannot start, but its identity is intact.
     steps:
-      - do: Reinstall the same package while the service is stopped.
+      - do: Reinstall the package, which creates the user. On an RPM host, use `dnf reinstall`.
+        command: sudo apt install --reinstall openziti-router
+        run-on: the router's host
 
   - id: defect-ziti-4058
     title: Validating the router data model crashes routers
@@ -151,7 +155,7 @@ signatures:
     bug: {issue: openziti/ziti#3857, fixed: [2.0.0], since: '2.0.0-pre12', conclusive: false}
     meaning: This affects 2.0 pre-release clusters in which each controller has its own signing certificate.
     steps:
-      - do: Upgrade to 2.0.0 or later.
+      - do: Upgrade the router to 2.0.0 or later.
 
   - id: defect-ziti-3493
     title: Controller routes circuits over stale links
@@ -180,7 +184,7 @@ signatures:
       In 2.0 pre-releases, the router stops hosting or intercepting new services. A goroutine dump shows it sleeping
       indefinitely.
     steps:
-      - do: Upgrade to 2.0.0 or later.
+      - do: Upgrade the router to 2.0.0 or later.
 
   - id: defect-ziti-4248
     title: Router exits at startup despite having reached a controller

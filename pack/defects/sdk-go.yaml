@@ -1,4 +1,5 @@
 # Known bugs in the Go SDK. See "Known bugs" in docs/rules.md.
+# `fixed` and `since` are the OpenZiti releases that include the SDK version, which the steps name.
 version: 1
 
 signatures:
@@ -10,10 +11,13 @@ signatures:
     frames:
       - ziti.(*ContextImpl).runSessionRefresh
     panic: invalid memory address or nil pointer dereference
-    bug: {issue: openziti/sdk-golang#431, fixed: [0.30.4]}
+    bug: {issue: openziti/sdk-golang#431, product: OpenZiti, fixed: [0.30.4]}
     meaning: The refresh ran while authentication had failed or was being repeated.
     steps:
-      - do: Restart the application, and rebuild it with sdk-golang 0.20.116 or later.
+      - do: Restart the application.
+      - do: >-
+          Rebuild the application with sdk-golang 0.20.116 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
+          0.30.4 or later.
 
   - id: defect-sdk-golang-486
     title: Go SDK panics listing services without an API session
@@ -23,10 +27,13 @@ signatures:
     frames:
       - edge-apis.(*ApiSession).GetAccessHeader
     panic: invalid memory address or nil pointer dereference
-    bug: {issue: openziti/sdk-golang#486, fixed: [0.34.0]}
+    bug: {issue: openziti/sdk-golang#486, product: OpenZiti, fixed: [0.34.0]}
     meaning: The application requested its services while unauthenticated.
     steps:
-      - do: Restart the application. If you maintain it, rebuild it with sdk-golang 0.23.0 or later.
+      - do: Restart the application.
+      - do: >-
+          Rebuild the application with sdk-golang 0.23.0 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
+          0.34.0 or later.
 
   - id: defect-ziti-4116-3
     title: SDK sessions are rejected after a controller certificate renewal
@@ -35,7 +42,7 @@ signatures:
     program: sdk
     texts:
       - public key not found
-    bug: {issue: openziti/ziti#4116, fixed: [], conclusive: false}
+    bug: {issue: openziti/ziti#4116, product: OpenZiti, fixed: [], conclusive: false}
     meaning: >-
       Routers do not learn the signing key of a certificate renewed at runtime, so they reject all new sessions.
       Hosting applications retry without backoff until memory or disk runs out.
@@ -49,12 +56,15 @@ signatures:
     program: sdk
     texts:
       - timed out trying to create session to bind service
-    bug: {issue: openziti/sdk-golang#887, fixed: [2.0.0], since: '1.7.0'}
+    bug: {issue: openziti/sdk-golang#887, product: OpenZiti, fixed: [2.0.0], since: '1.7.0'}
     meaning: >-
       In sdk-golang 1.2.8 to 1.5.1, hosting fails permanently if the controller is unreachable for too long during the
       bind.
     steps:
       - do: Restart the application once the controller is reachable.
+      - do: >-
+          Rebuild the application with sdk-golang 1.5.2 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
+          2.0.0 or later.
 
   - id: defect-sdk-golang-999
     title: Dial to a closed SDK listener hangs until it times out
@@ -63,7 +73,7 @@ signatures:
     program: sdk
     texts:
       - unable to dispatch msg received for unknown edge conn id
-    bug: {issue: openziti/sdk-golang#999, fixed: [2.1.0], conclusive: false}
+    bug: {issue: openziti/sdk-golang#999, product: OpenZiti, fixed: [2.1.0], conclusive: false}
     meaning: >-
       The hosting application drops the dial instead of rejecting it. The fix is in sdk-golang 2.0.0-pre4, which
       OpenZiti 2.1.0 includes, and was backported to sdk-golang 1.8 after 1.8.1.
@@ -81,10 +91,13 @@ signatures:
     frames:
       - ziti.(*ContextImpl).getEdgeRouterConn
     panic: invalid memory address or nil pointer dereference
-    bug: {issue: openziti/sdk-golang#906, fixed: [2.0.0], conclusive: false}
+    bug: {issue: openziti/sdk-golang#906, product: OpenZiti, fixed: [2.0.0], conclusive: false}
     meaning: The controller did not find the session, and the SDK's record of it has no service.
     steps:
-      - do: Restart the application, and rebuild it with sdk-golang 1.7.0 or later.
+      - do: Restart the application.
+      - do: >-
+          Rebuild the application with sdk-golang 1.7.0 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
+          2.0.0 or later.
 
   - id: defect-sdk-golang-817
     title: Go SDK request hangs when no HA controller responds
@@ -94,12 +107,15 @@ signatures:
     frames:
       - edge-apis.(*ClientTransportPoolRandom).TryTransportForF
     panic: chan receive
-    bug: {issue: openziti/sdk-golang#817, fixed: [1.6.16, 1.7.0]}
+    bug: {issue: openziti/sdk-golang#817, product: OpenZiti, fixed: [1.6.16, 1.7.0]}
     meaning: >-
       A request made while all controllers are briefly unreachable blocks indefinitely, along with its callers. The
       hang is visible in a goroutine dump.
     steps:
-      - do: Restart the application, and rebuild it with sdk-golang 1.2.9 or later.
+      - do: Restart the application.
+      - do: >-
+          Rebuild the application with sdk-golang 1.2.9 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
+          1.6.16 or a later 1.6 release, or 1.7.0 or later.
 
   - id: defect-sdk-golang-784
     title: Go SDK logs a spurious payload dropped error
@@ -108,7 +124,7 @@ signatures:
     program: sdk
     texts:
       - payload dropped
-    bug: {issue: openziti/sdk-golang#784, fixed: [1.6.7], since: '1.6.6'}
+    bug: {issue: openziti/sdk-golang#784, product: OpenZiti, fixed: [1.6.7], since: '1.6.6'}
     meaning: The channel was busy during a retransmission, and the payload is resent later.
     steps:
       - do: Ignore this message.
@@ -120,13 +136,14 @@ signatures:
     program: sdk
     texts:
       - {text: 'unable to refresh apiSession, error type *oidc.Error, will retry', level: info}
-    bug: {issue: openziti/sdk-golang#777, fixed: [1.6.6]}
+    bug: {issue: openziti/sdk-golang#777, product: OpenZiti, fixed: [1.6.6]}
     meaning: >-
       After sleep or a long outage, sdk-golang 1.2.0 retries the refresh indefinitely instead of authenticating again.
     steps:
+      - do: Restart the application.
       - do: >-
-          Restart the application. If you maintain it, rebuild it with sdk-golang 1.2.1 or later, which `ziti`
-          includes in 1.6.6 and later.
+          Rebuild the application with sdk-golang 1.2.1 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
+          1.6.6 or later.
 
   - id: defect-sdk-golang-659
     title: Concurrent writes break an encrypted Go SDK connection
@@ -135,7 +152,10 @@ signatures:
     program: sdk
     texts:
       - crypto failed on msg of size=
-    bug: {issue: openziti/sdk-golang#659, fixed: [1.4.0], conclusive: false}
+    bug: {issue: openziti/sdk-golang#659, product: OpenZiti, fixed: [1.4.0], conclusive: false}
     meaning: When several threads write to one connection, the peer cannot decrypt the data and the connection closes.
     steps:
-      - do: Serialize writes to each connection, or rebuild the sending application with sdk-golang 0.23.45 or later.
+      - do: Serialize the writes to each connection in the sending application.
+      - do: >-
+          Rebuild that application with sdk-golang 0.23.45 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
+          1.4.0 or later.

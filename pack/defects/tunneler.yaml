@@ -118,7 +118,8 @@ signatures:
       - edge/tunnel/intercept.(*ServiceListener).HandleServicesChange
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/edge#517, fixed: [0.18.9]}
-    meaning: Updating the service triggers the same panic.
+    meaning: >-
+      A service was updated, deleted or taken away from the tunneler's identity, and removing its intercept failed.
     steps:
       - do: Restart the tunneler if it has not restarted automatically.
 
@@ -234,7 +235,7 @@ signatures:
       - do: Restart the tunneler.
 
   - id: defect-sdk-golang-689
-    title: Tunneler crashes on concurrent dials to one service
+    title: Go SDK crashes on concurrent dials to one service
     category: defects
     severity: critical
     program: tunnel
@@ -242,9 +243,12 @@ signatures:
       - ziti.(*ContextImpl).getEdgeRouterConn
     panic: concurrent map iteration and map write
     bug: {issue: openziti/sdk-golang#689, fixed: [1.6.0]}
-    meaning: Simultaneous dials or binds trigger `concurrent map iteration and map write`.
+    meaning: Simultaneous dials or binds modify a map that they share, and the Go runtime stops the process.
     steps:
-      - do: Restart the tunneler, and start services one at a time.
+      - do: Restart the process if it has not restarted automatically.
+      - do: >-
+          Rebuild the application with sdk-golang 1.0.2 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
+          1.6.0 or later.
 
   - id: defect-sdk-golang-573
     title: Tunneler with no API session floods its log at 100% CPU
@@ -297,9 +301,9 @@ signatures:
       - ziti/tunnel.runHost
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/ziti#972, fixed: [0.27.3]}
-    meaning: The same panic affects `ziti tunnel proxy`.
+    meaning: The command looks up its flags in the wrong place, and crashes with any identity.
     steps:
-      - do: Upgrade to 0.27.3 or later.
+      - do: Upgrade the `ziti` binary to 0.27.3 or later.
 
   - id: defect-ziti-972-2
     title: ziti tunnel proxy panics at startup
@@ -310,6 +314,6 @@ signatures:
       - ziti/tunnel.runProxy
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/ziti#972, fixed: [0.27.3]}
-    meaning: The nil pointer dereference also affects `ziti tunnel host`.
+    meaning: The command looks up its flags in the wrong place, and crashes with any identity.
     steps:
-      - do: Upgrade to 0.27.3 or later.
+      - do: Upgrade the `ziti` binary to 0.27.3 or later.

@@ -19,6 +19,7 @@ signatures:
         check: read the ERROR message before `Something went wrong.`
       - cause: The router has no enrollment JWT, or the controller is unreachable.
         check: read the script's output file.
+        if: {not-text: [etc/controller/bootstrap.bash]}
     steps:
       - do: Find the ERROR message in the script's output file.
         command: less {.output-file}
@@ -55,6 +56,7 @@ signatures:
     steps:
       - do: If you have no JWT yet, create the router in the controller.
         command: ziti edge create edge-router {.name|a name for the router} -t -o {.name|a name for the router}.jwt
+        if: {not-text: [ZITI_ROUTER_ADVERTISED_ADDRESS]}
       - do: >-
           Set `ZITI_ROUTER_ADVERTISED_ADDRESS` and `ZITI_ENROLL_TOKEN` in an answers file. The token can be a path to
           the `.jwt` file.

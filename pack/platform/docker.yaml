@@ -285,9 +285,7 @@ signatures:
     texts:
       - You have reached your pull rate limit # Docker Hub
       - You have reached your unauthenticated pull rate limit # Docker Hub
-    meaning: >-
-      Images cannot be pulled from this IP address until the limit resets, within hours. Running containers are
-      unaffected.
+    meaning: Images cannot be pulled from this IP address until the limit resets, within hours.
     causes:
       - cause: Many hosts share one IP address, or a failing pod keeps pulling its image.
     steps:
@@ -298,6 +296,7 @@ signatures:
           If you use Kubernetes, set a pull secret: `image.pullSecrets` in the controller and router charts, or
           `imagePullSecrets` in ziti-edge-tunnel, ziti-host and zrok. Pin `image.tag` to an image already on the nodes.
         run-on: in the chart's values
+        if: {platform: kubernetes}
 
   - id: image-not-found
     title: Container image not found or pull access denied
@@ -313,6 +312,7 @@ signatures:
         check: run `docker compose config --images`.
       - cause: The image is in a private registry that requires a login.
         check: see the registry name before the first slash.
+        if: {not-text: [manifest unknown]}
     steps:
       - do: List the images that the Compose file uses.
         command: docker compose config --images

@@ -17,7 +17,16 @@ signatures:
       - {frames: '.(*enrollEdgeRouterAction).enrollEdgeRouter'}
       - {frames: {regex: '^github\.com/openziti/ziti/(v2/)?(ziti/run\.\(\*(Controller|Router)Action\)\.Run|ziti/(controller|router)\.run|controller\.\(\*Controller\)\.Run|controller\.NewController|controller/server\.NewController)(\n|$)'}}
     effect: panicked
-    capture: {crash: {shared: crash}}
+    capture:
+      crash: {shared: crash}
+      product:
+        - {field: text, regex: (github\.com/openziti/zrok|/zrok/cmd/zrok), text: zrok}
+        - {field: frames, regex: '(github\.com/openziti/(?:ziti|edge|fabric)/)', text: OpenZiti}
+        - {field: frames, regex: (github\.com/openziti/sdk-golang/), text: the Go SDK or the application}
+      tracker:
+        - {field: text, regex: (github\.com/openziti/zrok|/zrok/cmd/zrok), text: 'https://github.com/openziti/zrok/issues'}
+        - {field: frames, regex: '(github\.com/openziti/(?:ziti|edge|fabric)/)', text: 'https://github.com/openziti/ziti/issues'}
+        - {field: frames, regex: (github\.com/openziti/sdk-golang/), text: 'https://github.com/openziti/sdk-golang/issues'}
     meaning: >-
       The panic occurred in {crash.function|the first OpenZiti function below `panic:`}.
     causes:
@@ -72,9 +81,10 @@ signatures:
       In 1.x, a missing or invalid setting causes a panic. This is not a bug: the reason follows `panic:`, and the
       stack trace can be ignored.
     causes:
-      - >-
-        The setting in square brackets is missing or invalid. `[db] or [raft]` (`[db] or [cluster]` in 1.6) can also
-        mean that the section uses another version's name.
+      - cause: >-
+          The setting in square brackets is missing or invalid. `[db] or [raft]` (`[db] or [cluster]` in 1.6) can also
+          mean that the section uses another version's name.
+        if: {not-text: [SPIFFE, interface conversion]}
       - cause: The controller's certificate has no `spiffe://` URI.
         if: {text: [SPIFFE, trust domain]}
       - cause: A config value is empty or has the wrong type.
@@ -128,7 +138,8 @@ signatures:
         if: {text: [address already in use]}
       - cause: The config file has invalid YAML at the reported line.
         if: {text: [yaml]}
-      - The setting in square brackets is missing.
+      - cause: The setting in square brackets is missing.
+        if: {not-text: [no such file or directory, permission denied, unable to load identity, address already in use, yaml]}
     remedy: Fix the problem in the panic message. For a port conflict, find the process with `ss -ltnp`.
     samples:
       match:

@@ -39,7 +39,16 @@ signatures:
     unless:
       - {text: out of memory}
     effect: panicked
-    capture: {crash: {shared: crash}}
+    capture:
+      crash: {shared: crash}
+      product:
+        - {field: text, regex: (github\.com/openziti/zrok|/zrok/cmd/zrok), text: zrok}
+        - {field: frames, regex: '(github\.com/openziti/(?:ziti|edge|fabric)/)', text: OpenZiti}
+        - {field: frames, regex: (github\.com/openziti/sdk-golang/), text: the Go SDK or the application}
+      tracker:
+        - {field: text, regex: (github\.com/openziti/zrok|/zrok/cmd/zrok), text: 'https://github.com/openziti/zrok/issues'}
+        - {field: frames, regex: '(github\.com/openziti/(?:ziti|edge|fabric)/)', text: 'https://github.com/openziti/ziti/issues'}
+        - {field: frames, regex: (github\.com/openziti/sdk-golang/), text: 'https://github.com/openziti/sdk-golang/issues'}
     meaning: >-
       The Go runtime stopped the process in {crash.function|the first OpenZiti function below `fatal error:`}.
     causes:
@@ -215,15 +224,11 @@ signatures:
     meaning: >-
       A goroutine has been waiting for {minutes|many} minutes in {crash.function|the function shown in the stack trace},
       which should return almost immediately.
-    causes:
-      - The process hit a deadlock bug, which may be fixed in a later version.
     steps:
       - do: Restart the process to clear the deadlock.
         warning: this drops its connections until clients reconnect.
-      - do: If the hang recurs, upgrade to the latest version.
-      - do: >-
-          Search the OpenZiti issues for `{crash.called|the first function in the stack trace}`. If there is no match,
-          report it with the full dump.
+      - do: Upgrade to the latest version, since a deadlock is a bug.
+      - do: If that version also hangs in `{crash.function|the same function}`, report it with the full dump.
     samples:
       match:
         - |-

@@ -12,11 +12,13 @@ signatures:
       - '%s: cannot open shared object file' # glibc, also through dlopen
       - 'Error loading shared library %s' # musl
       - 'dyld%s: Library not loaded: %s' # macOS
-    meaning: The dynamic loader did not find a library that the program or the SDK's native library is linked against.
+    capture:
+      library:
+        - {field: msg, regex: '([\w.+-]+): cannot open shared object file'}
+        - {field: msg, regex: '(?:loading shared library|Library not loaded:) ([^\s:]+)'}
+    meaning: The program or the SDK's native library needs {library|a library}, which the dynamic loader did not find.
     steps:
-      - do: List the libraries that are not found.
-        command: ldd {.binary|the path of the program or library} | grep 'not found'
-      - do: Install the system package that provides the missing library.
+      - do: Install the system package that provides {library|the missing library}. In a container, add it to the image.
 
   - id: shared-library-too-old
     title: 'Process cannot start: the C library (glibc) is too old'
@@ -27,13 +29,15 @@ signatures:
       - "%s: version `GLIBC%s' not found" # glibc; also GLIBCXX
       - 'Error relocating %s: symbol not found' # musl
       - 'symbol lookup error: %s: undefined symbol' # glibc
+    capture:
+      needed: {field: msg, regex: 'version `(GLIBC[\w.]+)'' not found'}
     meaning: >-
-      The dynamic loader cannot start the program, because the system's or the container image's libraries lack a
-      version or symbol that it was built against.
+      The program was built against {needed|a library version or symbol}, which the system or container image does not
+      have.
     steps:
-      - do: Check the version of the system's C library.
-        command: ldd --version
-      - do: Use a build for this distribution, or an image or system with a newer C library.
+      - do: >-
+          In a container, use a different image tag. On a host, install the package for this distribution, or move to a
+          newer system.
 
   - id: helm-failed
     title: Helm could not install or upgrade the release

@@ -20,9 +20,7 @@ signatures:
       - "ziti-%s: %s: %s: Assertion `%s' failed." # glibc
       - segfault at %s ip %s sp %s error %s in ziti-%s # Linux
       - Process %s (ziti-%s) of user %s dumped core # systemd-coredump
-    meaning: >-
-      An invalid memory access or failed assertion terminated the process. The preceding messages show what it was
-      doing.
+    meaning: An invalid memory access or failed assertion terminated the process.
     causes:
       - cause: The process hit a bug, which may be fixed in a later version.
       - cause: An identity file is corrupt or was copied from another host, if the crash recurs at every startup.
@@ -181,14 +179,19 @@ signatures:
     severity: critical
     when:
       - {msg: 'accept failed, exiting'}
+    capture:
+      listener: {field: _context, regex: '^(\S+:\d+)$'}
     meaning: >-
-      An accept error shut down the listener in `_context`. The process keeps running, but that port is unusable until
-      it restarts.
+      An accept error shut down the listener on {listener|one port}. The process keeps running, but that port is
+      unusable until it restarts.
+    resolved-meaning: >-
+      An accept error shut down the listener on {listener|one port}, which stopped accepting connections.
     causes:
       - cause: The process ran out of file descriptors.
         if: {text: [too many open files]}
-      - The network interface or its address was removed.
-    remedy: Fix the cause in `error`, then restart the process.
+      - cause: The network interface or its address was removed.
+        if: {not-text: [too many open files]}
+    remedy: Restart the process to reopen the port, and fix the logged error so that it does not recur.
     samples:
       match:
         - '{"_context":"tls:127.0.2.1:6262","error":"accept tcp 127.0.2.1:6262: accept4: too many open files","file":"github.com/openziti/transport/v2@v2.0.188/tls/listener.go:289","func":"github.com/openziti/transport/v2/tls.(*sharedListener).runAccept","level":"error","msg":"accept failed, exiting","time":"2026-11-22T19:49:19.934Z"}'
@@ -263,16 +266,17 @@ diagnoses:
     severity: critical
     summary: >-
       The panic occurred in {end.crash.function|the function at the top of the stack trace}.
-    cause: This is probably an OpenZiti bug, and may be fixed in a later version.
+    cause: This is probably a bug in {end.product|the program}, and may be fixed in a later version.
     remedy:
       - do: Check whether the process has restarted.
         command: systemctl status 'ziti*'
         run-on: '{node}'
+        if: {not-text: [zrok]}
       - do: If the panic recurs, upgrade to the latest version.
         warning: do not delete or replace data to make it start. Data is rarely the cause.
       - do: >-
-          Search the program's issue tracker for `{end.crash.called|panic}` and the message. If there is no
-          match, open one with the full stack trace and version.
+          Search {end.tracker|the program's issue tracker} for the message and `{end.crash.function|the first
+          function}`. If there is no match, open an issue with the full stack trace and version.
     confirm:
       - command: journalctl -u 'ziti*'
         expect: '`status=2/INVALIDARGUMENT` at the time of the panic'

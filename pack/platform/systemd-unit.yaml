@@ -26,18 +26,27 @@ signatures:
         check: compare `uname -m` with `file BINARY`.
         if: {text: [Exec format error]}
     steps:
+      - do: Make the binary executable for the service user.
+        if: {text: [Permission denied]}
+      - do: Install the build for this host's CPU architecture.
+        if: {text: [Exec format error]}
       - do: Check that the `ExecStart` path exists.
         command: systemctl cat {.unit|the name of its systemd unit} | grep ExecStart
         run-on: the host
+        if: {not-text: [Permission denied, Exec format error]}
       - do: If /usr/bin/ziti is missing, reinstall the `openziti` package. With dnf, run `sudo dnf reinstall openziti`.
         command: sudo apt install --reinstall openziti
         run-on: the host
+        if: {not-text: [Permission denied, Exec format error]}
       - do: If the path is outdated, correct the unit file and start the service.
-        command: 'sudo systemctl daemon-reload && @start {.unit|the name of its systemd unit}'
+        command: sudo systemctl daemon-reload && @start {.unit|the name of its systemd unit}
         run-on: the host
+        if: {not-text: [Permission denied, Exec format error]}
       - do: If SELinux blocks the binary, move it to /usr/bin or /opt.
         run-on: the host
         warning: do not disable SELinux; that weakens the whole host.
+        if: {not-text: [No such file or directory, Exec format error]}
+        always: true
 
   - id: program-for-another-processor
     title: Binary or image does not match the host's CPU architecture
@@ -119,6 +128,7 @@ signatures:
         if: {text: [Device or resource busy]}
       - cause: /var/lib is full or read-only.
         check: run `df -h /var/lib; findmnt -T /var/lib`.
+        if: {not-text: [File exists, Device or resource busy]}
     steps:
       - do: Find out which directory holds the data. For a router, replace `controller` with `router`.
         command: sudo ls -la /var/lib/ziti-controller/ /var/lib/private/ziti-controller/
@@ -129,6 +139,7 @@ signatures:
         command: sudo rm /var/lib/private/ziti-controller/MIGRATED.txt && sudo rmdir /var/lib/private/ziti-controller
         run-on: the host
         warning: if it contains other files, both directories hold data. Back up both before removing anything.
+        if: {not-text: [Device or resource busy]}
       - do: >-
           If the data is on its own volume, mount it at /var/lib/private/ziti-controller instead and remove the empty
           mount point. For a router, replace `controller` with `router`.
@@ -136,12 +147,13 @@ signatures:
         run-on: the host
         warning: update /etc/fstab too, or the service will fail again after a reboot.
         versions: <2.0
+        if: {not-text: [File exists]}
       - do: Start the service. For a router, replace `controller` with `router`.
         command: '@start ziti-controller'
         run-on: the host
         warning: >-
-          an older controller cannot open a database that 2.x has migrated (`older-program-on-newer-database`). In
-          that case, reinstall the 2.x package.
+          an older controller cannot open a database that 2.x has migrated (`older-program-on-newer-database`). In that
+          case, reinstall the 2.x package.
 
   - id: service-settings-file-missing
     title: Service's environment file is missing

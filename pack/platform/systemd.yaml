@@ -48,21 +48,18 @@ signatures:
     causes:
       - cause: Startup fails on a config, certificate, port or permission error.
         check: read the messages before each `Main process exited`.
-      - cause: The process crashed or exited intentionally only once.
-        check: the restart counter is not increasing.
+      - cause: The process crashed or was killed at long intervals.
+        check: compare the times of the restarts.
     steps:
-      - do: Check the restart counter twice, a few seconds apart.
-        command: systemctl show {.unit|the name of its systemd unit} -p NRestarts -p SubState
-        run-on: the host
-      - do: If it is increasing, read the messages before each exit.
+      - do: Read the messages before each exit, and fix the error in them.
         command: '@log-last {.unit|the name of its systemd unit} 50'
         run-on: the host
       - do: If the cause is unclear and you have just changed this controller's version, stop it while you investigate.
         command: '@stop {.unit|the name of its systemd unit}'
         run-on: the host
         warning: >-
-          clients cannot authenticate while it is stopped. Left looping, an older controller copies a newer database
-          at every startup until the disk is full.
+          clients cannot authenticate while it is stopped. Left looping, an older controller copies a newer database at
+          every startup until the disk is full.
 
   - id: service-ended-with-error
     title: Service exited with status 1
@@ -77,8 +74,6 @@ signatures:
       - {restart: 1m}
       - {stop: 10s}
     meaning: The process reported a failure and exited. Its own last messages give the reason.
-    causes:
-      - cause: The process failed for the reason in its last fatal, error or panic message.
     steps:
       - do: Read the end of the service's log.
         command: '@log-last {.unit|the name of its systemd unit} 50'
@@ -187,32 +182,34 @@ signatures:
       - Failed with result 'oom-kill' # systemd 252
       - 'Out of memory: Killed process %s (ziti' # Linux kernel
       - 'Memory cgroup out of memory: Killed process %s (ziti' # Linux kernel
-    meaning: >-
-      The host, service or container ran out of memory, and all of the process's connections dropped. The packaged
-      units restart it after 3 seconds.
+    meaning: Each kill drops all connections of the process.
+    resolved-meaning: Each kill dropped all connections of the process.
     causes:
       - cause: The host has too little memory, or another process is using it.
         check: run `ps -eo pid,rss,comm --sort=-rss | head`.
+        if: {not-text: [Memory cgroup out of memory]}
+        confirmed-by: [Killed process]
       - cause: The service's or container's memory limit is too low.
         check: run `systemctl show SERVICE -p MemoryMax`.
         confirmed-by: [Memory cgroup out of memory]
       - cause: The process is leaking memory.
         check: track its memory use over several days.
     steps:
-      - do: Check that the service has restarted, and find the largest memory users.
-        command: '@status {.unit|the name of its systemd unit}; free -m; ps -eo pid,rss,comm --sort=-rss | head'
-        run-on: the host
-      - do: If the service hit its own limit, raise `MemoryMax` under `[Service]` and restart it.
-        command: 'sudo systemctl edit {.unit|the name of its systemd unit} && @restart {.unit|the name of its systemd unit}'
-        run-on: the host
-        warning: the restart drops the service's connections.
-      - do: If the host ran out, add memory or move other workloads elsewhere.
-        run-on: the host
+      - do: Find out whether the host ran out of memory, or the process reached its own limit (`Memory cgroup`).
+        command: sudo journalctl -k | grep -i 'out of memory'
+        if: {not-text: [Killed process]}
+      - do: Raise the service's `MemoryMax` or the container's memory limit.
+        if: {text: [Memory cgroup out of memory]}
       - do: >-
-          If a controller's or router's memory keeps growing, capture a heap profile for a bug report. If several
-          processes are running, add `-t controller` or `-t router`.
+          Add memory to the host or, if the process reached its limit, raise the service's `MemoryMax` or the
+          container's limit.
+        if: {not-text: [Killed process]}
+      - do: Add memory to the host, or move other workloads elsewhere.
+        if: {text: [Killed process], not-text: [Memory cgroup out of memory]}
+      - do: If a controller's or router's memory keeps growing, capture a heap profile for a bug report.
         command: '@agent pprof-heap -o heap.pprof'
-        run-on: the host, as root
+        run-on: its host, as root
+        always: true
 
   - id: security-module-denied-selinux
     title: SELinux denied access to an OpenZiti process

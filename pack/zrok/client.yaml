@@ -37,7 +37,7 @@ signatures:
     operation: share with zrok
     texts:
       - there was a problem enabling your environment! # zrok/cmd/zrok2/enable.go
-    meaning: No environment was created, and nothing was changed locally. The preceding line gives the reason.
+    meaning: No environment was created, and nothing was changed locally.
     steps:
       - do: Check which API endpoint zrok is using.
         command: zrok2 status
@@ -76,24 +76,28 @@ signatures:
       - client version error accessing api endpoint '%s' # zrok/environment/env_v0_4/api.go, from 1.0.1
       - does not match any accepted patterns; please visit # zrok/controller/version.go
       - 'expected a ''%s'' version, received: ''%s''' # zrok, 0.4 to 1.0
-    meaning: The zrok API rejected this client version or could not be reached. The message ends with the reason.
+    meaning: zrok checks its version with the API before it sends a request, and that check failed.
     causes:
       - cause: >-
           The client version does not match the instance. zrok 2 uses `api-v2.zrok.io`, and zrok 1 uses
           `api-v1.zrok.io`.
         check: run `zrok2 version` and `zrok2 status`.
         confirmed-by: [does not match any accepted patterns, 'version, received']
+        if: {not-text: [connection refused, connection reset, i/o timeout, timed out, no such host]}
       - cause: A firewall or corporate proxy is blocking the request.
         confirmed-by: [connection refused, connection reset, i/o timeout, timed out]
+        if: {not-text: [does not match any accepted patterns, 'version, received']}
     steps:
       - do: Check the client version and API endpoint.
         command: zrok2 version; zrok2 status
         run-on: the zrok host
       - do: Install a client with the same major version as the instance.
+        if: {not-text: [connection refused, connection reset, i/o timeout, timed out, no such host]}
       - do: For a network error, check that the API is reachable.
         command: '@curl -sI https://api-v2.zrok.io'
         run-on: the zrok host
         stage: connect
+        if: {not-text: [does not match any accepted patterns, 'version, received']}
 
   - id: zrok-agent-not-running
     title: zrok agent is not running
@@ -151,6 +155,23 @@ signatures:
         run-on: the zrok host
         warning: anyone who has the URL can read every file in the directory.
 
+  - id: zrok-no-terminal
+    title: 'zrok exited: its terminal interface cannot open /dev/tty'
+    category: commands
+    severity: error
+    program: zrok
+    texts:
+      - 'An error occurred (open /dev/tty: no such device or address)'
+      - 'An error occurred (could not open a new TTY: %s)'
+    meaning: >-
+      zrok was started without a terminal, as under a service manager or in a container, so the share or access ended.
+    steps:
+      - do: Add `--headless` to the `zrok share` or `zrok access` command.
+    samples:
+      match:
+        - '{"level":"error","msg":"An error occurred (open /dev/tty: no such device or address)"}'
+        - '{"level":"error","msg":"An error occurred (could not open a new TTY: open /dev/tty: no such file or directory)"}'
+
   - id: zrok-not-enabled
     title: zrok environment is not enabled
     category: tunnel
@@ -192,7 +213,7 @@ signatures:
       - '[POST /share][409] shareConflict' # zrok/rest_client_zrok
       - '[DELETE /unshare][404] unshareNotFound' # zrok/rest_client_zrok
     capture: [error]
-    meaning: The enable, share or access request failed, and the command exited.
+    meaning: The command exited.
     causes:
       - cause: The instance is older than this client and does not support an option, such as the backend mode.
         check: run `zrok2 version`.
@@ -200,12 +221,12 @@ signatures:
       - cause: >-
           The environment was deleted in the web console, the account token is wrong or an account limit was reached.
         check: run `zrok2 overview`.
-        if: {text: [401, Unauthorized]}
+        if: {text: ['[401]', Unauthorized]}
       - cause: The share is closed, and this account has no access grant.
         check: ask the share's owner.
         if: {text: [accessUnauthorized]}
       - cause: The reserved name is already taken.
-        if: {text: [409, Conflict]}
+        if: {text: ['[409]', Conflict]}
       - cause: The share token does not exist, or the share has exceeded a limit.
         if: {text: [accessNotFound]}
       - cause: The `apiEndpoint` is wrong, or the instance is down.
@@ -216,29 +237,32 @@ signatures:
         command: zrok2 version
         run-on: the zrok host
         if: {text: ['[422]']}
-      - do: Check the account's limits and that this environment is still listed (`zrok overview` in 1.x).
-        command: zrok2 overview
-        run-on: the zrok host
-      - do: If a limit was reached, delete unused shares (`zrok release SHARE` in 1.x).
-        command: zrok2 delete share {.share}
-        run-on: the zrok host
-        warning: the deleted share's address stops working for its users.
       - do: Ask the share's owner to grant your account access (`zrok modify share` in 1.x).
         command: zrok2 modify share {.share} --add-access-grant {.your-email|your email address}
         run-on: the share owner's host
         if: {text: [accessUnauthorized]}
-      - do: If the account token was regenerated, update the environment (`zrok rebase accountToken TOKEN` in 1.x).
-        command: zrok2 rebase accountToken {.token|the account token}
+      - do: Choose a different name, or delete the share that holds this one.
+        if: {text: ['[409]', Conflict]}
+      - do: Confirm the share token with the share's owner, and that the share is still running.
+        if: {text: [accessNotFound]}
+      - do: >-
+          Check that this environment is still listed (use `zrok` in 1.x). If a limit is reached, delete unused shares.
+        command: zrok2 overview
         run-on: the zrok host
-      - do: If the environment is no longer listed, disable it locally (`zrok disable` in 1.x).
-        command: zrok2 disable
+        if: {text: ['[401]', Unauthorized]}
+      - do: If the account token was regenerated, run `zrok2 rebase accountToken TOKEN`.
+        if: {text: ['[401]', Unauthorized]}
+      - do: If the environment is not listed, enable it again.
+        command: zrok2 disable && zrok2 enable {.token|the account token}
         run-on: the zrok host
         warning: >-
-          this deletes all of the environment's shares and accesses, on the server too. You need the account token to
-          enable zrok again, so have it ready.
-      - do: Enable the environment again (`zrok enable TOKEN` in 1.x).
-        command: zrok2 enable {.token|the account token}
+          this deletes all of the environment's shares and accesses, on the server too. Have the account token ready
+          first.
+        if: {text: ['[401]', Unauthorized]}
+      - do: Check the API endpoint, the environment and its shares (use `zrok` in 1.x).
+        command: zrok2 status; zrok2 overview
         run-on: the zrok host
+        if: {not-text: ['[401]', Unauthorized]}
 
   - id: zrok-share-without-frontend
     title: 'zrok share creation failed: frontend or account not found'
@@ -260,16 +284,10 @@ signatures:
       - cause: A closed share grants access to an email address that has no account.
         check: review `--access-grant` or `AccessGrants`.
     steps:
-      - do: List the frontends available to this account.
-        command: zrok overview public-frontends
-        run-on: the zrok host
       - do: >-
-          Select one with `--frontend NAME`, or `Frontends: []string{"NAME"}` in the SDK. The hosted service's
-          frontend is `public`.
-        command: zrok share public --frontend public {.target}
-        run-on: the zrok host
+          For a public share, name a frontend with `--frontend NAME`, or `Frontends: []string{"NAME"}` in the SDK. The
+          hosted service's is `public`, and `zrok overview public-frontends` lists yours.
       - do: For a closed share, correct the email addresses in its access grants.
-        run-on: the zrok host
 
   - id: zrok-compose-file-missing
     title: 'zrok container exited: a bind-mounted file is missing'
@@ -279,19 +297,20 @@ signatures:
     operation: share with zrok
     texts:
       - 'line %s: source: %s: is a directory' # zrok/docker/compose/zrok2-instance/entrypoint-init.bash, from 2.0.0
+    capture:
+      script: {field: msg, regex: 'source: (?:\S*/)?([^/\s:]+): is a directory'}
     meaning: >-
-      The startup script needs a file from the Docker host. That file does not exist, so Docker mounted an empty
-      directory in its place.
-    causes:
-      - cause: Only the Compose file was downloaded, without the files that it mounts.
-        check: run `grep -n -A3 volumes compose.yml`, then `ls -ld` on each host path.
+      The startup script needs {script|a file} from the Docker host. That file does not exist, so Docker mounted an
+      empty directory in its place.
     steps:
       - do: Stop the containers and remove the empty directory that Docker created.
         command: docker compose down; sudo rmdir {.path|the left-hand path of this mount in compose.yml}
         run-on: the container host
         warning: do not add `-v`, which deletes the data volumes.
-      - do: Clone the full repository and start from its Compose directory, copying your `.env` there first.
-        command: git clone https://github.com/openziti/zrok && cd zrok/docker/compose/zrok2-instance && docker compose up -d
+      - do: >-
+          Copy {script|the file} to that path from docker/compose/zrok2-instance in the openziti/zrok repository, and
+          start the containers.
+        command: docker compose up -d
         run-on: the container host
     see-also: Compose also reports `service "…" didn't complete successfully`. See openziti/zrok#1260.
 

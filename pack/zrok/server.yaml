@@ -41,6 +41,7 @@ signatures:
     meaning: A database operation or a call to the OpenZiti controller failed, and the client received a 500 error.
     causes:
       - cause: The requested record does not exist, such as a deleted share.
+        confirmed-by: [no rows in result set]
       - cause: The database is down, locked or full.
       - cause: The OpenZiti controller is unreachable, or zrok's credentials for it are wrong.
         check: review `ziti:` in the zrok controller's configuration.
@@ -64,6 +65,7 @@ signatures:
       - do: Check whether another process is using the port.
         command: '@show-ports'
         run-on: the host of the zrok service
+        if: {not-text: [no certificate was configured, the required flag]}
       - do: Correct the address or certificates in the configuration, then restart zrok.
         run-on: the host of the zrok service
 
@@ -76,8 +78,8 @@ signatures:
     texts:
       - expecting configuration version '%s', your configuration is version '%s' # zrok/controller/config/config.go
     meaning: >-
-      The controller exited because it does not support the file's `v:` value. Existing shares keep working, but
-      logins and new shares fail.
+      The controller exited because it does not support the file's `v:` value. Logins and new shares fail until it
+      starts.
     causes:
       - cause: zrok was upgraded without updating its configuration.
       - cause: The file was written for a different version, for example copied from a guide.
@@ -179,6 +181,8 @@ signatures:
       - do: Test those credentials with the ziti CLI.
         command: ziti edge login {.api|the api_endpoint} -u {.user|the username}
         run-on: the zrok controller's host
+      - do: Correct `api_endpoint`, `username` or `password` in the `ziti` section, and restart the zrok controller.
+        if: {not-text: [NOT_FOUND]}
 
   - id: zrok-frontend-without-identity
     title: zrok frontend cannot find its identity
@@ -307,10 +311,9 @@ signatures:
       - unable to create name # zrok/cmd/zrok2/createName.go
       - controller config validation failed # zrok/cmd/zrok2/controllerValidate.go
     capture: [error]
-    meaning: The command exited with the error shown in parentheses.
+    meaning: The command exited with an error.
     steps:
       - do: Fix the logged error, then retry the command.
-        run-on: the zrok host
 
   - id: zrok-frontend-does-not-see-names
     title: zrok frontend is not receiving the original Host header
@@ -425,12 +428,18 @@ signatures:
     capture: [error]
     meaning: The background agent that manages shares was unreachable or returned the logged error.
     steps:
+      - do: Enroll the agent with `zrok2 agent enroll`.
+        if: {text: [agent not enrolled]}
+      - do: Keep the existing enrollment, or run `zrok2 agent unenroll` before enrolling again.
+        if: {text: [agent already enrolled]}
       - do: Check whether the agent is running.
         command: zrok2 agent status
         run-on: the zrok host
+        if: {not-text: [agent not enrolled, agent already enrolled]}
       - do: If it is not running, start it.
         command: zrok2 agent start
         run-on: the zrok host
+        if: {not-text: [agent not enrolled, agent already enrolled]}
 
   - id: zrok-visitor-login-failed
     title: zrok share OAuth login failed
