@@ -162,7 +162,7 @@ signatures:
     program: zrok
     texts:
       - 'An error occurred (open /dev/tty: no such device or address)'
-      - 'An error occurred (could not open a new TTY: %s)'
+      - 'An error occurred (could not open a new TTY: open /dev/tty'
     meaning: >-
       zrok was started without a terminal, as under a service manager or in a container, so the share or access ended.
     steps:
