@@ -14,12 +14,12 @@ func TestKubernetes_AgentAddressDependsOnModeAndVersion(t *testing.T) {
 		clustered        bool
 		want             string
 	}{
-		{"ziti agent controller snapshot-db", "v2.0.3", false, "snapshot-db"},
-		{"ziti agent controller snapshot-db", "v2.0.3", true, "snapshot-db --app-addr tcp:127.0.0.1:10001"},
-		{"ziti agent controller snapshot-db", "v1.6.7", true, "snapshot-db --tcp-addr 127.0.0.1:10001"},
-		{"ziti agent cluster list", "", false, "list --app-addr tcp:127.0.0.1:10001"},
-		{"ziti agent stack > dump.txt", "v1.6.8", true, "stack --app-addr tcp:127.0.0.1:10001 > dump.txt"},
-		{"ziti agent stack", "v1.6.8", false, "-- ziti agent stack"},
+		{"@controller snapshot-db", "v2.0.3", false, "snapshot-db --app-type controller"},
+		{"@controller snapshot-db", "v2.0.3", true, "controller --app-addr tcp:127.0.0.1:10001"},
+		{"@controller snapshot-db", "v1.6.7", true, "controller --tcp-addr 127.0.0.1:10001"},
+		{"@cluster list", "", false, "controller --app-addr tcp:127.0.0.1:10001"},
+		{"@agent stack > dump.txt", "v1.6.8", true, "stack --app-addr tcp:127.0.0.1:10001 > dump.txt"},
+		{"@agent stack", "v1.6.8", false, "-- ziti agent stack"},
 	} {
 		home.Clustered = c.clustered
 		if got, _ := home.Command(c.command, c.version); !strings.HasSuffix(got, c.want) {

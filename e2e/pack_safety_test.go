@@ -13,7 +13,7 @@ import (
 )
 
 // stopsController matches commands that stop a controller, even briefly.
-var stopsController = regexp.MustCompile(`systemctl (stop|restart|disable --now|kill) ziti-controller|deployment[ /]ziti-controller`)
+var stopsController = regexp.MustCompile(`(?:@|systemctl )(stop|restart|disable|kill)(?: --now)? ziti-controller|deployment[ /]ziti-controller`)
 
 // zlog can warn about the loss of quorum only if a step declares that it stops a controller.
 func TestPackCommands_DeclareControllerStop(t *testing.T) {

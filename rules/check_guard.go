@@ -16,7 +16,7 @@ func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
 		patterns = append(patterns, Term{p.Program, p.Pattern})
 	}
 	c.UnknownError = cmp.Or(more.UnknownError, c.UnknownError)
-	c.Programs = append(c.Programs, more.Programs...)
+	c.Programs, c.Trackers = append(c.Programs, more.Programs...), slices.Concat(more.Trackers, c.Trackers)
 	for _, t := range patterns {
 		if _, err := regexp.Compile(t.Value); err != nil {
 			d.fail(mappingValue(root, "clues"), "%s: %v", t.Name, err)
@@ -32,6 +32,7 @@ func (c *checker) checkCauseAndStepGuards(p position, id string, causes []Cause,
 	}
 	for _, step := range steps {
 		c.checkGuard(p, id, step.If, step.Stage)
+		c.checkCalls(p, id, step.Command)
 	}
 }
 

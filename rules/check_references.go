@@ -167,6 +167,9 @@ func (c *checker) checkRemediesAndVariants(dg *Diagnosis) {
 	c.checkLayerAndClass(dg.pos, dg.ID, dg.Layer, "")
 	c.checkRemedy(dg.pos, dg.ID, "remedy", dg.Remedy.Get())
 	c.checkRemedy(dg.pos, dg.ID, "after-recovery", dg.AfterRecovery.Get())
+	for _, confirm := range dg.Confirm.Get() {
+		c.checkCalls(dg.pos, dg.ID, confirm.Command)
+	}
 	for i := range dg.When {
 		v := &dg.When[i]
 		if v.Severity != "" && v.Severity.Rank() < 0 {

@@ -35,6 +35,7 @@ type clues struct {
 
 	Programs []ProgramClue `yaml:"programs"` // the first that matches names the program that logged a line
 
+	Trackers     Terms  `yaml:"trackers"`      // per program, its issue tracker: the value of {tracker} in UnknownError
 	UnknownError string `yaml:"unknown-error"` // the recipe for an error that no rule matches
 }
 
@@ -279,7 +280,7 @@ func (l *LineContext) classifyCauses(list []Cause) (confirmed, possible []Cause)
 		} else if conditional && l.Text != "" && !l.partial {
 			continue
 		}
-		c = Cause{Cause: a.open.prefixWithConditions(c.Cause), Check: c.Check, Stage: c.Stage, Confirmed: a.confirmed}
+		c.Cause, c.Confirmed, c.If, c.ConfirmedBy = a.open.prefixWithConditions(c.Cause), a.confirmed, nil, nil
 		switch {
 		case a.ruledOut:
 		case a.confirmed:

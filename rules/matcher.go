@@ -129,6 +129,9 @@ func (m *Matcher) matchTexts(e *event.Event, n int) int {
 	x := m.selectText(e)
 	addOnce := func(signature int) bool {
 		sig := m.set.Signatures[signature]
+		if m.testedRaw = m.testedRaw || sig.testsRaw; anyHolds(sig.Unless, e) {
+			return false
+		}
 		for i := range n {
 			if m.matches[i].Signature == sig.ID {
 				return false

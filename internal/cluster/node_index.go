@@ -180,8 +180,8 @@ func (hist *History) nodesMentioning(n *Node) []*Node { return hist.index.mentio
 // RanThrough reports whether a node's log shows that one process ran from before one time until after another.
 func (hist *History) RanThrough(node string, from, to time.Time) bool {
 	n := hist.node(node)
-	return n != nil && n.First.Before(from) && n.Last.After(to) &&
-		!hist.StartedBetween(node, from, to.Add(2*event.Related))
+	start := hist.NextStart(node, from)
+	return n != nil && n.First.Before(from) && n.Last.After(to) && (start.IsZero() || start.Sub(to) >= 2*event.Related)
 }
 
 // NextStart returns when a node's log first shows a startup after a time. It is zero if there is none.

@@ -70,6 +70,9 @@ func (tw *termWriter) causeList(title string, causes []diagnosis.AlternativeCaus
 	if len(causes) == 0 {
 		return
 	}
+	if len(causes) == 1 {
+		title = strings.Replace(title, "causes", "cause", 1)
+	}
 	tw.heading(title, "")
 	for i, c := range causes {
 		lead := fmt.Sprintf("  %d. ", i+1)

@@ -23,10 +23,11 @@ signatures:
         - {field: msg, regex: 'identity\[([^\]]*[/\\][^\]]+)\] failed to load'}
         - {field: msg, regex: identifier=(.+)$}
     harmless-note: '`file no longer exists` is expected after you remove an identity.'
-    meaning: '{path|The identity} was not loaded, so the tunneler is running without its services.'
-    resolved-meaning: '{path|The identity} was not loaded, so the tunneler ran without its services.'
+    meaning: 'The identity was not loaded, so the tunneler is running without its services.'
+    resolved-meaning: 'The identity was not loaded, so the tunneler ran without its services.'
     causes:
       - cause: The file does not exist.
+        headline: 'Identity file {path} does not exist'
         if: {text: [No such file or directory, file no longer exists]}
       - cause: The identity file was deleted or is not readable by the service account.
         check: run `sudo ls -l /opt/openziti/etc/identities`.

@@ -299,6 +299,7 @@ signatures:
       - {text: accept failed, file: tunnel/intercept/proxy/proxy.go}
       - failure while reading udp message. stopping UDP read loop # tunnel/intercept/tproxy/tproxy_linux.go
       - EOF detected. stopping UDP event loop # tunnel/udp_vconn/manager.go
+    unless: [{msg: 'accept failed, exiting'}] # a router's own listener; see accept-failed-exit
     capture: [service, addr, error]
     harmless-note: This is harmless with `use of closed network connection`.
     harmless:

@@ -21,7 +21,7 @@ func describeDoubt(d *diagnosis.Diagnosis, c *finding.Candidate) {
 		}
 	}
 	if c.Rule != nil {
-		d.Cause += ` It can also be a symptom of "` + c.Rule.Title + `".`
+		d.Cause += ` It can also be a symptom of "` + c.Rule.Title + `" (` + c.Rule.ID + ")."
 	}
 	export := fullLogExportSteps(c.Scope.Node(d.Nodes[0]).Kind)
 	if set := c.Scope.Rules; c.Rule == nil && set.RetrySettings(c.Signature) == nil && c.Signature.Operation == "" &&

@@ -3,6 +3,7 @@ package describe
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
@@ -111,6 +112,15 @@ func labelEvidence(d *diagnosis.Diagnosis, labels rules.Terms, value rules.Value
 					return value(name)
 				})
 			}
+		}
+	}
+}
+
+// noteFrame names the function by which a signature recognizes a crash, because only the first line of it is quoted.
+func noteFrame(d *diagnosis.Diagnosis, sig *rules.Signature) {
+	for i := range d.Evidence {
+		if e := &d.Evidence[i]; e.Signature == sig.ID && len(sig.Frames) > 0 && strings.Contains(e.Text, sig.Frames[0]) {
+			e.Note = "in " + strings.TrimPrefix(strings.TrimSuffix(sig.Frames[0], "("), ".")
 		}
 	}
 }

@@ -110,7 +110,9 @@ func incidentValues(c *finding.Candidate) rules.ValueFunc {
 func namePlace(d *diagnosis.Diagnosis, c *finding.Candidate) {
 	lead, value := c.Incident.Lead(), incidentValues(c)
 	if sig := c.Signature; sig != nil {
-		if d.Headline = fillComplete(pick(c, sig.Headline, sig.ResolvedHeadline), value); d.Headline != "" {
+		orCapture := func(name string) string { return cmp.Or(value(name), c.LastLine().Capture(name)) }
+		d.Headline = cmp.Or(fillComplete(pick(c, sig.Headline, sig.ResolvedHeadline), orCapture), d.Headline)
+		if d.Headline != "" {
 			return
 		}
 	}

@@ -44,6 +44,13 @@ func describeSignature(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []dia
 	d.Title, d.Summary, d.Defect = m.Title, m.Summary, bug.ForReport()
 	d.Remediation, d.References = append(d.Remediation, m.Steps...), append(d.References, m.References...)
 	d.Cause, d.Alternatives = rules.SplitCauses(m)
+	if len(m.Causes) > 0 && m.Causes[0].Confirmed && c.Status != diagnosis.Resolved {
+		if d.Headline = fillComplete(m.Causes[0].Headline, value); d.Headline != "" {
+			d.Cause = "" // the headline states it
+			d.Alternatives = []diagnosis.AlternativeCause{}
+		}
+	}
+	noteFrame(d, c.Signature)
 	if len(m.Steps) == 0 && m.Remedy != "" {
 		d.Remediation = append(d.Remediation, diagnosis.Step{Do: m.Remedy})
 	}

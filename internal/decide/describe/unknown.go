@@ -49,18 +49,26 @@ func describeUnknown(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagn
 	}
 	d.Summary = strings.Join(sentences, " ")
 	if len(d.Remediation) == 0 || len(d.Alternatives) > 1 { // otherwise the error has one remedy
-		d.Remediation = append(d.Remediation, set.UnknownErrorSteps()...)
+		d.Remediation = append(d.Remediation, set.UnknownErrorSteps(program)...)
 	}
 }
 
-// adoptPrecedingReason gives a finding whose lines have no known error the one in an unknown line directly before them.
+// adoptPrecedingReason gives a finding whose lines have no known error the one in a line directly before them.
 func adoptPrecedingReason(c *finding.Candidate, dropped []*finding.Candidate) {
 	if c.Kind != finding.Signature || c.Reason != nil || c.Signature.Operation == "" {
 		return
 	}
+	var before []*event.Match
 	for _, u := range finding.OfKind(dropped, finding.Unknown) {
-		if m := u.Lines[0]; c.Preceding == nil && c.Lines[0].Follows(m) &&
-			c.Scope.Rules.InnermostReason(m.Text) != nil {
+		before = append(before, u.Lines[0])
+	}
+	for i := 0; c.Incident != nil && i < len(c.Incident.Members); i++ {
+		if f := c.Incident.Members[i]; f.Of != c && f.Class != "" {
+			before = append(before, f.Lines[0])
+		}
+	}
+	for _, m := range before {
+		if c.Preceding == nil && c.Lines[0].Follows(m) && c.Scope.Rules.InnermostReason(m.Text) != nil {
 			c.Preceding = m
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 	"zlog/internal/evidence"
 	"zlog/internal/textutil"
 	"zlog/rules"
@@ -53,11 +54,13 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 	return out
 }
 
-// countQuotedUnknown returns how many of the unrecognized errors the answer quotes as evidence.
+// countQuotedUnknown returns how many of the unrecognized errors are, or are next to, lines that the answer quotes.
 func (a *Answer) countQuotedUnknown(r *diagnosis.Result) (n int) {
 	for _, u := range r.Unrecognized {
 		if u.Level != "warning" && a.Finding != nil && !a.Finding.Unmatched && slices.ContainsFunc(a.Evidence,
-			func(l EvidenceLine) bool { return l.Source == u.Source && l.Line == u.Line }) {
+			func(l EvidenceLine) bool {
+				return l.Source == u.Source && max(l.Line-u.Line, u.Line-l.Line) <= event.Adjacent
+			}) {
 			n++
 		}
 	}
@@ -68,7 +71,8 @@ func (a *Answer) countQuotedUnknown(r *diagnosis.Result) (n int) {
 func (a *Answer) isSettled() bool {
 	d := a.Finding
 	return d != nil && !d.Unmatched &&
-		(d.Permanent || d.Confidence != diagnosis.Possible && (len(d.Alternatives) == 0 || d.EstablishedCause() != ""))
+		(d.Permanent || d.Defect != nil || d.Confidence != diagnosis.Possible && (d.Severity == diagnosis.Critical ||
+			len(d.Alternatives) == 0 || d.EstablishedCause() != ""))
 }
 
 // sourceNotices returns each distinct notice once, after the names of its sources. Those that may hide a problem come
