@@ -56,7 +56,7 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 	}
 	t.dialEvidence("Changes before the first failure", changesNotIn(d.Changed, d.Evidence), status, "")
 	t.stepList("Next steps", steps)
-	if len(d.Missing) > 0 && !d.Unknown && d.Incident == nil {
+	if len(d.Missing) > 0 && !d.Unknown && (d.Incident == nil || len(d.Incident.Place) == 0) {
 		t.blank()
 		for _, missing := range d.Missing {
 			t.wrapped(indentBy(0), "Missing: "+missing+".", plain)
