@@ -17,9 +17,7 @@ signatures:
     capture: [changeContext]
     harmless-note: This is expected on a public API when the source address is not one of your devices.
     retried: {limit: 10m}
-    meaning: >-
-      The certificate does not chain to any CA enabled for authentication. This check ignores the client certificate's
-      dates, so `expired` in the error refers to the CA named at its end.
+    meaning: The certificate does not chain to any CA that is verified and enabled for authentication.
     causes:
       - cause: The identity file is for a different network, or the controller was reinstalled after enrollment.
         check: "`openssl x509 -in cert.pem -noout -issuer` does not show one of this controller's CAs."
@@ -29,20 +27,21 @@ signatures:
           `edge.enrollment.signingCert.cert` and `edge.enrollment.signingCert.ca`.
       - cause: The issuer is a third-party CA that is unverified or not enabled for authentication.
         check: '`ziti edge list cas` should show V (verified) and E (authentication enabled).'
-      - cause: The CA has expired.
+      - cause: The CA named at the end of the error has expired.
         check: the preceding error contains `possibly because of … expired … candidate authority certificate`.
+        confirmed-by: ["possibly because of \u2026 expired"]
     steps:
-      - do: Check the issuer of the device's certificate.
-        command: jq -r .id.cert {.file|the identity file without .json}.json | sed 's/^pem://' | openssl x509 -noout -subject -issuer -dates
-        run-on: the device
-      - do: If the issuer is a third-party CA that has no E flag in `ziti edge list cas`, enable it for authentication.
+      - do: >-
+          Find the issuer of the device's certificate in the list of third-party CAs. It needs the flags V (verified)
+          and E (authentication enabled).
+        command: ziti edge list cas
+      - do: If E is missing, enable the CA. If V is missing, run `ziti edge verify ca`.
         command: ziti edge update ca {.name|the CA name} --auth
         warning: >-
           on controllers 1.6.17 and earlier, 1.7 and 2.0.0, this adds an empty external ID claim to a CA that had
           none, which blocks new enrollments. Clear it with `ziti edge update ca NAME --clear-external-id-claim` (CLI
           1.6.18 or 2.0.1 and later).
-      - do: If the third-party CA has no V flag, verify it with its private key.
-        command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA} --cakey {.key}
+      - do: If the issuer is another network's CA, create an identity in this one and enroll the device.
       - do: >-
           If the PKI was rotated, append the old root and signing certificates to the `edge.enrollment.signingCert.ca`
           file, then restart the controllers one at a time. Devices do not need to re-enroll.
@@ -50,8 +49,9 @@ signatures:
         warning: >-
           do not trust the old PKI if its key was compromised. In that case, every device must re-enroll. Back up the
           file first.
-      - do: If the identity file is for a different network, create an identity in this one and enroll the device.
-        command: ziti edge create identity {.name|a name for the identity} -o {.file|a name for the token file}.jwt
+      - do: To find the issuer, read the device's certificate.
+        command: jq -r .id.cert {.file|the identity file} | sed 's/^pem://' | openssl x509 -noout -subject -issuer -dates
+        run-on: the device
     see-also: >-
       The message has no fingerprint, but `src.remote` in `changeContext` gives the client's address in 1.6.2 and
       later. C SDK clients (ziti-edge-tunnel, desktop and mobile) log `API request[/authenticate] failed
@@ -191,22 +191,19 @@ signatures:
       - cause: The controller's clock is wrong.
         check: many devices fail together. Run `date -u` on the controller's host.
     steps:
-      - do: Check the controller's clock. If it is wrong, correcting it is the only fix needed.
-        command: '@show-clock'
-        run-on: the controller's host
       - do: Check the certificate's source. If `1st Party` is false, a third-party CA issued it.
         command: ziti edge list authenticators 'id="{authenticatorId}"'
       - do: >-
           If a third-party CA issued it, reissue it there. Enroll the new certificate unless the CA matches devices by
           external ID.
       - do: >-
-          If the controller issued it, create a one-day token and re-enroll the same identity. On `ENROLLMENT_EXISTS`,
-          find the unused enrollment with `ziti edge list enrollments 'identity="IDENTITYID"'` and remove it with
-          `ziti edge delete enrollment ID`.
-        command: ziti edge create enrollment ott {identityId} -d 1440 -o {.file|a name for the token file}.jwt
-        warning: >-
-          do not use `ziti edge update authenticator cert ID --re-enroll`. It immediately deletes the authenticator
-          and prints a bare token instead of the JWT that the device needs.
+          If the controller issued it, re-enroll the identity with a new token. On `ENROLLMENT_EXISTS`, delete its
+          unused enrollment first.
+        command: ziti edge create enrollment ott {identityId} -d 1440 -o identity.jwt
+        warning: do not use `--re-enroll`, which immediately deletes the authenticator and prints no usable JWT.
+      - do: If the certificate's dates are valid, correct the controller's clock.
+        command: '@show-clock'
+        run-on: the controller's host
       - do: If you cannot access the device, check which secondary factors its auth policy requires.
         command: ziti edge list auth-policies 'id="{authPolicyId}"' -j
       - do: >-

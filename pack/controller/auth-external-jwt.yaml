@@ -20,15 +20,22 @@ signatures:
       - cause: The policy allows only other signers.
         confirmed-by: [allowed signers does not contain]
     steps:
-      - do: Review the identity's auth policy.
-        command: ziti edge list auth-policies 'id="{authPolicyId}"' -j
-      - do: Authenticate first with a method that the policy allows, such as the device's certificate.
-      - do: If this user should authenticate with the provider alone, assign a policy that allows it.
-        command: ziti edge update identity {identityId} -P {.policy|the policy name}
-        warning: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
-      - do: If every identity with this policy should have that access, enable external JWTs in the policy.
+      - do: >-
+          Have the client authenticate with a method that the policy allows, such as its certificate, and send the
+          token as a second factor.
+        if: {not-text: [secondary external jwt, allowed signers does not contain]}
+      - do: Add this signer to the policy's allowed signers, or use a provider that the policy lists.
+        warning: this applies to every identity that uses the policy.
+        if: {text: [allowed signers does not contain]}
+      - do: To let the provider alone authenticate users, allow external JWTs in the policy.
         command: ziti edge update auth-policy {authPolicyId} --primary-ext-jwt-allowed
         warning: this allows external JWT authentication for every identity that uses the policy.
+        if: {not-text: [allowed signers does not contain]}
+      - do: To allow it for this user only, assign another policy instead.
+        command: ziti edge update identity {identityId} -P {.policy|the policy name}
+        warning: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
+      - do: Review the identity's auth policy.
+        command: ziti edge list auth-policies 'id="{authPolicyId}"' -j
     see-also: In 2.0 and later, the controller gives no reason for a rejected authentication.
 
   - id: idp-login-unexplained
@@ -52,8 +59,7 @@ signatures:
     harmless:
       - {when: {msg: see the following log messages}}
       - {times: 200, in: 1h}
-    meaning: >-
-      The controller rejected every JWT in the request. Versions 2.0 and later log neither the user nor the reason.
+    meaning: The controller rejected every JWT in the request. This message names neither the user nor the reason.
     causes:
       - cause: The token expired, or the clocks are skewed.
         check: the same user authenticates successfully moments later.
@@ -66,8 +72,12 @@ signatures:
       - cause: The user's auth policy does not allow this signer.
         check: run `ziti edge list auth-policies`.
     steps:
-      - do: If one user is affected, read the preceding log messages and compare the token with the signer.
+      - do: >-
+          Compare a rejected token's issuer, audience, expiry and identity claim with the signer, and correct
+          whichever differs.
         command: ziti edge list ext-jwt-signers -j
+      - do: If they match, check that an identity has the user's external ID and that its auth policy allows the signer.
+      - do: If valid tokens fail intermittently and several signers share signing keys, upgrade to 2.1.0 or later.
       - do: If all users are affected, check that the controller can reach the provider and whether the signer changed.
 
   - id: idp-login-refused
@@ -155,12 +165,16 @@ signatures:
       - identity not found by identityId # controller/model/authenticator_mod_cert.go
       - claims property on external jwt signer not found in claims # controller/model/authenticator_mod_ext_jwt.go, older releases
       - expected claims id was not a string or was empty # controller/model/authenticator_mod_ext_jwt.go, older releases
-    capture: [externalId, identityId, authMethod, authenticatorId]
+    capture:
+      externalId: [externalId, {field: error, regex: 'claims type \[external id\] and claim id \[([^\]]+)\]'}]
+      identityId: identityId
+      authMethod: authMethod
+      authenticatorId: authenticatorId
     harmless-note: This is expected for users who have a provider account but no access to the network.
     retried: {limit: 10m, subject: [externalId]}
     meaning: >-
-      The credentials are valid but do not map to an identity. When `authMethod` is ext-jwt, `externalId` is the
-      user's ID at the identity provider.
+      The credentials are valid, but no identity matches {externalId|them}. Authentication never creates an identity.
+    resolved-meaning: The credentials were valid, but no identity matched {externalId|them}.
     causes:
       - cause: The user's identity has not been created.
         check: run `ziti edge list identities 'externalId="EXTERNALID"'`.
@@ -172,10 +186,8 @@ signatures:
       - cause: With password authentication, the username's identity was deleted.
         check: run `ziti edge list identities 'id="ID"'`.
     steps:
-      - do: Search for an identity with this external ID.
-        command: ziti edge list identities 'externalId="{externalId}"'
-      - do: If the user has no identity, create one. Authentication never creates an identity.
-        command: ziti edge create identity {.name|a name for the identity} --external-id '{externalId}' -a {.attributes}
+      - do: If the user has no identity, create one.
+        command: ziti edge create identity {.name|a name for the identity} --external-id '{externalId}'
         warning: whoever owns this ID at the provider gets the new identity's access, so verify the owner first.
       - do: If the user has an identity, set its external ID.
         command: ziti edge update identity {.name|the identity name} -x '{externalId}'
@@ -198,15 +210,22 @@ signatures:
       - could not resolve ext jwt token issuer cert/jwks # controller/model/token_provider_cache.go, from 2.0.0
       - error attempting to resolve extJwtSigner certificate used for signing # controller/model/token_provider_cache.go
       - could not resolve signer cert/jwks # controller/model/authenticator_mod_ext_jwt.go, until 1.7.2
-    capture: [name, id, jwksEndpoint, issuer, tokenIssuerName, extJwtSignerName]
+    capture:
+      name: name
+      id: id
+      jwksEndpoint: [jwksEndpoint, {field: error, regex: 'Get "(https?://[^"]+)"'}]
+      issuer: issuer
+      tokenIssuerName: tokenIssuerName
+      extJwtSignerName: extJwtSignerName
     harmless-note: During a brief provider or network outage, expect one message per authentication until it recovers.
     retried: {limit: 10m}
-    meaning: >-
-      Authentication through this provider fails whenever the controller needs a signing key that it has not cached, as
-      it does after a restart, a signer update or a key rotation.
+    meaning: Authentication through this provider fails for tokens whose signing key the controller has not cached.
+    resolved-meaning: >-
+      Authentication through this provider failed for tokens whose signing key the controller had not cached.
     causes:
-      - cause: The provider is down or unreachable because of DNS, a firewall or a proxy.
+      - cause: The controller could not connect to the provider.
         check: run `curl JWKSENDPOINT` on the controller's host.
+        confirmed-by: [dial tcp, no such host, Client.Timeout, context deadline exceeded]
       - cause: The provider's TLS certificate is not trusted by the system CA store on the controller's host.
         confirmed-by: [unknown authority]
         stage: tls
@@ -220,18 +239,31 @@ signatures:
         if: {text: [did not parse to any certificates]}
     steps:
       - do: Test the JWKS endpoint.
-        command: "@curl -v '{jwksEndpoint}'"
+        command: '@curl -v {jwksEndpoint|the JWKS URL}'
         run-on: the controller's host
-        warning: >-
-          do not restart the controller until this works. A restart clears the cached keys and locks out this
-          provider's users.
-      - do: Fix DNS or the firewall, or add the provider's CA to the system trust store. No restart is needed.
+        warning: do not restart the controller until this works; that clears its cached keys.
+        if: {not-text: [illegal base64 data, did not parse to any certificates]}
+      - do: >-
+          Allow the controller to reach the provider in DNS, firewalls and proxies. If the provider is down, restore
+          it.
+        stage: connect
+        if: {not-text: [illegal base64 data, did not parse to any certificates, is not permitted, x509]}
+      - do: Add the provider's CA to the system trust store.
         run-on: the controller's host
-      - do: If the JWKS URL is wrong, test the correct one with curl, then update the signer.
-        command: ziti edge update ext-jwt-signer {.signer|the signer name} -u {.url|the URL}
-        warning: >-
-          updating a signer clears its cached keys. If the provider is unreachable, its users are locked out until it
-          recovers.
+        if: {text: [unknown authority]}
+      - do: Allow the address in `edge.externalJwtSigners.jwksFetch`.
+        run-on: the controller's host
+        if: {text: [is not permitted]}
+      - do: Configure the signer with the provider's signing certificate in PEM format.
+        if: {text: [did not parse to any certificates]}
+      - do: >-
+          If you cannot upgrade, configure the signer with the provider's signing certificate instead of a JWKS
+          endpoint.
+        if: {text: [illegal base64 data]}
+      - do: If the JWKS URL is wrong, update the signer.
+        command: ziti edge update ext-jwt-signer {extJwtSignerName,tokenIssuerName,name|the signer name} -u {.url|the URL}
+        warning: this clears its cached keys, so test the new URL first.
+        if: {not-text: [illegal base64 data, did not parse to any certificates]}
     see-also: >-
       The 2.x warning omits the signer's name, so identify it by the URL in `error`. Failures to fetch rotated keys
       were fixed in 1.1.2 and 1.1.12 (openziti/ziti#2002 and #2397).
@@ -355,12 +387,9 @@ signatures:
       - cause: The client sends the ID token instead of the access token, or vice versa.
         check: look at `targetToken` in `ziti edge list ext-jwt-signers -j`.
     steps:
-      - do: >-
-          Compare the token's `aud` claim with the signer's audience, and check that `targetToken` (1.4 and later)
-          selects the right token.
+      - do: Compare the token's `aud` claim with the signer's audience.
         command: ziti edge list ext-jwt-signers -j
-      - do: If the token's audience is wrong, fix it.
-        run-on: at the identity provider
+      - do: If the token's audience is wrong, correct it at the identity provider.
       - do: If the signer's audience is wrong, correct it.
         command: ziti edge update ext-jwt-signer {extJwtSignerId|the signer name} -a {.audience}
         warning: >-

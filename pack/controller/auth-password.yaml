@@ -14,9 +14,8 @@ signatures:
     capture: [username, identityId, authenticatorId, authPolicyId]
     harmless-note: One or two failures followed by a successful login are harmless.
     retried: {limit: 10m, subject: [username]}
-    meaning: >-
-      The username exists, but the password is wrong. Each failure counts toward a lockout if the auth policy sets a
-      limit, which `default` does not.
+    meaning: The username {username|in the request} exists, but the password is wrong.
+    resolved-meaning: The username {username|in the request} exists, but the password was wrong.
     causes:
       - cause: The user mistyped or forgot the password.
         check: one `username` fails a few times, then stops.
@@ -26,13 +25,13 @@ signatures:
         check: >-
           there are many failures per minute or many usernames. The `authentication` events record the source address.
     steps:
-      - do: >-
-          Review the failures by username. A few suggest a typo, regular repeats suggest a script, and many usernames
-          suggest password guessing.
-      - do: Update any script or saved login that has the old password.
+      - do: Retry with the correct password, and update any script or saved login that has an old one.
       - do: If the user forgot the password, reset it.
         command: ziti edge update authenticator updb --identity {identityId}
         warning: any client that stores the old password will fail and may trigger a lockout.
+      - do: >-
+          If there are many failures or many usernames, block their source; the `authentication` events record its
+          address.
     see-also: >-
       Versions before 1.6.2 do not log wrong passwords. Later versions also emit a failed `authentication` event with
       the remote address and reason, if subscribed under `events`. C SDK clients (ziti-edge-tunnel, desktop and
@@ -149,19 +148,18 @@ signatures:
       - authentication failed, identity is disabled # controller/model/authenticator_mod_cert.go, until 1.6.1
     capture: [identityId, username, fingerprint, externalId, disabledAt, disabledUntil, authPolicyId]
     harmless-note: This is expected when a deliberately disabled device keeps retrying.
-    meaning: >-
-      The credentials are valid, but the identity is disabled until `disabledUntil`. A value of `forever` or null
-      means that an administrator must enable it.
+    meaning: The credentials are valid, but the identity is disabled.
+    resolved-meaning: The credentials were valid, but the identity was disabled.
     causes:
       - cause: The identity was locked out after too many failed passwords.
         check: '`max attempts exceeded` was logged for the same `identityId` at `disabledAt`.'
       - cause: An administrator disabled the identity.
         check: no lockout was logged at `disabledAt`. Entity change events show who made the change.
     steps:
-      - do: Check the identity's `disabledAt` and `disabledUntil` values.
-        command: ziti edge list identities -j 'id="{identityId}"'
-      - do: Wait until `disabledUntil`. If it is null or `forever`, find out who disabled the identity and why.
-      - do: If failed attempts caused the lockout, restart the controller first, or the next login will lock it again.
+      - do: >-
+          Find out who disabled the identity and why. A password lockout is logged as `max attempts exceeded`, and a
+          temporary one ends at `disabledUntil`.
+      - do: If failed passwords caused a lockout, restart the controller first, or the next login will lock it again.
         command: '@restart ziti-controller'
         run-on: the controller that logged `max attempts exceeded`
         warning: >-
@@ -169,13 +167,14 @@ signatures:
           one at a time, and only while there is a leader.
         versions: <2.0
         impact: stop
-      - do: Authenticate to the management API and copy `token` from the response.
-        command: '@curl -sk ''https://localhost:{.port}/edge/management/v1/authenticate?method=password'' -H ''Content-Type: application/json'' -d ''{"username":"{.admin}","password":"{.password}"}'''
-        run-on: the controller's host
-      - do: Enable the identity through the API, because the CLI has no command for it.
+        if: {field: username}
+      - do: Enable the identity through the management API, because the CLI has no command for it.
         command: "@curl -sk -X POST -H 'zt-session: {.token|your session token}' https://localhost:{.port}/edge/management/v1/identities/{identityId}/enable"
         run-on: the controller's host
         warning: this restores access for a deliberately blocked user and allows any password-guessing attack to resume.
+      - do: If you need a session token for that request, authenticate and copy `token` from the response.
+        command: '@curl -sk ''https://localhost:{.port}/edge/management/v1/authenticate?method=password'' -H ''Content-Type: application/json'' -d ''{"username":"{.admin}","password":"{.password}"}'''
+        run-on: the controller's host
 
   - id: login-method-not-allowed
     title: Authentication method is not allowed by the auth policy

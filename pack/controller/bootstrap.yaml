@@ -9,21 +9,21 @@ diagnoses:
     kind: fault
     severity: critical
     summary: '{node} belongs to cluster {refusal.ours} and rejected a peer from cluster {refusal.theirs}.'
-    cause: >-
-      The two were initialized or restored separately. No data was mixed, because 1.2.1 and later compare cluster IDs
-      first.
+    cause: The two were initialized or restored separately. No data was mixed.
+    resolved-summary: >-
+      {node} rejected a peer that had been initialized or restored separately. No data was mixed, and the two have
+      since connected.
     remedy:
-      - do: Log in to a controller in each cluster to determine which has the data you want to keep.
+      - do: Choose the cluster to keep. Log in to each and compare its data.
         command: ziti edge list identities
-        warning: do not modify the cluster that you are keeping, or you may lose its data.
-      - recipe: recipe-copy-model
-        with: {node: a controller of the other cluster}
-      - do: >-
-          If the other cluster has nothing you need, reset its controllers and add them to the surviving cluster one
-          at a time:
-        warning: this destroys the other cluster and all of its data.
+      - do: Back up the database.
+        command: '@controller snapshot-db'
+        run-on: a controller of the other cluster, as root
+      - do: 'Reset each controller of the other cluster and add it to the one you keep:'
+        warning: this destroys all data of the other cluster. Do not reset the cluster that you are keeping.
       - recipe: recipe-fresh-data
         with: {node: the joining controller}
+      - recipe: recipe-agent
     prevention: Initialize exactly one controller. Start the others uninitialized and add them to its cluster.
     confirm:
       - command: '@cluster list'
@@ -60,14 +60,16 @@ diagnoses:
         warning: >-
           do not join the clusters as they are, which would mix two databases. Leave the one you are keeping
           unchanged.
-      - recipe: recipe-copy-model
-        with: {node: a controller of the other cluster}
+      - do: Back up the database.
+        command: '@controller snapshot-db'
+        run-on: a controller of the other cluster, as root
       - do: >-
           If the other cluster has nothing you need, reset its controllers and add them to the surviving cluster one
           at a time:
         warning: this destroys the other cluster and all of its data.
       - recipe: recipe-fresh-data
         with: {node: the joining controller}
+      - recipe: recipe-agent
     prevention: Initialize exactly one controller. Start the others uninitialized and add them to its cluster.
     confirm:
       - command: '@cluster list'
@@ -87,33 +89,25 @@ diagnoses:
     kind: fault
     severity: warning
     summary: The logs show no initialization or cluster join for {nodes}.
-    cause: >-
-      An uninitialized controller stays idle until a member adds it or, for the first controller only, until you
-      initialize it.
+    cause: It stays idle until a member adds it or, if it is the first controller, until you initialize it.
     remedy:
-      - do: >-
-          Check whether the controller had data before. Any content in `snapshots` suggests an unmounted disk. The
-          other files are created at first startup.
-        command: sudo ls -lR "${DATADIR:?the cluster.dataDir path}"
-        run-on: '{node}'
-        warning: if it had data, restore that data and restart it. Do not continue with the remaining steps.
-      - recipe: recipe-add-member
-        with: {do: 'If the controller should join an existing cluster, add it.', address: '{node.address}'}
-      - recipe: recipe-agent
-      - do: If this is the first controller of a new network, initialize it.
+      - do: If {node} had data before, mount or restore its data directory, restart it and skip the other steps.
+      - do: To join an existing cluster, add {node}.
+        command: '@cluster add {node.address|its advertised address, such as tls:host:6262}'
+        run-on: a member, as root
+        warning: with only one voter, add it with `--voter=false` first, or writes fail until it responds.
+        if: {not-text: [election won]}
+      - do: For a new network, initialize only this controller.
         command: '@controller init "${ADMIN_USER:?a name for the administrator}" "${ADMIN_PASSWORD:?a password}" "${ADMIN_NAME:?the full name}"'
         run-on: '{node}, as root'
-        warning: >-
-          do not initialize any other controller. That bootstraps a second cluster, which cannot be merged with the
-          first.
+        warning: do not initialize any other controller. That bootstraps a second cluster, which cannot be merged.
         versions: <1.4
-      - do: If this is the first controller of a new network, initialize the cluster.
+      - do: For a new network, initialize only this controller.
         command: '@cluster init "${ADMIN_USER:?a name for the administrator}" "${ADMIN_PASSWORD:?a password}" "${ADMIN_NAME:?the full name}"'
         run-on: '{node}, as root'
-        warning: >-
-          do not initialize any other controller. That bootstraps a second cluster, which cannot be merged with the
-          first.
+        warning: do not initialize any other controller. That bootstraps a second cluster, which cannot be merged.
         versions: '>=1.4'
+      - recipe: recipe-agent
     confirm:
       - command: '@cluster list'
         expect: no members, or an error that no cluster exists

@@ -44,20 +44,33 @@ signatures:
     when:
       - {error: "remote error: tls: expired certificate"}
       - {msg: "remote error: tls: expired certificate"}
-    meaning: >-
-      On an outgoing connection, this refers to the client certificate. On an incoming one (`handshake failed` with
-      `remote`), a non-Go client rejected the listener's server certificate. A wrong clock on the peer has the same
-      effect.
+    meaning: TLS handshakes fail because the peer considers the certificate that this node presents to be expired.
+    resolved-meaning: >-
+      TLS handshakes failed because the peer considered the certificate that this node presented to be expired.
     causes:
-      - The client certificate in `identity.cert` has expired, so dials to several servers fail.
-      - >-
-        The server certificate in `identity.server_cert` or a web listener's `identity` has expired, so many clients
-        fail on the port shown in `_context`.
-      - The peer's clock is wrong, in which case only that peer reports the error.
-    remedy: >-
-      Check `identity.cert` and `identity.server_cert` with `openssl x509 -noout -dates -in <file>`, and run
-      `timedatectl` on both hosts. Reissue an expired certificate with `ziti pki create client` or `ziti pki create
-      server`, or re-enroll a router, then restart the process.
+      - cause: That is the server certificate, in `identity.server_cert` or a listener's own `identity`.
+        if: {text: [handshake failed]}
+      - cause: That is the client certificate, in `identity.cert`.
+        if: {not-text: [handshake failed]}
+        confirmed-by: [expired certificate]
+      - cause: The peer's clock is wrong.
+        check: only that peer reports the error.
+    steps:
+      - do: Check the certificate's dates. If it is still valid, correct the peer's clock instead.
+        command: sudo openssl x509 -noout -dates -in {.cert-file|the certificate file}
+        run-on: '{.at|the affected host}'
+      - do: >-
+          Renew the controller's certificates and restart it. If you issued them yourself, use
+          `recipe-controller-certificate` instead.
+        command: zlog rules show recipe-renew-certificates
+        warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificates.
+        if: {program: controller}
+      - do: Re-enroll the router to get new certificates.
+        command: zlog rules show recipe-enrol-router
+        warning: the router is offline until the enrollment completes.
+        if: {program: router}
+      - do: Re-enroll the client's identity to get a new certificate.
+        if: {program: client}
     samples:
       match:
         - '{"address":"tls:127.0.2.3:6262","error":"error dialing peer tls:127.0.2.3:6262: remote error: tls: expired certificate","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:39.501Z"}'
@@ -134,18 +147,13 @@ diagnoses:
     severity: critical
     summary: >-
       {node} cannot connect to the controller at {refusal.address}, whose certificate expired at {refusal.until}.
-    cause: Established connections stay up, which can make the cluster look healthy until a controller restarts.
+    cause: New connections between them fail until it is replaced.
     remedy:
-      - do: >-
-          Check the dates of the server certificate and of the client certificate, which the controller presents when
-          it dials a peer.
-        command: sudo openssl x509 -noout -dates -in "${CERT:?the identity.server_cert path}" && sudo openssl x509 -noout -dates -in "${CLIENT_CERT:?the identity.cert path}"
-        run-on: '{refusal.address.name,refusal.address|the rejected controller}'
-      - do: 'If the package, image or chart issued them, renew both:'
+      - do: "If the package, image or chart issued the controller's certificates, renew them:"
         warning: this restarts the controller, so confirm first that the other voters have quorum.
       - recipe: recipe-renew-certificates
         with: {node: '{refusal.address.name,refusal.address|the rejected controller}'}
-      - do: 'If you issued them yourself, reissue both:'
+      - do: 'If you issued them yourself, reissue them:'
         warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificates.
       - recipe: recipe-controller-certificate
         with: {node: '{refusal.address.name,refusal.address|the rejected controller}', id: '{refusal.address.id}'}

@@ -64,31 +64,27 @@ signatures:
     harmless-note: This is expected briefly while policies are being created. A router's tunneler retries after 2 to 3 minutes.
     retried: {subject: [error]}
     meaning: >-
-      The identity is not allowed to use the service through this router. Despite the wording `invalid edge router for
-      session`, the session is not at fault. Versions 2.1.0 and later report the missing policy for sessionless
-      requests.
+      The router must be in both a service edge router policy for the service and an edge router policy for the
+      identity.
     causes:
       - cause: No service edge router policy assigns this router to the service.
         check: run `ziti edge list service service-edge-router-policies SERVICE`.
       - cause: No edge router policy assigns this router to the identity.
         check: run `ziti edge list identity edge-router-policies IDENTITY`.
-      - cause: >-
-          A router's tunneler can use only its own router, which is not assigned to the service. The policy advisor
-          does not detect this.
+      - cause: A router's tunneler can use only its own router, which is not assigned to the service.
         check: >-
           `operation` starts with `tunnel.` and the router is missing from `ziti edge list service edge-routers
           SERVICE`.
+        confirmed-by: [tunnel.create, xgress_edge_tunnel]
     steps:
-      - do: >-
-          Check that this router is assigned to the service. A router's tunneler (`operation` starts with `tunnel.`)
-          cannot use any other router.
-        command: ziti edge list service edge-routers {.service}
+      - do: Check which of the two lists is missing the router.
+        command: ziti edge list service edge-routers {.service}; ziti edge list identity edge-routers {.identity}
+        if: {not-text: [tunnel.create, xgress_edge_tunnel]}
       - do: If the service does not have the router, create a service edge router policy.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles @{.service} --edge-router-roles @{routerId}
-      - do: Check that this router is assigned to the dialing or hosting identity.
-        command: ziti edge list identity edge-routers {.identity}
       - do: If the identity does not have the router, create an edge router policy.
         command: ziti edge create edge-router-policy {.policy} --identity-roles @{.identity} --edge-router-roles @{routerId}
+        if: {not-text: [tunnel.create, xgress_edge_tunnel]}
       - do: >-
           If you do not restrict services by router, allow all services on all routers. Service policies still control
           access.
@@ -153,21 +149,20 @@ signatures:
     texts:
       - tunneling not enabled # controller/handler_edge_ctrl/errors.go
     capture: [routerId, operation, error]
-    meaning: >-
-      The router's built-in tunneler tried to dial or host a service, but the controller does not have the router
-      marked as tunneler-enabled.
+    meaning: The controller rejects the router's built-in tunneler.
     causes:
       - cause: The router has a `tunnel` binding but was created without `--tunneler-enabled`.
         check: look at `isTunnelerEnabled` in `ziti edge list edge-routers 'name="ROUTER"' -j`.
+        confirmed-by: [tunneling not enabled]
     steps:
-      - do: Confirm that the router is meant to have the `tunnel` listener in its configuration.
-        run-on: the router's host
-      - do: Enable tunneling for the router.
-        command: ziti edge update edge-router {routerId} --tunneler-enabled
+      - do: >-
+          Enable tunneling for the router. If it should not tunnel, remove the `tunnel` listener from its
+          configuration instead.
+        command: ziti edge update edge-router {routerId|the router name} --tunneler-enabled
         warning: >-
           this creates an identity for the router, which gains access from every policy that matches `#all`
           identities.
-      - do: If the error persists after a few minutes, restart the router.
+      - do: Restart the router if it has exited or the error persists.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through the router.

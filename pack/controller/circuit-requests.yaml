@@ -20,7 +20,7 @@ signatures:
     harmless:
       - {after: [dial-router-disconnected], within: 2m} # the hosting application moves to another router
     retried: {subject: [serviceId], success: [terminator-created]}
-    meaning: No router, tunneler or application is currently hosting the service, so dials fail.
+    meaning: No router, tunneler or application was hosting the service when it was dialed.
     causes:
       - cause: The hosting tunneler or application is stopped or not connected to an edge router.
         check: run `ziti edge list service terminators NAME`.
@@ -31,12 +31,10 @@ signatures:
       - cause: The service has no `host.v1` or `host.v2` config, which a tunneler needs to host it.
         check: run `ziti edge list service configs NAME`.
     steps:
-      - do: Start the tunneler or application that hosts the service.
-      - do: Confirm that the service has a terminator.
-        command: ziti edge list service terminators {serviceId|the service name or ID}
       - do: >-
-          If there is still no terminator, check that the host has Bind access and a router in common with the
-          service.
+          Start the tunneler or application that hosts the service, and keep it running whenever the service is
+          needed.
+      - do: If it was running, check that it has Bind access and a router in common with the service.
         command: ziti edge policy-advisor identities {.host} {.service} -q
       - do: If Bind is N, create a Bind policy for the hosting identity.
         command: ziti edge create service-policy {.policy} Bind --service-roles @{.service} --identity-roles @{.host}
@@ -47,6 +45,8 @@ signatures:
           If the policies are correct, check that the service has the `host.v1` or `host.v2` config that tunnelers
           require.
         command: ziti edge list service configs {.service}
+      - do: Confirm that the service has a terminator.
+        command: ziti edge list service terminators {serviceId|the service name or ID}
     see-also: >-
       The initiating router repeats the error in `failed to dial fabric`. C SDK clients log `failed to connect,
       reason=…` and `ziti dial failed`, and Go clients log `unable to dial service`. The circuit event's cause is
@@ -64,8 +64,8 @@ signatures:
     harmless-note: This is expected while the requested host restarts.
     retried: {subject: [error]}
     meaning: >-
-      The service is hosted, but not under the instance ID that the client dialed. An empty ID means that the client
-      specified none, while every terminator has one.
+      The service is hosted, but not under the instance ID that the client dialed. If the error ends without an ID,
+      the client specified none.
     causes:
       - cause: >-
           The hosts set `listenOptions.bindUsingEdgeIdentity` or `listenOptions.identity`, but the client dials
@@ -78,11 +78,8 @@ signatures:
     steps:
       - do: List the service's instance IDs, shown in the Identity column.
         command: ziti edge list service terminators {.service}
-      - do: If the requested host is not listed, start it.
-        run-on: the hosting tunneler's host
-      - do: >-
-          If the IDs differ, dial a listed one using `dialOptions.identity` in `intercept.v1` or `NAME@SERVICE` in an
-          application.
+      - do: Dial a listed ID, using `dialOptions.identity` in `intercept.v1` or `ID@SERVICE` in an application.
+      - do: If the host that you need is not listed, start it.
       - do: >-
           If you do not need addressable terminators, remove `bindUsingEdgeIdentity` and `identity` from
           `listenOptions` in `host.v1`.

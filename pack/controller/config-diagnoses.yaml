@@ -11,8 +11,9 @@ diagnoses:
     severity: critical
     summary: '{node} could not load its configuration and did not start ({bad.error}).'
     cause: The file has a YAML syntax error or an invalid value.
+    resolved-summary: '{node} could not load its configuration ({bad.error}). It has since started.'
     remedy:
-      - do: Fix the setting or line reported in the error. Tabs and missing colons are common causes.
+      - do: Correct the line or setting that the error names.
         run-on: '{node}'
         warning: do not change `db` or `dataDir`, or the controller will start without its data.
       - recipe: recipe-start
@@ -45,6 +46,7 @@ diagnoses:
     cause: >-
       Clustered controllers need `raft` in 1.3 and earlier or `cluster` in 1.4 and later, and standalone controllers
       need `db`. Unrecognized section names are ignored.
+    resolved-summary: '{node} did not start because it found no database or cluster settings. It has since started.'
     remedy:
       - do: Check which of these sections the configuration has.
         command: sudo grep -nE '^(db|raft|cluster):' "${CONFIG:?the configuration file}"
@@ -80,6 +82,7 @@ diagnoses:
     severity: critical
     summary: '{node} did not start because `ctrl.options.advertiseAddress` is missing.'
     cause: A clustered controller needs this setting so that its peers can reach it.
+    resolved-summary: '{node} did not start because `ctrl.options.advertiseAddress` was missing. It has since started.'
     remedy:
       - do: >-
           Set `ctrl.options.advertiseAddress` to an address that peers can reach, such as `tls:host:6262`. The host
@@ -110,21 +113,28 @@ diagnoses:
   - id: config-file-missing
     title: Controller configuration file is missing or unreadable
     layer: process
-    headline: '{node} cannot start: its configuration file is unreadable'
+    headline: '{node} cannot start: it cannot read its configuration file ({bad.problem})'
     resolved-headline: '{node} failed to start with an unreadable configuration file'
     kind: fault
     severity: critical
-    summary: '{node} did not start because it could not open the file.'
-    cause: The path on the command line or in the systemd unit is wrong, or the service user lacks read permission.
+    summary: '{node} did not start because it could not open {bad.path|the file}.'
+    cause: The path comes from the command line or the systemd unit.
+    resolved-summary: >-
+      {node} did not start because it could not open {bad.path|its configuration file}. It has since started.
     remedy:
       - do: Check the service's configuration path and working directory.
         command: systemctl cat ziti-controller
         run-on: '{node}'
-      - do: Correct the path, or restore the file and make it readable by the service user.
+        if: {not-text: [permission denied]}
+      - do: Correct the path, or restore the file.
         run-on: '{node}'
         warning: >-
           do not generate a new configuration for an existing controller. A different `dataDir` would start it without
           its data.
+        if: {not-text: [permission denied]}
+      - do: Give the service user read access to the file and its directories.
+        run-on: '{node}'
+        if: {text: [permission denied]}
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
@@ -139,34 +149,34 @@ diagnoses:
     resolved-by:
       - {see: fact:came-up, at: node}
     when:
-      - {confidence: certain, steps: [{see: config-file-unreadable, at: node}]}
+      - {confidence: certain, steps: [{see: config-file-unreadable, at: node, as: bad}]}
 
   - id: port-in-use
     title: 'Controller cannot listen: address already in use'
     layer: process
     headline: '{node} cannot listen on {taken.address}: address already in use'
-    resolved-headline: '{node} could not listen on {taken.address}: address already in use'
+    resolved-headline: '{node} could not listen on {taken.address} and has since started'
     kind: fault
     severity: critical
     summary: Another process on {node} is already listening on {taken.address|the port}.
-    cause: >-
-      A controller exits if it cannot bind its control port, but may keep running without its API if only the web port
-      fails.
+    cause: The controller cannot accept connections there until it is restarted with the address available.
+    resolved-summary: '{node} could not open a listener at startup. It has since started.'
     remedy:
       - do: Find the process that is using {taken.address|the port}.
         command: '@show-ports'
         run-on: '{node}'
-      - do: If it is another controller, determine which has the correct configuration and data before stopping either.
-        command: '@status ziti-controller'
+        if: {not-text: [cannot assign requested address]}
+      - do: Stop that process. If you need it, move the controller's listener to another port instead.
         run-on: '{node}'
-        warning: stopping the wrong controller takes down the working network.
-      - do: If it is a process that you need, move the controller's listener to a different port.
-        run-on: '{node}'
-        warning: routers, clients and peer controllers that use the old port will be unable to connect.
+        warning: >-
+          if it is another controller, it may be the one that serves the network. A new port cuts off every router,
+          client and peer that uses the old one.
+        if: {not-text: [cannot assign requested address]}
       - do: If the address is not assigned to the host, restore it or correct the listener's bind address.
         command: ip addr
         run-on: '{node}'
         warning: do not change the advertised address, which other nodes use to connect.
+        if: {not-text: [address already in use]}
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
@@ -183,7 +193,7 @@ diagnoses:
     when:
       - {confidence: certain, steps: [{see: addr-in-use, at: node, as: taken}]}
       - {name: bind error not logged, confidence: likely, summary: '{node} could not open its web listener. The log does not show whether the port is in use or the address is not assigned to the host.', steps: [{see: web-listener-absent, at: node}]}
-      - {name: address not assigned to the host, confidence: certain, summary: '{node} cannot listen on {taken.address} because that address is not assigned to its host.', steps: [{see: addr-not-local, at: node, as: taken}]}
+      - {name: address not assigned to the host, confidence: certain, headline: '{node} cannot listen on {taken.address}: cannot assign requested address', summary: '{node} cannot listen on {taken.address} because that address is not assigned to its host.', steps: [{see: addr-not-local, at: node, as: taken}]}
 
   - id: advertise-address-unresolvable
     title: Controller's advertised hostname does not resolve
@@ -193,6 +203,7 @@ diagnoses:
     severity: error
     summary: DNS resolution of {dial.address} fails on {node}.
     cause: The peer is unreachable from that host until the name resolves.
+    resolved-summary: '{node} could not reach the peer at {dial.address} while its name did not resolve.'
     remedy:
       - do: Test DNS resolution of the hostname.
         command: '@resolve {dial.address.host|the host in that address}'

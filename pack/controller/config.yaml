@@ -497,6 +497,7 @@ signatures:
       - {error: {regex: '^(open|read) \S+: is a directory$'}, msg: error starting ziti-controller}
     capture:
       path: [{field: error, regex: '^open (\S+):'}]
+      problem: [{field: error, regex: '(no such file or directory|permission denied|is a directory)'}]
     meaning: The file specified on the command line is missing or unreadable.
     causes:
       - The path is wrong on the command line or in the unit shown by `systemctl cat ziti-controller`.

@@ -10,16 +10,27 @@ diagnoses:
     cause: >-
       `raft.db` was deleted or lost in a restore. Until the leader resends the log, the member may cast a vote that
       contradicts an earlier one.
+    resolved-summary: >-
+      {node} restarted with a missing or outdated Raft log, and has since reconnected to the leader. `raft.db` was
+      deleted or replaced.
     remedy:
       - do: Find out what removed or replaced `raft.db`, and confirm that the data directory is on persistent storage.
         command: sudo ls -lR "${DATADIR:?the cluster.dataDir path}"; findmnt -T "$DATADIR"
         run-on: '{node}'
       - do: "Reset the member's data directory and rejoin it, because it may be missing changes or vote inconsistently:"
+        warning: anything that exists only on {node} will be lost.
       - recipe: recipe-rejoin-node
         with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
       - do: If this is the only member, restore its `ctrl-ha.db` as you would a backup, using this procedure.
         command: zlog rules show recipe-restore-alone
         warning: do not initialize the controller, even though its log suggests it. Changes would be silently lost.
+    after-recovery:
+      - do: Find out what removed or replaced `raft.db`, and confirm that the data directory is on persistent storage.
+        command: findmnt -T "${DATADIR:?the cluster.dataDir path}"
+        run-on: '{node}'
+      - do: Reset {node} and rejoin it, because it may be missing changes.
+        command: zlog rules show recipe-rejoin-node
+        warning: anything that exists only on {node} will be lost.
     confirm:
       - command: '@cluster list'
         expect: the member listed on the leader as a connected voter
@@ -52,10 +63,13 @@ diagnoses:
     title: Cluster member started with an empty data directory
     kind: fault
     severity: warning
-    summary: '{node} restarted with no data on disk, and the leader resynchronized it.'
+    summary: '{node} restarted with no data on disk.'
     cause: >-
       The directory was deleted or is not on persistent storage, as with a container that has no volume or a missing
       mount.
+    resolved-summary: >-
+      {node} restarted with no data on disk, and the leader resynchronized it. The directory was deleted or is not on
+      persistent storage.
     remedy:
       - do: Check that the data directory is on persistent storage that is mounted before the service starts.
         command: findmnt -T "${DATADIR:?the cluster.dataDir path}"
@@ -68,6 +82,11 @@ diagnoses:
         warning: >-
           do not initialize the controller, even though its log suggests it. That would bootstrap a new, empty
           network.
+    after-recovery:
+      - do: Check that the data directory is on persistent storage that is mounted before the service starts.
+        command: findmnt -T "${DATADIR:?the cluster.dataDir path}"
+        run-on: '{node}'
+        warning: until it is, every restart erases this voter's data and its record of past votes.
     confirm:
       - command: '@cluster list'
         expect: the member listed on the leader as a connected voter
@@ -116,7 +135,8 @@ diagnoses:
         warning: >-
           do not make changes through this controller until it has been reset. It may serve an almost empty data
           model.
-      - do: "Reset the member's data directory and rejoin it:"
+      - do: 'Otherwise, reset {node} and rejoin it:'
+        warning: anything that exists only on {node} will be lost.
       - recipe: recipe-rejoin-node
         with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
       - do: If this is the only member, recover the database from a Raft snapshot with this procedure.

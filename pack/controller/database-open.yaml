@@ -10,8 +10,9 @@ signatures:
       - {error: "unable to open controller database ["}
       - {msg: "unable to open controller database ["}
     capture:
-      path: [{field: error, regex: 'database \[([^\]]+)\]'}]
-    meaning: The controller exits. The reason is in the last parentheses of the error.
+      path: [{field: error, regex: 'database \[([^\]]+)\]'}, {field: msg, regex: 'database \[([^\]]+)\]'}]
+    meaning: The controller exits at startup.
+    resolved-meaning: The controller exited at startup.
     causes:
       - cause: Another process holds the file lock, and the one-second wait timed out.
         if: {text: [timeout]}
@@ -21,10 +22,32 @@ signatures:
         if: {text: [permission denied]}
       - cause: The volume is full or read-only.
         if: {text: [no space left on device, read-only file system]}
-    remedy: >-
-      If `fuser -v` shows another process using the file, stop the unwanted one. Make sure that the service user owns
-      the file and directory. If the file is corrupt, reset and rejoin a cluster member (`zlog rules show
-      recipe-rejoin-node`), or restore a sole controller from backup (`zlog rules show recipe-restore-alone`).
+    steps:
+      - do: Find the process that has the database open.
+        command: sudo fuser -v {path|the database file}
+        run-on: the controller's host
+        if: {text: [timeout]}
+      - do: Stop that process, and start the controller.
+        run-on: the controller's host
+        warning: if it is another controller, it may be the one that serves the network. Do not delete the database.
+        if: {text: [timeout]}
+      - do: Make the service user the owner of the file and its directory, and start the controller.
+        run-on: the controller's host
+        if: {text: [permission denied]}
+      - do: Free up space or make the volume writable, and start the controller.
+        run-on: the controller's host
+        warning: do not delete files in the data directory.
+        if: {text: [no space left on device, read-only file system]}
+      - do: Check that the path is correct and that the service user can write to the file.
+        command: sudo namei -l {path|the database file}
+        run-on: the controller's host
+        if: {not-text: [timeout, permission denied, no space left on device, read-only file system]}
+      - do: >-
+          If the file is corrupt, reset and rejoin the cluster member. Restore a sole controller with `zlog rules show
+          recipe-restore-alone` instead.
+        command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on this controller will be lost.
+        if: {not-text: [timeout, permission denied, no space left on device, read-only file system]}
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -173,6 +196,7 @@ diagnoses:
     severity: critical
     summary: '{node} did not start because the directory for {gone.path} does not exist.'
     cause: The data volume was not mounted yet, or the configured path has changed.
+    resolved-summary: '{node} did not start because the directory for {gone.path} did not exist. It has since started.'
     remedy:
       - do: Find the missing part of the path and locate any database files on the host.
         command: sudo namei -l {gone.path}; sudo find / -xdev -name "*.db" -size +32k 2>/dev/null
@@ -210,8 +234,9 @@ diagnoses:
         run-on: '{node}'
         warning: do not modify or delete the corrupt files. The most recent data may be stored with them.
       - do: >-
-          If the cluster has other members, reset this one and rejoin it. With only two voters, skip the removal step:
-          there is no leader without this member, and the other has every change:
+          If the cluster has other members, reset {node} and rejoin it. With only two voters, skip the removal, which
+          needs a leader:
+        warning: anything that exists only on {node} will be lost.
       - recipe: recipe-rejoin-node
         with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
       - do: If this is the cluster's only member, restore the latest backup with this procedure.
@@ -243,19 +268,14 @@ diagnoses:
     resolved-headline: "{node}'s database was locked by another process"
     kind: fault
     severity: error
-    summary: >-
-      {node} could not open its storage at startup because another process, typically a second controller, holds the
-      lock.
-    cause: >-
-      A clustered controller waits silently and indefinitely for `raft.db`, while a standalone controller gives up
-      after one second.
+    summary: '{node} could not open its storage at startup because another process holds the lock.'
+    cause: It cannot start until that process releases the lock.
+    resolved-summary: '{node} could not open its storage while another process held the lock. It has since opened it.'
     remedy:
-      - do: List the processes that have the Raft store open.
-        command: sudo fuser -v "${DATADIR:?the cluster.dataDir path}/raft.db"
+      - do: List the processes that have the database open.
+        command: sudo fuser -v {.database|the raft.db or db file}
         run-on: '{node}'
-      - do: >-
-          Identify the service's process and gracefully stop the other one. Make sure that only one unit or container
-          uses the directory.
+      - do: Stop the one that is not the service's main process, and keep it from using this directory.
         command: '@status ziti-controller'
         run-on: '{node}'
         warning: do not stop the controller that is serving the network, and do not use `kill -9`.
@@ -283,6 +303,7 @@ diagnoses:
     severity: error
     summary: '{node} is running an older version that cannot read the migrated schema.'
     cause: This happens when a controller is downgraded.
+    resolved-summary: '{node} ran an older version that could not read the migrated schema. It has since started.'
     remedy:
       - do: Stop the service. Each restart writes another full copy of the database and will eventually fill the disk.
         command: '@stop ziti-controller'

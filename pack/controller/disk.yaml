@@ -81,23 +81,19 @@ diagnoses:
     headline: "{node}'s disk is full: no space left on device"
     kind: fault
     severity: critical
-    summary: '{node} has no space left for {full.path}, so Raft cannot store entries or snapshots.'
-    cause: >-
-      A leader will repeatedly step down. A change that fails to apply may still be marked as applied, leaving it
-      missing on this member.
+    summary: '{node} has no space left for {full.path|its data}.'
+    cause: It cannot store changes until space is freed.
     remedy:
       - do: Keep the controller running until it loads the leader's snapshot.
         run-on: '{node}'
         warning: do not restart it, or it will permanently miss the snapshot's changes.
         if: {text: [failed to restore snapshot, failed to copy existing db, failed to copy snapshot db, unable to create gz reader, failed to move ziti db]}
-      - do: Find the full file system and what is filling it.
+      - do: Find the full file system.
         command: df -h
         run-on: '{node}'
-      - do: Free up space.
+      - do: Free up space, or enlarge the volume.
         run-on: '{node}'
-        warning: >-
-          do not delete files in the data directory. The DATABASE-DATE-TIME copies next to the database are your only
-          rollback, so keep at least the newest intact one.
+        warning: do not delete files in the data directory, and keep the newest dated copy of the database.
       - do: >-
           Wait for `restored snapshot`, which confirms that the leader resent it. If the controller has restarted
           since the failure, reset it and rejoin it instead.
@@ -142,23 +138,30 @@ diagnoses:
     kind: fault
     severity: critical
     summary: '{node} cannot save its data.'
-    cause: The file system is read-only, often after an I/O error, or the service user lacks write permission.
+    cause: It cannot work until its data directory is writable again.
+    resolved-summary: '{node} could not save its data. It has since started normally.'
     remedy:
       - do: Keep the controller running until it loads the leader's snapshot.
         run-on: '{node}'
         warning: do not restart it, or it will permanently miss the snapshot's changes.
         if: {text: [failed to restore snapshot, failed to copy existing db, failed to copy snapshot db, unable to create gz reader, failed to move ziti db]}
-      - do: Check the data directory's mount options and ownership.
-        command: findmnt -T "${DATADIR:?the cluster.dataDir path}"; sudo ls -la "$DATADIR"
-        run-on: '{node}'
-      - do: If the mount is read-only, check for disk errors and copy the data to another disk before making changes.
+      - do: Check for disk errors, and copy the data to another disk if there are any.
         command: sudo dmesg | grep -iE 'remount|i/o error'
         run-on: '{node}'
         warning: do not remount it read-write until the copy is complete. A failing disk could lose more data.
+        if: {not-text: [permission denied, operation not permitted]}
+      - do: Mount the volume read-write, or replace it if it is failing.
+        run-on: '{node}'
+        if: {not-text: [permission denied, operation not permitted]}
+      - do: Check the data directory's mount options and ownership.
+        command: findmnt -T "${DATADIR:?the cluster.dataDir path}"; sudo ls -la "$DATADIR"
+        run-on: '{node}'
+        if: {not-text: [read-only file system, input/output error]}
       - do: If another user owns the files, typically after a command run as root, restore their ownership.
         command: sudo chown -R --reference="${DATADIR:?the cluster.dataDir path}" "$DATADIR"
         run-on: '{node}'
         warning: confirm first that the service user owns the directory itself, because every file gets that owner.
+        if: {not-text: [read-only file system, input/output error]}
       - do: >-
           Wait for `restored snapshot`, which confirms that the leader resent it. If the controller has restarted
           since the failure, reset it and rejoin it instead.

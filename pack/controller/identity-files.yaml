@@ -208,19 +208,19 @@ diagnoses:
     kind: fault
     severity: critical
     summary: '{node} did not start because it could not read {lost.path|a certificate or key file}.'
-    cause: A path in the `identity` section is wrong, or the service user lacks read permission.
+    cause: The path is set in the controller's configuration file.
     remedy:
-      - do: Check that the identity file exists and that the service user can read it.
-        command: sudo namei -l {lost.path|the file named in the message}; systemctl show -p User ziti-controller
+      - do: Correct the path, or restore the file from a backup.
         run-on: '{node}'
-      - do: Correct the path or give the service user read access.
+        if: {not-text: [permission denied]}
+      - do: Give the service user read access to the file and its directories.
         run-on: '{node}'
         warning: do not make a private key world-readable.
-      - do: >-
-          If the file is lost, restore it from a host backup. If there is no backup, reissue the certificate with this
-          procedure.
+        if: {text: [permission denied]}
+      - do: If the file is lost, reissue the certificate.
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
+        if: {not-text: [permission denied]}
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
@@ -247,6 +247,7 @@ diagnoses:
     cause: >-
       The certificate is expired, corrupt or not issued by a CA in the bundle. A running controller does not detect
       its own expiration, so the failure appears at the next restart.
+    resolved-summary: '{node} rejected a configured certificate at startup ({bad.error}). It has since started.'
     remedy:
       - do: Check the clock, because a wrong time can invalidate a good certificate.
         command: '@show-clock'
@@ -279,6 +280,8 @@ diagnoses:
     severity: critical
     summary: '{node} cannot use its identity for TLS.'
     cause: This usually happens when a renewal replaces only the key or only the certificate.
+    resolved-summary: >-
+      {node} could not use its identity for TLS, because its key and certificate did not match. It has since started.
     remedy:
       - do: Compare the public key hashes to find the key that matches the certificate.
         command: sudo openssl x509 -noout -pubkey -in "${CERT:?the certificate file}" | openssl sha256; sudo openssl pkey -pubout -in "${KEY:?the key file}" | openssl sha256

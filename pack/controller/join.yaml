@@ -365,23 +365,23 @@ diagnoses:
     kind: fault
     severity: error
     summary: '{leader} cannot connect to {member}, which it tried to add at {added.address}.'
-    cause: >-
-      Older versions store the address without testing it, so an unreachable voter immediately counts toward quorum.
+    cause: The new controller receives no data until the join succeeds.
     remedy:
       - do: Test the connection to the joining controller's port.
         command: '@test-port {added.address.host,member.host|the hostname} {added.address.port,member.port|the port}'
         run-on: '{leader}'
-      - do: If the connection fails, check that the controller is running and listening, and review its log.
+        if: {not-text: [did not supply advertise address]}
+      - do: If the test fails, start the controller, open its port or correct `ctrl.options.advertiseAddress`.
         command: '@status ziti-controller; @show-ports'
         run-on: the new controller's host
-      - do: Open the port, or correct `ctrl.options.advertiseAddress` and restart the controller.
-        run-on: the new controller's host
+        if: {not-text: [did not supply advertise address]}
       - do: >-
-          If the controller is standalone, replace `db:` with a `cluster` section (`raft` before 1.4) that has an
-          empty `dataDir`, then start it.
+          Replace `db:` with a `cluster` section (`raft` before 1.4) that has an empty `dataDir`, set
+          `ctrl.options.advertiseAddress` and restart the controller.
         run-on: the new controller's host
         warning: its existing database is not copied into the cluster, so back it up first.
-      - do: If the member is listed with the wrong address, remove it by ID.
+        if: {text: [did not supply advertise address]}
+      - do: If the member is listed with the wrong address, remove it by ID, then add it with the right one.
         command: '@cluster remove {member.id|the listed ID}'
         run-on: '{leader}, as root'
         warning: >-
@@ -389,9 +389,14 @@ diagnoses:
           address to the new controller instead.
         impact: remove
         member: '{member}'
-      - recipe: recipe-agent
+        if: {not-text: [did not supply advertise address]}
       - recipe: recipe-add-member
-        with: {do: Add the controller again with the correct address., address: "{right-address|the controller's address, such as tls:host:6262}"}
+        with: {do: Add the controller again., address: '{added.address}', other: '{leader}'}
+        if: {text: [did not supply advertise address]}
+      - recipe: recipe-add-member
+        with: {do: Add the controller again with the correct address., address: '{right-address|the controller''s address, such as tls:host:6262}'}
+        if: {not-text: [did not supply advertise address]}
+      - recipe: recipe-agent
     confirm:
       - command: '@cluster list'
         expect: the member listed with CONNECTED false
@@ -414,6 +419,7 @@ diagnoses:
       - name: target is not in clustered mode
         confidence: certain
         blame: [leader]
+        headline: '{leader} cannot add the controller at {added.address}: it is not in clustered mode'
         summary: >-
           {leader} reached the controller at {added.address} but could not add it, because it has no `cluster`
           section.
@@ -422,6 +428,8 @@ diagnoses:
           - {absent: peer-connected, at: leader, where: {address: $added.address}, after: added}
       - name: join failed
         confidence: likely
+        headline: '{leader} cannot add the controller at {member}: it is unreachable'
+        summary: '{leader} could not connect to {member} when asked to add it to the cluster.'
         blame: [leader]
         steps:
           - {see: agent-op-failed, at: leader, as: added, where: {operation: "~add-peer"}, bind: {address: member}}

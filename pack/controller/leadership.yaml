@@ -110,14 +110,20 @@ diagnoses:
     kind: fault
     severity: error
     retried: {}
-    summary: The leader changed {flap.times} times, about every {flap.every}, and writes stop during each election.
-    cause: Repeated elections point to network problems, a stalling host or timeouts that are too short.
+    summary: The leader changed {flap.times} times, about every {flap.every}. Each election interrupted writes.
+    cause: >-
+      Followers start an election when they stop hearing from the leader, because its host stalls or its network drops
+      packets.
+    labels:
+      raft-heartbeat-timeout: the leader went silent
+      raft-stepping-down-quorum: '{by} lost its followers'
     remedy:
       - do: >-
-          Check the kernel log and the controller's log. A gap in the log indicates a stalled host, while lost contact
-          with one peer indicates the network.
+          Check for stalls. A gap in the controller's log points to the host; lost contact with one peer points to the
+          network.
         command: sudo journalctl -k | grep -iE 'hung|stall|oom|i/o error' | tail
         run-on: each former leader's host
+      - do: Move a stalling controller to faster storage or dedicated CPU and memory, or repair the network path.
       - do: Transfer leadership to the most stable connected voter as a stopgap.
         command: '@cluster transfer-leadership "${NODE_ID:?the ID shown by ziti agent cluster list}"'
         run-on: any member, as root
@@ -160,6 +166,7 @@ diagnoses:
           the controller will not start if `electionTimeout` is below `heartbeatTimeout` or `leaderLeaseTimeout` is
           above it.
       - do: 'Restart the controllers one at a time to apply the change:'
+        warning: never restart two at once, or the cluster may lose quorum.
       - recipe: recipe-restart-each
     confirm:
       - command: '@cluster list'
@@ -267,13 +274,12 @@ diagnoses:
     severity: warning
     retried: {limit: 1m, once: true}
     summary: '{node} logged nothing and was unreachable for {pause.for}, then resumed without restarting.'
-    cause: >-
-      Typical causes are a suspended or migrated VM, a slow disk, memory pressure or a debugger. To peers, a stall
-      looks like a network failure. Each stall of the leader causes an election.
+    cause: This points to a suspended process or VM, a slow disk or memory pressure.
     remedy:
       - do: Check the host for hypervisor events, CPU steal, disk latency or memory pressure at that time.
         command: sudo journalctl -k | grep -iE 'hung|stall|oom|i/o error|clocksource' | tail
         run-on: '{node}'
+      - do: Stop whatever suspends the process, or give the host faster storage or dedicated CPU and memory.
     confirm:
       - command: '@agent stack'
         expect: an immediate response if the process has resumed

@@ -89,16 +89,16 @@ signatures:
       {peer|The joining controller} was not a cluster member a minute after connecting, so the leader closed the
       connection. It receives no data.
     causes:
-      - cause: The peer has not been added with `ziti agent cluster add`, or was removed and is still running.
+      - cause: The peer was never added, or was removed and is still running.
         check: no `received join request` message precedes this one.
       - cause: The leader cannot reach the peer's advertise address, which 2.0 and earlier must dial before adding it.
         check: "`received join request` appears just before. Run `nc -vz HOST PORT` on the leader's host."
     steps:
-      - do: Test the connection to the joining controller, and open the port if it is blocked.
+      - do: Test the joining controller's advertised port, and open it if it is blocked.
         command: '@test-port {.host|the host in the join request or in peerAddr} {.port|the port of the new controller}'
         run-on: the leader's host
-      - do: Add the controller again.
-        command: '@cluster add tls:{.host}:{.port}'
+      - do: Add {peer|the controller} again.
+        command: '@cluster add {.member-address|its advertised address (tls:HOST:PORT)}'
         run-on: a member of the cluster, as root
         warning: do not re-add a controller that was deliberately removed. Stop it instead.
     see-also: >-

@@ -113,6 +113,7 @@ signatures:
       - {when: {error: channel closed}}
     retried: {limit: 10m, subject: [address]}
     meaning: This controller has no working connection to another cluster member and keeps retrying.
+    resolved-meaning: This controller had no working connection to another cluster member.
     causes:
       - cause: The peer is stopped or still starting.
         check: look at the Connected column in `ziti agent cluster list`.

@@ -290,24 +290,21 @@ diagnoses:
     kind: fault
     severity: critical
     summary: '{node} rejects the certificate at {refusal.address} because it does not chain to a trusted root.'
-    cause: >-
-      The certificate is from a different PKI or is missing its intermediate. The rejected controller logs only `bad
-      certificate`.
+    cause: The certificate is from a different PKI or is missing its intermediate.
     remedy:
-      - do: List the certificates in the `identity.server_cert` file and their issuers.
+      - do: List the issuers in the `identity.server_cert` file.
         command: sudo cat "${CERT:?the identity.server_cert path}" | openssl crl2pkcs7 -nocrl | openssl pkcs7 -print_certs -noout
         run-on: '{odd,refusal.address.name,refusal.address|the rejected controller}'
       - do: >-
           If the intermediate is missing, point `identity.cert` and `identity.server_cert` to full-chain files and
-          restart the controller.
-        command: '@restart ziti-controller'
+          restart.
         run-on: '{odd,refusal.address.name,refusal.address|the rejected controller}'
-        warning: restart one controller at a time. Its routers and clients must fail over or wait.
+        warning: restart one controller at a time.
         impact: stop
         member: '{odd,refusal.address.name,refusal.address}'
-      - do: If a different CA issued the certificate, reissue it from the cluster's CA with this procedure.
+      - do: If another CA issued it, reissue it from the cluster's CA.
         command: zlog rules show recipe-controller-certificate
-        warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
+        warning: keep the SANs and the SPIFFE ID, or peers will reject it.
       - do: >-
           If you are deliberately rotating the root CA, first add the new root to every controller's `identity.ca`,
           then restart them one at a time to load it.
@@ -358,20 +355,15 @@ diagnoses:
     kind: fault
     severity: error
     summary: The controller advertises {refusal.host}, but its certificate is valid only for {refusal.names}.
-    cause: Older versions start and are rejected by their peers, while newer versions exit immediately.
+    cause: Peers reject it, and in 1.4.0 and later the controller refuses to start.
     remedy:
-      - do: List the certificate's SANs.
-        command: sudo openssl x509 -noout -ext subjectAltName -in "${CERT:?the identity.server_cert path}"
-        run-on: '{refusal.address.name,refusal.address,node|the rejected controller}'
       - do: If {refusal.host} is wrong, correct `ctrl.options.advertiseAddress` and restart the controller.
         command: '@restart ziti-controller'
         run-on: '{refusal.address.name,refusal.address,node|the rejected controller}'
         warning: a member whose address changes is unreachable until it is re-added to the cluster.
         impact: stop
         member: '{refusal.address.name,refusal.address,node}'
-      - do: >-
-          If the address is correct, reissue the certificate with {refusal.host} and all existing SANs, using this
-          procedure.
+      - do: If the address is correct, reissue the certificate with {refusal.host} added to its SANs.
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
     confirm:

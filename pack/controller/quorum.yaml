@@ -81,8 +81,11 @@ signatures:
     harmless-note: This is expected on a new controller that is waiting to be added.
     finding: true
     meaning: >-
-      This controller has had no leader for over a minute. Existing connections and reads still work, but all writes
-      fail, including enrollment and terminator creation. The message is logged once per outage.
+      This controller has had no leader for over a minute, so writes through it fail, including enrollment and
+      terminator creation.
+    resolved-meaning: >-
+      This controller had no leader for over a minute, so writes through it failed, including enrollment and
+      terminator creation.
     causes:
       - cause: The cluster lost quorum because at least half of its voters are down or unreachable.
         check: compare the Voter and Connected columns of `ziti agent cluster list` on several members.
@@ -179,18 +182,18 @@ diagnoses:
     severity: critical
     summary: >-
       {node} could not reach {loss.gone} of {loss.voters} voters for {loss.for}, and quorum requires {loss.need}.
-    cause: Without quorum, the cluster cannot elect a leader or accept writes. Reads still work.
+    cause: Without quorum, the cluster cannot elect a leader or accept writes.
+    resolved-summary: >-
+      {node} could not reach {loss.gone} of {loss.voters} voters for {loss.for}, and quorum requires {loss.need}. The
+      cluster had no leader and could not accept writes until enough voters were back.
     remedy:
-      - do: Check whether the controller is running.
-        command: '@status ziti-controller'
-        run-on: each controller's host
-      - do: Start the service. The controller catches up automatically.
+      - do: Start the controller, which catches up automatically.
         command: '@start ziti-controller'
         run-on: each stopped controller
         warning: >-
           do not remove, reset or initialize a member, which can prolong the outage or lose data. Do not start a
           controller that was removed from the cluster.
-      - do: If all are running but have no leader, test each control port from the other hosts and fix the network.
+      - do: If all are running, open the control port between their hosts, and test it.
         command: '@test-port "${PEER_HOST:?the hostname of another controller}" "${PEER_PORT:?its ctrl.options.advertiseAddress port}"'
         run-on: each controller's host
       - do: >-
@@ -200,12 +203,10 @@ diagnoses:
         warning: >-
           changes that had not reached that member will be lost. Never restart the lost members with their old data.
     after-recovery:
-      - do: Check the system journal to find out what happened.
+      - do: Check the system journal for a reboot, an OOM kill or a network outage.
         command: sudo journalctl -S '{incident-start|the start time}' -U '{incident-end|the end time}'
         run-on: the controllers that were unreachable
-      - do: Confirm that all voters are connected.
-        command: '@cluster list'
-        run-on: the leader
+      - do: If they failed together, move them to separate hosts, power supplies or networks.
     confirm:
       - command: '@cluster list'
         expect: no leader, and CONNECTED false for the missing members
@@ -278,23 +279,23 @@ diagnoses:
     retried: {limit: 20s, once: true}
     summary: '{node} and {link.peer} were both running but could not reach each other.'
     cause: >-
-      Dials timed out or had no route, which indicates packet loss rather than a stopped process. The majority side
-      keeps a leader, while the minority side cannot write and serves stale data.
+      Connections timed out or had no route, which indicates packet loss rather than a stopped process. A controller
+      that is cut off from the majority cannot accept writes.
     remedy:
       - do: >-
-          Test the connection to {link.peer,peer|the peer}. If it succeeds, the network has recovered and no action is
-          needed.
-        command: '@test-port {link.address.host,peer.address.host|the hostname} {link.address.port,peer.address.port|the port}'
+          Restore the path between the controllers: check firewalls and security groups for the control port, then
+          routes and MTU. They catch up automatically.
+        warning: do not remove, reset or initialize any controller. An isolated one may have the newest data.
+      - do: Test the connection to {link.peer,peer|the peer}.
+        command: '@test-port {link.address.host,peer.address.host,.host|the hostname} {link.address.port,peer.address.port,.port|the port}'
         run-on: '{node}'
-      - do: If the connection fails, check that the peer is running and listening.
+      - do: If the path is open but the test fails, check that the controller is running and listening.
         command: '@status ziti-controller; @show-ports'
         run-on: "{link.peer,peer|the other controller's host}"
+    after-recovery:
       - do: >-
-          If it is listening, check routes, firewalls, security groups and MTU between the hosts. The isolated
-          controller catches up automatically.
-        warning: >-
-          do not remove, reset or initialize any controller during the partition. The isolated one may have the newest
-          data.
+          Find out which firewall rule, route or link between the controllers' hosts changed or failed at that time.
+          The cluster needs no repair.
     confirm:
       - command: '@cluster list'
         expect: >-
@@ -314,6 +315,15 @@ diagnoses:
       - {see: raft-entering-follower, at: node, where: {leader: "!"}}
       - {see: peer-connected, at: node, where: {peer: $peer}}
     when:
+      - name: cut off from two peers
+        confidence: certain
+        blame: [node]
+        headline: A network partition cut {node} off from {link.peer} and {second.peer} for {duration}
+        summary: '{node} kept running but could reach neither {link.peer} nor {second.peer}.'
+        steps:
+          - {see: fact:link-down, at: node, as: link, where: {why: timeout, scope: all, peer-state: up, for: ">=6"}}
+          - {see: fact:link-down, at: node, as: second, where: {why: timeout, peer: "!$link.peer", peer-state: up}, during: link}
+          - {absent: fact:frozen, during: link}
       - confidence: certain
         steps:
           - {see: fact:link-down, at: node, as: link, where: {why: timeout, scope: all, peer-state: up, for: ">=6"}}
@@ -351,6 +361,9 @@ diagnoses:
     cause: >-
       One network path failed, possibly in only one direction. The affected follower keeps starting elections, which
       the others reject because they have a leader.
+    resolved-summary: >-
+      {node} and {link.peer} lost contact for {link.for}, although both could reach the other members. One network
+      path failed, possibly in only one direction.
     remedy:
       - do: Test the connection to {link.peer}.
         command: '@test-port {link.address.host|the hostname} {link.address.port|the port}'
@@ -361,6 +374,8 @@ diagnoses:
       - do: Fix the firewall rule, route or ARP entry for the failing direction. The cluster recovers automatically.
         warning: >-
           do not remove, reset or initialize either controller during the partition, or you may lose data or quorum.
+    after-recovery:
+      - do: Find out which firewall rule, route or link between {node} and {link.peer} changed or failed at that time.
     confirm:
       - command: '@cluster list'
         expect: >-

@@ -329,6 +329,7 @@ signatures:
     causes:
       - cause: The router was upgraded before the controllers.
         check: compare `ziti version` on the router's host with `ziti edge version` for the controller.
+        confirmed-by: [use with controller versions]
     steps:
       - do: >-
           Roll the router back to its previous 1.x version and config file. Its certificates and enrollment remain
@@ -338,12 +339,10 @@ signatures:
           do not roll back a router that also has a 2.x controller. It still works, and a restart would drop its
           connections.
       - do: Upgrade all controllers to the latest 1.6, then to 2.x.
-        run-on: the controllers' hosts
         warning: >-
           authentication and new connections fail while the controller restarts; established connections stay up. Back
           up first with `ziti agent controller snapshot-db FILE`.
       - do: Upgrade the routers afterward, one at a time.
-        run-on: the routers' hosts
         warning: each upgrade drops the connections through that router.
     see-also: >-
       The router keeps retrying and connects without a restart once the controller runs 2.x. The controller may log

@@ -141,33 +141,28 @@ signatures:
       - {error: router enrollment incomplete}
     capture:
       router: [routerId, {field: msg, regex: 'routerId: ([^):\s]+)'}, {field: error, regex: 'routerId: ([^):\s]+)'}]
-    meaning: >-
-      A re-enrollment was started but never completed. The old certificate is invalid and the controller has no new
-      one on record, so the router cannot connect.
+    meaning: A re-enrollment invalidated the certificate of router {router|in the error}, so it cannot connect.
+    resolved-meaning: >-
+      A re-enrollment invalidated the certificate of router {router|in the error}, so it could not connect until it
+      had enrolled.
     causes:
       - cause: The JWT from `ziti edge re-enroll edge-router` has not been used.
         check: >-
           `ziti edge list edge-routers 'id="ROUTERID"' -j` shows `isVerified` as false and an `enrollmentExpiresAt`
           time.
+        confirmed-by: [router enrollment incomplete]
     steps:
-      - do: Check whether an enrollment is in progress and its JWT is still valid (`enrollmentExpiresAt`).
-        command: ziti edge list edge-routers 'id="{router,routerId|the router ID}"' -j
-      - do: If the JWT is lost or expired, create a new one. The router keeps its ID and policies.
-        command: ziti edge re-enroll edge-router {router,routerId|the router ID} -o {.file|a name for the token file}.jwt
-        warning: this invalidates the previous JWT, so any enrollment using it will fail.
-      - do: Back up the router's directory, including its certificates and key.
-        command: '@back-up-router'
-        run-on: the router's host
-      - do: Enroll the router with the new JWT.
-        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+      - do: If that JWT is lost or expired, create a new one. The router keeps its ID and policies.
+        command: ziti edge re-enroll edge-router {router,routerId|the router ID} -o router.jwt
+        warning: this invalidates the previous JWT.
+      - do: Back up the router's directory, and enroll the router with the JWT.
+        command: '@back-up-router && @enroll-router {.jwt|the absolute path of the JWT}'
         run-on: the router's host
         warning: >-
-          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
-          Linux package), or the certificate may be saved in the wrong place and the token spent.
-      - do: Restore ownership of the files to the service account and restart the router.
+          this overwrites its certificates. In another working directory, it may spend the token on misplaced files.
+      - do: Restore ownership of the files and restart the router.
         command: '@restore-owner ziti-router && @restart ziti-router'
         run-on: the router's host
-        warning: restarting drops all connections through this router.
     see-also: >-
       The router logs only `unable to connect controller` with `EOF`. The controller also logs the reason in
       `connection handler error`.

@@ -77,6 +77,9 @@ signatures:
     when:
       - {msg: does not match subject identifier}
       - {error: does not match subject identifier}
+    capture:
+      commonName: {field: text, regex: 'spiffe id ''([^'']+)'', does not match'}
+      id: {field: text, regex: 'subject identifier ''([^'']+)'''}
     meaning: >-
       The common name in `identity.cert` must equal the ID in the SPIFFE URI. The error swaps the two labels: its
       "spiffe id" is the common name. In 1.x, the controller panics without a log message.
@@ -234,6 +237,9 @@ diagnoses:
     cause: >-
       A clustered controller is identified by that URI; without it, the controller fails to start or is rejected by
       its peers.
+    resolved-summary: >-
+      {node}'s certificate had no URI SAN of the form `spiffe://<trust domain>/controller/<id>`, which a clustered
+      controller needs. The controller has since started.
     remedy:
       - do: Look for an earlier, unexpired certificate that has the SPIFFE ID, and restore it.
         command: sudo openssl x509 -noout -enddate -ext subjectAltName -in "${CERT:?a certificate file}"
@@ -241,7 +247,8 @@ diagnoses:
         warning: >-
           back up the current certificate first. The restored one must match the private key, or the controller will
           not start.
-      - do: "If there is none, reissue the certificate with the controller's existing cluster ID:"
+      - do: 'If there is none, reissue the certificate with `--spiffe-id controller/{node.id|ID}`:'
+        warning: keep the same CA, SANs and controller ID, or peers will reject the new certificate.
       - recipe: recipe-controller-certificate
         with: {node: '{node|the rejected controller}', id: '{node.id}'}
     confirm:
@@ -265,18 +272,19 @@ diagnoses:
     layer: trust
     kind: fault
     severity: critical
-    summary: "{node}'s certificate contains two different controller IDs."
-    cause: The controller requires its common name and SPIFFE ID to agree.
+    summary: >-
+      The certificate in `identity.cert` has the common name "{bad.commonName|unknown}", but its SPIFFE ID ends in
+      {bad.id|a different ID}.
+    cause: A clustered controller does not start unless they are equal. The error swaps the two labels.
+    resolved-summary: >-
+      {node} did not start because the common name of its certificate differed from its SPIFFE ID. It has since
+      started.
     remedy:
-      - do: Check which controller the certificate belongs to. If it is another's, correct the paths in `identity`.
-        command: sudo openssl x509 -noout -subject -ext subjectAltName -in "${CERT:?the identity.cert path}"
-        run-on: '{node}'
-      - do: If the paths are correct, reissue the certificate with the same ID in both fields.
-        command: ziti pki create client --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the CA that signed the old certificate}" --key-file "${KEY_NAME:?the name of the controller key under that CA}" --client-name "${NODE_ID:?the ID}" --client-file "$NODE_ID-reissued" --spiffe-id "controller/$NODE_ID"
+      - do: Reissue the client certificate with the same ID in both fields.
+        command: ziti pki create client --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?its CA}" --key-file "${KEY_NAME:?its key name}" --client-name {bad.id|the controller ID} --client-file reissued --spiffe-id controller/{bad.id|the controller ID}
         run-on: the host that holds the CA
-        warning: keep the ID shown in `ziti agent cluster list`, or the cluster will reject this member.
-      - do: Back up the old certificate, then replace it with the new one and its full chain.
-        command: sudo cp -an "${CERT:?the identity.cert path}" "$CERT.old"
+        warning: an existing member must keep its ID, or the cluster will reject it.
+      - do: Point `identity.cert` to the new reissued.chain.pem.
         run-on: '{node}'
       - recipe: recipe-start
         with: {node: '{node}'}
@@ -292,4 +300,4 @@ diagnoses:
     resolved-by:
       - {see: fact:came-up, at: node}
     when:
-      - {confidence: certain, steps: [{see: spiffe-subject-mismatch, at: node}]}
+      - {confidence: certain, steps: [{see: spiffe-subject-mismatch, at: node, as: bad}]}

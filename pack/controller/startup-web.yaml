@@ -68,15 +68,13 @@ signatures:
     causes:
       - cause: An administrator created a config type with this name before the upgrade.
         check: run `ziti edge list config-types` on the previous version.
+        confirmed-by: [already exists with id]
     steps:
-      - do: Reinstall the previous version.
+      - do: Reinstall the previous version and start the controller.
         run-on: the controller's host
         warning: >-
           do not roll back if the new version has since started successfully; the old one cannot use a migrated
           database.
-      - do: Start the controller.
-        command: '@start ziti-controller'
-        run-on: the controller's host
       - do: Rename the conflicting config type. Its configs are preserved.
         command: ziti edge update config-type {type|the type name} -n {type|the type name}-old
         warning: applications that request this type by its old name will no longer receive its configs.
@@ -152,6 +150,7 @@ signatures:
     causes:
       - cause: The service lacks `CAP_NET_BIND_SERVICE`.
         check: run `systemctl show ziti-controller -p User -p AmbientCapabilities`.
+        confirmed-by: [permission denied]
     steps:
       - do: Add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.
         command: sudo systemctl edit ziti-controller
@@ -159,8 +158,7 @@ signatures:
       - do: Start the controller.
         command: '@start ziti-controller'
         run-on: the controller's host
-      - do: If this is a new installation, consider using port 1024 or higher instead.
-        run-on: in the configuration
+      - do: On a new installation, you can use port 1024 or higher instead.
         warning: do not change the port on an existing network; routers and clients would keep dialing the old one.
 
   - id: web-protocol-twice
@@ -257,10 +255,10 @@ signatures:
       - 'encountered error building handler for api binding [%s]: %s' # xweb/v3 server.go:101
       - too many default handlers found, ensure that only one handler is marked as the default # xweb/v3 demux.go:145
       - '%s must be supplied in the %s options' # controller/webapis/spa.go, from 1.3.0
-    meaning: >-
-      The controller exits because it cannot load an entry in the `web` section. Indexes start at 0, so `web[1]` is
-      the second entry.
+    meaning: The controller exits because it cannot load an entry in the `web` section.
     causes:
+      - cause: An entry with its own `identity` section needs `cert` and `key` as well as the server certificate.
+        if: {text: ["error parsing identity section \u2026 required configuration value"]}
       - cause: This version does not support the binding; `edge-oidc` and `spa` are newer than `zac`.
         check: compare with the output of this version's `ziti create config controller`.
         confirmed-by: [invalid binding]
@@ -271,9 +269,18 @@ signatures:
       - cause: A timeout has no unit, a TLS version is invalid, or the indentation is wrong.
         check: read the end of the error.
     steps:
-      - do: Correct the entry at the logged index, then start the controller.
+      - do: >-
+          Add the key that the error names to that entry's `identity` section, or remove the section to use the
+          controller's main identity.
+        run-on: the controller's host
+        if: {text: ["error parsing identity section \u2026 required configuration value"]}
+      - do: Correct the entry at the logged index, which counts from 0.
+        run-on: the controller's host
+        if: {not-text: ["error parsing identity section \u2026 required configuration value"]}
+      - do: Start the controller.
         command: '@start ziti-controller'
         run-on: the controller's host
+        always: true
 
   - id: config-value-unreadable
     aliases: [router-config-value-unusable]

@@ -116,26 +116,33 @@ diagnoses:
   - id: version-mismatch-read-only
     title: Cluster is read-only because controller versions differ
     layer: raft
-    headline: 'The cluster is read-only: controller versions differ ({entered.peer|a peer} runs {entered.version|another one}, not {entered.local|the local one})'
-    resolved-headline: 'The cluster was read-only for {duration}: versions differed ({entered.peer|a peer} ran {entered.version|another one}, not {entered.local|the local one})'
+    headline: >-
+      The cluster is read-only: controller versions differ ({entered.peer|a peer} runs {entered.version|one}, {node}
+      runs {entered.local,node.version|another})
+    resolved-headline: >-
+      The cluster was read-only for {duration}: versions differed ({entered.peer|a peer} ran {entered.version|one},
+      {node} ran {entered.local|another})
     kind: fault
     severity: warning
     retried: {limit: 1h, once: true}
-    summary: '{node} entered read-only mode after connecting to {entered.peer|a peer}, which runs {entered.version|a different version}.'
-    cause: Writes are blocked while versions differ, so that no controller receives a command it does not support.
+    summary: '{node} entered read-only mode after connecting to {entered.peer|a peer}.'
+    cause: Controllers reject writes, including new terminators, while their versions differ.
+    resolved-summary: >-
+      {node} rejected writes, including new terminators, while {entered.peer|a peer} ran a different version.
     remedy:
+      - do: Back up the database.
+        command: '@controller snapshot-db'
+        run-on: '{node}, as root'
       - do: >-
-          Find the controllers that run an older version. If the agent finds no process, see `zlog rules show
-          recipe-agent`.
-        command: '@cluster list'
-        run-on: any member, as root
-      - do: Upgrade one at a time to the newest version in the cluster. Writes resume automatically.
-        run-on: those controllers
-        warning: >-
-          back up first with `ziti agent controller snapshot-db`. Do not downgrade; an older version may not read the
-          newer data.
+          Upgrade each controller that has the older version, one at a time. Writes resume automatically. To list the
+          versions, run `ziti agent cluster list`.
+        warning: do not downgrade; an older version may not read the newer data.
         impact: stop
         member: '{.another}'
+    after-recovery:
+      - do: Confirm that every controller runs the same version, and upgrade any that is behind.
+        command: '@cluster list'
+        run-on: the leader, as root
     confirm:
       - command: '@cluster list'
         expect: different values in the `VERSION` column
@@ -212,26 +219,25 @@ diagnoses:
     kind: fault
     severity: error
     summary: '{node} and {refusal.peer} run versions with different Raft transports.'
-    cause: >-
-      The mismatched controller is accepted as a voter but receives no log entries, so it waits as if it had never
-      joined.
+    cause: Raft log entries cannot be replicated between them.
+    resolved-summary: >-
+      {node} could not replicate to {refusal.peer} while they ran versions with different Raft transports.
     remedy:
-      - do: >-
-          Find the controller whose version differs most from the rest. If the agent finds no process, see `zlog rules
-          show recipe-agent`.
+      - do: Find the controller whose version differs from the rest.
         command: '@cluster list'
         run-on: any member, as root
-      - do: Install the cluster's version on that controller.
+      - do: Install the version that the other members run.
         run-on: the controller with the different version
       - do: Restart the controller, which then catches up automatically.
         command: '@restart ziti-controller'
-        run-on: the controller with the different version
+        run-on: that controller
         warning: do not move the other controllers to the mismatched version; they hold the cluster's data.
         impact: stop
         member: '{.another}'
       - do: If it is still not connected after a few minutes, reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
+      - recipe: recipe-agent
     confirm:
       - command: '@cluster list'
         expect: widely differing values in the `VERSION` column

@@ -9,9 +9,7 @@ diagnoses:
     summary: >-
       {f.config} sets db in addition to {f.section}. Whenever {f.node} starts with an empty data directory, it
       bootstraps a separate cluster from that database.
-    cause: >-
-      A controller that has its own cluster cannot join {f.other|another one} safely, and emptying its data directory
-      does not help until the setting is changed.
+    cause: Emptying the directory does not help until the setting is changed.
     remedy:
       - do: "Remove the db setting from {f.config}."
         run-on: "{f.node}"
@@ -22,10 +20,12 @@ diagnoses:
       - do: "Back up the database."
         command: '@controller snapshot-db'
         run-on: "{f.node}, as root"
-      - do: "Reset the data directory of the controller that is to join, then add it from the leader."
-        command: zlog rules show recipe-rejoin-node
+      - do: >-
+          Reset {f.node}, then add it from the leader. If the leader already lists it, use `recipe-rejoin-node`
+          instead.
+        command: zlog rules show recipe-fresh-data
         warning: >-
-          Anything that exists only on that controller will be lost. Do not initialize it after the reset; that would
+          Anything that exists only on {f.node} will be lost. Do not initialize it after the reset; that would
           bootstrap a second cluster again.
     prevention: Run zlog preflight on the configurations before adding a controller.
     confirm: [{command: '@cluster list', expect: "on {f.node}, it is the only voter and the leader"}]

@@ -35,12 +35,12 @@ diagnoses:
     summary: "Every terminator of {f.services} is on {f.routers}, which is offline."
     cause: Dials fail until one of the terminating routers reconnects to the controller.
     remedy:
-      - do: "Check that the router is running."
-        command: '@status ziti-router'
-        run-on: "{f.routers}"
-      - do: "If it is running, check its log for control channel errors."
+      - do: Start the router if it is stopped.
+        command: '@start ziti-router'
+        run-on: '{f.routers}'
+      - do: If it is running, look for control channel errors in its log, and restore its connection to the controller.
         command: '@log-last ziti-router 200'
-        run-on: "{f.routers}"
+        run-on: '{f.routers}'
       - do: "Confirm that the router is online again."
         command: ziti edge list edge-routers
         run-on: a host with the ziti CLI

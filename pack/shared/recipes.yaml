@@ -45,9 +45,7 @@ recipes:
   - id: recipe-copy-model
     title: Back up a running controller's database
     steps:
-      - do: >-
-          Back up the database. The command prints the snapshot's path; do not specify one, because it could overwrite
-          an existing file.
+      - do: Back up the database. Do not give the command a path; it could overwrite a file.
         command: '@controller snapshot-db'
         run-on: '{node|the affected host}, as root'
       - recipe: recipe-agent
