@@ -29,7 +29,7 @@ signatures:
         check: '`ziti edge list cas` should show V (verified) and E (authentication enabled).'
       - cause: The CA named at the end of the error has expired.
         check: the preceding error contains `possibly because of … expired … candidate authority certificate`.
-        confirmed-by: ["possibly because of \u2026 expired"]
+        confirmed-by: [possibly because of %s expired]
     steps:
       - do: >-
           Find the issuer of the device's certificate in the list of third-party CAs. It needs the flags V (verified)

@@ -14,11 +14,9 @@ diagnoses:
       {node} rejected a peer that had been initialized or restored separately. No data was mixed, and the two have
       since connected.
     remedy:
-      - do: Choose the cluster to keep. Log in to each and compare its data.
-        command: ziti edge list identities
-      - do: Back up the database.
+      - do: Back up the database. Compare `ziti edge list identities` on both, and choose one to keep.
         command: '@controller snapshot-db'
-        run-on: a controller of the other cluster, as root
+        run-on: a controller of each cluster, as root
       - do: 'Reset each controller of the other cluster and add it to the one you keep:'
         warning: this destroys all data of the other cluster. Do not reset the cluster that you are keeping.
       - recipe: recipe-fresh-data
@@ -89,24 +87,28 @@ diagnoses:
     kind: fault
     severity: warning
     summary: The logs show no initialization or cluster join for {nodes}.
-    cause: It stays idle until a member adds it or, if it is the first controller, until you initialize it.
+    cause: An uninitialized controller stays idle until it is added to a cluster or initialized.
     remedy:
-      - do: If {node} had data before, mount or restore its data directory, restart it and skip the other steps.
-      - do: To join an existing cluster, add {node}.
+      - do: Add {node} if it should join an existing cluster.
         command: '@cluster add {node.address|its advertised address, such as tls:host:6262}'
         run-on: a member, as root
         warning: with only one voter, add it with `--voter=false` first, or writes fail until it responds.
         if: {not-text: [election won]}
-      - do: For a new network, initialize only this controller.
-        command: '@controller init "${ADMIN_USER:?a name for the administrator}" "${ADMIN_PASSWORD:?a password}" "${ADMIN_NAME:?the full name}"'
+      - do: Initialize it if it starts a new network.
+        command: '@controller init "${ADMIN_USER:?a username}" "${ADMIN_PASSWORD:?a password}" "${ADMIN_NAME:?a name}"'
         run-on: '{node}, as root'
-        warning: do not initialize any other controller. That bootstraps a second cluster, which cannot be merged.
+        warning: >-
+          do not initialize a controller that had data before, or more than one. That bootstraps a second cluster.
         versions: <1.4
-      - do: For a new network, initialize only this controller.
-        command: '@cluster init "${ADMIN_USER:?a name for the administrator}" "${ADMIN_PASSWORD:?a password}" "${ADMIN_NAME:?the full name}"'
+        if: {not-text: [ziti agent cluster init]}
+      - do: Initialize it if it starts a new network.
+        command: '@cluster init "${ADMIN_USER:?a username}" "${ADMIN_PASSWORD:?a password}" "${ADMIN_NAME:?a name}"'
         run-on: '{node}, as root'
-        warning: do not initialize any other controller. That bootstraps a second cluster, which cannot be merged.
+        warning: >-
+          do not initialize a controller that had data before, or more than one. That bootstraps a second cluster.
         versions: '>=1.4'
+        if: {not-text: [ziti agent controller init]}
+      - do: If {node} had data before, mount or restore its data directory and restart it instead.
       - recipe: recipe-agent
     confirm:
       - command: '@cluster list'

@@ -90,6 +90,7 @@ signatures:
           access.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles '#all' --edge-router-roles '#all'
         warning: this removes every existing restriction of a service to specific routers.
+        if: {not-text: [tunnel.create, xgress_edge_tunnel]}
     see-also: >-
       The router logs the same error in `failed to dial fabric` or `tunnel failed`. Before 2.1.0, it logs nothing for
       hosting and the error omits the missing policy (openziti/ziti#4193).

@@ -37,7 +37,7 @@ signatures:
       - do: If it was running, check that it has Bind access and a router in common with the service.
         command: ziti edge policy-advisor identities {.host} {.service} -q
       - do: If Bind is N, create a Bind policy for the hosting identity.
-        command: ziti edge create service-policy {.policy} Bind --service-roles @{.service} --identity-roles @{.host}
+        command: ziti edge create service-policy bind-{serviceId|the service} Bind --service-roles @{serviceId|the service} --identity-roles @{.identity|the hosting identity}
         warning: verify the identity first, because it will receive the service's client traffic.
       - do: If there is no common router, assign one of the hosting identity's routers to the service.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles @{.service} --edge-router-roles @{.router}

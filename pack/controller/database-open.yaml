@@ -272,7 +272,7 @@ diagnoses:
     cause: It cannot start until that process releases the lock.
     resolved-summary: '{node} could not open its storage while another process held the lock. It has since opened it.'
     remedy:
-      - do: List the processes that have the database open.
+      - do: List the processes that have the database open (`raft.db` in a cluster).
         command: sudo fuser -v {.database|the raft.db or db file}
         run-on: '{node}'
       - do: Stop the one that is not the service's main process, and keep it from using this directory.

@@ -394,7 +394,9 @@ diagnoses:
         with: {do: Add the controller again., address: '{added.address}', other: '{leader}'}
         if: {text: [did not supply advertise address]}
       - recipe: recipe-add-member
-        with: {do: Add the controller again with the correct address., address: '{right-address|the controller''s address, such as tls:host:6262}'}
+        with:
+          do: Add the controller again with the correct address.
+          address: "{right-address|the controller's address, such as tls:host:6262}"
         if: {not-text: [did not supply advertise address]}
       - recipe: recipe-agent
     confirm:

@@ -183,9 +183,6 @@ diagnoses:
     summary: >-
       {node} could not reach {loss.gone} of {loss.voters} voters for {loss.for}, and quorum requires {loss.need}.
     cause: Without quorum, the cluster cannot elect a leader or accept writes.
-    resolved-summary: >-
-      {node} could not reach {loss.gone} of {loss.voters} voters for {loss.for}, and quorum requires {loss.need}. The
-      cluster had no leader and could not accept writes until enough voters were back.
     remedy:
       - do: Start the controller, which catches up automatically.
         command: '@start ziti-controller'
@@ -193,15 +190,22 @@ diagnoses:
         warning: >-
           do not remove, reset or initialize a member, which can prolong the outage or lose data. Do not start a
           controller that was removed from the cluster.
+        if: {not-text: [not parsed]}
       - do: If all are running, open the control port between their hosts, and test it.
         command: '@test-port "${PEER_HOST:?the hostname of another controller}" "${PEER_PORT:?its ctrl.options.advertiseAddress port}"'
         run-on: each controller's host
+        if: {not-text: [not parsed]}
       - do: >-
           If at least half of the voters are permanently lost, recover from the member with the newest data. The
           procedure starts with a backup.
         command: zlog rules show recipe-recover-without-quorum
         warning: >-
           changes that had not reached that member will be lost. Never restart the lost members with their old data.
+        if: {not-text: [not parsed]}
+      - do: To get a leader, rebuild the cluster from {node}.
+        command: zlog rules show recipe-recover-without-quorum
+        warning: changes that had not reached {node} will be lost. Never restart the other members with their old data.
+        if: {text: [not parsed]}
     after-recovery:
       - do: Check the system journal for a reboot, an OOM kill or a network outage.
         command: sudo journalctl -S '{incident-start|the start time}' -U '{incident-end|the end time}'
@@ -318,7 +322,7 @@ diagnoses:
       - name: cut off from two peers
         confidence: certain
         blame: [node]
-        headline: A network partition cut {node} off from {link.peer} and {second.peer} for {duration}
+        headline: A network partition cut {node} off from {link.peer} and {second.peer}
         summary: '{node} kept running but could reach neither {link.peer} nor {second.peer}.'
         steps:
           - {see: fact:link-down, at: node, as: link, where: {why: timeout, scope: all, peer-state: up, for: ">=6"}}

@@ -152,7 +152,7 @@ signatures:
           time.
         confirmed-by: [router enrollment incomplete]
     steps:
-      - do: If that JWT is lost or expired, create a new one. The router keeps its ID and policies.
+      - do: If that JWT is lost or expired, create a new one.
         command: ziti edge re-enroll edge-router {router,routerId|the router ID} -o router.jwt
         warning: this invalidates the previous JWT.
       - do: Back up the router's directory, and enroll the router with the JWT.
@@ -160,9 +160,10 @@ signatures:
         run-on: the router's host
         warning: >-
           this overwrites its certificates. In another working directory, it may spend the token on misplaced files.
-      - do: Restore ownership of the files and restart the router.
+      - do: Restore ownership and restart the router.
         command: '@restore-owner ziti-router && @restart ziti-router'
         run-on: the router's host
+        warning: restarting drops all connections through this router.
     see-also: >-
       The router logs only `unable to connect controller` with `EOF`. The controller also logs the reason in
       `connection handler error`.

@@ -258,7 +258,7 @@ signatures:
     meaning: The controller exits because it cannot load an entry in the `web` section.
     causes:
       - cause: An entry with its own `identity` section needs `cert` and `key` as well as the server certificate.
-        if: {text: ["error parsing identity section \u2026 required configuration value"]}
+        if: {text: ['error parsing identity: required configuration value']}
       - cause: This version does not support the binding; `edge-oidc` and `spa` are newer than `zac`.
         check: compare with the output of this version's `ziti create config controller`.
         confirmed-by: [invalid binding]
@@ -273,10 +273,10 @@ signatures:
           Add the key that the error names to that entry's `identity` section, or remove the section to use the
           controller's main identity.
         run-on: the controller's host
-        if: {text: ["error parsing identity section \u2026 required configuration value"]}
+        if: {text: ['error parsing identity: required configuration value']}
       - do: Correct the entry at the logged index, which counts from 0.
         run-on: the controller's host
-        if: {not-text: ["error parsing identity section \u2026 required configuration value"]}
+        if: {not-text: ['error parsing identity: required configuration value']}
       - do: Start the controller.
         command: '@start ziti-controller'
         run-on: the controller's host

@@ -132,7 +132,7 @@ diagnoses:
     remedy:
       - do: Back up the database.
         command: '@controller snapshot-db'
-        run-on: '{node}, as root'
+        run-on: any member, as root
       - do: >-
           Upgrade each controller that has the older version, one at a time. Writes resume automatically. To list the
           versions, run `ziti agent cluster list`.
@@ -228,7 +228,7 @@ diagnoses:
         run-on: any member, as root
       - do: Install the version that the other members run.
         run-on: the controller with the different version
-      - do: Restart the controller, which then catches up automatically.
+      - do: Restart the service. The controller catches up automatically.
         command: '@restart ziti-controller'
         run-on: that controller
         warning: do not move the other controllers to the mismatched version; they hold the cluster's data.
