@@ -213,3 +213,16 @@ func TestIncidents_RestartEndsAnExhaustedResource(t *testing.T) {
 		}
 	}
 }
+
+func TestIncidents_MistypedPasswordDoesNotOutrankAnOutage(t *testing.T) {
+	const refused = "-111(connection refused)"
+	dir := writeTunnelers(t, map[string][]phase{"a": {apiFails(60, 90, refused)}, "b": {apiFails(60, 90, refused)}, "c": nil})
+	log := `{"level":"info","msg":"running","time":"2026-03-02T08:00:00.000Z"}` + "\n" +
+		`{"level":"error","msg":"could not authenticate, password does not match","time":"2026-03-02T11:59:50.000Z"}` + "\n"
+	if err := os.WriteFile(filepath.Join(dir, "ctrl.log"), []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if found := summary.Findings(diagnoseJSON(t, "", dir)); len(found) != 1 || found[0].Status != diagnosis.Resolved {
+		t.Errorf("got %d findings, first %s", len(found), found[0].ID)
+	}
+}

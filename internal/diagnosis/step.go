@@ -43,7 +43,7 @@ const (
 
 // prepositions are the words that mark a Step.Machine as a complete phrase, such as "in the console", which needs no
 // "on" in front.
-var prepositions = []string{"on", "at", "in", "where", "wherever", "from", "outside", "beside", "with"}
+var prepositions = []string{"on", "at", "in", "where", "wherever", "from", "outside", "beside", "with", "as"}
 
 // Location returns where to perform the step as a phrase, such as "on the leader's host", or "" if it does not matter.
 func (s Step) Location() string {

@@ -57,7 +57,7 @@ func hostileResult() *diagnosis.Result {
 		r.Signatures = append(r.Signatures, diagnosis.Signature{ID: "s", Title: p, Severity: diagnosis.Warning, Count: 3, First: at(0), Last: at(9), Nodes: []string{node}, Normal: p})
 		r.NotAssessable = append(r.NotAssessable, diagnosis.Unassessed{ID: "x", Reason: p})
 		r.Wanted = append(r.Wanted, diagnosis.Wanted{What: p, Why: p})
-		r.Unrecognized = append(r.Unrecognized, diagnosis.Unknown{Template: p, Level: "error", Count: 2, First: at(0), Last: at(1), Nodes: []string{node}, Source: p, Line: 1, Text: p})
+		r.Unrecognized = append(r.Unrecognized, diagnosis.Unknown{Template: p, Level: "error", Count: 2, First: at(0), Last: at(1), Nodes: []string{node}, Source: p, Line: 100, Text: p})
 		r.Timeline.Lanes = append(r.Timeline.Lanes, diagnosis.Lane{Node: node,
 			Spans: []diagnosis.Span{{From: at(0), To: at(20), State: "up", Why: p}, {From: at(5), To: at(15), State: "leader", Term: p, Why: p}, {From: at(20), To: at(30), State: "down", Why: p}},
 			Links: []diagnosis.DownLink{{From: at(3), To: at(9), Peer: p, Why: "refused"}}})

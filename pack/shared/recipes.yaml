@@ -629,4 +629,4 @@ recipes:
     title: Investigate an error that matches no known problem
     steps:
       - do: Read the lines before the first occurrence, and the other components' logs from the same time.
-      - do: Search for the error text at https://github.com/openziti/ziti/issues and https://openziti.discourse.group.
+      - do: Search for the error text at {tracker|https://github.com/openziti/ziti/issues} and https://openziti.discourse.group.

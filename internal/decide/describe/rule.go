@@ -23,6 +23,7 @@ func describeRule(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnosi
 	d.Cause = rules.Fill(strings.TrimSpace(rule.Cause), value)
 	if rule.ResolvedSummary != "" && d.Status == diagnosis.Resolved {
 		d.Summary, d.Cause = rules.Fill(rule.ResolvedSummary, value), ""
+		d.Alternatives = []diagnosis.AlternativeCause{} // without a cause, they would read as open questions
 	}
 	labelEvidence(d, rule.Labels, value)
 	d.Headline = fillComplete(cmp.Or(c.Best.Variant.Headline, pick(c, rule.Headline, rule.ResolvedHeadline)), value)

@@ -157,8 +157,7 @@ func countLines(lines []*event.Match) (n int) {
 // isInterruption reports whether an incident alarmed only because the logs of its observers end, and other logs show
 // that it was brief. A laptop logs nothing after its last failed dial.
 func (n *network) isInterruption(g *group) bool {
-	if !every(g.Members, func(f *finding.Failure) bool { return !f.Of.ProvisionalAt.IsZero() }) ||
-		final(g.Lead()).Status == diagnosis.Resolved {
+	if !isProvisional(g) || final(g.Lead()).Status == diagnosis.Resolved {
 		return false
 	}
 	passing := every(g.Members, func(f *finding.Failure) bool {
@@ -167,4 +166,16 @@ func (n *network) isInterruption(g *group) bool {
 	})
 	return g.Status == diagnosis.Resolved ||
 		passing && g.last.Sub(g.start) <= event.Nearby && n.End != nil && n.End("").Sub(g.last) > event.Related
+}
+
+// isProvisional reports whether an incident alarms only because the logs end too soon to show that it is brief.
+func isProvisional(g *group) bool {
+	return every(g.Members, func(f *finding.Failure) bool { return !f.Of.ProvisionalAt.IsZero() })
+}
+
+// isStrayRequest reports whether an incident is one user's failed attempt at the end of a whole network's logs, such as
+// a mistyped password. Beside a real incident it is noise.
+func (n *network) isStrayRequest(g *group) bool {
+	return isProvisional(g) && len(g.Members) == 1 && g.Lead().OnDemand && g.Lead().Layer == rules.APILayer &&
+		g.last.Sub(g.start) <= event.Nearby && n.to.Sub(n.from) > time.Hour
 }

@@ -31,12 +31,14 @@ func linkIncidents(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candi
 	}
 	var brief *diagnosis.Interruptions
 	in := map[*finding.Candidate][]*group{} // the incidents that each candidate has a part in
-	for _, g := range n.mergeByFault(groupFailures(failures)) {
+	groups := n.mergeByFault(groupFailures(failures))
+	confirmed := slices.ContainsFunc(groups, func(g *group) bool { return !isProvisional(g) && !isPlanned(g.Lead().Of) })
+	for _, g := range groups {
 		if every(g.Members, func(f *finding.Failure) bool { return isPlanned(f.Of) }) {
 			continue
 		}
 		n.findImpact(g)
-		if n.date(g); n.isInterruption(g) {
+		if n.date(g); n.isInterruption(g) || confirmed && n.isStrayRequest(g) {
 			brief = brief.Merge(interruption(g))
 			continue
 		}
