@@ -11,13 +11,14 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.services} have failed since {dial.since|the start of the logs}. Posture check {dial.check|on its
-      policy} accepts {dial.valid|specific values}, but the client reports {dial.given|something else}. {dial.whom}
-    cause: Typical causes are an OS update, a stopped process, a domain change or missing MFA.
+      Posture check {dial.check|on the service policy} accepts {dial.valid|specific values}, but the client reports
+      {dial.given|something else}. {dial.whom}
+    resolved-summary: The client's device failed a posture check on the policy for {dial.services}. {dial.changed| }
+    cause: Dials are denied until the device passes the check.
     remedy:
       - do: Review the posture check's requirements.
         command: ziti edge list posture-checks 'name="{dial.check|the name}"'
-      - do: Bring the device into compliance, or update the check to allow its new state.
+      - do: Bring the device into compliance, or update the check to allow its current state.
     confirm:
       - command: ziti edge list posture-checks
         expect: the client's value is not among the allowed values
@@ -30,9 +31,7 @@ diagnoses:
       - {confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: posture, given: "!"}}]}
       - name: reported value not logged
         confidence: certain
-        summary: >-
-          Dials to {dial.services} have failed since {dial.since|the start of the logs} because the client's device
-          fails a posture check on the service policy. {dial.whom}
+        summary: "The client's device fails a posture check on the service policy. {dial.whom}"
         steps: [{see: "fact:dial-fails", as: dial, where: {why: posture}}]
 
   - id: dial-second-factor-missing
@@ -43,9 +42,8 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: >-
-      Dials to {dial.services} have failed since {dial.since|the start of the logs} because the client has not passed
-      MFA, or its MFA has timed out. {dial.whom}
+    summary: The client has not passed MFA, or its MFA has timed out. {dial.whom}
+    resolved-summary: The client had not passed MFA, or its MFA had timed out. {dial.changed| }
     cause: MFA applies to one API session, and the check can require it again after a timeout, wake or unlock.
     remedy:
       - do: Submit a new TOTP code for the identity, in the desktop app or with the CLI.
@@ -73,14 +71,14 @@ diagnoses:
     severity: error
     summary: >-
       {dial.service} is not in the service list of {dial.client|the client}, so its tunneler does not intercept it.
-    cause: Connections to the service never reach the overlay and are not logged.
+    resolved-summary: >-
+      {dial.service} was not in the service list of {dial.client|the client}, so its tunneler did not intercept it.
+    cause: The service's traffic never reaches the overlay.
     remedy:
       - recipe: recipe-see-access
         with: {client: '{dial.client}', service: '{dial.service}'}
-      - do: >-
-          Add the identity or one of its role attributes to a Dial policy for the service. The change takes effect
-          within seconds.
-        command: ziti edge list service-policies
+      - do: 'If it shows `Dial: N` and the client should have access, create a Dial policy.'
+        command: ziti edge create service-policy {dial.service}-dial Dial --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
     confirm:
       - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
         expect: '`Dial: N`'
@@ -123,12 +121,17 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: >-
-      Dials to {dial.services} have failed since {dial.since|the start of the logs} because the initiating router found
-      no policy that allows them. {dial.whom}
+    summary: The initiating router found no policy that allows the client to dial {dial.services}. {dial.whom}
+    resolved-summary: >-
+      The initiating router found no policy that allowed the client to dial {dial.services}. {dial.changed| }
     cause: Either no Dial policy covers the identity and the service, or the client fails its posture checks.
     remedy:
-      - {recipe: recipe-see-access, with: {client: "{dial.client}", service: "{dial.service}"}}
+      - recipe: recipe-see-access
+        with: {client: '{dial.client}', service: '{dial.service}'}
+      - do: 'If it shows `Dial: N` and the client should have access, create a Dial policy.'
+        command: ziti edge create service-policy {dial.service}-dial Dial --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
+      - do: "If it shows `Dial: Y`, compare the policy's posture checks with the client's device."
+        command: ziti edge list posture-checks
     confirm:
       - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
         expect: '`Dial: N`'
@@ -149,8 +152,10 @@ diagnoses:
     severity: error
     depends-on: [connect to an edge router, call the controller's API]
     summary: >-
-      Dials to {dial.services} have failed since {dial.since|the start of the logs} because {dial.client|the client} is
-      not connected to an edge router that it can use for them. {dial.whom}
+      {dial.client|The client} is not connected to an edge router that it can use for {dial.services}. {dial.whom}
+    resolved-summary: >-
+      {dial.client|The client} was not connected to an edge router that it could use for {dial.services}.
+      {dial.changed| }
     cause: >-
       The routers may be down or unreachable, or the edge router policies and service edge router policies may have no
       router in common.
@@ -159,7 +164,10 @@ diagnoses:
           List the edge routers of the identity and of the service. A dial needs an online router that is in both
           lists.
         command: ziti edge list identity edge-routers {dial.client|the client identity}; ziti edge list service edge-routers {dial.service}
-      - do: Test connectivity to the address that one of those routers advertises for its edge listener.
+      - do: >-
+          If they have none in common, add one with an edge router policy or a service edge router policy. If the
+          common routers are offline, start them.
+      - do: If a common router is online, test its advertised edge address, and open that port if the test fails.
         command: '@test-port {dial.ingress|the router} {port|the edge listener port}'
         run-on: the client
     confirm:
@@ -181,11 +189,19 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.services} have failed since {dial.since|the start of the logs} because the controller denied
-      {dial.client|the client} a session: {dial.error|see the evidence}. {dial.whom}
+      The controller denied {dial.client|the client} a session for {dial.services}: {dial.error|see the evidence}.
+      {dial.whom}
+    resolved-summary: >-
+      The controller denied {dial.client|the client} a session for {dial.services}: {dial.error|see the evidence}.
+      {dial.changed| }
     cause: This usually means a missing Dial policy or a failed posture check.
     remedy:
-      - {recipe: recipe-see-access, with: {client: "{dial.client}", service: "{dial.service}"}}
+      - recipe: recipe-see-access
+        with: {client: '{dial.client}', service: '{dial.service}'}
+      - do: 'If it shows `Dial: N` and the client should have access, create a Dial policy.'
+        command: ziti edge create service-policy {dial.service}-dial Dial --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
+      - do: "If it shows `Dial: Y`, compare the policy's posture checks with the client's device."
+        command: ziti edge list posture-checks
     confirm:
       - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
         expect: '`Dial: N`'
@@ -205,14 +221,20 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.services} have failed since {dial.since|the start of the logs} because {dial.client|the client}
-      has no API session. {dial.whom}
-    cause: >-
-      Its certificate may be rejected, its identity disabled or deleted, or the controller unreachable. The controller
-      logs the reason for any rejection.
+      {dial.client|The client} has no API session, because it cannot authenticate with the controller. {dial.whom}
+    resolved-summary: >-
+      {dial.client|The client} had no API session, because it could not authenticate with the controller.
+      {dial.changed| }
+    cause: Without one, it cannot dial any service.
     remedy:
-      - do: Check that the identity exists and is enabled and enrolled.
+      - do: Check whether the identity exists and is enabled. Add `-j` to see `disabled`.
         command: ziti edge list identities 'name="{dial.client|the name}"'
+      - do: >-
+          If it is missing, create it again with its role attributes, and enroll the tunneler with the new token. If
+          it is disabled, enable it.
+      - do: >-
+          If it is in order, look for a certificate or connection error in the tunneler's log, and for the reason of
+          the rejection in the controller's.
     confirm:
       - command: ziti edge list identities
         expect: the identity is missing or disabled
@@ -224,9 +246,7 @@ diagnoses:
     when:
       - name: identity disabled
         confidence: certain
-        summary: >-
-          Dials to {dial.services} have failed since {dial.since|the start of the logs} because {dial.client|the
-          client} cannot authenticate with a disabled identity. {dial.whom}
+        summary: '{dial.client|The client} has no API session, because its identity is disabled. {dial.whom}'
         steps: [{see: "fact:dial-fails", as: dial, where: {step: client-login}}, {see: client-login-refused, at: client, as: refused}, {see: login-identity-disabled, at: controller, not-at: [client], within: {of: refused, from: -3s, to: 3s}}]
       - {confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {step: client-login}}]}
 
@@ -238,12 +258,14 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: >-
-      Dials to {dial.services} have failed since {dial.since|the start of the logs} because the controller does not
-      recognize the client's session or API session. {dial.whom}
+    summary: The controller does not recognize the client's session or API session. {dial.whom}
+    resolved-summary: The controller did not recognize the client's session or API session. {dial.changed| }
     cause: The session expired, was deleted or was lost by the controller. Most clients replace it automatically.
     remedy:
-      - do: If dials still fail after a minute, restart the client.
+      - do: Restart the client so that it creates a new session.
+        warning: restarting drops the client's connections.
+      - do: If dials still fail, check whether the client has lost its Dial access.
+        command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
     confirm:
       - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
         expect: '`Dial: Y`'
@@ -262,9 +284,8 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: >-
-      Dials to {dial.services} have failed since {dial.since|the start of the logs} because policy does not allow them
-      through {dial.router|the client's router}. {dial.whom}
+    summary: Policy does not allow these dials through {dial.router|the client's router}. {dial.whom}
+    resolved-summary: Policy did not allow these dials through {dial.router|the client's router}. {dial.changed| }
     cause: >-
       The router must be in both an edge router policy for the identity and a service edge router policy for the
       service.
@@ -323,12 +344,11 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: >-
-      Dials to {dial.services} have failed since {dial.since|the start of the logs} because the initiating router
-      cannot verify session tokens. {dial.whom}
+    summary: The initiating router cannot verify session tokens (public key not found). {dial.whom}
+    resolved-summary: The initiating router could not verify session tokens (public key not found). {dial.changed| }
     cause: >-
-      A controller's certificate was renewed at runtime, and routers learn the new key only when that controller
-      restarts (openziti/ziti#4116).
+      This happens when a controller's certificate is renewed at runtime: routers learn the new key only when that
+      controller restarts (openziti/ziti#4116).
     remedy:
       - do: Restart the controllers one at a time, waiting for each to rejoin.
         command: '@restart ziti-controller'

@@ -26,13 +26,21 @@ diagnoses:
     summary: >-
       The tunneler on {dial.host|the hosting side}, which hosts {dial.services}, was stopped at
       {dial.stopped|an unknown time} and has not restarted. {dial.whom}
+    resolved-summary: >-
+      The tunneler on {dial.host|the hosting side}, which hosts {dial.services}, was stopped at {dial.stopped|an
+      unknown time}. Dials failed until the service was hosted again.
     cause: No other identity hosts the service, so the controller cannot create circuits.
     remedy:
-      - do: Start the tunneler.
+      - do: Start the tunneler, unless it was stopped on purpose.
         command: '@start ziti-edge-tunnel'
         run-on: '{dial.host|the hosting tunneler}'
-      - recipe: recipe-see-hosts
-        with: {service: '{dial.service}'}
+      - do: Confirm that the service has a terminator again.
+        command: ziti edge list terminators 'service.name="{dial.service|the service}" or service.id="{dial.service|the service}"'
+    after-recovery:
+      - do: Find out who or what stopped the tunneler.
+        command: '@log-since ziti-edge-tunnel "{incident-start|the start time}"'
+        run-on: '{dial.host|the hosting tunneler}'
+      - do: Host the service on a second tunneler, so that it survives a stop.
     confirm:
       - command: ziti edge list terminators
         expect: no terminators for the service
@@ -52,12 +60,19 @@ diagnoses:
     kind: fault
     severity: error
     summary: '{dial.host} has Dial access to {dial.service} but not Bind access.'
+    resolved-summary: >-
+      {dial.host} had Dial access to {dial.service} but not Bind access, so it intercepted the service instead of
+      hosting it.
     cause: Its tunneler therefore intercepts the service instead of hosting it.
+    labels:
+      dial-service-intercepted: intercepts instead of hosting
     remedy:
-      - do: Confirm the missing policy with the policy advisor.
-        command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service}
-      - do: Create a Bind policy for the identity. Hosting starts within seconds.
+      - do: >-
+          If {dial.host|this identity} is meant to host the service, create a Bind policy. Hosting starts within
+          seconds.
         command: ziti edge create service-policy {dial.service}-bind Bind --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
+      - do: Remove the identity from the Dial policy, unless it also uses the service.
+        command: ziti edge list service service-policies {dial.service}
     confirm:
       - command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service|the service}
         expect: '`Bind: N`'
@@ -76,23 +91,20 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: >-
-      Dials to {dial.services} have failed since {dial.since|the start of the logs} because no identity is hosting it.
-      {dial.whom}
-    cause: >-
-      The hosting tunneler may be stopped, disconnected from its edge router or missing a Bind policy. These logs do
-      not show which.
+    summary: At the time of these dials, no tunneler or application was hosting {dial.services}. {dial.whom}
+    resolved-summary: No tunneler or application was hosting {dial.services}. {dial.changed| }
+    cause: A service loses its terminators when its host stops, loses its edge router or has no Bind policy.
     remedy:
+      - do: If the hosting tunneler or application is not running, start it.
+        command: '@start ziti-edge-tunnel'
+        run-on: '{dial.host|the hosting tunneler}'
+      - do: If it is running, check that its identity has Bind access and an online edge router.
+        command: ziti edge policy-advisor services {dial.service} -q
+      - do: 'If that shows `Bind: N`, create a Bind policy.'
+        command: ziti edge create service-policy {dial.service}-bind Bind --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
+        warning: verify the identity first, because it will receive the service's traffic.
       - recipe: recipe-see-hosts
         with: {service: '{dial.service}'}
-      - do: Check that ziti-edge-tunnel is running.
-        command: '@status ziti-edge-tunnel'
-        run-on: '{dial.host|the hosting tunneler}'
-      - do: If it is running, check that its identity has Bind access.
-        command: ziti edge policy-advisor services {dial.service} -q
-      - do: 'If it shows `Bind: N` for the identity that should host the service, create a Bind policy.'
-        command: ziti edge create service-policy {policy|a name for the policy} Bind --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
-        warning: verify the identity first, because it will receive the service's traffic.
     confirm:
       - command: ziti edge list terminators
         expect: no terminators for the service
@@ -112,16 +124,19 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.services} have failed since {dial.since|the start of the logs} with connection refused from
-      {dial.server|the backend server}. {dial.whom}
-    cause: >-
-      The overlay is delivering dials to the hosting tunneler, but the server is down or listening on a different
-      address or port.
+      The overlay delivers dials to {dial.services}, but {dial.server|the backend server} responds with connection
+      refused. {dial.whom}
+    resolved-summary: >-
+      The overlay delivered dials to {dial.services}, but {dial.server|the backend server} responded with connection
+      refused. {dial.changed| }
+    cause: The server is down, or listens on a different address or port.
     remedy:
-      - do: Test the connection to the backend server.
-        command: '@test-port {dial.server.host|the server} {dial.server.port|the port}'
+      - do: >-
+          Start the server at {dial.server|the service's backend address}. If it has moved, correct the address in the
+          service's host config.
+      - do: Confirm that it accepts connections.
+        command: '@test-port {backend-host,dial.server.host|the server} {backend-port,dial.server.port|the port}'
         run-on: '{dial.host|the hosting tunneler}'
-      - do: Start the server, or correct its address in the service's host config.
     confirm:
       - command: '@test-port {dial.server.host|the server} {dial.server.port|the port}'
         expect: connection refused from the hosting side
@@ -140,15 +155,17 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: >-
-      Dials to {dial.services} have failed since {dial.since|the start of the logs} because DNS lookup of
-      {dial.server|the server's hostname} fails on the hosting side. {dial.whom}
-    cause: The overlay is delivering the dials, but the name in the service's host config does not resolve there.
+    summary: The DNS lookup of {dial.server|the backend's hostname} fails where {dial.service} is hosted. {dial.whom}
+    resolved-summary: >-
+      The overlay delivered dials to {dial.services}, but the DNS lookup of {dial.server|the backend's hostname}
+      failed on the hosting side. {dial.changed| }
+    cause: The overlay itself delivers the dials.
     remedy:
-      - do: Resolve the server's hostname.
-        command: '@resolve {dial.server.host,dial.server|the server name}'
+      - do: Look up the name as the hosting tunneler would.
+        command: '@resolve {backend-host,dial.server.host,dial.server|the server name}'
         run-on: '{dial.host|the hosting tunneler}'
-      - do: Restore the DNS record, or correct the hostname in the service's host config.
+      - do: If that fails, restore the DNS record or the resolver, or correct the name in the service's host config.
+      - do: If it resolves and dials still fail, upgrade the tunneler or use the IP address in the host config.
     confirm:
       - command: '@resolve {dial.server.host,dial.server|the server name}'
         expect: no result on the hosting side
@@ -168,14 +185,18 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.services} have failed since {dial.since|the start of the logs} because {dial.server|the backend
-      server} is not responding to the hosting tunneler. {dial.whom}
-    cause: The overlay is delivering the dials, but the server is down or hung, or a firewall is dropping packets.
+      The overlay delivers dials to {dial.services}, but {dial.server|the backend server} does not respond.
+      {dial.whom}
+    resolved-summary: >-
+      The overlay delivered dials to {dial.services}, but {dial.server|the backend server} did not respond.
+      {dial.changed| }
+    cause: The server's host is down or hung, or a firewall is dropping packets.
     remedy:
-      - do: Test the connection to the backend server.
-        command: '@test-port {dial.server.host|the server} {dial.server.port|the port}'
+      - do: Check that the server at {dial.server|the service's backend address} is up, and start it if it is not.
+      - do: If it is up, allow connections from {dial.host|the hosting tunneler} in the firewalls in front of it.
+      - do: Confirm that it accepts connections.
+        command: '@test-port {backend-host,dial.server.host|the server} {backend-port,dial.server.port|the port}'
         run-on: '{dial.host|the hosting tunneler}'
-      - do: Check the server and any firewalls between it and the hosting tunneler.
     confirm:
       - command: '@test-port {dial.server.host|the server} {dial.server.port|the port}'
         expect: a timeout from the hosting side
@@ -195,13 +216,18 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.services} have failed since {dial.since|the start of the logs} because {dial.egress|the
-      terminating router} is not connected to the controller. {dial.whom}
+      {dial.egress|The terminating router}, through which {dial.service} is hosted, is not connected to the
+      controller. {dial.whom}
+    resolved-summary: >-
+      {dial.egress|The terminating router}, through which {dial.service} is hosted, was not connected to the
+      controller. {dial.changed| }
     cause: Either the router or its control channel is down.
     remedy:
-      - do: Check which routers are online.
-        command: ziti edge list edge-routers
-      - do: Start the router, or restore its connectivity to the controller's control port.
+      - do: If the router is not running, start it.
+        command: '@start ziti-router'
+        run-on: '{dial.egress|the terminating router}'
+      - do: If it is running, find out why it cannot connect, and restore its access to the control port.
+        command: '@log-last ziti-router 50'
         run-on: '{dial.egress|the terminating router}'
     confirm:
       - command: ziti edge list edge-routers
@@ -223,10 +249,13 @@ diagnoses:
     severity: error
     summary: >-
       Router {dial.egress|on the hosting side} was stopped at {dial.stopped|an unknown time} and has not restarted, so
-      dials to {dial.services} have failed since {dial.since|the start of the logs}. {dial.whom}
+      dials to {dial.services} fail. {dial.whom}
+    resolved-summary: >-
+      Router {dial.egress|on the hosting side} was stopped at {dial.stopped|an unknown time}. Dials to {dial.services}
+      failed, because no other router had a terminator.
     cause: No other router has a terminator for the service.
     remedy:
-      - do: Start the router.
+      - do: Start the router, unless it was stopped on purpose.
         command: '@start ziti-router'
         run-on: '{dial.egress|the terminating router}'
       - recipe: recipe-see-hosts
@@ -252,13 +281,21 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
+      {dial.host|The hosting tunneler}, which hosts {dial.services}, lost its connection to {dial.egress|its edge
+      router} at {dial.lost|an unknown time}. {dial.whom}
+    resolved-summary: >-
       {dial.host|The hosting tunneler} lost its connection to {dial.egress|its edge router} at {dial.lost|an unknown
-      time}, and dials to {dial.services} have failed since {dial.since|then}. {dial.whom}
+      time}, and could not host {dial.services} until it reconnected. {dial.changed| }
     cause: The tunneler is running, but it cannot host a service without a connection to an edge router.
     remedy:
-      - do: Check that the router is online, and which address it advertises.
+      - do: Check whether the router is online, and which address it advertises.
         command: ziti edge list edge-routers 'name="{dial.egress|the name of the router}"' -j
-      - do: If it is online, test that address. The tunneler reconnects automatically once it is reachable.
+      - do: If it is offline, start it.
+        command: '@start ziti-router'
+        run-on: '{dial.egress|the terminating router}'
+      - do: >-
+          If it is online, test that address, and open the port if the test fails. The tunneler reconnects
+          automatically.
         command: '@test-port "${ROUTER:?the advertised hostname}" "${PORT:?its port}"'
         run-on: '{dial.host|the hosting tunneler}'
     prevention: Give the hosting identity access to at least two edge routers.
@@ -282,14 +319,22 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.services} have failed since {dial.since|the start of the logs}. They reach the terminating router
-      but get no response from the hosting tunneler. {dial.whom}
-    cause: The tunneler's host is asleep or hung, or its router connection is dead.
+      Dials to {dial.services} reach the terminating router, but get no response from the hosting tunneler.
+      {dial.whom}
+    resolved-summary: >-
+      Dials to {dial.services} reached the terminating router, but got no response from the hosting tunneler.
+      {dial.changed| }
+    cause: >-
+      The tunneler is hung or asleep, has a dead router connection, or is waiting for a backend server that does not
+      respond.
     remedy:
-      - do: Check the hosting application, and restart it if it is hung.
+      - do: Check whether the hosting tunneler logs these dials.
+        command: '@log-last ziti-edge-tunnel 50'
         run-on: '{dial.host|the hosting tunneler}'
-      - recipe: recipe-see-hosts
-        with: {service: '{dial.service}'}
+      - do: If it does, restore the backend server that it is connecting to.
+      - do: If it does not, wake its host or restart it.
+        run-on: '{dial.host|the hosting tunneler}'
+        warning: restarting drops the connections to all services that it hosts.
     confirm:
       - command: ziti edge list terminators
         expect: the terminator is still listed
@@ -308,12 +353,15 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: >-
-      Dials to {dial.services} have failed since {dial.since|the start of the logs}, although they reach the hosting
-      application. {dial.whom}
-    cause: It could not connect to the backend server or declined to, for a reason recorded in its own log.
+    summary: Dials to {dial.services} reach the hosting application, which rejects them. {dial.whom}
+    resolved-summary: Dials to {dial.services} reached the hosting application, which rejected them. {dial.changed| }
+    cause: For a tunneler, this almost always means that it cannot connect to the backend server.
     remedy:
-      - do: Read the hosting application's log for the time of the failure.
+      - do: Read the reason in the hosting application's log.
+        command: '@log-last ziti-edge-tunnel 50'
+        run-on: '{dial.host|the hosting tunneler}'
+      - do: If it cannot connect, start the backend server, or correct its address in the service's host config.
+      - do: If the destination is not allowed, add it to the host config.
     confirm:
       - command: ziti edge list terminators
         expect: the terminator is listed
@@ -333,12 +381,25 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.services} have failed since {dial.since|the start of the logs} because the client requested an
-      address, port or protocol that is not allowed. {dial.whom}
+      The hosting side rejects dials to {dial.services}, because the requested destination is not on its allow list.
+      {dial.whom}
+    resolved-summary: >-
+      The hosting side rejected dials to {dial.services}, because the requested destination was not on its allow list.
+      {dial.changed| }
     cause: The service's intercept config covers more than its host config permits.
     remedy:
-      - do: Compare the addresses and ports in the intercept and host configs.
-        command: ziti edge list configs
+      - do: Find the service's host config.
+        command: ziti edge list service configs {dial.service|the service}
+      - do: >-
+          Add the requested port to `allowedPortRanges`. If it should stay blocked, remove it from the intercept
+          config instead.
+        warning: every identity that can dial the service gains access to what you add.
+        if: {text: [allowedPortRanges, allowed port ranges]}
+      - do: >-
+          Add the requested destination to `allowedAddresses`, `allowedProtocols` or `allowedSourceAddresses`, as the
+          error says. If it should stay blocked, remove it from the intercept config instead.
+        warning: every identity that can dial the service gains access to what you add.
+        if: {not-text: [allowedPortRanges, allowed port ranges]}
     confirm:
       - command: ziti edge list configs
         expect: '`intercept.v1` has addresses, ports or protocols that `host.v1` does not allow'
@@ -358,11 +419,20 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.services} have failed since {dial.since|the start of the logs} because the hosting application is
-      no longer connected to its router. {dial.whom}
-    cause: The controller was not notified but should detect this within minutes. Delete the terminator if it remains.
+      The controller routes dials to {dial.services} to a hosting application that is no longer connected to its
+      router. {dial.whom}
+    resolved-summary: >-
+      The controller routed dials to {dial.services} to a hosting application that was no longer connected to its
+      router. {dial.changed| }
+    cause: The controller normally deletes such a terminator within minutes.
     remedy:
-      - {recipe: recipe-see-hosts, with: {service: '{dial.service}'}}
+      - do: If the hosting application is not running, start it.
+        run-on: '{dial.host|the hosting tunneler}'
+      - recipe: recipe-see-hosts
+        with: {service: '{dial.service}'}
+      - do: If the stale terminator remains, delete it.
+        command: ziti fabric delete terminator {terminator-id|the ID of the terminator}
+        warning: deleting a working terminator stops dials to its host.
     confirm:
       - command: ziti edge list terminators
         expect: a terminator whose hosting application is not running
@@ -381,17 +451,19 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: >-
-      Dials to {dial.services} have failed since {dial.since|the start of the logs} because {dial.host|the hosting
-      tunneler} has no API session.
-    cause: >-
-      Its log shows the reason, typically a rejected certificate, a disabled or deleted identity, or an unreachable
-      controller.
+    summary: '{dial.host|The hosting tunneler} has no API session, because it cannot authenticate with the controller.'
+    resolved-summary: >-
+      {dial.host|The hosting tunneler} had no API session, so it could not host {dial.services}. {dial.changed| }
+    cause: Without one, it cannot host any service.
     remedy:
-      - do: Check that the hosting identity exists and is enabled and enrolled.
+      - do: Check whether the identity exists and is enabled. Add `-j` to see `disabled`.
         command: ziti edge list identities 'name="{dial.host|the name}"'
-      - recipe: recipe-see-hosts
-        with: {service: '{dial.service}'}
+      - do: >-
+          If it is missing, create it again with its role attributes, and enroll the tunneler with the new token. If
+          it is disabled, enable it.
+      - do: >-
+          If it is in order, look for a certificate or connection error in the tunneler's log, and for the reason of
+          the rejection in the controller's.
     confirm:
       - command: ziti edge list identities
         expect: the identity is missing or disabled
@@ -410,10 +482,13 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: >-
-      Dials to {dial.services} have failed since {dial.since|the start of the logs} because bind requests from
-      {dial.host|the hosting tunneler} are being rejected.
+    summary: '{dial.host|The hosting tunneler} is not authorized to bind {dial.services}, so dials fail.'
+    resolved-summary: >-
+      {dial.host|The hosting tunneler} was not authorized to bind {dial.services}, so dials failed. {dial.changed| }
     cause: The identity has lost its Bind policy or has no edge router in common with the service.
+    labels:
+      dial-service-taken: "{by} loses access"
+      dial-service-withdrawn: "{by} loses access"
     remedy:
       - do: Run the policy advisor to find the missing policy.
         command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service}

@@ -11,14 +11,20 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.services} have failed since {dial.since|the start of the logs} because there is no path from
-      {dial.from|the initiating router} to {dial.to|the terminating router}. {dial.whom}
-    cause: Their link is down with no alternate path.
+      The controller has no path from {dial.from|the initiating router} to {dial.to|the terminating router}.
+      {dial.whom}
+    resolved-summary: >-
+      The controller had no path from {dial.from|the initiating router} to {dial.to|the terminating router}.
+      {dial.changed| }
+    cause: No link connects the two, directly or through another router.
     remedy:
-      - do: List the current links.
-        command: ziti fabric list links
-      - do: Check for a firewall rule, VPN outage or address change that blocks the link.
-        run-on: '{dial.from|the initiating router}'
+      - do: Check that one of the two routers advertises a link listener, in the Listeners column.
+        command: ziti fabric list routers
+      - do: >-
+          If one does, open that port to the other router in the firewalls or VPN between them, or correct the
+          address.
+      - do: If neither does, add `link.listeners` to one and `link.dialers` to the other, and restart both.
+        warning: restarting drops all connections through these routers.
     confirm:
       - command: ziti fabric list links
         expect: no link between the two routers
@@ -39,14 +45,17 @@ diagnoses:
     severity: error
     depends-on: [connect to a controller]
     summary: >-
-      Dials to {dial.services} have failed since {dial.since|the start of the logs} because circuit requests from
-      {dial.router|the initiating router} get no response. {dial.whom}
-    cause: The router still accepts clients, but its control channel is down.
+      {dial.router|The initiating router} accepts clients, but no controller answers its circuit requests. {dial.whom}
+    resolved-summary: >-
+      {dial.router|The initiating router} accepted clients, but no controller answered its circuit requests.
+      {dial.changed| }
+    cause: Its control channel is down, or the controller is not responding.
     remedy:
       - do: Test connectivity to the controller's control port.
         command: '@test-port "${CTRL:?the hostname of a controller}" "${PORT:?its control port}"'
         run-on: '{dial.router|the initiating router}'
-      - do: Restore access to that port at the firewall or provider. If the router does not reconnect, restart it.
+      - do: If the test fails, start the controller or open that port in the firewall.
+      - do: If the port is reachable and the router does not reconnect, restart it.
         command: '@restart ziti-router'
         run-on: '{dial.router|the initiating router}'
         warning: the restart drops connections through this router.
@@ -68,13 +77,16 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: >-
-      Dials to {dial.services} have failed since {dial.since|the start of the logs} because a router did not confirm
-      its route in time. {dial.whom}
-    cause: The router is overloaded or hung, or its control channel is slow.
+    summary: A router did not confirm its route in time, or no longer has the link that the route uses. {dial.whom}
+    resolved-summary: >-
+      A router did not confirm its route in time, or no longer had the link that the route used. {dial.changed| }
+    cause: A late confirmation points to an overloaded router or a slow control channel.
     remedy:
-      - do: Check the status of each router on the path.
-        command: ziti fabric list routers
+      - do: Check that the routers on the path are online and linked.
+        command: ziti fabric list routers; ziti fabric list links
+      - do: Restore any router or link that is down.
+      - do: If all are up, check the load of the router that the error names, and restart it if it is hung.
+        warning: restarting drops all connections through that router.
     confirm:
       - command: ziti fabric list routers
         expect: a router on the path is missing or offline
@@ -93,12 +105,15 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: >-
-      Dials to {dial.services} have failed since {dial.since|the start of the logs} because the router cannot dial the
-      backend server. {dial.whom}
+    summary: The terminating router cannot dial the terminator of {dial.services}. {dial.whom}
+    resolved-summary: The terminating router could not dial the terminator of {dial.services}. {dial.changed| }
     cause: The terminator uses a binding or address that the router is not configured for.
     remedy:
-      - {recipe: recipe-see-hosts, with: {service: '{dial.service}'}}
+      - recipe: recipe-see-hosts
+        with: {service: '{dial.service}'}
+      - do: >-
+          If the binding is mistyped or the address is not in the form `tcp:HOST:PORT`, replace the terminator.
+          Otherwise, add the binding under `dialers` in the router's config.
     confirm:
       - command: ziti edge list terminators
         expect: a binding that is missing from the router's config
@@ -118,9 +133,11 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.services} have failed since {dial.since|the start of the logs} because the controller has no route
-      from {dial.from|the initiating router} to {dial.to|the terminating router}, although their link is up.
-      {dial.whom}
+      The controller has no route from {dial.from|the initiating router} to {dial.to|the terminating router}, although
+      their link is up. {dial.whom}
+    resolved-summary: >-
+      The controller had no route from {dial.from|the initiating router} to {dial.to|the terminating router}, although
+      their link was up (openziti/ziti#4196, #4198). {dial.changed| }
     cause: >-
       After a fast router reconnect, cleanup of the old control channel removed the router's links
       (openziti/ziti#4196, #4198).
@@ -129,7 +146,7 @@ diagnoses:
         command: '@restart ziti-router'
         run-on: '{dial.router|the initiating router}'
         warning: this drops connections through the router.
-      - do: Upgrade the controllers and routers to a fixed version.
+      - do: Upgrade the controllers, then the routers, to 2.1.0 or later, which fixes openziti/ziti#4196.
     confirm:
       - command: ziti fabric list links
         expect: no link between the routers, although both have logged one
@@ -151,6 +168,9 @@ diagnoses:
     summary: >-
       The link from {link.from|one router} to {link.to|another} has dropped and recovered {link.times} times since
       {link.since}. {link.cut| }
+    resolved-summary: >-
+      The link from {link.from|one router} to {link.to|another} dropped and recovered {link.times} times after
+      {link.since}, which points to packet loss or a firewall timeout on the path. {link.cut| }
     cause: Each drop reroutes or breaks its circuits. Likely causes are packet loss or a firewall timeout on the path.
     remedy:
       - do: Measure packet loss between the routers for several minutes.
@@ -179,16 +199,16 @@ diagnoses:
     summary: >-
       The link from {link.from|one router} to {link.to|another} dropped at {link.since} and cannot be re-established.
       {link.cut| }
-    cause: >-
-      Without an alternate path through a third router, clients on one router cannot reach services hosted on the
-      other.
+    resolved-summary: >-
+      The link from {link.from|one router} to {link.to|another} dropped at {link.since}, and redials failed.
+      {link.cut| }
+    cause: Circuits between the two routers need a path through a third.
     remedy:
-      - do: Test connectivity to the peer's link listener.
+      - do: Test the peer's link port.
         command: '@test-port {fails.address.host|the other router} {fails.address.port|the port}'
         run-on: '{link.from|the dialing router}'
-      - do: >-
-          If the test fails, check that the peer is running and review firewalls, VPNs and routing. The link recovers
-          within five minutes of a fix.
+      - do: If the connection is refused, start the router on {link.to|the other host}.
+      - do: If it times out, open the port in the firewalls or VPN on the path. The link recovers within five minutes.
     confirm:
       - command: ziti fabric list links
         expect: no link between the two routers
@@ -203,15 +223,13 @@ diagnoses:
         headline: "Dials to {dial.services} fail: the link from {link.from} to {link.to} is down"
         confidence: certain
         summary: >-
-          Dials to {dial.services} have failed since {dial.since}. The link from {link.from} to {link.to} dropped at
-          {link.since} and cannot be re-established. {dial.whom}
+          The link dropped at {link.since} and cannot be re-established. {dial.whom}
         steps: [{see: "fact:link-lost", as: link, where: {now: "yes"}}, {see: link-dial-fails, at: node, as: fails, within: {of: link, from: 2m, to: 10000h}}, {see: "fact:dial-fails", as: dial, where: {why: no-path, from: $link.from, to: $link.to}}]
       - name: dials depend on it in reverse
         headline: "Dials to {dial.services} fail: the link from {link.from} to {link.to} is down"
         confidence: certain
         summary: >-
-          Dials to {dial.services} have failed since {dial.since}. The link from {link.from} to {link.to} dropped at
-          {link.since} and cannot be re-established. {dial.whom}
+          The link dropped at {link.since} and cannot be re-established. {dial.whom}
         steps: [{see: "fact:link-lost", as: link, where: {now: "yes"}}, {see: link-dial-fails, at: node, as: fails, within: {of: link, from: 2m, to: 10000h}}, {see: "fact:dial-fails", as: dial, where: {why: no-path, from: $link.to, to: $link.from}}]
       - {name: link failure only, confidence: certain, steps: [{see: "fact:link-lost", as: link, where: {now: "yes"}}, {see: link-dial-fails, at: node, as: fails, within: {of: link, from: 2m, to: 10000h}}]}
 

@@ -14,9 +14,7 @@ signatures:
       - error while running certchecker # router/state/certchecker.go
       - client certificate has expired # router/state/certchecker.go
     capture: [error]
-    meaning: >-
-      The router has stopped trying to renew it. An open control channel stays up, but the next connection will be
-      rejected and the router will go offline.
+    meaning: The router cannot renew an expired certificate. Controllers reject it at the next connection.
     causes:
       - cause: The router was offline during the certificate's last week, when it would have renewed automatically.
         check: run `openssl x509 -noout -dates -in FILE` on `identity.cert`.
@@ -25,32 +23,18 @@ signatures:
       - cause: The host's clock is ahead.
         check: run `timedatectl`.
     steps:
-      - do: Check the clock. If it is wrong, correct it and restart the router.
+      - do: 'Re-enroll the router, which keeps its ID and policies:'
+        warning: >-
+          do not restart the router until you have a new JWT; it could not reconnect. The JWT invalidates its current
+          certificate.
+      - recipe: recipe-enrol-router
+      - do: If the log's timestamps are ahead of the real time, correct the clock and restart the router instead.
         command: '@show-clock'
         run-on: the router's host
-        warning: do not restart for any other reason until you have a new JWT; the router could not reconnect.
-      - do: Create a re-enrollment JWT, valid for 3 hours. The router keeps its name, ID and policies.
-        command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
-        warning: >-
-          this immediately invalidates the current certificate. If the control channel drops, the router is locked out
-          until it is enrolled.
-      - do: Back up the router's directory, including its certificates and key.
-        command: '@back-up-router'
-        run-on: the router's host
-      - do: Copy the JWT to the router's host and enroll with it.
-        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
-        run-on: the router's host
-        warning: >-
-          enrollment overwrites the certificate files. Run it in the service's working directory (shown for the Linux
-          package), or the JWT may be spent on files in the wrong place.
-      - do: Make the service user the owner of the new files, and restart the router.
-        command: '@restore-owner ziti-router && @restart ziti-router'
-        run-on: the router's host
-        warning: this drops connections through the router until clients reconnect.
       - do: >-
           If this is a transit router, which cannot be re-enrolled, create and enroll a replacement under a new name,
           then delete the old one.
-        command: ziti edge create transit-router {.newname|a new name} -o {.file|a name for the token file}.jwt
+        command: ziti edge create transit-router {.newname|a new name} -o router.jwt
         warning: the replacement has a new ID, so everything that references the old router must be updated.
     see-also: >-
       The controller logs `connection handler error` with `certificate has expired`, while the router sees only `EOF`.
@@ -74,13 +58,11 @@ signatures:
       - cannot send enrollment extension request, no controller is available, waited %s for a control channel, waiting %s to try again # router/state/certchecker.go
     harmless-note: '`no controller is available` is expected while the only controller restarts.'
     retried: {limit: 1h, once: true}
-    meaning: >-
-      The router renews during its certificate's last week, and at every startup with `--extend`, as in the Linux
-      package. If renewal is still failing at expiry, the router is locked out until it is re-enrolled.
+    meaning: If renewal is still failing when the certificate expires, the router is locked out until it is re-enrolled.
     causes:
       - cause: The certificate files are owned by root or mounted read-only.
         check: run `ls -l` on the path in the error.
-        if: {text: [cannot set]}
+        if: {text: [cannot set], not-text: [pem storage]}
       - cause: The certificate is embedded in the config file, where it cannot be replaced.
         check: review `identity` in the config file.
         if: {text: [cannot set … pem storage]}
@@ -89,12 +71,13 @@ signatures:
         if: {text: [no controller is available]}
     steps:
       - do: Check when the certificate in `identity.cert` expires.
+        always: true
         command: sudo openssl x509 -noout -enddate -in {.cert|the certificate}
         run-on: the router's host
       - do: Make the certificate files writable by the service user.
         command: '@restore-owner ziti-router'
         run-on: the router's host
-        if: {text: [cannot set]}
+        if: {text: [cannot set], not-text: [pem storage]}
       - do: Move the embedded certificate to a file and reference that file in `identity`.
         run-on: the router's host
         if: {text: [pem storage]}
@@ -109,7 +92,8 @@ signatures:
         command: sudo nsenter --target $(systemctl show -p MainPID --value ziti-router) --mount -- ziti agent set-log-level info -t router
         run-on: the router's host
     see-also: >-
-      The router retries automatically and logs `enrollment extension done` on success. In the last week, `cannot set`
+      The router renews during its certificate's last week, and at every startup with `--extend`, as in the Linux
+      package. It retries automatically and logs `enrollment extension done` on success. In the last week, `cannot set`
       and `waiting 0s to renew certificates` repeat without delay and can fill the disk.
 
   - id: router-certificate-renewal-refused
@@ -189,10 +173,10 @@ signatures:
       - do: >-
           If they differ or the file is empty, create a re-enrollment JWT while the router is still connected. It is
           valid for 3 hours and preserves the ID and policies.
-        command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
+        command: ziti edge re-enroll edge-router {.router} -o router.jwt
         warning: this invalidates all of the router's earlier certificates.
       - do: Enroll the router with the new JWT.
-        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        command: '@enroll-router {.jwt|the absolute path of the token file}'
         run-on: the router's host
         warning: >-
           enrollment overwrites the certificate files. Run it in the service's working directory (shown for the Linux
@@ -211,23 +195,8 @@ signatures:
     operation: renew a certificate
     texts:
       - 'client cert has expired, cannot renew via enrollment extension' # router/internal/edgerouter, until 0.22
-    meaning: >-
-      Automatic renewal requires a valid certificate. The router was offline until after expiry and now exits at
-      startup.
+    meaning: Automatic renewal requires a valid certificate, so the router exits at startup.
     steps:
-      - do: Create a re-enrollment JWT for the router.
-        command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
+      - do: 'Re-enroll the router, which keeps its ID and policies:'
         warning: this invalidates the router's existing certificate, so confirm that you have the right router.
-      - do: Back up the router's directory, including its certificates and key.
-        command: '@back-up-router'
-        run-on: the router's host
-      - do: Enroll the router with the new JWT.
-        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
-        run-on: the router's host
-        warning: >-
-          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
-          Linux package), or the certificate may be saved in the wrong place and the token spent.
-      - do: Restore ownership of the files to the service account and restart the router.
-        command: '@restore-owner ziti-router && @restart ziti-router'
-        run-on: the router's host
-        warning: restarting drops all connections through this router.
+      - recipe: recipe-enrol-router

@@ -28,21 +28,32 @@ diagnoses:
     kind: fault
     severity: warning
     retried: {}
-    summary: '{node} rejected router {unknown.router}, which is not enrolled or presented a different certificate.'
-    cause: The router was deleted or recreated, had its certificate replaced, or belongs to a different network.
+    summary: >-
+      {node} rejected router {unknown.router}, which was deleted or recreated, had its certificate replaced, or
+      belongs to a different network.
+    cause: No control channel can be established.
     remedy:
+      - do: Check the issuer of the certificate that arrives.
+        command: '@inspect-certificate {.host} {.port}'
+        run-on: the router's host
+        if: {not-text: [unenrolled router, fingerprint mismatch, enrollment incomplete, verify dialer, '(x509:']}
+      - do: If it is not your CA, exempt the router's traffic from TLS inspection.
+        if: {not-text: [unenrolled router, fingerprint mismatch, enrollment incomplete, verify dialer, '(x509:']}
       - do: Check whether the router exists. Add `-j` to see fingerprints.
         command: ziti edge list edge-routers 'limit none'
+        if: {text: [unenrolled router, fingerprint mismatch, enrollment incomplete, verify dialer, '(x509:']}
+      - do: If it was deleted by mistake, recreate it, then enroll it with the new JWT.
+        command: ziti edge create edge-router "${ROUTER_NAME:?the router name}" -o router.jwt
+        warning: the router gets a new ID, so everything that references the old one must be updated.
+        if: {text: [unenrolled router]}
+      - do: 'Otherwise, if the router belongs to this network, re-enroll it, which also refreshes its CA bundle:'
+        warning: this invalidates the router's current certificate.
+      - recipe: recipe-enrol-router
+        with: {router: '{unknown.router}'}
       - do: If the router does not belong to this network, stop it.
         command: '@disable ziti-router'
         run-on: the router's host
         warning: this drops all connections through the router.
-      - do: If the router was deleted, recreate it, then enroll it with the new JWT.
-        command: ziti edge create edge-router "${ROUTER_NAME:?the router name}" -o router.jwt
-        warning: the router gets a new ID, so everything that references the old one must be updated.
-      - do: 'If the router exists and belongs here, re-enroll it, which also refreshes its CA bundle:'
-      - recipe: recipe-enrol-router
-        with: {router: '{unknown.router}'}
     confirm:
       - command: ziti edge list edge-routers 'limit none'
         expect: the router's ID is missing, or `-j` shows a different fingerprint
@@ -55,10 +66,10 @@ diagnoses:
     when:
       # A restarted controller learns of new routers only when the leader reconnects, after about ten seconds.
       - {confidence: certain, steps: [{see: [router-unknown-to-controller, router-fp-mismatch], at: node, as: unknown}, {absent: start-controller, at: node, within: {of: unknown, from: -20s, to: 0s}}, {see: [router-unknown-to-controller, router-fp-mismatch], at: node, times: 2}]}
-      - {name: rejected by several controllers, confidence: certain, summary: 'Several controllers rejected router {unknown.router}, which is not enrolled or presented a different certificate.', steps: [{see: [router-unknown-to-controller, router-fp-mismatch], as: unknown, times: 4, nodes: 2}]}
+      - {name: rejected by several controllers, confidence: certain, summary: 'Several controllers rejected router {unknown.router}, which was deleted or recreated, had its certificate replaced, or belongs to a different network.', steps: [{see: [router-unknown-to-controller, router-fp-mismatch], as: unknown, times: 4, nodes: 2}]}
       - {name: rejected for 30 seconds, confidence: certain, steps: [{see: [router-unknown-to-controller, router-fp-mismatch], at: node, as: unknown}, {see: [router-unknown-to-controller, router-fp-mismatch], at: node, within: {of: unknown, from: 30s, to: 15m}}]}
       - {name: certificate from an untrusted CA, confidence: certain, summary: '{node} rejected a router whose certificate was issued by an untrusted CA.', steps: [{see: router-cert-unverified, at: node, as: unknown, times: 3, where: {error: "~unknown authority"}}]}
-      - {name: router does not trust the controllers, confidence: likely, summary: 'Router {node} does not trust the CA of the controller at {refused.endpoint}, so its CA bundle is outdated or from a different network.', steps: [{see: router-side-tls-failed, at: node, as: refused, times: 8, where: {error: "~unknown authority", endpoint: "!"}}, {absent: [peer-cert-unknown-authority, mesh-no-certs-matched]}]}
+      - {name: router does not trust the controllers, confidence: likely, headline: "{node|The router} rejected the controller's certificate: signed by unknown authority", summary: "A proxy is inspecting TLS to {refused.endpoint}, or the router's CA bundle is outdated or from a different network.", steps: [{see: router-side-tls-failed, at: node, as: refused, times: 8, where: {error: "~unknown authority", endpoint: "!"}}, {absent: [peer-cert-unknown-authority, mesh-no-certs-matched]}]}
       - {name: enrollment incomplete, confidence: likely, summary: '{node} rejected router {unknown.router} because its re-enrollment was never completed.', steps: [{see: router-enroll-incomplete, at: node, as: unknown, times: 8}, {absent: router-accepted, at: node, where: {routerId: $unknown.router}, within: {of: unknown, from: 0s, to: 10m}}]}
 
   - id: router-certificate-expired
@@ -67,15 +78,17 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: A router with an expired certificate is being rejected by {node}.
-    cause: The router was down or could not reach a controller when its automatic renewal was due.
+    summary: The controller rejects the router's client certificate, which has expired.
+    cause: A router renews its certificate over the control channel, so it cannot renew an expired one.
     remedy:
-      - do: Check the clock, and correct it if it is wrong; the certificate may still be valid.
-        command: '@show-clock'
-        run-on: the router's host
-        warning: do not restart the router until you have a new JWT; it could not reconnect.
-      - do: 'Re-enroll the router:'
+      - do: 'Re-enroll the router, which keeps its ID and policies:'
+        warning: >-
+          do not restart the router until you have a new JWT; it could not reconnect. The JWT invalidates its current
+          certificate.
       - recipe: recipe-enrol-router
+      - do: If the log's timestamps are ahead of the real time, correct the clock instead.
+        command: '@show-clock'
+        run-on: '{node}'
     confirm:
       - command: sudo openssl x509 -noout -enddate -in "${CERT:?the identity.cert path}"
         expect: an expiry date in the past
@@ -95,15 +108,23 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: '{node} is dialing {dialed}, but {told.router} has moved to {told.ip}.'
+    summary: Router {told.router} has moved to {told.ip}, but link dials still go to {dialed}.
+    resolved-summary: >-
+      Router {told.router} moved to {told.ip}, but link dials still went to {dialed}. In 1.6.6 and earlier, routers
+      keep a peer's first address until they restart (openziti/ziti#3199, fixed in 1.6.7).
     cause: >-
       In 1.6.6 and earlier, routers keep a peer's first address until they restart. This is openziti/ziti#3199, fixed
       in 1.6.7.
+    labels:
+      link-address-told: the new address is ignored
     remedy:
       - do: Restart the dialing router.
         command: '@restart ziti-router'
         run-on: '{node}'
         warning: this drops connections through the router until clients reconnect.
+      - do: Upgrade the routers to 1.6.7 or later, one at a time.
+        warning: each restart drops the connections through that router.
+    after-recovery:
       - do: Upgrade the routers to 1.6.7 or later, one at a time.
         warning: each restart drops the connections through that router.
     confirm:
@@ -131,6 +152,9 @@ diagnoses:
     severity: warning
     retried: {}
     summary: '{node} disconnects from a controller and reconnects every few minutes.'
+    resolved-summary: >-
+      {node} disconnected from a controller and reconnected every few minutes. Likely causes are a firewall, load
+      balancer or VPN timeout, packet loss, or a second host using the same identity.
     cause: >-
       Likely causes are a firewall, load balancer or VPN timeout, packet loss, or a second host using the same
       identity.
@@ -140,7 +164,7 @@ diagnoses:
           closing the connection.
         command: "@log ziti-router | grep 'starting reconnection process' | tail -20"
         run-on: '{node}'
-      - do: Set HOST to the controller's address and measure packet loss.
+      - do: If the intervals vary, measure packet loss to the controller.
         command: ping -c 100 -i 0.2 "${HOST:?the controller hostname}"
         run-on: '{node}'
       - do: Check whether the controller logged a reason for closing the connection.

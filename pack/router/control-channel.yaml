@@ -151,8 +151,8 @@ signatures:
     finding: true
     retried: {once: true}
     meaning: >-
-      No control channel came up within `ctrl.startupTimeout` (30 seconds). The router keeps restarting and stays
-      unavailable until a controller accepts it.
+      No control channel came up within `ctrl.startupTimeout` (30 seconds by default). The router exits at every start
+      until a controller accepts it.
     causes:
       - cause: All controllers are down, or unreachable because of a firewall or DNS.
         check: read `error` in the preceding `unable to connect controller`.
@@ -170,7 +170,10 @@ signatures:
       - do: Find the most recent connection error.
         command: "@log ziti-router | grep 'unable to connect controller' | tail -3"
         run-on: the router's host
-      - do: List the saved controller endpoints.
+      - do: >-
+          If the connection is refused or times out, start the controller or open its port. With `EOF`, read in the
+          controller's log why it rejects the router.
+      - do: If the address in the error is outdated, list the saved controller endpoints.
         command: '@read-data ziti-router endpoints.yml'
         run-on: the router's host
       - do: Check that `ctrl.endpoint` is set correctly in the router's config.
@@ -342,6 +345,7 @@ signatures:
 
   - id: router-side-config-invalid
     title: Router cannot load its config file
+    resolved-headline: '{subject} could not load its config file for {duration}: {error}'
     category: routers
     severity: critical
     program: router
@@ -349,14 +353,13 @@ signatures:
     when:
       - {msg: error loading ziti router config}
     capture: [configFile, error, version]
-    meaning: >-
-      The router exits immediately for the reason in `error`, and repeats this on every automatic restart. In 2.0 and
-      earlier, a panic with the same error follows.
+    meaning: The router exits at every start until the error is corrected.
+    resolved-meaning: The router exited at every start until the error was corrected.
     causes:
       - cause: The file is missing or not readable by the service user.
         check: run `ls -l CONFIG`.
-        if: {text: [no such file or directory, permission denied]}
-      - cause: The YAML is invalid, often because of a tab, bad indentation or a missing quote.
+        if: {text: [no such file or directory, permission denied], not-text: [unable to load identity]}
+      - cause: Typical YAML mistakes are a tab, bad indentation and a missing quote.
         confirmed-by: ['yaml: line']
       - cause: The router has not been enrolled, so its certificate files are missing.
         if: {text: [unable to load identity]}
@@ -367,14 +370,19 @@ signatures:
           the router logs only `panic: interface conversion`, with both types, in `router/env.LoadConfigWithOptions`
           or `LoadEdgeConfigFromMap`.
     steps:
+      - do: Correct {configFile|the config file} at or just before the line that the error names.
+        run-on: the affected host
+        if: {text: ['yaml: line']}
       - do: Correct the problem named at the end of the error.
-        run-on: the router's host
-      - do: Compare the file with a generated config for the same version.
-        command: ziti create config router edge --routerName {.router}
-        run-on: the router's host
+        run-on: the affected host
+        if: {not-text: ['yaml: line']}
       - do: Start the router if it has not restarted automatically.
         command: '@start ziti-router'
-        run-on: the router's host
+        run-on: the affected host
+        always: true
+      - do: If the error remains, compare the file with a generated config for the same version.
+        command: ziti create config router edge --routerName example
+        run-on: the affected host
     see-also: The router exits before logging `starting ziti router`.
     samples:
       match:

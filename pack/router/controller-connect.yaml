@@ -5,6 +5,8 @@ signatures:
   - id: router-cannot-reach-controller
     aliases: [router-side-connect-failed]
     title: Router cannot connect to a controller
+    headline: 'Router cannot connect to {peers}: {error}'
+    resolved-headline: 'Router could not connect to {peers} for {duration}: {error}'
     category: routers
     severity: error
     program: router
@@ -19,13 +21,15 @@ signatures:
       This is expected while a controller restarts. If it persists in an HA cluster, circuits created by the
       unreachable controller cannot use this router.
     retried: {limit: 10m, subject: [_context]}
-    meaning: >-
-      The control channel could not be established, and the router is retrying with a backoff of up to 5 minutes. With
-      no controller connected, existing circuits keep working, but new ones cannot use this router.
+    meaning: Without a control channel, the controller cannot route new circuits through this router.
+    resolved-meaning: Until the router reconnected, the controller could not route new circuits through it.
     causes:
-      - cause: The controller is down, restarting or unreachable at the address in `endpoint`.
+      - cause: Connection refused means that the controller is not running, or listens on a different port.
         stage: connect
-        confirmed-by: [connection refused, i/o timeout, no such host]
+        if: {text: [connection refused], not-text: [lookup]}
+      - cause: No response means that the controller's host is down, or that a firewall blocks the port.
+        stage: connect
+        if: {text: [i/o timeout, no route to host], not-text: [lookup]}
       - cause: >-
           The controller probably rejected the router because it is unknown or disabled, or because its certificate
           has expired or differs from the enrolled one.
@@ -33,9 +37,23 @@ signatures:
           at the same time, the controller logs `connection handler error`, `unknown/unenrolled router`, `router
           fingerprint mismatch` or `router disabled`.
         if: {text: [EOF, connection reset by peer]}
+      - cause: The controller's server certificate, or a CA in its chain, is past its expiry date.
+        check: compare `current time` in the error with the real time.
+        if: {text: [is after]}
+        stage: tls
+      - cause: >-
+          The router's time is before the start date of the controller's certificate, so its clock is probably behind.
+        check: compare `current time` in the error with the real time.
+        if: {text: [is before]}
+        stage: tls
+      - cause: The router dials an address that the controller's server certificate does not list.
+        if: {text: [certificate is valid for, valid for any names, contain any IP SANs]}
+        stage: tls
       - cause: The router could not verify the controller's server certificate.
         check: inspect the chain with `openssl s_client -connect HOST:PORT -showcerts </dev/null`.
-        if: {text: [x509]}
+        if:
+          text: [x509]
+          not-text: [is after, is before, certificate is valid for, valid for any names, contain any IP SANs]
         stage: tls
       - cause: Two connection attempts overlapped, and the control channel is already up.
         check: the error does not recur for this endpoint.
@@ -44,35 +62,41 @@ signatures:
         check: run `ziti version` on both hosts.
         if: {text: [does not support JWT format legacy sessions]}
     steps:
+      - do: Upgrade the controllers to 2.x, or return the router to 1.x.
+        warning: back up the database before you upgrade a controller.
+        if: {text: [does not support JWT format legacy sessions]}
+      - do: Check whether the controller is running, and start it if it is not.
+        command: '@status ziti-controller'
+        run-on: the controller's host
+        if: {text: [connection refused, i/o timeout, no route to host], not-text: [lookup]}
+        stage: connect
+      - do: If it is running, open its control port in the firewall, or correct the router's `ctrl.endpoint`.
+        if: {text: [connection refused, i/o timeout, no route to host], not-text: [lookup]}
+        stage: connect
       - do: Check that the controller's port is reachable.
         command: '@test-port {.host} {.port}'
         run-on: the router's host
         stage: connect
-      - do: Find out why the controller rejected the connection, if the port is reachable.
+        if: {not-text: [lookup]}
+      - do: Find out why the controller rejected the connection.
         command: "@log ziti-controller | grep -E 'connection handler error|fingerprint mismatch|router disabled|enrollment incomplete|unenrolled router' | tail"
         run-on: the controller's host
-        if: {not-text: x509}
+        if: {not-text: [x509, dial tcp, already connected, duplicate channel, JWT format legacy sessions]}
+      - do: "If it rejects the router's certificate as expired or mismatched, re-enroll the router:"
+        warning: >-
+          this invalidates the router's certificate immediately. Do not re-enroll for a refused connection or a
+          timeout.
+        if: {not-text: [x509, dial tcp, already connected, duplicate channel, JWT format legacy sessions]}
+      - recipe: recipe-enrol-router
+        if: {not-text: [x509, dial tcp, already connected, duplicate channel, JWT format legacy sessions]}
+      - do: If the router is disabled, enable it. If it was deleted, create and enroll it again.
+        if: {not-text: [x509, dial tcp, already connected, duplicate channel, JWT format legacy sessions]}
       - do: List the controllers that the router is connected to.
         command: '@agent inspect router-controllers --app-type router'
         run-on: the router's host
         versions: '>=2.0'
-      - do: If the controller rejects the router's certificate as expired or mismatched, issue a new enrollment token.
-        command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
-        warning: >-
-          this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
-          out until you enroll it with the new token, valid for 3 hours. Do not re-enroll for a refused connection or
-          a timeout.
-      - do: Copy the token to the router and enroll it.
-        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
-        run-on: the router's host
-        warning: >-
-          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
-          Linux package), or the certificate may be saved in the wrong place and the token spent.
-      - do: Restore ownership of the files to the service account and restart the router.
-        command: '@restore-owner ziti-router && @restart ziti-router'
-        run-on: the router's host
-        warning: restarting drops all connections through this router.
     see-also: >-
+      The router retries with a backoff of up to 5 minutes, and existing circuits keep working.
       `successfully connected to controller` marks recovery. For the current state, run `ziti agent inspect
       router-controllers` on the router (2.0 and later) or `ziti fabric inspect router-controllers` (1.1.6 and later).
 
@@ -124,8 +148,8 @@ signatures:
     harmless-note: One occurrence is expected when a controller's host goes down.
     retried: {limit: 10m, once: true}
     meaning: >-
-      After 30 seconds without a response (`ctrl.heartbeats.closeUnresponsiveTimeout`), the router closes the control
-      channel and reconnects. Until then, it cannot carry new circuits unless another controller is connected.
+      The controller did not respond within `ctrl.heartbeats.closeUnresponsiveTimeout` (30 seconds by default), so the
+      router closed the control channel to reconnect.
     causes:
       - cause: The controller's host is down or suspended, or the network path has failed.
         check: '`unable to connect controller` errors follow.'

@@ -91,9 +91,7 @@ signatures:
     harmless:
       - {when: {error: token is expired}}
     retried: {}
-    meaning: >-
-      JWT validation failed, so the client could not connect. The router retries validation for 5 seconds, and one
-      attempt can log this a dozen times or more.
+    meaning: JWT validation failed, so the client could not connect.
     causes:
       - cause: The token expired, for example while the device was asleep.
         confirmed-by: [token is expired]

@@ -13,9 +13,7 @@ signatures:
     capture: [circuitId, attempt, attemptNumber, binding, destination, serviceId, sessionId, apiSessionId, context, error]
     harmless-note: This is harmless if the controller's retry succeeds, and expected while the backend server restarts.
     retried: {subject: [destination]}
-    meaning: >-
-      The router could not connect a circuit to a service that it terminates or, if no binding is logged, forward the
-      circuit to the next hop. The `error` field gives the reason.
+    meaning: The router could not set up its part of a circuit, so the dial attempt failed.
     causes:
       - cause: With binding `edge`, the hosting application rejected the dial, did not respond or has disconnected.
         check: read the hosting application's log at the same time.
@@ -26,13 +24,13 @@ signatures:
       - cause: The link to the next hop is missing.
         if: {text: [invalid link destination]}
     steps:
-      - do: Read the `error` field for the root cause; the controller and the client only repeat it.
       - do: If `binding` is `edge`, read the hosting application's log at the same time.
         run-on: the hosting tunneler's host
       - do: If `binding` is `tunnel`, `edge_transport` or `transport`, test the connection to the backend server.
         command: '@test-port {.host} {.port}'
         run-on: the router's host
         stage: connect
+      - do: Start the hosting application or the backend server, whichever is down.
     see-also: >-
       The controller logs `route attempt for circuit failed` with the same `circuitId`, and the initiating router and
       the client log the same error, wrapped. `attempt` counts from 0; `attemptNumber` is the controller's count.
@@ -81,7 +79,7 @@ signatures:
       - 'failed to establish connection with terminator address %s. error: (%s)' # router/xgress_edge/dialer.go
     capture: [circuitId, destination, terminatorAddress, bindConnId, connId, serviceId, sessionId, error]
     retried: {subject: [destination]}
-    meaning: The dial reached the application that hosts the service, which returned the error in parentheses.
+    meaning: The dial reached the application that hosts the service, which rejected it.
     causes:
       - cause: A Go tunneler (ziti tunnel or zrok) could not reach the backend server.
         check: the hosting tunneler logs `dial failed` at the same time.
@@ -101,6 +99,8 @@ signatures:
       - do: Check that the backend server is running and reachable.
         command: '@test-port {.host} {.port}'
         run-on: the hosting tunneler's host
+        if: {text: [dial tcp …]}
+      - do: Start the backend server, or correct its address in host.v1.
         if: {text: [dial tcp …]}
       - do: Upgrade the client or the hosting application, whichever is older.
         warning: upgrading restarts the application and drops its connections.
@@ -184,9 +184,7 @@ signatures:
     capture: [circuitId, binding, destination, serviceId, sessionId, error]
     harmless-note: This is expected while the backend server restarts, provided that later dials succeed.
     retried: {subject: [destination]}
-    meaning: >-
-      The router hosts this service through its built-in tunneler or a static terminator, and its connection to the
-      backend failed.
+    meaning: The router hosts this service itself, and its connection to the backend failed.
     causes:
       - cause: The backend server is down or listens on a different address or port.
         check: run `nc -vz HOST PORT` from the router's host or container.
@@ -201,12 +199,13 @@ signatures:
         check: review `LimitNOFILE` for the router's service.
         if: {text: [too many open files]}
     steps:
-      - do: >-
-          If the load needs more descriptors than `LimitNOFILE` allows (65535 in the package), raise it and restart
-          the router. Otherwise, look for a leak.
+      - do: Raise `LimitNOFILE` under `[Service]` (65535 in the package), and restart the router.
         command: 'sudo systemctl edit ziti-router && @restart ziti-router'
         run-on: "{.at|the router's host}"
         warning: restarting drops all connections through this router.
+        if: {text: [too many open files]}
+      - do: If the limit is reached again, find the service that holds the connections open.
+        command: ziti fabric list circuits 'limit none'
         if: {text: [too many open files]}
       - do: Test the logged address, from inside the container if the router runs in one.
         command: '@test-port {.host} {.port}'
@@ -236,33 +235,46 @@ signatures:
       - port %s is not in allowed port ranges # tunnel/entities/service.go
       - protocol '%s' is not in allowed protocols # tunnel/entities/service.go
       - '%s required but not provided' # tunnel/entities/service.go
-    capture: [circuitId, binding, destination, serviceId, error]
+    capture:
+      circuitId: circuitId
+      binding: binding
+      destination: destination
+      serviceId: serviceId
+      error: error
+      requested: {field: text, regex: "((?:address|port|protocol) \\S+) is not in allowed"}
+      setting:
+        - {field: text, regex: not in allowed addresses, text: allowedAddresses}
+        - {field: text, regex: not in allowed port ranges, text: allowedPortRanges}
+        - {field: text, regex: not in allowed protocols, text: allowedProtocols}
     meaning: >-
-      The service forwards the client's requested destination, but that address, port or protocol is not allowed or
-      was not provided, so the dial fails.
+      The service forwards the destination that the client requests, and the hosting side rejected {requested|the
+      request}.
     causes:
       - cause: The intercept.v1 config covers more addresses, ports or protocols than host.v1 allows.
         check: >-
           run `ziti edge list service configs SERVICE` and compare intercept.v1 with `allowedAddresses`,
           `allowedPortRanges` and `allowedProtocols`.
-        if: {not-text: [required but not provided]}
+        if: {text: [is not in allowed]}
       - cause: The client dials through an SDK or proxy mode, so there is no intercepted address to forward.
         check: host.v1 sets `forwardAddress` or `forwardPort`.
         if: {text: [required but not provided]}
     steps:
+      - do: >-
+          Set a fixed `address`, `port` and `protocol` in host.v1 instead of forwarding them, or dial through an
+          intercept.
+        if: {text: [required but not provided]}
       - do: Find the service's intercept.v1 and host.v1 configs.
         command: ziti edge list service configs {.service}
-      - do: Back up the host.v1 config to a file.
-        command: ziti edge show config {.config|the config name} > {.file|a name for the file}.json
+        always: true
       - do: >-
-          Add the destination to a copy of that file and apply the copy. If the destination should stay blocked,
+          Add {requested|the destination} to `{setting|allowedAddresses}` in host.v1. If it should stay blocked,
           remove it from intercept.v1 instead.
-        command: ziti edge update config {.config|the config name} -f {.copy|the backup file}.json
-        warning: >-
-          this replaces the whole config for every service that uses it, so keep the backup. Every identity that can
-          dial the service gains access to what you add.
+        warning: every identity that can dial a service with this config gains access to what you add.
+        if: {not-text: [required but not provided]}
     see-also: >-
-      A hosting tunneler logs this error itself, and the router wraps it in `failed to establish connection with
+      To edit a config, save it with `ziti edge show config NAME` and apply a copy with `ziti edge update config NAME -f
+      FILE`, which replaces all of it. A hosting tunneler logs this error itself, and the router wraps it in
+      `failed to establish connection with
       terminator address`. In 2.0 and later, circuit events report `ROUTER_ERR_PORT_NOT_ALLOWED` for ports.
 
   - id: router-lacks-binding

@@ -12,11 +12,9 @@ signatures:
       - failed to parse JWT # router/enroll/enroll.go
       - 'could not retrieve token URL certificate: %s' # sdk-golang ziti/enroll/enroll.go:129
     capture: [cause]
-    meaning: >-
-      `ziti router enroll` exited without making changes. Verification uses the
-      controller's certificate, so it also fails when the controller is unreachable.
+    meaning: '`ziti router enroll` exited without making changes.'
     causes:
-      - cause: The enrollment token has expired.
+      - cause: Enrollment tokens expire after 3 hours by default.
         if: {text: [token is expired]}
       - cause: The controller URL in the token is unreachable because of an outage, a firewall or DNS.
         if: {text: [could not retrieve token URL certificate]}
@@ -30,30 +28,40 @@ signatures:
       - cause: The clock on the router's host is wrong.
         check: run `timedatectl`.
     steps:
-      - do: Issue a new enrollment token, and enroll with it before it expires.
-        if: {text: token is expired}
-        command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
+      - do: Issue a new enrollment token.
+        command: ziti edge re-enroll edge-router {.router} -o router.jwt
         warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
-      - do: Check that the controller URL in the token is reachable.
+        if: {text: token is expired}
+      - do: >-
+          Make any proxy or load balancer at the token's URL pass TLS through, so that the router receives the
+          controller's own certificate.
+        if: {text: [signature is invalid]}
+      - do: If there is no proxy, issue a new token, which the controller signs with its current key.
+        command: ziti edge re-enroll edge-router {.router} -o router.jwt
+        warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
+        if: {text: [signature is invalid]}
+      - do: Copy the token file again; it must hold a single line that starts with `ey`.
+        if: {text: [token is malformed]}
+      - do: Check that the controller URL in the token is reachable, and restore access if it is not.
         command: '@curl -k https://{.host}:{.port}/version'
         run-on: the router's host
         stage: connect
-        if: {not-text: token is expired}
+        if: {not-text: [signature is invalid, token is expired, token is malformed]}
       - do: Check the system clock.
         command: '@show-clock'
         run-on: the router's host
-        if: {not-text: [signature is invalid, token is expired]}
-      - do: Fix the problem, then retry enrollment with the same token, which is still unused.
-        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        if: {not-text: [signature is invalid, token is expired, token is malformed, could not retrieve]}
+      - do: Enroll the router.
+        command: '@enroll-router {.jwt|the absolute path of the token file}'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
-        if: {not-text: token is expired}
+        always: true
       - do: After enrolling as root, give the files to the service account.
         command: '@restore-owner ziti-router'
         run-on: the router's host
-        if: {not-text: token is expired}
+        always: true
 
   - id: router-enrolment-no-ca
     title: Router enrollment could not fetch the root CAs
@@ -81,7 +89,7 @@ signatures:
         run-on: the router's host
         stage: tls
       - do: Fix the problem, then retry enrollment with the same token.
-        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        command: '@enroll-router {.jwt|the absolute path of the token file}'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
@@ -108,7 +116,7 @@ signatures:
       - 'failed to generate server CSR: %s' # router/enroll/enroll.go
       - 'failed to generate client CSR: %s' # router/enroll/enroll.go
       - 'could not parse engine string: %s' # router/enroll/enroll.go
-    meaning: The router did not obtain its certificates. The message includes the underlying error.
+    meaning: The router did not obtain its certificates.
     causes:
       - cause: The token has already been used or was replaced by a newer one.
         check: >-
@@ -128,7 +136,7 @@ signatures:
           needed.
         command: ziti edge list edge-routers 'name="{.router}"' -j
       - do: Enroll again with `-a EC` or `-a RSA` to match the existing key.
-        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt -a EC'
+        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt {.jwt|the absolute path of the token file} -a EC'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
@@ -144,7 +152,7 @@ signatures:
         warning: do not delete the old key; the router's current certificate needs it until enrollment succeeds.
         if: {text: [wrong bit size, wrong curve type]}
       - do: If the token was already used or replaced, issue a new one.
-        command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
+        command: ziti edge re-enroll edge-router {.router} -o router.jwt
         warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
 
   - id: router-enrolment-with-identity-token
@@ -158,22 +166,16 @@ signatures:
       - 'enrollment failed recieved HTTP status [%s]: %scsrPem must not be null or empty' # router/enroll/enroll.go, until 0.31.4
       - csrPem must not be null or empty # common/cert/cert.go
     meaning: >-
-      The controller expected an identity enrollment request and rejected the router's request for having no CSR.
-      Nothing was changed, and the token is still unused.
+      The token was issued for an identity, so the controller rejected the router's request for having no identity
+      CSR. Nothing was changed.
     causes:
       - cause: The `--jwt` file came from `ziti edge create identity` instead of `ziti edge create edge-router`.
         check: the token's `em` claim is `ott` instead of `erott`.
     steps:
-      - do: "Check the token's enrollment method: `erott` is for edge routers and `ott` is for identities."
-        command: cut -d. -f2 {.file|the token file without .jwt}.jwt | tr '_-' '/+' | base64 -d 2>/dev/null | grep -o '"em":"[a-z]*"'
-        run-on: the router's host
-      - do: >-
-          Create an edge router to get a router token. If the router already exists, use `ziti edge re-enroll
-          edge-router ROUTER -o FILE.jwt`.
-        command: ziti edge create edge-router {.router} -o {.file|a name for the token file}.jwt
-        warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
-      - do: Enroll the router with the new token.
-        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+      - do: Create an edge router to get a router token.
+        command: ziti edge create edge-router {.router} -o router.jwt
+      - do: Enroll the router with that token.
+        command: '@enroll-router {.jwt|the absolute path of the token file}'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
@@ -181,6 +183,9 @@ signatures:
       - do: After enrolling as root, give the files to the service account.
         command: '@restore-owner ziti-router'
         run-on: the router's host
+      - do: If the edge router already exists, get its token by re-enrolling it instead.
+        command: ziti edge re-enroll edge-router {.router} -o router.jwt
+        warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
     see-also: This error is the `cause` of a `COULD_NOT_PROCESS_CSR` response, wrapped in `enrollment failure`.
 
   - id: router-enrolled-but-files-not-written
@@ -208,10 +213,10 @@ signatures:
         command: 'df -h; @list-data ziti-router'
         run-on: the router's host
       - do: Issue a new enrollment token, which is valid for 3 hours.
-        command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
+        command: ziti edge re-enroll edge-router {.router} -o router.jwt
         warning: re-enrolling invalidates all of this router's certificates.
       - do: Enroll the router with the new token.
-        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        command: '@enroll-router {.jwt|the absolute path of the token file}'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
@@ -238,7 +243,7 @@ signatures:
         check: the logged path is empty.
     steps:
       - do: Enroll again, passing the correct path to `--jwt`.
-        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        command: '@enroll-router {.jwt|the absolute path of the token file}'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
@@ -272,26 +277,31 @@ signatures:
       - waiting for https://%s # quickstart/docker/image/ziti-cli-functions.sh
     harmless-note: This is expected for about a minute on first startup, provided that an address is shown.
     retried: {}
-    meaning: >-
-      The entrypoint script polls the controller every few seconds and does not enroll or start the router until it
-      responds. If no address follows `https://`, the script waits indefinitely.
+    meaning: The entrypoint script does not enroll or start the router until the controller responds.
     causes:
       - cause: >-
-          The controller address variable is unset because `ziti.env` or `.env` is empty, missing or not writable by
-          the controller's container.
-        check: no address follows `https://`; inspect the file with `ls -l` and `cat`.
+          No address follows `https://`, so the variable for it is unset: `ziti.env` or `.env` is empty, missing or
+          not writable by the controller's container.
+        check: inspect the file with `ls -l` and `cat`.
+        if: {text: [waiting for], not-text: ['https://…:']}
+      - cause: No hostname follows `https://`, so the variable for it is unset in `ziti.env` or `.env`.
+        if: {text: ['https://:']}
       - cause: The controller's container is not running, or its hostname does not resolve in the router's container.
         check: run `docker compose ps` and `docker compose logs`.
+        if: {text: ['https://…:'], not-text: ['https://:']}
     steps:
+      - do: Check that the controller's container is running, and start it if it is not.
+        command: docker ps -a
+        run-on: the container host
+        if: {text: ['https://…:'], not-text: ['https://:']}
       - do: Check the environment file's owner and whether it sets the controller's address.
         command: ls -l ziti.env .env; grep -i ADVERTISED ziti.env .env
         run-on: the container host, in the Compose file's directory
       - do: >-
-          If the file is empty, make it writable by the container's user and restart the controller's container to
-          populate it. UID is 2171, or 1000 in older images; `docker compose run --rm SERVICE id -u` shows it.
+          If `ziti.env` is empty, give it to the container's user: 2171, or 1000 in older images.
         command: sudo chown {.uid|the user ID} ziti.env
         run-on: the container host, in the Compose file's directory
-      - do: Restart the router's container.
+      - do: Restart the controller's container, which fills the file, and then the router's.
         run-on: the container host
 
 diagnoses:
@@ -304,12 +314,17 @@ diagnoses:
     summary: >-
       {node} rejects router {unknown.router} because it has no certificate on record; {router} sees only a closed
       connection.
+    resolved-summary: >-
+      {node} rejected router {unknown.router} between the time when a new enrollment token invalidated its certificate
+      and the time when the token was used.
     cause: Issuing a new enrollment token invalidated the old certificate, and the token has not been used yet.
     remedy:
       - do: >-
           Check whether the token is still valid (`enrollmentExpiresAt`) and whether another administrator is already
           enrolling the router.
         command: ziti edge list edge-routers 'limit none' -j
+      - do: 'If not, re-enroll the router:'
+        warning: a new token replaces the one that was issued.
       - recipe: recipe-enrol-router
         with: {router: '{unknown.router}'}
     confirm:

@@ -39,9 +39,7 @@ signatures:
     capture: [connId, identityId, token, service, ctrlId, src, error]
     harmless-note: Occasional failures are expected while hosting applications restart.
     retried: {subject: [service, token]}
-    meaning: >-
-      The controller rejected or could not create a circuit for an SDK client or the router's built-in tunneler. The
-      client receives the reason shown in `error`.
+    meaning: The controller rejected or could not create the circuit, so the dial failed.
     causes:
       - cause: >-
           The controller was slow or unreachable. The timeout is 30s for SDK clients; the built-in tunneler uses
@@ -73,9 +71,7 @@ signatures:
     harmless:
       - {start: 1m}
     retried: {limit: 10m, success: [router-reached-controller]}
-    meaning: >-
-      The dial failed because the router has not connected to any controller since startup, or not to the one that
-      authenticated the client.
+    meaning: The router rejected the dial because it had no usable control channel for the client's API session.
     causes:
       - cause: >-
           The controller has been unreachable since the router started or, in 2.1 and later, unresponsive for 30
@@ -86,11 +82,9 @@ signatures:
       - cause: In an HA cluster, the controller that issued the client's legacy API session is offline.
         check: compare `ctrlId` in nearby messages.
     steps:
-      - do: Check that the controller is running, and start it if necessary.
-        command: '@status ziti-controller'
-        run-on: the controller's host
       - do: Check the Online column for this router.
         command: ziti edge list edge-routers
+      - do: If the command fails or the router is offline, start the controller or restore the path to its control port.
       - do: If the router is online but new clients still fail, restart it.
         command: '@restart ziti-router'
         run-on: the router's host
@@ -123,9 +117,7 @@ signatures:
     capture: [connId, identityId, error]
     harmless-note: This is expected for a few seconds after the identity, service or policy is created.
     retried: {subject: [identityId]}
-    meaning: >-
-      In 2.0 and later, the router enforces service policies for OIDC clients itself. It denied this client's dial or
-      bind.
+    meaning: The router, which enforces service policies for OIDC clients, denied this client's dial or bind.
     causes:
       - cause: No service policy of the required type, Dial or Bind, links the identity to the service.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
@@ -141,6 +133,7 @@ signatures:
         command: ziti edge policy-advisor identities {identityId} {.service} -q
       - do: If the identity should have access but does not, create a service policy.
         command: ziti edge create service-policy {.policy} Dial --service-roles @{.service} --identity-roles @{identityId}
+        if: {not-text: [posture check, not found by id]}
       - do: Look up the posture check and have the user satisfy it (MFA, process or operating system).
         command: ziti edge list posture-checks
         if: {text: [posture check]}
@@ -168,9 +161,7 @@ signatures:
     capture: [connId, identityId]
     harmless-note: One occurrence per client is expected after an upgrade.
     retried: {subject: [identityId]}
-    meaning: >-
-      In 2.0 and later, the router validates the service session token itself. This token was invalid or unknown, so
-      the request failed.
+    meaning: The client's service session token was invalid or unknown to the router, so the request failed.
     causes:
       - cause: >-
           The client re-authenticated but kept a service session from its old API session
@@ -251,8 +242,7 @@ signatures:
       - cause: In an HA cluster, the client authenticated with a controller that this router is not connected to.
         check: run `ziti fabric inspect connected-routers`.
     steps:
-      - do: Wait a minute for clients to re-authenticate.
-      - do: If one client is still rejected, restart it.
+      - do: If one client is still rejected after a minute, restart it so that it re-authenticates.
         run-on: the client's host
         warning: restarting drops the client's connections.
       - do: If all clients are rejected, check the Online column for this router.
@@ -289,12 +279,12 @@ signatures:
       - cause: The client has no certificate of its own, and the router is older than 1.5.1.
         check: clients enrolled with a token can connect.
     steps:
-      - do: Check the router's version and how many clients are affected.
-        command: ziti edge list edge-routers -j
-      - do: If only one client is affected, restart it so that it re-authenticates.
+      - do: Restart the client so that it re-authenticates.
         run-on: the client's host
         warning: restarting drops the client's connections.
-      - do: If several clients are affected, upgrade the routers one at a time.
+      - do: >-
+          If the error returns, upgrade the routers one at a time: to 2.0.4 or later if the controllers run 2.x, and
+          otherwise to the latest 1.x.
         warning: upgrading restarts each router and drops its connections.
     see-also: C SDK clients log the same error after `connect rejected:`.
 
@@ -319,7 +309,7 @@ signatures:
         command: '@show-clock'
         run-on: the router's host
       - do: If the clock is correct, re-enroll the device with a new token. It keeps its identity and policies.
-        command: ziti edge create enrollment ott {.identity} -d 1440 -o {.file|a name for the token file}.jwt
+        command: ziti edge create enrollment ott {.identity} -d 1440 -o identity.jwt
 
   - id: router-listener-dial-failed
     title: Router listener could not dial its service

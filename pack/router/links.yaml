@@ -25,6 +25,8 @@ signatures:
   - id: link-dial-fails
     aliases: [router-side-link-failed]
     title: Router cannot establish a link
+    headline: 'Router cannot establish a link to {peers}: {error}'
+    resolved-headline: 'Router could not establish a link to {peers} for {duration}: {error}'
     category: routers
     severity: error
     program: router
@@ -36,6 +38,7 @@ signatures:
       - error accepting link [l/%s@%s] # router/xlink_transport/dialer.go, from 0.32.0
     capture:
       key: key
+      target: {field: key, regex: '->\w+:([\w.-]+?)->'}
       linkId: linkId
       iteration: iteration
       error: error
@@ -45,9 +48,8 @@ signatures:
       This is expected while the peer restarts. If the two routers can reach each other through a third, dials still
       succeed over a longer path.
     retried: {limit: 10m, once: true}
-    meaning: >-
-      Circuits cannot use this link until a dial to the peer router succeeds. Retries back off from 5 seconds to 5
-      minutes, or to 1 hour while the peer is offline.
+    meaning: Circuits cannot use the link to {target|the peer router} until a dial succeeds.
+    resolved-meaning: Circuits could not use the link to {target|the peer router} until a dial succeeded.
     causes:
       - cause: The peer router is down or restarting.
         check: review the Online column of `ziti fabric list routers`.
@@ -62,15 +64,49 @@ signatures:
           verified.
         check: at the same time, the peer logs `router id mismatch`, `unable to verify` or `connection handler error`.
         if: {text: [EOF, connection reset by peer]}
+      - cause: The server certificate of that router, or a CA in its chain, is past its expiry date.
+        check: compare `current time` in the error with the real time.
+        if: {text: [is after]}
+        stage: tls
       - cause: This router could not verify the peer's certificate.
         check: inspect the chain with `openssl s_client -connect HOST:PORT -showcerts </dev/null`.
-        if: {text: [x509]}
+        if: {text: [x509], not-text: [is after]}
         stage: tls
       - cause: The routers share a link group but are not meant to link.
         check: compare `groups` under `link.dialers` and `link.listeners` on both routers.
     steps:
-      - do: Check that the peer router is online, and find its advertised address in the Listeners column.
+      - do: Find the peer router's name and address.
+        command: ziti fabric list routers 'id="{target|the ID of the peer router}"'
+        if: {text: [is after]}
+      - do: >-
+          Restart that router with `--extend`, which the Linux package passes automatically, to renew its
+          certificates.
+        command: '@restart ziti-router'
+        run-on: the other router's host
+        warning: >-
+          restarting drops all connections through that router. If its client certificate has expired too, it cannot
+          reconnect; re-enroll it instead.
+        if: {text: [is after]}
+      - do: >-
+          Check in the Listeners column that the address of {target|the peer router} is its own and leads to that
+          router.
         command: ziti fabric list routers
+        if: {text: [EOF, connection reset by peer]}
+      - do: >-
+          If it does not, correct the DNS record, the port forwarding or `link.listeners.advertise`, which needs a
+          restart.
+        run-on: the other router's host
+        warning: >-
+          restarting drops all connections through that router. In 1.6.6 and earlier, routers that dial it keep the
+          old address until they are restarted too.
+        if: {text: [EOF, connection reset by peer]}
+      - do: If it does, read why the peer rejected the link.
+        command: "@log ziti-router | grep -E 'router id mismatch|unable to verify|connection handler error' | tail"
+        run-on: the other router's host
+        if: {text: [EOF, connection reset by peer]}
+      - do: Check that the peer router is online, and find its advertised address in the Listeners column.
+        command: ziti fabric list routers 'id="{target|the ID of the peer router}"'
+        if: {not-text: [is after, EOF, connection reset by peer]}
       - do: Check that the advertised address is reachable.
         command: '@test-port {.host} {.port}'
         run-on: the router's host
@@ -84,10 +120,12 @@ signatures:
         warning: >-
           restarting drops all connections through that router. In 1.6.6 and earlier, routers that dial it keep the
           old address until they are restarted too.
+        if: {not-text: [is after, EOF, connection reset by peer]}
       - do: If the routers should not link, assign them different `groups` under `link.dialers` and `link.listeners`.
         run-on: both routers' hosts
         warning: a router that shares no group with another router loses all of its links.
     see-also: >-
+      Retries back off from 5 seconds to 5 minutes, or to 1 hour while the peer is offline.
       `key` identifies the peer as DIALER->tls:ROUTERID->LISTENER, and `iteration` counts the retries.
       `link registered` with the same router ID in `dest` marks recovery, and `ziti fabric inspect links` shows each
       router's view. Dials that need this link fail with `can't route from A -> B`. In 1.6.6 and earlier, routers dial
@@ -110,9 +148,8 @@ signatures:
       times.
     retried: {subject: [channelId]}
     meaning: >-
-      The peer router has not responded for 30 seconds, and the link closes after a minute
-      (`link.heartbeats.closeUnresponsiveTimeout`). Its circuits stall until then, and are rerouted if an alternate
-      path exists.
+      The peer router sent no heartbeat for 30 seconds. Circuits on the link stall, and it closes after a minute
+      (`link.heartbeats.closeUnresponsiveTimeout`).
     causes:
       - cause: The peer's host is down or suspended, or the network path has failed.
         check: find the link from `channelId` in `ziti fabric list links`.
@@ -123,7 +160,7 @@ signatures:
     steps:
       - do: Check whether the link is back up; routers re-establish links automatically.
         command: ziti fabric list links
-      - do: Check the peer router and the network path to it.
+      - do: If it is not, check whether the peer router is online, and restore it or the network path to it.
         command: ziti fabric list routers
     see-also: '`link closed` follows, then `link registered` on recovery.'
 
@@ -140,9 +177,7 @@ signatures:
     capture: [linkId, routerId, error]
     harmless-note: One occurrence is expected each time the peer router restarts.
     retried: {limit: 10m, once: true}
-    meaning: >-
-      An active link closed with an error. The controller reroutes its circuits if an alternate path exists, and the
-      dialing router redials immediately.
+    meaning: An active link closed with an error, which interrupted its circuits.
     causes:
       - cause: The peer router stopped or restarted.
         check: read the log of the router in `routerId`.

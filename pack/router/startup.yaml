@@ -29,33 +29,38 @@ signatures:
     steps:
       - do: Check that the identity files exist and who owns them.
         command: '@list-data ziti-router'
-        run-on: the router's host
+        run-on: the affected host
       - do: If root or another user owns them, restore ownership to the service account.
+        if: {not-text: [no such file or directory]}
         command: '@restore-owner ziti-router'
-        run-on: the router's host
+        run-on: the affected host
       - do: If the router has never been enrolled, enroll it.
-        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
-        run-on: the router's host
+        if: {not-text: [permission denied]}
+        command: '@enroll-router {.jwt|the absolute path of the token file}'
+        run-on: the affected host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
       - do: After enrolling as root, give the files to the service account.
+        if: {not-text: [permission denied]}
         command: '@restore-owner ziti-router'
-        run-on: the router's host
+        run-on: the affected host
       - do: >-
           If files are corrupt or missing, restore the most recent complete set of `cert`, `server_cert`, `key` and
           `ca`.
-        run-on: the router's host
+        run-on: the affected host
+        if: {not-text: [permission denied]}
         warning: >-
           back up the existing files first. The controller rejects a set that predates the last certificate renewal.
       - do: If there is no backup, issue a new token and use it with `ziti router enroll`.
-        command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
+        if: {not-text: [permission denied]}
+        command: ziti edge re-enroll edge-router {.router} -o router.jwt
         warning: >-
           this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
           out until you enroll it with the new token, valid for 3 hours.
       - do: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
-        run-on: the router's host
+        run-on: the affected host
     see-also: >-
       This error is wrapped in `error loading ziti router config`. A key that does not match its certificate is not
       detected here: the router starts, and the controller rejects it.
@@ -93,13 +98,13 @@ signatures:
           Add a `csr.sans` section that lists all of the router's addresses under `dns` and `ip`, or fix the value
           named in the message.
         command: 'sudo grep -n -A14 csr: {.config|the configuration file}'
-        run-on: the router's host
+        run-on: the affected host
       - do: Print a sample configuration for this version to compare with yours.
-        command: ziti create config router edge --routerName {.router}
-        run-on: the router's host
+        command: ziti create config router edge --routerName example
+        run-on: the affected host
       - do: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
-        run-on: the router's host
+        run-on: the affected host
     see-also: >-
       This error is wrapped in `error loading ziti router config`. A `csr` section without `sans` instead causes a nil
       pointer panic in `parseCsr`.
@@ -141,13 +146,13 @@ signatures:
     steps:
       - do: 'Add or correct the `binding: edge` entry under `listeners`.'
         command: sudo grep -n -A6 '^listeners' {.config|the configuration file}
-        run-on: the router's host
+        run-on: the affected host
       - do: If the router should not serve clients, move `edge.csr` to the top level and remove `edge`.
-        run-on: the router's host
+        run-on: the affected host
         warning: the router will not start without `csr`. Before 1.5.4, its built-in tunneler also requires `edge`.
       - do: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
-        run-on: the router's host
+        run-on: the affected host
     see-also: >-
       This error is wrapped in `error loading ziti router config`. An `advertise` value with no port instead causes an
       `index out of range` panic in `parseEdgeListenerOptions`.
@@ -177,16 +182,16 @@ signatures:
     steps:
       - do: "Set `endpoint: tls:HOST:PORT`, using the controller's control plane port."
         command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}
-        run-on: the router's host
+        run-on: the affected host
         if: {not-text: [ctrl/bind]}
       - do: Set `ctrl.bind` to one of the host's interfaces, or remove it.
         command: ip addr
-        run-on: the router's host
+        run-on: the affected host
         if: {text: [ctrl/bind]}
       - do: Start the router if systemd has not already restarted it.
         always: true
         command: '@start ziti-router'
-        run-on: the router's host
+        run-on: the affected host
     see-also: This error is wrapped in `error loading ziti router config`.
 
   - id: router-link-config-invalid
@@ -233,10 +238,10 @@ signatures:
     steps:
       - do: Fix the entry named in the message. A router that only dials does not need `link.listeners`.
         command: sudo grep -n -A12 '^link' {.config|the configuration file}
-        run-on: the router's host
+        run-on: the affected host
       - do: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
-        run-on: the router's host
+        run-on: the affected host
     see-also: In 2.1 and later, these errors are wrapped in `error starting`; earlier versions log them as fatal messages.
 
   - id: router-not-started
@@ -257,7 +262,7 @@ signatures:
       - error loading ziti-router config # ziti-router/subcmd/run.go, older releases
       - {text: "startup error", file: ziti/run/run_router.go} # older releases
     capture: [error]
-    meaning: The router exited during startup, after reading its configuration. The `error` field gives the reason.
+    meaning: The router exited during startup.
     causes:
       - cause: A link or control channel listener's port is in use, or its address does not exist on this host.
         confirmed-by: [apply local link config, error starting ctrl channel listener]
@@ -267,10 +272,10 @@ signatures:
         confirmed-by: [web, bindPoint]
     steps:
       - do: Fix the port, plugin or `web` setting named at the end of the message.
-        run-on: the router's host
+        run-on: the affected host
       - do: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
-        run-on: the router's host
+        run-on: the affected host
 
   - id: router-link-port-not-opened
     aliases: [router-side-start-failed]
@@ -283,7 +288,9 @@ signatures:
       - 'apply local link config: %s' # router/router.go, from 2.1.0-pre2
       - 'listener[%s]: listen: %s' # router/link/subsystem.go, from 2.1.0-pre2
       - error listening on Xlink (%s) # router/router.go, until 2.1.0-pre1
-    capture: [error]
+    capture:
+      error: error
+      listen-port: {field: text, regex: 'listen (?:tcp|udp)\d? \S*:(\d+): '}
     meaning: The router could not listen for links from other routers, and exited.
     causes:
       - cause: Another process, often a second router, is using the port.
@@ -299,30 +306,32 @@ signatures:
         if: {text: [apply local link config], not-text: [listen]}
     steps:
       - do: Find the process that is using the port.
-        command: '@show-port {.port}'
-        run-on: the router's host
+        command: '@show-port {listen-port|the port}'
+        run-on: the affected host
         if: {not-text: [permission denied, cannot assign requested address]}
       - do: If the port is in use, free it or change the port in both `bind` and `advertise` under `link.listeners`.
-        run-on: the router's host
+        run-on: the affected host
         warning: >-
           do not stop another process until you know what depends on it. Open any new port in the firewall, or links
           will fail.
         if: {not-text: [permission denied, cannot assign requested address]}
       - do: 'If the address does not exist on this host, listen on all interfaces with `bind: tls:0.0.0.0:PORT`.'
-        run-on: the router's host
+        run-on: the affected host
+        if: {not-text: [address already in use, permission denied]}
       - do: If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.
         command: sudo systemctl edit ziti-router
-        run-on: the router's host
+        run-on: the affected host
         if: {text: [permission denied]}
       - do: Start the router if systemd has not already restarted it.
         always: true
         command: '@start ziti-router'
-        run-on: the router's host
+        run-on: the affected host
     see-also: In 2.1 and later, this error is wrapped in `error starting`. Listener indexes start at 0.
 
   - id: router-client-port-not-opened
     aliases: [router-side-start-failed]
     title: Router cannot start an xgress listener
+    resolved-headline: '{subject} could not start its listener for {duration}: {error}'
     category: routers
     severity: critical
     program: router
@@ -332,11 +341,11 @@ signatures:
       - error creating xgress listener [%s] (%s) # router/router.go
       - error getting xgress factory [%s] (%s) # router/router.go
       - edge listener enabled but required configuration section [edge] is missing # router/xgress_edge/factory.go
-    meaning: >-
-      A `listeners` entry failed to start, so the router exited. The message names its binding: `edge` accepts
-      clients, and `tunnel` is the built-in tunneler.
+    capture:
+      listen-port: {field: text, regex: 'listen (?:tcp|udp)\d? \S*:(\d+): '}
+    meaning: An entry under `listeners` failed to start, so the router exited.
     causes:
-      - cause: Another process is using the port.
+      - cause: Another process had already bound the port.
         check: run `sudo ss -ltnp`.
         if: {text: [address already in use]}
       - cause: The listener's `address` does not exist on this host.
@@ -350,28 +359,30 @@ signatures:
       - cause: A listener option is invalid, or the `edge` section is missing.
     steps:
       - do: Find the process that is using the port.
-        command: '@show-port {.port}'
-        run-on: the router's host
+        command: '@show-port {listen-port|the port}'
+        run-on: the affected host
         if: {text: [address already in use]}
       - do: Free the port, or change it in both `address` and `advertise` under `listeners`.
-        run-on: the router's host
+        run-on: the affected host
         warning: >-
           do not stop another process until you know what depends on it. Open any new port in the firewall, or clients
           cannot connect.
         if: {text: [address already in use]}
       - do: If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.
         command: sudo systemctl edit ziti-router
-        run-on: the router's host
+        run-on: the affected host
         if: {text: [permission denied]}
       - do: Correct the `listeners` entry according to the error in parentheses.
         command: sudo grep -n -A12 '^listeners' {.config|the configuration file}
-        run-on: the router's host
-        if: {not-text: [address already in use]}
+        run-on: the affected host
+        if: {not-text: [address already in use, permission denied]}
       - do: Start the router if systemd has not already restarted it.
         always: true
         command: '@start ziti-router'
-        run-on: the router's host
-    see-also: On success, the router logs `created xgress listener`.
+        run-on: the affected host
+    see-also: >-
+      In the message, `edge` is the listener for clients, and `tunnel` the built-in tunneler. On success,
+      the router logs `created xgress listener`.
 
   - id: router-control-port-not-opened
     title: Router cannot start its control channel listener
@@ -387,7 +398,9 @@ signatures:
       - missing 'bind' address in ctrl listener config # router/env/config.go, from 2.0.0-pre4
       - error parsing 'bind' address in ctrl listener config (%s) # router/env/config.go, from 2.0.0-pre4
       - error parsing 'advertise' address in ctrl listener config (%s) # router/env/config.go, from 2.0.0-pre4
-    capture: [error]
+    capture:
+      error: error
+      listen-port: {field: text, regex: 'listen (?:tcp|udp)\d? \S*:(\d+): '}
     meaning: >-
       A `ctrl.listeners` entry, which lets controllers dial the router in 2.0 and later, is invalid or its port could
       not be bound. The router exited.
@@ -399,19 +412,19 @@ signatures:
         check: compare `ip addr` with `grep -n -A8 '^ctrl' CONFIG`.
     steps:
       - do: Find the process that is using the port.
-        command: '@show-port {.port}'
-        run-on: the router's host
+        command: '@show-port {listen-port|the port}'
+        run-on: the affected host
         if: {text: [address already in use]}
       - do: Free the port or correct the `ctrl.listeners` entry. A router that dials its controllers does not need one.
         command: sudo grep -n -A8 '^ctrl' {.config|the configuration file}
-        run-on: the router's host
+        run-on: the affected host
         warning: >-
           do not stop another process until you know what depends on it. Do not remove the entry unless the router can
           dial a controller.
       - do: Start the router if systemd has not already restarted it.
         always: true
         command: '@start ziti-router'
-        run-on: the router's host
+        run-on: the affected host
 
   - id: router-address-not-in-certificate
     aliases: [router-side-start-failed]
@@ -425,7 +438,14 @@ signatures:
       - 'one or more advertise addresses are invalid: %s error: identity is not valid for provided host: [%s]. is valid for: [%s]' # router/env/config.go, from 1.4.0
       - 'invalid link.listeners.advertise: %s, error: %s' # router/env/config.go, from 1.4.0
       - 'invalid listeners.binding.advertise: %s, error: %s' # router/env/config.go, from 1.4.0
-    meaning: The router exited because clients and other routers would fail hostname verification.
+    capture:
+      advertised: {field: text, regex: 'advertise: (?:(?:tls|dtls|wss?):)?(\S+):\d+,'}
+    meaning: >-
+      The router exits at startup because its server certificate is not valid for {advertised|the address that it
+      advertises}.
+    resolved-meaning: >-
+      The router exited at startup because its server certificate was not valid for {advertised|the address that it
+      advertised}.
     causes:
       - cause: The `advertise` address was changed after enrollment.
         check: compare `grep -n advertise CONFIG` with `openssl x509 -noout -ext subjectAltName -in SERVER_CERT`.
@@ -434,41 +454,18 @@ signatures:
       - cause: The router was upgraded from a version before 1.4, which did not validate the address.
         check: the configuration has not changed.
     steps:
-      - do: Change `advertise` to a name that the certificate is valid for, then start the router.
-        command: sudo grep -n advertise {.config|the configuration file}
-        run-on: the router's host
-        warning: that name must still resolve to this router, or the router will be unreachable.
       - do: >-
-          To use the new name, add it to `csr.sans` and restart the router with `--extend`, which the Linux package
-          passes automatically. A controller must be reachable.
-        command: '@restart ziti-router'
-        run-on: the router's host
-        warning: restarting drops all connections through this router.
-        versions: '>=1.5'
-      - do: Wait for the router to log `enrollment extension done`.
-        command: '@log-follow ziti-router'
-        run-on: the router's host
-        versions: '>=1.5'
-      - do: Set `advertise` to the new name and restart the router.
-        command: '@restart ziti-router'
-        run-on: the router's host
-        warning: restarting drops all connections through this router.
-        versions: '>=1.5'
-      - do: Add the name to `csr.sans` and issue a new enrollment token, because `--extend` has no effect in 1.4.
-        command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
-        warning: >-
-          this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
-          out until you enroll it with the new token, valid for 3 hours.
-        versions: '>=1.4 <1.5'
-      - do: Enroll the router with that token.
-        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
-        run-on: the router's host
-        warning: >-
-          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
-          Linux package), or the certificate may be saved in the wrong place and the token spent.
-        versions: '>=1.4 <1.5'
-      - do: Update `advertise`, then restore ownership of the files and restart the router.
-        command: '@restore-owner ziti-router && @restart ziti-router'
-        run-on: the router's host
-        warning: restarting drops all connections through this router.
-        versions: '>=1.4 <1.5'
+          Add {advertised|the address} to `csr.sans` in the router's config: a name under `dns`, an IP address under
+          `ip`.
+        run-on: the affected host
+      - do: 'Re-enroll the router to get a certificate that lists it:'
+        warning: this invalidates the router's current certificate.
+      - recipe: recipe-enrol-router
+      - do: >-
+          If the address is a mistake, set `advertise` to one that the certificate lists instead, and start the
+          router.
+        run-on: the affected host
+        warning: that name must still resolve to this router, or the router will be unreachable.
+    see-also: >-
+      In 1.5 and later, you can avoid re-enrolling: add the address to `csr.sans`, start the router with an old
+      `advertise` value and `--extend`, wait for `enrollment extension done`, then set the new value and restart it.

@@ -195,24 +195,20 @@ signatures:
       - 'post-create inspect: timed out waiting for response, closing terminator' # router/xgress_edge/hosted.go, from 2.0.0-pre4
     capture: [terminatorId, connId]
     meaning: >-
-      The hosting application did not answer the router's inspect request within 10 minutes. It still believes that it
-      hosts the service, but receives no dials.
+      The router got no valid reply from the hosting application's SDK for 10 minutes. Without the terminator, the
+      application receives no dials through this router.
     causes:
-      - cause: The application uses Go SDK 1.1.0 to 1.5.3, which replies with the wrong message type.
-        check: all such applications lose their terminators 10 to 12 minutes after each startup.
       - cause: The hosting application is hung.
         check: read its log.
     steps:
-      - do: Restart the hosting application to restore service for 10 minutes.
+      - do: Restart the hosting application so that it binds again.
         run-on: the hosting tunneler's host
         warning: restarting drops the application's connections.
-      - do: Upgrade the router to 2.0.1 or later.
-        run-on: the router's host
-        warning: upgrading restarts the router and drops its connections.
-        versions: '>=2.0.0 <2.0.1'
-      - do: If the application uses Go SDK 1.1.0 to 1.5.3, upgrade it.
-        run-on: the hosting tunneler's host
-        warning: upgrading restarts the application and drops its connections.
+      - do: >-
+          If the terminator is closed again after about 12 minutes, upgrade the router to 2.0.1 or later, or rebuild
+          the application with Go SDK 1.5.4 or later.
+        warning: upgrading restarts the process and drops its connections.
+        versions: <2.0.1
     see-also: >-
       At info level, `post-create inspect: sent inspect request` precedes `updated state` with reason `post-create
       inspect timed out`. Dials then fail with `service … has no terminators`. Fixed in 2.0.1 and 2.1.0

@@ -86,13 +86,14 @@ network:
       headline: '{subject} went down or lost the network connection'
       resolved-headline: '{subject} went down or lost the network connection for {duration}'
       summary: >-
-        {others} lost contact with {place}, and no connection was refused. A stopped process would have refused them, so
-        this points to the host or its network.
+        {others} lost contact with {place}, and no connection was refused. A stopped process would have refused them,
+        so this points to the host or the network path to it.
       steps:
         - do: Check that the host of {place} is powered on and has a network connection.
-        - do: Once it is up, check that the process has started.
-          command: '@status {unit}'
+        - do: Once it is up, start the process if it is not running.
+          command: '@start {unit}'
           run-on: '{place}'
+        - do: If both were up all along, open the {ports} in the firewall or security group of {place}.
     - id: cut-off
       headline: '{subject} lost the network connection to {others}'
       resolved-headline: '{subject} had no network connection for {duration}'
@@ -100,39 +101,46 @@ network:
         {place} kept running, but could not reach the {ports} of {others} ({error}). This points to the
         uplink or the firewall on that side.
       steps:
-        - do: Check the default route and the uplink, and any recent change to the site's firewall.
+        - do: "Restore the uplink: check the default route, the gateway and any recent change to the site's firewall."
           command: '@show-routes'
           run-on: '{place}'
-        - do: Once the path is restored, confirm that the port is reachable. The nodes reconnect automatically.
+        - do: Confirm that the path is back. The nodes reconnect automatically.
           command: '@test-port {host|the hostname of a controller} {port|its port}'
           run-on: '{place}'
     - id: outbound-blocked
       headline: '{subject} cannot reach the {ports} of {others}: {error}'
       resolved-headline: '{subject} could not reach the {ports} of {others} for {duration}'
       summary: >-
-        These connections got no response, while other connections of {place} kept working. A firewall probably blocked
-        outbound traffic from {place} to that port.
+        These connections got no response, while other connections of {place} kept working. This points to a firewall
+        that blocks outbound traffic to that port.
+      resolved-summary: >-
+        These connections got no response, while other connections of {place} kept working. A firewall probably
+        blocked outbound traffic to that port.
       steps:
-        - do: Test the port.
+        - do: >-
+            Allow outbound connections from {place} to the {ports} ({port|as advertised}) in the firewall or security
+            group on that side.
+        - do: Confirm that the port is reachable. Reconnecting can take five minutes.
           command: '@test-port {host|the hostname of the peer} {port|its port}'
           run-on: '{place}'
-        - do: Allow that port in the outbound rules of the firewall or security group of {place}.
     - id: port-blocked
       headline: 'The {ports} of {subject} is unreachable, probably blocked by a firewall'
       resolved-headline: 'The {ports} of {subject} was unreachable for {duration}, probably blocked by a firewall'
-      summary: >-
-        Connections from {others} to that port got no response ({error}), although {place} kept running and its other connections
-        worked.
+      summary: Connections from {others} to that port failed ({error}), although {place} kept running.
       steps:
-        - do: Test the port.
+        - do: >-
+            Open the {ports} ({port|as advertised}) in the firewall or security group of {place}, and in any firewall
+            or VPN on the path.
+        - do: Confirm that the port is reachable.
           command: '@test-port {host|the hostname of the peer} {port|its port}'
           run-on: '{others}'
-        - do: Allow that port in the inbound rules of the firewall or security group of {place}.
-        - do: If the port is open, check that the address that {place} advertises is its current one.
+        - do: If it is not, check that {place} advertises its current address.
     - id: dns-local
-      headline: 'DNS resolution fails on {subject}: {error}'
+      headline: DNS resolution fails on {subject}
       resolved-headline: 'DNS resolution failed on {subject} for {duration}'
-      summary: '{place} could not resolve the hostnames of {others}. This points to its resolver, not to their records.'
+      summary: >-
+        {place} could not look up {others} ({error}). This points to the DNS server in use there, rather than to a
+        missing record.
       steps:
         - do: Check the configured DNS servers, and query them.
           command: '@show-resolvers; @resolve {host|the hostname of a controller}'
@@ -141,12 +149,12 @@ network:
     - id: dns-name
       headline: 'The hostname of {subject} does not resolve'
       resolved-headline: 'The hostname of {subject} did not resolve for {duration}'
-      summary: 'DNS resolution of {host|that name} failed on {others} ({error}).'
+      summary: DNS lookups of {host|that name} failed on {others}.
       steps:
-        - do: Look up the name.
+        - do: Restore the DNS record of {host|that name}, or correct the address that {place} advertises.
+        - do: Confirm that the name resolves.
           command: '@resolve {host|the hostname}'
           run-on: '{others}'
-        - do: Restore the DNS record, or correct the address that {place} advertises.
     - id: tls-inbound
       headline: 'TLS connections to {subject} fail: {error}'
       resolved-headline: 'TLS connections to {subject} failed for {duration}: {error}'
@@ -154,10 +162,13 @@ network:
         The TLS handshakes of {others} with the {ports} of {place} failed. This points to the certificate that is
         presented at that address, rather than to a client.
       steps:
-        - do: Look for an expired certificate, a missing name or a proxy's issuer.
+        - do: Check the dates, SANs and issuer of the certificate at that address.
           command: '@inspect-certificate {host|the hostname} {port|the port}'
-          run-on: '{others}'
-        - do: Renew or reissue the server certificate of {place}, or exempt the address from TLS inspection.
+        - do: >-
+            If it has expired or does not list {host|the advertised name}, reissue the server certificate of {place}
+            with the same CA, and restart the process.
+          warning: keep all existing SANs, and back up the old files. Restarting drops its connections.
+        - do: If the issuer is not your CA, restore the original certificate, or make the proxy pass TLS through.
     - id: tls-outbound
       headline: 'TLS connections from {subject} fail: {error}'
       resolved-headline: 'TLS connections from {subject} failed for {duration}: {error}'
@@ -165,13 +176,14 @@ network:
         The TLS handshakes of {place} with {others} failed, while those of other nodes succeeded. This points to the
         clock, the client certificate or the trusted CAs of {place}, or to a proxy that inspects its traffic.
       steps:
-        - do: Check the clock.
-          command: '@show-clock'
+        - do: Check the issuer and dates of the certificate that arrives, and the local clock.
+          command: '@inspect-certificate {host|the hostname} {port|the port}; @show-clock'
           run-on: '{place}'
-        - do: Check which certificate arrives. A different issuer means that a proxy inspects TLS.
-          command: '@inspect-certificate {host|the hostname} {port|the port}'
-          run-on: '{place}'
-        - do: If both are right, check whether the client certificate of {place} has expired, and renew it.
+        - do: >-
+            If the issuer is not your CA, exempt OpenZiti from TLS inspection on that side. If the clock is wrong,
+            correct it.
+        - do: If both are right, the client certificate or CA bundle is outdated, so re-enroll {place}.
+          warning: re-enrolling invalidates the current certificate.
     - id: clock
       reasons: [certificate-expired, certificate-not-yet-valid, token-expired]
       headline: 'The clock of {subject} is wrong, so it rejects valid certificates or tokens'
@@ -179,8 +191,15 @@ network:
       summary: >-
         The timestamps of {place} are far from those of the other logs. With that time, certificates and access
         tokens appear to have expired or not to be valid yet.
+      resolved-summary: >-
+        The timestamps of {place} were far from those of the other logs. With that time, certificates and access
+        tokens appeared to have expired or not to be valid yet.
       steps:
-        - do: Check the clock and its time source, and correct them.
+        - do: Correct the clock by enabling time synchronization.
+          command: sudo timedatectl set-ntp true
+          run-on: '{place}'
+          warning: a large clock change can expire API sessions on that host.
+        - do: Confirm that the clock is synchronized.
           command: '@show-clock'
           run-on: '{place}'
 

@@ -60,12 +60,10 @@ reasons:
       - operation did not complete in time
       - 'http2: client connection lost'
       - {text: timed out, generic: true}
-    meaning: >-
-      The peer did not respond in time. On `dial`, the connection was never established; on `read` or `write`, an open
-      connection stalled.
+    meaning: The peer did not respond in time.
     see-also: >-
-      `lookup NAME: i/o timeout` is a DNS timeout; see `dns-failing`. `context deadline exceeded` is the application's
-      own timeout.
+      On `dial`, the connection was never established; on `read` or `write`, an open connection stalled. `lookup NAME:
+      i/o timeout` is a DNS timeout; see `dns-failing`. `context deadline exceeded` is the application's own timeout.
     causes:
       - cause: A firewall or cloud security group is dropping the packets.
         check: run `nc -vz -w 5 HOST PORT` from here and from the target's own network.
@@ -104,9 +102,9 @@ reasons:
       - Client.Timeout or context cancellation while reading body
       - 'net/http: timeout awaiting response headers'
       - 'http2: timeout awaiting response headers'
-    meaning: >-
-      The operation exceeded the application's own timeout. `awaiting headers` means that no HTTP response had
-      started, or that the connection was still being established.
+    meaning: The operation exceeded the application's own timeout.
+    see-also: >-
+      `awaiting headers` means that no HTTP response had started, or that the connection was still being established.
     causes:
       - cause: The peer is slow or overloaded.
         check: review its load and its log at that time.
@@ -194,7 +192,7 @@ reasons:
         check: run `openssl s_client -connect HOST:PORT` from another network.
     steps:
       - do: Check whether the peer process exited or restarted at that time.
-        command: '@status {.unit|the name of its systemd unit}; @log-since {.peer-unit|the name of its systemd unit} "{.time}"'
+        command: '@status {.peer-unit|the name of its systemd unit}; @log-since {.peer-unit|the name of its systemd unit} "{.time}"'
         run-on: "{.peer|the peer's host}"
       - do: If it kept running, check the idle timeouts of load balancers, firewalls and NAT devices on the path.
 
@@ -256,8 +254,10 @@ reasons:
       - {text: end of data, at-end: true}
       - 'http: server closed idle connection'
       - 'http2: server sent GOAWAY and closed the connection'
-    meaning: The peer closed the connection without a reset. `unexpected EOF` means that it did so mid-message.
-    see-also: After `json:`, `yaml:` or a path, EOF means an empty or truncated file; see `json-malformed`.
+    meaning: The peer closed the connection.
+    see-also: >-
+      `unexpected EOF` means that it did so mid-message. After `json:`, `yaml:` or a path, EOF means an empty or
+      truncated file; see `json-malformed`.
     causes:
       - cause: The peer stopped, or rejected this client.
         check: read the peer's log at that time.
@@ -265,6 +265,7 @@ reasons:
         check: the same remote address appears at regular intervals.
       - cause: If the message names a file, that file is truncated.
         check: run `ls -l FILE`.
+        if: {not-text: [tcp, tls, http, https]}
     steps:
       - do: Read the peer's log, which is the only one that records the reason.
         command: '@log-since {.peer-unit|the name of its systemd unit} "{.time}"'
@@ -474,7 +475,7 @@ reasons:
       - do: Find the process that is using the port.
         command: '@show-port {.port}'
         run-on: '{.at|the affected host}'
-      - do: If it is a duplicate instance, stop the manually started one and start the service.
+      - do: If it is a second instance, stop the one that is not needed.
         run-on: '{.at|the affected host}'
         warning: >-
           stopping the live instance drops its connections, so identify it first. Never run two controllers on the
@@ -490,14 +491,17 @@ reasons:
       - can't assign requested address
       - address not available
       - The requested address is not valid in its context.
-    meaning: >-
+    meaning: The host has no usable local address for this socket.
+    see-also: >-
       On `listen`, the address does not belong to this host. On `dial`, the host has lost its address, run out of
       ephemeral ports or has no IPv6 address for an IPv6 target.
     causes:
       - cause: A laptop or phone was asleep or switching networks or VPNs.
         check: later connections succeed.
+        if: {not-text: [listen]}
       - cause: The listener is bound to a public NAT or cloud address that is not on any local interface.
         check: run `ip addr`.
+        if: {not-text: [dial]}
       - cause: The process started at boot before the address was assigned.
         check: restarting the process fixes it.
       - cause: The target is an IPv6 address such as `[::1]`, and IPv6 is disabled, as in many containers.

@@ -22,17 +22,20 @@ reasons:
         check: >-
           it works when started as a service. Avoid running it manually as root, which leaves files that the service
           cannot read.
+        if: {not-text: [mkdir, listen]}
       - cause: SELinux or AppArmor blocked the operation.
         check: run `ausearch -m avc -ts recent` and `journalctl -k | grep -i apparmor`.
     steps:
       - do: Compare the ownership of the path with the service's user and capabilities.
         command: sudo namei -l {.path}; systemctl show {.unit|the name of its systemd unit} -p User -p AmbientCapabilities
         run-on: '{.at|the affected host}'
+        if: {not-text: [listen tcp, listen udp]}
       - do: If a file has the wrong owner, transfer it to the service account.
         command: 'sudo chown {.user|the username}: {.path}'
         run-on: '{.at|the affected host}'
         warning: >-
           change only this application's files, never system directories. Do not make a private key world-readable.
+        if: {not-text: [listen tcp, listen udp, dial tcp]}
       - do: >-
           If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`, keeping any
           existing capabilities, and restart.
@@ -75,7 +78,8 @@ reasons:
       - {text: is a directory, at-end: true}
       - illegal operation on a directory
       - {text: not a directory, at-end: true}
-    meaning: >-
+    meaning: The path has a directory where a file was expected, or the reverse.
+    see-also: >-
       `is a directory` means that a file was expected. `not a directory` means that a component of the path is a
       regular file.
     causes:
@@ -263,7 +267,7 @@ reasons:
       - too many open files in system
       - file table overflow
       - Too many open sockets.
-    meaning: The process has reached its file descriptor limit and cannot accept new connections.
+    meaning: The process reached its file descriptor limit, at which it cannot open or accept connections.
     see-also: '`in system` and `file table overflow` refer to the host-wide limit; see `sysctl fs.file-nr`.'
     causes:
       - cause: The limit is too low for the number of clients.
@@ -273,18 +277,15 @@ reasons:
       - cause: If the error is about file watches, `fs.inotify.max_user_instances` is too low.
         check: run `sysctl fs.inotify`.
     steps:
-      - do: Compare the limit with the number of open descriptors.
-        command: sudo grep "open files" /proc/{.pid|the process ID}/limits; sudo ls /proc/{.pid|the process ID}/fd | wc -l
-        run-on: '{.at|the affected host}'
-      - do: If the load explains the count, set `LimitNOFILE=262144` under `[Service]`.
+      - do: "Raise the limit: set `LimitNOFILE=262144` under `[Service]`, or a container's `nofile` ulimit."
         command: sudo systemctl edit {.unit|the name of its systemd unit}
         run-on: '{.at|the affected host}'
-      - do: Restart the service to apply the limit.
+      - do: Restart the process to apply it.
         command: '@restart {.unit|the name of its systemd unit}'
         run-on: '{.at|the affected host}'
-        warning: restarting drops all connections, and clients will reconnect at once.
-      - do: Count again after a few hours, and if the number keeps growing, find the source of the connections.
-        command: sudo ss -tnp | grep pid={.pid|the process ID}
+        warning: restarting drops all of its connections.
+      - do: Count the descriptors over the next hours. If the number only grows, connections are leaking.
+        command: sudo ls /proc/{.pid|the process ID}/fd | wc -l
         run-on: '{.at|the affected host}'
 
   - id: no-memory
