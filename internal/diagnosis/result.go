@@ -125,6 +125,7 @@ type Source struct {
 	Skipped []SkipReason `json:"skipped,omitempty"`
 
 	Kinds         map[string]Kind   `json:"-"` // by stream, the kind of process that wrote it, if known
+	Host          string            `json:"-"` // the host, container or pod, if the lines name exactly one
 	ReversedLines int               `json:"-"` // the line count, if the source is newest-first; see RestoreLineNumbers
 	Fingerprint   Fingerprint       `json:"-"`
 	Zoned         bool              `json:"-"` // timestamps without a zone were read in a zone that the user gave
@@ -288,6 +289,10 @@ type Diagnosis struct {
 	ProvisionalAt time.Time `json:"-"`
 	// Impact says who and what the incident that this finding leads affects. It may be nil.
 	Impact *Impact `json:"impact,omitempty"`
+	// Layer is the part of the network in which that incident began, such as "raft" or "link".
+	Layer string `json:"layer,omitempty"`
+	// Place lists the nodes at fault, if they were inferred from the failures that Nodes logged.
+	Place []string `json:"place,omitempty"`
 	// Dial is set if the finding explains why the dials of a service fail.
 	Dial *DialIncident `json:"dial,omitempty"`
 }
