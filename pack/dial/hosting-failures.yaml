@@ -72,7 +72,6 @@ diagnoses:
           seconds.
         command: ziti edge create service-policy {dial.service}-bind Bind --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
       - do: Remove the identity from the Dial policy, unless it also uses the service.
-        command: ziti edge list service service-policies {dial.service}
     confirm:
       - command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service|the service}
         expect: '`Bind: N`'
@@ -388,8 +387,8 @@ diagnoses:
       {dial.changed| }
     cause: The service's intercept config covers more than its host config permits.
     remedy:
-      - do: Find the service's host config.
-        command: ziti edge list service configs {dial.service|the service}
+      - do: Find the host config of {dial.service|the service}.
+        command: ziti edge list configs 'limit none'
       - do: >-
           Add the requested port to `allowedPortRanges`. If it should stay blocked, remove it from the intercept
           config instead.
@@ -430,8 +429,7 @@ diagnoses:
         run-on: '{dial.host|the hosting tunneler}'
       - recipe: recipe-see-hosts
         with: {service: '{dial.service}'}
-      - do: If the stale terminator remains, delete it.
-        command: ziti fabric delete terminator {terminator-id|the ID of the terminator}
+      - do: If the stale terminator remains, delete it by its ID.
         warning: deleting a working terminator stops dials to its host.
     confirm:
       - command: ziti edge list terminators

@@ -173,8 +173,8 @@ signatures:
       - do: >-
           If the connection is refused or times out, start the controller or open its port. With `EOF`, read in the
           controller's log why it rejects the router.
-      - do: If the address in the error is outdated, list the saved controller endpoints.
-        command: '@read-data ziti-router endpoints.yml'
+      - do: If the address in the error is outdated, find the file of saved endpoints.
+        command: "@log ziti-router | grep 'loading controller endpoints from' | tail -1"
         run-on: the router's host
       - do: Check that `ctrl.endpoint` is set correctly in the router's config.
         command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}

@@ -25,8 +25,6 @@ signatures:
   - id: link-dial-fails
     aliases: [router-side-link-failed]
     title: Router cannot establish a link
-    headline: 'Router cannot establish a link to {peers}: {error}'
-    resolved-headline: 'Router could not establish a link to {peers} for {duration}: {error}'
     category: routers
     severity: error
     program: router
@@ -79,13 +77,15 @@ signatures:
         command: ziti fabric list routers 'id="{target|the ID of the peer router}"'
         if: {text: [is after]}
       - do: >-
-          Restart that router with `--extend`, which the Linux package passes automatically, to renew its
-          certificates.
+          Restart it with `--extend` (the default in the Linux package) to renew its certificates.
         command: '@restart ziti-router'
         run-on: the other router's host
         warning: >-
           restarting drops all connections through that router. If its client certificate has expired too, it cannot
           reconnect; re-enroll it instead.
+        if: {text: [is after]}
+      - do: Confirm that the link comes up; the next dial can take five minutes.
+        command: ziti fabric list links
         if: {text: [is after]}
       - do: >-
           Check in the Listeners column that the address of {target|the peer router} is its own and leads to that

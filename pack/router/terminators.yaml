@@ -205,10 +205,9 @@ signatures:
         run-on: the hosting tunneler's host
         warning: restarting drops the application's connections.
       - do: >-
-          If the terminator is closed again after about 12 minutes, upgrade the router to 2.0.1 or later, or rebuild
-          the application with Go SDK 1.5.4 or later.
+          If the terminator is closed again after about 12 minutes and the router runs 2.0.0, upgrade the router to
+          2.0.1 or later, or rebuild the application with Go SDK 1.5.4 or later.
         warning: upgrading restarts the process and drops its connections.
-        versions: <2.0.1
     see-also: >-
       At info level, `post-create inspect: sent inspect request` precedes `updated state` with reason `post-create
       inspect timed out`. Dials then fail with `service … has no terminators`. Fixed in 2.0.1 and 2.1.0
