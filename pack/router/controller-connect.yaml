@@ -77,7 +77,7 @@ signatures:
         command: '@test-port {.host} {.port}'
         run-on: the router's host
         stage: connect
-        if: {not-text: [lookup]}
+        if: {not-text: [lookup, EOF, connection reset by peer]}
       - do: Find out why the controller rejected the connection.
         command: "@log ziti-controller | grep -E 'connection handler error|fingerprint mismatch|router disabled|enrollment incomplete|unenrolled router' | tail"
         run-on: the controller's host
