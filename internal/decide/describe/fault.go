@@ -35,6 +35,9 @@ func describeFault(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnos
 	}
 	d.Alternatives, d.Confirm, d.AfterRecovery = []diagnosis.AlternativeCause{}, []diagnosis.Confirm{}, false
 	at := rules.LineContext{Inferred: inferredValues(c), Installation: commonInstallation(nodes, fault.Place.Names()...)}
+	if len(fault.Edges) > 0 {
+		at.Text = fault.Edges[0].Line.Text
+	}
 	d.Remediation, d.Defect = c.Scope.Rules.Steps(steps, value, at), nil
 	return true
 }

@@ -32,7 +32,9 @@ func listNames(names []string) string {
 func withKinds(s inventory.Set) string {
 	var parts []string
 	for _, kind := range namedKinds {
-		if names := s.OfKind(kind).Names(); len(names) > 0 {
+		if names := s.OfKind(kind).Names(); len(names) == 1 && isRoleName(names[0]) {
+			parts = append(parts, "the "+string(kind))
+		} else if len(names) > 0 {
 			parts = append(parts, textutil.Plural(len(names), string(kind), string(kind)+"s")+" "+listNames(names))
 		}
 	}

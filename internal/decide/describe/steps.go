@@ -63,8 +63,9 @@ func finishSteps(d *diagnosis.Diagnosis, set *rules.Set, nodes []diagnosis.Node)
 		} else if set.MeansAffectedNode(place) && len(d.Nodes) > 1 {
 			place = listNames(d.Nodes)
 		}
-		if kind := set.RunOnKind(place); kind != "" && sameHost && len(nodes) == 1 && nodes[0].Kind == kind {
-			place = nodes[0].Name
+		if kind := set.RunOnKind(place); kind != "" && sameHost && len(d.Nodes) == 1 && slices.ContainsFunc(nodes,
+			func(n diagnosis.Node) bool { return n.Name == d.Nodes[0] && n.Kind == kind }) {
+			place = d.Nodes[0]
 		}
 		k := slices.IndexFunc(nodes, func(n diagnosis.Node) bool { return n.Name == place })
 		switch {
