@@ -257,13 +257,6 @@ actions:
     forms:
       - {in: docker, command: '{tool} exec {container|the container name} cat /{unit}/{path}'}
 
-  - name: search-data
-    args: [unit, name]
-    command: 'sudo grep -r --include={name} . /var/lib/{unit}/'
-    forms:
-      - {in: docker, command: '{tool} exec {container|the container name} grep -r --include={name} . /{unit}/'}
-      - {in: kubernetes, first: ziti-router, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- grep -r --include={name} . /etc/ziti/config/'}
-
   - name: list-data
     args: [unit]
     command: 'sudo ls -la /var/lib/{unit}/'

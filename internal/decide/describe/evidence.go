@@ -9,6 +9,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/inventory"
+	"zlog/internal/textutil"
 	"zlog/rules"
 )
 
@@ -116,11 +117,14 @@ func labelEvidence(d *diagnosis.Diagnosis, labels rules.Terms, value rules.Value
 	}
 }
 
+// packagePrefix matches the directories of a function's name, and its package if a receiver follows.
+var packagePrefix = textutil.LazyRegexp(`^(?:.*/)?(?:[\w-]*\.\(\*)?`)
+
 // noteFrame names the function by which a signature recognizes a crash, because only the first line of it is quoted.
 func noteFrame(d *diagnosis.Diagnosis, sig *rules.Signature) {
 	for i := range d.Evidence {
 		if e := &d.Evidence[i]; e.Signature == sig.ID && len(sig.Frames) > 0 && strings.Contains(e.Text, sig.Frames[0]) {
-			e.Note = "in " + strings.TrimPrefix(strings.TrimSuffix(sig.Frames[0], "("), ".")
+			e.Note = "in " + strings.Trim(strings.Replace(packagePrefix().ReplaceAllString(sig.Frames[0], ""), ")", "", 1), ".(")
 		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 	"zlog/internal/inventory"
 	"zlog/internal/textutil"
 	"zlog/rules"
@@ -51,6 +52,11 @@ func describeSignature(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []dia
 		}
 	}
 	noteFrame(d, c.Signature)
+	if c.Preceding != nil && c.Preceding.Signature != "" { // addPrecedingUnknown quotes an unknown one
+		line := buildEvidence(set, []*event.Match{c.Preceding})[0]
+		line.Key, d.Evidence[0].Key = true, true
+		d.Evidence = append(d.Evidence, line)
+	}
 	if len(m.Steps) == 0 && m.Remedy != "" {
 		d.Remediation = append(d.Remediation, diagnosis.Step{Do: m.Remedy})
 	}

@@ -176,6 +176,6 @@ func isProvisional(g *group) bool {
 // isStrayRequest reports whether an incident is one user's failed attempt at the end of a whole network's logs, such as
 // a mistyped password. Beside a real incident it is noise.
 func (n *network) isStrayRequest(g *group) bool {
-	return isProvisional(g) && len(g.Members) == 1 && g.Lead().Layer == rules.APILayer && len(g.Lead().Targets) == 0 &&
+	return isProvisional(g) && len(g.Members) == 1 && g.Lead().OnDemand && g.Lead().Layer == rules.APILayer &&
 		g.last.Sub(g.start) <= event.Nearby && n.to.Sub(n.from) > time.Hour
 }

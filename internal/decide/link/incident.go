@@ -31,12 +31,11 @@ func linkIncidents(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candi
 	}
 	var brief *diagnosis.Interruptions
 	in := map[*finding.Candidate][]*group{} // the incidents that each candidate has a part in
-	groups := n.mergeByFault(groupFailures(failures))
-	confirmed := slices.ContainsFunc(groups, func(g *group) bool { return !isProvisional(g) && !isPlanned(g.Lead().Of) })
+	groups := slices.DeleteFunc(n.mergeByFault(groupFailures(failures)), func(g *group) bool {
+		return every(g.Members, func(f *finding.Failure) bool { return isPlanned(f.Of) })
+	})
+	confirmed := slices.ContainsFunc(groups, func(g *group) bool { return !isProvisional(g) })
 	for _, g := range groups {
-		if every(g.Members, func(f *finding.Failure) bool { return isPlanned(f.Of) }) {
-			continue
-		}
 		n.findImpact(g)
 		if n.date(g); n.isInterruption(g) || confirmed && n.isStrayRequest(g) {
 			brief = brief.Merge(interruption(g))

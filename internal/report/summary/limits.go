@@ -16,6 +16,9 @@ import (
 // maxNamedUnreadable is how many unreadable logs are named individually.
 const maxNamedUnreadable = 3
 
+// fewLines is how many lines that were not parsed may surround a pasted message.
+const fewLines = 20
+
 // listLimitations returns a sentence for each thing that limits how far the answer can be trusted.
 func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 	out := unreadableLogNotes(r, a.Finding != nil && !a.Finding.Unmatched)
@@ -34,7 +37,7 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 		out = append(out, "The input has no timestamps, so certificate dates were compared with the current time.")
 	}
 	filtered := r.Excerpt != nil && r.Excerpt.Filtered || r.HasLimitation(diagnosis.WarningsOnly)
-	if filtered && len(r.Inconclusive) == 0 && !a.isSettled() {
+	if filtered && len(r.Inconclusive) == 0 && !a.isSettled() && (a.Finding == nil || countEvents(r) > 2) {
 		out = append(out, "The input has only warnings and errors; full logs give a more reliable answer.")
 	}
 	for _, u := range r.NotAssessable {
@@ -54,10 +57,17 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 	return out
 }
 
+func countEvents(r *diagnosis.Result) (n int) {
+	for i := range r.Sources {
+		n += r.Sources[i].Events
+	}
+	return n
+}
+
 // countQuotedUnknown returns how many of the unrecognized errors are, or are next to, lines that the answer quotes.
 func (a *Answer) countQuotedUnknown(r *diagnosis.Result) (n int) {
 	for _, u := range r.Unrecognized {
-		if u.Level != "warning" && a.Finding != nil && !a.Finding.Unmatched && slices.ContainsFunc(a.Evidence,
+		if u.Level != "warning" && slices.ContainsFunc(a.Evidence,
 			func(l EvidenceLine) bool {
 				return l.Source == u.Source && max(l.Line-u.Line, u.Line-l.Line) <= event.Adjacent
 			}) {
@@ -125,7 +135,6 @@ func missingLogNotes(r *diagnosis.Result) []string {
 // unreadableLogNotes names the logs that could not be read, and those of which a tenth or more was not parsed. If the
 // problem is known, a few such lines are the prompts and remarks around a pasted message.
 func unreadableLogNotes(r *diagnosis.Result, known bool) []string {
-	const fewLines = 20
 	var out []string
 	dir, unread := CommonDir(r), 0
 	for i := range r.Sources {

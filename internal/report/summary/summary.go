@@ -81,7 +81,9 @@ func ForResult(r *diagnosis.Result) *Answer {
 	a.Suppressed = append(filteredNotes(r), ignoredNotes(r)...)
 	a.Limitations = a.listLimitations(r)
 	for _, u := range r.NotAssessable {
-		if u.ID == diagnosis.MostlyUnparsed {
+		pasted := len(found) > 0 && !found[0].Unmatched &&
+			!slices.ContainsFunc(r.Sources, func(s diagnosis.Source) bool { return s.Unparsed >= fewLines })
+		if u.ID == diagnosis.MostlyUnparsed && !pasted {
 			a.Alerts = append(a.Alerts, capitalize(EnsurePeriod(u.Reason)))
 		}
 	}
