@@ -118,6 +118,9 @@ func (c Clock) When(d *diagnosis.Diagnosis) string {
 	from := c.dateTime(start)
 	until := func(end diagnosis.Time) string {
 		if to := c.dateTime(end); to != from && end.After(start.Time) {
+			if strings.HasPrefix(from, "+") && !HasDate(end) { // an uptime of over an hour looks like a time of day
+				to = "+" + end.Sub(time.Unix(0, 0)).Truncate(time.Second).String()
+			}
 			return from + " to " + strings.TrimPrefix(to, c.Date(start)+" ")
 		}
 		return from
