@@ -21,6 +21,8 @@ type lineInfo struct {
 	first         bool  // the first line of the source
 	last          bool  // the last line of the source
 	boxed         bool  // the line is inside a box drawn by a terminal UI
+	success       bool  // a command reports with this line that it succeeded
+	described     bool  // the line is part of kubectl's description of a pod, or of its events
 	marks         []int // IDs of the literals that the filter found in the line
 	marksComplete bool  // marks is complete, so the record need not be searched again
 }
@@ -35,7 +37,6 @@ type recordAssembler struct {
 	includeWarnings   bool
 	emitUnstructured  bool
 	unstructuredCount int    // number of unstructured lines emitted so far
-	outputUntil       int    // the last line that can be output of a pasted command
 	needsNormalizing  bool   // color codes or non-breaking spaces were seen, so the fast path is off
 	normalized        []byte // buffer for the last normalized line
 	reuseBuffers      bool
@@ -47,6 +48,8 @@ type recordAssembler struct {
 	export            journalExport
 	properties        propertyBlock
 	crash             crashBuffer
+	session           terminalSession
+	onCommands        func(source string, commands []Command)
 	streams           map[string]*stream
 	lastStream        *stream
 	root              *stream
@@ -88,7 +91,7 @@ func newRecordAssembler(name string, opt Options, emit func(*event.Event)) *reco
 	a.source = diagnosis.Source{Name: name, Gaps: []diagnosis.Gap{}}
 	dates := opt.Limits.Dates
 	a.zone, a.classifier.dateOrder, a.unwrapper.classifier.dateOrder = dates.Zone, dates.Order, dates.Order
-	a.near = opt.Near
+	a.near, a.onCommands = opt.Near, opt.Commands
 	a.json = a.unwrapper.scannerAt(len(scannerSet{}) - 1)
 	a.json.reuseBuffers = opt.ReuseBuffers
 	a.root = a.streamFor(nil)
@@ -173,16 +176,27 @@ func (a *recordAssembler) unwrapAndAddLine(p []byte, m *lineInfo) {
 	}
 	k := a.unwrapper.unwrap(p, &a.classifier, &w)
 	if k == wrapNone {
-		if a.detectPrefixedCrash(p, m) {
+		if a.addCommandLine(trimTrailingSpace(p), m) {
 			return
 		}
-		a.properties.add(p)
+		if !a.session.owns(m.line) { // both of these recount lines that were counted as unparsed
+			if a.detectPrefixedCrash(p, m) {
+				return
+			}
+			a.properties.add(p)
+		}
 		a.addPayload(a.root, p, nil, s, timestamp{}, m)
 		return
 	}
 	if k == wrapPrefix && a.classifier.classify(w.payload).kind == kindUnknown {
-		a.properties.add(p)
+		if a.addCommandLine(trimTrailingSpace(p), m) {
+			return
+		}
+		if !a.session.owns(m.line) {
+			a.properties.add(p)
+		}
 	}
+	m.described = k == wrapKubernetesEvent
 	a.addUnwrapped(&w, k, m)
 }
 
@@ -263,7 +277,10 @@ func (a *recordAssembler) addPayload(st *stream, p, ident []byte, s lineShape, w
 		s = a.classifier.classify(head)
 	}
 	head = trimTrailingSpace(head) // copying from a terminal leaves trailing spaces
-	m.wanted = m.wanted || s.unfiltered
+	if s.kind == kindUnknown && st.format != nil && st.format.Name == format.Winston.Name {
+		s = a.classifier.classifyAs(&format.WinstonBare, head)
+	}
+	m.wanted, m.success = m.wanted || s.unfiltered, a.session.addOutput(head, m.line)
 	torn := (m.first || m.last) && m.cutBytes == 0 && a.isTornJSON(head, &s, m)
 	switch {
 	case m.cutBytes == 0 && (torn || s.kind == kindUnknown) && isFragmentWithoutMessage(head, torn, m):
@@ -271,7 +288,7 @@ func (a *recordAssembler) addPayload(st *stream, p, ident []byte, s lineShape, w
 	case torn, s.kind == kindJSON, m.cutBytes > 0 && len(head) > 0 && head[0] == '{':
 		s.kind = kindJSON
 		a.addJSON(st, p, s, wrapperTime, m, torn)
-	case s.kind == kindUnknown && st.isWordWrapped(head, ident, m):
+	case s.kind == kindUnknown && !a.session.ends(head, m) && st.isWordWrapped(head, ident, m):
 		a.source.Continuation++
 		st.appendWordWrapped(head, m)
 	case st.isContinuation(&s, head, ident):
@@ -280,7 +297,7 @@ func (a *recordAssembler) addPayload(st *stream, p, ident []byte, s lineShape, w
 		a.appendEmbeddedLines(st, rest, m)
 	case s.kind == kindBlank || s.kind == kindUnknown && isSeparatorLine(head):
 		a.source.Blank++
-	case s.kind == kindUnknown && format.IsStackFrame(unsafeString(head)):
+	case s.kind == kindUnknown && isStackLine(head):
 		a.source.Continuation++ // the stack trace of an error that was not logged as a record
 	case s.kind == kindUnknown:
 		st.ended = st.ended || bytes.Equal(ident, st.ident)
@@ -362,6 +379,9 @@ func (a *recordAssembler) finish() diagnosis.Source {
 		Samples: a.fingerprint.samples,
 		Stride:  a.fingerprint.stride,
 		Coarse:  2*a.fingerprint.wholeSeconds > len(a.fingerprint.samples),
+	}
+	if a.onCommands != nil && len(a.session.commands) > 0 {
+		a.onCommands(a.source.Name, a.session.commands)
 	}
 	a.source.Zoned = a.zone != nil
 	a.gaps.writeTo(&a.source)

@@ -10,26 +10,33 @@ import (
 
 // classifyText returns the shape of a line that is in a text format.
 func (c *classifier) classifyText(p []byte) (lineShape, bool) {
-	line := unsafeString(p)
 	for _, f := range format.CandidatesForFirstByte(p[0]) {
-		h, ok := f.CutHeader(line)
-		if !ok {
-			continue
+		if s := c.classifyAs(f, p); s.kind == kindText {
+			return s, true
 		}
-		s := lineShape{kind: kindText, format: f.Name, textFormat: f, unambiguous: f.IsUnambiguous(&h)}
-		if h.Time != "" && !c.parseTextTime(&s, []byte(strings.TrimLeft(h.Time, " "))) {
-			continue
-		}
-		s.unfiltered = h.Time == "" && h.Level >= event.LevelWarning
-		if h.Process != "" {
-			s.headerLen, s.foreign = h.End, !c.isZitiProcess(&h, line[h.End:])
-		}
-		if h.Process != "" || s.at.clock == event.ClockStart {
-			s.wall = c.parseStartingAtTime(p)
-		}
-		return s, true
 	}
 	return lineShape{}, false
+}
+
+// classifyAs returns the shape of a line in format f. Its kind is unknown if the line is not in that format.
+func (c *classifier) classifyAs(f *format.Format, p []byte) lineShape {
+	line := unsafeString(p)
+	h, ok := f.CutHeader(line)
+	if !ok {
+		return lineShape{}
+	}
+	s := lineShape{kind: kindText, format: f.Name, textFormat: f, unambiguous: f.IsUnambiguous(&h)}
+	if h.Time != "" && !c.parseTextTime(&s, []byte(strings.TrimLeft(h.Time, " "))) {
+		return lineShape{}
+	}
+	s.unfiltered = h.Time == "" && h.Level >= event.LevelWarning
+	if h.Process != "" {
+		s.headerLen, s.foreign = h.End, !c.isZitiProcess(&h, line[h.End:])
+	}
+	if h.Process != "" || s.at.clock == event.ClockStart {
+		s.wall = c.parseStartingAtTime(p)
+	}
+	return s
 }
 
 // parseTextTime stores the timestamp p of a text record in s, and reports whether it is valid. These forms are

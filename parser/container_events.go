@@ -73,8 +73,12 @@ func (u *unwrapper) unwrapKubernetesEvent(line []byte, w *unwrappedLine) bool {
 		w.stream = u.pod
 		return isValidHostOrServiceName(u.pod)
 	}
-	described := len(u.pod) > 0 && len(line) > 0 && line[0] == ' '
-	if w.stream = nil; described {
+	if w.stream = nil; isEventTableHeading(line) {
+		w.stream, w.payload = u.pod, bytes.TrimSpace(line)
+		return true
+	}
+	described := len(u.pod) > 0 && len(line) > 0 && (line[0] == ' ' || describedField().Match(line))
+	if described {
 		w.stream, w.payload = u.pod, bytes.TrimSpace(line)
 	}
 	if !bytes.Contains(line, []byte("Warning  ")) && !bytes.Contains(line, []byte("Normal  ")) {
@@ -90,6 +94,18 @@ func (u *unwrapper) unwrapKubernetesEvent(line []byte, w *unwrappedLine) bool {
 	// users often copy only the events
 	return len(fields) > 3 && (len(w.stream) > 0 || fields[0] == "Warning" || fields[0] == "Normal")
 }
+
+// isEventTableHeading reports whether a line is one of those above kubectl's table of events.
+func isEventTableHeading(line []byte) bool {
+	return len(line) > 0 && bytes.IndexByte([]byte("ELNT -"), line[0]) >= 0 && eventTableHeading().Match(line)
+}
+
+var (
+	eventTableHeading = textutil.LazyRegexp(
+		`^(?:Events:\s*$|\s*Type +Reason +Age |\s*---- +------ +---|(?:NAMESPACE +)?LAST SEEN +TYPE )`)
+	// describedField matches an unindented line of kubectl describe. An error has only one space after its colon.
+	describedField = textutil.LazyRegexp(`^[A-Z][A-Za-z -]{1,24}:(?:  |\s*$)`)
+)
 
 var podOrNodeRef = regexp.MustCompile(`^(?:pod|node)/([\w.-]+)$`)
 

@@ -53,7 +53,7 @@ func (a *recordAssembler) dominantFormat() (name, wrap string) {
 	for _, f := range format.All {
 		names = append(names, f.Name)
 	}
-	for _, f := range append(names, FormatEvents) {
+	for _, f := range append(names, FormatEvents, FormatSession) {
 		if n := a.formatCounts[f]; n > best {
 			best, name = n, f
 		}

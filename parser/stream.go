@@ -111,11 +111,16 @@ func (st *stream) isContinuation(s *lineShape, p, ident []byte) bool {
 // looksLikeContinuation reports whether a line is indented, starts with a closing bracket, is a stack frame, or is a
 // single setting such as txQueueSize=1.
 func looksLikeContinuation(p []byte) bool {
-	if len(p) > 0 && bytes.IndexByte([]byte(" \t)]}>|"), p[0]) >= 0 || format.IsStackFrame(unsafeString(p)) {
+	if len(p) > 0 && bytes.IndexByte([]byte(" \t)]}>|"), p[0]) >= 0 || isStackLine(p) {
 		return true
 	}
 	key, value, ok := bytes.Cut(p, []byte("="))
 	return ok && format.IsIdentifierLike(unsafeString(key)) && bytes.IndexByte(value, ' ') < 0
+}
+
+// isStackLine reports whether p is part of the stack trace of a Go error or a Node.js exception.
+func isStackLine(p []byte) bool {
+	return format.IsStackFrame(unsafeString(p)) || format.IsNodeStackLine(unsafeString(p))
 }
 
 // hasIncompleteRecord reports whether the held record is visibly incomplete according to its format.

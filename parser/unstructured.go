@@ -8,24 +8,11 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
-	"zlog/internal/textutil"
 )
 
 // maxUnstructuredLines is the number of unstructured lines per source that are emitted whatever they say. Later ones
 // are emitted only if they mention an OpenZiti program.
 const maxUnstructuredLines = 10_000
-
-// maxCommandOutput is how many lines after a command are taken to be its output.
-const maxCommandOutput = 30
-
-// isCommandLine reports whether p is a call of the ziti or zrok CLI, with or without a prompt.
-func isCommandLine(p []byte) bool {
-	return bytes.IndexByte(p[:min(len(p), 120)], 'z') >= 0 && commandLine().Match(p[:min(len(p), 120)])
-}
-
-var commandLine = textutil.LazyRegexp(
-	`^(?:\S*[$#%>❯] )?(?:sudo )?` +
-		`(?:ziti (?:edge|fabric|pki|agent|create|ops) [a-z]|zrok (?:enable|share|access|admin)\b)`)
 
 // addUnstructured counts a line that is not a record, and emits it if it may concern an OpenZiti program. Such lines
 // come from systemd, package scripts, shells and CLIs, or are partial records. They are rare, so they bypass the
@@ -33,12 +20,17 @@ var commandLine = textutil.LazyRegexp(
 func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTime timestamp, m *lineInfo) {
 	a.learnYearFromSystemctl(p)
 	relevant := a.mentionsKnownProgram(p)
-	if wrapperTime.clock == event.ClockNone && isCommandLine(p) {
-		a.source.Session, a.outputUntil = true, m.line+maxCommandOutput
+	program := ""
+	if a.session.owns(m.line) {
+		program = a.session.kind.Program
 	}
-	if relevant && wrapperTime.clock != event.ClockNone || m.line <= a.outputUntil { // from systemd, or from a command
+	switch {
+	case m.success:
+		a.source.Events++
+		a.countFormat(FormatSession)
+	case relevant && wrapperTime.clock != event.ClockNone, program != "", m.described: // from systemd or a command
 		a.source.Continuation++
-	} else {
+	default:
 		a.source.Unparsed++
 	}
 	if relevant {
@@ -80,6 +72,8 @@ func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTi
 		Marks:  m.marks,
 		Marked: m.marksComplete,
 		Loose:  true,
+
+		Program: program,
 	}
 	a.emit(&a.ev)
 	a.ev.Loose = false // the JSON fast path does not reset this field

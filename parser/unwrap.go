@@ -32,6 +32,9 @@ const (
 	wrapCount
 )
 
+// WrapperKubernetesEvents is the wrapper that is reported for kubectl get events and kubectl describe.
+const WrapperKubernetesEvents = "kubernetes-events"
+
 // wrapperSpec holds a wrapper's name, as reported in diagnosis.Source.Wrapper, and the function that removes it.
 type wrapperSpec struct {
 	name   string
@@ -57,7 +60,7 @@ func init() {
 		wrapCompose:         {"compose", (*unwrapper).unwrapCompose},
 		wrapTimestamp:       {"kubectl", (*unwrapper).unwrapTimestamp},
 		wrapDockerEvent:     {"docker-events", (*unwrapper).unwrapDockerEvent},
-		wrapKubernetesEvent: {"kubernetes-events", (*unwrapper).unwrapKubernetesEvent},
+		wrapKubernetesEvent: {WrapperKubernetesEvents, (*unwrapper).unwrapKubernetesEvent},
 		wrapPrefix:          {"prefix", (*unwrapper).unwrapPrefix},
 		wrapQuoted:          {"quoted", (*unwrapper).unwrapQuoted},
 		wrapStern:           {name: "stern"},

@@ -87,7 +87,7 @@ func (sess *Session) addSourcesAndLimitations(out *Outcome, missingLogs []diagno
 	}
 	res.NotAssessable = slices.Concat(mostlyUnparsedCaveats(res.Sources), res.NotAssessable, missingLogs, filtered,
 		sess.collectionFailures(), stored, a.overlaps.possibleOverlapCaveats(), droppedLineCaveats(res.Sources),
-		newerVersionCaveats(res.Nodes))
+		newerVersionCaveats(res.Nodes), sess.unconfirmedCommandCaveats(res.Sources))
 	sess.reportSkipped(out)
 }
 

@@ -2,6 +2,7 @@ package analysis
 
 import (
 	"context"
+	"maps"
 	"runtime"
 	"sync"
 
@@ -34,6 +35,7 @@ type readJob struct {
 	forks    []*sessionFork // one for each rule set
 	stats    []diagnosis.Source
 	evidence []parser.EvidenceFile
+	commands map[string][]parser.Command
 	recorder smallInputRecorder
 }
 
@@ -116,6 +118,8 @@ func (w *worker) read(ctx context.Context, r *Session, j *readJob) {
 	}
 	options := r.Options
 	options.Evidence = func(file parser.EvidenceFile) { j.evidence = append(j.evidence, file) }
+	j.commands = map[string][]parser.Command{}
+	options.Commands = func(source string, commands []parser.Command) { j.commands[source] = commands }
 	if progress := r.analyzer.Progress; progress != nil {
 		options.Progress = func(n int64) { progress(j.source.Name, n) }
 	}
@@ -175,6 +179,7 @@ func (sess *Session) merge(j *readJob) {
 		}
 		f.parent.unfiltered = f.parent.unfiltered || f.unfiltered
 	}
+	maps.Copy(sess.commands, j.commands)
 	for _, file := range j.evidence {
 		sess.Options.Evidence(file)
 	}

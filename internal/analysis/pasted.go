@@ -7,6 +7,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/parser"
 )
 
 // smallInputRecorder keeps the events of a small input so that it can be analyzed again as pasted text.
@@ -45,25 +46,39 @@ func (rec *smallInputRecorder) merge(later *smallInputRecorder) {
 // retryAsPastedText analyzes a small input again, treating unparsed lines that a rule recognizes as records. It returns
 // the strict outcome if that is already based on log records, or if nothing more is recognized.
 func (sess *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagnosis.Source, strict *Outcome) *Outcome {
-	lines, records, unparsed := 0, 0, 0
+	lines, records, loose := 0, 0, 0
+	for i := range sources {
+		lines += sources[i].Lines - sources[i].Blank
+	}
+	if rec.overflow || lines > maxExcerptRecords {
+		return strict
+	}
+	events, joined := joinWrappedMessages(rec.events)
 	for i := range sources {
 		s := &sources[i]
-		lines, records, unparsed = lines+s.Lines-s.Blank, records+s.Events, unparsed+s.Unparsed
+		if loose += s.Unparsed; s.Session || s.Wrapper == parser.WrapperKubernetesEvents {
+			loose += s.Continuation
+		}
+		if s.Format != parser.FormatSession {
+			records += s.Events
+		}
 	}
 	found := strict.Result.Verdict == diagnosis.Problem
-	if rec.overflow || lines > maxExcerptRecords || unparsed == 0 || found && records > 0 {
+	if loose == 0 || found && records > 0 && len(joined) == 0 {
 		return strict
 	}
 	again, matcher := sess.analyzer.NewSession(), sess.analyzer.Rules.Matcher()
 	pasted := map[event.Position]bool{}
 	for to := again; to != nil; to = to.trusted {
 		to.evidence, to.evidenceSources, to.pasted = sess.evidence, sess.evidenceSources, pasted
+		to.commands = sess.commands
 	}
 	recognized := map[string]int{}
-	for i := range rec.events {
-		e := &rec.events[i]
+	for i := range events {
+		e := &events[i]
 		switch {
 		case !e.Loose:
+		case found && records > 0: // only the joined messages differ
 		case len(matcher.Match(e)) == 0:
 			e.Loose, e.Msg = false, unquote(e.Msg)
 			if e.Loose = len(matcher.Match(e)) == 0; !e.Loose {
@@ -75,16 +90,13 @@ func (sess *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagno
 		}
 		again.AddEvent(e)
 	}
-	if len(recognized) == 0 {
+	if len(recognized) == 0 && len(joined) == 0 {
 		return strict
 	}
 	sources = slices.Clone(sources)
 	for i := range sources {
 		s := &sources[i]
-		n := min(recognized[s.Name], s.Unparsed)
-		if s.Events, s.Unparsed = s.Events+n, s.Unparsed-n; n > 0 && s.Format == "" {
-			s.Format = diagnosis.FormatPlainText
-		}
+		recount(s, recognized[s.Name], joined[s.Name])
 		if s.Error == "" || s.Lines > 0 {
 			again.History.AddSource(*s)
 		}
@@ -94,6 +106,20 @@ func (sess *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagno
 		return lenient
 	}
 	return strict
+}
+
+// recount counts the lines of s that were recognized as records, and those that were joined as continuations.
+func recount(s *diagnosis.Source, recognized, joined int) {
+	n := min(joined, s.Unparsed)
+	s.Continuation, s.Unparsed = s.Continuation+n, s.Unparsed-n
+	from := &s.Unparsed
+	if s.Session || s.Wrapper == parser.WrapperKubernetesEvents { // their output is not counted as unparsed
+		from = &s.Continuation
+	}
+	n = min(recognized, *from)
+	if s.Events, *from = s.Events+n, *from-n; n > 0 && s.Format == "" {
+		s.Format = diagnosis.FormatPlainText
+	}
 }
 
 // quotedMessage matches a message in quotation marks, which may be an item of a list:

@@ -56,7 +56,7 @@ func (sess *Session) newScope(
 ) *finding.Scope {
 	return &finding.Scope{
 		Logs: solve.NewLogs(sess.analyzer.Rules, solve.Input{
-			Matches: v.Matches, Facts: slices.Concat(v.Facts, dials), Nodes: v.Nodes,
+			Matches: v.Matches, Facts: slices.Concat(v.Facts, dials, sess.commandFacts(sources)), Nodes: v.Nodes,
 			Missing: h.IncompleteLogReason, End: h.EndOf, NodeName: h.ResolveName,
 		}),
 		History: h, Sources: sources, Dials: sess.network, Since: sess.from,

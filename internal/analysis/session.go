@@ -36,6 +36,8 @@ type Session struct {
 	pasted     map[event.Position]bool // see finding.Scope
 	trusted    *Session                // receives the same events, but uses TrustedRules; nil if those are not set
 
+	commands map[string][]parser.Command // by source
+
 	evidence        *evidence.Set
 	evidenceSources []diagnosis.Source
 }
@@ -49,6 +51,7 @@ func (a *Analyzer) NewSession() *Session {
 	other := *a
 	other.Rules, other.TrustedRules = a.TrustedRules, nil
 	r.trusted = other.newSingleSession()
+	r.trusted.commands = r.commands
 	// prefilter marks are valid for only one rule set
 	r.Options.Filter, r.Options.IncludeWarnings, r.Options.FilterMarksWarnings = nil, false, false
 	first, second := r.AddEvent, r.trusted.AddEvent
@@ -70,6 +73,7 @@ func (a *Analyzer) newSingleSession() *Session {
 		unknown:  rules.NewUnknowns(),
 		network:  dial.New(),
 		warnings: map[string]int{},
+		commands: map[string][]parser.Command{},
 		evidence: &evidence.Set{},
 	}
 	r.Options = parser.Options{

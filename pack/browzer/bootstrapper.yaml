@@ -86,6 +86,42 @@ signatures:
         run-on: the controller's host
         warning: do not replace the controller's other certificates. Routers and clients need them to connect.
 
+  - id: browzer-certificate-not-trusted
+    title: BrowZer does not trust the certificate of the controller or identity provider
+    category: browzer
+    severity: error
+    operation: open a TLS connection
+    when: # the bootstrapper logs Node's error object, which does not name the server
+      - code:
+          in:
+            - SELF_SIGNED_CERT_IN_CHAIN
+            - DEPTH_ZERO_SELF_SIGNED_CERT
+            - UNABLE_TO_VERIFY_LEAF_SIGNATURE
+            - UNABLE_TO_GET_ISSUER_CERT_LOCALLY
+        stack: {contains: TLSSocket.onConnectSecure}
+    meaning: >-
+      The bootstrapper and browsers trust only public CAs, so the controller needs a publicly trusted certificate for
+      the name in `ZITI_CONTROLLER_HOST`.
+    causes:
+      - cause: The controller presents a certificate from the network's private CA.
+      - cause: The identity provider's certificate is private, or is served without its intermediate.
+        check: request its `idp_issuer_base_url` with `curl`.
+    steps:
+      - do: Check who issued the certificate at `ZITI_CONTROLLER_HOST`.
+        command: openssl s_client -connect {.host}:{.port} -servername {.host} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer
+        run-on: the bootstrapper's host
+      - do: >-
+          If the network's private CA issued it, add a publicly trusted certificate for a separate name under the web
+          listener's `alt_server_certs` and restart the controller.
+        run-on: the controller's host
+        warning: do not replace the controller's other certificates. Routers and clients need them to connect.
+      - do: Set `ZITI_CONTROLLER_HOST` to that name and restart the bootstrapper.
+    samples:
+      match:
+        - '{"code":"UNABLE_TO_VERIFY_LEAF_SIGNATURE","level":"error","message":"unable to verify the first certificate","stack":"Error: unable to verify the first certificate\n    at TLSSocket.onConnectSecure (node:_tls_wrap:1674:34)","timestamp":"2026-03-03T10:00:01.120Z","version":"0.70.0"}'
+      no-match:
+        - '{"code":"ECONNRESET","level":"error","message":"socket hang up","stack":"Error: socket hang up\n    at TLSSocket.socketOnEnd (node:_http_client:524:23)","timestamp":"2026-03-03T10:00:01.120Z","version":"0.70.0"}'
+
   - id: browzer-login-to-controller-failed
     title: BrowZer cannot authenticate to the controller
     category: browzer

@@ -328,6 +328,50 @@ signatures:
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
         warning: replacing the pod drops its connections.
 
+  - id: pod-process-not-running
+    title: 'Pod is not ready: its OpenZiti process is not running'
+    category: deployment
+    severity: error
+    program: deployment
+    texts:
+      - 'Readiness probe failed: %sno processes found matching filter' # ziti/cmd/agentcli/agent.go
+      - 'Startup probe failed: %sno processes found matching filter' # ziti/cmd/agentcli/agent.go
+    meaning: The probe runs `ziti agent` in the container, where the process had exited or had not started yet.
+    steps:
+      - do: Check whether the pod has become ready.
+        command: kubectl -n {.namespace} get pod {.pod}
+      - do: If it has not, read the log of the container's last run.
+        command: kubectl -n {.namespace} logs {.pod} --all-containers --previous --tail 50
+
+  - id: pod-volume-not-mounted
+    title: Pod cannot mount a volume
+    category: deployment
+    severity: warning
+    symptom: true
+    program: deployment
+    texts:
+      - 'MountVolume.SetUp failed for volume "%s" : %s' # kubernetes 1.31
+      - 'Unable to attach or mount volumes: %s' # kubernetes 1.31
+    meaning: Kubernetes starts a pod's containers only once all of its volumes are mounted.
+    steps:
+      - do: Check that the Secret, ConfigMap or claim that the event names exists in the pod's namespace.
+        command: kubectl -n {.namespace} get secret,configmap,pvc
+      - do: Create the missing object, or correct its name in the Helm values. Kubernetes retries the mount.
+
+  - id: pod-sandbox-not-created
+    title: Kubernetes cannot create the pod's sandbox
+    category: deployment
+    severity: error
+    program: deployment
+    texts:
+      - 'Failed to create pod sandbox: %s' # kubernetes 1.31
+    meaning: The node's container runtime or network plugin failed before any of the pod's containers could start.
+    steps:
+      - do: Find the node that the pod is scheduled on.
+        command: kubectl -n {.namespace} get pod {.pod} -o wide
+      - do: Check that the network plugin's pod is running on that node.
+        command: kubectl get pods --all-namespaces -o wide --field-selector spec.nodeName={.node}
+
   - id: controller-pod-not-ready-cluster
     title: 'Controller pod is not ready: cluster initialization is incomplete'
     category: deployment

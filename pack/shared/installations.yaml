@@ -26,7 +26,7 @@ installations:
       excludes: PowerShell|Windows
       wrappers: {cri: "", kubectl: "", stern: ""}
       labeled: [kubectl] # a timestamp alone may be from `docker logs -t`
-      pattern: '/etc/ziti/config/ziti-router\.yaml|/etc/ziti/ziti-controller\.yaml|/persistent/(?:raft|ctrl)'
+      pattern: '/etc/ziti/config/ziti-router\.yaml|/etc/ziti/ziti-controller\.yaml|/persistent/(?:raft|ctrl)|\b(?:Liveness|Readiness|Startup) probe failed: |Back-off restarting failed container|Error: (?:INSTALLATION|UPGRADE) FAILED: '
       names: {deployment: '^(.+?)(?:-[a-z0-9]{6,10}-[a-z0-9]{5})?$'}
       run-on: with kubectl
       unsupported: 'sudo |systemctl|journalctl|nsenter|DATADIR|/var/lib/|/opt/openziti|(?:^|[;|&] *)ss '

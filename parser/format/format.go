@@ -46,7 +46,7 @@ type Header struct {
 // equally many lines of two formats, the earlier one is reported.
 var All = []*Format{
 	&SlogText, &Logrus, &LogrusTerminal, &Pfxlog, &Client, &Hclog, &Golog, &Logcat, &Winston, &WinstonCrash,
-	&APIError,
+	&NodeCrash, &APIError,
 }
 
 // CandidatesForFirstByte returns the formats whose lines can start with b.

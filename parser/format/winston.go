@@ -8,11 +8,17 @@ import (
 	"zlog/internal/event"
 )
 
-// Winston is the JSON format that BrowZer writes with the winston library. The version after the timestamp
-// distinguishes BrowZer from other users of winston.
+// Winston is the JSON format that BrowZer writes with the winston library. The version after the timestamp,
+// or BrowZer's name in the message, distinguishes it from other users of winston.
 //
 //	{"level":"info","message":"attached controller version","timestamp":"2026-11-22T19:32:09.976Z","version":"0.80.0"}
 var Winston = Format{Name: "winston", FirstBytes: "{", CutHeader: cutWinston, ParseLine: parseWinston}
+
+// WinstonBare is a Winston line with nothing that identifies BrowZer. It is not in All, because it counts as a record
+// only after one that does.
+//
+//	{"level":"info","message":"listening","port":"443","timestamp":"2026-11-22T19:32:09.976Z"}
+var WinstonBare = Format{Name: Winston.Name, CutHeader: cutWinstonBare, ParseLine: parseWinston}
 
 // WinstonCrash is the format in which winston logs an uncaught exception:
 //
@@ -46,8 +52,32 @@ func parseWinstonLevel(s string) (event.Level, bool) {
 	return event.LevelUnknown, false
 }
 
-// cutWinston parses the header of a Winston line. It relies on winston writing the keys in sorted order.
 func cutWinston(line string) (h Header, ok bool) {
+	if h, ok = cutVersionedWinston(line); ok || !strings.Contains(line, `"message":`) {
+		return h, ok
+	}
+	if h, ok = cutWinstonBare(line); !ok {
+		return h, false
+	}
+	// A shipper's document has the same keys, and a whole log line as its message.
+	msg := gjson.Get(line, "message").Str
+	return h, strings.Contains(strings.ToLower(msg), "browzer") && !strings.ContainsAny(msg, "{[=")
+}
+
+func cutWinstonBare(line string) (h Header, ok bool) {
+	if !strings.HasPrefix(line, `{"`) || !strings.HasSuffix(line, "}") {
+		return h, false
+	}
+	level := gjson.Get(line, "level")
+	if h.Level, ok = parseWinstonLevel(level.Str); !ok {
+		return h, false
+	}
+	h.Time, h.End = gjson.Get(line, "timestamp").Str, level.Index+len(level.Raw)-1
+	return h, len(h.Time) == winstonTimeLen && gjson.Get(line, "message").Exists()
+}
+
+// cutVersionedWinston relies on winston writing the keys in sorted order.
+func cutVersionedWinston(line string) (h Header, ok bool) {
 	before, rest, _ := strings.Cut(line, `"level":"`)
 	level, _, _ := strings.Cut(rest[:min(len(rest), 16)], `"`)
 	if !strings.HasPrefix(line, `{"`) || !strings.HasPrefix(rest[len(level):], `","message":"`) {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"zlog/internal/decide/finding"
+	"zlog/internal/decide/judge"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/rules"
@@ -48,9 +49,7 @@ func fromSignatures(s *finding.Scope) []*finding.Candidate {
 			continue
 		}
 		c := newCandidate(s, finding.Signature, id)
-		c.FailedCommand = sig.Program == "cli" && slices.ContainsFunc(s.Of(id), func(m *event.Match) bool {
-			return s.Source(m.Source).Session && strings.HasPrefix(m.Text, "error: ")
-		})
+		c.FailedCommand = slices.ContainsFunc(s.Of(id), func(m *event.Match) bool { return endsCommand(s, m) })
 		if !sig.IsFinding() && sig.Severity == diagnosis.Info && !c.FailedCommand {
 			continue
 		}
@@ -72,6 +71,11 @@ func fromSignatures(s *finding.Scope) []*finding.Candidate {
 		}
 	}
 	return all
+}
+
+// endsCommand reports whether m is the error with which a command in a terminal session failed.
+func endsCommand(s *finding.Scope, m *event.Match) bool {
+	return len(s.Of(judge.CommandFact)) > 0 && rules.HasErrorPrefix(m.Text) && judge.IsCommandOutput(s, m)
 }
 
 // bestSignatures returns the most specific signature of each line.
@@ -117,6 +121,7 @@ func fromUnknown(s *finding.Scope) []*finding.Candidate {
 		if g := &s.Unknown[i]; !rules.IsStackDump(g.Text) {
 			c := newCandidate(s, finding.Unknown, g.ID())
 			c.Unknown, c.Lines = g, g.Ends()
+			c.FailedCommand = endsCommand(s, c.LastLine())
 			all = append(all, c)
 		}
 	}

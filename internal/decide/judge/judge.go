@@ -44,6 +44,9 @@ func Run(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candidate, *dia
 		}
 		out = append(out, c)
 	}
+	for _, c := range out {
+		j.resolveByLaterRun(c)
+	}
 	j.brief = slices.DeleteFunc(j.brief, func(e episode) bool { return event.Later(e.last, e.until).Before(s.Since) })
 	return out, summarizeInterruptions(j.brief)
 }

@@ -25,7 +25,7 @@ func (j *judge) judgeUnknown(c *finding.Candidate) {
 			c.Status = diagnosis.Ongoing
 		}
 	}
-	c.Conditional = !c.Exits && c.Status != diagnosis.Ongoing
+	c.Conditional = !c.Exits && !c.FailedCommand && c.Status != diagnosis.Ongoing
 	if !g.First.IsZero() {
 		c.Occurrences = []diagnosis.Occurrence{{From: g.First, Last: g.Last, Status: c.Status}}
 	}

@@ -97,7 +97,7 @@ func assignRoles(all []*finding.Candidate) {
 func lastFailedCommand(c *finding.Candidate, all []*finding.Candidate) *finding.Candidate {
 	for _, o := range all {
 		if c.FailedCommand && o.FailedCommand && o.Role == c.Role && o.LastLine().Source == c.LastLine().Source &&
-			o.LastLine().Line > c.LastLine().Line {
+			o.LastLine().Line > c.LastLine().Line && o.Past() == c.Past() {
 			c = o
 		}
 	}

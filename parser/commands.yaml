@@ -1,0 +1,36 @@
+# The programs whose commands are recognized in a terminal session. The first entry that matches counts.
+#
+#   command  matches the start of a command line, after the prompt and sudo
+#   program  identifies, in rules, the program that writes the output
+#   reads    the output is a log or a running process's, which another run does not supersede
+#   shows    the command only displays something, so its success says nothing about the network
+#   exact    its options say what it acts on, so only a run with the same options is the same command
+#   same     rewrites the words of a command, so that two ways to do one thing count as the same command
+#   success  matches a line by which the command reports that it has done its job
+- command: 'ziti (?:edge quickstart|(?:controller|router) run|run|tunnel|edge (?:tunnel|router run))\b|ziti-edge-tunnel run'
+  reads: true
+- command: 'kubectl (?:.* )?(?:logs|exec)\b'
+  reads: true
+- command: 'ziti (?:(?:edge|fabric) (?:list|show|inspect|policy-advisor|validate)|agent (?:cluster )?list|agent stack)\b'
+  program: cli
+  shows: true
+- command: 'ziti (?:edge|fabric|pki|agent|create|ops) [a-z]'
+  program: cli
+  same: {'^(ziti edge login) .*': '$1'}
+  success: '^(?:New [\w -]+ \S+ created with id: |Success$|success, |Saving identity ''|delete of .*: OK$)'
+- command: 'zrok2? (?:enable|disable|share|access|admin|reserve|release)\b'
+  program: zrok
+  success: 'the zrok environment was successfully enabled'
+- command: 'ziti-edge-tunnel (?:enroll|add)\b'
+  program: edge-tunnel
+- command: 'helm (?:-.* )?(?:install|upgrade|rollback|uninstall)\b'
+  program: deployment
+  same: {'^helm install ': 'helm upgrade '}
+  success: '^STATUS: deployed$|Happy Helming!$|^release "\S+" uninstalled$'
+- command: 'kubectl (?:-.* )?(?:apply|create|delete|patch|rollout|scale)\b'
+  program: deployment
+  exact: true
+  success: '^[\w.-]+/\S+ (?:created|configured|unchanged|patched|restarted|scaled)$|" (?:deleted|successfully rolled out)$'
+- command: '(?:kubectl|helm) (?:-.* )?(?:get|describe|events|list|ls|status|history|repo)\b'
+  program: deployment
+  shows: true

@@ -1,0 +1,181 @@
+package parser
+
+import (
+	"bytes"
+	_ "embed"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+
+	"go.yaml.in/yaml/v3"
+
+	"zlog/internal/textutil"
+)
+
+// A Command is one run of a program from commands.yaml in a terminal session.
+type Command struct {
+	Name      string // its words without options, which are the same when it is tried again
+	Line, End int    // the command line, and the last line of its output
+	Answered  bool   // it printed something, or another command follows it
+	Failed    bool   // it printed an error
+	Succeeded bool   // it reported success, or returned without printing anything
+}
+
+// FormatSession is the format of the lines by which commands report success.
+const FormatSession = "terminal-session"
+
+const (
+	maxCommandOutput = 200  // lines after a command that are taken to be its output
+	maxCommands      = 1000 // commands per source
+	maxCommandBytes  = 4096 // of a command line with its continuation lines
+)
+
+//go:embed commands.yaml
+var commandsYAML []byte
+
+// commandKind is an entry of commands.yaml.
+type commandKind struct {
+	Command, Program, Success string
+	Reads, Shows, Exact       bool
+	Same                      map[string]string
+
+	command, success *regexp.Regexp
+}
+
+var commandKinds = sync.OnceValue(func() (list []*commandKind) {
+	if err := yaml.Unmarshal(commandsYAML, &list); err != nil {
+		panic(err) // the file is embedded, and every test loads it
+	}
+	for _, k := range list {
+		k.command = regexp.MustCompile(`^(?:` + k.Command + `)`)
+		if k.Success != "" {
+			k.success = regexp.MustCompile(k.Success)
+		}
+	}
+	return list
+})
+
+var (
+	// prompt matches a shell's prompt, whatever follows it:
+	//
+	//	$    ❯    ops@bastion:~/pki$    [root@ctrl1 ~]#    ops@mac pki %    PS C:\Users\ops>
+	prompt = textutil.LazyRegexp(
+		`^(?:\(\S+\) )?(?:\$|(?:\S+ )?❯|\[?[\w.-]+@[\w.-]+(?:[: ]\S*)? ?[$#%]|PS [A-Z/][^>]*>)(?: +|$)`)
+	// commandPrefix matches what may precede a known program: a prompt that could also be a comment or a quotation,
+	// variables, sudo and a directory.
+	commandPrefix = textutil.LazyRegexp(`^(?:\S*[$#%>] +)?(?:sudo (?:-E )?|[A-Z_]+=\S* )*(?:\.?/(?:[\w.-]+/)*)?`)
+	commandError  = textutil.LazyRegexp(`^(?:(?i:error)(?: from server[^:]*)?:|\[ERROR\])`)
+)
+
+// terminalSession is the state of a source that was pasted from a terminal.
+type terminalSession struct {
+	commands []Command
+	kind     *commandKind // of the last command; nil unless its output is understood
+	text     string       // the last command line so far
+	until    int          // the last line that can be its output
+	open     bool         // the command line ends with a backslash
+}
+
+// owns reports whether a line is output of a known command.
+func (s *terminalSession) owns(line int) bool { return s.kind != nil && line <= s.until }
+
+// parseCommandLine returns the command on a line and its kind, which is nil for other programs. prompted reports
+// whether the line has a prompt.
+func parseCommandLine(p []byte) (text string, kind *commandKind, prompted bool) {
+	head := p[:min(len(p), 120)]
+	if !bytes.ContainsAny(head, "$#%>❯") && !mentionsZiti(head) && !bytes.Contains(head, []byte("helm ")) &&
+		!bytes.Contains(head, []byte("kubectl ")) {
+		return "", nil, false
+	}
+	n := len(prompt().Find(head))
+	p = p[n:min(len(p), maxCommandBytes)]
+	text = strings.Replace(string(p[len(commandPrefix().Find(p)):]), ".exe ", " ", 1)
+	for _, k := range commandKinds() {
+		if k.command.MatchString(text) {
+			return text, k, n > 0
+		}
+	}
+	return text, nil, n > 0
+}
+
+// addCommandLine counts p and reports true if it is a command line, part of one, or a bare prompt.
+func (a *recordAssembler) addCommandLine(p []byte, m *lineInfo) bool {
+	s := &a.session
+	if s.open {
+		s.text = s.text[:min(len(s.text)-1, maxCommandBytes)] + " " + string(p)
+	} else {
+		text, kind, prompted := parseCommandLine(p)
+		// Without a prompt, "ziti edge login failed: EOF" is a message.
+		if !prompted && (kind == nil || strings.Contains(text, ": ")) {
+			return false
+		}
+		a.flush(a.root)
+		a.properties.lines, a.crash, a.unwrapper.pod = 0, crashBuffer{replaying: a.crash.replaying}, nil
+		if c := s.current(m.line); c != nil && !c.Answered {
+			c.Answered, c.Succeeded = true, true
+		}
+		if s.kind, s.text = nil, text; kind != nil && !kind.Reads && len(s.commands) < maxCommands {
+			s.kind, a.source.Session = kind, true
+			s.commands = append(s.commands, Command{Line: m.line})
+		}
+	}
+	s.open, s.until = strings.HasSuffix(s.text, `\`), m.line+maxCommandOutput
+	if c := s.current(m.line); c != nil {
+		c.Name, c.End = s.kind.name(s.text), m.line
+	}
+	a.source.Continuation++
+	return true
+}
+
+// current returns the command that a line is output of, or nil.
+func (s *terminalSession) current(line int) *Command {
+	if !s.owns(line) {
+		return nil
+	}
+	return &s.commands[len(s.commands)-1]
+}
+
+// addOutput notes a line that follows a command, and reports whether it says that the command succeeded.
+func (s *terminalSession) addOutput(p []byte, line int) bool {
+	c := s.current(line)
+	if s.open = false; c == nil || len(p) == 0 {
+		return false
+	}
+	c.End, c.Answered, c.Failed = line, true, c.Failed || commandError().Match(p)
+	success := s.kind.success != nil && s.kind.success.Match(p)
+	c.Succeeded = (c.Succeeded || success) && !c.Failed
+	return success
+}
+
+// ends reports whether p is a command's last word, a success or an error, and so no part of the record before it.
+func (s *terminalSession) ends(p []byte, m *lineInfo) bool {
+	return m.success || s.owns(m.line) && commandError().Match(p)
+}
+
+// name returns the words of a command line without its redirections and options, except for the namespace. A command
+// whose options select what it displays or acts on keeps them all.
+func (k *commandKind) name(text string) string {
+	if k.Shows || k.Exact {
+		return strings.Join(strings.Fields(text), " ")
+	}
+	var words []string
+	value := false
+	for word := range strings.FieldsSeq(text) {
+		if strings.IndexByte("|>;&", word[0]) >= 0 {
+			break
+		}
+		if word[0] != '-' && word != `\` && !value {
+			words = append(words, word)
+		}
+		value = word[0] == '-' && !strings.Contains(word, "=") && !slices.Contains(transparentOptions, word)
+	}
+	name := strings.Join(words, " ")
+	for _, from := range textutil.SortedKeys(k.Same) {
+		name = regexp.MustCompile(from).ReplaceAllString(name, k.Same[from])
+	}
+	return name
+}
+
+// transparentOptions are followed by a word that says what a command acts on.
+var transparentOptions = []string{"--install", "-n", "--namespace"}
