@@ -23,6 +23,7 @@ type lineInfo struct {
 	boxed         bool  // the line is inside a box drawn by a terminal UI
 	success       bool  // a command reports with this line that it succeeded
 	described     bool  // the line is part of kubectl's description of a pod, or of its events
+	clusterEvent  bool  // it is one of those events
 	marks         []int // IDs of the literals that the filter found in the line
 	marksComplete bool  // marks is complete, so the record need not be searched again
 }
@@ -196,7 +197,7 @@ func (a *recordAssembler) unwrapAndAddLine(p []byte, m *lineInfo) {
 			a.properties.add(p)
 		}
 	}
-	m.described = k == wrapKubernetesEvent
+	m.described, m.clusterEvent = k == wrapKubernetesEvent, w.clusterEvent
 	a.addUnwrapped(&w, k, m)
 }
 

@@ -1,7 +1,7 @@
 # The programs whose commands are recognized in a terminal session. The first entry that matches counts.
 #
 #   command  matches the start of a command line, after the prompt and sudo
-#   program  identifies, in rules, the program that writes the output
+#   program  identifies, in rules, the program that writes the output; absent if it relays the words of others
 #   reads    the output is a log or a running process's, which another run does not supersede
 #   shows    the command only displays something, so its success says nothing about the network
 #   exact    its options say what it acts on, so only a run with the same options is the same command
@@ -32,5 +32,4 @@
   exact: true
   success: '^[\w.-]+/\S+ (?:created|configured|unchanged|patched|restarted|scaled)$|" (?:deleted|successfully rolled out)$'
 - command: '(?:kubectl|helm) (?:-.* )?(?:get|describe|events|list|ls|status|history|repo)\b'
-  program: deployment
   shows: true

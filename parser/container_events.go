@@ -57,6 +57,9 @@ func (u *unwrapper) dockerEventText(line []byte) []byte {
 	return u.scratch
 }
 
+// deploymentProgram identifies Kubernetes and Helm in rules.
+const deploymentProgram = "deployment"
+
 // columnGap matches the separator between the columns of kubectl's tables.
 var columnGap = textutil.LazyRegexp(`\s{2,}|\t`)
 
@@ -90,7 +93,7 @@ func (u *unwrapper) unwrapKubernetesEvent(line []byte, w *unwrappedLine) bool {
 			w.stream = []byte(pod[1])
 		}
 	}
-	w.payload = []byte(fields[len(fields)-1])
+	w.payload, w.clusterEvent = []byte(fields[len(fields)-1]), true
 	// users often copy only the events
 	return len(fields) > 3 && (len(w.stream) > 0 || fields[0] == "Warning" || fields[0] == "Normal")
 }

@@ -15,11 +15,12 @@ import (
 
 // A Command is one run of a program from commands.yaml in a terminal session.
 type Command struct {
-	Name      string // its words without options, which are the same when it is tried again
-	Line, End int    // the command line, and the last line of its output
-	Answered  bool   // it printed something, or another command follows it
-	Failed    bool   // it printed an error
-	Succeeded bool   // it reported success, or returned without printing anything
+	Name           string // its words without options, which are the same when it is tried again
+	Namespace, Pod string // that a helm or kubectl command names in the current context
+	Line, End      int    // the command line, and the last line of its output
+	Answered       bool   // it printed something, or another command follows it
+	Failed         bool   // it printed an error
+	Succeeded      bool   // it reported success, or returned without printing anything
 }
 
 // FormatSession is the format of the lines by which commands report success.
@@ -65,7 +66,10 @@ var (
 	// commandPrefix matches what may precede a known program: a prompt that could also be a comment or a quotation,
 	// variables, sudo and a directory.
 	commandPrefix = textutil.LazyRegexp(`^(?:\S*[$#%>] +)?(?:sudo (?:-E )?|[A-Z_]+=\S* )*(?:\.?/(?:[\w.-]+/)*)?`)
-	commandError  = textutil.LazyRegexp(`^(?:(?i:error)(?: from server[^:]*)?:|\[ERROR\])`)
+	// kubeTarget matches the namespace of a command.
+	kubeTarget   = textutil.LazyRegexp(`^(?:kubectl|helm) (?:.* )?(?:-n|--namespace)[ =]([a-z0-9-]+)(?: |$)`)
+	describedPod = textutil.LazyRegexp(`^kubectl .*describe pods?[ /]([a-z0-9][a-z0-9.-]*)(?: |$)`)
+	commandError = textutil.LazyRegexp(`^(?:(?i:error)(?: from server[^:]*)?:|\[ERROR\])`)
 )
 
 // terminalSession is the state of a source that was pasted from a terminal.
@@ -123,6 +127,12 @@ func (a *recordAssembler) addCommandLine(p []byte, m *lineInfo) bool {
 	s.open, s.until = strings.HasSuffix(s.text, `\`), m.line+maxCommandOutput
 	if c := s.current(m.line); c != nil {
 		c.Name, c.End = s.kind.name(s.text), m.line
+		if target := kubeTarget().FindStringSubmatch(s.text); target != nil && !strings.Contains(s.text, "context") {
+			c.Namespace = target[1]
+		}
+		if pod := describedPod().FindStringSubmatch(s.text); pod != nil {
+			c.Pod = pod[1]
+		}
 	}
 	a.source.Continuation++
 	return true

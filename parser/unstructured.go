@@ -21,15 +21,17 @@ func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTi
 	a.learnYearFromSystemctl(p)
 	relevant := a.mentionsKnownProgram(p)
 	program := ""
-	if a.session.owns(m.line) {
+	if m.clusterEvent {
+		program = deploymentProgram
+	} else if a.session.owns(m.line) {
 		program = a.session.kind.Program
 	}
 	switch {
 	case m.success:
 		a.source.Events++
 		a.countFormat(FormatSession)
-	case relevant && wrapperTime.clock != event.ClockNone, program != "", m.described: // from systemd or a command
-		a.source.Continuation++
+	case relevant && wrapperTime.clock != event.ClockNone, a.session.owns(m.line), m.described:
+		a.source.Continuation++ // from systemd, a command or Kubernetes
 	default:
 		a.source.Unparsed++
 	}

@@ -80,6 +80,7 @@ type unwrappedLine struct {
 	omitted      bool // the collector omitted the payload because of its length
 	bypassFilter bool // bypass the filter, which cannot see the payload in the raw line
 	decoded      bool // the payload does not appear verbatim in the raw line
+	clusterEvent bool // the payload is the message of a Kubernetes event
 	nested       bool // more than one wrapper was removed
 }
 

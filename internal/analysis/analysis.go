@@ -60,6 +60,8 @@ type Outcome struct {
 
 	Evidence *evidence.Report // the checks on configurations, certificates and lists
 	Rules    *rules.Set       // the rules that produced Result
+
+	commands map[string][]parser.Command // by source
 }
 
 // Analyze reads the sources and diagnoses them together. unusable lists the sources that could not be opened. If some

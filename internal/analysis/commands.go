@@ -37,20 +37,20 @@ func outcomeOf(c parser.Command) string {
 	return ""
 }
 
-// unconfirmedCommandCaveats reports sessions in which one command succeeded, but another did not say so the last time
-// that it ran. Its output may be an error in unknown words.
+// unconfirmedCommandCaveats reports sessions in which the last run of a command did not report success. Its output may
+// be an error in unknown words.
 func (sess *Session) unconfirmedCommandCaveats(sources []diagnosis.Source) (limits []diagnosis.Unassessed) {
 	for i := range sources {
 		all := sess.commands[sources[i].Name]
-		if !slices.ContainsFunc(all, func(c parser.Command) bool { return c.Succeeded }) {
-			continue
+		if sources[i].Events == 0 {
+			continue // it cannot support a healthy verdict anyway
 		}
 		for n, c := range all {
 			again := func(later parser.Command) bool { return later.Name == c.Name }
 			if !c.Succeeded && !c.Failed && !slices.ContainsFunc(all[n+1:], again) {
 				limits = append(limits, diagnosis.Unassessed{
 					ID: diagnosis.ShortExcerpt, Need: "the full logs",
-					Reason: fmt.Sprintf("the output of the command on line %d was not understood", c.Line),
+					Reason: fmt.Sprintf("the command on line %d did not report success", c.Line),
 				})
 				break
 			}

@@ -17,11 +17,13 @@ const (
 func (sess *Session) detectExcerpt(sources []diagnosis.Source) *diagnosis.Excerpt {
 	x := &diagnosis.Excerpt{}
 	records, warnings, span := 0, 0, time.Duration(0)
+	sessions := true // commands print little but errors, without any filter
 	for i := range sources {
 		s := &sources[i]
 		x.Lines += s.Lines - s.Blank
 		records += max(s.Events, int(s.Stored))
 		warnings += sess.warnings[s.Name]
+		sessions = sessions && s.Session
 		span = max(span, s.Last.Sub(s.First.Time))
 		if !s.First.IsZero() && (x.From.IsZero() || s.First.Before(x.From.Time)) {
 			x.From = s.First
@@ -30,7 +32,7 @@ func (sess *Session) detectExcerpt(sources []diagnosis.Source) *diagnosis.Excerp
 			x.To = s.Last
 		}
 	}
-	x.Filtered = records > 0 && warnings >= records && !sess.unfiltered
+	x.Filtered = records > 0 && warnings >= records && !sess.unfiltered && !sessions
 	// A search for "error" also finds a few lines of lower levels.
 	mostlyWarnings := warnings*10 >= records*8
 	short := records <= maxExcerptRecords || !x.From.IsZero() && span < minLogSpan

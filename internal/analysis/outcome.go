@@ -22,7 +22,7 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 			Files: a.Rules.Files, Signatures: len(a.Rules.Signatures), Diagnoses: len(a.Rules.Diagnoses),
 		}},
 	}
-	out := &Outcome{Result: res, History: history, Network: sess.network, Rules: a.Rules}
+	out := &Outcome{Result: res, History: history, Network: sess.network, Rules: a.Rules, commands: sess.commands}
 	clusters, whole := sess.buildScopes(history, all, unknown)
 	res.Excerpt = whole.Excerpt
 

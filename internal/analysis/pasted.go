@@ -83,7 +83,7 @@ func (sess *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagno
 			e.Loose, e.Msg = false, unquote(e.Msg)
 			if e.Loose = len(matcher.Match(e)) == 0; !e.Loose {
 				recognized[e.Source]++
-				pasted[event.Position{Source: e.Source, Line: e.Line}] = true
+				pasted[event.Position{Source: e.Source, Line: e.Line}] = e.Program == "" // else its writer is known
 			}
 		case records == 0: // without records, the strict match is the only evidence
 			recognized[e.Source]++

@@ -10,9 +10,11 @@ import (
 	"zlog/internal/textutil"
 )
 
-// FillPodNames completes the commands in the result with the names of the pods that "zlog collect" read. Redaction
-// knows only the names in the logs, so it must not be called for a result that will be shared.
+// FillPodNames completes the commands in the result with the names of the pods that "zlog collect" read or that
+// a pasted command names. Redaction knows only the names in the logs, so it must not be called for a result that will
+// be shared.
 func (o *Outcome) FillPodNames() {
+	o.fillFromCommands()
 	var all []evidence.Pod
 	for _, s := range o.Result.Sources {
 		if pod, ok := o.Evidence.PodOf(s.Name); ok && !slices.Contains(all, pod) {
@@ -48,6 +50,24 @@ func (o *Outcome) FillPodNames() {
 		}
 		for i := range d.Confirm {
 			d.Confirm[i].Command = complete(d.Confirm[i].Command)
+		}
+	}
+}
+
+// fillFromCommands completes the steps of each finding with the namespace and pod of the command that printed it.
+func (o *Outcome) fillFromCommands() {
+	for _, d := range o.Result.Diagnoses {
+		if len(d.Evidence) == 0 {
+			continue
+		}
+		cited := d.Evidence[0]
+		for _, c := range o.commands[cited.Source] {
+			if c.Line >= cited.Line || cited.Line > c.End {
+				continue
+			}
+			for i, st := range d.Remediation {
+				d.Remediation[i].Command = fillVariables(st.Command, evidence.Pod{Namespace: c.Namespace, Name: c.Pod})
+			}
 		}
 	}
 }

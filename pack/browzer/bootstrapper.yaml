@@ -87,10 +87,9 @@ signatures:
         warning: do not replace the controller's other certificates. Routers and clients need them to connect.
 
   - id: browzer-certificate-not-trusted
-    title: BrowZer does not trust the certificate of the controller or identity provider
+    title: BrowZer does not trust the controller's or identity provider's certificate
     category: browzer
     severity: error
-    operation: open a TLS connection
     when: # the bootstrapper logs Node's error object, which does not name the server
       - code:
           in:

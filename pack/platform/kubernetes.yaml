@@ -331,7 +331,7 @@ signatures:
   - id: pod-process-not-running
     title: 'Pod is not ready: its OpenZiti process is not running'
     category: deployment
-    severity: error
+    severity: warning
     program: deployment
     texts:
       - 'Readiness probe failed: %sno processes found matching filter' # ziti/cmd/agentcli/agent.go
@@ -350,7 +350,7 @@ signatures:
     symptom: true
     program: deployment
     texts:
-      - 'MountVolume.SetUp failed for volume "%s" : %s' # kubernetes 1.31
+      - 'MountVolume.SetUp failed for volume "%s" : %s "%s" not found' # kubernetes 1.31
       - 'Unable to attach or mount volumes: %s' # kubernetes 1.31
     meaning: Kubernetes starts a pod's containers only once all of its volumes are mounted.
     steps:

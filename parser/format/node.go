@@ -20,6 +20,7 @@ var NodeCrash = Format{
 	Name:       "node",
 	FirstBytes: "/nf",
 	CutHeader: func(line string) (Header, bool) {
+		line, _, _ = strings.Cut(line, "\n")
 		return Header{Level: event.LevelFatal},
 			isNumeric(line[strings.LastIndexByte(line, ':')+1:], "") && nodeThrowSite().MatchString(line)
 	},

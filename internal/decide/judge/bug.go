@@ -3,6 +3,7 @@ package judge
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
@@ -58,6 +59,9 @@ func (j *judge) findBugs(c *finding.Candidate) {
 	}
 	slices.SortStableFunc(all, func(a, b bugMatch) int { return cmp.Compare(a.sig.ID, b.sig.ID) })
 	for _, x := range slices.CompactFunc(all, func(a, b bugMatch) bool { return a.sig == b.sig }) {
+		if len(x.sig.Frames) == 0 && !strings.Contains(x.Text, x.sig.Panic) {
+			continue // text outside a record matches without the words that tell the bug from the ordinary error
+		}
 		has, known := x.sig.Bug.Affects(j.Node(x.Node).Version)
 		r, innermost := j.Rules.InnermostReason(x.Text), x.Capture(rules.InnermostCapture) != ""
 		sufficient := r != nil && r.Class.Layer() != "" // an expired certificate or an exhausted resource

@@ -20,12 +20,12 @@ func (j *judge) judgeUnknown(c *finding.Candidate) {
 	c.Unmatched = true
 	c.Nodes, c.Count, c.First, c.From, c.Last = g.Nodes, g.Count, g.First, g.First, g.Last
 	if g.Severity >= event.LevelError {
-		c.Severity, c.Exits = diagnosis.Error, j.endsProcess(g)
+		c.Severity, c.Exits = diagnosis.Error, c.FailedCommand || j.endsProcess(g)
 		if j.recursToEnd(g) {
 			c.Status = diagnosis.Ongoing
 		}
 	}
-	c.Conditional = !c.Exits && !c.FailedCommand && c.Status != diagnosis.Ongoing
+	c.Conditional = !c.Exits && c.Status != diagnosis.Ongoing
 	if !g.First.IsZero() {
 		c.Occurrences = []diagnosis.Occurrence{{From: g.First, Last: g.Last, Status: c.Status}}
 	}

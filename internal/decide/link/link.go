@@ -122,6 +122,7 @@ func (r *relation) apply(all []*finding.Candidate) []*finding.Candidate {
 		for c, cause := range all {
 			switch {
 			case c == e || cause.Scope != effect.Scope && cause.Kind != finding.Check:
+			case cause.FailedCommand && effect.FailedCommand: // each ended a command of its own
 			case !r.declared && effect.Origin != nil:
 			case !r.holds(cause, effect):
 			case r.replaces:
