@@ -71,6 +71,10 @@ func TestPasted_FindingsWithoutUnparsedLines(t *testing.T) {
 			"one or more advertise addresses are invalid: [invalid link.listeners.advertise: 192.0.2.7:443,\n" +
 				"error: identity is not valid for provided host: [192.0.2.7].\nis valid for: [er1]]\n",
 			"router-address-not-in-certificate"},
+		"an error wrapped after a colon": {
+			"Error: Post \"https://c1/authenticate?method=password\": tls: failed to verify certificate:\n" +
+				" x509: certificate signed by unknown authority\n",
+			"cli-login-old-authority-saved"},
 		"BrowZer's lines without a version": {
 			`{"timestamp": "2026-03-03T10:00:00.100Z", "level": "info", "message": "ZITI_BROWZER_X is null"}` + "\n" +
 				`{"level":"info","message":"listening","timestamp":"2026-03-03T10:00:00.600Z"}` + "\n" +

@@ -17,7 +17,7 @@ func TestContainerEvents_NameAndMessage(t *testing.T) {
 		{"LAST SEEN   TYPE      REASON    OBJECT        MESSAGE\n12m         Warning   Evicted   pod/ctrl1-0   The node was low on resource: memory.",
 			`ctrl1-0 00:00:00 The node was low on resource: memory.`},
 		{"Name:             ctrl1-0\nNamespace:        ziti\n    Last State:     Terminated\n      Reason:       OOMKilled\nEvents:\n  Warning  BackOff  1m (x4 over 5m)  kubelet  Back-off restarting failed container",
-			`ctrl1-0 00:00:00 Last State:     Terminated|ctrl1-0 00:00:00 Reason:       OOMKilled|ctrl1-0 00:00:00 Back-off restarting failed container`},
+			`ctrl1-0 00:00:00 Namespace:        ziti|ctrl1-0 00:00:00 Last State:     Terminated|ctrl1-0 00:00:00 Reason:       OOMKilled|ctrl1-0 00:00:00 Events:|ctrl1-0 00:00:00 Back-off restarting failed container`},
 	} {
 		var got []string
 		sources, _ := Expand([]string{"-"}, strings.NewReader(x.text), Limits{})

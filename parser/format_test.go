@@ -266,7 +266,10 @@ func TestRead_EachFormat(t *testing.T) {
 // Package format must detect each record, also behind a collector's prefix, as redaction requires. Warnings must be
 // recognized by mayBeWarning.
 func TestFormat_DetectsEachCase(t *testing.T) {
-	known := map[*format.Format]bool{&format.APIError: true} // covered by TestRead_APIErrorResponse
+	known := map[*format.Format]bool{
+		&format.APIError:  true, // covered by TestRead_APIErrorResponse
+		&format.NodeCrash: true, // has no timestamp; covered by TestNodeCrash_IsOneRecordInEachWrapper
+	}
 	for _, c := range formatCases {
 		line, _, _ := strings.Cut(c.text, "\n")
 		f, h := format.Detect(line)
