@@ -22,7 +22,7 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 			Files: a.Rules.Files, Signatures: len(a.Rules.Signatures), Diagnoses: len(a.Rules.Diagnoses),
 		}},
 	}
-	out := &Outcome{Result: res, History: history, Network: sess.network, Rules: a.Rules}
+	out := &Outcome{Result: res, History: history, Network: sess.network, Rules: a.Rules, commands: sess.commands}
 	clusters, whole := sess.buildScopes(history, all, unknown)
 	res.Excerpt = whole.Excerpt
 
@@ -87,7 +87,7 @@ func (sess *Session) addSourcesAndLimitations(out *Outcome, missingLogs []diagno
 	}
 	res.NotAssessable = slices.Concat(mostlyUnparsedCaveats(res.Sources), res.NotAssessable, missingLogs, filtered,
 		sess.collectionFailures(), stored, a.overlaps.possibleOverlapCaveats(), droppedLineCaveats(res.Sources),
-		newerVersionCaveats(res.Nodes))
+		newerVersionCaveats(res.Nodes), sess.unconfirmedCommandCaveats(res.Sources))
 	sess.reportSkipped(out)
 }
 

@@ -51,6 +51,24 @@ func (o *Outcome) fillPodNames() {
 	}
 }
 
+// fillFromCommands completes the steps of each finding with the namespace and pod of the command that printed it.
+func (o *Outcome) fillFromCommands() {
+	for _, d := range o.Result.Diagnoses {
+		if len(d.Evidence) == 0 {
+			continue
+		}
+		cited := d.Evidence[0]
+		for _, c := range o.commands[cited.Source] {
+			if c.Line >= cited.Line || cited.Line > c.End {
+				continue
+			}
+			for i, st := range d.Remediation {
+				d.Remediation[i].Command = fillVariables(st.Command, evidence.Pod{Namespace: c.Namespace, Name: c.Pod})
+			}
+		}
+	}
+}
+
 // adaptUnidentifiedProgram rewrites the steps for a pod whose log, such as a lone panic, does not show that it is one.
 func (o *Outcome) adaptUnidentifiedProgram(d *diagnosis.Diagnosis, pod evidence.Pod) {
 	node := d.Evidence[0].Node

@@ -11,9 +11,10 @@ import (
 	"zlog/internal/textutil"
 )
 
-// FillCollectedValues completes the commands in the result with the pod names and the paths that the evidence files
-// have. Redaction knows only the names in the logs, so it must not be called for a result that will be shared.
+// FillCollectedValues completes the commands in the result with the names and paths in evidence files and in pasted
+// commands. Redaction knows only the names in the logs, so it must not be called for a result that will be shared.
 func (o *Outcome) FillCollectedValues() {
+	o.fillFromCommands()
 	o.fillPodNames()
 	for i := range o.Result.Diagnoses {
 		d := &o.Result.Diagnoses[i]

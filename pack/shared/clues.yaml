@@ -4,6 +4,12 @@ version: 1
 
 clues:
   unknown-error: recipe-unknown-error # the steps for an error that no rule matches
+  trackers: # where to search for an unknown error of a program; the recipe has the default
+    edge-tunnel: https://github.com/openziti/ziti-tunnel-sdk-c/issues
+    sdk-c: https://github.com/openziti/ziti-sdk-c/issues
+    sdk: https://github.com/openziti/sdk-golang/issues
+    desktop-win: https://github.com/openziti/desktop-edge-win/issues
+    zrok: https://github.com/openziti/zrok/issues
   stages: # a match proves that this stage and all earlier stages succeeded
     dns: '(?i)dial (?:tcp|udp)[46]? (?:[\d.]+|\[[\da-f:.]+\]):\d+: |connect: connection refused|actively refused|(?:read|write) tcp '
     connect: '(?i)x509: |\btls: [a-z]|TLS handshake|certificate verif(?:y|ication) failed|alert (?:bad |unknown |certificate )|malformed HTTP response|HTTP response to HTTPS client|connection reset by peer|hello rejected'

@@ -4,7 +4,7 @@ version: 1
 
 installations:
   targets:
-    - {run-on: "the affected host|this host|the host that wrote the line|this computer|the host of the program|where the program runs"}
+    - {run-on: "the affected host|this host|its host|the host that wrote the line|this computer|the host of the program|where the program runs"}
     - {component: controller, run-on: "(?:the|this) controller's (?:host|machine)", commands: 'ziti-controller|ziti agent (?:cluster|controller)|DATADIR'}
     - {component: router, run-on: "the router's (?:host|machine)", commands: ziti-router}
     - {component: tunneler, run-on: "the (?:client|tunneler's (?:host|machine)|client's machine)(?: \\(.*\\))?", commands: ziti-edge-tunnel|-Service ziti}
@@ -26,7 +26,7 @@ installations:
       excludes: PowerShell|Windows
       wrappers: {cri: "", kubectl: "", stern: ""}
       labeled: [kubectl] # a timestamp alone may be from `docker logs -t`
-      pattern: '/etc/ziti/config/ziti-router\.yaml|/etc/ziti/ziti-controller\.yaml|/persistent/(?:raft|ctrl)'
+      pattern: '/etc/ziti/config/ziti-router\.yaml|/etc/ziti/ziti-controller\.yaml|/persistent/(?:raft|ctrl)|\b(?:Liveness|Readiness|Startup) probe failed: |Back-off restarting failed container|Error: (?:INSTALLATION|UPGRADE) FAILED: '
       names: {deployment: '^(.+?)(?:-[a-z0-9]{6,10}-[a-z0-9]{5})?$'}
       run-on: with kubectl
       unsupported: 'sudo |systemctl|journalctl|nsenter|DATADIR|/var/lib/|/opt/openziti|(?:^|[;|&] *)ss '

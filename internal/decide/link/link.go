@@ -97,7 +97,7 @@ func assignRoles(all []*finding.Candidate) {
 func lastFailedCommand(c *finding.Candidate, all []*finding.Candidate) *finding.Candidate {
 	for _, o := range all {
 		if c.FailedCommand && o.FailedCommand && o.Role == c.Role && o.LastLine().Source == c.LastLine().Source &&
-			o.LastLine().Line > c.LastLine().Line {
+			o.LastLine().Line > c.LastLine().Line && o.Past() == c.Past() {
 			c = o
 		}
 	}
@@ -122,6 +122,7 @@ func (r *relation) apply(all []*finding.Candidate) []*finding.Candidate {
 		for c, cause := range all {
 			switch {
 			case c == e || cause.Scope != effect.Scope && cause.Kind != finding.Check:
+			case cause.FailedCommand && effect.FailedCommand: // each ended a command of its own
 			case !r.declared && effect.Origin != nil:
 			case !r.holds(cause, effect):
 			case r.replaces:
