@@ -19,7 +19,7 @@ signatures:
         check: >-
           `openssl s_client -connect HOST:PORT </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates`
           shows a recent `notBefore` date.
-      - cause: The address points to a different server, or a proxy is intercepting TLS.
+      - cause: The address points to a different server, or TLS is being intercepted.
         check: the certificate's issuer is not your CA.
     steps:
       - do: Check the certificate's issuer and start date.

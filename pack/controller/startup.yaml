@@ -176,6 +176,7 @@ signatures:
       - {msg: address already in use}
     unless:
       - {msg: unable to start CLI agent}
+      - {msg: listen EADDRINUSE} # Node.js
     capture:
       address: [{field: error, regex: 'listen tcp (\S+): bind'}, {field: msg, regex: 'listen tcp (\S+): bind'}]
     meaning: >-
