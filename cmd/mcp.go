@@ -24,7 +24,7 @@ func mcpCommand(e *env) *cobra.Command {
 		Long: `Run a Model Context Protocol server on standard input and output. Its read-only tools diagnose and
 search a redacted snapshot of the given logs, taken at startup. zlog opens no port and contacts no
 service, but the assistant may send the results to its provider.`,
-		Example: `  zlog mcp ziti-logs.tar.gz --map aliases.json`,
+		Example: `  zlog mcp support-bundle.tar.gz --map aliases.json`,
 	}
 	x.register(c)
 	c.Flags().StringSliceVar(&in.rules, "rules", nil, "`FILE` additional rule file or directory")

@@ -239,7 +239,7 @@ func TestReport_KeepsFixedWordsOfCommands(t *testing.T) {
 	f := sharingFixtures(t)["lists"]
 	f.files["ziti-router.log"] = `{"file":"a/b.go:1","func":"a.b","level":"info","msg":"started","time":"2026-03-03T10:00:00.000Z"}` + "\n"
 	out, _, _ := zlog(t, "", "report", f.write(t), "--level", "strict", "-o", "text")
-	for _, want := range []string{"ziti edge list edge-routers", "systemctl status ziti-router", "journalctl -u ziti-router"} {
+	for _, want := range []string{"ziti edge list edge-routers", "systemctl start ziti-router", "journalctl -u ziti-router"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("%q is missing from:\n%s", want, out)
 		}

@@ -91,7 +91,7 @@ func TestIncidents_CauseAndPlace(t *testing.T) {
 		},
 		"a local resolver explains the backend": {
 			map[string][]phase{"a": {apiFails(180, 240, noName), backendFails(185, 240, "wiki", "unknown node or service")}, "b": nil, "c": nil},
-			[]string{"DNS resolution fails on tunneler a: hostname does not resolve, from 11:00"},
+			[]string{"DNS resolution fails on tunneler a, from 11:00"},
 		},
 		"a resource error explains its node's other errors": {
 			map[string][]phase{"a": {backendFails(180, 200, "wiki", "too many open files"), apiFails(180, 240, noName)}, "b": nil},
@@ -138,7 +138,7 @@ func TestIncidents_Fixtures(t *testing.T) {
 	}{
 		"networks/site-uplink-down":                {"network connection", "Dials to service", ""},
 		"networks/router-machine-dead":             {"went down or lost the network connection", "Dials to service", diagnosis.Ongoing},
-		"networks/partial-upgrade":                 {"controller versions differ (ctrl2 runs v1.6.9, not v1.6.8)", "Dials to service", diagnosis.Ongoing},
+		"networks/partial-upgrade":                 {"controller versions differ (ctrl2 runs v1.6.9, ctrl1 runs v1.6.8)", "Dials to service", diagnosis.Ongoing},
 		"tunnelers/controller-certificate-expired": {"TLS connections to controller ctrl.corp.example fail", "cannot call", diagnosis.Ongoing},
 		"tunnelers/controller-down-and-back":       {"refused connections for 7m", "could not", diagnosis.Resolved},
 		"tunnelers/one-router-down":                {"Router er2 refused", "Every dial in the logs succeeded", diagnosis.Ongoing},

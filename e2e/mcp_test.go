@@ -140,7 +140,7 @@ func testMCPInvestigation(t *testing.T, bin string) {
 		t.Fatal(err)
 	}
 
-	e := finding.Evidence[len(finding.Evidence)-1]
+	e := finding.Evidence[0]
 	around := a.call("show_context", `{"source":%q,"line":%d,"before":2,"after":0}`, e.Source, e.Line).Records
 	if len(around) != 3 || around[2].Text != e.Text || around[0].Line != e.Line-2 || around[0].Source != e.Source {
 		t.Errorf("context of %+v: %+v", e, around)

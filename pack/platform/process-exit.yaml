@@ -275,7 +275,7 @@ diagnoses:
       - do: If the panic recurs, upgrade to the latest version.
         warning: do not delete or replace data to make it start. Data is rarely the cause.
       - do: >-
-          Search {end.tracker|the program's issue tracker} for the message and `{end.crash.function|the first
+          Search {end.tracker|the program's issue tracker} for the message and `{end.crash.called|the first
           function}`. If there is no match, open an issue with the full stack trace and version.
     confirm:
       - command: journalctl -u 'ziti*'

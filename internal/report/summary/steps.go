@@ -46,7 +46,7 @@ func collapseProcedures(steps []diagnosis.Step) []diagnosis.Step {
 	return out
 }
 
-// procedureWarning says what is at stake in a procedure. The steps' own warnings make sense only next to their steps.
+// procedureWarning says what is at stake in a procedure. If no step affects a member, that is its first warning.
 func procedureWarning(steps []diagnosis.Step) string {
 	has := func(impact diagnosis.StepImpact) bool {
 		return slices.ContainsFunc(steps, func(s diagnosis.Step) bool { return s.Impact == impact })
@@ -56,6 +56,11 @@ func procedureWarning(steps []diagnosis.Step) string {
 		return "this procedure replaces a controller's data. Read all of it before you start."
 	case has(diagnosis.ImpactRemove) || has(diagnosis.ImpactStop):
 		return "this procedure takes a controller offline. Read all of it before you start."
+	}
+	for _, s := range steps {
+		if s.Danger != "" {
+			return s.Danger
+		}
 	}
 	return ""
 }
