@@ -33,6 +33,7 @@ func TestPackCommands_AdaptToInstallation(t *testing.T) {
 		{"compose", "@restore-owner ziti-router && @restart ziti-router", "docker compose restart ziti-router"},
 		{"windows", "@log-last ziti-edge-tunnel 50 | @search 'a | b'", `Get-Content "C:\Program Files (x86)\NetFoundry Inc\Ziti Desktop Edge\logs\service\ziti-tunneler.log*" -Tail 50 | Select-String -SimpleMatch 'a | b'`},
 		{"windows", "@restart ziti-router", ""},
+		{"compose", "ziti agent stack > dump.txt", "docker compose exec ziti-router ziti agent stack > dump.txt"},
 		{"compose", "sudo systemctl edit ziti-router", ""},
 		{"kubernetes", "sudo systemctl restart ziti-router", `kubectl -n "${MY_NAMESPACE:?the namespace}" rollout restart deployment/ziti-router`},
 		{"kubernetes", "sudo ss -ltnp", ""},
@@ -87,5 +88,23 @@ func TestPackCommands_QuoteContainerNames(t *testing.T) {
 func TestPack_HasNoMisspelledPlaceholders(t *testing.T) {
 	for _, err := range builtInPack(t).Misspellings() {
 		t.Error(err)
+	}
+}
+
+// A rule file from before actions may have its own installation types, with rewrites.
+func TestRules_FormerRewritesStillApply(t *testing.T) {
+	set, err := rules.Load([]rules.File{{Name: "mine.yaml", Text: `version: 1
+installations:
+  types:
+    - id: jail
+      pattern: /jails/
+      rewrites: [{match: 'sudo systemctl restart (?P<unit>.*)', replace: 'jexec ziti service ${unit} restart'}]
+`}}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	got, _ := set.InstallationDetector().ByText("/jails/ziti").Command("sudo systemctl restart ziti-router; uptime", "")
+	if want := "jexec ziti service ziti-router restart; uptime"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -64,7 +64,8 @@ func (b *Bug) DescribeCauseAndFix(version string) string {
 	case len(b.Fixed) == 0:
 		return fmt.Sprintf("This %s a known bug (%s) that has no released fix.", verb, b.Issue)
 	case !isKnownVersion(version):
-		return fmt.Sprintf("This %s a known bug (%s), fixed in %s.", verb, b.Issue, b.WithProduct(textutil.And(b.Fixed)))
+		return fmt.Sprintf("This %s a known bug (%s), fixed in %s.",
+			verb, b.Issue, b.WithProduct(textutil.And(b.Fixed)))
 	}
 	return fmt.Sprintf("This %s a known bug (%s), fixed in %s; the log is from %s.",
 		verb, b.Issue, b.WithProduct(b.NearestFix(version)), version)

@@ -29,7 +29,8 @@ func (s *Set) Misspellings() ValidationErrors {
 			}
 			for _, want := range slices.Concat(textutil.SortedKeys(known), suppliedValues) {
 				if isTypoOf(head, want) {
-					errs.add(p, id, "unknown placeholder {%s}; did you mean {%s}?", name, strings.Replace(name, head, want, 1))
+					errs.add(p, id, "unknown placeholder {%s}; did you mean {%s}?",
+						name, strings.Replace(name, head, want, 1))
 					break
 				}
 			}

@@ -53,8 +53,9 @@ func (s *Set) spelledOutCall(command string) *actionCall {
 			}
 			pattern = strings.ReplaceAll(pattern, `\{`+name+`\}`, word)
 		}
-		if m := cachedRegexp(anchorPattern(optionalWords.Replace(pattern))).FindStringSubmatch(command); len(m) > len(a.Args) {
-			return &actionCall{name: a.Name, action: a, args: m[1 : 1+len(a.Args)]}
+		m := cachedRegexp(anchorPattern(optionalWords.Replace(pattern) + `( > \S+)?`)).FindStringSubmatch(command)
+		if len(m) > len(a.Args) {
+			return &actionCall{name: a.Name, action: a, args: m[1 : 1+len(a.Args)], redirect: m[len(m)-1]}
 		}
 	}
 	return nil

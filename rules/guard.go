@@ -252,7 +252,8 @@ func (g *Guard) clause() string {
 func (g *Guard) prefixWithConditions(sentence string) string {
 	unstated, lower := *g, strings.ToLower(sentence)
 	mentions := func(word string) bool { return strings.Contains(lower, strings.ToLower(word)) }
-	if slices.ContainsFunc(g.Platform, mentions) || slices.Contains(g.Platform, packageInstallation) && mentions("linux") {
+	if slices.ContainsFunc(g.Platform, mentions) ||
+		slices.Contains(g.Platform, packageInstallation) && mentions("linux") {
 		unstated.Platform = nil
 	}
 	if slices.ContainsFunc(g.Program, func(p string) bool { return mentions(strings.TrimSuffix(p, "-c")) }) {

@@ -150,8 +150,8 @@ func (i DetectedInstallation) WithoutProgramName() DetectedInstallation {
 	return i
 }
 
-// AdaptRunOn adapts the run-on text of a step whose command differs from the default. It drops any text in parentheses, which
-// described the original command.
+// AdaptRunOn adapts the run-on text of a step whose command differs from the default. It drops any text in
+// parentheses, which described the default.
 func (i DetectedInstallation) AdaptRunOn(on string) string {
 	on = inParentheses().ReplaceAllString(on, "")
 	if i.typ.RunOn == "" || on == "" {

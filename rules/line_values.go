@@ -103,12 +103,14 @@ func (s *Set) isReadOnly(script string) bool {
 
 // writesOrHides matches a redirection to a file, an option or a verb that changes something, and a command
 // substitution.
-var writesOrHides = textutil.LazyRegexp(`(?:^|[^2-])> *[^& ]| -out | -X | --vacuum| (?:set|add|del|flush)[ -]|\$\(|` + "`")
+var writesOrHides = textutil.LazyRegexp(
+	`(?:^|[^2-])> *[^& ]| -out | -X | --vacuum| (?:set|add|del|flush)[ -]|\$\(|` + "`")
 
 // shellVariable matches a required variable as FillCommand or a rule writes it, alone in its quotes or among other
 // text. variableCheck matches the command with which FillCommand tests the variables of a compound command.
 var (
-	shellVariable = textutil.LazyRegexp(strings.ReplaceAll(`'"V"'|"V"|V`, "V", `\$(?:\{([A-Z_]+)(?::\?[^}]*)?\}|([A-Z][A-Z_]+))`))
+	shellVariable = textutil.LazyRegexp(
+		strings.ReplaceAll(`'"V"'|"V"|V`, "V", `\$(?:\{([A-Z_]+)(?::\?[^}]*)?\}|([A-Z][A-Z_]+))`))
 	variableCheck = textutil.LazyRegexp(`^:(?: "\$\{[^}]*\}")+ && `)
 )
 
@@ -127,6 +129,9 @@ func (s *Set) SimplifyReadOnly(st *diagnosis.Step) {
 	}
 	st.Command = shellVariable().ReplaceAllStringFunc(unchecked(st.Command), func(variable string) string {
 		name := strings.Join(shellVariable().FindStringSubmatch(variable)[1:], "")
+		if !strings.Contains(st.Command, "${"+name+":?") { // such as $HOME
+			return variable
+		}
 		return "<" + strings.ToLower(strings.ReplaceAll(strings.TrimPrefix(name, "MY_"), "_", "-")) + ">"
 	})
 }

@@ -40,7 +40,7 @@ type Cause struct {
 	If          *Guard   `yaml:"if" json:"if,omitempty"`                     // dropped if the log rules this out
 	ConfirmedBy []string `yaml:"confirmed-by" json:"confirmed_by,omitempty"` // texts that confirm the cause
 	Stage       Stage    `yaml:"stage" json:"stage,omitempty"`               // dropped if this stage succeeded
-	Headline    string   `yaml:"headline" json:"headline,omitempty"`         // that of the finding, if the cause is confirmed
+	Headline    string   `yaml:"headline" json:"headline,omitempty"`         // of the finding, if confirmed
 	Confirmed   bool     `yaml:"-" json:"confirmed,omitempty"`               // the line at hand confirms the cause
 }
 

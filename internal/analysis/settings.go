@@ -32,7 +32,8 @@ func (o *Outcome) configuredNode(d *diagnosis.Diagnosis, st *diagnosis.Step) *ev
 	if len(d.Nodes) == 1 && len(o.Result.Nodes) <= 1 {
 		name = cmp.Or(name, d.Nodes[0])
 	}
-	if i := slices.IndexFunc(o.Evidence.Nodes, func(n *evidence.Node) bool { return n.Name == name }); i >= 0 && name != "" {
+	i := slices.IndexFunc(o.Evidence.Nodes, func(n *evidence.Node) bool { return n.Name == name })
+	if i >= 0 && name != "" {
 		return o.Evidence.Nodes[i]
 	}
 	return nil

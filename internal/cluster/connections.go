@@ -138,7 +138,8 @@ func (n *Node) downLinks() []diagnosis.DownLink {
 	for _, c := range n.connections {
 		if c.State == connection.Down {
 			out = append(out, diagnosis.DownLink{
-				From: diagnosis.Time{Time: c.Time}, To: diagnosis.Time{Time: event.Later(c.Time, cmp.Or(c.until, n.Last))},
+				From: diagnosis.Time{Time: c.Time},
+				To:   diagnosis.Time{Time: event.Later(c.Time, cmp.Or(c.until, n.Last))},
 				Peer: cmp.Or(c.Peer, "the controller"), Why: "closed",
 			})
 		}

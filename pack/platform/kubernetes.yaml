@@ -343,7 +343,7 @@ signatures:
       - do: If it has not, read the log of the container's last run.
         command: kubectl -n {.namespace} logs {.pod} --all-containers --previous --tail 50
     samples:
-      match: ['Readiness probe failed: Error: no processes found matching filter']
+      match: ['{"level":"warning","msg":"Readiness probe failed: Error: no processes found matching filter"}']
 
   - id: pod-volume-not-mounted
     title: Pod cannot mount a volume
@@ -360,7 +360,7 @@ signatures:
         command: kubectl -n {.namespace} get secret,configmap,pvc
       - do: Create the missing object, or correct its name in the Helm values. Kubernetes retries the mount.
     samples:
-      match: ['MountVolume.SetUp failed for volume "identity" : secret "router-identity" not found']
+      match: ['{"level":"warning","msg":"MountVolume.SetUp failed for volume \"identity\" : secret \"router-identity\" not found"}']
 
   - id: pod-sandbox-not-created
     title: Kubernetes cannot create the pod's sandbox
@@ -376,7 +376,7 @@ signatures:
       - do: Check that the network plugin's pod is running on that node.
         command: kubectl get pods --all-namespaces -o wide --field-selector spec.nodeName={.node}
     samples:
-      match: ['Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox']
+      match: ['{"level":"warning","msg":"Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox"}']
 
   - id: controller-pod-not-ready-cluster
     title: 'Controller pod is not ready: cluster initialization is incomplete'

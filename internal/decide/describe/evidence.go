@@ -122,9 +122,13 @@ var packagePrefix = textutil.LazyRegexp(`^(?:.*/)?(?:[\w-]*\.\(\*)?`)
 
 // noteFrame names the function by which a signature recognizes a crash, because only the first line of it is quoted.
 func noteFrame(d *diagnosis.Diagnosis, sig *rules.Signature) {
+	if len(sig.Frames) == 0 {
+		return
+	}
+	function := strings.Replace(packagePrefix().ReplaceAllString(sig.Frames[0], ""), ")", "", 1)
 	for i := range d.Evidence {
-		if e := &d.Evidence[i]; e.Signature == sig.ID && len(sig.Frames) > 0 && strings.Contains(e.Text, sig.Frames[0]) {
-			e.Note = "in " + strings.Trim(strings.Replace(packagePrefix().ReplaceAllString(sig.Frames[0], ""), ")", "", 1), ".(")
+		if e := &d.Evidence[i]; e.Signature == sig.ID && strings.Contains(e.Text, sig.Frames[0]) {
+			e.Note = "in " + strings.Trim(function, ".(")
 		}
 	}
 }

@@ -34,7 +34,7 @@ func describeFault(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnos
 		d.Summary = upperKind(rules.Fill(summary, value))
 	}
 	d.Alternatives, d.Confirm, d.AfterRecovery = []diagnosis.AlternativeCause{}, []diagnosis.Confirm{}, false
-	at := rules.LineContext{Inferred: inferredValues(c), Installation: commonInstallation(nodes, fault.Place.Names()...)}
+	at := rules.LineContext{Inferred: inferredValues(c), Installation: commonInstallation(nodes, d.Place...)}
 	if len(fault.Edges) > 0 {
 		at.Text = fault.Edges[0].Line.Text
 	}

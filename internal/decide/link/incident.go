@@ -66,13 +66,14 @@ func linkIncidents(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candi
 	return keep(all, func(c *finding.Candidate) bool { return len(in[c]) > 0 || !slices.Contains(problems, c) }), brief
 }
 
-// mergeByFault finds the fault of each group, and joins those that have the same one in the same place at the same time.
+// mergeByFault finds the fault of each group, and joins those with the same one in the same place and time.
 func (n *network) mergeByFault(groups []*group) []*group {
 	var out []*group
 	for _, g := range groups {
 		g.Fault = n.blame(g)
 		i := slices.IndexFunc(out, func(o *group) bool {
-			return g.Fault != nil && o.Fault != nil && g.Fault.ID == o.Fault.ID && maps.Equal(g.Fault.Place, o.Fault.Place) &&
+			return g.Fault != nil && o.Fault != nil && g.Fault.ID == o.Fault.ID &&
+				maps.Equal(g.Fault.Place, o.Fault.Place) &&
 				(g.Lead().Displaced || g.start.Sub(o.last) <= lag && o.start.Sub(g.last) <= lag)
 		})
 		if i < 0 {
