@@ -226,3 +226,28 @@ func TestIncidents_MistypedPasswordDoesNotOutrankAnOutage(t *testing.T) {
 		t.Errorf("got %d findings, first %s", len(found), found[0].ID)
 	}
 }
+
+func TestAnswer_ManyAttemptsRuleOutARestart(t *testing.T) {
+	for attempt, hedged := range map[int]bool{2: true, 17: false} {
+		log := "(9)[  964.835]   ERROR ziti-sdk:channel.c:903 on_tls_connect() ch[0] failed to connect to ER[er1] [-111/connection refused]\n" +
+			fmt.Sprintf("(9)[  964.835]    INFO ziti-sdk:channel.c:775 reconnect_channel() ch[0] reconnecting in 900ms (attempt = %d)\n", attempt)
+		if d := diagnoseJSON(t, log).Diagnoses[0]; (d.Caveat != "") != hedged {
+			t.Errorf("attempt %d: caveat %q", attempt, d.Caveat)
+		}
+	}
+}
+
+func TestAnswer_EvidenceCountsEveryLine(t *testing.T) {
+	const dir = "testdata/networks/partial-upgrade"
+	r := diagnoseJSON(t, "", dir)
+	counted := 0
+	for _, e := range r.Diagnoses[0].Evidence {
+		if e.Signature == "readonly-write-refused" {
+			counted += e.Count
+		}
+	}
+	i := slices.IndexFunc(r.Signatures, func(s diagnosis.Signature) bool { return s.ID == "readonly-write-refused" })
+	if want := r.Signatures[i].Count; counted != want {
+		t.Errorf("the evidence stands for %d rejected writes of %d", counted, want)
+	}
+}

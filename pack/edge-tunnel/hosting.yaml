@@ -168,7 +168,7 @@ signatures:
         if: {text: [unknown node or service]}
       - do: Test the connection to the backend server.
         command: '@test-port {.address} {.port}'
-        run-on: the hosting tunneler's host
+        run-on: the affected host
         stage: connect
         if: {not-text: [unknown node or service]}
       - do: If that fails, start the server or open the firewall.

@@ -2,6 +2,18 @@
 version: 1
 
 signatures:
+  - id: client-edge-router-many-attempts
+    title: Client has tried to reconnect to an edge router ten times or more
+    category: clients
+    severity: info
+    when: [{msg: {regex: 'reconnecting in \d+ms \(attempt = [1-9]\d\)'}, hint: 'ms (attempt = '}]
+    capture: {persists: {text: "yes"}} # the failure is older than an excerpt shows
+    harmless-note: This is expected for routers that serve other sites.
+    meaning: The client has been unable to use this edge router for several minutes.
+    samples:
+      match: ['(9)[      931.719]    INFO ziti-sdk:channel.c:775 reconnect_channel() ch[0] reconnecting in 41000ms (attempt = 12)']
+      no-match: ['(9)[      931.719]    INFO ziti-sdk:channel.c:775 reconnect_channel() ch[0] reconnecting in 900ms (attempt = 2)']
+
   - id: client-edge-router-unreachable
     title: Client cannot connect to an edge router
     category: clients

@@ -11,8 +11,8 @@ signatures:
     texts:
       - failed to verify JWT signature # ziti-sdk-c/library/ziti_enroll.c
     meaning: >-
-      The certificate served at the controller's address is not the one that signed the token, so the client stopped
-      before using the token.
+      The token's signature could not be verified with the certificate served at the controller's address, so the client
+      stopped before using the token.
     causes:
       - cause: A proxy, antivirus product or load balancer is presenting its own certificate.
         check: run `openssl s_client -connect HOST:PORT -showcerts`.
@@ -27,7 +27,7 @@ signatures:
         run-on: the client
       - do: >-
           If it is not from the network's own CA, pass TLS through to the controller, and use a different hostname for
-          any public certificate in `alt_server_certs`.
+          any public certificate in `alt_server_certs`. If it is the right one, upgrade the client.
       - do: >-
           If the controller's certificate or address changed, issue a new token with `ziti edge create enrollment
           ott`, after deleting the old enrollment.

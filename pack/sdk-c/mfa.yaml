@@ -66,11 +66,11 @@ signatures:
         run-on: the client (with sudo on Linux)
         if: {text: [enroll event]}
       - do: Verify the enrollment with the app's first code.
-        command: '@tunneler verify_mfa -i {file|the full path of the identity file} -c {.code}'
+        command: '@tunneler verify_mfa -i {file|the full path of the identity file} -c {.code|the current TOTP code}'
         run-on: the client (with sudo on Linux)
         if: {text: [enroll event]}
       - do: Submit a code in the desktop client or with the CLI.
-        command: '@tunneler submit_mfa -i {file|the full path of the identity file} -c {.code}'
+        command: '@tunneler submit_mfa -i {file|the full path of the identity file} -c {.code|the current TOTP code}'
         run-on: the client (with sudo on Linux)
         if: {not-text: [enroll event]}
       - do: If the user has no authenticator app yet, enroll with `ziti-edge-tunnel enable_mfa` and `verify_mfa`.
@@ -121,7 +121,7 @@ signatures:
       - cause: If the error code is negative, the controller did not respond.
     steps:
       - do: Try the next code, then a recovery code.
-        command: '@tunneler submit_mfa -i {.file|the full path of the identity file} -c {.code}'
+        command: '@tunneler submit_mfa -i {.file|the full path of the identity file} -c {.code|the current TOTP code}'
         run-on: the client (with sudo on Linux)
         if: {not-text: [enroll, create MFA call]}
       - do: If codes keep failing, correct the authenticator device's clock.

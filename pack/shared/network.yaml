@@ -64,7 +64,8 @@ network:
     - {kind: identity-provider, hint: jwks, pattern: 'jwks endpoint: Get "https?://(?P<host>[\w.-]+)(?::(?P<port>\d+))?'}
 
   # Faults that follow from which connections fail, and how. {place} is the nodes at fault, {subject} the same
-  # with their kinds, {others} their peers, {ports} the ports involved and {error} the most frequent error. {host} and {port} are an address that fails.
+  # with their kinds, {others} their peers, {ports} the ports involved, {numbered-ports} the same with a number,
+  # and {error} the most frequent error. {host} and {port} are an address that fails.
   faults:
     - id: refusing
       headline: '{subject} refused all connections from {others}'
@@ -118,7 +119,7 @@ network:
         blocked outbound traffic to that port.
       steps:
         - do: >-
-            Allow outbound connections from {place} to the {ports} ({port|as advertised}) in the firewall or security
+            Allow outbound connections from {place} to the {numbered-ports} in the firewall or security
             group on that side.
         - do: Confirm that the port is reachable. Reconnecting can take five minutes.
           command: '@test-port {host|the hostname of the peer} {port|its port}'
@@ -129,7 +130,7 @@ network:
       summary: Connections from {others} to that port failed ({error}), although {place} kept running.
       steps:
         - do: >-
-            Open the {ports} ({port|as advertised}) in the firewall or security group of {place}, and in any firewall
+            Open the {numbered-ports} in the firewall or security group of {place}, and in any firewall
             or VPN on the path.
         - do: Confirm that the port is reachable.
           command: '@test-port {host|the hostname of the peer} {port|its port}'

@@ -17,6 +17,10 @@ func addBugAndFix(d *diagnosis.Diagnosis, bug *rules.Bug, version string) {
 	mentionsFix := func(s diagnosis.Step) bool { return strings.Contains(s.Do, fix) }
 	if fix != "" && !slices.ContainsFunc(d.Remediation, mentionsFix) {
 		upgrade := diagnosis.Step{Do: "Upgrade to " + bug.WithProduct(fix) + " or a later patch release."}
+		if version == "" && len(bug.Fixed) > 1 {
+			upgrade.Do = "Upgrade to at least " + bug.WithProduct(textutil.Or(bug.Fixed)) +
+				", whichever is in or follows your release series."
+		}
 		// It is the fix, so it belongs on the first screen.
 		d.Remediation = slices.Insert(d.Remediation, min(len(d.Remediation), 1), upgrade)
 	}

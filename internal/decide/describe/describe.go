@@ -100,6 +100,11 @@ func One(c *finding.Candidate, nodes []diagnosis.Node) diagnosis.Diagnosis {
 // no known error, their signature is expected after one or is a mere symptom of a lost connection.
 func restartCanCause(c *finding.Candidate) bool {
 	set := c.Scope.Rules
+	if slices.ContainsFunc(c.Scope.Matches, func(m *event.Match) bool { // such as a high count of attempts
+		return m.Capture("persists") != "" && slices.ContainsFunc(c.Lines, m.Coincides)
+	}) {
+		return false
+	}
 	if c.Kind != finding.Signature {
 		return c.Incident == nil || c.Incident.Lead().Reason == nil || c.Incident.Lead().Reason.Passing
 	}

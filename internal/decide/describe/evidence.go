@@ -16,38 +16,58 @@ import (
 // maxEvidence limits the evidence of one finding.
 const maxEvidence = 60
 
+// maxLinesCompared is the length of a list beyond which its lines are grouped without regard to their errors.
+const maxLinesCompared = 2000
+
+// lineKind identifies the lines that one quotation can stand for.
+type lineKind struct{ signature, node, phrase string }
+
 // buildEvidence converts lists of matches to evidence. Earlier lists take precedence if there is too much. Of many
-// lines with the same signature and node, the first three and the last are kept.
+// lines of one kind in a list, the first three and the last are kept. The count of an omitted line goes to the
+// preceding one of its kind.
 func buildEvidence(set *rules.Set, lists ...[]*event.Match) []diagnosis.Evidence {
 	out := []diagnosis.Evidence{}
-	seen := map[event.Position]bool{}
-	type kind struct{ signature, node string }
+	index := map[event.Position]int{} // into out, of the line itself or the one that stands for it
+	compare := !slices.ContainsFunc(lists, func(list []*event.Match) bool { return len(list) > maxLinesCompared })
 	for _, list := range lists {
-		groups := map[kind][]*event.Match{}
-		for _, m := range list {
-			groups[kind{m.Signature, m.Node}] = append(groups[kind{m.Signature, m.Node}], m)
+		groups, kinds := map[lineKind][]*event.Match{}, make([]lineKind, len(list))
+		for i, m := range list {
+			if kinds[i] = (lineKind{signature: m.Signature, node: m.Node}); compare {
+				kinds[i].phrase = set.ErrorPhrase(set.Signature(m.Signature), m.Text)
+			}
+			groups[kinds[i]] = append(groups[kinds[i]], m)
 		}
-		for _, m := range list {
-			g := groups[kind{m.Signature, m.Node}]
-			if len(out) >= maxEvidence || !slices.Contains(event.Sample(g), m) || seen[m.Position()] {
+		previous := map[lineKind]int{}
+		for i, m := range list {
+			at, seen := index[m.Position()]
+			switch {
+			case seen && out[at].Signature != m.Signature:
 				continue
+			case seen:
+			case len(out) < maxEvidence && slices.Contains(event.Sample(groups[kinds[i]]), m):
+				at, out = len(out), append(out, newEvidence(set, m))
+			default:
+				if at, seen = previous[kinds[i]]; !seen {
+					continue
+				}
+				out[at].Count, out[at].Last.Time = out[at].Count+m.Count, event.Later(out[at].Last.Time, m.Last)
 			}
-			seen[m.Position()] = true
-			e := diagnosis.Evidence{
-				Source: m.Source, Line: m.Line, Node: m.Node, Signature: m.Signature, Text: m.Text, Count: m.Count,
-				Time: diagnosis.Time{Time: m.Time}, Last: diagnosis.Time{Time: m.Last},
-			}
-			sig := set.Signature(m.Signature)
-			if e.Phrase = set.ErrorPhrase(sig, m.Text); sig != nil {
-				e.Label = sig.Title
-			}
-			for i := 3; i < len(g)-1 && m == g[2]; i++ { // the third line stands for those omitted
-				e.Count, e.Last.Time = e.Count+g[i].Count, g[i].Last
-			}
-			out = append(out, e)
+			index[m.Position()], previous[kinds[i]] = at, at
 		}
 	}
 	return out
+}
+
+func newEvidence(set *rules.Set, m *event.Match) diagnosis.Evidence {
+	e := diagnosis.Evidence{
+		Source: m.Source, Line: m.Line, Node: m.Node, Signature: m.Signature, Text: m.Text, Count: m.Count,
+		Time: diagnosis.Time{Time: m.Time}, Last: diagnosis.Time{Time: m.Last},
+	}
+	sig := set.Signature(m.Signature)
+	if e.Phrase = set.ErrorPhrase(sig, m.Text); sig != nil {
+		e.Label = sig.Title
+	}
+	return e
 }
 
 // markKeyEvidence marks the lines that show the cause or the recovery.

@@ -81,6 +81,9 @@ func faultValues(c *finding.Candidate) map[string]string {
 	}
 	values["error"] = cmp.Or(values["error"], "no response")
 	values["ports"] = textutil.And(textutil.SortedKeys(ports)) + textutil.Plural(len(ports), " port", " ports")
+	if values["numbered-ports"] = values["ports"]; values["port"] != "" {
+		values["numbered-ports"] += " (" + values["port"] + ")"
+	}
 	for _, e := range fault.Place.Sorted() {
 		values["unit"] = cmp.Or(values["unit"], c.Scope.Rules.UnitOf(diagnosis.Kind(e.Kind), ""))
 	}

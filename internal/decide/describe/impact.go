@@ -25,14 +25,14 @@ func impactStatement(inc *finding.Incident, impact *diagnosis.Impact) string {
 	}
 	for _, f := range inc.Members[1:] {
 		op := f.Of.Scope.Rules.Operation(f.Of.Operation())
-		if who := listNames(f.Observers.OfKind(inventory.Tunneler).Names()); who != "" && f.Layer == rules.APILayer &&
-			op != nil && len(f.Of.Scope.Nodes) > 1 && !f.Vague {
+		if clients := inc.Observers(rules.APILayer).OfKind(inventory.Tunneler); f.Observers.Meets(clients) &&
+			f.Layer == rules.APILayer && op != nil && len(f.Of.Scope.Nodes) > 1 && !f.Vague {
 			failure := op.Failure
 			if past {
 				failure = strings.Replace(failure, "cannot ", "could not ", 1)
 			}
-			if len(f.Observers) == 1 || !strings.Contains(failure, " its ") {
-				sentences = append(sentences, who+" "+failure+".")
+			if len(clients) == 1 || !strings.Contains(failure, " its ") {
+				sentences = append(sentences, listNames(clients.Names())+" "+failure+".")
 				break
 			}
 		}

@@ -70,7 +70,8 @@ func describeSignature(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []dia
 	default:
 		listPossibleBugs(d, c.Bugs.Possible)
 	}
-	if c.Recurrence != nil {
+	// While a service is down every dial is an episode of its own, so their number says nothing about the outage.
+	if c.Recurrence != nil && (c.Pattern == diagnosis.Periodic || !set.IsOnDemand(c.Signature.Operation)) {
 		d.Summary = describeRecurrence(c.Pattern, c.Recurrence) + " " + d.Summary
 	}
 }

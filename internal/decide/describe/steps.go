@@ -2,6 +2,7 @@ package describe
 
 import (
 	"cmp"
+	"net/netip"
 	"slices"
 	"strings"
 
@@ -58,6 +59,9 @@ func finishSteps(d *diagnosis.Diagnosis, set *rules.Set, nodes []diagnosis.Node)
 		set.SimplifyReadOnly(st)
 		st.Script = ""
 		place, rest, _ := strings.Cut(st.Machine, ", ")
+		if isLoopback(place) && len(d.Nodes) == 1 {
+			place = d.Nodes[0]
+		}
 		if set.MeansAffectedNode(place) && len(d.Nodes) == 1 {
 			place = d.Nodes[0]
 		} else if set.MeansAffectedNode(place) && len(d.Nodes) > 1 {
@@ -82,4 +86,9 @@ func finishSteps(d *diagnosis.Diagnosis, set *rules.Set, nodes []diagnosis.Node)
 // isRoleName reports whether a node is named after a file such as router.log, which says only what it is.
 func isRoleName(name string) bool {
 	return slices.Contains([]string{"controller", "router", "host", "client"}, name)
+}
+
+func isLoopback(host string) bool {
+	ip, err := netip.ParseAddr(host)
+	return host == "localhost" || err == nil && ip.IsLoopback()
 }

@@ -250,7 +250,8 @@ func (j *judge) collectSupport(c *finding.Candidate) {
 		}
 		for _, id := range c.Rule.Evidence {
 			for _, m := range j.Of(id) {
-				if !o.Overlaps(m.At.Add(-event.Nearby), m.LastAt.Add(event.Nearby)) {
+				since := o.Status == diagnosis.Ongoing && m.At.After(o.From.Time)
+				if !since && !o.Overlaps(m.At.Add(-event.Nearby), m.LastAt.Add(event.Nearby)) {
 					continue
 				}
 				if peer := j.Peer(m); peer == "" || slices.Contains(c.Nodes, m.Node) || slices.Contains(c.Nodes, peer) {

@@ -9,8 +9,8 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// EvidenceLine is one row of evidence. It represents all lines of one node that match the same signature. Source is
-// empty for an event that has no line of its own, such as an exit without a shutdown message.
+// EvidenceLine is one row of evidence. It represents all lines of one node with the same signature and error. Source
+// is empty for an event that has no line of its own, such as an exit without a shutdown message.
 type EvidenceLine struct {
 	diagnosis.Evidence
 	Description string // of the event; empty if the message is self-explanatory
@@ -50,10 +50,10 @@ func selectEvidence(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine 
 	return rows
 }
 
-// mergeRepeats returns one row for each signature and node in the occurrence that d reports.
+// mergeRepeats returns one row for each signature, node and error in the occurrence that d reports.
 func mergeRepeats(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine {
 	w := newEvidenceRanker(r, d)
-	type key struct{ signature, node, source string }
+	type key struct{ signature, node, source, phrase string }
 	rowOf := map[key]int{}
 	rows := silentExits(r, d)
 	for i := range d.Evidence {
@@ -65,7 +65,7 @@ func mergeRepeats(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine {
 			rows = append(rows, EvidenceLine{Evidence: *e, Weight: fileWeight})
 			continue
 		}
-		k := key{signature: e.Signature, node: e.Node}
+		k := key{signature: e.Signature, node: e.Node, phrase: e.Phrase}
 		if e.Node == "" {
 			k.source = e.Source
 		}

@@ -56,7 +56,9 @@ func (a *Answer) eventNotes(r *diagnosis.Result) []string {
 		case d == a.Finding:
 		case len(out) < maxEventNotes:
 			note := strings.TrimSuffix(a.Clock.rewriteTimestamps(firstSentence(d.Summary)), ".")
-			if at := a.Clock.At(d.First); at != "" {
+			if at := a.Clock.At(d.First); at != "" && len(d.Occurrences) > 1 {
+				note += fmt.Sprintf(" (%d times, starting %s)", len(d.Occurrences), at)
+			} else if at != "" {
 				note += " (" + at + ")"
 			}
 			out = append(out, note+".")
