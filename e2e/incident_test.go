@@ -251,3 +251,21 @@ func TestAnswer_EvidenceCountsEveryLine(t *testing.T) {
 		t.Errorf("the evidence stands for %d rejected writes of %d", counted, want)
 	}
 }
+
+func TestIncidents_UpgradeThatKeepsRejectingWritesIsAnOutage(t *testing.T) {
+	line := func(minute int, level, rest string) string {
+		at := time.Date(2026, 3, 2, 8, minute, 0, 0, time.UTC).Format(time.RFC3339)
+		return `{"level":"` + level + `",` + rest + `,"time":"` + at + `"}` + "\n"
+	}
+	for rejected, want := range map[int]diagnosis.Verdict{2: diagnosis.Healthy, 30: diagnosis.Problem} {
+		log := line(-60, "info", `"msg":"starting ziti-controller","nodeId":"ctrl1","version":"v1.6.8"`) +
+			line(0, "info", `"msg":"peer ctrl2 has version v1.6.9, not matching local version v1.6.8, entering read-only mode"`)
+		for minute := range rejected {
+			log += line(1+minute, "error", `"msg":"responded with error","error":"unable to execute command. In a readonly state: different versions detected in cluster"`)
+		}
+		log += line(40, "info", `"msg":"cluster back at uniform version, exiting read-only mode"`) + line(120, "info", `"msg":"running"`)
+		if r := diagnoseJSON(t, log); r.Verdict != want {
+			t.Errorf("%d rejected writes: %s (%s), want %s", rejected, r.Verdict, r.Reason, want)
+		}
+	}
+}

@@ -110,7 +110,8 @@ func (c *actionCall) expand(form string) string {
 func (c *actionCall) form(in DetectedInstallation, version string) *ActionForm {
 	for i := range c.action.Forms {
 		f := &c.action.Forms[i]
-		if f.In == in.ID() && (f.First == "" || f.First == c.args[0]) && (!f.Clustered || in.Clustered) &&
+		if f.In == in.ID() && (f.First == "" || slices.Index(c.args, f.First) == 0) &&
+			(!f.Clustered || in.Clustered) &&
 			fitsKnownVersion(f.Versions, version) {
 			return f
 		}

@@ -68,7 +68,7 @@ func One(c *finding.Candidate, nodes []diagnosis.Node) diagnosis.Diagnosis {
 	d := c.Diagnosis
 	d.Remediation, d.Confirm, d.Alternatives = []diagnosis.Step{}, []diagnosis.Confirm{}, []diagnosis.AlternativeCause{}
 	d.Explains, d.References = []string{}, []string{}
-	d.Evidence = buildEvidence(c.Scope.Rules, c.Lines, c.Recoveries, c.Supporting)
+	d.Evidence = buildEvidence(c.Scope.Rules, c.Lines, c.Recoveries, supportDuringIncident(c))
 	d.Role = cmp.Or(d.Role, diagnosis.Contributing)
 	switch c.Kind {
 	case finding.Rule:

@@ -152,3 +152,21 @@ func noteFrame(d *diagnosis.Diagnosis, sig *rules.Signature) {
 		}
 	}
 }
+
+// supportDuringIncident returns the supporting lines of c. A rule may rest on one moment of a long incident, so its
+// nodes' later lines of the same signatures count too.
+func supportDuringIncident(c *finding.Candidate) []*event.Match {
+	if c.Kind != finding.Rule || c.Incident == nil {
+		return c.Supporting
+	}
+	lines := slices.Clone(c.Supporting)
+	for _, id := range c.Rule.Evidence {
+		for _, m := range c.Scope.Of(id) {
+			if slices.Contains(c.Nodes, m.Node) &&
+				m.At.After(c.Incident.From.Time) && !m.At.After(c.Incident.Last.Time) {
+				lines = append(lines, m)
+			}
+		}
+	}
+	return event.Logged(lines...)
+}

@@ -44,7 +44,23 @@ func (j *judge) judgeRule(c *finding.Candidate) {
 	}
 	c.Lines = event.Logged(required...)
 	c.SummarizeLines()
-	j.collectSupport(c)
+	if j.collectSupport(c); c.Transient && c.Rule.Layer != "" && j.keptFailing(c.Supporting) {
+		c.Transient, c.Severity = false, diagnosis.Error
+	}
+}
+
+// keptFailing reports whether the lines during a planned event show errors for longer than a retry takes, as when a
+// slow upgrade keeps hosts from registering their services.
+func (j *judge) keptFailing(lines []*event.Match) bool {
+	const minErrors = 10
+	var first, last time.Time
+	errors := 0
+	for _, m := range lines {
+		if sig := j.Rules.Signature(m.Signature); sig != nil && sig.Severity.Rank() >= diagnosis.Error.Rank() {
+			first, last, errors = cmp.Or(first, m.At), event.Later(last, m.LastAt), errors+m.Count
+		}
+	}
+	return errors >= minErrors && last.Sub(first) > 2*event.Related
 }
 
 // solutions returns the solutions of all subjects, ordered by variant.
@@ -250,8 +266,7 @@ func (j *judge) collectSupport(c *finding.Candidate) {
 		}
 		for _, id := range c.Rule.Evidence {
 			for _, m := range j.Of(id) {
-				since := o.Status == diagnosis.Ongoing && m.At.After(o.From.Time)
-				if !since && !o.Overlaps(m.At.Add(-event.Nearby), m.LastAt.Add(event.Nearby)) {
+				if !o.Overlaps(m.At.Add(-event.Nearby), m.LastAt.Add(event.Nearby)) {
 					continue
 				}
 				if peer := j.Peer(m); peer == "" || slices.Contains(c.Nodes, m.Node) || slices.Contains(c.Nodes, peer) {
