@@ -37,6 +37,14 @@ func TestAnswer_FitsTheLines(t *testing.T) {
 				"error: cannot sign: a bundle already exists for the name kiosk within CA lab",
 			[]string{"· pki-name-exists", "--allow-overwrite"}, []string{"ot parsed"},
 		},
+		"an inconclusive excerpt starts with a read-only check": {
+			`{"level":"error","msg":"handshake failed","error":"remote error: tls: bad certificate","remote":"192.0.2.7:4100","time":"2026-03-02T08:00:00.000Z"}`,
+			[]string{"Not enough data", "1. Check the dates", "2. Export"}, []string{"reissue"},
+		},
+		"a notice needs no longer log": {
+			`{"level":"warning","msg":"'db' is set but this clustered controller is already initialized; the 'db' setting is ignored and should be removed from the configuration","time":"2026-03-02T08:00:00.000Z"}`,
+			[]string{"Remove `db:`"}, []string{"Export"},
+		},
 		"a relative time is no time of day": {
 			"(7)[       65.120]   ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:533 load_id_cb() identity[a.json] failed to load: bad",
 			[]string{"+1m5s"}, []string{"00:01:05"},

@@ -57,9 +57,12 @@ signatures:
       - >-
         A peer considers this node's certificate untrusted or invalid, if the message repeats on the control port and
         the peer logs an x509 error.
-    remedy: >-
-      Check the log on the host in `remote` at the same timestamp. Depending on its error, fix this node's certificate
-      or that host's CA bundle.
+    steps:
+      - do: Check the dates, SANs and issuer of this node's server certificate.
+        command: sudo openssl x509 -noout -issuer -dates -ext subjectAltName -in "${CERT:?the identity.server_cert path}"
+      - do: If it has expired or lacks the advertised name, reissue it with the same CA and restart the process.
+        warning: keep all existing SANs. Restarting drops its connections.
+      - do: Otherwise, read the reason in the log of {host|the rejecting host}, and correct that host's CA bundle.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -292,8 +295,8 @@ diagnoses:
     summary: '{node} rejects the certificate at {refusal.address} because it does not chain to a trusted root.'
     cause: The certificate is from a different PKI or is missing its intermediate.
     remedy:
-      - do: List the issuers in the `identity.server_cert` file.
-        command: sudo cat "${CERT:?the identity.server_cert path}" | openssl crl2pkcs7 -nocrl | openssl pkcs7 -print_certs -noout
+      - do: List the issuers in the `identity.cert` file, and then in `identity.server_cert`.
+        command: sudo cat "${CERT:?the path of the file}" | openssl crl2pkcs7 -nocrl | openssl pkcs7 -print_certs -noout
         run-on: '{odd,refusal.address.name,refusal.address|the rejected controller}'
       - do: >-
           If the intermediate is missing, point `identity.cert` and `identity.server_cert` to full-chain files and
@@ -346,7 +349,7 @@ diagnoses:
           - {see: peer-cert-unknown-authority, at: node, as: refusal}
           - {absent: peer-cert-unknown-authority, at: node, where: {address: "!$refusal.address"}, during: refusal}
           - {absent: peer-cert-unknown-authority, not-at: [node], where: {address: "!$node.address"}, during: refusal}
-      - {name: rejected on an incoming connection, confidence: likely, blame: [refusal.peer], summary: '{node} rejects connections from a controller whose certificate does not chain to a trusted root.', steps: [{see: mesh-no-certs-matched, at: node, as: refusal}]} # the dialing peer is not logged
+      - {name: rejected on an incoming connection, confidence: likely, blame: [refusal.peer], headline: "{node} does not trust the CA of a peer's certificate", summary: '{node} rejects connections from a controller whose certificate does not chain to a trusted root.', steps: [{see: mesh-no-certs-matched, at: node, as: refusal}]} # the dialing peer is not logged
 
   - id: certificate-hostname-mismatch
     title: Controller's hostname is not in its certificate's SANs

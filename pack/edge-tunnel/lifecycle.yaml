@@ -19,6 +19,7 @@ signatures:
       - {stop: 1m}
     retried: {subject: [service], success: [story-service-hosted, story-service-intercepted], once: true}
     meaning: The tunneler has stopped intercepting or hosting the service.
+    resolved-meaning: The tunneler did not intercept or host the service until it regained access.
     causes:
       - cause: A policy, role attribute or posture check changed.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
@@ -28,7 +29,8 @@ signatures:
     steps:
       - do: If the identity should have access, run the policy advisor.
         command: ziti edge policy-advisor identities {.identity} {service} -q
-      - do: Check that the service still exists.
+      - do: If it lacks Dial or Bind, restore the service policy or the role attribute that granted it.
+      - do: If the advisor does not find the service, check that it still exists.
         command: ziti edge list services 'name="{service}"'
     see-also: '`service event (removed)` follows, but is also logged when a service is merely updated.'
 

@@ -201,13 +201,12 @@ signatures:
       - cause: The hosting application is hung.
         check: read its log.
     steps:
-      - do: Restart the hosting application so that it binds again.
-        run-on: the hosting tunneler's host
-        warning: restarting drops the application's connections.
       - do: >-
-          If the terminator is closed again after about 12 minutes and the router runs 2.0.0, upgrade the router to
-          2.0.1 or later, or rebuild the application with Go SDK 1.5.4 or later.
+          If the router runs 2.0.0, upgrade it to 2.0.1 or later, or rebuild the hosting application with Go SDK 1.5.4
+          or later.
         warning: upgrading restarts the process and drops its connections.
+      - do: Otherwise, restart the hosting application so that it binds again.
+        warning: restarting drops the application's connections.
     see-also: >-
       At info level, `post-create inspect: sent inspect request` precedes `updated state` with reason `post-create
       inspect timed out`. Dials then fail with `service … has no terminators`. Fixed in 2.0.1 and 2.1.0

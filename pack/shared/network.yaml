@@ -94,7 +94,7 @@ network:
         - do: Once it is up, start the process if it is not running.
           command: '@start {unit}'
           run-on: '{place}'
-        - do: If both were up all along, open the {ports} in the firewall or security group of {place}.
+        - do: If both were up all along, restore the route to {place}, and allow its ports in the firewall.
     - id: cut-off
       headline: '{subject} lost the network connection to {others}'
       resolved-headline: '{subject} had no network connection for {duration}'

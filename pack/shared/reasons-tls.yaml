@@ -247,7 +247,7 @@ reasons:
         warning: do not restart the peer just for this; all of its clients would reconnect at once.
 
   - id: tls-failed-in-c-client
-    summary: TLS handshake failed
+    summary: connection aborted, probably in the TLS handshake
     class: tls
     owner: pki
     texts: # tlsuv returns this code for a failed TLS handshake

@@ -1,7 +1,6 @@
 package describe
 
 import (
-	"slices"
 	"strings"
 
 	"zlog/internal/decide/finding"
@@ -23,17 +22,27 @@ func describeDoubt(d *diagnosis.Diagnosis, c *finding.Candidate) {
 	if c.Rule != nil {
 		d.Cause += ` It can also be a symptom of "` + c.Rule.Title + `" (` + c.Rule.ID + ")."
 	}
-	export := fullLogExportSteps(c.Scope.Node(d.Nodes[0]).Kind)
-	if set := c.Scope.Rules; c.Rule == nil && set.RetrySettings(c.Signature) == nil && c.Signature.Operation == "" &&
-		set.InnermostReason(last.Text) == nil { // a notice, which says the same however long the log is
-		d.Remediation = append(m.Steps, export...)
-		if len(m.Steps) == 0 && m.Remedy != "" {
-			d.Remediation = slices.Insert(export, 0, diagnosis.Step{Do: m.Remedy})
-		}
+	steps := m.Steps
+	if len(steps) == 0 && m.Remedy != "" {
+		steps = []diagnosis.Step{{Do: m.Remedy}}
+	}
+	set := c.Scope.Rules
+	isNotice := c.Rule == nil && set.RetrySettings(c.Signature) == nil && c.Signature.Operation == "" &&
+		set.InnermostReason(last.Text) == nil
+	if isNotice && len(steps) > 0 { // it says the same however long the log is
+		d.Remediation = steps
 		return
 	}
-	d.Cause = strings.TrimSpace(d.Cause + " The excerpt does not show whether the problem persisted.")
-	d.Remediation = export
+	if !isNotice {
+		d.Cause = strings.TrimSpace(d.Cause + " The excerpt does not show whether the problem persisted.")
+	}
+	if len(steps) > 0 {
+		first := steps[0]
+		if set.SimplifyReadOnly(&first); first.ReadOnly { // a look at the system may settle it sooner than a longer log
+			d.Remediation = steps[:1:1]
+		}
+	}
+	d.Remediation = append(d.Remediation, fullLogExportSteps(c.Scope.Node(d.Nodes[0]).Kind)...)
 }
 
 // fullLogExportSteps returns the steps that fetch the complete log of a kind of node.

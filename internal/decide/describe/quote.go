@@ -42,8 +42,8 @@ func quoteError(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnosis.
 	case rules.IsStackDump(ev.Text):
 		if stack := zitiFramePattern().FindStringSubmatch(ev.Text); stack != nil &&
 			!strings.Contains(d.Summary, rules.BareTopFunction(stack[1])) {
-			d.Summary = fmt.Sprintf("%s has a goroutine in %s. %s", who.sentenceSubject(),
-				rules.QualifiedTopFunction(stack[1]), d.Summary)
+			d.Summary = fmt.Sprintf("The dump shows a goroutine in %s. %s", rules.QualifiedTopFunction(stack[1]),
+				d.Summary)
 		}
 		return
 	case d.Role == diagnosis.Consequence || strings.Contains(d.Title+d.Summary, f.Error):
