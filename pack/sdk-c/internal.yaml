@@ -118,6 +118,7 @@ signatures:
     texts:
       - 'connect failed: %s(%s)' # tlsuv/src/tcp_src.c
       - 'failed to connect: %s(%s)' # tlsuv/src/http.c
+      - 'http[%s](%s): connection failed: %s' # tlsuv/src/http.c
       - 'failed connect: %s/%s' # tlsuv/src/connector.c
       - 'connection error before active request could complete %s (%s)' # tlsuv/src/http.c
       - 'error[%s/%s] before active request[%s %s] could complete' # tlsuv/src/http.c

@@ -109,13 +109,15 @@ func describeRecurrence(pattern diagnosis.Pattern, p *finding.Recurrence) string
 	}
 	switch pattern {
 	case diagnosis.Frequent:
-		return fmt.Sprintf("The failure recurred %d times in %s%s.", p.Count, span, subject)
+		return fmt.Sprintf("The failure came in %d episodes over %s%s.", p.Count, span, subject)
 	case diagnosis.Persistent:
-		return fmt.Sprintf("The failure recurred %d times in %s with no success in between%s.", p.Count, span, subject)
+		return fmt.Sprintf("The failure came in %d episodes over %s with no success in between%s.",
+			p.Count, span, subject)
 	case diagnosis.Widespread:
 		return fmt.Sprintf("There were %d separate failures in %s, far more than usual.", p.Count, span)
 	case diagnosis.Rising:
-		return fmt.Sprintf("The failure recurred %d times in %s, far more often than before%s.", p.Count, span, subject)
+		return fmt.Sprintf("The failure came in %d episodes over %s, far more often than before%s.",
+			p.Count, span, subject)
 	case diagnosis.Periodic:
 		when := "every " + textutil.Duration(p.Period)
 		if (p.Period - 24*time.Hour).Abs() <= 10*time.Minute {
