@@ -24,7 +24,7 @@ var restrictedImports = map[string]map[string]string{
 	"net/url":   {"internal/redact": "parsing only", "internal/report": "parsing only", "internal/logstore": "store URLs"},
 	"net":       {"internal/logstore": "dials the store that --from names"},
 	"net/http":  {"internal/logstore": "queries the store that --from names"},
-	"net/netip": {"cmd": "recognizes loopback addresses", "internal/redact": "parsing only", "internal/evidence": "compares IP SANs", "internal/inventory": "parsing only"},
+	"net/netip": {"cmd": "recognizes loopback addresses", "internal/redact": "parsing only", "internal/evidence": "compares IP SANs", "internal/inventory": "parsing only", "internal/decide/describe": "recognizes loopback addresses"},
 }
 
 // Networking, process execution, plugins, cgo and unsafe may be imported only where restrictedImports allows it.
