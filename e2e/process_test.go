@@ -109,7 +109,7 @@ func TestFollow_SignalPrintsReportAndStopsHook(t *testing.T) {
 		if err := syscall.Mkfifo(held, 0o600); err != nil {
 			t.Fatal(err)
 		}
-		c := zlogProcess(t, "", "diagnose", "--no-ignore", "--follow", "--on-finding", "sh -c 'sleep 1000 <"+held+"; true'", log)
+		c := zlogProcess(t, "", "diagnose", "--no-ignore", "--follow", "--on-finding", "sh -c 'sleep 100000 <"+held+"; true'", log)
 		out, err := c.StdoutPipe()
 		if err != nil {
 			t.Fatal(err)
@@ -134,8 +134,9 @@ func TestFollow_SignalPrintsReportAndStopsHook(t *testing.T) {
 		if s := exitStatus(t, c.Wait()); s != want || !strings.Contains(string(rest), " · disk-full") {
 			t.Errorf("%s: exit status %s, want %s, output: %s", sig, s, want, rest)
 		}
-		if _, err := w.Write([]byte("x")); !errors.Is(err, syscall.EPIPE) {
-			t.Errorf("%s: the hook's child process is still running (%v)", sig, err)
+		// A kill takes effect asynchronously. This write overfills the pipe, so it blocks until the child has exited.
+		if _, err := w.Write(make([]byte, 4<<20)); !errors.Is(err, syscall.EPIPE) {
+			t.Errorf("%s: writing to the hook's child process: got %v, want EPIPE", sig, err)
 		}
 		w.Close()
 	}
