@@ -177,8 +177,33 @@ func TestPackProcedures_KeepTheirPurposeInEveryVersion(t *testing.T) {
 		"recipe-controller-certificate": `\$ ziti pki create client`,
 	} {
 		for _, version := range releaseSeries {
-			if indexStep(pack.Procedure(pack.Recipe(id), version).Steps, regexp.MustCompile(purpose)) < 0 {
+			steps := pack.Procedure(pack.Recipe(id), version, rules.DetectedInstallation{}).Steps
+			if indexStep(steps, regexp.MustCompile(purpose)) < 0 {
 				t.Errorf("%s, %s: no step matches %q", id, version, purpose)
+			}
+		}
+	}
+}
+
+// Every recipe is complete for every version and installation of a controller, or is known to be withheld.
+func TestPackProcedures_CompleteOrWithheld(t *testing.T) {
+	pack := builtInPack(t)
+	withheld := map[string]bool{
+		"kubernetes recipe-controller-certificate": true, "kubernetes recipe-model-from-snapshot": true,
+		"kubernetes preflight-provide-files": true, "kubernetes recipe-recover-without-quorum v2.1.0": true,
+		"docker recipe-recover-without-quorum v2.1.0": true,
+	}
+	for _, typ := range []string{"package", "docker", "kubernetes"} {
+		in, err := pack.InstallationDetector().ByID(typ)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, r := range pack.Recipes() {
+			for _, version := range releaseSeries {
+				want := withheld[typ+" "+r.ID] || withheld[typ+" "+r.ID+" "+version]
+				if p := pack.Procedure(r, version, in); (len(p.Unavailable) > 0) != want {
+					t.Errorf("%s, %s, %s: unavailable steps: %v", r.ID, typ, version, p.Unavailable)
+				}
 			}
 		}
 	}
@@ -196,10 +221,7 @@ func TestPackProcedures_KeepEssentialCommandsInContainers(t *testing.T) {
 	} {
 		for name, tool := range map[string]string{"compose": "docker", "kubernetes": "kubectl"} {
 			for _, version := range []string{"v1.1.15", "v1.6.20", "v2.0.3"} {
-				steps := pack.Procedure(pack.Recipe(id), version).Steps
-				for i := range steps {
-					steps[i].Command, _ = installations[name].Command(steps[i].Script, version)
-				}
+				steps := pack.Procedure(pack.Recipe(id), version, installations[name]).Steps
 				for _, pattern := range essential {
 					i := indexStep(steps, regexp.MustCompile(`\$ .*`+tool+` .*(`+pattern+`)`))
 					if i < 0 {

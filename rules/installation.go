@@ -1,6 +1,8 @@
 package rules
 
 import (
+	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -126,6 +128,20 @@ func (d *InstallationDetector) ByText(text string) DetectedInstallation {
 	return DetectedInstallation{}
 }
 
+// ByID returns the installation of the type with the given ID.
+func (d *InstallationDetector) ByID(id string) (DetectedInstallation, error) {
+	var ids []string
+	for i := range d.config.Types {
+		in := &d.config.Types[i]
+		if in.ID == id {
+			return DetectedInstallation{detector: d, typ: in, tool: in.Tool}, nil
+		}
+		ids = append(ids, in.ID)
+	}
+	known := strings.Join(ids, ", ")
+	return DetectedInstallation{}, fmt.Errorf("unknown installation type %q; use one of %s", id, known)
+}
+
 // StepTargetKind returns the kind of component that a step acts on, given the step's command and its run-on text,
 // machine. The result one reports whether the step acts only on the component that the diagnosis is about; kind may
 // then be "" for any kind.
@@ -150,6 +166,23 @@ func (i DetectedInstallation) WithoutProgramName() DetectedInstallation {
 	return i
 }
 
+// AdaptStep adapts the command of a step and its run-on text to the installation. needed is false if the step applies
+// only to other installations.
+func (i DetectedInstallation) AdaptStep(st diagnosis.Step, version string) (adapted diagnosis.Step, needed bool) {
+	if st.Command == "" || i.typ == nil {
+		return st, true
+	}
+	if i.detector.matches(i.typ.Excludes, st.Machine) {
+		return st, false
+	}
+	adapted = st
+	adapted.Command, needed = i.Command(cmp.Or(st.Script, st.Command), version)
+	if adapted.Command != st.Command && adapted.Command != "" {
+		adapted.Machine = i.AdaptRunOn(st.Machine)
+	}
+	return adapted, needed
+}
+
 // AdaptRunOn adapts the run-on text of a step whose command differs from the default. It drops any text in
 // parentheses, which described the default.
 func (i DetectedInstallation) AdaptRunOn(on string) string {
@@ -161,11 +194,6 @@ func (i DetectedInstallation) AdaptRunOn(on string) string {
 }
 
 var inParentheses = textutil.LazyRegexp(` *\([^)]*\)`)
-
-// ExcludedByRunOn reports whether a step's run-on text restricts it to other installation types.
-func (i DetectedInstallation) ExcludedByRunOn(machine string) bool {
-	return i.detector.matches(i.typ.Excludes, machine)
-}
 
 // hiddenBrace hides the braces of a script while the placeholders of an installation are filled.
 const hiddenBrace = "\x00"

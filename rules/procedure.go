@@ -2,6 +2,7 @@ package rules
 
 import (
 	"slices"
+	"strings"
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/textutil"
@@ -10,36 +11,55 @@ import (
 // Procedure is a recipe expanded for an operator to follow.
 type Procedure struct {
 	*Recipe
-	Setup []diagnosis.Step // the steps of the nested recipes that are marked once
-	Steps []diagnosis.Step
+	Installation string           // the ID of its type; "" if unknown
+	Setup        []diagnosis.Step // the steps of the nested recipes that are marked once
+	Steps        []diagnosis.Step
+	// The steps that change something, but whose command has no form for the installation. If there are any, the
+	// procedure cannot be followed.
+	Unavailable []diagnosis.Step
 }
 
-// Procedure expands a recipe. If version is not empty, it omits the steps for other OpenZiti versions.
-func (s *Set) Procedure(r *Recipe, version string) *Procedure {
+// Procedure expands a recipe for an OpenZiti version and an installation. If either is unknown, the steps for all of
+// them remain.
+func (s *Set) Procedure(r *Recipe, version string, in DetectedInstallation) *Procedure {
 	applies := func(versions string) bool {
 		parsed, _ := ParseVersionRange(versions)
 		return parsed.Contains(version)
 	}
 	expand := func(id string, skip map[string]bool) []diagnosis.Step {
-		steps := (&LineContext{set: s}).expand([]RemediationStep{{Recipe: id}}, skip)
+		steps := (&LineContext{set: s, Installation: in.ID()}).expand([]RemediationStep{{Recipe: id}}, skip)
 		return slices.DeleteFunc(s.prepareUnfilledSteps(steps),
 			func(st diagnosis.Step) bool { return !applies(st.Versions) })
 	}
 	included, setup := map[string]bool{}, map[string]bool{}
-	expand(r.ID, included)
-	p := &Procedure{Recipe: r}
+	in.Clustered = slices.ContainsFunc(expand(r.ID, included),
+		func(st diagnosis.Step) bool { return strings.Contains(st.Script, "@cluster ") })
+	p := &Procedure{Recipe: r, Installation: in.ID()}
 	for _, id := range textutil.SortedKeys(included) {
 		if id != r.ID && s.recipes[id].Once {
 			p.Setup = append(p.Setup, expand(id, setup)...)
 		}
 	}
-	p.Steps = expand(r.ID, setup)
-	if version != "" {
-		for _, steps := range [][]diagnosis.Step{p.Setup, p.Steps} {
-			for i := range steps {
-				steps[i].Versions = ""
-			}
-		}
-	}
+	p.Setup, p.Steps = p.adapt(s, p.Setup, version, in), p.adapt(s, expand(r.ID, setup), version, in)
+	s.SeparateHostVariables(p.Steps)
 	return p
+}
+
+// adapt returns the steps that an installation needs, with its commands, and records those that are unavailable.
+func (p *Procedure) adapt(s *Set, steps []diagnosis.Step, version string, in DetectedInstallation) []diagnosis.Step {
+	var out []diagnosis.Step
+	for _, st := range steps {
+		if version != "" {
+			st.Versions = ""
+		}
+		adapted, needed := in.AdaptStep(st, version)
+		if !needed {
+			continue
+		}
+		if s.SimplifyReadOnly(&st); st.Command != "" && adapted.Command == "" && !st.ReadOnly {
+			p.Unavailable = append(p.Unavailable, adapted)
+		}
+		out = append(out, adapted)
+	}
+	return out
 }

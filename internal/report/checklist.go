@@ -44,7 +44,7 @@ func Checklist(r *diagnosis.Result) []diagnosis.ChecklistItem {
 		logs.Label = textutil.Count(len(r.Nodes), "node", "nodes") + "; the logs mention no others"
 	}
 	versions := diagnosis.ChecklistItem{What: "OpenZiti versions", State: "present",
-		Command: "ziti version; ziti agent controller version"}
+		Command: "ziti version; ziti agent list"}
 	var known, unknown []string
 	for _, n := range r.Nodes {
 		if n.Version == "" {

@@ -27,10 +27,27 @@ func Procedure(w io.Writer, proc *rules.Procedure, o TextOptions) error {
 			p.step("  - ", s, map[string]bool{})
 		}
 	}
-	p.stepList("Steps", proc.Steps)
-	if slices.ContainsFunc(proc.Steps, func(s diagnosis.Step) bool { return s.Versions != "" }) {
+	switch {
+	case len(proc.Unavailable) > 0:
+		p.stepList("Steps without a command for this installation", proc.Unavailable)
 		p.blank()
-		p.wrapped(indentBy(0), "Add --ziti-version VERSION to show only the steps for your version.", dim)
+		p.wrapped(indentBy(0), "The other steps are withheld, because a partial procedure can do harm. See OpenZiti's "+
+			"documentation at https://netfoundry.io/docs/openziti, or omit --installation to read them.", plain)
+	case len(proc.Steps) == 0:
+		p.ruleText("No step applies to this version and installation.")
+	default:
+		p.stepList("Steps", proc.Steps)
+	}
+	var flags []string
+	if slices.ContainsFunc(proc.Steps, func(s diagnosis.Step) bool { return s.Versions != "" }) {
+		flags = append(flags, "--ziti-version VERSION")
+	}
+	if proc.Installation == "" {
+		flags = append(flags, "--installation TYPE")
+	}
+	if len(flags) > 0 {
+		p.blank()
+		p.wrapped(indentBy(0), "Add "+strings.Join(flags, " and ")+" to show only the steps for your deployment.", dim)
 	}
 	return p.flush(w, o)
 }

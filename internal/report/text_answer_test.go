@@ -31,6 +31,21 @@ func TestText_CurrentFindingLeads(t *testing.T) {
 	}
 }
 
+func TestText_RecipeReferenceKeepsVersionAndInstallation(t *testing.T) {
+	recipe := &diagnosis.Recipe{ID: "recipe-reset", Title: "Reset the member"}
+	d := newFinding("diverged", diagnosis.Ongoing, 0)
+	for _, do := range []string{"Stop it.", "Wipe it.", "Start it."} {
+		d.Remediation = append(d.Remediation, diagnosis.Step{Do: do, Machine: "b, with kubectl", Recipe: recipe})
+	}
+	r := &diagnosis.Result{Verdict: diagnosis.Problem, Diagnoses: []diagnosis.Diagnosis{d}, Nodes: []diagnosis.Node{
+		{Name: "a", Version: "v1.1.15", Installation: "package"}, {Name: "b", Version: "v1.6.8", Installation: "kubernetes"},
+	}}
+	const want = "zlog rules show recipe-reset --ziti-version 1.6.8 --installation kubernetes\n"
+	if got := renderText(t, r, TextOptions{}); !strings.Contains(got, want) {
+		t.Errorf("got:\n%s", got)
+	}
+}
+
 func TestText_LongRecipeIsReferencedWithItsWarning(t *testing.T) {
 	recipe := &diagnosis.Recipe{ID: "recipe-reset", Title: "Reset the member"}
 	d := newFinding("diverged", diagnosis.Ongoing, 0)

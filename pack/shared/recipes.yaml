@@ -65,7 +65,7 @@ recipes:
         warning: >-
           anyone with the keys can create identities on your network, so protect the backup as carefully as the
           controller.
-      - do: For a full node backup, stop the controller and confirm that `pgrep` prints nothing.
+      - do: For a full backup of a Linux service or a Docker container, stop the controller and confirm that `pgrep` prints nothing.
         command: "@stop ziti-controller; pgrep -af 'ziti (run )?controller'"
         run-on: '{node|the affected host}'
         warning: >-
@@ -73,12 +73,14 @@ recipes:
           a running controller may be unusable.
         impact: stop
         member: '{node}'
+        if: {platform: [package, docker]}
       - do: >-
-          Copy ctrl-ha.db, raft.db and snapshots together, then start the controller. For a standalone controller,
-          copy the file named in `db:` instead.
+          For a Linux service or a Docker container, copy ctrl-ha.db, raft.db and snapshots together, then start the
+          controller. For a standalone controller, copy the file named in `db:` instead.
         command: 'sudo mkdir "${SAFE_DIR:?a new directory on another disk}" && sudo cp -a "${DATADIR:?the cluster.dataDir path}/ctrl-ha.db" "$DATADIR/raft.db" "$DATADIR/snapshots" "$SAFE_DIR/"; @start ziti-controller'
         run-on: '{node|the affected host}'
         warning: all three must come from the same moment, or the backup cannot be restored.
+        if: {platform: [package, docker]}
 
   - id: recipe-move-data
     title: Move a stopped controller's data aside
@@ -97,15 +99,15 @@ recipes:
         member: '{node}'
         if: {platform: package}
       - do: >-
-          With Docker, move them from a temporary container instead. The command lists the moved files, and does nothing
-          while the controller is running.
+          With Docker, move ctrl-ha.db, raft.db and snapshots aside from a temporary container. The command lists the
+          moved files, and does nothing while the controller is running.
         command: docker compose run --rm --no-deps --entrypoint sh "${SERVICE:?the Compose service of this controller}" -c 'cd "$1" && flock -n raft.db mkdir old && mv ctrl-ha.db raft.db snapshots old/ && ls old' sh "${DATADIR:?the cluster.dataDir path}"
         run-on: '{node|the affected host}'
         warning: do not delete the volume, which also holds the controller's keys.
         if: {platform: docker}
       - do: >-
-          With Kubernetes, move them from a temporary pod instead. The command lists the moved files, and does nothing
-          while the controller is running.
+          With Kubernetes, move ctrl-ha.db, raft.db and snapshots aside from a temporary pod. The command lists the
+          moved files, and does nothing while the controller is running.
         command: kubectl -n {namespace|the namespace} run ziti-reset --rm -i --restart=Never --image=busybox --overrides='{"spec":{"securityContext":{"runAsUser":2171,"fsGroup":2171},"volumes":[{"name":"data","persistentVolumeClaim":{"claimName":"{claim|the volume claim of this controller}"}}],"containers":[{"name":"ziti-reset","image":"busybox","volumeMounts":[{"name":"data","mountPath":"/persistent"}],"command":["sh","-c","cd /persistent/raft && touch ../cluster.initialized && flock -n raft.db mkdir old && mv ctrl-ha.db raft.db snapshots old/ && ls old"]}]}}'
         run-on: '{node|the affected host}'
         warning: >-
@@ -121,12 +123,16 @@ recipes:
         run-on: '{node|the affected host}'
         warning: if `db:` remains, the empty controller will bootstrap its own cluster from that file.
       - do: >-
-          If you removed `db:`, disable the 1.x package's check for that file with an empty `ExecStartPre=` under
-          `[Service]`, which also stops certificate renewal at startup. With the 1.x image, set
-          `ZITI_BOOTSTRAP_DATABASE=false` instead.
+          If you removed `db:` from a Linux service, disable the package's check for that file with an empty
+          `ExecStartPre=` under `[Service]`, which also stops certificate renewal at startup.
         command: sudo systemctl edit ziti-controller
         run-on: '{node|the affected host}'
         versions: <2.0
+        if: {platform: package}
+      - do: If you removed `db:` from a Docker container, set `ZITI_BOOTSTRAP_DATABASE=false` and recreate the container.
+        run-on: '{node|the affected host}'
+        versions: <2.0
+        if: {platform: docker}
       - do: >-
           With Docker, clear `ZITI_PWD` in the Compose or .env file, and recreate the container. The command fails if
           the variable is still set.
@@ -169,9 +175,7 @@ recipes:
     steps:
       - do: Set `raft.minClusterSize` to 2, so that an empty 1.1 controller does not bootstrap its own cluster.
         run-on: '{node|the affected host}'
-        warning: >-
-          add it from an existing member, never from this controller, which would bootstrap a second cluster. A member
-          added with `--voter=false` must be removed before it can be added as a voter.
+        warning: later, add it from an existing member. Adding from this controller would bootstrap a second cluster.
         versions: <1.2.1
       - recipe: recipe-move-data
         with: {node: '{node|the affected host}'}
@@ -206,11 +210,11 @@ recipes:
         command: '@cluster add {address|its advertised address, such as tls:host:6262}'
         run-on: '{other|a healthy member}, as root'
         warning: >-
-          if the cluster has only one voter, add the controller with `--voter=false` first and repeat without the flag
-          once it connects. Otherwise, writes fail until the new voter responds.
+          if the cluster has only one voter, writes fail until the new voter responds. To avoid that, add it with
+          `--voter=false` first, and repeat without the flag once it connects. On OpenZiti 1.1, remove it in between.
       - do: >-
-          Wait for the controller to show as connected. It usually exits once after loading the data, and systemd
-          restarts it.
+          Wait for the controller to show as connected. It usually exits once after loading the data, and is
+          restarted automatically.
         command: '@cluster list'
         run-on: the leader, as root
 
@@ -289,11 +293,11 @@ recipes:
         command: sudo install -m 600 "${COPY:?the backup to restore}" "${DATADIR:?the cluster.dataDir path}/restore.db" && sudo chown --reference="$DATADIR" "$DATADIR/restore.db"
         run-on: '{node|the affected host}'
         if: {platform: package}
-      - do: With Docker, stage it as /ziti-controller/restore.db instead.
+      - do: With Docker, stage the backup as /ziti-controller/restore.db.
         command: docker compose exec -T "${SERVICE:?the Compose service of this controller}" sh -c 'cat > /ziti-controller/restore.db' < "${COPY:?the backup to restore}"
         run-on: '{node|the affected host}'
         if: {platform: docker}
-      - do: With Kubernetes, stage it as /persistent/restore.db instead.
+      - do: With Kubernetes, stage the backup as /persistent/restore.db.
         command: kubectl -n {namespace|the namespace} exec -i deployment/{deployment|the deployment name} -- sh -c 'cat > /persistent/restore.db' < "${COPY:?the backup to restore}"
         run-on: '{node|the affected host}'
         if: {platform: kubernetes}
@@ -343,13 +347,17 @@ recipes:
           2.0.2, which the restore needs, lacks eight security fixes. Two of the flaws let an unauthenticated client
           crash it.
         versions: '>=2.0.3 <2.1'
-      - do: >-
-          Downgrade to OpenZiti 2.0.2 for the restore. Use `dnf downgrade` for the RPM package, and the image tag for
-          a container.
+      - do: For a Linux service, downgrade to OpenZiti 2.0.2 for the restore. Use `dnf downgrade` for the RPM package.
         command: sudo apt-get install --allow-downgrades openziti=2.0.2
         run-on: '{node|the first controller}'
         warning: do not continue on 2.0.3, which silently drops the writes that follow a restore into a new cluster.
         versions: '>=2.0.3 <2.1'
+        if: {platform: package}
+      - do: With Docker or Kubernetes, change the image tag to 2.0.2 for the restore, and keep the controller stopped.
+        run-on: '{node|the first controller}'
+        warning: do not continue on 2.0.3, which silently drops the writes that follow a restore into a new cluster.
+        versions: '>=2.0.3 <2.1'
+        if: {platform: [docker, kubernetes]}
       - do: Set `raft.minClusterSize` to 1, or the restore will time out waiting for a leader.
         run-on: '{node|the first controller}'
         versions: <1.2
@@ -385,13 +393,25 @@ recipes:
         run-on: '{node|the first controller}, as root'
         warning: changes since the backup will be lost. Do not initialize the controller first.
         versions: '>=2.0.3 <2.1'
-      - do: Once the controller has restarted with the restored data, upgrade to the version that the other members run.
+      - do: >-
+          With Docker or Kubernetes, once the controller has restarted with the restored data, change the image tag to
+          the version that the other members run.
+        run-on: '{node|the first controller}'
+        warning: clients cannot authenticate during the restart.
+        versions: '>=2.0.3 <2.1'
+        impact: stop
+        member: '{.another}'
+        if: {platform: [docker, kubernetes]}
+      - do: >-
+          For a Linux service, once the controller has restarted with the restored data, upgrade to the version that
+          the other members run.
         command: 'sudo apt-get install openziti="${VERSION:?the version of the other members}" && @restart ziti-controller'
         run-on: '{node|the first controller}'
         warning: clients cannot authenticate during the restart.
         versions: '>=2.0.3 <2.1'
         impact: stop
         member: '{.another}'
+        if: {platform: package}
       - recipe: recipe-test-changes
         versions: <2.1
       - do: Unblock the controller's ports.

@@ -51,6 +51,7 @@ func Findings(
 	}
 	for i := range out {
 		adapter.adapt(&out[i])
+		whole.Rules.SeparateHostVariables(out[i].Remediation)
 		finishSteps(&out[i], whole.Rules, r.Nodes)
 	}
 	return out

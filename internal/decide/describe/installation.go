@@ -1,7 +1,6 @@
 package describe
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -123,18 +122,7 @@ func (a *stepAdapter) detectFromMessages(found []*finding.Candidate, history *cl
 // it targets. needed is false if the step does not apply to that installation.
 func (a *stepAdapter) adaptStep(st diagnosis.Step, about []string) (adapted diagnosis.Step, needed bool) {
 	home, version := a.targetInstallation(st.Command, st.Machine, about)
-	if st.Command == "" || home.ID() == "" {
-		return st, true
-	}
-	if home.ExcludedByRunOn(st.Machine) {
-		return st, false
-	}
-	adapted = st
-	if adapted.Command, needed = home.Command(cmp.Or(st.Script, st.Command), version); adapted.Command != st.Command &&
-		adapted.Command != "" {
-		adapted.Machine = home.AdaptRunOn(st.Machine)
-	}
-	return adapted, needed
+	return home.AdaptStep(st, version)
 }
 
 // targetInstallation returns the installation and OpenZiti version that a command targets: those of the node that the

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
 )
 
 // maxInlineSteps is the length of the longest recipe that is shown step by step in a summary.
@@ -23,7 +24,7 @@ func (a *Answer) StepsUpToFix(n int) []diagnosis.Step {
 // collapseProcedures replaces each long recipe with one step that refers to it, so that a summary never stops halfway
 // through a procedure. A step that ends with a colon introduces the recipe after it, and supplies the
 // reference's text and warning.
-func collapseProcedures(steps []diagnosis.Step) []diagnosis.Step {
+func collapseProcedures(steps []diagnosis.Step, nodes []diagnosis.Node) []diagnosis.Step {
 	var out []diagnosis.Step
 	for len(steps) > 0 {
 		n, recipe := 1, steps[0].Recipe
@@ -35,7 +36,7 @@ func collapseProcedures(steps []diagnosis.Step) []diagnosis.Step {
 			if last := len(out) - 1; last >= 0 && out[last].Command == "" && strings.HasSuffix(out[last].Do, ":") {
 				reference, out = out[last], out[:last]
 			}
-			reference.Command = "zlog rules show " + recipe.ID
+			reference.Command = "zlog rules show " + recipe.ID + recipeFlags(steps[:n], nodes)
 			reference.Danger = cmp.Or(reference.Danger, procedureWarning(steps[:n]))
 			out = append(out, reference)
 		} else {
@@ -45,6 +46,31 @@ func collapseProcedures(steps []diagnosis.Step) []diagnosis.Step {
 	}
 	return out
 }
+
+// recipeFlags returns the flags of "rules show" for the version and the installation of the node on which a procedure
+// starts, as far as they are known.
+func recipeFlags(steps []diagnosis.Step, nodes []diagnosis.Node) string {
+	for _, s := range steps {
+		host, _, _ := strings.Cut(s.Machine, ", ")
+		i := slices.IndexFunc(nodes, func(n diagnosis.Node) bool { // the steps do not name the only node
+			return n.Name == host || len(nodes) == 1 && n.Kind == diagnosis.Controller && s.Impact != ""
+		})
+		if i < 0 {
+			continue
+		}
+		flags := ""
+		if version := releaseVersion().FindStringSubmatch(nodes[i].Version); version != nil && version[1] != "0.0.0" {
+			flags = " --ziti-version " + version[1]
+		}
+		if nodes[i].Installation != "" {
+			flags += " --installation " + nodes[i].Installation
+		}
+		return flags
+	}
+	return ""
+}
+
+var releaseVersion = textutil.LazyRegexp(`^v?(\d+\.\d+\.\d+(?:-[a-z]+\d+)?)$`)
 
 // procedureWarning says what is at stake in a procedure. If no step affects a member, that is its first warning.
 func procedureWarning(steps []diagnosis.Step) string {

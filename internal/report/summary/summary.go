@@ -130,7 +130,7 @@ func ForFinding(r *diagnosis.Result, d *diagnosis.Diagnosis) *Answer {
 	if len(d.Remediation) > 0 {
 		a.FirstStep, a.RemainingSteps = &d.Remediation[0], len(d.Remediation)-1
 	}
-	a.Steps = collapseProcedures(d.Remediation)
+	a.Steps = collapseProcedures(d.Remediation, r.Nodes)
 	return a
 }
 
