@@ -16,6 +16,9 @@ import (
 // FromRouter is the kind of a control channel in the controller's log. Its peer is the ID of the router.
 const FromRouter diagnosis.LinkKind = "router"
 
+// ReportedLink is the kind of a link between two routers in the controller's log.
+const ReportedLink diagnosis.LinkKind = "reported-link"
+
 // MaxEvents limits the events of one process.
 const MaxEvents = 4000
 
@@ -28,6 +31,7 @@ const (
 	Down    State = "down"
 	Failed  State = "failed"  // an attempt to connect failed
 	Removed State = "removed" // no longer configured, so neither up nor down
+	Cut     State = "cut"     // a circuit was dropped because the connection is down
 )
 
 // A Key identifies what a process is connected to. Peer is empty if the line does not say.
@@ -42,12 +46,13 @@ type Event struct {
 	Channel   string // the number by which a tunneler refers to an edge router
 	Instance  string // distinguishes parallel links to one peer; both ends use the same one
 	Iteration string
+	Origin    string // the router that dialed a reported link
 	State     State
 	Time      time.Time // on the clock of its log
 	Source    string
 	Line      int
-
-	match *event.Match // set if the connection is down
+	Circuits  int          // how many were dropped because the connection went down
+	Match     *event.Match // set if the connection is down
 }
 
 // A Log is the record of one process. The zero value is ready to use.
@@ -70,8 +75,12 @@ func (l *Log) Add(m *event.Match) {
 	get := func(name string) string { return strings.Clone(m.Capture(name)) }
 	e := Event{
 		Key: Key{diagnosis.LinkKind(get("connection-type")), get("remote")}, Channel: get("channel"),
-		Instance: get("instance"), Iteration: get("iteration"), State: State(get("state")),
-		Time: m.Time, Source: m.Source, Line: m.Line,
+		Instance: get("instance"), Iteration: get("iteration"), Origin: get("origin"),
+		State: State(get("state")), Time: m.Time, Source: m.Source, Line: m.Line,
+	}
+	if e.State == Cut {
+		l.countDroppedCircuit(e.Instance)
+		return
 	}
 	if e.Channel != "" && len(l.channels) < MaxEvents {
 		e.Peer = l.nameChannel(e.Channel, e.Peer)
@@ -85,10 +94,20 @@ func (l *Log) Add(m *event.Match) {
 		l.retried[e.Key] = true
 	}
 	if e.State == Down || e.State == Failed {
-		e.match = m.Clone()
+		e.Match = m.Clone()
 	}
 	if l.events = append(l.events, e); len(l.events) > MaxEvents {
 		l.compact()
+	}
+}
+
+// countDroppedCircuit charges a circuit to the last time that a connection went down.
+func (l *Log) countDroppedCircuit(instance string) {
+	for i := len(l.events) - 1; i >= 0; i-- {
+		if e := &l.events[i]; e.Instance == instance && e.State == Down {
+			e.Circuits++
+			return
+		}
 	}
 }
 

@@ -46,9 +46,9 @@ func (l *Log) Outages(kind diagnosis.LinkKind) map[string]*Outage {
 		case e.State == Up && o.Ongoing():
 			o.Restored = cmp.Or(e.Time, time.Unix(0, 0))
 		case e.State != Up && !o.Ongoing():
-			*o = Outage{Peer: e.Peer, Lost: e.match}
+			*o = Outage{Peer: e.Peer, Lost: e.Match}
 		case e.State == Failed && o.Retry == nil:
-			o.Retry = e.match
+			o.Retry = e.Match
 		}
 	}
 	return all

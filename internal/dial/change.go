@@ -27,7 +27,6 @@ const (
 )
 
 func (n *Network) addChange(l *processLog, m *event.Match) {
-	n.addLink(l, m)
 	if m.Capture("touches") == "" {
 		return
 	}

@@ -41,12 +41,11 @@ type Network struct {
 	correlated       bool
 	failed           bool // at least one dial failed
 
-	changes        []*change
-	links          map[string]*link
-	linksByRouters map[[2]string][]*link
-	terminators    map[string]map[string]bool // IDs of the routers that had a terminator, by service name or ID
-	year           time.Time                  // a time from a log whose timestamps include the year
-	byService      map[string][]*observation  // by service, in time order; set by correlate
+	changes     []*change
+	terminators map[string]map[string]bool // IDs of the routers that had a terminator, by service name or ID
+	routerHosts map[string]string          // the advertised hostnames of edge routers, by name
+	year        time.Time                  // a time from a log whose timestamps include the year
+	byService   map[string][]*observation  // by service, in time order; set by correlate
 
 	nodeOf    func(source, stream string) string       // see SetNodeNameLookup
 	incidents map[*event.Match]*diagnosis.DialIncident // for each dial-fails fact that was last returned
@@ -82,7 +81,8 @@ type processLog struct {
 	authFailure *event.Match // authentication failed and has not succeeded since
 	exit        *event.Match // the process exited and has not restarted
 
-	connections connection.Log
+	connections   connection.Log
+	reportedLinks connection.Log // kept apart, so that a large mesh does not displace a controller's own connections
 }
 
 // observation is one line about one dial. After compaction it may stand for many similar dials.
@@ -114,14 +114,13 @@ const maxInterned = 100_000
 // New returns an empty Network.
 func New() *Network {
 	return &Network{
-		logs:           map[logKey]*processLog{},
-		names:          &names{newNameTable(), newNameTable(), unionFind{}},
-		interned:       map[string]string{},
-		links:          map[string]*link{},
-		linksByRouters: map[[2]string][]*link{},
-		terminators:    map[string]map[string]bool{},
-		incidents:      map[*event.Match]*diagnosis.DialIncident{},
-		compactAt:      maxObservations,
+		logs:        map[logKey]*processLog{},
+		names:       &names{newNameTable(), newNameTable(), unionFind{}},
+		interned:    map[string]string{},
+		routerHosts: map[string]string{},
+		terminators: map[string]map[string]bool{},
+		incidents:   map[*event.Match]*diagnosis.DialIncident{},
+		compactAt:   maxObservations,
 	}
 }
 
@@ -138,7 +137,11 @@ func (n *Network) Add(m *event.Match) {
 	case EffectChange:
 		n.addChange(l, m)
 	}
-	if m.Effect != EffectDial {
+	switch {
+	case m.Effect == EffectDial:
+	case m.Capture("connection-type") == string(connection.ReportedLink):
+		l.reportedLinks.Add(m)
+	default:
 		l.connections.Add(m)
 	}
 }
@@ -267,6 +270,9 @@ func (n *Network) recordNamesAndState(l *processLog, m *event.Match) {
 	service := get("service")
 	n.names.services.add(service, get("service-id"))
 	n.names.routers.add(get("router"), get("router-id"))
+	if host := get("router-host"); host != "" && len(n.routerHosts) < maxInterned {
+		n.routerHosts[get("router")] = host
+	}
 	switch get("self") {
 	case "router":
 		l.router, l.exit = cmp.Or(get("router-id"), l.router), nil

@@ -59,6 +59,9 @@ func (n *Network) FillInventory(inv *inventory.Inventory, in func(node string) b
 	for _, id := range textutil.SortedKeys(n.names.routers.nameOf) {
 		router(id)
 	}
+	for _, name := range textutil.SortedKeys(n.routerHosts) { // several routers may share a host, so it is no alias
+		inv.Add(rules.Reference{Kind: string(inventory.Router), Name: name}, "").Host = n.routerHosts[name]
+	}
 	for _, id := range textutil.SortedKeys(n.names.services.nameOf) {
 		service(id)
 	}

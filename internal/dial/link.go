@@ -7,14 +7,16 @@ import (
 	"strconv"
 	"time"
 
+	"zlog/internal/connection"
+	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/textutil"
 )
 
-// link is the history of a link between two routers.
+// link is the history of a link between two routers, combined from the connections of all logs.
 type link struct {
 	from, to string
-	known    int // how well the best line so far names the two routers
+	known    int // how well the best line names the two routers
 	outages  []*linkOutage
 	ups      map[string][]time.Time // by source, when the link was established
 }
@@ -23,72 +25,77 @@ type link struct {
 type linkOutage struct {
 	at, until       time.Time // until is zero if the log shows no recovery
 	match           *event.Match
-	droppedCircuits int // circuits that were dropped
+	droppedCircuits int
 }
 
-// Limits on the history of links, and the thresholds for reporting one.
+// The thresholds for reporting the outages of a link.
 const (
-	maxLinks           = 2_000
-	maxOutagesPerLink  = 50
 	sameOutageWindow   = 90 * time.Second // reports within this time are about the same outage
 	minFlappingOutages = 4                // outages within an hour
 	maxBriefOutage     = time.Minute      // shorter outages are not reported on their own
 )
 
-func (n *Network) addLink(l *processLog, m *event.Match) {
-	id := m.Capture("link")
-	if id == "" {
-		return
-	}
-	k := n.links[id]
-	if k == nil {
-		if len(n.links) >= maxLinks {
-			return
+// linkEvents returns what a log says about links: its own or, for a controller, those of the routers.
+func (l *processLog) linkEvents() []connection.Event {
+	return slices.DeleteFunc(slices.Concat(l.connections.Events(), l.reportedLinks.Events()),
+		func(e connection.Event) bool {
+			return e.Instance == "" || e.Kind != diagnosis.RouterLink && e.Kind != connection.ReportedLink
+		})
+}
+
+// linkHistories returns the links by ID.
+func (n *Network) linkHistories() map[string]*link {
+	links := map[string]*link{}
+	for _, l := range n.orderedLogs {
+		for _, e := range l.linkEvents() {
+			if links[e.Instance] == nil {
+				links[e.Instance] = &link{ups: map[string][]time.Time{}}
+			}
+			links[e.Instance].add(e, l.router)
 		}
-		k = &link{ups: map[string][]time.Time{}}
-		n.links[n.intern(id)] = k
 	}
-	last := k.lastOutage(m.Source)
-	switch {
-	case m.Capture("up") != "":
-		n.nameEnds(k, m.Capture("router"), m.Capture("to"), l.router)
-		ups := append(k.ups[m.Source], m.Time)
-		k.ups[n.intern(m.Source)] = ups[max(0, len(ups)-2*maxOutagesPerLink):]
-	case m.Capture("cut") != "":
-		if last != nil {
-			last.droppedCircuits++
-		}
-	case last != nil && m.Time.Sub(last.at) <= sameOutageWindow:
+	byRouters := map[[2]string][]*link{}
+	for _, k := range links {
+		byRouters[k.pair()] = append(byRouters[k.pair()], k)
+	}
+	for _, k := range links {
+		k.findRecoveries(byRouters[k.pair()])
+	}
+	return links
+}
+
+// add records an event from the log of a controller, or of the router self if that is known.
+func (l *link) add(e connection.Event, self string) {
+	switch last := l.lastOutage(e.Source); {
+	case e.State == connection.Up:
+		l.nameEnds(e.Origin, e.Peer, self)
+		l.ups[e.Source] = append(l.ups[e.Source], e.Time)
+	case e.Match == nil:
+	case last != nil && e.Time.Sub(last.at) <= sameOutageWindow:
+		last.droppedCircuits += e.Circuits
 	default:
-		k.outages = append(k.outages, &linkOutage{at: m.Time, match: n.keeper.Clone(m)})
-		if len(k.outages) > 2*maxOutagesPerLink {
-			k.outages = slices.Clone(k.outages[maxOutagesPerLink:])
-		}
+		l.outages = append(l.outages, &linkOutage{at: e.Time, match: e.Match, droppedCircuits: e.Circuits})
 	}
 }
 
 // nameEnds sets the routers of a link from a line, unless another line names them better. A router's line omits the
-// router itself, which is self if its log has said so.
-func (n *Network) nameEnds(k *link, from, to, self string) {
+// router itself.
+func (l *link) nameEnds(from, to, self string) {
 	known := 1
 	for _, name := range []string{from, to, cmp.Or(from, self), cmp.Or(to, self)} {
 		if name != "" {
 			known++
 		}
 	}
-	if known <= k.known {
-		return
+	if known > l.known {
+		l.from, l.to, l.known = cmp.Or(from, self), cmp.Or(to, self), known
 	}
-	n.linksByRouters[k.pair()] = slices.DeleteFunc(n.linksByRouters[k.pair()], func(o *link) bool { return o == k })
-	k.from, k.to, k.known = n.intern(cmp.Or(from, self)), n.intern(cmp.Or(to, self)), known
-	n.linksByRouters[k.pair()] = append(n.linksByRouters[k.pair()], k)
 }
 
-// findRecoveries ends each outage of a link when the same log next reports any link between the two routers.
-func (n *Network) findRecoveries(k *link) {
-	for _, d := range k.outages {
-		d.until = time.Time{}
-		for _, other := range n.linksByRouters[k.pair()] {
+// findRecoveries ends each outage when the same log next reports one of the links between the two routers.
+func (l *link) findRecoveries(parallel []*link) {
+	for _, d := range l.outages {
+		for _, other := range parallel {
 			ups := other.ups[d.match.Source]
 			i, _ := slices.BinarySearchFunc(ups, d.at, time.Time.Compare)
 			if i < len(ups) && (d.until.IsZero() || ups[i].Before(d.until)) {
@@ -129,10 +136,11 @@ func (l *link) distinctOutages() []*linkOutage {
 // LinkOutageFacts returns the facts about links that are flapping at the end of the logs, and about longer outages.
 func (n *Network) LinkOutageFacts(logs NodeResolver) []*event.Match {
 	var out []*event.Match
-	for _, id := range slices.Sorted(maps.Keys(n.links)) {
-		k := n.links[id]
+	n.correlate()
+	links := n.linkHistories()
+	for _, id := range slices.Sorted(maps.Keys(links)) {
+		k := links[id]
 		all := k.distinctOutages()
-		n.findRecoveries(k)
 		if from := flappingStart(all); from >= 0 {
 			if f := n.linkFact("link-unsteady", logs, k, all[from:]); logs.End(f.Node).Sub(f.LastAt) <= maxIncidentAge {
 				out = append(out, f)
@@ -167,7 +175,6 @@ func flappingStart(outages []*linkOutage) int {
 
 // linkFact returns a fact about some outages of a link: its routers, the times and the circuits that were dropped.
 func (n *Network) linkFact(name string, logs NodeResolver, k *link, outages []*linkOutage) *event.Match {
-	n.correlate()
 	first, last := outages[0], outages[len(outages)-1]
 	from, to := n.commonTime(n.logOf(first.match), first.at), n.commonTime(n.logOf(last.match), last.at)
 	by, cut := map[string]int{}, 0

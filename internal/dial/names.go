@@ -133,23 +133,15 @@ func (n *Network) identifyRouters() {
 // or a controller's, names both.
 func (n *Network) identifyRoutersByLinks() {
 	ends := map[string]map[string]bool{} // by link ID
-	add := func(link string, routers ...string) {
-		if ends[link] == nil {
-			ends[link] = map[string]bool{}
-		}
-		for _, id := range routers {
-			ends[link][id] = true
-		}
-		delete(ends[link], "")
-	}
-	for id, k := range n.links {
-		add(id, k.from, k.to)
-	}
 	for _, l := range n.orderedLogs {
-		for _, e := range l.connections.Events() {
-			if e.Kind == diagnosis.RouterLink && e.Instance != "" {
-				add(e.Instance, e.Peer)
+		for _, e := range l.linkEvents() {
+			if ends[e.Instance] == nil {
+				ends[e.Instance] = map[string]bool{}
 			}
+			for _, id := range []string{e.Origin, e.Peer, l.router} {
+				ends[e.Instance][id] = true
+			}
+			delete(ends[e.Instance], "")
 		}
 	}
 	for _, l := range n.orderedLogs {

@@ -121,6 +121,7 @@ func TestAlignClocks_OffsetAndUndatedLogs(t *testing.T) {
 
 // Three logs report each link outage.
 func TestLostLinks_OutagePatterns(t *testing.T) {
+	const reported = "connection-type reported-link"
 	for name, c := range map[string]struct {
 		every, back time.Duration
 		times       int
@@ -137,13 +138,13 @@ func TestLostLinks_OutagePatterns(t *testing.T) {
 		for i := range c.times {
 			last = at("08:00:00").Add(time.Duration(i) * c.every)
 			for _, log := range []string{"router-a", "router-b", "ctrl1"} {
-				n.Add(newMatch(log, i, last.Add(-time.Minute), EffectChange, "link l1", "up yes", "router ra", "to rb"))
-				n.Add(newMatch(log, i, last, EffectChange, "touches path", "link l1"))
+				n.Add(newMatch(log, i, last.Add(-time.Minute), EffectChange, reported, "state up", "instance l1", "origin ra", "remote rb"))
+				n.Add(newMatch(log, i, last, EffectChange, "touches path", reported, "state down", "instance l1"))
 				if log == "ctrl1" {
-					n.Add(newMatch(log, i, last, EffectChange, "link l1", "cut yes"))
+					n.Add(newMatch(log, i, last, EffectChange, reported, "state cut", "instance l1"))
 				}
 				if c.back > 0 {
-					n.Add(newMatch(log, i, last.Add(c.back), EffectChange, "link l1", "up yes", "router ra", "to rb"))
+					n.Add(newMatch(log, i, last.Add(c.back), EffectChange, reported, "state up", "instance l1", "origin ra", "remote rb"))
 				}
 			}
 		}

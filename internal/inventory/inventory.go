@@ -30,6 +30,7 @@ type Entity struct {
 	Kind   Kind   // "" for a node of unknown kind
 	Name   string // the most readable identifier that is known
 	Logged bool   // its log was provided, and Name is the name of its node
+	Host   string // the hostname that it advertises, if known
 
 	quality quality
 	same    *Entity // the entity that it turned out to be
@@ -137,7 +138,7 @@ func (inv *Inventory) alias(e *Entity, kind Kind, word string, q quality) *Entit
 		if known.quality > e.quality {
 			e, known = known, e
 		}
-		known.same, e.needs = e, append(e.needs, known.needs...)
+		known.same, e.needs, e.Host = e, append(e.needs, known.needs...), cmp.Or(e.Host, known.Host)
 	}
 	if q > e.quality {
 		e.Name, e.quality = word, q

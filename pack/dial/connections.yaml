@@ -104,3 +104,83 @@ signatures:
     samples:
       match: ['{"level":"info","msg":"terminator established","routerId":"rb","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}']
       no-match: ['{"level":"info","msg":"created terminator","routerId":"rb","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}']
+
+  - id: dial-link-lost
+    aliases: [connection-link-down]
+    title: Router link went down
+    layer: link
+    category: dial
+    severity: info
+    effect: dial-change
+    when:
+      - {msg: {is: link fault}, func: {contains: "(*faultHandler)"}}
+      - {msg: {is: link closed}, func: {contains: "(*closeHandler).HandleClose"}, linkId: {exists: true}}
+    capture:
+      touches: {text: path}
+      router: routerId
+      connection-type: [{field: msg, regex: '^link closed', text: link}, {text: reported-link}]
+      state: {text: down}
+      remote: routerId
+      instance: linkId
+      iteration: iteration
+    harmless-note: This is expected when either router restarts.
+    meaning: Circuits cannot use the link until it is re-established.
+    samples:
+      match:
+        - '{"func":"github.com/openziti/ziti/controller/handler_ctrl.(*faultHandler).handleFaultedLink","level":"info","linkId":"l1","msg":"link fault","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"func":"github.com/openziti/ziti/router/handler_link.(*closeHandler).HandleClose","level":"info","linkId":"l1","msg":"link closed","routerId":"rb","time":"2026-04-02T08:00:00.000Z"}'
+      no-match: ['{"level":"info","linkId":"l1","msg":"accepted new link","time":"2026-04-02T08:00:00.000Z"}']
+
+  - id: dial-link-up
+    aliases: [connection-link-up]
+    title: Router link was established
+    category: dial
+    severity: info
+    effect: dial-change
+    when:
+      - {msg: {is: accepted new link}}
+      - {msg: {is: router reported link added}}
+      - {msg: {is: link registered}}
+    capture:
+      connection-type: [{field: msg, regex: '^router reported', text: reported-link}, {text: link}]
+      state: {text: up}
+      origin: routerId
+      remote: [destRouterId, destId, dest]
+      instance: [linkId, newLinkId]
+      iteration: [iteration, newLinkIteration]
+    harmless-note: This is a routine message.
+    meaning: Circuits can now use the link.
+    samples:
+      match:
+        - '{"destId":"rb","level":"info","linkId":"l1","msg":"accepted new link","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"destRouterId":"rb","level":"info","linkId":"l1","msg":"router reported link added","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"dest":"rb","dialed":true,"level":"info","msg":"link registered","newLinkId":"l1","time":"2026-04-02T08:00:00.000Z"}'
+      no-match: ['{"level":"info","linkId":"l1","msg":"link closed","time":"2026-04-02T08:00:00.000Z"}']
+
+  - id: dial-link-cut
+    title: Circuit was removed after a link failure
+    category: dial
+    severity: info
+    effect: dial-change
+    when: [{msg: {is: "error rerouting circuit, removing"}, linkId: {exists: true}}]
+    capture: {connection-type: {text: reported-link}, state: {text: cut}, instance: linkId}
+    harmless-note: This is expected when a router restarts.
+    meaning: The controller could not reroute the circuit to an alternate path.
+    samples:
+      match: ['{"circuitId":"c1","error":"can''t route from ra -\u003e rb","level":"error","linkId":"l1","msg":"error rerouting circuit, removing","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"circuitId":"c1","level":"info","linkId":"l1","msg":"circuit uses link","time":"2026-04-02T08:00:00.000Z"}']
+
+  - id: dial-edge-router-added
+    title: Tunneler learned the address of an edge router
+    category: dial
+    severity: info
+    effect: dial-name
+    when: [{msg: "] added edge router "}]
+    capture:
+      router: {field: msg, regex: 'added edge router (.+)@'}
+      router-host: {field: msg, regex: '@([\w.-]+)$'}
+    harmless-note: Always.
+    meaning: The controller listed this edge router for the identity.
+    samples:
+      match: ['(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1120 on_ziti_event() ztx[anna] added edge router er-a@er-a.example']
+      no-match: ['(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1125 on_ziti_event() ztx[anna] router er-a connected']

@@ -1,9 +1,10 @@
 # Connections going up and down, for dial tracing, `zlog state` and the timeline. These signatures never produce a
 # finding.
 #
-# Captures: `connection-type`, where `router` is a control channel in the controller's log; `state`, which is up, down,
-# failed (an attempt to connect) or removed; `remote`, the other end; `channel`, the number by which a tunneler refers
-# to an edge router; and `instance` and `iteration`, which distinguish parallel connections to the same remote.
+# Captures: `connection-type`, where `router` and `reported-link` are a control channel and a link in the controller's
+# log; `state`, which is up, down, failed (an attempt to connect), removed or cut (a circuit was dropped); `remote`, the
+# other end; `origin`, the router that dialed a reported link; `channel`, the number by which a tunneler refers to an
+# edge router; and `instance` and `iteration`, which distinguish parallel connections to the same remote.
 version: 1
 
 signatures:
