@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net/netip"
 	"os"
 	"os/exec"
 	"strings"
@@ -16,6 +15,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"zlog/internal/analysis"
+	"zlog/internal/inventory"
 	"zlog/internal/logstore"
 	"zlog/internal/textutil"
 )
@@ -99,7 +99,7 @@ func (e *env) storeQuery(
 	if err != nil {
 		return nil, err
 	}
-	if credential.IsSet() && u.Scheme == "http" && !isLoopback(u.Hostname()) {
+	if credential.IsSet() && u.Scheme == "http" && !inventory.IsLoopback(u.Hostname()) {
 		e.warn("sending credentials to " + u.Host + " without TLS")
 	}
 	store, err := logstore.Open(sf.from, logstore.Options{
@@ -151,11 +151,6 @@ func (e *env) explainQuery(q *logstore.Query) error {
 
 // warn prints a one-line message on standard error.
 func (e *env) warn(message string) { fmt.Fprintf(e.err, "zlog: %s\n", textutil.Escape(message)) }
-
-func isLoopback(host string) bool {
-	addr, _ := netip.ParseAddr(host)
-	return host == "localhost" || addr.IsLoopback()
-}
 
 // credential returns the credential from the first of --store-command, --store-netrc and the environment that is set.
 func (sf *storeFlags) credential(ctx context.Context, stderr io.Writer, host string) (logstore.Credential, error) {

@@ -138,10 +138,12 @@ func TestIncidents_Fixtures(t *testing.T) {
 	}{
 		"networks/site-uplink-down":                {"network connection", "Dials to service", ""},
 		"networks/router-machine-dead":             {"went down or lost the network connection", "Dials to service", diagnosis.Ongoing},
-		"networks/partial-upgrade":                 {"controller versions differ (ctrl2 runs v1.6.9, ctrl1 runs v1.6.8)", "Dials to service", diagnosis.Ongoing},
-		"tunnelers/controller-certificate-expired": {"TLS connections to controller ctrl.corp.example fail", "cannot call", diagnosis.Ongoing},
+		"networks/partial-upgrade":                 {"controller versions differ (v1.6.9 on ctrl2; v1.6.8 on ctrl1 and ctrl3)", "Dials to service", diagnosis.Ongoing},
+		"tunnelers/controller-certificate-expired": {"TLS connections to controller ctrl.corp.example fail", "They are still connected to er1 and er2", diagnosis.Ongoing},
 		"tunnelers/controller-down-and-back":       {"refused connections for 7m", "could not", diagnosis.Resolved},
-		"tunnelers/one-router-down":                {"Router er2 refused", "Every dial in the logs succeeded", diagnosis.Ongoing},
+		"tunnelers/one-router-down":                {"Router er2 (er2.corp.example) refused", "connected to er1, now their only router", diagnosis.Ongoing},
+		"tunnelers/router-certificates-expired":    {"TLS connections to routers er1 and er2 fail", "have no edge router", diagnosis.Ongoing},
+		"tunnelers/no-edge-routers":                {"No edge router is available", "Dials to services orders-db and wiki fail", diagnosis.Ongoing},
 	} {
 		t.Run(dir, func(t *testing.T) {
 			found := summary.Findings(diagnoseJSON(t, "", "testdata/"+dir))
@@ -156,6 +158,48 @@ func TestIncidents_Fixtures(t *testing.T) {
 	}
 }
 
+func TestIncidents_ImpactRaisesSeverity(t *testing.T) {
+	for dir, want := range map[string]diagnosis.Severity{
+		"tunnelers/one-router-down":             diagnosis.Warning,
+		"tunnelers/router-certificates-expired": diagnosis.Error,
+		"networks/partial-upgrade":              diagnosis.Critical,
+	} {
+		if d := diagnoseJSON(t, "", "testdata/"+dir).Diagnoses[0]; d.Severity != want {
+			t.Errorf("%s is %s, want %s", dir, d.Severity, want)
+		}
+	}
+}
+
+// A lost connection is logged once, and the attempts to restore it under another signature.
+func TestIncidents_CountAndLastTimeCoverTheIncident(t *testing.T) {
+	r := diagnoseJSON(t, "", "testdata/tunnelers/one-router-down")
+	lead := r.Diagnoses[0]
+	i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "client-edge-router-unreachable" })
+	if retries := r.Diagnoses[i]; lead.ID == retries.ID || lead.Count != 6+retries.Count || !lead.Last.Equal(retries.Last.Time) {
+		t.Errorf("%s: %d lines until %s, but %d retries until %s", lead.ID, lead.Count, lead.Last, retries.Count, retries.Last)
+	}
+}
+
+func TestIncidents_UpgradeNamesTheControllersThatAreBehind(t *testing.T) {
+	_, out, _ := runZlog(t, "", "testdata/networks/partial-upgrade")
+	if !strings.Contains(unwrap(out), "Upgrade ctrl1 and ctrl3 to v1.6.9") {
+		t.Error(out)
+	}
+}
+
+func TestAnswer_RepeatsAreThoseOfTheQuotedMessage(t *testing.T) {
+	_, out, _ := runZlog(t, "", "testdata/tunnelers/one-router-down")
+	if out = unwrap(out); !strings.Contains(out, "refused] ×13") || !strings.Contains(out, "×11") || strings.Contains(out, "×2") {
+		t.Error(out)
+	}
+	const abort = "[-103/software caused connection abort]\n"
+	log := "(9)[  120.018]    INFO ziti-sdk:channel.c:948 on_channel_data() ch[1] channel disconnected " + abort +
+		"(9)[  120.018]    WARN ziti-sdk:channel.c:872 on_channel_close() ch[1] disconnected from edge router[er2] " + abort
+	if _, out, _ = runZlog(t, log); !strings.Contains(out, "disconnected") || strings.Contains(out, "×2") {
+		t.Error(out)
+	}
+}
+
 func TestIncidents_ShortFaultThatEndedIsNoAlarm(t *testing.T) {
 	if r := diagnoseJSON(t, "", "testdata/tunnelers/backend-redeployed"); r.Verdict != diagnosis.Healthy || r.Interruptions == nil {
 		t.Errorf("verdict %s, interruptions %+v", r.Verdict, r.Interruptions)
@@ -165,8 +209,8 @@ func TestIncidents_ShortFaultThatEndedIsNoAlarm(t *testing.T) {
 // The inventory puts names into headlines, steps and the impact, also of nodes that have no log.
 func TestIncidents_StrictRedactionHidesNames(t *testing.T) {
 	for dir, names := range map[string][]string{
-		"testdata/tunnelers/one-router-down":                {"gw-dc1", "laptop-17", "er2"},
-		"testdata/tunnelers/controller-certificate-expired": {"gw-dc1", "laptop-17", "corp.example"},
+		"testdata/tunnelers/one-router-down":                {"gw-dc1", "laptop-17", "er1", "er2", "corp.example"},
+		"testdata/tunnelers/controller-certificate-expired": {"gw-dc1", "laptop-17", "er1", "er2", "corp.example"},
 		"testdata/networks/partial-upgrade":                 {"billing-api", "pacs"},
 	} {
 		_, out, _ := runZlog(t, "", "report", "--level", "strict", "-o", "json", dir)

@@ -68,11 +68,13 @@ var entityKinds = []string{"controller", "router", "tunneler", "service", "backe
 
 // network holds what the rules say about a network as a whole.
 type network struct {
-	Categories Terms       `yaml:"categories"` // the layer of a rule that has no other, by category
-	Units      Terms       `yaml:"units"`      // the systemd unit of each program and kind of node
-	Ports      Terms       `yaml:"ports"`      // the port on which the connections of each layer arrive
-	Mentions   []Mention   `yaml:"mentions"`
-	Faults     []FaultText `yaml:"faults"`
+	Categories Terms `yaml:"categories"` // the layer of a rule that has no other, by category
+	Units      Terms `yaml:"units"`      // the systemd unit of each program and kind of node
+	Ports      Terms `yaml:"ports"`      // the port on which the connections of each layer arrive
+	// node names that come from a file such as router.log, and say only what the node is
+	GenericNames []string    `yaml:"generic-names"`
+	Mentions     []Mention   `yaml:"mentions"`
+	Faults       []FaultText `yaml:"faults"`
 }
 
 // A Mention is a way in which log lines refer to an entity. The named groups of its pattern (name, id, host, port, ip
@@ -114,7 +116,7 @@ func (n *network) add(d *decoder, root *yaml.Node, more network) {
 	// Lookups take the first entry, so those of a later file take precedence.
 	n.Categories, n.Faults = slices.Concat(more.Categories, n.Categories), slices.Concat(more.Faults, n.Faults)
 	n.Mentions, n.Units = append(n.Mentions, more.Mentions...), slices.Concat(more.Units, n.Units)
-	n.Ports = slices.Concat(more.Ports, n.Ports)
+	n.Ports, n.GenericNames = slices.Concat(more.Ports, n.Ports), append(n.GenericNames, more.GenericNames...)
 }
 
 // checkLayerAndClass reports values that are neither empty nor known.
@@ -147,6 +149,9 @@ func (s *Set) PortOf(layer Layer) string {
 	}
 	return ""
 }
+
+// IsGenericName reports whether the name of a node says only what kind of node it is.
+func (s *Set) IsGenericName(name string) bool { return slices.Contains(s.network.GenericNames, name) }
 
 // FaultText returns the description of a fault, or nil.
 func (s *Set) FaultText(id string) *FaultText {

@@ -16,7 +16,7 @@ import (
 const (
 	limitLogMissing    = diagnosis.LogMissing        // a member's log was not provided
 	limitStartsLate    = "log-begins-late"           // a log starts after the others, with the process already running
-	limitNoStartup     = "log-begins-midway"         // no log includes a startup
+	limitNoStartup     = "log-begins-midway"         // no log includes a complete startup
 	limitHole          = "log-has-a-hole"            // lines are missing from the middle of a log
 	limitEndsEarly     = "log-ends-early"            // a log ends before the others, without a shutdown
 	limitEndsInStartup = "log-ends-at-start"         // a log ends during startup
@@ -59,7 +59,7 @@ func (hist *History) WantedInputs() []diagnosis.Wanted {
 		})
 	}
 	if names := hist.controllersWithoutStartup(); len(names) > 0 {
-		out = append(out, diagnosis.Wanted{What: startupLogRequest(names), Why: "no log includes a startup"})
+		out = append(out, diagnosis.Wanted{What: startupLogRequest(names), Why: "no log includes a complete startup"})
 	}
 	return out
 }
@@ -123,7 +123,7 @@ func (hist *History) MissingLogLimitations() []diagnosis.Unassessed {
 	if names := hist.controllersWithoutStartup(); len(names) > 0 {
 		out = append(out, diagnosis.Unassessed{
 			ID:     limitNoStartup,
-			Reason: "no log includes a startup, so earlier problems may be missed",
+			Reason: "no log includes a complete startup, so earlier problems may be missed",
 			Need:   startupLogRequest(names),
 		})
 	}
@@ -166,7 +166,7 @@ func (n *Node) isActiveController() bool {
 		})
 }
 
-// controllersWithoutStartup returns the names of the active controllers if no log includes a startup, and nil
+// controllersWithoutStartup returns the names of the active controllers if no log includes a complete startup, and nil
 // otherwise. Other nodes, such as routers, are not listed because their startup may not be recognized.
 func (hist *History) controllersWithoutStartup() []string {
 	var names []string

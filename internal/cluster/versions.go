@@ -1,6 +1,12 @@
 package cluster
 
-import "zlog/internal/event"
+import (
+	"cmp"
+	"time"
+
+	"zlog/internal/event"
+	"zlog/internal/event/effect"
+)
 
 // addVersionFacts adds the fact versions-differ: two nodes ran different versions at the same time. Its capture "over"
 // is "yes" if both end on the same version, and "unknown" if a gap may hide an upgrade.
@@ -52,4 +58,29 @@ func lastStartupVersion(n *Node) string {
 		}
 	}
 	return v
+}
+
+// ControllerVersions returns the last known version of each controller by name, including those without a log. It is
+// "" if unknown. A controller that enters read-only mode logs its own version and that of its peer.
+func (hist *History) ControllerVersions() map[string]string {
+	versions, asOf := map[string]string{}, map[string]time.Time{}
+	note := func(name, version string, at time.Time) {
+		if name != "" && version != "" && !at.Before(asOf[name]) {
+			versions[name], asOf[name] = version, at
+		}
+	}
+	for _, n := range hist.Nodes {
+		if _, known := versions[n.Name]; !known && (isController(n) || n.isActiveController()) {
+			versions[n.Name] = ""
+		}
+		for _, m := range n.matches {
+			if m.Effect == effect.Started {
+				note(n.Name, m.Capture("version"), m.At)
+			} else if m.Effect == effect.ReadOnly {
+				note(n.Name, m.Capture("local"), m.LastAt)
+				note(cmp.Or(hist.ResolveName(m.Capture("peer")), m.Capture("peer")), m.Capture("version"), m.LastAt)
+			}
+		}
+	}
+	return versions
 }

@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/textutil"
 )
 
 // An Outage is the latest period in which a connection was down.
@@ -63,4 +64,32 @@ func (l *Log) HasOneEdgeRouter() bool {
 		}
 	}
 	return named <= 1 && len(l.channels) <= 1
+}
+
+// Connected returns the peers of a kind that were connected throughout a period, and those that were at any time in it.
+// ok is false if the current run of the process logged no such connection before the period, or one without a name.
+func (l *Log) Connected(kind diagnosis.LinkKind, from, to time.Time) (always, ever []string, ok bool) {
+	up, atTimes := map[string]bool{}, map[string]bool{}
+	for _, e := range l.events[l.run:] {
+		switch peer := e.Peer; {
+		case e.Kind != kind || e.Time.After(to):
+		case peer == "":
+			return nil, nil, false
+		case e.Time.Before(from):
+			up[peer], atTimes[peer], ok = e.State == Up, e.State == Up, true
+		case e.State == Up:
+			atTimes[peer] = true
+		default:
+			up[peer] = false
+		}
+	}
+	for _, peer := range textutil.SortedKeys(atTimes) {
+		if atTimes[peer] {
+			ever = append(ever, peer)
+		}
+		if up[peer] {
+			always = append(always, peer)
+		}
+	}
+	return always, ever, ok
 }

@@ -83,11 +83,12 @@ type Hop struct {
 
 // DialIncident describes the failing dials behind a finding.
 type DialIncident struct {
-	Service string   `json:"service"`
-	Failed  int      `json:"failed"`
-	Dials   int      `json:"dials"` // since the first failure
-	Path    []Hop    `json:"path"`
-	Missing []string `json:"missing,omitempty"` // logs that would narrow down the cause
+	Service  string   `json:"service"`
+	Services []string `json:"services,omitempty"` // Service and the others that fail in the same way
+	Failed   int      `json:"failed"`
+	Dials    int      `json:"dials"` // since the first failure
+	Path     []Hop    `json:"path"`
+	Missing  []string `json:"missing,omitempty"` // logs that would narrow down the cause
 }
 
 // DialSummary is a row in the list of dialed services. Its fields mean the same as in Dial.

@@ -23,6 +23,7 @@ type Impact struct {
 	Services   []string `json:"services,omitempty"`   // whose dials or binds fail
 	Clients    []string `json:"clients,omitempty"`    // whose dials or API requests fail
 	Operations []string `json:"operations,omitempty"` // that fail, such as "establish a link"
+	Routers    []string `json:"routers,omitempty"`    // the edge routers that the affected clients kept
 	Redundant  bool     `json:"redundant,omitempty"`  // dials kept working
 }
 

@@ -361,6 +361,8 @@ type Evidence struct {
 	// the words of Text that name the error, which a shortened quote must keep
 	Phrase string `json:"phrase,omitempty"`
 	Key    bool   `json:"key,omitempty"` // shows the cause or the recovery, rather than a symptom
+	// Message is the same for lines of one signature that come from one log statement and name the same entities.
+	Message uint64 `json:"-"`
 }
 
 // Signature summarizes the log lines that matched one signature rule.

@@ -135,6 +135,7 @@ func (n *Network) dialFailsFact(group []*Dial, logs NodeResolver) *event.Match {
 		about.Dials += d.incidentDials
 		dials += d.Dials
 	}
+	about.Services = slices.Clone(services)
 	if more := len(services) - maxNamedServices; more > 1 {
 		services = append(services[:maxNamedServices], textutil.Thousands(more)+" other services")
 	}

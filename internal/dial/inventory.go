@@ -113,6 +113,18 @@ func (n *Network) AllSucceeded(from, to time.Time) bool {
 	return made
 }
 
+// EdgeRouters returns the routers to which a tunneler was connected throughout a period, and at any time in it. ok is
+// false if its log does not go back to its startup, so that it may have had others.
+func (n *Network) EdgeRouters(node string, from, to time.Time) (always, ever []string, ok bool) {
+	for _, l := range n.orderedLogs {
+		if l.started && n.nodeOf(l.source, l.stream) == node {
+			always, ever, ok = l.connections.Connected(diagnosis.EdgeRouter,
+				from.Add(l.nodeOffset), to.Add(l.nodeOffset))
+		}
+	}
+	return always, ever, ok
+}
+
 // Connections returns what a log says about the connections of its process. A router whose log was provided is
 // named after its node.
 func (n *Network) Connections(source, stream string) []connection.Event {

@@ -25,6 +25,9 @@ const (
 	IdentityProvider Kind = "identity-provider"
 )
 
+// ZitiKinds are the kinds that OpenZiti itself names, as opposed to servers that are known by their address.
+var ZitiKinds = []Kind{Controller, Router, Tunneler, Service}
+
 // An Entity is a node, a service, or a server outside the network. A node without a log is an entity too.
 type Entity struct {
 	Kind   Kind   // "" for a node of unknown kind
@@ -115,6 +118,12 @@ func (inv *Inventory) Add(ref rules.Reference, by string) *Entity {
 		inv.byKey[k] = e // a restarted process may number its channels differently
 	}
 	return e
+}
+
+// IsLoopback reports whether a hostname or an IP address refers to the local host.
+func IsLoopback(host string) bool {
+	ip, err := netip.ParseAddr(host)
+	return host == "localhost" || err == nil && ip.IsLoopback()
 }
 
 func isLocalOrIP(host string) bool {

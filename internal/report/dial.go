@@ -50,7 +50,7 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 	t.paragraph(why)
 	t.dialPath(d.Path)
 	if d.Incident != nil {
-		t.briefEvidence(a, 4)
+		t.briefEvidence(a, 4, false)
 	} else {
 		t.dialEvidence("Evidence", d.Evidence, status, head+" "+why)
 	}

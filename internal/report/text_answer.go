@@ -142,9 +142,14 @@ func (tw *termWriter) paragraph(s string) {
 // returns a phrase for the footer that names what --verbose would add.
 func (t *textReport) briefFinding(a *summary.Answer, maxLines int) (omitted string) {
 	causes := unconfirmedCauses(a.Finding)
-	layouts := []struct{ causes, evidence, steps int }{
-		{maxCauses, 5, maxNextSteps}, {maxCauses, 3, maxNextSteps},
-		{0, 5, maxNextSteps}, {0, 4, maxNextSteps}, {0, 3, maxNextSteps}, {0, 3, 2}, {0, 2, 2}, {0, 1, 2}, {0, 2, 1},
+	layouts := []struct {
+		causes, evidence, steps int
+		compact                 bool
+	}{
+		{maxCauses, 5, maxNextSteps, false}, {maxCauses, 3, maxNextSteps, false},
+		{0, 5, maxNextSteps, false}, {0, 4, maxNextSteps, false}, {0, 3, maxNextSteps, false},
+		{0, 3, maxNextSteps, true}, {0, 3, 2, false}, {0, 3, 2, true}, {0, 2, 2, false}, {0, 1, 2, false},
+		{0, 2, 1, false},
 	}
 	stepsTitle := "Next steps"
 	if a.Status == summary.StatusResolved && !a.Finding.AfterRecovery {
@@ -158,7 +163,7 @@ func (t *textReport) briefFinding(a *summary.Answer, maxLines int) (omitted stri
 		if dial := a.Finding.Dial; dial != nil {
 			body.dialPath(dial.Path)
 		}
-		body.briefEvidence(a, l.evidence)
+		body.briefEvidence(a, l.evidence, l.compact)
 		body.causeList("Possible causes", causes[:min(len(causes), l.causes)], false)
 		const stepsHeading = 2
 		firstStep := t.countScreenRows() + body.countScreenRows() + stepsHeading + 1

@@ -23,8 +23,9 @@ type evidenceRow struct {
 	note        string // what the line proves
 }
 
-// briefEvidence quotes the n most informative lines of the leading finding.
-func (t *textReport) briefEvidence(a *summary.Answer, n int) {
+// briefEvidence quotes the n most informative lines of the leading finding. Unless it must be compact, a few lines are
+// quoted at greater length.
+func (t *textReport) briefEvidence(a *summary.Answer, n int, compact bool) {
 	if len(a.Evidence) == 0 {
 		return
 	}
@@ -51,7 +52,7 @@ func (t *textReport) briefEvidence(a *summary.Answer, n int) {
 		}
 	}
 	maxLines := 2
-	if len(rows) <= 3 {
+	if len(rows) <= 3 && !compact {
 		maxLines = 6 - len(rows)
 	}
 	context := a.Headline + " " + a.Explanation + " " + strings.Join(a.Finding.Nodes, " ")

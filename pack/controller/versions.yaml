@@ -116,9 +116,7 @@ diagnoses:
   - id: version-mismatch-read-only
     title: Cluster is read-only because controller versions differ
     layer: raft
-    headline: >-
-      The cluster is read-only: controller versions differ ({entered.peer|a peer} runs {entered.version|one}, {node}
-      runs {entered.local,node.version|another})
+    headline: 'The cluster is read-only: controller versions differ ({versions})'
     resolved-headline: >-
       The cluster was read-only for {duration}: versions differed ({entered.peer|a peer} ran {entered.version|one},
       {node} ran {entered.local|another})
@@ -126,7 +124,7 @@ diagnoses:
     severity: warning
     retried: {limit: 1h, once: true}
     summary: '{node} entered read-only mode after connecting to {entered.peer|a peer}.'
-    cause: Controllers reject writes, including new terminators, while their versions differ.
+    cause: Controllers reject all writes, including new terminators, while their versions differ.
     resolved-summary: >-
       {node} rejected writes, including new terminators, while {entered.peer|a peer} ran a different version.
     remedy:
@@ -134,8 +132,8 @@ diagnoses:
         command: '@controller snapshot-db'
         run-on: any member, as root
       - do: >-
-          Upgrade each controller that has the older version, one at a time. Writes resume automatically. To list the
-          versions, run `ziti agent cluster list`.
+          Upgrade {behind|each controller that is behind} to {newest-version|the newest version in `ziti agent cluster
+          list`}, one at a time. Writes resume automatically.
         warning: do not downgrade; an older version may not read the newer data.
         impact: stop
         member: '{.another}'

@@ -21,6 +21,8 @@ network:
 
   units: {controller: ziti-controller, router: ziti-router, edge-tunnel: ziti-edge-tunnel, tunneler: ziti-edge-tunnel}
   ports: {trust: TLS, raft: control, control: control, api: API, link: link, edge: edge}
+  # A node that is named after a file such as router.log is called "the router".
+  generic-names: [controller, router, host, client]
 
   # How the lines of a failure refer to other entities. All groups of one pattern identify the same entity. A channel
   # number is valid only within one log.
@@ -166,10 +168,24 @@ network:
         - do: Check the dates, SANs and issuer of the certificate at that address.
           command: '@inspect-certificate {host|the hostname} {port|the port}'
         - do: >-
-            If it has expired or does not list {host|the advertised name}, reissue the server certificate of {place}
-            with the same CA, and restart the process.
+            If it has expired or does not list that hostname, reissue the server certificate of {place} with the same
+            CA, and restart the process.
           warning: keep all existing SANs, and back up the old files. Restarting drops its connections.
         - do: If the issuer is not your CA, restore the original certificate, or make the proxy pass TLS through.
+    - id: tls-inbound-unexplained
+      reasons: [tls-failed-in-c-client]
+      headline: 'TLS connections to {subject} fail'
+      resolved-headline: 'TLS connections to {subject} failed for {duration}'
+      summary: >-
+        Tunnelers log every failed TLS handshake as `software caused connection abort`. It happened on {others} alike,
+        so the cause is at that address rather than on a client.
+      steps:
+        - do: Look for an expired certificate, a missing SAN or a proxy's issuer.
+          command: '@inspect-certificate {host|the hostname} {port|the port}'
+        - do: >-
+            If the certificate is yours, reissue it with the same CA and restart {place}. Otherwise, exempt the address
+            from TLS inspection.
+          warning: keep all existing SANs, and back up the old files. Restarting drops its connections.
     - id: tls-outbound
       headline: 'TLS connections from {subject} fail: {error}'
       resolved-headline: 'TLS connections from {subject} failed for {duration}: {error}'

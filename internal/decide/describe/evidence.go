@@ -20,7 +20,10 @@ const maxEvidence = 60
 const maxLinesCompared = 2000
 
 // lineKind identifies the lines that one quotation can stand for.
-type lineKind struct{ signature, node, phrase string }
+type lineKind struct {
+	signature, node, phrase string
+	message                 uint64
+}
 
 // buildEvidence converts lists of matches to evidence. Earlier lists take precedence if there is too much. Of many
 // lines of one kind in a list, the first three and the last are kept. The count of an omitted line goes to the
@@ -33,7 +36,8 @@ func buildEvidence(set *rules.Set, lists ...[]*event.Match) []diagnosis.Evidence
 		groups, kinds := map[lineKind][]*event.Match{}, make([]lineKind, len(list))
 		for i, m := range list {
 			if kinds[i] = (lineKind{signature: m.Signature, node: m.Node}); compare {
-				kinds[i].phrase = set.ErrorPhrase(set.Signature(m.Signature), m.Text)
+				sig := set.Signature(m.Signature)
+				kinds[i].phrase, kinds[i].message = set.ErrorPhrase(sig, m.Text), set.MessageKey(sig, m.Text)
 			}
 			groups[kinds[i]] = append(groups[kinds[i]], m)
 		}
@@ -64,7 +68,7 @@ func newEvidence(set *rules.Set, m *event.Match) diagnosis.Evidence {
 		Time: diagnosis.Time{Time: m.Time}, Last: diagnosis.Time{Time: m.Last},
 	}
 	sig := set.Signature(m.Signature)
-	if e.Phrase = set.ErrorPhrase(sig, m.Text); sig != nil {
+	if e.Phrase, e.Message = set.ErrorPhrase(sig, m.Text), set.MessageKey(sig, m.Text); sig != nil {
 		e.Label = sig.Title
 	}
 	return e
@@ -86,13 +90,13 @@ func markKeyEvidence(d *diagnosis.Diagnosis, c *finding.Candidate) {
 func addIncidentEvidence(d *diagnosis.Diagnosis, c *finding.Candidate) {
 	const maxObservers, maxLayers = 2, 3
 	add := func(m *event.Match, key bool) {
-		for _, line := range buildEvidence(c.Scope.Rules, event.Logged(m)[:min(1, len(event.Logged(m)))]) {
+		for _, line := range quoteWithRepeats(c, m) {
 			same := func(e diagnosis.Evidence) bool { return e.Source == line.Source && e.Line == line.Line }
 			if !slices.ContainsFunc(d.Evidence, same) {
 				d.Evidence = append(d.Evidence, line)
 			}
 			e := &d.Evidence[slices.IndexFunc(d.Evidence, same)]
-			e.Key = e.Key || key
+			e.Key, e.Count, e.Last.Time = e.Key || key, max(e.Count, line.Count), event.Later(e.Last.Time, line.Last.Time)
 		}
 	}
 	inc := c.Incident
@@ -118,6 +122,32 @@ func addIncidentEvidence(d *diagnosis.Diagnosis, c *finding.Candidate) {
 			add(f.Lines[0], false)
 		}
 	}
+}
+
+// quoteWithRepeats returns the first logged line behind m, if there is one. It stands for its repeats in the incident,
+// except those that c has as evidence of its own.
+func quoteWithRepeats(c *finding.Candidate, m *event.Match) []diagnosis.Evidence {
+	set, logged := c.Scope.Rules, event.Logged(m)
+	if len(logged) == 0 {
+		return nil
+	}
+	first := newEvidence(set, logged[0])
+	seen := map[event.Position]bool{logged[0].Position(): true}
+	for _, own := range slices.Concat(c.Lines, c.Supporting) {
+		seen[own.Position()] = true
+	}
+	for _, f := range c.Incident.Members {
+		for _, line := range f.Lines {
+			if line.Signature != first.Signature || line.Node != first.Node || seen[line.Position()] {
+				continue
+			}
+			seen[line.Position()] = true
+			if e := newEvidence(set, line); e.Phrase == first.Phrase && e.Message == first.Message {
+				first.Count, first.Last.Time = first.Count+e.Count, event.Later(first.Last.Time, e.Last.Time)
+			}
+		}
+	}
+	return []diagnosis.Evidence{first}
 }
 
 // labelEvidence notes what the lines of some signatures prove. A label with an unknown value is left out.

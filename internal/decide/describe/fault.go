@@ -48,11 +48,15 @@ func faultValues(c *finding.Candidate) map[string]string {
 	ports, errors := map[string]bool{}, map[string]int{}
 	values := map[string]string{
 		"place": listNames(fault.Place.Names()), "others": listNames(fault.Others.Names()),
-		"subject": withKinds(fault.Place),
+		"subject": withKinds(c.Scope.Rules, fault.Place),
 	}
 	if len(c.Scope.Nodes) == 1 && (fault.Reason == nil || fault.Reason.Owner == "self") { // its name is that of a file
 		values["subject"] = "the " + string(cmp.Or(fault.Place.Sorted()[0].Kind, "node"))
 		values["place"] = values["subject"]
+	}
+	if place := fault.Place.Sorted(); len(place) == 1 && place[0].Host != "" && !place[0].Logged &&
+		place[0].Host != place[0].Name { // without its log, the reader may not know where it runs
+		values["subject"] += " (" + place[0].Host + ")"
 	}
 	values[".at"] = values["place"]
 	for _, e := range fault.Edges {
@@ -85,6 +89,7 @@ func faultValues(c *finding.Candidate) map[string]string {
 		values["numbered-ports"] += " (" + values["port"] + ")"
 	}
 	for _, e := range fault.Place.Sorted() {
+		values["host"] = cmp.Or(values["host"], e.Host)
 		values["unit"] = cmp.Or(values["unit"], c.Scope.Rules.UnitOf(diagnosis.Kind(e.Kind), ""))
 	}
 	values[".unit"] = values["unit"]

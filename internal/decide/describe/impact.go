@@ -2,45 +2,93 @@ package describe
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
 	"zlog/internal/inventory"
+	"zlog/internal/textutil"
 	"zlog/rules"
 )
 
-// impactStatement says which services and clients an incident affects, or that dials kept working.
-func impactStatement(inc *finding.Incident, impact *diagnosis.Impact) string {
-	past := inc.Status == diagnosis.Resolved
-	tense := func(now, then string) string { return map[bool]string{false: now, true: then}[past] }
+// impactStatement says which services and clients an incident affects, or what kept working.
+func impactStatement(c *finding.Candidate, impact *diagnosis.Impact) string {
+	inc := c.Incident
 	var sentences []string
 	dialed := slices.ContainsFunc(inc.Members, func(f *finding.Failure) bool { return f.OnDemand })
-	switch services := withKinds(inc.Services); {
+	switch services := withKinds(c.Scope.Rules, inc.Services); {
 	case services != "" && dialed:
-		sentences = append(sentences, "Dials to "+services+tense(" fail.", " failed."))
+		sentences = append(sentences, "Dials to "+services+pick(c, " fail.", " failed."))
 	case services != "":
-		sentences = append(sentences, "Access to "+services+tense(" is affected.", " was affected."))
+		sentences = append(sentences, "Access to "+services+pick(c, " is affected.", " was affected."))
 	}
-	for _, f := range inc.Members[1:] {
-		op := f.Of.Scope.Rules.Operation(f.Of.Operation())
-		if clients := inc.Observers(rules.APILayer).OfKind(inventory.Tunneler); f.Observers.Meets(clients) &&
-			f.Layer == rules.APILayer && op != nil && len(f.Of.Scope.Nodes) > 1 && !f.Vague {
-			failure := op.Failure
-			if past {
-				failure = strings.Replace(failure, "cannot ", "could not ", 1)
-			}
-			if len(clients) == 1 || !strings.Contains(failure, " its ") {
-				sentences = append(sentences, listNames(clients.Names())+" "+failure+".")
-				break
-			}
+	api := failingAPIClients(c)
+	switch {
+	case len(inc.Services) > 0:
+		sentences = append(sentences, api)
+	case len(inc.Stranded) > 0:
+		sentences = append(sentences, strandedClients(c))
+	case len(inc.Connected) > 0:
+		sentences = append(sentences, api, connectedClients(c, impact, api != ""))
+	case impact.Redundant:
+		sentences = append(sentences, api, "Every dial in the logs succeeded in the meantime.")
+	default:
+		sentences = append(sentences, api)
+	}
+	return strings.Join(slices.DeleteFunc(sentences, func(s string) bool { return s == "" }), " ")
+}
+
+// failingAPIClients says which clients cannot use the API as a result of an incident, or returns "".
+func failingAPIClients(c *finding.Candidate) string {
+	clients := c.Incident.Observers(rules.APILayer).OfKind(inventory.Tunneler)
+	for _, f := range c.Incident.Members[1:] {
+		op := c.Scope.Rules.Operation(f.Of.Operation())
+		if op == nil || !f.Observers.Meets(clients) || f.Layer != rules.APILayer || len(c.Scope.Nodes) < 2 || f.Vague {
+			continue
+		}
+		if len(clients) == 1 || !strings.Contains(op.Failure, " its ") {
+			failure := pick(c, op.Failure, strings.Replace(op.Failure, "cannot ", "could not ", 1))
+			return listNames(clients.Names()) + " " + failure + "."
 		}
 	}
-	if impact.Redundant {
-		sentences = append(sentences, "Every dial in the logs succeeded in the meantime.")
+	return ""
+}
+
+// strandedClients says which tunnelers lost all of their edge routers.
+func strandedClients(c *finding.Candidate) string {
+	n := len(c.Incident.Stranded)
+	return clientNames(c, c.Incident.Stranded) + pick(c,
+		textutil.Plural(n, " has no edge router, so it", " have no edge router, so they")+" cannot dial or host services.",
+		textutil.Plural(n, " had no edge router, so it", " had no edge router, so they")+
+			" could not dial or host services.")
+}
+
+// connectedClients says which edge routers the affected tunnelers kept, and whether their dials succeeded. afterAPI is
+// set if the previous sentence names the clients of the API.
+func connectedClients(c *finding.Candidate, impact *diagnosis.Impact, afterAPI bool) string {
+	n, subject := len(c.Incident.Connected), clientNames(c, c.Incident.Connected)
+	if afterAPI && maps.Equal(c.Incident.Connected, c.Incident.Observers(rules.APILayer).OfKind(inventory.Tunneler)) {
+		subject = textutil.Plural(n, "It", "They")
 	}
-	return strings.Join(sentences, " ")
+	routers := cmp.Or(listNames(impact.Routers), textutil.Plural(n, "an edge router", "edge routers"))
+	if len(impact.Routers) == 1 && c.Incident.Lead().Targets.OfKind(inventory.Router).Names() != nil {
+		routers += pick(c, ", now ", ", then ") + textutil.Plural(n, "its", "their") + " only router"
+	}
+	sentence := subject + pick(c, textutil.Plural(n, " is", " are")+" still connected to ", " stayed connected to ") + routers
+	if impact.Redundant {
+		sentence += ", and every dial in the logs succeeded"
+	}
+	return sentence + "."
+}
+
+// clientNames names some tunnelers at the start of a sentence. The name of a single log is that of a file.
+func clientNames(c *finding.Candidate, clients inventory.Set) string {
+	if names := clients.Names(); len(c.Scope.Nodes) > 1 && !slices.ContainsFunc(names, c.Scope.Rules.IsGenericName) {
+		return listNames(names)
+	}
+	return textutil.Plural(len(clients), "The tunneler", "The tunnelers")
 }
 
 // addCriticalConsequences puts the critical consequences of a finding on the first screen, as part of its impact.

@@ -17,9 +17,6 @@ import (
 // maxNamed is how many entities a sentence names before it counts the rest.
 const maxNamed = 4
 
-// namedKinds are the kinds that precede the names of entities, in the order in which they are listed.
-var namedKinds = []inventory.Kind{inventory.Controller, inventory.Router, inventory.Tunneler, inventory.Service}
-
 // listNames joins the names of some entities, counting those beyond maxNamed.
 func listNames(names []string) string {
 	if more := len(names) - (maxNamed - 1); more > 1 {
@@ -29,10 +26,10 @@ func listNames(names []string) string {
 }
 
 // withKinds lists entities together with their kinds: "routers er1 and er2".
-func withKinds(s inventory.Set) string {
+func withKinds(set *rules.Set, s inventory.Set) string {
 	var parts []string
-	for _, kind := range namedKinds {
-		if names := s.OfKind(kind).Names(); len(names) == 1 && isRoleName(names[0]) {
+	for _, kind := range inventory.ZitiKinds {
+		if names := s.OfKind(kind).Names(); len(names) == 1 && set.IsGenericName(names[0]) {
 			parts = append(parts, "the "+string(kind))
 		} else if len(names) > 0 {
 			parts = append(parts, textutil.Plural(len(names), string(kind), string(kind)+"s")+" "+listNames(names))
@@ -54,7 +51,7 @@ func describeIncident(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diag
 	addIncidentEvidence(d, c)
 	if d.Impact != nil {
 		impact := *d.Impact
-		impact.Statement, d.Impact = impactStatement(inc, &impact), &impact
+		impact.Statement, d.Impact = impactStatement(c, &impact), &impact
 	}
 }
 
@@ -89,7 +86,7 @@ func incidentValues(c *finding.Candidate) rules.ValueFunc {
 			}
 		case "subject":
 			if len(c.Scope.Nodes) > 1 {
-				return withKinds(lead.Observers)
+				return withKinds(c.Scope.Rules, lead.Observers)
 			}
 		case "peers":
 			return named(lead.Targets.OfKind(inventory.Controller, inventory.Router))
@@ -144,7 +141,7 @@ func namePlace(d *diagnosis.Diagnosis, c *finding.Candidate) {
 		len(lead.Targets) == 0 && len(clients) > 0 { // a controller's rejection is about the client
 		place = clients.Names()
 	}
-	if place = slices.DeleteFunc(place, isRoleName); len(place) > 0 {
+	if place = slices.DeleteFunc(place, c.Scope.Rules.IsGenericName); len(place) > 0 {
 		d.Headline = cmp.Or(d.Headline, d.Title) + " (" + listNames(place) + ")"
 		if c.Status == diagnosis.Resolved {
 			d.Headline = "Resolved: " + d.Headline
@@ -205,7 +202,7 @@ func fillComplete(template string, value rules.ValueFunc) string {
 // upperKind capitalizes a sentence that starts with a kind of entity. Names keep their case.
 func upperKind(s string) string {
 	if word, _, _ := strings.Cut(s, " "); word == "the" ||
-		slices.Contains(namedKinds, inventory.Kind(strings.TrimSuffix(word, "s"))) {
+		slices.Contains(inventory.ZitiKinds, inventory.Kind(strings.TrimSuffix(word, "s"))) {
 		return strings.ToUpper(s[:1]) + s[1:]
 	}
 	return s

@@ -62,6 +62,8 @@ func placeholderValues(c *finding.Candidate) rules.ValueFunc {
 			if c.Until.After(c.From.Time) {
 				return textutil.Duration(c.Until.Sub(c.From.Time))
 			}
+		case "versions", "newest-version", "behind":
+			return cmp.Or(c.Scope.Value(name, c.Best), versionValues(c)[name])
 		case "count":
 			return strconv.Itoa(c.Count)
 		}

@@ -2,12 +2,12 @@ package describe
 
 import (
 	"cmp"
-	"net/netip"
 	"slices"
 	"strings"
 
 	"zlog/internal/cluster"
 	"zlog/internal/diagnosis"
+	"zlog/internal/inventory"
 	"zlog/rules"
 )
 
@@ -59,7 +59,7 @@ func finishSteps(d *diagnosis.Diagnosis, set *rules.Set, nodes []diagnosis.Node)
 		set.SimplifyReadOnly(st)
 		st.Script = ""
 		place, rest, _ := strings.Cut(st.Machine, ", ")
-		if isLoopback(place) && len(d.Nodes) == 1 {
+		if inventory.IsLoopback(place) && len(d.Nodes) == 1 {
 			place = d.Nodes[0]
 		}
 		if set.MeansAffectedNode(place) && len(d.Nodes) == 1 {
@@ -76,19 +76,9 @@ func finishSteps(d *diagnosis.Diagnosis, set *rules.Set, nodes []diagnosis.Node)
 		case len(nodes) < 2 && (k >= 0 && nodes[k].ID == "" || set.MeansAffectedNode(place)): // named after a file
 			st.Machine = rest
 			continue
-		case k >= 0 && isRoleName(place):
+		case k >= 0 && set.IsGenericName(place):
 			place = "the " + place
 		}
 		st.Machine = strings.TrimSuffix(place+", "+rest, ", ")
 	}
-}
-
-// isRoleName reports whether a node is named after a file such as router.log, which says only what it is.
-func isRoleName(name string) bool {
-	return slices.Contains([]string{"controller", "router", "host", "client"}, name)
-}
-
-func isLoopback(host string) bool {
-	ip, err := netip.ParseAddr(host)
-	return host == "localhost" || err == nil && ip.IsLoopback()
 }

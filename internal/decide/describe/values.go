@@ -11,8 +11,8 @@ import (
 	"zlog/rules"
 )
 
-// inferredValues returns the values that the incident of c supplies for read-only commands: when it began, and the
-// service, router or address that it is about, if that is only one.
+// inferredValues returns the values that the incident of c supplies for read-only commands: when it began, an
+// affected service, and the router or address that it is about, if that is only one.
 func inferredValues(c *finding.Candidate) rules.ValueFunc {
 	return func(name string) string {
 		if name == "time" {
@@ -29,6 +29,7 @@ func inferredValues(c *finding.Candidate) rules.ValueFunc {
 			if len(values) == 0 {
 				values = c.Incident.Services.Names()
 			}
+			values = values[:min(len(values), 1)] // they fail for one reason, so any of them will do
 		case "router":
 			values = lead.Targets.OfKind(inventory.Router).Names()
 		case "host", "port", "name":

@@ -47,6 +47,9 @@ type Incident struct {
 	Services inventory.Set // the services whose dials or binds fail
 	// Working means that dials succeeded during the incident, and none failed.
 	Working bool
+	// Of the tunnelers that logged failures, those that had no edge router at all, and those that kept one.
+	Stranded, Connected inventory.Set
+	Routers             []string // the routers that Connected kept, if those are the same for all and they had no others
 }
 
 // Lead returns the failure that is closest to the cause.

@@ -21,6 +21,7 @@ const (
 	localDNS        = "dns-local"
 	missingName     = "dns-name"
 	inboundTLS      = "tls-inbound"
+	unexplainedTLS  = "tls-inbound-unexplained"
 	outboundTLS     = "tls-outbound"
 	wrongClock      = "clock"
 )
@@ -167,9 +168,14 @@ func (n *network) inboundFault(g *group, fault *finding.Fault, class rules.Class
 	layers := layersAt(fault.Place, edges)
 	switch class {
 	case rules.Trust, rules.TLS:
-		if len(fault.Others) > 1 { // with one client, the fault may as well be there
-			return inboundTLS
+		if len(fault.Others) < 2 { // with one client, the fault may as well be there
+			return ""
 		}
+		if text := n.Rules.FaultText(unexplainedTLS); text != nil && class == rules.TLS && every(fault.Edges,
+			func(e finding.Edge) bool { return e.Reason != nil && slices.Contains(text.Reasons, e.Reason.ID) }) {
+			return unexplainedTLS
+		}
+		return inboundTLS
 	case rules.DNS:
 		return missingName
 	case rules.Refused:

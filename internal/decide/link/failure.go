@@ -283,9 +283,12 @@ func (n *network) dialOf(c *finding.Candidate) *diagnosis.DialIncident {
 	return nil
 }
 
-// failedHops returns the service of some failing dials, and the node at which they fail.
+// failedHops returns the services of some failing dials, and the node at which they fail.
 func (n *network) failedHops(d *diagnosis.DialIncident) inventory.Set {
-	found := inventory.NewSet(n.inventory.Add(rules.Reference{Kind: string(inventory.Service), ID: d.Service}, ""))
+	found := inventory.Set{}
+	for _, service := range d.Services {
+		found.Add(n.inventory.Add(rules.Reference{Kind: string(inventory.Service), ID: service}, ""))
+	}
 	for _, hop := range d.Path {
 		switch {
 		case hop.State != diagnosis.StepFailed || hop.Node == "" || hop.Role == "server":

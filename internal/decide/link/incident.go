@@ -9,7 +9,6 @@ import (
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
-	"zlog/internal/inventory"
 	"zlog/internal/textutil"
 	"zlog/rules"
 )
@@ -92,18 +91,6 @@ func isPlanned(c *finding.Candidate) bool {
 	return c.Transient && c.Kind == finding.Rule && c.Rule.Layer == rules.RaftLayer && c.Duration() > lag
 }
 
-// findImpact finds the services that an incident affects, or that dials kept working.
-func (n *network) findImpact(g *group) {
-	g.Services = inventory.Set{}
-	failed := false
-	for _, f := range g.Members {
-		g.Services = inventory.Union(g.Services, f.Targets.OfKind(inventory.Service))
-		failed = failed || f.OnDemand
-	}
-	g.Working = n.Dials != nil && !failed && len(g.Services) == 0 && g.last.Sub(g.start) > event.Nearby &&
-		n.Dials.AllSucceeded(g.start, g.last)
-}
-
 func interruption(g *group) *diagnosis.Interruptions {
 	ids := map[string]bool{}
 	for _, f := range g.Members {
@@ -167,21 +154,39 @@ func lead(c *finding.Candidate, led []*group, severities map[*finding.Candidate]
 		c.Origin = nil
 	}
 	c.Impact = impactOf(&main.Incident)
+	if s := leastSeverity(&main.Incident); s.Rank() > c.Severity.Rank() {
+		c.Severity = s
+	}
+	coverIncidents(c, led)
 }
 
-// impactOf lists who and what an incident affects. It returns nil if the logs show nothing beyond the lead's own lines.
-func impactOf(inc *finding.Incident) *diagnosis.Impact {
-	impact := &diagnosis.Impact{Services: inc.Services.Names(), Redundant: inc.Working}
-	clients := inventory.Union(inc.Observers(rules.DialLayer), inc.Observers(rules.APILayer)).OfKind(inventory.Tunneler)
-	for _, f := range inc.Members {
-		if op := f.Of.Operation(); op != "" && !f.Vague && !slices.Contains(impact.Operations, op) {
-			impact.Operations = append(impact.Operations, op)
+// coverIncidents extends the last time and the count of a candidate to the incidents that it leads. A lost connection
+// is logged once, and the attempts to restore it under another signature.
+func coverIncidents(c *finding.Candidate, led []*group) {
+	counted := map[event.Position]bool{}
+	for _, m := range c.Lines {
+		counted[m.Position()] = true
+	}
+	for _, g := range led {
+		if g.last.Sub(g.start) <= event.Simultaneous { // several messages about one event
+			continue
+		}
+		if end := g.Until.Time; g.Status != diagnosis.Resolved || g.Last.Before(end) {
+			c.Last.Time = event.Later(c.Last.Time, g.Last.Time)
+		} else {
+			c.Last.Time = event.Later(c.Last.Time, end)
+		}
+		for _, f := range g.Members {
+			if c.Kind != finding.Signature || f.Of.Kind != finding.Signature || f.Layer != g.Lead().Layer || g.Lead().Own {
+				continue // a rule counts what it is about, such as restarts
+			}
+			for _, m := range f.Lines {
+				if !counted[m.Position()] {
+					counted[m.Position()], c.Count = true, c.Count+m.Count
+				}
+			}
 		}
 	}
-	if impact.Clients = clients.Names(); len(inc.Members) == 1 && len(impact.Services) == 0 && !impact.Redundant {
-		return nil
-	}
-	return impact
 }
 
 // follow makes a candidate that leads no incident a consequence, and ends its occurrences with their incidents.

@@ -130,6 +130,8 @@ func (c Clock) When(d *diagnosis.Diagnosis) string {
 		return fmt.Sprintf("resolved · %d times, last %s", len(d.Occurrences), until(d.Until))
 	case d.Status == diagnosis.Resolved:
 		return join(" · ", "resolved", until(d.Until))
+	case from == "+0s" && until(d.Last) == from && (d.Status != diagnosis.Ongoing || d.SeenOnce()):
+		return "seen at startup"
 	case d.SeenOnce():
 		return join(", ", "seen once", from)
 	case from == "" && d.Count > 1:

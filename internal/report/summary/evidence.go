@@ -9,7 +9,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// EvidenceLine is one row of evidence. It represents all lines of one node with the same signature and error. Source
+// EvidenceLine is one row of evidence. It represents all lines of one node with the same message and error. Source
 // is empty for an event that has no line of its own, such as an exit without a shutdown message.
 type EvidenceLine struct {
 	diagnosis.Evidence
@@ -28,7 +28,7 @@ const (
 
 // selectEvidence returns the most informative lines of d in time order.
 func selectEvidence(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine {
-	rows := mergeRepeats(r, d)
+	rows := dropSimilar(mergeRepeats(r, d), d)
 	if heavy := slices.DeleteFunc(slices.Clone(rows),
 		func(l EvidenceLine) bool { return l.Weight < minWeight }); len(heavy) > 1 {
 		rows = heavy
@@ -50,10 +50,13 @@ func selectEvidence(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine 
 	return rows
 }
 
-// mergeRepeats returns one row for each signature, node and error in the occurrence that d reports.
+// mergeRepeats returns one row for each message, node and error in the occurrence that d reports.
 func mergeRepeats(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine {
 	w := newEvidenceRanker(r, d)
-	type key struct{ signature, node, source, phrase string }
+	type key struct {
+		signature, node, source, phrase string
+		message                         uint64
+	}
 	rowOf := map[key]int{}
 	rows := silentExits(r, d)
 	for i := range d.Evidence {
@@ -65,13 +68,13 @@ func mergeRepeats(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine {
 			rows = append(rows, EvidenceLine{Evidence: *e, Weight: fileWeight})
 			continue
 		}
-		k := key{signature: e.Signature, node: e.Node, phrase: e.Phrase}
+		k := key{signature: e.Signature, node: e.Node, phrase: e.Phrase, message: e.Message}
 		if e.Node == "" {
 			k.source = e.Source
 		}
 		n, ok := rowOf[k]
 		if ok {
-			rows[n].Count += max(e.Count, 1)
+			rows[n].Count, rows[n].Key = rows[n].Count+max(e.Count, 1), rows[n].Key || e.Key
 			rows[n].Weight = max(rows[n].Weight, w.rankedLine(e).Weight)
 		} else {
 			n, rowOf[k] = len(rows), len(rows)
@@ -84,6 +87,32 @@ func mergeRepeats(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine {
 		}
 	}
 	return rows
+}
+
+// dropSimilar keeps one row for each signature, node and error: the first, unless another is far more frequent. If the
+// place of a fault was inferred, one key row stands for its whole signature, because the connections are what matters.
+func dropSimilar(rows []EvidenceLine, d *diagnosis.Diagnosis) []EvidenceLine {
+	const dominant = 5
+	var kept []EvidenceLine
+	for _, l := range rows {
+		i := slices.IndexFunc(kept, func(o EvidenceLine) bool {
+			return l.Source != "" && !strings.HasPrefix(l.Signature, "evidence:") &&
+				o.Signature == l.Signature && o.Phrase == l.Phrase &&
+				o.Node == l.Node && (l.Node != "" || o.Source == l.Source)
+		})
+		shownByKey := func(o EvidenceLine) bool { return o.Key && o.Signature == l.Signature }
+		switch {
+		case len(d.Place) > 0 && !l.Key && l.Count == 1 && slices.ContainsFunc(rows, shownByKey):
+		case i < 0:
+			kept = append(kept, l)
+		case l.Count > dominant*kept[i].Count && kept[i].Note == "":
+			l.Weight = max(l.Weight, kept[i].Weight)
+			kept[i] = l
+		default:
+			kept[i].Weight = max(l.Weight, kept[i].Weight)
+		}
+	}
+	return kept
 }
 
 // evidenceRanker ranks and describes the evidence of one diagnosis. Lines that the timeline also cites rank higher.
