@@ -8,7 +8,7 @@ signatures:
     severity: error
     program: controller
     operation: call the controller's API
-    versions: ">=1.2"
+    versions: ">=1.3"
     when:
       - {msg: unhandled error returned to REST API}
     unless:
@@ -148,7 +148,8 @@ signatures:
     causes:
       - A load balancer has no session affinity, causing random failures whenever it has several controllers behind it.
       - The controller restarted during authentication, causing a single failure just after startup.
-    remedy: Enable session affinity for the OIDC path on the load balancer.
+      - cause: The user took more than ten minutes to log in, so the controller discarded the request.
+    remedy: Log in again. If there is a load balancer, enable session affinity for the OIDC path.
     samples:
       match:
         - '{"error":"request not found","file":"github.com/openziti/ziti/controller/oidc_auth/login.go:120","func":"github.com/openziti/ziti/controller/oidc_auth.(*login).authenticate","level":"error","msg":"could not load auth request","time":"2026-11-22T20:00:39.842Z"}'
@@ -166,7 +167,6 @@ signatures:
     operation: enroll an identity with a third-party CA
     when:
       - {msg: 'failed enrollment, no matching CA found'}
-      - {msg: 'enrollment failed, fingerprint already in use'}
     capture: [method, caCheckCount, intermediateCount]
     meaning: >-
       The device's certificate does not chain to any CA that allows auto-enrollment. `caCheckCount` is the number of
@@ -199,8 +199,8 @@ signatures:
     samples:
       match:
         - '{"caCheckCount":1,"file":"github.com/openziti/ziti/controller/model/enrollment_mod_ca.go:117","func":"github.com/openziti/ziti/controller/model.(*EnrollModuleCa).Process","level":"error","msg":"failed enrollment, no matching CA found","time":"2026-11-22T20:00:39.842Z"}'
-        - '{"file":"github.com/openziti/ziti/controller/model/enrollment_mod_ca.go:153","func":"github.com/openziti/ziti/controller/model.(*EnrollModuleCa).Process","level":"error","msg":"enrollment failed, fingerprint already in use","time":"2026-11-22T20:00:39.842Z"}'
       no-match:
+        - '{"file":"github.com/openziti/ziti/controller/model/enrollment_mod_ca.go:153","func":"github.com/openziti/ziti/controller/model.(*EnrollModuleCa).Process","level":"error","msg":"enrollment failed, fingerprint already in use","time":"2026-11-22T20:00:39.842Z"}'
         - '{"error":"token is expired","level":"error","msg":"could not verify token","time":"2026-11-22T20:00:39.842Z"}'
 
   - id: jwt-audience-type
@@ -259,8 +259,8 @@ signatures:
     capture: [username, identityId]
     harmless-note: In 1.x, successful attempts also count toward the limit, so this may not be an attack.
     meaning: >-
-      The identity reached its limit of failed attempts, but the lockout was not saved, so password guessing can
-      continue.
+      The identity reached its limit of failed attempts, but the lockout was not saved. In 2.0 and later, password
+      guessing can continue; 1.x rejects the password until the controller restarts.
     causes:
       - cause: The cluster had no leader, or the database rejected the write.
         check: read the `error` field.
@@ -307,7 +307,9 @@ signatures:
       - 'error serving logged out page: %s' # controller/oidc_auth/provider.go
     capture: [path, requestId]
     harmless-note: Occasional messages are harmless.
-    meaning: The client disconnected before the response was sent, or used an unsupported HTTP method.
+    meaning: >-
+      The client disconnected before the response was sent or used an unsupported HTTP method, or the controller could
+      not encode the response.
 
   - id: admin-stream-not-opened
     title: WebSocket connection to the controller failed

@@ -164,9 +164,8 @@ signatures:
           If the claim's `location` is empty, upgrade the controller or clear the claim with CLI 1.6.18 or 2.0.1 and
           later.
         command: ziti edge update ca {.name|the CA name} --clear-external-id-claim
-        versions: '>=1.6.18'
       - do: If the claim is correct, reissue the certificates with the required field.
-      - do: If the claim is wrong, correct it.
+      - do: If the claim is wrong, correct it. Add `--matcher-criteria` and `--parser-criteria` if they are needed.
         command: ziti edge update ca {.name|the CA name} --location {.location} --matcher {.matcher} --parser {.parser}
         warning: the claim applies to every device of this CA. Devices that match only the old claim will be locked out.
     see-also: The empty claim is a known bug, openziti/ziti#3952, fixed in 1.6.18, 2.0.1 and 2.1.0.
@@ -191,7 +190,7 @@ signatures:
       - cause: The controller's clock is wrong.
         check: many devices fail together. Run `date -u` on the controller's host.
     steps:
-      - do: Check the certificate's source. If `1st Party` is false, a third-party CA issued it.
+      - do: Check the certificate's source. If `1st Party` (1.6.2 and later) is false, a third-party CA issued it.
         command: ziti edge list authenticators 'id="{authenticatorId}"'
       - do: >-
           If a third-party CA issued it, reissue it there. Enroll the new certificate unless the CA matches devices by
@@ -221,7 +220,7 @@ signatures:
         command: ziti edge update identity {identityId} -P {authPolicyId}
       - do: Delete the temporary policy.
         command: ziti edge delete auth-policy expired-{identityId}
-        warning: restore the original policy first, so that the identity is not left without one.
+        warning: if the deletion is rejected, the identity still has the weaker policy. Restore the original first.
     see-also: >-
       An expired CA produces different messages, from the earlier trust check. ziti-edge-tunnel and the desktop and
       mobile clients renew automatically while they can still authenticate.

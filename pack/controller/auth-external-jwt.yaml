@@ -19,18 +19,22 @@ signatures:
         confirmed-by: [primary external jwt authentication on auth policy is disabled]
       - cause: The policy allows only other signers.
         confirmed-by: [allowed signers does not contain]
+      - cause: The policy requires a different signer for secondary authentication.
+        if: {text: [secondary external jwt]}
     steps:
       - do: >-
           Have the client authenticate with a method that the policy allows, such as its certificate, and send the
           token as a second factor.
         if: {not-text: [secondary external jwt, allowed signers does not contain]}
+      - do: Log in at the provider whose signer the policy requires, which the error names.
+        if: {text: [secondary external jwt]}
       - do: Add this signer to the policy's allowed signers, or use a provider that the policy lists.
         warning: this applies to every identity that uses the policy.
         if: {text: [allowed signers does not contain]}
       - do: To let the provider alone authenticate users, allow external JWTs in the policy.
         command: ziti edge update auth-policy {authPolicyId} --primary-ext-jwt-allowed
         warning: this allows external JWT authentication for every identity that uses the policy.
-        if: {not-text: [allowed signers does not contain]}
+        if: {not-text: [secondary external jwt, allowed signers does not contain]}
       - do: To allow it for this user only, assign another policy instead.
         command: ziti edge update identity {identityId} -P {.policy|the policy name}
         warning: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
@@ -63,6 +67,8 @@ signatures:
     causes:
       - cause: The token expired, or the clocks are skewed.
         check: the same user authenticates successfully moments later.
+      - cause: No enabled signer matches the token's issuer.
+        check: run `ziti edge list ext-jwt-signers`.
       - cause: No identity has the user's external ID.
         check: '`identity not found by externalId` appears just before, with the ID.'
       - cause: The token's audience or identity claim does not match the signer.
@@ -78,7 +84,13 @@ signatures:
         command: ziti edge list ext-jwt-signers -j
       - do: If they match, check that an identity has the user's external ID and that its auth policy allows the signer.
       - do: If valid tokens fail intermittently and several signers share signing keys, upgrade to 2.1.0 or later.
+        versions: '>=2.0 <2.1'
       - do: If all users are affected, check that the controller can reach the provider and whether the signer changed.
+    see-also: >-
+      In 2.x, the client receives `WWW-Authenticate: … error="expired"`, `"invalid"` or `"missing"`. A valid token
+      with no matching identity or policy also gets `missing`. In 2.0.x, signers that share keys, such as Entra
+      tenants, intermittently reject valid tokens (openziti/ziti#4118, fixed in 2.1.0-pre2). Version 2.0.1 can return
+      `missing` for valid tokens (openziti/ziti#4170, open).
 
   - id: idp-login-refused
     aliases: [ext-jwt-failed]
@@ -107,17 +119,13 @@ signatures:
         check: compare the signer's claims property with the token.
         confirmed-by: [was not found in the claims]
       - cause: The token's audience does not match the signer's.
-        check: >-
-          in 1.x, compare `expectedAudience` with `tokenAudiences`. In 2.x, inspect the token with `ziti ops verify
-          ext-jwt-signer oidc SIGNER --controller-url URL --authenticate`.
+        check: compare `expectedAudience` with `tokenAudiences`.
         confirmed-by: [audience validation failed]
       - cause: The user's auth policy does not allow this signer or any external JWT.
         check: run `ziti edge list auth-policies`.
         confirmed-by: [primary external jwt processing failed on authentication policy]
       - cause: The identity is disabled, for example after too many failed password attempts.
-        check: >-
-          look at `disabled` in `ziti edge list identities -j 'externalId="EXTERNALID"'`. In 1.x, the error contains
-          `is disabled`.
+        check: the error contains `is disabled`.
       - cause: The controller could not fetch the provider's JWKS.
         check: look for a nearby message about resolving cert/jwks or about `kid`.
       - cause: No signer exactly matches the token's issuer, including any trailing slash.
@@ -125,7 +133,7 @@ signatures:
       - cause: The token expired, or the clocks are skewed.
         confirmed-by: [token is expired, used before issued]
     steps:
-      - do: Find the reason in the preceding messages (2.x) or in the candidate JWT's `error` field (1.x).
+      - do: Find the reason in the `error` field.
       - do: >-
           Run a test login and compare its tokens with the signer. The provider must allow
           `http://localhost:20314/auth/callback`.
@@ -145,11 +153,6 @@ signatures:
         warning: >-
           updating a signer affects all its users and clears its cached keys. If the provider is unreachable, they are
           locked out until it recovers.
-    see-also: >-
-      In 2.x, the client receives `WWW-Authenticate: … error="expired"`, `"invalid"` or `"missing"`. A valid token
-      with no matching identity or policy also gets `missing`. In 2.0.x, signers that share keys, such as Entra
-      tenants, intermittently reject valid tokens (openziti/ziti#4118, fixed in 2.1.0-pre2). Version 2.0.1 can return
-      `missing` for valid tokens (openziti/ziti#4170, open).
 
   - id: idp-login-identity-unknown
     title: 'Authentication failed: no matching identity'
@@ -257,7 +260,7 @@ signatures:
       - do: Configure the signer with the provider's signing certificate in PEM format.
         if: {text: [did not parse to any certificates]}
       - do: >-
-          If you cannot upgrade, configure the signer with the provider's signing certificate instead of a JWKS
+          Upgrade the controller, or configure the signer with the provider's signing certificate instead of a JWKS
           endpoint.
         if: {text: [illegal base64 data]}
       - do: If the JWKS URL is wrong, update the signer.
@@ -421,10 +424,9 @@ signatures:
         check: decode a token's header.
     steps:
       - do: Decode a token's header to confirm that `kid` is missing or empty.
-        command: printf %s {.token|the API session token} | cut -d. -f1 | tr '_-' '/+' | base64 -d 2>/dev/null
+        command: printf %s {.token|the JWT from the provider} | cut -d. -f1 | tr '_-' '/+' | base64 -d 2>/dev/null
         warning: do not paste the token into a website. It is a credential until it expires.
       - do: Configure the provider to include `kid` in its tokens.
-        run-on: at the identity provider
     see-also: In 2.0 and later, only enrollment logs this message. Authentication logs `none of which were valid`.
 
   - id: idp-signer-without-key-id
@@ -445,11 +447,10 @@ signatures:
         check: run `ziti edge list ext-jwt-signers -j`.
     steps:
       - do: Decode a token's header and compare its `kid` with the logged value.
-        command: printf %s {.token|the API session token} | cut -d. -f1 | tr '_-' '/+' | base64 -d 2>/dev/null
+        command: printf %s {.token|the JWT from the provider} | cut -d. -f1 | tr '_-' '/+' | base64 -d 2>/dev/null
         warning: do not paste the token into a website. It is a credential until it expires.
-      - do: If the values differ, set the signer's `kid` to the token's.
+      - do: If the values differ, set the signer's `kid` to the token's. It accepts only one.
         command: ziti edge update ext-jwt-signer '{name}' -k {.kid|the key ID}
-        warning: tokens with any other `kid` will be rejected.
     see-also: The message repeats at every startup and signer update.
 
   - id: idp-signer-not-loaded

@@ -26,9 +26,10 @@ signatures:
           there are many failures per minute or many usernames. The `authentication` events record the source address.
     steps:
       - do: Retry with the correct password, and update any script or saved login that has an old one.
-      - do: If the user forgot the password, reset it.
+      - do: >-
+          If the user forgot the password, reset it. Update any client that stores it, or its retries may lock the
+          identity.
         command: ziti edge update authenticator updb --identity {identityId}
-        warning: any client that stores the old password will fail and may trigger a lockout.
       - do: >-
           If there are many failures or many usernames, block their source; the `authentication` events record its
           address.
@@ -116,7 +117,7 @@ signatures:
         versions: <2.0
       - do: >-
           If the only administrator is locked out, stop the controller, back up its database file and add a debug
-          administrator.
+          administrator with a new username. Then start it again.
         command: ziti ops db add-debug-admin {.dbfile|the database file} {.username|the username} {.password}
         run-on: the sole controller's host, as the service user
         warning: do not do this in a cluster, because the controllers' databases would diverge.
@@ -148,8 +149,8 @@ signatures:
       - authentication failed, identity is disabled # controller/model/authenticator_mod_cert.go, until 1.6.1
     capture: [identityId, username, fingerprint, externalId, disabledAt, disabledUntil, authPolicyId]
     harmless-note: This is expected when a deliberately disabled device keeps retrying.
-    meaning: The credentials are valid, but the identity is disabled.
-    resolved-meaning: The credentials were valid, but the identity was disabled.
+    meaning: The identity is disabled, so the controller rejects it even with valid credentials.
+    resolved-meaning: The identity was disabled, so the controller rejected it.
     causes:
       - cause: The identity was locked out after too many failed passwords.
         check: '`max attempts exceeded` was logged for the same `identityId` at `disabledAt`.'
@@ -261,6 +262,5 @@ signatures:
         check: other users also fail. Read the `error` field.
     steps:
       - do: Check whether other users also fail. If so, investigate the database errors first.
-      - do: If only this user is affected, reset the password.
+      - do: If only this user is affected, reset the password and update any client that stores it.
         command: ziti edge update authenticator updb --identity {identityId}
-        warning: any client that stores a different password will fail to authenticate.

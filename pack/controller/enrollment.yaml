@@ -76,9 +76,8 @@ signatures:
           If the claim's `location` is empty, upgrade the controller or clear the claim with CLI 1.6.18 or 2.0.1 and
           later.
         command: ziti edge update ca {.name|the CA name} --clear-external-id-claim
-        versions: '>=1.6.18'
       - do: If the claim is correct, reissue the certificate with the required field.
-      - do: If the claim is wrong, correct it.
+      - do: If the claim is wrong, correct it. Add `--matcher-criteria` and `--parser-criteria` if they are needed.
         command: ziti edge update ca {.name|the CA name} --location {.location} --matcher {.matcher} --parser {.parser}
         warning: the claim applies to every device of this CA. Devices that match only the old claim will be locked out.
     see-also: >-
@@ -336,13 +335,17 @@ signatures:
       - error parsing cert raw during enrollment, attempting to assemble chain # controller/model/enrollment_manager.go, from 1.1.1
     meaning: The controller signed a certificate for the device but could not parse it to build the chain.
     causes:
+      - cause: The device's CSR has a malformed subject or SAN.
+        check: only that device fails. Read `error`.
       - cause: The signing certificate or key is faulty.
         check: every enrollment fails. Read `error` and review `edge.enrollment.signingCert`.
     steps:
       - do: Check the signing certificate's validity and whether all enrollments fail.
         command: openssl x509 -in {.signingcert|the signing certificate} -noout -subject -issuer -dates
         run-on: the controller's host
-      - do: Restore the correct certificate and key in `edge.enrollment.signingCert`, then restart the controller.
+      - do: >-
+          If they all fail, restore the correct certificate and key in `edge.enrollment.signingCert`, then restart the
+          controller.
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: >-
