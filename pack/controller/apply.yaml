@@ -10,7 +10,6 @@ signatures:
     operation: connect to a controller
     texts:
       - could not determine edge-router membership for connecting router, treating as non-edge # controller/env/broker.go, from 2.1.0-pre2
-      - 'router without fingerprints connecting [id: %s], ignoring' # controller/env/broker.go
     capture: [routerId, routerName]
     meaning: >-
       The controller could not determine whether this is an edge router, so it sends no policies or services. Clients
@@ -21,28 +20,38 @@ signatures:
       - cause: The database is unreadable.
         check: read the `error` field.
     steps:
-      - do: Enroll the router, which has never been enrolled.
-        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
-        run-on: the router's host
-        warning: >-
-          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
-          Linux package), or the certificate may be saved in the wrong place and the token spent.
-        if: {text: [router without fingerprints]}
-      - do: Restore ownership of the files to the service account and restart the router.
-        command: '@restore-owner ziti-router && @restart ziti-router'
-        run-on: the router's host
-        warning: restarting drops all connections through this router.
-        if: {text: [router without fingerprints]}
       - do: Restart the controller to make the router reconnect.
-        always: true
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: >-
           authentication to this controller fails for a few seconds, but existing connections stay up. Do not restart
           the router instead, which would drop its connections.
         impact: stop
-        if: {not-text: [router without fingerprints]}
     see-also: The router still appears in `connected routers`.
+
+  - id: router-without-fingerprint
+    title: Controller ignored a router that has no certificate fingerprint
+    category: controllers
+    severity: error
+    program: controller
+    operation: connect to a controller
+    texts:
+      - 'router without fingerprints connecting [id: %s], ignoring' # controller/env/broker.go
+    capture: [routerId, routerName]
+    meaning: >-
+      The router's record has no fingerprint, so the controller sends it no policies or services. The controller
+      normally rejects such a router earlier, with `router enrollment incomplete`.
+    causes:
+      - cause: A re-enrollment cleared the fingerprint while the router was connecting.
+    steps:
+      - do: Check whether the router is enrolled, which is shown by `isVerified`.
+        command: ziti edge list edge-routers 'id="{routerId}"' -j
+      - do: If it is not, re-enroll it with this procedure.
+        command: zlog rules show recipe-enrol-router
+        warning: the router is offline until the enrollment completes.
+    samples:
+      match:
+        - '{"level":"error","msg":"router without fingerprints connecting [id: r1], ignoring","routerFingerprint":"","routerId":"r1","routerName":"router1","time":"2026-11-22T20:00:39.842Z"}'
 
   - id: database-entry-of-newer-release
     title: Controller database contains an unsupported entity type
@@ -53,8 +62,6 @@ signatures:
     texts:
       - cannot load unsupported posture check type [%s] # controller/db/posture_check_store.go
       - unknown authenticator subtype %s # controller/db/authenticator_store.go
-      - type conversion error setting values for AuthenticatorCert # controller/db/authenticator_store.go
-      - type conversion error setting values for AuthenticatorUpdb # controller/db/authenticator_store.go
     meaning: >-
       This version does not recognize a stored posture check or authenticator type. A request that reads it panics,
       and reading it at startup crashes the controller.
@@ -67,6 +74,25 @@ signatures:
         run-on: any member, as root
       - do: Upgrade all controllers to the newer version.
         warning: do not restore an older backup. The entry is intact, and you would lose later changes.
+
+  - id: authenticator-type-mismatch
+    title: Controller panicked while saving an authenticator
+    category: controllers
+    severity: error
+    program: controller
+    operation: apply a data model change
+    texts:
+      - type conversion error setting values for AuthenticatorCert # controller/db/authenticator_store.go
+      - type conversion error setting values for AuthenticatorUpdb # controller/db/authenticator_store.go
+    meaning: The authenticator's data does not match its method, so the controller panicked without saving it.
+    causes:
+      - cause: This is an OpenZiti bug.
+    steps:
+      - do: Stop any client that repeats the authenticator change.
+      - do: Report the stack trace at https://github.com/openziti/ziti/issues.
+    samples:
+      match:
+        - '{"level":"panic","msg":"type conversion error setting values for AuthenticatorCert","time":"2026-11-22T20:00:39.842Z"}'
 
   - id: change-panicked
     title: Controller panicked while applying a data model change

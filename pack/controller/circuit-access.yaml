@@ -20,9 +20,8 @@ signatures:
         check: confirm the controller's version.
         if: {versions: '>=1.4.0 <1.4.3'}
     steps:
-      - do: Restart the client so that it re-authenticates with its current certificate.
+      - do: Restart the client so that it re-authenticates with its current certificate. This drops its connections.
         run-on: the client's host
-        warning: restarting drops the client's open connections.
       - do: If the error recurs on 1.4.0 to 1.4.2, upgrade the controller to 1.4.3 or later.
         run-on: the controller's host
         warning: >-
@@ -170,7 +169,7 @@ signatures:
     see-also: The router logs the same error in `failed to dial fabric` or `failed to authenticate`.
 
   - id: router-ended-as-no-tunneler
-    title: Router exited because tunneler mode is not enabled
+    title: Router exited because its tunneler could not authenticate
     category: circuits
     severity: critical
     program: router
@@ -179,22 +178,32 @@ signatures:
       - xgress_edge_tunnel unable to authenticate to controller. ensure tunneler mode is enabled for this router or disable tunnel listener. exiting # router/xgress_edge_tunnel/servicepoll.go
     capture: [error]
     meaning: >-
-      The router has a `tunnel` listener, but the controller does not have it marked as tunneler-enabled. It will exit
-      at every startup until the two agree.
+      The router's tunneler could not authenticate to a controller, so the router exited. With `tunneling not enabled`,
+      it exits at every startup until tunneling is enabled or its `tunnel` listener is removed.
     causes:
       - cause: The router was created without `--tunneler-enabled`.
         check: look at `isTunnelerEnabled` in `ziti edge list edge-routers 'name="ROUTER"' -j`.
+        if: {not-text: [timeout, channel closed]}
       - cause: The configuration was copied from a tunneler-enabled router.
         check: look for a `tunnel` binding under `listeners`.
+        if: {not-text: [timeout, channel closed]}
+      - cause: The controller did not respond within 30 seconds, or the control channel closed.
+        if: {text: [timeout, channel closed]}
     steps:
       - do: If the router should be a tunneler, enable tunneling. systemd then restarts it automatically.
         command: ziti edge update edge-router {.router|the router name} --tunneler-enabled
         warning: >-
           this creates an identity for the router, which gains access from every policy that matches `#all`
           identities.
+        if: {not-text: [timeout, channel closed]}
       - do: If it should not be a tunneler, remove the `tunnel` listener from its configuration and start it.
         command: '@start ziti-router'
         run-on: the router's host
+        if: {not-text: [timeout, channel closed]}
+      - do: Check that the controller is running and responsive, then start the router.
+        command: '@start ziti-router'
+        run-on: the router's host
+        if: {text: [timeout, channel closed]}
 
   - id: router-tunneler-switched-off
     title: Router's tunneler identity was deleted or disabled
@@ -227,8 +236,8 @@ signatures:
         run-on: the router's host
         warning: restarting drops all connections through the router.
     see-also: >-
-      The router logs `identity updated` with the same ID on recovery. Until then, the controller rejects the
-      tunneler's requests with `tunneling not enabled`.
+      The router logs `identity updated` with the same ID on recovery. While the identity is deleted, the controller
+      rejects the tunneler's requests with `tunneling not enabled`.
 
   - id: dial-v2-refused-by-controller
     title: Controller denied a connect-v2 dial
@@ -257,9 +266,8 @@ signatures:
         command: ziti edge policy-advisor identities {identityId} {serviceId} -q
       - do: If access was removed by mistake, recreate the Dial policy.
         command: ziti edge create service-policy {.policy} Dial --service-roles @{serviceId} --identity-roles @{identityId}
-      - do: If Dial is Y, restart the client to get a new API session.
+      - do: If Dial is Y, restart the client to get a new API session. This drops its connections.
         run-on: the client's host
-        warning: restarting drops the client's open connections.
     see-also: The controller then logs `responded with error` with `invalid service` or `invalid api session`.
 
   - id: controller-cannot-check-access

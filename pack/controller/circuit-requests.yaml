@@ -71,14 +71,14 @@ signatures:
           The hosts set `listenOptions.bindUsingEdgeIdentity` or `listenOptions.identity`, but the client dials
           without an instance ID.
         check: look at the Identity column in `ziti edge list service terminators NAME`.
-      - cause: The host selected by `dialOptions.identity` or `identity@service` is offline.
+      - cause: The host selected by `dialOptions.identity` or the SDK's identity dial option is offline.
         check: run `ziti edge list service terminators NAME`.
       - cause: The requested instance ID is spelled differently from the host's.
         check: compare it with the Identity column in `ziti edge list service terminators NAME`.
     steps:
       - do: List the service's instance IDs, shown in the Identity column.
         command: ziti edge list service terminators {.service}
-      - do: Dial a listed ID, using `dialOptions.identity` in `intercept.v1` or `ID@SERVICE` in an application.
+      - do: Dial a listed ID, using `dialOptions.identity` in `intercept.v1` or the SDK's identity dial option.
       - do: If the host that you need is not listed, start it.
       - do: >-
           If you do not need addressable terminators, remove `bindUsingEdgeIdentity` and `identity` from
@@ -219,11 +219,10 @@ signatures:
     steps:
       - do: Check the service's Terminator Strategy column.
         command: ziti edge list services 'name="{.service}"'
-      - do: If it is not smartrouting, weighted, random or sticky, reset it to the default.
+      - do: >-
+          If it is not smartrouting, weighted, random or sticky, reset it to the default, which can change the host that
+          clients reach.
         command: ziti edge update service {.service} --terminator-strategy smartrouting
-        warning: >-
-          this can redirect clients to different hosts. Record the old strategy in case a custom controller build
-          provides it.
     see-also: The circuit event's cause is `INVALID_STRATEGY` for an unknown strategy, and `STRATEGY_ERR` otherwise.
 
   - id: controller-refused-request
@@ -273,9 +272,8 @@ signatures:
       - do: Check whether the service ID still exists. A recreated service has a new ID.
         command: ziti edge list services 'id="{.id}"'
       - do: If the service was recreated, wait a minute for the client to refresh its service list.
-      - do: If the client keeps using the old ID, restart it.
+      - do: If the client keeps using the old ID, restart it, which drops its connections.
         run-on: the client's host
-        warning: restarting drops the client's open connections.
       - do: Check that the policy advisor shows Bind as Y for the router.
         command: ziti edge policy-advisor identities {.router} {.service} -q
         if: {text: [tunnel.create.terminator.v2]}
@@ -310,10 +308,9 @@ signatures:
       - do: Check that the policy advisor shows Dial as Y for the client.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
       - do: >-
-          If Dial is Y, restart the client. Go SDK clients renew sessions automatically, but ziti-edge-tunnel and the
-          desktop and mobile clients may not.
+          If Dial is Y, restart the client, which drops its connections. Go SDK clients renew sessions automatically,
+          but ziti-edge-tunnel and the desktop and mobile clients may not.
         run-on: the client's host
-        warning: restarting drops the client's open connections.
       - do: If all clients have failed since an upgrade to 2.0.0, 2.0.1 or 2.0.2, upgrade the controller to 2.0.3.
         run-on: the controller's host
         warning: >-
@@ -346,7 +343,6 @@ signatures:
         check: compare `ctrlId` with the controller that authenticated the client.
     steps:
       - do: Wait a minute for the client to re-authenticate automatically.
-      - do: If the client does not recover, restart it.
+      - do: If the client does not recover, restart it, which drops its connections.
         run-on: the client's host
-        warning: restarting drops the client's open connections.
     see-also: The router logs `failed to dial fabric` with `invalid api session`.

@@ -88,20 +88,23 @@ signatures:
       - unhandled error code # controller/network/routesender.go
     capture: [circuitId, serviceId, sessionId, attemptNumber, errorCode]
     meaning: >-
-      The terminating router cannot use the terminator, so dials fail until it is corrected. The `errorCode` is 2,
-      although text logs may print it as a memory address.
+      With `errorCode` 2, the terminating router cannot use the terminator, so dials fail until it is corrected. Text
+      logs may print the code as a memory address.
     causes:
       - cause: A manually created terminator has a misspelled binding or an address without `tcp:`.
         check: review the Binding and Address columns in `ziti fabric list terminators 'service.name="NAME"'`.
       - cause: The router's configuration has no `edge:` section or has invalid `dialers:` options.
         check: the next message contains `unable to create dialer`.
+      - cause: A 2.x router reported another dial error with a code that a 1.x controller does not know.
+        check: '`errorCode` is 5 or higher. The terminator itself is then valid.'
+        if: {versions: <2.0}
     steps:
       - do: Read the next log message, which identifies the router and the reason.
       - do: >-
           If it mentions an `xgress factory` or `invalid address`, find the terminator with the wrong binding or
           address.
         command: ziti fabric list terminators 'service.id="{serviceId}"'
-      - do: Create a correct replacement terminator.
+      - do: If you found one, create a correct replacement terminator.
         command: ziti fabric create terminator {.service} {.router} tcp:{.host}:{.port}
       - do: Delete the faulty terminator by its ID.
         command: ziti fabric delete terminator {.id|the ID of the terminator}

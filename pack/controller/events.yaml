@@ -13,8 +13,8 @@ signatures:
       valid types.
     causes:
       - >-
-        The configuration is from another version: 1.1 uses `fabric.cluster`, `fabric.circuits` and `edge.sessions`,
-        while later versions use `cluster`, `circuit` and `session`.
+        The configuration is from another version. Names such as `circuit` and `session` need 1.4 or later, and
+        `fabric.cluster` became `cluster` in 1.3.
       - The type is misspelled.
     remedy: Change `type` to one of the listed values and restart the controller.
     samples:
@@ -58,7 +58,7 @@ signatures:
     causes:
       - The broker is down, in which case connection errors appear nearby.
       - The broker or the network cannot keep up with the event rate.
-    remedy: Restore the broker, increase the handler's buffer or subscribe to fewer events.
+    remedy: Restore the broker, increase the handler's `bufferSize` or subscribe to fewer events.
     samples:
       match:
         - '{"level":"error","msg":"amqp queue full. Message: {\"namespace\":\"metrics\"}","time":"2026-11-22T19:43:15.356Z"}'
@@ -75,12 +75,14 @@ signatures:
     when:
       - {msg: amqp connection failed after exponential backoff}
       - {msg: error sending message to amqp}
-    meaning: Monitoring that depends on these events receives nothing. The cluster is unaffected.
+    meaning: >-
+      The controller retries the event indefinitely, and drops later events once its buffer fills. The cluster is
+      unaffected.
     causes:
-      - The broker is down, or its address or credentials are wrong.
+      - The connection to the broker failed while an event was being sent.
       - The broker rejected a message or closed the channel.
     remedy: >-
-      Check the broker and the handler's `url`.
+      Check the broker's log. If the message keeps repeating after the broker has recovered, restart the controller.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/events/amqp_logger.go:149","func":"github.com/openziti/ziti/controller/events.(*AMQPWriteCloser).connect","level":"error","msg":"amqp connection failed after exponential backoff: dial tcp 127.0.0.1:5672: connect: connection refused","time":"2026-11-22T19:43:15.356Z"}'
@@ -264,6 +266,8 @@ signatures:
         confirmed-by: [no space left on device]
       - cause: The broker queue is full (see `event-broker-unreachable`).
         if: {text: [queue full]}
+      - cause: The controller could not format the event, which is an OpenZiti bug.
+        if: {text: [failed to output event of type]}
     steps:
       - do: Check the free space in the event directory.
         command: df -h {.dir|the directory}; ls -lh {.dir|the directory}
