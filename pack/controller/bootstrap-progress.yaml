@@ -89,8 +89,9 @@ signatures:
       - The `electionTimeout` setting is too long.
       - A slow disk is delaying the election.
     remedy: >-
-      Check `cluster.electionTimeout` and disk latency, then restart the controller. Only if it has never held data,
-      start over: move ctrl-ha.db, raft.db and snapshots out of the data directory, start it and initialize it again.
+      Check `cluster.electionTimeout` and disk latency. Once the controller is the leader, repeat the init or restore
+      command. Before 2.0.3, the cluster can then be left without a cluster ID. Only if it has never held data, you can
+      start over instead: stop it, move ctrl-ha.db, raft.db and snapshots out of the data directory and start it.
     samples:
       match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing init.edge: (unable to bootstrap command dispatcher (node did not bootstrap in time))","operation":"init.edge","time":"2026-11-22T19:33:06.328Z"}'

@@ -94,15 +94,16 @@ signatures:
       until: [{field: error, regex: 'is after (\S+?)\)*$'}, {field: msg, regex: 'is after (\S+?)\)*$'}]
       until-start: [{field: error, regex: 'is before (\S+?)\)*$'}, {field: msg, regex: 'is before (\S+?)\)*$'}]
     meaning: >-
-      Controllers verify a peer's certificate on outgoing connections and, in 2.0 and later, on incoming ones, which
-      keeps the peer out of the cluster. In the error, `is after` means expired and `is before` means not yet valid.
+      The controller rejects the peer's `identity.server_cert` when it dials, or its `identity.cert` on an incoming
+      connection, which keeps the peer out of the cluster. In the error, `is after` means expired and `is before` means
+      not yet valid.
     causes:
       - The certificate was not renewed, in which case `openssl x509 -noout -enddate` shows a past date.
-      - The peer has not restarted since the renewal and still presents the old certificate.
+      - The peer did not reload its renewed certificate and still presents the old one.
       - This controller's clock is wrong, in which case the error's current time differs from the peers' timestamps.
     remedy: >-
-      If the error's current time is wrong, fix this controller's clock. Otherwise, renew the peer's certificate from
-      the same CA and restart the peer.
+      If the error's current time is wrong, fix this controller's clock. Otherwise, renew both of the peer's
+      certificates from the same CA and restart the peer.
     samples:
       match:
         - '{"error":"error dialing peer tls:127.0.1.3:6262: tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time 2026-11-22T19:38:01Z is after 2026-11-20T19:37:59Z","file":"github.com/hashicorp/raft@v1.7.1/replication.go","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T19:32:15.525Z"}'

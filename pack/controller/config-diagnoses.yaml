@@ -43,19 +43,22 @@ diagnoses:
     kind: fault
     severity: critical
     summary: '{node} did not start because it found no database or cluster settings.'
-    cause: >-
-      Clustered controllers need `raft` in 1.3 and earlier or `cluster` in 1.4 and later, and standalone controllers
-      need `db`. Unrecognized section names are ignored.
+    cause: The controller ignores a setting that is misspelled, incorrectly indented or named for a different version.
     resolved-summary: '{node} did not start because it found no database or cluster settings. It has since started.'
     remedy:
-      - do: Check which of these sections the configuration has.
+      - do: Check whether the configuration has a `db`, `raft` or `cluster` section.
         command: sudo grep -nE '^(db|raft|cluster):' "${CONFIG:?the configuration file}"
         run-on: '{node}'
+        if: {not-text: [required configuration, required value, identity section not found, "must provide [ctrl"]}
       - do: >-
           Add a `cluster` section (`raft` before 1.4) with the original `dataDir`. For a standalone controller, add
           `db` with the original database file instead.
         run-on: '{node}'
         warning: do not use a different path, or the controller will start without its data.
+        if: {not-text: [required configuration, required value, identity section not found, "must provide [ctrl"]}
+      - do: Add the setting that the error names.
+        run-on: '{node}'
+        if: {text: [required configuration, required value, identity section not found, "must provide [ctrl"]}
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
@@ -81,7 +84,9 @@ diagnoses:
     kind: fault
     severity: critical
     summary: '{node} did not start because `ctrl.options.advertiseAddress` is missing.'
-    cause: A clustered controller needs this setting so that its peers can reach it.
+    cause: >-
+      A clustered controller needs this setting so that its peers can reach it. Versions 1.4 to 1.8 require it on any
+      controller that has `ctrl.options`.
     resolved-summary: '{node} did not start because `ctrl.options.advertiseAddress` was missing. It has since started.'
     remedy:
       - do: >-

@@ -107,8 +107,8 @@ signatures:
       - {error: "[ctrl/options/advertiseAddress] is required when raft is enabled"}
       - {msg: "[ctrl/options/advertiseAddress] is required when raft is enabled"}
     meaning: >-
-      The controller exits because it needs `ctrl.options.advertiseAddress` to tell peers where to connect. In 1.6, an
-      empty `options:` section causes an `interface conversion` panic instead.
+      The controller exits because it needs `ctrl.options.advertiseAddress` to tell peers where to connect. In 1.4 to
+      1.8, an `options:` section that has only other keys causes an `interface conversion` panic instead.
     causes:
       - The `advertiseAddress` key is missing or incorrectly indented under `ctrl.options`.
     remedy: >-
@@ -198,11 +198,11 @@ signatures:
       leader lease timeout and the election timeout.
     causes:
       - The timeout in the error was changed without adjusting the others.
-      - cause: A timeout has no unit or is far too small.
+      - cause: A timeout is below 5 milliseconds.
         confirmed-by: [is too low]
     remedy: >-
       Set `electionTimeout` >= `heartbeatTimeout` >= `leaderLeaseTimeout` identically in every controller's `cluster`
-      section, or remove all three to use the defaults.
+      section (`raft` before 1.4), or remove all three to use the defaults.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     samples:
       match:
@@ -311,9 +311,8 @@ signatures:
       An API could not be registered at startup, before any port was opened. The reason is in `error` or at the end of
       the message.
     causes:
-      - This version or custom build has a bug, if the same configuration works with another version.
-      - The `web` section was written for a different version.
-    remedy: Revert to the last working version, and report the error with your `web` configuration.
+      - Two APIs use the same binding name, which is a bug in this version or custom build.
+    remedy: Revert to the last working version, and report the error. No setting causes it.
     samples:
       match:
         - '{"error":"factory already registered","file":"github.com/openziti/ziti/controller/controller.go:340","func":"github.com/openziti/ziti/controller.(*Controller).initWeb","level":"fatal","msg":"failed to create health checks api factory","time":"2026-11-22T20:04:17.355Z"}'
@@ -333,7 +332,6 @@ signatures:
     program: common
     texts:
       - unable to start CLI agent # ziti/run/run_controller.go, router/router.go
-      - {text: unable to register agent log-level handlers, level: error} # ziti/run/run_controller.go, router/router.go, from 2.1.0-pre1
     harmless-note: Only `ziti agent` commands are affected. The process otherwise runs normally.
     meaning: >-
       The process could not open its local agent socket. Commands such as `ziti agent cluster list` will fail until it
@@ -347,6 +345,19 @@ signatures:
       Restart with a different `--cli-agent-addr`. Until then, use `ziti ops cluster list` (`ziti fabric raft
       list-members` before 1.4), which uses the REST API.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
+
+  - id: agent-log-levels-not-registered
+    title: CLI agent could not register its log level commands
+    category: startup
+    severity: info
+    program: common
+    texts:
+      - {text: unable to register agent log-level handlers, level: error} # ziti/run/run_controller.go, router/router.go, from 2.1.0-pre1
+    harmless-note: The process and the other `ziti agent` commands work normally.
+    meaning: The agent lacks its newer log level commands, which is an OpenZiti bug.
+    samples:
+      match:
+        - '{"level":"error","msg":"unable to register agent log-level handlers","time":"2026-11-22T20:00:39.842Z"}'
 
   - id: edge-initialized
     title: Controller is initialized and has a default admin
@@ -448,12 +459,13 @@ signatures:
     capture:
       error: [error, {field: msg, regex: '^panic: (.*)'}]
     meaning: >-
-      A setting is empty or has a string where a number or section is expected. Older versions panic on such values.
+      A setting is empty or has a string where a number or section is expected. Many such values cause a panic that does
+      not name the setting.
     causes:
       - A duration has no unit, or a numeric setting contains text.
       - A string setting contains an unquoted number.
       - A key has no value.
-    remedy: Correct the value reported in the error.
+    remedy: Correct the value reported in the error. After a panic, review the settings that changed most recently.
     samples:
       match:
         - "panic: interface conversion: interface {} is int, not string\n\ngoroutine 1 [running]:\ngithub.com/openziti/ziti/controller/config.LoadConfig({0x7fff, 0x1})\n\tgithub.com/openziti/ziti/controller/config/config.go:420 +0x49e8"

@@ -43,8 +43,9 @@ signatures:
         run-on: the controller's host
         if: {not-text: [timeout, permission denied, no space left on device, read-only file system]}
       - do: >-
-          If the file is corrupt, reset and rejoin the cluster member. Restore a sole controller with `zlog rules show
-          recipe-restore-alone` instead.
+          If the file is corrupt, reset and rejoin the cluster member. For a sole member, use `zlog rules show
+          recipe-restore-alone`. For a standalone controller, move the file aside and put the latest backup in its
+          place.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost.
         if: {not-text: [timeout, permission denied, no space left on device, read-only file system]}
@@ -75,7 +76,7 @@ signatures:
     causes:
       - The data volume was not mounted at startup.
       - The path is relative, and the service has a different working directory.
-      - The `db` or `dataDir` setting was changed or misspelled.
+      - The `db` setting was changed or misspelled. A cluster member creates a missing `dataDir` instead.
     remedy: >-
       Locate the original database and make it available at the configured path. Do not create an empty directory, or
       the controller will start without its data.
@@ -104,7 +105,8 @@ signatures:
       - The previous process is still shutting down, in which case a retry succeeds within seconds.
       - A backup or inspection tool has the file open.
     remedy: >-
-      Find the process with `fuser -v <dataDir>/raft.db <dataDir>/ctrl-ha.db`, stop it, and run only one controller.
+      Run `sudo fuser -v` on the file in the error to find the process. Stop it, unless it is the controller that serves
+      the network.
     samples:
       match:
         - '{"error":"failed to init FSM (unable to open controller database [/var/lib/ziti/ctrl3/ctrl-ha.db] (timeout))","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T19:59:41.447Z"}'
@@ -140,19 +142,21 @@ signatures:
     title: 'Cluster migration failed: source database is empty'
     category: storage
     severity: error
-    versions: ">=2.0"
+    versions: ">=2.0.3"
     when:
       - {error: source db has no default admin identity}
       - {msg: source db has no default admin identity}
     meaning: >-
-      The source has no default admin, so the controller rejected it and changed nothing. Opening a wrong path creates
-      an empty database, which older versions migrate without warning.
+      The source has no default admin, so the controller rejected it and changed nothing. Older versions migrate such a
+      file without warning.
     causes:
-      - The path in `db:` or on the command line is wrong, in which case the file is small and new.
+      - >-
+        The path in `db:` or on the command line names an empty file or the database of a controller that was never
+        initialized.
       - The path points to a different location inside the container or service than in your shell.
     remedy: >-
-      Point `db:` to the original controller's database, checking its size and date. Then delete the empty file and
-      restart.
+      Point `db:` to the original controller's database, checking its size and date. Then restart, or repeat the restore
+      with that file.
     references: ["https://github.com/openziti/ziti/issues/4104"]
     samples:
       match:
@@ -177,7 +181,7 @@ signatures:
       - An obsolete `db:` setting points to a deleted file.
     remedy: >-
       Copy the file somewhere the controller can read, such as its data directory, and use the absolute path. Remove
-      `db:` from the configuration after a migration.
+      `db:` after a migration; the 1.x package then needs an empty `ExecStartPre=` override to start.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -321,7 +325,9 @@ diagnoses:
           it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
-      - do: If you must keep the older version and have no such members, restore the backup created by the upgrade.
+      - do: >-
+          If you must keep the older version and have no such members, restore the backup created by the upgrade. For a
+          standalone controller, follow `zlog rules show db-version-unsupported` instead.
         command: zlog rules show recipe-restore-alone
         warning: >-
           all changes since the upgrade will be lost, and revoked access will return. Never replace only `ctrl-ha.db`.

@@ -48,7 +48,8 @@ signatures:
       - The path points to the wrong file, as shown by its size and `file <path>`.
     remedy: >-
       Preserve the file. For a cluster member, reset and rejoin it (`zlog rules show recipe-rejoin-node`). For a sole
-      controller, restore the latest backup (`zlog rules show recipe-restore-alone`).
+      member, restore the latest backup (`zlog rules show recipe-restore-alone`). For a standalone controller, put the
+      latest backup in place of its `db:` file.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -79,9 +80,9 @@ signatures:
       - The storage is failing, in which case `dmesg` shows I/O errors and other files are affected.
       - A copy of `ctrl-ha.db` or `raft.db` was taken while the file was in use.
     remedy: >-
-      Stop restarting the controller and preserve its files. For a cluster member, reset and rejoin it (`zlog rules
-      show recipe-rejoin-node`). For a sole controller, restore the latest backup (`zlog rules show
-      recipe-restore-alone`).
+      Stop restarting the controller and preserve its files. For a cluster member, reset and rejoin it (`zlog rules show
+      recipe-rejoin-node`). For a sole member, restore the latest backup (`zlog rules show recipe-restore-alone`). For a
+      standalone controller, put the latest backup in place of its `db:` file.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -160,7 +161,7 @@ signatures:
       - do: >-
           If you are downgrading a standalone controller, restore the backup created by the upgrade. Its timestamp
           matches the `Migrated edge datastore from` message.
-        command: sudo cp -a {.database|the database file}-{.yyyymmdd|the date}-{.hhmmss|the time as HH:MM:SS} {.database|the database file}
+        command: sudo cp -a {.database|the database file}-{.yyyymmdd|the date}-{.hhmmss|the time as HHMMSS} {.database|the database file}
         run-on: the controller's host
         warning: >-
           this overwrites the current database, so confirm that the previous step's backup exists. All changes since
@@ -246,6 +247,8 @@ signatures:
         confirmed-by: [permission denied, no such file or directory]
       - cause: The disk is full.
         if: {text: [no space left on device]}
+      - cause: Another snapshot was taken within the last minute.
+        if: {text: [at most once per minute]}
     remedy: >-
       Run `ziti agent controller snapshot-db` without a path to write the snapshot next to the database. Snapshots are
       limited to one per minute.
@@ -301,7 +304,9 @@ signatures:
         if: {text: [database not open]}
       - cause: The disk has a problem.
         if: {not-text: [database not open]}
-    remedy: If the messages continue for more than ten seconds, restart the controller.
+    remedy: >-
+      If the messages continue for more than ten seconds, restart the controller, unless it logged `failed to restore
+      snapshot`. A restart then loses changes, so follow `zlog rules show snapshot-swap-failed` instead.
     samples:
       match:
         - '{"error":"database not open","file":"github.com/openziti/ziti/controller/db/eventual_eventer.go:538","func":"github.com/openziti/ziti/controller/db.(*EventualEventerBbolt).resolveEventualEvents","level":"error","msg":"error during EventualEventerBbolt processing, could not query events","time":"2026-11-22T20:12:03.835Z"}'
@@ -340,8 +345,9 @@ signatures:
       - An operator ran `ziti agent cluster restore-from-db <path>`, if no restart precedes the message.
       - A new cluster is migrating from its `db:` setting at first startup.
     remedy: >-
-      If this was planned, confirm with `ziti agent cluster list` that every member returns. Otherwise, find out who
-      ran it. The previous data survives only in database snapshots.
+      If this was planned, confirm with `ziti agent cluster list` that every member returns. Otherwise, find out who ran
+      it. The previous data survives in backups and in `ctrl-ha.db.previous`, so copy that file before another restore
+      overwrites it.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:

@@ -22,8 +22,8 @@ signatures:
       - Another application filled the volume, if the data directory itself is small.
     remedy: >-
       Find the full volume with `df -h` and move event and log files elsewhere. Do not delete anything in the data
-      directory. If the controller logged `applying log resulted in error`, it missed changes, so reset and rejoin it:
-      see `zlog rules show recipe-rejoin-node`.
+      directory. If the full disk caused `applying log resulted in error` and other members applied that change, reset
+      and rejoin this one: see `zlog rules show recipe-rejoin-node`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     samples:
       match:
@@ -55,8 +55,8 @@ signatures:
       - cause: The volume or container is configured as read-only, in which case it fails from the first startup.
         if: {text: [read-only file system]}
     remedy: >-
-      Check `dmesg` and move the node to a healthy volume. For a cluster member, start with an empty data directory
-      and rejoin it: see `zlog rules show recipe-rejoin-node`.
+      Check `dmesg`. If the disk is healthy, mount the volume read-write. Otherwise, copy the data to a healthy volume.
+      If it is unreadable and other members have a leader, reset this one: see `zlog rules show recipe-rejoin-node`.
     samples:
       match:
         - '{"error":"open /etc/ziti/vol/ctrl3/raft.db: read-only file system","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T20:00:03.276Z"}'
