@@ -161,9 +161,8 @@ signatures:
       - This controller stalled because of a VM pause, disk or CPU, in which case its log has a gap just before.
       - The Raft timeouts are too short, if this happens repeatedly to every leader.
     remedy: >-
-      Restart the missing voters, which you can find with `ziti agent cluster list` on each controller. The leader's
-      view is authoritative. If they are permanently lost, run `ziti ops cluster recover <controller-config>` (2.1 and
-      later) on a stopped survivor.
+      Restart the missing voters, which you can find with `ziti agent cluster list` on each controller. If they are
+      permanently lost, see `zlog rules show recipe-recover-without-quorum`.
     harmless:
       - {restart: 1m}
     samples:

@@ -195,7 +195,7 @@ signatures:
         stage: tls
       - cause: The follower stalled or closed the connection, which does not indicate corrupt data.
         confirmed-by: [EOF, connection closed, msgpack decode error]
-      - cause: This controller is older than 1.2, and the newer follower rejects its connection.
+      - cause: This controller is older than 1.2.1, and the newer follower rejects its connection.
         if: {text: [no conn id in connect request]}
     remedy: Start the follower, open its port, fix the certificates or align the versions, depending on the error.
     samples:

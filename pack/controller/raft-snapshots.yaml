@@ -47,6 +47,8 @@ signatures:
         if: {text: [EOF]}
       - cause: The follower's disk is full.
         if: {text: [no space left on device]}
+      - cause: The leader's own snapshot is corrupt or missing, so transfer leadership to another voter.
+        if: {text: [CRC mismatch, no snapshots found]}
       - cause: The snapshot is too large for the network, or the follower has stalled.
         confirmed-by: [timeout]
     remedy: >-
@@ -103,11 +105,10 @@ signatures:
     when:
       - {msg: {is: restoring from snapshot}}
     meaning: >-
-      The snapshot comes from the leader or, at startup, from local disk. A running 1.1 controller then exits with
-      status 0 without logging anything else.
+      The snapshot comes from the leader; a controller does not load its own at startup. A running 1.1 controller then
+      exits with status 0 without logging anything else.
     causes:
       - The controller was far behind, so the leader sent a snapshot.
-      - The controller found a local snapshot at startup.
       - >-
         The restore never completes, a known problem in 1.1, if the controller exits after this message at every
         startup.
@@ -130,7 +131,7 @@ signatures:
       - {msg: "current index, no need to restore snapshot"}
     meaning: The database (`currentIndex`) is at least as recent as the snapshot (`newIndex`).
     causes:
-      - The controller restarted normally.
+      - The leader resent a snapshot that this controller had already applied.
     samples:
       match:
         - '{"currentIndex":40,"file":"github.com/openziti/ziti/controller/raft/fsm.go:328","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Restore","level":"info","msg":"snapshot index is \u003c= current index, no need to restore snapshot","newIndex":40,"time":"2026-11-22T20:10:59.922Z"}'

@@ -36,15 +36,11 @@ signatures:
     when:
       - {error: nothing new to snapshot, msg: failed to take snapshot}
     harmless-note: This is expected shortly after startup, even though Raft logs it as an error.
-    meaning: >-
-      No entries have been applied since the last snapshot. If this persists, the controller is receiving entries
-      without applying them.
+    meaning: No entries have been applied since the controller started, so there is no state to save.
     causes:
       - The controller has just started and has not applied its backlog yet, if there are only one or two messages.
-      - >-
-        The controller has stopped applying entries, if the message repeats with `database not open` or no applied
-        entries.
-    remedy: If the message repeats, restart the controller and check that it catches up.
+      - The controller has had no leader since it started, if the message repeats.
+    remedy: If the message repeats, run `ziti agent cluster list` and restore its connection to the leader.
     samples:
       match:
         - '{"error":"nothing new to snapshot","file":"github.com/hashicorp/raft@v1.7.1/snapshot.go","func":"github.com/hashicorp/raft.(*Raft).runSnapshots","level":"error","msg":"failed to take snapshot","time":"2026-11-22T20:11:36.113Z"}'
@@ -143,8 +139,10 @@ signatures:
         snapshot` messages and the last restore fails.
       - The file named in the error is on a full disk or has the wrong permissions.
     remedy: >-
-      Reset the controller and rejoin it: `zlog rules show recipe-rejoin-node`. If it is the only controller, restore
-      its latest backup: `zlog rules show recipe-restore-alone`.
+      On a follower, fix its disk space or permissions and let the leader resend the snapshot. Do not restart it first,
+      or it will permanently miss changes. If it has restarted or does not catch up, reset and rejoin it: `zlog rules
+      show recipe-rejoin-node`. On a leader, the database is unaffected, so transfer leadership or wait for its next
+      snapshot.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -161,13 +159,15 @@ signatures:
     severity: critical
     when:
       - {msg: CRC checksum failed}
-    meaning: The snapshot file was modified or truncated after it was written, and is unusable.
+    meaning: >-
+      The snapshot file changed after it was written, so it cannot be sent or installed. The database is a separate file
+      and may be intact.
     causes:
       - The disk is failing, which usually also causes I/O errors in the kernel log.
       - This controller's files were copied or restored manually.
     remedy: >-
-      Check the disk. Reset the controller and rejoin it: `zlog rules show recipe-rejoin-node`. If it is the only
-      controller, restore its latest backup: `zlog rules show recipe-restore-alone`.
+      Check the disk and back up the database. On a leader, transfer leadership or wait for the next snapshot to replace
+      it. If a follower keeps logging this, reset and rejoin it: `zlog rules show recipe-rejoin-node`.
     samples:
       match:
         - '{"computed":"3b1f9a20","file":"github.com/hashicorp/raft@v1.7.3/file_snapshot.go","func":"github.com/hashicorp/raft.(*FileSnapshotStore).Open","level":"error","msg":"CRC checksum failed","stored":"9f00e1aa","time":"2026-11-22T20:12:01.902Z"}'
