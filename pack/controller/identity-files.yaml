@@ -20,7 +20,7 @@ signatures:
         confirmed-by: [no such file]
       - cause: The service user lacks permission to read the file.
         if: {text: [permission denied]}
-      - cause: The PEM file is truncated or of the wrong type, or the key does not match the certificate.
+      - cause: The PEM file is truncated or of the wrong type.
         if: {not-text: [permission denied, no such file]}
     remedy: >-
       Use absolute paths in the `identity` section and give the service user read access. Validate the files with
@@ -66,13 +66,11 @@ signatures:
       The changed files are unusable, so the process keeps its current certificate in memory. That certificate will
       eventually expire, and the next restart will fail.
     causes:
-      - cause: The key does not match the new certificate.
-        confirmed-by: [does not match]
-      - A renewal replaced the files one at a time, in which case a successful reload follows.
+      - A renewal was still writing the files, in which case a successful reload follows.
       - The file in the error is truncated or unreadable.
     remedy: >-
-      Fix the files, then touch them or restart the process. Confirm that `reloading identity configuration` is logged
-      with no error after it.
+      Fix the files and check that the key matches the certificate, which loading does not verify. Then restart the
+      process, unless it has since logged `reloading identity configuration` with no error after it.
     samples:
       match:
         - '{"file":"github.com/openziti/identity@v1.0.111/identity.go:637","func":"github.com/openziti/identity.(*ID).queueReload.func1","level":"error","msg":"could not reload identity configuration: tls: private key does not match public key","time":"2026-11-22T20:04:17.355Z"}'
@@ -114,7 +112,7 @@ signatures:
       - 'could not find a configured server certificate that matches hostname [%s]' # controller/env/appenv.go; also logged by clients
     meaning: >-
       Signing enrollment tokens requires a server certificate with the `edge.api.address` host in its SANs. Creating
-      enrollments fails with an internal error, but nothing else is affected.
+      enrollments and fetching network JWTs fail with an internal error.
     causes:
       - The `edge.api.address` setting changed, in which case enrollment worked before the last restart.
       - The server certificate was renewed without that SAN.
@@ -244,9 +242,7 @@ diagnoses:
     kind: fault
     severity: critical
     summary: '{node} rejected a configured certificate at startup ({bad.error}).'
-    cause: >-
-      The certificate is expired, corrupt or not issued by a CA in the bundle. A running controller does not detect
-      its own expiration, so the failure appears at the next restart.
+    cause: The x509 error gives the reason, such as a corrupt file, the validity dates or an unknown issuer.
     resolved-summary: '{node} rejected a configured certificate at startup ({bad.error}). It has since started.'
     remedy:
       - do: Check the clock, because a wrong time can invalidate a good certificate.

@@ -105,9 +105,8 @@ signatures:
         warning: its routers and clients must fail over or wait during the restart.
         impact: stop
         member: '{.another}'
-      - do: If the CAs differ, reissue the peer's certificate from the cluster's CA.
-        command: ziti pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --key-file {.key} --server-file {.name} --dns {.names} --ip {.addresses} --spiffe-id controller/{.node-id|the node ID}
-        run-on: the host that holds the cluster's CA
+      - do: If the CAs differ, reissue the peer's server and client certificates from the cluster's CA.
+        command: zlog rules show recipe-controller-certificate
         warning: do not replace the cluster's CA. Routers and clients trust no other.
     see-also: >-
       The error appears in `error handling incoming connection`, while the peer logs only `unable to get or connect
@@ -130,15 +129,16 @@ signatures:
     when:
       - {error: did not verify against known CAs}
       - {msg: did not verify against known CAs}
-    harmless-note: This affects only that client's request. The cluster is healthy and unchanged.
+    harmless-note: This affects only that request. The cluster is healthy and unchanged.
     meaning: >-
-      The certificate supplied for an authenticator does not chain to the network's CA or to a verified third-party
-      CA.
+      A certificate authenticator was not created, because neither the network's CA nor a verified third-party CA
+      directly issued its certificate.
     causes:
       - The certificate is from a different network or CA.
-      - The network was recreated, if all existing clients are rejected.
+      - Only the root CA is registered, and an intermediate issued the certificate.
     remedy: >-
-      Re-enroll the client, or register its CA with `ziti edge create ca` and verify it with `ziti edge verify ca`.
+      Register the issuing CA with `ziti edge create ca`, verify it with `ziti edge verify ca` and retry. Alternatively,
+      enroll the identity with a token.
     samples:
       match:
         - '{"error":"error verifying client certificate [4ad01a2ef1fd4a3b2f1e9c3f4e6a] did not verify against known CAs","file":"github.com/openziti/ziti/controller/model/authenticator_manager.go:166","func":"github.com/openziti/ziti/controller/model.(*AuthenticatorManager).Create","level":"error","msg":"could not create authenticator","time":"2026-11-22T20:04:17.355Z"}'
@@ -296,7 +296,7 @@ diagnoses:
     cause: The certificate is from a different PKI or is missing its intermediate.
     remedy:
       - do: List the issuers in the `identity.cert` file, and then in `identity.server_cert`.
-        command: sudo cat "${CERT:?the path of the file}" | openssl crl2pkcs7 -nocrl | openssl pkcs7 -print_certs -noout
+        command: sudo openssl crl2pkcs7 -nocrl -certfile "${CERT:?the path of the file}" | openssl pkcs7 -print_certs -noout
         run-on: '{odd,refusal.address.name,refusal.address|the rejected controller}'
       - do: >-
           If the intermediate is missing, point `identity.cert` and `identity.server_cert` to full-chain files and
