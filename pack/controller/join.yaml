@@ -107,8 +107,10 @@ signatures:
       - cause: >-
           The cluster has no leader, the peer is unreachable, the cluster IDs differ or the controller is
           uninitialized.
-        if: {not-text: [not running in clustered mode]}
-      - cause: The `cluster` section (`raft` in 1.1) is missing or misspelled.
+        if: {not-text: [not running in clustered mode, db.snapshot]}
+      - cause: The last snapshot was taken less than a minute ago, or the file cannot be written.
+        if: {text: [db.snapshot]}
+      - cause: The `cluster` section (`raft` before 1.4) is missing or misspelled.
         if: {text: [not running in clustered mode]}
     remedy: Resolve the reported error and retry, then confirm the result with `ziti agent cluster list`.
     samples:
@@ -137,8 +139,8 @@ signatures:
         bootstrap complete`.
       - The address points to the wrong controller, and the cluster exists elsewhere.
     remedy: >-
-      If no cluster exists yet, run `ziti agent cluster init <user> <password> <name>` on the first controller only.
-      Then add the others with `ziti agent cluster add tls:<host>:<port>`.
+      If no cluster exists yet, run `ziti agent cluster init <user> <password> <name>` (`ziti agent controller init`
+      before 1.4) on the first controller only. Then add the others with `ziti agent cluster add tls:<host>:<port>`.
     samples:
       match:
         - '{"error":"node not member of bootstrapped cluster, unable to add peers","level":"error","msg":"failed to join cluster","time":"2026-11-22T19:33:06.328Z"}'
@@ -155,7 +157,6 @@ signatures:
       - {msg: "error performing cluster.add-peer: (unable to reach peer"}
       - {error: unable to reach peer at}
       - {msg: "error performing cluster.join: (unable to dial"}
-      - {msg: unable to retrieve peer advertise address}
     unless:
       - {msg: match peer cluster id}
       - {error: match peer cluster id}
@@ -185,10 +186,31 @@ signatures:
         - '{"error":"unable to reach peer at ''tls:127.0.3.3:6262'' to add it to the cluster","level":"error","msg":"failed to add member","time":"2026-11-22T19:33:06.328Z"}'
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:127.0.3.3:6262: dial tcp 127.0.3.3:6262: connect: connection refused)","operation":"cluster.add-peer","time":"2026-11-22T20:03:11.901Z"}'
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/v2/common/handler_common/common.go:35","func":"github.com/openziti/ziti/v2/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to reach peer at ''tls:127.0.3.3:6262'' to add it to the cluster; if this node has no inbound ports open (e.g. behind a firewall), run the join from the joining node instead (''ziti agent cluster add -i \u003cjoining-node\u003e \u003cjoining-node-advertise-addr\u003e''): unable to dial tls:127.0.3.3:6262: dial tcp 127.0.3.3:6262: i/o timeout)","operation":"cluster.add-peer","time":"2026-11-22T20:03:11.901Z"}'
-        - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/v2/common/handler_common/common.go:35","func":"github.com/openziti/ziti/v2/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.join: (unable to retrieve peer advertise address)","operation":"cluster.join","time":"2026-11-22T20:03:11.901Z"}'
       no-match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{9O79}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:127.0.3.2:6262: local cluster id c8297388-d397-4580-bc22-6844e5e36efe doesn''t match peer cluster id 667898f7-d99a-4c9b-8206-4a32a0c4dfab)","operation":"cluster.add-peer","time":"2026-11-22T19:36:28.397Z"}'
         - '{"address":"tls:127.0.2.3:6262","error":"error dialing peer tls:127.0.2.3:6262: dial tcp 127.0.2.3:6262: connect: connection refused","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T20:07:53.200Z"}'
+
+  - id: join-member-unreachable
+    title: 'Cluster join failed: the existing member is unreachable'
+    category: membership
+    severity: error
+    when:
+      - {msg: unable to retrieve peer advertise address}
+    meaning: >-
+      `ziti agent cluster add` ran on this uninitialized controller, which could not connect to the given member. The
+      underlying error is not logged, and the cluster is unchanged.
+    causes:
+      - The address is wrong or is not of the form `tls:host:port`.
+      - The member is down, or a firewall blocks its control port.
+      - The controllers do not trust each other's certificates, or the member is not in clustered mode.
+    remedy: >-
+      Test the member's advertise address from this host with `nc -vz <host> <port>`. If the port is open, read the
+      member's log at the same timestamp. Fix the fault and repeat the command.
+    samples:
+      match:
+        - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/v2/common/handler_common/common.go:35","func":"github.com/openziti/ziti/v2/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.join: (unable to retrieve peer advertise address)","operation":"cluster.join","time":"2026-11-22T20:03:11.901Z"}'
+      no-match:
+        - '{"level":"error","msg":"agent error performing cluster.join: (unable to dial tls:127.0.3.3:6262: EOF)","operation":"cluster.join","time":"2026-11-22T19:35:05.123Z"}'
 
   - id: add-peer-failed
     title: Raft cluster membership change failed

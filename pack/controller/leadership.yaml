@@ -159,8 +159,8 @@ diagnoses:
         command: sudo grep -nE '(heartbeat|election|leaderLease)Timeout' "${CONFIG:?the configuration file}"
         run-on: each controller's host
       - do: >-
-          Remove them to use the defaults (election 5s, heartbeat 3s, leader lease 3s), or set them well above the
-          longest observed pause.
+          Remove them to use the defaults (election 5s, heartbeat 3s, leader lease 3s in 1.2.1 and later), or set them
+          well above the longest observed pause.
         run-on: each controller's host
         warning: >-
           the controller will not start if `electionTimeout` is below `heartbeatTimeout` or `leaderLeaseTimeout` is

@@ -19,8 +19,8 @@ signatures:
       - An operator ran `ziti agent cluster remove <id>`.
       - The member is being re-added with a different address or voter status, which removes it first.
     remedy: >-
-      Stop the removed controller, or it will keep requesting votes. To reuse it, reset its data directory: see `zlog
-      rules show recipe-fresh-data`.
+      Stop the removed controller, which otherwise keeps serving stale data. To reuse it, reset its data directory: see
+      `zlog rules show recipe-fresh-data`.
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).startStopReplication","last-index":40,"level":"info","msg":"removed peer, stopping replication","peer":"ctrl3","time":"2026-11-22T20:12:02.860Z"}'
@@ -36,8 +36,8 @@ signatures:
       - {msg: "removed ourself, transitioning to follower"}
       - {msg: "removed ourself, shutting down"}
     meaning: >-
-      Raft stops on this controller and the remaining members elect a new leader. The process keeps running, and a
-      restart would load its old member list.
+      Raft stops on this controller and the remaining members elect a new leader. The process keeps running with data
+      that is no longer updated.
     causes:
       - >-
         An operator removed the leader's ID, deliberately or by mistake, as shown by a preceding `updating

@@ -39,16 +39,13 @@ signatures:
       - {msg: "t have type header, and no default acceptor defined"}
       - {msg: "t have a recognized type header, and no default acceptor defined"}
     meaning: >-
-      A client completed TLS on the control port but sent a missing or unsupported type header. Official versions
-      through 2.0 pass these connections to the router handler, so the message indicates a custom build.
+      A client completed TLS on the control port, but this controller does not handle its connection type. Newer
+      versions (1.6.20, 2.x) log `unknown/unenrolled router` or `router with id … not found` instead.
     causes:
-      - This build has no default router handler, so compare `version` and `revision` in the startup message.
-      - >-
-        A peer dialed a controller that has no `cluster` section (`raft` before 1.4). Official versions log `router
-        with id <the controller's id> not found` or, in 2.x, `unknown/unenrolled router` instead.
+      - A peer controller dialed this one, which has no `cluster` section (`raft` before 1.4).
     remedy: >-
-      Identify the client by running `ss -tn` on the control port. If it is a peer controller, compare the `cluster`
-      sections of both configurations.
+      If this controller should be a member, check that its configuration has that section, spelled correctly. Its
+      standalone data is not copied to the cluster. Otherwise, correct the address that the peer dials.
     samples:
       match:
         - '{"file":"github.com/openziti/channel/v4@v4.2.28/accept_dispatcher.go:80","func":"github.com/openziti/channel/v4.(*UnderlayDispatcher).Run","level":"warning","msg":"incoming request didn''t have type header, and no default acceptor defined. closing connection","time":"2026-11-22T19:36:28.437Z"}'
@@ -82,7 +79,7 @@ signatures:
       - {error: no version header supplied in hello}
     meaning: Controllers always send their version, so the connection was rejected.
     causes:
-      - The address belongs to something other than a controller, such as a router's listener.
+      - Another program, such as a router, is running with a controller's certificate.
       - The peer runs a very old controller version.
     remedy: Check the address in `ziti agent cluster list` and the version running on that host.
     samples:
@@ -105,7 +102,6 @@ signatures:
     causes:
       - A 2.x controller dialed an older version, in which case it retries with a smaller hello.
       - The sender has many API addresses or very large certificate headers, which can affect identical versions too.
-      - A client speaking a different protocol connected, in which case the reported lengths are implausible.
     remedy: Upgrade the older node. If the versions already match, shorten the list of API addresses.
     samples:
       match:

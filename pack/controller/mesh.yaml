@@ -9,7 +9,7 @@ signatures:
     when:
       - {msg: {is: error initiating channel with hello}}
       - {msg: {prefix: "Retrying dial with protocol version "}}
-    harmless-note: The dialer retries once with an older protocol version and logs a separate error if that fails.
+    harmless-note: The dialer retries once and logs a separate error if that fails.
     meaning: >-
       The remote end disconnected during or just after the handshake. The local error is usually `EOF`, and the reason
       is in the remote log.
@@ -98,7 +98,7 @@ signatures:
       This is expected when two controllers dial each other simultaneously after a restart, election or network
       recovery. One connection is kept.
     meaning: >-
-      The peer was already connected, so the newer connection was closed. This can surface in Raft errors such as
+      The peer was already connected, so one of the two connections was closed. This can surface in Raft errors such as
       `failed to heartbeat to`, even though the peer is reachable.
     causes:
       - Both controllers dialed simultaneously, which causes a few messages within seconds.
@@ -236,7 +236,7 @@ signatures:
       is logged separately in `peer dial attempt failed`.
     causes:
       - The peer is down, partitioned or rejecting the connection.
-      - The peer was just added, and the controller checks for new members only every five seconds.
+      - The peer was just added, and the controller has not dialed it yet.
     remedy: Read the `peer dial attempt failed` message for the same address.
     samples:
       match:

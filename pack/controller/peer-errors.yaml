@@ -139,36 +139,59 @@ signatures:
           reset before it can rejoin (`recipe-rejoin-node`).
 
   - id: cluster-id-not-added
-    aliases: [cluster-id-backfill-failed, raft-config-store-failed]
-    title: Controller failed to store the cluster ID or member list
+    aliases: [cluster-id-backfill-failed]
+    title: Controller failed to store the cluster ID
     category: controllers
     severity: warning
     program: controller
     operation: apply a data model change
     texts:
       - failed to backfill cluster id # controller/raft/raft.go, from 2.0.3
-      - failed to store current raft configuration # controller/raft/fsm.go, from 1.3.0
-    capture: [clusterId, index, servers, error]
-    harmless-note: A single failure is expected during an election, or with `bucket not found` when a new cluster first starts.
-    harmless:
-      - {when: {error: bucket not found, index: 1}}
+    capture: [clusterId, error]
+    harmless-note: A single failure is expected during an election.
     retried: {}
-    meaning: >-
-      The cluster keeps working. The ID is retried at the next leader change and the list at the next membership
-      change. Until then, a restart reverts this controller to its old member list.
+    meaning: The cluster keeps working without an ID, and the next leader tries again.
     causes:
       - cause: The cluster had just lost its leader, or the disk is full.
         check: read `error` and run `df -h DATADIR`.
     steps:
-      - do: Check the disk and free up space if it is full. A failed cluster ID backfill needs no other action.
+      - do: Check the disk and free up space if it is full. No other action is needed.
+        command: df -h {.datadir|the cluster.dataDir path}
+        run-on: this controller's host
+    references: ["https://github.com/openziti/ziti/issues/3501"]
+
+  - id: cluster-members-not-stored
+    aliases: [raft-config-store-failed]
+    title: Controller failed to store the cluster member list
+    category: controllers
+    severity: warning
+    program: controller
+    operation: apply a data model change
+    texts:
+      - failed to store current raft configuration # controller/raft/fsm.go, from 1.3.0
+    capture: [index, servers, error]
+    harmless-note: The error `bucket not found` is expected when a new cluster first starts.
+    harmless:
+      - {when: {error: bucket not found, index: 1}}
+    retried: {}
+    meaning: >-
+      Raft's own membership is unaffected, but the copy in the database is stale until the next membership change. After
+      a restart, this controller can send routers the old controller addresses.
+    causes:
+      - cause: The disk is full or read-only.
+        check: read `error` and run `df -h DATADIR`.
+    steps:
+      - do: Check the disk and free up space if it is full.
         command: df -h {.datadir|the cluster.dataDir path}
         run-on: this controller's host
       - do: Force the member list to be rewritten by removing a nonexistent ID.
         command: '@cluster remove none'
         run-on: any member, as root
         warning: do not use an ID from `ziti agent cluster list`. That member would be removed.
-        if: {text: [failed to store current raft configuration]}
-    references: ["https://github.com/openziti/ziti/issues/2683", "https://github.com/openziti/ziti/issues/3501"]
+    references: ["https://github.com/openziti/ziti/issues/2683"]
+    samples:
+      match:
+        - '{"error":"write /var/lib/ziti-controller/raft/ctrl-ha.db: no space left on device","index":42,"level":"error","msg":"failed to store current raft configuration","time":"2026-11-22T19:35:05.123Z"}'
 
   - id: peer-dial-failed
     title: Controller failed to dial a cluster peer
@@ -240,6 +263,7 @@ signatures:
       - do: Review the log of the controller in `channelId` at that time.
         command: '@log ziti-controller | tail -n 100'
         run-on: the host of that controller
+      - do: Start the peer if it is down. If it kept logging, restore the network between the two controllers.
     see-also: >-
       In this message, `link` means a controller connection instead of a router link. Raft errors for the same member
       follow.
@@ -265,7 +289,7 @@ signatures:
     causes:
       - cause: The peer runs a much older controller version.
         check: look at `version` in the peer's startup message.
-      - cause: A different application connected with one of this network's certificates.
+      - cause: A different application connected with a controller's certificate.
         check: identify it by the logged remote address.
     steps:
       - do: Compare the members' versions.
