@@ -36,7 +36,9 @@ signatures:
       - could not convert failure values of %s for posture check %s, expected domain # controller/internal/routes/posture_data_api_model.go
       - could not convert failure values of %s for posture check %s, expected mac # controller/internal/routes/posture_data_api_model.go
       - could not convert failure values of %s for posture check %s, expected mfa # controller/internal/routes/posture_data_api_model.go
-    meaning: An internal assertion failed or a detail was omitted from a response. Access is unaffected.
+    meaning: >-
+      An internal assertion failed or a detail was omitted from a response. The controller keeps running unless the
+      level is fatal or panic.
 
   - id: panic-in-a-controller-worker
     aliases: [router-msg-panic]
@@ -65,7 +67,7 @@ signatures:
         run-on: the controller's host
         warning: >-
           authentication and new connections fail during the restart, but existing connections stay up. Back up first
-          with `ziti agent controller snapshot-db FILE`.
+          with `ziti agent controller snapshot-db`.
 
   - id: forwarded-error-unreadable
     title: Controller could not decode an error from the leader
@@ -219,7 +221,9 @@ signatures:
       - unable to parse InitRequest, closing channel # controller/agent.go, from 1.2.1
       - error closing mgmt channel # controller/agent.go
       - failed to send result # common/handler_common/common.go
-    meaning: The controller completed the request, but the calling command reports a closed connection or a timeout.
+    meaning: >-
+      The calling command reports a closed connection or a timeout. The request was still carried out, unless it could
+      not be parsed.
 
   - id: peer-channel-closing
     title: Controller logged an error while closing a peer channel

@@ -11,8 +11,8 @@ signatures:
       - {cause: timed out enqueuing operation}
       - {msg: timed out enqueuing operation}
     meaning: >-
-      Earlier writes are committing too slowly, so the leader's queue is full. In 2.0 and later, clients see `Too many
-      requests to alter state`.
+      Earlier writes are committing too slowly, so the leader's queue is full. In 2.x, and in 1.6 from 1.6.15, clients
+      see `Too many requests to alter state`.
     causes:
       - The leader's disk is slow to fsync, in which case disk latency is high while the CPU is idle.
       - Slow followers or high network latency are delaying the quorum.
@@ -115,11 +115,11 @@ signatures:
       - cause: The leader's disk or quorum is slow.
         confirmed-by: [timed out enqueuing operation]
       - This member cannot reach the leader, in which case `cause` is a dial error.
+      - Many clients are authenticating at once, which `edge.authRateLimiter` limits.
     remedy: >-
-      Have clients back off and retry. To absorb bursts in 1.x, raise the top-level `commandRateLimiter.maxQueued`
-      (default 100) and, for writes forwarded to the leader, `commandHandler.maxQueueSize`. In 2.x, raise
-      `rateLimiter.maxSize` and `commandHandler.maxQueueSize` under `cluster`. If the leader is slow, run `ziti agent
-      cluster transfer-leadership <id>`.
+      Have clients back off and retry. To absorb bursts of writes, raise the top-level `commandRateLimiter.maxQueued`
+      (default 100). A cluster on 2.x, or on 1.6 from 1.6.15, uses `cluster.rateLimiter.maxSize` (default 250) instead.
+      If the leader is slow, run `ziti agent cluster transfer-leadership <id>`.
     references: ["https://github.com/openziti/ziti/issues/4156"]
     samples:
       match:
@@ -158,10 +158,11 @@ signatures:
     severity: warning
     when:
       - {msg: (server too busy)}
-    meaning: The router must retry the request shown in `operation`, usually a terminator creation.
+    meaning: The controller could not remove a batch of terminators, and asked the router to retry.
     causes:
-      - Many routers are creating terminators after a restart or outage, which resolves automatically.
+      - Many routers are creating and removing terminators after a restart or outage, which resolves automatically.
       - Writes are slow on the leader, in which case `Too many requests` errors with a `cause` appear nearby.
+      - The cluster has no leader, which 2.0.3 and later report in the same way.
     remedy: Wait for the routers to retry. If the errors persist, check for slow disks or an unreachable leader.
     samples:
       match:
@@ -183,8 +184,8 @@ signatures:
       - The write rate is too high.
       - A slow disk or quorum is keeping the leader's queue full.
     remedy: >-
-      Reduce the write rate or raise `commandHandler.maxQueueSize`, which is top-level in 1.x and under `cluster` in
-      2.x. If the leader is slow, run `ziti agent cluster transfer-leadership <id>`.
+      Reduce the write rate or raise the top-level `commandHandler.maxQueueSize`. If the leader is slow, run `ziti agent
+      cluster transfer-leadership <id>`.
     samples:
       match:
         - '{"error":"timeout","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/command.go:80","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.(*commandHandler).HandleReceive","level":"error","msg":"unable to queue command for processing","time":"2026-11-22T19:43:15.356Z"}'
@@ -204,11 +205,14 @@ diagnoses:
         command: iostat -x 5 3
         run-on: the leader
       - do: >-
-          If the load is legitimate, raise `commandRateLimiter.maxQueued` (`cluster.rateLimiter.maxSize` in 1.6.15 and
-          later 1.6 versions) and, for forwarded writes, `commandHandler.maxQueueSize`.
+          If the load is legitimate, raise `commandRateLimiter.maxQueued` and, in a cluster,
+          `commandHandler.maxQueueSize`. A cluster on 1.6 from 1.6.15 uses `cluster.rateLimiter.maxSize` instead of the
+          first.
         versions: <2.0
         run-on: each controller's host
-      - do: If the load is legitimate, raise `cluster.rateLimiter.maxSize` and `cluster.commandHandler.maxQueueSize`.
+      - do: >-
+          If the load is legitimate, raise `cluster.rateLimiter.maxSize` and `cluster.commandHandler.maxQueueSize`, or
+          `command.rateLimiter.maxQueued` on a standalone controller.
         versions: '>=2.0'
         run-on: each controller's host
       - do: 'Restart the controllers one at a time to apply the change:'

@@ -56,9 +56,6 @@ signatures:
     operation: clean up expired API sessions
     texts:
       - could not delete event # controller/db/eventual_eventer.go
-      - '%s event records were queried and only %s events were loaded' # controller/db/eventual_eventer.go
-      - error could not load event id %s # controller/db/eventual_eventer.go
-      - error adding event for EventualEventerBbolt # controller/db/eventual_eventer.go
     capture: [id]
     harmless-note: A few messages with `database not open` are expected during a shutdown or snapshot restore.
     harmless:
@@ -86,6 +83,35 @@ signatures:
       - do: Run a read-only integrity check. If it finds errors, see `model-reference-missing`.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
     see-also: Other writes fail at about the same time.
+
+  - id: cleanup-task-failed
+    title: Controller could not queue or load a background cleanup task
+    category: controllers
+    severity: error
+    program: controller
+    operation: clean up expired API sessions
+    texts:
+      - '%s event records were queried and only %s events were loaded' # controller/db/eventual_eventer.go
+      - error could not load event id %s # controller/db/eventual_eventer.go
+      - error adding event for EventualEventerBbolt # controller/db/eventual_eventer.go
+    capture: [id]
+    harmless-note: A few messages with `database not open` are expected during a shutdown or snapshot restore.
+    harmless:
+      - {when: {text: database not open}}
+      - {stop: 30s}
+    retried: {}
+    meaning: >-
+      If the task could not be added, deleting the API session failed too. If it could not be loaded, it is discarded,
+      and the deleted API session's service sessions remain in the database.
+    causes:
+      - cause: The database is corrupt.
+        check: run `ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`.
+    steps:
+      - do: Run a read-only integrity check. If it finds errors, see `model-reference-missing`.
+        command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
+    samples:
+      match:
+        - '{"eventCount":2,"level":"warning","msg":"3 event records were queried and only 2 events were loaded","queriedCount":3,"time":"2026-11-22T19:35:05.123Z"}'
 
   - id: event-refused-by-broker
     title: Service Bus repeatedly rejects a controller event
@@ -136,8 +162,8 @@ signatures:
     harmless:
       - {when: {msg: 'received !ok'}, stop: 30s}
     meaning: >-
-      The process cannot detect changes to its certificate and key files. It will keep using the loaded certificate
-      until it restarts.
+      The process may miss changes to its certificate and key files, and then keeps using the loaded certificate until
+      it restarts.
     causes:
       - cause: The user has reached the inotify limits.
         check: run `sysctl fs.inotify.max_user_instances fs.inotify.max_user_watches`.
@@ -272,15 +298,13 @@ signatures:
       `ziti controller edge init`, or `ziti setup controller database`, did not complete. The command works only on a
       stopped, standalone controller.
     causes:
-      - cause: The name has an invalid length, or the passwords did not match.
+      - cause: The display name (`-n`) has an invalid length, or the passwords did not match.
         if: {text: [or more characters, or less characters, passwords did not match]}
       - cause: The command cannot prompt because it has no terminal, as in a script or container.
         check: it succeeds with `-u USER -p PASSWORD`.
         confirmed-by: [from shell]
-      - cause: >-
-          The controller is still running, in which case the command panics with `unable to open controller database …
-          (timeout)`.
-        check: run `systemctl is-active ziti-controller`.
+      - cause: The configuration file is missing or invalid, as the `error` field shows.
+        if: {text: [could not read configuration file]}
     steps:
       - do: If the controller is standalone, stop the service.
         command: '@stop ziti-controller'
@@ -319,9 +343,6 @@ signatures:
       - 'router exited with error: %s' # ziti/run/quickstart.go, from 2.0.0
       - 'join attempt %s failed: %s, retrying' # ziti/run/quickstart.go, from 2.1.0-pre1
       - 'could not check for root-ca: %s' # ziti/run/quickstart.go, from 1.2.1
-      - could not read persisted controller address from '%s', using flag/default values # ziti/run/quickstart.go, from 2.1.0-pre1
-      - could not read persisted router address from '%s', using flag/default values # ziti/run/quickstart.go, from 2.1.0-pre1
-      - not all nodes stopped within %s, leaving the environment in place rather than deleting it under a running node # ziti/run/quickstart_cluster.go, from 2.1.0-pre1
     harmless-note: 'The message `join attempt N failed: …, retrying` is expected while the first controller starts.'
     harmless:
       - {when: {msg: ', retrying'}}
@@ -340,16 +361,55 @@ signatures:
       - do: Check whether an earlier quickstart is using the ports.
         command: '@show-ports'
         run-on: this host
-      - do: Retry with different ports and a `--home` directory to keep the data.
+      - do: Retry with different ports and a new `--home` directory to keep the data.
         command: ziti edge quickstart --home {.dir|the directory} --ctrl-port {.ctrl-port|a free port for the controller} --router-port {.router-port|a free port for the router}
         run-on: this host
         warning: >-
           do not stop an earlier quickstart that is still needed, because without `--home` its data is deleted on
           exit. Do not use a quickstart in production.
 
+  - id: quickstart-address-not-read
+    title: Quickstart could not read an address from its saved configuration
+    category: controllers
+    severity: warning
+    program: controller
+    operation: run a quickstart
+    texts:
+      - could not read persisted controller address from '%s', using flag/default values # ziti/run/quickstart.go, from 2.1.0-pre1
+      - could not read persisted router address from '%s', using flag/default values # ziti/run/quickstart.go, from 2.1.0-pre1
+    meaning: >-
+      The quickstart continues with the address from its flags or the default. If the saved network uses another, the
+      quickstart waits at the wrong address and times out.
+    causes:
+      - cause: The file in the message is missing, unreadable or was edited.
+    steps:
+      - do: >-
+          Repair the file, or pass the original `--ctrl-address`, `--ctrl-port`, `--router-address` and `--router-port`.
+        run-on: this host
+    samples:
+      match:
+        - '{"level":"warning","msg":"could not read persisted controller address from ''/home/ops/quickstart/ctrl.yaml'', using flag/default values","time":"2026-11-22T19:35:05.123Z"}'
+
+  - id: quickstart-stop-timed-out
+    title: Quickstart cluster nodes did not stop in time
+    category: controllers
+    severity: warning
+    program: controller
+    operation: run a quickstart
+    texts:
+      - not all nodes stopped within %s, leaving the environment in place rather than deleting it under a running node # ziti/run/quickstart_cluster.go, from 2.1.0-pre1
+    meaning: The quickstart exited without deleting its directory. A node may still be running and holding its ports.
+    steps:
+      - do: Find the remaining quickstart processes by their ports, and stop them before the next run.
+        command: '@show-ports'
+        run-on: this host
+    samples:
+      match:
+        - '{"level":"warning","msg":"not all nodes stopped within 30s, leaving the environment in place rather than deleting it under a running node","time":"2026-11-22T19:35:05.123Z"}'
+
   - id: log-queue-full
     aliases: [log-lines-dropped]
-    title: Log messages were dropped because the logging queue is full
+    title: Log messages were dropped because the queue is full or the output failed
     category: controllers
     severity: warning
     program: common
@@ -363,22 +423,25 @@ signatures:
     capture: [info, debug, trace, since, drain_errors]
     retried: {}
     meaning: >-
-      The process is logging faster than its output can accept, so the log is incomplete for this period. The fields
-      count dropped messages by level. By default, only `info` and below are dropped.
+      The process is logging faster than its output can accept, or a write failed, so the log is incomplete for this
+      period. The fields count dropped messages by level. By default, a full queue drops only `info` and below.
     causes:
+      - cause: The log's disk is full, or the program that reads the log has exited.
+        if: {text: [downstream handler error]}
       - cause: The log consumer is slow, such as a pipe, busy journal or remote log driver.
         check: run `journalctl --disk-usage` and review the log service's load.
       - cause: The log level is `debug` or `trace`.
         check: the drops stop after `ziti agent set-log-level info --pid PID`.
     steps:
+      - do: Free space on the log's disk, or restart the program that reads the log.
+        if: {text: [downstream handler error]}
       - do: Set the log level to `info`.
         command: '@agent set-log-level info --pid {.pid|the process ID}'
         run-on: the affected host, as root
       - do: >-
           If drops continue, raise `--log-queue-size` (default 4096), or set `--log-block-threshold info` to block
-          instead of dropping `info` messages.
+          instead of dropping `info` messages, which slows the process.
         run-on: in the service's command line
-        warning: blocking on a slow log consumer slows down the whole process.
     samples:
       match:
         - '{"time":"2026-11-22T19:35:05.123456789Z","level":"WARN","msg":"logging queue full, message drop summary","channel":"logging","dropped":120}'
@@ -393,35 +456,52 @@ signatures:
     operation: clean up expired API sessions
     texts:
       - error running policy enforcer # controller/server/controller.go
-      - could not add revocation enforcer # controller/server/controller.go, from 1.6.15
-      - could not add session enforcer # controller/server/controller.go
     capture: [enforcerName, cause]
     harmless-note: The error `database not open` is expected during a shutdown or snapshot restore.
     harmless:
       - {when: {text: database not open}}
       - {stop: 30s}
     meaning: >-
-      The enforcer in `enforcerName` failed and will run again automatically. A `could not add …` error means that it
-      never started, so expired sessions or revocations accumulate in the database.
+      The enforcer in `enforcerName` could not read the database, so service sessions that no policy allows any longer
+      may remain. This check runs again at the next startup.
     causes:
-      - cause: The database cannot be read or written.
+      - cause: A session refers to an API session or identity that was deleted.
+        confirmed-by: [not found]
+      - cause: The database is closed or corrupt.
         check: read the `cause` field.
-      - cause: The cluster has no leader.
-        check: other writes also fail. Run `ziti agent cluster list`.
+    steps:
+      - do: >-
+          If the error recurs, run a read-only integrity check. If it finds errors, see `model-reference-missing`.
+        command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
+
+  - id: enforcer-not-started
+    title: Controller could not schedule a periodic cleanup
+    category: controllers
+    severity: warning
+    program: controller
+    operation: clean up expired API sessions
+    texts:
+      - could not add revocation enforcer # controller/server/controller.go, from 1.6.15
+      - could not add session enforcer # controller/server/controller.go
+    capture: [enforcerName, cause]
+    meaning: >-
+      The enforcer in `enforcerName` never started, so expired revocations or API sessions accumulate in the database.
+    causes:
       - cause: The `edge.oidc.revocationEnforcerFrequency` setting exceeds one hour.
         if: {text: [could not add revocation enforcer]}
         confirmed-by: [frequency too large]
     steps:
-      - do: Check for a cluster leader and free disk space, and fix the problem reported in `cause`.
-        command: '@cluster list; df -h {.datadir|the cluster.dataDir path}'
-        run-on: the controller's host, as root
       - do: Set `edge.oidc.revocationEnforcerFrequency` to one hour or less and restart the controller.
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: authentication to this controller fails for a few seconds.
-        versions: '>=1.6.15'
         impact: stop
         if: {text: [could not add revocation enforcer]}
+      - do: Report the message as an OpenZiti bug, because no setting affects the session enforcer's schedule.
+        if: {text: [could not add session enforcer]}
+    samples:
+      match:
+        - '{"cause":"error frequency too large, must be smaller than 1h0m0s","enforcerName":"RevocationEnforcer","level":"error","msg":"could not add revocation enforcer","time":"2026-11-22T19:35:05.123Z"}'
 
   - id: request-refused
     title: Controller could not complete a router or CLI request
@@ -444,7 +524,7 @@ signatures:
       the caller also received.
     causes:
       - cause: The write queue is full, typically after a restart with many hosted services.
-        check: watch the `command.limiter.queued_count` metric. The messages should stop automatically.
+        check: the messages stop within minutes.
         if: {text: [(server too busy)]}
     steps:
       - do: Resolve the error in parentheses. No action is needed for `(server too busy)`, because routers retry.
@@ -463,13 +543,12 @@ signatures:
     harmless-note: This message is always harmless.
     meaning: No preferred controller could take over, so the current leader remains. The cluster is operating normally.
     causes:
+      - cause: No controller sets `preferredLeader`, which is the default.
+        if: {text: [no preferred leader peers]}
       - cause: The preferred controllers are down or disconnected.
         check: run `ziti agent cluster list`.
     steps:
-      - do: Transfer leadership to the preferred controller once it is available, if desired.
-        command: '@cluster transfer-leadership {.node-id|the node ID}'
-        run-on: any member, as root
-        warning: writes fail for a few seconds during the transfer.
+      - do: No action is needed. Leadership moves automatically when a preferred controller connects.
 
   - id: quickstart-leftovers
     title: Quickstart could not remove a JWT or open a log file

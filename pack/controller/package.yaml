@@ -117,7 +117,9 @@ signatures:
       - 'Failed at step USER spawning %s: No such process' # systemd
       - code=exited, status=217/USER # systemd
       - 'ERROR: could not stop %s.service; aborting upgrade' # dist/dist-packages/linux/openziti-controller/postinstall.bash, from 2.0.2
-    meaning: systemd cannot start the process because the `ziti-controller` or `ziti-router` user is missing.
+    meaning: >-
+      systemd cannot start the process because the `ziti-controller` or `ziti-router` user is missing. `aborting
+      upgrade` means that the package stopped before creating that user.
     causes:
       - cause: The package was upgraded from 1.x to 2.0.0 or 2.0.1 while the service was running.
         check: run `getent passwd ziti-controller`.
@@ -151,7 +153,7 @@ signatures:
     see-also: This is a known bug, openziti/ziti#4149, fixed in 2.0.2.
 
   - id: package-bootstrap-input-missing
-    title: Controller bootstrap script is missing a required input
+    title: Controller bootstrap script failed or is missing a required input
     category: controllers
     severity: critical
     program: controller
@@ -169,12 +171,17 @@ signatures:
       The script stopped before it could generate the PKI and configuration. In a container, this causes a restart
       loop.
     causes:
+      - cause: A setup command failed, and its error is printed before this message.
+        if: {text: [something went wrong]}
       - cause: The variable in the error is not set in the container environment or answer file.
         check: run `docker compose config`, or review the file passed to `bootstrap.bash`.
+        if: {not-text: [something went wrong]}
       - cause: A joining controller was not given the first controller's root CA certificate and key.
         check: run `ls DIR/root/certs DIR/root/keys`.
         confirmed-by: [ZITI_CLUSTER_NODE_PKI is required, root CA cert not found, root CA key not found]
     steps:
+      - do: Fix the preceding error, then rerun the script.
+        if: {text: [something went wrong]}
       - do: Set the reported variable in the container environment or answer file, then rerun the script.
         warning: >-
           do not change `ZITI_CTRL_ADVERTISED_ADDRESS` after setup. Certificates, routers and clients all depend on

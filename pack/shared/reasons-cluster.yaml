@@ -52,11 +52,11 @@ reasons:
         warning: do not delete or replace anything in the data directory yet; it may be the only copy.
         impact: stop
       - do: Back up the entire data directory.
-        command: sudo cp -anT {.datadir|the cluster.dataDir path} {.datadir|the cluster.dataDir path}.damaged
+        command: sudo cp -anT {.datadir|the directory of the database}/. {.datadir|the directory of the database}.damaged
         run-on: the controller's host
         warning: if the disk is full or failing, put the backup on a different disk, or it may be lost too.
       - do: For a standalone controller, restore the latest snapshot and start it.
-        command: 'sudo cp {.snapshot} {.database|the database file} && sudo chown --reference={.datadir|the cluster.dataDir path} {.database|the database file} && @start ziti-controller'
+        command: 'sudo cp {.snapshot} {.database|the database file} && sudo chown --reference={.datadir|the directory of the database} {.database|the database file} && @start ziti-controller'
         run-on: the controller's host
         warning: >-
           all changes since the snapshot will be lost. Do not do this in an HA cluster, where other members usually
@@ -186,7 +186,6 @@ reasons:
     owner: target
     texts:
       - Too many requests to alter state have been issued
-      - rate limit has been exceeded
       - The requested operation took too much time to reply
       - timed out enqueuing operation
       - '429 Too Many Requests'
@@ -207,6 +206,18 @@ reasons:
       - do: If a script or client is flooding the controller, stop it.
         warning: confirm first that nothing depends on it, or you will cause an outage.
 
+  - id: database-operation-repeated
+    summary: database snapshot or integrity check was repeated too soon
+    owner: operator
+    texts:
+      - rate limit has been exceeded
+    meaning: The controller allows one database snapshot per minute and one integrity check at a time.
+    causes:
+      - cause: Backup jobs overlap, or an integrity check is still running.
+        check: run `ziti fabric db check-integrity-status`.
+    steps:
+      - do: Wait a minute and retry.
+
   - id: name-taken
     summary: name or value must be unique
     owner: operator
@@ -220,7 +231,7 @@ reasons:
       - cause: A script tries to create the entity on every run.
         check: the same name appears repeatedly.
     steps:
-      - do: Check whether the existing entity is the one that you need.
+      - do: Check whether the existing entity is the one that you need, replacing `identities` with its type.
         command: ziti edge list identities 'name="{.name}"'
       - do: If it is not, choose a different name.
 
@@ -265,6 +276,9 @@ reasons:
     causes:
       - cause: An operator or systemd stopped the process.
         check: look for shutdown messages nearby.
+      - cause: The controller was removed from the cluster while it was the leader, which stops only Raft.
+        check: it logged `removed ourself, shutting down`.
+        if: {text: [raft is already shutdown]}
 
   - id: change-missing-in-cluster-data
     summary: Raft log entry not found
@@ -326,4 +340,4 @@ reasons:
     owner: self
     texts:
       - nothing new to snapshot
-    meaning: A snapshot was requested, but the latest one is still current.
+    meaning: Raft skipped a snapshot because no entries have been applied since the controller started.
