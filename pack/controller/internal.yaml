@@ -112,7 +112,9 @@ signatures:
       - unable to encode api error # controller/handler_peer_ctrl/response.go
     capture: [error, apiErr]
     harmless-note: This is expected while a controller shuts down.
-    meaning: The request was processed, but the peer will time out even if its change was applied.
+    meaning: >-
+      The request was processed, but the peer will time out even if its change was applied. After `unable to encode api
+      error`, it receives the error as plain text instead.
 
   - id: snapshot-leftover
     title: Controller left a temporary database snapshot on disk

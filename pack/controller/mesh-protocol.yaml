@@ -172,7 +172,7 @@ signatures:
     effect: connection-broke
     harmless-note: This is expected alongside the disconnect message when a peer or router stops.
     meaning: >-
-      A peer or router disconnected, usually with `connection reset by peer` or `EOF`. The message does not show why.
+      A peer or router disconnected, usually with `connection reset by peer`. The message does not show why.
       `_context` identifies the channel type.
     causes:
       - The remote process exited or was killed, in which case a disconnect is logged in the same second.

@@ -267,13 +267,12 @@ signatures:
     capture:
       address: from
     harmless-note: A few rejections are expected after a restart or brief interruption, and they protect the current leader.
-    meaning: >-
-      The controller in `from` lost contact with the leader, but this one can still reach it. The problem is on the
-      requester's side.
+    meaning: The controller in `from` lost contact with the leader, but this one still recognizes it.
     causes:
+      - The leader just failed and this controller has not timed out yet, in which case an election follows.
       - The requester restarted or stalled briefly, in which case the messages soon stop.
       - The requester can reach this controller but not the leader, in which case the messages continue.
-    remedy: Restore connectivity between the controller in `from` and the leader.
+    remedy: If the messages continue, restore connectivity between the controller in `from` and the leader.
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","from":"tls:127.0.1.3:6262","func":"github.com/hashicorp/raft.(*Raft).requestPreVote","leader":"tls:127.0.1.1:6262","leader-id":"ctrl1","level":"warning","msg":"rejecting pre-vote request since we have a leader","time":"2026-11-22T19:38:01.641Z"}'
