@@ -109,7 +109,9 @@ signatures:
       - cause: The controller's clock is ahead.
         check: compare `current time` in the error with the actual time, and run `timedatectl`.
     steps:
-      - do: Find the offline router whose address appears in square brackets in the error.
+      - do: >-
+          If `current time` in the error is wrong, correct the controller's clock. Otherwise, find the offline router
+          at the address in square brackets.
         command: ziti edge list edge-routers
       - do: Create a new enrollment JWT. The router keeps its ID and policies.
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
@@ -225,7 +227,7 @@ signatures:
         check: look for many `error receiving hello` messages from unfamiliar addresses.
     steps:
       - do: If the message persists for more than a few minutes, list the connected peers.
-        command: sudo ss -tn state established '( sport = :6262 )'
+        command: sudo ss -tnp state established
 
   - id: connection-of-another-joins
     title: New underlay has a different ID from the channel owner
@@ -341,7 +343,7 @@ signatures:
       - do: Upgrade all controllers to the latest 1.6, then to 2.x.
         warning: >-
           authentication and new connections fail while the controller restarts; established connections stay up. Back
-          up first with `ziti agent controller snapshot-db FILE`.
+          up first with `ziti agent controller snapshot-db`.
       - do: Upgrade the routers afterward, one at a time.
         warning: each upgrade drops the connections through that router.
     see-also: >-
@@ -359,9 +361,6 @@ signatures:
       - dial attempt failed, will retry with backoff # controller/handler_ctrl/dial_events.go, from 2.0.0-pre4
       - unable to queue dial, pool full # controller/handler_ctrl/dialer.go, from 2.0.0-pre4
       - error parsing ctrl chan listener address # controller/handler_ctrl/dialer.go, from 2.0.0-pre4
-      - error loading router # controller/handler_ctrl/dialer.go, from 2.0.0-pre4
-      - error listing routers for ctrl dialer scan # controller/handler_ctrl/dialer.go, from 2.0.0-pre4
-      - failed to create dial pool # controller/handler_ctrl/dialer.go, from 2.0.0-pre4
       - error closing underlay after multi channel creation failure # controller/handler_ctrl/dialer.go, from 2.0.0-pre4
     capture: [routerId, address, retryDelay, nextDial, component, error]
     harmless-note: This is expected while the router restarts.
@@ -386,12 +385,40 @@ signatures:
       - do: If the address is correct, start the router or open that port to the controller.
         run-on: the router's host
         stage: connect
-      - do: If the address is wrong, update it.
+      - do: >-
+          If the address is wrong, correct it in the router's config file, which overwrites the record when the router
+          connects, and update the record.
         command: ziti edge update edge-router {routerId} --bootstrap-ctrl-chan-listener tls:{.host}:{.port}
         warning: >-
           this replaces all of the router's control channel listener addresses. Repeat the option for each one you
           need, or it becomes unreachable there.
         versions: '>=2.0'
+
+  - id: controller-router-dialer-failed
+    title: Controller could not determine which routers to dial
+    category: circuits
+    severity: warning
+    program: controller
+    operation: connect to a controller
+    texts:
+      - error loading router # controller/handler_ctrl/dialer.go, from 2.0.0-pre4
+      - error listing routers for ctrl dialer scan # controller/handler_ctrl/dialer.go, from 2.0.0-pre4
+      - failed to create dial pool # controller/handler_ctrl/dialer.go, from 2.0.0-pre4
+    capture: [routerId, component, error]
+    harmless-note: This is expected during shutdown or just after a router is deleted.
+    retried: {limit: 10m, subject: [routerId]}
+    meaning: >-
+      The controller could not read its router records or start its dialer, so it did not dial. Routers that dial the
+      controller themselves are unaffected.
+    causes:
+      - cause: The router was deleted, or the database is closed or unreadable.
+        if: {not-text: [failed to create dial pool]}
+    steps:
+      - do: If the message persists, find the first database error in the log, and fix its cause.
+        command: '@log-recent ziti-controller 1h'
+        run-on: the controller's host
+    samples:
+      match: ['{"component":"ctrlDialer","error":"database not open","level":"error","msg":"error listing routers for ctrl dialer scan","time":"2026-03-04T03:00:00.000Z"}']
 
   - id: router-connection-refused-by-controller
     title: Controller failed to accept a router's control channel

@@ -31,7 +31,7 @@ signatures:
       together or one does so repeatedly.
     meaning: >-
       The controller lost its connection to the router in `routerId`; the message does not show which end closed it.
-      Existing circuits keep carrying traffic over the links.
+      It reroutes the circuits that use the router's links, and removes those that have no other path.
     causes:
       - The router restarted or was deleted, in which case only one `routerId` is affected.
       - The controller closed the channel, just after logging `heartbeat not received in time` or `router deleted`.
@@ -79,7 +79,7 @@ signatures:
     capture: [routerId, fp, givenFp, givenFps]
     meaning: >-
       The router presented a certificate that the controller does not have on record, and was rejected. `fp` is the
-      expected fingerprint and `givenFp` (`givenFps` in 1.6 and earlier) is the presented one.
+      expected fingerprint and `givenFp` (`givenFps` in older versions) is the presented one.
     causes:
       - cause: >-
           The router reverted to a certificate from before its last renewal, through a restored backup or a container
@@ -208,15 +208,15 @@ signatures:
       error: [error, msg]
     meaning: >-
       The TLS handshake succeeded, but the controller's own certificate verification failed and it closed the
-      connection. Only 2.x logs the `routerId`.
+      connection. Older versions do not log the `routerId`.
     causes:
       - The router's certificate has expired or a clock is wrong; the error shows both times.
       - The signing CA was replaced, or the router belongs to a different network.
       - The peer is not a router, or a proxy is terminating TLS.
     remedy: >-
       If the certificate has expired, it cannot renew automatically: run `ziti edge re-enroll edge-router <id>` and
-      enroll the router with the new JWT. For an unknown authority, add the router's root CA to the `identity.ca`
-      bundle on each controller.
+      enroll the router with the new JWT. For an unknown authority, enroll the router with this network. Add its CA to
+      `identity.ca` only if that is this network's own signing CA.
     samples:
       match:
         - '{"_context":"tls:127.0.2.1:6262","file":"github.com/openziti/channel/v4@v4.2.28/classic_listener.go:213","func":"github.com/openziti/channel/v4.(*classicListener).acceptConnection.func1","level":"error","msg":"connection handler error for [tls:127.0.0.1:52034] (x509: certificate has expired or is not yet valid: current time 2026-11-22T20:02:53Z is after 2026-11-17T20:02:53Z)","time":"2026-11-22T20:02:53.476Z"}'
@@ -237,7 +237,7 @@ signatures:
       - {msg: error sending UpdateCtrlAddresses}
     capture: [routerId, index, error]
     harmless-note: This is expected when a router disconnects.
-    meaning: The router requested the controller addresses and did not receive them. It retries after 30 seconds.
+    meaning: The router did not receive the current controller addresses, and keeps using the ones it has.
     causes:
       - The control channel closed, and `disconnected` is logged for the router in the same second.
       - The router is reading messages too slowly, causing timeouts for that router only.
@@ -261,8 +261,7 @@ signatures:
     meaning: The cluster leader changed, and the update could not be sent to a connected router.
     causes:
       - The router's control channel was closing.
-    remedy: >-
-      Wait for the next membership or leader change, which updates the router. In 2.0 and later, a reconnect does too.
+    remedy: Wait for the next membership or leader change, which updates the router.
     samples:
       match:
         - '{"error":"channel closed","file":"github.com/openziti/ziti/controller/controller.go:627","func":"github.com/openziti/ziti/controller.(*Controller).notifyLeaderChange","level":"error","msg":"unable to update cluster leader on router","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:53.476Z"}'

@@ -15,8 +15,8 @@ signatures:
       - {when: {text: not found}}
     retried: {}
     meaning: >-
-      A router reported that the terminator's binding is missing from its config. The controller could not save the
-      `failed` precedence, so it still routes clients there.
+      A router reported a terminator as invalid during a dial. The controller could not save the `failed` precedence,
+      so it still routes clients there.
     causes:
       - cause: The terminator had just been deleted, which is harmless.
         if: {text: [not found]}
@@ -30,8 +30,7 @@ signatures:
       - do: Check that the cluster has a leader, which all writes require.
         command: '@cluster list'
         run-on: the controller's host
-      - do: Add the terminator's binding to the router's config file.
-        run-on: the router's host
+      - do: If its binding or address is wrong, replace the terminator.
 
   - id: service-config-type-missing
     title: Config type name not found for a service
@@ -139,9 +138,6 @@ signatures:
         command: ziti edge list identities 'name="{.routername|the router name}"'
       - do: Disable and re-enable the router's tunneler to recreate the identity.
         command: ziti edge update edge-router {.router} --tunneler-enabled=false && ziti edge update edge-router {.router} --tunneler-enabled=true
-        warning: >-
-          the new identity has no role attributes and is not in policies that referenced the old one directly, so it
-          loses that access.
       - do: Restore the identity's role attributes and its direct policy references.
         command: ziti edge update identity {.routername|the router name} -a {.attributes}
       - do: Restart the router at a quiet time. It keeps serving other clients until then.
@@ -186,14 +182,16 @@ signatures:
         if: {text: [different versions detected]}
       - cause: The controller was still joining and had no record yet.
         if: {text: [controller with id … not found]}
-      - cause: Two controllers have the same common name in their certificates.
+      - cause: Two controllers have the same common name in their server certificates.
         if: {text: [must be unique]}
     steps:
       - do: Check that the cluster has a leader and that all controllers run the same version.
         command: '@cluster list'
         run-on: the controller's host
       - do: If the versions differ, finish the upgrade. The cluster is read-only until then.
-      - do: Reissue one of the two controllers' certificates with a unique common name, keeping the same CA and SANs.
+      - do: >-
+          Reissue one of the two controllers' server certificates with a unique common name (`--server-name`), keeping
+          the same CA, SANs and SPIFFE ID.
         run-on: one of the two hosts
         warning: >-
           back up the old certificate and key. This needs a restart: restart one controller at a time, and only while

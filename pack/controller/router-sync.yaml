@@ -78,7 +78,9 @@ signatures:
       - "sync worker panic, worker recovering: %s\n%s" # controller/sync_strats/sync_instant.go
       - panic during edge router sync, sync failed # controller/sync_strats/sync_instant.go
     capture: [routerName, routerId]
-    meaning: The controller recovered from the panic, but does not advertise the router to clients until it reconnects.
+    meaning: >-
+      The controller recovered from the panic, but the router's hello exchange or API session sync is incomplete, so
+      clients may be unable to use it until it reconnects.
     causes:
       - cause: A controller bug was triggered, often by one router's data or version.
         check: read the runtime error and stack trace in the message.
@@ -176,8 +178,8 @@ signatures:
       - Failed to marshal app data # controller/sync_strats/sync_instant.go, from 1.1.0
     capture: [configId]
     meaning: >-
-      The change is in the database but will not be sent to routers. They keep the previous version of that identity,
-      service, config or policy.
+      The change is in the database but will not reach routers intact. They keep the previous version of that
+      identity, service, config or policy, or receive the identity without its app data.
     causes:
       - cause: The change had no Raft index, or the index could not be saved.
         if: {text: [could not acquire index]}
@@ -353,7 +355,7 @@ signatures:
       - do: Check that the cluster has a leader.
         command: '@cluster list'
         run-on: the controller's host
-      - do: Rerun the command once a leader is elected.
+      - do: Once a leader is elected, rerun any quiesce, dequiesce or decommission command that failed.
 
   - id: client-activity-not-recorded
     title: Controller failed to record API session activity
@@ -372,13 +374,15 @@ signatures:
       - {when: {text: database not open}}
       - {stop: 30s}
     retried: {}
-    meaning: If this persists, API sessions will expire while clients are still using them.
+    meaning: >-
+      A database operation failed while the controller tracked or validated a router's sessions. If this persists, API
+      sessions may expire while clients are still using them.
     causes:
-      - cause: The database is not writable or has a write backlog.
+      - cause: The database is closed, as during a snapshot install, or is failing.
         check: read `error` and the controller's other errors.
     steps:
-      - do: Check disk space and load.
-        command: df -h; uptime
+      - do: Find the first database error in the log, and fix its cause.
+        command: '@log-recent ziti-controller 1h'
         run-on: the controller's host
 
   - id: old-router-tunneler-gets-no-services
@@ -388,7 +392,7 @@ signatures:
     program: controller
     operation: run a router's tunneler
     texts:
-      - could not load identity # controller/handler_edge_ctrl/list_tunnel_services.go
+      - {text: could not load identity, file: controller/handler_edge_ctrl/list_tunnel_services.go}
       - could not create service list query # controller/handler_edge_ctrl/list_tunnel_services.go
       - failed to parse config data for service # controller/handler_edge_ctrl/list_tunnel_services.go
       - failed to parse tag data for service # controller/handler_edge_ctrl/list_tunnel_services.go
