@@ -15,7 +15,7 @@ signatures:
       The code was valid, but the write failed. `could not update MFA` leaves MFA enrollment incomplete; `could not
       update API Session` leaves the user partially authenticated, without access.
     causes:
-      - cause: The cluster has no leader, or the database is rejecting writes.
+      - cause: The database is rejecting writes or, for MFA enrollment, the cluster has no leader.
         check: read the error at the end of the message.
     steps:
       - do: Fix the logged error. In a cluster, check that there is a leader.
@@ -67,8 +67,8 @@ signatures:
       - cause: The database is closed or rejecting writes.
         check: read `error` or the end of the message.
     steps:
-      - do: Check disk space, file permissions and, in a cluster, that there is a leader.
-        command: 'df -h; @cluster list'
+      - do: Check disk space and file permissions. The cleanup is local and needs no leader.
+        command: df -h
         run-on: the controller's host
       - do: Restore write access to the database. The next cleanup removes the expired sessions.
 
@@ -134,8 +134,8 @@ signatures:
     steps:
       - do: Find the posture check with the logged constraint, and note every OS and version it allows.
         command: ziti edge list posture-checks -j 'limit none'
-      - do: Rewrite the constraint in a form such as `>=10.0.19041`.
-        command: ziti edge update posture-check os {.name} -o 'Windows:>=10.0.19041' -o {.othersystem|the other operating system}:{.rule}
+      - do: Set the corrected OS list, in a form such as `Windows:>=10.0.19041,Linux`.
+        command: ziti edge update posture-check os {.name} -o "${OS_LIST:?every allowed OS with its constraints}"
         warning: this replaces the entire OS list. Include every allowed OS, or those devices lose access.
 
   - id: posture-not-enforced
@@ -160,15 +160,14 @@ signatures:
     causes:
       - cause: The session had already ended.
         if: {text: [not found]}
-      - cause: The cluster has no leader, or the database is rejecting writes.
-        confirmed-by: [no leader]
+      - cause: The database is closed or rejecting writes.
       - cause: The controller hit a bug.
         confirmed-by: [nil pointer]
     steps:
       - do: 'Ignore this message: the session no longer exists.'
         if: {text: [not found]}
-      - do: Check for a cluster leader and free disk space. Enforcement retries every 5 seconds.
-        command: '@cluster list; df -h'
+      - do: Check for free disk space. Enforcement retries every 5 seconds.
+        command: df -h
         run-on: the controller's host
       - do: If the message contains a Go runtime error, report it with the controller version.
 
@@ -190,8 +189,8 @@ signatures:
       - do: Find the check with the invalid `semantic`, and note its processes, hashes, signers and role attributes.
         command: ziti edge list posture-checks -j 'limit none'
       - do: Create a replacement check with those values.
-        command: ziti edge create posture-check process-multi {.newname|a new name} AllOf {.os|the operating system},{.os|the operating system} {.path},{.path} -s {.hashes} -f {.signers} -a {.attributes}
-      - do: Update any service policy that references the old check directly to use the replacement.
+        command: ziti edge create posture-check process-multi {.newname|a new name} AllOf {.systems|the OS of each process, separated by commas} {.paths|their paths, separated by commas} -s {.hashes} -f {.signers} -a {.attributes}
+      - do: Find the service policies that reference the old check directly, and point them to the replacement.
         command: ziti edge list service-policies 'limit none'
       - do: Delete the invalid check.
         command: ziti edge delete posture-check {.oldid|the old ID}

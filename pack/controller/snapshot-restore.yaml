@@ -51,7 +51,8 @@ signatures:
       - The controller loses its data at every startup or never catches up, if this keeps recurring.
     remedy: >-
       Make sure the controller comes back: `systemctl restart ziti-controller`. Set `Restart=always` in the unit,
-      because status 0 is not a failure. In 2.x, you can set `cluster.restartSelfOnSnapshot: true` instead.
+      because status 0 is not a failure. Without a service manager, 2.x can restart itself with
+      `cluster.restartSelfOnSnapshot: true`.
     samples:
       match:
         - '{"currentIndex":41,"file":"github.com/openziti/ziti/controller/raft/fsm.go:352","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Restore","level":"info","msg":"restored snapshot to initialized system, restart required. exiting in 5s","newIndex":141,"time":"2026-11-22T19:48:55.814Z"}'
@@ -96,9 +97,8 @@ signatures:
     effect: restart-due
     meaning: After a database restore, every cluster member exits with status 0 in 5 seconds and must be restarted.
     causes:
-      - >-
-        An administrator restored a database through the API or with `ziti agent cluster restore-from-db` (`ziti agent
-        controller init-from-db` in 1.1).
+      - An administrator restored a database through the API or with `ziti agent cluster restore-from-db`.
+      - The controller imported its `db:` file to bootstrap a cluster.
     remedy: Make sure every controller comes back. Their systemd units need `Restart=always`.
     samples:
       match:

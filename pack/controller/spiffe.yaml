@@ -18,7 +18,7 @@ signatures:
       - The peer presented a non-controller certificate, such as a router's.
     remedy: >-
       Inspect the peer's SANs with `openssl x509 -noout -ext subjectAltName -in <identity.cert>`. Reissue the
-      certificate with `--spiffe-id controller/<id>` and restart the peer.
+      certificate from the same CA with `--spiffe-id controller/<id>` and restart the peer.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -51,18 +51,12 @@ signatures:
       - do: If there is none, look up this controller's ID in the cluster.
         command: '@cluster list'
         run-on: another member, as root
-      - do: Back up the current certificate.
-        command: sudo cp -an {.server-cert|the server certificate} {.server-cert|the server certificate}.old
-        run-on: the controller's host
-      - recipe: recipe-keep-certificates
       - do: >-
-          Reissue the server certificate with all of its SANs and that ID, make the service user its owner, and start
-          the controller.
-        command: ziti pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --key-file {.key} --server-file {.name} --dns {.names} --ip {.addresses} --allow-overwrite --spiffe-id controller/{.node-id|the node ID}
-        run-on: the controller's host
+          Reissue the certificates with that ID:
         warning: >-
           use the original CA and node ID. Peers and clients trust no other CA, and the cluster rejects a different
           ID.
+      - recipe: recipe-controller-certificate
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -81,13 +75,13 @@ signatures:
       commonName: {field: text, regex: 'spiffe id ''([^'']+)'', does not match'}
       id: {field: text, regex: 'subject identifier ''([^'']+)'''}
     meaning: >-
-      The common name in `identity.cert` must equal the ID in the SPIFFE URI. The error swaps the two labels: its
-      "spiffe id" is the common name. In 1.x, the controller panics without a log message.
+      The common name in `identity.cert` must equal the SPIFFE ID in the server certificate. The error swaps the two
+      labels: its "spiffe id" is the common name. The controller may panic without a log message.
     causes:
       - The certificate was issued with different IDs in `--client-name` and `--spiffe-id`.
       - The controller is using another controller's certificate files.
     remedy: >-
-      Reissue the certificate with the same ID in `--client-name <id>` and `--spiffe-id controller/<id>`. Do not
+      Reissue the certificates with the same ID in `--client-name <id>` and `--spiffe-id controller/<id>`. Do not
       change the ID of an existing cluster member.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
@@ -116,11 +110,11 @@ signatures:
       - {error: "should have /controller/ prefix", hint: "invalid SPIFFE id path: "}
     meaning: >-
       A clustered controller requires `spiffe://<trust domain>/controller/<id>` and cannot start with the path shown.
-      In 1.x, it panics before logging its name.
+      It may panic before logging its name.
     causes:
       - The certificate was issued without `--spiffe-id`, so only the CA has a SPIFFE URI and the logged path is empty.
       - The `--spiffe-id` value was wrong, for example `/router/x`.
-    remedy: Reissue the controller's certificates with `--spiffe-id controller/<id>`, then start it.
+    remedy: Reissue the controller's certificates from the same CA with `--spiffe-id controller/<id>`, then start it.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -148,8 +142,8 @@ signatures:
       - The PKI was created without `--trust-domain`, as is common in older standalone networks.
       - The `cluster` section is missing or misnamed, so a clustered controller started standalone.
     remedy: >-
-      Before moving to a cluster, issue CA and controller certificates with a trust domain (`ziti pki create ca
-      --trust-domain <name>`). Add the generated domain to `additionalTrustDomains`.
+      Before moving to a cluster, reissue the controller's certificates from the existing CA with `--spiffe-id
+      spiffe://<domain>/controller/<id>` (CLI 1.6 or later). Add the generated domain to `additionalTrustDomains`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -177,8 +171,9 @@ signatures:
       - The URI is in a CA certificate, but the server certificate is configured without its chain.
       - The certificate has multiple or malformed SPIFFE URIs, as the end of the error reports.
     remedy: >-
-      Create the CA with `ziti pki create ca --trust-domain <name>` and issue the controller's certificates from it
-      with `--spiffe-id controller/<id>`. Use the chain files in `identity`.
+      Use the chain files in `identity`. If the CA has no trust domain, reissue the controller's certificates from it
+      with the full URI: `--spiffe-id spiffe://<domain>/controller/<id>` (CLI 1.6 or later). Do not replace the CA of
+      an existing network; routers and clients trust no other.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -247,7 +242,9 @@ diagnoses:
         warning: >-
           back up the current certificate first. The restored one must match the private key, or the controller will
           not start.
-      - do: 'If there is none, reissue the certificate with `--spiffe-id controller/{node.id|ID}`:'
+      - do: >-
+          If there is none, reissue the certificate with `--spiffe-id controller/{node.id|ID}`, or with the full URI
+          if the CA has no trust domain:
         warning: keep the same CA, SANs and controller ID, or peers will reject the new certificate.
       - recipe: recipe-controller-certificate
         with: {node: '{node|the rejected controller}', id: '{node.id}'}
@@ -273,8 +270,8 @@ diagnoses:
     kind: fault
     severity: critical
     summary: >-
-      The certificate in `identity.cert` has the common name "{bad.commonName|unknown}", but its SPIFFE ID ends in
-      {bad.id|a different ID}.
+      The certificate in `identity.cert` has the common name "{bad.commonName|unknown}", but the SPIFFE ID in the
+      server certificate ends in {bad.id|a different ID}.
     cause: A clustered controller does not start unless they are equal. The error swaps the two labels.
     resolved-summary: >-
       {node} did not start because the common name of its certificate differed from its SPIFFE ID. It has since
@@ -283,14 +280,16 @@ diagnoses:
       - do: Reissue the client certificate with the same ID in both fields.
         command: ziti pki create client --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?its CA}" --key-file "${KEY_NAME:?its key name}" --client-name {bad.id|the controller ID} --client-file reissued --spiffe-id controller/{bad.id|the controller ID}
         run-on: the host that holds the CA
-        warning: an existing member must keep its ID, or the cluster will reject it.
+        warning: >-
+          an existing member must keep its ID, or the cluster will reject it. If its ID is the common name, reissue
+          the server certificate instead.
       - do: Point `identity.cert` to the new reissued.chain.pem.
         run-on: '{node}'
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
-      - command: sudo openssl x509 -noout -subject -ext subjectAltName -in "${CERT:?the identity.cert path}"
-        expect: the CN differs from the last segment of the SPIFFE URI
+      - command: sudo openssl x509 -noout -ext subjectAltName -in "${CERT:?the identity.server_cert path}"
+        expect: the last segment of the SPIFFE URI differs from the CN of `identity.cert`
     alternatives:
       - cause: The certificate has no SPIFFE ID.
         check: the error would mention a `/controller/` path.

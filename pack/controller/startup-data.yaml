@@ -43,7 +43,8 @@ signatures:
           if the other members have no leader, this controller may hold the newest data. Follow
           `recipe-recover-without-quorum` instead of resetting it.
         impact: stop
-      - do: 'If the other members have a leader without this controller, reset it and rejoin it:'
+      - do: >-
+          If `raft.db` is corrupt and the other members have a leader, reset this controller and rejoin it:
       - recipe: recipe-rejoin-node
     see-also: If another controller process holds the files open, startup hangs without a message.
 
@@ -176,7 +177,7 @@ signatures:
       - cause: A snapshot install failed to replace the database (`snapshot-swap-failed`).
         check: run `ls DATADIR/*.backup DATADIR/*.previous`.
     steps:
-      - do: Stop this controller immediately.
+      - do: If this controller held data before, stop it immediately.
         command: '@stop ziti-controller'
         run-on: this controller's host
         warning: >-
@@ -268,7 +269,9 @@ signatures:
       - cause: The controller is already a member, and too few of the other voters are running.
         check: look for `error dialing peer`.
     steps:
-      - do: If this controller should join an existing cluster, remove `db:` from its configuration.
+      - do: >-
+          If this controller should join an existing cluster, remove `db:` from its configuration. The 1.x Linux
+          package then needs the override in `package-check-refuses-clustered`.
         run-on: the controller's host
       - do: If it is the first member of a new or restored cluster, set `raft.minClusterSize` to 1.
         run-on: the controller's host

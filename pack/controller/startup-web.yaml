@@ -193,13 +193,11 @@ signatures:
     program: controller
     operation: load the configuration
     texts:
-      - 'could not validate server at %s[%s]: %s' # xweb/v3 instance_config.go:152
-      - 'invalid bindPoint at index [%s]: %s' # xweb/v3 server_config.go:170, from 2.0.0
       - 'address not valid %s: %s' # common/bindpoints/underlay.go, from 2.0.0
       - 'identity is not valid for provided host: [%s]. is valid for: [%s]' # identity identity.go:926, from 1.4.0
     meaning: >-
       The server certificate is not valid for `web[].bindPoints[].address`, so the controller panics at startup. The
-      error lists the valid names. Routers do not perform this check.
+      error lists the valid names. Routers only log a warning.
     causes:
       - cause: The address was changed, or is an IP address while the certificate has only DNS names.
         check: run `openssl x509 -noout -ext subjectAltName -in SERVER_CERT`.
@@ -213,7 +211,9 @@ signatures:
       - do: List the certificate's SANs.
         command: openssl x509 -noout -ext subjectAltName -in {.server-cert|the server certificate}
         run-on: the controller's host
-      - do: Set `address` to one of those names and start the controller.
+      - do: >-
+          Set `address`, and `edge.api.address` if it has the same value, to one of those names and start the
+          controller.
         run-on: in the configuration
       - do: If you need the new name instead, back up the current certificate.
         command: sudo cp -an {.server-cert|the server certificate} {.server-cert|the server certificate}.old
@@ -225,8 +225,8 @@ signatures:
         warning: you must then renew the certificates yourself within a year, or clients will reject the controller.
       - do: >-
           Reissue the server certificate with its existing SANs plus the new name, make the service user its owner,
-          and start the controller.
-        command: ziti pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --key-file {.key} --server-file {.name} --dns {.names} --ip {.addresses} --allow-overwrite
+          and start the controller. Set `IP_ADDRESSES` if it needs IP SANs.
+        command: ziti pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --key-file {.key} --server-file {.name} --dns {.names} --ip "${IP_ADDRESSES-}" --allow-overwrite
         run-on: the controller's host
         warning: >-
           use the original CA, because routers and clients trust no other. In a cluster, add `--spiffe-id
@@ -249,6 +249,8 @@ signatures:
     operation: load the configuration
     texts:
       - 'error parsing web configuration [%s] at index [%s]: %s' # xweb/v3 instance_config.go:108
+      - 'could not validate server at %s[%s]: %s' # xweb/v3 instance_config.go:152
+      - 'invalid bindPoint at index [%s]: %s' # xweb/v3 server_config.go:170, from 2.0.0
       - 'invalid ApiConfig at index [%s]: invalid binding %s' # xweb/v3 server_config.go:155
       - error parsing bindPoint configuration at index [%s] # xweb/v3 server_config.go:85
       - 'error validating ApiConfig binding %s: %s' # xweb/v3 instance_config.go:174
@@ -266,7 +268,8 @@ signatures:
         confirmed-by: [must be supplied]
       - cause: More than one API is marked as the default, for example `edge-client` listed twice in one entry.
         if: {text: [too many default handlers]}
-      - cause: A timeout has no unit, a TLS version is invalid, or the indentation is wrong.
+      - cause: >-
+          An address is not HOST:PORT, a timeout has no unit, a TLS version is invalid, or the indentation is wrong.
         check: read the end of the error.
     steps:
       - do: >-
@@ -455,8 +458,8 @@ signatures:
         run-on: the controller's host
       - do: >-
           Issue a server certificate with a new RSA key and the same SANs, using a new file name to preserve the old
-          pair.
-        command: ziti pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --server-file {.new|a name for the certificate} --dns {.names} --ip {.addresses}
+          pair. Set `IP_ADDRESSES` if it has IP SANs.
+        command: ziti pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --server-file {.new|a name for the certificate} --dns {.names} --ip "${IP_ADDRESSES-}"
         run-on: the controller's host
         warning: >-
           use the original CA, because routers and clients trust no other. In a cluster, add `--spiffe-id

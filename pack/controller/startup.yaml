@@ -82,8 +82,9 @@ signatures:
         if: {text: [source db has no default admin identity]}
       - No leader was elected within ten seconds, because the node has peers or very slow storage.
     remedy: >-
-      Correct `db:` and restart, then remove `db:` once the migration succeeds. Do not empty the data directory of a
-      cluster that is already bootstrapped.
+      Correct `db:` and restart, then remove `db:` once the migration succeeds. The 1.x Linux package then needs the
+      override in `package-check-refuses-clustered`. Do not empty the data directory of a cluster that is already
+      bootstrapped.
     references: ["https://github.com/openziti/ziti/issues/1973", "https://github.com/openziti/ziti/issues/4104"]
     samples:
       match:

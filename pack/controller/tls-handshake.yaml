@@ -12,16 +12,16 @@ signatures:
       - {error: certificate is not valid for any names}
       - {msg: "x509: certificate is valid for"}
     meaning: >-
-      The peer's certificate is trusted but is not valid for the hostname or IP address that was dialed. Controllers
-      dial each other's advertise addresses.
+      The peer's certificate is not valid for the hostname or IP address that was dialed. Controllers dial each
+      other's advertise addresses.
     causes:
       - The advertise address changed, or is an IP address while the certificate has only DNS names.
       - cause: The certificate was issued without `--dns` or `--ip`.
         confirmed-by: [doesn't contain any IP SANs, not valid for any names]
       - The address resolves to a different server, whose names appear in the error.
     remedy: >-
-      List the SANs with `openssl x509 -noout -ext subjectAltName -in <server cert>`. Reissue the certificate with
-      `ziti pki create server ... --dns <name> --ip <ip>`, or change the advertise address to a listed name.
+      List the SANs with `openssl x509 -noout -ext subjectAltName -in <server cert>`. Reissue the certificate with the
+      missing name, keeping its CA, other SANs and SPIFFE ID, or change the advertise address to a listed name.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -85,9 +85,7 @@ signatures:
     when:
       - msg: {is: handshake failed}
       - {msg: "http: TLS handshake error from"}
-    harmless-note: >-
-      This is expected from port scans, health checks, clients that time out, and a first login by a client that does
-      not have the CA yet.
+    harmless-note: This is expected from port scans, health checks and clients that time out.
     meaning: >-
       The client in `remote` did not complete a handshake with the listener in `_context`. Other connections are
       unaffected.
@@ -97,11 +95,11 @@ signatures:
       - cause: The client is using plain HTTP or another non-TLS protocol.
         if: {text: [first record does not look like a TLS handshake]}
       - cause: The client rejected this node's certificate.
-        if: {text: [bad certificate]}
+        if: {text: [bad certificate, expired certificate, unknown certificate authority]}
       - cause: A client connected to the control port without a certificate.
         if: {text: [client didn't provide a certificate]}
       - cause: This node rejected the client's certificate.
-        if: {text: [unknown authority, expired]}
+        if: {text: [unknown authority, certificate has expired]}
       - cause: This process stalled and its clients timed out, if many handshakes fail together.
         if: {text: [broken pipe]}
     remedy: >-
