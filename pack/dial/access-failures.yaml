@@ -230,8 +230,8 @@ diagnoses:
       - do: Check whether the identity exists and is enabled. Add `-j` to see `disabled`.
         command: ziti edge list identities 'name="{dial.client|the name}"'
       - do: >-
-          If it is missing, create it again with its role attributes, and enroll the tunneler with the new token. If
-          it is disabled, enable it.
+          If it should have access, enable it or, if it is missing, create it again with its role attributes and
+          enroll the tunneler with the new token.
       - do: >-
           If it is in order, look for a certificate or connection error in the tunneler's log, and for the reason of
           the rejection in the controller's.

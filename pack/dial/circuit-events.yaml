@@ -111,6 +111,7 @@ signatures:
         command: ziti edge list service terminators {service-id|the service}
       - do: Check which routers are online.
         command: ziti fabric list routers
+      - do: Start the offline routers, or restore their connection to the controller.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"NO_ONLINE_TERMINATORS"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']
@@ -130,6 +131,7 @@ signatures:
     steps:
       - do: List the links between routers.
         command: ziti fabric list links
+      - do: If a link is missing, make one router's link listener reachable from the other.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"NO_PATH"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']
@@ -230,8 +232,9 @@ signatures:
       circuit: circuit_id, service-id: service_id, router: {shared: circuit-ingress}, egress: {shared: circuit-egress}}
     harmless-note: Once, while the hosting tunneler restarts.
     meaning: >-
-      A router could not complete the circuit, and its error has no more specific code. Before 2.0 this includes dials
-      that the hosting application rejects and DNS failures, and before 0.33.0 also dial timeouts.
+      A router could not complete the circuit, and its error has no more specific code, as with a terminator's unknown
+      binding or malformed address. Before 2.0 this includes dials that the hosting application rejects and DNS
+      failures, and before 0.33.0 also dial timeouts.
     steps:
       - do: Read the terminating router's log for the underlying error.
         command: "@log ziti-router | grep 'failure while handling route update'"
@@ -275,10 +278,13 @@ signatures:
     capture: {at: {text: controller}, event: {text: "yes"}, why: {text: egress-router misconfigured}, cause: failure_cause,
       circuit: circuit_id, service-id: service_id, router: {shared: circuit-ingress}, egress: {shared: circuit-egress}}
     harmless-note: Never.
-    meaning: The terminating router cannot use the terminator's binding or address.
+    meaning: >-
+      The terminating router reported a manually created terminator as invalid, so the controller set its precedence
+      to `failed`.
     steps:
       - do: Check the binding and address of each terminator.
         command: ziti edge list service terminators {service-id|the service}
+      - do: Replace the terminator that is wrong.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_MISCONFIGURED_TERMINATOR"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']
@@ -421,8 +427,10 @@ signatures:
     meaning: >-
       The terminating router ran out of file descriptors or socket buffers while connecting to the backend server.
     steps:
-      - do: Check the router's limit on open files.
-        command: systemctl show ziti-router -p LimitNOFILE
+      - do: >-
+          Compare the router's open files with its limit. If the count keeps growing, report a leak; otherwise, raise
+          the limit.
+        command: sudo grep 'open files' /proc/"${PID:?the PID of the router}"/limits; sudo ls /proc/"$PID"/fd | wc -l
         run-on: the terminating router
       - do: Read the terminating router's log for the underlying error.
         command: "@log ziti-router | grep 'failure while handling route update'"

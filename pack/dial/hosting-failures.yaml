@@ -423,7 +423,7 @@ diagnoses:
     resolved-summary: >-
       The controller routed dials to {dial.services} to a hosting application that was no longer connected to its
       router. {dial.changed| }
-    cause: The controller normally deletes such a terminator within minutes.
+    cause: The controller normally deletes such a terminator after the first failed dial.
     remedy:
       - do: If the hosting application is not running, start it.
         run-on: '{dial.host|the hosting tunneler}'
@@ -457,8 +457,8 @@ diagnoses:
       - do: Check whether the identity exists and is enabled. Add `-j` to see `disabled`.
         command: ziti edge list identities 'name="{dial.host|the name}"'
       - do: >-
-          If it is missing, create it again with its role attributes, and enroll the tunneler with the new token. If
-          it is disabled, enable it.
+          If it should have access, enable it or, if it is missing, create it again with its role attributes and
+          enroll the tunneler with the new token.
       - do: >-
           If it is in order, look for a certificate or connection error in the tunneler's log, and for the reason of
           the rejection in the controller's.

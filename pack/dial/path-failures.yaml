@@ -107,16 +107,18 @@ diagnoses:
     severity: error
     summary: The terminating router cannot dial the terminator of {dial.services}. {dial.whom}
     resolved-summary: The terminating router could not dial the terminator of {dial.services}. {dial.changed| }
-    cause: The terminator uses a binding or address that the router is not configured for.
+    cause: >-
+      The terminator has an unknown binding or a malformed address, or the router's config for that binding is
+      invalid.
     remedy:
       - recipe: recipe-see-hosts
         with: {service: '{dial.service}'}
       - do: >-
           If the binding is mistyped or the address is not in the form `tcp:HOST:PORT`, replace the terminator.
-          Otherwise, add the binding under `dialers` in the router's config.
+          Otherwise, correct the setting in the router's config that the error names.
     confirm:
       - command: ziti edge list terminators
-        expect: a binding that is missing from the router's config
+        expect: an unknown binding or a malformed address
     alternatives:
       - cause: The backend server is refusing connections.
         check: the error would describe a failed connection.
@@ -174,7 +176,7 @@ diagnoses:
     cause: Each drop reroutes or breaks its circuits. Likely causes are packet loss or a firewall timeout on the path.
     remedy:
       - do: Measure packet loss between the routers for several minutes.
-        command: mtr --report {link.to|the other router}
+        command: mtr --report -c 300 "${PEER:?the hostname of the other router}"
         run-on: '{link.from|one of the routers}'
       - do: Check the connection timeouts of firewalls, VPNs and load balancers on the path.
     confirm:

@@ -43,6 +43,11 @@ diagnoses:
       Peers reject new TLS connections that depend on it. Established connections stay up, which can hide the problem
       until a restart.
     remedy:
+      - do: >-
+          Issue a new CA certificate from the same root, or renew an expired root with its existing key and subject.
+          Update the chain files and CA bundles that contain it.
+        warning: Do not create a new root CA. Every router and identity would have to re-enroll.
+        if: {text: [role=CA]}
       - do: "Reissue the certificate and replace {f.file}."
         command: zlog rules show recipe-controller-certificate
         warning: Keep the same root CA, SANs and SPIFFE ID, or peers will reject the new certificate.
@@ -88,6 +93,11 @@ diagnoses:
       - do: "If the issuing host's clock was ahead, correct it and reissue the certificate."
         command: zlog rules show recipe-controller-certificate
         warning: Keep the same root CA, SANs and SPIFFE ID, or peers will reject the new certificate.
+        if: {not-text: [kind=router]}
+      - do: If the controller's clock was ahead, correct it and re-enroll the router.
+        command: zlog rules show recipe-enrol-router
+        warning: Re-enrolling invalidates the current certificates, and the router is offline until it completes.
+        if: {text: [kind=router]}
     confirm:
       - command: "sudo openssl x509 -noout -dates -in {f.path|the path of the certificate}"
         expect: notBefore is in the future

@@ -11,7 +11,9 @@ diagnoses:
       bootstraps a separate cluster from that database.
     cause: Emptying the directory does not help until the setting is changed.
     remedy:
-      - do: "Remove the db setting from {f.config}."
+      - do: >-
+          Remove the db setting from {f.config}. The 1.x Linux package then needs the override in
+          `package-check-refuses-clustered`.
         run-on: "{f.node}"
         if: {text: [setting=db]}
       - do: "Set raft.minClusterSize to 2 or more in {f.config}."

@@ -93,7 +93,9 @@ recipes:
   - id: preflight-enable-clustering
     title: Configure a controller for clustering
     steps:
-      - do: "Replace the db setting with cluster.dataDir (raft.dataDir before 1.4.0)."
+      - do: >-
+          Replace the db setting with cluster.dataDir (raft.dataDir before 1.4.0). The 1.x Linux package then needs
+          the override in `package-check-refuses-clustered`.
         run-on: "{node|the joining controller}"
         warning: The data in the db file is not carried over. Keep the file if you may still need it.
 
