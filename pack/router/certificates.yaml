@@ -33,9 +33,8 @@ signatures:
         run-on: the router's host
       - do: >-
           If this is a transit router, which cannot be re-enrolled, create and enroll a replacement under a new name,
-          then delete the old one.
+          then delete the old one. Update anything that references the old ID.
         command: ziti edge create transit-router {.newname|a new name} -o router.jwt
-        warning: the replacement has a new ID, so everything that references the old router must be updated.
     see-also: >-
       The controller logs `connection handler error` with `certificate has expired`, while the router sees only `EOF`.
       With `--extend`, as in the Linux package, the router logs `no controller is available` instead of this message.
@@ -117,16 +116,15 @@ signatures:
       The controller's response was unusable, or it did not confirm the new certificate. The router keeps using the
       old one until it expires.
     causes:
-      - cause: The controller could not store the new certificate.
-        check: read `replyMessage` and the controller's log for the same time.
+      - cause: The controller could not store the new certificate, or a newer request had replaced it.
+        check: read `replyCode` and `replyMessage`; the controller does not log this rejection.
     steps:
-      - do: Find and fix the error in the controller's log.
-        command: "@log ziti-controller | grep 'enrollment failed' | tail"
-        run-on: the controller's host
-      - do: Wait for `enrollment extension done`. In the certificate's last week, the router retries every 30 seconds.
+      - do: If `replyCode` is `VERIFY_ERROR`, fix the controller problem in `replyMessage`, such as a missing leader.
+      - do: Wait for `enrollment extension done`. In the certificate's last week, the router retries every 35 seconds.
         command: '@log-follow ziti-router'
         run-on: the router's host
-    see-also: The controller logs `request to extend edge router enrollment failed`.
+    see-also: >-
+      If the controller cannot issue the certificate at all, it logs `request to extend edge router enrollment failed`.
 
   - id: router-new-certificate-not-in-use
     aliases: [router-side-cert-renewal-failed]

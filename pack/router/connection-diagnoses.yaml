@@ -42,9 +42,8 @@ diagnoses:
       - do: Check whether the router exists. Add `-j` to see fingerprints.
         command: ziti edge list edge-routers 'limit none'
         if: {text: [unenrolled router, fingerprint mismatch, enrollment incomplete, verify dialer, '(x509:']}
-      - do: If it was deleted by mistake, recreate it, then enroll it with the new JWT.
+      - do: If it was deleted by mistake, recreate it and enroll it with the new JWT. Add its new ID to its policies.
         command: ziti edge create edge-router "${ROUTER_NAME:?the router name}" -o router.jwt
-        warning: the router gets a new ID, so everything that references the old one must be updated.
         if: {text: [unenrolled router]}
       - do: 'Otherwise, if the router belongs to this network, re-enroll it, which also refreshes its CA bundle:'
         warning: this invalidates the router's current certificate.

@@ -56,8 +56,8 @@ signatures:
       - The controller was shutting down, if `connection refused` follows.
     remedy: >-
       Search the controller's log for the router's ID at that time. If other controllers accept the router, fix this
-      controller. Otherwise, re-enroll with `ziti edge re-enroll edge-router <id>` and `ziti router enroll <config>
-      --jwt <token file>`.
+      controller. Re-enroll (`zlog rules show recipe-enrol-router`) only if the router's certificate is expired or
+      mismatched, because that invalidates it.
     samples:
       match:
         - '{"endpoint":"tls:127.0.2.2:6262","error":"error connecting ctrl (EOF)","file":"github.com/openziti/ziti/router/env/ctrls.go:208","func":"github.com/openziti/ziti/router/env.(*networkControllers).connectToControllerWithBackoff.func2","level":"error","msg":"unable to connect controller","time":"2026-11-22T20:02:53.474Z"}'
@@ -92,7 +92,8 @@ signatures:
         if: {text: [bad certificate, expired certificate, unknown certificate authority]}
     remedy: >-
       Compare `openssl s_client -connect <host>:<port> -showcerts` with the router's CA bundle. If the router's
-      certificate was rejected, run `ziti edge re-enroll edge-router <id>` and enroll with the new JWT.
+      certificate was rejected, re-enroll it (`zlog rules show recipe-enrol-router`), which invalidates that
+      certificate.
     samples:
       match:
         - '{"endpoint":"tls:127.0.2.2:6262","error":"error connecting ctrl (x509: certificate signed by unknown authority)","file":"github.com/openziti/ziti/router/env/ctrls.go:208","level":"error","msg":"unable to connect controller","time":"2026-11-22T19:33:06.328Z"}'
@@ -299,8 +300,7 @@ signatures:
       - Renewal kept failing, as earlier `could not extend enrollment` messages would show.
       - This host's clock is ahead of the controllers' clocks.
     remedy: >-
-      Check the host's clock first. Then run `ziti edge re-enroll edge-router <id>`, enroll with `ziti router enroll
-      <config> --jwt <token file>`, and start the router.
+      Check the host's clock first. If it is correct, re-enroll the router: `zlog rules show recipe-enrol-router`.
     samples:
       match:
         - '{"error":"could not determine enrollent extension wait time: client certificate has expired","file":"github.com/openziti/ziti/router/state/certchecker.go:82","func":"github.com/openziti/ziti/router/state.NewCertExpirationChecker.func1","level":"error","msg":"error while running certchecker","time":"2026-11-22T20:02:53.424Z"}'
@@ -329,9 +329,9 @@ signatures:
       - cause: A file could not be read or written.
         if: {text: [unable to write, could not load JWT file]}
     remedy: >-
-      Read the error in parentheses or in `cause`. Test connectivity from the router's host with `curl -k
-      https://<controller>:<port>/edge/client/v1/version`, then create a new JWT with `ziti edge re-enroll edge-router
-      <id>`.
+      Fix the error in parentheses or in `cause`, and enroll again. If the JWT has expired or was used, create a new one
+      with `ziti edge re-enroll edge-router <id>`. That invalidates the router's certificate, so do not do it to a
+      working router.
     references: ["https://github.com/openziti/ziti/issues/2898"]
     samples:
       match:
@@ -402,8 +402,8 @@ signatures:
       - {msg: {prefix: 'panic: '}, frames: '.(*enrollEdgeRouterAction).enrollEdgeRouter'}
     effect: panicked
     meaning: >-
-      In 1.x, the router reports a configuration error as a Go panic and exits. The message after `panic:` identifies
-      the problem; the stack trace does not indicate a bug.
+      The router reports a configuration error as a Go panic and exits. The message after `panic:` identifies the
+      problem; the stack trace does not indicate a bug.
     causes:
       - The configuration file has an invalid setting, which the message names.
       - cause: A required file is missing, or the router has not been enrolled.

@@ -18,10 +18,12 @@ signatures:
       - could not unmarshal data state event message # router/state/dataState.go, from 2.0.0-pre1
       - could not unmarshal data state change set message # router/state/dataStateChangeSetEvent.go, from 1.3.0
       - error to subscribing to router data model changes # router/state/manager.go, from 1.3.0
+      - could not marshal data state change set message # router/state/dataStateChangeSetEvent.go, older releases
+      - could not marshal data state event message # router/handler_edge_ctrl/dataState.go, older releases
     capture: [ctrlId, subscribedCtrlId, subscriptionId, index, error]
     harmless-note: >-
-      Isolated occurrences are harmless. In 1.8 and earlier, the two variants ending in `message` and `state` appear
-      only during shutdown.
+      Isolated occurrences are harmless. In 1.8 and earlier, the two `could not queue` variants ending in `message` and
+      `state` appear only during shutdown.
     retried: {noise: 5}
     meaning: >-
       The router missed an update to services, identities or policies. Until it resyncs, its clients may not see new
@@ -37,7 +39,7 @@ signatures:
         confirmed-by: [error to subscribing]
       - cause: The router and controller versions are too far apart.
         check: compare the Version column of `ziti fabric list routers` with the controller's version.
-        confirmed-by: [could not unmarshal]
+        confirmed-by: [could not unmarshal, could not marshal]
     steps:
       - do: Check whether the router has resynced, which takes up to 30 seconds.
         command: ziti fabric validate router-data-model 'name="{.router}"'
@@ -86,6 +88,7 @@ signatures:
       - 'provided an api session token with invalid audience ''%s'' of type [%s], expected: %s or %s' # router/state/manager.go, from 1.7.0
       - provided an api session token with invalid type '%s' # router/state/manager.go, from 1.7.0
       - public key not found # router/state/manager.go, from 0.32.0-alpha-1
+      - provided a token with invalid type '%s' # router/fabric/manager.go, older releases
     capture: [error]
     harmless-note: Occasional bursts are expected when clients return after being offline.
     harmless:
@@ -114,7 +117,6 @@ signatures:
         versions: '>=1.3'
       - do: If one client keeps failing instead of re-authenticating, restart it.
         run-on: the client's host
-        warning: restarting drops the client's connections.
     see-also: '`failure accepting edge channel` follows, with `no api session found for token`.'
 
   - id: router-login-list-not-synchronized
@@ -212,8 +214,8 @@ signatures:
           If a CA matches, reissue its certificate with the same subject and key, so that its client certificates stay
           valid.
         run-on: the host that holds that CA
-      - do: Register the reissued certificate as a second CA with the same settings.
-        command: ziti edge create ca {.newname|a new name} {.cafile|the CA file}
+      - do: Register the reissued certificate as a second CA, adding the old CA's enrollment and external ID options.
+        command: ziti edge create ca {.newname|a new name} {.cafile|the CA file} --auth
         warning: do not delete the old CA until its clients work with the new one, or they will be locked out.
       - do: Verify the new CA.
         command: ziti edge verify ca {.newname|a new name} --cacert {.cafile|the CA file} --cakey {.cakey|the CA key}
@@ -330,21 +332,9 @@ signatures:
       - do: Find the controller whose server certificate fingerprint matches the logged `kid`.
         command: sudo openssl x509 -noout -fingerprint -sha1 -in {.server-cert|the server certificate}
         run-on: each controller's host
-      - recipe: recipe-keep-certificates
-      - do: Back up that certificate, then reissue it with the same CA and SANs.
-        command: ziti pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --key-file {.key} --server-file {.name} --dns {.names} --ip {.addresses} --allow-overwrite
-        run-on: the host that holds that CA
-        warning: >-
-          routers and clients will reject the controller if the CA changes or a SAN is missing. In an HA cluster, add
-          `--spiffe-id controller/NODE_ID`, or the controller will not start.
-      - do: Install the new certificate.
-        run-on: the controller's host
-      - do: Restart the controller.
-        command: '@restart ziti-controller'
-        run-on: the controller's host
-        warning: unless another controller is up, clients cannot authenticate or reconnect during the restart.
-        impact: stop
-        member: '{.another}'
+      - do: "Reissue that controller's certificates:"
+        warning: routers and clients will reject the controller if the CA changes or a SAN is missing.
+      - recipe: recipe-controller-certificate
     see-also: Controllers log the same error for other cluster members' keys.
 
   - id: policy-copy-incomplete

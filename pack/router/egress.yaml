@@ -165,7 +165,6 @@ signatures:
         run-on: the hosting tunneler's host
       - do: If the application is hung, restart it.
         run-on: the hosting tunneler's host
-        warning: restarting drops the application's connections.
       - do: >-
           If the backend server is slow, fix it. Set `listenOptions.connectTimeout` in host.v1 below 5s so that the
           tunneler reports the real error in time.

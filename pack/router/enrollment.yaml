@@ -128,7 +128,7 @@ signatures:
       - cause: The controller cannot sign or store the certificate, for example because the cluster has no leader.
         check: read the controller's log.
         confirmed-by: ['HTTP status [500', 'HTTP status [503']
-      - cause: The service account lacks write permission on the key file or its directory.
+      - cause: The user running the command lacks write permission on the key file or its directory.
         if: {text: [permission denied]}
     steps:
       - do: >-
@@ -151,7 +151,12 @@ signatures:
         run-on: the router's host
         warning: do not delete the old key; the router's current certificate needs it until enrollment succeeds.
         if: {text: [wrong bit size, wrong curve type]}
-      - do: If the token was already used or replaced, issue a new one.
+      - do: Give that user write access to the key's directory, and enroll again with the same token.
+        run-on: the router's host
+        if: {text: [permission denied]}
+      - do: Fix the error in the controller's log, and enroll again with the same token.
+        if: {text: ['HTTP status [500', 'HTTP status [503']}
+      - do: If the token was already used or replaced, issue a new one and enroll with it.
         command: ziti edge re-enroll edge-router {.router} -o router.jwt
         warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
 

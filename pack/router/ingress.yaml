@@ -142,7 +142,6 @@ signatures:
       - do: If it differs from the controller's, resync the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"' --fix
         versions: '>=1.3'
-        warning: connections that current policies do not allow will be closed.
     see-also: >-
       The controller is not consulted and logs nothing. The client logs the same error after `failed to connect,
       reason=`.
@@ -186,7 +185,6 @@ signatures:
       - do: If it differs from the controller's, resync the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"' --fix
         versions: '>=1.3'
-        warning: connections that current policies do not allow will be closed.
     see-also: The client logs the same error after `failed to connect, reason=`. See openziti/ziti-tunnel-sdk-c#1215.
 
   - id: connect-v2-refused-by-router
@@ -224,9 +222,6 @@ signatures:
     program: router
     operation: connect to an edge router
     texts:
-      - {text: failure accepting edge channel %s with underlay, generic: true} # router/xgress_edge/accept.go, from 1.6.0
-      - {text: failure accepting edge channel %s with mult-underlay, generic: true} # router/xgress_edge/accept.go, from 1.6.0
-      - error accepting (%s) # router/xgress_edge/accept.go, until 2.0.3
       - 'no api session found for token [%s], fingerprint: [%s], subjects [%s]' # router/xgress_edge/connections.go
     capture: [error]
     harmless-note: A burst is expected after the controller or router restarts.
@@ -244,16 +239,36 @@ signatures:
     steps:
       - do: If one client is still rejected after a minute, restart it so that it re-authenticates.
         run-on: the client's host
-        warning: restarting drops the client's connections.
       - do: If all clients are rejected, check the Online column for this router.
         command: ziti edge list edge-routers
       - do: If the router is online and still rejects all clients, restart it.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
-    see-also: >-
-      C SDK clients log the same error after `connect rejected:`. In 1.x, `error accepting (…)` also appears for
-      failed TLS handshakes and, with `closed`, at shutdown.
+    see-also: C SDK clients log the same error after `connect rejected:`.
+
+  - id: client-connection-not-accepted
+    title: Router could not accept a client connection
+    category: circuits
+    severity: error
+    program: router
+    operation: connect to an edge router
+    texts:
+      - {text: failure accepting edge channel %s with underlay, generic: true} # router/xgress_edge/accept.go, from 1.6.0
+      - {text: failure accepting edge channel %s with mult-underlay, generic: true} # router/xgress_edge/accept.go, from 1.6.0
+      - error accepting (%s) # router/xgress_edge/accept.go, until 2.0.3
+    capture: [error]
+    harmless-note: This is expected when a client disconnects while connecting and, with `closed`, at shutdown.
+    retried: {subject: [error]}
+    meaning: The edge listener dropped an incoming connection during setup, for the reason in the error.
+    steps:
+      - do: If a client cannot connect, compare this error with the one in the client's log at the same time.
+        run-on: the client's host
+    samples:
+      match:
+        - '{"error":"no token attribute provided","file":"github.com/openziti/ziti/v2/router/xgress_edge/accept.go:288","level":"error","msg":"failure accepting edge channel u{classic}->i{Qx3k} with underlay","time":"2026-11-22T20:02:53.424Z"}'
+      no-match:
+        - '{"error":"no api session found for token [7c1f], fingerprint: [ab12], subjects [[CN=Qx3k]]","file":"github.com/openziti/ziti/v2/router/xgress_edge/accept.go:288","level":"error","msg":"failure accepting edge channel u{classic}->i{Qx3k} with underlay","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: client-certificate-not-of-its-login
     title: Router rejected the client certificate for an API session
@@ -281,7 +296,6 @@ signatures:
     steps:
       - do: Restart the client so that it re-authenticates.
         run-on: the client's host
-        warning: restarting drops the client's connections.
       - do: >-
           If the error returns, upgrade the routers one at a time: to 2.0.4 or later if the controllers run 2.x, and
           otherwise to the latest 1.x.
@@ -296,7 +310,6 @@ signatures:
     operation: connect to an edge router
     texts:
       - client certificate is expired and auth policy does not allow expired certs # router/xgress_edge/connections.go, from 2.0.0-pre12
-      - API session certificate is expired # router/xgress_edge/connections.go, from 2.0.0-pre12
     capture: [error]
     meaning: According to the router's clock, the client's certificate has expired or is not yet valid.
     causes:
@@ -310,6 +323,28 @@ signatures:
         run-on: the router's host
       - do: If the clock is correct, re-enroll the device with a new token. It keeps its identity and policies.
         command: ziti edge create enrollment ott {.identity} -d 1440 -o identity.jwt
+
+  - id: api-session-certificate-expired-at-router
+    title: Router rejected an expired API session certificate
+    category: circuits
+    severity: error
+    program: router
+    operation: connect to an edge router
+    texts:
+      - API session certificate is expired # router/xgress_edge/connections.go, from 2.0.0-pre12
+    capture: [error]
+    meaning: >-
+      According to the router's clock, the short-lived certificate of the client's API session has expired or is not
+      yet valid. The identity does not need to be re-enrolled.
+    steps:
+      - do: Check the clocks for skew, and correct them if necessary.
+        command: '@show-clock'
+        run-on: the router's host and the controllers' hosts
+      - do: If the clocks agree, restart the client so that it requests a new certificate.
+        run-on: the client's host
+    samples:
+      match:
+        - '{"error":"API session certificate is expired","file":"github.com/openziti/ziti/v2/router/xgress_edge/accept.go:288","level":"error","msg":"failure accepting edge channel u{classic}->i{Qx3k} with underlay","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: router-listener-dial-failed
     title: Router listener could not dial its service

@@ -177,11 +177,11 @@ signatures:
     capture: [linkId, routerId, error]
     harmless-note: One occurrence is expected each time the peer router restarts.
     retried: {limit: 10m, once: true}
-    meaning: An active link closed with an error, which interrupted its circuits.
+    meaning: A write to an active link failed, so the router closed the link, which interrupted its circuits.
     causes:
       - cause: The peer router stopped or restarted.
         check: read the log of the router in `routerId`.
-        confirmed-by: [EOF]
+        confirmed-by: [broken pipe, EOF]
       - cause: The network failed, or a firewall dropped the connection.
         confirmed-by: [connection reset by peer, timed out]
       - cause: This router closed the link itself.
@@ -268,6 +268,8 @@ signatures:
       - do: If the link is still down, check whether a controller rejected the peer's certificate.
         command: "@log ziti-controller | grep -E 'router verification failed|fingerprint mismatch' | tail"
         run-on: the controller's host
+      - do: If so, re-enroll or stop the peer. Otherwise, restore this router's connection to a controller.
+        warning: re-enrolling invalidates the peer's certificate, and stopping it drops all of its connections.
     see-also: The dialing router logs `error dialing link` or sees the link close immediately.
 
   - id: link-news-not-sent-by-router

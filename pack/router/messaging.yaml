@@ -127,7 +127,6 @@ signatures:
       - failed to unmarshal verify link message # controller/handler_ctrl/verify_router.go
       - unexpected error unmarshalling alert # controller/handler_ctrl/alert.go, from 1.7.0
       - could not convert message to ConnectEvents # controller/handler_edge_ctrl/connect_events.go, from 1.2.0
-      - failed to queue connect events for processing # controller/handler_edge_ctrl/connect_events.go, from 2.0.0-pre11
       - failed to create connect events pool # controller/handler_edge_ctrl/connect_events.go, from 2.0.0-pre11
       - could not unmarshal CreateCircuitRequest # controller/handler_edge_ctrl/create_circuit.go
       - could not decode CreateCircuitRequest # controller/handler_edge_ctrl/create_circuit_v2.go, from 0.32.2
@@ -160,6 +159,22 @@ signatures:
     steps:
       - do: If the error recurs, compare versions and upgrade the older component.
         command: ziti fabric list routers
+
+  - id: connect-events-not-queued
+    title: Controller dropped a router's connect events
+    category: circuits
+    severity: info
+    program: controller
+    operation: handle a request
+    texts:
+      - failed to queue connect events for processing # controller/handler_edge_ctrl/connect_events.go, from 2.0.0-pre11
+    capture: [routerId, error]
+    meaning: >-
+      The controller could not queue the events, so the online status of identities may be stale until the router's
+      next full sync.
+    samples:
+      match:
+        - '{"error":"cannot queue: pool shutdown","file":"github.com/openziti/ziti/v2/controller/handler_edge_ctrl/connect_events.go:80","level":"error","msg":"failed to queue connect events for processing","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: router-cannot-read-message
     title: Router could not unmarshal a message

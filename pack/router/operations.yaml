@@ -43,7 +43,6 @@ signatures:
       - {text: failed to create health checker, file: router/router.go, level: fatal}
       - failed to create health checks api factory # router/router.go
       - unable to display options (%s) # router/router.go
-      - error creating listener # router/xgress_edge_tunnel/factory_wrapper.go, older releases
       - error registering state manager in framework # ziti/router/run.go, older releases
       - timeout waiting for start to be called on listener # router/xgress_edge_tunnel/factory_wrapper.go, older releases
     capture: [error]
@@ -62,6 +61,26 @@ signatures:
         command: '@start ziti-router'
         run-on: the router's host
       - do: If the error persists, report it as a bug.
+
+  - id: router-tunnel-listener-options-invalid
+    title: Router's tunnel listener has an invalid option
+    category: routers
+    severity: critical
+    program: router
+    operation: start a router
+    texts:
+      - error creating listener # router/xgress_edge_tunnel/factory_wrapper.go, older releases
+    capture: [error]
+    meaning: The router could not load the options of its built-in tunneler, and exited.
+    steps:
+      - do: 'Correct the option that `error` names, under `binding: tunnel` in the configuration.'
+        run-on: the router's host
+      - do: Start the router if systemd has not already restarted it.
+        command: '@start ziti-router'
+        run-on: the router's host
+    samples:
+      match:
+        - '{"binding":"tunnel","error":"invalid value ''5'' for lanIf, must be a string value","file":"github.com/openziti/ziti/router/xgress_edge_tunnel/factory_wrapper.go:134","level":"fatal","msg":"error creating listener","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: router-proxy-setting-ignored
     title: Router ignored an invalid proxy configuration
@@ -104,11 +123,10 @@ signatures:
     causes:
       - cause: The router already has an outbound control channel to that controller.
         if: {text: [already connected on another channel]}
-      - cause: The controller runs 1.x.
-        if: {text: [does not support JWT format legacy sessions]}
     steps:
       - do: Check whether the router is connected; if so, no action is needed.
         command: ziti fabric inspect connected-routers
+      - do: If it is not, fix the problem in `error`; the controller redials automatically.
 
   - id: router-greeting-not-sent
     title: Router's edge hello exchange with the controller failed
@@ -161,9 +179,7 @@ signatures:
       - do: Remove the config of type `configType` by listing only the configs to keep.
         command: ziti edge update edge-router {.router} --config {.config-to-keep|the config to keep}
         versions: '>=2.1'
-        warning: >-
-          this replaces the whole list, so any config that you omit is removed. Controller-managed configs are not
-          production-ready in 2.1.
+        warning: this replaces the whole list, so any config that you omit is removed.
       - do: If the config is needed, upgrade the router to a version that supports its type.
         run-on: the router's host
         warning: upgrading restarts the router and drops its connections.
@@ -377,6 +393,7 @@ signatures:
       - do: Check whether the router has reconnected.
         command: "@log ziti-router | grep -E 'successfully connected to controller|unable to connect controller' | tail -3"
         run-on: the router's host
+      - do: If it has not, start the controller or restore the network path to it.
     see-also: In the `resubscribing` message, `change` is Disconnected, Reconnected, Removed or Added.
 
   - id: tunnel-geneve-not-started

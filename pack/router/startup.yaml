@@ -242,7 +242,9 @@ signatures:
       - do: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the affected host
-    see-also: In 2.1 and later, these errors are wrapped in `error starting`; earlier versions log them as fatal messages.
+    see-also: >-
+      Errors that start with `[link/` are wrapped in `error loading ziti router config`. The others are fatal messages
+      or, in 2.1 and later, are wrapped in `error starting`.
 
   - id: router-not-started
     title: Router failed to start

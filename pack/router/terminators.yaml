@@ -133,8 +133,8 @@ signatures:
       - {when: {text: terminator not found}}
     retried: {}
     meaning: >-
-      The controller rejected an update or deletion because the terminator does not exist or belongs to another
-      router.
+      The controller rejected an update or deletion because the terminator does not exist, belongs to another router or
+      has a different binding.
     causes:
       - cause: The terminator had already been deleted during concurrent cleanup.
         if: {text: [terminator not found]}
@@ -250,7 +250,8 @@ signatures:
       - rejecting bind, invalid session type. expected %s, got %s # router/xgress_edge/listener.go, from 1.7.0
       - could not find api session for channel, unable to process bind message # router/xgress_edge/hosted.go, from 0.32.0-alpha-1
     capture: [connId, routerId, error]
-    harmless-note: One occurrence per hosting application is expected after an upgrade.
+    harmless-note: >-
+      One occurrence per hosting application is expected after an upgrade. At warning level, the request was an unbind.
     retried: {}
     meaning: The router could not validate the hosting application's session, so it did not create a terminator.
     causes:

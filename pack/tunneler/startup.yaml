@@ -56,8 +56,8 @@ signatures:
     texts:
       - failed to initialize an interceptor # ziti/tunnel/run.go
     meaning: >-
-      `ziti tunnel run` tried every interception mode and exited. The preceding `initialization failed` messages give
-      the reasons.
+      `ziti tunnel run` could not set up `tproxy` mode and exited. The preceding `tproxy initialization failed` message
+      gives the reason.
     steps:
       - do: Run `tproxy` mode directly to see why it fails.
         command: ziti tunnel tproxy -i {.identity}.json
@@ -401,13 +401,10 @@ signatures:
       - GOT SERVICE LIST BEFORE INITIALIZATION COMPLETE. SHOULD NOT HAPPEN! # router/xgress_edge_tunnel/servicepoll.go, older releases
       - could not convert active sessions to map # router/fabric/manager.go, older releases
       - could not create signer keys on edge router connect # controller/sync_strats/sync_instant.go, older releases
-      - could not marshal data state change set message # router/state/dataStateChangeSetEvent.go, older releases
-      - could not marshal data state event message # router/handler_edge_ctrl/dataState.go, older releases
       - could not marshal signing certs message # router/handler_edge_ctrl/signingCertAdded.go, older releases
       - could not parse signer public key # router/fabric/manager.go, older releases
       - could not unmarshal public key signers # router/handler_edge_ctrl/hello.go, older releases
       - could not unmarshal services list # router/handler_edge_ctrl/serviceList.go, older releases
-      - provided a token with invalid type '%s' # router/fabric/manager.go, older releases
     meaning: >-
       An internal check failed, a connection had already closed or a client stopped waiting. If a DNS cache flush
       failed, stale answers expire after a minute or their TTL.
