@@ -73,7 +73,7 @@ signatures:
       - 'failed to initiate authorization flow: %s' # sdk-golang/edge-apis/clients_shared.go, from 1.3.0
       - 'authentication request start failed with status %s, either a misconfigured request was sent or the expected redirect URL (%s) is not allowed: %s' # sdk-golang/edge-apis/clients_shared.go, from 1.3.0
     capture: [error]
-    meaning: The controller advertises OIDC but rejected the authorization request.
+    meaning: The controller advertises OIDC, but the authorization request failed or was rejected.
     causes:
       - cause: The `edge-oidc` API is bound to a different listener in the controller's `web` section.
         check: '`curl -ski https://CONTROLLER/oidc/.well-known/openid-configuration | head -1` should return 200.'
@@ -83,19 +83,21 @@ signatures:
         if: {text: [404]}
       - cause: The logged redirect URL is missing from the `redirectURIs` of `edge-oidc`.
         check: review the controller's `web` section.
-        if: {not-text: [404]}
+        if: {not-text: [404, dial tcp, x509]}
     steps:
       - do: Request the OIDC discovery document, which should return 200.
         command: '@curl -ski https://{.controller|the controller hostname}/oidc/.well-known/openid-configuration | head -1'
         run-on: the affected host
       - do: >-
-          If that fails, add `- binding: edge-oidc` to the listener's `apis` under `web`, and restart the controllers
-          one at a time.
+          If it returns 404, make any proxy forward `/oidc`, or add `- binding: edge-oidc` to the listener's `apis`
+          under `web`, and restart the controllers one at a time.
         run-on: the controller's host
+        warning: restarting a standalone controller interrupts authentication and new dials.
       - do: >-
           If it succeeds, add the logged redirect URL to `redirectURIs` of `edge-oidc`, and restart the controllers
           one at a time.
-        if: {not-text: ['404']}
+        warning: restarting a standalone controller interrupts authentication and new dials.
+        if: {not-text: ['404', dial tcp, x509]}
     see-also: >-
       This error is wrapped in `failed to authenticate` and is also printed by `ziti login`. The controller adds
       `edge-oidc` automatically only if no listener has it (openziti/ziti#4185, reported in 2.0.0 and open as of
@@ -164,6 +166,11 @@ signatures:
     meaning: >-
       The client retries with a backoff from seconds to minutes, which is expected while no controller is reachable.
       With `error type *oidc.Error`, the session has ended and retries cannot succeed (openziti/sdk-golang#777).
+    steps:
+      - do: Restart the application so that it re-authenticates, and rebuild it with a newer Go SDK.
+        if: {text: [oidc.Error]}
+      - do: If the retries persist, start the controller or restore the network path to it.
+        if: {not-text: [oidc.Error]}
 
   - id: go-router-has-old-login
     title: Client could not update its API session token on an edge router
@@ -238,7 +245,6 @@ signatures:
     steps:
       - do: If the error persists for more than a minute, restart the application.
         run-on: the affected host
-        warning: restarting drops the application's connections.
       - do: If the application uses a Go SDK older than 1.2.0, rebuild it with a newer one.
     see-also: Go SDK 1.2.0 fixes the re-authentication bug (openziti/sdk-golang#757).
 
@@ -274,7 +280,7 @@ signatures:
     steps:
       - do: Check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-      - do: If a dial then fails, identify the cause from the code in `error`.
+      - do: If dials fail, add the missing policy, start an allowed router or satisfy the posture check.
 
   - id: no-edge-router-for-identity
     title: No online edge router is assigned to the identity and service
@@ -321,3 +327,5 @@ signatures:
     steps:
       - do: List the posture checks that the service's policies require.
         command: ziti edge list posture-checks; ziti edge list service-policies
+      - do: Meet the requirement on the device, for example by starting the process or entering an MFA code.
+        run-on: the user's device

@@ -127,7 +127,6 @@ signatures:
       - 'no edge routers available, refresh errored: %s' # sdk-golang/ziti/ziti.go
       - no edge routers available # sdk-golang/ziti/ziti.go
       - unable to list edge routers for service '%s' (%s) # sdk-golang/ziti/ziti.go, from 2.0.0-pre1
-      - failed to parse url[%s] # sdk-golang/ziti/ziti.go
     capture: [router, error]
     harmless-note: One occurrence is expected just after startup.
     harmless:
@@ -161,6 +160,34 @@ signatures:
     see-also: >-
       Each router's connection error, such as `dial tcp …`, is logged separately, with the router's name in the
       `router` field.
+
+  - id: go-edge-router-url-invalid
+    title: Go SDK client cannot parse an edge router's URL
+    category: tunnel
+    severity: error
+    program: sdk
+    operation: dial a service
+    texts:
+      - failed to parse url[%s] # sdk-golang/ziti/ziti.go
+    capture: [router, error]
+    harmless-note: This is harmless if the client connects through another URL or router.
+    harmless:
+      - {start: 1m}
+    retried: {}
+    meaning: The client skipped a URL that an edge router advertises.
+    causes:
+      - cause: The listener uses a protocol that the application does not support, such as `wss`.
+      - cause: The listener's `advertise` value is not a valid HOST:PORT.
+    steps:
+      - do: Check that `supportedProtocols` has a valid `tls` URL for the router.
+        command: ziti edge list edge-routers 'limit none' -j
+      - do: If it does not, add or correct a `tls` edge listener and restart the router.
+        command: '@restart ziti-router'
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
+    samples:
+      match:
+        - '{"error":"address (wss:er1.example.com:3023) not parsed","file":"github.com/openziti/sdk-golang/ziti/ziti.go:1412","level":"error","msg":"failed to parse url[wss:er1.example.com:3023]","router":"er1","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: sdk-edge-router-unreachable
     title: Go SDK client cannot connect to an edge router
@@ -214,7 +241,4 @@ signatures:
     steps:
       - do: Check whether the application works; if so, no action is needed.
         run-on: the affected host
-      - do: >-
-          If the failures began after an upgrade, roll it back or run controller and client versions from the same
-          period.
-        run-on: the affected host
+      - do: If other requests fail too, troubleshoot their errors. Otherwise, only controller failover is affected.

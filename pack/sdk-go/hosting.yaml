@@ -80,7 +80,7 @@ signatures:
     steps:
       - do: Wait a minute, then check that the service has a terminator.
         command: ziti edge list service terminators {.service}
-      - do: If it has none, check the identity's Bind permission and routers.
+      - do: If it has none, check the identity's Bind permission and routers, and restore what is missing.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
     see-also: The router logs the same `connId`.
 

@@ -17,7 +17,11 @@ signatures:
       - cause: The enrollment token has expired or was already used.
         check: run `ziti edge list enrollments`.
     steps:
-      - do: Issue a new enrollment token and enroll with it.
+      - do: >-
+          If the token has expired, delete its enrollment, which blocks a new one. `ziti edge list enrollments` has the
+          ID.
+        command: ziti edge delete enrollment {.id|the enrollment ID}
+      - do: If the token has expired or was used, issue a new one and enroll with it.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
 
   - id: go-enrolment-file-unusable
@@ -29,7 +33,7 @@ signatures:
       - 'could not validate token, issuer [%s] is not a valid url' # sdk-golang/ziti/enroll/enroll.go
       - enrollment method '%s' is not supported # sdk-golang/ziti/enroll/enroll.go
       - 'specified key is a directory (%s)' # sdk-golang/ziti/enroll/enroll.go
-    meaning: Enrollment stopped before the controller was contacted.
+    meaning: Enrollment stopped before the token was used.
     causes:
       - cause: The client does not support this enrollment method and may be older than the controller.
         check: run `ziti version`.
@@ -57,12 +61,14 @@ signatures:
     texts:
       - 'config file (%s) is not found' # sdk-golang/ziti/config.go
       - could not parse ZtAPI from configuration as URI # sdk-golang/ziti/contexts.go
-    meaning: The configured path does not contain a valid, enrolled identity file.
+    meaning: >-
+      The configured path does not contain a valid, enrolled identity file. The SDK also reports an unreadable file as
+      `not found`.
     steps:
-      - do: Check that the file exists and is not empty.
+      - do: Check that the file exists and that the application's user can read it.
         command: ls -l {.path|the path in the message}
         run-on: the application's host
-      - do: Correct the path, or enroll the identity to that path.
+      - do: Correct the path or the permissions, or enroll the identity to that path.
 
   - id: go-login-failed
     title: Application could not establish an API session
@@ -105,6 +111,7 @@ signatures:
       - cause: The application runs unattended, with no user to enter a code.
       - cause: The application has no MFA handler (`AddZitiMfaHandler`).
     steps:
+      - do: If a user runs the application, authenticate again and enter a current code.
       - do: If the application runs unattended, give it an identity whose auth policy does not require MFA.
         command: ziti edge list auth-policies
 
@@ -157,6 +164,8 @@ signatures:
       - do: Enter a new MFA code in the application.
         run-on: the user's device
         if: {text: [totp token]}
+      - do: If the errors persist, restore the client's connection to the controller or router in the message.
+        if: {not-text: [totp token]}
 
   - id: go-posture-process-unreadable
     title: Process posture check cannot inspect the executable
@@ -173,8 +182,8 @@ signatures:
     causes:
       - cause: The client's user lacks permission to read the executable.
         check: run `ls -l FILE`.
-      - cause: The check requires a signature, which can be read only on Windows.
-        check: the posture check lists signer fingerprints for another operating system.
+      - cause: On Windows, the executable's signature could not be parsed.
+        if: {text: [could not read process signatures]}
       - cause: The client cannot see any processes because it runs in a container or /proc is hidden.
         check: run `ps aux` as the same user.
         if: {text: [total processes found was zero]}
@@ -182,6 +191,9 @@ signatures:
       - do: Check that the client's user can read the executable.
         command: ls -l {.file}
         run-on: the affected host
+      - do: Run the client where it can see the host's processes.
+        run-on: the affected host
+        if: {text: [total processes found was zero]}
       - do: Grant read access, or remove the hash and signer requirements from the posture check.
         run-on: the affected host
         warning: without a hash or signer, any executable at that path passes the check.
@@ -195,15 +207,10 @@ signatures:
     texts:
       - no MFA TOTP code providers have been added via zitiContext.Events().AddMfaTotpCodeListener() # sdk-golang/ziti/ziti.go, from 1.2.9
       - error while handling TOTP MFA handler added through AddZitiMfaHandler # sdk-golang/ziti/ziti.go, from 1.2.9
-      - error starting wake listener for posture # sdk-golang/ziti/edge/posture/cache.go, from 1.2.9
-      - error starting unlock listener for posture # sdk-golang/ziti/edge/posture/cache.go, from 1.2.9
     capture: [error]
-    harmless-note: The `wake` and `unlock` errors are harmless unless a posture check requires MFA on wake or unlock.
-    harmless:
-      - {when: {msg: listener for posture}}
     meaning: >-
-      The controller requires MFA, but the application's TOTP handler is missing or failed, so the identity has no
-      services. The `wake` and `unlock` errors only mean that those events will not trigger a new prompt.
+      The controller requires MFA, but the application's TOTP handler is missing or failed, so the client cannot
+      authenticate or pass MFA posture checks.
     causes:
       - cause: An unattended application is using a person's identity.
         check: run `ziti edge list identities 'name="IDENTITY"'`.
@@ -217,6 +224,21 @@ signatures:
         warning: do not remove MFA from the policy that people use; all of them could then authenticate without it.
       - do: If the application is interactive, add an MFA prompt to it.
 
+  - id: go-posture-event-listener-failed
+    title: Client cannot detect wake or unlock events
+    category: tunnel
+    severity: info
+    program: sdk
+    operation: complete a posture check
+    texts:
+      - error starting wake listener for posture # sdk-golang/ziti/edge/posture/cache.go, from 1.2.9
+      - error starting unlock listener for posture # sdk-golang/ziti/edge/posture/cache.go, from 1.2.9
+    capture: [error]
+    meaning: These events will not trigger an MFA prompt, which matters only if a posture check requires one.
+    samples:
+      match:
+        - '{"error":"not supported","file":"github.com/openziti/sdk-golang/ziti/edge/posture/cache.go:610","level":"error","msg":"error starting wake listener for posture","time":"2026-11-22T20:02:53.424Z"}'
+
   - id: go-config-unreadable
     title: Client cannot parse a service config
     category: tunnel
@@ -228,8 +250,8 @@ signatures:
       - failed to parse config data for service %s type %s # sdk-golang/ziti/subscription.go, from 2.0.0-pre3
     capture: [error]
     meaning: >-
-      Tunnelers cannot intercept or host the service, and applications cannot dial it by address. Dialing by name
-      still works.
+      The client ignores this config. Without `intercept.v1`, applications cannot dial the service by address, but
+      dialing by name still works.
     causes:
       - cause: The config named in the message has a value of the wrong type.
         check: run `ziti edge list service configs SERVICE -j`.
@@ -303,8 +325,8 @@ signatures:
       - unable to retrieve certificates from server at %s. %s # sdk-golang/ziti/enroll/enroll.go, older releases
     capture: [url, error]
     meaning: >-
-      `could not parse issuer as URL` is fatal and means that the token has no valid controller URL. After the other
-      messages, enrollment continues and logs its result last.
+      Enrollment fails if the token's URL or the controller's CA bundle cannot be parsed or fetched. After the other
+      messages, it continues and logs its result last.
     causes:
       - cause: The token was truncated or altered when it was copied.
         check: it should be one long line containing two dots.

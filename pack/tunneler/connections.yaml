@@ -119,7 +119,7 @@ signatures:
       - cause: The dial got no response, or the application sends faster than the network can carry.
         check: look for `tunnel failed` with the same address in `src`.
     steps:
-      - do: If the drops persist, look for `tunnel failed` with the sender's address in `src`.
+      - do: If the drops persist, look for `tunnel failed` with the sender's address in `src`, and fix that error.
         command: "@log ziti-router | grep 'tunnel failed'"
         run-on: the tunneler's host (paths are for a packaged router)
 

@@ -94,7 +94,7 @@ signatures:
     operation: resolve DNS names
     texts:
       - dummy resolver does not store hostname/ip mappings # tunnel/dns/dummy.go, from 0.33.0
-    harmless-note: This is expected with `ziti tunnel host`, which does not intercept traffic.
+    harmless-note: This is harmless in `host` and `proxy` mode, in which routers before 1.2.0 also start a resolver.
     meaning: >-
       The real resolver failed at startup, so services intercepted by hostname are unreachable through this router.
       The message repeats for every hostname and intercepted connection.
@@ -151,7 +151,6 @@ signatures:
       - do: If you use systemd-resolved, restart it.
         command: sudo systemctl restart systemd-resolved
         run-on: the tunneler's host
-        warning: DNS is briefly unavailable on the whole host.
       - do: Confirm that the test name resolves to 19.65.28.94; the tunneler does not need a restart.
         command: '@resolve ziti-tunnel.resolver.test'
         run-on: the tunneler's host

@@ -330,14 +330,14 @@ signatures:
       - cause: The client's `sourceIp` is not covered by `allowedSourceAddresses`.
         check: run `ziti edge list service configs SERVICE -j`.
         if: {text: ['bind: cannot assign requested address']}
-      - cause: The backend took longer to accept than the client's dial timeout, 5 seconds by default.
+      - cause: The backend took longer to accept than the router waits, which is at most 5 seconds.
         check: time a direct connection to the backend.
         if: {text: [complete accept success failed]}
     steps:
       - do: >-
           Add the client's source address to `allowedSourceAddresses`, or remove `sourceIp` from the intercept config.
         if: {text: ['bind: cannot assign requested address']}
-      - do: Find out why the backend is slow to accept, or raise `connectTimeoutSeconds` in the intercept config.
+      - do: Find out why the backend is slow to accept, and fix that; a longer client timeout does not help.
         if: {text: [complete accept success failed]}
       - do: Test the connection to the backend server.
         command: '@test-port {.address} {.port}'
@@ -353,7 +353,7 @@ signatures:
             complete accept success failed]
       - do: Compare the address, port and protocol in `error` with the service's host config, and correct any mismatch.
         command: ziti edge list service configs '{service}' -j
-    see-also: The client receives the same error after `rejected by application`.
+    see-also: The client receives the same error after `failed to establish connection with terminator address`.
 
   - id: tunnel-session-not-prepared
     title: Tunneler could not prefetch a service session

@@ -264,15 +264,18 @@ signatures:
       - cause: The port is below 1024, and the process is missing CAP_NET_BIND_SERVICE.
         check: run `systemctl show ziti-router -p AmbientCapabilities`.
         if: {text: [permission denied]}
-      - cause: The `binding` in `proxy.v1` is not an interface or address on this host.
+      - cause: The `binding` in `proxy.v1` is not an interface or IPv4 address on this host.
         check: run `ip -br addr`.
         if: {text: [unable to resolve binding]}
-      - cause: The binding is IPv6, which is not supported.
+      - cause: The `proxy.v1` config lists a protocol other than `tcp` or `udp`.
+        if: {text: [unexpected proxy protocol]}
     steps:
       - do: Use a port of 1024 or above, or give the process CAP_NET_BIND_SERVICE.
         if: {text: [permission denied]}
       - do: Set `binding` in the `proxy.v1` config to an IPv4 address or an interface of this host.
         if: {text: [unable to resolve binding]}
+      - do: List only `tcp` or `udp` under `protocols` in the `proxy.v1` config.
+        if: {text: [unexpected proxy protocol]}
       - do: Find the process that is using the port.
         command: '@show-port {.port}'
         run-on: the tunneler's host
