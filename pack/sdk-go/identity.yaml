@@ -21,6 +21,7 @@ signatures:
           If the token has expired, delete its enrollment, which blocks a new one. `ziti edge list enrollments` has the
           ID.
         command: ziti edge delete enrollment {.id|the enrollment ID}
+        warning: this invalidates its token, so confirm that the enrollment belongs to this identity.
       - do: If the token has expired or was used, issue a new one and enroll with it.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
 

@@ -151,6 +151,7 @@ signatures:
       - do: If you use systemd-resolved, restart it.
         command: sudo systemctl restart systemd-resolved
         run-on: the tunneler's host
+        warning: DNS is briefly unavailable on the whole host.
       - do: Confirm that the test name resolves to 19.65.28.94; the tunneler does not need a restart.
         command: '@resolve ziti-tunnel.resolver.test'
         run-on: the tunneler's host
