@@ -14,41 +14,8 @@ signatures:
       - 'failed to establish encryption: no peer key sent' # ziti-sdk-c/library/connect.c, from 1.17.0
       - 'failed to establish crypto for encrypted service: did not receive peer key' # ziti-sdk-c/library/bind.c
       - 'failed to establish encryption: crypto error' # ziti-sdk-c/library/connect.c
-      - failed to initialize e2ee for mode[%s] # ziti-sdk-c/library/bind.c, from 1.17.0
-      - AES-GCM decryption counter overflow # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
-      - AES-GCM encryption counter overflow # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
-      - 'BCryptDeriveKey(RAW_SECRET) failed: 0x%s (written=%s)' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
-      - 'BCryptExportKey(ECCPUBLIC_BLOB) failed: 0x%s (blob_len=%s)' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
-      - 'BCryptFinalizeKeyPair(P-256) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
-      - 'BCryptGenerateKeyPair(P-256) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
-      - 'BCryptGenerateSymmetricKey(HKDF IKM) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
-      - 'BCryptGenerateSymmetricKey(rx) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
-      - 'BCryptGenerateSymmetricKey(tx) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
-      - 'BCryptImportKeyPair(peer pub) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
-      - 'BCryptKeyDerivation failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
-      - 'BCryptSecretAgreement failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
-      - 'BCryptSetProperty(SALT_AND_FINALIZE) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
-      - 'BCryptSetProperty(SHA-256) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
-      - Failed to allocate AES-GCM cipher contexts # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
-      - 'Failed to derive session keys: %s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
-      - 'Failed to initialize AES-GCM cipher contexts: %s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
-      - 'aes-gcm encryption failed: %s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
-      - 'aes-gcm encryption failed: 0x%s (written=%s, expected=%s)' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
-      - cannot clone aes-gcm e2ee after init was called # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
       - cannot establish crypto in state[%s] # ziti-sdk-c/library/connect.c
       - crypto header write failed with status[%s] # ziti-sdk-c/library/connect.c, older releases
-      - 'encryption failed: %s' # ziti-sdk-c/library/connect.c
-      - 'failed to allocate aes-gcm e2ee: out of memory' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
-      - 'failed to allocate libsodium e2ee: out of memory' # ziti-sdk-c/library/e2ee/e2ee_libsodium.c
-      - failed to allocate plaintext buffer # ziti-sdk-c/library/connect.c
-      - failed to duplicate aes-gcm keypair # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
-      - failed to generate P-256 keypair # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
-      - failed to get public key from P-256 keypair # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
-      - failed to init P-256 keygen # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
-      - 'failed to initialize libsodium e2ee: crypto error' # ziti-sdk-c/library/e2ee/e2ee_libsodium.c
-      - failed to set P-256 curve # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
-      - invalid peer P-256 public key (len=%s, first byte=0x%s) # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
-      - 'message/state corruption hash[%s' # ziti-sdk-c/library/connect.c
       - 'crypto failed: %s' # sdk-golang/ziti/edge/impl, until 0.13
     capture: [ctx, connId, marker, service]
     harmless-note: One failure is expected after changing the service's encryption setting.
@@ -84,11 +51,68 @@ signatures:
         versions: '>=2.1.0-pre1 <=2.1.0-pre2'
         if: {not-text: [no peer key, did not receive peer key]}
       - do: If the error persists, run the same version and encryption method on both ends.
-        warning: upgrading restarts the tunneler and drops its connections.
     see-also: >-
       The peer logs the same marker. Related bugs: openziti/ziti-sdk-c#644 (2024) caused `crypto error` until the
       hosting tunneler reconnected, and openziti/ziti#4287 affects routers 2.1.0-pre1 and 2.1.0-pre2 but not 2.0.3 or
       earlier.
+
+  - id: connection-crypto-library-failed
+    title: End-to-end encryption failed in the crypto library
+    category: clients
+    severity: error
+    program: sdk-c
+    operation: forward data
+    texts:
+      - AES-GCM decryption counter overflow # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
+      - AES-GCM encryption counter overflow # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
+      - Failed to allocate AES-GCM cipher contexts # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
+      - 'Failed to derive session keys: %s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
+      - 'Failed to initialize AES-GCM cipher contexts: %s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
+      - 'aes-gcm encryption failed: %s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
+      - cannot clone aes-gcm e2ee after init was called # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
+      - 'failed to allocate aes-gcm e2ee: out of memory' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
+      - failed to duplicate aes-gcm keypair # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
+      - failed to generate P-256 keypair # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
+      - failed to get public key from P-256 keypair # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
+      - failed to init P-256 keygen # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
+      - failed to set P-256 curve # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_ossl.c
+      - 'BCryptDeriveKey(RAW_SECRET) failed: 0x%s (written=%s)' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
+      - 'BCryptExportKey(ECCPUBLIC_BLOB) failed: 0x%s (blob_len=%s)' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
+      - 'BCryptFinalizeKeyPair(P-256) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
+      - 'BCryptGenerateKeyPair(P-256) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
+      - 'BCryptGenerateSymmetricKey(HKDF IKM) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
+      - 'BCryptGenerateSymmetricKey(rx) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
+      - 'BCryptGenerateSymmetricKey(tx) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
+      - 'BCryptImportKeyPair(peer pub) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
+      - 'BCryptKeyDerivation failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
+      - 'BCryptSecretAgreement failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
+      - 'BCryptSetProperty(SALT_AND_FINALIZE) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
+      - 'BCryptSetProperty(SHA-256) failed: 0x%s' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
+      - 'aes-gcm encryption failed: 0x%s (written=%s, expected=%s)' # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
+      - invalid peer P-256 public key (len=%s, first byte=0x%s) # ziti-sdk-c/library/e2ee/e2ee_aes_gcm_wincrypto.c
+      - 'failed to allocate libsodium e2ee: out of memory' # ziti-sdk-c/library/e2ee/e2ee_libsodium.c
+      - 'failed to initialize libsodium e2ee: crypto error' # ziti-sdk-c/library/e2ee/e2ee_libsodium.c
+      - failed to initialize e2ee for mode[%s] # ziti-sdk-c/library/bind.c, from 1.17.0
+      - failed to allocate plaintext buffer # ziti-sdk-c/library/connect.c
+      - 'encryption failed: %s' # ziti-sdk-c/library/connect.c
+    capture: [ctx, connId, marker, service]
+    retried: {subject: [service]}
+    meaning: A local cryptographic operation failed, so the connection was closed or the process aborted.
+    causes:
+      - cause: The host is out of memory.
+        if: {text: [allocate]}
+      - cause: >-
+          The peer sent an invalid public key, or this build or operating system does not support the encryption
+          method.
+        if: {not-text: [allocate]}
+    steps:
+      - do: Free memory on the host, and start the process if it has exited.
+        if: {text: [allocate]}
+      - do: Run the same version and encryption method on both ends.
+        if: {not-text: [allocate]}
+    samples:
+      match:
+        - '(7)[       12.000]   ERROR ziti-sdk:e2ee_aes_gcm_wincrypto.c:181 derive_session_keys() BCryptSecretAgreement failed: 0xc000000d'
 
   - id: connection-data-corrupt
     title: Connection closed after a decryption failure
@@ -99,6 +123,7 @@ signatures:
     texts:
       - message/state corruption hash[%s] # ziti-sdk-c/library/connect.c, from 0.36.4
       - 'decryption failed: %s' # ziti-sdk-c/library/connect.c, from 1.17.0
+      - 'message/state corruption hash[%s' # ziti-sdk-c/library/connect.c
     capture: [ctx, connId, marker, service]
     meaning: Data on an established connection was lost, duplicated or modified in transit.
     causes:
@@ -191,7 +216,6 @@ signatures:
         versions: '>=1.1.4'
       - do: Stop the application that is holding them open.
         run-on: the tunneler's host
-        warning: this drops the application's connections.
       - do: If the load is legitimate, spread it over more tunnelers or use a router's built-in tunneler.
     see-also: Applications see only a connection timeout.
 
@@ -230,7 +254,6 @@ signatures:
     program: edge-tunnel
     operation: connect to a backend server
     texts:
-      - 'closing server fd[%s]: failed to accept client [%s/%s]' # ziti-sdk-c/library/zitilib.c
       - 'failed to bridge ziti connection: %s' # ziti-sdk-c/library/conn_bridge.c
       - ziti_accept failed! # ziti-sdk-c/library/zitilib.c
       - ziti_accept() failed unexpectedly # ziti-sdk-c/library/zitilib.c
@@ -269,7 +292,7 @@ signatures:
       - cause: The server is overloaded or closes connections immediately.
         check: read the server's log for the same time.
       - cause: The host is out of file descriptors or memory.
-        check: run `ulimit -n` and `free -m`.
+        check: compare `/proc/PID/limits` with `ls /proc/PID/fd | wc -l`, and run `free -m`.
     steps:
       - do: Test the connection to the backend server.
         command: '@test-port {.host} {.port}'

@@ -64,12 +64,10 @@ signatures:
     texts:
       - 'Failure calling method: %s for link: (%s): (%s, %s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, from 0.20.10
       - 'cmd{/usr/bin/resolvectl dns %s} failed: %s/%s/%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/tun.c
-      - 'Attempted to call unknown method: %s for link: (%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
       - 'Could not connect to system DBus: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
       - 'Could not read DBus reply: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
       - 'Could not retrieve DBus bus names: (%s, %s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
       - 'Could not retrieve systemd-resolved domains: (%s, %s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
-      - 'Did not find DBus acquired bus name: %s. Falling back to legacy resolvers...' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, older releases
       - 'Error detecting systemd-resolved domain configuration: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
       - 'Failure composing DBus message: (%s, %s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
       - 'Failure exiting DBus message container: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
@@ -116,8 +114,22 @@ signatures:
         warning: this drops all connections through the tunneler, for every identity.
         always: true
     see-also: >-
-      `resolvectl status` shows no DNS server on the TUN interface. `Attempted to call unknown method` only reports an
-      unsupported option. See openziti/ziti-tunnel-sdk-c#752 for distributions where the rule fails.
+      `resolvectl status` shows no DNS server on the TUN interface. See openziti/ziti-tunnel-sdk-c#752 for
+      distributions where the rule fails.
+
+  - id: tunneler-dns-option-skipped
+    title: Tunneler skipped an optional systemd-resolved call
+    category: clients
+    severity: info
+    program: edge-tunnel
+    operation: resolve DNS names
+    texts:
+      - 'Attempted to call unknown method: %s for link: (%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
+      - 'Failed running command (%s): (%s, %s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
+    meaning: systemd-resolved does not support a link setting or did not reset its cache. DNS setup continues.
+    samples:
+      match:
+        - '(7)[       12.000]    WARN ziti-edge-tunnel:resolvers.c:316 set_systemd_resolved_link_setting() Attempted to call unknown method: SetLinkDNSOverTLS for link: (ziti0)'
 
   - id: tunneler-dns-no-way
     title: Tunneler exited because it cannot configure DNS
@@ -159,13 +171,10 @@ signatures:
       - {text: 'cannot open %s: %s', file: ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c} # from 0.22.0
       - 'run as ''root'' or manually update your resolver configuration. Ziti DNS must be the first resolver: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, from 0.22.0
       - 'Backup location: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
-      - DNS dnsmasq option should be `--dns=dnsmasq:<hosts-dir> # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, older releases
-      - DNS setting '%s' is not supported # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, older releases
       - 'EOF received while appending to: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
       - EOF received while restoring file. # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
       - EOF received while writing file. Attempting to restore file to original content... # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
       - Error during file stream operation or EOF received. # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
-      - 'Failed running command (%s): (%s, %s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
       - 'Failed to translate DNS address. Received: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
       - 'Failed to translate dns address. Received: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, older releases
       - 'could not create copy[%s]: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
@@ -182,13 +191,15 @@ signatures:
     causes:
       - cause: The tunneler's user cannot write the file, and systemd-resolved is not available instead.
         check: run `ls -l /etc/resolv.conf`.
-        if: {not-text: [dnsmasq, DNS setting, failed to translate]}
+        if: {not-text: [failed to translate]}
         confirmed-by: ['cmd{sed', Permission denied, run as 'root']
-      - cause: The `--dns` option or the nameserver address is invalid.
-        if: {text: [dnsmasq, DNS setting, failed to translate]}
+      - cause: The nameserver address is invalid.
+        if: {text: [failed to translate]}
     steps:
-      - do: Correct or remove the `--dns` or `--dns-ip-range` option, and start the tunneler again.
-        if: {text: [dnsmasq, DNS setting, failed to translate]}
+      - do: Correct the `--dns-ip-range` option, and start the tunneler again.
+        if: {text: [failed to translate]}
+      - do: Restore /etc/resolv.conf from /etc/resolv.conf.bkp, because the failed write may have damaged it.
+        if: {text: [Backup location, while restoring file]}
       - do: Back up the file and add {address|the tunneler's nameserver} as the first `nameserver`, keeping the others.
         command: sudo cp -n /etc/resolv.conf /etc/resolv.conf.old && sudo sed -i --follow-symlinks '1i nameserver {address|the nameserver address that the tunneler logs}' /etc/resolv.conf
         run-on: the client
@@ -210,6 +221,7 @@ signatures:
     texts:
       - Adding ziti resolver to /etc/resolv.conf. Ziti DNS functionality may be impaired # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/tun.c, from 0.20.4
       - libsystemd resolver unsuccessful. Falling back to legacy resolvers # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, from 0.20.11
+      - 'Did not find DBus acquired bus name: %s. Falling back to legacy resolvers...' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, older releases
     meaning: >-
       systemd-resolved is unavailable. Intercepted hostnames resolve until DHCP or NetworkManager overwrites the file.
 
@@ -266,13 +278,14 @@ signatures:
     causes:
       - cause: The host is offline.
       - cause: The `--dns-upstream` address is wrong or belongs to a different network.
+      - cause: The answer arrived after the application had stopped waiting for it.
+        if: {text: [is stale, unknown query]}
     steps:
       - do: Check that the host has a network route.
         command: '@show-routes'
         run-on: the client
-      - do: If `--dns-upstream` is set, correct or remove it.
+      - do: If `--dns-upstream` is set, correct or remove it, then restart the tunneler.
         run-on: the client
-        warning: this requires a tunneler restart, which drops its connections.
 
   - id: tunneler-dns-proxy-failed
     title: Tunneler cannot proxy DNS queries for a wildcard domain
@@ -297,6 +310,7 @@ signatures:
       - do: If the domain's MX, SRV and TXT records are not needed, ignore this message.
       - do: If they are needed, check that the domain's service has a terminator.
         command: ziti edge list terminators 'service.name="{.service}"'
+      - do: If it has none, start the hosting tunneler.
 
   - id: tunneler-routes-failed
     title: Tunneler failed to update a route
@@ -331,6 +345,7 @@ signatures:
       - ip route cmd popen(%s) failed [%s:%s] # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/tun.c
       - 'tap: failed to add route ''%s'': %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tap.c
       - 'tap: failed to delete route ''%s'': %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tap.c
+      - 'failed to create temp file for route updates %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux
     capture: [route]
     harmless-note: >-
       On Windows, a steadily repeating exclusion route failure is harmless unless an intercepted range contains a
@@ -360,7 +375,6 @@ signatures:
         run-on: the client
       - do: If another VPN client owns the route, stop that client and retry.
         run-on: the client
-        warning: this drops connections through that VPN.
 
   - id: tunneler-packets-with-wrong-length
     title: Tunneler is dropping IP packets with an invalid length
@@ -398,7 +412,6 @@ signatures:
     operation: resolve DNS names
     texts:
       - NRPT policies are ineffective in this system # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c, from 0.18.0
-      - 'Add domains NRPT script: %s(err=%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c, from 1.3.2
     meaning: >-
       A group policy is usually overriding them, so the tunneler sets itself as its interface's DNS server instead.
       Check this first if intercepted names do not resolve.
@@ -414,7 +427,7 @@ signatures:
       - 'failed waiting for wintun read event(%s) from(%s) %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows
       - 'failed to open netlink socket: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux
       - 'failed to run event loop%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
-    meaning: The tunneler can no longer read intercepted traffic from the device.
+    meaning: The tunneler lost access to its network device or event loop, so interception or its DNS setup has stopped.
     steps:
       - do: Restart the tunneler.
         command: '@restart ziti-edge-tunnel'

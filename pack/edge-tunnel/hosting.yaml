@@ -13,6 +13,7 @@ signatures:
       - not authorized to Bind service[%s] # ziti-sdk-c/library/bind.c, from 0.33.0
       - service[%s] is not available # ziti-sdk-c/library/bind.c, from 1.4.4
       - 'hosted_service[%s] incoming connection failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.22.13
+      - 'closing server fd[%s]: failed to accept client [%s/%s]' # ziti-sdk-c/library/zitilib.c
     capture: [service, reason]
     harmless-note: This is expected after intentionally revoking Bind access or disabling the identity.
     retried: {success: [client-reached-controller], once: true}
@@ -22,7 +23,7 @@ signatures:
         check: run `ziti edge policy-advisor services SERVICE -q`.
         if: {text: [not available, not authorized to Bind]}
       - cause: The tunneler had just lost its API session.
-        if: {text: [not authorized, invalid state]}
+        if: {text: [not authorized, invalid state], not-text: [to Bind]}
       - cause: The identity is disabled in the tunneler.
         check: run `ziti-edge-tunnel tunnel_status`.
         if: {text: [ziti context is disabled]}
@@ -193,7 +194,6 @@ signatures:
       - 'hosted_service[%s] client[%s] getaddrinfo(%s:%s:%s) failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.22.13
       - 'hosted_service[%s], client[%s]: getaddrinfo(%s,%s) failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 0.22.12
       - 'hosted_service[%s] client[%s] getnameinfo failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
-      - 'hosted_service[%s], client[%s]: getaddrinfo(%s) failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - 'hosted_service[%s],getaddrinfo(%s,%s) failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
     capture: [service, client, address]
     retried: {subject: [address]}
@@ -257,6 +257,7 @@ signatures:
       - 'hosted_service[%s] client[%s]: bind failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.22.13
       - 'hosted_service[%s], client[%s]: uv_tcp_bind failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 0.22.12
       - 'hosted_service[%s] client[%s]: uv_udp_bind failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 0.22.12
+      - 'hosted_service[%s], client[%s]: getaddrinfo(%s) failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
     capture: [service, client]
     meaning: >-
       The service connects to its backend server from the address in `sourceIp`, and this host cannot bind that
@@ -267,6 +268,8 @@ signatures:
         confirmed-by: [EADDRNOTAVAIL, address not available]
       - cause: Another connection is using the same source address and port.
         if: {text: [EADDRINUSE, address already in use]}
+      - cause: The requested source address is not a valid IP address and port.
+        if: {text: [getaddrinfo]}
     steps:
       - do: Remove the fixed port from `sourceIp` in the intercept config.
         if: {text: [EADDRINUSE, address already in use]}
@@ -303,7 +306,8 @@ signatures:
       - 'unexpected protocol id %s for service %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - 'service %s is hostable but no server config of type %s is available' # tunnel/intercept, until 0.19
     capture: [service]
-    meaning: The tunneler does not host the service, or drops the connections that the invalid setting affects.
+    meaning: >-
+      Depending on the setting, the tunneler ignores it, drops the affected connections or does not host the service.
     causes:
       - cause: A `forward…` option is enabled with an empty allow list.
         check: run `ziti edge list service configs SERVICE -j`.
@@ -313,7 +317,7 @@ signatures:
       - cause: A proxy is configured for a UDP service.
         if: {text: [cannot use proxy for udp]}
     steps:
-      - do: Review the host config.
+      - do: Review the service's configs.
         command: ziti edge list service configs {service} -j
       - do: Update the config on the controller. The tunneler picks up the change automatically.
         command: ziti edge update config {.config|the config name} -f new.json

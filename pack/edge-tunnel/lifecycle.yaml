@@ -21,7 +21,7 @@ signatures:
     meaning: The tunneler has stopped intercepting or hosting the service.
     resolved-meaning: The tunneler did not intercept or host the service until it regained access.
     causes:
-      - cause: A policy, role attribute or posture check changed.
+      - cause: A policy or role attribute changed.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
       - cause: The service was deleted.
         check: run `ziti edge list services 'name="SERVICE"'`.
@@ -152,15 +152,27 @@ signatures:
       - Could not clean instance config. The semaphore is not initialized. # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/instance-config.c
       - Could not initialize lock for the config, config file may not be updated # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/instance-config.c
       - Could not read tunnel status from config data # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/instance.c
-      - failed to parse config file[%s] # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
-      - updated config file with new URL # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, older releases
-      - 'ziti dump to file failed. Unable to Read / Write / Create File' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel
-      - 'failed to create temp file for route updates %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux
-      - 'failed to scan dir[%s]: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
     capture: [file]
     meaning: >-
       The log level and the list of disabled identities will be lost on restart. Identities and keys are stored
       separately.
+
+  - id: tunneler-directory-unusable
+    title: Tunneler cannot read or create a directory
+    category: clients
+    severity: warning
+    program: edge-tunnel
+    operation: start a tunneler
+    texts:
+      - 'failed to scan dir[%s]: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
+      - 'failed to create config dir[%s]: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
+    meaning: If this is the identity directory, the tunneler runs without the identities in it.
+    steps:
+      - do: Create the directory or give the tunneler's user access to it, then restart the tunneler.
+        run-on: the client
+    samples:
+      match:
+        - '(7)[       12.000]   ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:403 load_identities() failed to scan dir[/opt/openziti/etc/identities]: -13/permission denied'
 
   - id: story-controller-answered
     title: Client connected to the controller

@@ -31,9 +31,6 @@ signatures:
       - do: Make the tunneler's user the owner.
         command: sudo chown -R {owner} {folder}
         run-on: the client
-        warning: >-
-          change only this directory, which holds just the sockets; a recursive `chown` elsewhere can break other
-          services.
         if: {not-text: [is not a directory]}
       - do: Restart the tunneler as a service, not manually as root.
         command: '@restart ziti-edge-tunnel'
@@ -114,7 +111,6 @@ signatures:
         run-on: the client (Linux package)
       - do: If the crash recurs, upgrade the tunneler, or roll back if it began after an upgrade.
         run-on: the client
-        warning: changing versions requires a restart, which drops all connections.
       - do: Report the crash with the saved log at github.com/openziti/ziti-tunnel-sdk-c.
         warning: the log contains service and user names, so review it before publishing.
     see-also: >-
@@ -223,11 +219,6 @@ signatures:
       - error during bulk posture response submission (%s) %s # ziti-sdk-c/library/posture.c
       - 'error during endpoint state posture response submission: %s - %s' # ziti-sdk-c/library/posture.c, from 0.25.0
       - 'error during individual posture response submission (%s) %s - object: %s' # ziti-sdk-c/library/posture.c, older releases
-      - failed hashing op[ # ziti-sdk-c/library/posture.c, older releases
-      - failed hashing path[%s] op[ # ziti-sdk-c/library/posture.c
-      - 'failed to get cert[%s] sig: %s' # ziti-sdk-c/library/posture.c, older releases
-      - 'failed to get process list: %s' # ziti-sdk-c/library/posture.c, older releases
-      - 'failed hashing path[%s] op[%s' # ziti-sdk-c/library/posture.c
       - 'failed to update posture: %s' # ziti-sdk-c/library/channel.c, until 1.9
       - 'error during individual posture response submission (%s) %s' # ziti-sdk-c/library/posture.c, until 1.3
     capture: [ctx, code]
@@ -238,15 +229,38 @@ signatures:
       checks may be denied until it does.
     causes:
       - cause: The controller did not respond, or the API session had ended.
-        if: {not-text: [failed hashing, failed to get]}
-      - cause: The client could not read the process list or an executable that a posture check names.
-        if: {text: [failed hashing, failed to get]}
     steps:
       - do: Wait for the client to authenticate and resubmit.
       - do: If the error persists, check that the controller responds.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
     see-also: Affected dials report `failed posture check`.
+
+  - id: posture-data-not-collected
+    title: Client cannot inspect a process for a posture check
+    category: clients
+    severity: warning
+    program: sdk-c
+    operation: complete a posture check
+    texts:
+      - failed hashing op[ # ziti-sdk-c/library/posture.c, older releases
+      - failed hashing path[%s] op[ # ziti-sdk-c/library/posture.c
+      - 'failed hashing path[%s] op[%s' # ziti-sdk-c/library/posture.c
+      - 'failed to get cert[%s] sig: %s' # ziti-sdk-c/library/posture.c, older releases
+      - 'failed to get process list: %s' # ziti-sdk-c/library/posture.c, older releases
+    capture: [ctx]
+    retried: {limit: 10m}
+    meaning: The client could not read the process list or an executable, so a process posture check may fail.
+    causes:
+      - cause: The executable that the posture check names is missing, or the client's user cannot read it.
+        if: {text: [failed hashing]}
+    steps:
+      - do: Look up the path in the process posture check.
+        command: ziti edge list posture-checks -j
+      - do: If a service is denied, correct that path or give the client's user read access to the executable.
+    samples:
+      match:
+        - '(7)[       12.000]   ERROR ziti-sdk:posture.c:1105 hash_sha512() failed hashing path[/opt/agent/bin/agent] op[uv_fs_open(loop, &ft, path, UV_FS_O_RDONLY, 0, NULL)]: -13'
 
   - id: tunneler-start-blocked-by-token
     title: Failed enrollment is blocking tunneler startup
@@ -302,7 +316,6 @@ signatures:
       - 'ERROR: ZITI_IDENTITY_BASENAME not set and zero identities found in %s' # ziti-tunnel-sdk-c/docker/docker-entrypoint.sh
       - 'ERROR: failed to enroll with token from %s (%sB)' # ziti-tunnel-sdk-c/docker/docker-entrypoint.sh
       - 'ERROR: need directory %s to find tokens and identities' # ziti-tunnel-sdk-c/docker/docker-entrypoint.sh
-      - 'ERROR: identity directory ''%s'' is not readable or executable (listable)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in
     capture: [directory]
     meaning: The entrypoint found no readable identity and could not enroll one.
     causes:
@@ -313,9 +326,6 @@ signatures:
       - cause: The enrollment JWT is empty, used or expired.
         check: run `ziti edge list enrollments`.
         confirmed-by: [failed to enroll with token]
-      - cause: The service user cannot read the identity directory.
-        check: run `ls -ld /opt/openziti/etc/identities`.
-        confirmed-by: [is not readable]
     steps:
       - do: Check the container's volume mounts.
         command: docker inspect {.container}
@@ -325,9 +335,6 @@ signatures:
         run-on: the container host
         warning: do not remove the old container first; it may hold the only copy of the identity.
       - do: Mount a volume containing the identity at /ziti-edge-tunnel, and start the container.
-      - do: If the directory is unreadable, fix its ownership and permissions.
-        command: sudo sh -c 'cd /opt/openziti/etc/identities && chown root:ziti . && chmod 0770 . && chown ziti:ziti *.json && chmod 0660 *.json'
-        run-on: the client (Linux package)
       - do: If the identity is lost, create a new enrollment JWT, which is valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Start the container with a volume and the JWT, in addition to its usual options.
@@ -337,6 +344,25 @@ signatures:
     see-also: >-
       A container with no volume warns on its first run: `is not a mounted volume; identity renewals and updates will
       NOT be preserved`.
+
+  - id: tunneler-identity-directory-unreadable
+    title: Tunneler cannot start because its identity directory is unreadable
+    category: clients
+    severity: critical
+    program: edge-tunnel
+    operation: load an identity
+    texts:
+      - 'ERROR: identity directory ''%s'' is not readable or executable (listable)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in
+    capture: [directory]
+    meaning: The package's startup script exited because the directory is missing or the `ziti` user cannot list it.
+    steps:
+      - do: Restore the package's ownership and permissions. The service then starts automatically.
+        command: sudo sh -c 'cd /opt/openziti/etc/identities && chown root:ziti . && chmod 0770 . && chown ziti:ziti *.json && chmod 0660 *.json'
+        run-on: the client (Linux package)
+      - do: If `ZITI_IDENTITY_DIR` names a different directory, create it or give the `ziti` user access to it.
+    samples:
+      match:
+        - '{"level":"error","msg":"ERROR: identity directory ''/opt/openziti/etc/identities'' is not readable or executable (listable)"}'
 
   - id: tunneler-option-wrong
     title: Tunneler has a missing or invalid command-line option
@@ -350,8 +376,8 @@ signatures:
       - Unknown option '%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - enrollment token option(-j|--jwt) or controller URL(-u|--url) is required # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - output file option(-i|--identity) is required # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
-      - 'controller URL should be provided' # ziti-sdk-c/library/ziti.c
-      - 'config or controller/tls has to be set' # ziti-sdk-c/library/ziti.c
+      - DNS dnsmasq option should be `--dns=dnsmasq:<hosts-dir> # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, older releases
+      - DNS setting '%s' is not supported # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, older releases
     meaning: '`ziti-edge-tunnel` exited after rejecting its arguments.'
     steps:
       - do: Review the usage help and correct the option named in the error.

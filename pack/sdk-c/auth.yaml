@@ -62,14 +62,12 @@ signatures:
       - '%s: no api session or error received' # ziti-sdk-c/library/ziti.c, older releases
       - '%s: no session or error received' # ziti-sdk-c/library/ziti.c, older releases
       - 'OIDC authorization failed: %s' # ziti-sdk-c/library/oidc.c
-      - api session expiration window is set too small (<%s) and may cause issues with connectivity and api session maintenance, defaulting api session refresh delay [%ss] # ziti-sdk-c/library/ziti.c
       - 'auth provider is not available: %s' # ziti-sdk-c/library/ziti.c
-      - 'cannot refresh: auth_method was never set up' # ziti-sdk-c/library/ziti.c
       - 'error refreshing current api session immediately after auth query processing: err[%s]' # ziti-sdk-c/library/ziti.c, older releases
       - failed to get session from ctrl[%s] %s[%s] %s # ziti-sdk-c/library/ziti.c, older releases
       - failed to get api session from ctrl[%s] api_session_state[%s] %s[%s] %s # ziti-sdk-c/library/ziti.c, until 1.0
-      - 'forced session refresh did not start: %s/%s' # ziti-sdk-c/library/ziti.c
       - no auth method configured # ziti-sdk-c/library/external_auth.c, older releases
+      - unexpected OIDC response # ziti-sdk-c/library/oidc.c
     capture: [identity, ctx, controller]
     harmless-note: >-
       A burst is expected during re-authentication if `ziti_ctx[NAME] connected to controller` follows within seconds.
@@ -118,8 +116,8 @@ signatures:
         run-on: the controller's host
         if: {not-text: [CONTROLLER_UNAVAILABLE, ziti controller is not available]}
       - do: >-
-          Enable a disabled identity with `POST identities/ID/enable` on the management API, without re-enrolling.
-          Recreate a deleted identity with its role attributes.
+          If it was disabled by mistake, enable it with `POST identities/ID/enable` on the management API. If it was
+          deleted by mistake, recreate it with its role attributes.
         if: {not-text: [CONTROLLER_UNAVAILABLE, ziti controller is not available]}
       - do: If the controller is reachable and the client does not recover, restart the client.
         warning: restarting drops the connections of all of its identities.
@@ -141,6 +139,24 @@ signatures:
       The controller logs `failed to find authenticator by fingerprint`, `identity is disabled`, `not allowed by auth
       policy` or `failed to verify expiration period`. To map the SDK's `ztx[N]` to an identity, look for `new channel
       for ztx[N] identity[NAME]`.
+
+  - id: client-session-timeout-too-short
+    title: API session expires too soon for the client to refresh it
+    category: clients
+    severity: warning
+    program: sdk-c
+    operation: refresh an API session
+    texts:
+      - api session expiration window is set too small (<%s) and may cause issues with connectivity and api session maintenance, defaulting api session refresh delay [%ss] # ziti-sdk-c/library/ziti.c
+    meaning: The client authenticated, but its API session may expire before the next refresh.
+    causes:
+      - cause: The controller's `edge.api.sessionTimeout` is very short.
+    steps:
+      - do: Raise `edge.api.sessionTimeout`, for example to 30m, and restart the controller.
+        run-on: the controller's host
+    samples:
+      match:
+        - '(7)[       12.000]    WARN ziti-sdk:ziti.c:1555 ziti_set_api_session() ztx[0] api session expiration window is set too small (<120) and may cause issues with connectivity and api session maintenance, defaulting api session refresh delay [60s]'
 
   - id: client-login-lost
     symptom: true
@@ -210,7 +226,6 @@ signatures:
         warning: restarting drops the connections of every identity on this tunneler.
       - do: Upgrade the tunneler to prevent a recurrence.
         run-on: the client
-        warning: upgrading restarts the tunneler and drops its connections.
     see-also: >-
       Nearby lines show `UNAUTHORIZED` and `no api session token set for ziti_controller`. C SDK 1.15.0 fixed OIDC
       recovery after network failures (openziti/ziti-sdk-c#990), and 1.18.5 fixed stuck requests (#1117). The
@@ -230,6 +245,8 @@ signatures:
       - 'failed[%s] to acquire response: %s %s' # ziti-sdk-c/library/legacy_auth.c, from 1.11.2
       - 'failed to refresh API session: %s/%s, retry in %sms' # ziti-sdk-c/library/legacy_auth.c, from 1.1.0, until 1.11.1
       - canceling stale in-flight token refresh to force a new attempt # ziti-sdk-c/library/ext_oidc.c, from 1.18.5
+      - 'forced session refresh did not start: %s/%s' # ziti-sdk-c/library/ziti.c
+      - 'cannot refresh: auth_method was never set up' # ziti-sdk-c/library/ziti.c
     capture: [ctx, attempt]
     harmless-note: Occasional failures are expected after sleep.
     retried: {limit: 10m}
@@ -355,22 +372,17 @@ signatures:
       - 'OIDC provider configuration failed: %s' # ziti-sdk-c/library/ext_oidc.c, from 1.3.4
       - 'invalid OIDC config: %s and %s are required' # ziti-sdk-c/library/ext_oidc.c, from 1.4.0
       - unexpected response code[%s] body=%s # ziti-sdk-c/library/ext_oidc.c
-      - 'failed to get external auth providers: %s' # ziti-sdk-c/library/ziti.c, from 1.1.3
       - '%s was not provided by IdP' # ziti-sdk-c/library/oidc.c
       - OIDC configuration is missing `%s' # ziti-sdk-c/library/oidc.c
       - OIDC provider[%s] configuration is missing auth URL # ziti-sdk-c/library/ziti.c
       - OIDC provider[%s] configuration is missing client ID # ziti-sdk-c/library/ziti.c
       - '`expires_in` is missing from response' # ziti-sdk-c/library/oidc.c, older releases
       - 'failed to configure OIDC[%s] client: %s/%s' # ziti-sdk-c/library/ha_auth.c, older releases
-      - 'failed to get external signers: %s/%s' # ziti-sdk-c/library/ziti.c, older releases
-      - 'failed to get external signers: %s' # ziti-sdk-c/library/external_auth.c
-      - 'failed to get signers: %s/%s' # ziti-sdk-c/library/zitilib.c
       - 'failed to initialize OIDC client: %s' # ziti-sdk-c/library/external_auth.c
       - invalid OIDC config `clientId` is missing # ziti-sdk-c/library/ziti.c, older releases
       - invalid OIDC config `externalAuthUrl` is missing # ziti-sdk-c/library/ziti.c, older releases
       - invalid provider URL[%s] # ziti-sdk-c/library/oidc.c
       - issuer is not provided!!! # ziti-sdk-c/library/ext_oidc.c
-      - unexpected OIDC response # ziti-sdk-c/library/oidc.c
       - ziti_jwt_signer.provider_url is missing # ziti-sdk-c/library/oidc.c
       - ziti_jwt_signer.provider_url[%s] is invalid # ziti-sdk-c/library/oidc.c
       - 'invalid OIDC config `%s` is missing' # ziti-sdk-c/library/external_auth.c
@@ -383,11 +395,11 @@ signatures:
       - cause: The signer has no `externalAuthUrl` or `clientId`.
         check: run `ziti edge list ext-jwt-signers`.
         confirmed-by: [missing auth URL, missing client ID, '`clientId` is missing', '`externalAuthUrl` is missing']
-      - cause: The auth policy requires a signer that was deleted.
+      - cause: The auth policy requires a signer that is disabled or was deleted.
         check: run `ziti edge list auth-policies`.
         if: {text: [signer with id]}
     steps:
-      - do: Replace the deleted signer in the identity's auth policy.
+      - do: Enable that signer, or replace it in the identity's auth policy.
         if: {text: [signer with id]}
         warning: this changes how every identity with that policy authenticates.
       - do: Look up the signer's `externalAuthUrl` and `clientId`.
@@ -398,6 +410,30 @@ signatures:
       - do: Set `externalAuthUrl` to the provider's issuer URL, and add `--client-id` if the client ID is missing.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} --external-auth-url {.url|the issuer URL}
         warning: this affects every user of the signer; a wrong value locks them out.
+
+  - id: client-signers-not-listed
+    title: Client could not list the external JWT signers
+    category: clients
+    severity: warning
+    symptom: true
+    program: sdk-c
+    operation: call the controller's API
+    texts:
+      - 'failed to get external auth providers: %s' # ziti-sdk-c/library/ziti.c, from 1.1.3
+      - 'failed to get external signers: %s/%s' # ziti-sdk-c/library/ziti.c, older releases
+      - 'failed to get external signers: %s' # ziti-sdk-c/library/external_auth.c
+      - 'failed to get signers: %s/%s' # ziti-sdk-c/library/zitilib.c
+    capture: [ctx]
+    retried: {limit: 10m, success: [client-reached-controller]}
+    meaning: The request to the controller failed, so the client cannot offer a browser login.
+    steps:
+      - do: Check that the controller is reachable, and start it or restore the connection if it is not.
+        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
+        run-on: the client
+        stage: connect
+    samples:
+      match:
+        - '(7)[       12.000]    WARN ziti-sdk:ziti.c:677 ext_jwt_singers_cb() ztx[0] failed to get external auth providers: connection refused'
 
   - id: client-oidc-login-not-served
     title: Client cannot use the controller's OIDC endpoint

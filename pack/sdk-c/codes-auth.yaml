@@ -53,8 +53,7 @@ signatures:
     meaning: The client closes its edge router connections until it re-authenticates (error -15).
     causes:
       - cause: The API session expired, and the client is re-authenticating.
-      - cause: >-
-          The controller could not validate the request because the client and controller versions are too far apart.
+      - cause: The controller rejected the request as malformed.
         if: {text: [COULD_NOT_VALIDATE]}
     steps:
       - do: Wait a few seconds for `connected to controller`, which confirms that the identity has recovered.
@@ -153,10 +152,11 @@ signatures:
     steps:
       - do: Check that the identity still has access to the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-      - do: If it has access and the error persists, turn the identity off and on.
+      - do: >-
+          If it has access and the error persists, turn the identity off and on, which drops its connections and
+          repeats any MFA or browser login.
         command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the client (with sudo on Linux)
-        warning: this drops all of the identity's connections, and the user must repeat any MFA or browser login.
       - do: If the error still persists, restart the tunneler.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)

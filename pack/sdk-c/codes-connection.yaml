@@ -183,7 +183,6 @@ signatures:
         command: ziti edge list services 'name="{.service}"'
       - do: Use the same version and encryption mode.
         run-on: the client and the hosting tunneler
-        warning: upgrading restarts the application and drops its connections.
 
   - id: sdk-code-conn-closed
     title: Connection to the service was closed (ZITI_CONN_CLOSED)

@@ -185,8 +185,7 @@ signatures:
       fault.
     resolved-meaning: The router accepted the dials but could not get circuits created.
     causes:
-      - cause: The controller is overloaded or restarting, or the cluster has no leader.
-        check: run `ziti agent cluster list` on a controller.
+      - cause: The controller is overloaded or restarting.
       - cause: The router has lost its control channel.
         check: run `ziti edge list edge-routers`.
     steps:
@@ -198,9 +197,6 @@ signatures:
       - do: >-
           Start the controller, or restore the router's connection to it. Leave routers and clients running so that
           existing connections survive.
-      - do: Check that the HA cluster has a leader, if you run one.
-        command: '@cluster list'
-        run-on: one of the controllers
     see-also: >-
       The router logs `failed to dial fabric` or `no controller available, cannot create circuit` with the same
       `connId`. Because the router waits 30 seconds and the client only 10, the client usually logs `failed to
@@ -264,13 +260,13 @@ signatures:
       - do: Retry the connection.
       - do: If it fails again, check that the identity still has access to the service.
         command: ziti edge policy-advisor identities {.identity} {service} -q
-      - do: If it has access, turn the identity off and on.
+      - do: >-
+          If it has access, turn the identity off and on, which drops its connections and repeats any MFA or browser
+          login.
         command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the client (with sudo on Linux)
-        warning: this drops all of the identity's connections, and the user must repeat any MFA or browser login.
       - do: If the client is an SDK application rather than a tunneler, restart it.
         run-on: the client
-        warning: restarting drops the application's connections.
     see-also: The controller logs `responded with error` with `invalid session`.
 
   - id: client-dial-no-edge-router
@@ -327,8 +323,7 @@ signatures:
     capture: [ctx, connId, marker, service, channel]
     retried: {subject: [service]}
     meaning: >-
-      The client sent the dial to an edge router but got no reply within 10 seconds, or the intercept config's
-      `connectTimeoutSeconds`.
+      The client sent the dial to an edge router but got no reply before its timeout, which is 10 seconds by default.
     causes:
       - cause: The hosting application or its backend server is slow.
         check: identify it with `ziti edge list terminators 'service.name="SERVICE"'`.
@@ -337,16 +332,16 @@ signatures:
         check: the router logs `failed to dial fabric` with `timeout waiting for message reply`.
       - cause: The connection to the edge router has stalled, as shown by `no read/write traffic` on the same `ch[N]`.
     steps:
-      - do: Search the hosting tunneler's log for this connection's marker.
-        command: "@log ziti-edge-tunnel | @search '{marker}'"
+      - do: Check whether the hosting tunneler received the dial at that time.
+        command: "@log ziti-edge-tunnel | @search 'incoming connection'"
         run-on: the hosting tunneler's host (ziti-edge-tunnel)
       - do: If the dial never arrived there, check the controller.
         command: '@status ziti-controller'
         run-on: the controller's host
-      - do: If replies arrive but are late, raise `connectTimeoutSeconds` in the intercept config.
+      - do: If it did arrive, find out why the backend server is slow to accept connections.
     see-also: >-
       `ch[N] (ROUTER) new channel` maps the channel number to a router. The router's `connId` is the N in
-      `conn[Z.N/…]`.
+      `conn[Z.N/…]`. ziti-edge-tunnel 1.18 ignores the intercept config's `dialOptions.connectTimeoutSeconds`.
 
   - id: client-dial-not-logged-in
     title: 'Dial failed: client is not authenticated'
@@ -387,7 +382,6 @@ signatures:
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
       - cause: The service was deleted or renamed.
         check: run `ziti edge list services 'name="SERVICE"'`.
-      - cause: A failed posture check is blocking access.
     steps:
       - do: Check the identity's permissions for the service.
         command: ziti edge policy-advisor identities {identity} {service} -q

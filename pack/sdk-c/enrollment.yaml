@@ -36,7 +36,6 @@ signatures:
           about to use it.
       - do: If the controllers form an HA cluster, upgrade to C SDK 1.3.5 or later.
         run-on: the client
-        warning: upgrading restarts the tunneler and drops its connections.
     see-also: '`failed to fetch CA bundle` and error -103 or -4079 follow from the same cause.'
 
   - id: enroll-controller-unreachable
@@ -128,13 +127,14 @@ signatures:
       - jwt input lacks a dot # ziti-sdk-c/library/ziti_enroll.c, from 0.26.13
       - key is required # ziti-sdk-c/library/ziti_enroll.c, from 1.2.0
       - controller %s does not support enrollToCert/enrollToToken (requires v2.0+) # ziti-sdk-c/library/external_auth.c, from 1.14.2
+      - controller %s does not support enrollToCert (requires v2.0+) # ziti-sdk-c/library/external_auth.c, older releases
     meaning: The client cannot enroll with the input that it was given.
     causes:
       - cause: The file is truncated or is not an enrollment JWT.
         if: {text: [lacks a dot]}
       - cause: The token is for a third-party CA and requires your own key and certificate.
         if: {text: [key is required]}
-      - cause: Enrollment by URL or identity provider requires controller 2.0 or later.
+      - cause: Creating an identity through an identity provider requires controller 2.0 or later.
         if: {text: [requires v2.0+]}
     steps:
       - do: Download or copy the enrollment token again, and enroll with that file.
@@ -154,11 +154,8 @@ signatures:
     program: sdk-c
     operation: enroll an identity
     texts:
-      - 'available: %s (enrollToCert=%s, enrollToToken=%s)' # ziti-sdk-c/library/zitilib/zitilib.c
-      - controller %s does not support enrollToCert (requires v2.0+) # ziti-sdk-c/library/external_auth.c, older releases
       - 'enrollToCert failed: %s' # ziti-sdk-c/library/external_auth.c, older releases
       - 'enrollToCert: authentication failed: %s' # ziti-sdk-c/library/zitilib/zitilib.c, older releases
-      - 'enrollToCert: no signer with enrollToCertEnabled found' # ziti-sdk-c/library/zitilib/zitilib.c, older releases
       - enroll_key_cb failed to provide private key # ziti-sdk-c/library/external_auth.c
       - enrollment JWT or verifiable controller URL is required # ziti-sdk-c/library/ziti_enroll.c
       - 'enrollment failed: %s' # ziti-sdk-c/library/external_auth.c
@@ -169,34 +166,54 @@ signatures:
       - 'failed to load or generate pkcs11 key: %s' # ziti-sdk-c/library/ziti_enroll.c
       - failed to load private key from enroll_key_cb # ziti-sdk-c/library/external_auth.c
       - failed to load provided key # ziti-sdk-c/library/ziti_enroll.c
-      - no compatible signer found for enroll_mode=%s%s%s # ziti-sdk-c/library/zitilib/zitilib.c
       - unknown enroll_mode=%s # ziti-sdk-c/library/external_auth.c
       - unknown enrollment method # ziti-sdk-c/library/ziti_enroll.c
       - unsupported signature algo # ziti-sdk-c/library/ziti_enroll.c
       - unsupported signature algo `%s' # ziti-sdk-c/library/ziti_enroll.c, older releases
       - 'cannot start enrollment: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
       - 'failed to identity file: %s%s%s.json, The file name is longer than the max allowed: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
-      - multiple enrollToCert providers available, using '%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, older releases
-      - no compatible ext JWT signer available for enrollMode # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
-      - no compatible provider found for --enroll-to mode # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
-      - no signer with enrollToCertEnabled found # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, older releases
-      - provider '%s' not found or does not support enrollToCert # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, older releases
-      - provider '%s' not found or incompatible with --enroll-to mode # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
-      - provider '%s' not found or incompatible with enrollMode # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
       - 'removing failed identity file: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
-      - ztx[%s] MFA enrollment could not authenticate; treating identity as enrolled and requesting a code # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - 'failed to bootstrap from %s: %s' # ziti-sdk-c/library/ziti_enroll.c
       - 'failed to load enrolled certificate' # ziti-sdk-c/library/external_auth.c
+      - 'cannot enroll: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
+      - 'failed to open identity file %s: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel
     meaning: The device did not receive an identity.
     causes:
       - cause: No token or controller URL was provided, or the token is malformed.
         check: the token should be one long line containing two dots.
-      - cause: No external JWT signer is enabled for enrollment.
-        check: run `ziti edge list ext-jwt-signers`.
-        confirmed-by: [no signer with enrollToCertEnabled found]
       - cause: The private key could not be generated or loaded.
         check: the preceding line names the keychain or file.
         confirmed-by: [failed to provide private key]
     steps:
-      - do: Fix the problem described in the surrounding log lines, then retry with a new token.
-        command: ziti edge create enrollment ott {.identity} -d 1440 -o {.file|a name for the token file}.jwt
+      - do: Fix the problem described in the surrounding log lines, then retry.
+      - do: If the controller had already accepted the token, issue a new one, valid for 30 minutes.
+        command: ziti edge create enrollment ott {.identity} -o new.jwt
+
+  - id: client-enrollment-signer-missing
+    title: No external JWT signer allows this enrollment mode
+    category: clients
+    severity: error
+    program: sdk-c
+    operation: enroll through an identity provider
+    texts:
+      - 'available: %s (enrollToCert=%s, enrollToToken=%s)' # ziti-sdk-c/library/zitilib/zitilib.c
+      - 'enrollToCert: no signer with enrollToCertEnabled found' # ziti-sdk-c/library/zitilib/zitilib.c, older releases
+      - no signer with enrollToCertEnabled found # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, older releases
+      - no compatible signer found for enroll_mode=%s%s%s # ziti-sdk-c/library/zitilib/zitilib.c
+      - no compatible ext JWT signer available for enrollMode # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
+      - no compatible provider found for --enroll-to mode # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
+      - provider '%s' not found or does not support enrollToCert # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, older releases
+      - provider '%s' not found or incompatible with --enroll-to mode # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
+      - provider '%s' not found or incompatible with enrollMode # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
+    meaning: >-
+      The controller offers no matching signer that can create identities, so enrollment stopped before the login.
+    causes:
+      - cause: The provider name is wrong, or the signer is disabled.
+      - cause: The signer does not have `enrollToCertEnabled` or `enrollToTokenEnabled` set.
+    steps:
+      - do: Check the names and enrollment settings of the signers.
+        command: ziti edge list ext-jwt-signers -j
+      - do: Retry with a provider and mode that are enabled, or create an identity and enroll with its token instead.
+    samples:
+      match:
+        - '(7)[       12.000]   ERROR ziti-edge-tunnel:process_cmd.c:230 enroll_oidc_event_cb() no compatible ext JWT signer available for enrollMode'

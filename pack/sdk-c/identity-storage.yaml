@@ -10,8 +10,6 @@ signatures:
     operation: authenticate
     texts:
       - no primary x509 or JWT credentials available for authentication # ziti-sdk-c/library/legacy_auth.c
-      - 'external JWT[%s] is expired: skipped' # ziti-sdk-c/library/ziti.c
-      - token callback is not set # ziti-sdk-c/library/oidc.c
     meaning: The identity has neither a certificate nor a valid external JWT. It has no services until the user logs in.
     causes:
       - cause: The browser login was never completed, or its token has expired.
@@ -19,6 +17,23 @@ signatures:
     steps:
       - do: Log in through the browser; desktop clients have a button next to the identity.
         run-on: the client
+
+  - id: client-external-token-expired
+    title: Client's identity provider token has expired
+    category: clients
+    severity: warning
+    program: sdk-c
+    operation: authenticate with an identity provider
+    texts:
+      - 'external JWT[%s] is expired: skipped' # ziti-sdk-c/library/ziti.c
+    meaning: >-
+      The client authenticated, but no longer sends this token. Requests fail if its auth policy requires the token.
+    steps:
+      - do: If the identity has lost its services, log in to the identity provider again.
+        run-on: the client
+    samples:
+      match:
+        - '(7)[       12.000]    WARN ziti-sdk:ziti.c:417 ztx_set_fully_authenticated() ztx[0] external JWT[https://idp.example.com] is expired: skipped'
 
   - id: client-login-provider-refused
     title: Client rejected the selected identity provider
@@ -36,7 +51,7 @@ signatures:
       - cause: The provider's settings changed after the first login attempt.
         check: '`OIDC is already configured` precedes `invalid provider`.'
         confirmed-by: [OIDC is already configured]
-      - cause: The provider name is wrong.
+      - cause: The provider name is wrong, or its signer has no `externalAuthUrl` or `clientId`.
         check: run `ziti edge list ext-jwt-signers`.
     steps:
       - do: Turn the identity off and on, then log in again.
@@ -53,8 +68,8 @@ signatures:
     texts:
       - failed to persist updated ziti config to # ziti-sdk-c/programs/ziti-prox-c/proxy.c
       - 'failed to open %s for writing: %s' # ziti-sdk-c/programs/ziti-prox-c/proxy.c
-      - 'failed to create config dir[%s]: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - identity configuration is not writable, not subscribing to config events # ziti-sdk-c/programs/ziti-prox-c/proxy.c
+      - failed to parse config file[%s] # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
     capture: [error]
     meaning: >-
       A renewed certificate or updated controller list is held only in memory. After a restart, the client reverts to
@@ -65,6 +80,9 @@ signatures:
         check: run `ls -l` on the file.
       - cause: The disk is full.
         check: run `df -h`.
+      - cause: >-
+          The existing file is missing or corrupt, so the tunneler cannot update it. Restore it from its `.bak` copy.
+        if: {text: [failed to parse]}
     steps:
       - do: Check the file's owner, permissions and free disk space.
         command: ls -l {.path|the identity file}; df -h {.path|the identity file}
@@ -88,13 +106,12 @@ signatures:
     causes:
       - cause: The hardware token is unplugged, or a different one is inserted.
       - cause: The key was deleted, or the operating system was reinstalled.
-      - cause: The TPM does not support the key type; some cannot create TLS 1.3 signatures.
+      - cause: The TPM or hardware token does not support the key type.
     steps:
       - do: Check that the hardware token is connected and contains the key.
         run-on: the client
       - do: If the key is lost, re-enroll the device with a new enrollment token.
         run-on: the client
-        warning: re-enrolling invalidates the old identity file. Keep it until the new one works.
 
   - id: client-address-of-no-service
     title: No service matches the dialed address
@@ -225,10 +242,11 @@ signatures:
     operation: complete MFA
     texts:
       - no auth request in progress # ziti-sdk-c/library/oidc.c
+    harmless-note: This is expected when an authenticated identity verifies a new MFA enrollment.
     retried: {once: true}
     meaning: >-
-      The client discarded the code. If an MFA posture check needed it, the router never receives it and the service
-      stays blocked.
+      The client sent the code to the controller as an MFA enrollment verification. That does not satisfy an MFA
+      posture check, so a service that needs one stays blocked.
     causes:
       - cause: Authentication had already completed or timed out when the code was entered.
       - cause: This client version cannot forward a code requested by a posture check (openziti/ziti-sdk-c#1087).
@@ -248,7 +266,7 @@ signatures:
       - 'URL[%s] is invalid' # ziti-sdk-c/library/ziti_enroll.c
       - 'failed to parse controller URL(%s)' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
       - 'invalid hostname[%s]' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c
-    meaning: The client skipped the malformed address or aborted the operation that needed it.
+    meaning: The address is malformed, so the operation or service that needs it may fail.
     causes:
       - cause: The address is mistyped in the identity file, the command or a service's `intercept.v1` config.
     steps:
@@ -265,7 +283,6 @@ signatures:
       - 'failed to set context options: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - 'failed to run context: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - 'authentication failed: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
-      - 'cannot enroll: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
     meaning: The client was given a URL instead of an enrollment token, and could not obtain an identity from it.
     causes:
       - cause: The URL is unreachable, or the host does not trust its certificate.
@@ -289,13 +306,11 @@ signatures:
       - 'failed to set socket to blocking: %s' # ziti-sdk-c/library/ext_oidc.c
       - 'failed to write HTTP resp: %s' # ziti-sdk-c/library/ext_oidc.c
     retried: {limit: 10m, once: true}
-    meaning: The browser could not deliver the login result to the client on local port 20314.
+    meaning: The browser's connection to the client's callback port, 20314, failed. The login may not have completed.
     causes:
-      - cause: Another process is using port 20314, or a local firewall blocks it.
-        check: run `ss -ltnp | grep 20314`.
-      - cause: The user logged in with a browser on a different host.
+      - cause: The browser or security software closed the connection early.
     steps:
-      - do: Log in again with a browser on the same host as the client.
+      - do: If the identity has no services, log in again and leave the browser tab open until it shows the result.
         run-on: the client
 
   - id: client-application-socket-trouble
@@ -321,6 +336,8 @@ signatures:
     steps:
       - do: Check that the identity has Dial permission for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+      - do: If it does not, add the identity to a Dial policy for the service.
+        if: {text: ['no service[']}
 
   - id: client-application-hung-up
     title: Local application closed its connection
@@ -361,7 +378,11 @@ signatures:
       - cause: The interface does not exist.
         check: run `ip -br link`.
       - cause: The tunneler is not running as root and does not have CAP_NET_RAW.
+      - cause: Layer 2 tunneling is available only on Linux and Windows.
+        if: {text: [not supported on this operating system]}
     steps:
+      - do: Start the tunneler without `--l2` and `--pcap-iface`.
+        if: {text: [not supported on this operating system]}
       - do: List the network interfaces.
         command: ip -br link
         run-on: the client (Linux)

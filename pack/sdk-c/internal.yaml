@@ -105,9 +105,13 @@ signatures:
       - 'received %s bytes without active request' # tlsuv/src/http.c
       - 'src connected for client in state[%s]' # tlsuv/src/http.c
       - 'unexpected handshake status[%s]' # tlsuv/src/http.c
+      - multiple enrollToCert providers available, using '%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, older releases
+      - token callback is not set # ziti-sdk-c/library/oidc.c
+      - updated config file with new URL # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, older releases
+      - 'ziti dump to file failed. Unable to Read / Write / Create File' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel
     meaning: >-
-      This usually happens when a connection closes mid-operation, and the client continues. Any real failure is
-      logged separately.
+      This is a diagnostic message, often from a connection that closed mid-operation. A failure that affects users is
+      normally logged separately.
 
   - id: client-connection-not-made
     title: Client's connection to the controller failed
@@ -138,6 +142,7 @@ signatures:
         command: '@test-port {.host} {.port}'
         run-on: the client
         stage: connect
+      - do: Restore DNS or the network path, or start the controller. The client retries automatically.
 
   - id: client-identity-files-unusable
     title: Client cannot load its identity files
@@ -151,13 +156,14 @@ signatures:
       - 'failed to init identity context: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel
       - 'unable to parse ''%s'' as ziti_config' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel
       - 'invalid CA bundle reference[%s' # ziti-sdk-c/library/ziti.c
-      - 'failed to open identity file %s: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel
       - 'no certificate matching the private key was found' # tlsuv/src/openssl/engine.c
       - 'failed to find leaf certificate matching private key' # tlsuv/src/openssl/engine.c
       - 'cert/key mismatch' # tlsuv/src/win32crypto/engine.c
       - 'failed to load certs from [%s]' # tlsuv/src/openssl/engine.c
       - 'cert bundle[%s] is not a regular file' # tlsuv/src/openssl/engine.c
       - 'failed to parse private key info: %s' # tlsuv/src/win32crypto/keys.c
+      - 'controller URL should be provided' # ziti-sdk-c/library/ziti.c
+      - 'config or controller/tls has to be set' # ziti-sdk-c/library/ziti.c
     meaning: The identity file, or a certificate or key that it references, is missing, corrupt or mismatched.
     causes:
       - cause: An interrupted enrollment left an empty or partial file.
@@ -165,11 +171,13 @@ signatures:
       - cause: The file was moved and still references the old certificate and key paths.
       - cause: The certificate was replaced without its key.
         confirmed-by: [no certificate matching the private key]
+      - cause: The file has no controller URL in `ztAPI`.
+        if: {text: [controller URL should be provided, controller/tls has to be set]}
     steps:
       - do: Check that the identity file is complete and that the files it references exist.
         command: ls -l {.identity}.json
         run-on: the client
-      - do: If it is corrupt, issue a new token and re-enroll the identity.
+      - do: If it is corrupt and has no `.bak` copy, issue a new token and enroll under a new file name.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
 
   - id: client-refused-with-reason

@@ -20,8 +20,7 @@ signatures:
     capture: [ctx]
     meaning: The client could not change the MFA settings of the identity.
     causes:
-      - cause: >-
-          Enrolling in MFA needs an API session, which the client cannot get if its auth policy already requires MFA.
+      - cause: The client is too old to enroll in MFA during authentication, and its auth policy already requires MFA.
         check: run `ziti edge list auth-policies`.
         confirmed-by: [UNAUTHORIZED, without an authentication method]
       - cause: The API session had just ended for another reason.
@@ -29,13 +28,14 @@ signatures:
     steps:
       - do: Check whether the identity's auth policy sets `requireTotp`.
         command: ziti edge list auth-policies -j
-      - do: If it does, assign a policy without MFA, have the user enroll in MFA, then restore the original policy.
+      - do: If it does, upgrade the client; newer versions enroll in MFA during authentication.
+        run-on: the client
+      - do: If you cannot upgrade, note the current policy, assign one without MFA and have the user enroll in MFA.
         command: ziti edge update identity {.identity} --auth-policy {.policy}
         warning: until you restore the policy, a certificate or password alone authenticates this identity.
-      - do: To keep the policy instead, upgrade the client; newer versions enroll in MFA during authentication.
-        run-on: the client
-        warning: upgrading restarts the client and drops its connections.
-    see-also: The request never reaches the controller, so it logs nothing.
+      - do: After the user has enrolled, restore the original policy.
+        command: ziti edge update identity {.identity} --auth-policy {.original|the original auth policy}
+    see-also: With `no api session token set`, the request never reached the controller.
 
   - id: client-mfa-code-needed
     title: Identity is waiting for an MFA code
@@ -48,6 +48,7 @@ signatures:
       - {text: 'ztx[%s/%s] Mfa auth event received', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 1.18.0
       - {text: 'ztx[%s/%s] Mfa enroll event received', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 1.18.0
       - {text: 'ztx[%s] partially authenticated', level: info} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 1.18.4
+      - ztx[%s] MFA enrollment could not authenticate; treating identity as enrolled and requesting a code # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
     capture: {identity: identity, file: {field: msg, regex: 'ztx\[([^\]]+\.json)'}}
     harmless-note: >-
       This is expected at every startup when MFA is enabled. On an unattended host, it means that the identity has an

@@ -21,7 +21,6 @@ signatures:
     steps:
       - do: Upgrade Ziti Desktop Edge to 2.5.1.1 or later, which waits a minute.
         run-on: the client
-        warning: upgrading restarts the tunneler and drops its connections.
       - do: >-
           If a slow host needs longer, raise `AlivenessChecksBeforeAction` (default 12). Real hangs then take longer
           to detect.
@@ -81,16 +80,14 @@ signatures:
       - 'Add test NRPT rule: %s(err=%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c, older releases
       - Could not execute the command due to %s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c
       - 'Delete single NRPT rule: %s(err=%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c, older releases
-      - 'DnsFlushResolverCache failed: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tun.c
-      - 'Failed loading DnsFlushResolverCache function: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tun.c
       - Failed to run command %s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c
       - 'Remove all NRPT script: %s(err=%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c, older releases
       - 'Remove domains NRPT script: %s(err=%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c, older releases
       - 'Remove orphaned NRPT script: %s(err=%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c
       - 'Update Interface metric script: %s(err=%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c, older releases
-      - 'Update symlink script: %s(err=%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c, older releases
       - get connection specific domains script failed # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c, older releases
       - get test nrpt rule script failed # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c
+      - 'Add domains NRPT script: %s(err=%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c, from 1.3.2
     harmless-note: Isolated occurrences at startup or shutdown are harmless if service hostnames resolve.
     harmless:
       - {times: 3, in: 1h}
@@ -99,20 +96,29 @@ signatures:
       NRPT rules send service hostnames to the tunneler's resolver. Those names may fail to resolve, or keep resolving
       after the tunneler stops.
     causes:
-      - cause: Group Policy or antivirus software blocked the PowerShell command.
-        check: run `Get-ExecutionPolicy -List`.
-      - cause: Group Policy defines its own NRPT rules, so Windows ignores local ones.
-        check: run `Get-DnsClientNrptPolicy`.
+      - cause: PowerShell is not on the service's PATH, or application control or antivirus software blocked it.
     steps:
       - do: List the NRPT rules.
         command: Get-DnsClientNrptRule
         run-on: the client (PowerShell)
-      - do: >-
-          If they are missing, have an administrator allow the tunneler's PowerShell commands, then restart the
-          service.
+      - do: If they are missing, let the tunneler run PowerShell, then restart the service.
         command: Restart-Service ziti
         run-on: the client (PowerShell as administrator)
         warning: restarting drops all connections through the tunneler.
+
+  - id: windows-housekeeping-failed
+    title: Tunneler could not flush the Windows DNS cache or update its log link
+    category: clients
+    severity: info
+    program: edge-tunnel
+    texts:
+      - 'DnsFlushResolverCache failed: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tun.c
+      - 'Failed loading DnsFlushResolverCache function: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tun.c
+      - 'Update symlink script: %s(err=%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c, older releases
+    meaning: The tunneler keeps running. Cached DNS answers stay until they expire, or the link names an older log file.
+    samples:
+      match:
+        - '[2026-03-03T10:00:01.120Z]   ERROR ziti-edge-tunnel:tun.c:170 flush_dns() DnsFlushResolverCache failed: 1722'
 
   - id: tunneler-started-by-hand-on-windows
     title: Tunneler was not started as a Windows service
@@ -198,6 +204,7 @@ signatures:
       - 'DOWNLOAD URL not found at:' # desktop-edge-win/ZitiUpdateService/checkers/GithubCheck.cs
       - Unexpected error has occurred during the check for ZDE updates # desktop-edge-win/ZitiUpdateService/UpdateService.cs
       - Unexpected error in CheckUpdate # desktop-edge-win/ZitiUpdateService/UpdateService.cs
+      - 'StageInstallForRestart: unexpected error staging installer' # desktop-edge-win/ZitiUpdateService/UpdateService.cs
     harmless-note: This is expected while the host is offline, for example just after waking.
     harmless:
       - {times: 3, in: 24h}
@@ -215,7 +222,6 @@ signatures:
         stage: connect
       - do: If the update is urgent, install it manually.
         run-on: the client
-        warning: upgrading restarts the tunneler and drops its connections.
 
   - id: windows-update-not-installed
     title: Ziti Desktop Edge failed to install an update
@@ -226,10 +232,9 @@ signatures:
       - 'ZitiUpgradeSentinel completed exceptionally:' # desktop-edge-win/ZitiUpgradeSentinel/Program.cs
       - ZitiUpgradeSentinel timed out waiting for service restart # desktop-edge-win/ZitiUpgradeSentinel/Program.cs
       - Unexpected error during installation # desktop-edge-win/ZitiUpdateService/UpdateService.cs
-      - 'StageInstallForRestart: unexpected error staging installer' # desktop-edge-win/ZitiUpdateService/UpdateService.cs
-      - cannot start sentinel service. # desktop-edge-win/ZitiDesktopEdge.Client/Utility/UpgradeSentinel.cs
     meaning: >-
-      The new tunneler did not start within five minutes. The previous version keeps running, but the UI was closed.
+      The installer failed, or the new tunneler did not start within five minutes. The update stops the old tunneler
+      and the UI first, so both may be down.
     causes:
       - cause: The installer was blocked or never started.
         check: read ZitiUpdateService.log in `logs\ZitiMonitorService` under the installation directory.
@@ -239,11 +244,26 @@ signatures:
       - do: Find the reason in the monitor service's log.
         command: Get-Content 'C:\Program Files (x86)\NetFoundry Inc\Ziti Desktop Edge\logs\ZitiMonitorService\ZitiUpdateService.log' -Tail 60
         run-on: the client (PowerShell)
-      - do: Reopen the UI from the Start menu; the tunneler runs without it.
-        run-on: the client
+      - do: If the tunneler is stopped, start it, and reopen the UI from the Start menu.
+        command: Start-Service ziti
+        run-on: the client (PowerShell as administrator)
       - do: Install the new version manually.
         run-on: the client
-        warning: upgrading restarts the tunneler and drops its connections.
+
+  - id: windows-upgrade-sentinel-not-started
+    title: Ziti Desktop Edge could not start its upgrade sentinel
+    category: clients
+    severity: warning
+    program: edge-tunnel
+    texts:
+      - cannot start sentinel service. # desktop-edge-win/ZitiDesktopEdge.Client/Utility/UpgradeSentinel.cs
+    meaning: The update is not affected, but the UI does not reopen automatically afterward.
+    steps:
+      - do: After the update, open Ziti Desktop Edge from the Start menu.
+        run-on: the client
+    samples:
+      match:
+        - '[2026-03-03T10:00:01.120Z]  WARN	ZitiDesktopEdge.Utility.UpgradeSentinel	cannot start sentinel service. source file doesn''t exist? ZitiUpgradeSentinel.exe'
 
   - id: windows-window-not-started
     title: Ziti Desktop Edge UI did not start after an update
@@ -253,15 +273,15 @@ signatures:
     texts:
       - cannot start the UI. too many directories to search??? Found # desktop-edge-win/ZitiUpgradeSentinel/Program.cs
     meaning: >-
-      The update succeeded and the tunneler is running. The UI was not launched because there are several installation
-      directories, usually left by an older version.
+      The update succeeded and the tunneler is running. The UI was not launched because several directories in
+      `Program Files (x86)` start with `NetFoundry`.
     steps:
       - do: Open Ziti Desktop Edge from the Start menu.
         run-on: the client
       - do: Find the directory that contains ZitiDesktopEdge.exe.
         command: Get-ChildItem 'C:\Program Files (x86)\NetFoundry*' -Recurse -Filter ZitiDesktopEdge.exe
         run-on: the client (PowerShell)
-      - do: Remove the leftover directory, which has no ZitiDesktopEdge.exe, so that future updates can launch the UI.
+      - do: If another of them is left over from an older Desktop Edge, and not used by a different product, remove it.
         run-on: the client
 
   - id: windows-monitor-away
@@ -340,25 +360,20 @@ signatures:
         run-on: the client
 
   - id: windows-settings-not-restored
-    title: Tunneler could not restore identities after a Windows upgrade
+    title: Ziti Desktop Edge could not restore its update settings after a Windows upgrade
     category: clients
-    severity: error
+    severity: warning
     program: edge-tunnel
-    operation: load an identity
+    operation: load the configuration
     texts:
       - failed restoring backup files from # desktop-edge-win/ZitiUpdateService/utils/WindowsUpgradeBackup.cs
       - failed to copy backup file # desktop-edge-win/ZitiUpdateService/utils/WindowsUpgradeBackup.cs
     meaning: >-
-      A Windows feature update moved the identities and settings to Windows.old. Copying them back failed, so the
-      tunneler started without them.
+      The monitor service could not copy its settings back from Windows.old, so it uses the default update settings.
+      Identities are restored separately, by the tunneler.
     steps:
-      - do: Check that the files are still there; Windows deletes them after about ten days.
-        command: Get-ChildItem C:\Windows.old\Windows\System32\config\systemprofile\AppData\Roaming\NetFoundry
-        run-on: the client (PowerShell as administrator)
-      - do: Copy the missing files back and restart the tunneler.
-        command: robocopy C:\Windows.old\Windows\System32\config\systemprofile\AppData\Roaming\NetFoundry C:\Windows\System32\config\systemprofile\AppData\Roaming\NetFoundry /XC /XN /XO; Restart-Service ziti
-        run-on: the client (PowerShell as administrator)
-        warning: restarting drops all connections through the tunneler.
+      - do: Set the automatic update options again in the UI, if you had changed them.
+        run-on: the client
 
   - id: windows-bypass-route-not-renewed
     title: Tunneler failed to create an exclusion route
