@@ -38,11 +38,9 @@ signatures:
       - incompatible controller version # ziti-browzer-bootstrapper/index.js
     capture: [controllerVersion, compatibleControllerVersion]
     meaning: >-
-      The bootstrapper exited because it does not support this controller version. The message includes both versions.
+      The bootstrapper exited because the controller is older than it supports. The message includes both versions.
     steps:
-      - do: >-
-          Upgrade whichever is older, BrowZer or the controller. Before a controller upgrade, read the release notes
-          for every intermediate version.
+      - do: Upgrade the controller, after reading the release notes for every intermediate version.
 
   - id: browzer-certificate-expires
     title: BrowZer's certificate expires within a week
@@ -59,7 +57,7 @@ signatures:
         run-on: the bootstrapper's host
 
   - id: browzer-certificate-refused
-    title: BrowZer cannot verify the controller's certificate or use its own
+    title: BrowZer cannot verify the controller's certificate
     category: browzer
     severity: error
     operation: open a TLS connection
@@ -81,10 +79,14 @@ signatures:
         command: openssl s_client -connect {.host}:{.port} -servername {.host} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates
         run-on: the bootstrapper's host
       - do: >-
-          If the network's private CA issued it, add a publicly trusted certificate under the web listener's
-          `alt_server_certs` and restart the controller.
+          If the network's private CA issued it, add a publicly trusted certificate for a separate name under the web
+          listener's `alt_server_certs` and restart the controller.
         run-on: the controller's host
         warning: do not replace the controller's other certificates. Routers and clients need them to connect.
+      - do: Set `ZITI_CONTROLLER_HOST` to that name and restart the bootstrapper.
+        if: {not-text: [has expired]}
+      - do: Renew the certificate.
+        if: {text: [has expired]}
 
   - id: browzer-certificate-not-trusted
     title: BrowZer does not trust the controller's or identity provider's certificate
@@ -148,14 +150,17 @@ signatures:
     operation: load an external JWT signer
     texts:
       - 'error attempting to access IdP [%s] - %s' # ziti-browzer-bootstrapper/lib/oidc/utils.js
-    meaning: Users cannot log in to BrowZer applications until the provider responds.
+    meaning: The bootstrapper cannot get the access token with which it authenticates to the controller.
     causes:
-      - cause: The target's `idp_issuer_base_url` is not the base URL that serves `/.well-known/openid-configuration`.
+      - cause: >-
+          `ZITI_BROWZER_BOOTSTRAPPER_IDP_BASE_URL` is not the base URL that serves
+          `/.well-known/openid-configuration`.
       - cause: The provider is down, or its hostname does not resolve inside the container.
     steps:
       - do: Request the provider's OIDC discovery document.
         command: '@curl -sS {.issuer|the address in brackets}/.well-known/openid-configuration'
         run-on: the bootstrapper's host
+      - do: If that fails, correct the URL or restore access to the provider, and restart the bootstrapper.
 
   - id: browzer-host-without-target
     title: BrowZer has no target for the requested hostname

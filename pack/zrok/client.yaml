@@ -94,7 +94,7 @@ signatures:
       - do: Install a client with the same major version as the instance.
         if: {not-text: [connection refused, connection reset, i/o timeout, timed out, no such host]}
       - do: For a network error, check that the API is reachable.
-        command: '@curl -sI https://api-v2.zrok.io'
+        command: '@curl -sI https://{.api|the hostname of the API endpoint}'
         run-on: the zrok host
         stage: connect
         if: {not-text: [does not match any accepted patterns, 'version, received']}
@@ -128,7 +128,7 @@ signatures:
     texts:
       - is not currently accepting new users # zrok/cmd/zrok2/invite.go
       - there was a problem creating an invitation! # zrok/cmd/zrok2/invite.go
-    meaning: The instance is closed to new users or requires an invite token.
+    meaning: The instance is closed to new users, or the request failed, for example because it needs an invite token.
     steps:
       - do: Ask the instance's administrator for an account or an invite token.
       - do: If you run the instance, create the account directly.
@@ -308,8 +308,8 @@ signatures:
         run-on: the container host
         warning: do not add `-v`, which deletes the data volumes.
       - do: >-
-          Copy {script|the file} to that path from docker/compose/zrok2-instance in the openziti/zrok repository, and
-          start the containers.
+          Copy {script|the file} to that path from the openziti/zrok repository (zrok2-bootstrap.bash is in nfpm/),
+          and start the containers.
         command: docker compose up -d
         run-on: the container host
     see-also: Compose also reports `service "…" didn't complete successfully`. See openziti/zrok#1260.
@@ -332,19 +332,22 @@ signatures:
       A request arrived through the share, but the connection to the backend failed. The visitor gets `502 Bad
       Gateway` or a closed connection.
     causes:
+      - cause: This is a frontend or `zrok access`, and the share is not running.
+        if: {text: [terminators]}
       - cause: The backend is not running or listens on a different port.
         check: run `ss -ltn`.
         stage: connect
       - cause: The target is `localhost`, which refers to zrok's own host or container.
         stage: connect
     steps:
+      - do: Start the share on its host.
+        if: {text: [terminators]}
       - do: Check that the backend is listening on the target port.
         command: '@show-ports'
         run-on: the zrok host
         stage: connect
       - do: Start the backend, or share the correct address. In a container, `localhost` is the container itself.
         run-on: the zrok host
-    see-also: '`zrok access` logs the same message with `has no terminators` when the remote share is not running.'
 
   - id: zrok-agent-share-not-restored
     title: zrok agent failed to restart a share

@@ -38,7 +38,7 @@ signatures:
       - 'error getting edge client: %s' # zrok/controller, until 1.1
     harmless:
       - {times: 3, in: 1h}
-    meaning: A database operation or a call to the OpenZiti controller failed, and the client received a 500 error.
+    meaning: A database operation or a call to the OpenZiti controller failed, so the client's request failed.
     causes:
       - cause: The requested record does not exist, such as a deleted share.
         confirmed-by: [no rows in result set]
@@ -51,23 +51,38 @@ signatures:
       - do: If both are up, troubleshoot the error at the end of the message.
 
   - id: zrok-frontend-not-started
-    title: zrok failed to start its listener
+    title: zrok controller cannot start its TLS listener
+    category: tunnel
+    severity: critical
+    program: zrok
+    operation: listen on a port
+    texts:
+      - 'no certificate was configured for TLS' # zrok/rest_server_zrok
+      - 'the required flag%s specified' # zrok/rest_server_zrok
+    meaning: The controller exited because it has no TLS certificate or key.
+    steps:
+      - do: >-
+          Set `cert_path` and `key_path` in the `tls` section, or remove that section if a proxy terminates TLS. Then
+          start the controller.
+        run-on: the host of the zrok service
+
+  - id: zrok-agent-console-not-started
+    title: zrok agent cannot open a port for its console
     category: tunnel
     severity: critical
     program: zrok
     operation: listen on a port
     texts:
       - 'unable to create a listener: %s' # zrok/cmd
-      - 'no certificate was configured for TLS' # zrok/rest_server_zrok
-      - 'the required flag%s specified' # zrok/rest_server_zrok
-    meaning: The frontend or controller could not listen for requests, and exited.
+    meaning: The agent exited because it could not bind any port in its console's range, so its shares are down.
     steps:
-      - do: Check whether another process is using the port.
-        command: '@show-ports'
-        run-on: the host of the zrok service
-        if: {not-text: [no certificate was configured, the required flag]}
-      - do: Correct the address or certificates in the configuration, then restart zrok.
-        run-on: the host of the zrok service
+      - do: >-
+          Start the agent with a local `--console-address` and free ports in `--console-start-port` to
+          `--console-end-port`.
+        run-on: the zrok host
+    samples:
+      match:
+        - '{"level":"fatal","msg":"unable to create a listener: no listener found in range"}'
 
   - id: zrok-controller-config-version
     title: zrok controller configuration version mismatch
@@ -194,20 +209,13 @@ signatures:
       - error getting ziti identity '%s' from environment # zrok/endpoints/publicProxy/http.go
       - error opening identity '%s' from environment # zrok/controller/bootstrap.go
     meaning: >-
-      The `public` identity created by `zrok admin bootstrap` is not in the zrok environment of the user running the
-      frontend.
+      zrok could not work out the path of its identity file, because it could not determine the user's home directory.
     causes:
-      - cause: >-
-          The frontend runs as a different user, or in a different container, from the one that ran `zrok admin
-          bootstrap`.
-      - cause: Bootstrap was never run, or was run with `--skip-frontend`.
+      - cause: '`HOME` is not set, as can happen under a service manager or in a container.'
     steps:
-      - do: List the identities as the user who runs the frontend.
-        command: ls -l ~/.zrok2/identities ~/.zrok/identities
+      - do: Set `HOME` to the home directory of the user who ran `zrok admin bootstrap`, and start the process again.
         run-on: the zrok frontend's host
-      - do: If another user has the identity, run the frontend as that user or copy `public.json` over.
-        run-on: the zrok frontend's host
-        warning: the file contains a private key, so make it readable only by the frontend's user.
+    see-also: A missing identity file is reported as `error loading config` instead.
 
   - id: zrok-share-asked-for-not-open
     title: zrok frontend received a request for an unknown share
@@ -218,6 +226,7 @@ signatures:
     texts:
       - '%s -> service ''%s'' not found' # zrok/endpoints/publicProxy/http.go
       - '%s -> no proxy config for ''%s''' # zrok/endpoints/publicProxy/http.go
+      - '%s -> no auth scheme for ''%s''' # zrok/endpoints/dynamicProxy/http.go
     harmless-note: This is constant on an internet-facing frontend, because visitors and crawlers keep using old URLs.
     meaning: >-
       The visitor got a not-found page. If the share is active, the frontend has not discovered it yet or is not
@@ -299,7 +308,6 @@ signatures:
       - error loading controller config '%s' # zrok/controller/config/config.go
       - unable to create http frontend # zrok/cmd/zrok2/accessPublic.go
       - unable to run http frontend # zrok/cmd/zrok2/accessPublic.go
-      - error running http proxy backend # zrok/cmd/zrok2/sharePublic.go
       - error creating share # zrok/cmd/zrok2/sharePublic.go
       - error creating access # zrok/cmd/zrok2/accessPrivate.go
       - unable to start share # zrok/agent/sharePublic.go
@@ -358,13 +366,15 @@ signatures:
     meaning: The `--backend-mode` value and the target are not valid for this command. No share was created.
     causes:
       - cause: The `tcpTunnel`, `udpTunnel` and `socks` modes support only private shares.
-        if: {text: [tcpTunnel, udpTunnel, socks]}
-      - cause: The target is missing or was given twice.
+        if: {text: ["mode 'tcpTunnel'; expected", "mode 'udpTunnel'; expected", "mode 'socks'; expected"]}
+      - cause: The mode is mistyped, or the target is missing, invalid or not needed.
     steps:
-      - do: Create a private share (use `zrok` in 1.x), which users open with `zrok access private`.
+      - do: >-
+          Create a private share with your backend mode (use `zrok` in 1.x), which users open with `zrok access
+          private`.
         command: zrok2 share private --backend-mode tcpTunnel {.target|the address of the server, such as 127.0.0.1:25565}
         run-on: the zrok host
-        if: {text: [tcpTunnel, udpTunnel, socks]}
+        if: {text: ["mode 'tcpTunnel'; expected", "mode 'udpTunnel'; expected", "mode 'socks'; expected"]}
       - do: List the backend modes that the command supports.
         command: zrok2 share public --help
         run-on: the zrok host
@@ -400,8 +410,7 @@ signatures:
       - no upgrade path available from version '%s' # zrok/environment/env_v0_4/root.go
     meaning: This user's environment was created by a different zrok version, and this version cannot read it.
     causes:
-      - cause: Two versions are installed, such as `zrok` and `zrok2`.
-        check: run `which -a zrok zrok2`.
+      - cause: The environment directory, `~/.zrok` or `~/.zrok2`, was created by or copied from another major version.
     steps:
       - do: List the installed versions and use the one that created the environment.
         command: which -a zrok zrok2; ls -d ~/.zrok ~/.zrok2
@@ -450,7 +459,6 @@ signatures:
     texts:
       - unauthorized email '%s' # zrok/endpoints/dynamicProxy/authOauth.go
       - '%s -> no oauth cfg for ''%s''' # zrok/endpoints/dynamicProxy/authOauth.go
-      - '%s -> no auth scheme for ''%s''' # zrok/endpoints/dynamicProxy/http.go
       - missing oauth configuration for access point # zrok/endpoints/dynamicProxy/authOauth.go
       - 'oauth server error: %s' # zrok/endpoints/dynamicProxy/authOauthRouter.go
       - 'error getting user info from google: %s' # zrok/endpoints/dynamicProxy/providerGoogle.go
@@ -463,9 +471,14 @@ signatures:
     causes:
       - cause: The visitor's email address is not on the share's allow list.
         if: {text: [unauthorized email]}
-      - cause: The frontend has no `oauth` configuration for this provider.
-        if: {text: [no oauth cfg, missing oauth configuration]}
-      - cause: The provider rejected the frontend's client ID or secret.
+      - cause: The frontend has no `oauth` section.
+        if: {text: [missing oauth configuration]}
+      - cause: The share's own OAuth settings are missing or have an invalid email pattern.
+        if: {text: [no oauth cfg, pattern glob]}
+      - cause: The frontend could not listen on `oauth.bind_address`.
+        if: {text: [oauth server error]}
+      - cause: The provider was unreachable or rejected the request.
+        if: {text: [user info, refresh tokens]}
     steps:
       - do: Review the share's allowed email addresses, and recreate it if they are wrong.
         run-on: the sharing host
@@ -497,6 +510,7 @@ signatures:
       - 'error running socks backend: %s' # zrok/cmd/zrok2/sharePrivate.go
       - 'error running tcpTunnel backend: %s' # zrok/cmd/zrok2/sharePrivate.go
       - 'error running udpTunnel backend: %s' # zrok/cmd/zrok2/sharePrivate.go
+      - error running http proxy backend # zrok/cmd/zrok2/sharePublic.go
     capture: [error]
     meaning: The command is still running, but the share is unreachable.
     steps:
@@ -533,4 +547,4 @@ signatures:
       - 'expected 2 results; got ''0''' # zrok/controller/limits/influxReader.go
       - 'expected 2 results; got ''%s'' (%s)' # zrok/controller/limits/influxReader.go
     harmless-note: This is expected for accounts and shares that were idle during the limit period.
-    meaning: The limits check found no data and counted the account's usage as zero.
+    meaning: The limits check found no complete traffic data for the period, so it applied no bandwidth limit.
