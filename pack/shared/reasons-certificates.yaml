@@ -98,7 +98,6 @@ reasons:
       - do: If `current time` in the error is wrong, correct the local clock instead.
         command: '@show-clock'
         run-on: '{.at|the affected host}'
-        warning: a large clock change can expire API sessions on that host.
 
   - id: certificate-not-yet-valid
     summary: certificate is not yet valid

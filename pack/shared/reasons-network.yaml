@@ -194,7 +194,9 @@ reasons:
       - do: Check whether the peer process exited or restarted at that time.
         command: '@status {.peer-unit|the name of its systemd unit}; @log-since {.peer-unit|the name of its systemd unit} "{.time}"'
         run-on: "{.peer|the peer's host}"
-      - do: If it kept running, check the idle timeouts of load balancers, firewalls and NAT devices on the path.
+      - do: >-
+          If it kept running and idle connections drop, raise the idle timeouts of load balancers, firewalls and NAT
+          devices on the path.
 
   - id: aborted-here
     summary: connection aborted by the local host

@@ -256,9 +256,7 @@ reasons:
       - cause: >-
           No code was entered since authentication, the MFA timeout elapsed, or the grace period after wake or unlock
           ended.
-      - cause: >-
-          The router restarted. In 2.0 and earlier, it loses its MFA state and does not recover it from the API
-          session.
+      - cause: The router restarted. In 2.0, it loses its MFA state and does not recover it from the API session.
         check: the client disconnected from this router shortly before.
     steps:
       - do: Enter a new MFA code. If there is no prompt, turn the identity off and on or re-authenticate.

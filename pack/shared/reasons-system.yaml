@@ -117,7 +117,7 @@ reasons:
       - do: Check for a second instance.
         command: pgrep -af ziti
         run-on: '{.at|the affected host}'
-      - do: If the file is an identity file, use it; enrollment has already succeeded.
+      - do: If the file is an identity file and is not empty, use it; enrollment has already succeeded.
       - do: If it is a leftover file, move it aside and retry.
         command: mv -n {.path} {.path}.old
         run-on: '{.at|the affected host}'
@@ -215,7 +215,7 @@ reasons:
       - do: Check the kernel log for disk errors and remounts.
         command: sudo dmesg | grep -i "remount\|i/o error"; findmnt -T {.path}
         run-on: '{.at|the affected host}'
-      - do: If there are disk errors, stop the process, copy its data elsewhere and replace the disk.
+      - do: If there are disk errors, stop the process, copy its data elsewhere, replace the disk and start it again.
         command: '@stop {.unit|the name of its systemd unit}'
         run-on: '{.at|the affected host}'
         warning: >-
@@ -253,10 +253,12 @@ reasons:
         warning: >-
           stopping drops its connections. For an HA controller, confirm first that the remaining voters have quorum.
       - do: Copy its data to a healthy disk.
-        command: sudo cp -a {.datadir|the cluster.dataDir path} {.other-disk}/
+        command: sudo cp -a {.datadir|the data directory} {.other-disk}/
         run-on: '{.at|the affected host}'
         warning: do not repair the file system before making this copy; a repair can delete corrupt files.
-      - do: Test the disk and replace it if it is failing. Keep the database off network file systems.
+      - do: >-
+          Test the disk and replace it if it is failing. Then start the process, keeping its database off network file
+          systems.
 
   - id: too-many-open-files
     summary: too many open files

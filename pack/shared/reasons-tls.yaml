@@ -227,8 +227,8 @@ reasons:
       - timeout waiting to put message in send queue
       - timeout waiting for dial
     meaning: >-
-      The channel is open, but a message did not complete in time. `reply` means that the peer did not respond; `wire`
-      and `send queue` mean that this node could not send it.
+      A channel operation did not complete in time. `reply` means that the peer did not respond; `wire` and `send
+      queue` mean that this node could not send it.
     causes:
       - cause: The peer is overloaded.
         check: review its load and its log at that time.
