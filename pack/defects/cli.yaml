@@ -48,8 +48,8 @@ signatures:
       using the CA that it cached at an earlier login.
     steps:
       - do: >-
-          Log in with the new CA in `--ca FILE`, or remove this controller's file from ~/.config/ziti/certs
-          (~/.ziti/certs on macOS and Windows) and log in again.
+          Log in with the new CA in `--ca FILE`, or run `ziti edge logout`, log in again and accept the new
+          certificates.
         warning: confirm first that the controller's CA changed. An impostor that you trust would receive your password.
 
   - id: defect-ziti-3059

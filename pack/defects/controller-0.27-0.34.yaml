@@ -125,7 +125,7 @@ signatures:
     bug: {issue: openziti/ziti#1791, fixed: [0.33.0], conclusive: false}
     meaning: >-
       The controller logs a generic error when a router times out dialing the destination. Other dial failures use the
-      same code.
+      same code. The fix is in the router.
     steps:
       - do: Find the underlying error in the router's log.
 

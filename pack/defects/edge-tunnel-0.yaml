@@ -205,9 +205,7 @@ signatures:
     texts:
       - failed to get session for service
     bug: {issue: openziti/ziti-sdk-c#456, fixed: [0.20.1], conclusive: false}
-    meaning: >-
-      The tunneler fails to get a session for the service and never retries. Fixed versions log the same message but
-      retry.
+    meaning: The tunneler fails to get a session for the service and never retries. Fixed versions retry.
     steps:
       - do: Restart the hosting tunneler.
 
@@ -252,16 +250,17 @@ signatures:
       - do: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-tunnel-sdk-c-469
-    title: Tunneler does not save identity settings
+    title: Tunneler started without --identity-dir cannot save its status file
     category: defects
-    severity: error
+    severity: info
     program: edge-tunnel
     texts:
       - due to semaphore lock not initialized error
     bug: {issue: openziti/ziti-tunnel-sdk-c#469, fixed: [0.19.8], since: '0.18.0'}
-    meaning: An uninitialized lock prevents the save, so identity settings and state are lost on restart.
+    meaning: >-
+      The lock for the status file is initialized only with `--identity-dir`. Identity files and traffic are unaffected.
     steps:
-      - do: Upgrade to ziti-edge-tunnel 0.19.8 or later.
+      - do: Ignore this message, or start the tunneler with `--identity-dir`.
 
   - id: defect-ziti-tunnel-sdk-c-454
     title: run-host crashes at startup with a single identity file

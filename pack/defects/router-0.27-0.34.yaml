@@ -82,16 +82,18 @@ signatures:
       - do: Restart the router if it has not restarted automatically.
 
   - id: defect-ziti-1741
-    title: Routers repeatedly close each other's links as duplicates
+    title: Router keeps a dead link and rejects its replacements as duplicates
     category: defects
     severity: error
     program: router
     texts:
       - duplicate link detected. closing other link (current link id is < than new link id)
     bug: {issue: openziti/ziti#1741, fixed: [0.32.2], conclusive: false}
-    meaning: Each router keeps a different link and closes the one its peer kept.
+    meaning: >-
+      The peer has lost the link, but this router still holds it and closes each new one. A single message is normal
+      when two routers dial each other at the same time.
     steps:
-      - do: Restart either router.
+      - do: Restart the router that keeps logging this message.
 
   - id: defect-ziti-1645
     title: 'Link between two routers flaps: duplicate link detected'
@@ -165,7 +167,9 @@ signatures:
     texts:
       - invalid api session
     bug: {issue: openziti/edge#1366, fixed: [0.27.6], conclusive: false}
-    meaning: The API session is valid; only the service session is unknown or expired.
+    meaning: >-
+      The API session is valid; only the service session is unknown or expired. The controller chooses this error, so
+      the fix is in the controller.
     steps:
       - do: Treat the error as `invalid session`. The client requests a new one automatically.
 

@@ -139,6 +139,8 @@ signatures:
     program: router
     texts:
       - 'provided a token with invalid audience ''%s'', expected: %s'
+    unless:
+      - {msg: {not: {regex: "invalid audience '[^']*\\b(openziti|native)\\b"}}}
     bug: {issue: openziti/ziti#2374, fixed: [1.1.10]}
     meaning: The router requires both accepted audiences instead of either one.
     steps:

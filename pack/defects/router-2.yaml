@@ -166,8 +166,8 @@ signatures:
       - invalid link destination %v
     bug: {issue: openziti/ziti#3493, fixed: [2.0.0], conclusive: false}
     meaning: >-
-      Links closed while a router was disconnected for a long time, but the controller still uses them. `invalid link
-      destination` is normal just after a link closes.
+      Links closed while a router was disconnected for a long time, but the controller still uses them. The fix is in
+      the controller. `invalid link destination` is normal just after a link closes.
     steps:
       - do: Restart the controllers one at a time.
 

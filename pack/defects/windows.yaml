@@ -23,7 +23,7 @@ signatures:
       - Lada.Windows.Input.MouseWheelController.MouseHorizontalWheelHook
     panic: System.OverflowException
     bug: {issue: openziti/desktop-edge-win#823, fixed: [2.10.6.0]}
-    meaning: Scrolling through a long service list throws `System.OverflowException`. The tunnel keeps running.
+    meaning: Scrolling quickly through the identity list throws `System.OverflowException`. The tunnel keeps running.
     steps:
       - do: Reopen the UI.
 
