@@ -58,7 +58,7 @@ signatures:
           controller.
         run-on: the controller's host
       - do: If this is a new standalone controller, stop the service, create the administrator, then start the service.
-        command: sudo sh -c 'cd /var/lib/ziti-controller && { ziti controller edge init config.yml -u {.username|the username} -p {.password}; chown -R --reference=. .; }'
+        command: sudo sh -c 'cd /var/lib/ziti-controller && { ziti controller edge init config.yml -u "$1" -p "$2"; chown -R --reference=. .; }' sh {.username|the username} {.password}
         run-on: the controller's host
         warning: >-
           do not run this if the configuration has a `cluster` or `raft` section. Keep the final `chown`, or the
@@ -122,7 +122,7 @@ signatures:
         if: {text: [username must]}
     steps:
       - do: If the controller is standalone, stop the service and initialize it with longer values.
-        command: sudo sh -c 'cd /var/lib/ziti-controller && { ziti controller edge init config.yml -u {.username|the username} -p {.password}; chown -R --reference=. .; }'
+        command: sudo sh -c 'cd /var/lib/ziti-controller && { ziti controller edge init config.yml -u "$1" -p "$2"; chown -R --reference=. .; }' sh {.username|the username} {.password}
         run-on: the controller's host
         warning: >-
           do not run this if the configuration has a `cluster` or `raft` section. Keep the final `chown`, or the

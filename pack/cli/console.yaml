@@ -40,35 +40,22 @@ signatures:
     texts:
       - '404 page not found' # Go's net/http
     meaning: >-
-      An OpenZiti server responded but serves nothing at this path. For the admin console, this means missing files or
-      a wrong URL. The network is unaffected.
+      A server responded but has nothing at this path. For the admin console, this means that its files are missing or
+      that a proxy responded instead. The network is unaffected.
     causes:
-      - cause: The controller's `web` configuration has no console binding.
-        check: "run `grep -nE 'binding: (zac|spa)' /var/lib/ziti-controller/config.yml`."
       - cause: The console files are not installed at the configured `location`.
         check: run `ls LOCATION/index.html`.
-      - cause: The URL omits `/zac` or uses the wrong port.
+      - cause: A reverse proxy or ingress, such as Traefik, has no route for this hostname.
+        check: the console loads directly from the controller's address.
     steps:
-      - do: Open the console at `https://HOST:PORT/zac/`.
-        run-on: in the browser
       - do: Check the console binding and its file location.
         command: "@read-config ziti-controller | grep -nE -A4 'binding: (zac|spa)'"
         run-on: the controller's host
       - do: If the files are missing, install the console.
         command: sudo apt install openziti-console
         run-on: the controller's host
-      - do: If there is no binding, add it.
-        command: sudo cp -pn /var/lib/ziti-controller/config.yml /var/lib/ziti-controller/config.yml.old && sudo ziti ops console configure /var/lib/ziti-controller/config.yml --all --location /opt/openziti/share/console && sudo chown --reference=/var/lib/ziti-controller/config.yml.old /var/lib/ziti-controller/config.yml
-        run-on: the controller's host
-        versions: '>=2.1'
-      - do: Restart the controller to serve the console.
-        command: '@restart ziti-controller'
-        run-on: the controller's host
-        warning: >-
-          authentication and new connections through this controller pause during the restart, so restart cluster
-          members one at a time. Keep the final `chown`, or the service cannot read its configuration.
-        versions: '>=2.1'
-        impact: stop
+      - do: If the files are present, route the hostname to the controller with TLS passthrough.
+        run-on: the proxy
 
   - id: console-login-failed
     title: Admin console login failed
@@ -141,7 +128,6 @@ signatures:
       - An MFA record already exists, try removing it # controller/apierror/messages.go
       - MFA enrollment has not be started # controller/apierror/messages.go
       - The current identity is not enrolled in MFA # controller/apierror/messages.go
-      - The backing token type is invalid # controller/apierror/messages.go, from 2.0.0
     meaning: The controller rejected the code or request because the identity's MFA state does not allow it.
     causes:
       - cause: MFA enrollment was already started or completed.
@@ -150,12 +136,27 @@ signatures:
       - cause: The identity never enrolled in MFA, or an administrator removed the enrollment.
         check: look at `isMfaEnabled` in `ziti edge list identities 'name="IDENTITY"' -j`.
         if: {text: [has not be started, not enrolled]}
-      - cause: The client has a legacy API session instead of an OIDC one.
-        if: {text: [backing token]}
     steps:
       - do: Re-enroll the identity in MFA from the client that uses it.
       - do: If enrollment fails with `already exists`, ask an administrator to use `Reset MFA` in the console first.
         warning: verify who is asking before you reset MFA. Without it, the device alone can authenticate.
+
+  - id: totp-token-needs-oidc
+    title: TOTP token request requires an OIDC API session
+    category: commands
+    severity: warning
+    program: common
+    operation: complete MFA
+    texts:
+      - The backing token type is invalid # controller/apierror/messages.go, from 2.0.0
+    meaning: >-
+      The client requested a TOTP token for MFA posture checks, but it has a legacy API session. Its MFA enrollment is
+      unaffected.
+    steps:
+      - do: Authenticate the client with OIDC, or submit the code to `/edge/client/v1/authenticate/mfa` instead.
+    samples:
+      match:
+        - '{"level":"error","msg":"INVALID_BACKING_TOKEN_TYPE - The backing token type is invalid"}'
 
   - id: console-controller-not-accepted
     title: Admin console rejects the controller URL
@@ -283,12 +284,15 @@ signatures:
     operation: authenticate with an identity provider
     texts:
       - Unable to initialize OAuth login # ziti-console-lib/src/lib/services/auth.service.ts
-    meaning: The console could not start the login flow with the identity provider.
+    meaning: >-
+      The console could not start the login flow with the identity provider, or the controller rejected the provider's
+      token.
     causes:
       - cause: The external JWT signer is missing the provider's URL or client ID.
         check: run `ziti edge list ext-jwt-signers -j`.
-      - cause: The console's redirect URI is not registered with the provider.
-        check: the provider must allow `https://HOST:PORT/zac/callback`.
+      - cause: The controller rejected the token, for example because no identity has a matching external ID.
+        check: look for the rejection reason in the controller's log.
+        confirmed-by: [Failed to get ziti session ID]
       - cause: The provider is unreachable from the browser or blocks cross-origin requests.
         check: look at the Console tab of the developer tools (F12).
     steps:
@@ -297,8 +301,9 @@ signatures:
       - do: Test the full OIDC flow with the CLI, which reports the step that fails.
         command: ziti ops verify ext-jwt-signer oidc {.name} --controller-url https://{.host}:{.port} --authenticate
         versions: '>=1.5'
-      - do: Add `https://HOST:PORT/zac/callback` as an allowed redirect URI.
+      - do: Allow the console's origin, and `https://HOST:PORT/zac/callback` as a redirect URI.
         run-on: in the identity provider's settings
+        if: {not-text: [Failed to get ziti session ID]}
 
   - id: browser-cross-origin-refused
     title: 'Browser blocked a controller request: CORS policy'
@@ -380,8 +385,8 @@ signatures:
     texts:
       - no peer certificate available # openssl s_client
     meaning: >-
-      `openssl s_client` connected, but the server rejected the handshake. Controller and router ports require a
-      supported ALPN protocol, so a test without `-alpn` reveals nothing about their certificates.
+      `openssl s_client` connected, but the server rejected the handshake. A port that serves several protocols, as a
+      router's usually does, can reject a test that has no `-alpn` even though its certificate is valid.
     causes:
       - cause: The test did not specify an ALPN protocol.
         check: the command has no `-alpn` option.

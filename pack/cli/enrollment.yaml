@@ -125,10 +125,12 @@ signatures:
         run-on: the device
         stage: dns
       - do: >-
-          If the controller advertises the wrong address, correct `edge.api.address`, restart the controller and
-          create a new token.
+          If the controller advertises the wrong address, correct both `edge.api.address` and the matching `bindPoints`
+          address, restart the controller and create a new token.
         run-on: the controller's host
-        warning: do not retire the old address. Enrolled devices still connect to it.
+        warning: >-
+          the controller may not start unless the two match and its certificate includes the name. Keep the old address
+          reachable, because enrolled devices still connect to it.
     see-also: The enrollment token has not been consumed.
 
   - id: enrol-no-authorities
@@ -357,14 +359,18 @@ signatures:
     meaning: >-
       The controller could not parse or sign the certificate signing request. The response's cause has the details.
     causes:
-      - cause: The controller's signing certificate has expired or does not match its key.
-        check: run `openssl x509 -in SIGNER.pem -noout -dates` on the certificate in `edge.enrollment.signingCert`.
-      - cause: An identity's file was used for a router, or vice versa.
+      - cause: The client sent no CSR, or one that is malformed or has an invalid signature.
+        check: read the cause in the response.
+      - cause: The certificate and key in `edge.enrollment.signingCert` do not match.
+        check: the cause contains `could not sign cert`.
+        confirmed-by: [could not sign cert]
     steps:
-      - do: Check the signing certificate's validity dates.
-        command: openssl x509 -in {.signer|the signer name}.pem -noout -subject -dates
-        run-on: the controller's host
-      - do: Review the controller's log at the time of the failure.
-        command: '@log-recent ziti-controller 10m'
+      - do: >-
+          If the CSR is at fault, retry with a current client: `ziti edge enroll` for an identity, or `ziti router
+          enroll` for a router.
+        if: {not-text: [could not sign cert]}
+      - do: >-
+          If signing failed, point `edge.enrollment.signingCert` to the original certificate and key, then restart the
+          controller.
         run-on: the controller's host
     see-also: The enrollment token has not been consumed.

@@ -30,12 +30,10 @@ signatures:
       - 'is neither role attribute (prefixed with #) or an entity id or name (prefixed with @)' # controller/db/util.go
     meaning: Policy roles need `#` for a role attribute or `@` for a single entity. Nothing was changed.
     causes:
-      - cause: The shell treated an unquoted `#` as a comment.
-        check: the role is absent from the error.
       - cause: The prefix was omitted.
     steps:
       - do: Add the prefix and quote the role.
-        command: ziti edge create service-policy {.policy} Dial --service-roles '#{.role}' --identity-roles '#{.role}'
+        command: ziti edge create service-policy {.policy} Dial --service-roles '#{.service-role|the service role}' --identity-roles '#{.identity-role|the identity role}'
         warning: do not use `#all` unless you mean to grant access to every identity or service.
 
   - id: cli-policy-type-unknown
@@ -183,7 +181,8 @@ signatures:
       - do: If that router is no longer needed, delete it instead.
         command: ziti edge delete edge-router {.name|the router name}
         warning: deleting a router drops every connection through it, and it must re-enroll to return.
-      - do: If you want to retire the default administrator, give it a long random password and use a different one.
+      - do: >-
+          If you want to retire the default administrator, give it a long random password and use another administrator.
         command: ziti edge update authenticator updb --identity {.name|the identity name}
         warning: confirm first that another administrator can log in, or you may be locked out.
         if: {not-text: [cannot delete router identity]}
@@ -206,9 +205,17 @@ signatures:
     steps:
       - do: List the referencing entities. This example finds the identities that use an auth policy.
         command: ziti edge list identities 'authPolicyId="{.id}"'
-      - do: Reassign those entities, then retry the deletion.
+        if: {not-text: [configs of that type, config is in use]}
+      - do: Reassign those entities, then retry the deletion. This example changes an identity's auth policy.
         command: ziti edge update identity {.name|the identity name} -P default
         warning: do not assign `default` without reviewing it. It may be less strict than the current policy.
+        if: {not-text: [configs of that type, config is in use]}
+      - do: Find the configs of this type. Delete them first, if no service needs them.
+        command: ziti edge list configs 'limit none'
+        if: {text: [configs of that type]}
+      - do: Remove the identity's config override for that service, then retry the deletion.
+        command: ziti edge update identity-configs {.identity} {.service} {.config|the config name} --remove
+        if: {text: [config is in use]}
 
   - id: cli-router-identity-protected
     title: Router identity cannot be modified directly
@@ -231,6 +238,9 @@ signatures:
           Rename the router to rename its identity, and update any scripts that use the old name. Attribute-based
           policies are unaffected.
         command: ziti edge update edge-router {.name|the router name} -n {.newname|a new name}
+        if: {text: [may not change name]}
+      - do: Create a separate identity instead. For a router's identity, enable the router's tunneler with `-t`.
+        if: {not-text: [may not change name]}
 
   - id: cli-enrollment-exists
     title: Identity already has a pending enrollment
@@ -290,18 +300,16 @@ signatures:
       - The authenticator cannot be updated in this fashion # controller/apierror/messages.go
       - The provided client certificate is invalid # controller/apierror/messages.go
     meaning: >-
-      The controller extends only certificates that it issued, and the request must use the current certificate.
+      The controller extends only certificates that it issued, and the client must then confirm the new certificate.
       Password authenticators cannot be extended.
     causes:
       - cause: A third-party CA issued the certificate.
         check: '`1st Party` is false in `ziti edge list authenticators ''identity="IDENTITYID"''`.'
-      - cause: The client is using an outdated identity file.
-        check: the certificate's fingerprint differs from the authenticator's.
+      - cause: >-
+          The client confirmed a certificate other than the one from its latest extension request, or made no request.
+        confirmed-by: [client certificate is invalid]
     steps:
       - do: List the identity's authenticators.
         command: ziti edge list authenticators 'identity="{.identityid|the identity ID}"'
       - do: If a third-party CA issued the certificate, renew it with that CA.
-      - do: >-
-          If the identity file is outdated, restore the latest copy or re-enroll. On `ENROLLMENT_EXISTS`, delete its
-          unused enrollment first.
-        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
+      - do: Otherwise, request the extension again from one client, and confirm the certificate that it returns.

@@ -56,9 +56,6 @@ signatures:
         stage: response
       - cause: The port belongs to something else, such as a router.
         check: compare it with `address` under `web`, `bindPoints` in the controller's configuration.
-      - cause: The controller is down or unreachable.
-        check: the message ends with a network error.
-        stage: connect
     steps:
       - do: Pass the controller's CA bundle with `--ca FILE`, or add the `edge-client` binding to that listener.
         if: {text: [input data is empty]}

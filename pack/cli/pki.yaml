@@ -49,7 +49,7 @@ signatures:
     meaning: The CA passed verification earlier, so no action is needed.
 
   - id: ca-file-not-an-authority
-    title: Supplied file is not a valid CA certificate
+    title: Supplied file is not a valid certificate
     category: commands
     severity: warning
     program: cli
@@ -59,20 +59,40 @@ signatures:
       - expected PEM block type 'CERTIFICATE' # controller/apierror/messages.go
       - The certificate's PEM block could not be parsed # controller/apierror/messages.go
       - The certificate's DER block could not be parsed # controller/apierror/messages.go
-      - the supplied certificate PEM is either invalid or contains the incorrect number of certificates # controller/apierror/messages.go
       - could not parse x509 from DER # controller/apierror/messages.go
-    meaning: The controller rejected the certificate file. Nothing was changed.
+    meaning: >-
+      The controller rejected the certificate supplied for a CA, its verification or an authenticator. Nothing was
+      changed.
     causes:
       - cause: The first certificate in the file is a server or client certificate.
         check: '`openssl x509 -in FILE.pem -noout -subject -ext basicConstraints` should show `CA:TRUE`.'
-        confirmed-by: [Leading certificate is not a CA]
+        if: {text: [Leading certificate is not a CA]}
       - cause: The file contains a key or is not in PEM format.
         check: '`head -1 FILE.pem` should print `-----BEGIN CERTIFICATE-----`.'
     steps:
       - do: Inspect the first certificate in the file.
         command: openssl x509 -in {.file|the certificate file}.pem -noout -subject -ext basicConstraints
-      - do: Supply a PEM file that starts with the CA certificate. If the file is DER, convert it first.
-        command: openssl x509 -inform DER -in {.file|the certificate file}.cer -out {.ca|the CA}.pem
+      - do: Supply a PEM file that starts with the CA certificate.
+        if: {text: [Leading certificate is not a CA]}
+      - do: Supply the certificate, without its key, in PEM format. If the file is DER, convert it.
+        command: openssl x509 -inform DER -in {.file|the certificate file}.cer -out {.file|the certificate file}.pem
+        if: {not-text: [Leading certificate is not a CA]}
+
+  - id: signer-certificate-file-invalid
+    title: External JWT signer's certificate file must contain exactly one certificate
+    category: commands
+    severity: warning
+    program: cli
+    operation: call the controller's API
+    texts:
+      - the supplied certificate PEM is either invalid or contains the incorrect number of certificates # controller/apierror/messages.go
+    meaning: The file contains a chain, or no PEM certificate at all, so the controller did not save the signer.
+    steps:
+      - do: Extract the certificate that signs the tokens, which is the first in a chain, and retry with that file.
+        command: openssl x509 -in {.file|the certificate file}.pem -out {.signer|a name for the new file}.pem
+    samples:
+      match:
+        - '{"level":"error","msg":"INVALID_CERT_PEM - the supplied certificate PEM is either invalid or contains the incorrect number of certificates"}'
 
   - id: pki-signer-missing
     title: ziti pki cannot locate the signing CA

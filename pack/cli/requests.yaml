@@ -215,8 +215,8 @@ signatures:
         check: list the entities, for example with `ziti edge list services`.
       - cause: The CLI is logged in to a different network.
         check: run `ziti edge use`.
-      - cause: A policy role attribute is missing its `#`, or the shell removed it.
-        check: quote the role as `'#NAME'`.
+      - cause: A policy role attribute has `@`, which names one entity, instead of `#`.
+        check: write the role as `'#NAME'`.
     steps:
       - do: Search by part of the name, as in this example for services.
         command: ziti edge list services 'name contains "{.part}"'

@@ -14,6 +14,9 @@ signatures:
     meaning: >-
       The controller does not have the requested endpoint. The CLI is either newer or much older than the controller.
     steps:
+      - do: To serve the admin console at `/zac`, install it, add its binding under `web` and restart the controller.
+        run-on: the controller's host
+        if: {text: [/zac]}
       - do: Compare the CLI and controller versions.
         command: ziti version; ziti edge version
       - do: Use the CLI that matches the controller, or upgrade the controller.
@@ -150,8 +153,7 @@ signatures:
       - do: Check the output directory.
         command: ls -ld {.folder|the directory}
         run-on: the affected host
-      - do: Create the directory, or choose another path with `-o`.
-        command: ziti create config controller -o {.file|a name for the configuration file}.yml
+      - do: Create the directory or choose another path with `-o`, then rerun the command.
         run-on: the affected host
         warning: this overwrites any existing file at that path, so back it up first.
 
@@ -190,10 +192,9 @@ signatures:
         check: run `sudo ss -ltnp | grep :1280`.
     steps:
       - do: Read the error that precedes this message.
-      - do: Run the quickstart in a new directory, leaving the old one intact.
+      - do: Create a new network in a new directory, leaving the old one intact.
         command: ziti edge quickstart --home {.newfolder|the new directory}
         run-on: the affected host
-        warning: this creates a new network, which existing identities cannot access.
 
   - id: advisor-no-service-policy
     title: No service policy grants the identity access to the service
@@ -318,8 +319,10 @@ signatures:
       - exists, remove it before trying again or use --cleanup # ziti/cmd/ops/verify/ops_verify_traffic.go
     meaning: The identities, service or policies from a previous `ziti ops verify traffic` test still exist.
     steps:
-      - do: Remove the leftover test entities. This also breaks any test that is still running.
-        command: ziti ops verify traffic --cleanup
+      - do: >-
+          Remove the leftover test entities, using the prefix of the name in the error. This also breaks any test that
+          is still running.
+        command: ziti ops verify traffic --prefix {.prefix|the prefix} --cleanup
         versions: '>=1.4'
 
   - id: ops-db-not-a-controller-file
