@@ -58,10 +58,9 @@ signatures:
         command: ziti edge create edge-router {.name|a name for the router} -t -o {.name|a name for the router}.jwt
         if: {not-text: [ZITI_ROUTER_ADVERTISED_ADDRESS]}
       - do: >-
-          Set `ZITI_ROUTER_ADVERTISED_ADDRESS` and `ZITI_ENROLL_TOKEN` in an answers file. The token can be a path to
-          the `.jwt` file.
+          Set `ZITI_ROUTER_ADVERTISED_ADDRESS` and `ZITI_ENROLL_TOKEN` in an answers file. Use a stable address that
+          clients and other routers can reach. The token can be a path to the `.jwt` file.
         run-on: the host
-        warning: choose a stable address that clients and other routers can reach, or they will be unable to connect.
       - do: Run the bootstrap script with that file.
         command: sudo /opt/openziti/etc/router/bootstrap.bash {.answers|the answers file}
         run-on: the host
@@ -134,7 +133,9 @@ signatures:
     operation: initialize a controller
     texts:
       - must both exist or neither exist as non-empty files # dist/dist-packages/linux/openziti-controller/bootstrap.bash
-    meaning: The bootstrap script found only one of the two files and stopped without changing anything.
+    meaning: >-
+      The bootstrap script found only one of the two files and could not complete the PKI. It creates the PKI only while
+      there is no config.yml.
     causes:
       - cause: The PKI was copied incompletely, or by a user who could not read the key.
         check: run `sudo ls -l` on both paths in the error.
@@ -149,8 +150,8 @@ signatures:
         warning: >-
           do not generate a replacement. It would not match, and routers and clients cannot enroll or renew without
           the original pair.
-      - do: If no router or client has ever enrolled, move the `pki` directory aside and rerun the bootstrap.
-        command: sudo mv -T /var/lib/ziti-controller/pki /var/lib/ziti-controller/pki.old && sudo /opt/openziti/etc/controller/bootstrap.bash
+      - do: If no router or client has ever enrolled, move `pki` and any config.yml aside and rerun the bootstrap.
+        command: sudo sh -c 'cd /var/lib/ziti-controller && mv -T pki pki.old && { [ ! -e config.yml ] || mv -n config.yml pki.old/; }' && sudo /opt/openziti/etc/controller/bootstrap.bash
         run-on: the controller's host
         warning: >-
           this permanently locks out anything enrolled with the old CA. Keep `pki.old`, and choose another name if it
@@ -213,7 +214,7 @@ signatures:
       - cause: Renewal was declined during bootstrap, or `ZITI_AUTO_RENEW_CERTS` is false.
         check: run `systemctl is-enabled ziti-controller-cert-renewal.timer`.
     steps:
-      - do: Enable the renewal timer.
+      - do: Enable the renewal timer, and plan to restart the controller after each renewal (openziti/ziti#4116).
         command: sudo systemctl enable --now ziti-controller-cert-renewal.timer
         run-on: the controller's host
       - do: Check when the current certificate expires.
@@ -253,3 +254,8 @@ signatures:
       - do: Rerun the renewal.
         command: sudo systemctl start ziti-controller-cert-renewal.service
         run-on: the controller's host
+      - do: Restart the controller, or routers will reject tokens signed with the new certificate (openziti/ziti#4116).
+        command: '@restart ziti-controller'
+        run-on: the controller's host
+        warning: clients cannot authenticate with this controller while it restarts.
+        impact: stop

@@ -73,7 +73,7 @@ signatures:
         check: run `docker ps`.
         if: {text: [port is already allocated]}
       - cause: A host process has the port, such as a package-installed controller or router.
-        check: run `sudo ss -ltnp 'sport = :1280'`.
+        check: run `sudo ss -ltnp 'sport = :PORT'`.
         if: {text: [address already in use]}
     steps:
       - do: Find the container or process using the port.
@@ -215,7 +215,7 @@ signatures:
     meaning: >-
       A setup step, such as setting volume ownership, exited with an error, so the remaining containers did not start.
     causes:
-      - cause: The `busybox` image could not be pulled, or the volume is read-only.
+      - cause: The volume is read-only, or its file system does not allow `chown`.
         check: read the init container's log.
     steps:
       - do: Read the failed service's log.
@@ -376,7 +376,7 @@ signatures:
       - do: Read the preceding messages and the controller's log.
         command: docker compose logs --tail 100
         run-on: the container host
-      - do: Rerun Compose. Completed steps are skipped.
+      - do: Rerun Compose. A router that already has its config file does not retry enrollment.
         command: docker compose up -d
         run-on: the container host
       - do: If setup fails again and the network is disposable, delete it and start over.

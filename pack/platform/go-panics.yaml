@@ -243,7 +243,7 @@ signatures:
     remedy: >-
       Check the disk and preserve the files. If other members are healthy, reset this controller and rejoin it: `zlog
       rules show recipe-rejoin-node`. If it is the only controller, restore its latest backup: `zlog rules show
-      recipe-restore-alone`.
+      database-corrupt`.
     samples:
       match:
         - |-

@@ -148,6 +148,7 @@ signatures:
     causes:
       - An operator ran `kill -3` or pressed Ctrl-\ in the terminal.
       - A watchdog killed a process that appeared hung; the dump shows what it was waiting for.
+      - The process crashed in native code, if the signal is SIGSEGV, SIGBUS, SIGILL or SIGFPE.
     remedy: Restart the process. To dump goroutines without stopping it, use `ziti agent stack`.
     samples:
       match:
@@ -289,7 +290,7 @@ signatures:
           there is no match, report the stack trace.
 
   - id: bg-panic
-    title: Controller panicked processing a background command
+    title: Controller panicked processing a data model change
     category: process
     severity: error
     program: controller
@@ -298,11 +299,13 @@ signatures:
       - {msg: panic during background command processing}
       - {msg: panic during command processing}
     capture: [error, backtrace]
-    meaning: One update, such as a device's version information, was lost.
+    meaning: >-
+      One change may have been lost: a background update, such as a device's version information, or a write forwarded
+      by another cluster member.
     causes:
       - This version has a bug, which produces the same stack trace each time.
     steps:
-      - do: If the panic recurs, report it with the `backtrace` field.
+      - do: If the panic recurs, report it with the `error` field and any `backtrace`.
     samples:
       match:
         - '{"error":"runtime error: index out of range","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/command.go:40","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.newCommandHandler.func1","level":"error","msg":"panic during command processing","time":"2026-11-22T19:34:21.834Z"}'

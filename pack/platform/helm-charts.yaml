@@ -55,15 +55,15 @@ signatures:
       - cause: '`trustDomain` (the same on every member) or `nodeName` (unique to each) is not set.'
         if: {text: [trustDomain]}
       - cause: >-
-          The joining member's `alternativeIssuer` is not set to the first member's `FIRST-RELEASE-edge-root-issuer`
-          in the same namespace.
+          The joining member's `edgeSignerPki.alternativeIssuer` is not set to the first member's
+          `FIRST-RELEASE-edge-root-issuer` in the same namespace.
         check: run `kubectl -n NAMESPACE get issuer`.
         if: {text: [alternativeIssuer]}
       - cause: The joining member's `endpoint` is not set to the first member's HOST:PORT, without `tls:`.
         if: {text: [endpoint]}
     steps:
       - do: Add the value to your values file and rerun the command.
-        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
+        command: helm -n {.namespace} upgrade --install {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
         warning: use the first member's trust domain and never change it; a member with a different one cannot join.
 
   - id: chart-address-missing
@@ -79,7 +79,7 @@ signatures:
         check: run `helm -n NAMESPACE get values RELEASE`.
       - cause: The value has not been set yet for a new installation.
     steps:
-      - do: Save the release's current values.
+      - do: If the release exists, save its current values.
         command: helm -n {.namespace} get values {.release|the Helm release} -o yaml > values.yaml
         warning: the file can contain passwords and tokens.
       - do: Rerun the command with that file.
@@ -87,6 +87,9 @@ signatures:
         warning: >-
           do not just set an arbitrary address. It would not match the certificates, and all your other values would
           be lost.
+      - do: >-
+          For a new installation, set `clientApi.advertisedHost` to the controller's permanent DNS name and rerun the
+          command.
 
   - id: chart-token-missing
     title: Helm chart requires an enrollment token or identity

@@ -17,8 +17,8 @@ signatures:
     steps:
       - do: List the current PVC settings.
         command: kubectl -n {.namespace} get pvc -o wide
-      - do: Set `persistence` to match them, and rerun the upgrade.
-        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
+      - do: Set `persistence` (`pvc` for the tunneler) to match them, and rerun the upgrade.
+        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
         warning: do not delete the PVC; you would lose the database and all identities.
 
   - id: pod-crashes-again-and-again
@@ -231,11 +231,16 @@ signatures:
     steps:
       - do: List the secret's keys.
         command: kubectl -n {.namespace} describe secret {.name}
-      - do: Recreate the secret with the correct keys. The pod then starts automatically.
+      - do: >-
+          If it is the controller's admin secret, recreate it with the correct keys. The pod then starts automatically.
         command: kubectl -n {.namespace} create secret generic {.name} --from-literal=admin-user=admin --from-literal=admin-password={.password} --dry-run=client -o yaml | kubectl apply -f -
         warning: >-
           use the controller's current password, because changing the secret does not change it. The command leaves
           the password in your shell history.
+        if: {not-text: [enrollmentJwt]}
+      - do: Add the router's JWT, base64-encoded, under the key `enrollmentJwt`.
+        command: kubectl -n {.namespace} edit secret {.name}
+        if: {text: [enrollmentJwt]}
 
   - id: pod-forbidden-by-policy
     title: Pod violates the namespace's PodSecurity policy
@@ -445,8 +450,8 @@ signatures:
       - {text: 'INFO: initializing Ziti Cluster', level: info} # helm-charts ziti-controller/templates/configmap.yaml:36
     harmless-note: This is expected on a first installation.
     meaning: >-
-      The pod found no database in its volume and created one with only an admin user. Any previous network's data is
-      not being used.
+      The pod found no database in its volume, or in `cluster-init` mode no marker file. Unless an earlier attempt
+      created the database, it now has only an admin user.
     causes:
       - cause: This is a new installation.
       - cause: The PVC was deleted, for example by `helm uninstall`, or the release's name or namespace changed.
@@ -547,7 +552,9 @@ signatures:
         warning: >-
           roll back only to the same chart version, because an older controller may not open the database. Do not roll
           back after running as `cluster-init`; later changes would be lost.
-      - do: If you want to retry, move the failed attempt's data directory aside, or the old data will not be imported.
+      - do: >-
+          To retry instead of rolling back, move the failed attempt's data directory aside, or the old data will not be
+          imported.
         command: kubectl -n {.namespace} exec deploy/ziti-controller-migrate-inspector -c wait-for-migration -- mv /persistent/raft /persistent/raft.failed
         warning: do not do this if the controller has ever run as `cluster-init`; the directory then holds live data.
       - do: Delete the job and rerun the upgrade with `cluster-migrate`.
@@ -571,8 +578,7 @@ signatures:
     steps:
       - do: Set the correct socket path, often /run/dbus/system_bus_socket.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-edge-tunnel --version {.chart-version|the chart version} --reuse-values --set systemDBus.systemDBusSocketMnt=/run/dbus/system_bus_socket
-      - do: If the node has no D-Bus, set `systemDBus.enabled=false`.
-        warning: service names will not resolve until you make the tunneler the node's first nameserver.
+      - do: If the node has no D-Bus, set `systemDBus.enabled=false` and make the tunneler the node's first nameserver.
 
   - id: miniziti-name-not-found
     title: miniziti hostnames do not resolve

@@ -22,7 +22,7 @@ signatures:
       - do: Search for remaining references to the old directory.
         command: sudo grep -rIl /var/lib/private/ziti /etc /opt/openziti /usr/local 2>/dev/null
         run-on: the host
-      - do: Leave the directory containing MIGRATED.txt in place unless you downgrade to a 1.x package.
+      - do: Remove the directory containing MIGRATED.txt before any downgrade to a 1.x package.
         run-on: the host
 
   - id: package-data-owner-not-changed

@@ -302,12 +302,14 @@ diagnoses:
     kind: fault
     severity: warning
     summary: '{node} exited after receiving {dump.signal}.'
-    cause: An operator or a watchdog sent the signal; systemd's watchdog uses SIGABRT. The controller did not crash.
+    cause: SIGQUIT and SIGABRT usually come from an operator or a watchdog. SIGSEGV, SIGBUS and SIGILL indicate a crash.
     remedy:
       - do: Check whether the controller has restarted.
         command: '@status ziti-controller'
         run-on: '{node}'
-      - do: Find out who sent the signal. The dump shows what the controller was doing.
+      - do: >-
+          For SIGQUIT or SIGABRT, find out who sent it; otherwise, report the dump. The dump shows what the controller
+          was doing.
       - do: Use the agent for future dumps, which leaves the process running.
         command: '@agent stack --app-type controller'
         run-on: '{node}, as root'
@@ -317,7 +319,7 @@ diagnoses:
         expect: '`status=2` and a SIGQUIT message'
     alternatives:
       - cause: The controller crashed.
-        check: the dump would begin with `panic:` or `fatal error:`.
+        check: the dump would begin with `panic:`, `fatal error:` or a signal such as SIGSEGV.
     suppresses: [controller-panic, killed-without-trace]
     evidence: [sigquit-dump, peer-conn-refused]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]

@@ -34,7 +34,9 @@ signatures:
         command: systemctl cat {.unit|the name of its systemd unit} | grep ExecStart
         run-on: the host
         if: {not-text: [Permission denied, Exec format error]}
-      - do: If /usr/bin/ziti is missing, reinstall the `openziti` package. With dnf, run `sudo dnf reinstall openziti`.
+      - do: >-
+          If /usr/bin/ziti or /opt/openziti/bin/ziti is missing, reinstall the `openziti` package. With dnf, run `sudo
+          dnf reinstall openziti`.
         command: sudo apt install --reinstall openziti
         run-on: the host
         if: {not-text: [Permission denied, Exec format error]}
@@ -298,8 +300,8 @@ signatures:
       - Control process exited, code=exited, status=%s # systemd 252
       - failed because the control process exited with error code # systemctl
     meaning: >-
-      The main process was not started. The script enrolls new JWTs for `ziti-edge-tunnel`, and prepares the config in
-      the 1.x controller and router packages.
+      The main process was not started. The script enrolls new JWTs for `ziti-edge-tunnel`, and checks the config in the
+      1.x controller and router packages.
     causes:
       - cause: The tunneler's identities directory contains an invalid, expired or used JWT.
         check: '`ERROR: failed to enroll` comes just before.'
@@ -309,7 +311,9 @@ signatures:
       - do: Read the preceding ERROR and WARN messages.
         command: '@log-last {.unit|the name of its systemd unit} 50'
         run-on: the host
-      - do: If they do not explain the failure, temporarily add `DEBUG=1` to service.env and start the service.
+      - do: If enrollment failed, move that `.jwt` file out of /opt/openziti/etc/identities and start the tunneler.
+        run-on: the host (ziti-edge-tunnel)
+      - do: If the messages do not explain the failure, temporarily add `DEBUG=1` to service.env and start the service.
         command: '@start {.unit|the name of its systemd unit}'
         run-on: the host (1.x controller and router packages)
         warning: debug output can contain passwords and tokens.
@@ -362,7 +366,7 @@ signatures:
       - do: Confirm that the unit was not masked deliberately, for example because its data is stale.
         run-on: the host
       - do: Unmask and start the service.
-        command: 'sudo systemctl unmask {.unit|the name of its systemd unit} && @enable {.service}'
+        command: sudo systemctl unmask {.unit|the name of its systemd unit} && @enable {.unit|the name of its systemd unit}
         run-on: the host
         warning: do not start an old cluster member that has been restored elsewhere; it could form a second cluster.
 
@@ -384,7 +388,6 @@ signatures:
       - do: Check that the service has restarted, if it should have.
         command: '@status {.unit|the name of its systemd unit}'
         run-on: the host
-      - do: If every stop times out, save the log for a bug report.
+      - do: If every stop times out, save the log for a bug report, and run `zlog redact` on it before publishing.
         command: '@log-recent {.unit|the name of its systemd unit} 1h > stop.log'
         run-on: the host
-        warning: the log contains service names, user names and addresses, so review it before publishing.

@@ -27,7 +27,7 @@ signatures:
       - do: Fix that error.
         run-on: the host
       - do: Clear the failed state and start the service. Raising the limit would not help.
-        command: 'sudo systemctl reset-failed {.service} && @start {.unit|the name of its systemd unit}'
+        command: sudo systemctl reset-failed {.unit|the name of its systemd unit} && @start {.unit|the name of its systemd unit}
         run-on: the host
 
   - id: service-restarts-endlessly
@@ -119,15 +119,15 @@ signatures:
         check: look for `nil pointer dereference` or `concurrent map` above the stack trace.
     steps:
       - do: Find the `panic:` or `fatal error:` line, which gives the reason.
-        command: "@log {.unit|the name of its systemd unit} | grep -nE '^(panic|fatal error):' | @last 5"
+        command: '@log {.unit|the name of its systemd unit} | grep -nE ''(panic|fatal error):'' | @last 5'
         run-on: the host
       - do: If it names a setting, file or port, correct that and start the service.
         command: '@start {.unit|the name of its systemd unit}'
         run-on: the host
-      - do: If it does not, save the full stack trace and report it at github.com/openziti/ziti.
+      - do: >-
+          If it does not, save the full stack trace, run `zlog redact` on it and report it at github.com/openziti/ziti.
         command: '@log-recent {.unit|the name of its systemd unit} 1h > crash.log'
         run-on: the host
-        warning: the log contains service names, user names and addresses, so review it before publishing.
 
   - id: service-program-killed
     title: Service was killed with SIGKILL
