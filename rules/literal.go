@@ -36,6 +36,10 @@ func (s *Set) Literals() []Literal {
 	return out
 }
 
+// Parts returns the constant parts of the text, which a line must contain in order. The first and the last may be
+// empty.
+func (t *Text) Parts() []string { return t.literalParts() }
+
 // literals returns the literals of one condition. Levels, negations and numbers have none.
 func (c *Condition) literals() []Literal {
 	var out []Literal

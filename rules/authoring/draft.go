@@ -1,5 +1,5 @@
-// Package authoring helps to write and maintain rules: it drafts a rule from a line, measures how well rules are
-// tested, and finds the messages that OpenZiti no longer logs.
+// Package authoring helps to write and maintain rules: it drafts a rule from a line and measures how well rules are
+// tested.
 package authoring
 
 import (

@@ -1,0 +1,52 @@
+package drift
+
+import (
+	"regexp"
+	"strings"
+	"unicode"
+
+	"zlog/internal/textutil"
+)
+
+// Patterns for the verbs of package fmt and of printf.
+var (
+	goVerb = textutil.LazyRegexp(`%%|%[-+#0]*(?:\d+|\*)?(?:\.(?:\d+|\*)?)?(?:\[\d+\])?[a-zA-Z]`)
+	cVerb  = textutil.LazyRegexp(`%%|%[-+#0]*(?:\d+|\*)?(?:\.(?:\d+|\*)?)?(?:hh|ll|I64|[hlLjzt])?[a-zA-Z]`)
+)
+
+// replaceVerbs replaces each verb in a format string with a wildcard.
+func replaceVerbs(format string, verb *regexp.Regexp) string {
+	if !strings.Contains(format, "%") {
+		return format
+	}
+	return verb.ReplaceAllStringFunc(format, func(v string) string {
+		if v == "%%" {
+			return "%"
+		}
+		return wildcard
+	})
+}
+
+// containsInOrder reports whether text contains the parts in order, ignoring the spaces around each.
+func containsInOrder(text string, parts []string) bool {
+	for _, p := range parts {
+		_, rest, ok := strings.Cut(text, strings.TrimSpace(p))
+		if !ok {
+			return false
+		}
+		text = rest
+	}
+	return true
+}
+
+func isAlphanumeric(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
+
+// countAlphanumeric returns the number of letters and digits in s.
+func countAlphanumeric(s string) (n int) {
+	for _, r := range s {
+		if isAlphanumeric(r) {
+			n++
+		}
+	}
+	return n
+}
