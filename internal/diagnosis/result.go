@@ -362,6 +362,7 @@ type Evidence struct {
 	Phrase string `json:"phrase,omitempty"`
 	Key    bool   `json:"key,omitempty"` // shows the cause or the recovery, rather than a symptom
 	// Message is the same for lines of one signature that come from one log statement and name the same entities.
+	// It is 0 if Count includes other messages.
 	Message uint64 `json:"-"`
 }
 

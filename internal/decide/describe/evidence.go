@@ -19,27 +19,29 @@ const maxEvidence = 60
 // maxLinesCompared is the length of a list beyond which its lines are grouped without regard to their errors.
 const maxLinesCompared = 2000
 
+// maxMessages is how many different messages of one signature, node and error are quoted.
+const maxMessages = 4
+
 // lineKind identifies the lines that one quotation can stand for.
 type lineKind struct {
 	signature, node, phrase string
-	message                 uint64
+	message                 uint64 // 0 for the lines of all further messages
+	primary                 bool   // it is the first message of its signature, node and error
 }
 
 // buildEvidence converts lists of matches to evidence. Earlier lists take precedence if there is too much. Of many
-// lines of one kind in a list, the first three and the last are kept. The count of an omitted line goes to the
-// preceding one of its kind.
+// lines of one kind in a list, the first is kept, and of a primary kind also the next two and the last. The count of an
+// omitted line goes to the preceding one of its kind.
 func buildEvidence(set *rules.Set, lists ...[]*event.Match) []diagnosis.Evidence {
 	out := []diagnosis.Evidence{}
 	index := map[event.Position]int{} // into out, of the line itself or the one that stands for it
 	compare := !slices.ContainsFunc(lists, func(list []*event.Match) bool { return len(list) > maxLinesCompared })
 	for _, list := range lists {
-		groups, kinds := map[lineKind][]*event.Match{}, make([]lineKind, len(list))
+		groups, kinds := map[lineKind][]*event.Match{}, lineKinds(set, list, compare)
 		for i, m := range list {
-			if kinds[i] = (lineKind{signature: m.Signature, node: m.Node}); compare {
-				sig := set.Signature(m.Signature)
-				kinds[i].phrase, kinds[i].message = set.ErrorPhrase(sig, m.Text), set.MessageKey(sig, m.Text)
+			if kinds[i].primary || groups[kinds[i]] == nil {
+				groups[kinds[i]] = append(groups[kinds[i]], m)
 			}
-			groups[kinds[i]] = append(groups[kinds[i]], m)
 		}
 		previous := map[lineKind]int{}
 		for i, m := range list {
@@ -50,6 +52,7 @@ func buildEvidence(set *rules.Set, lists ...[]*event.Match) []diagnosis.Evidence
 			case seen:
 			case len(out) < maxEvidence && slices.Contains(event.Sample(groups[kinds[i]]), m):
 				at, out = len(out), append(out, newEvidence(set, m))
+				out[at].Message = kinds[i].message
 			default:
 				if at, seen = previous[kinds[i]]; !seen {
 					continue
@@ -60,6 +63,31 @@ func buildEvidence(set *rules.Set, lists ...[]*event.Match) []diagnosis.Evidence
 		}
 	}
 	return out
+}
+
+// lineKinds returns the kind of each line. Unless compare is set, only signatures and nodes tell them apart.
+func lineKinds(set *rules.Set, lines []*event.Match, compare bool) []lineKind {
+	kinds, messages := make([]lineKind, len(lines)), map[lineKind][]uint64{}
+	for i, m := range lines {
+		k := lineKind{signature: m.Signature, node: m.Node}
+		if !compare {
+			k.primary = true
+			kinds[i] = k
+			continue
+		}
+		sig := set.Signature(m.Signature)
+		k.phrase = set.ErrorPhrase(sig, m.Text)
+		message, known := set.MessageKey(sig, m.Text), messages[k]
+		if len(known) < maxMessages && !slices.Contains(known, message) {
+			known = append(known, message)
+			messages[k] = known
+		}
+		if slices.Contains(known, message) {
+			k.message, k.primary = message, message == known[0]
+		}
+		kinds[i] = k
+	}
+	return kinds
 }
 
 func newEvidence(set *rules.Set, m *event.Match) diagnosis.Evidence {

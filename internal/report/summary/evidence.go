@@ -105,7 +105,7 @@ func dropSimilar(rows []EvidenceLine, d *diagnosis.Diagnosis) []EvidenceLine {
 		case len(d.Place) > 0 && !l.Key && l.Count == 1 && slices.ContainsFunc(rows, shownByKey):
 		case i < 0:
 			kept = append(kept, l)
-		case l.Count > dominant*kept[i].Count && kept[i].Note == "":
+		case l.Count > dominant*kept[i].Count && kept[i].Note == "" && l.Message != 0:
 			l.Weight = max(l.Weight, kept[i].Weight)
 			kept[i] = l
 		default:
