@@ -178,14 +178,14 @@ func (i DetectedInstallation) AdaptStep(st diagnosis.Step, version string) (adap
 	adapted = st
 	adapted.Command, needed = i.Command(cmp.Or(st.Script, st.Command), version)
 	if adapted.Command != st.Command && adapted.Command != "" {
-		adapted.Machine = i.AdaptRunOn(st.Machine)
+		adapted.Machine = i.adaptRunOn(st.Machine)
 	}
 	return adapted, needed
 }
 
-// AdaptRunOn adapts the run-on text of a step whose command differs from the default. It drops any text in
+// adaptRunOn adapts the run-on text of a step whose command differs from the default. It drops any text in
 // parentheses, which described the default.
-func (i DetectedInstallation) AdaptRunOn(on string) string {
+func (i DetectedInstallation) adaptRunOn(on string) string {
 	on = inParentheses().ReplaceAllString(on, "")
 	if i.typ.RunOn == "" || on == "" {
 		return on

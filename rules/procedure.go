@@ -8,6 +8,9 @@ import (
 	"zlog/internal/textutil"
 )
 
+// DocumentationURL is where readers are sent when a procedure cannot be given.
+const DocumentationURL = "https://netfoundry.io/docs/openziti"
+
 // Procedure is a recipe expanded for an operator to follow.
 type Procedure struct {
 	*Recipe
@@ -45,6 +48,12 @@ func (s *Set) Procedure(r *Recipe, version string, in DetectedInstallation) *Pro
 	return p
 }
 
+// IsUnavailable reports whether a step changes something, and lost its command when it was adapted to an installation.
+func (s *Set) IsUnavailable(original, adapted diagnosis.Step) bool {
+	s.SimplifyReadOnly(&original)
+	return original.Command != "" && adapted.Command == "" && !original.ReadOnly
+}
+
 // adapt returns the steps that an installation needs, with its commands, and records those that are unavailable.
 func (p *Procedure) adapt(s *Set, steps []diagnosis.Step, version string, in DetectedInstallation) []diagnosis.Step {
 	var out []diagnosis.Step
@@ -56,7 +65,7 @@ func (p *Procedure) adapt(s *Set, steps []diagnosis.Step, version string, in Det
 		if !needed {
 			continue
 		}
-		if s.SimplifyReadOnly(&st); st.Command != "" && adapted.Command == "" && !st.ReadOnly {
+		if s.IsUnavailable(st, adapted) {
 			p.Unavailable = append(p.Unavailable, adapted)
 		}
 		out = append(out, adapted)

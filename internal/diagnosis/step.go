@@ -6,6 +6,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"zlog/internal/textutil"
 )
 
 // Step is one remediation step. It must never be shown without its host, versions and warning, so its methods format
@@ -19,8 +21,9 @@ type Step struct {
 	Impact   StepImpact `json:"takes,omitempty"`   // its impact on a cluster member, if any
 	Member   string     `json:"member,omitempty"`  // the affected node or member ID; "" for the finding's nodes
 
-	Script   string `json:"-"` // Command with its named actions, until it has been adapted to an installation
-	ReadOnly bool   `json:"-"` // its command only looks
+	Script    string `json:"-"` // Command with its named actions, until it has been adapted to an installation
+	ReadOnly  bool   `json:"-"` // its command only looks
+	Collapsed int    `json:"-"` // in a summary, the number of steps that it stands for; its command shows their recipe
 
 	Recipe *Recipe `json:"recipe,omitempty"` // the shared procedure that the step belongs to, if any
 }
@@ -29,6 +32,29 @@ type Step struct {
 type Recipe struct {
 	ID    string `json:"id"`
 	Title string `json:"title"`
+}
+
+var releaseVersion = textutil.LazyRegexp(`^v?(\d+\.\d+\.\d+(?:-[a-z]+\d+)?)$`)
+
+// RecipeFlags returns the flags of "zlog rules show" that fit a recipe to some nodes. A version or an installation is
+// passed if it is known for one of them, and no other is known to differ.
+func RecipeFlags(nodes []Node) string {
+	versions, installations := map[string]bool{}, map[string]bool{}
+	for _, n := range nodes {
+		if m := releaseVersion().FindStringSubmatch(n.Version); m != nil && m[1] != "0.0.0" {
+			versions[" --ziti-version "+m[1]] = true
+		}
+		if n.Installation != "" {
+			installations[" --installation "+n.Installation] = true
+		}
+	}
+	flags := ""
+	for _, known := range []map[string]bool{versions, installations} {
+		if len(known) == 1 {
+			flags += textutil.SortedKeys(known)[0]
+		}
+	}
+	return flags
 }
 
 // StepImpact is the effect that a step has on a cluster member. It is used to warn about losing quorum.

@@ -32,7 +32,7 @@ func Procedure(w io.Writer, proc *rules.Procedure, o TextOptions) error {
 		p.stepList("Steps without a command for this installation", proc.Unavailable)
 		p.blank()
 		p.wrapped(indentBy(0), "The other steps are withheld, because a partial procedure can do harm. See OpenZiti's "+
-			"documentation at https://netfoundry.io/docs/openziti, or omit --installation to read them.", plain)
+			"documentation at "+rules.DocumentationURL+", or omit --installation to read them.", plain)
 	case len(proc.Steps) == 0:
 		p.ruleText("No step applies to this version and installation.")
 	default:

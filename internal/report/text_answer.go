@@ -167,7 +167,7 @@ func (t *textReport) briefFinding(a *summary.Answer, maxLines int) (omitted stri
 		body.causeList("Possible causes", causes[:min(len(causes), l.causes)], false)
 		const stepsHeading = 2
 		firstStep := t.countScreenRows() + body.countScreenRows() + stepsHeading + 1
-		body.stepList(stepsTitle, a.StepsUpToFix(l.steps))
+		body.stepList(stepsTitle, referToVerbose(a.StepsUpToFix(l.steps)))
 		omitted = "the timeline and all evidence"
 		switch moreSteps, moreCauses := len(a.Finding.Remediation) > min(len(a.Steps), l.steps), len(causes) > 0; {
 		case moreSteps && moreCauses:
@@ -183,6 +183,18 @@ func (t *textReport) briefFinding(a *summary.Answer, maxLines int) (omitted stri
 	}
 	t.buf.Write(body.buf.Bytes())
 	return omitted
+}
+
+// referToVerbose sends the reader of a collapsed procedure to --verbose, where it has the names and paths of these logs.
+func referToVerbose(steps []diagnosis.Step) []diagnosis.Step {
+	steps = slices.Clone(steps)
+	for i := range steps {
+		if s := &steps[i]; s.Collapsed > 0 {
+			s.Do = fmt.Sprintf("%s (%d steps, which --verbose shows).", strings.TrimRight(s.Do, ".:"), s.Collapsed)
+			s.Command = ""
+		}
+	}
+	return steps
 }
 
 // causeAndImpact writes the explanation of the leading finding, with its impact under a heading of its own.

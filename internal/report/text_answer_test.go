@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
 )
 
 func newFinding(id string, status diagnosis.Status, minute int) diagnosis.Diagnosis {
@@ -31,7 +32,7 @@ func TestText_CurrentFindingLeads(t *testing.T) {
 	}
 }
 
-func TestText_RecipeReferenceKeepsVersionAndInstallation(t *testing.T) {
+func TestSummary_RecipeReferenceKeepsVersionAndInstallation(t *testing.T) {
 	recipe := &diagnosis.Recipe{ID: "recipe-reset", Title: "Reset the member"}
 	d := newFinding("diverged", diagnosis.Ongoing, 0)
 	for _, do := range []string{"Stop it.", "Wipe it.", "Start it."} {
@@ -40,8 +41,8 @@ func TestText_RecipeReferenceKeepsVersionAndInstallation(t *testing.T) {
 	r := &diagnosis.Result{Verdict: diagnosis.Problem, Diagnoses: []diagnosis.Diagnosis{d}, Nodes: []diagnosis.Node{
 		{Name: "a", Version: "v1.1.15", Installation: "package"}, {Name: "b", Version: "v1.6.8", Installation: "kubernetes"},
 	}}
-	const want = "zlog rules show recipe-reset --ziti-version 1.6.8 --installation kubernetes\n"
-	if got := renderText(t, r, TextOptions{}); !strings.Contains(got, want) {
+	const want = "zlog rules show recipe-reset --ziti-version 1.6.8 --installation kubernetes"
+	if got := summary.ForResult(r).Steps[0].Command; got != want {
 		t.Errorf("got:\n%s", got)
 	}
 }
@@ -56,7 +57,7 @@ func TestText_LongRecipeIsReferencedWithItsWarning(t *testing.T) {
 	}
 	r := &diagnosis.Result{Verdict: diagnosis.Problem, Diagnoses: []diagnosis.Diagnosis{d}}
 	short, long := renderText(t, r, TextOptions{}), renderText(t, r, TextOptions{Verbose: true})
-	if !strings.Contains(short, "zlog rules show recipe-reset\n     Warning: this procedure replaces") ||
+	if !strings.Contains(short, "(3 steps, which --verbose shows).\n     Warning: this procedure replaces") ||
 		strings.Contains(short, "stop-it") {
 		t.Errorf("default answer:\n%s", short)
 	}

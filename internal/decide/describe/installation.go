@@ -13,6 +13,7 @@ import (
 // stepAdapter gives the commands in remediation steps the form for the way each node is installed (package, Docker,
 // Kubernetes), as far as the logs reveal it.
 type stepAdapter struct {
+	set           *rules.Set
 	detector      *rules.InstallationDetector
 	installations map[string]rules.DetectedInstallation // by node name
 	nodes         []diagnosis.Node
@@ -20,7 +21,7 @@ type stepAdapter struct {
 
 // detectInstallations records in r how each node is installed, if there are findings that it could matter for.
 func detectInstallations(found []*finding.Candidate, r *diagnosis.Result, whole *finding.Scope) *stepAdapter {
-	a := &stepAdapter{whole.Rules.InstallationDetector(), map[string]rules.DetectedInstallation{}, r.Nodes}
+	a := &stepAdapter{whole.Rules, whole.Rules.InstallationDetector(), map[string]rules.DetectedInstallation{}, r.Nodes}
 	if whole.History == nil || len(found) == 0 {
 		return a
 	}
@@ -52,23 +53,27 @@ func (a *stepAdapter) adapt(d *diagnosis.Diagnosis) {
 	d.Remediation = a.adaptSteps(d.Remediation, d.Nodes)
 	for i := range d.Confirm {
 		c := &d.Confirm[i]
-		st, _ := a.adaptStep(diagnosis.Step{Command: c.Command, Script: c.Script}, d.Nodes)
+		home, version := a.targetInstallation(c.Command, "", d.Nodes)
+		st, _ := home.AdaptStep(diagnosis.Step{Command: c.Command, Script: c.Script}, version)
 		c.Command, c.Script = st.Command, ""
 	}
 	d.Confirm = slices.DeleteFunc(d.Confirm, func(c diagnosis.Confirm) bool { return c.Command == "" })
 }
 
 // adaptSteps returns the steps with adapted commands. It drops steps that apply only to other installations, and steps
-// whose adapted command duplicates another step's.
+// whose adapted command duplicates another step's. A procedure that cannot be given in full is withheld.
 func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnosis.Step {
 	out := all[:0:0]
-	for _, st := range all {
-		original := st.Command
-		st, needed := a.adaptStep(st, about)
-		duplicate := original != st.Command && st.Command != "" &&
+	for i, original := range all {
+		home, version := a.targetInstallation(original.Command, original.Machine, about)
+		st, needed := home.AdaptStep(original, version)
+		if needed && a.set.IsUnavailable(original, st) && isProcedure(all[i:]) {
+			return withhold(out, st, home)
+		}
+		duplicate := original.Command != st.Command && st.Command != "" &&
 			slices.ContainsFunc(all, func(o diagnosis.Step) bool { return o.Command == st.Command })
 		if needed && !duplicate {
-			out = append(out, st)
+			out = append(out, a.addContextToPointers(st))
 		}
 	}
 	return out
@@ -88,6 +93,9 @@ func (a *stepAdapter) markClustered(set *rules.Set, history *cluster.History) {
 func (a *stepAdapter) detectFromWrappers(r *diagnosis.Result, history *cluster.History) {
 	for i := range r.Sources {
 		s := &r.Sources[i]
+		if node := history.NodeOf(s.Name, ""); len(s.Kinds) == 0 && node != "" { // no line names its program
+			a.installations[node] = a.detector.ByWrapper(s.Wrapper, "")
+		}
 		for stream := range s.Kinds {
 			a.installations[history.NodeOf(s.Name, stream)] = a.detector.ByWrapper(s.Wrapper, stream)
 		}
@@ -116,13 +124,6 @@ func (a *stepAdapter) detectFromMessages(found []*finding.Candidate, history *cl
 	for _, m := range history.Matches {
 		look(m.Node, m.Text)
 	}
-}
-
-// adaptStep adapts the command of a step and its host description (such as "ctrl1, as root") to the installation that
-// it targets. needed is false if the step does not apply to that installation.
-func (a *stepAdapter) adaptStep(st diagnosis.Step, about []string) (adapted diagnosis.Step, needed bool) {
-	home, version := a.targetInstallation(st.Command, st.Machine, about)
-	return home.AdaptStep(st, version)
 }
 
 // targetInstallation returns the installation and OpenZiti version that a command targets: those of the node that the

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"zlog/internal/diagnosis"
-	"zlog/internal/textutil"
 )
 
 // maxInlineSteps is the length of the longest recipe that is shown step by step in a summary.
@@ -36,7 +35,8 @@ func collapseProcedures(steps []diagnosis.Step, nodes []diagnosis.Node) []diagno
 			if last := len(out) - 1; last >= 0 && out[last].Command == "" && strings.HasSuffix(out[last].Do, ":") {
 				reference, out = out[last], out[:last]
 			}
-			reference.Command = "zlog rules show " + recipe.ID + recipeFlags(steps[:n], nodes)
+			reference.Command = "zlog rules show " + recipe.ID + diagnosis.RecipeFlags(hostsOf(steps[:n], nodes))
+			reference.Collapsed = n
 			reference.Danger = cmp.Or(reference.Danger, procedureWarning(steps[:n]))
 			out = append(out, reference)
 		} else {
@@ -47,30 +47,15 @@ func collapseProcedures(steps []diagnosis.Step, nodes []diagnosis.Node) []diagno
 	return out
 }
 
-// recipeFlags returns the flags of "rules show" for the version and the installation of the node on which a procedure
-// starts, as far as they are known.
-func recipeFlags(steps []diagnosis.Step, nodes []diagnosis.Node) string {
-	for _, s := range steps {
-		host, _, _ := strings.Cut(s.Machine, ", ")
-		i := slices.IndexFunc(nodes, func(n diagnosis.Node) bool { // the steps do not name the only node
+// hostsOf returns the nodes that the steps of a procedure name or, if they name none, the only node.
+func hostsOf(steps []diagnosis.Step, nodes []diagnosis.Node) []diagnosis.Node {
+	return slices.DeleteFunc(slices.Clone(nodes), func(n diagnosis.Node) bool {
+		return !slices.ContainsFunc(steps, func(s diagnosis.Step) bool {
+			host, _, _ := strings.Cut(s.Machine, ", ")
 			return n.Name == host || len(nodes) == 1 && n.Kind == diagnosis.Controller && s.Impact != ""
 		})
-		if i < 0 {
-			continue
-		}
-		flags := ""
-		if version := releaseVersion().FindStringSubmatch(nodes[i].Version); version != nil && version[1] != "0.0.0" {
-			flags = " --ziti-version " + version[1]
-		}
-		if nodes[i].Installation != "" {
-			flags += " --installation " + nodes[i].Installation
-		}
-		return flags
-	}
-	return ""
+	})
 }
-
-var releaseVersion = textutil.LazyRegexp(`^v?(\d+\.\d+\.\d+(?:-[a-z]+\d+)?)$`)
 
 // procedureWarning says what is at stake in a procedure. If no step affects a member, that is its first warning.
 func procedureWarning(steps []diagnosis.Step) string {

@@ -1,0 +1,65 @@
+package e2e
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+const procedureRules = `version: 1
+recipes:
+  - id: recipe-swap-widget
+    title: Swap the widget
+    steps:
+      - {do: Stop the controller., command: '@stop ziti-controller', run-on: "the controller's host"}
+      - {do: Move the widget., command: sudo mv /var/lib/widget /var/lib/widget.old, run-on: "the controller's host"}
+      - {do: Start the controller., command: '@start ziti-controller', run-on: "the controller's host"}
+signatures:
+  - id: widget-broken
+    title: Widget is broken
+    category: startup
+    severity: error
+    program: controller
+    texts: [widget is broken]
+    meaning: The widget is broken.
+    steps:
+      - do: If it is merely loose, see ` + "`zlog rules show recipe-swap-widget`" + `.
+      - recipe: recipe-swap-widget
+      - do: Celebrate.
+`
+
+// A procedure is complete or withheld, in every output, and a reference to one keeps what the logs show.
+func TestAnswer_ProcedureFitsTheInstallation(t *testing.T) {
+	rules := filepath.Join(t.TempDir(), "rules.yaml")
+	if err := os.WriteFile(rules, []byte(procedureRules), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	log := func(prefix string) string {
+		return prefix + `{"level":"info","msg":"starting ziti-controller","nodeId":"ctrl1","version":"v1.6.8","time":"2026-03-02T08:00:00.000Z"}` + "\n" +
+			prefix + `{"level":"error","msg":"widget is broken","time":"2026-03-02T08:10:00.000Z"}` + "\n"
+	}
+	const cri = "2026-03-02T08:00:00.000000000Z stderr F "
+	for name, c := range map[string]struct {
+		log           string
+		args          []string
+		want, refused []string
+	}{
+		"default":    {log(""), nil, []string{"recipe-swap-widget --ziti-version 1.6.8`", "3 steps, which --verbose shows"}, []string{"sudo mv"}},
+		"complete":   {log(""), []string{"-v"}, []string{"sudo mv", "systemctl start", "Celebrate"}, []string{"no complete procedure"}},
+		"withheld":   {log(cri), []string{"-v"}, []string{"--installation kubernetes", "no complete procedure", "netfoundry.io/docs"}, []string{"--replicas", "Celebrate"}},
+		"in reports": {log(cri), []string{"-o", "markdown"}, []string{"no complete procedure"}, []string{"--replicas", "Celebrate"}},
+	} {
+		_, out, errs := runZlog(t, c.log, append([]string{"diagnose", "--rules", rules}, c.args...)...)
+		for _, want := range c.want {
+			if !strings.Contains(unwrap(out), want) {
+				t.Errorf("%s: no %q in\n%s%s", name, want, out, errs)
+			}
+		}
+		for _, refused := range c.refused {
+			if strings.Contains(unwrap(out), refused) {
+				t.Errorf("%s: %q is in\n%s", name, refused, out)
+			}
+		}
+	}
+}
