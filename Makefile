@@ -27,6 +27,7 @@ parts: ## build man pages and completions into .release; set VERSION for a relea
 
 check: ## run everything that CI runs
 	./check.sh
+	./check.sh release
 
 quick: ## run the fast checks
 	./check.sh $@

@@ -1,11 +1,13 @@
 #!/usr/bin/env bash
 # Runs the project's checks. Requires bash, Go and access to the Go module proxy or a populated module cache.
 #
-#   ./check.sh              run every step, as CI does
+#   ./check.sh              run the linter and the tests
+#   ./check.sh release      test with real servers, a browser and the race detector, cross-compile and package
 #   ./check.sh quick        run gofmt, go vet and go test -short
 #   ./check.sh test lint    run the named steps
 #   ./check.sh fuzz         fuzz every target for FUZZTIME (default 5s)
 #
+# CI runs the first two.
 # A step is reported as skipped if something that it needs is missing, such as a C compiler or network access.
 # Fuzzing is random, so CI does not run it. The ordinary tests run fixed mutations of the fuzz seeds instead.
 set -euo pipefail
@@ -18,8 +20,8 @@ nfpm=github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.45.2
 axe=axe-core@4.14.1
 victorialogs=github.com/VictoriaMetrics/VictoriaLogs/app/victoria-logs@v1.52.2
 
-steps=(format build modules lint test stores kubernetes logql metrics page bench race cross package reproducible
-  vulnerabilities)
+steps=(format build modules lint test)
+release_steps=(stores kubernetes logql metrics page bench race cross package reproducible vulnerabilities)
 platforms=(linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64 windows/arm64)
 
 # Ignore the user's own rule files and color settings.
@@ -40,8 +42,10 @@ capture() {
   "$@" >"$file" 2>&1 || { cut -c -2000 "$file"; exit 1; }
 }
 
+do_generate() { go generate ./...; }
+
 do_build() {
-  go generate ./...
+  do_generate
   go build ./...
   go vet ./...
 }
@@ -215,7 +219,11 @@ do_vulnerabilities() {
 }
 
 passed=0 failed=0 skipped=0
-[ $# -eq 0 ] || steps=("$@")
+if [ "$*" = release ]; then
+  steps=(generate "${release_steps[@]}")
+elif [ $# -gt 0 ]; then
+  steps=("$@")
+fi
 for step in "${steps[@]}"; do
   declare -F "do_$step" >/dev/null || { echo "unknown step: $step" >&2; exit 2; }
 done

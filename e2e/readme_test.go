@@ -42,7 +42,7 @@ func TestReadme_ShowsActualOutput(t *testing.T) {
 }
 
 func TestReadme_CheckCommandMatchesCI(t *testing.T) {
-	if !strings.Contains(readText(t, "README.md"), "$ ./check.sh\n") || !strings.Contains(readText(t, ".ci/run"), "\nexec ./check.sh ") {
+	if !strings.Contains(readText(t, "README.md"), "$ ./check.sh\n") || !strings.Contains(readText(t, ".ci/run"), "\n./check.sh </dev/null") {
 		t.Error("the README and .ci/run do not run the same command")
 	}
 }
