@@ -2,6 +2,7 @@ package rules
 
 import (
 	"slices"
+	"strings"
 
 	"zlog/internal/textutil"
 )
@@ -75,10 +76,19 @@ func (c *checker) countExpandedSteps(list []RemediationStep, n int) int {
 // checkRecipeArgs checks that the recipe r has a placeholder for each argument that a step passes to it in with.
 func (c *checker) checkRecipeArgs(p position, id string, r *Recipe, with Terms) {
 	names := map[string]bool{}
+	use := func(name string) {
+		head, _, _ := strings.Cut(name, ".")
+		names[name], names[head] = true, true
+	}
 	for _, t := range r.Steps.Get() {
 		for _, text := range append([]string{t.Do, t.Command, t.RunOn, t.Warning, t.Member}, t.With.values()...) {
 			for _, name := range placeholderNames(text) {
-				names[name] = true
+				use(name)
+			}
+		}
+		if t.If != nil {
+			for _, name := range slices.Concat(t.If.Known, t.If.Unknown) {
+				use(name)
 			}
 		}
 	}

@@ -19,6 +19,8 @@ type Guard struct {
 	Operation []string `yaml:"operation" json:"operation,omitempty"` // the operation that failed
 	Platform  []string `yaml:"platform" json:"platform,omitempty"`   // linux, or the ID of an installation type
 	Versions  string   `yaml:"versions" json:"versions,omitempty"`   // OpenZiti versions, such as "<2.0"
+	Known     []string `yaml:"known" json:"known,omitempty"`         // placeholders, one of which must have a value
+	Unknown   []string `yaml:"unknown" json:"unknown,omitempty"`     // placeholders, none of which may have a value
 }
 
 // Stage is a stage of a network request.
@@ -32,6 +34,7 @@ var stages = []Stage{"dns", "connect", "tls", "response"}
 type clues struct {
 	Stages    Terms `yaml:"stages"`    // per stage, a pattern that proves that it and all earlier stages succeeded
 	Platforms Terms `yaml:"platforms"` // per platform, a pattern that occurs only in logs from that platform
+	Versions  Terms `yaml:"versions"`  // per version range, a pattern that occurs only in logs of those versions
 
 	Programs []ProgramClue `yaml:"programs"` // the first that matches names the program that logged a line
 
@@ -76,6 +79,7 @@ var programNames = map[string]string{
 // LineContext is what the log shows about a failure. The zero value of a field means that it is unknown.
 type LineContext struct {
 	Inferred     ValueFunc // values from other lines, for read-only commands; may be nil
+	value        ValueFunc // the values of placeholders; nil if there is no log
 	set          *Set
 	Text         string // the line as written
 	partial      bool   // text is only a phrase, so the absence of a word proves nothing
@@ -118,6 +122,8 @@ func (l *LineContext) checkApplicability(g *Guard, confirmedBy []string, stage S
 	a.open.Field = decide(g.Field, hasField, wholeLine)
 	forbidden := l.containsAny(g.NotText)
 	a.open.NotText = decide(g.NotText, wholeLine && !forbidden, forbidden)
+	a.open.Known = decide(g.Known, slices.ContainsFunc(g.Known, l.hasValue), l.value != nil)
+	a.open.Unknown = decide(g.Unknown, l.value != nil && !slices.ContainsFunc(g.Unknown, l.hasValue), l.value != nil)
 	a.open.Operation = decide(g.Operation, slices.Contains(g.Operation, l.operation), l.operation != "")
 	a.open.Program = decide(g.Program, slices.ContainsFunc(g.Program, l.isProgram),
 		!slices.ContainsFunc(g.Program, l.mayBeProgram))
@@ -135,6 +141,8 @@ func (l *LineContext) checkApplicability(g *Guard, confirmedBy []string, stage S
 	a.confirmed = (a.confirmed || hasText || hasField) && a.open.clause() == ""
 	return a
 }
+
+func (l *LineContext) hasValue(name string) bool { return l.value != nil && l.value.First(name) != "" }
 
 // containsAny reports whether the line contains one of the phrases as whole words, ignoring case.
 func (l *LineContext) containsAny(phrases []string) bool {
@@ -236,6 +244,8 @@ func (g *Guard) clause() string {
 	add("the message contains ", g.Text, code)
 	add("the message does not contain ", g.NotText, code)
 	add("the message has the field ", g.Field, code)
+	add("the logs show ", g.Known, code)
+	add("the logs do not show ", g.Unknown, code)
 	add("the message is from ", g.Program, func(v string) string { return cmp.Or(programNames[v], v) })
 	add("the failed operation is to ", g.Operation, func(v string) string { return v })
 	add("the platform is ", g.Platform, func(v string) string { return platformNames[v] })

@@ -63,6 +63,7 @@ func cachedRegexp(pattern string) *regexp.Regexp {
 // also receive values that are guessed from the line's text.
 func (l *LineContext) fillFromLine(list []RemediationStep, value ValueFunc) []diagnosis.Step {
 	s, text := l.set, l.Text
+	l.value = value
 	out := l.expandAndFillSteps(list, value)
 	valueOrGuess := func(name string) string {
 		if v := value(name); v != "" {

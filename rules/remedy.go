@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"cmp"
 	"strings"
 
 	"zlog/internal/diagnosis"
@@ -110,7 +111,9 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 			continue
 		}
 		used[r.ID] = true
-		for _, st := range l.expand(l.applicableSteps(r.Steps.Get()), used) {
+		inner := *l
+		inner.value = t.With.valuesFrom(l.value)
+		for _, st := range inner.expand(inner.applicableSteps(r.Steps.Get()), used) {
 			st.Do = open.prefixWithConditions(st.Do)
 			st.Recipe = &diagnosis.Recipe{ID: r.ID, Title: r.Title}
 			for _, text := range []*string{&st.Do, &st.Command, &st.Machine, &st.Danger, &st.Member} {
@@ -127,28 +130,64 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 	return out
 }
 
-// substitute replaces a recipe's placeholders in text with the arguments in ts. A placeholder without an argument gets
-// a leading dot, as in {.node}, so that the diagnosis does not fill it: the same name may refer to a different node
-// there.
+// substitute replaces a recipe's placeholders in text with the arguments in ts.
 func (ts Terms) substitute(text string) string {
-	return replacePlaceholders(text, func(p, name, words string) string {
-		for _, t := range ts {
-			if t.Name != name {
-				continue
+	return replacePlaceholders(text, func(_, names, words string) string {
+		var outer []string
+		for name := range strings.SplitSeq(names, ",") {
+			argument, _ := ts.argument(name)
+			inner := wholePlaceholder(argument)
+			if inner == nil {
+				return argument
 			}
-			inner := placeholder().FindStringSubmatch(t.Value)
-			if inner != nil && inner[0] == t.Value && inner[2] == "" && words != "" {
-				return "{" + inner[1] + "|" + words + "}"
-			}
-			return t.Value
+			outer, words = append(outer, inner[1]), cmp.Or(inner[2], words)
 		}
-		return "{." + strings.TrimPrefix(name, ".") + p[1+len(name):]
+		return "{" + strings.TrimSuffix(strings.Join(outer, ",")+"|"+words, "|") + "}"
 	})
+}
+
+// argument returns what a recipe's placeholder stands for in the caller. With the argument node: {joiner}, node.address
+// is {joiner.address}. A name without an argument gets a leading dot, as in {.node}, so that the diagnosis does not
+// fill it: the same name may refer to a different node there.
+func (ts Terms) argument(name string) (text string, given bool) {
+	head, part, _ := strings.Cut(name, ".")
+	for _, t := range ts {
+		if t.Name == name {
+			return t.Value, true
+		}
+		if inner := wholePlaceholder(t.Value); t.Name == head && inner != nil {
+			return "{" + strings.ReplaceAll(inner[1], ",", "."+part+",") + "." + part + "}", true
+		}
+	}
+	return "{." + strings.TrimPrefix(name, ".") + "}", false
+}
+
+// valuesFrom returns the values of a recipe's placeholders, given those of its caller, which may be nil.
+func (ts Terms) valuesFrom(caller ValueFunc) ValueFunc {
+	return func(name string) string {
+		argument, given := ts.argument(name)
+		inner := wholePlaceholder(argument)
+		switch {
+		case inner == nil:
+			return argument
+		case !given || caller == nil:
+			return ""
+		}
+		return caller.First(inner[1])
+	}
+}
+
+// wholePlaceholder returns the submatches of placeholder if text is exactly one placeholder, or else nil.
+func wholePlaceholder(text string) []string {
+	if m := placeholder().FindStringSubmatch(text); m != nil && m[0] == text {
+		return m
+	}
+	return nil
 }
 
 // Steps returns the steps of a procedure with values filled in, without those that the context rules out.
 func (s *Set) Steps(list []RemediationStep, value ValueFunc, at LineContext) []diagnosis.Step {
-	at.set = s
+	at.set, at.value = s, value
 	return at.fillFromLine(at.applicableSteps(list), value)
 }
 
