@@ -2,7 +2,6 @@ package describe
 
 import (
 	"cmp"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -31,11 +30,7 @@ func describeRule(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnosi
 	if after := rule.AfterRecovery.Get(); len(after) > 0 && d.Status == diagnosis.Resolved {
 		steps, d.AfterRecovery = after, true
 	}
-	for _, st := range c.Scope.Rules.Steps(steps, value, evidenceContext(d, c, nodes)) {
-		if anyNodeInVersionRange(st.Versions, c) {
-			d.Remediation = append(d.Remediation, st)
-		}
-	}
+	d.Remediation = procedure(c, steps, value, evidenceContext(d, c, nodes), nodes)
 	for _, check := range rule.Confirm.Get() {
 		var ok bool
 		if check.Script, ok = rules.FillCommand(check.Command, value); ok {
@@ -77,12 +72,4 @@ func journalTime(t time.Time) string {
 		return ""
 	}
 	return t.UTC().Format("2006-01-02 15:04 UTC")
-}
-
-// anyNodeInVersionRange reports whether one of the nodes of c runs a version in the range versions. It also returns
-// true if the range is empty or invalid, or if there are no nodes.
-func anyNodeInVersionRange(versions string, c *finding.Candidate) bool {
-	r, ok := rules.ParseVersionRange(versions)
-	return versions == "" || !ok || len(c.Nodes) == 0 ||
-		slices.ContainsFunc(c.Nodes, func(n string) bool { return r.Contains(c.Scope.Node(n).Version) })
 }
