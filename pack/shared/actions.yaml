@@ -272,11 +272,46 @@ actions:
       - {in: docker, first: ziti-router, omit: true}
       - {in: kubernetes, first: ziti-router, omit: true}
 
+  # A controller holds an flock on each open database, so these commands do nothing while it runs.
+  - name: move-data
+    args: [dir]
+    command: sudo sh -c 'cd "$1" && test -e raft.db -o -e ctrl-ha.db && old=old-$(date +%s) && flock -n raft.db flock -n ctrl-ha.db mkdir $old && mv ctrl-ha.db raft.db snapshots $old/ && ls $old/*.db' sh {dir}
+    forms:
+      - in: docker
+        command: docker compose run --rm --no-deps --entrypoint sh {compose|the Compose service of this controller} -c 'cd "$1" && test -e raft.db -o -e ctrl-ha.db && old=old-$(date +%s) && flock -n raft.db flock -n ctrl-ha.db mkdir $old && mv ctrl-ha.db raft.db snapshots $old/ && ls $old/*.db' sh {dir}
+      - in: kubernetes # without its marker file, a sidecar bootstraps or joins a cluster at startup
+        command: kubectl -n {namespace|the namespace} run ziti-reset --rm -i --restart=Never --image=busybox --overrides='{"spec":{"securityContext":{"runAsUser":2171,"fsGroup":2171},"volumes":[{"name":"data","persistentVolumeClaim":{"claimName":"{claim|the volume claim of this controller}"}}],"containers":[{"name":"ziti-reset","image":"busybox","volumeMounts":[{"name":"data","mountPath":"/persistent"}],"command":["sh","-c","cd /persistent/raft && touch ../cluster.initialized ../cluster.joined && test -e raft.db -o -e ctrl-ha.db && old=old-$(date +%s) && flock -n raft.db flock -n ctrl-ha.db mkdir $old && mv ctrl-ha.db raft.db snapshots $old/ && ls $old/*.db"]}]}}'
+
+  - name: copy-data
+    args: [dir, to]
+    command: sudo sh -c 'cd "$1" && mkdir "$2" && cp -a ctrl-ha.db raft.db snapshots "$2/"' sh {dir} {to}
+    forms:
+      - {in: docker, command: '{tool} cp {container|the container name}:{dir} {to}'}
+
+  - name: edit-controller-config
+    args: [sed]
+    command: 'sudo sed -i -E {sed} /var/lib/ziti-controller/config.yml'
+    forms:
+      - {in: docker, command: 'docker compose run --rm --no-deps --entrypoint sed {compose|the Compose service of this controller} -i -E {sed} config.yml'}
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} edit configmap {deployment|the deployment name}-config'}
+
+  - name: unset-db
+    command: sudo sed -i 's/^db:/#db:/' /var/lib/ziti-controller/config.yml
+    forms:
+      - {in: docker, command: "docker compose run --rm --no-deps --entrypoint sed {compose|the Compose service of this controller} -i 's/^db:/#db:/' config.yml"}
+      - {in: kubernetes, omit: true} # the chart sets it for a cluster only during a migration
+
+  - name: recreate-container
+    args: [check]
+    command: 'docker compose run --rm --no-deps --entrypoint sh "${SERVICE:?the Compose service of this controller}" -c {check} && docker compose up --no-start "$SERVICE"'
+    forms:
+      - {in: docker, command: 'docker compose run --rm --no-deps --entrypoint sh {compose|the Compose service of this controller} -c {check} && docker compose up --no-start {compose|the Compose service of this controller}'}
+
   - name: back-up-router
     command: 'sudo cp -a /var/lib/ziti-router/. "/var/lib/ziti-router-$(date +%F-%H%M%S)"'
     forms:
       - {in: docker, command: '{tool} cp {container|the container name}:/ziti-router "ziti-router-$(date +%F-%H%M%S)"'}
-      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- sh -c ''cd /etc/ziti/config && mkdir old && cp -a *.cert *.key old/'''}
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- sh -c ''cd /etc/ziti/config && old=old-$(date +%s) && mkdir $old && cp -a *.cert *.key $old/'''}
 
   - name: enroll-router
     args: [jwt]

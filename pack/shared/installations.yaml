@@ -19,7 +19,7 @@ installations:
       wrappers: {compose: docker compose, docker-json: docker}
       pattern: '(?:^|[\s"\[=:(])/ziti-(?:controller|router|edge-tunnel)/'
       tool: docker
-      names: {container: '^(.+?)(?:[-_]\d+)?$'}
+      names: {container: '^(.+?)(?:[-_]\d+)?$', compose: '^(.+?)(?:[-_]\d+)?$'}
       unsupported: '(?:systemctl|journalctl) [^;|&]*ziti|nsenter|/var/lib/(?:private/)?ziti|/opt/openziti| exec [^;|&]*\$\{?(?:DATADIR|MY_COPY)|ziti-edge-tunnel run'
 
     - id: kubernetes
@@ -27,7 +27,9 @@ installations:
       wrappers: {cri: "", kubectl: "", stern: ""}
       labeled: [kubectl] # a timestamp alone may be from `docker logs -t`
       pattern: '/etc/ziti/config/ziti-router\.yaml|/etc/ziti/ziti-controller\.yaml|/persistent/(?:raft|ctrl)|\b(?:Liveness|Readiness|Startup) probe failed: |Back-off restarting failed container|Error: (?:INSTALLATION|UPGRADE) FAILED: '
-      names: {deployment: '^(.+?)(?:-[a-z0-9]{6,10}-[a-z0-9]{5})?$'}
+      names: # the chart names the volume claim after the deployment
+        deployment: '^(.+?)(?:-[a-z0-9]{6,10}-[a-z0-9]{5})?$'
+        claim: '^(.+?)(?:-[a-z0-9]{6,10}-[a-z0-9]{5})?$'
       run-on: with kubectl
       unsupported: 'sudo |systemctl|journalctl|nsenter|DATADIR|/var/lib/|/opt/openziti|(?:^|[;|&] *)ss '
 
@@ -41,6 +43,14 @@ installations:
       excludes: PowerShell|Windows
       pattern: '/Library/(?:Group Containers|Application Support)/|"/Users/|\[/Users/'
       unsupported: 'systemctl|journalctl|nsenter|/var/lib/|/opt/openziti|ziti-edge-tunnel|apt |modprobe|iptables'
+
+# A local build reports v0.0.0, so its steps are chosen by what only some versions log.
+clues:
+  versions:
+    <1.2: adding bootstrap server|min cluster member count met
+    '>=1.2.1': cluster id initialized|match peer cluster id
+    <2.0: 'ziti/controller/raft\.\('
+    '>=2.0': 'ziti/v2/controller/raft\.\('
 
 signatures:
   - id: router-files-named

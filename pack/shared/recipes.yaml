@@ -3,9 +3,10 @@
 #   startup, a controller neither loads its snapshot into ctrl-ha.db nor fills gaps, and it does not report them.
 # - A write needs a majority of the voters, and a leader without one steps down. In a cluster of two, a member must
 #   therefore keep running until it has been removed.
+# - A controller without a Raft configuration votes for any candidate; one with a configuration only for its members.
 # - Removing an ID that is not a member reports success.
 # - A controller without data bootstraps a cluster from the file named in `db:`. In 1.1 it also bootstraps without that
-#   file, unless minClusterSize is above 1.
+#   file, once it and its bootstrapMembers reach minClusterSize.
 # - A controller that installs a snapshot exits with status 0 and must be restarted.
 # - Before 1.2.1, `cluster add` on an uninitialized controller bootstraps a cluster there, and adding a non-voter again
 #   does not make it a voter.
@@ -15,8 +16,11 @@
 # They also rely on what happens at startup (dist/ in openziti/ziti 1.1.15 to 2.0.3, and the ziti-controller chart 3.2.1):
 # - The 1.x unit gets a new private /tmp each time, and its pre-start check requires a writable `db:` file.
 # - The 2.0 image runs `cluster init` if ZITI_PWD is set, unless ZITI_CLUSTER_NODE_PKI is too.
-# - A `cluster-init` release of the chart runs `cluster init` unless /persistent/cluster.initialized exists.
-# - The images reissue the controller's certificates if ZITI_AUTO_RENEW_CERTS is true. The 2.0 package uses a timer.
+# - The 1.x image exits if it finds no `db:` while ZITI_BOOTSTRAP_DATABASE is true.
+# - A `cluster-init` release of the chart runs `cluster init` unless /persistent/cluster.initialized exists, and a
+#   `cluster-join` release runs `cluster add` unless cluster.joined does. The chart sets `replicas: 1`.
+# - From 1.6.6, the image reissues the controller's certificates if ZITI_AUTO_RENEW_CERTS is true. The 1.x package does
+#   so in its pre-start check, and the 2.0 package uses a timer.
 version: 1
 
 recipes:
@@ -65,7 +69,9 @@ recipes:
         warning: >-
           anyone with the keys can create identities on your network, so protect the backup as carefully as the
           controller.
-      - do: For a full backup of a Linux service or a Docker container, stop the controller and confirm that `pgrep` prints nothing.
+      - do: >-
+          For a full backup of a Linux service or a Docker container, stop the controller and confirm that `pgrep`
+          prints nothing.
         command: "@stop ziti-controller; pgrep -af 'ziti (run )?controller'"
         run-on: '{node|the affected host}'
         warning: >-
@@ -77,7 +83,7 @@ recipes:
       - do: >-
           For a Linux service or a Docker container, copy ctrl-ha.db, raft.db and snapshots together, then start the
           controller. For a standalone controller, copy the file named in `db:` instead.
-        command: 'sudo mkdir "${SAFE_DIR:?a new directory on another disk}" && sudo cp -a "${DATADIR:?the cluster.dataDir path}/ctrl-ha.db" "$DATADIR/raft.db" "$DATADIR/snapshots" "$SAFE_DIR/"; @start ziti-controller'
+        command: '@copy-data {datadir,node.datadir|the dataDir path} {safe-dir|the absolute path of a new directory on another disk}; @start ziti-controller'
         run-on: '{node|the affected host}'
         warning: all three must come from the same moment, or the backup cannot be restored.
         if: {platform: [package, docker]}
@@ -85,60 +91,43 @@ recipes:
   - id: recipe-move-data
     title: Move a stopped controller's data aside
     requires:
-      - Confirm that the controller is stopped. Use a different directory name if `old` exists.
+      - Confirm that the controller is stopped.
     steps:
       - do: >-
-          For a Linux service, move ctrl-ha.db, raft.db and snapshots out of the data directory. The command does nothing
-          while a controller has them open, or if `fuser` (package psmisc) is not installed.
-        command: test -n "${DATADIR:?the cluster.dataDir path}" && sudo fuser -V && test -z "$(sudo fuser "$DATADIR/raft.db" "$DATADIR/ctrl-ha.db")" && sudo mkdir "$DATADIR/old" && sudo mv "$DATADIR/ctrl-ha.db" "$DATADIR/raft.db" "$DATADIR/snapshots" "$DATADIR/old/"
+          Move ctrl-ha.db, raft.db and snapshots into a new subdirectory. The command lists the moved databases, and
+          does nothing while the controller is running.
+        command: '@move-data {datadir,node.datadir|the dataDir path}'
         run-on: '{node|the affected host}'
-        warning: >-
-          move all three, but do not delete them; they may be your only backup. Leave any certificates in place, and
-          use a different directory name if `old` exists.
+        warning: do not delete these files or their volume; they may be your only backup.
         impact: reset
         member: '{node}'
-        if: {platform: package}
-      - do: >-
-          With Docker, move ctrl-ha.db, raft.db and snapshots aside from a temporary container. The command lists the
-          moved files, and does nothing while the controller is running.
-        command: docker compose run --rm --no-deps --entrypoint sh "${SERVICE:?the Compose service of this controller}" -c 'cd "$1" && flock -n raft.db mkdir old && mv ctrl-ha.db raft.db snapshots old/ && ls old' sh "${DATADIR:?the cluster.dataDir path}"
-        run-on: '{node|the affected host}'
-        warning: do not delete the volume, which also holds the controller's keys.
-        if: {platform: docker}
-      - do: >-
-          With Kubernetes, move ctrl-ha.db, raft.db and snapshots aside from a temporary pod. The command lists the
-          moved files, and does nothing while the controller is running.
-        command: kubectl -n {namespace|the namespace} run ziti-reset --rm -i --restart=Never --image=busybox --overrides='{"spec":{"securityContext":{"runAsUser":2171,"fsGroup":2171},"volumes":[{"name":"data","persistentVolumeClaim":{"claimName":"{claim|the volume claim of this controller}"}}],"containers":[{"name":"ziti-reset","image":"busybox","volumeMounts":[{"name":"data","mountPath":"/persistent"}],"command":["sh","-c","cd /persistent/raft && touch ../cluster.initialized && flock -n raft.db mkdir old && mv ctrl-ha.db raft.db snapshots old/ && ls old"]}]}}'
-        run-on: '{node|the affected host}'
-        warning: >-
-          do not delete the volume. Without its cluster.initialized file, a `cluster-init` release bootstraps a new
-          cluster.
-        if: {platform: kubernetes}
 
   - id: recipe-start-empty
     title: Start a controller without letting it bootstrap a cluster
     steps:
-      - do: Check the configuration for a `db:` line, and remove any that you find.
-        command: sudo grep -n '^db:' "${CONFIG:?the configuration file}"
+      - do: Comment out any `db:` line in the configuration, because an empty controller bootstraps a cluster from it.
+        command: '@unset-db'
         run-on: '{node|the affected host}'
-        warning: if `db:` remains, the empty controller will bootstrap its own cluster from that file.
       - do: >-
-          If you removed `db:` from a Linux service, disable the package's check for that file with an empty
-          `ExecStartPre=` under `[Service]`, which also stops certificate renewal at startup.
-        command: sudo systemctl edit ziti-controller
+          Disable the Linux package's pre-start check, which requires `db:`. This also stops certificate renewal at
+          startup.
+        command: systemctl cat ziti-controller | grep 'entrypoint.bash check' && sudo mkdir -p /etc/systemd/system/ziti-controller.service.d && printf '[Service]\nExecStartPre=\n' | sudo tee /etc/systemd/system/ziti-controller.service.d/clustered.conf && sudo systemctl daemon-reload
         run-on: '{node|the affected host}'
         versions: <2.0
         if: {platform: package}
-      - do: If you removed `db:` from a Docker container, set `ZITI_BOOTSTRAP_DATABASE=false` and recreate the container.
+      - do: >-
+          With Docker, set `ZITI_BOOTSTRAP_DATABASE` to `false` in the Compose file and recreate the container, which
+          otherwise exits without `db:`. The command checks the variable first.
+        command: '@recreate-container ''test "$ZITI_BOOTSTRAP_DATABASE" = false || ! echo ZITI_BOOTSTRAP_DATABASE is not false'''
         run-on: '{node|the affected host}'
         versions: <2.0
         if: {platform: docker}
       - do: >-
-          With Docker, clear `ZITI_PWD` in the Compose or .env file, and recreate the container. The command fails if
-          the variable is still set.
-        command: docker compose run --rm --no-deps --entrypoint sh "${SERVICE:?the Compose service of this controller}" -c 'test -z "$ZITI_PWD" || ! echo ZITI_PWD is still set' && docker compose up --no-start "$SERVICE"
+          With Docker, clear `ZITI_PWD` in the Compose or .env file and recreate the container. The command checks the
+          variable first.
+        command: '@recreate-container ''test -z "$ZITI_PWD" || ! echo ZITI_PWD is still set'''
         run-on: '{node|the affected host}'
-        warning: do not start the old container. With `ZITI_PWD` set, the image bootstraps a new, empty cluster.
+        warning: with `ZITI_PWD` set, the image bootstraps a new, empty cluster at this controller's address.
         versions: '>=2.0'
         if: {platform: docker}
       - do: Start the controller, which waits uninitialized.
@@ -163,7 +152,7 @@ recipes:
         impact: stop
         member: '{node}'
       - recipe: recipe-start-fresh
-        with: {node: '{node|the affected host}', address: "{address|its advertised address, such as tls:host:6262}", other: '{other|a healthy member}'}
+        with: {node: '{node|the affected host}', address: '{address}', other: '{other|a healthy member}', member: '{member}'}
 
   - id: recipe-start-fresh
     title: Reset a stopped, non-member controller and add it to the cluster
@@ -173,12 +162,12 @@ recipes:
     requires:
       - Confirm that the controller is stopped, and that `ziti agent cluster list` on the leader does not list it.
     steps:
-      - do: Set `raft.minClusterSize` to 2, so that an empty 1.1 controller does not bootstrap its own cluster.
-        run-on: '{node|the affected host}'
-        warning: later, add it from an existing member. Adding from this controller would bootstrap a second cluster.
-        versions: <1.2.1
       - recipe: recipe-move-data
         with: {node: '{node|the affected host}'}
+      - do: Set `raft.minClusterSize` to 99, so that the empty controller does not bootstrap its own cluster.
+        command: "@edit-controller-config '/^ +minClusterSize:/s/^/#reset /; s/^( +)dataDir:.*/&\\n\\1minClusterSize: 99 #reset/'"
+        run-on: '{node|the affected host}'
+        versions: <1.2
       - recipe: recipe-start-empty
         with: {node: '{node|the affected host}'}
       - do: >-
@@ -192,11 +181,47 @@ recipes:
           stop it and repeat the reset.
         command: '@cluster list'
         run-on: '{node|the affected host}, as root'
-      - recipe: recipe-add-member
-        with: {address: "{address|its advertised address, such as tls:host:6262}", other: '{other|a healthy member}'}
-      - do: Set `raft.minClusterSize` back to its previous value, because a higher one prevents a later restore.
-        run-on: '{node|the affected host}'
+        if: {unknown: member}
+      # A second voter stops all writes until it responds, so it must first show that it can.
+      - do: Add the controller as a non-voter, so that writes continue even if it fails to join.
+        command: '@cluster add {address,node.address|its advertised address, such as tls:host:6262} --voter=false'
+        run-on: '{other|a healthy member}, as root'
+        if: {unknown: [member, node.other-voters]}
+      - do: Add the controller. The existing voters, {node.other-voters}, keep quorum while it joins.
+        command: '@cluster add {address,node.address|its advertised address, such as tls:host:6262}'
+        run-on: '{other|a healthy member}, as root'
+        if: {known: node.other-voters, unknown: member}
+      - do: Wait until the controller is listed as connected. It may exit once to load the data, and is then restarted.
+        command: '@cluster list'
+        run-on: '{other|a healthy member}, as root'
+      - do: Make the controller a voter by adding it again.
+        command: '@cluster add {address,node.address|its advertised address, such as tls:host:6262}'
+        run-on: '{other|a healthy member}, as root'
+        versions: '>=1.2.1'
+        if: {unknown: [member, node.other-voters]}
+      - do: >-
+          Make the controller a voter. This version cannot promote a member, so the command removes it and adds it
+          again.
+        command: '@cluster remove {id,node.id|its ID in the member list} && @cluster add {address,node.address|its advertised address, such as tls:host:6262}'
+        run-on: '{other|a healthy member}, as root'
+        warning: with two voters, writes fail whenever either is down.
         versions: <1.2.1
+        if: {unknown: [member, node.other-voters]}
+      - do: Set `raft.minClusterSize` back to its previous value, because a higher one prevents a later restore.
+        command: "@edit-controller-config '/#reset$/d; s/^#reset //'"
+        run-on: '{node|the affected host}'
+        versions: <1.2
+
+  - id: recipe-reset-in-place
+    title: Reset a member whose vote the cluster needs
+    summary: >-
+      Reset a voter without removing it, which takes a leader. Once empty, it votes for another member and receives that
+      member's data. Anything that exists only on this controller will be lost.
+    requires:
+      - Confirm that the cluster has no leader, and that the other voters are running and have the data to keep.
+    steps:
+      - recipe: recipe-fresh-data
+        with: {do: "Stop the controller. It stays a member, because the cluster cannot elect a leader without its vote.", node: '{node|the affected host}', other: '{other|another member}', member: 'yes'}
 
   - id: recipe-add-member
     title: Add an uninitialized controller to a cluster
@@ -225,25 +250,27 @@ recipes:
       receives the current data from the leader. Anything that exists only on this controller will be lost.
     requires:
       - Back up the database on this controller and on the leader with `ziti agent controller snapshot-db`.
-      - Find the data directory, which is `cluster.dataDir` (`raft.dataDir` in older versions) in the configuration.
+      - Find the data directory, which is `cluster.dataDir` (`raft.dataDir` before 1.4) in the configuration.
       - >-
         Note the controller's ID and address in `ziti agent cluster list`, because they are no longer listed after its
         removal.
     steps:
+      - recipe: recipe-agent
       - do: >-
-          Remove {node|the controller} from the cluster, after confirming with `ziti agent cluster list` that another
-          member leads and a majority of the other voters are connected. If {node|the controller} is the leader, run
-          `ziti agent cluster transfer-leadership` first.
-        command: '@cluster remove {id|the listed ID}'
-        run-on: '{other|another member}, as root'
+          Confirm that another member leads and that a majority of the other voters are connected. If
+          {node|the controller} leads, repeat the command with `transfer-leadership` in place of `list`.
+        command: '@cluster list'
+        run-on: '{other|a healthy member}, as root'
+      - do: Remove {node|the controller} from the cluster.
+        command: '@cluster remove {id,node.id|the listed ID}'
+        run-on: '{other|a healthy member}, as root'
         warning: >-
-          without that majority, {node|this controller} may hold the only copy of the data. A wrong ID removes a
-          healthy member.
+          unless a majority of the other voters are connected, {node|this controller} may hold the only copy of the
+          data. A wrong ID removes a healthy member.
         impact: remove
         member: '{node}'
-      - recipe: recipe-agent
       - recipe: recipe-fresh-data
-        with: {do: Stop the controller once it is no longer listed as a voter., node: '{node|the affected host}', address: "{address|the address that was listed for it}", other: '{other|a healthy member}'}
+        with: {do: Stop the controller once it is no longer listed as a voter., node: '{node|the affected host}', address: '{address}', other: '{other|a healthy member}'}
 
   - id: recipe-restore-cluster
     title: Restore a backup to a cluster that has a leader
@@ -290,7 +317,7 @@ recipes:
           the version is not validated, and a backup from a newer version leaves every controller unable to start. The
           restore modifies the staged file, so keep the original.
       - do: For a Linux service, stage the backup as restore.db in the data directory.
-        command: sudo install -m 600 "${COPY:?the backup to restore}" "${DATADIR:?the cluster.dataDir path}/restore.db" && sudo chown --reference="$DATADIR" "$DATADIR/restore.db"
+        command: sudo install -m 600 "${COPY:?the backup to restore}" {datadir,node.datadir|the dataDir path}/restore.db && sudo chown --reference={datadir,node.datadir|the dataDir path} {datadir,node.datadir|the dataDir path}/restore.db
         run-on: '{node|the affected host}'
         if: {platform: package}
       - do: With Docker, stage the backup as /ziti-controller/restore.db.
@@ -353,12 +380,23 @@ recipes:
         warning: do not continue on 2.0.3, which silently drops the writes that follow a restore into a new cluster.
         versions: '>=2.0.3 <2.1'
         if: {platform: package}
-      - do: With Docker or Kubernetes, change the image tag to 2.0.2 for the restore, and keep the controller stopped.
+      - do: >-
+          With Docker, change the image tag to 2.0.2 in the Compose file for the restore. Do not start the container
+          yet.
         run-on: '{node|the first controller}'
         warning: do not continue on 2.0.3, which silently drops the writes that follow a restore into a new cluster.
         versions: '>=2.0.3 <2.1'
-        if: {platform: [docker, kubernetes]}
+        if: {platform: docker}
+      - do: >-
+          With Kubernetes, change the image to 2.0.2 for the restore. Do not use `helm upgrade`, which would start the
+          controller with its old data.
+        command: kubectl -n {namespace|the namespace} set image deployment/{deployment|the deployment name} '*=openziti/ziti-controller:2.0.2'
+        run-on: '{node|the first controller}'
+        warning: do not continue on 2.0.3, which silently drops the writes that follow a restore into a new cluster.
+        versions: '>=2.0.3 <2.1'
+        if: {platform: kubernetes}
       - do: Set `raft.minClusterSize` to 1, or the restore will time out waiting for a leader.
+        command: "@edit-controller-config 's/^( +minClusterSize:).*/\\1 1/'"
         run-on: '{node|the first controller}'
         versions: <1.2
       - recipe: recipe-move-data
@@ -448,7 +486,7 @@ recipes:
         impact: stop
         member: '{.another}'
       - do: Back up the stopped controller's data, using a different directory name if `before` exists.
-        command: sudo mkdir "${DATADIR:?the cluster.dataDir path}/before" && sudo cp -a "$DATADIR/ctrl-ha.db" "$DATADIR/raft.db" "$DATADIR/snapshots" "$DATADIR/before/"
+        command: sudo mkdir "${DATADIR:?the dataDir path}/before" && sudo cp -a "$DATADIR/ctrl-ha.db" "$DATADIR/raft.db" "$DATADIR/snapshots" "$DATADIR/before/"
         run-on: the member with the highest index
         warning: >-
           confirm that all three of ctrl-ha.db, raft.db and snapshots exist. Without ctrl-ha.db, the next step loses
@@ -470,9 +508,8 @@ recipes:
       - recipe: recipe-restore-alone
         versions: <2.1
         with: {node: the member with the highest index}
-      - do: "Reset and rejoin the other controllers one at a time:"
       - recipe: recipe-fresh-data
-        with: {node: each of the other members}
+        with: {do: 'Stop the controller, and finish these steps for one member before you begin the next.', node: each of the other members, other: the recovered member}
 
   - id: recipe-model-from-snapshot
     title: Recover a single controller's database from a Raft snapshot
@@ -482,7 +519,7 @@ recipes:
       - Confirm that the data directory still contains raft.db and the snapshots directory.
     steps:
       - do: List the snapshots with their dates, and stop the controller.
-        command: 'sudo ls -lR "${DATADIR:?the cluster.dataDir path}/snapshots" && @stop ziti-controller'
+        command: 'sudo ls -lR "${DATADIR:?the dataDir path}/snapshots" && @stop ziti-controller'
         run-on: '{node|the affected host}'
         warning: >-
           do not delete anything or initialize the controller, even though its log suggests that; you could lose the
@@ -490,7 +527,7 @@ recipes:
         impact: stop
         member: '{node}'
       - do: Set the empty database aside and replace it with the newest snapshot.
-        command: sudo sh -c 'gzip -dc "$1/snapshots/$2/state.bin" > "$1/ctrl-ha.db.new" && chown --reference="$1" "$1/ctrl-ha.db.new" && mv -n "$1/ctrl-ha.db" "$1/ctrl-ha.db.empty" && mv -n "$1/ctrl-ha.db.new" "$1/ctrl-ha.db"' sh "${DATADIR:?the cluster.dataDir path}" "${SNAPSHOT:?the snapshot directory}"
+        command: sudo sh -c 'gzip -dc "$1/snapshots/$2/state.bin" > "$1/ctrl-ha.db.new" && chown --reference="$1" "$1/ctrl-ha.db.new" && mv -n "$1/ctrl-ha.db" "$1/ctrl-ha.db.empty" && mv -n "$1/ctrl-ha.db.new" "$1/ctrl-ha.db"' sh "${DATADIR:?the dataDir path}" "${SNAPSHOT:?the snapshot directory}"
         run-on: '{node|the affected host}'
         warning: >-
           do this only if every snapshot predates the loss; a later one contains the empty database. Unpacking any but
@@ -542,8 +579,9 @@ recipes:
         versions: '>=2.0'
         if: {platform: docker}
       - do: >-
-          For a standalone controller on the 1.x image or package, set `ZITI_BOOTSTRAP` and `ZITI_AUTO_RENEW_CERTS` to
-          `true`, so that the restart renews both certificates.
+          For a standalone controller on the 1.x package, or the image from 1.6.6, set `ZITI_BOOTSTRAP` and
+          `ZITI_AUTO_RENEW_CERTS` to `true`, so that the restart renews both certificates.
+          Older images never renew them.
         run-on: '{node|the affected host}'
         warning: do not do this in a cluster. 1.x renews without the SPIFFE ID, and the controller then cannot start.
         versions: <2.0
@@ -584,7 +622,9 @@ recipes:
       - do: Back up the current certificates.
         command: ': "${CLIENT_CERT:?the identity.cert path}" "${CERT:?the identity.server_cert path}" && sudo cp -an "$CERT" "$CERT.old" && sudo cp -an "$CLIENT_CERT" "$CLIENT_CERT.old"'
         run-on: '{node|the affected host}'
-      - do: Reissue the server certificate with the same CA, SANs and SPIFFE ID. Set `IP_ADDRESSES` if it has IP SANs.
+      - do: >-
+          Reissue the server certificate with the same CA, SANs and SPIFFE ID. Set `IP_ADDRESSES` if it has IP SANs, and
+          omit `--spiffe-id` from both commands if it has no SPIFFE ID.
         command: ziti pki create server --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the CA that signed the old certificate}" --key-file "${KEY_NAME:?the name of the server key under that CA}" --dns "${DNS_NAMES:?its comma-separated hostnames}" --ip "${IP_ADDRESSES-}" --spiffe-id controller/{id|the ID shown by ziti agent cluster list} --allow-overwrite
         run-on: the host that holds the CA
         warning: >-
@@ -649,4 +689,6 @@ recipes:
     title: Investigate an error that matches no known problem
     steps:
       - do: Read the lines before the first occurrence, and the other components' logs from the same time.
-      - do: Search for the error text at {tracker|https://github.com/openziti/ziti/issues} and https://openziti.discourse.group.
+      - do: >-
+          Search for the error text at {tracker|https://github.com/openziti/ziti/issues} and
+          https://openziti.discourse.group.

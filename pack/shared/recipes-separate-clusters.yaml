@@ -1,0 +1,65 @@
+# The steps that precede and follow the reset when two separately bootstrapped clusters are to become one. `keep` is the
+# controller whose data survives, and `node` the one that is reset.
+version: 1
+
+recipes:
+  - id: recipe-compare-clusters
+    title: Back up both controllers and compare their data
+    summary: Find out what exists on only one of two controllers, to choose which one's data to keep.
+    requires:
+      - Confirm that both controllers are running.
+      - Have the administrator's password of each controller.
+    steps:
+      - do: Start the controller, which has stopped.
+        command: '@start ziti-controller'
+        run-on: '{keep}'
+        if: {known: keep.stopped}
+      - do: Start the controller, which has stopped.
+        command: '@start ziti-controller'
+        run-on: '{node}'
+        if: {known: node.stopped}
+      - do: Start the controller, which has stopped and is needed for quorum.
+        command: '@start ziti-controller'
+        run-on: '{stopped}'
+        if: {known: stopped}
+      - recipe: recipe-agent
+      - do: Back up the database.
+        command: '@controller snapshot-db'
+        run-on: '{keep|the first controller}, as root'
+      - do: Back up the database.
+        command: '@controller snapshot-db'
+        run-on: '{node|the second controller}, as root'
+      - do: Save a list of the entities on {keep|the first controller}.
+        command: ziti edge login {first-host,keep.address.host|the hostname of the first controller}:{port|the management API port} && for type in identities services edge-routers configs service-policies; do ziti edge list $type 'true limit none' --csv; done > first.csv
+      - do: Save the same list for {node|the second controller}.
+        command: ziti edge login {second-host,node.address.host|the hostname of the second controller}:{port|the management API port} && for type in identities services edge-routers configs service-policies; do ziti edge list $type 'true limit none' --csv; done > second.csv
+      - do: >-
+          Compare the lists to choose which data to keep. Lines with `<` exist only on {keep|the first controller}, and
+          lines with `>` only on {node|the second}; re-create any that you need after the repair.
+        command: diff first.csv second.csv
+        if: {unknown: [kept-writes, lost-writes]}
+      - do: >-
+          Compare the lists to choose which data to keep. Lines with `<` exist only on {keep|the first controller}, and
+          lines with `>` only on {node|the second}; re-create any that you need after the repair. While they were
+          separate, the logs show {kept-writes|an unknown number of writes} on {keep|the first controller}, and
+          {lost-writes|an unknown number} on {node|the second}. One write can import a whole database.
+        command: diff first.csv second.csv
+        if: {known: [kept-writes, lost-writes]}
+      # After a join, neither configuration can be trusted to elect the other controller, so its data must be restored.
+      - do: >-
+          To keep {node}'s data instead of {keep}'s, stop here and follow `zlog rules show recipe-restore-alone` on
+          {node}, with the backup that you just took there.
+        if: {known: joined}
+      - do: >-
+          To keep {node}'s data instead of {keep}'s, stop here and follow `zlog rules show recipe-fresh-data` on {keep},
+          adding it from {node}. Either way, stop any other members of the discarded cluster first, and reset each in
+          turn.
+        if: {known: refused}
+
+  - id: recipe-confirm-repair
+    title: Confirm a repair from the new logs
+    steps:
+      - do: >-
+          Export each controller's log again into a directory named after/, next to the old logs, and confirm that the
+          finding is resolved.
+        command: zlog -o before.json *.log; zlog --after before.json after/
