@@ -51,6 +51,11 @@ const moreVerbs = `
   - {verb: "ziti edge create edge-router-policy", min: 1, max: 1, flags: [--identity-roles, --edge-router-roles]}
   - {verb: "ziti edge create service-edge-router-policy", min: 1, max: 1, flags: [--service-roles, --edge-router-roles]}
   - {verb: "ziti edge delete identity", min: 1, max: -1}
+  - {verb: "ziti edge list configs", max: 1, flags: [--csv]}
+  - {verb: "ziti edge list edge-routers", max: 1, flags: [-j, --csv]}
+  - {verb: "ziti edge list identities", max: 1, flags: [--csv]}
+  - {verb: "ziti edge list service-policies", max: 1, flags: [--csv]}
+  - {verb: "ziti edge list services", max: 1, flags: [-j, --csv]}
   - {verb: "ziti edge list identity edge-routers", min: 1, max: 2}
   - {verb: "ziti edge list service edge-routers", min: 1, max: 2}
   - {verb: "ziti edge update authenticator updb", flags: [--identity]}

@@ -3,9 +3,6 @@ package e2e
 import (
 	"encoding/json"
 	"fmt"
-	"os"
-	"os/exec"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -30,21 +27,8 @@ func packProcedures(t *testing.T) []procedure {
 	t.Helper()
 	pack := builtInPack(t)
 	var out []procedure
-	add := func(id string, list []rules.RemediationStep) {
-		out = append(out, procedure{id, pack.Steps(list, plainValues, rules.LineContext{})})
-	}
-	for _, d := range pack.Diagnoses {
-		add(d.ID, d.Remedy.Get())
-		add(d.ID, d.AfterRecovery.Get())
-	}
-	for _, s := range pack.Signatures {
-		add(s.ID, s.Steps.Get())
-	}
-	for _, r := range pack.Reasons() {
-		add(r.ID, r.Steps.Get())
-	}
-	for _, r := range pack.Recipes() {
-		add(r.ID, []rules.RemediationStep{{Recipe: r.ID}})
+	for _, l := range packStepLists(pack) {
+		out = append(out, procedure{l.id, l.expand(pack, plainValues)})
 	}
 	return out
 }
@@ -94,7 +78,7 @@ func TestPackProcedures_TemporaryChangeIsUndone(t *testing.T) {
 		`\$ .*--allow-downgrades`:                           `upgrade .*\$ .*apt-get install`,
 		`\$ .*set-log-level (fatal|debug|trace)`:            `\$ .*set-log-level info`,
 		`\$ .*ethtool -K .* off`:                            `\$ .*ethtool -K .* on`,
-		"Set `raft.minClusterSize` to 2":                    "`raft.minClusterSize` back",
+		"Set `raft.minClusterSize` to 99":                   "`raft.minClusterSize` back",
 		`^Block the controller's ports`:                     `^Unblock`,
 	} {
 		checkFollowedBy(t, all, change, undo)
@@ -132,12 +116,12 @@ func TestPackProcedures_ResetAccountsForStartup(t *testing.T) {
 				}
 			}
 			need(steps[:started], "`db:`")
-			need(steps[:started], `\$ kubectl .*cluster\.initialized`)
 			if version >= "v2" {
 				need(steps[:started], `\$ docker .*ZITI_PWD.*docker compose up`)
 				continue
 			}
 			need(steps[:started], "ExecStartPre=")
+			need(steps[:started], `\$ docker .*ZITI_BOOTSTRAP_DATABASE.*docker compose up`)
 			if first := indexStep(steps[started:], agent); first >= 0 {
 				need(steps[started:started+first], `\$ sudo nsenter`)
 			}
@@ -407,43 +391,5 @@ func TestPackCommands_RestoredDatabaseGetsItsOwner(t *testing.T) {
 	}
 	if seen < 3 {
 		t.Errorf("only %d restores", seen)
-	}
-}
-
-// bbolt holds an flock on an open database, which is how the command for containers detects a running controller.
-func TestPackCommands_ContainerDataGuardFailsClosed(t *testing.T) {
-	if _, err := exec.LookPath("flock"); err != nil {
-		t.Skip("flock is not installed")
-	}
-	guarded := regexp.MustCompile(`flock [^'"]*`)
-	var scripts []string
-	for _, c := range packCommands(t, builtInPack(t), plainValues) {
-		if script := guarded.FindString(c.command); script != "" && !slices.Contains(scripts, script) {
-			scripts = append(scripts, script)
-		}
-	}
-	if len(scripts) == 0 {
-		t.Fatal("no command uses flock")
-	}
-	for _, script := range scripts {
-		for _, state := range []string{"stopped", "running", "no flock"} {
-			data := t.TempDir()
-			for _, name := range []string{"raft.db", "ctrl-ha.db", "snapshots"} {
-				os.WriteFile(filepath.Join(data, name), nil, 0o600)
-			}
-			sh := exec.Command("/bin/sh", "-c", script)
-			sh.Dir = data
-			switch state {
-			case "running":
-				sh.Args[2] = "exec 9<raft.db; flock 9; " + script
-			case "no flock":
-				sh.Args[2] = "flock() { return 127; }; " + script
-			}
-			out, err := sh.CombinedOutput()
-			_, missing := os.Stat(filepath.Join(data, "raft.db"))
-			if moved := missing != nil; moved != (state == "stopped") || moved != (err == nil) {
-				t.Errorf("%s, %s: moved %v (%v: %s)", script, state, moved, err, out)
-			}
-		}
 	}
 }

@@ -79,17 +79,53 @@ type packCommand struct {
 	step          diagnosis.Step
 }
 
+// stepList is the steps of one rule, reason or recipe, as written.
+type stepList struct {
+	id            string
+	steps         []rules.RemediationStep
+	fromSignature bool // it belongs to a signature or reason, not to a diagnosis or recipe
+	recipe        bool
+}
+
+// packStepLists returns every list of steps in the pack.
+func packStepLists(pack *rules.Set) []stepList {
+	var out []stepList
+	for _, d := range pack.Diagnoses {
+		out = append(out, stepList{id: d.ID, steps: d.Remedy.Get()}, stepList{id: d.ID, steps: d.AfterRecovery.Get()})
+	}
+	for _, s := range pack.Signatures {
+		out = append(out, stepList{id: s.ID, steps: s.Steps.Get(), fromSignature: true})
+	}
+	for _, r := range pack.Reasons() {
+		out = append(out, stepList{id: r.ID, steps: r.Steps.Get(), fromSignature: true})
+	}
+	for _, f := range pack.FaultTexts() {
+		out = append(out, stepList{id: f.ID, steps: f.Steps.Get(), fromSignature: true})
+	}
+	for _, r := range pack.Recipes() {
+		out = append(out, stepList{id: r.ID, steps: r.Steps.Get(), recipe: true})
+	}
+	return out
+}
+
+// expand returns the steps with their recipes expanded. A recipe gets no arguments, as in "zlog rules show".
+func (l stepList) expand(pack *rules.Set, value rules.ValueFunc) []diagnosis.Step {
+	if l.recipe {
+		return pack.Steps([]rules.RemediationStep{{Recipe: l.id}}, value, rules.LineContext{})
+	}
+	return pack.Steps(l.steps, value, rules.LineContext{})
+}
+
 // packCommands returns every command in the pack, with placeholders filled in by value.
 func packCommands(t *testing.T, pack *rules.Set, value rules.ValueFunc) []packCommand {
 	t.Helper()
 	var out []packCommand
-	add := func(at string, list []rules.RemediationStep, ofLine bool) {
-		for _, st := range pack.Steps(list, value, rules.LineContext{}) {
-			out = append(out, packCommand{ruleID: at, command: st.Command, step: st, fromSignature: ofLine})
+	for _, l := range packStepLists(pack) {
+		for _, st := range l.expand(pack, value) {
+			out = append(out, packCommand{ruleID: l.id, command: st.Command, step: st, fromSignature: l.fromSignature})
 		}
 	}
 	for _, d := range pack.Diagnoses {
-		add(d.ID, d.Remedy.Get(), false)
 		for _, c := range d.Confirm.Get() {
 			command, ok := rules.FillCommand(c.Command, value)
 			if !ok {
@@ -97,18 +133,6 @@ func packCommands(t *testing.T, pack *rules.Set, value rules.ValueFunc) []packCo
 			}
 			out = append(out, packCommand{ruleID: d.ID + ": confirm", readOnly: true, command: pack.DefaultCommand(command), step: diagnosis.Step{Script: command}})
 		}
-	}
-	for _, s := range pack.Signatures {
-		add(s.ID, s.Steps.Get(), true)
-	}
-	for _, r := range pack.Reasons() {
-		add(r.ID, r.Steps.Get(), true)
-	}
-	for _, f := range pack.FaultTexts() {
-		add(f.ID, f.Steps.Get(), true)
-	}
-	for _, r := range pack.Recipes() {
-		add(r.ID, []rules.RemediationStep{{Recipe: r.ID}}, false)
 	}
 	if len(out) < 200 {
 		t.Fatalf("only %d steps", len(out))
@@ -196,10 +220,10 @@ var clientPrefixes = []string{
 
 // Prefixes of commands that only read, and of commands that can lose data or cause an outage.
 var (
-	readOnlyPrefixes = []string{"base64", "bbolt check", "curl -sk https", "curl -ski", "cut", "df", "dmesg", "findmnt", "fuser", "getent", "grep", "head", "iostat", "journalctl", "jq", "id", "last", "ldd", "ls", "namei", "nc -vz",
+	readOnlyPrefixes = []string{"base64", "bbolt check", "curl -sk https", "curl -ski", "cut", "df", "diff", "dmesg", "findmnt", "fuser", "getent", "grep", "head", "iostat", "journalctl", "jq", "id", "last", "ldd", "ls", "namei", "nc -vz",
 		"openssl", "pgrep", "printf", "python3 -c import sys,yaml; yaml.safe_load", "sh -c", "sleep", "ss", "systemctl cat", "systemctl show", "systemctl status", "tail", "timedatectl", "tr",
 		"ziti agent cluster list", "ziti agent stack", "ziti edge list", "ziti edge login", "ziti edge policy-advisor",
-		"ziti edge show", "ziti fabric db check-integrity-status", "ziti fabric inspect", "ziti fabric list", "ziti fabric stream", "ziti fabric validate", "ziti --version", "ziti version", "zlog dial", "zlog explain", "zlog rules show", "zlog *.log", ":", "true"}
+		"ziti edge show", "ziti fabric db check-integrity-status", "ziti fabric inspect", "ziti fabric list", "ziti fabric stream", "ziti fabric validate", "ziti --version", "ziti version", "zlog --after", "zlog -o", "zlog dial", "zlog explain", "zlog rules show", "zlog *.log", ":", "true"}
 	destructivePrefixes = []string{"docker volume rm", "kubectl delete", "mv", "rm", "systemctl disable", "systemctl restart", "systemctl stop", "timedatectl set-ntp", "truncate", "ziti agent cluster init",
 		"ziti agent cluster remove", "ziti agent cluster restore-from-db", "ziti agent cluster transfer-leadership", "ziti agent controller init",
 		"ziti edge delete", "ziti edge re-enroll", "ziti fabric delete", "ziti ops cluster recover", "ziti router enroll"}

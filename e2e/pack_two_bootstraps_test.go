@@ -1,0 +1,222 @@
+package e2e
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"zlog/internal/diagnosis"
+)
+
+// separateClusters is a fixture with two separately bootstrapped controllers.
+type separateClusters struct {
+	fixture, version string // an empty version leaves that of the local build in the log
+	keep, reset      string
+	address          string // of the controller to reset
+	ending           ending
+	writes           string // what the procedure says about their writes
+}
+
+// ending is the state of the controller to reset at the end of the logs.
+type ending string
+
+const (
+	notMember  ending = "not a member" // it was removed or refused, and both have stopped
+	member     ending = "member"       // the logs are cut before its removal, so both are still running
+	blocksVote ending = "blocks vote"  // it is a member that denies the survivor its vote, and both have stopped
+)
+
+const (
+	joinWrites      = `14 writes .* on ctrl1, and 8 writes .* on ctrl2`
+	migrationWrites = `10 writes .* on prod1-ctrl, and 3 writes .*SyncSnapshotCommand.* on prod2-ctrl`
+)
+
+var separateClusterCases = []separateClusters{
+	{"two-bootstrapped-join", "", "ctrl1", "ctrl2", "tls:127.0.2.2:6262", notMember, joinWrites},
+	{"two-bootstrapped-join", "v1.1.15", "ctrl1", "ctrl2", "tls:127.0.2.2:6262", notMember, joinWrites},
+	{"two-bootstrapped-join", "v1.1.15", "ctrl1", "ctrl2", "tls:127.0.2.2:6262", member, joinWrites},
+	{"two-bootstrapped-join", "v1.6.20", "ctrl1", "ctrl2", "tls:127.0.2.2:6262", member, joinWrites},
+	{"two-bootstrapped-join", "v2.0.3", "ctrl1", "ctrl2", "tls:127.0.2.2:6262", member, joinWrites},
+	{"migrated-joins-cluster", "v1.6.8", "prod1-ctrl", "prod2-ctrl", "tls:127.191.119.2:6262", blocksVote, migrationWrites},
+	{"migrated-joins-cluster", "v2.0.3", "prod1-ctrl", "prod2-ctrl", "tls:127.191.119.2:6262", blocksVote, migrationWrites},
+}
+
+// installedAs describes how an installation logs, and the commands that it needs. NODE stands for a controller's name.
+type installedAs struct {
+	name, prefix, dataDir    string
+	start, stop, agent, move string
+	foreign                  string // matches the commands of the other installations
+}
+
+var controllerInstallations = []installedAs{
+	{"plain", "", "/srv/NODE", `systemctl (start|enable --now) `, `systemctl stop`, `ziti agent`, `^sudo sh .* sh /srv/NODE$`, `docker|kubectl`},
+	{"package", "", "/var/lib/ziti-controller/raft", `systemctl (start|enable --now) `, `systemctl stop`, `ziti agent`,
+		`^sudo sh .* sh /var/lib/ziti-controller/raft$`, `docker|kubectl`},
+	{"compose", "NODE-1  | ", "/ziti-controller/raft", `^docker compose start NODE$`, `^docker compose stop NODE$`,
+		`^docker compose exec NODE ziti agent`, `^docker compose run .* sh NODE .* sh /ziti-controller/raft$`, `sudo|systemctl|kubectl`},
+	{"cri", "TIME stderr F ", "/persistent/raft", `kubectl .*--replicas=1`, `kubectl .*--replicas=0`, `^kubectl .* -- ziti agent`,
+		`^kubectl .*touch \.\./cluster\.initialized \.\./cluster\.joined`, `sudo|systemctl|docker`},
+}
+
+// install returns a directory with the logs of a case as an installation would have written them.
+func (c separateClusters) install(t *testing.T, in installedAs) string {
+	t.Helper()
+	dir := t.TempDir()
+	dbPath, version := regexp.MustCompile(`"dbPath":"[^"]*"`), regexp.MustCompile(`"version":"v[\d.]+"`)
+	stamp := regexp.MustCompile(`"time":"([^"]*)"`)
+	for _, node := range []string{c.keep, c.reset} {
+		data, err := os.ReadFile(filepath.Join("testdata/logs", c.fixture, node+".log"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		var log strings.Builder
+		now := stamp.FindStringSubmatch(string(data))
+		for line := range strings.Lines(string(data)) {
+			if m := stamp.FindStringSubmatch(line); m != nil {
+				now = m
+			}
+			if c.ending == member && now[1] > "2026-11-22T19:32:32" {
+				break
+			}
+			if c.version != "" {
+				line = version.ReplaceAllString(line, `"version":"`+c.version+`"`)
+			}
+			line = in.prefix + dbPath.ReplaceAllString(line, `"dbPath":"`+in.dataDir+`/ctrl-ha.db"`)
+			log.WriteString(strings.NewReplacer("NODE", node, "TIME", now[1]).Replace(line))
+		}
+		if err := os.WriteFile(filepath.Join(dir, node+".log"), []byte(log.String()), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return dir
+}
+
+// remediation returns the steps of the first finding in the given logs.
+func remediation(t *testing.T, paths ...string) []diagnosis.Step {
+	t.Helper()
+	_, out, errOut := runZlog(t, "", append([]string{"diagnose", "-o", "json"}, paths...)...)
+	var r diagnosis.Result
+	if err := json.Unmarshal([]byte(out), &r); err != nil || len(r.Diagnoses) == 0 {
+		t.Fatalf("no finding: %v: %s", err, errOut)
+	}
+	return r.Diagnoses[0].Remediation
+}
+
+// wantedStep is a step on a host, whose instruction and command match patterns.
+type wantedStep struct{ host, do, command string }
+
+// procedure returns every step that the repair of a case must have, in order.
+func (c separateClusters) procedure(in installedAs) []wantedStep {
+	add := in.agent + ` cluster add ` + regexp.QuoteMeta(c.address)
+	old, before2 := c.fixture == "two-bootstrapped-join" && c.version < "v1.2", c.version < "v2"
+	rejoins := c.ending != blocksVote
+	var steps []wantedStep
+	step := func(needed bool, host, do, command string) {
+		if needed {
+			steps = append(steps, wantedStep{host, do, strings.ReplaceAll(command, "NODE", host)})
+		}
+	}
+	step(c.ending != member, c.keep, "has stopped", in.start)
+	step(c.ending != member, c.reset, "has stopped", in.start)
+	step(true, c.keep, "", in.agent+" controller snapshot-db")
+	step(true, c.reset, "", in.agent+" controller snapshot-db")
+	step(true, "", c.keep, `ziti edge login 127\.[\d.]+\.1:.* > first.csv`)
+	step(true, "", c.reset, `ziti edge login 127\.[\d.]+\.2:.* > second.csv`)
+	step(true, "", c.writes, `^diff first.csv second.csv$`)
+	step(true, "", "^To keep "+c.reset+"'s data instead", "^$")
+	step(true, "", "keep "+c.keep+"'s data.* discard "+c.reset+"'s", "^$")
+	step(c.ending == member, c.keep, "leads", in.agent+" cluster list")
+	step(c.ending == member, c.keep, "", in.agent+" cluster remove "+c.reset+" ")
+	step(true, c.reset, "", in.stop)
+	step(true, c.reset, "", in.move)
+	step(old, c.reset, "`raft.minClusterSize` to 99", "sed |edit configmap")
+	step(in.name != "cri", c.reset, "`db:`", `sed .*\^db:`)
+	step(before2 && in.prefix == "", c.reset, "", "ExecStartPre=")
+	step(before2 && in.name == "compose", c.reset, "", "ZITI_BOOTSTRAP_DATABASE.* up --no-start NODE$")
+	step(!before2 && in.name == "compose", c.reset, "", "ZITI_PWD.* up --no-start NODE$")
+	step(true, c.reset, "uninitialized", in.start)
+	step(rejoins, c.reset, "no voters", in.agent+" cluster list")
+	step(rejoins, c.keep, "", add+" --voter=false")
+	step(true, c.keep, "connected", in.agent+" cluster list")
+	step(old, c.keep, "", " cluster remove "+c.reset+" .*&& .* cluster add "+regexp.QuoteMeta(c.address)+" --app-type")
+	step(rejoins && !old, c.keep, "", add+" --app-type")
+	step(old, c.reset, "`raft.minClusterSize` back", "sed |edit configmap")
+	step(true, "", "", `zlog --after before.json after/$`)
+	return steps
+}
+
+func TestTwoBootstraps_OneOrderedProcedure(t *testing.T) {
+	// Only the API port and, without labels in the log, the Kubernetes names are left to the reader.
+	unknown, allowed := regexp.MustCompile(`\$\{\w+:\?|<[a-z-]+>`), regexp.MustCompile(`(?i)port|namespace|deployment|claim`)
+	for _, c := range separateClusterCases {
+		for _, in := range controllerInstallations {
+			t.Run(fmt.Sprint(c.fixture, " ", c.version, " ", c.ending, " ", in.name), func(t *testing.T) {
+				got, want := remediation(t, c.install(t, in)), c.procedure(in)
+				if len(got) != len(want) {
+					t.Errorf("%d steps, want %d", len(got), len(want))
+				}
+				for i, st := range got[:min(len(got), len(want))] {
+					host, _, _ := strings.Cut(st.Machine, ", ")
+					command := variableCheck.ReplaceAllString(st.Command, "")
+					if w := want[i]; host != w.host || !matchesPattern(w.do, st.Do) || !matchesPattern(w.command, command) {
+						t.Fatalf("step %d is %+v, want %+v", i+1, st, w)
+					}
+					if strings.HasSuffix(st.Do, ":") || st.Versions != "" || matchesPattern(in.foreign, command) ||
+						st.Danger != "" && st.Command == "" || matchesPattern(`--voter|cluster\.dataDir`, st.Do+st.Danger) {
+						t.Errorf("step %d is a heading, or is about another version, installation or step: %+v", i+1, st)
+					}
+					for _, value := range unknown.FindAllString(st.Command, -1) {
+						if !allowed.MatchString(value) {
+							t.Errorf("step %d leaves %s to the reader: %s", i+1, value, st.Command)
+						}
+					}
+				}
+			})
+		}
+	}
+}
+
+var variableCheck = regexp.MustCompile(`^(: ("[^"]*" )+&& )+`)
+
+func matchesPattern(pattern, text string) bool { return regexp.MustCompile(pattern).MatchString(text) }
+
+// A cluster with two other voters keeps quorum during the join, and a running controller needs no start.
+func TestTwoBootstraps_AddsVoterToLargerCluster(t *testing.T) {
+	dir := separateClusterCases[1].install(t, controllerInstallations[1])
+	for _, node := range []string{"ctrl1", "ctrl2"} {
+		path := filepath.Join(dir, node+".log")
+		data, _ := os.ReadFile(path)
+		log, _, _ := strings.Cut(string(data), `"msg":"shutting down ziti-controller"`)
+		log = strings.ReplaceAll(log[:strings.LastIndexByte(log, '\n')+1], "{Suffrage:Voter ID:ctrl1 ",
+			"{Suffrage:Voter ID:ctrl0 Address:tls:127.0.2.9:6262} {Suffrage:Voter ID:ctrl1 ")
+		os.WriteFile(path, []byte(log), 0o600)
+	}
+	steps := remediation(t, dir)
+	adds := slices.DeleteFunc(slices.Clone(steps), func(st diagnosis.Step) bool { return !strings.Contains(st.Command, "cluster add") })
+	if len(adds) != 1 || strings.Contains(adds[0].Command, "--voter") || !strings.Contains(adds[0].Do, "ctrl0 and ctrl1") {
+		t.Errorf("want one plain add, got %+v", adds)
+	}
+	if !strings.Contains(steps[0].Command, "snapshot-db") {
+		t.Errorf("the procedure starts with %+v", steps[0])
+	}
+}
+
+// The procedure ends by comparing the new logs with a report of the old ones.
+func TestTwoBootstraps_LastStepConfirmsRepair(t *testing.T) {
+	logs, before := separateClusterCases[0].install(t, controllerInstallations[0]), filepath.Join(t.TempDir(), "before.json")
+	runZlog(t, "", "-o", before, logs)
+	if status, out, _ := runZlog(t, "", "--after", before, logs); status == 0 {
+		t.Errorf("confirmed without a repair:\n%s", out)
+	}
+	data, _ := os.ReadFile(filepath.Join(logs, "ctrl2.log"))
+	const rejoined = `{"error":"log not found","last-index":0,"level":"warning","msg":"failed to get previous log","previous-index":30,"time":"2026-11-22T19:45:00.395Z"}`
+	os.WriteFile(filepath.Join(logs, "ctrl2.log"), append(data, rejoined+"\n"...), 0o600)
+	if _, out, _ := runZlog(t, "", "--after", before, logs); !strings.Contains(out, "1 resolved") {
+		t.Errorf("not confirmed after ctrl2 rejoined with an empty Raft log:\n%s", out)
+	}
+}
