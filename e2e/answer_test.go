@@ -110,7 +110,7 @@ func checkStepWarnings(t *testing.T, answer string, procedure []diagnosis.Step) 
 		instruction, warning = normalize(instruction), normalize(warning)
 		var sources, warnings []string
 		for _, step := range procedure {
-			referenced := step.Recipe != nil && strings.HasSuffix(instruction, "zlog rules show "+step.Recipe.ID)
+			referenced := step.Recipe != nil && strings.Contains(instruction+" ", "zlog rules show "+step.Recipe.ID+" ")
 			if referenced || strings.HasPrefix(instruction, normalize(step.Instruction())) {
 				sources = append(sources, step.Do)
 				if step.Danger != "" && referenced {

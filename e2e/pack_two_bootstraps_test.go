@@ -44,6 +44,9 @@ var separateClusterCases = []separateClusters{
 	{"two-bootstrapped-join", "v2.0.3", "ctrl1", "ctrl2", "tls:127.0.2.2:6262", member, joinWrites},
 	{"migrated-joins-cluster", "v1.6.8", "prod1-ctrl", "prod2-ctrl", "tls:127.191.119.2:6262", blocksVote, migrationWrites},
 	{"migrated-joins-cluster", "v2.0.3", "prod1-ctrl", "prod2-ctrl", "tls:127.191.119.2:6262", blocksVote, migrationWrites},
+	{"cluster-id-mismatch", "", "ctrl1", "ctrl2", "tls:127.0.3.2:6262", notMember, `writes .* on ctrl1, and .*writes .* on ctrl2`},
+	{"cluster-id-mismatch", "v1.6.8", "ctrl1", "ctrl2", "tls:127.0.3.2:6262", notMember, `writes .* on ctrl1, and .*writes .* on ctrl2`},
+	{"cluster-id-mismatch-v2.0.3", "v2.0.3", "oslo", "lima", "tls:127.125.89.2:6262", notMember, `writes .* on oslo, and .*writes .* on lima`},
 }
 
 // installedAs describes how an installation logs, and the commands that it needs. NODE stands for a controller's name.

@@ -14,14 +14,28 @@ diagnoses:
       {node} rejected a peer that had been initialized or restored separately. No data was mixed, and the two have
       since connected.
     remedy:
-      - do: Back up the database. Compare `ziti edge list identities` on both, and choose one to keep.
-        command: '@controller snapshot-db'
-        run-on: a controller of each cluster, as root
-      - do: 'Reset each controller of the other cluster and add it to the one you keep:'
-        warning: this destroys all data of the other cluster. Do not reset the cluster that you are keeping.
+      # The controller that logs its peer's address is the one that tried to add it.
+      - recipe: recipe-compare-clusters
+        with:
+          keep: '{node}'
+          node: '{refusal.address.name,refusal.address}'
+          stopped: '{stopped-voters}'
+          kept-writes: '{node.writes}'
+          lost-writes: '{refusal.address.writes}'
+          refused: '{refusal.address}'
+      - do: Continue only to keep {node}'s data and discard {refusal.address.name,refusal.address}'s.
+        if: {known: refusal.address}
+      - recipe: recipe-rejoin-node
+        with: {node: '{refusal.address.name,refusal.address}', id: '{refusal.address.listed}', other: '{node}'}
+        if: {known: refusal.address.listed}
       - recipe: recipe-fresh-data
-        with: {node: the joining controller}
-      - recipe: recipe-agent
+        with: {node: '{refusal.address.name,refusal.address|the controller to reset}', address: '{refusal.address}', other: '{node}'}
+        if: {known: refusal.address, unknown: refusal.address.listed}
+      - recipe: recipe-fresh-data
+        with: {node: the controller to reset, other: the controller to keep}
+        if: {unknown: refusal.address}
+      - recipe: recipe-confirm-repair
+    default-installation: package
     prevention: Initialize exactly one controller. Start the others uninitialized and add them to its cluster.
     confirm:
       - command: '@cluster list'
@@ -61,12 +75,9 @@ diagnoses:
       - do: Back up the database.
         command: '@controller snapshot-db'
         run-on: a controller of the other cluster, as root
-      - do: >-
-          If the other cluster has nothing you need, reset its controllers and add them to the surviving cluster one
-          at a time:
-        warning: this destroys the other cluster and all of its data.
+      - do: Continue only if the other cluster has nothing you need. Reset its controllers one at a time.
       - recipe: recipe-fresh-data
-        with: {node: the joining controller}
+        with: {node: the joining controller, other: the controller to keep}
       - recipe: recipe-agent
     prevention: Initialize exactly one controller. Start the others uninitialized and add them to its cluster.
     confirm:

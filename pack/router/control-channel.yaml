@@ -181,7 +181,7 @@ signatures:
         command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}
         run-on: the router's host
       - do: If the saved endpoints are outdated, move the file aside and restart the router.
-        command: "@stop ziti-router; sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'; @start ziti-router"
+        command: "@stop ziti-router && sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'; @start ziti-router"
         run-on: the router's host
         warning: >-
           do this only if `ctrl.endpoint` is set and correct, or the router will have no controller address. The

@@ -129,7 +129,7 @@ signatures:
         command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}
         run-on: the router's host
       - do: If only the endpoints file is wrong, move it aside and restart the router.
-        command: "@stop ziti-router; sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'; @start ziti-router"
+        command: "@stop ziti-router && sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'; @start ziti-router"
         run-on: the router's host
         warning: >-
           do not do this without a correct `ctrl.endpoint` in the configuration, or the router will have no controller
@@ -200,7 +200,7 @@ signatures:
         command: '@restore-owner ziti-router'
         run-on: the router's host
       - do: If the file is corrupt, move it aside and restart the router, which recreates it from the controller's list.
-        command: "@stop ziti-router; sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'; @start ziti-router"
+        command: "@stop ziti-router && sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'; @start ziti-router"
         run-on: the router's host
         warning: >-
           do not do this without a correct `ctrl.endpoint` in the configuration, or the router will have no controller
