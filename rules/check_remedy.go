@@ -46,8 +46,8 @@ func (c *checker) checkRemedy(p position, id, key string, list []RemediationStep
 		case t.Recipe == "" && len(t.With) > 0:
 			c.fail(p, id, "%s: with is allowed only together with recipe", key)
 		case t.Recipe == "":
-		case t.Do+t.Command+t.RunOn+t.Warning+t.Member+string(t.Impact) != "":
-			c.fail(p, id, "%s: a step with recipe may only add with, versions and conditions", key)
+		case t.Command+t.RunOn+t.Member+string(t.Impact) != "":
+			c.fail(p, id, "%s: a step with recipe may only add do, warning, with, versions and conditions", key)
 		case r == nil:
 			c.fail(p, id, "%s: unknown recipe %q%s", key, t.Recipe, didYouMean(t.Recipe, c.set.recipes))
 		default:

@@ -17,7 +17,7 @@ type RemediationStep struct {
 	Versions string               `yaml:"versions"`       // the OpenZiti versions that it applies to
 	Impact   diagnosis.StepImpact `yaml:"impact,takes"`   // what it does to a cluster member: stop, remove or reset
 	Member   string               `yaml:"member"`         // that member; by default, each affected node
-	Recipe   string               `yaml:"recipe"`         // the ID of a recipe to insert
+	Recipe   string               `yaml:"recipe"`         // the ID of a recipe to insert, which Do and Warning summarize
 	With     Terms                `yaml:"with"`           // values for the recipe's placeholders
 
 	If          *Guard   `yaml:"if" json:",omitempty"`           // dropped if the log rules this out
@@ -119,7 +119,7 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 			for _, text := range []*string{&st.Do, &st.Command, &st.Machine, &st.Danger, &st.Member} {
 				*text = t.With.substitute(*text)
 			}
-			st.Versions = intersectRanges(t.Versions, st.Versions)
+			st.Purpose, st.Risk, st.Versions = t.Do, t.Warning, intersectRanges(t.Versions, st.Versions)
 			// a phrase such as "each of the others" names no member
 			if strings.Contains(st.Member, " ") && !placeholder().MatchString(st.Member) {
 				st.Impact, st.Member = "", ""
@@ -210,6 +210,7 @@ func (l *LineContext) expandAndFillSteps(list []RemediationStep, value ValueFunc
 	for i := range out {
 		st := &out[i]
 		st.Do, st.Machine, st.Danger = Fill(st.Do, value), Fill(st.Machine, value), Fill(st.Danger, value)
+		st.Purpose, st.Risk = Fill(st.Purpose, value), Fill(st.Risk, value)
 		l.set.setScript(st, st.Command, value)
 		if st.Member != "" {
 			st.Member = fillWith(

@@ -21,9 +21,11 @@ type Step struct {
 	Impact   StepImpact `json:"takes,omitempty"`   // its impact on a cluster member, if any
 	Member   string     `json:"member,omitempty"`  // the affected node or member ID; "" for the finding's nodes
 
-	Script    string `json:"-"` // Command with its named actions, until it has been adapted to an installation
-	ReadOnly  bool   `json:"-"` // its command only looks
-	Collapsed int    `json:"-"` // in a summary, the number of steps that it stands for; its command shows their recipe
+	Script   string `json:"-"` // Command with its named actions, until it has been adapted to an installation
+	ReadOnly bool   `json:"-"` // its command only looks
+	// What a summary shows in place of the whole recipe: an instruction and a warning. Both may be empty.
+	Purpose, Risk string `json:"-"`
+	Collapsed     int    `json:"-"` // in a summary, the number of steps that it stands for; its command shows their recipe
 
 	Recipe *Recipe `json:"recipe,omitempty"` // the shared procedure that the step belongs to, if any
 }

@@ -97,7 +97,7 @@ var treatments = func() map[string]fieldTreatment {
 			Diagnosis.Place`,
 		asSource: `Moment.Source Source.Name Source.Repeats Node.Sources Evidence.Source Unknown.Source
 			RuledOut.Source`,
-		asRuleText: `Diagnosis.Prevention Step.Do Step.Machine Step.Danger Confirm.Expect
+		asRuleText: `Diagnosis.Prevention Step.Do Step.Machine Step.Danger Step.Purpose Step.Risk Confirm.Expect
 			AlternativeCause.Cause AlternativeCause.Check
 			Signature.Normal Unknown.Because Diagnosis.Caveat Wanted.Why Recipe.Title RuledOut.Title`,
 		asQuoting: `Diagnosis.Title Diagnosis.Headline Diagnosis.Cause Signature.Title HiddenFinding.Title`,

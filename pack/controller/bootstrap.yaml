@@ -26,12 +26,24 @@ diagnoses:
       - do: Continue only to keep {node}'s data and discard {refusal.address.name,refusal.address}'s.
         if: {known: refusal.address}
       - recipe: recipe-rejoin-node
+        do: Reset {refusal.address.name,refusal.address|the other controller} and add it to the cluster.
+        warning: >-
+          anything that exists only on {refusal.address.name,refusal.address|the other controller} will be lost. Do not
+          initialize it after the reset; that would bootstrap a second cluster again.
         with: {node: '{refusal.address.name,refusal.address}', id: '{refusal.address.listed}', other: '{node}'}
         if: {known: refusal.address.listed}
       - recipe: recipe-fresh-data
+        do: Reset {refusal.address.name,refusal.address|the other controller} and add it to the cluster.
+        warning: >-
+          anything that exists only on {refusal.address.name,refusal.address|the other controller} will be lost. Do not
+          initialize it after the reset; that would bootstrap a second cluster again.
         with: {node: '{refusal.address.name,refusal.address|the controller to reset}', address: '{refusal.address}', other: '{node}'}
         if: {known: refusal.address, unknown: refusal.address.listed}
       - recipe: recipe-fresh-data
+        do: Reset each controller of the other cluster, and add it to the one that you keep.
+        warning: >-
+          anything that exists only on {refusal.address.name,refusal.address|the other controller} will be lost. Do not
+          initialize it after the reset; that would bootstrap a second cluster again.
         with: {node: the controller to reset, other: the controller to keep}
         if: {unknown: refusal.address}
       - recipe: recipe-confirm-repair
@@ -77,6 +89,7 @@ diagnoses:
         run-on: a controller of the other cluster, as root
       - do: Continue only if the other cluster has nothing you need. Reset its controllers one at a time.
       - recipe: recipe-fresh-data
+        do: Reset each controller of the other cluster, and add it to the one that you keep.
         with: {node: the joining controller, other: the controller to keep}
       - recipe: recipe-agent
     prevention: Initialize exactly one controller. Start the others uninitialized and add them to its cluster.

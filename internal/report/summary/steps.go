@@ -31,7 +31,7 @@ func collapseProcedures(steps []diagnosis.Step, nodes []diagnosis.Node) []diagno
 			n++
 		}
 		if n > maxInlineSteps {
-			reference := diagnosis.Step{Do: EnsurePeriod(recipe.Title)}
+			reference := diagnosis.Step{Do: EnsurePeriod(cmp.Or(steps[0].Purpose, recipe.Title)), Danger: steps[0].Risk}
 			if last := len(out) - 1; last >= 0 && out[last].Command == "" && strings.HasSuffix(out[last].Do, ":") {
 				reference, out = out[last], out[:last]
 			}
