@@ -130,10 +130,13 @@ func newTUIDriver(t *testing.T, l *loader.Loader, last tui.Update, opt tui.Optio
 	return s
 }
 
-// screenLogs returns the logs of a case in testdata/network, or else of the shared fixture with that name.
+// screenLogs returns the logs of a case in testdata/network, of a generated network, or else of a shared fixture.
 func screenLogs(t *testing.T, name string) []string {
 	t.Helper()
 	if logs, _ := filepath.Glob(filepath.Join("testdata", "network", name, "*.log")); len(logs) > 0 {
+		return logs
+	}
+	if logs, _ := filepath.Glob(filepath.Join(networkFixtures, name, "*.gz")); len(logs) > 0 {
 		return logs
 	}
 	return fixtureLogs(t, name)
@@ -173,6 +176,9 @@ func TestTUI_GoldenScreens(t *testing.T) {
 				s.resize(size[0], size[1])
 				var b strings.Builder
 				for _, w := range walk {
+					if w.name == "log at the evidence" && last.Result.Verdict == diagnosis.Healthy { // there is none
+						w.keys = []string{"2"}
+					}
 					s.press(w.keys...)
 					fmt.Fprintf(&b, "== %s ==\n", w.name)
 					view := ansi.Strip(s.m.View())

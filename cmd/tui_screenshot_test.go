@@ -20,12 +20,13 @@ func TestTUI_DocScreenshots(t *testing.T) {
 		keys       []string
 	}{
 		{"answer.svg", "two-bootstrapped-join", 100, 30, nil},
+		{"incident.svg", "site-uplink-down", 100, 34, nil},
 		{"log.svg", "quorum-loss", 100, 30, []string{"enter"}},
 		{"time.svg", "quorum-loss", 100, 26, []string{"3"}},
 		{"filter.svg", "two-bootstrapped-join", 100, 30, []string{"2", "f", "ctrl2 warn !exited|defaulted"}},
 	} {
 		t.Run(p.file, func(t *testing.T) {
-			_, l, last := loadTUI(t, false, nil, fixtureLogs(t, p.name)...)
+			_, l, last := loadTUI(t, false, nil, screenLogs(t, p.name)...)
 			s := newTUIDriver(t, l, last, tui.Options{Color: true})
 			s.resize(p.w, p.h)
 			s.press(p.keys...)

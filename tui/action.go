@@ -62,20 +62,26 @@ func openActions() []action {
 	onKind := func(test func(u *answerItem) bool) func(*Model) bool {
 		return both(onPage(viewAnswer), func(m *Model) bool { u := m.answer.currentItem(); return u != nil && test(u) })
 	}
-	unfold := func(m *Model) tea.Cmd {
-		m.answer.showAllEvidence = !m.answer.showAllEvidence
-		m.answer.sync(m)
-		return nil
-	}
 	into := (*Model).openSelected
-	several := both(onPage(viewAnswer), func(m *Model) bool { found, _ := m.incidents(); return len(found) > 1 })
+	several := both(onPage(viewAnswer), func(m *Model) bool { return m.incidents().count > 1 })
 	another := func(step int) func(*Model) tea.Cmd {
 		return func(m *Model) tea.Cmd { return m.answer.cycleIncident(m, step) }
 	}
+	const hintTree = "needs a row of the incident's tree"
 	return []action{
+		{name: "expand", key: newBinding("Enter", "expand", "enter"), footerRank: 1,
+			enabled: onKind(func(u *answerItem) bool { return u.folds && !u.open }), disabledHint: hintTree, run: into},
+		{name: "collapse", key: newBinding("Enter", "collapse", "enter"), footerRank: 1,
+			enabled: onKind(func(u *answerItem) bool { return u.open }), disabledHint: hintTree, run: into},
+		{name: "tree-in", key: newBinding("l/→", "expand, or go to the first row inside", "l", "right"),
+			enabled:      onKind(func(u *answerItem) bool { return u.folds }),
+			disabledHint: hintTree, run: func(m *Model) tea.Cmd { return m.answer.unfold(m) }},
+		{name: "tree-out", key: newBinding("h/←", "collapse, or go to the parent row", "h", "left"),
+			enabled:      onKind(func(u *answerItem) bool { return u.open || u.parent != "" }),
+			disabledHint: hintTree, run: func(m *Model) tea.Cmd { return m.answer.fold(m) }},
 		{name: "open-line", key: newBinding("Enter", "show in log", "enter"), footerRank: 1,
 			enabled: onKind(func(u *answerItem) bool {
-				return u.source != "" || u.finding == nil && u.commandNumber == 0 && !u.time.IsZero()
+				return u.source != "" || !u.folds && u.finding == nil && u.commandNumber == 0 && !u.time.IsZero()
 			}),
 			disabledHint: hintNeedsRow, run: into},
 		{
@@ -88,12 +94,12 @@ func openActions() []action {
 		},
 		{name: "copy-text", key: newBinding("Enter", "copy text", "enter"), footerRank: 1,
 			enabled: onKind(func(u *answerItem) bool {
-				return u.source == "" && u.finding == nil && u.commandNumber == 0 && u.time.IsZero()
+				return u.source == "" && !u.folds && u.finding == nil && u.commandNumber == 0 && u.time.IsZero()
 			}),
 			disabledHint: hintNeedsRow, run: into},
 		{
 			name:         "open-incident",
-			key:          newBinding("Enter", "go to evidence", "enter"),
+			key:          newBinding("Enter", "select", "enter"),
 			footerRank:   1,
 			enabled:      onKind(func(u *answerItem) bool { return u.finding != nil }),
 			disabledHint: hintNeedsRow,
@@ -120,10 +126,12 @@ func openActions() []action {
 			name:       "all-evidence",
 			key:        newBinding("Space", "all evidence", " "),
 			footerRank: 3,
-			enabled: both(onPage(viewAnswer),
-				func(m *Model) bool { return m.answer.finding != nil && len(m.answer.finding.Evidence) > 2 }),
+			enabled: both(onPage(viewAnswer), func(m *Model) bool {
+				d := m.answer.finding
+				return d != nil && (len(d.Evidence) > 1 || len(d.Explains) > 0)
+			}),
 			disabledHint: "needs a finding, on the Answer page",
-			run:          unfold,
+			run:          func(m *Model) tea.Cmd { return m.answer.toggleAllEvidence(m) },
 		},
 		{name: "back", key: newBinding("Esc", "back/undo", "esc"), footerRank: 9,
 			enabled: func(m *Model) bool {

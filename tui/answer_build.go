@@ -8,37 +8,36 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/report"
 	"zlog/internal/report/summary"
-	"zlog/internal/textutil"
 )
-
-// maxListedIncidents limits the incident list at the top of the Answer page.
-const maxListedIncidents = 30
 
 // build regenerates the page's items for width w.
 func (p *answerPage) build(m *Model, w int) {
 	p.items, p.finding, p.bestEvidenceKey = nil, nil, ""
-	found, others := m.incidents()
-	all := slices.Concat(found, others)
-	i := slices.IndexFunc(all, func(o incidentEntry) bool { return o.key == p.chosen })
-	a := m.overallSummary()
-	if i < 0 && len(found) > 0 {
-		i = max(0, slices.IndexFunc(found,
-			func(o incidentEntry) bool { return a.Finding != nil && o.key.finding == findingKey(a.Finding) }))
+	list := m.incidents()
+	i := list.index(p.chosen)
+	if i < 0 && list.count > 0 {
+		i, p.chosen = 0, list.all[0].key()
 	}
-	b := &answerBuilder{page: p, m: m, w: w}
-	if len(found) > 1 {
-		b.addIncidentList(found, i)
-	}
+	var root *chainLink
 	if i >= 0 {
-		p.chosen, p.finding = all[i].key, all[i].finding
-		if len(found) == 1 && len(a.Rows) > 1 || i >= len(found) { // otherwise the list shows the title
-			b.addTitle(summary.Title(p.finding))
-		}
-		b.addFinding(p.finding)
-	} else {
-		b.addNoFindings(a)
+		p.finding = list.all[i].occurrence(p.chosen)
+		root = list.all[i].chain(p.finding)
 	}
-	b.addOtherFindings(a, others)
+	p.lanes = rankLanes(m.result, root)
+	b := &answerBuilder{page: p, m: m, w: w}
+	if list.count > 1 {
+		b.addIncidentList(list.all[:list.count], i)
+	}
+	if i < 0 {
+		b.addNoFindings(m.overallSummary())
+	} else {
+		listed := list.count > 1 && i < list.count
+		if title := summary.Title(root.incident.Finding); !listed && !m.headlineShows(title) {
+			b.addText(m.styles.bold.Render, title)
+		}
+		b.addFinding(root)
+	}
+	b.addOtherFindings(m.overallSummary(), list.all[list.count:])
 }
 
 // answerBuilder lays out the items of the Answer page for one width.
@@ -65,13 +64,16 @@ func (b *answerBuilder) addHeading(title, right string) {
 	b.add(answerItem{lines: []string{b.m.heading(title, right, b.w-1)}})
 }
 
-// addTitle adds a heading, or wrapped bold text if the heading would be truncated.
-func (b *answerBuilder) addTitle(text string) {
-	if width(sanitize(text))+8 > b.w {
-		b.addText(b.m.styles.bold.Render, text)
-	} else {
-		b.addHeading(text, "")
+// unfolded reports whether the user has unfolded the row with the given key.
+func (b *answerBuilder) unfolded(key string) bool { return b.page.unfolded[key] }
+
+// lineCount returns the number of lines added so far.
+func (b *answerBuilder) lineCount() int {
+	n := 0
+	for i := range b.page.items {
+		n += len(b.page.items[i].lines)
 	}
+	return n
 }
 
 func (b *answerBuilder) addBlankLine() {
@@ -80,73 +82,56 @@ func (b *answerBuilder) addBlankLine() {
 	}
 }
 
-// addIncidentList adds one row per incident.
-func (b *answerBuilder) addIncidentList(found []incidentEntry, chosen int) {
-	timeWidth := 0
-	for _, o := range found[:min(len(found), maxListedIncidents)] {
-		timeWidth = max(timeWidth, width(o.row.When))
-	}
-	for i, o := range found {
-		if i == maxListedIncidents {
-			b.addText(b.m.styles.dim.Render, fmt.Sprintf("… and %d more", len(found)-i))
-			break
-		}
-		sign, style := b.m.statusSymbol(o.mark)
-		lead := style(sign + " " + fitWidth(o.row.When, timeWidth) + " ")
-		textStyle, mark := b.m.styles.plain.Render, "  "
-		if i == chosen {
-			textStyle, mark = b.m.styles.bold.Render, b.m.symbols.pointer+" "
-		}
-		lead += mark
-		u := answerItem{
-			key:            "incident " + o.key.finding + "\x00" + o.key.from,
-			finding:        o.finding,
-			time:           incidentStart(o.finding),
-			ignorePattern:  o.finding.ID,
-			incident:       o.key,
-			inIncidentList: true,
-		}
-		room := b.w - 1 - width(lead)
-		rows := []string{truncate(sanitize(o.row.Title), room)}
-		if i == chosen { // the chosen incident is wrapped, not truncated
-			rows = wrap(sanitize(o.row.Title), room)
-		}
-		for _, l := range rows {
-			u.lines = append(u.lines, lead+textStyle(l))
-			lead = strings.Repeat(" ", width(lead))
-		}
-		b.add(u)
-	}
-}
-
-func incidentStart(d *diagnosis.Diagnosis) diagnosis.Time {
-	t, _ := latestOccurrenceRange(d)
-	return diagnosis.Time{Time: t}
-}
-
-// addFinding adds the cause, evidence, next steps and details of d.
-func (b *answerBuilder) addFinding(d *diagnosis.Diagnosis) {
+// addFinding adds the cause, impact, evidence, effects, next steps and details of the incident that root leads.
+func (b *answerBuilder) addFinding(root *chainLink) {
+	d := root.incident.Finding
 	a := summary.ForFinding(b.m.result, d)
-	if width(b.m.headline()) > b.m.w && len(b.page.items) == 0 { // the headline is truncated and no list repeats it
-		b.addText(b.m.styles.bold.Render, a.Headline)
-	}
-	if aside := b.m.overflowSubtitle(); aside != "" {
-		b.addText(b.m.styles.dim.Render, aside)
-	}
-	b.addText(b.m.styles.plain.Render, a.Explanation)
-	if d.Dial != nil {
-		b.addDialPath(d.Dial.Path)
+	if root.finding == d {
+		b.addExplanation(root.incident, a)
+	} else { // the explanation describes only the reported occurrence
+		b.addText(b.m.styles.dim.Render, string(d.Severity)+" · "+describeTime(a.Clock, root.finding))
 	}
 	b.addCaveats()
 	b.addBlankLine()
-	b.addEvidence(d, a)
+	b.addChain(root, b.m.h-b.m.stripHeight()-b.lineCount()-b.reservedLines(d))
 	b.addBlankLine()
 	b.addSteps(d)
 	b.addDetails(d, a)
 }
 
-// addDialPath adds the hops of a failing dial, wrapping only between hops.
-func (b *answerBuilder) addDialPath(hops []diagnosis.Hop) {
+// addExplanation adds the status, cause, impact and dial path of in, whose summary is a.
+func (b *answerBuilder) addExplanation(in *incident, a *summary.Answer) {
+	labeled := func(label, text string) {
+		var u answerItem
+		b.appendWrapped(&u, label+"  ", text, b.m.styles.bold.Render)
+		b.add(u)
+	}
+	if !b.m.headlineShows(a.Headline) || !b.m.headlineShows(afterSeparator(a.Subtitle, " · ")) {
+		b.addText(b.m.styles.dim.Render, a.Subtitle)
+	}
+	if in.cause != nil {
+		labeled("Caused by", summary.Title(in.cause.Finding))
+	}
+	b.addText(b.m.styles.plain.Render, a.Cause)
+	labeled("Impact", a.Impact)
+	if dial := in.Finding.Dial; dial != nil {
+		b.addBlankLine()
+		b.addDialPath(dial.Path, "")
+	}
+}
+
+// reservedLines returns the number of lines that the frame and the start of d's first step need on the first screen.
+func (b *answerBuilder) reservedLines(d *diagnosis.Diagnosis) int {
+	frame := len(b.m.headlineRows()) + 3 // with the tabs, the "more lines" indicator and the footer
+	trial := &answerBuilder{page: &answerPage{}, m: b.m, w: b.w}
+	trial.addBlankLine()
+	trial.addSteps(&diagnosis.Diagnosis{Remediation: d.Remediation[:min(len(d.Remediation), 1)]})
+	return frame + min(trial.lineCount(), max(b.m.h/3-6, 2))
+}
+
+// addDialPath adds the hops of a failing dial after indent, wrapping only between hops.
+func (b *answerBuilder) addDialPath(hops []diagnosis.Hop, indent string) {
+	indent = b.m.styles.dim.Render(indent)
 	var lines []string
 	for i, label := range report.HopLabels(hops) {
 		style := b.m.styles.dim
@@ -159,101 +144,14 @@ func (b *answerBuilder) addDialPath(hops []diagnosis.Hop) {
 		hop, last := style.Render(sanitize(label)), len(lines)-1
 		switch {
 		case i == 0:
-			lines = append(lines, hop)
+			lines = append(lines, indent+hop)
 		case width(lines[last]+" → "+hop) < b.w:
 			lines[last] += " → " + hop
 		default:
-			lines = append(lines, "→ "+hop)
+			lines = append(lines, indent+"→ "+hop)
 		}
 	}
-	b.addBlankLine()
 	b.add(answerItem{lines: lines})
-}
-
-// addEvidence adds the most informative evidence lines of d, or all of them after Space is pressed.
-func (b *answerBuilder) addEvidence(d *diagnosis.Diagnosis, a *summary.Answer) {
-	rows := slices.Clone(a.Evidence)
-	for b.m.h < 30 && len(rows) > 3 { // leave room for the first step
-		lightest := 0
-		for i := range rows {
-			if rows[i].Weight <= rows[lightest].Weight {
-				lightest = i
-			}
-		}
-		rows = slices.Delete(rows, lightest, lightest+1)
-	}
-	right := ""
-	if n := len(d.Evidence); n > len(rows) {
-		right = "Space: all " + plural(n, "line")
-	}
-	if b.page.showAllEvidence {
-		rows, right = nil, plural(len(d.Evidence), "line")+", Space: fewer"
-		for _, e := range d.Evidence {
-			rows = append(rows, summary.EvidenceLine{Evidence: e, Description: e.Label})
-		}
-	}
-	if len(rows) == 0 {
-		return
-	}
-	clock, firstDay := a.Clock, formatDay(rows[0].Time.Time)
-	if clock.Days &&
-		!slices.ContainsFunc(rows, func(l summary.EvidenceLine) bool { return formatDay(l.Time.Time) != firstDay }) {
-		clock.Days = false
-		right = strings.TrimSuffix(firstDay+" "+b.m.symbols.dot+" "+right, " "+b.m.symbols.dot+" ")
-	}
-	b.addHeading("Evidence", right)
-	places, placeWidth, timeWidth := make([]string, len(rows)), 0, 0
-	for i, l := range rows {
-		if l.Source != "" && b.w >= 60 {
-			places[i] = truncateLeft(b.m.formatLocation(l.Source, l.Line), b.w/4) + "  "
-		}
-		placeWidth, timeWidth = max(placeWidth, width(places[i])), max(timeWidth, width(clock.At(l.Time)))
-	}
-	context, heaviest := a.Headline+" "+a.Explanation+" "+strings.Join(d.Nodes, " "), -1
-	for i := range rows {
-		l := &rows[i]
-		key := fmt.Sprint("line ", l.Source, ":", l.Line, " ", l.Time.UnixNano())
-		if l.Weight > heaviest && !b.page.showAllEvidence {
-			heaviest, b.page.bestEvidenceKey = l.Weight, key
-		}
-		lead := fitWidth(places[i], placeWidth) + fitWidth(clock.At(l.Time), timeWidth) + "  "
-		b.add(answerItem{
-			key: key, lines: b.formatEvidence(lead, l, context), time: l.Time, source: l.Source, line: l.Line,
-			ignorePattern: d.ID,
-		})
-	}
-}
-
-// formatEvidence lays out one quoted log line, prefixed with lead.
-func (b *answerBuilder) formatEvidence(lead string, l *summary.EvidenceLine, context string) []string {
-	text, suffix := l.Description, ""
-	if l.Source != "" {
-		text = report.Quote(l.Text, context)
-	}
-	if nodes := b.m.result.Nodes; l.Source != "" && l.Node != "" && len(nodes) > 1 && !strings.Contains(lead, l.Node) {
-		text = l.Node + ": " + text
-	}
-	if l.Count > 1 {
-		suffix = " " + b.m.symbols.times + textutil.Thousands(l.Count)
-	}
-	room := max(b.w-1-width(lead), 8)
-	fit := func(w int) string {
-		return report.ShortenKeeping(sanitize(text), l.Phrase, func(s string) []string {
-			if short := elideMiddle(s, w); strings.Contains(short, l.Phrase) || !strings.HasSuffix(s, l.Phrase+" …") {
-				return []string{short}
-			}
-			return []string{textutil.ClipLeft(s, w)}
-		})[0]
-	}
-	if b.m.h < 30 {
-		return []string{b.m.styles.dim.Render(lead) + fit(room-width(suffix)) + suffix}
-	}
-	var lines []string
-	for _, part := range wrap(fit(room*7/4)+suffix, room) {
-		lines = append(lines, b.m.styles.dim.Render(lead)+part)
-		lead = strings.Repeat(" ", width(lead))
-	}
-	return lines
 }
 
 // addSteps adds one item per remediation step and confirmation command.
@@ -323,12 +221,6 @@ func (b *answerBuilder) addDetails(d *diagnosis.Diagnosis, a *summary.Answer) {
 		add(fmt.Sprint("rival ", i), "Possibly", text)
 	}
 	add("prevent", "Prevention", d.Prevention)
-	if len(d.Explains) > 0 {
-		add("explains", "Led to", b.m.findingTitles(d.Explains))
-	}
-	if d.ExplainedBy != "" {
-		add("follows", "Caused by", b.m.findingTitles([]string{d.ExplainedBy}))
-	}
 	role := strings.ReplaceAll(string(d.Role), "-", " ")
 	add("rated", "Rule", fmt.Sprintf("%s (%s, %s, %s)", d.ID, d.Severity, role, d.Confidence))
 	for i, r := range d.References {
@@ -360,115 +252,5 @@ func (b *answerBuilder) addNoFindings(a *summary.Answer) {
 func (b *answerBuilder) addCaveats() {
 	for _, d := range slices.Concat(b.m.overallSummary().Alerts, b.m.overallSummary().Limitations) {
 		b.addText(b.m.styles.warning.Render, b.m.symbols.danger+" "+d)
-	}
-}
-
-// addOtherFindings adds transient findings, consequences, other warnings and errors, and missing logs.
-func (b *answerBuilder) addOtherFindings(a *summary.Answer, others []incidentEntry) {
-	b.addBlankLine()
-	notes := slices.Concat(a.Suppressed, a.Notes)
-	b.addHeading("Also in these logs", "")
-	for _, o := range others {
-		right := strings.ReplaceAll(string(o.finding.Role), "-", " ")
-		if o.finding.Role == diagnosis.Transient {
-			right = "transient"
-		}
-		timeWidth := len("15:04:05")
-		if a.Clock.Days {
-			timeWidth = len("02 Jan 15:04:05")
-		}
-		lead := b.m.symbols.severity(o.finding.Severity) + " " + fitWidth(a.Clock.At(o.finding.First), timeWidth) + "  "
-		title := fitWidth(sanitize(o.row.Title), b.w-2-width(lead)-width(right))
-		b.add(answerItem{
-			key: "also " + o.key.finding, finding: o.finding, time: incidentStart(o.finding), incident: o.key,
-			ignorePattern: o.finding.ID, lines: []string{lead + title + b.m.styles.dim.Render(" "+right)},
-		})
-	}
-	b.addUnrecognized()
-	b.addKnownMessages()
-	for i, n := range notes {
-		u := answerItem{key: fmt.Sprint("note ", i)}
-		b.appendWrapped(&u, b.m.symbols.info+" ", n, b.m.styles.plain.Render)
-		b.add(u)
-	}
-	for i, n := range b.m.result.Wanted {
-		u := answerItem{key: fmt.Sprint("wanted ", i)}
-		b.appendWrapped(&u, b.m.symbols.missing+" ", "Missing: "+n.What+". "+capitalize(summary.EnsurePeriod(n.Why)),
-			b.m.styles.plain.Render)
-		b.add(u)
-	}
-	if b.m.latest.Live || b.page.finding == nil {
-		b.addLatestLines()
-	}
-}
-
-// addUnrecognized lists the warning and error templates that match no rule.
-func (b *answerBuilder) addUnrecognized() {
-	all := b.m.result.Unrecognized
-	if len(all) == 0 {
-		if b.m.hasParsedLines() {
-			b.addText(b.m.styles.dim.Render, b.m.symbols.info+" No unrecognized warnings or errors.")
-		}
-		return
-	}
-	b.addHeading("Unrecognized warnings and errors ("+textutil.Thousands(len(all))+")", "i: ignore")
-	for i := range all {
-		u := &all[i]
-		sign, style := b.m.levelSymbol(u.Level)
-		lead := style(sign) + " " + fitWidth(b.m.symbols.times+textutil.Thousands(u.Count), 6) + " "
-		b.add(answerItem{
-			key: "unknown " + u.Level + u.Template, source: u.Source, line: u.Line, time: u.First,
-			ignorePattern: "unrecognised:" + u.Template,
-			lines:         []string{lead + truncate(sanitize(u.Template), b.w-1-width(lead))},
-		})
-	}
-}
-
-// addKnownMessages lists the known warnings and errors that are not part of a finding, most frequent first.
-func (b *answerBuilder) addKnownMessages() {
-	cited := map[string]bool{} // signatures that are evidence for a finding
-	for i := range b.m.result.Diagnoses {
-		for _, e := range b.m.result.Diagnoses[i].Evidence {
-			cited[e.Signature] = true
-		}
-	}
-	var all []*diagnosis.Signature
-	for i := range b.m.result.Signatures {
-		if s := &b.m.result.Signatures[i]; s.AliasOf == "" && s.ExplainedBy == "" &&
-			s.Severity.Rank() >= diagnosis.Warning.Rank() && !cited[s.ID] {
-			all = append(all, s)
-		}
-	}
-	if len(all) == 0 {
-		return
-	}
-	slices.SortStableFunc(all, func(x, y *diagnosis.Signature) int { return y.Count - x.Count })
-	b.addHeading("Other known warnings and errors ("+textutil.Thousands(len(all))+")", "")
-	for _, s := range all {
-		lead := b.m.symbols.info + " " + fitWidth(b.m.symbols.times+textutil.Thousands(s.Count), 6) + " "
-		b.add(answerItem{
-			key: "known " + s.ID, time: s.First, ignorePattern: s.ID,
-			lines: []string{lead + truncate(sanitize(s.Title), b.w-1-width(lead))},
-		})
-	}
-}
-
-// addLatestLines adds the last few lines of the log.
-func (b *answerBuilder) addLatestLines() {
-	log := b.m.opt.Log
-	n := log.Len()
-	if n == 0 {
-		return
-	}
-	b.addHeading("Latest lines", "")
-	var ids []uint32
-	for row := max(0, n-8); row < n; row++ {
-		ids = append(ids, log.At(row))
-	}
-	for i, e := range log.Events(ids) {
-		b.add(answerItem{
-			key: fmt.Sprint("last ", ids[i]), source: e.Source, line: e.Line, time: diagnosis.Time{Time: e.Time},
-			lines: []string{b.m.log.formatRecord(b.m, &e, ids[i], b.w-1, b.m.nodeWidth())},
-		})
 	}
 }

@@ -8,7 +8,6 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/report/summary"
-	"zlog/internal/textutil"
 )
 
 // answerPage is page 1. It shows the selected finding with its evidence and next steps, below a list of incidents if
@@ -19,6 +18,8 @@ type answerPage struct {
 	cur             int // index into items
 	chosen          incidentKey
 	showAllEvidence bool
+	unfolded        map[string]bool      // by item key, the rows that the user has unfolded or folded
+	lanes           []rankedLane         // ordered for the chosen incident
 	finding         *diagnosis.Diagnosis // the chosen incident; nil if there are no findings
 	bestEvidenceKey string               // item key of the most informative evidence line
 	w               int
@@ -29,11 +30,11 @@ type answerPage struct {
 
 // answerCacheKey holds the inputs that the Answer page's items depend on.
 type answerCacheKey struct {
-	resultVersion, w int
-	chosen           incidentKey
-	showAllEvidence  bool
-	records          int
-	incomplete       bool
+	resultVersion, w, h int
+	chosen              incidentKey
+	showAllEvidence     bool
+	records             int
+	incomplete          bool
 }
 
 // answerItem is a block of lines on the Answer page. The cursor can select it unless key is empty.
@@ -48,88 +49,8 @@ type answerItem struct {
 	ignorePattern  string
 	incident       incidentKey // the incident that Enter selects
 	inIncidentList bool
-}
-
-// incidentKey identifies an incident by its finding and, if the finding recurred, its start time.
-type incidentKey struct{ finding, from string }
-
-// incidentEntry is one row of the incident list.
-type incidentEntry struct {
-	key     incidentKey
-	finding *diagnosis.Diagnosis // with the times of this occurrence
-	row     summary.FindingRow
-	mark    summary.Status
-}
-
-func findingKey(d *diagnosis.Diagnosis) string { return d.ID + " " + strings.Join(d.Nodes, " ") }
-
-// maxOccurrenceRows is the number of occurrences above which a finding gets one row instead of one per occurrence.
-const maxOccurrenceRows = 12
-
-// incidents returns each occurrence of the main findings in found, and consequences and transient findings in others.
-func (m *Model) incidents() (found, others []incidentEntry) {
-	a := m.overallSummary()
-	rows := a.Rows
-	if len(rows) == 0 && a.Finding != nil {
-		rows = []summary.FindingRow{{Finding: a.Finding, Status: a.Status, Title: a.Headline}}
-	}
-	for _, r := range rows {
-		times := r.Finding.Occurrences
-		if len(times) < 2 || len(times) > maxOccurrenceRows {
-			t := incidentStart(r.Finding)
-			if len(rows) > 1 && r.When != "now" && len(times) < 2 && a.Clock.Days && !t.IsZero() {
-				r.When = a.Clock.Date(t) + " " + t.UTC().Format("15:04")
-			}
-			found = append(found, incidentEntry{
-				key: incidentKey{findingKey(r.Finding), ""}, finding: r.Finding, row: r, mark: r.Status,
-			})
-			continue
-		}
-		for _, o := range times {
-			d := *r.Finding
-			d.From, d.Last, d.Until, d.Status = o.From, o.Last, o.Until, o.Status
-			if len(o.Nodes) > 0 {
-				d.Nodes = o.Nodes
-			}
-			row := summary.FindingRow{Finding: &d, Status: summary.StatusProblem, Title: summary.Title(&d), When: "now"}
-			if o.Status == diagnosis.Resolved || r.Status == summary.StatusResolved {
-				row.Status = summary.StatusResolved
-			}
-			if o.Status != diagnosis.Ongoing {
-				row.When = a.Clock.Date(o.From) + " " + o.From.UTC().Format("15:04")
-			}
-			if len(d.Nodes) > 0 && len(d.Nodes) < 4 {
-				row.Title += " (" + strings.Join(d.Nodes, ", ") + ")"
-			}
-			if !o.Until.IsZero() {
-				row.Title += ", lasted " + textutil.Duration(o.Until.Sub(o.From.Time))
-			}
-			found = append(found, incidentEntry{incidentKey{findingKey(r.Finding), o.From.String()}, &d, row,
-				row.Status})
-		}
-	}
-	slices.SortStableFunc(found, func(x, y incidentEntry) int { // resolved incidents go last, newest first
-		switch {
-		case x.mark != summary.StatusResolved && y.mark != summary.StatusResolved:
-			return 0
-		case x.mark != summary.StatusResolved:
-			return -1
-		case y.mark != summary.StatusResolved:
-			return 1
-		}
-		return incidentStart(y.finding).Compare(incidentStart(x.finding).Time)
-	})
-	for i := range m.result.Diagnoses {
-		d := &m.result.Diagnoses[i]
-		if !slices.ContainsFunc(rows, func(r summary.FindingRow) bool { return r.Finding == d }) {
-			others = append(others, incidentEntry{
-				key: incidentKey{findingKey(d), ""}, finding: d, row: summary.FindingRow{
-					Finding: d, Title: summary.Title(d),
-				},
-			})
-		}
-	}
-	return found, others
+	folds, open    bool   // Enter unfolds or folds it; it is unfolded
+	parent         string // key of the item that it is folded into
 }
 
 // overallSummary returns the summary of the whole result. It is cached until the result changes.
@@ -144,7 +65,8 @@ func (p *answerPage) learn(m *Model) { p.sync(m) }
 
 // sync rebuilds the items if the result, the chosen incident or the width changed. The cursor stays on its item.
 func (p *answerPage) sync(m *Model) {
-	key := answerCacheKey{m.resultVersion, p.w, p.chosen, p.showAllEvidence, 0, m.latest.Live || m.latest.Share < 1}
+	incomplete := m.latest.Live || m.latest.Share < 1
+	key := answerCacheKey{m.resultVersion, p.w, m.h, p.chosen, p.showAllEvidence, 0, incomplete}
 	if m.latest.Live {
 		key.records = m.opt.Log.Len()
 	}
@@ -170,11 +92,21 @@ func (p *answerPage) sync(m *Model) {
 func (p *answerPage) selectBestEvidence(m *Model) {
 	p.atInitialCursor, p.scrolled = false, false
 	p.cur = max(0, slices.IndexFunc(p.items, func(u answerItem) bool { return u.key != "" }))
+	if i := slices.IndexFunc(p.items, func(u answerItem) bool {
+		return u.key != "" && !u.inIncidentList &&
+			u.key != foldIncidents
+	}); i >= 0 {
+		p.cur = i
+	}
 	isBest := func(u answerItem) bool { return u.key != "" && u.key == p.bestEvidenceKey }
 	if i := slices.IndexFunc(p.items, isBest); i >= 0 {
 		p.cur = i
 	}
 	p.top = 0
+	if u := p.currentItem(); p.finding == nil && (u == nil || u.source == "") { // the lanes show how the logs end
+		m.selectLine("", 0, m.result.Timeline.To.Time)
+		return
+	}
 	p.shareCursorWithPages(m)
 }
 
@@ -203,7 +135,11 @@ func (p *answerPage) enter(m *Model) { p.sync(m) }
 // selectIncident makes the page show the incident with the given key.
 func (p *answerPage) selectIncident(m *Model, key incidentKey) {
 	if key != p.chosen {
-		p.chosen, p.showAllEvidence = key, false
+		kept := map[string]bool{
+			foldIncidents:   p.unfolded[foldIncidents],
+			foldOccurrences: p.unfolded[foldOccurrences] && key.finding == p.chosen.finding,
+		}
+		p.chosen, p.showAllEvidence, p.unfolded = key, false, kept
 		m.strip.zoomLevel = 0
 		p.sync(m)
 	}
@@ -212,20 +148,19 @@ func (p *answerPage) selectIncident(m *Model, key incidentKey) {
 // cycleIncident selects the next (step 1) or previous (step -1) incident in the list, wrapping around.
 func (p *answerPage) cycleIncident(m *Model, step int) tea.Cmd {
 	p.sync(m)
-	var list []int
-	at := 0
-	for i := range p.items {
-		if u := &p.items[i]; u.inIncidentList {
-			if u.incident == p.chosen {
-				at = len(list)
-			}
-			list = append(list, i)
-		}
-	}
-	if len(list) == 0 {
+	list := m.incidents()
+	if list.count < 2 {
 		return m.notifyError("there is only one incident")
 	}
-	p.selectIncident(m, p.items[list[(at+step+len(list))%len(list)]].incident)
+	in := list.all[list.index(p.chosen)]
+	for in.cause != nil {
+		in = in.cause
+	}
+	next := 0
+	if at := list.index(in.key()); at < list.count {
+		next = (at + step + list.count) % list.count
+	}
+	p.selectIncident(m, list.all[next].key())
 	p.selectBestEvidence(m)
 	p.atInitialCursor = true
 	return nil
@@ -319,16 +254,20 @@ func (p *answerPage) click(m *Model, i int) tea.Cmd {
 
 // incidentRow returns the item index of the chosen incident in the incident list, or -1 if there is no list.
 func (p *answerPage) incidentRow() int {
-	return slices.IndexFunc(p.items, func(u answerItem) bool { return u.inIncidentList && u.incident == p.chosen })
+	return slices.IndexFunc(p.items,
+		func(u answerItem) bool { return u.inIncidentList && u.incident.finding == p.chosen.finding })
 }
 
-// openSelected opens the log line or incident under the cursor, or copies the command or text there.
+// openSelected opens the log line, incident or folded row under the cursor, or copies the command or text there.
 func (p *answerPage) openSelected(m *Model) tea.Cmd {
 	p.sync(m)
 	u := p.currentItem()
 	switch {
 	case u == nil:
 		return m.notifyError("nothing to open here")
+	case u.folds:
+		p.setUnfolded(m, !u.open)
+		return nil
 	case u.source != "":
 		return m.openLine(u.source, u.line)
 	case u.finding != nil:
@@ -337,6 +276,11 @@ func (p *answerPage) openSelected(m *Model) tea.Cmd {
 			m.pushUndo(func(m *Model) tea.Cmd { p.selectIncident(m, was); p.selectBestEvidence(m); return nil })
 		}
 		p.selectIncident(m, u.incident)
+		if u.inIncidentList {
+			delete(p.unfolded, foldIncidents)
+			p.builtFor = answerCacheKey{}
+			p.sync(m)
+		}
 		p.selectBestEvidence(m)
 		m.unseenKey = ""
 		return nil

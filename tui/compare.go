@@ -10,6 +10,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
 	"zlog/internal/textutil"
 )
 
@@ -49,24 +50,31 @@ type compareLoadedMsg struct {
 	err    error
 }
 
-// compareChoices returns a prompt item for each incident other than the chosen one.
+// compareChoices returns a prompt item for each finding, and each occurrence of one, other than the chosen one.
 func (m *Model) compareChoices() []promptItem {
-	found, others := m.incidents()
 	var out []promptItem
-	for _, o := range slices.Concat(found, others) {
-		if o.key == m.answer.chosen {
-			continue
+	add := func(key incidentKey, d *diagnosis.Diagnosis) {
+		if key == m.answer.chosen {
+			return
 		}
 		out = append(out, promptItem{
-			name:    strings.TrimSpace(o.row.When + "  " + o.row.Title),
+			name:    strings.TrimSpace(m.overallSummary().Clock.At(incidentStart(d)) + "  " + summary.Title(d)),
 			enabled: true,
 			run: func(m *Model) tea.Cmd {
 				if m.answer.finding == nil {
 					return m.notifyError("no incident to compare")
 				}
-				return m.openCompareView(m.incidentEvents(m.answer.finding), m.incidentEvents(o.finding))
+				return m.openCompareView(m.incidentEvents(m.answer.finding), m.incidentEvents(d))
 			},
 		})
+	}
+	for _, in := range m.incidents().all {
+		add(in.key(), in.Finding)
+		for _, o := range in.Finding.Occurrences {
+			if d := during(in.Finding, o); d != in.Finding {
+				add(in.occurrenceKey(o), d)
+			}
+		}
 	}
 	return out
 }

@@ -48,9 +48,10 @@ func (m *Model) frame() []string {
 	if m.view == viewAnswer {
 		m.answer.sync(m) // the time strip depends on the chosen incident
 	}
-	lines := []string{m.headline(), m.tabs()}
+	lines := m.headlineRows()
+	lines = append(lines, m.tabs(len(lines)))
 	if m.compare == nil {
-		lines = append(lines, m.drawStrip(m.w, m.maxLanes())...)
+		lines = append(lines, m.drawStrip(m.w, len(lines))...)
 	}
 	bottom := m.bottomLines()
 	m.bodyTop = len(lines)
@@ -108,13 +109,20 @@ func (m *Model) headline() string {
 	return left // the Answer page shows the subtitle instead
 }
 
-// overflowSubtitle returns the summary's nodes and time if they do not fit in the headline, and otherwise "".
-func (m *Model) overflowSubtitle() string {
-	a := m.overallSummary()
-	if strings.Contains(stripANSI(m.headline()), afterSeparator(a.Subtitle, " · ")) {
-		return ""
+// headlineRows returns the headline, on two rows if it is too long for one and the screen has room.
+func (m *Model) headlineRows() []string {
+	line := m.headline()
+	if width(line) <= m.w || m.h < 24 {
+		return []string{truncate(line, m.w)}
 	}
-	return a.Subtitle
+	first := width(wrap(stripANSI(line), m.w)[0])
+	return []string{ansi.Truncate(line, first, ""), truncate(" "+skipCells(line, first), m.w)}
+}
+
+// headlineShows reports whether the top of the screen has all of text.
+func (m *Model) headlineShows(text string) bool {
+	shown := strings.Fields(stripANSI(strings.Join(m.headlineRows(), " ")))
+	return strings.Contains(strings.Join(shown, " "), sanitize(text))
 }
 
 // afterSeparator returns the part of s after the first sep, or all of s if there is no sep.
@@ -135,8 +143,8 @@ func (m *Model) unseenFinding() *diagnosis.Diagnosis {
 	return nil
 }
 
-// tabs renders the tab bar, with the current page in brackets and the status text on the right.
-func (m *Model) tabs() string {
+// tabs renders the tab bar in row y, with the current page in brackets and the status text on the right.
+func (m *Model) tabs(y int) string {
 	var b strings.Builder
 	x, short := 0, 9
 	if m.w < 40 {
@@ -146,7 +154,7 @@ func (m *Model) tabs() string {
 		v := pageID(i)
 		label := fmt.Sprintf(" %d %s ", i+1, n[:min(len(n), short)])
 		m.clickTargets = append(m.clickTargets,
-			clickTarget{1, x, x + len(label), func(m *Model) tea.Cmd { return m.showPage(v) }})
+			clickTarget{y, x, x + len(label), func(m *Model) tea.Cmd { return m.showPage(v) }})
 		x += len(label)
 		if v == m.view {
 			b.WriteString(m.styles.bold.Render("[" + strings.TrimSpace(label) + "]"))
@@ -298,7 +306,7 @@ func (m *Model) footer() string {
 		}
 		h := a.key.Help()
 		if a.footerRank == 1 && m.w >= 72 { // pad, so that the following keys do not shift
-			h.Desc = fitWidth(h.Desc, len("show details"))
+			h.Desc = fmt.Sprintf("%-*s", len("show details"), h.Desc)
 		}
 		t := m.styles.bold.Render(h.Key) + " " + h.Desc + "  "
 		if width(b.String())+width(t) > room {

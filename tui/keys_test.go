@@ -19,7 +19,11 @@ var keyTests = map[string]struct {
 	want   func(s *testScreen) bool
 }{
 	"open-line":     {nil, func(s *testScreen) bool { return s.m.view == viewLog && s.m.log.cur == 9 }},
-	"copy-step":     {[]string{"j"}, func(s *testScreen) bool { return strings.HasSuffix(s.onlyFileContent(), "ziti rebuild\n") }},
+	"expand":        {[]string{"j"}, func(s *testScreen) bool { return strings.Contains(s.text(), "ctrl1.log:20") }},
+	"collapse":      {[]string{"k"}, func(s *testScreen) bool { return !strings.Contains(s.text(), "ctrl1.log:10") }},
+	"tree-in":       {[]string{"j", "enter"}, func(s *testScreen) bool { return s.m.answer.currentItem().line == 20 }},
+	"tree-out":      {nil, func(s *testScreen) bool { return s.m.answer.currentItem().open }},
+	"copy-step":     {[]string{"j", "j"}, func(s *testScreen) bool { return strings.HasSuffix(s.onlyFileContent(), "ziti rebuild\n") }},
 	"open-incident": {[]string{"g"}, func(s *testScreen) bool { return strings.HasPrefix(s.m.answer.currentItem().key, "line ") }},
 	"details":       {[]string{"2"}, func(s *testScreen) bool { return s.m.log.showDetails && strings.Contains(s.text(), "Raw line") }},
 	"open":          {[]string{"3"}, onView(viewLog)},
@@ -27,7 +31,7 @@ var keyTests = map[string]struct {
 		return s.m.answer.finding.ID == "slow-disk" && s.m.answer.currentItem().key != ""
 	}},
 	"previous-incident":   {[]string{"J"}, func(s *testScreen) bool { return s.m.answer.finding.ID == "quorum-lost" }},
-	"all-evidence":        {nil, func(s *testScreen) bool { return strings.Contains(s.text(), "3 lines, Space: fewer") }},
+	"all-evidence":        {nil, func(s *testScreen) bool { return strings.Contains(s.text(), "4 lines, Space: fewer") }},
 	"back":                {[]string{"2", "3"}, onView(viewLog)},
 	"quit":                {nil, func(s *testScreen) bool { return s.quit }},
 	"next-difference":     {[]string{"c", "enter"}, func(s *testScreen) bool { return s.m.compare != nil }},
@@ -181,7 +185,7 @@ func TestKeys_TypedDuringStartup(t *testing.T) {
 func TestCopy_CurrentRow(t *testing.T) {
 	for keys, want := range map[string]string{
 		"":      "ctrl1.log:10:{",
-		"j":     "ziti rebuild",
+		"j j":   "ziti rebuild",
 		"G":     "+ Missing: the log of ctrl2",
 		"2 j":   "ctrl1.log:11:{",
 		"2 v j": "ctrl1.log:10:{",

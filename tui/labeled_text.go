@@ -1,7 +1,5 @@
 package tui
 
-import "strings"
-
 // labeledText lays out paragraphs with labels in the left margin.
 type labeledText struct {
 	m      *Model
@@ -31,18 +29,4 @@ func (t *labeledText) addParagraph(label, text string, style func(...string) str
 			label = ""
 		}
 	}
-}
-
-func (m *Model) findingTitles(ids []string) string {
-	var out []string
-	for _, id := range ids {
-		t := id
-		for i := range m.result.Diagnoses {
-			if m.result.Diagnoses[i].ID == id {
-				t = m.result.Diagnoses[i].Title
-			}
-		}
-		out = append(out, t)
-	}
-	return strings.Join(out, "; ")
 }

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/textutil"
 )
@@ -216,7 +215,7 @@ func (l *logPage) formatRecord(m *Model, e *event.Event, id uint32, w, nw int) s
 	}
 	left := when + sign
 	level, style := m.levelSymbol(e.Level.String())
-	if lanes := m.clusterLanes(); len(lanes) > 1 && len(lanes) <= 5 && (w >= 100 || w >= 72 && len(lanes) <= 3) {
+	if lanes := m.answer.lanes; len(lanes) > 1 && len(lanes) <= 5 && (w >= 100 || w >= 72 && len(lanes) <= 3) {
 		left += m.laneGutter(lanes, node, l.cachedTime(m, id), level, style)
 	} else {
 		left += style(level) + " "
@@ -240,7 +239,7 @@ func (l *logPage) formatRecord(m *Model, e *event.Event, id uint32, w, nw int) s
 
 // laneGutter renders one symbol per node for its state at the given time, so that two leaders appear side by side. The
 // column of the node that logged the record shows the level symbol instead.
-func (m *Model) laneGutter(lanes []diagnosis.Lane, node string, at time.Time, level string,
+func (m *Model) laneGutter(lanes []rankedLane, node string, at time.Time, level string,
 	style func(...string) string) string {
 	if end := m.result.Timeline.To.Time; at.After(end) { // the record is newer than the result
 		at = end
@@ -253,7 +252,7 @@ func (m *Model) laneGutter(lanes []diagnosis.Lane, node string, at time.Time, le
 			found = true
 			continue
 		}
-		state := laneStateBetween(&lanes[i], at, at)
+		state := laneStateBetween(lanes[i].Lane, at, at)
 		p.writeState(state, m.symbols.verticalState(state)+" ")
 	}
 	if !found { // the node has no lane or is in another cluster

@@ -55,13 +55,15 @@ type Model struct {
 	done         bool
 
 	// Caches for values that every redraw needs.
-	cachedStates   []diagnosis.State
-	statesTime     time.Time
-	statesVersion  int
-	lastMeaning    *Meaning
-	lastMeaningKey [2]int
-	cachedOutages  []outage
-	outagesVersion int
+	cachedIncidents *incidentList
+	cachedPhrases   map[string]bool
+	cachedStates    []diagnosis.State
+	statesTime      time.Time
+	statesVersion   int
+	lastMeaning     *Meaning
+	lastMeaningKey  [2]int
+	cachedOutages   []outage
+	outagesVersion  int
 }
 
 // selectedLine is the log line that was last selected on any page. It applies only while Model.cursorTime equals at.
@@ -222,7 +224,7 @@ func (m *Model) applyUpdate(u Update) {
 
 // setResult replaces the displayed result and invalidates the caches that depend on it.
 func (m *Model) setResult(r *diagnosis.Result) {
-	m.result, m.cachedSummary = r, nil
+	m.result, m.cachedSummary, m.cachedIncidents, m.cachedPhrases = r, nil, nil, nil
 	m.resultVersion++
 	m.log.evidenceCache = nil
 	m.answer.learn(m)

@@ -16,12 +16,11 @@ import (
 // plainSession is the line-oriented interface for screen readers and dumb terminals. It reads commands and appends
 // output, without ever redrawing.
 type plainSession struct {
-	m            *Model
-	findingIndex int // current finding, from 0
-	out          *bufio.Writer
-	commands     []plainCommand
-	quit         bool
-	lastCommand  string // repeated by an empty line
+	m           *Model
+	out         *bufio.Writer
+	commands    []plainCommand
+	quit        bool
+	lastCommand string // repeated by an empty line
 }
 
 // plainCommand is a command of plain mode. The help text is generated from plainCommands.
@@ -41,12 +40,21 @@ func plainCommands() []plainCommand {
 			"show the previous finding",
 			func(p *plainSession, _ string) { p.stepFinding(-1) },
 		},
-		{[]string{"findings"}, "", "list all findings", func(p *plainSession, _ string) { p.printFindings() }},
+		{[]string{"findings"}, "", "list the incidents", func(p *plainSession, _ string) {
+			p.printOverview()
+			p.printFindings()
+		}},
 		{
 			[]string{"finding"},
 			"NUMBER",
-			"show a finding",
+			"show an incident, one of its effects or another finding",
 			func(p *plainSession, a string) { p.printFinding(atoiOrZero(a)) },
+		},
+		{
+			[]string{"occurrence"},
+			"[NUMBER]",
+			"list the occurrences of this finding, or show what one of them led to",
+			(*plainSession).printOccurrence,
 		},
 		{
 			[]string{"evidence", "e"},
@@ -99,7 +107,7 @@ func plainCommands() []plainCommand {
 		{
 			[]string{"nodes"},
 			"",
-			"show each node's state at the time of this finding",
+			"show each node's state during this finding, involved nodes first",
 			func(p *plainSession, _ string) { p.printNodes() },
 		},
 		{
@@ -239,15 +247,18 @@ func (p *plainSession) applyUpdate(u Update) {
 		p.printWrapped("Error: %s", sanitize(u.Err.Error()))
 	case changed && first:
 		p.printOverview()
-		if len(p.m.result.Diagnoses) > 0 {
+		if p.m.incidents().count != 1 {
+			p.printFindings()
+		}
+		if p.m.incidents().count > 0 {
 			p.printFinding(1)
 			p.printWrapped("Type copy to copy a command, evidence to list the evidence, " +
 				"next for the next finding, or help.")
 		}
 	case changed:
 		p.m.note = ""
-		for i := range p.m.result.Diagnoses {
-			if d := &p.m.result.Diagnoses[i]; !before[d.ID] {
+		for i, in := range p.m.incidents().all {
+			if d := in.Finding; !before[d.ID] {
 				p.printWrapped("New finding %d: %s, %s.", i+1, d.Severity, sanitize(d.Title))
 			}
 		}

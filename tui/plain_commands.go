@@ -1,73 +1,13 @@
 package tui
 
 import (
-	"fmt"
 	"strings"
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/report"
-	"zlog/internal/report/summary"
 	"zlog/internal/textutil"
 )
-
-func (p *plainSession) printOverview() {
-	r := p.m.result
-	share := ""
-	if p.m.latest.Share < 1 {
-		share = fmt.Sprintf(" Based on the first %.0f percent of the input; still reading.", 100*p.m.latest.Share)
-	}
-	p.printWrapped("Verdict: %s. %s. %s.%s", r.Verdict, plural(len(r.Diagnoses), "finding"),
-		strings.ReplaceAll(stripANSI(p.m.inputSizeText()), " "+p.m.symbols.dot+" ", ", "), share)
-}
-
-func (p *plainSession) stepFinding(d int) { p.printFinding(p.findingIndex + 1 + d) }
-
-func (p *plainSession) printFindings() {
-	p.printOverview()
-	for i := range p.m.result.Diagnoses {
-		d := &p.m.result.Diagnoses[i]
-		p.printWrapped("%d: %s, %s, %s. %s", i+1, d.Severity, d.Role, sanitize(summary.Title(d)),
-			sanitize(strings.Join(d.Nodes, ", ")))
-	}
-}
-
-// printFinding prints finding n, counting from 1, and makes it the current finding.
-func (p *plainSession) printFinding(n int) {
-	all := p.m.result.Diagnoses
-	if n < 1 || n > len(all) {
-		p.printWrapped("There is no finding %d. The logs have %s.", n, plural(len(all), "finding"))
-		return
-	}
-	d := &all[n-1]
-	p.findingIndex = n - 1
-	if !d.First.IsZero() {
-		p.m.cursorTime = d.First.Time
-	}
-	p.printWrapped("Finding %d of %d: %s.", n, len(all), sanitize(summary.Title(d)))
-	p.printWrapped("Severity %s, %s, %s, on %s, %s.", d.Severity, strings.ReplaceAll(string(d.Role), "-", " "),
-		d.Confidence, sanitize(strings.Join(d.Nodes, ", ")), formatTimeRange(d.First.Time, d.Last.Time))
-	p.printLabeled("Summary", d.Summary)
-	p.printLabeled("Cause", d.Cause)
-	for i, s := range d.Remediation {
-		p.printLabeled(fmt.Sprintf("Step %d", i+1), s.Instruction())
-		p.printLabeled("Warning", s.Danger)
-		p.printCommand("Command", s.Command)
-	}
-	for _, c := range d.Confirm {
-		p.printCommand("To confirm, run this read-only command", c.Command)
-		p.printLabeled("Expected result", c.Expect)
-	}
-	for _, r := range d.Alternatives {
-		p.printLabeled("Other possible cause", r.Cause)
-		p.printLabeled("Check", r.Check)
-	}
-	p.printLabeled("Prevention", d.Prevention)
-	for _, r := range d.References {
-		p.printLabeled("See", r)
-	}
-	p.printWrapped("Evidence: %s.", plural(len(d.Evidence), "line"))
-}
 
 func (p *plainSession) printLabeled(label, text string) {
 	if text != "" {
@@ -79,14 +19,6 @@ func (p *plainSession) printCommand(label, text string) {
 	if text != "" {
 		p.printUnwrapped("%s: %s", label, sanitize(text))
 	}
-}
-
-// currentFinding returns the finding that commands apply to, or nil if there are no findings.
-func (p *plainSession) currentFinding() *diagnosis.Diagnosis {
-	if all := p.m.result.Diagnoses; p.findingIndex < len(all) {
-		return &all[p.findingIndex]
-	}
-	return nil
 }
 
 // copy copies command n of the current finding, or its default command if n is empty.
@@ -109,7 +41,7 @@ func (p *plainSession) copy(n string) {
 func (p *plainSession) printEvidence() {
 	d := p.currentFinding()
 	if d == nil {
-		p.printWrapped("There are no findings.")
+		p.printWrapped("No finding is selected.")
 		return
 	}
 	for i := range d.Evidence {
@@ -225,7 +157,11 @@ func (p *plainSession) printTimeline() {
 		if o.Count > 1 {
 			times = ", " + textutil.Thousands(o.Count) + " times"
 		}
-		p.printWrapped("%s %s %s%s", formatClock(o.Time.Time), sanitize(o.Node), sanitize(o.What), times)
+		at := formatClock(o.Time.Time)
+		if p.m.spansDays() {
+			at = formatDay(o.Time.Time) + " " + at
+		}
+		p.printWrapped("%s %s %s%s", at, sanitize(o.Node), sanitize(o.What), times)
 	}
 }
 
@@ -235,9 +171,14 @@ func (p *plainSession) printNodes() {
 		return
 	}
 	p.printWrapped("At %s:", formatTimestamp(p.m.cursorTime))
-	for _, s := range p.m.latest.States(p.m.cursorTime) {
-		p.printWrapped("%s", stateText(&s))
+	states := p.m.rankedStates()
+	if len(states) == 0 {
+		states = p.m.nodeStatesAtCursor()
 	}
+	for i := range states {
+		p.printWrapped("%s", stateText(&states[i]))
+	}
+	p.printLanes()
 }
 
 func (p *plainSession) printUnrecognized() {

@@ -7,8 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/charmbracelet/x/ansi"
-
 	"zlog/internal/event"
 )
 
@@ -39,7 +37,7 @@ func qualifiedMessage(e *event.Event) string {
 }
 
 // fitMessage formats a record in at most w cells. It gives up the other fields first, then the middle of the message
-// and its error, because the end of an error chain names the cause.
+// and its error, because the end of an error chain names the cause. An error that a finding quotes is kept.
 func (m *Model) fitMessage(e *event.Event, w int) string {
 	msg := qualifiedMessage(e)
 	i := slices.IndexFunc(e.Fields, func(f event.Field) bool {
@@ -47,7 +45,7 @@ func (m *Model) fitMessage(e *event.Event, w int) string {
 	})
 	if i < 0 {
 		if e.Level >= event.LevelWarning && width(msg) > w {
-			return elideMiddle(msg, w)
+			return elideKeeping(msg, m.matchedPhrase(msg), w)
 		}
 		return truncate(m.formatMessage(e), w)
 	}
@@ -55,24 +53,8 @@ func (m *Model) fitMessage(e *event.Event, w int) string {
 	if width(msg+"  "+e.Fields[i].Key+"="+reason) < w {
 		return truncate(m.formatMessage(e), w)
 	}
-	return elideMiddle(msg+": "+reason, w)
-}
-
-// elideMiddle shortens s to w cells, keeping its first third and its end. It cuts between words where it can.
-func elideMiddle(s string, w int) string {
-	if width(s) <= w || w < 16 {
-		return truncate(s, w)
-	}
-	const maxWordDropped = 12 // bytes
-	head := ansi.Truncate(s, w/3+1, "")
-	if i := strings.LastIndexByte(head, ' '); i > 0 && len(head)-i <= maxWordDropped {
-		head = head[:i]
-	}
-	end := skipCells(s, width(s)-(w-width(head)-2))
-	if i := strings.IndexByte(end, ' '); i >= 0 && i <= maxWordDropped {
-		end = end[i:]
-	}
-	return truncate(head+" …"+end, w)
+	msg += ": " + reason
+	return elideKeeping(msg, m.matchedPhrase(msg), w)
 }
 
 func truncateBytes(s string, n int) string {

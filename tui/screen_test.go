@@ -134,6 +134,9 @@ func TestFooter_ListsOnlyEnabledActions(t *testing.T) {
 						t.Errorf("%s at %d: the footer offers %s: %s", pageNames[v], w, a.name, foot)
 					}
 				}
+				if strings.Contains(strings.Replace(foot, "copy…", "", 1), "…") {
+					t.Errorf("%s at %d: a hint is truncated: %s", pageNames[v], w, foot)
+				}
 				if !strings.Contains(foot, "? help") {
 					t.Errorf("%s at %d: the footer lacks help: %s", pageNames[v], w, foot)
 				}

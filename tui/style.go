@@ -69,7 +69,8 @@ type symbols struct {
 	rule, cursor, ellipsis, dot, times                               string
 	danger, mark, evidence, verticalBar                              string
 	leader, follower, disconnected, candidate, running, down, silent string
-	pointer, downArrow, incident                                     string
+	folded, unfolded, branch, lastBranch                             string
+	chosen, downArrow, incident                                      string
 	gap, pause, bullet                                               string
 	bars                                                             []string // histogram bars, lowest first
 }
@@ -81,7 +82,8 @@ func newSymbols(ascii bool) *symbols {
 			rule: "-", cursor: ">", ellipsis: "...", dot: "-", times: "x",
 			danger: "!", mark: "m", evidence: "*", verticalBar: "|",
 			leader: "#", follower: "=", disconnected: "-", candidate: "?", running: "~", down: "x", silent: " ",
-			pointer: ">", downArrow: "v", incident: "!", gap: "..", pause: "||", bullet: ".",
+			folded: "+", unfolded: "-", branch: "|-", lastBranch: "`-",
+			chosen: ">", downArrow: "v", incident: "!", gap: "..", pause: "||", bullet: ".",
 			bars: []string{".", ":", "#"},
 		}
 	}
@@ -90,7 +92,8 @@ func newSymbols(ascii bool) *symbols {
 		rule: "─", cursor: "▌", ellipsis: "…", dot: "·", times: "×",
 		danger: "▲", mark: "⚑", evidence: "◆", verticalBar: "│",
 		leader: "█", follower: "━", disconnected: "┅", candidate: "≈", running: "─", down: "╳", silent: " ",
-		pointer: "▸", downArrow: "▾", incident: "▒", gap: "‥", pause: "‖", bullet: "•",
+		folded: "▸", unfolded: "▾", branch: "├─", lastBranch: "└─",
+		chosen: "»", downArrow: "↓", incident: "▒", gap: "‥", pause: "‖", bullet: "•",
 		bars: []string{"▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"},
 	}
 }

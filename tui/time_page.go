@@ -122,7 +122,7 @@ func (p *timePage) draw(m *Model, w, h int) []string {
 // legend explains the symbols that occur in the lanes.
 func (m *Model) legend(w int) string {
 	occurs := map[string]bool{}
-	for _, l := range m.clusterLanes() {
+	for _, l := range m.visibleLanes() {
 		occurs["cut"] = occurs["cut"] || len(l.Links) > 0
 		for _, s := range l.Spans {
 			occurs[s.State] = true
@@ -172,6 +172,9 @@ func (p *timePage) drawEvents(m *Model, w, h, y int) []string {
 		text := sanitize(o.What)
 		if o.Count > 1 {
 			text += " " + m.symbols.times + textutil.Thousands(o.Count)
+		}
+		if !o.IsIncident() && m.isUninvolved(o.Node) {
+			text = m.styles.dim.Render(text)
 		}
 		if o.IsIncident() { // spans the node column, because a headline needs the room
 			sign, style := m.statusSymbol(summary.StatusProblem)
@@ -223,14 +226,26 @@ func (p *timePage) openSelected(m *Model) tea.Cmd {
 	return m.showPage(viewLog)
 }
 
-// nodeStateTable renders each node's state at the cursor time. It returns nil if the table does not fit in h lines.
-func (m *Model) nodeStateTable(w, h int) []string {
-	var all []diagnosis.State
-	lanes := m.clusterLanes()
-	for _, s := range m.nodeStatesAtCursor() {
-		if slices.ContainsFunc(lanes, func(l diagnosis.Lane) bool { return l.Node == s.Node }) {
-			all = append(all, s)
+// rankedStates returns the state of each node that has a lane at the cursor time, in the order of the lanes.
+func (m *Model) rankedStates() []diagnosis.State {
+	var out []diagnosis.State
+	states := m.nodeStatesAtCursor()
+	for _, l := range m.answer.lanes {
+		if i := slices.IndexFunc(states, func(s diagnosis.State) bool { return s.Node == l.Node }); i >= 0 {
+			out = append(out, states[i])
 		}
+	}
+	return out
+}
+
+// nodeStateTable renders each node's state at the cursor time in at most h lines. If the nodes do not all fit, it shows
+// those that have a visible lane.
+func (m *Model) nodeStateTable(w, h int) []string {
+	all := m.rankedStates()
+	if lanes := m.visibleLanes(); len(all)+2 > h {
+		all = slices.DeleteFunc(all, func(s diagnosis.State) bool {
+			return !slices.ContainsFunc(lanes, func(l rankedLane) bool { return l.Node == s.Node })
+		})
 	}
 	if len(all) == 0 || len(all)+2 > h {
 		return nil
@@ -265,7 +280,7 @@ func roleText(s *diagnosis.State) string {
 // stateFacts describes a node's state, most important first: what is down, any doubt about its role, then what is up.
 func stateFacts(s *diagnosis.State) []string {
 	var down, up []string
-	for _, l := range s.Links {
+	for _, l := range mergeLinks(s.Links) {
 		switch {
 		case s.Role == "stopped" || s.Role == "gone":
 		case l.Up == "no":
@@ -281,6 +296,21 @@ func stateFacts(s *diagnosis.State) []string {
 		down = append(down, "non-voter")
 	}
 	return append(down, up...)
+}
+
+// mergeLinks joins the peers of the connections that have the same kind and state.
+func mergeLinks(links []diagnosis.Link) []diagnosis.Link {
+	var out []diagnosis.Link
+	for _, l := range links {
+		i := slices.IndexFunc(out,
+			func(o diagnosis.Link) bool { return o.Kind == l.Kind && o.Up == l.Up && o.Peer != "" })
+		if i >= 0 && l.Peer != "" {
+			out[i].Peer += ", " + l.Peer
+		} else {
+			out = append(out, l)
+		}
+	}
+	return out
 }
 
 // cursorTimeText formats the cursor time, including the date if the logs span several days.

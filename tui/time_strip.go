@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"fmt"
 	"math/bits"
 	"slices"
 	"strings"
@@ -131,67 +132,27 @@ func (s *timeStrip) columnMiddle(col int) time.Time {
 	return s.columnStart(col).Add(s.columnStart(col+1).Sub(s.columnStart(col)) / 2)
 }
 
-// clusterLanes returns the lanes sorted by name. With several clusters, it returns only those of the selected finding.
-func (m *Model) clusterLanes() []diagnosis.Lane {
-	byName := func(a, b diagnosis.Lane) int { return strings.Compare(a.Node, b.Node) }
-	all, d := slices.SortedFunc(slices.Values(m.result.Timeline.Lanes), byName), m.answer.finding
-	if len(m.result.Clusters) < 2 || d == nil || d.Cluster == "" {
-		return all
-	}
-	var out []diagnosis.Lane
-	for _, l := range all {
-		if slices.ContainsFunc(m.result.Nodes,
-			func(n diagnosis.Node) bool { return n.Name == l.Node && n.Cluster == d.Cluster }) {
-			out = append(out, l)
-		}
-	}
-	return out
-}
-
-// mostRelevantLanes returns at most room lanes, sorted by name. It prefers the nodes of the selected finding, then
-// those that were down or lost a connection.
-func (m *Model) mostRelevantLanes(room int) []*diagnosis.Lane {
-	all := m.clusterLanes()
-	out := make([]*diagnosis.Lane, len(all))
-	for i := range all {
-		out[i] = &all[i]
-	}
-	rank := func(l *diagnosis.Lane) int {
-		switch {
-		case m.answer.finding != nil && slices.Contains(m.answer.finding.Nodes, l.Node):
-			return 0
-		case len(l.Links) > 0 || slices.ContainsFunc(l.Spans, func(s diagnosis.Span) bool { return s.State == "down" }):
-			return 1
-		}
-		return 2
-	}
-	slices.SortStableFunc(out, func(a, b *diagnosis.Lane) int { return rank(a) - rank(b) })
-	out = out[:min(len(out), room)]
-	slices.SortFunc(out, func(a, b *diagnosis.Lane) int { return strings.Compare(a.Node, b.Node) })
-	return out
-}
-
-// maxLanes returns how many lanes the time strip may use at the current screen height.
-func (m *Model) maxLanes() int {
-	switch {
-	case m.h < 16:
+// stripHeight returns the number of rows that the time strip takes on the Answer page.
+func (m *Model) stripHeight() int {
+	n := len(m.visibleLanes())
+	if n == 0 || m.result.Timeline.To.Sub(m.result.Timeline.From.Time) < time.Second {
 		return 0
-	case m.h < 20:
-		return 2
-	case m.h < 28:
-		return 3
-	case m.h < 45:
-		return 5
 	}
-	return 9
+	if m.h >= minIncidentRowHeight && m.incidents().count > 0 {
+		n++
+	}
+	return n + 2 // the histogram and the axis
 }
 
-// drawStrip renders at most room lanes, the histogram and the time axis. It returns nil if there is no time range.
-func (m *Model) drawStrip(w, room int) []string {
-	lanes := m.mostRelevantLanes(room)
-	if len(lanes) == 0 || m.result.Timeline.To.Sub(m.result.Timeline.From.Time) < time.Second {
+// minIncidentRowHeight is the screen height from which the incident row is on every page.
+const minIncidentRowHeight = 28
+
+// drawStrip renders the lanes, the histogram and the time axis from row y. It returns nil if there is no time range.
+func (m *Model) drawStrip(w, y int) []string {
+	if m.stripHeight() == 0 {
 		return nil
 	}
+	lanes := m.visibleLanes()
 	s := &m.strip
 	nw, side := m.laneLabelWidth(), m.roleWidth()
 	s.updateWidthAndRange(m)
@@ -200,21 +161,18 @@ func (m *Model) drawStrip(w, room int) []string {
 	if side > 0 {
 		states = m.nodeStatesAtCursor()
 	}
-	y := 2
 	var out []string
 	for _, l := range lanes {
 		role := ""
 		for i := range states {
 			if states[i].Node == l.Node && states[i].Role != "unknown" {
-				if role = states[i].RoleName(); side > 10 {
-					role = roleText(&states[i])
-				}
+				role = laneRole(&states[i], side)
 			}
 		}
 		label := m.renderInNodeColor(l.Node, fitWidth(sanitize(l.Node), nw))
-		out = append(out, " "+label+" "+s.drawLane(m, l, here)+" "+m.styles.dim.Render(truncate(role, side-1)))
+		out = append(out, " "+label+" "+s.drawLane(m, l.Lane, here)+" "+m.styles.dim.Render(truncate(role, side-1)))
 	}
-	if found := summary.Findings(m.result); len(found) > 0 && (m.h >= 28 || m.view == viewTime) {
+	if found := summary.Findings(m.result); len(found) > 0 && (m.h >= minIncidentRowHeight || m.view == viewTime) {
 		out = append(out, " "+m.styles.dim.Render(fitWidth("incident", nw))+" "+s.drawIncidents(m, found, here))
 	}
 	out = append(out, s.drawHistogram(m, nw, here), s.drawAxis(m, nw, w))
@@ -225,6 +183,26 @@ func (m *Model) drawStrip(w, room int) []string {
 		}
 	}
 	return out
+}
+
+// laneRole describes a node's state beside its lane, in a column of w cells.
+func laneRole(s *diagnosis.State, w int) string {
+	const narrow = 10
+	down := 0
+	for _, l := range s.Links {
+		if l.Up == "no" && s.Role == "running" {
+			down++
+		}
+	}
+	switch {
+	case down > 0 && w > narrow:
+		return plural(down, "connection") + " down"
+	case down > 0:
+		return "degraded"
+	case w > narrow:
+		return roleText(s)
+	}
+	return s.RoleName()
 }
 
 // nodeStatesAtCursor returns the state of each node at the cursor time. The last answer is cached.
@@ -300,7 +278,7 @@ func (s *timeStrip) drawHistogram(m *Model, nw, here int) string {
 	return b.String()
 }
 
-// drawAxis renders the time labels below the lanes, with the cursor time on the right.
+// drawAxis renders the time labels below the lanes, between the number of hidden lanes and the cursor time.
 func (s *timeStrip) drawAxis(m *Model, nw, w int) string {
 	layout, step := "15:04:05", 20
 	if s.to.Sub(s.from) > 36*time.Hour {
@@ -314,6 +292,9 @@ func (s *timeStrip) drawAxis(m *Model, nw, w int) string {
 		at = "at " + m.cursorTimeText()
 	}
 	cells := []byte(strings.Repeat(" ", w+24))
+	if n := len(m.answer.lanes) - len(m.visibleLanes()); n > 0 {
+		copy(cells[1:nw+1], fmt.Sprintf("+%d more", n))
+	}
 	room := w - 2 - len(at)
 	last := ""
 	for c := 0; c < s.cols; c += step {

@@ -1,0 +1,60 @@
+package cmd
+
+import (
+	"fmt"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"zlog/tui"
+)
+
+var networkFixtures = filepath.Join("..", "testdata", "networks")
+
+// TestTUI_GoldenNetworkScreens follows an incident of a generated network from its first screen to a log line.
+func TestTUI_GoldenNetworkScreens(t *testing.T) {
+	for _, name := range []string{"site-uplink-down", "partial-upgrade"} {
+		_, l, last := loadTUI(t, false, nil, filepath.Join(networkFixtures, name))
+		for _, size := range [][2]int{{80, 24}, {120, 36}} {
+			s := newTUIDriver(t, l, last, tui.Options{})
+			s.resize(size[0], size[1])
+			var b strings.Builder
+			record := func(title string, keys ...string) {
+				s.press(keys...)
+				fmt.Fprintf(&b, "== %s ==\n%s\n", title, regexp.MustCompile(`(?m) +$`).ReplaceAllString(s.text(), ""))
+			}
+			record("answer")
+			for i := 0; i < 10 && !regexp.MustCompile(`▌[├└]─▸`).MatchString(s.text()); i++ {
+				s.press("j")
+			}
+			record("effect expanded", "enter")
+			record("log at the effect", "j", "enter")
+			record("time", "3")
+			file := fmt.Sprintf("%s-%dx%d.txt", name, size[0], size[1])
+			checkGolden(t, filepath.Join("testdata", "screens", file), b.String())
+		}
+	}
+}
+
+// Plain mode must name the impact, the effects and the involved nodes that the screen shows.
+func TestTUI_PlainShowsTheIncident(t *testing.T) {
+	_, l, last := loadTUI(t, false, nil, filepath.Join(networkFixtures, "partial-upgrade"))
+	updates := make(chan tui.Update, 1)
+	updates <- last
+	close(updates)
+	var out strings.Builder
+	in := strings.NewReader("2\nevidence\nquit\n")
+	if err := tui.RunPlain(t.Context(), tui.Options{Updates: updates, Log: l.Log(), Width: 500}, in, &out); err != nil {
+		t.Fatal(err)
+	}
+	for _, want := range []string{
+		"Incident 1 of 1: The cluster is read-only", "Impact: Dials to service",
+		"Nodes involved: ctrl1, ctrl2, ctrl3, turku-app01", "It led to finding 2: Service ",
+		"Finding 2, an effect of finding 1", "host turku-app01 failed", "In a readonly state",
+	} {
+		if !strings.Contains(out.String(), want) {
+			t.Errorf("missing %q in\n%s", want, out.String())
+		}
+	}
+}

@@ -1,0 +1,217 @@
+package tui
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
+)
+
+// chainSize says how much of an incident is shown before anything is unfolded.
+type chainSize struct{ quotes, linesPerQuote, effects int }
+
+// chainSizes is ordered from the most to the least detail.
+var chainSizes = []chainSize{
+	{5, 2, 12}, {4, 2, 12}, {3, 2, 12}, {3, 1, 12}, {3, 1, 8}, {3, 1, 6}, {3, 1, 4}, {3, 1, 3}, {2, 1, 3}, {2, 1, 2},
+	{2, 1, 1}, {1, 2, 1}, {1, 1, 1}, {1, 1, 0},
+}
+
+// chainBuilder lays out an incident as a tree: the cause with its evidence, and below it each effect, which unfolds
+// into its own evidence. An incident without effects is only its evidence.
+type chainBuilder struct {
+	*answerBuilder
+	root   *chainLink
+	size   chainSize
+	shown  map[*chainLink]bool // the effects that have a row
+	clock  summary.Clock
+	quotes map[*chainLink][]summary.EvidenceLine // cache for quotesOf
+}
+
+// addChain adds the evidence and effects of root, in the largest size that fits in height lines while it is folded.
+// Unfolding therefore never removes a row.
+func (b *answerBuilder) addChain(root *chainLink, height int) {
+	c := &chainBuilder{root: root, quotes: map[*chainLink][]summary.EvidenceLine{}}
+	for _, c.size = range chainSizes {
+		c.answerBuilder = &answerBuilder{page: &answerPage{chosen: b.page.chosen}, m: b.m, w: b.w}
+		if c.build(); c.lineCount() <= height {
+			break
+		}
+	}
+	c.answerBuilder = b
+	c.build()
+}
+
+func (c *chainBuilder) build() {
+	effects := c.root.descendants()
+	c.chooseEffects(effects)
+	day := c.chooseClock(effects)
+	title, hint, total := "Evidence", "", len(c.root.finding.Evidence)
+	for _, e := range effects {
+		title, total = "Cause and effects", total+len(e.finding.Evidence)
+	}
+	quotes := c.quotesOf(c.root)
+	switch {
+	case c.page.showAllEvidence:
+		hint = plural(total, "line") + ", Space: fewer"
+	case total > len(quotes):
+		hint = "Space: all " + plural(total, "line")
+	}
+	if len(quotes)+len(effects) > 0 {
+		c.addHeading(title, strings.Trim(day+" · "+hint, " ·"))
+	}
+	if len(effects) == 0 {
+		c.addQuotes(c.root, "", "")
+	} else {
+		c.addLink(c.root, "", "", len(effects)-len(c.shown))
+	}
+	c.addOccurrences(c.root.incident, len(effects))
+}
+
+// chooseEffects decides which effects get a row. It prefers those that are ongoing, severe and widespread.
+func (c *chainBuilder) chooseEffects(effects []*chainLink) {
+	room := c.size.effects
+	if c.unfolded(foldEffects) || c.page.showAllEvidence || len(effects) == room+1 {
+		room = len(effects)
+	}
+	ongoing := func(l *chainLink) int {
+		if l.finding.Status == diagnosis.Ongoing {
+			return 1
+		}
+		return 0
+	}
+	c.shown = map[*chainLink]bool{}
+	for candidates := slices.Clone(c.root.effects); len(candidates) > 0 && len(c.shown) < room; {
+		next := slices.MaxFunc(candidates, func(a, b *chainLink) int {
+			x, y := a.finding, b.finding
+			return cmp.Or(ongoing(a)-ongoing(b), x.Severity.Rank()-y.Severity.Rank(), len(x.Nodes)-len(y.Nodes))
+		})
+		c.shown[next] = true
+		candidates = slices.DeleteFunc(append(candidates, next.effects...),
+			func(l *chainLink) bool { return l == next })
+	}
+}
+
+// chooseClock leaves the day out of the times if they all share it, and returns that day.
+func (c *chainBuilder) chooseClock(effects []*chainLink) string {
+	c.clock = c.m.overallSummary().Clock
+	days := map[string]bool{}
+	for _, l := range append(effects, c.root) {
+		if len(effects) > 0 {
+			days[c.clock.Date(incidentStart(l.finding))] = true
+		}
+		if l == c.root || c.unfolded(linkKey(l.incident)) || c.page.showAllEvidence {
+			for _, q := range c.quotesOf(l) {
+				days[c.clock.Date(q.Time)] = true
+			}
+		}
+	}
+	for day := range days {
+		if c.clock.Days && len(days) == 1 {
+			c.clock.Days = false
+			return day
+		}
+	}
+	return ""
+}
+
+// linkKey returns the item key of the row of in.
+func linkKey(in *incident) string { return "link " + in.id }
+
+// addLink adds the row of l after branch, and its contents after indent. hidden is the number of effects to mention in
+// a last row.
+func (c *chainBuilder) addLink(l *chainLink, branch, indent string, hidden int) {
+	key, sym := linkKey(l.incident), c.m.symbols
+	open, toggled := c.page.unfolded[key]
+	if !toggled {
+		open = l == c.root || c.page.showAllEvidence
+	}
+	u := answerItem{key: key, folds: true, open: open, time: incidentStart(l.finding), ignorePattern: l.finding.ID}
+	if l != c.root {
+		u.parent = linkKey(l.incident.cause)
+	}
+	effects := slices.DeleteFunc(slices.Clone(l.effects), func(e *chainLink) bool { return !c.shown[e] })
+	inner := indent + "  "
+	if len(effects)+hidden > 0 {
+		inner = indent + sym.verticalBar + " "
+	}
+	u.lines = c.formatLink(l, c.m.styles.dim.Render(branch)+c.foldSymbol(open)+" ", inner, open && l != c.root)
+	c.add(u)
+	if open {
+		c.addContents(l, inner)
+	}
+	for i, e := range effects {
+		if i < len(effects)-1 || hidden > 0 {
+			c.addLink(e, indent+sym.branch, indent+sym.verticalBar+" ", 0)
+		} else {
+			c.addLink(e, indent+sym.lastBranch, indent+"  ", 0)
+		}
+	}
+	if hidden > 0 {
+		label := plural(hidden, "more effect")
+		if len(effects) == 0 {
+			label = plural(hidden, "effect")
+		}
+		c.addFold(foldEffects, sym.lastBranch, label)
+	}
+}
+
+// formatLink returns the row of l: its start, title and nodes. If whole is set, the title is wrapped, with indent
+// before the further lines, rather than truncated.
+func (c *chainBuilder) formatLink(l *chainLink, lead, indent string, whole bool) []string {
+	d, style := l.finding, c.m.styles.plain.Render
+	title, nodes := cmp.Or(d.Headline, d.Title), d.Nodes
+	if l == c.root {
+		style = c.m.styles.bold.Render
+		if len(d.Place) > 0 { // only the headline names an inferred fault
+			nodes = d.Place
+		} else {
+			title = d.Title
+		}
+	}
+	if at := c.clock.At(incidentStart(d)); at != "" {
+		lead += c.m.styles.dim.Render(at) + "  "
+	}
+	var facts []string
+	if len(c.m.result.Nodes) > 1 &&
+		slices.ContainsFunc(nodes, func(n string) bool { return !strings.Contains(title, n) }) {
+		facts = append(facts, sanitize(nodeList(nodes)))
+	}
+	if rootOngoing := c.root.finding.Status == diagnosis.Ongoing; d.Status == diagnosis.Ongoing && !rootOngoing {
+		facts = append(facts, "ongoing")
+	} else if d.Status == diagnosis.Resolved && rootOngoing {
+		facts = append(facts, "resolved")
+	}
+	room, right := min(c.w, 120)-1-width(lead), ""
+	if text := strings.Join(facts, " · "); text != "" && width(text) < room/2 &&
+		(l != c.root || width(title+"  "+text) <= room) {
+		right = "  " + text
+	}
+	room -= width(right)
+	rows := []string{truncateWords(sanitize(title), room)}
+	if whole && title != "" {
+		rows = wrap(sanitize(title), room)
+	}
+	out := []string{lead + style(fitWidth(rows[0], room)) + c.m.styles.dim.Render(right)}
+	for _, row := range rows[1:] {
+		out = append(out, c.m.styles.dim.Render(fitWidth(indent, width(lead)))+style(row))
+	}
+	return out
+}
+
+// addContents adds what an unfolded row contains. An effect ends with a row that opens it as a finding.
+func (c *chainBuilder) addContents(l *chainLink, indent string) {
+	if l == c.root {
+		c.addQuotes(l, indent, linkKey(l.incident))
+		return
+	}
+	if l.finding.Dial != nil {
+		c.addDialPath(l.finding.Dial.Path, indent)
+	}
+	c.addQuotes(l, indent, linkKey(l.incident))
+	u := c.incidentItem("effect ", l.finding, l.incident.key())
+	u.parent = linkKey(l.incident)
+	u.lines = []string{c.m.styles.dim.Render(indent + "→ Explanation and steps")}
+	c.add(u)
+}

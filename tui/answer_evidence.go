@@ -1,0 +1,126 @@
+package tui
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"zlog/internal/report"
+	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
+)
+
+// minPlaceWidth is the page width from which a quote shows its file and line.
+const minPlaceWidth = 60
+
+// quotesOf returns the most informative evidence of l, or all of it after Space is pressed.
+func (c *chainBuilder) quotesOf(l *chainLink) []summary.EvidenceLine {
+	var rows []summary.EvidenceLine
+	if c.page.showAllEvidence {
+		for _, e := range l.finding.Evidence {
+			rows = append(rows, summary.EvidenceLine{Evidence: e, Description: e.Label})
+		}
+		return rows
+	}
+	if _, ok := c.quotes[l]; !ok {
+		c.quotes[l] = summary.ForFinding(c.m.result, l.finding).Evidence
+	}
+	rows = slices.Clone(c.quotes[l])
+	for l == c.root && len(rows) > c.size.quotes {
+		i := leastInformative(rows)
+		note := rows[i].Note
+		rows = slices.Delete(rows, i, i+1)
+		// Lines that share a note prove it only together.
+		if rest := slices.DeleteFunc(slices.Clone(rows),
+			func(q summary.EvidenceLine) bool { return note != "" && q.Note == note }); len(rest) > 1 {
+			rows = rest
+		}
+	}
+	return rows
+}
+
+// leastInformative returns the index of the lightest row, preferring one whose error another row also shows.
+func leastInformative(rows []summary.EvidenceLine) int {
+	errors := map[string]int{}
+	for i := range rows {
+		if rows[i].Phrase != "" && rows[i].Note == "" {
+			errors[rows[i].Phrase]++
+		}
+	}
+	least := 0
+	for i := range rows {
+		repeats, leastRepeats := errors[rows[i].Phrase] > 1, errors[rows[least].Phrase] > 1
+		if repeats && !leastRepeats || repeats == leastRepeats && rows[i].Weight <= rows[least].Weight {
+			least = i
+		}
+	}
+	return least
+}
+
+// addQuotes adds the evidence of l in aligned columns after indent. parent is the key of the row that folds it.
+func (c *chainBuilder) addQuotes(l *chainLink, indent, parent string) {
+	rows, d := c.quotesOf(l), l.finding
+	places, placeWidth, timeWidth := make([]string, len(rows)), 0, 0
+	for i, q := range rows {
+		if q.Source != "" && c.w >= minPlaceWidth {
+			places[i] = truncateLeft(c.m.formatLocation(q.Source, q.Line), c.w/4) + "  "
+		}
+		placeWidth, timeWidth = max(placeWidth, width(places[i])), max(timeWidth, width(c.clock.At(q.Time)))
+	}
+	context := strings.Join(append([]string{summary.Title(d), d.Summary, d.Cause}, d.Nodes...), " ")
+	heaviest, note, lines := -1, "", c.size.linesPerQuote
+	if l != c.root || c.page.showAllEvidence {
+		lines = 2
+	}
+	for i := range rows {
+		q := &rows[i]
+		key := fmt.Sprint("line ", q.Source, ":", q.Line, " ", q.Time.UnixNano())
+		if l != c.root { // an effect may cite the same line as its cause
+			key += parent
+		} else if q.Weight > heaviest && !c.page.showAllEvidence {
+			heaviest, c.page.bestEvidenceKey = q.Weight, key
+		}
+		if q.Note == note {
+			q.Note = ""
+		} else if q.Note != "" {
+			note = q.Note
+		}
+		lead := indent + fitWidth(places[i], placeWidth) + fitWidth(c.clock.At(q.Time), timeWidth) + "  "
+		u := answerItem{key: key, parent: parent, time: q.Time, source: q.Source, line: q.Line, ignorePattern: d.ID}
+		for _, text := range c.formatQuote(q, lead, context, lines) {
+			u.lines = append(u.lines, c.m.styles.dim.Render(lead)+text)
+			lead = fitWidth(indent, width(lead))
+		}
+		c.add(u)
+	}
+}
+
+// formatQuote lays out a log line beside lead, in the given number of lines if that keeps its error. Fields whose value
+// appears in context are quoted with the message.
+func (b *answerBuilder) formatQuote(q *summary.EvidenceLine, lead, context string, lines int) []string {
+	text, suffix := q.Description, ""
+	if q.Source != "" {
+		text = report.Quote(q.Text, context)
+		named := b.w >= minPlaceWidth && strings.Contains(b.m.formatLocation(q.Source, q.Line), q.Node)
+		if q.Node != "" && len(b.m.result.Nodes) > 1 && !named {
+			text = q.Node + ": " + text
+		}
+	}
+	if q.Count > 1 {
+		suffix = " " + b.m.symbols.times + textutil.Thousands(q.Count)
+	}
+	room := max(b.w-1-width(lead), 8)
+	out := wrapKeeping(sanitize(text), sanitize(q.Phrase), suffix, room, lines)
+	if q.Note == "" {
+		return out
+	}
+	note := "← " + sanitize(q.Note)
+	if last := len(out) - 1; last >= 0 && width(out[last]+"  "+note) <= room {
+		out[last] += "  " + b.m.styles.accent.Render(note)
+	} else if lines > 1 {
+		for _, l := range wrap(note, room) {
+			out = append(out, b.m.styles.accent.Render(l))
+		}
+	}
+	return out
+}

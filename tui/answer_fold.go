@@ -1,0 +1,59 @@
+package tui
+
+import (
+	"slices"
+
+	tea "github.com/charmbracelet/bubbletea"
+)
+
+// setUnfolded unfolds or folds the row under the cursor, and scrolls to show what it contains.
+func (p *answerPage) setUnfolded(m *Model, open bool) {
+	key, at := p.currentItem().key, p.cur
+	if p.unfolded == nil {
+		p.unfolded = map[string]bool{}
+	}
+	p.unfolded[key], p.builtFor = open, answerCacheKey{}
+	before := p.n
+	p.sync(m)
+	if key == foldEffects || key == foldIncidents && open { // the row gives way to those that it stood for
+		p.cur = min(at, len(p.items)-1)
+		p.shareCursorWithPages(m)
+	}
+	p.atInitialCursor, p.scrolled, p.n = false, false, 0
+	for i := range p.items {
+		p.n += len(p.items[i].lines)
+	}
+	if first, last := p.cursorLineRange(); p.h > 0 {
+		p.top = min(max(p.top, last+p.n-before-p.h), first)
+	}
+}
+
+// unfold unfolds the row under the cursor or, if it is unfolded, moves into it.
+func (p *answerPage) unfold(m *Model) tea.Cmd {
+	if p.currentItem().open {
+		p.move(m, 1)
+	} else {
+		p.setUnfolded(m, true)
+	}
+	return nil
+}
+
+// fold folds the row under the cursor or, if it has nothing to fold, moves to the row that contains it.
+func (p *answerPage) fold(m *Model) tea.Cmd {
+	u := p.currentItem()
+	if u.open {
+		p.setUnfolded(m, false)
+	} else if i := slices.IndexFunc(p.items, func(o answerItem) bool { return o.key == u.parent }); i >= 0 {
+		p.cur, p.atInitialCursor, p.scrolled = i, false, false
+		p.shareCursorWithPages(m)
+	}
+	return nil
+}
+
+// toggleAllEvidence unfolds every effect with all of its evidence, or returns to the first view of the incident.
+func (p *answerPage) toggleAllEvidence(m *Model) tea.Cmd {
+	p.showAllEvidence = !p.showAllEvidence
+	p.unfolded = map[string]bool{foldIncidents: p.unfolded[foldIncidents]}
+	p.sync(m)
+	return nil
+}

@@ -1,0 +1,147 @@
+package tui
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"zlog/internal/diagnosis"
+)
+
+// involvement is a node's part in an incident, from the closest to none.
+type involvement int
+
+const (
+	atFault   involvement = iota // the place of the fault
+	reporting                    // the finding is about it
+	affected                     // a client that is cut off, or the hop at which dials fail
+	observing                    // it logged evidence or an effect, or is on the path of a failing dial
+	peer                         // a controller that is not involved, although another one is
+	uninvolved
+)
+
+// involvedNodes returns the part of each node in the incident that root leads. Other nodes are absent.
+func involvedNodes(root *chainLink) map[string]involvement {
+	parts := map[string]involvement{}
+	if root == nil {
+		return parts
+	}
+	add := func(part involvement, nodes ...string) {
+		for _, n := range nodes {
+			if old, ok := parts[n]; n != "" && (!ok || part < old) {
+				parts[n] = part
+			}
+		}
+	}
+	add(atFault, root.finding.Place...)
+	add(reporting, root.finding.Nodes...)
+	if impact := root.finding.Impact; impact != nil {
+		add(affected, impact.Clients...)
+	}
+	for _, l := range append(root.descendants(), root) {
+		d := l.finding
+		add(observing, d.Nodes...)
+		for i := range d.Evidence {
+			add(observing, d.Evidence[i].Node)
+		}
+		if d.Dial == nil {
+			continue
+		}
+		for i, hop := range d.Dial.Path {
+			add(observing, hop.Node)
+			if hop.State == diagnosis.StepFailed {
+				add(affected, hop.Node)
+			}
+			if hop.State == diagnosis.StepFailed && hop.Node == "" { // a link, which its two ends stand for
+				for _, other := range d.Dial.Path[:min(i+2, len(d.Dial.Path))] {
+					if other.Role == "router" {
+						add(affected, other.Node)
+					}
+				}
+			}
+		}
+	}
+	return parts
+}
+
+// rankedLane is a lane with its node's part in the selected incident.
+type rankedLane struct {
+	*diagnosis.Lane
+	part involvement
+}
+
+// rankLanes returns the lanes in order of their part in the incident that root leads, which may be nil, and then by
+// name. With several clusters, it returns only the lanes of the incident's cluster.
+func rankLanes(r *diagnosis.Result, root *chainLink) []rankedLane {
+	parts, nodes := involvedNodes(root), map[string]*diagnosis.Node{}
+	aboutController := false
+	for i := range r.Nodes {
+		n := &r.Nodes[i]
+		nodes[n.Name] = n
+		if part, ok := parts[n.Name]; ok && part <= reporting && n.Kind == diagnosis.Controller {
+			aboutController = true
+		}
+	}
+	var out []rankedLane
+	for i := range r.Timeline.Lanes {
+		l := &r.Timeline.Lanes[i]
+		n := cmp.Or(nodes[l.Node], &diagnosis.Node{})
+		if len(r.Clusters) > 1 && root != nil && root.finding.Cluster != "" && n.Cluster != root.finding.Cluster {
+			continue
+		}
+		part, ok := parts[l.Node]
+		switch {
+		case ok:
+		case n.Kind == diagnosis.Controller && (aboutController || root == nil):
+			part = peer
+		default:
+			part = uninvolved
+		}
+		out = append(out, rankedLane{l, part})
+	}
+	slices.SortFunc(out, func(a, b rankedLane) int {
+		return cmp.Or(cmp.Compare(a.part, b.part), strings.Compare(a.Node, b.Node))
+	})
+	return out
+}
+
+// chooseLanes returns at most room of the ranked lanes. If they do not all fit, uninvolved nodes are left out, and the
+// last lane goes to an affected node rather than to one more of those that report the fault.
+func chooseLanes(ranked []rankedLane, room int) []rankedLane {
+	if len(ranked) <= room {
+		return ranked
+	}
+	out := slices.Clone(ranked[:room])
+	if ranked[0].part < peer {
+		out = slices.DeleteFunc(out, func(l rankedLane) bool { return l.part == uninvolved })
+	}
+	if i := slices.IndexFunc(ranked, func(l rankedLane) bool { return l.part == affected }); i >= room && room > 1 {
+		out[room-1] = ranked[i]
+	}
+	return out
+}
+
+// visibleLanes returns the lanes that the time strip shows at the current screen height.
+func (m *Model) visibleLanes() []rankedLane {
+	ranked, room := m.answer.lanes, 0
+	switch {
+	case m.h >= 45:
+		room = 9
+	case m.h >= 28:
+		room = 5
+	case m.h >= 24 && len(ranked) > 3 && ranked[3].part <= affected:
+		room = 4
+	case m.h >= 20:
+		room = 3
+	case m.h >= 16:
+		room = 2
+	}
+	return chooseLanes(ranked, room)
+}
+
+// isUninvolved reports whether an incident is selected and node has no part in it.
+func (m *Model) isUninvolved(node string) bool {
+	lanes := m.answer.lanes
+	return slices.ContainsFunc(lanes,
+		func(l rankedLane) bool { return l.Node == node && l.part == uninvolved && lanes[0].part < peer })
+}

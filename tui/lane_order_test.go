@@ -1,0 +1,49 @@
+package tui
+
+import (
+	"strings"
+	"testing"
+
+	"zlog/internal/diagnosis"
+)
+
+func TestChooseLanes(t *testing.T) {
+	r := &diagnosis.Result{}
+	for _, name := range strings.Fields("app ctrl1 ctrl2 ctrl3 er1 er2 laptop") {
+		n := diagnosis.Node{Name: name}
+		if strings.HasPrefix(name, "ctrl") {
+			n.Kind = diagnosis.Controller
+		}
+		r.Nodes, r.Timeline.Lanes = append(r.Nodes, n), append(r.Timeline.Lanes, diagnosis.Lane{Node: name})
+	}
+	link := func(d diagnosis.Diagnosis, effects ...*chainLink) *chainLink {
+		return &chainLink{finding: &d, effects: effects}
+	}
+	site := link(diagnosis.Diagnosis{
+		Place: []string{"er2"}, Nodes: []string{"er1"}, Impact: &diagnosis.Impact{Clients: []string{"laptop"}},
+	}, link(diagnosis.Diagnosis{Nodes: []string{"ctrl2"}}))
+	hosting := link(diagnosis.Diagnosis{Nodes: []string{"ctrl1", "ctrl2", "ctrl3"}}, link(diagnosis.Diagnosis{
+		Dial: &diagnosis.DialIncident{Path: []diagnosis.Hop{{Node: "app", State: diagnosis.StepFailed}}},
+	}))
+	for _, test := range []struct {
+		name string
+		root *chainLink
+		room int
+		want string
+	}{
+		{"uninvolved nodes are left out", site, 5, "er2 er1 laptop ctrl2"},
+		{"all nodes fit", site, 7, "er2 er1 laptop ctrl2 app ctrl1 ctrl3"},
+		{"an affected node gets the last lane", hosting, 3, "ctrl1 ctrl2 app"},
+		{"a controller has peers", link(diagnosis.Diagnosis{Nodes: []string{"ctrl3"}}), 5, "ctrl3 ctrl1 ctrl2"},
+		{"no incident", nil, 4, "ctrl1 ctrl2 ctrl3 app"},
+		{"no room", site, 0, ""},
+	} {
+		var got []string
+		for _, l := range chooseLanes(rankLanes(r, test.root), test.room) {
+			got = append(got, l.Node)
+		}
+		if strings.Join(got, " ") != test.want {
+			t.Errorf("%s: got %v, want %s", test.name, got, test.want)
+		}
+	}
+}

@@ -1,0 +1,101 @@
+package tui
+
+import (
+	"strings"
+
+	"github.com/charmbracelet/x/ansi"
+)
+
+// maxWordDropped is the length in bytes up to which a partial word is always removed, to cut between words.
+const maxWordDropped = 12
+
+// wrapKeeping shortens and wraps a message and its suffix into the given number of lines of w cells. It uses more lines
+// if that is the only way to show all of phrase, the words that a rule matched.
+func wrapKeeping(s, phrase, suffix string, w, lines int) []string {
+	const ellipses = 4 // cells on both sides of the phrase
+	if !strings.Contains(s, phrase) {
+		phrase = ""
+	}
+	least := max(width(phrase)+ellipses, 4)
+	for ; ; lines++ {
+		for cells := w*lines - width(suffix); cells >= least; cells-- {
+			if out := wrap(elideKeeping(s, phrase, cells)+suffix, w); len(out) <= lines {
+				return out
+			}
+		}
+	}
+}
+
+// elideKeeping shortens s to w cells. It keeps phrase, and as much of the start and the end of s as fits.
+func elideKeeping(s, phrase string, w int) string {
+	short, at := elideMiddle(s, w), strings.LastIndex(s, phrase)
+	if at < 0 || strings.Contains(short, phrase) {
+		return short
+	}
+	before, after := s[:at], s[at+len(phrase):]
+	const minPart = 9 // fewer cells, with an ellipsis, say nothing
+	room := w - width(phrase)
+	switch share := max(room/2, room-width(after)); {
+	case width(before) <= max(share, 2):
+	case share >= minPart:
+		before = firstWords(before, share-3) + " … "
+	default:
+		before = "… "
+	}
+	switch room -= width(before); {
+	case width(after) <= max(room, 2):
+	default: // only whole words, since the end of an ID or a field is noise
+		_, words, _ := strings.Cut(skipCells(after, width(after)-max(room-2, 0)), " ")
+		after = strings.TrimSuffix(" … "+words, " ")
+	}
+	return truncate(before+phrase+after, w)
+}
+
+// elideMiddle shortens s to w cells, keeping its first third and its end. It cuts between words where it can.
+func elideMiddle(s string, w int) string {
+	if width(s) <= w || w < 16 {
+		return truncate(s, w)
+	}
+	head := firstWords(s, w/3+1)
+	end := skipCells(s, width(s)-(w-width(head)-2))
+	if i := strings.IndexByte(end, ' '); i >= 0 && i <= max(maxWordDropped, len(end)/2) {
+		end = end[i:]
+	}
+	return truncate(head+" …"+end, w)
+}
+
+// truncateWords shortens s to at most w cells. It cuts between words where it can.
+func truncateWords(s string, w int) string {
+	if width(s) <= w || w < 16 {
+		return truncate(s, w)
+	}
+	return strings.TrimRight(firstWords(s, w-1), ",:;") + "…"
+}
+
+// firstWords returns at most w cells from the start of s. It cuts between words where it can.
+func firstWords(s string, w int) string {
+	head := ansi.Truncate(s, w, "")
+	if i := strings.LastIndexByte(head, ' '); i > 0 && len(head)-i <= maxWordDropped {
+		return head[:i]
+	}
+	return head
+}
+
+// matchedPhrase returns the longest error in message that the evidence of a finding quotes, or "".
+func (m *Model) matchedPhrase(message string) string {
+	if m.cachedPhrases == nil {
+		m.cachedPhrases = map[string]bool{}
+		for i := range m.result.Diagnoses {
+			for _, e := range m.result.Diagnoses[i].Evidence {
+				m.cachedPhrases[sanitize(e.Phrase)] = true
+			}
+		}
+	}
+	best := ""
+	for p := range m.cachedPhrases {
+		if (len(p) > len(best) || len(p) == len(best) && p < best) && strings.Contains(message, p) {
+			best = p
+		}
+	}
+	return best
+}
