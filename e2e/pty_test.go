@@ -252,15 +252,15 @@ func TestTUI_Mouse(t *testing.T) {
 	}
 	s.press("\x1bOQ")
 	s.waitFor("mouse capture on")
-	s.press("\x1b[<0;13;2M\x1b[<0;13;2m") // click a tab
+	s.press("\x1b[<0;13;3M\x1b[<0;13;3m") // click a tab
 	s.waitFor("[2 Log]")
 	s.press("g")
 	s.waitFor("line 1 of 681")
 	s.press("\x1b[<65;10;10M") // scroll
 	s.waitFor("line 4 of 681")
-	s.press("\x1b[<0;10;8M\x1b[<0;10;8m") // click a row
+	s.press("\x1b[<0;10;9M\x1b[<0;10;9m") // click a row
 	s.waitFor("line 1 of 681")
-	s.press("\x1b[<0;10;8M\x1b[<0;10;8m") // click it again
+	s.press("\x1b[<0;10;9M\x1b[<0;10;9m") // click it again
 	s.waitFor("Line details")
 	s.press("\x03")
 	s.checkCleanExit()
