@@ -325,6 +325,29 @@ signatures:
         command: ziti ops verify traffic --prefix {.prefix|the prefix} --cleanup
         versions: '>=1.4'
 
+  - id: verify-traffic-failed
+    title: Traffic verification failed
+    category: commands
+    severity: error
+    program: cli
+    operation: inspect the network
+    texts:
+      - {text: 'ext-jwt server error: %s', generic: true} # ziti/cmd/ops/verify/ops_verify_traffic.go, from 2.1.0-pre1
+      - {text: 'ext-jwt client error: %s', generic: true} # ziti/cmd/ops/verify/ops_verify_traffic.go, from 2.1.0-pre1
+      - {text: 'error reading from connection: %s', generic: true} # ziti/cmd/ops/verify/ops_verify_traffic.go, from 2.1.0-pre1
+    meaning: >-
+      `ziti ops verify traffic` could not host the test service (`server error`), dial it (`client error`) or read the
+      test message.
+    steps:
+      - do: If you passed `--ext-jwt-signer`, repeat the test without it. If that passes, check the signer's settings.
+        command: ziti edge list ext-jwt-signers -j
+      - do: Check that an edge router is online, and start one if none is.
+        command: ziti edge list edge-routers
+    samples:
+      match:
+        - '{"file":"github.com/openziti/ziti/v2/ziti/cmd/ops/verify/ops_verify_traffic.go:640","level":"error","msg":"ext-jwt client error: test failed","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"file":"github.com/openziti/ziti/v2/ziti/cmd/ops/verify/ops_verify_traffic.go:201","level":"error","msg":"error reading from connection: EOF","time":"2026-04-02T08:00:00.000Z"}'
+
   - id: ops-db-not-a-controller-file
     title: 'File is not a controller database: ziti bucket not found'
     category: commands

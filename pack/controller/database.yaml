@@ -155,9 +155,9 @@ signatures:
       - do: Start the controller, which completes the fix.
         command: '@start ziti-controller'
         run-on: the controller's host
-      - do: If you must downgrade permanently instead, back up the database directory.
+      - do: If you must downgrade permanently instead, stop the controller and back up the database directory.
         command: sudo cp -a {.dir|the directory} {.safe-dir|a directory on another disk}/
-        run-on: every controller, while it is stopped
+        run-on: each controller's host
       - do: >-
           If you are downgrading a standalone controller, restore the backup created by the upgrade. Its timestamp
           matches the `Migrated edge datastore from` message.

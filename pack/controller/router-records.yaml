@@ -296,3 +296,18 @@ signatures:
       - 'duplicate router connection detected [id: %s], channels are the same, ignoring' # controller/sync_strats/sync_instant.go, until 2.0.3
     capture: [routerName, routerId]
     meaning: The router will receive a full sync when it reconnects.
+
+  - id: superseded-control-channel-not-closed
+    title: Controller hit an error while closing a router's old control channel
+    category: routers
+    severity: info
+    program: controller
+    operation: maintain a control channel
+    texts:
+      - error closing superseded control channel while rejecting connect # controller/network/network.go, from 2.1.0-pre2
+    capture: [routerId]
+    meaning: >-
+      The router connected while its old control channel was still registered. The controller discards the old one
+      despite the error, so the router's next attempt can succeed.
+    samples:
+      match: ['{"error":"use of closed network connection","level":"error","msg":"error closing superseded control channel while rejecting connect","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']

@@ -168,7 +168,7 @@ signatures:
     program: edge-tunnel
     operation: resolve DNS names
     texts:
-      - {text: 'cannot open %s: %s', file: ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c} # from 0.22.0
+      - {text: 'cannot open %s: %s', file: resolvers.c} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, from 0.22.0
       - 'run as ''root'' or manually update your resolver configuration. Ziti DNS must be the first resolver: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, from 0.22.0
       - 'Backup location: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
       - 'EOF received while appending to: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
@@ -211,6 +211,9 @@ signatures:
           restart it.
         run-on: the client
         warning: running as root gives the tunneler full privileges on the host.
+    samples:
+      match:
+        - '(77)[        0.050]   ERROR ziti-edge-tunnel:resolvers.c:523 dns_update_etc_resolv() cannot open /etc/resolv.conf: Permission denied'
 
   - id: tunneler-dns-fallback
     title: Tunneler fell back to editing /etc/resolv.conf

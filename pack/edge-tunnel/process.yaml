@@ -90,7 +90,7 @@ signatures:
     program: edge-tunnel
     operation: run a tunneler
     texts:
-      - {text: 'received signal: %s', file: ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, level: error} # from 1.5.9
+      - {text: 'received signal: %s', file: ziti-edge-tunnel.c, level: error} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 1.5.9
       - '/opt/openziti/bin/ziti-edge-tunnel(+0x%s) [0x%s]' # a glibc backtrace
       - '/usr/bin/ziti-edge-tunnel(+0x%s) [0x%s]'
       - '/usr/local/bin/ziti-edge-tunnel(+0x%s) [0x%s]'
@@ -123,7 +123,7 @@ signatures:
     severity: info
     program: edge-tunnel
     texts:
-      - {text: 'received signal: %s', file: ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, level: warning} # from 1.2.0
+      - {text: 'received signal: %s', file: ziti-edge-tunnel.c, level: warning} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 1.2.0
     meaning: A user or the system requested a normal shutdown.
 
   - id: tunneler-proxy-setting-unusable
@@ -296,7 +296,7 @@ signatures:
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new JWT, or with the old one if the controller was only unreachable.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
-        run-on: the client, while the tunneler is running (with sudo on Linux)
+        run-on: the client, with the tunneler running (use sudo on Linux)
       - do: >-
           If creating the JWT returns `ENROLLMENT_EXISTS`, find the unused enrollment with `ziti edge list
           enrollments`, delete it and retry.

@@ -37,7 +37,7 @@ signatures:
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token, using a new identity file name.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
-        run-on: the client, while the tunneler is running (with sudo on Linux)
+        run-on: the client, with the tunneler running (use sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
       - do: Check that the identity exists and is enabled.
@@ -54,7 +54,7 @@ signatures:
     program: sdk-c
     operation: authenticate
     texts:
-      - {text: 'auth error: %s', file: ziti-sdk-c/library/ziti.c} # from 1.1.0
+      - {text: 'auth error: %s', file: ziti.c} # ziti-sdk-c/library/ziti.c, from 1.1.0
       - failed to login to ctrl[%s] %s[%s] %s # ziti-sdk-c/library/legacy_auth.c, from 1.1.0, until 1.11.1
       - identity[%s] cannot authenticate with ctrl[%s] # ziti-sdk-c/library/ziti.c, until 1.0.12
       - 'ziti_ctx controller connections failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
@@ -131,7 +131,7 @@ signatures:
         if: {not-text: [CONTROLLER_UNAVAILABLE, ziti controller is not available]}
       - do: Enroll with the new token, using a new identity file name.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
-        run-on: the client, while the tunneler is running (with sudo on Linux)
+        run-on: the client, with the tunneler running (use sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
         if: {not-text: [CONTROLLER_UNAVAILABLE, ziti controller is not available]}
@@ -290,7 +290,7 @@ signatures:
     steps:
       - do: Compare the clocks. If every client reports skew, the controller's clock is wrong.
         command: '@show-clock'
-        run-on: the client and on the controller
+        run-on: the client and the controller
       - do: Enable NTP time synchronization.
         command: sudo timedatectl set-ntp true
         run-on: the host with the wrong clock

@@ -9,7 +9,7 @@ signatures:
     symptom: true
     program: sdk-c
     texts:
-      - {text: failed to authenticate, file: ziti-sdk-c/library/errors.c} # from 0.33.0
+      - failed to authenticate # ziti-sdk-c/library/errors.c, from 0.33.0
     harmless-note: A burst is expected during re-authentication if `ziti_ctx[NAME] connected to controller` follows.
     retried: {success: [client-reached-controller], once: true}
     meaning: >-
@@ -35,7 +35,7 @@ signatures:
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token, using a new identity file name.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
-        run-on: the client, while the tunneler is running (with sudo on Linux)
+        run-on: the client, with the tunneler running (use sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
 
@@ -336,6 +336,8 @@ signatures:
     program: sdk-c
     texts:
       - identity already enrolled # ziti-sdk-c/library/errors.c, from 1.9.19
+    unless:
+      - {msg: already enrolled in MFA}
     meaning: The account used to enroll already maps to an identity (error -40).
     causes:
       - cause: The user enrolled earlier on this or another device, or an administrator created the identity.
@@ -346,7 +348,7 @@ signatures:
         run-on: the client (Linux package)
       - do: If there is no identity file, add the controller by URL and log in to the identity provider.
         command: '@tunneler add -i {.newname|a new name} -u https://{.host}:{.port}'
-        run-on: the client, while the tunneler is running (with sudo on Linux)
+        run-on: the client, with the tunneler running (use sudo on Linux)
 
   - id: sdk-code-enrollment-not-allowed
     title: Enrollment is not allowed (ZITI_ENROLLMENT_NOT_ALLOWED)

@@ -1,4 +1,6 @@
 # C SDK error codes for connections.
+# errors.c logs nothing, so a text with that `file` matches only when it is pasted alone. Such a text is too short to
+# be recognized within a message.
 version: 1
 
 signatures:

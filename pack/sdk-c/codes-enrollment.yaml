@@ -1,4 +1,6 @@
 # C SDK error codes for configuration and enrollment.
+# errors.c logs nothing, so a text with that `file` matches only when it is pasted alone. Such a text is too short to
+# be recognized within a message.
 version: 1
 
 signatures:
@@ -27,7 +29,7 @@ signatures:
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token, using a new identity file name.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
-        run-on: the client, while the tunneler is running (with sudo on Linux)
+        run-on: the client, with the tunneler running (use sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
 
@@ -69,7 +71,7 @@ signatures:
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token, using a new identity file name.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
-        run-on: the client, while the tunneler is running (with sudo on Linux)
+        run-on: the client, with the tunneler running (use sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
       - do: If a pending enrollment blocks a new token with ENROLLMENT_EXISTS, delete it.
@@ -154,7 +156,7 @@ signatures:
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
-        run-on: the client, while the tunneler is running (with sudo on Linux)
+        run-on: the client, with the tunneler running (use sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
 
@@ -259,6 +261,6 @@ signatures:
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token, using a new identity file name.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
-        run-on: the client, while the tunneler is running (with sudo on Linux)
+        run-on: the client, with the tunneler running (use sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.

@@ -65,9 +65,6 @@ signatures:
       - failed to get controller version from %s %s(%s) # ziti-sdk-c/library/ziti.c, until 1.0.12
       - Ziti controller init failed # ziti-sdk-c/library/ziti.c, older releases
       - empty endpoints map # ziti-sdk-c/library/ziti_ctrl.c
-      - empty new controller list # ziti-sdk-c/library/ziti_ctrl.c
-      - {text: 'failed to get list of HA controllers: %s', generic: true} # ziti-sdk-c/library/ziti_ctrl.c
-      - failed to list HA controllers %s/%s # ziti-sdk-c/library/ziti.c
     capture: [controller, path]
     harmless-note: This is expected for a minute or two after startup, sleep or a network change.
     harmless:
@@ -108,6 +105,23 @@ signatures:
         stage: connect
     see-also: The controller logs either nothing or a TLS handshake error at the same time.
 
+  - id: client-controller-list-not-updated
+    title: Client could not update its list of controllers
+    category: clients
+    severity: info
+    program: sdk-c
+    operation: call the controller's API
+    texts:
+      - empty new controller list # ziti-sdk-c/library/ziti_ctrl.c
+      - {text: 'failed to get list of HA controllers: %s', generic: true} # ziti-sdk-c/library/ziti_ctrl.c
+      - failed to list HA controllers %s/%s # ziti-sdk-c/library/ziti.c
+    capture: [controller]
+    meaning: >-
+      The request failed, or no listed controller has a client API. The client keeps the controllers that it already
+      knows.
+    samples:
+      match: ['(77)[      120.250]    WARN ziti-sdk:ziti_ctrl.c:319 internal_ctrl_list_cb() ctrl[https://ctrl1.example:1280] empty new controller list']
+
   - id: client-no-controller-online
     title: Client has no controllers online
     category: clients
@@ -116,8 +130,6 @@ signatures:
     operation: call the controller's API
     texts:
       - no controllers are online # ziti-sdk-c/library/ziti_ctrl.c, from 1.1.0
-      - no valid controllers found # ziti-sdk-c/library/ziti.c, from 1.1.0
-      - no ziti controller endpoints # ziti-sdk-c/library/ziti_ctrl.c, from 1.1.0
     capture: [controller]
     harmless-note: >-
       This is harmless if requests succeed within a minute or two. With a single controller, it follows every failed
@@ -130,8 +142,6 @@ signatures:
       - cause: The client's network is down, in which case all of its identities are affected.
         check: run `curl -k https://HOST:PORT/edge/client/v1/version`.
       - cause: The controllers are down or have moved to a new address.
-      - cause: The identity file lists no controllers.
-        if: {text: [no ziti controller endpoints]}
     steps:
       - do: Check that a controller is reachable.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
@@ -152,6 +162,30 @@ signatures:
         command: '@start ziti-edge-tunnel'
         run-on: the client (Linux package)
 
+  - id: client-controller-address-invalid
+    title: Identity file has no valid controller URL
+    layer: process
+    category: clients
+    severity: error
+    program: sdk-c
+    operation: load an identity
+    texts:
+      - no valid controllers found # ziti-sdk-c/library/ziti.c, from 1.1.0
+      - no ziti controller endpoints # ziti-sdk-c/library/ziti_ctrl.c, from 1.1.0
+    capture: [ctx]
+    meaning: The controller URL is missing or malformed, so the identity does not start and the client does not retry.
+    steps:
+      - do: Back up the identity file, then set `ztAPI` and `ztAPIs` to `https://HOST:PORT/edge/client/v1`.
+        command: sudo cp -pn {.file|the full path of the identity file} {.file|the full path of the identity file}.old
+        run-on: the client (Linux package)
+        warning: keep the backup; the file holds the only copy of the private key.
+      - do: Restart the tunneler to reload the file.
+        command: '@restart ziti-edge-tunnel'
+        run-on: the client (Linux package)
+        warning: restarting drops the connections of every identity on this tunneler.
+    samples:
+      match: ['(77)[        0.120]   ERROR ziti-sdk:ziti.c:640 ztx_init_controller() ztx[1] no valid controllers found']
+
   - id: client-tls-handshake-failed
     title: Client's TLS handshake with a controller or router failed
     category: clients
@@ -171,11 +205,7 @@ signatures:
       - 'tls connection error: %s' # tlsuv/src/tlsuv.c
       - verify failed for certificate[%s] # tlsuv/src/openssl/engine.c
       - 'TLS handshake error %s' # tlsuv/src/tls_link.c, until 0.9
-      - 'TLS write error: %s' # tlsuv/src/tls_link.c
-      - 'aborting after TLS engine error: %s' # tlsuv/src/tls_link.c
-      - 'openssl: write error: %s' # tlsuv/src/openssl/engine.c
-      - 'openssl: write[%s] error: %s' # tlsuv/src/openssl/engine.c
-      - 'openssl read: %s' # tlsuv/src/openssl/engine.c
+      - 'failed to create Trust object: %s' # tlsuv/src/mbedtls/engine.c
     capture: [host]
     retried: {limit: 5m}
     meaning: The client could not establish a TLS connection.
@@ -248,7 +278,7 @@ signatures:
         check: run `ziti edge list enrollments`.
         if: {text: [ENROLLMENT_EXPIRED]}
       - cause: The controller is overloaded.
-        if: {text: [RATE_LIMITED, SERVER_TOO_MANY_REQUESTS, TIMEOUT]}
+        if: {text: [SERVER_TOO_MANY_REQUESTS, TIMEOUT]}
       - cause: The cluster has no leader.
         check: run `ziti agent cluster list` on a controller.
         if: {text: [CLUSTER_NO_LEADER]}
@@ -290,7 +320,6 @@ signatures:
       - 'failed to parse HTTP response' # tlsuv/src/http.c
       - 'failed to process[%s %s]: %s' # tlsuv/src/http_req.c
       - unexpected JSON token near '%s' # ziti-sdk-c/library/model_support.c, until 0.36
-      - 'failed to parse incoming message: %s' # ziti-sdk-c/library/channel.c
     capture: [controller, path]
     retried: {limit: 5m}
     meaning: The response is not valid controller API output, so the request failed.
@@ -312,7 +341,7 @@ signatures:
         warning: upgrading restarts the tunneler and drops its connections.
 
   - id: client-controller-address-changed
-    title: Client switched controller endpoints
+    title: Client is switching controller endpoints
     category: clients
     severity: info
     program: sdk-c
@@ -323,5 +352,18 @@ signatures:
       - attempting to switch endpoint # ziti-sdk-c/library/ziti_ctrl.c, from 1.1.0
     capture: [controller]
     meaning: >-
-      The client moved to another controller, or to a new address that its controller advertised, and updated its
-      identity file.
+      After a failed request, the client tries another known controller, if it has one. A new address that the
+      controller supplies also replaces the old one in the identity file.
+
+  - id: client-controller-capability-unknown
+    title: Controller reported a capability that the client does not know
+    category: clients
+    severity: info
+    program: sdk-c
+    operation: call the controller's API
+    texts:
+      - 'controller provided unknown capability: %s' # ziti-sdk-c/library/ziti_ctrl.c, from 1.18.3
+    capture: [controller]
+    meaning: The client ignores the capability and continues. The controller is probably newer than the client.
+    samples:
+      match: ['(77)[        0.250]    WARN ziti-sdk:ziti_ctrl.c:382 internal_version_cb() ctrl[https://ctrl1.example:1280] controller provided unknown capability: NEW_FEATURE']

@@ -79,7 +79,7 @@ signatures:
         command: ziti edge list terminators 'service.name="{service}"'
       - do: If there are none, start the hosting tunneler or application.
         command: '@start ziti-edge-tunnel'
-        run-on: the hosting tunneler's host, if it is ziti-edge-tunnel
+        run-on: the hosting tunneler's host (ziti-edge-tunnel)
       - do: If it is already running, check that its identity has Bind permission.
         command: ziti edge policy-advisor services {service} -q
       - do: If the identity should host the service but lacks permission, create a Bind policy.

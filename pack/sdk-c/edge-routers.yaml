@@ -9,7 +9,7 @@ signatures:
     when: [{msg: {regex: 'reconnecting in \d+ms \(attempt = [1-9]\d\)'}, hint: 'ms (attempt = '}]
     capture: {persists: {text: "yes"}} # the failure is older than an excerpt shows
     harmless-note: This is expected for routers that serve other sites.
-    meaning: The client has been unable to use this edge router for several minutes.
+    meaning: The client has been unable to reach this edge router, or to authenticate, for several minutes.
     samples:
       match: ['(9)[      931.719]    INFO ziti-sdk:channel.c:775 reconnect_channel() ch[0] reconnecting in 41000ms (attempt = 12)']
       no-match: ['(9)[      931.719]    INFO ziti-sdk:channel.c:775 reconnect_channel() ch[0] reconnecting in 900ms (attempt = 2)']
@@ -28,7 +28,6 @@ signatures:
       - connect timeout # ziti-sdk-c/library/channel.c
       - 'diagnostics: no conn_req in connect timeout' # ziti-sdk-c/library/channel.c
       - failed to connect [%s/%s] # ziti-sdk-c/library/channel.c, older releases
-      - ziti context is not authenticated, delaying re-connect # ziti-sdk-c/library/channel.c, older releases
     capture: {router: router, channel: channel, er: {field: msg, regex: '\bER\[([^\]]+)\]'}}
     harmless-note: This is expected for routers that serve other sites. Retries back off to 160 seconds.
     retried: {limit: 10m, subject: [channel], once: true}
@@ -56,17 +55,13 @@ signatures:
         run-on: '{router|the router''s host}'
         warning: restarting drops all connections through this router.
         stage: connect
-      - do: If the router was deleted or replaced, restart the tunneler to reload its list of routers.
-        command: '@restart ziti-edge-tunnel'
-        run-on: the client (Linux package)
-        warning: restarting drops the connections of every identity on this tunneler.
-        stage: connect
       - do: Test the address, and fix DNS or the firewall if it is unreachable.
         command: '@test-port {.host} {.port}'
         run-on: the client
         stage: connect
       - do: Ignore the error if that address is meant only for other sites.
-    see-also: A deleted router stays in the client's list until the next refresh.
+    see-also: >-
+      A deleted router stays in the client's list until the next refresh, 10 seconds by default in the tunneler.
 
   - id: client-tls-connection-broke
     title: Client's TLS connection dropped
@@ -77,6 +72,11 @@ signatures:
     texts:
       - 'TLS read %s(%s)' # tlsuv/src/tls_link.c
       - 'openssl read[%s]: %s/%s' # tlsuv/src/openssl/engine.c
+      - 'TLS write error: %s' # tlsuv/src/tls_link.c
+      - 'aborting after TLS engine error: %s' # tlsuv/src/tls_link.c
+      - 'openssl: write error: %s' # tlsuv/src/openssl/engine.c
+      - 'openssl: write[%s] error: %s' # tlsuv/src/openssl/engine.c
+      - 'openssl read: %s' # tlsuv/src/openssl/engine.c
     harmless-note: This is expected after sleep, a network change or a planned restart.
     retried: {limit: 10m, once: true}
     meaning: An established connection to a controller or edge router closed.
@@ -93,6 +93,7 @@ signatures:
       - {text: 'channel disconnected [%s/%s]', level: info} # ziti-sdk-c/library/channel.c, from 0.36.4
       - write failed [%s/%s] # ziti-sdk-c/library/channel.c
       - {text: 'ztx[%s] router %s disconnected', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 0.17.14
+      - 'failed to parse incoming message: %s' # ziti-sdk-c/library/channel.c
     capture: [router, channel, identity]
     harmless-note: This is expected after sleep, a network change or a planned restart.
     retried: {limit: 10m, subject: [channel], once: true}
@@ -147,7 +148,6 @@ signatures:
     texts:
       - 'connect rejected: %s %s[%s]' # ziti-sdk-c/library/channel.c, from 1.18.1
       - 'failed to update token: %s' # ziti-sdk-c/library/channel.c, from 1.1.0
-      - api session invalidated, while connecting # ziti-sdk-c/library/channel.c, from 0.26.5
     capture: [router, channel]
     harmless-note: One occurrence is expected just after authentication or a controller restart.
     retried: {limit: 10m, once: true}
@@ -156,6 +156,8 @@ signatures:
     causes:
       - cause: The router has not synced the API session because it is lagging or has lost its control channel.
         check: run `ziti edge list edge-routers`.
+      - cause: The connection closed while the client was sending a refreshed token; the router rejected nothing.
+        if: {text: ['failed to update token: -']}
       - cause: The API session has expired.
       - cause: The client's certificate has expired or does not match the API session.
     steps:
@@ -227,6 +229,8 @@ signatures:
     texts:
       - ztx[%s] is not fully authenticated (auth_state[%s]), delaying re-connect # ziti-sdk-c/library/channel.c, from 1.1.0
       - ziti context is not fully authenticated # ziti-sdk-c/library/channel.c, from 0.26.5, until 1.6.3
+      - ziti context is not authenticated, delaying re-connect # ziti-sdk-c/library/channel.c, older releases
+      - api session invalidated, while connecting # ziti-sdk-c/library/channel.c, from 0.26.5
     capture: [ctx, channel]
     meaning: >-
       Edge router connections require a fully authenticated API session. If this persists, troubleshoot authentication

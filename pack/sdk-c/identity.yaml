@@ -16,6 +16,8 @@ signatures:
       - failed to load keychain key[%s] # ziti-sdk-c/library/utils.c, from 1.1.0
       - keychain is not supported and config appears to be copied from a system that supports it # ziti-sdk-c/library/utils.c, from 1.6.5
       - identity was in config, but file no longer exists. identifier=%s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/instance.c, from 1.3.2
+      - invalid CA bundle reference[] # ziti-sdk-c/library/ziti.c
+      - 'failed to create channel TLS context: %s' # ziti-sdk-c/library/ziti.c, from 1.11.4
     capture:
       identity: identity
       ctx: ctx
@@ -63,14 +65,16 @@ signatures:
         warning: >-
           this restarts the tunneler and drops every identity's connections. A copy that predates the last certificate
           renewal will fail to authenticate.
-        versions: '>=1.5'
       - do: If the file cannot be recovered, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token, using a new identity file name.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
-        run-on: the client, while the tunneler is running (with sudo on Linux)
+        run-on: the client, with the tunneler running (use sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
+    samples:
+      match:
+        - '(77)[        0.020]   ERROR ziti-sdk:ziti.c:563 ziti_start_internal() ztx[1] failed to create channel TLS context: configuration is invalid'
 
   - id: client-certificate-not-renewed
     title: Client failed to renew its certificate
@@ -84,16 +88,8 @@ signatures:
       - extended certificate did not match key # ziti-sdk-c/library/ziti.c, from 1.5.0
       - failed to parse new certificate # ziti-sdk-c/library/ziti.c, from 1.5.0
       - identity certificate needs to be renewed but application is not handling ZitiConfigEvent # ziti-sdk-c/library/ziti.c, from 1.5.0
-      - failed to parse supplied session cert # ziti-sdk-c/library/ziti.c
-      - failed to generate CSR for session cert # ziti-sdk-c/library/ziti.c
-      - failed to parse updated CA bundle # ziti-sdk-c/library/ziti.c
-      - failed to format new CA bundle # ziti-sdk-c/library/ziti.c
-      - failed to create TLS context with updated CA bundle # ziti-sdk-c/library/ziti.c
-      - config is missing CA bundle # ziti-sdk-c/library/ziti.c
       - 'error response returned when attempting to extend authenticator: %s %s: %s, calling cb' # ziti-sdk-c/library/authenticators.c
       - 'error response returned when attempting to verify extended authenticator: %s %s: %s' # ziti-sdk-c/library/authenticators.c
-      - invalid CA bundle reference[] # ziti-sdk-c/library/ziti.c
-      - not requesting session cert, auth_state is %s # ziti-sdk-c/library/session_certs.c
     capture: [ctx]
     harmless-note: One failure is harmless if `successfully verified extended cert` appears after a later authentication.
     retried: {limit: 24h, once: true}
@@ -122,9 +118,44 @@ signatures:
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token, using a new identity file name.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
-        run-on: the client, while the tunneler is running (with sudo on Linux)
+        run-on: the client, with the tunneler running (use sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
+
+  - id: client-ca-bundle-not-updated
+    title: Client could not update its CA bundle
+    category: clients
+    severity: warning
+    program: sdk-c
+    operation: call the controller's API
+    texts:
+      - failed to parse updated CA bundle # ziti-sdk-c/library/ziti.c
+      - failed to format new CA bundle # ziti-sdk-c/library/ziti.c
+      - failed to create TLS context with updated CA bundle # ziti-sdk-c/library/ziti.c
+    capture: [ctx]
+    retried: {limit: 24h, once: true}
+    meaning: >-
+      The client keeps its current CA bundle and tries again when it next authenticates. Until then, it does not trust
+      a newly added CA.
+    steps:
+      - do: Check that the controller's address returns the bundle as base64 text, and not a proxy's error page.
+        command: '@curl -k https://{.host}:{.port}/.well-known/est/cacerts'
+        run-on: the client
+      - do: If another server responds, route the address directly to the controller.
+    samples:
+      match: ['(77)[        1.250]   ERROR ziti-sdk:ziti.c:1792 ca_bundle_cb() ztx[1] failed to parse updated CA bundle']
+
+  - id: client-ca-bundle-missing
+    title: Identity file has no CA bundle
+    category: clients
+    severity: info
+    program: sdk-c
+    operation: load an identity
+    texts:
+      - config is missing CA bundle # ziti-sdk-c/library/ziti.c
+    meaning: The identity has no `id.ca`. The client fetches the network's CA bundle after it authenticates.
+    samples:
+      match: ['(77)[        0.020]    WARN ziti-sdk:ziti.c:2099 ziti_context_init() config is missing CA bundle']
 
   - id: identity-file-not-saved
     title: Tunneler could not save an updated identity file
@@ -155,9 +186,8 @@ signatures:
         run-on: the client (Linux package)
       - do: If `successfully verified extended cert` precedes the error, find the ID of the identity's authenticator.
         command: ziti edge list authenticators
-      - do: Request another certificate renewal.
+      - do: Request another certificate renewal (controller and CLI 1.6.2 and later).
         command: ziti edge update authenticator cert {.id|the ID of the authenticator} --request-extend
-        versions: '>=1.6.1'
       - do: Turn the identity off and on so that it renews and saves the certificate.
         command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the client (with sudo on Linux)
@@ -188,6 +218,9 @@ signatures:
       - failed to generate key for session cert # ziti-sdk-c/library/session_certs.c, from 1.11.7
       - failed to set session cert # ziti-sdk-c/library/session_certs.c, from 0.34.0
       - current session cert already expired # ziti-sdk-c/library/session_certs.c, from 1.11.4
+      - failed to parse supplied session cert # ziti-sdk-c/library/ziti.c
+      - failed to generate CSR for session cert # ziti-sdk-c/library/ziti.c
+      - not requesting session cert, auth_state is %s # ziti-sdk-c/library/session_certs.c
     capture: [ctx]
     retried: {limit: 10m, once: true}
     meaning: >-
@@ -263,8 +296,6 @@ signatures:
     program: sdk-c
     operation: load an identity
     texts:
-      - 'failed to create Trust object: %s' # tlsuv/src/mbedtls/engine.c
-      - 'failed to delete key[%s]: %s' # tlsuv/src/win32/win32_keychain.c
       - 'failed to generate PEM for private key: %s/%s' # tlsuv/src/openssl/keys.c
       - 'failed to generate key pair mech[%s], keytype[%s], size[%s]: %s/%s' # tlsuv/src/p11.c
       - 'failed to init pkcs#11 token driver[%s] slot[%s]: %s/%s' # tlsuv/src/openssl/keys.c
@@ -289,7 +320,6 @@ signatures:
       - failed to load private key[%s] # ziti-sdk-c/library/ziti_enroll.c, older releases
       - invalid pkcs11 key URI, `pkcs11:///C:/...` format expected # ziti-sdk-c/library/utils.c
       - pkcs11 key generation is not supported by TLS driver[%s] # ziti-sdk-c/library/utils.c
-      - failed to remove keychain key for identity %s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/instance.c
       - 'failed to generate key[%s]: %s' # tlsuv/src/win32crypto/keys.c
       - 'failed to load key[%s]: %s' # tlsuv/src/apple/keychain.c
       - 'failed to find key[%s] in any provider' # tlsuv/src/win32crypto/keys.c
@@ -301,8 +331,8 @@ signatures:
       - 'failed to init pkcs#11 token driver[%s] slot[%s]: %s' # tlsuv/src/openssl/keys.c
       - 'failed to load pkcs#11 key id[%s] label[%s]: %s' # tlsuv/src/openssl/keys.c
     meaning: >-
-      The key could not be loaded from its file, keychain or PKCS#11 security module, so the identity cannot
-      authenticate.
+      The key could not be created or used in its file, keychain or PKCS#11 security module, so the identity cannot
+      enroll or authenticate.
     causes:
       - cause: The client runs as a different user from the one who enrolled it, and cannot access that user's keychain.
         check: compare the service account with the enrolling user.
@@ -315,3 +345,15 @@ signatures:
         run-on: the client
       - do: If the key is lost, re-enroll the device with a new token.
         command: ziti edge create enrollment ott {.identity} -d 1440 -o {.file|a name for the token file}.jwt
+
+  - id: client-key-not-removed
+    title: Client could not delete a key from the keychain
+    category: clients
+    severity: info
+    program: sdk-c
+    texts:
+      - 'failed to delete key[%s]: %s' # tlsuv/src/win32/win32_keychain.c
+      - failed to remove keychain key for identity %s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/instance.c
+    meaning: The key of a removed identity may remain in the keychain. Other identities are unaffected.
+    samples:
+      match: ['(77)[      120.250]    WARN ziti-edge-tunnel:instance.c:874 delete_identity_from_instance() failed to remove keychain key for identity /ids/laptop.json']

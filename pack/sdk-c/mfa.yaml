@@ -49,6 +49,7 @@ signatures:
       - {text: 'ztx[%s/%s] Mfa enroll event received', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 1.18.0
       - {text: 'ztx[%s] partially authenticated', level: info} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 1.18.4
       - ztx[%s] MFA enrollment could not authenticate; treating identity as enrolled and requesting a code # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
+      - ztx[%s] enrollment requested for an identity already enrolled in MFA; requesting a code instead # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 1.18.7
     capture: {identity: identity, file: {field: msg, regex: 'ztx\[([^\]]+\.json)'}}
     harmless-note: >-
       This is expected at every startup when MFA is enabled. On an unattended host, it means that the identity has an
@@ -78,6 +79,9 @@ signatures:
         if: {not-text: [enroll event, requesting MFA code]}
       - do: If the host is unattended, assign an auth policy that does not require MFA.
         warning: anyone who copies the identity file can then authenticate without a code.
+    samples:
+      match:
+        - '(77)[        1.250]    WARN ziti-edge-tunnel:ziti-edge-tunnel.c:727 on_event() ztx[/ids/laptop.json] enrollment requested for an identity already enrolled in MFA; requesting a code instead'
 
   - id: client-mfa-code-refused
     title: MFA code verification or enrollment failed
@@ -89,7 +93,8 @@ signatures:
       - 'failed to submit MFA code: %s/%s' # ziti-sdk-c/library/auth_queries.c, from 1.1.0
       - 'error during verify MFA call: %s - %s - %s' # ziti-sdk-c/library/auth_queries.c, from 0.22.0
       - 'error during enroll MFA call: %s - %s - %s' # ziti-sdk-c/library/auth_queries.c, from 0.22.0
-      - {text: 'totp failed: %s', file: ziti-sdk-c/library/oidc.c} # from 1.1.0
+      - {text: 'totp failed: %s', file: oidc.c} # ziti-sdk-c/library/oidc.c, from 1.1.0
+      - 'oidc[internal] totp failed: %s' # ziti-sdk-c/library/oidc.c, newer releases
       - 'TOTP verify failed: %s %s [%s] %s' # ziti-sdk-c/library/oidc.c, from 1.18.0
       - TOTP is not required or completed # ziti-sdk-c/library/oidc.c
       - cannot submit MFA code without an active session # ziti-sdk-c/library/legacy_auth.c
@@ -134,3 +139,7 @@ signatures:
         command: '@tunneler tunnel_status'
         run-on: the client (with sudo on Linux)
         if: {text: [enroll, create MFA call]}
+    samples:
+      match:
+        - '(77)[       20.250]    WARN ziti-sdk:oidc.c:536 on_totp() oidc[internal] totp failed: Bad Request'
+        - '(77)[       20.250]    WARN ziti-sdk:oidc.c:536 on_totp() totp failed: Bad Request'

@@ -215,4 +215,4 @@ signatures:
           If one service keeps failing, compare the client, hosting application and router versions, and search for a
           known bug.
         command: ziti version
-        run-on: the client, the hosting tunneler and the routers
+        run-on: each of their hosts

@@ -90,7 +90,7 @@ reasons:
     steps:
       - do: Check that the server accepts TLS 1.2 or TLS 1.3.
         command: openssl s_client -connect {.host}:{.port} -tls1_2 </dev/null; openssl s_client -connect {.host}:{.port} -tls1_3 </dev/null
-        run-on: the affected host, if it is the client
+        run-on: the client
         stage: tls
       - do: Upgrade the older client or server.
       - do: If the server is too restrictive, set `minTLSVersion` to `TLS1.2`, remove `maxTLSVersion` and restart it.

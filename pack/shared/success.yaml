@@ -73,8 +73,9 @@ signatures:
       - waiting %s to renew certificates # router/state/certchecker.go
     capture: [newFingerprint]
     meaning: >-
-      `enrollment extension done` means that the new certificate is in use. `waiting …` gives the time until the next
-      renewal, a week before expiry. It is `0s` within that week or with `--extend`, which the Linux package passes.
+      `enrollment extension done` means that the new certificate is in use, unless an error directly precedes it.
+      `waiting …` gives the time until the next renewal, a week before expiry. It is `0s` within that week or with
+      `--extend`, which the Linux package passes.
 
   - id: router-enrolled
     aliases: [story-router-enrolled]
@@ -197,17 +198,20 @@ signatures:
       - ztx[%s] added edge router %s@%s # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 0.17.14
       - ztx[%s] router %s connected # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 0.17.14
     capture: [channel, router, ctx, identity]
-    meaning: The `new channel` message maps `ch[N]` to the router's name and `ztx[N]` to the identity's name.
+    meaning: >-
+      Only `connected` confirms the connection. `new channel` precedes the first attempt, and maps `ch[N]` to the
+      router's name and `ztx[N]` to the identity's name.
 
   - id: client-logged-in-by-browser
-    title: External OIDC login succeeded
+    title: Client is fully authenticated
     category: clients
     severity: info
     program: edge-tunnel
     operation: authenticate with an identity provider
     texts:
       - {text: 'authorization successful: %s', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
-    meaning: The identity provider authenticated the user.
+    meaning: >-
+      The identity passed every required step, including any browser login. Any authentication method logs this.
 
   - id: client-certificate-renewed
     title: Client renewed its certificate
