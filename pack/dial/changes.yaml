@@ -30,7 +30,7 @@ signatures:
       service: {field: msg, regex: '\(removed\) - (.*):[^: ]+ =*$'}
       service-id: {field: msg, regex: '\(removed\) - .*:([^: ]+) =*$'}
     harmless-note: This is expected after a policy or service change.
-    meaning: The service is no longer in this identity's service list.
+    meaning: The service left this identity's service list or, if `(added)` follows immediately, was updated.
     samples:
       match: ['(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:608 on_event() =============== service event (removed) - billing:sv1 ===============']
       no-match: ['(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:635 on_event() =============== service event (added) - billing:sv1 ===============']
@@ -49,7 +49,7 @@ signatures:
       service: [serviceName, {field: msg, regex: 'for service\[(.*)\]'}]
       service-id: serviceId
     harmless-note: This is a routine message.
-    meaning: Applications on this host can now connect to the service.
+    meaning: The identity can dial the service, and the tunneler intercepts it if it has an intercept config.
     samples:
       match:
         - '(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:999 on_service() starting intercepting for service[billing]'
@@ -242,7 +242,7 @@ signatures:
       - {msg: {is: enrollment extension done}}
       - {msg: {is: enrollment certificate response sent}}
     capture: {touches: {text: no-router no-controller no-answer no-path router-gone}, router: routerId, kind: {text: The certificate of a router}, name: routerName, did: {text: renewed}}
-    harmless-note: This is expected a week before the old certificate expires.
+    harmless-note: This is expected a week before expiry, and at every startup with `--extend`.
     meaning: Clients, routers and controllers receive the new certificate when they next connect.
     samples:
       match:
@@ -265,7 +265,7 @@ signatures:
     references: ["https://github.com/openziti/ziti/issues/4116"]
     samples:
       match: ['{"level":"info","msg":"reloading identity configuration","time":"2026-04-02T08:00:00.000Z"}']
-      no-match: ['{"level":"error","msg":"could not reload identity configuration: tls: private key does not match public key","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"level":"error","msg":"could not reload identity configuration: no certificate found","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-client-certificate-renewed
     title: Tunneler's identity certificate was renewed
@@ -391,7 +391,7 @@ signatures:
       did: {text: removed from}
       service: [{field: msg, regex: '\(removed\) - (.*):[^: ]+ =*$'}, {field: msg, regex: 'unavailable service: (.+)$'}, {field: msg, regex: '\. service (.+) was '}]
     harmless-note: This is expected after a policy or service change.
-    meaning: No policy now allows this identity to dial or bind the service.
+    meaning: The identity can no longer dial or bind the service, unless it is added again, as after an update.
     samples:
       match:
         - '(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:608 on_event() =============== service event (removed) - billing:sv1 ==============='
@@ -436,7 +436,7 @@ signatures:
       no-match: ['(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1042 on_ziti_event() ziti_ctx[anna] connected to controller']
 
   - id: dial-host-refused-by-network
-    title: Tunneler is not authorized to bind a service
+    title: Tunneler could not bind a service
     category: dial
     severity: info
     effect: dial-name
@@ -448,7 +448,7 @@ signatures:
       barred: {text: "yes"}
       service: [{field: msg, regex: 'Bind service\[(.*?)\]'}, {field: msg, regex: 'unable to host service (.*?): '}, {field: msg, regex: '^server\[[^\]]*\]\((.*?)\)'}]
     harmless-note: This is expected just after a policy change.
-    meaning: The bind was rejected, so this identity provides no terminator for the service.
+    meaning: The bind failed or was rejected, so it created no terminator.
     samples:
       match:
         - '(9)[        1.000]    WARN ziti-sdk:bind.c:321 bind_service() server[0.1](billing) not authorized to Bind service[billing]'

@@ -247,7 +247,7 @@ signatures:
     effect: dial
     when:
       - {msg: {is: responded with error}, operation: circuit}
-      - {msg: {is: responded with error}, operation: {exists: false}}
+      - {msg: {is: responded with error}, operation: {exists: false}, terminatorId: {exists: false}} # with one, a bind failed
     capture:
       at: {text: controller}
       went: {text: failed}
@@ -268,7 +268,9 @@ signatures:
       match:
         - '{"error":"service sv1 has no terminators","level":"error","msg":"responded with error","operation":"create.circuit","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}'
         - '{"error":"service sv1 has no terminators","level":"error","msg":"responded with error","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}'
-      no-match: ['{"error":"invalid session","level":"error","msg":"responded with error","operation":"create.terminator","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
+      no-match:
+        - '{"error":"invalid session","level":"error","msg":"responded with error","operation":"create.terminator","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"error":"invalid session","level":"error","msg":"responded with error","routerId":"ra","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}'
 
   - id: dial-route-failed
     title: Router failed to set up its route for a circuit
