@@ -7,16 +7,17 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// A certificate problem at startup must not be reported as a malformed configuration.
+// A certificate problem at startup must not be reported as a malformed configuration. Loading an identity does not
+// check its dates, its issuer or that its key matches, so those never fail the startup.
 func TestStartup_FailureNamesItsCause(t *testing.T) {
 	for reason, want := range map[string]string{
-		"x509: certificate has expired or is not yet valid: current time 2026-11-22T03:00:00Z is after 2026-11-20T19:37:59Z": "start-certificate-not-valid",
-		"x509: certificate signed by unknown authority":                                                                      "start-certificate-not-valid",
-		"identity is not valid for provided host: [ctrl1.example.com]. is valid for: [localhost, 127.0.0.1]":                 "certificate-hostname-mismatch",
-		"unable to load identity (open /etc/ctrl1.cert: no such file or directory)":                                          "identity-file-missing",
-		"tls: private key does not match public key":                                                                         "identity-key-mismatch",
-		"yaml: line 3: did not find expected key":                                                                            "config-malformed",
-		"could not parse [ctrl/options/maxQueuedConnects]":                                                                   "config-malformed",
+		"error loading [edge.enrollment.signingCert]: detected existing key [/etc/ca.key] and failed to load it: " +
+			"x509: failed to parse EC private key": "start-certificate-not-valid",
+		"identity is not valid for provided host: [ctrl1.example.com]. is valid for: [localhost, 127.0.0.1]": "certificate-hostname-mismatch",
+		"unable to load identity (open /etc/ctrl1.cert: no such file or directory)":                          "identity-file-missing",
+		"unable to load identity (no certificate found)":                                                     "identity-file-missing",
+		"yaml: line 3: did not find expected key":                                                            "config-malformed",
+		"could not parse [ctrl/options/maxQueuedConnects]":                                                   "config-malformed",
 	} {
 		head := controllerLine("error", "error starting ziti-controller", 0, `"error":"`+reason+`",`)
 		for release, log := range map[string]string{

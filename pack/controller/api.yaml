@@ -119,7 +119,7 @@ signatures:
     harmless-note: >-
       This is expected when a client sends an invalid request, such as one with an unknown client ID or no redirect
       URI.
-    meaning: The OIDC provider logs every bad request as an error, in its own non-JSON format with a separate timestamp.
+    meaning: The OIDC provider logs every failed request in its own non-JSON format, with a separate timestamp.
     causes:
       - cause: A misconfigured client, scanner or test sent the request.
         confirmed-by: [client not found, missing redirect_uri]

@@ -68,7 +68,7 @@ diagnoses:
       - cause: The file is not valid YAML.
         check: the error would start with `yaml:`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
-    suppresses: [controller-panic, restart-loop, config-malformed]
+    suppresses: [controller-panic, restart-loop, config-malformed, killed-without-trace]
     evidence: [no-db-section, no-datadir, config-section-missing, start-failed-config, panic-config, panic-at-start, peer-conn-refused]
     resolved-by:
       - {see: fact:came-up, at: node}

@@ -263,7 +263,7 @@ diagnoses:
     suppresses: [controller-panic, restart-loop]
     evidence: [db-invalid, raft-start-failed, db-open-failed, raft-crc-failed, go-panic, panic-database, panic-logged, cluster-log-not-opened, peer-conn-refused]
     when:
-      - {confidence: certain, steps: [{see: [db-invalid, page-damaged, raft-crc-failed, panic-database], at: node}]}
+      - {confidence: certain, steps: [{see: [db-invalid, page-damaged, panic-database], at: node}]}
 
   - id: database-locked
     title: Controller's data directory is locked by another process

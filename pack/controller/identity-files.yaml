@@ -54,7 +54,7 @@ signatures:
       match:
         - '{"file":"github.com/openziti/identity@v1.0.111/identity.go:635","func":"github.com/openziti/identity.(*ID).queueReload.func1","level":"info","msg":"reloading identity configuration","time":"2026-11-22T20:04:17.355Z"}'
       no-match:
-        - '{"file":"github.com/openziti/identity@v1.0.111/identity.go:637","func":"github.com/openziti/identity.(*ID).queueReload.func1","level":"error","msg":"could not reload identity configuration: tls: private key does not match public key","time":"2026-11-22T20:04:17.355Z"}'
+        - '{"file":"github.com/openziti/identity@v1.0.111/identity.go:637","func":"github.com/openziti/identity.(*ID).queueReload.func1","level":"error","msg":"could not reload identity configuration: no certificate found","time":"2026-11-22T20:04:17.355Z"}'
 
   - id: identity-reload-failed
     title: Identity certificate reload failed
@@ -73,7 +73,7 @@ signatures:
       process, unless it has since logged `reloading identity configuration` with no error after it.
     samples:
       match:
-        - '{"file":"github.com/openziti/identity@v1.0.111/identity.go:637","func":"github.com/openziti/identity.(*ID).queueReload.func1","level":"error","msg":"could not reload identity configuration: tls: private key does not match public key","time":"2026-11-22T20:04:17.355Z"}'
+        - '{"file":"github.com/openziti/identity@v1.0.111/identity.go:637","func":"github.com/openziti/identity.(*ID).queueReload.func1","level":"error","msg":"could not reload identity configuration: no certificate found","time":"2026-11-22T20:04:17.355Z"}'
       no-match:
         - '{"file":"github.com/openziti/identity@v1.0.111/identity.go:635","func":"github.com/openziti/identity.(*ID).queueReload.func1","level":"info","msg":"reloading identity configuration","time":"2026-11-22T20:04:17.355Z"}'
 
@@ -172,8 +172,8 @@ signatures:
         - '{"error":"error loading [edge.enrollment.signingCert]: read /etc/ziti/signer.key: is a directory","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
       no-match:
         - '{"error":"open /etc/ziti/ctrl1.yml: no such file or directory","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
-        - '{"error":"unable to load identity (tls: private key does not match public key)","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
-        - '{"error":"error loading [edge.enrollment.signingCert]: tls: private key does not match public key","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
+        - '{"error":"unable to load identity (no certificate found)","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
+        - '{"error":"error loading [edge.enrollment.signingCert]: no certificate found","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
         - 'panic: unable to load identity (no certificate found)'
 
   - id: identity-key-wrong
@@ -185,17 +185,19 @@ signatures:
       - {error: private key type does not match public key type}
       - {msg: private key does not match public key}
       - {msg: private key type does not match public key type}
-    meaning: The configured key and certificate are not a pair, so they cannot be used for TLS.
+    meaning: >-
+      The configured key and certificate are not a pair. Controllers and routers do not check this at startup; their TLS
+      handshakes fail instead.
     causes:
       - A renewal replaced only one of the two files.
-      - The `identity` section mixes files from different nodes.
+      - The two files belong to different identities.
     remedy: Configure a matching key and certificate, then restart.
     samples:
       match:
-        - '{"error":"unable to load identity (tls: private key does not match public key)","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
-        - '{"error":"unable to load identity (tls: private key type does not match public key type)","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
-        - 'panic: unable to load identity (tls: private key does not match public key)'
-        - 'panic: unable to load identity (tls: private key type does not match public key type)'
+        - '{"error":"tls: private key does not match public key","level":"error","msg":"failed","time":"2026-11-22T19:32:15.525Z"}'
+        - '{"error":"tls: private key type does not match public key type","level":"error","msg":"failed","time":"2026-11-22T19:32:15.525Z"}'
+        - '{"level":"error","msg":"tls: private key does not match public key","time":"2026-11-22T19:32:15.525Z"}'
+        - '{"level":"error","msg":"tls: private key type does not match public key type","time":"2026-11-22T19:32:15.525Z"}'
       no-match:
         - '{"error":"unable to load identity (open /etc/ziti/server.chain.pem: no such file or directory)","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
 
@@ -237,33 +239,32 @@ diagnoses:
       - {name: file has invalid contents, confidence: likely, summary: '{node} did not start because an identity file is invalid ({bad.error}).', steps: [{see: identity-load-failed, at: node, as: bad}, {absent: [identity-file-unreadable, identity-key-wrong], at: node}]}
 
   - id: start-certificate-not-valid
-    title: Controller cannot start with an invalid certificate
+    title: Controller cannot parse a private key
     layer: trust
     kind: fault
     severity: critical
-    summary: '{node} rejected a configured certificate at startup ({bad.error}).'
-    cause: The x509 error gives the reason, such as a corrupt file, the validity dates or an unknown issuer.
-    resolved-summary: '{node} rejected a configured certificate at startup ({bad.error}). It has since started.'
+    summary: '{node} did not start because a configured key is invalid ({bad.error}).'
+    cause: The file is corrupt or encrypted, or its PEM header does not match its contents.
+    resolved-summary: '{node} did not start because a configured key was invalid ({bad.error}). It has since started.'
     remedy:
-      - do: Check the clock, because a wrong time can invalidate a good certificate.
-        command: '@show-clock'
+      - do: Check that OpenSSL can read the key without a password.
+        command: 'sudo openssl pkey -noout -passin pass: -in "${KEY:?the key file named in the error}"'
         run-on: '{node}'
-      - do: Check the subject, issuer and dates of `identity.server_cert` and any certificates in the `web` section.
-        command: sudo openssl x509 -noout -subject -issuer -dates -in "${CERT:?the identity.server_cert path}"
+      - do: Point the configuration at an unencrypted PEM copy of the key, or restore the file from a backup.
         run-on: '{node}'
-      - do: "Reissue the invalid certificate:"
-      - recipe: recipe-controller-certificate
+        warning: keep the current file. Do not generate a new key; it would not match the certificate.
+      - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
-      - command: sudo openssl verify -CAfile "${CA:?the identity.ca path}" -untrusted "${CERT:?the identity.server_cert path}" "$CERT"
-        expect: the same verification error
+      - command: 'sudo openssl pkey -noout -passin pass: -in "${KEY:?the key file named in the error}"'
+        expect: an error, unless only the PEM header is wrong
     alternatives:
-      - cause: The host's clock is wrong.
-        check: '`current time` in the error would differ from the actual time.'
+      - cause: The key file is missing or unreadable.
+        check: the error would be `no file found` or `permission denied`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     explains: [quorum-loss]
     suppresses: [controller-panic, restart-loop, killed-without-trace]
-    evidence: [start-failed-config, controller-did-not-start, go-panic, panic-config, panic-at-start, panic-logged, cert-expired, cert-unknown-authority, cert-name-mismatch, peer-conn-refused]
+    evidence: [start-failed-config, controller-did-not-start, go-panic, panic-config, panic-at-start, panic-logged, peer-conn-refused]
     resolved-by:
       - {see: fact:came-up, at: node}
     when:

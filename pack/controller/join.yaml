@@ -100,6 +100,7 @@ signatures:
       operation: operation
       peer: {shared: peer}
       address: {shared: address}
+    harmless-note: A failure is harmless if the command succeeded when it was repeated.
     meaning: >-
       The controller could not complete the command, for the reason in parentheses. The 1.1 CLI exits with status 0 on
       this error, so scripts may miss it.

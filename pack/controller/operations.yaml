@@ -32,7 +32,7 @@ signatures:
     steps:
       - do: Check each CA file for a private key. If there is none, just remove the extra certificate.
         command: grep -c "PRIVATE KEY" {.file}
-        run-on: the controller's host, for each of those files
+        run-on: the controller's host
         warning: >-
           if it is the signing certificate, replace it with a CA certificate instead of removing it. Nothing signed by
           a non-CA certificate will be trusted.
@@ -512,6 +512,11 @@ signatures:
     texts:
       - {text: '%s error performing %s: (%s)', generic: true} # common/handler_common/common.go
       - {text: '%s error (%s)', file: common/handler_common/common.go}
+    unless: # covered by agent-op-failed
+      - {msg: " error performing cluster."}
+      - {msg: " error performing init.edge"}
+      - {msg: " error performing raft."}
+      - {msg: " error performing db.snapshot"}
     capture: [operation]
     harmless-note: >-
       This is expected for a mistyped command. So is `(server too busy)` for a few minutes after a restart, because

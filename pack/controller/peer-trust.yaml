@@ -45,8 +45,7 @@ signatures:
       - {msg: "remote error: tls: bad certificate"}
     capture:
       host: [{field: remote, regex: '^(.+):\d+$'}, {field: msg, regex: 'handshake error from (.+?):\d+: '}, {field: msg, regex: 'hello from \[\w+:(.+?):\d+\]'}, {field: address, regex: '^\w+:(.+):\d+$'}]
-    harmless-note: >-
-      A client's first `ziti edge login` causes one such message on the API port before it fetches the CA and retries.
+    harmless-note: An isolated message is harmless unless the peer is one of your routers or controllers.
     meaning: >-
       The TLS alert does not say whether the certificate was untrusted, expired or for the wrong hostname. Only the
       rejecting client, router or controller logs the reason.

@@ -3,15 +3,17 @@ version: 1
 
 signatures:
   - id: router-side-underlay-late
-    title: Router could not add an underlay to a closing link
+    title: Could not add an underlay to a channel
     category: routers
     severity: info
     when:
       - {msg: dial of new underlay failed}
     harmless-note: >-
-      In 1.7 and later, links use several underlays. A rejection is expected while a link is closing or being replaced
-      after a router restart.
-    meaning: The peer rejected an additional connection for the link. The router redials the link if it is still needed.
+      In 1.6.6 and later, links use several underlays. A failure is expected while a link is closing or its peer is
+      restarting.
+    meaning: >-
+      An additional connection for a link, control channel or edge connection failed or was rejected, for the reason in
+      `error`. It is retried while the channel stays open.
     samples:
       match:
         - 'time="2026-11-22T19:49:18Z" level=error msg="dial of new underlay failed" func="github.com/openziti/channel/v4.(*multiChannelImpl).DialUnderlay" file="github.com/openziti/channel/v4@v4.3.11/multi.go:540" _context="ch{l/6r5}->u{classic}->i{hlHa/f1c4}" error="new underlay for ''f1c4'' not accepted: multi-channel is closed" underlayType=link.default'
@@ -274,6 +276,7 @@ signatures:
     severity: warning
     when:
       - {msg: 'dropped message. type ['}
+      - {msg: {is: dropped message}, replyFor: {exists: true}} # from 2.1
     harmless-note: Early or late messages are harmless while a connection is opening or closing.
     meaning: No handler is registered for this message type on the connection.
     causes:
@@ -282,6 +285,7 @@ signatures:
     remedy: If one message type keeps recurring, run the same version on both ends.
     samples:
       match:
+        - '{"level":"warning","msg":"dropped message","replyFor":-1,"sequence":7,"time":"2026-11-22T19:33:52.529Z","type":1016}'
         - '{"_context":"ch{G3kos-7L7}-\u003eu{classic}-\u003ei{RvY8}","file":"github.com/openziti/channel/v3@v3.0.5/impl.go:359","func":"github.com/openziti/channel/v3.(*channelImpl).rxer","level":"warning","msg":"dropped message. type [-33], sequence [-1], replyFor [-1]","time":"2026-11-22T19:38:21.139Z"}'
       no-match:
         - '{"_context":"u{reconnecting}-\u003ei{nrZn}","error":"EOF","file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_impl.go:44","func":"github.com/openziti/channel/v3.(*reconnectingImpl).Rx","level":"error","msg":"rx error. closed peer and starting reconnection process","time":"2026-11-22T19:37:40.978Z"}'

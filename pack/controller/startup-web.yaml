@@ -345,8 +345,8 @@ signatures:
       - '[managedConfig/allow][%s] must be a string, got %s' # router/env/config_managed.go, from 2.1.0-pre1
       - '[dialer] must provide [binding] (%s)' # router/env/config.go
     meaning: >-
-      The named setting is malformed or out of range, so the controller or router exits. In the error, `raft.` means
-      the `cluster` section in 1.4 and later, and `healthChecks.bolt` means `healthChecks.boltCheck`.
+      The named setting is missing, malformed or out of range, so the controller or router exits. In the error, `raft.`
+      means the `cluster` section in 1.4 and later, and `healthChecks.bolt` means `healthChecks.boltCheck`.
     causes:
       - cause: A duration has no unit, such as `5` instead of `5s`.
         confirmed-by: [missing unit in duration]
@@ -355,7 +355,7 @@ signatures:
       - cause: The value is out of range.
         check: the error states the limit.
     steps:
-      - do: Correct the value, or remove the setting to use its default, then start the service.
+      - do: Correct the value, or remove an optional setting to use its default, then start the service.
         command: '@start {.unit|the name of its systemd unit}'
         run-on: '{.at|the affected host}'
     see-also: This appears in the `error` field of `error starting ziti-controller` or `error loading ziti router config`.

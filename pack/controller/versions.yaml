@@ -98,13 +98,13 @@ signatures:
       peer: {shared: peer}
       address: {shared: address}
     meaning: >-
-      In 1.2 and later, Raft connections require a connection ID that older versions do not send. The newer controller
+      In 1.2.1 and later, Raft connections require a connection ID that older versions do not send. The newer controller
       rejects the older one's connections and data, so nothing replicates between them.
     causes:
-      - One controller runs a version before 1.2, as the `VERSION` column of `ziti agent cluster list` shows.
+      - One controller runs a version before 1.2.1, as the `VERSION` column of `ziti agent cluster list` shows.
     remedy: >-
-      Install the cluster's version on the mismatched controller and restart it. If it still does not replicate, reset
-      it and rejoin it: `zlog rules show recipe-rejoin-node`.
+      Upgrade the older controller to the newest version in the cluster. If it still does not replicate, reset it and
+      rejoin it: `zlog rules show recipe-rejoin-node`.
     samples:
       match:
         - '{"error":"connect failed: no conn id in connect request","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).replicateTo","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T20:09:47.718Z"}'
@@ -221,18 +221,19 @@ diagnoses:
     resolved-summary: >-
       {node} could not replicate to {refusal.peer} while they ran versions with different Raft transports.
     remedy:
-      - do: Find the controller whose version differs from the rest.
+      - do: Find the controllers that run a version before 1.2.1.
         command: '@cluster list'
         run-on: any member, as root
-      - do: Install the version that the other members run.
-        run-on: the controller with the different version
+      - do: Install the newest version in the cluster.
+        run-on: each of those controllers
+        warning: do not downgrade the newer controllers; an older version may not read their data.
       - do: Restart the service. The controller catches up automatically.
         command: '@restart ziti-controller'
-        run-on: that controller
-        warning: do not move the other controllers to the mismatched version; they hold the cluster's data.
+        run-on: each of those controllers in turn
+        warning: its routers and clients must fail over until it is back.
         impact: stop
         member: '{.another}'
-      - do: If it is still not connected after a few minutes, reset it and rejoin it.
+      - do: If one is still not connected after a few minutes, reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
       - recipe: recipe-agent

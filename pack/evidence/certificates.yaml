@@ -63,7 +63,7 @@ diagnoses:
         expect: notAfter is in the past
     alternatives: [{cause: The file is an old copy, check: the file on the host has a later notAfter}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
-    explains: [certificate-expired, router-certificate-expired, start-certificate-not-valid, certificate-refused-by-many, join-unreachable, voter-not-connected, member-list-has-no-leader, terminators-on-offline-routers]
+    explains: [certificate-expired, router-certificate-expired, certificate-refused-by-many, join-unreachable, voter-not-connected, member-list-has-no-leader, terminators-on-offline-routers]
     evidence: [cert-bad-remote, cert-remote-expired, cert-expired, peer-cert-expired]
     when:
       - confidence: certain
@@ -103,7 +103,7 @@ diagnoses:
         expect: notBefore is in the future
     alternatives: [{cause: The certificate was replaced after the logs ended, check: notBefore is now in the past}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
-    explains: [certificate-not-yet-valid, start-certificate-not-valid, certificate-refused-by-many, join-unreachable, voter-not-connected]
+    explains: [certificate-not-yet-valid, certificate-refused-by-many, join-unreachable, voter-not-connected]
     evidence: [cert-bad-remote]
     when: [{confidence: certain, steps: [{see: "fact:certificate-file-not-yet-valid", as: f}]}]
 
@@ -164,7 +164,7 @@ diagnoses:
         expect: unable to get local issuer certificate
     alternatives: [{cause: The two nodes belong to different networks, check: they are not meant to connect}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
-    explains: [certificate-wrong-ca, start-certificate-not-valid, certificate-refused-by-many, join-unreachable, not-initialized, voter-not-connected, trust-domains-differ]
+    explains: [certificate-wrong-ca, certificate-refused-by-many, join-unreachable, not-initialized, voter-not-connected, trust-domains-differ]
     evidence: [cert-bad-remote, cert-unknown-authority, peer-cert-unknown-authority]
     when:
       - confidence: certain
@@ -202,7 +202,7 @@ diagnoses:
         expect: "{f.host} is not listed"
     alternatives: [{cause: A proxy terminates TLS for this name, check: the name resolves to a proxy with its own certificate}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
-    explains: [certificate-hostname-mismatch, start-certificate-not-valid, certificate-refused-by-many, join-unreachable, restart-loop, voter-not-connected]
+    explains: [certificate-hostname-mismatch, certificate-refused-by-many, join-unreachable, restart-loop, voter-not-connected]
     evidence: [cert-bad-remote, cert-name-mismatch, peer-cert-wrong-name, web-address-not-in-certificate, router-address-not-in-certificate]
     when: [{confidence: certain, steps: [{see: "fact:advertised-host-not-in-sans", as: f}]}]
 
