@@ -138,9 +138,8 @@ signatures:
     severity: error
     program: router
     texts:
-      - 'provided a token with invalid audience ''%s'', expected: %s'
-    unless:
-      - {msg: {not: {regex: "invalid audience '[^']*\\b(openziti|native)\\b"}}}
+      - 'provided a token with invalid audience ''[openziti]'', expected: %s'
+      - 'provided a token with invalid audience ''[native]'', expected: %s'
     bug: {issue: openziti/ziti#2374, fixed: [1.1.10]}
     meaning: The router requires both accepted audiences instead of either one.
     steps:
