@@ -340,8 +340,8 @@ signatures:
         run-on: any member, as root
       - do: Upgrade every controller to the newest version in the cluster.
         warning: upgrade one at a time to preserve quorum. The cluster is read-only until all versions match.
-      - do: "Reset this member's data directory and rejoin it:"
       - recipe: recipe-rejoin-node
+        do: Reset this member's data directory and rejoin it.
     see-also: >-
       `ziti ops cluster recover` prints the same message because it cannot decode data model commands. See
       `recipe-recover-without-quorum`.

@@ -215,8 +215,8 @@ diagnoses:
           `command.rateLimiter.maxQueued` on a standalone controller.
         versions: '>=2.0'
         run-on: each controller's host
-      - do: 'Restart the controllers one at a time to apply the change:'
       - recipe: recipe-restart-each
+        do: Restart the controllers one at a time to apply the change.
     confirm:
       - command: '@cluster list'
         expect: a stable leader, which confirms that load is filling the queue
