@@ -81,6 +81,30 @@ func (l *lifecycle) idleBetween(from, to time.Time) time.Duration {
 	return total
 }
 
+// splitAtIdle returns the parts of an episode in which the program ran. The time in which a client logged nothing does
+// not count toward a problem, so it must not count toward an interruption either.
+func (l *lifecycle) splitAtIdle(e episode) []episode {
+	var parts []episode
+	i, _ := slices.BinarySearchFunc(l.idle, e.from, func(v interval, t time.Time) int { return v.from.Compare(t) })
+	for _, v := range l.idle[i:] {
+		if !v.from.Before(event.Later(e.last, e.until)) {
+			break
+		}
+		part := episode{from: e.from, last: e.from, end: bySilence}
+		for len(e.lines) > 0 && e.lines[0].At.Before(v.to) {
+			if m := e.lines[0]; !m.LastAt.After(v.from) {
+				part.last = event.Later(part.last, m.LastAt)
+			}
+			part.lines, e.lines = append(part.lines, e.lines[0]), e.lines[1:]
+		}
+		if parts = append(parts, part); len(e.lines) == 0 {
+			return parts
+		}
+		e.from = e.lines[0].At
+	}
+	return append(parts, e)
+}
+
 // expectedEventWindows are the times at which failures are side effects of an expected event.
 type expectedEventWindows struct {
 	sv       *judge

@@ -132,7 +132,9 @@ func (j *judge) addRetried(p *problems, policy *retryPolicy, ms []*event.Match) 
 		return
 	}
 	subjects, brief := policy.judge(j, ms, j.expected.explains)
-	j.brief = append(j.brief, brief...)
+	for _, e := range brief {
+		j.brief = append(j.brief, j.lifecycle(ms[0].Node).splitAtIdle(e)...)
+	}
 	for _, list := range subjects {
 		var place []diagnosis.Occurrence
 		for i := range list {
