@@ -54,6 +54,8 @@ func (a *Answer) eventNotes(r *diagnosis.Result) []string {
 	for i := range r.Diagnoses {
 		switch d := &r.Diagnoses[i]; {
 		case d == a.Finding:
+		case len(out) < maxEventNotes && len(plannedDowntimes(r, d)) > 1:
+			out = append(out, a.restartNote(d, plannedDowntimes(r, d)))
 		case len(out) < maxEventNotes:
 			note := strings.TrimSuffix(a.Clock.rewriteTimestamps(firstSentence(d.Summary)), ".")
 			if at := a.Clock.At(d.First); at != "" && len(d.Occurrences) > 1 {
@@ -70,6 +72,44 @@ func (a *Answer) eventNotes(r *diagnosis.Result) []string {
 		out = append(out, textutil.Count(more, "more routine event is", "more routine events are")+" not shown.")
 	}
 	return append(out, interruptionNote(r)...)
+}
+
+// plannedDowntimes returns, in time order, the periods in which the nodes of a finding about clean restarts were down.
+func plannedDowntimes(r *diagnosis.Result, d *diagnosis.Diagnosis) []diagnosis.Span {
+	if d.ID != "planned-restart" && d.ID != "router-restarted" {
+		return nil
+	}
+	var out []diagnosis.Span
+	for _, lane := range r.Timeline.Lanes {
+		for i, s := range lane.Spans {
+			restarted := slices.ContainsFunc(lane.Spans[i:], func(s diagnosis.Span) bool { return s.State == "up" })
+			if s.State == "down" && restarted && slices.Contains(d.Nodes, lane.Node) &&
+				diagnosis.AnyOverlaps(d.Occurrences, s.From.Time, s.To.Time) {
+				out = append(out, s)
+			}
+		}
+	}
+	slices.SortStableFunc(out, func(a, b diagnosis.Span) int { return a.From.Compare(b.From.Time) })
+	return out
+}
+
+// restartNote sums up several planned restarts, so that a rolling restart does not read as one outage of all nodes.
+func (a *Answer) restartNote(d *diagnosis.Diagnosis, down []diagnosis.Span) string {
+	days, rolling, longest := map[string]bool{}, len(d.Nodes) > 1, time.Duration(0)
+	for i, s := range down {
+		days[s.From.UTC().Format(time.DateOnly)] = true
+		rolling = rolling && (i == 0 || !s.From.Before(down[i-1].To.Time))
+		longest = max(longest, s.To.Sub(s.From.Time))
+	}
+	note := fmt.Sprintf("%d planned restarts of %s", len(down), shortenLists(textutil.And(d.Nodes)))
+	if len(days) > 1 {
+		note += fmt.Sprintf(" on %d days", len(days))
+	}
+	if rolling {
+		note += ", one at a time"
+	}
+	return fmt.Sprintf("%s, starting %s; the longest took %s.", note, a.Clock.At(down[0].From),
+		textutil.Duration(longest))
 }
 
 // interruptionNote sums up the brief failures that recovered.

@@ -1,0 +1,37 @@
+package summary
+
+import (
+	"testing"
+	"time"
+
+	"zlog/internal/diagnosis"
+)
+
+func TestEventNotes_CountPlannedRestarts(t *testing.T) {
+	at := func(minute int) diagnosis.Time {
+		return diagnosis.Time{Time: time.Date(2026, 9, 8, 22, minute, 0, 0, time.UTC)}
+	}
+	const day = 24 * 60
+	lane := func(node string, stops ...int) diagnosis.Lane {
+		l := diagnosis.Lane{Node: node}
+		for _, m := range stops {
+			l.Spans = append(l.Spans, diagnosis.Span{From: at(m), To: at(m + 1), State: "down"},
+				diagnosis.Span{From: at(m + 1), To: at(m + 2), State: "up"})
+		}
+		return l
+	}
+	for want, lanes := range map[string][]diagnosis.Lane{
+		"4 planned restarts of a and b on 2 days, one at a time, starting 22:00:00; the longest took 1m.": {
+			lane("a", 0, day), lane("b", 10, day+10),
+		},
+		"2 planned restarts of a and b, starting 22:00:00; the longest took 1m.": {lane("a", 0), lane("b", 0)},
+	} {
+		r := &diagnosis.Result{
+			Diagnoses: []diagnosis.Diagnosis{{ID: "planned-restart", Nodes: []string{"a", "b"}}},
+			Timeline:  diagnosis.Timeline{Lanes: lanes},
+		}
+		if got := (&Answer{}).eventNotes(r); len(got) != 1 || got[0] != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
