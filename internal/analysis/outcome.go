@@ -29,8 +29,7 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	var missingLogs []diagnosis.Unassessed
 	var views panics.Group // the sections that need only the history are built concurrently with the findings
 	views.Go(func() {
-		res.Wanted, res.Timeline, missingLogs = history.WantedInputs(), history.Lanes(), history.MissingLogLimitations()
-		res.Timeline.StartAt(sess.from)
+		res.Wanted, missingLogs = history.WantedInputs(), history.MissingLogLimitations()
 	})
 	filter := a.newFilter(history.Aliases(), sess.from, sess.to)
 	decide.Run(decide.Input{
@@ -38,9 +37,14 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 		Complete: func(_ *diagnosis.Result, report *evidence.Report) {
 			views.Wait()
 			out.Evidence = report
+			found := slices.Clone(res.Diagnoses)
 			filter.applyTimeRange(res)
-			res.Events, res.OmittedEvents = briefTimeline(history, res.Diagnoses)
+			inRange := slices.Clone(res.Diagnoses)
 			filter.apply(res)
+			history.AttachIncidents(out.incidents(found))
+			res.Timeline = history.Lanes()
+			res.Timeline.StartAt(sess.from)
+			res.Events, res.OmittedEvents = briefTimeline(history, inRange)
 			sess.addSourcesAndLimitations(out, missingLogs)
 		},
 	}, res)

@@ -5,39 +5,127 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/cluster"
 	"zlog/internal/diagnosis"
+	"zlog/internal/inventory"
+	"zlog/rules"
 )
 
 // Timeline returns all events in time order: those of the nodes, the start and resolution of each problem, and the
 // changes that preceded failing dials.
 func (o *Outcome) Timeline() []diagnosis.Moment {
 	events := append([]diagnosis.Moment{}, o.History.Moments()...)
-	for i := range o.Result.Diagnoses {
-		d := &o.Result.Diagnoses[i]
-		isCause := d.Role == diagnosis.RootCause || d.Role == diagnosis.Contributing
-		if isCause && d.Severity.Rank() >= diagnosis.Warning.Rank() {
-			events = append(events, o.precedingChanges(d, events)...)
-			events = append(events, incidentEvents(d)...)
-		}
+	for _, d := range slices.Concat(o.Result.Incidents()) {
+		events = append(events, o.precedingChanges(d, events)...)
+		events = append(events, incidentEvents(d)...)
 	}
 	slices.SortStableFunc(events, func(a, b diagnosis.Moment) int { return a.Time.Compare(b.Time.Time) })
 	return events
 }
 
+// incidents returns the occurrences of all problems that were found, those that the report lists first.
+func (o *Outcome) incidents(found []diagnosis.Diagnosis) []cluster.Incident {
+	var out []cluster.Incident
+	add := func(d *diagnosis.Diagnosis, listed bool) {
+		for _, oc := range occurrencesOf(d) {
+			out = append(out, cluster.Incident{
+				Occurrence: oc, Finding: diagnosis.FindingID(d.ID), Parts: o.involvedNodes(d, &oc),
+				Services: unhostedServices(d, &oc), Listed: listed,
+			})
+		}
+	}
+	listed := slices.Concat(o.Result.Incidents())
+	for _, d := range listed {
+		add(d, true)
+	}
+	for i := range found {
+		same := func(d *diagnosis.Diagnosis) bool { return d.ID == found[i].ID && d.Cluster == found[i].Cluster }
+		if found[i].Alarming() && !slices.ContainsFunc(listed, same) {
+			add(&found[i], false)
+		}
+	}
+	return out
+}
+
+// occurrencesOf returns the occurrences of d that have a time, each with its nodes.
+func occurrencesOf(d *diagnosis.Diagnosis) []diagnosis.Occurrence {
+	all := slices.Clone(d.Occurrences)
+	if len(all) == 0 {
+		all = []diagnosis.Occurrence{{From: cmp.Or(d.From, d.First), Last: d.Last, Until: d.Until, Status: d.Status}}
+	}
+	for i := range all {
+		if len(all[i].Nodes) == 0 {
+			all[i].Nodes = d.Nodes
+		}
+	}
+	return slices.DeleteFunc(all, func(oc diagnosis.Occurrence) bool { return oc.From.IsZero() })
+}
+
+// isReported reports whether an occurrence is the one that the place and the impact of d describe.
+func isReported(d *diagnosis.Diagnosis, oc *diagnosis.Occurrence) bool {
+	return oc.Status == diagnosis.Ongoing || !oc.End().Before(d.From.Time)
+}
+
+// involvedNodes returns the part that each node has in one occurrence of d.
+func (o *Outcome) involvedNodes(d *diagnosis.Diagnosis, oc *diagnosis.Occurrence) map[string]diagnosis.Involvement {
+	parts := map[string]diagnosis.Involvement{}
+	add := func(part diagnosis.Involvement, nodes []string) {
+		for _, node := range nodes {
+			parts[node] = cmp.Or(parts[node], part)
+		}
+	}
+	if !isReported(d, oc) {
+		add(diagnosis.Observer, oc.Nodes)
+		return parts
+	}
+	add(diagnosis.AtFault, d.Place)
+	add(diagnosis.Observer, oc.Nodes)
+	add(diagnosis.Observer, slices.DeleteFunc(slices.Clone(d.Nodes), func(node string) bool {
+		return slices.ContainsFunc(d.Occurrences,
+			func(other diagnosis.Occurrence) bool { return slices.Contains(other.Nodes, node) })
+	}))
+	if d.Impact != nil {
+		add(diagnosis.AffectedClient, d.Impact.Clients)
+	}
+	add(diagnosis.AffectedHost, o.hostsOf(unhostedServices(d, oc)))
+	return parts
+}
+
+// unhostedServices returns the services that an occurrence of d affects, if it is of a kind that prevents binds.
+func unhostedServices(d *diagnosis.Diagnosis, oc *diagnosis.Occurrence) []string {
+	layer := rules.Layer(d.Layer)
+	if d.Impact == nil || !isReported(d, oc) || layer != rules.RaftLayer && layer != rules.BindLayer {
+		return nil
+	}
+	return d.Impact.Services
+}
+
+// hostsOf returns the tunnelers that host some services.
+func (o *Outcome) hostsOf(services []string) []string {
+	if len(services) == 0 {
+		return nil
+	}
+	var providers, hosts []string
+	for _, e := range o.Entities() {
+		if slices.Contains(services, e.Name) {
+			providers = append(providers, e.DependsOn...)
+		}
+	}
+	for _, n := range o.Result.Nodes {
+		if entityKinds[n.Kind] == inventory.Tunneler && slices.Contains(providers, n.Name) {
+			hosts = append(hosts, n.Name)
+		}
+	}
+	return hosts
+}
+
 // incidentEvents returns the start of each occurrence of d, and its resolution if the logs show one.
 func incidentEvents(d *diagnosis.Diagnosis) []diagnosis.Moment {
-	occurrences := d.Occurrences
-	if len(occurrences) == 0 {
-		occurrences = []diagnosis.Occurrence{{From: cmp.Or(d.From, d.First), Until: d.Until, Status: d.Status}}
-	}
 	var events []diagnosis.Moment
-	for _, oc := range occurrences {
-		if oc.From.IsZero() {
-			continue
-		}
-		nodes := d.Nodes
-		if len(oc.Nodes) > 0 {
-			nodes = oc.Nodes
+	for _, oc := range occurrencesOf(d) {
+		nodes := oc.Nodes
+		if isReported(d, &oc) {
+			nodes = slices.Compact(slices.Sorted(slices.Values(slices.Concat(nodes, d.Place))))
 		}
 		e := diagnosis.Moment{
 			Time: oc.From, Node: strings.Join(nodes, ", "), What: d.Title, Count: 1, Kind: diagnosis.IncidentStarted,

@@ -3,6 +3,7 @@ package cluster
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"time"
 
 	"zlog/internal/connection"
@@ -13,32 +14,112 @@ import (
 // connectionChange is an event that changed the state of a connection.
 type connectionChange struct {
 	connection.Event
-	previous connection.State // "" for the first event of a process
-	until    time.Time        // when the next change happened or the process restarted; zero if neither did
+	previous    connection.State // "" for the first event of a process
+	until       time.Time        // when the next change happened or the process restarted; zero if neither did
+	restored    bool             // the next change is that it came up
+	lastFailure time.Time        // the last line that shows it down
+	witness     string           // the node that logged it, if that is not the node whose connection it is
+}
+
+// A connectionEnd is a connection as one of its ends sees it.
+type connectionEnd struct {
+	node string
+	connection.Key
 }
 
 // AttachConnections adds the connections that eventsOf returns for each log to the nodes. It must be called before the
 // history is used.
 func (hist *History) AttachConnections(eventsOf func(source, stream string) []connection.Event) {
+	witnessed := map[connectionEnd][]connectionChange{}
 	for _, n := range hist.Nodes {
-		var events []connection.Event
+		var events, reports []connection.Event
 		for _, st := range n.streams {
 			for _, e := range eventsOf(st.key.source, st.key.name) {
 				if e.Peer == "" && (e.State == connection.Failed || e.Channel != "") {
 					continue
 				}
-				if e.Kind == connection.FromRouter {
-					e.Kind = diagnosis.ControlChannel
-				}
 				if e.Time = e.Time.Add(-n.Offset); e.State == connection.Failed {
 					e.State = connection.Down
+				}
+				switch e.Kind {
+				case connection.ReportedLink:
+					reports = append(reports, e)
+					continue
+				case connection.FromRouter:
+					e.Kind = diagnosis.ControlChannel
+				case diagnosis.ControlChannel:
+					if peer := hist.findNode(e.Peer, ""); peer != nil && len(hist.parts) == 0 {
+						e.Peer = peer.Name
+					}
 				}
 				events = append(events, e)
 			}
 		}
 		slices.SortStableFunc(events, func(a, b connection.Event) int { return a.Time.Compare(b.Time) })
 		n.connections = n.replayConnections(resolveUnnamedControllers(events))
+		n.addWitnessed(witnessed, reports)
 	}
+	for _, changes := range witnessed {
+		slices.SortStableFunc(changes, byTime)
+	}
+	for _, n := range hist.Nodes {
+		n.completeConnections(witnessed)
+	}
+}
+
+func byTime(a, b connectionChange) int { return a.Time.Compare(b.Time) }
+
+// addWitnessed adds what n logged about the connections of other nodes: the far ends of its own, and the links that
+// routers reported to it.
+func (n *Node) addWitnessed(witnessed map[connectionEnd][]connectionChange, reports []connection.Event) {
+	add := func(node string, kind diagnosis.LinkKind, peer string, e connection.Event) {
+		e.Key = connection.Key{Kind: kind, Peer: peer}
+		end := connectionEnd{node, e.Key}
+		witnessed[end] = append(witnessed[end], connectionChange{Event: e, lastFailure: e.Time, witness: n.Name})
+	}
+	for _, c := range n.connections {
+		switch c.Kind {
+		case diagnosis.ControlChannel:
+			add(c.Peer, c.Kind, "", c.Event) // for a router that does not name its only controller
+			fallthrough
+		case diagnosis.RouterLink:
+			add(c.Peer, c.Kind, n.Name, c.Event)
+		}
+	}
+	routers := map[string][2]string{} // by link ID, because a fault names only one of them
+	for _, e := range reports {
+		if e.State == connection.Up {
+			routers[e.Instance] = [2]string{e.Origin, e.Peer}
+		}
+		if r, known := routers[e.Instance]; known {
+			add(r[0], diagnosis.RouterLink, r[1], e)
+			add(r[1], diagnosis.RouterLink, r[0], e)
+		}
+	}
+}
+
+// completeConnections adds the changes that other logs show while a connection is down according to the node's own.
+// Those just before the node's own next change are left out, because the clocks may differ.
+func (n *Node) completeConnections(witnessed map[connectionEnd][]connectionChange) {
+	for i := range len(n.connections) {
+		own, latest := n.connections[i], i
+		if own.State != connection.Down {
+			continue
+		}
+		others := witnessed[connectionEnd{n.Name, own.Key}]
+		first := sort.Search(len(others), func(k int) bool { return others[k].Time.After(own.lastFailure) })
+		for _, c := range others[first:] {
+			if !own.until.IsZero() && own.until.Sub(c.Time) <= event.Nearby {
+				break
+			}
+			if before := &n.connections[latest]; c.State != before.State {
+				c.previous, c.until, c.restored = before.State, own.until, own.restored
+				before.until, before.restored = c.Time, c.State == connection.Up
+				n.connections, latest = append(n.connections, c), len(n.connections)
+			}
+		}
+	}
+	slices.SortStableFunc(n.connections, byTime)
 }
 
 // resolveUnnamedControllers resolves control channel events that do not name the controller, as some versions log them.
@@ -98,13 +179,17 @@ func (n *Node) replayConnections(events []connection.Event) []connectionChange {
 		} else if delete(open[e.Key], e.Instance+e.Iteration); len(open[e.Key]) > 0 {
 			continue
 		}
-		change := connectionChange{Event: e}
+		change := connectionChange{Event: e, lastFailure: e.Time}
 		i, known := latest[e.Key]
 		switch {
-		case known && changes[i].State == e.State, !known && e.State == connection.Removed:
+		case known && changes[i].State == e.State:
+			changes[i].lastFailure = e.Time
+			continue
+		case !known && e.State == connection.Removed:
 			continue
 		case known:
 			change.previous, changes[i].until = changes[i].State, e.Time
+			changes[i].restored = e.State == connection.Up
 		}
 		latest[e.Key] = len(changes)
 		changes = append(changes, change)
@@ -113,17 +198,33 @@ func (n *Node) replayConnections(events []connection.Event) []connectionChange {
 	return changes
 }
 
-// connectionsAt returns the node's connections at a time, sorted by kind and peer.
-func (n *Node) connectionsAt(at time.Time) []diagnosis.Link {
+// lossAfter returns the loss that begins with a change of one of the node's connections.
+func (n *Node) lossAfter(c *connectionChange) *loss {
+	l := &loss{
+		node: n, kind: c.Kind, peer: c.Peer, from: c.Time, lastFailure: c.lastFailure, until: c.until,
+		restored: c.restored,
+	}
+	if l.until.IsZero() {
+		l.until = n.exitAfter(c.Time)
+	}
+	return l
+}
+
+// connectionsAt returns a node's connections at a time, sorted by kind and peer.
+func (hist *History) connectionsAt(n *Node, at time.Time) []diagnosis.Link {
 	var links []diagnosis.Link
-	for _, c := range n.connections {
+	for i := range n.connections {
+		c := &n.connections[i]
 		if c.Time.After(at) || !c.until.IsZero() && !c.until.After(at) || c.State == connection.Removed {
 			continue
 		}
-		link := diagnosis.Link{Kind: c.Kind, Peer: c.Peer, Up: "no", Why: "since " + timeOfDay(c.Time)}
-		if c.State == connection.Up {
-			link.Up = "yes"
+		link := diagnosis.Link{Kind: c.Kind, Peer: c.Peer, Up: "yes", Why: "since " + timeSeenFrom(c.Time, at)}
+		if c.State == connection.Down {
+			hist.describeLoss(&link, n.lossAfter(c), at)
+		} else if c.Kind == diagnosis.HostedService {
+			hist.doubtHosting(&link, at)
 		}
+		link.Why += c.attribution()
 		links = append(links, link)
 	}
 	slices.SortFunc(links, func(a, b diagnosis.Link) int {
@@ -132,29 +233,35 @@ func (n *Node) connectionsAt(at time.Time) []diagnosis.Link {
 	return links
 }
 
-// downLinks returns the periods in which one of the node's connections was down.
-func (n *Node) downLinks() []diagnosis.DownLink {
-	var out []diagnosis.DownLink
-	for _, c := range n.connections {
-		if c.State == connection.Down {
-			out = append(out, diagnosis.DownLink{
-				From: diagnosis.Time{Time: c.Time},
-				To:   diagnosis.Time{Time: event.Later(c.Time, cmp.Or(c.until, n.Last))},
-				Peer: cmp.Or(c.Peer, "the controller"), Why: "closed",
-			})
-		}
+// attribution returns the clause that names the log of a change, if that is another node's.
+func (c *connectionChange) attribution() string {
+	if c.witness == "" {
+		return ""
 	}
-	return out
+	return ", according to " + c.witness
 }
 
-// addConnections adds the node's connection changes to the timeline. The first time that a connection comes up is shown
-// only in the full timeline.
-func (l *momentList) addConnections(n *Node) {
-	for _, c := range n.connections {
-		weight := routine
+// doubtHosting makes a hosted service unknown if an incident at a time left it without terminators. A tunneler logs
+// that it hosts a service before the bind has succeeded.
+func (hist *History) doubtHosting(link *diagnosis.Link, at time.Time) {
+	for i := range hist.incidents {
+		if in := &hist.incidents[i]; slices.Contains(in.Services, link.Peer) && in.Overlaps(at, at) {
+			link.Up, link.Incident = "unknown", in.Finding
+			link.Why = "configured " + link.Why + ", but dials fail"
+			return
+		}
+	}
+}
+
+// addConnectionMoments adds a node's connection changes to the timeline. The first time that a connection comes up is
+// shown only in the full timeline, and so is a routine reconnect if there are incidents to show instead.
+func (hist *History) addConnectionMoments(l *momentList, n *Node) {
+	minor := map[connection.Key]bool{} // the latest loss was shown only in the full timeline
+	for i := range n.connections {
+		c, weight, note := &n.connections[i], routine, ""
 		link := diagnosis.Link{Kind: c.Kind, Peer: c.Peer, Up: "no"}
 		switch {
-		case c.State == connection.Up && c.previous == "":
+		case c.State == connection.Up && (c.previous == "" || minor[c.Key]):
 			link.Up, weight = "yes", detail
 		case c.State == connection.Up:
 			link.Up = "yes"
@@ -163,7 +270,17 @@ func (l *momentList) addConnections(n *Node) {
 		case c.Kind == diagnosis.RouterLink:
 			weight = notable
 		}
-		m := l.add(weight, c.Time, n.Name, link.Describe(), nil)
+		if minor[c.Key] = false; c.State == connection.Down {
+			lost := n.lossAfter(c)
+			end := hist.endOf(lost)
+			if minor[c.Key] = len(hist.incidents) > 0 && lost.isRoutine(end); minor[c.Key] {
+				weight = detail
+			}
+			if end.unknown || end.why != "" {
+				note = "; no reconnect is logged"
+			}
+		}
+		m := l.add(weight, c.Time, n.Name, link.Describe()+c.attribution()+note, nil)
 		m.Source, m.Line = c.Source, c.Line
 	}
 }

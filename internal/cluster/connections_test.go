@@ -52,15 +52,17 @@ func TestConnections_State(t *testing.T) {
 		name, log, want string // want is the state at second 50
 	}{
 		{"nothing logged", "", "running"},
-		{"link lost", "1 link up b l1; 20 link down b l1", "running, link to b down"},
+		{"link lost", "1 link up b l1; 20 link down b l1; 70 link up b l2", "running, link to b down"},
+		{"link lost for good", "1 link up b l1; 20 link down b l1", "running, link to b unknown"},
+		{"link lost until exit", "1 link up b l1; 20 link down b l1; 60 stop; 61 start", "running, link to b down"},
 		{"link lost later", "1 link up b l1; 60 link down b l1", "running, link to b up"},
 		{"link restored", "1 link up b l1; 20 link down b l1; 30 link up b l2", "running, link to b up"},
 		{"duplicate link closed", "1 link up b l1; 2 link up b l2; 3 link down b l1", "running, link to b up"},
 		{"restart", "1 link up b l1; 20 stop; 30 start", "running"},
 		{"stopped", "1 link up b l1; 20 stop", "stopped"},
 		{"service removed", "1 hosting up a; 2 hosting up b; 3 hosting removed a; 4 hosting removed c", "running, hosting b"},
-		{"authentication", "1 authentication up; 9 authentication down", "running, authentication failing"},
-		{"only controller", "1 control-channel up c1; 9 control-channel down", "running, control channel to c1 down"},
+		{"authentication", "1 authentication up; 9 authentication down; 60 authentication up", "running, authentication failing"},
+		{"only controller", "1 control-channel up c1; 9 control-channel down; 60 control-channel up", "running, control channel to c1 down"},
 		{"ambiguous controller", "1 control-channel up c1; 2 control-channel up c2; 9 control-channel down", "running"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -73,10 +75,10 @@ func TestConnections_State(t *testing.T) {
 }
 
 func TestConnections_OutageIsOnLaneAndTimeline(t *testing.T) {
-	s := routerHistory("1 link up b l1", "20 link down b l1", "30 link up b l2", "80 stop", "81 link down b l2")
+	s := routerHistory("1 link up b l1", "5 link down b l1", "75 link up b l2", "80 stop", "81 link down b l2")
 	links := s.Lanes().Lanes[0].Links
-	if len(links) != 1 || links[0].Peer != "b" || links[0].To.Sub(links[0].From.Time) != 10*time.Second {
-		t.Errorf("lane has %+v, want one outage of 10s", links)
+	if len(links) != 1 || links[0].Peer != "b" || links[0].To.Sub(links[0].From.Time) != 70*time.Second {
+		t.Errorf("lane has %+v, want one outage of 70s", links)
 	}
 	var got []string
 	for _, m := range s.Moments() {
@@ -93,7 +95,7 @@ func TestConnections_FlappingDoesNotEvictStableConnection(t *testing.T) {
 		lines = append(lines, fmt.Sprint("2 link up flapping ", i), fmt.Sprint("2 link down flapping ", i))
 	}
 	s := routerHistory(lines...)
-	if got, want := describeState(s, 50), "running, link to flapping down, link to stable up"; got != want {
+	if got, want := describeState(s, 50), "running, link to flapping unknown, link to stable up"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 	if n := len(s.Nodes[0].connections); n > connection.MaxEvents {

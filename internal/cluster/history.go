@@ -30,6 +30,7 @@ type History struct {
 	parts             []Part // set if the logs are from several clusters
 	crossClusterFacts []*event.Match
 	resolvedOutages   map[*outage]bool // cache for outageResolved
+	incidents         []Incident       // see AttachIncidents
 }
 
 // Node is a controller, router or client whose log was provided.

@@ -1,27 +1,25 @@
 package cluster
 
 import (
+	"cmp"
 	"sort"
 	"time"
 
+	"zlog/internal/connection"
 	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/internal/textutil"
 )
 
 // maxLaneSpans limits the spans and links in a lane, since a node may restart or lose a link for days on end.
 const maxLaneSpans = 500
 
-// Lanes returns the timeline as one lane of spans per node.
+// Lanes returns the timeline as one lane of spans per node that has a log or is involved in an incident.
 func (hist *History) Lanes() diagnosis.Timeline {
 	t := diagnosis.Timeline{
 		From:  diagnosis.Time{Time: hist.Begin()},
 		To:    diagnosis.Time{Time: hist.End()},
 		Lanes: []diagnosis.Lane{},
-	}
-	if len(hist.parts) > 0 {
-		for _, p := range hist.parts {
-			t.Lanes = append(t.Lanes, p.Lanes().Lanes...)
-		}
-		return t
 	}
 	lane := map[string]int{}
 	add := func(node string) *diagnosis.Lane {
@@ -32,39 +30,115 @@ func (hist *History) Lanes() diagnosis.Timeline {
 		t.Lanes = append(t.Lanes, diagnosis.Lane{Node: node, Spans: []diagnosis.Span{}, Links: []diagnosis.DownLink{}})
 		return &t.Lanes[lane[node]]
 	}
-	dead, end := hist.nodesDownAfterLogEnd(), hist.End()
-	for _, n := range hist.Nodes {
-		l := add(n.Name)
-		l.Spans = append(l.Spans, n.processSpans(hist.estimateLifetimes(n), end, dead[n.Name])...)
-		for _, c := range hist.leaderlessPeriods(n) {
-			l.Spans = append(l.Spans, newSpan(c.from, c.to, "seeking", "", "no leader"))
-		}
-		if hist.kind(n) != diagnosis.Controller { // a router that is down is not the controller's failure
-			l.Links = append(l.Links, n.downLinks()...)
-		}
-		for _, o := range hist.outages(n) {
-			if o.to.After(o.from) {
-				l.Links = append(l.Links, diagnosis.DownLink{
-					From: diagnosis.Time{Time: o.from},
-					To:   diagnosis.Time{Time: o.to},
-					Peer: hist.unreachablePeerName(o),
-					Why:  o.cause(),
-				})
+	for _, p := range hist.Parts() {
+		p.fillLanes(add)
+	}
+	for i := range hist.incidents {
+		for _, node := range textutil.SortedKeys(hist.incidents[i].Parts) {
+			if _, has := lane[node]; !has && hist.incidents[i].Listed {
+				l := add(node)
+				l.Spans = append(l.Spans, newSpan(hist.Begin(), hist.End(), "unseen", "", "no log under this name"))
 			}
 		}
 	}
-	for _, r := range hist.tenures {
-		l := add(r.node)
-		l.Spans = append(l.Spans, newSpan(r.from, r.to, "leader", r.term, tenureEndDescriptions[r.endReason]))
+	for _, p := range hist.Parts() {
+		for _, n := range p.Nodes {
+			for _, k := range p.downLinks(n) {
+				if k.lane == n.Name || hist.node(k.lane) == nil { // a peer's own log fills its lane
+					l := add(k.lane)
+					l.Links = append(l.Links, k.DownLink)
+				}
+			}
+		}
 	}
 	for i := range t.Lanes {
 		l := &t.Lanes[i]
 		sort.SliceStable(l.Spans, func(a, b int) bool { return l.Spans[a].From.Before(l.Spans[b].From.Time) })
 		sort.SliceStable(l.Links, func(a, b int) bool { return l.Links[a].From.Before(l.Links[b].From.Time) })
 		l.Spans = l.Spans[:min(len(l.Spans), maxLaneSpans)]
-		l.Links = l.Links[:min(len(l.Links), maxLaneSpans)]
+		l.Links = l.Links[max(0, len(l.Links)-maxLaneSpans):]
+		l.Incidents = hist.incidentSpans(l.Node)
 	}
 	return t
+}
+
+// fillLanes adds the spans of the nodes of one cluster to the lanes that laneOf returns.
+func (hist *History) fillLanes(laneOf func(node string) *diagnosis.Lane) {
+	dead, end := hist.nodesDownAfterLogEnd(), hist.End()
+	for _, n := range hist.Nodes {
+		l := laneOf(n.Name)
+		l.Spans = append(l.Spans, n.processSpans(hist.estimateLifetimes(n), end, dead[n.Name])...)
+		for _, c := range hist.leaderlessPeriods(n) {
+			l.Spans = append(l.Spans, newSpan(c.from, c.to, "seeking", "", "no leader"))
+		}
+	}
+	for _, r := range hist.tenures {
+		l := laneOf(r.node)
+		l.Spans = append(l.Spans, newSpan(r.from, r.to, "leader", r.term, tenureEndDescriptions[r.endReason]))
+	}
+}
+
+// A laneLink is a lost connection and the node on whose lane it belongs.
+type laneLink struct {
+	diagnosis.DownLink
+	lane string
+}
+
+// downLinks returns the lost connections in a node's log that the lanes show.
+func (hist *History) downLinks(n *Node) []laneLink {
+	var out []laneLink
+	add := func(lane, peer, why string, from time.Time, end lossEnd) {
+		k := diagnosis.DownLink{Peer: peer, Why: why, Unknown: end.unknown}
+		k.From.Time, k.To.Time = from, event.Later(from, cmp.Or(end.at, n.Last))
+		if end.incident != nil {
+			k.Incident = end.incident.Finding
+		}
+		out = append(out, laneLink{k, lane})
+	}
+	for _, o := range hist.outages(n) {
+		if end := hist.outageEnd(o); end.at.After(o.from) {
+			add(n.Name, o.peerName(), o.cause(), o.from, end)
+		}
+	}
+	for i := range n.connections {
+		if c := &n.connections[i]; c.State == connection.Down {
+			l := n.lossAfter(c)
+			switch end := hist.endOf(l); hist.sideAtFault(l, end) {
+			case ownSide:
+				add(n.Name, cmp.Or(c.Peer, "the controller"), "closed", c.Time, end)
+			case peerSide:
+				add(c.Peer, n.Name, "closed", c.Time, end)
+			}
+		}
+	}
+	return out
+}
+
+// A side is the end of a lost connection whose lane shows the loss.
+type side int
+
+const (
+	noSide side = iota
+	ownSide
+	peerSide
+)
+
+// sideAtFault returns the end of a router's or tunneler's connection that the loss cut off. A router or controller that
+// only lost a failing peer has its other connections, but a tunneler may have no other.
+func (hist *History) sideAtFault(l *loss, end lossEnd) side {
+	in, kind := end.incident, hist.kind(l.node)
+	switch {
+	case l.isRoutine(end):
+		return noSide
+	case l.kind != diagnosis.RouterLink && l.kind != diagnosis.ControlChannel,
+		in != nil && in.Listed && in.Parts[l.node.Name] != "" && kind != diagnosis.Controller:
+		return ownSide
+	case in != nil && in.Listed && in.Parts[l.peer] == diagnosis.AtFault:
+		return peerSide
+	case kind == diagnosis.Controller, hist.peerExit(l) >= 0, in != nil && in.Parts[l.node.Name] == "":
+		return noSide
+	}
+	return ownSide
 }
 
 // exitDescriptions describes how a process exited.
@@ -145,13 +219,6 @@ func newSpan(from, to time.Time, state, term, why string) diagnosis.Span {
 		Term:  term,
 		Why:   why,
 	}
-}
-
-func (hist *History) unreachablePeerName(o *outage) string {
-	if o.peer != nil {
-		return o.peer.Name
-	}
-	return o.id
 }
 
 func (o *outage) cause() string {

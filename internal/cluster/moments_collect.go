@@ -36,10 +36,11 @@ func (hist *History) collectMoments() []*moment {
 	}
 	hist.addElectionMoments(&l)
 	for _, n := range hist.Nodes {
-		l.addConnections(n)
+		hist.addConnectionMoments(&l, n)
 		l.addGaps(n)
 	}
 	hist.addFactMoments(&l)
+	hist.addOutageMoments(&l)
 	hist.addRaftEventMoments(&l)
 	slices.SortStableFunc(l, func(a, b *moment) int { return a.Time.Compare(b.Time.Time) })
 	return l
@@ -113,6 +114,27 @@ func (hist *History) addElectionMoments(l *momentList) {
 	}
 }
 
+// addOutageMoments adds the periods in which a controller could not reach another.
+func (hist *History) addOutageMoments(l *momentList) {
+	for _, n := range hist.Nodes {
+		for _, o := range hist.outages(n) {
+			if o.to.Sub(o.from) < minOutage {
+				continue
+			}
+			end, what := hist.outageEnd(o), "lost contact with "+o.peerName()
+			switch d := end.at.Sub(o.from); {
+			case d < time.Second:
+			case end.unknown:
+				what += " for at least " + formatParsableDuration(d)
+			default:
+				what += " for " + formatParsableDuration(d)
+			}
+			what += map[string]string{"refused": " (connection refused)", "timeout": " (timeout)"}[o.cause()]
+			l.add(notable, o.from, n.Name, what, o.evidence[0])
+		}
+	}
+}
+
 func (l *momentList) addGaps(n *Node) {
 	for _, g := range n.gaps {
 		switch g.kind {
@@ -176,9 +198,6 @@ func describeFact(name string, f *event.Match) (weight int, what string) {
 		return notable, "had no leader for " + get("for") + " while other members had one"
 	case "no-leader":
 		return routine, "had no leader for " + get("for")
-	case "link-down":
-		reason := map[string]string{"refused": " (connection refused)", "timeout": " (timeout)"}[get("why")]
-		return notable, "lost contact with " + get("peer") + " for " + get("for") + reason
 	case "frozen":
 		return alarming, "logged nothing for " + get("for") + " and did not respond to peers"
 	case "same-id":
@@ -281,3 +300,11 @@ func describeRaftEvent(m *event.Match) (weight int, what string) {
 }
 
 func timeOfDay(t time.Time) string { return t.UTC().Format(time.TimeOnly) }
+
+// timeSeenFrom formats t as a time of day, with its date unless that is the date of now.
+func timeSeenFrom(t, now time.Time) string {
+	if t = t.UTC(); t.Year() > 1970 && t.Format(time.DateOnly) != now.UTC().Format(time.DateOnly) {
+		return t.Format("2 Jan ") + timeOfDay(t)
+	}
+	return timeOfDay(t)
+}

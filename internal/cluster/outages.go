@@ -4,6 +4,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
 	"zlog/internal/textutil"
@@ -15,6 +16,7 @@ type outage struct {
 	peer          *Node // nil if its log was not provided
 	id, addr      string
 	from, to      time.Time
+	lastFailure   time.Time
 	timeouts      int
 	refused       int
 	otherFailures int
@@ -22,6 +24,9 @@ type outage struct {
 	recovery      *event.Match // the line that shows recovery, or nil
 	endsInTimeout bool         // the last failure was a dial timeout
 }
+
+// minOutage is how long two members must be out of contact for a fact and for a timeline event.
+const minOutage = 5 * time.Second
 
 // addLinkFacts adds the fact link-down for each outage of at least five seconds between two members, and link-up when
 // it ends. The captures record whether the peer was running and whether a path through other voters remained.
@@ -31,7 +36,7 @@ func (hist *History) addLinkFacts() {
 		all = append(all, hist.outages(n)...)
 	}
 	for _, o := range all {
-		if o.to.Sub(o.from) < 5*time.Second {
+		if o.to.Sub(o.from) < minOutage {
 			continue
 		}
 		peer := "unseen" // its log was not provided
@@ -66,6 +71,40 @@ func (hist *History) addLinkFacts() {
 			hist.addFact("link-up", o.node.Name, o.to, fields("peer", o.id, "address", addr), o.recovery)
 		}
 	}
+}
+
+// outageEnd returns how an outage ended. It is never later than the outage's own end, because a follower stops
+// dialing when it no longer needs the peer.
+func (hist *History) outageEnd(o *outage) lossEnd {
+	l := &loss{
+		node: o.node, kind: diagnosis.RaftPeer, peer: o.peerName(), from: o.from,
+		lastFailure: minTime(o.lastFailure, o.to), timedOut: o.endsInTimeout, restored: o.recovery != nil,
+	}
+	if l.until = o.node.exitAfter(o.from); l.restored {
+		l.until = o.to
+	}
+	end := hist.endOf(l)
+	if end.at.IsZero() || end.at.After(o.to) {
+		end.at = o.to
+	}
+	return end
+}
+
+// exitAfter returns when the process that ran at a time exited, or the zero time if the log ends before it did.
+func (n *Node) exitAfter(at time.Time) time.Time {
+	for i, r := range n.Lifetimes {
+		if last := i == len(n.Lifetimes)-1; !r.To.Before(at) && (!last || r.End != nil) {
+			return r.To
+		}
+	}
+	return time.Time{}
+}
+
+func (o *outage) peerName() string {
+	if o.peer != nil {
+		return o.peer.Name
+	}
+	return o.id
 }
 
 // minDialTimeout is the shortest time that a dial takes to time out.
@@ -204,7 +243,7 @@ func (hist *History) findOutages(n *Node) []*outage {
 				}
 				open[id] = o
 			}
-			o.to, o.endsInTimeout = m.LastAt, m.Capture("why") == "timeout"
+			o.to, o.lastFailure, o.endsInTimeout = m.LastAt, m.LastAt, m.Capture("why") == "timeout"
 			if len(o.evidence) < 8 {
 				o.evidence = append(o.evidence, m)
 			}

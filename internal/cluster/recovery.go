@@ -1,8 +1,10 @@
 package cluster
 
 import (
+	"slices"
 	"time"
 
+	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
 )
@@ -49,4 +51,198 @@ func (hist *History) reconnectAfter(lost *event.Match) *event.Match {
 		peer, address := lost.Capture("peer"), lost.Capture("address")
 		return peer != "" && m.Capture("peer") == peer || address != "" && m.Capture("address") == address
 	})
+}
+
+// An Incident is one occurrence of a finding, with the nodes that it involves.
+type Incident struct {
+	diagnosis.Occurrence
+	Finding diagnosis.FindingID
+	Parts   map[string]diagnosis.Involvement // by node name
+	// Services are those that it left without terminators, whatever their hosts logged.
+	Services []string
+	// Listed is set if the report lists it. A consequence or a filtered finding still accounts for lost connections.
+	Listed bool
+}
+
+// AttachIncidents gives the history the incidents that were found in it, so that its lanes, states and moments agree
+// with them. It must be called before those are used. Of two incidents that fit a lost connection, the first counts.
+func (hist *History) AttachIncidents(all []Incident) {
+	hist.incidents = all
+	for _, p := range hist.parts {
+		p.incidents = slices.DeleteFunc(slices.Clone(all), func(in Incident) bool {
+			return !slices.ContainsFunc(p.Nodes, func(n *Node) bool { return in.Parts[n.Name] != "" })
+		})
+	}
+}
+
+// incidentSpans returns the listed incidents that involve a node, in time order.
+func (hist *History) incidentSpans(node string) []diagnosis.IncidentSpan {
+	var out []diagnosis.IncidentSpan
+	for i := range hist.incidents {
+		if in := &hist.incidents[i]; in.Listed && in.Parts[node] != "" {
+			span := diagnosis.IncidentSpan{From: in.From, Finding: in.Finding, Status: in.Status, Part: in.Parts[node]}
+			if span.To.Time = in.End(); in.Status == diagnosis.Ongoing {
+				span.To.Time = event.Later(span.To.Time, hist.End())
+			}
+			out = append(out, span)
+		}
+	}
+	slices.SortStableFunc(out, func(a, b diagnosis.IncidentSpan) int { return a.From.Compare(b.From.Time) })
+	return out
+}
+
+// A loss is a period in which a connection was down, as far as the logs of its ends state it.
+type loss struct {
+	node        *Node
+	kind        diagnosis.LinkKind
+	peer        string // the name of its node, or else its ID; "" if it was not logged
+	from        time.Time
+	lastFailure time.Time
+	timedOut    bool      // the path failed, rather than the peer's process
+	until       time.Time // when it was restored or the node's process exited; zero if neither is logged
+	restored    bool
+}
+
+// A lossEnd is how a loss ended, according to all logs and the incidents.
+type lossEnd struct {
+	at       time.Time // zero if the connection is down when the logs end
+	unknown  bool      // nothing shows or implies a recovery, and at is the last failure
+	why      string    // what implies the recovery; "" if it was logged or is unknown
+	incident *Incident // the one that accounts for the loss, or nil
+}
+
+// endOf returns how a loss ended. Every view takes the state of a lost connection from here, so it is down when the
+// logs end only if an incident is ongoing or the peer's own log shows that it is not running.
+func (hist *History) endOf(l *loss) lossEnd {
+	end := lossEnd{at: l.until, incident: hist.incidentOf(l)}
+	endsWithin := func(d time.Duration) bool { return !l.until.IsZero() && l.until.Sub(l.lastFailure) <= d }
+	// Followers connect on demand, so their next connection may come days after it became possible.
+	if l.restored && (l.kind != diagnosis.RaftPeer || endsWithin(event.Nearby)) {
+		return end
+	}
+	imply := func(at time.Time, why string) {
+		if at = event.Later(at, l.lastFailure); end.at.IsZero() || at.Before(end.at) {
+			end.at, end.why = at, why
+		}
+	}
+	if back := hist.peerBack(l); !back.IsZero() {
+		imply(back, l.peer+" was back")
+	}
+	in := end.incident
+	if in != nil && in.Status == diagnosis.Resolved {
+		imply(in.End(), "the incident ended")
+	}
+	accounted := in != nil && in.Status != diagnosis.UnknownStatus || hist.peerStayedDown(l)
+	if end.why == "" && !accounted && !endsWithin(maxRedialPause) {
+		end.at, end.unknown = l.lastFailure, true
+	}
+	return end
+}
+
+// isRoutine reports whether a loss was restored at once, or within a minute on a node that no incident involved, as
+// happens when a laptop wakes up or a peer restarts.
+func (l *loss) isRoutine(end lossEnd) bool {
+	involved := end.incident != nil && end.incident.Parts[l.node.Name] != ""
+	d := end.at.Sub(l.from)
+	return l.restored && (d < minTimelineOutage || d <= event.Nearby && !involved)
+}
+
+// incidentOf returns the incident during which a loss began, or nil. It must involve the node, or have the peer as its
+// place. One that goes on is preferred, because the connection has then not recovered with the others.
+func (hist *History) incidentOf(l *loss) *Incident {
+	var found *Incident
+	// A controller witnesses many incidents, which have nothing to do with the routers that it loses meanwhile.
+	witness := l.kind == diagnosis.ControlChannel && hist.kind(l.node) == diagnosis.Controller
+	for i := range hist.incidents {
+		in := &hist.incidents[i]
+		concerned := in.Parts[l.node.Name] == diagnosis.AtFault || in.Parts[l.peer] == diagnosis.AtFault ||
+			in.Parts[l.node.Name] != "" && !witness || in.Parts[l.peer] != "" && in.isAboutPeerOf(l)
+		// An incident that shows only on demand starts some time after the loss.
+		to := l.lastFailure.Add(2 * event.Related)
+		if !l.until.IsZero() {
+			to = minTime(to, l.until)
+		}
+		if concerned && in.Overlaps(l.from, to) &&
+			(found == nil || !l.restored && in.Status == diagnosis.Ongoing && found.Status != diagnosis.Ongoing) {
+			found = in
+		}
+	}
+	return found
+}
+
+// isAboutPeerOf reports whether an incident that involves the peer of a loss is about that peer, because it has no
+// other place and began together with the loss.
+func (in *Incident) isAboutPeerOf(l *loss) bool {
+	for _, part := range in.Parts {
+		if part == diagnosis.AtFault {
+			return false
+		}
+	}
+	return in.From.Sub(l.from).Abs() <= event.Related
+}
+
+// peerBack returns when a controller that another one lost because it had exited was running again, or the zero time.
+// Routers and tunnelers reconnect on their own, so the return of their peer proves nothing.
+func (hist *History) peerBack(l *loss) time.Time {
+	if l.kind != diagnosis.RaftPeer {
+		return time.Time{}
+	}
+	if peer := hist.node(l.peer); peer != nil {
+		for i := 1; i < len(peer.Lifetimes); i++ {
+			if r := peer.Lifetimes[i]; !r.Failed && r.From.After(l.lastFailure.Add(-maxListenDelay)) &&
+				peer.Lifetimes[i-1].To.Before(l.lastFailure.Add(event.Nearby)) {
+				return r.From
+			}
+		}
+	}
+	if l.timedOut {
+		return time.Time{}
+	}
+	for _, m := range hist.significantMatchesBetween(l.lastFailure, hist.End()) {
+		if (m.Effect == effect.PeerConnected || m.Effect == effect.Replicating) && m.Node != l.node.Name &&
+			hist.ResolveName(m.Capture("peer")) == l.peer {
+			return m.At
+		}
+	}
+	return time.Time{}
+}
+
+// peerExit returns the index of the peer's process whose exit caused a loss, or -1.
+func (hist *History) peerExit(l *loss) int {
+	peer := hist.node(l.peer)
+	if peer == nil {
+		return -1
+	}
+	for i, r := range slices.Backward(peer.Lifetimes) {
+		last := i == len(peer.Lifetimes)-1
+		if r.To.Before(l.from.Add(maxDetectionTime)) && (!last || r.End != nil) {
+			if last || peer.Lifetimes[i+1].From.After(l.from.Add(-maxListenDelay)) {
+				return i
+			}
+			break
+		}
+	}
+	return -1
+}
+
+// peerStayedDown reports whether the peer of a loss logged its exit, and no start after that.
+func (hist *History) peerStayedDown(l *loss) bool {
+	i := hist.peerExit(l)
+	return i >= 0 && i == len(hist.node(l.peer).Lifetimes)-1
+}
+
+// describeLoss sets the state of a link at a time after the start of a loss.
+func (hist *History) describeLoss(link *diagnosis.Link, l *loss, at time.Time) {
+	end := hist.endOf(l)
+	link.Up, link.Why, link.Lost.Time = "no", "since "+timeSeenFrom(l.from, at), l.from
+	if end.incident != nil {
+		link.Incident = end.incident.Finding
+	}
+	if end.at.IsZero() || at.Before(end.at) || !end.unknown && end.why == "" {
+		return
+	}
+	link.Up, link.Why = "unknown", "lost at "+timeSeenFrom(l.from, at)+", and no reconnect is logged"
+	if end.why != "" {
+		link.Why += "; " + end.why + " at " + timeSeenFrom(end.at, at)
+	}
 }

@@ -44,7 +44,12 @@ func (hist *History) StatesAt(at time.Time) []diagnosis.State {
 			st.Links = append(st.Links, hist.raftLinksAt(st, at, out)...)
 		}
 		if n := hist.node(st.Node); n != nil && !isDown(st) && st.Role != "unknown" {
-			st.Links = append(st.Links, n.connectionsAt(at)...)
+			st.Links = append(st.Links, hist.connectionsAt(n, at)...)
+		}
+		for _, in := range hist.incidentSpans(st.Node) {
+			if !at.Before(in.From.Time) && (in.Status == diagnosis.Ongoing || at.Before(in.To.Time)) {
+				st.Incidents = append(st.Incidents, in)
+			}
 		}
 	}
 	sort.SliceStable(out, func(i, j int) bool { return out[i].Node < out[j].Node })
@@ -69,10 +74,10 @@ func (hist *History) nodeStateAt(n *Node, at time.Time) diagnosis.State {
 	st := diagnosis.State{
 		Node: n.Name, Kind: hist.kind(n), Raft: hist.runsRaft(n), ID: n.ID, Address: n.Address,
 		Version: cmp.Or(n.Version, hist.nonStartupVersion(n)), ClusterID: n.ClusterID,
-		Role: "running", Certainty: "known", Why: "writing to its log",
+		Role: "running", Certainty: "known", Why: "its log covers this time",
 	}
 	if at.Before(n.First) {
-		st.Role, st.Certainty, st.Why = "unknown", "unknown", "log starts at "+timeOfDay(n.First)
+		st.Role, st.Certainty, st.Why = "unknown", "unknown", "log starts at "+timeSeenFrom(n.First, at)
 		return st
 	}
 	confirmed := n.replayRoles(&st, at)
@@ -86,7 +91,8 @@ func (hist *History) nodeStateAt(n *Node, at time.Time) diagnosis.State {
 	markGoneIfExited(&st, hist.estimateLifetimes(n), at)
 	for _, g := range n.gaps {
 		if g.kind == gapHole && !g.from.Before(confirmed) && !g.from.After(at) {
-			st.Why += "; may be stale, the log has a gap from " + timeOfDay(g.from) + " to " + timeOfDay(g.to)
+			st.Why += "; may be stale, the log has a gap from " + timeSeenFrom(g.from, at) + " to " +
+				timeSeenFrom(g.to, at)
 			st.Certainty = "unknown"
 			break
 		}
@@ -96,11 +102,11 @@ func (hist *History) nodeStateAt(n *Node, at time.Time) diagnosis.State {
 	}
 	if m := hist.refusedAfterLogEnd(n, at); m != nil {
 		st.Role, st.Certainty, st.Source, st.Line = "gone", "inferred", m.Source, m.Line
-		st.Why = "log ends at " + timeOfDay(n.Last) + ", and " + m.Node + " got connection refused"
+		st.Why = "log ends at " + timeSeenFrom(n.Last, at) + ", and " + m.Node + " got connection refused"
 	} else if st.Certainty = "unknown"; st.Role == "running" {
-		st.Why, st.Source, st.Line = "as of its last log line at "+timeOfDay(n.Last), "", 0
+		st.Why, st.Source, st.Line = "as of its last log line at "+timeSeenFrom(n.Last, at), "", 0
 	} else {
-		st.Why += "; as of its last log line at " + timeOfDay(n.Last)
+		st.Why += "; as of its last log line at " + timeSeenFrom(n.Last, at)
 	}
 	return st
 }
@@ -118,7 +124,7 @@ func (n *Node) replayRoles(st *diagnosis.State, at time.Time) (confirmed time.Ti
 		case effect.Started:
 			st.Version = cmp.Or(m.Capture("version"), st.Version)
 		}
-		role, why := n.roleAfter(m, st.Role)
+		role, why := n.roleAfter(m, st.Role, at)
 		if role == "" {
 			continue
 		}
@@ -130,14 +136,14 @@ func (n *Node) replayRoles(st *diagnosis.State, at time.Time) (confirmed time.Ti
 	return confirmed
 }
 
-// roleAfter returns the role that m shows and the reason, or "" if m leaves the current role unchanged.
-func (n *Node) roleAfter(m *event.Match, current string) (role, why string) {
+// roleAfter returns the role that m shows and the reason as of a later time, or "" if m leaves the role unchanged.
+func (n *Node) roleAfter(m *event.Match, current string, at time.Time) (role, why string) {
 	switch m.Effect {
 	case effect.Started:
-		return "starting", "started at " + timeOfDay(m.At)
+		return "starting", "started at " + timeSeenFrom(m.At, at)
 	case effect.RouterStarting:
 		if !n.hasController {
-			return "running", "started at " + timeOfDay(m.At)
+			return "running", "started at " + timeSeenFrom(m.At, at)
 		}
 	case effect.RouterStopping:
 		if !n.hasController {
@@ -148,7 +154,7 @@ func (n *Node) roleAfter(m *event.Match, current string) (role, why string) {
 			return "waiting", "not initialized; waiting to bootstrap or join a cluster"
 		}
 	case effect.BecameLeader:
-		return "leader", "elected at " + timeOfDay(m.At)
+		return "leader", "elected at " + timeSeenFrom(m.At, at)
 	case effect.BecameCandidate, effect.LostLeader:
 		return "candidate", "has no leader"
 	case effect.BecameFollower:
@@ -189,10 +195,11 @@ func markGoneIfExited(st *diagnosis.State, runs []estimatedLifetime, at time.Tim
 			continue
 		}
 		st.Role, st.Certainty, st.Since = "gone", "known", diagnosis.Time{Time: r.To}
-		st.Why = exitDescriptions[r.Exit] + "; restarted at " + timeOfDay(next.From)
+		st.Why = exitDescriptions[r.Exit] + "; restarted at " + timeSeenFrom(next.From, at)
 		if r.exitUnknown {
 			st.Role, st.Certainty = "unknown", "unknown"
-			st.Why = "logged nothing from " + timeOfDay(r.To) + " until it restarted at " + timeOfDay(next.From)
+			st.Why = "logged nothing from " + timeSeenFrom(r.To, at) + " until it restarted at " +
+				timeSeenFrom(next.From, at)
 		}
 		if next.Start != nil {
 			st.Source, st.Line = next.Start.Source, next.Start.Line
@@ -274,36 +281,60 @@ func (hist *History) raftLinksAt(st *diagnosis.State, at time.Time, all []diagno
 		if isDown(st) {
 			link.Up, link.Why = "no", "the process is not running"
 		} else if n != nil {
-			n.replayRaftLink(&link, peer, at)
+			hist.replayRaftLink(n, &link, peer, at)
 		}
 		links = append(links, link)
 	}
 	return links
 }
 
-// replayRaftLink sets the state of link from the node's lines about peer up to a time.
-func (n *Node) replayRaftLink(link *diagnosis.Link, peer *diagnosis.State, at time.Time) {
-	is := func(logged, want string) bool { return want != "" && logged == want }
+// replayRaftLink sets the state of link at a time from n's lines about peer. If the link is down, the lines that
+// follow show how long that lasted.
+func (hist *History) replayRaftLink(n *Node, link *diagnosis.Link, peer *diagnosis.State, at time.Time) {
+	var lost *loss
 	for _, m := range n.significant {
-		if m.At.After(at) {
+		up := raftLinkStateAfter(m, peer)
+		resumed := lost != nil && up == "no" && m.At.Sub(lost.lastFailure) > maxRedialPause
+		if m.At.After(at) && (lost == nil || resumed) {
 			break
 		}
-		up := link.Up
-		aboutPeer := is(m.Capture("peer"), peer.ID) || is(m.Capture("address"), peer.Address)
-		switch {
-		case m.Effect == effect.Started || m.Effect == effect.Stopped:
-			link.Up, link.Why = "unknown", "not logged since the process "+string(m.Effect)
-			continue
-		case m.Effect == effect.BecameFollower && is(m.Capture("leader"), peer.ID):
-			up = "yes"
-		case !aboutPeer:
-		case m.Effect == effect.PeerConnected || m.Effect == effect.Replicating || m.Effect == effect.BecameFollower:
-			up = "yes"
-		case m.Effect == effect.PeerDisconnected || m.Effect == effect.Unreachable || m.Effect == effect.ContactMissed:
-			up = "no"
+		if m.At.After(at) && up != "" && up != "no" {
+			lost.until, lost.restored = m.At, up == "yes"
+			break
 		}
-		if up != link.Up {
-			link.Up, link.Why = up, "since "+timeOfDay(m.At)
+		switch up {
+		case "no":
+			if lost == nil || resumed {
+				lost = &loss{node: n, kind: diagnosis.RaftPeer, peer: peer.Node, from: m.At}
+			}
+			link.Up = up
+			lost.lastFailure, lost.timedOut = event.Later(lost.lastFailure, m.LastAt), m.Capture("why") == "timeout"
+		case "yes":
+			if link.Up != up {
+				lost, link.Up, link.Why = nil, up, "since "+timeSeenFrom(m.At, at)
+			}
+		case "unknown":
+			lost, link.Up, link.Why = nil, up, "not logged since the process "+string(m.Effect)
 		}
 	}
+	if lost != nil {
+		hist.describeLoss(link, lost, at)
+	}
+}
+
+// raftLinkStateAfter returns whether the connection to peer is up after m: yes, no, unknown, or "" if m does not say.
+func raftLinkStateAfter(m *event.Match, peer *diagnosis.State) string {
+	is := func(logged, want string) bool { return want != "" && logged == want }
+	switch {
+	case m.Effect == effect.Started || m.Effect == effect.Stopped:
+		return "unknown"
+	case m.Effect == effect.BecameFollower && is(m.Capture("leader"), peer.ID):
+		return "yes"
+	case !is(m.Capture("peer"), peer.ID) && !is(m.Capture("address"), peer.Address):
+	case m.Effect == effect.PeerConnected || m.Effect == effect.Replicating || m.Effect == effect.BecameFollower:
+		return "yes"
+	case m.Effect == effect.PeerDisconnected || m.Effect == effect.Unreachable || m.Effect == effect.ContactMissed:
+		return "no"
+	}
+	return ""
 }

@@ -19,6 +19,8 @@ type State struct {
 	Since     Time   `json:"since"`  // when it assumed the role
 	Source    string `json:"source"` // the line that shows the role
 	Line      int    `json:"line"`
+
+	Incidents []IncidentSpan `json:"incidents,omitempty"` // those that it is involved in at that time
 }
 
 // RoleName returns Role as it is shown to users.
@@ -38,6 +40,11 @@ type Link struct {
 	Peer string   `json:"peer"` // the node or service at the other end; "" if the log does not name it
 	Up   string   `json:"up"`   // yes, no, unknown
 	Why  string   `json:"why"`
+
+	// Lost is when it went down, if it has not been seen up since. Up is then no, or unknown if it may have recovered.
+	Lost Time `json:"lost,omitzero"`
+	// Incident is the finding that accounts for the loss, or that casts doubt on a hosted service.
+	Incident FindingID `json:"incident,omitempty"`
 }
 
 // LinkKind is the type of a connection.
@@ -63,10 +70,14 @@ func (l Link) Describe() string {
 	switch {
 	case l.Kind == Authentication && up:
 		return "authenticated"
+	case l.Kind == Authentication && l.Up == "unknown":
+		return "authentication unknown"
 	case l.Kind == Authentication:
 		return "authentication failing"
 	case l.Kind == HostedService && up:
 		return "hosting " + l.Peer
+	case l.Kind == HostedService && l.Up == "unknown":
+		return "hosting of " + l.Peer + " unknown"
 	case l.Kind == HostedService:
 		return "not hosting " + l.Peer
 	case l.Kind == ControlChannel:

@@ -23,7 +23,7 @@ func (t *Timeline) StartAt(from time.Time) {
 	}
 	for i := range t.Lanes {
 		lane := &t.Lanes[i]
-		spans, links := lane.Spans[:0], lane.Links[:0]
+		spans, links, incidents := lane.Spans[:0], lane.Links[:0], lane.Incidents[:0]
 		for _, s := range lane.Spans {
 			if clip(&s.From, s.To) {
 				spans = append(spans, s)
@@ -34,16 +34,46 @@ func (t *Timeline) StartAt(from time.Time) {
 				links = append(links, l)
 			}
 		}
-		lane.Spans, lane.Links = spans, links
+		for _, in := range lane.Incidents {
+			if clip(&in.From, in.To) {
+				incidents = append(incidents, in)
+			}
+		}
+		lane.Spans, lane.Links, lane.Incidents = spans, links, incidents
 	}
 }
 
-// Lane is the timeline of one node. Its process spans do not overlap each other, and neither do its Raft spans.
+// Lane is the timeline of one node. Its process spans do not overlap each other, and neither do its Raft spans. A node
+// that has no log has a lane only if it is involved in an incident, with one span in the state unseen.
 type Lane struct {
-	Node  string     `json:"node"`
-	Spans []Span     `json:"spans"`
-	Links []DownLink `json:"links"` // the periods in which the node could not reach a peer
+	Node      string         `json:"node"`
+	Spans     []Span         `json:"spans"`
+	Links     []DownLink     `json:"links"`               // the periods in which the node could not reach a peer
+	Incidents []IncidentSpan `json:"incidents,omitempty"` // the incidents that it was involved in, in time order
 }
+
+// FindingID is the ID of a finding in Result.Diagnoses.
+type FindingID string
+
+// IncidentSpan is one occurrence of an incident, on one of the nodes that it involves.
+type IncidentSpan struct {
+	From    Time        `json:"from"`
+	To      Time        `json:"to"` // the recovery; the end of the logs if it is ongoing; otherwise its last line
+	Finding FindingID   `json:"finding"`
+	Status  Status      `json:"status,omitempty"`
+	Part    Involvement `json:"part"`
+}
+
+// Involvement is the part that a node has in an incident.
+type Involvement string
+
+// The ways to be involved. A node has the first one that applies.
+const (
+	AtFault        Involvement = "place"  // it is in Diagnosis.Place
+	Observer       Involvement = "node"   // it is in Diagnosis.Nodes
+	AffectedClient Involvement = "client" // it is in Impact.Clients
+	AffectedHost   Involvement = "host"   // it hosts a service that the incident left without terminators
+)
 
 // Span is a period in which a node was in one state. The states up, down and unseen describe its process; the Raft
 // states leader and seeking overlay them.
@@ -61,6 +91,11 @@ type DownLink struct {
 	To   Time   `json:"to"`
 	Peer string `json:"peer"`
 	Why  string `json:"why"` // refused, timeout, missed; closed for the connections of routers and tunnelers
+
+	// Incident is the finding that accounts for the loss, if any.
+	Incident FindingID `json:"incident,omitempty"`
+	// Unknown is set if no log shows or implies a recovery. To is then the last sign that the connection was down.
+	Unknown bool `json:"unknown,omitempty"`
 }
 
 // MomentKind classifies the timeline events that views treat specially. It is empty for all others.

@@ -14,7 +14,7 @@ import (
 )
 
 // States writes a table of each node's state at time at, followed by the evidence for that state and the node's
-// connections. begin and end are the time range of the logs.
+// incidents and connections. begin and end are the time range of the logs.
 func States(w io.Writer, states []diagnosis.State, at, begin, end time.Time, width int) error {
 	format := func(t time.Time) string {
 		if summary.HasDate(diagnosis.Time{Time: t}) {
@@ -41,13 +41,40 @@ func States(w io.Writer, states []diagnosis.State, at, begin, end time.Time, wid
 			basis += fmt.Sprintf(" (%s:%d)", s.Source, s.Line)
 		}
 		writeHanging(w, "", textutil.Escape(basis), width)
+		for _, in := range s.Incidents {
+			text := fmt.Sprintf(involvementFormats[in.Part], in.Finding)
+			writeHanging(w, "  ✘ ", textutil.Escape(text+" since "+timeOnDay(in.From, at)), width)
+		}
 		for _, l := range s.Links {
-			if l.Up != "unknown" && s.Role != "stopped" && s.Role != "gone" {
-				writeHanging(w, "  ", textutil.Escape(l.Describe()+" "+l.Why), width)
+			if text := describeLink(l); text != "" && s.Role != "stopped" && s.Role != "gone" {
+				writeHanging(w, "  ", textutil.Escape(text), width)
 			}
 		}
 	}
 	return nil
+}
+
+var involvementFormats = map[diagnosis.Involvement]string{
+	diagnosis.AtFault:        "at fault in incident %s",
+	diagnosis.Observer:       "involved in incident %s",
+	diagnosis.AffectedClient: "affected by incident %s",
+	diagnosis.AffectedHost:   "hosts a service that is affected by incident %s",
+}
+
+// timeOnDay formats t, with its date unless that is the date of day.
+func timeOnDay(t diagnosis.Time, day time.Time) string {
+	return summary.Clock{Days: t.UTC().Format(time.DateOnly) != day.UTC().Format(time.DateOnly)}.At(t)
+}
+
+// describeLink returns the state of a connection and its basis, or "" if the logs say nothing about it.
+func describeLink(l diagnosis.Link) string {
+	switch {
+	case l.Up != "unknown":
+		return l.Describe() + " " + l.Why
+	case l.Lost.IsZero() && l.Incident == "":
+		return ""
+	}
+	return l.Describe() + ": " + l.Why
 }
 
 // stateTable returns the header and a row per node. Columns that are empty for every node are omitted.

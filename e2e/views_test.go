@@ -1,0 +1,137 @@
+package e2e
+
+import (
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"zlog/internal/diagnosis"
+)
+
+// views holds what each view shows for one fixture.
+type views struct {
+	*diagnosis.Result
+	states []diagnosis.State // when the logs end
+	events []diagnosis.Moment
+}
+
+func loadViews(t *testing.T, dir string) *views {
+	t.Helper()
+	logs := logsIn(t, dir)
+	_, state := runJSON[struct{ Nodes []diagnosis.State }](t, append([]string{"state"}, logs...)...)
+	_, events := runJSON[[]diagnosis.Moment](t, append([]string{"timeline"}, logs...)...)
+	return &views{diagnoseJSON(t, "", logs...), state.Nodes, events}
+}
+
+func (v *views) lane(node string) diagnosis.Lane {
+	for _, l := range v.Timeline.Lanes {
+		if l.Node == node {
+			return l
+		}
+	}
+	return diagnosis.Lane{}
+}
+
+func (v *views) isOngoing(id diagnosis.FindingID) bool {
+	return slices.ContainsFunc(v.Diagnoses, func(d diagnosis.Diagnosis) bool {
+		return d.ID == string(id) && d.Status == diagnosis.Ongoing
+	})
+}
+
+func (v *views) isStopped(node string) bool {
+	return slices.ContainsFunc(v.states, func(s diagnosis.State) bool {
+		return s.Node == node && (s.Role == "stopped" || s.Role == "gone")
+	})
+}
+
+// checkDownAtEnd checks that only an ongoing incident or a stopped process leaves a connection down when the logs end.
+func (v *views) checkDownAtEnd(t *testing.T) {
+	for _, s := range v.states {
+		for _, l := range s.Links {
+			if l.Up == "no" && !v.isOngoing(l.Incident) && !v.isStopped(s.Node) && !v.isStopped(l.Peer) {
+				t.Errorf("state of %s: %+v", s.Node, l)
+			}
+		}
+	}
+	for _, lane := range v.Timeline.Lanes {
+		end := v.Timeline.To
+		if last := lane.Spans[len(lane.Spans)-1]; last.Why == "log ends" {
+			end = last.From
+		}
+		for _, k := range lane.Links {
+			restoredByLastLine := slices.ContainsFunc(v.events, func(m diagnosis.Moment) bool {
+				return m.Time.Equal(k.To.Time) && (strings.HasSuffix(m.What, " up") || m.What == "authenticated")
+			})
+			if !k.To.Before(end.Time) && !restoredByLastLine && !k.Unknown && !v.isOngoing(k.Incident) &&
+				!v.isStopped(lane.Node) && !v.isStopped(k.Peer) {
+				t.Errorf("lane of %s: %+v", lane.Node, k)
+			}
+		}
+	}
+}
+
+// checkIncidents checks that the lanes and the timeline show the incidents of the answer, and no others.
+func (v *views) checkIncidents(t *testing.T) {
+	outages := 0
+	for _, d := range slices.Concat(v.Incidents()) {
+		if outages += len(d.Occurrences); d.From.IsZero() {
+			continue
+		}
+		involved := slices.Concat(d.Nodes, d.Place)
+		if d.Impact != nil {
+			involved = append(involved, d.Impact.Clients...)
+		}
+		for _, node := range involved {
+			if !slices.ContainsFunc(v.lane(node).Incidents, func(in diagnosis.IncidentSpan) bool {
+				return string(in.Finding) == d.ID && (in.Status != diagnosis.Ongoing || !in.To.Before(v.Timeline.To.Time))
+			}) {
+				t.Errorf("the lane of %s does not show %s", node, d.ID)
+			}
+		}
+	}
+	for _, m := range v.events {
+		if m.Kind == diagnosis.IncidentStarted {
+			outages--
+		}
+	}
+	if outages != 0 {
+		t.Errorf("the answer has %d more outages than the timeline", outages)
+	}
+}
+
+func TestViews_AgreeWithAnswer(t *testing.T) {
+	skipIfShort(t)
+	for _, dir := range fixtureDirs(t) {
+		t.Run(filepath.ToSlash(dir), func(t *testing.T) {
+			v := loadViews(t, dir)
+			v.checkDownAtEnd(t)
+			v.checkIncidents(t)
+		})
+	}
+}
+
+func TestViews_ShowOnlyAffectedNodes(t *testing.T) {
+	skipIfShort(t)
+	for name, want := range map[string]struct {
+		involved  string
+		part      diagnosis.Involvement
+		untouched []string
+	}{
+		"partial-upgrade":     {"turku-app01", diagnosis.AffectedHost, []string{"er-ams", "er-syd", "er-turku"}},
+		"site-uplink-down":    {"er-bergen", diagnosis.AtFault, []string{"er-ams", "er-sin", "er-syd"}},
+		"router-machine-dead": {"edge-malmo-01", diagnosis.AtFault, []string{"edge-iad-01", "edge-syd-01"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			v := &views{Result: diagnoseJSON(t, "", filepath.Join("testdata", "networks", name))}
+			if in := v.lane(want.involved).Incidents; len(in) != 1 || in[0].Part != want.part {
+				t.Errorf("%s has incidents %+v, want one as %s", want.involved, in, want.part)
+			}
+			for _, node := range want.untouched {
+				if l := v.lane(node); l.Node == "" || len(l.Links)+len(l.Incidents) > 0 {
+					t.Errorf("%s is shown as affected: %+v", node, l)
+				}
+			}
+		})
+	}
+}
