@@ -139,11 +139,14 @@ func (n *Network) Connections(source, stream string) []connection.Event {
 			nodes[n.names.routers.name(other.router)] = n.nodeOf(other.source, other.stream)
 		}
 	}
-	events := slices.Clone(l.connections.Events())
+	nodeOf := func(router string) string {
+		name := n.names.routers.name(router)
+		return cmp.Or(nodes[name], name)
+	}
+	events := slices.Concat(l.connections.Events(), l.reportedLinks.Events())
 	for i := range events {
 		if e := &events[i]; e.Kind != diagnosis.HostedService {
-			name := n.names.routers.name(e.Peer)
-			e.Peer = cmp.Or(nodes[name], name)
+			e.Peer, e.Origin = nodeOf(e.Peer), nodeOf(e.Origin)
 		}
 	}
 	return events
