@@ -94,10 +94,13 @@ func (l *jsonListReader) writeNextValue() error {
 				continue
 			}
 		case '[':
-			if l.opensArray() {
-				l.openArrays++
-				continue
+			_ = l.r.UnreadByte() // it is not possible after Peek
+			if !l.opensArray() {
+				return l.copyTextLine(l.line)
 			}
+			_, _ = l.r.Discard(1)
+			l.openArrays++
+			continue
 		}
 		from := l.line
 		if err := l.r.UnreadByte(); err != nil {
@@ -114,10 +117,10 @@ func (l *jsonListReader) writeNextValue() error {
 	}
 }
 
-// opensArray reports whether the bracket just read starts an array of records rather than a pfxlog timestamp.
+// opensArray reports whether the next byte, a bracket, starts an array of records rather than a pfxlog timestamp.
 func (l *jsonListReader) opensArray() bool {
 	next, _ := l.r.Peek(64)
-	next = bytes.TrimLeft(next, " \t\r\n")
+	next = bytes.TrimLeft(next[1:], " \t\r\n")
 	return len(next) == 0 || next[0] == '{' || next[0] == '"' || next[0] == '[' || next[0] == ']'
 }
 
