@@ -100,7 +100,7 @@ func (l *momentList) addExit(n *Node, runs []estimatedLifetime, i int) {
 
 func (hist *History) addElectionMoments(l *momentList) {
 	for _, r := range hist.tenures {
-		what := "was elected leader"
+		what := "became leader"
 		switch {
 		case r.endReason == "unseen":
 			what = "was leader, according to " + r.start.Node
