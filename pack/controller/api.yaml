@@ -445,7 +445,9 @@ diagnoses:
     program: any
     kind: client
     severity: info
-    summary: 'The controllers are healthy. Failed authentication attempts and non-TLS connections: {count}.'
+    summary: >-
+      Clients failed to authenticate or to complete a TLS handshake. The controllers are not at fault. Failed attempts:
+      {count}.
     cause: Typical sources are wrong passwords, stale tokens, scanners and health checks that use the wrong protocol.
     remedy:
       - do: If failures are frequent, identify the clients from the logged addresses.

@@ -151,8 +151,8 @@ func harmlessNotes(r *diagnosis.Result, includeUnknown bool) []string {
 		out = append(out, "Ignored "+textutil.Count(harmless, "type", "types")+" of harmless message.")
 	}
 	if other > 0 {
-		out = append(out, textutil.Count(other, "type of warning points",
-			"types of warning point")+" to no known problem.")
+		out = append(out, textutil.Count(other, "type of warning was logged that does",
+			"types of warning were logged that do")+" not indicate a known problem.")
 	}
 	return out
 }
