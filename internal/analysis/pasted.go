@@ -77,7 +77,7 @@ func (sess *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagno
 	for i := range events {
 		e := &events[i]
 		switch {
-		case !e.Loose:
+		case !e.Loose || isProse(e):
 		case found && records > 0: // only the joined messages differ
 		case len(matcher.Match(e)) == 0:
 			e.Loose, e.Msg = false, unquote(e.Msg)

@@ -105,7 +105,7 @@ func (sess *Session) newEventHandler(matcher *rules.Matcher, addDial func(*event
 		if !e.Loose && (e.Level >= event.LevelWarning || e.Level == event.LevelUnknown) {
 			sess.warnings[e.Source]++
 		}
-		if !to.IsZero() && e.Time.After(to) || repeats.isDuplicateEvent(e) {
+		if !to.IsZero() && e.Time.After(to) || repeats.isDuplicateEvent(e) || isProse(e) {
 			return
 		}
 		explained := false
