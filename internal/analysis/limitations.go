@@ -47,7 +47,7 @@ func mostlyUnparsedCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
 		// A finding can also rest on a line that no format parses, so a long source counts without any records.
 		if s.MostlyUnparsed() || s.Events == 0 && s.Unparsed > max(s.Continuation, maxExcerptRecords) {
 			names = append(names, filepath.Base(s.Name))
-			unparsed, lines = unparsed+s.Unparsed, lines+s.Lines-s.Blank
+			unparsed, lines = unparsed+s.Unparsed, lines+s.Lines
 		}
 	}
 	if len(names) == 0 {

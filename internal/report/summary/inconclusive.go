@@ -51,6 +51,10 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 	}
 }
 
+// notOpenZiti explains a headline that says how little of the input was parsed.
+const notOpenZiti = "The input does not look like an OpenZiti log. On a systemd host, export one with " +
+	"`journalctl -u ziti-controller` or `journalctl -u ziti-router`."
+
 // inputProblem returns a headline and an explanation if the input could not be read or parsed.
 func inputProblem(r *diagnosis.Result) (head, why string) {
 	lines, records, failed, noticed := 0, 0, 0, false
@@ -66,8 +70,6 @@ func inputProblem(r *diagnosis.Result) (head, why string) {
 			failed++
 		}
 	}
-	const notOpenZiti = "The input does not look like an OpenZiti log. On a systemd host, export one with " +
-		"`journalctl -u ziti-controller` or `journalctl -u ziti-router`."
 	switch reason := r.Reason; {
 	case failed > 0 && failed == len(r.Sources) && lines == 0:
 		return "The input could not be read", ""

@@ -83,7 +83,7 @@ func ForResult(r *diagnosis.Result) *Answer {
 	for _, u := range r.NotAssessable {
 		pasted := len(found) > 0 && !found[0].Unmatched &&
 			!slices.ContainsFunc(r.Sources, func(s diagnosis.Source) bool { return s.Unparsed >= fewLines })
-		if u.ID == diagnosis.MostlyUnparsed && !pasted {
+		if u.ID == diagnosis.MostlyUnparsed && !pasted && a.Explanation != notOpenZiti {
 			a.Alerts = append(a.Alerts, capitalize(EnsurePeriod(u.Reason)))
 		}
 	}
