@@ -25,7 +25,8 @@ type Analyzer struct {
 	TrustedRules *rules.Set // Rules without LocalRulesFile, if that file could hide findings; otherwise nil
 	Version      string     // zlog's version, recorded in the result
 	Limits       parser.Limits
-	NoPrefilter  bool // parse every record instead of using the prefilter; for tests
+	ZitiVersion  string // assumed for the controllers and routers whose logs do not show their version
+	NoPrefilter  bool   // parse every record instead of using the prefilter; for tests
 
 	Since, Until TimeSpec
 	Node         string

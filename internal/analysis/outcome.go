@@ -16,7 +16,7 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	a, history := sess.analyzer, sess.buildHistory()
 	unknown := sess.unknown.Groups(history.NodeOf)
 	res := &diagnosis.Result{
-		Schema: diagnosis.Schema, Sources: all, Nodes: history.View().Nodes,
+		Schema: diagnosis.Schema, Sources: all, Nodes: a.assumeVersion(history.View().Nodes),
 		Unrecognized: sess.listUnrecognized(unknown),
 		Zlog: diagnosis.Tool{Version: a.Version, Rules: diagnosis.Rules{
 			Files: a.Rules.Files, Signatures: len(a.Rules.Signatures), Diagnoses: len(a.Rules.Diagnoses),

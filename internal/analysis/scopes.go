@@ -54,6 +54,7 @@ func (sess *Session) buildScopes(
 func (sess *Session) newScope(
 	h *cluster.History, sources []diagnosis.Source, v cluster.View, dials []*event.Match,
 ) *finding.Scope {
+	v.Nodes = sess.analyzer.assumeVersion(v.Nodes)
 	return &finding.Scope{
 		Logs: solve.NewLogs(sess.analyzer.Rules, solve.Input{
 			Matches: v.Matches, Facts: slices.Concat(v.Facts, dials, sess.commandFacts(sources)), Nodes: v.Nodes,
