@@ -56,6 +56,9 @@ func (s *Set) Interpret(text string, read ParseFunc) Interpretation {
 	x := Interpretation{Meaning: m, Candidates: s.candidates(phrase)}
 	// A generic error is explained as just that, even though the messages of some rules contain it.
 	generic := m != nil && !m.hasSignature()
+	if !generic && errorCode().MatchString(phrase) && len(x.Candidates) > 0 || s.codeSignature(phrase) != nil {
+		return s.interpretCode(phrase, x.Candidates)
+	}
 	if !generic && hasClearBestCandidate(x.Candidates, phrase) {
 		x.Meaning = s.Describe(x.Candidates[0].Signature, nil, LineContext{Text: phrase, partial: true}, noValues)
 		x.Approx, x.Candidates = len(x.Candidates) > 1, x.Candidates[1:]
@@ -71,6 +74,46 @@ func (s *Set) Interpret(text string, read ParseFunc) Interpretation {
 		x.Component = s.ComponentNoun("", e.Program, text)
 	}
 	return x
+}
+
+// interpretCode explains a bare error code by the rule about that code, or by the only rule that mentions it. Any other
+// rule describes just one of the situations in which the code occurs, so those are only listed.
+func (s *Set) interpretCode(code string, candidates []Candidate) Interpretation {
+	sig := s.codeSignature(code)
+	if sig == nil && len(candidates) == 1 {
+		sig = candidates[0].Signature
+	}
+	x := Interpretation{Candidates: slices.DeleteFunc(candidates, func(c Candidate) bool { return c.Signature == sig })}
+	if sig != nil {
+		x.Meaning = s.Describe(sig, nil, LineContext{Text: code, partial: true}, noValues)
+	}
+	return x
+}
+
+// codeSignature returns the signature whose title ends with an error code, or nil. The title may spell the code with a
+// library's prefix: "Controller is unavailable (ZITI_CONTROLLER_UNAVAILABLE)".
+func (s *Set) codeSignature(code string) (found *Signature) {
+	if !errorCode().MatchString(code) {
+		return nil
+	}
+	for _, sig := range s.Signatures {
+		last := sig.Title[strings.LastIndexByte(sig.Title, ' ')+1:]
+		name := strings.Trim(last, "()")
+		_, unprefixed, _ := strings.Cut(name, "_")
+		switch {
+		case sig.Bug != nil:
+		case last == code && strings.HasSuffix(sig.Title, ": "+code), last != name && name == code:
+			return sig
+		case last != name && unprefixed == code:
+			found = sig
+		}
+	}
+	return found
+}
+
+// DescribeInGeneral explains a signature or a reason without a line, so that no cause or step is ruled out.
+func (s *Set) DescribeInGeneral(sig *Signature, r *Reason) *Meaning {
+	return s.Describe(sig, r, LineContext{partial: true}, noValues)
 }
 
 // hasSignature reports whether a signature, rather than only a generic error, explains the line.
@@ -179,6 +222,5 @@ func (s *Set) candidates(phrase string) []Candidate {
 // hasClearBestCandidate reports whether the first candidate is close enough to be explained in full.
 func hasClearBestCandidate(list []Candidate, phrase string) bool {
 	const few, minShare = 3, 0.4
-	return len(list) > 0 && (len(list) <= few || errorCode().MatchString(phrase) ||
-		list[0].share >= minShare && strings.Contains(phrase, " "))
+	return len(list) > 0 && (len(list) <= few || list[0].share >= minShare && strings.Contains(phrase, " "))
 }
