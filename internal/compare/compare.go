@@ -105,8 +105,17 @@ func (c *comparison) logOutcome(d *diagnosis.Diagnosis) diagnosis.FollowUpFindin
 	}
 	out := diagnosis.FollowUpFinding{ID: d.ID, Title: summary.Title(d), Nodes: d.Nodes}
 	line, expected := c.findRecoveryLine(d, nodes, since)
+	rule := c.rules.Diagnosis(d.ID)
+	// The end of another problem that shares a symptom does not replace the rule's own proof of recovery.
+	if recurrence != nil && recurrence.Status == diagnosis.Resolved && recurrence.ID != d.ID &&
+		rule != nil && len(rule.ResolvedBy) > 0 {
+		recurrence = nil
+	}
 	switch {
 	case line != nil:
+		if rule != nil && rule.RecoveryLabel != "" {
+			line.Label = rules.Capitalize(rule.RecoveryLabel)
+		}
 		out.Status, out.Line = diagnosis.Fixed, line
 	case recurrence != nil && recurrence.Status != diagnosis.Resolved:
 		out.Status, out.Line = diagnosis.StillPresent, latestEvidence(recurrence)

@@ -111,6 +111,9 @@ func (c *comparison) verificationAdvice(d *diagnosis.Diagnosis, nodes, expected 
 	missing := slices.DeleteFunc(slices.Clone(d.Nodes), func(n string) bool { return c.nodeNames[n] != "" })
 	anyNode := c.canResolveFromAnyNode(d.ID)
 	examples := strings.Join(expected[:min(3, len(expected))], "; ")
+	if rule := c.rules.Diagnosis(d.ID); rule != nil && rule.RecoveryLabel != "" {
+		examples = rule.RecoveryLabel
+	}
 	switch {
 	case !c.currentEnd.After(c.earlierEnd):
 		return "These logs end no later than the earlier report. Export the current logs."
