@@ -42,7 +42,7 @@ func (e *env) compareWithEarlierReport(
 	if e.exitCode = followUpExitCode(f); o.ReadFailed {
 		e.exitCode = exitError
 	}
-	return e.writeJSONOrText(outs, f, func() error { return report.FollowUp(e.out, f, e.textOptions()) })
+	return e.writeJSONOrText(outs, f, func() error { return report.FollowUp(e.out, f, o.Result, e.textOptions()) })
 }
 
 // followUpExitCode returns the exit code of diagnose --after: 1 if a problem persists or is new, 2 if it is too early

@@ -48,6 +48,7 @@ logs are included.`,
 	}
 	in.register(e, c)
 	x.register(c)
+	e.addRedactionVerbosityFlags(c)
 	f := c.Flags()
 	f.StringVarP(&bf.file, "output", "o", "", "`FILE` archive to write (.tar.gz or .zip), or - for standard output")
 	f.BoolVar(&bf.full, "full", false, "include the whole logs instead of excerpts")
@@ -109,7 +110,9 @@ func (e *env) writeBundle(c *cobra.Command, in *inputFlags, x *redactionFlags, b
 	if err := bundle.WriteMap(x.mapFile, shared.Redactor); err != nil {
 		return err
 	}
-	e.printBundleSummary(bf.file, archive)
+	if !e.quiet {
+		e.printBundleSummary(bf.file, archive)
+	}
 	if bf.issue {
 		if err := e.writeIssueText(bf.file, shared, archive); err != nil {
 			return err

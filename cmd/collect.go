@@ -12,7 +12,6 @@ import (
 	"zlog/internal/collect"
 	"zlog/internal/diagnosis"
 	"zlog/internal/fileio"
-	"zlog/internal/report"
 	"zlog/internal/textutil"
 	"zlog/parser"
 )
@@ -36,6 +35,7 @@ func collectCommand(e *env) *cobra.Command {
 	}
 	f := c.Flags()
 	f.SortFlags = false
+	e.addVerbosityFlags(c, "the headline of the diagnosis", "the timeline, all evidence and every step")
 	f.StringSliceVar(&opt.Hosts, "ssh", nil, "`HOSTS` collect from these hosts over SSH")
 	f.BoolVar(&opt.Sudo, "sudo", false, "run the commands on hosts with sudo -n")
 	f.BoolVar(&opt.Kube, "kube", false, "collect from Kubernetes pods")
@@ -82,7 +82,7 @@ func collectCommand(e *env) *cobra.Command {
 		}
 		o.FillCollectedValues()
 		e.exitCode = exitCode(o, diagnosis.Warning)
-		return e.writeReports([]output{{format: "text"}}, o.Result, report.TextOptions{})
+		return e.writeReports([]output{{format: "text"}}, o.Result)
 	}
 	return c
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"zlog/internal/fileio"
-	"zlog/internal/report"
 	"zlog/parser"
 )
 
@@ -21,7 +20,7 @@ const demoLogs = "testdata/logs/two-bootstrapped-join"
 
 func demoCommand(e *env) *cobra.Command {
 	dir := ""
-	verbose := false
+	in := &inputFlags{limits: parser.DefaultLimits(), noIgnore: true}
 	c := &cobra.Command{
 		Use:   "demo",
 		Short: "Analyze a sample incident",
@@ -32,7 +31,8 @@ Use --save to write the logs to a directory and try other commands on them.`,
 		Args: cobra.NoArgs,
 	}
 	c.Flags().StringVar(&dir, "save", "", "`DIR` write the logs to this directory instead of diagnosing them")
-	c.Flags().BoolVarP(&verbose, "verbose", "v", false, "add the timeline, all evidence and every step")
+	e.addVerbosityFlags(c, "the headline", "the timeline, all evidence and every step")
+	c.Flags().StringVar(&in.zitiVersion, "ziti-version", "", "`VERSION` show the steps for this OpenZiti version")
 	_ = c.MarkFlagDirname("save")
 	c.RunE = func(cc *cobra.Command, _ []string) error {
 		names, err := fs.Glob(e.pack, demoLogs+"/*.log")
@@ -42,7 +42,6 @@ Use --save to write the logs to a directory and try other commands on them.`,
 		if dir != "" {
 			return e.saveDemo(names, dir)
 		}
-		in := &inputFlags{limits: parser.DefaultLimits(), noIgnore: true}
 		a, err := e.newAnalyzer(in)
 		if err != nil {
 			return err
@@ -60,8 +59,7 @@ Use --save to write the logs to a directory and try other commands on them.`,
 		if err != nil {
 			return err
 		}
-		err = e.writeReports([]output{{format: "text"}}, o.Result, report.TextOptions{Verbose: verbose})
-		if err != nil {
+		if err := e.writeReports([]output{{format: "text"}}, o.Result); err != nil || e.quiet {
 			return err
 		}
 		fmt.Fprintln(e.err, "This was a sample incident. To diagnose your own logs, run: zlog PATH...")
@@ -95,7 +93,9 @@ func (e *env) saveDemo(names []string, dir string) error {
 		if err := f.Close(); err != nil {
 			return fmt.Errorf("demo: write %s: %w", file, err)
 		}
-		fmt.Fprintln(e.out, file)
+		if !e.quiet {
+			fmt.Fprintln(e.out, file)
+		}
 	}
 	return nil
 }

@@ -32,6 +32,8 @@ func dialCommand(e *env) *cobra.Command {
 	}
 	in.register(e, c)
 	formats := addOutputFlags(c, "text", "text", "json")
+	in.registerVersion(c)
+	e.addVerbosityFlags(c, "the headline", "all evidence, every step and the list of sources")
 	f := c.Flags()
 	f.StringVar(&service, "service", "", "`NAME` name or ID of the service")
 	groupFlags(f, outputGroup, "service")
@@ -80,7 +82,9 @@ func (e *env) listDials(outs []output, o *analysis.Outcome) error {
 		e.exitCode = exitFound
 	}
 	doc := map[string]any{"schema": diagnosis.DialSchema, "services": services}
-	return e.writeJSONOrText(outs, doc, func() error { return report.DialedServices(e.out, services, e.textOptions()) })
+	return e.writeJSONOrText(outs, doc, func() error {
+		return report.DialedServices(e.out, services, o.Result, e.textOptions())
+	})
 }
 
 // reportDial reports on the dials of one service.
@@ -101,8 +105,4 @@ func (e *env) reportDial(outs []output, a *analysis.Analyzer, o *analysis.Outcom
 		e.exitCode = exitFound
 	}
 	return e.writeJSONOrText(outs, d, func() error { return report.Dial(e.out, d, o.Result, e.textOptions()) })
-}
-
-func (e *env) textOptions() report.TextOptions {
-	return report.TextOptions{Width: terminalWidth(e.out), Color: e.enableColorIfWanted(e.out), ASCII: asciiLocale()}
 }

@@ -16,6 +16,7 @@ import (
 	"zlog/internal/report"
 	"zlog/parser"
 	"zlog/rules"
+	"zlog/rules/catalog"
 	"zlog/rules/ruletest"
 )
 
@@ -26,28 +27,27 @@ const (
 
 func explainCommand(e *env) *cobra.Command {
 	c := &cobra.Command{
-		Use:   "explain LINE...",
-		Short: "Explain a log message",
+		Use:   "explain MESSAGE... | ID [PATH...] | FILE:LINE [PATH...]",
+		Short: "Explain a log message, a rule ID or FILE:LINE",
 		Long: `Explain what an OpenZiti log message means, when it is harmless, what can cause it and what to do. A
 phrase or an error code is enough; if several messages contain it, they are listed. If up to 20 lines
 point to one problem together, its diagnosis follows. Without arguments, or with -, lines are read from
-standard input.`,
+standard input.
+
+An ID shows its rule or recipe, as zlog rules show does. Add the logs to see that finding with its evidence instead.
+
+FILE:LINE explains a line that an answer cites. Answers omit the directory, so FILE is also sought up to three levels
+below the working directory, or in the directories and archives that you add.`,
 		Example: `  zlog explain 'service 5xTq has no terminators'
   zlog explain INVALID_AUTH
+  zlog explain quorum-loss
+  zlog explain ctrl1.log:242 logs/
   journalctl -u ziti-router -n 5 -o cat | zlog explain`,
+		ValidArgsFunction: e.completeIDs(""),
 	}
 	formats := addOutputFlags(c, "text", "text", "json")
+	e.addVerbosityFlags(c, "the headline", "every cause, related messages and the whole log line")
 	return e.withRules(c, func(cc *cobra.Command, set *rules.Set, args []string) error {
-		if len(args) > 1 && !slices.ContainsFunc(args, func(a string) bool { return strings.Contains(a, " ") }) {
-			args = []string{strings.Join(args, " ")} // one line without quotes
-		}
-		in := io.Reader(strings.NewReader(strings.Join(args, "\n") + "\n"))
-		if len(args) == 0 || len(args) == 1 && args[0] == "-" {
-			if len(args) == 0 && lacksPipedInput(e.in) {
-				return errors.New("explain needs a line in quotes, such as: zlog explain 'log not found'")
-			}
-			in = e.in
-		}
 		outs, err := e.parseOutputs(formats)
 		if err != nil {
 			return err
@@ -55,11 +55,130 @@ standard input.`,
 		if len(outs) > 1 {
 			return errors.New("explain accepts only one -o, because it reads its input once")
 		}
-		if outs[0].file == "" && len(args) == 0 { // explain each line as it arrives
-			return e.explainLines(cc.Context(), set, in, outs[0].format)
+		if len(args) == 0 && lacksPipedInput(e.in) {
+			return errors.New("explain needs a message in quotes, an ID or FILE:LINE, such as: " +
+				"zlog explain 'log not found'")
 		}
-		return e.writeOutputs(outs, func(format string) error { return e.explainLines(cc.Context(), set, in, format) })
+		if len(args) == 0 && outs[0].file == "" { // explain each line as it arrives
+			return e.explainLines(cc.Context(), set, e.in, outs[0].format)
+		}
+		return e.writeOutputs(outs, func(format string) error { return e.explainArguments(cc, set, args, format) })
 	})
+}
+
+// explainArguments decides whether the arguments are positions, an ID with logs, or lines to explain.
+func (e *env) explainArguments(c *cobra.Command, set *rules.Set, args []string, format string) error {
+	if len(args) == 0 || slices.Equal(args, []string{"-"}) {
+		return e.explainLines(c.Context(), set, e.in, format)
+	}
+	if !e.inProcess {
+		n := len(args)
+		for n > 1 && args[n-1] != "-" && pathExists(args[n-1]) {
+			n--
+		}
+		subjects, paths := args[:n], args[n:]
+		var positions []position
+		for _, arg := range subjects {
+			if p, ok := parsePosition(arg, len(paths) > 0); ok {
+				positions = append(positions, p)
+			}
+		}
+		switch {
+		case len(positions) == n:
+			return e.explainPositions(c.Context(), set, positions, paths, format)
+		case len(positions) > 0 && positions[0].String() == args[0] && looksLikePath(args[n-1]):
+			return fmt.Errorf("%s: no such file or directory", args[n-1])
+		case n == 1 && len(paths) > 0 && (isUnknownErrorID(args[0]) || catalog.Describe(set, args[0]) != nil):
+			return e.explainFinding(c, set, args[0], paths, format)
+		}
+	}
+	isPhrase := func(a string) bool { return strings.Contains(a, " ") }
+	isWord := func(a string) bool { return !strings.Contains(a, "-") || catalog.Describe(set, a) == nil }
+	if !slices.ContainsFunc(args, isPhrase) && slices.ContainsFunc(args, isWord) {
+		args = []string{strings.Join(args, " ")} // one line without quotes
+	}
+	return e.explainLines(c.Context(), set, strings.NewReader(strings.Join(args, "\n")+"\n"), format)
+}
+
+// isUnknownErrorID reports whether id is that of a finding about an error without a rule.
+func isUnknownErrorID(id string) bool {
+	return strings.HasPrefix(id, rules.UnmatchedPrefix) && rules.IsID(id)
+}
+
+// explainPositions explains the record at each position.
+func (e *env) explainPositions(
+	ctx context.Context, set *rules.Set, positions []position, paths []string, format string,
+) error {
+	e.readsLogs = true
+	read := ruletest.NewParseFunc(ctx, nil)
+	for i, p := range positions {
+		record, err := readRecord(ctx, p, paths)
+		if err != nil {
+			return err
+		}
+		in := rules.Interpretation{Meaning: set.Meaning(record)}
+		if in.Meaning == nil {
+			in = set.Interpret(record.Text, read)
+		}
+		x := newExplanation(i+1, in)
+		x.Record = &report.Record{Source: record.Source, Line: record.Line, Text: record.Text}
+		if err := e.writeExplanation(x, format, i > 0); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// explainFinding shows the findings with an ID in the logs at paths. If there are none, it explains the ID.
+func (e *env) explainFinding(c *cobra.Command, set *rules.Set, id string, paths []string, format string) error {
+	extraRules, _ := c.Flags().GetStringSlice("rules")
+	in := &inputFlags{limits: parser.DefaultLimits(), noIgnore: true, rules: extraRules}
+	o, err := e.analyzeAndWarnUnreadable(c, in, paths)
+	if err != nil {
+		return err
+	}
+	e.exitCode = exitCodeForReadErrors(o)
+	var found []*diagnosis.Diagnosis
+	for _, list := range [][]diagnosis.Diagnosis{o.Result.Diagnoses, o.Result.Inconclusive} {
+		for i := range list {
+			if slices.Contains(set.AllIDs(list[i].ID), id) {
+				found = append(found, &list[i])
+			}
+		}
+	}
+	described := catalog.Describe(set, id)
+	switch {
+	case len(found) == 0 && described == nil:
+		return fmt.Errorf("these logs have no finding %s", id)
+	case len(found) == 0:
+		fmt.Fprintf(e.err, "zlog: these logs have no finding %s; showing its general description\n", id)
+		return e.explainID(set, 1, described, format, false)
+	case format == "text":
+		return report.Findings(e.out, o.Result, found, e.textOptions())
+	}
+	d := found[0]
+	x := newExplanation(1, rules.Interpretation{Meaning: &rules.Meaning{
+		Title: d.Title, Severity: d.Severity, Summary: d.Summary, Steps: d.Remediation, References: d.References,
+	}})
+	x.ID, x.Diagnosis = d.ID, d
+	return e.writeExplanation(x, format, false)
+}
+
+// explainID explains an ID, which is on the given line of the input.
+func (e *env) explainID(set *rules.Set, line int, d *catalog.Description, format string, separate bool) error {
+	x := newExplanation(line, rules.Interpretation{Meaning: d.Meaning})
+	x.ID, x.Kind = d.ID, d.Kind
+	if format == "json" || e.quiet || d.Kind == catalog.KindReason || d.Kind == catalog.KindFault {
+		return e.writeExplanation(x, format, separate)
+	}
+	if separate {
+		fmt.Fprintln(e.out)
+	}
+	if d.Kind == catalog.KindRecipe {
+		procedure := set.Procedure(set.Recipe(d.ID), "", rules.DetectedInstallation{})
+		return report.Procedure(e.out, procedure, e.textOptions())
+	}
+	return report.Rule(e.out, set, d.ID, e.textOptions())
 }
 
 // explainLines explains each line of the input, and then what the lines show together. In JSON there is one object per
@@ -69,13 +188,28 @@ func (e *env) explainLines(ctx context.Context, set *rules.Set, in io.Reader, fo
 	scanner := bufio.NewScanner(in)
 	scanner.Buffer(nil, maxExplainedBytes)
 	var lines, ids []string
+	written := 0
 	var combined *diagnosis.Result
 	for n := 1; scanner.Scan(); n++ {
 		text := strings.TrimSpace(strings.TrimPrefix(scanner.Text(), "\ufeff"))
 		if text == "" && format == "text" {
 			continue
 		}
+		written++
+		if d := catalog.Describe(set, text); d != nil {
+			if err := e.explainID(set, n, d, format, written > 1); err != nil {
+				return err
+			}
+			continue
+		}
+		if isUnknownErrorID(text) && !e.inProcess {
+			return fmt.Errorf("%s is an error that no rule matches; add the logs to see it: zlog explain %[1]s PATH",
+				text)
+		}
 		x := newExplanation(n, set.Interpret(text, read))
+		if !x.Known && strings.Contains(text, "-") && rules.IsID(text) {
+			x.Hint = set.SuggestID(text)
+		}
 		if combined = nil; len(lines) < maxCombinedLines {
 			lines, ids = append(lines, scanner.Text()), append(ids, x.ID)
 			combined = diagnoseTogether(ctx, set, lines, ids)
@@ -83,14 +217,14 @@ func (e *env) explainLines(ctx context.Context, set *rules.Set, in io.Reader, fo
 		if combined != nil {
 			x.Diagnosis = &combined.Diagnoses[0]
 		}
-		if err := e.writeExplanation(x, format, len(lines) > 1); err != nil {
+		if err := e.writeExplanation(x, format, written > 1); err != nil {
 			return err
 		}
 	}
 	if err := scanner.Err(); err != nil {
 		return fmt.Errorf("explain: %w; a line is limited to %d bytes", err, maxExplainedBytes)
 	}
-	if len(lines) == 0 {
+	if written == 0 {
 		return errors.New("there is no line to explain")
 	}
 	if combined == nil || format == "json" {
@@ -104,7 +238,7 @@ func (e *env) writeExplanation(x *report.Explanation, format string, separate bo
 	if format == "json" {
 		return report.EncodeJSON(e.out, x, "")
 	}
-	if separate {
+	if separate && !e.quiet {
 		fmt.Fprintln(e.out)
 	}
 	return report.Explain(e.out, x, e.textOptions())
@@ -160,8 +294,11 @@ func newExplanation(line int, in rules.Interpretation) *report.Explanation {
 	if len(m.Steps) > 0 {
 		x.Remedy = m.Steps[0].Do
 	}
+	x.SeeAlso = m.SeeAlso
 	if m.Signature == nil {
-		x.ID = m.Reason.ID
+		if m.Reason != nil {
+			x.ID = m.Reason.ID
+		}
 		return x
 	}
 	x.ID, x.IsRule, x.Defect = m.Signature.ID, true, m.Signature.Bug.ForReport()

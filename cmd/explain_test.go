@@ -5,10 +5,14 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
+	"zlog/internal/evidence"
 	"zlog/internal/report"
+	"zlog/rules"
+	"zlog/rules/catalog"
 	"zlog/rules/ruletest"
 )
 
@@ -110,5 +114,36 @@ func TestExplain_SignaturesTogether(t *testing.T) {
 		if !strings.Contains(got, id) {
 			t.Errorf("%s: no %s in:\n%s", name, id, got)
 		}
+	}
+}
+
+func TestExplain_EveryIDIsKnown(t *testing.T) {
+	released, err := os.ReadFile("testdata/released-ids.txt") // includes the former IDs
+	if err != nil {
+		t.Fatal(err)
+	}
+	set := loadBuiltinRules(t)
+	ids := slices.Concat(strings.Fields(string(released)), evidence.CheckNames,
+		mapSlice(slices.Concat(catalog.Rules(set), catalog.Recipes(set)), func(e catalog.Entry) string { return e.ID }),
+		mapSlice(set.Reasons(), func(r *rules.Reason) string { return r.ID }),
+		mapSlice(set.FaultTexts(), func(f rules.FaultText) string { return f.ID }))
+	answers := json.NewDecoder(strings.NewReader(explainOutput(t, strings.Join(ids, "\n"), "-o", "json")))
+	for _, id := range ids {
+		var x report.Explanation
+		if err := answers.Decode(&x); err != nil {
+			t.Fatal(err)
+		}
+		if !x.Known || x.Kind == "" || x.Title == "" || !slices.Contains(set.AllIDs(x.ID), id) {
+			t.Errorf("%s: known %v, kind %q, ID %q, title %q", id, x.Known, x.Kind, x.ID, x.Title)
+		}
+	}
+}
+
+// An MCP client may see only the redacted logs, so its message must never be taken for a position.
+func TestExplain_MCPCannotReadFiles(t *testing.T) {
+	const at = "../testdata/logs/two-bootstrapped-join/ctrl2.log:58"
+	out, err := (&env{pack: os.DirFS("..")}).runInProcess(t.Context(), nil, []string{"explain", "--json", "--", at})
+	if err != nil || !bytes.Contains(out, []byte(`"known":false`)) || bytes.Contains(out, []byte("record")) {
+		t.Errorf("%s, %v", out, err)
 	}
 }

@@ -1,9 +1,11 @@
 package cmd
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -46,6 +48,7 @@ could not be assessed. With --resume, only clusters with new results count.`,
 	f.StringVar(&ff.shard, "shard", "", "`I/N` diagnose only the clusters of worker I of N")
 	f.StringVar(&ff.resume, "resume", "", "`FILE` report only what is new since the run that wrote FILE")
 	ff.output = addOutputFlags(c, "text", "text", "json", "prometheus")
+	e.addVerbosityFlags(c, "the headline", "the root cause, nodes and line count of each cluster")
 	f.StringVar(&ff.fail, "fail-on", "warning", "`LEVEL` lowest level that exits with 1: "+textutil.Or(failOnValues))
 	registerFlagCompletions(c, "fail-on", failOnValues)
 	return c
@@ -91,7 +94,7 @@ func (e *env) runFleet(ctx context.Context, ff *fleetFlags) error {
 		case ff.resume != "" && len(shown) == 0:
 			return nil // cron sends mail for any output
 		}
-		return fleet.WriteText(e.out, shown)
+		return e.printFleet(shown)
 	})
 	if err != nil || ff.resume == "" {
 		return err
@@ -100,6 +103,24 @@ func (e *env) runFleet(ctx context.Context, ff *fleetFlags) error {
 		return fmt.Errorf("--resume: %w", err)
 	}
 	return nil
+}
+
+func (e *env) printFleet(clusters []fleet.Cluster) error {
+	if e.quiet {
+		var b strings.Builder
+		return cmp.Or(fleet.WriteText(&b, clusters), e.printFirstLine(b.String()))
+	}
+	if err := fleet.WriteText(e.out, clusters); err != nil || !e.verbose {
+		return err
+	}
+	rows := [][]string{{"CLUSTER", "VERDICT", "ROOT CAUSE", "LINES", "NODES"}}
+	for i := range clusters {
+		c := &clusters[i]
+		rows = append(rows, mapSlice([]string{c.Name, string(c.Verdict), cmp.Or(c.RootCause, "-"),
+			textutil.Thousands(int(c.Stored)), strings.Join(c.Nodes, ", ")}, textutil.Escape))
+	}
+	fmt.Fprintln(e.out)
+	return e.printTable(rows)
 }
 
 func (e *env) fleetOptions(ctx context.Context, ff *fleetFlags) (*fleet.Options, error) {

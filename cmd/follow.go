@@ -34,12 +34,14 @@ func (ff *followFlags) register(c *cobra.Command) {
 	f.BoolVarP(&ff.enabled, "follow", "f", false, "keep reading; Ctrl-C prints the report")
 	f.StringVar(&ff.onFinding, "on-finding", "", "`CMD` with -f: run CMD for each event, with JSON on stdin")
 	f.StringVar(&ff.stateFile, "resume", "", "`FILE` with -f: save progress in FILE and resume from it")
-	f.DurationVar(&ff.timeout, "on-finding-timeout", 30*time.Second, "timeout for the --on-finding command")
+	f.DurationVar(&ff.timeout, "on-finding-timeout", 30*time.Second,
+		"`TIME` with -f: timeout for the --on-finding command (default 30s)")
 	f.DurationVar(&ff.settle, "settle", time.Millisecond, "with -f: how long to wait for related lines in other logs")
 	addFlagAlias(f, "resume", "state")
-	hideFlags(f, "on-finding-timeout", "settle")
+	hideFlags(f, "settle")
 	groupFlags(f, inputGroup, "follow")
 	groupFlags(f, scriptingGroup, "on-finding", "resume")
+	groupFlags(f, rulesGroup, "on-finding-timeout")
 }
 
 // validate rejects flags that have no effect without --follow.
@@ -55,7 +57,7 @@ func (ff *followFlags) validate(c *cobra.Command) error {
 // runFollow runs diagnose --follow.
 func (e *env) runFollow(
 	c *cobra.Command, in *inputFlags, ff *followFlags, paths []string,
-	outs []output, text report.TextOptions, limit diagnosis.Severity,
+	outs []output, limit diagnosis.Severity,
 ) error {
 	paths, err := e.inputPaths(c, in, paths)
 	if err != nil {
@@ -90,7 +92,7 @@ func (e *env) runFollow(
 		case out == output{format: "json"}:
 			errs = append(errs, report.EncodeJSON(e.out, map[string]any{"event": "end", "report": outcome.Result}, ""))
 		default:
-			errs = append(errs, e.writeReports([]output{out}, outcome.Result, text))
+			errs = append(errs, e.writeReports([]output{out}, outcome.Result))
 		}
 	}
 	return errors.Join(errs...)

@@ -10,6 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"zlog/internal/textutil"
 )
 
 // helpWidth is the maximum width of help text, in columns.
@@ -271,6 +273,9 @@ func addFlagErrorHint(c *cobra.Command, err error) error {
 				names.AddCommand(&cobra.Command{Use: f.Name, Run: func(*cobra.Command, []string) {}})
 			}
 		})
+		if others := commandsWithFlag(c.Root(), unknown.GetSpecifiedName()); len(others) > 0 && len(others) <= 4 {
+			return fmt.Errorf("%w; it is a flag of %s", err, textutil.And(others))
+		}
 		if near := names.SuggestionsFor(unknown.GetSpecifiedName()); len(near) > 0 {
 			return fmt.Errorf("%w; did you mean --%s?", err, near[0])
 		}
@@ -282,4 +287,16 @@ func addFlagErrorHint(c *cobra.Command, err error) error {
 		}
 	}
 	return fmt.Errorf("%w; see %s --help", err, c.CommandPath())
+}
+
+// commandsWithFlag returns the commands below parent whose help lists a flag.
+func commandsWithFlag(parent *cobra.Command, name string) []string {
+	var found []string
+	for _, c := range parent.Commands() {
+		if f := c.Flags().Lookup(name); f != nil && !f.Hidden && c.IsAvailableCommand() {
+			found = append(found, c.CommandPath())
+		}
+		found = append(found, commandsWithFlag(c, name)...)
+	}
+	return found
 }

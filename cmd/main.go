@@ -2,6 +2,7 @@
 package cmd
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -29,18 +30,21 @@ const (
 
 // env holds the streams, built-in rules and mutable state of one run of zlog.
 type env struct {
-	in               io.Reader
-	out, err         io.Writer
-	pack             fs.FS
-	color            string // the value of --color
-	exitCode         int
-	outputFiles      []outputFile     // files that the command will write
-	temp             fileio.TempFiles // removed when the command ends
-	state            *runState
-	noPager          bool
-	noColor          bool
-	reportOnTerminal bool     // the text report and errors go to the same terminal
-	args             []string // the command-line arguments as given
+	in                io.Reader
+	out, err          io.Writer
+	pack              fs.FS
+	color             string // the value of --color
+	exitCode          int
+	outputFiles       []outputFile     // files that the command will write
+	temp              fileio.TempFiles // removed when the command ends
+	state             *runState
+	noPager           bool
+	noColor           bool
+	quiet, verbose    bool
+	readsLogs         bool     // the command's output can contain names and addresses from logs
+	inProcess         bool     // the arguments come from an MCP client, and must not select files
+	reportShowsErrors bool     // the text report goes to the same place as standard error
+	args              []string // the command-line arguments as given
 
 	// versionIfEmpty is set for a lone -v, which means --verbose if logs are piped in and --version otherwise.
 	versionIfEmpty bool
@@ -130,10 +134,12 @@ func rootCommand(e *env) *cobra.Command {
 		Example: `  journalctl -u ziti-controller | zlog
   zlog ctrl1.log ctrl2.log ctrl3.log
   zlog explain 'service 5xTq has no terminators'`,
-		SilenceUsage:      true,
-		SilenceErrors:     true,
-		Version:           version(),
-		PersistentPreRunE: func(*cobra.Command, []string) error { return e.validateColor() },
+		SilenceUsage:  true,
+		SilenceErrors: true,
+		Version:       version(),
+		PersistentPreRunE: func(*cobra.Command, []string) error {
+			return cmp.Or(e.validateColor(), e.validateVerbosity())
+		},
 		ValidArgsFunction: func(
 			_ *cobra.Command, _ []string, typed string,
 		) ([]cobra.Completion, cobra.ShellCompDirective) {

@@ -98,7 +98,9 @@ func (e *env) runInProcess(ctx context.Context, ruleFiles, args []string) ([]byt
 		at = len(args)
 	}
 	var out, errOut bytes.Buffer
-	code := newEnv(strings.NewReader(""), &out, &errOut, e.pack).run(ctx, slices.Concat(args[:at], flags, args[at:]))
+	inner := newEnv(strings.NewReader(""), &out, &errOut, e.pack)
+	inner.inProcess = true
+	code := inner.run(ctx, slices.Concat(args[:at], flags, args[at:]))
 	if code == exitError && out.Len() == 0 {
 		return nil, errors.New(strings.TrimPrefix(strings.TrimSpace(errOut.String()), "zlog: "))
 	}

@@ -1,15 +1,18 @@
 package cmd
 
 import (
+	"cmp"
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"zlog/internal/bundle"
 	"zlog/internal/diagnosis"
 	"zlog/internal/report"
+	"zlog/internal/textutil"
 )
 
 // independentBundlePaths returns the bundles among paths if there are several and every other path is the Markdown
@@ -48,6 +51,15 @@ func (e *env) diagnoseBundles(c *cobra.Command, in *inputFlags, paths []string, 
 		}
 	}
 	return e.writeText(func() error {
-		return report.Tickets(e.out, rows, e.textOptions())
+		if e.quiet {
+			var b strings.Builder
+			return cmp.Or(report.Tickets(&b, rows, e.textOptions()), e.printFirstLine(b.String()))
+		}
+		err := report.Tickets(e.out, rows, e.textOptions())
+		for i := 0; e.verbose && err == nil && i < len(rows); i++ {
+			fmt.Fprintf(e.out, "\n%s\n", textutil.Escape(rows[i].Name))
+			err = report.Text(e.out, rows[i].Result, e.textOptions())
+		}
+		return err
 	})
 }

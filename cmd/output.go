@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -155,6 +156,9 @@ func (o *outputFlags) parseValue(v string) (output, error) {
 	if format := formatByExtension[strings.ToLower(filepath.Ext(v))]; slices.Contains(o.formats, format) {
 		return output{format, v}, nil
 	}
+	if format == briefFormat {
+		return output{}, fmt.Errorf("-o %s: only zlog report writes a brief; use zlog report PATH... -o %s", v, v)
+	}
 	if len(o.formats) < 4 {
 		return output{}, fmt.Errorf("-o %s: want %s", v, textutil.Or(o.formats))
 	}
@@ -195,9 +199,25 @@ func (o *outputBuffer) escaped() []byte {
 // writeOutputs calls render for each output with e.out redirected to a buffer, then writes the buffer to its
 // destination. Files are written atomically.
 func (e *env) writeOutputs(outs []output, render func(format string) error) error {
+	return e.writeOutputsWithAdvice(outs, "zlog redact PATH... -o DIR, then this command on DIR", render)
+}
+
+// writeOutputsWithAdvice is writeOutputs. If the command read logs, it also warns that the files are not redacted, and
+// advises running redactingCommand. Metrics are exempt, because timers write them and cron mails any output.
+func (e *env) writeOutputsWithAdvice(outs []output, redactingCommand string, render func(format string) error) error {
 	var failed []error
+	var files []string
 	for _, o := range outs {
-		failed = append(failed, e.writeOutput(o, render))
+		err := e.writeOutput(o, render)
+		if info, statErr := os.Stat(o.file); err == nil && statErr == nil && info.Mode().IsRegular() &&
+			o.format != "prometheus" {
+			files = append(files, textutil.Escape(o.file))
+		}
+		failed = append(failed, err)
+	}
+	if len(files) > 0 && e.readsLogs && !e.quiet {
+		fmt.Fprintf(e.err, "%s %s not redacted. For a copy to share, run: %s\n",
+			textutil.And(files), textutil.Plural(len(files), "is", "are"), redactingCommand)
 	}
 	return errors.Join(failed...)
 }
@@ -248,7 +268,7 @@ func (e *env) writeJSONOrText(outs []output, v any, renderText func() error) err
 
 // confirmWritten confirms on a terminal that a file was written, unless err is set. It returns err.
 func (e *env) confirmWritten(file, note string, err error) error {
-	if err == nil && isTTY(e.err) {
+	if err == nil && isTTY(e.err) && !e.quiet {
 		fmt.Fprintf(e.err, "Wrote %s%s\n", textutil.Escape(file), note)
 	}
 	return err
@@ -268,22 +288,14 @@ func (e *env) printHeadline(outs []output, r *diagnosis.Result) error {
 const unlimitedWidth = 1 << 20
 
 // writeReports writes the unredacted reports of a diagnosis.
-func (e *env) writeReports(outs []output, r *diagnosis.Result, t report.TextOptions) error {
+func (e *env) writeReports(outs []output, r *diagnosis.Result) error {
 	if err := e.printHeadline(outs, r); err != nil {
 		return err
 	}
-	err := e.writeOutputs(outs, func(format string) error {
-		t.Width, t.Color, t.ASCII = terminalWidth(e.out), e.enableColorIfWanted(e.out), asciiLocale()
-		if t.Quiet && !isTTY(e.out) {
-			t.Width = unlimitedWidth
-		}
-		if err := reportWriters[format](e.out, report.Page{Result: r}, t); err != nil {
+	return e.writeOutputsWithAdvice(outs, "zlog report PATH... -o FILE", func(format string) error {
+		if err := reportWriters[format](e.out, report.Page{Result: r}, e.textOptions()); err != nil {
 			return fmt.Errorf("-o %s: %w", format, err)
 		}
 		return nil
 	})
-	if err == nil && isTTY(e.err) && slices.ContainsFunc(outs, func(o output) bool { return o.file != "" }) {
-		fmt.Fprintln(e.err, "This output is not redacted. To create a report for sharing, use zlog report.")
-	}
-	return err
 }

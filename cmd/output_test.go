@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"zlog/internal/diagnosis"
-	"zlog/internal/report"
 )
 
 func TestParseOutputs(t *testing.T) {
@@ -56,11 +55,11 @@ func (w failingWriter) Write([]byte) (int, error) { return 0, &os.PathError{Op: 
 func TestWriteReports_IgnoresBrokenPipe(t *testing.T) {
 	outs := []output{{format: "text"}}
 	e := &env{out: failingWriter{syscall.EPIPE}}
-	if err := e.writeReports(outs, &diagnosis.Result{}, report.TextOptions{}); err != nil {
+	if err := e.writeReports(outs, &diagnosis.Result{}); err != nil {
 		t.Errorf("EPIPE: %v", err)
 	}
 	e.out = failingWriter{syscall.ENOSPC}
-	if err := e.writeReports(outs, &diagnosis.Result{}, report.TextOptions{}); !errors.Is(err, syscall.ENOSPC) {
+	if err := e.writeReports(outs, &diagnosis.Result{}); !errors.Is(err, syscall.ENOSPC) {
 		t.Errorf("ENOSPC: %v", err)
 	}
 }

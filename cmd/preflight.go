@@ -23,6 +23,7 @@ func preflightCommand(e *env) *cobra.Command {
 	}
 	in.register(e, c)
 	joiner := c.Flags().String("joiner", "", "`NAME` name of the joining controller")
+	e.addVerbosityFlags(c, "the headline", "the steps for every check, and the list of sources")
 	hideFlags(c.Flags(), "node")
 	return e.withAnalysis(c, in, []string{"text", "json"}, func(o *analysis.Outcome, outs []output) error {
 		result, err := preflight.Run(o, *joiner)
@@ -35,7 +36,7 @@ func preflightCommand(e *env) *cobra.Command {
 			e.exitCode = exitError
 		}
 		return e.writeJSONOrText(outs, result, func() error {
-			return report.Preflight(e.out, result, e.textOptions())
+			return report.Preflight(e.out, result, o.Result, e.textOptions())
 		})
 	})
 }

@@ -31,8 +31,9 @@ the same diagnosis. Lines longer than 1 MiB are replaced with a notice.`,
 	c.Flags().StringVarP(&dir, "output", "o", "", "`DIR` directory to write to, or - for standard output")
 	x.register(c)
 	_ = c.MarkFlagDirname("output")
-	c.Flags().IntVar(&in.limits.Line, "max-line", in.limits.Line, "longest line to redact, in bytes")
-	_ = c.Flags().MarkHidden("max-line")
+	c.Flags().IntVar(&in.limits.Line, "max-line", in.limits.Line, "`BYTES` longest line to redact")
+	groupFlags(c.Flags(), rulesGroup, "max-line")
+	e.addRedactionVerbosityFlags(c)
 	c.RunE = func(cc *cobra.Command, args []string) error {
 		if dir == "" {
 			return errors.New("redact: -o DIR is required, such as -o redacted/")
@@ -80,7 +81,7 @@ func (e *env) redactLogs(ctx context.Context, rep *replayableInput, x *redaction
 	if err := bundle.WriteMap(x.mapFile, r); err != nil {
 		return err
 	}
-	if dir != "-" {
+	if dir != "-" && !e.quiet {
 		e.printCopySummary(r.Summary(), dir)
 	}
 	e.printRedactionSummary(r)

@@ -41,6 +41,11 @@ func (r *redactionFlags) register(c *cobra.Command) {
 	}
 }
 
+// addRedactionVerbosityFlags adds -q and -v to a command whose result is a redacted file. They apply to its summary.
+func (e *env) addRedactionVerbosityFlags(c *cobra.Command) {
+	e.addVerbosityFlags(c, "warnings, without the summary", "the replacements by class, and every kept word")
+}
+
 // newRedactor returns the redactor that the flags describe.
 func (r *redactionFlags) newRedactor(pack fs.FS, sources []*parser.Source) (*redact.Redactor, error) {
 	level, err := redact.ParseMode(r.level)
@@ -110,12 +115,28 @@ func (e *env) printRedactionSummary(r *redact.Redactor) {
 		return
 	}
 	c := r.Review()
-	fmt.Fprintf(e.err, "Replaced %s, %s and %s.\n", textutil.Count(c.Names, "name", "names"),
-		textutil.Count(c.Addresses, "address", "addresses"), textutil.Count(c.Secrets, "secret", "secrets"))
+	if !e.quiet {
+		fmt.Fprintf(e.err, "Replaced %s, %s and %s.\n", textutil.Count(c.Names, "name", "names"),
+			textutil.Count(c.Addresses, "address", "addresses"), textutil.Count(c.Secrets, "secret", "secrets"))
+	}
+	if e.verbose {
+		total := map[redact.Class]int{}
+		for _, src := range r.Summary().Sources {
+			for class, n := range src.Classes {
+				total[class] += n
+			}
+		}
+		for _, class := range redact.SortedClasses(total) {
+			fmt.Fprintf(e.err, "  %s: %s\n", class, textutil.Count(total[class], "occurrence", "occurrences"))
+		}
+	}
 	if len(c.Left) == 0 {
 		return
 	}
-	const maxWords = 20
+	maxWords := 20
+	if e.verbose {
+		maxWords = len(c.Left)
+	}
 	var words []string
 	for _, w := range c.Left[:min(maxWords, len(c.Left))] {
 		words = append(words, textutil.Escape(w.Word))

@@ -38,7 +38,9 @@ names are redacted by default; see --level. The same logs always produce the sam
   zlog report logs/ -o sarif=results.json --level strict`,
 	}
 	in.register(e, c)
+	in.registerVersion(c)
 	x.register(c)
+	e.addRedactionVerbosityFlags(c)
 	formats := addOutputFlags(c, "", reportFormats()...)
 	c.Flags().IntVar(&briefSize, "brief-size", report.DefaultBriefSize, "`BYTES` size limit for -o brief")
 	c.Flags().StringVar(&timestamp, "time", "", "`TIME` timestamp of the report (default: the last time in the logs)")

@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"zlog/internal/analysis"
 	"zlog/internal/inventory"
@@ -30,8 +29,9 @@ type storeFlags struct {
 	explain                       bool
 }
 
-// rareStoreFlags are listed only by "zlog help stores".
-var rareStoreFlags = []string{
+// storeFlagNames lists the flags that require --from.
+var storeFlagNames = []string{
+	"query", "node-label", "explain-query",
 	"tenant", "index", "store-rate", "store-patience", "store-keep",
 	"store-ca", "store-cert", "store-key", "store-netrc", "store-command",
 }
@@ -57,8 +57,7 @@ func (sf *storeFlags) register(c *cobra.Command) {
 	f.StringVar(&sf.key, "store-key", "", "`FILE` private key of the client certificate")
 	f.StringVar(&sf.netrc, "store-netrc", "", "`FILE` credentials in .netrc format")
 	f.StringVar(&sf.command, "store-command", "", "`CMD` command that prints a token, USER:PASSWORD or ApiKey KEY")
-	hideFlags(f, rareStoreFlags...)
-	groupFlags(f, storeGroup, append([]string{"from", "query", "node-label", "explain-query"}, rareStoreFlags...)...)
+	groupFlags(f, storeGroup, append([]string{"from"}, storeFlagNames...)...)
 }
 
 // validate rejects store flags without --from, and paths with it.
@@ -69,7 +68,7 @@ func (sf *storeFlags) validate(c *cobra.Command, paths []string) error {
 		}
 		return nil
 	}
-	for _, name := range append([]string{"query", "node-label", "explain-query"}, rareStoreFlags...) {
+	for _, name := range storeFlagNames {
 		if f := c.Flags().Lookup(name); f != nil && f.Changed {
 			return fmt.Errorf("--%s requires --from", name)
 		}
@@ -219,6 +218,5 @@ ZLOG_STORE_PASSWORD.`,
   zlog --from loki+https://logs.example --explain-query`,
 	}
 	(&storeFlags{}).register(c)
-	c.Flags().VisitAll(func(f *pflag.Flag) { f.Hidden = false })
 	return c
 }

@@ -79,6 +79,18 @@ func isTTY(w io.Writer) bool {
 	return ok && term.IsTerminal(int(f.Fd()))
 }
 
+// sameDestination reports whether two streams lead to the same terminal, pipe or file, as they do after 2>&1.
+func sameDestination(a, b io.Writer) bool {
+	fileA, okA := fileOf(a)
+	fileB, okB := fileOf(b)
+	if !okA || !okB {
+		return false
+	}
+	infoA, errA := fileA.Stat()
+	infoB, errB := fileB.Stat()
+	return errA == nil && errB == nil && os.SameFile(infoA, infoB)
+}
+
 // terminalWidth returns the width of the terminal that w writes to, or 80 if it is not a terminal.
 func terminalWidth(w io.Writer) int {
 	if f, ok := fileOf(w); ok {

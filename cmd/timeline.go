@@ -22,6 +22,7 @@ func timelineCommand(e *env) *cobra.Command {
   zlog timeline -o svg=incident.svg logs/`,
 	}
 	in.register(e, c)
+	e.addVerbosityFlags(c, "the start and end of each incident", "the log line of each event, and the list of sources")
 	return e.withAnalysis(c, in, []string{"text", "json", "svg"}, func(o *analysis.Outcome, outs []output) error {
 		nodes, moments := o.Result.Nodes, o.Timeline()
 		if in.node != "" {
@@ -34,9 +35,30 @@ func timelineCommand(e *env) *cobra.Command {
 			case "svg":
 				return report.SVG(e.out, o.Result)
 			}
-			return report.Timeline(e.out, nodes, moments, terminalWidth(e.out))
+			return e.printTimeline(o.Result, nodes, moments)
 		})
 	})
+}
+
+func (e *env) printTimeline(r *diagnosis.Result, nodes []diagnosis.Node, moments []diagnosis.Moment) error {
+	opt := e.textOptions()
+	if e.quiet || e.verbose {
+		nodes = nil // a list instead of columns, in which an event of several nodes would repeat one node's position
+	}
+	switch {
+	case e.quiet:
+		moments = slices.DeleteFunc(slices.Clone(moments), func(m diagnosis.Moment) bool { return !m.IsIncident() })
+		if len(moments) == 0 {
+			_, err := fmt.Fprintln(e.out, "No incidents found.")
+			return err
+		}
+	case e.verbose:
+		moments = report.CiteMoments(r, moments)
+	}
+	if err := report.Timeline(e.out, nodes, moments, opt.Width); err != nil || !e.verbose {
+		return err
+	}
+	return report.Sources(e.out, r, opt)
 }
 
 // filterTimelineByNode returns only the named node and its events.
@@ -61,6 +83,7 @@ func stateCommand(e *env) *cobra.Command {
   zlog state --at end logs/`,
 	}
 	in.register(e, c)
+	e.addVerbosityFlags(c, "the role of each node, on one line", "the details of each node, and the list of sources")
 	at := c.Flags().String("at", "end", "`TIME` the time to show: end, or any time that --since accepts")
 	return e.withAnalysis(c, in, []string{"text", "json"}, func(o *analysis.Outcome, outs []output) error {
 		when, err := parseAtFlag(o, *at)
@@ -70,7 +93,14 @@ func stateCommand(e *env) *cobra.Command {
 		otherNode := func(s diagnosis.State) bool { return in.node != "" && s.Node != in.node }
 		states := slices.DeleteFunc(append([]diagnosis.State{}, o.History.StatesAt(when)...), otherNode)
 		return e.writeJSONOrText(outs, map[string]any{"at": diagnosis.Time{Time: when}, "nodes": states}, func() error {
-			return report.States(e.out, states, when, o.History.Begin(), o.History.End(), terminalWidth(e.out))
+			if e.quiet {
+				return report.StateHeadline(e.out, states, e.textOptions())
+			}
+			err := report.States(e.out, states, when, o.History.Begin(), o.History.End(), terminalWidth(e.out))
+			if err != nil || !e.verbose {
+				return err
+			}
+			return report.StateDetails(e.out, states, o.Result, e.textOptions())
 		})
 	})
 }

@@ -42,6 +42,7 @@ Logs can be piped in. Without a terminal, the report is printed instead.`,
   journalctl -f -u ziti-controller -o cat | zlog tui`,
 	}
 	in.register(e, c)
+	in.registerVersion(c)
 	sf.register(c)
 	c.RunE = func(cc *cobra.Command, args []string) error { return e.runTUI(cc, in, sf, args, "") }
 	return c
@@ -87,7 +88,7 @@ func (e *env) runTUI(c *cobra.Command, in *inputFlags, sf *tuiFlags, paths []str
 		if e.exitCode = exitCodeForReadErrors(o); c.Name() == "diagnose" {
 			e.exitCode = exitCode(o, limit)
 		}
-		return e.writeReports([]output{{format: "text"}}, o.Result, report.TextOptions{})
+		return e.writeReports([]output{{format: "text"}}, o.Result)
 	}
 	defer done()
 	ctx, cancel := context.WithCancel(c.Context())

@@ -27,9 +27,13 @@ var dialFailureLocations = map[string]string{
 
 // Dial writes the report on the dials of one service. r is the result of the same input.
 func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) error {
-	t := &textReport{termWriter: newTermWriter(o), r: r, o: o, cite: newCitationFormatter(r)}
+	t := newTextReport(r, o)
 	mark, head := dialHeadline(d)
 	status := t.dialStatus(d)
+	if o.Quiet {
+		t.quietHeadline(mark, head, status)
+		return t.flush(w, o)
+	}
 	t.headline(mark, head, status)
 
 	why := d.Affected
@@ -37,7 +41,9 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 	var a *summary.Answer
 	if f := cmp.Or(d.Incident, d.Diagnosis); f != nil {
 		a = summary.ForFinding(r, f)
-		steps = a.StepsUpToFix(maxNextSteps)
+		if steps = a.StepsUpToFix(maxNextSteps); o.Verbose {
+			steps = f.Remediation
+		}
 		switch {
 		case d.Unknown:
 			why = strings.TrimSpace(why + " If the name is correct: " + a.Explanation)
@@ -49,12 +55,19 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 	}
 	t.paragraph(why)
 	t.dialPath(d.Path)
-	if d.Incident != nil {
+	switch {
+	case o.Verbose && a != nil:
+		t.heading("Evidence", "")
+		t.allEvidence(slices.Concat(a.Finding.Evidence, linesNotIn(d.Evidence, a.Finding.Evidence)))
+	case d.Incident != nil:
 		t.briefEvidence(a, 4, false)
-	} else {
+	default:
 		t.dialEvidence("Evidence", d.Evidence, status, head+" "+why)
 	}
-	t.dialEvidence("Changes before the first failure", changesNotIn(d.Changed, d.Evidence), status, "")
+	t.dialEvidence("Changes before the first failure", linesNotIn(d.Changed, d.Evidence), status, "")
+	if o.Verbose && a != nil {
+		t.causeList("Possible causes, most likely first", unconfirmedCauses(a.Finding), true)
+	}
 	t.stepList("Next steps", steps)
 	if len(d.Missing) > 0 && !d.Unknown && (d.Incident == nil || len(d.Incident.Place) == 0) {
 		t.blank()
@@ -62,7 +75,7 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 			t.wrapped(indentBy(0), "Missing: "+missing+".", plain)
 		}
 	}
-	return t.flush(w, o)
+	return t.flushWithSources(w)
 }
 
 func dialHeadline(d *diagnosis.Dial) (summary.Status, string) {
@@ -144,22 +157,30 @@ func (t *textReport) dialEvidence(title string, lines []diagnosis.Evidence, stat
 	t.evidenceRows(rows, 3, context)
 }
 
-func changesNotIn(changes, evidence []diagnosis.Evidence) []diagnosis.Evidence {
-	return slices.DeleteFunc(slices.Clone(changes), func(c diagnosis.Evidence) bool {
+func linesNotIn(lines, evidence []diagnosis.Evidence) []diagnosis.Evidence {
+	return slices.DeleteFunc(slices.Clone(lines), func(c diagnosis.Evidence) bool {
 		return slices.ContainsFunc(evidence, func(e diagnosis.Evidence) bool {
 			return e.Source == c.Source && e.Line == c.Line
 		})
 	})
 }
 
-// DialedServices writes a line for each service that was dialed.
-func DialedServices(w io.Writer, services []diagnosis.DialSummary, o TextOptions) error {
-	p := newTermWriter(o)
+// DialedServices writes a line for each service that was dialed. r is the result of the same input.
+func DialedServices(w io.Writer, services []diagnosis.DialSummary, r *diagnosis.Result, o TextOptions) error {
+	p := newTextReport(r, o)
 	const maxNameWidth = 40
-	width, failing := 0, false
+	width := 0
+	var failing []string
 	for _, s := range services {
 		width = min(max(width, textutil.Width(textutil.Escape(s.Service))), maxNameWidth)
-		failing = failing || s.IncidentFailures > 0
+		if s.IncidentFailures > 0 {
+			failing = append(failing, s.Service)
+		}
+	}
+	if o.Quiet {
+		mark, head := dialedServicesHeadline(len(services), failing)
+		p.quietHeadline(mark, head, "")
+		return p.flush(w, o)
 	}
 	for _, s := range services {
 		mark, dials := statusSymbols[summary.StatusHealthy], textutil.Count(s.Dials, "dial", "dials")
@@ -176,13 +197,28 @@ func DialedServices(w io.Writer, services []diagnosis.DialSummary, o TextOptions
 		name := textutil.Pad(textutil.Clip(textutil.Escape(s.Service), width), width)
 		p.wrapped(span{mark.text + name + "  ", mark.style}, outcome, plain)
 	}
-	if failing {
+	if len(failing) > 0 {
 		p.blank()
 		p.wrapped(indentBy(0), `Run "zlog dial SERVICE PATH..." for the cause and next steps.`, dim)
 	}
 	if len(services) == 0 {
-		p.headline(summary.StatusInconclusive, "The logs show no dials", "")
+		p.headline(summary.StatusInconclusive, noDialsHeadline, "")
 		p.paragraph("Include the logs from the client, the routers, the controllers and the hosting tunneler.")
 	}
-	return p.flush(w, o)
+	return p.flushWithSources(w)
+}
+
+const noDialsHeadline = "The logs show no dials"
+
+func dialedServicesHeadline(dialed int, failing []string) (summary.Status, string) {
+	const maxNamed = 3
+	switch {
+	case dialed == 0:
+		return summary.StatusInconclusive, noDialsHeadline
+	case len(failing) == 0:
+		return summary.StatusHealthy, "Dials to " + textutil.Count(dialed, "service", "services") + " succeed"
+	case len(failing) > maxNamed:
+		return summary.StatusProblem, fmt.Sprintf("Dials to %d of %d services fail", len(failing), dialed)
+	}
+	return summary.StatusProblem, "Dials to " + textutil.And(failing) + " fail"
 }

@@ -31,9 +31,21 @@ type Explanation struct {
 	// Diagnosis is what this line and the preceding ones show together, if that is more than each shows alone.
 	Diagnosis *diagnosis.Diagnosis `json:"diagnosis,omitempty"`
 
+	Kind   string  `json:"kind,omitempty"`   // what ID stands for, if an ID was asked about
+	Record *Record `json:"record,omitempty"` // set if FILE:LINE was asked about
+
+	SeeAlso    string `json:"-"` // similar messages and how they differ
+	Hint       string `json:"-"` // for a misspelled ID: `; did you mean "quorum-loss"?`
 	Component  string `json:"-"` // the component that logged an unrecognized line
 	StackFrame bool   `json:"-"`
 	IsRule     bool   `json:"-"` // zlog rules show accepts ID
+}
+
+// Record is the log record at a position.
+type Record struct {
+	Source string `json:"source"`
+	Line   int    `json:"line"`
+	Text   string `json:"text"`
 }
 
 // Cause is a possible cause of a line, and how to check for it.
@@ -58,30 +70,88 @@ const (
 // Explain writes an explanation for a terminal.
 func Explain(w io.Writer, x *Explanation, o TextOptions) error {
 	p := newTermWriter(o)
+	head, status := explanationHeadline(x)
+	if o.Quiet {
+		if p.proseWidth = p.width; status != "" {
+			head += " (" + status + ")"
+		}
+		p.wrapped(span{}, head, bold)
+		return p.flush(w, o)
+	}
+	if p.wrapped(span{}, head, bold); status != "" {
+		p.wrapped(indentBy(2), status, dim)
+	}
+	if x.Record != nil {
+		p.quoteRecord(x.Record, o.Verbose)
+	}
 	switch {
 	case x.Known:
-		p.explanation(x)
-		p.writeCandidateRules("Similar known messages", x.Candidates)
+		p.explanation(x, o.Verbose)
+		p.writeCandidateRules("Similar known messages", x.Candidates, o.Verbose)
 	case len(x.Candidates) > 0:
-		p.wrapped(span{}, fmt.Sprintf("%d known messages contain this text", len(x.Candidates)), bold)
-		p.writeCandidateRules("Closest matches", x.Candidates)
+		p.writeCandidateRules("Closest matches", x.Candidates, o.Verbose)
 	default:
 		p.unknownLine(x)
 	}
-	if len(x.Candidates) > 0 {
+	if len(x.Candidates) > 0 && x.Record == nil {
 		p.blank()
-		p.wrapped(span{}, "Paste the whole line for an exact answer, or run: zlog rules show ID", dim)
+		p.wrapped(span{}, "Paste the whole line for an exact answer, or run: zlog explain ID", dim)
 	}
 	return p.flush(w, o)
 }
 
-func (tw *termWriter) explanation(x *Explanation) {
-	tw.wrapped(span{}, strings.TrimSuffix(x.Title, "."), bold)
-	if x.Approximate {
-		tw.wrapped(indentBy(2), "closest known message, not an exact match · "+x.ID, dim)
-	} else if x.IsRule {
-		tw.wrapped(indentBy(2), string(x.Severity)+" · "+x.ID, dim)
+// Findings writes some of the findings in r, each in full.
+func Findings(w io.Writer, r *diagnosis.Result, found []*diagnosis.Diagnosis, o TextOptions) error {
+	t := newTextReport(r, o)
+	shown := map[*diagnosis.Diagnosis]bool{}
+	for _, d := range found {
+		a := summary.ForFinding(r, d)
+		if o.Quiet {
+			t.quietHeadline(a.Status, a.Headline, a.Subtitle)
+			continue
+		}
+		t.blank()
+		t.headline(a.Status, a.Headline, a.Subtitle+" · "+d.ID)
+		t.fullFinding(d, a.Explanation, shown)
 	}
+	return t.flushWithSources(w)
+}
+
+func explanationHeadline(x *Explanation) (head, status string) {
+	title := strings.TrimSuffix(x.Title, ".")
+	switch {
+	case x.Approximate:
+		return title, "closest known message, not an exact match · " + x.ID
+	case x.IsRule:
+		return title, string(x.Severity) + " · " + x.ID
+	case x.Kind != "":
+		return title, x.Kind + " · " + x.ID
+	case x.Known:
+		return title, ""
+	case len(x.Candidates) > 0:
+		return textutil.Count(len(x.Candidates), "known message contains", "known messages contain") + " this text", ""
+	case x.Hint != "":
+		return "There is no rule with this ID" + x.Hint, ""
+	case x.StackFrame:
+		return "This line is part of a stack trace", ""
+	}
+	return "This message does not match a known problem", ""
+}
+
+// quoteRecord writes a record below its position: its message and main fields or, if whole is set, all of it.
+func (tw *termWriter) quoteRecord(r *Record, whole bool) {
+	tw.blank()
+	tw.line(indentBy(2), span{fmt.Sprintf("%s:%d", r.Source, r.Line), dim})
+	if !whole {
+		tw.wrapped(span{"  > ", dim}, textutil.Clip(textutil.Escape(ReadableMessage(r.Text)), 4*tw.width), plain)
+		return
+	}
+	for line := range strings.Lines(r.Text) {
+		tw.line(span{"  > ", dim}, span{strings.TrimRight(line, "\r\n"), plain})
+	}
+}
+
+func (tw *termWriter) explanation(x *Explanation, verbose bool) {
 	text, causes := x.Meaning, x.Causes
 	if len(causes) > 0 && causes[0].Confirmed {
 		text, causes = text+" "+summary.EnsurePeriod(causes[0].Cause), nil
@@ -95,7 +165,7 @@ func (tw *termWriter) explanation(x *Explanation) {
 	}
 
 	var others []diagnosis.AlternativeCause
-	for _, c := range causes[:min(len(causes), maxExplainedCauses)] {
+	for _, c := range firstUnless(verbose, causes, maxExplainedCauses) {
 		others = append(others, diagnosis.AlternativeCause{Cause: c.Cause, Check: c.Check})
 	}
 	if len(others) == 1 {
@@ -109,6 +179,9 @@ func (tw *termWriter) explanation(x *Explanation) {
 		tw.stepList(stepsTitle, []diagnosis.Step{{Do: x.Remedy}})
 	}
 	tw.stepList(stepsTitle, x.Steps)
+	if verbose {
+		tw.ruleSection("See also", x.SeeAlso)
+	}
 	if len(x.References) > 0 {
 		tw.heading("References", "")
 		for _, r := range x.References {
@@ -117,12 +190,20 @@ func (tw *termWriter) explanation(x *Explanation) {
 	}
 }
 
-func (tw *termWriter) writeCandidateRules(title string, list []Candidate) {
+// firstUnless returns the first n elements of list, or all of them if all is set.
+func firstUnless[T any](all bool, list []T, n int) []T {
+	if all {
+		return list
+	}
+	return list[:min(len(list), n)]
+}
+
+func (tw *termWriter) writeCandidateRules(title string, list []Candidate, verbose bool) {
 	if len(list) == 0 {
 		return
 	}
 	tw.heading(title, "")
-	shown := list[:min(len(list), maxCandidates)]
+	shown := firstUnless(verbose, list, maxCandidates)
 	for _, c := range shown {
 		tw.wrapped(span{"  - ", plain}, c.Title+" ("+c.ID+")", plain)
 		if c.Message != "" {
@@ -133,18 +214,23 @@ func (tw *termWriter) writeCandidateRules(title string, list []Candidate) {
 }
 
 func (tw *termWriter) unknownLine(x *Explanation) {
+	if x.Hint != "" {
+		return
+	}
 	if x.StackFrame {
-		tw.wrapped(span{}, "This line is part of a stack trace", bold)
 		tw.paragraph(`Explain the line above it that starts with "panic:" or "fatal error:" instead.`)
 		return
 	}
-	tw.wrapped(span{}, "This message does not match a known problem", bold)
 	if x.Component != "" && x.Error != "" {
 		tw.paragraph(fmt.Sprintf(`The %s reported "%s".`, x.Component, strings.TrimSuffix(x.Error, ".")))
 	}
+	const analyze = "Analyze the whole log, since the preceding lines may name the cause."
+	if x.Record != nil {
+		tw.stepList("Next steps", []diagnosis.Step{{Do: analyze}})
+		return
+	}
 	tw.stepList("Next steps", []diagnosis.Step{
 		{Do: "Paste the whole line if its beginning or end is missing."},
-		{Do: "Analyze the whole log, since the preceding lines may name the cause.",
-			Command: `zlog "${LOG:?its path}"`},
+		{Do: analyze, Command: `zlog "${LOG:?its path}"`},
 	})
 }

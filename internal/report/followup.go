@@ -3,6 +3,7 @@ package report
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -11,44 +12,35 @@ import (
 	"zlog/internal/textutil"
 )
 
-// followUpLabels holds the symbol and label of each follow-up status, in output order.
+// followUpLabels describes each follow-up status, in output order.
 var followUpLabels = []struct {
-	fate  diagnosis.FollowUpStatus
-	mark  span
-	label string
+	fate      diagnosis.FollowUpStatus
+	status    summary.Status
+	label     string
+	one, many string // what follows the count in the headline
 }{
-	{diagnosis.StillPresent, span{"✘ ", red}, "still present"},
-	{diagnosis.NewFinding, span{"✘ ", red}, "new"},
-	{diagnosis.TooEarly, span{"? ", yellow}, "not enough data"},
-	{diagnosis.Fixed, span{"✔ ", green}, "resolved"},
-	{diagnosis.AlreadyResolved, span{"● ", yellow}, "already resolved"},
+	{diagnosis.StillPresent, summary.StatusProblem, "Still present",
+		"problem is still present", "problems are still present"},
+	{diagnosis.NewFinding, summary.StatusProblem, "New", "problem is new", "problems are new"},
+	{diagnosis.TooEarly, summary.StatusInconclusive, "Not enough data",
+		"problem cannot be checked with these logs", "problems cannot be checked with these logs"},
+	{diagnosis.Fixed, summary.StatusHealthy, "Resolved", "problem is resolved", "problems are resolved"},
+	{diagnosis.AlreadyResolved, summary.StatusResolved, "Already resolved",
+		"earlier problem has not recurred", "earlier problems have not recurred"},
 }
 
-// FollowUp writes the current status of an earlier report's findings, for a terminal.
-func FollowUp(w io.Writer, f *diagnosis.FollowUp, o TextOptions) error {
-	p := newTermWriter(o)
+// FollowUp writes the current status of an earlier report's findings, for a terminal. r is the result of the later
+// logs.
+func FollowUp(w io.Writer, f *diagnosis.FollowUp, r *diagnosis.Result, o TextOptions) error {
+	p := newTextReport(r, o)
 	clock := summary.Clock{Days: f.Earlier.UTC().Format(time.DateOnly) != f.Until.UTC().Format(time.DateOnly)}
-	all := append(append([]diagnosis.FollowUpFinding{}, f.Findings...), f.New...)
-	var counts []string
-	mark := span{"✔ ", green}
-	for i := len(followUpLabels) - 1; i >= 0; i-- {
-		n := 0
-		for _, x := range all {
-			if x.Status == followUpLabels[i].fate {
-				n++
-			}
-		}
-		if n > 0 {
-			counts = append([]string{fmt.Sprintf("%d %s", n, followUpLabels[i].label)}, counts...)
-			if followUpLabels[i].fate != diagnosis.AlreadyResolved {
-				mark = followUpLabels[i].mark
-			}
-		}
+	all := slices.Concat(f.Findings, f.New)
+	mark, head := followUpHeadline(all)
+	if o.Quiet {
+		p.quietHeadline(mark, head, "")
+		return p.flush(w, o)
 	}
-	if len(all) == 0 {
-		counts = []string{"No problems in the earlier report, and no new ones"}
-	}
-	p.wrapped(mark, strings.Join(counts, ", "), mark.style)
+	p.headline(mark, head, "")
 	if !f.Earlier.IsZero() && !f.Until.IsZero() {
 		p.wrapped(indentBy(2), fmt.Sprintf("The earlier report ends at %s and these logs end at %s.",
 			clock.At(f.Earlier), clock.At(f.Until)), dim)
@@ -57,38 +49,68 @@ func FollowUp(w io.Writer, f *diagnosis.FollowUp, o TextOptions) error {
 		for _, x := range all {
 			if x.Status == kind.fate {
 				p.blank()
-				p.followUpFinding(clock, kind.mark, kind.label, &x)
+				p.followUpFinding(clock, statusSymbols[kind.status], kind.label, &x)
 			}
 		}
 	}
-	return p.flush(w, o)
+	return p.flushWithSources(w)
+}
+
+// followUpHeadline counts the findings in each status. The most urgent status determines the symbol.
+func followUpHeadline(all []diagnosis.FollowUpFinding) (mark summary.Status, head string) {
+	mark = summary.StatusHealthy
+	var clauses []string
+	for _, kind := range followUpLabels {
+		n := 0
+		for i := range all {
+			if all[i].Status == kind.fate {
+				n++
+			}
+		}
+		if n == 0 {
+			continue
+		}
+		if len(clauses) == 0 && kind.fate != diagnosis.AlreadyResolved {
+			mark = kind.status
+		}
+		clauses = append(clauses, textutil.Count(n, kind.one, kind.many))
+	}
+	if len(all) == 0 {
+		return mark, "No problems in the earlier report, and no new ones"
+	}
+	return mark, textutil.And(clauses)
 }
 
 // followUpFinding writes one finding and the log line that shows its current status.
-func (tw *termWriter) followUpFinding(clock summary.Clock, mark span, label string, x *diagnosis.FollowUpFinding) {
-	title := strings.ToUpper(label[:1]) + label[1:] + ": " + x.Title
+func (t *textReport) followUpFinding(clock summary.Clock, mark span, label string, x *diagnosis.FollowUpFinding) {
+	title := label + ": " + x.Title
 	if len(x.Nodes) > 0 {
 		title += " (" + strings.Join(x.Nodes, ", ") + ")"
 	}
-	tw.wrapped(mark, title, mark.style)
+	t.wrapped(mark, title, mark.style)
+	if t.o.Verbose {
+		t.wrapped(indentBy(4), x.ID, dim)
+	}
 	if l := x.Line; l != nil {
 		at := l.Time
 		if x.Status == diagnosis.StillPresent && !l.Last.IsZero() {
 			at = l.Last
 		}
-		lead := span{fmt.Sprintf("    %s:%d  %s  ", textutil.Escape(l.Source), l.Line, clock.At(at)), dim}
-		if l.Label == "" || textutil.Width(lead.text) > tw.width/2 {
-			tw.line(lead)
+		lead := span{fmt.Sprintf("    %s  %s  ", textutil.Escape(t.cite.location(l.Source, l.Line)), clock.At(at)), dim}
+		if l.Label == "" || textutil.Width(lead.text) > t.width/2 {
+			t.line(lead)
 			lead = indentBy(6)
 		}
 		if l.Label != "" {
-			tw.wrapped(lead, l.Label, plain)
+			t.wrapped(lead, l.Label, plain)
 		}
-		if l.Text != "" {
-			tw.wrapped(indentBy(6), "> "+textutil.Clip(textutil.Escape(ReadableMessage(l.Text)), 2*tw.width), dim)
+		if t.o.Verbose && l.Text != "" {
+			t.wrapped(indentBy(6), "> "+l.Text, dim)
+		} else if l.Text != "" {
+			t.wrapped(indentBy(6), "> "+textutil.Clip(textutil.Escape(ReadableMessage(l.Text)), 2*t.width), dim)
 		}
 	}
 	if x.Wait != "" {
-		tw.wrapped(indentBy(4), x.Wait, plain)
+		t.wrapped(indentBy(4), x.Wait, plain)
 	}
 }

@@ -11,25 +11,15 @@ import (
 	"zlog/internal/textutil"
 )
 
-// Preflight writes the result of the preflight checks for a terminal.
-func Preflight(w io.Writer, r *diagnosis.Preflight, o TextOptions) error {
-	p := newTermWriter(o)
-	problems, unknown := r.Count(diagnosis.CheckProblem), r.Count(diagnosis.CheckUnknown)
-	counts := fmt.Sprintf("%d passed · %d failed · %d unknown", r.Count(diagnosis.CheckOK), problems, unknown)
-	switch {
-	case r.Joiner == "" && problems > 0:
-		p.headline(summary.StatusProblem, "Do not join these controllers: more than one is bootstrapped", "")
-	case r.Joiner == "":
-		p.headline(summary.StatusInconclusive, "Cannot tell which controller is to join", "")
-	case problems > 0:
-		p.headline(summary.StatusProblem, r.Joiner+" cannot join the cluster safely", counts)
-	case unknown > 0:
-		incomplete := textutil.Count(unknown, "check needs", "checks need")
-		p.headline(summary.StatusInconclusive, "No problems found for "+r.Joiner+", but "+incomplete+" more input",
-			counts)
-	default:
-		p.headline(summary.StatusHealthy, r.Joiner+" can join the cluster", counts)
+// Preflight writes the result of the preflight checks for a terminal. result is the diagnosis of the same input.
+func Preflight(w io.Writer, r *diagnosis.Preflight, result *diagnosis.Result, o TextOptions) error {
+	p := newTextReport(result, o)
+	if o.Quiet {
+		p.quietHeadline(preflightHeadline(r))
+		return p.flush(w, o)
 	}
+	p.headline(preflightHeadline(r))
+	problems := r.Count(diagnosis.CheckProblem)
 
 	p.line()
 	marks := map[string]span{
@@ -46,7 +36,7 @@ func Preflight(w io.Writer, r *diagnosis.Preflight, o TextOptions) error {
 		for _, step := range c.Steps {
 			repeated := slices.ContainsFunc(steps,
 				func(s diagnosis.Step) bool { return s.Instruction() == step.Instruction() })
-			if !repeated && (problems == 0 || c.State == diagnosis.CheckProblem) {
+			if !repeated && (problems == 0 || o.Verbose || c.State == diagnosis.CheckProblem) {
 				steps = append(steps, step)
 			}
 		}
@@ -64,7 +54,25 @@ func Preflight(w io.Writer, r *diagnosis.Preflight, o TextOptions) error {
 	for _, note := range notes {
 		p.wrapped(indentBy(0), note, plain)
 	}
-	return p.flush(w, o)
+	return p.flushWithSources(w)
+}
+
+func preflightHeadline(r *diagnosis.Preflight) (mark summary.Status, head, status string) {
+	problems, unknown := r.Count(diagnosis.CheckProblem), r.Count(diagnosis.CheckUnknown)
+	counts := fmt.Sprintf("%d passed · %d failed · %d unknown", r.Count(diagnosis.CheckOK), problems, unknown)
+	switch {
+	case r.Joiner == "" && problems > 0:
+		return summary.StatusProblem, "Do not join these controllers: more than one is bootstrapped", ""
+	case r.Joiner == "":
+		return summary.StatusInconclusive, "Cannot tell which controller is to join", ""
+	case problems > 0:
+		return summary.StatusProblem, r.Joiner + " cannot join the cluster safely", counts
+	case unknown > 0:
+		incomplete := textutil.Count(unknown, "check needs", "checks need")
+		return summary.StatusInconclusive, "No problems found for " + r.Joiner + ", but " + incomplete + " more input",
+			counts
+	}
+	return summary.StatusHealthy, r.Joiner + " can join the cluster", counts
 }
 
 // sharedDir returns the directory, with its trailing slash, that contains every cited file.

@@ -32,10 +32,10 @@ func (e Entry) Contains(s string) bool {
 func Rules(set *rules.Set) []Entry {
 	var entries []Entry
 	for _, d := range set.Diagnoses {
-		entries = append(entries, Entry{"diagnosis", d.ID, d.Severity, d.Kind, d.Title, "", d.SearchText()})
+		entries = append(entries, Entry{KindDiagnosis, d.ID, d.Severity, d.Kind, d.Title, "", d.SearchText()})
 	}
 	for _, s := range set.Signatures {
-		entries = append(entries, Entry{"signature", s.ID, s.Severity, s.Category, s.Title, "", s.SearchText()})
+		entries = append(entries, Entry{KindSignature, s.ID, s.Severity, s.Category, s.Title, "", s.SearchText()})
 	}
 	return entries
 }
@@ -45,7 +45,7 @@ func Recipes(set *rules.Set) []Entry {
 	var entries []Entry
 	for _, r := range set.Recipes() {
 		text := strings.Join([]string{r.ID, r.Title, r.Summary}, " ")
-		entries = append(entries, Entry{"recipe", r.ID, diagnosis.Info, "procedure", r.Title, "", text})
+		entries = append(entries, Entry{KindRecipe, r.ID, diagnosis.Info, "procedure", r.Title, "", text})
 	}
 	return entries
 }
@@ -53,7 +53,7 @@ func Recipes(set *rules.Set) []Entry {
 // WithAliases appends a copy of each signature's entry under each of its former IDs.
 func WithAliases(set *rules.Set, entries []Entry) []Entry {
 	for _, e := range entries {
-		if e.Kind == "signature" {
+		if e.Kind == KindSignature {
 			e.AliasOf = e.ID
 			for _, e.ID = range set.AllIDs(e.AliasOf)[1:] {
 				entries = append(entries, e)
@@ -73,7 +73,7 @@ func Search(set *rules.Set, query string, read rules.ParseFunc, limit int) []Ent
 	}
 	found = found[:min(len(found), max(limit, 0))]
 	if m := set.Interpret(query, read).Meaning; m != nil && m.Signature != nil && len(words) > 1 {
-		explains := func(e Entry) bool { return e.Kind == "signature" && e.ID == m.Signature.ID }
+		explains := func(e Entry) bool { return e.Kind == KindSignature && e.ID == m.Signature.ID }
 		found = slices.Insert(slices.DeleteFunc(found, explains), 0, entries[slices.IndexFunc(entries, explains)])
 	}
 	return append([]Entry{}, found...)

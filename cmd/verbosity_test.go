@@ -1,0 +1,80 @@
+package cmd
+
+import (
+	"bytes"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/fleet"
+)
+
+func TestVerbosity_ChangesOnlyTheAmountOfText(t *testing.T) {
+	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
+	const logs, dials = "../testdata/logs/two-bootstrapped-join", "../testdata/dial/billing"
+	dir := t.TempDir()
+	earlier, a, b := filepath.Join(dir, "earlier.json"), filepath.Join(dir, "a.zip"), filepath.Join(dir, "b.zip")
+	zlog(t, "", logs, "-o", earlier)
+	zlog(t, "", "bundle", logs, "-o", a)
+	zlog(t, "", "bundle", dials, "-o", b)
+	for name, tt := range map[string]struct {
+		args       []string
+		quietLines int
+	}{
+		"diagnose":         {[]string{logs}, 1},
+		"after":            {[]string{"--after", earlier, "../testdata/logs/healthy-join"}, 1},
+		"several bundles":  {[]string{a, b}, 1},
+		"demo":             {[]string{"demo"}, 1},
+		"dial":             {[]string{"dial", "billing", dials}, 1},
+		"dialed services":  {[]string{"dial", dials}, 1},
+		"timeline":         {[]string{"timeline", logs}, 2}, // the date and the incident
+		"state":            {[]string{"state", logs}, 1},
+		"preflight":        {[]string{"preflight", "--joiner", "ctrl2", logs}, 1},
+		"explain message":  {[]string{"explain", "timeout"}, 1},
+		"explain position": {[]string{"explain", logs + "/ctrl2.log:58"}, 1},
+		"explain finding":  {[]string{"explain", "two-bootstrapped-clusters-joined", logs}, 1},
+		"report":           {[]string{"report", logs, "-o", filepath.Join(dir, "r.md")}, 0},
+		"bundle":           {[]string{"bundle", logs, "-o", filepath.Join(dir, "c.zip")}, 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			run := func(flags ...string) (lines, code int) {
+				out, errs, code := zlog(t, "", slices.Concat(tt.args, flags)...)
+				return strings.Count(out+errs, "\n"), code
+			}
+			normal, code := run()
+			quiet, quietCode := run("-q")
+			verbose, verboseCode := run("-v")
+			if quiet != tt.quietLines || normal <= quiet || verbose <= normal {
+				t.Errorf("%d lines with -q, %d by default and %d with -v", quiet, normal, verbose)
+			}
+			if quietCode != code || verboseCode != code {
+				t.Errorf("exit status %d with -q, %d by default and %d with -v", quietCode, code, verboseCode)
+			}
+			if _, code := run("-q", "-v"); code != exitError {
+				t.Errorf("exit status %d with both flags", code)
+			}
+		})
+	}
+}
+
+func TestVerbosity_Fleet(t *testing.T) {
+	clusters := []fleet.Cluster{{
+		Name: "east", Verdict: diagnosis.NotAssessable, Error: "no response", Stored: 1200, Nodes: []string{"ctrl1"},
+	}}
+	text := func(e env) string {
+		var out bytes.Buffer
+		e.out = &out
+		if err := e.printFleet(clusters); err != nil {
+			t.Fatal(err)
+		}
+		return out.String()
+	}
+	if got, want := text(env{quiet: true}), "1 cluster could not be assessed\n"; got != want {
+		t.Errorf("-q: %q, want %q", got, want)
+	}
+	if added, ok := strings.CutPrefix(text(env{verbose: true}), text(env{})); !ok || !strings.Contains(added, "1,200  ctrl1") {
+		t.Errorf("-v adds %q", added)
+	}
+}

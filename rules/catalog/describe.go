@@ -1,0 +1,78 @@
+package catalog
+
+import (
+	"cmp"
+	"strings"
+
+	"zlog/internal/diagnosis"
+	"zlog/rules"
+)
+
+// The kinds of things that have an ID.
+const (
+	KindDiagnosis = "diagnosis"
+	KindSignature = "signature"
+	KindRecipe    = "recipe"
+	KindReason    = "reason"
+	KindFault     = "fault"
+)
+
+// Description says what an ID stands for, without reference to a log.
+type Description struct {
+	Kind string
+	ID   string // the current ID, if a former one was looked up
+	*rules.Meaning
+}
+
+// Describe looks up the ID of a diagnosis or check, a signature, a recipe, a reason or a fault, in that order. It
+// returns nil if there is none.
+func Describe(set *rules.Set, id string) *Description {
+	if d := set.Diagnosis(id); d != nil {
+		m := &rules.Meaning{
+			Title: d.Title, Severity: d.Severity, Summary: withoutValues(d.Summary + " " + d.Cause),
+			Steps: set.ExpandSteps(d.Remedy.Get()), References: d.References,
+		}
+		for _, a := range d.Alternatives.Get() {
+			m.Causes = append(m.Causes, rules.Cause{Cause: a.Cause, Check: a.Check})
+		}
+		return &Description{KindDiagnosis, id, m}
+	}
+	if s := set.Signature(id); s != nil {
+		return &Description{KindSignature, s.ID, set.DescribeInGeneral(s, nil)}
+	}
+	if r := set.Recipe(id); r != nil {
+		return &Description{KindRecipe, id, &rules.Meaning{
+			Title: r.Title, Severity: diagnosis.Info, Summary: r.Summary, Steps: set.ExpandSteps(r.Steps.Get()),
+		}}
+	}
+	for _, r := range set.Reasons() {
+		if r.ID == id {
+			return &Description{KindReason, id, set.DescribeInGeneral(nil, r)}
+		}
+	}
+	if f := set.FaultText(id); f != nil {
+		value := func(name string) string { return faultValues[name] }
+		return &Description{KindFault, id, &rules.Meaning{
+			Title: rules.Capitalize(rules.Fill(f.Headline, value)), Severity: diagnosis.Error,
+			Summary: capitalizeSentences(rules.Fill(cmp.Or(f.Summary, f.ResolvedSummary), value)),
+			Steps:   set.Steps(f.Steps.Get(), value, rules.LineContext{}),
+		}}
+	}
+	return nil
+}
+
+// faultValues stand in for the nodes and ports that an incident supplies to the text of a fault.
+var faultValues = map[string]string{
+	"subject": "a node", "place": "the node", "others": "its peers", "ports": "port", "numbered-ports": "port",
+	"error": "connection error",
+}
+
+func withoutValues(text string) string { return rules.Fill(text, func(string) string { return "" }) }
+
+func capitalizeSentences(text string) string {
+	sentences := strings.SplitAfter(text, ". ")
+	for i, s := range sentences {
+		sentences[i] = rules.Capitalize(s)
+	}
+	return strings.Join(sentences, "")
+}
