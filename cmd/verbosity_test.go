@@ -39,15 +39,15 @@ func TestVerbosity_ChangesOnlyTheAmountOfText(t *testing.T) {
 		"bundle":           {[]string{"bundle", logs, "-o", filepath.Join(dir, "c.zip")}, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
-			run := func(flags ...string) (lines, code int) {
+			run := func(flags ...string) (text string, code int) {
 				out, errs, code := zlog(t, "", slices.Concat(tt.args, flags)...)
-				return strings.Count(out+errs, "\n"), code
+				return out + errs, code
 			}
 			normal, code := run()
 			quiet, quietCode := run("-q")
 			verbose, verboseCode := run("-v")
-			if quiet != tt.quietLines || normal <= quiet || verbose <= normal {
-				t.Errorf("%d lines with -q, %d by default and %d with -v", quiet, normal, verbose)
+			if strings.Count(quiet, "\n") != tt.quietLines || len(normal) <= len(quiet) || len(verbose) <= len(normal) {
+				t.Errorf("-q:\n%s\ndefault:\n%s\n-v:\n%s", quiet, normal, verbose)
 			}
 			if quietCode != code || verboseCode != code {
 				t.Errorf("exit status %d with -q, %d by default and %d with -v", quietCode, code, verboseCode)
