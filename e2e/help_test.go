@@ -100,7 +100,7 @@ func TestHelp_ExamplesRun(t *testing.T) {
 	}
 	writeExampleEvidence(t, template)
 	example := regexp.MustCompile(`(?m)^  ((?:zlog|journalctl|kubectl)\b.*)$`)
-	adapt := strings.NewReplacer("mcp /var/log/ziti/", "mcp logs", "/var/log/ziti/", "- <ctrl1.log", "journalctl -f", "journalctl", "~/src/ziti", "source", "~/src/raft", "source", "source-2.0.3", "source", "source-2.1.0", "source")
+	adapt := strings.NewReplacer("mcp /var/log/ziti/", "mcp logs", "/var/log/ziti/", "- <ctrl1.log", "journalctl -f", "journalctl", "~/src/ziti-2.0.3", "source", "~/src/ziti-2.1.0", "source", "~/src/ziti", "source", "~/src/raft", "source")
 	seen := 0
 	for command, text := range helpTexts(t) {
 		for _, m := range example.FindAllStringSubmatch(text, -1) {
