@@ -40,16 +40,16 @@ signatures:
     texts:
       - the Ziti Edge has not been initialized via 'ziti controller edge init', no default admin exists # controller/server/controller.go
     retried: {limit: 10m, once: true}
-    meaning: The database has no administrator, so no one can log in. A standalone controller exits at this point.
+    meaning: The database has no administrator, so no one can log in. The controller is standalone, so it exits.
     causes:
       - cause: The controller is new and its setup was not completed.
       - cause: >-
           An existing controller started with an empty database because a path changed or a disk or container volume
           is missing.
-        check: the file at the configured `db` or `dataDir` path is only minutes old.
+        check: the file at the configured `db` path is only minutes old.
     steps:
       - do: If this controller was in use before, check its data path and locate the original data.
-        command: "@read-config ziti-controller | grep -nE '^ *(db|dataDir):'"
+        command: "@read-config ziti-controller | grep -nE '^db:'"
         run-on: the controller's host
         warning: >-
           do not initialize an existing controller. That would bootstrap a second, empty network alongside your data.
@@ -63,15 +63,10 @@ signatures:
         warning: >-
           do not run this if the configuration has a `cluster` or `raft` section. Keep the final `chown`, or the
           service cannot open its files.
-      - do: If this is the first member of a new cluster, initialize it while it is running.
-        command: "@cluster init {.username|the username} {.password} 'Default Admin'"
+      - do: >-
+          If this is a new cluster member, replace `db` with a `cluster` section (`raft` before 1.4) and start it. It
+          then waits to be initialized or added to a cluster.
         run-on: the controller's host
-        warning: >-
-          do not run this on a controller that should join an existing cluster. It would bootstrap a second cluster.
-        versions: '>=1.4'
-      - do: If this controller should join an existing cluster, add it using a current member's address.
-        command: '@cluster add tls:{.host}:{.port}'
-        run-on: the new controller, as root
 
   - id: cli-admin-exists
     title: Controller is already initialized with a default admin
@@ -93,7 +88,7 @@ signatures:
       - do: Log in with the username and password from the original setup.
         command: ziti edge login {.host}:{.port} -u {.username|the username}
       - do: If the credentials are lost, stop the controller, back up its database file and add a debug administrator.
-        command: ziti ops db add-debug-admin {.dbfile|the database file} {.username|the username} {.password}
+        command: ziti ops db add-debug-admin {.dbfile|the database file} {.newuser|an unused username} {.password}
         run-on: the sole controller's host, as the service user
         warning: >-
           do not do this in a cluster, because the controllers' databases would diverge. Do not delete the database to
@@ -115,7 +110,7 @@ signatures:
       The username must be 4 to 100 characters and the password 5 to 100. No administrator was created, so no one can
       log in yet.
     causes:
-      - cause: The password variable is empty.
+      - cause: The password is shorter than five characters, or its variable is empty.
         check: print its length with `echo ${#ZITI_PWD}`.
         if: {text: [password must]}
       - cause: The username is shorter than four characters, or its variable is empty.
@@ -149,7 +144,7 @@ signatures:
       - cause: The controller was initialized separately and bootstrapped its own cluster.
         check: '`ziti agent cluster list` shows only this controller.'
     steps:
-      - do: Check whether the controller is already a member.
+      - do: Check whether the controller is already a member of the intended cluster. If it is, stop here.
         command: '@cluster list'
         run-on: the controller's host
       - do: If it was initialized by mistake, confirm that it does not hold your identities and services.

@@ -298,7 +298,7 @@ signatures:
     steps:
       - do: Check the signer's provider URL and client ID.
         command: ziti edge list ext-jwt-signers -j
-      - do: Test the full OIDC flow with the CLI, which reports the step that fails.
+      - do: Test the OIDC flow with the CLI. The provider must allow the redirect URI that the command prints.
         command: ziti ops verify ext-jwt-signer oidc {.name} --controller-url https://{.host}:{.port} --authenticate
         versions: '>=1.5'
       - do: Allow the console's origin, and `https://HOST:PORT/zac/callback` as a redirect URI.

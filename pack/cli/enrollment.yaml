@@ -23,6 +23,8 @@ signatures:
         check: run `ziti edge list identities 'name="NAME"'`.
       - cause: The token was just created and has not yet replicated to this cluster member.
         check: a retry succeeds a few seconds later.
+      - cause: An identity provider's token failed verification or lacks a name or ID claim (2.0 and later).
+        check: the controller logs an error about the token.
     steps:
       - do: Look for an identity file (`.json`) from an earlier enrollment, and use it if there is one.
         run-on: the device
@@ -31,6 +33,9 @@ signatures:
           enrollment first.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
       - do: Enroll the device with the new token.
+      - do: If the token is for a router that has no working certificate, re-enroll the router instead.
+        command: ziti edge re-enroll edge-router {.name|the router name} -o {.file|a name for the token file}.jwt
+        warning: do not run this for a working router. It immediately revokes the router's certificate.
     see-also: >-
       Anyone else who used the token now holds this identity. Revoke their certificate with `ziti edge delete
       authenticator ID` before you re-enroll.
@@ -207,9 +212,10 @@ signatures:
       - unexpected configuration. cannot infer '%s' flag if the jwt file ends in .json # ziti/enroll/enroll_identity.go
     meaning: The command stopped before enrolling because the identity file needs its own path.
     steps:
-      - do: Specify a separate output file with `-o`.
-        command: ziti edge enroll {.file|the token file without .jwt}.jwt -o {.identity}.json
+      - do: Pass the enrollment token, not an identity file, and name a new output file with `-o`.
+        command: ziti edge enroll {.file|the token file} -o {.newfile|a name for the identity file}.json
         run-on: the device
+        warning: do not name an existing identity file. It would be overwritten, and its private key lost.
 
   - id: enrol-result-not-saved
     title: Enrollment succeeded but the identity file could not be written
@@ -278,7 +284,7 @@ signatures:
           `--autoca` grants an identity to anyone holding a certificate from this CA. On controllers 1.6.17 and
           earlier, 1.7 and 2.0.0, this update leaves an empty external ID claim that blocks new enrollments. Clear it
           with `--clear-external-id-claim` (CLI 1.6.18 or 2.0.1 and later).
-    see-also: The controller logs the exact reason.
+    see-also: For automatic CA enrollment, the controller logs the reason.
 
   - id: enrol-identity-exists
     title: Identity or certificate is already enrolled
@@ -323,6 +329,11 @@ signatures:
       - do: Find the rejection reason in the controller's log.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
+      - do: >-
+          If the signer should allow this enrollment, update it with `--enroll-to-cert` or `--enroll-to-token`, and
+          choose an `--enroll-auth-policy` that allows the same method.
+        warning: anyone with a valid token from this provider can then create an identity.
+        if: {text: [does not allow this enrollment]}
       - do: If only this device is affected, ask an administrator to create an identity and enrollment token for it.
         command: ziti edge create identity {.name|a name for the identity} -o {.file|a name for the token file}.jwt
 
@@ -373,4 +384,5 @@ signatures:
           If signing failed, point `edge.enrollment.signingCert` to the original certificate and key, then restart the
           controller.
         run-on: the controller's host
+        warning: restarting a standalone controller interrupts authentication and new dials.
     see-also: The enrollment token has not been consumed.

@@ -69,7 +69,7 @@ signatures:
     steps:
       - do: Save the JSON to a file and validate it.
         command: jq . {.file|the JSON file without .json}.json
-      - do: Pass the file with `-f`.
+      - do: Pass the file with `-f`, as in this example for a new config.
         command: ziti edge create config {.name|a name for the configuration} {.type} -f {.file|the file with the settings}.json
 
   - id: cli-document-not-valid
@@ -305,8 +305,9 @@ signatures:
     causes:
       - cause: A third-party CA issued the certificate.
         check: '`1st Party` is false in `ziti edge list authenticators ''identity="IDENTITYID"''`.'
-      - cause: >-
-          The client confirmed a certificate other than the one from its latest extension request, or made no request.
+      - cause: The client confirmed a certificate with no extension pending.
+        if: {not-text: [client certificate is invalid]}
+      - cause: The client confirmed a certificate other than the one from its latest extension request.
         confirmed-by: [client certificate is invalid]
     steps:
       - do: List the identity's authenticators.

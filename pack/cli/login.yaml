@@ -191,7 +191,7 @@ signatures:
       - do: >-
           If all administrators are locked out, stop the controller, back up its database file and add a debug
           administrator.
-        command: ziti ops db add-debug-admin {.dbfile|the database file} {.username|the username} {.password}
+        command: ziti ops db add-debug-admin {.dbfile|the database file} {.newuser|an unused username} {.password}
         run-on: the sole controller's host, as the service user
         warning: >-
           do not do this in a cluster, because the controllers' databases would diverge. New connections fail while

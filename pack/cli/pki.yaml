@@ -16,7 +16,7 @@ signatures:
       - expected either (--cert <pemCertFile) or (--cacert <signingCaCert> --cakey <signingCaKey>), some options were missing # ziti/cmd/edge/verify_ca.go
     meaning: >-
       Verification requires a certificate signed by the CA's key, with the controller's verification token as its
-      common name. No such certificate was supplied.
+      common name. Enrollment with an `ottca` token reports the same chain error for the device's certificate.
     causes:
       - cause: The key does not match the CA certificate.
         check: >-
@@ -25,8 +25,9 @@ signatures:
       - cause: The certificate was created for a different verification token.
         check: compare its common name with `Token` in `ziti edge list cas`.
         confirmed-by: [common name of the supplied certificate is invalid]
-      - cause: The CA is already verified.
-        check: '`ziti edge list cas` shows the V flag.'
+      - cause: An enrolling device sent no certificate, an expired one, or one that does not chain to the CA.
+        check: run `openssl x509 -in CERT.pem -noout -issuer -dates`.
+        if: {text: [certificate chain]}
     steps:
       - do: Check whether the CA already has the V (verified) flag.
         command: ziti edge list cas
@@ -35,6 +36,10 @@ signatures:
         warning: >-
           do not copy the CA's private key to another host, which could expose it. Run the command where the key is
           stored.
+      - do: >-
+          If enrollment failed, retry with a current client certificate from this CA, followed by its intermediates. Any
+          proxy must use TLS passthrough.
+        if: {text: [certificate chain]}
 
   - id: ca-verified-already
     title: Third-party CA is already verified
@@ -75,7 +80,7 @@ signatures:
       - do: Supply a PEM file that starts with the CA certificate.
         if: {text: [Leading certificate is not a CA]}
       - do: Supply the certificate, without its key, in PEM format. If the file is DER, convert it.
-        command: openssl x509 -inform DER -in {.file|the certificate file}.cer -out {.file|the certificate file}.pem
+        command: openssl x509 -inform DER -in {.der|the DER file} -out {.newfile|a name for the new file}.pem
         if: {not-text: [Leading certificate is not a CA]}
 
   - id: signer-certificate-file-invalid
@@ -113,7 +118,7 @@ signatures:
     steps:
       - do: List the available CAs.
         command: ls {.pkiroot|the PKI directory} {.pkiroot|the PKI directory}/*/certs
-      - do: Retry with explicit `--pki-root` and `--ca-name` values.
+      - do: Retry with explicit `--pki-root` and `--ca-name` values, as in this example for a server certificate.
         command: ziti pki create server --pki-root {.pkiroot|the PKI directory} --ca-name {.name|the CA name} --server-file {.file|a name for the certificate file} --dns {.host}
         run-on: the host with the PKI directory
 

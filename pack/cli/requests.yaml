@@ -110,6 +110,8 @@ signatures:
       - cause: The identity is enrolled in MFA, or its auth policy requires it.
         check: look at `isMfaEnabled` in `ziti edge list identities -j 'name="NAME"'`.
     steps:
+      - do: Enroll the identity in MFA from another client first. The console cannot do this during login.
+        if: {text: [totp enrollment is required]}
       - do: Use the admin console, which prompts for the code in 4.3 and later.
         run-on: in the browser
       - do: If you need the CLI, log in with the identity file of an administrator that does not require MFA.
@@ -209,7 +211,7 @@ signatures:
       - no %s found for id %s # ziti/cmd/edge/common.go
       - authentication policy id or name '%s' is not found # ziti/cmd/edge/create_identity.go
     harmless-note: This is harmless when you delete something that no longer exists.
-    meaning: The controller has no matching entity of this type. Nothing was changed.
+    meaning: The controller has no matching entity of this type.
     causes:
       - cause: The name is misspelled or has the wrong case.
         check: list the entities, for example with `ziti edge list services`.

@@ -192,8 +192,9 @@ signatures:
         check: run `sudo ss -ltnp | grep :1280`.
     steps:
       - do: Read the error that precedes this message.
+      - do: If the port is in use, stop the earlier quickstart or choose another port with `--ctrl-port`.
       - do: Create a new network in a new directory, leaving the old one intact.
-        command: ziti edge quickstart --home {.newfolder|the new directory}
+        command: ziti edge quickstart --home {.newfolder|the new directory} --password {.password}
         run-on: the affected host
 
   - id: advisor-no-service-policy
@@ -303,10 +304,10 @@ signatures:
       - no external JWT signer found with name # ziti/cmd/ops/verify/ext-jwt-signer/oidc/oidc.go
     meaning: Clients need the signer's external auth URL and client ID to send users to the identity provider.
     steps:
-      - do: Inspect the signer.
+      - do: Inspect the signer. The test finds it only by its exact name, and only if it is `enabled`.
         command: ziti edge list ext-jwt-signers -j 'name="{.name}"'
       - do: Set the missing values from the identity provider's settings.
-        command: ziti edge update ext-jwt-signer {.name|the signer name} --external-auth-url https://{.provider} --client-id {.clientid|the client ID}
+        command: ziti edge update ext-jwt-signer {.name|the signer name} --external-auth-url {.url|the provider URL} --client-id {.clientid|the client ID}
         warning: a wrong value locks out every user of this provider.
 
   - id: verify-traffic-leftovers
@@ -357,28 +358,24 @@ signatures:
     texts:
       - root 'ziti' bucket not found # ziti/cmd/ops/database/delete_sessions.go
     meaning: The file opened successfully but contains no controller data.
-    causes:
-      - cause: The path points to the wrong file, such as `raft.db` instead of `ctrl-ha.db` in a cluster.
-        check: run `ls -l DATADIR`.
-      - cause: A mistyped path created a new, empty database.
-        check: run `ls -l FILE`.
     steps:
       - do: "Locate the database: the configured `db` path, or `ctrl-ha.db` in a cluster's `dataDir`."
         command: ls -l {.datadir|the cluster.dataDir path}
         run-on: the controller's host
 
   - id: cli-oidc-issuer-mismatch
-    title: External JWT signer's issuer does not match the identity provider's
+    title: External JWT signer's auth URL does not match the identity provider's issuer
     category: commands
     severity: error
     program: cli
     texts:
-      - error creating relyingParty issuer does not match # ziti ops verify ext-jwt-signer oidc, v2.0.3 oidc.go:365
+      - error creating relyingParty issuer does not match # ziti/cmd/ops/verify/ext-jwt-signer/oidc/oidc.go
     meaning: >-
       The issuer in the provider's discovery document must equal the configured URL exactly. The usual difference is a
       trailing slash.
     steps:
       - do: Look up the issuer that the identity provider announces.
         command: '@curl -s {.url|the provider URL}/.well-known/openid-configuration | jq .issuer'
-      - do: Compare it with the signer's `issuer` and `externalAuthUrl`, and correct those.
-        command: ziti edge list ext-jwt-signers -j
+      - do: Set the signer's external auth URL to exactly that value.
+        command: ziti edge update ext-jwt-signer {.name|the signer name} --external-auth-url {.issuer|the announced issuer}
+        warning: a wrong value locks out every user of this provider.

@@ -44,7 +44,7 @@ signatures:
         run-on: the affected host
         stage: connect
         if: {not-text: [INVALID_AUTH, '401']}
-      - do: Check that the identity exists, and enable it if it is `disabled`.
+      - do: Check that the identity exists. If it is `disabled`, find out why before you enable it.
         command: ziti edge list identities 'name="{.identity}"' -j
       - do: Check the certificate's expiry date.
         command: jq -r .id.cert {.identity}.json | sed 's/^pem://' | openssl x509 -noout -enddate
@@ -96,7 +96,11 @@ signatures:
       - do: >-
           If it succeeds, add the logged redirect URL to `redirectURIs` of `edge-oidc`, and restart the controllers
           one at a time.
-        warning: restarting a standalone controller interrupts authentication and new dials.
+        run-on: each controller's host
+        warning: >-
+          setting `redirectURIs` replaces the defaults, which locks out standard clients. Also list
+          `openziti://auth/callback` and the `http` and `https` forms of `127.0.0.1:*/auth/callback` and
+          `localhost:*/auth/callback`. Restarting a standalone controller interrupts authentication.
         if: {not-text: ['404', dial tcp, x509]}
     see-also: >-
       This error is wrapped in `failed to authenticate` and is also printed by `ziti login`. The controller adds
@@ -186,17 +190,26 @@ signatures:
     harmless-note: One occurrence is expected when a router has just stopped.
     retried: {}
     meaning: >-
-      The routers named in `error` did not acknowledge the refreshed token within 10 seconds. A router that keeps the
-      old token drops the client's connections when it expires, and the client then reconnects.
+      The routers named in `error` rejected the refreshed token or did not acknowledge it within 10 seconds. A router
+      closes the client's connections when it rejects the token or the old one expires, and the client then reconnects.
     causes:
       - cause: The router is overloaded, or the connection to it is dead.
         check: look for `latency timeout` nearby.
-      - cause: The router rejected the new token, for example because it does not have the controller's signing key yet.
-        check: read the router's log at that time.
+        if: {not-text: [could not update token for router]}
+      - cause: The router cannot verify the token, because it lacks the controller's signing key or its clock is wrong.
+        check: the client's error has `invalid signature`. The router does not log the rejection.
+        confirmed-by: [invalid signature]
+      - cause: The client re-authenticated, so the token belongs to a different API session.
+        if: {text: [API session id does not match]}
     steps:
-      - do: If connections drop at regular intervals, read the log of the router named in `error`.
-        command: '@log-recent ziti-router 1h'
+      - do: If the error has `invalid signature`, check the router's clock and controller connection, and fix either.
+        command: '@show-clock'
         run-on: the router's host
+      - do: Check the router's load and the network path to it.
+        command: uptime
+        run-on: the router's host
+        if: {not-text: [could not update token for router]}
+      - do: If the client does not reconnect, restart the application.
 
   - id: go-edge-router-silent
     title: Edge router latency probe timed out
