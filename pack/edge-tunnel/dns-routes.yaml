@@ -198,7 +198,9 @@ signatures:
     steps:
       - do: Correct the `--dns-ip-range` option, and start the tunneler again.
         if: {text: [failed to translate]}
-      - do: Restore /etc/resolv.conf from /etc/resolv.conf.bkp, because the failed write may have damaged it.
+      - do: If the failed write damaged /etc/resolv.conf, restore it from /etc/resolv.conf.bkp.
+        warning: >-
+          the tunneler never refreshes that backup, so check its nameservers first; stale ones break DNS on the host.
         if: {text: [Backup location, while restoring file]}
       - do: Back up the file and add {address|the tunneler's nameserver} as the first `nameserver`, keeping the others.
         command: sudo cp -n /etc/resolv.conf /etc/resolv.conf.old && sudo sed -i --follow-symlinks '1i nameserver {address|the nameserver address that the tunneler logs}' /etc/resolv.conf

@@ -31,7 +31,7 @@ signatures:
       - do: Check that the identity has Bind access to the service.
         command: ziti edge policy-advisor services {service} -q
       - do: If Bind access is missing, create a policy. The tunneler starts hosting automatically.
-        command: ziti edge create service-policy {.policy} Bind --identity-roles '@{.host}' --service-roles '@{service}'
+        command: ziti edge create service-policy {.policy} Bind --identity-roles '@{.identity|the name of the hosting identity}' --service-roles '@{service}'
         warning: >-
           anyone holding this identity can then receive the service's traffic, so grant Bind only to the intended
           identity.
@@ -276,7 +276,9 @@ signatures:
       - do: Look up `sourceIp` in the service's intercept config.
         command: ziti edge list service configs {service} -j
       - do: Add that address to the hosting tunneler's loopback interface, or remove `sourceIp` from the config.
-        warning: removing `sourceIp` locks clients out if the server accepts only that source address.
+        warning: >-
+          this host can no longer reach a real machine that has that address. Removing `sourceIp` locks clients out if
+          the server accepts only that source address.
     see-also: The client sees `rejected by application`.
 
   - id: host-config-invalid
@@ -319,7 +321,9 @@ signatures:
     steps:
       - do: Review the service's configs.
         command: ziti edge list service configs {service} -j
-      - do: Update the config on the controller. The tunneler picks up the change automatically.
+      - do: Export the invalid config to a file.
+        command: ziti edge show config {.config|the config name} > new.json
+      - do: Correct the file and apply it. The tunneler picks up the change automatically.
         command: ziti edge update config {.config|the config name} -f new.json
         warning: the file replaces the whole config for every service that uses it, so save the old one first.
       - do: Restart the tunneler after correcting `forwardPort`.

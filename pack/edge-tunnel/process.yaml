@@ -66,15 +66,15 @@ signatures:
         check: run `getent group ziti`.
         confirmed-by: [group not found]
       - cause: The tunneler is not running as root or as its service user.
-      - cause: Another tunneler process already owns the socket.
-        check: run `pgrep -af ziti-edge-tunnel`.
+      - cause: On Windows, another tunneler process already owns the named pipe.
+        if: {platform: windows}
     steps:
       - do: Check that the `ziti` group exists.
         command: getent group ziti
         run-on: the client
-      - do: Check for a second tunneler process.
-        command: pgrep -af ziti-edge-tunnel
+      - do: If a second tunneler process is running, stop it.
         run-on: the client
+        if: {platform: windows}
       - do: If the group is missing, create it.
         command: sudo groupadd --system ziti
         run-on: the client (Linux)
@@ -285,7 +285,7 @@ signatures:
         if: {text: [File exists]}
     steps:
       - do: Move the JWT out of the directory. The tunneler then starts with its existing identities.
-        command: sudo mv {folder|the identities directory}/{file} /root/
+        command: sudo mv {folder|the identities directory}/{file|the name of the JWT file} /root/
         run-on: the client (Linux package)
         warning: >-
           do not remove the `.json` files, which hold the private keys. The only exception is a 0-byte file named
@@ -294,7 +294,7 @@ signatures:
           If the identity still needs enrolling and its JWT was rejected, create a new one, and enroll with it within
           30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-      - do: Enroll with the new JWT, or with the old one if the controller was only unreachable.
+      - do: Enroll with the new JWT. If the controller was only unreachable, copy the old one to new.jwt instead.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, with the tunneler running (use sudo on Linux)
       - do: >-

@@ -99,6 +99,7 @@ signatures:
         command: ziti edge list cas
         if: {text: [CERT_FAILED_VALIDATION]}
       - do: Register and verify that CA, and enable it for enrollment.
+        warning: with automatic enrollment (`--autoca`), anyone with a certificate from that CA can create an identity.
         if: {text: [CERT_FAILED_VALIDATION]}
       - do: Issue a separate key and certificate for this device, and enroll with them.
         if: {text: [CERT_IN_USE]}
@@ -114,7 +115,6 @@ signatures:
           this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
         if: {not-text: [CERT_IN_USE, CERT_FAILED_VALIDATION]}
         always: true
-    see-also: The controller logs the rejection at the same time.
 
   - id: enroll-input-unusable
     symptom: true

@@ -84,6 +84,11 @@ signatures:
           The existing file is missing or corrupt, so the tunneler cannot update it. Restore it from its `.bak` copy.
         if: {text: [failed to parse]}
     steps:
+      - do: Restore the identity file from its `.bak` copy or a backup, so that the tunneler can save the next update.
+        warning: >-
+          do not restart the tunneler until it logs `updated config file`; a renewed certificate exists only in
+          memory.
+        if: {text: [failed to parse]}
       - do: Check the file's owner, permissions and free disk space.
         command: ls -l {.path|the identity file}; df -h {.path|the identity file}
         run-on: the client
@@ -149,7 +154,9 @@ signatures:
       - do: Check that zfw is installed, and list the interfaces.
         command: ls /opt/openziti/bin/zfw; ip -br link
         run-on: the client
-      - do: Install zfw or correct the interface name. If you do not need the diverter, remove `--diverter`.
+      - do: >-
+          Install zfw or correct the interface name. If you do not need the diverter, remove `--diverter` or
+          `ZITI_DIVERTER`.
         run-on: the client
 
   - id: tunneler-upstream-dns-not-opened
@@ -231,8 +238,10 @@ signatures:
           Bring the device into compliance, for example by starting the required process or updating the operating
           system.
       - do: If the device should be allowed, add its reported value (`given`) to the posture check.
-        warning: this admits every device that reports the same value.
-        if: {not-text: MFA has never been passed}
+        warning: >-
+          this admits every device that reports the same value. The CLI replaces the whole list, so repeat the
+          existing values, or other devices lose access.
+        if: {not-text: [MFA has never been passed, last MFA check exceeded, MFA not resupplied]}
 
   - id: client-second-factor-not-asked
     title: MFA code was submitted with no authentication in progress
@@ -294,6 +303,8 @@ signatures:
         command: '@curl https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
       - do: If the certificate is not trusted, enroll with a JWT instead.
+      - do: If the browser login failed, enroll again and complete it.
+        if: {text: [authentication failed]}
 
   - id: client-login-window-trouble
     title: Client did not receive the OIDC callback

@@ -101,9 +101,10 @@ signatures:
       - cause: The application does not handle `ZitiConfigEvent`, so it cannot save a new certificate.
         if: {text: [not handling ZitiConfigEvent]}
     steps:
-      - do: Find the reason in the controller's log at the time of the failure.
-        command: '@log-recent ziti-controller 10m'
-        run-on: the controller's host
+      - do: Update the application to handle `ZitiConfigEvent` and save the configuration that it receives.
+        if: {text: [not handling ZitiConfigEvent]}
+      - do: Fix the error at the end of the message. The controller logs only unexpected errors, not rejections.
+        if: {not-text: [not handling ZitiConfigEvent]}
       - do: >-
           Check whether the identity's auth policy allows expired certificates (`Allowed Expired`), as the default
           policy does.
@@ -229,9 +230,7 @@ signatures:
     causes:
       - cause: The controller rejected the request or did not respond.
     steps:
-      - do: Find the reason in the controller's log at the time of the failure.
-        command: '@log-recent ziti-controller 10m'
-        run-on: the controller's host
+      - do: If the message shows that the controller did not respond, restore the client's connection to it.
       - do: Turn the identity off and on to request a new certificate.
         command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the client (with sudo on Linux)
@@ -270,7 +269,9 @@ signatures:
         command: docker cp {.container}:/ziti-edge-tunnel .
         run-on: the container host
         warning: do not remove or replace the container until this is done; it may hold the only copy of the identity.
-      - do: Put the copy in a writable volume, and start a new container with that volume and your existing options.
+      - do: >-
+          Put the copy in a writable volume, stop the old container, and start a new one with that volume and your
+          existing options.
         command: docker run -v {.volume}:/ziti-edge-tunnel {.image}
         run-on: the container host
         warning: replacing the container drops its connections.

@@ -123,7 +123,7 @@ signatures:
       - 'connect failed: %s(%s)' # tlsuv/src/tcp_src.c
       - 'failed to connect: %s(%s)' # tlsuv/src/http.c
       - 'http[%s](%s): connection failed: %s' # tlsuv/src/http.c
-      - 'failed connect: %s/%s' # tlsuv/src/connector.c
+      - 'failed connect: %s/%s' # tlsuv/src/tlsuv.c
       - 'connection error before active request could complete %s (%s)' # tlsuv/src/http.c
       - 'error[%s/%s] before active request[%s %s] could complete' # tlsuv/src/http.c
       - 'ztx[%s] failed to get session from ctrl[%s] CONTROLLER_UNAVAILABLE[%s] %s' # ziti-sdk-c/library/ziti.c, until 0.26
@@ -143,6 +143,7 @@ signatures:
         run-on: the client
         stage: connect
       - do: Restore DNS or the network path, or start the controller. The client retries automatically.
+    see-also: '`failed connect` is also logged for edge router connections; the next lines show which one failed.'
 
   - id: client-identity-files-unusable
     title: Client cannot load its identity files
@@ -177,7 +178,9 @@ signatures:
       - do: Check that the identity file is complete and that the files it references exist.
         command: ls -l {.identity}.json
         run-on: the client
-      - do: If it is corrupt and has no `.bak` copy, issue a new token and enroll under a new file name.
+      - do: Correct any wrong paths in the file, or restore it from its `.bak` copy, and load the identity again.
+        warning: keep a copy of the current file; it may hold the only copy of the private key.
+      - do: If it cannot be recovered, issue a new token and enroll under a new file name.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
 
   - id: client-refused-with-reason
@@ -202,6 +205,9 @@ signatures:
     steps:
       - do: Compare the error after `reason=` with the hosting application's log at the same time.
         run-on: the hosting tunneler's host
+      - do: >-
+          Start the backend server or the hosting application, or restore the identity's access, as the error
+          indicates.
 
   - id: client-out-of-memory
     title: Client ran out of memory

@@ -47,18 +47,17 @@ signatures:
       - {text: 'ztx[%s] is requesting MFA code. Identity needs MFA', level: info} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 1.0.4
       - {text: 'ztx[%s/%s] Mfa auth event received', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 1.18.0
       - {text: 'ztx[%s/%s] Mfa enroll event received', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 1.18.0
-      - {text: 'ztx[%s] partially authenticated', level: info} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 1.18.4
       - ztx[%s] MFA enrollment could not authenticate; treating identity as enrolled and requesting a code # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - ztx[%s] enrollment requested for an identity already enrolled in MFA; requesting a code instead # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 1.18.7
     capture: {identity: identity, file: {field: msg, regex: 'ztx\[([^\]]+\.json)'}}
     harmless-note: >-
-      This is expected at every startup when MFA is enabled. On an unattended host, it means that the identity has an
-      auth policy meant for people.
+      This is expected at every startup when MFA is enabled. On an unattended host, it means that the identity has
+      MFA settings meant for people.
     retried: {limit: 1h, once: true}
     meaning: The identity has no services until the user submits a code.
     resolved-meaning: The identity had no services until the user submitted a code.
     causes:
-      - cause: The auth policy requires a TOTP code at every authentication.
+      - cause: The identity is enrolled in MFA, so every authentication requires a TOTP code.
         confirmed-by: [requesting MFA code, Mfa auth event]
       - cause: MFA is required, but the identity has not enrolled.
         if: {text: [enroll event]}
@@ -77,7 +76,7 @@ signatures:
         if: {not-text: [enroll event]}
       - do: If the user has no authenticator app yet, enroll with `ziti-edge-tunnel enable_mfa` and `verify_mfa`.
         if: {not-text: [enroll event, requesting MFA code]}
-      - do: If the host is unattended, assign an auth policy that does not require MFA.
+      - do: If the host is unattended, assign an auth policy without MFA and remove the identity's MFA enrollment.
         warning: anyone who copies the identity file can then authenticate without a code.
     samples:
       match:
@@ -124,12 +123,14 @@ signatures:
       - cause: The code was mistyped or has expired, or the authenticator device's clock is wrong.
         if: {not-text: [enroll, create MFA call]}
       - cause: The identity's MFA enrollment was removed or reset on the controller.
-      - cause: If the error code is negative, the controller did not respond.
+      - cause: The controller did not respond, or the client was not waiting for a code.
     steps:
       - do: Try the next code, then a recovery code.
         command: '@tunneler submit_mfa -i {.file|the full path of the identity file} -c {.code|the current TOTP code}'
         run-on: the client (with sudo on Linux)
-        if: {not-text: [enroll, create MFA call]}
+        if: {not-text: [enroll, create MFA call, verify, remove MFA call, recovery codes]}
+      - do: Repeat the request with the next code.
+        if: {text: [verify, remove MFA call, recovery codes]}
       - do: If codes keep failing, correct the authenticator device's clock.
         if: {not-text: [enroll, create MFA call]}
       - do: If both the app and the recovery codes are lost, ask an administrator to use `Reset MFA` in the console.

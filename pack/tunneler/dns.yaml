@@ -51,8 +51,8 @@ signatures:
         warning: if it is the host's DNS server, do not simply stop it; name resolution fails while it is down.
         if: {text: [address already in use]}
       - do: >-
-          If the default address cannot be used, set `resolver: udp://ADDRESS:53` to another local address and point
-          the host's DNS at it.
+          If the default address cannot be used, set `resolver: udp://ADDRESS:53` to another local address, and list
+          it ahead of the host's other DNS servers.
         run-on: the tunneler's host
         warning: never leave `resolver` empty in `tproxy` mode; the process crashes on the first service connection.
       - do: >-
@@ -136,9 +136,9 @@ signatures:
         confirmed-by: [127.0.0.11:53]
     steps:
       - do: >-
-          Recreate the container with the tunneler's address as its first DNS server: by default `--dns 127.0.0.1`, or
-          `dns: [127.0.0.1]` in Compose.
-        warning: recreating the container destroys any files that are not in a volume.
+          Recreate the container with `--dns 127.0.0.1 --dns SERVER` (`dns` in Compose), where SERVER is your usual DNS
+          server.
+        warning: without SERVER, the controller's name may not resolve. Files that are not in a volume are lost.
         if: {text: [127.0.0.11:53]}
       - do: >-
           Ignore this on Windows and macOS, and in `host` or `proxy` mode. Only `tproxy` mode on Linux needs the
@@ -147,7 +147,7 @@ signatures:
       - do: >-
           Make the tunneler's address, 127.0.0.1 by default, the first DNS server: `DNS=` in
           /etc/systemd/resolved.conf, or else the first `nameserver` in /etc/resolv.conf.
-        warning: a wrong entry breaks DNS for the whole host. Back up the file, and test before you log out.
+        warning: keep your usual server second, or other names stop resolving on the whole host. Back up the file first.
       - do: If you use systemd-resolved, restart it.
         command: sudo systemctl restart systemd-resolved
         run-on: the tunneler's host
@@ -155,10 +155,8 @@ signatures:
       - do: Confirm that the test name resolves to 19.65.28.94; the tunneler does not need a restart.
         command: '@resolve ziti-tunnel.resolver.test'
         run-on: the tunneler's host
-      - do: Keep a second DNS server for other names, which the tunneler does not resolve.
-        run-on: the tunneler's host
       - do: >-
-          To forward other names through the tunneler instead, set `dnsUpstream` (`--dnsUpstream` for `ziti tunnel`)
+          To forward other names through the tunneler, set `dnsUpstream` (`--dnsUpstream` for `ziti tunnel`)
           and restart it.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)

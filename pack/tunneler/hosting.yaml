@@ -60,6 +60,7 @@ signatures:
           root` and `cap_add: [NET_ADMIN]`; run `ziti tunnel` as root.
         command: sudo systemctl edit ziti-router
         run-on: the tunneler's host (paths are for a packaged router)
+        warning: the addresses then become local, so this host can no longer reach real machines that have them.
         if: {text: [operation not permitted]}
       - do: Restart the tunneler.
         command: '@restart ziti-router'
@@ -155,7 +156,7 @@ signatures:
         check: read the preceding five minutes of the log.
     steps:
       - do: Check that the controller is reachable.
-        command: '@curl -k https://{.controller|the controller hostname}/edge/client/v1/version'
+        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the tunneler's host
         stage: connect
       - do: Check whether the service has a terminator now.
@@ -336,6 +337,9 @@ signatures:
     steps:
       - do: >-
           Add the client's source address to `allowedSourceAddresses`, or remove `sourceIp` from the intercept config.
+        warning: >-
+          allowed source addresses become local on this host, which can then no longer reach real machines that have
+          them.
         if: {text: ['bind: cannot assign requested address']}
       - do: Find out why the backend is slow to accept, and fix that; a longer client timeout does not help.
         if: {text: [complete accept success failed]}

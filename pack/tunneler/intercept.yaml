@@ -32,6 +32,7 @@ signatures:
       - do: >-
           Run the tunneler in `tproxy` mode, or remove its identity from the service's Dial policy if it should only
           host.
+        warning: without CAP_NET_ADMIN, a `tproxy` router fails to start, taking its links and clients down.
         if: {text: [can not intercept services in host mode]}
       - do: Fix the error at the end of the message.
       - do: Inspect the service's configs.
