@@ -14,14 +14,19 @@ type involvement int
 const (
 	atFault   involvement = iota // the place of the fault
 	reporting                    // the finding is about it
-	affected                     // a client that is cut off, or the hop at which dials fail
+	affected                     // a client or a host that it cuts off
 	observing                    // it logged evidence or an effect, or is on the path of a failing dial
 	peer                         // a controller that is not involved, although another one is
 	uninvolved
 )
 
+var involvements = map[diagnosis.Involvement]involvement{
+	diagnosis.AtFault: atFault, diagnosis.Observer: reporting,
+	diagnosis.AffectedClient: affected, diagnosis.AffectedHost: affected,
+}
+
 // involvedNodes returns the part of each node in the incident that root leads. Other nodes are absent.
-func involvedNodes(root *chainLink) map[string]involvement {
+func involvedNodes(r *diagnosis.Result, root *chainLink) map[string]involvement {
 	parts := map[string]involvement{}
 	if root == nil {
 		return parts
@@ -33,32 +38,22 @@ func involvedNodes(root *chainLink) map[string]involvement {
 			}
 		}
 	}
-	add(atFault, root.finding.Place...)
-	add(reporting, root.finding.Nodes...)
-	if impact := root.finding.Impact; impact != nil {
-		add(affected, impact.Clients...)
+	for _, lane := range r.Timeline.Lanes {
+		for _, in := range lane.Incidents {
+			if string(in.Finding) == root.finding.ID {
+				add(involvements[in.Part], lane.Node)
+			}
+		}
 	}
+	add(reporting, root.finding.Nodes...) // a finding that leads no incident has no spans
 	for _, l := range append(root.descendants(), root) {
 		d := l.finding
 		add(observing, d.Nodes...)
 		for i := range d.Evidence {
 			add(observing, d.Evidence[i].Node)
 		}
-		if d.Dial == nil {
-			continue
-		}
-		for i, hop := range d.Dial.Path {
+		for _, hop := range cmp.Or(d.Dial, &diagnosis.DialIncident{}).Path {
 			add(observing, hop.Node)
-			if hop.State == diagnosis.StepFailed {
-				add(affected, hop.Node)
-			}
-			if hop.State == diagnosis.StepFailed && hop.Node == "" { // a link, which its two ends stand for
-				for _, other := range d.Dial.Path[:min(i+2, len(d.Dial.Path))] {
-					if other.Role == "router" {
-						add(affected, other.Node)
-					}
-				}
-			}
 		}
 	}
 	return parts
@@ -73,7 +68,7 @@ type rankedLane struct {
 // rankLanes returns the lanes in order of their part in the incident that root leads, which may be nil, and then by
 // name. With several clusters, it returns only the lanes of the incident's cluster.
 func rankLanes(r *diagnosis.Result, root *chainLink) []rankedLane {
-	parts, nodes := involvedNodes(root), map[string]*diagnosis.Node{}
+	parts, nodes := involvedNodes(r, root), map[string]*diagnosis.Node{}
 	aboutController := false
 	for i := range r.Nodes {
 		n := &r.Nodes[i]

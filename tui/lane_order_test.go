@@ -14,17 +14,18 @@ func TestChooseLanes(t *testing.T) {
 		if strings.HasPrefix(name, "ctrl") {
 			n.Kind = diagnosis.Controller
 		}
-		r.Nodes, r.Timeline.Lanes = append(r.Nodes, n), append(r.Timeline.Lanes, diagnosis.Lane{Node: name})
+		spans := map[string][]diagnosis.IncidentSpan{
+			"er2":    {{Finding: "site", Part: diagnosis.AtFault}},
+			"laptop": {{Finding: "site", Part: diagnosis.AffectedClient}},
+			"app":    {{Finding: "hosting", Part: diagnosis.AffectedHost}},
+		}
+		r.Nodes, r.Timeline.Lanes = append(r.Nodes, n), append(r.Timeline.Lanes, diagnosis.Lane{Node: name, Incidents: spans[name]})
 	}
 	link := func(d diagnosis.Diagnosis, effects ...*chainLink) *chainLink {
 		return &chainLink{finding: &d, effects: effects}
 	}
-	site := link(diagnosis.Diagnosis{
-		Place: []string{"er2"}, Nodes: []string{"er1"}, Impact: &diagnosis.Impact{Clients: []string{"laptop"}},
-	}, link(diagnosis.Diagnosis{Nodes: []string{"ctrl2"}}))
-	hosting := link(diagnosis.Diagnosis{Nodes: []string{"ctrl1", "ctrl2", "ctrl3"}}, link(diagnosis.Diagnosis{
-		Dial: &diagnosis.DialIncident{Path: []diagnosis.Hop{{Node: "app", State: diagnosis.StepFailed}}},
-	}))
+	site := link(diagnosis.Diagnosis{ID: "site", Nodes: []string{"er1"}}, link(diagnosis.Diagnosis{Nodes: []string{"ctrl2"}}))
+	hosting := link(diagnosis.Diagnosis{ID: "hosting", Nodes: []string{"ctrl1", "ctrl2", "ctrl3"}})
 	for _, test := range []struct {
 		name string
 		root *chainLink

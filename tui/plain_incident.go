@@ -194,9 +194,9 @@ func (p *plainSession) printLanes() {
 		return
 	}
 	from, to := latestOccurrenceRange(d)
-	period := func(node, what string, a, b diagnosis.Time) {
+	period := func(node, what string, a diagnosis.Time, until string, b diagnosis.Time) {
 		if !b.Before(from) && (!a.After(to) || d.Status == diagnosis.Ongoing) {
-			p.printWrapped("%s %s from %s to %s.", sanitize(node), sanitize(what), clock.At(a), clock.At(b))
+			p.printWrapped("%s %s from %s %s %s.", sanitize(node), sanitize(what), clock.At(a), until, clock.At(b))
 		}
 	}
 	states := map[string]string{"down": "was down", "seeking": "had no leader"}
@@ -206,11 +206,15 @@ func (p *plainSession) printLanes() {
 		}
 		for _, s := range l.Spans {
 			if what := states[s.State]; what != "" {
-				period(l.Node, what, s.From, s.To)
+				period(l.Node, what, s.From, "to", s.To)
 			}
 		}
 		for _, link := range l.Links {
-			period(l.Node, "had no connection to "+cmp.Or(link.Peer, "a peer"), link.From, link.To)
+			until := "to"
+			if link.Unknown {
+				until = "until at least"
+			}
+			period(l.Node, "had no connection to "+cmp.Or(link.Peer, "a peer"), link.From, until, link.To)
 		}
 	}
 }

@@ -212,7 +212,9 @@ reasons:
       - do: If the paths are swapped or wrong, correct the configuration and start the process.
         run-on: '{.at|the affected host}'
       - do: If the key is encrypted, create a decrypted copy and point the configuration at it.
-        command: "sudo sh -c 'umask 077; openssl pkey -in {.key} -out {.key}.plain'; sudo chown {.user|the username}: {.key}.plain"
+        command: >-
+          sudo sh -c 'umask 077; openssl pkey -in "$1" -out "$1.plain" && chown "$2:" "$1.plain"' sh {.key}
+          {.user|the username}
         run-on: '{.at|the affected host}'
         warning: >-
           anyone who can read the copy can impersonate this node, so restrict it to the service account. Keep the
