@@ -16,8 +16,8 @@ signatures:
     capture: [controller]
     harmless-note: One occurrence is expected during re-authentication.
     retried: {limit: 10m, once: true}
-    meaning: The controller rejected the identity's certificate, and logs the reason only in its own log.
-    resolved-meaning: The controller rejected the identity's certificate, so the identity had no services.
+    meaning: The controller rejected the identity's credentials, and logs the reason only in its own log.
+    resolved-meaning: The controller rejected the identity's credentials, so the identity had no services.
     causes:
       - cause: The identity was deleted or disabled.
         check: run `ziti edge list identities 'name="IDENTITY"' -j`.
@@ -26,6 +26,8 @@ signatures:
           outdated or the controller's database was restored.
       - cause: The certificate has expired, or the auth policy does not allow certificate authentication.
         check: the controller's log gives the reason.
+      - cause: The identity provider's token matches no signer or identity.
+        if: {text: [ext-jwt]}
     steps:
       - do: Find the reason in the controller's log at the time of the failure.
         command: '@log-recent ziti-controller 10m'
@@ -101,7 +103,7 @@ signatures:
         if: {text: [partially authenticated]}
       - do: Enable the identity in the desktop client, or with `ziti-edge-tunnel on_off_identity -i FILE -o t`.
         if: {text: [ziti context is disabled]}
-      - do: Restore the identity file from its `.bak` copy, or enroll the identity again.
+      - do: Back up the identity file, then restore its `.bak` copy if there is one, or enroll again.
         if: {text: [configuration is invalid]}
       - do: Check that the controller is reachable; the client retries automatically.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
@@ -154,6 +156,7 @@ signatures:
     steps:
       - do: Raise `edge.api.sessionTimeout`, for example to 30m, and restart the controller.
         run-on: the controller's host
+        warning: restarting a standalone controller interrupts authentication and new dials.
     samples:
       match:
         - '(7)[       12.000]    WARN ziti-sdk:ziti.c:1555 ziti_set_api_session() ztx[0] api session expiration window is set too small (<120) and may cause issues with connectivity and api session maintenance, defaulting api session refresh delay [60s]'
@@ -224,12 +227,11 @@ signatures:
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: restarting drops the connections of every identity on this tunneler.
-      - do: Upgrade the tunneler to prevent a recurrence.
+      - do: If this recurs, upgrade the tunneler.
         run-on: the client
     see-also: >-
-      Nearby lines show `UNAUTHORIZED` and `no api session token set for ziti_controller`. C SDK 1.15.0 fixed OIDC
-      recovery after network failures (openziti/ziti-sdk-c#990), and 1.18.5 fixed stuck requests (#1117). The
-      equivalent certificate authentication bug was still open in C SDK 1.18.1 (#1086).
+      Nearby lines show `UNAUTHORIZED` and `no api session token set for ziti_controller`. C SDK 1.18.5 fixed stuck
+      OIDC refresh requests (openziti/ziti-sdk-c#1117).
 
   - id: client-login-renewal-failed
     title: Client could not refresh its API session or OIDC token
@@ -260,10 +262,10 @@ signatures:
         run-on: the client
         stage: connect
       - do: If the identity uses an identity provider, log in again.
-        command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file}'
+        command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
         run-on: the client (with sudo on Linux)
-        versions: '>=1.2'
-    see-also: C SDK 1.15.0 fixes a related bug (openziti/ziti-sdk-c#990).
+        versions: '>=1.3'
+    see-also: C SDK 1.18.5 fixed stuck OIDC refresh requests (openziti/ziti-sdk-c#1117).
 
   - id: client-clock-wrong
     title: Clock skew between the client and the controller
@@ -315,9 +317,11 @@ signatures:
       - cause: This is the first login, or the provider's token expired and could not be refreshed.
     steps:
       - do: Log in from the desktop client, or open the URL that this command prints.
-        command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file}'
+        command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
         run-on: the client (with sudo on Linux)
-        versions: '>=1.2'
+        versions: '>=1.3'
+      - do: Log in from the desktop client.
+        versions: '<1.3'
 
   - id: client-browser-login-failed
     title: External OIDC login failed
@@ -337,6 +341,8 @@ signatures:
     causes:
       - cause: The user did not finish logging in, or the browser could not reach the client's local callback port.
         if: {text: [redirect_uri was not called in time]}
+      - cause: The browser login succeeded, but the controller did not answer in time.
+        if: {text: [controller did not respond]}
       - cause: >-
           The identity provider returned an error, such as a wrong client ID, an unauthorized user or an expired code;
           see `unexpected OIDC response`.
@@ -345,10 +351,12 @@ signatures:
           does not match the signer.
         check: run `ziti edge list ext-jwt-signers`.
     steps:
+      - do: Restore the client's connection to the controller, then log in again.
+        if: {text: [controller did not respond]}
       - do: Log in again and complete the flow in the browser.
-        command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file}'
+        command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
         run-on: the client (with sudo on Linux)
-        versions: '>=1.2'
+        versions: '>=1.3'
         confirmed-by: [redirect_uri was not called in time]
       - do: If the identity provider accepts the login, find out why the controller rejects the token.
         command: '@log-recent ziti-controller 10m'
@@ -395,11 +403,15 @@ signatures:
       - cause: The signer has no `externalAuthUrl` or `clientId`.
         check: run `ziti edge list ext-jwt-signers`.
         confirmed-by: [missing auth URL, missing client ID, '`clientId` is missing', '`externalAuthUrl` is missing']
-      - cause: The auth policy requires a signer that is disabled or was deleted.
-        check: run `ziti edge list auth-policies`.
+      - cause: The auth policy requires a signer that is disabled, or that has no `externalAuthUrl` or `clientId`.
+        check: run `ziti edge list ext-jwt-signers -j`.
         if: {text: [signer with id]}
+      - cause: The identity provider did not issue the type of token that the signer's `targetToken` selects.
+        if: {text: [was not provided by IdP]}
     steps:
-      - do: Enable that signer, or replace it in the identity's auth policy.
+      - do: Configure the identity provider to issue the token named in the message to this client ID.
+        if: {text: [was not provided by IdP]}
+      - do: Enable that signer, and set its `externalAuthUrl` and `clientId` if they are missing.
         if: {text: [signer with id]}
         warning: this changes how every identity with that policy authenticates.
       - do: Look up the signer's `externalAuthUrl` and `clientId`.
@@ -407,7 +419,7 @@ signatures:
       - do: Check that this URL serves a discovery document to the client.
         command: '@curl https://{.provider}/.well-known/openid-configuration'
         run-on: the client
-      - do: Set `externalAuthUrl` to the provider's issuer URL, and add `--client-id` if the client ID is missing.
+      - do: If `externalAuthUrl` is wrong, set it to the issuer URL. Add `--client-id` if the client ID is missing.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} --external-auth-url {.url|the issuer URL}
         warning: this affects every user of the signer; a wrong value locks them out.
 
@@ -456,10 +468,11 @@ signatures:
         check: repeat the request with another of the controller's hostnames.
     steps:
       - do: Request the OIDC discovery document, which should return 200.
-        command: '@curl -ski https://{.controller|the controller hostname}/oidc/.well-known/openid-configuration | head -1'
+        command: '@curl -ski https://{.controller|the controller hostname and port}/oidc/.well-known/openid-configuration | head -1'
         run-on: the client
       - do: >-
           Allow `/oidc` through the proxy and firewall. If the `address` of the `edge-oidc` listener under `web` is
           wrong, correct it and restart the controllers one at a time.
         run-on: the controller's host
+        warning: the controller does not start unless `edge.api.address` matches an address of the client API.
     see-also: '`using OIDC authentication method` precedes this error.'

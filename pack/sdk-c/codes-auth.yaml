@@ -152,11 +152,10 @@ signatures:
     steps:
       - do: Check that the identity still has access to the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-      - do: >-
-          If it has access and the error persists, turn the identity off and on, which drops its connections and
-          repeats any MFA or browser login.
+      - do: If it has access and the error persists, turn the identity off and on.
         command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the client (with sudo on Linux)
+        warning: this drops its connections, including SSH over it, and the user must repeat any MFA or browser login.
       - do: If the error still persists, restart the tunneler.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
@@ -191,9 +190,9 @@ signatures:
         command: '@tunneler submit_mfa -i {.file|the full path of the identity file} -c {.code}'
         run-on: the client (with sudo on Linux)
       - do: If it needs a browser login, open the URL that this command prints.
-        command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file}'
+        command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
         run-on: the client (with sudo on Linux)
-        versions: '>=1.2'
+        versions: '>=1.3'
 
   - id: sdk-code-invalid-authenticator-type
     title: Controller cannot renew this type of authenticator
@@ -291,6 +290,8 @@ signatures:
         run-on: the host that holds that CA's key
         warning: do not copy the CA's private key to another host to do this.
       - do: If a proxy or load balancer terminates TLS, switch it to TLS passthrough.
+      - do: If the CA is not listed or lacks the `A` flag, register it or enable its automatic enrollment.
+        warning: anyone with a certificate from that CA can then create an identity.
 
   - id: sdk-code-missing-cert-claim
     title: Client certificate is missing the externalId claim
@@ -367,11 +368,15 @@ signatures:
     steps:
       - do: Create an identity and enroll with its token instead.
         command: ziti edge create identity {.name|a name for the identity} -o {.file|a name for the token file}.jwt
-      - do: If all of the provider's users should get identities, enable enrollment on the signer.
+      - do: >-
+          If all of the provider's users should get identities, enable enrollment on the signer. Use
+          `--enroll-to-token` instead for clients that enroll without a certificate.
         command: ziti edge update ext-jwt-signer {.name|the signer name} --enroll-to-cert
         warning: >-
           anyone who can log in to the provider will be able to create an identity. Get the network administrator's
           approval first.
+        versions: '>=2.0'
+      - do: If enrollment is already enabled, set the signer's `--enroll-auth-policy` to one that allows the method.
         versions: '>=2.0'
 
   - id: sdk-code-api-session-invalid

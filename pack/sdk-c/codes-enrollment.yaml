@@ -131,9 +131,7 @@ signatures:
       - cause: The responding server did not sign the token, as shown by a preceding `failed to verify JWT signature`.
         check: run `openssl s_client -connect HOST:PORT -showcerts`.
     steps:
-      - do: Read the preceding log line for the underlying error.
-        command: '@log-last ziti-edge-tunnel 50'
-        run-on: the client (Linux package)
+      - do: Read the preceding lines of the enrollment output for the underlying error.
       - do: Check which certificate is served at the controller's address.
         command: openssl s_client -connect {.host}:{.port} -showcerts </dev/null
         run-on: the client
@@ -148,11 +146,17 @@ signatures:
     program: sdk-c
     texts:
       - unsupported enrollment method # ziti-sdk-c/library/errors.c, from 1.2.0, until 1.5.7
-    meaning: The client cannot enroll with this type of token (ZITI_ENROLLMENT_METHOD_UNSUPPORTED, error -8).
+    meaning: >-
+      Enrollment by URL failed because the client could not fetch the network JWT (ZITI_ENROLLMENT_METHOD_UNSUPPORTED,
+      error -8).
     causes:
-      - cause: The token is for a router or for password authentication.
+      - cause: The controller is unreachable, or the system trust store does not trust its certificate.
+      - cause: The controller is too old to serve a network JWT.
     steps:
-      - do: Issue a one-time enrollment token for the identity, valid for 30 minutes.
+      - do: Request the network JWT, and correct the URL or the connection if that fails.
+        command: '@curl https://{.host}:{.port}/edge/client/v1/network-jwts'
+        run-on: the client
+      - do: If the certificate is untrusted or the path is not found, issue an enrollment token instead.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
@@ -189,9 +193,7 @@ signatures:
     causes:
       - cause: The keychain or hardware security module rejected the request.
     steps:
-      - do: Read the preceding `tlsuv` messages for the reason.
-        command: '@log-last ziti-edge-tunnel 50'
-        run-on: the client (Linux package)
+      - do: Look for the reason in the preceding `tlsuv` messages.
       - do: Unlock the keychain or security module, or enroll without it.
 
   - id: sdk-code-key-load-failed
@@ -227,9 +229,7 @@ signatures:
     causes:
       - cause: The private key cannot be used for signing.
     steps:
-      - do: Read the preceding `tlsuv` messages for the reason.
-        command: '@log-last ziti-edge-tunnel 50'
-        run-on: the client (Linux package)
+      - do: Look for the reason in the preceding `tlsuv` messages.
       - do: Enroll again with a key that can sign, or let the client generate one.
 
   - id: sdk-code-invalid-config
@@ -241,22 +241,23 @@ signatures:
     texts:
       - configuration is invalid # ziti-sdk-c/library/errors.c, from 0.33.0
       - Configuration is invalid # ziti-sdk-c/includes/ziti/error_defs.h, until 0.32.8
-    meaning: The client cannot load this identity (error -13).
+    meaning: The client cannot load this identity, or a URL that it was given is invalid (error -13).
     causes:
       - cause: The file is empty, corrupt or missing the controller URL.
       - cause: The private key cannot be loaded, for example because it is in another host's keychain.
+      - cause: The enrollment URL or an external JWT signer is invalid, and the identity file needs no repair.
+        check: look for a preceding `URL[…] is invalid` or OIDC error, and correct that value.
     steps:
       - do: Back up the identity file.
         command: sudo cp -pn {.file|the full path of the identity file} {.file|the full path of the identity file}.damaged
         run-on: the client
         warning: do not delete the file; it may hold the only copy of the private key.
-      - do: Restore the `.bak` copy that the tunneler keeps next to the file.
+      - do: If the file is damaged, restore the `.bak` copy that the tunneler makes when it updates the file.
         command: 'sudo test -s {.file|the full path of the identity file}.bak && @stop ziti-edge-tunnel && sudo cp -p {.file|the full path of the identity file}.bak {.file|the full path of the identity file}; @start ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: >-
           this restarts the tunneler and drops every identity's connections. A copy that predates the last certificate
           renewal will fail to authenticate.
-        versions: '>=1.5'
       - do: If there is no usable copy, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token, using a new identity file name.

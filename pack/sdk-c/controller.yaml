@@ -132,7 +132,7 @@ signatures:
       - no controllers are online # ziti-sdk-c/library/ziti_ctrl.c, from 1.1.0
     capture: [controller]
     harmless-note: >-
-      This is harmless if requests succeed within a minute or two. With a single controller, it follows every failed
+      This is harmless if requests succeed within a minute or two. With a single controller, it can follow any failed
       request.
     retried: {limit: 5m}
     meaning: Requests to all known controllers failed, so the client cannot authenticate or refresh its sessions.
@@ -175,7 +175,7 @@ signatures:
     capture: [ctx]
     meaning: The controller URL is missing or malformed, so the identity does not start and the client does not retry.
     steps:
-      - do: Back up the identity file, then set `ztAPI` and `ztAPIs` to `https://HOST:PORT/edge/client/v1`.
+      - do: Back up the identity file, then set `ztAPI` and each `ztAPIs` entry to `https://HOST:PORT/edge/client/v1`.
         command: sudo cp -pn {.file|the full path of the identity file} {.file|the full path of the identity file}.old
         run-on: the client (Linux package)
         warning: keep the backup; the file holds the only copy of the private key.
@@ -223,10 +223,10 @@ signatures:
         command: '@inspect-certificate {.host} {.port}'
         run-on: the client
         stage: tls
-      - do: If it has expired or was not issued by the network's CA, replace it.
-        run-on: the controller or router named in the message
-        stage: tls
       - do: If a proxy or antivirus product issued it, exempt the address from TLS inspection.
+        stage: tls
+      - do: If the server's own certificate has expired or is untrusted, reissue it from the network's CA.
+        run-on: that controller or router
         stage: tls
       - do: Re-enroll a client only if it was offline during a CA rotation.
     see-also: The server logs a matching handshake error at the same time.
@@ -263,12 +263,10 @@ signatures:
         if: {text: [INVALID_ENROLLMENT_ALREADY_ENROLLED]}
       - cause: The token's CA was deleted or is not enabled for enrollment.
         if: {text: [ENROLLMENT_CA_NOT_VALID, ENROLLMENT_NO_VALID_CAS]}
-      - cause: The token and the command use different enrollment methods.
+      - cause: The controller does not support the requested enrollment method.
         if: {text: [INVALID_ENROLL_METHOD]}
       - cause: The controller does not support the authentication method, usually because it is older than the client.
         if: {text: [INVALID_AUTH_METHOD]}
-      - cause: The identity already has a pending enrollment.
-        if: {text: [ENROLLMENT_EXISTS]}
       - cause: A proxy altered the request, or the client and controller versions are incompatible.
         if: {text: [METHOD_NOT_ALLOWED, COULD_NOT_PARSE_BODY]}
       - cause: The identity no longer has permission to dial or bind the service.

@@ -42,7 +42,7 @@ signatures:
       - do: Find the service and the reason in the preceding log lines.
         command: "@log ziti-edge-tunnel | grep -B 3 'ziti dial failed'"
         run-on: the client (Linux package)
-      - do: Add the identity to a Dial policy for the service.
+      - do: If the identity should have access, add it to a Dial policy for the service.
         if: {text: [service not available]}
       - do: Start an edge router that the identity and the service are both allowed to use, or allow them one.
         if: {text: [ziti edge router is not available]}
@@ -260,11 +260,10 @@ signatures:
       - do: Retry the connection.
       - do: If it fails again, check that the identity still has access to the service.
         command: ziti edge policy-advisor identities {.identity} {service} -q
-      - do: >-
-          If it has access, turn the identity off and on, which drops its connections and repeats any MFA or browser
-          login.
+      - do: If it has access, turn the identity off and on.
         command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the client (with sudo on Linux)
+        warning: this drops its connections, including SSH over it, and the user must repeat any MFA or browser login.
       - do: If the client is an SDK application rather than a tunneler, restart it.
         run-on: the client
     see-also: The controller logs `responded with error` with `invalid session`.
@@ -426,7 +425,7 @@ signatures:
         if: {text: [UNAUTHORIZED]}
       - do: Meet the posture check, for example by entering an MFA code or starting the required process.
         if: {text: [INVALID_POSTURE]}
-      - do: If the service still exists, add the identity to a Dial policy for it.
+      - do: If the service exists and the identity should have access, add it to a Dial policy.
         if: {text: [NOT_FOUND, INVALID_FIELD]}
       - do: Start the controller, or restore the client's connection to it.
         if: {text: [CONTROLLER_UNAVAILABLE]}

@@ -24,7 +24,6 @@ signatures:
       - failed to connect to ER[%s] [%s/%s] # ziti-sdk-c/library/channel.c, from 0.32.4
       - ch[%s] failed to connect [%s/%s] # ziti-sdk-c/library/connect.c, until 0.36.4
       - ch[%s] connect timeout # ziti-sdk-c/library/channel.c
-      - 'connect rejected: %s %s' # ziti-sdk-c/library/channel.c
       - connect timeout # ziti-sdk-c/library/channel.c
       - 'diagnostics: no conn_req in connect timeout' # ziti-sdk-c/library/channel.c
       - failed to connect [%s/%s] # ziti-sdk-c/library/channel.c, older releases
@@ -80,6 +79,9 @@ signatures:
     harmless-note: This is expected after sleep, a network change or a planned restart.
     retried: {limit: 10m, once: true}
     meaning: An established connection to a controller or edge router closed.
+    steps:
+      - do: Wait a minute for the client to reconnect.
+      - do: If the error recurs, check whether the controller or router restarted, or a proxy closes its connections.
 
   - id: client-edge-router-lost
     title: Client disconnected from an edge router
@@ -147,6 +149,7 @@ signatures:
     operation: connect to an edge router
     texts:
       - 'connect rejected: %s %s[%s]' # ziti-sdk-c/library/channel.c, from 1.18.1
+      - 'connect rejected: %s %s' # ziti-sdk-c/library/channel.c
       - 'failed to update token: %s' # ziti-sdk-c/library/channel.c, from 1.1.0
     capture: [router, channel]
     harmless-note: One occurrence is expected just after authentication or a controller restart.
@@ -169,7 +172,8 @@ signatures:
       - do: If every router rejects it, turn the identity off and on to re-authenticate.
         command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the client (with sudo on Linux)
-        warning: this drops all of the identity's connections, and the user must repeat any MFA or browser login.
+        warning: this drops its connections, including SSH over it, and the user must repeat any MFA or browser login.
+      - do: If the router reports an expired or invalid client certificate after that, enroll the identity again.
     see-also: >-
       Often the client logs no error, only repeated `connected. EdgeRouter version` and `channel disconnected` in the
       same second. The router logs `no api session found for token` or `invalid client certificate for api session`.
@@ -217,7 +221,7 @@ signatures:
       - do: Measure latency and packet loss to the router.
         command: ping -c 20 {.host}
         run-on: the client
-      - do: Look for large transfers by other applications, which are the usual cause.
+      - do: Look for large transfers by other applications, and check the host's load.
         run-on: the client
 
   - id: client-waits-for-login-before-routers

@@ -139,6 +139,8 @@ signatures:
       - cause: The identity and the service have no online edge router in common.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
         if: {text: [available]}
+      - cause: The request to the controller for the service's routers failed with the error in the message.
+        if: {text: [refresh errored, unable to list edge routers]}
       - cause: A firewall, a proxy or a wrong advertised address prevents the connection.
         check: run `nc -vz ROUTER_ADDRESS PORT` with an address from `ziti edge list edge-routers -j`.
         if: {text: [connected in time]}
@@ -219,6 +221,9 @@ signatures:
       - do: If the address is wrong, correct the edge listener's `advertise` value and restart the router.
         run-on: the router's host
         warning: restarting drops all connections through this router.
+      - do: If the address is reachable, find out why the router rejected the connection.
+        command: '@log-recent ziti-router 1h'
+        run-on: the router's host
     samples:
       match:
         - '[  15.794]   ERROR sdk-golang/ziti.(*ContextImpl).connectEdgeRouter: {router=[edge1]} dial tcp 198.51.100.7:3022: i/o timeout'

@@ -101,7 +101,7 @@ signatures:
         check: look for controller errors in the preceding lines.
     steps:
       - do: Check that the controller is reachable.
-        command: '@curl -k https://{.controller|the controller hostname}/edge/client/v1/version'
+        command: '@curl -k https://{.controller|the controller hostname and port}/edge/client/v1/version'
         run-on: the affected host
       - do: Restart the application once the controller responds.
         run-on: the affected host
@@ -151,6 +151,8 @@ signatures:
         check: look for `dial failed` nearby.
         if: {text: [Failed to establish connection]}
     steps:
+      - do: Start the backend server, or make the address in the error reachable from the hosting application.
+        if: {text: [Failed to establish connection]}
       - do: If the errors persist, list the service's terminators.
         command: ziti edge list service terminators {.service}
       - do: If the error lasts more than a few minutes, restart the hosting application to replace its terminators.
@@ -175,12 +177,16 @@ signatures:
     causes:
       - cause: The peer uses an old SDK, or is a static terminator that connects a router directly to the server.
         check: '`ziti edge list service terminators SERVICE` shows `transport` in the Binding column.'
-      - cause: The hosting application could not generate a key.
+      - cause: The dialing client loaded the service before encryption was turned on.
+        if: {text: [client did not send its key]}
+      - cause: The application could not generate a key.
         if: {text: [unable to setup encryption]}
     steps:
+      - do: Restart the dialing client to reload the service, and upgrade it if the warning continues.
+        if: {text: [client did not send its key]}
       - do: List the service's terminators. A `transport` binding means that a router terminates the connection.
         command: ziti edge list service terminators {.service}
-      - do: Host the service with a tunneler or an SDK application instead.
+      - do: If a router terminates it, host the service with a tunneler or an SDK application instead.
       - do: If routers are allowed to read the data, turn off the encryption requirement.
         command: ziti edge update service {.service} --encryption OFF
         warning: routers can then read the traffic of all of this service's clients.

@@ -12,7 +12,7 @@ signatures:
       - 'enroll error: %s - code: %s - message: %s' # sdk-golang/ziti/enroll/enroll.go
       - 'enroll error: %s: %s' # sdk-golang/ziti/enroll/enroll.go
       - 'unable to enroll after fetching server certs: %s' # sdk-golang/ziti/enroll/enroll.go
-    meaning: The controller responded with the logged error instead of issuing an identity.
+    meaning: The enrollment request failed with the logged error.
     causes:
       - cause: The enrollment token has expired or was already used.
         check: run `ziti edge list enrollments`.
@@ -22,7 +22,7 @@ signatures:
           ID.
         command: ziti edge delete enrollment {.id|the enrollment ID}
         warning: this invalidates its token, so confirm that the enrollment belongs to this identity.
-      - do: If the token has expired or was used, issue a new one and enroll with it.
+      - do: If the token has expired or was used, issue a new one. Replace `ott` if its method was `ottca` or `updb`.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
 
   - id: go-enrolment-file-unusable
@@ -44,7 +44,7 @@ signatures:
     steps:
       - do: Upgrade the client, or enroll with a one-time token.
         if: {text: [is not supported]}
-      - do: Correct `edge.api.address`, restart the controller and issue a new token.
+      - do: Correct `edge.api.address` and the matching `web` address, restart the controller and issue a new token.
         if: {text: [is not a valid url]}
         warning: restarting a standalone controller interrupts authentication and new dials.
       - do: Give the path of the key file, not of its directory.
@@ -70,6 +70,8 @@ signatures:
         command: ls -l {.path|the path in the message}
         run-on: the application's host
       - do: Correct the path or the permissions, or enroll the identity to that path.
+      - do: Back up the identity file, then correct the controller URL in `ztAPI` and `ztAPIs`.
+        if: {text: [could not parse ZtAPI]}
 
   - id: go-login-failed
     title: Application could not establish an API session
@@ -107,10 +109,11 @@ signatures:
       - 'unexpected response code %s from TOTP verification' # sdk-golang/edge-apis/clients_shared.go
       - 'totp enrollment start failed' # sdk-golang/edge-apis/clients_shared.go
       - 'totp enrollment verification failed' # sdk-golang/edge-apis/clients_shared.go
-    meaning: The identity's auth policy requires MFA, but the code was missing or wrong.
+    meaning: An auth policy or posture check requires MFA, but no code was entered or it could not be verified.
     causes:
       - cause: The application runs unattended, with no user to enter a code.
       - cause: The application has no MFA handler (`AddZitiMfaHandler`).
+      - cause: The code was wrong, or the request to the controller failed.
     steps:
       - do: If a user runs the application, authenticate again and enter a current code.
       - do: If the application runs unattended, give it an identity whose auth policy does not require MFA.
@@ -152,9 +155,7 @@ signatures:
     capture: [error]
     harmless-note: Isolated occurrences are expected during restarts.
     retried: {}
-    meaning: >-
-      Services with posture checks may be denied until the controller or router receives the data. The client retries
-      every 10 seconds.
+    meaning: Services with posture checks may be denied until the controller or router receives the data.
     causes:
       - cause: The controller or router was temporarily unreachable.
         check: look for connection errors nearby.
@@ -223,6 +224,7 @@ signatures:
       - do: Create a separate identity for the application, with a certificate-only auth policy.
         command: ziti edge create identity {.name|a name for the identity} --auth-policy {.policy} -o {.name|a name for the identity}.jwt
         warning: do not remove MFA from the policy that people use; all of them could then authenticate without it.
+      - do: Give the new identity the role attributes that the application needs, and enroll it with that token.
       - do: If the application is interactive, add an MFA prompt to it.
 
   - id: go-posture-event-listener-failed
