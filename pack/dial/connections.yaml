@@ -19,7 +19,7 @@ signatures:
       state: [{field: msg, regex: 'failed to connect', text: failed}, {text: down}]
       remote: {field: msg, regex: '(?:edge router|ER)\[(.*?)\]'}
       error: {field: msg, regex: 'to ER\[.*?\] \[(.*)\]'}
-    harmless-note: While the router restarts.
+    harmless-note: This is expected while the router restarts.
     meaning: The tunneler cannot dial or host services through this router until it reconnects.
     samples:
       match:
@@ -38,7 +38,7 @@ signatures:
       connection-type: {text: edge-router}
       channel: {field: msg, regex: 'ch\[(\d+)\]'}
       state: {text: up}
-    harmless-note: Always.
+    harmless-note: This is a routine message.
     meaning: The tunneler can dial and host services through this router.
     samples:
       match: ['(9)[        1.000]    INFO ziti-sdk:channel.c:846 hello_reply_cb() ch[0] connected. EdgeRouter version: v2.0.3']
@@ -54,7 +54,7 @@ signatures:
       - {msg: {prefix: unable to connect controller}}
       - {msg: no heartbeat response from controller in time}
     capture: {connection-type: {text: control-channel}, state: [{field: msg, regex: '^unable to connect', text: failed}, {text: down}], error: error}
-    harmless-note: While a controller restarts.
+    harmless-note: This is expected while a controller restarts.
     meaning: A router without a control channel cannot create circuits, and its terminators count as offline.
     samples:
       match:
@@ -71,7 +71,7 @@ signatures:
       - {msg: {prefix: control channel reconnected}}
       - {msg: {is: reconnected}, func: '.(*reconnectingImpl).'}
     capture: {connection-type: {text: control-channel}, state: {text: up}}
-    harmless-note: Always.
+    harmless-note: This is a routine message.
     meaning: The router can create circuits.
     samples:
       match:
@@ -86,7 +86,7 @@ signatures:
     effect: dial-name
     when: [{msg: {is: shutting down ziti router}}]
     capture: {ends: {text: router}}
-    harmless-note: When the router is stopped or restarted.
+    harmless-note: This is expected when the router is stopped or restarted.
     meaning: The router carries no circuits until it restarts.
     samples:
       match: ['{"level":"info","msg":"shutting down ziti router","time":"2026-04-02T08:00:00.000Z"}']
@@ -99,7 +99,7 @@ signatures:
     effect: dial-name
     when: [{msg: {is: terminator established}, routerId: {exists: true}}]
     capture: {self: {text: router}, router-id: routerId}
-    harmless-note: Always.
+    harmless-note: This is a routine message.
     meaning: The message includes the router's own ID, which identifies a log that does not include the startup.
     samples:
       match: ['{"level":"info","msg":"terminator established","routerId":"rb","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}']
@@ -179,7 +179,7 @@ signatures:
     capture:
       router: {field: msg, regex: 'added edge router (.+)@'}
       router-host: {field: msg, regex: '@([\w.-]+)$'}
-    harmless-note: Always.
+    harmless-note: This is a routine message.
     meaning: The controller listed this edge router for the identity.
     samples:
       match: ['(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1120 on_ziti_event() ztx[anna] added edge router er-a@er-a.example']

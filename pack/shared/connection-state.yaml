@@ -16,7 +16,7 @@ signatures:
     effect: dial-name
     when: [{msg: {is: accepted new router connection}}]
     capture: {connection-type: {text: router}, state: {text: up}, remote: routerId}
-    harmless-note: Always.
+    harmless-note: This is a routine message.
     meaning: The router's control channel to this controller is up.
     samples:
       match: ['{"level":"info","msg":"accepted new router connection","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
@@ -31,7 +31,7 @@ signatures:
       - {msg: {is: successfully connected to controller}}
       - {msg: {is: resending link states after reconnect}}
     capture: {connection-type: {text: control-channel}, state: {text: up}, remote: ctrlId}
-    harmless-note: Always.
+    harmless-note: This is a routine message.
     meaning: The control channel to this controller is up.
     samples:
       match:
@@ -52,7 +52,7 @@ signatures:
       connection-type: {text: control-channel}
       state: {text: down}
       remote: [{field: id, regex: '->i\{([^/}]+)/'}, {field: _context, regex: '->i\{([^/}]+)/'}]
-    harmless-note: When the controller restarts.
+    harmless-note: This is expected when the controller restarts.
     meaning: The control channel to this controller has closed. The router reconnects automatically.
     samples:
       match:
@@ -70,7 +70,7 @@ signatures:
       - {msg: {regex: 'ziti_ctx\[.*\] connected to controller'}, hint: "connected to controller"}
       - {msg: "] authorization successful"}
     capture: {connection-type: {text: authentication}, state: {text: up}}
-    harmless-note: Always.
+    harmless-note: This is a routine message.
     meaning: The identity has an API session.
     samples:
       match:
@@ -87,7 +87,7 @@ signatures:
       - {msg: "auth error: "}
       - {msg: "failed to connect to controller due to"}
     capture: {connection-type: {text: authentication}, state: {text: down}}
-    harmless-note: While the controller restarts.
+    harmless-note: This is expected while the controller restarts.
     meaning: The identity could not get an API session.
     samples:
       match:
@@ -106,7 +106,7 @@ signatures:
       connection-type: {text: edge-router}
       state: [{field: msg, regex: ' connected$', text: up}, {field: msg, regex: ' removed$', text: removed}, {text: down}]
       remote: {field: msg, regex: '\] router (.+) \w+$'}
-    harmless-note: At startup, and when a router restarts.
+    harmless-note: This is expected at startup, and when a router restarts.
     meaning: The tunneler connected to this edge router or disconnected from it.
     samples:
       match: ['(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1125 on_ziti_event() ztx[anna] router er-a connected']
@@ -124,7 +124,7 @@ signatures:
       connection-type: {text: hosting}
       state: {text: up}
       remote: [serviceName, {field: msg, regex: ' service\[(.*)\]'}]
-    harmless-note: Always.
+    harmless-note: This is a routine message.
     meaning: The tunneler is binding this service.
     samples:
       match:
@@ -144,7 +144,7 @@ signatures:
       connection-type: {text: hosting}
       state: {text: removed}
       remote: [{field: msg, regex: '\(removed\) - (.*):[^: ]+ =*$'}, {field: msg, regex: 'unavailable service: (.+)$'}]
-    harmless-note: After a change to the service or its policies.
+    harmless-note: This is expected after a change to the service or its policies.
     meaning: The service was deleted or the identity lost access to it. The tunneler no longer hosts or intercepts it.
     samples:
       match:
