@@ -216,8 +216,19 @@ void f() {
 	ZITI_LOG(INFO, "only informational");
 }`,
 	}, nil, `texts: ['door %s is known to a rule']`)
-	wantUnknown(t, r, 5, "warning door %s squeaks [a.go:4 a.go:5]", "fatal hinge %s broke [a.go:7]",
+	wantUnknown(t, r, 5, "warning door %s squeaks [a.go:4 a.go:5]", `fatal hinge "%s" broke [a.go:7]`,
 		"warning bell[%s] rang %s times [b.c:3]", "error volume is at 100% [b.c:5]")
+}
+
+func TestCheck_MatchesQuotedValues(t *testing.T) {
+	r := check(t, files{"a.go": `package a
+func f() {
+	log.Errorf("door %q is stuck", id)
+	log.Errorf("hinge %-8q is stuck", id)
+	log.Errorf("latch %q is stuck", id)
+}`,
+	}, nil, `texts: ['door "%s" is stuck', 'hinge "%s" is stuck', 'latch %s is stuck']`)
+	wantUnknown(t, r, 3)
 }
 
 func TestCheck_TwoTreesListOnlyNewlyUnknownMessages(t *testing.T) {

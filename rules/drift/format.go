@@ -14,14 +14,17 @@ var (
 	cVerb  = textutil.LazyRegexp(`%%|%[-+#0]*(?:\d+|\*)?(?:\.(?:\d+|\*)?)?(?:hh|ll|I64|[hlLjzt])?[a-zA-Z]`)
 )
 
-// replaceVerbs replaces each verb in a format string with a wildcard.
+// replaceVerbs replaces each verb in a format string with a wildcard, which is quoted for %q.
 func replaceVerbs(format string, verb *regexp.Regexp) string {
 	if !strings.Contains(format, "%") {
 		return format
 	}
 	return verb.ReplaceAllStringFunc(format, func(v string) string {
-		if v == "%%" {
+		switch v[len(v)-1] {
+		case '%':
 			return "%"
+		case 'q':
+			return `"` + wildcard + `"`
 		}
 		return wildcard
 	})
