@@ -190,7 +190,7 @@ signatures:
       - cause: The controller's clock is wrong.
         check: many devices fail together. Run `date -u` on the controller's host.
     steps:
-      - do: Check the certificate's source. If `1st Party` (1.6.2 and later) is false, a third-party CA issued it.
+      - do: Check the certificate's source. If `1st Party` (1.6.1 and later) is false, a third-party CA issued it.
         command: ziti edge list authenticators 'id="{authenticatorId}"'
       - do: >-
           If a third-party CA issued it, reissue it there. Enroll the new certificate unless the CA matches devices by

@@ -59,7 +59,7 @@ signatures:
       - cause: >-
           This controller was never initialized or joined, or started with a different `dataDir`, so even `admin` is
           unknown.
-        check: it logs `the controller has not yet been initialized` at startup.
+        check: it logs `no default admin exists` at startup.
     steps:
       - do: List the existing usernames.
         command: ziti edge list authenticators 'method="updb" limit none'
@@ -203,11 +203,14 @@ signatures:
       - do: If this identity needs the rejected method, assign a policy that allows it.
         command: ziti edge update identity {identityId} -P {.policy}
         warning: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
-      - do: >-
-          If every identity with this policy needs the method, enable it in the policy. For passwords, use
-          `--primary-updb-allowed`.
+      - do: Allow certificates in the policy only if every identity that uses it needs them.
         command: ziti edge update auth-policy {authPolicyId} --primary-cert-allowed
-        warning: this allows the method for every identity that uses the policy.
+        warning: this allows certificates for every identity that uses the policy.
+        if: {not-text: [does not allow updb]}
+      - do: Allow passwords in the policy only if every identity that uses it needs them.
+        command: ziti edge update auth-policy {authPolicyId} --primary-updb-allowed
+        warning: this allows passwords for every identity that uses the policy.
+        if: {not-text: [invalid certificate authentication]}
     see-also: >-
       C SDK clients (ziti-edge-tunnel, desktop and mobile) log `API request[/authenticate] failed code[INVALID_AUTH]`.
 
@@ -224,9 +227,7 @@ signatures:
       - encountered error during %s auth when looking up auth policy # controller/model/authenticator_mod_cert.go
       - reading identity, detected auth policy id but failed to find it # controller/internal/routes/identity_api_model.go
     capture: [identityId, authPolicyId, authenticatorId, username]
-    meaning: >-
-      The controller could not read the identity's auth policy, so it cannot allow the attempt. The database is
-      inconsistent.
+    meaning: The controller could not read the identity's auth policy, without which the identity cannot authenticate.
     causes:
       - cause: The identity refers to an auth policy that no longer exists.
         check: run `ziti edge list auth-policies 'id="AUTHPOLICYID"'`.

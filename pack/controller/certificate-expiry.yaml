@@ -148,7 +148,7 @@ diagnoses:
     severity: critical
     summary: >-
       {node} cannot connect to the controller at {refusal.address}, whose certificate expired at {refusal.until}.
-    cause: New connections between them fail until it is replaced.
+    cause: New connections that use it fail until it is replaced.
     remedy:
       - do: "If the package, image or chart issued the controller's certificates, renew them:"
         warning: this restarts the controller, so confirm first that the other voters have quorum.
@@ -176,6 +176,8 @@ diagnoses:
     alternatives:
       - cause: The rejecting controller's clock is wrong.
         check: compare `current time` in the error with the actual time.
+      - cause: A CA in the certificate's chain has expired.
+        check: the date in the error would be the CA's expiry date, not the certificate's.
     explains: [quorum-loss, not-initialized]
     suppresses: [join-unreachable]
     evidence: [cert-expired, cert-bad-remote, cert-remote-expired, cluster-peer-not-connected, incoming-conn-error]

@@ -72,24 +72,24 @@ signatures:
         check: run `ziti edge list identity edge-router-policies IDENTITY`.
       - cause: A router's tunneler can use only its own router, which is not assigned to the service.
         check: >-
-          `operation` starts with `tunnel.` and the router is missing from `ziti edge list service edge-routers
-          SERVICE`.
-        confirmed-by: [tunnel.create, xgress_edge_tunnel]
+          the router's tunneler hosts or intercepts the service, and the router is missing from `ziti edge list service
+          edge-routers SERVICE`.
+        confirmed-by: [tunnel.create, createTunnelTerminatorV2Handler, xgress_edge_tunnel]
     steps:
       - do: Check which of the two lists is missing the router.
         command: ziti edge list service edge-routers {.service}; ziti edge list identity edge-routers {.identity}
-        if: {not-text: [tunnel.create, xgress_edge_tunnel]}
+        if: {not-text: [tunnel.create, createTunnelTerminatorV2Handler, xgress_edge_tunnel]}
       - do: If the service does not have the router, create a service edge router policy.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles @{.service} --edge-router-roles @{routerId}
       - do: If the identity does not have the router, create an edge router policy.
         command: ziti edge create edge-router-policy {.policy} --identity-roles @{.identity} --edge-router-roles @{routerId}
-        if: {not-text: [tunnel.create, xgress_edge_tunnel]}
+        if: {not-text: [tunnel.create, createTunnelTerminatorV2Handler, xgress_edge_tunnel]}
       - do: >-
           If you do not restrict services by router, allow all services on all routers. Service policies still control
           access.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles '#all' --edge-router-roles '#all'
         warning: this removes every existing restriction of a service to specific routers.
-        if: {not-text: [tunnel.create, xgress_edge_tunnel]}
+        if: {not-text: [tunnel.create, createTunnelTerminatorV2Handler, xgress_edge_tunnel]}
     see-also: >-
       The router logs the same error in `failed to dial fabric` or `tunnel failed`. Before 2.1.0, it logs nothing for
       hosting and the error omits the missing policy (openziti/ziti#4193).

@@ -238,12 +238,12 @@ signatures:
     retried: {subject: [error]}
     meaning: >-
       The `error` field gives the reason and `operation` identifies the request, such as `create.circuit` for a dial.
-      A `tunnel.` prefix means the router's own tunneler. A `terminatorId` with no `operation` means a client's bind.
+      A `tunnel.` prefix means the router's own tunneler. A `terminatorId` with no `operation` means a bind.
     steps:
       - do: Look up the message in the `error` field.
         command: zlog explain {error|the text of the error field}
     see-also: >-
-      This is the controller's only error for a dial that fails before path selection. The `token` field is the
+      This is often the controller's only error for a dial that fails before routing. The `token` field is the
       client's session token, a full JWT in 2.0 and later, so keep it secret. In 1.6 and earlier, it matches the token
       in the router's `failed to dial fabric`.
 
@@ -265,9 +265,9 @@ signatures:
     causes:
       - cause: The service was just deleted or recreated, and the client still has the old ID.
         check: run `ziti edge list services 'id="ID"'`.
-      - cause: The router's identity no longer has a Bind policy for the service.
+      - cause: If the service still exists, the router's identity no longer has a Bind policy for it.
         check: run `ziti edge policy-advisor identities ROUTER SERVICE -q`.
-        if: {text: [tunnel.create.terminator.v2]}
+        if: {text: [tunnel.create.terminator.v2, createTunnelTerminatorV2Handler]}
     steps:
       - do: Check whether the service ID still exists. A recreated service has a new ID.
         command: ziti edge list services 'id="{.id}"'
@@ -276,7 +276,7 @@ signatures:
         run-on: the client's host
       - do: Check that the policy advisor shows Bind as Y for the router.
         command: ziti edge policy-advisor identities {.router} {.service} -q
-        if: {text: [tunnel.create.terminator.v2]}
+        if: {text: [tunnel.create.terminator.v2, createTunnelTerminatorV2Handler]}
     see-also: If a circuit event is emitted, its cause is `INVALID_SERVICE`.
 
   - id: dial-session-unknown-to-controller
@@ -315,7 +315,7 @@ signatures:
         run-on: the controller's host
         warning: >-
           authentication and new connections fail while the controller restarts. Back up first with `ziti agent
-          controller snapshot-db FILE`.
+          controller snapshot-db`.
         versions: '>=2.0.0 <2.0.3'
     see-also: >-
       The controller then logs `responded with error` with `invalid session`. The C SDK (as of 1.18.7) expects the old
@@ -340,7 +340,7 @@ signatures:
       - cause: The API session expired or was removed by an identity change or `ziti edge delete api-session`.
         check: look for the identity in `ziti edge list api-sessions`.
       - cause: The client has a legacy API session from another cluster member, and legacy sessions are not replicated.
-        check: compare `ctrlId` with the controller that authenticated the client.
+        check: the identity appears in `ziti edge list api-sessions` only on another member.
     steps:
       - do: Wait a minute for the client to re-authenticate automatically.
       - do: If the client does not recover, restart it, which drops its connections.

@@ -14,7 +14,7 @@ signatures:
       - {text: 'received failed route status from [r/%s] for attempt [#%s] of [s/%s] (%s)', generic: true} # controller/network/routesender.go
       - {text: 'error creating route for [s/%s] on [r/%s] (%s)', generic: true} # controller/network/routesender.go
     capture: [circuitId, serviceId, serviceName, sessionId, apiSessionId, attemptNumber, error]
-    harmless-note: The retry succeeded if no `circuit creation failed after` message follows for the same `circuitId`.
+    harmless-note: This is harmless if the retry succeeds.
     harmless:
       - {without: [circuit-retries-exceeded], within: 2m, same: [circuitId]}
     retried: {}
@@ -27,7 +27,9 @@ signatures:
       - cause: The hosting application disconnected and left a stale terminator.
         confirmed-by: [host for terminator address … not found]
     steps:
-      - do: Search for `circuit creation failed after` with this circuit ID. If it is absent, the retry succeeded.
+      - do: >-
+          Search for `circuit creation failed after` with this circuit ID. A retry that finds no terminator or path
+          logs only `responded with error`, without the ID.
         command: '@log-recent ziti-controller 1h | grep {circuitId}'
         run-on: the controller's host
       - do: If the retry also failed, resolve the innermost error on the router in `[r/…]`.
@@ -198,7 +200,7 @@ signatures:
     capture: [token, routerId, serviceId, service, sendError, error]
     harmless-note: A single failure next to a `disconnected` message is expected.
     retried: {subject: [routerId]}
-    meaning: The control channel closed before the result of a dial could be delivered, so the client times out.
+    meaning: The control channel closed before the result of a dial or bind could be delivered, so it times out.
     causes:
       - cause: The router disconnected while the dial was in progress.
         check: the controller logs `disconnected` for this `routerId`.

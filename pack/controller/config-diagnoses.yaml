@@ -20,7 +20,7 @@ diagnoses:
         with: {node: '{node}'}
     confirm:
       - command: sudo python3 -c 'import sys,yaml; yaml.safe_load(open(sys.argv[1]))' "${CONFIG:?the configuration file}"
-        expect: the same parse error
+        expect: a parse error, unless the fault is an invalid value
     alternatives:
       - cause: A section uses a name from a different version.
         check: the file would parse, and the error would report a missing section.
@@ -104,7 +104,7 @@ diagnoses:
     alternatives:
       - cause: The advertised hostname is not in the certificate's SANs.
         check: the error would include the hostname.
-      - cause: A different setting is empty, which also causes a panic in 1.x.
+      - cause: A different setting is empty, which causes the same panic in any version.
         check: '`advertiseAddress` is set, but `dataDir`, `db` or `listener` has no value.'
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     suppresses: [controller-panic, restart-loop, config-malformed]
@@ -237,9 +237,9 @@ diagnoses:
     summary: The cluster lists {change.member} at {change.old}, but it is now at {change.new}.
     cause: Raft dials the stored address, so the member is unreachable unless that address still reaches it.
     remedy:
-      - do: Point {change.old} back to the controller, using DNS or a secondary IP address. No other change is needed.
+      - do: Point {change.old} back to the controller, using DNS or a secondary IP address. Keep it in the SANs.
         warning: >-
-          if half of the voters have moved, the cluster has no leader and this is the only fix. Restore the old
+          if several voters have moved, the cluster may have no leader, and re-adding then fails. Restore the old
           addresses, then move one controller at a time.
       - recipe: recipe-add-member
         with: {do: "If you want the new address, re-add the controller with it. The certificate's SANs must include that address. The controller keeps its data.", address: '{change.new}'}

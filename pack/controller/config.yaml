@@ -430,10 +430,10 @@ signatures:
       - {msg: {prefix: 'panic: yaml: '}}
     capture:
       error: [error, {field: msg, regex: '^panic: (.*)'}]
-    meaning: The controller cannot start. The error gives the line where parsing failed.
+    meaning: The controller cannot start. The error usually gives the line where parsing failed.
     causes:
       - There is a tab, incorrect indentation or a missing colon at or just above that line.
-      - A template variable was not expanded, leaving braces or a dollar sign on that line.
+      - A template variable was not expanded, leaving `{{` in the file.
     remedy: Fix the line and validate the file with a YAML parser before restarting.
     samples:
       match:
@@ -487,11 +487,12 @@ signatures:
     when:
       - {msg: 'panic: interface conversion: interface {} is nil, not string', frames: controller/config.LoadConfig}
     meaning: >-
-      Versions 1.4 to 1.8 panic if `ctrl.options.advertiseAddress` is missing. An empty `dataDir`, `db` or
-      `ctrl.listener` causes the same panic.
+      Versions 1.4 to 1.8 panic if `ctrl.options` has no `advertiseAddress`. In any version, a `dataDir`, `db` or
+      `ctrl.listener` key with no value causes the same panic.
     causes:
-      - The `advertiseAddress`, `listener` or `dataDir` setting is commented out, misspelled or empty.
-    remedy: Add the missing value. The first OpenZiti function in the stack trace shows which section was being loaded.
+      - The `advertiseAddress` setting is commented out or misspelled.
+      - The `dataDir`, `db` or `listener` key has no value.
+    remedy: Add the missing value. For `dataDir` or `db`, use the previous path, where the controller's data is.
     samples:
       match:
         - "panic: interface conversion: interface {} is nil, not string\n\ngoroutine 1 [running]:\ngithub.com/openziti/ziti/controller/config.LoadConfig({0x7fff, 0x1})\n\tgithub.com/openziti/ziti/controller/config/config.go:585 +0x45fa"

@@ -23,7 +23,7 @@ diagnoses:
         with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
       - do: If this is the only member, restore its `ctrl-ha.db` as you would a backup, using this procedure.
         command: zlog rules show recipe-restore-alone
-        warning: do not initialize the controller, even though its log suggests it. Changes would be silently lost.
+        warning: do not initialize the controller. Later changes would be silently lost.
     after-recovery:
       - do: Find out what removed or replaced `raft.db`, and confirm that the data directory is on persistent storage.
         command: findmnt -T "${DATADIR:?the cluster.dataDir path}"

@@ -74,8 +74,8 @@ signatures:
       - msg: {prefix: "panic: invalid page type"}
       - msg: {prefix: "panic: freepages: failed to get all reachable pages"}
     meaning: >-
-      The file's header is intact, so the controller starts but panics when it reads the corrupt page, often after
-      every restart.
+      The file's header is intact, but the controller panics when it reads the corrupt page, often after every
+      restart.
     causes:
       - The storage is failing, in which case `dmesg` shows I/O errors and other files are affected.
       - A copy of `ctrl-ha.db` or `raft.db` was taken while the file was in use.

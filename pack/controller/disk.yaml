@@ -118,8 +118,8 @@ diagnoses:
     alternatives:
       - cause: The file system is mounted read-only.
         check: the error would be `read-only file system`.
-      - cause: The service user exceeded a disk quota.
-        check: '`df` shows free space.'
+      - cause: The file system has run out of inodes.
+        check: '`df -h` shows free space, but `df -i` does not.'
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     explains: [divergent-state, leadership-flapping, quorum-loss]
     suppresses: [failover, controller-panic, restart-loop, snapshot-install-loop, join-unreachable]

@@ -271,11 +271,14 @@ signatures:
         command: ziti edge update ext-jwt-signer {.signer|the signer name} --enroll-auth-policy {.policy}
         versions: '>=1.8'
         warning: this policy's security rules apply to every identity that enrolls afterward.
-      - do: >-
-          If you prefer to keep the current policy, allow the method in it. For certificates, use
-          `--primary-cert-allowed`.
+      - do: To keep the current policy instead, allow certificates in it.
+        command: ziti edge update auth-policy {.policy} --primary-cert-allowed
+        warning: this allows certificates for every identity that uses the policy.
+        if: {not-text: [does not allow ext-jwt, could not read auth policy]}
+      - do: To keep the current policy instead, allow external JWTs in it.
         command: ziti edge update auth-policy {.policy} --primary-ext-jwt-allowed
-        warning: this allows the method for every identity that uses the policy.
+        warning: this allows external JWTs for every identity with the policy, from any signer unless it lists some.
+        if: {not-text: [does not allow cert, limited to, could not read auth policy]}
       - do: Add the signer to the policy's allowed signers.
         command: ziti edge update auth-policy {.policy} --primary-ext-jwt-allowed-signers {.oldid|the old ID} --primary-ext-jwt-allowed-signers {.newid|the new ID}
         warning: this replaces the whole list. Include every existing signer, or its users will be locked out.

@@ -298,19 +298,19 @@ signatures:
       - {error: 'out of order event detected, currentIndex'}
       - {msg: 'out of order event detected, currentIndex'}
     harmless-note: >-
-      This is expected while a controller catches up after startup. Routers on 1.1 also log a few with `receivedIndex`
-      0 on every connect.
+      A few are expected when a reconnect replays old events. Routers on 1.1 also log a few with `receivedIndex` 0 on
+      every connect.
     meaning: Events must arrive in Raft index order, and this event's index is not higher than the current one.
     causes:
       - >-
         A startup or reconnect replayed old events, producing a few messages with `currentIndex` at or above
         `receivedIndex`.
       - >-
-        A 1.6 controller started behind the Raft log and kept a stale model, so every later change logs this and
-        routers never receive new policies.
+        A 1.6 controller started with unapplied Raft entries and left those changes out of the model that it sends to
+        routers. The messages stop, but the changes stay missing.
     remedy: >-
-      If the messages persist, run `ziti fabric validate router-data-model <router filter>`. If differences remain,
-      restart this controller after it has caught up, and upgrade it.
+      If the messages persist, or a 1.6 controller logs them at startup, run `ziti fabric validate router-data-model`.
+      If it finds differences, restart this controller after it has caught up. Version 2.0 fixes the startup bug.
     references: ["https://github.com/openziti/ziti/issues/4439"]
     samples:
       match:

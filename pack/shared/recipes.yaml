@@ -527,7 +527,7 @@ recipes:
         impact: stop
         member: '{node}'
       - do: Set the empty database aside and replace it with the newest snapshot.
-        command: sudo sh -c 'gzip -dc "$1/snapshots/$2/state.bin" > "$1/ctrl-ha.db.new" && chown --reference="$1" "$1/ctrl-ha.db.new" && mv -n "$1/ctrl-ha.db" "$1/ctrl-ha.db.empty" && mv -n "$1/ctrl-ha.db.new" "$1/ctrl-ha.db"' sh "${DATADIR:?the dataDir path}" "${SNAPSHOT:?the snapshot directory}"
+        command: sudo sh -c 'gzip -dc "$1/snapshots/$2/state.bin" > "$1/ctrl-ha.db.new" && chown --reference="$1" "$1/ctrl-ha.db.new" && mv -n "$1/ctrl-ha.db" "$1/ctrl-ha.db.empty" && mv -n "$1/ctrl-ha.db.new" "$1/ctrl-ha.db"' sh "${DATADIR:?the dataDir path}" "${SNAPSHOT:?the name of the newest directory under snapshots}"
         run-on: '{node|the affected host}'
         warning: >-
           do this only if every snapshot predates the loss; a later one contains the empty database. Unpacking any but
