@@ -35,6 +35,7 @@ signatures:
           If this is a transit router, which cannot be re-enrolled, create and enroll a replacement under a new name,
           then delete the old one. Update anything that references the old ID.
         command: ziti edge create transit-router {.newname|a new name} -o router.jwt
+        warning: deleting a router also deletes its terminators, so record any static ones first.
     see-also: >-
       The controller logs `connection handler error` with `certificate has expired`, while the router sees only `EOF`.
       With `--extend`, as in the Linux package, the router logs `no controller is available` instead of this message.
@@ -77,8 +78,9 @@ signatures:
         command: '@restore-owner ziti-router'
         run-on: the router's host
         if: {text: [cannot set], not-text: [pem storage]}
-      - do: Move the embedded certificate to a file and reference that file in `identity`.
+      - do: Move the embedded certificate to a file, reference that file in `identity` and restart the router.
         run-on: the router's host
+        warning: restarting drops all connections through this router.
         if: {text: [pem storage]}
       - do: Restore the controller connection, using the error in `unable to connect controller`.
         run-on: the router's host
@@ -87,7 +89,7 @@ signatures:
         command: sudo nsenter --target $(systemctl show -p MainPID --value ziti-router) --mount -- ziti agent set-log-level fatal -t router
         run-on: the router's host
         warning: the router logs no other errors in the meantime, so an outage could go unnoticed.
-      - do: Restore the log level once the permissions are fixed.
+      - do: Restore the log level once the cause is fixed.
         command: sudo nsenter --target $(systemctl show -p MainPID --value ziti-router) --mount -- ziti agent set-log-level info -t router
         run-on: the router's host
     see-also: >-

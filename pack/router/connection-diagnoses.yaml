@@ -42,7 +42,7 @@ diagnoses:
       - do: Check whether the router exists. Add `-j` to see fingerprints.
         command: ziti edge list edge-routers 'limit none'
         if: {text: [unenrolled router, fingerprint mismatch, enrollment incomplete, verify dialer, '(x509:']}
-      - do: If it was deleted by mistake, recreate it and enroll it with the new JWT. Add its new ID to its policies.
+      - do: If it was deleted by mistake, recreate it with its `-t` and `-a` options, enroll it and update its policies.
         command: ziti edge create edge-router "${ROUTER_NAME:?the router name}" -o router.jwt
         if: {text: [unenrolled router]}
       - do: 'Otherwise, if the router belongs to this network, re-enroll it, which also refreshes its CA bundle:'

@@ -79,8 +79,8 @@ signatures:
       error: [error, msg]
       endpoint: [endpoint, {field: _context, regex: '@(\S+)$'}]
     meaning: >-
-      An `x509:` error means that the router rejected the controller's certificate. `remote error: tls:` means that
-      the controller rejected the router's.
+      An `x509:` error means that the router rejected the controller's certificate. `remote error: tls:` about a
+      certificate means that the controller rejected the router's.
     causes:
       - cause: The router's CA bundle does not contain the controllers' root CA.
         if: {text: [unknown authority]}

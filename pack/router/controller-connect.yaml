@@ -96,7 +96,9 @@ signatures:
         run-on: the router's host
         versions: '>=2.0'
     see-also: >-
-      The router retries with a backoff of up to 5 minutes, and existing circuits keep working.
+      A saved endpoints file, named in `loading controller endpoints from`, overrides `ctrl.endpoint`; move it aside
+      when you change the address. The router retries with a backoff of up to 5 minutes, and existing circuits keep
+      working.
       `successfully connected to controller` marks recovery. For the current state, run `ziti agent inspect
       router-controllers` on the router (2.0 and later) or `ziti fabric inspect router-controllers` (1.1.6 and later).
 

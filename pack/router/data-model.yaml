@@ -208,8 +208,11 @@ signatures:
     steps:
       - do: Find the CA whose `fingerprint` matches the logged `kid`.
         command: ziti edge list cas -j
-      - do: If no CA matches, the certificate is a controller's; reissue it with the same CA and SANs.
+      - do: >-
+          If no CA matches, look for that SHA-1 fingerprint among the controllers' certificates and CA bundles, and
+          reissue the certificate with the same subject, key and SANs.
         run-on: the controller's host
+        warning: a root CA with a different subject or key locks out every router and client.
       - do: >-
           If a CA matches, reissue its certificate with the same subject and key, so that its client certificates stay
           valid.
@@ -267,9 +270,12 @@ signatures:
     steps:
       - do: Inspect the posture check for missing fields.
         command: ziti edge list posture-checks 'id="{postureCheckId}"' -j
-      - do: Recreate the posture check with a valid semantic and swap it into the policy.
-        command: ziti edge create posture-check process-multi {.name} AllOf {.os|the operating system} {.paths}
-        warning: add the new check before removing the old one, or the policy will admit devices that it should block.
+      - do: >-
+          Recreate it with `ziti edge create posture-check process-multi`, using AllOf or AnyOf and the same paths,
+          `--hash-sigs`, `--signer-fingerprints` and `--role-attributes`. Then swap it into the policies.
+        warning: >-
+          without the hashes and signers, any binary at that path passes. Add the new check before removing the old
+          one, or the policies will admit devices that they should block.
         if: {text: [invalid semantic]}
       - do: Upgrade the routers. If they already run the latest version, report the bug with the stack trace.
         command: ziti version
@@ -296,23 +302,30 @@ signatures:
     harmless-note: Isolated occurrences are harmless if the user can reach the service.
     retried: {}
     meaning: >-
-      The router could not use a client's TOTP token or other posture response. On this router, the client cannot
-      reach services that require that posture check.
+      The router ignored a client's TOTP token or other posture response. Unless it was a repeat, the client may fail
+      that posture check on this router.
     causes:
       - cause: The TOTP token has expired or belongs to an earlier API session.
         confirmed-by: [token is expired, but instance is for]
       - cause: The router does not have the issuing controller's signing key yet.
         confirmed-by: [public key not found]
-      - cause: The client is newer than the router and sent an unsupported posture response type.
-        if: {text: [unknown posture response type]}
+      - cause: The client sent an empty or unchanged process list, which is harmless.
+        if: {text: [unknown posture response type … ProcessList]}
+      - cause: The client sent a posture response type that this router version does not evaluate.
+        if: {text: [unknown posture response type], not-text: [ProcessList]}
     steps:
       - do: Ask the user to enter the MFA code again.
         run-on: the user's device
+        if: {not-text: [unknown posture response type]}
       - do: If many users are affected, check the router's connections to the controllers.
         command: ziti fabric inspect router-controllers
+        if: {not-text: [unknown posture response type]}
+      - do: Take no action unless a posture check fails. If one does and the client is newer, upgrade the router.
+        warning: upgrading restarts the router and drops its connections.
+        if: {text: [unknown posture response type]}
 
   - id: token-key-unreadable
-    title: Router cannot parse a controller's JWT signing key
+    title: Router cannot parse a JWT signing key or CA certificate
     category: routers
     severity: error
     program: router
@@ -323,8 +336,8 @@ signatures:
       - unknown public key format # common/router_data_model.go, from 0.34.2
     capture: [kid, format, error]
     meaning: >-
-      The router ignores the key and rejects tokens signed with it, so clients that authenticated with that controller
-      cannot connect.
+      The router ignores the key, which belongs to a controller or a trusted CA. Clients whose tokens or certificates
+      were signed with it cannot connect.
     causes:
       - cause: The certificate uses an encoding that Go rejects, such as a negative serial number in Go 1.23 and later.
         confirmed-by: [negative serial number]
@@ -332,10 +345,12 @@ signatures:
       - do: Find the controller whose server certificate fingerprint matches the logged `kid`.
         command: sudo openssl x509 -noout -fingerprint -sha1 -in {.server-cert|the server certificate}
         run-on: each controller's host
-      - do: "Reissue that controller's certificates:"
+      - do: "If one matches, reissue that controller's certificates:"
         warning: routers and clients will reject the controller if the CA changes or a SAN is missing.
       - recipe: recipe-controller-certificate
-    see-also: Controllers log the same error for other cluster members' keys.
+    see-also: >-
+      If no controller matches, `kid` is a CA's fingerprint; see `client-ca-unreadable-for-router`. Controllers log the
+      same error for other cluster members' keys.
 
   - id: policy-copy-incomplete
     title: Router data model is inconsistent
@@ -401,8 +416,8 @@ signatures:
         check: run `ls -ld` and `df -h` on the directory in `error`.
     steps:
       - do: >-
-          Check disk space and permissions, and make the directory in `error` writable. The router saves again on the
-          next change.
+          Check disk space and permissions, and make the directory in `error` writable. The router retries every 30
+          seconds by default.
         command: 'df -h; @list-data ziti-router'
         run-on: the router's host
 

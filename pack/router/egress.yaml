@@ -305,7 +305,7 @@ signatures:
         if: {text: [unable to create dialer]}
       - do: Find the terminator with the wrong Binding or Address.
         command: ziti fabric list terminators 'service.id="{serviceId}"'
-      - do: Create a replacement terminator.
+      - do: Create a replacement terminator, with the old one's `--cost`, `--precedence` and `--instance-id`, if any.
         command: ziti fabric create terminator {.service} {.router} tcp:{.host}:{.port}
       - do: Delete the incorrect terminator by ID.
         command: ziti fabric delete terminator {.id|the ID of the terminator}

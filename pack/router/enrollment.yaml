@@ -136,7 +136,7 @@ signatures:
           needed.
         command: ziti edge list edge-routers 'name="{.router}"' -j
       - do: Enroll again with `-a EC` or `-a RSA` to match the existing key.
-        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt {.jwt|the absolute path of the token file} -a EC'
+        command: sudo env -C /var/lib/ziti-router ziti router enroll config.yml --jwt {.jwt|the absolute path of the token file} -a EC
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
@@ -177,7 +177,7 @@ signatures:
       - cause: The `--jwt` file came from `ziti edge create identity` instead of `ziti edge create edge-router`.
         check: the token's `em` claim is `ott` instead of `erott`.
     steps:
-      - do: Create an edge router to get a router token.
+      - do: Create an edge router to get a router token. Add `-t` if it has a tunnel listener.
         command: ziti edge create edge-router {.router} -o router.jwt
       - do: Enroll the router with that token.
         command: '@enroll-router {.jwt|the absolute path of the token file}'

@@ -16,7 +16,7 @@ signatures:
     meaning: The terminating side waited 3 minutes for the client's first message, then closed the circuit.
     causes:
       - cause: The client gave up or exited during the dial, which is common when dials are slow.
-        check: the controller logs `late` responses or `timeout creating routes`.
+        check: the controller logs `timeout creating routes`.
       - cause: Payloads are being lost on the links between the routers.
         check: look for forwarding errors in the routers' logs.
     steps:
@@ -67,7 +67,8 @@ signatures:
     texts:
       - no controller available, cannot create circuit # router/xgress_edge/listener.go
     capture: [connId, identityId, token, service]
-    harmless-note: This is expected for a few seconds after the router starts and, in 2.x, while its only controller restarts.
+    harmless-note: >-
+      This is expected for a few seconds after the router starts and, from 2.1, while its only controller restarts.
     harmless:
       - {start: 1m}
     retried: {limit: 10m, success: [router-reached-controller]}
@@ -131,8 +132,9 @@ signatures:
     steps:
       - do: 'Check that the identity has access: Dial must be Y for a client, and Bind for a host.'
         command: ziti edge policy-advisor identities {identityId} {.service} -q
-      - do: If the identity should have access but does not, create a service policy.
+      - do: If the identity should have access but does not, create a service policy. For a host, change Dial to Bind.
         command: ziti edge create service-policy {.policy} Dial --service-roles @{.service} --identity-roles @{identityId}
+        warning: add `--posture-check-roles` if the service requires posture checks, or this policy bypasses them.
         if: {not-text: [posture check, not found by id]}
       - do: Look up the posture check and have the user satisfy it (MFA, process or operating system).
         command: ziti edge list posture-checks
@@ -172,7 +174,7 @@ signatures:
         check: restarting the client fixes it.
         confirmed-by: [unable to get service token either by]
       - cause: The router is missing the token's signing key.
-        confirmed-by: [unable to find key, signature is invalid]
+        confirmed-by: [public key not found, signature is invalid]
     steps:
       - do: Restart the client.
         run-on: the client's host
@@ -283,9 +285,7 @@ signatures:
       The API session exists, but the router could not verify that the client's certificate belongs to it. The client
       cannot connect.
     causes:
-      - cause: >-
-          In an HA cluster, a router older than 2.0.4 omits the CA or intermediate of the controller that issued the
-          certificate.
+      - cause: A router older than 2.0.4 does not recognize the signing CA or intermediate that issued the certificate.
         check: >-
           only clients that authenticated with one controller fail, or all clients whose CA is not the controllers'
           own.
@@ -297,9 +297,9 @@ signatures:
       - do: Restart the client so that it re-authenticates.
         run-on: the client's host
       - do: >-
-          If the error returns, upgrade the routers one at a time: to 2.0.4 or later if the controllers run 2.x, and
-          otherwise to the latest 1.x.
-        warning: upgrading restarts each router and drops its connections.
+          If the error returns, upgrade the controllers, then the routers one at a time: to 2.0.4 or later, or to the
+          latest 1.x.
+        warning: back up the database first. Upgrading restarts each router and drops its connections.
     see-also: C SDK clients log the same error after `connect rejected:`.
 
   - id: client-certificate-expired-at-router
@@ -321,8 +321,11 @@ signatures:
       - do: Check the router's clock and correct it if necessary.
         command: '@show-clock'
         run-on: the router's host
-      - do: If the clock is correct, re-enroll the device with a new token. It keeps its identity and policies.
+      - do: If the clock is correct, create a new enrollment token. The device keeps its identity and policies.
         command: ziti edge create enrollment ott {.identity} -d 1440 -o identity.jwt
+      - do: Add the token in the device's tunneler, or enroll to a new identity file and start the client with it.
+        command: ziti edge enroll --jwt identity.jwt --out {.identity}-new.json
+        run-on: the client's host
 
   - id: api-session-certificate-expired-at-router
     title: Router rejected an expired API session certificate

@@ -97,8 +97,8 @@ signatures:
           restart.
         run-on: the other router's host
         warning: >-
-          restarting drops all connections through that router. In 1.6.6 and earlier, routers that dial it keep the
-          old address until they are restarted too.
+          restarting drops that router's connections, and 1.4 and later exit if the address is not in its SANs. In 1.6.6
+          and earlier, restart the routers that dial it too.
         if: {text: [EOF, connection reset by peer]}
       - do: If it does, read why the peer rejected the link.
         command: "@log ziti-router | grep -E 'router id mismatch|unable to verify|connection handler error' | tail"
@@ -118,8 +118,8 @@ signatures:
         command: '@restart ziti-router'
         run-on: the other router's host
         warning: >-
-          restarting drops all connections through that router. In 1.6.6 and earlier, routers that dial it keep the
-          old address until they are restarted too.
+          restarting drops that router's connections, and 1.4 and later exit if the address is not in its SANs. In 1.6.6
+          and earlier, restart the routers that dial it too.
         if: {not-text: [is after, EOF, connection reset by peer]}
       - do: If the routers should not link, assign them different `groups` under `link.dialers` and `link.listeners`.
         run-on: both routers' hosts
@@ -216,10 +216,10 @@ signatures:
     steps:
       - do: Look for duplicate addresses in the Listeners column.
         command: ziti fabric list routers
-      - do: Set a unique address or port in `link.listeners.advertise`, then restart the router.
+      - do: Set `link.listeners.advertise` to an address and port that reach only that router, then restart it.
         command: '@restart ziti-router'
         run-on: one of the two routers
-        warning: restarting drops all connections through that router.
+        warning: restarting drops that router's connections, and 1.4 and later exit if the address is not in its SANs.
       - do: If the old router has been decommissioned, delete it.
         command: ziti edge delete edge-router {.old-router-id|the ID of the old router}
         warning: >-

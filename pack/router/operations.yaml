@@ -97,7 +97,7 @@ signatures:
       - cause: The `proxy` setting is a plain address instead of a map with `type` and `address`.
         check: run `grep -n -A4 '^proxy' CONFIG`.
     steps:
-      - do: Nest `type` and `address` keys under `proxy:`.
+      - do: 'Nest `type: http` and `address: HOST:PORT` under `proxy:`.'
         command: sudo grep -n -A4 '^proxy' {.config|the configuration file}
         run-on: the router's host
       - do: Restart the router.

@@ -147,7 +147,8 @@ signatures:
       - do: 'Add or correct the `binding: edge` entry under `listeners`.'
         command: sudo grep -n -A6 '^listeners' {.config|the configuration file}
         run-on: the affected host
-      - do: If the router should not serve clients, move `edge.csr` to the top level and remove `edge`.
+      - do: >-
+          If the router should not serve clients, move `edge.csr` to the top level, and remove `edge` and its listener.
         run-on: the affected host
         warning: the router will not start without `csr`. Before 1.5.4, its built-in tunneler also requires `edge`.
       - do: Start the router if systemd has not already restarted it.

@@ -44,6 +44,7 @@ signatures:
           for ports 1024 and above.
         command: ziti tunnel host -i {.identity}.json
         run-on: the tunneler's host
+        warning: '`proxy` listens on all interfaces, so anyone who can reach its ports can use those services.'
     see-also: For other resolver failures, see `tunnel-dns-server-not-started`.
 
   - id: tunnel-without-interception
