@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"cmp"
 	"maps"
 	"path/filepath"
 	"regexp"
@@ -110,7 +111,8 @@ func checkStepWarnings(t *testing.T, answer string, procedure []diagnosis.Step) 
 		instruction, warning = normalize(instruction), normalize(warning)
 		var sources, warnings []string
 		for _, step := range procedure {
-			referenced := step.Recipe != nil && strings.Contains(instruction+" ", "zlog rules show "+step.Recipe.ID+" ")
+			referenced := step.Recipe != nil && strings.Contains(instruction, "which --verbose shows") &&
+				strings.HasPrefix(instruction, normalize(cmp.Or(step.Purpose, step.Recipe.Title)))
 			if referenced || strings.HasPrefix(instruction, normalize(step.Instruction())) {
 				sources = append(sources, step.Do)
 				if step.Danger != "" && referenced {

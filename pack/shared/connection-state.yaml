@@ -71,7 +71,7 @@ signatures:
       - {msg: "] authorization successful"}
     capture: {connection-type: {text: authentication}, state: {text: up}}
     harmless-note: This is a routine message.
-    meaning: The identity has an API session.
+    meaning: The identity has an API session, although a second factor may still be pending.
     samples:
       match:
         - '(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1000 on_ziti_event() ziti_ctx[anna] connected to controller'
@@ -139,15 +139,15 @@ signatures:
     effect: dial-name
     when:
       - {msg: "service event (removed) - "}
-      - {msg: "removing tunnel for unavailable service: "}
+      - {msg: "stopping tunnel for unavailable service: "}
     capture:
       connection-type: {text: hosting}
       state: {text: removed}
       remote: [{field: msg, regex: '\(removed\) - (.*):[^: ]+ =*$'}, {field: msg, regex: 'unavailable service: (.+)$'}]
     harmless-note: This is expected after a change to the service or its policies.
-    meaning: The service was deleted or the identity lost access to it. The tunneler no longer hosts or intercepts it.
+    meaning: The tunneler no longer hosts or intercepts the service, unless it is added again, as after an update.
     samples:
       match:
         - '(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:608 on_event() =============== service event (removed) - billing:sv1 ==============='
-        - '{"level":"info","msg":"removing tunnel for unavailable service: billing","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"level":"info","msg":"stopping tunnel for unavailable service: billing","time":"2026-04-02T08:00:00.000Z"}'
       no-match: ['(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:635 on_event() =============== service event (added) - billing:sv1 ===============']
