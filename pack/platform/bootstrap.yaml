@@ -12,18 +12,16 @@ signatures:
       - sudo /opt/openziti/etc/router/bootstrap.bash # dist/dist-packages/linux/openziti-router/bootstrap.bash
       - Bootstrap exited with code %s. # dist/dist-packages/linux/openziti-controller/postinstall.bash
     meaning: >-
-      The package is installed, but its config and certificates are incomplete. The script printed the paths to its
-      log and saved answers, and a command to resume.
+      The package is installed, but its config and certificates are incomplete. The script printed the path to its
+      saved answers and a command to resume.
     causes:
       - cause: An answer was missing or invalid.
         check: read the ERROR message before `Something went wrong.`
       - cause: The router has no enrollment JWT, or the controller is unreachable.
-        check: read the script's output file.
+        check: read the enrollment error in the terminal.
         if: {not-text: [etc/controller/bootstrap.bash]}
     steps:
-      - do: Find the ERROR message in the script's output file.
-        command: less {.output-file}
-        run-on: the host
+      - do: Find the error before `Something went wrong.` in the terminal. The `Output` file does not contain it.
       - do: >-
           Fix the error and rerun the script with the saved answers. For a controller, replace `router` with
           `controller`.
@@ -59,9 +57,9 @@ signatures:
         if: {not-text: [ZITI_ROUTER_ADVERTISED_ADDRESS]}
       - do: >-
           Set `ZITI_ROUTER_ADVERTISED_ADDRESS` and `ZITI_ENROLL_TOKEN` in an answers file. Use a stable address that
-          clients and other routers can reach. The token can be a path to the `.jwt` file.
+          clients and other routers can reach. The token can be the absolute path to the `.jwt` file.
         run-on: the host
-      - do: Run the bootstrap script with that file.
+      - do: Run the bootstrap script with the absolute path to that file; it ignores a path relative to your directory.
         command: sudo /opt/openziti/etc/router/bootstrap.bash {.answers|the answers file}
         run-on: the host
 
@@ -165,7 +163,7 @@ signatures:
     operation: enroll a router
     texts:
       - 'WARN: ZITI_BOOTSTRAP_ENROLLMENT is not true in %s, not enrolling' # dist/dist-packages/linux/openziti-router/bootstrap.bash
-    harmless-note: This is expected if the router already has an identity, for example after moving hosts.
+    harmless-note: This is expected if you will supply an existing identity, for example when moving hosts.
     meaning: >-
       Enrollment is disabled, so the script created only the config file. The router cannot connect until it is
       enrolled.

@@ -123,7 +123,7 @@ signatures:
       - do: >-
           Stop the container and make that user the owner of the volume shown as `Source`. For ziti-host, use 65534
           instead of 2171.
-        command: docker compose stop && docker run --rm -v {.volume}:/data busybox chown -R 2171:2171 /data
+        command: docker stop {.container} && docker run --rm -v {.volume}:/data busybox chown -R 2171:2171 /data
         run-on: the container host
         warning: >-
           this changes the owner of everything in the volume, so use it only on a directory dedicated to this
@@ -135,6 +135,8 @@ signatures:
         command: docker compose up -d
         run-on: the container host
         warning: never use `:Z` on a home or system directory; it relabels the whole directory for this one container.
+      - do: If Kubernetes storage ignores `fsGroup`, make UID 2171 the owner of the volume's directory on that storage.
+        if: {platform: kubernetes}
 
   - id: container-mounts-folder-for-file
     title: Docker cannot mount a directory onto a file
@@ -148,10 +150,9 @@ signatures:
       - cause: A file that belongs next to the Compose file was moved or never downloaded.
         check: run `ls -ld` on the path in the error.
     steps:
-      - do: Stop the container and remove the empty directory.
-        command: docker compose down; sudo rmdir {.path|the path in the message}
+      - do: Remove the empty directory.
+        command: sudo rmdir {.path|the host path in the message}
         run-on: the container host
-        warning: do not add `-v`, which would delete the data volumes.
       - do: Put the correct file at that path and start the container.
         command: docker compose up -d
         run-on: the container host
@@ -294,7 +295,7 @@ signatures:
         run-on: the container host
       - do: >-
           If you use Kubernetes, set a pull secret: `image.pullSecrets` in the controller and router charts, or
-          `imagePullSecrets` in ziti-edge-tunnel, ziti-host and zrok. Pin `image.tag` to an image already on the nodes.
+          `imagePullSecrets` in ziti-edge-tunnel, ziti-host and zrok.
         run-on: in the chart's values
         if: {platform: kubernetes}
 

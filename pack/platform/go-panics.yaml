@@ -78,12 +78,12 @@ signatures:
     capture:
       error: [{field: msg, regex: '^panic: (.*)'}]
     meaning: >-
-      In 1.x, a missing or invalid setting causes a panic. This is not a bug: the reason follows `panic:`, and the
+      Some missing or invalid settings cause a panic. This is not a bug: the reason follows `panic:`, and the
       stack trace can be ignored.
     causes:
       - cause: >-
-          The setting in square brackets is missing or invalid. `[db] or [raft]` (`[db] or [cluster]` in 1.6) can also
-          mean that the section uses another version's name.
+          The setting in square brackets is missing or invalid. `[db] or [raft]` (`[db] or [cluster]` in 1.6 and
+          later) can also mean that the section uses another version's name.
         if: {not-text: [SPIFFE, interface conversion]}
       - cause: The controller's certificate has no `spiffe://` URI.
         if: {text: [SPIFFE, trust domain]}
@@ -231,7 +231,7 @@ signatures:
     unless:
       - {msg: out of memory}
     effect: panicked
-    meaning: bbolt found corrupt or unreadable pages in the database file. The crash will recur at every startup.
+    meaning: If the crash recurs after a restart, the database file has corrupt or unreadable pages.
     causes:
       - cause: The file was corrupted by a power loss, a copy made while it was in use, or two processes sharing it.
         confirmed-by: [Page expected to be, invalid freelist]
@@ -307,8 +307,8 @@ signatures:
       - This version has a bug, if every member running it crashes at the same index.
       - This controller's database has diverged, if it is the only one crashing.
     remedy: >-
-      If only this controller crashes, reset it and rejoin it: `zlog rules show recipe-rejoin-node`. If all do,
-      upgrade them and report the stack trace.
+      If the other members are healthy, reset this one and rejoin it: `zlog rules show recipe-rejoin-node`. Otherwise,
+      keep the data, upgrade and report the stack trace.
     samples:
       match:
         - |-
@@ -344,8 +344,8 @@ signatures:
       - '`raft.db` or the snapshots are missing, mismatched or corrupt, if the panic recurs at every startup.'
       - The disk is full or failing, if storage errors come just before the panic.
     remedy: >-
-      Fix any disk problem. If the panic recurs at every startup, reset the controller and rejoin it: `zlog rules show
-      recipe-rejoin-node`.
+      Fix any disk problem. If the panic recurs and the other members are healthy, reset the controller and rejoin it:
+      `zlog rules show recipe-rejoin-node`.
     samples:
       match:
         - |-

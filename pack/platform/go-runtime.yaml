@@ -255,8 +255,8 @@ signatures:
       - {msg: panic caught by timeout next}
     capture: {crash: {shared: crash}}
     meaning: >-
-      A request panicked in {crash.function|the function shown in the stack trace} and returned an empty HTTP 500
-      response. The controller recovered.
+      A request panicked in {crash.function|the function shown in the stack trace} and returned an empty response.
+      The controller recovered.
     causes:
       - cause: This type of request triggers a controller bug.
         check: read the stack trace in the message.
@@ -279,8 +279,8 @@ signatures:
     frames: [debugz.GenerateLocalStack, panic(]
     capture: {crash: {shared: crash}}
     meaning: >-
-      A request panicked in {crash.function|the function shown in the stack trace} and returned an empty HTTP 500
-      response. The controller recovered.
+      A request panicked in {crash.function|the function shown in the stack trace} and returned an empty response.
+      The controller recovered.
     causes:
       - This type of request triggers a controller bug, which may be fixed in a later version.
     steps:
@@ -322,7 +322,7 @@ signatures:
     meaning: The connection was dropped, and the listener is still running.
     causes:
       - Data from the peer triggered a bug.
-    remedy: Identify the peer that connected at that time, and report the stack trace to OpenZiti.
+    remedy: Identify the peer that connected at that time, and report the `error` field to OpenZiti.
     samples:
       match:
         - '{"error":"runtime error: index out of range","file":"github.com/openziti/channel/v4@v4.2.28/classic_listener.go:79","func":"github.com/openziti/channel/v4.NewClassicListener.func1","level":"error","msg":"panic during channel accept","time":"2026-11-22T19:34:21.834Z"}'

@@ -21,7 +21,7 @@ signatures:
         if: {text: [nil pointer … .mode]}
     steps:
       - do: Save the release's current values.
-        command: helm -n {.namespace} get values {.release|the Helm release} -o yaml > values.yaml
+        command: helm -n {.namespace} get values {.release|the Helm release} -o yaml > saved-values.yaml
         warning: the file can contain passwords and tokens.
       - do: Back up the database before the upgrade migrates it.
         command: kubectl -n {.namespace} exec deploy/ziti-controller -c ziti-controller -- ziti agent controller snapshot-db --app-type controller
@@ -29,12 +29,12 @@ signatures:
           the backup is on the same volume and would be lost with it. Copy it off with `kubectl -n NAMESPACE exec
           deploy/ziti-controller -c ziti-controller -- cat FILE > copy.db`.
       - do: >-
-          Add `cluster.mode: standalone` for an existing standalone controller, and upgrade with the values file
+          Add `cluster.mode: standalone` for an existing standalone controller, and upgrade with that file
           instead of `--reuse-values`.
-        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
+        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f saved-values.yaml
         warning: >-
           do not use `cluster-init` on a controller with data; it would start with an empty database. The upgrade
-          restarts the controller, briefly interrupting authentication.
+          restarts the controller and removes any cert-manager and trust-manager that chart version 1 bundled.
       - do: Restart the routers, as the chart's upgrade instructions require.
         command: kubectl -n {.namespace} rollout restart deployment ziti-router
         warning: this drops connections through the router until clients reconnect.
@@ -80,10 +80,10 @@ signatures:
       - cause: The value has not been set yet for a new installation.
     steps:
       - do: If the release exists, save its current values.
-        command: helm -n {.namespace} get values {.release|the Helm release} -o yaml > values.yaml
+        command: helm -n {.namespace} get values {.release|the Helm release} -o yaml > saved-values.yaml
         warning: the file can contain passwords and tokens.
       - do: Rerun the command with that file.
-        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
+        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f saved-values.yaml
         warning: >-
           do not just set an arbitrary address. It would not match the certificates, and all your other values would
           be lost.
@@ -102,7 +102,7 @@ signatures:
       - You must set an enrollmentJwtSecretName, when using enrollmentJwtFromSecret # helm-charts ziti-router/templates/deployment.yaml:67
     meaning: The new tunneler or router has nothing to enroll with. Helm made no changes.
     steps:
-      - do: If this is a tunneler, create an identity and pass its JWT to the chart.
+      - do: If this is a tunneler, create an identity and pass its JWT to the chart, along with your other values.
         command: ziti edge create identity {.name|a name for the identity} -o {.name|a name for the identity}.jwt && helm -n {.namespace} upgrade --install {.release|the Helm release} openziti/ziti-edge-tunnel --set-file zitiEnrollToken={.name|a name for the identity}.jwt
       - do: >-
           If this is a router using `enrollmentJwtFromSecret`, create a secret with the key `enrollmentJwt` and name
@@ -126,8 +126,10 @@ signatures:
         check: search values.yaml for the name.
       - cause: An additional listener has the same address as the primary one.
         confirmed-by: [must be distinct]
+      - cause: An `altServerCerts` entry in `certManager` mode has no `mountPath`.
+        if: {text: [Missing mountPath]}
     steps:
-      - do: Correct the name or assign a distinct address, then rerun the command.
+      - do: Correct the name, address or `mountPath`, then rerun the command.
 
   - id: chart-needs-cert-manager
     title: cert-manager or trust-manager is not installed
@@ -153,10 +155,10 @@ signatures:
         warning: protect this file; anyone who has it can issue valid identities.
       - do: Add the Jetstack Helm repository.
         command: helm repo add jetstack https://charts.jetstack.io
-      - do: Install cert-manager.
-        command: helm upgrade --install cert-manager jetstack/cert-manager --namespace cert-manager --create-namespace --set crds.enabled=true --wait
-      - do: Install trust-manager, pointing it to the controller's existing namespace.
-        command: helm upgrade --install trust-manager jetstack/trust-manager --namespace cert-manager --set app.trust.namespace={.namespace} --wait
+      - do: Install cert-manager, unless `kubectl get deployment -A` already lists it.
+        command: helm install cert-manager jetstack/cert-manager --namespace cert-manager --create-namespace --set crds.enabled=true --wait
+      - do: Install trust-manager if it is missing, pointing it to the controller's existing namespace.
+        command: helm install trust-manager jetstack/trust-manager --namespace cert-manager --set app.trust.namespace={.namespace} --wait
         warning: >-
           trust-manager is cluster-wide and reads from only one namespace. If it is already installed, changing that
           can break its other users.
@@ -175,7 +177,10 @@ signatures:
     causes:
       - cause: The controller chart was upgraded from version 1, which bundled cert-manager.
         check: run `helm -n NAMESPACE history RELEASE`.
+      - cause: The cluster already runs cert-manager under another release name.
+        check: run `kubectl get deployment -A | grep cert-manager`.
     steps:
+      - do: If cert-manager already runs separately from the controller chart, use it and skip the remaining steps.
       - do: Back up all certificates and keys.
         command: kubectl -n {.namespace} get secret -o yaml > secrets-copy.yaml
         warning: >-

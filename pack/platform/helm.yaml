@@ -62,19 +62,22 @@ signatures:
       - failed, and has been rolled back due to atomic being set # helm 3.17 pkg/action/upgrade.go:538
       - failed, and has been uninstalled due to atomic being set # helm 3.17 pkg/action/install.go:512
     meaning: >-
-      The pods were not ready in time, so Helm restored the previous revision or removed the new installation and its
+      The release failed, so Helm restored the previous revision or removed the new installation and its
       volume. A rolled-back controller cannot open a database that the newer version has migrated.
     causes:
       - cause: The pods did not become ready before the timeout.
         check: run `kubectl -n NAMESPACE get events --sort-by=.lastTimestamp | tail -30`.
+      - cause: Kubernetes rejected a resource, or a hook failed.
+        check: read the rest of the error.
     steps:
-      - do: Check that the rolled-back controller is running.
+      - do: If this was an upgrade, check that the rolled-back controller is running.
         command: kubectl -n {.namespace} get pods; kubectl -n {.namespace} logs deploy/ziti-controller -c ziti-controller --tail 30
       - do: >-
           If the controller logs `Unsupported edge datastore version`, upgrade again without `--atomic` and fix the
           readiness failure.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
         warning: do not delete the volume or the database. See `older-program-on-newer-database`.
+      - do: Otherwise, fix the error and rerun the command without `--atomic`, so that failed pods remain to inspect.
 
   - id: helm-name-in-use
     title: Helm release name is already in use
@@ -85,9 +88,11 @@ signatures:
       - cannot re-use a name that is still in use # helm 3.17 pkg/action/install.go:547
     meaning: '`helm install` made no changes because the release exists, possibly from a failed attempt.'
     steps:
-      - do: Run `helm upgrade --install` with the same values.
+      - do: If the release is your own earlier attempt, upgrade it with the same values. Otherwise, choose another name.
         command: helm -n {.namespace} upgrade --install {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
-        warning: never run `helm uninstall` to fix this; it also deletes the volume with the database and all identities.
+        warning: >-
+          this replaces all of the release's values. Never run `helm uninstall` to fix this; it also deletes the volume
+          with the database and all identities.
 
   - id: kubernetes-not-reachable
     title: Kubernetes API or controller is unreachable
@@ -141,5 +146,5 @@ signatures:
         command: kubectl -n {.namespace} get secret -o yaml > secrets-copy.yaml
         warning: protect this file; it contains private keys.
       - do: Read the hook job's log.
-        command: kubectl -n {.namespace} get jobs,pods; kubectl -n {.namespace} logs job/{.job} --all-containers
+        command: kubectl -n {.namespace} get jobs,pods; kubectl -n {.namespace} logs job/{.job} --all-containers --ignore-errors
       - do: Fix the error and rerun the upgrade.

@@ -40,7 +40,7 @@ signatures:
         check: the pod description shows `OOMKilled`.
     steps:
       - do: Read the previous container's log.
-        command: kubectl -n {.namespace} logs {.pod} --all-containers --previous --tail 50
+        command: kubectl -n {.namespace} logs {.pod} --all-containers --ignore-errors --previous --tail 50
       - do: If the log is empty, check the termination reason.
         command: kubectl -n {.namespace} describe pod {.pod}
       - do: Restart the deployment once the cause is fixed, to skip the backoff.
@@ -141,7 +141,7 @@ signatures:
         warning: delete the PVC only if it is Pending and was never Bound; otherwise it holds the database or identity.
       - do: >-
           If a multi-node tunneler has no `ReadWriteMany` storage, supply an enrolled identity with
-          `secret.existingSecretName`.
+          `secret.existingSecretName`, which disables certificate renewal.
 
   - id: volume-waits-for-pod
     title: PVC is waiting for its first consumer
@@ -174,8 +174,8 @@ signatures:
     steps:
       - do: Find the old pod and its node.
         command: kubectl -n {.namespace} get pods -o wide; kubectl get nodes
-      - do: If the old pod is still running, delete it.
-        command: kubectl -n {.namespace} delete pod {.old-pod}
+      - do: If the old pod is still running, scale its deployment to 0 and back. A deleted pod would be recreated.
+        command: kubectl -n {.namespace} scale --replicas=0 deployment/{.deployment|the deployment name} && kubectl -n {.namespace} wait --for=delete pod/{.old-pod} --timeout=120s; kubectl -n {.namespace} scale --replicas=1 deployment/{.deployment|the deployment name}
         warning: this drops connections through that pod.
       - do: If its node is down, confirm that the node is powered off, then force-delete the pod.
         command: kubectl -n {.namespace} delete pod {.old-pod} --force --grace-period=0
@@ -254,16 +254,17 @@ signatures:
     harmless:
       - {when: {text: would violate PodSecurity}}
     meaning: >-
-      `ziti-edge-tunnel` needs privileges to change the node's networking, which the namespace does not allow. If the
-      error is `forbidden`, no pod is created.
+      The namespace does not allow the settings listed in the error, such as the privileges that `ziti-edge-tunnel`
+      needs. If the error is `forbidden`, no pod is created.
     causes:
       - cause: The namespace enforces the `baseline` or `restricted` level.
         check: run `kubectl get namespace NAMESPACE --show-labels`.
     steps:
-      - do: Put the tunneler in a dedicated namespace and label it `privileged`.
+      - do: If the pod is `ziti-edge-tunnel`, put it in a dedicated namespace and label that `privileged`.
         command: kubectl label namespace {.namespace} pod-security.kubernetes.io/enforce=privileged --overwrite
         warning: any pod in this namespace can then take over its node, so run nothing else there.
       - do: If you only host services, use the `ziti-host` chart, which needs no network privileges.
+      - do: For a controller or router, set the listed fields in the chart's `securityContext` or `podSecurityContext`.
 
   - id: node-port-taken
     title: Kubernetes NodePort is already allocated
@@ -346,7 +347,7 @@ signatures:
       - do: Check whether the pod has become ready.
         command: kubectl -n {.namespace} get pod {.pod}
       - do: If it has not, read the log of the container's last run.
-        command: kubectl -n {.namespace} logs {.pod} --all-containers --previous --tail 50
+        command: kubectl -n {.namespace} logs {.pod} --all-containers --ignore-errors --previous --tail 50
     samples:
       match: ['{"level":"warning","msg":"Readiness probe failed: Error: no processes found matching filter"}']
 
@@ -479,6 +480,7 @@ signatures:
           Set `persistence.existingClaim` to the PVC with the data, and upgrade. For a Released volume, first remove
           its `claimRef` and create a PVC that names it in `volumeName`.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
+        warning: Helm then deletes the chart's own PVC, so the PVC with the data must have a different name.
 
   - id: controller-pod-already-set-up
     title: Controller pod is already initialized
@@ -544,7 +546,7 @@ signatures:
         check: read the job's log.
     steps:
       - do: Read the migration job's log.
-        command: kubectl -n {.namespace} logs job/ziti-controller-migrate --all-containers --tail 50
+        command: kubectl -n {.namespace} logs job/ziti-controller-migrate -c migrate-runner --tail 50
       - do: Find the last standalone revision and its chart version, if you need to restore service now.
         command: helm -n {.namespace} history {.release|the Helm release}
       - do: Roll back to that revision.
@@ -595,9 +597,12 @@ signatures:
       - cause: The hosts file entry is missing.
         check: run `getent hosts NAME`.
       - cause: On macOS or Windows, `minikube tunnel` is not running.
+      - cause: MetalLB has not assigned Traefik an address.
+        check: read the address pools that the script prints next.
+        if: {text: [still pending]}
     steps:
       - do: Start `minikube tunnel` in another terminal and leave it running, if you use macOS or Windows.
         command: minikube --profile miniziti tunnel
         run-on: this host
-      - do: Rerun the script, which prints the entry to add to the hosts file.
+      - do: If the error names a hostname and an IP address, add them to the hosts file. Then rerun the script.
         run-on: this host

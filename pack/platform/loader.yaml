@@ -51,6 +51,6 @@ signatures:
     meaning: Helm stopped with an error, and the release may be partly applied.
     steps:
       - do: Check the state of the release.
-        command: helm list --all --all-namespaces
+        command: helm list --all-namespaces --deployed --failed --pending
       - do: Check the recent events in the release's namespace.
         command: kubectl -n {.namespace|the namespace of the release} get events --sort-by=.lastTimestamp

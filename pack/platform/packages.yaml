@@ -47,8 +47,8 @@ signatures:
           decline if prompted to configure the service, and locate the existing data first; setup would create a new
           network.
       - do: >-
-          Make the service user the owner of the data, then start the service. For a router, replace `controller` with
-          `router`.
+          Once the file system allows it, make the service user the owner of the data and start the service. For a
+          router, replace `controller` with `router`.
         command: 'sudo chown -R ziti-controller:ziti-controller /var/lib/ziti-controller && @start ziti-controller'
         run-on: the host
     see-also: A missing user also causes `status=217/USER` at startup (openziti/ziti#4149, fixed in 2.0.2).
@@ -65,8 +65,8 @@ signatures:
       but unconfigured, so the service may be stopped or running the old version.
     causes:
       - cause: >-
-          The bootstrap modifies `service.env` in /opt/openziti/etc/controller and /opt/openziti/etc/router, so most
-          hosts get this prompt.
+          The bootstrap modifies `service.env` in /opt/openziti/etc/controller and /opt/openziti/etc/router, and the
+          new package changes it too.
         check: the preceding output names the file.
     steps:
       - do: Finish the upgrade, keeping your versions of the files.

@@ -97,7 +97,7 @@ signatures:
     steps:
       - do: Find the terminator's owner in the Router column.
         command: ziti fabric list terminators 'id="{terminatorId}"'
-      - do: If the owner is running and hosting the service, stop the rejected router, which is a clone.
+      - do: If the owner is a different router and is still running, stop the rejected router, which is a clone.
         command: '@stop ziti-router'
         run-on: the rejected router's host
         warning: stopping the router drops all of its connections.
@@ -233,8 +233,9 @@ signatures:
     steps:
       - do: Check that Bind is Y for the hosting identity.
         command: ziti edge policy-advisor identities {identityId} {serviceId} -q
-      - do: If access was removed by mistake, recreate the Bind policy.
+      - do: If Bind is N and access was removed by mistake, recreate the Bind policy.
         command: ziti edge create service-policy {.policy} Bind --service-roles @{serviceId} --identity-roles @{identityId}
+        warning: add the old policy's `--posture-check-roles`, or the identity can bind without passing those checks.
       - do: If `error` names a posture check, look it up and bring the hosting device into compliance.
         command: ziti edge list posture-checks
     see-also: The hosting application's listener closes with `bind access lost`.
@@ -251,7 +252,8 @@ signatures:
       - could not find api session for channel, unable to process bind message # router/xgress_edge/hosted.go, from 0.32.0-alpha-1
     capture: [connId, routerId, error]
     harmless-note: >-
-      One occurrence per hosting application is expected after an upgrade. At warning level, the request was an unbind.
+      One occurrence per hosting application is expected after an upgrade. At warning level, the request was an unbind,
+      a bind update or a health report.
     retried: {}
     meaning: The router could not validate the hosting application's session, so it did not create a terminator.
     causes:
