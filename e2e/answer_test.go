@@ -1,7 +1,7 @@
 package e2e
 
 import (
-	"cmp"
+	"fmt"
 	"maps"
 	"path/filepath"
 	"regexp"
@@ -105,14 +105,20 @@ func checkStepWarnings(t *testing.T, answer string, procedure []diagnosis.Step) 
 		}
 		return 0
 	}
+	lengths := map[string]int{}
+	for _, step := range procedure {
+		if step.Recipe != nil {
+			lengths[step.Recipe.ID]++
+		}
+	}
 	normalize := func(s string) string { return strings.ToLower(strings.TrimRight(unwrap(s), ".:")) }
 	for i, item := range listNumber.Split(section[1], -1)[1:] {
 		instruction, warning, _ := strings.Cut(item, " Warning: ")
 		instruction, warning = normalize(instruction), normalize(warning)
 		var sources, warnings []string
 		for _, step := range procedure {
-			referenced := step.Recipe != nil && strings.Contains(instruction, "which --verbose shows") &&
-				strings.HasPrefix(instruction, normalize(cmp.Or(step.Purpose, step.Recipe.Title)))
+			referenced := step.Recipe != nil &&
+				strings.Contains(instruction, fmt.Sprintf("(%d steps, which --verbose shows)", lengths[step.Recipe.ID]))
 			if referenced || strings.HasPrefix(instruction, normalize(step.Instruction())) {
 				sources = append(sources, step.Do)
 				if step.Danger != "" && referenced {
