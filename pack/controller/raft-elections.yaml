@@ -296,8 +296,9 @@ signatures:
         The requester was removed but is still running, in which case the leader logged `removed peer, stopping
         replication` for it.
       - Two clusters were joined, in which case `ziti agent cluster list` differs between controllers.
+      - This controller missed the requester's addition, in which case the leader lists the requester.
     remedy: >-
-      Compare `ziti agent cluster list` on every controller and stop the one that does not belong. To reuse it, reset
+      Run `ziti agent cluster list` on the leader, and stop the requester only if it is not listed. To reuse it, reset
       its data directory and add it: see `zlog rules show recipe-fresh-data`.
     references: ["https://github.com/openziti/ziti/issues/2221"]
     samples:

@@ -31,8 +31,8 @@ signatures:
       unreachable.
     causes:
       - cause: The router was deleted but is still running.
-        check: only this ID is rejected, and `ziti edge list edge-routers 'id="ROUTERID"'` returns nothing.
-      - cause: The controller is using a restored, replaced or empty database.
+        check: only this ID is rejected, and `ziti fabric list routers 'id="ROUTERID"'` returns nothing.
+      - cause: The controller is using a restored, replaced, empty or closed database.
         check: many router IDs are rejected at the same time.
       - cause: The router is configured for the wrong controller.
         check: review `ctrl:` in the router's config file.
@@ -40,10 +40,10 @@ signatures:
       - do: >-
           Count the rejected routers. If there are several, leave them unchanged: the controller has a wrong or
           outdated database.
-        command: "@log-recent ziti-controller 1h | grep 'unknown/unenrolled router'"
+        command: "@log-recent ziti-controller 1h | grep -o 'unknown/unenrolled router, routerId: [[:alnum:]._-]*' | sort | uniq -c"
         run-on: the controller's host
       - do: If only one is rejected, confirm that the router no longer exists.
-        command: ziti edge list edge-routers 'id="{routerId}"'
+        command: ziti fabric list routers 'id="{routerId}"'
       - do: If the deletion was intentional, stop the router.
         command: '@disable ziti-router'
         run-on: the router's host
@@ -391,7 +391,7 @@ signatures:
         command: ziti edge update edge-router {routerId} --bootstrap-ctrl-chan-listener tls:{.host}:{.port}
         warning: >-
           this replaces all of the router's control channel listener addresses. Repeat the option for each one you
-          need, or it becomes unreachable there.
+          need, with any groups as `ADDRESS=GROUP`, or it becomes unreachable there.
         versions: '>=2.0'
 
   - id: controller-router-dialer-failed

@@ -88,7 +88,7 @@ signatures:
           without a persistent volume.
         check: run `openssl x509 -noout -fingerprint -sha1 -dates -in FILE` on the router's certificate.
       - cause: Two hosts share the router ID, and only one has the renewed certificate.
-        check: '`givenFp` varies between messages, or `ziti edge list edge-routers` shows the router online.'
+        check: '`ziti edge list edge-routers` shows the router online while the rejections continue.'
       - cause: The controller's database was restored from a backup that predates the renewal.
         check: several routers have been rejected since the restore.
     steps:
@@ -216,8 +216,8 @@ signatures:
       - The signing CA was replaced, or the router belongs to a different network.
       - The peer is not a router, or a proxy is terminating TLS.
     remedy: >-
-      If the certificate has expired, it cannot renew automatically: run `ziti edge re-enroll edge-router <id>` and
-      enroll the router with the new JWT. For an unknown authority, enroll the router with this network. Add its CA to
+      If the clock is right and the certificate has expired, run `ziti edge re-enroll edge-router <id> -o router.jwt`
+      and enroll the router with that JWT. For an unknown authority, enroll the router with this network. Add its CA to
       `identity.ca` only if that is this network's own signing CA.
     samples:
       match:
@@ -242,7 +242,6 @@ signatures:
     meaning: The router did not receive the current controller addresses, and keeps using the ones it has.
     causes:
       - The control channel closed, and `disconnected` is logged for the router in the same second.
-      - The router is reading messages too slowly, causing timeouts for that router only.
     remedy: >-
       Wait for the next connection, which resends the list. If the router's endpoints file is still outdated, restart
       the router.
@@ -309,8 +308,9 @@ signatures:
         A 1.6 controller started with unapplied Raft entries and left those changes out of the model that it sends to
         routers. The messages stop, but the changes stay missing.
     remedy: >-
-      If the messages persist, or a 1.6 controller logs them at startup, run `ziti fabric validate router-data-model`.
-      If it finds differences, restart this controller after it has caught up. Version 2.0 fixes the startup bug.
+      If the messages persist, or a 1.6 controller logs them at startup, run `ziti fabric validate router-data-model
+      'id="none"'`, which checks only the controller. If it finds differences, restart this controller after it has
+      caught up. Version 2.0 fixes the startup bug.
     references: ["https://github.com/openziti/ziti/issues/4439"]
     samples:
       match:

@@ -15,8 +15,8 @@ signatures:
       - {when: {text: not found}}
     retried: {}
     meaning: >-
-      A router reported a terminator as invalid during a dial. The controller could not save the `failed` precedence,
-      so it still routes clients there.
+      A router reported a terminator as misconfigured during a dial. The controller could not save the `failed`
+      precedence, so it still routes clients there.
     causes:
       - cause: The terminator had just been deleted, which is harmless.
         if: {text: [not found]}

@@ -116,20 +116,19 @@ signatures:
       denied, and revoked ones may retain access.
     causes:
       - cause: The control channel dropped.
-        check: the router reconnects, followed by `router synced data model to index`.
-      - cause: The router cannot keep up with the updates.
-        check: '`error` repeatedly shows `timeout`.'
+        check: look for `disconnected` with the same `routerId`.
     steps:
       - do: Validate the router data model. If no differences are listed, no action is needed.
-        command: ziti fabric validate router-data-model
+        command: ziti fabric validate router-data-model 'id="{routerId}"'
+        warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
         versions: '>=1.1.8'
-      - do: If only routers differ, resync them from the controller.
-        command: ziti fabric validate router-data-model --fix
+      - do: If only the router differs, resync it from the controller.
+        command: ziti fabric validate router-data-model 'id="{routerId}"' --fix
         warning: >-
-          do not run this if a controller is also listed; the routers would copy its incorrect state. See
+          do not run this if a controller is also listed; the router would copy its incorrect state. See
           `change-not-passed-to-routers`.
         versions: '>=1.3'
-      - do: If timeouts keep recurring, check the router's load and its connection to the controller.
+      - do: If the message keeps recurring, check the router's connection to the controller.
         run-on: the router's host
 
   - id: router-session-list-not-sent
@@ -186,8 +185,8 @@ signatures:
       - cause: A config or an identity's app data cannot be serialized as JSON.
         if: {text: [unable to marshal config json, Failed to marshal app data]}
     steps:
-      - do: Check whether the controller's router data model differs from its database.
-        command: ziti fabric validate router-data-model
+      - do: Check whether the controller's router data model differs from its database. The filter skips all routers.
+        command: ziti fabric validate router-data-model 'id="none"'
         versions: '>=1.1.8'
       - do: Make a small edit to the entity named in the message or `configId`, so that it is published again.
       - do: If the controller still differs, restart it to rebuild the router data model.
@@ -249,7 +248,7 @@ signatures:
       A router asked the controller to verify its link peer. Verification failed, so the link was not established.
     causes:
       - cause: The peer renewed its certificate, and this controller does not have the new one yet.
-        check: compare `error` with any `router fingerprint mismatch` messages.
+        check: '`error` is `could not verify fingerprint for router`, and the failures soon stop.'
       - cause: The peer is an unknown or cloned router.
         check: look up the logged `routerId`.
     steps:
@@ -260,10 +259,10 @@ signatures:
         command: openssl x509 -noout -fingerprint -sha1 -in {.file|the certificate file}
         run-on: that router's host
       - do: >-
-          If they differ, confirm the mismatch for that `routerId` and restore the router's correct certificate. If
-          you do not recognize the router, find out who owns its host.
-        command: "@log-recent ziti-controller 1h | grep 'fingerprint mismatch'"
-        run-on: the controller's host
+          If they differ, restore the router's correct certificate. If you do not recognize the router, find out who
+          owns its host.
+        command: zlog rules show router-fp-mismatch
+        warning: that procedure restarts the router, and re-enrolling invalidates its earlier certificates.
     see-also: >-
       The router logs `unable to verify link`, and dials between the two routers fail with `can't route from A -> B`.
 
@@ -296,7 +295,7 @@ signatures:
           leader.
         check: read `error`.
       - cause: The router presented a certificate that the controller does not have on record.
-        check: look for `router fingerprint mismatch`.
+        check: compare `fingerprint` with the router's record, and see `zlog rules show router-fp-mismatch`.
         if: {text: [not found by fingerprint]}
     steps:
       - do: Check when the current certificate expires.

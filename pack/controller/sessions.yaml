@@ -108,13 +108,11 @@ signatures:
     steps:
       - do: Find the identities that report the logged version.
         command: ziti edge list identities -j 'limit none' | jq -r '.data[] | select(.envInfo.osRelease=="{.version}") | .name'
-      - do: Upgrade the client on those devices.
-        run-on: the device
-      - do: If the error persists, create a separate service policy for those devices with a different posture check.
-        command: ziti edge create service-policy {.name|a name for the policy} Dial --service-roles '#{.services}' --identity-roles '#{.devices}' --posture-check-roles '#{.checks}'
+      - do: Create a separate service policy for those devices with a different posture check.
+        command: ziti edge create service-policy {.name|a name for the policy} Dial --service-roles '#{.services|a role attribute of the services}' --identity-roles '#{.devices|a role attribute of only those identities}' --posture-check-roles '@{.check|the name of that posture check}'
         warning: >-
-          do not remove the version from the existing check; it would then allow any version on every device it
-          covers.
+          those devices then bypass the original policy's checks. Do not remove the version from the existing check,
+          which would allow any version on every device it covers.
     see-also: >-
       The message names no device and repeats for the life of the session. Ordinary posture failures are not logged;
       see `GET …/identities/ID/failed-service-requests`. Routers evaluate posture for OIDC clients.
@@ -127,6 +125,8 @@ signatures:
     operation: complete a posture check
     texts:
       - 'could not parse version %s: %s' # controller/model/posture_check_model_os.go
+    unless:
+      - {text: could not parse version info}
     meaning: The controller skips the constraint. If it is the only one for that OS, every version passes the check.
     causes:
       - cause: The check was saved before the API began validating constraints.
@@ -188,8 +188,11 @@ signatures:
     steps:
       - do: Find the check with the invalid `semantic`, and note its processes, hashes, signers and role attributes.
         command: ziti edge list posture-checks -j 'limit none'
-      - do: Create a replacement check with those values.
-        command: ziti edge create posture-check process-multi {.newname|a new name} AllOf {.systems|the OS of each process, separated by commas} {.paths|their paths, separated by commas} -s {.hashes} -f {.signers} -a {.attributes}
+      - do: >-
+          Create a replacement check with those values, omitting any option that has none. In `-s` and `-f`, separate
+          processes with commas and one process's values with `|`.
+        warning: a process without its hashes and signers accepts any binary at that path.
+        command: ziti edge create posture-check process-multi {.newname|a new name} {.semantic|AllOf or AnyOf} {.systems|the OS of each process, separated by commas} {.paths|their paths, separated by commas} -s {.hashes} -f {.signers} -a {.attributes}
       - do: Find the service policies that reference the old check directly, and point them to the replacement.
         command: ziti edge list service-policies 'limit none'
       - do: Delete the invalid check.

@@ -146,8 +146,8 @@ diagnoses:
       - recipe: recipe-rejoin-node
         with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
     confirm:
-      - command: '@cluster list'
-        expect: the member's Raft index is not advancing
+      - command: "@log-recent ziti-controller 1h | grep 'copied to local snapshot'"
+        expect: repeated messages on the follower
     alternatives:
       - cause: The network is failing.
         check: in a snapshot loop, the leader logs `EOF` just after sending the complete snapshot.

@@ -18,7 +18,8 @@ signatures:
       - The peer presented a non-controller certificate, such as a router's.
     remedy: >-
       Inspect the peer's SANs with `openssl x509 -noout -ext subjectAltName -in <identity.cert>`. Reissue the
-      certificate from the same CA with `--spiffe-id controller/<id>` and restart the peer.
+      certificate from the same CA with `--spiffe-id controller/<id>`, or the full URI if the CA has no trust domain,
+      and restart the peer.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -277,7 +278,7 @@ diagnoses:
       {node} did not start because the common name of its certificate differed from its SPIFFE ID. It has since
       started.
     remedy:
-      - do: Reissue the client certificate with the same ID in both fields.
+      - do: Reissue the client certificate. If the CA has no trust domain, use the full SPIFFE URI.
         command: ziti pki create client --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?its CA}" --key-file "${KEY_NAME:?its key name}" --client-name {bad.id|the controller ID} --client-file reissued --spiffe-id controller/{bad.id|the controller ID}
         run-on: the host that holds the CA
         warning: >-

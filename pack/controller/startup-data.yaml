@@ -112,10 +112,10 @@ signatures:
         run-on: this controller's host
         warning: >-
           do not restart the controller. It would use the old database and permanently miss the intervening changes.
-      - do: Wait for `restored snapshot to initialized system`, which confirms success.
+      - do: Wait for `restored snapshot to initialized system`, which confirms success in 1.2 and later.
         command: "@log-follow ziti-controller | grep 'restored snapshot'"
         run-on: this controller's host
-      - do: 'If that message does not appear or the controller has restarted, reset it and rejoin it:'
+      - do: 'If that message does not appear or the controller restarted before it, reset and rejoin the controller:'
         warning: do not restore `ctrl-ha.db.backup`; it is missing the later changes.
       - recipe: recipe-rejoin-node
 
@@ -192,7 +192,7 @@ signatures:
           again until it has been removed:
       - recipe: recipe-rejoin-node
       - do: If this is the only member, move the empty database aside and extract the newest snapshot in its place.
-        command: sudo sh -c 'cd {.datadir|the cluster.dataDir path} && gzip -dc snapshots/{.name}/state.bin > ctrl-ha.db.new && chown --reference=. ctrl-ha.db.new && mv -n ctrl-ha.db ctrl-ha.db.empty && mv -n ctrl-ha.db.new ctrl-ha.db'
+        command: sudo sh -c 'cd "$1" && gzip -dc "snapshots/$2/state.bin" > ctrl-ha.db.new && chown --reference=. ctrl-ha.db.new && mv -n ctrl-ha.db ctrl-ha.db.empty && mv -n ctrl-ha.db.new ctrl-ha.db' sh {.datadir|the cluster.dataDir path} {.name|the name of the snapshot directory}
         run-on: this controller's host
         warning: >-
           do this only if no snapshot postdates the loss, because such a snapshot is empty too. Do not substitute an
