@@ -476,6 +476,7 @@ signatures:
     steps:
       - do: Validate the router data model against the controllers.
         command: ziti fabric validate router-data-model 'name="{.router}"'
+        warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
         if: {text: [router data model event]}
       - do: Upgrade the router. If it already runs the latest version, report the bug with the backtrace.
         command: ziti version

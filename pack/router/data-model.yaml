@@ -43,6 +43,7 @@ signatures:
     steps:
       - do: Check whether the router has resynced, which takes up to 30 seconds.
         command: ziti fabric validate router-data-model 'name="{.router}"'
+        warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
       - do: If differences remain, resync the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"' --fix
         versions: '>=1.3'
@@ -101,7 +102,7 @@ signatures:
       - cause: >-
           The router is missing the issuing controller's signing key, because its data model is stale or the
           controller is new.
-        check: only tokens from one controller fail; run `ziti fabric validate router-data-model 'name="ROUTER"'`.
+        check: only tokens from one controller fail.
         if: {text: [public key not found]}
       - cause: There is clock skew between the router and the controller.
         check: compare `timedatectl` on both hosts.
@@ -112,6 +113,7 @@ signatures:
         run-on: the router's host and the controllers' hosts
       - do: If the clocks agree, check whether the router data model is missing a controller's signing key.
         command: ziti fabric validate router-data-model 'name="{.router}"'
+        warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
       - do: If differences remain, resync the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"' --fix
         versions: '>=1.3'
@@ -392,6 +394,7 @@ signatures:
     steps:
       - do: Validate the router data model against the controllers.
         command: ziti fabric validate router-data-model 'name="{.router}"'
+        warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
       - do: If differences remain, resync the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"' --fix
         versions: '>=1.3'

@@ -127,7 +127,7 @@ signatures:
         check: compare `ziti edge list posture-checks` with the client's MFA and process state.
         if: {text: [policy … failed due to … posture check …]}
       - cause: The router data model is stale or empty.
-        check: run `ziti fabric validate router-data-model 'name="ROUTER"'`.
+        check: the same identity and service work through other routers.
         if: {text: [identity not found by id, service not found by id]}
     steps:
       - do: 'Check that the identity has access: Dial must be Y for a client, and Bind for a host.'
@@ -141,6 +141,7 @@ signatures:
         if: {text: [posture check]}
       - do: If the policies are correct, validate the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"'
+        warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
       - do: If it differs from the controller's, resync the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"' --fix
         versions: '>=1.3'
@@ -184,6 +185,7 @@ signatures:
         warning: upgrading restarts the client and drops its connections.
       - do: If every client of one router fails, check its data model for stale signing keys.
         command: ziti fabric validate router-data-model 'name="{.router}"'
+        warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
       - do: If it differs from the controller's, resync the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"' --fix
         versions: '>=1.3'
