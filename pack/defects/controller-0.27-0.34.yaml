@@ -58,9 +58,9 @@ signatures:
       - controller/raft/mesh.(*impl).GetPeerInfo
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/ziti#1911, fixed: [0.34.3, 1.0.0]}
-    meaning: The panic occurs when a new controller is configured to contact other members.
+    meaning: The panic recurs at every startup of a new controller that has `bootstrapMembers`.
     steps:
-      - do: Restart the controller.
+      - do: Upgrade the controller to 1.0.0 or later.
 
   - id: defect-ziti-1914
     title: 'Controller panics when a peer joins: assignment to entry in nil map'
@@ -83,7 +83,9 @@ signatures:
     texts:
       - token is malformed
     bug: {issue: openziti/ziti#1916, fixed: [0.34.3, 1.0.0], conclusive: false}
-    meaning: The router does not forward the SDK client's API session token to the controller.
+    meaning: >-
+      The router does not forward the SDK client's API session token to the controller. Any other malformed token causes
+      the same error.
     steps:
       - do: Upgrade routers and controllers to 0.34.3 or later.
 
@@ -258,9 +260,9 @@ signatures:
       - edge/controller/model.(*signerRecord).Resolve
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/edge#1310, fixed: [0.27.6]}
-    meaning: Creating a certificate-based signer without `kid` triggers the panic.
+    meaning: A certificate-based signer without `kid` triggers the panic when it is created, and again at every startup.
     steps:
-      - do: Set `kid` on the signer.
+      - do: Upgrade the controller to 0.27.6 or later, then set `kid` on the signer.
 
   - id: defect-edge-1303
     title: Controller deadlocks while flushing heartbeats

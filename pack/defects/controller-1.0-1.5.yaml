@@ -11,8 +11,8 @@ signatures:
       - matching fingerprint not found for connect
     bug: {issue: openziti/ziti#2865, fixed: [1.4.3, 1.5.0], conclusive: false}
     meaning: >-
-      The client's API session certificate is replaced after about half a day, and the controller then rejects every
-      dial on the existing connection. Presenting another identity's certificate causes the same error.
+      A connection that uses an API session certificate can no longer dial or bind after 12 hours. Presenting another
+      identity's certificate causes the same error.
     steps:
       - do: Reconnect or restart the client.
 
@@ -37,10 +37,10 @@ signatures:
       - kid [%s] not found for issuer [%s]
     bug: {issue: openziti/ziti#2397, fixed: [1.1.12], conclusive: false}
     meaning: >-
-      The controller does not always fetch the identity provider's new keys. A token from a different provider causes
-      the same error.
+      The controller does not always fetch the identity provider's new keys. The error is legitimate if the signer has
+      no key with that ID.
     steps:
-      - do: Restart the controller.
+      - do: Restart the controller. If the error persists, check the signer's JWKS endpoint or `kid`.
 
   - id: defect-ziti-2891
     title: Cluster restore panics on a controller that already has a database
@@ -96,9 +96,9 @@ signatures:
       - controller/oidc_auth.(*login).authenticate
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/ziti#2659, fixed: [1.3.0]}
-    meaning: The request's content type is neither form data nor JSON.
+    meaning: The request's content type is neither form data nor JSON, or its body cannot be parsed.
     steps:
-      - do: Configure the client to send `application/json`.
+      - do: Configure the client to send valid JSON as `application/json`.
 
   - id: defect-ziti-2506
     title: Stale service config override blocks deleting a config
@@ -112,7 +112,7 @@ signatures:
       An override still references the config after its identity or service was deleted. The error is legitimate if
       both still exist.
     steps:
-      - do: Create a new config and leave the old one in place.
+      - do: If both exist, remove the override. Otherwise, upgrade to 1.2.0 or later to delete the config.
 
   - id: defect-ziti-2460
     title: OIDC token refresh panics on an expired or invalid token
@@ -208,9 +208,10 @@ signatures:
       The first startup fails because the `db:` file does not exist; the second ignores `db:` and starts an empty
       cluster. Fixed versions log the same error but do not start until the path is corrected.
     steps:
+      - do: Correct the `db:` path.
       - do: >-
-          Avoid adding data. If the cluster is still empty, back up the old database and import it with `ziti agent
-          controller init-from-db PATH`, which overwrites everything in the cluster.
+          If an empty cluster has already started, back up the old database and import it with `ziti agent controller
+          init-from-db PATH`, which overwrites everything in the cluster.
 
   - id: defect-ziti-1931
     title: 'HA controllers intermittently reject tokens: invalid kid'

@@ -101,7 +101,7 @@ signatures:
       - hello message too big. header len
     bug: {issue: openziti/ziti#3658, fixed: [1.6.16, 2.0.0]}
     meaning: >-
-      An existing member rejected the joining controller's hello headers for exceeding 4,096 bytes. Long hostnames or
+      An existing member rejected the joining controller's hello headers for exceeding 4,192 bytes. Long hostnames or
       a long certificate chain can cause this.
     steps:
       - do: >-
@@ -164,3 +164,5 @@ signatures:
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/storage#106, fixed: [1.6.3], conclusive: false}
     meaning: "`GetList` dereferences a nil pointer when the list's bucket does not exist."
+    steps:
+      - do: Upgrade the controller to 1.6.3 or later.

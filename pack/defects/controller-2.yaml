@@ -14,7 +14,9 @@ signatures:
       The router's links were not reconciled after its control channel reconnected. This is probably
       openziti/ziti#4196, fixed in 2.1.0. The error is legitimate if the routers really have no link.
     steps:
-      - do: Restart the router named in the message. On 2.0.x, check release notes after 2.0.3 for openziti/ziti#4264.
+      - do: >-
+          Of the two routers in the message, restart the one that reconnected. On 2.0.x, check release notes after 2.0.3
+          for openziti/ziti#4264.
 
   - id: defect-ziti-4116-4
     title: HA authentication fails intermittently after a certificate renewal
@@ -113,6 +115,9 @@ signatures:
         command: sudo apt install --reinstall openziti-controller
         run-on: the controller's host
         warning: decline if prompted to configure the service; setup would create a new network.
+      - do: Start the controller.
+        command: '@start ziti-controller'
+        run-on: the controller's host
 
   - id: defect-ziti-3759
     title: Controller panics at startup without an advertiseAddress
@@ -183,12 +188,12 @@ signatures:
       - could not check if a default admin exists
     bug: {issue: openziti/ziti#4442, fixed: []}
     meaning: >-
-      The default admin check reads the database after the restore has closed it. The restart is intended, and no data
-      is lost.
+      The default admin check reads the database after a snapshot restore has closed it. In that case, the restart is
+      intended and no data is lost.
     steps:
       - do: >-
-          Restart the controller if it has not restarted automatically. Confirm the snapshot restore in the preceding
-          messages.
+          Restart the controller if it has not restarted automatically. If no restore precedes the panic, investigate
+          the database error in the message.
 
   - id: defect-ziti-4229
     title: CA auto-enrollment panics and hides the real error
@@ -202,8 +207,12 @@ signatures:
     meaning: The new identity could not be saved, usually because the CA's identity roles start with `#` or `@`.
     steps:
       - do: >-
-          Set the roles without `#` or `@`, listing all of them because the list is replaced: `ziti edge update ca
-          NAME -a ROLE1,ROLE2`.
+          Set the roles without `#` or `@`, listing all of them because the list is replaced: `ziti edge update ca NAME
+          -a ROLE1,ROLE2`.
+        warning: >-
+          on controllers 1.6.17 and earlier, 1.7 and 2.0.0, this adds an empty external ID claim to a CA that had none,
+          which blocks new enrollments. Clear it with `ziti edge update ca NAME --clear-external-id-claim` (CLI 1.6.18
+          or 2.0.1 and later).
 
   - id: defect-ziti-4193
     title: 'Router cannot host a service: invalid edge router for session'
@@ -279,7 +288,9 @@ signatures:
       The address is in use, or an overlay bind point failed to authenticate because its redirect URI is not in
       `redirectURIs`.
     steps:
-      - do: Fix the error logged just before the panic by freeing the port or adding the callback URI to `redirectURIs`.
+      - do: >-
+          Fix the error logged just before the panic by freeing the port or appending the callback URI to the existing
+          `redirectURIs` list.
 
   - id: defect-ziti-4145
     title: 'Pre-upgrade sessions are rejected: token is malformed'
@@ -365,7 +376,7 @@ signatures:
       message.
     steps:
       - do: >-
-          Wait for the lockout to end, or enable the identity through the management API (`identities/ID/enable`). A
-          controller restart resets the count. If necessary, raise the limit temporarily with `ziti edge update
-          auth-policy NAME --primary-updb-max-attempts N`.
+          Raise the limit with `ziti edge update auth-policy NAME --primary-updb-max-attempts N`, or restart the
+          controller to reset the count. Then unlock the identity with a POST to `identities/ID/enable` in the
+          management API; by default, the lockout does not expire.
       - do: Restore the previous limit after upgrading.

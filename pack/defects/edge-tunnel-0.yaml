@@ -234,7 +234,9 @@ signatures:
       On Linux, `ip route add` rejects a range with host bits set, such as 100.64.0.1/10, so intercepted traffic never
       reaches the tunneler.
     steps:
-      - do: Run `ip route add 100.64.0.0/10 dev tun0`, or pass a network address to `--dns-ip-range`.
+      - do: >-
+          Run `ip route add 100.64.0.0/10 dev TUN` with the tunneler's interface, or pass a network address to
+          `--dns-ip-range`.
 
   - id: defect-ziti-tunnel-sdk-c-472
     title: Tunneler crashes on a malformed DNS query

@@ -104,10 +104,12 @@ signatures:
       - failed to verify JWT signature
     bug: {issue: openziti/ziti-sdk-c#804, fixed: [1.3.6], since: '1.2.7', conclusive: false}
     meaning: >-
-      The client verifies the token against a controller that did not sign it. An expired token, or one from a
-      different network, causes the same error.
+      The client verifies the token against a controller that did not sign it. A TLS proxy, or a server certificate
+      replaced since the token was issued, causes the same error.
     steps:
-      - do: Retry the enrollment, which picks a controller at random each time.
+      - do: >-
+          Retry the enrollment, which picks a controller at random. If it always fails, bypass any TLS proxy and use a
+          new token.
 
   - id: defect-ziti-sdk-c-644
     title: Dials fail with a crypto error after the hosting tunneler reconnects
@@ -117,9 +119,7 @@ signatures:
     texts:
       - 'failed to establish encryption: crypto error'
     bug: {issue: openziti/ziti-sdk-c#644, fixed: [1.3.6], conclusive: false}
-    meaning: >-
-      The hosting tunneler switched keys on reconnecting, but the router still has the old one, so every dial through
-      it fails. Mismatched encryption settings cause the same error.
+    meaning: The router holds an invalid public key for the hosting tunneler, so every dial through that router fails.
     steps:
       - do: Restart the hosting tunneler.
 
@@ -264,6 +264,8 @@ signatures:
       - enroll_cb
     panic: Segmentation fault
     bug: {issue: openziti/ziti-sdk-c#680, fixed: [1.0.5]}
-    meaning: Enrolling with a certificate from your own CA causes a segmentation fault.
+    meaning: The crash occurs after the controller has accepted the certificate, so the JWT cannot be used again.
     steps:
-      - do: 'Enroll with the ziti CLI instead: `ziti edge enroll FILE.jwt --cert CERT --key KEY`.'
+      - do: >-
+          Delete the identity's new authenticator and create another `ottca` enrollment. Then enroll with the ziti CLI:
+          `ziti edge enroll FILE.jwt --cert CERT --key KEY`.

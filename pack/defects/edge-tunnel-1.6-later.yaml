@@ -46,7 +46,9 @@ signatures:
       The old file was renamed before the write failed, for example on a full disk. The new file is missing or
       incomplete, so the identity will not load after a restart.
     steps:
-      - do: Free disk space or fix permissions, then copy the identity's `.bak` file back to its original name.
+      - do: >-
+          Free disk space or fix permissions. If the identity file is missing or incomplete, restore it from its `.bak`
+          file.
 
   - id: defect-ziti-sdk-c-1114
     title: Tunneler does not retry a failed post-authentication request
@@ -112,7 +114,7 @@ signatures:
     program: edge-tunnel
     texts:
       - failed to update token
-    bug: {issue: openziti/ziti-sdk-c#1024, fixed: [1.14.4], since: '1.2.0', conclusive: false}
+    bug: {issue: openziti/ziti-sdk-c#1024, fixed: [1.11.4, 1.14.4], since: '1.2.0', conclusive: false}
     meaning: The client keeps using the old token, and its connections fail when that token expires.
     steps:
       - do: Restart the tunneler.
@@ -269,9 +271,11 @@ signatures:
     texts:
       - ']: Object already exists'
     bug: {issue: openziti/desktop-edge-win#824, fixed: [1.6.0], conclusive: false}
-    meaning: The key store still holds the key of a forgotten identity with the same name.
+    meaning: The key store still holds the key from this identity's previous enrollment.
     steps:
-      - do: Enroll under a different file name, or without the key store.
+      - do: >-
+          Upgrade the tunneler to 1.6.0 or later, or enroll without the key store, which saves the private key in the
+          identity file.
 
   - id: defect-ziti-sdk-c-920
     title: Tunneler crashes when enrolling with an outdated network JWT

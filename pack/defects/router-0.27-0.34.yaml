@@ -120,7 +120,9 @@ signatures:
       The DNS server cannot bind its port, or the system resolver does not use it. Fixed versions log the same error
       and keep running.
     steps:
-      - do: Free port 53, or correct `resolver` in the tunnel binding.
+      - do: >-
+          Set `resolver` in the tunnel binding to a free local address on port 53, and make that address the host's
+          first nameserver.
 
   - id: defect-ziti-1471
     title: Router links are missing after a controller restart
@@ -168,10 +170,10 @@ signatures:
       - invalid api session
     bug: {issue: openziti/edge#1366, fixed: [0.27.6], conclusive: false}
     meaning: >-
-      The API session is valid; only the service session is unknown or expired. The controller chooses this error, so
-      the fix is in the controller.
+      The controller also returns this error when only the service session is unknown or expired. The fix is in the
+      controller.
     steps:
-      - do: Treat the error as `invalid session`. The client requests a new one automatically.
+      - do: If the error persists, restart the client to replace both sessions.
 
   - id: defect-fabric-638
     title: Router or controller panics on 32-bit ARM
@@ -184,5 +186,4 @@ signatures:
     meaning: The process fails with `unaligned 64-bit atomic operation`.
     steps:
       - do: >-
-          Move to a 64-bit OS. If you stay on 32-bit, also avoid 1.1.13 to 1.6.5, which have a similar crash
-          (openziti/sdk-golang#754).
+          Move to a 64-bit OS, or upgrade to 1.6.6 or later, which also fixes a similar crash (openziti/sdk-golang#754).
