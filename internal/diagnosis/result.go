@@ -295,6 +295,8 @@ type Diagnosis struct {
 	Place []string `json:"place,omitempty"`
 	// Dial is set if the finding explains why the dials of a service fail.
 	Dial *DialIncident `json:"dial,omitempty"`
+	// Map places the incident that this finding leads in the network. It may be nil.
+	Map *IncidentMap `json:"map,omitempty"`
 }
 
 // RuledOut is a possible cause of a finding that a configuration, certificate or list excludes.

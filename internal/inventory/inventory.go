@@ -90,6 +90,16 @@ func (inv *Inventory) Node(name string) *Entity {
 // Nodes returns the nodes whose logs were provided.
 func (inv *Inventory) Nodes() Set { return NewSet(slices.Collect(maps.Values(inv.nodes))...) }
 
+// Services returns the services that are known by a name or an ID.
+func (inv *Inventory) Services() Set {
+	return NewSet(slices.Collect(maps.Values(inv.byKey))...).OfKind(Service)
+}
+
+// Find returns the entity of a kind that a name, an ID or an address identifies, or nil.
+func (inv *Inventory) Find(kind Kind, word string) *Entity {
+	return inv.byKey[key{kind, word}].Resolve()
+}
+
 // Add records that the identifiers in a reference belong to one entity, and returns it. by is the node whose log has
 // the reference. It returns nil if the reference has no identifier.
 func (inv *Inventory) Add(ref rules.Reference, by string) *Entity {

@@ -2,6 +2,7 @@ package redact
 
 import (
 	"slices"
+	"strings"
 
 	"zlog/internal/diagnosis"
 )
@@ -32,7 +33,8 @@ func (r *Redactor) DeclareEntities(entities []diagnosis.Entity) {
 			values = []string{e.Name} // a name or an ID
 		}
 		for _, v := range values {
-			if (r.mode >= Strict || !isGeneratedID(v)) && !r.onlyCommonWords(v) {
+			numbered := class == Router && !e.Logged && strings.ContainsAny(v, "0123456789") // er2
+			if (r.mode >= Strict || !isGeneratedID(v)) && (numbered || !r.onlyCommonWords(v)) {
 				r.Declare(class, v)
 			}
 		}
@@ -67,21 +69,31 @@ func (r *Redactor) RedactEntities(entities []diagnosis.Entity) {
 	}
 	for i := range entities {
 		e := &entities[i]
-		redact := func(v string) string {
-			if known := r.aliases.find(v); known != nil && !e.Logged && v == e.Name {
-				return r.replaceValue(known.class, v) // even if it is too common a word to be replaced in free text
-			}
-			if r.mode < Strict && isGeneratedID(v) {
-				return r.RedactKnown(v)
-			}
-			return r.redactNodeName(v)
-		}
-		e.Name = redact(e.Name)
+		e.Name = r.redactEntityName(e.Name, e.Logged)
 		for _, list := range [][]string{e.IDs, e.DependsOn} {
 			for j := range list {
-				list[j] = redact(list[j])
+				list[j] = r.redactIdentifier(list[j])
 			}
 		}
 		e.IDs = slices.DeleteFunc(e.IDs, func(id string) bool { return id == e.Name })
 	}
+}
+
+// redactEntityName redacts the name of a node, a service or a server, which may be its ID or its address.
+func (r *Redactor) redactEntityName(name string, logged bool) string {
+	if known := r.aliases.find(name); known != nil && !logged {
+		return r.replaceValue(known.class, name) // even if it is too common a word to be replaced in free text
+	}
+	if r.mode >= Strict && !logged && isDomain(name) {
+		return r.replaceValue(Host, name)
+	}
+	return r.redactIdentifier(name)
+}
+
+// redactIdentifier redacts a name or an ID. Below level Strict, a generated ID is kept unless it has an alias.
+func (r *Redactor) redactIdentifier(v string) string {
+	if r.mode < Strict && isGeneratedID(v) {
+		return r.RedactKnown(v)
+	}
+	return r.redactNodeName(v)
 }

@@ -94,12 +94,13 @@ var treatments = func() map[string]fieldTreatment {
 		asNode: `Filters.Node Moment.Node Source.Node Node.Name Node.ID Node.Cluster Cluster.Name Cluster.Nodes
 			Diagnosis.Nodes Diagnosis.Cluster Occurrence.Nodes Step.Member Evidence.Node Signature.Nodes Unknown.Nodes
 			Wanted.Node HiddenFinding.Nodes Lane.Node DownLink.Peer RuledOut.Nodes Impact.Clients
-			Diagnosis.Place`,
+			Diagnosis.Place Hop.Node`,
 		asSource: `Moment.Source Source.Name Source.Repeats Node.Sources Evidence.Source Unknown.Source
 			RuledOut.Source`,
 		asRuleText: `Diagnosis.Prevention Step.Do Step.Machine Step.Danger Step.Purpose Step.Risk Confirm.Expect
 			AlternativeCause.Cause AlternativeCause.Check
-			Signature.Normal Unknown.Because Diagnosis.Caveat Wanted.Why Recipe.Title RuledOut.Title`,
+			Signature.Normal Unknown.Because Diagnosis.Caveat Wanted.Why Recipe.Title RuledOut.Title
+			MapConnection.Error`,
 		asQuoting: `Diagnosis.Title Diagnosis.Headline Diagnosis.Cause Signature.Title HiddenFinding.Title`,
 		asProse: `Diagnosis.Summary Diagnosis.Quotation
 			Impact.Statement Evidence.Label Evidence.Note Moment.What Node.Clock Gap.Reason Span.Why
@@ -168,6 +169,9 @@ func (r *Redactor) redactReflected(v reflect.Value, t fieldTreatment) {
 func (r *Redactor) redactStructFields(v reflect.Value) {
 	switch x := v.Addr().Interface().(type) {
 	case *diagnosis.Redaction: // built from redacted values
+		return
+	case *diagnosis.MapElement:
+		x.Name, x.Error = r.redactEntityName(x.Name, x.Logged), r.applyTreatment(x.Error, asRuleText)
 		return
 	case *diagnosis.Source:
 		x.Error = strings.ReplaceAll(x.Error, x.Name, r.RedactFileName(x.Name))

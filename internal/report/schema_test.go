@@ -24,6 +24,7 @@ var enums = map[string][]any{
 	"diagnosis.Confidence": {"certain", "likely", "possible"},
 	"diagnosis.Kind":       {"controller", "router", "tunneler", "client", "unknown"},
 	"diagnosis.Status":     {"ongoing", "over", "unknown"},
+	"diagnosis.MapState":   {"failed", "affected", "working", "related"},
 	"Span.state":           {"up", "down", "unseen", "leader", "seeking"},
 	"Redaction.mode":       {"off", "secrets", "standard", "strict"},
 }

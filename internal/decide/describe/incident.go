@@ -49,6 +49,7 @@ func describeIncident(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diag
 		addConfigurationError(d, c, r)
 	}
 	addIncidentEvidence(d, c)
+	narrowFault(d, c)
 	if d.Impact != nil {
 		impact := *d.Impact
 		impact.Statement, d.Impact = impactStatement(c, &impact), &impact
