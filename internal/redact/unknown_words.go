@@ -25,9 +25,17 @@ func (r *Redactor) redactUnknownWords(s string, all bool) string {
 			r.noteUnknownWord(s[from:to])
 			continue
 		}
-		sp.replace(from, to, r.replaceValue(Word, s[from:to]))
+		sp.replace(from, to, r.replaceValue(wordClass(s[from:to]), s[from:to]))
 	}
 	return sp.finish()
+}
+
+// wordClass returns the class of an unknown word. A customer's subdomain of an allowed domain is such a word.
+func wordClass(word string) Class {
+	if isDomain(word) {
+		return Host
+	}
+	return Word
 }
 
 // looksLikeName reports whether word is written like a name: Lucia, hera-2, kappa_crm, Zürich. Generated IDs, versions
