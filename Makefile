@@ -44,7 +44,7 @@ pack: ## compile the rule pack; without this, zlog parses the YAML at startup
 pictures: parts ## regenerate the pictures in the docs; needs Chromium
 	go test ./cmd -run Screenshots -update
 	go run . report testdata/logs/two-bootstrapped-join -o "$$PWD/.release/report.html" --time 2026-11-23T08:00:00Z
-	chromium --headless --hide-scrollbars --window-size=900,900 --screenshot=docs/pictures/report.png "file://$$PWD/.release/report.html"
+	chromium --headless --hide-scrollbars --window-size=1100,1000 --screenshot=docs/pictures/report.png "file://$$PWD/.release/report.html"
 
 golden: ## regenerate golden files and show what changed
 	go test $$(grep -rl --include='*_test.go' 'flag.Bool("update"' . | xargs -n 1 dirname | sort -u) -count=1 -update

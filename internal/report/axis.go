@@ -55,6 +55,11 @@ func newTimeAxis(from, to time.Time, at []time.Time, a, b float64) *timeAxis {
 	return x
 }
 
+// newLinearAxis maps the range [from, to] to the pixels [a, b] without folding anything.
+func newLinearAxis(from, to time.Time, a, b float64) *timeAxis {
+	return &timeAxis{from, to, []axisSegment{{from, to, a, b}}}
+}
+
 // gapsToFold returns at most limit gaps between the times in at, in time order. It picks the longest first, and stops
 // when a gap is no more than a quarter of the remaining time.
 func (ta *timeAxis) gapsToFold(at []time.Time, limit int) [][2]time.Time {
@@ -96,7 +101,7 @@ func (ta *timeAxis) assignPixels(a, b float64) {
 	}
 }
 
-// position returns the ta coordinate of t.
+// position returns the x coordinate of t.
 func (ta *timeAxis) position(t time.Time) float64 {
 	for i, s := range ta.segments {
 		if t.Before(s.from) {

@@ -208,7 +208,7 @@ func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) 
 			d.Confidence, d.ID)
 		if i < min(detailed, 3) { // the evidence of the others is left to the lists of messages
 			m.writeParagraphs(elideMiddleBytes(about.Explanation, 600))
-			m.writeParagraphs(briefImpact(d))
+			m.writeParagraphs(briefImpact(d), dialPathText(failingDial(r, d)))
 			var lines strings.Builder
 			for _, l := range about.Evidence {
 				if l.Source != "" {
@@ -221,9 +221,8 @@ func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) 
 			if lines.Len() > 0 {
 				m.writeCodeBlock(lines.String(), "", "text")
 			}
-		}
-		if d.Dial != nil && len(d.Dial.Path) > 0 {
-			m.writeParagraphs("Dial path: " + strings.Join(HopLabels(d.Dial.Path), " → "))
+		} else if d.Role != diagnosis.Consequence {
+			m.writeParagraphs(dialPathText(failingDial(r, d)))
 		}
 		items = append(items, m.b.String())
 	}

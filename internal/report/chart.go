@@ -1,9 +1,10 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
+	"math"
 	"slices"
-	"strings"
 	"time"
 
 	"zlog/internal/diagnosis"
@@ -11,31 +12,60 @@ import (
 	"zlog/internal/textutil"
 )
 
-// chart is the laid-out timeline graphic: one lane per node that shows its state, with incidents shaded across all
-// lanes.
+// chartSpec is the content of a timeline chart.
+type chartSpec struct {
+	clock    summary.Clock
+	from, to time.Time
+	fold     bool       // long periods without events are compressed
+	rows     []chartRow // findings, above the lanes
+	shades   []chartRow // incidents, shaded across the whole chart
+	lanes    []diagnosis.Lane
+	roles    map[string]diagnosis.MapState // by node
+	steps    []storyStep
+	evidence []chartEvidence
+}
+
+// chartRow is a finding and the periods in which it was present.
+type chartRow struct {
+	label, detail, class, tip string
+	spans                     []diagnosis.Occurrence
+}
+
+type chartEvidence struct {
+	node, ref, tip string
+	time           time.Time
+}
+
+// chart is a timeline that has been laid out for one screen width.
 //
-//	             ①───────────┐
+//	          Ⓐ  Ⓑ           Ⓒ           the steps of the story
+//	Incident     ▇▇▇▇▇▇▇▇▇▇▇▇▇
 //	ctrl1
 //	▇ leader ▇▇▇▇│▇ no leader │▇▇▇▇▇▇    process state and Raft role
 //	             │▂▂▂▂        │          connections that are down
 type chart struct {
 	Name      string // size class; CSS shows the chart that fits the screen
 	W, H      int
+	Top       int    // of the first lane
 	Title     string // only for a standalone SVG file
 	Ticks     []chartText
 	Folds     []chartText
 	Incidents []chartBar
+	Pins      []chartPin
 	Lanes     []chartLane
 	Texts     []chartText     // labels inside bars; Anchor holds the state
-	States    map[string]bool // states that occur, for the legend
-	Notes     []string
+	States    map[string]bool // symbols that occur, for the legend
+
+	spec *chartSpec
+	axis *timeAxis
 }
 
 type chartLane struct {
-	Node, Label string
-	Top, LabelY int
-	Bars        []chartBar
-	Marks       []chartMark
+	Node, Label, Detail string
+	LabelY              int
+	BarY, BarHeight     int // the extent of its bars, which lines may cross
+	Bars                []chartBar
+	Marks               []chartMark
 }
 
 // chartBar is a rectangle that represents a time span.
@@ -43,7 +73,6 @@ type chartBar struct {
 	Class, Tip, Text string
 	X, Width         float64
 	Y, Height        int
-	Ref              string // anchor of an incident's details
 }
 
 type chartText struct {
@@ -52,206 +81,273 @@ type chartText struct {
 	Y            int
 }
 
+// chartMark is a line of evidence.
 type chartMark struct {
 	Ref, Tip string
-	Severity diagnosis.Severity
 	X        float64
 	Y        int
 }
 
-// Chart dimensions, in pixels.
+// chartPin is a step of the story. Its head is at HeadX, which differs from X where heads would overlap.
+type chartPin struct {
+	storyStep
+	X, HeadX float64
+	Major    bool // its line crosses the bars of all lanes
+}
+
+// Chart dimensions, in pixels. The character widths suit the widest common system font.
 const (
 	wideChartWidth   = 1040
 	mediumChartWidth = 700
 	narrowChartWidth = 340
-	chartTop         = 40
+	axisHeight       = 22
+	foldLabelHeight  = 14
+	pinHeight        = 36
+	pinSpacing       = 21
 	labelHeight      = 19
 	barHeight        = 18
+	rowBarHeight     = 10
 	linkHeight       = 4
 	maxLinkRows      = 3 // per lane
-	charWidth        = 6.4
+	charWidth        = 7.2
+	labelCharWidth   = 8.4
 )
 
-// layoutChart lays out the timeline of r for the given width in pixels.
-func layoutChart(r *diagnosis.Result, a *summary.Answer, width int) chart {
-	from, to := r.Timeline.From.Time, r.Timeline.To.Time
+// layoutChart lays out a timeline for the given width in pixels. Its time range must not be empty.
+func layoutChart(spec *chartSpec, width int) chart {
 	c := chart{
 		Name: map[int]string{wideChartWidth: "wide", mediumChartWidth: "middle", narrowChartWidth: "narrow"}[width],
-		W:    width, States: map[string]bool{},
+		W:    width, H: axisHeight, States: map[string]bool{}, spec: spec,
 	}
-	lanes := r.Timeline.Lanes
-	if from.IsZero() || !to.After(from) || len(lanes) == 0 {
-		return c
+	c.axis = newLinearAxis(spec.from, spec.to, 2, float64(width)-2)
+	if spec.fold {
+		c.axis = newTimeAxis(spec.from, spec.to, spec.eventTimes(), 2, float64(width)-2)
 	}
-	found := summary.Findings(r)
-	x := newTimeAxis(from, to, eventTimes(r, found), 2, float64(width)-2)
-	if len(lanes) > maxChartLanes {
-		c.Notes = append(c.Notes, fmt.Sprintf("Showing %d of %d nodes.", maxChartLanes, len(lanes)))
-		lanes = lanes[:maxChartLanes]
+	c.addTicks()
+	c.addPins()
+	c.Top = c.H
+	for i := range spec.rows {
+		c.addRow(&spec.rows[i])
 	}
-	top := chartTop
-	for i := range lanes {
-		l := c.layoutLane(x, a.Clock, &lanes[i], top)
-		top += l.height
-		c.Lanes = append(c.Lanes, l.chartLane)
+	for i := range spec.lanes {
+		c.addLane(&spec.lanes[i])
 	}
-	c.H = top + 2
-	c.addIncidents(r, found, x, a.Clock)
-	c.addPrecedingEvents(r, found, x, a.Clock)
-	c.addEvidenceMarks(r, a, x)
-	c.addTicks(x, a.Clock)
+	for _, row := range spec.shades {
+		for _, o := range row.spans {
+			if b, ok := c.bar("incident", row.tip, o.From, o.Until, c.Top, c.H-c.Top); ok {
+				c.Incidents = append(c.Incidents, b)
+			}
+		}
+	}
 	return c
 }
 
-// eventTimes returns every time that the chart draws, so that the axis does not fold it away.
-func eventTimes(r *diagnosis.Result, found []*diagnosis.Diagnosis) []time.Time {
+// eventTimes returns the times that the axis must not fold away: those of the story or, without one, of the lanes.
+func (s *chartSpec) eventTimes() []time.Time {
 	var out []time.Time
-	for i := range r.Timeline.Lanes {
-		l := &r.Timeline.Lanes[i]
-		for _, s := range l.Spans {
-			out = append(out, s.From.Time, s.To.Time)
+	for _, row := range slices.Concat(s.rows, s.shades) {
+		for _, o := range row.spans {
+			out = append(out, o.From.Time, o.Until.Time)
 		}
-		for _, k := range l.Links {
+	}
+	for _, step := range s.steps {
+		out = append(out, step.time)
+	}
+	for i := 0; i < len(s.lanes) && len(s.steps) == 0; i++ {
+		for _, span := range s.lanes[i].Spans {
+			out = append(out, span.From.Time, span.To.Time)
+		}
+		for _, k := range s.lanes[i].Links {
 			out = append(out, k.From.Time, k.To.Time)
 		}
 	}
-	for _, d := range found {
-		for _, o := range summary.Spans(r, d) {
-			out = append(out, o.From.Time, o.Until.Time)
-		}
-		for _, e := range d.Evidence {
-			out = append(out, e.Time.Time)
-		}
-	}
 	return out
 }
 
-type sizedLane struct {
-	chartLane
-	height int
+// bar returns the part of a period that is within the chart, and whether there is one.
+func (c *chart) bar(class, tip string, from, to diagnosis.Time, y, height int) (chartBar, bool) {
+	if to.Before(c.spec.from) || from.After(c.spec.to) {
+		return chartBar{}, false
+	}
+	const minWidth = 3
+	a, b := c.axis.position(from.Time), c.axis.position(to.Time)
+	c.States[class] = true
+	return chartBar{
+		Class: class, Tip: tip, X: min(a, float64(c.W)-minWidth), Width: max(minWidth, math.Round(10*(b-a))/10), Y: y,
+		Height: height,
+	}, true
 }
 
-// layoutLane lays out the state bars and lost connections of one node, starting at y coordinate top.
-func (c *chart) layoutLane(x *timeAxis, clock summary.Clock, l *diagnosis.Lane, top int) sizedLane {
-	out := sizedLane{chartLane{Node: l.Node, Label: textutil.Clip(l.Node, int(float64(c.W)/8)), Top: top,
-		LabelY: top + 14}, labelHeight + barHeight + 14}
-	bar := func(class, tip, text string, from, to time.Time, y, h int) {
-		a, b := x.position(from), x.position(to)
-		c.States[class] = true
-		if text != "" && float64(textutil.Width(text))*charWidth+10 <= b-a {
-			c.Texts = append(c.Texts, chartText{Text: text, Anchor: class, X: a + 5, Y: y + 13})
-		}
-		out.Bars = append(out.Bars, chartBar{Class: class, Tip: tip, X: a, Width: max(2, b-a), Y: y, Height: h})
+// newLane returns a lane at the bottom of the chart. Its detail is shortened to the room that its label leaves.
+func (c *chart) newLane(label, detail string) chartLane {
+	l := chartLane{Node: label, Label: textutil.Clip(label, int(float64(c.W)/labelCharWidth)), LabelY: c.H + 14}
+	if room := int((float64(c.W) - float64(textutil.Width(l.Label))*labelCharWidth - 12) / smallCharWidth); room > 8 {
+		l.Detail = textutil.Clip(detail, room)
 	}
+	return l
+}
+
+// addRow adds a lane for a finding.
+func (c *chart) addRow(row *chartRow) {
+	l, y := c.newLane(row.label, row.detail), c.H+labelHeight
+	l.Bars = []chartBar{{Class: "track", Tip: row.tip, X: 2, Width: float64(c.W) - 4, Y: y, Height: rowBarHeight}}
+	for _, o := range row.spans {
+		if b, ok := c.bar(row.class, row.tip, o.From, o.Until, y, rowBarHeight); ok {
+			l.Bars = append(l.Bars, b)
+		}
+	}
+	l.BarY, l.BarHeight = y-1, rowBarHeight+3
+	c.Lanes, c.H = append(c.Lanes, l), y+rowBarHeight+4
+}
+
+// addLane adds the state bars, the lost connections and the evidence of one node.
+func (c *chart) addLane(lane *diagnosis.Lane) {
+	var bars []chartBar
+	y := c.H + labelHeight
 	for _, layer := range []string{"unseen", "down", "up", "leader", "seeking"} {
-		for _, s := range l.Spans {
-			if s.State == layer {
-				tip, text := spanLabels(clock, l.Node, s)
-				bar(s.State, tip, text, s.From.Time, s.To.Time, top+labelHeight, barHeight)
-			}
-		}
-	}
-	rows := map[string]int{}
-	for _, k := range l.Links {
-		if _, ok := rows[k.Peer]; !ok {
-			rows[k.Peer] = len(rows)
-		}
-		row := min(rows[k.Peer], maxLinkRows-1)
-		tip := fmt.Sprintf("%s lost its connection to %s: %s\n%s for %s",
-			l.Node, k.Peer, linkDownReason(k.Why), clock.At(k.From), textutil.Duration(k.To.Sub(k.From.Time)))
-		bar("link", tip, "", k.From.Time, k.To.Time, top+labelHeight+barHeight+2+row*(linkHeight+1), linkHeight)
-		out.height = max(out.height, labelHeight+barHeight+14+(row+1)*(linkHeight+1))
-	}
-	return out
-}
-
-// addIncidents shades the duration of each finding across all lanes, numbered and linked to its details.
-func (c *chart) addIncidents(r *diagnosis.Result, found []*diagnosis.Diagnosis, x *timeAxis, clock summary.Clock) {
-	for i, d := range found[:min(len(found), maxPageDiagnoses)] {
-		number := ""
-		if len(found) > 1 {
-			number = fmt.Sprint(i + 1)
-		}
-		for _, o := range summary.Spans(r, d) {
-			a, b := x.position(o.From.Time), x.position(o.Until.Time)
-			c.Incidents = append(c.Incidents, chartBar{Class: string(d.Severity),
-				Tip: summary.Title(d) + "\n" + clock.When(d), Text: number, X: a, Width: max(3, b-a),
-				Y: 34, Height: c.H - 34, Ref: anchorOf(r, d)})
-		}
-	}
-}
-
-// precedingEventWindow is how long before the start of an incident an event is marked on the chart.
-const precedingEventWindow = 15 * time.Minute
-
-// addPrecedingEvents marks the timeline events that came shortly before an incident on their nodes' lanes.
-func (c *chart) addPrecedingEvents(r *diagnosis.Result, found []*diagnosis.Diagnosis, x *timeAxis,
-	clock summary.Clock) {
-	var spans []diagnosis.Occurrence
-	for _, d := range found {
-		spans = append(spans, summary.Spans(r, d)...)
-	}
-	for _, m := range r.Events {
-		precedes := func(o diagnosis.Occurrence) bool {
-			return !m.Time.After(o.From.Time) && o.From.Sub(m.Time.Time) <= precedingEventWindow
-		}
-		if m.Kind == diagnosis.LogBoundary || !slices.ContainsFunc(spans, precedes) {
-			continue
-		}
-		for i := range c.Lanes {
-			if l := &c.Lanes[i]; slices.Contains(strings.Split(m.Node, ", "), l.Node) {
-				c.States["event"] = true
-				l.Bars = append(l.Bars, chartBar{
-					Class: "event", Tip: clock.At(m.Time) + " " + l.Node + " " + m.What,
-					X: x.position(m.Time.Time), Width: 3, Y: l.Top + labelHeight - 2, Height: 6,
-				})
-			}
-		}
-	}
-}
-
-// addEvidenceMarks marks the summary's evidence lines on their nodes' lanes.
-func (c *chart) addEvidenceMarks(r *diagnosis.Result, a *summary.Answer, x *timeAxis) {
-	if a.Finding == nil {
-		return
-	}
-	for i := range c.Lanes {
-		l := &c.Lanes[i]
-		for n, p := range a.Evidence {
-			if p.Node != l.Node || p.Time.IsZero() || p.Source == "" {
+		for _, s := range lane.Spans {
+			if s.State != layer {
 				continue
 			}
-			l.Marks = append(l.Marks, chartMark{Ref: fmt.Sprintf("p%d", n+1),
-				Tip: a.Clock.At(p.Time) + " " + firstNonEmpty(p.Description, p.Text), Severity: a.Finding.Severity,
-				X: x.position(correctClockOffset(p.Time, p.Node, r)), Y: l.Top + labelHeight + barHeight + 4})
+			tip, text := spanLabels(c.spec.clock, lane.Node, s)
+			if b, ok := c.bar(s.State, tip, s.From, s.To, y, barHeight); ok {
+				bars = append(bars, b)
+				c.labelBar(b, text)
+			}
 		}
+	}
+	links, peers := c.linkBars(lane, y+barHeight+2)
+	l := c.newLane(lane.Node, "")
+	if state := c.spec.roles[lane.Node]; state != "" {
+		l = c.newLane(lane.Node, laneDetail(state, peers))
+	}
+	l.Bars, l.BarY, l.BarHeight = append(bars, links...), y-1, barHeight+3
+	for _, e := range c.spec.evidence {
+		if e.node == lane.Node && !e.time.Before(c.spec.from) && !e.time.After(c.spec.to) {
+			x := min(max(c.axis.position(e.time), 7), float64(c.W)-7)
+			l.Marks, c.States["evidence"] = append(l.Marks, chartMark{e.ref, e.tip, x, y + barHeight + 3}), true
+		}
+	}
+	c.Lanes, c.H = append(c.Lanes, l), y+barHeight+max(9, 5+min(len(peers), maxLinkRows)*(linkHeight+1))
+}
+
+// labelBar writes text in the first part of a bar that no line crosses and that is wide enough, if there is one.
+func (c *chart) labelBar(b chartBar, text string) {
+	const padding = 5
+	stops := []float64{b.X + b.Width}
+	for _, p := range c.Pins {
+		if p.Major {
+			stops = append(stops, p.X)
+		}
+	}
+	for _, f := range c.Folds {
+		stops = append(stops, f.X)
+	}
+	slices.Sort(stops)
+	left := b.X
+	for _, stop := range stops {
+		if text != "" && min(stop, b.X+b.Width)-left >= float64(textutil.Width(text))*charWidth+2*padding {
+			c.Texts = append(c.Texts, chartText{Text: text, Anchor: b.Class, X: left + padding, Y: b.Y + 13})
+			return
+		}
+		left = max(left, stop)
 	}
 }
 
-// addTicks adds the time labels and the duration of each folded gap.
-func (c *chart) addTicks(x *timeAxis, clock summary.Clock) {
-	for i, s := range x.segments {
+// linkBars returns the bars for the lost connections of a node, starting at y, and the peers that they lead to.
+func (c *chart) linkBars(lane *diagnosis.Lane, y int) (bars []chartBar, peers []string) {
+	for _, k := range lane.Links {
+		tip := fmt.Sprintf("%s lost its connection to %s: %s\n%s for %s",
+			lane.Node, k.Peer, linkDownReason(k.Why), c.spec.clock.At(k.From), textutil.Duration(k.To.Sub(k.From.Time)))
+		b, ok := c.bar("link", tip, k.From, k.To, y, linkHeight)
+		if !ok {
+			continue
+		}
+		if !slices.Contains(peers, k.Peer) {
+			peers = append(peers, k.Peer)
+		}
+		b.Y += min(slices.Index(peers, k.Peer), maxLinkRows-1) * (linkHeight + 1)
+		bars = append(bars, b)
+	}
+	return bars, peers
+}
+
+// laneDetail says what part a node has in the incident, and which peers it lost.
+func laneDetail(state diagnosis.MapState, peers []string) string {
+	detail := map[diagnosis.MapState]string{diagnosis.MapFailed: "fault", diagnosis.MapAffected: "affected"}[state]
+	if peers = slices.DeleteFunc(slices.Clone(peers), func(p string) bool { return p == "" }); len(peers) == 0 {
+		return detail
+	}
+	if detail != "" {
+		detail += " · "
+	}
+	return detail + "lost " + listAtMost(peers, maxLinkRows)
+}
+
+// addPins adds the steps of the story, and moves their heads apart where they would overlap.
+func (c *chart) addPins() {
+	if len(c.spec.steps) == 0 {
+		return
+	}
+	next := pinSpacing / 2.0
+	for _, s := range c.spec.steps {
+		x := c.axis.position(s.time)
+		c.Pins = append(c.Pins, chartPin{s, x, max(x, next), s.Phase != phaseDuring && s.Phase != phaseAfter})
+		next = max(x, next) + pinSpacing
+	}
+	limit := float64(c.W) - pinSpacing/2.0
+	for i := range slices.Backward(c.Pins) {
+		c.Pins[i].HeadX = math.Round(10*min(c.Pins[i].HeadX, limit)) / 10
+		limit = c.Pins[i].HeadX - pinSpacing
+	}
+	c.H += pinHeight
+}
+
+// addTicks adds the time labels that fit without touching, and the duration of each folded gap. A label has its date
+// if the day differs from that of the label before it.
+func (c *chart) addTicks() {
+	const gap = 16
+	taken, day := 0.0, ""
+	add := func(t time.Time, x float64, anchor, layout string) {
+		at := diagnosis.Time{Time: t}
+		date, text := c.spec.clock.Date(at), t.UTC().Format(layout)
+		switch {
+		case date == "":
+			text = c.spec.clock.At(at)
+		case layout == "":
+			text = date
+		case date != day && c.spec.clock.Days:
+			text = date + " " + text
+		}
+		width := float64(len(text)) * charWidth
+		left := x - map[string]float64{"middle": width / 2}[anchor]
+		if left >= taken && left+width <= float64(c.W) {
+			c.Ticks = append(c.Ticks, chartText{Text: text, Anchor: anchor, X: x, Y: 12})
+			taken, day = left+width+gap, cmp.Or(date, day)
+		}
+	}
+	for i, s := range c.axis.segments {
 		if i > 0 {
-			before := x.segments[i-1]
+			before := c.axis.segments[i-1]
 			c.Folds = append(c.Folds, chartText{
-				Text: textutil.Duration(s.from.Sub(before.to)), X: (before.right + s.left) / 2, Y: 28,
+				Text: textutil.Duration(s.from.Sub(before.to)), X: math.Round(before.right+s.left) / 2, Y: 28,
 			})
 		}
-		text := clock.At(diagnosis.Time{Time: s.from})
-		c.Ticks = append(c.Ticks, chartText{Text: text, Anchor: "start", X: s.left, Y: 12})
-		taken := s.left + float64(len(text))*charWidth + 24
-		step := tickStep(s, 90)
+		step, layout := tickStep(s, 90), time.TimeOnly
+		if step >= 24*time.Hour {
+			layout = ""
+		} else if step >= time.Minute {
+			layout = "15:04"
+		}
+		add(s.from, math.Round(s.left), "start", layout)
 		for t := s.from.Truncate(step).Add(step); t.Before(s.to); t = t.Add(step) {
-			text := t.UTC().Format(time.TimeOnly)
-			if clock.Days && step >= 24*time.Hour {
-				text = clock.Date(diagnosis.Time{Time: t})
-			}
-			half := float64(len(text)) * charWidth / 2
-			if at := x.position(t); at-half >= taken && at+half <= s.right {
-				c.Ticks = append(c.Ticks, chartText{Text: text, Anchor: "middle", X: at, Y: 12})
-				taken = at + half + 24
+			if x := c.axis.position(t); i == len(c.axis.segments)-1 || x < s.right-gap {
+				add(t, x, "middle", layout)
 			}
 		}
+	}
+	if len(c.Folds) > 0 {
+		c.H += foldLabelHeight
 	}
 }
 

@@ -24,6 +24,24 @@ func HopLabels(hops []diagnosis.Hop) []string {
 	return labels
 }
 
+// failingDial returns the failing dials of d or, if it has none, of one of its consequences. It may return nil.
+func failingDial(r *diagnosis.Result, d *diagnosis.Diagnosis) *diagnosis.DialIncident {
+	for _, c := range withConsequences(r, d) {
+		if c.Dial != nil && len(c.Dial.Path) > 0 {
+			return c.Dial
+		}
+	}
+	return nil
+}
+
+// dialPathText returns the path of some failing dials as one line, or "" for nil. The text is not escaped.
+func dialPathText(dial *diagnosis.DialIncident) string {
+	if dial == nil || len(dial.Path) == 0 {
+		return ""
+	}
+	return "Dial path to " + dial.Service + ": " + strings.Join(HopLabels(dial.Path), " → ")
+}
+
 // dialPath writes the hops of a dial, wrapping only between hops.
 func (tw *termWriter) dialPath(hops []diagnosis.Hop) {
 	if len(hops) == 0 {

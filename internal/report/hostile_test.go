@@ -53,6 +53,14 @@ func hostileResult() *diagnosis.Result {
 			Remediation: []diagnosis.Step{{Do: p, Command: p, Danger: p, Versions: ">=1.2"}}, Confirm: []diagnosis.Confirm{{Command: p, Expect: p}},
 			Alternatives: []diagnosis.AlternativeCause{{Cause: p, Check: p}},
 			Evidence:     []diagnosis.Evidence{{Source: p, Line: i + 1, Time: at(i), Node: node, Signature: "s", Label: p, Text: p, Count: 3, Last: at(i + 1)}}}
+		d.Map = &diagnosis.IncidentMap{
+			Elements: []diagnosis.MapElement{{Name: p, Role: diagnosis.MapClient, State: diagnosis.MapAffected, Logged: true},
+				{Name: p + "r", Role: diagnosis.MapRouter, State: diagnosis.MapFailed, Error: p}, {Name: p + "c", Role: diagnosis.MapController, State: diagnosis.MapRelated}},
+			Connections: []diagnosis.MapConnection{{From: 0, To: 1, Kind: diagnosis.EdgeConnection, State: diagnosis.MapFailed, Error: p},
+				{From: 1, To: 2, Kind: diagnosis.ControlConnection, State: diagnosis.MapWorking}},
+			Others: []diagnosis.MapGroup{{Role: diagnosis.MapRouter, Count: 19}},
+		}
+		d.Dial = &diagnosis.DialIncident{Service: p, Path: []diagnosis.Hop{{Role: "client", Node: p, State: diagnosis.StepOK}, {Role: "router", Node: p, State: diagnosis.StepFailed}}}
 		r.Diagnoses = append(r.Diagnoses, d)
 		r.Signatures = append(r.Signatures, diagnosis.Signature{ID: "s", Title: p, Severity: diagnosis.Warning, Count: 3, First: at(0), Last: at(9), Nodes: []string{node}, Normal: p})
 		r.NotAssessable = append(r.NotAssessable, diagnosis.Unassessed{ID: "x", Reason: p})

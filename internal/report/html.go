@@ -3,7 +3,7 @@ package report
 import (
 	"cmp"
 	"crypto/sha256"
-	_ "embed"
+	"embed"
 	"encoding/base64"
 	"fmt"
 	"html/template"
@@ -18,8 +18,8 @@ import (
 	"zlog/internal/textutil"
 )
 
-//go:embed page/page.html
-var pageHTML string
+//go:embed page/*.html
+var pageTemplates embed.FS
 
 //go:embed page/style.css
 var pageCSS string
@@ -29,7 +29,7 @@ var pageJS string
 
 // pageTemplate is parsed on first use, to keep startup fast.
 var pageTemplate = sync.OnceValue(func() *template.Template {
-	return template.Must(template.New("page").Funcs(template.FuncMap{
+	return template.Must(template.New("page.html").Funcs(template.FuncMap{
 		"iso":      func(t diagnosis.Time) string { return formatTime(t, "2006-01-02T15:04:05.000Z") },
 		"stamp":    dateTime,
 		"dated":    func(t diagnosis.Time) bool { return !t.IsZero() && summary.HasDate(t) },
@@ -39,7 +39,9 @@ var pageTemplate = sync.OnceValue(func() *template.Template {
 		"split":    splitAtBackticks,
 		"odd":      func(n int) bool { return n%2 == 1 },
 		"join":     func(s []string) string { return strings.Join(s, ", ") },
-	}).Parse(pageHTML))
+		"hops":     HopLabels,
+		"warning":  warningOf,
+	}).ParseFS(pageTemplates, "page/*.html"))
 })
 
 // splitAtBackticks splits rule text at its backticks, so that every second part is code. Text with an unmatched
@@ -50,6 +52,26 @@ func splitAtBackticks(s string) []string {
 		return []string{s}
 	}
 	return parts
+}
+
+// pageWarning is the warning of a step. Only those about losing data are emphasized.
+type pageWarning struct {
+	Text      string
+	LosesData bool
+}
+
+// warningOf returns the warning of steps[i]. A step without a command may introduce the procedure that follows it, and
+// then warns of what that does.
+func warningOf(steps []diagnosis.Step, i int) pageWarning {
+	s := steps[i]
+	w := pageWarning{s.Danger, s.Impact == diagnosis.ImpactReset}
+	for _, next := range steps[i+1:] {
+		if s.Command != "" || s.Recipe != nil || next.Recipe == nil {
+			break
+		}
+		w.LosesData = w.LosesData || next.Impact == diagnosis.ImpactReset
+	}
+	return w
 }
 
 func formatTime(t diagnosis.Time, layout string) string {
@@ -73,9 +95,11 @@ type htmlPage struct {
 	TimeRange     string
 	FindingRef    string // anchor of the finding that the header describes
 
+	Lead             *pageDiagnosis // the finding that the header describes, if it is a problem
+	FirstWarning     pageWarning
 	Rows             []pageRow
 	KeyEvidence      []pageKeyEvidence
-	Charts           []chart
+	Timelines        []pageTimeline
 	Findings, Others []pageDiagnosis
 	Events           []pageEvent
 	Sources          []diagnosis.Source
@@ -95,11 +119,6 @@ type pageRow struct {
 	Number             int
 }
 
-// pageKeyEvidence is a line of evidence in the header. To is the anchor of the same line in the details.
-type pageKeyEvidence struct {
-	Ref, To, At, Time, Label string
-}
-
 type pageEvent struct{ Time, Node, What, At string }
 
 type pageUnknown struct {
@@ -113,6 +132,10 @@ type pageDiagnosis struct {
 	Ref, Heading, When, RoleLabel, EvidenceNote string
 	Number                                      int // among several findings, from 1
 	Shown, More                                 []pageEvidence
+
+	ImpactText string
+	Picture    *pageMap
+	Path       *diagnosis.DialIncident
 }
 
 type pageEvidence struct {
@@ -124,6 +147,9 @@ type pageEvidence struct {
 
 // maxVisibleEvidence is the number of evidence lines that are visible without a click.
 const maxVisibleEvidence = 8
+
+// maxPageMaps is the number of findings that are shown with their maps.
+const maxPageMaps = 8
 
 // HTML writes the report as a self-contained page that needs no network and is readable without JavaScript. Log text is
 // escaped by html/template, and a content security policy allows only the page's own script and style.
@@ -141,6 +167,9 @@ func HTML(w io.Writer, p Page) error {
 	}
 	v.CSP = fmt.Sprintf("default-src 'none'; style-src '%s'; script-src '%s'; base-uri 'none'; form-action 'none'",
 		cspHash(pageCSS), cspHash(pageJS))
+	if a.FirstStep != nil {
+		v.FirstWarning = warningOf([]diagnosis.Step{*a.FirstStep}, 0)
+	}
 	v.Class, v.Symbol = statusClassAndSymbol(a.Status)
 	if made := p.CreatedAt; made.IsZero() {
 		v.CreatedAt = dateTime(diagnosis.Time{Time: logEnd(r)})
@@ -153,11 +182,18 @@ func HTML(w io.Writer, p Page) error {
 	}
 	v.addDiagnoses(p, r, a, pl)
 	v.addKeyEvidence(a, pl)
-	if wide := layoutChart(r, a, wideChartWidth); len(wide.Lanes) > 0 {
-		v.Charts = []chart{wide, layoutChart(r, a, mediumChartWidth), layoutChart(r, a, narrowChartWidth)}
-	}
+	v.Timelines = pageTimelines(r, a, pl)
 	v.addAppendices(r, pl)
 	return pageTemplate().Execute(w, v)
+}
+
+// FirstStepLabel returns the label of the first step. The steps of a resolved incident that do not investigate it are
+// for its next occurrence.
+func (h htmlPage) FirstStepLabel() string {
+	if h.A.Status == summary.StatusResolved && !h.A.Finding.AfterRecovery {
+		return strings.TrimSuffix("If it recurs, "+h.A.FirstStep.Location(), ", ")
+	}
+	return h.A.FirstStepLabel()
 }
 
 func statusClassAndSymbol(m summary.Status) (class, mark string) {
@@ -188,6 +224,9 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 			Diagnosis: *d, Ref: anchorOf(r, d), Heading: summary.Title(d), When: a.Clock.When(d),
 			RoleLabel: roleName(d.Role),
 		}
+		if d.Impact != nil {
+			pd.ImpactText = d.Impact.Statement
+		}
 		evidence := slices.Clone(d.Evidence[:min(len(d.Evidence), maxPageEvidence)])
 		slices.SortStableFunc(evidence, func(a, b diagnosis.Evidence) int {
 			return pl.correctedTime(a.Node, a.Time).Compare(pl.correctedTime(b.Node, b.Time))
@@ -214,7 +253,13 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 		if len(found) > 1 {
 			pd.Number = i + 1
 		}
+		if i < maxPageMaps && d.Alarming() {
+			pd.Picture, pd.Path = newPageMap(r, d), failingDial(r, d)
+		}
 		h.Findings = append(h.Findings, pd)
+	}
+	if a.Status == summary.StatusProblem || a.Status == summary.StatusResolved {
+		h.Lead = &h.Findings[0]
 	}
 	for _, d := range allDiagnoses(r) {
 		if !slices.Contains(found, d) && len(h.Findings)+len(h.Others) < maxPageDiagnoses {
@@ -222,24 +267,6 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 		}
 	}
 	h.DiagnosesNote = truncationNote(len(allDiagnoses(r)), len(h.Findings)+len(h.Others), "findings")
-}
-
-// addKeyEvidence fills in the header's evidence, linking each line to its details.
-func (h *htmlPage) addKeyEvidence(a *summary.Answer, pl *citationFormatter) {
-	to := map[string]string{}
-	if len(h.Findings) > 0 {
-		for _, e := range slices.Concat(h.Findings[0].Shown, h.Findings[0].More) {
-			to[lineKey(e.Source, e.Line)] = e.Ref
-		}
-	}
-	for i := range a.Evidence {
-		l := &a.Evidence[i]
-		row := pageKeyEvidence{Ref: fmt.Sprintf("p%d", i+1), Time: a.Clock.At(l.Time), Label: pl.quote(l)}
-		if l.Source != "" {
-			row.At, row.To = pl.location(l.Source, l.Line), to[lineKey(l.Source, l.Line)]
-		}
-		h.KeyEvidence = append(h.KeyEvidence, row)
-	}
 }
 
 // addAppendices fills in the sections that follow the findings.
@@ -276,14 +303,4 @@ func lineKey(source string, line int) string { return fmt.Sprintf("%s\x00%d", so
 func cspHash(s string) string {
 	sum := sha256.Sum256([]byte(s))
 	return "sha256-" + base64.StdEncoding.EncodeToString(sum[:])
-}
-
-// correctClockOffset returns t, a time from node's log, corrected for that node's clock offset.
-func correctClockOffset(t diagnosis.Time, node string, r *diagnosis.Result) time.Time {
-	for _, n := range r.Nodes {
-		if n.Name == node {
-			return t.Add(-time.Duration(n.ClockOffsetMS) * time.Millisecond)
-		}
-	}
-	return t.Time
 }

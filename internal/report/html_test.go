@@ -76,7 +76,7 @@ func TestHTML_ReportsTruncatedLists(t *testing.T) {
 		d.Evidence = append(d.Evidence, d.Evidence[0])
 	}
 	out := renderHTML(t, p)
-	for _, want := range []string{"Showing 60 of 61 message types", "Showing 25 of 40 lines of evidence", "Showing 16 of 20 nodes"} {
+	for _, want := range []string{"Showing 60 of 61 message types", "Showing 25 of 40 lines of evidence", "Showing 1 of 20 nodes"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("the page does not say %q", want)
 		}

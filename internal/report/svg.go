@@ -19,7 +19,7 @@ var svgTemplate = template.Must(template.New("svg").Parse(chartSVG))
 // stateNames lists the legend's labels in order.
 var stateNames = []struct{ state, label string }{
 	{"up", "running"}, {"leader", "leader"}, {"seeking", "no leader"}, {"down", "down"}, {"unseen", "no log data"},
-	{"link", "connection down"}, {"event", "event before an incident"},
+	{"link", "connection down"}, {"incident", "incident"},
 }
 
 // SVG writes the timeline chart of r as a standalone image, 1,040 pixels wide on a white background.
@@ -29,7 +29,10 @@ func SVG(w io.Writer, r *diagnosis.Result) error {
 		return err
 	}
 	a := summary.ForResult(r)
-	c := layoutChart(r, a, wideChartWidth)
+	c := chart{W: wideChartWidth}
+	if spec := wholeLogsChart(r, a); len(spec.lanes) > 0 && !spec.from.IsZero() && spec.to.After(spec.from) {
+		c = layoutChart(&spec, wideChartWidth)
+	}
 	type legend struct {
 		chart
 		Whole, LegendY int

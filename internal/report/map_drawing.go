@@ -1,0 +1,231 @@
+package report
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
+)
+
+// mapDrawing is an incident map that has been laid out for one screen width.
+type mapDrawing struct {
+	Name  string // size class; CSS shows the drawing that fits the screen
+	W, H  float64
+	Boxes []mapBox // in the order of mapGraph.boxes
+	Lines []mapLine
+	Tags  []mapTag
+
+	reserved []rect // parts of lines that a label must not cover
+}
+
+type point struct{ X, Y float64 }
+
+type rect struct{ X, Y, W, H float64 }
+
+func (r rect) center() point { return point{r.X + r.W/2, r.Y + r.H/2} }
+
+func (r rect) overlaps(o rect) bool {
+	return r.X < o.X+o.W && o.X < r.X+r.W && r.Y < o.Y+o.H && o.Y < r.Y+r.H
+}
+
+type mapBox struct {
+	rect
+	Class, Icon, Tip string
+	Texts            []mapText // relative to the box
+}
+
+type mapText struct {
+	Class, Text string
+	Y           float64
+}
+
+type mapLine struct{ Class, Path string }
+
+// mapTag is a small label on the border of a box or on a line.
+type mapTag struct {
+	rect
+	Class, Text string
+}
+
+// Middle returns the anchor of the tag's text.
+func (t mapTag) Middle() point { return point{t.center().X, t.Y + 13} }
+
+// Dimensions of a map, in pixels. The character widths suit the widest common system font.
+const (
+	boxPadding     = 11
+	nameCharWidth  = 8.0
+	smallCharWidth = 6.6
+	nameLineHeight = 18
+	noteLineHeight = 15
+	othersHeight   = 34
+	tagHeight      = 18
+	maxBoxNames    = 4
+	maxNoteLines   = 3
+)
+
+// roleIcons are outlines on a grid of 16 by 16 pixels.
+var roleIcons = map[diagnosis.MapRole]string{
+	diagnosis.MapNode:             "M2 2h12v12H2z",
+	diagnosis.MapClient:           "M3 3h10v8H3zM1 13.5h14",
+	diagnosis.MapRouter:           "M2 5h12l-3-3M14 11H2l3 3",
+	diagnosis.MapController:       "M8 1l6 3.5v7L8 15l-6-3.5v-7zM8 6.5a1.5 1.5 0 100 3 1.5 1.5 0 000-3",
+	diagnosis.MapIdentityProvider: "M8 2a3 3 0 100 6 3 3 0 000-6M2 14.5c0-5.5 12-5.5 12 0",
+	diagnosis.MapHost:             "M2 2.5h12V7H2zM2 9h12v4.5H2z",
+	diagnosis.MapService:          "M8 1.5a6.5 6.5 0 100 13 6.5 6.5 0 000-13c-4 4-4 9 0 13 4-4 4-9 0-13M2 8h12",
+	diagnosis.MapBackend:          "M3 4c0-3 10-3 10 0v8c0 3-10 3-10 0zc0 3 10 3 10 0",
+}
+
+// newMapBox returns a box of the given width at the origin, as high as its text needs.
+func newMapBox(g *mapGroup, width float64) mapBox {
+	b := mapBox{rect: rect{W: width, H: othersHeight}, Class: "others", Icon: roleIcons[g.role], Tip: g.caption()}
+	fits := func(charWidth, indent float64) int { return max(4, int((width-2*boxPadding-indent)/charWidth)) }
+	b.Texts = []mapText{{"role", textutil.Clip(g.caption(), fits(smallCharWidth, 10)), 21.5}}
+	if g.others > 0 {
+		return b
+	}
+	b.Class, b.Tip = string(g.state), g.caption()+": "+listAtMost(g.names, maxListedNames)
+	y := 24.0
+	add := func(class string, height float64, lines ...string) {
+		for _, l := range lines {
+			y += height
+			b.Texts = append(b.Texts, mapText{class, l, y})
+		}
+	}
+	names, room := g.names, fits(nameCharWidth, 0)
+	if len(names) > maxBoxNames {
+		names = names[:maxBoxNames-1]
+	}
+	for _, name := range names {
+		if head := textutil.Truncate(name, room, ""); len(g.names) == 1 && head != name { // it may take two lines
+			add("name", nameLineHeight, head)
+			name = strings.TrimPrefix(name, head)
+		}
+		add("name", nameLineHeight, clipMiddle(name, room))
+	}
+	if more := len(g.names) - len(names); more > 0 {
+		add("remark", nameLineHeight, "and "+textutil.Thousands(more)+" more")
+	}
+	if room = fits(smallCharWidth, 0); g.note != "" {
+		lines := textutil.Wrap(g.note, room)
+		if len(lines) > maxNoteLines {
+			lines = append(lines[:maxNoteLines-1], textutil.Clip(strings.Join(lines[maxNoteLines-1:], " "), room))
+		}
+		add("remark error", noteLineHeight, lines...)
+	}
+	if g.noLog {
+		b.Class += " no-log"
+		add("remark", noteLineHeight, "no log")
+	}
+	b.H = y + 12
+	return b
+}
+
+// clipMiddle shortens a name to width cells. It keeps the end, which often tells similar names apart.
+func clipMiddle(name string, width int) string {
+	if textutil.Width(name) <= width {
+		return name
+	}
+	return textutil.Truncate(name, width/2, "") + textutil.ClipLeft(name, width-width/2)
+}
+
+func tagWidth(text string) float64 {
+	return math.Round(float64(textutil.Width(text))*smallCharWidth) + 14
+}
+
+var stateTags = map[diagnosis.MapState]string{diagnosis.MapFailed: "✕ fault", diagnosis.MapAffected: "affected"}
+
+// tagBoxes labels the failed and the affected boxes, so that color is not their only mark.
+func (d *mapDrawing) tagBoxes(g *mapGraph) {
+	for i, b := range d.Boxes {
+		if state := g.boxes[i].state; stateTags[state] != "" {
+			w := tagWidth(stateTags[state])
+			at := rect{b.X + b.W - w - 6, b.Y - 11, w, tagHeight}
+			d.Tags = append(d.Tags, mapTag{at, string(state), stateTags[state]})
+		}
+	}
+}
+
+// A route is the course of a line: its SVG path, and the points at which it can have a label, the best first.
+type route struct {
+	path  string
+	spots []point
+}
+
+// addLine draws an edge. Its label takes the first free spot, or is reduced to its symbol, or is left out.
+func (d *mapDrawing) addLine(e mapEdge, r route) {
+	d.Lines = append(d.Lines, mapLine{string(e.state), r.path})
+	labels := []string{connectionNames[e.kind].short}
+	switch e.state {
+	case diagnosis.MapFailed:
+		labels = []string{"✕ " + labels[0], "✕"}
+	case diagnosis.MapWorking:
+		labels = []string{"✓ " + labels[0], "✓"}
+	}
+	for _, text := range labels {
+		for _, at := range r.spots {
+			w := tagWidth(text)
+			tag := mapTag{rect{math.Round(at.X - w/2), math.Round(at.Y - tagHeight/2), w, tagHeight},
+				"on-line " + string(e.state), text}
+			if tag.X >= 0 && tag.X+w <= d.W && d.isFree(tag.rect) {
+				d.Tags = append(d.Tags, tag)
+				return
+			}
+		}
+	}
+}
+
+// addLines draws the edges. Those that fail are on top, and have the first choice of a spot for their labels.
+func (d *mapDrawing) addLines(edges []mapEdge, routes []route) {
+	for i, e := range slices.Backward(edges) {
+		d.addLine(e, routes[i])
+	}
+	slices.Reverse(d.Lines)
+}
+
+func (d *mapDrawing) isFree(r rect) bool {
+	return !slices.ContainsFunc(d.reserved, r.overlaps) &&
+		!slices.ContainsFunc(d.Boxes, func(b mapBox) bool { return b.overlaps(r) }) &&
+		!slices.ContainsFunc(d.Tags, func(t mapTag) bool { return t.overlaps(r) })
+}
+
+// curve returns an S-shaped route from p to q, which starts and ends either vertically or horizontally.
+func curve(p, q point, vertical bool) route {
+	a, b := point{(p.X + q.X) / 2, p.Y}, point{(p.X + q.X) / 2, q.Y}
+	if vertical {
+		a, b = point{p.X, (p.Y + q.Y) / 2}, point{q.X, (p.Y + q.Y) / 2}
+	}
+	r := route{path: fmt.Sprintf("M%sC%s %s %s", p, a, b, q)}
+	for _, t := range []float64{.5, .4, .6, .3, .7, .22, .78} {
+		u := 1 - t
+		at := func(p, a, b, q float64) float64 { return u*u*u*p + 3*u*u*t*a + 3*u*t*t*b + t*t*t*q }
+		r.spots = append(r.spots, point{at(p.X, a.X, b.X, q.X), at(p.Y, a.Y, b.Y, q.Y)})
+	}
+	return r
+}
+
+// polyline returns a route of straight segments with rounded corners. Labels go on its longest segment.
+func polyline(points ...point) route {
+	const radius = 9
+	length := func(p, q point) float64 { return math.Hypot(q.X-p.X, q.Y-p.Y) }
+	along := func(p, q point, share float64) point { return point{p.X + (q.X-p.X)*share, p.Y + (q.Y-p.Y)*share} }
+	near := func(p, q point) point { return along(p, q, min(.5, radius/max(1, length(p, q)))) }
+	r, longest := route{path: "M" + points[0].String()}, 1
+	for i := 1; i < len(points); i++ {
+		if length(points[i-1], points[i]) > length(points[longest-1], points[longest]) {
+			longest = i
+		}
+		if corner := points[i]; i < len(points)-1 {
+			r.path += fmt.Sprintf("L%sQ%s %s", near(corner, points[i-1]), corner, near(corner, points[i+1]))
+		}
+	}
+	r.path += "L" + points[len(points)-1].String()
+	for _, share := range []float64{.5, .35, .65, .2, .8} {
+		r.spots = append(r.spots, along(points[longest-1], points[longest], share))
+	}
+	return r
+}
+
+func (p point) String() string { return fmt.Sprintf("%.0f %.0f", p.X, p.Y) }
