@@ -56,7 +56,7 @@ func (t mapTag) Middle() point { return point{t.center().X, t.Y + 13} }
 // Dimensions of a map, in pixels. The character widths suit the widest common system font.
 const (
 	boxPadding     = 11
-	nameCharWidth  = 8.0
+	nameCharWidth  = 8.6
 	smallCharWidth = 6.6
 	nameLineHeight = 18
 	noteLineHeight = 15

@@ -228,7 +228,8 @@ func (n *network) mapFault(m *mapBuilder, g *group, dialed []*inventory.Entity) 
 }
 
 // mapCluster adds the connections between the controllers during a Raft incident, and returns the controllers at fault:
-// those that were down or, if no connection fails, those that a critical finding is about.
+// those that were down or, if no connection fails, those that the finding is about. A lone observer of a
+// lesser problem may only be reporting the fault of a peer.
 func (n *network) mapCluster(m *mapBuilder, g *group) []*inventory.Entity {
 	if n.History == nil {
 		return nil
@@ -248,7 +249,7 @@ func (n *network) mapCluster(m *mapBuilder, g *group) []*inventory.Entity {
 		}
 	}
 	if len(stopped) > 0 || m.hasFailing(diagnosis.RaftConnection) || g.Lead().Layer != rules.RaftLayer ||
-		g.Lead().Of.Rule.Severity != diagnosis.Critical {
+		g.Lead().Of.Rule.Severity != diagnosis.Critical && len(g.Lead().Observers) == 1 {
 		return stopped.Sorted()
 	}
 	return g.Lead().Observers.Sorted()
