@@ -1,6 +1,7 @@
 package analysis
 
 import (
+	"cmp"
 	"slices"
 
 	"zlog/internal/diagnosis"
@@ -69,7 +70,7 @@ func (o *Outcome) Entities() []diagnosis.Entity {
 	return out
 }
 
-// referencesOf returns the nodes and services that the evidence of d mentions by name or ID.
+// referencesOf returns the nodes and services that the evidence or the map of d mentions by name or ID.
 func (o *Outcome) referencesOf(d *diagnosis.Diagnosis) []rules.Reference {
 	var refs []rules.Reference
 	for _, e := range d.Evidence {
@@ -77,6 +78,11 @@ func (o *Outcome) referencesOf(d *diagnosis.Diagnosis) []rules.Reference {
 			if ref.Name != "" || ref.ID != "" {
 				refs = append(refs, rules.Reference{Kind: ref.Kind, Name: ref.Name, ID: ref.ID})
 			}
+		}
+	}
+	for _, e := range cmp.Or(d.Map, &diagnosis.IncidentMap{}).Elements {
+		if e.Role == diagnosis.MapRouter && !e.Logged && e.Name != "" { // such as the one that its clients kept
+			refs = append(refs, rules.Reference{Kind: string(inventory.Router), ID: e.Name})
 		}
 	}
 	return refs

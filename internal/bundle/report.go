@@ -8,8 +8,6 @@ package bundle
 
 import (
 	"context"
-	"encoding/json"
-	"slices"
 	"strings"
 
 	"zlog/internal/analysis"
@@ -62,7 +60,7 @@ func Redact(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redact
 	}
 	var expected *redact.LearnFilter
 	if scope != WholeLogs && r.Mode() != redact.Off {
-		expected = r.NewLearnFilter(cloneResult(rep.original))
+		expected = r.NewLearnFilter(rep.original.Clone())
 	}
 	held := rep.readUnredactedContext(ctx, expected)
 	r.SetLearnFilter(expected)
@@ -80,7 +78,7 @@ func Redact(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redact
 // newReport returns a Report without a Page, and tells r what the analysis knows about the input. Everything that is
 // shared starts here, so that all outputs replace the same names.
 func newReport(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redactor, scope Scope) *Report {
-	res := cloneResult(o.Result)
+	res := o.Result.Clone()
 	res.RestoreLineNumbers() // a log with its newest line first is read, and copied, from its end
 	for _, node := range res.Nodes {
 		r.KeepNodeNames(node.ID)
@@ -98,7 +96,7 @@ func newReport(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Red
 
 // resultToRedact returns a copy of the result with the names and notices that the report shows.
 func (rep *Report) resultToRedact() *diagnosis.Result {
-	res := cloneResult(rep.original)
+	res := rep.original.Clone()
 	if rep.Redactor.Mode() != redact.Off {
 		rep.logs.omitLongLines(res)
 	}
@@ -123,23 +121,6 @@ func commonDir(sources []*parser.Source) string {
 		r.Sources = append(r.Sources, diagnosis.Source{Name: s.Name})
 	}
 	return summary.CommonDir(&r)
-}
-
-// cloneResult returns a deep copy of r's serialized fields and of what is known about its sources.
-func cloneResult(r *diagnosis.Result) *diagnosis.Result {
-	data, err := json.Marshal(r)
-	if err != nil {
-		panic(err) // every Result can be serialized
-	}
-	clone := &diagnosis.Result{}
-	if err := json.Unmarshal(data, clone); err != nil {
-		panic(err)
-	}
-	for i, s := range r.Sources {
-		c := &clone.Sources[i]
-		c.ReversedLines, c.Zoned, c.Copy, c.Lost = s.ReversedLines, s.Zoned, s.Copy, slices.Clone(s.Lost)
-	}
-	return clone
 }
 
 // countRedactions counts the values that r has replaced.

@@ -49,10 +49,7 @@ type briefSection struct {
 
 // Write writes b as Markdown of at most size bytes. size must be at least MinBriefSize.
 func (b *Brief) Write(w io.Writer, size int) error {
-	r, err := sanitizeResult(b.Result)
-	if err != nil {
-		return err
-	}
+	r := sanitizeResult(b.Result)
 	a := summary.ForResult(r)
 	q := &briefRecordFormatter{cite: newCitationFormatter(r), contexts: b.Contexts, quoted: map[string]bool{}}
 	findings := q.findings(r, a)

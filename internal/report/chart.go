@@ -259,6 +259,9 @@ func (c *chart) linkBars(lane *diagnosis.Lane, y int) (bars []chartBar, peers []
 	for _, k := range lane.Links {
 		tip := fmt.Sprintf("%s lost its connection to %s: %s\n%s for %s",
 			lane.Node, k.Peer, linkDownReason(k.Why), c.spec.clock.At(k.From), textutil.Duration(k.To.Sub(k.From.Time)))
+		if k.Unknown {
+			tip += " or longer; no reconnect was logged"
+		}
 		b, ok := c.bar("link", tip, k.From, k.To, y, linkHeight)
 		if !ok {
 			continue

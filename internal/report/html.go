@@ -154,10 +154,7 @@ const maxPageMaps = 8
 // HTML writes the report as a self-contained page that needs no network and is readable without JavaScript. Log text is
 // escaped by html/template, and a content security policy allows only the page's own script and style.
 func HTML(w io.Writer, p Page) error {
-	r, err := sanitizeResult(p.Result)
-	if err != nil {
-		return err
-	}
+	r := sanitizeResult(p.Result)
 	a, pl := summary.ForResult(r), newCitationFormatter(r)
 	v := htmlPage{
 		R: r, A: a, TimeRange: formatLogRange(r), TimeZoneNote: timeZoneNote(r), Undecided: undecidedDiagnoses(r),

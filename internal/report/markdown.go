@@ -24,10 +24,7 @@ const (
 // Markdown writes the report for an issue or a forum post. Log text can never become markup, or end a code block, a
 // table or a collapsed section.
 func Markdown(w io.Writer, p Page) error {
-	r, err := sanitizeResult(p.Result)
-	if err != nil {
-		return err
-	}
+	r := sanitizeResult(p.Result)
 	a := summary.ForResult(r)
 	m := &markdownBuilder{cite: newCitationFormatter(r)}
 	m.writeSummary(r, a)

@@ -1,7 +1,6 @@
 package report
 
 import (
-	"encoding/json"
 	"fmt"
 	"reflect"
 	"strings"
@@ -34,17 +33,10 @@ const (
 )
 
 // sanitizeResult returns a deep copy of r in which every string has been sanitized.
-func sanitizeResult(r *diagnosis.Result) (*diagnosis.Result, error) {
-	data, err := json.Marshal(r)
-	if err != nil {
-		return nil, err
-	}
-	out := &diagnosis.Result{}
-	if err := json.Unmarshal(data, out); err != nil {
-		return nil, err
-	}
+func sanitizeResult(r *diagnosis.Result) *diagnosis.Result {
+	out := r.Clone()
 	sanitizeValue(reflect.ValueOf(out).Elem())
-	return out, nil
+	return out
 }
 
 func sanitizeValue(v reflect.Value) {

@@ -24,10 +24,7 @@ var stateNames = []struct{ state, label string }{
 
 // SVG writes the timeline chart of r as a standalone image, 1,040 pixels wide on a white background.
 func SVG(w io.Writer, r *diagnosis.Result) error {
-	r, err := sanitizeResult(r)
-	if err != nil {
-		return err
-	}
+	r = sanitizeResult(r)
 	a := summary.ForResult(r)
 	c := chart{W: wideChartWidth}
 	if spec := wholeLogsChart(r, a); len(spec.lanes) > 0 && !spec.from.IsZero() && spec.to.After(spec.from) {

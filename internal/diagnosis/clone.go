@@ -1,0 +1,34 @@
+package diagnosis
+
+import (
+	"encoding/json"
+	"slices"
+)
+
+// Clone returns a deep copy of the serialized fields of r, and of the others on which its rendering depends. Names that
+// are not serialized, such as Source.Host, are left out, so that a copy for sharing cannot carry them.
+func (r *Result) Clone() *Result {
+	data, err := json.Marshal(r)
+	if err != nil {
+		panic(err) // every Result can be serialized
+	}
+	clone := &Result{}
+	if err := json.Unmarshal(data, clone); err != nil {
+		panic(err)
+	}
+	for i, s := range r.Sources {
+		c := &clone.Sources[i]
+		c.ReversedLines, c.Zoned, c.Copy, c.Lost = s.ReversedLines, s.Zoned, s.Copy, slices.Clone(s.Lost)
+	}
+	for i := range r.Diagnoses {
+		d, c := &r.Diagnoses[i], &clone.Diagnoses[i]
+		c.Permanent = d.Permanent
+		for k, e := range d.Evidence {
+			c.Evidence[k].Message = e.Message
+		}
+		for k, st := range d.Remediation {
+			c.Remediation[k].ReadOnly, c.Remediation[k].Purpose, c.Remediation[k].Risk = st.ReadOnly, st.Purpose, st.Risk
+		}
+	}
+	return clone
+}
