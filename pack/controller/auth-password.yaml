@@ -63,7 +63,7 @@ signatures:
     steps:
       - do: List the existing usernames.
         command: ziti edge list authenticators 'method="updb" limit none'
-      - do: If the identity has no password authenticator, create one.
+      - do: If the identity should have a password but has none, create one.
         command: ziti edge create authenticator updb {.identity} {.username|the username}
       - do: If even `admin` is unknown, check the startup log to find out why the database is empty.
         run-on: the controller's host
@@ -118,13 +118,13 @@ signatures:
       - do: >-
           If the only administrator is locked out, stop the controller, back up its database file and add a debug
           administrator with a new username. Then start it again.
-        command: ziti ops db add-debug-admin {.dbfile|the database file} {.username|the username} {.password}
+        command: ziti ops db add-debug-admin {.dbfile|the database file} {.new-username|an unused username} {.password}
         run-on: the sole controller's host, as the service user
         warning: do not do this in a cluster, because the controllers' databases would diverge.
       - do: >-
           If a cluster's only administrator is locked out, add the debug administrator to a new snapshot and restore
           it with `recipe-restore-cluster`.
-        command: '@controller snapshot-db {.copy|the backup file} && ziti ops db add-debug-admin {.copy|the backup file} {.username|the username} {.password}'
+        command: '@controller snapshot-db {.copy|the backup file} && ziti ops db add-debug-admin {.copy|the backup file} {.new-username|an unused username} {.password}'
         run-on: the leader's host, as the service user
         warning: >-
           this procedure is untested. It restarts all controllers and discards any changes made after the snapshot.
@@ -205,11 +205,11 @@ signatures:
         warning: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
       - do: Allow certificates in the policy only if every identity that uses it needs them.
         command: ziti edge update auth-policy {authPolicyId} --primary-cert-allowed
-        warning: this allows certificates for every identity that uses the policy.
+        warning: this allows certificates for every identity with the policy. In 2.0, it also clears its tags.
         if: {not-text: [does not allow updb]}
       - do: Allow passwords in the policy only if every identity that uses it needs them.
         command: ziti edge update auth-policy {authPolicyId} --primary-updb-allowed
-        warning: this allows passwords for every identity that uses the policy.
+        warning: this allows passwords for every identity with the policy. In 2.0, it also clears its tags.
         if: {not-text: [invalid certificate authentication]}
     see-also: >-
       C SDK clients (ziti-edge-tunnel, desktop and mobile) log `API request[/authenticate] failed code[INVALID_AUTH]`.
@@ -238,7 +238,7 @@ signatures:
         command: ziti edge list auth-policies 'id="{authPolicyId}"'
       - do: If several identities are affected, run a read-only integrity check.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
-      - do: Assign the identity an existing auth policy.
+      - do: If the policy no longer exists, assign the identity another one.
         command: ziti edge update identity {identityId} -P default
         warning: >-
           `default` usually allows passwords, certificates and all identity providers. Do not use it to replace a

@@ -23,8 +23,8 @@ signatures:
     remedy: >-
       Identify the certificate's owner from the dialed or remote address. Check the certificate and its intermediate
       with `openssl x509 -noout -subject -dates -in <file>`, and the clocks with `timedatectl`. For a controller,
-      reissue it with `ziti pki create server` or `ziti pki create client` and `--spiffe-id controller/<id>`. For a
-      router, re-enroll. Then restart the process.
+      reissue it with the same CA, SANs and SPIFFE ID (`zlog rules show recipe-controller-certificate`). For a router,
+      re-enroll. Then restart the process.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -49,9 +49,9 @@ signatures:
       TLS handshakes failed because the peer considered the certificate that this node presented to be expired.
     causes:
       - cause: That is the server certificate, in `identity.server_cert` or a listener's own `identity`.
-        if: {text: [handshake failed]}
+        if: {text: [handshake failed, TLS handshake error]}
       - cause: That is the client certificate, in `identity.cert`.
-        if: {not-text: [handshake failed]}
+        if: {not-text: [handshake failed, TLS handshake error]}
         confirmed-by: [expired certificate]
       - cause: The peer's clock is wrong.
         check: only that peer reports the error.

@@ -125,7 +125,9 @@ signatures:
           binding is `transport`.
         always: true
         warning: restarting drops its open connections.
-      - do: If the binding is `transport`, create a terminator that supports encryption at the same address.
+      - do: >-
+          If the binding is `transport`, create a terminator that supports encryption at the same address. Add any
+          `--instance-id`, `--cost` and `--precedence` of the old one.
         command: ziti fabric create terminator {.service} {.router} tcp:{.host}:{.port}
         if: {text: [terminator did not send]}
       - do: Test the service. Dials that use the old terminator will still fail.
@@ -266,6 +268,7 @@ signatures:
         command: ziti edge policy-advisor identities {identityId} {serviceId} -q
       - do: If access was removed by mistake, recreate the Dial policy.
         command: ziti edge create service-policy {.policy} Dial --service-roles @{serviceId} --identity-roles @{identityId}
+        warning: add any `--posture-check-roles` of the old policy, or the client will bypass those checks.
       - do: If Dial is Y, restart the client to get a new API session. This drops its connections.
         run-on: the client's host
     see-also: The controller then logs `responded with error` with `invalid service` or `invalid api session`.

@@ -148,7 +148,7 @@ signatures:
     retried: {subject: [error]}
     meaning: >-
       The initiating and terminating routers are online, but no path of links connects them, so dials fail. The error
-      lists one pair of router IDs per terminating router.
+      lists one pair of router IDs per terminator.
     causes:
       - cause: Neither router has a link listener that the other can reach, and no public router connects them.
         check: run `ziti fabric list links` and `ziti fabric list routers`.
@@ -274,7 +274,7 @@ signatures:
       - do: If the service was recreated, wait a minute for the client to refresh its service list.
       - do: If the client keeps using the old ID, restart it, which drops its connections.
         run-on: the client's host
-      - do: Check that the policy advisor shows Bind as Y for the router.
+      - do: If the policy advisor shows Bind as N for the router, restore its Bind policy.
         command: ziti edge policy-advisor identities {.router} {.service} -q
         if: {text: [tunnel.create.terminator.v2, createTunnelTerminatorV2Handler]}
     see-also: If a circuit event is emitted, its cause is `INVALID_SERVICE`.

@@ -106,9 +106,9 @@ signatures:
           If it mentions an `xgress factory` or `invalid address`, find the terminator with the wrong binding or
           address.
         command: ziti fabric list terminators 'service.id="{serviceId}"'
-      - do: If you found one, create a correct replacement terminator.
+      - do: If you found one, create a replacement, adding any `--instance-id`, `--cost` and `--precedence` that it has.
         command: ziti fabric create terminator {.service} {.router} tcp:{.host}:{.port}
-      - do: Delete the faulty terminator by its ID.
+      - do: If you replaced a terminator, delete the faulty one.
         command: ziti fabric delete terminator {.id|the ID of the terminator}
         warning: >-
           deleting a terminator is permanent. Do not delete `edge` or `tunnel` terminators, which hosting applications

@@ -76,8 +76,8 @@ signatures:
       - 'The section has the wrong name for this version: `cluster` before 1.4, or `raft` in 1.4 and later.'
       - The section is missing, misspelled or incorrectly indented.
     remedy: >-
-      Rename the section to match the message. Do not add `db:` as a workaround, which would start a standalone
-      controller or a migration.
+      Rename the section to match the message. Restore `db:` only on a standalone controller; a cluster member would
+      leave its data behind.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     samples:
       match:
@@ -143,9 +143,8 @@ signatures:
       - The advertise address changed or is misspelled, in which case the error lists the original name.
       - The certificate belongs to another node, in which case the error lists that node's names.
     remedy: >-
-      Reissue the server certificate with `ziti pki create server ... --dns <name> --ip <ip>` or correct
-      `ctrl.options.advertiseAddress`, then restart. If a member's address changes, remove it from the cluster and add
-      it back.
+      Correct `ctrl.options.advertiseAddress`, or add the host to the certificate, keeping its CA, SANs and SPIFFE ID
+      (`zlog rules show recipe-controller-certificate`). Restart, and re-add a member whose address changed.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:

@@ -11,8 +11,8 @@ signatures:
       - {msg: "unable to open controller database ["}
     capture:
       path: [{field: error, regex: 'database \[([^\]]+)\]'}, {field: msg, regex: 'database \[([^\]]+)\]'}]
-    meaning: The controller exits at startup.
-    resolved-meaning: The controller exited at startup.
+    meaning: The controller exits, unless the file is a backup to restore.
+    resolved-meaning: The controller exited, unless the file was a backup to restore.
     causes:
       - cause: Another process holds the file lock, and the one-second wait timed out.
         if: {text: [timeout]}
@@ -48,7 +48,9 @@ signatures:
           place.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost.
-        if: {not-text: [timeout, permission denied, no space left on device, read-only file system]}
+        if: {not-text: [timeout, permission denied, no space left on device, read-only file system, agent error performing]}
+      - do: If the backup is corrupt, repeat the restore with an intact copy. The controller's own data is unchanged.
+        if: {text: [agent error performing]}
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:

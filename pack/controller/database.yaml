@@ -24,7 +24,7 @@ signatures:
     remedy: >-
       If the process exits within seconds, make sure that it restarts automatically. If the messages continue, restart
       it unless it logged `failed to restore snapshot`, after which a restart loses changes. In that case, or if the
-      restart does not help, reset its data directory and rejoin it: see `zlog rules show recipe-rejoin-node`.
+      restart does not help a cluster member, reset and rejoin it: see `zlog rules show recipe-rejoin-node`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -159,8 +159,8 @@ signatures:
         command: sudo cp -a {.dir|the directory} {.safe-dir|a directory on another disk}/
         run-on: each controller's host
       - do: >-
-          If you are downgrading a standalone controller, restore the backup created by the upgrade. Its timestamp
-          matches the `Migrated edge datastore from` message.
+          If you are downgrading a standalone controller, restore the backup created by the upgrade, whose timestamp
+          matches `Migrated edge datastore from`. Then start the older version.
         command: sudo cp -a {.database|the database file}-{.yyyymmdd|the date}-{.hhmmss|the time as HHMMSS} {.database|the database file}
         run-on: the controller's host
         warning: >-
@@ -173,7 +173,7 @@ signatures:
           all changes since the upgrade will be lost. Never replace only `ctrl-ha.db`, which makes the members
           silently diverge.
       - recipe: recipe-restore-alone
-      - do: Delete the copies created by the failed startups once the controller is running.
+      - do: Once the controller is running on the version you chose, delete the copies created by the failed startups.
         warning: do not delete any earlier copies. You need them to roll back.
     see-also: >-
       In 2.0 and later, `ziti ops db get-db-version FILE` prints a file's schema version. Run it on a copy, because it

@@ -135,7 +135,7 @@ signatures:
       - do: If it is the same device or user, create a one-day enrollment token for that identity.
         command: ziti edge create enrollment ott {.identity} -d 1440 -o {.file|a name for the token file}.jwt
         if: {text: [duplicate value, must be unique]}
-      - do: If it is unrelated, rename one of the identities and retry the enrollment.
+      - do: If it is unrelated, rename it and retry. A duplicate external ID needs a new certificate instead.
         command: ziti edge update identity {.old|the identity name} -n {.newname|a new name}
         warning: >-
           do not delete an identity that is in use to free its name. That also deletes its authenticators and access.
@@ -159,18 +159,18 @@ signatures:
       - cause: No signer exactly matches the token's issuer.
         check: '`issuer not found, kid not found…` appears just before, with both values.'
       - cause: The token has the wrong audience or signing key, or has expired.
-        check: look for a preceding `token audience does not match…` or cert/jwks message.
+        check: '`token audience does not match…` appears just before. Otherwise, check the token''s `exp` and `kid`.'
       - cause: The token is missing a claim that the signer requires.
         check: in 2.0.0 to 2.0.2, this includes the attribute claim (openziti/ziti#4063).
     steps:
-      - do: Read the preceding log messages to find the mismatched issuer, audience or key.
-      - do: Compare those values with the signer.
+      - do: Read the preceding log messages. If they give no reason, check the token's `exp`, `kid` and claims.
+      - do: Compare those values with the signer. If the token has expired, log in to the provider again.
         command: ziti edge list ext-jwt-signers -j
       - do: Correct the signer using the options in `--help`.
         command: ziti edge update ext-jwt-signer --help
         warning: >-
-          updating a signer affects all its users and clears its cached keys. If the provider is unreachable, they are
-          locked out until it recovers.
+          updating a signer affects all its users and clears its tags and cached keys. If the provider is unreachable,
+          they are locked out until it recovers.
       - do: If some tokens omit the signer's attribute claim, upgrade to 2.0.3.
         versions: '>=2.0.0 <2.0.3'
     see-also: >-
@@ -188,7 +188,7 @@ signatures:
       - token verified but identity id claim value was empty, cannot check for identities with a blank value # controller/model/enrollment_mod_token.go, from 2.0.0
     meaning: The token is valid, but the controller cannot create an identity without a name and an external ID.
     causes:
-      - cause: The signer reads a claim that this provider does not populate.
+      - cause: The signer reads a claim that this provider sends as an empty string.
         check: >-
           compare the token with `enrollNameClaimsSelector` and `claimsProperty` in `ziti edge list ext-jwt-signers
           -j`.
@@ -199,7 +199,7 @@ signatures:
     steps:
       - do: Compare a token with the signer's `enrollNameClaimsSelector` and `claimsProperty`.
         command: ziti edge list ext-jwt-signers -j
-      - do: Select a different claim for the identity name.
+      - do: Select a different name claim. If the client sends `ziti-token-issuer-id`, remove that header instead.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} --enroll-name-claims-selector {.claim}
         versions: '>=1.8'
         if: {text: [name claim value was empty]}
@@ -239,7 +239,7 @@ signatures:
           do not store a certificate.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} --enroll-to-cert
         versions: '>=1.8'
-        warning: anyone with an account at the provider can then create an identity without approval.
+        warning: anyone with an account at the provider can then create an identity. This also clears the signer's tags.
     see-also: The client receives `INVALID_ENROLLMENT_NOT_ALLOWED`.
 
   - id: enroll-token-auth-policy-forbids
@@ -270,18 +270,20 @@ signatures:
       - do: Assign the signer a suitable enrollment auth policy.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} --enroll-auth-policy {.policy}
         versions: '>=1.8'
-        warning: this policy's security rules apply to every identity that enrolls afterward.
+        warning: this policy applies to every identity that enrolls afterward. The signer's tags are cleared.
       - do: To keep the current policy instead, allow certificates in it.
         command: ziti edge update auth-policy {.policy} --primary-cert-allowed
-        warning: this allows certificates for every identity that uses the policy.
+        warning: this allows certificates for every identity with the policy, and clears its tags.
         if: {not-text: [does not allow ext-jwt, could not read auth policy]}
       - do: To keep the current policy instead, allow external JWTs in it.
         command: ziti edge update auth-policy {.policy} --primary-ext-jwt-allowed
-        warning: this allows external JWTs for every identity with the policy, from any signer unless it lists some.
+        warning: >-
+          this allows external JWTs for every identity with the policy, from any signer unless it lists some. It also
+          clears its tags.
         if: {not-text: [does not allow cert, limited to, could not read auth policy]}
       - do: Add the signer to the policy's allowed signers.
         command: ziti edge update auth-policy {.policy} --primary-ext-jwt-allowed-signers {.oldid|the old ID} --primary-ext-jwt-allowed-signers {.newid|the new ID}
-        warning: this replaces the whole list. Include every existing signer, or its users will be locked out.
+        warning: this replaces the list and clears the policy's tags. Include every signer, or its users are locked out.
         if: {text: [limited to]}
 
   - id: enroll-token-already-enrolled
