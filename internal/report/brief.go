@@ -72,7 +72,7 @@ func (b *Brief) Write(w io.Writer, size int) error {
 	for _, s := range sections {
 		head += s.render()
 	}
-	_, err = io.WriteString(w, head)
+	_, err := io.WriteString(w, head)
 	return err
 }
 

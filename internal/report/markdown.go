@@ -43,7 +43,7 @@ func Markdown(w io.Writer, p Page) error {
 	m.writeNodes(r.Nodes)
 	m.writeEvents(r.Events, r.OmittedEvents)
 	m.writeAppendices(r)
-	_, err = io.WriteString(w, m.renderWithinLimit())
+	_, err := io.WriteString(w, m.renderWithinLimit())
 	return err
 }
 

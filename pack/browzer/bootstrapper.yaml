@@ -188,10 +188,10 @@ signatures:
       - idp_authorization_endpoint_parms does not valid URL search parms # ziti-browzer-bootstrapper/index.js
     capture: [error]
     meaning: >-
-      `ZITI_BROWZER_BOOTSTRAPPER_TARGETS` is malformed JSON or has an incomplete entry. The `error` field has the
-      details.
+      The bootstrapper exited because an entry in `ZITI_BROWZER_BOOTSTRAPPER_TARGETS` has a missing or invalid
+      property.
     steps:
-      - do: Validate the JSON and compare each target with the BrowZer documentation.
+      - do: Review the targets, correct the property that the message names and restart the bootstrapper.
         command: printf %s "$ZITI_BROWZER_BOOTSTRAPPER_TARGETS" | jq .
         run-on: in the bootstrapper's environment
 
@@ -214,7 +214,7 @@ signatures:
       - do: Configure a listen port above 1023 and publish it as 443.
         run-on: the bootstrapper's host
         if: {text: [EACCES]}
-      - do: Find the process that is using the port.
+      - do: Find the process that is using the port, and move it or the bootstrapper to another port.
         command: '@show-ports'
         run-on: the bootstrapper's host
         if: {text: [EADDRINUSE]}

@@ -29,11 +29,11 @@ signatures:
       listeners.
     steps:
       - do: >-
-          Add the `edge-oidc` binding to the `edge-management` listener, restart the controller, and log in at that
-          address.
+          List the `edge-oidc` binding on both the `edge-management` and `edge-client` listeners, restart the
+          controller, and log in at the management address.
         warning: >-
-          anyone who can reach that listener can then authenticate through OIDC. Do not instead add `edge-management`
-          to the client listener, which would expose the management API to every client.
+          if only the management listener lists it, clients lose OIDC authentication. Do not instead add
+          `edge-management` to the client listener, which would expose the management API to every client.
 
   - id: defect-ziti-4039
     title: ziti edge login fails with a stale cached CA
@@ -62,7 +62,7 @@ signatures:
     bug: {issue: openziti/ziti#3059, fixed: [1.6.2], conclusive: false}
     meaning: A refreshed JWT still contains the old secret. An already used JWT causes the same error.
     steps:
-      - do: Create a new enrollment instead of refreshing the existing one.
+      - do: Delete the pending enrollment, if there is one, and create a new one instead of refreshing it.
 
   - id: defect-ziti-3736
     title: ziti ops verify ext-jwt-signer panics on an incomplete signer

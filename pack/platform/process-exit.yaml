@@ -30,7 +30,7 @@ signatures:
         run-on: the affected host
       - do: If the crash recurs, upgrade to the latest version.
       - do: If the latest version also crashes, save the stack trace for a bug report.
-        command: coredumpctl info -1
+        command: sudo coredumpctl info -1
         run-on: the affected host
 
   - id: native-crash-stack
@@ -189,7 +189,7 @@ signatures:
     causes:
       - cause: The process ran out of file descriptors.
         if: {text: [too many open files]}
-      - cause: The network interface or its address was removed.
+      - cause: The operating system returned another error, such as a lack of memory or socket buffers.
         if: {not-text: [too many open files]}
     remedy: Restart the process to reopen the port, and fix the logged error so that it does not recur.
     samples:
@@ -206,8 +206,8 @@ signatures:
       - {msg: error starting xweb server for}
     meaning: The error names the `web` entry that could not be started.
     causes:
-      - That entry has an invalid bind address, certificate or option.
-    remedy: Correct the named `web` entry, then start the controller.
+      - That entry lists the same API binding twice, or has no API or several default ones.
+    remedy: Correct the `apis` list of the named `web` entry, then start the controller.
     samples:
       match:
         - '{"file":"github.com/openziti/xweb/v2@v2.3.4/instance.go:149","func":"github.com/openziti/xweb/v2.(*InstanceImpl).Run","level":"fatal","msg":"error starting xweb server for client-management: could not listen","time":"2026-11-22T19:49:19.934Z"}'
@@ -224,7 +224,7 @@ signatures:
     when:
       - {msg: network.Run did not finish within watchdog interval}
     capture: [watchdogInterval, consecutiveFails]
-    harmless-note: One occurrence is expected after the host resumes from sleep.
+    harmless-note: An isolated occurrence means that the loop caught up before the next check.
     harmless:
       - {times: 2, in: 1h}
     meaning: >-
@@ -244,7 +244,7 @@ signatures:
         run-on: the controller's host
       - do: If the count keeps increasing, save a goroutine dump for a bug report.
         command: '@agent stack -t controller > /var/tmp/stack.txt'
-        run-on: the controller's host
+        run-on: the controller's host, as root
       - do: Restart the controller after saving the dump.
         command: '@restart ziti-controller'
         run-on: the controller's host

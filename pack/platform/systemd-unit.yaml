@@ -35,16 +35,16 @@ signatures:
         run-on: the host
         if: {not-text: [Permission denied, Exec format error]}
       - do: >-
-          If /usr/bin/ziti or /opt/openziti/bin/ziti is missing, reinstall the `openziti` package. With dnf, run `sudo
-          dnf reinstall openziti`.
-        command: sudo apt install --reinstall openziti
+          If /usr/bin/ziti or /opt/openziti/bin/ziti is missing, reinstall the same version of the `openziti` package.
+          With dnf, run `sudo dnf reinstall openziti`.
+        command: sudo apt install --reinstall "$(dpkg-query -W openziti | tr '\t' =)"
         run-on: the host
         if: {not-text: [Permission denied, Exec format error]}
       - do: If the path is outdated, correct the unit file and start the service.
         command: sudo systemctl daemon-reload && @start {.unit|the name of its systemd unit}
         run-on: the host
         if: {not-text: [Permission denied, Exec format error]}
-      - do: If SELinux blocks the binary, move it to /usr/bin or /opt.
+      - do: If SELinux blocks the binary, copy it to /usr/local/bin and update `ExecStart`; `mv` keeps its label.
         run-on: the host
         warning: do not disable SELinux; that weakens the whole host.
         if: {not-text: [No such file or directory, Exec format error]}
@@ -77,11 +77,11 @@ signatures:
       - do: "Check the host's architecture: `x86_64` is amd64, and `aarch64` is arm64."
         command: uname -m
         run-on: the host
-      - do: Pull the image for that platform and recreate the container. Use `linux/amd64` on an x86_64 host.
-        command: docker pull --platform linux/arm64 {.image} && docker compose up -d
+      - do: Remove any platform override, pull the image for this architecture and recreate the container.
+        command: docker pull --platform linux/{.arch|amd64 or arm64} {.image} && docker compose up -d
         run-on: the container host
         warning: any data that is not in a volume is lost when the container is recreated.
-      - do: If the host is 32-bit ARM, install the package or binary instead.
+      - do: Outside a container, or on 32-bit ARM, install the package or binary for this architecture.
         run-on: the host
 
   - id: service-folder-missing
@@ -150,6 +150,8 @@ signatures:
         warning: update /etc/fstab too, or the service will fail again after a reboot.
         versions: <2.0
         if: {not-text: [File exists]}
+      - do: If /var/lib is full or read-only, free some space or make it writable.
+        if: {not-text: [File exists, Device or resource busy]}
       - do: Start the service. For a router, replace `controller` with `router`.
         command: '@start ziti-controller'
         run-on: the host
@@ -177,10 +179,12 @@ signatures:
         command: systemctl show {.unit|the name of its systemd unit} -p EnvironmentFiles
         run-on: the host
       - do: >-
-          Reinstall the package to restore missing files. Existing files are kept. The router package is
-          openziti-router. With dnf, use `dnf reinstall`.
-        command: sudo apt install --reinstall -o Dpkg::Options::=--force-confmiss openziti-controller
+          Reinstall the same version of the package to restore the default file. With dnf, use `dnf reinstall`.
+        command: >-
+          sudo apt install --reinstall -o Dpkg::Options::=--force-confmiss
+          "$(dpkg-query -W {.package|openziti-controller or openziti-router} | tr '\t' =)"
         run-on: the host
+        warning: back up the unit's override.conf in /etc/systemd/system first; 1.x packages can overwrite it.
       - do: Start the service.
         command: '@start {.unit|the name of its systemd unit}'
         run-on: the host
@@ -204,11 +208,11 @@ signatures:
       - do: Check whether the host is a container.
         command: systemd-detect-virt
         run-on: the host
-      - do: If it is a Proxmox LXC container, list its features. CTID is the container ID.
+      - do: If it is a Proxmox LXC container, list its features.
         command: pct config {.ctid|the container ID} | grep features
         run-on: the Proxmox host
-      - do: Enable nesting and restart the container.
-        command: pct set {.ctid|the container ID} -features nesting=1
+      - do: Enable nesting, then restart the container.
+        command: pct set {.ctid|the container ID} -features {.features|nesting=1 and the existing features}
         run-on: the Proxmox host
         warning: >-
           this replaces all features, so repeat the existing ones (`nesting=1,keyctl=1`). Nesting exposes more of the
@@ -239,7 +243,9 @@ signatures:
       - do: Grant the capability to the container, or move the service to a VM or physical host.
         run-on: the container host
         warning: '`NET_ADMIN` lets a container reconfigure its network, so grant it only to this one.'
-      - do: If the tunneler only hosts services, use `ziti-edge-tunnel run-host`, which needs no capabilities.
+      - do: >-
+          If the tunneler only hosts services, override the unit to use `ziti-edge-tunnel run-host` and an empty
+          `AmbientCapabilities=`.
         run-on: the host
 
   - id: service-with-two-start-commands
@@ -251,16 +257,19 @@ signatures:
       - Service has more than one ExecStart= setting # systemd 252
       - Unit %s has a bad unit file setting # systemd 252
     meaning: >-
-      An override added a second `ExecStart=` instead of replacing the first. The service cannot be started, although
-      a running process is unaffected.
+      The unit is invalid, typically because an override added a second `ExecStart=`. The service cannot be started,
+      although a running process is unaffected.
     causes:
       - cause: The override does not clear the original command with an empty `ExecStart=`.
         check: run `systemctl cat SERVICE`.
+      - cause: Another setting is invalid.
+        check: run `systemd-analyze verify SERVICE`.
+        if: {text: [bad unit file setting]}
     steps:
       - do: Review the unit and its overrides.
         command: systemctl cat {.unit|the name of its systemd unit}
         run-on: the host
-      - do: Add an empty `ExecStart=` line above yours, under `[Service]`.
+      - do: Add an empty `ExecStart=` line above yours, under `[Service]`, or correct the invalid setting.
         command: sudo systemctl edit {.unit|the name of its systemd unit}
         run-on: the host
       - do: Start the service.
@@ -305,7 +314,7 @@ signatures:
     causes:
       - cause: The tunneler's identities directory contains an invalid, expired or used JWT.
         check: '`ERROR: failed to enroll` comes just before.'
-      - cause: A 1.x controller's or router's config or database is missing or unreadable.
+      - cause: A 1.x controller's or router's config is missing, or the controller's database is not writable.
         check: an ERROR message comes just before.
     steps:
       - do: Read the preceding ERROR and WARN messages.
@@ -359,11 +368,11 @@ signatures:
       - Unit ziti-%s.service is masked # systemd 252
     meaning: The service cannot be started until it is unmasked.
     causes:
-      - cause: The `ziti-edge-tunnel` Debian package was removed and reinstalled.
+      - cause: The `ziti-edge-tunnel` Debian package was removed, which masks its unit.
         check: run `systemctl status SERVICE`.
       - cause: An administrator masked the unit to keep it stopped.
     steps:
-      - do: Confirm that the unit was not masked deliberately, for example because its data is stale.
+      - do: Confirm that the unit was not masked deliberately, and reinstall its package if that was removed.
         run-on: the host
       - do: Unmask and start the service.
         command: sudo systemctl unmask {.unit|the name of its systemd unit} && @enable {.unit|the name of its systemd unit}

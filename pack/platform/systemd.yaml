@@ -234,8 +234,10 @@ signatures:
         command: sudo ausearch -m avc -c ziti -ts today
         run-on: the host
       - do: Restore the default labels on the package's files.
-        command: sudo restorecon -Rv /var/lib/ziti-controller /var/lib/ziti-router /opt/openziti /usr/bin/ziti
+        command: sudo restorecon -Riv /var/lib/ziti-controller /var/lib/ziti-router /opt/openziti /usr/bin/ziti
         run-on: the host
+      - do: If the files are in a home directory, move them under /opt, run that command again and update their paths.
+        if: {text: [user_home, admin_home]}
       - do: If the process runs in a container, add `:Z` to the volume and recreate the container.
         command: docker compose up -d
         run-on: the container host
@@ -264,3 +266,5 @@ signatures:
         run-on: the container host
         warning: grant these privileges only to the tunneler or router, because they weaken container isolation.
         if: {text: [docker-default]}
+      - do: If the operation is legitimate, allow it in that profile and reload the profile with `apparmor_parser -r`.
+        if: {not-text: [docker-default]}

@@ -22,8 +22,8 @@ signatures:
       - do: Upgrade Ziti Desktop Edge to 2.5.1.1 or later, which waits a minute.
         run-on: the client
       - do: >-
-          If a slow host needs longer, raise `AlivenessChecksBeforeAction` (default 12). Real hangs then take longer
-          to detect.
+          If a slow host needs longer, raise `AlivenessChecksBeforeAction` (default 12) in the monitor service's
+          settings.json. Real hangs then take longer to detect.
         run-on: the client
       - do: If the tunneler's log stopped before it was killed, send a feedback bundle to the vendor.
         run-on: the client
@@ -173,8 +173,8 @@ signatures:
       - Timeout while trying to stop service! # desktop-edge-win/ZitiUpdateService/UpdateService.cs
       - Unexpected error when closing the %s! # desktop-edge-win/ZitiUpdateService/UpdateService.cs
     meaning: >-
-      The tunneler did not exit within 30 seconds of the monitor's stop request. This blocks updates, which Desktop Edge 2.1 and
-      earlier retry repeatedly.
+      The monitor could not stop the tunneler within 30 seconds, or failed to kill it or the UI. This blocks updates,
+      which Desktop Edge 2.1 and earlier retry repeatedly.
     causes:
       - cause: The tunneler is hung.
         check: its log has stopped.
@@ -236,7 +236,7 @@ signatures:
       The installer failed, or the new tunneler did not start within five minutes. The update stops the old tunneler
       and the UI first, so both may be down.
     causes:
-      - cause: The installer was blocked or never started.
+      - cause: The installer failed its signature check, was blocked or never started.
         check: read ZitiUpdateService.log in `logs\ZitiMonitorService` under the installation directory.
       - cause: The installer is waiting for input or for another installation.
         check: run `Get-Process msiexec`.
@@ -247,7 +247,7 @@ signatures:
       - do: If the tunneler is stopped, start it, and reopen the UI from the Start menu.
         command: Start-Service ziti
         run-on: the client (PowerShell as administrator)
-      - do: Install the new version manually.
+      - do: Download the new version again from the official releases, and install it manually.
         run-on: the client
 
   - id: windows-upgrade-sentinel-not-started
@@ -314,12 +314,12 @@ signatures:
       - {text: 'failed to enroll. %s', generic: true} # desktop-edge-win/ZitiDesktopEdge.Client/ServiceClient/DataClient.cs
     meaning: The selected file is not a valid enrollment token, or the controller rejected it.
     causes:
-      - cause: The file is truncated or is not a JWT.
+      - cause: The file is not a JWT, or uses an unsupported enrollment method such as `updb`.
         if: {text: [JWT is invalid]}
       - cause: The token has expired or was already used.
         check: read the tunneler service's log at that time.
     steps:
-      - do: Download the enrollment token again, and select that file.
+      - do: Get a one-time token (OTT) enrollment JWT for the identity, and select that file.
         if: {text: [JWT is invalid]}
       - do: Find the controller's response in the tunneler's log.
         run-on: the client

@@ -39,7 +39,7 @@ signatures:
       - there was a problem enabling your environment! # zrok/cmd/zrok2/enable.go
     meaning: No environment was created, and nothing was changed locally.
     steps:
-      - do: Check which API endpoint zrok is using.
+      - do: Check which API endpoint zrok is using, and correct it with `zrok2 config set apiEndpoint URL`.
         command: zrok2 status
         run-on: the zrok host
 
@@ -83,8 +83,8 @@ signatures:
           `api-v1.zrok.io`.
         check: run `zrok2 version` and `zrok2 status`.
         confirmed-by: [does not match any accepted patterns, 'version, received']
-        if: {not-text: [connection refused, connection reset, i/o timeout, timed out, no such host]}
-      - cause: A firewall or corporate proxy is blocking the request.
+        if: {not-text: [connection refused, connection reset, i/o timeout, timed out, no such host, x509]}
+      - cause: The API endpoint is wrong or down, or a firewall or proxy is blocking the request.
         confirmed-by: [connection refused, connection reset, i/o timeout, timed out]
         if: {not-text: [does not match any accepted patterns, 'version, received']}
     steps:
@@ -92,9 +92,9 @@ signatures:
         command: zrok2 version; zrok2 status
         run-on: the zrok host
       - do: Install a client with the same major version as the instance.
-        if: {not-text: [connection refused, connection reset, i/o timeout, timed out, no such host]}
+        if: {not-text: [connection refused, connection reset, i/o timeout, timed out, no such host, x509]}
       - do: For a network error, check that the API is reachable.
-        command: '@curl -sI https://{.api|the hostname of the API endpoint}'
+        command: '@curl -sSI https://{.api|the hostname of the API endpoint}'
         run-on: the zrok host
         stage: connect
         if: {not-text: [does not match any accepted patterns, 'version, received']}
@@ -112,8 +112,6 @@ signatures:
     causes:
       - cause: The agent was not started, or runs as a different user.
         check: run `ps -ef | grep 'zrok2* agent'`.
-      - cause: The agent is from a different zrok version.
-        check: run `zrok2 version`.
     steps:
       - do: Start the agent as the user who owns the shares, and leave it running (`zrok agent start` in 1.x).
         command: zrok2 agent start
@@ -131,7 +129,7 @@ signatures:
     meaning: The instance is closed to new users, or the request failed, for example because it needs an invite token.
     steps:
       - do: Ask the instance's administrator for an account or an invite token.
-      - do: If you run the instance, create the account directly.
+      - do: If you run the instance, set `ZROK2_ADMIN_TOKEN` and create the account directly.
         command: zrok2 admin create account {.email} {.password}
         run-on: the zrok controller's host
 
@@ -146,14 +144,12 @@ signatures:
       - backend mode expects a <target> # zrok/cmd/zrok2/util.go
     meaning: The command's last argument must be the target to share. No share was created.
     steps:
-      - do: To share a web server, give its port or URL.
-        command: zrok2 share public 8080
+      - do: To share a web server, repeat your command with its port or URL, such as `8080`.
         run-on: the zrok host
         warning: a public share is open to anyone who has its URL.
-      - do: To share a directory, also set the backend mode.
-        command: zrok2 share public --backend-mode web /{.path|the path to the directory}/{.folder|the directory}
+      - do: To share a directory, give its path and add `--backend-mode web`.
         run-on: the zrok host
-        warning: anyone who has the URL can read every file in the directory.
+        warning: anyone who can open the share can read every file in the directory.
 
   - id: zrok-no-terminal
     title: 'zrok exited: its terminal interface cannot open /dev/tty'
@@ -225,10 +221,12 @@ signatures:
       - cause: The share is closed, and this account has no access grant.
         check: ask the share's owner.
         if: {text: [accessUnauthorized]}
-      - cause: The reserved name is already taken.
+      - cause: The name is taken or invalid or, in 2.x, the name or its namespace does not exist.
         if: {text: ['[409]', Conflict]}
       - cause: The share token does not exist, or the share has exceeded a limit.
         if: {text: [accessNotFound]}
+      - cause: The share was already deleted, or belongs to a different environment.
+        if: {text: [unshareNotFound]}
       - cause: The `apiEndpoint` is wrong, or the instance is down.
         check: run `zrok2 status`.
         stage: connect
@@ -238,10 +236,10 @@ signatures:
         run-on: the zrok host
         if: {text: ['[422]']}
       - do: Ask the share's owner to grant your account access (`zrok modify share` in 1.x).
-        command: zrok2 modify share {.share} --add-access-grant {.your-email|your email address}
+        command: zrok2 modify share {.share|the share token} --add-access-grant {.your-email|your email address}
         run-on: the share owner's host
         if: {text: [accessUnauthorized]}
-      - do: Choose a different name, or delete the share that holds this one.
+      - do: If the name is taken or invalid, choose another. If it does not exist, run `zrok2 create name` first.
         if: {text: ['[409]', Conflict]}
       - do: Confirm the share token with the share's owner, and that the share is still running.
         if: {text: [accessNotFound]}
@@ -334,6 +332,8 @@ signatures:
     causes:
       - cause: This is a frontend or `zrok access`, and the share is not running.
         if: {text: [terminators]}
+      - cause: This is the metrics bridge, and it cannot connect to its AMQP broker.
+        if: {text: ["dialing 'amqp"]}
       - cause: The backend is not running or listens on a different port.
         check: run `ss -ltn`.
         stage: connect
@@ -342,12 +342,15 @@ signatures:
     steps:
       - do: Start the share on its host.
         if: {text: [terminators]}
+      - do: Start the AMQP broker, or correct its URL in the `bridge` section of the controller's configuration.
+        if: {text: ["dialing 'amqp"]}
       - do: Check that the backend is listening on the target port.
         command: '@show-ports'
         run-on: the zrok host
         stage: connect
       - do: Start the backend, or share the correct address. In a container, `localhost` is the container itself.
         run-on: the zrok host
+        if: {not-text: [terminators, "dialing 'amqp"]}
 
   - id: zrok-agent-share-not-restored
     title: zrok agent failed to restart a share

@@ -160,8 +160,9 @@ signatures:
     harmless-note: This is expected on the first `zrok admin bootstrap`.
     meaning: Public shares have no URL until a frontend is defined. Private shares work.
     steps:
-      - do: Create the frontend with the command in the message, substituting your own domain.
+      - do: Create the frontend with `zrok admin create frontend`, using the logged ID and your own domain.
         run-on: the zrok controller's host
+      - do: In 2.x, also create a namespace for the domain and map it to the frontend.
 
   - id: zrok-cannot-use-openziti
     title: zrok controller's OpenZiti management API request failed
@@ -198,6 +199,8 @@ signatures:
         run-on: the zrok controller's host
       - do: Correct `api_endpoint`, `username` or `password` in the `ziti` section, and restart the zrok controller.
         if: {not-text: [NOT_FOUND]}
+      - do: If the network was rebuilt, bootstrap zrok again (`zrok-not-bootstrapped`) and re-enable each environment.
+        if: {text: [NOT_FOUND]}
 
   - id: zrok-frontend-without-identity
     title: zrok frontend cannot find its identity
@@ -255,7 +258,7 @@ signatures:
     steps:
       - do: Correct the `email` and `registration` sections, then restart the zrok controller.
         run-on: the zrok controller's host
-      - do: Create accounts manually until email works.
+      - do: Create accounts manually until email works, with `ZROK_ADMIN_TOKEN` set (`zrok2` and `ZROK2_` in 2.x).
         command: zrok admin create account {.email|the email address} {.password|a password}
         run-on: the zrok controller's host
 
@@ -269,7 +272,7 @@ signatures:
       - password mismatch for account '%s' # zrok/controller/login.go
     harmless-note: Occasional mistyped passwords are expected.
     retried: {}
-    meaning: A login attempt used the wrong password for this account.
+    meaning: A login or password change used the wrong password for this account.
     causes:
       - cause: An application is using an old password.
       - cause: An attacker is guessing passwords.
@@ -286,7 +289,8 @@ signatures:
       - limits error for user '%s' # zrok/controller/enable.go
       - cannot access limited share for '%s' # zrok/controller/access.go
     capture: [error]
-    meaning: The request was rejected because the account has reached an environment, share or bandwidth limit.
+    meaning: >-
+      An account has reached a limit. For `cannot access limited share`, that is the share's owner, not the logged user.
     steps:
       - do: List the account's shares and environments.
         command: zrok overview
@@ -375,6 +379,8 @@ signatures:
         command: zrok2 share private --backend-mode tcpTunnel {.target|the address of the server, such as 127.0.0.1:25565}
         run-on: the zrok host
         if: {text: ["mode 'tcpTunnel'; expected", "mode 'udpTunnel'; expected", "mode 'socks'; expected"]}
+      - do: Remove `--backend-mode`; the existing share already has one.
+        if: {text: [when using --share-token]}
       - do: List the backend modes that the command supports.
         command: zrok2 share public --help
         run-on: the zrok host
@@ -437,7 +443,7 @@ signatures:
     capture: [error]
     meaning: The background agent that manages shares was unreachable or returned the logged error.
     steps:
-      - do: Enroll the agent with `zrok2 agent enroll`.
+      - do: Ignore this message; `zrok2 agent unenroll` found no enrollment to remove.
         if: {text: [agent not enrolled]}
       - do: Keep the existing enrollment, or run `zrok2 agent unenroll` before enrolling again.
         if: {text: [agent already enrolled]}
@@ -445,6 +451,10 @@ signatures:
         command: zrok2 agent status
         run-on: the zrok host
         if: {not-text: [agent not enrolled, agent already enrolled]}
+      - do: Restart the agent with the same zrok version as this command.
+        if: {text: [agent reported version]}
+      - do: If no agent is running, remove the stale `~/.zrok2/agent.socket` (`~/.zrok` in 1.x).
+        if: {text: [address already in use]}
       - do: If it is not running, start it.
         command: zrok2 agent start
         run-on: the zrok host
