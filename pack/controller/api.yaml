@@ -103,7 +103,7 @@ signatures:
     remedy: >-
       If only one controller rejects valid clients, run `ziti agent cluster list` to confirm that it is a member and
       up to date.
-    see-also: This is a known bug, openziti/ziti#1690.
+    see-also: The error for a valid external JWT is a known bug, openziti/ziti#1690.
     samples:
       match:
         - '{"error":"token signature is invalid: token is unverifiable: ''none'' signature type is not allowed","file":"github.com/openziti/ziti/controller/env/appenv.go:862","func":"github.com/openziti/ziti/controller/env.(*AppEnv).getJwtTokenFromRequest","level":"error","msg":"error during JWT parsing during API request","time":"2026-11-22T19:45:08.837Z"}'
@@ -119,7 +119,7 @@ signatures:
     harmless-note: >-
       This is expected when a client sends an invalid request, such as one with an unknown client ID or no redirect
       URI.
-    meaning: The OIDC provider logs every failed request in its own non-JSON format, with a separate timestamp.
+    meaning: The OIDC provider logs every failed request in its own format, with the reason in `oidc_error`.
     causes:
       - cause: A misconfigured client, scanner or test sent the request.
         confirmed-by: [client not found, missing redirect_uri]
@@ -149,7 +149,8 @@ signatures:
       - A load balancer has no session affinity, causing random failures whenever it has several controllers behind it.
       - The controller restarted during authentication, causing a single failure just after startup.
       - cause: The user took more than ten minutes to log in, so the controller discarded the request.
-    remedy: Log in again. If there is a load balancer, enable session affinity for the OIDC path.
+    remedy: >-
+      Log in again. If there is a load balancer, enable session affinity by source address and keep TLS passthrough.
     samples:
       match:
         - '{"error":"request not found","file":"github.com/openziti/ziti/controller/oidc_auth/login.go:120","func":"github.com/openziti/ziti/controller/oidc_auth.(*login).authenticate","level":"error","msg":"could not load auth request","time":"2026-11-22T20:00:39.842Z"}'
@@ -241,7 +242,9 @@ signatures:
     causes:
       - The address changed and the certificate was not reissued.
       - The certificate was renewed without that SAN.
-    remedy: Issue a server certificate whose SANs include the host in the message, or correct `edge.api.address`.
+    remedy: >-
+      Issue a server certificate whose SANs include the host in the message, or correct `edge.api.address` and the
+      matching `address` under `web`.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/env/appenv.go:378","func":"github.com/openziti/ziti/controller/env.(*AppEnv).getEnrollmentTlsCert","hostnameErrors":[{}],"level":"error","msg":"could not find a server certificate for the edge.api.address host [ctrl.example.com]","time":"2026-11-22T20:00:39.842Z"}'
@@ -276,8 +279,8 @@ signatures:
         command: '@curl -sk -X POST -H ''zt-session: {.token|your session token}'' -H ''Content-Type: application/json'' -d ''{"durationMinutes": 60}'' https://localhost:{.port}/edge/management/v1/identities/{identityId}/disable'
         run-on: the controller's host
         warning: >-
-          this immediately terminates the identity's sessions and every service that it dials or hosts. A duration of
-          0 disables it until an administrator enables it.
+          this immediately terminates the identity's sessions and every service that it dials or hosts. Do not disable
+          your only administrator. A duration of 0 never expires.
     see-also: The controller logs `max attempts exceeded` just before this message.
     samples:
       match:

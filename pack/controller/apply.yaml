@@ -207,8 +207,8 @@ signatures:
         Raft index.
       - The databases have diverged, in which case other members log no error at this Raft index.
     remedy: >-
-      Correct the request. If the other members applied this Raft index without error, reset this member and rejoin
-      it.
+      Correct the request. If the other members applied this Raft index without error, follow `recipe-rejoin-node` for
+      this member.
     samples:
       match:
         - '{"error":"duplicate value ''dup'' in unique index on identities store","file":"github.com/openziti/ziti/controller/raft/fsm.go:160","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":42,"level":"error","msg":"applying log resulted in error","time":"2026-11-22T19:42:36.897Z"}'
@@ -225,7 +225,7 @@ signatures:
     meaning: The error identifies what still refers to the entity.
     causes:
       - Entities were deleted in the wrong order.
-    remedy: Delete the referencing entities first.
+    remedy: Remove the reference from those entities first. Delete them only if they are no longer needed.
     samples:
       match:
         - '{"error":"cannot delete configType with id abc is referenced by config with id(s) [def], field type","level":"error","msg":"applying log resulted in error","index":42,"time":"2026-11-22T19:42:36.897Z"}'
@@ -264,8 +264,8 @@ signatures:
       - A client retried a successful create, in which case every member logs the error at the same Raft index.
       - The databases have diverged, in which case only this member logs the error at this Raft index.
     remedy: >-
-      Correct the request. If the other members applied this Raft index without error, reset this member and rejoin
-      it.
+      Correct the request. If the other members applied this Raft index without error, follow `recipe-rejoin-node` for
+      this member.
     samples:
       match:
         - '{"error":"an entity of type controller already exists with id ctrl2","level":"error","msg":"applying log resulted in error","index":42,"time":"2026-11-22T19:42:36.897Z"}'

@@ -44,7 +44,7 @@ signatures:
       - do: If the issuer is another network's CA, create an identity in this one and enroll the device.
       - do: >-
           If the PKI was rotated, append the old root and signing certificates to the `edge.enrollment.signingCert.ca`
-          file, then restart the controllers one at a time. Devices do not need to re-enroll.
+          file, adding that setting if it is missing. Restart the controllers one at a time.
         run-on: each controller's host
         warning: >-
           do not trust the old PKI if its key was compromised. In that case, every device must re-enroll. Back up the
@@ -127,8 +127,8 @@ signatures:
       - do: If the identity exists, set its external ID.
         command: ziti edge update identity {.name|the identity name} -x '{externalId}'
         warning: >-
-          verify who holds the certificate first. Any certificate with this external ID can then authenticate as the
-          identity.
+          verify who holds the certificate first. Any certificate with this external ID gains the identity's access,
+          and its old external ID stops working.
       - do: If the identity does not exist, create it.
         command: ziti edge create identity {.name|a name for the identity} --external-id '{externalId}' -a {.attributes}
     see-also: >-
@@ -203,7 +203,9 @@ signatures:
       - do: If the certificate's dates are valid, correct the controller's clock.
         command: '@show-clock'
         run-on: the controller's host
-      - do: If you cannot access the device, check which secondary factors its auth policy requires.
+      - do: >-
+          If the controller issued it and you cannot access the device, check which secondary factors its auth policy
+          requires.
         command: ziti edge list auth-policies 'id="{authPolicyId}"' -j
       - do: >-
           Create a temporary policy that allows expired certificates. Add `--secondary-req-totp` and
@@ -274,8 +276,8 @@ signatures:
       - do: Run a read-only integrity check to find other inconsistencies.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
       - do: >-
-          Recreate the identity with its attributes and enroll the device. It gets a new ID, so update any policies
-          that referenced it directly. The orphaned authenticator can stay.
+          If the identity no longer exists, recreate it with its attributes and enroll the device. It gets a new ID,
+          so update any policies that referenced it directly. The orphaned authenticator can stay.
         command: ziti edge create identity {.name|a name for the identity} -a {.attributes} -o {.file|a name for the token file}.jwt
 
   - id: own-cas-not-refreshed

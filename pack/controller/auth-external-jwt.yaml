@@ -29,11 +29,13 @@ signatures:
       - do: Log in at the provider whose signer the policy requires, which the error names.
         if: {text: [secondary external jwt]}
       - do: Add this signer to the policy's allowed signers, or use a provider that the policy lists.
-        warning: this applies to every identity that uses the policy.
+        warning: this affects every identity with the policy. The CLI replaces the list, so repeat its signers.
         if: {text: [allowed signers does not contain]}
       - do: To let the provider alone authenticate users, allow external JWTs in the policy.
         command: ziti edge update auth-policy {authPolicyId} --primary-ext-jwt-allowed
-        warning: this allows external JWT authentication for every identity that uses the policy.
+        warning: >-
+          every identity with this policy can then authenticate with a token instead of its certificate or password,
+          from any signer unless the policy lists some.
         if: {not-text: [secondary external jwt, allowed signers does not contain]}
       - do: To allow it for this user only, assign another policy instead.
         command: ziti edge update identity {identityId} -P {.policy|the policy name}
@@ -144,7 +146,7 @@ signatures:
         command: ziti edge list ext-jwt-signers -j
       - do: If the identity's external ID is wrong, correct it.
         command: ziti edge update identity {.name|the identity name} -x {.externalid|the external ID}
-        warning: verify who owns this ID at the provider. They will be able to authenticate as this identity.
+        warning: verify who owns this ID; they gain this identity's access. Its old external ID stops working.
       - do: If the user's auth policy does not allow this signer, assign one that does.
         command: ziti edge update identity {.name|the identity name} -P {.policy}
         warning: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
@@ -194,13 +196,13 @@ signatures:
         warning: whoever owns this ID at the provider gets the new identity's access, so verify the owner first.
       - do: If the user has an identity, set its external ID.
         command: ziti edge update identity {.name|the identity name} -x '{externalId}'
-        warning: verify who owns this ID at the provider. They will be able to authenticate as this identity.
+        warning: verify who owns this ID; they gain this identity's access. Its old external ID stops working.
       - do: If all users are affected, correct the signer's claims property.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} -c {.claim} -x
         warning: >-
-          updating a signer affects all its users and clears its cached keys. If the provider is unreachable, they are
-          locked out until it recovers.
-    see-also: A `… candidate JWTs …` message follows.
+          users matched by the old claim or by internal ID are locked out. This also clears the signer's cached keys
+          and, in 2.x, its tags.
+    see-also: For primary external JWT authentication, a `… candidate JWTs …` message follows.
 
   - id: idp-keys-not-fetched
     title: Controller cannot fetch the identity provider's JWKS
@@ -247,14 +249,14 @@ signatures:
         warning: do not restart the controller until this works; that clears its cached keys.
         if: {not-text: [illegal base64 data, did not parse to any certificates]}
       - do: >-
-          Allow the controller to reach the provider in DNS, firewalls and proxies. If the provider is down, restore
-          it.
+          Allow the controller to reach the provider in DNS and firewalls, or restore the provider. Versions 1.6.20
+          and 2.0.3 ignore `HTTPS_PROXY`.
         stage: connect
         if: {not-text: [illegal base64 data, did not parse to any certificates, is not permitted, x509]}
-      - do: Add the provider's CA to the system trust store.
+      - do: Add the provider's CA to the system trust store, then restart the controller.
         run-on: the controller's host
         if: {text: [unknown authority]}
-      - do: Allow the address in `edge.externalJwtSigners.jwksFetch`.
+      - do: Allow the address in `edge.externalJwtSigners.jwksFetch`, then restart the controller.
         run-on: the controller's host
         if: {text: [is not permitted]}
       - do: Configure the signer with the provider's signing certificate in PEM format.
@@ -265,7 +267,7 @@ signatures:
         if: {text: [illegal base64 data]}
       - do: If the JWKS URL is wrong, update the signer.
         command: ziti edge update ext-jwt-signer {extJwtSignerName,tokenIssuerName,name|the signer name} -u {.url|the URL}
-        warning: this clears its cached keys, so test the new URL first.
+        warning: this clears its cached keys and, in 2.x, its tags, so test the new URL first.
         if: {not-text: [illegal base64 data, did not parse to any certificates]}
     see-also: >-
       The 2.x warning omits the signer's name, so identify it by the URL in `error`. Failures to fetch rotated keys
@@ -293,15 +295,15 @@ signatures:
     steps:
       - do: Find the blocking setting in the `error` field.
       - do: >-
-          If the endpoint is correct, change that setting under `edge.externalJwtSigners.jwksFetch` and restart the
-          controllers one at a time.
+          If the endpoint is correct, allow only that host under `edge.externalJwtSigners.jwksFetch`, using
+          `allowedIPs` for a private address. Restart the controllers one at a time.
         command: '@restart ziti-controller'
         run-on: each controller's host
         warning: authentication and new connections through each controller pause while it restarts.
         impact: stop
       - do: If the endpoint is wrong, update the signer.
         command: ziti edge update ext-jwt-signer '{name}' -u {.url|the URL}
-        warning: a wrong URL locks out every user of this provider.
+        warning: a wrong URL locks out every user of this provider. In 2.x, the update clears the signer's tags.
     see-also: A hostname that resolves to a blocked address is detected only when the keys are fetched.
 
   - id: idp-issuer-unknown
@@ -332,14 +334,14 @@ signatures:
       - cause: The signer was deleted or never created.
         check: run `ziti edge list ext-jwt-signers`.
     steps:
-      - do: Compare `issuer` with `knownIssuers` character by character, including any trailing slash.
+      - do: Compare `issuer` with each signer's, including any trailing slash. `knownIssuers` lists them, if logged.
       - do: If the issuer is your provider and has no signer, create one using the options in `--help`.
         command: ziti edge create ext-jwt-signer --help
       - do: If the signer's issuer has a typo, set it to the logged value.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} -l {.issuer}
         warning: >-
           use only your own provider's issuer, because its tokens will grant network access. Tokens from the old
-          issuer stop working by the next controller restart.
+          issuer stop working by the next controller restart. In 2.x, the update clears the signer's tags.
     see-also: >-
       In 2.0 and later, only enrollment logs this message. Authentication with an unknown issuer logs `none of which
       were valid`.
@@ -364,7 +366,7 @@ signatures:
       - do: Find out who disabled the signer and why.
       - do: If it was disabled by mistake, enable it.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} -e
-        warning: this restores access for every user of the provider.
+        warning: this restores access for every user of the provider. In 2.x, the update clears the signer's tags.
     see-also: In 2.0 and later, only enrollment logs this message. Authentication logs `none of which were valid`.
 
   - id: idp-token-audience-wrong
@@ -397,10 +399,12 @@ signatures:
         command: ziti edge update ext-jwt-signer {extJwtSignerId|the signer name} -a {.audience}
         warning: >-
           this affects every user of the signer. Never use another application's audience, because its tokens would
-          then be accepted too.
+          then be accepted too. In 2.x, the update clears the signer's tags.
       - do: If clients send the wrong token, set the target token to ACCESS or ID.
         command: ziti edge update ext-jwt-signer {extJwtSignerId|the signer name} --target-token {.access|ACCESS or ID}
-        warning: a wrong value locks out every user of the signer once their clients refresh it.
+        warning: >-
+          a wrong value locks out every user of the signer once their clients refresh it. In 2.x, the update clears
+          the signer's tags.
         versions: '>=1.4'
     see-also: In 2.0 and later, only enrollment logs this message. Failed authentication gives no reason.
 
@@ -476,15 +480,18 @@ signatures:
       - cause: The database was unreadable.
         check: read the `error` field.
     steps:
-      - do: Check that the signer has an issuer.
+      - do: Check that the signer has an issuer. If it was just deleted, no action is needed.
         command: ziti edge list ext-jwt-signers -j
       - do: If the issuer is missing, set it.
         command: ziti edge update ext-jwt-signer '{name}' -l {.issuer}
-        warning: use only your own provider's issuer, because its tokens will grant network access.
+        warning: >-
+          use only your own provider's issuer, because its tokens will grant network access. In 2.x, the update clears
+          the signer's tags.
       - do: >-
           If a database read failed, fix the database or disk, then save the signer with its current name to force a
           reload.
         command: ziti edge update ext-jwt-signer '{name}' -n '{name}'
+        warning: in 2.x, the update clears the signer's tags.
       - do: If the signer still does not load, restart the controller.
         command: '@restart ziti-controller'
         run-on: the controller's host

@@ -31,12 +31,12 @@ signatures:
       - do: If the token has expired, ask the user to log in at the provider again.
       - do: If the identity's external ID is missing or wrong, set it.
         command: ziti edge update identity {.name|the identity name} -x {.externalid|the external ID}
-        warning: verify who owns this ID at the provider. They will be able to authenticate as this identity.
+        warning: verify who owns this ID; they gain this identity's access. Its old external ID stops working.
       - do: If all users are affected, correct the signer using the options in `--help`.
         command: ziti edge update ext-jwt-signer --help
         warning: >-
-          updating a signer affects all its users and clears its cached keys. If the provider is unreachable, they are
-          locked out until it recovers.
+          this clears the signer's cached keys and tags. All its users are locked out for as long as the provider is
+          unreachable.
 
   - id: second-factor-of-another-person
     title: 'Secondary JWT authentication failed: identity mismatch'
@@ -100,6 +100,10 @@ signatures:
           through it pause until it is back.
         impact: stop
         member: '{.another}'
+        if: {text: [no certificates found]}
+      - do: Fix the database problem reported in `error`, then restart the controller that logged it.
+        warning: authentication and new connections through this controller pause during the restart.
+        if: {not-text: [no certificates found]}
     see-also: >-
       Peers do not learn a renewed certificate until its controller restarts, and routers then log `public key not
       found`. This is a known bug, openziti/ziti#4116 (open).
@@ -235,6 +239,7 @@ signatures:
       - do: Revoke the logged token manually. The client already has its replacement.
         command: ziti edge create revocation jti {tokenId}
         versions: '>=2.0'
+        if: {text: [queue full]}
       - do: If you suspect that tokens were stolen, revoke all of the identity's sessions.
         command: ziti edge create revocation identity {.identityid|the identity ID}
         warning: >-

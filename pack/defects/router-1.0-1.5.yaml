@@ -45,7 +45,7 @@ signatures:
     bug: {issue: openziti/ziti#2947, fixed: [1.5.4], since: '1.4.0'}
     meaning: A router that has neither listener hits a nil pointer dereference in `GetTerminatorIdCache`.
     steps:
-      - do: Add a `tunnel` binding, or upgrade to 1.5.4 or later.
+      - do: Upgrade the router to 1.5.4 or later.
 
   - id: defect-ziti-2934
     title: Router rejects valid API session certificates
@@ -73,7 +73,7 @@ signatures:
       The health check listener's address is not in the router's certificate. Fixed versions log the same message but
       run the checks.
     steps:
-      - do: Use an address from the certificate's SANs, often `localhost`.
+      - do: Set the bind point's `address` under `web` to a SAN, often `localhost`, and restart.
 
   - id: defect-ziti-2845
     title: 'Router fails to start: health check address is not in its SANs'
@@ -88,7 +88,7 @@ signatures:
       The router's certificate is not valid for the health check listener. Fixed versions log the same error but still
       start.
     steps:
-      - do: Use an address from the certificate's SANs, often `localhost`.
+      - do: Set the bind point's `address` under `web` to a SAN, often `localhost`, and restart.
 
   - id: defect-ziti-2774
     title: Router rejects valid API session certificates

@@ -15,6 +15,7 @@ signatures:
       message is harmless.
     steps:
       - do: Give each service a unique hostname.
+        warning: clients that use the old hostname lose access to the renamed service.
 
   - id: defect-ziti-3769
     title: Router reports no controller available after a certificate renewal
@@ -136,7 +137,7 @@ signatures:
       An authenticated client with Bind permission sent a cost header shorter than two bytes. The Go and C SDKs never
       do this.
     steps:
-      - do: Stop the client that sent a bind request just before the panic.
+      - do: Restart the router, and look for a custom client among the identities with Bind permission.
 
   - id: defect-ziti-4296-2
     title: Router panics on a malformed bind request
@@ -151,7 +152,7 @@ signatures:
       An authenticated client with Bind permission sent a cost header shorter than two bytes. The Go and C SDKs never
       do this.
     steps:
-      - do: Stop the client that sent a bind request just before the panic.
+      - do: Restart the router, and look for a custom client among the identities with Bind permission.
 
   - id: defect-ziti-4184
     title: Router leaks memory on closed UDP circuits
@@ -179,8 +180,8 @@ signatures:
     meaning: A client that had reported no processes or OS tried to dial or bind a service that requires the check.
     steps:
       - do: >-
-          Restart the router if it has not restarted automatically. Until you upgrade the router, stop or update the
-          client that dialed just before the panic.
+          Restart the router if it has not restarted automatically. Upgrade it rather than weakening the posture
+          check.
 
   - id: defect-ziti-3961-2
     title: Router panics on a process posture check with no client data
@@ -194,8 +195,8 @@ signatures:
     meaning: A client that had reported no processes or OS tried to dial or bind a service that requires the check.
     steps:
       - do: >-
-          Restart the router if it has not restarted automatically. Until you upgrade the router, stop or update the
-          client that dialed just before the panic.
+          Restart the router if it has not restarted automatically. Upgrade it rather than weakening the posture
+          check.
 
   - id: defect-ziti-ghsa-354c-gpg9-j988
     title: Router panics on an MFA posture check with no wake or unlock data
@@ -285,7 +286,7 @@ signatures:
     bug: {issue: openziti/sdk-golang#754, fixed: [1.6.6], since: '1.1.13'}
     meaning: The first payload through a router or tunneler triggers `unaligned 64-bit atomic operation`.
     steps:
-      - do: Move to a 64-bit OS. The fix was not backported to 1.5 or earlier.
+      - do: Upgrade the router to 1.6.6 or later, or move to a 64-bit OS.
 
   - id: defect-sdk-golang-754-2
     title: Router on 32-bit ARM panics when forwarding data

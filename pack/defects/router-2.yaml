@@ -31,9 +31,10 @@ signatures:
       The router requires an empty signer when a single-process check specifies none. If the check does list signers,
       the denial may be correct, although the error shows hashes instead of signers.
     steps:
-      - do: >-
-          Replace the check with a `process-multi` check, which is unaffected. On 2.0.x, check release notes after
-          2.0.4 for openziti/ziti#4348.
+      - do: If the check lists no signer, replace it with a `process-multi` check, which is unaffected.
+        warning: >-
+          copy its OS, path, hashes and attributes, and add the new check to its policies before deleting the old one.
+          Without hashes, any binary at that path passes.
 
   - id: defect-ziti-4319
     title: OS posture check with no version denies all devices
@@ -46,6 +47,7 @@ signatures:
     meaning: The router treats an empty version list as allowing no versions.
     steps:
       - do: Add a catch-all version range, such as `>=0.0.0`, to the check.
+        warning: an update replaces the whole OS list, so repeat its other entries.
 
   - id: defect-ziti-4320
     title: MAC address posture check always fails for C SDK clients
@@ -112,6 +114,8 @@ signatures:
     meaning: >-
       The enrollment signing CA has a different root from the controllers' own certificates, and the router does not
       recognize the clients it issued.
+    steps:
+      - do: Upgrade the controllers as well as the routers, because the fix needs both.
 
   - id: defect-ziti-4149-2
     title: Router service fails with 217/USER after a package upgrade
@@ -127,6 +131,9 @@ signatures:
     steps:
       - do: Reinstall the package, which creates the user. On an RPM host, use `dnf reinstall`.
         command: sudo apt install --reinstall openziti-router
+        run-on: the router's host
+      - do: Start the router.
+        command: '@start ziti-router'
         run-on: the router's host
 
   - id: defect-ziti-4058
@@ -169,7 +176,7 @@ signatures:
       Links closed while a router was disconnected for a long time, but the controller still uses them. The fix is in
       the controller. `invalid link destination` is normal just after a link closes.
     steps:
-      - do: Restart the controllers one at a time.
+      - do: If it persists for one link, restart the controllers one at a time.
 
   - id: defect-ziti-3778
     title: Router deadlocks on a full data model update

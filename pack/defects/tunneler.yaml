@@ -177,6 +177,7 @@ signatures:
       message is harmless.
     steps:
       - do: Give each service a unique hostname.
+        warning: clients that use the old hostname lose access to the renamed service.
 
   - id: defect-sdk-golang-887
     title: Tunneler stops trying to bind a service after a controller outage
@@ -276,7 +277,8 @@ signatures:
       An interval or timeout written as a string, such as `5s`, fails to parse. Any other invalid service config value
       causes the same error.
     steps:
-      - do: Remove the health checks from the `host.v1` config until you upgrade.
+      - do: If the error names a duration, remove the `host.v1` health checks until you upgrade.
+        warning: without health checks, dials still go to a host whose server is down.
 
   - id: defect-ziti-1505
     title: ziti tunnel hangs during shutdown
