@@ -35,7 +35,7 @@ signatures:
       colon in the message.
     causes:
       - The handler has an unknown type or format, or is missing a setting.
-      - The output file cannot be opened, or the broker address is invalid.
+      - The output file cannot be opened.
     remedy: >-
       Correct the `events` section and restart the controller.
     samples:
@@ -80,7 +80,6 @@ signatures:
       unaffected.
     causes:
       - The connection to the broker failed while an event was being sent.
-      - The broker rejected a message or closed the channel.
     remedy: >-
       Check the broker's log. If the message keeps repeating after the broker has recovered, restart the controller.
     samples:
@@ -238,10 +237,10 @@ signatures:
         if: {text: [error declaring queue]}
         confirmed-by: [PRECONDITION_FAILED]
     steps:
-      - do: Restart the broker, or correct its address, credentials or queue settings.
+      - do: Start the broker, or correct its address, credentials or queue settings and restart the controller.
         always: true
         run-on: at the broker or in the `events` configuration
-      - do: Rotate the broker password, which is exposed in the log.
+      - do: Restrict access to the log, which shows the broker password on every connection, then rotate it.
         warning: events can be lost until you put the new password in the configuration and restart the controller.
         if: {text: [unable to dial amqp server]}
     see-also: The controller logs `connected to amqp server at` on recovery. The network is unaffected.

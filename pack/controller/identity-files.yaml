@@ -145,7 +145,7 @@ signatures:
       - {error: {regex: 'error loading \[edge\.enrollment\.signingCert\]: .*(no such file or directory|no file found at|permission denied|is a directory)'}, hint: 'error loading [edge.enrollment.signingCert'}
     capture:
       path: [{field: error, regex: 'open (\S+):'}, {field: msg, regex: 'open (\S+):'}, {field: error, regex: 'no file found at \[([^\]]+)\]'}]
-    meaning: A file in the `identity` section is missing or cannot be opened.
+    meaning: A file under `identity` or `edge.enrollment.signingCert` is missing or cannot be opened.
     causes:
       - cause: The path is wrong, or is relative to a different working directory.
         if: {not-text: [permission denied]}
@@ -217,7 +217,7 @@ diagnoses:
         run-on: '{node}'
         warning: do not make a private key world-readable.
         if: {text: [permission denied]}
-      - do: If the file is lost, reissue the certificate.
+      - do: If a server or client certificate is lost, reissue it.
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
         if: {not-text: [permission denied]}

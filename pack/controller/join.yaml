@@ -102,7 +102,7 @@ signatures:
       address: {shared: address}
     harmless-note: A failure is harmless if the command succeeded when it was repeated.
     meaning: >-
-      The controller could not complete the command, for the reason in parentheses. The 1.1 CLI exits with status 0 on
+      The controller could not complete the command, for the reason in parentheses. The CLI can exit with status 0 on
       this error, so scripts may miss it.
     causes:
       - cause: >-
@@ -273,9 +273,9 @@ signatures:
     causes:
       - The peer's `cluster` section (`raft` before 1.4) is missing or misspelled.
     remedy: >-
-      Check the address. If that controller should be a member, configure its `cluster` section (`raft` before 1.4)
-      and `ctrl.options.advertiseAddress`, restart it and add it by that address. Its existing data is not copied to
-      the cluster.
+      Check the address. If that controller should be a member, replace `db:` with a `cluster` section (`raft` before
+      1.4), set `ctrl.options.advertiseAddress`, restart it and add it by that address. Its existing data is not copied
+      to the cluster. If `db:` remains, it bootstraps a separate cluster.
     samples:
       match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (peer at tls:127.0.3.3:6262 did not supply advertise address)","operation":"cluster.add-peer","time":"2026-11-22T19:33:06.328Z"}'
@@ -364,7 +364,7 @@ diagnoses:
       Controller names come from their certificates and must be unique, so every update to the second controller's
       record fails.
     remedy:
-      - do: "Reissue one controller's server certificate with a unique common name and the same ID:"
+      - do: "Reissue one controller's certificate, adding a unique `--server-name` to `ziti pki create server`:"
       - recipe: recipe-controller-certificate
         with: {node: one of the two controllers}
     confirm:
@@ -399,7 +399,7 @@ diagnoses:
         run-on: the new controller's host
         if: {not-text: [did not supply advertise address]}
       - do: >-
-          Replace `db:` with a `cluster` section (`raft` before 1.4) that has an empty `dataDir`, set
+          Replace `db:` with a `cluster` section (`raft` before 1.4) whose `dataDir` is a new directory, set
           `ctrl.options.advertiseAddress` and restart the controller.
         run-on: the new controller's host
         warning: its existing database is not copied into the cluster, so back it up first.
@@ -419,7 +419,7 @@ diagnoses:
       - recipe: recipe-add-member
         with:
           do: Add the controller again with the correct address.
-          address: "{right-address|the controller's address, such as tls:host:6262}"
+          address: "{right-address|its advertised address, such as tls:host:6262}"
         if: {not-text: [did not supply advertise address]}
       - recipe: recipe-agent
     confirm:

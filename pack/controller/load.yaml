@@ -118,8 +118,9 @@ signatures:
       - Many clients are authenticating at once, which `edge.authRateLimiter` limits.
     remedy: >-
       Have clients back off and retry. To absorb bursts of writes, raise the top-level `commandRateLimiter.maxQueued`
-      (default 100). A cluster on 2.x, or on 1.6 from 1.6.15, uses `cluster.rateLimiter.maxSize` (default 250) instead.
-      If the leader is slow, run `ziti agent cluster transfer-leadership <id>`.
+      (default 100), which `command.rateLimiter` overrides in 2.x. A cluster on 2.x, or on 1.6 from 1.6.15, uses
+      `cluster.rateLimiter.maxSize` (default 250) instead. If the leader is slow, run `ziti agent cluster
+      transfer-leadership <id>`.
     references: ["https://github.com/openziti/ziti/issues/4156"]
     samples:
       match:
@@ -177,9 +178,7 @@ signatures:
     versions: "<2.0"
     when:
       - {msg: unable to queue command for processing}
-    meaning: >-
-      The leader rejected a write forwarded by another member, whose client receives `Too many requests to alter
-      state`.
+    meaning: The leader could not queue a write forwarded by another member, so that write failed.
     causes:
       - The write rate is too high.
       - A slow disk or quorum is keeping the leader's queue full.

@@ -44,8 +44,8 @@ signatures:
     causes:
       - A peer controller dialed this one, which has no `cluster` section (`raft` before 1.4).
     remedy: >-
-      If this controller should be a member, check that its configuration has that section, spelled correctly. Its
-      standalone data is not copied to the cluster. Otherwise, correct the address that the peer dials.
+      If this controller should be a member, replace `db:` with that section, because with both it bootstraps a
+      separate cluster. Its standalone data is not copied. Otherwise, correct the address that the peer dials.
     samples:
       match:
         - '{"file":"github.com/openziti/channel/v4@v4.2.28/accept_dispatcher.go:80","func":"github.com/openziti/channel/v4.(*UnderlayDispatcher).Run","level":"warning","msg":"incoming request didn''t have type header, and no default acceptor defined. closing connection","time":"2026-11-22T19:36:28.437Z"}'

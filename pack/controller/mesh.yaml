@@ -302,8 +302,8 @@ signatures:
       - The peer was renamed or its DNS record was removed, if the name fails on every controller.
       - The address passed to `cluster add` has a typo, if it has never resolved.
     remedy: >-
-      Test the name with `getent hosts <name>` and restore its DNS record. To change the address instead, run `ziti
-      agent cluster remove <id>`, then `ziti agent cluster add tls:<host>:<port>`.
+      Test the name with `getent hosts <name>` and restore its DNS record. To change the address instead, see `zlog
+      rules show advertise-address-changed`.
     samples:
       match:
         - '{"backoff time":10000000,"error":"error dialing peer tls:ctrl3.example.com:6262: dial tcp: lookup ctrl3.example.com: no such host","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).heartbeat","level":"error","msg":"failed to heartbeat to","peer":"tls:ctrl3.example.com:6262","time":"2026-11-22T19:38:00.334Z"}'

@@ -130,9 +130,9 @@ signatures:
       - cause: The event exceeds the broker's size limit.
         check: compare the size of `body` with the queue's limit.
       - cause: The queue is full or disabled for writes.
-        check: read `status_code` and `error`.
+        check: read the `error` field.
     steps:
-      - do: Read `status_code` and `error`, and compare the size of `body` with the queue's limit.
+      - do: Read the `error` field, and compare the size of `body` with the queue's limit.
       - do: Raise the limit or fix the queue on the broker.
       - do: Restart the controller to discard the stuck event.
         command: '@restart ziti-controller'
@@ -211,7 +211,7 @@ signatures:
         check: run `ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`.
     steps:
       - do: Locate and keep the pre-upgrade backup, `<database>-YYYYMMDD-HHMMSS`.
-        command: sudo ls -l {.datadir|the cluster.dataDir path}
+        command: sudo ls -l {.datadir|the directory of the database}
         run-on: the controller's host
       - do: Run a read-only integrity check.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
@@ -238,7 +238,7 @@ signatures:
       - could not find service %s for terminator %s while deleting # controller/db/terminator_store.go
     harmless-note: A single message is expected when a service and its terminators are deleted concurrently.
     retried: {}
-    meaning: An entity refers to another that does not exist. The requested change was still applied.
+    meaning: An entity refers to another that does not exist. The operation continued without it.
     causes:
       - cause: An earlier version or a database repair left inconsistent data.
         check: run `ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`.
@@ -294,6 +294,10 @@ signatures:
       - could not request or did not receive the username from shell # controller/subcmd/init.go
       - could not request or did not receive the password from shell # controller/subcmd/init.go
       - could not request or did not confirmed the password from shell # controller/subcmd/init.go
+    unless: # enrollment and authenticator commands print the same words
+      - {msg: 'failed to complete enrollment, passwords did not match'}
+      - {text: 'Error: passwords did not match'}
+      - {text: 'error: passwords did not match'}
     meaning: >-
       `ziti controller edge init`, or `ziti setup controller database`, did not complete. The command works only on a
       stopped, standalone controller.
@@ -313,8 +317,8 @@ signatures:
           do not stop it if the configuration has a `cluster` or `raft` section. Use `ziti agent cluster init`
           instead.
         impact: stop
-      - do: Run the init command with the username and password as options.
-        command: sudo sh -c 'cd /var/lib/ziti-controller && { ziti controller edge init config.yml -u {.user|the username} -p {.password}; chown -R --reference=. .; }'
+      - do: If it is standalone, correct any configuration error and run the init command without prompts.
+        command: sudo sh -c 'cd /var/lib/ziti-controller && { ziti controller edge init config.yml -u "$1" -p "$2"; chown -R --reference=. .; }' sh {.user|the username} {.password}
         run-on: the controller's host
         warning: keep the final `chown`. Without it, root owns the database and the service cannot start.
       - do: Start the controller.

@@ -93,8 +93,7 @@ signatures:
           latest backup.
         impact: stop
       - do: >-
-          If the controller is clustered, use the 2.x package or disable the check with an empty `ExecStartPre=` under
-          `[Service]`.
+          If the controller is clustered, disable the check with an empty `ExecStartPre=` under `[Service]`.
         command: sudo systemctl edit ziti-controller
         run-on: the controller's host
         warning: >-
@@ -127,10 +126,13 @@ signatures:
       - do: Confirm that the data is in one of these two directories. For a router, replace `controller` with `router`.
         command: sudo ls -la /var/lib/ziti-controller/ /var/lib/private/ziti-controller/
         run-on: the host
-      - do: >-
-          Back up both directories while the service is stopped. You can ignore a tar error about one of them being
-          missing.
-        command: sudo tar -C /var/lib -czf {.safe-dir|a directory on another disk}/ziti-controller.tgz ziti-controller private/ziti-controller
+      - do: Stop the service.
+        command: '@stop ziti-controller'
+        run-on: the host
+        warning: if it is still running, its clients lose service until you start it again.
+        impact: stop
+      - do: Back up both directories, which hold private keys. Ignore a tar error about one of them being missing.
+        command: sudo sh -c 'umask 077; tar -C /var/lib -czf "$1/ziti-controller.tgz" ziti-controller private/ziti-controller' sh {.safe-dir|a directory on another disk}
         run-on: the host
       - do: >-
           Reinstall the package, preferably 2.0.2 or later, to create the user and migrate the data. The router
@@ -140,20 +142,13 @@ signatures:
         warning: >-
           if prompted to configure the controller, answer no and locate your data. The prompt means that `config.yml`
           is missing.
-      - do: >-
-          If the installation fails with `could not stop …; aborting upgrade`, stop the service manually and
-          reinstall.
-        command: '@stop ziti-controller'
-        run-on: the host
-        warning: clients cannot authenticate to this controller while it is stopped.
-        impact: stop
       - do: Start the service.
         command: '@start ziti-controller'
         run-on: the host
     see-also: This is a known bug, openziti/ziti#4149, fixed in 2.0.2.
 
   - id: package-bootstrap-input-missing
-    title: Controller bootstrap script failed or is missing a required input
+    title: Bootstrap script failed or is missing a required input
     category: controllers
     severity: critical
     program: controller
@@ -182,17 +177,17 @@ signatures:
     steps:
       - do: Fix the preceding error, then rerun the script.
         if: {text: [something went wrong]}
+      - do: >-
+          To join a cluster, set `ZITI_BOOTSTRAP_CLUSTER` and `ZITI_BOOTSTRAP_DATABASE` to `false`, set
+          `ZITI_CLUSTER_NODE_NAME` and point `ZITI_CLUSTER_NODE_PKI` to a copy of the first controller's PKI.
+        warning: if either is `true`, the script can create a separate cluster. Protect the root CA key in the copy.
+        versions: '>=2.0'
+        if: {not-text: [something went wrong]}
       - do: Set the reported variable in the container environment or answer file, then rerun the script.
         warning: >-
           do not change `ZITI_CTRL_ADVERTISED_ADDRESS` after setup. Certificates, routers and clients all depend on
           it.
-      - do: >-
-          If the controller is joining a cluster, set `ZITI_BOOTSTRAP_CLUSTER=false` and point `ZITI_CLUSTER_NODE_PKI`
-          to a copy of the first controller's PKI.
-        warning: >-
-          setting `ZITI_BOOTSTRAP_CLUSTER=true` creates a separate network with its own PKI. The copy contains the
-          root CA's private key, so protect it like the original.
-        versions: '>=2.0'
+        if: {not-text: [something went wrong]}
 
   - id: package-cluster-init-failed
     title: Controller bootstrap could not initialize the cluster

@@ -290,13 +290,13 @@ signatures:
       - cause: The peer runs a much older controller version.
         check: look at `version` in the peer's startup message.
       - cause: A different application connected with a controller's certificate.
-        check: identify it by the logged remote address.
+        check: all controllers run the same version.
     steps:
-      - do: Compare the members' versions.
-        command: '@cluster list'
-        run-on: any member, as root
-      - do: Upgrade all members to the newest version.
-        warning: upgrade one at a time to preserve quorum.
+      - do: Compare the controllers' versions.
+        command: ziti version
+        run-on: each controller's host
+      - do: If they differ, upgrade the older ones. Otherwise, find the other application and stop it.
+        warning: upgrade one at a time to preserve quorum. The cluster is read-only while versions differ.
 
   - id: router-on-blank-controller
     title: Controller has no cluster addresses to send to a router

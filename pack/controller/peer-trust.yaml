@@ -136,8 +136,8 @@ signatures:
       - The certificate is from a different network or CA.
       - Only the root CA is registered, and an intermediate issued the certificate.
     remedy: >-
-      Register the issuing CA with `ziti edge create ca`, verify it with `ziti edge verify ca` and retry. Alternatively,
-      enroll the identity with a token.
+      Register the issuing CA with `ziti edge create ca` and its `--auth` flag, verify it with `ziti edge verify ca` and
+      retry. Alternatively, enroll the identity with a token.
     samples:
       match:
         - '{"error":"error verifying client certificate [4ad01a2ef1fd4a3b2f1e9c3f4e6a] did not verify against known CAs","file":"github.com/openziti/ziti/controller/model/authenticator_manager.go:166","func":"github.com/openziti/ziti/controller/model.(*AuthenticatorManager).Create","level":"error","msg":"could not create authenticator","time":"2026-11-22T20:04:17.355Z"}'
@@ -359,7 +359,7 @@ diagnoses:
     summary: The controller advertises {refusal.host}, but its certificate is valid only for {refusal.names}.
     cause: Peers reject it, and in 1.4.0 and later the controller refuses to start.
     remedy:
-      - do: If {refusal.host} is wrong, correct `ctrl.options.advertiseAddress` and restart the controller.
+      - do: If {refusal.host} is wrong, correct it in `ctrl.options.advertiseAddress` or `web`, and restart.
         command: '@restart ziti-controller'
         run-on: '{refusal.address.name,refusal.address,node|the rejected controller}'
         warning: a member whose address changes is unreachable until it is re-added to the cluster.
