@@ -28,7 +28,7 @@ signatures:
         command: ls -l /opt/openziti/share/console
         run-on: the controller's host
       - do: If files are missing, reinstall the console.
-        command: sudo apt install --reinstall openziti-console
+        command: sudo apt install --reinstall "$(dpkg-query -W openziti-console | tr '\t' =)"
         run-on: the controller's host
     see-also: These messages appear on the Console tab of the browser's developer tools (F12).
 

@@ -114,7 +114,9 @@ signatures:
       - do: Reinstall the package, which creates the user. On an RPM host, use `dnf reinstall`.
         command: sudo apt install --reinstall openziti-controller
         run-on: the controller's host
-        warning: decline if prompted to configure the service; setup would create a new network.
+        warning: >-
+          decline if prompted to configure the service; setup would create a new network. This also installs any newer
+          version, and a cluster is read-only while its versions differ.
       - do: Start the controller.
         command: '@start ziti-controller'
         run-on: the controller's host

@@ -129,7 +129,7 @@ signatures:
       Upgrading the Linux package from 1.x to 2.0 while the router is running skips creating its system user. The
       service cannot start, but its identity is intact.
     steps:
-      - do: Reinstall the package, which creates the user. On an RPM host, use `dnf reinstall`.
+      - do: Reinstall the package, which creates the user and installs any newer version. On an RPM host, use `dnf reinstall`.
         command: sudo apt install --reinstall openziti-router
         run-on: the router's host
       - do: Start the router.

@@ -45,7 +45,7 @@ signatures:
         run-on: the host
         warning: >-
           decline if prompted to configure the service, and locate the existing data first; setup would create a new
-          network.
+          network. This also installs any newer version, and a cluster is read-only while its versions differ.
       - do: >-
           Once the file system allows it, make the service user the owner of the data and start the service. For a
           router, replace `controller` with `router`.
