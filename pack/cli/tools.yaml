@@ -308,7 +308,7 @@ signatures:
         command: ziti edge list ext-jwt-signers -j 'name="{.name}"'
       - do: Set the missing values from the identity provider's settings.
         command: ziti edge update ext-jwt-signer {.name|the signer name} --external-auth-url {.url|the provider URL} --client-id {.clientid|the client ID}
-        warning: a wrong value locks out every user of this provider.
+        warning: a wrong value locks out every user of this provider. In 2.x, the update clears the signer's tags.
 
   - id: verify-traffic-leftovers
     title: Traffic verification found leftovers from an earlier run
@@ -378,4 +378,4 @@ signatures:
         command: '@curl -s {.url|the provider URL}/.well-known/openid-configuration | jq .issuer'
       - do: Set the signer's external auth URL to exactly that value.
         command: ziti edge update ext-jwt-signer {.name|the signer name} --external-auth-url {.issuer|the announced issuer}
-        warning: a wrong value locks out every user of this provider.
+        warning: a wrong value locks out every user of this provider. In 2.x, the update clears the signer's tags.

@@ -35,7 +35,7 @@ signatures:
         command: ziti edge update auth-policy {authPolicyId} --primary-ext-jwt-allowed
         warning: >-
           every identity with this policy can then authenticate with a token instead of its certificate or password,
-          from any signer unless the policy lists some.
+          from any signer unless the policy lists some. In 2.x, the update clears the policy's tags.
         if: {not-text: [secondary external jwt, allowed signers does not contain]}
       - do: To allow it for this user only, assign another policy instead.
         command: ziti edge update identity {identityId} -P {.policy|the policy name}
@@ -455,6 +455,7 @@ signatures:
         warning: do not paste the token into a website. It is a credential until it expires.
       - do: If the values differ, set the signer's `kid` to the token's. It accepts only one.
         command: ziti edge update ext-jwt-signer '{name}' -k {.kid|the key ID}
+        warning: in 2.x, the update clears the signer's tags.
     see-also: The message repeats at every startup and signer update.
 
   - id: idp-signer-not-loaded

@@ -111,10 +111,12 @@ signatures:
         command: ziti edge update auth-policy {.name|the name of the auth policy} --primary-updb-max-attempts {.number}
         warning: >-
           the limit applies to every identity with this policy. Do not set it to 0, which disables lockout protection.
+          In 2.x, the update clears the policy's tags.
         versions: <2.0
       - do: Restore the previous limit after the upgrade.
         command: ziti edge update auth-policy {.name|the name of the auth policy} --primary-updb-max-attempts {.previous-limit|the previous limit}
         versions: <2.0
+        warning: in 2.x, the update clears the policy's tags.
       - do: >-
           If the only administrator is locked out, stop the controller, back up its database file and add a debug
           administrator with a new username. Then start it again.

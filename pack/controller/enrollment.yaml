@@ -203,13 +203,14 @@ signatures:
         command: ziti edge update ext-jwt-signer {.signer|the signer name} --enroll-name-claims-selector {.claim}
         versions: '>=1.8'
         if: {text: [name claim value was empty]}
+        warning: in 2.x, the update clears the signer's tags.
       - do: >-
           Configure the provider to populate the ID claim. Use this command to select a different claim only if the
           signer has no users yet.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} -c {.claim}
         warning: >-
           this claim is also used for authentication. All users of the provider are locked out until their identities
-          have the new external IDs.
+          have the new external IDs. In 2.x, the update clears the signer's tags.
         if: {text: [identity id claim value was empty]}
     see-also: The client receives `INVALID_ENROLLMENT_TOKEN`.
 

@@ -421,7 +421,9 @@ signatures:
         run-on: the client
       - do: If `externalAuthUrl` is wrong, set it to the issuer URL. Add `--client-id` if the client ID is missing.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} --external-auth-url {.url|the issuer URL}
-        warning: this affects every user of the signer; a wrong value locks them out.
+        warning: >-
+          this affects every user of the signer; a wrong value locks them out. In 2.x, the update clears the signer's
+          tags.
 
   - id: client-signers-not-listed
     title: Client could not list the external JWT signers

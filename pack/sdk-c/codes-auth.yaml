@@ -374,7 +374,7 @@ signatures:
         command: ziti edge update ext-jwt-signer {.name|the signer name} --enroll-to-cert
         warning: >-
           anyone who can log in to the provider will be able to create an identity. Get the network administrator's
-          approval first.
+          approval first. In 2.x, the update clears the signer's tags.
         versions: '>=2.0'
       - do: If enrollment is already enabled, set the signer's `--enroll-auth-policy` to one that allows the method.
         versions: '>=2.0'

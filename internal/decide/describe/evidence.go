@@ -17,7 +17,7 @@ import (
 const maxEvidence = 60
 
 // maxLinesCompared is the length of a list beyond which its lines are grouped without regard to their errors.
-const maxLinesCompared = 2000
+const maxLinesCompared = 20_000
 
 // maxMessages is how many different messages of one signature, node and error are quoted.
 const maxMessages = 4
