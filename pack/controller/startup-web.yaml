@@ -64,7 +64,7 @@ signatures:
     capture:
       cause: cause
       type: {field: text, regex: "config type '([^']+)' already exists"}
-    meaning: The new version needs that name for a built-in type, so it cannot start. The database is unchanged.
+    meaning: The new version needs that name for a built-in type, so it cannot start.
     causes:
       - cause: An administrator created a config type with this name before the upgrade.
         check: run `ziti edge list config-types` on the previous version.
@@ -75,15 +75,21 @@ signatures:
         warning: >-
           do not roll back if the new version has since started successfully; the old one cannot use a migrated
           database.
+      - do: >-
+          Check the log for `Unsupported edge datastore version`. If it appears, stop the controller, move the database
+          file aside, copy its snapshot `FILE-YYYYMMDD-HHMMSS` into its place with `cp -a`, and start the controller.
+        run-on: the controller's host
+        if: {text: ["config type 'l2."]}
+        warning: use the snapshot from this upgrade; an older one loses every change made since.
       - do: Rename the conflicting config type. Its configs are preserved.
         command: ziti edge update config-type {type|the type name} -n {type|the type name}-old
         warning: applications that request this type by its old name will no longer receive its configs.
       - do: Repeat the upgrade.
         run-on: the controller's host
     see-also: >-
-      The error appears after `edge datastore migrations failed` in the `cause` of `unable to create fabric
-      controller`. The new built-in types are `interfaces.v1`, `host-interfaces.v1`, `proxy.v1` and, in 2.1 and later,
-      `router.link.v1`. See openziti/ziti#3464.
+      The error appears after `edge datastore migrations failed` in `unable to create fabric controller`. A conflict
+      with `interfaces.v1`, `host-interfaces.v1`, `proxy.v1` or `router.link.v1` leaves the database unchanged.
+      Version 2.0.3 checks `l2.host.v1` and `l2.intercept.v1` only after migrating it. See openziti/ziti#3464.
 
   - id: web-port-not-opened
     title: Controller cannot open a web listener port
@@ -99,7 +105,7 @@ signatures:
       address or nil pointer dereference` in `net/http.(*Server).Serve`, called from `xweb/v3.(*Server).Start`.
     causes:
       - cause: Another process, often a second controller, is using the port.
-        check: find the process with `ss -ltnp 'sport = :1280'` and its service with `systemctl status PID`.
+        check: find the process with `sudo ss -ltnp 'sport = :1280'` and its service with `systemctl status PID`.
         if: {text: [address already in use]}
       - cause: >-
           Two of the controller's own listeners use the port with different addresses, such as `0.0.0.0:1280` and
@@ -197,7 +203,7 @@ signatures:
       - 'identity is not valid for provided host: [%s]. is valid for: [%s]' # identity identity.go:926, from 1.4.0
     meaning: >-
       The server certificate is not valid for `web[].bindPoints[].address`, so the controller panics at startup. The
-      error lists the valid names. Routers only log a warning.
+      error lists the valid names.
     causes:
       - cause: The address was changed, or is an IP address while the certificate has only DNS names.
         check: run `openssl x509 -noout -ext subjectAltName -in SERVER_CERT`.
@@ -215,6 +221,7 @@ signatures:
           Set `address`, and `edge.api.address` if it has the same value, to one of those names and start the
           controller.
         run-on: in the configuration
+        warning: use a name that clients can reach, never `localhost`; they are sent to this address.
       - do: If you need the new name instead, back up the current certificate.
         command: sudo cp -an {.server-cert|the server certificate} {.server-cert|the server certificate}.old
         run-on: the controller's host
@@ -373,17 +380,17 @@ signatures:
       - 'config version mismatch: see docs for information on config updates' # controller/config/config.go, router/env/config.go
     meaning: 'The controller or router requires `v: 3` in its config file and panics at startup without it.'
     causes:
-      - cause: The file is empty, truncated or not a config file, such as an identity or values file.
+      - cause: The file is truncated or not a config file, such as an identity or values file.
         check: run `head FILE`.
-      - cause: 'The `v: 3` line was removed or indented.'
+      - cause: 'The `v: 3` line was removed, indented or set to another number.'
         check: run `grep -n "v:" FILE`.
     steps:
       - do: Inspect the start of the file.
         command: head {.file|the configuration file}
         run-on: '{.at|the affected host}'
       - do: If it is the wrong file, pass the correct config path.
-      - do: If it is empty or truncated, restore it from a backup.
-      - do: 'If only the version is missing, add an unindented `v: 3` at the top.'
+      - do: If it is truncated, restore it from a backup.
+      - do: 'If only the version is missing or mistyped, set an unindented `v: 3` at the top.'
 
   - id: enrollment-signer-not-loaded
     title: Controller cannot load its enrollment signing certificate
@@ -402,12 +409,12 @@ signatures:
       abbreviates the settings, which are `edge.enrollment.signingCert.cert` and `.key`.
     causes:
       - cause: The path is wrong, or is relative to a different working directory.
-        check: see the path in `error`. The Linux package runs in /var/lib/ziti-controller.
+        check: see the paths under `signingCert`. The Linux package runs in /var/lib/ziti-controller.
       - cause: The service user cannot read the file.
         check: run `ls -l FILE` and `namei -l FILE`.
         confirmed-by: [permission denied]
-      - cause: The path has a `file:` or `pem:` prefix, which this setting does not support.
-        check: the prefix appears in `error`.
+      - cause: The path has a `file:` or `pem:` prefix, which `cert` and `ca` do not support.
+        check: look for the prefix under `signingCert`.
     steps:
       - do: Check that the file exists and is readable.
         command: sudo namei -l {.file|the full path of the file}
@@ -465,7 +472,7 @@ signatures:
           use the original CA, because routers and clients trust no other. In a cluster, add `--spiffe-id
           controller/NODE_ID`, or the controller will not start.
       - do: >-
-          Point `identity.server_cert` and `identity.server_key` to the new files, make them readable by the service
-          user, and start the controller.
+          Set `server_cert` to the new chain file and `server_key` to its key in each `identity` that has the old
+          certificate, including under `web`. Make them readable by the service user, and start the controller.
         command: '@start ziti-controller'
         run-on: the controller's host

@@ -80,11 +80,11 @@ signatures:
         if: {text: [source db not found]}
       - cause: The source database is empty or is the wrong file (2.x).
         if: {text: [source db has no default admin identity]}
-      - No leader was elected within ten seconds, because the node has peers or very slow storage.
+      - No leader was elected within ten seconds of the bootstrap.
     remedy: >-
       Correct `db:` and restart, then remove `db:` once the migration succeeds. The 1.x Linux package then needs the
-      override in `package-check-refuses-clustered`. Do not empty the data directory of a cluster that is already
-      bootstrapped.
+      override in `package-check-refuses-clustered`. If the new cluster starts without the data, import it with
+      `recipe-restore-cluster`. Do not empty the data directory of a cluster that is in use.
     references: ["https://github.com/openziti/ziti/issues/1973", "https://github.com/openziti/ziti/issues/4104"]
     samples:
       match:
@@ -184,12 +184,12 @@ signatures:
       Another process holds a port that the controller needs. A control port conflict makes it exit. After a web port
       conflict, 1.6 keeps running without that API and looks healthy to its peers.
     causes:
-      - A second controller is running, which `ss -ltnp` shows as another `ziti` process.
+      - A second controller is running, which `sudo ss -ltnp` shows as another `ziti` process.
       - The previous process is still shutting down and will release the port in seconds.
       - An unrelated service is using the port.
     remedy: >-
-      Find the process with `ss -ltnp` and stop it, or change the port. Restart the controller even if it is still
-      running.
+      Find the process with `sudo ss -ltnp`. Unless it is the working controller, stop it and restart this one, even if
+      it is still running. Do not change a port that routers and clients already use.
     samples:
       match:
         - '{"_context":"classic/tls:127.0.3.1:6262","error":"listen tcp 127.0.3.1:6262: bind: address already in use","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:76","func":"github.com/openziti/transport/v2/tls.Listen","level":"error","msg":"failed to register with shared listener","time":"2026-11-22T19:32:22.766Z"}'
@@ -255,7 +255,8 @@ signatures:
       - cause: The service lacks permission to bind a port below 1024.
         if: {text: [permission denied]}
     remedy: >-
-      Free the port (find its owner with `ss -ltnp`), or correct the address in `ctrl.listener` or `web[].bindPoints`.
+      Free the port (find its owner with `sudo ss -ltnp`), correct the address in `ctrl.listener` or
+      `web[].bindPoints`, or grant `CAP_NET_BIND_SERVICE` for a port below 1024. Then restart the process.
     samples:
       match:
         - '{"_context":"classic/tls:127.0.3.1:6262","error":"listen tcp 127.0.3.1:6262: bind: address already in use","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:76","func":"github.com/openziti/transport/v2/tls.Listen","level":"error","msg":"failed to register with shared listener","time":"2026-11-22T19:32:22.766Z"}'
@@ -274,7 +275,10 @@ signatures:
     causes:
       - cause: Another process is using the port.
         if: {text: [address already in use]}
-      - The `identity` of that `web` entry is invalid, if the error mentions TLS or a certificate.
+      - cause: The `interface` address does not belong to this host.
+        if: {text: [cannot assign requested address]}
+      - cause: The service lacks permission to bind a port below 1024.
+        if: {text: [permission denied]}
     remedy: Fix the logged error, then restart the controller even if it is still running.
     samples:
       match:
@@ -317,7 +321,8 @@ signatures:
       - The host or port was changed in only one of the two settings.
       - The `web` entry with that address has no `edge-client` binding.
     remedy: >-
-      Set `edge.api.address` and `web[].bindPoints[].address` to the same host and port, then restart the controller.
+      Set `edge.api.address` and the `address` of a bind point that serves `edge-client` to the host and port that
+      clients use, then restart the controller.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     samples:
       match:

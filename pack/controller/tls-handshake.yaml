@@ -47,8 +47,8 @@ signatures:
       - '`identity.server_cert` needs its own `identity.server_key`, so only inbound connections fail.'
     remedy: >-
       Compare `openssl x509 -noout -pubkey -in <cert>` with `openssl pkey -pubout -in <key>`. If they differ, pair
-      each certificate with its key (`cert` and `key`, `server_cert` and `server_key`), or reissue it for the existing
-      key with `ziti pki create client --key-file <name>`. Then restart the process.
+      each certificate with its key (`cert` and `key`, `server_cert` and `server_key`) and restart the process. If no
+      key matches, reissue the certificate (`recipe-controller-certificate`), or re-enroll the router or identity.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:

@@ -19,6 +19,7 @@ diagnoses:
       - do: Review the posture check's requirements.
         command: ziti edge list posture-checks 'name="{dial.check|the name}"'
       - do: Bring the device into compliance, or update the check to allow its current state.
+        warning: a relaxed check applies to every policy that uses it.
     confirm:
       - command: ziti edge list posture-checks
         expect: the client's value is not among the allowed values
@@ -49,12 +50,14 @@ diagnoses:
       - do: Submit a new TOTP code for the identity, in the desktop app or with the CLI.
         command: '@tunneler submit_mfa -i {dial.file|the identity file} -c {dial.code|the TOTP code}'
         run-on: the client
-      - do: If MFA prompts are too frequent, increase the posture check's timeout.
+      - do: If MFA prompts are too frequent, review the posture check's timeout.
         command: ziti edge list posture-checks
     confirm:
       - command: ziti edge list posture-checks
         expect: a posture check of type MFA
     alternatives:
+      - cause: The identity has not enrolled in MFA, which the tunneler's `enable_mfa` and `verify_mfa` commands do.
+        check: '`ziti edge list identities -j` would show `isMfaEnabled` as false.'
       - cause: A different posture check is failing.
         check: the error would name a process, OS or domain.
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/posture-checks/overview"]
@@ -79,6 +82,7 @@ diagnoses:
         with: {client: '{dial.client}', service: '{dial.service}'}
       - do: 'If it shows `Dial: N` and the client should have access, create a Dial policy.'
         command: ziti edge create service-policy {dial.service}-dial Dial --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
+        warning: this policy has no posture checks; add any that you require.
     confirm:
       - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
         expect: '`Dial: N`'
@@ -130,6 +134,7 @@ diagnoses:
         with: {client: '{dial.client}', service: '{dial.service}'}
       - do: 'If it shows `Dial: N` and the client should have access, create a Dial policy.'
         command: ziti edge create service-policy {dial.service}-dial Dial --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
+        warning: this policy has no posture checks; add any that you require.
       - do: "If it shows `Dial: Y`, compare the policy's posture checks with the client's device."
         command: ziti edge list posture-checks
     confirm:
@@ -200,6 +205,7 @@ diagnoses:
         with: {client: '{dial.client}', service: '{dial.service}'}
       - do: 'If it shows `Dial: N` and the client should have access, create a Dial policy.'
         command: ziti edge create service-policy {dial.service}-dial Dial --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
+        warning: this policy has no posture checks; add any that you require.
       - do: "If it shows `Dial: Y`, compare the policy's posture checks with the client's device."
         command: ziti edge list posture-checks
     confirm:
@@ -208,6 +214,8 @@ diagnoses:
     alternatives:
       - cause: A posture check is failing.
         check: 'the policy advisor would show `Dial: Y`.'
+      - cause: The identity and the service have no edge router in common.
+        check: the policy advisor would show no common routers.
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/policies/overview"]
     evidence: [sdk-code-service-unavailable, client-dial-failed, sdk-code-conn-closed]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {step: client-session, why: no-session}}]}]
@@ -325,8 +333,8 @@ diagnoses:
       - do: Check that the hostname resolves to a tunneler address, usually starting with 100.64.
         command: '@resolve {dial.name|the hostname being dialed}'
         run-on: the client
-      - do: Compare the hostname and port with the service's intercept config.
-        command: ziti edge list configs
+      - do: Compare the hostname and port with the service's intercept config. Add `-j` to see it.
+        command: ziti edge list configs 'limit none'
     confirm:
       - command: '@resolve {dial.name|the hostname being dialed}'
         expect: no address starting with 100.64 on the client

@@ -80,14 +80,14 @@ signatures:
     harmless-note: For a few seconds while the hosting tunneler or its router restarts.
     meaning: >-
       No identity or router is hosting the service. The hosting tunneler may be stopped, disconnected from its edge
-      router or missing a Bind policy.
+      router or missing a Bind policy. If the event has an `instance_id`, only terminators with that identity count.
     steps:
       - do: Check that ziti-edge-tunnel is running.
         command: '@status ziti-edge-tunnel'
         run-on: the hosting tunneler
       - do: Check that its identity has Bind access.
         command: ziti edge policy-advisor services {service-id|the service} -q
-      - do: 'If it shows `Bind: N` for the identity that should host the service, create a Bind policy.'
+      - do: 'If the identity that should host the service is not listed or shows `Bind: N`, create a Bind policy.'
         command: ziti edge create service-policy {policy|a name for the policy} Bind --identity-roles @{host|the hosting identity} --service-roles @{service-id|the service}
         warning: verify the identity first, because it will receive the service's traffic.
     samples:
@@ -151,6 +151,7 @@ signatures:
     steps:
       - do: List the links between routers.
         command: ziti fabric list links
+      - do: If the failures persist, restore the link that is missing or down.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"PATH_MISSING_LINK"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']
@@ -210,8 +211,8 @@ signatures:
       circuit: circuit_id, service-id: service_id, router: {shared: circuit-ingress}, egress: {shared: circuit-egress}}
     harmless-note: Once, while a router restarts.
     meaning: >-
-      A router on the path did not respond before the route timeout. It is overloaded or hung, or its control channel
-      is slow.
+      A router on the path did not respond before the route timeout. It is overloaded or hung, its control channel is
+      slow, or it is still dialing the backend server.
     steps:
       - do: Check which routers are online.
         command: ziti fabric list routers
@@ -307,7 +308,7 @@ signatures:
         command: "@log ziti-router | grep 'failure while handling route update'"
         run-on: the terminating router
       - do: Find the backend address in the host config, and test it from the hosting side.
-        command: ziti edge list service configs {service-id|the service}
+        command: ziti edge list service configs {service-id|the service} -j
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_DIAL_TIMED_OUT"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']
@@ -328,7 +329,7 @@ signatures:
       or listening on a different port. Versions before 0.28.1 also used this code for a router timeout.
     steps:
       - do: Find the backend address in the host config.
-        command: ziti edge list service configs {service-id|the service}
+        command: ziti edge list service configs {service-id|the service} -j
       - do: Start the server, or correct the address and port in the host config.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_CONN_REFUSED"}']
@@ -352,6 +353,7 @@ signatures:
       - do: Read the hosting tunneler's log for the time of the failure.
         command: '@log-last ziti-edge-tunnel 200'
         run-on: the hosting tunneler
+      - do: If it cannot connect, start the backend server, or correct its address in the host config.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_REJECTED_BY_APPLICATION"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']
@@ -370,7 +372,8 @@ signatures:
     meaning: The terminating router could not resolve the hostname of the backend server.
     steps:
       - do: Find the hostname in the host config, and resolve it on the terminating router.
-        command: ziti edge list service configs {service-id|the service}
+        command: ziti edge list service configs {service-id|the service} -j
+      - do: Restore the DNS record or the resolver, or correct the hostname.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_DNS_RESOLUTION_FAILED"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']
@@ -389,7 +392,9 @@ signatures:
     meaning: The dialed port is outside the allowed port ranges in the service's host config.
     steps:
       - do: Compare the ports in the intercept and host configs.
-        command: ziti edge list service configs {service-id|the service}
+        command: ziti edge list service configs {service-id|the service} -j
+      - do: Add the port to `allowedPortRanges`, or remove it from the intercept config.
+        warning: every identity that can dial the service gains access to what you add.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_PORT_NOT_ALLOWED"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']
@@ -409,6 +414,8 @@ signatures:
     steps:
       - do: Compare the controller's links with those of the routers.
         command: ziti fabric validate router-links
+      - do: If a mismatch persists, restart that router so that it reports its links again.
+        warning: restarting drops all connections through that router.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_INVALID_LINK_DESTINATION"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']

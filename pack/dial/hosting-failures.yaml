@@ -71,6 +71,7 @@ diagnoses:
           If {dial.host|this identity} is meant to host the service, create a Bind policy. Hosting starts within
           seconds.
         command: ziti edge create service-policy {dial.service}-bind Bind --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
+        warning: this identity will receive the service's traffic.
       - do: Remove the identity from the Dial policy, unless it also uses the service.
     confirm:
       - command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service|the service}
@@ -99,7 +100,7 @@ diagnoses:
         run-on: '{dial.host|the hosting tunneler}'
       - do: If it is running, check that its identity has Bind access and an online edge router.
         command: ziti edge policy-advisor services {dial.service} -q
-      - do: 'If that shows `Bind: N`, create a Bind policy.'
+      - do: 'If it is not listed or shows `Bind: N`, create a Bind policy.'
         command: ziti edge create service-policy {dial.service}-bind Bind --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
         warning: verify the identity first, because it will receive the service's traffic.
       - recipe: recipe-see-hosts
@@ -360,7 +361,8 @@ diagnoses:
         command: '@log-last ziti-edge-tunnel 50'
         run-on: '{dial.host|the hosting tunneler}'
       - do: If it cannot connect, start the backend server, or correct its address in the service's host config.
-      - do: If the destination is not allowed, add it to the host config.
+      - do: If the destination is not allowed but should be, add it to the host config.
+        warning: every identity that can dial the service gains access to it.
     confirm:
       - command: ziti edge list terminators
         expect: the terminator is listed
@@ -387,7 +389,7 @@ diagnoses:
       {dial.changed| }
     cause: The service's intercept config covers more than its host config permits.
     remedy:
-      - do: Find the host config of {dial.service|the service}.
+      - do: Find the host config of {dial.service|the service}. Add `-j` to see its allow lists.
         command: ziti edge list configs 'limit none'
       - do: >-
           Add the requested port to `allowedPortRanges`. If it should stay blocked, remove it from the intercept
@@ -395,13 +397,13 @@ diagnoses:
         warning: every identity that can dial the service gains access to what you add.
         if: {text: [allowedPortRanges, allowed port ranges]}
       - do: >-
-          Add the requested destination to `allowedAddresses`, `allowedProtocols` or `allowedSourceAddresses`, as the
+          Add the rejected value to `allowedAddresses`, `allowedProtocols` or `allowedSourceAddresses`, as the
           error says. If it should stay blocked, remove it from the intercept config instead.
         warning: every identity that can dial the service gains access to what you add.
         if: {not-text: [allowedPortRanges, allowed port ranges]}
     confirm:
-      - command: ziti edge list configs
-        expect: '`intercept.v1` has addresses, ports or protocols that `host.v1` does not allow'
+      - command: ziti edge list configs 'limit none'
+        expect: 'with `-j`, `intercept.v1` has addresses, ports or protocols that `host.v1` does not allow'
     alternatives:
       - cause: The backend server is refusing connections.
         check: the hosting tunneler would log a connection attempt.

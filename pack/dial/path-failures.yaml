@@ -24,7 +24,7 @@ diagnoses:
           If one does, open that port to the other router in the firewalls or VPN between them, or correct the
           address.
       - do: If neither does, add `link.listeners` to one and `link.dialers` to the other, and restart both.
-        warning: restarting drops all connections through these routers.
+        warning: restarting drops their connections. Advertise a name in the router's SANs, or it may not start.
     confirm:
       - command: ziti fabric list links
         expect: no link between the two routers
@@ -85,7 +85,7 @@ diagnoses:
       - do: Check that the routers on the path are online and linked.
         command: ziti fabric list routers; ziti fabric list links
       - do: Restore any router or link that is down.
-      - do: If all are up, check the load of the router that the error names, and restart it if it is hung.
+      - do: If all are up, check the load of each router on the path, and restart any that is hung.
         warning: restarting drops all connections through that router.
     confirm:
       - command: ziti fabric list routers
@@ -114,8 +114,8 @@ diagnoses:
       - recipe: recipe-see-hosts
         with: {service: '{dial.service}'}
       - do: >-
-          If the binding is mistyped or the address is not in the form `tcp:HOST:PORT`, replace the terminator.
-          Otherwise, correct the setting in the router's config that the error names.
+          If a manually created terminator has a mistyped binding or an address that is not `PROTOCOL:HOST:PORT`,
+          replace it. Otherwise, correct the setting in the router's config that the error names.
     confirm:
       - command: ziti edge list terminators
         expect: an unknown binding or a malformed address

@@ -48,11 +48,11 @@ diagnoses:
           Update the chain files and CA bundles that contain it.
         warning: Do not create a new root CA. Every router and identity would have to re-enroll.
         if: {text: [role=CA]}
-      - do: "Reissue the certificate and replace {f.file}."
+      - do: "Reissue {f.node}'s certificate from the CA that issued it."
         command: zlog rules show recipe-controller-certificate
         warning: Keep the same root CA, SANs and SPIFFE ID, or peers will reject the new certificate.
         if: {not-text: [kind=router]}
-      - do: "Re-enroll the router to get new certificates."
+      - do: "Re-enroll the router. If the file is in `alt_server_certs`, renew it at its issuer instead."
         command: zlog rules show recipe-enrol-router
         warning: Re-enrolling invalidates the current certificates, and the router is offline until it completes.
         if: {not-text: [kind=controller]}
