@@ -313,9 +313,9 @@ func TestTUI_CopiesStepCommands(t *testing.T) {
 	}
 
 	got := copied(func(s *tuiDriver) { s.press("y", "c") })
-	if !strings.HasSuffix(got, "ziti agent controller snapshot-db --app-type controller\n") ||
+	if !strings.HasSuffix(got, last.Result.Diagnoses[0].Remediation[0].Command+"\n") ||
 		strings.Contains(got, "Warning: ") {
-		t.Errorf("the default command is %q, want the backup", got)
+		t.Errorf("the default command is %q, want that of the first step", got)
 	}
 
 	steps := last.Result.Diagnoses[0].Remediation
