@@ -3,19 +3,21 @@ package rules
 import (
 	"regexp"
 	"regexp/syntax"
+	"slices"
 	"sync"
 
 	"zlog/internal/textutil"
 )
 
-// An expr is a regular expression in a rule, in Go's syntax. Most are simple enough for a literalChain, which is
-// faster. The others are compiled on first use.
+// An expr is a regular expression in a rule, in Go's syntax. Most are simple enough for a literalChain or a
+// simplePattern, which are faster. The others are compiled on first use.
 type expr struct {
 	text     string
 	once     sync.Once // guards the fields below
-	groups   int
+	groups   []string  // their names, by number
 	re       func() *regexp.Regexp
 	chain    *literalChain   // equivalent to the pattern; nil if it needs package regexp
+	simple   *simplePattern  // likewise
 	required []*literalChain // every match contains one of these
 }
 
@@ -26,13 +28,25 @@ func newExpr(text string) (x *expr, err error) {
 	return x, err
 }
 
+// exprCache holds the patterns of cachedExpr by their text.
+var exprCache sync.Map
+
+// cachedExpr returns the shared expr for a pattern that is known to be valid.
+func cachedExpr(text string) *expr {
+	x, ok := exprCache.Load(text)
+	if !ok {
+		x, _ = exprCache.LoadOrStore(text, &expr{text: text})
+	}
+	return x.(*expr)
+}
+
 func (e *expr) parse() error {
 	tree, err := syntax.Parse(e.text, syntax.Perl)
 	if err != nil {
 		return err
 	}
-	e.groups, e.chain, e.required = tree.MaxCap(), newLiteralChain(tree), requiredChains(tree)
-	e.re = textutil.LazyRegexp(e.text)
+	e.groups, e.chain, e.required = tree.CapNames(), newLiteralChain(tree), requiredChains(tree)
+	e.simple, e.re = newSimplePattern(tree), textutil.LazyRegexp(e.text)
 	return nil
 }
 
@@ -50,7 +64,7 @@ func concatParts(re *syntax.Regexp) []*syntax.Regexp {
 // groupCount returns the number of capturing groups.
 func (e *expr) groupCount() int {
 	e.ensureParsed()
-	return e.groups
+	return len(e.groups) - 1
 }
 
 // matches reports whether text contains a match.
@@ -59,7 +73,13 @@ func (e *expr) matches(text string) bool {
 	if e.chain != nil {
 		return e.chain.matches(text)
 	}
-	return e.mayMatch(text) && e.re().MatchString(text)
+	if !e.mayMatch(text) {
+		return false
+	}
+	if _, found, decided := e.simple.find(text); decided {
+		return found
+	}
+	return e.re().MatchString(text)
 }
 
 // mayMatch reports whether text contains the literals that a match requires. It rejects most texts in a tenth of the
@@ -76,11 +96,34 @@ func (e *expr) mayMatch(text string) bool {
 // firstGroup returns the first group of the first match, or "" if there is no match.
 func (e *expr) firstGroup(text string) string {
 	e.ensureParsed()
-	if !e.mayMatch(text) {
+	if (e.simple == nil || e.simple.prefix == "") && !e.mayMatch(text) {
 		return ""
+	}
+	if groups, _, decided := e.simple.find(text); decided {
+		return text[groups[2]:groups[3]]
 	}
 	if m := e.re().FindStringSubmatch(text); m != nil {
 		return m[1]
 	}
 	return ""
+}
+
+// namedGroups returns a function that looks up the groups of the first match by name, or nil if there is no match.
+func (e *expr) namedGroups(text string) func(name string) string {
+	e.ensureParsed()
+	groups, found, decided := e.simple.find(text)
+	offsets := groups[:]
+	if !decided {
+		offsets = e.re().FindStringSubmatchIndex(text)
+		found = offsets != nil
+	}
+	if !found {
+		return nil
+	}
+	return func(name string) string {
+		if i := slices.Index(e.groups, name); i > 0 && offsets[2*i] >= 0 {
+			return text[offsets[2*i]:offsets[2*i+1]]
+		}
+		return ""
+	}
 }

@@ -175,14 +175,7 @@ func (s *Set) References(text string) []Reference {
 		if !strings.Contains(text, m.Hint) {
 			continue
 		}
-		re := cachedRegexp(m.Pattern)
-		if groups := re.FindStringSubmatch(text); groups != nil {
-			get := func(name string) string {
-				if i := re.SubexpIndex(name); i >= 0 {
-					return groups[i]
-				}
-				return ""
-			}
+		if get := cachedExpr(m.Pattern).namedGroups(text); get != nil {
 			out = append(out,
 				Reference{m.Kind, get("name"), get("id"), get("host"), get("port"), get("ip"), get("channel")})
 		}
