@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/dial"
 	"zlog/internal/event"
 	"zlog/internal/panics"
 	"zlog/parser"
@@ -15,20 +16,15 @@ import (
 
 // Sources are parsed and matched concurrently, each into a fork of the Session, and merged in the order given. The
 // steps are the same for any number of workers, so the result is too.
-const (
-	// readWindow is how many sources may be read before the earliest of them is merged. It bounds memory.
-	readWindow = 8
 
-	// maxPendingDials is how many dial matches a source buffers before it waits for the earlier sources. The dial
-	// collector cannot be forked, because its limits apply across sources.
-	maxPendingDials = 4_000
-)
+// readWindow is how many sources may be read before the earliest of them is merged. It bounds memory.
+const readWindow = 8
 
 // readJob is the task of parsing and matching one source.
 type readJob struct {
 	source     *parser.Source
-	matchCount int           // number of matches in the history when the job was queued
-	turn       chan struct{} // closed once all earlier sources are merged
+	matchCount int  // number of matches in the history when the job was queued
+	readAhead  bool // the source is a large part of the input, so it is worth several cores
 	done       chan struct{}
 	err        error // set if reading panicked
 
@@ -43,9 +39,6 @@ type readJob struct {
 type sessionFork struct {
 	Session
 	parent *Session
-	turn   <-chan struct{}
-	dials  []*event.Match
-	keeper event.MatchCloner // copies the buffered dial matches
 }
 
 // worker holds the memory that the jobs of one goroutine reuse.
@@ -72,22 +65,18 @@ func (sess *Session) readAll(
 	defer workers.Wait()
 	defer close(queue)
 
+	var total int64
+	for _, s := range sources {
+		total += s.Size()
+	}
+	fairShare := total / int64(runtime.GOMAXPROCS(0))
+
 	var stats []diagnosis.Source
 	var pending []*readJob
-	defer func() { // after a panic, let the jobs that wait for their turn finish
-		for _, j := range pending {
-			close(j.turn)
-			<-j.done
-		}
-	}()
 	for {
 		for ; len(pending) < readWindow && len(sources) > 0 && ctx.Err() == nil; sources = sources[1:] {
-			j := &readJob{
-				source:     sources[0],
-				matchCount: sess.History.Kept(),
-				turn:       make(chan struct{}),
-				done:       make(chan struct{}),
-			}
+			j := &readJob{source: sources[0], matchCount: sess.History.Kept(), done: make(chan struct{})}
+			j.readAhead = j.source.Size() == 0 || j.source.Size() > fairShare*2/3
 			pending = append(pending, j)
 			queue <- j
 		}
@@ -96,7 +85,6 @@ func (sess *Session) readAll(
 		}
 		j := pending[0]
 		pending[0], pending = nil, pending[1:]
-		close(j.turn)
 		<-j.done
 		if j.err != nil {
 			panic(j.err)
@@ -117,6 +105,7 @@ func (w *worker) read(ctx context.Context, r *Session, j *readJob) {
 		j.forks = append(j.forks, w.fork(parent, j))
 	}
 	options := r.Options
+	options.ReadAhead = options.ReadAhead && j.readAhead
 	options.Evidence = func(file parser.EvidenceFile) { j.evidence = append(j.evidence, file) }
 	j.commands = map[string][]parser.Command{}
 	options.Commands = func(source string, commands []parser.Command) { j.commands[source] = commands }
@@ -136,33 +125,12 @@ func (w *worker) fork(parent *Session, j *readJob) *sessionFork {
 	if w.matchers[set] == nil {
 		w.matchers[set] = set.Matcher()
 	}
-	f := &sessionFork{parent: parent, turn: j.turn, Session: Session{
-		analyzer: parent.analyzer, from: parent.from, to: parent.to,
+	f := &sessionFork{parent: parent, Session: Session{
+		analyzer: parent.analyzer, from: parent.from, to: parent.to, network: dial.New(),
 		History: parent.History.Fork(j.matchCount, &w.keeper), unknown: rules.NewUnknowns(), warnings: map[string]int{},
 	}}
-	f.AddEvent = f.newEventHandler(w.matchers[set], f.addDial)
+	f.AddEvent = f.newEventHandler(w.matchers[set])
 	return f
-}
-
-// addDial passes a match to the dial collector if it is this source's turn, and buffers it otherwise.
-func (f *sessionFork) addDial(m *event.Match) {
-	if len(f.dials) == maxPendingDials {
-		<-f.turn
-	}
-	select {
-	case <-f.turn:
-		f.flushDials()
-		f.parent.network.Add(m)
-	default:
-		f.dials = append(f.dials, f.keeper.Clone(m))
-	}
-}
-
-func (f *sessionFork) flushDials() {
-	for _, m := range f.dials {
-		f.parent.network.Add(m)
-	}
-	f.dials = nil
 }
 
 // merge adds the results of a finished job to sess.
@@ -171,7 +139,7 @@ func (sess *Session) merge(j *readJob) {
 		return
 	}
 	for _, f := range j.forks {
-		f.flushDials()
+		f.parent.network.Merge(f.network)
 		f.parent.History.Merge(f.History)
 		f.parent.unknown.Merge(f.unknown)
 		for source, n := range f.warnings {

@@ -94,12 +94,12 @@ func (a *Analyzer) newSingleSession() *Session {
 		r.to = a.Until.at
 	}
 	r.History.SetTimeRange(r.from, r.to)
-	r.AddEvent = r.newEventHandler(a.Rules.Matcher(), r.network.Add)
+	r.AddEvent = r.newEventHandler(a.Rules.Matcher())
 	return r
 }
 
 // newEventHandler returns a function that adds an event's matches to the history, or counts the event as unrecognized.
-func (sess *Session) newEventHandler(matcher *rules.Matcher, addDial func(*event.Match)) func(*event.Event) {
+func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) {
 	set, from, to, repeats := sess.analyzer.Rules, sess.from, sess.to, sess.analyzer.overlaps
 	return func(e *event.Event) {
 		if !e.Loose && (e.Level >= event.LevelWarning || e.Level == event.LevelUnknown) {
@@ -112,7 +112,7 @@ func (sess *Session) newEventHandler(matcher *rules.Matcher, addDial func(*event
 		for _, m := range matcher.Match(e) {
 			if dial.IsDialMatch(m) {
 				if !sess.analyzer.ClipDials || e.Time.IsZero() || !e.Time.Before(from) {
-					addDial(m)
+					sess.network.Add(m)
 				}
 				continue
 			}

@@ -30,9 +30,6 @@ func (n *Network) addChange(l *processLog, m *event.Match) {
 	if m.Capture("touches") == "" {
 		return
 	}
-	if len(n.changes) >= 2*maxChanges {
-		n.changes = slices.Clone(n.changes[maxChanges:])
-	}
 	kept := n.keeper.Clone(m)
 	c := &change{
 		log: l, match: kept, affects: kept.Capture("touches"), router: kept.Capture("router"),
@@ -53,6 +50,13 @@ func (n *Network) addChange(l *processLog, m *event.Match) {
 		if by := kept.Capture("by"); by != "" {
 			c.description += " by " + by
 		}
+	}
+	n.keepChange(c)
+}
+
+func (n *Network) keepChange(c *change) {
+	if len(n.changes) >= 2*maxChanges {
+		n.changes = slices.Clone(n.changes[maxChanges:])
 	}
 	n.changes = append(n.changes, c)
 }

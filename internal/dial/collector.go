@@ -8,6 +8,8 @@ package dial
 
 import (
 	"cmp"
+	"encoding/binary"
+	"maps"
 	"strings"
 	"time"
 
@@ -34,7 +36,9 @@ type Network struct {
 	orderedLogs      []*processLog
 	last             *processLog // the log that received the previous match
 	names            *names
-	interned         map[string]string // see intern
+	interned         map[string]string       // see intern
+	kinds            map[string]*observation // see kindOf
+	keyBuf           []byte
 	keeper           event.MatchCloner
 	observationCount int // number of observations in all logs
 	compactAt        int // number of observations that triggers compact
@@ -103,9 +107,12 @@ type observation struct {
 	match                  *event.Match // nil for a success
 	clientKey              string       // the client's canonical name across all logs; see Network.identifyClients
 
-	folded bool          // it summarizes several lines; see compact
-	dials  int           // number of dials that it stands for
-	span   time.Duration // from the first of them to the last
+	kind    *observation  // stands for the observations that differ from it only in time and circuit; see kindOf
+	folded  bool          // it summarizes several lines; see compact
+	refuted bool          // a host's next line, which may since have been folded, shows that the dial failed
+	fate    fate          // what the current compaction does with it
+	dials   int           // number of dials that it stands for
+	span    time.Duration // from the first of them to the last
 }
 
 // maxInterned bounds the table of shared strings.
@@ -117,6 +124,7 @@ func New() *Network {
 		logs:        map[logKey]*processLog{},
 		names:       &names{newNameTable(), newNameTable(), unionFind{}},
 		interned:    map[string]string{},
+		kinds:       map[string]*observation{},
 		routerHosts: map[string]string{},
 		terminators: map[string]map[string]bool{},
 		incidents:   map[*event.Match]*diagnosis.DialIncident{},
@@ -143,6 +151,32 @@ func (n *Network) Add(m *event.Match) {
 		l.reportedLinks.Add(m)
 	default:
 		l.connections.Add(m)
+	}
+}
+
+// Merge adds the logs of another Network, as if their matches had been passed to n.Add. This lets each source be
+// collected and compacted on its own. later must not be used afterwards.
+func (n *Network) Merge(later *Network) {
+	for _, l := range later.orderedLogs {
+		l.order = len(n.orderedLogs)
+		n.logs[logKey{l.source, l.stream}], n.orderedLogs = l, append(n.orderedLogs, l)
+	}
+	n.names.services.merge(later.names.services)
+	n.names.routers.merge(later.names.routers)
+	if len(n.routerHosts) < maxInterned {
+		maps.Copy(n.routerHosts, later.routerHosts)
+	}
+	for service, routers := range later.terminators {
+		for router := range routers {
+			n.addTerminator(service, router)
+		}
+	}
+	for _, c := range later.changes {
+		n.keepChange(c)
+	}
+	n.failed, n.correlated = n.failed || later.failed, false
+	if n.observationCount += later.observationCount; n.observationCount > n.compactAt {
+		n.compact()
 	}
 }
 
@@ -203,43 +237,46 @@ func (n *Network) ensureLog(m *event.Match) *processLog {
 
 // addObservation records a line about a dial. Only failures keep their text.
 func (n *Network) addObservation(l *processLog, m *event.Match) {
-	k := &observation{log: l, line: m.Line, time: m.Time, ok: m.Capture("went") == "ok", dials: 1}
-	for _, c := range m.Captures {
-		switch c.Key {
-		case "at":
-			k.loggedBy = n.intern(c.Value)
-		case "why":
-			k.step, k.reason, _ = strings.Cut(n.intern(c.Value), " ")
-		case "service":
-			k.service = n.intern(c.Value)
-		case "service-id":
-			k.serviceID = n.intern(c.Value)
-		case "circuit":
-			k.circuit = strings.Clone(c.Value)
-		case "peer":
-			k.peer = n.intern(c.Value)
-		case "client-id":
-			k.clientID = n.intern(c.Value)
-		case "client":
-			k.client = n.intern(c.Value)
-		case "server":
-			k.server = n.intern(c.Value)
-		case "event":
-			k.event = true
-		}
-	}
-	k.service = cmp.Or(k.service, k.serviceID)
+	k := *n.kindOf(l, m)
+	k.line, k.time, k.circuit = m.Line, m.Time, strings.Clone(m.Capture("circuit"))
 	if !k.ok {
 		k.match, n.failed = m.Clone(), true
 	}
 	if k.ok || l.router == "" { // a router that is shutting down still logs failures
 		l.exit = nil
 	}
-	l.steps[k.loggedBy] = true
-	l.observations = append(l.observations, k)
+	l.observations = append(l.observations, &k)
 	if n.observationCount++; n.observationCount > n.compactAt {
 		n.compact()
 	}
+}
+
+// kindOf returns the observation for m without its line, time and circuit. A log repeats the same few kinds, so each is
+// built only once.
+func (n *Network) kindOf(l *processLog, m *event.Match) *observation {
+	key := append(binary.AppendUvarint(n.keyBuf[:0], uint64(l.order)), m.Signature...) //nolint:gosec // not negative
+	for _, c := range m.Captures {
+		switch c.Key {
+		case "went", "at", "why", "service", "service-id", "peer", "client-id", "client", "server", "event", "egress":
+			key = append(append(append(append(key, 0), c.Key...), 0), c.Value...)
+		}
+	}
+	n.keyBuf = key
+	if k := n.kinds[string(key)]; k != nil {
+		return k
+	}
+	if len(n.kinds) > maxInterned {
+		clear(n.kinds)
+	}
+	get := func(name string) string { return n.intern(m.Capture(name)) }
+	k := &observation{
+		log: l, loggedBy: get("at"), ok: get("went") == "ok", event: get("event") != "", dials: 1,
+		service: cmp.Or(get("service"), get("service-id")), serviceID: get("service-id"),
+		peer: get("peer"), clientID: get("client-id"), client: get("client"), server: get("server"),
+	}
+	k.step, k.reason, _ = strings.Cut(get("why"), " ")
+	k.kind, n.kinds[string(key)], l.steps[k.loggedBy] = k, k, true
+	return k
 }
 
 // capture returns the named value captured from the observation's log line. Only failures keep their line, so it

@@ -1,9 +1,9 @@
 package dial
 
 import (
+	"math/bits"
 	"slices"
 	"sort"
-	"time"
 )
 
 // Correlating logs takes individual lines, but only recent ones. Counting dials and finding the start of an incident
@@ -18,43 +18,18 @@ const (
 	minPerSeries    = 8
 )
 
-// seriesKey identifies the observations of a log that differ only in time and circuit.
-type seriesKey struct {
-	in                              *processLog
-	at, step, why, signature        string
-	service, client, server, egress string
-	ok, event                       bool
-}
+// A fate is what a compaction does with an observation.
+type fate uint8
 
-func (o *observation) series() seriesKey {
-	key := seriesKey{
-		in:      o.log,
-		at:      o.loggedBy,
-		step:    o.step,
-		why:     o.reason,
-		service: o.service,
-		server:  o.server,
-		ok:      o.ok,
-		event:   o.event,
-		client:  o.client + " " + o.clientID + " " + o.peer,
-		egress:  o.capture("egress"),
-	}
-	if o.match != nil {
-		key.signature = o.match.Signature
-	}
-	return key
-}
+const (
+	stays fate = iota
+	folds
+	goes
+)
 
 // compact reduces the number of observations to half of maxObservations, or as far as the number of series allows.
 func (n *Network) compact() {
-	all := map[seriesKey][]*observation{}
-	for _, l := range n.orderedLogs {
-		fillServices(l)
-		for _, k := range l.observations {
-			key := k.series()
-			all[key] = append(all[key], k)
-		}
-	}
+	all := n.groupIntoSeries()
 	allowance := minPerSeries + sort.Search(maxObservations, func(extra int) bool {
 		total := 0
 		for _, series := range all {
@@ -62,53 +37,71 @@ func (n *Network) compact() {
 		}
 		return total > maxObservations/2
 	})
-
-	old := map[*observation]bool{}
-	for key, series := range all {
-		if len(series) <= allowance {
-			delete(all, key)
-			continue
-		}
-		all[key] = series[:len(series)-allowance/2]
-		for _, k := range all[key] {
-			old[k] = true
+	all = slices.DeleteFunc(all, func(series []*observation) bool { return len(series) <= allowance })
+	for i, series := range all {
+		all[i] = series[:len(series)-allowance/2]
+		for _, k := range all[i] {
+			k.fate = folds
 		}
 	}
-	dropped := map[*observation]bool{}
 	for _, l := range n.orderedLogs {
-		dedupeBeforeFolding(l, old, dropped)
+		dedupeBeforeFolding(l)
 	}
+	isGone := func(k *observation) bool { return k.fate == goes }
 	for _, series := range all {
-		foldSeries(slices.DeleteFunc(series, func(k *observation) bool { return dropped[k] }), allowance/2, dropped)
+		foldSeries(slices.DeleteFunc(series, isGone), allowance/2)
 	}
 
 	n.observationCount = 0
 	for _, l := range n.orderedLogs {
-		l.observations = slices.DeleteFunc(l.observations, func(k *observation) bool { return dropped[k] })
+		l.observations = slices.DeleteFunc(l.observations, isGone)
 		n.observationCount += len(l.observations)
 	}
 	n.compactAt = max(maxObservations, 2*n.observationCount)
 }
 
+// groupIntoSeries groups the observations of each log that differ only in time and circuit.
+func (n *Network) groupIntoSeries() (all [][]*observation) {
+	type seriesKey struct {
+		kind    *observation
+		service string // may have come from another line
+	}
+	index := map[seriesKey]int{}
+	for _, l := range n.orderedLogs {
+		fillServices(l)
+		for _, k := range l.observations {
+			key := seriesKey{k.kind, k.service}
+			i, known := index[key]
+			if !known {
+				i, index[key] = len(all), len(all)
+				all = append(all, nil)
+			}
+			all[i] = append(all[i], k)
+		}
+	}
+	return all
+}
+
 // dedupeBeforeFolding prepares the old observations of a log for folding, which discards their circuit IDs. It drops
 // those that another line overrules, and makes sure that each circuit is counted once.
-func dedupeBeforeFolding(l *processLog, old, dropped map[*observation]bool) {
+func dedupeBeforeFolding(l *processLog) {
 	type sighting struct {
 		place, circuit string
 		ok             bool
 	}
 	overruled, counted := supersededObservations(l.observations), map[sighting]bool{}
 	for _, k := range l.observations {
-		if !old[k] && k.circuit != "" {
+		if k.fate == stays && k.circuit != "" {
 			counted[sighting{k.vantagePoint(), k.circuit, k.ok}] = true
 		}
 	}
 	for _, k := range l.observations {
-		if !old[k] {
+		if k.fate == stays {
+			k.refuted = overruled[k] && k.loggedBy == "host"
 			continue
 		}
 		if overruled[k] {
-			dropped[k] = true
+			k.fate = goes
 		} else if s := (sighting{k.vantagePoint(), k.circuit, k.ok}); k.circuit != "" {
 			if counted[s] {
 				k.dials = 0
@@ -119,28 +112,22 @@ func dedupeBeforeFolding(l *processLog, old, dropped map[*observation]bool) {
 	}
 }
 
-// foldSeries merges the observations that fall in the same interval, using the shortest interval that leaves at most
-// limit observations.
-func foldSeries(series []*observation, limit int, dropped map[*observation]bool) {
+// foldSeries merges the observations that fall in the same interval. The intervals are a power of two seconds long, the
+// shortest that leaves at most limit observations.
+func foldSeries(series []*observation, limit int) {
 	slices.SortStableFunc(series, func(a, b *observation) int { return a.time.Compare(b.time) })
-	const century = 100 * 365 * 24 * time.Hour
-	width := time.Second
-	sameInterval := func(a, b *observation) bool { return a.time.Truncate(width).Equal(b.time.Truncate(width)) }
-	for ; width < century; width *= 2 {
-		intervals := 1
-		for i := 1; i < len(series); i++ {
-			if !sameInterval(series[i-1], series[i]) {
-				intervals++
-			}
-		}
-		if intervals <= limit {
-			break
-		}
+	var pairs [65]int // the number of neighbors by their separation
+	for i := 1; i < len(series); i++ {
+		pairs[separation(series[i-1], series[i])]++
+	}
+	power := 0
+	for left := len(series) - pairs[0]; left > limit; left -= pairs[power] {
+		power++
 	}
 	var first *observation
 	for _, k := range series {
-		if first == nil || !sameInterval(first, k) {
-			first = k
+		if first == nil || separation(first, k) > power {
+			first, k.fate = k, stays
 			continue
 		}
 		first.dials += k.dials
@@ -149,6 +136,12 @@ func foldSeries(series []*observation, limit int, dropped map[*observation]bool)
 			first.match.Count += k.match.Count
 			first.match.Last = first.match.Time.Add(first.span)
 		}
-		dropped[k] = true
+		k.fate = goes
 	}
+}
+
+// separation returns the smallest n for which a and b fall in the same interval of 2ⁿ seconds.
+func separation(a, b *observation) int {
+	const yearOne = -62135596800                                                     // intervals count from the zero time, as in time.Time.Truncate
+	return bits.Len64(uint64((a.time.Unix() - yearOne) ^ (b.time.Unix() - yearOne))) //nolint:gosec // only the bits
 }

@@ -132,6 +132,9 @@ func countDials(observations []*observation) int {
 // whose retry succeeded, and lines that report progress for a dial that then failed. The observations of each log must
 // be in order.
 func supersededObservations(observations []*observation) map[*observation]bool {
+	if !slices.ContainsFunc(observations, func(k *observation) bool { return !k.ok }) {
+		return nil
+	}
 	established, failed := map[string]bool{}, map[string]bool{}
 	for _, k := range observations {
 		switch {
@@ -148,7 +151,7 @@ func supersededObservations(observations []*observation) map[*observation]bool {
 	}
 	out, next := map[*observation]bool{}, map[caller]*observation{}
 	for _, k := range slices.Backward(observations) {
-		if failed[k.circuit] && k.ok != established[k.circuit] {
+		if k.refuted || failed[k.circuit] && k.ok != established[k.circuit] {
 			out[k] = true
 		}
 		if k.loggedBy == "host" && !k.folded { // a host logs no circuit IDs

@@ -26,6 +26,11 @@ func (t nameTable) add(name, id string) {
 	}
 }
 
+func (t nameTable) merge(later nameTable) {
+	maps.Copy(t.nameOf, later.nameOf)
+	maps.Copy(t.idOf, later.idOf)
+}
+
 // name returns the name for an ID. Any other argument is returned unchanged.
 func (t nameTable) name(nameOrID string) string {
 	if name, known := t.nameOf[nameOrID]; known {
