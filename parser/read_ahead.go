@@ -11,9 +11,9 @@ import (
 const readAheadBlocks = 4
 
 // readAll processes the input to its end. If ahead is set, a separate goroutine reads and decompresses it. Each block
-// is filtered and split into lines by whichever goroutine is less busy.
+// is filtered and split into lines by whichever goroutine is less busy, and an eventQueue emits the events.
 //
-//	goroutine   read ─┬─► filter ─► lines ─┬─► full ─┬────────────────────┬─► records ─► emit   caller
+//	goroutine   read ─┬─► filter ─► lines ─┬─► full ─┬────────────────────┬─► records ─► queue  caller
 //	              ▲   └────────────────────┘         └─► filter ─► lines ─┘         │
 //	              └────────────────────────── empty ◄───────────────────────────────┘
 //
@@ -48,12 +48,16 @@ func (l *lineReader) readAll(ctx context.Context, ahead bool) error {
 		defer close(full)
 		err = l.run(ctx)
 	})
+	queue := newEventQueue(l.assembler.emit, l.assembler.reuseBuffers)
+	l.assembler.emit = queue.add
+	defer func() { l.assembler.emit = queue.emit; queue.close() }()
 	var stamps classifier
 	for b := range full {
 		if !b.scanned {
 			b.filterAndIndex(l, &stamps)
 		}
 		l.deliverBlock(&b)
+		queue.flush()
 		empty <- b
 	}
 	reader.Wait()

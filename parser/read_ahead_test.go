@@ -11,6 +11,7 @@ import (
 	"testing/iotest"
 
 	"zlog/internal/event"
+	"zlog/internal/panics"
 )
 
 // Reading ahead must not change the events or the summary, even with lines longer than a block, a truncated line, short
@@ -61,5 +62,31 @@ func TestReadAhead_StopsOnCancel(t *testing.T) {
 	})
 	if len(summary) != 1 || n < 100 || n != summary[0].Events || summary[0].Events >= 20_000 || !strings.Contains(summary[0].Error, "canceled") {
 		t.Errorf("%d events, summary %v", n, fmt.Sprint(summary))
+	}
+}
+
+// Borrowed strings must survive the trip through the queue, although the parser has moved on.
+func TestReadAhead_SameEventsWithReusedBuffers(t *testing.T) {
+	log := generateLog(10_000)
+	read := func(ahead bool) (events []string) {
+		s := &Source{Name: "-", stdin: bytes.NewReader(log), limit: DefaultLimits()}
+		s.Read(t.Context(), Options{ReadAhead: ahead, ReuseBuffers: true}, func(e *event.Event) {
+			events = append(events, fmt.Sprint(*e))
+		})
+		return events
+	}
+	if ahead, plain := read(true), read(false); len(plain) < 10_000 || !reflect.DeepEqual(ahead, plain) {
+		t.Errorf("the events differ: %d ahead, %d without", len(ahead), len(plain))
+	}
+}
+
+func TestReadAhead_PanicInEmitReachesCaller(t *testing.T) {
+	s := &Source{Name: "-", stdin: bytes.NewReader(generateLog(20_000)), limit: DefaultLimits()}
+	err := panics.Catch(func() error {
+		s.Read(t.Context(), Options{ReadAhead: true}, func(*event.Event) { panic("in emit") })
+		return nil
+	})
+	if err == nil || !strings.Contains(err.Error(), "in emit") {
+		t.Errorf("got %v", err)
 	}
 }

@@ -1,0 +1,101 @@
+package parser
+
+import (
+	"zlog/internal/event"
+	"zlog/internal/panics"
+)
+
+// An eventQueue emits events on a goroutine of its own, one at a time and in order, so that a log is parsed while the
+// earlier events are matched. Events travel in batches, which are reused.
+type eventQueue struct {
+	emit        func(*event.Event)
+	borrowed    bool // the strings of an event are valid only while it is added
+	batch       *eventBatch
+	full, empty chan *eventBatch
+	emitter     panics.Group
+}
+
+// An eventBatch holds copies of events, and the memory that they refer to.
+type eventBatch struct {
+	events []event.Event
+	fields []event.Field
+	marks  []int
+	text   []byte
+}
+
+const (
+	queuedBatches  = 4
+	maxBatchEvents = 2048 // more than a block of ordinary lines yields
+)
+
+func newEventQueue(emit func(*event.Event), borrowed bool) *eventQueue {
+	q := &eventQueue{
+		emit: emit, borrowed: borrowed, batch: new(eventBatch),
+		full: make(chan *eventBatch, queuedBatches), empty: make(chan *eventBatch, queuedBatches),
+	}
+	for range queuedBatches - 1 {
+		q.empty <- new(eventBatch)
+	}
+	q.emitter.Go(func() {
+		defer func() { // after a panic, the parser must not block
+			for b := range q.full {
+				q.empty <- b
+			}
+		}()
+		for b := range q.full {
+			for i := range b.events {
+				emit(&b.events[i])
+			}
+			q.empty <- b
+		}
+	})
+	return q
+}
+
+// add queues a copy of e.
+func (q *eventQueue) add(e *event.Event) {
+	b := q.batch
+	b.events = append(b.events, *e)
+	c := &b.events[len(b.events)-1]
+	b.fields, c.Fields = appendPart(b.fields, e.Fields)
+	b.marks, c.Marks = appendPart(b.marks, e.Marks)
+	if q.borrowed {
+		c.Text, c.Msg, c.Func, c.File = b.keep(e.Text), b.keep(e.Msg), b.keep(e.Func), b.keep(e.File)
+		for i, f := range c.Fields {
+			c.Fields[i] = event.Field{Key: b.keep(f.Key), Value: b.keep(f.Value)}
+		}
+	}
+	if len(b.events) == maxBatchEvents {
+		q.flush()
+	}
+}
+
+// flush hands over the events that have been added.
+func (q *eventQueue) flush() {
+	if len(q.batch.events) == 0 {
+		return
+	}
+	q.full <- q.batch
+	b := <-q.empty
+	b.events, b.fields, b.marks, b.text = b.events[:0], b.fields[:0], b.marks[:0], b.text[:0]
+	q.batch = b
+}
+
+// close waits until all events have been emitted. It panics if emit did.
+func (q *eventQueue) close() {
+	q.flush()
+	close(q.full)
+	q.emitter.Wait()
+}
+
+// keep returns a copy of s that is valid until the batch is reused.
+func (b *eventBatch) keep(s string) string {
+	b.text = append(b.text, s...)
+	return unsafeString(b.text[len(b.text)-len(s):])
+}
+
+// appendPart appends part to all, and also returns the copy.
+func appendPart[T any](all, part []T) (longer, copied []T) {
+	longer = append(all, part...)
+	return longer, longer[len(all):len(longer):len(longer)]
+}
