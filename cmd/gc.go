@@ -9,10 +9,10 @@ import (
 
 const (
 	// With the default of 100, loading the rules alone would trigger two collections.
-	smallHeapGCPercent = 200
-	// Above largeHeap of live data, tripling the heap costs more in memory than it saves in time.
-	largeHeapGCPercent = 40
-	largeHeap          = 48 << 20
+	maxGCPercent = 200
+	minGCPercent = 25
+	// heapTarget is the size to which the heap may grow between collections, within those percentages.
+	heapTarget = 80 << 20
 )
 
 // tuneGC makes the garbage collector favor speed while the heap is small, and memory once it is large.
@@ -22,10 +22,7 @@ var tuneGC = sync.OnceFunc(adjustGC)
 func adjustGC() {
 	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	metrics.Read(live)
-	percent := smallHeapGCPercent
-	if live[0].Value.Uint64() > largeHeap {
-		percent = largeHeapGCPercent
-	}
-	debug.SetGCPercent(percent)
+	percent := int(100*heapTarget/max(1<<20, live[0].Value.Uint64())) - 100
+	debug.SetGCPercent(min(max(percent, minGCPercent), maxGCPercent))
 	runtime.AddCleanup(new([64]byte), func(struct{}) { adjustGC() }, struct{}{})
 }

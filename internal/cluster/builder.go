@@ -30,6 +30,7 @@ type Builder struct {
 	commandIDs   map[string]int32 // command type ID by type name, with and without package qualifiers
 	commandNames []string         // unqualified command type name by ID; ID 0 is unknown
 	applied      *appliedCounts   // shared with forks
+	severityOf   func(signature string) diagnosis.Severity
 	keyBuf       []byte
 	keeper       *event.MatchCloner
 	kept         int
@@ -71,6 +72,7 @@ type stream struct {
 	failed       map[uint64]bool       // Raft indexes that failed to apply
 	folds        map[string]*foldState // by signature and captures
 	perSignature map[string]int        // the number of kept matches
+	thinnedTo    int                   // the number of matches after the last call of thin
 	startups     int                   // number of startup lines kept; repeats are never folded across a restart
 	supervisor   bool                  // the source has no OpenZiti records, only supervisor output such as systemd's
 	// the last startup line was folded, so the lines that follow belong to no known process
@@ -128,6 +130,7 @@ func NewBuilder() *Builder {
 	return &Builder{
 		streams: map[streamKey]*stream{}, commandIDs: map[string]int32{"": 0}, commandNames: []string{""},
 		applied: &appliedCounts{bySource: map[string]int{}}, keeper: &event.MatchCloner{},
+		severityOf: func(string) diagnosis.Severity { return diagnosis.Error },
 	}
 }
 
@@ -190,6 +193,9 @@ func (b *Builder) Add(m *event.Match) {
 	b.kept++
 	s.matches = append(s.matches, m)
 	s.perSignature[m.Signature]++
+	if len(s.matches) >= max(streamKeptLimit, s.thinnedTo*3/2) && !s.startupFolded {
+		b.thin(s)
+	}
 }
 
 // effectiveKeptCount returns the number of matches that s counts as holding when the next match of signature is added.
@@ -215,15 +221,7 @@ func (b *Builder) canKeepExtraMatches(s *stream) bool {
 // foldStateFor returns the fold state for m's signature and, unless coarse is set, its captures. When a stream has too
 // many states, all of them are discarded.
 func (b *Builder) foldStateFor(s *stream, m *event.Match, coarse bool) *foldState {
-	key := append(b.keyBuf[:0], m.Signature...)
-	if !coarse {
-		for _, c := range m.Captures {
-			if !isVolatile(c.Key) {
-				key = append(append(append(append(key, 0), c.Key...), '='), c.Value...)
-			}
-		}
-	}
-	b.keyBuf = key
+	key := b.foldKey(m, coarse)
 	f := s.folds[string(key)]
 	if f == nil {
 		if len(s.folds) >= maxFoldStates {
@@ -233,6 +231,20 @@ func (b *Builder) foldStateFor(s *stream, m *event.Match, coarse bool) *foldStat
 		s.folds[string(key)] = f
 	}
 	return f
+}
+
+// foldKey returns what the repeats of m have in common. It is valid until the next call.
+func (b *Builder) foldKey(m *event.Match, coarse bool) []byte {
+	key := append(b.keyBuf[:0], m.Signature...)
+	if !coarse {
+		for _, c := range m.Captures {
+			if !isVolatile(c.Key) {
+				key = append(append(append(append(key, 0), c.Key...), '='), c.Value...)
+			}
+		}
+	}
+	b.keyBuf = key
+	return key
 }
 
 // isStartup reports whether an effect belongs to one of the first lines that a process logs.

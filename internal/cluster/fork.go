@@ -9,7 +9,7 @@ import "zlog/internal/event"
 // with keeper, which must not be in use by another goroutine.
 func (b *Builder) Fork(kept int, keeper *event.MatchCloner) *Builder {
 	fork := NewBuilder()
-	fork.applied, fork.keeper, fork.kept = b.applied, keeper, kept
+	fork.applied, fork.severityOf, fork.keeper, fork.kept = b.applied, b.severityOf, keeper, kept
 	return fork
 }
 
@@ -31,4 +31,5 @@ func (b *Builder) Merge(fork *Builder) {
 		b.order = append(b.order, s)
 	}
 	b.seq += fork.seq
+	b.thinCompleteStreams()
 }

@@ -11,6 +11,7 @@ type MatchCloner struct {
 	matches  []Match
 	captures []Field
 	text     strings.Builder
+	lastText string // shared by the matches of one line
 }
 
 // The sizes of a MatchCloner's batches.
@@ -28,30 +29,28 @@ func (mc *MatchCloner) Clone(m *Match) *Match {
 	c := &mc.matches[0]
 	mc.matches = mc.matches[1:]
 	*c = *m
-	size, n := len(m.Text), len(m.Captures)
-	for i := range m.Captures {
-		size += len(m.Captures[i].Value)
+	if m.Text != mc.lastText {
+		mc.lastText = mc.cloneString(m.Text)
 	}
-	if mc.text.Cap()-mc.text.Len() < size {
-		mc.text.Reset()
-		mc.text.Grow(max(size, textBatchBytes))
-	}
-	from := mc.text.Len()
-	mc.text.WriteString(m.Text)
-	for i := range m.Captures {
-		mc.text.WriteString(m.Captures[i].Value)
-	}
-	all := mc.text.String()[from:]
-	take := func(n int) (s string) { s, all = all[:n], all[n:]; return s }
-	c.Text = take(len(m.Text))
+	c.Text = mc.lastText
+	n := len(m.Captures)
 	if len(mc.captures) <= n {
 		mc.captures = make([]Field, max(n+1, captureBatchSize))
 	}
 	c.Captures, mc.captures = mc.captures[:n:n], mc.captures[n:]
 	for i, f := range m.Captures {
-		c.Captures[i] = Field{f.Key, take(len(f.Value))}
+		c.Captures[i] = Field{f.Key, mc.cloneString(f.Value)}
 	}
 	return c
+}
+
+func (mc *MatchCloner) cloneString(s string) string {
+	if mc.text.Cap()-mc.text.Len() < len(s) {
+		mc.text.Reset()
+		mc.text.Grow(max(len(s), textBatchBytes))
+	}
+	mc.text.WriteString(s)
+	return mc.text.String()[mc.text.Len()-len(s):]
 }
 
 // Clone copies m. Unlike a MatchCloner it shares no memory between copies, so each can be freed on its own.

@@ -1,0 +1,106 @@
+package cluster
+
+import (
+	"testing"
+	"time"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+)
+
+// A thinningTest adds lines to one stream. Those of the signature "success" are at info level, and others are errors.
+type thinningTest struct {
+	*Builder
+	now time.Time
+}
+
+func newThinningTest(severity diagnosis.Severity) *thinningTest {
+	b := NewBuilder()
+	b.SetSeverities(func(string) diagnosis.Severity { return severity })
+	return &thinningTest{b, longLogStart}
+}
+
+func (x *thinningTest) addAfter(pause time.Duration, signature string) {
+	x.now = x.now.Add(pause)
+	m := &event.Match{Signature: signature, Source: "a.log", Line: x.seq + 1, Time: x.now, Last: x.now, Count: 1, Level: event.LevelError}
+	if signature == "success" {
+		m.Level = event.LevelInfo
+	}
+	x.Add(m)
+}
+
+func TestThin_KeepsBoundsAndCountOfEachEpisode(t *testing.T) {
+	const episodes, lines, interval = 200, 300, 20 * time.Second
+	x := newThinningTest(diagnosis.Error)
+	for range episodes {
+		for range lines {
+			x.addAfter(interval, "failure")
+		}
+		x.addAfter(interval, "success") // without it, the lines would be one episode
+	}
+	if x.Kept() > streamKeptLimit {
+		t.Errorf("%d matches were kept", x.Kept())
+	}
+	var first, last time.Time
+	count, seen := 0, 0
+	for _, m := range x.order[0].matches {
+		if m.Signature == "failure" {
+			if count == 0 {
+				first = m.Time
+			}
+			count, last = count+m.Count, m.Last
+			continue
+		}
+		if count != lines || m.Time.Sub(first) != lines*interval || m.Time.Sub(last) != interval {
+			t.Fatalf("the success at %v follows %d lines from %v to %v", m.Time, count, first, last)
+		}
+		count, seen = 0, seen+1
+	}
+	if seen != episodes {
+		t.Errorf("%d successes, want %d", seen, episodes)
+	}
+}
+
+func TestThin_FoldsSeparateLinesOnlyIfTheyAreNoiseOrSteady(t *testing.T) {
+	const lines = streamKeptLimit
+	for _, c := range []struct {
+		name           string
+		severity       diagnosis.Severity
+		pause, jitter  time.Duration
+		folded, sparse bool
+	}{
+		{"port scans", diagnosis.Warning, 30 * time.Minute, time.Minute, true, true},
+		{"a health check", diagnosis.Warning, 5 * time.Minute, 0, true, false},
+		{"serious errors", diagnosis.Error, 30 * time.Minute, time.Minute, false, false},
+		{"slow retries", diagnosis.Warning, 3 * time.Minute, time.Minute, false, false},
+	} {
+		x := newThinningTest(c.severity)
+		for i := range lines {
+			x.addAfter(c.pause+time.Duration(i%3)*c.jitter, "failure")
+		}
+		total := 0
+		for _, m := range x.order[0].matches {
+			if total += m.Count; m.Count > 1 && isSparse(m) != c.sparse {
+				t.Fatalf("%s: a match stands for %d lines in %v", c.name, m.Count, m.Last.Sub(m.Time))
+			}
+		}
+		if folded := x.Kept() < lines; total != lines || folded != c.folded || folded && x.Kept() > minThinnedStream {
+			t.Errorf("%s: %d matches stand for %d lines", c.name, x.Kept(), total)
+		}
+	}
+}
+
+func TestMerge_ThinsSmallerStreamsOnlyInLargeInput(t *testing.T) {
+	const lines = streamKeptLimit / 2
+	b := NewBuilder()
+	for i := range 2 * maxUnthinnedTotal / lines {
+		x := newThinningTest(diagnosis.Error)
+		for range lines {
+			x.addAfter(time.Minute, "failure")
+		}
+		b.Merge(x.Builder)
+		if added := (i + 1) * lines; b.Kept() > maxUnthinnedTotal || added <= maxUnthinnedTotal && b.Kept() != added {
+			t.Fatalf("%d of %d matches were kept", b.Kept(), added)
+		}
+	}
+}
