@@ -66,10 +66,7 @@ func repeatFailedDial(b *testing.B, dir string, n int) (size int64) {
 // BenchmarkDial runs `zlog dial` on 100,000 failed dials, and reports the peak memory of the process.
 func BenchmarkDial(b *testing.B) {
 	const dials = 100_000
-	bin, logs := filepath.Join(b.TempDir(), "zlog"), b.TempDir()
-	if out, err := exec.Command("go", "build", "-o", bin, "zlog").CombinedOutput(); err != nil {
-		b.Fatalf("%v\n%s", err, out)
-	}
+	bin, logs := buildZlog(b), b.TempDir()
 	b.SetBytes(repeatFailedDial(b, logs, dials))
 	var peakKiB int64
 	for b.Loop() {

@@ -8,7 +8,12 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+	"time"
 
+	"zlog/internal/analysis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/loggen"
+	"zlog/parser"
 	"zlog/rules"
 )
 
@@ -27,11 +32,75 @@ func noisyLogs(tb testing.TB, set *rules.Set, n, size int) []string {
 	return paths
 }
 
+// These networks have enough dials for several compactions, and an outage that ends well before the logs do.
+var (
+	largeHost = loggen.Network{
+		Controllers: 1, Routers: 1, Clients: 400, Hosts: 1, OnlyHosts: true,
+		Duration: 8 * time.Hour, DialInterval: time.Second, OutageFrom: 2 * time.Hour, OutageUntil: 4 * time.Hour,
+	}
+	largeNetwork = loggen.Network{
+		Controllers: 3, Routers: 3, Clients: 10, Hosts: 3,
+		Duration: 6 * time.Hour, DialInterval: time.Second, OutageFrom: 2 * time.Hour, OutageUntil: 3 * time.Hour,
+	}
+)
+
+// generateNetwork writes the logs of n and returns their directory.
+func generateNetwork(tb testing.TB, n loggen.Network) string {
+	tb.Helper()
+	dir := tb.TempDir()
+	if _, err := n.Write(dir); err != nil {
+		tb.Fatal(err)
+	}
+	return dir
+}
+
+// analyzeSimply parses every line and adds it to one session, on one goroutine.
+func analyzeSimply(t *testing.T, set *rules.Set, dir string) *analysis.Outcome {
+	sources, errs := parser.Expand([]string{dir}, nil, parser.DefaultLimits())
+	if len(errs) > 0 {
+		t.Fatal(errs)
+	}
+	session := (&analysis.Analyzer{Rules: set, NoPrefilter: true}).NewSession()
+	var all []diagnosis.Source
+	for _, s := range sources {
+		all = append(all, s.Read(t.Context(), parser.Options{IncludeUnstructured: true}, session.AddEvent)...)
+	}
+	session.History.SetSources(all, false)
+	return session.Diagnose(all, false)
+}
+
+func TestRead_LargeLogsKeepCountsAndTimes(t *testing.T) {
+	set := loadBuiltinRules(t)
+	for name, n := range map[string]loggen.Network{"host": largeHost, "network": largeNetwork} {
+		dir := t.TempDir()
+		truth, err := n.Write(dir)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for path, o := range map[string]*analysis.Outcome{
+			"fast": analyzeWith(t, &analysis.Analyzer{Rules: set}, []string{dir}, nil), "simple": analyzeSimply(t, set, dir),
+		} {
+			if d := o.Network.AnalyzeService(loggen.FailingService); d.Dials != truth.Dials || d.Failed != truth.Failed {
+				t.Errorf("%s, %s: %d of %d dials failed, want %d of %d", name, path, d.Failed, d.Dials, truth.Failed, truth.Dials)
+			}
+			if len(o.Result.Diagnoses) == 0 {
+				t.Fatalf("%s, %s: no finding", name, path)
+			}
+			d := o.Result.Diagnoses[0]
+			if d.Status != diagnosis.Resolved || !d.First.Equal(truth.FirstFailure) || !d.Last.Equal(truth.LastFailure) {
+				t.Errorf("%s, %s: %s is %s, from %v to %v; want %+v", name, path, d.ID, d.Status, d.First, d.Last, truth)
+			}
+		}
+	}
+}
+
 func TestRead_OutputDoesNotDependOnParallelism(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(0))
 	for name, paths := range map[string][]string{
 		"more logs than are read at once": noisyLogs(t, loadBuiltinRules(t), 12, 128<<10),
+		"one large log":                   {generateNetwork(t, largeHost)},
+		"a network":                       {generateNetwork(t, largeNetwork)},
 		"an incident":                     {filepath.Join("..", "testdata", "logs", "two-bootstrapped-join")},
 		"dials":                           {filepath.Join("..", "testdata", "dial", "billing")},
 	} {

@@ -1,0 +1,20 @@
+# The lines that package loggen writes, in the wording of OpenZiti 1.6 and ziti-edge-tunnel 1.16. A router's or
+# controller's line gets its "time" field appended, and a tunneler's line its process ID and uptime prepended.
+
+tunneler-starts: '   INFO ziti-sdk:utils.c:168 ziti_log_init() Ziti C SDK version 1.16.0 @g5d1c7e2(HEAD) starting at ({start})'
+tunneler-authenticates: '   INFO tunnel-cbs:ziti_tunnel_ctrl.c:1042 on_ziti_event() ziti_ctx[{node}] connected to controller'
+tunneler-hosts: '   INFO tunnel-cbs:ziti_tunnel_ctrl.c:1014 on_service() hosting server_address[tcp:{service}.internal:8080] service[{service}]'
+tunneler-refreshes: '   INFO ziti-sdk:legacy_auth.c:322 legacy_session_cb() legacy_auth[ctrl1.example.com]: refresh in 1406 s'
+channel-connects: '   INFO ziti-sdk:channel.c:756 hello_reply_cb() ch[0] connected. EdgeRouter version: v1.6.8|4f2a1c09be11|2025-09-05T14:10:11Z|linux|amd64'
+router-connects: '   INFO tunnel-cbs:ziti_tunnel_ctrl.c:1123 on_ziti_event() ztx[{node}] router {router} connected'
+channel-closes: '   WARN ziti-sdk:channel.c:996 on_channel_close() ch[0] disconnected from edge router[{router}] -104(connection reset by peer)'
+router-disconnects: '   INFO tunnel-cbs:ziti_tunnel_ctrl.c:1129 on_ziti_event() ztx[{node}] router {router} disconnected'
+host-receives-dial: '   INFO tunnel-cbs:ziti_hosting.c:751 on_hosted_client_connect() hosted_service[{service}] client[{client}] client_src_addr[tcp:100.64.0.1:{port}] dst_addr[tcp:{service}.internal:8080]: incoming connection'
+backend-refuses: '  ERROR tunnel-cbs:ziti_hosting.c:275 on_hosted_tcp_connector_connect() hosted_service[{service}] client[{client}] client_src_addr[tcp:100.64.0.1:{port}]: connect to {service}.internal:8080 failed: connection refused'
+
+router-sends-dial: '{"attemptNumber":1,"bindConnId":1,"binding":"edge","circuitId":"{circuit}","connId":{port},"file":"github.com/openziti/ziti/router/xgress_edge/dialer.go:142","func":"github.com/openziti/ziti/router/xgress_edge.(*dialer).Dial","level":"info","msg":"sending dial request to sdk","serviceId":"id-{service}","terminatorAddress":"t-{service}"'
+route-fails: '{"attempt":0,"attemptNumber":1,"binding":"edge","circuitId":"{circuit}","destination":"t-{service}","error":"error creating route for [c/{circuit}]: failed to establish connection with terminator address t-{service}. error: (rejected by application)","file":"github.com/openziti/ziti/router/handler_ctrl/route.go:140","func":"github.com/openziti/ziti/router/handler_ctrl.(*routeHandler).fail","level":"error","msg":"failure while handling route update","serviceId":"id-{service}"'
+client-resets: '{"_context":"ch{edge}-\u003eu{classic}-\u003ei{ziti-sdk-c[0]@{client}/2l7O}","error":"read tcp 198.51.100.2:3022-\u003e192.0.2.140:{port}: read: connection reset by peer","file":"github.com/openziti/channel/v4@v4.2.28/multi.go:506","func":"github.com/openziti/channel/v4.(*multiChannelImpl).Rxer","level":"error","msg":"rx error"'
+port-scan: '{"_context":"tls:0.0.0.0:3022","error":"EOF","file":"github.com/openziti/transport/v2@v2.0.188/tls/listener.go:260","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"203.0.113.121:{port}"'
+router-subscribes: '{"file":"github.com/openziti/ziti/controller/handler_edge_ctrl/subscribe_to_data_model.go:54","func":"github.com/openziti/ziti/controller/handler_edge_ctrl.(*subscribeToDataModelHandler).HandleReceive","index":70050,"level":"info","msg":"data model subscription request received","routerId":"id-{router}"'
+circuit-fails: '{"error":"exceeded maximum [2] retries creating circuit [c/{circuit}] (error creating route for [s/{circuit}] on [r/id-{router}] (error creating route for [c/{circuit}]: failed to establish connection with terminator address t-{service}. error: (rejected by application)))","file":"github.com/openziti/ziti/controller/handler_edge_ctrl/common.go:83","func":"github.com/openziti/ziti/controller/handler_edge_ctrl.(*baseRequestHandler).returnError","level":"error","msg":"responded with error","operation":"create.circuit","routerId":"id-{router}"'
