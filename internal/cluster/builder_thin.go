@@ -171,8 +171,8 @@ func (f *repeatedFailure) fold() {
 	}
 }
 
-// add appends a line to the last episode, or starts another after a success or a pause. Lines that repeat at a steady pace,
-// such as those of a health check, may pause for longer.
+// add appends a line to the last episode, or starts another after a success or a pause. Lines that repeat at a steady
+// pace, such as those of a health check, may pause for longer.
 func (s *failureSeries) add(line matchedLine, successes int) {
 	m, continues := line[0], false
 	if s.last != nil {

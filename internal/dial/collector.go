@@ -254,7 +254,7 @@ func (n *Network) addObservation(l *processLog, m *event.Match) {
 // kindOf returns the observation for m without its line, time and circuit. A log repeats the same few kinds, so each is
 // built only once.
 func (n *Network) kindOf(l *processLog, m *event.Match) *observation {
-	key := append(binary.AppendUvarint(n.keyBuf[:0], uint64(l.order)), m.Signature...) //nolint:gosec // not negative
+	key := append(binary.AppendUvarint(n.keyBuf[:0], uint64(l.order)), m.Signature...)
 	for _, c := range m.Captures {
 		switch c.Key {
 		case "went", "at", "why", "service", "service-id", "peer", "client-id", "client", "server", "event", "egress":

@@ -142,6 +142,6 @@ func foldSeries(series []*observation, limit int) {
 
 // separation returns the smallest n for which a and b fall in the same interval of 2ⁿ seconds.
 func separation(a, b *observation) int {
-	const yearOne = -62135596800                                                     // intervals count from the zero time, as in time.Time.Truncate
-	return bits.Len64(uint64((a.time.Unix() - yearOne) ^ (b.time.Unix() - yearOne))) //nolint:gosec // only the bits
+	const yearOne = -62135596800 // intervals count from the zero time, as in time.Time.Truncate
+	return bits.Len64(uint64((a.time.Unix() - yearOne) ^ (b.time.Unix() - yearOne)))
 }
