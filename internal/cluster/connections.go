@@ -198,6 +198,13 @@ func (n *Node) replayConnections(events []connection.Event) []connectionChange {
 	return changes
 }
 
+// connectedSinceLastStart reports whether the node's last process established a connection.
+func (n *Node) connectedSinceLastStart() bool {
+	return slices.ContainsFunc(n.connections, func(c connectionChange) bool {
+		return c.State == connection.Up && !c.Time.Before(lastLifetime(n).From)
+	})
+}
+
 // lossAfter returns the loss that begins with a change of one of the node's connections.
 func (n *Node) lossAfter(c *connectionChange) *loss {
 	l := &loss{

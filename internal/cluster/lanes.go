@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"cmp"
+	"slices"
 	"sort"
 	"time"
 
@@ -41,15 +42,21 @@ func (hist *History) Lanes() diagnosis.Timeline {
 			}
 		}
 	}
+	var witnessed []laneLink
 	for _, p := range hist.Parts() {
 		for _, n := range p.Nodes {
 			for _, k := range p.downLinks(n) {
 				if k.lane == n.Name || hist.node(k.lane) == nil { // a peer's own log fills its lane
 					l := add(k.lane)
 					l.Links = append(l.Links, k.DownLink)
+				} else {
+					witnessed = append(witnessed, k)
 				}
 			}
 		}
+	}
+	for _, k := range witnessed {
+		backdate(add(k.lane).Links, k.DownLink)
 	}
 	for i := range t.Lanes {
 		l := &t.Lanes[i]
@@ -60,6 +67,15 @@ func (hist *History) Lanes() diagnosis.Timeline {
 		l.Incidents = hist.incidentSpans(l.Node)
 	}
 	return t
+}
+
+// backdate moves the start of a loss among links to when its other end noticed it, if that was earlier.
+func backdate(links []diagnosis.DownLink, other diagnosis.DownLink) {
+	i := slices.IndexFunc(links,
+		func(l diagnosis.DownLink) bool { return l.Peer == other.Peer && l.To.After(other.From.Time) })
+	if i >= 0 && links[i].From.After(other.From.Time) && links[i].From.Before(other.To.Time) {
+		links[i].From = other.From
+	}
 }
 
 // fillLanes adds the spans of the nodes of one cluster to the lanes that laneOf returns.

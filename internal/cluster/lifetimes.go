@@ -31,7 +31,9 @@ func (n *Node) findLifetimes() {
 			run = &ProcessLifetime{From: m.At, hasFirstLine: firstLine}
 			n.Lifetimes = append(n.Lifetimes, run)
 		}
-		run.To = m.LastAt
+		if m.Effect != effect.ServiceStarted || run.Exit == "" { // that line is about the next process
+			run.To = m.LastAt
+		}
 		if startup {
 			run.lastStartupLine = m
 		}

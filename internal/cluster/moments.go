@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -38,7 +39,7 @@ const latestMomentsKept = 3
 
 // KeyMoments returns at most n moments in time order, and the number omitted. It keeps the latest and the most
 // important ones. Moments from a minute before one of the problems to 30 seconds after it weigh more, most of all for
-// the first problem.
+// the first problem. The last starts and exits before that problem are always kept.
 func (hist *History) KeyMoments(n int, problems []diagnosis.Occurrence) (moments []diagnosis.Moment, omitted int) {
 	all := hist.foldedMoments()
 	order := make([]int, 0, len(all))
@@ -54,6 +55,9 @@ func (hist *History) KeyMoments(n int, problems []diagnosis.Occurrence) (moments
 		}
 		order = append(order, i)
 	}
+	if len(problems) > 0 {
+		promoteChangesBefore(all, problems[0].From.Time)
+	}
 	end := len(order) - min(latestMomentsKept, n, len(order))
 	first, last := order[:end], order[end:]
 	slices.SortStableFunc(first, func(a, b int) int { return cmp.Compare(all[b].weight, all[a].weight) })
@@ -64,6 +68,18 @@ func (hist *History) KeyMoments(n int, problems []diagnosis.Occurrence) (moments
 		moments = append(moments, all[i].Moment)
 	}
 	return moments, len(order) - len(keep)
+}
+
+// promoteChangesBefore ranks the last starts and exits of processes shortly before a time above all other moments.
+func promoteChangesBefore(all []*moment, start time.Time) {
+	const maxChanges, window = 3, 15 * time.Minute
+	found := 0
+	for _, m := range slices.Backward(all) {
+		isChange := m.Kind == diagnosis.ProcessStarted || m.Kind == diagnosis.ProcessExited
+		if isChange && found < maxChanges && m.Time.Before(start) && start.Sub(m.Time.Time) <= window {
+			m.weight, found = math.MaxInt, found+1
+		}
+	}
 }
 
 // foldedMoments returns the moments of the time range in order. Events of different clusters are never folded together.
@@ -106,7 +122,9 @@ func foldMoments(in []*moment) []*moment {
 			if own {
 				o.Count++
 			} else {
-				o.Node += ", " + m.Node
+				nodes := append(strings.Split(o.Node, ", "), m.Node)
+				slices.Sort(nodes)
+				o.Node = strings.Join(nodes, ", ")
 			}
 			break
 		}

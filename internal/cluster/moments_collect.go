@@ -145,7 +145,11 @@ func (l *momentList) addGaps(n *Node) {
 		case gapEarly:
 			l.add(notable, g.from, n.Name, "log ends", nil).Kind = diagnosis.LogBoundary
 		case gapStart:
-			l.add(notable, g.from, n.Name, "log ends during startup", nil).Kind = diagnosis.LogBoundary
+			what := "log ends during startup"
+			if n.connectedSinceLastStart() {
+				what = "log ends"
+			}
+			l.add(notable, g.from, n.Name, what, nil).Kind = diagnosis.LogBoundary
 		}
 	}
 }

@@ -2,11 +2,14 @@ package cluster
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"zlog/internal/connection"
 	"zlog/internal/diagnosis"
+	"zlog/internal/event/effect"
 )
 
 func TestFoldMoments_PreservesOrder(t *testing.T) {
@@ -36,6 +39,7 @@ func TestFoldMoments_PreservesOrder(t *testing.T) {
 	}
 	for _, x := range []struct{ in, want string }{
 		{"a started; b started", "a, b started"},
+		{"c started; a started; b started", "a, b, c started"},
 		{"a fails; a fails; a fails", "a fails ×3"},
 		{"a started; b started; a founded; b founded", "a, b started; a, b founded"},
 		{"a founded; b started; b founded", "a founded; b started; b founded"}, // b cannot bootstrap before it starts
@@ -45,6 +49,45 @@ func TestFoldMoments_PreservesOrder(t *testing.T) {
 	} {
 		if got := fold(strings.Split(x.in, "; ")...); got != x.want {
 			t.Errorf("%s\n got %s\nwant %s", x.in, got, x.want)
+		}
+	}
+}
+
+func TestKeyMoments_KeepTheChangeBeforeAProblem(t *testing.T) {
+	log := []string{"ctrl1 0 started id=ctrl1", "ctrl1 3000 stopping", "ctrl1 3020 started id=ctrl1"}
+	for i := range 20 {
+		log = append(log, fmt.Sprintf("ctrl2 %d started id=ctrl2", 3600+i*30))
+	}
+	hist := buildHistory(log...)
+	problem := diagnosis.Occurrence{Status: diagnosis.Ongoing}
+	problem.From.Time = hist.Begin().Add(3500 * time.Second)
+	got, _ := hist.KeyMoments(12, []diagnosis.Occurrence{problem})
+	if len(got) != 12 || got[0].What != "stopped cleanly" || got[1].What != "restarted after 20s" {
+		t.Errorf("got %+v, want 12 moments that start with the restart of ctrl1", got)
+	}
+}
+
+func TestMoments_DowntimeEndsAtTheExitDespiteSupervisorLine(t *testing.T) {
+	hist := buildHistory("ctrl1 0 started id=ctrl1", "ctrl1 100 stopping", "ctrl1 107 "+string(effect.ServiceStarted),
+		"ctrl1 107.3 started id=ctrl1")
+	if got := hist.Moments(); !slices.ContainsFunc(got,
+		func(m diagnosis.Moment) bool { return m.What == "restarted after 7.3s" }) {
+		t.Errorf("got %+v, want a restart after 7.3s", got)
+	}
+}
+
+func TestMoments_StartupEndsWithAConnection(t *testing.T) {
+	for want, events := range map[string][]connection.Event{
+		"log ends during startup": nil,
+		"log ends":                {{Key: connection.Key{Kind: diagnosis.RouterLink, Peer: "b"}, State: connection.Up}},
+	} {
+		hist := buildHistory("a 0 router-starting", "a 1 other", "b 0 router-starting", "b 3600 other")
+		for i := range events {
+			events[i].Time = hist.Begin().Add(time.Second)
+		}
+		hist.AttachConnections(func(_, _ string) []connection.Event { return events })
+		if got := hist.Moments(); !slices.ContainsFunc(got, func(m diagnosis.Moment) bool { return m.What == want }) {
+			t.Errorf("got %+v, want %q", got, want)
 		}
 	}
 }

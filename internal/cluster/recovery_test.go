@@ -80,6 +80,9 @@ func TestLoss_EndsWhenAnyLogShowsOrImpliesRecovery(t *testing.T) {
 			"link to b unknown lost at 19:10:00, and no reconnect is logged", "a>b 19:10-19:10 unknown"},
 		{"peer at fault", lost + "; b 10 link down a", incidentAt(diagnosis.Ongoing, parts{"b": diagnosis.AtFault}),
 			"link to b down since 19:10:00", "b>a 19:10-20:00 fault"},
+		{"peer at fault notices later", lost + "; b 25 link down a",
+			incidentAt(diagnosis.Ongoing, parts{"b": diagnosis.AtFault}),
+			"link to b down since 19:10:00", "b>a 19:10-20:00 fault"},
 		{"peer at fault has no log", "a 10 link down c", incidentAt(diagnosis.Ongoing, parts{"c": diagnosis.AtFault}),
 			"link to c down since 19:10:00", "c>a 19:10-20:00 fault"},
 	} {

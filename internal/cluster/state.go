@@ -88,7 +88,11 @@ func (hist *History) nodeStateAt(n *Node, at time.Time) diagnosis.State {
 	case booting && (!st.Raft || at.Sub(confirmed) > assumeStartedAfter && n.Last.Sub(confirmed) > assumeStartedAfter):
 		st.Role = "running"
 	}
-	markGoneIfExited(&st, hist.estimateLifetimes(n), at)
+	runs := hist.estimateLifetimes(n)
+	if len(runs) > 1 && runs[0].Start == nil && !runs[0].hasFirstLine && at.Before(runs[1].From) {
+		st.Version = "" // the version is that of a later process, and the restart may have been an upgrade
+	}
+	markGoneIfExited(&st, runs, at)
 	for _, g := range n.gaps {
 		if g.kind == gapHole && !g.from.Before(confirmed) && !g.from.After(at) {
 			st.Why += "; may be stale, the log has a gap from " + timeSeenFrom(g.from, at) + " to " +

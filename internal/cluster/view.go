@@ -75,6 +75,9 @@ func (hist *History) nonStartupVersion(n *Node) string {
 		if v := m.Capture("release"); v != "" {
 			return v
 		}
+		if v := m.Capture("local"); v != "" && m.Effect == effect.ReadOnly {
+			return v
+		}
 	}
 	for _, st := range slices.Backward(n.streams) {
 		if src := hist.source(st); src != nil && src.Versions[st.key.name] != "" {
