@@ -1,7 +1,9 @@
 package diagnosis
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -52,6 +54,17 @@ func (d *Diagnosis) EndOccurrences() {
 		o.Status, d.From, d.Until = Resolved, o.From, o.Until
 	}
 	d.Status = Resolved
+}
+
+// TitleOfAll returns a title that is true of all occurrences of d.
+func (d *Diagnosis) TitleOfAll() string { return cmp.Or(d.SharedTitle, d.Headline, d.Title) }
+
+// TitleOf returns the title of one occurrence of d, without its status. The headline describes only the reported one.
+func (d *Diagnosis) TitleOf(o *Occurrence) string {
+	if d.Headline != "" && (len(d.Occurrences) < 2 || o.From.Equal(d.From.Time)) {
+		return strings.TrimPrefix(d.Headline, "Resolved: ")
+	}
+	return cmp.Or(o.Title, d.Title)
 }
 
 // End returns the time of the recovery or, if there is none, of the last line.

@@ -280,6 +280,8 @@ type Diagnosis struct {
 
 	// Headline is Title with the nodes and values of this incident, in the tense of its status. It may be empty.
 	Headline string `json:"headline,omitempty"`
+	// SharedTitle is Title without its error. It is set only if the occurrences have different errors.
+	SharedTitle string `json:"-"`
 	// AfterRecovery is set if Remediation investigates a resolved incident instead of fixing a current one.
 	AfterRecovery bool `json:"after_recovery,omitempty"`
 	// Caveat explains why an excerpt supports the finding only as a possibility.
@@ -326,6 +328,8 @@ type Occurrence struct {
 	Until  Time     `json:"until,omitzero"` // time of recovery; zero if ongoing or unknown
 	Status Status   `json:"status"`
 	Nodes  []string `json:"nodes,omitempty"` // the nodes affected by this occurrence
+	// Title is the finding's title with the errors of this occurrence. It is set only if those of the others differ.
+	Title string `json:"title,omitempty"`
 }
 
 // Defect is a known bug in OpenZiti.

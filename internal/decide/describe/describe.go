@@ -69,7 +69,7 @@ func One(c *finding.Candidate, nodes []diagnosis.Node) diagnosis.Diagnosis {
 	d := c.Diagnosis
 	d.Remediation, d.Confirm, d.Alternatives = []diagnosis.Step{}, []diagnosis.Confirm{}, []diagnosis.AlternativeCause{}
 	d.Explains, d.References = []string{}, []string{}
-	d.Evidence = buildEvidence(c.Scope.Rules, c.Lines, c.Recoveries, supportDuringIncident(c))
+	d.Evidence = buildEvidenceOf(c.Scope.Rules, c.Occurrences, c.Lines, c.Recoveries, supportDuringIncident(c))
 	d.Role = cmp.Or(d.Role, diagnosis.Contributing)
 	switch c.Kind {
 	case finding.Rule:
@@ -77,6 +77,7 @@ func One(c *finding.Candidate, nodes []diagnosis.Node) diagnosis.Diagnosis {
 		markKeyEvidence(&d, c)
 	case finding.Signature:
 		describeSignature(&d, c, nodes)
+		titleOccurrences(&d, c)
 	case finding.Check:
 		describeCheck(&d, c, nodes)
 	case finding.Unknown:

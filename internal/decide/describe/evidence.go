@@ -33,24 +33,25 @@ type lineKind struct {
 // lines of one kind in a list, the first is kept, and of a primary kind also the next two and the last. The count of an
 // omitted line goes to the preceding one of its kind.
 func buildEvidence(set *rules.Set, lists ...[]*event.Match) []diagnosis.Evidence {
+	return buildEvidenceOf(set, nil, lists...)
+}
+
+// buildEvidenceOf is buildEvidence for a finding that may have recurred. As far as there is room, it also keeps the
+// first line of each kind in each occurrence, so that a count stays within its occurrence.
+func buildEvidenceOf(set *rules.Set, times []diagnosis.Occurrence, lists ...[]*event.Match) []diagnosis.Evidence {
 	out := []diagnosis.Evidence{}
 	index := map[event.Position]int{} // into out, of the line itself or the one that stands for it
 	compare := !slices.ContainsFunc(lists, func(list []*event.Match) bool { return len(list) > maxLinesCompared })
 	for _, list := range lists {
-		groups, kinds := map[lineKind][]*event.Match{}, lineKinds(set, list, compare)
-		for i, m := range list {
-			if kinds[i].primary || groups[kinds[i]] == nil {
-				groups[kinds[i]] = append(groups[kinds[i]], m)
-			}
-		}
-		previous := map[lineKind]int{}
+		kinds, previous := lineKinds(set, list, compare), map[lineKind]int{}
+		quoted := chooseLines(list, kinds, times, maxEvidence/2-len(out))
 		for i, m := range list {
 			at, seen := index[m.Position()]
 			switch {
 			case seen && out[at].Signature != m.Signature:
 				continue
 			case seen:
-			case len(out) < maxEvidence && slices.Contains(event.Sample(groups[kinds[i]]), m):
+			case len(out) < maxEvidence && quoted[m]:
 				at, out = len(out), append(out, newEvidence(set, m))
 				out[at].Message = kinds[i].message
 			default:
@@ -63,6 +64,32 @@ func buildEvidence(set *rules.Set, lists ...[]*event.Match) []diagnosis.Evidence
 		}
 	}
 	return out
+}
+
+// chooseLines returns a sample of the lines of each kind. While there are fewer than limit, it adds those that are the
+// first of their kind in an occurrence, starting with the latest.
+func chooseLines(lines []*event.Match, kinds []lineKind, all []diagnosis.Occurrence, limit int) map[*event.Match]bool {
+	groups, occurrence := map[lineKind][]*event.Match{}, map[lineKind]int{}
+	var firsts []*event.Match
+	for i, m := range lines {
+		k := kinds[i]
+		if k.primary || groups[k] == nil {
+			groups[k] = append(groups[k], m)
+		}
+		if n := occurrenceOf(all, m); n > occurrence[k] {
+			firsts, occurrence[k] = append(firsts, m), n
+		}
+	}
+	chosen := map[*event.Match]bool{}
+	for _, group := range groups {
+		for _, m := range event.Sample(group) {
+			chosen[m] = true
+		}
+	}
+	for i := len(firsts) - 1; i >= 0 && len(chosen) < limit; i-- {
+		chosen[firsts[i]] = true
+	}
+	return chosen
 }
 
 // lineKinds returns the kind of each line. Unless compare is set, only signatures and nodes tell them apart.

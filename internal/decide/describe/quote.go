@@ -95,15 +95,19 @@ func trimAdvice(text, record string) string {
 var zitiFramePattern = textutil.LazyRegexp(`(?m)^(github\.com/openziti/\S+)\(.*\)$`)
 
 // decisiveEvidence returns the line to quote for a finding, as evidence and parsed: the last of the most severe lines
-// that its rule matched. It returns nil if no single line decides the finding.
+// that its rule matched, preferably with the error that the title names. It returns nil if no single line decides the
+// finding.
 func decisiveEvidence(d *diagnosis.Diagnosis, c *finding.Candidate) (best *diagnosis.Evidence, parsed *event.Event) {
 	if len(d.Evidence) == 0 || c.Signature == nil && (c.Kind != finding.Rule || !c.Symptom) {
 		return nil, nil
 	}
 	const maxParsed = 4
-	n := 0
+	hasReason := func(e diagnosis.Evidence) bool {
+		return e.Signature == d.ID && c.Scope.Rules.ReasonFor(c.Signature, e.Text) == c.Reason
+	}
+	n, anyError := 0, c.Signature == nil || c.Reason == nil || !slices.ContainsFunc(d.Evidence, hasReason)
 	for i := range slices.Backward(d.Evidence) {
-		if ev := &d.Evidence[i]; ev.Signature == d.ID && n < maxParsed {
+		if ev := &d.Evidence[i]; ev.Signature == d.ID && n < maxParsed && (anyError || hasReason(*ev)) {
 			n++
 			if e := finding.Parse(ev.Text); best == nil || e.Level > parsed.Level {
 				best, parsed = ev, e

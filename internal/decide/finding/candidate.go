@@ -3,6 +3,7 @@
 package finding
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -156,4 +157,9 @@ func (c *Candidate) SummarizeLines() []string {
 		nodes[m.Node] = true
 	}
 	return textutil.SortedKeys(nodes)
+}
+
+// ReasonIn returns the known error that a line of c's signature reports, or nil.
+func (c *Candidate) ReasonIn(m *event.Match) *rules.Reason {
+	return c.Scope.Rules.ReasonFor(c.Signature, cmp.Or(m.Capture("error"), m.Text))
 }

@@ -45,15 +45,10 @@ func (j *judge) judgeSignatures(all, found []*finding.Candidate) []*finding.Cand
 // host and an expired certificate names trust. For other lines it returns the depth of the last layer.
 func (j *judge) depthOfOwnError(c *finding.Candidate) int {
 	class := c.Signature.Class
-	if r := j.reasonIn(c.Signature, c.LastLine()); class == "" && r != nil && !c.Symptom {
+	if r := c.ReasonIn(c.LastLine()); class == "" && r != nil && !c.Symptom {
 		class = r.Class
 	}
 	return cmp.Or(class.Layer(), rules.DialLayer).Depth()
-}
-
-// reasonIn returns the known error that a line reports, or nil.
-func (j *judge) reasonIn(sig *rules.Signature, m *event.Match) *rules.Reason {
-	return j.Rules.ReasonFor(sig, cmp.Or(m.Capture("error"), m.Text))
 }
 
 // problems collects what is wrong in the lines of one signature, node by node.
@@ -89,7 +84,7 @@ func (j *judge) judgeSignature(c *finding.Candidate, lines []*event.Match, mayBe
 	}
 	c.Lines, c.Retried = slices.SortedStableFunc(slices.Values(p.lines), event.ByTime), p.retried
 	c.Nodes = c.SummarizeLines()
-	c.Severity, c.Confidence, c.Reason = sig.Severity, diagnosis.Likely, j.reasonIn(sig, c.LastLine())
+	c.Severity, c.Confidence, c.Reason = sig.Severity, diagnosis.Likely, c.ReasonIn(c.LastLine())
 	c.SetOccurrences(p.occurrences...)
 	c.Stale = j.isStale(c)
 	if !p.confirmed {

@@ -115,6 +115,18 @@ func reported(all []*group) *group {
 	return best
 }
 
+// narrow reduces a signature's candidate to some of its lines, and drops what was true only of the others.
+func narrow(c *finding.Candidate, lines []*event.Match) {
+	c.Lines = lines
+	c.Nodes = c.SummarizeLines()
+	if c.Recurrence != nil && c.Recurrence.From.After(c.LastLine().LastAt) {
+		c.Recurrence = nil
+	}
+	if c.Reason != nil && !slices.ContainsFunc(lines, func(m *event.Match) bool { return c.ReasonIn(m) == c.Reason }) {
+		c.Reason = c.ReasonIn(c.LastLine())
+	}
+}
+
 // lead gives a candidate the times, the severity and the impact of the incidents that it leads, which are in order.
 // Its lines in other incidents are left to those. severities are those of the candidates on their own.
 func lead(c *finding.Candidate, led []*group, severities map[*finding.Candidate]diagnosis.Severity) {
@@ -144,8 +156,7 @@ func lead(c *finding.Candidate, led []*group, severities map[*finding.Candidate]
 	}
 	if lines := keep(c.Lines, func(m *event.Match) bool { return own[m] }); c.Kind == finding.Signature &&
 		len(lines) > 0 {
-		c.Lines = lines
-		c.Nodes = c.SummarizeLines()
+		narrow(c, lines)
 	}
 	c.Occurrences, c.Status, c.From, c.Until = occurrences, main.Status, main.From, main.Until
 	c.Stale = c.Stale && c.Status == diagnosis.UnknownStatus

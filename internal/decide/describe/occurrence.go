@@ -1,0 +1,58 @@
+package describe
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+	"strings"
+
+	"zlog/internal/decide/finding"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/internal/textutil"
+)
+
+// maxLinesPerOccurrence limits the lines of one occurrence that are searched for errors. They are evenly spaced.
+const maxLinesPerOccurrence = 100
+
+// titleOccurrences gives each occurrence of a signature's finding a title with its own errors, if they differ.
+func titleOccurrences(d *diagnosis.Diagnosis, c *finding.Candidate) {
+	if len(d.Occurrences) < 2 || c.Reason == nil || d.Title != c.Signature.Title+": "+c.Reason.Summary {
+		return
+	}
+	lines := make([][]*event.Match, len(d.Occurrences))
+	for _, m := range c.Lines {
+		i := occurrenceOf(d.Occurrences, m)
+		lines[i] = append(lines[i], m)
+	}
+	titled, differ := slices.Clone(d.Occurrences), false
+	for i := range titled {
+		titled[i].Title = c.Signature.Title
+		if errors := commonErrors(c, lines[i]); len(errors) > 0 {
+			titled[i].Title += ": " + strings.Join(errors, "; ")
+		}
+		differ = differ || titled[i].Title != titled[0].Title
+	}
+	if differ {
+		d.Occurrences, d.SharedTitle = titled, c.Signature.Title
+	}
+}
+
+// occurrenceOf returns the index of the last occurrence that starts no later than m, or 0 if there is none.
+func occurrenceOf(all []diagnosis.Occurrence, m *event.Match) int {
+	return max(0, sort.Search(len(all), func(i int) bool { return all[i].From.After(m.At) })-1)
+}
+
+// commonErrors returns the known errors that make up at least a tenth of some lines, the most frequent first.
+func commonErrors(c *finding.Candidate, lines []*event.Match) []string {
+	counts, total := map[string]int{}, 0
+	for i := 0; i < len(lines); i += 1 + len(lines)/maxLinesPerOccurrence {
+		if r := c.ReasonIn(lines[i]); r != nil {
+			counts[r.Summary] += lines[i].Count
+		}
+		total += lines[i].Count
+	}
+	errors := slices.DeleteFunc(textutil.SortedKeys(counts), func(e string) bool { return counts[e]*10 < total })
+	slices.SortStableFunc(errors, func(a, b string) int { return cmp.Compare(counts[b], counts[a]) })
+	return errors
+}
