@@ -96,13 +96,13 @@ func (b *answerBuilder) addOccurrences(in *incident, effects int) {
 			mark = b.m.symbols.chosen
 		}
 		u.parent = foldOccurrences
-		u.lines = []string{fmt.Sprintf("  %s %*d  %s", mark, len(strconv.Itoa(len(all))), i+1,
-			sanitize(b.m.describeOccurrence(in, o)))}
+		b.appendWrapped(&u, fmt.Sprintf("  %s %*d  ", mark, len(strconv.Itoa(len(all))), i+1),
+			b.m.describeOccurrence(in, o), b.m.styles.plain.Render)
 		b.add(u)
 	}
 }
 
-// describeOccurrence returns the start, length, nodes and number of effects of occurrence o of in.
+// describeOccurrence returns the start, length, nodes, number of effects and errors of occurrence o of in.
 func (m *Model) describeOccurrence(in *incident, o diagnosis.Occurrence) string {
 	parts := []string{m.overallSummary().Clock.At(o.From)}
 	switch length := o.End().Sub(o.From.Time); {
@@ -116,6 +116,9 @@ func (m *Model) describeOccurrence(in *incident, o diagnosis.Occurrence) string 
 	}
 	if n := len(in.chain(during(in.Finding, o)).descendants()); n > 0 {
 		parts = append(parts, plural(n, "effect"))
+	}
+	if errors, ok := strings.CutPrefix(o.Title, in.Finding.SharedTitle+": "); ok {
+		parts = append(parts, errors)
 	}
 	return strings.Join(parts, " · ")
 }

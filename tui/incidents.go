@@ -136,7 +136,7 @@ func during(d *diagnosis.Diagnosis, o diagnosis.Occurrence) *diagnosis.Diagnosis
 	}
 	c := *d
 	c.First, c.From, c.Last, c.Until, c.Status = o.From, o.From, o.Last, o.Until, o.Status
-	c.Headline, c.Dial, c.Impact = "", nil, nil
+	c.Title, c.Headline, c.Dial, c.Impact = d.TitleOf(&o), "", nil, nil
 	if len(o.Nodes) > 0 {
 		c.Nodes = o.Nodes
 	}

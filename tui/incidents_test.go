@@ -136,3 +136,30 @@ func TestChain_EffectOpensAsAFinding(t *testing.T) {
 		t.Errorf("Esc returns to %s", s.m.answer.finding.ID)
 	}
 }
+
+func TestOccurrences_ShowTheirOwnErrors(t *testing.T) {
+	d := findingAt("a", "", 1, 5)
+	d.Title, d.SharedTitle = "Refresh failed: timed out", "Refresh failed"
+	d.Occurrences[0].Title, d.Occurrences[1].Title = "Refresh failed: DNS lookup failed", d.Title
+	s := screenWith(t, d)
+	s.moveTo("Occurrence 2 of 2")
+	s.press("enter")
+	if got := s.text(); !strings.Contains(got, "for 1m · DNS lookup failed") {
+		t.Errorf("the first occurrence lacks its error:\n%s", got)
+	}
+	if got := during(&d, d.Occurrences[0]).Title; got != d.Occurrences[0].Title {
+		t.Errorf("the first occurrence has the title %q", got)
+	}
+}
+
+func TestLaneRole_AgreesWithTheLane(t *testing.T) {
+	s := &diagnosis.State{Role: "running", Links: []diagnosis.Link{{Peer: "er", Up: "no", Lost: sampleTime(10)}}}
+	for want, cuts := range map[string][]diagnosis.DownLink{
+		"running":           {{Peer: "er", From: sampleTime(1), To: sampleTime(2)}},
+		"1 connection down": {{Peer: "er", From: sampleTime(10), To: sampleTime(20)}},
+	} {
+		if got := laneRole(s, cuts, 20); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

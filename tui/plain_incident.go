@@ -66,7 +66,7 @@ func (p *plainSession) describeFinding(d *diagnosis.Diagnosis) string {
 	if len(d.Nodes) > 0 {
 		facts = strings.TrimSuffix("on "+strings.Join(d.Nodes, ", ")+"; "+facts, "; ")
 	}
-	return sanitize(summary.EnsurePeriod(cmp.Or(d.Headline, d.Title)) + " " +
+	return sanitize(summary.EnsurePeriod(d.TitleOfAll()) + " " +
 		summary.EnsurePeriod(capitalize(spoken(facts))))
 }
 

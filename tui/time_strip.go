@@ -166,7 +166,7 @@ func (m *Model) drawStrip(w, y int) []string {
 		role := ""
 		for i := range states {
 			if states[i].Node == l.Node && states[i].Role != "unknown" {
-				role = laneRole(&states[i], side)
+				role = laneRole(&states[i], l.Links, side)
 			}
 		}
 		label := m.renderInNodeColor(l.Node, fitWidth(sanitize(l.Node), nw))
@@ -185,12 +185,16 @@ func (m *Model) drawStrip(w, y int) []string {
 	return out
 }
 
-// laneRole describes a node's state beside its lane, in a column of w cells.
-func laneRole(s *diagnosis.State, w int) string {
+// laneRole describes a node's state beside its lane, in a column of w cells. Like the lane, whose lost connections are
+// in cuts, it leaves out a connection that is down only because the peer has failed.
+func laneRole(s *diagnosis.State, cuts []diagnosis.DownLink, w int) string {
 	const narrow = 10
 	down := 0
 	for _, l := range s.Links {
-		if l.Up == "no" && s.Role == "running" {
+		drawn := func(k diagnosis.DownLink) bool {
+			return (k.Peer == l.Peer || l.Peer == "") && !l.Lost.Before(k.From.Time) && !l.Lost.After(k.To.Time)
+		}
+		if l.Up == "no" && s.Role == "running" && slices.ContainsFunc(cuts, drawn) {
 			down++
 		}
 	}

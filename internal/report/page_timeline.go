@@ -96,7 +96,7 @@ func overviewChart(r *diagnosis.Result, a *summary.Answer, found []*diagnosis.Di
 	for i, d := range found[:min(len(found), maxOverviewRows)] {
 		row := findingRow(r, a, d, "incident")
 		if len(found) > 1 {
-			row.label = fmt.Sprintf("%d. %s", i+1, cmp.Or(d.Headline, d.Title))
+			row.label = fmt.Sprintf("%d. %s", i+1, d.TitleOfAll())
 		}
 		spec.rows = append(spec.rows, row)
 	}
@@ -117,7 +117,7 @@ func storyChart(r *diagnosis.Result, a *summary.Answer, s *story) chartSpec {
 		row := findingRow(r, a, d, "effect")
 		if len(spec.rows) <= maxEffectRows && len(row.spans) > 0 &&
 			diagnosis.AnyOverlaps(row.spans, spec.from, spec.to) {
-			row.label, row.detail = "Consequence", cmp.Or(d.Headline, d.Title)
+			row.label, row.detail = "Consequence", d.TitleOfAll()
 			spec.rows = append(spec.rows, row)
 		}
 	}
@@ -138,10 +138,8 @@ func storyChart(r *diagnosis.Result, a *summary.Answer, s *story) chartSpec {
 }
 
 func findingRow(r *diagnosis.Result, a *summary.Answer, d *diagnosis.Diagnosis, class string) chartRow {
-	return chartRow{
-		label: summary.Title(d), class: class, tip: summary.Title(d) + "\n" + a.Clock.When(d),
-		spans: summary.Spans(r, d),
-	}
+	title := cmp.Or(d.SharedTitle, summary.Title(d))
+	return chartRow{label: title, class: class, tip: title + "\n" + a.Clock.When(d), spans: summary.Spans(r, d)}
 }
 
 // involvedFirst orders lanes by the part that their nodes have in an incident, starting with its place.

@@ -32,6 +32,19 @@ func TestText_CurrentFindingLeads(t *testing.T) {
 	}
 }
 
+func TestText_ListCoversAllOccurrences(t *testing.T) {
+	recurring := newFinding("recurring", diagnosis.Resolved, 1)
+	recurring.Title, recurring.SharedTitle = "Refresh failed: timed out", "Refresh failed"
+	recurring.Occurrences = make([]diagnosis.Occurrence, 5)
+	got := renderText(t, &diagnosis.Result{Verdict: diagnosis.Problem, Diagnoses: []diagnosis.Diagnosis{
+		recurring, newFinding("single", diagnosis.Resolved, 2),
+	}}, TextOptions{})
+	if !strings.Contains(got, "2 earlier incidents (6 occurrences)\n") ||
+		!strings.Contains(got, "Refresh failed (5 times)") {
+		t.Errorf("got:\n%s", got)
+	}
+}
+
 func TestSummary_RecipeReferenceKeepsVersionAndInstallation(t *testing.T) {
 	recipe := &diagnosis.Recipe{ID: "recipe-reset", Title: "Reset the member"}
 	d := newFinding("diverged", diagnosis.Ongoing, 0)

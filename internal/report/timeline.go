@@ -89,10 +89,14 @@ func (t *timelineWriter) writeFullWidthEvent(m *diagnosis.Moment) {
 	case diagnosis.IncidentResolved:
 		lead += "✔ "
 	}
-	if m.Node != "" && m.IsIncident() {
-		text += " (" + m.Node + ")"
-	} else if m.Node != "" {
+	words := strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune(" ,;:()", r) })
+	unnamed := func(node string) bool { return !slices.Contains(words, node) }
+	switch {
+	case m.Node == "":
+	case !m.IsIncident():
 		text = m.Node + ": " + text
+	case slices.ContainsFunc(strings.Split(m.Node, ", "), unnamed):
+		text += " (" + m.Node + ")"
 	}
 	writeHanging(t.w, lead, textutil.Escape(text), t.width)
 }

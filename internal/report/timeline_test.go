@@ -45,3 +45,13 @@ func TestShortenDistinct(t *testing.T) {
 		}
 	}
 }
+
+func TestTimeline_NamesTheNodesOfAnIncidentOnce(t *testing.T) {
+	for what, want := range map[string]string{"er1 was cut off": "er1 was cut off", "er10 failed": "er10 failed (er1)"} {
+		var b strings.Builder
+		err := Timeline(&b, nil, []diagnosis.Moment{{Node: "er1", What: what, Kind: diagnosis.IncidentStarted}}, 80)
+		if err != nil || !strings.HasSuffix(b.String(), want+"\n") {
+			t.Errorf("got %q and %v, want %q", b.String(), err, want)
+		}
+	}
+}

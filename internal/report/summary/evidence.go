@@ -91,6 +91,7 @@ func mergeRepeats(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine {
 
 // dropSimilar keeps one row for each signature, node and error: the first, unless another is far more frequent. If the
 // place of a fault was inferred, one key row stands for its whole signature, because the connections are what matters.
+// The key rows of a failing dial are about its service, so they replace those that name other entities.
 func dropSimilar(rows []EvidenceLine, d *diagnosis.Diagnosis) []EvidenceLine {
 	const dominant = 5
 	var kept []EvidenceLine
@@ -101,7 +102,9 @@ func dropSimilar(rows []EvidenceLine, d *diagnosis.Diagnosis) []EvidenceLine {
 				o.Node == l.Node && (l.Node != "" || o.Source == l.Source)
 		})
 		shownByKey := func(o EvidenceLine) bool { return o.Key && o.Signature == l.Signature }
+		sameEntities := func(o EvidenceLine) bool { return shownByKey(o) && o.Message == l.Message }
 		switch {
+		case d.Dial != nil && slices.ContainsFunc(rows, shownByKey) && !slices.ContainsFunc(rows, sameEntities):
 		case len(d.Place) > 0 && !l.Key && l.Count == 1 && slices.ContainsFunc(rows, shownByKey):
 		case i < 0:
 			kept = append(kept, l)
@@ -197,7 +200,9 @@ func onCommonClock(r *diagnosis.Result, e *diagnosis.Evidence) diagnosis.Time {
 func inOccurrence(d *diagnosis.Diagnosis, at diagnosis.Time) bool {
 	end := d.Last
 	for _, o := range d.Occurrences {
-		if o.From.Equal(d.From.Time) {
+		if o.From.Equal(d.From.Time) && o.Status == diagnosis.Ongoing {
+			return at.IsZero() || !at.Before(o.From.Add(-incidentSlack))
+		} else if o.From.Equal(d.From.Time) {
 			end = o.Last
 		}
 	}

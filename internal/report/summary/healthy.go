@@ -112,21 +112,26 @@ func (a *Answer) restartNote(d *diagnosis.Diagnosis, down []diagnosis.Span) stri
 		textutil.Duration(longest))
 }
 
-// interruptionNote sums up the brief failures that recovered.
+// interruptionNote sums up the brief failures that recovered. It sets them apart from any findings, which it does not
+// count.
 func interruptionNote(r *diagnosis.Result) []string {
-	switch i := r.Interruptions; {
-	case i == nil:
+	i, kind := r.Interruptions, "interruption"
+	if i == nil {
 		return nil
+	}
+	if i.Count == 1 || i.Longest() < 10*time.Minute {
+		kind = "brief " + kind
+	}
+	if len(r.Diagnoses) > 0 {
+		kind = "other " + kind
+	}
+	switch subject := textutil.Count(i.Count, kind, kind+"s"); {
 	case i.Longest() < time.Second:
-		return []string{textutil.Count(i.Count, "brief interruption", "brief interruptions") + " recovered."}
+		return []string{subject + " recovered."}
 	case i.Count == 1:
-		return []string{"1 brief interruption recovered after " + textutil.Duration(i.Longest()) + "."}
-	case i.Longest() >= 10*time.Minute: // too long to be called brief
-		return []string{fmt.Sprintf("%s interruptions recovered; the longest lasted %s.",
-			textutil.Thousands(i.Count), textutil.Duration(i.Longest()))}
+		return []string{subject + " recovered after " + textutil.Duration(i.Longest()) + "."}
 	default:
-		return []string{fmt.Sprintf("%s brief interruptions recovered; the longest lasted %s.",
-			textutil.Thousands(i.Count), textutil.Duration(i.Longest()))}
+		return []string{subject + " recovered; the longest lasted " + textutil.Duration(i.Longest()) + "."}
 	}
 }
 

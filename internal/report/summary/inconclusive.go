@@ -24,7 +24,8 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 		a.Headline, a.Subtitle = excerptHeadline(r), join(" · ", describeNodes(r), a.Clock.logSpan(r))
 		if about.Finding.Unmatched {
 			a.Headline, a.Subtitle = about.Headline,
-				join(" · ", "unrecognized error", nodesUnlessInHeadline(about.Finding), a.Clock.When(about.Finding))
+				join(" · ", "unrecognized error", nodesUnlessIn(about.Headline, about.Finding),
+					a.Clock.When(about.Finding))
 		}
 		a.Finding, a.Explanation, a.Evidence = about.Finding, about.Explanation, about.Evidence
 		a.Steps, a.FirstStep, a.RemainingSteps = about.Steps, about.FirstStep, about.RemainingSteps

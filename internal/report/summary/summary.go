@@ -3,7 +3,6 @@
 package summary
 
 import (
-	"cmp"
 	"fmt"
 	"path"
 	"path/filepath"
@@ -116,7 +115,7 @@ func ForFinding(r *diagnosis.Result, d *diagnosis.Diagnosis) *Answer {
 	if d.Confidence == diagnosis.Possible && !d.Permanent {
 		severity += ", unconfirmed"
 	}
-	nodes := nodesUnlessInHeadline(d)
+	nodes := nodesUnlessIn(a.Headline, d)
 	if len(d.Place) > 0 || len(r.Nodes) == 1 && isNamedAfterFile(&r.Nodes[0]) {
 		nodes = ""
 	}
@@ -197,10 +196,10 @@ func ruledOutNote(d *diagnosis.Diagnosis) []string {
 	return []string{"Ruled out by the evidence files: " + textutil.And(titles) + "."}
 }
 
-// nodesUnlessInHeadline returns the names of d's nodes, or their count if there are more than three. It returns "" if
-// d's headline already names them all.
-func nodesUnlessInHeadline(d *diagnosis.Diagnosis) string {
-	unnamed := func(node string) bool { return node != diagnosis.ThisNode && !strings.Contains(Title(d), node) }
+// nodesUnlessIn returns the names of d's nodes, or their count if there are more than three. It returns "" if title
+// already names them all.
+func nodesUnlessIn(title string, d *diagnosis.Diagnosis) string {
+	unnamed := func(node string) bool { return node != diagnosis.ThisNode && !strings.Contains(title, node) }
 	switch {
 	case !slices.ContainsFunc(d.Nodes, unnamed):
 		return ""
@@ -221,14 +220,16 @@ func (a *Answer) FirstStepLabel() string {
 
 // listFindings adds a row for each finding. If all of them are resolved, the headline says so.
 func (a *Answer) listFindings(r *diagnosis.Result, found []*diagnosis.Diagnosis) {
+	occurrences := 0
 	for _, d := range found {
-		row := FindingRow{Finding: d, Status: statusOf(r, d), Title: cmp.Or(d.Headline, d.Title), When: "now"}
+		occurrences += max(len(d.Occurrences), 1)
+		row := FindingRow{Finding: d, Status: statusOf(r, d), Title: d.TitleOfAll(), When: "now"}
 		if d.Status != diagnosis.Ongoing || d.SeenOnce() {
 			row.When = a.Clock.dayOrTime(startOf(d))
 		}
 		var details []string
 		if len(r.Nodes) > 1 {
-			details = append(details, nodesUnlessInHeadline(d))
+			details = append(details, nodesUnlessIn(row.Title, d))
 		}
 		if n := len(d.Occurrences); n > 1 {
 			details = append(details, fmt.Sprintf("%d times", n))
@@ -242,6 +243,9 @@ func (a *Answer) listFindings(r *diagnosis.Result, found []*diagnosis.Diagnosis)
 	}
 	if a.Status == StatusResolved {
 		a.Headline = fmt.Sprintf("No current problems; %d earlier incidents", len(found))
+		if occurrences > len(found) {
+			a.Headline += fmt.Sprintf(" (%s occurrences)", textutil.Thousands(occurrences))
+		}
 		a.Subtitle = a.describeAnalyzedInput(r)
 	}
 }

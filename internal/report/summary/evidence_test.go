@@ -1,0 +1,32 @@
+package summary
+
+import (
+	"testing"
+	"time"
+
+	"zlog/internal/diagnosis"
+)
+
+func atHour(hour int) diagnosis.Time {
+	return diagnosis.Time{Time: time.Date(2026, 5, 4, hour, 0, 0, 0, time.UTC)}
+}
+
+func TestEvidence_OngoingIncidentCountsItsLatestLines(t *testing.T) {
+	d := &diagnosis.Diagnosis{Evidence: []diagnosis.Evidence{
+		{Source: "a.log", Line: 1, Time: atHour(1), Count: 258}, {Source: "a.log", Line: 900, Time: atHour(4), Count: 1},
+	}}
+	d.SetOccurrences([]diagnosis.Occurrence{{From: atHour(1), Last: atHour(1), Status: diagnosis.Ongoing}})
+	if got := selectEvidence(&diagnosis.Result{}, d); len(got) != 1 || got[0].Count != 259 {
+		t.Errorf("got %+v, want one row for 259 lines", got)
+	}
+}
+
+func TestEvidence_FailingDialQuotesItsOwnService(t *testing.T) {
+	d := &diagnosis.Diagnosis{Dial: &diagnosis.DialIncident{Service: "billing"}, Evidence: []diagnosis.Evidence{
+		{Source: "a.log", Line: 1, Node: "a", Text: "inventory", Message: 1},
+		{Source: "a.log", Line: 2, Node: "a", Text: "billing", Message: 2, Key: true},
+	}}
+	if got := selectEvidence(&diagnosis.Result{}, d); len(got) != 1 || got[0].Text != "billing" {
+		t.Errorf("got %+v, want only the line about billing", got)
+	}
+}
