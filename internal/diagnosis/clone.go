@@ -22,7 +22,7 @@ func (r *Result) Clone() *Result {
 	}
 	for i := range r.Diagnoses {
 		d, c := &r.Diagnoses[i], &clone.Diagnoses[i]
-		c.Permanent = d.Permanent
+		c.Permanent, c.SharedTitle = d.Permanent, d.SharedTitle
 		for k, e := range d.Evidence {
 			c.Evidence[k].Message = e.Message
 		}

@@ -5,10 +5,14 @@ import "testing"
 func TestClone_KeepsWhatRenderingNeeds(t *testing.T) {
 	r := &Result{Sources: []Source{{Host: "secret"}}, Diagnoses: []Diagnosis{{
 		Evidence: []Evidence{{Message: 7}}, Remediation: []Step{{Purpose: "Reset it.", ReadOnly: true}},
+		SharedTitle: "Refresh failed",
 	}}}
 	c := r.Clone()
 	if d := c.Diagnoses[0]; d.Evidence[0].Message != 7 || d.Remediation[0] != r.Diagnoses[0].Remediation[0] {
 		t.Errorf("got %+v", d)
+	}
+	if got := c.Diagnoses[0].TitleOfAll(); got != "Refresh failed" {
+		t.Errorf("the title of all occurrences is %q", got)
 	}
 	if c.Diagnoses[0].Evidence[0].Line = 1; r.Diagnoses[0].Evidence[0].Line != 0 || c.Sources[0].Host != "" {
 		t.Error("the copy shares memory with the original, or has its host")
