@@ -50,8 +50,9 @@ func TestIncidentMap(t *testing.T) {
 			failed api bergen-app01 ctrl1; failed api bergen-app01 ctrl2;
 			failed api bergen-app01 ctrl3; related hosting bergen-app01 grafana; related hosting bergen-app01 pacs`,
 		"networks/partial-upgrade": `
-			affected client ci-runner; related router er-ams; related router er-turku; failed controller ctrl1;
-			failed controller ctrl2; failed controller ctrl3; affected host turku-app01; affected service billing-api;
+			affected client ci-runner; related router er-ams; related router er-syd; related router er-turku;
+			failed controller ctrl1; failed controller ctrl2; failed controller ctrl3;
+			affected host turku-app01; affected service billing-api;
 			affected service inventory; affected service pacs; working edge ci-runner er-ams;
 			working control er-ams ctrl2; related raft ctrl1 ctrl2; related raft ctrl1 ctrl3; related raft ctrl2 ctrl3;
 			related edge turku-app01 er-turku; related hosting turku-app01 billing-api;

@@ -70,6 +70,9 @@ func (n *network) mapFailure(m *mapBuilder, f *finding.Failure, core inventory.S
 		if r == nil || !n.isWarning(line.Signature) {
 			continue
 		}
+		if f.Layer == rules.DialLayer { // a dial's observers are only those on the path that the finding describes
+			m.add(observer, diagnosis.MapRelated)
+		}
 		for _, e := range r.entities {
 			if e = e.Resolve(); e != nil && (e.Kind == inventory.Backend || e.Kind == inventory.IdentityProvider) {
 				m.fail(observer, e, r.reason, line.Count)
