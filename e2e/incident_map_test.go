@@ -54,7 +54,7 @@ func TestIncidentMap(t *testing.T) {
 			failed controller ctrl1; failed controller ctrl2; failed controller ctrl3;
 			affected host turku-app01; affected service billing-api;
 			affected service inventory; affected service pacs; working edge ci-runner er-ams;
-			working control er-ams ctrl2; related raft ctrl1 ctrl2; related raft ctrl1 ctrl3; related raft ctrl2 ctrl3;
+			working control er-ams ctrl3; related raft ctrl1 ctrl2; related raft ctrl1 ctrl3; related raft ctrl2 ctrl3;
 			related edge turku-app01 er-turku; related hosting turku-app01 billing-api;
 			related hosting turku-app01 inventory; related hosting turku-app01 pacs`,
 		"networks/backend-stopped": `
