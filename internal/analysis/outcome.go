@@ -107,6 +107,10 @@ func briefTimeline(s *cluster.History, ds []diagnosis.Diagnosis) ([]diagnosis.Mo
 			incidents = append(incidents, ds[i].Occurrences...)
 		}
 	}
+	if i := slices.IndexFunc(incidents,
+		func(o diagnosis.Occurrence) bool { return o.From.Equal(ds[0].From.Time) }); i > 0 {
+		incidents[0], incidents[i] = incidents[i], incidents[0] // the reported occurrence matters most
+	}
 	return s.KeyMoments(maxTimelineEvents, incidents)
 }
 

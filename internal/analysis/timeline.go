@@ -128,7 +128,8 @@ func incidentEvents(d *diagnosis.Diagnosis) []diagnosis.Moment {
 			nodes = slices.Compact(slices.Sorted(slices.Values(slices.Concat(nodes, d.Place))))
 		}
 		e := diagnosis.Moment{
-			Time: oc.From, Node: strings.Join(nodes, ", "), What: d.Title, Count: 1, Kind: diagnosis.IncidentStarted,
+			Time: oc.From, Node: strings.Join(nodes, ", "), What: d.TitleOf(&oc), Count: 1,
+			Kind: diagnosis.IncidentStarted,
 		}
 		if i := slices.IndexFunc(d.Evidence,
 			func(v diagnosis.Evidence) bool { return v.Time.Equal(oc.From.Time) }); i >= 0 {
@@ -137,7 +138,7 @@ func incidentEvents(d *diagnosis.Diagnosis) []diagnosis.Moment {
 		events = append(events, e)
 		if oc.Status == diagnosis.Resolved && !oc.Until.IsZero() {
 			events = append(events, diagnosis.Moment{
-				Time: oc.Until, Node: e.Node, What: "Resolved: " + d.Title, Count: 1, Kind: diagnosis.IncidentResolved,
+				Time: oc.Until, Node: e.Node, What: "Resolved: " + e.What, Count: 1, Kind: diagnosis.IncidentResolved,
 			})
 		}
 	}
