@@ -135,3 +135,18 @@ func TestViews_ShowOnlyAffectedNodes(t *testing.T) {
 		})
 	}
 }
+
+func TestViews_ConnectionThatOneEndHasLostIsNotUp(t *testing.T) {
+	_, out, _ := runZlog(t, "", "state", "--at", "2026-08-31 10:40", "testdata/networks/site-uplink-down")
+	if !strings.Contains(unwrap(out), "but not yet noticed here") {
+		t.Error(out)
+	}
+}
+
+func TestViews_ConsequenceNamesAllOfItsServices(t *testing.T) {
+	r := diagnoseJSON(t, "", "testdata/networks/partial-upgrade")
+	i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "dial-nobody-hosts" })
+	if d := r.Diagnoses[i]; d.Headline != "" || !strings.Contains(d.Summary, "billing-api, inventory and pacs") {
+		t.Errorf("%s: %s", d.Headline, d.Summary)
+	}
+}

@@ -230,6 +230,8 @@ func (hist *History) connectionsAt(n *Node, at time.Time) []diagnosis.Link {
 			hist.describeLoss(&link, n.lossAfter(c), at)
 		} else if c.Kind == diagnosis.HostedService {
 			hist.doubtHosting(&link, at)
+		} else {
+			hist.doubtByPeer(&link, n, c, at)
 		}
 		link.Why += c.attribution()
 		links = append(links, link)
@@ -246,6 +248,20 @@ func (c *connectionChange) attribution() string {
 		return ""
 	}
 	return ", according to " + c.witness
+}
+
+// doubtByPeer makes a connection unknown if its other end has lost it. One end can take minutes longer to notice.
+func (hist *History) doubtByPeer(link *diagnosis.Link, n *Node, up *connectionChange, at time.Time) {
+	peer := hist.node(up.Peer)
+	for i := 0; peer != nil && i < len(peer.connections); i++ {
+		c := &peer.connections[i]
+		if c.Kind == up.Kind && c.Peer == n.Name && c.State == connection.Down &&
+			c.Time.Sub(up.Time) > event.Nearby && !c.Time.After(at) && (c.until.IsZero() || c.until.After(at)) {
+			link.Up, link.Why = "unknown", "lost by "+peer.Name+" at "+timeSeenFrom(c.Time, at)+", but not yet noticed here"
+			link.Lost.Time = c.Time
+			return
+		}
+	}
 }
 
 // doubtHosting makes a hosted service unknown if an incident at a time left it without terminators. A tunneler logs

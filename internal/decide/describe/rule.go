@@ -26,6 +26,9 @@ func describeRule(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnosi
 	}
 	labelEvidence(d, rule.Labels, value)
 	d.Headline = fillComplete(cmp.Or(c.Best.Variant.Headline, pick(c, rule.Headline, rule.ResolvedHeadline)), value)
+	if c.Origin != nil && len(affectedServices(c)) > 1 { // the headline would name only one of them
+		d.Headline = ""
+	}
 	steps := rule.Remedy.Get()
 	if after := rule.AfterRecovery.Get(); len(after) > 0 && d.Status == diagnosis.Resolved {
 		steps, d.AfterRecovery = after, true
@@ -59,11 +62,30 @@ func placeholderValues(c *finding.Candidate) rules.ValueFunc {
 			}
 		case "versions", "newest-version", "behind":
 			return cmp.Or(c.Scope.Value(name, c.Best), versionValues(c)[name])
+		case "dial.services":
+			if all := affectedServices(c); c.Origin != nil && len(all) > 1 { // they fail for one reason
+				return listNames(all)
+			}
 		case "count":
 			return strconv.Itoa(c.Count)
 		}
 		return c.Scope.Value(name, c.Best)
 	}
+}
+
+// affectedServices returns the services whose dials fail, over all subjects of a rule.
+func affectedServices(c *finding.Candidate) []string {
+	services := map[string]bool{}
+	for _, subject := range c.Subjects {
+		for _, m := range subject.Solutions[0].Evidence {
+			if c.Scope.Dials != nil && c.Scope.Dials.Incident(m) != nil {
+				for _, name := range c.Scope.Dials.Incident(m).Services {
+					services[name] = true
+				}
+			}
+		}
+	}
+	return textutil.SortedKeys(services)
 }
 
 // journalTime formats t for journalctl's --since and --until, or returns "" if t has no real date.
