@@ -100,11 +100,11 @@ signatures:
       - totp code did not verify # sdk-golang/edge-apis/clients_shared.go, from 2.0.0
     meaning: The six-digit code is not currently valid for this identity.
     causes:
-      - cause: The code expired during entry. Each code lasts 30 seconds.
       - cause: The clock on the phone or the controller is wrong.
         check: run `date -u` on the controller's host, and confirm that the phone sets its time automatically.
       - cause: The code belongs to a different identity or to an MFA enrollment that has been replaced.
         check: compare the account name in the authenticator app.
+      - cause: The code was mistyped, or is more than about a minute old.
     steps:
       - do: Enter the next code as soon as it appears.
       - do: Compare the controller's clock with the phone's.

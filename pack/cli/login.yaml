@@ -249,8 +249,8 @@ signatures:
     causes:
       - cause: The username or password was not provided.
         if: {text: [required but not provided]}
-      - cause: The controller's CA is not yet cached on this host.
-        check: '`~/.config/ziti/certs` has no file for this controller.'
+      - cause: The controller's CA is not yet cached on this host, or differs from the cached one.
+        check: '`~/.config/ziti/certs` has no file for this controller, or a warning about cached certs comes first.'
         confirmed-by: [Cannot accept certs]
     steps:
       - do: Pass the username, password and CA as options. Use a variable to keep the password out of the script.

@@ -197,7 +197,7 @@ signatures:
           external ID.
       - do: >-
           If the controller issued it, re-enroll the identity with a new token. On `ENROLLMENT_EXISTS`, delete its
-          unused enrollment first.
+          unused enrollment first. The old authenticator remains, so delete it once the device has enrolled.
         command: ziti edge create enrollment ott {identityId} -d 1440 -o identity.jwt
         warning: do not use `--re-enroll`, which immediately deletes the authenticator and prints no usable JWT.
       - do: If the certificate's dates are valid, correct the controller's clock.
@@ -209,7 +209,8 @@ signatures:
         command: ziti edge list auth-policies 'id="{authPolicyId}"' -j
       - do: >-
           Create a temporary policy that allows expired certificates. Add `--secondary-req-totp` and
-          `--secondary-req-ext-jwt-signer ID` if the original policy requires them.
+          `--secondary-req-ext-jwt-signer ID` if the original policy requires them. It allows no password or external
+          JWT as the primary method.
         command: ziti edge create auth-policy expired-{identityId} --primary-cert-allowed --primary-cert-expired-allowed
       - do: >-
           Assign the temporary policy, so that ziti-edge-tunnel or the desktop or mobile client can renew

@@ -406,7 +406,9 @@ signatures:
           a wrong value locks out every user of the signer once their clients refresh it. In 2.x, the update clears
           the signer's tags.
         versions: '>=1.4'
-    see-also: In 2.0 and later, only enrollment logs this message. Failed authentication gives no reason.
+    see-also: >-
+      In 2.0 and later, enrollment and secondary JWT checks log the mismatch, but failed primary authentication gives
+      no reason.
 
   - id: idp-token-without-key-id
     aliases: [api-token-refused]

@@ -40,7 +40,9 @@ signatures:
     severity: error
     program: controller
     texts:
-      - ignoring links message processed from old router connection
+      - {text: 'ignoring links message processed from old router connection', level: info}
+    capture: [routerId, linkId]
+    harmless: [{times: 10, same: [routerId, linkId]}]
     bug: {issue: openziti/ziti#4196, fixed: [2.1.0], conclusive: false}
     meaning: >-
       Late cleanup of the old control channel removed the new connection and its links, so the controller routes
@@ -54,7 +56,9 @@ signatures:
     severity: error
     program: controller
     texts:
-      - ignoring links message processed after router disconnected
+      - {text: 'ignoring links message processed after router disconnected', level: info}
+    capture: [routerId, linkId]
+    harmless: [{times: 10, same: [routerId, linkId]}]
     bug: {issue: openziti/ziti#4196, fixed: [2.1.0], conclusive: false}
     meaning: >-
       Late cleanup of the old control channel also removed the new connection's entry. The message is normal during a
@@ -314,7 +318,10 @@ signatures:
     severity: error
     program: controller
     texts:
-      - no existing channel found for underlay, but isFirstGroupConnection not set, closing connection
+      - text: no existing channel found for underlay, but isFirstGroupConnection not set, closing connection
+        level: info
+    capture: [underlayId]
+    harmless: [{times: 10, same: [underlayId]}]
     bug: {issue: openziti/ziti#4247, fixed: [2.1.0], since: '2.0.0', conclusive: false}
     meaning: >-
       After a controller goes down without closing the channel, the router holds it for up to 15 minutes and its new

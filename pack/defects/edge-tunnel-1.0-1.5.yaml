@@ -145,7 +145,8 @@ signatures:
     bug: {issue: openziti/ziti-tunnel-sdk-c#1073, fixed: [1.3.3], since: '0.22.11', conclusive: false}
     meaning: >-
       Address and CA bundle updates are not written to the identity file, so the tunneler may fail to connect after a
-      restart. Versions 1.1.4.1 and 1.1.4.2 also include the fix.
+      restart. Versions 1.1.4.1 and 1.1.4.2 also include the fix. Healthy logs have the same info message, so zlog
+      does not report this bug from a log.
     steps:
       - do: >-
           Upgrade the tunneler to 1.3.3 or later before its next restart, and keep the old controller address
@@ -173,7 +174,9 @@ signatures:
     texts:
       - 'endpoint state change reported: woken['
     bug: {issue: openziti/ziti-sdk-c#761, fixed: [1.2.5], conclusive: false}
-    meaning: The crash has been seen on macOS, where the log ends at the state change message.
+    meaning: >-
+      The crash has been seen on macOS, where the log ends at the state change message. Every wake or unlock logs that
+      info message, so only `zlog explain` recognizes it.
     steps:
       - do: Restart the tunneler, or reconnect in the app.
 

@@ -75,7 +75,9 @@ signatures:
       - successfully generated extended cert
       - successfully verified extended cert
     bug: {issue: openziti/ziti-sdk-c#1111, fixed: [1.18.5], since: '1.11.2', conclusive: false}
-    meaning: The renewal causes a use-after-free, which strikes no later than the identity's next authentication.
+    meaning: >-
+      The renewal causes a use-after-free, which strikes no later than the identity's next authentication. Every
+      successful renewal logs the same info messages, so only `zlog explain` recognizes them.
     steps:
       - do: Restart the tunneler if it has not restarted automatically.
 
@@ -206,7 +208,9 @@ signatures:
     texts:
       - using OIDC authentication method
     bug: {issue: openziti/ziti-sdk-c#961, fixed: [1.9.7], since: '1.7.15', conclusive: false}
-    meaning: Every startup fails against a controller before 1.4.0 that has OIDC enabled, as seen with 1.1.15.
+    meaning: >-
+      Every startup fails against a controller before 1.4.0 that has OIDC enabled, as seen with 1.1.15. Healthy logs
+      have the same info message, so zlog does not report this bug from a log.
     steps:
       - do: Upgrade the tunneler to 1.10.1 or later, or the controller to 1.4.0 or later.
 
@@ -301,7 +305,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#1117, fixed: [1.18.6], conclusive: false}
     meaning: >-
       A refresh request was lost when its connection dropped. All later refreshes are skipped, so the identity loses
-      access. An occasional message at debug level is normal.
+      access. The message is logged only at debug level, and an occasional one is normal.
     steps:
       - do: Restart the tunneler.
 

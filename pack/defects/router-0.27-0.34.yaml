@@ -87,7 +87,9 @@ signatures:
     severity: error
     program: router
     texts:
-      - duplicate link detected. closing other link (current link id is < than new link id)
+      - {text: 'duplicate link detected. closing other link (current link id is < than new link id)', level: info}
+    capture: [currentLinkId, currentLinkIteration]
+    harmless: [{times: 10, same: [currentLinkId, currentLinkIteration]}]
     bug: {issue: openziti/ziti#1741, fixed: [0.32.2], conclusive: false}
     meaning: >-
       The peer has lost the link, but this router still holds it and closes each new one. A single message is normal
@@ -101,9 +103,13 @@ signatures:
     severity: error
     program: router
     texts:
-      - duplicate link detected. closing
+      - {text: 'duplicate link detected. closing current link (current link id is > than new link id)', level: info}
+    capture: [currentLinkId]
+    harmless: [{times: 10, same: [currentLinkId]}]
     bug: {issue: openziti/ziti#1645, fixed: [0.31.4], conclusive: false}
-    meaning: Both routers use the same link ID and cannot agree on which duplicate to close.
+    meaning: >-
+      Both routers use the same link ID and cannot agree on which duplicate to close. A single message is normal when
+      two routers dial each other at the same time.
     steps:
       - do: Restart either router.
 

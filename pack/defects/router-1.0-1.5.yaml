@@ -27,7 +27,8 @@ signatures:
     bug: {issue: openziti/ziti#2692, fixed: [1.3.2], since: '1.3.0', conclusive: false}
     meaning: >-
       The controller sends an empty list, which the router saves before disconnecting, so a restart does not help. The
-      message is legitimate if a controller really was removed.
+      message is legitimate if a controller really was removed. Healthy logs have the same info message, so zlog does
+      not report this bug from a log.
     steps:
       - do: >-
           Upgrade the controller to 1.3.2 or later. Then stop the router, delete the `endpoints` file in its

@@ -12,7 +12,7 @@ signatures:
     bug: {issue: openziti/ziti#3867, fixed: [1.6.18, 2.0.1, 2.1.0], conclusive: false}
     meaning: >-
       Only the first service gets an iptables rule, so connections to the second time out. In fixed versions, the
-      message is harmless.
+      message is harmless. Healthy logs have it too, at info level, so only `zlog explain` recognizes it.
     steps:
       - do: Give each service a unique hostname.
         warning: clients that use the old hostname lose access to the renamed service.
@@ -267,7 +267,9 @@ signatures:
     severity: error
     program: router
     texts:
-      - multi-underlay channel closed, abandoning dial
+      - {text: 'multi-underlay channel closed, abandoning dial', level: info}
+    capture: {channel: _context}
+    harmless: [{times: 1000, same: [channel]}]
     bug: {issue: openziti/channel#197, fixed: [1.6.6], since: '1.6.0', conclusive: false}
     meaning: >-
       The channel closed while dialing an underlay, and the dialer loops indefinitely. A single message is normal.

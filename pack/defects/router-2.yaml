@@ -186,7 +186,7 @@ signatures:
     frames:
       - router/state.(*ManagerImpl).RouterDataModel
       - router/state.(*ManagerImpl).SetRouterDataModel
-    bug: {issue: openziti/ziti#3778, fixed: [2.0.0], since: '2.0.0-pre5'}
+    bug: {issue: openziti/ziti#3778, fixed: [2.0.0], since: '2.0.0-pre4'}
     meaning: >-
       In 2.0 pre-releases, the router stops hosting or intercepting new services. A goroutine dump shows it sleeping
       indefinitely.

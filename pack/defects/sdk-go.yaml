@@ -76,7 +76,8 @@ signatures:
     bug: {issue: openziti/sdk-golang#999, product: OpenZiti, fixed: [2.1.0], conclusive: false}
     meaning: >-
       The hosting application drops the dial instead of rejecting it. Late data for a closed connection logs the same
-      message. The fix is in sdk-golang 2.0.0-pre4, and in 1.8 after 1.8.1.
+      info or debug message, so only `zlog explain` recognizes it. The fix is in sdk-golang 2.0.0-pre4, and in 1.8
+      after 1.8.1.
     steps:
       - do: Retry the dial, and host the service on more than one instance.
       - do: >-

@@ -174,7 +174,7 @@ signatures:
     bug: {issue: openziti/ziti#3867, fixed: [1.6.18, 2.0.1, 2.1.0], conclusive: false}
     meaning: >-
       Only the first service gets an iptables rule, so connections to the second time out. In fixed versions, the
-      message is harmless.
+      message is harmless. Healthy logs have it too, at info level, so only `zlog explain` recognizes it.
     steps:
       - do: Give each service a unique hostname.
         warning: clients that use the old hostname lose access to the renamed service.

@@ -80,7 +80,8 @@ signatures:
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/zrok#244, fixed: [0.3.2]}
     meaning: >-
-      The response arrived before the terminal UI was ready. The environment exists on the server but was not saved
+      `zrok enable` crashed while reporting its result to a terminal UI that was not running. If the request failed,
+      the crash hides the server's error. If it succeeded, the environment exists on the server but was not saved
       locally.
     steps:
       - do: Rerun `zrok enable` in an interactive terminal.

@@ -210,7 +210,9 @@ diagnoses:
         command: '@test-port {fails.address.host|the other router} {fails.address.port|the port}'
         run-on: '{link.from|the dialing router}'
       - do: If the connection is refused, start the router on {link.to|the other host}.
-      - do: If it times out, open the port in the firewalls or VPN on the path. The link recovers within five minutes.
+      - do: >-
+          If it times out, open the port in the firewalls or VPN on the path. The link recovers within five minutes,
+          or an hour if the peer is marked unhealthy.
     confirm:
       - command: ziti fabric list links
         expect: no link between the two routers

@@ -186,3 +186,4 @@ signatures:
       - using %s authentication method # ziti-sdk-c/library/ziti.c, from 1.9.5
     capture: [controller, ctx]
     meaning: DNS, connectivity and the server certificate are working. Authentication comes next and can still fail.
+    see-also: If the tunneler crashes right after `using OIDC authentication method`, see `defect-ziti-sdk-c-961`.

@@ -48,8 +48,10 @@ diagnoses:
           Update the chain files and CA bundles that contain it.
         warning: Do not create a new root CA. Every router and identity would have to re-enroll.
         if: {text: [role=CA]}
-      - do: "Reissue {f.node}'s certificate from the CA that issued it."
-        command: zlog rules show recipe-controller-certificate
+      - do: >-
+          Renew {f.node}'s certificate through its package, image or chart. If you issued it yourself, use
+          `recipe-controller-certificate` instead.
+        command: zlog rules show recipe-renew-certificates
         warning: Keep the same root CA, SANs and SPIFFE ID, or peers will reject the new certificate.
         if: {not-text: [kind=router]}
       - do: "Re-enroll the router. If the file is in `alt_server_certs`, renew it at its issuer instead."

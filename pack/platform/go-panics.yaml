@@ -82,7 +82,7 @@ signatures:
       stack trace can be ignored.
     causes:
       - cause: >-
-          The setting in square brackets is missing or invalid. `[db] or [raft]` (`[db] or [cluster]` in 1.6 and
+          The setting in square brackets is missing or invalid. `[db] or [raft]` (`[db] or [cluster]` in 1.4 and
           later) can also mean that the section uses another version's name.
         if: {not-text: [SPIFFE, interface conversion]}
       - cause: The controller's certificate has no `spiffe://` URI.

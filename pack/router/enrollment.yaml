@@ -287,7 +287,7 @@ signatures:
       - cause: >-
           No address follows `https://`, so the variable for it is unset: `ziti.env` or `.env` is empty, missing or
           not writable by the controller's container.
-        check: inspect the file with `ls -l` and `cat`.
+        check: inspect `/persistent/ziti.env` in the controller's container.
         if: {text: [waiting for], not-text: ['https://…:']}
       - cause: No hostname follows `https://`, so the variable for it is unset in `ziti.env` or `.env`.
         if: {text: ['https://:']}
@@ -300,13 +300,20 @@ signatures:
         run-on: the container host
         if: {text: ['https://…:'], not-text: ['https://:']}
       - do: Check the environment file's owner and whether it sets the controller's address.
-        command: ls -l ziti.env .env; grep -i ADVERTISED ziti.env .env
-        run-on: the container host, in the Compose file's directory
+        command: >-
+          docker exec {.container|the controller container}
+          sh -c 'ls -l /persistent/ziti.env; grep ADVERTISED /persistent/ziti.env'
+        run-on: the container host
+      - do: With Compose, set any missing address in `.env`, in the Compose file's directory.
+        run-on: the container host
       - do: >-
-          If `ziti.env` is empty, give it to the container's user: 2171, or 1000 in older images.
+          If `ziti.env` is empty and bind-mounted from the host, give it to the container's user: 2171, or 1000 in older
+          images.
         command: sudo chown {.uid|the user ID} ziti.env
-        run-on: the container host, in the Compose file's directory
-      - do: Restart the controller's container, which fills the file, and then the router's.
+        run-on: the container host, in the directory that holds the file
+      - do: >-
+          Recreate the controller's container and then the router's, keeping their volumes. The controller writes
+          `ziti.env` only until it is initialized; after that, correct the file by hand first.
         run-on: the container host
 
 diagnoses:

@@ -68,3 +68,4 @@ signatures:
     meaning: >-
       The router received updated controller endpoints or a new leader. `removing old ctrl` means that a controller
       has left the cluster.
+    see-also: If a 1.3.0 or 1.3.1 controller made the router remove every endpoint, see `defect-ziti-2692`.

@@ -242,7 +242,8 @@ signatures:
     retried: {once: true}
     meaning: >-
       The client falls back to the controllers in its identity file, which is harmless with a single controller. If it
-      gets a `401` and other requests fail too, the problem is authentication.
+      gets a `401` and other requests fail too, the problem is authentication. Recent SDK versions log this only at
+      debug level.
     steps:
       - do: Check whether the application works; if so, no action is needed.
         run-on: the affected host

@@ -38,7 +38,9 @@ signatures:
       - do: Look up `connectTimeoutSeconds` for the service.
         command: ziti edge list service configs {service} -j
         if: {text: [context deadline exceeded]}
-      - do: If it is 0, which fails every dial immediately, remove it or set it to a few seconds.
+      - do: >-
+          If it is 0 and a router intercepts the service, remove it, because 0 fails every dial there. `ziti tunnel`
+          treats 0 as 15 seconds.
         if: {text: [context deadline exceeded]}
       - do: Start the tunneler or application that hosts the service, and check that it has a Bind policy.
         if: {text: [has no terminators]}

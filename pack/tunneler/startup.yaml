@@ -29,7 +29,9 @@ signatures:
         command: sudo ziti tunnel tproxy -i {.identity}.json
         run-on: the tunneler's host
         if: {text: [permission denied, operation not permitted]}
-      - do: Start the tunneler with a different resolver address.
+      - do: >-
+          If that process listens on all addresses, bind it to specific ones. Then start the tunneler with a different
+          resolver address.
         command: sudo ziti tunnel tproxy -i {.identity}.json --resolver udp://127.0.0.2:53
         run-on: the tunneler's host
         if: {text: [address already in use]}

@@ -370,12 +370,14 @@ signatures:
     meaning: The agent could not restore a saved share or access at startup, and will retry.
     causes:
       - cause: The network is not up yet, or the zrok instance is down.
-      - cause: The share was deleted in the web console.
+      - cause: For an access, the share that it connects to was deleted.
         check: run `zrok2 agent status`.
     steps:
       - do: Wait a few minutes, then check whether the share is back (`zrok agent status` in 1.x).
         command: zrok2 agent status
         run-on: the zrok host
-      - do: If it is not, recreate the share.
+      - do: >-
+          If it is not, release it with `zrok2 agent release share` or `zrok2 agent release access`, then recreate it.
+          Otherwise, the agent keeps retrying and can start a duplicate.
         run-on: the zrok host
         warning: unless its name is reserved, the share gets a new address and existing links stop working.
