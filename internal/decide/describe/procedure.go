@@ -79,11 +79,7 @@ func possibleVersions(c *finding.Candidate) []rules.VersionRange {
 	}
 	var out []rules.VersionRange
 	for _, name := range c.Nodes {
-		var lines []string
-		if h := c.Scope.History; h != nil {
-			lines = h.Texts(name, maxDetectionLines)
-		}
-		out = append(out, c.Scope.Rules.PossibleVersions(c.Scope.Node(name).Version, lines))
+		out = append(out, c.Scope.PossibleVersions(name))
 	}
 	return out
 }

@@ -73,15 +73,13 @@ func placeholderValues(c *finding.Candidate) rules.ValueFunc {
 	}
 }
 
-// affectedServices returns the services whose dials fail, over all subjects of a rule.
+// affectedServices returns the services whose dials fail, over all solutions of a rule.
 func affectedServices(c *finding.Candidate) []string {
 	services := map[string]bool{}
-	for _, subject := range c.Subjects {
-		for _, m := range subject.Solutions[0].Evidence {
-			if c.Scope.Dials != nil && c.Scope.Dials.Incident(m) != nil {
-				for _, name := range c.Scope.Dials.Incident(m).Services {
-					services[name] = true
-				}
+	for _, m := range c.Facts() {
+		if dials := c.Scope.Dials; dials != nil && dials.Incident(m) != nil {
+			for _, name := range dials.Incident(m).Services {
+				services[name] = true
 			}
 		}
 	}

@@ -95,6 +95,21 @@ func (c *Candidate) AllLines() []*event.Match {
 	return slices.Concat(c.Lines, c.Recoveries, c.Supporting)
 }
 
+// Facts returns the facts on which any solution of a Rule rests.
+func (c *Candidate) Facts() []*event.Match {
+	var facts []*event.Match
+	for _, subject := range c.Subjects {
+		for _, solution := range subject.Solutions {
+			for _, m := range solution.Evidence {
+				if _, isFact := m.Fact(); isFact {
+					facts = append(facts, m)
+				}
+			}
+		}
+	}
+	return facts
+}
+
 // Operation returns the operation that fails, or "" if it is unknown.
 func (c *Candidate) Operation() string {
 	if c.Signature == nil {

@@ -32,6 +32,27 @@ type Scope struct {
 	// limitations that could hide a problem, such as the missing log of an unreachable member
 	Blind  []diagnosis.Unassessed
 	Pasted map[event.Position]bool // lines in no log format that were taken to be pasted messages
+
+	versions map[string]rules.VersionRange // by node; see PossibleVersions
+}
+
+// maxVersionLines is how many of a node's first lines are searched for signs of its version.
+const maxVersionLines = 200
+
+// PossibleVersions returns the versions that a node can have.
+func (s *Scope) PossibleVersions(node string) rules.VersionRange {
+	if r, known := s.versions[node]; known {
+		return r
+	}
+	var lines []string
+	if s.History != nil {
+		lines = s.History.Texts(node, maxVersionLines)
+	}
+	if s.versions == nil {
+		s.versions = map[string]rules.VersionRange{}
+	}
+	s.versions[node] = s.Rules.PossibleVersions(s.Node(node).Version, lines)
+	return s.versions[node]
 }
 
 // Source returns the statistics of a source, or zero values if it is unknown.
