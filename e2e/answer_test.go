@@ -105,10 +105,13 @@ func checkStepWarnings(t *testing.T, answer string, procedure []diagnosis.Step) 
 		}
 		return 0
 	}
+	var recipes []string // those that are long enough to be collapsed, in order
 	lengths := map[string]int{}
 	for _, step := range procedure {
 		if step.Recipe != nil {
-			lengths[step.Recipe.ID]++
+			if lengths[step.Recipe.ID]++; lengths[step.Recipe.ID] == 3 {
+				recipes = append(recipes, step.Recipe.ID)
+			}
 		}
 	}
 	normalize := func(s string) string { return strings.ToLower(strings.TrimRight(unwrap(s), ".:")) }
@@ -116,8 +119,12 @@ func checkStepWarnings(t *testing.T, answer string, procedure []diagnosis.Step) 
 		instruction, warning, _ := strings.Cut(item, " Warning: ")
 		instruction, warning = normalize(instruction), normalize(warning)
 		var sources, warnings []string
+		recipe := ""
+		if strings.Contains(instruction, "which --verbose shows") && len(recipes) > 0 {
+			recipe, recipes = recipes[0], recipes[1:]
+		}
 		for _, step := range procedure {
-			referenced := step.Recipe != nil &&
+			referenced := step.Recipe != nil && step.Recipe.ID == recipe &&
 				strings.Contains(instruction, fmt.Sprintf("(%d steps, which --verbose shows)", lengths[step.Recipe.ID]))
 			if referenced || strings.HasPrefix(instruction, normalize(step.Instruction())) {
 				sources = append(sources, step.Do)

@@ -1,5 +1,5 @@
 diagnoses:
   - id: mesh-lost
-    remedy: [{do: Look., recipe: look-at}]
+    remedy: [{do: Look., command: ls, recipe: look-at}]
 recipes:
   - {id: look-at, steps: [{do: Look at it.}]}
