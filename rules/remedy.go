@@ -17,7 +17,7 @@ type RemediationStep struct {
 	Versions string               `yaml:"versions"`       // the OpenZiti versions that it applies to
 	Impact   diagnosis.StepImpact `yaml:"impact,takes"`   // what it does to a cluster member: stop, remove or reset
 	Member   string               `yaml:"member"`         // that member; by default, each affected node
-	Recipe   string               `yaml:"recipe"`         // the ID of a recipe to insert, which Do and Warning summarize
+	Recipe   string               `yaml:"recipe"`         // a recipe to insert, which Do and Warning summarize
 	With     Terms                `yaml:"with"`           // values for the recipe's placeholders
 
 	If          *Guard   `yaml:"if" json:",omitempty"`           // dropped if the log rules this out

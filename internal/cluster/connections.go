@@ -257,8 +257,8 @@ func (hist *History) doubtByPeer(link *diagnosis.Link, n *Node, up *connectionCh
 		c := &peer.connections[i]
 		if c.Kind == up.Kind && c.Peer == n.Name && c.State == connection.Down &&
 			c.Time.Sub(up.Time) > event.Nearby && !c.Time.After(at) && (c.until.IsZero() || c.until.After(at)) {
-			link.Up, link.Why = "unknown", "lost by "+peer.Name+" at "+timeSeenFrom(c.Time, at)+", but not yet noticed here"
-			link.Lost.Time = c.Time
+			link.Up, link.Lost.Time = "unknown", c.Time
+			link.Why = "lost by " + peer.Name + " at " + timeSeenFrom(c.Time, at) + ", but not yet noticed here"
 			return
 		}
 	}

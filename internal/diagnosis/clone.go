@@ -27,7 +27,8 @@ func (r *Result) Clone() *Result {
 			c.Evidence[k].Message = e.Message
 		}
 		for k, st := range d.Remediation {
-			c.Remediation[k].ReadOnly, c.Remediation[k].Purpose, c.Remediation[k].Risk = st.ReadOnly, st.Purpose, st.Risk
+			to := &c.Remediation[k]
+			to.ReadOnly, to.Purpose, to.Risk = st.ReadOnly, st.Purpose, st.Risk
 		}
 	}
 	return clone

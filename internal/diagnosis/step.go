@@ -25,7 +25,7 @@ type Step struct {
 	ReadOnly bool   `json:"-"` // its command only looks
 	// What a summary shows in place of the whole recipe: an instruction and a warning. Both may be empty.
 	Purpose, Risk string `json:"-"`
-	Collapsed     int    `json:"-"` // in a summary, the number of steps that it stands for; its command shows their recipe
+	Collapsed     int    `json:"-"` // in a summary, how many steps of a recipe it stands for
 
 	Recipe *Recipe `json:"recipe,omitempty"` // the shared procedure that the step belongs to, if any
 }

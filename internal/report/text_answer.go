@@ -185,7 +185,7 @@ func (t *textReport) briefFinding(a *summary.Answer, maxLines int) (omitted stri
 	return omitted
 }
 
-// referToVerbose sends the reader of a collapsed procedure to --verbose, where it has the names and paths of these logs.
+// referToVerbose sends the reader of a collapsed procedure to --verbose, which has the names and paths in the logs.
 func referToVerbose(steps []diagnosis.Step) []diagnosis.Step {
 	steps = slices.Clone(steps)
 	for i := range steps {

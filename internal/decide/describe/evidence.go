@@ -151,7 +151,8 @@ func addIncidentEvidence(d *diagnosis.Diagnosis, c *finding.Candidate) {
 				d.Evidence = append(d.Evidence, line)
 			}
 			e := &d.Evidence[slices.IndexFunc(d.Evidence, same)]
-			e.Key, e.Count, e.Last.Time = e.Key || key, max(e.Count, line.Count), event.Later(e.Last.Time, line.Last.Time)
+			e.Key, e.Count = e.Key || key, max(e.Count, line.Count)
+			e.Last.Time = event.Later(e.Last.Time, line.Last.Time)
 		}
 	}
 	inc := c.Incident

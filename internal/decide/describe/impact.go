@@ -58,11 +58,9 @@ func failingAPIClients(c *finding.Candidate) string {
 
 // strandedClients says which tunnelers lost all of their edge routers.
 func strandedClients(c *finding.Candidate) string {
-	n := len(c.Incident.Stranded)
-	return clientNames(c, c.Incident.Stranded) + pick(c,
-		textutil.Plural(n, " has no edge router, so it", " have no edge router, so they")+" cannot dial or host services.",
-		textutil.Plural(n, " had no edge router, so it", " had no edge router, so they")+
-			" could not dial or host services.")
+	n, names := len(c.Incident.Stranded), clientNames(c, c.Incident.Stranded)
+	return names + pick(c, textutil.Plural(n, " has", " have"), " had") + " no edge router, so " +
+		textutil.Plural(n, "it", "they") + pick(c, " cannot", " could not") + " dial or host services."
 }
 
 // connectedClients says which edge routers the affected tunnelers kept, and whether their dials succeeded. afterAPI is
@@ -76,7 +74,7 @@ func connectedClients(c *finding.Candidate, impact *diagnosis.Impact, afterAPI b
 	if len(impact.Routers) == 1 && c.Incident.Lead().Targets.OfKind(inventory.Router).Names() != nil {
 		routers += pick(c, ", now ", ", then ") + textutil.Plural(n, "its", "their") + " only router"
 	}
-	sentence := subject + pick(c, textutil.Plural(n, " is", " are")+" still connected to ", " stayed connected to ") + routers
+	sentence := subject + pick(c, textutil.Plural(n, " is", " are")+" still", " stayed") + " connected to " + routers
 	if impact.Redundant {
 		sentence += ", and every dial in the logs succeeded"
 	}

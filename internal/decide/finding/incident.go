@@ -49,7 +49,7 @@ type Incident struct {
 	Working bool
 	// Of the tunnelers that logged failures, those that had no edge router at all, and those that kept one.
 	Stranded, Connected inventory.Set
-	Routers             []string // the routers that Connected kept, if those are the same for all and they had no others
+	Routers             []string // those that Connected kept, if all had the same ones and no others
 }
 
 // Lead returns the failure that is closest to the cause.

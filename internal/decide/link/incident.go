@@ -189,7 +189,8 @@ func coverIncidents(c *finding.Candidate, led []*group) {
 			c.Last.Time = event.Later(c.Last.Time, end)
 		}
 		for _, f := range g.Members {
-			if c.Kind != finding.Signature || f.Of.Kind != finding.Signature || f.Layer != g.Lead().Layer || g.Lead().Own {
+			if c.Kind != finding.Signature || f.Of.Kind != finding.Signature || f.Layer != g.Lead().Layer ||
+				g.Lead().Own {
 				continue // a rule counts what it is about, such as restarts
 			}
 			for _, m := range f.Lines {
