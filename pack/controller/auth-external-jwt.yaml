@@ -256,8 +256,10 @@ signatures:
       - do: Add the provider's CA to the system trust store, then restart the controller.
         run-on: the controller's host
         if: {text: [unknown authority]}
-      - do: Allow the address in `edge.externalJwtSigners.jwksFetch`, then restart the controller.
+      - do: Correct the `edge.externalJwtSigners.jwksFetch` setting that the error names, then restart the controller.
+        command: zlog rules show idp-keys-address-forbidden
         run-on: the controller's host
+        warning: do not create or replace `allowedHostnames`; it blocks every provider that it omits.
         if: {text: [is not permitted]}
       - do: Configure the signer with the provider's signing certificate in PEM format.
         if: {text: [did not parse to any certificates]}
@@ -295,12 +297,23 @@ signatures:
     steps:
       - do: Find the blocking setting in the `error` field.
       - do: >-
-          If the endpoint is correct, allow only that host under `edge.externalJwtSigners.jwksFetch`, using
-          `allowedIPs` for a private address. Restart the controllers one at a time.
+          If the endpoint is correct and `deniedHostnames` or `deniedIPs` blocks it, narrow or remove only the
+          matching entry. An allow list cannot override it.
+        warning: the controller can then fetch from everything that the entry no longer covers.
+        if: {text: [jwksFetch.deniedHostnames, jwksFetch.deniedIPs]}
+      - do: If the endpoint is correct and `allowedHostnames` blocks it, append its hostname to that list.
+        warning: keep the other entries, and do not create this list; it blocks every provider that it omits.
+        if: {text: [jwksFetch.allowedHostnames]}
+      - do: >-
+          If the endpoint is correct and `blockPrivateAddresses` blocks it, append its address to `allowedIPs`,
+          keeping the other entries.
+        if: {text: [jwksFetch.blockPrivateAddresses]}
+      - do: If you changed `edge.externalJwtSigners.jwksFetch`, restart the controllers one at a time.
         command: '@restart ziti-controller'
         run-on: each controller's host
         warning: authentication and new connections through each controller pause while it restarts.
         impact: stop
+        if: {text: [jwksFetch.denied, jwksFetch.allowedHostnames, jwksFetch.blockPrivateAddresses]}
       - do: If the endpoint is wrong, update the signer.
         command: ziti edge update ext-jwt-signer '{name}' -u {.url|the URL}
         warning: a wrong URL locks out every user of this provider. In 2.x, the update clears the signer's tags.

@@ -177,8 +177,8 @@ signatures:
       - do: Check whether OIDC discovery returns 404 for the hostname that clients use.
         command: '@curl -ski https://{.name}:{.port}/oidc/.well-known/openid-configuration | head -1'
       - do: >-
-          Add the exact hostnames to the `edge-oidc` API's `allowedHostnames` option under `web`, then restart the
-          controllers one at a time.
+          Add the exact hostnames to the `edge-oidc` API's `allowedHostnames` option under `web`, keeping the other
+          entries, then restart the controllers one at a time.
         command: '@restart ziti-controller'
         run-on: each controller's host
         warning: authentication and new connections through each controller pause while it restarts.
@@ -204,8 +204,8 @@ signatures:
         check: read the `publicKeyType` field.
     steps:
       - do: >-
-          Reissue the certificate with an RSA key or a 256-, 384- or 521-bit elliptic-curve key, then restart that
-          controller so that its peers learn it.
+          Reissue the certificate with the same SANs and an RSA key or a 256-, 384- or 521-bit elliptic-curve key,
+          then restart that controller so that its peers learn it.
         run-on: the controller named in `subject`
         warning: >-
           keep the same CA and SANs, or peers will reject the certificate. Back up the old certificate and key first.

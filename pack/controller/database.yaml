@@ -49,7 +49,7 @@ signatures:
     remedy: >-
       Preserve the file. For a cluster member, reset and rejoin it (`zlog rules show recipe-rejoin-node`). For a sole
       member, restore the latest backup (`zlog rules show recipe-restore-alone`). For a standalone controller, put the
-      latest backup in place of its `db:` file.
+      latest backup in place of its `db:` file, with the same owner.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -80,9 +80,10 @@ signatures:
       - The storage is failing, in which case `dmesg` shows I/O errors and other files are affected.
       - A copy of `ctrl-ha.db` or `raft.db` was taken while the file was in use.
     remedy: >-
-      Stop restarting the controller and preserve its files. For a cluster member, reset and rejoin it (`zlog rules show
-      recipe-rejoin-node`). For a sole member, restore the latest backup (`zlog rules show recipe-restore-alone`). For a
-      standalone controller, put the latest backup in place of its `db:` file.
+      Stop restarting the controller and preserve its files. For a cluster member, reset and rejoin it (`zlog rules
+      show recipe-rejoin-node`). For a sole member, restore the latest backup (`zlog rules show
+      recipe-restore-alone`). For a standalone controller, put the latest backup in place of its `db:` file, with the
+      same owner.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:

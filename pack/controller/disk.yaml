@@ -55,8 +55,9 @@ signatures:
       - cause: The volume or container is configured as read-only, in which case it fails from the first startup.
         if: {text: [read-only file system]}
     remedy: >-
-      Check `dmesg`. If the disk is healthy, mount the volume read-write. Otherwise, copy the data to a healthy volume.
-      If it is unreadable and other members have a leader, reset this one: see `zlog rules show recipe-rejoin-node`.
+      Check `dmesg`. If the disk is healthy, mount the volume read-write. Otherwise, stop the controller and copy the
+      data to a healthy volume. If it is unreadable and other members have a leader, reset this one: see `zlog rules
+      show recipe-rejoin-node`.
     samples:
       match:
         - '{"error":"open /etc/ziti/vol/ctrl3/raft.db: read-only file system","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T20:00:03.276Z"}'

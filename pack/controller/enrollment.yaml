@@ -385,8 +385,8 @@ signatures:
           restart cluster members one at a time.
         impact: stop
       - do: >-
-          If the address is correct, install a certificate with that SAN in the `web` section or
-          `identity.server_cert`.
+          If the address is correct, install a certificate with the existing SANs plus that host in the `web` section
+          or `identity.server_cert`.
         run-on: the controller's host
       - do: Restart the controller to load the certificate.
         command: '@restart ziti-controller'

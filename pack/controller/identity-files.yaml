@@ -117,8 +117,8 @@ signatures:
       - The `edge.api.address` setting changed, in which case enrollment worked before the last restart.
       - The server certificate was renewed without that SAN.
     remedy: >-
-      Reissue the server certificate with that host (`ziti pki create server ... --dns <name>`) or correct
-      `edge.api.address`, then restart the controller.
+      Reissue the server certificate with its existing SANs plus that host (`ziti pki create server ... --dns
+      <names>`) or correct `edge.api.address`, then restart the controller.
     references: ["https://github.com/openziti/ziti/issues/2468"]
     samples:
       match:

@@ -18,8 +18,8 @@ signatures:
       - The peer presented a non-controller certificate, such as a router's.
     remedy: >-
       Inspect the peer's SANs with `openssl x509 -noout -ext subjectAltName -in <identity.cert>`. Reissue the
-      certificate from the same CA with `--spiffe-id controller/<id>`, or the full URI if the CA has no trust domain,
-      and restart the peer.
+      certificate from the same CA with its DNS and IP SANs and `--spiffe-id controller/<id>`, or the full URI if the
+      CA has no trust domain, and restart the peer.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -144,7 +144,8 @@ signatures:
       - The `cluster` section is missing or misnamed, so a clustered controller started standalone.
     remedy: >-
       Before moving to a cluster, reissue the controller's certificates from the existing CA with `--spiffe-id
-      spiffe://<domain>/controller/<id>` (CLI 1.6 or later). Add the generated domain to `additionalTrustDomains`.
+      spiffe://<domain>/controller/<id>` (CLI 1.6 or later). Keep their DNS and IP SANs. Append the generated domain
+      to `additionalTrustDomains`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -173,8 +174,8 @@ signatures:
       - The certificate has multiple or malformed SPIFFE URIs, as the end of the error reports.
     remedy: >-
       Use the chain files in `identity`. If the CA has no trust domain, reissue the controller's certificates from it
-      with the full URI: `--spiffe-id spiffe://<domain>/controller/<id>` (CLI 1.6 or later). Do not replace the CA of
-      an existing network; routers and clients trust no other.
+      with the full URI: `--spiffe-id spiffe://<domain>/controller/<id>` (CLI 1.6 or later). Keep their DNS and IP
+      SANs. Do not replace the CA of an existing network; routers and clients trust no other.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -210,7 +211,8 @@ signatures:
     causes:
       - The certificate or its template was written with more than one SPIFFE URI.
     remedy: >-
-      Reissue the certificate with one SPIFFE URI. For a controller, use `spiffe://<trust domain>/controller/<id>`.
+      Reissue the certificate with one SPIFFE URI, keeping its DNS and IP SANs. For a controller, use `spiffe://<trust
+      domain>/controller/<id>`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:

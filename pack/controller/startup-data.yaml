@@ -239,7 +239,7 @@ signatures:
         command: '@log-last ziti-controller 50'
         run-on: the controller's host
       - do: If it names neither, stop the controller and back up its data unchanged.
-        command: '@stop ziti-controller && sudo cp -a {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/'
+        command: '@stop ziti-controller && sudo cp -a {.datadir|the cluster.dataDir path, or the db file if standalone} {.safe-dir|a directory on another disk}/'
         run-on: the controller's host
         warning: clients cannot authenticate with this controller while it is stopped.
         impact: stop

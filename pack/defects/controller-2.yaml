@@ -295,8 +295,9 @@ signatures:
       `redirectURIs`.
     steps:
       - do: >-
-          Fix the error logged just before the panic by freeing the port or appending the callback URI to the existing
-          `redirectURIs` list.
+          Fix the error logged just before the panic by freeing the port or appending the callback URI to
+          `redirectURIs`. Keep the other entries. If the list is new, also include the defaults, because it replaces
+          them; see `zlog rules show oidc-request-refused`.
 
   - id: defect-ziti-4145
     title: 'Pre-upgrade sessions are rejected: token is malformed'

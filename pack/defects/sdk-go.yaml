@@ -48,6 +48,7 @@ signatures:
       Hosting applications retry without backoff until memory or disk runs out.
     steps:
       - do: Restart the controllers one at a time, now and after each renewal.
+        warning: wait for each to rejoin, to preserve quorum. With one controller, authentication and dials pause.
 
   - id: defect-sdk-golang-887-2
     title: Go SDK stops trying to bind a service after a controller outage

@@ -106,7 +106,9 @@ diagnoses:
     remedy:
       - recipe: recipe-see-access
         with: {client: '{lack.client}', service: '{lack.one}'}
-      - do: If the client needs the service, add the identity or one of its role attributes to a Dial policy for it.
+      - do: >-
+          If the client needs the service, add the identity or one of its role attributes to a Dial policy for it,
+          keeping the policy's other roles.
         command: ziti edge list service-policies
     confirm:
       - command: ziti edge policy-advisor identities {lack.client|the client identity} {lack.one|the service}

@@ -29,7 +29,9 @@ signatures:
     steps:
       - do: If the identity should have access, run the policy advisor.
         command: ziti edge policy-advisor identities {.identity} {service} -q
-      - do: If it lacks Dial or Bind, restore the service policy or the role attribute that granted it.
+      - do: >-
+          If it lacks Dial or Bind, restore the service policy or the role attribute that granted it. Include the
+          other roles or attributes, because an update replaces the list.
       - do: If the advisor does not find the service, check that it still exists.
         command: ziti edge list services 'name="{service}"'
     see-also: '`service event (removed)` follows, but is also logged when a service is merely updated.'

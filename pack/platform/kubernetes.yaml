@@ -263,7 +263,9 @@ signatures:
       - do: If the pod is `ziti-edge-tunnel`, put it in a dedicated namespace and label that `privileged`.
         command: kubectl label namespace {.namespace} pod-security.kubernetes.io/enforce=privileged --overwrite
         warning: any pod in this namespace can then take over its node, so run nothing else there.
-      - do: If you only host services, use the `ziti-host` chart, which needs no network privileges.
+      - do: >-
+          If you only host services, use the `ziti-host` chart, which needs no network privileges. At the `restricted`
+          level, set `secret.existingSecretName` to omit its root init container.
       - do: For a controller or router, set the listed fields in the chart's `securityContext` or `podSecurityContext`.
 
   - id: node-port-taken

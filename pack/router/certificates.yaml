@@ -23,14 +23,14 @@ signatures:
       - cause: The host's clock is ahead.
         check: run `timedatectl`.
     steps:
-      - do: 'Re-enroll the router, which keeps its ID and policies:'
+      - do: If the log's timestamps are ahead of the real time, correct the clock and restart the router.
+        command: '@show-clock'
+        run-on: the router's host
+      - do: 'If the clock is correct, re-enroll the router, which keeps its ID and policies:'
         warning: >-
           do not restart the router until you have a new JWT; it could not reconnect. The JWT invalidates its current
           certificate.
       - recipe: recipe-enrol-router
-      - do: If the log's timestamps are ahead of the real time, correct the clock and restart the router instead.
-        command: '@show-clock'
-        run-on: the router's host
       - do: >-
           If this is a transit router, which cannot be re-enrolled, create and enroll a replacement under a new name,
           then delete the old one. Update anything that references the old ID.

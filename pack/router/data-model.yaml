@@ -31,7 +31,7 @@ signatures:
     causes:
       - cause: A burst of changes filled the router's queue.
         check: a script or bulk update ran at that time.
-        confirmed-by: [could not queue]
+        confirmed-by: [resyncing full router data model, requesting re-sync]
       - cause: An update was lost during a reconnect.
         confirmed-by: [gap detected]
       - cause: The control channel dropped while the router was subscribing to updates.
@@ -46,6 +46,7 @@ signatures:
         warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
       - do: If differences remain, resync the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"' --fix
+        warning: the resync can also crash a router that runs 1.3.0 to 2.0.0.
         versions: '>=1.3'
     see-also: With `gap detected`, the `error` field shows the indexes involved.
 

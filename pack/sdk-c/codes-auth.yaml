@@ -215,8 +215,9 @@ signatures:
     texts:
       - the authenticator could not be extended as the current client certificate does not match # ziti-sdk-c/library/errors.c, from 0.28.3
     meaning: >-
-      During enrollment, the supplied certificate could not be parsed. During renewal, it differs from the one on
-      record (ZITI_INVALID_AUTHENTICATOR_CERT, error -33).
+      During enrollment, the supplied certificate could not be parsed. During renewal, the controller rejected the
+      request as unauthorized, for example because the certificate differs from the one on record
+      (ZITI_INVALID_AUTHENTICATOR_CERT, error -33).
     causes:
       - cause: The `--cert` file is not a certificate.
         check: run `openssl x509 -in FILE -noout -subject`.

@@ -422,7 +422,7 @@ reasons:
         run-on: the Mac
         stage: tls
       - do: >-
-          Reissue the server's certificate with a validity of at most 825 days, the hostname as a SAN and `serverAuth`
-          usage.
+          Reissue the server's certificate with a validity of at most 825 days, its existing SANs plus the hostname,
+          and `serverAuth` usage.
         run-on: the controller's host
         stage: tls

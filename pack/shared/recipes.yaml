@@ -668,7 +668,8 @@ recipes:
         run-on: "{host|the router's host}"
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
-          Linux package), or the certificate may be saved in the wrong place and the token spent.
+          Linux package), or the certificate may be saved in the wrong place and the token spent. A restarted
+          container exits after 30 seconds without a controller, so enroll within that time.
       - do: Restore ownership of the files to the service account and restart the router.
         command: '@restore-owner ziti-router && @restart ziti-router'
         run-on: "{host|the router's host}"

@@ -18,15 +18,15 @@ signatures:
       - cause: The account belongs to a different zrok instance.
         check: look at the API endpoint in the error.
     steps:
+      - do: For a self-hosted instance, set the API endpoint first (`zrok config set` in 1.x).
+        command: zrok2 config set apiEndpoint https://{.zrok}
+        run-on: the zrok host
       - do: Retry with the account token from the zrok web console, not a share token.
         command: zrok2 enable {.token|the account token}
         run-on: the zrok host
       - do: If the account is at its environment limit, delete unused environments.
         run-on: in the console
         warning: deleting an environment removes all of its shares.
-      - do: For a self-hosted instance, set the API endpoint first (`zrok config set` in 1.x).
-        command: zrok2 config set apiEndpoint https://{.zrok}
-        run-on: the zrok host
 
   - id: zrok-enable-failed
     title: zrok enable failed

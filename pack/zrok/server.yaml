@@ -339,6 +339,7 @@ signatures:
       - "-> service '172' not found" # zrok/endpoints/publicProxy/http.go
       - "-> service '10' not found" # zrok/endpoints/publicProxy/http.go
       - "-> service 'localhost' not found" # zrok/endpoints/publicProxy/http.go
+      - "-> service 'localhost:8080' not found" # zrok/endpoints/publicProxy/http.go
     meaning: >-
       The frontend reads the share token from the hostname, but the request used an IP address or localhost. The
       visitor gets a not-found page.
