@@ -16,6 +16,8 @@ signatures:
     steps:
       - do: To serve the admin console at `/zac`, install it, add its binding under `web` and restart the controller.
         run-on: the controller's host
+        warning: >-
+          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
         if: {text: [/zac]}
       - do: Compare the CLI and controller versions.
         command: ziti version; ziti edge version
@@ -193,6 +195,7 @@ signatures:
     steps:
       - do: Read the error that precedes this message.
       - do: If the port is in use, stop the earlier quickstart or choose another port with `--ctrl-port`.
+        warning: a quickstart started without `--home` deletes its data when it stops.
       - do: Create a new network in a new directory, leaving the old one intact.
         command: ziti edge quickstart --home {.newfolder|the new directory} --password {.password}
         run-on: the affected host
@@ -269,9 +272,8 @@ signatures:
     steps:
       - do: List the routers assigned to the identity and to the service.
         command: ziti edge list identity edge-routers {.identity}; ziti edge list service edge-routers {.service}
-      - do: Update either policy so that they share at least one online router.
-        command: ziti edge update edge-router-policy {.name|the policy name} --edge-router-roles '#{.role1|the first role},#{.role2|the second role}'
-        warning: this replaces the whole role list. Include every existing role, or access to those routers is lost.
+      - do: Create an edge router policy that gives the identity one of the service's online routers.
+        command: ziti edge create edge-router-policy {.name|a name for the policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
 
   - id: advisor-common-routers-offline
     title: All edge routers common to the identity and service are offline

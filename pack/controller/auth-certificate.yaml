@@ -88,6 +88,7 @@ signatures:
       - do: Look up the fingerprint and check whether the identity still exists.
         command: ziti edge list authenticators 'certFingerprint="{fingerprint}"'; ziti edge list identities 'name="{.name}"'
       - do: If the identity was deliberately deleted, remove its file from the device.
+        warning: the file holds the only copy of the identity's private key. Keep it if a database restore is possible.
       - do: If many devices have failed since a database restore, look for a newer backup before re-enrolling them.
       - do: >-
           If the identity exists, create a one-day token and re-enroll the device, which keeps its attributes and

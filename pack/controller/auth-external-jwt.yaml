@@ -255,11 +255,15 @@ signatures:
         if: {not-text: [illegal base64 data, did not parse to any certificates, is not permitted, x509]}
       - do: Add the provider's CA to the system trust store, then restart the controller.
         run-on: the controller's host
+        warning: >-
+          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
         if: {text: [unknown authority]}
       - do: Correct the `edge.externalJwtSigners.jwksFetch` setting that the error names, then restart the controller.
         command: zlog rules show idp-keys-address-forbidden
         run-on: the controller's host
-        warning: do not create or replace `allowedHostnames`; it blocks every provider that it omits.
+        warning: >-
+          do not create or replace `allowedHostnames`; it blocks every provider that it omits. Restarting interrupts
+          logins and new dials through this controller. In a cluster, restart one at a time.
         if: {text: [is not permitted]}
       - do: Configure the signer with the provider's signing certificate in PEM format.
         if: {text: [did not parse to any certificates]}

@@ -175,7 +175,7 @@ diagnoses:
         run-on: '{node}'
         warning: >-
           if it is another controller, it may be the one that serves the network. A new port cuts off every router,
-          client and peer that uses the old one.
+          client and peer that uses the old one. Do not stop another process until you know what depends on it.
         if: {not-text: [cannot assign requested address]}
       - do: If the address is not assigned to the host, restore it or correct the listener's bind address.
         command: ip addr

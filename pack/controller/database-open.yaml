@@ -29,7 +29,9 @@ signatures:
         if: {text: [timeout]}
       - do: Stop that process, and start the controller.
         run-on: the controller's host
-        warning: if it is another controller, it may be the one that serves the network. Do not delete the database.
+        warning: >-
+          if it is another controller, it may be the one that serves the network. Do not delete the database. If it is a
+          backup or another tool, let it finish.
         if: {text: [timeout]}
       - do: Make the service user the owner of the file and its directory, and start the controller.
         run-on: the controller's host
@@ -108,7 +110,7 @@ signatures:
       - A backup or inspection tool has the file open.
     remedy: >-
       Run `sudo fuser -v` on the file in the error to find the process. Stop it, unless it is the controller that serves
-      the network.
+      the network or a backup that is still running.
     samples:
       match:
         - '{"error":"failed to init FSM (unable to open controller database [/var/lib/ziti/ctrl3/ctrl-ha.db] (timeout))","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T19:59:41.447Z"}'

@@ -240,6 +240,8 @@ signatures:
       - do: Start the broker, or correct its address, credentials or queue settings and restart the controller.
         always: true
         run-on: at the broker or in the `events` configuration
+        warning: >-
+          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
       - do: Restrict access to the log, which shows the broker password on every connection, then rotate it.
         warning: events can be lost until you put the new password in the configuration and restart the controller.
         if: {text: [unable to dial amqp server]}

@@ -280,6 +280,7 @@ diagnoses:
         command: sudo journalctl -k | grep -iE 'hung|stall|oom|i/o error|clocksource' | tail
         run-on: '{node}'
       - do: Stop whatever suspends the process, or give the host faster storage or dedicated CPU and memory.
+        warning: if a backup or VM snapshot job is the cause, reschedule it instead of disabling it.
     confirm:
       - command: '@agent stack'
         expect: an immediate response if the process has resumed

@@ -407,6 +407,7 @@ signatures:
       - do: Find the remaining quickstart processes by their ports, and stop them before the next run.
         command: '@show-ports'
         run-on: this host
+        warning: another controller or router may use the same ports. Stop only the processes of this quickstart.
     samples:
       match:
         - '{"level":"warning","msg":"not all nodes stopped within 30s, leaving the environment in place rather than deleting it under a running node","time":"2026-11-22T19:35:05.123Z"}'

@@ -29,6 +29,8 @@ signatures:
         run-on: the network that carries the service
       - do: Correct the bind point's `identity:` settings and restart the controller.
         run-on: in the `web` configuration
+        warning: >-
+          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
       - do: If you need the controller running before then, remove the bind point.
         run-on: in the `web` configuration
         warning: >-

@@ -248,7 +248,9 @@ signatures:
       - The advertised address changed without a new certificate, in which case the error lists the old names.
       - The certificate has a DNS name but the peer advertises an IP address, or vice versa.
       - The hostname resolves to a different node, in which case the error lists that node's names.
-    remedy: Reissue the certificate with its existing SANs plus the advertised host, or advertise one of those SANs.
+    remedy: >-
+      Reissue the certificate with its existing SANs plus the advertised host, or advertise one of those SANs. A member
+      whose address changes is unreachable until it is re-added: see `zlog rules show advertise-address-changed`.
     samples:
       match:
         - '{"error":"error dialing peer tls:127.0.1.3:6262: tls: failed to verify certificate: x509: certificate is valid for 192.0.2.10, not 127.0.3.3","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T19:32:15.525Z"}'

@@ -31,6 +31,7 @@ signatures:
         command: '@cluster list'
         run-on: the controller's host
       - do: If its binding or address is wrong, replace the terminator.
+        warning: create the new terminator first, or the service may be left without one.
 
   - id: service-config-type-missing
     title: Config type name not found for a service

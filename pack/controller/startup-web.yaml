@@ -421,6 +421,8 @@ signatures:
         run-on: the controller's host
       - do: Set absolute paths that the service user can read, then restart the controller.
         run-on: in `edge.enrollment.signingCert`
+        warning: >-
+          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
       - do: If the files are missing, restore them from a backup.
         warning: do not create a new signing certificate; existing router and client certificates depend on the old one.
 

@@ -188,8 +188,9 @@ signatures:
       - The previous process is still shutting down and will release the port in seconds.
       - An unrelated service is using the port.
     remedy: >-
-      Find the process with `sudo ss -ltnp`. Unless it is the working controller, stop it and restart this one, even if
-      it is still running. Do not change a port that routers and clients already use.
+      Find the process with `sudo ss -ltnp`. Do not stop it if it is the working controller, or until you know what
+      depends on it. Once the port is free, restart this controller, even if it is still running. Do not change a port
+      that routers and clients already use.
     samples:
       match:
         - '{"_context":"classic/tls:127.0.3.1:6262","error":"listen tcp 127.0.3.1:6262: bind: address already in use","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:76","func":"github.com/openziti/transport/v2/tls.Listen","level":"error","msg":"failed to register with shared listener","time":"2026-11-22T19:32:22.766Z"}'
@@ -255,8 +256,9 @@ signatures:
       - cause: The service lacks permission to bind a port below 1024.
         if: {text: [permission denied]}
     remedy: >-
-      Free the port (find its owner with `sudo ss -ltnp`), correct the address in `ctrl.listener` or
-      `web[].bindPoints`, or grant `CAP_NET_BIND_SERVICE` for a port below 1024. Then restart the process.
+      Free the port (find its owner with `sudo ss -ltnp`), correct the address in `ctrl.listener` or `web[].bindPoints`,
+      or grant `CAP_NET_BIND_SERVICE` for a port below 1024. Then restart the process. Do not stop another process until
+      you know what depends on it.
     samples:
       match:
         - '{"_context":"classic/tls:127.0.3.1:6262","error":"listen tcp 127.0.3.1:6262: bind: address already in use","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:76","func":"github.com/openziti/transport/v2/tls.Listen","level":"error","msg":"failed to register with shared listener","time":"2026-11-22T19:32:22.766Z"}'

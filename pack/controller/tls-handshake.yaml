@@ -21,7 +21,8 @@ signatures:
       - The address resolves to a different server, whose names appear in the error.
     remedy: >-
       List the SANs with `openssl x509 -noout -ext subjectAltName -in <server cert>`. Reissue the certificate with the
-      missing name, keeping its CA, other SANs and SPIFFE ID, or change the advertise address to a listed name.
+      missing name, keeping its CA, other SANs and SPIFFE ID, or change the advertise address to a listed name. A member
+      whose address changes is unreachable until it is re-added: see `zlog rules show advertise-address-changed`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:

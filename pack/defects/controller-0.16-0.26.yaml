@@ -126,6 +126,8 @@ signatures:
       restarts.
     steps:
       - do: Include the certificate in the PATCH, or restart the controller afterward.
+        warning: >-
+          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
 
   - id: defect-edge-987
     title: External JWT authentication returns HTTP 500 for an unknown external ID
@@ -153,6 +155,8 @@ signatures:
       goroutine dump shows the accept blocked for minutes.
     steps:
       - do: Restart the controller, then investigate the hung router.
+        warning: >-
+          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
 
   - id: defect-edge-886
     title: Controller deadlocks while evaluating posture checks
@@ -166,6 +170,8 @@ signatures:
       The deadlock occurs if the database file grows during evaluation. A goroutine dump shows it waiting for a lock.
     steps:
       - do: Restart the controller.
+        warning: >-
+          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
 
   - id: defect-fabric-301
     title: Controller panics when circuit creation fails on a deleted router
@@ -342,6 +348,8 @@ signatures:
       A goroutine dump shows it in `chan send`.
     steps:
       - do: Restart the controller.
+        warning: >-
+          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
 
   - id: defect-edge-571
     title: Controller panics on a heartbeat for a deleted API session
@@ -396,6 +404,8 @@ signatures:
       The deadlock occurs if the database file grows during the cleanup. A goroutine dump shows it waiting for a lock.
     steps:
       - do: Restart the controller.
+        warning: >-
+          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
 
   - id: defect-fabric-122
     title: Controller panics when a link fails during a reroute

@@ -16,6 +16,7 @@ signatures:
       block until the first routers finish syncing sessions. A goroutine dump shows them in `chan send`.
     steps:
       - do: Wait for the sync to finish. If the stall persists, restart the routers a few at a time.
+        warning: restarting a router drops all connections through it.
 
   - id: defect-edge-1543
     title: Controller hangs at 100% CPU while parsing a CA bundle
@@ -277,6 +278,8 @@ signatures:
       goroutine dump.
     steps:
       - do: Restart the controller.
+        warning: >-
+          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
 
   - id: defect-edge-1253
     title: Controller panics on a hello from a mismatched router version
@@ -295,3 +298,4 @@ signatures:
       - do: >-
           Upgrade the controller to 0.27.0 or later. Until then, stop the router whose version differs from the
           controller's.
+        warning: stopping drops all connections through this router.

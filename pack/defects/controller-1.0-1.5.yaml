@@ -41,6 +41,8 @@ signatures:
       no key with that ID.
     steps:
       - do: Restart the controller. If the error persists, check the signer's JWKS endpoint or `kid`.
+        warning: >-
+          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
 
   - id: defect-ziti-2891
     title: Cluster restore panics on a controller that already has a database

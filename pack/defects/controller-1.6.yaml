@@ -44,6 +44,8 @@ signatures:
       whole controller. The lock wait is visible only in a goroutine dump.
     steps:
       - do: Restart the controller.
+        warning: >-
+          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
 
   - id: defect-ziti-4240
     title: Controller panics on a JWT session from an old router

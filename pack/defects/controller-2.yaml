@@ -17,6 +17,7 @@ signatures:
       - do: >-
           Of the two routers in the message, restart the one that reconnected. On 2.0.x, check release notes after 2.0.3
           for openziti/ziti#4264.
+        warning: restarting drops all connections through this router.
 
   - id: defect-ziti-4116-4
     title: HA authentication fails intermittently after a certificate renewal
@@ -49,6 +50,7 @@ signatures:
       nothing through a healthy router. One or two of these messages after a reconnect are normal.
     steps:
       - do: Restart the router. On 2.0.x, check release notes after 2.0.3 for openziti/ziti#4264.
+        warning: restarting drops all connections through this router.
 
   - id: defect-ziti-4196-2
     title: Controller treats a reconnected router as disconnected
@@ -65,6 +67,7 @@ signatures:
       real disconnect.
     steps:
       - do: Restart the router. On 2.0.x, check release notes after 2.0.3 for openziti/ziti#4264.
+        warning: restarting drops all connections through this router.
 
   - id: defect-ziti-4141
     title: Controller deletes legacy service sessions at every startup
@@ -102,6 +105,8 @@ signatures:
       - do: >-
           If a restore or migration was in progress, stop writing through this controller and compare its data with
           another member's.
+      - do: If its data is incomplete and the other members have a leader, follow `zlog rules show recipe-rejoin-node`.
+        warning: this discards the controller's data. First confirm that the other members have a complete copy.
 
   - id: defect-ziti-4149
     title: Controller service fails with 217/USER after a package upgrade
@@ -139,6 +144,7 @@ signatures:
       trace.
     steps:
       - do: Set `ctrl.options.advertiseAddress` to an address in the certificate's SANs.
+        warning: a member whose address changes is unreachable until it is re-added to the cluster.
 
   - id: defect-xweb-32
     title: Web listener keeps serving its old certificate after renewal
@@ -153,6 +159,8 @@ signatures:
       error is legitimate if the files were never renewed.
     steps:
       - do: Restart the controller whenever that certificate is renewed.
+        warning: >-
+          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
 
   - id: defect-ziti-3777
     title: Controller panics during smart rerouting
@@ -329,6 +337,7 @@ signatures:
       underlays are rejected. The fix is in the router. One or two of these messages after a restart are normal.
     steps:
       - do: Restart the dialing router.
+        warning: restarting drops all connections through this router.
 
   - id: defect-ziti-3613
     title: Controller panics migrating a standalone database to a cluster
@@ -389,4 +398,6 @@ signatures:
           Raise the limit with `ziti edge update auth-policy NAME --primary-updb-max-attempts N`, or restart the
           controller to reset the count. Then unlock the identity with a POST to `identities/ID/enable` in the
           management API; by default, the lockout does not expire.
+        warning: >-
+          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
       - do: Restore the previous limit after upgrading.

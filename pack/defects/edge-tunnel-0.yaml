@@ -28,6 +28,7 @@ signatures:
       if no router is reachable.
     steps:
       - do: Restart the tunneler.
+        warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-773
     title: Tunneler crashes on an SRV, MX or TXT query
@@ -82,6 +83,7 @@ signatures:
       crash or leave services without terminators.
     steps:
       - do: Restart the hosting tunneler.
+        warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-734
     title: set_log_level without a level crashes the tunneler
@@ -139,6 +141,7 @@ signatures:
       Occasional failures under heavy load are normal.
     steps:
       - do: Restart the tunneler.
+        warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-601
     title: Tunneler crashes when closing an unresponsive router connection
@@ -182,6 +185,7 @@ signatures:
     meaning: Comparing the old and new configs loops indefinitely, and all traffic stops.
     steps:
       - do: Restart the tunneler. Until you upgrade, change service configs only in a maintenance window.
+        warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-519
     title: Containerized tunneler cannot configure the system resolver
@@ -208,6 +212,7 @@ signatures:
     meaning: The tunneler fails to get a session for the service and never retries. Fixed versions retry.
     steps:
       - do: Restart the hosting tunneler.
+        warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-504
     title: DNS queries exhaust the tunneler's UDP connection limit

@@ -15,6 +15,7 @@ signatures:
       creating a new one.
     steps:
       - do: Restart the tunneler.
+        warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-sdk-c-840
     title: Tunneler log is flooded with messages for an unknown connection
@@ -29,6 +30,7 @@ signatures:
       messages as a connection closes are normal.
     steps:
       - do: Restart the tunneler if the flood continues.
+        warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-1110
     title: Tunneler floods its log with pbuf_alloc failed under load
@@ -41,6 +43,7 @@ signatures:
     meaning: Every dropped packet is logged. The buffer shortage is real, caused by slow readers or heavy UDP traffic.
     steps:
       - do: Restart the tunneler if the messages continue.
+        warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-sdk-c-819
     title: Hosting tunneler crashes when it loses a service
@@ -122,6 +125,7 @@ signatures:
     meaning: The router holds an invalid public key for the hosting tunneler, so every dial through that router fails.
     steps:
       - do: Restart the hosting tunneler.
+        warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-1068
     title: Tunneler logs a spurious adapter error at startup on Windows
@@ -179,6 +183,7 @@ signatures:
       info message, so only `zlog explain` recognizes it.
     steps:
       - do: Restart the tunneler, or reconnect in the app.
+        warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-1023
     title: Hosting tunneler hangs at 100% CPU while binding a service
@@ -203,6 +208,7 @@ signatures:
     meaning: Closing a connection mid-dial creates a cycle in the TCP connection list, which stalls all connections.
     steps:
       - do: Restart the tunneler.
+        warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-883
     title: Tunneler crashes during MFA enrollment
@@ -272,3 +278,4 @@ signatures:
       - do: >-
           Delete the identity's new authenticator and create another `ottca` enrollment. Then enroll with the ziti CLI:
           `ziti edge enroll FILE.jwt --cert CERT --key KEY`.
+        warning: deleting an authenticator locks out any device that uses it.

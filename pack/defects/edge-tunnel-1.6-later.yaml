@@ -32,6 +32,7 @@ signatures:
     meaning: The crash occurs only while system uptime is under one minute.
     steps:
       - do: Restart the tunneler once the host has been up for a minute.
+        warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-1403
     title: Tunneler loses an identity file when saving it fails
@@ -64,6 +65,7 @@ signatures:
       can be left without services, routers or posture checks.
     steps:
       - do: Disable and re-enable the identity, or restart the tunneler.
+        warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-sdk-c-1111
     title: Tunneler crashes after renewing an identity's certificate
@@ -120,6 +122,7 @@ signatures:
     meaning: The client keeps using the old token, and its connections fail when that token expires.
     steps:
       - do: Restart the tunneler.
+        warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-sdk-c-1005
     title: Tunneler crashes with a double free when an identity is disabled
@@ -158,6 +161,7 @@ signatures:
       The router rejects every attempt, so the service has no terminator there. The message is logged at debug level.
     steps:
       - do: Restart the hosting tunneler.
+        warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-sdk-c-972
     title: Requests are rejected after OIDC authentication to an older controller
@@ -240,6 +244,7 @@ signatures:
       policy change is normal.
     steps:
       - do: Disable and re-enable the identity, or restart the tunneler.
+        warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-sdk-c-861
     title: Terminators disappear after a rolling controller restart
@@ -253,6 +258,7 @@ signatures:
     meaning: The tunneler does not retry a bind that failed during the restarts. The message is logged at debug level.
     steps:
       - do: Restart the hosting tunneler. In the future, wait a few minutes between controller restarts.
+        warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-sdk-c-872
     title: Tunneler crashes loading an identity copied from another host
@@ -308,6 +314,7 @@ signatures:
       access. The message is logged only at debug level, and an occasional one is normal.
     steps:
       - do: Restart the tunneler.
+        warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-sdk-c-1065
     title: Tunneler crashes with a bus error on 32-bit ARM
@@ -348,6 +355,7 @@ signatures:
       token expires.
     steps:
       - do: Restart the tunneler if the failures continue after the network is back.
+        warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-sdk-c-977
     title: Tunneler crashes refreshing an identity that has never connected
@@ -375,3 +383,4 @@ signatures:
       `ztx_process_deadlines` only briefly.
     steps:
       - do: Restart the tunneler.
+        warning: restarting drops all connections through this tunneler.

@@ -270,6 +270,7 @@ signatures:
       lock.
     steps:
       - do: Restart the router.
+        warning: restarting drops all connections through this router.
 
   - id: defect-edge-623
     title: Router deadlocks a minute after a session is removed
@@ -282,6 +283,7 @@ signatures:
     meaning: The router stops accepting connections. A goroutine dump shows it waiting for a lock.
     steps:
       - do: Restart the router.
+        warning: restarting drops all connections through this router.
 
   - id: defect-fabric-223
     title: Router panics during shutdown
@@ -350,3 +352,4 @@ signatures:
       goroutine dump.
     steps:
       - do: Reconnect the client or restart the router.
+        warning: restarting drops all connections through this router.

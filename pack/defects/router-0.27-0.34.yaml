@@ -28,6 +28,7 @@ signatures:
       dump shows minutes in `IO wait`.
     steps:
       - do: Restart the router, and check for a firewall or proxy that drops link traffic.
+        warning: restarting drops all connections through this router.
 
   - id: defect-ziti-1414
     title: Router's tunneler hangs if it starts before a controller connects
@@ -42,6 +43,7 @@ signatures:
       seconds.
     steps:
       - do: Restart the router.
+        warning: restarting drops all connections through this router.
 
   - id: defect-edge-1597
     title: Router logs a new API session for every tunneled connection
@@ -96,6 +98,7 @@ signatures:
       when two routers dial each other at the same time.
     steps:
       - do: Restart the router that keeps logging this message.
+        warning: restarting drops all connections through this router.
 
   - id: defect-ziti-1645
     title: 'Link between two routers flaps: duplicate link detected'
@@ -112,6 +115,7 @@ signatures:
       two routers dial each other at the same time.
     steps:
       - do: Restart either router.
+        warning: restarting drops all connections through this router.
 
   - id: defect-ziti-1513
     title: Router exits when its tunneler's DNS server fails
@@ -141,6 +145,7 @@ signatures:
     meaning: After the controller crashes or restarts, routers redial existing links, which fail as already registered.
     steps:
       - do: Restart the routers that are missing links.
+        warning: restarting a router drops all connections through it.
 
   - id: defect-fabric-706
     title: Router panics closing a partially established link
@@ -166,6 +171,7 @@ signatures:
     meaning: The router stops processing session messages. The hang is visible in a goroutine dump.
     steps:
       - do: Restart the router.
+        warning: restarting drops all connections through this router.
 
   - id: defect-edge-1366
     title: Router misreports an expired session as an invalid API session

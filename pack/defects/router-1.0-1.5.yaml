@@ -16,6 +16,7 @@ signatures:
       channel hangs too, as a goroutine dump shows.
     steps:
       - do: Restart the router.
+        warning: restarting drops all connections through this router.
 
   - id: defect-ziti-2692
     title: Router loses all controller endpoints after a controller upgrade
@@ -33,6 +34,8 @@ signatures:
       - do: >-
           Upgrade the controller to 1.3.2 or later. Then stop the router, delete the `endpoints` file in its
           `ctrl.dataDir`, and start it to reload the addresses from its config.
+        warning: >-
+          stopping drops all connections through this router. Confirm that the addresses in its config are current.
 
   - id: defect-ziti-2947
     title: Router with no edge or tunnel binding panics at startup
@@ -75,6 +78,8 @@ signatures:
       run the checks.
     steps:
       - do: Set the bind point's `address` under `web` to a SAN, often `localhost`, and restart.
+        warning: >-
+          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
 
   - id: defect-ziti-2845
     title: 'Router fails to start: health check address is not in its SANs'
@@ -90,6 +95,8 @@ signatures:
       start.
     steps:
       - do: Set the bind point's `address` under `web` to a SAN, often `localhost`, and restart.
+        warning: >-
+          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
 
   - id: defect-ziti-2774
     title: Router rejects valid API session certificates

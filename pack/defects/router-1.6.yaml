@@ -30,6 +30,7 @@ signatures:
       old one. The error is legitimate if no controller is connected.
     steps:
       - do: Restart the router.
+        warning: restarting drops all connections through this router.
 
   - id: defect-ziti-3526
     title: Router's tunneler loses responses on half-closed connections
@@ -56,6 +57,7 @@ signatures:
       dialing link` just means that the peer is unreachable.
     steps:
       - do: If the logged address is outdated, restart the dialing router.
+        warning: restarting drops all connections through this router.
 
   - id: defect-ziti-3154
     title: Router in host mode logs spurious intercept errors
@@ -138,6 +140,7 @@ signatures:
       do this.
     steps:
       - do: Restart the router, and look for a custom client among the identities with Bind permission.
+        warning: restarting drops all connections through this router.
 
   - id: defect-ziti-4296-2
     title: Router panics on a malformed bind request
@@ -153,6 +156,7 @@ signatures:
       do this.
     steps:
       - do: Restart the router, and look for a custom client among the identities with Bind permission.
+        warning: restarting drops all connections through this router.
 
   - id: defect-ziti-4184
     title: Router leaks memory on closed UDP circuits
@@ -167,6 +171,7 @@ signatures:
       - do: >-
           Count `drainDeadlines` in a full goroutine dump. If there are thousands, restart the router before it runs
           out of memory.
+        warning: restarting drops all connections through this router.
 
   - id: defect-ziti-3961
     title: Router panics on a process posture check with no client data
@@ -227,6 +232,7 @@ signatures:
       `baseMsgQ.Push`.
     steps:
       - do: Reconnect the client or restart the router.
+        warning: restarting drops all connections through this router.
 
   - id: defect-ziti-3265
     title: Router logs spurious forwarding errors during circuit teardown

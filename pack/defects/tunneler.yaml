@@ -40,6 +40,7 @@ signatures:
       dump shows it waiting for a lock.
     steps:
       - do: Restart the tunneler.
+        warning: restarting drops all connections through this tunneler.
 
   - id: defect-fabric-350
     title: 'Dials fail intermittently: connection is not end-to-end-encrypted'
@@ -107,6 +108,7 @@ signatures:
       the limit is too low.
     steps:
       - do: Restart the tunneler.
+        warning: restarting drops all connections through this tunneler.
 
   - id: defect-edge-517
     title: Tunneler panics when an intercepted service is removed
@@ -149,6 +151,7 @@ signatures:
     meaning: Memory use grows steadily, and the blocked goroutines are visible in a dump.
     steps:
       - do: Restart the tunneler before it runs out of memory.
+        warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-4116-2
     title: Tunneler sessions are rejected after a controller certificate renewal
@@ -192,6 +195,7 @@ signatures:
       restarts.
     steps:
       - do: Restart the tunneler once the controller is reachable.
+        warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-3154-2
     title: ziti tunnel host logs spurious intercept errors
@@ -234,6 +238,7 @@ signatures:
       message is normal while the controller is unreachable.
     steps:
       - do: Restart the tunneler.
+        warning: restarting drops all connections through this tunneler.
 
   - id: defect-sdk-golang-689
     title: Go SDK crashes on concurrent dials to one service
@@ -264,6 +269,7 @@ signatures:
       and re-authenticate.
     steps:
       - do: Restart the tunneler.
+        warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-1873
     title: Tunneler cannot decode durations in host.v1 health checks

@@ -54,6 +54,7 @@ signatures:
       there, but existing identities stay broken.
     steps:
       - do: Forget the identity, then re-enroll it with a new JWT and without the key store.
+        warning: forgetting the identity deletes its credentials. Get the new JWT first.
 
   - id: defect-desktop-edge-win-846
     title: Desktop Edge for Windows UI crashes after a failed enrollment

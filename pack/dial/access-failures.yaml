@@ -110,6 +110,8 @@ diagnoses:
           If the client needs the service, add the identity or one of its role attributes to a Dial policy for it,
           keeping the policy's other roles.
         command: ziti edge list service-policies
+        warning: >-
+          on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
     confirm:
       - command: ziti edge policy-advisor identities {lack.client|the client identity} {lack.one|the service}
         expect: '`Dial: N`'
@@ -174,6 +176,8 @@ diagnoses:
       - do: >-
           If they have none in common, add one with an edge router policy or a service edge router policy. If the
           common routers are offline, start them.
+        warning: >-
+          on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
       - do: If a common router is online, test its advertised edge address, and open that port if the test fails.
         command: '@test-port {dial.ingress|the router} {port|the edge listener port}'
         run-on: the client

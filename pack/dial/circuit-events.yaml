@@ -286,6 +286,7 @@ signatures:
       - do: Check the binding and address of each terminator.
         command: ziti edge list service terminators {service-id|the service}
       - do: Replace the terminator that is wrong.
+        warning: create the new terminator first, or the service may be left without one.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_MISCONFIGURED_TERMINATOR"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']

@@ -216,6 +216,7 @@ signatures:
         versions: '>=1.1.4'
       - do: Stop the application that is holding them open.
         run-on: the tunneler's host
+        warning: do not stop another process until you know what depends on it.
       - do: If the load is legitimate, spread it over more tunnelers or use a router's built-in tunneler.
     see-also: Applications see only a connection timeout.
 
@@ -322,4 +323,6 @@ signatures:
       - do: Check that the service's intercept config covers the dialed address.
         command: ziti edge list service configs {.service} -j
       - do: Add the identity to a Dial policy, or add the address and port to the service's intercept.v1 config.
-        warning: a Dial policy gives the service to every identity that its roles match.
+        warning: >-
+          a Dial policy gives the service to every identity that its roles match. On an AllOf policy, adding a role
+          narrows it and revokes access for others. Create another policy instead.

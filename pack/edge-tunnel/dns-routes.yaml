@@ -28,6 +28,7 @@ signatures:
     steps:
       - do: Reinstall the tunneler to restore wintun.dll, quit other VPN clients, and start it as administrator.
         run-on: the client
+        warning: stopping another VPN client drops its connections, possibly including your session to this host.
         if: {text: [wintun, Failed to create adapter]}
       - do: Start the tunneler with `sudo`.
         run-on: the client
@@ -380,6 +381,7 @@ signatures:
         run-on: the client
       - do: If another VPN client owns the route, stop that client and retry.
         run-on: the client
+        warning: stopping another VPN client drops its connections, possibly including your session to this host.
 
   - id: tunneler-packets-with-wrong-length
     title: Tunneler is dropping IP packets with an invalid length

@@ -32,6 +32,8 @@ signatures:
       - do: >-
           If it lacks Dial or Bind, restore the service policy or the role attribute that granted it. Include the
           other roles or attributes, because an update replaces the list.
+        warning: >-
+          on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
       - do: If the advisor does not find the service, check that it still exists.
         command: ziti edge list services 'name="{service}"'
     see-also: '`service event (removed)` follows, but is also logged when a service is merely updated.'

@@ -74,6 +74,7 @@ signatures:
         run-on: the client
       - do: If a second tunneler process is running, stop it.
         run-on: the client
+        warning: the other tunneler may be in use, and stopping it drops its connections.
         if: {platform: windows}
       - do: If the group is missing, create it.
         command: sudo groupadd --system ziti

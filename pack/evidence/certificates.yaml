@@ -158,6 +158,7 @@ diagnoses:
         command: 'openssl verify -partial_chain -CAfile "${CA:?}" -untrusted "${CERT:?}" "$CERT"'
         run-on: "{f.verifier}"
       - do: "If it is an intermediate CA, append that certificate to {f.file} and restart {f.node}."
+        warning: restarting drops the node's connections.
       - do: "If it is a different root, reissue the certificates under the network's root CA."
         command: zlog rules show recipe-controller-certificate
         warning: Do not replace the root CA of a working network. Every router and identity would have to re-enroll.
@@ -189,6 +190,7 @@ diagnoses:
     remedy:
       - do: "If the advertised address is a mistake, change it in {f.config} to a name that the certificate covers."
         run-on: "{f.node}"
+        warning: a member whose address changes is unreachable until it is re-added to the cluster.
       - do: "Otherwise, reissue the server certificate with {f.host} added to its SANs."
         command: zlog rules show recipe-controller-certificate
         warning: Keep the existing SANs, or nodes and clients that still use them will be unable to connect.

@@ -277,6 +277,8 @@ signatures:
       - do: Remove the old container, then start the new one with the same volume.
         command: docker rm {.name}
         run-on: the container host
+        warning: >-
+          confirm that the container is your old OpenZiti one. Removing it deletes any data that is not in a volume.
 
   - id: image-source-limits-downloads
     title: Docker Hub pull rate limit reached

@@ -26,6 +26,7 @@ signatures:
       - do: If the log's timestamps are ahead of the real time, correct the clock and restart the router.
         command: '@show-clock'
         run-on: the router's host
+        warning: restarting drops all connections through this router.
       - do: 'If the clock is correct, re-enroll the router, which keeps its ID and policies:'
         warning: >-
           do not restart the router until you have a new JWT; it could not reconnect. The JWT invalidates its current

@@ -55,7 +55,9 @@ signatures:
           If no router is allowed, add one to the identity's edge router policy or the service's service edge router
           policy.
         command: ziti edge list edge-router-policies; ziti edge list service-edge-router-policies
-        warning: widening a policy gives more clients access to that router.
+        warning: >-
+          widening a policy gives more clients access to that router. On an AllOf policy, adding a role narrows it and
+          revokes access for others. Create another policy instead.
 
   - id: sdk-code-service-unavailable
     title: Service is not available to the identity
@@ -222,6 +224,7 @@ signatures:
         run-on: the client
       - do: Add memory to the host or container, or stop unneeded processes.
         run-on: the client
+        warning: do not stop another process until you know what depends on it.
 
   - id: sdk-code-not-supported
     title: Edge router does not support posture data (ZITI_NOT_SUPPORTED)

@@ -90,6 +90,7 @@ signatures:
       - do: Restore the DNS record of the controller's hostname, or fix the client's resolver.
         if: {text: [unknown node or service]}
       - do: Allow the tunneler through the Windows firewall, or quit the other VPN client.
+        warning: stopping another VPN client drops its connections, possibly including your session to this host.
         if: {text: [Unknown system error -10013]}
       - do: Test the controller's API.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'

@@ -43,6 +43,8 @@ signatures:
         command: "@log ziti-edge-tunnel | grep -B 3 'ziti dial failed'"
         run-on: the client (Linux package)
       - do: If the identity should have access, add it to a Dial policy for the service.
+        warning: >-
+          on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
         if: {text: [service not available]}
       - do: Start an edge router that the identity and the service are both allowed to use, or allow them one.
         if: {text: [ziti edge router is not available]}
@@ -426,6 +428,8 @@ signatures:
       - do: Meet the posture check, for example by entering an MFA code or starting the required process.
         if: {text: [INVALID_POSTURE]}
       - do: If the service exists and the identity should have access, add it to a Dial policy.
+        warning: >-
+          on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
         if: {text: [NOT_FOUND, INVALID_FIELD]}
       - do: Start the controller, or restore the client's connection to it.
         if: {text: [CONTROLLER_UNAVAILABLE]}

@@ -138,7 +138,9 @@ signatures:
       - do: Check that the service's intercept config covers the dialed address.
         command: ziti edge list service configs {.service} -j
       - do: Add the identity to a Dial policy, or add the address and port to the service's intercept.v1 config.
-        warning: a Dial policy gives the service to every identity that its roles match.
+        warning: >-
+          a Dial policy gives the service to every identity that its roles match. On an AllOf policy, adding a role
+          narrows it and revokes access for others. Create another policy instead.
 
   - id: tunneler-diverter-missing
     title: 'Tunneler exited: diverter binary or interface not found'
@@ -348,6 +350,8 @@ signatures:
       - do: Check that the identity has Dial permission for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
       - do: If it does not, add the identity to a Dial policy for the service.
+        warning: >-
+          on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
         if: {text: ['no service[']}
 
   - id: client-application-hung-up

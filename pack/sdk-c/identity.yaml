@@ -42,6 +42,7 @@ signatures:
       - do: Correct the path given to `--identity`, or enroll the identity to that path.
         if: {text: [No such file or directory, file no longer exists]}
       - do: Restore the identity file from its `.bak` copy, or enroll the identity again.
+        warning: back up the current file first; it may hold the only copy of the private key.
         if: {text: [set_own_cert]}
       - do: >-
           Enroll the identity again on this host, as the user that runs the tunneler. A keychain key cannot be copied.

@@ -322,7 +322,9 @@ signatures:
       - do: >-
           If no router is allowed, add one to an edge router policy of the identity and to a service edge router
           policy of the service.
-        warning: widening a policy gives more clients access to that router.
+        warning: >-
+          widening a policy gives more clients access to that router. On an AllOf policy, adding a role narrows it and
+          revokes access for others. Create another policy instead.
 
   - id: posture-refuses-session
     title: 'Controller denied a session: posture data is missing or invalid'

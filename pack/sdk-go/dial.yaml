@@ -70,7 +70,9 @@ signatures:
       - do: Check that the service's intercept config covers the dialed address.
         command: ziti edge list service configs {.service} -j
       - do: Add the identity to a Dial policy, or add the address and port to the service's intercept.v1 config.
-        warning: a Dial policy gives the service to every identity that its roles match.
+        warning: >-
+          a Dial policy gives the service to every identity that its roles match. On an AllOf policy, adding a role
+          narrows it and revokes access for others. Create another policy instead.
     see-also: >-
       An application with a fallback dialer logs nothing and connects outside OpenZiti instead
       (openziti/sdk-golang#489).
@@ -106,6 +108,8 @@ signatures:
         command: ziti edge policy-advisor identities {.identity} {.service} -q
         if: {text: [access denied]}
       - do: If it should have access, add it to a Dial or Bind policy for the service.
+        warning: >-
+          on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
         if: {text: [access denied]}
       - do: Look up the failed posture check by the ID in the message.
         command: ziti edge list posture-checks 'id="{.id}"'
@@ -153,6 +157,8 @@ signatures:
       - do: >-
           Start an allowed router, allow one in the edge router policies, or make its advertised address reachable
           from the client.
+        warning: >-
+          on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
       - do: Find the routers' addresses in `hostname` and `supportedProtocols`.
         command: ziti edge list edge-routers 'limit none' -j
       - do: Test one of those addresses.

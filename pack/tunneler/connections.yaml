@@ -49,6 +49,8 @@ signatures:
       - do: Start one of the identity's edge routers, or make its advertised address reachable from this host.
         if: {text: [no edge routers connected in time]}
       - do: Add the identity to a Dial policy for the service.
+        warning: >-
+          on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
         if: {text: [service '…' not found]}
       - do: Start the controller, or restore the router's connection to it.
         if: {text: [no controller available]}

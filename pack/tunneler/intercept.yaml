@@ -282,7 +282,9 @@ signatures:
         run-on: the tunneler's host
       - do: Free the port, or change it in the `proxy.v1` config or the tunneler's service list.
         run-on: the tunneler's host
-        warning: applications that use the old port will fail until they are updated.
+        warning: >-
+          applications that use the old port will fail until they are updated. Do not stop another process until you
+          know what depends on it.
       - do: If you did not change the service's config, restart the tunneler to retry.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)

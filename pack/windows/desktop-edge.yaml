@@ -156,6 +156,7 @@ signatures:
         if: {text: [1072]}
     steps:
       - do: Uninstall the existing service first, or keep using it.
+        warning: the service may belong to Desktop Edge, and uninstalling it drops its connections.
         if: {text: ['1073']}
       - do: Close all Services windows, and run the command again.
         if: {text: ['1072']}
