@@ -43,8 +43,8 @@ pack: ## compile the rule pack; without this, zlog parses the YAML at startup
 
 pictures: parts ## regenerate the pictures in the docs; needs Chromium
 	go test ./cmd -run Screenshots -update
-	go run . report testdata/logs/two-bootstrapped-join -o "$$PWD/.release/report.html" --time 2026-11-23T08:00:00Z
-	chromium --headless --hide-scrollbars --window-size=1100,1000 --screenshot=docs/pictures/report.png "file://$$PWD/.release/report.html"
+	go run . report testdata/networks/site-uplink-down -o "$$PWD/.release/report.html" --time 2026-11-23T08:00:00Z
+	chromium --headless $$([ "$$(id -u)" != 0 ] || echo --no-sandbox) --disable-background-networking --hide-scrollbars --window-size=1100,1000 --screenshot=docs/pictures/report.png "file://$$PWD/.release/report.html"
 
 golden: ## regenerate golden files and show what changed
 	go test $$(grep -rl --include='*_test.go' 'flag.Bool("update"' . | xargs -n 1 dirname | sort -u) -count=1 -update

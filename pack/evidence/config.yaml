@@ -8,7 +8,7 @@ diagnoses:
     severity: critical
     summary: >-
       {f.config} sets db in addition to {f.section}. Whenever {f.node} starts with an empty data directory, it
-      bootstraps a separate cluster from that database.
+      bootstraps a separate cluster from that database. Version 1.1 does so only if raft.minClusterSize is met.
     cause: Emptying the directory does not help until the setting is changed.
     remedy:
       - do: >-

@@ -375,7 +375,7 @@ diagnoses:
     cause: This suggests SIGKILL, an out-of-memory kill, a power loss or a host failure.
     remedy:
       - do: Check for an OOM kill or a reboot at that time.
-        command: sudo journalctl -k --grep oom; last -x reboot
+        command: sudo journalctl _TRANSPORT=kernel --grep oom; last -x reboot
         run-on: '{node}'
       - do: If the controller is still down, start it.
         command: '@start ziti-controller'

@@ -80,14 +80,14 @@ diagnoses:
     summary: The controller rejects the router's client certificate, which has expired.
     cause: A router renews its certificate over the control channel, so it cannot renew an expired one.
     remedy:
+      - do: If the clock is ahead of the real time, correct it instead of re-enrolling.
+        command: '@show-clock'
+        run-on: '{node}'
       - do: 'Re-enroll the router, which keeps its ID and policies:'
         warning: >-
           do not restart the router until you have a new JWT; it could not reconnect. The JWT invalidates its current
           certificate.
       - recipe: recipe-enrol-router
-      - do: If the log's timestamps are ahead of the real time, correct the clock instead.
-        command: '@show-clock'
-        run-on: '{node}'
     confirm:
       - command: sudo openssl x509 -noout -enddate -in "${CERT:?the identity.cert path}"
         expect: an expiry date in the past

@@ -41,11 +41,11 @@ signatures:
     program: sdk-c
     texts:
       - {text: JWT not found, file: ziti-sdk-c/library/errors.c} # until 1.1.5
-    meaning: The client could not find the JWT file (error -2).
+    meaning: The client could not read the JWT file (error -2).
     causes:
-      - cause: The path is wrong.
+      - cause: The path is wrong, or the client lacks permission to read the file.
     steps:
-      - do: Correct the path to the JWT file.
+      - do: Correct the path to the JWT file, or its permissions.
         command: ls -l {.file|the full path of the token file}
         run-on: the client
 
