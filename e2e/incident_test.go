@@ -271,6 +271,19 @@ func TestIncidents_MistypedPasswordDoesNotOutrankAnOutage(t *testing.T) {
 	}
 }
 
+func TestIncidents_OneRejectionAtTheEndOfAQuietRouterLogIsNoAlarm(t *testing.T) {
+	dir := writeTunnelers(t, map[string][]phase{"a": nil, "b": nil})
+	log := `{"level":"info","msg":"starting ziti router","routerId":"ra","version":"v1.6.8","time":"2026-03-02T08:00:00.000Z"}` + "\n" +
+		`{"level":"error","func":"github.com/openziti/ziti/router/xgress_edge.accept","msg":"failure accepting edge channel u1 with underlay",` +
+		`"error":"no api session found for token [t], fingerprint: [f], subjects [s]","time":"2026-03-02T11:30:00.000Z"}` + "\n"
+	if err := os.WriteFile(filepath.Join(dir, "er1.log"), []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if r := diagnoseJSON(t, "", dir); r.Verdict == diagnosis.Problem || r.Interruptions == nil {
+		t.Errorf("verdict %s, interruptions %+v", r.Verdict, r.Interruptions)
+	}
+}
+
 func TestAnswer_ManyAttemptsRuleOutARestart(t *testing.T) {
 	for attempt, hedged := range map[int]bool{2: true, 17: false} {
 		log := "(9)[  964.835]   ERROR ziti-sdk:channel.c:903 on_tls_connect() ch[0] failed to connect to ER[er1] [-111/connection refused]\n" +

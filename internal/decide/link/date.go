@@ -162,7 +162,9 @@ func (n *network) isInterruption(g *group) bool {
 	}
 	passing := every(g.Members, func(f *finding.Failure) bool {
 		served := len(f.Observers.OfKind(inventory.Controller)) == len(f.Observers) // not a user's own failed attempt
-		return (f.Vague || f.OnDemand) && (served || f.Layer != rules.APILayer)
+		// A router logs an edge connection only when a client makes one, and that client would have retried.
+		incoming := f.Layer == rules.EdgeLayer && len(f.Observers.OfKind(inventory.Router)) == len(f.Observers)
+		return incoming || (f.Vague || f.OnDemand) && (served || f.Layer != rules.APILayer)
 	})
 	return g.Status == diagnosis.Resolved ||
 		passing && g.last.Sub(g.start) <= event.Nearby && n.End != nil && n.End("").Sub(g.last) > event.Related
