@@ -169,6 +169,9 @@ func (r *Redactor) isAlias(s string) bool {
 	if dash == len(s) || dash < 3 || dash > 32 || s[dash-1] != '-' {
 		return false
 	}
+	if s[dash] == '0' && dash < len(s)-1 { // aliases are not padded, so user-017 is a real name
+		return false
+	}
 	word := s[:dash-1]
 	if net, ok := strings.CutPrefix(word, "net-"); ok {
 		n, isIP := strings.CutSuffix(net, ".ip")

@@ -48,3 +48,10 @@ func TestAliases_ConsistentAcrossLines(t *testing.T) {
 		}
 	}
 }
+
+func TestAliases_PaddedNumberIsARealName(t *testing.T) {
+	r := &Redactor{classes: map[Class]bool{Router: true}}
+	if !r.isAlias("router-1") || r.isAlias("router-01") {
+		t.Errorf("router-1: %v, router-01: %v", r.isAlias("router-1"), r.isAlias("router-01"))
+	}
+}
