@@ -284,6 +284,26 @@ func TestIncidents_OneRejectionAtTheEndOfAQuietRouterLogIsNoAlarm(t *testing.T) 
 	}
 }
 
+func TestAnswer_DialPathEndsAtTheHostThatIsOutOfDescriptors(t *testing.T) {
+	_, out, _ := runZlog(t, "", "testdata/tunnelers/host-out-of-descriptors")
+	if out = unwrap(out); !strings.Contains(out, "✘ host gw-dc1") || strings.Contains(out, "✘ server") {
+		t.Error(out)
+	}
+}
+
+func TestAnswer_ExcerptThatShowsARecoverySaysSo(t *testing.T) {
+	const failed = `{"level":"error","msg":"unable to get or connect raft peer channel","address":"tls:c2:6262",` +
+		`"error":"error dialing peer tls:c2:6262: dial tcp 10.0.0.2:6262: connect: connection refused","time":"2026-03-02T08:00:00.000Z"}` + "\n"
+	connected := func(peer string) string {
+		return `{"level":"info","msg":"peer connected","peerId":"` + peer + `","peerAddr":"tls:` + peer + `:6262","time":"2026-03-02T08:00:05.000Z"}` + "\n"
+	}
+	for log, recovered := range map[string]bool{failed: false, failed + connected("c3"): false, failed + connected("c2"): true} {
+		if _, out, _ := runZlog(t, log); strings.Contains(unwrap(out), "a retry succeeded") != recovered {
+			t.Errorf("want recovered %v:\n%s", recovered, out)
+		}
+	}
+}
+
 func TestAnswer_ManyAttemptsRuleOutARestart(t *testing.T) {
 	for attempt, hedged := range map[int]bool{2: true, 17: false} {
 		log := "(9)[  964.835]   ERROR ziti-sdk:channel.c:903 on_tls_connect() ch[0] failed to connect to ER[er1] [-111/connection refused]\n" +

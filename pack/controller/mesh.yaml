@@ -16,7 +16,7 @@ signatures:
     causes:
       - The remote end rejected the certificate, node ID or cluster ID, and logged the reason in the same second.
       - The remote process is shutting down.
-    remedy: Check the log on the host in `_context` at the same timestamp.
+    remedy: If it recurs, check the log of the remote end at the same timestamp.
     samples:
       match:
         - '{"_context":"tls:127.0.2.1:6262","error":"EOF","level":"warning","msg":"error initiating channel with hello","time":"2026-11-22T20:02:53.476Z"}'

@@ -114,7 +114,7 @@ signatures:
       - {when: {error: already present}}
       - {when: {error: channel closed}}
     retried: {limit: 10m, subject: [address]}
-    meaning: This controller has no working connection to another cluster member and keeps retrying.
+    meaning: This controller could not connect to another cluster member. It retries automatically.
     resolved-meaning: This controller had no working connection to another cluster member.
     causes:
       - cause: The peer is stopped or still starting.

@@ -347,6 +347,9 @@ reasons:
         stage: dns
       - do: If the name is correct, create or restore its DNS record.
         stage: dns
+      - do: Once the name resolves, enroll again with the same token.
+        if: {operation: enroll an identity}
+        stage: dns
       - do: If the name is wrong, correct the configuration and restart the process.
         run-on: '{.at|the affected host}'
         warning: restarting drops all connections through this process.

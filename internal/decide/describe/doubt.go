@@ -1,10 +1,12 @@
 package describe
 
 import (
+	"slices"
 	"strings"
 
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 	"zlog/rules"
 )
 
@@ -31,6 +33,10 @@ func describeDoubt(d *diagnosis.Diagnosis, c *finding.Candidate) {
 		set.InnermostReason(last.Text) == nil
 	if isNotice && len(steps) > 0 { // it says the same however long the log is
 		d.Remediation = steps
+		return
+	}
+	if succeededLater(c) {
+		d.Cause = strings.TrimSpace(d.Cause + " A later line shows that a retry succeeded.")
 		return
 	}
 	if !isNotice {
@@ -64,4 +70,22 @@ func fullLogExportSteps(kind diagnosis.Kind) []diagnosis.Step {
 
 func journalStep(do, unit string) diagnosis.Step {
 	return diagnosis.Step{Do: do, Command: "sudo journalctl -u " + unit + ` > "$(hostname).log"`}
+}
+
+// succeededLater reports whether the node that logged the last line of c then logged a success of the same operation.
+func succeededLater(c *finding.Candidate) bool {
+	var successes []string
+	if retry := c.Scope.Rules.RetrySettings(c.Signature); retry != nil {
+		successes = retry.Success
+	}
+	if op := c.Scope.Rules.Operation(c.Signature.Operation); op != nil {
+		successes = slices.Concat(successes, op.Success)
+	}
+	last := c.LastLine()
+	return slices.ContainsFunc(successes, func(id string) bool {
+		return slices.ContainsFunc(c.Scope.Of(id), func(m *event.Match) bool {
+			return m.Node == last.Node && m.At.After(last.LastAt) &&
+				(last.Capture("address") == "" || strings.Contains(m.Text, last.Capture("address")))
+		})
+	})
 }

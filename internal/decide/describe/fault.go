@@ -3,6 +3,7 @@ package describe
 import (
 	"cmp"
 	"math"
+	"slices"
 
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
@@ -29,7 +30,9 @@ func describeFault(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnos
 			summary = d.Summary
 		}
 	}
-	d.Place = fault.Place.Names()
+	if d.Place = fault.Place.Names(); d.Dial != nil && fault.Reason != nil && fault.Reason.Owner == "self" {
+		d.Dial = failingAt(d.Dial, d.Place)
+	}
 	if d.Cause = ""; summary != d.Summary {
 		d.Summary = upperKind(rules.Fill(summary, value))
 	}
@@ -40,6 +43,19 @@ func describeFault(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnos
 	}
 	d.Remediation, d.Defect = c.Scope.Rules.Steps(steps, value, at), nil
 	return true
+}
+
+// failingAt returns some dials with their path ending at the first of the nodes that are at fault. A host that has run
+// out of descriptors reports that it cannot reach its server, although the server is fine.
+func failingAt(dials *diagnosis.DialIncident, place []string) *diagnosis.DialIncident {
+	i := slices.IndexFunc(dials.Path, func(hop diagnosis.Hop) bool { return slices.Contains(place, hop.Node) })
+	if i < 0 {
+		return dials
+	}
+	cut := *dials
+	cut.Path = slices.Clone(dials.Path[:i+1])
+	cut.Path[i].State = diagnosis.StepFailed
+	return &cut
 }
 
 // faultValues returns the placeholders of the text of a fault.
