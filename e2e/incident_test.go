@@ -304,6 +304,13 @@ func TestAnswer_ExcerptThatShowsARecoverySaysSo(t *testing.T) {
 	}
 }
 
+func TestAnswer_LongUptimeIsNoTimeOfDay(t *testing.T) {
+	const log = "(9)[    90000.500]   ERROR ziti-sdk:channel.c:903 on_tls_connect() ch[0] failed to connect to ER[er1] [-111/connection refused]\n"
+	if _, out, _ := runZlog(t, log); !strings.Contains(out, "+25h0m0s") || strings.Contains(out, "01:00:00") {
+		t.Error(out)
+	}
+}
+
 func TestAnswer_ManyAttemptsRuleOutARestart(t *testing.T) {
 	for attempt, hedged := range map[int]bool{2: true, 17: false} {
 		log := "(9)[  964.835]   ERROR ziti-sdk:channel.c:903 on_tls_connect() ch[0] failed to connect to ER[er1] [-111/connection refused]\n" +

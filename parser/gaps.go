@@ -58,6 +58,7 @@ func (t *timeRangeTracker) extend(at timestamp) {
 // writeTo stores the time range and the gaps in s.
 func (t *timeRangeTracker) writeTo(s *diagnosis.Source) {
 	s.First.Time, s.Last.Time = t.first.time(), t.last.time()
+	s.Uptime = t.first.clock == event.ClockStart
 	for _, x := range t.backwardJumps {
 		s.Gaps = append(s.Gaps, diagnosis.Gap{
 			From:   diagnosis.Time{Time: x.from.time()},

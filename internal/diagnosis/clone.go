@@ -19,6 +19,7 @@ func (r *Result) Clone() *Result {
 	for i, s := range r.Sources {
 		c := &clone.Sources[i]
 		c.ReversedLines, c.Zoned, c.Copy, c.Lost = s.ReversedLines, s.Zoned, s.Copy, slices.Clone(s.Lost)
+		c.Uptime = s.Uptime
 	}
 	for i := range r.Diagnoses {
 		d, c := &r.Diagnoses[i], &clone.Diagnoses[i]

@@ -129,6 +129,7 @@ type Source struct {
 	ReversedLines int               `json:"-"` // the line count, if the source is newest-first; see RestoreLineNumbers
 	Fingerprint   Fingerprint       `json:"-"`
 	Zoned         bool              `json:"-"` // timestamps without a zone were read in a zone that the user gave
+	Uptime        bool              `json:"-"` // its timestamps count from the start of the process
 	Copy          bool              `json:"-"` // written by zlog, as a redacted copy or as part of a bundle
 	Lost          []string          `json:"-"` // the log collector's notices about dropped lines
 	Versions      map[string]string `json:"-"` // by stream, the version of the process that wrote it

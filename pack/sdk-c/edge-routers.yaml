@@ -54,6 +54,11 @@ signatures:
         run-on: '{router|the router''s host}'
         warning: restarting drops all connections through this router.
         stage: connect
+      - do: If the router was replaced and the client keeps dialing the old one, restart the tunneler.
+        command: '@restart ziti-edge-tunnel'
+        run-on: the client (Linux package)
+        warning: restarting drops the connections of every identity on this tunneler.
+        if: {text: [connection refused]}
       - do: Test the address, and fix DNS or the firewall if it is unreachable.
         command: '@test-port {.host} {.port}'
         run-on: the client

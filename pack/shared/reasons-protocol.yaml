@@ -69,8 +69,8 @@ reasons:
       - cause: A template variable was empty, producing an address such as `tls::1280`.
     steps:
       - do: >-
-          Remove the member with this address, and add it again as `tls:HOST:PORT`. Without a leader, first follow
-          `zlog rules show recipe-recover-without-quorum`.
+          Once the cluster has a leader, remove the member with this address if it is still listed, and add it as
+          `tls:HOST:PORT`.
         if: {text: [raft peer, appendEntries]}
       - do: Find the address in the configuration.
         command: grep -n "{.address}" {.file|the configuration file}

@@ -60,6 +60,6 @@ recipes:
     title: Confirm a repair from the new logs
     steps:
       - do: >-
-          Export each controller's log again into a directory named after/, next to the old logs, and confirm that the
+          Export each controller's log again into a new directory, `after/`, next to the old logs, and confirm that the
           finding is resolved.
         command: zlog -o before.json *.log; zlog --after before.json after/

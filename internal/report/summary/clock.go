@@ -3,6 +3,7 @@ package summary
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -15,7 +16,8 @@ type Clock struct {
 	Days  bool // the result spans several days, so times include the day
 	Years bool // the result spans several years, so dates include the year
 
-	year int // of the logs
+	year   int  // of the logs
+	uptime bool // every time without a date counts from the start of a process
 }
 
 // HasDate reports whether t has a real date. Times that count from midnight or from process start fall in 1970.
@@ -32,8 +34,11 @@ func ClockOf(r *diagnosis.Result) Clock {
 			}
 		}
 	}
+	uptime := slices.ContainsFunc(r.Sources, func(s diagnosis.Source) bool { return s.Uptime })
 	for i := range r.Sources {
-		add(r.Sources[i].First, r.Sources[i].Last)
+		s := &r.Sources[i]
+		add(s.First, s.Last)
+		uptime = uptime && (s.Uptime || s.First.IsZero() || HasDate(s.First))
 	}
 	for i := range r.Events {
 		add(r.Events[i].Time)
@@ -42,7 +47,7 @@ func ClockOf(r *diagnosis.Result) Clock {
 		d := &r.Diagnoses[i]
 		add(d.First, d.Last, d.From, d.Until)
 	}
-	return Clock{Days: len(days) > 1, Years: len(years) > 1, year: r.End().UTC().Year()}
+	return Clock{Days: len(days) > 1, Years: len(years) > 1, year: r.End().UTC().Year(), uptime: uptime}
 }
 
 // Date formats the day of t, or returns "" if t has no date.
@@ -61,7 +66,7 @@ func (c Clock) At(t diagnosis.Time) string {
 	if t.IsZero() {
 		return ""
 	}
-	if uptime := t.Sub(time.Unix(0, 0)); uptime >= 0 && uptime < time.Hour { // seconds since the process started
+	if uptime := t.Sub(time.Unix(0, 0)); uptime >= 0 && (uptime < time.Hour || c.uptime && !HasDate(t)) {
 		return "+" + uptime.Truncate(time.Second).String()
 	}
 	at := t.UTC().Format(time.TimeOnly)
