@@ -311,6 +311,19 @@ func TestAnswer_LongUptimeIsNoTimeOfDay(t *testing.T) {
 	}
 }
 
+func TestAnswer_ResetDoesNotUseAFileNameAsANodeName(t *testing.T) {
+	const log = `{"level":"info","msg":"acting as leader, updating controllers with peers, self: aa, peers: bb","time":"2026-03-02T08:00:00.000Z"}
+{"level":"warning","msg":"failed to get previous log","error":"log not found","last-index":12,"previous-index":17,"time":"2026-03-02T08:00:00.100Z"}
+`
+	file := filepath.Join(t.TempDir(), "controller.log")
+	if err := os.WriteFile(file, []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if _, out, _ := runZlog(t, "", file); !strings.Contains(unwrap(out), "Reset this controller and add it back") {
+		t.Error(out)
+	}
+}
+
 func TestAnswer_ManyAttemptsRuleOutARestart(t *testing.T) {
 	for attempt, hedged := range map[int]bool{2: true, 17: false} {
 		log := "(9)[  964.835]   ERROR ziti-sdk:channel.c:903 on_tls_connect() ch[0] failed to connect to ER[er1] [-111/connection refused]\n" +

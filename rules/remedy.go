@@ -206,11 +206,17 @@ func (l *LineContext) applicableSteps(list []RemediationStep) []RemediationStep 
 // expandAndFillSteps expands steps and fills in values. If a value would make a command unsafe, the step stays without
 // its command.
 func (l *LineContext) expandAndFillSteps(list []RemediationStep, value ValueFunc) []diagnosis.Step {
+	inProse := func(name string) string {
+		if v := value(name); l.set.IsGenericName(v) {
+			return "this " + v
+		}
+		return value(name)
+	}
 	out := l.expand(list, map[string]bool{})
 	for i := range out {
 		st := &out[i]
 		st.Do, st.Machine, st.Danger = Fill(st.Do, value), Fill(st.Machine, value), Fill(st.Danger, value)
-		st.Purpose, st.Risk = Fill(st.Purpose, value), Fill(st.Risk, value)
+		st.Purpose, st.Risk = Fill(st.Purpose, inProse), Fill(st.Risk, inProse)
 		l.set.setScript(st, st.Command, value)
 		if st.Member != "" {
 			st.Member = fillWith(
