@@ -118,6 +118,7 @@ func TestExplain_SignaturesTogether(t *testing.T) {
 }
 
 func TestExplain_EveryIDIsKnown(t *testing.T) {
+	skipIfShort(t)
 	released, err := os.ReadFile("testdata/released-ids.txt") // includes the former IDs
 	if err != nil {
 		t.Fatal(err)

@@ -70,6 +70,7 @@ func analyzeSimply(t *testing.T, set *rules.Set, dir string) *analysis.Outcome {
 }
 
 func TestRead_LargeLogsKeepCountsAndTimes(t *testing.T) {
+	skipIfShort(t)
 	set := loadBuiltinRules(t)
 	for name, n := range map[string]loggen.Network{"host": largeHost, "network": largeNetwork} {
 		dir := t.TempDir()

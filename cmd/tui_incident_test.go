@@ -14,6 +14,7 @@ var networkFixtures = filepath.Join("..", "testdata", "networks")
 
 // TestTUI_GoldenNetworkScreens follows an incident of a generated network from its first screen to a log line.
 func TestTUI_GoldenNetworkScreens(t *testing.T) {
+	skipIfShort(t)
 	for _, name := range []string{"site-uplink-down", "partial-upgrade"} {
 		_, l, last := loadTUI(t, false, nil, filepath.Join(networkFixtures, name))
 		for _, size := range [][2]int{{80, 24}, {120, 36}} {
@@ -39,6 +40,7 @@ func TestTUI_GoldenNetworkScreens(t *testing.T) {
 
 // Plain mode must name the impact, the effects and the involved nodes that the screen shows.
 func TestTUI_PlainShowsTheIncident(t *testing.T) {
+	skipIfShort(t)
 	_, l, last := loadTUI(t, false, nil, filepath.Join(networkFixtures, "partial-upgrade"))
 	updates := make(chan tui.Update, 1)
 	updates <- last

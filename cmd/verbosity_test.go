@@ -12,6 +12,7 @@ import (
 )
 
 func TestVerbosity_ChangesOnlyTheAmountOfText(t *testing.T) {
+	skipIfShort(t)
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	const logs, dials = "../testdata/logs/two-bootstrapped-join", "../testdata/dial/billing"
 	dir := t.TempDir()
