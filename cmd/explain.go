@@ -175,7 +175,7 @@ func (e *env) explainID(set *rules.Set, line int, d *catalog.Description, format
 		fmt.Fprintln(e.out)
 	}
 	if d.Kind == catalog.KindRecipe {
-		procedure := set.Procedure(set.Recipe(d.ID), "", rules.DetectedInstallation{})
+		procedure := set.Procedure(set.Recipe(d.ID), rules.Target{})
 		return report.Procedure(e.out, procedure, e.textOptions())
 	}
 	return report.Rule(e.out, set, d.ID, e.textOptions())

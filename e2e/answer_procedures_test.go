@@ -25,6 +25,10 @@ signatures:
     meaning: The widget is broken.
     steps:
       - do: If it is merely loose, see ` + "`zlog rules show recipe-swap-widget`" + `.
+      - do: If it is burnt, swap it at once.
+        command: zlog rules show recipe-swap-widget
+        warning: its data is lost.
+        impact: reset
       - recipe: recipe-swap-widget
       - do: Celebrate.
 `
@@ -46,6 +50,8 @@ func TestAnswer_ProcedureFitsTheInstallation(t *testing.T) {
 		want, refused []string
 	}{
 		"default":    {log(""), nil, []string{"recipe-swap-widget --ziti-version 1.6.8`", "3 steps, which --verbose shows"}, []string{"sudo mv"}},
+		"member":     {log(""), nil, []string{"recipe-swap-widget --node ctrl1 --ziti-version 1.6.8"}, nil},
+		"emphasis":   {log(""), []string{"--color", "always"}, []string{"\x1b[1;31mWarning: its data is lost"}, nil},
 		"complete":   {log(""), []string{"-v"}, []string{"sudo mv", "systemctl start", "Celebrate"}, []string{"no complete procedure"}},
 		"withheld":   {log(cri), []string{"-v"}, []string{"--installation kubernetes", "no complete procedure", "netfoundry.io/docs"}, []string{"--replicas", "Celebrate"}},
 		"in reports": {log(cri), []string{"-o", "markdown"}, []string{"no complete procedure"}, []string{"--replicas", "Celebrate"}},

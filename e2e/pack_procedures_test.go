@@ -161,7 +161,7 @@ func TestPackProcedures_KeepTheirPurposeInEveryVersion(t *testing.T) {
 		"recipe-controller-certificate": `\$ ziti pki create client`,
 	} {
 		for _, version := range releaseSeries {
-			steps := pack.Procedure(pack.Recipe(id), version, rules.DetectedInstallation{}).Steps
+			steps := pack.Procedure(pack.Recipe(id), rules.Target{Version: version}).Steps
 			if indexStep(steps, regexp.MustCompile(purpose)) < 0 {
 				t.Errorf("%s, %s: no step matches %q", id, version, purpose)
 			}
@@ -185,7 +185,7 @@ func TestPackProcedures_CompleteOrWithheld(t *testing.T) {
 		for _, r := range pack.Recipes() {
 			for _, version := range releaseSeries {
 				want := withheld[typ+" "+r.ID] || withheld[typ+" "+r.ID+" "+version]
-				if p := pack.Procedure(r, version, in); (len(p.Unavailable) > 0) != want {
+				if p := pack.Procedure(r, rules.Target{Version: version, Installation: in}); (len(p.Unavailable) > 0) != want {
 					t.Errorf("%s, %s, %s: unavailable steps: %v", r.ID, typ, version, p.Unavailable)
 				}
 			}
@@ -205,7 +205,7 @@ func TestPackProcedures_KeepEssentialCommandsInContainers(t *testing.T) {
 	} {
 		for name, tool := range map[string]string{"compose": "docker", "kubernetes": "kubectl"} {
 			for _, version := range []string{"v1.1.15", "v1.6.20", "v2.0.3"} {
-				steps := pack.Procedure(pack.Recipe(id), version, installations[name]).Steps
+				steps := pack.Procedure(pack.Recipe(id), rules.Target{Version: version, Installation: installations[name]}).Steps
 				for _, pattern := range essential {
 					i := indexStep(steps, regexp.MustCompile(`\$ .*`+tool+` .*(`+pattern+`)`))
 					if i < 0 {

@@ -22,15 +22,32 @@ type Procedure struct {
 	Unavailable []diagnosis.Step
 }
 
-// Procedure expands a recipe for an OpenZiti version and an installation. If either is unknown, the steps for all of
-// them remain.
-func (s *Set) Procedure(r *Recipe, version string, in DetectedInstallation) *Procedure {
+// Target is what a recipe is applied to. Any part may be unknown.
+type Target struct {
+	Node         string // fills the recipe's {node}
+	Version      string
+	Installation DetectedInstallation
+}
+
+var plainName = textutil.LazyRegexp(`^\w[\w.-]*$`)
+
+// IsPlainName reports whether a node's name is safe in a command without quotes, as that of a Target must be.
+func IsPlainName(name string) bool { return plainName().MatchString(name) }
+
+// Procedure expands a recipe for a target. If its version or installation is unknown, the steps for all of them remain.
+func (s *Set) Procedure(r *Recipe, target Target) *Procedure {
+	version, in := target.Version, target.Installation
+	var with Terms
+	if target.Node != "" {
+		with = Terms{{Name: "node", Value: target.Node}}
+	}
 	applies := func(versions string) bool {
 		parsed, _ := ParseVersionRange(versions)
 		return parsed.Contains(version)
 	}
 	expand := func(id string, skip map[string]bool) []diagnosis.Step {
-		steps := (&LineContext{set: s, Installation: in.ID()}).expand([]RemediationStep{{Recipe: id}}, skip)
+		at := LineContext{set: s, Installation: in.ID()}
+		steps := at.expand([]RemediationStep{{Recipe: id, With: with}}, skip)
 		return slices.DeleteFunc(s.prepareUnfilledSteps(steps),
 			func(st diagnosis.Step) bool { return !applies(st.Versions) })
 	}

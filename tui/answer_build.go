@@ -163,7 +163,11 @@ func (b *answerBuilder) addSteps(d *diagnosis.Diagnosis) {
 		u := answerItem{key: fmt.Sprint("step ", i), ignorePattern: d.ID}
 		b.appendWrapped(&u, fmt.Sprintf("%d  ", i+1), s.Instruction(), b.m.styles.plain.Render)
 		if s.Danger != "" { // above the command, so that scrolling never shows the command alone
-			b.appendWrapped(&u, "   ", "Warning: "+summary.EnsurePeriod(s.Danger), b.m.styles.danger.Render)
+			style := b.m.styles.danger
+			if summary.LosesData(d.Remediation[i:]) {
+				style = b.m.styles.critical
+			}
+			b.appendWrapped(&u, "   ", "Warning: "+summary.EnsurePeriod(s.Danger), style.Render)
 		}
 		if s.Command != "" {
 			b.appendCommand(&u, s.Command)

@@ -60,18 +60,8 @@ type pageWarning struct {
 	LosesData bool
 }
 
-// warningOf returns the warning of steps[i]. A step without a command may introduce the procedure that follows it, and
-// then warns of what that does.
 func warningOf(steps []diagnosis.Step, i int) pageWarning {
-	s := steps[i]
-	w := pageWarning{s.Danger, s.Impact == diagnosis.ImpactReset}
-	for _, next := range steps[i+1:] {
-		if s.Command != "" || s.Recipe != nil || next.Recipe == nil {
-			break
-		}
-		w.LosesData = w.LosesData || next.Impact == diagnosis.ImpactReset
-	}
-	return w
+	return pageWarning{steps[i].Danger, summary.LosesData(steps[i:])}
 }
 
 func formatTime(t diagnosis.Time, layout string) string {

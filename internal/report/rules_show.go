@@ -23,8 +23,8 @@ func Procedure(w io.Writer, proc *rules.Procedure, o TextOptions) error {
 		for _, text := range proc.Requires {
 			p.wrapped(span{"  - ", bold}, summary.EnsurePeriod(text), plain)
 		}
-		for _, s := range proc.Setup {
-			p.step("  - ", s, map[string]bool{})
+		for i := range proc.Setup {
+			p.step("  - ", proc.Setup[i:], map[string]bool{})
 		}
 	}
 	switch {

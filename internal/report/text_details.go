@@ -127,7 +127,7 @@ func (t *textReport) otherEvents(shown map[*diagnosis.Diagnosis]bool) {
 	for _, d := range informational {
 		t.minorFinding(d)
 		for _, s := range d.Remediation {
-			t.step("    - ", s, map[string]bool{})
+			t.step("    - ", []diagnosis.Step{s}, map[string]bool{})
 		}
 	}
 	if len(recovered) > 0 {

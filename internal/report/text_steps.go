@@ -18,13 +18,15 @@ func (tw *termWriter) stepList(title string, steps []diagnosis.Step) {
 	}
 	tw.heading(title, "")
 	defined := map[string]bool{}
-	for i, s := range steps {
-		tw.step(fmt.Sprintf("  %*d. ", len(fmt.Sprint(len(steps))), i+1), s, defined)
+	for i := range steps {
+		tw.step(fmt.Sprintf("  %*d. ", len(fmt.Sprint(len(steps))), i+1), steps[i:], defined)
 	}
 }
 
-// step writes a step with its command and warning. defined records the shell variables that earlier steps explained.
-func (tw *termWriter) step(lead string, s diagnosis.Step, defined map[string]bool) {
+// step writes the first of steps with its command and warning. defined records the shell variables that earlier steps
+// explained.
+func (tw *termWriter) step(lead string, steps []diagnosis.Step, defined map[string]bool) {
+	s := steps[0]
 	command, definitions := shortenVariables(s.Command, defined)
 	instruction := summary.EnsurePeriod(s.Instruction())
 	if len(definitions) > 0 {
@@ -36,7 +38,11 @@ func (tw *termWriter) step(lead string, s diagnosis.Step, defined map[string]boo
 	tw.wrapped(span{lead, bold}, instruction, plain)
 	tw.writeIndentedCommand(len(lead)+2, command)
 	if s.Danger != "" {
-		tw.wrapped(indentBy(len(lead)), "Warning: "+summary.EnsurePeriod(s.Danger), yellow)
+		color := yellow
+		if summary.LosesData(steps) {
+			color = red
+		}
+		tw.wrapped(indentBy(len(lead)), "Warning: "+summary.EnsurePeriod(s.Danger), color)
 	}
 }
 

@@ -73,7 +73,7 @@ func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnos
 		duplicate := original.Command != st.Command && st.Command != "" &&
 			slices.ContainsFunc(all, func(o diagnosis.Step) bool { return o.Command == st.Command })
 		if needed && !duplicate {
-			out = append(out, a.addContextToPointers(st))
+			out = append(out, a.addContextToPointers(st, about))
 		}
 	}
 	return out

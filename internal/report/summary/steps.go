@@ -20,6 +20,20 @@ func (a *Answer) StepsUpToFix(n int) []diagnosis.Step {
 	return append(slices.Clone(a.Steps[:n-1]), a.Steps[fix])
 }
 
+// LosesData reports whether the first of steps discards a controller's data, so that its warning must stand out from
+// the others. A step without a command may introduce the procedure that follows it, and then stands for all of it.
+func LosesData(steps []diagnosis.Step) bool {
+	n := 1
+	for steps[0].Command == "" && steps[0].Recipe == nil && n < len(steps) && steps[n].Recipe != nil {
+		n++
+	}
+	return hasImpact(steps[:n], diagnosis.ImpactReset)
+}
+
+func hasImpact(steps []diagnosis.Step, impact diagnosis.StepImpact) bool {
+	return slices.ContainsFunc(steps, func(s diagnosis.Step) bool { return s.Impact == impact })
+}
+
 // collapseProcedures replaces each long recipe with one step that refers to it, so that a summary never stops halfway
 // through a procedure. A step that ends with a colon introduces the recipe after it, and supplies the
 // reference's text and warning.
@@ -38,6 +52,9 @@ func collapseProcedures(steps []diagnosis.Step, nodes []diagnosis.Node) []diagno
 			reference.Command = "zlog rules show " + recipe.ID + diagnosis.RecipeFlags(hostsOf(steps[:n], nodes))
 			reference.Collapsed = n
 			reference.Danger = cmp.Or(reference.Danger, procedureWarning(steps[:n]))
+			if hasImpact(steps[:n], diagnosis.ImpactReset) {
+				reference.Impact = diagnosis.ImpactReset
+			}
 			out = append(out, reference)
 		} else {
 			out = append(out, steps[:n]...)
@@ -59,13 +76,10 @@ func hostsOf(steps []diagnosis.Step, nodes []diagnosis.Node) []diagnosis.Node {
 
 // procedureWarning says what is at stake in a procedure. If no step affects a member, that is its first warning.
 func procedureWarning(steps []diagnosis.Step) string {
-	has := func(impact diagnosis.StepImpact) bool {
-		return slices.ContainsFunc(steps, func(s diagnosis.Step) bool { return s.Impact == impact })
-	}
 	switch {
-	case has(diagnosis.ImpactReset):
+	case hasImpact(steps, diagnosis.ImpactReset):
 		return "this procedure replaces a controller's data. Read all of it before you start."
-	case has(diagnosis.ImpactRemove) || has(diagnosis.ImpactStop):
+	case hasImpact(steps, diagnosis.ImpactRemove) || hasImpact(steps, diagnosis.ImpactStop):
 		return "this procedure takes a controller offline. Read all of it before you start."
 	}
 	for _, s := range steps {
