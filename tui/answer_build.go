@@ -157,7 +157,7 @@ func (b *answerBuilder) addDialPath(hops []diagnosis.Hop, indent string) {
 // addSteps adds one item per remediation step and confirmation command.
 func (b *answerBuilder) addSteps(d *diagnosis.Diagnosis) {
 	if len(d.Remediation) > 0 {
-		b.addHeading("Next steps", "")
+		b.addHeading(summary.StepsTitle(b.m.result, d), "")
 	}
 	for i, s := range d.Remediation {
 		u := answerItem{key: fmt.Sprint("step ", i), ignorePattern: d.ID}

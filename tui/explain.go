@@ -34,7 +34,7 @@ func (m *Model) explanationHeading(e *event.Event, k *Meaning, w int) string {
 	if k.Count == 1 {
 		title += " " + m.symbols.dot + " once"
 	} else if k.Count > 1 {
-		title += " " + m.symbols.dot + " " + textutil.Thousands(k.Count) + " times"
+		title += " " + m.symbols.dot + " " + textutil.Thousands(k.Count) + " lines of this kind"
 	}
 	return m.heading(title, "", w)
 }

@@ -81,7 +81,8 @@ func firstWords(s string, w int) string {
 	return head
 }
 
-// matchedPhrase returns the longest error in message that the evidence of a finding quotes, or "".
+// matchedPhrase returns an error in message that the evidence of a finding quotes, or "". Of several, it returns the
+// one that ends last, because the end of an error chain names the cause, and then the longest.
 func (m *Model) matchedPhrase(message string) string {
 	if m.cachedPhrases == nil {
 		m.cachedPhrases = map[string]bool{}
@@ -91,10 +92,11 @@ func (m *Model) matchedPhrase(message string) string {
 			}
 		}
 	}
-	best := ""
+	best, bestEnd := "", 0
 	for p := range m.cachedPhrases {
-		if (len(p) > len(best) || len(p) == len(best) && p < best) && strings.Contains(message, p) {
-			best = p
+		at := strings.LastIndex(message, p)
+		if end := at + len(p); at >= 0 && p != "" && (end > bestEnd || end == bestEnd && len(p) > len(best)) {
+			best, bestEnd = p, end
 		}
 	}
 	return best

@@ -135,12 +135,10 @@ func (n *Network) dialFailsFact(group []*Dial, logs NodeResolver) *event.Match {
 		about.Dials += d.incidentDials
 		dials += d.Dials
 	}
-	about.Services = slices.Clone(services)
-	if more := len(services) - maxNamedServices; more > 1 {
-		services = append(services[:maxNamedServices], textutil.Thousands(more)+" other services")
-	}
+	about.Services = services
 	captures := n.captures(first)
-	captures["services"], captures["service-count"] = textutil.And(services), strconv.Itoa(len(group))
+	captures["services"] = textutil.AndAtMost(services, maxNamedServices, "other services")
+	captures["service-count"] = strconv.Itoa(len(group))
 	captures["subject"] = textutil.Plural(len(group), "service ", "services ") + captures["services"]
 	captures["failed"], captures["dials"] = strconv.Itoa(about.Failed), strconv.Itoa(dials)
 	f.Captures = sortedFields(captures)

@@ -205,7 +205,7 @@ func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) 
 			d.Confidence, d.ID)
 		if i < min(detailed, 3) { // the evidence of the others is left to the lists of messages
 			m.writeParagraphs(elideMiddleBytes(about.Explanation, 600))
-			m.writeParagraphs(briefImpact(d), dialPathText(failingDial(r, d)))
+			m.writeParagraphs(briefImpact(d), failingDial(r, d).String())
 			var lines strings.Builder
 			for _, l := range about.Evidence {
 				if l.Source != "" {
@@ -219,7 +219,7 @@ func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) 
 				m.writeCodeBlock(lines.String(), "", "text")
 			}
 		} else if d.Role != diagnosis.Consequence {
-			m.writeParagraphs(dialPathText(failingDial(r, d)))
+			m.writeParagraphs(failingDial(r, d).String())
 		}
 		items = append(items, m.b.String())
 	}

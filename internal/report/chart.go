@@ -284,7 +284,7 @@ func laneDetail(state diagnosis.MapState, peers []string) string {
 	if detail != "" {
 		detail += " · "
 	}
-	return detail + "lost " + listAtMost(peers, maxLinkRows)
+	return detail + "lost " + textutil.AndAtMost(peers, maxLinkRows, "more")
 }
 
 // addPins adds the steps of the story, and moves their heads apart where they would overlap.

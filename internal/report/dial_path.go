@@ -24,22 +24,40 @@ func HopLabels(hops []diagnosis.Hop) []string {
 	return labels
 }
 
-// failingDial returns the failing dials of d or, if it has none, of one of its consequences. It may return nil.
-func failingDial(r *diagnosis.Result, d *diagnosis.Diagnosis) *diagnosis.DialIncident {
+// dialPath is the path of some failing dials, with a label that relates it to a finding.
+type dialPath struct {
+	Label string
+	Hops  []diagnosis.Hop
+}
+
+// failingDial returns the path of the failing dials of d or, if it has none, of one of its consequences. The failed hop
+// of a consequence is not where the fault is, and the label says so. It may return nil.
+func failingDial(r *diagnosis.Result, d *diagnosis.Diagnosis) *dialPath {
 	for _, c := range withConsequences(r, d) {
-		if c.Dial != nil && len(c.Dial.Path) > 0 {
-			return c.Dial
+		if p := ownDialPath(c); p != nil {
+			if c != d {
+				p.Label = "Consequence: " + c.Title + ". " + p.Label
+			}
+			return p
 		}
 	}
 	return nil
 }
 
-// dialPathText returns the path of some failing dials as one line, or "" for nil. The text is not escaped.
-func dialPathText(dial *diagnosis.DialIncident) string {
-	if dial == nil || len(dial.Path) == 0 {
+// ownDialPath returns the path of the failing dials of d, or nil if it has none.
+func ownDialPath(d *diagnosis.Diagnosis) *dialPath {
+	if d.Dial == nil || len(d.Dial.Path) == 0 {
+		return nil
+	}
+	return &dialPath{"Dial path to " + d.Dial.Service, d.Dial.Path}
+}
+
+// String returns the path as one line, or "" for nil. The text is not escaped.
+func (p *dialPath) String() string {
+	if p == nil {
 		return ""
 	}
-	return "Dial path to " + dial.Service + ": " + strings.Join(HopLabels(dial.Path), " → ")
+	return p.Label + ": " + strings.Join(HopLabels(p.Hops), " → ")
 }
 
 // dialPath writes the hops of a dial, wrapping only between hops.

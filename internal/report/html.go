@@ -86,7 +86,8 @@ type htmlPage struct {
 	FindingRef    string // anchor of the finding that the header describes
 
 	Lead             *pageDiagnosis // the finding that the header describes, if it is a problem
-	FirstWarning     pageWarning
+	StepsTitle       string
+	TopSteps         []diagnosis.Step
 	Rows             []pageRow
 	KeyEvidence      []pageKeyEvidence
 	Timelines        []pageTimeline
@@ -125,7 +126,7 @@ type pageDiagnosis struct {
 
 	ImpactText string
 	Picture    *pageMap
-	Path       *diagnosis.DialIncident
+	Path       *dialPath
 }
 
 type pageEvidence struct {
@@ -154,9 +155,7 @@ func HTML(w io.Writer, p Page) error {
 	}
 	v.CSP = fmt.Sprintf("default-src 'none'; style-src '%s'; script-src '%s'; base-uri 'none'; form-action 'none'",
 		cspHash(pageCSS), cspHash(pageJS))
-	if a.FirstStep != nil {
-		v.FirstWarning = warningOf([]diagnosis.Step{*a.FirstStep}, 0)
-	}
+	v.addTopSteps(a)
 	v.Class, v.Symbol = statusClassAndSymbol(a.Status)
 	if made := p.CreatedAt; made.IsZero() {
 		v.CreatedAt = dateTime(diagnosis.Time{Time: logEnd(r)})
@@ -174,13 +173,21 @@ func HTML(w io.Writer, p Page) error {
 	return pageTemplate().Execute(w, v)
 }
 
-// FirstStepLabel returns the label of the first step. The steps of a resolved incident that do not investigate it are
-// for its next occurrence.
-func (h htmlPage) FirstStepLabel() string {
-	if h.A.Status == summary.StatusResolved && !h.A.Finding.AfterRecovery {
-		return strings.TrimSuffix("If it recurs, "+h.A.FirstStep.Location(), ", ")
+// addTopSteps adds the steps of the default answer. To keep the map near the top, only the first has its command.
+func (h *htmlPage) addTopSteps(a *summary.Answer) {
+	h.TopSteps = slices.Clone(a.StepsUpToFix(maxNextSteps))
+	for i := range h.TopSteps {
+		s := &h.TopSteps[i]
+		if s.Collapsed > 0 {
+			s.Do = fmt.Sprintf("%s (%d steps).", strings.TrimRight(s.Do, ".:"), s.Collapsed)
+		}
+		if s.Collapsed > 0 || i > 0 {
+			s.Command = ""
+		}
 	}
-	return h.A.FirstStepLabel()
+	if len(h.TopSteps) > 0 {
+		h.StepsTitle = summary.StepsTitle(h.R, a.Finding)
+	}
 }
 
 func statusClassAndSymbol(m summary.Status) (class, mark string) {

@@ -21,7 +21,7 @@ func newPageMap(r *diagnosis.Result, d *diagnosis.Diagnosis) *pageMap {
 	if m == nil {
 		return nil
 	}
-	g := groupMap(m, differingVersions(r, d))
+	g := groupMap(m, nodeNotes(r, d))
 	p := &pageMap{
 		Drawings: []mapDrawing{layoutWideMap(g), layoutNarrowMap(g)}, Sentences: describeMap(m),
 		Legend: map[string]bool{}, Past: d.Past(),
@@ -61,6 +61,21 @@ func withConsequences(r *diagnosis.Result, d *diagnosis.Diagnosis) []*diagnosis.
 		}
 	}
 	return all
+}
+
+// nodeNotes returns what the map says about the nodes of an ongoing incident: their versions if those differ, or else
+// that they have stopped.
+func nodeNotes(r *diagnosis.Result, d *diagnosis.Diagnosis) map[string]string {
+	if versions := differingVersions(r, d); versions != nil || d.Status != diagnosis.Ongoing {
+		return versions
+	}
+	notes := map[string]string{}
+	for _, n := range r.Nodes {
+		if n.LastState == "stopped" && slices.Contains(d.Nodes, n.Name) {
+			notes[n.Name] = "stopped at end of log"
+		}
+	}
+	return notes
 }
 
 // differingVersions returns the version of each controller of an ongoing Raft incident, unless all have the same. A

@@ -86,7 +86,7 @@ func newMapBox(g *mapGroup, width float64) mapBox {
 	if g.others > 0 {
 		return b
 	}
-	b.Class, b.Tip = string(g.state), g.caption()+": "+listAtMost(g.names, maxListedNames)
+	b.Class, b.Tip = string(g.state), g.caption()+": "+textutil.AndAtMost(g.names, maxListedNames, "more")
 	y := 24.0
 	add := func(class string, height float64, lines ...string) {
 		for _, l := range lines {

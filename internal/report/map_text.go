@@ -23,14 +23,6 @@ var connectionNames = map[diagnosis.ConnectionKind]struct{ short, long string }{
 	diagnosis.BackendConnection: {"connect", "Backend connection"},
 }
 
-// listAtMost joins some names, and counts those beyond the first n.
-func listAtMost(names []string, n int) string {
-	if more := len(names) - n; more > 1 {
-		names = append(slices.Clip(names[:n]), textutil.Thousands(more)+" more")
-	}
-	return textutil.And(names)
-}
-
 // listElements names the elements for which keep is true, with their roles: "routers er1 and er2; service wiki".
 func listElements(m *diagnosis.IncidentMap, keep func(diagnosis.MapElement) bool) string {
 	var parts []string
@@ -42,7 +34,7 @@ func listElements(m *diagnosis.IncidentMap, keep func(diagnosis.MapElement) bool
 			}
 		}
 		if len(names) > 0 {
-			parts = append(parts, roleNoun(role, len(names))+" "+listAtMost(names, maxListedNames))
+			parts = append(parts, roleNoun(role, len(names))+" "+textutil.AndAtMost(names, maxListedNames, "more"))
 		}
 	}
 	return strings.Join(parts, "; ")
@@ -103,8 +95,8 @@ func describeConnections(m *diagnosis.IncidentMap, state diagnosis.MapState) []s
 	}
 	var sentences []string
 	for _, f := range merged {
-		s := connectionNames[f.kind].long + ", " + listAtMost(f.from, maxListedNames) + " to " +
-			listAtMost(f.to, maxListedNames) +
+		s := connectionNames[f.kind].long + ", " + textutil.AndAtMost(f.from, maxListedNames, "more") + " to " +
+			textutil.AndAtMost(f.to, maxListedNames, "more") +
 			map[diagnosis.MapState]string{diagnosis.MapFailed: ": failed", diagnosis.MapWorking: ": worked"}[state]
 		if f.error != "" {
 			s += " (" + f.error + ")"

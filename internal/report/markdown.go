@@ -139,7 +139,7 @@ func (m *markdownBuilder) writeSummary(r *diagnosis.Result, a *summary.Answer) {
 	if len(a.Rows) > 0 && a.Status == summary.StatusResolved { // the headline is about all of them
 		m.printf("### %s\n\n", escapeMarkdown(summary.Title(a.Finding)))
 	}
-	m.writeParagraphs(a.Explanation, dialPathText(failingDial(r, a.Finding)))
+	m.writeParagraphs(a.Explanation, failingDial(r, a.Finding).String())
 	m.writeKeyEvidence(a)
 	m.writeParagraphs(slices.Concat(a.Notes, a.Details, a.Limitations)...)
 	m.printf("%s\n\n", provenanceLine(r))
@@ -229,7 +229,7 @@ func (m *markdownBuilder) writeIntro(d *diagnosis.Diagnosis) {
 	}
 	m.printf("%s · `%s`\n\n", strings.Join(facts, " · "), d.ID)
 	m.writeParagraphs(slices.Compact([]string{summary.EnsurePeriod(d.Summary), summary.EnsurePeriod(d.Cause),
-		summary.ImpactStatement(d), d.Caveat, dialPathText(d.Dial)})...)
+		summary.ImpactStatement(d), d.Caveat, ownDialPath(d).String()})...)
 }
 
 // writeDetails writes the steps, alternatives and evidence of a diagnosis.

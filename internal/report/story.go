@@ -123,7 +123,7 @@ func (s *story) addEvents(r *diagnosis.Result, cite *citationFormatter, phase st
 		}
 		step := storyStep{Phase: phase, Node: m.Node, What: m.What, time: m.Time.Time}
 		if nodes := strings.Split(m.Node, ", "); len(nodes) > maxBoxNames {
-			step.Node = listAtMost(nodes, maxBoxNames-1)
+			step.Node = textutil.AndAtMost(nodes, maxBoxNames-1, "more")
 		}
 		if m.Source != "" {
 			step.At = cite.location(m.Source, m.Line)

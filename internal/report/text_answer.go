@@ -151,10 +151,6 @@ func (t *textReport) briefFinding(a *summary.Answer, maxLines int) (omitted stri
 		{0, 3, maxNextSteps, true}, {0, 3, 2, false}, {0, 3, 2, true}, {0, 2, 2, false}, {0, 1, 2, false},
 		{0, 2, 1, false},
 	}
-	stepsTitle := "Next steps"
-	if a.Status == summary.StatusResolved && !a.Finding.AfterRecovery {
-		stepsTitle = "Next steps, if it recurs"
-	}
 	var body *textReport
 	for _, l := range layouts {
 		body = &textReport{termWriter: newTermWriter(t.o), r: t.r, o: t.o, cite: t.cite}
@@ -167,7 +163,7 @@ func (t *textReport) briefFinding(a *summary.Answer, maxLines int) (omitted stri
 		body.causeList("Possible causes", causes[:min(len(causes), l.causes)], false)
 		const stepsHeading = 2
 		firstStep := t.countScreenRows() + body.countScreenRows() + stepsHeading + 1
-		body.stepList(stepsTitle, referToVerbose(a.StepsUpToFix(l.steps)))
+		body.stepList(summary.StepsTitle(t.r, a.Finding), referToVerbose(a.StepsUpToFix(l.steps)))
 		omitted = "the timeline and all evidence"
 		switch moreSteps, moreCauses := len(a.Finding.Remediation) > min(len(a.Steps), l.steps), len(causes) > 0; {
 		case moreSteps && moreCauses:

@@ -29,6 +29,14 @@ func Count(n int, one, many string) string { return Thousands(n) + " " + Plural(
 // And joins items as "a, b and c".
 func And(items []string) string { return join(items, " and ") }
 
+// AndAtMost joins the first n items and counts the rest, as in "a, b and 5 others". A single further item is named.
+func AndAtMost(items []string, n int, others string) string {
+	if more := len(items) - n; more > 1 {
+		items = append(items[:n:n], Thousands(more)+" "+others)
+	}
+	return And(items)
+}
+
 // Or joins items as "a, b or c".
 func Or(items []string) string { return join(items, " or ") }
 

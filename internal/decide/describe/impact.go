@@ -20,7 +20,7 @@ func impactStatement(c *finding.Candidate, impact *diagnosis.Impact) string {
 	dialed := slices.ContainsFunc(inc.Members, func(f *finding.Failure) bool { return f.OnDemand })
 	switch services := withKinds(c.Scope.Rules, inc.Services); {
 	case services != "" && dialed:
-		sentences = append(sentences, "Dials to "+services+pick(c, " fail.", " failed."))
+		sentences = append(sentences, "Dials to "+services+pick(c, " fail", " failed")+dialingClients(c)+".")
 	case services != "":
 		sentences = append(sentences, "Access to "+services+pick(c, " is affected.", " was affected."))
 	}
@@ -38,6 +38,15 @@ func impactStatement(c *finding.Candidate, impact *diagnosis.Impact) string {
 		sentences = append(sentences, api)
 	}
 	return strings.Join(slices.DeleteFunc(sentences, func(s string) bool { return s == "" }), " ")
+}
+
+// dialingClients returns a clause that names the clients whose dials fail, or "". There may be others without a log.
+func dialingClients(c *finding.Candidate) string {
+	names := slices.DeleteFunc(c.Incident.Dialers.Names(), c.Scope.Rules.IsGenericName)
+	if len(names) == 0 || len(c.Scope.Nodes) < 2 {
+		return ""
+	}
+	return ", including those from " + listNames(names)
 }
 
 // failingAPIClients says which clients cannot use the API as a result of an incident, or returns "".

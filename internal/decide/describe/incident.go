@@ -18,12 +18,7 @@ import (
 const maxNamed = 4
 
 // listNames joins the names of some entities, counting those beyond maxNamed.
-func listNames(names []string) string {
-	if more := len(names) - (maxNamed - 1); more > 1 {
-		names = append(slices.Clip(names[:maxNamed-1]), textutil.Thousands(more)+" others")
-	}
-	return textutil.And(names)
-}
+func listNames(names []string) string { return textutil.AndAtMost(names, maxNamed-1, "others") }
 
 // withKinds lists entities together with their kinds: "routers er1 and er2".
 func withKinds(set *rules.Set, s inventory.Set) string {

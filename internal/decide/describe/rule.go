@@ -2,6 +2,8 @@ package describe
 
 import (
 	"cmp"
+	"maps"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -44,6 +46,27 @@ func describeRule(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnosi
 	for i := 0; c.Scope.Dials != nil && i < len(c.Best.Evidence); i++ {
 		d.Dial = cmp.Or(d.Dial, c.Scope.Dials.Incident(c.Best.Evidence[i]))
 	}
+	if d.Dial != nil {
+		d.Nodes = withControllersThatReport(c)
+	}
+}
+
+// withControllersThatReport returns the nodes of failing dials. Their fact is placed at whichever node logged first. If
+// that is a controller, it is no more affected than the others that rejected such dials.
+func withControllersThatReport(c *finding.Candidate) []string {
+	isController := func(name string) bool { return c.Scope.Node(name).Kind == diagnosis.Controller }
+	if !slices.ContainsFunc(c.Nodes, isController) {
+		return c.Nodes
+	}
+	reporting := map[string]bool{}
+	for _, m := range c.Lines {
+		reporting[m.Node] = true
+	}
+	maps.DeleteFunc(reporting, func(name string, _ bool) bool { return !isController(name) })
+	for _, name := range c.Nodes {
+		reporting[name] = true
+	}
+	return textutil.SortedKeys(reporting)
 }
 
 // placeholderValues returns the values that the text of a rule may refer to.

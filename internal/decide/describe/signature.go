@@ -72,7 +72,7 @@ func describeSignature(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []dia
 	}
 	// While a service is down every dial is an episode of its own, so their number says nothing about the outage.
 	if c.Recurrence != nil && (c.Pattern == diagnosis.Periodic || !set.IsOnDemand(c.Signature.Operation)) {
-		d.Summary = describeRecurrence(c.Pattern, c.Recurrence) + " " + d.Summary
+		d.Summary = describeRecurrence(c) + " " + d.Summary
 	}
 }
 
@@ -95,7 +95,11 @@ func peerOf(c *finding.Candidate) (peer inventory.Entity) {
 }
 
 // describeRecurrence describes how brief failures add up to a problem.
-func describeRecurrence(pattern diagnosis.Pattern, p *finding.Recurrence) string {
+func describeRecurrence(c *finding.Candidate) string {
+	pattern, p, failure := c.Pattern, c.Recurrence, "The failure"
+	if n := len(c.Occurrences); n > 1 && !p.From.Before(c.Occurrences[n-1].From.Time) {
+		failure = "The last occurrence" // the status line counts the occurrences, and this their episodes
+	}
 	span := textutil.Duration(p.Last.Sub(p.From))
 	subject := ""
 	// Tokens and session IDs identify a subject, but mean nothing to a reader and may be secret.
@@ -109,15 +113,15 @@ func describeRecurrence(pattern diagnosis.Pattern, p *finding.Recurrence) string
 	}
 	switch pattern {
 	case diagnosis.Frequent:
-		return fmt.Sprintf("The failure came in %d episodes over %s%s.", p.Count, span, subject)
+		return fmt.Sprintf("%s came in %d episodes over %s%s.", failure, p.Count, span, subject)
 	case diagnosis.Persistent:
-		return fmt.Sprintf("The failure came in %d episodes over %s with no success in between%s.",
-			p.Count, span, subject)
+		return fmt.Sprintf("%s came in %d episodes over %s with no success in between%s.",
+			failure, p.Count, span, subject)
 	case diagnosis.Widespread:
 		return fmt.Sprintf("There were %d separate failures in %s, far more than usual.", p.Count, span)
 	case diagnosis.Rising:
-		return fmt.Sprintf("The failure came in %d episodes over %s, far more often than before%s.",
-			p.Count, span, subject)
+		return fmt.Sprintf("%s came in %d episodes over %s, far more often than before%s.",
+			failure, p.Count, span, subject)
 	case diagnosis.Periodic:
 		when := "every " + textutil.Duration(p.Period)
 		if (p.Period - 24*time.Hour).Abs() <= 10*time.Minute {

@@ -45,6 +45,7 @@ type Incident struct {
 
 	Fault    *Fault        // set if the cause follows from the failing connections
 	Services inventory.Set // the services whose dials or binds fail
+	Dialers  inventory.Set // the clients that are known to fail to dial them
 	// Working means that dials succeeded during the incident, and none failed.
 	Working bool
 	// Of the tunnelers that logged failures, those that had no edge router at all, and those that kept one.

@@ -64,8 +64,8 @@ func impactOf(inc *finding.Incident) *diagnosis.Impact {
 	if len(impact.Services) == 0 {
 		impact.Routers = inc.Routers
 	}
-	clients := inventory.Union(inc.Observers(rules.DialLayer), inc.Observers(rules.APILayer), inc.Stranded).
-		OfKind(inventory.Tunneler)
+	clients := inventory.Union(inc.Observers(rules.DialLayer), inc.Observers(rules.APILayer), inc.Stranded,
+		inc.Dialers).OfKind(inventory.Tunneler)
 	for _, f := range inc.Members {
 		if op := f.Of.Operation(); op != "" && !f.Vague && !slices.Contains(impact.Operations, op) {
 			impact.Operations = append(impact.Operations, op)

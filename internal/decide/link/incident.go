@@ -55,7 +55,9 @@ func linkIncidents(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candi
 	for _, c := range problems {
 		if led := keep(in[c], func(g *group) bool { return g.Lead().Of == c }); len(led) > 0 {
 			lead(c, led, severities)
-			c.Map = n.mapOf(reported(led))
+			g := reported(led)
+			c.Map, g.Dialers = n.mapOf(g)
+			c.Impact = impactOf(&g.Incident)
 		}
 	}
 	for _, c := range problems {
@@ -165,7 +167,6 @@ func lead(c *finding.Candidate, led []*group, severities map[*finding.Candidate]
 		c.Origin.Explains = slices.DeleteFunc(c.Origin.Explains, func(id string) bool { return id == c.ID })
 		c.Origin = nil
 	}
-	c.Impact = impactOf(&main.Incident)
 	if s := leastSeverity(&main.Incident); s.Rank() > c.Severity.Rank() {
 		c.Severity = s
 	}

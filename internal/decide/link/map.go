@@ -2,6 +2,7 @@ package link
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"zlog/internal/connection"
@@ -15,7 +16,8 @@ import (
 const maxClientLinesRead = 200
 
 // mapOf places an incident in the network. It returns nil if the incident has only one element and there are no others.
-func (n *network) mapOf(g *group) *diagnosis.IncidentMap {
+// It also returns the clients whose dials fail.
+func (n *network) mapOf(g *group) (*diagnosis.IncidentMap, inventory.Set) {
 	m := newMapBuilder(n.inventory, g.Lead().Class)
 	if g.Fault != nil { // first, because they have the direction in which the connections are opened
 		for _, e := range g.Fault.Edges {
@@ -44,7 +46,11 @@ func (n *network) mapOf(g *group) *diagnosis.IncidentMap {
 	}
 	n.mapFault(m, g, dialed)
 	m.addDependencies()
-	return m.build()
+	dialers := maps.Clone(m.clients)
+	for at := range m.dials {
+		dialers.Add(at.from)
+	}
+	return m.build(), dialers
 }
 
 // mapFailure adds the nodes that log a failure, its services, and the connections that it is about. A

@@ -82,12 +82,59 @@ func (c Clock) dateTime(t diagnosis.Time) string {
 	return c.At(t)
 }
 
-// dayOrTime formats the day of t, or its time of day if the result covers only one day.
-func (c Clock) dayOrTime(t diagnosis.Time) string {
-	if c.Days && HasDate(t) {
-		return c.Date(t)
+// daysOrTime formats the day on which d started, or the first and the last such day if it recurred. If the result
+// covers only one day, it formats the time of the reported start.
+func (c Clock) daysOrTime(d *diagnosis.Diagnosis) string {
+	start := startOf(d)
+	if !c.Days || !HasDate(start) {
+		return c.At(start)
 	}
-	return c.At(t)
+	if len(d.Occurrences) < 2 || !HasDate(d.Occurrences[0].From) {
+		return c.Date(start)
+	}
+	first, last := c.Date(d.Occurrences[0].From), c.Date(d.Occurrences[len(d.Occurrences)-1].From)
+	day, month, _ := strings.Cut(first, " ")
+	switch {
+	case first == last:
+		return first
+	case strings.HasSuffix(last, " "+month):
+		return day + "–" + last
+	}
+	return first + "–" + last
+}
+
+// maxListedOccurrences is how many occurrences of a finding are listed below its row.
+const maxListedOccurrences = 6
+
+// listOccurrences describes the latest occurrences of d, or returns nil if there is only one.
+func (c Clock) listOccurrences(d *diagnosis.Diagnosis) (out []string) {
+	if len(d.Occurrences) < 2 {
+		return nil
+	}
+	listed := d.Occurrences[max(0, len(d.Occurrences)-maxListedOccurrences):]
+	if n := len(d.Occurrences) - len(listed); n > 0 {
+		out = append(out, textutil.Count(n, "earlier occurrence", "earlier occurrences")+", then:")
+	}
+	for _, o := range listed {
+		when := c.period(o.From, diagnosis.Time{Time: o.End()})
+		if o.Status == diagnosis.Ongoing {
+			when = "since " + c.dateTime(o.From)
+		}
+		out = append(out, join(": ", when, strings.TrimPrefix(o.Title, d.SharedTitle+": ")))
+	}
+	return out
+}
+
+// period formats a start and, if it is later, an end.
+func (c Clock) period(start, end diagnosis.Time) string {
+	from, to := c.dateTime(start), c.dateTime(end)
+	if to == from || !end.After(start.Time) {
+		return from
+	}
+	if strings.HasPrefix(from, "+") && !HasDate(end) { // an uptime of over an hour looks like a time of day
+		to = "+" + end.Sub(time.Unix(0, 0)).Truncate(time.Second).String()
+	}
+	return from + " to " + strings.TrimPrefix(to, c.Date(start)+" ")
 }
 
 // timestampOrQuote matches an RFC 3339 timestamp, or a quotation, in which timestamps must stay as logged.
@@ -121,15 +168,7 @@ func startOf(d *diagnosis.Diagnosis) diagnosis.Time {
 func (c Clock) When(d *diagnosis.Diagnosis) string {
 	start := startOf(d)
 	from := c.dateTime(start)
-	until := func(end diagnosis.Time) string {
-		if to := c.dateTime(end); to != from && end.After(start.Time) {
-			if strings.HasPrefix(from, "+") && !HasDate(end) { // an uptime of over an hour looks like a time of day
-				to = "+" + end.Sub(time.Unix(0, 0)).Truncate(time.Second).String()
-			}
-			return from + " to " + strings.TrimPrefix(to, c.Date(start)+" ")
-		}
-		return from
-	}
+	until := func(end diagnosis.Time) string { return c.period(start, end) }
 	switch {
 	case d.Status == diagnosis.Resolved && len(d.Occurrences) > 1:
 		return fmt.Sprintf("resolved · %d times, last %s", len(d.Occurrences), until(d.Until))

@@ -28,7 +28,7 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 					a.Clock.When(about.Finding))
 		}
 		a.Finding, a.Explanation, a.Evidence = about.Finding, about.Explanation, about.Evidence
-		a.Steps, a.FirstStep, a.RemainingSteps = about.Steps, about.FirstStep, about.RemainingSteps
+		a.Steps = about.Steps
 	case r.Reason == diagnosis.MemberLogMissing:
 		a.Headline = "Not enough data: a cluster member is unreachable and its log is missing"
 		a.Explanation = capitalize(EnsurePeriod(UnreachableMemberNote(r)))

@@ -20,6 +20,15 @@ func (a *Answer) StepsUpToFix(n int) []diagnosis.Step {
 	return append(slices.Clone(a.Steps[:n-1]), a.Steps[fix])
 }
 
+// StepsTitle returns the heading for the steps of d. Those of a resolved incident that do not investigate it are for its
+// next occurrence.
+func StepsTitle(r *diagnosis.Result, d *diagnosis.Diagnosis) string {
+	if statusOf(r, d) == StatusResolved && !d.AfterRecovery {
+		return "Next steps, if it recurs"
+	}
+	return "Next steps"
+}
+
 // LosesData reports whether the first of steps discards a controller's data, so that its warning must stand out from
 // the others. A step without a command may introduce the procedure that follows it, and then stands for all of it.
 func LosesData(steps []diagnosis.Step) bool {

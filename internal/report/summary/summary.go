@@ -31,14 +31,12 @@ type Answer struct {
 	Subtitle string       // severity, nodes, status and time of Finding; otherwise what was analyzed
 	Rows     []FindingRow // every finding, if there is more than one
 
-	Finding        *diagnosis.Diagnosis // the subject of Explanation, Evidence and the steps; nil if there is none
-	Explanation    string               // cause and impact, as one paragraph
-	Cause, Impact  string               // its two parts; both are empty if it is not that of a finding
-	Evidence       []EvidenceLine
-	Steps          []diagnosis.Step // the next steps, with each long procedure collapsed into a reference
-	FirstStep      *diagnosis.Step  // the first step of the full procedure; nil if there is none
-	RemainingSteps int              // number of steps after FirstStep
-	Prevention     string           // how to prevent a resolved incident from recurring
+	Finding       *diagnosis.Diagnosis // the subject of Explanation, Evidence and the steps; nil if there is none
+	Explanation   string               // cause and impact, as one paragraph
+	Cause, Impact string               // its two parts; both are empty if it is not that of a finding
+	Evidence      []EvidenceLine
+	Steps         []diagnosis.Step // the next steps, with each long procedure collapsed into a reference
+	Prevention    string           // how to prevent a resolved incident from recurring
 
 	Unrecognized []diagnosis.Unknown // errors that match no rule
 	Alerts       []string            // must be read before the answer, such as that most input was not parsed
@@ -53,8 +51,10 @@ type Answer struct {
 type FindingRow struct {
 	Finding *diagnosis.Diagnosis
 	Status  Status
-	When    string // "now", or the day or time at which it started
+	When    string // "now", the day or time at which it started, or the days over which it recurred
 	Title   string
+	// If it recurred, its latest occurrences with their times and, where they differ, their errors.
+	Occurrences []string
 }
 
 // ForResult returns the answer for r. With several findings it leads with the first current one.
@@ -125,9 +125,6 @@ func ForFinding(r *diagnosis.Result, d *diagnosis.Diagnosis) *Answer {
 	a.Explanation = paragraph(a.Cause, a.Impact)
 	if a.Status == StatusResolved {
 		a.Prevention = d.Prevention
-	}
-	if len(d.Remediation) > 0 {
-		a.FirstStep, a.RemainingSteps = &d.Remediation[0], len(d.Remediation)-1
 	}
 	a.Steps = collapseProcedures(d.Remediation, r.Nodes)
 	return a
@@ -209,15 +206,6 @@ func nodesUnlessIn(title string, d *diagnosis.Diagnosis) string {
 	return strings.Join(d.Nodes, ", ")
 }
 
-// FirstStepLabel returns the label for FirstStep, including the host on which to run it.
-func (a *Answer) FirstStepLabel() string {
-	lead := "First step"
-	if a.Status == StatusResolved {
-		lead = "To investigate"
-	}
-	return join(", ", lead, a.FirstStep.Location())
-}
-
 // listFindings adds a row for each finding. If all of them are resolved, the headline says so.
 func (a *Answer) listFindings(r *diagnosis.Result, found []*diagnosis.Diagnosis) {
 	occurrences := 0
@@ -225,8 +213,9 @@ func (a *Answer) listFindings(r *diagnosis.Result, found []*diagnosis.Diagnosis)
 		occurrences += max(len(d.Occurrences), 1)
 		row := FindingRow{Finding: d, Status: statusOf(r, d), Title: d.TitleOfAll(), When: "now"}
 		if d.Status != diagnosis.Ongoing || d.SeenOnce() {
-			row.When = a.Clock.dayOrTime(startOf(d))
+			row.When = a.Clock.daysOrTime(d)
 		}
+		row.Occurrences = a.Clock.listOccurrences(d)
 		var details []string
 		if len(r.Nodes) > 1 {
 			details = append(details, nodesUnlessIn(row.Title, d))
