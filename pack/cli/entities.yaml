@@ -82,7 +82,6 @@ signatures:
     texts:
       - The supplied request contains an invalid document or no valid accept content were available, see cause # foundation/errorz/messages.go
       - The body of the request could not be parsed # controller/apierror/messages.go
-      - The body of the request could not be read # controller/apierror/messages.go
       - The request body exceeds the maximum accepted size # controller/apierror/messages.go, from 2.1.0
       - The supplied UUID is invalid # controller/apierror/messages.go
       - The content type supplied is not acceptable # controller/apierror/messages.go
@@ -98,10 +97,7 @@ signatures:
         if: {text: [Must validate "then" as "if" was valid, Must validate "else" as "if" was not valid]}
       - cause: The data violates the schema, for example with a string instead of a number for `port` in `intercept.v1`.
         check: look at `schema` in `ziti edge list config-types -j 'name="TYPE"'`.
-        if: {not-text: [jwksEndpoint, as "if" was, exceeds the maximum accepted size]}
-      - cause: The CLI or console is newer than the controller and sent an unknown field.
-        check: compare `ziti version` with `ziti edge version`.
-        if: {not-text: [jwksEndpoint, as "if" was, exceeds the maximum accepted size]}
+        if: {not-text: [jwksEndpoint, as "if" was, exceeds the maximum accepted size, pagination, content type supplied]}
       - cause: The request body is larger than the controller's limit.
         check: look at the size of the file or data you supplied.
         if: {text: [exceeds the maximum accepted size]}
@@ -119,6 +115,22 @@ signatures:
         command: ziti edge list config-types -j 'name="{.type}"'
       - do: If you did not set that field, switch to the CLI version that matches the controller.
         command: ziti version; ziti edge version
+
+  - id: api-request-body-not-read
+    title: Controller could not read the API request body
+    category: commands
+    severity: warning
+    program: cli
+    operation: call the controller's API
+    texts:
+      - The body of the request could not be read # controller/apierror/messages.go
+    meaning: Reading the request failed before its content was validated. Nothing was changed.
+    causes:
+      - cause: The connection was dropped or timed out while the request was being sent.
+        check: read `cause` in the response.
+    steps:
+      - do: Retry the request.
+      - do: If it fails again, check the timeouts and size limits of any proxy in front of the controller.
 
   - id: cli-filter-not-valid
     title: Controller rejected an invalid filter or sort order
@@ -268,12 +280,30 @@ signatures:
     operation: call the controller's API
     texts:
       - updb authenticator already exists, update or remove it instead # ziti/cmd/edge/create_authenticator_updb.go, from 0.32.2
-      - The identity already has the maximum authenticators of the specified method # controller/apierror/messages.go
-    meaning: An identity is limited to one authenticator of this type. Nothing was changed.
+    meaning: An identity is limited to one password authenticator. Nothing was changed.
     steps:
       - do: Update the existing password instead. The command prompts for it.
         command: ziti edge update authenticator updb --identity {.name|the identity name}
         warning: any client or script that stores the old password will fail to authenticate.
+
+  - id: authenticator-method-exists
+    title: Identity already has an authenticator of this method
+    category: commands
+    severity: warning
+    program: cli
+    operation: call the controller's API
+    texts:
+      - The identity already has the maximum authenticators of the specified method # controller/apierror/messages.go
+    meaning: The controller refused to create a second password or certificate authenticator. Nothing was changed.
+    steps:
+      - do: List the identity's authenticators.
+        command: ziti edge list authenticators 'identity="{.identityid|the identity ID}"'
+      - do: To change the password, update the existing authenticator. The command prompts for it.
+        command: ziti edge update authenticator updb --identity {.name|the identity name}
+        warning: any client or script that stores the old password will fail to authenticate.
+      - do: To replace the certificate, delete its authenticator before you repeat the request.
+        command: ziti edge delete authenticator {.id|the ID of the authenticator}
+        warning: this locks out the device that uses the old certificate.
 
   - id: cli-password-login-missing
     title: Identity has no password (updb) authenticator

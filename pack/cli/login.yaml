@@ -136,7 +136,6 @@ signatures:
       - 'error listing %s in Ziti Edge Controller. Status code: 404 Not Found' # ziti/util/rest.go, until 2.0.2
       - 'error listing %s. Status code: 404 Not Found' # ziti/util/rest.go, from 2.0.3
       - The resource requested was not found or is no longer available # foundation/errorz/messages.go
-      - The resource requested does not support this HTTP verb # controller/apierror/messages.go
     meaning: The controller is reachable, but the resource that the CLI requested does not exist.
     causes:
       - cause: The saved login URL has a trailing slash or an extra path.
@@ -155,6 +154,25 @@ signatures:
     see-also: >-
       Login accepts a trailing slash, but later commands fail. This is a known bug, openziti/ziti#3217 (open as of
       August 2026).
+
+  - id: api-method-not-allowed
+    symptom: true
+    title: Controller API returned 405 Method Not Allowed
+    category: commands
+    severity: warning
+    program: cli
+    operation: call the controller's API
+    texts:
+      - The resource requested does not support this HTTP verb # controller/apierror/messages.go
+    meaning: The path exists, but it does not accept the request's HTTP method. Nothing was changed.
+    causes:
+      - cause: A script or browser used the wrong method, such as GET for `/authenticate`, which requires POST.
+        check: the response's `cause` lists the allowed methods.
+      - cause: The request went to the client API instead of the management API.
+        check: the URL contains `/edge/client/v1` or has no `/edge` prefix.
+    steps:
+      - do: Repeat the request with a method that the response allows.
+      - do: To create, update or delete entities, use the path under `/edge/management/v1`.
 
   - id: cli-login-refused
     aliases: [invalid-auth]

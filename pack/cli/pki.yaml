@@ -141,7 +141,11 @@ signatures:
         warning: >-
           unless `--key-file` names the existing key, this generates a new key and invalidates outstanding enrollment
           tokens. Never overwrite a CA, because every device would have to re-enroll.
+        if: {not-text: [a key already exists, a CSR already exists]}
       - do: Otherwise, choose a different file name.
+        if: {not-text: [a key already exists, a CSR already exists]}
+      - do: Use the existing file, or choose a different file name. This command has no option to overwrite it.
+        if: {text: [a key already exists, a CSR already exists]}
     see-also: Because of a known bug, openziti/ziti#1893 (open), `--key-file` always requires `--allow-overwrite`.
 
   - id: pki-key-missing

@@ -235,11 +235,15 @@ signatures:
       - multiple %s found for name %s, please use id instead # ziti/cmd/edge/common.go
       - ambiguous if %s is id or name # ziti/cmd/edge/common.go, from 0.32.2
       - 'Please specify which you want by prefixing with id: or name:' # ziti/cmd/edge/common.go
-    meaning: The value matches one entity's name and another's ID, so the CLI made no change.
+    meaning: The value matches more than one entity, so the CLI made no change.
     steps:
       - do: List both matches with their IDs.
         command: ziti edge list services 'id="{.name}" or name="{.name}"'
+        confirmed-by: [please use id instead]
       - do: Retry with `id:ID` or `name:NAME`. In a policy, use `@ID`.
+        if: {not-text: [please use id instead]}
+      - do: Retry with the ID in place of the name.
+        if: {text: [please use id instead]}
 
   - id: cli-nothing-to-change
     title: CLI update specifies no changes

@@ -47,7 +47,7 @@ signatures:
     severity: info
     when:
       - {text: {prefix: 'RESTY '}, msg: {suffix: ': is a directory'}}
-    harmless-note: This is expected before 0.27.6 whenever the host already trusts the controller's certificate.
+    harmless-note: This is expected before 0.27.5 whenever the host already trusts the controller's certificate.
     meaning: The CLI ignored the error and completed the command.
     samples:
       match: ['RESTY 2026/11/22 19:40:52 ERROR read /home/ada/lab: is a directory']
@@ -221,7 +221,6 @@ signatures:
         command: ziti edge list service-policies
       - do: If no policy matches, create one. Use `Bind` instead of `Dial` for hosting.
         command: ziti edge create service-policy {.name|a name for the policy} Dial --service-roles '@{.service}' --identity-roles '@{.identity}'
-        warning: every identity that the policy matches gets access to the service immediately.
 
   - id: advisor-identity-without-router
     title: Identity has no edge routers assigned
