@@ -460,9 +460,9 @@ diagnoses:
     alternatives:
       - cause: Controllers are rejecting each other.
         check: the messages would identify a peer instead of a client address.
-    evidence: [tls-not-tls, cli-login-refused, login-password-record-unreadable, login-unknown-username, login-wrong-password, api-jwt-rejected, enroll-token-refused, idp-issuer-unknown, idp-signer-disabled, idp-token-without-key-id, oidc-certificate-does-not-fit-session, cert-auth-no-cert]
+    evidence: [tls-not-tls, cli-login-refused, login-password-record-unreadable, login-unknown-username, login-wrong-password, api-jwt-rejected, enroll-token-refused, idp-issuer-unknown, idp-token-without-issuer, idp-signer-disabled, idp-token-without-key-id, oidc-certificate-does-not-fit-session, cert-auth-no-cert]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     when:
       - confidence: certain
         steps:
-          - {see: [cli-login-refused, login-password-record-unreadable, login-unknown-username, login-wrong-password, cert-auth-no-cert, api-jwt-rejected, enroll-token-refused, idp-issuer-unknown, idp-signer-disabled, idp-token-without-key-id, oidc-certificate-does-not-fit-session, tls-not-tls, login-cert-not-trusted, login-cert-other-pool-tried], at: node, times: 8, in: 5m}
+          - {see: [cli-login-refused, login-password-record-unreadable, login-unknown-username, login-wrong-password, cert-auth-no-cert, api-jwt-rejected, enroll-token-refused, idp-issuer-unknown, idp-token-without-issuer, idp-signer-disabled, idp-token-without-key-id, oidc-certificate-does-not-fit-session, tls-not-tls, login-cert-not-trusted, login-cert-other-pool-tried], at: node, times: 8, in: 5m}

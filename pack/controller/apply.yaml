@@ -383,7 +383,7 @@ signatures:
     effect: snapshot-applied
     meaning: >-
       A standalone controller was migrated to a cluster, or an operator restored a snapshot. Each member replaces its
-      database and exits so that it can restart with the new one. Version 2.1.0-pre2 exits before logging this.
+      database and exits so that it can restart with the new one.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/fsm.go:153","index":4,"level":"info","msg":"apply log with type *command.SyncSnapshotCommand","time":"2026-11-22T19:32:14.390Z"}'

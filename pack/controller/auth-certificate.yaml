@@ -14,6 +14,8 @@ signatures:
       - error verifying client certificate via third party anchor pool # controller/model/authenticator_mod_cert.go, from 1.6.2
       - failed to verify client, no valid roots # controller/model/authenticator_mod_cert.go, until 1.6.1
       - error verifying client certificate # controller/model/authenticator_mod_cert.go, until 1.6.1
+    unless:
+      - {text: did not verify against known CAs} # covered by client-cert-verify-failed
     capture: [changeContext]
     harmless-note: This is expected on a public API when the source address is not one of your devices.
     retried: {limit: 10m}
@@ -214,8 +216,8 @@ signatures:
           JWT as the primary method.
         command: ziti edge create auth-policy expired-{identityId} --primary-cert-allowed --primary-cert-expired-allowed
       - do: >-
-          Assign the temporary policy, so that ziti-edge-tunnel or the desktop or mobile client can renew
-          automatically.
+          Assign the temporary policy, so that the client can authenticate and renew its certificate. Current versions
+          of ziti-edge-tunnel do so automatically.
         command: ziti edge update identity {identityId} -P expired-{identityId}
         warning: >-
           anyone with a copy of the expired certificate and its key can authenticate until you restore the original
@@ -226,8 +228,9 @@ signatures:
         command: ziti edge delete auth-policy expired-{identityId}
         warning: if the deletion is rejected, the identity still has the weaker policy. Restore the original first.
     see-also: >-
-      An expired CA produces different messages, from the earlier trust check. ziti-edge-tunnel and the desktop and
-      mobile clients renew automatically while they can still authenticate.
+      An expired CA produces different messages, from the earlier trust check. Current versions of ziti-edge-tunnel
+      renew a controller-issued certificate once it has less than 30 days left, provided that they can authenticate. A C
+      SDK application does so only if it sets `cert_extension_window`.
 
   - id: login-cert-through-router-refused
     title: Authentication through a router's API proxy failed
@@ -361,7 +364,7 @@ signatures:
       - unable to parse sdk and env info, continuing with authentication processing but sdk and env info will not be updated # controller/model/authenticator.go, from 1.6.7
     capture: [identityId]
     harmless-note: Occasional messages are harmless.
-    meaning: Authentication succeeded, but the version and OS shown by `ziti edge list identities -j` were not updated.
+    meaning: Authentication continues, but the version and OS shown by `ziti edge list identities -j` were not updated.
     causes:
       - cause: The cluster had no leader, or the `command.background` queue was full.
         check: frequent messages indicate an overloaded controller.

@@ -12,6 +12,8 @@ signatures:
       - 'primary external jwt processing failed on authentication policy [%s]: %s' # controller/model/authenticator_mod_ext_jwt.go, until 1.8
       - 'secondary external jwt authentication failed on authentication policy [%s]: %s' # controller/model/authenticator_mod_ext_jwt.go, until 1.8
       - external jwt authentication on auth policy is disabled # controller/model/authenticator_mod_ext_jwt.go, older releases
+    unless:
+      - {text: enrollAuthPolicyId} # a rejected signer update, not a rejected token
     capture: [identityId, authPolicyId, extJwtSignerId, issuer]
     meaning: The token is valid and matches an identity, but that identity's auth policy does not accept it.
     causes:
@@ -168,8 +170,6 @@ signatures:
       - 'error during authentication policy and identity lookup by claims type [%s] and claim id [%s]: %s' # controller/model/authenticator_mod_ext_jwt.go, until 1.8
       - 'no identity found for claims type [%s] and claim id [%s]: %s' # controller/model/authenticator_mod_ext_jwt.go, until 1.8
       - identity not found by identityId # controller/model/authenticator_mod_cert.go
-      - claims property on external jwt signer not found in claims # controller/model/authenticator_mod_ext_jwt.go, older releases
-      - expected claims id was not a string or was empty # controller/model/authenticator_mod_ext_jwt.go, older releases
     capture:
       externalId: [externalId, {field: error, regex: 'claims type \[external id\] and claim id \[([^\]]+)\]'}]
       identityId: identityId
@@ -203,6 +203,25 @@ signatures:
           users matched by the old claim or by internal ID are locked out. This also clears the signer's cached keys
           and, in 2.x, its tags.
     see-also: For primary external JWT authentication, a `… candidate JWTs …` message follows.
+
+  - id: idp-token-without-identity-claim
+    title: External JWT is missing the claim that identifies the user
+    category: access
+    severity: error
+    program: controller
+    operation: authenticate with an identity provider
+    texts:
+      - claims property on external jwt signer not found in claims # controller/model/authenticator_mod_ext_jwt.go, older releases
+      - expected claims id was not a string or was empty # controller/model/authenticator_mod_ext_jwt.go, older releases
+    retried: {limit: 10m}
+    meaning: The controller rejected the token because the claim named by `claimsProperty` is missing or is not text.
+    steps:
+      - do: Compare the signer's `claimsProperty` with the claims in the token.
+        command: ziti edge list ext-jwt-signers -j
+      - do: If the property is correct, configure the provider to include that claim.
+      - do: If the property is wrong, correct it.
+        command: ziti edge update ext-jwt-signer {.signer|the signer name} -c {.claim}
+        warning: users matched by the old claim are locked out.
 
   - id: idp-keys-not-fetched
     title: Controller cannot fetch the identity provider's JWKS
@@ -333,13 +352,8 @@ signatures:
     texts:
       - issuer not found, kid not found, issuers and kids are compared and must match # controller/model/token_provider_cache.go, from 2.0.0
       - kid matched an external jwt signer but issuer string did not match, rejecting to prevent cross-issuer token acceptance # controller/model/token_provider_cache.go, from 2.0.0
-      - unknown signer, attempting to look up by issue, but issuer is empty or not a string # controller/model/token_provider_cache.go
-      - unknown signer, attempting to retrieve issuer claim from token failed # controller/model/token_provider_cache.go, from 2.0.0
-      - unknown signer, attempting to look up by claims, but claims were nil # controller/model/token_provider_cache.go
       - issuer not found, issuers are bit-for-bit compared, they must match exactly # controller/model/authenticator_mod_ext_jwt.go, until 1.7.2
-      - unknown signer, attempting to look up by issue, but issuer is missing # controller/model/authenticator_mod_ext_jwt.go, until 1.7.2
       - {text: "invalid issuer", file: controller/model/authenticator_mod_ext_jwt.go} # older releases
-      - issuer in claims was not a string # controller/model/authenticator_mod_ext_jwt.go, older releases
     capture: [issuer, kid, knownIssuers, kids]
     retried: {subject: [issuer, kid]}
     meaning: The controller rejected the token because its `iss` claim must match a signer's issuer exactly.
@@ -362,6 +376,29 @@ signatures:
     see-also: >-
       In 2.0 and later, only enrollment logs this message. Authentication with an unknown issuer logs `none of which
       were valid`.
+
+  - id: idp-token-without-issuer
+    aliases: [api-token-refused]
+    title: External JWT has no issuer (iss) claim
+    category: access
+    severity: error
+    program: controller
+    operation: authenticate with an identity provider
+    texts:
+      - unknown signer, attempting to look up by issue, but issuer is empty or not a string # controller/model/token_provider_cache.go
+      - unknown signer, attempting to retrieve issuer claim from token failed # controller/model/token_provider_cache.go, from 2.0.0
+      - unknown signer, attempting to look up by claims, but claims were nil # controller/model/token_provider_cache.go
+      - unknown signer, attempting to look up by issue, but issuer is missing # controller/model/authenticator_mod_ext_jwt.go, until 1.7.2
+      - issuer in claims was not a string # controller/model/authenticator_mod_ext_jwt.go, older releases
+    capture: [kid]
+    harmless-note: This is harmless when the tokens come from scanners.
+    retried: {subject: [kid]}
+    meaning: The token's `iss` claim is missing, empty or not a string, so the controller cannot match it to a signer.
+    steps:
+      - do: Look up the signer's issuer.
+        command: ziti edge list ext-jwt-signers -j
+      - do: Configure the provider or custom signer to put exactly that value in the `iss` claim.
+    see-also: In 2.0 and later, only enrollment logs this message. Authentication logs `none of which were valid`.
 
   - id: idp-signer-disabled
     aliases: [api-token-refused]

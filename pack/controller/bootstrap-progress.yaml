@@ -204,7 +204,7 @@ signatures:
     capture:
       id: [{field: msg, regex: 'id=([^,]+),'}]
       address: [{field: msg, regex: 'addr=(\S+)'}]
-    meaning: Versions before 1.4 log their ID and address just before bootstrapping a cluster.
+    meaning: Versions before 1.2 log their ID and address just before bootstrapping a cluster.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:1","level":"info","msg":"adding bootstrap server id=ctrl1, addr=tls:127.0.2.1:6262","time":"2026-11-22T19:32:10.394Z"}'
@@ -231,12 +231,14 @@ signatures:
         - '{"level":"info","msg":"updating configuration","servers":"[[]]","time":"2026-11-22T19:32:15.525Z"}'
 
   - id: raft-already-bootstrapped
-    title: Controller started with existing Raft state
+    title: Controller already has Raft state
     category: raft
     severity: info
     when:
       - {"msg": {"is": "raft already bootstrapped"}}
-    meaning: The Raft store already contained a cluster configuration.
+    meaning: >-
+      The Raft store was not empty, so the controller did not bootstrap a cluster. Version 1.1 logs this at startup, and
+      later versions when asked to initialize or to restore a database.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:1","level":"info","msg":"raft already bootstrapped","time":"2026-11-22T19:32:37.748Z"}'

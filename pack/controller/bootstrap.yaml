@@ -66,9 +66,6 @@ diagnoses:
       - confidence: certain
         steps:
           - {see: peer-of-another-cluster, at: node, as: refusal}
-      - confidence: certain
-        steps:
-          - {see: peer-of-another-cluster, at: node, as: refusal}
 
   - id: clusters-never-joined
     title: Controllers bootstrapped separate clusters and never joined

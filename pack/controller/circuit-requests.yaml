@@ -256,6 +256,8 @@ signatures:
     texts:
       - invalid service # controller/handler_edge_ctrl/errors.go
       - service not found # controller/handler_edge_ctrl/common.go
+    unless:
+      - {text: invalid service bus} # controller/events/servicebus_logger.go
     capture: [serviceId, serviceName, sessionId, apiSessionId, operation, router, error, token]
     harmless-note: This is expected for a few seconds after a service or policy change.
     retried: {subject: [serviceId, token]}

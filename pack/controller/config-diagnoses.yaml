@@ -16,6 +16,11 @@ diagnoses:
       - do: Correct the line or setting that the error names.
         run-on: '{node}'
         warning: do not change `db` or `dataDir`, or the controller will start without its data.
+        if: {not-text: ['is nil, not string']}
+      - do: Fill in the setting that has no value.
+        run-on: '{node}'
+        warning: for `db` or `dataDir`, use the previous path, or the controller will start without its data.
+        if: {text: ['is nil, not string']}
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
@@ -32,6 +37,10 @@ diagnoses:
     when:
       - {confidence: certain, steps: [{see: config-yaml-invalid, at: node, as: bad}]}
       - {confidence: likely, steps: [{see: config-value-wrong, at: node, as: bad}]}
+      - name: empty setting in 2.0 or later
+        confidence: certain
+        summary: '{node} did not start because a setting such as `dataDir`, `db` or `ctrl.listener` has no value.'
+        steps: [{see: config-nil-text, at: node, as: bad, where: {major: "!"}}]
       - {name: invalid Raft timeouts, confidence: certain, steps: [{see: raft-timing-invalid, at: node, as: bad}]}
       - {name: conflicting settings, confidence: certain, steps: [{see: [edge-address-not-found, advertise-unparsable, xweb-binding-unknown], at: node, as: bad}]}
       - {name: panic while loading the configuration, confidence: possible, steps: [{see: panic-config, at: node, as: bad, where: {error: "!~x509: "}}, {absent: [spiffe-bad-path, no-spiffe-self, spiffe-subject-mismatch, spiffe-multiple-uris, trust-domain-panic, identity-load-failed, identity-file-unreadable, no-db-section, no-datadir, no-advertise-config, config-nil-text, config-section-missing, config-file-unreadable, db-open-failed], at: node}]}
@@ -113,7 +122,7 @@ diagnoses:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: certain, steps: [{see: no-advertise-config, at: node}]}
-      - {name: version that panics, confidence: likely, steps: [{see: config-nil-text, at: node}]}
+      - {name: version that panics, confidence: likely, steps: [{see: config-nil-text, at: node, where: {major: ""}}]}
 
   - id: config-file-missing
     title: Controller configuration file is missing or unreadable

@@ -37,6 +37,10 @@ signatures:
       - {error: "required value ["}
       - {error: {is: identity section not found}}
       - {msg: "panic: controllerConfig must provide [ctrl"}
+    unless: # router settings
+      - {error: "required value [listeners"}
+      - {error: "required value [edge.apiProxy."}
+      - {error: edge listener enabled but}
     capture:
       error: [error, {field: msg, regex: '^panic: (.*)'}]
     meaning: The controller exits before logging its ID. The error shows the missing section or value in brackets.
@@ -56,6 +60,9 @@ signatures:
           goroutine 1 [running]:
           github.com/openziti/ziti/controller/config.LoadConfig({0x7ffc3edc5d84?, 0x32753a95d860?})
       no-match:
+        - '{"error":"required value [listeners[0].options] for edge binding not found","level":"error","msg":"error loading ziti router config","time":"2026-11-22T19:32:15.525Z"}'
+        - '{"error":"required value [edge.apiProxy.listener] is missing","level":"error","msg":"error loading ziti router config","time":"2026-11-22T19:32:15.525Z"}'
+        - '{"error":"edge listener enabled but required configuration section [edge] is missing","level":"error","msg":"error starting","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"yaml: line 3: did not find expected key","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
         - |-
           panic: controllerConfig must provide [db] or [cluster]
@@ -446,7 +453,7 @@ signatures:
         - '{"error":"policy: yaml: line 3: did not find expected key","level":"error","msg":"could not read policy","time":"2026-11-22T19:32:15.525Z"}'
 
   - id: config-value-wrong
-    title: Controller configuration value has the wrong type
+    title: Controller configuration has an invalid value
     category: startup
     severity: critical
     when:
@@ -459,8 +466,8 @@ signatures:
     capture:
       error: [error, {field: msg, regex: '^panic: (.*)'}]
     meaning: >-
-      A setting is empty or has a string where a number or section is expected. Many such values cause a panic that does
-      not name the setting.
+      A setting is empty, out of range or of the wrong type. Many such values cause a panic that does not name the
+      setting.
     causes:
       - A duration has no unit, or a numeric setting contains text.
       - A string setting contains an unquoted number.
@@ -486,6 +493,9 @@ signatures:
     severity: critical
     when:
       - {msg: 'panic: interface conversion: interface {} is nil, not string', frames: controller/config.LoadConfig}
+    capture:
+      error: [{field: msg, regex: '^panic: (.*)'}]
+      major: [{field: text, regex: 'openziti/ziti/v(\d+)/controller/config'}] # the panic precedes the version line
     meaning: >-
       Versions 1.4 to 1.8 panic if `ctrl.options` has no `advertiseAddress`. In any version, a `dataDir`, `db` or
       `ctrl.listener` key with no value causes the same panic.
