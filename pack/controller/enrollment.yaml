@@ -49,9 +49,8 @@ signatures:
       - do: If it does, pass the certificate and key to the enroll command.
         command: '@tunneler enroll --jwt {.file|the token file without .jwt}.jwt --cert {.cert|the certificate} --key {.key} --identity {.file|the name of the token file}.json'
         run-on: the device
-      - do: If it presents a proxy's certificate, switch the proxy to TLS passthrough.
+      - do: If it presents a proxy's certificate, switch the proxy to TLS passthrough, which briefly drops connections.
         run-on: the proxy
-        warning: the change briefly drops connections through the proxy.
     see-also: The client receives `CERT_FAILED_VALIDATION`.
 
   - id: enroll-ca-external-id-missing
@@ -125,10 +124,15 @@ signatures:
         if: {text: [duplicate value, must be unique]}
       - cause: The cluster has no leader or is read-only.
         check: other writes also fail.
-        if: {not-text: [duplicate value, must be unique]}
+        if: {not-text: [duplicate value, must be unique, could not read identity]}
+      - cause: The database is closed or corrupt.
+        if: {text: [could not read identity]}
     steps:
       - do: Read the `error` field and check that the cluster has a leader.
-        if: {not-text: [duplicate value, must be unique]}
+        if: {not-text: [duplicate value, must be unique, could not read identity]}
+      - do: Run a read-only integrity check. If it finds errors, see `model-reference-missing`.
+        command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
+        if: {text: [could not read identity]}
       - do: Find the identity with the conflicting name or external ID.
         command: ziti edge list identities 'name="{.name}" or externalId="{.externalId|the external ID}"'
         if: {text: [duplicate value, must be unique]}
@@ -255,15 +259,15 @@ signatures:
       - token enrollment attempted but auth policy %s does not allow ext-jwt authentication from the matching token issue limited to %s given %s # controller/model/enrollment_mod_token.go, from 2.0.0
       - could not read auth policy %s # controller/model/enrollment_mod_token.go, from 2.0.0
     meaning: >-
-      The new identity could never authenticate under the auth policy shown in the error, so the controller did not
-      create it.
+      The auth policy shown in the error is unreadable or would never let the new identity authenticate, so the
+      controller did not create it.
     causes:
       - cause: >-
           The signer's enrollment auth policy, or `default` if none is set, does not allow certificates or this
           signer.
         check: run `ziti edge list auth-policies 'id="ID"'`.
         if: {text: [does not allow]}
-      - cause: The auth policy was deleted.
+      - cause: The auth policy is missing, or the database could not be read.
         if: {text: [could not read auth policy]}
     steps:
       - do: Review the auth policy shown in the error.
@@ -339,6 +343,7 @@ signatures:
     operation: enroll an identity
     texts:
       - error parsing cert raw during enrollment, attempting to assemble chain # controller/model/enrollment_manager.go, from 1.1.1
+      - error parsing client cert raw during enrollment # controller/model/enrollment_manager.go, until 1.1.0
     meaning: The controller signed a certificate for the device but could not parse it to build the chain.
     causes:
       - cause: The device's CSR has a malformed subject or SAN.
@@ -405,9 +410,9 @@ signatures:
     operation: update a router
     texts:
       - unable to update re-enrolling edge router # controller/model/enrollment_manager.go, from 0.32.1
+      - unable to patch re-enrolling edge router # controller/model/edge_router_manager.go, older releases
     capture: [routerId]
-    meaning: >-
-      `ziti edge re-enroll edge-router` failed without making changes. The router's current certificate remains valid.
+    meaning: The `ziti edge re-enroll edge-router` command failed. The router's current certificate remains valid.
     causes:
       - cause: The database rejected the write.
         check: read the `error` field.

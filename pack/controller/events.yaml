@@ -230,6 +230,9 @@ signatures:
       - cause: The broker is down, or its address is wrong.
         check: read the end of the error.
         stage: connect
+        if: {not-text: [service bus]}
+      - cause: The Service Bus `connectionString`, `topic` or `queue` is invalid.
+        if: {text: [service bus]}
       - cause: The broker credentials are wrong.
         confirmed-by: [username or password not allowed]
       - cause: The queue already exists with different properties.
@@ -245,7 +248,7 @@ signatures:
       - do: Restrict access to the log, which shows the broker password on every connection, then rotate it.
         warning: events can be lost until you put the new password in the configuration and restart the controller.
         if: {text: [unable to dial amqp server]}
-    see-also: The controller logs `connected to amqp server at` on recovery. The network is unaffected.
+    see-also: On recovery, the controller logs `connected to` and the broker. The network is unaffected.
 
   - id: event-not-written
     title: Controller failed to write an event

@@ -8,22 +8,7 @@ signatures:
     severity: info
     program: controller
     texts:
-      - unexpected type %s when filling model %s # controller/model/authenticator_model.go
-      - unexpected type assertion failure to updb authenticator conversion to bolt model for type %s # controller/model/authenticator_model.go
-      - unexpected type assertion failure to cert authenticator conversion to bolt model for type %s # controller/model/authenticator_model.go
-      - unexpected type %s when converting to bolt model authenticator # controller/model/authenticator_model.go
       - could not parse build info date for swagger spec # controller/internal/routes/spec_router.go
-      - could not parse edge client server JSON spec # controller/internal/routes/spec_router.go
-      - could not parse edge management server JSON spec # controller/internal/routes/spec_router.go
-      - MaxQueuedRouterConnects for InstantStrategy cannot be less than 1, got %s # controller/sync_strats/sync_instant.go
-      - MaxQueuedClientHellos for InstantStrategy cannot be less than 1, got %s # controller/sync_strats/sync_instant.go
-      - RouterConnectWorkerCount for InstantStrategy cannot be less than 1, got %s # controller/sync_strats/sync_instant.go
-      - SyncWorkerCount for InstantStrategy cannot be less than 1, got %s # controller/sync_strats/sync_instant.go
-      - RouterTxBufferSize for InstantStrategy cannot be less than 0, got %s # controller/sync_strats/sync_instant.go
-      - SessionChunkSize for InstantStrategy cannot be less than 1, got %s # controller/sync_strats/sync_instant.go
-      - could not create background command worker pool # controller/model/command.go, from 2.0.0
-      - sessionTimeout can not be less than 60 seconds # controller/internal/policy/api_session_enforcer.go
-      - error while getting CaId # controller/model/authenticator_manager.go
       - 'attempting to set MFA status for identity [%s] but existing/new values was not posture data: existing [%s] new [%s]' # controller/model/posture_response_manager.go
       - posture checks had no links to service policies # controller/model/posture_response_model.go
       - service policies had no link to identities # controller/model/posture_response_model.go
@@ -36,9 +21,10 @@ signatures:
       - could not convert failure values of %s for posture check %s, expected domain # controller/internal/routes/posture_data_api_model.go
       - could not convert failure values of %s for posture check %s, expected mac # controller/internal/routes/posture_data_api_model.go
       - could not convert failure values of %s for posture check %s, expected mfa # controller/internal/routes/posture_data_api_model.go
-    meaning: >-
-      An internal assertion failed or a detail was omitted from a response. The controller keeps running unless the
-      level is fatal or panic.
+      - could not convery posture data domain to subtype, got %s # controller/internal/routes/posture_data_api_model.go, older releases
+      - could not convery posture data mac to subtype, got %s # controller/internal/routes/posture_data_api_model.go, older releases
+      - could not convery posture data process (%s) to subtype, got %s # controller/internal/routes/posture_data_api_model.go, older releases
+    meaning: An internal check failed, so a posture update or a detail of an API response may be missing.
 
   - id: panic-in-a-controller-worker
     aliases: [router-msg-panic]
@@ -58,11 +44,11 @@ signatures:
       running.
     causes:
       - cause: This is an OpenZiti bug.
-        check: read the `error` and `backtrace` fields.
+        check: read the panic value in the message or its `error` field.
     steps:
       - do: Check whether the requested change was applied, and retry it if not.
         if: {text: [panic during command processing]}
-      - do: Save the log message, including its `backtrace`.
+      - do: Save the log message, including any `backtrace`.
       - do: Upgrade the controller. If it already runs the latest version, report the bug with that message.
         run-on: the controller's host
         warning: >-
@@ -117,7 +103,7 @@ signatures:
       error`, it receives the error as plain text instead.
 
   - id: snapshot-leftover
-    title: Controller left a temporary database snapshot on disk
+    title: Controller could not close or remove a temporary database snapshot
     category: controllers
     severity: info
     program: controller
@@ -127,8 +113,8 @@ signatures:
       - error closing snapshot db # controller/raft/fsm.go, from 1.2.0
       - failed to removed snapshot after failing to mark snapshot # controller/storage/boltz/db.go
     meaning: >-
-      The file is shown in `path`. Delete it only if its name ends in `.stage`, the controller is stopped, and
-      `ctrl-ha.db` is in the same directory and last started successfully. Do not delete any other file.
+      The file is shown in `path` or `error`. Delete it only if its name ends in `.stage`, the controller is stopped,
+      and `ctrl-ha.db` is in the same directory and last started successfully. Do not delete any other file.
 
   - id: session-cleanup-failed
     title: Controller failed to clean up after a deleted API session
@@ -140,12 +126,9 @@ signatures:
       - error deleting for api session index associated to an api session during onEventualDelete # controller/db/api_session_store.go
       - error deleting for session associated to an api session during onEventualDelete # controller/db/api_session_store.go
       - error while cleanup after api-session delete # controller/db/api_session_store.go, from 0.33.0
-      - failed to initialize eventual eventer outstanding events from bbolt # controller/db/eventual_eventer.go
       - panic caught during asynchronous event %s handler %s # controller/db/eventual_eventer.go
       - event has no handlers # controller/db/eventual_eventer.go
-    meaning: >-
-      The leftover service sessions grant no access but remain in the database. Frequent messages indicate that the
-      database is not writable.
+    meaning: The leftover service sessions grant no access but remain in the database.
 
   - id: model-events-incomplete
     title: Entity change or terminator events may be lost or duplicated
@@ -195,7 +178,7 @@ signatures:
       connects while `ctrl.options.newListener` is set.
 
   - id: leftovers-of-a-stop
-    title: Controller failed to close a resource during shutdown
+    title: Controller failed to close a resource
     category: controllers
     severity: info
     program: controller
@@ -208,10 +191,10 @@ signatures:
       - error closing db snapshot buffer # controller/controller.go, from 2.0.0
       - 'error closing amqp connections: %s' # controller/events/amqp_logger.go
       - 'error closing service bus connections: %s' # controller/events/servicebus_logger.go, from 1.7.0
-    meaning: The resource was already closed or was closed too late.
+    meaning: The error occurred during a shutdown, or while cleaning up after a database import, and needs no action.
 
   - id: answer-not-delivered
-    title: Requester disconnected before the controller responded
+    title: Controller could not respond to a request
     category: controllers
     severity: info
     program: controller
@@ -224,11 +207,12 @@ signatures:
       - error closing mgmt channel # controller/agent.go
       - failed to send result # common/handler_common/common.go
     meaning: >-
-      The calling command reports a closed connection or a timeout. The request was still carried out, unless it could
-      not be parsed.
+      The calling command reports a closed connection or a timeout. The request may still have been carried out, unless
+      it could not be parsed.
 
   - id: peer-channel-closing
-    title: Controller logged an error while closing a peer channel
+    aliases: [mesh-invalid-connid, mesh-listener-closed, mesh-send-response-failed]
+    title: Controller logged an error on a closing peer channel
     category: controllers
     severity: info
     program: controller
@@ -241,16 +225,209 @@ signatures:
       - error closing replaced peer channel # controller/raft/mesh/mesh.go, from 2.1.0-pre1
       - error closing channel to non-member peer # controller/raft/mesh/mesh.go, from 1.4.0
       - error closing channel to removed peer # controller/raft/mesh/peer_dialer.go, from 2.1.0-pre1
+      - {text: failed to close channel, file: controller/handler_mgmt/validate_circuits.go, level: error} # from 0.31.1
+      - failed to send raft peer connect error response # controller/raft/mesh/mesh.go, from 1.2.1
+      - failed to send raft peer connect response # controller/raft/mesh/mesh.go, from 1.2.1
+      - failed to send close response, closing channel # controller/raft/mesh/mesh.go, from 1.2.1
+      - invalid conn id in data request # controller/raft/mesh/mesh.go, from 1.2.1
+      - return error from raft peer mesh listener accept, listener closed # controller/raft/mesh/mesh.go, from 1.2.1
+      - received data for closed channel from %s at %s # controller/raft/mesh/peerconn.go
+      - failed to send connect response # controller/raft/mesh/mesh.go, older releases
+    meaning: >-
+      A peer channel or Raft stream was closing or had already closed, so look at nearby messages for the cause of the
+      disconnect. An interrupted `ziti fabric validate …` also causes `failed to close channel`.
+
+  - id: internal-assertion-panicked
+    title: Process panicked on an internal assertion
+    category: controllers
+    severity: error
+    program: common
+    texts:
+      - unexpected type %s when filling model %s # controller/model/authenticator_model.go
+      - unexpected type assertion failure to updb authenticator conversion to bolt model for type %s # controller/model/authenticator_model.go
+      - unexpected type assertion failure to cert authenticator conversion to bolt model for type %s # controller/model/authenticator_model.go
+      - unexpected type %s when converting to bolt model authenticator # controller/model/authenticator_model.go
+      - could not parse edge client server JSON spec # controller/internal/routes/spec_router.go
+      - could not parse edge management server JSON spec # controller/internal/routes/spec_router.go
+      - MaxQueuedRouterConnects for InstantStrategy cannot be less than 1, got %s # controller/sync_strats/sync_instant.go
+      - MaxQueuedClientHellos for InstantStrategy cannot be less than 1, got %s # controller/sync_strats/sync_instant.go
+      - RouterConnectWorkerCount for InstantStrategy cannot be less than 1, got %s # controller/sync_strats/sync_instant.go
+      - SyncWorkerCount for InstantStrategy cannot be less than 1, got %s # controller/sync_strats/sync_instant.go
+      - RouterTxBufferSize for InstantStrategy cannot be less than 0, got %s # controller/sync_strats/sync_instant.go
+      - SessionChunkSize for InstantStrategy cannot be less than 1, got %s # controller/sync_strats/sync_instant.go
+      - could not create background command worker pool # controller/model/command.go, from 2.0.0
+      - sessionTimeout can not be less than 60 seconds # controller/internal/policy/api_session_enforcer.go
+      - initialized marked complete more than once # common/concurrency/initialized_notifier.go, from 1.1.9
+    meaning: >-
+      An OpenZiti bug caused a panic or a fatal error. The process exits, unless the panic occurred in an API request or
+      a worker that recovers from it.
+    steps:
+      - do: Check whether the process is still running. For a router, replace `controller` with `router`.
+        command: '@status ziti-controller'
+        run-on: the affected host
+      - do: If it exited, start it.
+        command: '@start ziti-controller'
+        run-on: the affected host
+      - do: Report the message to OpenZiti with the version and any stack trace that follows it.
+    samples:
+      match:
+        - '{"level":"panic","msg":"initialized marked complete more than once","time":"2026-11-22T19:35:05.123Z"}'
+
+  - id: database-record-not-read
+    title: Controller could not read a record from its database
+    category: controllers
+    severity: info
+    program: controller
+    texts:
+      - error while getting CaId # controller/model/authenticator_manager.go
+      - failed to initialize eventual eventer outstanding events from bbolt # controller/db/eventual_eventer.go
+      - could not process API Session certificate event, failed to query for parent API Session # controller/env/broker.go
+      - failed to convert time for %s to time.Time # controller/storage/boltz/typed_bucket.go
+      - could not handle %s for %s # controller/sync_strats/sync_instant.go, older releases
+      - could not handle new peer(s) connection, existing controller could not be read # controller/model/controller_manager.go, older releases
+      - could not list controllers to handle new peer(s) connection # controller/model/controller_manager.go, older releases
+      - encountered error checking for session that was not expected; returning masking unauthorized response # controller/env/appenv.go, older releases
+      - 'error on external signature update for authentication module %s: could not read entity: %s' # controller/model/authenticator_mod_ext_jwt.go, older releases
+      - unable to get current snapshot id # controller/network/network.go, older releases
+      - unable to get current timeline id # controller/network/network.go
+      - unable to read current raft index before DB restore # controller/network/network.go, older releases
+    meaning: >-
+      The operation in the message failed or continued without the record. A single message is expected if the record
+      was just deleted, or during a shutdown or snapshot restore.
+    steps:
+      - do: If the message recurs, run a read-only integrity check. If it finds errors, see `model-reference-missing`.
+        command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
+    samples:
+      match:
+        - '{"error":"database not open","level":"error","msg":"unable to get current timeline id","time":"2026-11-22T19:35:05.123Z"}'
+
+  - id: restore-index-not-stored
+    title: Controller could not store the Raft index after a database restore
+    category: controllers
+    severity: warning
+    program: controller
+    texts:
+      - failed to set index after restore # controller/network/network.go, older releases
+    meaning: >-
+      The restored database keeps the Raft index of its source, if it had one. After the restart that follows, this
+      member can skip or replay changes.
+    steps:
+      - do: Resolve the problem in the `error` field, such as a full disk.
+        run-on: the controller's host
+      - do: If this member's data differs from that of the other members, reset it and rejoin it.
+        command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
+    samples:
+      match:
+        - '{"error":"database not open","level":"error","msg":"failed to set index after restore","time":"2026-11-22T19:35:05.123Z"}'
+
+  - id: backup-file-not-closed
+    title: Controller could not close a database backup file
+    category: controllers
+    severity: warning
+    program: controller
+    texts:
+      - failed to close backup database file %s # controller/network/network.go, older releases
+    meaning: The backup in the message may be incomplete.
+    steps:
+      - do: Resolve the problem in the `error` field, such as a full disk.
+        run-on: the controller's host
+      - do: Back up the database again.
+        command: '@controller snapshot-db'
+        run-on: the controller's host, as root
+    samples:
+      match:
+        - '{"error":"close /backup/ctrl.db: disk quota exceeded","level":"error","msg":"failed to close backup database file /backup/ctrl.db","time":"2026-11-22T19:35:05.123Z"}'
+
+  - id: identity-info-not-updated
+    title: Controller could not process a client's SDK or environment info
+    category: access
+    severity: info
+    program: controller
+    texts:
+      - error processing env info # controller/internal/routes/authenticate_router.go, older releases
+      - error processing sdk info # controller/internal/routes/authenticate_router.go, older releases
+      - failed to update sdk/env info on identity [%s] auth # controller/internal/routes/authenticate_router.go, older releases
+    meaning: Authentication continued, but the identity's recorded SDK version or OS may be outdated.
+    steps:
+      - do: If the message recurs, read the `error` field. Upgrade a client whose info cannot be decoded.
+    samples:
+      match:
+        - '{"error":"1 error(s) decoding","level":"error","msg":"error processing sdk info","time":"2026-11-22T19:35:05.123Z"}'
+
+  - id: control-message-not-sent
+    title: Link or terminator message was not sent on a control channel
+    category: routers
+    severity: info
+    program: common
+    texts:
+      - failed to send create terminator response # controller/handler_edge_ctrl/create_terminator.go, older releases
+      - unexpected error sending ValidateTerminatorsRequest # controller/network/network.go, older releases
+      - unexpected error sending dial # controller/network/assembly.go, older releases
+      - unexpected error transmitting link fault # router/handler_link/close.go, older releases
+    meaning: The channel between a router and a controller was closed or congested, which is expected when either stops.
+    steps:
+      - do: If the message recurs, check that the router stays connected.
+        command: ziti fabric list routers
+    samples:
+      match:
+        - '{"error":"channel closed","level":"error","msg":"unexpected error sending dial","time":"2026-11-22T19:35:05.123Z"}'
+
+  - id: router-or-link-already-gone
+    title: Controller handled a router or link that was no longer available
+    category: routers
+    severity: info
+    program: controller
+    texts:
+      - could not find router %s, closing channel # controller/handler_edge_ctrl/hello.go, older releases
+      - missing router for circuit cleanup # controller/network/network.go, older releases
+      - missing router for circuit, abandoned cleanup # controller/network/network.go, older releases
+      - unexpected error adding router reported link # controller/handler_ctrl/router_link.go, older releases
+      - unexpected error marking link connected # controller/handler_ctrl/link_connected.go, older releases
+      - 'unexpected error closing channel for router flagged for re-enrollment: %s' # controller/model/edge_router_manager.go, older releases
+    meaning: >-
+      The router had disconnected or been deleted, or the link had been removed or changed state. This is expected while
+      routers restart or re-enroll.
+    steps:
+      - do: If the message recurs, check that the router stays connected.
+        command: ziti fabric list routers
+    samples:
+      match:
+        - '{"level":"error","msg":"missing router for circuit cleanup","routerId":"er1","time":"2026-11-22T19:35:05.123Z"}'
+
+  - id: peer-api-addresses-unreadable
+    title: Controller could not parse a peer's API addresses
+    category: controllers
+    severity: info
+    program: controller
+    texts:
       - could not unmarshal api address header # controller/raft/mesh/mesh.go, from 0.34.2
       - could not parse peer api addresses header # controller/raft/mesh/mesh.go, from 0.34.2
+    meaning: The peer connection stays open, but this controller does not learn the addresses of the peer's APIs.
+    steps:
+      - do: Compare the controllers' versions. If they match, report the message to OpenZiti.
+        command: ziti version
+        run-on: each controller's host
+    samples:
+      match:
+        - '{"error":"unexpected end of JSON input","level":"error","msg":"could not parse peer api addresses header","time":"2026-11-22T19:35:05.123Z"}'
+
+  - id: peer-address-not-parsed
+    title: Controller could not parse a peer's address
+    category: controllers
+    severity: info
+    program: controller
+    texts:
       - failed to parse address # controller/raft/mesh/mesh.go
-      - {text: failed to close channel, file: controller/handler_mgmt/validate_circuits.go, level: error} # from 0.31.1
-    meaning: >-
-      The channel was already closed or was missing a nonessential detail, so look at nearby messages for the cause of
-      the disconnect. An interrupted `ziti fabric validate …` also causes `failed to close channel`.
+    meaning: The value in `address` is not of the form `tls:host:port`, so the controller did not contact that peer.
+    steps:
+      - do: Correct the address in the `ziti agent cluster add` command or the configured member list, and retry.
+    samples:
+      match:
+        - '{"address":"ctrl2:6262","level":"error","msg":"failed to parse address","time":"2026-11-22T19:35:05.123Z"}'
 
   - id: internal-consistency-messages
-    aliases: [config-future-error, mesh-invalid-connid, mesh-listener-closed, mesh-send-response-failed]
+    aliases: [config-future-error]
     title: Controller logged an internal diagnostic message
     category: controllers
     severity: info
@@ -261,7 +438,6 @@ signatures:
       - could not mark metrics for REST ApiConfig endpoint, request context start time is zero # controller/env/appenv.go
       - failed to retrieve request context # controller/env/helpers.go
       - during broker apiSessionFullyAuthenticated could not cast arg[0] to *persistence.ApiSession # controller/env/broker.go
-      - could not process API Session certificate event, failed to query for parent API Session # controller/env/broker.go
       - failed to unmarshal command which returned non-nil, non-error value # controller/raft/raft.go
       - command return non-nil, non-error value # controller/raft/raft.go
       - 'unhandled cluster event type: %s' # controller/raft/raft.go
@@ -272,19 +448,12 @@ signatures:
       - '%s can''t mark unknown symbol %s public' # controller/storage/boltz/store_query.go
       - cannot evaluate transitory untyped query node %s # controller/storage/ast/node_query.go
       - unhandled string binary expression type %s # controller/storage/ast/node_expr.go
-      - failed to convert time for %s to time.Time # controller/storage/boltz/typed_bucket.go
       - posture check %s -> service %s - included? %s # controller/db/policy_common.go
       - entity of type %s is named, but store doesn't implement the NamedIndexStore interface # controller/models/base_model.go, from 1.1.8
       - cannot evaluate transitory binary op node %s # controller/storage/ast/node_convert.go
       - unhandled int64 binary expression type %s # controller/storage/ast/node_expr.go
       - error getting configuration future # controller/raft/fsm.go
-      - failed to send raft peer connect error response # controller/raft/mesh/mesh.go, from 1.2.1
-      - failed to send raft peer connect response # controller/raft/mesh/mesh.go, from 1.2.1
-      - failed to send close response, closing channel # controller/raft/mesh/mesh.go, from 1.2.1
-      - invalid conn id in data request # controller/raft/mesh/mesh.go, from 1.2.1
-      - return error from raft peer mesh listener accept, listener closed # controller/raft/mesh/mesh.go, from 1.2.1
       - {text: exited, file: controller/raft/mesh/mesh.go, level: warning}
-      - received data for closed channel from %s at %s # controller/raft/mesh/peerconn.go
       - cannot evaluate transitory binary bool op node %s # controller/storage/ast/node_convert.go, from 2.0.0
       - cannot evaluate transitory in node %s # controller/storage/ast/node_convert.go, from 2.0.0
       - cannot evaluate transitory between node %s # controller/storage/ast/node_convert.go, from 2.0.0
@@ -294,48 +463,19 @@ signatures:
       - unhandled float64 binary expression type %s # controller/storage/ast/node_expr.go, from 2.0.0
       - unhandled binary expression type %s # controller/storage/ast/node_expr.go, from 2.0.0
       - unknown symbol %s, should have been caught in symbol validation pass # controller/storage/boltz/query_cursor.go, from 2.0.0
-      - could not convery posture data domain to subtype, got %s # controller/internal/routes/posture_data_api_model.go, older releases
-      - could not convery posture data mac to subtype, got %s # controller/internal/routes/posture_data_api_model.go, older releases
-      - could not convery posture data process (%s) to subtype, got %s # controller/internal/routes/posture_data_api_model.go, older releases
-      - could not find router %s, closing channel # controller/handler_edge_ctrl/hello.go, older releases
-      - could not handle %s for %s # controller/sync_strats/sync_instant.go, older releases
-      - could not handle new peer(s) connection, existing controller could not be read # controller/model/controller_manager.go, older releases
-      - could not list controllers to handle new peer(s) connection # controller/model/controller_manager.go, older releases
-      - encountered error checking for session that was not expected; returning masking unauthorized response # controller/env/appenv.go, older releases
       - entity of type %s is named, but store doesn't have name index # controller/models/base_model.go, older releases
       - error handling link fault # controller/handler_ctrl/fault.go, older releases
       - 'error on external signature create for authentication module %s: expected %s got %s' # controller/model/authenticator_mod_ext_jwt.go, older releases
-      - 'error on external signature update for authentication module %s: could not read entity: %s' # controller/model/authenticator_mod_ext_jwt.go, older releases
-      - error parsing client cert raw during enrollment # controller/model/enrollment_manager.go, older releases
-      - error processing env info # controller/internal/routes/authenticate_router.go, older releases
-      - error processing sdk info # controller/internal/routes/authenticate_router.go, older releases
-      - failed to close backup database file %s # controller/network/network.go, older releases
       - failed to marshal create circuit response # controller/handler_edge_ctrl/create_circuit.go, older releases
       - failed to notify strategy %s of circuit end. invalid strategy (%s) # controller/network/network.go, older releases
-      - failed to send connect response # controller/raft/mesh/mesh.go, older releases
-      - failed to send create terminator response # controller/handler_edge_ctrl/create_terminator.go, older releases
-      - failed to set index after restore # controller/network/network.go, older releases
-      - failed to update sdk/env info on identity [%s] auth # controller/internal/routes/authenticate_router.go, older releases
       - missing link enumeration failed # controller/network/assembly.go, older releases
-      - missing router for circuit cleanup # controller/network/network.go, older releases
-      - missing router for circuit, abandoned cleanup # controller/network/network.go, older releases
       - principal expected to be an ApiSession and was not # controller/env/appenv.go, older releases
       - requestWrapper overridden more than once # controller/api_impl/wrapper.go, older releases
-      - unable to get current snapshot id # controller/network/network.go, older releases
-      - unable to get current timeline id # controller/network/network.go
-      - unable to patch re-enrolling edge router # controller/model/edge_router_manager.go, older releases
-      - unable to read current raft index before DB restore # controller/network/network.go, older releases
-      - unable to unmarshal inspect response from sdk client # router/xgress_edge/fabric.go, older releases
-      - unexpected error adding router reported link # controller/handler_ctrl/router_link.go, older releases
-      - 'unexpected error closing channel for router flagged for re-enrollment: %s' # controller/model/edge_router_manager.go, older releases
-      - unexpected error marking link connected # controller/handler_ctrl/link_connected.go, older releases
       - unexpected error rerouting link # controller/network/network.go
-      - unexpected error sending ValidateTerminatorsRequest # controller/network/network.go, older releases
-      - unexpected error sending dial # controller/network/assembly.go, older releases
-      - unexpected error transmitting link fault # router/handler_link/close.go, older releases
+      - failed to set DELAY_START_SECONDS in env for child controller process # controller/raft/fsm.go, from 2.0.0
     meaning: >-
-      This is an internal check, leftover trace output or an interrupted peer response, and needs no action. Every
-      accepted peer connection logs `exited`. Report any other message to OpenZiti if it is frequent.
+      This is an internal check or leftover trace output, and needs no action. Peer connections routinely log `exited`,
+      and policy changes log `included?`. Report any other message to OpenZiti if it is frequent.
 
   - id: shared-internal-messages
     aliases: [agent-conn-error]
@@ -344,7 +484,6 @@ signatures:
     severity: info
     program: common
     texts:
-      - initialized marked complete more than once # common/concurrency/initialized_notifier.go, from 1.1.9
       - Could not set TMPDIR environment variable # common/config/env.go, from 1.3.0
       - 'Failed to encode metrics message: %s' # common/trace/channel_peekhandler.go
       - 'Failed to send trace message: %s' # common/trace/channel_peekhandler.go
@@ -355,4 +494,7 @@ signatures:
       - failed to copy dest file (%s) # common/getziti/extract.go
       - failed to removed downloaded release archive %s # common/getziti/github.go
       - error processing security token headers # common/security_tokens.go, from 2.0.0
-    meaning: This is an internal check or a minor startup, tracing or `ziti agent` error, and needs no action.
+      - unable to unmarshal inspect response from sdk client # router/xgress_edge/fabric.go, older releases
+    meaning: >-
+      This is an internal check or a minor startup or tracing error, and needs no action. If a `ziti agent` command or a
+      release download logged it, repeat that command.

@@ -88,7 +88,7 @@ signatures:
         - '{"_context":"ch{ctrl.mesh}-\u003eu{classic}-\u003ei{6Obr}","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/remove_peer.go:58","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.(*removePeerHandler).handleRemovePeer","level":"info","msg":"received remove request id: ctrl3","time":"2026-11-22T20:12:02.858Z"}'
 
   - id: agent-op-failed
-    title: ziti agent cluster operation failed
+    title: ziti agent cluster or snapshot operation failed
     category: membership
     severity: error
     when:
@@ -113,7 +113,7 @@ signatures:
         if: {text: [db.snapshot]}
       - cause: The `cluster` section (`raft` before 1.4) is missing or misspelled.
         if: {text: [not running in clustered mode]}
-    remedy: Resolve the reported error and retry, then confirm the result with `ziti agent cluster list`.
+    remedy: Resolve the reported error and retry. Confirm a membership change with `ziti agent cluster list`.
     samples:
       match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.join: (node not member of bootstrapped cluster, unable to add peers)","operation":"cluster.join","time":"2026-11-22T19:33:06.328Z"}'

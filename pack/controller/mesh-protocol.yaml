@@ -139,7 +139,7 @@ signatures:
         - '{"level":"error","msg":"error receiving handshake from [tls:127.0.0.1:36244]","time":"2026-11-22T19:46:27.053Z"}'
 
   - id: conn-reset-writing
-    title: Control channel closed with a write error
+    title: Channel closed with a write error
     category: mesh
     severity: info
     when:
@@ -148,7 +148,7 @@ signatures:
       - {msg: {is: error closing underlay}, error: failed to send closeNotify alert}
     harmless-note: This is expected when the remote end closes the connection, and a disconnect message follows.
     meaning: >-
-      A peer or router disconnected, usually with `connection reset by peer`. The message does not show why.
+      The remote end disconnected, usually with `connection reset by peer`. The message does not show why.
       `_context` identifies the channel type.
     samples:
       match:
@@ -166,7 +166,7 @@ signatures:
         - '{"error":"EOF","func":"example.com/app.(*sink).tx","level":"error","msg":"write error","time":"2026-11-22T19:46:02.018Z"}'
 
   - id: conn-reset
-    title: Control channel closed with a read error
+    title: Channel closed with a read error
     category: mesh
     severity: info
     when:
@@ -174,7 +174,7 @@ signatures:
     effect: connection-broke
     harmless-note: This is expected alongside the disconnect message when a peer or router stops.
     meaning: >-
-      A peer or router disconnected, usually with `connection reset by peer`. The message does not show why.
+      The remote end disconnected, usually with `connection reset by peer`. The message does not show why.
       `_context` identifies the channel type.
     causes:
       - The remote process exited or was killed, in which case a disconnect is logged in the same second.

@@ -11,8 +11,8 @@ signatures:
       - {msg: {prefix: "Retrying dial with protocol version "}}
     harmless-note: The dialer retries once and logs a separate error if that fails.
     meaning: >-
-      The remote end disconnected during or just after the handshake. The local error is usually `EOF`, and the reason
-      is in the remote log.
+      The remote end disconnected or did not respond to the hello. The local error is usually `EOF`, and the reason is
+      in the remote log.
     causes:
       - The remote end rejected the certificate, node ID or cluster ID, and logged the reason in the same second.
       - The remote process is shutting down.
@@ -153,6 +153,7 @@ signatures:
         hint: "unable to dial tls:"
     unless:
       - func: {regex: 'ziti/(v2/)?router/'}
+      - error: '"http' # an HTTP request, such as to an identity provider
       - error: amqp
     effect: unreachable
     capture:
@@ -173,6 +174,7 @@ signatures:
         - '{"error":"error dialing peer tls:127.0.3.2:6262: dial tcp 127.0.3.2:6262: connect: connection refused","file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).preElectSelf.(*Raft).preElectSelf.func1.func2","level":"error","msg":"failed to make requestVote RPC","target":{"Suffrage":0,"ID":"ctrl2","Address":"tls:127.0.3.2:6262"},"term":3,"time":"2026-11-22T20:15:34.263Z"}'
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:127.0.3.3:6262: dial tcp 127.0.3.3:6262: connect: connection refused)","operation":"cluster.add-peer","time":"2026-11-22T20:03:11.901Z"}'
       no-match:
+        - '{"error":"Get \"https://idp.example.com/keys\": dial tcp 10.0.0.1:443: connect: connection refused","level":"error","msg":"request failed","time":"2026-11-22T19:35:05.123Z"}'
         - '{"endpoint":"tls:127.0.3.3:6262","error":"error connecting ctrl (dial tcp 127.0.3.3:6262: connect: connection refused)","file":"github.com/openziti/ziti/router/env/ctrls.go:129","func":"github.com/openziti/ziti/router/env.(*networkControllers).connectToControllerWithBackoff.func2","level":"error","msg":"unable to connect controller","time":"2026-11-22T19:49:38.087Z"}'
         - '{"address":"tls:10.99.2.3:6262","error":"error dialing peer tls:10.99.2.3:6262: dial tcp 10.99.2.3:6262: connect: no route to host","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T20:13:14.807Z"}'
 
@@ -257,6 +259,7 @@ signatures:
         hint: "unable to dial tls:"
     unless:
       - func: {regex: 'ziti/(v2/)?router/'}
+      - error: '"http' # an HTTP request, such as to an identity provider
     effect: unreachable
     capture:
       peer: {shared: peer}
@@ -275,6 +278,7 @@ signatures:
         - '{"address":"tls:10.99.2.3:6262","error":"error dialing peer tls:10.99.2.3:6262: dial tcp 10.99.2.3:6262: connect: network is unreachable","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T20:13:14.807Z"}'
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:10.99.1.3:6262: dial tcp 10.99.1.3:6262: connect: no route to host)","operation":"cluster.add-peer","time":"2026-11-22T20:03:11.901Z"}'
       no-match:
+        - '{"error":"Get \"https://idp.example.com/keys\": dial tcp 10.0.0.1:443: connect: no route to host","level":"error","msg":"request failed","time":"2026-11-22T19:35:05.123Z"}'
         - '{"address":"tls:10.99.2.2:6262","error":"error dialing peer tls:10.99.2.2:6262: dial tcp 10.99.2.2:6262: i/o timeout","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:51:36.073Z"}'
 
   - id: peer-dns
@@ -288,6 +292,7 @@ signatures:
         hint: "unable to dial tls:"
     unless:
       - func: {regex: 'ziti/(v2/)?router/'}
+      - error: '"http' # an HTTP request, such as to an identity provider
       - error: amqp
     effect: unreachable
     capture:
@@ -310,6 +315,7 @@ signatures:
         - '{"address":"tls:ctrl3.example.com:6262","error":"error dialing peer tls:ctrl3.example.com:6262: dial tcp: lookup ctrl3.example.com on 10.0.0.2:53: no such host","file":"github.com/openziti/ziti/v2/controller/raft/mesh/mesh.go:460","func":"github.com/openziti/ziti/v2/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:23.390Z"}'
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:ctrl3.example.com:6262: dial tcp: lookup ctrl3.example.com: no such host)","operation":"cluster.add-peer","time":"2026-11-22T20:03:11.901Z"}'
       no-match:
+        - '{"error":"Get \"https://idp.example.com/keys\": dial tcp: lookup idp.example.com: no such host","level":"error","msg":"request failed","time":"2026-11-22T19:35:05.123Z"}'
         - '{"address":"tls:10.99.2.3:6262","error":"error dialing peer tls:10.99.2.3:6262: dial tcp 10.99.2.3:6262: connect: no route to host","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T20:13:14.807Z"}'
 
   - id: mesh-raft-stream-asked

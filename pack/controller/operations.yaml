@@ -152,6 +152,7 @@ signatures:
     program: common
     operation: renew a certificate
     texts:
+      - could not enable file watching on identity # controller/config/config.go
       - 'could not enable file watching on enrollment signing cert: %s%s' # controller/config/config_edge.go, from 1.1.5
       - 'could not enable file watching on bind point identity: %s' # xweb/v3
       - could not enable file watching on default identity # xweb/v3
@@ -171,9 +172,13 @@ signatures:
       - cause: A watched file is missing or unreadable.
         check: read the `error` field.
     steps:
+      - do: Raise `fs.inotify.max_user_instances` and `fs.inotify.max_user_watches`, which the next startup needs.
+        run-on: the affected host
+        if: {text: [too many open files, no space left on device]}
       - do: Check the certificate's expiration date.
         command: openssl x509 -noout -enddate -in {.cert|the certificate}
         run-on: the affected host
+        if: {not-text: [too many open files, no space left on device]}
       - do: >-
           Restart the process after each renewal, before the old certificate expires. For a router, replace
           `controller` with `router`.
@@ -221,7 +226,9 @@ signatures:
         warning: >-
           this deletes or rewrites dangling references, and only on the controller you are logged in to. Repair every
           member, or their databases will diverge.
-    see-also: The `snapshotting database to file` message gives the backup's path.
+    see-also: >-
+      The `snapshotting database to file` message gives the backup's path. The migration already attempted a repair, so
+      recreate any entity whose `unfixable` error remains.
 
   - id: model-reference-missing
     title: Controller database has a dangling reference
@@ -238,7 +245,7 @@ signatures:
       - could not find service %s for terminator %s while deleting # controller/db/terminator_store.go
     harmless-note: A single message is expected when a service and its terminators are deleted concurrently.
     retried: {}
-    meaning: An entity refers to another that does not exist. The operation continued without it.
+    meaning: An entity refers to another that is missing or unusable. The operation continued without it.
     causes:
       - cause: An earlier version or a database repair left inconsistent data.
         check: run `ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`.
@@ -369,8 +376,7 @@ signatures:
         command: ziti edge quickstart --home {.dir|the directory} --ctrl-port {.ctrl-port|a free port for the controller} --router-port {.router-port|a free port for the router}
         run-on: this host
         warning: >-
-          do not stop an earlier quickstart that is still needed, because without `--home` its data is deleted on
-          exit. Do not use a quickstart in production.
+          do not stop an earlier quickstart that is still needed, because without `--home` its data is deleted on exit.
 
   - id: quickstart-address-not-read
     title: Quickstart could not read an address from its saved configuration
@@ -585,7 +591,7 @@ signatures:
         if: {text: [failed to remove router JWT]}
 
   - id: settings-replaced-by-limits
-    title: Controller overrode an out-of-range configuration value
+    title: Controller overrode an invalid configuration value
     category: controllers
     severity: info
     program: controller
@@ -612,7 +618,6 @@ signatures:
     texts:
       - could not parse DELAY_START_SECONDS, using default value of 10s # ziti/run/run_controller.go, from 2.0.0
       - invalid value '%s' for DELAY_START_SECONDS, using default value of 10s # ziti/run/run_controller.go, from 2.0.0
-      - failed to set DELAY_START_SECONDS in env for child controller process # controller/raft/fsm.go, from 2.0.0
     meaning: >-
-      The `invalid value` message is misleading, because the controller does use that value. For example, `600` delays
-      startup by ten minutes.
+      A value that is not a number delays startup by ten seconds. The `invalid value` message is misleading, because the
+      controller does use that value: `600` delays startup by ten minutes.

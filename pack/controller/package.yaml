@@ -99,6 +99,9 @@ signatures:
         warning: >-
           do not add `db:` to a cluster configuration. A controller with no Raft data would bootstrap a new cluster
           from that file.
+      - do: Start the controller.
+        command: '@start ziti-controller'
+        run-on: the controller's host
       - do: >-
           If you disable the check, certificates are no longer renewed automatically. Track their expiration and renew
           them with `--spiffe-id controller/NODE_ID`.
@@ -115,10 +118,7 @@ signatures:
       - 'Failed to determine user credentials: No such process' # systemd
       - 'Failed at step USER spawning %s: No such process' # systemd
       - code=exited, status=217/USER # systemd
-      - 'ERROR: could not stop %s.service; aborting upgrade' # dist/dist-packages/linux/openziti-controller/postinstall.bash, from 2.0.2
-    meaning: >-
-      systemd cannot start the process because the `ziti-controller` or `ziti-router` user is missing. `aborting
-      upgrade` means that the package stopped before creating that user.
+    meaning: systemd cannot start the process because the `ziti-controller` or `ziti-router` user is missing.
     causes:
       - cause: The package was upgraded from 1.x to 2.0.0 or 2.0.1 while the service was running.
         check: run `getent passwd ziti-controller`.
@@ -146,6 +146,36 @@ signatures:
         command: '@start ziti-controller'
         run-on: the host
     see-also: This is a known bug, openziti/ziti#4149, fixed in 2.0.2.
+
+  - id: package-upgrade-aborted
+    title: 'Package upgrade aborted: the service did not stop'
+    category: controllers
+    severity: critical
+    program: controller
+    operation: start a controller
+    texts:
+      - 'ERROR: could not stop %s.service; aborting upgrade' # dist/dist-packages/linux/openziti-controller/postinstall.bash, from 2.0.2
+    meaning: >-
+      The 1.x service was still running, so the package did not create the service user or migrate the data. The service
+      cannot start again until the upgrade completes.
+    steps:
+      - do: Stop the service. For a router, replace `controller` with `router`.
+        command: '@stop ziti-controller'
+        run-on: the host
+        warning: its clients lose service until you start it again. Back up its data directory before you continue.
+        impact: stop
+      - do: Reinstall the package to complete the upgrade. With dnf, use `dnf reinstall`.
+        command: sudo apt install --reinstall openziti-controller
+        run-on: the host
+        warning: >-
+          if prompted to configure the controller, answer no and locate your data. The prompt means that `config.yml`
+          is missing.
+      - do: Start the service.
+        command: '@start ziti-controller'
+        run-on: the host
+    samples:
+      match:
+        - '{"level":"error","msg":"ERROR: could not stop ziti-controller.service; aborting upgrade","time":"2026-11-22T19:35:05.123Z"}'
 
   - id: package-bootstrap-input-missing
     title: Bootstrap script failed or is missing a required input

@@ -71,10 +71,9 @@ signatures:
       - cause: One controller is running with data from a different or former cluster.
         check: find out when its data directory was last restored or copied.
     steps:
-      - do: Determine which cluster has the data you want to keep.
+      - do: Determine which cluster has the data you want to keep, and leave that cluster unchanged.
         command: ziti edge list identities
         run-on: each controller in turn
-        warning: do not modify the cluster that you are keeping, or you may lose its data.
       - do: Back up the other controller's database and review it for anything you need.
         command: '@controller snapshot-db'
         run-on: the controller whose data can be discarded, as root

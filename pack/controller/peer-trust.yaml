@@ -224,7 +224,7 @@ signatures:
         - '{"_context":"tls:127.0.1.1:6262","error":"remote error: tls: error decrypting message","level":"warning","msg":"error initiating channel with hello","time":"2026-11-22T19:32:15.525Z"}'
 
   - id: peer-cert-wrong-name
-    title: Peer's address is not in its certificate's SANs
+    title: Advertised address is not in the certificate's SANs
     category: certificates
     severity: error
     when:
@@ -242,7 +242,7 @@ signatures:
       names: [{field: error, regex: 'is valid for (.+?), not '}, {field: msg, regex: 'is valid for: \[([^\]]*)\]'}]
       host: [{field: error, regex: 'valid for .+?, not (\S+)'}, {field: msg, regex: 'provided host: \[([^\]]*)\]'}]
     meaning: >-
-      TLS hostname verification failed for the peer's advertised address. Controllers 1.4 and later detect this at
+      TLS hostname verification failed for an advertised address. Controllers 1.4 and later check their own address at
       startup and exit.
     causes:
       - The advertised address changed without a new certificate, in which case the error lists the old names.

@@ -40,7 +40,7 @@ signatures:
       - {error: "no leader, unable to forward request"}
       - {msg: "no leader, unable to forward request"}
     texts:
-      - no leader, unable to forward request # controller/command, until 1.2; also logged by clients
+      - no leader, unable to forward request # controller/raft/member.go, until 1.2; also logged by clients
       - Cluster has no leader, unable to make model updates # controller/apierror/messages.go; also logged by clients
     effect: write-failed
     meaning: >-

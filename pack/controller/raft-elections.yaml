@@ -14,9 +14,7 @@ signatures:
     harmless-note: >-
       An empty `last-leader-id` is expected after startup, initialization or stepping down. Otherwise, one message
       followed by a new leader within seconds is a normal failover.
-    meaning: >-
-      The follower stopped receiving heartbeats from the leader in `last-leader-id`. The cause lies with that leader
-      or the network path to it.
+    meaning: The follower stopped receiving heartbeats from the leader in `last-leader-id`.
     causes:
       - This is the first election after startup or initialization, in which case `last-leader-id` is empty.
       - The leader stopped or crashed, in which case its log ends or shows a shutdown just before.
