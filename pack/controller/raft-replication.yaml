@@ -363,7 +363,7 @@ signatures:
         - '{"error":"invalid message type","file":"github.com/openziti/ziti/controller/raft/fsm.go:252","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":8,"level":"error","msg":"failed to create command","time":"2026-11-22T19:18:07.212Z"}'
 
   - id: raft-msgpack-decode
-    title: Raft peer response timed out (msgpack decode error)
+    title: Raft could not read a peer's message (msgpack decode error)
     category: raft
     severity: warning
     when:

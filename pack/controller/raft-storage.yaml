@@ -18,6 +18,8 @@ signatures:
         confirmed-by: [permission denied, read-only file system]
       - cause: The database is closed, pending a restart after a snapshot install.
         if: {text: [database not open]}
+      - cause: A membership change has not been applied yet. Raft retries, and no action is needed.
+        if: {text: [cannot take snapshot now]}
     remedy: >-
       Check the data directory with `df -h` and `ls -l`, fix its space or permissions, and restart the controller
       unless it logged `failed to restore snapshot`, after which a restart loses changes. Remove leftover `*.tmp`
@@ -58,7 +60,7 @@ signatures:
       A crash, a full disk or an interrupted transfer left a `.tmp` directory among the snapshots. It only wastes disk
       space.
     causes:
-      - The controller crashed or was killed during an earlier snapshot, and logs this once per startup.
+      - The controller crashed or was killed during an earlier snapshot, and logs this whenever it lists snapshots.
       - The disk is full, in which case `failed to take snapshot` is also logged.
     remedy: To reclaim the space, stop the controller and delete the `.tmp` directory.
     samples:

@@ -254,8 +254,8 @@ signatures:
     harmless-note: One occurrence is expected when a router's host is powered off.
     retried: {}
     meaning: >-
-      The controller closed the control channel after 30 seconds without a response. Services hosted on the router
-      cannot be dialed until it reconnects.
+      The controller closed the control channel after 30 seconds (by default) without a response. Services hosted on
+      the router cannot be dialed until it reconnects.
     causes:
       - cause: The router's host is down or suspended, or the network path failed.
         check: look for a gap or reconnects in the router's log.
@@ -351,7 +351,6 @@ signatures:
       each attempt as a dropped connection.
 
   - id: controller-cannot-dial-router
-    aliases: [dial-pool-full]
     title: Controller cannot dial a router
     category: circuits
     severity: warning
@@ -359,15 +358,14 @@ signatures:
     operation: connect to a controller
     texts:
       - dial attempt failed, will retry with backoff # controller/handler_ctrl/dial_events.go, from 2.0.0-pre4
-      - unable to queue dial, pool full # controller/handler_ctrl/dialer.go, from 2.0.0-pre4
       - error parsing ctrl chan listener address # controller/handler_ctrl/dialer.go, from 2.0.0-pre4
       - error closing underlay after multi channel creation failure # controller/handler_ctrl/dialer.go, from 2.0.0-pre4
     capture: [routerId, address, retryDelay, nextDial, component, error]
     harmless-note: This is expected while the router restarts.
     retried: {limit: 10m, subject: [routerId]}
     meaning: >-
-      In 2.0 and later, the controller dials routers that have a control channel listener. This dial failed and will
-      be retried with backoff.
+      With `ctrl.dialer` enabled, the controller dials routers that have a control channel listener. This dial failed
+      and will be retried with backoff.
     causes:
       - cause: The router is down, or its control channel listener is unreachable from the controller.
         check: connect to the logged `address` from the controller's host.
@@ -393,6 +391,36 @@ signatures:
           this replaces all of the router's control channel listener addresses. Repeat the option for each one you
           need, with any groups as `ADDRESS=GROUP`, or it becomes unreachable there.
         versions: '>=2.0'
+
+  - id: dial-pool-full
+    title: Controller's queue of router dials is full
+    category: circuits
+    severity: warning
+    program: controller
+    operation: connect to a controller
+    texts:
+      - unable to queue dial, pool full # controller/handler_ctrl/dialer.go, from 2.0.0-pre4
+    capture: [routerId, error]
+    harmless-note: This is expected briefly when the controller has many routers to dial at once.
+    retried: {limit: 10m, subject: [routerId]}
+    meaning: All dial workers are busy and their queue is full. The controller retries this router with backoff.
+    causes:
+      - cause: Many routers are unreachable, and dials to them occupy the workers.
+        check: look for `dial attempt failed` with many different `routerId` values.
+    steps:
+      - do: List the offline routers.
+        command: ziti fabric list routers
+      - do: Start those routers, or open their control channel listener ports to the controller.
+      - do: If the message persists, raise `ctrl.dialer.maxWorkers` (default 10).
+        run-on: the controller's host
+      - do: Restart the controller to apply that setting.
+        command: '@restart ziti-controller'
+        run-on: the controller's host
+        warning: >-
+          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+        impact: stop
+    samples:
+      match: ['{"routerId":"ra","level":"warning","msg":"unable to queue dial, pool full","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: controller-router-dialer-failed
     title: Controller could not determine which routers to dial

@@ -156,7 +156,7 @@ signatures:
     steps:
       - do: If that JWT is lost or expired, create a new one.
         command: ziti edge re-enroll edge-router {router,routerId|the router ID} -o router.jwt
-        warning: this invalidates the previous JWT.
+        warning: a wrong ID locks out a working router.
       - do: Back up the router's directory, and enroll the router with the JWT.
         command: '@back-up-router && @enroll-router {.jwt|the absolute path of the JWT}'
         run-on: the router's host
@@ -215,6 +215,7 @@ signatures:
       - The router's certificate has expired or a clock is wrong; the error shows both times.
       - The signing CA was replaced, or the router belongs to a different network.
       - The peer is not a router, or a proxy is terminating TLS.
+      - A router rejected a link for one of these reasons, if the message is in a router's log.
     remedy: >-
       If the clock is right and the certificate has expired, run `ziti edge re-enroll edge-router <id> -o router.jwt`
       and enroll the router with that JWT. For an unknown authority, enroll the router with this network. Add its CA to

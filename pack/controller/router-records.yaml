@@ -185,6 +185,8 @@ signatures:
         if: {text: [controller with id … not found]}
       - cause: Two controllers have the same common name in their server certificates.
         if: {text: [must be unique]}
+      - cause: The leader had no certificate for that peer.
+        if: {text: [no server certificate provided]}
     steps:
       - do: Check that the cluster has a leader and that all controllers run the same version.
         command: '@cluster list'
@@ -242,17 +244,43 @@ signatures:
       - router not found # controller/model/router_manager.go, from 2.0.0
       - router ctrl listeners update failed # controller/model/router_manager.go, from 2.0.0
       - router changed, halting attempts to update control channel listeners # controller/model/router_manager.go, from 2.0.0
-      - failed to read router for cache update # controller/model/router_manager.go
       - failed to persist router reported capabilities/version # controller/sync_strats/sync_instant.go, from 2.1.0
       - router capabilities mask uses %s bits; only bits 0-62 are persisted # controller/sync_strats/sync_instant.go, from 2.1.0
     capture: [routerId, listeners, attempt]
     harmless-note: This is expected during a leader change or just after a router is deleted.
     meaning: >-
       The router's version, capabilities or control channel listeners were not saved. The router keeps working, and
-      the controller retries.
+      reports them again when it reconnects.
     causes:
       - cause: The cluster has no leader.
         confirmed-by: [no leader]
+      - cause: The router was just deleted.
+        if: {text: [not found]}
+      - cause: The router reports more capabilities than this controller version can store.
+        if: {text: [only bits 0-62]}
+
+  - id: router-cache-not-refreshed
+    title: Controller failed to refresh its cached copy of a router
+    category: access
+    severity: info
+    program: controller
+    operation: update a router
+    texts:
+      - failed to read router for cache update # controller/model/router_manager.go
+    capture: [routerId, error]
+    harmless-note: This is harmless if the router was just deleted.
+    meaning: >-
+      A change to the router was saved, but the controller could not read it back. This controller may keep using the
+      router's old name, cost, fingerprint or disabled flag.
+    causes:
+      - cause: The router was deleted just after the change.
+        if: {text: [not found]}
+      - cause: The database was closed, as during a shutdown or a snapshot install.
+        confirmed-by: [database not open]
+    steps:
+      - do: If the router still exists and the controller has not restarted since, repeat the change.
+    samples:
+      match: ['{"error":"database not open","routerId":"ra","level":"error","msg":"failed to read router for cache update","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: controller-without-certificate
     title: 'Peer controller left out of the controller list: no certificate'
@@ -285,7 +313,6 @@ signatures:
     see-also: The related bug openziti/ziti#2785 was fixed in 1.4.0, but 1.6.8 still logs this message.
 
   - id: router-send-after-close
-    aliases: [router-duplicate-sync]
     title: Controller dropped messages for a disconnected router
     category: access
     severity: info
@@ -294,9 +321,21 @@ signatures:
     texts:
       - cannot send to router [%s], rtx'er is stopped # controller/sync_strats/rtx.go
       - cannot send to router [%s], rtx's channel is closed # controller/sync_strats/rtx.go
-      - 'duplicate router connection detected [id: %s], channels are the same, ignoring' # controller/sync_strats/sync_instant.go, until 2.0.3
     capture: [routerName, routerId]
     meaning: The router will receive a full sync when it reconnects.
+
+  - id: router-duplicate-sync
+    title: Controller ignored a duplicate router connection event
+    category: access
+    severity: info
+    program: controller
+    operation: maintain the router data model
+    texts:
+      - 'duplicate router connection detected [id: %s], channels are the same, ignoring' # controller/sync_strats/sync_instant.go, until 2.0.3
+    capture: [routerName, routerId]
+    meaning: The same control channel was reported as connected twice. The router stays connected.
+    samples:
+      match: ['{"level":"error","msg":"duplicate router connection detected [id: ra], channels are the same, ignoring","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: superseded-control-channel-not-closed
     title: Controller hit an error while closing a router's old control channel

@@ -112,8 +112,8 @@ signatures:
       - {stop: 30s}
     retried: {subject: [routerId]}
     meaning: >-
-      The router missed identity, service or policy changes and is enforcing stale policies. New identities may be
-      denied, and revoked ones may retain access.
+      The router may have missed identity, service, policy or signing key changes. Until it catches up, new identities
+      may be denied, and revoked ones may retain access.
     causes:
       - cause: The control channel dropped.
         check: look for `disconnected` with the same `routerId`.
@@ -282,7 +282,6 @@ signatures:
       - request to extend router enrollment failed to marshal enrollment certificate response message # controller/handler_edge_ctrl/extend_enrollment.go
       - request to extend router enrollment failed to send enrollment certificate response # controller/handler_edge_ctrl/extend_enrollment.go
       - could not convert message as enroll extend # controller/handler_edge_ctrl/extend_enrollment.go
-      - 'could not send enrollment verification response, channel error: %s' # controller/handler_edge_ctrl/extend_enrollment_verify.go
     capture: [routerId, routerName, fingerprint, channel, error]
     harmless-note: This is expected while the cluster has no leader.
     retried: {limit: 1h, subject: [routerId]}
@@ -297,6 +296,8 @@ signatures:
       - cause: The router presented a certificate that the controller does not have on record.
         check: compare `fingerprint` with the router's record, and see `zlog rules show router-fp-mismatch`.
         if: {text: [not found by fingerprint]}
+      - cause: The control channel closed before the new certificates were sent.
+        if: {text: [failed to send enrollment certificate response]}
     steps:
       - do: Check when the current certificate expires.
         command: openssl x509 -noout -enddate -in {.file|the certificate file}
@@ -308,6 +309,33 @@ signatures:
         run-on: the router's host
         warning: do not wait past the expiry date, or the router will be locked out and need re-enrollment.
     see-also: The router logs `could not extend enrollment` or `error during enrollment extension…`.
+
+  - id: router-renewal-not-confirmed
+    title: Controller could not confirm a router's certificate renewal
+    category: circuits
+    severity: error
+    program: controller
+    operation: renew a certificate
+    texts:
+      - 'could not send enrollment verification response, channel error: %s' # controller/handler_edge_ctrl/extend_enrollment_verify.go
+    harmless-note: This is harmless if the router reconnects and later logs `enrollment extension done`.
+    retried: {limit: 1h}
+    meaning: >-
+      The router saves its new certificate only after this response. If the controller had already recorded that
+      certificate, it rejects the router's old one at the next connection.
+    causes:
+      - cause: The control channel closed during the renewal.
+        check: look for `disconnected` at the same time, which gives the `routerId`.
+    steps:
+      - do: Check whether a router has been rejected since.
+        command: "@log-recent ziti-controller 1h | grep 'incorrect fingerprint'"
+        run-on: the controller's host
+      - do: >-
+          If so, re-enroll that router as described in `zlog rules show router-fp-mismatch`. Otherwise, the router
+          retries the renewal automatically.
+        warning: re-enrolling invalidates the router's certificates, so confirm that you have the right router.
+    samples:
+      match: ['{"level":"error","msg":"could not send enrollment verification response, channel error: channel closed","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: routers-not-told-about-each-other
     aliases: [router-states-not-sent]
@@ -375,7 +403,7 @@ signatures:
     retried: {}
     meaning: >-
       A database operation failed while the controller tracked or validated a router's sessions. If this persists, API
-      sessions may expire while clients are still using them.
+      sessions may expire while in use, or the router may keep sessions that have ended.
     causes:
       - cause: The database is closed, as during a snapshot install, or is failing.
         check: read `error` and the controller's other errors.

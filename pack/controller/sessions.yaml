@@ -148,9 +148,6 @@ signatures:
       - 'error during posture timeout enforcement: %s' # controller/model/posture_response_model.go
       - 'error removing session [%s] due to posture check failure, delete error: %s' # controller/model/posture_response_model.go
       - 'could not process posture data update: %s' # controller/model/posture_response_manager.go
-      - 'error querying for onWake/onUnlock posture checks: %s' # controller/model/posture_response_manager.go
-      - 'error querying for onWake/onUnlock posture checks by id: %s' # controller/model/posture_response_manager.go
-      - error querying for onWake/onUnlock posture by id # controller/model/posture_response_manager.go
     harmless-note: This is harmless if the error is `not found`.
     harmless:
       - {when: {text: not found}}
@@ -166,10 +163,40 @@ signatures:
     steps:
       - do: 'Ignore this message: the session no longer exists.'
         if: {text: [not found]}
-      - do: Check for free disk space. Enforcement retries every 5 seconds.
+      - do: Check for free disk space, and free some if the database volume is full.
         command: df -h
         run-on: the controller's host
       - do: If the message contains a Go runtime error, report it with the controller version.
+
+  - id: mfa-prompt-checks-not-read
+    title: Controller could not read MFA posture checks after a wake or unlock
+    category: access
+    severity: warning
+    program: controller
+    operation: complete a posture check
+    texts:
+      - 'error querying for onWake/onUnlock posture checks: %s' # controller/model/posture_response_manager.go
+      - 'error querying for onWake/onUnlock posture checks by id: %s' # controller/model/posture_response_manager.go
+      - error querying for onWake/onUnlock posture by id # controller/model/posture_response_manager.go
+    harmless-note: This is harmless if the error is `not found`.
+    harmless:
+      - {when: {text: not found}}
+      - {stop: 30s}
+    retried: {}
+    meaning: >-
+      A device reported a wake or unlock, but the response may omit services that now require MFA. The user may lose
+      access to those services without being prompted.
+    causes:
+      - cause: The database is closed or unreadable.
+        check: read `error` or the end of the message.
+    steps:
+      - do: Find the first database error in the log, and fix its cause.
+        command: '@log-recent ziti-controller 1h'
+        run-on: the controller's host
+      - do: Submit a new TOTP code.
+        run-on: the device
+    samples:
+      match: ['{"error":"database not open","level":"error","msg":"error querying for onWake/onUnlock posture by id","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: posture-process-check-damaged
     title: Invalid process posture check blocks posture enforcement

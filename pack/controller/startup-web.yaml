@@ -275,6 +275,10 @@ signatures:
         confirmed-by: [must be supplied]
       - cause: More than one API is marked as the default, for example `edge-client` listed twice in one entry.
         if: {text: [too many default handlers]}
+      - cause: No `edge-client` entry has a bind point whose `address` equals `edge.api.address`.
+        if: {text: [as a bind point any instance]}
+      - cause: The `ca` file in the entry's identity is missing or unreadable.
+        if: {text: [to retrieve CA PEMs]}
       - cause: >-
           An address is not HOST:PORT, a timeout has no unit, a TLS version is invalid, or the indentation is wrong.
         check: read the end of the error.
@@ -284,7 +288,7 @@ signatures:
           controller's main identity.
         run-on: the controller's host
         if: {text: ['error parsing identity: required configuration value']}
-      - do: Correct the entry at the logged index, which counts from 0.
+      - do: Correct the entry with the logged binding or index (counted from 0).
         run-on: the controller's host
         if: {not-text: ['error parsing identity: required configuration value']}
       - do: Start the controller.
@@ -362,10 +366,14 @@ signatures:
       - cause: The value is out of range.
         check: the error states the limit.
     steps:
-      - do: Correct the value, or remove an optional setting to use its default, then start the service.
+      - do: Add or correct the value, or remove an optional setting to use its default.
+        run-on: '{.at|the affected host}'
+      - do: Start the service.
         command: '@start {.unit|the name of its systemd unit}'
         run-on: '{.at|the affected host}'
-    see-also: This appears in the `error` field of `error starting ziti-controller` or `error loading ziti router config`.
+    see-also: >-
+      This usually appears in the `error` field of `error starting ziti-controller` or
+      `error loading ziti router config`. `[dialer]` means an item in the router's `dialers` list.
 
   - id: config-no-version
     aliases: [router-config-without-version]

@@ -94,7 +94,7 @@ signatures:
       - cause: The client closed the connection, as TCP health checks and port scans do.
         if: {text: [EOF, connection reset by peer]}
       - cause: The client is using plain HTTP or another non-TLS protocol.
-        if: {text: [first record does not look like a TLS handshake]}
+        if: {text: [first record does not look like a TLS handshake, client sent an HTTP request]}
       - cause: The client rejected this node's certificate.
         if: {text: [bad certificate, expired certificate, unknown certificate authority]}
       - cause: A client connected to the control port without a certificate.
@@ -154,8 +154,12 @@ signatures:
         if: {text: [ziti-ctrl]}
       - cause: An API client is dialing the control port.
         if: {text: [h2, http/1.1]}
+      - cause: A router's advertised link or edge address points to the wrong port.
+        if: {text: [ziti-link, ziti-edge]}
       - One of two listeners sharing the port failed to start at the last restart.
-    remedy: Compare the client's target address with the controller's `ctrl.listener` and `web[].bindPoints`.
+    remedy: >-
+      Compare the client's target address with the controller's `ctrl.listener` and `web[].bindPoints`, or with the
+      router's link and edge listeners.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:

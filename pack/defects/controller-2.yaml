@@ -241,7 +241,7 @@ signatures:
       router logs nothing. For a client session, the error correctly means that it cannot use this router for the
       service.
     steps:
-      - do: Find the missing policy with `ziti edge policy-advisor services SERVICE IDENTITY`.
+      - do: Find the missing policy with `ziti edge policy-advisor services SERVICE IDENTITY`, and create it.
 
   - id: defect-ziti-4160
     title: Service has no terminators after a leader change

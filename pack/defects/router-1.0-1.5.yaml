@@ -78,8 +78,7 @@ signatures:
       run the checks.
     steps:
       - do: Set the bind point's `address` under `web` to a SAN, often `localhost`, and restart.
-        warning: >-
-          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+        warning: restarting drops all connections through this router.
 
   - id: defect-ziti-2845
     title: 'Router fails to start: health check address is not in its SANs'
@@ -94,9 +93,7 @@ signatures:
       The router's certificate is not valid for the health check listener. Fixed versions log the same error but still
       start.
     steps:
-      - do: Set the bind point's `address` under `web` to a SAN, often `localhost`, and restart.
-        warning: >-
-          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+      - do: Set the bind point's `address` under `web` to a SAN, often `localhost`, and start the router.
 
   - id: defect-ziti-2774
     title: Router rejects valid API session certificates
