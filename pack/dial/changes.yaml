@@ -153,7 +153,7 @@ signatures:
       no-match: ['(77)[        0.020]    INFO tunnel-sdk:ziti_tunnel.c:63 create_tunneler_ctx() Ziti Tunneler SDK (v1.18.7)']
 
   - id: dial-program-ended
-    title: Tunneler stopped
+    title: Component on the dial path stopped
     category: dial
     severity: info
     effect: dial-name
@@ -161,8 +161,8 @@ signatures:
       - {msg: {prefix: "received signal: "}}
       - {msg: {regex: '^=+ service ends =+$'}, hint: " service ends "}
     capture: {ends: {text: "yes"}}
-    harmless-note: This is expected when the tunneler or its host is shut down.
-    meaning: The tunneler cannot dial or host services until it restarts.
+    harmless-note: This is expected when the process or its host is shut down.
+    meaning: The tunneler, router or controller handles no dials until it restarts.
     samples:
       match:
         - '(9)[      900.100]    WARN ziti-edge-tunnel:ziti-edge-tunnel.c:1165 on_exit_signal() received signal: Terminated'
@@ -445,7 +445,8 @@ signatures:
       - {msg: "unable to host service "}
       - {msg: {regex: 'bind request rejected on router\['}, hint: "bind request rejected on router["}
     capture:
-      barred: {text: "yes"}
+      # A bind also fails when the router connection drops, which says nothing about policies.
+      barred: {field: msg, regex: '(?i)not authorized to Bind|service not available|polic|denied|invalid (?:session|edge router)', text: "yes"}
       service: [{field: msg, regex: 'Bind service\[(.*?)\]'}, {field: msg, regex: 'unable to host service (.*?): '}, {field: msg, regex: '^server\[[^\]]*\]\((.*?)\)'}]
     harmless-note: This is expected just after a policy change.
     meaning: The bind failed or was rejected, so it created no terminator.

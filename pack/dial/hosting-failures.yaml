@@ -496,8 +496,8 @@ diagnoses:
         command: ziti edge create service-policy {dial.service}-bind Bind --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
         warning: verify the identity first, because it will receive the service's traffic.
       - do: >-
-          If it shows no common routers, list those of the identity and of the service to find which policy is
-          missing.
+          If it shows no common routers, list those of the identity and of the service, and add the missing router
+          policy.
         command: ziti edge list identity edge-routers {dial.host|the hosting identity}; ziti edge list service edge-routers {dial.service}
     confirm:
       - command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service|the service}

@@ -14,9 +14,6 @@ signatures:
       - 'failed to establish encryption: no peer key sent' # ziti-sdk-c/library/connect.c, from 1.17.0
       - 'failed to establish crypto for encrypted service: did not receive peer key' # ziti-sdk-c/library/bind.c
       - 'failed to establish encryption: crypto error' # ziti-sdk-c/library/connect.c
-      - cannot establish crypto in state[%s] # ziti-sdk-c/library/connect.c
-      - crypto header write failed with status[%s] # ziti-sdk-c/library/connect.c, older releases
-      - 'crypto failed: %s' # sdk-golang/ziti/edge/impl, until 0.13
     capture: [ctx, connId, marker, service]
     harmless-note: One failure is expected after changing the service's encryption setting.
     retried: {subject: [service]}
@@ -101,14 +98,16 @@ signatures:
     causes:
       - cause: The host is out of memory.
         if: {text: [allocate]}
-      - cause: >-
-          The peer sent an invalid public key, or this build or operating system does not support the encryption
-          method.
-        if: {not-text: [allocate]}
+      - cause: The SDK hit a bug, or this build or operating system does not support the encryption method.
+        if: {not-text: [allocate, invalid peer]}
+      - cause: The peer sent an invalid public key.
+        if: {text: [invalid peer, peer pub, derive session keys]}
     steps:
       - do: Free memory on the host, and start the process if it has exited.
         if: {text: [allocate]}
       - do: Run the same version and encryption method on both ends.
+        if: {not-text: [allocate]}
+      - do: If the error persists, report it at github.com/openziti/ziti-sdk-c with the operating system's version.
         if: {not-text: [allocate]}
     samples:
       match:
@@ -124,6 +123,7 @@ signatures:
       - message/state corruption hash[%s] # ziti-sdk-c/library/connect.c, from 0.36.4
       - 'decryption failed: %s' # ziti-sdk-c/library/connect.c, from 1.17.0
       - 'message/state corruption hash[%s' # ziti-sdk-c/library/connect.c
+      - 'crypto failed: %s' # sdk-golang/ziti/edge/impl, until 0.13
     capture: [ctx, connId, marker, service]
     meaning: Data on an established connection was lost, duplicated or modified in transit.
     causes:
@@ -148,7 +148,6 @@ signatures:
       - received connect reply for closed/timedout # ziti-sdk-c/library/connect.c
       - connection attempt was already completed # ziti-sdk-c/library/connect.c
       - received message without conn_id or for unknown connection ct[%s] conn_id[%s] # ziti-sdk-c/library/channel.c, from 1.5.0
-      - unexpected msg_seq[%s] previous[%s] # ziti-sdk-c/library/connect.c, from 0.36.4
       - client indicated error[%s] accepting data (%s bytes buffered) # ziti-sdk-c/library/connect.c
       - attempted write in invalid state[%s] # ziti-sdk-c/library/connect.c
       - 'closing bridge due to error: %s(%s)' # ziti-sdk-c/library/conn_bridge.c, from 0.31.5
@@ -159,11 +158,27 @@ signatures:
       - tcp connection with %s is no longer viable # ziti-tunnel-sdk-c/lib/ziti-tunnel/tunnel_tcp.c, from 1.1.4
       - failed to write to client # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c
       - conn was closed err=%s # ziti-tunnel-sdk-c/lib/ziti-tunnel/tunnel_tcp.c
+      - crypto header write failed with status[%s] # ziti-sdk-c/library/connect.c, older releases
+      - cannot establish crypto in state[%s] # ziti-sdk-c/library/connect.c
     unless:
       - {msg: {regex: 'dumping \d{9,} bytes'}} # defect-ziti-tunnel-sdk-c-1378
     meaning: >-
       One end closed while the other was still sending. This is routine when an application closes or resets a
       connection, or after losing a router or API session.
+
+  - id: connection-sequence-gap
+    title: Message arrived with an unexpected sequence number
+    category: clients
+    severity: info
+    program: sdk-c
+    operation: forward data
+    texts:
+      - unexpected msg_seq[%s] previous[%s] # ziti-sdk-c/library/connect.c, from 0.36.4
+    meaning: >-
+      The SDK still processes the message. If encrypted data was lost or duplicated, a decryption failure follows.
+    samples:
+      match:
+        - '(7)[       12.000]    WARN ziti-sdk:connect.c:1498 process_edge_message() conn[0.4/a1B2c3D4/Connected](billing) unexpected msg_seq[7] previous[5]'
 
   - id: router-answer-too-late
     title: Edge router's reply arrived after the client timed out
@@ -214,9 +229,8 @@ signatures:
         command: '@tunneler ip_dump'
         run-on: the tunneler's host (with sudo on Linux)
         versions: '>=1.1.4'
-      - do: Stop the application that is holding them open.
+      - do: Stop the application that is holding them open, once you know what depends on it.
         run-on: the tunneler's host
-        warning: do not stop another process until you know what depends on it.
       - do: If the load is legitimate, spread it over more tunnelers or use a router's built-in tunneler.
     see-also: Applications see only a connection timeout.
 
@@ -265,16 +279,8 @@ signatures:
       - 'failed to bridge client[%s] with hosted_service[%s] fd[%s]: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - 'failed to bridge client[%s] with hosted_service[%s] laddr[%s:%s] fd[%s]: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - hosted_service[%s] client[%s] failed to create io context # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
-      - hosted_service[%s] client[%s] unsupported protocol %s when binding source address # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
-      - 'hosted_service[%s] client[%s]: failed to parse app_data_json ''%s''' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - 'hosted_service[%s] client[%s]: uv_udp_recv_start failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
-      - 'hosted_service[%s], client[%s]: failed to parse app_data_json ''%s''' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
-      - 'hosted_service[%s], client[%s]: failed to set TCP keepalive' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
-      - 'hosted_service[%s], client[%s]: failed to set TCP nodelay' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
-      - 'incoming connection to service[%s] failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
-      - 'uv_tcp_getsockname failed: %s (%s)' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - 'uv_tcp_open failed: %s (e=%s)' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
-      - 'uv_udp_getsockname failed: %s (%s)' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - 'uv_udp_send failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
       - 'uv_write failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
       - 'ziti write error: %s(%s), stop reading peer' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
@@ -282,6 +288,8 @@ signatures:
       - 'ziti_accept failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - 'ziti_write failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
       - 'ziti_write to %s failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
+      - 'hosted_service[%s] client[%s] dst[%s:%s:%s] failed to initialize underlay handle: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
+      - 'hosted_service[%s] client[%s] dst[%s] failed to initialize underlay handle: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
     harmless-note: Isolated messages are expected when a client or server closes its connection.
     retried: {noise: 10}
     meaning: >-
@@ -295,11 +303,50 @@ signatures:
       - cause: The host is out of file descriptors or memory.
         check: compare `/proc/PID/limits` with `ls /proc/PID/fd | wc -l`, and run `free -m`.
     steps:
+      - do: Raise the tunneler's open file limit, which is `LimitNOFILE` in a systemd unit.
+        if: {text: [too many open files]}
       - do: Test the connection to the backend server.
         command: '@test-port {.host} {.port}'
         run-on: the hosting tunneler's host
         stage: connect
       - do: If the server is reachable and the errors persist, read its log for the same time.
+
+  - id: host-dial-data-invalid
+    title: Hosting tunneler cannot parse a dial's app data
+    category: clients
+    severity: warning
+    program: edge-tunnel
+    operation: connect to a backend server
+    texts:
+      - 'hosted_service[%s] client[%s]: failed to parse app_data_json ''%s''' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
+      - 'hosted_service[%s], client[%s]: failed to parse app_data_json ''%s''' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
+    capture: [service, client]
+    meaning: The client sent app data that is not the JSON that tunnelers exchange, so the dial was rejected.
+    causes:
+      - cause: An SDK application sets its own app data when it dials a service that a tunneler hosts.
+        check: the message shows the client's identity and the data.
+    steps:
+      - do: Change the dialing application to send no app data, or a JSON object with keys such as `dst_port`.
+    samples:
+      match:
+        - '(7)[       12.000]   ERROR tunnel-cbs:ziti_hosting.c:700 on_hosted_client_connect() hosted_service[billing] client[anna]: failed to parse app_data_json ''hello'''
+
+  - id: host-socket-option-failed
+    title: Hosting tunneler could not set or read a socket property
+    category: clients
+    severity: info
+    program: edge-tunnel
+    operation: connect to a backend server
+    texts:
+      - 'hosted_service[%s], client[%s]: failed to set TCP keepalive' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
+      - 'hosted_service[%s], client[%s]: failed to set TCP nodelay' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
+      - 'uv_tcp_getsockname failed: %s (%s)' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
+      - 'uv_udp_getsockname failed: %s (%s)' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
+      - 'hosted_service[%s] client[%s] getnameinfo failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
+    meaning: The tunneler could not set a TCP option or look up an address for its log. It keeps the connection open.
+    samples:
+      match:
+        - '(7)[       12.000]    WARN tunnel-cbs:ziti_hosting.c:256 complete_hosted_tcp_connection() hosted_service[billing], client[anna]: failed to set TCP keepalive'
 
   - id: client-address-without-service
     title: No service matches the target address

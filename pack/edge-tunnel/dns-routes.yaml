@@ -66,14 +66,13 @@ signatures:
       - 'Failure calling method: %s for link: (%s): (%s, %s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, from 0.20.10
       - 'cmd{/usr/bin/resolvectl dns %s} failed: %s/%s/%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/tun.c
       - 'Could not connect to system DBus: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
-      - 'Could not read DBus reply: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
-      - 'Could not retrieve DBus bus names: (%s, %s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
       - 'Could not retrieve systemd-resolved domains: (%s, %s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
       - 'Error detecting systemd-resolved domain configuration: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
       - 'Failure composing DBus message: (%s, %s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
       - 'Failure exiting DBus message container: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
       - 'Failure in method invocation: %s for link: (%s): (%s, %s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, older releases
       - 'Failure reading DBus message: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
+      - 'Could not find interface index for: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, older releases
     capture: [method, interface]
     meaning: Intercepted hostnames do not resolve on this host.
     resolved-meaning: Intercepted hostnames did not resolve on this host.
@@ -176,9 +175,6 @@ signatures:
       - EOF received while restoring file. # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
       - EOF received while writing file. Attempting to restore file to original content... # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
       - Error during file stream operation or EOF received. # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
-      - 'Failed to translate DNS address. Received: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
-      - 'Failed to translate dns address. Received: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, older releases
-      - 'could not create copy[%s]: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
       - 'error allocating %s remaining content buffer: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
       - 'cmd{sed %s /etc/resolv.conf} failed: %s/%s/No such file or directory' # the error number is stale
       - 'cmd{sed %s /etc/resolv.conf} failed: %s/%s/%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/utils.c
@@ -192,13 +188,11 @@ signatures:
     causes:
       - cause: The tunneler's user cannot write the file, and systemd-resolved is not available instead.
         check: run `ls -l /etc/resolv.conf`.
-        if: {not-text: [failed to translate]}
         confirmed-by: ['cmd{sed', Permission denied, run as 'root']
-      - cause: The nameserver address is invalid.
-        if: {text: [failed to translate]}
+      - cause: Reading or writing the file failed, for example because the disk is full.
+        check: run `df -h /etc`.
+        if: {text: [EOF received, Backup location]}
     steps:
-      - do: Correct the `--dns-ip-range` option, and start the tunneler again.
-        if: {text: [failed to translate]}
       - do: If the failed write damaged /etc/resolv.conf, restore it from /etc/resolv.conf.bkp.
         warning: >-
           the tunneler never refreshes that backup, so check its nameservers first; stale ones break DNS on the host.
@@ -218,8 +212,43 @@ signatures:
       match:
         - '(77)[        0.050]   ERROR ziti-edge-tunnel:resolvers.c:523 dns_update_etc_resolv() cannot open /etc/resolv.conf: Permission denied'
 
+  - id: tunneler-dns-address-invalid
+    title: Tunneler's nameserver address is invalid
+    category: clients
+    severity: error
+    program: edge-tunnel
+    operation: resolve DNS names
+    texts:
+      - 'Failed to translate DNS address. Received: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
+      - 'Failed to translate dns address. Received: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, older releases
+    meaning: >-
+      The address is not an IPv4 address, so it was not registered with systemd-resolved. Intercepted hostnames do not
+      resolve on this host.
+    steps:
+      - do: Correct the `--dns-ip-range` option, from which the address is derived.
+      - do: Restart the tunneler.
+        command: '@restart ziti-edge-tunnel'
+        run-on: the client (Linux package)
+        warning: this drops all connections through the tunneler, for every identity.
+    samples:
+      match:
+        - '(7)[       12.000]   ERROR ziti-edge-tunnel:resolvers.c:423 dns_update_systemd_resolved() Failed to translate DNS address. Received: 100.64.0'
+
+  - id: tunneler-resolv-conf-not-copied
+    title: Tunneler could not back up /etc/resolv.conf
+    category: clients
+    severity: info
+    program: edge-tunnel
+    operation: resolve DNS names
+    texts:
+      - 'could not create copy[%s]: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
+    meaning: The tunneler still tries to edit the file, and logs another error if that fails too.
+    samples:
+      match:
+        - '(7)[       12.000]    WARN ziti-edge-tunnel:resolvers.c:478 make_copy() could not create copy[/etc/resolv.conf.bkp]: permission denied'
+
   - id: tunneler-dns-fallback
-    title: Tunneler fell back to editing /etc/resolv.conf
+    title: Tunneler fell back to another method of configuring DNS
     category: clients
     severity: info
     program: edge-tunnel
@@ -228,8 +257,11 @@ signatures:
       - Adding ziti resolver to /etc/resolv.conf. Ziti DNS functionality may be impaired # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/tun.c, from 0.20.4
       - libsystemd resolver unsuccessful. Falling back to legacy resolvers # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, from 0.20.11
       - 'Did not find DBus acquired bus name: %s. Falling back to legacy resolvers...' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, older releases
+      - 'Could not read DBus reply: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
+      - 'Could not retrieve DBus bus names: (%s, %s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
     meaning: >-
-      systemd-resolved is unavailable. Intercepted hostnames resolve until DHCP or NetworkManager overwrites the file.
+      The tunneler could not reach systemd-resolved over D-Bus, so it tries `resolvectl`, `resolvconf` and finally
+      editing /etc/resolv.conf. DHCP or NetworkManager may overwrite that edit.
 
   - id: tunneler-dns-addresses-used-up
     title: Tunneler's DNS IP pool is exhausted
@@ -253,12 +285,10 @@ signatures:
         command: sudo sed -i 's|^ZITI_DNS_IP_RANGE=.*|ZITI_DNS_IP_RANGE=100.64.0.1/10|' /opt/openziti/etc/ziti-edge-tunnel.env
         run-on: the client (Linux package)
         warning: do not overlap a network that this host uses; that network would become unreachable.
-      - do: Restart the tunneler.
+      - do: Restart the tunneler. Intercepted names get new addresses, so also restart applications that cache them.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
-        warning: >-
-          this drops all connections through the tunneler, for every identity. Intercepted names get new addresses, so
-          restart applications that cache them.
+        warning: this drops all connections through the tunneler, for every identity.
 
   - id: tunneler-dns-upstream-failed
     title: Tunneler cannot query its upstream DNS server
@@ -269,14 +299,8 @@ signatures:
     texts:
       - failed to query[%s] upstream DNS server # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c, from 0.17.24
       - 'DNS resolve error: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel/ziti_tunnel.c, older releases
-      - cannot set non-IPv4 upstream on IPv4 only socket # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c
       - 'failed again to query[%s] upstream DNS server: %s(%s)' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c, older releases
       - 'failed to reconnect upstream: %s/%s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c, older releases
-      - got response for unknown query[%s] (rc=%s) # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c, older releases
-      - 'invalid upstream DNS server port: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, older releases
-      - query[%s] is stale # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c
-      - 'unexpected DNS response: too large' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c
-      - upstream address[%s] is not IP format # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c
     capture: [server]
     harmless-note: This is expected during a network change.
     retried: {limit: 10m, success: [client-reached-controller, client-reached-router]}
@@ -284,14 +308,58 @@ signatures:
     causes:
       - cause: The host is offline.
       - cause: The `--dns-upstream` address is wrong or belongs to a different network.
-      - cause: The answer arrived after the application had stopped waiting for it.
-        if: {text: [is stale, unknown query]}
     steps:
       - do: Check that the host has a network route.
         command: '@show-routes'
         run-on: the client
       - do: If `--dns-upstream` is set, correct or remove it, then restart the tunneler.
         run-on: the client
+
+  - id: tunneler-dns-upstream-invalid
+    title: Tunneler's upstream DNS setting may be unusable
+    category: clients
+    severity: warning
+    program: edge-tunnel
+    operation: resolve DNS names
+    texts:
+      - cannot set non-IPv4 upstream on IPv4 only socket # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c
+      - 'invalid upstream DNS server port: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, older releases
+      - upstream address[%s] is not IP format # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c
+    meaning: Queries for non-Ziti names fail if the tunneler has no usable upstream server.
+    causes:
+      - cause: The upstream is a hostname, which works only if it resolves when the tunneler applies the setting.
+        if: {text: [not IP format]}
+      - cause: The upstream is not an IPv4 address, and the tunneler could not open an IPv6 socket.
+        if: {text: [non-IPv4]}
+      - cause: The port is out of range.
+        if: {text: [server port]}
+    steps:
+      - do: Set `--dns-upstream` to an IPv4 address, with an optional port.
+        run-on: the client
+      - do: Restart the tunneler.
+        command: '@restart ziti-edge-tunnel'
+        run-on: the client (Linux package)
+        warning: this drops all connections through the tunneler, for every identity.
+    samples:
+      match:
+        - '(7)[       12.000]    WARN tunnel-cbs:ziti_dns.c:262 ziti_dns_set_upstream() upstream address[dns.example.com] is not IP format'
+
+  - id: tunneler-dns-answer-dropped
+    title: Tunneler dropped a DNS response
+    category: clients
+    severity: info
+    program: edge-tunnel
+    operation: resolve DNS names
+    texts:
+      - got response for unknown query[%s] (rc=%s) # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c, older releases
+      - query[%s] is stale # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c
+      - 'unexpected DNS response: too large' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c
+    meaning: >-
+      The response arrived after the application had stopped waiting, or did not fit the tunneler's buffer. Only that
+      query is affected.
+    samples:
+      match:
+        - '(7)[       12.000]    WARN tunnel-cbs:ziti_dns.c:908 complete_dns_req() query[1a2b] is stale'
 
   - id: tunneler-dns-proxy-failed
     title: Tunneler cannot proxy DNS queries for a wildcard domain
@@ -329,16 +397,13 @@ signatures:
       - 'cmd{%s} failed: %s/%s/%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/utils.c
       - 'cmd{%s} failed: %s/%s/File exists' # the error number is stale and does not give the cause
       - 'cmd{ip route add %s dev %s} failed: %s/%s/%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/tun.c
-      - route updates failed %s/%s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/tun.c, from 0.22.0
       - failed to retrieve destination route # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/tun.c, from 0.22.0
       - 'failed to create exclusion route[%s]: %s(%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tun.c, from 0.17.14
       - 'failed to create exclusion route: %s(%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tun.c, from 0.17.14
       - 'failed to update route[%s]: %s(%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tun.c, from 1.7.7
       - no default route found # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tun.c, from 1.7.7
-      - 'Could not find interface index for: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, older releases
       - could not find default route # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/tun.c, older releases
       - failed to add route %s err=%s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tun.c
-      - failed to create temp file for route updates %s/%s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/tun.c
       - failed to delete route %s err=%s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tun.c
       - failed to get default gateway # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/darwin/utun.c
       - 'failed to get default route: %s(%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tun.c, older releases
@@ -351,7 +416,6 @@ signatures:
       - ip route cmd popen(%s) failed [%s:%s] # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/tun.c
       - 'tap: failed to add route ''%s'': %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tap.c
       - 'tap: failed to delete route ''%s'': %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tap.c
-      - 'failed to create temp file for route updates %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux
     capture: [route]
     harmless-note: >-
       On Windows, a steadily repeating exclusion route failure is harmless unless an intercepted range contains a
@@ -365,6 +429,8 @@ signatures:
       unreachable. If `cmd{…}` shows `resolvectl`, `systemd-resolve` or `busctl`, the failure concerns DNS instead.
     causes:
       - cause: The host was offline.
+      - cause: The address is not IPv4, and the Windows tunneler can parse only IPv4 routes.
+        if: {text: [route spec]}
       - cause: Another VPN client controls the routes.
         check: run `ip route`, or `route print` on Windows.
       - cause: The tunneler lacks `NET_ADMIN`.
@@ -375,6 +441,8 @@ signatures:
       - cause: The `ip` command failed for another reason.
         check: read its output just before this message, such as `Invalid prefix for given prefix length`.
     steps:
+      - do: Use an IPv4 address or a hostname in the service's intercept config.
+        if: {text: [route spec]}
       - do: If all services work, ignore this message.
       - do: If a service fails, check that its address routes to the tunneler's interface. Use `route print` on Windows.
         command: ip route get {.address}
@@ -382,6 +450,31 @@ signatures:
       - do: If another VPN client owns the route, stop that client and retry.
         run-on: the client
         warning: stopping another VPN client drops its connections, possibly including your session to this host.
+
+  - id: tunneler-routes-file-failed
+    title: Tunneler cannot write its route updates to /tmp
+    category: clients
+    severity: warning
+    program: edge-tunnel
+    operation: set up interception
+    texts:
+      - failed to create temp file for route updates %s/%s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/tun.c
+      - 'failed to create temp file for route updates %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux
+      - route updates failed %s/%s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/tun.c, from 0.22.0
+    meaning: The tunneler passes routes to `ip` in a temporary file. Without it, traffic may bypass the tunneler.
+    causes:
+      - cause: /tmp is full, missing or read-only.
+        check: run `df -h /tmp; ls -ld /tmp` where the tunneler runs.
+    steps:
+      - do: Make /tmp writable and free space in it. In a read-only container, mount a tmpfs there.
+        run-on: the client
+      - do: Restart the tunneler to add the missing routes.
+        command: '@restart ziti-edge-tunnel'
+        run-on: the client (Linux package)
+        warning: this drops all connections through the tunneler, for every identity.
+    samples:
+      match:
+        - '(7)[       12.000]   ERROR ziti-edge-tunnel:tun.c:135 process_routes_updates() failed to create temp file for route updates -30/read-only file system'
 
   - id: tunneler-packets-with-wrong-length
     title: Tunneler is dropping IP packets with an invalid length

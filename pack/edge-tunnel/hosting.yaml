@@ -14,6 +14,7 @@ signatures:
       - service[%s] is not available # ziti-sdk-c/library/bind.c, from 1.4.4
       - 'hosted_service[%s] incoming connection failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.22.13
       - 'closing server fd[%s]: failed to accept client [%s/%s]' # ziti-sdk-c/library/zitilib.c
+      - 'incoming connection to service[%s] failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
     capture: [service, reason]
     harmless-note: This is expected after intentionally revoking Bind access or disabling the identity.
     retried: {success: [client-reached-controller], once: true}
@@ -84,7 +85,7 @@ signatures:
           service list changes.
 
   - id: host-bind-rejected
-    title: Edge router rejected a bind request
+    title: Bind on an edge router failed or was rejected
     category: clients
     severity: warning
     program: sdk-c
@@ -129,14 +130,10 @@ signatures:
     texts:
       - 'hosted_service[%s] client[%s]: connect to %s:%s failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 1.14.7
       - 'hosted_service[%s], client[%s]: connect to %s failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 1.14.6
-      - 'connect failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
-      - 'hosted_service[%s] client[%s] dst[%s:%s:%s] failed to initialize underlay handle: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - 'hosted_service[%s], client[%s]: uv_tcp_connect failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
       - 'hosted_service[%s], client[%s]: uv_udp_connect failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - 'proxy connect failed: %s (e=%s)' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
-      - 'hosted_service[%s] client[%s] dst[%s] failed to initialize underlay handle: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - 'connect hosted service %s to %s failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 0.15
-      - 'client failed to connect to hosted service %s: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 0.15
     capture:
       service: [service, {field: msg, regex: 'hosted_service\[([^\]]+)\]'}]
       client: client
@@ -176,9 +173,8 @@ signatures:
         if:
           not-text: [connection refused, connection timed out, no route to host, host is unreachable,
             unknown node or service]
-      - do: If the server has a different address or port, correct the service's host config.
+      - do: If the server has a different address or port, correct the host config, which all hosting tunnelers share.
         command: ziti edge list service configs {service} -j
-        warning: a host config change affects every tunneler that hosts the service.
     see-also: >-
       `client[…]` is the dialing identity, and `client_src_addr[…]` is its application's address when a tunneler
       dialed. The client sees `exceeded maximum … retries creating circuit … rejected by application`.
@@ -193,7 +189,6 @@ signatures:
       - 'hosted_service[%s] client[%s]: getaddrinfo(%s:%s:%s) failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.22.13
       - 'hosted_service[%s] client[%s] getaddrinfo(%s:%s:%s) failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.22.13
       - 'hosted_service[%s], client[%s]: getaddrinfo(%s,%s) failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 0.22.12
-      - 'hosted_service[%s] client[%s] getnameinfo failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - 'hosted_service[%s],getaddrinfo(%s,%s) failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
     capture: [service, client, address]
     retried: {subject: [address]}
@@ -212,8 +207,7 @@ signatures:
         command: '@resolve {.name}'
         run-on: the hosting tunneler's host
         stage: dns
-      - do: Add a DNS record for the name, or use an IP address in the host config.
-        warning: a host config change affects every tunneler that hosts the service.
+      - do: Add a DNS record for the name, or use an IP address in the host config, which all hosting tunnelers share.
     see-also: The client sees `rejected by application`.
 
   - id: host-address-not-allowed
@@ -258,6 +252,7 @@ signatures:
       - 'hosted_service[%s], client[%s]: uv_tcp_bind failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 0.22.12
       - 'hosted_service[%s] client[%s]: uv_udp_bind failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 0.22.12
       - 'hosted_service[%s], client[%s]: getaddrinfo(%s) failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
+      - hosted_service[%s] client[%s] unsupported protocol %s when binding source address # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
     capture: [service, client]
     meaning: >-
       The service connects to its backend server from the address in `sourceIp`, and this host cannot bind that
@@ -273,12 +268,15 @@ signatures:
     steps:
       - do: Remove the fixed port from `sourceIp` in the intercept config.
         if: {text: [EADDRINUSE, address already in use]}
+      - do: Set `sourceIp` in the intercept config to an IP address, with an optional port.
+        if: {text: [getaddrinfo]}
       - do: Look up `sourceIp` in the service's intercept config.
         command: ziti edge list service configs {service} -j
       - do: Add that address to the hosting tunneler's loopback interface, or remove `sourceIp` from the config.
         warning: >-
           this host can no longer reach a real machine that has that address. Removing `sourceIp` locks clients out if
           the server accepts only that source address.
+        if: {not-text: [getaddrinfo]}
     see-also: The client sees `rejected by application`.
 
   - id: host-config-invalid
@@ -295,8 +293,6 @@ signatures:
       - hosted_service[%s] could not parse host.v1 proxy address '%s' as '<host>:<port>' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.22.31
       - hosted_service[%s] client[%s] cannot use proxy for udp. dropping connection # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.22.31
       - listen_opts for service[%s] specifies 'identity' and 'bind_using_edge_identity'; ignoring 'identity' # ziti-sdk-c/library/connect.c, older releases
-      - dial_options.connect_timeout_seconds has non-numeric type %s # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c
-      - dial_options.identity has non-string type %s # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c
       - hosted_service[%s] failed to parse allowed_address '%s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
       - hosted_service[%s] failed to parse allowed_source_address '%s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
       - invalid protocol %s in server config for service %s # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
@@ -332,8 +328,26 @@ signatures:
         warning: this drops all connections through the tunneler, for every identity.
         if: {text: [forwardPort]}
 
+  - id: intercept-dial-option-invalid
+    title: Service's intercept config has an invalid dial option
+    category: clients
+    severity: warning
+    program: edge-tunnel
+    operation: intercept a service
+    texts:
+      - dial_options.connect_timeout_seconds has non-numeric type %s # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c
+      - dial_options.identity has non-string type %s # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c
+    meaning: The tunneler ignores the option, so it dials with the default timeout or without a terminator identity.
+    steps:
+      - do: Find `dialOptions` in the service's intercept config.
+        command: ziti edge list service configs {.service} -j
+      - do: Set the identity to a string, or the timeout to a number.
+    samples:
+      match:
+        - '(7)[       12.000]    WARN tunnel-cbs:ziti_tunnel_cbs.c:297 dial_opts_from_model_map() dial_options.identity has non-string type 2'
+
   - id: host-client-gave-up
-    title: Client closed its connection before the backend server responded
+    title: Client's connection ended before the hosting tunneler accepted it
     category: clients
     severity: info
     program: edge-tunnel
@@ -341,5 +355,9 @@ signatures:
     texts:
       - client closed before server connection was established # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - 'hosted_service[%s] client[%s] failed to connect: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
+      - 'client failed to connect to hosted service %s: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 0.15
+      - {text: 'connect failed: %s', file: ziti_hosting.c} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, layer 2 services
     capture: [service, client]
-    meaning: The hosting tunneler was still connecting. Repeated occurrences indicate a slow server.
+    meaning: >-
+      The client closed or timed out, or the edge router connection dropped. Repeated occurrences can indicate a slow
+      backend server.

@@ -131,7 +131,7 @@ signatures:
     meaning: Router disconnects, expired API sessions and failed requests are expected for the next minute or two.
 
   - id: story-dns-set
-    title: Tunneler configured DNS
+    title: Tunneler selected a method of configuring DNS
     category: clients
     severity: info
     program: edge-tunnel
@@ -139,10 +139,11 @@ signatures:
     texts:
       - systemd-resolved selected as DNS resolver manager # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, from 0.22.0
       - NRPT policies are effective in this system # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c, from 0.18.0
-    meaning: The tunneler registered its nameserver with the system resolver.
+    meaning: >-
+      The tunneler will use systemd-resolved or, on Windows, NRPT rules. Registering its nameserver can still fail.
 
   - id: tunneler-settings-not-saved
-    title: Tunneler could not save its config file
+    title: Tunneler could not read or save its config file
     category: clients
     severity: info
     program: edge-tunnel
@@ -158,7 +159,7 @@ signatures:
       - Could not read tunnel status from config data # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/instance.c
     capture: [file]
     meaning: >-
-      The log level and the list of disabled identities will be lost on restart. Identities and keys are stored
+      The log level and the list of disabled identities may be lost on restart. Identities and keys are stored
       separately.
 
   - id: tunneler-directory-unusable

@@ -24,6 +24,7 @@ signatures:
         if: {not-text: [is not a directory]}
         confirmed-by: [Operation not permitted]
       - cause: A file is in the place of the directory.
+        headline: Tunneler's IPC socket path is not a directory
         if: {text: [is not a directory]}
     steps:
       - do: Move {folder|that file} out of the way.

@@ -368,18 +368,22 @@ signatures:
       - 'ERROR: failed to create access control policies after retries' # quickstart/docker/image/access-control.sh
       - 'ERROR: timed out waiting for https://%s' # quickstart/docker/image/ziti-cli-functions.sh
     meaning: >-
-      The older Docker quickstart could not create the database, a router or the initial policies, leaving the network
-      incomplete.
+      The older Docker quickstart could not create the database or the initial policies, or could not create or reach a
+      router. The network is incomplete.
     causes:
       - cause: The controller is not running or has no leader.
         check: run `docker compose logs ziti-controller`.
       - cause: A partially initialized volume remains from an earlier attempt.
         check: run `docker volume ls`.
+      - cause: The router is not enrolled, or its advertised address is unreachable.
+        if: {text: [timed out waiting]}
     steps:
       - do: Read the preceding messages and the controller's log.
         command: docker compose logs --tail 100
         run-on: the container host
-      - do: Rerun Compose. A router that already has its config file does not retry enrollment.
+      - do: >-
+          Rerun Compose. To retry a router, first rename its `.yaml` file in the volume; to retry the policies, first
+          delete `access-control.init`.
         command: docker compose up -d
         run-on: the container host
       - do: If setup fails again and the network is disposable, delete it and start over.

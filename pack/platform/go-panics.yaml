@@ -127,7 +127,7 @@ signatures:
       - {msg: 'runtime error: '}
     effect: panicked
     meaning: >-
-      In 1.x, every startup failure is reported as a panic, normally about a file, port or setting rather than a bug.
+      In 1.x, most startup failures are reported as a panic, normally about a file, port or setting rather than a bug.
       Database and Raft errors are logged just before it.
     causes:
       - cause: A path on the command line or in the config file is wrong or inaccessible.

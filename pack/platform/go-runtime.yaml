@@ -277,6 +277,8 @@ signatures:
     severity: error
     program: controller
     frames: [debugz.GenerateLocalStack, panic(]
+    unless:
+      - {text: worker recovering} # the router sync workers log the same kind of stack trace
     capture: {crash: {shared: crash}}
     meaning: >-
       A request panicked in {crash.function|the function shown in the stack trace} and returned an empty response.

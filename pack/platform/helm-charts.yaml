@@ -320,7 +320,7 @@ signatures:
       - 'Error getting keypair for CA issuer: %s' # cert-manager 1.16 issuer/ca/setup.go:37
     harmless-note: This is expected for a minute during the first installation.
     retried: {}
-    meaning: No certificates can be issued or renewed. Existing ones work until they expire.
+    meaning: This issuer cannot issue or renew certificates. Existing ones work until they expire.
     causes:
       - cause: The chain is still being issued, starting with the root and the signer.
         check: the messages stop shortly after installation.
@@ -331,6 +331,8 @@ signatures:
     steps:
       - do: Find out which issuer is not ready and why.
         command: kubectl -n {.namespace} get issuer; kubectl -n {.namespace} describe issuer {.name}
+      - do: If this is a joining member, install it in the namespace of the first member's Issuer.
+        if: {text: ['"Issuer" not found']}
       - do: >-
           If a secret was deleted, extract only that secret from your backup, remove `uid` and `resourceVersion`, and
           apply it.
